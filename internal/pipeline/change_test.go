@@ -31,7 +31,7 @@ func TestOnlyPruneDeletesWhatTheInputLacks(t *testing.T) {
 		require.NoError(t, err)
 		require.Len(t, change.Scopes, 1)
 		require.Equal(t, want, change.Scopes[0].Outcome(gone).Action)
-		require.Equal(t, prune, change.Whole())
+		require.Equal(t, prune, change.BaseIsComplete())
 	}
 }
 
@@ -44,7 +44,7 @@ func TestAChangeReachesTheUsersOfATemplate(t *testing.T) {
 	change, err := pipeline.Compare(side(t, files("two")), side(t, files("one")), pipeline.Mode{})
 	require.NoError(t, err)
 	for name, want := range map[string]bool{"user": true, "other": false} {
-		require.Equal(t, want, change.Scopes[0].Reached(model.Reference{GroupKind: pipelinetest.Pool, Namespace: "default", Name: name}), name)
+		require.Equal(t, want, change.Scopes[0].IsAffected(model.Reference{GroupKind: pipelinetest.Pool, Namespace: "default", Name: name}), name)
 	}
 }
 
@@ -141,7 +141,7 @@ func TestWhatABaseProves(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := tc.change
-			assert.Equal(t, tc.want, facts{c.HasBase(), c.BaseIsPlain(), c.Whole(), c.ComparesRevisions()})
+			assert.Equal(t, tc.want, facts{c.HasBase(), c.BaseIsPlain(), c.BaseIsComplete(), c.ComparesRevisions()})
 		})
 	}
 }

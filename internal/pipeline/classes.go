@@ -12,33 +12,34 @@ import (
 type ClassEdit struct {
 	Target      target.Key
 	Old, Object *model.Object
-	// Doubt is that of apply.Outcome.
-	Doubt string
+	// WhyMayChange, if set, says why the object may change in a way that cannot be seen.
+	WhyMayChange string
 	// Digest identifies the new spec without the values of Secrets.
 	Digest string
 }
 
-// ClassEdits lists the edits that reach Clusters which may not be visible.
+// ClassEdits lists the edits of ClusterClasses and their templates. They can roll Clusters that are not
+// in the input.
 func (c *Change) ClassEdits() []ClassEdit {
-	parts := map[model.Reference]bool{}
+	classesAndTemplates := map[model.Reference]bool{}
 	for _, o := range c.outcomes {
 		if o.GroupKind == manifest.ClusterClass {
 			for _, ref := range append(lists.Concat(o.Desired, manifest.References), o.Reference) {
-				parts[ref] = true
+				classesAndTemplates[ref] = true
 			}
 		}
 	}
 	return lists.Distinct(lists.Pick(c.outcomes, func(o *apply.Outcome) (ClassEdit, bool) {
 		// A live base has the Clusters themselves.
-		if !parts[o.Reference] || !o.Changes() || len(o.Old) == 0 || len(o.Desired) == 0 || c.Live {
+		if !classesAndTemplates[o.Reference] || !o.Changes() || len(o.Old) == 0 || len(o.Desired) == 0 || c.Live {
 			return ClassEdit{}, false
 		}
 		digest := manifest.Hash(lists.Map(o.Head, func(m target.Member) string {
-			if m.Unit.Chart != "" || o.Doubt != "" {
+			if m.Unit.Chart != "" || o.WhyMayChange != "" {
 				return m.Unit.Approval
 			}
 			return m.Name + m.PublicSpec()
 		})...)
-		return ClassEdit{o.Target, o.Old[0], o.Desired[0], o.Doubt, digest}, o.Doubt != "" || manifest.Canonical(o.Old[0].Find("spec")) != manifest.Canonical(o.Desired[0].Find("spec"))
+		return ClassEdit{o.Target, o.Old[0], o.Desired[0], o.WhyMayChange, digest}, o.WhyMayChange != "" || manifest.Canonical(o.Old[0].Find("spec")) != manifest.Canonical(o.Desired[0].Find("spec"))
 	}))
 }

@@ -14,12 +14,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Rules find a controller such as Cluster API without any reference to it, so a scope
-// must not see that of another management cluster. Where it is not known whether two targets
-// are one cluster, the controller stays visible: its upgrade may roll the other's pools.
+// This file decides which controllers, such as Cluster API, a scope sees. A scope is a group of
+// targets that are evaluated together. It must not see the controller of another management cluster.
+// If two targets may be one cluster, the controller stays visible, because its upgrade may roll the
+// pools of both.
 
-// site is what a target shows about its management cluster.
-type site struct {
+// targetFacts is what the manifests of one target show about its management cluster.
+type targetFacts struct {
 	key target.Key
 	// hasMachines is true if it has clusters, pools or templates.
 	hasMachines bool
@@ -29,31 +30,31 @@ type site struct {
 	roots       map[render.ID]bool
 }
 
-// isOtherCluster reports whether two targets both have what a cluster has once: the same
-// controller, a Flux installation, or a root unit of one name.
-func (s *site) isOtherCluster(other *site) bool {
+// isOtherCluster reports whether two targets must be different clusters, because both have something
+// that a cluster has only once: the same controller, a Flux installation, or a root unit of one name.
+func (s *targetFacts) isOtherCluster(other *targetFacts) bool {
 	switch {
 	case s == other:
 		return false
-	case overlap(s.controllers, other.controllers):
+	case shareKey(s.controllers, other.controllers):
 		return true
 	case s.key.Destination != other.key.Destination:
 		return false // one installation or root unit can reach a cluster under two names
 	case s.hasFlux && other.hasFlux:
 		return true
 	}
-	return overlap(s.roots, other.roots)
+	return shareKey(s.roots, other.roots)
 }
 
-// mayRun reports whether a controller that some target installs may manage the machines of this one.
-func (s *site) mayRun(controller string, installer *site) bool {
+// mayBeManagedBy reports whether the controller that installer installs may manage the machines of s.
+func (s *targetFacts) mayBeManagedBy(controller string, installer *targetFacts) bool {
 	if installer.key.Contains(s.key) {
 		return !s.controllers[controller] // an environment inherits those that it lacks
 	}
 	return !s.isOtherCluster(installer)
 }
 
-func overlap[K comparable](a, b map[K]bool) bool {
+func shareKey[K comparable](a, b map[K]bool) bool {
 	for key := range a {
 		if b[key] {
 			return true
@@ -62,23 +63,23 @@ func overlap[K comparable](a, b map[K]bool) bool {
 	return false
 }
 
-// sites describes the targets that have machines or controllers.
-type sites struct {
-	byKey map[target.Key]*site
+// targetIndex has the facts of each target that has machines or controllers.
+type targetIndex struct {
+	byKey map[target.Key]*targetFacts
 	// withMachines and withControllers are in the order of the outcomes.
-	withMachines, withControllers []*site
-	// controllers names the controller that the objects of a name install.
+	withMachines, withControllers []*targetFacts
+	// controllers maps each object that installs a controller to that controller's name.
 	controllers map[model.Reference]string
 }
 
-func findSites(outcomes []*apply.Outcome, units *target.Comparison) *sites {
-	all := &sites{byKey: map[target.Key]*site{}, controllers: map[model.Reference]string{}}
+func indexTargets(outcomes []*apply.Outcome, units *target.Comparison) *targetIndex {
+	index := &targetIndex{byKey: map[target.Key]*targetFacts{}, controllers: map[model.Reference]string{}}
 	for _, o := range outcomes {
-		all.add(o)
+		index.add(o)
 	}
 
 	for _, u := range target.Awake(slices.Concat(units.Head, units.Base)) {
-		s := all.of(u.Target)
+		s := index.factsOf(u.Target)
 		if u.Bootstrap {
 			s.hasFlux = true
 		}
@@ -86,37 +87,37 @@ func findSites(outcomes []*apply.Outcome, units *target.Comparison) *sites {
 			s.roots[root.ID] = true
 		}
 	}
-	return all
+	return index
 }
 
-func (all *sites) of(key target.Key) *site {
-	if all.byKey[key] == nil {
-		all.byKey[key] = &site{key: key, controllers: map[string]bool{}, roots: map[render.ID]bool{}}
+func (index *targetIndex) factsOf(key target.Key) *targetFacts {
+	if index.byKey[key] == nil {
+		index.byKey[key] = &targetFacts{key: key, controllers: map[string]bool{}, roots: map[render.ID]bool{}}
 	}
-	return all.byKey[key]
+	return index.byKey[key]
 }
 
-func (all *sites) add(o *apply.Outcome) {
-	s := all.of(o.Target)
+func (index *targetIndex) add(o *apply.Outcome) {
+	s := index.factsOf(o.Target)
 	if !s.hasMachines && kinds.Describes(o.GroupKind) {
 		s.hasMachines = true
-		all.withMachines = append(all.withMachines, s)
+		index.withMachines = append(index.withMachines, s)
 	}
 
-	controller := installedBy(o)
+	controller := installedController(o)
 	if controller == "" {
 		return
 	}
 	if len(s.controllers) == 0 {
-		all.withControllers = append(all.withControllers, s)
+		index.withControllers = append(index.withControllers, s)
 	}
 	s.controllers[controller] = true
-	all.controllers[o.Reference] = controller
+	index.controllers[o.Reference] = controller
 }
 
-// installedBy names the controller that an object installs on either side, "" if none. The CRD
-// that shows the release of Cluster API counts as one, under its own name.
-func installedBy(o *apply.Outcome) string {
+// installedController returns the name of the controller that an object installs on either side, or "".
+// The CRD that shows the release of Cluster API counts as a controller with the CRD's name.
+func installedController(o *apply.Outcome) string {
 	for _, object := range slices.Concat(o.Desired, o.Old) {
 		if in := install.Of(object); in != nil {
 			return in.Controller.Name
@@ -128,27 +129,27 @@ func installedBy(o *apply.Outcome) string {
 	return ""
 }
 
-// separateClusters lists each target with machines that is another cluster than one with
-// controllers, and the reverse.
-func (all *sites) separateClusters() []target.Key {
+// separateClusters lists both members of each pair of different clusters of which one has machines and
+// the other has controllers.
+func (index *targetIndex) separateClusters() []target.Key {
 	var keys []target.Key
-	for _, s := range all.withMachines {
-		if slices.ContainsFunc(all.withControllers, s.isOtherCluster) {
+	for _, s := range index.withMachines {
+		if slices.ContainsFunc(index.withControllers, s.isOtherCluster) {
 			keys = append(keys, s.key)
 		}
 	}
-	for _, s := range all.withControllers {
-		if slices.ContainsFunc(all.withMachines, s.isOtherCluster) {
+	for _, s := range index.withControllers {
+		if slices.ContainsFunc(index.withMachines, s.isOtherCluster) {
 			keys = append(keys, s.key)
 		}
 	}
 	return keys
 }
 
-// visibleController picks the copy of a controller that a scope is judged by, nil for none:
-// its own, else one that may manage its machines.
-func (p *partition) visibleController(copies namesakes, scope target.Key) *apply.Outcome {
-	own := lists.Filter(copies, func(o *apply.Outcome) bool { return p.keys.of(o.Target) == scope })
+// visibleController picks the copy of a controller that applies to a scope: the scope's own, else one
+// that may manage its machines, else nil.
+func (p *partition) visibleController(copies objectCopies, scope target.Key) *apply.Outcome {
+	own := lists.Filter(copies, func(o *apply.Outcome) bool { return p.keys.scopeOf(o.Target) == scope })
 	if len(own) > 0 {
 		return changedOrFirst(own)
 	}
@@ -162,27 +163,28 @@ func (p *partition) visibleController(copies namesakes, scope target.Key) *apply
 
 // mayManage reports whether a controller from outside of a scope may manage any machines in it.
 func (p *partition) mayManage(o *apply.Outcome, scope target.Key) bool {
-	if p.apartByNames(o.Target, scope) {
+	if p.separatedByDuplicateNames(o.Target, scope) {
 		return false
 	}
 
-	controller := p.sites.controllers[o.Reference]
-	installer := p.sites.of(o.Target)
-	return slices.ContainsFunc(p.machineSites[scope], func(s *site) bool { return s.mayRun(controller, installer) })
+	controller := p.targets.controllers[o.Reference]
+	installer := p.targets.factsOf(o.Target)
+	return slices.ContainsFunc(p.targetsWithMachines[scope], func(s *targetFacts) bool { return s.mayBeManagedBy(controller, installer) })
 }
 
-// apartByNames reports whether contested names put two targets into different environments.
-func (p *partition) apartByNames(a, b target.Key) bool {
-	a = p.keysByNames.of(a)
-	b = p.keysByNames.of(b)
-	if a == outermost || b == outermost {
+// separatedByDuplicateNames reports whether two targets are in different environments because they
+// define objects of the same name.
+func (p *partition) separatedByDuplicateNames(a, b target.Key) bool {
+	a = p.keysByDuplicateNames.scopeOf(a)
+	b = p.keysByDuplicateNames.scopeOf(b)
+	if a == outermostScope || b == outermostScope {
 		return false
 	}
 	return a != b
 }
 
-// changedOrFirst keeps an unchanged copy from hiding an upgrade.
-func changedOrFirst(copies namesakes) *apply.Outcome {
+// changedOrFirst prefers a changed copy, so that an unchanged one cannot hide an upgrade.
+func changedOrFirst(copies objectCopies) *apply.Outcome {
 	if i := slices.IndexFunc(copies, (*apply.Outcome).Changes); i >= 0 {
 		return copies[i]
 	}

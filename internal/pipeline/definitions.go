@@ -12,9 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// EditedDefinition returns both sides of a CRD or Crossplane definition whose schema may differ.
-// It is not ok for any other object. Most CRDs are read without their spec, which is large, so
-// those of changed files are read again.
+// EditedDefinition returns both sides of a CRD or Crossplane definition whose schema may differ. For
+// any other object, ok is false. Most CRDs are parsed without their large spec, so those in changed
+// files are parsed again.
 func EditedDefinition(c *Change, o *apply.Outcome) (before, after *model.Object, ok bool) {
 	if len(o.Base) == 0 || len(o.Head) == 0 {
 		return nil, nil, false
@@ -24,20 +24,20 @@ func EditedDefinition(c *Change, o *apply.Outcome) (before, after *model.Object,
 	case manifest.XRD:
 		return o.Old[0], o.Desired[0], o.Action == apply.Update
 	case manifest.CRD:
-		before = c.wholeCRD(o.Base[0], func(before, _ []byte) []byte { return before })
-		after = c.wholeCRD(o.Head[0], func(_, after []byte) []byte { return after })
+		before = c.crdWithSpec(o.Base[0], func(before, _ []byte) []byte { return before })
+		after = c.crdWithSpec(o.Head[0], func(_, after []byte) []byte { return after })
 	}
 	return before, after, before != nil && after != nil
 }
 
-// wholeCRD is nil unless the CRD is in a changed file.
-func (c *Change) wholeCRD(m target.Member, side func(before, after []byte) []byte) *model.Object {
+// crdWithSpec returns the CRD with its spec, or nil if it is in no changed file.
+func (c *Change) crdWithSpec(m target.Member, pickSide func(before, after []byte) []byte) *model.Object {
 	for _, name := range m.Files() {
 		file, changed := c.Files[c.WithoutRevision(name)]
 		if !changed {
 			continue
 		}
-		if spec := specOfCRD(side(file.Texts()), m.Name); spec != nil {
+		if spec := specOfCRD(pickSide(file.Texts()), m.Name); spec != nil {
 			return manifest.Edited(m.Object.Object, func(root *yaml.Node) { manifest.Set(root, []string{"spec"}, spec) })
 		}
 	}

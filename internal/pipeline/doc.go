@@ -1,7 +1,11 @@
 // Package pipeline runs the stages that turn the input of a check into objects to
 // evaluate: revision, discover, render, target and apply.
 //
-// It also gives the evaluation these facts:
+// A scope is a group of targets that may be one management cluster, and is evaluated at once.
+// A pending unit has been discovered but not yet rendered. An add-on is a unit in which an earlier
+// run found nothing machine-related. A home is the folder that a unit belongs to.
+//
+// The package also gives the evaluation these facts:
 //
 //   - Which controllers a pool has (controllers.go). Two targets may be one cluster, so a controller
 //     in one counts for the other, unless both install it, or each has a Flux installation or a root

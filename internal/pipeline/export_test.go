@@ -14,19 +14,19 @@ func RevisionsOf(ctx context.Context, o Options, head, base *revision.Tree) (*Re
 		return render.Input{Tree: t, Paths: []string{"."}, Variables: map[string]string{}, Display: func(name string) string { return name }}
 	}
 	r := &Revisions{Head: new(Side), Base: new(Side), Files: map[string]ChangedFile{}}
-	return r, r.add(ctx, o.Renderer(), input(head), input(base), "main")
+	return r, r.addRepository(ctx, o.Renderer(), input(head), input(base), "main")
 }
 
 // RevisionsBelow is RevisionsOf for "-f folder": the rest of the repository is context.
 func RevisionsBelow(ctx context.Context, o Options, head, base *revision.Tree, folder string) (*Revisions, error) {
-	l := &location{top: "repository", cwd: ".", git: true, named: []namedPath{{folder, folder}}}
+	l := &location{root: "repository", cwd: ".", isGit: true, named: []namedPath{{folder, folder}}}
 	in := Input{Recursive: true, Context: true, Variables: map[string]string{}, Ignored: func(name string) bool { return path.Base(name) == "ignored.yaml" }}
 	r := &Revisions{Head: new(Side), Base: new(Side), Files: map[string]ChangedFile{}}
-	return r, r.add(ctx, o.Renderer(), l.input(in, head), l.input(in, base), "main")
+	return r, r.addRepository(ctx, o.Renderer(), l.revisionInput(in, head), l.revisionInput(in, base), "main")
 }
 
 // Rules whose inputs are easier to state than to render.
 var (
-	Touched = touched
-	Builds  = builds
+	Touched = unitOrDeliveryChanges
+	Builds  = producesOutput
 )

@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Describe says which part of a unit was not rendered, and why.
-func Describe(u *render.Unit, gap render.Gap) string {
+// DescribeGap says which part of a unit was not rendered, and why.
+func DescribeGap(u *render.Unit, gap render.Gap) string {
 	if gap.Missing != "" {
 		gap.Reason += " (" + gap.Missing + ")"
 	}
@@ -26,7 +26,8 @@ func Describe(u *render.Unit, gap render.Gap) string {
 	return u.String() + " was not rendered: " + gap.Reason
 }
 
-// Fatal reports whether a gap ends the run if no base revision shows that the unit once rendered.
+// IsFatalGap reports whether a gap (a part that could not be rendered) ends the run with an error,
+// unless a base revision shows that the unit once rendered.
 func Fatal(u *render.Unit, gap render.Gap) bool {
 	return gap.Cause == render.Broken && !gap.Excluded &&
 		(u.Content.Has(machineContent) || u.Kind == string(discover.Manifests) || errors.Is(gap.Err, tree.ErrLimit))

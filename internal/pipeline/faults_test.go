@@ -53,7 +53,7 @@ func TestHowAGapIsDescribed(t *testing.T) {
 		"a latent gap leaves the unit rendered":   {defined, render.Latent, "Kustomization default/pools was not fully evaluated: why"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			assert.Equal(t, tc.want, pipeline.Describe(tc.unit, render.Gap{Cause: tc.cause, Reason: "why"}))
+			assert.Equal(t, tc.want, pipeline.DescribeGap(tc.unit, render.Gap{Cause: tc.cause, Reason: "why"}))
 		})
 	}
 }

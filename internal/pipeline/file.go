@@ -15,7 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ChangedFile is a file that differs between the sides.
+// ChangedFile is a file that differs between the base and the head of a change.
 type ChangedFile struct {
 	name       string
 	head, base *render.Graph
@@ -33,8 +33,8 @@ func (f ChangedFile) InBase() bool { return f.base.Tree.IsFile(f.name) }
 // InHead is false for a removed file.
 func (f ChangedFile) InHead() bool { return f.head.Tree.IsFile(f.name) }
 
-// Copies lists for each removed file the new files that have its content.
-func (c *Change) Copies() map[string][]string {
+// CopiesOfRemovedFiles lists for each removed file the new files that have its content.
+func (c *Change) CopiesOfRemovedFiles() map[string][]string {
 	added := map[string][]string{}
 	for name, f := range c.Files {
 		if !f.InBase() {
@@ -51,7 +51,7 @@ func (c *Change) Copies() map[string][]string {
 	return copies
 }
 
-// WithoutRevision is the file of a position in the base, without the name of the revision.
+// WithoutRevision strips the revision from a file name of the base: "main:a.yaml" becomes "a.yaml".
 func (c *Change) WithoutRevision(file string) string {
 	for _, g := range c.base.Graphs {
 		file = strings.TrimPrefix(file, g.Prefix)
@@ -107,19 +107,19 @@ func (f ChangedFile) Manifests() (before, after *manifest.File) {
 	return f.base.Manifests(f.name), f.head.Manifests(f.name)
 }
 
-func (f ChangedFile) sides() []*manifest.File {
+func (f ChangedFile) parsedSides() []*manifest.File {
 	before, after := f.Manifests()
 	return lists.Filter([]*manifest.File{before, after}, func(side *manifest.File) bool { return side != nil })
 }
 
-// Parsed reports whether a side holds Kubernetes objects, of whatever kind.
-func (f ChangedFile) Parsed() bool {
-	return slices.ContainsFunc(f.sides(), func(side *manifest.File) bool { return side.Stats.Documents > 0 })
+// HasObjects reports whether the file contains Kubernetes objects of any kind on either side.
+func (f ChangedFile) HasObjects() bool {
+	return slices.ContainsFunc(f.parsedSides(), func(side *manifest.File) bool { return side.Stats.Documents > 0 })
 }
 
 // Content says what the file holds on either side.
 func (f ChangedFile) Content() (c manifest.Content) {
-	for _, side := range f.sides() {
+	for _, side := range f.parsedSides() {
 		c |= side.Content
 	}
 	return c
@@ -139,8 +139,8 @@ func (f ChangedFile) PatchesMachines() bool {
 		}
 		document := file.Document()
 		for _, patch := range slices.Concat(document.Find("patches").Items(), document.Find("patchesJson6902").Items()) {
-			own := name == f.name || path.Join(dir, patch.Find("path").Text()) == f.name
-			if own && patchesMachines(patch) {
+			involvesFile := name == f.name || path.Join(dir, patch.Find("path").Text()) == f.name
+			if involvesFile && patchesMachines(patch) {
 				return true
 			}
 		}

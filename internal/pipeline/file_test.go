@@ -45,7 +45,7 @@ func TestWhatAChangedFileHolds(t *testing.T) {
 				return file(tc.file, content)
 			}
 			f := changedFile(t, tc.file, repository(tc.before), repository(tc.after))
-			assert.Equal(t, tc.want, facts{f.InBase(), f.InHead(), f.Parsed(), f.Ignored(), f.Content()})
+			assert.Equal(t, tc.want, facts{f.InBase(), f.InHead(), f.HasObjects(), f.Ignored(), f.Content()})
 		})
 	}
 }
@@ -70,7 +70,9 @@ func TestWhichFilesAreCopiesOfARemovedOne(t *testing.T) {
 		"not a file that existed":           {file("b.txt", "one"), map[string][]string{"a.txt": nil}},
 		"an edited file has no copies":      {file("a.txt", "three") + file("b.txt", "two") + file("c.txt", "one"), map[string][]string{}},
 	} {
-		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, compared(t, before, tc.after, pipeline.Mode{}).Copies()) })
+		t.Run(name, func(t *testing.T) {
+			assert.Equal(t, tc.want, compared(t, before, tc.after, pipeline.Mode{}).CopiesOfRemovedFiles())
+		})
 	}
 }
 

@@ -24,10 +24,10 @@ func OpenHistory(ctx context.Context, o Options, folder string) (*History, error
 		return nil, err
 	}
 	l := locations[0]
-	if !l.git {
+	if !l.isGit {
 		return nil, manifest.Errorf(model.Position{File: folder}, "is not in a git repository")
 	}
-	return &History{location: l, renderer: l.renderer(ctx, o), commits: revision.OpenCommits(ctx, l.top)}, nil
+	return &History{location: l, renderer: l.newRenderer(ctx, o), commits: revision.OpenCommits(ctx, l.root)}, nil
 }
 
 // Revisions is LoadRevisions with a commit in place of the work tree.
@@ -42,18 +42,18 @@ func (h *History) Revisions(ctx context.Context, head, base Input, commit, paren
 	}
 	h.renderer.ForgetBuilds()
 	out := &Revisions{Head: new(Side), Base: new(Side), Files: map[string]ChangedFile{}}
-	return out, out.add(ctx, h.renderer, withExistingReleases(h.location.input(head, now)), withExistingReleases(h.location.input(base, before)), parent)
+	return out, out.addRepository(ctx, h.renderer, withExistingReleases(h.location.revisionInput(head, now)), withExistingReleases(h.location.revisionInput(base, before)), parent)
 }
 
 // WorkTree renders the folder as it is on disk.
 func (h *History) WorkTree(ctx context.Context, in Input) (*Side, error) {
-	t, err := revision.WorkTree(ctx, h.location.top)
+	t, err := revision.WorkTree(ctx, h.location.root)
 	if err != nil {
 		return nil, err
 	}
 	h.renderer.ForgetBuilds()
 	side := new(Side)
-	if err := side.add(ctx, h.renderer, h.location.input(in, t)); err != nil {
+	if err := side.addGraph(ctx, h.renderer, h.location.revisionInput(in, t)); err != nil {
 		return nil, err
 	}
 	return side, side.Render(isSelected)

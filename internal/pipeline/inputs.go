@@ -14,7 +14,7 @@ import (
 // MaxPipedArchive is the size of the largest archive that is kept from a pipe for rendering.
 const MaxPipedArchive = 32 << 20
 
-// Form is what a named input turned out to be. Its content decides, not its name.
+// Form is the type of a named input. It is detected from the content, not from the file name.
 type Form int
 
 // The forms of an input.
@@ -39,8 +39,8 @@ type Source struct {
 	Data []byte
 	// Unrendered is true for an archive with a kustomization or a chart.
 	Unrendered bool
-	// Fault is the first member of an archive that is no valid manifest. That is an error only
-	// if the archive is not rendered: the member may be the template of a chart.
+	// Fault is the error for the first member of an archive that is no valid manifest. It counts only
+	// if the archive is not rendered, because the member may be the template of a chart.
 	Fault error
 }
 
@@ -55,19 +55,19 @@ type Streamed struct {
 // StreamFunc reads the files as plain manifests, without holding their text.
 type StreamFunc func(context.Context) (Streamed, error)
 
-// inputs are the sources by the way in which they are rendered.
-type inputs struct {
+// sourcesByForm groups the sources by how they are rendered.
+type sourcesByForm struct {
 	// paths are read again from disk.
 	paths []string
-	// archives are revisions of their own.
+	// archives are unpacked, and each is rendered like a repository of its own.
 	archives []*Source
-	// streams are known only by the objects that they gave.
+	// streams cannot be read again, so only their parsed objects are used.
 	streams []*Source
 }
 
-// classify gives each source its one way of being rendered, or refuses it.
-func (s Streamed) classify() (inputs, error) {
-	var out inputs
+// classify groups the sources. It fails for one that needs rendering and cannot be rendered.
+func (s Streamed) classify() (sourcesByForm, error) {
+	var out sourcesByForm
 	for _, source := range s.Sources {
 		switch source.Form {
 		case Path:
@@ -75,7 +75,7 @@ func (s Streamed) classify() (inputs, error) {
 		case ArchiveFile, PipedArchive:
 			out.archives = append(out.archives, source)
 		case LargePipedArchive:
-			if source.Unrendered || slices.ContainsFunc(s.objectsOf(source), deliversOthers) {
+			if source.Unrendered || slices.ContainsFunc(s.objectsOf(source), isUnitToRender) {
 				return out, manifest.Errorf(model.Position{File: source.Name},
 					"the archive has to be rendered, and the limit for that is %d MiB from a pipe: save it, and name the file", MaxPipedArchive>>20)
 			}

@@ -9,20 +9,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// history is the first-parent commits before a base, newest first.
-type history struct {
-	base    *render.Graph
-	commits []string
-	// end is the result for a unit that builds in none of the commits.
-	end     Search
-	partial bool
-	trees   *revision.Commits
-	graphs  map[string]*render.Graph
-	// searched are the units of those graphs whose own last build was looked for.
+// buildHistory searches the first-parent commits before a base, newest first, for the last commit at
+// which a broken unit (a chart, Kustomization or the like) still built.
+type buildHistory struct {
+	base             *render.Graph
+	commits          []string
+	resultIfNotFound Search
+	isPartialClone   bool
+	trees            *revision.Commits
+	graphs           map[string]*render.Graph
+	// searched are the dependencies whose own last build was already searched for.
 	searched []*render.Unit
 }
 
-// lastBuild is the result for one unit. Only search is set unless that is Found.
+// lastBuild is the result for one unit. The other fields are set only if search is Found.
 type lastBuild struct {
 	search Search
 	commit string
@@ -30,7 +30,7 @@ type lastBuild struct {
 	inputs []string
 }
 
-func openHistory(base *render.Graph, ref string) (*history, error) {
+func openBuildHistory(base *render.Graph, ref string) (*buildHistory, error) {
 	ctx := base.Context()
 	repository := git.Repository{Dir: base.GitDir}
 	commits, err := repository.FirstParents(ctx, ref, SearchLimit)
@@ -45,27 +45,27 @@ func openHistory(base *render.Graph, ref string) (*history, error) {
 		end = CloneEnds
 	}
 
-	return &history{
-		base: base, commits: commits, end: end, partial: repository.Partial(ctx),
+	return &buildHistory{
+		base: base, commits: commits, resultIfNotFound: end, isPartialClone: repository.Partial(ctx),
 		trees: revision.OpenCommits(ctx, base.GitDir), graphs: map[string]*render.Graph{},
 	}, nil
 }
 
-// graph returns the units of the commit at an index, nil where the history ends.
-func (h *history) graph(at int) (*render.Graph, error) {
-	if at >= len(h.commits) {
+// graphAt returns the units of commits[index], or nil where the history ends.
+func (h *buildHistory) graphAt(index int) (*render.Graph, error) {
+	if index >= len(h.commits) {
 		return nil, nil
 	}
-	commit := h.commits[at]
+	commit := h.commits[index]
 	if g := h.graphs[commit]; g != nil {
 		return g, nil
 	}
 
 	// A file that the clone lacks would look like one that does not build.
 	repository := git.Repository{Dir: h.base.GitDir}
-	if h.partial && !repository.HasFiles(h.base.Context(), commit) {
-		h.commits = h.commits[:at]
-		h.end = CloneEnds
+	if h.isPartialClone && !repository.HasFiles(h.base.Context(), commit) {
+		h.commits = h.commits[:index]
+		h.resultIfNotFound = CloneEnds
 		return nil, nil
 	}
 
@@ -81,13 +81,13 @@ func (h *history) graph(at int) (*render.Graph, error) {
 	return g, nil
 }
 
-// restore gives units of a graph the output of their last build, going back from the commit at an
-// index. It returns a result for each unit.
-func (h *history) restore(g *render.Graph, units []*render.Unit, from int) ([]lastBuild, error) {
-	ended := map[*render.Unit]lastBuild{}
+// restore replaces the output of each unit with that of its last build, searching from
+// commits[startIndex]. It returns a result for each unit.
+func (h *buildHistory) restore(g *render.Graph, units []*render.Unit, startIndex int) ([]lastBuild, error) {
+	builds := map[*render.Unit]lastBuild{}
 	failing := units
-	for at := from; len(failing) > 0; at++ {
-		earlier, err := h.graph(at)
+	for at := startIndex; len(failing) > 0; at++ {
+		earlier, err := h.graphAt(at)
 		if err != nil {
 			return nil, err
 		}
@@ -103,18 +103,18 @@ func (h *history) restore(g *render.Graph, units []*render.Unit, from int) ([]la
 			return nil, err
 		}
 
-		var still []*render.Unit
+		var stillFailing []*render.Unit
 		for i, result := range results {
 			switch result.Build {
 			case render.Failed:
-				still = append(still, failing[i])
+				stillFailing = append(stillFailing, failing[i])
 			case render.Absent:
-				ended[failing[i]] = lastBuild{search: NeverBuilt}
+				builds[failing[i]] = lastBuild{search: NeverBuilt}
 			case render.Built:
-				ended[failing[i]] = lastBuild{search: Found, commit: h.commits[at], graph: earlier, inputs: result.Inputs}
+				builds[failing[i]] = lastBuild{search: Found, commit: h.commits[at], graph: earlier, inputs: result.Inputs}
 			}
 		}
-		failing = still
+		failing = stillFailing
 
 		if g == h.base {
 			delete(h.graphs, h.commits[at]) // no search comes back to it
@@ -122,14 +122,14 @@ func (h *history) restore(g *render.Graph, units []*render.Unit, from int) ([]la
 	}
 
 	for _, u := range failing {
-		ended[u] = lastBuild{search: h.end}
+		builds[u] = lastBuild{search: h.resultIfNotFound}
 	}
-	return lists.Map(units, func(u *render.Unit) lastBuild { return ended[u] }), nil
+	return lists.Map(units, func(u *render.Unit) lastBuild { return builds[u] }), nil
 }
 
-// restoreDependencies restores the parents and suppliers of units that fail in an earlier commit too.
-// The units had the definitions and values from the last build of those, not from that commit.
-func (h *history) restoreDependencies(earlier *render.Graph, units []*render.Unit, at int) error {
+// restoreDependencies restores the parents of the units, and the units that supply their values, if
+// those fail in the earlier commit too. The cluster had their last build, not that commit.
+func (h *buildHistory) restoreDependencies(earlier *render.Graph, units []*render.Unit, at int) error {
 	for {
 		failing, err := render.FailingDependencies(earlier, units)
 		if err != nil {
@@ -148,6 +148,6 @@ func (h *history) restoreDependencies(earlier *render.Graph, units []*render.Uni
 	}
 }
 
-func (h *history) wasSearched(u *render.Unit) bool {
+func (h *buildHistory) wasSearched(u *render.Unit) bool {
 	return slices.ContainsFunc(h.searched, func(other *render.Unit) bool { return render.SameUnit(other, u) })
 }

@@ -16,11 +16,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Load reads and renders one side. Input that needs no rendering is only streamed, so
-// dumps of any size stay cheap.
+// Load reads and renders one side (base or head) of a change. Input that needs no rendering is only
+// streamed, so dumps of any size stay cheap.
 func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 	if in.Kustomize != "" {
-		side, err := load(ctx, o, in, inputs{paths: []string{in.Kustomize}})
+		side, err := discoverUnits(ctx, o, in, sourcesByForm{paths: []string{in.Kustomize}})
 		if err != nil {
 			return nil, err
 		}
@@ -31,47 +31,50 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 	if err != nil {
 		return nil, err
 	}
-	named, err := streamed.classify()
+	sources, err := streamed.classify()
 	if err != nil {
 		return nil, err
 	}
-	plain := &Side{Plain: streamed.Objects, markedPipes: streamed.markedPipes(named.streams)}
-	needsRendering := streamed.Unrendered || namesRelease(named.paths, in.Releases)
+
+	plain := &Side{Plain: streamed.Objects, trackedPipes: streamed.trackedPipes(sources.streams)}
+	needsRendering := streamed.Unrendered || includesReleaseFile(sources.paths, in.Releases)
 	if in.Variables != nil && definesUnits(streamed.Objects) {
 		needsRendering = true
 	}
+
 	if !needsRendering {
-		if err := firstFault(named.archives); err != nil {
+		if err := firstFault(sources.archives); err != nil {
 			return nil, err
 		}
-		if !in.Context || !mayBeDelivered(ctx, named.paths) {
+		if !in.Context || !isInLargerRepository(ctx, sources.paths) {
 			return plain, nil
 		}
 	}
 
-	side, err := load(ctx, o, in, named)
+	side, err := discoverUnits(ctx, o, in, sources)
 	if err != nil {
 		return nil, err
 	}
-	if !needsRendering && !slices.ContainsFunc(side.Selected(), isRendered) {
-		return plain, nil // nothing around the named folders delivers them
+	if !needsRendering && !slices.ContainsFunc(side.Selected(), needsBuild) {
+		return plain, nil // no unit elsewhere in the repository delivers the named folders
 	}
-	if len(named.streams) > 0 {
-		piped, err := fromObjects(ctx, o, streamed.objectsOf(named.streams...))
+	if len(sources.streams) > 0 {
+		piped, err := fromObjects(ctx, o, streamed.objectsOf(sources.streams...))
 		if err != nil {
 			return nil, err
 		}
 		if len(side.Graphs) == 0 {
 			piped.Graphs[0].Stats = streamed.Objects.Stats()
 		}
-		side.Graphs, side.markedPipes = append(side.Graphs, piped.Graphs...), plain.markedPipes
+		side.Graphs = append(side.Graphs, piped.Graphs...)
+		side.trackedPipes = plain.trackedPipes
 	}
 	return side, side.Render(isSelected)
 }
 
 func isSelected(u *render.Unit) bool { return u.Selected }
 
-func isRendered(u *render.Unit) bool { return u.Kind != string(discover.Manifests) }
+func needsBuild(u *render.Unit) bool { return u.Kind != string(discover.Manifests) }
 
 // FromSnapshot makes a side of objects that belong to no repository.
 func FromSnapshot(ctx context.Context, o Options, s *model.Snapshot) (*Side, error) {
@@ -90,52 +93,53 @@ func fromObjects(ctx context.Context, o Options, objects []*model.Object) (*Side
 	return side, side.Render(func(*render.Unit) bool { return true })
 }
 
-// definesUnits reports whether manifests deliver others.
+// definesUnits reports whether the manifests include a unit, such as a HelmRelease, that must be rendered.
 func definesUnits(s *model.Snapshot) bool {
 	kinds := lists.Filter(s.Kinds(), manifest.DefinesUnit)
-	return len(kinds) > 0 && slices.ContainsFunc(s.Every(kinds...), deliversOthers)
+	return len(kinds) > 0 && slices.ContainsFunc(s.Every(kinds...), isUnitToRender)
 }
 
-// deliversOthers is false for a unit in a dump, which has the delivered objects already.
-func deliversOthers(o *model.Object) bool {
+// isUnitToRender is false for a unit in a dump, because the dump already has the delivered objects.
+func isUnitToRender(o *model.Object) bool {
 	return manifest.IsUnit(o) && !ownership.Stored(o)
 }
 
-// mayBeDelivered reports whether a named folder is a tracked part of a larger repository.
-func mayBeDelivered(ctx context.Context, names []string) bool {
+// isInLargerRepository reports whether a named folder is a tracked part of a git repository, whose
+// other units may deliver it.
+func isInLargerRepository(ctx context.Context, names []string) bool {
 	locations, _ := locate(lists.Filter(names, isDir)) // the folders were just read
 	return slices.ContainsFunc(locations, func(l *location) bool {
-		if !l.git || slices.Contains(l.paths(), ".") {
+		if !l.isGit || slices.Contains(l.paths(), ".") {
 			return false
 		}
-		tracked, _ := git.Run(ctx, l.top, append([]string{"ls-files", "--"}, l.paths()...)...)
+		tracked, _ := git.Run(ctx, l.root, append([]string{"ls-files", "--"}, l.paths()...)...)
 		return tracked != ""
 	})
 }
 
-func load(ctx context.Context, o Options, in Input, named inputs) (*Side, error) {
+func discoverUnits(ctx context.Context, o Options, in Input, sources sourcesByForm) (*Side, error) {
 	side := new(Side)
-	for _, archive := range named.archives {
+	for _, archive := range sources.archives {
 		content, err := archive.unpack()
 		if err != nil {
 			return nil, manifest.Errorf(model.Position{File: archive.Name}, "%v", err)
 		}
-		if err := side.add(ctx, o.Renderer(), in.unpacked(content, path.Clean(filepath.ToSlash(archive.Name)))); err != nil {
+		if err := side.addGraph(ctx, o.Renderer(), in.unpackedInput(content, path.Clean(filepath.ToSlash(archive.Name)))); err != nil {
 			return nil, err
 		}
 	}
-	locations, err := locate(named.paths)
+	locations, err := locate(sources.paths)
 	if err != nil {
 		return nil, err
 	}
 	for _, l := range locations {
-		if err := l.expand(revision.Directory(l.top)); err != nil {
+		if err := l.expandGlobs(revision.Directory(l.root)); err != nil {
 			return nil, err
 		}
 		if in.Kustomize != "" && !isDir(in.Kustomize) {
 			return nil, manifest.Errorf(model.Position{File: in.Kustomize}, "not a directory")
 		}
-		if err := side.add(ctx, l.renderer(ctx, o), l.describe(in, l.current(ctx, in))); err != nil {
+		if err := side.addGraph(ctx, l.newRenderer(ctx, o), l.renderInput(in, l.treeOnDisk(ctx, in))); err != nil {
 			return nil, err
 		}
 	}
@@ -149,21 +153,22 @@ func (s *Source) unpack() (*revision.Tree, error) {
 	return revision.ArchiveFile(s.Name)
 }
 
-// current is the location as it is on disk. Around the named paths, what git ignores is left out.
-func (l *location) current(ctx context.Context, in Input) *revision.Tree {
-	if !l.git {
-		return revision.Directory(l.top, l.paths()...)
+// treeOnDisk returns the files of the location. Outside of the named paths, it omits what git ignores.
+func (l *location) treeOnDisk(ctx context.Context, in Input) *revision.Tree {
+	if !l.isGit {
+		return revision.Directory(l.root, l.paths()...)
 	}
 	if in.Context && in.Kustomize == "" {
-		if t, err := revision.WorkTree(ctx, l.top, l.paths()...); err == nil {
+		if t, err := revision.WorkTree(ctx, l.root, l.paths()...); err == nil {
 			return t
 		}
 	}
-	return revision.Directory(l.top)
+	return revision.Directory(l.root)
 }
 
-func (s *Side) add(ctx context.Context, r *render.Renderer, in render.Input) error {
+func (s *Side) addGraph(ctx context.Context, r *render.Renderer, in render.Input) error {
 	g, err := r.Graph(ctx, in)
-	s.Graphs, s.ctx = append(s.Graphs, g), ctx
+	s.Graphs = append(s.Graphs, g)
+	s.ctx = ctx
 	return err
 }

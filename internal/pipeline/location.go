@@ -21,16 +21,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// location is a git work tree, or the disk, with the paths that the user named in it.
+// location is a git work tree, or the whole file system, with the paths that the user named in it.
 type location struct {
-	// top is the absolute root, and cwd the working directory as a path from it.
-	top, cwd string
-	git      bool
-	named    []namedPath
+	// root is absolute, and cwd is the working directory relative to it.
+	root, cwd string
+	isGit     bool
+	named     []namedPath
 }
 
-// namedPath is a path as the user typed it, and as the tree has it.
-type namedPath struct{ typed, inside string }
+// namedPath is a path as the user typed it, and relative to the location's root.
+type namedPath struct{ typed, fromRoot string }
 
 // locate groups paths by repository. They need not exist.
 func locate(names []string) ([]*location, error) {
@@ -44,12 +44,13 @@ func locate(names []string) ([]*location, error) {
 		if err != nil {
 			return nil, err
 		}
-		top, git := findTop(abs)
-		i := slices.IndexFunc(out, func(l *location) bool { return l.top == top })
+		root, isGit := findRoot(abs)
+		i := slices.IndexFunc(out, func(l *location) bool { return l.root == root })
 		if i < 0 {
-			i, out = len(out), append(out, &location{top: top, cwd: relative(top, cwd), git: git})
+			i = len(out)
+			out = append(out, &location{root: root, cwd: relative(root, cwd), isGit: isGit})
 		}
-		out[i].named = append(out[i].named, namedPath{path.Clean(filepath.ToSlash(name)), relative(top, abs)})
+		out[i].named = append(out[i].named, namedPath{path.Clean(filepath.ToSlash(name)), relative(root, abs)})
 	}
 	return out, nil
 }
@@ -57,7 +58,7 @@ func locate(names []string) ([]*location, error) {
 // SameRepository reports whether all paths are in one git work tree.
 func SameRepository(names ...string) bool {
 	locations, err := locate(names)
-	return err == nil && len(locations) == 1 && locations[0].git
+	return err == nil && len(locations) == 1 && locations[0].isGit
 }
 
 func relative(from, to string) string {
@@ -70,14 +71,15 @@ func relative(from, to string) string {
 // realPath resolves the links in the part of a path that exists.
 func realPath(name string) (string, error) {
 	abs, err := filepath.Abs(name)
-	if resolved, missing := filepath.EvalSymlinks(abs); err != nil || missing == nil || filepath.Dir(abs) == abs {
+	resolved, resolveErr := filepath.EvalSymlinks(abs)
+	if err != nil || resolveErr == nil || filepath.Dir(abs) == abs {
 		return cmp.Or(resolved, abs), err
 	}
 	dir, err := realPath(filepath.Dir(abs))
 	return filepath.Join(dir, filepath.Base(abs)), err
 }
 
-func findTop(dir string) (top string, git bool) {
+func findRoot(dir string) (root string, isGit bool) {
 	for ; ; dir = filepath.Dir(dir) {
 		if _, err := os.Stat(filepath.Join(dir, ".git")); err == nil || filepath.Dir(dir) == dir {
 			return dir, err == nil
@@ -86,28 +88,28 @@ func findTop(dir string) (top string, git bool) {
 }
 
 func (l *location) paths() []string {
-	return lists.Map(l.named, func(p namedPath) string { return p.inside })
+	return lists.Map(l.named, func(p namedPath) string { return p.fromRoot })
 }
 
-// expand replaces globs with what they match in any of the trees.
-func (l *location) expand(trees ...*revision.Tree) error {
+// expandGlobs replaces globs with what they match in any of the trees.
+func (l *location) expandGlobs(trees ...*revision.Tree) error {
 	var named []namedPath
 	for _, p := range l.named {
-		if slices.ContainsFunc(trees, func(t *revision.Tree) bool { return t.Exists(p.inside) }) || isDir(p.typed) {
+		if slices.ContainsFunc(trees, func(t *revision.Tree) bool { return t.Exists(p.fromRoot) }) || isDir(p.typed) {
 			named = append(named, p)
 			continue
 		}
 		typed, _ := doublestar.SplitPattern(p.typed)
-		inside, _ := doublestar.SplitPattern(p.inside)
+		fromRoot, _ := doublestar.SplitPattern(p.fromRoot)
 		matches := lists.Set(lists.Concat(trees, func(t *revision.Tree) []string {
-			found, _ := doublestar.Glob(t, p.inside, doublestar.WithNoHidden()) // a bad pattern matches nothing
+			found, _ := doublestar.Glob(t, p.fromRoot, doublestar.WithNoHidden()) // a bad pattern matches nothing
 			return found
 		}))
 		if len(matches) == 0 {
 			return &manifest.Error{Position: model.Position{File: p.typed}, Problem: "no such file or directory", Err: fs.ErrNotExist}
 		}
 		for _, match := range matches {
-			named = append(named, namedPath{path.Join(typed, relative(inside, match)), match})
+			named = append(named, namedPath{path.Join(typed, relative(fromRoot, match)), match})
 		}
 	}
 	l.named = named
@@ -119,82 +121,86 @@ func isDir(name string) bool {
 	return err == nil && info.IsDir()
 }
 
-// input describes one of two revisions to the renderer. A submodule that is not checked out
-// is a unit wherever it lies, and is selected as soon as another unit looks into it.
-func (l *location) input(in Input, t *revision.Tree) render.Input {
-	out := l.describe(in, t)
+// revisionInput is renderInput for one of two compared revisions. It adds each submodule that is not
+// checked out, which becomes selected as soon as another unit reads from it.
+func (l *location) revisionInput(in Input, t *revision.Tree) render.Input {
+	out := l.renderInput(in, t)
 	out.Paths = append(out.Paths, slices.DeleteFunc(t.Submodules(), out.Ignored)...)
 	named := out.Selected
 	out.Selected = func(name string) bool { return t.Needed(name) || named(name) }
 	return out
 }
 
-// describe describes a tree of this location to the renderer.
-func (l *location) describe(in Input, t *revision.Tree) render.Input {
+// renderInput returns the renderer's input for a tree of this location.
+func (l *location) renderInput(in Input, t *revision.Tree) render.Input {
 	typed := map[string]string{}
 	for _, p := range l.named {
-		typed[p.inside] = p.typed
+		typed[p.fromRoot] = p.typed
 	}
-	// below finds the nearest named path around a name, and the rest of the name.
-	below := func(name string) (around, rest string, ok bool) {
+	// splitAtNamedPath returns the nearest named path above name, as typed, and the rest of name.
+	splitAtNamedPath := func(name string) (prefix, rest string, ok bool) {
 		for end := len(name); end > 0; end = strings.LastIndexByte(name[:end], '/') {
-			if around, ok = typed[name[:end]]; ok {
-				return around, cmp.Or(strings.TrimPrefix(name[end:], "/"), "."), true
+			if prefix, ok = typed[name[:end]]; ok {
+				return prefix, cmp.Or(strings.TrimPrefix(name[end:], "/"), "."), true
 			}
 		}
-		around, ok = typed["."]
-		return around, name, ok
+		prefix, ok = typed["."]
+		return prefix, name, ok
 	}
-	out := in.render(t)
-	out.Paths, out.Roots, out.Releases = l.paths(), l.roots(t), l.releases(in.Releases)
+
+	out := in.commonRenderInput(t)
+	out.Paths = l.paths()
+	out.Roots = l.sourceRoots(t)
+	out.Releases = l.releasesInside(in.Releases)
 	out.Selected = func(name string) bool {
-		_, rest, ok := below(name)
+		_, rest, ok := splitAtNamedPath(name)
+		// Without Recursive, only a named path and the files directly in it are selected.
 		return ok && (in.Recursive || !strings.Contains(rest, "/") && (rest == "." || !t.IsDir(name)))
 	}
 	out.Ignored = func(name string) bool {
-		_, rest, _ := below(name)
+		_, rest, _ := splitAtNamedPath(name)
 		return in.Ignored(rest)
 	}
 	out.Display = func(name string) string {
-		switch around, rest, ok := below(name); {
-		case ok && around == "." || name == "":
+		switch prefix, rest, ok := splitAtNamedPath(name); {
+		case ok && prefix == "." || name == "":
 			return rest
 		case ok:
-			return path.Join(around, rest)
+			return path.Join(prefix, rest)
 		case filepath.IsAbs(l.named[0].typed):
-			return filepath.ToSlash(filepath.Join(l.top, name))
+			return filepath.ToSlash(filepath.Join(l.root, name))
 		}
-		return relative(filepath.Join(l.top, l.cwd), filepath.Join(l.top, name))
+		return relative(filepath.Join(l.root, l.cwd), filepath.Join(l.root, name))
 	}
 	if in.Kustomize != "" {
-		out.Kustomization = l.named[0].inside
-	} else if l.git && in.Context {
+		out.Kustomization = l.named[0].fromRoot
+	} else if l.isGit && in.Context {
 		out.Paths = append(out.Paths, ".")
 	}
 	return out
 }
 
-func (in Input) render(t *revision.Tree) render.Input {
+func (in Input) commonRenderInput(t *revision.Tree) render.Input {
 	return render.Input{Tree: t, Variables: in.Variables, Secret: in.Secret, Values: in.Values, Lookup: in.Lookup, NoteURL: in.NoteURL, Ignored: in.Ignored}
 }
 
-// roots are the folders that may be the root of the repository that Flux or Argo CD reads.
-func (l *location) roots(t *revision.Tree) []string {
+// sourceRoots are the folders that may be the root of the repository that Flux or Argo CD reads.
+func (l *location) sourceRoots(t *revision.Tree) []string {
 	dirs := append([]string{}, lists.Filter(l.paths(), t.IsDir)...)
 	if slices.ContainsFunc(dirs, func(dir string) bool { return revision.Within(dir, l.cwd) }) && l.cwd != "." {
 		dirs = append(dirs, l.cwd)
 	}
-	if l.git {
+	if l.isGit {
 		dirs = append([]string{"."}, dirs...)
 	}
 	return slices.Compact(dirs)
 }
 
-func (l *location) renderer(ctx context.Context, o Options) *render.Renderer {
+func (l *location) newRenderer(ctx context.Context, o Options) *render.Renderer {
 	r := o.Renderer()
-	if l.git {
-		r.GitDir = l.top
-		remotes, _ := git.Run(ctx, l.top, "config", "--get-regexp", `^remote\..*\.url$`) // it fails if there is none
+	if l.isGit {
+		r.GitDir = l.root
+		remotes, _ := git.Run(ctx, l.root, "config", "--get-regexp", `^remote\..*\.url$`) // it fails if there is none
 		for line := range strings.Lines(remotes) {
 			if _, url, _ := strings.Cut(strings.TrimSpace(line), " "); fetch.Host(url) != "" {
 				r.RemoteURLs = append(r.RemoteURLs, fetch.NormalizeURL(url))
@@ -204,14 +210,14 @@ func (l *location) renderer(ctx context.Context, o Options) *render.Renderer {
 	return r
 }
 
-// takeArchives removes the named archives, each of which is a revision of its own.
+// takeArchives removes the archives from the named paths and returns them, as they are rendered separately.
 func (l *location) takeArchives() []namedPath {
 	var archives, others []namedPath
 	for _, p := range l.named {
 		switch {
 		case isDir(p.typed):
 			others = append(others, p)
-		case revision.IsArchive(p.inside), revision.HoldsArchive(p.typed):
+		case revision.IsArchive(p.fromRoot), revision.HoldsArchive(p.typed):
 			archives = append(archives, p)
 		default:
 			others = append(others, p)
@@ -221,11 +227,11 @@ func (l *location) takeArchives() []namedPath {
 	return archives
 }
 
-// archive describes an archive in a tree to the renderer. One that the tree lacks is empty.
-func (in Input) archive(t *revision.Tree, p namedPath) (render.Input, error) {
+// archiveInput returns the renderer's input for an archive in a tree. A missing archive counts as empty.
+func (in Input) archiveInput(t *revision.Tree, p namedPath) (render.Input, error) {
 	content := revision.FromFiles(nil)
-	if t.Exists(p.inside) {
-		data, err := t.ReadFile(p.inside)
+	if t.Exists(p.fromRoot) {
+		data, err := t.ReadFile(p.fromRoot)
 		if err == nil {
 			content, err = revision.Archive(data)
 		}
@@ -233,11 +239,11 @@ func (in Input) archive(t *revision.Tree, p namedPath) (render.Input, error) {
 			return render.Input{}, manifest.Errorf(model.Position{File: p.typed}, "%v", err)
 		}
 	}
-	return in.unpacked(content, p.typed), nil
+	return in.unpackedInput(content, p.typed), nil
 }
 
-func (in Input) unpacked(content *revision.Tree, archive string) render.Input {
-	out := in.render(content)
+func (in Input) unpackedInput(content *revision.Tree, archive string) render.Input {
+	out := in.commonRenderInput(content)
 	out.Paths, out.Roots = []string{"."}, []string{"."}
 	if entries, err := content.ReadDir("."); err == nil && len(entries) == 1 && entries[0].IsDir() {
 		out.Roots = []string{entries[0].Name(), "."}

@@ -13,70 +13,76 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
+// machineContent marks a unit (a chart, Kustomization or the like) that may contain Clusters, pools or
+// templates.
 const machineContent = manifest.Clusters | manifest.Machines
 
-// evidentlyNeeded selects the units whose inputs only one side has, with the classes that
+// initiallyNeeded selects the units whose inputs differ between the sides, and the ClusterClasses that
 // their Clusters may use. Starting with those usually saves two rounds of comparison.
-func (r *Revisions) evidentlyNeeded() func(*render.Unit) bool {
+func (r *Revisions) initiallyNeeded() func(*render.Unit) bool {
 	head := r.Head.Units()
-	surplus := make(map[string]int, len(head))
+	// headMinusBase is not zero for a digest that one side has more often than the other.
+	headMinusBase := make(map[string]int, len(head))
 	for sign, units := range map[int][]*render.Unit{1: head, -1: r.Base.Units()} {
 		for _, u := range units {
-			surplus[u.Digest] += sign
+			headMinusBase[u.Digest] += sign
 		}
 	}
-	changed := func(u *render.Unit) bool { return u.Selected && surplus[u.Digest] != 0 }
-	clusters := slices.ContainsFunc(head, func(u *render.Unit) bool { return changed(u) && u.Content == manifest.Clusters })
-	return func(u *render.Unit) bool { return changed(u) || clusters && u.Content == manifest.Machines }
+	changed := func(u *render.Unit) bool { return u.Selected && headMinusBase[u.Digest] != 0 }
+	changesClusters := slices.ContainsFunc(head, func(u *render.Unit) bool { return changed(u) && u.Content == manifest.Clusters })
+	return func(u *render.Unit) bool { return changed(u) || changesClusters && u.Content == manifest.Machines }
 }
 
-// needed lists the pending units that the answer depends on, on both sides. It asks for
-// little at first, and is called again with the result.
-func (c *Change) needed() []*render.Unit {
+// unitsToRenderNext lists the pending (not yet rendered) units of both sides that the verdict depends
+// on. It returns the most urgent group only, and is called again once that is rendered.
+func (c *Change) unitsToRenderNext() []*render.Unit {
 	units := slices.Concat(c.Units.Head, c.Units.Base)
-	if changed := pending(units, changedInScope); len(changed) > 0 {
+	if changed := pendingUnits(units, mustBeCompared); len(changed) > 0 {
 		return changed
 	}
-	if changed := pending(units, func(u *target.Unit) bool { return touched(u) && u.Content != 0 }); len(changed) > 0 {
+	if changed := pendingUnits(units, func(u *target.Unit) bool { return unitOrDeliveryChanges(u) && u.Content != 0 }); len(changed) > 0 {
 		return changed
 	}
-	if postponed := pending(units, func(u *target.Unit) bool { return u.Postponed() }); len(postponed) > 0 && c.mayReachOtherRepositories(units) {
+	// A postponed unit's source is not downloaded yet.
+	if postponed := pendingUnits(units, func(u *target.Unit) bool { return u.Postponed() }); len(postponed) > 0 && c.mayReachOtherRepositories(units) {
 		return postponed
 	}
-	// Whether a pin holds or an upgrade finishes depends on a controller's release, which any unit may install.
+	// Whether a pool's own version (its pin) is honored, or an upgrade finishes, depends on a
+	// controller's release, which any unit may install.
 	if slices.ContainsFunc(c.outcomes, dependsOnRelease) {
-		if rest := c.mayInstallControllers(units); len(rest) > 0 {
+		if rest := c.possibleControllerUnits(units); len(rest) > 0 {
 			return rest
 		}
 	}
-	return c.neededContext(units)
+	return c.unchangedUnitsToRender(units)
 }
 
-// mayInstallControllers lists the pending units that may show a controller's release. A new minor is
-// an everyday change, so for that alone the texts of a chart can rule it out.
-func (c *Change) mayInstallControllers(units []*target.Unit) []*render.Unit {
-	rest := pending(units, func(*target.Unit) bool { return true })
+// possibleControllerUnits lists the pending units that may install a controller. A new Kubernetes minor
+// is a frequent change, so for that alone, units whose text names no machine API are skipped.
+func (c *Change) possibleControllerUnits(units []*target.Unit) []*render.Unit {
+	candidates := pendingUnits(units, func(*target.Unit) bool { return true })
 	needsAll := slices.ContainsFunc(c.outcomes, changesPinnedCluster) || slices.ContainsFunc(c.outcomes, needsControlPlaneRelease)
 	if !needsAll && shortcut.Allowed() {
-		rest = c.withoutUnrelated(rest)
+		candidates = c.withoutUnrelated(candidates)
 	}
-	return c.withoutAddOns(rest)
+	return c.withoutAddOns(candidates)
 }
 
-func pending(units []*target.Unit, wanted func(*target.Unit) bool) []*render.Unit {
+func pendingUnits(units []*target.Unit, wanted func(*target.Unit) bool) []*render.Unit {
 	return lists.Pick(units, func(u *target.Unit) (*render.Unit, bool) { return u.Unit, u.Pending && wanted(u) })
 }
 
-// changedInScope is also true for a unit whose other side is rendered: its objects would look deleted or new.
-func changedInScope(u *target.Unit) bool {
+// mustBeCompared reports whether a unit is selected and differs, or is already rendered on the other
+// side, where its objects would otherwise look deleted or new.
+func mustBeCompared(u *target.Unit) bool {
 	if u.Peer != nil && !u.Peer.Pending {
 		return true
 	}
-	return u.InScope() && touched(u)
+	return u.InScope() && unitOrDeliveryChanges(u)
 }
 
-// isWrapper reports whether an object embeds manifests, whose users may be in any unit.
-func isWrapper(o *apply.Outcome) bool {
+// embedsManifests reports whether an object contains other manifests, whose users may be in any unit.
+func embedsManifests(o *apply.Outcome) bool {
 	return slices.ContainsFunc(o.Desired, kinds.Embeds) || slices.ContainsFunc(o.Old, kinds.Embeds)
 }
 
@@ -110,12 +116,13 @@ func needsControlPlaneRelease(o *apply.Outcome) bool {
 	return len(o.Old) == 0 || !install.SameControlPlaneVersion(o.Old[0], o.Desired[0])
 }
 
-// touched reports whether a unit, or the way in which it is applied, differs between the sides.
-func touched(u *target.Unit) bool {
+// unitOrDeliveryChanges reports whether a unit, its definition or that of an ancestor differs from its
+// Peer on the other side.
+func unitOrDeliveryChanges(u *target.Unit) bool {
 	switch {
-	case u.Changed(), u.Endangered != "":
+	case u.Changed(), u.DeletionRisk != "":
 		return true
-	case u.Home != u.Peer.Home, u.Incidental != u.Peer.Incidental:
+	case u.Home != u.Peer.Home, u.Incidental != u.Peer.Incidental: // it moves, or files that it hardly reads change
 		return true
 	}
 	for ; u != nil && u.Definition != nil; u = u.Owner {

@@ -351,7 +351,7 @@ func TestWhenAUnitCountsAsTouched(t *testing.T) {
 		"its inputs change":                  {func(u *target.Unit) { u.Digest = "other" }, true},
 		"a file beside its inputs changes":   {func(u *target.Unit) { u.Incidental = "other" }, true},
 		"it moves to another home":           {func(u *target.Unit) { u.Home = "other" }, true},
-		"its objects may be deleted":         {func(u *target.Unit) { u.Endangered = "its parent is removed" }, true},
+		"its objects may be deleted":         {func(u *target.Unit) { u.DeletionRisk = "its parent is removed" }, true},
 		"its definition changes":             {func(u *target.Unit) { u.Definition = definition("prune: false") }, true},
 		"its parent's definition changes":    {func(u *target.Unit) { u.Owner.Definition = definition("prune: false") }, true},
 		"it gets another parent":             {func(u *target.Unit) { u.Owner = pair() }, true},

@@ -11,17 +11,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// mayReachOtherRepositories reports whether the answer may depend on a source that is not
-// downloaded. Units that are defined there may read any file of this repository, and patch or
-// supply the units of this one. So the changes are listed for which it does not.
+// mayReachOtherRepositories reports whether the verdict may depend on a source that is not downloaded.
+// Units defined there may read any file of this repository, and patch or supply its units, so the
+// answer is true except for a few kinds of harmless changes.
 func (c *Change) mayReachOtherRepositories(units []*target.Unit) bool {
 	for _, file := range c.Files {
-		if !file.selfContained() {
+		if !file.affectsNoOtherUnit() {
 			return true
 		}
 	}
 	for _, u := range units {
-		if u.Definition == nil || !touched(u) {
+		if u.Definition == nil || !unitOrDeliveryChanges(u) {
 			continue
 		}
 		if u.LacksInput() {
@@ -35,13 +35,13 @@ func (c *Change) mayReachOtherRepositories(units []*target.Unit) bool {
 	return false
 }
 
-// selfContained reports whether a file is documentation, or holds only workloads and units. No
-// other unit takes its values, source or parameters from those.
-func (f ChangedFile) selfContained() bool {
+// affectsNoOtherUnit reports whether a file is documentation, or contains only workloads and unit
+// definitions. No other unit takes its values, source or parameters from those.
+func (f ChangedFile) affectsNoOtherUnit() bool {
 	if dir := path.Dir(f.name); f.head.Tree.Exists(dir) != f.base.Tree.Exists(dir) {
 		return false // an ApplicationSet may make an Application of each folder
 	}
-	if !render.MayRead(f.name) && !f.setsKeys() {
+	if !render.MayRead(f.name) && !f.changesValueKeys() {
 		return true
 	}
 	before, after := f.Manifests()
@@ -50,11 +50,12 @@ func (f ChangedFile) selfContained() bool {
 }
 
 var (
-	apiVersionLine = regexp.MustCompile(`(?m)^apiVersion: *["']?([\w./-]+)`)
-	plainUnits     = []model.GroupKind{manifest.Kustomization, manifest.HelmRelease, manifest.Application, manifest.ApplicationSet}
+	apiVersionLine  = regexp.MustCompile(`(?m)^apiVersion: *["']?([\w./-]+)`)
+	commonUnitKinds = []model.GroupKind{manifest.Kustomization, manifest.HelmRelease, manifest.Application, manifest.ApplicationSet}
 )
 
-// onlyWorkloadsAndUnits reads the text too, since the parser drops the kinds that no rule reads.
+// onlyWorkloadsAndUnits reports whether a file has only built-in kinds and unit definitions. It also
+// reads the text, since the parser drops the kinds that no rule reads.
 func onlyWorkloadsAndUnits(f *manifest.File, text []byte) bool {
 	if f == nil {
 		return len(text) == 0
@@ -64,7 +65,7 @@ func onlyWorkloadsAndUnits(f *manifest.File, text []byte) bool {
 		return false
 	}
 	for _, o := range f.Objects {
-		if !slices.Contains(plainUnits, o.GroupKind()) {
+		if !slices.Contains(commonUnitKinds, o.GroupKind()) {
 			return false
 		}
 	}

@@ -13,33 +13,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Two targets may be one management cluster, so they are judged together until something shows
-// that they are not. The rules, which docs/repositories.md states for users:
+// This file groups targets into scopes, which are evaluated one at a time. Two targets may be one
+// management cluster, so they share a scope until something shows that they are not:
 //
-//  1. Targets that have the same name for an object that rules read get a scope each (contestedNames).
-//  2. So do two clusters of which one has controllers and the other machines (controllers.go).
-//  3. Any other target joins the nearest scope around it, at last the outermost (scopeKeys.of).
-//  4. A scope reports its own objects, and sees others only as their context (visibility.go).
+//  1. Targets that define the same name for an object that rules read get a scope each.
+//  2. So do two different clusters of which one has controllers and the other machines (controllers.go).
+//  3. Any other target joins the nearest scope in a folder above it, or else the outermost scope.
+//  4. A scope reports its own objects, and sees others only as context (visibility.go).
 
-// outermost is the key of the scope outside of all environments, which always exists.
-var outermost target.Key
+// outermostScope is the key of the scope outside of all environments, which always exists.
+var outermostScope target.Key
 
-// namesakes are the outcomes of one name, one for each target that has it.
-type namesakes []*apply.Outcome
+// objectCopies are the outcomes of one object name, one for each target that defines it.
+type objectCopies []*apply.Outcome
 
-func (n namesakes) name() model.Reference { return n[0].Reference }
+func (n objectCopies) name() model.Reference { return n[0].Reference }
 
-// partition says which scope judges each target.
+// partition assigns each target to a scope.
 type partition struct {
-	names []namesakes
-	// keys are those of all scopes, and keysByNames those that the first rule alone would give.
-	keys, keysByNames *scopeKeys
-	sites             *sites
-	// machineSites are the targets with machines in each scope.
-	machineSites map[target.Key][]*site
-	// ambiguous has the contested names, and is true for those that several selected targets have.
+	objects []objectCopies
+	// keys identify all scopes, and keysByDuplicateNames those that rule 1 alone would give.
+	keys, keysByDuplicateNames *scopeKeys
+	targets                    *targetIndex
+	targetsWithMachines        map[target.Key][]*targetFacts
+	// ambiguous has a key for each duplicated name. The value is true if several selected targets define it.
 	ambiguous map[model.Reference]bool
-	// index is nil while only the outermost scope has been asked for.
+	// index is built when a scope other than the outermost needs it.
 	index *nameIndex
 }
 
@@ -47,22 +46,22 @@ type partition struct {
 func (c *Change) scopes() []*Scope {
 	p := newPartition(c.outcomes, c.Units)
 	keys := p.keys.sorted()
-	named := c.Units.Named
+	named := c.Units.ReportedKey
 	namedKeys := lists.Map(keys, named)
-	keysByNames := lists.Map(p.keysByNames.sorted(), named)
+	keysByNames := lists.Map(p.keysByDuplicateNames.sorted(), named)
 
 	var scopes []*Scope
 	for _, key := range keys {
 		s := p.newScope(c, key)
-		// Approvals store this name, so controllers do not change one that the first rule gives.
-		s.Folder = cmp.Or(label(named(p.keysByNames.of(key)), keysByNames), label(named(key), namedKeys))
-		s.narrow()
+		// Approvals store this name, so rule 2 must not change a name that rule 1 gives.
+		s.Folder = cmp.Or(scopeName(named(p.keysByDuplicateNames.scopeOf(key)), keysByNames), scopeName(named(key), namedKeys))
+		s.markAffectedAndUnreported()
 
-		reportsNothing := len(s.silent) == len(s.list)
-		if reportsNothing && key != outermost {
+		reportsNothing := len(s.unreported) == len(s.orderedOutcomes)
+		if reportsNothing && key != outermostScope {
 			continue
 		}
-		s.build(len(keysByNames) > 1)
+		s.buildSnapshots(len(keysByNames) > 1)
 		scopes = append(scopes, s)
 	}
 	return scopes
@@ -70,32 +69,32 @@ func (c *Change) scopes() []*Scope {
 
 func newPartition(outcomes []*apply.Outcome, units *target.Comparison) *partition {
 	p := &partition{
-		names:        lists.Groups(namesakes(outcomes), func(o *apply.Outcome) model.Reference { return o.Reference }),
-		sites:        findSites(outcomes, units),
-		machineSites: map[target.Key][]*site{},
-		ambiguous:    map[model.Reference]bool{},
+		objects:             lists.Groups(objectCopies(outcomes), func(o *apply.Outcome) model.Reference { return o.Reference }),
+		targets:             indexTargets(outcomes, units),
+		targetsWithMachines: map[target.Key][]*targetFacts{},
+		ambiguous:           map[model.Reference]bool{},
 	}
 
 	var separate []target.Key
-	for _, copies := range contestedNames(p.names, usedByHyperShift(outcomes)) {
-		p.ambiguous[copies.name()] = len(lists.Filter(copies, selected)) > 1
+	for _, copies := range duplicatedNames(p.objects, usedByHyperShift(outcomes)) {
+		p.ambiguous[copies.name()] = len(lists.Filter(copies, isInSelectedUnit)) > 1
 		for _, o := range copies {
 			separate = append(separate, o.Target)
 		}
 	}
-	p.keysByNames = newScopeKeys(separate)
-	p.keys = newScopeKeys(append(separate, p.sites.separateClusters()...))
+	p.keysByDuplicateNames = newScopeKeys(separate)
+	p.keys = newScopeKeys(append(separate, p.targets.separateClusters()...))
 
-	for _, s := range p.sites.withMachines {
-		scope := p.keys.of(s.key)
-		p.machineSites[scope] = append(p.machineSites[scope], s)
+	for _, s := range p.targets.withMachines {
+		scope := p.keys.scopeOf(s.key)
+		p.targetsWithMachines[scope] = append(p.targetsWithMachines[scope], s)
 	}
 	return p
 }
 
-// contestedNames lists the clusters, pools, templates and used objects that several targets have.
-func contestedNames(names []namesakes, used map[model.Reference]bool) []namesakes {
-	return lists.Filter(names, func(copies namesakes) bool {
+// duplicatedNames lists the clusters, pools, templates and used objects that several targets have.
+func duplicatedNames(names []objectCopies, used map[model.Reference]bool) []objectCopies {
+	return lists.Filter(names, func(copies objectCopies) bool {
 		if len(copies) < 2 {
 			return false
 		}
@@ -117,31 +116,31 @@ func usedByHyperShift(outcomes []*apply.Outcome) map[model.Reference]bool {
 	return used
 }
 
-// newScope collects what a scope sees, and silences what is not its own.
+// newScope collects the objects that a scope sees, and marks those of other scopes as not reported.
 func (p *partition) newScope(c *Change, key target.Key) *Scope {
 	s := &Scope{
-		change:    c,
-		ambiguous: p.ambiguous,
-		outcomes:  map[model.Reference]*apply.Outcome{},
-		silent:    map[model.Reference]bool{},
+		change:     c,
+		ambiguous:  p.ambiguous,
+		outcomes:   map[model.Reference]*apply.Outcome{},
+		unreported: map[model.Reference]bool{},
 	}
-	for _, copies := range p.relevantNames(key) {
+	for _, copies := range p.relevantObjects(key) {
 		o := p.visibleCopy(copies, key)
 		if o == nil {
 			continue
 		}
 
-		s.list = append(s.list, o)
+		s.orderedOutcomes = append(s.orderedOutcomes, o)
 		s.outcomes[o.Reference] = o
-		if p.keys.of(o.Target) != key || isMerged(o) {
-			s.silent[o.Reference] = true
+		if p.keys.scopeOf(o.Target) != key || isMerged(o) {
+			s.unreported[o.Reference] = true
 		}
 	}
 	return s
 }
 
-// label is the folder of a target, with its destination only if that is needed.
-func label(key target.Key, all []target.Key) string {
+// scopeName returns the folder of a target, with its destination if the folder alone is ambiguous.
+func scopeName(key target.Key, all []target.Key) string {
 	if slices.ContainsFunc(all, func(other target.Key) bool { return other != key && other.Folder == key.Folder }) {
 		return key.String()
 	}
@@ -151,26 +150,26 @@ func label(key target.Key, all []target.Key) string {
 // scopeKeys are the targets that have a scope of their own.
 type scopeKeys struct {
 	innermostFirst []target.Key
-	known          map[target.Key]target.Key
+	cache          map[target.Key]target.Key
 }
 
 func newScopeKeys(separate []target.Key) *scopeKeys {
 	keys := lists.Distinct(separate)
 	slices.SortStableFunc(keys, func(a, b target.Key) int { return len(b.Folder) - len(a.Folder) })
-	return &scopeKeys{innermostFirst: keys, known: map[target.Key]target.Key{}}
+	return &scopeKeys{innermostFirst: keys, cache: map[target.Key]target.Key{}}
 }
 
 // sorted lists all scopes by name.
 func (k *scopeKeys) sorted() []target.Key {
-	keys := lists.Distinct(append([]target.Key{outermost}, k.innermostFirst...))
+	keys := lists.Distinct(append([]target.Key{outermostScope}, k.innermostFirst...))
 	slices.SortFunc(keys, func(a, b target.Key) int { return strings.Compare(a.String(), b.String()) })
 	return keys
 }
 
-// of is the scope that judges a target: the nearest around it with its destination, else the
-// nearest around its folder, else the outermost.
-func (k *scopeKeys) of(t target.Key) target.Key {
-	if key, ok := k.known[t]; ok {
+// scopeOf returns the nearest scope above a target that has its destination, else the nearest above its
+// folder, else the outermost.
+func (k *scopeKeys) scopeOf(t target.Key) target.Key {
+	if key, ok := k.cache[t]; ok {
 		return key
 	}
 
@@ -178,7 +177,7 @@ func (k *scopeKeys) of(t target.Key) target.Key {
 	if !found {
 		key, _ = k.nearestAround(target.Key{Folder: t.Folder})
 	}
-	k.known[t] = key
+	k.cache[t] = key
 	return key
 }
 
@@ -188,5 +187,5 @@ func (k *scopeKeys) nearestAround(t target.Key) (target.Key, bool) {
 			return key, true
 		}
 	}
-	return outermost, false
+	return outermostScope, false
 }

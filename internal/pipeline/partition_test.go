@@ -114,7 +114,7 @@ func TestOutsideOfAllEnvironmentsAnyCopyMayBeMeant(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := scopeOf(t, compared(t, before, replaced(t, before, tc.edit), pipeline.Mode{}), "")
-			assert.Equal(t, tc.reached, s.Reached(ref(manifest.ClusterClass, "general")))
+			assert.Equal(t, tc.reached, s.IsAffected(ref(manifest.ClusterClass, "general")))
 			assert.Len(t, s.Outcome(small).Desired, 2)
 			assert.Equal(t, []string{"general"}, answered(s))
 			assert.Nil(t, s.Outcome(ref(pipelinetest.Pool, "workers")), "a pool belongs to its environment")

@@ -11,30 +11,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// markedPipes names the pipes whose manifests may name the unit that delivers them.
-func (s Streamed) markedPipes(pipes []*Source) []string {
+// trackedPipes names the pipes whose manifests have tracking labels of Flux or Argo CD, as the output
+// of `flux build` has.
+func (s Streamed) trackedPipes(pipes []*Source) []string {
 	return lists.Pick(pipes, func(pipe *Source) (string, bool) { return pipe.Name, inventory.MayNameUnit(s.objectsOf(pipe)) })
 }
 
-// Against lists the selected units for a comparison with a cluster, which is nil until it is read.
-// Piped manifests are in the units that their tracking labels name. It is empty for other plain input.
+// UnitsForCluster lists the selected units for a comparison with a cluster, which is nil until it has
+// been read. Piped manifests are grouped into the units that their tracking labels name. The result is
+// empty for other plain input.
 func (s *Side) Against(cluster *model.Snapshot) []*render.Unit {
 	units := s.Selected()
-	if len(s.markedPipes) == 0 {
+	if len(s.trackedPipes) == 0 {
 		return units
 	}
 	if s.Plain != nil {
 		units = []*render.Unit{render.Plain(s.Plain.Every())}
 	}
-	piped := func(o *render.Object) bool { return slices.Contains(s.markedPipes, o.Origin.File) }
+	piped := func(o *render.Object) bool { return slices.Contains(s.trackedPipes, o.Origin.File) }
 	var tracked []*render.Unit
 	for _, u := range units {
 		if u.Definition != nil {
 			continue
 		}
-		found, rest := inventory.Tracked(lists.Filter(u.Objects, piped), cluster)
-		if len(found) > 0 {
-			u.Objects, tracked = append(slices.DeleteFunc(slices.Clone(u.Objects), piped), rest...), append(tracked, found...)
+		labeledUnits, unlabeled := inventory.GroupByTrackingLabel(lists.Filter(u.Objects, piped), cluster)
+		if len(labeledUnits) > 0 {
+			u.Objects = append(slices.DeleteFunc(slices.Clone(u.Objects), piped), unlabeled...)
+			tracked = append(tracked, labeledUnits...)
 		}
 	}
 	if s.Plain != nil && len(tracked) == 0 {
@@ -43,9 +46,9 @@ func (s *Side) Against(cluster *model.Snapshot) []*render.Unit {
 	return append(tracked, units...)
 }
 
-// missesDeletions reports whether a cluster may have pools that the input no longer delivers,
-// while nothing says which pools are the input's.
-func (c *Change) missesDeletions(units []*render.Unit) bool {
+// mayMissDeletions reports whether the cluster may have pools that the input no longer delivers, while
+// no unit shows which pools belong to the input.
+func (c *Change) mayMissDeletions(units []*render.Unit) bool {
 	switch {
 	case c.base == nil, c.base.Plain == nil, len(c.head.Extra) > 0, c.Prune:
 		return false

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Input is what the command line names on one side.
+// Input is what the command line names for one side (base or head) of a change.
 type Input struct {
 	// Filenames are files, folders, globs, archives or "-". Kustomize is one folder.
 	Filenames []string
@@ -20,31 +20,32 @@ type Input struct {
 	Ignored func(name string) bool
 	// Context adds the rest of a git repository, whose units may deliver what is named.
 	Context bool
-	// Variables and Secret are those of render.Input.
+	// Variables are substituted into manifests. Secret reports whether a variable's value is secret.
 	Variables map[string]string
 	Secret    func(name, value string) bool
 	// Values are the values files of charts that no unit names.
 	Values []render.File
-	// Releases are the entries of the setting, with paths from the working directory.
+	// Releases are the entries of the setting `releases`, with paths from the working directory.
 	Releases []render.Release
-	// Lookup is that of render.Input.
+	// Lookup are the files whose objects answer Helm's `lookup` function.
 	Lookup []render.File
-	// NoteURL is that of render.Input.
+	// NoteURL, if set, is called with the URLs of remote sources.
 	NoteURL func(string)
 	// Stream reads Filenames.
 	Stream StreamFunc
-	// Check returns an error for a named file that cannot be meant.
+	// Check returns an error for a named file that is not valid as input.
 	Check func(name string) error
 }
 
-// Options hold for both sides.
+// Options apply to both sides.
 type Options struct {
 	Parse     manifest.Parser
 	Namespace string
 	Unrelated []string
 	Remote    *render.Remote
 	Conceal   func(name, value string)
-	// Summaries serves a comparison of revisions with ChangedOnly, and must be nil for any other.
+	// Summaries caches what earlier runs found in units. It must be nil unless revisions are compared
+	// with ChangedOnly.
 	Summaries *render.Summaries
 }
 
@@ -53,7 +54,7 @@ func (o Options) Renderer() *render.Renderer {
 	return &render.Renderer{Planner: units.Planner{}, Parse: o.Parse, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal, Summaries: o.Summaries}
 }
 
-// Side is one side of a change.
+// Side is the base or the head of a change, as plain objects or as units (charts, Kustomizations and the like).
 type Side struct {
 	// Plain, if set, holds objects that belong to no unit: a stream, a dump or a cluster.
 	Plain *model.Snapshot
@@ -62,13 +63,13 @@ type Side struct {
 	// Extra are units that the caller made, parents first.
 	Extra []*render.Unit
 
-	// markedPipes are the pipes whose manifests may name their unit.
-	markedPipes []string
-	// ctx is that of the graphs, which render on demand.
+	// trackedPipes are the pipes whose manifests have tracking labels of Flux or Argo CD.
+	trackedPipes []string
+	// ctx is kept because the graphs render on demand.
 	ctx context.Context
 }
 
-// Units lists all units of the side, which may be nil.
+// Units lists all units of the side. The receiver may be nil.
 func (s *Side) Units() []*render.Unit {
 	if s == nil {
 		return nil
@@ -88,20 +89,20 @@ func (s *Side) Render(wanted func(*render.Unit) bool) error {
 			return err
 		}
 	}
-	return s.renderKnown(wanted)
+	return s.renderPending(wanted)
 }
 
-// renderKnown renders the pending units that are wanted, and those that they define.
-func (s *Side) renderKnown(wanted func(*render.Unit) bool) error {
+// renderPending renders the wanted units that are not yet rendered, and the wanted units that those define.
+func (s *Side) renderPending(wanted func(*render.Unit) bool) error {
 	for {
 		pending := lists.Filter(s.Units(), func(u *render.Unit) bool { return u.Pending && wanted(u) })
-		if err := s.complete(pending); err != nil || len(pending) == 0 {
+		if err := s.renderUnits(pending); err != nil || len(pending) == 0 {
 			return err
 		}
 	}
 }
 
-func (s *Side) complete(units []*render.Unit) error {
+func (s *Side) renderUnits(units []*render.Unit) error {
 	for i := 0; len(units) > 0 && i < len(s.Graphs); i++ {
 		if err := s.Graphs[i].Complete(units); err != nil {
 			return err
@@ -121,12 +122,14 @@ func (s *Side) Stats() (stats model.ReadStats) {
 	return stats
 }
 
-// Snapshot puts the selected objects of all units together, with their gaps as problems.
+// Snapshot returns the objects of all selected units. Gaps (parts that could not be rendered) become
+// its problems.
 func (s *Side) Snapshot() *model.Snapshot {
 	if s.Plain != nil {
 		return s.Plain
 	}
-	b, reported := model.NewBuilder(), map[model.Position]bool{}
+	b := model.NewBuilder()
+	reported := map[model.Position]bool{}
 	b.Count(s.Stats())
 	for _, u := range s.Selected() {
 		for _, o := range u.Objects {
@@ -138,7 +141,7 @@ func (s *Side) Snapshot() *model.Snapshot {
 		for _, gap := range u.Gaps {
 			if !gap.Excluded && (gap.Cause != render.Latent || u.Idle) && !reported[gap.Position] {
 				reported[gap.Position] = u.Definition == nil // overlays share the gaps of their base
-				b.Problem(model.Problem{Position: gap.Position, Message: Describe(u, gap), How: gap.How, Idle: u.Idle, Unrendered: gap.Cause == render.Unavailable || gap.Cause == render.LacksValues})
+				b.Problem(model.Problem{Position: gap.Position, Message: DescribeGap(u, gap), How: gap.How, Idle: u.Idle, Unrendered: gap.Cause == render.Unavailable || gap.Cause == render.LacksValues})
 			}
 		}
 	}

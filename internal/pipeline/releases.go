@@ -10,14 +10,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// releases lists the entries that have a values file in the location, with the paths of its tree.
-func (l *location) releases(entries []render.Release) []render.Release {
+// releasesInside lists the entries of the setting `releases` (Helm releases that a script installs)
+// that have a values file in this location. Their paths become relative to its root.
+func (l *location) releasesInside(entries []render.Release) []render.Release {
 	inside := func(name string) bool { return name != ".." && !strings.HasPrefix(name, "../") }
 	var out []render.Release
 	for _, entry := range entries {
 		entry = entry.WithPaths(func(name string) string {
 			abs, _ := realPath(name) // the working directory has been found before
-			return relative(l.top, abs)
+			return relative(l.root, abs)
 		})
 		if slices.ContainsFunc(entry.Values, inside) {
 			out = append(out, entry)
@@ -26,8 +27,8 @@ func (l *location) releases(entries []render.Release) []render.Release {
 	return out
 }
 
-// namesRelease reports whether a file of an entry is among the paths, or below one.
-func namesRelease(paths []string, entries []render.Release) bool {
+// includesReleaseFile reports whether a file of a release is among the paths, or below one.
+func includesReleaseFile(paths []string, entries []render.Release) bool {
 	for _, name := range paths {
 		dir, _ := realPath(name) // it was just read
 		for _, file := range lists.Concat(entries, render.Release.Files) {
@@ -42,30 +43,30 @@ func namesRelease(paths []string, entries []render.Release) bool {
 // matchReleases gives each side the entries that only the other has, so that neither adding nor
 // removing an entry hides a change.
 func matchReleases(head, base *render.Input) {
-	now := withKeysOfBoth(head.Releases, base.Releases)
-	before := withKeysOfBoth(base.Releases, head.Releases)
-	head.Releases = now
-	base.Releases = before
+	headEntries := withMergedHiddenKeys(head.Releases, base.Releases)
+	baseEntries := withMergedHiddenKeys(base.Releases, head.Releases)
+	head.Releases = headEntries
+	base.Releases = baseEntries
 
-	declared := lists.Concat(before, func(entry render.Release) []string { return entry.Values })
-	for _, entry := range now {
-		if !slices.ContainsFunc(before, entry.Is) && !isNewRelease(entry, declared, head.Tree, base.Tree) {
+	declared := lists.Concat(baseEntries, func(entry render.Release) []string { return entry.Values })
+	for _, entry := range headEntries {
+		if !slices.ContainsFunc(baseEntries, entry.Is) && !isNewRelease(entry, declared, head.Tree, base.Tree) {
 			entry.State = render.Adopted
 			entry.Values = lists.Filter(entry.Values, func(name string) bool { return base.Tree.IsFile(name) || !head.Tree.IsFile(name) })
 			base.Releases = append(slices.Clip(base.Releases), entry)
 		}
 	}
-	for _, entry := range before {
-		if !slices.ContainsFunc(now, entry.Is) {
+	for _, entry := range baseEntries {
+		if !slices.ContainsFunc(headEntries, entry.Is) {
 			entry.State = render.Removed
 			head.Releases = append(slices.Clip(head.Releases), entry)
 		}
 	}
 }
 
-// withKeysOfBoth lets a hidden file hold every key that either side allows it. It is one file for
-// both, and a change must not pass by saying that the file holds less.
-func withKeysOfBoth(entries, others []render.Release) []render.Release {
+// withMergedHiddenKeys lets a values file that is not in git contain every key that either side
+// declares for it. Both sides use the same file, and a change must not pass by declaring fewer keys.
+func withMergedHiddenKeys(entries, others []render.Release) []render.Release {
 	entries = slices.Clone(entries)
 	for i, entry := range entries {
 		j := slices.IndexFunc(others, entry.Is)
@@ -86,8 +87,8 @@ func withKeysOfBoth(entries, others []render.Release) []render.Release {
 	return entries
 }
 
-// isNewRelease reports whether an added entry cannot have been installed from the base: it brings
-// a values file of its own, and takes from the base only unchanged files that other entries declare.
+// isNewRelease reports whether an added entry cannot have been installed from the base: it adds a
+// values file of its own, and its other files are unchanged and declared by other entries.
 func isNewRelease(entry render.Release, declared []string, head, base *revision.Tree) bool {
 	bringsFile := false
 	for _, name := range entry.Values {
@@ -101,8 +102,8 @@ func isNewRelease(entry render.Release, declared []string, head, base *revision.
 	return bringsFile
 }
 
-// withExistingReleases is for a replay, whose entries are those of the work tree: a release
-// exists in the commits that have its values.
+// withExistingReleases keeps the releases whose values files exist in the tree. A replay of history
+// needs that, because it takes the entries from the work tree for every commit.
 func withExistingReleases(in render.Input) render.Input {
 	in.Releases = lists.Filter(in.Releases, func(entry render.Release) bool { return slices.ContainsFunc(entry.Values, in.Tree.IsFile) })
 	return in

@@ -9,15 +9,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A revision that does not build was never applied. This file finds what was: the last commit
-// before the base at which such a unit built.
+// A unit (a chart, Kustomization or the like) that does not build in the base was never applied.
+// This file finds what was applied instead: the last earlier commit at which the unit built.
 
 // SearchLimit is how many first-parent commits before the base are searched.
 const SearchLimit = 50
 
 // Repair is a unit that does not build in the base, and that the change repairs or removes.
 type Repair struct {
-	// Unit is that of the base, as it was compared before the search.
+	// Unit is the broken unit of the base, as it was before the search.
 	Unit   *target.Unit
 	Search Search
 	// Commit is the one at which the unit last built. It is empty unless Search is Found.
@@ -27,11 +27,11 @@ type Repair struct {
 // Search says how the search for the last build ended.
 type Search int
 
-// The ends of a search.
+// The results of a search.
 const (
-	// NeverBuilt means that the search reached a commit without the unit, or the first one.
+	// NeverBuilt means that the search reached a commit without the unit, or the first commit.
 	NeverBuilt Search = iota
-	// Found means that the objects of the unit in the base are those of an earlier commit.
+	// Found means that the unit's objects in the base were taken from an earlier commit.
 	Found
 	// LimitReached means that the unit built in none of SearchLimit commits.
 	LimitReached
@@ -39,26 +39,26 @@ const (
 	CloneEnds
 )
 
-// restoreUnbuilt searches the history for the repaired units that it has not seen yet. It reports
-// whether the base has changed.
-func (r *Revisions) restoreUnbuilt(units *target.Comparison) (bool, error) {
+// restoreLastBuilds gives each newly found repaired unit of the base the output of its last build. It
+// reports whether that changed the base.
+func (r *Revisions) restoreLastBuilds(units *target.Comparison) (bool, error) {
 	repaired := lists.Filter(units.Base, r.isNewRepair)
-	known := len(r.repairs)
+	previousCount := len(r.repairs)
 	for i, base := range r.Base.Graphs {
-		own := lists.Filter(repaired, func(u *target.Unit) bool { return render.GraphOf(u.Unit) == base })
-		if len(own) == 0 || base.GitDir == "" {
+		inGraph := lists.Filter(repaired, func(u *target.Unit) bool { return render.GraphOf(u.Unit) == base })
+		if len(inGraph) == 0 || base.GitDir == "" {
 			continue
 		}
-		if err := r.search(r.Head.Graphs[i], base, own); err != nil {
+		if err := r.searchLastBuilds(r.Head.Graphs[i], base, inGraph); err != nil {
 			return false, err
 		}
 	}
-	return slices.ContainsFunc(r.repairs[known:], func(repair Repair) bool { return repair.Search == Found }), nil
+	return slices.ContainsFunc(r.repairs[previousCount:], func(repair Repair) bool { return repair.Search == Found }), nil
 }
 
 func (r *Revisions) isNewRepair(u *target.Unit) bool {
 	switch {
-	case u.Dormant, u.Idle, !u.Changed():
+	case u.Undelivered, u.Idle, !u.Changed():
 		return false
 	case !render.FailsToBuild(u.Unit):
 		return false
@@ -68,9 +68,9 @@ func (r *Revisions) isNewRepair(u *target.Unit) bool {
 	return !slices.ContainsFunc(r.repairs, func(repair Repair) bool { return render.SameUnit(repair.Unit.Unit, u.Unit) })
 }
 
-// search finds the last build of each unit, and records a repair for it.
-func (r *Revisions) search(head, base *render.Graph, units []*target.Unit) error {
-	h, err := openHistory(base, r.ref)
+// searchLastBuilds records a repair for each unit.
+func (r *Revisions) searchLastBuilds(head, base *render.Graph, units []*target.Unit) error {
+	h, err := openBuildHistory(base, r.ref)
 	if err != nil {
 		return err
 	}
@@ -81,13 +81,13 @@ func (r *Revisions) search(head, base *render.Graph, units []*target.Unit) error
 
 	for i, build := range builds {
 		r.repairs = append(r.repairs, Repair{Unit: units[i], Search: build.search, Commit: build.commit})
-		r.addUnapplied(head, build.graph, lists.Set(build.inputs))
+		r.addUnappliedEdits(head, build.graph, lists.Set(build.inputs))
 	}
 	return nil
 }
 
-// addUnapplied counts the edits since the last build among those of the change, which applies them.
-func (r *Revisions) addUnapplied(head, earlier *render.Graph, inputs []string) {
+// addUnappliedEdits adds the files edited since the last build to the change, because the repair applies them.
+func (r *Revisions) addUnappliedEdits(head, earlier *render.Graph, inputs []string) {
 	if len(inputs) == 0 {
 		return
 	}

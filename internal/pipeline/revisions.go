@@ -13,13 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Revisions are the work tree and a git revision of the same paths.
+// Revisions are the work tree (the head) and a git revision (the base) of the same paths.
 type Revisions struct {
 	Head, Base *Side
-	// Files are those that differ, by the name that the user would give them.
+	// Files are the files that differ, by their display names.
 	Files map[string]ChangedFile
 
-	// ref names the base.
+	// ref is the git revision of the base.
 	ref     string
 	repairs []Repair
 }
@@ -30,8 +30,8 @@ func LoadRevisions(ctx context.Context, o Options, head, base Input, ref string)
 	return NewSeries(o).Load(ctx, head, base, ref)
 }
 
-// Series loads the work tree with one revision after another. They share their renderers, so
-// most units are rendered once for as long as they stay the same.
+// Series compares the work tree with one revision after another. The revisions share renderers, so most
+// unchanged units are rendered only once.
 type Series struct {
 	options Options
 	// renderers has one for each repository, by its top folder.
@@ -44,13 +44,13 @@ func NewSeries(o Options) *Series {
 }
 
 func (s *Series) renderer(ctx context.Context, l *location) *render.Renderer {
-	r, known := s.renderers[l.top]
+	r, known := s.renderers[l.root]
 	if known {
 		r.ForgetBuilds()
 		return r
 	}
-	r = l.renderer(ctx, s.options)
-	s.renderers[l.top] = r
+	r = l.newRenderer(ctx, s.options)
+	s.renderers[l.root] = r
 	return r
 }
 
@@ -64,7 +64,7 @@ func (s *Series) Load(ctx context.Context, head, base Input, ref string) (*Revis
 	}
 	out := &Revisions{Head: new(Side), Base: new(Side), Files: map[string]ChangedFile{}}
 	for _, l := range locations {
-		now, before, err := l.trees(ctx, ref)
+		headTree, baseTree, err := l.openTrees(ctx, ref)
 		if err != nil {
 			return nil, err
 		}
@@ -72,10 +72,11 @@ func (s *Series) Load(ctx context.Context, head, base Input, ref string) (*Revis
 			return nil, err
 		}
 		for _, p := range l.takeArchives() {
-			a, headErr := head.archive(now, p)
-			b, baseErr := base.archive(before, p)
-			if err = cmp.Or(headErr, baseErr); err == nil {
-				err = out.add(ctx, s.options.Renderer(), a, b, ref)
+			headArchive, headErr := head.archiveInput(headTree, p)
+			baseArchive, baseErr := base.archiveInput(baseTree, p)
+			err = cmp.Or(headErr, baseErr)
+			if err == nil {
+				err = out.addRepository(ctx, s.options.Renderer(), headArchive, baseArchive, ref)
 			}
 			if err != nil {
 				return nil, err
@@ -84,41 +85,44 @@ func (s *Series) Load(ctx context.Context, head, base Input, ref string) (*Revis
 		if len(l.named) == 0 {
 			continue
 		}
-		if err := out.add(ctx, s.renderer(ctx, l), l.input(head, now), l.input(base, before), ref); err != nil {
+		if err := out.addRepository(ctx, s.renderer(ctx, l), l.revisionInput(head, headTree), l.revisionInput(base, baseTree), ref); err != nil {
 			return nil, err
 		}
 	}
 	return out, nil
 }
 
-func (l *location) trees(ctx context.Context, ref string) (now, before *revision.Tree, err error) {
+// openTrees opens the work tree and the tree at ref, and expands the globs among the named paths.
+func (l *location) openTrees(ctx context.Context, ref string) (head, base *revision.Tree, err error) {
 	at := model.Position{File: l.named[0].typed}
-	if !l.git {
+	if !l.isGit {
 		return nil, nil, manifest.Errorf(at, "is not in a git repository")
 	}
-	if now, err = revision.WorkTree(ctx, l.top); err != nil {
+	if head, err = revision.WorkTree(ctx, l.root); err != nil {
 		return nil, nil, manifest.Errorf(at, "is in no git repository that can be read: %v", err)
 	}
-	if before, err = revision.Commit(ctx, l.top, ref); err != nil {
+	if base, err = revision.Commit(ctx, l.root, ref); err != nil {
 		return nil, nil, manifest.Errorf(at, "%v", err)
 	}
-	disk := revision.Directory(l.top)
-	if err := l.expand(disk, before); err != nil {
+	disk := revision.Directory(l.root)
+	if err := l.expandGlobs(disk, base); err != nil {
 		return nil, nil, err
 	}
-	if ignored := lists.Filter(l.paths(), func(name string) bool { return !now.Exists(name) && disk.Exists(name) }); len(ignored) > 0 {
-		now, err = revision.WorkTree(ctx, l.top, ignored...)
+	// A path that the user named counts even if git ignores it.
+	if ignored := lists.Filter(l.paths(), func(name string) bool { return !head.Exists(name) && disk.Exists(name) }); len(ignored) > 0 {
+		head, err = revision.WorkTree(ctx, l.root, ignored...)
 	}
-	return now, before, err
+	return head, base, err
 }
 
-func (r *Revisions) add(ctx context.Context, renderer *render.Renderer, head, base render.Input, ref string) error {
+// addRepository discovers the units of both sides of one repository or archive, and records its changed files.
+func (r *Revisions) addRepository(ctx context.Context, renderer *render.Renderer, head, base render.Input, ref string) error {
 	r.ref = ref
 	changed := revision.Diff(base.Tree, head.Tree)
 	head.Other, base.Other, base.Prefix = base.Tree, head.Tree, ref+":"
 	matchReleases(&head, &base)
 	// The base comes first: its URLs decide which hosts the head may contact.
-	if err := cmp.Or(r.Base.add(ctx, renderer, base), r.Head.add(ctx, renderer, head)); err != nil {
+	if err := cmp.Or(r.Base.addGraph(ctx, renderer, base), r.Head.addGraph(ctx, renderer, head)); err != nil {
 		return err
 	}
 	last := len(r.Head.Graphs) - 1

@@ -12,35 +12,35 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Scope is what the rules see at once. It holds the targets that may be one management
-// cluster; see partition.go.
+// Scope is the set of objects that the rules evaluate at once. It covers the targets (folders or
+// destinations) that may be one management cluster; see partition.go.
 type Scope struct {
 	// Folder names the target in reports.
 	Folder string
 	// Desired and Base are the two sides. Base is nil if nothing exists yet.
 	Desired, Base *model.Snapshot
-	// Removed are the objects of Cluster API with machines that leave; Base lacks them.
-	// Gone are the classes and templates that leave; Base has them.
-	Removed, Gone []*model.Object
+	// RemovedPools are the Clusters and pools of Cluster API that may be deleted; Base omits them.
+	// RemovedTemplates are the classes and templates that may be deleted; Base has them.
+	RemovedPools, RemovedTemplates []*model.Object
 
-	change   *Change
-	list     []*apply.Outcome
-	outcomes map[model.Reference]*apply.Outcome
-	deps     *manifest.Dependencies
-	// affected are the objects that the change can reach, and silent those not to report.
-	affected, silent map[model.Reference]bool
+	change          *Change
+	orderedOutcomes []*apply.Outcome
+	outcomes        map[model.Reference]*apply.Outcome
+	deps            *manifest.Dependencies
+	// affected are the objects that the change can reach. unreported ones serve only as context.
+	affected, unreported map[model.Reference]bool
 	// ambiguous are the names that several selected targets have.
 	ambiguous map[model.Reference]bool
 }
 
-// Reports says whether answers about an object belong to this scope.
-func (s *Scope) Reports(o *model.Object) bool { return !s.silent[o.Reference()] }
+// Reports reports whether this scope is the one that reports verdicts and findings for an object.
+func (s *Scope) Reports(o *model.Object) bool { return !s.unreported[o.Reference()] }
 
-// Ambiguous reports whether a name needs the folder to be understood.
+// Ambiguous reports whether several targets define the name, so that reports must add the folder.
 func (s *Scope) Ambiguous(ref model.Reference) bool { return s.ambiguous[ref] }
 
 // Outcomes lists what happens to each object. Plain input has none.
-func (s *Scope) Outcomes() []*apply.Outcome { return s.list }
+func (s *Scope) Outcomes() []*apply.Outcome { return s.orderedOutcomes }
 
 // Outcome is what happens to one object, nil if it is on neither side.
 func (s *Scope) Outcome(ref model.Reference) *apply.Outcome { return s.outcomes[ref] }
@@ -48,46 +48,48 @@ func (s *Scope) Outcome(ref model.Reference) *apply.Outcome { return s.outcomes[
 // Dependencies are the references between the objects of both sides. Plain input has none.
 func (s *Scope) Dependencies() *manifest.Dependencies { return s.deps }
 
-// Reached reports whether an object changes, or something that it depends on.
-func (s *Scope) Reached(ref model.Reference) bool { return s.affected[ref] }
+// IsAffected reports whether an object changes, or something that it depends on does.
+func (s *Scope) IsAffected(ref model.Reference) bool { return s.affected[ref] }
 
-// Used reports whether a pool may refer to the object.
+// Used reports whether a pool may refer to the object. Users includes the object itself.
 func (s *Scope) Used(o *model.Object) bool {
 	return s.deps == nil || len(s.deps.Users(o.Reference())) > 1
 }
 
 // Deleted lists the objects of the base that are, or may be, deleted.
 func (s *Scope) Deleted() []*model.Object {
-	return lists.Concat(lists.Filter(s.list, func(o *apply.Outcome) bool { return o.Action >= apply.MayDelete }), func(o *apply.Outcome) []*model.Object { return o.Old })
+	return lists.Concat(lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool { return o.Action >= apply.MayDelete }), func(o *apply.Outcome) []*model.Object { return o.Old })
 }
 
-// Written returns an object as its unit renders it, before any field takes its live value,
-// with tokens for the fields whose values are not known. It is nil for plain input.
-func (s *Scope) Written(ref model.Reference) (*model.Object, map[string]string) {
+// AsRendered returns an object as its unit renders it, before any field takes its live value. The map
+// has a token for each field whose value is unknown. Both are nil for plain input.
+func (s *Scope) AsRendered(ref model.Reference) (*model.Object, map[string]string) {
 	o := s.outcomes[ref]
 	if o == nil || len(o.Head) == 0 {
 		return nil, nil
 	}
-	m, tokens := o.Head[0], map[string]string{}
+	m := o.Head[0]
+	tokens := map[string]string{}
 	for _, field := range m.Opaque {
-		if !strings.HasPrefix(m.Unit.Digest, field.Token) { // that would change with scaling
+		if !strings.HasPrefix(m.Unit.Digest, field.Token) { // the unit's digest would also change with scaling
 			tokens[field.Field] += field.Token
 		}
 	}
 	return m.Object.Object, tokens
 }
 
-func selected(o *apply.Outcome) bool {
+func isInSelectedUnit(o *apply.Outcome) bool {
 	inScope := func(m target.Member) bool { return m.Unit.InScope() }
 	return slices.ContainsFunc(o.Head, inScope) || slices.ContainsFunc(o.Base, inScope)
 }
 
-// narrow decides which objects are affected, and which are reported.
-func (s *Scope) narrow() {
-	refs := func(keep func(*apply.Outcome) bool) []model.Reference {
-		return lists.Pick(s.list, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, keep(o) })
+// markAffectedAndUnreported finds the objects that depend on a changed one. It then hides from reports
+// those that are unrelated to the user's selection, or, with ChangedOnly, unaffected.
+func (s *Scope) markAffectedAndUnreported() {
+	refsWhere := func(keep func(*apply.Outcome) bool) []model.Reference {
+		return lists.Pick(s.orderedOutcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, keep(o) })
 	}
-	objects := lists.Concat(s.list, func(o *apply.Outcome) []*model.Object {
+	objects := lists.Concat(s.orderedOutcomes, func(o *apply.Outcome) []*model.Object {
 		if o.Changes() {
 			return slices.Concat(o.Desired, o.Old)
 		}
@@ -98,27 +100,32 @@ func (s *Scope) narrow() {
 			return kinds.HasVerdict(o.GroupKind()) || o.GroupKind() == manifest.ClusterClass
 		})...)
 	}
+
 	s.deps = manifest.NewDependencies(objects)
-	s.affected = s.deps.Users(refs((*apply.Outcome).Changes)...)
+	s.affected = s.deps.Users(refsWhere((*apply.Outcome).Changes)...)
 	// Rules compare the pools of a Cluster with its control plane.
 	for _, o := range objects {
 		if s.affected[clusterOf(o)] {
 			s.affected[o.Reference()] = true
 		}
 	}
-	for ref := range s.deps.Used(refs(func(o *apply.Outcome) bool { return s.affected[o.Reference] && o.GroupKind == manifest.Cluster })...) {
+	for ref := range s.deps.Used(refsWhere(func(o *apply.Outcome) bool { return s.affected[o.Reference] && o.GroupKind == manifest.Cluster })...) {
 		s.affected[ref] = s.affected[ref] || kinds.OwnsMachines(ref.GroupKind)
 	}
-	named := refs(selected)
-	users, used := s.deps.Users(named...), s.deps.Used(named...)
-	upgraded := slices.ContainsFunc(s.list, func(o *apply.Outcome) bool { return selected(o) && changesController(o) })
-	for _, o := range s.list {
-		if upgraded && kinds.OwnsMachines(o.GroupKind) {
-			s.affected[o.Reference], users[o.Reference] = true, true
+
+	selectedRefs := refsWhere(isInSelectedUnit)
+	users, used := s.deps.Users(selectedRefs...), s.deps.Used(selectedRefs...)
+	upgradesController := slices.ContainsFunc(s.orderedOutcomes, func(o *apply.Outcome) bool { return isInSelectedUnit(o) && changesController(o) })
+	for _, o := range s.orderedOutcomes {
+		if upgradesController && kinds.OwnsMachines(o.GroupKind) {
+			s.affected[o.Reference] = true
+			users[o.Reference] = true
 		}
-		wanted := selected(o) || users[o.Reference] && !s.change.OnlySelected || used[o.Reference] && o.Changes()
+		usesSelected := users[o.Reference] && !s.change.OnlySelected
+		isChangedDependency := used[o.Reference] && o.Changes()
+		wanted := isInSelectedUnit(o) || usesSelected || isChangedDependency
 		if !wanted || s.change.ChangedOnly && !s.affected[o.Reference] {
-			s.silent[o.Reference] = true
+			s.unreported[o.Reference] = true
 		}
 	}
 }
@@ -127,21 +134,21 @@ func clusterOf(o *model.Object) model.Reference {
 	return model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}
 }
 
-// build makes the snapshots, and lists what leaves. Several is true if any name is contested.
-func (s *Scope) build(several bool) {
+// buildSnapshots fills Desired, Base and the lists of removed objects.
+func (s *Scope) buildSnapshots(hasSeveralEnvironments bool) {
 	desired := model.NewBuilder()
 	base := model.NewBuilder()
-	for _, o := range s.withoutForeignClusters(several) {
-		for _, object := range readByRules(o.GroupKind, o.Desired) {
+	for _, o := range s.withoutUnrelatedClusters(hasSeveralEnvironments) {
+		for _, object := range withoutIgnoredDuplicates(o.GroupKind, o.Desired) {
 			desired.Add(object)
 		}
-		if leaves(o) {
-			s.recordLeaving(o)
+		if isRemoved(o) {
+			s.recordRemoval(o)
 		}
-		if leavesBase(o) {
+		if isOmittedFromBase(o) {
 			continue
 		}
-		for _, object := range readByRules(o.GroupKind, o.Old) {
+		for _, object := range withoutIgnoredDuplicates(o.GroupKind, o.Old) {
 			base.Add(object)
 		}
 	}
@@ -153,39 +160,39 @@ func (s *Scope) build(several bool) {
 
 	switch {
 	case s.change.BaseIsPlain():
-		s.Base = s.change.base.Plain.Without(func(o *model.Object) bool { return leavesBase(s.outcomes[o.Reference()]) })
+		s.Base = s.change.base.Plain.Without(func(o *model.Object) bool { return isOmittedFromBase(s.outcomes[o.Reference()]) })
 	case s.change.HasBase():
 		s.Base = base.Snapshot()
 	}
 }
 
-// leaves reports whether an object is no longer delivered, and is or may be deleted.
-func leaves(o *apply.Outcome) bool { return len(o.Desired) == 0 && o.Action >= apply.MayDelete }
+// isRemoved reports whether an object is no longer delivered, and is or may be deleted.
+func isRemoved(o *apply.Outcome) bool { return len(o.Desired) == 0 && o.Action >= apply.MayDelete }
 
-// leavesBase reports whether Base lacks an object, whose outcome may be nil. The rules have nothing
-// to compare a deleted pool with: package evaluate makes its verdict of the outcome's Action and Why.
-func leavesBase(o *apply.Outcome) bool {
-	if o == nil || !leaves(o) {
+// isOmittedFromBase reports whether o, which may be nil, is a deleted pool or Cluster. The rules have
+// nothing to compare it with, so package evaluate derives its verdict from the outcome.
+func isOmittedFromBase(o *apply.Outcome) bool {
+	if o == nil || !isRemoved(o) {
 		return false
 	}
 	return kinds.HasVerdict(o.GroupKind) && o.GroupKind != manifest.HostedCluster
 }
 
-func (s *Scope) recordLeaving(o *apply.Outcome) {
+func (s *Scope) recordRemoval(o *apply.Outcome) {
 	switch {
 	case kinds.HasVerdict(o.GroupKind):
-		if o.Group != manifest.HyperShift && !s.silent[o.Reference] {
-			s.Removed = append(s.Removed, o.Old[0])
+		if o.Group != manifest.HyperShift && !s.unreported[o.Reference] {
+			s.RemovedPools = append(s.RemovedPools, o.Old[0])
 		}
 	case o.GroupKind == manifest.ClusterClass, kinds.IsTemplate(o.GroupKind):
-		s.Gone = append(s.Gone, o.Old[0])
+		s.RemovedTemplates = append(s.RemovedTemplates, o.Old[0])
 	case kinds.RoleOfPart(o.GroupKind) == kinds.Template && s.Used(o.Old[0]):
-		s.Gone = append(s.Gone, o.Old[0])
+		s.RemovedTemplates = append(s.RemovedTemplates, o.Old[0])
 	}
 }
 
-// readByRules drops the duplicates of an object, unless rules report those of its kind.
-func readByRules(gk model.GroupKind, copies []*model.Object) []*model.Object {
+// withoutIgnoredDuplicates keeps only the first copy, unless rules report duplicates of this kind.
+func withoutIgnoredDuplicates(gk model.GroupKind, copies []*model.Object) []*model.Object {
 	switch {
 	case len(copies) < 2, kinds.Describes(gk), gk == manifest.ConfigMap, gk == manifest.Secret:
 		return copies
@@ -201,24 +208,24 @@ func markComplete(b *model.Builder, units []*target.Unit) {
 	}
 }
 
-// withoutForeignClusters lists the outcomes, except Clusters that nothing reported depends on.
-func (s *Scope) withoutForeignClusters(several bool) []*apply.Outcome {
-	// Any Cluster may read a Secret or key that goes.
-	if !several && slices.ContainsFunc(s.list, losesData) {
-		return s.list
+// withoutUnrelatedClusters lists the outcomes, except Clusters that nothing reported depends on.
+func (s *Scope) withoutUnrelatedClusters(hasSeveralEnvironments bool) []*apply.Outcome {
+	// Any Cluster may read a Secret or key that is removed.
+	if !hasSeveralEnvironments && slices.ContainsFunc(s.orderedOutcomes, losesData) {
+		return s.orderedOutcomes
 	}
 
 	hasReportedPool := map[model.Reference]bool{}
-	for _, o := range s.list {
-		if !s.silent[o.Reference] && len(o.Desired) > 0 {
+	for _, o := range s.orderedOutcomes {
+		if !s.unreported[o.Reference] && len(o.Desired) > 0 {
 			hasReportedPool[clusterOf(o.Desired[0])] = true
 		}
 	}
-	return lists.Filter(s.list, func(o *apply.Outcome) bool {
-		if o.GroupKind != manifest.Cluster || !s.silent[o.Reference] {
+	return lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool {
+		if o.GroupKind != manifest.Cluster || !s.unreported[o.Reference] {
 			return true
 		}
-		return hasReportedPool[o.Reference] || !s.foreign(o, several)
+		return hasReportedPool[o.Reference] || !s.isUnrelatedCluster(o, hasSeveralEnvironments)
 	})
 }
 
@@ -236,13 +243,13 @@ func losesData(o *apply.Outcome) bool {
 	return slices.ContainsFunc(before, func(key string) bool { return !slices.Contains(after, key) })
 }
 
-// foreign reports whether a Cluster that is not reported has no bearing on the scope: its
-// class does not change, or it means another class of that name.
-func (s *Scope) foreign(cluster *apply.Outcome, several bool) bool {
+// isUnrelatedCluster reports whether an unreported Cluster is irrelevant to the scope: its class does
+// not change, or it uses another environment's class of the same name.
+func (s *Scope) isUnrelatedCluster(cluster *apply.Outcome, hasSeveralEnvironments bool) bool {
 	if len(cluster.Desired) == 0 || model.ClassOf(cluster.Desired[0]).Name == "" {
 		return false
 	}
 	class := model.ClassOf(cluster.Desired[0])
-	_, contested := s.ambiguous[class]
-	return several && contested || !s.affected[class]
+	_, isDuplicated := s.ambiguous[class]
+	return hasSeveralEnvironments && isDuplicated || !s.affected[class]
 }

@@ -108,14 +108,14 @@ func TestWhatAChangeReaches(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := compared(t, before, replaced(t, before, tc.edit), pipeline.Mode{}).Scopes[0]
-			assert.ElementsMatch(t, tc.want, lists.Pick(s.Outcomes(), func(o *apply.Outcome) (string, bool) { return o.Name, s.Reached(o.Reference) }))
+			assert.ElementsMatch(t, tc.want, lists.Pick(s.Outcomes(), func(o *apply.Outcome) (string, bool) { return o.Name, s.IsAffected(o.Reference) }))
 		})
 	}
 
 	t.Run("a template reaches the Clusters that only the cluster has", func(t *testing.T) {
 		head := side(t, file("a.yaml", replaced(t, template, editImage)))
 		s := comparedSides(t, head, dump(t, template+class+classCluster), pipeline.Mode{Live: true}).Scopes[0]
-		assert.True(t, s.Reached(ref(manifest.Cluster, "prod")))
+		assert.True(t, s.IsAffected(ref(manifest.Cluster, "prod")))
 	})
 }
 
@@ -157,7 +157,7 @@ func TestHowTheRulesSeeAnObjectThatLeaves(t *testing.T) {
 		} {
 			t.Run(name+", against "+against, func(t *testing.T) {
 				s := change.Scopes[0]
-				assert.Equal(t, tc.want, facts{len(s.Removed) > 0, len(s.Gone) > 0, len(s.Base.All()) > 0})
+				assert.Equal(t, tc.want, facts{len(s.RemovedPools) > 0, len(s.RemovedTemplates) > 0, len(s.Base.All()) > 0})
 				assert.Len(t, s.Deleted(), 1)
 			})
 		}
@@ -165,13 +165,13 @@ func TestHowTheRulesSeeAnObjectThatLeaves(t *testing.T) {
 
 	t.Run("a pool outside of the selection is only left out", func(t *testing.T) {
 		s := comparedBelow(t, "team", file("a.yaml", workers), "", pipeline.Mode{}).Scopes[0]
-		assert.Empty(t, s.Removed)
+		assert.Empty(t, s.RemovedPools)
 		assert.Empty(t, s.Base.All())
 	})
 
 	t.Run("a pool that a partial input lacks does not leave", func(t *testing.T) {
 		s := comparedSides(t, side(t, ""), dump(t, workers), pipeline.Mode{}).Scopes[0]
-		assert.Empty(t, s.Removed)
+		assert.Empty(t, s.RemovedPools)
 		assert.Empty(t, s.Deleted())
 		assert.Equal(t, []string{"workers"}, names(s.Base.All()))
 	})
@@ -222,7 +222,7 @@ func TestAnObjectAsItIsWritten(t *testing.T) {
 	written := func(t *testing.T, token string) map[string]string {
 		u := render.Plain(dump(t, workers).Plain.All())
 		u.Digest, u.Objects[0].Opaque = "inputs-and-variables", []render.Opaque{{Field: "spec.version", Token: token}}
-		object, tokens := comparedSides(t, &pipeline.Side{Extra: []*render.Unit{u}}, nil, pipeline.Mode{}).Scopes[0].Written(workersRef)
+		object, tokens := comparedSides(t, &pipeline.Side{Extra: []*render.Unit{u}}, nil, pipeline.Mode{}).Scopes[0].AsRendered(workersRef)
 		require.Same(t, u.Objects[0].Object, object)
 		return tokens
 	}
@@ -236,7 +236,7 @@ func TestAnObjectAsItIsWritten(t *testing.T) {
 		"plain input":      comparedSides(t, dump(t, workers), nil, pipeline.Mode{}),
 	} {
 		t.Run(name+" has no such form", func(t *testing.T) {
-			object, _ := change.Scopes[0].Written(workersRef)
+			object, _ := change.Scopes[0].AsRendered(workersRef)
 			assert.Nil(t, object)
 		})
 	}

@@ -14,47 +14,47 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// CompareSkipped adds to a comparison of two folders or archives the files that differ where
-// discovery does not look: in hidden folders, in Components and among the files of charts. Two
-// revisions list all files anyway.
+// AddSkippedFiles extends a comparison of two folders or archives by the changed files that discovery
+// skips: those in hidden folders, in kustomize Components and in charts. A comparison of git revisions
+// lists all files anyway.
 func (c *Change) CompareSkipped(ctx context.Context, o Options, head, base Input) error {
 	if len(head.Filenames) != len(base.Filenames) {
 		return nil
 	}
 	c.Files = map[string]ChangedFile{}
-	for i, named := range head.Filenames {
-		now, err := withoutUnits(ctx, o, head, named)
+	for i, inputPath := range head.Filenames {
+		headFiles, err := openFiles(ctx, o, head, inputPath)
 		if err != nil {
 			return err
 		}
-		before, err := withoutUnits(ctx, o, base, base.Filenames[i])
+		baseFiles, err := openFiles(ctx, o, base, base.Filenames[i])
 		if err != nil {
 			return err
 		}
-		if now != nil && before != nil {
-			c.addSkipped(filepath.ToSlash(named), now, before)
+		if headFiles != nil && baseFiles != nil {
+			c.addChangedSkippedFiles(filepath.ToSlash(inputPath), headFiles, baseFiles)
 		}
 	}
 	return nil
 }
 
-func (c *Change) addSkipped(named string, now, before *render.Graph) {
-	if !isDir(named) {
-		named += "!" // as positions name the members of an archive
+func (c *Change) addChangedSkippedFiles(inputPath string, headFiles, baseFiles *render.Graph) {
+	if !isDir(inputPath) {
+		inputPath += "!" // as positions name the members of an archive
 	}
-	for _, name := range lists.Set(slices.Concat(skippedFiles(now, "."), skippedFiles(before, "."))) {
-		if !now.Tree.IsFile(name) && !c.Prune {
+	for _, name := range lists.Set(slices.Concat(skippedFiles(headFiles, "."), skippedFiles(baseFiles, "."))) {
+		if !headFiles.Tree.IsFile(name) && !c.Prune {
 			continue
 		}
-		if now.Tree.ID(name) != before.Tree.ID(name) {
-			c.Files[path.Join(named, name)] = ChangedFile{name, now, before}
+		if headFiles.Tree.ID(name) != baseFiles.Tree.ID(name) {
+			c.Files[path.Join(inputPath, name)] = ChangedFile{name, headFiles, baseFiles}
 		}
 	}
 }
 
-// withoutUnits gives access to the files of a folder or a small archive. It is nil for other
-// input; a large archive is a dump.
-func withoutUnits(ctx context.Context, o Options, in Input, name string) (*render.Graph, error) {
+// openFiles gives access to the files of a folder or a small archive, without discovering units. It
+// returns nil for other input; a large archive is taken for a dump.
+func openFiles(ctx context.Context, o Options, in Input, name string) (*render.Graph, error) {
 	var files *revision.Tree
 	switch info, err := os.Stat(name); {
 	case err != nil: // a glob, or standard input

@@ -13,12 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// An unchanged unit is rendered only as the context of a change. This file has the reasons
-// to leave one out: an earlier run has found it to be an add-on, or its texts show that.
+// An unchanged unit (a chart, Kustomization or the like) is rendered only as context for a change.
+// It can be skipped if its text mentions nothing relevant, or if it is an add-on: a unit in which
+// an earlier run found nothing machine-related, and of which that run cached a summary.
 
-// context picks, among unchanged units that may bear on some changes, those to render next.
-// Remote charts come last, since the rest may read their ConfigMaps and Secrets.
-func (c *Change) context(candidates []*render.Unit, changes []*apply.Outcome) []*render.Unit {
+// selectContextUnits picks the unchanged units to render next. Remote charts come last, since the other
+// units may read their ConfigMaps and Secrets.
+func (c *Change) selectContextUnits(candidates []*render.Unit, changes []*apply.Outcome) []*render.Unit {
 	var local, remote []*render.Unit
 	for _, u := range candidates {
 		if u.Remote() {
@@ -34,26 +35,27 @@ func (c *Change) context(candidates []*render.Unit, changes []*apply.Outcome) []
 	if needed := c.withoutAddOns(local); len(needed) > 0 {
 		return needed
 	}
-	if onlyClusterAPI && !slices.ContainsFunc(slices.Concat(c.Units.Head, c.Units.Base), tookValues) {
+	if onlyClusterAPI && !slices.ContainsFunc(slices.Concat(c.Units.Head, c.Units.Base), readsConfigMapOrSecret) {
 		remote = c.withoutUnrelated(remote)
 	}
 	return c.withoutAddOns(remote)
 }
 
-// tookValues reports whether a rendered unit asked for a ConfigMap or Secret. The graph renders the
-// local charts that may deliver one, but no remote chart.
-func tookValues(u *target.Unit) bool {
+// readsConfigMapOrSecret reports whether a rendered unit asked for one. Local charts that may deliver
+// it are rendered on demand, but remote charts are not.
+func readsConfigMapOrSecret(u *target.Unit) bool {
 	return !u.Pending && slices.ContainsFunc(u.Reads, func(ref model.Reference) bool { return ref.Group == "" })
 }
 
-// writesOnlyClusterAPI lists the changes on which nothing of an unchanged unit bears but objects of
-// Cluster API and the supplies of pools, not even the fact that such a unit does not render.
+// writesOnlyClusterAPI reports whether the changes only create or update objects of Cluster API other
+// than classes. An unchanged unit then matters only if it has such objects or prerequisites of pools,
+// even if it does not render.
 func (c *Change) writesOnlyClusterAPI(changes []*apply.Outcome) bool {
 	for _, o := range changes {
 		switch {
 		case o.Action != apply.Create && o.Action != apply.Update:
 			return false
-		case !kinds.InAPI(o.Group), o.GroupKind == manifest.ClusterClass, isWrapper(o):
+		case !kinds.InAPI(o.Group), o.GroupKind == manifest.ClusterClass, embedsManifests(o):
 			return false
 		}
 	}
@@ -64,21 +66,22 @@ func (c *Change) writesOnlyClusterAPI(changes []*apply.Outcome) bool {
 	return len(c.ClassEdits()) == 0 && shortcut.Allowed()
 }
 
-// withoutUnrelated leaves an add-on to withoutAddOns, since its summary costs less than its texts.
+// withoutUnrelated drops the units whose text shows that they have nothing that pools need. It leaves
+// add-ons to withoutAddOns, since a summary is cheaper to check.
 func (c *Change) withoutUnrelated(units []*render.Unit) []*render.Unit {
-	render.Recall(units)
-	if !slices.ContainsFunc(units, leftToTexts) {
+	render.Recall(units) // loads the cached summaries
+	if !slices.ContainsFunc(units, isUnrelatedByText) {
 		return units
 	}
 
-	wanted := c.supplies().kinds()
+	wanted := c.prerequisites().kinds()
 	return lists.Filter(units, func(u *render.Unit) bool { return u.IsAddOn() || render.MayGive(u, wanted) })
 }
 
-// leftToTexts reports whether a unit has no summary, and texts that name no machines.
-func leftToTexts(u *render.Unit) bool { return !u.IsAddOn() && u.IsUnrelated() }
+// isUnrelatedByText reports whether a unit has no summary, and its text mentions no machines.
+func isUnrelatedByText(u *render.Unit) bool { return !u.IsAddOn() && u.IsUnrelated() }
 
-// withoutAddOns drops the add-ons that hold nothing which changes, or which anything refers to.
+// withoutAddOns drops the add-ons that contain no object that changes or is referred to.
 func (c *Change) withoutAddOns(units []*render.Unit) []*render.Unit {
 	render.Recall(units)
 	if !slices.ContainsFunc(units, (*render.Unit).IsAddOn) {
@@ -94,7 +97,7 @@ func (c *Change) withoutAddOns(units []*render.Unit) []*render.Unit {
 	for _, u := range slices.Concat(c.Units.Head, c.Units.Base) {
 		refs = append(refs, u.Reads...)
 	}
-	wanted := c.supplies()
-	names := render.NamesOf(append(refs, wanted.named...), wanted.anyOf...)
+	wanted := c.prerequisites()
+	names := render.NamesOf(append(refs, wanted.objects...), wanted.wholeKinds...)
 	return lists.Filter(units, func(u *render.Unit) bool { return u.MayHold(names) })
 }

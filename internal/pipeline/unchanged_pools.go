@@ -12,7 +12,7 @@ func (c *Change) MaySkipPools() bool {
 	if !c.ChangedOnly {
 		return false
 	}
-	return !c.revisions || slices.ContainsFunc(c.head.Selected(), mayYieldPools)
+	return !c.comparesRevisions || slices.ContainsFunc(c.head.Selected(), mayYieldPools)
 }
 
 func mayYieldPools(u *render.Unit) bool {

@@ -13,13 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ChangesValues reports whether the file is a values file on either side, and its data changes.
-// That is a mapping without a kind, or a template of one, in a file whose name allows it.
+// ChangesValues reports whether the file is a Helm values file on either side, and its data changes. A
+// values file has a suitable name, and a mapping without a kind or a template of one.
 func (f ChangedFile) ChangesValues() bool {
-	return hasValuesName(f.name) && !f.isOfOtherTool() && f.changesData()
+	return hasValuesName(f.name) && !f.configuresOtherTool() && f.changesData()
 }
 
-// ChangedKeys returns the keys that both sides set, if the file may hold values and its data changes.
+// ChangedKeys returns the keys that each side sets, if the file may contain Helm values and its data changes.
 func (f ChangedFile) ChangedKeys() (before, after valuesfile.Keys) {
 	if !valuesfile.HasName(f.name) || f.IsSettings() || !f.changesData() {
 		return nil, nil
@@ -27,9 +27,9 @@ func (f ChangedFile) ChangedKeys() (before, after valuesfile.Keys) {
 	return render.KeysIn(f.base, f.base.Tree, f.name), render.KeysIn(f.head, f.head.Tree, f.name)
 }
 
-// IsOnlyCarriedBy reports whether the file may be values for a chart that holds it, and a unit
-// that has that chart does not take them.
-func (f ChangedFile) IsOnlyCarriedBy(u *render.Unit) bool {
+// IsUnusedValuesIn reports whether the file looks like extra values inside a chart, and the unit
+// installs that chart without them.
+func (f ChangedFile) IsUnusedValuesIn(u *render.Unit) bool {
 	inChart := discover.MayBeExtraValues(f.head.Tree, f.name) || discover.MayBeExtraValues(f.base.Tree, f.name)
 	return inChart && render.OnlyCarries(u, f.name)
 }
@@ -40,18 +40,18 @@ func (f ChangedFile) changesData() bool {
 	return !slices.Equal(valuesIn(before, oldText), valuesIn(after, newText))
 }
 
-// isOfOtherTool reports whether each side that has the file configures a well-known tool with it.
-func (f ChangedFile) isOfOtherTool() bool {
+// configuresOtherTool reports whether the file configures a well-known tool, on each side that has it.
+func (f ChangedFile) configuresOtherTool() bool {
 	for _, g := range []*render.Graph{f.base, f.head} {
-		if g.Tree.IsFile(f.name) && !isOfOtherTool(g, f.name) {
+		if g.Tree.IsFile(f.name) && !isOtherToolConfig(g, f.name) {
 			return false
 		}
 	}
 	return true
 }
 
-func isOfOtherTool(g *render.Graph, name string) bool {
-	text, _ := g.Tree.ReadFile(name) // its name may still tell
+func isOtherToolConfig(g *render.Graph, name string) bool {
+	text, _ := g.Tree.ReadFile(name) // the name alone may identify the tool
 	return valuesfile.OfOtherTool(name, valuesfile.Read(g.Manifests(name), text))
 }
 
@@ -72,7 +72,7 @@ func hasValuesName(name string) bool {
 	return false
 }
 
-// UnreadValues are those of the head.
+// UnreadValues lists the values files of the head that no unit reads.
 func (c *Change) UnreadValues() []string { return c.head.UnreadValues() }
 
 // UnreadValues lists the values files of a side that no unit reads.
@@ -87,7 +87,7 @@ func (s *Side) UnreadValues() []string {
 			if !g.Selected(name) || read[g.Display(name)] {
 				continue
 			}
-			if hasValuesName(name) && !isOfOtherTool(g, name) {
+			if hasValuesName(name) && !isOtherToolConfig(g, name) {
 				out = append(out, g.Display(name))
 			}
 		}
@@ -97,7 +97,8 @@ func (s *Side) UnreadValues() []string {
 
 var kindLine = regexp.MustCompile(`(?m)^kind:`)
 
-// valuesIn lists the values in a file. A text that does not parse stands for itself, unless it shows a kind.
+// valuesIn returns the values documents of a file in canonical form. A text that does not parse is
+// returned as it is, unless it has a `kind:` line.
 func valuesIn(file *manifest.File, text []byte) []string {
 	var values []string
 	unparsed := file == nil || file.Err != nil

@@ -5,8 +5,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// withPairedVariants drops the variants for a values file that has none on the other side, where
-// a unit reads it. Their pools would look new or deleted.
+// withPairedVariants drops each variant (a chart rendered with one of its extra values files) that the
+// other side lacks because a unit reads the file there. Its pools would look new or deleted.
 func withPairedVariants(units, others []*render.Unit) []*render.Unit {
 	paired := map[string]bool{}
 	for _, u := range others {

@@ -11,9 +11,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// visibleCopy picks what a scope sees under a name, nil for nothing. The first rule that applies decides.
-func (p *partition) visibleCopy(copies namesakes, scope target.Key) *apply.Outcome {
-	if p.sites.controllers[copies.name()] != "" {
+// visibleCopy picks which of the same-named objects of several targets a scope (a group of targets that
+// is evaluated at once) sees. It returns nil if the scope sees none.
+func (p *partition) visibleCopy(copies objectCopies, scope target.Key) *apply.Outcome {
+	if p.targets.controllers[copies.name()] != "" {
 		return p.visibleController(copies, scope)
 	}
 	if own := p.ownCopy(copies, scope); own != nil {
@@ -25,22 +26,22 @@ func (p *partition) visibleCopy(copies namesakes, scope target.Key) *apply.Outco
 	if len(copies) == 1 {
 		return copies[0]
 	}
-	if scope == outermost && !kinds.OwnsMachines(copies.name().GroupKind) {
+	if scope == outermostScope && !kinds.OwnsMachines(copies.name().GroupKind) {
 		return mergeCopies(copies)
 	}
 	return nil
 }
 
-func (p *partition) ownCopy(copies namesakes, scope target.Key) *apply.Outcome {
+func (p *partition) ownCopy(copies objectCopies, scope target.Key) *apply.Outcome {
 	for _, o := range copies {
-		if p.keys.of(o.Target) == scope {
+		if p.keys.scopeOf(o.Target) == scope {
 			return o
 		}
 	}
 	return nil
 }
 
-func nearestCopyAbove(copies namesakes, scope target.Key) *apply.Outcome {
+func nearestCopyAbove(copies objectCopies, scope target.Key) *apply.Outcome {
 	above := lists.Filter(copies, func(o *apply.Outcome) bool { return o.Target.Contains(scope) })
 	if len(above) == 0 {
 		return nil
@@ -48,9 +49,9 @@ func nearestCopyAbove(copies namesakes, scope target.Key) *apply.Outcome {
 	return slices.MaxFunc(above, func(a, b *apply.Outcome) int { return len(a.Target.Folder) - len(b.Target.Folder) })
 }
 
-// mergeCopies makes one outcome that changes if any copy does. An object outside of every
+// mergeCopies returns one outcome that changes if any copy does, because an object outside of every
 // environment may refer to any of them.
-func mergeCopies(copies namesakes) *apply.Outcome {
+func mergeCopies(copies objectCopies) *apply.Outcome {
 	merged := &apply.Outcome{Entry: &target.Entry{Reference: copies.name()}}
 	for _, o := range copies {
 		merged.Desired = append(merged.Desired, o.Desired...)
@@ -65,31 +66,31 @@ func mergeCopies(copies namesakes) *apply.Outcome {
 // isMerged recognizes a result of mergeCopies, which no unit delivers.
 func isMerged(o *apply.Outcome) bool { return o.Head == nil && o.Base == nil }
 
-// relevantNames lists the names that bear on a scope. The outermost gets all. Any other gets its
-// own, the users of those that only it has, whatever all of them refer to, and the shared ones.
-func (p *partition) relevantNames(scope target.Key) []namesakes {
-	if scope == outermost {
-		return p.names
+// relevantObjects lists the objects that a scope needs. The outermost scope needs all. Any other needs
+// its own, the users of those that only it defines, whatever all these refer to, and the shared ones.
+func (p *partition) relevantObjects(scope target.Key) []objectCopies {
+	if scope == outermostScope {
+		return p.objects
 	}
 	if p.index == nil {
 		p.index = p.newIndex()
 	}
 
-	found := reachable(p.index.own[scope], p.usersOfOnlyCopy)
+	found := reachable(p.index.byScope[scope], p.usersOfOnlyCopy)
 	found = reachable(found, func(i int) []int { return p.referredToBy(i, scope) })
 	found = append(found, p.index.shared...)
-	return lists.Map(lists.Set(found), func(i int) namesakes { return p.names[i] })
+	return lists.Map(lists.Set(found), func(i int) objectCopies { return p.objects[i] })
 }
 
 func (p *partition) usersOfOnlyCopy(i int) []int {
-	if len(p.names[i]) > 1 {
+	if len(p.objects[i]) > 1 {
 		return nil
 	}
-	return p.index.users[p.names[i].name()]
+	return p.index.users[p.objects[i].name()]
 }
 
 func (p *partition) referredToBy(i int, scope target.Key) []int {
-	o := p.visibleCopy(p.names[i], scope)
+	o := p.visibleCopy(p.objects[i], scope)
 	if o == nil {
 		return nil
 	}
@@ -103,7 +104,7 @@ func (p *partition) referredToBy(i int, scope target.Key) []int {
 	return found
 }
 
-// reachable lists the start and all that repeated steps lead to, perhaps more than once.
+// reachable returns start and every index that repeated steps lead to, perhaps with duplicates.
 func reachable(start []int, step func(int) []int) []int {
 	found := slices.Clone(start)
 	seen := map[int]bool{}
@@ -116,11 +117,11 @@ func reachable(start []int, step func(int) []int) []int {
 	return found
 }
 
-// nameIndex keeps the cost of a scope from growing with the number of other targets.
-// Its numbers are positions in partition.names.
+// nameIndex keeps the cost of a scope from growing with the number of other targets. Its numbers are
+// indexes into partition.objects.
 type nameIndex struct {
 	position map[model.Reference]int
-	own      map[target.Key][]int
+	byScope  map[target.Key][]int
 	users    map[model.Reference][]int
 	// shared are the objects that rules find without a reference: all controllers, and
 	// the CRDs, approvals and the like of the outermost scope.
@@ -130,20 +131,20 @@ type nameIndex struct {
 func (p *partition) newIndex() *nameIndex {
 	x := &nameIndex{
 		position: map[model.Reference]int{},
-		own:      map[target.Key][]int{},
+		byScope:  map[target.Key][]int{},
 		users:    map[model.Reference][]int{},
 	}
-	for i, copies := range p.names {
+	for i, copies := range p.objects {
 		x.position[copies.name()] = i
-		if p.sites.controllers[copies.name()] != "" {
+		if p.targets.controllers[copies.name()] != "" {
 			x.shared = append(x.shared, i)
 		}
-		needsNoReference := manifest.ContentOf(copies.name().GroupKind)&^manifest.Values == 0
+		needsNoReference := manifest.ContentOf(copies.name().GroupKind)&^manifest.Values == 0 // no cluster, pool or unit
 
 		for _, o := range copies {
-			scope := p.keys.of(o.Target)
-			x.own[scope] = append(x.own[scope], i)
-			if scope == outermost && needsNoReference {
+			scope := p.keys.scopeOf(o.Target)
+			x.byScope[scope] = append(x.byScope[scope], i)
+			if scope == outermostScope && needsNoReference {
 				x.shared = append(x.shared, i)
 			}
 			for _, ref := range references(o) {

@@ -27,15 +27,15 @@ func overlaidKinds(text []byte) []string {
 	return out
 }
 
-// ThroughYtt says how a changed file may reach a machine through ytt. It is empty if it does not.
-func (c *Change) ThroughYtt(name string) string {
+// EffectThroughYtt says how a changed file may reach a machine through ytt. It is empty if it does not.
+func (c *Change) EffectThroughYtt(name string) string {
 	f := c.Files[name]
-	isTaken := func(ref model.Reference) bool { return c.takesFrom(name, ref) }
+	isTaken := func(ref model.Reference) bool { return c.providesValues(name, ref) }
 	return carvel.Edit{File: f.name, Base: f.base, Head: f.head, IsTaken: isTaken}.Reaches()
 }
 
-// takesFrom reports whether a unit takes its values from an object in a file.
-func (c *Change) takesFrom(file string, object model.Reference) bool {
+// providesValues reports whether a unit takes its values from the given object in the file.
+func (c *Change) providesValues(file string, object model.Reference) bool {
 	isObject := func(ref model.Reference) bool { return ref.GroupKind == object.GroupKind && ref.Name == object.Name }
 	readsFile := func(provider *render.Unit) bool { return slices.Contains(provider.Inputs, file) }
 	for _, u := range slices.Concat(c.Units.Head, c.Units.Base) {
@@ -51,7 +51,7 @@ func (s *Side) YttMachineTemplates() []string {
 	return lists.Concat(s.Graphs, func(g *render.Graph) []string { return carvel.ProjectOf(g).MachineTemplates() })
 }
 
-// KindsOverlaidWith lists the kinds that the overlays of the head select, if they contain a text.
+// KindsOverlaidWith lists the kinds selected by those overlays of the head that contain text.
 func (c *Change) KindsOverlaidWith(text string) []string {
 	var out []string
 	for _, g := range c.head.Graphs {

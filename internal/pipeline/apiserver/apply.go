@@ -16,25 +16,25 @@ type Change struct {
 	Desired *model.Snapshot
 	// Base is nil when nothing exists yet.
 	Base *model.Snapshot
-	// Selects limits the objects that are validated; nil means all.
-	Selects func(*model.Object) bool
-	// Renamed reports whether a changed object is created under a new name instead of
+	// ShouldValidate limits the objects that are validated; nil means all.
+	ShouldValidate func(*model.Object) bool
+	// IsRenamed reports whether a changed object is created under a new name instead of
 	// being updated. It may be nil.
-	Renamed func(*model.Object) bool
-	// ServerSide reports whether an object is sent with server-side apply. It may be nil.
-	ServerSide func(*model.Object) bool
+	IsRenamed func(*model.Object) bool
+	// UsesServerSideApply reports whether an object is sent with server-side apply. It may be nil.
+	UsesServerSideApply func(*model.Object) bool
 }
 
-func (c Change) renames(o *model.Object) bool { return c.Renamed != nil && c.Renamed(o) }
+func (c Change) isRenamed(o *model.Object) bool { return c.IsRenamed != nil && c.IsRenamed(o) }
 
 // Outcome holds both sides as the API server would store them.
 type Outcome struct {
 	Desired, Base *model.Snapshot
 	// Rejected has the object, field and reason of every refusal.
 	Rejected []model.Finding
-	// Given are the CRDs that the user says the server has, beside those of the two sides.
+	// GivenCRDs are CRDs that the user says the server has, in addition to those of both sides.
 	Given []*model.Object
-	// WithoutSchema are the kinds of providers of which an object is new or edited, and that have no CRD.
+	// WithoutSchema lists the provider kinds that have a new or edited object but no CRD.
 	WithoutSchema []string
 	// Result holds warnings and what could not be evaluated.
 	Result model.Result
@@ -54,22 +54,24 @@ func (c Change) Kinds() []model.GroupKind { return lists.Filter(c.Desired.Kinds(
 // manifests lists the objects to validate.
 func (c Change) manifests() []*model.Object {
 	all := lists.Concat(c.Kinds(), func(gk model.GroupKind) []*model.Object { return c.Desired.List(gk, "") })
-	return lists.Filter(all, func(o *model.Object) bool { return len(o.Duplicates) == 0 && (c.Selects == nil || c.Selects(o)) })
+	return lists.Filter(all, func(o *model.Object) bool {
+		return len(o.Duplicates) == 0 && (c.ShouldValidate == nil || c.ShouldValidate(o))
+	})
 }
 
-// Apply computes the outcome of a change. It does no I/O.
+// Apply predicts what the API server stores and rejects when the change is applied. It does no I/O.
 func Apply(c Change, schemas *crd.Catalog) Outcome {
 	var out Outcome
 	if c.Base != nil {
-		// No server took a v1beta2 manifest with old references, so the cluster has them converted.
+		// No server accepts a v1beta2 manifest with old-style references, so the cluster has them converted.
 		out.Base = transform(c.Base, func(o *model.Object) *model.Object { return schemas.For(o).Default(crd.WithCurrentReferences(o)) })
 	}
 	out.Desired = transform(c.Desired, func(o *model.Object) *model.Object {
-		old := counterpart(c.Base, o)
+		old := findSameObject(c.Base, o)
 		if old == o {
-			return counterpart(out.Base, o)
+			return findSameObject(out.Base, o)
 		}
-		if old != nil && crd.WithCurrentReferences(old) != old { // the fault is not this change's
+		if old != nil && crd.WithCurrentReferences(old) != old { // the base already had old-style references
 			o = crd.WithCurrentReferences(o)
 		}
 		if mergeable(o, old) {
@@ -77,8 +79,9 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 		}
 		return schemas.For(o).Default(o)
 	})
+
 	for _, manifest := range c.manifests() {
-		out.validate(c, manifest, schemas.For(manifest))
+		out.validateManifest(c, manifest, schemas.For(manifest))
 		if out.editsProviderObject(manifest) && !schemas.Has(manifest.GroupKind()) {
 			out.WithoutSchema = append(out.WithoutSchema, manifest.Kind)
 		}
@@ -91,23 +94,23 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 	return out
 }
 
-func (out *Outcome) validate(c Change, manifest *model.Object, schema *crd.Schema) {
-	o, old := counterpart(out.Desired, manifest), counterpart(out.Base, manifest)
+func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *crd.Schema) {
+	o, old := findSameObject(out.Desired, manifest), findSameObject(out.Base, manifest)
 	if o == old {
 		return
 	}
-	if c.renames(manifest) {
+	if c.isRenamed(manifest) {
 		old = nil
 	}
 	violations := schema.Validate(o, old)
 	if len(violations) > 0 && mergeable(o, old) && !ownership.Of(old, nil).Certain {
 		// The omitted fields may stay or go. Refuse only what fails either way.
-		ifKept := schema.Validate(schema.Default(merge(manifest, old, ownership.None())), old)
-		violations = lists.Filter(violations, func(v crd.Violation) bool { return slices.Contains(ifKept, v) })
+		violationsIfKept := schema.Validate(schema.Default(merge(manifest, old, ownership.None())), old)
+		violations = lists.Filter(violations, func(v crd.Violation) bool { return slices.Contains(violationsIfKept, v) })
 	}
 	out.reject(o, violations)
 
-	serverSide := c.ServerSide != nil && c.ServerSide(manifest)
+	serverSide := c.UsesServerSideApply != nil && c.UsesServerSideApply(manifest)
 	out.reportUnknownFields(o, old, schema, serverSide)
 }
 
@@ -117,8 +120,8 @@ func (out *Outcome) editsProviderObject(manifest *model.Object) bool {
 		return false
 	}
 
-	o := counterpart(out.Desired, manifest)
-	old := counterpart(out.Base, manifest)
+	o := findSameObject(out.Desired, manifest)
+	old := findSameObject(out.Base, manifest)
 	if old == nil {
 		return true
 	}
@@ -131,7 +134,7 @@ func hasGoType(o *model.Object) bool {
 	return o.Group() == clusterGroup || strings.HasPrefix(o.Kind, "Kubeadm")
 }
 
-// reportUnknownFields is about the fields that the change adds, and that the cluster's CRD lacks.
+// reportUnknownFields reports the fields that the change adds and the cluster's CRD lacks.
 func (out *Outcome) reportUnknownFields(o, old *model.Object, schema *crd.Schema, serverSide bool) {
 	// Another rule compares Cluster API's own kinds with their Go types.
 	if hasGoType(o) && !serverSide {
@@ -161,8 +164,8 @@ func (out *Outcome) reject(o *model.Object, violations []crd.Violation) {
 	}
 }
 
-// counterpart finds the object of the same name in a snapshot, which may be nil.
-func counterpart(s *model.Snapshot, o *model.Object) *model.Object {
+// findSameObject finds the object of the same name in a snapshot, which may be nil.
+func findSameObject(s *model.Snapshot, o *model.Object) *model.Object {
 	if s == nil {
 		return nil
 	}
@@ -170,7 +173,7 @@ func counterpart(s *model.Snapshot, o *model.Object) *model.Object {
 	return found
 }
 
-// transform maps the relevant objects of a snapshot. Duplicates are mapped too, so that
+// transform applies f to the objects whose schema matters. It applies f to duplicates too, so that
 // equal ones stay equal.
 func transform(s *model.Snapshot, f func(*model.Object) *model.Object) *model.Snapshot {
 	var changed []*model.Object

@@ -117,7 +117,7 @@ func TestDryRunSkipsAnObjectThatIsCreatedUnderANewName(t *testing.T) {
 	const pool = "apiVersion: infrastructure.cluster.x-k8s.io/v1\nkind: AcmeMachinePool\nmetadata: {name: a}\nspec: {zone: %s}\n"
 	change := Change{
 		Desired: parse(t, fmt.Sprintf(pool, "b")), Base: parse(t, fmt.Sprintf(pool, "a")),
-		Renamed: func(*model.Object) bool { return true },
+		IsRenamed: func(*model.Object) bool { return true },
 	}
 	out := Apply(change, crd.NewCatalog(parse(t, definition).All()))
 	require.NoError(t, new(Client).DryRun(t.Context(), change, &out))

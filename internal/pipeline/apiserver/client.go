@@ -32,7 +32,8 @@ type Client struct {
 // NewClient prepares dry runs against a cluster.
 func NewClient(config *rest.Config, mapper meta.RESTMapper) (*Client, error) {
 	config = rest.CopyConfig(config)
-	config.QPS, config.WarningHandlerWithContext = -1, rest.NoWarnings{}
+	config.QPS = -1 // no client-side rate limit
+	config.WarningHandlerWithContext = rest.NoWarnings{}
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return dryRunOnly{next} })
 	client, err := dynamic.NewForConfig(config)
 	return &Client{client, mapper}, err
@@ -64,17 +65,19 @@ func (c *Client) apply(ctx context.Context, manifest, stored *model.Object) (*un
 	if err != nil {
 		return nil, err
 	}
-	var manager, applied string
+
+	var manager, lastApplied string
 	if stored != nil {
 		manager = ownership.ServerSideManager(stored)
-		applied, _ = stored.Annotation(model.LastApplied)
+		lastApplied, _ = stored.Annotation(model.LastApplied)
 	}
 	options := metav1.PatchOptions{DryRun: []string{metav1.DryRunAll}, FieldManager: cmp.Or(manager, "rollout-pin"), FieldValidation: metav1.FieldValidationStrict}
 	if stored == nil || manager != "" {
 		options.Force = new(true)
 		return resource.Patch(ctx, manifest.Name, types.ApplyPatchType, body, options)
 	}
-	// The base may hold another API version than the manifest.
+
+	// Emulate client-side apply. Read the object again, as the base may have another API version.
 	live, err := resource.Get(ctx, manifest.Name, metav1.GetOptions{})
 	if err != nil {
 		return nil, err
@@ -83,8 +86,8 @@ func (c *Client) apply(ctx context.Context, manifest, stored *model.Object) (*un
 	if err != nil {
 		return nil, err
 	}
-	original := []byte(applied)
-	if applied == "" {
+	original := []byte(lastApplied)
+	if lastApplied == "" {
 		if original, err = ownedSpec(manifest, stored); err != nil {
 			return nil, err
 		}
@@ -96,18 +99,18 @@ func (c *Client) apply(ctx context.Context, manifest, stored *model.Object) (*un
 	return resource.Patch(ctx, manifest.Name, types.MergePatchType, patch, options)
 }
 
-// ownedSpec stands in for the previous manifest of an applier that keeps it elsewhere, as
-// Helm does. It is nil when the applier is not known.
+// ownedSpec reconstructs the previous manifest from the fields that the applier owns, for tools such as
+// Helm that write no last-applied annotation. It is nil if the applier is unknown.
 func ownedSpec(manifest, stored *model.Object) ([]byte, error) {
 	owned := ownership.Of(stored, nil)
 	if !owned.Certain || !mergeable(manifest, stored) {
 		return nil, nil
 	}
-	var others []model.Value
+	var unowned []model.Value
 	for _, f := range owned.Get("spec").Unowned(stored.Find("spec"), manifest.Find("spec")) {
-		others = append(others, f.Value)
+		unowned = append(unowned, f.Value)
 	}
-	spec, err := poolspec.Plain(stored.Trim(others, nil, nil).Find("spec"))
+	spec, err := poolspec.Plain(stored.Trim(unowned, nil, nil).Find("spec"))
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +129,7 @@ func requestBody(manifest *model.Object, namespace string) ([]byte, error) {
 	u := unstructured.Unstructured{Object: data}
 	u.SetNamespace(namespace)
 	if _, ok, _ := unstructured.NestedFieldNoCopy(data, "metadata", "annotations"); !ok {
-		u.SetAnnotations(map[string]string{}) // as kubectl does: otherwise a patch removes those of others
+		u.SetAnnotations(map[string]string{}) // as kubectl does; otherwise the patch removes other writers' annotations
 	}
 	return u.MarshalJSON()
 }

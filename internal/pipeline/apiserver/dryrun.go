@@ -21,11 +21,9 @@ import (
 
 const parallelRequests = 8
 
-// answer is the result of one dry run.
-type answer struct {
-	// skipped says why the server could not decide.
-	skipped    string
-	violations []crd.Violation
+type dryRunResult struct {
+	whyInconclusive string
+	violations      []crd.Violation
 	// stored is the accepted object after mutation, nil when it was not accepted.
 	stored *model.Object
 }
@@ -33,45 +31,49 @@ type answer struct {
 // DryRun sends the changed objects to the API server. Its answers replace what Apply
 // predicted for them.
 func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error {
-	changed := lists.Filter(change.manifests(), out.changes)
-	changed = slices.DeleteFunc(changed, change.renames) // the server would judge an update
-	answers, errs := make([]answer, len(changed)), make([]error, len(changed))
+	changed := lists.Filter(change.manifests(), out.mayAlterStored)
+	changed = slices.DeleteFunc(changed, change.isRenamed) // the server would validate them as updates
+	results, errs := make([]dryRunResult, len(changed)), make([]error, len(changed))
 	parallel.Each(parallelRequests, changed, func(i int, o *model.Object) {
-		answers[i], errs[i] = c.ask(ctx, o, counterpart(change.Base, o))
+		results[i], errs[i] = c.dryRunObject(ctx, o, findSameObject(change.Base, o))
 	})
-	// The first in input order, whichever request was quickest.
+	// Report the first error in input order, so that the output is stable.
 	if i := slices.IndexFunc(errs, func(err error) bool { return err != nil }); i >= 0 {
 		return fmt.Errorf("%s %s/%s: %w", changed[i].Kind, changed[i].Namespace, changed[i].Name, errs[i])
 	}
+
 	var mutated []*model.Object
 	for i, o := range changed {
-		a := answers[i]
-		if len(a.violations) > 0 {
-			if other := dependency(o, changed); other != nil {
-				a.skipped = fmt.Sprintf("the server rejects it (%s), but has not seen the change to %s %s", a.violations[0].Message, other.Kind, other.Name)
+		result := results[i]
+		if len(result.violations) > 0 {
+			if other := changedAdmissionDependency(o, changed); other != nil {
+				result.whyInconclusive = fmt.Sprintf("the server rejects it (%s), but has not seen the change to %s %s", result.violations[0].Message, other.Kind, other.Name)
 			}
 		}
-		if a.skipped != "" {
+		if result.whyInconclusive != "" {
 			out.Result.NotEvaluated = append(out.Result.NotEvaluated, model.NotEvaluated{
-				ID: "server-dry-run", Object: o.Ref(), Because: "the dry run is inconclusive: " + a.skipped, How: "resolve that and run again; the offline checks still apply",
+				ID: "server-dry-run", Object: o.Ref(), Because: "the dry run is inconclusive: " + result.whyInconclusive, How: "resolve that and run again; the offline checks still apply",
 			})
 			continue
 		}
 		out.Rejected = slices.DeleteFunc(out.Rejected, func(f model.Finding) bool { return f.Object.Reference() == o.Reference() })
-		out.reject(o, a.violations)
-		// The rules run the webhooks of Cluster API's core kinds themselves. And without a
-		// known applier the dry run keeps fields that the real apply may remove.
-		if old := counterpart(change.Base, o); a.stored != nil && o.Group() != clusterGroup && (old == nil || mergeable(o, old) && ownership.Of(old, nil).Certain) {
-			mutated = append(mutated, a.stored)
+		out.reject(o, result.violations)
+		// The rules run the webhooks of Cluster API's core kinds themselves.
+		if result.stored == nil || o.Group() == clusterGroup {
+			continue
+		}
+		// Without a known applier, the dry run keeps fields that the real apply may remove.
+		if old := findSameObject(change.Base, o); old == nil || mergeable(o, old) && ownership.Of(old, nil).Certain {
+			mutated = append(mutated, result.stored)
 		}
 	}
 	out.Desired = out.Desired.With(mutated...)
 	return nil
 }
 
-// changes reports whether applying a manifest may alter its stored object.
-func (out *Outcome) changes(manifest *model.Object) bool {
-	o, old := counterpart(out.Desired, manifest), counterpart(out.Base, manifest)
+// mayAlterStored reports whether applying a manifest may alter its stored object.
+func (out *Outcome) mayAlterStored(manifest *model.Object) bool {
+	o, old := findSameObject(out.Desired, manifest), findSameObject(out.Base, manifest)
 	if old == nil || !crd.Equal(o.Find("spec"), old.Find("spec")) {
 		return true
 	}
@@ -92,9 +94,9 @@ func (out *Outcome) changes(manifest *model.Object) bool {
 	return false
 }
 
-// dependency finds another changed object that the admission of o depends on. A dry run
-// stores nothing, so the server judges o against the old one.
-func dependency(o *model.Object, changed []*model.Object) *model.Object {
+// changedAdmissionDependency returns the changed ClusterClass of o, or a changed Cluster that uses o. A
+// dry run stores nothing, so the server validates o against the old version of that object.
+func changedAdmissionDependency(o *model.Object, changed []*model.Object) *model.Object {
 	for _, other := range changed {
 		if model.ClassOf(o) == other.Reference() || model.ClassOf(other) == o.Reference() {
 			return other
@@ -107,32 +109,33 @@ func dependency(o *model.Object, changed []*model.Object) *model.Object {
 // admission policies, and decoding errors.
 var denial = regexp.MustCompile(`denied (the )?request|failed to create typed patch object|strict decoding error|cannot be handled as`)
 
-func (c *Client) ask(ctx context.Context, manifest, stored *model.Object) (answer, error) {
+func (c *Client) dryRunObject(ctx context.Context, manifest, stored *model.Object) (dryRunResult, error) {
 	if manifest.Name == "" || manifest.Find("sops").Exists() || crd.Opaque(manifest, "metadata") {
-		return answer{skipped: "the manifest has placeholders or encrypted values"}, nil
+		return dryRunResult{whyInconclusive: "the manifest has placeholders or encrypted values"}, nil
 	}
 	result, err := c.apply(ctx, manifest, stored)
 	switch {
 	case err == nil:
-		return answer{stored: crd.WithSpec(manifest, result.Object["spec"])}, nil
+		return dryRunResult{stored: crd.WithSpec(manifest, result.Object["spec"])}, nil
 	case apierrors.IsInvalid(err) || denial.MatchString(err.Error()):
-		// Scripts mention variables too, so only a refusal that a new one can explain is in doubt.
-		found := lists.Filter(violations(err, manifest, stored), func(v crd.Violation) bool { return !crd.Opaque(manifest, v.Field) || crd.Opaque(stored, v.Field) })
+		// Scripts also contain ${...}, so ignore a violation only if its field has a placeholder that
+		// the stored object lacks.
+		found := lists.Filter(parseViolations(err, manifest, stored), func(v crd.Violation) bool { return !crd.Opaque(manifest, v.Field) || crd.Opaque(stored, v.Field) })
 		if len(found) == 0 {
-			return answer{skipped: "the server rejects a field that holds a placeholder"}, nil
+			return dryRunResult{whyInconclusive: "the server rejects a field that holds a placeholder"}, nil
 		}
-		return answer{violations: found}, nil
+		return dryRunResult{violations: found}, nil
 	case meta.IsNoMatchError(err):
-		return answer{skipped: "the cluster does not serve " + manifest.APIVersion + " " + manifest.Kind}, nil
+		return dryRunResult{whyInconclusive: "the cluster does not serve " + manifest.APIVersion + " " + manifest.Kind}, nil
 	case apierrors.IsNotFound(err), strings.Contains(err.Error(), "does not support dry run"):
-		return answer{skipped: err.Error()}, nil
+		return dryRunResult{whyInconclusive: err.Error()}, nil
 	case apierrors.IsForbidden(err):
-		return answer{}, fmt.Errorf("%w: a dry run needs the permissions of a real apply, see gitops/rbac/dry-run.yaml", err)
+		return dryRunResult{}, fmt.Errorf("%w: a dry run needs the permissions of a real apply, see gitops/rbac/dry-run.yaml", err)
 	}
-	return answer{}, errors.New(mask.Objects(err.Error(), manifest, stored))
+	return dryRunResult{}, errors.New(mask.Objects(err.Error(), manifest, stored))
 }
 
-func violations(err error, manifest, stored *model.Object) []crd.Violation {
+func parseViolations(err error, manifest, stored *model.Object) []crd.Violation {
 	var out []crd.Violation
 	add := func(field, message string) {
 		out = append(out, crd.Violation{Field: crd.Locate(manifest, field), Message: mask.Objects(message, manifest, stored) + " (server dry run)"})

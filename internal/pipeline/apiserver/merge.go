@@ -11,8 +11,8 @@ import (
 
 const clusterGroup = "cluster.x-k8s.io"
 
-// mergeable reports whether stored fields can survive the apply. A base of manifests holds
-// only fields that the applier owns.
+// mergeable reports whether stored fields can survive the apply. They cannot if the base is a manifest,
+// which has only fields that the applier owns.
 func mergeable(manifest, stored *model.Object) bool {
 	options, _ := manifest.Annotation("argocd.argoproj.io/sync-options")
 	return stored != nil && !stored.Rendered() && stored.APIVersion == manifest.APIVersion && !strings.Contains(options, "Replace=true")
@@ -22,7 +22,7 @@ func mergeable(manifest, stored *model.Object) bool {
 func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object {
 	retained := map[string]bool{}
 	for _, f := range owned.Get("spec").Unowned(stored.Find("spec"), manifest.Find("spec")) {
-		if !f.InAtomicList && !derived(manifest, f.Path()) {
+		if !f.InAtomicList && !isFilledInByClusterAPI(manifest, f.Path()) {
 			retained[f.Path()] = true
 		}
 	}
@@ -33,25 +33,25 @@ func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object
 	if err != nil {
 		return manifest
 	}
-	retain(spec, stored.Find("spec"), retained)
+	copyRetainedFields(spec, stored.Find("spec"), retained)
 	return crd.WithSpec(manifest, spec)
 }
 
-// derived reports fields that Cluster API's webhooks and controllers fill in. The rules run
-// that code themselves and need to see that the manifest omits them.
-func derived(o *model.Object, path string) bool {
+// isFilledInByClusterAPI reports whether Cluster API's webhooks or controllers set the field. The rules
+// run that code themselves, and need to see that the manifest omits it.
+func isFilledInByClusterAPI(o *model.Object, path string) bool {
 	if o.Group() != clusterGroup {
 		return false
 	}
 	return path == "spec.replicas" || o.Kind == "Cluster" && (!strings.HasPrefix(path, "spec.topology.") || strings.Contains(path, ".variables"))
 }
 
-func retain(into any, stored model.Value, retained map[string]bool) {
+func copyRetainedFields(into any, stored model.Value, retained map[string]bool) {
 	switch into := into.(type) {
 	case map[string]any:
 		for key, field := range stored.Fields() {
 			if !retained[field.Path()] {
-				retain(into[key], field, retained)
+				copyRetainedFields(into[key], field, retained)
 			} else if value, err := poolspec.Plain(field); err == nil {
 				into[key] = value
 			}
@@ -59,7 +59,7 @@ func retain(into any, stored model.Value, retained map[string]bool) {
 	case []any:
 		for i, item := range stored.Items() {
 			if i < len(into) {
-				retain(into[i], item, retained)
+				copyRetainedFields(into[i], item, retained)
 			}
 		}
 	}

@@ -7,8 +7,8 @@
 //     whether it prunes (prune.go). If it is gone too, the same is first asked about its definition,
 //     and then whether its objects go with it (finalize.go).
 //  2. A deleted Namespace, CRD or definition takes other objects with it (cascade.go).
-//  3. Package evaluate/internal/delivered makes a pool's verdict of its Action: Delete and Recreate delete its
-//     machines, MayDelete is unknown, and Keep leaves them. Why becomes the cause.
+//  3. Package evaluate/internal/delivered turns a pool's Action into its verdict: Delete and Recreate delete
+//     its machines, MayDelete is unknown, and Keep leaves them. Why becomes the cause.
 //
 // An object that is still delivered can be deleted too: see handover.go and remediation.go.
 package apply
@@ -28,14 +28,14 @@ import (
 // Action is what happens to an object.
 type Action int
 
-// The actions, from the mildest to the gravest. Where several apply, the gravest holds.
+// The actions, by increasing severity. Where several apply, the most severe one wins.
 const (
 	Unchanged Action = iota
 	Create
 	Update
 	// Keep leaves an object in the cluster that is no longer delivered.
 	Keep
-	// Absent is for an object that only the base has, when the input may be partial.
+	// Absent is for an object that only the base has, when the input may be only a part of what is delivered.
 	Absent
 	// MayDelete is for an object of which it is not known whether it is deleted.
 	MayDelete
@@ -43,7 +43,7 @@ const (
 	Recreate
 )
 
-// Outcome is what happens to one name in one target.
+// Outcome is what happens to one object in one target (management cluster).
 type Outcome struct {
 	*target.Entry
 	Action Action
@@ -51,22 +51,22 @@ type Outcome struct {
 	Desired, Old []*model.Object
 	// Why explains Keep, MayDelete, Delete and Recreate.
 	Why string
-	// WithContainer is true if the object goes because its Namespace or CRD does.
-	WithContainer bool
-	// Doubt, if set, says why the object may change in a way that cannot be seen.
-	Doubt string
-	// Remedy, if set, says how the user can remove the doubt.
+	// DeletedWithContainer is true if the object is deleted because its Namespace or CRD is.
+	DeletedWithContainer bool
+	// WhyMayChange, if set, says why the object may change although its manifests do not show it.
+	WhyMayChange string
+	// Remedy, if set, says how the user can make that change visible.
 	Remedy string
-	// Condition, if set, says why the change that can be seen may not happen.
+	// Condition, if set, says why the visible change may not happen.
 	Condition *Condition
-	// HiddenSizes are the replicas fields that may change to a number that cannot be seen.
-	HiddenSizes []string
-	// Forced, if set, says why a refused update deletes the object.
-	Forced string
-	// Uninstalls, if set, says why the object is deleted if any object of its unit is refused.
-	Uninstalls string
-	// Unstable, if set, is a field that changes on every sync.
-	Unstable *render.Opaque
+	// HiddenReplicaFields are the replicas fields that may change to a number that cannot be read.
+	HiddenReplicaFields []string
+	// WhyDeletedIfRefused, if set, says why the object is deleted if its own update is refused.
+	WhyDeletedIfRefused string
+	// WhyUninstalledIfRefused, if set, says why it is deleted if any object of its unit is refused.
+	WhyUninstalledIfRefused string
+	// UnstableField, if set, is a field that changes on every sync.
+	UnstableField *render.Opaque
 }
 
 // Condition is an unknown fact on which a change depends, and the step that makes it known.
@@ -74,31 +74,31 @@ type Condition struct{ Reason, Remedy string }
 
 // Changes reports whether the object may be different afterwards.
 func (o *Outcome) Changes() bool {
-	if o.Doubt != "" {
+	if o.WhyMayChange != "" {
 		return true
 	}
 	return o.Action != Unchanged && o.Action != Absent
 }
 
-// fate is an action with its reason. The zero value leaves an object alone.
-type fate struct {
+// effect is an action with its reason. The zero value leaves an object alone.
+type effect struct {
 	action Action
 	why    string
 }
 
-// escalate takes a fate that is graver than the present one.
-func (o *Outcome) escalate(f fate) {
-	if f.action > o.Action {
-		o.Action = f.action
-		o.Why = f.why
+// escalate adopts e if it is more severe than the current action.
+func (o *Outcome) escalate(e effect) {
+	if e.action > o.Action {
+		o.Action = e.action
+		o.Why = e.why
 	}
 }
 
-// anyObject has no settings of its own. It serves to ask what a unit does by default.
-func anyObject() *model.Object { return new(model.Object) }
+// unannotatedObject returns an empty object, with which to ask what a unit does by default.
+func unannotatedObject() *model.Object { return new(model.Object) }
 
-// hasController reports whether a unit, which may be nil, has a definition such as a Kustomization
-// or an Application. Any other is just files, which somebody applies in an unknown way.
+// hasController reports whether a unit, which may be nil, has a definition such as a Kustomization or
+// an Application. Any other unit is a set of files that somebody applies in an unknown way.
 func hasController(u *target.Unit) bool { return u != nil && u.Definition != nil }
 
 // definedBy reports whether a unit, which may be nil, has a definition of a kind.
@@ -106,27 +106,27 @@ func definedBy(u *target.Unit, gk model.GroupKind) bool {
 	return hasController(u) && u.Definition.GroupKind() == gk
 }
 
-// Options say what the base is.
+// Options describe the base.
 type Options struct {
 	// Stored, if set, is the state of the cluster. It wins over the objects of base units.
 	Stored *model.Snapshot
 	// Live is true if Stored is what the cluster has now, and no earlier change is pending.
 	Live bool
-	// Unowned is the action for an object without a known controller that only the base has.
-	Unowned Action
-	// Unseen are the objects of the base of which only the names are known, from an inventory.
-	Unseen map[model.Reference]bool
+	// ActionWithoutController applies to a removed object that no known controller delivered.
+	ActionWithoutController Action
+	// KnownOnlyByName are the objects that an inventory lists and the base lacks.
+	KnownOnlyByName map[model.Reference]bool
 }
 
-// All decides about every entry.
-func All(c *target.Comparison, options Options) []*Outcome {
+// DecideAll returns the outcome of every object of the comparison.
+func DecideAll(c *target.Comparison, options Options) []*Outcome {
 	outcomes := lists.Map(c.Entries, func(e *target.Entry) *Outcome { return &Outcome{Entry: e} })
 	parallel.Each(parallel.Processors, outcomes, func(_ int, o *Outcome) { options.decide(o) })
 
-	// These steps read the outcomes of other objects, each also those of the step before.
-	remediate(outcomes)
+	// Each of these steps reads the outcomes of other objects, as the step before left them.
+	markUninstallRemediation(outcomes)
 	cascade(outcomes, c.Base)
-	options.findStaying(outcomes, c.Base)
+	options.markOrphaningUnits(outcomes, c.Base)
 	if !options.Live {
 		markHelm4Only(outcomes, c.Head)
 	}
@@ -145,60 +145,60 @@ func (options Options) decide(o *Outcome) {
 
 	switch {
 	case len(o.Head) == 0:
-		options.remove(o)
+		options.decideRemoval(o)
 	case len(o.Old) == 0:
-		o.create()
+		o.decideCreate()
 	default:
-		options.update(o)
+		options.decideUpdate(o)
 	}
 	if len(o.Head) > 0 {
-		o.findUnstable()
+		o.findUnstableField()
 	}
 }
 
-func (o *Outcome) create() {
+func (o *Outcome) decideCreate() {
 	m := o.Head[0]
-	neverApplied := skipped(m) != "" && !fluxSetting(m.Object.Object, "ssa", "IfNotPresent")
+	neverApplied := skipSetting(m) != "" && !hasFluxSetting(m.Object.Object, "ssa", "IfNotPresent")
 	if neverApplied {
 		o.Desired = nil
 	} else {
 		o.Action = Create
 	}
 
-	if unbuilt := mayHaveDelivered(m.Unit); unbuilt != nil {
-		o.Doubt = "it may exist already: " + unbuilt.String() + " could not be rendered in the base"
+	if unbuilt := unbuiltBaseUnit(m.Unit); unbuilt != nil {
+		o.WhyMayChange = "it may exist already: " + unbuilt.String() + " could not be rendered in the base"
 	}
 }
 
-func (options Options) update(o *Outcome) {
-	now := o.Head[0]
+func (options Options) decideUpdate(o *Outcome) {
+	head := o.Head[0]
 	old := o.Old[0]
 	switch {
-	case skipped(now) != "":
+	case skipSetting(head) != "":
 		o.Desired[0] = copyOf(old)
-	case lostComponent(now.Unit) && !manifest.Equal(o.Desired[0], old):
-		// The difference may be nothing but what the component does.
+	case lostComponent(head.Unit) && !manifest.Equal(o.Desired[0], old):
+		// The missing kustomize component may be the only cause of the difference.
 		o.Desired[0] = copyOf(old)
-		o.Doubt = "a component of " + now.Unit.String() + " is not available"
+		o.WhyMayChange = "a component of " + head.Unit.String() + " is not available"
 	default:
-		o.Desired[0] = restore(o.Desired[0], old, ignoredFields(now))
-		o.compareOpaque(options.Live || len(o.Base) == 0)
+		o.Desired[0] = withOldValues(o.Desired[0], old, ignoredFields(head))
+		o.compareOpaqueFields(options.Live || len(o.Base) == 0)
 	}
 
 	if !slices.EqualFunc(o.Desired, o.Old, manifest.Equal) {
 		o.Action = Update
-		o.Forced = forced(now)
+		o.WhyDeletedIfRefused = whyForced(head)
 	}
-	if why := replaced(now, o.Action == Update); why != "" {
-		o.escalate(fate{Recreate, why})
+	if why := whyRecreated(head, o.Action == Update); why != "" {
+		o.escalate(effect{Recreate, why})
 	}
 
-	for _, was := range o.Base {
-		if !options.Live && !was.Unit.Observed {
-			o.Doubt = cmp.Or(o.Doubt, released(was, now))
+	for _, base := range o.Base {
+		if !options.Live && !base.Unit.FromCluster {
+			o.WhyMayChange = cmp.Or(o.WhyMayChange, whyEarlierEditsApply(base, head))
 		}
-		o.escalate(leavesBundle(was, o.Head))
-		o.escalate(options.handover(was, o.Head))
+		o.escalate(effectOfLeavingBundle(base, o.Head))
+		o.escalate(options.effectOfHandover(base, o.Head))
 	}
 }
 

@@ -38,7 +38,7 @@ func TestChanges(t *testing.T) {
 		"created":                     {apply.Outcome{Action: apply.Create}, true},
 		"kept":                        {apply.Outcome{Action: apply.Keep}, true},
 		"deleted":                     {apply.Outcome{Action: apply.Delete}, true},
-		"unchanged, but in doubt":     {apply.Outcome{Doubt: "a value is hidden"}, true},
+		"unchanged, but in doubt":     {apply.Outcome{WhyMayChange: "a value is hidden"}, true},
 	} {
 		t.Run(name, func(t *testing.T) { assert.Equal(t, c.want, c.outcome.Changes()) })
 	}
@@ -79,7 +79,7 @@ func TestAMissingComponentMayExplainADifference(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o := c.change.outcome(t)
 			assert.Equal(t, c.want, o.Action)
-			assert.Equal(t, c.doubt, o.Doubt)
+			assert.Equal(t, c.doubt, o.WhyMayChange)
 		})
 	}
 }

@@ -11,33 +11,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// deletions indexes the deleted objects that take others with them.
+// deletions indexes the deleted objects whose deletion also deletes other objects.
 type deletions struct {
 	namespaces map[string][]*Outcome
-	// groups has the CRDs and Crossplane definitions of each API group.
-	groups      map[string][]*Outcome
-	definitions map[definition]*Outcome
+	// crdsByGroup also has the Crossplane definitions.
+	crdsByGroup map[string][]*Outcome
+	definitions map[definitionKey]*Outcome
 }
 
-// definition names a Flux or Argo CD object by the unit that delivers it.
-type definition struct {
+// definitionKey identifies a Flux or Argo CD object together with the unit that delivers it.
+type definitionKey struct {
 	model.Reference
 	owner *target.Unit
 }
 
-// cascade extends the deletion of a Namespace to what it holds, that of a CRD or a Crossplane
-// definition to the objects of its kind, and that of a unit's definition to the unit's objects.
+// cascade extends the deletion of a Namespace to the objects in it, that of a CRD or Crossplane
+// definition to the objects of its kind, and that of a unit's definition (such as a HelmRelease) to the
+// unit's objects.
 func cascade(outcomes []*Outcome, base []*target.Unit) {
-	// Each of those may be deleted by another. Actions only get graver, so this ends.
+	// One deletion can cause another, so repeat. Actions only get more severe, so this ends.
 	d := findDeletions(outcomes)
-	for d.extend(outcomes) {
+	for d.propagate(outcomes) {
 		d = findDeletions(outcomes)
 	}
 
 	// A unit that is not rendered has no outcomes, so it is marked as a whole.
 	for _, u := range base {
 		if u.Peer != nil && hasController(u) {
-			u.Peer.Endangered = d.endangers(u)
+			u.Peer.DeletionRisk = d.deletionRisk(u)
 		}
 	}
 }
@@ -45,26 +46,27 @@ func cascade(outcomes []*Outcome, base []*target.Unit) {
 func findDeletions(outcomes []*Outcome) deletions {
 	d := deletions{
 		namespaces:  map[string][]*Outcome{},
-		groups:      map[string][]*Outcome{},
-		definitions: map[definition]*Outcome{},
+		crdsByGroup: map[string][]*Outcome{},
+		definitions: map[definitionKey]*Outcome{},
 	}
 	for _, o := range outcomes {
 		if o.Action < MayDelete {
 			continue
 		}
-		if !definesParts(o, outcomes) {
+		if !definesReferencedKind(o, outcomes) {
 			d.addContainer(o)
 		}
 		for _, m := range o.Base {
-			d.definitions[definition{o.Reference, m.Unit}] = o
+			d.definitions[definitionKey{o.Reference, m.Unit}] = o
 		}
 	}
 	return d
 }
 
-// definesParts reports whether a CRD without its spec is that of what a pool or Cluster refers to.
-// The evaluation refuses that deletion by itself, and stored approvals are for the CRD.
-func definesParts(crd *Outcome, outcomes []*Outcome) bool {
+// definesReferencedKind reports whether crd was read without its spec, and defines a kind that a pool
+// or Cluster refers to. That deletion does not cascade: the evaluation refuses it separately, and
+// stored approvals name the CRD.
+func definesReferencedKind(crd *Outcome, outcomes []*Outcome) bool {
 	if crd.GroupKind != manifest.CRD || len(crd.Old) == 0 || crd.Old[0].Find("spec").Exists() {
 		return false
 	}
@@ -75,8 +77,8 @@ func definesParts(crd *Outcome, outcomes []*Outcome) bool {
 	})
 }
 
-// extend reports whether any outcome has changed.
-func (d deletions) extend(outcomes []*Outcome) (changed bool) {
+// propagate applies the deletions to all outcomes, and reports whether any changed.
+func (d deletions) propagate(outcomes []*Outcome) (changed bool) {
 	for _, o := range outcomes {
 		before := o.Action
 		d.deleteWithContainer(o)
@@ -88,7 +90,7 @@ func (d deletions) extend(outcomes []*Outcome) (changed bool) {
 	return changed
 }
 
-// addContainer records a Namespace or the definition of a kind that a controller may delete.
+// addContainer records a Namespace, CRD or Crossplane definition that a controller may delete.
 func (d deletions) addContainer(o *Outcome) {
 	if len(o.Base) == 0 {
 		return
@@ -102,63 +104,63 @@ func (d deletions) addContainer(o *Outcome) {
 		d.namespaces[o.Name] = append(d.namespaces[o.Name], o)
 	case manifest.DefinesKinds(o.GroupKind):
 		group := manifest.DefinedGroup(o.Old[0])
-		d.groups[group] = append(d.groups[group], o)
+		d.crdsByGroup[group] = append(d.crdsByGroup[group], o)
 	}
 }
 
-// deleteWithContainer gives an existing object the fate of its Namespace, or of the definition of
-// its kind, in the same target.
+// deleteWithContainer deletes an existing object along with its Namespace, or the definition of its
+// kind, in the same target.
 func (d deletions) deleteWithContainer(o *Outcome) {
 	if len(o.Old) == 0 {
 		return
 	}
 
-	ofKind := lists.Filter(d.groups[o.Group], func(c *Outcome) bool { return manifest.Defines(c.Old[0], o.GroupKind) })
+	ofKind := lists.Filter(d.crdsByGroup[o.Group], func(c *Outcome) bool { return manifest.Defines(c.Old[0], o.GroupKind) })
 	for _, container := range slices.Concat(d.namespaces[o.Namespace], ofKind) {
 		if container.Target == o.Target && container.Action > o.Action {
 			o.Action = container.Action
 			o.Why = "its " + container.Kind + " is removed: " + container.Why
-			o.WithContainer = true
+			o.DeletedWithContainer = true
 		}
 	}
 }
 
-// deleteWithUnit gives an object the fate of its unit's definition.
+// deleteWithUnit deletes an object along with its unit's definition.
 func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
-	owner := d.definitionOf(u)
+	owner := d.deletionOfDefinition(u)
 	if owner == nil || owner.Action <= o.Action {
 		return
 	}
-	if !goesWithUnit(u, o.Old[0]) {
+	if !isDeletedWithUnit(u, o.Old[0]) {
 		return
 	}
 
-	with := fate{owner.Action, "it is deleted with " + u.String() + ": " + owner.Why}
-	if protectionOf(u, o.Old[0], "Delete") == doubtful {
-		with = fate{MayDelete, with.why + needsNewerArgoCD("Delete")}
+	inherited := effect{owner.Action, "it is deleted with " + u.String() + ": " + owner.Why}
+	if protectionOf(u, o.Old[0], "Delete") == maybeProtected {
+		inherited = effect{MayDelete, inherited.why + argoCDVersionAdvice("Delete")}
 	}
-	if with.action > o.Action {
-		o.escalate(with)
-		o.WithContainer = false
+	if inherited.action > o.Action {
+		o.escalate(inherited)
+		o.DeletedWithContainer = false
 	}
 }
 
-// definitionOf finds the deletion of a unit that the repository still defines.
-func (d deletions) definitionOf(u *target.Unit) *Outcome {
+// deletionOfDefinition returns the outcome that deletes a unit which the repository still defines, or nil.
+func (d deletions) deletionOfDefinition(u *target.Unit) *Outcome {
 	if u.Definition == nil || u.Peer == nil {
 		return nil
 	}
 
 	ref := u.Definition.Reference()
-	if own := d.definitions[definition{ref, u}]; own != nil && own.WithContainer {
+	if own := d.definitions[definitionKey{ref, u}]; own != nil && own.DeletedWithContainer {
 		return own // the unit delivers itself
 	}
-	return d.definitions[definition{ref, u.Owner}]
+	return d.definitions[definitionKey{ref, u.Owner}]
 }
 
-// endangers says why objects of a unit may be deleted, whatever they are.
-func (d deletions) endangers(u *target.Unit) string {
-	if o := d.definitionOf(u); o != nil && goesWithUnit(u, anyObject()) {
+// deletionRisk says why any object of a unit may be deleted, or returns "".
+func (d deletions) deletionRisk(u *target.Unit) string {
+	if o := d.deletionOfDefinition(u); o != nil && isDeletedWithUnit(u, unannotatedObject()) {
 		return o.Why
 	}
 

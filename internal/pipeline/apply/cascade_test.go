@@ -72,6 +72,6 @@ func TestARemainingUnitIsEndangered(t *testing.T) {
 		"it delivers to another cluster":   {lessNamespace("team", "prune: true", argo("destination: {name: east, namespace: team}")), ""},
 	}.run(t, func(t *testing.T, c change) string {
 		sides, _ := c.decide(t)
-		return named(t, sides.Head, "u").Endangered
+		return named(t, sides.Head, "u").DeletionRisk
 	})
 }

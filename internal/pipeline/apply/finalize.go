@@ -9,11 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// goesWithUnit reports whether deleting a unit's definition deletes one of its objects, or may.
-func goesWithUnit(u *target.Unit, o *model.Object) bool {
+// isDeletedWithUnit reports whether deleting a unit's definition may delete the object o.
+func isDeletedWithUnit(u *target.Unit, o *model.Object) bool {
 	switch u.Definition.GroupKind() {
 	case manifest.Kustomization:
-		return kustomizationFinalizes(u) && !fluxKeeps(o)
+		return prunesOnDeletion(u) && !fluxKeeps(o)
 	case manifest.HelmRelease:
 		return !setsSuspend(u) && !uninstallKeeps(o) && !isInCRDFolder(o)
 	case manifest.FluxInstance:
@@ -27,7 +27,7 @@ func goesWithUnit(u *target.Unit, o *model.Object) bool {
 	return true
 }
 
-func kustomizationFinalizes(u *target.Unit) bool {
+func prunesOnDeletion(u *target.Unit) bool {
 	if setsSuspend(u) {
 		return false
 	}

@@ -9,10 +9,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// An object that a unit's output lacks may only be in a part that could not be rendered.
+// An object that is missing from a unit's output may be in a gap, a part that could not be rendered. A
+// unit's peer is the same unit on the other side of the change.
 
-// lostOutput reports whether a unit has a gap that its peer lacks.
-func lostOutput(u *target.Unit) bool {
+func hasGapPeerLacks(u *target.Unit) bool {
 	for _, gap := range u.Gaps {
 		sameReason := func(other render.Gap) bool { return other.Reason == gap.Reason }
 		if gap.Cause != render.Latent && !slices.ContainsFunc(u.Peer.Gaps, sameReason) {
@@ -22,10 +22,10 @@ func lostOutput(u *target.Unit) bool {
 	return false
 }
 
-// mayHaveDelivered returns the unit of the base whose missing output may have the objects of a
-// unit of the head, or nil.
-func mayHaveDelivered(u *target.Unit) *target.Unit {
-	if u.Peer != nil && lostOutput(u.Peer) {
+// unbuiltBaseUnit returns the unit that could not be rendered in the base and may already have
+// delivered the objects of the head unit u, or nil.
+func unbuiltBaseUnit(u *target.Unit) *target.Unit {
+	if u.Peer != nil && hasGapPeerLacks(u.Peer) {
 		return u.Peer
 	}
 
@@ -34,21 +34,23 @@ func mayHaveDelivered(u *target.Unit) *target.Unit {
 	case unbuilt == nil, unbuilt.Excluded:
 		return nil
 	case render.FailsToBuild(unbuilt.Unit) && !u.InputsChanged:
-		return nil // only its parent is repaired, so its objects are new or as they were
+		return nil // only its parent is repaired, so its objects are new or unchanged
 	}
 	return unbuilt
 }
 
-// unbuiltAbove returns the unit of the head that may still define a unit of the base, or nil.
-func unbuiltAbove(was *target.Unit) *target.Unit {
-	if was.Observed {
+// unbuiltAncestor returns the unrendered unit of the head that may still define a unit of the base, or nil.
+func unbuiltAncestor(baseUnit *target.Unit) *target.Unit {
+	if baseUnit.FromCluster {
 		return nil
 	}
-	return target.HiddenBy(was)
+	return target.HiddenBy(baseUnit)
 }
 
 // stopsRendering reports whether a unit of the base has a new gap in the head.
-func stopsRendering(was *target.Unit) bool { return was.Peer != nil && lostOutput(was.Peer) }
+func stopsRendering(baseUnit *target.Unit) bool {
+	return baseUnit.Peer != nil && hasGapPeerLacks(baseUnit.Peer)
+}
 
 // lostComponent reports whether a unit lacks a kustomize component, and its peer lacks none.
 func lostComponent(u *target.Unit) bool {
@@ -69,17 +71,17 @@ func hasUnrenderedPart(u *target.Unit) bool {
 // hidesName reports whether a unit delivers an object of a kind under a name
 // that depends on a missing or encrypted value.
 func hidesName(u *target.Unit, gk model.GroupKind) bool {
-	names := func(field string) bool { return field == "metadata.name" || field == "metadata.namespace" }
+	isNameField := func(field string) bool { return field == "metadata.name" || field == "metadata.namespace" }
 	for _, o := range u.Objects {
 		if o.GroupKind() != gk {
 			continue
 		}
 		for _, p := range o.Placeholders {
-			if p.Use >= model.Open && names(p.Field) {
+			if p.Use >= model.Open && isNameField(p.Field) {
 				return true
 			}
 		}
-		if slices.ContainsFunc(o.Opaque, func(field render.Opaque) bool { return names(field.Field) }) {
+		if slices.ContainsFunc(o.Opaque, func(field render.Opaque) bool { return isNameField(field.Field) }) {
 			return true
 		}
 	}

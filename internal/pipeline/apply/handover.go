@@ -9,74 +9,74 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
 )
 
-// handover decides about an object that is still delivered, perhaps by another unit or
-// another Helm release.
-func (options Options) handover(was target.Member, head []target.Member) fate {
-	unit := was.Unit
-	o := was.Object.Object
-	if !hasController(unit) || unit.Dormant {
-		return fate{}
+// effectOfHandover decides whether an object that is still delivered is deleted anyway, because it
+// moves to another unit (such as a Kustomization) or Helm release.
+func (options Options) effectOfHandover(base target.Member, head []target.Member) effect {
+	unit := base.Unit
+	o := base.Object.Object
+	if !hasController(unit) || unit.Undelivered {
+		return effect{}
 	}
 
 	staysInUnit := slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit == unit.Peer })
 	if !staysInUnit {
-		return options.adoption(was, head[0].Unit)
+		return options.effectOfAdoption(base, head[0].Unit)
 	}
 
-	if prunedOutdated(unit, o) == Delete {
-		return fate{MayDelete, outdatedSync(unit)}
+	if actionOfOldDefinition(unit, o) == Delete {
+		return effect{MayDelete, earlyPruneReason(unit)}
 	}
-	if why := reinstalled(unit); why != "" && !uninstallKeeps(o) {
-		return fate{Recreate, why}
+	if why := whyReinstalled(unit); why != "" && !uninstallKeeps(o) {
+		return effect{Recreate, why}
 	}
-	if becomesHelmHook(was, head) && !helmKeeps(o) {
-		return fate{Delete, "it becomes a Helm hook, so the upgrade of " + unit.String() + " removes it from the release"}
+	if becomesHelmHook(base, head) && !helmKeeps(o) {
+		return effect{Delete, "it becomes a Helm hook, so the upgrade of " + unit.String() + " removes it from the release"}
 	}
-	return fate{}
+	return effect{}
 }
 
-// adoption decides about an object that moves to another unit. The old one may delete it first.
-func (options Options) adoption(was target.Member, adopter *target.Unit) fate {
-	sameUnitInCluster := was.Unit.Peer == nil && adopter.ID == was.Unit.ID
+// effectOfAdoption handles an object that moves to another unit. The old unit may delete it first.
+func (options Options) effectOfAdoption(base target.Member, adopter *target.Unit) effect {
+	sameUnitInCluster := base.Unit.Peer == nil && adopter.ID == base.Unit.ID
 	if sameUnitInCluster {
-		return fate{}
+		return effect{}
 	}
 
-	unadopted := options.fateOf(was.Unit, was.Object.Object)
-	if unadopted.action < MayDelete {
-		return fate{}
+	withoutAdoption := options.effectOfRemoval(base.Unit, base.Object.Object)
+	if withoutAdoption.action < MayDelete {
+		return effect{}
 	}
-	return fate{MayDelete, unadopted.why + "; that races with its adoption by " + adopter.String()}
+	return effect{MayDelete, withoutAdoption.why + "; that races with its adoption by " + adopter.String()}
 }
 
 // becomesHelmHook reports whether an ordinary object of a HelmRelease is now one of its hooks.
-func becomesHelmHook(was target.Member, head []target.Member) bool {
-	if !byHelmController(was.Unit) || chart.IsHelmHook(was.Object.Object) {
+func becomesHelmHook(base target.Member, head []target.Member) bool {
+	if !byHelmController(base.Unit) || chart.IsHelmHook(base.Object.Object) {
 		return false
 	}
-	return slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit == was.Unit.Peer && chart.IsHelmHook(m.Object.Object) })
+	return slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit == base.Unit.Peer && chart.IsHelmHook(m.Object.Object) })
 }
 
-// reinstalled says why helm-controller uninstalls a release before it installs it again.
-func reinstalled(was *target.Unit) string {
-	if !byHelmController(was) {
+// whyReinstalled says why helm-controller uninstalls a release before installing it again, or returns "".
+func whyReinstalled(base *target.Unit) string {
+	if !byHelmController(base) {
 		return ""
 	}
 
-	now := was.Peer
-	inPlace := now.Definition.Find("spec", "upgrade", "chartNameChangeStrategy").Text() == "InPlaceUpdate"
+	head := base.Peer
+	inPlace := head.Definition.Find("spec", "upgrade", "chartNameChangeStrategy").Text() == "InPlaceUpdate"
 	switch {
-	case releaseOf(was) != releaseOf(now):
-		return was.String() + " has another release name or namespace, so it is uninstalled first"
-	case was.Chart == "" || now.Chart == "":
+	case releaseOf(base) != releaseOf(head):
+		return base.String() + " has another release name or namespace, so it is uninstalled first"
+	case base.Chart == "" || head.Chart == "":
 		return ""
-	case was.Chart != now.Chart && !inPlace:
-		return was.String() + " has a chart of another name, so it is uninstalled first"
+	case base.Chart != head.Chart && !inPlace:
+		return base.String() + " has a chart of another name, so it is uninstalled first"
 	}
 	return ""
 }
 
-// releaseID is what Helm knows a release by.
+// releaseID identifies a Helm release.
 type releaseID struct{ name, namespace, storageNamespace string }
 
 func releaseOf(u *target.Unit) releaseID {
@@ -85,15 +85,15 @@ func releaseOf(u *target.Unit) releaseID {
 	return releaseID{name, namespace, cmp.Or(o.Find("spec", "storageNamespace").Text(), o.Namespace)}
 }
 
-// leavesBundle decides about an object that Rancher Fleet delivered. Each bundle is a Helm
-// release, which deletes what it no longer has, and is uninstalled when it is renamed.
-func leavesBundle(was target.Member, head []target.Member) fate {
-	bundle := was.Unit.Bundle
-	if bundle == "" || helmKeeps(was.Object.Object) {
-		return fate{}
+// effectOfLeavingBundle handles an object that Rancher Fleet delivered. Each bundle is a Helm release,
+// which deletes what it no longer has, and is uninstalled when it is renamed.
+func effectOfLeavingBundle(base target.Member, head []target.Member) effect {
+	bundle := base.Unit.Bundle
+	if bundle == "" || helmKeeps(base.Object.Object) {
+		return effect{}
 	}
 	if slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit.Bundle == bundle }) {
-		return fate{}
+		return effect{}
 	}
-	return fate{MayDelete, "it leaves the Rancher Fleet bundle " + bundle + ", whose Helm release may delete it"}
+	return effect{MayDelete, "it leaves the Rancher Fleet bundle " + bundle + ", whose Helm release may delete it"}
 }

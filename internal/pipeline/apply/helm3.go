@@ -13,60 +13,61 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Helm 3 and Helm 4 may give a chart different objects. That matters only if the change edits
-// other fields of pools under one than under the other.
+// Helm 3 and Helm 4 may render a chart differently. Charts are rendered with Helm 4 first. The
+// difference matters only if a change edits other fields of pools under Helm 3.
 
-// NeedHelm3 lists both sides of the units that are known to be delivered with Helm 3, where that
-// gives the change another effect.
-func NeedHelm3(head []*target.Unit) []*render.Unit {
-	candidates := lists.Filter(target.Awake(head), dependsOnHelm)
+// UnitsNeedingHelm3 lists both sides of the units that are known to be delivered with Helm 3, and for
+// which the change then has another effect.
+func UnitsNeedingHelm3(head []*target.Unit) []*render.Unit {
+	candidates := lists.Filter(target.Awake(head), mayDependOnHelmVersion)
 	parallel.Each(parallel.Processors, candidates, func(_ int, u *target.Unit) {
-		render.ObjectsOfHelm3(u.Unit) // the units keep the results
+		render.ObjectsOfHelm3(u.Unit) // fills the unit's cache
 		render.ObjectsOfHelm3(u.Peer.Unit)
 	})
 
 	var units []*render.Unit
 	for _, u := range candidates {
-		if helm3, helm4 := editsByHelm(u); !maps.Equal(helm3, helm4) && helmOf(u) == render.Helm3 {
+		if helm3, helm4 := editsByHelmVersion(u); !maps.Equal(helm3, helm4) && deliveringHelm(u) == render.Helm3 {
 			units = append(units, u.Unit, u.Peer.Unit)
 		}
 	}
 	return units
 }
 
-// HelmGaps has a gap if only Helm 3 edits a pool of a unit, unless Helm 4 is known to deliver it.
+// HelmGaps returns a gap (a part whose effect is unknown) if only Helm 3 would edit a pool of the unit,
+// unless Helm 4 is known to deliver it.
 func HelmGaps(u *target.Unit) []render.Gap {
-	helm3, helm4 := editsByHelm(u)
-	var unseen []string
+	helm3, helm4 := editsByHelmVersion(u)
+	var onlyHelm3 []string
 	for e := range helm3 {
 		if !helm4[e] {
-			unseen = append(unseen, e.String())
+			onlyHelm3 = append(onlyHelm3, e.String())
 		}
 	}
-	if len(unseen) == 0 || helmOf(u) == render.Helm4 {
+	if len(onlyHelm3) == 0 || deliveringHelm(u) == render.Helm4 {
 		return nil
 	}
 
-	unseen = lists.Set(unseen)
+	onlyHelm3 = lists.Set(onlyHelm3)
 	return []render.Gap{{
-		Position: u.Position(), Cause: render.Latent, Extent: render.OnlyFields, Digest: manifest.Hash(unseen...),
-		Reason: "Helm 3 would change " + lists.Few(unseen, 2) + ", and Helm 4 would not",
-		How:    stepForHelm(u) + ", or " + render.ReviewIt, Excluded: target.IsExcludedWhole(u),
+		Position: u.Position(), Cause: render.Latent, Extent: render.OnlyFields, Digest: manifest.Hash(onlyHelm3...),
+		Reason: "Helm 3 would change " + lists.Few(onlyHelm3, 2) + ", and Helm 4 would not",
+		How:    helmVersionAdvice(u) + ", or " + render.ReviewIt, Excluded: target.IsFullyExcluded(u),
 	}}
 }
 
-// markHelm4Only marks the changes of a unit whose pools Helm 3 would leave alone, unless Helm 4 is
-// known to deliver it. They need no gap, since the rules see all that either version would do.
+// markHelm4Only makes the changes of a unit conditional if only Helm 4 would edit its pools, unless
+// Helm 4 is known to deliver it. No gap is needed, since the rules see all that either version would do.
 func markHelm4Only(outcomes []*Outcome, head []*target.Unit) {
 	conditions := map[*target.Unit]*Condition{}
 	for _, u := range target.Awake(head) {
-		helm3, helm4 := editsByHelm(u)
-		if len(helm3) > 0 || len(helm4) == 0 || helmOf(u) == render.Helm4 {
+		helm3, helm4 := editsByHelmVersion(u)
+		if len(helm3) > 0 || len(helm4) == 0 || deliveringHelm(u) == render.Helm4 {
 			continue
 		}
 
 		edits := lists.Set(lists.Map(slices.Collect(maps.Keys(helm4)), edit.String))
-		conditions[u] = &Condition{Reason: "Helm 4 would change " + lists.Few(edits, 2) + ", and Helm 3 would not", Remedy: stepForHelm(u)}
+		conditions[u] = &Condition{Reason: "Helm 4 would change " + lists.Few(edits, 2) + ", and Helm 3 would not", Remedy: helmVersionAdvice(u)}
 	}
 
 	for _, o := range outcomes {
@@ -76,7 +77,7 @@ func markHelm4Only(outcomes []*Outcome, head []*target.Unit) {
 	}
 }
 
-func stepForHelm(u *target.Unit) string {
+func helmVersionAdvice(u *target.Unit) string {
 	switch {
 	case definedBy(u, manifest.Application):
 		return "commit the manifests of Argo CD to show its version (before 3.5 it has Helm 3)"
@@ -86,17 +87,17 @@ func stepForHelm(u *target.Unit) string {
 	return "take null values and second documents out of the values files"
 }
 
-// helmOf asks both sides: if the change upgrades the tool, either version may deliver it.
-func helmOf(u *target.Unit) render.Helm {
+// deliveringHelm is unknown if the sides differ: during an upgrade, either version may deliver the unit.
+func deliveringHelm(u *target.Unit) render.Helm {
 	if helm := render.HelmOf(u.Unit); helm == render.HelmOf(u.Peer.Unit) {
 		return helm
 	}
 	return render.UnknownHelm
 }
 
-func dependsOnHelm(u *target.Unit) bool {
+func mayDependOnHelmVersion(u *target.Unit) bool {
 	switch {
-	case u.Peer == nil, u.Peer.Observed, !u.Changed():
+	case u.Peer == nil, u.Peer.FromCluster, !u.Changed():
 		return false
 	case u.Pending, u.Peer.Pending:
 		return false
@@ -104,7 +105,7 @@ func dependsOnHelm(u *target.Unit) bool {
 		return false
 	}
 
-	// Helm 4 may give nothing where Helm 3 gives a pool.
+	// Helm 4 may render nothing where Helm 3 renders a pool.
 	mayHoldPools := (u.Content | u.Peer.Content).Has(manifest.Clusters|manifest.Machines) && !u.Remote()
 	holdsNodeConfig := target.HoldsPools(u.Unit, kinds.IsNodeConfig)
 	return mayHoldPools || holdsNodeConfig || render.LeadsToPools(u.Unit)
@@ -128,9 +129,9 @@ func (e edit) String() string {
 	return e.field + " of " + object
 }
 
-// editsByHelm returns nothing for a unit that only one of them can render.
-func editsByHelm(u *target.Unit) (helm3, helm4 map[edit]bool) {
-	if !dependsOnHelm(u) {
+// editsByHelmVersion returns the edits of pools under each version, or nil if one cannot render the unit.
+func editsByHelmVersion(u *target.Unit) (helm3, helm4 map[edit]bool) {
+	if !mayDependOnHelmVersion(u) {
 		return nil, nil
 	}
 
@@ -150,7 +151,7 @@ func editsOfPools(u *target.Unit, before, after []*render.Object) map[edit]bool 
 	for _, ref := range slices.AppendSeq(slices.Collect(maps.Keys(old)), maps.Keys(now)) {
 		isTemplate := kinds.IsTemplate(ref.GroupKind)
 		if old[ref] == nil || now[ref] == nil {
-			if !isTemplate { // its users show that
+			if !isTemplate { // a template shows up as an edit of its users
 				edits[edit{object: ref}] = true
 			}
 			continue
@@ -169,7 +170,7 @@ func editsOfPools(u *target.Unit, before, after []*render.Object) map[edit]bool 
 	return edits
 }
 
-// fieldsOfPools has the values that can replace machines, for each object that leads to some.
+// fieldsOfPools returns, by object and path, the values whose change can replace machines.
 func fieldsOfPools(u *target.Unit, objects []*render.Object) map[model.Reference]map[string]string {
 	all := map[model.Reference]map[string]string{}
 	for _, o := range objects {

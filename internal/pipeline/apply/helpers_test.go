@@ -106,11 +106,11 @@ func (c change) decide(t *testing.T) (*target.Comparison, []*apply.Outcome) {
 	t.Helper()
 	reading := pipelinetest.Options()
 	sides := target.Compare(pipelinetest.Units(t, reading, c.after), pipelinetest.Units(t, reading, c.before), false)
-	options := apply.Options{Unowned: apply.MayDelete}
+	options := apply.Options{ActionWithoutController: apply.MayDelete}
 	for _, state := range c.facts {
 		state(t, sides, &options)
 	}
-	return sides, apply.All(sides, options)
+	return sides, apply.DecideAll(sides, options)
 }
 
 // outcome is that of the object a.
@@ -147,14 +147,16 @@ func hides(fields ...render.Opaque) func(*target.Unit) {
 
 var (
 	missingPart   = hasGap(render.Gap{Reason: "a remote base is not available"})
-	observed      = inBase("u", func(u *target.Unit) { u.Observed = true })
+	observed      = inBase("u", func(u *target.Unit) { u.FromCluster = true })
 	inputsChanged = inBase("u", func(u *target.Unit) { u.InputsChanged = true })
 )
 
 func live(_ *testing.T, _ *target.Comparison, options *apply.Options) { options.Live = true }
 
 func unowned(action apply.Action) fact {
-	return func(_ *testing.T, _ *target.Comparison, options *apply.Options) { options.Unowned = action }
+	return func(_ *testing.T, _ *target.Comparison, options *apply.Options) {
+		options.ActionWithoutController = action
+	}
 }
 
 // stored puts the objects of some files into the cluster.
@@ -215,7 +217,7 @@ func assertSays(t *testing.T, part, text string) {
 	assert.Contains(t, text, part)
 }
 
-func doubt(t *testing.T, c change) string { return c.outcome(t).Doubt }
+func doubt(t *testing.T, c change) string { return c.outcome(t).WhyMayChange }
 
 // appliedSpec writes the spec that the object a has afterwards, as JSON without quotes.
 func appliedSpec(t *testing.T, c change) string {

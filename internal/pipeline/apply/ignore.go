@@ -15,24 +15,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// plainJQ matches the jq expressions that are only a path. Rules with others are not
-// applied, so their fields count as changed.
+// plainJQ matches the jq expressions that are only a path. Other expressions are not evaluated, so
+// their fields count as changed.
 var plainJQ = regexp.MustCompile(`^(\.\w+|\[\d+\])+$`)
 
-// ignoredFields lists the fields whose live values a controller keeps.
+// ignoredFields lists the fields whose live values Flux or Argo CD keeps because of an ignore rule.
 func ignoredFields(m target.Member) [][]string {
 	var fields [][]string
 	switch {
 	case deliveredBy(m, manifest.Kustomization):
 		for _, rule := range m.Unit.Definition.Find("spec", "ignore").Items() {
 			if fluxSelects(rule.Find("target"), m.Object.Object) {
-				fields = append(fields, lists.Map(manifest.Texts(rule.Find("paths")), pointer)...)
+				fields = append(fields, lists.Map(manifest.Texts(rule.Find("paths")), splitJSONPointer)...)
 			}
 		}
-	case deliveredBy(m, manifest.Application) && syncOption(m.Unit, anyObject(), "RespectIgnoreDifferences") == "true":
+	case deliveredBy(m, manifest.Application) && syncOption(m.Unit, unannotatedObject(), "RespectIgnoreDifferences") == "true":
 		for _, rule := range m.Unit.Definition.Find("spec", "ignoreDifferences").Items() {
 			if argoSelects(rule, m.Object.Object) {
-				fields = append(fields, lists.Map(manifest.Texts(rule.Find("jsonPointers")), pointer)...)
+				fields = append(fields, lists.Map(manifest.Texts(rule.Find("jsonPointers")), splitJSONPointer)...)
 				fields = append(fields, lists.Map(lists.Filter(manifest.Texts(rule.Find("jqPathExpressions")), plainJQ.MatchString), manifest.Keys)...)
 			}
 		}
@@ -40,7 +40,7 @@ func ignoredFields(m target.Member) [][]string {
 	return fields
 }
 
-func pointer(text string) []string {
+func splitJSONPointer(text string) []string {
 	return lists.Map(strings.Split(strings.TrimPrefix(text, "/"), "/"), strings.NewReplacer("~1", "/", "~0", "~").Replace)
 }
 
@@ -75,8 +75,8 @@ func argoSelects(rule model.Value, o *model.Object) bool {
 	return name == o.Name && namespace == o.Namespace
 }
 
-// restore gives fields the values that the old object has. A field that it lacks is applied.
-func restore(o, old *model.Object, fields [][]string) *model.Object {
+// withOldValues returns o with the given fields taken from old. Fields that old lacks stay as they are.
+func withOldValues(o, old *model.Object, fields [][]string) *model.Object {
 	fields = lists.Filter(fields, func(field []string) bool { return len(field) > 0 && manifest.Get(old.Value, field).Present() })
 	if len(fields) == 0 {
 		return o

@@ -7,10 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Argo CD keeps tracking an object that left git, and prunes it once it may. Flux and Helm
-// forget such an object.
+// Argo CD keeps tracking an object that left git, and prunes it once it may. Flux and Helm forget such an object.
 
-// DeletedLaterBy says what would still delete an object that is kept.
+// DeletedLaterBy says what would later delete an object that left git but stays in the cluster.
 func (o *Outcome) DeletedLaterBy() string {
 	for _, m := range o.Base {
 		u := m.Unit
@@ -31,7 +30,7 @@ func byArgoCD(u *target.Unit) bool {
 	return u.Definition != nil && u.Definition.Group() == manifest.Application.Group
 }
 
-// startsPruning reports whether Argo CD begins to prune for a unit that can have left machines behind.
+// startsPruning reports whether Argo CD begins to prune for a unit that may have left machines behind.
 func startsPruning(u *target.Unit) bool {
 	if !byArgoCD(u) {
 		return false
@@ -41,14 +40,14 @@ func startsPruning(u *target.Unit) bool {
 	}
 
 	certainly := !prunesForCertain(u.Peer) && prunesForCertain(u)
-	perhaps := !prunesUnasked(u.Peer) && prunesUnasked(u)
+	perhaps := !mayPruneAutomatically(u.Peer) && mayPruneAutomatically(u)
 	if !certainly && !perhaps {
 		return false
 	}
-	return target.MayDeliverPools(u, accompaniesPools) || target.MayDeliverPools(u.Peer, accompaniesPools)
+	return target.MayDeliverPools(u, isPoolRelated) || target.MayDeliverPools(u.Peer, isPoolRelated)
 }
 
-// accompaniesPools is true even for a MachineHealthCheck, whose pool may have left git.
-func accompaniesPools(o *model.Object) bool {
+// isPoolRelated is true even for a MachineHealthCheck, whose pool may have left git earlier.
+func isPoolRelated(o *model.Object) bool {
 	return kinds.Describes(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product
 }

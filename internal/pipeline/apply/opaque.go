@@ -12,41 +12,42 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// compareOpaque handles the fields whose real values are not known. Where they may have
-// changed, the object is in doubt, and stand-ins do not count as a difference.
-func (o *Outcome) compareOpaque(againstCluster bool) {
-	var masked, unanswered [][]string
+// compareOpaqueFields handles opaque fields, whose real values are unknown because they are encrypted,
+// missing or looked up, and which hold placeholders. If one may have changed, the outcome says so. The
+// placeholder is replaced by the old value, so that it does not count as an edit.
+func (o *Outcome) compareOpaqueFields(againstCluster bool) {
+	var placeholderFields, lookupFields [][]string
 	for _, field := range o.differingOpaqueFields() {
 		keys := manifest.Keys(field.Field)
 		switch {
 		case againstCluster && awaitsLookup(field, keys):
-			unanswered = append(unanswered, keys)
-		case againstCluster && !field.Masked:
+			lookupFields = append(lookupFields, keys)
+		case againstCluster && !field.Masked: // the field has no placeholder
 			continue // the rules themselves report a variable without a value
 		}
-		if field.Assumed && visiblyChanged(o.Desired[0].Value, o.Old[0].Value, keys) {
+		if field.Assumed && visiblyChanged(o.Desired[0].Value, o.Old[0].Value, keys) { // the rules see the assumed value
 			continue
 		}
 
-		if field.Masked && mayHoldStandIn(o.Desired[0], keys) {
-			masked = append(masked, keys)
+		if field.Masked && mayHoldPlaceholder(o.Desired[0], keys) {
+			placeholderFields = append(placeholderFields, keys)
 		}
 		if render.AffectsMachines(keys) {
-			o.Doubt = cmp.Or(o.Doubt, field.Field+" "+field.Reason+", and may have changed")
+			o.WhyMayChange = cmp.Or(o.WhyMayChange, field.Field+" "+field.Reason+", and may have changed")
 			o.Remedy = cmp.Or(o.Remedy, field.Remedy)
 		}
 		// Against a cluster every hidden value differs, edited or not.
 		if !againstCluster && render.IsReplicas(keys) {
-			o.addHiddenSize(field)
+			o.addHiddenReplicas(field)
 		}
 	}
 
-	o.Desired[0] = restore(o.Desired[0], o.Old[0], masked)
-	o.Desired[0] = withStoredFields(o.Desired[0], o.Old[0], unanswered)
+	o.Desired[0] = withOldValues(o.Desired[0], o.Old[0], placeholderFields)
+	o.Desired[0] = withStoredFields(o.Desired[0], o.Old[0], lookupFields)
 }
 
-// mayHoldStandIn is false for a size that is left empty: the rules must see that it is dropped.
-func mayHoldStandIn(o *model.Object, keys []string) bool {
+// mayHoldPlaceholder is false for a null replicas field: the rules must see that it is dropped.
+func mayHoldPlaceholder(o *model.Object, keys []string) bool {
 	value := manifest.Get(o.Value, keys)
 	if render.IsReplicas(keys) {
 		return value.Exists()
@@ -54,19 +55,19 @@ func mayHoldStandIn(o *model.Object, keys []string) bool {
 	return value.Present()
 }
 
-// addHiddenSize records a size that may change. Any number passes the gate, but a size that is
-// dropped does not, and `if .Values.replicas` drops a zero.
-func (o *Outcome) addHiddenSize(field render.Opaque) {
+// addHiddenReplicas records a replicas field that may change. Any number passes the gate, but dropping
+// the field does not, and `if .Values.replicas` drops it for zero.
+func (o *Outcome) addHiddenReplicas(field render.Opaque) {
 	switch {
 	case !kinds.OwnsMachines(o.GroupKind):
 	case render.IsConditional(field):
-		o.Doubt = cmp.Or(o.Doubt, field.Field+" "+field.Reason+", and may be dropped, which can delete machines")
+		o.WhyMayChange = cmp.Or(o.WhyMayChange, field.Field+" "+field.Reason+", and may be dropped, which can delete machines")
 	case field.Masked, field.Encrypted:
-		o.HiddenSizes = append(o.HiddenSizes, field.Field)
+		o.HiddenReplicaFields = append(o.HiddenReplicaFields, field.Field)
 	}
 }
 
-// differingOpaqueFields lists the unknown values that only one side has.
+// differingOpaqueFields lists the opaque fields that only one side has.
 func (o *Outcome) differingOpaqueFields() []render.Opaque {
 	now := o.Head[0].Opaque
 	var before []render.Opaque
@@ -74,7 +75,8 @@ func (o *Outcome) differingOpaqueFields() []render.Opaque {
 		before = o.Base[0].Opaque
 	}
 
-	// A pool that now exists for certain is either new or the one that the fields describe.
+	// A guard is an unknown condition around the whole object. If the head has none, the pool is either
+	// new or the one in the base, so the guards of the base do not matter.
 	if kinds.RoleOf(o.GroupKind) == kinds.Pool && !slices.ContainsFunc(now, isGuard) {
 		before = slices.DeleteFunc(slices.Clone(before), isGuard)
 	}
@@ -100,8 +102,8 @@ func awaitsLookup(field render.Opaque, keys []string) bool {
 	return render.AffectsMachines(keys)
 }
 
-// withStoredFields gives fields the value that they have in the cluster, or none. What a chart
-// writes when `lookup` finds nothing says nothing about what it will write.
+// withStoredFields gives fields the value that they have in the cluster, or removes them. What a chart
+// renders when `lookup` finds nothing does not show what it renders in the cluster.
 func withStoredFields(o, stored *model.Object, fields [][]string) *model.Object {
 	if len(fields) == 0 {
 		return o
@@ -118,8 +120,7 @@ func withStoredFields(o, stored *model.Object, fields [][]string) *model.Object 
 	})
 }
 
-// comparablePart cuts a path at the first field that one side lacks, or at a list whose items
-// cannot be paired.
+// comparablePart cuts a path at the first field that one side lacks, or at a list whose items cannot be paired.
 func comparablePart(now, old model.Value, field []string) []string {
 	for i, key := range field {
 		if now.IsList() && len(now.Items()) != len(old.Items()) {
@@ -136,7 +137,7 @@ func comparablePart(now, old model.Value, field []string) []string {
 
 func isGuard(field render.Opaque) bool { return field.Guard }
 
-// visiblyChanged reports whether the rules see a change of a field, and so judge it.
+// visiblyChanged reports whether a field differs in a way that the rules see and evaluate.
 func visiblyChanged(now, old model.Value, keys []string) bool {
 	for _, key := range keys {
 		now = manifest.Get(now, []string{key})
@@ -148,13 +149,14 @@ func visiblyChanged(now, old model.Value, keys []string) bool {
 	return now.IsScalar() && manifest.Canonical(now) != manifest.Canonical(old)
 }
 
-func (o *Outcome) findUnstable() {
+// findUnstableField records a randomly generated field that replaces machines on every sync.
+func (o *Outcome) findUnstableField() {
 	if !kinds.OwnsMachines(o.GroupKind) && o.GroupKind != manifest.ClusterClass {
 		return
 	}
 	for _, field := range o.Head[0].Opaque {
 		if field.Random && render.AffectsMachines(manifest.Keys(field.Field)) {
-			o.Unstable = &field
+			o.UnstableField = &field
 			return
 		}
 	}

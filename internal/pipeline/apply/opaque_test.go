@@ -100,7 +100,7 @@ func TestARandomFieldIsUnstable(t *testing.T) {
 		"not a field that is only hidden": {with(pipelinetest.Pool, render.Opaque{Field: "spec.image"}), ""},
 		"the first that rolls is named":   {with(pipelinetest.Pool, label, random, render.Opaque{Field: "spec.zone", Random: true}), "spec.image"},
 	}.run(t, func(t *testing.T, c change) string {
-		if field := c.outcome(t).Unstable; field != nil {
+		if field := c.outcome(t).UnstableField; field != nil {
 			return field.Field
 		}
 		return ""

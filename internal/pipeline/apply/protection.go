@@ -18,12 +18,12 @@ type protection int
 
 const (
 	unprotected protection = iota
-	// doubtful is an option of the Application that Argo CD may be too old to read.
-	doubtful
+	// maybeProtected is for an option of the Application that Argo CD may be too old to read.
+	maybeProtected
 	protected
 )
 
-// protectionOf takes an Application, and the option Prune or Delete.
+// protectionOf says whether the sync option "Prune" or "Delete" protects an object of an Application.
 func protectionOf(u *target.Unit, o *model.Object, option string) protection {
 	switch {
 	case u.Definition.GroupKind() != manifest.Application, syncOption(u, o, option) != "false":
@@ -31,17 +31,18 @@ func protectionOf(u *target.Unit, o *model.Object, option string) protection {
 	case optionIn(annotatedOptions(o), option) != "", readsApplicationOptions(u):
 		return protected
 	}
-	return doubtful
+	return maybeProtected
 }
 
-// readsApplicationOptions asks both sides: if the change upgrades Argo CD, either version may sync it.
+// readsApplicationOptions reports whether Argo CD is known to be new enough on both sides. If the
+// change upgrades Argo CD, either version may sync it.
 func readsApplicationOptions(u *target.Unit) bool {
 	for u.Peer == nil && u.Owner != nil {
 		u = u.Owner
 	}
 	var versions []version.Version
 	for _, side := range []*target.Unit{u, u.Peer} {
-		if side != nil && !side.Observed {
+		if side != nil && !side.FromCluster {
 			versions = append(versions, side.ArgoCDVersion())
 		}
 	}
@@ -51,8 +52,8 @@ func readsApplicationOptions(u *target.Unit) bool {
 	return len(versions) > 0 && !slices.ContainsFunc(versions, tooOld)
 }
 
-// needsNewerArgoCD completes the reason for a deletion that an option of the Application may prevent.
-func needsNewerArgoCD(option string) string {
+// argoCDVersionAdvice completes the reason for a deletion that an option of the Application may prevent.
+func argoCDVersionAdvice(option string) string {
 	return "; " + option + "=false in an Application needs Argo CD 3.4, which the input does not show: " +
 		"first annotate the object itself with " + syncOptionsAnnotation + ": " + option + "=false"
 }

@@ -7,61 +7,61 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// The reasons in this file continue the sentence that prune starts.
+// The reasons in this file complete the sentence "UNIT no longer delivers it".
 var (
-	pruned    = fate{Delete, ", and prunes it"}
-	notPruned = fate{Keep, ", and does not prune it"}
+	pruned    = effect{Delete, ", and prunes it"}
+	notPruned = effect{Keep, ", and does not prune it"}
 )
 
-// prune decides about an object that a remaining unit no longer renders.
-func prune(u *target.Unit, o *model.Object) fate {
-	f := pruned
+// effectOfPruning decides what a unit that still exists does to an object that it no longer renders.
+func effectOfPruning(u *target.Unit, o *model.Object) effect {
+	result := pruned
 	switch u.Definition.GroupKind() {
 	case manifest.Kustomization:
-		f = pruneByKustomization(u, o)
+		result = pruneByKustomization(u, o)
 	case manifest.HelmRelease, manifest.ClusterDeployment:
-		f = pruneByHelm(o)
+		result = pruneByHelm(o)
 	case manifest.ApplicationSet:
-		f = pruneByApplicationSet(u)
+		result = pruneByApplicationSet(u)
 	case manifest.Application:
-		f = pruneByApplication(u, o)
+		result = pruneByApplication(u, o)
 	}
-	return fate{f.action, u.String() + " no longer delivers it" + f.why}
+	return effect{result.action, u.String() + " no longer delivers it" + result.why}
 }
 
-func pruneByKustomization(u *target.Unit, o *model.Object) fate {
+func pruneByKustomization(u *target.Unit, o *model.Object) effect {
 	setting := u.Definition.Find("spec", "prune")
 	switch {
 	case !setting.Exists():
-		return fate{MayDelete, ", and does not say whether it prunes"}
+		return effect{MayDelete, ", and does not say whether it prunes"}
 	case !manifest.True(setting), fluxKeeps(o):
 		return notPruned
 	}
 	return pruned
 }
 
-func pruneByHelm(o *model.Object) fate {
+func pruneByHelm(o *model.Object) effect {
 	if helmKeeps(o) || isInCRDFolder(o) {
 		return notPruned
 	}
 	return pruned
 }
 
-func pruneByApplicationSet(u *target.Unit) fate {
+func pruneByApplicationSet(u *target.Unit) effect {
 	policy := u.Definition.Find("spec", "syncPolicy", "applicationsSync").Text()
 	if policy != "create-only" && policy != "create-update" {
 		return pruned
 	}
 
-	// A controller with a policy of its own ignores that of a set, and Argo CD's Helm
-	// chart gave it one until version 9.
+	// A controller with its own policy ignores that of an ApplicationSet, and Argo CD's Helm chart set
+	// one until version 9.
 	if !u.OwnPolicy {
-		return fate{MayDelete, ", and argocd-cmd-params-cm does not show that its applicationsSync holds"}
+		return effect{MayDelete, ", and argocd-cmd-params-cm does not show that its applicationsSync holds"}
 	}
 	return notPruned
 }
 
-func pruneByApplication(u *target.Unit, o *model.Object) fate {
+func pruneByApplication(u *target.Unit, o *model.Object) effect {
 	manual := syncsManually(u) || syncOption(u, o, "Prune") == "confirm"
 	if !manual && !prunesAutomatically(u) {
 		return notPruned
@@ -71,23 +71,24 @@ func pruneByApplication(u *target.Unit, o *model.Object) fate {
 	switch {
 	case optOut == protected:
 		return notPruned
-	case optOut == doubtful:
-		return fate{MayDelete, needsNewerArgoCD("Prune")}
+	case optOut == maybeProtected:
+		return effect{MayDelete, argoCDVersionAdvice("Prune")}
 	case manual:
-		return fate{MayDelete, ", and a manual sync may prune it"}
+		return effect{MayDelete, ", and a manual sync may prune it"}
 	}
 	return pruned
 }
 
 // prunesForCertain reports whether a unit prunes every object that does not opt out.
-func prunesForCertain(u *target.Unit) bool { return prune(u, anyObject()).action == Delete }
+func prunesForCertain(u *target.Unit) bool {
+	return effectOfPruning(u, unannotatedObject()).action == Delete
+}
 
-// prunesUnasked reports whether a unit prunes without a manual sync, or may.
-func prunesUnasked(u *target.Unit) bool {
+func mayPruneAutomatically(u *target.Unit) bool {
 	if prunesForCertain(u) {
 		return true
 	}
-	return prunesAutomatically(u) && protectionOf(u, anyObject(), "Prune") == doubtful
+	return prunesAutomatically(u) && protectionOf(u, unannotatedObject(), "Prune") == maybeProtected
 }
 
 func syncsManually(application *target.Unit) bool {

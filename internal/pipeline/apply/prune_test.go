@@ -157,7 +157,7 @@ func TestTheOwnerDecidesWhetherARemovedUnitIsDeleted(t *testing.T) {
 func TestAnIncompleteSideMakesADeletionUncertain(t *testing.T) {
 	unseen := func(gk model.GroupKind, namespace, name string) fact {
 		return func(_ *testing.T, _ *target.Comparison, options *apply.Options) {
-			options.Unseen = map[model.Reference]bool{{GroupKind: gk, Namespace: namespace, Name: name}: true}
+			options.KnownOnlyByName = map[model.Reference]bool{{GroupKind: gk, Namespace: namespace, Name: name}: true}
 		}
 	}
 	unseenPool, unseenUnit := unseen(pipelinetest.Pool, "team", "a"), unseen(manifest.Kustomization, "default", "u")
@@ -209,7 +209,9 @@ func TestAnObjectOfTheClusterMayHaveAHiddenName(t *testing.T) {
 
 func TestTheStricterOfTwoDefinitionsDecides(t *testing.T) {
 	const early = "can sync the new files before it gets its new definition"
-	dropped := inBase("u", func(u *target.Unit) { u.Dropped = map[model.Reference]bool{u.Objects[0].Reference(): true} })
+	dropped := inBase("u", func(u *target.Unit) {
+		u.DroppedByOldDefinition = map[model.Reference]bool{u.Objects[0].Reference(): true}
+	})
 	actions{
 		"only the old one prunes":                {edit(pruning+old, notPruning, dropped), apply.MayDelete, early},
 		"both prune":                             {edit(pruning+old, pruning, dropped), apply.Delete, prunes},
@@ -237,7 +239,7 @@ func TestAnotherUnitAdoptsAnObject(t *testing.T) {
 		"from a remaining unit that may prune":   {edit(flux("")+old, elsewhere("")+adopter+old), apply.MayDelete, race},
 		"from a remaining unit that does not":    {edit(notPruning+old, elsewhere("prune: false")+adopter+old), apply.Unchanged, ""},
 		"from no controller":                     {edit(old, adopter+old), apply.Unchanged, ""},
-		"from a unit that nothing delivered":     {edit(pruning+old, adopter+old, inBase("u", func(u *target.Unit) { u.Dormant = true })), apply.Unchanged, ""},
+		"from a unit that nothing delivered":     {edit(pruning+old, adopter+old, inBase("u", func(u *target.Unit) { u.Undelivered = true })), apply.Unchanged, ""},
 		"a unit does not race with its own name": {edit(pruning+old, pruning+old, unpaired), apply.Unchanged, ""},
 	}.run(t)
 }

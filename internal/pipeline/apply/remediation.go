@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// uninstalls reports whether helm-controller uninstalls a release whose upgrade fails.
-func uninstalls(u *target.Unit) bool {
+// uninstallsOnFailure reports whether helm-controller uninstalls a release whose upgrade fails.
+func uninstallsOnFailure(u *target.Unit) bool {
 	if !definedBy(u, manifest.HelmRelease) {
 		return false
 	}
@@ -26,45 +26,45 @@ func uninstalls(u *target.Unit) bool {
 	return hasRetries || manifest.True(remediation.Find("remediateLastFailure"))
 }
 
-// remediate marks the objects that a failed upgrade takes with it. If the release has an edit
-// that is likely to be refused, they may be deleted.
-func remediate(outcomes []*Outcome) {
+// markUninstallRemediation marks the objects that are deleted if a HelmRelease's upgrade fails. If the
+// release has an edit that is likely to be refused, their action becomes MayDelete.
+func markUninstallRemediation(outcomes []*Outcome) {
 	releases := map[*target.Unit][]*Outcome{}
 	for _, o := range outcomes {
 		if len(o.Head) == 0 {
 			continue
 		}
-		if u := o.Head[0].Unit; uninstalls(u) {
+		if u := o.Head[0].Unit; uninstallsOnFailure(u) {
 			releases[u] = append(releases[u], o)
 		}
 	}
 
 	for u, objects := range releases {
-		remediateRelease(u, objects)
+		markReleaseObjects(u, objects)
 	}
 }
 
-func remediateRelease(u *target.Unit, objects []*Outcome) {
+func markReleaseObjects(u *target.Unit, objects []*Outcome) {
 	uninstall := u.String() + " is uninstalled, because its remediation strategy is uninstall"
 
-	var risk fate
+	var risk effect
 	if i := slices.IndexFunc(objects, (*Outcome).mayBeRefused); i >= 0 {
-		risk = fate{MayDelete, "if the edit of " + objects[i].Kind + " " + objects[i].Name + " is refused, " + uninstall}
+		risk = effect{MayDelete, "if the edit of " + objects[i].Kind + " " + objects[i].Name + " is refused, " + uninstall}
 	}
 
 	for _, o := range objects {
 		if len(o.Old) == 0 || uninstallKeeps(o.Old[0]) {
 			continue
 		}
-		o.Uninstalls = "the upgrade is refused, so " + uninstall
+		o.WhyUninstalledIfRefused = "the upgrade is refused, so " + uninstall
 		if o.Action == Update {
-			o.Forced = o.Uninstalls
+			o.WhyDeletedIfRefused = o.WhyUninstalledIfRefused
 		}
 		o.escalate(risk)
 	}
 }
 
-// mayBeRefused reports whether an update edits what its provider may hold immutable.
+// mayBeRefused reports whether an update edits a field that its provider may treat as immutable.
 func (o *Outcome) mayBeRefused() bool {
 	if o.Action != Update || manifest.Canonical(o.Old[0].Find("spec")) == manifest.Canonical(o.Desired[0].Find("spec")) {
 		return false

@@ -8,145 +8,145 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// remove decides about an object that only the base delivers.
-func (options Options) remove(o *Outcome) {
+// decideRemoval decides about an object that only the base delivers.
+func (options Options) decideRemoval(o *Outcome) {
 	for _, m := range o.Base {
-		o.escalate(options.fateOf(m.Unit, o.Old[0]))
+		o.escalate(options.effectOfRemoval(m.Unit, o.Old[0]))
 	}
 	if o.Action == Keep {
 		o.Desired = []*model.Object{o.keptManifest()}
 	}
 }
 
-// keptManifest is the state of an object that stays in the cluster. If its file remains and can
-// be applied as it is, something unknown may deliver it now, so an edit of that file counts.
+// keptManifest returns the state of an object that stays in the cluster. If its file remains and needs
+// no rendering, an unknown tool may apply it now, so an edit of that file counts.
 func (o *Outcome) keptManifest() *model.Object {
 	old := o.Old[0]
-	if o.Dormant == nil {
+	if o.UndeliveredManifest == nil {
 		return copyOf(old)
 	}
 
-	needsRendering := len(o.Dormant.Placeholders) > 0 || len(o.Dormant.Sources) != len(old.Sources)
+	needsRendering := len(o.UndeliveredManifest.Placeholders) > 0 || len(o.UndeliveredManifest.Sources) != len(old.Sources)
 	if needsRendering {
 		return copyOf(old)
 	}
-	return o.Dormant.Object
+	return o.UndeliveredManifest.Object
 }
 
-// fateOf decides about an object that a unit of the base delivered and no longer does.
-func (options Options) fateOf(was *target.Unit, o *model.Object) fate {
-	f := options.fateOnceSynced(was, o)
-	if f.action == Keep && mayPruneEarly(was, o) {
-		return fate{MayDelete, outdatedSync(was)}
+// effectOfRemoval decides about an object that a unit (such as a Kustomization) delivered in the base
+// and no longer delivers.
+func (options Options) effectOfRemoval(baseUnit *target.Unit, o *model.Object) effect {
+	result := options.effectOnceSynced(baseUnit, o)
+	if result.action == Keep && mayPruneEarly(baseUnit, o) {
+		return effect{MayDelete, earlyPruneReason(baseUnit)}
 	}
-	if f.action != Delete {
-		return f
+	if result.action != Delete {
+		return result
 	}
 
-	if exception := options.unseenException(was, o); exception != "" {
-		return fate{MayDelete, f.why + ", unless " + exception}
+	if exception := options.possibleException(baseUnit, o); exception != "" {
+		return effect{MayDelete, result.why + ", unless " + exception}
 	}
-	return f
+	return result
 }
 
-// fateOnceSynced is the fate of an object once every unit has its new definition.
-// The first case that applies decides.
-func (options Options) fateOnceSynced(was *target.Unit, o *model.Object) fate {
-	now := was.Peer
+// effectOnceSynced is the effect on the object once every unit has its new definition.
+func (options Options) effectOnceSynced(baseUnit *target.Unit, o *model.Object) effect {
+	headUnit := baseUnit.Peer
 	switch {
-	case stopsRendering(was) && isUntrackedCRD(was, o):
-		return fate{Keep, now.String() + " no longer renders, and Argo CD does not track a CRD"}
-	case !was.Observed && stopsRendering(was):
-		return fate{MayDelete, now.String() + " no longer renders, and may no longer deliver it"}
-	case !hasController(was):
-		return options.fateWithoutController()
-	case unbuiltAbove(was) != nil && render.LeadsToPools(was.Unit):
-		return fate{MayDelete, unbuiltAbove(was).String() + " no longer renders, and may no longer define " + was.String()}
-	case now == nil:
-		return options.fateInRemovedUnit(was, o)
-	case now.Destination != was.Destination:
-		return fate{MayDelete, now.String() + " has another destination"}
+	case stopsRendering(baseUnit) && isUntrackedCRD(baseUnit, o):
+		return effect{Keep, headUnit.String() + " no longer renders, and Argo CD does not track a CRD"}
+	case !baseUnit.FromCluster && stopsRendering(baseUnit):
+		return effect{MayDelete, headUnit.String() + " no longer renders, and may no longer deliver it"}
+	case !hasController(baseUnit):
+		return options.effectWithoutController()
+	case unbuiltAncestor(baseUnit) != nil && render.LeadsToPools(baseUnit.Unit):
+		return effect{MayDelete, unbuiltAncestor(baseUnit).String() + " no longer renders, and may no longer define " + baseUnit.String()}
+	case headUnit == nil:
+		return options.effectInRemovedUnit(baseUnit, o)
+	case headUnit.Destination != baseUnit.Destination:
+		return effect{MayDelete, headUnit.String() + " has another destination"}
 	}
-	return prune(now, o)
+	return effectOfPruning(headUnit, o)
 }
 
-// isUntrackedCRD is false for a CRD that brings a label or annotation by which Argo CD may track it.
-// Argo CD adds none itself (reposerver/repository/repository.go). Its label can be configured, so a CRD
-// that is seen to leave the output still counts as pruned.
-func isUntrackedCRD(was *target.Unit, o *model.Object) bool {
-	if o.GroupKind() != manifest.CRD || !definedBy(was, manifest.Application) {
+// isUntrackedCRD reports whether o is a CRD of an Application without a tracking label or annotation.
+// Argo CD adds none to CRDs (reposerver/repository/repository.go). Its label can be configured, so a
+// CRD that is seen to leave the output still counts as pruned.
+func isUntrackedCRD(baseUnit *target.Unit, o *model.Object) bool {
+	if o.GroupKind() != manifest.CRD || !definedBy(baseUnit, manifest.Application) {
 		return false
 	}
 	return !inventory.MayBeTracked(o)
 }
 
-func (options Options) fateWithoutController() fate {
-	if options.Unowned == Delete {
-		return fate{Delete, "it is no longer in the input, and --prune is set"}
+func (options Options) effectWithoutController() effect {
+	if options.ActionWithoutController == Delete {
+		return effect{Delete, "it is no longer in the input, and --prune is set"}
 	}
-	return fate{options.Unowned, "it is no longer in the input, and no known controller says whether it is pruned"}
+	return effect{options.ActionWithoutController, "it is no longer in the input, and no known controller says whether it is pruned"}
 }
 
-// fateInRemovedUnit decides about an object whose unit has left the repository. It is deleted if
-// the unit's definition is deleted from the cluster, and takes its objects with it.
-func (options Options) fateInRemovedUnit(was *target.Unit, o *model.Object) fate {
-	unit := was.String()
-	ofUnit := options.fateOfDefinition(was)
-	if ofUnit.action == Keep {
-		if was.InputsChanged && prunesUnasked(was) {
-			return fate{MayDelete, unit + " is removed from the repository but stays in the cluster, where it still prunes"}
+// effectInRemovedUnit decides about an object whose unit has left the repository. It is deleted if the
+// unit's definition is deleted from the cluster, and that deletion cascades.
+func (options Options) effectInRemovedUnit(baseUnit *target.Unit, o *model.Object) effect {
+	unit := baseUnit.String()
+	onDefinition := options.effectOnDefinition(baseUnit)
+	if onDefinition.action == Keep {
+		if baseUnit.InputsChanged && mayPruneAutomatically(baseUnit) {
+			return effect{MayDelete, unit + " is removed from the repository but stays in the cluster, where it still prunes"}
 		}
-		return fate{Keep, unit + " stays in the cluster: " + ofUnit.why}
+		return effect{Keep, unit + " stays in the cluster: " + onDefinition.why}
 	}
 
 	optsOut := fluxKeeps(o) || helmKeeps(o)
 	switch {
-	case options.Unseen[was.Definition.Reference()] && !optsOut:
-		return fate{MayDelete, unit + " is removed, and the base lacks its definition, which says whether its objects go with it"}
-	case !goesWithUnit(was, o):
-		return fate{Keep, unit + " is removed without its objects"}
-	case protectionOf(was, o, "Delete") == doubtful:
-		return fate{MayDelete, unit + " is removed" + needsNewerArgoCD("Delete")}
-	case ofUnit.action == MayDelete && ofUnit.why != "":
-		return fate{MayDelete, unit + " may be removed, which deletes its objects: " + ofUnit.why}
+	case options.KnownOnlyByName[baseUnit.Definition.Reference()] && !optsOut:
+		return effect{MayDelete, unit + " is removed, and the base lacks its definition, which says whether its objects go with it"}
+	case !isDeletedWithUnit(baseUnit, o):
+		return effect{Keep, unit + " is removed without its objects"}
+	case protectionOf(baseUnit, o, "Delete") == maybeProtected:
+		return effect{MayDelete, unit + " is removed" + argoCDVersionAdvice("Delete")}
+	case onDefinition.action == MayDelete && onDefinition.why != "":
+		return effect{MayDelete, unit + " may be removed, which deletes its objects: " + onDefinition.why}
 	}
-	return fate{ofUnit.action, unit + " is removed, which deletes its objects"}
+	return effect{onDefinition.action, unit + " is removed, which deletes its objects"}
 }
 
-// fateOfDefinition decides about the Kustomization, HelmRelease or Application of a removed unit.
-// If a controller delivered it, it is an object like any other. If not, whoever removes
-// it from the repository is taken to delete it, and the fate has no reason.
-func (options Options) fateOfDefinition(was *target.Unit) fate {
+// effectOnDefinition decides about the Kustomization, HelmRelease or Application of a removed unit. If
+// a controller delivered it, it is pruned like any object. If not, whoever removes it from the
+// repository is assumed to delete it, and the effect has no reason.
+func (options Options) effectOnDefinition(baseUnit *target.Unit) effect {
 	switch {
-	case hasController(was.Owner):
-		return options.fateOf(was.Owner, was.Definition.Object)
-	case unbuiltAbove(was) != nil, options.removalIsUncertain(was):
-		return fate{action: MayDelete}
+	case hasController(baseUnit.Owner):
+		return options.effectOfRemoval(baseUnit.Owner, baseUnit.Definition.Object)
+	case unbuiltAncestor(baseUnit) != nil, options.removalIsUncertain(baseUnit):
+		return effect{action: MayDelete}
 	}
-	return fate{action: Delete}
+	return effect{action: Delete}
 }
 
 // removalIsUncertain reports whether a definition without a controller may only seem to be removed.
-func (options Options) removalIsUncertain(was *target.Unit) bool {
+func (options Options) removalIsUncertain(baseUnit *target.Unit) bool {
 	switch {
-	case options.Unowned == Absent:
+	case options.ActionWithoutController == Absent:
 		return true // the input may be partial
-	case was.Owner == nil:
+	case baseUnit.Owner == nil:
 		return false
 	}
-	return was.Owner.Idle || stopsRendering(was.Owner)
+	return baseUnit.Owner.Idle || stopsRendering(baseUnit.Owner)
 }
 
-// unseenException says what may save an object of a cluster that looks deleted, "" if nothing.
-func (options Options) unseenException(was *target.Unit, o *model.Object) string {
+// possibleException says what unknown fact may prevent a deletion, or returns "".
+func (options Options) possibleException(baseUnit *target.Unit, o *model.Object) string {
 	switch {
-	case options.Unseen[o.Reference()]:
+	case options.KnownOnlyByName[o.Reference()]:
 		return "it opts out: the base has only its name"
-	case !was.Observed || was.Peer == nil:
+	case !baseUnit.FromCluster || baseUnit.Peer == nil:
 		return ""
-	case hidesName(was.Peer, o.GroupKind()):
+	case hidesName(baseUnit.Peer, o.GroupKind()):
 		return "it is the " + o.Kind + " whose name is not known"
-	case hasUnrenderedPart(was.Peer):
+	case hasUnrenderedPart(baseUnit.Peer):
 		return "the part that is not rendered has it"
 	}
 	return ""

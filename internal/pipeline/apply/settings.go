@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// fluxSetting reports whether a label or annotation of kustomize-controller has a value.
-func fluxSetting(o *model.Object, key, value string) bool {
+// hasFluxSetting reports whether a label or annotation of kustomize-controller has the given value.
+func hasFluxSetting(o *model.Object, key, value string) bool {
 	key = manifest.Kustomization.Group + "/" + key
 	label, _ := o.Label(key)
 	annotation, _ := o.Annotation(key)
@@ -21,8 +21,8 @@ func fluxSetting(o *model.Object, key, value string) bool {
 
 // fluxKeeps reports whether an object opts out of deletion by a Kustomization.
 func fluxKeeps(o *model.Object) bool {
-	unmanaged := fluxSetting(o, "reconcile", "disabled") || fluxSetting(o, "ssa", "Ignore")
-	return unmanaged || fluxSetting(o, "prune", "disabled")
+	unmanaged := hasFluxSetting(o, "reconcile", "disabled") || hasFluxSetting(o, "ssa", "Ignore")
+	return unmanaged || hasFluxSetting(o, "prune", "disabled")
 }
 
 const helmResourcePolicy = "helm.sh/resource-policy"
@@ -79,22 +79,22 @@ func optionIn(options []string, name string) string {
 	return ""
 }
 
-// skipped names the setting that keeps a controller from updating an object, "" if none does.
-func skipped(m target.Member) string {
+// skipSetting returns the setting that keeps a controller from updating an object, or "".
+func skipSetting(m target.Member) string {
 	if deliveredBy(m, manifest.Application) && argocd.SyncRoleOf(m.Object.Object) == argocd.SyncSkips {
 		return "hook: Skip"
 	}
 	for _, setting := range [][2]string{{"reconcile", "disabled"}, {"ssa", "Ignore"}, {"ssa", "IfNotPresent"}} {
-		if deliveredBy(m, manifest.Kustomization) && fluxSetting(m.Object.Object, setting[0], setting[1]) {
+		if deliveredBy(m, manifest.Kustomization) && hasFluxSetting(m.Object.Object, setting[0], setting[1]) {
 			return setting[0] + ": " + setting[1]
 		}
 	}
 	return ""
 }
 
-// ServerSide reports whether the controller is known to use server-side apply for the object.
-func (o *Outcome) ServerSide() bool {
-	if len(o.Head) == 0 || skipped(o.Head[0]) != "" {
+// UsesServerSideApply reports whether the controller is known to use server-side apply for the object.
+func (o *Outcome) UsesServerSideApply() bool {
+	if len(o.Head) == 0 || skipSetting(o.Head[0]) != "" {
 		return false
 	}
 
@@ -108,8 +108,8 @@ func (o *Outcome) ServerSide() bool {
 	return deliveredBy(m, manifest.Kustomization) || deliveredBy(m, manifest.FluxInstance)
 }
 
-// forced says why a refused update deletes and recreates an object.
-func forced(m target.Member) string {
+// whyForced says why a refused update deletes and recreates an object, or returns "".
+func whyForced(m target.Member) string {
 	if !usesForce(m) {
 		return ""
 	}
@@ -118,7 +118,7 @@ func forced(m target.Member) string {
 
 func usesForce(m target.Member) bool {
 	if deliveredBy(m, manifest.Kustomization) {
-		return manifest.True(m.Unit.Definition.Find("spec", "force")) || fluxSetting(m.Object.Object, "force", "enabled")
+		return manifest.True(m.Unit.Definition.Find("spec", "force")) || hasFluxSetting(m.Object.Object, "force", "enabled")
 	}
 	return deliveredBy(m, manifest.Application) && syncsWith(m, "Force")
 }
@@ -128,21 +128,21 @@ func syncsWith(m target.Member, option string) bool {
 	return syncOption(m.Unit, m.Object.Object, option) == "true"
 }
 
-// replaced says why a sync deletes and recreates an object even if its update is accepted.
-func replaced(m target.Member, updated bool) string {
+// whyRecreated says why a sync deletes and recreates an object even if its update is accepted.
+func whyRecreated(m target.Member, updated bool) string {
 	syncs := updated || m.Unit.Changed()
 	switch {
 	case !syncs:
 		return ""
 	case byHelmController(m.Unit):
-		return replacedByHelm(m)
+		return whyHelmRecreates(m)
 	case deliveredBy(m, manifest.Application):
-		return replacedByArgoCD(m, updated)
+		return whyArgoCDRecreates(m, updated)
 	}
 	return ""
 }
 
-func replacedByHelm(m target.Member) string {
+func whyHelmRecreates(m target.Member) string {
 	hook, _ := m.Annotation("helm.sh/hook")
 	if strings.Contains(strings.ToLower(hook), "upgrade") {
 		return "it is a Helm hook, which every upgrade deletes and creates again"
@@ -150,7 +150,7 @@ func replacedByHelm(m target.Member) string {
 	return ""
 }
 
-func replacedByArgoCD(m target.Member, updated bool) string {
+func whyArgoCDRecreates(m target.Member, updated bool) string {
 	switch {
 	case argocd.SyncRoleOf(m.Object.Object) == argocd.SyncRecreates:
 		return "it is an Argo CD hook, which every sync deletes and creates again"
@@ -162,29 +162,29 @@ func replacedByArgoCD(m target.Member, updated bool) string {
 	return ""
 }
 
-// released says why edits of earlier commits may reach the cluster only now.
-func released(was, now target.Member) string {
-	if skipped(now) != "" {
+// whyEarlierEditsApply says why edits of earlier commits may reach the cluster only now, or returns "".
+func whyEarlierEditsApply(base, head target.Member) string {
+	if skipSetting(head) != "" {
 		return ""
 	}
-	if setting := skipped(was); setting != "" {
+	if setting := skipSetting(base); setting != "" {
 		return setting + " is removed, so earlier edits are applied now"
 	}
-	for _, field := range ignoredFields(was) {
-		if render.AffectsMachines(field) && !slices.ContainsFunc(ignoredFields(now), func(other []string) bool { return slices.Equal(field, other) }) {
+	for _, field := range ignoredFields(base) {
+		if render.AffectsMachines(field) && !slices.ContainsFunc(ignoredFields(head), func(other []string) bool { return slices.Equal(field, other) }) {
 			return strings.Join(field, ".") + " is no longer ignored, so earlier edits of it are applied now"
 		}
 	}
 	return ""
 }
 
-// Suspended reports whether edits of a unit do not reach the cluster for now: it or its
+// IsSuspended reports whether edits of a unit do not reach the cluster for now: it or its
 // source is suspended, or its parent does not update its definition.
-func Suspended(u *target.Unit) bool {
+func IsSuspended(u *target.Unit) bool {
 	if setsSuspend(u) || u.SourceSuspended {
 		return true
 	}
-	return u.Owner != nil && skipped(target.Member{Object: u.Definition, Unit: u.Owner}) != ""
+	return u.Owner != nil && skipSetting(target.Member{Object: u.Definition, Unit: u.Owner}) != ""
 }
 
 func setsSuspend(u *target.Unit) bool { return manifest.True(u.Definition.Find("spec", "suspend")) }

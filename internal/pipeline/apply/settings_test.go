@@ -50,7 +50,7 @@ func TestForceDeletesAnObjectWhoseUpdateIsRefused(t *testing.T) {
 		"Flux's setting under Argo CD":   {updated(argo(""), fluxKey+"force: enabled"), ""},
 		"Argo CD's setting under Flux":   {updated(pruning, syncOptions+"Force=true"), ""},
 		"a setting without a controller": {updated(folders, fluxKey+"force: enabled"), ""},
-	}.run(t, func(t *testing.T, c change) string { return c.outcome(t).Forced })
+	}.run(t, func(t *testing.T, c change) string { return c.outcome(t).WhyDeletedIfRefused })
 }
 
 func TestASyncRecreatesAnObject(t *testing.T) {
@@ -117,7 +117,7 @@ func TestSuspended(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			sides, _ := edit(c.files, c.files).decide(t)
-			assert.Equal(t, c.want, apply.Suspended(named(t, sides.Head, "u")))
+			assert.Equal(t, c.want, apply.IsSuspended(named(t, sides.Head, "u")))
 		})
 	}
 }

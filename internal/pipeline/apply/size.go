@@ -13,15 +13,15 @@ import (
 // manifest, on either side.
 func (o *Outcome) IgnoresSize() bool {
 	for _, m := range slices.Concat(o.Head, o.Base) {
-		if skipped(m) != "" || slices.ContainsFunc(driftingFields(m), coversReplicas) {
+		if skipSetting(m) != "" || slices.ContainsFunc(driftingFields(m), coversReplicas) {
 			return true
 		}
 	}
 	return false
 }
 
-// driftingFields are the JSON pointers and jq expressions of all ignore rules for an object, also
-// of those that a sync does not respect: the field drifts until then.
+// driftingFields lists the JSON pointers and jq expressions of all ignore rules for an object. It
+// includes rules that a sync does not respect, since the field still drifts between syncs.
 func driftingFields(m target.Member) []string {
 	var fields []string
 	switch {

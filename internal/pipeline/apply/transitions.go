@@ -12,38 +12,39 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Transitions are changes of a unit since the base whose effect no render shows: of a field
-// that is not modeled, of what held its updates or deletions back, or of a source that cannot be read.
-func Transitions(u *target.Unit) []render.Gap {
-	hasRenderedBase := u.Peer != nil && !u.Peer.Observed
+// TransitionGaps returns a gap (a part whose effect is unknown) for each change of a unit's definition
+// that rendering cannot show: a field that is not modeled changes, held-back updates or deletions are
+// released, or the source changes to or from one that cannot be read.
+func TransitionGaps(u *target.Unit) []render.Gap {
+	hasRenderedBase := u.Peer != nil && !u.Peer.FromCluster
 	if !hasRenderedBase || !hasController(u) {
 		return nil
 	}
 
 	const useLiveBase = "compare with the cluster, using --base live"
 	gaps := unmodeledChanges(u)
-	if setting := endedHold(u); setting != "" {
-		gaps = append(gaps, transition(u, setting+" ends, which applies the earlier edits of the ApplicationSet's template", useLiveBase))
+	if setting := removedUpdateBlock(u); setting != "" {
+		gaps = append(gaps, transitionGap(u, setting+" ends, which applies the earlier edits of the ApplicationSet's template", useLiveBase))
 	}
-	if mayMatter(u) && resumes(u) {
-		gaps = append(gaps, transition(u, "it is resumed, which applies every change since it was suspended", useLiveBase))
+	if mayDeliverMachinesOrUnits(u) && resumes(u) {
+		gaps = append(gaps, transitionGap(u, "it is resumed, which applies every change since it was suspended", useLiveBase))
 	}
 	if startsPruning(u) {
-		gaps = append(gaps, transition(u, "pruning is switched on, which deletes whatever left git earlier and is still in the cluster", useLiveBase))
+		gaps = append(gaps, transitionGap(u, "pruning is switched on, which deletes whatever left git earlier and is still in the cluster", useLiveBase))
 	}
 	if readsOtherRevision(u, u.Peer) || readsOtherRevision(u.Peer, u) {
-		gaps = append(gaps, transition(u, "the URL or revision of its source changes to or from one that cannot be read",
+		gaps = append(gaps, transitionGap(u, "the URL or revision of its source changes to or from one that cannot be read",
 			"fetch that tag or commit into this clone, or run with --fetch or --source"))
 	}
 	return gaps
 }
 
-// transition makes a gap whose reason is also its digest, which approvals store.
-func transition(u *target.Unit, reason, how string) render.Gap {
-	return render.Gap{Position: u.Position(), Reason: reason, How: how, Digest: reason, Cause: render.Latent, Excluded: target.IsExcludedWhole(u)}
+// transitionGap returns a gap whose reason is also its digest, which approvals store.
+func transitionGap(u *target.Unit, reason, how string) render.Gap {
+	return render.Gap{Position: u.Position(), Reason: reason, How: how, Digest: reason, Cause: render.Latent, Excluded: target.IsFullyExcluded(u)}
 }
 
-// unmodeledChanges is one gap for all changed fields that are not modeled, if there are any.
+// unmodeledChanges returns one gap for all changed fields that are not modeled, if there are any.
 func unmodeledChanges(u *target.Unit) []render.Gap {
 	fields := slices.Collect(maps.Keys(u.Unmodeled))
 	fields = slices.AppendSeq(fields, maps.Keys(u.Peer.Unmodeled))
@@ -59,28 +60,29 @@ func unmodeledChanges(u *target.Unit) []render.Gap {
 		return nil
 	}
 
-	gap := transition(u, "the effect of changing "+lists.Few(changed, 3)+" is unknown", render.ReviewUnit(u.Unit))
+	gap := transitionGap(u, "the effect of changing "+lists.Few(changed, 3)+" is unknown", render.ReviewUnit(u.Unit))
 	gap.Digest = manifest.Hash(digests...)
 	return []render.Gap{gap}
 }
 
-// mayMatter reports whether a unit may deliver machines or other units.
-func mayMatter(u *target.Unit) bool { return u.Content&^manifest.Values != 0 || len(u.Gaps) > 0 }
+func mayDeliverMachinesOrUnits(u *target.Unit) bool {
+	return u.Content&^manifest.Values != 0 || len(u.Gaps) > 0
+}
 
-func resumes(u *target.Unit) bool { return Suspended(u.Peer) && !Suspended(u) }
+func resumes(u *target.Unit) bool { return IsSuspended(u.Peer) && !IsSuspended(u) }
 
-// endedHold names a setting of an ApplicationSet that kept a unit from being updated in the
-// base, and no longer does. A set stands for the Applications that it could not generate.
-func endedHold(u *target.Unit) string {
+// removedUpdateBlock names a setting of an ApplicationSet that kept a unit from being updated in the
+// base, and no longer does. If a set could not generate its Applications, the set itself is checked.
+func removedUpdateBlock(u *target.Unit) string {
 	var before, remaining []string
 	isSet := u.Kind == manifest.ApplicationSet.Kind
 	switch {
 	case isSet && len(u.Gaps) > 0:
-		before = holds(u.Peer, u.Peer)
-		remaining = holds(u, u)
-	case !isSet && mayMatter(u):
-		before = holds(u.Peer.Owner, u.Peer)
-		remaining = holds(u.Owner, u)
+		before = updateBlocks(u.Peer, u.Peer)
+		remaining = updateBlocks(u, u)
+	case !isSet && mayDeliverMachinesOrUnits(u):
+		before = updateBlocks(u.Peer.Owner, u.Peer)
+		remaining = updateBlocks(u.Owner, u)
 	}
 	if slices.Contains(remaining, noUpdates) {
 		return ""
@@ -96,8 +98,8 @@ func endedHold(u *target.Unit) string {
 
 const noUpdates = "applicationsSync without updates"
 
-// holds lists the settings with which a set leaves the sources of a unit as they are.
-func holds(set, u *target.Unit) []string {
+// updateBlocks lists the settings with which an ApplicationSet leaves the sources of u unchanged.
+func updateBlocks(set, u *target.Unit) []string {
 	if !definedBy(set, manifest.ApplicationSet) {
 		return nil
 	}
@@ -131,8 +133,8 @@ func affectsSources(field string) bool {
 	})
 }
 
-// readsOtherRevision reports whether the work tree stands in for a source of u that the
-// other side does not have.
+// readsOtherRevision reports whether u is rendered from the work tree in place of a revision that
+// cannot be read, and the other side uses another revision or repository.
 func readsOtherRevision(u, other *target.Unit) bool {
 	if len(other.Revisions) == 0 {
 		return false
@@ -145,18 +147,18 @@ func readsOtherRevision(u, other *target.Unit) bool {
 	return false
 }
 
-// sameSource reports whether the work tree may stand in for r, given that the other side
-// has o. For the default branch of the same repository it always may. The copy of another repository
-// stands in for no other URL than its own.
-func sameSource(r, o render.Revision) bool {
-	if r.Ref != o.Ref && r.Ref != "HEAD" {
+// sameSource reports whether the work tree is a valid substitute for the approximated revision, given
+// the revision of the other side. It always is for the default branch of the same repository. A copy of
+// another repository substitutes only for its own URL.
+func sameSource(approximated, other render.Revision) bool {
+	if approximated.Ref != other.Ref && approximated.Ref != "HEAD" {
 		return false
 	}
-	if r.Given {
+	if approximated.Given {
 		return true
 	}
-	if r.URL == "" || o.URL == "" {
-		return r.Name == o.Name
+	if approximated.URL == "" || other.URL == "" {
+		return approximated.Name == other.Name
 	}
-	return r.URL == o.URL
+	return approximated.URL == other.URL
 }

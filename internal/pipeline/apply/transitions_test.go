@@ -17,7 +17,7 @@ import (
 func transitionsOf(name string) func(*testing.T, change) string {
 	return func(t *testing.T, c change) string {
 		sides, _ := c.decide(t)
-		gaps := apply.Transitions(named(t, sides.Head, name))
+		gaps := apply.TransitionGaps(named(t, sides.Head, name))
 		return strings.Join(lists.Map(gaps, func(gap render.Gap) string { return gap.Reason }), "; ")
 	}
 }
@@ -37,7 +37,7 @@ func TestAFieldThatIsNotModeledChanges(t *testing.T) {
 func TestATransitionIsALatentGapOfItsUnit(t *testing.T) {
 	gapOf := func(value string, facts ...fact) render.Gap {
 		sides, _ := edit(flux(""), flux("future: "+value), facts...).decide(t)
-		gaps := apply.Transitions(named(t, sides.Head, "u"))
+		gaps := apply.TransitionGaps(named(t, sides.Head, "u"))
 		require.Len(t, gaps, 1)
 		return gaps[0]
 	}

@@ -17,14 +17,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Inventory is what the units of an input have delivered to a cluster.
+// Inventory is what the units of an input (Kustomizations, HelmReleases, Applications) have delivered
+// to a cluster.
 type Inventory struct {
-	// Units are those of the input, and those that they delivered and no longer do, as the cluster
-	// shows them. Each holds what matters to machines. Parents come first.
+	// Units are the input's units and their former children, as the cluster shows them, parents first.
+	// Each has only the objects that matter to machines.
 	Units []*render.Unit
-	// Unseen are the objects that an inventory lists and the cluster's state lacks. Units hold
-	// them with nothing but their names.
-	Unseen map[model.Reference]bool
+	// KnownOnlyByName are the objects that a unit's status lists and the cluster's state lacks.
+	KnownOnlyByName map[model.Reference]bool
 	// Foreign are the pools whose units are outside the input.
 	Foreign []*model.Object
 
@@ -34,46 +34,48 @@ type Inventory struct {
 // Has reports whether a unit is among Units.
 func (inv *Inventory) Has(u *render.Unit) bool { return inv.observed[u] }
 
-// Find attributes the objects of a cluster to the units of an input. Complete is true if an
-// object that the cluster's state lacks does not exist.
+// Find attributes the objects of a cluster to the units of an input. If complete is true, an object
+// that the snapshot lacks does not exist.
 func Find(input []*render.Unit, cluster *model.Snapshot, complete bool) (*Inventory, error) {
 	if !slices.ContainsFunc(input, func(u *render.Unit) bool { return u.Definition != nil }) {
 		return new(Inventory), nil
 	}
-	all, err := findOwners(input, cluster)
+	owners, err := findOwners(input, cluster)
 	if err != nil {
 		return nil, err
 	}
 	f := &finder{
-		Inventory: &Inventory{Unseen: map[model.Reference]bool{}, observed: map[*render.Unit]bool{}},
-		owners:    all, cluster: cluster,
-		delivering: map[model.Reference][]*render.Unit{}, units: map[*owner]*render.Unit{},
+		Inventory: &Inventory{KnownOnlyByName: map[model.Reference]bool{}, observed: map[*render.Unit]bool{}},
+		owners:    owners, cluster: cluster,
+		renderedBy: map[model.Reference][]*render.Unit{}, units: map[*owner]*render.Unit{},
 	}
+
 	referrers := kinds.Referrers(cluster)
 	for _, u := range input {
 		for _, o := range u.Objects {
-			f.delivering[o.Reference()] = append(f.delivering[o.Reference()], u)
+			f.renderedBy[o.Reference()] = append(f.renderedBy[o.Reference()], u)
 			referrers = append(referrers, o.Object)
 		}
 	}
 	f.required = kinds.NewRequired(referrers)
+
 	for _, o := range cluster.All() {
 		f.attribute(o)
 	}
-	for _, ref := range lists.Distinct(all.listed) {
+	// In a partial dump, an object may exist although only a unit's status lists it.
+	for _, ref := range lists.Distinct(owners.listed) {
 		_, stored := cluster.Get(ref.GroupKind, ref.Namespace, ref.Name)
-		if complete || stored || len(f.delivering[ref]) > 0 {
+		if complete || stored || len(f.renderedBy[ref]) > 0 {
 			continue
 		}
-		if takesMachinesAlong(ref) || f.required.Has(ref) {
-			f.attribute(f.unseen(ref))
+		if deletionMayDeleteMachines(ref) || f.required.Has(ref) {
+			f.attribute(f.addNameOnly(ref))
 		}
 	}
 	return f.Inventory, nil
 }
 
-// takesMachinesAlong reports whether deleting an object may delete machines.
-func takesMachinesAlong(ref model.Reference) bool {
+func deletionMayDeleteMachines(ref model.Reference) bool {
 	switch gk := ref.GroupKind; {
 	case kinds.OwnsMachines(gk), kinds.IsHost(gk), manifest.IsNamespace(gk):
 		return true
@@ -83,23 +85,23 @@ func takesMachinesAlong(ref model.Reference) bool {
 	return slices.Contains([]kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}, kinds.RoleOf(ref.GroupKind))
 }
 
-// matters reports whether the deletion of an object has to be judged.
-func (f *finder) matters(o *model.Object) bool {
+// deletionMatters reports whether the deletion of an object has to be evaluated.
+func (f *finder) deletionMatters(o *model.Object) bool {
 	if Generated(o) || o.Find("metadata", "deletionTimestamp").Exists() {
 		return false
 	}
 	if f.required.Has(o.Reference()) {
 		return true
 	}
-	return takesMachinesAlong(o.Reference()) || kinds.IsTemplate(o.GroupKind()) || kinds.IsNodeConfig(o)
+	return deletionMayDeleteMachines(o.Reference()) || kinds.IsTemplate(o.GroupKind()) || kinds.IsNodeConfig(o)
 }
 
 type finder struct {
 	*Inventory
-	owners  *owners
+	owners  *ownerIndex
 	cluster *model.Snapshot
-	// delivering has the units of the input by the objects that they render.
-	delivering map[model.Reference][]*render.Unit
+	// renderedBy has the units of the input by the objects that they render.
+	renderedBy map[model.Reference][]*render.Unit
 	// required is what the pools and Clusters of the input and the cluster refer to.
 	required *kinds.Required
 	// units has nil for an owner outside the input.
@@ -107,29 +109,29 @@ type finder struct {
 }
 
 func (f *finder) attribute(o *model.Object) {
-	if !f.matters(o) {
+	if !f.deletionMatters(o) {
 		return
 	}
-	held := f.deliver(o) != nil
-	if !held && kinds.OwnsMachines(o.GroupKind()) && len(f.delivering[o.Reference()]) == 0 {
+	hasUnit := f.addToOwners(o) != nil
+	if !hasUnit && kinds.OwnsMachines(o.GroupKind()) && len(f.renderedBy[o.Reference()]) == 0 {
 		f.Foreign = append(f.Foreign, o)
 	}
 }
 
-// deliver adds an object to the units that own it, and returns the first.
-func (f *finder) deliver(object *model.Object) *render.Unit {
+// addToOwners adds an object to the units that own it, and returns the first of them.
+func (f *finder) addToOwners(object *model.Object) *render.Unit {
 	var first *render.Unit
-	for _, o := range f.owners.of(object) {
-		if !f.rendersStill(o, object.Reference()) && slices.ContainsFunc(o.rendered, mayHideObjects) {
+	for _, o := range f.owners.ownersOf(object) {
+		if !f.stillRenders(o, object.Reference()) && slices.ContainsFunc(o.rendered, mayHideObjects) {
 			continue // the unit is reported as not rendered, which says more than a possible deletion
 		}
-		u := f.unit(o)
+		u := f.unitOf(o)
 		if u == nil {
 			continue
 		}
 		u.Objects = append(u.Objects, &render.Object{Object: object})
 		u.Content |= manifest.ContentOf(object.GroupKind())
-		if len(f.delivering[object.Reference()]) == 0 {
+		if len(f.renderedBy[object.Reference()]) == 0 {
 			object.Origin.Unit = u.Key() // an approval of the unit covers the deletion
 		}
 		first = cmp.Or(first, u)
@@ -137,8 +139,8 @@ func (f *finder) deliver(object *model.Object) *render.Unit {
 	return first
 }
 
-func (f *finder) rendersStill(o *owner, ref model.Reference) bool {
-	return slices.ContainsFunc(f.delivering[ref], func(u *render.Unit) bool { return slices.Contains(o.rendered, u) })
+func (f *finder) stillRenders(o *owner, ref model.Reference) bool {
+	return slices.ContainsFunc(f.renderedBy[ref], func(u *render.Unit) bool { return slices.Contains(o.rendered, u) })
 }
 
 // mayHideObjects reports whether a unit may deliver pools that its output lacks.
@@ -149,45 +151,48 @@ func mayHideObjects(u *render.Unit) bool {
 	return target.MayHidePools(u)
 }
 
-// unit is an owner as the cluster shows it. It is nil unless the input has the owner, or a unit
-// that delivered it and no longer does.
-func (f *finder) unit(o *owner) *render.Unit {
+// unitOf returns the unit of an owner as the cluster shows it. It is nil unless the input has the
+// owner, or a unit that delivered the owner and no longer does.
+func (f *finder) unitOf(o *owner) *render.Unit {
 	if u, known := f.units[o]; known {
 		return u
 	}
-	f.units[o] = nil // units may deliver each other
-	if len(o.rendered) == 0 && len(f.delivering[o.Reference]) > 0 {
+	f.units[o] = nil // ends the recursion if units deliver each other
+	if len(o.rendered) == 0 && len(f.renderedBy[o.Reference]) > 0 {
 		return nil // the input defines it, but the user did not select it
 	}
+
 	u := &render.Unit{ID: render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}, Home: ".", Selected: true}
 	u.Digest = "stored " + u.Key()
 	definition := o.stored
 	switch {
 	case len(o.rendered) > 0:
-		peer := f.peer(o)
+		peer := f.matchingInputUnit(o)
 		u.Home, u.Destination = peer.Home, peer.Destination
 		definition = cmp.Or(definition, peer.Definition.Object)
 	case definition == nil:
-		definition = f.unseen(o.Reference)
+		definition = f.addNameOnly(o.Reference)
 	}
 	u.Definition = &render.Object{Object: definition}
 	if history := definition.Find("status", "history").Items(); len(history) > 0 {
 		u.Chart, u.ChartVersion = history[0].Find("chartName").Text(), history[0].Find("chartVersion").Text()
 	}
+
 	if o.stored != nil || len(o.rendered) == 0 {
-		u.Parent = f.deliver(definition)
+		u.Parent = f.addToOwners(definition)
 	}
 	if u.Parent == nil && len(o.rendered) == 0 {
 		return nil
 	}
-	f.units[o], f.observed[u] = u, true
+	f.units[o] = u
+	f.observed[u] = true
 	f.Units = append(f.Units, u)
 	return u
 }
 
-// peer chooses among the units of one name, which are for different management clusters: the one
-// with the stored path, or else the one that delivers the most objects of the inventory.
-func (f *finder) peer(o *owner) *render.Unit {
+// matchingInputUnit chooses among the input's units of one name, which are for different management
+// clusters: the one with the stored path, or else the one with the most objects in the cluster.
+func (f *finder) matchingInputUnit(o *owner) *render.Unit {
 	if len(o.rendered) == 1 {
 		return o.rendered[0]
 	}
@@ -196,7 +201,7 @@ func (f *finder) peer(o *owner) *render.Unit {
 			return u
 		}
 	}
-	return slices.MaxFunc(o.rendered, func(a, b *render.Unit) int { return f.storedObjects(a) - f.storedObjects(b) })
+	return slices.MaxFunc(o.rendered, func(a, b *render.Unit) int { return f.countStoredObjects(a) - f.countStoredObjects(b) })
 }
 
 func sourcePath(definition *model.Object) string {
@@ -204,7 +209,7 @@ func sourcePath(definition *model.Object) string {
 	return cmp.Or(spec.Find("path").Text(), spec.Find("source", "path").Text())
 }
 
-func (f *finder) storedObjects(u *render.Unit) int {
+func (f *finder) countStoredObjects(u *render.Unit) int {
 	n := 0
 	for _, o := range u.Objects {
 		if _, stored := f.cluster.Get(o.GroupKind(), o.Namespace, o.Name); stored {
@@ -214,13 +219,12 @@ func (f *finder) storedObjects(u *render.Unit) int {
 	return n
 }
 
-// unseen makes an object of a name in an inventory.
-func (f *finder) unseen(ref model.Reference) *model.Object {
-	f.Unseen[ref] = true
-	return onlyName(ref)
+func (f *finder) addNameOnly(ref model.Reference) *model.Object {
+	f.KnownOnlyByName[ref] = true
+	return objectWithOnlyName(ref)
 }
 
-func onlyName(ref model.Reference) *model.Object {
+func objectWithOnlyName(ref model.Reference) *model.Object {
 	root := &yaml.Node{Kind: yaml.MappingNode}
 	manifest.Set(root, []string{"apiVersion"}, manifest.String(path.Join(ref.Group, "v1")))
 	manifest.Set(root, []string{"kind"}, manifest.String(ref.Kind))
@@ -243,10 +247,10 @@ func (inv *Inventory) Undelivered(desired *model.Snapshot) []*model.Object {
 	return lists.Distinct(out)
 }
 
-// NamesUnitOf reports whether the marks on an object may name a unit of a kind.
+// NamesUnitOf reports whether the labels or annotations of an object may name a unit of the given kind.
 func NamesUnitOf(o *model.Object, gk model.GroupKind) bool {
 	if gk.Group == manifest.Application.Group {
-		return trackedBy(o) != "" || hasLabel(o, trackingLabels)
+		return trackingApplication(o) != "" || hasLabel(o, trackingLabels)
 	}
 	_, labeled := fluxOwner(o, gk)
 	return labeled

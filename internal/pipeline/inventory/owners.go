@@ -10,13 +10,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Kinds are those of the units that record what they delivered.
+// Kinds are the kinds of the units that record in their status what they delivered.
 var Kinds = []model.GroupKind{manifest.Kustomization, manifest.HelmRelease, manifest.Application, manifest.ApplicationSet}
 
-// owner is a unit that the input, the cluster or an inventory names.
+// owner is a unit, such as a Kustomization, that the input, the cluster or an inventory names.
 type owner struct {
 	model.Reference
-	// stored is its definition in the cluster, nil if that is not at hand.
+	// stored is its definition in the cluster, or nil if that was not read.
 	stored *model.Object
 	// hasInventory is true if that definition lists its objects.
 	hasInventory bool
@@ -25,25 +25,25 @@ type owner struct {
 	rendered []*render.Unit
 }
 
-// owners finds the units that an object of a cluster belongs to.
-type owners struct {
+// ownerIndex finds the units that an object of a cluster belongs to.
+type ownerIndex struct {
 	byName    map[model.Reference]*owner
 	byRelease map[release][]*owner
 	// byInstance has the Applications by the names under which Argo CD tracks them.
 	byInstance map[string][]*owner
-	// listing has the owners whose inventories list an object, and listed those objects in order.
-	listing map[model.Reference][]*owner
-	listed  []model.Reference
+	// listedBy has the owners whose inventories list an object. listed has those objects in order.
+	listedBy map[model.Reference][]*owner
+	listed   []model.Reference
 }
 
-func findOwners(input []*render.Unit, cluster *model.Snapshot) (*owners, error) {
-	all := &owners{
+func findOwners(input []*render.Unit, cluster *model.Snapshot) (*ownerIndex, error) {
+	index := &ownerIndex{
 		byName: map[model.Reference]*owner{}, byRelease: map[release][]*owner{},
-		byInstance: map[string][]*owner{}, listing: map[model.Reference][]*owner{},
+		byInstance: map[string][]*owner{}, listedBy: map[model.Reference][]*owner{},
 	}
 	for _, u := range input {
 		if IsOwner(u) {
-			o := all.define(u.Definition.Object)
+			o := index.addDefinition(u.Definition.Object)
 			o.rendered = append(o.rendered, u)
 		}
 	}
@@ -52,71 +52,71 @@ func findOwners(input []*render.Unit, cluster *model.Snapshot) (*owners, error) 
 		if err != nil {
 			return nil, manifest.Errorf(definition.At(definition.Value), "%v: export the object again", err)
 		}
-		o := all.define(definition)
+		o := index.addDefinition(definition)
 		o.stored = definition
 		o.hasInventory = len(entries) > 0 || definition.Find("status", "inventory").Exists()
 		for _, ref := range entries {
-			all.listed = append(all.listed, ref)
-			all.listing[ref] = append(all.listing[ref], o)
+			index.listed = append(index.listed, ref)
+			index.listedBy[ref] = append(index.listedBy[ref], o)
 			if slices.Contains(Kinds, ref.GroupKind) {
-				all.add(ref)
+				index.add(ref)
 			}
 		}
 	}
-	return all, nil
+	return index, nil
 }
 
-func (all *owners) add(ref model.Reference) *owner {
-	if known := all.byName[ref]; known != nil {
+func (index *ownerIndex) add(ref model.Reference) *owner {
+	if known := index.byName[ref]; known != nil {
 		return known
 	}
 	o := &owner{Reference: ref}
-	all.byName[ref] = o
+	index.byName[ref] = o
 	if ref.GroupKind == manifest.Application {
 		for _, instance := range []string{ref.Name, ref.Namespace + "_" + ref.Name} {
-			all.byInstance[instance] = append(all.byInstance[instance], o)
+			index.byInstance[instance] = append(index.byInstance[instance], o)
 		}
 	}
 	return o
 }
 
-func (all *owners) define(definition *model.Object) *owner {
-	o := all.add(definition.Reference())
+func (index *ownerIndex) addDefinition(definition *model.Object) *owner {
+	o := index.add(definition.Reference())
 	if o.GroupKind == manifest.HelmRelease {
 		name, namespace := flux.ReleaseName(definition)
 		key := release{name, namespace}
-		all.byRelease[key] = append(all.byRelease[key], o)
+		index.byRelease[key] = append(index.byRelease[key], o)
 	}
 	if o.GroupKind == manifest.Release {
 		key := release{o.Name, o.Namespace}
-		all.byRelease[key] = append(all.byRelease[key], o)
+		index.byRelease[key] = append(index.byRelease[key], o)
 	}
 	return o
 }
 
-// of lists the units that would delete an object if they pruned it.
-func (all *owners) of(object *model.Object) []*owner {
-	candidates := slices.Concat(all.listing[object.Reference()], all.byRelease[helmRelease(object)], all.byInstance[trackedBy(object)])
+// ownersOf lists the units that would prune an object if they stopped delivering it.
+func (index *ownerIndex) ownersOf(object *model.Object) []*owner {
+	candidates := slices.Concat(index.listedBy[object.Reference()], index.byRelease[helmRelease(object)], index.byInstance[trackingApplication(object)])
 	for _, gk := range []model.GroupKind{manifest.Kustomization, manifest.HelmRelease} {
 		if ref, found := fluxOwner(object, gk); found {
-			candidates = append(candidates, all.byName[ref])
+			candidates = append(candidates, index.byName[ref])
 		}
 	}
 	for _, key := range trackingLabels {
 		instance, _ := object.Label(key)
-		candidates = append(candidates, all.byInstance[instance]...)
+		candidates = append(candidates, index.byInstance[instance]...)
 	}
 	if ref, found := generatingSet(object); found {
-		candidates = append(candidates, all.byName[ref])
+		candidates = append(candidates, index.byName[ref])
 	}
 	return lists.Filter(lists.Distinct(candidates), func(o *owner) bool {
-		return o != nil && o.Reference != object.Reference() && all.holds(o, object)
+		return o != nil && o.Reference != object.Reference() && index.owns(o, object)
 	})
 }
 
-// holds decides where the marks on an object and the inventory of a unit disagree.
-func (all *owners) holds(o *owner, object *model.Object) bool {
-	forgotten := o.hasInventory && !slices.Contains(all.listing[object.Reference()], o)
+// owns decides whether o owns the object, also if the object's labels and o's inventory disagree.
+func (index *ownerIndex) owns(o *owner, object *model.Object) bool {
+	notInInventory := o.hasInventory && !slices.Contains(index.listedBy[object.Reference()], o)
 	switch o.GroupKind {
 	case manifest.Kustomization, manifest.HelmRelease:
 		if object.GroupKind() == manifest.CRD && o.GroupKind == manifest.HelmRelease && helmRelease(object).name == "" {
@@ -125,12 +125,12 @@ func (all *owners) holds(o *owner, object *model.Object) bool {
 		// Flux leaves its labels on what it stops delivering, and does not prune what another unit adopted.
 		current, labeled := fluxOwner(object, o.GroupKind)
 		adopted := labeled && current != o.Reference
-		return !forgotten && !adopted
+		return !notInInventory && !adopted
 	case manifest.Application:
 		if _, annotated := object.Annotation(trackingID); annotated {
-			return slices.Contains(all.byInstance[trackedBy(object)], o)
+			return slices.Contains(index.byInstance[trackingApplication(object)], o)
 		}
-		return !forgotten // charts set the same label
+		return !notInInventory // charts set the same label
 	}
 	return true
 }

@@ -10,19 +10,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// `flux build` and `argocd app manifests` print all that one unit delivers, and mark each object
-// with that unit. This file makes the unit of such output.
+// `flux build` and `argocd app manifests` print all objects of one unit (a Kustomization or an
+// Application), with tracking labels that name the unit. This file rebuilds the unit from them.
 
-// MayNameUnit reports whether manifests have such marks. Objects from a cluster have them too,
-// but are rarely all that their unit delivers.
+// MayNameUnit reports whether manifests have tracking labels or annotations. It is false for objects
+// from a cluster, which have them too, but are rarely all that their unit delivers.
 func MayNameUnit(objects []*model.Object) bool {
 	marked := func(o *model.Object) bool { return definitionOf(o, nil) != nil }
 	return slices.ContainsFunc(objects, marked) && !slices.ContainsFunc(objects, ownership.Stored)
 }
 
-// Tracked sorts manifests into the units that their marks name, and returns the rest. Definitions
-// come from the cluster; before that is read, it is nil.
-func Tracked(objects []*render.Object, cluster *model.Snapshot) (units []*render.Unit, rest []*render.Object) {
+// GroupByTrackingLabel sorts manifests into the units that their labels name, and returns the rest. The
+// units' definitions come from the cluster, which is nil until it has been read.
+func GroupByTrackingLabel(objects []*render.Object, cluster *model.Snapshot) (units []*render.Unit, rest []*render.Object) {
 	byName := map[model.Reference]*render.Unit{}
 	for _, o := range objects {
 		definition := definitionOf(o.Object, cluster)
@@ -36,7 +36,8 @@ func Tracked(objects []*render.Object, cluster *model.Snapshot) (units []*render
 				ID:         render.ID{Kind: definition.Kind, Namespace: definition.Namespace, Name: definition.Name},
 				Definition: &render.Object{Object: definition}, Home: ".", Selected: true,
 			}
-			byName[definition.Reference()], units = u, append(units, u)
+			byName[definition.Reference()] = u
+			units = append(units, u)
 		}
 		u.Objects = append(u.Objects, o)
 	}
@@ -49,8 +50,8 @@ func Tracked(objects []*render.Object, cluster *model.Snapshot) (units []*render
 	return units, rest
 }
 
-// definitionOf finds the unit that the marks on a manifest name. If the cluster lacks it, it has
-// only its name.
+// definitionOf returns the Kustomization or Application that the labels of a manifest name, or nil. If
+// the cluster lacks it, the result has only a name.
 func definitionOf(o *model.Object, cluster *model.Snapshot) *model.Object {
 	if ref, labeled := fluxOwner(o, manifest.Kustomization); labeled {
 		if cluster != nil {
@@ -58,26 +59,26 @@ func definitionOf(o *model.Object, cluster *model.Snapshot) *model.Object {
 				return stored
 			}
 		}
-		return onlyName(ref)
+		return objectWithOnlyName(ref)
 	}
-	if instance := trackedBy(o); instance != "" {
-		return cmp.Or(application(cluster, instance), onlyName(model.Reference{GroupKind: manifest.Application, Name: instance}))
+	if instance := trackingApplication(o); instance != "" {
+		return cmp.Or(findApplication(cluster, instance), objectWithOnlyName(model.Reference{GroupKind: manifest.Application, Name: instance}))
 	}
 	for _, key := range trackingLabels {
 		instance, labeled := o.Label(key)
 		switch {
 		case !labeled:
 		case cluster == nil:
-			return onlyName(model.Reference{GroupKind: manifest.Application, Name: instance})
-		case application(cluster, instance) != nil: // charts set the same label
-			return application(cluster, instance)
+			return objectWithOnlyName(model.Reference{GroupKind: manifest.Application, Name: instance})
+		case findApplication(cluster, instance) != nil: // charts set the same label
+			return findApplication(cluster, instance)
 		}
 	}
 	return nil
 }
 
-// application finds an Application by the name under which Argo CD tracks it.
-func application(cluster *model.Snapshot, instance string) *model.Object {
+// findApplication finds an Application by the name under which Argo CD tracks it.
+func findApplication(cluster *model.Snapshot, instance string) *model.Object {
 	if cluster == nil {
 		return nil
 	}
@@ -89,7 +90,7 @@ func application(cluster *model.Snapshot, instance string) *model.Object {
 	return nil
 }
 
-// IsOwner reports whether a cluster records the objects of a unit.
+// IsOwner reports whether a unit is of a kind whose objects a cluster tracks.
 func IsOwner(u *render.Unit) bool {
 	return u.Definition != nil && (slices.Contains(Kinds, u.Definition.GroupKind()) || u.Definition.GroupKind() == manifest.Release)
 }

@@ -5,7 +5,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// findBundles gives the manifests and kustomizations of one side the nearest Fleet bundle around them.
+// findBundles sets Bundle, for each unit without a definition, to the nearest Rancher Fleet bundle above it.
 func findBundles(units []*Unit) {
 	names := map[string]string{}
 	for _, u := range units {

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// dependsOn lists the units that a Flux unit waits for. The field of other kinds names other things.
+// dependsOn lists the units that a Flux Kustomization or HelmRelease waits for.
 func dependsOn(u *Unit) []render.ID {
 	if u.Definition == nil {
 		return nil
@@ -29,18 +29,18 @@ func dependsOn(u *Unit) []render.ID {
 
 // DependsOn reports whether a unit names another in dependsOn.
 func DependsOn(u, other *Unit) bool {
-	return u.sharesFlux(other) && slices.Contains(dependsOn(u), other.ID)
+	return u.sharesFluxWith(other) && slices.Contains(dependsOn(u), other.ID)
 }
 
-// sharesFlux is false for the units of two management clusters, which often have the same names.
-// Where they send their objects does not matter.
-func (u *Unit) sharesFlux(other *Unit) bool {
+// sharesFluxWith reports whether one Flux installation may run both units. The units of two management
+// clusters often have the same names. Where they send their objects does not matter.
+func (u *Unit) sharesFluxWith(other *Unit) bool {
 	own := Key{Folder: u.Environment}
 	others := Key{Folder: other.Environment}
 	return own.Contains(others) || others.Contains(own)
 }
 
-// dependencies are those of one side.
+// dependencies indexes the dependsOn relations of one side of the change.
 type dependencies struct {
 	// defined has the units of each name, and waiting those that depend on that name.
 	defined, waiting map[render.ID][]*Unit
@@ -49,7 +49,7 @@ type dependencies struct {
 func dependenciesOf(units []*Unit) dependencies {
 	d := dependencies{defined: map[render.ID][]*Unit{}, waiting: map[render.ID][]*Unit{}}
 	for _, u := range units {
-		if u.Dormant || u.Definition == nil {
+		if u.Undelivered || u.Definition == nil {
 			continue
 		}
 		d.defined[u.ID] = append(d.defined[u.ID], u)
@@ -60,32 +60,33 @@ func dependenciesOf(units []*Unit) dependencies {
 	return d
 }
 
-// defines reports whether the management cluster of a unit has one of some name.
+// defines reports whether the management cluster of u has a unit with the given ID.
 func (d dependencies) defines(u *Unit, id render.ID) bool {
-	return slices.ContainsFunc(d.defined[id], u.sharesFlux)
+	return slices.ContainsFunc(d.defined[id], u.sharesFluxWith)
 }
 
-// comesFromElsewhere reports whether a name is waited for there, although no unit has it.
-func (d dependencies) comesFromElsewhere(u *Unit, id render.ID) bool {
-	return !d.defines(u, id) && slices.ContainsFunc(d.waiting[id], u.sharesFlux)
+// isExternal reports whether units in the cluster of u wait for id, although the repository does not define it.
+func (d dependencies) isExternal(u *Unit, id render.ID) bool {
+	return !d.defines(u, id) && slices.ContainsFunc(d.waiting[id], u.sharesFluxWith)
 }
 
-// leadsBack reports whether a dependency of a unit waits for that unit, itself or through others.
-func (d dependencies) leadsBack(u *Unit, id render.ID) bool {
+// closesCycle reports whether the dependency id waits for u, directly or through other units.
+func (d dependencies) closesCycle(u *Unit, id render.ID) bool {
 	seen := map[render.ID]bool{}
 	for queue := []render.ID{id}; len(queue) > 0; queue = queue[1:] {
 		if seen[queue[0]] {
 			continue
 		}
 		seen[queue[0]] = true
-		for _, next := range lists.Filter(d.defined[queue[0]], u.sharesFlux) {
+		for _, next := range lists.Filter(d.defined[queue[0]], u.sharesFluxWith) {
 			queue = append(queue, dependsOn(next)...)
 		}
 	}
 	return seen[u.ID]
 }
 
-// findLostDependencies finds the units that a change leaves waiting for ever.
+// findLostDependencies records a stop (a reason why Flux does not apply a unit) for each unit that the
+// change leaves waiting forever.
 func (c *Comparison) findLostDependencies() {
 	head := dependenciesOf(c.Head)
 	if len(head.waiting) == 0 {
@@ -105,10 +106,10 @@ func (c *Comparison) findLostDependencies() {
 func lostDependency(u *Unit, id render.ID, base, head dependencies) (stop render.Stop, lost bool) {
 	isNew := u.Peer == nil || !slices.Contains(dependsOn(u.Peer), id)
 	switch {
-	case isNew && head.leadsBack(u, id):
+	case isNew && head.closesCycle(u, id):
 		stop.Reason = "which closes a cycle"
 		stop.Unless = "a readyExpr ends the wait"
-	case head.defines(u, id), base.comesFromElsewhere(cmp.Or(u.Peer, u), id):
+	case head.defines(u, id), base.isExternal(cmp.Or(u.Peer, u), id):
 		return render.Stop{}, false
 	default:
 		stop.Reason = "which the repository does not define"

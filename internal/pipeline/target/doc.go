@@ -1,11 +1,15 @@
 // Package target pairs the units of two revisions and groups their objects by the
 // management cluster that gets them.
 //
-// Compare reads as its steps:
+// An environment is a folder that stands for a management cluster. A unit's home is the folder that
+// it belongs to, and its peer is the same unit on the other side. A layout unit is a folder or file
+// without a Flux or Argo CD definition.
 //
-//  1. Files that stay in the repository but are no longer delivered are set aside (dormant.go).
+// Compare has these steps:
+//
+//  1. Files that stay in the repository but are no longer delivered are set aside (undelivered.go).
 //  2. Each unit gets a target (folders.go). A renamed folder keeps its target (renames.go).
-//  3. Each unit is paired with its peer on the other side. One of the base without a peer is removed,
+//  3. Each unit is paired with its peer. A unit of the base without a peer is removed,
 //     unless its parent is not built on the other side (hidden.go).
 //  4. Objects become entries, one for each name in each target (entries.go). An entry without
 //     a Head is no longer delivered; package apply says whether that deletes it.

@@ -16,7 +16,7 @@ type entryKey struct {
 
 func (m Member) key() entryKey { return entryKey{m.Reference(), m.Unit.Target} }
 
-// entryIndex holds the entries while they are collected.
+// entryIndex collects the entries, one for each object name in each target (management cluster).
 type entryIndex struct {
 	all   []*Entry
 	byKey map[entryKey]*Entry
@@ -24,110 +24,111 @@ type entryIndex struct {
 	byName map[model.Reference][]*Entry
 }
 
-// collect makes the entries of both sides' objects.
-func (c *Comparison) collect() {
-	x := &entryIndex{
+func (c *Comparison) collectEntries() {
+	index := &entryIndex{
 		byKey:  make(map[entryKey]*Entry, len(c.Head)),
 		byName: make(map[model.Reference][]*Entry, len(c.Head)),
 	}
 	for m := range members(Awake(c.Head)) {
-		e := x.entryFor(m)
+		e := index.entryFor(m)
 		e.Head = append(e.Head, m)
 	}
 
-	// Objects that stay in their target come first, so that none is taken for one that moved.
+	// Match the objects that stay in their target first, so that none is mistaken for one that moved.
 	var departed []Member
 	for m := range members(c.Base) {
-		if e := x.byKey[m.key()]; e != nil && !m.Unit.Dormant {
+		if e := index.byKey[m.key()]; e != nil && !m.Unit.Undelivered {
 			e.Base = append(e.Base, m)
 		} else {
 			departed = append(departed, m)
 		}
 	}
 	for _, m := range departed {
-		x.addDeparted(m)
+		index.addDeparted(m)
 	}
 
-	for m := range members(lists.Filter(c.Head, func(u *Unit) bool { return u.Dormant })) {
-		x.addDormant(m)
+	for m := range members(lists.Filter(c.Head, func(u *Unit) bool { return u.Undelivered })) {
+		index.addUndelivered(m)
 	}
-	for _, e := range x.all {
-		e.dropContext()
+	for _, e := range index.all {
+		e.dropIrrelevantMembers()
 	}
-	c.Entries = x.all
+	c.Entries = index.all
 }
 
 // entryFor finds or adds the entry of an object.
-func (x *entryIndex) entryFor(m Member) *Entry {
+func (index *entryIndex) entryFor(m Member) *Entry {
 	key := m.key()
-	if e := x.byKey[key]; e != nil {
+	if e := index.byKey[key]; e != nil {
 		return e
 	}
 
 	e := &Entry{Reference: key.Reference, Target: key.target}
-	x.all = append(x.all, e)
-	x.byKey[key] = e
-	x.byName[nameOf(m)] = append(x.byName[nameOf(m)], e)
+	index.all = append(index.all, e)
+	index.byKey[key] = e
+	index.byName[kindAndName(m)] = append(index.byName[kindAndName(m)], e)
 	return e
 }
 
-// addDeparted adds an object of the base that its target lacks in the head. It has moved if
-// exactly one new object succeeds it. Otherwise it gets an entry without a Head.
-func (x *entryIndex) addDeparted(m Member) {
-	successors := lists.Filter(x.byName[nameOf(m)], func(e *Entry) bool { return len(e.Base) == 0 && succeeds(e.Head[0], m) })
+// addDeparted adds an object of the base that its target lacks in the head. It has moved if exactly one
+// new object can be its successor. Otherwise it gets an entry without a Head.
+func (index *entryIndex) addDeparted(m Member) {
+	successors := lists.Filter(index.byName[kindAndName(m)], func(e *Entry) bool { return len(e.Base) == 0 && isSuccessor(e.Head[0], m) })
 	switch {
 	case len(successors) == 1:
 		moved := *m.Object.Object
 		moved.Namespace = successors[0].Namespace
 		successors[0].Base = []Member{{&render.Object{Object: &moved, Opaque: m.Opaque}, m.Unit}}
-	case !m.Unit.Dormant:
-		e := x.entryFor(m)
+	case !m.Unit.Undelivered:
+		e := index.entryFor(m)
 		e.Base = append(e.Base, m)
 	}
 }
 
-func (x *entryIndex) addDormant(m Member) {
-	for _, e := range x.byName[nameOf(m)] {
+func (index *entryIndex) addUndelivered(m Member) {
+	for _, e := range index.byName[kindAndName(m)] {
 		if e.Namespace == m.Namespace {
-			e.Dormant = m.Object
+			e.UndeliveredManifest = m.Object
 		}
 	}
 }
 
-// nameOf is a reference without its namespace.
-func nameOf(m Member) model.Reference {
+func kindAndName(m Member) model.Reference {
 	return model.Reference{GroupKind: m.GroupKind(), Name: m.Name}
 }
 
-// succeeds reports whether an object that is new in its target is one that the base has
-// in another place. Folders only suggest targets, except those of Flux.
-func succeeds(head, base Member) bool {
-	now, was := head.Unit, base.Unit
-	if was.Dormant {
-		// A file that a controller takes over may have been applied by hand. A template was not.
-		return was.Kind != string(discover.Chart) && len(base.Placeholders) == 0 && (head.Namespace == base.Namespace || !base.Find("metadata", "namespace").Exists())
+// isSuccessor reports whether an object that is new in its target is one that the base has in another
+// place. A folder is only a guess at the target, unless it has a Flux installation.
+func isSuccessor(head, base Member) bool {
+	headUnit, baseUnit := head.Unit, base.Unit
+	if baseUnit.Undelivered {
+		// A file that a controller takes over may have been applied by hand, but a template cannot have been.
+		isTemplate := baseUnit.Kind == string(discover.Chart) || len(base.Placeholders) > 0
+		return !isTemplate && (head.Namespace == base.Namespace || !base.Find("metadata", "namespace").Exists())
 	}
 	if head.Namespace != base.Namespace {
 		return false
 	}
-	if was.Definition == nil {
-		return now.Definition != nil || now.Destination == was.Destination
+	if baseUnit.Definition == nil {
+		return headUnit.Definition != nil || headUnit.Destination == baseUnit.Destination
 	}
-	return now.Definition != nil && now.Destination == was.Destination && !was.belowFlux()
+	return headUnit.Definition != nil && headUnit.Destination == baseUnit.Destination && !baseUnit.isBelowFlux()
 }
 
-// dropContext leaves out layout members that cannot count: those outside the selection
-// if the selection has the name, and those that follow a delivered object.
-func (e *Entry) dropContext() {
+// dropIrrelevantMembers removes copies of the object that come from plain files: those outside the
+// user's selection if a selected unit has the object, and those of the head if a controller delivered
+// the object in the base and none does now.
+func (e *Entry) dropIrrelevantMembers() {
 	selected := func(m Member) bool { return m.Unit.Selected }
-	context := func(m Member) bool { return m.Unit.Definition == nil && !m.Unit.Selected }
+	isUnselectedPlain := func(m Member) bool { return m.Unit.Definition == nil && !m.Unit.Selected }
 	if slices.ContainsFunc(e.Base, selected) {
-		e.Base, e.Head = slices.DeleteFunc(e.Base, context), slices.DeleteFunc(e.Head, context)
+		e.Base, e.Head = slices.DeleteFunc(e.Base, isUnselectedPlain), slices.DeleteFunc(e.Head, isUnselectedPlain)
 	} else if slices.ContainsFunc(e.Head, selected) {
-		e.Head = slices.DeleteFunc(e.Head, context)
+		e.Head = slices.DeleteFunc(e.Head, isUnselectedPlain)
 	}
 	delivered := func(m Member) bool { return m.Unit.Definition != nil }
 	if slices.ContainsFunc(e.Base, delivered) && len(e.Head) > 0 && !slices.ContainsFunc(e.Head, delivered) {
-		e.Dormant, e.Head = e.Head[0].Object, nil
+		e.UndeliveredManifest = e.Head[0].Object
+		e.Head = nil
 	}
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// An environment is a folder that stands for a management cluster. No manifest says which folders
-// those are, so each of these rules names some. docs/repositories.md states them for users.
+// environmentRules find the environments: the folders that stand for a management cluster each. No
+// manifest says which folders those are. docs/repositories.md states the rules for users.
 var environmentRules = []func(head, base *layout) []string{
 	foldersWithOwnFlux,
 	foldersWithSameNames,
@@ -21,7 +21,7 @@ var environmentRules = []func(head, base *layout) []string{
 	foldersWithOwnControllers,
 }
 
-// assignTargets gives every unit its destination and the innermost environment around its home.
+// assignTargets gives every unit its destination and the innermost environment above its home folder.
 func (c *Comparison) assignTargets() {
 	head := layoutOf(c.Head)
 	base := layoutOf(c.Base)
@@ -32,7 +32,7 @@ func (c *Comparison) assignTargets() {
 			environments[folder] = true
 		}
 	}
-	// This rule comes last, as it only concerns folders that the others leave together.
+	// This rule comes last, as it only concerns folders that the others leave in one environment.
 	c.splitFrom = map[string]string{}
 	for _, folder := range foldersThatKeepARemovedUnit(head, base, environments) {
 		c.splitFrom[folder] = innermost(environments, folder)
@@ -48,8 +48,8 @@ func (c *Comparison) assignTargets() {
 		return
 	}
 
-	// A renamed environment is one target on both sides. A deleted one keeps its name, so
-	// its units find no peer in the head.
+	// A renamed environment is one target on both sides. A deleted one keeps its name, so its units
+	// find no match in the head.
 	renamed := findRenames(head.units, base.units)
 	for _, u := range c.Base {
 		if to, ok := renamed[u.Target.Folder]; ok {
@@ -58,7 +58,7 @@ func (c *Comparison) assignTargets() {
 	}
 }
 
-// innermost is the nearest of some folders around a path, "" if there is none.
+// innermost returns the nearest of the folders at or above a path, or "".
 func innermost(folders map[string]bool, name string) string {
 	for dir := range revision.Ancestors(name) {
 		if folders[dir] {
@@ -73,21 +73,21 @@ func innermost(folders map[string]bool, name string) string {
 func foldersWithOwnFlux(head, base *layout) []string {
 	before := base.fluxFolders()
 	after := head.fluxFolders()
-	if len(before) > 1 || movesAmongSeveral(before, after) {
+	if len(before) > 1 || onlyInstallationMoves(before, after) {
 		return slices.Concat(before, after)
 	}
 	return nil
 }
 
-func movesAmongSeveral(before, after []string) bool {
+func onlyInstallationMoves(before, after []string) bool {
 	if len(before) != 1 || len(after) < 2 {
 		return false
 	}
 	return before[0] != "." && !slices.Contains(after, before[0])
 }
 
-// foldersWithSameNames separates the folders that define one name in the base. The base is
-// applied, and one cluster cannot hold both objects.
+// foldersWithSameNames separates the folders that define the same object name in the base. The base is
+// applied, and one cluster cannot contain both objects.
 func foldersWithSameNames(_, base *layout) []string {
 	var folders []string
 	for _, units := range base.definers {
@@ -96,8 +96,8 @@ func foldersWithSameNames(_, base *layout) []string {
 	return folders
 }
 
-// foldersWithNewCopies does the same for the head, unless the copy may be a mistake. That one
-// stays in the target of its original, where it is reported as a duplicate.
+// foldersWithNewCopies separates the folders that define the same object name in the head, unless the
+// copy may be a mistake. Such a copy stays in the original's target, and is reported as a duplicate.
 func foldersWithNewCopies(head, base *layout) []string {
 	var folders []string
 	for name, units := range head.definers {
@@ -108,15 +108,15 @@ func foldersWithNewCopies(head, base *layout) []string {
 	return folders
 }
 
-// mayBeMistake takes the units that define a name, now and in the base.
-func mayBeMistake(gk model.GroupKind, now, before []*Unit) bool {
+// mayBeMistake reports whether a name that several units define may be an accidental duplicate.
+func mayBeMistake(gk model.GroupKind, headDefiners, baseDefiners []*Unit) bool {
 	switch {
-	case len(before) > 1:
+	case len(baseDefiners) > 1:
 		return false // environments already repeat this name
 	case manifest.DefinesUnit(gk):
-		return false // a second root unit of one name is how a new site starts
+		return false // a new cluster's folder starts with a root unit of the same name
 	}
-	return len(lists.Filter(now, (*Unit).mayShareCluster)) > 1
+	return len(lists.Filter(headDefiners, (*Unit).mayShareCluster)) > 1
 }
 
 // foldersWithOwnControllers separates the folders that each have pools and install the same
@@ -129,9 +129,9 @@ func foldersWithOwnControllers(head, base *layout) []string {
 	return append(before, head.foldersWithPoolsAndController()...)
 }
 
-// foldersThatKeepARemovedUnit sets a folder apart if the change removes its unit's namesake from
-// another folder. In one target, the removal would seem to delete both. The folder that changes stays
-// in its target if it can, so that the removal still reaches everything else there.
+// foldersThatKeepARemovedUnit separates a folder that keeps a unit while the change removes a unit of
+// the same name from another folder. In one target, the removal would seem to delete both. The changed
+// folder stays in its target if it can, so that the removal still affects everything else there.
 func foldersThatKeepARemovedUnit(head, base *layout, environments map[string]bool) []string {
 	shared := base.unitHomes(environments)
 	maps.DeleteFunc(shared, func(_ entryKey, homes []string) bool { return len(homes) < 2 })
@@ -154,7 +154,7 @@ func foldersThatKeepARemovedUnit(head, base *layout, environments map[string]boo
 
 		for _, kept := range keeping {
 			for _, lost := range losing {
-				folders = append(folders, cmp.Or(branchOff(kept, lost), branchOff(lost, kept)))
+				folders = append(folders, cmp.Or(outermostFolderWithout(kept, lost), outermostFolderWithout(lost, kept)))
 			}
 		}
 	}
@@ -163,14 +163,14 @@ func foldersThatKeepARemovedUnit(head, base *layout, environments map[string]boo
 
 // mayShareCluster reports whether nothing suggests that the unit is delivered separately.
 func (u *Unit) mayShareCluster() bool {
-	if u.belowFlux() || u.Kind == string(discover.Chart) {
+	if u.isBelowFlux() || u.Kind == string(discover.Chart) {
 		return false
 	}
 	return u.Selected
 }
 
-// belowFlux reports whether the topmost definition above a unit is one of a Flux installation.
-func (u *Unit) belowFlux() bool {
-	kind := u.seed().Kind
+// isBelowFlux reports whether the topmost definition above a unit is one of a Flux installation.
+func (u *Unit) isBelowFlux() bool {
+	kind := u.topmostDefinition().Kind
 	return kind == manifest.Kustomization.Kind || kind == manifest.FluxInstance.Kind
 }

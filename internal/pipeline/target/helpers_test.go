@@ -81,8 +81,8 @@ func outline(c *target.Comparison) []string {
 		if e.Namespace != "default" {
 			line += " in " + e.Namespace
 		}
-		if e.Dormant != nil {
-			line += ", dormant: " + e.Dormant.Get("spec", "image").Text()
+		if e.UndeliveredManifest != nil {
+			line += ", dormant: " + e.UndeliveredManifest.Get("spec", "image").Text()
 		}
 		lines = append(lines, line)
 	}

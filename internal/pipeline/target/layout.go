@@ -13,26 +13,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// layout is what the rules about environments know of one revision.
+// layout is the folder structure of one revision. It shows which folders are environments, that is,
+// separate management clusters.
 type layout struct {
-	// units are those that are not dormant.
+	// units omits the undelivered ones. The Home of a unit is the folder that it belongs to.
 	units []*Unit
-	// definers are the units that have an identifying object of each name.
-	definers map[destinedName][]*Unit
+	// definers maps the name of each identifying object to the units that define it.
+	definers map[nameAtDestination][]*Unit
 }
 
-// destinedName is a name at a destination. Copies for different destinations are in
-// different targets anyway, and say nothing about folders.
-type destinedName struct {
+// nameAtDestination includes the destination because copies for different destinations are in different
+// targets anyway, and say nothing about folders.
+type nameAtDestination struct {
 	model.Reference
 	destination string
 }
 
 func layoutOf(units []*Unit) *layout {
-	l := &layout{units: Awake(units), definers: make(map[destinedName][]*Unit, len(units))}
+	l := &layout{units: Awake(units), definers: make(map[nameAtDestination][]*Unit, len(units))}
 	for _, u := range l.units {
 		for _, o := range identifyingObjects(u) {
-			name := destinedName{o.Reference(), u.Destination}
+			name := nameAtDestination{o.Reference(), u.Destination}
 			l.definers[name] = append(l.definers[name], u)
 		}
 	}
@@ -46,11 +47,11 @@ func (l *layout) fluxFolders() []string {
 
 // foldersWithPoolsAndController lists the folders with pools that install the same controller as another.
 func (l *layout) foldersWithPoolsAndController() []string {
-	type destinedController struct{ name, destination string }
-	installers := map[destinedController][]*Unit{}
+	type controllerAtDestination struct{ name, destination string }
+	installers := map[controllerAtDestination][]*Unit{}
 	for m := range members(l.units) {
 		if in := install.Of(m.Object.Object); in != nil {
-			key := destinedController{in.Controller.Name, m.Unit.Destination}
+			key := controllerAtDestination{in.Controller.Name, m.Unit.Destination}
 			installers[key] = append(installers[key], m.Unit)
 		}
 	}
@@ -94,8 +95,8 @@ func (l *layout) keepsPoolHomesOf(base *layout) bool {
 	return true
 }
 
-// unitHomes has the homes of the units that each definition stands for. There are several
-// if folders that seem to be one target define the same unit.
+// unitHomes maps each unit definition to the homes of its units. There are several if folders that seem
+// to be one target define the same unit.
 func (l *layout) unitHomes(environments map[string]bool) map[entryKey][]string {
 	homes := map[entryKey][]string{}
 	for _, u := range l.units {
@@ -111,8 +112,8 @@ func (l *layout) unitHomes(environments map[string]bool) map[entryKey][]string {
 	return homes
 }
 
-// identifyingObjects are those whose names show which cluster a unit belongs to: its clusters,
-// pools and templates, and the definition of a root unit.
+// identifyingObjects returns the objects whose names show which cluster a unit belongs to: its
+// clusters, pools and templates, and the definition of a root unit.
 func identifyingObjects(u *Unit) []*render.Object {
 	objects := lists.Filter(u.Objects, func(o *render.Object) bool { return kinds.Describes(o.GroupKind()) })
 	if u.Root() == u {
@@ -121,10 +122,10 @@ func identifyingObjects(u *Unit) []*render.Object {
 	return objects
 }
 
-// Root is the topmost Kustomization, Application or the like at or above a unit, nil if there
-// is none. A HelmRelease that nothing delivers is just an application.
+// Root returns the topmost Kustomization, Application or the like at or above a unit, or nil. A
+// top-level HelmRelease is an ordinary application, not a root.
 func (u *Unit) Root() *Unit {
-	top := u.seed()
+	top := u.topmostDefinition()
 	if top.Definition == nil || top.Kind == manifest.HelmRelease.Kind {
 		return nil
 	}
@@ -138,7 +139,7 @@ func distinguishingFolders(units []*Unit) []string {
 		return nil
 	}
 
-	// In this order, the home that is most like another is next to it.
+	// After sorting, each home is next to the one with which it shares the longest prefix.
 	homes := lists.Map(units, func(u *Unit) []string { return strings.Split(u.Home, "/") })
 	slices.SortFunc(homes, slices.Compare)
 
@@ -154,8 +155,8 @@ func distinguishingFolders(units []*Unit) []string {
 	return folders
 }
 
-// branchOff is the outermost folder that holds one home but not another, "" if there is none.
-func branchOff(home, other string) string {
+// outermostFolderWithout returns the outermost folder that contains home but not other, or "".
+func outermostFolderWithout(home, other string) string {
 	parts := strings.Split(home, "/")
 	shared := commonPrefixLength(parts, strings.Split(other, "/"))
 	if shared == len(parts) || home == "." {

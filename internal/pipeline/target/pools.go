@@ -17,10 +17,10 @@ import (
 //
 // render.ShowsPools comes before them: it decides whether --unrelated holds.
 
-// PoolTest selects the objects that stand for a pool in a question.
+// PoolTest selects the objects that count as pools for a caller.
 type PoolTest func(*model.Object) bool
 
-// OwnsMachines selects the objects with which machines are deleted.
+// OwnsMachines selects the objects whose deletion deletes machines.
 func OwnsMachines(o *model.Object) bool { return kinds.OwnsMachines(o.GroupKind()) }
 
 // ShapesMachines also selects templates, embedded pools and the kinds of the setting machineKinds.
@@ -33,7 +33,7 @@ func HoldsPools(u *render.Unit, isPool PoolTest) bool {
 	return slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return isPool(o.Object) })
 }
 
-// MayHidePools reports whether a unit may deliver pools that its output lacks.
+// MayHidePools reports whether a gap (a part that could not be rendered) of a unit may contain pools.
 func MayHidePools(u *render.Unit) bool {
 	for _, gap := range u.Gaps {
 		switch {
@@ -56,10 +56,10 @@ func MayDeliverPools(u *Unit, isPool PoolTest) bool {
 	return slices.ContainsFunc(u.Children, func(child *Unit) bool { return MayDeliverPools(child, isPool) })
 }
 
-// IsExcludedWhole reports whether --ignore or --unrelated holds for a unit and for all below it.
-func IsExcludedWhole(u *Unit) bool {
+// IsFullyExcluded reports whether --ignore or --unrelated applies to a unit and to all units below it.
+func IsFullyExcluded(u *Unit) bool {
 	for _, child := range u.Children {
-		if !IsExcludedWhole(child) {
+		if !IsFullyExcluded(child) {
 			return false
 		}
 	}
@@ -75,7 +75,7 @@ func IsClusterctlTemplate(u *Unit, o *render.Object) bool {
 	return slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Name == "CLUSTER_NAME" && p.Use == model.Named })
 }
 
-// ClusterctlTemplates lists the files of those objects of a unit.
+// ClusterctlTemplates lists the files of the unit's objects for which IsClusterctlTemplate is true.
 func ClusterctlTemplates(u *Unit) []string {
 	var files []string
 	for _, o := range u.Objects {

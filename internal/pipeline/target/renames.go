@@ -11,18 +11,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// An environment that only the base has is renamed if any of its names is new in another folder.
-// Otherwise it is deleted. An untouched folder has no new name, so it never succeeds another.
+// An environment is a folder that stands for a management cluster. One that only the base has was
+// renamed if any of its object names is new in another folder, and was deleted otherwise.
 
 // rename is a possible new folder of an environment.
 type rename struct {
 	from, to string
-	// left counts the identifying objects of the old folder, and arrived those that are new in the other.
-	left, arrived int
-	// common counts the names that are among both, and unchanged those with equal objects.
+	// oldCount counts the identifying objects of the old folder, and newCount those that the new folder gains.
+	oldCount, newCount int
+	// common counts the names in both folders, and unchanged those whose objects are equal.
 	common, unchanged int
-	// rivals counts the renames that are as good and need one of its folders.
-	rivals int
+	// competitors counts the equally good renames that involve from or to.
+	competitors int
 }
 
 // renameRules choose between renames that compete for a folder. The first rule that prefers
@@ -47,8 +47,7 @@ func mostCommonNames(a, b *rename) int { return cmp.Compare(b.common, a.common) 
 
 func fewestOtherNames(a, b *rename) int { return cmp.Compare(a.otherNames(), b.otherNames()) }
 
-// breakTie sorts equally good renames. A folder that fits several leaves the choice to one that
-// fits fewer. Then the alphabet decides.
+// breakTie sorts equally good renames: first those with the fewest competitors, then by name.
 func breakTie(tied []*rename) {
 	leaving := map[string]int{}
 	arriving := map[string]int{}
@@ -57,11 +56,11 @@ func breakTie(tied []*rename) {
 		arriving[r.to]++
 	}
 	for _, r := range tied {
-		r.rivals = (leaving[r.from] - 1) + (arriving[r.to] - 1)
+		r.competitors = (leaving[r.from] - 1) + (arriving[r.to] - 1)
 	}
 
 	slices.SortFunc(tied, func(a, b *rename) int {
-		return cmp.Or(cmp.Compare(a.rivals, b.rivals), cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to))
+		return cmp.Or(cmp.Compare(a.competitors, b.competitors), cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to))
 	})
 }
 
@@ -71,8 +70,8 @@ func (r *rename) onlyMoves() bool { return r.otherNames() == 0 && r.unchanged ==
 
 // otherNames counts the objects that the rename would remove or add.
 func (r *rename) otherNames() int {
-	removed := r.left - r.common
-	added := r.arrived - r.common
+	removed := r.oldCount - r.common
+	added := r.newCount - r.common
 	return removed + added
 }
 
@@ -86,7 +85,7 @@ func trueFirst(a, b bool) int {
 	return 1
 }
 
-// findRenames maps each renamed environment to its folder in the head. No two get the same.
+// findRenames maps each renamed environment to its folder in the head. No two get the same folder.
 func findRenames(head, base []*Unit) map[string]string {
 	candidates := possibleRenames(identifyingMembers(head), identifyingMembers(base))
 	sortBestFirst(candidates)
@@ -94,7 +93,7 @@ func findRenames(head, base []*Unit) map[string]string {
 	renamed := map[string]string{}
 	taken := map[string]bool{}
 	for _, r := range candidates {
-		if _, settled := renamed[r.from]; settled || taken[r.to] {
+		if _, alreadyRenamed := renamed[r.from]; alreadyRenamed || taken[r.to] {
 			continue
 		}
 		renamed[r.from] = r.to
@@ -135,19 +134,19 @@ func possibleRenames(head, base []Member) []*rename {
 	left := countByFolder(departures)
 	arrived := countByFolder(arrivals)
 
-	namesakes := map[model.Reference][]Member{}
+	arrivalsByName := map[model.Reference][]Member{}
 	for _, m := range arrivals {
-		namesakes[m.Reference()] = append(namesakes[m.Reference()], m)
+		arrivalsByName[m.Reference()] = append(arrivalsByName[m.Reference()], m)
 	}
 
 	renames := map[[2]string]*rename{}
 	for _, was := range departures {
-		for _, now := range namesakes[was.Reference()] {
+		for _, now := range arrivalsByName[was.Reference()] {
 			from := was.Unit.Target.Folder
 			to := now.Unit.Target.Folder
 			pair := [2]string{from, to}
 			if renames[pair] == nil {
-				renames[pair] = &rename{from: from, to: to, left: left[from], arrived: arrived[to]}
+				renames[pair] = &rename{from: from, to: to, oldCount: left[from], newCount: arrived[to]}
 			}
 
 			renames[pair].common++

@@ -6,8 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// FindStops gives the units of the head their NewStops. Dependencies count only if the head has
-// all units: a preflight sees only those below the one that it gates.
+// FindStops computes NewStops for the units of the head. Missing dependencies count only if the head
+// has all units: a preflight (the gate inside Flux or Argo CD) sees only a part of them.
 func FindStops(c *Comparison, hasAllUnits bool) {
 	for _, u := range c.Head {
 		u.newStops = newFaults(u)
@@ -17,12 +17,13 @@ func FindStops(c *Comparison, hasAllUnits bool) {
 	}
 }
 
-// NewStops lists what keeps the delivery tool from applying a unit, and did not on the other side.
+// NewStops lists the faults that keep Flux or Argo CD from applying a unit, and that the base did not have.
 func NewStops(u *Unit) []render.Stop { return u.newStops }
 
-// newFaults leaves out each fault that the base has too: the unit was broken, or the cluster averts it.
+// newFaults omits each fault that the base has too: either the unit was already broken, or something in
+// the cluster prevents the fault.
 func newFaults(u *Unit) []render.Stop {
-	stops := slices.Concat(render.StopsOf(u.Unit), excusedFailures(u))
+	stops := slices.Concat(render.StopsOf(u.Unit), failuresOfUnrelatedUnit(u))
 	if u.Peer == nil || len(stops) == 0 {
 		return stops
 	}
@@ -55,13 +56,13 @@ func newFaults(u *Unit) []render.Stop {
 	return added
 }
 
-// excusedFailures are the new faults of a unit that --unrelated names. It makes no machines,
-// but a unit with pools may wait for it.
-func excusedFailures(u *Unit) []render.Stop {
+// failuresOfUnrelatedUnit returns the new build failures of a unit that --unrelated names. It has no
+// machines, but a unit with pools may wait for it.
+func failuresOfUnrelatedUnit(u *Unit) []render.Stop {
 	if !render.IsClaimedUnrelated(u.Unit) {
 		return nil
 	}
-	if u.Peer == nil || u.Peer.Observed {
+	if u.Peer == nil || u.Peer.FromCluster {
 		return nil
 	}
 

@@ -13,9 +13,9 @@ import (
 
 // Key identifies a management cluster.
 type Key struct {
-	// Destination is that of Argo CD or of a Flux kubeConfig, "" for the controller's own cluster.
+	// Destination is an Argo CD destination or a Flux kubeConfig, "" for the controller's own cluster.
 	Destination string
-	// Folder is the environment folder, "" outside of all.
+	// Folder is the repository folder that stands for the cluster (its environment), or "".
 	Folder string
 }
 
@@ -26,35 +26,37 @@ func (k Key) Contains(other Key) bool {
 	return k.Destination == other.Destination && (k.Folder == "" || revision.Within(other.Folder, k.Folder))
 }
 
-// Unit is a unit in a comparison.
+// Unit is something that is rendered and applied as a whole, such as a Kustomization or a chart, with
+// what the comparison of base and head found out about it.
 type Unit struct {
 	*render.Unit
 	Target Key
-	// Environment is the folder by which reports and approvals name the target: see Comparison.Named.
+	// Environment is the folder by which reports and approvals name the target; see
+	// Comparison.ReportedKey.
 	Environment string
 	// Peer is the same unit on the other side, and Owner the parent on this side.
 	Peer, Owner *Unit
 	// Children are the units that it defines.
 	Children []*Unit
-	// Dormant is true for files that a unit delivers on the other side and none on this
-	// one. They are in the repository, but reach no cluster.
-	Dormant bool
-	// Bundle names the Rancher Fleet bundle that holds a unit of the layout.
+	// Undelivered is true for files that are in the repository but reach no cluster, although a unit
+	// delivers them on the other side.
+	Undelivered bool
+	// Bundle names the Rancher Fleet bundle that contains a unit without a definition.
 	Bundle string
-	// InputsChanged is true for a removed or hidden unit whose files may have changed too.
+	// InputsChanged is true if the unit has no peer, and its files may have changed too.
 	InputsChanged bool
-	// Endangered, if set, says why the objects of a unit that remains may be deleted.
-	Endangered string
-	// Stays, if set, says why the objects of a removed unit stay as they are.
-	Stays string
-	// Observed is true for a unit of the base that is made of a cluster's objects, and not rendered.
-	Observed bool
-	// Dropped are the objects of a unit of the base that it stops delivering if it gets the files
-	// of the head before its new definition.
-	Dropped map[model.Reference]bool
+	// DeletionRisk, if set, says why the objects of a unit that remains may be deleted.
+	DeletionRisk string
+	// WhyObjectsStay, if set, says why the objects of a removed unit stay as they are.
+	WhyObjectsStay string
+	// FromCluster is true for a unit of the base that is made of a cluster's objects instead of rendered.
+	FromCluster bool
+	// DroppedByOldDefinition are the objects that a unit of the base stops delivering if it syncs the
+	// files of the head before it gets its new definition.
+	DroppedByOldDefinition map[model.Reference]bool
 
 	newStops []render.Stop
-	// hiddenBy and counterpart answer the functions of those names.
+	// hiddenBy and counterpart are the results of HiddenBy and Counterpart.
 	hiddenBy, counterpart *Unit
 }
 
@@ -70,51 +72,51 @@ type Member struct {
 	Unit *Unit
 }
 
-// Entry is one name in one target. A side has several members if it defines the name twice.
+// Entry is one object name in one target. A side has several members if it defines the name twice.
 type Entry struct {
 	model.Reference
 	Target     Key
 	Head, Base []Member
-	// Dormant is a manifest of this name that the head has but does not deliver.
-	Dormant *render.Object
+	// UndeliveredManifest is a manifest of this name that the head has but does not deliver.
+	UndeliveredManifest *render.Object
 }
 
-// Comparison is both sides of a change.
+// Comparison is the units and objects of both sides of a change, matched with each other.
 type Comparison struct {
 	Head, Base []*Unit
 	Entries    []*Entry
 
-	// splitFrom has the environment around each folder that is a target only because of a removal.
+	// splitFrom maps each folder that is a target only because of a removal to the environment around it.
 	splitFrom map[string]string
 }
 
-// Named is a target as reports and approvals name it. A folder that is set apart only for this
-// change keeps the name of its environment, so that an approval matches with or without the removal.
-func (c *Comparison) Named(k Key) Key {
+// ReportedKey returns the key by which reports and approvals name a target. A folder that is separated
+// only for this change keeps its environment's name, so that an approval matches with or without the removal.
+func (c *Comparison) ReportedKey(k Key) Key {
 	if environment := c.splitFrom[k.Folder]; environment != "" {
 		k.Folder = environment
 	}
 	return k
 }
 
-// Compare matches two sides. With single, everything goes to one cluster, as it must when
-// the base is the state of one cluster.
-func Compare(head, base []*render.Unit, single bool) *Comparison {
+// Compare matches the units and objects of two sides. With singleCluster, all belong to one target, as
+// they must when the base is the state of one cluster.
+func Compare(head, base []*render.Unit, singleCluster bool) *Comparison {
 	c := &Comparison{Head: wrap(head), Base: wrap(base)}
 	findBundles(c.Head)
 	findBundles(c.Base)
-	c.findDormant()
-	if !single {
+	c.markUndelivered()
+	if !singleCluster {
 		c.assignTargets()
 	}
 	for _, u := range slices.Concat(c.Head, c.Base) {
-		u.Environment = c.Named(u.Target).Folder
+		u.Environment = c.ReportedKey(u.Target).Folder
 	}
-	c.pair()
-	c.findUnpairedDormant()
+	c.pairUnits()
+	c.markUnpairedUndelivered()
 	findHidden(c.Head, c.Base)
 	findHidden(c.Base, c.Head)
-	c.collect()
+	c.collectEntries()
 	return c
 }
 
@@ -130,13 +132,13 @@ func wrap(units []*render.Unit) []*Unit {
 	})
 }
 
-// Awake lists the units that are not dormant.
+// DeliveredUnits omits the undelivered units.
 func Awake(units []*Unit) []*Unit {
-	return lists.Filter(units, func(u *Unit) bool { return !u.Dormant })
+	return lists.Filter(units, func(u *Unit) bool { return !u.Undelivered })
 }
 
-// pair finds the peers, from the strictest match to the loosest.
-func (c *Comparison) pair() {
+// pairUnits sets Peer, trying the strictest match first.
+func (c *Comparison) pairUnits() {
 	type key struct {
 		render.ID
 		target Key
@@ -149,16 +151,17 @@ func (c *Comparison) pair() {
 		func(u *Unit) key { return key{ID: u.ID, target: u.Target} },
 		func(u *Unit) key { return key{ID: u.ID, detail: u.Target.Folder} }, // another destination
 	} {
-		single := func(u *Unit) bool { return u.Peer == nil && !u.Dormant }
-		unpaired := lists.Filter(c.Base, single)
+		needsPeer := func(u *Unit) bool { return u.Peer == nil && !u.Undelivered }
+		unpaired := lists.Filter(c.Base, needsPeer)
 		waiting := make(map[key][]*Unit, len(unpaired))
 		for _, u := range unpaired {
 			k := keyOf(u)
 			waiting[k] = append(waiting[k], u)
 		}
-		for _, u := range lists.Filter(c.Head, single) {
+		for _, u := range lists.Filter(c.Head, needsPeer) {
 			if k := keyOf(u); len(waiting[k]) > 0 {
-				u.Peer, waiting[k] = waiting[k][0], waiting[k][1:]
+				u.Peer = waiting[k][0]
+				waiting[k] = waiting[k][1:]
 				u.Peer.Peer = u
 				render.RefuteByPeer(u.Unit, u.Peer.Unit)
 				render.RefuteByPeer(u.Peer.Unit, u.Unit)

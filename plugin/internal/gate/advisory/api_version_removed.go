@@ -15,31 +15,31 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// stranded are the objects whose manifests use an API version that an upgrade stops serving.
-type stranded struct {
+// unservedGroup is the objects whose manifests use an API version that an upgrade stops serving.
+type unservedGroup struct {
 	*provider.Removal
 	objects []*model.Object
 }
 
-func strandedBy(c Change, in Input) []stranded {
-	var out []stranded
+func unservedAfter(c Change, in Input) []unservedGroup {
+	var out []unservedGroup
 	for _, removal := range c.Controller.Removals {
-		if !c.passes(version.Read(removal.In)) {
+		if !c.crosses(version.Read(removal.In)) {
 			continue
 		}
 		objects := lists.Filter(afterChange(in), func(o *model.Object) bool {
 			return removal.Covers(o.Kind) && appliedAs(o, removal.APIVersion)
 		})
 		if len(objects) > 0 {
-			out = append(out, stranded{removal, objects})
+			out = append(out, unservedGroup{removal, objects})
 		}
 	}
 	return out
 }
 
-// passes reports whether the change may be the first to install a release or a later one.
-func (c Change) passes(release version.Version) bool {
-	if c.build == "" || c.To.IsZero() || version.Older(c.To, release, version.CoreOnly) {
+// crosses reports whether the upgrade may go from before a release to that release or a later one.
+func (c Change) crosses(release version.Version) bool {
+	if c.newBuild == "" || c.To.IsZero() || version.Older(c.To, release, version.CoreOnly) {
 		return false
 	}
 	return c.From.IsZero() || version.Older(c.From, release, version.CoreOnly)
@@ -53,8 +53,8 @@ func afterChange(in Input) []*model.Object {
 	return in.Existing.With(in.Desired.All()...).All()
 }
 
-// appliedAs reports whether the manifest of an object has an API version. The API server
-// returns a stored object in any version, so there the records of who applied it tell.
+// appliedAs reports whether the manifest of an object has the given API version. The API server returns
+// a stored object in any version, so its last-applied annotation and managed fields are checked.
 func appliedAs(o *model.Object, apiVersion string) bool {
 	if o.Rendered() {
 		return o.APIVersion == apiVersion
@@ -74,8 +74,8 @@ func appliedAs(o *model.Object, apiVersion string) bool {
 	})
 }
 
-// Unserved reports the manifests whose API version a controller has stopped serving before the
-// change. Assess reports those that an upgrade strands. The base may be nil.
+// Unserved reports the manifests whose API version the controller stopped serving before this change.
+// Assess reports those that the change's own upgrade breaks. The base may be nil.
 func Unserved(base, desired *model.Snapshot) model.Result {
 	var before []*model.Object
 	if base != nil {
@@ -86,12 +86,13 @@ func Unserved(base, desired *model.Snapshot) model.Result {
 		if len(c.Removals) == 0 {
 			continue
 		}
-		old, running := Running(c, before), Running(c, desired.All())
-		if running = cmp.Or(running, old); running == nil {
+		old := Running(c, before)
+		running := cmp.Or(Running(c, desired.All()), old)
+		if running == nil {
 			continue
 		}
 		for _, removal := range c.Removals {
-			if removed(running, removal) && (old == nil || removed(old, removal)) {
+			if hasRemoved(running, removal) && (old == nil || hasRemoved(old, removal)) {
 				out.Findings = append(out.Findings, unservedManifests(desired, running, removal)...)
 			}
 		}
@@ -99,7 +100,7 @@ func Unserved(base, desired *model.Snapshot) model.Result {
 	return out
 }
 
-func removed(in *install.Installation, r *provider.Removal) bool {
+func hasRemoved(in *install.Installation, r *provider.Removal) bool {
 	return !in.Version.IsZero() && !version.Older(in.Version, version.Read(r.In), version.CoreOnly)
 }
 
@@ -109,7 +110,7 @@ func unservedManifests(desired *model.Snapshot, running *install.Installation, r
 		if o.APIVersion != r.APIVersion || !r.Covers(o.Kind) {
 			continue
 		}
-		f := unserved.Finding(fmt.Sprintf("%s %s cannot be applied: %s runs %s (according to %s %s), which is announced not to serve %s",
+		f := apiVersionRemovedRule.Finding(fmt.Sprintf("%s %s cannot be applied: %s runs %s (according to %s %s), which is announced not to serve %s",
 			o.Kind, o.Name, running.Controller.Name, running.Version, running.Object.Kind, running.Object.Name, r.APIVersion))
 		f.Object, f.Field, f.Position = o.Ref(), "apiVersion", o.At(o.Get("apiVersion"))
 		f.Fix = &model.Fix{Description: "migrate it to " + r.Use}
@@ -118,7 +119,7 @@ func unservedManifests(desired *model.Snapshot, running *install.Installation, r
 	return out
 }
 
-var unserved = model.Rule[Assessment]{Meta: model.Meta{
+var apiVersionRemovedRule = model.Rule[Assessment]{Meta: model.Meta{
 	ID: "rollout/api-version-removed", Severity: model.Warning,
 	Title: "Cluster API stops serving the API version of manifests",
 	Why: "Cluster API has announced that v1.16 stops serving v1beta1. Stored objects keep running, but a manifest of that version can no longer be applied, " +
@@ -129,10 +130,10 @@ var unserved = model.Rule[Assessment]{Meta: model.Meta{
 	Passes: example("v1.14.2", "v1.15.0"),
 }, Check: func(a Assessment, out *model.Sink) {
 	for _, u := range a.upgrades {
-		for _, s := range u.stranded {
+		for _, s := range u.unserved {
 			names := lists.Map(s.objects, func(o *model.Object) string { return o.Kind + " " + o.Name })
 			message := fmt.Sprintf("%s, which is announced to stop serving %s, the version of %s (%s)",
-				u, s.APIVersion, plural.Count(len(names), "manifest"), lists.Few(names, namedPools))
+				u, s.APIVersion, plural.Count(len(names), "manifest"), lists.Few(names, maxNamedPools))
 			f := u.finding(message, "migrate them to "+s.Use+" first")
 			f.Subject = s.APIVersion
 			out.Report(f)

@@ -38,7 +38,7 @@ func TestManifestsOfARemovedVersion(t *testing.T) {
 		if v.desired != "" {
 			in.Desired = snapshot(t, v.desired)
 		}
-		found := slices.ContainsFunc(Assess(in).Result().Findings, func(f model.Finding) bool { return f.Rule == unserved.ID })
+		found := slices.ContainsFunc(Assess(in).Result().Findings, func(f model.Finding) bool { return f.Rule == apiVersionRemovedRule.ID })
 		assert.Equal(t, v.want, found, name)
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// Input is the changes of controllers with the pools that they find.
+// Input is the changes of controllers, and the pools that those may manage.
 type Input struct {
 	Changes []Change
 	// Existing holds the pools as they are before the changes.
@@ -23,24 +23,25 @@ type Input struct {
 	Complete bool
 	// Selects limits the pools; nil selects all.
 	Selects func(*model.Object) bool
-	// Resize is that of rollout.Input.
-	Resize func(*rollout.Rollout)
+	// AdjustSize, if set, corrects the number of machines in a pool's verdict.
+	AdjustSize func(*rollout.Rollout)
 	// Gates are the feature gates of Cluster API.
 	Gates      map[string]bool
 	Parameters nodepool.Parameters
 }
 
-// Assessment is what the changes do to the pools.
+// Assessment is what the changes of controllers do to the pools, according to the advisories (known
+// cases in which an upgrade replaces machines).
 type Assessment struct{ upgrades []upgrade }
 
 // upgrade is a change with the pools of its controller.
 type upgrade struct {
 	Change
 	pools []*pool
-	// advisories are those about the change, also if they match no pool.
+	// advisories are those that apply to the change, even if they match no pool.
 	advisories []*provider.Advisory
 	matches    []match
-	stranded   []stranded
+	unserved   []unservedGroup
 	// mayLackPools is true if the input shows no pool at all, although some may exist.
 	mayLackPools bool
 }
@@ -51,20 +52,20 @@ type match struct {
 	pool *pool
 	// rolls is No if the operator defers the rollout.
 	rolls rollout.Answer
-	// lacks says which evidence would make an unknown answer certain, if any would.
-	lacks evidence
-	// needsTwoSteps is true if the pool's baseline may meet another hash formula.
+	// missing is the evidence that would make an unknown answer certain, if any would.
+	missing missingEvidence
+	// needsTwoSteps is true if a NodePool's recorded rollout hash may come from an older formula.
 	needsTwoSteps bool
 }
 
-// evidence is something that the input does not show, with the way to supply it.
-type evidence struct{ what, how string }
+// missingEvidence is something that the input does not show, and how to supply it.
+type missingEvidence struct{ what, how string }
 
 var (
-	runningVersion = evidence{"the running version is unknown", "add the controller's Deployment to the input, or give --controllers"}
-	poolObjects    = evidence{"the input lacks the objects that tell", "use the live cluster, or a dump with the pool's Machines and the objects that they refer to"}
-	generation     = evidence{"the input does not show whether the operator defers management-side changes", "use the live cluster or a dump"}
-	formula        = evidence{"the pool's rollout baseline may be left over from an operator with another hash formula", twoSteps}
+	missingRunningVersion     = missingEvidence{"the running version is unknown", "add the controller's Deployment to the input, or give --controllers"}
+	missingPoolObjects        = missingEvidence{"the input lacks the objects that tell", "use the live cluster, or a dump with the pool's Machines and the objects that they refer to"}
+	missingOperatorGeneration = missingEvidence{"the input does not show whether the operator defers management-side changes", "use the live cluster or a dump"}
+	missingHashFormula        = missingEvidence{"the pool's rollout baseline may be left over from an operator with another hash formula", twoStepAdvice}
 )
 
 // Assess applies the advisories.
@@ -75,7 +76,7 @@ func Assess(in Input) Assessment {
 	}
 	existing := existingPools(in)
 	for _, c := range in.Changes {
-		u := upgrade{Change: c, stranded: strandedBy(c, in), mayLackPools: !in.Complete && len(existing) == 0}
+		u := upgrade{Change: c, unserved: unservedAfter(c, in), mayLackPools: !in.Complete && len(existing) == 0}
 		for _, a := range c.Controller.Advisories {
 			if c.relevance(a) != irrelevant {
 				u.advisories = append(u.advisories, a)
@@ -83,7 +84,7 @@ func Assess(in Input) Assessment {
 		}
 		for _, p := range existing {
 			if c.Controller.ManagesAny(p.subject.Kinds) {
-				u.add(p)
+				u.addPool(p)
 			}
 		}
 		out.upgrades = append(out.upgrades, u)
@@ -91,15 +92,15 @@ func Assess(in Input) Assessment {
 	return out
 }
 
-// add records a pool, with the advisory that is most certain about it.
-func (u *upgrade) add(p *pool) {
+// addPool records a pool, with the matching advisory whose answer is the most severe.
+func (u *upgrade) addPool(p *pool) {
 	u.pools = append(u.pools, p)
 	if p.manual {
 		return
 	}
 	var found []match
 	for _, a := range u.advisories {
-		if m, ok := u.match(a, p); ok {
+		if m, ok := u.matchAdvisory(a, p); ok {
 			found = append(found, m)
 		}
 	}
@@ -111,17 +112,19 @@ func (u *upgrade) add(p *pool) {
 	}
 }
 
-func (u *upgrade) match(a *provider.Advisory, p *pool) (match, bool) {
+// matchAdvisory returns whether an advisory makes the pool roll. It is not ok if the advisory does not apply.
+func (u *upgrade) matchAdvisory(a *provider.Advisory, p *pool) (match, bool) {
 	subject := p.subject
 	subject.Settings = slices.Collect(maps.Keys(u.settings))
 	subject.Unreviewed = !u.toReviewedRelease()
-	// No release that the advisories cover has a rollout hash.
+	// A HyperShift operator with a rollout hash can defer a rollout. No reviewed release has that hash.
 	mayHashRollouts := subject.Unreviewed
 	subject.LeftoverBaseline = mayHashRollouts && p.baseline == unprovenBaseline
-	holds, err := a.Holds(subject)
-	if err == nil && !holds {
+	applies, err := a.Holds(subject)
+	if err == nil && !applies {
 		return match{}, false
 	}
+
 	m := match{Advisory: a, pool: p, rolls: rollout.Unknown}
 	mayDefer := a.ManagementSide && mayHashRollouts
 	m.needsTwoSteps = a.ManagementSide && subject.LeftoverBaseline
@@ -129,33 +132,33 @@ func (u *upgrade) match(a *provider.Advisory, p *pool) (match, bool) {
 	case mayDefer && p.baseline == currentBaseline:
 		m.rolls = rollout.No
 	case m.needsTwoSteps && p.operator.Value != nodepool.GenerationA:
-		m.lacks = formula
+		m.missing = missingHashFormula
 	case err != nil:
-		m.lacks = poolObjects
+		m.missing = missingPoolObjects
 	case u.relevance(a) == ifRunningIsOld:
-		m.lacks = runningVersion
+		m.missing = missingRunningVersion
 	case a.Effect == provider.Unknown:
 	case a.ManagementSide && p.operator.Value != nodepool.GenerationA:
-		m.lacks = generation
+		m.missing = missingOperatorGeneration
 	default:
 		m.rolls = rollout.Yes
 	}
 	return m, true
 }
 
-// unseen are the advisories that name a better release, if the pools are kept elsewhere.
-func (u upgrade) unseen() []*provider.Advisory {
+// advisoriesForUnseenPools returns the advisories that name a fixed release, if the input may lack the pools.
+func (u upgrade) advisoriesForUnseenPools() []*provider.Advisory {
 	if !u.mayLackPools {
 		return nil
 	}
 	return lists.Filter(u.advisories, func(a *provider.Advisory) bool { return len(a.Fixed) > 0 })
 }
 
-// Unaccounted says why the change of an object must not pass without a verdict: a release
-// is known to replace machines, and no pool is visible. It is empty for any other.
-func (a Assessment) Unaccounted(object model.Reference) string {
+// WhyVerdictNeeded says why the change of a controller's object must not pass silently: the release is
+// known to replace machines, and no pool is visible. It returns "" for any other object.
+func (a Assessment) WhyVerdictNeeded(object model.Reference) string {
 	for _, u := range a.upgrades {
-		if unseen := u.unseen(); len(unseen) > 0 && u.Object != nil && u.Object.Reference() == object {
+		if unseen := u.advisoriesForUnseenPools(); len(unseen) > 0 && u.Object != nil && u.Object.Reference() == object {
 			return u.String() + ", which advisory " + unseen[0].ID + " is about, and no pool was found"
 		}
 	}
@@ -165,13 +168,13 @@ func (a Assessment) Unaccounted(object model.Reference) string {
 // Rolls reports whether the change of an object rolls a pool, or may.
 func (a Assessment) Rolls(object model.Reference) bool {
 	return slices.ContainsFunc(a.upgrades, func(u upgrade) bool {
-		asks := u.Object != nil && u.Object.Reference() == object
-		return asks && slices.ContainsFunc(u.matches, func(m match) bool { return m.rolls != rollout.No })
+		isChangedObject := u.Object != nil && u.Object.Reference() == object
+		return isChangedObject && slices.ContainsFunc(u.matches, func(m match) bool { return m.rolls != rollout.No })
 	})
 }
 
-// Verdicts are those of the pools that roll, or may: one for each pool and change.
-// Amend joins one with what is already known about its pool.
+// Verdicts returns a verdict for each pool and change that rolls it, or may. Amend merges one into the
+// pool's own verdict.
 func (a Assessment) Verdicts() []rollout.Rollout {
 	var out []rollout.Rollout
 	for _, u := range a.upgrades {
@@ -203,33 +206,32 @@ func (u upgrade) cause(a *provider.Advisory) rollout.Cause {
 	return c
 }
 
-// Unchanged is the verdict about the pool of an upgrade without that upgrade.
-func Unchanged(upgrade rollout.Rollout) rollout.Rollout {
+// WithoutUpgrade returns the verdict that the pool would have without the upgrade.
+func WithoutUpgrade(upgrade rollout.Rollout) rollout.Rollout {
 	upgrade.Rolls, upgrade.How, upgrade.Upgrade, upgrade.Because = rollout.No, "", "", nil
 	return upgrade
 }
 
-// Amend adds the verdict of an upgrade to that of the pool's own change. It never makes
-// that less strict.
+// Amend merges the verdict of an upgrade into that of the pool's own change. The result is never less strict.
 func Amend(own verdict.Pool, upgrade rollout.Rollout) {
 	if own.Rolls == rollout.Refused || own.How == rollout.Deleted {
 		return
 	}
-	to := verdict.Revision{Rolls: own.Rolls, How: own.How, Reason: reasonOf(upgrade), Additional: true}
+	revision := verdict.Revision{Rolls: own.Rolls, How: own.How, Reason: reasonOf(upgrade), Additional: true}
 	if own.UnderWay { // the upgrade replaces the new machines, too
-		to.Rolls, to.How = rollout.No, ""
+		revision.Rolls, revision.How = rollout.No, ""
 		own.Why, own.UnderWay = "", false
 	}
 	switch {
 	case upgrade.Rolls == rollout.Yes:
-		to.Rolls, to.How = rollout.Yes, upgrade.How
+		revision.Rolls, revision.How = rollout.Yes, upgrade.How
 		if own.Machines == nil || upgrade.Machines != nil && *upgrade.Machines > *own.Machines {
 			own.Machines = upgrade.Machines // the pool's own change may replace only some
 		}
-	case to.Rolls == rollout.No:
-		to.Rolls = rollout.Unknown
+	case revision.Rolls == rollout.No:
+		revision.Rolls = rollout.Unknown
 	}
-	own.Revise(to)
+	own.Revise(revision)
 	own.Because = slices.Concat(own.Because, upgrade.Because) // pools may share their causes
 	own.Upgrade += upgrade.Upgrade + ";"
 }

@@ -1,5 +1,6 @@
-// Package advisory tells what a change of a controller does to the machines that it
-// manages, by the advisories in internal/model/provider. It does no I/O and reads no clock.
+// Package advisory predicts what a change of a controller does to the machines that it manages. It uses
+// the advisories in internal/model/provider, which list the upgrades that are known to replace
+// machines. It does no I/O and reads no clock.
 package advisory
 
 import (
@@ -22,18 +23,17 @@ type Change struct {
 	Controller *provider.Controller
 	// From and To are zero where the version is not known.
 	From, To version.Version
-	// Object asks for the change at Field. It is nil for a planned upgrade.
+	// Object is the manifest that changes, at Field. It is nil for a planned upgrade.
 	Object *model.Object
 	Field  model.Value
-	// build identifies the new code, and is empty if that stays.
-	build string
-	// settings are those of the new controller, edited the names of those that change.
-	settings map[string]install.Setting
-	edited   []string
+	// newBuild identifies the new image or version. It is empty if only settings change.
+	newBuild string
+	// settings are the arguments and variables of the new controller.
+	settings       map[string]install.Setting
+	editedSettings []string
 }
 
-// Changes compares the controllers that two sets of objects install. A first installation
-// is no change.
+// Changes compares the controllers that two sets of objects install. A first installation is no change.
 func Changes(base, desired []*model.Object) []Change {
 	before, after := installations(base), installations(desired)
 	var out []Change
@@ -80,53 +80,56 @@ func withReference(list []*install.Installation, ref model.Reference) *install.I
 	return nil
 }
 
-func compare(old, in *install.Installation) (c Change, changed bool) {
-	c = Change{Controller: in.Controller, From: old.Version, To: in.Version, Object: in.Object, settings: in.Settings}
-	if old.Object.Kind != in.Object.Kind { // only their versions can be compared
-		c.Field, c.build = in.Build[0], buildOf(in)
-		return c, in.Version.IsZero() || !version.SameRelease(old.Version, in.Version)
+func compare(old, desired *install.Installation) (c Change, changed bool) {
+	c = Change{Controller: desired.Controller, From: old.Version, To: desired.Version, Object: desired.Object, settings: desired.Settings}
+	if old.Object.Kind != desired.Object.Kind { // only their versions can be compared
+		c.Field, c.newBuild = desired.Build[0], buildOf(desired)
+		return c, desired.Version.IsZero() || !version.SameRelease(old.Version, desired.Version)
 	}
-	// Operators fill in the version and defaults, and a manifest without them leaves them alone.
+	// Operators fill in the version and defaults, so omitting those from a manifest changes nothing.
 	filledIn := !old.Object.Rendered() && old.Object.GroupKind() != install.DeploymentKind
-	for i, field := range in.Build {
+	for i, field := range desired.Build {
 		if field.Text() != old.Build[i].Text() && (field.Exists() || !filledIn) {
-			c.Field, c.build = field, buildOf(in)
+			c.Field, c.newBuild = field, buildOf(desired)
 			break
 		}
 	}
-	for _, name := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(old.Settings)), maps.Keys(in.Settings))) {
+	for _, name := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(old.Settings)), maps.Keys(desired.Settings))) {
 		was, had := old.Settings[name]
-		is, has := in.Settings[name]
-		if had == has && was.Text == is.Text || !has && filledIn {
+		is, has := desired.Settings[name]
+		unchanged := had == has && was.Text == is.Text
+		if unchanged || !has && filledIn {
 			continue
 		}
-		if c.edited = append(c.edited, name); !c.Field.Exists() {
+		c.editedSettings = append(c.editedSettings, name)
+		if !c.Field.Exists() {
 			c.Field = is.At
 		}
 	}
 	if !c.Field.Exists() {
-		c.Field = in.Object.Get("spec")
+		c.Field = desired.Object.Get("spec")
 	}
-	return c, c.build != "" || len(c.edited) > 0
+	return c, c.newBuild != "" || len(c.editedSettings) > 0
 }
 
 func buildOf(in *install.Installation) string {
 	return in.Object.Kind + " " + strings.Join(lists.Map(in.Build, model.Value.Text), " ")
 }
 
-// Planned is an upgrade that no manifest holds. From is zero if it is not known.
+// Planned returns an upgrade that the user asks about, and that is in no manifest. From is zero if it is unknown.
 func Planned(c *provider.Controller, running *install.Installation, from, to version.Version) Change {
 	change := Change{Controller: c, From: from, To: to}
 	if running != nil {
 		change.settings = running.Settings
 	}
 	if from.IsZero() || !version.SameRelease(from, to) {
-		change.build = to.String()
+		change.newBuild = to.String()
 	}
 	return change
 }
 
-// Running finds the installation of a controller among observed objects; one with a version wins.
+// Running finds the installation of a controller among objects. It prefers one with a known version,
+// and among those a Deployment.
 func Running(c *provider.Controller, objects []*model.Object) *install.Installation {
 	var found *install.Installation
 	for _, in := range installations(objects) {
@@ -141,15 +144,15 @@ func Running(c *provider.Controller, objects []*model.Object) *install.Installat
 	return found
 }
 
-// String is the change as a clause. It quotes no image and no setting, which may be secret.
+// String describes the change as a clause. It quotes no image and no setting, which may be secret.
 func (c Change) String() string {
 	name := c.Controller.Name
 	switch {
-	case c.build == "" && len(c.edited) == 0:
+	case c.newBuild == "" && len(c.editedSettings) == 0:
 		return name + " already runs " + c.To.String()
-	case c.build == "" && slices.Contains(c.edited, featureSet):
+	case c.newBuild == "" && slices.Contains(c.editedSettings, featureSet):
 		return name + " gets another feature set"
-	case c.build == "":
+	case c.newBuild == "":
 		return name + " gets other arguments"
 	case c.To.IsZero(), version.SameString(c.From, c.To):
 		return name + " gets another image"
@@ -162,17 +165,17 @@ func (c Change) String() string {
 // featureSet is the variable that chooses the feature gates of the HyperShift operator.
 const featureSet = "HYPERSHIFT_FEATURESET"
 
-// identity differs for every other target of an upgrade. Of the settings, only those that
-// an advisory names count.
+// identity identifies the upgrade in approvals. It covers the new build, and only those settings that
+// an advisory names.
 func (c Change) identity() string {
-	parts := []string{c.build}
+	parts := []string{c.newBuild}
 	for _, a := range c.Controller.Advisories {
-		if slices.Contains(c.edited, a.Setting) && a.Setting != "" && a.Setting != featureSet {
+		if slices.Contains(c.editedSettings, a.Setting) && a.Setting != "" && a.Setting != featureSet {
 			parts = append(parts, a.Setting, c.settings[a.Setting].Text)
 		}
 	}
-	// Stored approvals of a build or of another setting do not hold the feature set.
-	if c.build == "" && len(parts) == 1 && slices.Contains(c.edited, featureSet) {
+	// Stored approvals of a build or of another setting do not include the feature set.
+	if c.newBuild == "" && len(parts) == 1 && slices.Contains(c.editedSettings, featureSet) {
 		parts = append(parts, featureSet, c.settings[featureSet].Text)
 	}
 	return fmt.Sprintf("%s %s %.8x", c.Controller.Name, c.To, sha256.Sum256([]byte(strings.Join(parts, "\x00"))))
@@ -183,7 +186,7 @@ type relevance int
 
 const (
 	irrelevant relevance = iota
-	// ifRunningIsOld holds if the running version, which is not known, is in the advisory's range.
+	// ifRunningIsOld means that the advisory applies if the unknown running version is in its range.
 	ifRunningIsOld
 	relevant
 )
@@ -191,10 +194,10 @@ const (
 func (c Change) relevance(a *provider.Advisory) relevance {
 	switch {
 	case a.Setting != "":
-		if slices.Contains(c.edited, a.Setting) {
+		if slices.Contains(c.editedSettings, a.Setting) {
 			return relevant
 		}
-	case c.build == "":
+	case c.newBuild == "":
 	case len(a.To) == 0:
 		return relevant
 	case !a.Affects(c.To):
@@ -206,17 +209,17 @@ func (c Change) relevance(a *provider.Advisory) relevance {
 	return irrelevant
 }
 
-// toReviewedRelease reports whether the new build is a release whose history was read.
+// toReviewedRelease reports whether the advisories cover the new release.
 func (c Change) toReviewedRelease() bool {
 	reviewed := version.Read(c.Controller.Reviewed)
 	return !c.To.IsZero() && !reviewed.IsZero() && !version.Newer(c.To, reviewed, version.CoreOnly)
 }
 
-// unchecked says why the advisories cannot speak about the new build. It is empty if they can.
-func (c Change) unchecked() string {
+// whyNotCovered says why the advisories do not cover the new build, or returns "".
+func (c Change) whyNotCovered() string {
 	reviewed := version.Read(c.Controller.Reviewed)
 	switch {
-	case c.build == "":
+	case c.newBuild == "":
 		return ""
 	case reviewed.IsZero():
 		return "there are no advisories for " + c.Controller.Name

@@ -14,7 +14,7 @@ import (
 // AdvisoryRule is the id of the finding about a matching advisory.
 const AdvisoryRule = "rollout/controller-advisory"
 
-var advised = model.Rule[Assessment]{Meta: model.Meta{
+var controllerAdvisoryRule = model.Rule[Assessment]{Meta: model.Meta{
 	ID: AdvisoryRule, Severity: model.Warning,
 	Title:  "This change of a controller is known to replace machines",
 	Why:    "Upstream has confirmed that this upgrade replaces the machines of pools like these. Their verdict is yes or unknown, so a gate refuses the change.",
@@ -28,28 +28,28 @@ var advised = model.Rule[Assessment]{Meta: model.Meta{
 		rolls rollout.Answer
 	}
 	for _, u := range a.upgrades {
-		for _, same := range lists.Groups(u.matches, func(m match) outcome { return outcome{m.Advisory, m.rolls} }) {
-			u.report(same, out)
+		for _, group := range lists.Groups(u.matches, func(m match) outcome { return outcome{m.Advisory, m.rolls} }) {
+			u.reportMatches(group, out)
 		}
-		for _, advisory := range u.unseen() {
+		for _, advisory := range u.advisoriesForUnseenPools() {
 			out.Report(u.advisoryFinding(advisory, ", which may roll pools that the input lacks", advisory.Remedy(u.To)))
 		}
 	}
 }}
 
-var outcomes = map[rollout.Answer]string{
+var consequenceText = map[rollout.Answer]string{
 	rollout.Yes: ", which rolls ", rollout.Unknown: ", which may roll ", rollout.No: ", and the operator defers the change until the next rollout of ",
 }
 
-// report tells of matches with the same outcome.
-func (u upgrade) report(same []match, out *model.Sink) {
-	m := same[0]
-	pools := describe(lists.Map(same, func(m match) *pool { return m.pool }))
+// reportMatches reports one finding for matches with the same advisory and answer.
+func (u upgrade) reportMatches(matches []match, out *model.Sink) {
+	m := matches[0]
+	pools := describePools(lists.Map(matches, func(m match) *pool { return m.pool }))
 	remedy := m.Remedy(u.To)
-	if slices.ContainsFunc(same, func(m match) bool { return m.needsTwoSteps }) {
-		remedy = twoSteps + "; or " + remedy
+	if slices.ContainsFunc(matches, func(m match) bool { return m.needsTwoSteps }) {
+		remedy = twoStepAdvice + "; or " + remedy
 	}
-	f := u.advisoryFinding(m.Advisory, outcomes[m.rolls]+pools, remedy)
+	f := u.advisoryFinding(m.Advisory, consequenceText[m.rolls]+pools, remedy)
 	if m.rolls != rollout.Yes { // a report keeps one finding for each subject
 		f.Subject += "/" + string(m.rolls)
 	}
@@ -60,14 +60,14 @@ func (u upgrade) report(same []match, out *model.Sink) {
 	if m.rolls != rollout.Unknown {
 		return
 	}
-	n := model.NotEvaluated{ID: "provider", Object: f.Object, Because: "it is unknown whether advisory " + m.ID + " rolls " + pools, How: m.Remedy(u.To)}
-	if i := slices.IndexFunc(same, func(m match) bool { return m.lacks.what != "" }); i >= 0 {
-		n.Because, n.How = n.Because+": "+same[i].lacks.what, same[i].lacks.how
+	note := model.NotEvaluated{ID: "provider", Object: f.Object, Because: "it is unknown whether advisory " + m.ID + " rolls " + pools, How: m.Remedy(u.To)}
+	if i := slices.IndexFunc(matches, func(m match) bool { return m.missing.what != "" }); i >= 0 {
+		note.Because, note.How = note.Because+": "+matches[i].missing.what, matches[i].missing.how
 	}
-	out.Skip(n)
+	out.Skip(note)
 }
 
-// PoolFindings has a finding for each pool that a change rolls or may roll, by the pool's object.
+// PoolFindings returns a finding for each pool that a change rolls or may roll, by the pool's object.
 func (a Assessment) PoolFindings() map[*model.Object][]model.Finding {
 	out := map[*model.Object][]model.Finding{}
 	for _, u := range a.upgrades {
@@ -76,7 +76,7 @@ func (a Assessment) PoolFindings() map[*model.Object][]model.Finding {
 				continue
 			}
 			o := m.pool.object
-			f := advised.Finding(fmt.Sprintf("%s%sthis pool (advisory %s)", u, outcomes[m.rolls], m.ID))
+			f := controllerAdvisoryRule.Finding(fmt.Sprintf("%s%sthis pool (advisory %s)", u, consequenceText[m.rolls], m.ID))
 			f.Object, f.Position, f.About = o.Ref(), o.At(o.Value), u.identity()
 			f.Subject = "advisory/" + m.ID + "/" + string(m.rolls)
 			out[o] = append(out[o], *f)
@@ -85,13 +85,13 @@ func (a Assessment) PoolFindings() map[*model.Object][]model.Finding {
 	return out
 }
 
-// RollsBy reads the answer back from the findings of one pool. It is No if they have none.
+// AnswerFromFindings returns whether a pool rolls according to its PoolFindings. It is No if there are none.
 func RollsBy(findings []model.Finding) rollout.Answer {
 	for _, answer := range []rollout.Answer{rollout.Yes, rollout.Unknown} {
-		says := func(f model.Finding) bool {
+		hasAnswer := func(f model.Finding) bool {
 			return f.Rule == AdvisoryRule && strings.HasSuffix(f.Subject, "/"+string(answer))
 		}
-		if slices.ContainsFunc(findings, says) {
+		if slices.ContainsFunc(findings, hasAnswer) {
 			return answer
 		}
 	}

@@ -7,40 +7,40 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-const procedure = "pause the clusters, upgrade, run `kubectl rollout-pin explain -A`, and resume one cluster first"
+const safeUpgradeSteps = "pause the clusters, upgrade, run `kubectl rollout-pin explain -A`, and resume one cluster first"
 
 // Changed names the controllers that findings report as changed.
 func Changed(findings []model.Finding) []string {
 	return lists.Set(lists.Pick(findings, func(f model.Finding) (string, bool) {
-		return strings.TrimPrefix(f.Subject, subjectPrefix), f.Rule == changed.ID
+		return strings.TrimPrefix(f.Subject, subjectPrefix), f.Rule == controllerChangedRule.ID
 	}))
 }
 
 const subjectPrefix = "controller/"
 
-var changed = model.Rule[Assessment]{Meta: model.Meta{
+var controllerChangedRule = model.Rule[Assessment]{Meta: model.Meta{
 	ID: "rollout/controller-changed", Severity: model.Warning,
 	Title:  "A controller that manages machines changes",
 	Why:    "A new version, image or argument of a controller can replace machines although no pool is edited: it may add a default, convert a field or compare more than before. It reaches all of its clusters at once.",
-	Fix:    "Read the release notes. Then " + procedure + ".",
+	Fix:    "Read the release notes. Then " + safeUpgradeSteps + ".",
 	Source: "upstream reports of rollouts after an upgrade; see docs/controller-upgrades.md",
 	Fails:  example("v1.10.8", "v1.11.4"),
 	Passes: example("v1.11.4", "v1.11.4"),
 }, Check: func(a Assessment, out *model.Sink) {
 	for _, u := range a.upgrades {
-		f := u.finding(u.String(), procedure)
+		f := u.finding(u.String(), safeUpgradeSteps)
 		f.Subject = subjectPrefix + u.Controller.Name
 		switch {
-		case u.build == "" && len(u.edited) == 0:
+		case u.newBuild == "" && len(u.editedSettings) == 0:
 			f.Severity, f.Fix = model.Info, nil
 		case len(u.pools) > 0:
-			f.Message += ", and it manages " + describe(u.pools)
+			f.Message += ", and it manages " + describePools(u.pools)
 		case u.Object == nil: // a planned upgrade is about the pools that were asked for
 			f.Message, f.Severity, f.Fix = f.Message+", and it manages none of these pools", model.Info, nil
 		default:
 			f.Message += ", and the input has none of its pools"
 		}
-		if why := u.unchecked(); why != "" && f.Severity != model.Info {
+		if why := u.whyNotCovered(); why != "" && f.Severity != model.Info {
 			f.Message += "; " + why + ", so this upgrade is not known to be safe"
 			out.Skip(model.NotEvaluated{ID: "provider", Object: f.Object, Because: why, How: "read the release notes, and try the upgrade on one cluster"})
 		}

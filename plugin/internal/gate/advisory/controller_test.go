@@ -103,6 +103,6 @@ func TestAKnownBadReleaseNeedsVisiblePools(t *testing.T) {
 	for to, want := range map[string]bool{"v2.0.0": true, "v2.0.1": false} {
 		changed := operator("ControlPlane", "k0smotron", to)
 		a := assess(t, operator("ControlPlane", "k0smotron", "v1.10.6"), changed, changed, "")
-		assert.Equal(t, want, a.Unaccounted(snapshot(t, changed).All()[0].Reference()) != "", to)
+		assert.Equal(t, want, a.WhyVerdictNeeded(snapshot(t, changed).All()[0].Reference()) != "", to)
 	}
 }

@@ -6,28 +6,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-// baselineState says what the rollout baseline of a NodePool means for a change of the
-// operator. An operator with a rollout hash defers a management-side change only while the
-// baseline equals that hash. Operators keep a baseline that they find, even if an earlier
-// build computed it with another formula, and one without a rollout hash leaves it in place.
+// baselineState says whether the HyperShift operator defers a management-side change of a NodePool. It
+// does so only while the baseline, a hash in the pool's annotation, equals the rollout hash that it
+// computes. An operator keeps a baseline that it finds, even if an earlier build used another formula.
 type baselineState int
 
 const (
 	noBaseline baselineState = iota
-	// unprovenBaseline may be a leftover. If it meets a new formula and a new payload in
-	// one upgrade, the nodes are replaced.
+	// unprovenBaseline may be left over from an older formula. If one upgrade brings both a new formula
+	// and a new payload, the nodes are replaced.
 	unprovenBaseline
 	// currentBaseline was written by a running operator with the newest formula.
 	currentBaseline
 )
 
-const twoSteps = "upgrade in two steps: first to a build with the new rollout hash and the same payload, " +
+const twoStepAdvice = "upgrade in two steps: first to a build with the new rollout hash and the same payload, " +
 	"then to this one once " + nodepool.AnnotationBaseline + " has changed on every pool"
 
 func baselineOf(p *nodepool.Pool, operator nodepool.Operator) baselineState {
 	baseline, _ := p.Object.Annotation(nodepool.AnnotationBaseline)
 	switch {
-	case operator.Value == nodepool.GenerationC && hashesEndpoint(p, baseline):
+	case operator.Value == nodepool.GenerationC && usesNewestFormula(p, baseline):
 		return currentBaseline
 	case baseline != "", operator.DualHash():
 		return unprovenBaseline
@@ -35,10 +34,10 @@ func baselineOf(p *nodepool.Pool, operator nodepool.Operator) baselineState {
 	return noBaseline
 }
 
-// hashesEndpoint reports whether the baseline and the workload's target come from the
-// formula that ends with the endpoint. Both begin with the same machine configuration, and
-// FNV-1a can be walked back to it, so this needs no Secret.
-func hashesEndpoint(p *nodepool.Pool, recorded string) bool {
+// usesNewestFormula reports whether the baseline and the pool's target hash come from the formula that
+// ends with the API endpoint. Both hashes begin with the same machine configuration, and FNV-1a can be
+// reversed over a known suffix, so comparing them needs no Secret.
+func usesNewestFormula(p *nodepool.Pool, recorded string) bool {
 	if p.Workload == nil || p.HostedCluster == nil {
 		return false
 	}
@@ -55,8 +54,8 @@ func hashesEndpoint(p *nodepool.Pool, recorded string) bool {
 			return false
 		}
 		for _, endpoint := range hosted.HashedEndpoints(hosted.EndpointOf(p.HostedCluster.Value)) {
-			rest := in.Suffix.PullSecret + in.Suffix.TrustBundle + in.Suffix.GlobalConfig + in.Suffix.Stream + endpoint
-			if baseline.Strip(rest) == target.Strip(release+rest) {
+			suffix := in.Suffix.PullSecret + in.Suffix.TrustBundle + in.Suffix.GlobalConfig + in.Suffix.Stream + endpoint
+			if baseline.Strip(suffix) == target.Strip(release+suffix) {
 				return true
 			}
 		}

@@ -14,14 +14,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// pool is a pool of either API as advisories see it.
+// pool is a pool of Cluster API or HyperShift, with the facts that advisories match against.
 type pool struct {
 	// verdict identifies the pool, and has its size and strategy.
 	verdict rollout.Rollout
-	// object is the pool, or the Cluster that asks for it.
+	// object is the pool, or the Cluster whose topology defines it.
 	object  *model.Object
 	subject provider.Subject
-	// operator is the generation that a NodePool shows.
+	// operator is the generation of the HyperShift operator, as the NodePool shows it.
 	operator nodepool.Operator
 	baseline baselineState
 	// manual is true for a NodePool whose machines the operator does not manage.
@@ -31,9 +31,9 @@ type pool struct {
 // existingPools lists the selected pools that have machines.
 func existingPools(in Input) []*pool {
 	all := append(clusterPools(in), nodePools(in)...)
-	if in.Resize != nil {
+	if in.AdjustSize != nil {
 		for _, p := range all {
-			in.Resize(&p.verdict)
+			in.AdjustSize(&p.verdict)
 		}
 	}
 	return slices.DeleteFunc(all, func(p *pool) bool {
@@ -42,7 +42,7 @@ func existingPools(in Input) []*pool {
 }
 
 func clusterPools(in Input) []*pool {
-	outdated := outdatedPlanes(in)
+	outdated := outdatedControlPlanes(in)
 	var out []*pool
 	for _, m := range rollout.Inventory(in.Existing, in.Gates) {
 		if _, owned := nodepool.Owner(m.Source); owned {
@@ -55,8 +55,8 @@ func clusterPools(in Input) []*pool {
 	return out
 }
 
-// outdatedPlanes are the observed control planes for which explain reports rollout/engine-newer.
-func outdatedPlanes(in Input) map[*model.Object]bool {
+// outdatedControlPlanes marks the live control planes for which explain reports rollout/engine-newer.
+func outdatedControlPlanes(in Input) map[*model.Object]bool {
 	out := map[*model.Object]bool{}
 	i := slices.IndexFunc(in.Changes, func(c Change) bool { return c.Controller.Name == "control-plane-kubeadm" })
 	if i < 0 {
@@ -101,7 +101,7 @@ func nodePools(in Input) []*pool {
 	return out
 }
 
-// hasIPv6 is nil if the input does not tell.
+// hasIPv6 returns nil if the HostedCluster is not in the input.
 func hasIPv6(hostedCluster *model.Object) *bool {
 	if hostedCluster == nil {
 		return nil
@@ -109,7 +109,7 @@ func hasIPv6(hostedCluster *model.Object) *bool {
 	return new(hosted.HasIPv6(hostedCluster.Value))
 }
 
-// proxyRoute is empty if the input does not tell.
+// proxyRoute says whether the route to the proxy "changes" or "stays". It is empty if that is unknown.
 func proxyRoute(hostedCluster *model.Object) string {
 	if hostedCluster == nil {
 		return ""

@@ -9,11 +9,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// namedPools is how many pools a message names.
-const namedPools = 5
+const maxNamedPools = 5
 
 // Rules lists the rules in the order of the documentation.
-func Rules() []model.Rule[Assessment] { return []model.Rule[Assessment]{changed, advised, unserved} }
+func Rules() []model.Rule[Assessment] {
+	return []model.Rule[Assessment]{controllerChangedRule, controllerAdvisoryRule, apiVersionRemovedRule}
+}
 
 // Result holds the findings, and the evidence that is missing.
 func (a Assessment) Result() model.Result { return model.Run(Rules(), a) }
@@ -26,8 +27,8 @@ func (u upgrade) finding(message, fix string) model.Finding {
 	return f
 }
 
-// describe is "2 pools with 7 machines (shop/control-plane, shop/md-0)".
-func describe(pools []*pool) string {
+// describePools returns a text such as "2 pools with 7 machines (shop/control-plane, shop/md-0)".
+func describePools(pools []*pool) string {
 	machines, atLeast := 0, ""
 	var names []string
 	for _, p := range pools {
@@ -42,12 +43,12 @@ func describe(pools []*pool) string {
 	if machines == 0 {
 		size = ""
 	}
-	return plural.Count(len(pools), "pool") + size + " (" + lists.Few(names, namedPools) + ")"
+	return plural.Count(len(pools), "pool") + size + " (" + lists.Few(names, maxNamedPools) + ")"
 }
 
 // example upgrades the kubeadm control plane provider.
 func example(from, to string) model.Example {
-	plane := model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta1", "KubeadmControlPlane", "prod", `spec:
+	controlPlane := model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta1", "KubeadmControlPlane", "prod", `spec:
   replicas: 3
   version: v1.32.1
   machineTemplate:
@@ -58,7 +59,7 @@ func example(from, to string) model.Example {
 `)
 	side := func(version string) string {
 		operator := model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "ControlPlaneProvider", "kubeadm", "spec:\n  version: "+version+"\n")
-		return strings.Join([]string{operator, plane}, "---\n")
+		return strings.Join([]string{operator, controlPlane}, "---\n")
 	}
 	return model.Example{Args: "check -f new.yaml --base base.yaml", Files: "-- new.yaml --\n" + side(to) + "-- base.yaml --\n" + side(from)}
 }

@@ -144,7 +144,7 @@ func TestDigestIsOfWhatIsWritten(t *testing.T) {
 	cluster.Placeholders = []model.Placeholder{{Name: "A", Text: "${A}", Field: field, Use: model.Open}}
 	digest := func(stored []*model.Object, ciphertext string) string {
 		m := matcher(stored[:1], nil)
-		m.Written = func(model.Reference) Written {
+		m.WrittenManifest = func(model.Reference) Written {
 			return Written{Object: cluster, Tokens: map[string]string{field: ciphertext}}
 		}
 		return m.PoolSubject(workers).Entry().Digest
@@ -257,7 +257,7 @@ func TestApplicationSetCoversItsApplications(t *testing.T) {
 		}
 		m := matcher(desired, nil, set)
 		m.Change.UnitDigest = func(string) string { return digest }
-		m.Generator = func(unit string) string { return map[string]string{"Application/argocd/c1": set.Subject}[unit] }
+		m.GeneratingSet = func(unit string) string { return map[string]string{"Application/argocd/c1": set.Subject}[unit] }
 		return approved(m)
 	}
 	assert.True(t, covers("Application/argocd/c1", "inputs"))

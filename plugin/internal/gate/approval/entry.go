@@ -41,11 +41,11 @@ type Action string
 const (
 	Replace Action = "replace"
 	Delete  Action = "delete"
-	// Apply allows whatever a unit does that could not be rendered.
+	// Apply allows whatever a unit (such as a HelmRelease) that could not be rendered does.
 	Apply Action = "apply"
 )
 
-// Entry is the approval of one pool or unit.
+// Entry is the approval of one pool or unit, as it is stored in the repository.
 type Entry struct {
 	// Subject is "Kind/namespace/name", or "Kind/namespace/cluster/pool" in a topology.
 	Subject string `yaml:"subject"`
@@ -56,18 +56,19 @@ type Entry struct {
 	Reason    string    `yaml:"reason"`
 	NotBefore time.Time `yaml:"notBefore,omitempty"`
 	Until     time.Time `yaml:"until,omitempty"`
-	// Generation counts the approvals of the subject. An entry is new if its generation is
-	// higher than that of the base. It is 0 in most entries of earlier releases.
+	// Generation counts the approvals of the subject. An entry is new if its generation is higher than
+	// that in the base revision. It is 0 in most entries that earlier releases wrote.
 	Generation int `yaml:"generation,omitempty"`
 	// Digest covers the subject, the action and all sources.
 	Digest string `yaml:"digest"`
-	// Sources let a hook match that sees only some of the manifests.
+	// Sources have a digest for each manifest, so that a preflight (the gate inside Flux or Argo CD)
+	// can match although it sees only some of them.
 	Sources []Source `yaml:"sources,omitempty"`
 
 	Position model.Position `yaml:"-"`
 }
 
-// Source is the part of one manifest that decides about a pool's machines.
+// Source has the digests of the part of one manifest that determines a pool's machines.
 type Source struct {
 	// Object is "Kind/namespace/name".
 	Object string `yaml:"object"`
@@ -81,8 +82,7 @@ type Reference struct {
 	Field string `yaml:"field"`
 	// Digest covers the text with variable names, or ciphertext, in place of such values.
 	Digest string `yaml:"digest"`
-	// Template covers the text before variable substitution. It is empty where a hook
-	// cannot see that text.
+	// Template covers the text before variable substitution. It is empty where a preflight cannot see that text.
 	Template string `yaml:"template,omitempty"`
 }
 
@@ -110,8 +110,8 @@ func (e Entry) Validate() error {
 	return nil
 }
 
-// allows reports whether the action of an entry covers another one. An approval to delete a pool
-// that stays in the repository covers its rollout, which is all that the hook of its new unit sees.
+// allows reports whether the entry's action covers the given one. An approval to delete a pool that
+// stays in the repository also covers its rollout, which is all that the preflight of its new unit sees.
 func (e Entry) allows(action Action) bool {
 	if e.Action == Delete && action == Replace {
 		return len(e.Sources) > 0

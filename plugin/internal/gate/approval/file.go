@@ -19,9 +19,8 @@ var (
 // IsFileName reports whether a file is named as approve names its files.
 func IsFileName(name string) bool { return fileName.MatchString(filepath.Base(name)) }
 
-// CheckFile reports why the approvals in a file cannot be read. The readers of manifests
-// skip what does not look like one, and the gate would then ask for an approval that the
-// user can see is there.
+// CheckFile reports why the approvals in a file cannot be read. Manifest parsers silently skip a
+// damaged file, and the gate would then ask for an approval that the user can see is there.
 func CheckFile(name string, text []byte, parse manifest.Parser) error {
 	fail := func(offset int, problem, remedy string) error {
 		line := 1 + bytes.Count(text[:offset], []byte("\n"))

@@ -6,12 +6,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Ledger holds the approvals of a revision, and those that its base already had.
+// Ledger has the approvals of a change, and those that its base revision already had, by subject.
 type Ledger struct {
 	current, base map[string][]Entry
 
-	// History returns the manifests from which the base's history removed an entry. It is
-	// called at most once, when a subject has no entry in the base. It may be nil.
+	// History returns the manifests from which a commit before the base removed an entry. It is called
+	// at most once, when a subject has no entry in the base. It may be nil.
 	History func() []*model.Object
 	// removed are the entries of History, nil until they are needed.
 	removed map[string][]Entry
@@ -22,27 +22,27 @@ func NewLedger() *Ledger {
 	return &Ledger{current: map[string][]Entry{}, base: map[string][]Entry{}}
 }
 
-// Add takes in the approvals among the objects.
+// Add records the approvals among the objects.
 func (l *Ledger) Add(objects []*model.Object) error {
 	for _, o := range objects {
-		if err := index(l.current, o); err != nil {
+		if err := indexEntries(l.current, o); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// AddBase takes in the approvals of the base. Live objects are left out: an approval may
-// reach the cluster before the change that it is for.
+// AddBase records the approvals of the base. Live objects are left out, because an approval may reach
+// the cluster before the change that it is for.
 func (l *Ledger) AddBase(objects []*model.Object) {
 	for _, o := range objects {
 		if o.Rendered() {
-			_ = index(l.base, o) // a change that repairs a manifest must be able to pass
+			_ = indexEntries(l.base, o) // a change that repairs a manifest must be able to pass
 		}
 	}
 }
 
-func index(into map[string][]Entry, o *model.Object) error {
+func indexEntries(into map[string][]Entry, o *model.Object) error {
 	if !IsManifest(o) {
 		return nil
 	}
@@ -70,12 +70,12 @@ func (l *Ledger) Files() []string {
 	return slices.Compact(files)
 }
 
-// Spent reports whether an entry was given for an earlier change: the base has it, or has
-// had it or a later one. A digest alone cannot tell. A pool may be deleted twice or roll for
-// a new secret, and `git revert` brings back an old state together with its entry.
+// IsUsedUp reports whether an entry was given for an earlier change: the base has, or once had, this
+// entry or a later one. The digest alone cannot tell, because a pool may be deleted twice or roll for a
+// new secret, and `git revert` brings back an old state together with its entry.
 func (l *Ledger) Spent(e Entry) bool {
 	if e.Generation > 0 {
-		return e.Generation <= lastGeneration(l.used(e), e)
+		return e.Generation <= lastGeneration(l.usedEntries(e), e)
 	}
 	// Earlier releases did not number their entries, so these cannot be put in order.
 	return slices.ContainsFunc(l.base[e.Subject], func(old Entry) bool {
@@ -83,21 +83,22 @@ func (l *Ledger) Spent(e Entry) bool {
 	})
 }
 
-// Renew numbers an entry after those that were used for its subject, and those that it replaces.
+// Renew gives e a generation higher than those of the used entries for its subject, and of the entries
+// that it replaces.
 func (l *Ledger) Renew(e Entry, replaced []Entry) Entry {
-	e.Generation = 1 + lastGeneration(slices.Concat(l.used(e), replaced), e)
+	e.Generation = 1 + lastGeneration(slices.Concat(l.usedEntries(e), replaced), e)
 	return e
 }
 
-// used lists the entries of the base for the subject of e, or else those that it once had.
-func (l *Ledger) used(e Entry) []Entry {
+// usedEntries lists the entries of the base for the subject of e, or else those that it once had.
+func (l *Ledger) usedEntries(e Entry) []Entry {
 	if l.History == nil || slices.ContainsFunc(l.base[e.Subject], e.Overlaps) {
 		return l.base[e.Subject]
 	}
 	if l.removed == nil {
 		l.removed = map[string][]Entry{}
 		for _, o := range l.History() {
-			_ = index(l.removed, o) // a damaged manifest approved nothing
+			_ = indexEntries(l.removed, o) // a damaged manifest approved nothing
 		}
 	}
 	return l.removed[e.Subject]

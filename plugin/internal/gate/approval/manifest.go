@@ -32,8 +32,7 @@ func IsManifest(o *model.Object) bool {
 	return labelled && o.GroupKind() == Kind
 }
 
-// Decode reads the entries of a manifest. Unknown fields are errors: a misspelt "until"
-// would approve for ever.
+// Decode reads the entries of a manifest. Unknown fields are errors: a misspelt "until" would approve for ever.
 func Decode(o *model.Object) ([]Entry, error) {
 	data := o.Get("data", dataKey)
 	at := o.At(data)
@@ -65,8 +64,8 @@ func Decode(o *model.Object) ([]Entry, error) {
 
 var notInName = regexp.MustCompile(`[^a-z0-9]+`)
 
-// ManifestName names the ConfigMap, and the file, for one Cluster or unit. The hash keeps
-// apart what the readable part cannot.
+// ManifestName names the ConfigMap, and the file, for one Cluster or unit. A hash makes the name
+// unique, since the readable part is normalized and truncated.
 func ManifestName(target, namespace, owner string) string {
 	readable := notInName.ReplaceAllString(strings.ToLower("approval-"+namespace+"-"+owner), "-")
 	return strings.TrimRight(readable[:min(len(readable), 54)], "-") + "-" + hash(target, namespace, owner)[:8]
@@ -87,9 +86,8 @@ data:
 `, name, namespace, Label, formatVersion, dataKey)
 }
 
-// inert escapes, inside double quotes, what Helm or Flux would expand when they deliver
-// the manifest.
-var inert = strings.NewReplacer("{", `\x7b`, "$", `\x24`)
+// escapeExpansion escapes, inside double quotes, what Helm or Flux would expand when they deliver the manifest.
+var escapeExpansion = strings.NewReplacer("{", `\x7b`, "$", `\x24`)
 
 // Encode replaces the entries of a manifest and keeps its metadata and comments.
 func Encode(manifest []byte, entries []Entry) ([]byte, error) {
@@ -106,8 +104,8 @@ func Encode(manifest []byte, entries []Entry) ([]byte, error) {
 		return nil, err
 	}
 	for _, root := range document.Content {
-		if value := child(child(root, "data"), dataKey); value != nil {
-			value.Value, value.Style = inert.Replace(string(text)), yaml.LiteralStyle
+		if value := mappingValue(mappingValue(root, "data"), dataKey); value != nil {
+			value.Value, value.Style = escapeExpansion.Replace(string(text)), yaml.LiteralStyle
 			return marshal(&document)
 		}
 	}
@@ -123,7 +121,7 @@ func quoteExpandable(n *yaml.Node) {
 	}
 }
 
-func child(n *yaml.Node, key string) *yaml.Node {
+func mappingValue(n *yaml.Node, key string) *yaml.Node {
 	for i := 0; n != nil && i+1 < len(n.Content); i += 2 {
 		if n.Content[i].Value == key {
 			return n.Content[i+1]

@@ -9,69 +9,70 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Matcher answers the gate's questions about the change of one target.
+// Matcher looks up the approvals for the change of one target (management cluster). A unit is a chart,
+// Kustomization or the like; one that cannot be rendered is approved as a whole.
 type Matcher struct {
 	Ledger *Ledger
 	Change *gate.Input
 	// Mask replaces values that came from Secrets by the names of their variables.
 	Mask func(string) string
-	// Written finds the manifest of an object of Change.New. It may be nil.
-	Written func(model.Reference) Written
+	// WrittenManifest returns an object of Change.New as its manifest has it. It may be nil.
+	WrittenManifest func(model.Reference) Written
 	// MayDelete reports whether a pool that rolls may be deleted as well. It may be nil.
 	MayDelete func(rollout.Rollout) bool
-	// Generator gives the ApplicationSet whose approval covers an Application, or "". Both
-	// are named as "Kind/namespace/name". It may be nil.
-	Generator func(unit string) string
-	// Supplements gives those of a unit in a target. It may be nil.
+	// GeneratingSet returns the ApplicationSet whose approval covers an Application, or "". Both are
+	// named as "Kind/namespace/name". It may be nil.
+	GeneratingSet func(unit string) string
+	// Supplements returns the extra inputs of a unit that its digest omits. It may be nil.
 	Supplements func(target, unit string) []Supplement
-	// ChartDigests gives further digests under which the approval of its unit covers a pool. It may be nil.
+	// ChartDigests returns further digests under which a unit's approval covers the pool. It may be nil.
 	ChartDigests func(pool model.Reference) []string
 	Now          time.Time
-	// Live is true when the base is a cluster. References may be resolved then, and the
-	// cluster does not know what the repository calls it.
+	// Live is true when the base is a cluster. Secret references may be resolved there, and the
+	// target's name in the repository is unknown.
 	Live bool
 	// EnforceWindows refuses an approval whose window has not opened.
 	EnforceWindows bool
 }
 
-// Written is an object before schema defaults and ignore rules. Those depend on the CRDs
-// and the base at hand, which differ between CI and a hook.
+// Written is an object before schema defaults and ignore rules are applied. Those depend on the
+// available CRDs and base, which differ between CI and a preflight (the gate inside Flux or Argo CD).
 type Written struct {
 	// Object is nil when the snapshot has the object as it is written.
 	Object *model.Object
 	// Tokens identify, by field, the ciphertext or source of variables without a value.
 	Tokens map[string]string
-	// Hidden stands for the branches of the object's template that hidden inputs may select.
-	Hidden []Supplement
+	// HiddenInputs identify the branches of the object's template that unreadable values may select.
+	HiddenInputs []Supplement
 }
 
-// Pool implements gate.Approver.
+// Pool implements gate.Approver. It looks for an approval of the pool, and then of a unit that delivers it.
 func (m *Matcher) Pool(r rollout.Rollout) gate.Approval {
 	if len(m.Ledger.current) == 0 {
 		return gate.Approval{}
 	}
 	subject := m.PoolSubject(r)
-	own, matched := m.match(subject)
-	// The approval of a unit says nothing about the controllers.
+	poolApproval, matched := m.match(subject)
+	// The approval of a unit does not cover a controller upgrade.
 	if matched || r.Upgrade != "" {
-		return own
+		return poolApproval
 	}
 	for _, unit := range m.deliveringUnits(r, subject) {
-		if answer, matched := m.matchRendered(unit, r); matched && !m.changedOutside(unit, r, subject) {
+		if answer, matched := m.matchCoveringUnit(unit, r); matched && !m.causedOutsideUnit(unit, r, subject) {
 			return answer
 		}
 	}
-	return own
+	return poolApproval
 }
 
-// matchRendered looks up the approval of a unit that was recorded where it did not render.
-func (m *Matcher) matchRendered(unit string, r rollout.Rollout) (answer gate.Approval, matched bool) {
+// matchCoveringUnit looks for an approval of the pool's unit, recorded where that unit could not be rendered.
+func (m *Matcher) matchCoveringUnit(unit string, r rollout.Rollout) (answer gate.Approval, matched bool) {
 	if m.Change.UnitDigest == nil {
 		return answer, false
 	}
 	candidates := []string{unit}
-	if m.Generator != nil {
-		candidates = append(candidates, m.Generator(unit))
+	if m.GeneratingSet != nil {
+		candidates = append(candidates, m.GeneratingSet(unit))
 	}
 
 	for _, id := range candidates {
@@ -80,12 +81,12 @@ func (m *Matcher) matchRendered(unit string, r rollout.Rollout) (answer gate.App
 		}
 		digests := []string{m.Change.UnitDigest(id)}
 		if m.ChartDigests != nil {
-			digests = append(digests, m.ChartDigests(definition(r))...)
+			digests = append(digests, m.ChartDigests(definitionOf(r))...)
 		}
 
 		for _, digest := range digests {
-			covering := Subject{ID: id, Target: m.Change.Target, Action: Apply, inputs: digest, excerpts: noExcerpts}
-			if answer, matched = m.match(m.supplemented(covering)); matched {
+			covering := Subject{ID: id, Target: m.Change.Target, Action: Apply, inputsDigest: digest, excerpts: noExcerpts}
+			if answer, matched = m.match(m.withSupplements(covering)); matched {
 				return answer, true
 			}
 		}
@@ -99,10 +100,10 @@ func (m *Matcher) Unit(u gate.Unit) gate.Approval {
 	return answer
 }
 
-// match finds the entry that approves a subject, else explains the closest one. Matched
-// tells whether any entry is about this state, whatever its window.
+// match finds the entry that approves a subject, or else says why the last one does not. The result
+// matched is true if any entry is for this state of the subject, whatever its time window.
 func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
-	if s.Action == Apply && s.inputs == "" {
+	if s.Action == Apply && s.inputsDigest == "" {
 		return answer, false
 	}
 	if m.Live {
@@ -114,7 +115,7 @@ func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 			mismatch = s.Mismatch(e, m.Live)
 		}
 		if mismatch == "" {
-			answer, matched = m.window(e), true
+			answer, matched = m.checkWindow(e), true
 		} else if !matched {
 			answer = gate.Approval{Problem: mismatch}
 		}
@@ -125,8 +126,8 @@ func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 	return answer, matched
 }
 
-// Valid finds an entry that approves a subject now or later.
-func (m *Matcher) Valid(s Subject) (Entry, bool) {
+// ValidEntry finds an entry that approves a subject now or later.
+func (m *Matcher) ValidEntry(s Subject) (Entry, bool) {
 	if m.Live {
 		s.Target = ""
 	}
@@ -138,7 +139,7 @@ func (m *Matcher) Valid(s Subject) (Entry, bool) {
 	return Entry{}, false
 }
 
-func (m *Matcher) window(e Entry) gate.Approval {
+func (m *Matcher) checkWindow(e Entry) gate.Approval {
 	switch {
 	case e.Expired(m.Now):
 		return gate.Approval{Problem: "the approval expired at " + e.Until.UTC().Format(time.RFC3339)}
@@ -154,12 +155,12 @@ func (m *Matcher) window(e Entry) gate.Approval {
 func (m *Matcher) deliveringUnits(r rollout.Rollout, s Subject) []string {
 	var units []string
 	for _, side := range []*model.Snapshot{m.Change.New, m.Change.Base} {
-		if o := get(side, definition(r)); o != nil {
+		if o := getObject(side, definitionOf(r)); o != nil {
 			units = append(units, o.Origin.Unit)
 		}
 	}
 	for _, o := range m.Change.Removed {
-		if o.Reference() == definition(r) {
+		if o.Reference() == definitionOf(r) {
 			units = append(units, o.Origin.Unit)
 		}
 	}
@@ -170,11 +171,11 @@ func (m *Matcher) deliveringUnits(r rollout.Rollout, s Subject) []string {
 	return slices.Compact(units)
 }
 
-// changedOutside reports whether a manifest of another unit has a part in a rollout. The
-// approval of a chart does not cover an edit of the ClusterClass that its Clusters use.
-func (m *Matcher) changedOutside(unit string, r rollout.Rollout, s Subject) bool {
+// causedOutsideUnit reports whether a manifest of another unit contributes to a rollout. For example,
+// the approval of a chart does not cover an edit of the ClusterClass that its Clusters use.
+func (m *Matcher) causedOutsideUnit(unit string, r rollout.Rollout, s Subject) bool {
 	return slices.ContainsFunc(s.excerpts(), func(e *excerpt) bool {
-		old := get(m.Change.Base, e.object.Reference())
+		old := getObject(m.Change.Base, e.object.Reference())
 		if e.object.Origin.Unit == unit || old == e.object {
 			return false
 		}

@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 )
 
-// Subject is a pool or a unit in the state that a change asks for.
+// Subject is what an approval is for: a pool, or a unit (such as a HelmRelease) that could not be
+// rendered, in the state that a change asks for.
 type Subject struct {
 	ID, Target string
 	Action     Action
@@ -20,17 +21,17 @@ type Subject struct {
 
 	// names are what a user may call the subject.
 	names []string
-	// inputs is the digest of a unit's inputs.
-	inputs string
-	// supplements are those of a unit.
-	supplements []Supplement
+	// inputsDigest and supplements are set for a unit.
+	inputsDigest string
+	supplements  []Supplement
 	// upgrade is the controller upgrade that rolls a pool, if there is one.
-	upgrade  string
+	upgrade string
+	// excerpts returns the parts of the manifests that determine a pool's machines.
 	excerpts func() []*excerpt
 }
 
-// poolID is the same with and without a cluster: generated names are no part of it, and
-// neither is the kind of a topology's control plane, which only the class knows.
+// poolID returns an ID that is the same with and without access to the cluster. So it omits generated
+// names, and the kind of a topology's control plane, which only the class knows.
 func poolID(r rollout.Rollout) string {
 	switch {
 	case !inTopology(r):
@@ -43,7 +44,7 @@ func poolID(r rollout.Rollout) string {
 
 // PoolSubject describes the pool of a verdict. Digests are computed when first needed.
 func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
-	state := &state{desired: m.Change.New, base: m.Change.Base, mask: m.Mask, written: m.Written}
+	manifests := &stateCollector{desired: m.Change.New, base: m.Change.Base, mask: m.Mask, written: m.WrittenManifest}
 	short := cmp.Or(r.Pool, r.Name)
 	if r.Label() == "control plane" {
 		short = "control-plane"
@@ -52,64 +53,67 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 		ID: poolID(r), Target: m.Change.Target, Action: Replace, Namespace: r.Namespace, Owner: cmp.Or(r.Cluster, r.Name),
 		names:    []string{short, r.Name, r.Cluster, r.Cluster + "/" + short, r.Kind + "/" + cmp.Or(r.Pool, r.Name)},
 		upgrade:  r.Upgrade,
-		excerpts: sync.OnceValue(func() []*excerpt { return state.collect(r) }),
+		excerpts: sync.OnceValue(func() []*excerpt { return manifests.collect(r) }),
 	}
 	if r.How == rollout.Deleted || m.MayDelete != nil && m.MayDelete(r) {
 		s.Action = Delete
 	}
-	if state.removed(r) {
-		s.Action, s.excerpts = Delete, noExcerpts
+	if manifests.isRemoved(r) {
+		s.Action = Delete
+		s.excerpts = noExcerpts
 	}
 	return s
 }
 
-// Supplement is an input of a unit that the digest of its approval leaves out.
+// Supplement is an input that an entry lists among its sources, but that its main digest omits, so that
+// the entries of earlier releases stay valid.
 type Supplement struct {
 	Name, Digest string
-	// Former, if set, is a digest of these inputs and more, which entries of earlier releases hold.
-	Former string
-	// Changed is true if the base revision has another one. Only then must an entry hold it,
-	// so entries of earlier releases and from hooks count wherever their digest covers the change.
+	// LegacyDigest, if set, is the digest that earlier releases recorded for this input. It also matches.
+	LegacyDigest string
+	// Changed is true if the base revision has another value. Only then must an entry include the
+	// supplement, so entries from earlier releases and from preflights count wherever their digest
+	// covers the change.
 	Changed bool
-	// Shown is true if the digest covers what can be seen of the change, which is all that an
-	// entry of an earlier release can hold.
-	Shown bool
-	// IfHeld is true for an input that released entries lack, and that must not invalidate them.
-	IfHeld bool
+	// VisiblePartInDigest is true if the main digest covers all of the change that can be seen. An
+	// entry of an earlier release then needs nothing more.
+	VisiblePartInDigest bool
+	// OnlyIfRecorded is true if the input is compared only with entries that list it.
+	OnlyIfRecorded bool
 }
 
-func (s Supplement) requiredOf(e Entry) bool {
-	if s.IfHeld {
+func (s Supplement) isRequiredIn(e Entry) bool {
+	if s.OnlyIfRecorded {
 		return slices.ContainsFunc(e.Sources, func(source Source) bool { return source.Object == s.Name })
 	}
-	if s.Shown && e.Generation == 0 {
+	if s.VisiblePartInDigest && e.Generation == 0 {
 		return false
 	}
 	return s.Changed
 }
 
-// allSupplements adds those of a pool's manifests to those of a unit.
+// allSupplements returns the supplements of the unit and of the pool's manifests.
 func (s Subject) allSupplements() []Supplement {
 	all := slices.Clip(s.supplements)
 	for _, e := range s.excerpts() {
-		all = append(all, e.hidden...)
+		all = append(all, e.hiddenInputs...)
 	}
 	return all
 }
 
-func (s Supplement) heldBy(e Entry) bool {
-	if s.Former != "" && e.holds(Source{Object: s.Name, Digest: hash(s.Former)}) {
+func (s Supplement) isRecordedIn(e Entry) bool {
+	if s.LegacyDigest != "" && e.hasSource(Source{Object: s.Name, Digest: hash(s.LegacyDigest)}) {
 		return true
 	}
-	return e.holds(s.source())
+	return e.hasSource(s.source())
 }
 
 func (s Supplement) source() Source { return Source{Object: s.Name, Digest: hash(s.Digest)} }
 
 // UnitSubject describes a unit that could not be rendered, with its supplements.
-func (m *Matcher) UnitSubject(u gate.Unit) Subject { return m.supplemented(UnitSubject(u)) }
+func (m *Matcher) UnitSubject(u gate.Unit) Subject { return m.withSupplements(UnitSubject(u)) }
 
-func (m *Matcher) supplemented(s Subject) Subject {
+func (m *Matcher) withSupplements(s Subject) Subject {
 	if m.Supplements != nil {
 		s.supplements = m.Supplements(s.Target, s.ID)
 	}
@@ -120,7 +124,7 @@ func (m *Matcher) supplemented(s Subject) Subject {
 func UnitSubject(u gate.Unit) Subject {
 	return Subject{
 		ID: u.Kind + "/" + u.Namespace + "/" + u.Name, Target: u.Target, Action: Apply, Namespace: u.Namespace, Owner: u.Name,
-		names: []string{u.Name, u.Kind + "/" + u.Name}, inputs: u.Digest, excerpts: noExcerpts,
+		names: []string{u.Name, u.Kind + "/" + u.Name}, inputsDigest: u.Digest, excerpts: noExcerpts,
 	}
 }
 
@@ -128,21 +132,22 @@ func noExcerpts() []*excerpt { return nil }
 
 // Named reports whether a name or a glob selects the subject.
 func (s Subject) Named(pattern string) bool {
-	is := func(name string) bool {
+	matches := func(name string) bool {
 		matched, _ := path.Match(pattern, name) // a malformed glob can still be a name
 		return name != "" && (matched || name == pattern)
 	}
-	return is(s.ID) || slices.ContainsFunc(s.names, func(name string) bool { return is(name) || is(s.Namespace+"/"+name) })
+	return matches(s.ID) || slices.ContainsFunc(s.names, func(name string) bool { return matches(name) || matches(s.Namespace+"/"+name) })
 }
 
-// Entry is an approval of the subject, without reason and window. Supplements are among its
-// sources but not in its digest, which must stay as it was released.
+// Entry returns an approval of the subject, without reason and window. Supplements are among its
+// sources but not in its digest, which must stay compatible with stored approvals.
 func (s Subject) Entry() Entry {
 	e := Entry{Subject: s.ID, Target: s.Target, Action: s.Action}
-	parts := []string{s.ID, string(s.Action), s.inputs}
+	parts := []string{s.ID, string(s.Action), s.inputsDigest}
 	for _, excerpt := range s.excerpts() {
 		source := excerpt.source()
-		if e.Sources = append(e.Sources, source); excerpt.supplement {
+		e.Sources = append(e.Sources, source)
+		if excerpt.outsideDigest {
 			continue
 		}
 		parts = append(parts, source.Object, source.Digest)
@@ -151,7 +156,8 @@ func (s Subject) Entry() Entry {
 		}
 	}
 	if s.upgrade != "" {
-		e.Sources, parts = append(e.Sources, s.upgradeSource()), append(parts, s.upgrade)
+		e.Sources = append(e.Sources, s.upgradeSource())
+		parts = append(parts, s.upgrade)
 	}
 	for _, supplement := range s.allSupplements() {
 		e.Sources = append(e.Sources, supplement.source())
@@ -170,18 +176,19 @@ func (s Subject) coversUpgrade(e Entry, resolved bool) bool {
 	case s.upgrade == "":
 		return true
 	case e.Generation == 0 && !resolved:
-		// Earlier releases recorded no upgrade, but the base shows that the entry came with it.
+		// Earlier releases recorded no upgrade, but the base revision shows that the entry came with this change.
 		return true
 	}
-	return e.holds(s.upgradeSource())
+	return e.hasSource(s.upgradeSource())
 }
 
-func (e Entry) holds(want Source) bool {
+func (e Entry) hasSource(want Source) bool {
 	return slices.ContainsFunc(e.Sources, func(source Source) bool { return source.Object == want.Object && source.Digest == want.Digest })
 }
 
-// Mismatch says why an entry is not about this state of the subject, "" when it is.
-// Every manifest that is visible here must be as approved; the entry may know of more.
+// Mismatch says why an entry is not for this state of the subject, or returns "". Every manifest that
+// is visible here must be as approved; the entry may list more. If resolved is true, secret references
+// may have been replaced by their values.
 func (s Subject) Mismatch(e Entry, resolved bool) string {
 	sameDigest := e.Digest == s.Entry().Digest
 	switch {
@@ -193,16 +200,20 @@ func (s Subject) Mismatch(e Entry, resolved bool) string {
 	case len(e.Sources) == 0 || len(s.excerpts()) == 0:
 		return "it changed after the approval"
 	}
+
 	for _, supplement := range s.allSupplements() {
-		if supplement.requiredOf(e) && !supplement.heldBy(e) {
+		if supplement.isRequiredIn(e) && !supplement.isRecordedIn(e) {
 			return "the approval does not include this change of " + supplement.Name
 		}
 	}
+
 	for _, excerpt := range s.excerpts() {
 		i := slices.IndexFunc(e.Sources, func(source Source) bool { return source.Object == excerpt.id() })
 		switch {
-		case sameDigest && !excerpt.supplement:
-		case i < 0 && excerpt.supplement && (sameDigest || len(s.excerpts()) > 1): // the entry is a digest alone, or from an earlier release
+		case sameDigest && !excerpt.outsideDigest:
+			// The main digest covers this manifest.
+		case i < 0 && excerpt.outsideDigest && (sameDigest || len(s.excerpts()) > 1):
+			// The entry has only a digest, or is from an earlier release.
 		case i < 0:
 			return "the approval does not include " + excerpt.id()
 		case !excerpt.matches(e.Sources[i], resolved):

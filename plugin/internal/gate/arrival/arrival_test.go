@@ -30,42 +30,42 @@ func TestFieldStates(t *testing.T) {
 		old, new, live string
 		// applied is what the delivery tool owns of the live spec.
 		applied string
-		want    state
+		want    fieldState
 	}{
-		"the old value":                   {"a: 1", "a: 2", "a: 1", "f:a: {}", pending},
-		"the new value":                   {"a: 1", "a: 2", "a: 2, b: default", "f:a: {}", arrived},
-		"a third value":                   {"a: 1", "a: 2", "a: 3", "f:a: {}", neither},
-		"a version that a webhook spells": {"a: 1.31.1", "a: 1.31.2", "a: v1.31.1", "f:a: {}", pending},
-		"a duration that Go spells":       {"a: 10m", "a: 20m", "a: 10m0s", "f:a: {}", pending},
-		"a quantity":                      {"a: 2048Mi", "a: 4096Mi", "a: 4Gi", "f:a: {}", arrived},
-		"versions that look like numbers": {`a: "1.3"`, `a: "1.30"`, `a: "1.3"`, "f:a: {}", pending},
-		"an added field is absent":        {"b: 1", "b: 1, a: 0", "b: 1", "f:b: {}", pending},
-		"it has its default":              {"b: 1", "b: 1, a: 2", "b: 1, a: 7", "f:b: {}", pending},
-		"it has a later value":            {"b: 1", "b: 1, a: 2", "b: 1, a: 7", "f:a: {}", neither},
-		"a removed field is still there":  {"b: 1, a: 2", "b: 1", "b: 1, a: 2", "f:a: {}", pending},
-		"it has an earlier value":         {"b: 1, a: 2", "b: 1", "b: 1, a: 7", "f:a: {}", neither},
-		"it has its default again":        {"b: 1, a: 2", "b: 1", "b: 1, a: 7", "f:b: {}", arrived},
+		"the old value":                   {"a: 1", "a: 2", "a: 1", "f:a: {}", hasOldValue},
+		"the new value":                   {"a: 1", "a: 2", "a: 2, b: default", "f:a: {}", hasNewValue},
+		"a third value":                   {"a: 1", "a: 2", "a: 3", "f:a: {}", hasOtherValue},
+		"a version that a webhook spells": {"a: 1.31.1", "a: 1.31.2", "a: v1.31.1", "f:a: {}", hasOldValue},
+		"a duration that Go spells":       {"a: 10m", "a: 20m", "a: 10m0s", "f:a: {}", hasOldValue},
+		"a quantity":                      {"a: 2048Mi", "a: 4096Mi", "a: 4Gi", "f:a: {}", hasNewValue},
+		"versions that look like numbers": {`a: "1.3"`, `a: "1.30"`, `a: "1.3"`, "f:a: {}", hasOldValue},
+		"an added field is absent":        {"b: 1", "b: 1, a: 0", "b: 1", "f:b: {}", hasOldValue},
+		"it has its default":              {"b: 1", "b: 1, a: 2", "b: 1, a: 7", "f:b: {}", hasOldValue},
+		"it has a later value":            {"b: 1", "b: 1, a: 2", "b: 1, a: 7", "f:a: {}", hasOtherValue},
+		"a removed field is still there":  {"b: 1, a: 2", "b: 1", "b: 1, a: 2", "f:a: {}", hasOldValue},
+		"it has an earlier value":         {"b: 1, a: 2", "b: 1", "b: 1, a: 7", "f:a: {}", hasOtherValue},
+		"it has its default again":        {"b: 1, a: 2", "b: 1", "b: 1, a: 7", "f:b: {}", hasNewValue},
 		"either, in an atomic list":       {"v: [{name: a, b: 2}]", "v: [{name: a}]", "v: [{name: a, b: 7}]", "f:v: {}", maybeDefault},
-		"it is gone":                      {"b: 1, a: 2", "b: 1", "b: 1", "f:b: {}", arrived},
-		"it was equal to its default":     {"b: 1, a: 2", "b: 1", "b: 1, a: 2", "f:b: {}", arrived},
+		"it is gone":                      {"b: 1, a: 2", "b: 1", "b: 1", "f:b: {}", hasNewValue},
+		"it was equal to its default":     {"b: 1, a: 2", "b: 1", "b: 1, a: 2", "f:b: {}", hasNewValue},
 		"a variable has its default": {
 			"v: [{name: a, value: 1}]", "v: [{name: a, value: 1}, {name: b, value: 2}]", "v: [{name: b, value: 7}, {name: a, value: 1}]",
-			`f:v: {'k:{"name":"a"}': {f:value: {}}}`, pending,
+			`f:v: {'k:{"name":"a"}': {f:value: {}}}`, hasOldValue,
 		},
-		"the same in an atomic list":    {"v: [{name: a}]", "v: [{name: a}, {name: b, value: 2}]", "v: [{name: a}, {name: b, value: 7}]", "f:v: {}", pending},
-		"an entry beside a default":     {"v: [{name: a, value: 1}]", "v: [{name: a, value: 2}]", "v: [{name: b}, {name: a, value: 2}]", "f:v: {}", arrived},
-		"a removed entry":               {"v: [{name: a}, {name: b}]", "v: [{name: a}]", "v: [{name: a}, {name: b}]", "f:v: {}", pending},
-		"entries in another order":      {"v: [{name: a}, {name: b}]", "v: [{name: b}, {name: a}]", "v: [{name: a}, {name: b}]", "f:v: {}", pending},
-		"a shorter list":                {"v: [a, b]", "v: [a]", "v: [a, b]", "f:v: {}", pending},
-		"a list that a controller grew": {"v: [a]", "v: [b]", "v: [a, own]", "f:v: {}", pending},
-		"an entry that loses a field":   {"v: [{a: 1, b: 2}]", "v: [{a: 1}]", "v: [{a: 1, b: 2}]", "f:v: {}", pending},
+		"the same in an atomic list":    {"v: [{name: a}]", "v: [{name: a}, {name: b, value: 2}]", "v: [{name: a}, {name: b, value: 7}]", "f:v: {}", hasOldValue},
+		"an entry beside a default":     {"v: [{name: a, value: 1}]", "v: [{name: a, value: 2}]", "v: [{name: b}, {name: a, value: 2}]", "f:v: {}", hasNewValue},
+		"a removed entry":               {"v: [{name: a}, {name: b}]", "v: [{name: a}]", "v: [{name: a}, {name: b}]", "f:v: {}", hasOldValue},
+		"entries in another order":      {"v: [{name: a}, {name: b}]", "v: [{name: b}, {name: a}]", "v: [{name: a}, {name: b}]", "f:v: {}", hasOldValue},
+		"a shorter list":                {"v: [a, b]", "v: [a]", "v: [a, b]", "f:v: {}", hasOldValue},
+		"a list that a controller grew": {"v: [a]", "v: [b]", "v: [a, own]", "f:v: {}", hasOldValue},
+		"an entry that loses a field":   {"v: [{a: 1, b: 2}]", "v: [{a: 1}]", "v: [{a: 1, b: 2}]", "f:v: {}", hasOldValue},
 	} {
 		live := object(t, `{apiVersion: v1, metadata: {managedFields: [{manager: flux, operation: Apply, apiVersion: v1, fieldsV1: {f:spec: {`+c.applied+`}}}]}, spec: {`+c.live+`}}`)
 		fields := changedFields(object(t, "spec: {"+c.old+"}"), object(t, "spec: {"+c.new+"}"))
 		require.NotEmpty(t, fields, name)
-		states := (&edit{fields: fields}).sight(live).states
+		states := (&edit{fields: fields}).observe(live).states
 		assert.Contains(t, states, c.want, name)
-		assert.Subset(t, []state{c.want, arrived}, states, name)
+		assert.Subset(t, []fieldState{c.want, hasNewValue}, states, name)
 	}
 }
 
@@ -101,7 +101,7 @@ func TestFieldsThatCount(t *testing.T) {
 
 func TestAHiddenChangeToWhichNoPoolReacts(t *testing.T) {
 	pool := object(t, `{apiVersion: hypershift.openshift.io/v1beta1, kind: NodePool, metadata: {name: web, namespace: prod}}`)
-	f := NewFollower(&Plan{Pools: []*Pool{{Definition: pool.Reference(), Kind: pool.Kind, hidden: true}}}, History{})
+	f := NewFollower(&Plan{Pools: []*Pool{{Definition: pool.Reference(), Kind: pool.Kind, notComparable: true}}}, History{})
 	in := Input{Snapshot: model.NewBuilder().Snapshot().With(pool), Now: time.Unix(0, 0), Pools: []propagation.Pool{{Object: pool}}}
 	in.Fetch = func(context.Context, []model.Reference, map[model.GroupKind]string) (*model.Snapshot, error) {
 		return model.NewBuilder().Snapshot(), nil

@@ -12,40 +12,41 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
-// unset is true for what typed clients omit. An empty text is not: an annotation can act by
-// being there.
-func unset(v model.Value) bool {
+// isUnset is true for the values that typed clients omit. An empty string is set, because an annotation
+// can have an effect just by existing.
+func isUnset(v model.Value) bool {
 	if v.IsMap() || v.IsList() {
 		return v.Blank()
 	}
 	return !v.Exists()
 }
 
-// holds reports whether a stored value has all that a manifest wants. Its maps may have more,
-// which are defaults.
-func holds(stored, want model.Value) bool { return diff.Equal(stored, want, storedRules{}) }
+// satisfies reports whether a stored value has everything that a manifest wants. Its maps may have more
+// keys, which are defaults.
+func satisfies(stored, want model.Value) bool { return diff.Equal(stored, want, storedRules{}) }
 
-// storedRules compare a stored value, as the old one, with what a manifest wants.
+// storedRules compare a stored value (Old) with what a manifest wants (New).
 type storedRules struct{}
 
 func (storedRules) Split(p diff.Pair) ([]diff.Part, bool) {
 	if p.New.IsMap() {
 		return p.Fields(diff.Keys(p.New)), true
 	}
-	if p.New.IsList() && !unset(p.Old) && !unset(p.New) {
+	if p.New.IsList() && !isUnset(p.Old) && !isUnset(p.New) {
 		return p.ItemsByIndex()
 	}
 	return nil, false
 }
 
 func (storedRules) Same(p diff.Pair) bool {
-	if unset(p.Old) || unset(p.New) {
-		return unset(p.Old) && unset(p.New)
+	if isUnset(p.Old) || isUnset(p.New) {
+		return isUnset(p.Old) && isUnset(p.New)
 	}
 	return p.Old.IsScalar() && p.New.IsScalar() && sameScalar(p.Old, p.New)
 }
 
-// sameScalar allows for what a round trip through Go types and webhooks does to a spelling.
+// sameScalar compares two values, ignoring the changes of spelling that Go types and webhooks make,
+// such as "1.30.1" to "v1.30.1", or "60s" to "1m0s".
 func sameScalar(a, b model.Value) bool {
 	x, y := a.Text(), b.Text()
 	if x == y || x == "v"+y && strings.Contains(y, ".") || y == "v"+x && strings.Contains(x, ".") {
@@ -66,7 +67,7 @@ func sameScalar(a, b model.Value) bool {
 	if p := a.Time(); !p.IsZero() {
 		return p.Equal(b.Time())
 	}
-	// Without a unit, 1.30 and 1.3 are versions.
+	// Compare as quantities only with a binary unit: without one, 1.30 and 1.3 are different versions.
 	if !strings.HasSuffix(x, "i") || !strings.HasSuffix(y, "i") {
 		return false
 	}
@@ -75,52 +76,51 @@ func sameScalar(a, b model.Value) bool {
 	return errX == nil && errY == nil && p.Cmp(q) == 0
 }
 
-// state says whose value a field has in the cluster.
-type state int
+// fieldState says which side of the change the live value of a field is from.
+type fieldState int
 
 const (
-	pending state = iota
-	arrived
-	// neither is a value that no side of the change has.
-	neither
-	// maybeDefault is such a value in a removed field, if the object does not show who wrote it.
+	hasOldValue fieldState = iota
+	hasNewValue
+	hasOtherValue
+	// maybeDefault is a third value in a removed field, if the object does not record who wrote it.
 	maybeDefault
 )
 
-// in finds the state of the field in a live object.
-func (f field) in(live *model.Object) state {
+// stateIn compares the field with its value in a live object.
+func (f field) stateIn(live *model.Object) fieldState {
 	stored := f.path.In(live.Value)
-	isOld, isNew := holds(stored, f.old), holds(stored, f.new)
+	isOld, isNew := satisfies(stored, f.old), satisfies(stored, f.new)
 	switch {
-	case isOld && isNew && !holds(f.new, f.old):
-		return pending // the entries of a list lose fields, which are still there
+	case isOld && isNew && !satisfies(f.new, f.old):
+		return hasOldValue // the change removes fields from list entries, and they are still there
 	case isNew:
-		return arrived
-	case unset(stored) && f.new.IsScalar() && f.new.Text() == "" && f.path[0].Name == "spec":
-		return arrived // a conversion drops an empty text
-	case unset(f.new) && !f.owner(live).Owned():
-		return arrived // what is there now is a default
+		return hasNewValue
+	case isUnset(stored) && f.new.IsScalar() && f.new.Text() == "" && f.path[0].Name == "spec":
+		return hasNewValue // a conversion drops an empty string
+	case isUnset(f.new) && !f.appliedOwnership(live).Owned():
+		return hasNewValue // the field is removed, and its present value is a default
 	case isOld, f.oldHidden:
-		return pending
-	case unset(f.new):
-		if !f.owner(live).Certain {
+		return hasOldValue
+	case isUnset(f.new):
+		if !f.appliedOwnership(live).Certain {
 			return maybeDefault
 		}
-	case unset(f.old):
+	case isUnset(f.old):
 		// The value may be the default that the field had all along.
-		if owner := f.owner(live); !owner.Certain || !owner.Owned() {
-			return pending
+		if owner := f.appliedOwnership(live); !owner.Certain || !owner.Owned() {
+			return hasOldValue
 		}
 	case stored.IsList() && len(stored.Items()) > len(f.old.Items()) && hasEntries(stored, f.old) && !hasEntries(stored, f.new):
-		return pending // a controller has added entries of its own
+		return hasOldValue // a controller has added entries of its own
 	}
-	return neither
+	return hasOtherValue
 }
 
 // hasEntries reports whether a stored list has every entry of another.
 func hasEntries(stored, want model.Value) bool {
 	for _, entry := range want.Items() {
-		if !slices.ContainsFunc(stored.Items(), func(have model.Value) bool { return holds(have, entry) }) {
+		if !slices.ContainsFunc(stored.Items(), func(have model.Value) bool { return satisfies(have, entry) }) {
 			return false
 		}
 	}

@@ -1,14 +1,14 @@
 // Package arrival tells which pools a change concerns, and whether the change has reached a
 // cluster. It compares the changed fields with the live objects, so it needs no status of the
-// tool that applies them.
+// delivery tool (Flux, Argo CD, Helm or kubectl). A poll is one read of the cluster.
 //
 // # The plan
 //
 // NewPlan selects the pools that the verdicts create, delete, scale or may roll (plan.go). A verdict
-// assumes that the base is rolled out, so it adds those whose rollout the change may start or free
-// (freed.go). Each pool has the edits of its inputs: the changed fields that a cluster can show (edit.go).
+// assumes that the base is rolled out, so it adds those whose rollout the change may start or unblock
+// (unblocked.go). Each pool has the edits of its inputs: the changed fields that a cluster can show (edit.go).
 //
-// # The first reading
+// # The first poll
 //
 // An absent pool may mean the wrong management cluster, in which every deletion would look done
 // (mismatch.go). It is waited for if an earlier commit lacks it, whatever that commit's date. It is
@@ -28,7 +28,7 @@
 // An object that has neither side as a whole is behind, until a sign shows it to be ahead (overtaking.go):
 //
 //   - A later commit of the upstream or default branch has its values.
-//   - The delivery tool wrote them since the first reading.
+//   - The delivery tool wrote them since the first poll.
 //   - managedFields dates the tool's write after the commit. A value of neither side needs
 //     clockSkew more.
 //
@@ -44,7 +44,7 @@
 //   - if an earlier commit is missing or cannot be rendered. That is overruled if the cluster is
 //     past it, or the tool wrote the values of a later commit after that one's date.
 //
-// The cluster is past a commit if a reading showed a newer one, or a newer one is longestLag older
+// The cluster is past a commit if a poll showed a newer one, or a newer one is longestLag older
 // than the change. An edit that is not committed has no date and no later commits; other modified
 // files do not matter. An object with all its old values is never ahead, even if a later commit
 // takes the change back.

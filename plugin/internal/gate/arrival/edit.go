@@ -17,15 +17,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
-// edit is what a change does to one object, as far as the cluster can show it.
+// edit is what a change does to one object, limited to the fields that can be compared with the cluster.
 type edit struct {
 	ref model.Reference
 	// version is the API version in which the object is best read.
 	version string
-	// created is true if the base lacks the object. Its fields are then all that it sets.
+	// created is true if the base lacks the object. All of its fields then count as changed.
 	created bool
 	fields  []field
-	// refused is true if check expects the cluster to refuse the edit.
+	// refused is true if `check` expects the cluster to refuse the edit.
 	refused bool
 }
 
@@ -45,13 +45,13 @@ func newEdit(o *apply.Outcome, schemas *crd.Catalog) *edit {
 	return e
 }
 
-// comparableFields are the changed fields whose new value is known, and stays once it is applied.
+// comparableFields returns the changed fields whose new value is known, and stays once it is applied.
 func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
 	old := &model.Object{}
 	if len(o.Old) > 0 {
-		old = stored(o.Old[0], schemas)
+		old = normalized(o.Old[0], schemas)
 	}
-	changed := stored(o.Desired[0], schemas)
+	changed := normalized(o.Desired[0], schemas)
 	if old == nil || changed == nil {
 		return nil
 	}
@@ -59,20 +59,21 @@ func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
 	var fields []field
 	ignoresSize := o.IgnoresSize()
 	for _, f := range changedFields(old, changed) {
-		if hidden(o.Head, o.Desired[0], f.new) || hidden(o.Head, o.Desired[0], f.old) && unset(f.new) {
+		newIsHidden := isHiddenValue(o.Head, o.Desired[0], f.new)
+		if newIsHidden || isHiddenValue(o.Head, o.Desired[0], f.old) && isUnset(f.new) {
 			continue
 		}
-		if f.isSize() && (ignoresSize || f.autoscaled(changed)) {
+		if f.isReplicas() && (ignoresSize || f.isAutoscaledIn(changed)) {
 			continue
 		}
-		f.oldHidden = f.old.Exists() && hidden(o.Base, o.Old[0], f.old)
+		f.oldHidden = f.old.Exists() && isHiddenValue(o.Base, o.Old[0], f.old)
 		fields = append(fields, f)
 	}
 	return fields
 }
 
-// isIn reports whether a manifest gives every changed field its new value.
-func (e *edit) isIn(o *model.Object) bool {
+// isContainedIn reports whether a manifest gives every changed field its new value.
+func (e *edit) isContainedIn(o *model.Object) bool {
 	for _, f := range e.fields {
 		if !diff.Equal(f.new, f.path.In(o.Value), manifestRules{}) {
 			return false
@@ -81,8 +82,8 @@ func (e *edit) isIn(o *model.Object) bool {
 	return true
 }
 
-// changedFields leaves out the labels and annotations that no controller of machines acts on.
-// Delivery tools rewrite those.
+// changedFields lists the fields that differ. It omits the labels and annotations that Cluster API and
+// HyperShift do not act on, since delivery tools rewrite those.
 func changedFields(old, changed *model.Object) []field {
 	var out []field
 	for _, name := range []string{"spec", "data", "binaryData"} {
@@ -98,21 +99,21 @@ func changedFields(old, changed *model.Object) []field {
 	return out
 }
 
-// stored gives an object one form, whichever version it was written or read in: Cluster API's
-// own kinds in v1beta2, and with the defaults of its CRD. It is nil if that fails.
-func stored(o *model.Object, schemas *crd.Catalog) *model.Object {
+// normalized returns an object in one form, whichever API version it was written or read in: Cluster
+// API's own kinds in v1beta2, and with the defaults of the CRD. It is nil if the conversion fails.
+func normalized(o *model.Object, schemas *crd.Catalog) *model.Object {
 	if !crd.Relevant(o.GroupKind()) {
 		return o
 	}
 	if o.Version() == "v1beta1" && engine.TypeOf(o.APIVersion, o.Kind) != nil && o.Group() != kinds.HyperShift {
-		if o = converted(o); o == nil {
+		if o = toV1Beta2(o); o == nil {
 			return nil
 		}
 	}
 	return schemas.For(o).Default(crd.WithCurrentReferences(o))
 }
 
-func converted(o *model.Object) *model.Object {
+func toV1Beta2(o *model.Object) *model.Object {
 	data, ok := crd.Unstructured(o)
 	if !ok {
 		return nil
@@ -129,8 +130,8 @@ func converted(o *model.Object) *model.Object {
 	return model.NewObject(&node, o.Origin)
 }
 
-// hidden reports whether a value of a manifest is a stand-in, or has one in it.
-func hidden(members []target.Member, o *model.Object, v model.Value) bool {
+// isHiddenValue reports whether v is, or contains, a placeholder for a value that cannot be read.
+func isHiddenValue(members []target.Member, o *model.Object, v model.Value) bool {
 	if !v.Exists() {
 		return false
 	}
@@ -148,9 +149,9 @@ func hidden(members []target.Member, o *model.Object, v model.Value) bool {
 
 func (f field) name() string { return f.path[len(f.path)-1].Name }
 
-// holder is the path of the object or the entry of a topology whose size or version the field
-// may be. It is nil for the object.
-func (f field) holder() (holder diff.Path, rest string) {
+// splitAtTopologyEntry splits the field's path into that of its pool's entry in a topology, and the
+// rest. Outside of such an entry, entryPath is nil, and rest is relative to spec.
+func (f field) splitAtTopologyEntry() (entryPath diff.Path, rest string) {
 	text := f.path.String()
 	for _, prefix := range []struct {
 		text  string
@@ -163,26 +164,26 @@ func (f field) holder() (holder diff.Path, rest string) {
 	return nil, strings.TrimPrefix(text, "spec.")
 }
 
-func (f field) isSize() bool {
-	_, rest := f.holder()
+func (f field) isReplicas() bool {
+	_, rest := f.splitAtTopologyEntry()
 	return rest == "replicas"
 }
 
-func (f field) autoscaled(o *model.Object) bool {
-	holder, _ := f.holder()
-	return poolspec.SizeIn(holder.In(o.Value)).Autoscaled()
+func (f field) isAutoscaledIn(o *model.Object) bool {
+	entryPath, _ := f.splitAtTopologyEntry()
+	return poolspec.SizeIn(entryPath.In(o.Value)).Autoscaled()
 }
 
-// scalesOrUpgrades reports whether the edit sets the size or the version of a pool. No verdict
-// calls that a rollout if the pool is deferred or empty, or a hosted control plane.
+// scalesOrUpgrades reports whether the edit sets the size or the version of a pool. That is worth
+// waiting for even if it is no rollout, as for a deferred or empty pool, or a hosted control plane.
 func (e *edit) scalesOrUpgrades(p *Pool) bool {
 	if e == nil {
 		return false
 	}
 	for _, f := range e.fields {
-		holder, rest := f.holder()
+		entryPath, rest := f.splitAtTopologyEntry()
 		switch {
-		case holder != nil && !p.isAt(holder):
+		case entryPath != nil && !p.hasEntryAt(entryPath):
 		case rest == "replicas", strings.HasPrefix(rest, "autoScaling."):
 			return true
 		case rest == "version", rest == "topology.version", rest == "template.spec.version":
@@ -192,12 +193,12 @@ func (e *edit) scalesOrUpgrades(p *Pool) bool {
 	return false
 }
 
-// isAt reports whether a path leads to the pool's entry in a topology.
-func (p *Pool) isAt(holder diff.Path) bool {
-	last := holder[len(holder)-1]
+// hasEntryAt reports whether a path leads to the pool's entry in a topology.
+func (p *Pool) hasEntryAt(entryPath diff.Path) bool {
+	last := entryPath[len(entryPath)-1]
 	if p.Entry == "" {
 		return last.Name == "controlPlane"
 	}
-	list := holder[len(holder)-2].Name
+	list := entryPath[len(entryPath)-2].Name
 	return strings.EqualFold(list, p.Kind+"s") && (last.Kind == diff.ByIndex || last.Value == p.Entry)
 }

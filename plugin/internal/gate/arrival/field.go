@@ -10,11 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
-// field is a scalar that a change sets, edits or removes, or a list whose entries cannot be paired.
+// field is a scalar that a change sets, edits or removes, or a changed list whose entries cannot be paired.
 type field struct {
 	path     diff.Path
 	old, new model.Value
-	// oldHidden is true if the old value is a stand-in.
+	// oldHidden is true if the old value is a placeholder for one that cannot be read.
 	oldHidden bool
 }
 
@@ -28,7 +28,8 @@ func fieldsBelow(at diff.Path, old, changed *model.Object) []field {
 	return out
 }
 
-// manifestRules split two manifests only into what a path can find again in a stored object.
+// manifestRules compare two manifests. They split values only into parts whose path also works in the
+// live object.
 type manifestRules struct{}
 
 // listKeys are the fields that name the entries of lists in Cluster API, its providers and HyperShift.
@@ -53,9 +54,11 @@ func (manifestRules) Split(p diff.Pair) ([]diff.Part, bool) {
 	return p.ItemsByIndex()
 }
 
-func (manifestRules) Same(p diff.Pair) bool { return holds(p.Old, p.New) && holds(p.New, p.Old) }
+func (manifestRules) Same(p diff.Pair) bool {
+	return satisfies(p.Old, p.New) && satisfies(p.New, p.Old)
+}
 
-// bothAre allows for one side to be absent.
+// bothAre reports whether both values pass a test. One of them may be absent.
 func bothAre(is func(model.Value) bool, p diff.Pair) bool {
 	if !p.Old.Exists() {
 		return is(p.New)
@@ -66,33 +69,34 @@ func bothAre(is func(model.Value) bool, p diff.Pair) bool {
 	return is(p.Old) && is(p.New)
 }
 
-// owner is what an object records about who applied the field.
-func (f field) owner(live *model.Object) ownership.Fields {
-	owned, reached := f.descend(ownership.Of(live, nil), live)
+// appliedOwnership returns what a live object records about whether an apply set the field.
+func (f field) appliedOwnership(live *model.Object) ownership.Fields {
+	owned, reached := f.ownershipIn(ownership.Of(live, nil), live)
 	if !reached {
 		return ownership.Fields{}
 	}
 	return owned
 }
 
-// writtenBy finds a manager of the field that has a role, and the time of its last write.
+// writtenBy finds a field manager with the given role that owns the field, and returns the time of its
+// last write.
 func (f field) writtenBy(role ownership.Role, live *model.Object) (at time.Time, found bool) {
 	for _, manager := range ownership.Managers(live) {
 		if manager.Role != role {
 			continue
 		}
-		if owned, _ := f.descend(manager.Fields, live); owned.Owned() {
+		if owned, _ := f.ownershipIn(manager.Fields, live); owned.Owned() {
 			return manager.Time, true
 		}
 	}
 	return time.Time{}, false
 }
 
-// lastWritten is the latest write of any manager of the field, zero if it has none.
+// lastWritten returns the time of the latest write by any manager of the field, or zero.
 func (f field) lastWritten(live *model.Object) time.Time {
 	var last time.Time
 	for _, manager := range ownership.Managers(live) {
-		if owned, _ := f.descend(manager.Fields, live); owned.Owned() && manager.Time.After(last) {
+		if owned, _ := f.ownershipIn(manager.Fields, live); owned.Owned() && manager.Time.After(last) {
 			last = manager.Time
 		}
 	}
@@ -106,8 +110,9 @@ func (f field) setByHand(live *model.Object) bool {
 	return manual && !applied
 }
 
-// delivered reports whether a push wrote the field since an earlier reading of the object.
-func (f field) delivered(live, earlier *model.Object) bool {
+// writtenByDelivery reports whether the delivery tool (Flux, Argo CD or a script) wrote the field since
+// an earlier read of the object.
+func (f field) writtenByDelivery(live, earlier *model.Object) bool {
 	if _, applied := f.writtenBy(ownership.Applier, live); applied {
 		return true
 	}
@@ -149,8 +154,8 @@ func hasOwnDeliveryTool(live *model.Object) bool {
 	return false
 }
 
-// descend follows the path in a record of ownership. It stops at a list without keys.
-func (f field) descend(owned ownership.Fields, live *model.Object) (_ ownership.Fields, reached bool) {
+// ownershipIn follows the field's path through managed fields. It stops at a list without keys.
+func (f field) ownershipIn(owned ownership.Fields, live *model.Object) (_ ownership.Fields, reached bool) {
 	v := live.Value
 	for _, s := range f.path {
 		v = s.Into(v)

@@ -14,11 +14,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-// reactionTime is how long a pool gets to react to a change that cannot be compared. It has to
-// cover the sync: Argo CD looks for commits every three minutes by default.
+// reactionTime is how long a pool gets to react to a change that cannot be compared. It has to cover
+// the sync: Argo CD looks for commits every three minutes by default.
 const reactionTime = 5 * time.Minute
 
-// Input is one reading of a management cluster.
+// Input is one poll of a management cluster.
 type Input struct {
 	// Snapshot has the Clusters, HostedClusters and pools of Plan.Clusters.
 	Snapshot *model.Snapshot
@@ -31,27 +31,27 @@ type Input struct {
 	Units func(ctx context.Context, namespaces []string) (*model.Snapshot, error)
 }
 
-// Result says where the change is.
+// Result says how far the change has reached the cluster.
 type Result struct {
-	// Pools has the existing pools that the change concerns, with no delay once it has arrived.
+	// Pools has the existing pools that the change concerns. A pool's delay is zero once the change has arrived.
 	Pools map[model.Reference]propagation.Delay
-	// Absent has the delays of pools that do not exist, by their definition.
+	// Absent has the delays of pools that do not exist, by the object that defines them.
 	Absent map[model.Reference]propagation.Delay
-	// Growing are the Clusters that have the change, and lack one of its pools.
+	// ClustersLackingPools have received the change, but have not yet created one of its pools.
 	Growing []*model.Object
-	// Gone are the deleted pools that no reading had.
+	// AlreadyDeleted are the pools that the change deletes, and that no poll has seen.
 	Gone []*Pool
-	// Freed are those of Pools for which the change starts no rollout of its own.
+	// OnlyUnblocked are the pools that the change does not roll, but whose earlier rollout it may unblock.
 	Freed map[model.Reference]bool
-	// Kept are those of Pools that the change neither creates nor deletes.
+	// ExistOnBothSides are the pools that the change neither creates nor deletes.
 	Kept map[model.Reference]bool
-	// PausedByDesign are those of Pools with a pause that git declares, or that is older than the first reading.
+	// PausedByDesign are the pools whose pause is declared in git, or is older than the first poll.
 	PausedByDesign map[model.Reference]bool
-	// Differences has a line for each object that is not as the files have it, if there is no base.
+	// Differences has a line for each object that differs from the files. It is used only without a base.
 	Differences []string
 	// RolledBack has a line for each object that had the change, and was given earlier values again.
 	RolledBack []string
-	// Notes say where the arrival is assumed, not seen.
+	// Notes say where the arrival is assumed instead of observed.
 	Notes []string
 }
 
@@ -60,32 +60,29 @@ type MismatchError struct{ message string }
 
 func (e MismatchError) Error() string { return e.message }
 
-// Follower follows a plan over successive readings.
+// Follower tracks over successive polls whether the edits of a plan have arrived in the cluster.
 type Follower struct {
 	plan    *Plan
 	history History
 	schemas *crd.Catalog
-	// started is the time of the first reading.
+	// started is the time of the first poll.
 	started  time.Time
-	outcomes map[*edit]outcome
-	// first has the first sighting of each edited object, and last the latest since its arrival.
-	first, last map[*edit]sighting
-	// rollbacks say why an edit counts as rolled back.
-	rollbacks map[*edit]string
-	// lostAt says since when an edit has lacked its values, while the delivery tool shows no reason.
-	lostAt map[*edit]time.Time
-	// pausedAllAlong are the pools that every reading showed paused.
-	pausedAllAlong map[model.Reference]bool
-	// rendered has the commits of the history that were needed, by their ids.
-	rendered map[string]manifests
-	// seen are the pools that some reading had.
-	seen map[*Pool]bool
-	// dropped are the absent pools that are not waited for.
-	dropped map[*Pool]bool
-	// baselines are the first sights of pools with hidden changes, nil once they have reacted.
+	statuses map[*edit]editStatus
+	// firstSeen has the first observation of each edited object, and lastSeen the latest since the edit arrived.
+	firstSeen, lastSeen map[*edit]observation
+	rollbackReasons     map[*edit]string
+	// lostAt is when an edit lost its new values without a later revision in Flux's status.
+	lostAt            map[*edit]time.Time
+	pausedInEveryPoll map[model.Reference]bool
+	manifestsByCommit map[string]commitObjects
+	everSeen          map[*Pool]bool
+	// notAwaited are the absent pools that are not waited for.
+	notAwaited map[*Pool]bool
+	// baselines have the first state of each pool whose change cannot be compared, or nil once it has reacted.
 	baselines map[model.Reference]*baseline
 }
 
+// baseline is the state of a pool at the first poll.
 type baseline struct {
 	spec    string
 	rolling bool
@@ -94,43 +91,45 @@ type baseline struct {
 // NewFollower starts to follow a plan.
 func NewFollower(plan *Plan, history History) *Follower {
 	return &Follower{
-		plan:      plan,
-		history:   history,
-		schemas:   crd.NewCatalog(nil),
-		outcomes:  map[*edit]outcome{},
-		first:     map[*edit]sighting{},
-		last:      map[*edit]sighting{},
-		rollbacks: map[*edit]string{},
-		dropped:   map[*Pool]bool{},
-		rendered:  map[string]manifests{},
-		seen:      map[*Pool]bool{},
-		baselines: map[model.Reference]*baseline{},
-		lostAt:    map[*edit]time.Time{},
+		plan:              plan,
+		history:           history,
+		schemas:           crd.NewCatalog(nil),
+		statuses:          map[*edit]editStatus{},
+		firstSeen:         map[*edit]observation{},
+		lastSeen:          map[*edit]observation{},
+		rollbackReasons:   map[*edit]string{},
+		notAwaited:        map[*Pool]bool{},
+		manifestsByCommit: map[string]commitObjects{},
+		everSeen:          map[*Pool]bool{},
+		baselines:         map[model.Reference]*baseline{},
+		lostAt:            map[*edit]time.Time{},
 
-		pausedAllAlong: map[model.Reference]bool{},
+		pausedInEveryPoll: map[model.Reference]bool{},
 	}
 }
 
-// pass is the work on one reading.
-type pass struct {
+// poll is the state of one call of Follow.
+type poll struct {
 	*Follower
 	Input
 	Result
 	fetched *model.Snapshot
-	// delays are those of the edits that are not settled.
+	// delays say why each edit that has not arrived is still waited for.
 	delays map[*edit]propagation.Delay
 }
 
-// Follow compares one reading with the plan.
+// Follow compares one poll of the cluster with the plan.
 func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
-	p := &pass{Follower: f, Input: in, delays: map[*edit]propagation.Delay{}}
+	p := &poll{Follower: f, Input: in, delays: map[*edit]propagation.Delay{}}
 	p.Result = Result{Pools: map[model.Reference]propagation.Delay{}, Absent: map[model.Reference]propagation.Delay{}}
 	p.Freed = map[model.Reference]bool{}
 	p.Kept = map[model.Reference]bool{}
+
 	if err := p.compareEdits(ctx); err != nil {
 		return Result{}, err
 	}
-	live := p.match()
+
+	live := p.matchLivePools()
 	p.PausedByDesign = p.pausedByDesign(ctx, live)
 	if f.started.IsZero() {
 		if err := p.verifyCluster(ctx, live); err != nil {
@@ -139,34 +138,35 @@ func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 		p.confirmRefusals()
 		f.started = in.Now
 	}
+
 	for _, pool := range f.plan.Pools {
-		for _, one := range live[pool] {
-			f.seen[pool] = true
-			if pool.Fate == Changed || pool.Fate == Freed {
-				p.Kept[one.Reference()] = true
+		for _, livePool := range live[pool] {
+			f.everSeen[pool] = true
+			if pool.Effect == Changed || pool.Effect == Freed {
+				p.Kept[livePool.Reference()] = true
 			}
-			if pool.mayBeFreed() {
-				p.Freed[one.Reference()] = true
+			if pool.isOnlyUnblocked() {
+				p.Freed[livePool.Reference()] = true
 			}
-			// A NodePool can be in the plan for itself and for its ConfigMaps.
-			if d := p.delayOfLive(pool, one); p.Result.Pools[one.Reference()].Stage == propagation.Arrived {
-				p.Result.Pools[one.Reference()] = d
+			// A NodePool can be in the plan for itself and for its ConfigMaps. Keep its first delay.
+			if d := p.delayOfLivePool(pool, livePool); p.Result.Pools[livePool.Reference()].Stage == propagation.Arrived {
+				p.Result.Pools[livePool.Reference()] = d
 			}
 		}
-		if len(live[pool]) == 0 && !f.dropped[pool] {
-			p.addAbsent(pool)
+		if len(live[pool]) == 0 && !f.notAwaited[pool] {
+			p.reportAbsentPool(pool)
 		}
 	}
 	p.Growing = lists.Distinct(p.Growing)
 	return p.Result, nil
 }
 
-// listed reports whether a reading has the objects of a kind. The roles allow no get on them.
-func listed(kind model.GroupKind) bool {
+// isListedInSnapshot reports whether each poll lists the objects of a kind. RBAC allows no get on those.
+func isListedInSnapshot(kind model.GroupKind) bool {
 	return kinds.RoleOf(kind) == kinds.Cluster || kinds.RoleOf(kind) == kinds.Pool
 }
 
-func (p *pass) find(ref model.Reference) *model.Object {
+func (p *poll) find(ref model.Reference) *model.Object {
 	for _, s := range []*model.Snapshot{p.fetched, p.Snapshot} {
 		if o, ok := s.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
 			return o
@@ -175,8 +175,8 @@ func (p *pass) find(ref model.Reference) *model.Object {
 	return nil
 }
 
-// match finds the live pools of each planned one.
-func (p *pass) match() map[*Pool][]propagation.Pool {
+// matchLivePools finds the live pools of each planned pool.
+func (p *poll) matchLivePools() map[*Pool][]propagation.Pool {
 	candidates := map[model.Reference][]propagation.Pool{}
 	for _, live := range p.Input.Pools {
 		refs := append(configsOf(live), live.Reference(), clusterOf(live.Kind, live.Namespace, live.Cluster))
@@ -186,21 +186,21 @@ func (p *pass) match() map[*Pool][]propagation.Pool {
 	}
 	out := map[*Pool][]propagation.Pool{}
 	for _, pool := range p.plan.Pools {
-		out[pool] = lists.Filter(candidates[pool.Definition], pool.is)
+		out[pool] = lists.Filter(candidates[pool.Definition], pool.matches)
 	}
 	return out
 }
 
-// delayOfEdits is that of the first edit of a pool that is missing.
-func (p *pass) delayOfEdits(pool *Pool) propagation.Delay {
-	outdated := p.hasOutcome(pool, overtaken)
+// delayOfEdits returns the delay of the pool's first edit that has not arrived.
+func (p *poll) delayOfEdits(pool *Pool) propagation.Delay {
+	isOvertaken := p.hasEditWithStatus(pool, overtaken)
 	for _, e := range pool.edits {
-		d, missing := p.delays[e]
+		d, delayed := p.delays[e]
 		exists := p.find(e.ref) != nil
 		switch {
-		case !missing:
-		case outdated && !exists: // the later change may have removed what this one created
-		case pool.Fate == Freed && e.refused && exists: // only a template that was never created can take the edit
+		case !delayed:
+		case isOvertaken && !exists: // the later change may have removed what this one created
+		case pool.Effect == Freed && e.refused && exists: // the edit of an existing template will never be accepted
 		default:
 			return d
 		}
@@ -208,57 +208,60 @@ func (p *pass) delayOfEdits(pool *Pool) propagation.Delay {
 	return propagation.Delay{}
 }
 
-func (p *pass) hasOutcome(pool *Pool, wanted ...outcome) bool {
-	return slices.ContainsFunc(pool.edits, func(e *edit) bool { return slices.Contains(wanted, p.outcomes[e]) })
+func (p *poll) hasEditWithStatus(pool *Pool, wanted ...editStatus) bool {
+	return slices.ContainsFunc(pool.edits, func(e *edit) bool { return slices.Contains(wanted, p.statuses[e]) })
 }
 
-func (p *pass) delayOfLive(pool *Pool, live propagation.Pool) propagation.Delay {
+func (p *poll) delayOfLivePool(pool *Pool, live propagation.Pool) propagation.Delay {
 	switch {
-	case pool.hidden:
+	case pool.notComparable:
 		return p.awaitReaction(live)
-	case pool.Fate != Deleted:
+	case pool.Effect != Deleted:
 		return p.delayOfEdits(pool)
-	case deleting(live.Object), deleting(p.find(pool.Cluster)):
+	case isDeleting(live.Object), isDeleting(p.find(pool.Cluster)):
 		return propagation.Delay{}
 	case pool.inTopology() && len(pool.edits) > 0 && pool.edits[0].ref == pool.Definition:
-		return p.delayOfEdits(pool) // then it is the turn of the topology controller
+		return p.delayOfEdits(pool) // once the Cluster is edited, the topology controller deletes the pool
 	}
 	return notArrived(live.Reference(), "NotDeleted", "it is not deleted yet")
 }
 
-func deleting(o *model.Object) bool {
+func isDeleting(o *model.Object) bool {
 	return o != nil && o.Get("metadata", "deletionTimestamp").Exists()
 }
 
-func (p *pass) addAbsent(pool *Pool) {
+// reportAbsentPool adds to the result a planned pool that has no live counterpart.
+func (p *poll) reportAbsentPool(pool *Pool) {
 	definition := p.find(pool.Definition)
 	d := p.delayOfEdits(pool)
 	switch {
 	case pool.isNodeConfig() && definition == nil && d.Stage != propagation.Arrived:
 		p.Absent[pool.Definition] = d
 	case pool.isNodeConfig():
-		p.Notes = append(p.Notes, "no NodePool of this cluster uses "+title(pool.Definition)+", so it is not waited for")
-	case pool.Fate == Deleted && pool.isCluster() && definition != nil:
+		p.Notes = append(p.Notes, "no NodePool of this cluster uses "+displayName(pool.Definition)+", so it is not waited for")
+	case pool.Effect == Deleted && pool.isCluster() && definition != nil:
 		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotDeleted", "it is not gone yet")
-	case pool.Fate == Deleted && !p.seen[pool]:
+	case pool.Effect == Deleted && !p.everSeen[pool]:
 		p.Gone = append(p.Gone, pool)
-	case pool.Fate == Deleted, pool.Fate != Created && p.seen[pool]:
+	case pool.Effect == Deleted, pool.Effect != Created && p.everSeen[pool]:
+		// It has been deleted since the first poll.
 	case d.Stage != propagation.Arrived:
 		p.Absent[pool.Definition] = d
 	case definition == nil:
 		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotCreated", "it does not exist yet")
-	case pool.lacksEntry(definition) && !p.hasOutcome(pool, overtaken, superseded):
-		// An edit that only removes fields of an entry seems to have arrived where the entry has not.
+	case pool.lacksEntry(definition) && !p.hasEditWithStatus(pool, overtaken, superseded):
+		// An edit that only removes fields of a topology entry seems to have arrived if the entry is missing.
 		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotApplied", "its topology has no pool "+pool.Entry+" yet")
 	case pool.inTopology():
 		p.Growing = append(p.Growing, definition)
-	default: // it came after the pools were read
+	default: // it was created after the pools were listed
 		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotRead", "it is not among the pools yet")
 	}
 }
 
-// awaitReaction stands in for the comparison of a hidden value.
-func (p *pass) awaitReaction(live propagation.Pool) propagation.Delay {
+// awaitReaction handles a change that cannot be compared, such as that of a Secret. It waits until the
+// pool's spec changes or it starts to roll, for at most reactionTime.
+func (p *poll) awaitReaction(live propagation.Pool) propagation.Delay {
 	const why = "only a hidden value, a Secret or a controller changes, so the arrival cannot be compared"
 	ref := live.Reference()
 	now := baseline{spec: Fingerprint(live.Object), rolling: p.Rolling[ref]}
@@ -270,11 +273,11 @@ func (p *pass) awaitReaction(live propagation.Pool) propagation.Delay {
 		return propagation.Delay{}
 	case now.spec != first.spec, now.rolling && !first.rolling:
 		p.baselines[ref] = nil
-		p.Notes = append(p.Notes, title(ref)+": "+why+"; the pool has reacted")
+		p.Notes = append(p.Notes, displayName(ref)+": "+why+"; the pool has reacted")
 		return propagation.Delay{}
 	case p.Now.Sub(p.started) >= reactionTime:
 		p.baselines[ref] = nil
-		p.Notes = append(p.Notes, fmt.Sprintf("%s: %s; the pool did not react within %s", title(ref), why, reactionTime))
+		p.Notes = append(p.Notes, fmt.Sprintf("%s: %s; the pool did not react within %s", displayName(ref), why, reactionTime))
 		return propagation.Delay{}
 	default:
 		first.rolling = now.rolling

@@ -11,13 +11,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 )
 
-// longestLag is how long after a commit a delivery tool may still be applying the one before.
+// longestLag is how long after a commit Flux or Argo CD may still be applying the previous one.
 const longestLag = time.Hour
 
 // ErrOutOfTime is what History.Compare returns once no time is left for the search.
 var ErrOutOfTime = errors.New("the time ran out during the search of the git history")
 
-// History has the commits around a change. The zero value knows none.
+// History has the git commits around a change, with which to tell whether a cluster is behind or ahead
+// of it. The zero value has none.
 type History struct {
 	// Head is the commit that is checked out.
 	Head Commit
@@ -26,10 +27,10 @@ type History struct {
 	// Earlier are the commits before Head, and Later those after it, nearest first. With a dirty
 	// work tree, Head counts as an earlier one.
 	Earlier, Later []Commit
-	// SameFiles are the last commits up to the base that touch the files of the change. However
-	// old, they are where its fields most likely had other values.
+	// SameFiles are the last commits up to the base that touch the files of the change. However old
+	// they are, the changed fields most likely had other values there.
 	SameFiles []Commit
-	// Empty is the commit before the earlier ones, if the repository had none of the input then.
+	// BeforeInput is the commit before the earlier ones, if the repository had none of the input then.
 	Empty Commit
 	// Shallow is true if the clone lacks commits that would be among the earlier ones.
 	Shallow bool
@@ -51,24 +52,25 @@ type Commit struct {
 	AfterBase bool
 }
 
-// isPastLag reports whether an earlier commit is so old that no tool still applies those before
+// isOlderThanLag reports whether an earlier commit is so old that no tool still applies those before
 // it. The commits of the change are pushed together, whatever their dates.
-func (h History) isPastLag(c Commit) bool {
+func (h History) isOlderThanLag(c Commit) bool {
 	return !c.AfterBase && c.Time.Add(longestLag).Before(h.Head.Time)
 }
 
-// manifests are the followed objects as one commit has them. One that could not be rendered has no entry.
-type manifests map[model.Reference]definition
+// commitObjects are the followed objects as one commit has them. An object that could not be rendered
+// has no entry.
+type commitObjects map[model.Reference]objectAtCommit
 
-// definition is what a commit says about an object. The zero value stands for one that is as in the work tree.
-type definition struct {
-	// objects are in their stored form.
+// objectAtCommit is an object as a commit defines it. The zero value means that it is the same as in
+// the work tree.
+type objectAtCommit struct {
+	// objects are normalized. There is one for each management cluster.
 	objects []*model.Object
 	absent  bool
 }
 
-// historyOf is the history as far as it says something about an edit. One that is not committed
-// has no date, and no later commit builds on it.
+// historyOf returns the history that applies to an edit. An uncommitted edit has no date and no later commits.
 func (f *Follower) historyOf(ctx context.Context, e *edit) (History, error) {
 	h := f.history
 	if !h.Dirty {
@@ -79,42 +81,42 @@ func (f *Follower) historyOf(ctx context.Context, e *edit) (History, error) {
 		return History{}, err
 	}
 
-	d, readable := objects[e.ref]
-	differs := slices.ContainsFunc(d.objects, func(o *model.Object) bool { return !e.isIn(o) })
-	if !readable || d.absent || differs {
+	atHead, readable := objects[e.ref]
+	differs := slices.ContainsFunc(atHead.objects, func(o *model.Object) bool { return !e.isContainedIn(o) })
+	if !readable || atHead.absent || differs {
 		h.Head = Commit{}
 		h.Later = nil
 	}
 	return h, nil
 }
 
-// firstWith finds the first of some commits whose manifest gives an object what it has now.
-func (f *Follower) firstWith(ctx context.Context, commits []Commit, s sighting) (_ Commit, found bool, err error) {
+// firstCommitMatching finds the first of the commits whose manifest has the observed values.
+func (f *Follower) firstCommitMatching(ctx context.Context, commits []Commit, observed observation) (_ Commit, found bool, err error) {
 	for _, commit := range commits {
 		objects, err := f.manifestsAt(ctx, commit)
 		if err != nil {
 			return Commit{}, false, err
 		}
-		if slices.ContainsFunc(objects[s.edit.ref].objects, s.agreesWith) {
+		if slices.ContainsFunc(objects[observed.edit.ref].objects, observed.matchesManifest) {
 			return commit, true, nil
 		}
 	}
 	return Commit{}, false, nil
 }
 
-// backlog has the earlier commits that the delivery tool may have applied after the change was
-// committed, or since the first reading.
+// backlog has the earlier commits that a lagging delivery tool may have applied after the change was
+// committed, or since the first poll.
 type backlog struct {
 	commits []Commit
-	// blindSpot says why there may be others or one cannot be read, and is "" if all are known.
-	blindSpot string
+	// whyIncomplete is set if there may be more such commits, or one cannot be rendered.
+	whyIncomplete string
 }
 
-// backlogOf goes back through the history to a commit that the cluster had reached: one that the
-// first sighting shows, or that is older than any lag.
-func (f *Follower) backlogOf(ctx context.Context, h History, first sighting) (backlog, error) {
+// backlogOf goes back through the history to a commit that the cluster is known to have reached: one
+// that matches the first observation, or that is older than any lag.
+func (f *Follower) backlogOf(ctx context.Context, h History, first observation) (backlog, error) {
 	var b backlog
-	wasAtBase := first.all(pending)
+	wasAtBase := first.allFields(hasOldValue)
 	for _, commit := range h.Earlier {
 		if wasAtBase && !commit.AfterBase {
 			return b, nil
@@ -125,28 +127,28 @@ func (f *Follower) backlogOf(ctx context.Context, h History, first sighting) (ba
 		}
 
 		b.commits = append(b.commits, commit)
-		d, readable := objects[first.edit.ref]
-		if !readable && b.blindSpot == "" {
-			b.blindSpot = "the earlier commit " + short(commit) + " cannot be rendered to tell whether it has that"
+		atCommit, readable := objects[first.edit.ref]
+		if !readable && b.whyIncomplete == "" {
+			b.whyIncomplete = "the earlier commit " + shortID(commit) + " cannot be rendered to tell whether it has that"
 		}
-		wasThere := !commit.AfterBase && slices.ContainsFunc(d.objects, first.agreesWith)
-		if wasThere || h.isPastLag(commit) {
+		clusterWasHere := !commit.AfterBase && slices.ContainsFunc(atCommit.objects, first.matchesManifest)
+		if clusterWasHere || h.isOlderThanLag(commit) {
 			return b, nil
 		}
 	}
 
 	switch {
-	case wasAtBase, b.blindSpot != "":
+	case wasAtBase, b.whyIncomplete != "": // the list is complete, or already has a reason
 	case h.Truncated:
-		b.blindSpot = "there are too many recent commits to tell whether an earlier one has that; if a later push overtook this one, wait for that push"
+		b.whyIncomplete = "there are too many recent commits to tell whether an earlier one has that; if a later push overtook this one, wait for that push"
 	case h.Shallow:
-		b.blindSpot = "the clone is too shallow to tell whether an earlier commit has that; fetch the full history"
+		b.whyIncomplete = "the clone is too shallow to tell whether an earlier commit has that; fetch the full history"
 	}
 	return b, nil
 }
 
-// revertOf finds the later commit that takes an edit back, unless the last one has changed it again.
-func (f *Follower) revertOf(ctx context.Context, atBase sighting) (_ Commit, found bool, err error) {
+// revertOf finds the later commit that reverts an edit, unless the last commit has changed the fields again.
+func (f *Follower) revertOf(ctx context.Context, atBase observation) (_ Commit, found bool, err error) {
 	if len(f.history.Later) == 0 {
 		return Commit{}, false, nil
 	}
@@ -156,14 +158,13 @@ func (f *Follower) revertOf(ctx context.Context, atBase sighting) (_ Commit, fou
 	}
 
 	later := h.Later
-	if _, found, err := f.firstWith(ctx, later[len(later)-1:], atBase); !found {
+	if _, found, err := f.firstCommitMatching(ctx, later[len(later)-1:], atBase); !found {
 		return Commit{}, false, err
 	}
-	return f.firstWith(ctx, later, atBase)
+	return f.firstCommitMatching(ctx, later, atBase)
 }
 
-// firstWithout finds the first of some commits that lacks an object.
-func (f *Follower) firstWithout(ctx context.Context, commits []Commit, ref model.Reference) (_ Commit, found bool, err error) {
+func (f *Follower) firstCommitWithout(ctx context.Context, commits []Commit, ref model.Reference) (_ Commit, found bool, err error) {
 	for _, commit := range commits {
 		objects, err := f.manifestsAt(ctx, commit)
 		if err != nil {
@@ -176,9 +177,10 @@ func (f *Follower) firstWithout(ctx context.Context, commits []Commit, ref model
 	return Commit{}, false, nil
 }
 
-// manifestsAt renders a commit once. The delivery tool may have applied one that fails here.
-func (f *Follower) manifestsAt(ctx context.Context, commit Commit) (manifests, error) {
-	if objects, known := f.rendered[commit.ID]; known {
+// manifestsAt renders a commit, and caches the result. A commit that fails to render is no error, since
+// the delivery tool may still have applied it.
+func (f *Follower) manifestsAt(ctx context.Context, commit Commit) (commitObjects, error) {
+	if objects, known := f.manifestsByCommit[commit.ID]; known {
 		return objects, nil
 	}
 	change, err := f.history.Compare(ctx, commit.ID)
@@ -189,49 +191,51 @@ func (f *Follower) manifestsAt(ctx context.Context, commit Commit) (manifests, e
 		return nil, err
 	}
 
-	objects := manifests{}
+	objects := commitObjects{}
 	if err == nil {
 		for _, ref := range f.plan.references() {
-			d := f.definitionInBase(change, ref)
-			if len(d.objects) > 0 || !hiddenInBase(change, ref) {
-				objects[ref] = d
+			inBase := f.objectInBase(change, ref)
+			if len(inBase.objects) > 0 || !hiddenInBase(change, ref) {
+				objects[ref] = inBase
 			}
 		}
 	}
-	f.rendered[commit.ID] = objects
+	f.manifestsByCommit[commit.ID] = objects
 	return objects, nil
 }
 
-// hiddenInBase reports whether the unit that has an object now has a gap in the base.
+// hiddenInBase reports whether the base could not fully render the unit that now delivers an object.
 func hiddenInBase(change *pipeline.Change, ref model.Reference) bool {
 	for _, scope := range change.Scopes {
 		outcome := scope.Outcome(ref)
-		if outcome != nil && slices.ContainsFunc(outcome.Head, hadGap) {
+		if outcome != nil && slices.ContainsFunc(outcome.Head, baseMayHidePools) {
 			return true
 		}
 	}
 	return false
 }
 
-func hadGap(m target.Member) bool { return m.Unit.Peer != nil && target.MayHidePools(m.Unit.Peer.Unit) }
+func baseMayHidePools(m target.Member) bool {
+	return m.Unit.Peer != nil && target.MayHidePools(m.Unit.Peer.Unit)
+}
 
-func (f *Follower) definitionInBase(change *pipeline.Change, ref model.Reference) definition {
-	var d definition
+func (f *Follower) objectInBase(change *pipeline.Change, ref model.Reference) objectAtCommit {
+	var inBase objectAtCommit
 	for _, scope := range change.Scopes {
 		outcome := scope.Outcome(ref)
 		if outcome == nil {
 			continue
 		}
 		if len(outcome.Old) == 0 {
-			d.absent = d.absent || slices.ContainsFunc(outcome.Desired, scope.Reports)
+			inBase.absent = inBase.absent || slices.ContainsFunc(outcome.Desired, scope.Reports)
 			continue
 		}
 		if !scope.Reports(outcome.Old[0]) {
 			continue
 		}
-		if o := stored(outcome.Old[0], f.schemas); o != nil {
-			d.objects = append(d.objects, o)
+		if o := normalized(outcome.Old[0], f.schemas); o != nil {
+			inBase.objects = append(inBase.objects, o)
 		}
 	}
-	return d
+	return inBase
 }

@@ -12,45 +12,46 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-const chooseCluster = "check --context and --namespace; with several management clusters, name the folder of one with --filename"
+const chooseClusterAdvice = "check --context and --namespace; with several management clusters, name the folder of one with --filename"
 
-// verifyCluster looks for signs that the change is for another management cluster, in which
-// every deletion would look done.
-func (p *pass) verifyCluster(ctx context.Context, live map[*Pool][]propagation.Pool) error {
-	var withCluster []*Pool
+// verifyCluster fails if the absent pools suggest that the change is for another management cluster, in
+// which every deletion would look done.
+func (p *poll) verifyCluster(ctx context.Context, live map[*Pool][]propagation.Pool) error {
+	var deletedWithCluster []*Pool
 	for _, pool := range p.plan.Pools {
 		switch {
-		case len(live[pool]) > 0, pool.Fate == Created, p.find(pool.Definition) != nil:
-		case pool.ofEarlierCommit: // it says nothing about the cluster that this change is for
-			p.dropped[pool] = true
-		case pool.Fate != Deleted:
+		case len(live[pool]) > 0, pool.Effect == Created, p.find(pool.Definition) != nil:
+			// The pool exists, or is expected to be absent.
+		case pool.ofEarlierCommit: // its absence does not show that the cluster is wrong
+			p.notAwaited[pool] = true
+		case pool.Effect != Deleted:
 			if err := p.verifyAbsent(ctx, pool); err != nil {
 				return err
 			}
 		case p.find(pool.Cluster) != nil:
 		case !pool.clusterDeleted:
-			return mismatch("the change deletes %s and not its cluster, but neither is here, so this may be the wrong cluster", pool)
-		case pool.Definition.Namespace == "default": // every cluster has that
-			return mismatch("the change deletes %s with its cluster, and nothing shows that they were ever here, so this may be the wrong cluster", pool)
+			return wrongClusterError("the change deletes %s and not its cluster, but neither is here, so this may be the wrong cluster", pool)
+		case pool.Definition.Namespace == "default": // every cluster has this namespace
+			return wrongClusterError("the change deletes %s with its cluster, and nothing shows that they were ever here, so this may be the wrong cluster", pool)
 		default:
-			withCluster = append(withCluster, pool)
+			deletedWithCluster = append(deletedWithCluster, pool)
 		}
 	}
-	return p.verifyNamespaces(ctx, withCluster)
+	return p.verifyNamespaces(ctx, deletedWithCluster)
 }
 
-// verifyAbsent is for a changed pool that does not exist. The commit that adds it may not be
-// applied yet, or was refused, however long ago that was.
-func (p *pass) verifyAbsent(ctx context.Context, pool *Pool) error {
+// verifyAbsent fails if a changed pool that does not exist suggests the wrong cluster. It does not if
+// an earlier commit lacks the pool: the commit that adds it may be unapplied or refused, however old it is.
+func (p *poll) verifyAbsent(ctx context.Context, pool *Pool) error {
 	hasCluster := p.find(pool.Cluster) != nil
 	if hasCluster && (p.history.Truncated || p.history.Shallow) {
 		return nil
 	}
 
-	commit, recent, err := p.firstWithout(ctx, p.history.Earlier, pool.Definition)
-	if !recent && p.history.Empty.ID != "" {
+	commit, addedInHistory, err := p.firstCommitWithout(ctx, p.history.Earlier, pool.Definition)
+	if !addedInHistory && p.history.Empty.ID != "" {
 		commit = p.history.Empty
-		recent = true
+		addedInHistory = true
 	}
 
 	switch {
@@ -58,27 +59,28 @@ func (p *pass) verifyAbsent(ctx context.Context, pool *Pool) error {
 		return nil // the pool is reported as absent
 	case err != nil:
 		return err
-	case recent && hasCluster:
+	case addedInHistory && hasCluster:
 		return nil
-	case pool.isNodeConfig() && pool.hidden: // only the first reading looks for it
-	case recent:
-		p.note("%s is not in this cluster yet, which may still be at commit %s; if this is the wrong cluster, %s", title(pool.Definition), short(commit), chooseCluster)
+	case pool.isNodeConfig() && pool.notComparable: // it cannot be awaited, as only the first poll reads it
+	case addedInHistory:
+		p.note("%s is not in this cluster yet, which may still be at commit %s; if this is the wrong cluster, %s", displayName(pool.Definition), shortID(commit), chooseClusterAdvice)
 		return nil
 	case pool.hasOnlyRefusedEdits():
-		p.dropped[pool] = true
+		p.notAwaited[pool] = true
 		return nil
 	}
-	return mismatch("%s is not in this cluster, although it is older than the change", title(pool.Definition))
+	return wrongClusterError("%s is not in this cluster, although it is older than the change", displayName(pool.Definition))
 }
 
-// hasOnlyRefusedEdits reports whether nothing is expected to reach a pool in any cluster.
+// hasOnlyRefusedEdits reports whether every cluster is expected to refuse all edits of the pool.
 func (p *Pool) hasOnlyRefusedEdits() bool {
 	accepted := func(e *edit) bool { return !e.refused }
-	return p.Fate == Freed && len(p.edits) > 0 && !slices.ContainsFunc(p.edits, accepted)
+	return p.Effect == Freed && len(p.edits) > 0 && !slices.ContainsFunc(p.edits, accepted)
 }
 
-// verifyNamespaces is for pools that are gone with their Cluster, and leave only their namespace.
-func (p *pass) verifyNamespaces(ctx context.Context, pools []*Pool) error {
+// verifyNamespaces fails unless the namespace of each pool exists. That is the only remaining trace of
+// a pool that was deleted with its Cluster.
+func (p *poll) verifyNamespaces(ctx context.Context, pools []*Pool) error {
 	namespaceOf := func(pool *Pool) model.Reference {
 		return model.Reference{GroupKind: manifest.Namespace, Name: pool.Definition.Namespace}
 	}
@@ -98,11 +100,11 @@ func (p *pass) verifyNamespaces(ctx context.Context, pools []*Pool) error {
 		if len(namespaces.Problems()) > 0 {
 			return MismatchError{fmt.Sprintf("%s is not in this cluster, and namespace %s cannot be read to tell whether it ever was: grant the role in gitops/rbac/wait.yaml", pool, name)}
 		}
-		return mismatch("the change deletes %s, but neither its cluster nor namespace %s is here, so this may be the wrong cluster", pool, name)
+		return wrongClusterError("the change deletes %s, but neither its cluster nor namespace %s is here, so this may be the wrong cluster", pool, name)
 	}
 	return nil
 }
 
-func mismatch(format string, args ...any) error {
-	return MismatchError{fmt.Sprintf(format, args...) + ": " + chooseCluster}
+func wrongClusterError(format string, args ...any) error {
+	return MismatchError{fmt.Sprintf(format, args...) + ": " + chooseClusterAdvice}
 }

@@ -11,11 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-// addNodeConfigs selects the NodePools that use an edited MachineConfig or the like, where the
-// input has none. Only the cluster knows which they are.
+// addNodeConfigs adds a plan entry for each edited ConfigMap with a MachineConfig or the like that no
+// NodePool of the input uses. The entry stands for the live NodePools that use it.
 func (p *planner) addNodeConfigs(s *pipeline.Scope, selects func(*model.Object) bool) {
 	for _, o := range s.Outcomes() {
-		if !editsNodeConfig(o) || p.used[o] {
+		if !editsNodeConfig(o) || p.isPoolInput[o] {
 			continue
 		}
 		if !s.Reports(o.Desired[0]) || selects != nil && !selects(o.Desired[0]) {
@@ -26,8 +26,8 @@ func (p *planner) addNodeConfigs(s *pipeline.Scope, selects func(*model.Object) 
 		if e := p.editOf(o); e != nil {
 			pool.edits = []*edit{e}
 		}
-		pool.hidden = len(pool.edits) == 0
-		delete(p.unaccounted, title(o.Reference))
+		pool.notComparable = len(pool.edits) == 0
+		delete(p.unaccounted, displayName(o.Reference))
 		p.Pools = append(p.Pools, pool)
 	}
 }
@@ -39,13 +39,13 @@ func editsNodeConfig(o *apply.Outcome) bool {
 	if !kinds.IsNodeConfig(o.Old[0]) && !kinds.IsNodeConfig(o.Desired[0]) {
 		return false
 	}
-	return o.Doubt != "" || manifest.Canonical(o.Old[0].Find("data")) != manifest.Canonical(o.Desired[0].Find("data"))
+	return o.WhyMayChange != "" || manifest.Canonical(o.Old[0].Find("data")) != manifest.Canonical(o.Desired[0].Find("data"))
 }
 
-// isNodeConfig is true for what stands for the NodePools that use a ConfigMap.
+// isNodeConfig reports whether p stands for all NodePools that use a ConfigMap.
 func (p *Pool) isNodeConfig() bool { return p.Definition.GroupKind == manifest.ConfigMap }
 
-// configsOf lists what a NodePool puts on its nodes. Other pools have none.
+// configsOf lists the ConfigMaps that a NodePool puts on its nodes. Other pools have none.
 func configsOf(live propagation.Pool) []model.Reference {
 	if live.GroupKind() != manifest.NodePool {
 		return nil
@@ -53,6 +53,6 @@ func configsOf(live propagation.Pool) []model.Reference {
 	return kinds.NodeContent(live.Object)
 }
 
-func (p *Pool) configures(live propagation.Pool) bool {
+func (p *Pool) isConfigOf(live propagation.Pool) bool {
 	return slices.Contains(configsOf(live), p.Definition)
 }

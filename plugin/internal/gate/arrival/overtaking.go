@@ -13,78 +13,77 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
-// An object that is neither as before a change nor as after it may be behind (an earlier commit,
-// a refused one, a manual edit) or ahead (a later push). This file looks for evidence that it is
-// ahead. Without any, the change is still to come.
+// An object that has neither the old nor the new values of a change may be behind it (an earlier
+// commit, a refused one, a manual edit) or ahead of it (a later push). This file looks for evidence
+// that it is ahead. Without any, the change is still awaited.
 
 // clockSkew is how far the clock that dates a commit may be behind that of the API server.
 const clockSkew = time.Minute
 
-// sighting is an edited object in one reading.
-type sighting struct {
+// observation is the state of an edited object in one poll of the cluster.
+type observation struct {
 	edit *edit
 	live *model.Object
-	// states and values are those of the edit's fields.
-	states []state
+	// states and values have an item for each field of the edit.
+	states []fieldState
 	values []string
 }
 
-func (e *edit) sight(live *model.Object) sighting {
-	s := sighting{edit: e, live: live}
+func (e *edit) observe(live *model.Object) observation {
+	obs := observation{edit: e, live: live}
 	for _, f := range e.fields {
-		s.states = append(s.states, f.in(live))
-		s.values = append(s.values, manifest.Canonical(f.path.In(live.Value)))
+		obs.states = append(obs.states, f.stateIn(live))
+		obs.values = append(obs.values, manifest.Canonical(f.path.In(live.Value)))
 	}
-	return s
+	return obs
 }
 
-// all reports whether every changed field is in a state.
-func (s sighting) all(want state) bool {
-	return !slices.ContainsFunc(s.states, func(have state) bool { return have != want })
+func (obs observation) allFields(want fieldState) bool {
+	return !slices.ContainsFunc(obs.states, func(have fieldState) bool { return have != want })
 }
 
-// paths names the fields that are in one of some states.
-func (s sighting) paths(want ...state) string {
+// fieldsThat names, for a message, the fields that are in one of the states.
+func (obs observation) fieldsThat(want ...fieldState) string {
 	var paths []string
-	for i, f := range s.edit.fields {
-		if slices.Contains(want, s.states[i]) {
+	for i, f := range obs.edit.fields {
+		if slices.Contains(want, obs.states[i]) {
 			paths = append(paths, f.path.String())
 		}
 	}
 	return lists.Few(paths, 2)
 }
 
-// with returns the sighting with one state in the place of another.
-func (s sighting) with(replacement, old state) sighting {
-	s.states = slices.Clone(s.states)
-	for i := range s.states {
-		if s.states[i] == old {
-			s.states[i] = replacement
+// withStateReplaced returns a copy in which the fields in state old are in state replacement.
+func (obs observation) withStateReplaced(replacement, old fieldState) observation {
+	obs.states = slices.Clone(obs.states)
+	for i := range obs.states {
+		if obs.states[i] == old {
+			obs.states[i] = replacement
 		}
 	}
-	return s
+	return obs
 }
 
-// oddity says how the object differs from both sides of the change.
-func (s sighting) oddity() string {
-	if slices.Contains(s.states, neither) {
-		return "neither the old nor the new value of " + s.paths(neither)
+// describeDifference says how the object differs from both sides of the change.
+func (obs observation) describeDifference() string {
+	if slices.Contains(obs.states, hasOtherValue) {
+		return "neither the old nor the new value of " + obs.fieldsThat(hasOtherValue)
 	}
-	return fmt.Sprintf("the new value of %s, but the old one of %s", s.paths(arrived), s.paths(pending))
+	return fmt.Sprintf("the new value of %s, but the old one of %s", obs.fieldsThat(hasNewValue), obs.fieldsThat(hasOldValue))
 }
 
-// agreesWith reports whether a manifest gives every changed field the value that it has.
-func (s sighting) agreesWith(o *model.Object) bool {
-	for i, f := range s.edit.fields {
+// matchesManifest reports whether a manifest gives every changed field its observed value.
+func (obs observation) matchesManifest(o *model.Object) bool {
+	for i, f := range obs.edit.fields {
 		want := f.path.In(o.Value)
-		agrees := holds(f.path.In(s.live.Value), want)
-		// A manifest may also agree by leaving the field to its default, as one side does.
-		switch s.states[i] {
-		case pending:
+		agrees := satisfies(f.path.In(obs.live.Value), want)
+		// A manifest also matches if it equals the side that the field is at, which may leave it to a default.
+		switch obs.states[i] {
+		case hasOldValue:
 			agrees = agrees || diff.Equal(f.old, want, manifestRules{})
-		case arrived:
+		case hasNewValue:
 			agrees = agrees || diff.Equal(f.new, want, manifestRules{})
-		case neither, maybeDefault:
+		case hasOtherValue, maybeDefault:
 		}
 		if !agrees {
 			return false
@@ -93,51 +92,50 @@ func (s sighting) agreesWith(o *model.Object) bool {
 	return true
 }
 
-// movedSince reports whether a field has taken another value than the old one since an earlier
-// sighting, other than by hand.
-func (s sighting) movedSince(first sighting) bool {
-	for i, f := range s.edit.fields {
-		if s.states[i] == pending || s.values[i] == first.values[i] {
+// deliveredSince reports whether the delivery tool has given a field a value other than the old one
+// since the first observation.
+func (obs observation) deliveredSince(first observation) bool {
+	for i, f := range obs.edit.fields {
+		if obs.states[i] == hasOldValue || obs.values[i] == first.values[i] {
 			continue
 		}
-		if f.delivered(s.live, first.live) {
+		if f.writtenByDelivery(obs.live, first.live) {
 			return true
 		}
 	}
 	return false
 }
 
-// appliedSince reports whether the delivery tool has written a value other than the old one
-// after a commit, by more than a margin.
-func (s sighting) appliedSince(committed time.Time, margin time.Duration) bool {
+// appliedSince reports whether managedFields show that the delivery tool wrote a value other than the
+// old one at least margin after a commit.
+func (obs observation) appliedSince(committed time.Time, margin time.Duration) bool {
 	if committed.IsZero() {
 		return false
 	}
-	for i, f := range s.edit.fields {
-		written, found := f.writtenBy(ownership.Applier, s.live)
+	for i, f := range obs.edit.fields {
+		written, found := f.writtenBy(ownership.Applier, obs.live)
 		if !found || written.Before(committed.Add(margin)) {
 			continue
 		}
-		if s.states[i] == neither {
+		if obs.states[i] == hasOtherValue {
 			return true
 		}
 		// An added or removed field may have had the same value all along, as a default.
-		edited := !unset(f.old) && !unset(f.new)
-		if s.states[i] == arrived && edited {
+		edited := !isUnset(f.old) && !isUnset(f.new)
+		if obs.states[i] == hasNewValue && edited {
 			return true
 		}
 	}
 	return false
 }
 
-// predates reports whether an object was there before a commit, and the delivery tool has not
-// written it since.
-func (s sighting) predates(committed time.Time) bool {
-	if !s.live.Get("metadata", "creationTimestamp").Time().Before(committed) {
+// predates reports whether an object was there before a commit, and the delivery tool has not written it since.
+func (obs observation) predates(committed time.Time) bool {
+	if !obs.live.Get("metadata", "creationTimestamp").Time().Before(committed) {
 		return false
 	}
-	for _, f := range s.edit.fields {
-		if written, found := f.writtenBy(ownership.Applier, s.live); found && !written.Before(committed) {
+	for _, f := range obs.edit.fields {
+		if written, found := f.writtenBy(ownership.Applier, obs.live); found && !written.Before(committed) {
 			return false
 		}
 	}
@@ -145,31 +143,31 @@ func (s sighting) predates(committed time.Time) bool {
 }
 
 // unchangedSince reports whether every changed field is known to have had its value before a time.
-func (s sighting) unchangedSince(at time.Time) bool {
-	for _, f := range s.edit.fields {
-		if written := f.lastWritten(s.live); written.IsZero() || !written.Before(at) {
+func (obs observation) unchangedSince(at time.Time) bool {
+	for _, f := range obs.edit.fields {
+		if written := f.lastWritten(obs.live); written.IsZero() || !written.Before(at) {
 			return false
 		}
 	}
-	return len(s.edit.fields) > 0
+	return len(obs.edit.fields) > 0
 }
 
 // resolveDefaults decides whether removed fields have their defaults, or the values of an
 // earlier commit that the cluster may still be at.
-func (f *Follower) resolveDefaults(ctx context.Context, now sighting) (sighting, error) {
-	if !slices.Contains(now.states, maybeDefault) {
-		return now, nil
+func (f *Follower) resolveDefaults(ctx context.Context, current observation) (observation, error) {
+	if !slices.Contains(current.states, maybeDefault) {
+		return current, nil
 	}
 
-	suspects := slices.Concat(f.history.Earlier, f.history.SameFiles)
-	if first, seen := f.first[now.edit]; seen && first.all(pending) {
-		suspects = lists.Filter(suspects, func(c Commit) bool { return c.AfterBase })
+	candidates := slices.Concat(f.history.Earlier, f.history.SameFiles)
+	if first, seen := f.firstSeen[current.edit]; seen && first.allFields(hasOldValue) {
+		candidates = lists.Filter(candidates, func(c Commit) bool { return c.AfterBase })
 	}
-	_, inEarlier, err := f.firstWith(ctx, suspects, now)
+	_, inEarlier, err := f.firstCommitMatching(ctx, candidates, current)
 	if inEarlier {
-		return now.with(neither, maybeDefault), nil
+		return current.withStateReplaced(hasOtherValue, maybeDefault), nil
 	}
-	return now.with(arrived, maybeDefault), err
+	return current.withStateReplaced(hasNewValue, maybeDefault), err
 }
 
 // direction says on which side of a change an object is.
@@ -177,77 +175,79 @@ type direction int
 
 const (
 	behind direction = iota
-	// undecided objects have a sign of being ahead that the history can neither confirm nor refute.
+	// undecided means that a sign of being ahead can be neither confirmed nor refuted by the history.
 	undecided
 	ahead
 )
 
-// position is where an object is in relation to a change, with the evidence.
-type position struct {
+// relativePosition is where an object is in relation to a change, with the evidence.
+type relativePosition struct {
 	direction direction
 	why       string
 }
 
-// locate decides about an object that has neither side of a change as a whole.
-func (f *Follower) locate(ctx context.Context, now, first sighting) (position, error) {
-	h, err := f.historyOf(ctx, now.edit)
+// locate decides whether an object with neither all old nor all new values is behind or ahead of the change.
+func (f *Follower) locate(ctx context.Context, current, first observation) (relativePosition, error) {
+	h, err := f.historyOf(ctx, current.edit)
 	if err != nil {
-		return position{}, err
+		return relativePosition{}, err
 	}
-	later, inLater, err := f.firstWith(ctx, h.Later, now)
+	later, inLater, err := f.firstCommitMatching(ctx, h.Later, current)
 	if err != nil {
-		return position{}, err
+		return relativePosition{}, err
 	}
 
-	// Without a third value, the change's own new value backs up the date.
+	// If some fields have the new value and none has a third, that confirms the date, so no margin is needed.
 	margin := clockSkew
-	if !slices.Contains(now.states, neither) {
+	if !slices.Contains(current.states, hasOtherValue) {
 		margin = 0
 	}
 
 	var evidence string
 	switch {
 	case inLater:
-		evidence = "commit " + short(later) + " has that"
-	case now.movedSince(first):
+		evidence = "commit " + shortID(later) + " has that"
+	case current.deliveredSince(first):
 		evidence = "it was written while waiting"
-	case now.appliedSince(h.Head.Time, margin):
+	case current.appliedSince(h.Head.Time, margin):
 		evidence = "it was applied after the commit"
 	default:
-		return position{behind, "nothing shows that a later change wrote that"}, nil
+		return relativePosition{behind, "nothing shows that a later change wrote that"}, nil
 	}
 
 	// Flux and Argo CD apply the newest commit, so this write is not that of an earlier one.
-	if inLater && now.appliedSince(later.Time, clockSkew) {
-		return position{ahead, evidence}, nil
+	if inLater && current.appliedSince(later.Time, clockSkew) {
+		return relativePosition{ahead, evidence}, nil
 	}
 
-	// A tool that lags applies earlier commits after the date of this one, and just after that of a later one.
+	// A lagging tool may apply earlier commits after the date of this one, and shortly after that of a
+	// later one. So check whether an earlier commit explains the values.
 	b, err := f.backlogOf(ctx, h, first)
 	if err != nil {
-		return position{}, err
+		return relativePosition{}, err
 	}
 
-	// Two signs agree, so only a commit that is known to be in the backlog speaks against them.
-	laterApplied := inLater && now.appliedSince(later.Time, 0)
-	suspects := b.commits
+	// If a later commit has the values and they were written after it, only a commit that is known to
+	// be in the backlog counts against that.
+	laterApplied := inLater && current.appliedSince(later.Time, 0)
+	candidates := b.commits
 	if !laterApplied {
-		suspects = slices.Concat(b.commits, h.SameFiles)
+		candidates = slices.Concat(b.commits, h.SameFiles)
 	}
 
-	earlier, inEarlier, err := f.firstWith(ctx, suspects, now)
+	earlier, inEarlier, err := f.firstCommitMatching(ctx, candidates, current)
 	switch {
 	case err != nil:
-		return position{}, err
+		return relativePosition{}, err
 	case inEarlier && laterApplied:
-		why := fmt.Sprintf("both the earlier commit %s and the later commit %s have that; wait for the later push", short(earlier), short(later))
-		return position{undecided, why}, nil
+		why := fmt.Sprintf("both the earlier commit %s and the later commit %s have that; wait for the later push", shortID(earlier), shortID(later))
+		return relativePosition{undecided, why}, nil
 	case inEarlier:
-		return position{behind, "the earlier commit " + short(earlier) + " has that"}, nil
-	case b.blindSpot != "" && !laterApplied:
-		return position{undecided, b.blindSpot}, nil
+		return relativePosition{behind, "the earlier commit " + shortID(earlier) + " has that"}, nil
+	case b.whyIncomplete != "" && !laterApplied:
+		return relativePosition{undecided, b.whyIncomplete}, nil
 	}
-	return position{ahead, evidence}, nil
+	return relativePosition{ahead, evidence}, nil
 }
 
-func short(c Commit) string { return c.ID[:min(len(c.ID), 12)] }
+func shortID(c Commit) string { return c.ID[:min(len(c.ID), 12)] }

@@ -82,8 +82,8 @@ func TestBehindOrAhead(t *testing.T) {
 		"a change that is not committed":          {live: "a: 7, b: 1", writer: fluxLast, later: "a: 7, b: 1", head: "a: 2, b: 1"},
 	} {
 		e := &edit{fields: changedFields(object(t, "spec: {a: 1, b: 1}"), object(t, "spec: {a: 2, b: 2}"))}
-		sight := func(spec string) sighting {
-			return e.sight(object(t, fmt.Sprintf(`{apiVersion: v1, spec: {%s}, metadata: {managedFields: [
+		sight := func(spec string) observation {
+			return e.observe(object(t, fmt.Sprintf(`{apiVersion: v1, spec: {%s}, metadata: {managedFields: [
 {%s, apiVersion: v1, fieldsV1: {"f:spec": {"f:a": {}}}}, {%s, apiVersion: v1, fieldsV1: {"f:spec": {"f:b": {}}}}]}}`, spec, c.writer, cmp.Or(c.tool, fluxBefore))))
 		}
 		now := sight(c.live)
@@ -106,10 +106,10 @@ func TestBehindOrAhead(t *testing.T) {
 			Earlier: earlier, SameFiles: earlier, Later: []Commit{{ID: "later", Time: noon.Add(30 * time.Minute)}},
 		})
 		for id, spec := range map[string]string{"base": "a: 1, b: 1", "earlier": c.earlier, "head": c.head, "later": c.later} {
-			f.rendered[id] = manifests{e.ref: {objects: []*model.Object{object(t, "spec: {"+spec+"}")}}}
+			f.manifestsByCommit[id] = commitObjects{e.ref: {objects: []*model.Object{object(t, "spec: {"+spec+"}")}}}
 		}
 		if c.unreadable {
-			delete(f.rendered, "earlier")
+			delete(f.manifestsByCommit, "earlier")
 			f.history.Compare = func(context.Context, string) (*pipeline.Change, error) { return nil, errors.New("a blob is missing") }
 		}
 
@@ -122,7 +122,7 @@ func TestBehindOrAhead(t *testing.T) {
 // A commit that could not be rendered is passed over, but one whose render was cut off must not be.
 func TestSearchEndsAtTheTimeoutOrASignal(t *testing.T) {
 	e := &edit{fields: changedFields(object(t, "spec: {a: 1}"), object(t, "spec: {a: 2}"))}
-	now := e.sight(object(t, "spec: {a: 7}"))
+	now := e.observe(object(t, "spec: {a: 7}"))
 	for _, want := range []error{ErrOutOfTime, context.Canceled} {
 		ctx, interrupt := context.WithCancel(t.Context())
 		renders := 0
@@ -140,6 +140,6 @@ func TestSearchEndsAtTheTimeoutOrASignal(t *testing.T) {
 		interrupt()
 		require.ErrorIs(t, err, want)
 		assert.Equal(t, 1, renders)
-		assert.Empty(t, f.rendered)
+		assert.Empty(t, f.manifestsByCommit)
 	}
 }

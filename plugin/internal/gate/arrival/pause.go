@@ -13,22 +13,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-// pausedByDesign leaves out the pools that somebody has paused since the first reading, as one
-// does to stop a bad rollout.
-func (p *pass) pausedByDesign(ctx context.Context, live map[*Pool][]propagation.Pool) map[model.Reference]bool {
-	latest := sync.OnceValue(func() manifests { return p.latestManifests(ctx) })
+// pausedByDesign finds the pools whose pause is intended: it is older than the first poll, or git
+// declares it. That omits pools that somebody paused during the wait, as to stop a bad rollout.
+func (p *poll) pausedByDesign(ctx context.Context, live map[*Pool][]propagation.Pool) map[model.Reference]bool {
+	latest := sync.OnceValue(func() commitObjects { return p.latestManifests(ctx) })
 	byDesign := map[model.Reference]bool{}
 	for _, pool := range p.plan.Pools {
-		for _, one := range live[pool] {
-			ref := one.Reference()
-			paused := pool.isPausedBy(p.Now, one.Object, p.find(clusterOf(one.Kind, one.Namespace, one.Cluster)))
+		for _, livePool := range live[pool] {
+			ref := livePool.Reference()
+			paused := pool.isPausedBy(p.Now, livePool.Object, p.find(clusterOf(livePool.Kind, livePool.Namespace, livePool.Cluster)))
 			if p.started.IsZero() || !paused {
-				p.pausedAllAlong[ref] = paused
+				p.pausedInEveryPoll[ref] = paused
 			}
 
 			switch {
 			case !paused, byDesign[ref]:
-			case p.pausedAllAlong[ref], pool.isPausedBy(p.Now, pool.declared...):
+			case p.pausedInEveryPoll[ref], pool.isPausedBy(p.Now, pool.manifests...):
 				byDesign[ref] = true
 			default:
 				pushed := slices.Concat(latest()[pool.Definition].objects, latest()[pool.Cluster].objects)
@@ -39,8 +39,8 @@ func (p *pass) pausedByDesign(ctx context.Context, live map[*Pool][]propagation.
 	return byDesign
 }
 
-// latestManifests are those of the last commit after the change, if the clone has one.
-func (f *Follower) latestManifests(ctx context.Context) manifests {
+// latestManifests returns the objects of the last commit after the change, if the clone has one.
+func (f *Follower) latestManifests(ctx context.Context) commitObjects {
 	if f.history.FindLater == nil {
 		return nil
 	}
@@ -49,11 +49,12 @@ func (f *Follower) latestManifests(ctx context.Context) manifests {
 		return nil
 	}
 
-	objects, _ := f.manifestsAt(ctx, later[len(later)-1]) // at a timeout or a signal, it declares nothing
+	objects, _ := f.manifestsAt(ctx, later[len(later)-1]) // after a timeout or a signal, no pause counts as declared
 	return objects
 }
 
-// isPausedBy takes the pool and its Cluster or HostedCluster, live or as manifests. Any may be nil.
+// isPausedBy reports whether any of the objects pauses the pool. They are the pool and its Cluster or
+// HostedCluster, live or as manifests, and may be nil.
 func (p *Pool) isPausedBy(now time.Time, objects ...*model.Object) bool {
 	return slices.ContainsFunc(objects, func(o *model.Object) bool { return o != nil && p.hasPauseIn(o, now) })
 }

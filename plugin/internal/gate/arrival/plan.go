@@ -22,17 +22,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// Fate is what a change does to a pool.
-type Fate int
+// Effect is what a change does to a pool.
+type Effect int
 
-// The fates.
+// The effects.
 const (
 	// Changed pools are scaled, or may roll.
-	Changed Fate = iota
+	Changed Effect = iota
 	// Created pools may be absent at first. That includes those which are deleted and created again.
 	Created
 	Deleted
-	// Freed pools do not roll by the verdict, but the change may start or free a rollout of theirs.
+	// Unblocked pools do not roll according to their verdict, but the change may start or unblock an
+	// earlier rollout.
 	Freed
 )
 
@@ -41,19 +42,19 @@ type Pool struct {
 	// Definition is the pool, the Cluster whose topology has it, or a ConfigMap that stands for
 	// the NodePools which use it.
 	Definition model.Reference
-	// Cluster has no name if the input does not say it.
+	// Cluster has an empty name if the input does not show it.
 	Cluster model.Reference
 	Kind    string
 	// Entry is the name in the topology, "" for a control plane and outside a topology.
-	Entry string
-	Fate  Fate
+	Entry  string
+	Effect Effect
 
 	// edits are those of the pool and its inputs.
 	edits []*edit
-	// declared are the manifests of the definition and of the Cluster after the change.
-	declared []*model.Object
-	// hidden is true if nothing that changes the pool can be compared.
-	hidden bool
+	// manifests are those of the definition and of the Cluster after the change.
+	manifests []*model.Object
+	// notComparable is true if nothing that changes the pool can be compared with the cluster, as for a Secret.
+	notComparable bool
 	// clusterDeleted is true if the change deletes the pool's Cluster or HostedCluster.
 	clusterDeleted bool
 	// ofEarlierCommit is true if only commits before the base concern the pool.
@@ -72,10 +73,10 @@ func (p *Pool) lacksEntry(cluster *model.Object) bool {
 	return p.inTopology() && p.Entry != "" && !entry.Exists()
 }
 
-// is reports whether a live pool is the one that is meant.
-func (p *Pool) is(live propagation.Pool) bool {
+// matches reports whether a live pool is the one that p describes.
+func (p *Pool) matches(live propagation.Pool) bool {
 	if p.isNodeConfig() {
-		return p.configures(live)
+		return p.isConfigOf(live)
 	}
 	if !p.isCluster() && !p.inTopology() {
 		return live.Reference() == p.Definition
@@ -92,15 +93,15 @@ func (p *Pool) is(live propagation.Pool) bool {
 
 func (p *Pool) String() string {
 	if !p.inTopology() {
-		return title(p.Definition)
+		return displayName(p.Definition)
 	}
 	if p.Entry == "" {
-		return "the control plane of " + title(p.Definition)
+		return "the control plane of " + displayName(p.Definition)
 	}
-	return "pool " + p.Entry + " of " + title(p.Definition)
+	return "pool " + p.Entry + " of " + displayName(p.Definition)
 }
 
-func title(ref model.Reference) string { return ref.Kind + " " + ref.Namespace + "/" + ref.Name }
+func displayName(ref model.Reference) string { return ref.Kind + " " + ref.Namespace + "/" + ref.Name }
 
 func clusterOf(poolKind, namespace, name string) model.Reference {
 	if poolKind == manifest.NodePool.Kind || poolKind == manifest.HostedCluster.Kind {
@@ -109,18 +110,18 @@ func clusterOf(poolKind, namespace, name string) model.Reference {
 	return model.Reference{GroupKind: manifest.Cluster, Namespace: namespace, Name: name}
 }
 
-// Plan is what to wait for.
+// Plan lists the pools and edits to wait for after a change.
 type Plan struct {
 	Pools []*Pool
 	// Notes say what is not waited for, or is unlikely to arrive.
 	Notes []string
 	// Unevaluated names the parts of the change that may concern other pools, each with a remedy.
 	Unevaluated []string
-	// Inputs are the files that the rendered units read, as the user would name them.
+	// Inputs are the files that the rendered units (charts, Kustomizations and the like) read.
 	Inputs []string
 
-	// refusals are the objects whose change check expects the cluster to refuse. Once the plan
-	// is made, only those are left about which the first reading decides.
+	// refusals are the objects whose change `check` expects the cluster to refuse. The finished plan
+	// keeps only those that the first poll can confirm or refute.
 	refusals []model.Reference
 	// withoutBase is true if the plan is for all pools of the input.
 	withoutBase bool
@@ -130,7 +131,7 @@ func (p *Plan) edits() []*edit {
 	return lists.Distinct(lists.Concat(p.Pools, func(pool *Pool) []*edit { return pool.edits }))
 }
 
-// references are those of the edited objects, and of the definitions and Clusters of the pools.
+// references lists the edited objects, and the definitions and Clusters of the pools.
 func (p *Plan) references() []model.Reference {
 	var refs []model.Reference
 	for _, e := range p.edits() {
@@ -142,32 +143,31 @@ func (p *Plan) references() []model.Reference {
 	return lists.Distinct(refs)
 }
 
-// planner holds the work on one change.
+// planner is the state of one call of NewPlan.
 type planner struct {
 	Plan
 	change  *pipeline.Change
 	schemas *crd.Catalog
 	edits   map[*apply.Outcome]*edit
-	// unaccounted are the changes whose effect no rule knows, and that no selected pool has as an input.
+	// unaccounted are the changes whose effect is unknown, and that are no input of a selected pool.
 	unaccounted map[string]evaluate.Change
-	// doubted are the titles of all such changes.
-	doubted map[string]bool
-	// used are the inputs of the input's pools.
-	used map[*apply.Outcome]bool
+	// unknownEffect has the display names of all objects whose change has an unknown effect.
+	unknownEffect map[string]bool
+	isPoolInput   map[*apply.Outcome]bool
 	// unrendered are the units that may hide pools in the new revision.
 	unrendered map[*target.Unit]bool
-	// refused are the objects whose change check expects the cluster to refuse.
-	refused  map[model.Reference]bool
-	unrolled []unrolled
+	// refused are the objects whose change `check` expects the cluster to refuse.
+	refused    map[model.Reference]bool
+	nonRolling []nonRollingPool
 }
 
-// NewPlan selects the pools that a change creates, deletes, scales, may roll or may free; without a base,
-// all of the input. Selects is the user's selection of objects, and may be nil.
+// NewPlan selects the pools that a change creates, deletes, scales, may roll or may unblock. Without a
+// base, it selects all pools of the input. The user's selection of objects, selects, may be nil.
 func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*model.Object) bool) (*Plan, error) {
 	p := &planner{
 		change: change, schemas: crd.NewCatalog(nil), edits: map[*apply.Outcome]*edit{},
-		unaccounted: map[string]evaluate.Change{}, doubted: map[string]bool{},
-		used: map[*apply.Outcome]bool{}, unrendered: map[*target.Unit]bool{},
+		unaccounted: map[string]evaluate.Change{}, unknownEffect: map[string]bool{},
+		isPoolInput: map[*apply.Outcome]bool{}, unrendered: map[*target.Unit]bool{},
 		refused: map[model.Reference]bool{},
 	}
 	p.withoutBase = !change.HasBase()
@@ -175,9 +175,10 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*mod
 		switch {
 		case c.Disposition == evaluate.NotCovered:
 			p.Notes = append(p.Notes, c.Title()+" is not waited for: "+c.Reason)
-		case c.Type == evaluate.Unit, c.OfUnit: // their gaps decide
+		case c.Type == evaluate.Unit, c.OfUnit: // recordGaps handles these
 		case c.Disposition == evaluate.Unaccounted:
-			p.unaccounted[c.Title()], p.doubted[c.Title()] = c, true
+			p.unaccounted[c.Title()] = c
+			p.unknownEffect[c.Title()] = true
 		}
 	}
 	for _, f := range result.Findings {
@@ -190,7 +191,7 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*mod
 			p.refused[f.Object.Reference()] = true
 		}
 	}
-	p.readGaps(result.Gaps)
+	p.recordGaps(result.Gaps)
 
 	var sides []*model.Snapshot
 	for _, s := range change.Scopes {
@@ -198,12 +199,12 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*mod
 	}
 	for _, v := range verdict.Join(result.Rollouts, result.NodePools, sides...) {
 		for _, s := range p.scopesOf(v.Rollout) {
-			if err := p.add(v.Rollout, s); err != nil {
+			if err := p.addIfConcerned(v.Rollout, s); err != nil {
 				return nil, err
 			}
 		}
 	}
-	if err := p.addFreed(); err != nil {
+	if err := p.addUnblockedPools(); err != nil {
 		return nil, err
 	}
 	for _, s := range change.Scopes {
@@ -232,9 +233,9 @@ func (p *planner) notEvaluated(at model.Position, what, how string) {
 	p.Unevaluated = append(p.Unevaluated, what+"; "+how)
 }
 
-// readGaps notes the parts that may hide pools. One that only hides fields puts the objects of
-// its unit in doubt.
-func (p *planner) readGaps(gaps []evaluate.Gap) {
+// recordGaps notes the gaps (parts that could not be rendered) that may hide pools. If a gap hides only
+// fields, the objects of its unit get an unknown effect instead.
+func (p *planner) recordGaps(gaps []evaluate.Gap) {
 	for _, g := range gaps {
 		switch {
 		case !p.change.HasBase() && !g.Excluded && g.Extent == render.AnyObjects && g.Cause != render.Latent:
@@ -242,7 +243,7 @@ func (p *planner) readGaps(gaps []evaluate.Gap) {
 		case !g.Blocks():
 		case g.Extent == render.OnlyFields && slices.ContainsFunc(g.Unit.Objects, isPool):
 			for _, o := range g.Unit.Objects {
-				p.doubted[title(o.Reference())] = true
+				p.unknownEffect[displayName(o.Reference())] = true
 			}
 		default:
 			p.unrendered[g.Unit] = true
@@ -251,8 +252,7 @@ func (p *planner) readGaps(gaps []evaluate.Gap) {
 	}
 }
 
-// hiddenByGap reports whether an object may look deleted or edited only because its unit is
-// not rendered.
+// hiddenByGap reports whether an object may look deleted or edited only because its unit is not rendered.
 func (p *planner) hiddenByGap(o *apply.Outcome) bool {
 	if o == nil || len(o.Head) > 0 {
 		return false
@@ -262,60 +262,64 @@ func (p *planner) hiddenByGap(o *apply.Outcome) bool {
 
 func isPool(o *render.Object) bool { return kinds.HasVerdict(o.GroupKind()) }
 
-// add selects the pool of a verdict if the change concerns it.
-func (p *planner) add(r *rollout.Rollout, s *pipeline.Scope) error {
+// addIfConcerned adds the pool of a verdict to the plan if the change concerns it.
+func (p *planner) addIfConcerned(r *rollout.Rollout, s *pipeline.Scope) error {
 	pool := &Pool{Definition: definitionOf(r), Kind: r.Kind, Entry: r.Pool}
 	if kinds.RoleOf(pool.Definition.GroupKind) == kinds.Machine {
 		p.Notes = append(p.Notes, pool.String()+" is not waited for: it is no pool")
 		return nil
 	}
-	own := s.Outcome(pool.Definition)
-	if p.hiddenByGap(own) {
+
+	outcome := s.Outcome(pool.Definition)
+	if p.hiddenByGap(outcome) {
 		return nil
 	}
+
 	name := r.Cluster
-	if own != nil && len(own.Old) > 0 {
-		name = cmp.Or(name, own.Old[0].Find("spec", "clusterName").Text())
+	if outcome != nil && len(outcome.Old) > 0 {
+		name = cmp.Or(name, outcome.Old[0].Find("spec", "clusterName").Text())
 	}
 	pool.Cluster = clusterOf(r.Kind, r.Namespace, name)
-	pool.Fate = p.fateOf(r, own, s.Outcome(pool.Cluster))
-	pool.clusterDeleted = leaves(s.Outcome(pool.Cluster)) || pool.isCluster()
+	pool.Effect = p.effectOn(r, outcome, s.Outcome(pool.Cluster))
+	pool.clusterDeleted = isRemoved(s.Outcome(pool.Cluster)) || pool.isCluster()
 	for _, ref := range []model.Reference{pool.Definition, pool.Cluster} {
 		if o, found := s.Desired.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
-			pool.declared = append(pool.declared, o)
+			pool.manifests = append(pool.manifests, o)
 		}
 	}
 
-	doubted := false
+	hasUnknownEffect := false
 	inputs := inputsOf(r, pool, s)
 	for _, ref := range inputs {
 		if e := p.editOf(s.Outcome(ref)); e != nil {
 			pool.edits = append(pool.edits, e)
 		}
-		p.used[s.Outcome(ref)] = true
-		doubted = doubted || p.doubted[title(ref)]
-		delete(p.unaccounted, title(ref))
+		p.isPoolInput[s.Outcome(ref)] = true
+		hasUnknownEffect = hasUnknownEffect || p.unknownEffect[displayName(ref)]
+		delete(p.unaccounted, displayName(ref))
 	}
+
 	rolls := r.Rolls != rollout.No || !r.Due.IsZero()
-	if pool.Fate == Changed && !rolls && !doubted && !p.editOf(own).scalesOrUpgrades(pool) {
-		p.unrolled = append(p.unrolled, unrolled{pool: pool, verdict: r, scope: s, inputs: inputs})
+	if pool.Effect == Changed && !rolls && !hasUnknownEffect && !p.editOf(outcome).scalesOrUpgrades(pool) {
+		p.nonRolling = append(p.nonRolling, nonRollingPool{pool: pool, verdict: r, scope: s, inputs: inputs})
 		return nil
 	}
-	pool.hidden = len(pool.edits) == 0 && p.change.HasBase() && pool.Fate != Deleted
-	return p.admit(r, pool, s)
+	pool.notComparable = len(pool.edits) == 0 && p.change.HasBase() && pool.Effect != Deleted
+	return p.addPool(r, pool, s)
 }
 
-// admit puts a selected pool into the plan, if one object of one cluster is meant by its name.
-func (p *planner) admit(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) error {
+// addPool puts a pool into the plan. It fails if the name is ambiguous between management clusters, and
+// skips a pool whose name is unknown.
+func (p *planner) addPool(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) error {
 	if s.Ambiguous(pool.Definition) {
-		if err := p.verifyNamesakes(r, pool, s); err != nil {
+		if err := p.verifySameChangeEverywhere(r, pool, s); err != nil {
 			return err
 		}
-		if slices.ContainsFunc(p.Pools, pool.isNamesake) {
+		if slices.ContainsFunc(p.Pools, pool.hasSameName) {
 			return nil
 		}
 	}
-	if at, variable, open := openName(s.Desired, pool.Definition); open {
+	if at, variable, unresolved := unresolvedName(s.Desired, pool.Definition); unresolved {
 		p.notEvaluated(at, "the name of a "+pool.Definition.Kind+" depends on "+variable, "give its value with --set or --set-from")
 		return nil
 	}
@@ -337,13 +341,13 @@ func definitionOf(r *rollout.Rollout) model.Reference {
 	return ref
 }
 
-// scopesOf finds the management clusters that a verdict is about. Namesakes that do not roll share
-// one verdict, although the change may scale or create any of them.
+// scopesOf finds the management clusters that a verdict is about. Pools of the same name that do not
+// roll share one verdict, although the change may scale or create any of them.
 func (p *planner) scopesOf(r *rollout.Rollout) []*pipeline.Scope {
 	ref := definitionOf(r)
 	var out []*pipeline.Scope
 	for _, s := range p.change.Scopes {
-		if o := s.Outcome(ref); o != nil && defines(s, o, r) {
+		if o := s.Outcome(ref); o != nil && definesPool(s, o, r) {
 			out = append(out, s)
 		}
 	}
@@ -353,11 +357,11 @@ func (p *planner) scopesOf(r *rollout.Rollout) []*pipeline.Scope {
 	case 1:
 		return out
 	}
-	return lists.Filter(out, func(s *pipeline.Scope) bool { return s.Reached(ref) })
+	return lists.Filter(out, func(s *pipeline.Scope) bool { return s.IsAffected(ref) })
 }
 
-// defines reports whether a scope's own object has a pool, on either side.
-func defines(s *pipeline.Scope, o *apply.Outcome, r *rollout.Rollout) bool {
+// definesPool reports whether an object that the scope reports defines the pool, on either side.
+func definesPool(s *pipeline.Scope, o *apply.Outcome, r *rollout.Rollout) bool {
 	for _, object := range slices.Concat(o.Desired, o.Old) {
 		if s.Reports(object) && (r.Pool == "" || r.TopologyEntry(object).Exists()) {
 			return true
@@ -366,23 +370,23 @@ func defines(s *pipeline.Scope, o *apply.Outcome, r *rollout.Rollout) bool {
 	return false
 }
 
-func (p *planner) fateOf(r *rollout.Rollout, own, cluster *apply.Outcome) Fate {
+func (p *planner) effectOn(r *rollout.Rollout, outcome, cluster *apply.Outcome) Effect {
 	switch {
-	case own == nil && p.change.HasBase():
+	case outcome == nil && p.change.HasBase():
 		return Changed
-	case own == nil, len(own.Old) == 0:
+	case outcome == nil, len(outcome.Old) == 0:
 		return Created
-	case leaves(own), leaves(cluster):
+	case isRemoved(outcome), isRemoved(cluster):
 		return Deleted
-	case r.Pool != "" && len(own.Desired) > 0 && !r.TopologyEntry(own.Desired[0]).Exists():
+	case r.Pool != "" && len(outcome.Desired) > 0 && !r.TopologyEntry(outcome.Desired[0]).Exists():
 		return Deleted
-	case r.Pool != "" && !r.TopologyEntry(own.Old[0]).Exists(), r.How == rollout.Deleted:
+	case r.Pool != "" && !r.TopologyEntry(outcome.Old[0]).Exists(), r.How == rollout.Deleted:
 		return Created
 	}
 	return Changed
 }
 
-func leaves(o *apply.Outcome) bool {
+func isRemoved(o *apply.Outcome) bool {
 	return o != nil && len(o.Desired) == 0 && o.Action >= apply.MayDelete
 }
 
@@ -395,7 +399,9 @@ func inputsOf(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) []model.Referen
 	return lists.Distinct(out)
 }
 
-func compareReferences(a, b model.Reference) int { return strings.Compare(title(a), title(b)) }
+func compareReferences(a, b model.Reference) int {
+	return strings.Compare(displayName(a), displayName(b))
+}
 
 func (p *planner) editOf(o *apply.Outcome) *edit {
 	if e, known := p.edits[o]; known {
@@ -410,8 +416,9 @@ func (p *planner) editOf(o *apply.Outcome) *edit {
 	return e
 }
 
-// openName finds a variable without a value in the name of an object, which no cluster then has.
-func openName(s *model.Snapshot, ref model.Reference) (at model.Position, variable string, open bool) {
+// unresolvedName finds a variable without a value in the name of an object. No cluster has an object of
+// that name.
+func unresolvedName(s *model.Snapshot, ref model.Reference) (at model.Position, variable string, unresolved bool) {
 	o, found := s.Get(ref.GroupKind, ref.Namespace, ref.Name)
 	if !found {
 		return at, "", false
@@ -425,8 +432,8 @@ func openName(s *model.Snapshot, ref model.Reference) (at model.Position, variab
 	return at, "", false
 }
 
-// Clusters are those whose pools must be read, and the pools whose Cluster is not known. Without
-// a name, a reference means all pools of its kind in the namespace.
+// Clusters lists the Clusters whose pools must be read, and the pools whose Cluster is unknown. A
+// reference without a name means all pools of its kind in the namespace.
 func (p *Plan) Clusters() []model.Reference {
 	return lists.Distinct(lists.Map(p.Pools, func(pool *Pool) model.Reference {
 		if pool.isNodeConfig() {

@@ -7,41 +7,41 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// check judges an edit as an update of the base. If the base was never created, the edit is a
-// creation, to which no rule about immutable fields applies. So the warning waits for the cluster.
+// `check` evaluates an edit as an update of the base. If the base was never created, the edit is a
+// creation, which immutable fields do not prevent. So a refusal is reported only after the first poll.
 
 func refusalNote(ref model.Reference) string {
-	return "check expects the cluster to refuse the change of " + title(ref)
+	return "check expects the cluster to refuse the change of " + displayName(ref)
 }
 
-// noteRefusals warns of the refusals about which no reading will say more, and keeps the others.
+// noteRefusals warns now of the refusals that no poll can refute, and keeps the others for confirmRefusals.
 func (p *planner) noteRefusals() {
 	updated := map[model.Reference]bool{}
 	for _, e := range p.Plan.edits() {
 		updated[e.ref] = !e.created
 	}
 
-	var open []model.Reference
+	var undecided []model.Reference
 	for _, ref := range lists.Distinct(p.refusals) {
 		if updated[ref] {
-			open = append(open, ref)
+			undecided = append(undecided, ref)
 		} else {
 			p.Notes = append(p.Notes, refusalNote(ref))
 		}
 	}
-	p.refusals = open
+	p.refusals = undecided
 }
 
-// confirmRefusals warns of the refusals that the first reading does not refute. For a dropped
-// pool, the refusal is why it is not waited for.
-func (p *pass) confirmRefusals() {
+// confirmRefusals warns of the refusals that the first poll does not refute. For a pool that is not
+// awaited, the refusal is the reason.
+func (p *poll) confirmRefusals() {
 	for _, pool := range p.plan.Pools {
 		for _, e := range pool.edits {
 			if !slices.Contains(p.plan.refusals, e.ref) {
 				continue
 			}
-			updatePending := !p.wasAbsent(e) && p.outcomes[e] == awaited
-			if updatePending || p.dropped[pool] {
+			updatePending := !p.wasAbsent(e) && p.statuses[e] == awaited
+			if updatePending || p.notAwaited[pool] {
 				p.Notes = append(p.Notes, refusalNote(e.ref))
 			}
 		}

@@ -12,7 +12,7 @@ func TestWarningOfARefusal(t *testing.T) {
 	ref := model.Reference{Namespace: "prod", Name: "web"}
 	for name, c := range map[string]struct {
 		created, exists, dropped bool
-		outcome                  outcome
+		outcome                  editStatus
 		want                     int
 	}{
 		"an update":                       {exists: true, want: 1},
@@ -26,11 +26,11 @@ func TestWarningOfARefusal(t *testing.T) {
 		p := &planner{Plan: Plan{Pools: []*Pool{pool}, refusals: []model.Reference{ref, ref}}}
 		p.noteRefusals()
 
-		first := &pass{Follower: NewFollower(&p.Plan, History{})}
-		first.outcomes[e] = c.outcome
-		first.dropped[pool] = c.dropped
+		first := &poll{Follower: NewFollower(&p.Plan, History{})}
+		first.statuses[e] = c.outcome
+		first.notAwaited[pool] = c.dropped
 		if c.exists {
-			first.first[e] = sighting{}
+			first.firstSeen[e] = observation{}
 		}
 		first.confirmRefusals()
 

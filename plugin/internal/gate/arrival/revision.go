@@ -9,18 +9,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
 )
 
-// statusLag is how much later than its write a reading may show the revision of the delivery tool.
+// statusLag is how long after a write Flux's status may take to show the revision.
 const statusLag = 5 * time.Second
 
-// errStatusPending puts a decision off until the next reading.
+// errStatusPending postpones a decision until the next poll.
 var errStatusPending = errors.New("it has earlier values again, and Flux shows no later revision")
 
-// toolWentBack is for an object to which its delivery tool has given earlier values. That is a
-// rollback unless the tool shows a later revision, such as a revert that the clone lacks.
-func (p *pass) toolWentBack(ctx context.Context, e *edit, live *model.Object) (bool, error) {
+// toolRolledBack reports whether the delivery tool rolled back an object to which it has given earlier
+// values. It did unless it shows a later revision, such as a revert that the clone lacks.
+func (p *poll) toolRolledBack(ctx context.Context, e *edit, live *model.Object) (bool, error) {
 	namespaces := synced.Namespaces([]*model.Object{live})
 	if len(namespaces) == 0 || p.history.Precedes == nil {
-		return true, nil // nothing shows a later revision: that takes Flux, and a clone to compare with
+		return true, nil // seeing a later revision needs Flux, and a clone to compare with
 	}
 	units, err := p.Units(ctx, namespaces)
 	if err != nil {

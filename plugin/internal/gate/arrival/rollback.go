@@ -10,95 +10,98 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
-// An edit that has arrived can be lost again: to a later push, which then answers for the pool, or
-// to a rollback, which leaves the cluster without what git says. This file tells them apart.
+// An edit that has arrived in the cluster can be lost again: to a later push, which supersedes it,
+// or to a rollback, which leaves the cluster different from git. This file tells them apart.
 
-// compareLost is for an object that had all of its new values, and no longer has.
-func (p *pass) compareLost(ctx context.Context, now sighting) error {
-	e := now.edit
-	last := p.last[e]
-	if slices.Equal(now.values, last.values) {
-		return nil // it is decided already
+// compareLostValues handles an object that had all of its new values, and no longer has.
+func (p *poll) compareLostValues(ctx context.Context, current observation) error {
+	e := current.edit
+	last := p.lastSeen[e]
+	if slices.Equal(current.values, last.values) {
+		return nil // an earlier poll has already classified these values
 	}
 
-	undone, err := p.isRollback(ctx, now)
+	undone, err := p.isRollback(ctx, current)
 	if err != nil {
 		return err
 	}
-	p.last[e] = now
+	p.lastSeen[e] = current
 
-	lost := now.paths(pending, neither)
+	lost := current.fieldsThat(hasOldValue, hasOtherValue)
 	switch {
 	case undone:
-		p.rollBack(e, fmt.Sprintf("it no longer has the new value of %s, and no later commit in this clone has its values", lost))
-	case now.scaledByProgram():
-		p.outcomes[e] = superseded
-		p.note("%s no longer has the new value of %s: it was scaled after the sync, so only the health is waited for", title(e.ref), lost)
-	case now.lostByHand():
-		p.outcomes[e] = superseded
-		p.note("%s no longer has the new value of %s: it was edited by hand after the sync, so only the health is waited for", title(e.ref), lost)
+		p.markRolledBack(e, fmt.Sprintf("it no longer has the new value of %s, and no later commit in this clone has its values", lost))
+	case current.scaledByAutoscaler():
+		p.statuses[e] = superseded
+		p.note("%s no longer has the new value of %s: it was scaled after the sync, so only the health is waited for", displayName(e.ref), lost)
+	case current.lostByHand():
+		p.statuses[e] = superseded
+		p.note("%s no longer has the new value of %s: it was edited by hand after the sync, so only the health is waited for", displayName(e.ref), lost)
 	default:
-		p.outcomes[e] = superseded
-		p.note("%s no longer has the new value of %s: the change was applied and then overtaken, so only the health is waited for", title(e.ref), lost)
+		p.statuses[e] = superseded
+		p.note("%s no longer has the new value of %s: the change was applied and then overtaken, so only the health is waited for", displayName(e.ref), lost)
 	}
 	return nil
 }
 
-func (p *pass) rollBack(e *edit, why string) {
-	p.outcomes[e] = rolledBack
-	p.rollbacks[e] = why
+func (p *poll) markRolledBack(e *edit, why string) {
+	p.statuses[e] = rolledBack
+	p.rollbackReasons[e] = why
 }
 
-func (p *pass) isRollback(ctx context.Context, now sighting) (bool, error) {
-	restored, err := p.isRestored(ctx, now)
+// isRollback reports whether the object got earlier values back without a later commit that has them.
+func (p *poll) isRollback(ctx context.Context, current observation) (bool, error) {
+	restored, err := p.hasEarlierValues(ctx, current)
 	if err != nil || !restored {
 		return false, err
 	}
 
-	later, err := p.laterCommits(ctx, now.edit)
+	later, err := p.laterCommits(ctx, current.edit)
 	if err != nil {
 		return false, err
 	}
-	_, pushed, err := p.firstWith(ctx, later, now)
+	_, pushed, err := p.firstCommitMatching(ctx, later, current)
 	if err != nil || pushed {
 		return false, err
 	}
 
-	if toolCanRollBack(now.live) || now.lostWithoutTool(p.last[now.edit]) {
+	if toolCanRollBack(current.live) || current.lostWithoutTool(p.lastSeen[current.edit]) {
 		return true, nil
 	}
-	return p.toolWentBack(ctx, now.edit, now.live)
+	return p.toolRolledBack(ctx, current.edit, current.live)
 }
 
-// isRestored reports whether an object has gone back, and not on to values that may be those of a later push.
-func (p *pass) isRestored(ctx context.Context, now sighting) (bool, error) {
+// hasEarlierValues reports whether an object has gone back, instead of on to values that may come from
+// a later push.
+func (p *poll) hasEarlierValues(ctx context.Context, current observation) (bool, error) {
 	switch {
-	case now.scaledByProgram():
+	case current.scaledByAutoscaler():
 		return false, nil
-	case now.all(pending):
+	case current.allFields(hasOldValue):
 		return true, nil
-	case now.lostOnlySize(): // sizes recur, and any pool may be scaled at any time
+	case current.lostOnlyReplicas(): // any pool may be scaled to an earlier size at any time
 		return false, nil
-	case now.restoredWithoutTool(p.last[now.edit]):
+	case current.restoredWithoutTool(p.lastSeen[current.edit]):
 		return true, nil
 	}
-	_, inEarlier, err := p.firstWith(ctx, slices.Concat(p.history.Earlier, p.history.SameFiles), now)
+	_, inEarlier, err := p.firstCommitMatching(ctx, slices.Concat(p.history.Earlier, p.history.SameFiles), current)
 	return inEarlier, err
 }
 
-// compareVanished is for an added object that has arrived, and is gone again.
-func (p *pass) compareVanished(ctx context.Context, e *edit) error {
-	last := p.last[e]
+// compareVanished handles a created object that had arrived, and is gone again.
+func (p *poll) compareVanished(ctx context.Context, e *edit) error {
+	last := p.lastSeen[e]
 
-	// An object from before the commit may have been deleted by an earlier one.
+	// An object that existed before the commit may have been deleted by an earlier commit.
 	if last.predates(p.history.Head.Time) {
-		p.outcomes[e] = awaited
+		p.statuses[e] = awaited
 		return nil
 	}
 
-	// Without a base every object counts as added, so any later push that prunes one would be a rollback.
+	// Without a base every object counts as created, so any later push that prunes one would look like
+	// a rollback.
 	if p.plan.withoutBase && !toolCanRollBack(last.live) {
-		p.outcomes[e] = awaited
+		p.statuses[e] = awaited
 		return nil
 	}
 
@@ -106,27 +109,27 @@ func (p *pass) compareVanished(ctx context.Context, e *edit) error {
 	if err != nil {
 		return err
 	}
-	_, pushed, err := p.firstWithout(ctx, later, e.ref)
+	_, pushed, err := p.firstCommitWithout(ctx, later, e.ref)
 	if err != nil {
 		return err
 	}
 
 	undone := !pushed
 	if undone && !toolCanRollBack(last.live) {
-		undone, err = p.toolWentBack(ctx, e, last.live)
+		undone, err = p.toolRolledBack(ctx, e, last.live)
 	}
 	switch {
 	case err != nil:
 		return err
 	case !undone:
-		p.outcomes[e] = awaited
+		p.statuses[e] = awaited
 	default:
-		p.rollBack(e, "it was created and is gone again, and no later commit in this clone deletes it")
+		p.markRolledBack(e, "it was created and is gone again, and no later commit in this clone deletes it")
 	}
 	return nil
 }
 
-// laterCommits looks at the clone again, which may have been fetched since the start.
+// laterCommits lists the commits after an edit anew, since the clone may have been fetched meanwhile.
 func (f *Follower) laterCommits(ctx context.Context, e *edit) ([]Commit, error) {
 	if f.history.FindLater != nil {
 		f.history.Later = f.history.FindLater(ctx)
@@ -139,6 +142,7 @@ func (f *Follower) laterCommits(ctx context.Context, e *edit) ([]Commit, error) 
 	return h.Later, err
 }
 
+// toolCanRollBack reports whether the object's delivery tool keeps earlier releases, as Helm does.
 func toolCanRollBack(live *model.Object) bool {
 	return slices.ContainsFunc(ownership.Managers(live), func(m ownership.Manager) bool {
 		return m.Role == ownership.Applier && m.CanRollBack()
@@ -146,50 +150,51 @@ func toolCanRollBack(live *model.Object) bool {
 }
 
 // lostByHand reports whether a person wrote a field that lacks its new value.
-func (s sighting) lostByHand() bool {
-	for i, f := range s.edit.fields {
-		if s.states[i] != arrived && f.setByHand(s.live) {
+func (obs observation) lostByHand() bool {
+	for i, f := range obs.edit.fields {
+		if obs.states[i] != hasNewValue && f.setByHand(obs.live) {
 			return true
 		}
 	}
 	return false
 }
 
-// lostWithoutTool reports whether somebody other than the delivery tool has taken a new value away
-// since an earlier sighting.
-func (s sighting) lostWithoutTool(last sighting) bool {
-	for i, f := range s.edit.fields {
-		if s.states[i] != arrived && !f.delivered(s.live, last.live) {
+// lostWithoutTool reports whether somebody other than the delivery tool has removed a new value since
+// the last observation.
+func (obs observation) lostWithoutTool(last observation) bool {
+	for i, f := range obs.edit.fields {
+		if obs.states[i] != hasNewValue && !f.writtenByDelivery(obs.live, last.live) {
 			return true
 		}
 	}
 	return false
 }
 
-// restoredWithoutTool reports whether such a writer gave a field other than the replicas its old value.
-func (s sighting) restoredWithoutTool(last sighting) bool {
-	for i, f := range s.edit.fields {
-		if s.states[i] == pending && !f.isSize() && !f.delivered(s.live, last.live) {
+// restoredWithoutTool reports whether somebody other than the delivery tool gave a field its old value.
+// Replicas do not count.
+func (obs observation) restoredWithoutTool(last observation) bool {
+	for i, f := range obs.edit.fields {
+		if obs.states[i] == hasOldValue && !f.isReplicas() && !f.writtenByDelivery(obs.live, last.live) {
 			return true
 		}
 	}
 	return false
 }
 
-// scaledByProgram reports whether only replicas lack their new value, and a program other than the
-// delivery tool wrote them. That is an autoscaler, even if the manifests do not mention it.
-func (s sighting) scaledByProgram() bool {
-	if !s.lostOnlySize() {
+// scaledByAutoscaler reports whether only replicas lack their new value, and a program other than the
+// delivery tool wrote them. The manifests need not mention an autoscaler.
+func (obs observation) scaledByAutoscaler() bool {
+	if !obs.lostOnlyReplicas() {
 		return false
 	}
 
-	for _, manager := range ownership.Managers(s.live) {
+	for _, manager := range ownership.Managers(obs.live) {
 		if manager.Role == ownership.Applier || manager.CanRollBack() {
 			continue
 		}
-		for i, f := range s.edit.fields {
-			owned, _ := f.descend(manager.Fields, s.live)
-			if s.states[i] != arrived && owned.Owned() {
+		for i, f := range obs.edit.fields {
+			owned, _ := f.ownershipIn(manager.Fields, obs.live)
+			if obs.states[i] != hasNewValue && owned.Owned() {
 				return true
 			}
 		}
@@ -197,23 +202,23 @@ func (s sighting) scaledByProgram() bool {
 	return false
 }
 
-// lostOnlySize reports whether every field but the replicas has its new value.
-func (s sighting) lostOnlySize() bool {
-	for i, f := range s.edit.fields {
-		if s.states[i] != arrived && !f.isSize() {
+// lostOnlyReplicas reports whether every field but the replicas has its new value.
+func (obs observation) lostOnlyReplicas() bool {
+	for i, f := range obs.edit.fields {
+		if obs.states[i] != hasNewValue && !f.isReplicas() {
 			return false
 		}
 	}
 	return true
 }
 
-// arrivedWithoutSync reports whether the new values are not the delivery tool's answer to the
-// commit: a person wrote them, or they are older than it.
-func (s sighting) arrivedWithoutSync(committed time.Time) bool {
-	return s.arrivedByHand() || s.unchangedSince(committed.Add(-clockSkew))
+// arrivedWithoutSync reports whether the new values did not come from a sync of the commit: a person
+// wrote them, or they are older than the commit.
+func (obs observation) arrivedWithoutSync(committed time.Time) bool {
+	return obs.arrivedByHand() || obs.unchangedSince(committed.Add(-clockSkew))
 }
 
 // arrivedByHand reports whether a person wrote one of the new values.
-func (s sighting) arrivedByHand() bool {
-	return s.all(arrived) && slices.ContainsFunc(s.edit.fields, func(f field) bool { return f.setByHand(s.live) })
+func (obs observation) arrivedByHand() bool {
+	return obs.allFields(hasNewValue) && slices.ContainsFunc(obs.edit.fields, func(f field) bool { return f.setByHand(obs.live) })
 }

@@ -42,16 +42,16 @@ func TestRollbackOrLaterPush(t *testing.T) {
 		"a person sets an earlier one":      {live: earlier, tool: flux, writer: byHand, want: true},
 	} {
 		e := &edit{fields: changedFields(object(t, "spec: {"+old+"}"), object(t, "spec: {version: c, replicas: 3}"))}
-		now := e.sight(object(t, fmt.Sprintf(`{apiVersion: v1, spec: {%s}, metadata: {managedFields: [
+		now := e.observe(object(t, fmt.Sprintf(`{apiVersion: v1, spec: {%s}, metadata: {managedFields: [
 {manager: %s, operation: Apply, apiVersion: v1, fieldsV1: {"f:spec": {"f:other": {}}}},
 {manager: %s, operation: Update, apiVersion: v1, fieldsV1: {"f:spec": {"f:version": {}, "f:replicas": {}}}}]}}`, c.live, c.tool, cmp.Or(c.writer, c.tool))))
 
 		f := NewFollower(&Plan{}, History{Earlier: []Commit{{ID: "earlier"}}, Later: []Commit{{ID: "later"}}})
 		for id, spec := range map[string]string{"earlier": earlier, "later": c.later} {
-			f.rendered[id] = manifests{e.ref: {objects: []*model.Object{object(t, "spec: {"+spec+"}")}}}
+			f.manifestsByCommit[id] = commitObjects{e.ref: {objects: []*model.Object{object(t, "spec: {"+spec+"}")}}}
 		}
 
-		got, err := (&pass{Follower: f}).isRollback(t.Context(), now)
+		got, err := (&poll{Follower: f}).isRollback(t.Context(), now)
 		require.NoError(t, err)
 		assert.Equal(t, c.want, got, name)
 	}
@@ -60,11 +60,11 @@ func TestRollbackOrLaterPush(t *testing.T) {
 func TestOldSizeIsNoRollbackIfAnAutoscalerSetIt(t *testing.T) {
 	for writer, want := range map[string]bool{"cluster-autoscaler": false, "kubectl": true, "Mozilla": true} {
 		e := &edit{fields: changedFields(object(t, "spec: {replicas: 2}"), object(t, "spec: {replicas: 3}"))}
-		now := e.sight(object(t, fmt.Sprintf(`{apiVersion: v1, spec: {replicas: 2}, metadata: {managedFields: [
+		now := e.observe(object(t, fmt.Sprintf(`{apiVersion: v1, spec: {replicas: 2}, metadata: {managedFields: [
 {manager: helm, operation: Update, apiVersion: v1, fieldsV1: {"f:spec": {"f:other": {}}}},
 {manager: %s, operation: Update, subresource: scale, apiVersion: v1, fieldsV1: {"f:spec": {"f:replicas": {}}}}]}}`, writer)))
 
-		got, err := (&pass{Follower: NewFollower(&Plan{}, History{})}).isRollback(t.Context(), now)
+		got, err := (&poll{Follower: NewFollower(&Plan{}, History{})}).isRollback(t.Context(), now)
 		require.NoError(t, err)
 		assert.Equal(t, want, got, writer)
 	}
@@ -73,7 +73,7 @@ func TestOldSizeIsNoRollbackIfAnAutoscalerSetIt(t *testing.T) {
 // A revert finds its values in a cluster that is behind. The tool may still apply the commit between.
 func TestValuesFromBeforeTheCommitAreNoSync(t *testing.T) {
 	e := &edit{fields: changedFields(object(t, "spec: {version: b}"), object(t, "spec: {version: a}"))}
-	seen := e.sight(object(t, `{apiVersion: v1, spec: {version: a}, metadata: {managedFields: [
+	seen := e.observe(object(t, `{apiVersion: v1, spec: {version: a}, metadata: {managedFields: [
 {manager: helm, operation: Update, apiVersion: v1, time: "2030-01-01T10:00:00Z", fieldsV1: {"f:spec": {"f:version": {}}}}]}}`))
 	written := time.Date(2030, 1, 1, 10, 0, 0, 0, time.UTC)
 

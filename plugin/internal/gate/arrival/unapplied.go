@@ -10,8 +10,8 @@ import (
 // One refused object can keep a whole sync from happening. The change that repairs it then also
 // delivers what the commits before it did to other pools.
 
-// ClusterCommit finds the commit before the base that the first reading shows the cluster to be
-// at. It is not found if the edited objects are at the base or beyond, or if no commit explains them.
+// ClusterCommit finds the commit before the base that the first poll shows the cluster to be at. It
+// finds none if the edited objects are at the base or beyond, or if no commit explains their values.
 func (f *Follower) ClusterCommit(ctx context.Context) (at Commit, found bool) {
 	unexplained := lists.Filter(f.plan.edits(), f.isBeforeBase)
 	for _, commit := range f.history.Earlier {
@@ -20,15 +20,15 @@ func (f *Follower) ClusterCommit(ctx context.Context) (at Commit, found bool) {
 		}
 		objects, err := f.manifestsAt(ctx, commit)
 		if err != nil {
-			return at, found // the next reading reports a timeout or a signal
+			return at, found // the next poll reports a timeout or a signal
 		}
 
-		left := lists.Filter(unexplained, func(e *edit) bool { return !f.wasSeenAs(e, objects[e.ref]) })
-		if len(left) < len(unexplained) && !commit.AfterBase {
+		stillUnexplained := lists.Filter(unexplained, func(e *edit) bool { return !f.firstPollMatches(e, objects[e.ref]) })
+		if len(stillUnexplained) < len(unexplained) && !commit.AfterBase {
 			at = commit
 			found = true
 		}
-		unexplained = left
+		unexplained = stillUnexplained
 	}
 
 	if f.history.Empty.ID != "" && slices.ContainsFunc(unexplained, f.wasAbsent) {
@@ -37,34 +37,35 @@ func (f *Follower) ClusterCommit(ctx context.Context) (at Commit, found bool) {
 	return at, found
 }
 
-// isBeforeBase reports whether an object lacked what the base gives it, other than by an edit by hand.
+// isBeforeBase reports whether, in the first poll, an object lacked what the base gives it. Manual
+// edits do not count.
 func (f *Follower) isBeforeBase(e *edit) bool {
-	if e.created || f.outcomes[e] != awaited {
+	if e.created || f.statuses[e] != awaited {
 		return false
 	}
 	if f.wasAbsent(e) {
 		return true
 	}
-	first := f.first[e]
-	return slices.Contains(first.states, neither) && !first.lostByHand()
+	first := f.firstSeen[e]
+	return slices.Contains(first.states, hasOtherValue) && !first.lostByHand()
 }
 
 func (f *Follower) wasAbsent(e *edit) bool {
-	_, seen := f.first[e]
+	_, seen := f.firstSeen[e]
 	return !seen
 }
 
-func (f *Follower) wasSeenAs(e *edit, d definition) bool {
+func (f *Follower) firstPollMatches(e *edit, atCommit objectAtCommit) bool {
 	if f.wasAbsent(e) {
-		return d.absent
+		return atCommit.absent
 	}
-	return slices.ContainsFunc(d.objects, f.first[e].agreesWith)
+	return slices.ContainsFunc(atCommit.objects, f.firstSeen[e].matchesManifest)
 }
 
-// Extend adds the pools that only the plan for an earlier base has, and reports whether there are
-// any. It replaces none, because other objects may be at the base already.
+// Extend adds the pools that only the plan for an earlier base has, and reports whether there are any.
+// It replaces no pool, because other objects may be at the base already.
 func (p *Plan) Extend(earlier *Plan) bool {
-	added := lists.Filter(earlier.Pools, func(pool *Pool) bool { return !slices.ContainsFunc(p.Pools, pool.isNamesake) })
+	added := lists.Filter(earlier.Pools, func(pool *Pool) bool { return !slices.ContainsFunc(p.Pools, pool.hasSameName) })
 	for _, pool := range added {
 		pool.ofEarlierCommit = true
 	}

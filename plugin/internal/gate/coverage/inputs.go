@@ -10,32 +10,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Content is what a named file or pipe holds. Of several documents, the one with the highest value counts.
+// Content classifies a named file or pipe. If it has several documents, the highest value counts.
 type Content int
 
 // The contents.
 const (
-	// Blank is nothing but comments, scalars and empty collections, as a failed command leaves it.
+	// Blank has only comments, scalars and empty collections, as the output of a failed command does.
 	Blank Content = iota
 	// Foreign is data without a Kubernetes object.
 	Foreign
 	// EmptyList is what kubectl prints if it finds nothing.
 	EmptyList
-	// Objects are those of any kind.
+	// Objects means Kubernetes objects of any kind.
 	Objects
-	// ErrorMessage is all that a file in a named folder or archive holds. A named file with one is refused.
+	// ErrorMessage is a file in a named folder or archive that has only a command's error message. If
+	// the user names such a file directly, it is refused.
 	ErrorMessage
 )
 
-// Input is a file or pipe that the user has named. Of folders and archives, only the files
-// with an error message count.
+// Input is a file or pipe that the user has named. For folders and archives, only the files with an
+// error message are recorded.
 type Input struct {
 	// Name is "-" for standard input.
 	Name    string
 	Content Content
 }
 
-// Inputs are those of one flag, as their reader reports them.
+// Inputs are the inputs of one flag.
 type Inputs []*Input
 
 // CheckTheCommand is the advice for an input without objects.
@@ -49,7 +50,7 @@ func (in *Input) Title() string {
 	return in.Name
 }
 
-// Note says that the input gave no object.
+// Note returns the "not evaluated" note for an input without objects.
 func (in *Input) Note() model.NotEvaluated {
 	because := in.Title() + " contains no manifests"
 	switch in.Content {
@@ -61,10 +62,10 @@ func (in *Input) Note() model.NotEvaluated {
 	return model.NotEvaluated{ID: "empty-input", Because: because, How: CheckTheCommand}
 }
 
-// filesWithoutKind are those that a script names along with the manifests of a folder.
+// filesWithoutKind are expected to have no objects. A script that names all files of a folder includes them.
 var filesWithoutKind = append(konfig.RecognizedKustomizationFileNames(), ".rollout-pin.yaml", ".rollout-pin.yml")
 
-// With lists the inputs that have one of some contents.
+// With lists the inputs that have one of the given contents.
 func (all Inputs) With(contents ...Content) Inputs {
 	return lists.Filter(all, func(in *Input) bool {
 		if in.Content == Foreign && slices.Contains(filesWithoutKind, path.Base(in.Name)) {
@@ -74,7 +75,7 @@ func (all Inputs) With(contents ...Content) Inputs {
 	})
 }
 
-// Lost lists the inputs that hold neither an object nor a list.
+// Lost lists the inputs that have neither an object nor a list, which suggests that a command failed.
 func (all Inputs) Lost() Inputs { return all.With(Blank, Foreign, ErrorMessage) }
 
 // Notes has the note of each input.

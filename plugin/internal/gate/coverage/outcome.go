@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 )
 
-// Status is what becomes of a run. The exit code and the verdict both come from it.
+// Status is the overall result of a run. The exit code and the verdict both come from it.
 type Status int
 
 // The statuses, in their order of precedence.
@@ -44,7 +44,7 @@ func (p Policy) Fails(f *model.Finding) bool {
 	return f.Severity.Rank() <= model.Severity(p.FailOn).Rank()
 }
 
-// Judge takes the findings and notes of a report whose record is closed.
+// Decide returns the outcome for the findings and notes of a report, after its Record was closed.
 func (p Policy) Judge(findings []*model.Finding, notes []model.NotEvaluated) Outcome {
 	failing := lists.Filter(findings, p.Fails)
 	switch {

@@ -1,4 +1,4 @@
-// Package coverage records what each requested check examined, and decides what becomes of a run.
+// Package coverage records what each requested check examined, and decides whether a run passes.
 //
 // A command opens an entry for each check before it runs any. A check that reports nothing to its
 // entry is not evaluated, so silence cannot pass for a clean result.
@@ -42,7 +42,7 @@ const (
 // Entry is what one check examined, and what it could not.
 type Entry struct {
 	check Check
-	// noSubject is the note of a check that reports nothing.
+	// noSubject is the note to add if the check finds nothing to examine.
 	noSubject model.NotEvaluated
 
 	examined  int
@@ -50,25 +50,25 @@ type Entry struct {
 	gaps      []gap
 }
 
-// Reach says which answers a gap leaves open.
-type Reach int
+// GapExtent says how much of a check's answer a gap (missing input) leaves open.
+type GapExtent int
 
-// The reaches.
+// The extents.
 const (
 	// Subject is for a subject that the check could not see.
-	Subject Reach = iota
+	Subject GapExtent = iota
 	// Part is for a part of the input that could not be read. The answer holds for the rest.
 	Part
-	// Whole is for evidence that any answer may rest on.
+	// Whole is for missing evidence that any part of the answer may depend on.
 	Whole
 )
 
 type gap struct {
-	reach Reach
-	note  model.NotEvaluated
+	extent GapExtent
+	note   model.NotEvaluated
 }
 
-// Examined counts subjects, such as pins or modules.
+// Examined adds to the number of examined subjects, such as pins or modules.
 func (e *Entry) Examined(subjects int) { e.examined += subjects }
 
 // NotNeeded says that the change concerns none of the check's subjects.
@@ -78,19 +78,19 @@ func (e *Entry) NotNeeded() { e.notNeeded = true }
 func (e *Entry) Missed(notes ...model.NotEvaluated) { e.AddGaps(Subject, notes...) }
 
 // AddGaps adds what keeps the check from being complete.
-func (e *Entry) AddGaps(reach Reach, notes ...model.NotEvaluated) {
+func (e *Entry) AddGaps(extent GapExtent, notes ...model.NotEvaluated) {
 	for _, n := range notes {
-		e.gaps = append(e.gaps, gap{reach, n})
+		e.gaps = append(e.gaps, gap{extent, n})
 	}
 }
 
-// Silent reports whether the check has said nothing of its subjects so far.
+// HasNoReport reports whether the check has neither examined a subject nor said why it could not.
 func (e *Entry) Silent() bool {
-	explains := func(g gap) bool { return g.reach != Part }
+	explains := func(g gap) bool { return g.extent != Part }
 	return e.State() == NotExamined && !slices.ContainsFunc(e.gaps, explains)
 }
 
-// State is that of the reports so far.
+// State returns how much the check has examined so far.
 func (e *Entry) State() State {
 	switch {
 	case e.examined == 0 && !e.notNeeded:
@@ -111,7 +111,7 @@ func (r *Record) Open(check Check, noSubject model.NotEvaluated) *Entry {
 	return e
 }
 
-// Entry is nil for a check that was not requested.
+// Entry returns the entry of a check, or nil if it was not requested.
 func (r *Record) Entry(check Check) *Entry {
 	for _, e := range r.entries {
 		if e.check == check {
@@ -127,17 +127,18 @@ func (r *Record) Lacks(check Check) bool {
 	return e != nil && e.State() == NotExamined
 }
 
-// Gaps lists those of one reach. Only the notes of the report are masked, so take a text that quotes input from there.
-func (r *Record) Gaps(check Check, reach Reach) []model.NotEvaluated {
+// Gaps lists the notes of a check's gaps of one extent. Secrets in them are not masked, so take any
+// text that quotes input from the report's notes.
+func (r *Record) Gaps(check Check, extent GapExtent) []model.NotEvaluated {
 	e := r.Entry(check)
 	if e == nil {
 		return nil
 	}
-	return model.JoinNotEvaluated(lists.Pick(e.gaps, func(g gap) (model.NotEvaluated, bool) { return g.note, g.reach == reach }))
+	return model.JoinNotEvaluated(lists.Pick(e.gaps, func(g gap) (model.NotEvaluated, bool) { return g.note, g.extent == extent }))
 }
 
-// Close gives the record to a report. Every gap becomes a note of its result, so the exit code
-// and a stored report have all that the verdict has.
+// Close attaches the record to a report. Every gap becomes a note of the result, so the exit code and a
+// stored report reflect everything that the verdict does.
 func (r *Record) Close(report Report, result *model.Result) {
 	for _, e := range r.entries {
 		if e.Silent() {
@@ -148,11 +149,11 @@ func (r *Record) Close(report Report, result *model.Result) {
 		}
 	}
 
-	kept := Of(report)
-	kept.entries = append(kept.entries, r.entries...)
+	attached := Of(report)
+	attached.entries = append(attached.entries, r.entries...)
 }
 
-// Without is the record of the other checks, for a verdict that has its own words for one.
+// Without returns the record of the other checks, for a verdict that describes this one itself.
 func (r *Record) Without(check Check) *Record {
 	return &Record{entries: lists.Filter(r.entries, func(e *Entry) bool { return e.check != check })}
 }
@@ -184,7 +185,7 @@ func (r *Record) names(state State) string {
 	return strings.Join(names[:last], ", ") + " and " + names[last]
 }
 
-// Holder is embedded in a report. It exports nothing, since reports are public API.
+// Holder is embedded in a report to store its Record. It exports nothing, since reports are public API.
 type Holder struct{ held Record }
 
 func (h *Holder) record() *Record { return &h.held }

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 )
 
-// twoWindows deletes two pools. The window of the first closes on 3 March.
-func twoWindows(secondOpens string) model.Example {
+// twoWindowsExample deletes two pools. The window of the first closes on 3 March.
+func twoWindowsExample(secondOpens string) model.Example {
 	approvals := model.ExampleObject("v1", "ConfigMap", "approval-default-prod", `  labels:
     rollout-pin.dev/approval: v1
 data:
@@ -25,8 +25,8 @@ data:
 `)
 	return model.Example{
 		Args: "check -f new.yaml --base base.yaml --prune --require-approval --now 2030-03-01T00:00:00Z",
-		Files: "-- new.yaml --\n" + pool("prod-md-0", "prod") + "---\n" + approvals +
-			"-- base.yaml --\n" + pool("prod-md-0", "prod") + "---\n" + pool("prod-md-1", "prod") + "---\n" + pool("prod-md-2", "prod"),
+		Files: "-- new.yaml --\n" + examplePool("prod-md-0", "prod") + "---\n" + approvals +
+			"-- base.yaml --\n" + examplePool("prod-md-0", "prod") + "---\n" + examplePool("prod-md-1", "prod") + "---\n" + examplePool("prod-md-2", "prod"),
 	}
 }
 
@@ -36,8 +36,8 @@ var disjointWindows = model.Meta{
 	Why:    "A preflight blocks a whole sync until all its approvals are open. If one window closes before another opens, the change passes in CI and is never applied, and neither is any later commit.",
 	Fix:    "Approve the pools for one window, or make a pull request for each window.",
 	Source: "our own: Flux and Argo CD apply a revision as a whole",
-	Fails:  twoWindows("2030-03-09T00:00:00Z"),
-	Passes: twoWindows("2030-03-02T00:00:00Z"),
+	Fails:  twoWindowsExample("2030-03-09T00:00:00Z"),
+	Passes: twoWindowsExample("2030-03-02T00:00:00Z"),
 }
 
 // DisjointWindows reports an approval that opens only after another has closed.

@@ -9,12 +9,12 @@ func machineTemplate(name string) string {
 	return model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "DockerMachineTemplate", name, "spec:\n  template:\n    spec: {}\n")
 }
 
-// pointedAt adds the template prod-2, and gives the pool a reference.
-func pointedAt(name string) model.Example {
+// templateRefExample adds the template prod-2, and makes the pool refer to the given name.
+func templateRefExample(name string) model.Example {
 	return model.Example{
 		Args: "check -f new.yaml --base base.yaml",
-		Files: "-- new.yaml --\n" + pool("prod-md-0", name) + "---\n" + machineTemplate("prod-2") +
-			"-- base.yaml --\n" + pool("prod-md-0", "prod-1") + "---\n" + machineTemplate("prod-1"),
+		Files: "-- new.yaml --\n" + examplePool("prod-md-0", name) + "---\n" + machineTemplate("prod-2") +
+			"-- base.yaml --\n" + examplePool("prod-md-0", "prod-1") + "---\n" + machineTemplate("prod-1"),
 	}
 }
 
@@ -25,8 +25,8 @@ var missingTemplate = model.Meta{
 		"A new reference is not reported if the input holds none of the object's templates, since they may come from elsewhere.",
 	Fix:    "Correct the reference, or add the template. Keep a template until nothing names it.",
 	Source: "the MachineDeployment, control plane and ClusterClass controllers of Cluster API",
-	Fails:  pointedAt("prod-02"),
-	Passes: pointedAt("prod-2"),
+	Fails:  templateRefExample("prod-02"),
+	Passes: templateRefExample("prod-2"),
 }
 
 // Absence says why a reference does not resolve, and how certain that is.
@@ -46,15 +46,15 @@ const (
 
 // Unresolved is a reference to an object that is missing after the change.
 type Unresolved struct {
-	// From has the reference.
+	// From is the object that has the reference.
 	From    *model.Object
 	Part    kinds.Part
 	Absence Absence
-	// Removed is the object as it was, and Similar a new one that may be meant. Both may be nil.
+	// Removed is the missing object as the base had it, and Similar a new one that may be meant. Both may be nil.
 	Removed, Similar *model.Object
 }
 
-// MissingTemplate reports such a reference.
+// MissingTemplate returns the finding for an unresolved reference.
 func MissingTemplate(u Unresolved) model.Finding {
 	f := missingTemplate.Finding(u.message())
 	if u.Absence == Pruned || u.Absence == NotInCluster {
@@ -92,7 +92,7 @@ func (u Unresolved) message() string {
 	}
 
 	if u.Similar != nil {
-		text += " (" + u.similar() + " may be meant)"
+		text += " (" + u.describeSimilar() + " may be meant)"
 	}
 	return text
 }
@@ -107,8 +107,8 @@ func (u Unresolved) effect() string {
 	return "no new machine can be created"
 }
 
-// similar names the other object by what tells it apart.
-func (u Unresolved) similar() string {
+// describeSimilar names the similar object by what distinguishes it from the missing one.
+func (u Unresolved) describeSimilar() string {
 	o := u.Similar
 	switch {
 	case o.Namespace != u.Part.Namespace:

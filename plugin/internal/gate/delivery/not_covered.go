@@ -2,9 +2,9 @@ package delivery
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-func nodeClass(image string) model.Example {
+func nodeClassExample(image string) model.Example {
 	files := func(image string) string {
-		return pool("prod-md-0", "prod") + "---\n" +
+		return examplePool("prod-md-0", "prod") + "---\n" +
 			model.ExampleObject("karpenter.k8s.aws/v1", "EC2NodeClass", "general", "spec:\n  amiSelectorTerms:\n  - alias: "+image+"\n")
 	}
 	return model.Example{
@@ -20,8 +20,8 @@ var notCovered = model.Meta{
 		"These are not evaluated, so the verdict says nothing about those nodes.",
 	Fix:    "Review the change with the documentation of that node manager. To stop such changes, use --fail-on warning.",
 	Source: "our own: a gate says what it leaves out",
-	Fails:  nodeClass("al2023@v20250601"),
-	Passes: nodeClass("al2023@v20250101"),
+	Fails:  nodeClassExample("al2023@v20250601"),
+	Passes: nodeClassExample("al2023@v20250101"),
 }
 
 // NotCovered reports a changed object of a node manager that is not evaluated.

@@ -8,14 +8,14 @@ var onlyInBase = model.Meta{
 	Why:    "With --base FILE the input may be a part of the desired state, so a missing pool is assumed to stay. If the input is complete and is applied with pruning, the pool's machines are deleted.",
 	Fix:    "Use --prune to treat such pools as deleted.",
 	Source: "our own: a gate says what it assumes",
-	Fails:  renamed("prod-md-1"),
-	Passes: renamed("prod-md-0"),
+	Fails:  renamedPoolExample("prod-md-1"),
+	Passes: renamedPoolExample("prod-md-0"),
 }
 
-func renamed(name string) model.Example {
+func renamedPoolExample(name string) model.Example {
 	return model.Example{
 		Args:  "check -f new.yaml --base base.yaml --no-rollout",
-		Files: "-- new.yaml --\n" + pool(name, "prod") + "-- base.yaml --\n" + pool("prod-md-0", "prod"),
+		Files: "-- new.yaml --\n" + examplePool(name, "prod") + "-- base.yaml --\n" + examplePool("prod-md-0", "prod"),
 	}
 }
 

@@ -1,5 +1,5 @@
-// Package delivery has the rules about how manifests reach a cluster. The pipeline finds
-// the facts; the rules word them.
+// Package delivery has the rules about how manifests reach a cluster. The pipeline finds the facts, and
+// the functions here turn them into findings.
 package delivery
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -9,7 +9,7 @@ func Rules() []model.Meta {
 	return []model.Meta{unstable, onlyInBase, scaleDown, notCovered, disjointWindows, missingTemplate}
 }
 
-func pool(name, template string) string {
+func examplePool(name, template string) string {
 	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", name, `spec:
   clusterName: prod
   replicas: 4

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
-func scaledTo(replicas string) model.Example {
-	before := pool("prod-md-0", "prod")
+func scaledToExample(replicas string) model.Example {
+	before := examplePool("prod-md-0", "prod")
 	return model.Example{
 		Args:  "check -f new.yaml --base base.yaml",
 		Files: "-- new.yaml --\n" + strings.Replace(before, "replicas: 4", "replicas: "+replicas, 1) + "-- base.yaml --\n" + before,
@@ -23,11 +23,11 @@ var scaleDown = model.Meta{
 		"a maximum below the current size takes effect at once, and replicas overrides the autoscaler on every apply.",
 	Fix:    "Make sure that the machines are meant to go. To stop such changes, use --fail-on warning.",
 	Source: "the MachineSet and KubeadmControlPlane controllers of Cluster API, and HyperShift's NodePool controller",
-	Fails:  scaledTo("0"),
-	Passes: scaledTo("3"),
+	Fails:  scaledToExample("0"),
+	Passes: scaledToExample("3"),
 }
 
-// ScaleDown reports the size of a pool, which is written at a value of an object.
+// ScaleDown reports a lower size of the pool r. The size is written in o, at the value at.
 func ScaleDown(o *model.Object, at model.Value, r *rollout.Rollout, why string) model.Finding {
 	f := scaleDown.Finding(wording.Pool(r.Owner(), r.Label()) + ": " + why)
 	f.Object, f.Field, f.Position = o.Ref(), at.Path(), o.At(at)

@@ -8,14 +8,14 @@ var unstable = model.Meta{
 	Why:    "A template name that depends on a random value, the clock or the commit is different on every sync, so the pool rolls although nobody edited it.",
 	Fix:    "Derive the value only from what describes the machines, for example from a hash of the template's spec.",
 	Source: "our own: the chart is rendered twice and the results are compared",
-	Fails:  chart("{{ randAlpha 5 | lower }}"),
-	Passes: chart("{{ toYaml .Values | sha256sum | trunc 5 }}"),
+	Fails:  chartExample("{{ randAlpha 5 | lower }}"),
+	Passes: chartExample("{{ toYaml .Values | sha256sum | trunc 5 }}"),
 }
 
-func chart(suffix string) model.Example {
+func chartExample(suffix string) model.Example {
 	return model.Example{
 		Args:  "check -f chart --base none",
-		Files: "-- chart/Chart.yaml --\napiVersion: v2\nname: pools\nversion: 1.0.0\n-- chart/templates/pool.yaml --\n" + pool("prod-md-0", "prod-"+suffix),
+		Files: "-- chart/Chart.yaml --\napiVersion: v2\nname: pools\nversion: 1.0.0\n-- chart/templates/pool.yaml --\n" + examplePool("prod-md-0", "prod-"+suffix),
 	}
 }
 

@@ -10,23 +10,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Pair is one place in both versions. Either value may be absent.
+// Pair is the old and the new value at one path. Either may be absent.
 type Pair struct {
 	Path     Path
 	Old, New model.Value
 }
 
-// Part is a field or an item of both versions.
+// Part is one field or list item of a Pair.
 type Part struct {
 	Step     Step
 	Old, New model.Value
-	// Unmatched parts differ whatever they hold, as an item does that has moved.
+	// Unmatched parts count as different whatever their values, such as an item that has moved.
 	Unmatched bool
 }
 
 // Rules say how two versions are compared. They must not keep the Path of a Pair.
 type Rules interface {
-	// Split pairs the parts of two values. It is false if they are compared as a whole.
+	// Split pairs the parts of two values. It returns false if they are to be compared as a whole.
 	Split(Pair) ([]Part, bool)
 	// Same compares two values that are not split.
 	Same(Pair) bool
@@ -52,18 +52,18 @@ func Equal(old, changed model.Value, rules Rules) bool {
 	return !found
 }
 
-// walk is false once the caller has had enough.
+// walk yields the differences at or below p. It returns false once yield has.
 func walk(p Pair, rules Rules, yield func(Pair) bool) bool {
 	parts, split := rules.Split(p)
 	if !split {
-		return rules.Same(p) || yield(p.detached())
+		return rules.Same(p) || yield(p.withOwnPath())
 	}
 
 	for _, part := range parts {
 		child := Pair{Path: append(p.Path, part.Step), Old: part.Old, New: part.New}
 		var more bool
 		if part.Unmatched {
-			more = yield(child.detached())
+			more = yield(child.withOwnPath())
 		} else {
 			more = walk(child, rules, yield)
 		}
@@ -74,8 +74,8 @@ func walk(p Pair, rules Rules, yield func(Pair) bool) bool {
 	return true
 }
 
-// detached gives a pair a path of its own: during the walk, siblings share one.
-func (p Pair) detached() Pair {
+// withOwnPath copies the path, which siblings share during the walk.
+func (p Pair) withOwnPath() Pair {
 	p.Path = slices.Clone(p.Path)
 	return p
 }
@@ -118,8 +118,8 @@ func (p Pair) ItemsByIndex() ([]Part, bool) {
 	return parts, true
 }
 
-// ItemsByKey pairs the items of two lists by one of their fields. It is false if that does not
-// tell the items apart, or if their order changes.
+// ItemsByKey pairs the items of two lists by one of their fields. It returns false if that field is not
+// unique, or if the order of the items changes.
 func (p Pair) ItemsByKey(key string) ([]Part, bool) {
 	before, ok := keyedSteps(key, p.Old)
 	if !ok {

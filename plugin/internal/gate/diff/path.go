@@ -13,7 +13,7 @@ type StepKind int
 const (
 	// ByField finds a field of a map.
 	ByField StepKind = iota
-	// ByKey finds an item of a list wherever it is: webhooks and controllers add their own.
+	// ByKey finds an item of a list at any position, since webhooks and controllers add their own.
 	ByKey
 	// ByIndex finds an item by its position.
 	ByIndex
@@ -22,12 +22,12 @@ const (
 // Step leads to a field of a map or to an item of a list.
 type Step struct {
 	Kind StepKind
-	// Name is the field, or the key of an item and Value the text of that key.
+	// Name is the field. For ByKey it is the key field of the item, and Value is that field's text.
 	Name, Value string
 	Index       int
 }
 
-// Into takes the step. The result is absent if there is no such field or item.
+// Into returns the field or item of v that the step leads to. The result is absent if there is none.
 func (s Step) Into(v model.Value) model.Value {
 	if s.Kind == ByField {
 		return v.Find(s.Name)
@@ -55,7 +55,7 @@ func PathOf(keys ...string) Path {
 	return path
 }
 
-// In follows the path in any version of the object.
+// In returns the value at the path in any version of the object.
 func (p Path) In(v model.Value) model.Value {
 	for _, s := range p {
 		v = s.Into(v)

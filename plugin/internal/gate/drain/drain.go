@@ -16,12 +16,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// concurrentClusters bounds memory, and still keeps one silent cluster from holding up the rest.
+// concurrentClusters bounds memory, and still keeps one unresponsive cluster from delaying the rest.
 const concurrentClusters = 4
 
-const notExamined = "The forecast does not examine free CPU and memory, host ports or eviction webhooks."
+const forecastLimits = "The forecast does not examine free CPU and memory, host ports or eviction webhooks."
 
-type unavailable = workloadcluster.UnavailableError
+type unavailableError = workloadcluster.UnavailableError
 
 // Input is a change with its verdicts. Its functions are called concurrently. If one returns a
 // *workloadcluster.UnavailableError, that is listed as not evaluated; any other error ends the run.
@@ -37,10 +37,11 @@ type Input struct {
 	ReadRules func(namespace string) ([]*model.Object, error)
 }
 
-// Result has a finding, a line or an entry under "not evaluated" for each pool that loses machines.
+// Result has a finding, a sentence or a "not evaluated" note for each pool that loses machines.
 type Result struct {
 	model.Result
-	// Clear has a sentence for each pool without an obstacle, and Undrained for each whose machines go without a drain.
+	// Drainable has a sentence for each pool without an obstacle, and Undrained for each whose machines
+	// are deleted without a drain.
 	Clear     []string
 	Undrained []string
 	// Clusters are those in which Nodes are drained.
@@ -51,14 +52,14 @@ type Result struct {
 func Evaluate(in Input) (Result, error) {
 	var result Result
 	var drained []*pool
-	for _, p := range losingPools(in) {
+	for _, p := range poolsLosingMachines(in) {
 		switch why := p.whyUndrained(); {
 		case why != "":
 			result.Undrained = append(result.Undrained, p.title()+" loses its machines without a drain: "+why+".")
-		case p.drainer().kind == undescribed:
-			result.skip(p, &unavailable{Because: "it is unknown whether its provider drains Nodes", How: "see how the provider's documentation treats PodDisruptionBudgets"})
+		case p.drainer().kind == unknownDrainer:
+			result.notePoolNotForecast(p, &unavailableError{Because: "it is unknown whether its provider drains Nodes", How: "see how the provider's documentation treats PodDisruptionBudgets"})
 		case p.Cluster == "":
-			result.skip(p, &unavailable{Because: "the input does not show which Cluster it belongs to", How: "add the Cluster with --filename, or use --base live"})
+			result.notePoolNotForecast(p, &unavailableError{Because: "the input does not show which Cluster it belongs to", How: "add the Cluster with --filename, or use --base live"})
 		default:
 			drained = append(drained, p)
 		}
@@ -75,7 +76,7 @@ func Evaluate(in Input) (Result, error) {
 			return nil
 		})
 	}
-	_ = group.Wait() // errs keeps the first error the same in every run
+	_ = group.Wait() // errors are in errs, so that the first one is the same in every run
 
 	for i := range results {
 		if errs[i] != nil {
@@ -86,7 +87,7 @@ func Evaluate(in Input) (Result, error) {
 		result.Clear = append(result.Clear, results[i].Clear...)
 	}
 	if len(result.Clear) > 0 {
-		result.Clear = append(result.Clear, notExamined)
+		result.Clear = append(result.Clear, forecastLimits)
 	}
 	return result, nil
 }
@@ -94,8 +95,8 @@ func Evaluate(in Input) (Result, error) {
 func evaluateCluster(in Input, pools []*pool) (Result, error) {
 	var result Result
 	c, err := readCluster(in, pools)
-	if missing, ok := errors.AsType[*unavailable](err); ok {
-		result.skipCluster(pools[0], "are not forecast", missing)
+	if missing, ok := errors.AsType[*unavailableError](err); ok {
+		result.noteClusterNotForecast(pools[0], "are not forecast", missing)
 		return result, nil
 	}
 	if err != nil {
@@ -104,9 +105,9 @@ func evaluateCluster(in Input, pools []*pool) (Result, error) {
 
 	// A rule may skip any pod, so without the rules no obstacle is certain.
 	rules, err := drainRules(in, pools)
-	missing, rulesUnknown := errors.AsType[*unavailable](err)
+	missing, rulesUnknown := errors.AsType[*unavailableError](err)
 	if rulesUnknown {
-		result.skipCluster(pools[0], "are forecast without MachineDrainRules", missing)
+		result.noteClusterNotForecast(pools[0], "are forecast without MachineDrainRules", missing)
 	} else if err != nil {
 		return result, err
 	}
@@ -114,9 +115,9 @@ func evaluateCluster(in Input, pools []*pool) (Result, error) {
 	var planned []*pool
 	var plans []forecast.Plan
 	for _, p := range pools {
-		nodes, unmatched := p.nodes(c)
-		if unmatched != nil {
-			result.skip(p, unmatched)
+		nodes, noNodes := p.findNodes(c)
+		if noNodes != nil {
+			result.notePoolNotForecast(p, noNodes)
 			continue
 		}
 
@@ -131,14 +132,14 @@ func evaluateCluster(in Input, pools []*pool) (Result, error) {
 	change := withNewNodes(c, planned, plans)
 	change.Now = in.Now
 	for i, answer := range forecast.Forecast(c, change) {
-		result.add(planned[i], &plans[i], answer, c)
+		result.addForecast(planned[i], &plans[i], answer, c)
 	}
 	return result, nil
 }
 
 func readCluster(in Input, pools []*pool) (*workloadcluster.Cluster, error) {
-	if hasNamesakes(pools) {
-		return nil, &unavailable{
+	if spansManagementClusters(pools) {
+		return nil, &unavailableError{
 			Because: "several management clusters have a cluster of that name, and --workload cannot tell them apart",
 			How:     "check one folder at a time with --filename",
 		}
@@ -154,19 +155,19 @@ func readCluster(in Input, pools []*pool) (*workloadcluster.Cluster, error) {
 	return c, nil
 }
 
-func (r *Result) add(p *pool, plan *forecast.Plan, answer forecast.Result, c *workloadcluster.Cluster) {
+func (r *Result) addForecast(p *pool, plan *forecast.Plan, answer forecast.Result, c *workloadcluster.Cluster) {
 	if answer.Unavailable != nil {
-		r.skip(p, answer.Unavailable)
+		r.notePoolNotForecast(p, answer.Unavailable)
 		return
 	}
 
 	for i := range answer.Obstacles {
-		r.Findings = append(r.Findings, finding(p, plan, &answer.Obstacles[i]))
+		r.Findings = append(r.Findings, obstacleFinding(p, plan, &answer.Obstacles[i]))
 	}
 
-	// What a partial dump shows is certain, but it cannot show that there is nothing else.
+	// The obstacles in a partial dump are real, but it cannot show that there are no others.
 	if sign := c.SignOfPartialDump(); sign != "" {
-		r.notEvaluated(p.definition.Ref(), "the drain of "+p.title()+" is forecast from a partial dump", &unavailable{
+		r.notEvaluated(p.definition.Ref(), "the drain of "+p.title()+" is forecast from a partial dump", &unavailableError{
 			Because: sign,
 			How:     "write the dump with `" + workloadcluster.DumpCommand + "`",
 		})
@@ -185,11 +186,11 @@ func (r *Result) add(p *pool, plan *forecast.Plan, answer forecast.Result, c *wo
 	}
 }
 
-func (r *Result) skip(p *pool, missing *unavailable) {
+func (r *Result) notePoolNotForecast(p *pool, missing *unavailableError) {
 	r.notEvaluated(p.definition.Ref(), "the drain of "+p.title()+" is not forecast", missing)
 }
 
-func (r *Result) skipCluster(p *pool, predicate string, missing *unavailable) {
+func (r *Result) noteClusterNotForecast(p *pool, predicate string, missing *unavailableError) {
 	about := p.definition
 	if p.cluster != nil {
 		about = p.cluster
@@ -197,10 +198,10 @@ func (r *Result) skipCluster(p *pool, predicate string, missing *unavailable) {
 	r.notEvaluated(about.Ref(), "the drains of "+p.clusterID().String()+" "+predicate, missing)
 }
 
-func (r *Result) notEvaluated(about *model.ObjectRef, what string, missing *unavailable) {
+func (r *Result) notEvaluated(about *model.ObjectRef, what string, missing *unavailableError) {
 	r.NotEvaluated = append(r.NotEvaluated, model.NotEvaluated{
 		ID:      "workload-cluster",
-		Rules:   []string{atRisk.ID, blocked.ID},
+		Rules:   []string{atRiskRule.ID, blockedRule.ID},
 		Object:  about,
 		Because: what + ": " + missing.Because,
 		How:     missing.How,

@@ -11,19 +11,20 @@ import (
 type drainerKind int
 
 const (
-	undescribed drainerKind = iota
-	nobody
+	unknownDrainer drainerKind = iota
+	noDrainer
 	clusterAPI
-	// likeKubectl knows nothing of Cluster API's timeout, drain rules and drain label.
+	// likeKubectl evicts pods as `kubectl drain` does, ignoring Cluster API's timeout, drain rules and
+	// drain label.
 	likeKubectl
 )
 
 // drainer is what drains the Nodes of a pool.
 type drainer struct {
 	kind drainerKind
-	// failsAs names a service that gives up with an error, instead of waiting forever.
-	failsAs string
-	// awaitsEmptyNode is true if it fails when an evicted pod returns.
+	// failingService names the cloud service, if it gives up with an error instead of waiting forever.
+	failingService string
+	// awaitsEmptyNode is true if the drain fails when an evicted pod returns to the Node.
 	awaitsEmptyNode bool
 	// timeoutField and surgeField are in the spec of a MachinePool's infrastructure. The
 	// MachinePool's own timeout does not reach its Machines.
@@ -33,11 +34,11 @@ type drainer struct {
 
 // machinePoolDrainers are keyed by the kind of the infrastructure.
 var machinePoolDrainers = map[string]drainer{
-	"AWSMachinePool":             {kind: nobody},
-	"AWSManagedMachinePool":      {kind: likeKubectl, failsAs: "EKS", awaitsEmptyNode: true},
-	"AzureASOManagedMachinePool": {kind: likeKubectl, failsAs: "AKS"},
+	"AWSMachinePool":             {kind: noDrainer},
+	"AWSManagedMachinePool":      {kind: likeKubectl, failingService: "EKS", awaitsEmptyNode: true},
+	"AzureASOManagedMachinePool": {kind: likeKubectl, failingService: "AKS"},
 	"AzureMachinePool":           {kind: clusterAPI, surgeField: "strategy.rollingUpdate.maxSurge"},
-	"AzureManagedMachinePool":    {kind: likeKubectl, failsAs: "AKS"},
+	"AzureManagedMachinePool":    {kind: likeKubectl, failingService: "AKS"},
 	"ROSAMachinePool":            {kind: likeKubectl, timeoutField: "nodeDrainGracePeriod", surgeField: "updateConfig.rollingUpdate.maxSurge"},
 }
 
@@ -45,7 +46,7 @@ func (p *pool) infrastructureKind() string {
 	return strings.TrimSuffix(p.setting(infrastructureFields).Find("kind").Text(), "Template")
 }
 
-func (p *pool) updatesInPlace() bool { return p.losesAll() && p.How == rollout.InPlace }
+func (p *pool) updatesInPlace() bool { return p.losesAllMachines() && p.How == rollout.InPlace }
 
 func (p *pool) drainer() drainer {
 	switch {
@@ -54,15 +55,15 @@ func (p *pool) drainer() drainer {
 	case p.updatesInPlace() && p.IsNodePool():
 		return drainer{kind: likeKubectl}
 	case p.updatesInPlace():
-		return drainer{kind: undescribed}
+		return drainer{kind: unknownDrainer}
 	}
 	return drainer{kind: clusterAPI}
 }
 
-// whyUndrained is empty unless the machines go without a drain.
+// whyUndrained says why the machines are deleted without a drain, or returns "".
 func (p *pool) whyUndrained() string {
 	kind := p.drainer().kind
-	if kind == nobody {
+	if kind == noDrainer {
 		return "the provider does not drain the instances of its " + p.infrastructureKind()
 	}
 	if _, excluded := p.machineMetadata("annotations")[clusterv1.ExcludeNodeDrainingAnnotation]; excluded && kind == clusterAPI {

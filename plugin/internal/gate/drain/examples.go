@@ -6,7 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var drainable = example("maxUnavailable: 1", "True", "currentHealthy: 1, desiredHealthy: 0, disruptionsAllowed: 1")
+var drainableExample = example("maxUnavailable: 1", "True", "currentHealthy: 1, desiredHealthy: 0, disruptionsAllowed: 1")
 
 func example(limit, ready, status string) model.Example {
 	return model.Example{

@@ -19,7 +19,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// withNewNodes describes the replacements in the plan of each pool, and adds the Nodes of pools that grow.
+// withNewNodes returns the change to forecast. It describes the replacement Nodes in the plan of each
+// pool, and adds the Nodes of pools that grow.
 func withNewNodes(c *workloadcluster.Cluster, planned []*pool, plans []forecast.Plan) forecast.Change {
 	if len(planned) == 0 {
 		return forecast.Change{}
@@ -27,28 +28,28 @@ func withNewNodes(c *workloadcluster.Cluster, planned []*pool, plans []forecast.
 
 	// Another management cluster can have a cluster of the same name.
 	pools := lists.Filter(planned[0].clusterPools, func(p *pool) bool { return p.Folder == planned[0].Folder })
-	known := newPrecedent(c, pools)
+	np := newNodePredictor(c, pools)
 	replaced := sets.New[*pool]()
 	for i, p := range planned {
 		if plans[i].Fate == forecast.Replaced {
-			plans[i].Edit = known.edit(p)
+			plans[i].Edit = np.nodeEdit(p)
 			replaced.Insert(p)
 		}
 	}
 
-	additions := known.additions(pools, replaced)
-	if others := known.nodesOfOtherPools(c); len(others) > 0 {
-		// Nothing shows that their size is fixed.
+	additions := np.additions(pools, replaced)
+	if others := np.nodesOfOtherPools(c); len(others) > 0 {
+		// Nothing shows that the size of those pools is fixed, so assume that they can grow.
 		additions = append(additions, forecast.Addition{Like: others, Autoscaled: true})
 	}
 	return forecast.Change{Plans: plans, Additions: additions}
 }
 
-// past is the pool before the change, or nil if it is new.
-func (p *pool) past() *pool {
+// beforeChange returns the pool as the base has it, or nil if it is new.
+func (p *pool) beforeChange() *pool {
 	old := *p
-	old.sides.onlyBefore = true
-	old.definition = p.sides.before(verdict.DefinitionOf(p.Rollout))
+	old.objects.onlyBefore = true
+	old.definition = p.objects.before(verdict.DefinitionOf(p.Rollout))
 	if old.definition == nil {
 		return nil
 	}
@@ -58,65 +59,67 @@ func (p *pool) past() *pool {
 	return &old
 }
 
-// precedent is what a cluster's present Nodes show about the effect of their manifests.
-type precedent struct {
+// nodePredictor predicts the labels, taints and zones of new Nodes. It learns from the existing Nodes
+// what effect their manifests had.
+type nodePredictor struct {
 	nodes map[*pool][]*node
-	// declaredLabels come from manifests, so a new pool that does not set one lacks it.
+	// declaredLabels are the keys that come from manifests, so the Nodes of a new pool that does not
+	// set one lack it.
 	declaredLabels sets.Set[string]
-	// liftedTaints are in the manifests and not on the Nodes, so something removes them.
-	liftedTaints []corev1.Taint
-	zones        sets.Set[string]
+	// startupTaints are in the manifests but not on the Nodes, so something removes them.
+	startupTaints []corev1.Taint
+	zones         sets.Set[string]
 	// zonePrefix turns a failure domain into a zone, as "westeurope-" does on Azure. It is nil if no pool shows it.
 	zonePrefix *string
 }
 
-func newPrecedent(c *workloadcluster.Cluster, pools []*pool) *precedent {
-	known := &precedent{nodes: map[*pool][]*node{}, declaredLabels: sets.New[string](), zones: sets.New[string]()}
+func newNodePredictor(c *workloadcluster.Cluster, pools []*pool) *nodePredictor {
+	np := &nodePredictor{nodes: map[*pool][]*node{}, declaredLabels: sets.New[string](), zones: sets.New[string]()}
 	for _, n := range c.Nodes {
-		known.zones.Insert(n.Labels[corev1.LabelTopologyZone])
+		np.zones.Insert(n.Labels[corev1.LabelTopologyZone])
 	}
-	known.zones.Delete("")
+	np.zones.Delete("")
 
 	for _, p := range pools {
-		old := p.past()
+		old := p.beforeChange()
 		if old == nil {
 			continue
 		}
-		if nodes, _ := p.nodes(c); len(nodes) > 0 {
-			known.nodes[p] = nodes
-			known.learn(old.nodeTemplate(), nodes[0])
+		if nodes, _ := p.findNodes(c); len(nodes) > 0 {
+			np.nodes[p] = nodes
+			np.learn(old.nodeTemplate(), nodes[0])
 		}
 	}
-	return known
+	return np
 }
 
-func (known *precedent) learn(t nodeTemplate, n *node) {
+func (np *nodePredictor) learn(t nodeTemplate, n *node) {
 	for key := range t.labels {
-		known.declaredLabels.Insert(key)
+		np.declaredLabels.Insert(key)
 	}
 	for _, taint := range t.taints {
 		if !hasTaint(n.Taints, taint) {
-			known.liftedTaints = append(known.liftedTaints, taint)
+			np.startupTaints = append(np.startupTaints, taint)
 		}
 	}
 	for _, domain := range t.failureDomains {
 		if prefix, found := strings.CutSuffix(n.Labels[corev1.LabelTopologyZone], domain); found {
-			known.zonePrefix = &prefix
+			np.zonePrefix = &prefix
 		}
 	}
 }
 
-// zoneOf is empty if the zone of a failure domain is unknown.
-func (known *precedent) zoneOf(domain string) string {
-	if !isValue(domain) {
+// zoneOf returns the zone of a failure domain, or "" if it is unknown.
+func (np *nodePredictor) zoneOf(domain string) string {
+	if !isLabelValue(domain) {
 		return ""
 	}
-	if known.zonePrefix != nil {
-		return *known.zonePrefix + domain
+	if np.zonePrefix != nil {
+		return *np.zonePrefix + domain
 	}
 
-	// The zones of a region differ in their last character.
-	for zone := range known.zones {
+	// The zones of a region differ only in their last character, so such a domain is a zone name.
+	for zone := range np.zones {
 		if len(zone) > 1 && zone[:len(zone)-1] == domain[:len(domain)-1] {
 			return domain
 		}
@@ -124,26 +127,26 @@ func (known *precedent) zoneOf(domain string) string {
 	return ""
 }
 
-// edit compares the Nodes that a pool will make with those that it has.
-func (known *precedent) edit(p *pool) forecast.NodeEdit {
+// nodeEdit says how the new Nodes of a pool differ from its existing ones.
+func (np *nodePredictor) nodeEdit(p *pool) forecast.NodeEdit {
 	after := p.nodeTemplate()
 	var before nodeTemplate
-	expected := sets.List(known.declaredLabels)
-	if len(known.nodes[p]) > 0 {
-		before = p.past().nodeTemplate()
+	expected := sets.List(np.declaredLabels)
+	if len(np.nodes[p]) > 0 {
+		before = p.beforeChange().nodeTemplate()
 		expected = slices.Collect(maps.Keys(before.labels))
 	}
 
-	edit := forecast.NodeEdit{Labels: map[string]string{}, Partial: before.hidden != after.hidden, RemovedTaints: before.taints}
+	edit := forecast.NodeEdit{Labels: map[string]string{}, Partial: before.opaqueInputs != after.opaqueInputs, RemovedTaints: before.taints}
 	for _, key := range expected {
-		if after.maySet(key) {
+		if after.maySetLabel(key) {
 			edit.UnknownLabels = append(edit.UnknownLabels, key)
 		} else {
 			edit.AbsentLabels = append(edit.AbsentLabels, key)
 		}
 	}
 	for key, value := range after.labels {
-		if isValue(value) {
+		if isLabelValue(value) {
 			edit.Labels[key] = value
 		} else {
 			edit.UnknownLabels = append(edit.UnknownLabels, key)
@@ -154,41 +157,42 @@ func (known *precedent) edit(p *pool) forecast.NodeEdit {
 	}
 
 	for _, taint := range after.taints {
-		if !hasTaint(known.liftedTaints, taint) {
+		if !hasTaint(np.startupTaints, taint) {
 			edit.Taints = append(edit.Taints, taint)
 		}
 	}
 	if !slices.Equal(before.failureDomains, after.failureDomains) {
-		edit.Zones = known.zonesOf(after.failureDomains)
+		edit.Zones = np.zonesOf(after.failureDomains)
 	}
 	return edit
 }
 
-func (known *precedent) zonesOf(domains []string) []string {
+func (np *nodePredictor) zonesOf(domains []string) []string {
 	zones := make([]string, max(1, len(domains))) // without a failure domain, the zone is unknown
 	for i, domain := range domains {
-		zones[i] = known.zoneOf(domain)
+		zones[i] = np.zoneOf(domain)
 	}
 	return zones
 }
 
-// additions are the Nodes of the pools that are created or grow. The plan of a replaced pool has its own growth.
-func (known *precedent) additions(pools []*pool, replaced sets.Set[*pool]) []forecast.Addition {
+// additions returns the Nodes of the pools that are created or grow. The growth of a replaced pool is
+// in its plan.
+func (np *nodePredictor) additions(pools []*pool, replaced sets.Set[*pool]) []forecast.Addition {
 	var additions []forecast.Addition
 	for _, p := range pools {
 		switch {
 		case p.Hosted, p.How == rollout.Deleted, p.Rolls == rollout.Refused:
 			continue
-		case p.isControlPlane() && len(known.nodes[p]) == 0:
+		case p.isControlPlane() && len(np.nodes[p]) == 0:
 			continue
 		}
 
-		addition := forecast.Addition{Like: known.nodes[p], Autoscaled: p.mostMachines() > len(known.nodes[p])}
+		addition := forecast.Addition{Like: np.nodes[p], Autoscaled: p.maxMachines() > len(np.nodes[p])}
 		if !replaced.Has(p) {
 			addition.Count = p.addedMachines(len(addition.Like))
 		}
 		if addition.Count > 0 || addition.Autoscaled {
-			addition.Edit = known.edit(p)
+			addition.Edit = np.nodeEdit(p)
 			additions = append(additions, addition)
 		}
 	}
@@ -196,9 +200,9 @@ func (known *precedent) additions(pools []*pool, replaced sets.Set[*pool]) []for
 }
 
 // nodesOfOtherPools are the workers whose pool is not in the input.
-func (known *precedent) nodesOfOtherPools(c *workloadcluster.Cluster) []*node {
+func (np *nodePredictor) nodesOfOtherPools(c *workloadcluster.Cluster) []*node {
 	described := sets.New[*node]()
-	for _, nodes := range known.nodes {
+	for _, nodes := range np.nodes {
 		described.Insert(nodes...)
 	}
 	return lists.Filter(c.Nodes, func(n *node) bool { return inWorkerPool(n) && !described.Has(n) })
@@ -211,8 +215,9 @@ func (p *pool) size() poolspec.Size {
 	return poolspec.SizeOf(p.definition)
 }
 
-// mostMachines has no limit if the size is hidden, or up to a controller that does not show its own.
-func (p *pool) mostMachines() int {
+// maxMachines returns how far the pool can grow. That is unlimited if its size cannot be read, or an
+// autoscaler without known limits controls it.
+func (p *pool) maxMachines() int {
 	size := p.size()
 	if most := max(p.Most, size.Most()); most > 0 || size.HasLimits() {
 		return most
@@ -223,16 +228,16 @@ func (p *pool) mostMachines() int {
 	return 0
 }
 
-func (p *pool) fewestMachines() *int {
+func (p *pool) minMachines() *int {
 	size := p.size()
 	return cmp.Or(poolspec.Number(size.Replicas), poolspec.Number(size.Min))
 }
 
 func (p *pool) addedMachines(nodes int) int {
-	if old := p.past(); old != nil {
-		return ptr.Deref(p.fewestMachines(), 0) - max(nodes, ptr.Deref(old.fewestMachines(), 0))
+	if old := p.beforeChange(); old != nil {
+		return ptr.Deref(p.minMachines(), 0) - max(nodes, ptr.Deref(old.minMachines(), 0))
 	}
 
-	// A new pool that is autoscaled is there to grow.
-	return max(ptr.Deref(p.fewestMachines(), 1), p.mostMachines())
+	// A new autoscaled pool is assumed to grow to its maximum.
+	return max(ptr.Deref(p.minMachines(), 1), p.maxMachines())
 }

@@ -25,26 +25,27 @@ const (
 	machinePool       = "MachinePool"
 
 	nodePoolLabel = "hypershift.openshift.io/nodePool"
-	// random stands for the random part of a generated name, in a glob.
-	random = "?????"
+	// randomSuffix matches the random part of a generated name in a glob.
+	randomSuffix = "?????"
 )
 
 var templateField = regexp.MustCompile(`\{\{-?\s*([.\w]+)\s*-?\}\}`)
 
-// nodes finds the Nodes of the pool.
-func (p *pool) nodes(c *workloadcluster.Cluster) ([]*node, *unavailable) {
-	own := p.ownerPattern(p.namePattern())
+// findNodes returns the Nodes of the pool. Without proof of ownership, it matches the generated owner
+// name on a Node against the name patterns of this pool and its siblings, and the most specific wins.
+func (p *pool) findNodes(c *workloadcluster.Cluster) ([]*node, *unavailableError) {
+	ownPattern := p.ownerPattern(p.namePattern())
 	siblings := p.siblingPatterns()
 
 	var nodes []*node
 	for _, n := range c.Nodes {
-		belongs, known := p.provenOwnerOf(n)
-		if !known && p.ownerMatches(n, own) {
-			rival := bestMatch(siblings, n.Annotations[clusterv1.OwnerNameAnnotation])
-			if rival == own {
-				return nil, &unavailable{Because: "the generated names on its Nodes fit another pool too", How: "use --base live, or add the Machines to the base"}
+		belongs, known := p.provablyOwns(n)
+		if !known && p.ownerMatches(n, ownPattern) {
+			siblingPattern := bestMatch(siblings, n.Annotations[clusterv1.OwnerNameAnnotation])
+			if siblingPattern == ownPattern {
+				return nil, &unavailableError{Because: "the generated names on its Nodes fit another pool too", How: "use --base live, or add the Machines to the base"}
 			}
-			belongs = precision(own) > precision(rival)
+			belongs = specificity(ownPattern) > specificity(siblingPattern)
 		}
 		if belongs {
 			nodes = append(nodes, n)
@@ -57,9 +58,9 @@ func (p *pool) nodes(c *workloadcluster.Cluster) ([]*node, *unavailable) {
 	case p.Machines != nil && *p.Machines+p.ScaledDown == 0:
 		return nil, nil
 	case p.IsNodePool():
-		return nil, &unavailable{Because: "no Node has the label " + nodePoolLabel + "=" + p.Name, How: "check that --workload names the right cluster, and that its dump is current"}
+		return nil, &unavailableError{Because: "no Node has the label " + nodePoolLabel + "=" + p.Name, How: "check that --workload names the right cluster, and that its dump is current"}
 	}
-	return nil, &unavailable{
+	return nil, &unavailableError{
 		Because: "no Node names it in the annotation " + clusterv1.OwnerNameAnnotation,
 		How:     "check that --workload names the right cluster and that its dump is current, or use --base live",
 	}
@@ -73,17 +74,18 @@ func inWorkerPool(n *node) bool {
 	return n.Labels[nodePoolLabel] != ""
 }
 
-// machine is the Machine of a Node. It is absent unless the base has it.
-func (p *pool) machine(n *node) model.Value {
+// machineOf returns the Machine of a Node. It is absent unless the base has it.
+func (p *pool) machineOf(n *node) model.Value {
 	kind := model.GroupKind{Group: kinds.ClusterAPI, Kind: machine}
-	if o := p.sides.latest(model.Reference{GroupKind: kind, Namespace: p.machineNamespace(), Name: n.Annotations[clusterv1.MachineAnnotation]}); o != nil {
+	if o := p.objects.latest(model.Reference{GroupKind: kind, Namespace: p.machineNamespace(), Name: n.Annotations[clusterv1.MachineAnnotation]}); o != nil {
 		return o.Value
 	}
 	return model.Value{}
 }
 
-// provenOwnerOf decides without looking at generated names, where that is possible.
-func (p *pool) provenOwnerOf(n *node) (belongs, known bool) {
+// provablyOwns decides from labels and annotations whether a Node belongs to the pool. If only
+// generated names could tell, known is false.
+func (p *pool) provablyOwns(n *node) (belongs, known bool) {
 	switch {
 	case p.IsNodePool():
 		return n.Labels[nodePoolLabel] == p.Name, true
@@ -95,7 +97,7 @@ func (p *pool) provenOwnerOf(n *node) (belongs, known bool) {
 		return false, false
 	}
 
-	labels := p.machine(n).Find("metadata", "labels")
+	labels := p.machineOf(n).Find("metadata", "labels")
 	if p.inTopology() {
 		entry := labels.Find(clusterv1.ClusterTopologyMachineDeploymentNameLabel)
 		return entry.Text() == p.Rollout.Pool, entry.Exists()
@@ -117,20 +119,21 @@ func matches(pattern, name string) bool {
 	return matched
 }
 
-// precision is how many characters of a name a pattern fixes.
-func precision(pattern string) int { return len(pattern) - strings.Count(pattern, "?") }
+// specificity is the number of literal characters in a pattern.
+func specificity(pattern string) int { return len(pattern) - strings.Count(pattern, "?") }
 
 func bestMatch(patterns []string, name string) string {
 	best := ""
 	for _, pattern := range patterns {
-		if precision(pattern) > precision(best) && matches(pattern, name) {
+		if specificity(pattern) > specificity(best) && matches(pattern, name) {
 			best = pattern
 		}
 	}
 	return best
 }
 
-// namePattern is a glob for the name of the pool's object, which only a live base shows for a topology.
+// namePattern returns a glob for the name of the pool's object. In a topology, only a live base shows
+// the exact name.
 func (p *pool) namePattern() string {
 	if p.Name != "" {
 		return p.Name
@@ -138,43 +141,43 @@ func (p *pool) namePattern() string {
 	return p.entryPattern(p.TopologyEntry(p.definition))
 }
 
-// entryPattern fills in the naming template of the class. One with functions matches no Node.
+// entryPattern turns the naming template of the class into a glob. A template with functions matches no Node.
 func (p *pool) entryPattern(entry model.Value) string {
 	values := map[string]string{
 		".cluster.name":                   p.Cluster,
 		".machineDeployment.topologyName": entry.Find("name").Text(),
 		".machinePool.topologyName":       entry.Find("name").Text(),
-		".random":                         random,
+		".random":                         randomSuffix,
 	}
 
-	template := first(p.classEntry(entry), "naming.template", "namingStrategy.template").Text()
+	template := firstValue(p.classEntry(entry), "naming.template", "namingStrategy.template").Text()
 	template = cmp.Or(template, "{{ .cluster.name }}-{{ .machineDeployment.topologyName }}-{{ .random }}")
 	name := templateField.ReplaceAllStringFunc(template, func(field string) string {
 		return cmp.Or(values[templateField.FindStringSubmatch(field)[1]], field)
 	})
 
-	if len(name) > names.MaxGeneratedNameLength+len(random) {
-		return generated(name)
+	if len(name) > names.MaxGeneratedNameLength+len(randomSuffix) {
+		return generatedNamePattern(name)
 	}
 	return name
 }
 
-// ownerPattern is a glob for the owner that the Nodes of an object of the pool's kind name.
+// ownerPattern returns a glob for the owner-name annotation on the Nodes of the named pool.
 func (p *pool) ownerPattern(name string) string {
 	if p.Kind == machineDeployment {
-		return generated(name + "-")
+		return generatedNamePattern(name + "-")
 	}
 	return name
 }
 
-func generated(prefix string) string {
-	return prefix[:min(len(prefix), names.MaxGeneratedNameLength)] + random
+func generatedNamePattern(prefix string) string {
+	return prefix[:min(len(prefix), names.MaxGeneratedNameLength)] + randomSuffix
 }
 
 // siblingPatterns are the owner patterns of the cluster's other pools of the same kind.
 func (p *pool) siblingPatterns() []string {
 	var patterns []string
-	for _, o := range p.sides.listBefore(model.GroupKind{Group: kinds.ClusterAPI, Kind: p.Kind}, p.Namespace) {
+	for _, o := range p.objects.listBefore(model.GroupKind{Group: kinds.ClusterAPI, Kind: p.Kind}, p.Namespace) {
 		if o.Name == p.Name || o.Find("spec", "clusterName").Text() != p.Cluster {
 			continue
 		}
@@ -186,7 +189,7 @@ func (p *pool) siblingPatterns() []string {
 		return patterns
 	}
 
-	for _, entry := range p.sides.before(verdict.ClusterOf(p.Rollout)).Find("spec", "topology", "workers", p.workerList()).Items() {
+	for _, entry := range p.objects.before(verdict.ClusterOf(p.Rollout)).Find("spec", "topology", "workers", p.workerList()).Items() {
 		if entry.Find("name").Text() != p.Rollout.Pool {
 			patterns = append(patterns, p.ownerPattern(p.entryPattern(entry)))
 		}

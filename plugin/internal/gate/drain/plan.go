@@ -15,16 +15,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
-// plan says how the pool's Nodes are drained.
+// plan says how the pool's Nodes are drained. A plan is tentative if the drain may not happen, or may
+// not respect PodDisruptionBudgets.
 func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.Plan {
-	by := p.drainer()
-	plan := forecast.Plan{Nodes: nodes, Timeout: p.timeout(by)}
-	plan.Tentative = p.losesAll() && !p.Replaces()
+	drainedBy := p.drainer()
+	plan := forecast.Plan{Nodes: nodes, Timeout: p.timeout(drainedBy)}
+	plan.Tentative = p.losesAllMachines() && !p.Replaces()
 
 	switch {
-	case !p.losesAll():
+	case !p.losesAllMachines():
 		plan.Fate = forecast.Removed
-		plan.Nodes, plan.Kept = p.scaleDown(nodes)
+		plan.Nodes, plan.Kept = p.scaleDownCandidates(nodes)
 	case p.How == rollout.Deleted:
 		plan.Fate = forecast.Removed
 	case p.How == rollout.InPlace:
@@ -34,19 +35,19 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 		plan.Tentative = true // nothing is drained until someone deletes a Machine
 	case p.How == rollout.ReplaceUnlessUpdated:
 		plan.Tentative = true
-		p.pace(&plan, by)
+		p.setRolloutPace(&plan, drainedBy)
 	default:
-		p.pace(&plan, by)
+		p.setRolloutPace(&plan, drainedBy)
 	}
 
-	// Only their updates are known to respect budgets.
-	if by.failsAs != "" && plan.Fate == forecast.Removed {
+	// Cloud services are known to respect budgets only during updates, not during deletions.
+	if drainedBy.failingService != "" && plan.Fate == forecast.Removed {
 		plan.Tentative = true
 	}
 
-	if by.kind == likeKubectl {
+	if drainedBy.kind == likeKubectl {
 		plan.Kubectl = true
-		plan.AwaitsEmptyNode = by.awaitsEmptyNode
+		plan.AwaitsEmptyNode = drainedBy.awaitsEmptyNode
 		return plan
 	}
 	_, plan.Nodes = p.splitByAnnotation(plan.Nodes, clusterv1.ExcludeNodeDrainingAnnotation)
@@ -56,11 +57,11 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 	return plan
 }
 
-func (p *pool) timeout(by drainer) time.Duration {
+func (p *pool) timeout(drainedBy drainer) time.Duration {
 	switch {
 	case p.Kind == machinePool:
-		return parseTimeout(p.infrastructureSetting(by.timeoutField))
-	case by.kind == likeKubectl:
+		return parseTimeout(p.infrastructureSetting(drainedBy.timeoutField))
+	case drainedBy.kind == likeKubectl:
 		return 0
 	}
 	return parseTimeout(p.setting(timeoutFields))
@@ -74,8 +75,8 @@ func (p *pool) awaitsVolumes(nodes []*node) bool {
 	return len(waiting) > 0 && parseTimeout(p.setting(detachTimeoutFields)) == 0
 }
 
-// pace says how many Nodes a rolling update makes, and how many at a time.
-func (p *pool) pace(plan *forecast.Plan, by drainer) {
+// setRolloutPace sets how many Nodes a rolling update adds, and how many it replaces at a time.
+func (p *pool) setRolloutPace(plan *forecast.Plan, drainedBy drainer) {
 	if p.Machines != nil {
 		plan.Growth = max(-p.ScaledDown, *p.Machines-len(plan.Nodes))
 	}
@@ -83,7 +84,7 @@ func (p *pool) pace(plan *forecast.Plan, by drainer) {
 	size := len(plan.Nodes) + plan.Growth
 	strategy := p.strategy()
 	if p.Kind == machinePool {
-		strategy = poolspec.Strategy{MaxSurge: poolspec.Setting{Text: p.infrastructureSetting(by.surgeField).Text()}}
+		strategy = poolspec.Strategy{MaxSurge: poolspec.Setting{Text: p.infrastructureSetting(drainedBy.surgeField).Text()}}
 	}
 	plan.Surge = strategy.Surge(size)
 	plan.Unavailable = strategy.Unavailable(size)
@@ -93,11 +94,11 @@ func (p *pool) pace(plan *forecast.Plan, by drainer) {
 }
 
 func (p *pool) infrastructureSetting(field string) model.Value {
-	return first(p.specOf(p.setting(infrastructureFields)), field)
+	return firstValue(p.specOf(p.setting(infrastructureFields)), field)
 }
 
-// scaleDown returns the Nodes that may go, and how many of them stay.
-func (p *pool) scaleDown(nodes []*node) (candidates []*node, kept int) {
+// scaleDownCandidates returns the Nodes that may be deleted, and how many of them stay.
+func (p *pool) scaleDownCandidates(nodes []*node) (candidates []*node, kept int) {
 	if p.Machines != nil && *p.Machines == 0 {
 		return nodes, 0
 	}
@@ -110,7 +111,7 @@ func (p *pool) scaleDown(nodes []*node) (candidates []*node, kept int) {
 // splitByAnnotation sorts Nodes by whether the input shows an annotation on their Machine.
 func (p *pool) splitByAnnotation(nodes []*node, key string) (with, without []*node) {
 	for _, n := range nodes {
-		if p.machine(n).Find("metadata", "annotations", key).Present() {
+		if p.machineOf(n).Find("metadata", "annotations", key).Present() {
 			with = append(with, n)
 		} else {
 			without = append(without, n)
@@ -126,15 +127,16 @@ func (p *pool) machineNamespace() string {
 	return p.Namespace
 }
 
+// clusterLabels returns the Cluster's labels after the change, for the selectors of drain rules.
 func (p *pool) clusterLabels() map[string]string {
 	if p.cluster == nil || p.IsNodePool() {
 		return nil
 	}
 
 	labels := map[string]string{}
-	if old := p.sides.before(p.cluster.Reference()); old != nil {
+	if old := p.objects.before(p.cluster.Reference()); old != nil {
 		for key := range old.Find("metadata", "labels").Fields() {
-			if value := p.sides.retained(p.cluster, "metadata", "labels", key); value.Exists() {
+			if value := p.objects.retainedValue(p.cluster, "metadata", "labels", key); value.Exists() {
 				labels[key] = value.Text()
 			}
 		}
@@ -148,14 +150,15 @@ func (p *pool) clusterLabels() map[string]string {
 	return labels
 }
 
-// machineLabels are those that drain rules select by: Cluster API's, the Machine's own and the pool's.
+// machineLabels returns, by Node, the labels that drain rules select by: Cluster API's, the Machine's
+// own and the pool's.
 func (p *pool) machineLabels(nodes []*node) map[string]map[string]string {
-	written := p.machineMetadata("labels")
+	poolLabels := p.machineMetadata("labels")
 	byNode := map[string]map[string]string{}
 	for _, n := range nodes {
 		labels := p.builtInLabels(n)
-		maps.Copy(labels, stringMap(p.machine(n).Find("metadata", "labels")))
-		maps.Copy(labels, written)
+		maps.Copy(labels, stringMap(p.machineOf(n).Find("metadata", "labels")))
+		maps.Copy(labels, poolLabels)
 		byNode[n.Name] = labels
 	}
 	return byNode
@@ -196,7 +199,7 @@ func drainRules(in Input, pools []*pool) ([]clusterv1.MachineDrainRule, error) {
 
 	p := pools[0]
 	namespace := p.machineNamespace()
-	existing := p.sides.listBefore(forecast.RuleKind, namespace)
+	existing := p.objects.listBefore(forecast.RuleKind, namespace)
 	if in.ReadRules != nil {
 		var err error
 		if existing, err = in.ReadRules(namespace); err != nil {
@@ -204,20 +207,20 @@ func drainRules(in Input, pools []*pool) ([]clusterv1.MachineDrainRule, error) {
 		}
 	}
 
-	objects := slices.Clone(p.sides.Desired.List(forecast.RuleKind, namespace))
+	objects := slices.Clone(p.objects.Desired.List(forecast.RuleKind, namespace))
 	for _, o := range existing {
-		_, replaced := p.sides.Desired.Get(forecast.RuleKind, namespace, o.Name)
-		if !replaced && p.sides.action(o.Reference()) < apply.MayDelete {
+		_, replaced := p.objects.Desired.Get(forecast.RuleKind, namespace, o.Name)
+		if !replaced && p.objects.action(o.Reference()) < apply.MayDelete {
 			objects = append(objects, o)
 		}
 	}
 
 	rules, err := forecast.DecodeRules(objects)
 	if err != nil {
-		return nil, &unavailable{Because: err.Error(), How: "correct the MachineDrainRule"}
+		return nil, &unavailableError{Because: err.Error(), How: "correct the MachineDrainRule"}
 	}
 	if i := slices.IndexFunc(rules, selectsClusters); i >= 0 && p.cluster == nil {
-		return nil, &unavailable{Because: "MachineDrainRule " + rules[i].Name + " selects by the labels of the Cluster, which the input lacks", How: "add the Cluster with --filename, or use --base live"}
+		return nil, &unavailableError{Because: "MachineDrainRule " + rules[i].Name + " selects by the labels of the Cluster, which the input lacks", How: "add the Cluster with --filename, or use --base live"}
 	}
 	return rules, nil
 }

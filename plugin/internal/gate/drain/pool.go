@@ -15,27 +15,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// pool is a verdict with the objects that describe its pool.
+// pool is a pool's verdict (whether it rolls), with the objects that describe the pool.
 type pool struct {
 	verdict.Pool
-	sides sides
-	// definition is the pool's object, or the Cluster whose topology has it. It is that after
-	// the change, whose timeout and labels reach the old Machines, unless the pool is deleted.
+	objects scopeObjects
+	// definition is the pool's object, or the Cluster whose topology has it. Unless the pool is
+	// deleted, it is the version after the change, whose timeout and labels reach the old Machines.
 	definition *model.Object
 	// cluster is the Cluster or HostedCluster, and nil if the input lacks it.
 	cluster *model.Object
-	// clusterPools are all pools of that cluster, with this one.
+	// clusterPools are all pools of that cluster, including this one.
 	clusterPools []*pool
 }
 
-// sides finds the objects of one management cluster.
-type sides struct {
+// scopeObjects finds the objects of one management cluster, before and after the change.
+type scopeObjects struct {
 	*pipeline.Scope
-	// onlyBefore hides the change.
+	// onlyBefore makes latest ignore the change.
 	onlyBefore bool
 }
 
-func (s sides) before(ref model.Reference) *model.Object {
+func (s scopeObjects) before(ref model.Reference) *model.Object {
 	if s.Base != nil {
 		if o, found := s.Base.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
 			return o
@@ -48,28 +48,28 @@ func (s sides) before(ref model.Reference) *model.Object {
 }
 
 // latest is the object after the change, or else before it.
-func (s sides) latest(ref model.Reference) *model.Object {
+func (s scopeObjects) latest(ref model.Reference) *model.Object {
 	if o, found := s.Desired.Get(ref.GroupKind, ref.Namespace, ref.Name); found && !s.onlyBefore {
 		return o
 	}
 	return s.before(ref)
 }
 
-func (s sides) listBefore(kind model.GroupKind, namespace string) []*model.Object {
+func (s scopeObjects) listBefore(kind model.GroupKind, namespace string) []*model.Object {
 	if s.Base == nil {
 		return nil
 	}
 	return s.Base.List(kind, namespace)
 }
 
-func (s sides) action(ref model.Reference) apply.Action {
+func (s scopeObjects) action(ref model.Reference) apply.Action {
 	if outcome := s.Outcome(ref); outcome != nil {
 		return outcome.Action
 	}
 	return apply.Unchanged
 }
 
-func losingPools(in Input) []*pool {
+func poolsLosingMachines(in Input) []*pool {
 	var pools []*pool
 	for _, v := range verdict.Join(slices.Clone(in.Rollouts), in.NodePools) {
 		if p := newPool(v, in.Scopes); p != nil {
@@ -85,7 +85,8 @@ func losingPools(in Input) []*pool {
 	return slices.DeleteFunc(pools, func(p *pool) bool { return !p.losesMachines() })
 }
 
-// newPool finds the management cluster that a verdict is about.
+// newPool finds the objects of a verdict's pool, preferring the management cluster in which it changes.
+// It returns nil if there are none.
 func newPool(v verdict.Pool, scopes []*pipeline.Scope) *pool {
 	ref := verdict.DefinitionOf(v.Rollout)
 	var p *pool
@@ -93,26 +94,26 @@ func newPool(v verdict.Pool, scopes []*pipeline.Scope) *pool {
 		if v.Folder != "" && v.Folder != scope.Folder {
 			continue
 		}
-		definition := sides{Scope: scope}.latest(ref)
+		definition := scopeObjects{Scope: scope}.latest(ref)
 		if definition == nil {
 			continue
 		}
-		if changedHere := scope.Reached(ref) && scope.Reports(definition); p == nil || changedHere {
-			p = &pool{Pool: v, sides: sides{Scope: scope}, definition: definition}
+		if changedHere := scope.IsAffected(ref) && scope.Reports(definition); p == nil || changedHere {
+			p = &pool{Pool: v, objects: scopeObjects{Scope: scope}, definition: definition}
 		}
 	}
 	if p == nil {
 		return nil
 	}
 
-	if old := p.sides.before(ref); old != nil && p.How == rollout.Deleted {
+	if old := p.objects.before(ref); old != nil && p.How == rollout.Deleted {
 		p.definition = old
 	}
 	if p.IsNodePool() {
 		p.Cluster = p.definition.Find("spec", "clusterName").Text()
 		p.Most = poolspec.SizeOf(p.definition).Most()
 	}
-	p.cluster = p.sides.latest(verdict.ClusterOf(p.Rollout))
+	p.cluster = p.objects.latest(verdict.ClusterOf(p.Rollout))
 	return p
 }
 
@@ -121,16 +122,16 @@ func (p *pool) losesMachines() bool {
 	switch {
 	case !mayRoll && p.ScaledDown == 0:
 		return false
-	case p.Hosted, p.sides.before(verdict.DefinitionOf(p.Rollout)) == nil:
+	case p.Hosted, p.objects.before(verdict.DefinitionOf(p.Rollout)) == nil:
 		return false
-	case p.How == rollout.Deleted && p.sides.action(verdict.ClusterOf(p.Rollout)) >= apply.MayDelete:
+	case p.How == rollout.Deleted && p.objects.action(verdict.ClusterOf(p.Rollout)) >= apply.MayDelete:
 		return false // Cluster API drains no Node of a Cluster that is being deleted
 	}
-	return p.losesAll() || p.ScaledDown > 0
+	return p.losesAllMachines() || p.ScaledDown > 0
 }
 
-// losesAll reports whether this change rolls or deletes the pool, or may.
-func (p *pool) losesAll() bool { return gate.NeedsApproval(*p.Rollout) }
+// losesAllMachines reports whether this change rolls or deletes the pool, or may.
+func (p *pool) losesAllMachines() bool { return gate.NeedsApproval(*p.Rollout) }
 
 func (p *pool) title() string { return wording.Pool(p.Owner(), p.Label()) }
 
@@ -140,7 +141,7 @@ func (p *pool) inTopology() bool { return p.Group == "" && !p.IsNodePool() }
 
 func (p *pool) clusterID() workloadcluster.ID {
 	id := workloadcluster.ID{Namespace: p.Namespace, Name: p.Cluster, Hosted: p.IsNodePool()}
-	if old := p.sides.before(verdict.ClusterOf(p.Rollout)); old != nil && id.Hosted {
+	if old := p.objects.before(verdict.ClusterOf(p.Rollout)); old != nil && id.Hosted {
 		id.InfraID = old.Find("spec", "infraID").Text()
 	}
 	return id
@@ -148,20 +149,20 @@ func (p *pool) clusterID() workloadcluster.ID {
 
 func groupByCluster(pools []*pool) [][]*pool {
 	var groups [][]*pool
-	places := map[model.Reference]int{}
+	groupIndex := map[model.Reference]int{}
 	for _, p := range pools {
 		cluster := verdict.ClusterOf(p.Rollout)
-		if _, seen := places[cluster]; !seen {
-			places[cluster] = len(groups)
+		if _, seen := groupIndex[cluster]; !seen {
+			groupIndex[cluster] = len(groups)
 			groups = append(groups, nil)
 		}
-		groups[places[cluster]] = append(groups[places[cluster]], p)
+		groups[groupIndex[cluster]] = append(groups[groupIndex[cluster]], p)
 	}
 	return groups
 }
 
-// hasNamesakes reports whether pools with one cluster name belong to several management clusters.
-func hasNamesakes(pools []*pool) bool {
+// spansManagementClusters reports whether pools with one cluster name belong to several management clusters.
+func spansManagementClusters(pools []*pool) bool {
 	seen := map[string]bool{}
 	for _, p := range pools {
 		name := p.Kind + "/" + p.Label()

@@ -11,17 +11,18 @@ import (
 )
 
 // Rules lists the rules in the order of the documentation.
-func Rules() []model.Meta { return []model.Meta{blocked, atRisk} }
+func Rules() []model.Meta { return []model.Meta{blockedRule, atRiskRule} }
 
-const source = "the drain package of Cluster API, and the eviction API of Kubernetes"
+const ruleSource = "the drain package of Cluster API, and the eviction API of Kubernetes"
 
-func finding(p *pool, plan *forecast.Plan, o *forecast.Obstacle) model.Finding {
-	rule := atRisk
+// obstacleFinding returns the finding for something that blocks or may block the drain of a pool.
+func obstacleFinding(p *pool, plan *forecast.Plan, o *forecast.Obstacle) model.Finding {
+	rule := atRiskRule
 	if o.Outlook == forecast.Blocked {
-		rule = blocked
+		rule = blockedRule
 	}
 
-	f := rule.Finding(p.title() + " " + outcome(p, plan, o) + ": " + o.Reason)
+	f := rule.Finding(p.title() + " " + describeOutcome(p, plan, o) + ": " + o.Reason)
 	f.Fix.Description = o.Fix
 	if o.KeepsVolume != nil {
 		f.Message += "; pod " + o.KeepsVolume.Name + " then keeps a volume attached, for which the Machine waits"
@@ -52,7 +53,8 @@ func missingTimeout(o *forecast.Obstacle) string {
 	return "drain timeout"
 }
 
-// detachTimeoutName is that of the API version in which the drain timeout is written.
+// detachTimeoutName returns the name of the volume detach timeout, in the API version in which the
+// drain timeout is written.
 func (p *pool) detachTimeoutName() string {
 	if _, inSeconds := p.setting(timeoutFields).Int(); inSeconds {
 		return "nodeVolumeDetachTimeoutSeconds"
@@ -60,9 +62,9 @@ func (p *pool) detachTimeoutName() string {
 	return "nodeVolumeDetachTimeout"
 }
 
-func outcome(p *pool, plan *forecast.Plan, o *forecast.Obstacle) string {
+func describeOutcome(p *pool, plan *forecast.Plan, o *forecast.Obstacle) string {
 	hang := "hang while draining"
-	if service := p.drainer().failsAs; service != "" {
+	if service := p.drainer().failingService; service != "" {
 		hang = "fail while " + service + " drains it"
 	}
 	if o.KeepsVolume != nil {
@@ -78,17 +80,17 @@ func outcome(p *pool, plan *forecast.Plan, o *forecast.Obstacle) string {
 		return "will " + hang + ", and then stop the pods without an eviction"
 	case o.Outlook == forecast.DependsOnMachine:
 		return "may " + hang + ", depending on which machine goes"
-	case p.How == rollout.OnDelete && p.losesAll():
+	case p.How == rollout.OnDelete && p.losesAllMachines():
 		return "may " + hang + " once its Machines are deleted"
-	case p.Rolls == rollout.Unknown && p.losesAll():
+	case p.Rolls == rollout.Unknown && p.losesAllMachines():
 		return "may " + hang + " if its machines go"
 	}
 	return "may " + hang
 }
 
-// position is that of the edit that makes the machines go, or else of the pool.
+// position returns where the edit that deletes the machines is, or else where the pool is.
 func (p *pool) position() model.Position {
-	if size := p.layers()[0].Find("replicas"); size.Exists() && !p.losesAll() {
+	if size := p.settingLayers()[0].Find("replicas"); size.Exists() && !p.losesAllMachines() {
 		return p.definition.At(size)
 	}
 	if edits := p.Edits(); len(edits) > 0 && edits[0].File != "" {

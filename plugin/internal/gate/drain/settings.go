@@ -11,7 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// Where pools of every kind and API version keep a setting: below spec, or in their entry of a topology or class.
+// These are the paths of a setting in pools of every kind and API version. They are relative to spec,
+// or to the pool's entry in a topology or class.
 var (
 	timeoutFields = []string{
 		"template.spec.deletion.nodeDrainTimeoutSeconds", "template.spec.nodeDrainTimeout",
@@ -28,8 +29,8 @@ var (
 	infrastructureFields = []string{"template.spec.infrastructureRef", "infrastructure.templateRef", "template.infrastructure.ref"}
 )
 
-// first returns the first of the dotted paths that has a value.
-func first(in model.Value, fields ...string) model.Value {
+// firstValue returns the first of the dotted paths that has a value.
+func firstValue(in model.Value, fields ...string) model.Value {
 	for _, field := range fields {
 		if value := in.Find(strings.Split(field, ".")...); value.Exists() {
 			return value
@@ -38,8 +39,8 @@ func first(in model.Value, fields ...string) model.Value {
 	return model.Value{}
 }
 
-// layers are the places that describe the pool. An earlier one overrides a later one.
-func (p *pool) layers() []model.Value {
+// settingLayers returns the places that describe the pool. An earlier one overrides a later one.
+func (p *pool) settingLayers() []model.Value {
 	if !p.inTopology() {
 		return []model.Value{p.definition.Find("spec")}
 	}
@@ -47,12 +48,12 @@ func (p *pool) layers() []model.Value {
 	entry := p.TopologyEntry(p.definition)
 	class := p.classEntry(entry)
 	if p.isControlPlane() {
-		return []model.Value{entry, class, p.specOf(first(class, "templateRef", "ref"))}
+		return []model.Value{entry, class, p.specOf(firstValue(class, "templateRef", "ref"))}
 	}
 	return []model.Value{entry, class}
 }
 
-func (p *pool) class() *model.Object { return p.sides.latest(model.ClassOf(p.definition)) }
+func (p *pool) class() *model.Object { return p.objects.latest(model.ClassOf(p.definition)) }
 
 // workerList is the key of the pool's kind below workers.
 func (p *pool) workerList() string {
@@ -80,7 +81,8 @@ func (p *pool) classEntry(entry model.Value) model.Value {
 	return model.Value{}
 }
 
-// specOf follows a reference. In a topology it is the class's, and leads to a template.
+// specOf returns the spec of the object that ref refers to. In a topology, ref is in the class, and
+// leads to a template.
 func (p *pool) specOf(ref model.Value) model.Value {
 	target := model.Reference{GroupKind: model.RefKind(ref), Namespace: p.Namespace, Name: ref.Find("name").Text()}
 	field := "spec"
@@ -89,28 +91,29 @@ func (p *pool) specOf(ref model.Value) model.Value {
 		field = "spec.template.spec"
 	}
 
-	if o := p.sides.latest(target); o != nil {
-		return first(o.Value, field)
+	if o := p.objects.latest(target); o != nil {
+		return firstValue(o.Value, field)
 	}
 	return model.Value{}
 }
 
+// setting returns the first of the fields that the pool's manifests set, or else that stays set in the cluster.
 func (p *pool) setting(fields []string) model.Value {
-	for _, layer := range p.layers() {
-		if value := first(layer, fields...); value.Exists() {
+	for _, layer := range p.settingLayers() {
+		if value := firstValue(layer, fields...); value.Exists() {
 			return value
 		}
 	}
 	for _, field := range fields {
-		if value := p.sides.retained(p.definition, strings.Split("spec."+field, ".")...); value.Exists() {
+		if value := p.objects.retainedValue(p.definition, strings.Split("spec."+field, ".")...); value.Exists() {
 			return value
 		}
 	}
 	return model.Value{}
 }
 
-// retained is a field that someone set in the cluster, and that applying the manifest leaves there.
-func (s sides) retained(manifest *model.Object, keys ...string) model.Value {
+// retainedValue returns a field that someone set in the cluster, if applying the manifest leaves it there.
+func (s scopeObjects) retainedValue(manifest *model.Object, keys ...string) model.Value {
 	old := s.before(manifest.Reference())
 	if !ownership.Stored(old) || !old.Find(keys...).Exists() {
 		return model.Value{}
@@ -124,8 +127,8 @@ func (s sides) retained(manifest *model.Object, keys ...string) model.Value {
 // machineMetadata returns the "labels" or "annotations" that the pool gives its Machines.
 func (p *pool) machineMetadata(part string) map[string]string {
 	merged := map[string]string{}
-	for _, layer := range slices.Backward(p.layers()) {
-		maps.Copy(merged, stringMap(first(layer, metadataFields...).Find(part)))
+	for _, layer := range slices.Backward(p.settingLayers()) {
+		maps.Copy(merged, stringMap(firstValue(layer, metadataFields...).Find(part)))
 	}
 	return merged
 }
@@ -147,16 +150,17 @@ func parseTimeout(value model.Value) time.Duration {
 	return max(0, parsed)
 }
 
-// strategy has a maxSurge that somebody set in the cluster, if applying the manifest leaves it there.
+// strategy returns the pool's rollout strategy. It includes a maxSurge that somebody set in the
+// cluster, if applying the manifest leaves it there.
 func (p *pool) strategy() poolspec.Strategy {
-	strategy := poolspec.StrategyOf(p.Kind, p.layers()...)
-	old := p.sides.before(p.definition.Reference())
+	strategy := poolspec.StrategyOf(p.Kind, p.settingLayers()...)
+	old := p.objects.before(p.definition.Reference())
 	if strategy.MaxSurge.Text != "" || old == nil {
 		return strategy
 	}
 
 	surge := poolspec.OwnStrategy(old).MaxSurge
-	if p.sides.retained(p.definition, strings.Split(surge.At.Path(), ".")...).Exists() {
+	if p.objects.retainedValue(p.definition, strings.Split(surge.At.Path(), ".")...).Exists() {
 		strategy.MaxSurge = surge
 	}
 	return strategy

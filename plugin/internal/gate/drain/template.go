@@ -19,7 +19,7 @@ var (
 	bootstrapFields     = []string{"template.spec.bootstrap.configRef", "bootstrap.templateRef", "template.bootstrap.ref"}
 )
 
-// nodeTemplate is what the manifests of one side say about the Nodes that a pool makes.
+// nodeTemplate is what a pool's manifests, before or after the change, say about its new Nodes.
 type nodeTemplate struct {
 	labels         map[string]string
 	taints         []corev1.Taint
@@ -28,8 +28,8 @@ type nodeTemplate struct {
 	machineLabels map[string]string
 	// configuration is the text of the bootstrap configuration, whose scripts can set labels too.
 	configuration string
-	// hidden identifies the inputs whose effect is not shown. It is empty if there are none.
-	hidden string
+	// opaqueInputs is the text of the inputs whose effect on Nodes is unknown, such as ClusterClass patches.
+	opaqueInputs string
 }
 
 func (p *pool) nodeTemplate() nodeTemplate {
@@ -46,13 +46,13 @@ func (p *pool) nodeTemplate() nodeTemplate {
 	case p.IsNodePool():
 		t.addLabels(p.definition.Find("spec", "nodeLabels"))
 	case p.isPatched():
-		t.hidden = p.patchInputs()
+		t.opaqueInputs = p.patchInputs()
 	case p.Kind == machinePool && p.drainer().kind == likeKubectl:
 		t.addManagedPool(p.specOf(p.setting(infrastructureFields)))
 	case config.Exists():
 		t.addBootstrap(config)
 	default:
-		t.hidden = canonical(p.setting([]string{"template.spec.bootstrap", "class"}))
+		t.opaqueInputs = canonical(p.setting([]string{"template.spec.bootstrap", "class"}))
 	}
 
 	maps.Copy(t.labels, capilabels.GetManagedLabels(t.machineLabels))
@@ -66,9 +66,9 @@ func canonical(value model.Value) string {
 
 func (p *pool) bootstrapConfig() model.Value {
 	if p.isControlPlane() {
-		layers := p.layers()
+		layers := p.settingLayers()
 		spec := layers[len(layers)-1]
-		if nested := first(spec, "kubeadmConfigSpec", "kthreesConfigSpec"); nested.Exists() {
+		if nested := firstValue(spec, "kubeadmConfigSpec", "kthreesConfigSpec"); nested.Exists() {
 			return nested
 		}
 		return spec
@@ -81,6 +81,7 @@ func (p *pool) bootstrapConfig() model.Value {
 	return spec
 }
 
+// isPatched reports whether patches of a ClusterClass may change the pool's templates.
 func (p *pool) isPatched() bool {
 	if !p.inTopology() {
 		return false
@@ -106,20 +107,20 @@ func (p *pool) patchInputs() string {
 
 func (t *nodeTemplate) addManagedPool(spec model.Value) {
 	t.configuration = canonical(spec)
-	t.addLabels(first(spec, "nodeLabels", "labels"))
+	t.addLabels(firstValue(spec, "nodeLabels", "labels"))
 	t.addTaints(spec.Find("taints"))
 	if !spec.Exists() {
-		t.hidden = "infrastructure"
+		t.opaqueInputs = "infrastructure"
 	}
 }
 
 // addBootstrap reads the configurations of kubeadm, EKS, RKE2 and k3s.
 func (t *nodeTemplate) addBootstrap(config model.Value) {
 	t.configuration = canonical(config)
-	t.addLabels(first(config, "agentConfig.nodeLabels"))
-	t.addTaints(first(config, "joinConfiguration.nodeRegistration.taints", "agentConfig.nodeTaints"))
+	t.addLabels(firstValue(config, "agentConfig.nodeLabels"))
+	t.addTaints(firstValue(config, "joinConfiguration.nodeRegistration.taints", "agentConfig.nodeTaints"))
 
-	args := first(config, "joinConfiguration.nodeRegistration.kubeletExtraArgs", "kubeletExtraArgs")
+	args := firstValue(config, "joinConfiguration.nodeRegistration.kubeletExtraArgs", "kubeletExtraArgs")
 	for flag, value := range args.Fields() {
 		t.addKubeletFlag(flag, value)
 	}
@@ -137,7 +138,7 @@ func (t *nodeTemplate) addKubeletFlag(flag string, value model.Value) {
 	}
 }
 
-// addLabels takes a mapping, a list of key=value, or those with commas between them.
+// addLabels accepts a mapping, a list of key=value, or one comma-separated string of those.
 func (t *nodeTemplate) addLabels(written model.Value) {
 	maps.Copy(t.labels, stringMap(written))
 	for _, item := range written.Items() {
@@ -146,15 +147,15 @@ func (t *nodeTemplate) addLabels(written model.Value) {
 	for pair := range strings.SplitSeq(written.Text(), ",") {
 		key, value, _ := strings.Cut(strings.TrimSpace(pair), "=")
 		switch {
-		case isKey(key):
+		case isLabelKey(key):
 			t.labels[key] = value
 		case key != "":
-			t.hidden += pair
+			t.opaqueInputs += pair
 		}
 	}
 }
 
-// addTaints takes a list of taints or of key=value:Effect, or those with commas between them.
+// addTaints accepts a list of taints or of key=value:Effect, or one comma-separated string of those.
 func (t *nodeTemplate) addTaints(written model.Value) {
 	for _, item := range written.Items() {
 		t.addTaints(item)
@@ -169,22 +170,22 @@ func (t *nodeTemplate) addTaints(written model.Value) {
 	}
 }
 
-// hardEffects has the spellings of Kubernetes and of EKS.
+// hardEffects are the taint effects that keep pods away, as Kubernetes and EKS spell them.
 var hardEffects = map[string]corev1.TaintEffect{
 	"NoSchedule": corev1.TaintEffectNoSchedule, "no-schedule": corev1.TaintEffectNoSchedule,
 	"NoExecute": corev1.TaintEffectNoExecute, "no-execute": corev1.TaintEffectNoExecute,
 }
 
 func (t *nodeTemplate) addTaint(key, value, effect string) {
-	literal := isKey(key) && isValue(value)
+	literal := isLabelKey(key) && isLabelValue(value)
 	if hard, found := hardEffects[effect]; found && literal {
 		t.taints = append(t.taints, corev1.Taint{Key: key, Value: value, Effect: hard})
 	}
 }
 
-// isKey and isValue are false for a text that is filled in later, or encrypted.
-func isKey(text string) bool   { return len(validation.IsQualifiedName(text)) == 0 }
-func isValue(text string) bool { return len(validation.IsValidLabelValue(text)) == 0 }
+// isLabelKey and isLabelValue are false for a text that is filled in later, or encrypted.
+func isLabelKey(text string) bool   { return len(validation.IsQualifiedName(text)) == 0 }
+func isLabelValue(text string) bool { return len(validation.IsValidLabelValue(text)) == 0 }
 
 // automaticLabels come from the kubelet or the cloud provider, even if no manifest sets them.
 var automaticLabels = []string{
@@ -193,8 +194,8 @@ var automaticLabels = []string{
 	corev1.LabelFailureDomainBetaZone, corev1.LabelFailureDomainBetaRegion, corev1.LabelInstanceType,
 }
 
-// maySet reports whether something that is not understood may give the Nodes a label.
-func (t *nodeTemplate) maySet(key string) bool {
+// maySetLabel reports whether the Nodes may get a label in a way that is not modeled.
+func (t *nodeTemplate) maySetLabel(key string) bool {
 	if _, found := t.machineLabels[key]; found {
 		return true
 	}
@@ -203,7 +204,7 @@ func (t *nodeTemplate) maySet(key string) bool {
 	}
 
 	fromMachine := len(capilabels.GetManagedLabels(map[string]string{key: ""})) > 0
-	return t.hidden != "" && !fromMachine
+	return t.opaqueInputs != "" && !fromMachine
 }
 
 func hasTaint(taints []corev1.Taint, wanted corev1.Taint) bool {

@@ -5,8 +5,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// autoNodeEffect says what an edit of a HostedCluster does to the nodes that Karpenter runs for it.
-// They boot with the payload of a NodePool that has the HostedCluster's release.
+// autoNodeEffect says what an edit of a HostedCluster does to the nodes that Karpenter runs for it, or
+// returns "". They boot with the payload of a NodePool that has the HostedCluster's release.
 func (c *objectChange) autoNodeEffect() string {
 	if !c.isAcceptedUpdate() {
 		return ""

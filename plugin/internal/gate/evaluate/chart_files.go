@@ -14,39 +14,42 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// A chart reads all its files, but its templates choose which of them to output. Something
-// else may apply the others, so reading a file does not account for its change.
+// A chart reads all its files, but its templates choose which of them to output. Something else
+// may apply the others, so a changed file is not evaluated just because a chart reads it.
 
-// notInOutput names something machine-related that a file of a chart changes, unless the
-// output of the units that read the file changes likewise.
-func notInOutput(change *pipeline.Change, name string, machineKinds []kinds.Link) string {
+// editMissingFromOutput names a machine-related object that a chart's file changes, if the output of
+// the units that read the file does not change likewise. Otherwise it returns "".
+func editMissingFromOutput(change *pipeline.Change, name string, machineKinds []kinds.Link) string {
 	file := change.Files[name]
 	before, after := file.Manifests()
 	var edits []*objectChange
 	for _, c := range changesBetween(objectsOf(before), objectsOf(after)) {
-		onlyMetadata := c.action == updated && !slices.ContainsFunc(c.fields, c.mayAct)
+		onlyMetadata := c.action == updated && !slices.ContainsFunc(c.fields, c.mayHaveEffect)
 		if kinds.ShapesMachines(c.object(), machineKinds) && !onlyMetadata {
 			edits = append(edits, c)
 		}
 	}
-	templated := after != nil && after.Err != nil
-	if len(edits) == 0 && !templated {
+
+	isTemplate := after != nil && after.Err != nil // it is not valid YAML
+	if len(edits) == 0 && !isTemplate {
 		return ""
 	}
+
 	oldOutput := outputOfReaders(change.Units.Base, name)
 	newOutput := outputOfReaders(change.Units.Head, name)
-	if templated {
+	if isTemplate {
 		_, text := file.Texts()
-		return kindNotInOutput(text, newOutput)
+		return kindMissingFromOutput(text, newOutput)
 	}
-	shown := changesBetween(oldOutput, newOutput)
+
+	outputChanges := changesBetween(oldOutput, newOutput)
 	for _, edit := range edits {
 		o := edit.object()
 		switch {
-		case slices.ContainsFunc(shown, edit.showsIn):
-		case edit.action == created && inBase(change, o): // it moved here
-		case edit.action == created && sameKindAndName(newOutput, o):
-		case edit.action == deleted && sameKindAndName(oldOutput, o):
+		case slices.ContainsFunc(outputChanges, edit.mayExplain):
+		case edit.action == created && existsUnchangedInBase(change, o): // it moved to this file
+		case edit.action == created && containsKindAndName(newOutput, o):
+		case edit.action == deleted && containsKindAndName(oldOutput, o):
 		default:
 			return o.Kind + " " + o.Name
 		}
@@ -67,7 +70,7 @@ func outputOfReaders(units []*target.Unit, file string) []*model.Object {
 	return out
 }
 
-// changesBetween pairs objects by their names. Those of one name are paired in their order.
+// changesBetween compares two lists of objects, paired by name. Objects of the same name are paired in order.
 func changesBetween(before, after []*model.Object) []*objectChange {
 	unpaired := map[model.Reference][]*model.Object{}
 	for _, o := range before {
@@ -92,9 +95,9 @@ func changesBetween(before, after []*model.Object) []*objectChange {
 	return out
 }
 
-// showsIn reports whether a change of the output may be the result of c. Names are left aside,
-// since a template may set them.
-func (c *objectChange) showsIn(output *objectChange) bool {
+// mayExplain reports whether a change of the output may be the result of c. Names need not match, since
+// a template may set them.
+func (c *objectChange) mayExplain(output *objectChange) bool {
 	if output.object().GroupKind() != c.object().GroupKind() {
 		return kinds.Embeds(output.object())
 	}
@@ -110,45 +113,47 @@ func (c *objectChange) showsIn(output *objectChange) bool {
 	return true
 }
 
-func sameKindAndName(objects []*model.Object, o *model.Object) bool {
+func containsKindAndName(objects []*model.Object, o *model.Object) bool {
 	return slices.ContainsFunc(objects, func(other *model.Object) bool {
 		return other.GroupKind() == o.GroupKind() && other.Name == o.Name
 	})
 }
 
-// kindNotInOutput names a machine-related kind of which text that is no YAML has a manifest,
-// and the output has none.
-func kindNotInOutput(text []byte, output []*model.Object) string {
+// kindMissingFromOutput names a machine-related kind that appears in a template's text but not in the
+// output, or returns "".
+func kindMissingFromOutput(text []byte, output []*model.Object) string {
 	if slices.ContainsFunc(output, kinds.Embeds) {
 		return ""
 	}
-	holder := &yaml.Node{Kind: yaml.MappingNode}
-	manifest.Set(holder, []string{"text"}, manifest.String(string(text)))
-	for _, held := range kinds.Embedded(model.NewObject(holder, model.Origin{})) {
-		if !slices.ContainsFunc(output, func(o *model.Object) bool { return held.HasKind(o.GroupKind()) }) {
-			return "a templated " + held.Kind
+	// Put the text into a dummy object, so that kinds.Embedded finds the manifests in it.
+	wrapper := &yaml.Node{Kind: yaml.MappingNode}
+	manifest.Set(wrapper, []string{"text"}, manifest.String(string(text)))
+	for _, embedded := range kinds.Embedded(model.NewObject(wrapper, model.Origin{})) {
+		if !slices.ContainsFunc(output, func(o *model.Object) bool { return embedded.HasKind(o.GroupKind()) }) {
+			return "a templated " + embedded.Kind
 		}
 	}
 	return ""
 }
 
-// isOnlyCarried reports whether a changed file lies in a chart, and no unit takes values from it.
-func isOnlyCarried(change *pipeline.Change, name string) bool {
-	mayBeRead := false
+// isUnusedChartFile reports whether a changed file lies in a chart, but no unit takes values from it,
+// and no output changes with it.
+func isUnusedChartFile(change *pipeline.Change, name string) bool {
+	templatesMayReadIt := false
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
 		if !slices.Contains(u.Inputs, name) {
 			continue
 		}
-		if isVariantWith(u, name) && showsEdit(u) {
+		if isVariantWith(u, name) && variantShowsEdit(u) {
 			return false
 		}
-		if !change.Files[name].IsOnlyCarriedBy(u.Unit) {
+		if !change.Files[name].IsUnusedValuesIn(u.Unit) {
 			return false
 		}
-		mayBeRead = mayBeRead || slices.ContainsFunc(render.ChartsOf(u.Unit), chart.MayReadFiles)
+		templatesMayReadIt = templatesMayReadIt || slices.ContainsFunc(render.ChartsOf(u.Unit), chart.MayReadFiles)
 	}
 
-	if !mayBeRead {
+	if !templatesMayReadIt {
 		return true
 	}
 	return len(changesBetween(outputOfReaders(change.Units.Base, name), outputOfReaders(change.Units.Head, name))) == 0

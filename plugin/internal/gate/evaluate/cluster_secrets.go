@@ -10,19 +10,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// clusterSecretHazard is for an edit that may give an Argo CD cluster another name or server,
-// where neither can be read. Its Applications look unchanged, since both sides have one stand-in.
+// clusterSecretHazard warns of an edit of an Argo CD cluster Secret whose name and server cannot be
+// read. Its Applications look unchanged, since both sides have the same placeholder, but may go to
+// another cluster.
 func clusterSecretHazard(c *objectChange, head []*target.Unit, machineKinds []kinds.Link) string {
 	if c.action != updated || !argocd.MayNameAnotherCluster(c.old, c.new) {
 		return ""
 	}
 
-	standIn := manifest.SecretOf(c.new).Name
+	placeholder := manifest.SecretOf(c.new).Name
 	for _, u := range head {
-		if !isGeneratedForClusters(u) || !u.Definition.Mentions(standIn) {
+		if !isGeneratedForClusters(u) || !u.Definition.Mentions(placeholder) {
 			continue
 		}
-		if !target.IsExcludedWhole(u) && target.MayDeliverPools(u, target.ShapesMachines(machineKinds)) {
+		if !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.ShapesMachines(machineKinds)) {
 			return "it may register another cluster with Argo CD, to which " + u.String() + " would then deliver its machines"
 		}
 	}

@@ -14,22 +14,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// controllerChanges are the pools after what the changed controllers do to them.
-type controllerChanges struct {
-	pools       []verdict.Pool
-	controllers advisory.Assessment
-	found       model.Result
+// controllerEffects is what the changed controllers, such as Cluster API, do to the pools.
+type controllerEffects struct {
+	pools      []verdict.Pool
+	assessment advisory.Assessment
+	result     model.Result
 }
 
 // withControllerChanges adds what an upgraded controller does to pools that may not change themselves.
-func withControllerChanges(sides scope.Sides, sizes *size.Reader, pools []verdict.Pool, config rules.Config) controllerChanges {
-	out := controllerChanges{pools: pools}
+func withControllerChanges(sides scope.Sides, sizes *size.Reader, pools []verdict.Pool, config rules.Config) controllerEffects {
+	out := controllerEffects{pools: pools}
 	if config.Groups.Has("topology") {
-		out.found = sides.Reported(advisory.Unserved(sides.Base, sides.Desired), sides.Desired)
+		out.result = sides.OnlyReported(advisory.Unserved(sides.Base, sides.Desired), sides.Desired)
 	}
 
-	judgesPools := config.Groups.Has("topology") || config.Groups.Has("nodepool")
-	if sides.Base == nil || !judgesPools {
+	evaluatesPools := config.Groups.Has("topology") || config.Groups.Has("nodepool")
+	if sides.Base == nil || !evaluatesPools {
 		return out
 	}
 	changes := advisory.Changes(sides.Base.All(), sides.Desired.All())
@@ -37,21 +37,22 @@ func withControllerChanges(sides scope.Sides, sizes *size.Reader, pools []verdic
 		return out
 	}
 
-	out.controllers = advisory.Assess(advisory.Input{
+	out.assessment = advisory.Assess(advisory.Input{
 		Changes:    changes,
 		Existing:   sides.Existing(),
 		Desired:    sides.Desired,
-		Complete:   sides.Change.Live && sides.Whole,
-		Selects:    sides.Judges,
-		Resize:     sizes.Resize,
+		Complete:   sides.Change.Live && sides.BaseIsComplete,
+		Selects:    sides.NeedsVerdict,
+		AdjustSize: sizes.Resize,
 		Gates:      config.Settings.Gates,
 		Parameters: nodepool.Parameters{Now: config.Now},
 	})
-	out.found.Merge(out.controllers.Result())
-	out.pools = withUpgrades(pools, out.controllers.Verdicts())
+	out.result.Merge(out.assessment.Result())
+	out.pools = withUpgrades(pools, out.assessment.Verdicts())
 	return out
 }
 
+// withUpgrades merges the verdicts of controller upgrades into those of the pools.
 func withUpgrades(pools []verdict.Pool, upgrades []rollout.Rollout) []verdict.Pool {
 	index := map[verdict.Key]verdict.Pool{}
 	for _, p := range pools {
@@ -59,7 +60,7 @@ func withUpgrades(pools []verdict.Pool, upgrades []rollout.Rollout) []verdict.Po
 	}
 	for _, upgraded := range upgrades {
 		key := verdict.KeyOf(&upgraded)
-		if _, judged := index[key]; !judged {
+		if _, hasVerdict := index[key]; !hasVerdict {
 			index[key] = unchangedPool(upgraded)
 			pools = append(pools, index[key])
 		}
@@ -69,18 +70,20 @@ func withUpgrades(pools []verdict.Pool, upgrades []rollout.Rollout) []verdict.Po
 	return pools
 }
 
-// unchangedPool is the verdict about a pool that only an upgrade reaches, without that upgrade.
+// unchangedPool returns a "does not roll" verdict for a pool that only an upgrade affects, to merge the
+// upgrade into.
 func unchangedPool(upgraded rollout.Rollout) verdict.Pool {
 	if upgraded.Kind == manifest.NodePool.Kind {
 		return verdict.OfNodePool(predict.Change{
 			Namespace: upgraded.Namespace, Name: upgraded.Name, Change: "unchanged", Rolls: nodepool.No, Machines: upgraded.Machines,
 		})
 	}
-	unchanged := advisory.Unchanged(upgraded)
+	unchanged := advisory.WithoutUpgrade(upgraded)
 	return verdict.Of(&unchanged)
 }
 
-// dispositionOf is that of a changed object. The advisories decide about one that installs a controller.
+// dispositionOf says whether and why the change of an object passes. For an object that installs a
+// controller, the advisories about upgrades decide.
 func dispositionOf(c *objectChange, controllers advisory.Assessment) (Disposition, string) {
 	disposition, reason := c.disposition()
 	if c.action != updated || !install.Defines(c.new) {
@@ -90,7 +93,7 @@ func dispositionOf(c *objectChange, controllers advisory.Assessment) (Dispositio
 		return disposition, reason
 	}
 	ref := c.new.Reference()
-	if why := controllers.Unaccounted(ref); why != "" {
+	if why := controllers.WhyVerdictNeeded(ref); why != "" {
 		return Unaccounted, why
 	}
 	if controllers.Rolls(ref) {

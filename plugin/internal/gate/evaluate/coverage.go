@@ -25,19 +25,19 @@ func objectKeyOf(sides scope.Sides, ref model.Reference) objectKey {
 	return objectKey{Reference: ref}
 }
 
-// findCoverage says which objects the verdicts are about, and which they read. A fleet has many,
-// so it keeps only those with the name of a changed object.
-func findCoverage(judgements []judgement, changed []*objectChange) map[objectKey]coverage {
+// findCoverage finds the objects that have a verdict, or that a verdict was computed from. A fleet has
+// many, so it keeps only those with the name of a changed object.
+func findCoverage(scopeResults []scopeResult, changed []*objectChange) map[objectKey]verdictCoverage {
 	names := map[string]bool{}
 	for _, c := range changed {
 		names[c.object().Name] = true
 	}
 
-	out := map[objectKey]coverage{}
-	for _, j := range judgements {
-		visitCovered(j.sides, j.Verdicts, func(ref model.Reference, how coverage) {
+	out := map[objectKey]verdictCoverage{}
+	for _, sr := range scopeResults {
+		visitCovered(sr.sides, sr.Verdicts, func(ref model.Reference, how verdictCoverage) {
 			if names[ref.Name] {
-				key := objectKeyOf(j.sides, ref)
+				key := objectKeyOf(sr.sides, ref)
 				out[key] = max(out[key], how)
 			}
 		})
@@ -45,16 +45,17 @@ func findCoverage(judgements []judgement, changed []*objectChange) map[objectKey
 	return out
 }
 
-func visitCovered(sides scope.Sides, v Verdicts, visit func(model.Reference, coverage)) {
-	pools := v.pools(sides.Desired, sides.Base)
+// visitCovered calls visit for each object that the verdicts cover.
+func visitCovered(sides scope.Sides, v Verdicts, visit func(model.Reference, verdictCoverage)) {
+	pools := v.allPools(sides.Desired, sides.Base)
 	for i := range pools {
 		r := &pools[i]
 		visit(verdict.DefinitionOf(r), ownVerdict)
 		if sides.IsNew(verdict.DefinitionOf(r)) {
-			continue // it says nothing about the machines that exist
+			continue // the verdict of a new pool says nothing about existing machines
 		}
 		for _, input := range append([]model.Reference{verdict.ClusterOf(r)}, r.Inputs...) {
-			if r.How == rollout.Deleted && takesMachines(sides, input) {
+			if r.How == rollout.Deleted && deletionDeletesMachines(sides, input) {
 				visit(input, ownVerdict)
 			} else {
 				visit(input, verdictInput)
@@ -71,9 +72,9 @@ func visitCovered(sides scope.Sides, v Verdicts, visit func(model.Reference, cov
 	}
 }
 
-// takesMachines reports whether an object is deleted, and verdicts count that as a deletion
-// of its users' machines.
-func takesMachines(sides scope.Sides, ref model.Reference) bool {
+// deletionDeletesMachines reports whether an object is deleted, and is of a kind whose deletion the
+// verdicts count as deleting the machines of its pools.
+func deletionDeletesMachines(sides scope.Sides, ref model.Reference) bool {
 	o := sides.Delivery.Outcome(ref)
 	if o == nil || o.Action < apply.MayDelete {
 		return false

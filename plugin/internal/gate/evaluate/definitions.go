@@ -18,17 +18,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// A CRD or a Crossplane definition reaches the objects of its kind. Delivery deletes those of the
-// input with it. This file covers its defaults, and the instances that only the cluster has.
-// The CRDs of Cluster API, HyperShift and their providers go with a controller, which advisories judge.
+// The change of a CRD or Crossplane definition affects the objects of its kind. Package apply deletes
+// those of the input along with it. This file covers changed defaults, and the instances that only
+// the cluster has. The CRDs of Cluster API, HyperShift and their providers are left to the advisories.
 
-// withDefinitionHazards adds to the changed objects of a scope what their definitions do to pools.
+// withDefinitionHazards adds to changed each definition whose change may delete or roll pools.
 func withDefinitionHazards(changed []*objectChange, sides scope.Sides, r *relations, lost delivered.LostUnits) []*objectChange {
 	for _, o := range sides.Delivery.Outcomes() {
 		if !manifest.DefinesKinds(o.GroupKind) || len(o.Base) == 0 {
 			continue
 		}
-		if !o.Base[0].Unit.InScope() || lost.Hold(o) {
+		if !o.Base[0].Unit.InScope() || lost.Hides(o) {
 			continue
 		}
 
@@ -49,7 +49,8 @@ type kindDefinition struct {
 	relations *relations
 }
 
-// hazard is nil if the change of the definition reaches no pool, or its instances answer for it.
+// hazard returns the definition's change if it may affect pools. It is nil if it does not, or if the
+// instances in the input are evaluated instead.
 func (d kindDefinition) hazard() *objectChange {
 	if kinds.InAPI(manifest.DefinedGroup(d.Old[0])) {
 		return nil
@@ -62,7 +63,7 @@ func (d kindDefinition) hazard() *objectChange {
 
 func (d kindDefinition) deletionHazard() *objectChange {
 	if d.Base[0].Unit.Definition == nil {
-		return nil // kubectl does not prune one that merely left a folder
+		return nil // kubectl does not prune a definition that was only removed from a folder
 	}
 
 	composition := d.composition()
@@ -77,9 +78,9 @@ func (d kindDefinition) defaultsHazard() *objectChange {
 	if len(d.Head) == 0 || !d.Head[0].Unit.Changed() {
 		return nil
 	}
-	makers := lists.Filter(d.instances(), d.makesPools)
+	poolMakers := lists.Filter(d.instances(), d.makesPools)
 	composition := d.composition()
-	if len(makers) == 0 && composition == nil {
+	if len(poolMakers) == 0 && composition == nil {
 		return nil
 	}
 
@@ -88,18 +89,18 @@ func (d kindDefinition) defaultsHazard() *objectChange {
 		return nil
 	}
 	for _, changed := range changedDefaults(before, after) {
-		reached := ""
-		if i := slices.IndexFunc(makers, changed.reaches); i >= 0 {
-			reached = makers[i].Kind + " " + makers[i].Name + ", which leads to pools"
-		} else if len(makers) == 0 {
-			reached = "the instances in the cluster from which " + composition.String() + " makes pools"
+		affected := ""
+		if i := slices.IndexFunc(poolMakers, changed.appliesTo); i >= 0 {
+			affected = poolMakers[i].Kind + " " + poolMakers[i].Name + ", which leads to pools"
+		} else if len(poolMakers) == 0 {
+			affected = "the instances in the cluster from which " + composition.String() + " makes pools"
 		}
-		if reached == "" {
+		if affected == "" {
 			continue
 		}
 
 		c := compareObjects(before, after, "")
-		c.hazard = "the default of " + changed.field + " changes for " + reached
+		c.hazard = "the default of " + changed.field + " changes for " + affected
 		return c
 	}
 	return nil
@@ -113,7 +114,7 @@ func (d kindDefinition) instances() []*apply.Outcome {
 	})
 }
 
-// composition finds a Composition that makes pools of the kind, or nil.
+// composition finds a Crossplane Composition that makes pools from instances of the kind, or nil.
 func (d kindDefinition) composition() *target.Unit {
 	for _, u := range d.sides.Change.Units.Base {
 		if u.Definition == nil || !target.MayHidePools(u.Unit) {
@@ -147,11 +148,11 @@ type schemaDefault struct {
 	version string
 	// field has "*" for the items of a list and the values of a map.
 	field string
-	// makesParents is true if the maps above the field may be filled in too.
-	makesParents bool
+	// mayCreateParents is true if the maps above the field may be defaulted too.
+	mayCreateParents bool
 }
 
-// changedDefaults compares the versions that both sides have.
+// changedDefaults lists the defaults that differ, in the API versions that both sides have.
 func changedDefaults(before, after *model.Object) []schemaDefault {
 	old := defaultsByVersion(before)
 	now := defaultsByVersion(after)
@@ -164,8 +165,8 @@ func changedDefaults(before, after *model.Object) []schemaDefault {
 		fields := slices.AppendSeq(slices.Collect(maps.Keys(old[version])), maps.Keys(now[version]))
 		for _, field := range lists.Set(fields) {
 			if old[version][field] != now[version][field] {
-				makesParents := version == "" || hasDefaultAbove(field, fields)
-				changed = append(changed, schemaDefault{version: version, field: field, makesParents: makesParents})
+				mayCreateParents := version == "" || hasDefaultAbove(field, fields)
+				changed = append(changed, schemaDefault{version: version, field: field, mayCreateParents: mayCreateParents})
 			}
 		}
 	}
@@ -179,7 +180,7 @@ func hasDefaultAbove(field string, withDefaults []string) bool {
 // compositionDefaults are the settings of a Crossplane definition, with the fields of instances that they fill.
 var compositionDefaults = map[string]string{
 	"defaultCompositionRef":          "spec.compositionRef",
-	"enforcedCompositionRef":         "spec.enforcedCompositionRef", // no instance has that field, so it reaches all
+	"enforcedCompositionRef":         "spec.enforcedCompositionRef", // no instance has this field, so it applies to all
 	"defaultCompositionUpdatePolicy": "spec.compositionUpdatePolicy",
 }
 
@@ -213,8 +214,8 @@ func collectDefaults(schema model.Value, field string, into map[string]string) {
 	collectDefaults(schema.Get("additionalProperties"), field+".*", into)
 }
 
-// reaches reports whether the API server gives an instance the default.
-func (s schemaDefault) reaches(o *apply.Outcome) bool {
+// appliesTo reports whether the API server gives an instance the default.
+func (s schemaDefault) appliesTo(o *apply.Outcome) bool {
 	instance := o.Desired[0]
 	keys := strings.Split(s.field, ".")
 	if s.version != "" && s.version != path.Base(instance.APIVersion) {
@@ -223,24 +224,24 @@ func (s schemaDefault) reaches(o *apply.Outcome) bool {
 	if manifest.DefinesUnit(o.GroupKind) && len(keys) > 1 && slices.Contains(render.Scheduling, keys[1]) {
 		return false
 	}
-	return s.fills(instance.Value, keys)
+	return s.wouldFill(instance.Value, keys)
 }
 
-// fills reports whether a value lacks the field. The API server puts a default only into a map that
-// exists or has a default itself, and a list that is missing has no items to fill.
-func (s schemaDefault) fills(v model.Value, keys []string) bool {
+// wouldFill reports whether the default would be put into v. The API server puts it only into a map
+// that exists or has a default itself, and a missing list has no items to fill.
+func (s schemaDefault) wouldFill(v model.Value, keys []string) bool {
 	switch {
 	case len(keys) == 0:
 		return !v.Exists()
-	case !v.Exists() && !s.makesParents:
+	case !v.Exists() && !s.mayCreateParents:
 		return false
 	case keys[0] != "*":
-		return s.fills(v.Get(keys[0]), keys[1:])
+		return s.wouldFill(v.Get(keys[0]), keys[1:])
 	}
 
 	below := slices.Clip(v.Items())
 	for _, value := range v.Fields() {
 		below = append(below, value)
 	}
-	return slices.ContainsFunc(below, func(item model.Value) bool { return s.fills(item, keys[1:]) })
+	return slices.ContainsFunc(below, func(item model.Value) bool { return s.wouldFill(item, keys[1:]) })
 }

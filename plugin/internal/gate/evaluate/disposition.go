@@ -11,14 +11,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 )
 
-// Disposition says how a change is accounted for.
+// Disposition says how the gate accounts for one changed object, unit or file, and so whether that change passes.
 type Disposition int
 
 // The dispositions. The zero value fails the gate, so a change that no rule mentions cannot pass.
 const (
-	// Unaccounted changes may reach a machine. They need an approval.
+	// Unaccounted changes may affect a machine in an unknown way. They need an approval.
 	Unaccounted Disposition = iota
-	// Evaluated changes pass or fail by the verdicts that rest on them.
+	// Evaluated changes pass or fail with the verdicts that were computed from them.
 	Evaluated
 	// NoEffect changes cannot reach an existing machine.
 	NoEffect
@@ -59,20 +59,21 @@ type Change struct {
 	Disposition Disposition `json:"disposition"`
 	Reason      string      `json:"reason"`
 	model.Position
-	// OfUnit is true for a file that has the disposition of the unit which reads it.
+	// OfUnit is true for a file that takes its disposition from the unit (a chart, Kustomization or the
+	// like) that reads it.
 	OfUnit bool `json:"-"`
 	// PassesUnread is true for a file that passes only because no unit reads it, and is no documentation.
 	PassesUnread bool `json:"-"`
-	// Note says why the change was not evaluated, if it has no object by which to find that among
-	// the notes of the result.
+	// Note says why the change was not evaluated. It is set only if there is no object by which to find
+	// that note in the result.
 	Note *model.NotEvaluated `json:"-"`
 
 	// object is nil unless an object changed.
 	object *model.Object
-	// subject is what an approval must name. It is nil unless the change is unaccounted,
-	// and where the subject of another change stands for it.
+	// subject is what an approval must name. It is nil if the change is accounted for, or if the
+	// subject of another change covers it.
 	subject *subject
-	// needsRelease is that of the suspicion against a file.
+	// needsRelease is true if the remedy is to declare the file in the setting `releases`.
 	needsRelease bool
 }
 
@@ -99,12 +100,13 @@ func sortChanges(changes []Change) []Change {
 	return changes
 }
 
-// unaccountedID is the id of such changes among what was not evaluated.
+// unaccountedID is the ID of the "not evaluated" notes for unaccounted changes.
 const unaccountedID = "unaccounted"
 
-const reviewIt = delivered.ReviewIt
+const reviewAdvice = delivered.ReviewAdvice
 
-// describeChanges tells of the changes that were not evaluated, whether or not a gate is set.
+// describeChanges returns findings and notes for the changes that were not evaluated, whether or not a
+// gate is set.
 func describeChanges(changes []Change) (out model.Result) {
 	for _, c := range changes {
 		switch {
@@ -116,7 +118,7 @@ func describeChanges(changes []Change) (out model.Result) {
 		default:
 			id := unaccountedID
 			if c.object.GroupKind() == manifest.ClusterClass {
-				id = "input" // as released
+				id = "input" // earlier releases used this ID
 			}
 			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: id, Object: c.object.Ref(), Because: c.Reason, How: c.subject.How})
 		}

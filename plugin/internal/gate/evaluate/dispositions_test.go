@@ -19,16 +19,16 @@ func TestGapDispositions(t *testing.T) {
 		"changed":                    {gapChange{changed: true}, Unaccounted},
 		"unchanged":                  {gapChange{}, NoEffect},
 		"reached by a class":         {gapChange{classChanges: true}, Unaccounted},
-		"unrelated":                  {gapChange{changed: true, named: true}, Excluded},
-		"unrelated, pools visible":   {gapChange{changed: true, named: true, hidesVisiblePools: true}, Unaccounted},
+		"unrelated":                  {gapChange{changed: true, excluded: true}, Excluded},
+		"unrelated, pools visible":   {gapChange{changed: true, excluded: true, hidesVisiblePools: true}, Unaccounted},
 		"nothing exists":             {gapChange{changed: true, firstApply: true}, NoEffect},
 		"new cluster of a product":   {gapChange{changed: true, newCluster: true}, NoEffect},
-		"objects stay":               {gapChange{changed: true, stays: "it is suspended"}, NoEffect},
-		"not delivered":              {gapChange{changed: true, reach: undelivered}, NoEffect},
-		"chart without machines":     {gapChange{changed: true, reach: noMachineOutput}, NoEffect},
-		"class, but no machines":     {gapChange{classChanges: true, reach: noMachineOutput}, NoEffect},
-		"broken, without machines":   {gapChange{changed: true, reach: noMachineFiles}, NoEffect},
-		"objects stay, class edited": {gapChange{changed: true, stays: "it is suspended", classChanges: true}, Unaccounted},
+		"objects stay":               {gapChange{changed: true, whyObjectsStay: "it is suspended"}, NoEffect},
+		"not delivered":              {gapChange{changed: true, content: undeliveredContent}, NoEffect},
+		"chart without machines":     {gapChange{changed: true, content: noMachineOutput}, NoEffect},
+		"class, but no machines":     {gapChange{classChanges: true, content: noMachineOutput}, NoEffect},
+		"broken, without machines":   {gapChange{changed: true, content: noMachineFiles}, NoEffect},
+		"objects stay, class edited": {gapChange{changed: true, whyObjectsStay: "it is suspended", classChanges: true}, Unaccounted},
 	} {
 		got, because := c.facts.disposition()
 		assert.Equal(t, c.want, got, "%s: %s", name, because)
@@ -40,13 +40,13 @@ func TestFileDispositions(t *testing.T) {
 		facts fileChange
 		want  Disposition
 	}{
-		"rendered":           {fileChange{reader: &reader{disposition: Evaluated}}, Evaluated},
-		"ignored, but read":  {fileChange{reader: &reader{disposition: Evaluated}, ignored: true}, Evaluated},
-		"of a blocking unit": {fileChange{reader: &reader{}}, Unaccounted},
+		"rendered":           {fileChange{reader: &fileReader{disposition: Evaluated}}, Evaluated},
+		"ignored, but read":  {fileChange{reader: &fileReader{disposition: Evaluated}, ignored: true}, Evaluated},
+		"of a blocking unit": {fileChange{reader: &fileReader{}}, Unaccounted},
 		"ignored":            {fileChange{ignored: true}, Excluded},
-		"stray pool":         {fileChange{stray: "MachineDeployment a", parsed: true}, Unaccounted},
-		"undelivered pool":   {fileChange{undelivered: true, parsed: true}, NoEffect},
-		"other objects":      {fileChange{parsed: true}, Outside},
+		"stray pool":         {fileChange{unrenderedObject: "MachineDeployment a", hasObjects: true}, Unaccounted},
+		"undelivered pool":   {fileChange{undelivered: true, hasObjects: true}, NoEffect},
+		"other objects":      {fileChange{hasObjects: true}, Outside},
 		"input of a script":  {fileChange{}, Outside},
 	} {
 		got, because := c.facts.disposition()

@@ -3,13 +3,17 @@
 //
 // Run passes the change through stages that return values:
 //
-//	findGaps      lists what was not rendered (gaps.go)
-//	prepare       gives both sides of a management cluster as its API server stores them (input.go)
-//	judge         gives each of its pools a verdict (judge.go)
-//	accountFor... give each changed object, unit and file a disposition (objects.go, units.go, files.go)
-//	gatekeeper    holds verdicts and dispositions to the user's limits and approvals (gate.go)
+//	findGaps       lists the gaps, the parts that could not be rendered (gaps.go)
+//	prepare        gives both sides of a management cluster as its API server stores them (input.go)
+//	evaluateScope  gives each of its pools a verdict (scope_result.go)
+//	accountFor...  give each changed object, unit and file a disposition (objects.go, units.go, files.go)
+//	gatekeeper     checks verdicts and dispositions against the user's limits and approvals (gate.go)
 //
-// The packages below this one are the parts of judge:
+// A scope is one management cluster. A disposition says whether and why one change passes. A subject
+// is a change that an approval must name. A wrapper is an object that embeds manifests. A part is a
+// template or other object that a pool or Cluster refers to.
+//
+// The packages below this one are the steps of evaluateScope:
 //
 //	scope      holds the two sides, which every stage reads
 //	rules      asks the rules in checks for the first verdicts
@@ -25,7 +29,7 @@
 //
 //   - The gate and wait share a walker. plugin/internal/gate/diff pairs the fields and items of two versions.
 //     evaluate, arrival and propagation give it their rules for what counts as equal.
-//   - The gate has one verdict. After the rules, plugin/internal/gate/verdict holds every pool in one form,
+//   - The gate has one verdict. After the rules, plugin/internal/gate/verdict keeps every pool in one form,
 //     and only Revise changes an answer.
 //
 // # What is machine-related

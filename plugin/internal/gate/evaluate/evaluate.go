@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// Options say how a change is judged.
+// Options say how a change is evaluated.
 type Options struct {
 	Settings  topology.Settings
 	Limits    gate.Limits
@@ -29,10 +29,10 @@ type Options struct {
 	Affected bool
 	// MachineKinds are in-house kinds from which a controller makes pools.
 	MachineKinds []kinds.Link
-	// Now is the time of the controllers. NowGiven is true if the user chose it.
+	// Now is the time that the controllers are assumed to see. NowGiven is true if the user chose it.
 	Now      time.Time
 	NowGiven bool
-	// BaseUnknown is true if nobody said what exists, not even that nothing does.
+	// BaseUnknown is true if the user gave no base, not even an empty one.
 	BaseUnknown bool
 	// Missing is evidence that the caller could not get, without which a gate must not pass.
 	Missing []model.Problem
@@ -40,83 +40,84 @@ type Options struct {
 	Store func(apiserver.Change) (apiserver.Outcome, error)
 }
 
-// Result is the answer about a change.
+// Result is the evaluation of a change.
 type Result struct {
 	Verdicts
-	// Changes has the disposition of everything that changed.
+	// Changes has the disposition (whether and why it passes) of every changed object, unit and file.
 	Changes []Change
 	// Gaps are the selected parts that could not be rendered, changed or not.
 	Gaps []Gap
-	// Doubts are the notes about missing evidence that any verdict may rest on.
+	// MissingEvidence has notes about missing input that any verdict may depend on.
 	Doubts []model.NotEvaluated
 	// Files is nil unless two revisions are compared.
 	Files *FileCounts
 	// OnlyInBase are the pools that the input lacks, and that are assumed to stay.
 	OnlyInBase []*model.Object
-	// DeletionsUnchecked is that of the change.
+	// DeletionsUnchecked is true if it is unknown which of the cluster's objects the input delivered.
 	DeletionsUnchecked bool
 	Notes              []string
-	// Objects counts the objects that were judged.
+	// Objects counts the objects that were evaluated.
 	Objects int
 	Gate    GateResult
 }
 
-// Run judges a change. An error means bad input, such as a unit that the change breaks.
+// Run evaluates a change. An error means bad input, such as a unit (a chart, Kustomization or the like)
+// that the change breaks.
 func Run(change *pipeline.Change, options Options) (*Result, error) {
-	// What was not rendered comes first: its objects look removed, and must not count as deleted.
-	gaps, fault := findGaps(change, options.MachineKinds)
-	if fault != nil && !change.ComparesRevisions() {
-		return nil, fault
+	// Find what could not be rendered first: its objects look removed, and must not count as deleted.
+	gaps, buildErr := findGaps(change, options.MachineKinds)
+	if buildErr != nil && !change.ComparesRevisions() {
+		return nil, buildErr
 	}
-	lost := lostUnits(gaps)
+	lost := findLostUnits(gaps)
 	unrendered := unrenderedSides(gaps)
 
-	// Each management cluster is judged alone, since names and controllers are its own.
+	// Evaluate each management cluster separately, since it has its own names and controllers.
 	kapp := newKapp(change)
-	var judgements []judgement
-	for _, of := range change.Scopes {
-		in, err := prepare(change, of, kapp, options)
+	var scopeResults []scopeResult
+	for _, targetScope := range change.Scopes {
+		in, err := prepare(change, targetScope, kapp, options)
 		if err != nil {
-			return nil, cmp.Or(fault, err)
+			return nil, cmp.Or(buildErr, err)
 		}
-		judgements = append(judgements, judge(in, lost, unrendered, kapp, options))
+		scopeResults = append(scopeResults, evaluateScope(in, lost, unrendered, kapp, options))
 	}
 
 	// The other units are applied although one is broken, so the error must not hide what they do.
-	if fault != nil {
-		return nil, withOtherEffects(fault, judgements)
+	if buildErr != nil {
+		return nil, withOtherEffects(buildErr, scopeResults)
 	}
 
-	// "Nothing rolls" holds only if every change is accounted for. That takes all verdicts, since
-	// a class that one management cluster gets may be used in another.
+	// "Nothing rolls" is true only if every change is accounted for. That needs all verdicts, since a
+	// class that one management cluster gets may be used in another.
 	digests := &unitDigests{change: change}
-	objects := accountForObjects(change, judgements, gaps, digests, kapp, options)
+	objects := accountForObjects(change, scopeResults, gaps, digests, kapp, options)
 	units := accountForUnits(change, gaps)
 	files, counts := accountForFiles(change, gaps, options.MachineKinds)
 	changes := sortChanges(slices.Concat(objects, units, files))
 
 	// The gate comes last, because an approval is for a final verdict or an unaccounted change.
 	first := change.Scopes[0]
-	missing := slices.Concat(options.Missing, refusedReads(first.Desired, first.Base, options.MachineKinds))
-	gated, err := newGatekeeper(change, changes, digests, options).run(judgements, missing)
+	missing := slices.Concat(options.Missing, forbiddenReads(first.Desired, first.Base, options.MachineKinds))
+	gateOutput, err := newGatekeeper(change, changes, digests, options).run(scopeResults, missing)
 	if err != nil {
 		return nil, err
 	}
 
 	result := &Result{
-		Verdicts:           gated.Verdicts,
-		Gate:               gated.approvals,
+		Verdicts:           gateOutput.Verdicts,
+		Gate:               gateOutput.approvals,
 		Changes:            changes,
 		Gaps:               gaps,
 		Doubts:             rules.NotEvaluated(missing),
 		Files:              counts,
 		DeletionsUnchecked: change.DeletionsUnchecked,
 	}
-	for _, j := range judgements {
-		result.Notes = append(result.Notes, j.remarks.Notes...)
-		result.Doubts = append(result.Doubts, j.lacks.doubts...)
-		result.OnlyInBase = append(result.OnlyInBase, j.lacks.onlyInBase...)
-		result.Objects += len(lists.Filter(j.sides.Desired.All(), j.sides.Delivery.Reports))
+	for _, sr := range scopeResults {
+		result.Notes = append(result.Notes, sr.remarks.Notes...)
+		result.Doubts = append(result.Doubts, sr.missing.notes...)
+		result.OnlyInBase = append(result.OnlyInBase, sr.missing.onlyInBase...)
+		result.Objects += len(lists.Filter(sr.sides.Desired.All(), sr.sides.Delivery.Reports))
 	}
 	result.Findings = withTemplateRemedies(result.Findings, change)
 	result.Merge(describeChanges(changes))
@@ -125,26 +126,26 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	return result, nil
 }
 
-// Written judges objects as they stand, without delivery and the API server's defaults, which
-// is how an admission policy sees them. Mode says what the base is.
+// EvaluateAsWritten evaluates objects as an admission policy sees them: without Flux, Argo CD or the
+// API server's defaults. The mode says what the base is.
 func Written(desired, base *model.Snapshot, mode pipeline.Mode, options Options) []model.Finding {
 	sides := scope.Sides{
-		Desired:  desired,
-		Base:     base,
-		Written:  desired,
-		Whole:    mode.Live || mode.Prune,
-		Delivery: &pipeline.Scope{Desired: desired, Base: base},
-		Change:   &pipeline.Change{Mode: mode},
-		Selects:  options.Selects,
-		Affected: options.Affected,
+		Desired:         desired,
+		Base:            base,
+		Written:         desired,
+		BaseIsComplete:  mode.Live || mode.Prune,
+		Delivery:        &pipeline.Scope{Desired: desired, Base: base},
+		Change:          &pipeline.Change{Mode: mode},
+		Selects:         options.Selects,
+		IncludeAffected: options.Affected,
 	}
-	ruled := rules.Run(rules.Input{Sides: sides, Config: options.forRules()})
+	ruleResult := rules.Run(rules.Input{Sides: sides, Config: options.rulesConfig()})
 
-	v := publish(sides, ruled.Clusters, ruled.Pools, ruled.Result)
-	v.Merge(gate.Evaluate(&gate.Input{Limits: options.Limits, New: desired, Base: base, Rollouts: v.pools(desired, base)}))
+	v := toVerdicts(sides, ruleResult.Clusters, ruleResult.Pools, ruleResult.Result)
+	v.Merge(gate.Evaluate(&gate.Input{Limits: options.Limits, New: desired, Base: base, Rollouts: v.allPools(desired, base)}))
 	return v.Findings
 }
 
-func (o Options) forRules() rules.Config {
+func (o Options) rulesConfig() rules.Config {
 	return rules.Config{Settings: o.Settings, Groups: o.Groups, Now: o.Now, NowGiven: o.NowGiven, BaseUnknown: o.BaseUnknown}
 }

@@ -19,22 +19,22 @@ import (
 // This file finds what the input lacks: live objects that could not be read, variables
 // without a value, and pools that only the base has.
 
-// statusKinds describe progress and health. No verdict depends on them: a comparison of
-// two git revisions has none of them either. Every other kind is needed.
+// statusKinds only describe progress and health, so no verdict depends on them. A comparison of two git
+// revisions has none of them either.
 var statusKinds = []string{"Node", "Machine", "MachineSet", "CustomResourceDefinition", "ExtensionConfig", "IgnitionPayload"}
 
-// refusedReads lists the refused live reads that a verdict depends on. The snapshot is
-// that of the base, and may be nil.
-func refusedReads(desired, live *model.Snapshot, machineKinds []kinds.Link) []model.Problem {
+// forbiddenReads lists the kinds that a verdict depends on and that the cluster refused to list. The
+// live snapshot may be nil.
+func forbiddenReads(desired, live *model.Snapshot, machineKinds []kinds.Link) []model.Problem {
 	if live == nil || len(live.Problems()) == 0 {
 		return nil
 	}
 
-	ofOwnGroup := kindsOfOwnGroups(desired, live)
+	inProviderGroup := kindsInProviderGroups(desired, live)
 	var out []model.Problem
 	for _, p := range live.Problems() {
-		if ofOwnGroup[p.Kind] && !kinds.AnyHasKind(machineKinds, p.Kind) {
-			continue // no role that we ship can name its group, so the refusal is only listed
+		if inProviderGroup[p.Kind] && !kinds.AnyHasKind(machineKinds, p.Kind) {
+			continue // our RBAC roles cannot name this API group, so the refusal does not fail the gate
 		}
 		if p.Kind.Kind != "" && verdictNeeds(p, desired, live) {
 			out = append(out, model.Problem{
@@ -62,26 +62,26 @@ func verdictNeeds(p model.Problem, desired, live *model.Snapshot) bool {
 	return p.Evidence != "workload"
 }
 
-// placeholders reports the variables without a value in objects that rules read.
-func placeholders(sides scope.Sides) model.Result {
+// reportPlaceholders reports the variables without a value in objects that rules read.
+func reportPlaceholders(sides scope.Sides) model.Result {
 	hasNodePools := len(sides.Desired.List(manifest.NodePool, "")) > 0
 	var objects []*model.Object
 	for _, o := range sides.Desired.All() {
 		switch {
 		case len(o.Placeholders) == 0, !sides.Reports(o):
 		case kinds.Describes(o.GroupKind()):
-			objects = append(objects, withoutSettledVariables(sides, o))
+			objects = append(objects, withoutUnchangedEncrypted(sides, o))
 		case !hasNodePools:
 		case o.GroupKind() == manifest.ConfigMap && sides.Delivery.Used(o):
-			objects = append(objects, withoutSettledVariables(sides, o))
+			objects = append(objects, withoutUnchangedEncrypted(sides, o))
 		}
 	}
 	return model.Placeholders(objects)
 }
 
-// withoutSettledVariables leaves out the variables that Flux decrypts from a value which the
-// change does not touch. Their ciphertext is compared, so nothing is missing.
-func withoutSettledVariables(sides scope.Sides, o *model.Object) *model.Object {
+// withoutUnchangedEncrypted drops the placeholders that Flux fills from an encrypted value which the
+// change does not touch. Their ciphertext is compared, so no input is missing.
+func withoutUnchangedEncrypted(sides scope.Sides, o *model.Object) *model.Object {
 	if !sides.Change.ComparesRevisions() {
 		return o
 	}
@@ -91,11 +91,11 @@ func withoutSettledVariables(sides scope.Sides, o *model.Object) *model.Object {
 	}
 
 	out := *o
-	out.Placeholders = lists.Filter(o.Placeholders, func(p model.Placeholder) bool { return !isSettled(p, outcome) })
+	out.Placeholders = lists.Filter(o.Placeholders, func(p model.Placeholder) bool { return !isUnchangedEncrypted(p, outcome) })
 	return &out
 }
 
-func isSettled(p model.Placeholder, o *apply.Outcome) bool {
+func isUnchangedEncrypted(p model.Placeholder, o *apply.Outcome) bool {
 	for _, field := range o.Head[0].Opaque {
 		isVariable := field.Field == p.Field && field.Variable == p.Name
 		if !isVariable || !field.Encrypted {
@@ -111,11 +111,11 @@ func isSettled(p model.Placeholder, o *apply.Outcome) bool {
 	return false
 }
 
-// withoutUnnamed leaves out objects whose names depend on a variable without a value. Against
-// real names they would look new.
-func withoutUnnamed(desired, base *model.Snapshot) (named *model.Snapshot, out lacks) {
+// withoutUnnamed drops the objects whose names depend on a variable without a value, and reports them.
+// Compared with real names, they would look new.
+func withoutUnnamed(desired, base *model.Snapshot) (named *model.Snapshot, out missingInput) {
 	named = desired.Without(func(o *model.Object) bool {
-		i := slices.IndexFunc(o.Placeholders, inName)
+		i := slices.IndexFunc(o.Placeholders, isInName)
 		if i < 0 {
 			return false
 		}
@@ -126,18 +126,18 @@ func withoutUnnamed(desired, base *model.Snapshot) (named *model.Snapshot, out l
 		because := p.String() + " is a part of " + p.Field + " and has no value, so the object cannot be found in the base"
 		how := "give --set " + p.Name + "=VALUE, or pass a file of values with --set-from FILE"
 		out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: "placeholder", Object: o.Ref(), Because: because, How: how})
-		out.unseen = append(out.unseen, model.Problem{Position: p.Position, Message: because, How: how})
+		out.blocking = append(out.blocking, model.Problem{Position: p.Position, Message: because, How: how})
 		return true
 	})
 	return named, out
 }
 
-func inName(p model.Placeholder) bool {
+func isInName(p model.Placeholder) bool {
 	return p.Use == model.Named && slices.Contains([]string{"metadata.name", "metadata.namespace"}, p.Field)
 }
 
-// onlyInBase lists the pools whose manifests only the base has. The input may be a part
-// of the desired state, so they are assumed to stay.
+// onlyInBase lists the pools whose manifests only the base has. The input may be only a part of the
+// desired state, so they are assumed to stay.
 func onlyInBase(sides scope.Sides) []*model.Object {
 	if sides.Change.Live {
 		return nil

@@ -20,7 +20,7 @@ type field struct {
 	old, new model.Value
 }
 
-// pattern is a path and everything below it. "*" stands for any key or item.
+// pattern matches a path and everything below it. "*" matches any key or item.
 type pattern []string
 
 func patterns(dotted ...string) []pattern {
@@ -38,7 +38,7 @@ func (f field) within(list []pattern) bool {
 
 func stepMatches(wanted, step string) bool { return wanted == "*" || wanted == step }
 
-// paths names fields as a user would find them.
+// paths returns the paths of fields as messages show them.
 func paths(fields []field) []string {
 	return lists.Distinct(lists.Map(fields, func(f field) string {
 		if f.new.Exists() || !f.old.Present() {
@@ -48,15 +48,15 @@ func paths(fields []field) []string {
 	}))
 }
 
-// changedFields compares two versions of an object, apart from its status and what a server
-// adds to its metadata. An object of a cluster has fields that no manifest set: those
-// count as removed only if an earlier apply owns them.
+// changedFields compares two versions of an object, apart from its status and the metadata that a
+// server adds. A live object has fields that no manifest set; those count as removed only if an earlier
+// apply owns them.
 func changedFields(old, changed *model.Object) []field {
 	if old.Value == changed.Value {
 		return nil
 	}
-	d := differ{stored: ownership.Stored(old), typed: kinds.InAPI(old.Group())}
-	if d.stored && !ownership.Stored(changed) {
+	d := differ{oldIsStored: ownership.Stored(old), hasSchema: kinds.InAPI(old.Group())}
+	if d.oldIsStored && !ownership.Stored(changed) {
 		owned := ownership.Of(old, nil)
 		d.owned = &owned
 	}
@@ -68,15 +68,15 @@ func changedFields(old, changed *model.Object) []field {
 	return fields
 }
 
-// differ has the rules by which two versions of an object are compared.
+// differ implements diff.Rules for two versions of an object.
 type differ struct {
-	// owned is nil unless the old version is one that a server stored.
+	// owned has the fields that an apply owns. It is nil unless a stored object is compared with a manifest.
 	owned *ownership.Fields
-	// stored is true if the old version comes from a server, where a controller may have
-	// dropped its empty values.
-	stored bool
-	// typed is true if the API server drops nulls. In free-form values, a null switches off a default.
-	typed bool
+	// oldIsStored is true if the old version comes from a server, where a controller may have dropped
+	// its empty values.
+	oldIsStored bool
+	// hasSchema is true if the API server drops nulls. In free-form values, a null switches off a default.
+	hasSchema bool
 }
 
 func (d differ) Split(p diff.Pair) ([]diff.Part, bool) {
@@ -112,13 +112,13 @@ func (d differ) Same(p diff.Pair) bool {
 	case !p.New.Exists() && !d.removes(p.Path.Keys()):
 		return true
 	case !p.Old.Exists() && !p.New.Exists():
-		dropsNulls := d.typed || d.stored
+		dropsNulls := d.hasSchema || d.oldIsStored
 		return p.Old.Null() == p.New.Null() || dropsNulls
 	case p.Old.IsScalar() && p.New.IsScalar():
 		return d.sameScalar(p.Old, p.New)
 	}
 	emptyList := p.New.IsList() && len(p.New.Items()) == 0
-	mayBeDropped := d.stored && !p.Old.Exists()
+	mayBeDropped := d.oldIsStored && !p.Old.Exists()
 	return mayBeDropped && emptyList
 }
 
@@ -131,12 +131,13 @@ func (d differ) removes(path []string) bool {
 	return ownerIsKnown && d.owned.Get(path...).Owned()
 }
 
-// sameScalar tells false from "false" in free-form values, where a template takes the string for true.
+// sameScalar compares two scalars. In free-form values false and "false" differ, because a template
+// treats the string as true.
 func (d differ) sameScalar(old, changed model.Value) bool {
 	if poolspec.Text(old) != poolspec.Text(changed) {
 		return false
 	}
-	return d.typed || isNumberOrBool(old) == isNumberOrBool(changed)
+	return d.hasSchema || isNumberOrBool(old) == isNumberOrBool(changed)
 }
 
 func isNumberOrBool(v model.Value) bool {
@@ -144,8 +145,8 @@ func isNumberOrBool(v model.Value) bool {
 	return isBool || slices.Contains([]string{"!!int", "!!float"}, v.Tag())
 }
 
-// pairItems pairs the items of equally long lists by position, and others by their names as far
-// as the remaining ones keep their order, which may matter.
+// pairItems pairs the items of equally long lists by position, and those of other lists by name. An
+// item that changes its order counts as different, since order may matter.
 func pairItems(p diff.Pair) []diff.Part {
 	if parts, ok := p.ItemsByIndex(); ok {
 		return parts

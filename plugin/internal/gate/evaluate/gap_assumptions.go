@@ -7,17 +7,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// describeAssumptions lists the changed parts that pass only on an assumption about their hidden
-// inputs, which --require-complete refuses, or about a tool that is not run, which it accepts.
+// describeAssumptions returns a note for each changed gap (a part that could not be rendered) that
+// passes only on an assumption. --require-complete refuses one about unreadable inputs, and accepts one
+// about a tool that is not run.
 func describeAssumptions(gaps []Gap) model.Result {
 	var notes []model.NotEvaluated
 	seen := map[string]bool{}
 	for _, g := range gaps {
-		if g.Assumption == "" || !g.passesByOutput {
+		if g.Assumption == "" || !g.passesOnlyByOutput {
 			continue
 		}
 
-		note := assumptionOf(g)
+		note := assumptionNote(g)
 		if !seen[note.Because] {
 			seen[note.Because] = true
 			notes = append(notes, note)
@@ -26,7 +27,7 @@ func describeAssumptions(gaps []Gap) model.Result {
 	return model.Result{NotEvaluated: notes}
 }
 
-func assumptionOf(g Gap) model.NotEvaluated {
+func assumptionNote(g Gap) model.NotEvaluated {
 	if errors.Is(g.Err, render.ErrChartAssumed) {
 		return model.NotEvaluated{ID: "opaque-value", Because: g.Unit.String() + " is rendered on the assumption that " + g.Assumption, How: g.How}
 	}

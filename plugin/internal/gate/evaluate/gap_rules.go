@@ -17,46 +17,47 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file decides the disposition of a part that was not rendered.
+// This file decides the disposition of a gap: whether a part of a unit (a chart, Kustomization or the
+// like) that could not be rendered passes the gate, and why.
 
-// reach says what a part that was not rendered can hold.
-type reach int
+// gapContent says what a gap may contain.
+type gapContent int
 
 const (
-	// anything is assumed unless more is known.
-	anything reach = iota
-	// undelivered files reach no cluster.
-	undelivered
+	// anyContent is assumed unless more is known.
+	anyContent gapContent = iota
+	// undeliveredContent reaches no cluster.
+	undeliveredContent
 	// noMachineOutput is a part whose templates can produce nothing that a pool depends on.
 	noMachineOutput
-	// noMachineFiles is a broken unit whose files are all at hand and hold nothing machine-related.
+	// noMachineFiles is a broken unit whose files are all available and contain nothing machine-related.
 	noMachineFiles
 )
 
-// gapChange is everything that the disposition of a gap depends on.
+// gapChange has the facts that decide the disposition of a gap.
 type gapChange struct {
 	// reason says why the part was not rendered.
 	reason string
-	// named is true if --ignore or --unrelated names the part.
-	named bool
-	// hidesVisiblePools is true if the part is a hidden input of pools that are rendered.
+	// excluded is true if --ignore or --unrelated names the part.
+	excluded bool
+	// hidesVisiblePools is true if the part is an unreadable input of pools that are rendered.
 	hidesVisiblePools bool
 	changed           bool
 	// classChanges is true if a ClusterClass changes that its Clusters could use.
 	classChanges bool
 	// firstApply is true if nothing exists yet.
 	firstApply bool
-	// newCluster is true for the cluster of a product that does not exist yet.
+	// newCluster is true for a new cluster of a product such as EKS Anywhere or Rancher.
 	newCluster bool
-	// stays, if set, says why the objects of a removed unit stay in the cluster.
-	stays string
-	reach reach
+	// whyObjectsStay is set if the unit is removed and its objects stay in the cluster.
+	whyObjectsStay string
+	content        gapContent
 }
 
 // disposition applies the first rule that fits.
 func (c gapChange) disposition() (Disposition, string) {
 	switch {
-	case c.named && !c.hidesVisiblePools:
+	case c.excluded && !c.hidesVisiblePools:
 		return Excluded, "it matches --ignore or --unrelated"
 	case !c.changed && !c.classChanges:
 		return NoEffect, "it is unchanged"
@@ -64,43 +65,50 @@ func (c gapChange) disposition() (Disposition, string) {
 		return NoEffect, "nothing exists yet"
 	case c.newCluster:
 		return NoEffect, "it is a new cluster, which only creates machines"
-	case c.stays != "" && !c.classChanges:
-		return NoEffect, c.stays
-	case c.reach == undelivered:
+	case c.whyObjectsStay != "" && !c.classChanges:
+		return NoEffect, c.whyObjectsStay
+	case c.content == undeliveredContent:
 		return NoEffect, c.reason
-	case c.reach == noMachineOutput:
+	case c.content == noMachineOutput:
 		return NoEffect, "it can produce nothing machine-related"
-	case c.reach == noMachineFiles:
+	case c.content == noMachineFiles:
 		return NoEffect, "none of its files is machine-related"
 	}
 	return Unaccounted, c.reason
 }
 
-// passesByOutput reports whether the part passes only because of what its templates can produce.
-func (c gapChange) passesByOutput() bool {
-	if c.reach != noMachineOutput {
+// passesOnlyByOutput reports whether the part passes only because its templates can produce nothing
+// machine-related.
+func (c gapChange) passesOnlyByOutput() bool {
+	if c.content != noMachineOutput {
 		return false
 	}
-	c.reach = anything
+	c.content = anyContent
 	otherwise, _ := c.disposition()
 	return otherwise == Unaccounted
 }
 
-func (f *gapFinder) facts(g Gap) gapChange {
+func (f *gapFinder) factsOf(g Gap) gapChange {
 	u := g.Unit
 	c := gapChange{
-		reason: g.Reason, named: g.Excluded, changed: g.Changed, classChanges: slices.ContainsFunc(g.classes, mayRoll), firstApply: !f.HasBase(),
-		hidesVisiblePools: g.Cause == render.Latent && target.HoldsPools(u.Unit, target.OwnsMachines), stays: u.Stays, newCluster: f.isNewCluster(u),
+		reason:            g.Reason,
+		excluded:          g.Excluded,
+		changed:           g.Changed,
+		classChanges:      slices.ContainsFunc(g.classEdits, classEditMayRoll),
+		firstApply:        !f.HasBase(),
+		hidesVisiblePools: g.Cause == render.Latent && target.HoldsPools(u.Unit, target.OwnsMachines),
+		whyObjectsStay:    u.WhyObjectsStay,
+		newCluster:        f.isNewCluster(u),
 	}
 	switch {
 	case g.Extent == render.NothingApplied, u.Idle && u.Peer == nil:
-		c.reach = undelivered
-	case u.Endangered != "":
-		c.reach = anything
-	case g.Extent == render.OnlyListed && !f.holdsInUse(u, g.Holds):
-		c.reach = noMachineOutput
-	case f.brokenWithoutMachines(g), f.losesAddOnFolder(g):
-		c.reach = noMachineFiles
+		c.content = undeliveredContent
+	case u.DeletionRisk != "":
+		c.content = anyContent
+	case g.Extent == render.OnlyListed && !f.mayContainDependency(u, g.Holds): // Holds lists all that it can produce
+		c.content = noMachineOutput
+	case f.isBrokenWithoutMachines(g), f.losesAddOnFolder(g):
+		c.content = noMachineFiles
 	}
 	return c
 }
@@ -113,26 +121,26 @@ func (f *gapFinder) isNewCluster(u *target.Unit) bool {
 	if u.Peer != nil || f.BaseIsPlain() {
 		return false
 	}
-	whole := f.Whole()
+	baseWouldHaveIt := f.BaseIsComplete()
 	for _, old := range f.Units.Base {
 		if old.ID == u.ID {
 			return false // it is removed, moves, or was applied by hand
 		}
-		whole = whole || old.Kind == u.Kind
+		baseWouldHaveIt = baseWouldHaveIt || old.Kind == u.Kind
 	}
-	return whole
+	return baseWouldHaveIt
 }
 
-func mayRoll(edit pipeline.ClassEdit) bool {
-	c := compareObjects(edit.Old, edit.Object, edit.Doubt)
+func classEditMayRoll(edit pipeline.ClassEdit) bool {
+	c := compareObjects(edit.Old, edit.Object, edit.WhyMayChange)
 	if c == nil {
 		return false
 	}
 	c.role = kinds.RoleOf(edit.Object.GroupKind())
-	return c.doubt != "" || !c.harmless()
+	return c.whyMayChange != "" || !c.isHarmless()
 }
 
-func (f *gapFinder) findInUse() []model.Reference {
+func (f *gapFinder) findPoolDependencies() []model.Reference {
 	var out []model.Reference
 	for _, s := range f.Scopes {
 		out = slices.AppendSeq(out, maps.Keys(nodeContent(s)))
@@ -150,23 +158,25 @@ func (f *gapFinder) findHostKinds() []model.GroupKind {
 	return kinds.NewInputs(objects).HostKinds()
 }
 
-func (f *gapFinder) holdsInUse(u *target.Unit, holds []kinds.Link) bool {
-	for _, link := range holds {
-		if slices.ContainsFunc(f.values(), func(v unitValues) bool { return v.mayComeFrom(u, link) }) {
+// mayContainDependency reports whether any of the objects that an unrendered part of u may contain is
+// needed by machines: as Helm values, node configuration, Namespace, host, or a kind of the setting machineKinds.
+func (f *gapFinder) mayContainDependency(u *target.Unit, contents []kinds.Link) bool {
+	for _, link := range contents {
+		if slices.ContainsFunc(f.valueSources(), func(v valueSource) bool { return v.mayComeFrom(u, link) }) {
 			return true
 		}
 		isProject := link.Kind == manifest.Project.Kind && link.HasKind(manifest.Project)
 		if isProject && link.Name != "" {
-			link = kinds.Link{Kind: manifest.Namespace.Kind, Name: link.Name}
+			link = kinds.Link{Kind: manifest.Namespace.Kind, Name: link.Name} // an OpenShift Project is a Namespace
 		}
-		if slices.ContainsFunc(f.inUse(), link.Names) {
+		if slices.ContainsFunc(f.poolDependencies(), link.Names) {
 			return true
 		}
 		if link.Kind != "" && slices.ContainsFunc(f.hostKinds(), link.HasKind) {
 			return true
 		}
-		for _, named := range f.machineKinds {
-			if link.HasKind(model.GroupKind{Group: cmp.Or(named.Group, link.Group), Kind: named.Kind}) {
+		for _, machineKind := range f.machineKinds {
+			if link.HasKind(model.GroupKind{Group: cmp.Or(machineKind.Group, link.Group), Kind: machineKind.Kind}) {
 				return true
 			}
 		}
@@ -174,9 +184,9 @@ func (f *gapFinder) holdsInUse(u *target.Unit, holds []kinds.Link) bool {
 	return false
 }
 
-// editInUse finds an object that pools depend on, and that changes in the files of an unbuilt unit.
-// Such a unit makes no machines, but is not unrelated to them.
-func (f *gapFinder) editInUse(g Gap) (link kinds.Link, found bool) {
+// editedDependency finds an object that pools depend on, and that changes in the files of a unit that
+// does not build. Such a unit makes no machines, but still affects them.
+func (f *gapFinder) editedDependency(g Gap) (link kinds.Link, found bool) {
 	if !f.ComparesRevisions() || !g.Changed {
 		return kinds.Link{}, false
 	}
@@ -187,22 +197,22 @@ func (f *gapFinder) editInUse(g Gap) (link kinds.Link, found bool) {
 		before, after = after, before
 	}
 	for _, edit := range target.UnbuiltEdits(before, after) {
-		if f.holdsInUse(g.Unit, []kinds.Link{edit}) {
+		if f.mayContainDependency(g.Unit, []kinds.Link{edit}) {
 			return edit, true
 		}
 	}
 	return kinds.Link{}, false
 }
 
-// namespaceInUse names a Namespace of pools that an add-on may hold.
-func (f *gapFinder) namespaceInUse(gap render.Gap) (name string, holds bool) {
+// poolNamespaceIn names a Namespace with pools that the gap may contain.
+func (f *gapFinder) poolNamespaceIn(gap render.Gap) (name string, found bool) {
 	if gap.Extent != render.OnlyListed {
 		return "", false
 	}
 	var names []string
 	for _, link := range gap.Holds {
 		if link.Kind == manifest.Namespace.Kind {
-			names = append(names, lists.Pick(f.inUse(), func(ref model.Reference) (string, bool) { return ref.Name, link.Names(ref) })...)
+			names = append(names, lists.Pick(f.poolDependencies(), func(ref model.Reference) (string, bool) { return ref.Name, link.Names(ref) })...)
 		}
 	}
 	if len(names) == 0 {
@@ -211,20 +221,20 @@ func (f *gapFinder) namespaceInUse(gap render.Gap) (name string, holds bool) {
 	return slices.Min(names), true
 }
 
-// brokenWithoutMachines reports whether a kustomization or folder does not build, although all
-// its files are at hand on both sides and hold nothing machine-related and no changed unit.
-func (f *gapFinder) brokenWithoutMachines(g Gap) bool {
+// isBrokenWithoutMachines reports whether a kustomization or folder does not build, but all its files
+// are available on both sides, and contain nothing machine-related and no changed unit.
+func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
 	if !f.ComparesRevisions() {
 		return false
 	}
-	if !g.Cause.FailsForReal() && !f.lackedByBoth(g.Unit, g.Gap) {
+	if !g.Cause.FailsForReal() && !f.isMissingOnBothSides(g.Unit, g.Gap) {
 		return false
 	}
 	if g.Unit.Peer == nil && slices.Contains(f.Units.Head, g.Unit) {
 		return false // the change adds something that does not build
 	}
 	for _, u := range []*target.Unit{g.Unit, g.Unit.Peer} {
-		if u != nil && !f.withoutMachines(u) {
+		if u != nil && !f.provablyHasNoMachines(u) {
 			return false
 		}
 	}
@@ -232,7 +242,7 @@ func (f *gapFinder) brokenWithoutMachines(g Gap) bool {
 }
 
 // losesAddOnFolder reports whether the change removes the folder of a unit that stays, and that
-// delivered nothing machine-related. What pools or units refer to is accounted for object by object.
+// delivered nothing machine-related. Objects that pools or units refer to are accounted for one by one.
 func (f *gapFinder) losesAddOnFolder(g Gap) bool {
 	if !errors.Is(g.Err, render.ErrFolderRemoved) || g.Unit.Peer == nil {
 		return false
@@ -244,7 +254,7 @@ func (f *gapFinder) losesAddOnFolder(g Gap) bool {
 			return false
 		}
 		for _, o := range old.Objects {
-			if f.reachesMachines(o.Object) {
+			if f.affectsMachines(o.Object) {
 				return false
 			}
 		}
@@ -252,7 +262,7 @@ func (f *gapFinder) losesAddOnFolder(g Gap) bool {
 	return true
 }
 
-func (f *gapFinder) withoutMachines(u *target.Unit) bool {
+func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
 	if u.Pending || u.Content.Has(manifest.Clusters|manifest.Machines) {
 		return false
 	}
@@ -260,13 +270,13 @@ func (f *gapFinder) withoutMachines(u *target.Unit) bool {
 		return false
 	}
 	for _, gap := range u.Gaps {
-		if !gap.Cause.FailsForReal() && !f.lackedByBoth(u, gap) {
-			return false // something is not at hand
+		if !gap.Cause.FailsForReal() && !f.isMissingOnBothSides(u, gap) {
+			return false // some input is not available
 		}
 	}
 	for _, name := range u.Inputs {
 		if path.Base(name) == discover.ChartFile {
-			return false // templates may compute what they hold
+			return false // a chart's templates may compute any object
 		}
 		if file, changed := f.Files[name]; changed && file.Content().Has(manifest.Definitions) {
 			return false
@@ -275,8 +285,8 @@ func (f *gapFinder) withoutMachines(u *target.Unit) bool {
 	return true
 }
 
-// mayHaveLostFile reports whether a repaired unit lacks a file that its last build, which the clone
-// lacks, may have had. The repair would then prune or replace what that file held.
+// mayHaveLostFile reports whether a repaired unit lacks a file that its last build may have had, where
+// the clone lacks that commit. The repair would then prune or replace the objects of that file.
 func (f *gapFinder) mayHaveLostFile(u *target.Unit) bool {
 	for _, repair := range f.Repairs {
 		if repair.Search == pipeline.CloneEnds && render.SameUnit(repair.Unit.Unit, u.Unit) {

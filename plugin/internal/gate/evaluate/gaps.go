@@ -18,8 +18,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 )
 
-// This file finds the parts that were not rendered, and what the change does to them.
-// gap_rules.go decides.
+// This file finds the gaps: the parts of units (charts, Kustomizations and the like) that could not
+// be rendered. gap_rules.go decides whether they pass. A latent gap is in a unit that renders, but
+// whose output may not show the effect of a change, as with an encrypted value. A unit's Peer is the
+// same unit on the other side of the change, and its Definition is its Flux or Argo CD object.
 
 // Gap is a part of the input that was not rendered.
 type Gap struct {
@@ -31,65 +33,70 @@ type Gap struct {
 	Changed bool
 	// InBase is true for a part that only the base has.
 	InBase bool
-	// Disposition and Why are those of the change. They mean nothing for an unchanged part
-	// that no class edit reaches.
+	// Disposition and Why say whether and why the part's change passes. They mean nothing for an
+	// unchanged part that no class edit affects.
 	Disposition Disposition
 	Why         string
 
-	// passesByOutput is true if only what its templates can produce lets the part pass.
-	passesByOutput bool
-	// approval is the digest under which the unit is approved.
-	approval string
-	// classes are the edits of ClusterClasses whose Clusters the part may hold.
-	classes []pipeline.ClassEdit
+	// passesOnlyByOutput is true if the part passes only because its templates can produce nothing
+	// machine-related.
+	passesOnlyByOutput bool
+	approvalDigest     string
+	// classEdits are the edits of ClusterClasses whose Clusters the part may contain.
+	classEdits []pipeline.ClassEdit
 }
 
 // Blocks reports whether the part may roll machines, so that a gate must fail.
 func (g Gap) Blocks() bool { return g.Disposition == Unaccounted }
 
-// Causes reports whether a finding is the gate's refusal of the part.
-func (g Gap) Causes(f *model.Finding) bool { return g.Blocks() && f.About == g.approval }
+// Causes reports whether a finding is the gate's refusal of this gap.
+func (g Gap) Causes(f *model.Finding) bool { return g.Blocks() && f.About == g.approvalDigest }
 
+// gapFinder collects the gaps of one change. Its function fields compute their results when first
+// needed.
 type gapFinder struct {
 	*pipeline.Change
-	classes      []pipeline.ClassEdit
+	classEdits   []pipeline.ClassEdit
 	machineKinds []kinds.Link
-	// inUse are the ConfigMaps, Secrets and Namespaces that pools depend on.
-	inUse func() []model.Reference
-	// values are the ConfigMaps and Secrets from which units with machines take values.
-	values func() []unitValues
-	// hostKinds are those of the servers on which machines may run.
+	// poolDependencies are the ConfigMaps, Secrets and Namespaces that pools depend on.
+	poolDependencies func() []model.Reference
+	// valueSources are the ConfigMaps and Secrets from which units with machines take values.
+	valueSources func() []valueSource
+	// hostKinds are the kinds of the servers on which machines may run.
 	hostKinds func() []model.GroupKind
-	// copies has the new files with the content of each removed one.
-	copies func() map[string][]string
-	found  []Gap
-	// fault is the error for the first unit that the change breaks.
-	fault error
+	// copiesOfRemoved maps each removed file to the new files with its content.
+	copiesOfRemoved func() map[string][]string
+	found           []Gap
+	// buildErr is the error for the first unit that the change breaks.
+	buildErr error
 }
 
-// findGaps lists the gaps of both sides. The list is whole even if the change breaks a unit.
-func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, fault error) {
-	f := &gapFinder{Change: change, classes: change.ClassEdits(), machineKinds: machineKinds}
-	f.inUse = sync.OnceValue(f.findInUse)
-	f.copies = sync.OnceValue(change.Copies)
-	f.values = sync.OnceValue(f.findValues)
+// findGaps lists the gaps of both sides. The list is complete even if the change breaks a unit.
+func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, buildErr error) {
+	f := &gapFinder{Change: change, classEdits: change.ClassEdits(), machineKinds: machineKinds}
+	f.poolDependencies = sync.OnceValue(f.findPoolDependencies)
+	f.copiesOfRemoved = sync.OnceValue(change.CopiesOfRemovedFiles)
+	f.valueSources = sync.OnceValue(f.findValueSources)
 	f.hostKinds = sync.OnceValue(f.findHostKinds)
+
 	for _, u := range change.Units.Head {
 		if !u.InScope() {
 			continue
 		}
-		if u.Dormant && !u.Idle {
+		if u.Undelivered && !u.Idle {
 			continue
 		}
 		gaps := u.Gaps
 		if !change.Live {
-			gaps = slices.Concat(gaps, apply.Transitions(u), apply.HelmGaps(u))
+			gaps = slices.Concat(gaps, apply.TransitionGaps(u), apply.HelmGaps(u))
 		}
 		for _, gap := range gaps {
-			f.addHead(u, gap)
+			f.addHeadGap(u, gap)
 		}
 		f.addStops(u)
 	}
+
+	// Add the gaps of the base, unless the same unit already fails the gate in the head.
 	blocked := unitSet{}
 	for _, g := range f.found {
 		if g.Blocks() {
@@ -101,20 +108,20 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 		case !u.InScope(), f.assumedToStay(u):
 		case blocked[target.Counterpart(u)], blocked[target.HiddenBy(u)]:
 		default:
-			f.addBase(u)
+			f.addBaseGaps(u)
 		}
 	}
-	return f.found, f.fault
+	return f.found, f.buildErr
 }
 
-// fail records the first fault of the change.
-func (f *gapFinder) fail(fault error) {
-	if f.fault == nil {
-		f.fault = fault
+// recordError keeps only the first error.
+func (f *gapFinder) recordError(err error) {
+	if f.buildErr == nil {
+		f.buildErr = err
 	}
 }
 
-// assumedToStay reports whether a file is missing from an input that may be partial.
+// assumedToStay reports whether a file of the base is missing from an input that may be partial.
 func (f *gapFinder) assumedToStay(u *target.Unit) bool {
 	if f.ComparesRevisions() || f.Prune {
 		return false
@@ -122,30 +129,34 @@ func (f *gapFinder) assumedToStay(u *target.Unit) bool {
 	return u.Peer == nil && u.Definition == nil
 }
 
-func (f *gapFinder) addHead(u *target.Unit, gap render.Gap) {
-	g := Gap{Gap: gap, Unit: u, Message: pipeline.Describe(u.Unit, gap), Changed: f.changed(u, gap), approval: approvalDigest(u, gap)}
+// addHeadGap adds a gap of the head, unless it is latent and cannot hide a change of machines.
+func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
+	g := Gap{Gap: gap, Unit: u, Message: pipeline.DescribeGap(u.Unit, gap), Changed: f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
 	if gap.Cause == render.Latent && !g.Changed {
 		return
 	}
 	if gap.Cause == render.Latent && !f.hidesMachineChange(u, gap) {
 		return
 	}
-	if f.fatal(g) {
-		f.fail(f.faultOf(u, gap))
+
+	if f.isFatal(g) {
+		f.recordError(f.errorFor(u, gap))
 	}
-	if u.Endangered != "" && !g.Changed {
+	if u.DeletionRisk != "" && !g.Changed {
 		g.Changed = true
-		g.Message = g.Message + "; its objects may be deleted: " + u.Endangered
+		g.Message = g.Message + "; its objects may be deleted: " + u.DeletionRisk
 	}
-	for _, edit := range f.classes {
+
+	// The gap may contain Clusters of an edited ClusterClass.
+	for _, edit := range f.classEdits {
 		if edit.Target.Contains(u.Target) || u.Target.Contains(edit.Target) {
-			g.classes = append(g.classes, edit)
+			g.classEdits = append(g.classEdits, edit)
 		}
 	}
-	if len(g.classes) > 0 { // another edit of the class needs another approval
-		g.approval = manifest.Hash(append(classDigests(g.classes), g.approval)...)
+	if len(g.classEdits) > 0 { // another edit of the class needs another approval
+		g.approvalDigest = manifest.Hash(append(classDigests(g.classEdits), g.approvalDigest)...)
 	}
-	if len(g.classes) > 0 && !g.Changed {
+	if len(g.classEdits) > 0 && !g.Changed {
 		g.Message += "; it may hold Clusters of a ClusterClass that changes"
 	}
 	f.add(g)
@@ -155,15 +166,15 @@ func classDigests(edits []pipeline.ClassEdit) []string {
 	return lists.Set(lists.Map(edits, func(edit pipeline.ClassEdit) string { return edit.Digest }))
 }
 
-func (f *gapFinder) changed(u *target.Unit, gap render.Gap) bool {
+func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
 	if f.Unchanged != nil && f.Unchanged(u.Unit) {
 		return false
 	}
 	return !hasGap(u.Peer, gap)
 }
 
-// addBase adds the gaps that only the base has: what they hid may be deleted or changed.
-func (f *gapFinder) addBase(u *target.Unit) {
+// addBaseGaps adds the gaps that only the base has: their objects may be deleted or changed.
+func (f *gapFinder) addBaseGaps(u *target.Unit) {
 	for _, gap := range u.Gaps {
 		if hasGap(u.Peer, gap) {
 			continue
@@ -171,20 +182,20 @@ func (f *gapFinder) addBase(u *target.Unit) {
 		if gap.Cause == render.Latent && !f.baseHidesMachineChange(u, gap) {
 			continue
 		}
-		message := pipeline.Describe(u.Unit, gap) + " (in the base)"
+		message := pipeline.DescribeGap(u.Unit, gap) + " (in the base)"
 		switch {
 		case u.Peer == nil && u.Definition != nil && target.HiddenBy(u) == nil:
 			message = u.String() + " is removed, and what it delivered was not rendered: " + gap.Reason
 		case f.removesTemplate(u, gap):
 			gap.Reason = "a template is removed, and it is unknown what it gave"
 			gap.How = render.ReviewUnit(u.Unit)
-			message = pipeline.Describe(u.Unit, gap)
+			message = pipeline.DescribeGap(u.Unit, gap)
 		}
-		f.add(Gap{Gap: gap, Unit: u, Message: message, Changed: true, InBase: true, approval: baseApprovalDigest(u)})
+		f.add(Gap{Gap: gap, Unit: u, Message: message, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)})
 	}
 }
 
-// removesTemplate reports whether a gap of the base stands for a template that the head lacks.
+// removesTemplate reports whether a gap of the base is a template file that the head lacks.
 func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 	if gap.Reason != chart.Unexercised && u.Kind != string(discover.Template) {
 		return false
@@ -193,17 +204,19 @@ func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 	return changed && !file.InHead()
 }
 
+// add decides whether a gap passes, and records it.
 func (f *gapFinder) add(g Gap) {
-	if link, found := f.editInUse(g); found {
+	// --unrelated no longer applies to a unit that edits something which pools depend on.
+	if link, found := f.editedDependency(g); found {
 		g.Gap = render.RefuteByEdit(g.Unit.Unit, g.Gap)
 		g.Message += "; it changes " + describeLink(link) + ", on which pools may depend"
 	}
 
-	facts := f.facts(g)
+	facts := f.factsOf(g)
 	g.Disposition, g.Why = facts.disposition()
-	g.passesByOutput = facts.passesByOutput()
+	g.passesOnlyByOutput = facts.passesOnlyByOutput()
 	g.Excluded = g.Disposition == Excluded
-	if name, holds := f.namespaceInUse(g.Gap); holds && g.Disposition == Unaccounted {
+	if name, found := f.poolNamespaceIn(g.Gap); found && g.Disposition == Unaccounted {
 		g.Message += "; it may deliver the Namespace " + name + ", and deleting that deletes its pools"
 	}
 	f.found = append(f.found, g)
@@ -220,24 +233,24 @@ func hasGap(u *target.Unit, gap render.Gap) bool {
 	return u != nil && slices.ContainsFunc(u.Gaps, gap.Equal)
 }
 
-// approvalDigest is the unit's digest, with whatever a gap depends on that it does not cover.
-// Users have stored these digests.
-func approvalDigest(u *target.Unit, gap render.Gap) string {
+// gapApprovalDigest returns the digest that an approval of the gap stores: the unit's digest, plus
+// whatever else the gap depends on. It must not change, since users have stored it.
+func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
 	switch {
-	case u.Kind == string(discover.Helmfile): // the digest of its gap covers fewer files than it did
+	case u.Kind == string(discover.Helmfile): // stored approvals used the unit's digest as that of the gap
 		return manifest.Hash(u.Approval, u.Approval)
 	case u.Definition == nil:
 		return manifest.Hash(u.Approval, gap.Digest)
-	case u.Endangered != "":
-		return manifest.Hash(u.Approval, u.Endangered)
-	case !hasGap(u, gap):
+	case u.DeletionRisk != "":
+		return manifest.Hash(u.Approval, u.DeletionRisk)
+	case !hasGap(u, gap): // the gap comes from the comparison, not from rendering
 		return manifest.Hash(u.Approval, gap.Digest, fmt.Sprint(u.Revisions))
 	}
 	return u.Approval
 }
 
-// baseApprovalDigest is that of a unit of the base. For a removal it leaves out the old
-// inputs, which a hook does not have.
+// baseApprovalDigest returns the approval digest for a unit of the base. For a removal it omits the old
+// inputs, which a preflight inside the cluster does not have.
 func baseApprovalDigest(u *target.Unit) string {
 	if u.Peer == nil {
 		return manifest.Hash("removed", u.Key())
@@ -245,19 +258,20 @@ func baseApprovalDigest(u *target.Unit) string {
 	return manifest.Hash(u.Approval, u.Peer.Approval)
 }
 
-// fatal reports whether a gap is a fault of this change, and not of the repository.
-func (f *gapFinder) fatal(g Gap) bool {
+// isFatal reports whether a gap ends the run with an error, because this change causes it, and not the
+// state of the repository.
+func (f *gapFinder) isFatal(g Gap) bool {
 	u := g.Unit
 	switch {
 	case g.Excluded, g.Cause == render.Latent:
 		return false
 	case f.Strict && u.Kind == string(discover.Kustomize):
 		return true
-	case g.Cause == render.Nameless && f.userNamed(g.File):
+	case g.Cause == render.Nameless && f.userNamed(g.File): // a named file has an object without a name
 		return true
 	case !g.Changed:
 		return false
-	case u.Peer != nil && u.File+u.Name != "":
+	case u.Peer != nil && u.File+u.Name != "": // the base has the unit: fatal only if it built there
 		return g.Cause.FailsForReal() && !slices.ContainsFunc(u.Peer.Gaps, func(old render.Gap) bool { return old.Cause.Fails() })
 	case g.Cause.FailsForReal() && f.hidesDefinition(u):
 		return true
@@ -273,14 +287,14 @@ func (f *gapFinder) hidesDefinition(u *target.Unit) bool {
 	return slices.ContainsFunc(f.Units.Base, func(old *target.Unit) bool { return render.HidesDefinition(u.Unit, old.Unit) })
 }
 
-// faultOf is the error for a fatal gap. It says so if the change breaks a unit.
-func (f *gapFinder) faultOf(u *target.Unit, gap render.Gap) error {
-	fault := pipeline.Fault(u.Unit, gap)
+// errorFor returns the error for a fatal gap, and adds whether the change breaks an existing unit.
+func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
+	err := pipeline.Fault(u.Unit, gap)
 	existed := u.Peer != nil || f.hidesDefinition(u)
 	if existed && gap.Cause.FailsForReal() {
-		fault.Problem += "; the change does not build"
+		err.Problem += "; the change does not build"
 	}
-	return fault
+	return err
 }
 
 func (f *gapFinder) userNamed(file string) bool { return f.Named != nil && f.Named(file) }
@@ -288,8 +302,8 @@ func (f *gapFinder) userNamed(file string) bool { return f.Named != nil && f.Nam
 // unitSet is a set of units of the head.
 type unitSet map[*target.Unit]bool
 
-// lostUnits are those that fail the gate and have no output at all.
-func lostUnits(gaps []Gap) delivered.LostUnits {
+// findLostUnits returns the units that fail the gate and have no output at all.
+func findLostUnits(gaps []Gap) delivered.LostUnits {
 	out := delivered.LostUnits{}
 	for _, g := range gaps {
 		hasNoOutput := g.Cause != render.Latent && len(g.Unit.Objects) == 0

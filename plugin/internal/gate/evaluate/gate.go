@@ -19,11 +19,11 @@ import (
 
 // Approvals say which recorded approvals count.
 type Approvals struct {
-	// Ledger holds those that were found outside the input. It may be nil.
+	// Ledger has the approvals that were found outside the input. It may be nil.
 	Ledger *approval.Ledger
 	// OnlyLedger disregards the approvals that come with the input.
 	OnlyLedger bool
-	// EnforceWindows is for hooks: an approval counts only while its window is open.
+	// EnforceWindows is for preflights inside the cluster: an approval counts only while its window is open.
 	EnforceWindows bool
 	// CountOnly leaves GateResult.Pending empty, which is large for a fleet.
 	CountOnly bool
@@ -38,16 +38,16 @@ func (a Approvals) mask(text string) string {
 	return a.Mask(text)
 }
 
-// GateResult says what the gate made of the approvals. Its refusals are findings.
+// GateResult says which approvals the gate used or lacked. Its refusals are findings.
 type GateResult struct {
-	// Targets are the changes that the gate saw.
+	// Targets has the matcher of each management cluster that was gated.
 	Targets []*approval.Matcher
 	// Pending are the pools and units that lack an approval, and Unapproved is their number.
 	Pending    []approval.Subject
 	Unapproved int
-	// ApprovedUnits name what passes without being evaluated, each with its reason.
+	// ApprovedUnits name the units that pass by approval without being evaluated, each with its reason.
 	ApprovedUnits []string
-	// Windows are the starts of the windows that have not opened.
+	// Windows are the start times of the approval windows that have not opened.
 	Windows []time.Time
 }
 
@@ -59,35 +59,35 @@ func (r *GateResult) merge(other GateResult) {
 	r.Windows = append(r.Windows, other.Windows...)
 }
 
-// gated are verdicts with the gate's findings about them.
-type gated struct {
+// gatedVerdicts are verdicts with the gate's findings about them.
+type gatedVerdicts struct {
 	Verdicts
 	approvals GateResult
 }
 
-// gatekeeper holds a change to the user's limits and approvals.
+// gatekeeper checks a change against the user's limits (such as --no-rollout) and approvals.
 type gatekeeper struct {
 	change    *pipeline.Change
 	limits    gate.Limits
 	approvals Approvals
 	now       time.Time
 	digests   *unitDigests
-	// unaccounted are the changes that need an approval, in order. Subjects has more about each.
+	// unaccounted are the changes with an unknown effect, which need an approval. subjects has more about each.
 	unaccounted []gate.Unit
 	subjects    map[gate.Unit]*subject
-	// sets gives the result of findSets.
-	sets func() map[string]*render.Unit
+	// applicationSets maps the key of an Application to the ApplicationSet whose approval covers it.
+	applicationSets func() map[string]*render.Unit
 }
 
 func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDigests, options Options) *gatekeeper {
 	g := &gatekeeper{
-		change:    change,
-		limits:    options.Limits,
-		approvals: options.Approvals,
-		now:       options.Now,
-		digests:   digests,
-		subjects:  map[gate.Unit]*subject{},
-		sets:      sync.OnceValue(func() map[string]*render.Unit { return findSets(change) }),
+		change:          change,
+		limits:          options.Limits,
+		approvals:       options.Approvals,
+		now:             options.Now,
+		digests:         digests,
+		subjects:        map[gate.Unit]*subject{},
+		applicationSets: sync.OnceValue(func() map[string]*render.Unit { return findApplicationSets(change) }),
 	}
 	if g.approvals.Ledger == nil {
 		g.approvals.Ledger = approval.NewLedger()
@@ -102,49 +102,49 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 	return g
 }
 
-// run holds each management cluster to the limits, then the change as a whole, and joins the verdicts.
-func (g *gatekeeper) run(judgements []judgement, missing []model.Problem) (gated, error) {
+// run gates each management cluster, then the change as a whole, and joins the verdicts.
+func (g *gatekeeper) run(scopeResults []scopeResult, missing []model.Problem) (gatedVerdicts, error) {
 	first := g.change.Scopes[0]
-	whole := &gate.Input{Limits: g.limits, New: first.Desired, Base: first.Base, Units: g.unaccounted, Unseen: missing}
+	wholeChange := &gate.Input{Limits: g.limits, New: first.Desired, Base: first.Base, Units: g.unaccounted, Unseen: missing}
 	if g.change.HasBase() {
-		whole.Unseen = slices.Concat(missing, g.change.Problems())
+		wholeChange.Unseen = slices.Concat(missing, g.change.Problems())
 	}
-	if len(judgements) == 1 {
-		return g.runOne(judgements[0], whole)
+	if len(scopeResults) == 1 {
+		return g.gateScope(scopeResults[0], wholeChange)
 	}
 
-	each, err := g.runEach(judgements)
+	perCluster, err := g.gateEachScope(scopeResults)
 	if err != nil {
-		return gated{}, err
+		return gatedVerdicts{}, err
 	}
-	all, err := g.apply(each.Verdicts, whole, g.matcher(whole))
+	all, err := g.enforce(perCluster.Verdicts, wholeChange, g.newMatcher(wholeChange))
 	if err != nil {
-		return gated{}, err
+		return gatedVerdicts{}, err
 	}
 
 	all.Merge(g.limitMachines(all.Verdicts))
-	each.approvals.merge(all.approvals)
-	return gated{Verdicts: all.Verdicts, approvals: each.approvals}, nil
+	perCluster.approvals.merge(all.approvals)
+	return gatedVerdicts{Verdicts: all.Verdicts, approvals: perCluster.approvals}, nil
 }
 
-// runEach gates each management cluster by itself, without --max-machines.
-func (g *gatekeeper) runEach(judgements []judgement) (gated, error) {
+// gateEachScope gates each management cluster by itself, without --max-machines.
+func (g *gatekeeper) gateEachScope(scopeResults []scopeResult) (gatedVerdicts, error) {
 	limits := g.limits
 	limits.MaxMachines = nil
 
-	var joined gated
+	var joined gatedVerdicts
 	var parts []scopeVerdicts
-	for _, j := range judgements {
-		one, err := g.runOne(j, &gate.Input{Limits: limits})
+	for _, sr := range scopeResults {
+		gated, err := g.gateScope(sr, &gate.Input{Limits: limits})
 		if err != nil {
-			return gated{}, err
+			return gatedVerdicts{}, err
 		}
-		joined.approvals.merge(one.approvals)
-		parts = append(parts, scopeVerdicts{Verdicts: one.Verdicts, of: j.sides.Delivery})
+		joined.approvals.merge(gated.approvals)
+		parts = append(parts, scopeVerdicts{Verdicts: gated.Verdicts, targetScope: sr.sides.Delivery})
 	}
 
-	for _, part := range dropRepeats(parts) {
-		joined.Join(&part.Verdicts, part.of.Folder, part.of.Ambiguous)
+	for _, part := range dropDuplicates(parts) {
+		joined.Join(&part.Verdicts, part.targetScope.Folder, part.targetScope.Ambiguous)
 	}
 	return joined, nil
 }
@@ -154,69 +154,70 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 	first := g.change.Scopes[0]
 	sum := &gate.Input{Limits: gate.Limits{MaxMachines: g.limits.MaxMachines}, New: first.Desired, Base: first.Base}
 	if sum.Active() {
-		for _, of := range g.change.Scopes {
-			sum.New = sum.New.With(lists.Filter(of.Desired.All(), of.Reports)...)
+		for _, targetScope := range g.change.Scopes {
+			sum.New = sum.New.With(lists.Filter(targetScope.Desired.All(), targetScope.Reports)...)
 		}
 	}
-	sum.Rollouts = joined.pools(sum.New, sum.Base)
+	sum.Rollouts = joined.allPools(sum.New, sum.Base)
 	return gate.Evaluate(sum)
 }
 
-// runOne gates one management cluster. Approvals are compared with its manifests, without what
-// a server adds to them.
-func (g *gatekeeper) runOne(j judgement, in *gate.Input) (gated, error) {
-	sides := j.sides
-	of := sides.Delivery
+// gateScope gates one management cluster. Approvals are compared with its manifests, without what a
+// server adds to them.
+func (g *gatekeeper) gateScope(sr scopeResult, in *gate.Input) (gatedVerdicts, error) {
+	sides := sr.sides
+	targetScope := sides.Delivery
 	in.New = sides.Written
-	in.Base = of.Base
-	in.Target = of.Folder
-	in.Removed = of.Deleted()
-	in.Rollouts = j.pools(sides.Desired, sides.Base)
-	in.UnitDigest = func(key string) string { return g.digests.of(of.Folder, key) }
-	in.Unseen = slices.Concat(in.Unseen, j.lacks.unseen)
+	in.Base = targetScope.Base
+	in.Target = targetScope.Folder
+	in.Removed = targetScope.Deleted()
+	in.Rollouts = sr.allPools(sides.Desired, sides.Base)
+	in.UnitDigest = func(key string) string { return g.digests.digestOf(targetScope.Folder, key) }
+	in.Unseen = slices.Concat(in.Unseen, sr.missing.blocking)
 
-	matcher := g.matcher(in)
-	matcher.Written = func(ref model.Reference) approval.Written { return writtenManifest(sides, ref) }
-	matcher.MayDelete = func(r rollout.Rollout) bool { return j.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
-	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigests(of, g.digests, pool) }
-	out, err := g.apply(j.Verdicts, in, matcher)
+	matcher := g.newMatcher(in)
+	matcher.WrittenManifest = func(ref model.Reference) approval.Written { return writtenManifest(sides, ref) }
+	matcher.MayDelete = func(r rollout.Rollout) bool { return sr.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
+	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigests(targetScope, g.digests, pool) }
+	out, err := g.enforce(sr.Verdicts, in, matcher)
 	if err != nil {
-		return gated{}, err
+		return gatedVerdicts{}, err
 	}
 
-	out.Findings = j.locator.GateFindings(out.Findings, in.Rollouts)
-	out.Findings = withRemedies(out.Findings, j.remarks.Remedies)
-	out.Findings = append(out.Findings, disjointWindows(windowsOf(of, in))...)
+	out.Findings = sr.locator.GateFindings(out.Findings, in.Rollouts)
+	out.Findings = withRemedies(out.Findings, sr.remarks.Remedies)
+	out.Findings = append(out.Findings, disjointWindows(windowsOf(targetScope, in))...)
 	return out, nil
 }
 
 func writtenManifest(sides scope.Sides, ref model.Reference) approval.Written {
-	object, tokens := sides.Delivery.Written(ref)
-	return approval.Written{Object: cmp.Or(object, scope.Find(ref, sides.Written)), Tokens: tokens, Hidden: hiddenBranches(sides, ref)}
+	object, tokens := sides.Delivery.AsRendered(ref)
+	return approval.Written{Object: cmp.Or(object, scope.Find(ref, sides.Written)), Tokens: tokens, HiddenInputs: hiddenBranches(sides, ref)}
 }
 
-func (g *gatekeeper) matcher(in *gate.Input) *approval.Matcher {
+func (g *gatekeeper) newMatcher(in *gate.Input) *approval.Matcher {
 	return &approval.Matcher{
 		Ledger:         g.approvals.Ledger,
 		Change:         in,
 		Mask:           g.approvals.mask,
 		Now:            g.now,
-		Generator:      g.setKey,
+		GeneratingSet:  g.applicationSetKey,
 		Supplements:    g.digests.supplements,
 		Live:           g.approvals.EnforceWindows,
 		EnforceWindows: g.approvals.EnforceWindows,
 	}
 }
 
-// apply holds in to its limits. Its rollouts, if it has any, are those of v followed by its NodePools.
-func (g *gatekeeper) apply(v Verdicts, in *gate.Input, matcher *approval.Matcher) (gated, error) {
+// enforce applies the limits and approvals to in. Its rollouts, if it has any, must be v.Rollouts
+// followed by v.NodePools.
+func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Matcher) (gatedVerdicts, error) {
 	if !in.Active() {
-		return gated{Verdicts: v}, nil
+		return gatedVerdicts{Verdicts: v}, nil
 	}
-	if err := g.collect(in); err != nil {
-		return gated{}, err
+	if err := g.loadApprovals(in); err != nil {
+		return gatedVerdicts{}, err
 	}
-	if in.Base != nil && in.Base.Proves() {
+	if in.Base != nil && in.Base.Proves() { // only a cluster or a dump has complete lists
 		matcher.Live = true
 	}
 	in.Approver = approver{matcher, g}
@@ -231,30 +232,29 @@ func (g *gatekeeper) apply(v Verdicts, in *gate.Input, matcher *approval.Matcher
 		} else {
 			v.NodePools[i-len(v.Rollouts)].Allowed = in.Allowed(r)
 		}
-		g.track(&result, matcher.PoolSubject(r), in.Approval(r), onlyCounted(in, r) || in.Permits(r))
+		g.recordIfPending(&result, matcher.PoolSubject(r), in.Approval(r), onlyMaxMachinesApplies(in, r) || in.Permits(r))
 	}
 	for _, u := range in.Units {
 		answer := in.UnitApproval(u)
-		g.track(&result, matcher.UnitSubject(u), answer, answer.Reason != "")
+		g.recordIfPending(&result, matcher.UnitSubject(u), answer, answer.Reason != "")
 		if answer.Reason != "" {
 			result.ApprovedUnits = append(result.ApprovedUnits, u.Kind+" "+u.Name+" ("+answer.Reason+")")
 		}
 	}
 
 	v.Merge(gate.Evaluate(in))
-	return gated{Verdicts: v, approvals: result}, nil
+	return gatedVerdicts{Verdicts: v, approvals: result}, nil
 }
 
-// onlyCounted reports whether --max-machines alone decides about a pool.
-func onlyCounted(in *gate.Input, r rollout.Rollout) bool {
+func onlyMaxMachinesApplies(in *gate.Input, r rollout.Rollout) bool {
 	if in.NoRollout || in.RequireApproval {
 		return false
 	}
 	return r.Rolls != rollout.Unknown && r.Machines != nil
 }
 
-// collect adds the approvals that come with the input to the ledger.
-func (g *gatekeeper) collect(in *gate.Input) error {
+// loadApprovals adds the approvals that come with the input to the ledger.
+func (g *gatekeeper) loadApprovals(in *gate.Input) error {
 	if in.Base != nil {
 		g.approvals.Ledger.AddBase(in.Base.Every(approval.Kind))
 	}
@@ -264,7 +264,7 @@ func (g *gatekeeper) collect(in *gate.Input) error {
 	return g.approvals.Ledger.Add(in.New.Every(approval.Kind))
 }
 
-func (g *gatekeeper) track(result *GateResult, s approval.Subject, answer gate.Approval, permitted bool) {
+func (g *gatekeeper) recordIfPending(result *GateResult, s approval.Subject, answer gate.Approval, permitted bool) {
 	switch {
 	case !answer.Opens.IsZero():
 		result.Windows = append(result.Windows, answer.Opens)

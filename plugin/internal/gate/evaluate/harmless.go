@@ -19,13 +19,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file lists what is known to replace no machine. Whatever it does not list may.
+// This file lists the edits that are known to replace no machine. Any other edit may replace some.
 
 const ownedLabel = "topology.cluster.x-k8s.io/owned"
 
-// mayAct reports whether a controller may act on a field. Of the metadata, those are the
-// annotations in its own domain, and labels if a selector may find the object.
-func (c *objectChange) mayAct(f field) bool {
+// mayHaveEffect reports whether a controller may act on a field. In the metadata, that is true only for
+// annotations in the domain of the object's API group, and for labels if a selector may find the object.
+func (c *objectChange) mayHaveEffect(f field) bool {
 	if f.path[0] != "metadata" {
 		return true
 	}
@@ -36,13 +36,13 @@ func (c *objectChange) mayAct(f field) bool {
 	case "labels":
 		return c.selectable
 	case "annotations":
-		return inOwnDomain(f.path[2], c.object().Group())
+		return hasDomainOfGroup(f.path[2], c.object().Group())
 	}
 	return false
 }
 
-// inOwnDomain reports whether an annotation has the domain of an API group, such as cattle.io.
-func inOwnDomain(key, group string) bool {
+// hasDomainOfGroup reports whether an annotation key is in the domain of an API group, such as cattle.io.
+func hasDomainOfGroup(key, group string) bool {
 	prefix, _, qualified := strings.Cut(key, "/")
 	labels := strings.Split(group, ".")
 	if !qualified || len(labels) < 2 {
@@ -51,7 +51,7 @@ func inOwnDomain(key, group string) bool {
 	return strings.HasSuffix("."+prefix, "."+strings.Join(labels[len(labels)-2:], "."))
 }
 
-func (c *objectChange) gainsOwner() bool {
+func (c *objectChange) gainsTopologyOwnedLabel() bool {
 	_, had := c.old.Label(ownedLabel)
 	_, has := c.new.Label(ownedLabel)
 	return has && !had
@@ -63,8 +63,8 @@ func (f field) isPauseAnnotation() bool {
 	return slices.Equal(f.path, []string{"metadata", "annotations", poolspec.PausedAnnotation})
 }
 
-// resumes reports whether an edit may end a pause. A value that cannot be read may be true or false.
-func (f field) resumes() bool {
+// mayEndPause reports whether an edit may unpause the object. A value that cannot be read may be true or false.
+func (f field) mayEndPause() bool {
 	if f.isPauseAnnotation() {
 		return f.old.Present() && !f.new.Exists()
 	}
@@ -82,9 +82,8 @@ var harmlessInCluster = patterns(
 	"spec.infrastructureRef.apiGroup", "spec.infrastructureRef.apiVersion", "spec.infrastructureRef.namespace",
 )
 
-// inPlace is what Cluster API propagates to running Machines, or reads only when it creates,
-// checks or deletes one.
-var inPlace = []string{
+// inPlaceFields are propagated to running Machines, or read only when Cluster API creates, checks or deletes one.
+var inPlaceFields = []string{
 	"metadata", "template.metadata", "healthCheck", "machineHealthCheck", "deletion", "naming", "namingStrategy",
 	"nodeDrainTimeout", "nodeVolumeDetachTimeout", "nodeDeletionTimeout", "minReadySeconds", "readinessGates",
 	"strategy.rollingUpdate", "strategy.remediation", "rollout.strategy.rollingUpdate",
@@ -92,16 +91,17 @@ var inPlace = []string{
 
 var harmlessInClass = slices.Concat(
 	patterns("spec.availabilityGates", "spec.patches.*.description", "spec.variables.*.metadata", "spec.variables.*.deprecatedV1Beta1Metadata"),
-	below("spec.controlPlane.", inPlace),
-	below("spec.workers.*.*.", inPlace),
+	patternsBelow("spec.controlPlane.", inPlaceFields),
+	patternsBelow("spec.workers.*.*.", inPlaceFields),
 )
 
 var (
 	harmlessInTemplate = patterns("spec.template.metadata")
-	harmlessInMachine  = slices.Concat(below("spec.", inPlace), below("spec.template.spec.", inPlace), patterns("spec.deletePolicy"))
-	// harmlessInHost says how to reach a server, or is read only when it is inspected, provisioned
-	// or released. The Bare Metal Operator deprovisions a host for its image and customDeploy.
-	harmlessInHost = below("spec.", []string{
+	harmlessInMachine  = slices.Concat(patternsBelow("spec.", inPlaceFields), patternsBelow("spec.template.spec.", inPlaceFields), patterns("spec.deletePolicy"))
+	// harmlessInHost are the fields that say how to reach a server, or are read only when it is
+	// inspected, provisioned or released. The Bare Metal Operator deprovisions a host if image or
+	// customDeploy changes.
+	harmlessInHost = patternsBelow("spec.", []string{
 		"architecture", "automatedCleaningMode", "bmc", "bootMACAddress", "bootMode", "description", "disablePowerOff", "firmware",
 		"hardwareProfile", "inspectionMode", "metaData", "networkData", "preprovisioningNetworkDataName", "raid", "rootDeviceHints",
 		"taints", "userData",
@@ -112,12 +112,12 @@ var (
 // hetznerHost is a server whose provider reads the disk hints only to choose, register and install it.
 var hetznerHost = model.GroupKind{Group: "infrastructure." + kinds.ClusterAPI, Kind: "HetznerBareMetalHost"}
 
-func below(prefix string, fields []string) []pattern {
+func patternsBelow(prefix string, fields []string) []pattern {
 	return patterns(lists.Map(fields, func(field string) string { return prefix + field })...)
 }
 
-// harmless reports whether an update replaces no machine of any user.
-func (c *objectChange) harmless() bool {
+// isHarmless reports whether an update replaces no machine of any pool that uses the object.
+func (c *objectChange) isHarmless() bool {
 	switch c.role {
 	case kinds.Cluster:
 		return !hostedClusterRolls(c.old, c.new, c.now)
@@ -125,24 +125,24 @@ func (c *objectChange) harmless() bool {
 		return !infrastructurePoolRolls(c.old, c.new)
 	}
 	for _, f := range c.fields {
-		if c.mayAct(f) && !c.harmlessField(f) {
+		if c.mayHaveEffect(f) && !c.isHarmlessField(f) {
 			return false
 		}
 	}
 	return true
 }
 
-func (c *objectChange) harmlessField(f field) bool {
+func (c *objectChange) isHarmlessField(f field) bool {
 	switch c.role {
 	case kinds.Class:
-		return c.harmlessClassField(f)
+		return c.isHarmlessClassField(f)
 	case kinds.Template:
 		return f.within(harmlessInTemplate)
 	case kinds.Machine:
 		if f.within(harmlessInMachine) {
 			return true
 		}
-		return setsReplicas(f) || c.harmlessInMachineSet(f)
+		return setsReplicas(f) || c.isHarmlessMachineSetField(f)
 	}
 	switch gk := c.object().GroupKind(); {
 	case kinds.IsHost(gk), gk == hetznerHost:
@@ -153,8 +153,8 @@ func (c *objectChange) harmlessField(f field) bool {
 	return false
 }
 
-// addsUnusedVariables reports whether a field is new variables of a class that no existing Cluster
-// has or gets: they are optional, have no default, and no patch reads them.
+// addsUnusedVariables reports whether an edit only adds class variables that affect no existing
+// Cluster: they are optional, have no default, and no patch reads them.
 func (c *objectChange) addsUnusedVariables(f field) bool {
 	if f.old.Exists() || !f.within(patterns("spec.variables")) {
 		return false
@@ -181,21 +181,21 @@ func (c *objectChange) addsUnusedVariables(f field) bool {
 	return true
 }
 
-func (c *objectChange) harmlessClassField(f field) bool {
+func (c *objectChange) isHarmlessClassField(f field) bool {
 	if f.within(harmlessInClass) || documentsVariable(f) {
 		return true
 	}
 	return addsOrRemovesWorkerClass(f) || c.addsUnusedVariables(f)
 }
 
-// setsReplicas is false for a dropped size, whose default deletes machines.
+// setsReplicas is false if the field is removed, because its default may delete machines.
 func setsReplicas(f field) bool { return f.within(patterns("spec.replicas")) && f.new.Exists() }
 
-// addsOrRemovesWorkerClass is harmless because admission keeps a class that is in use.
+// addsOrRemovesWorkerClass is harmless, because admission refuses to remove a class that is in use.
 func addsOrRemovesWorkerClass(f field) bool {
-	whole := !f.old.Exists() || !f.new.Exists()
+	addedOrRemoved := !f.old.Exists() || !f.new.Exists()
 	isWorkerClass := len(f.path) <= len([]string{"spec", "workers", "list", "item"}) && f.within(patterns("spec.workers"))
-	return whole && isWorkerClass
+	return addedOrRemoved && isWorkerClass
 }
 
 // documentsVariable reports whether a field is the description or example of a variable.
@@ -207,7 +207,8 @@ func documentsVariable(f field) bool {
 	return f.path[last-1] != "properties" && slices.Contains([]string{"description", "example"}, f.path[last])
 }
 
-// hostedClusterRolls asks the rules about a NodePool that stands in for those not visible.
+// hostedClusterRolls reports whether an edit of a HostedCluster may roll its NodePools. They may not be
+// in the input, so it evaluates a minimal NodePool in their place.
 func hostedClusterRolls(old, changed *model.Object, now time.Time) bool {
 	pool := manifest.Edited(old, func(root *yaml.Node) {
 		root.Content = nil
@@ -239,11 +240,11 @@ func infrastructurePoolRolls(old, changed *model.Object) bool {
 	return len(provider.MachinePool(old.Group(), old.Kind).Compare(before, after, time.Time{}).Changes) > 0
 }
 
-// clusterChange asks the provider's description about an infrastructure cluster or a hosted
-// control plane. It is empty for other objects.
-func (c *objectChange) clusterChange() provider.ClusterChange {
+// providerClusterChange classifies the edited fields of an infrastructure cluster or hosted control
+// plane by its provider's description. It is empty for other objects.
+func (c *objectChange) providerClusterChange() provider.ClusterChange {
 	if c.isAcceptedUpdate() && c.role == kinds.InfrastructureCluster && !kinds.InAPI(c.new.Group()) {
-		return provider.ClusterChange{Unclassified: paths(lists.Filter(c.fields, c.mayAct))} // no file describes its provider
+		return provider.ClusterChange{Unclassified: paths(lists.Filter(c.fields, c.mayHaveEffect))} // the provider has no description
 	}
 	if !c.isAcceptedUpdate() || !provider.IsClusterLevel(c.new.Group(), c.new.Kind) {
 		return provider.ClusterChange{}
@@ -251,13 +252,13 @@ func (c *objectChange) clusterChange() provider.ClusterChange {
 	change := provider.CompareCluster(manifest.Map(c.old), manifest.Map(c.new))
 	if ownership.Stored(c.old) && c.old.APIVersion == c.new.APIVersion {
 		// A stored object also differs in what its controller filled in.
-		change.Unclassified = lists.Filter(change.Unclassified, c.edits)
+		change.Unclassified = lists.Filter(change.Unclassified, c.touchesPath)
 	}
 	return change
 }
 
-// edits reports whether the change touches a field, something in it or something around it.
-func (c *objectChange) edits(path string) bool {
+// touchesPath reports whether the change edits the field at path, or one above or below it.
+func (c *objectChange) touchesPath(path string) bool {
 	return slices.ContainsFunc(paths(c.fields), func(changed string) bool {
 		return strings.HasPrefix(changed, path) || strings.HasPrefix(path, changed)
 	})

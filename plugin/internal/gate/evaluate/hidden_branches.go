@@ -13,9 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// hiddenBranches ties the approval of a pool to what its manifests do not show: the branches
-// that only hidden inputs select, and the text around a stand-in. It holds the inputs of the
-// unit, since the tokens of those fields may be digests of secrets.
+// hiddenBranches ties the approval of a pool to what its rendered manifests do not show: template
+// branches that depend on unreadable values, and the text around a placeholder. The digest covers the
+// unit's inputs, since the tokens of those fields may be digests of secrets.
 func hiddenBranches(sides scope.Sides, ref model.Reference) []approval.Supplement {
 	o := sides.Delivery.Outcome(ref)
 	if o == nil || len(o.Head) == 0 {
@@ -33,14 +33,14 @@ func hiddenBranches(sides scope.Sides, ref model.Reference) []approval.Supplemen
 		inputs = append(inputs, name, supplements[name])
 	}
 	return []approval.Supplement{{
-		Name:    "the hidden branches of " + ref.Kind + "/" + ref.Namespace + "/" + ref.Name,
-		Digest:  manifest.Hash(inputs...),
-		Changed: sides.Change.ComparesRevisions() && !slices.Equal(now, before),
-		Shown:   o.Doubt == "",
+		Name:                "the hidden branches of " + ref.Kind + "/" + ref.Namespace + "/" + ref.Name,
+		Digest:              manifest.Hash(inputs...),
+		Changed:             sides.Change.ComparesRevisions() && !slices.Equal(now, before),
+		VisiblePartInDigest: o.WhyMayChange == "",
 	}}
 }
 
-// branchTokens are those of the fields that can roll machines, and that a chart computes from hidden inputs.
+// branchTokens identifies the fields that can roll machines, and that a chart computes from unreadable values.
 func branchTokens(side []target.Member) []string {
 	if len(side) == 0 {
 		return nil

@@ -11,77 +11,78 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
 )
 
-// input is one management cluster, ready for the rules.
-type input struct {
+// scopeInput is one management cluster before and after the change, ready for the rules.
+type scopeInput struct {
 	sides     scope.Sides
 	admission rules.Admission
-	lacks     lacks
+	missing   missingInput
 }
 
-// lacks is what the input of a management cluster does not say.
-type lacks struct {
-	// unseen are assumptions and objects that had to be left out. They fail a gate.
-	unseen []model.Problem
-	// doubts are the notes about those, and about the assumptions that a gate accepts.
-	doubts []model.NotEvaluated
+// missingInput is what the input of a management cluster does not show.
+type missingInput struct {
+	// blocking are the assumptions and omitted objects that fail a gate.
+	blocking []model.Problem
+	// notes describe those, and the assumptions that a gate accepts.
+	notes []model.NotEvaluated
 	// onlyInBase are the pools that are assumed to stay.
 	onlyInBase []*model.Object
 	model.Result
 }
 
 // prepare brings both sides into the form in which the controllers see them.
-func prepare(change *pipeline.Change, of *pipeline.Scope, kapp *kapp, options Options) (input, error) {
-	opened, err := snapshot.Open(of.Desired, of.Base)
+func prepare(change *pipeline.Change, targetScope *pipeline.Scope, kapp *kapp, options Options) (scopeInput, error) {
+	opened, err := snapshot.Open(targetScope.Desired, targetScope.Base)
 	if err != nil {
-		return input{}, err
+		return scopeInput{}, err
 	}
 	sides := scope.Sides{
-		Desired:  opened.Objects,
-		Base:     opened.Base,
-		Whole:    change.Whole() && len(refusedReads(of.Desired, of.Base, options.MachineKinds)) == 0,
-		Delivery: of,
-		Change:   change,
-		Selects:  options.Selects,
-		Affected: options.Affected,
+		Desired:         opened.Objects,
+		Base:            opened.Base,
+		BaseIsComplete:  change.BaseIsComplete() && len(forbiddenReads(targetScope.Desired, targetScope.Base, options.MachineKinds)) == 0,
+		Delivery:        targetScope,
+		Change:          change,
+		Selects:         options.Selects,
+		IncludeAffected: options.Affected,
 	}
-	lacking := lacks{unseen: opened.Unproven, Result: placeholders(sides)}
 
-	// Two revisions have the same variables and all their pools. Other input may not match its base.
+	missing := missingInput{blocking: opened.Unproven, Result: reportPlaceholders(sides)}
+
+	// Two revisions have the same variables and all their pools. Other input may not match its base in either.
 	if !change.ComparesRevisions() && sides.Base != nil {
 		named, unnamed := withoutUnnamed(sides.Desired, sides.Base)
 		sides.Desired = named
-		lacking.unseen = append(lacking.unseen, unnamed.unseen...)
-		lacking.doubts = unnamed.NotEvaluated
-		lacking.onlyInBase = onlyInBase(sides)
+		missing.blocking = append(missing.blocking, unnamed.blocking...)
+		missing.notes = unnamed.NotEvaluated
+		missing.onlyInBase = onlyInBase(sides)
 	}
 	if options.Limits.Active() {
-		lacking.Merge(model.Result{Findings: lists.Map(lacking.onlyInBase, delivery.OnlyInBase)})
+		missing.Merge(model.Result{Findings: lists.Map(missing.onlyInBase, delivery.OnlyInBase)})
 	}
 
-	// A default that only one side spells out is no change, so both go through the API server.
-	stored, err := options.Store(serverChange(sides, kapp))
+	// A default that only one side spells out is no change, so both sides get the API server's defaults.
+	stored, err := options.Store(apiServerChange(sides, kapp))
 	if err != nil {
-		return input{}, err
+		return scopeInput{}, err
 	}
 	sides.Written = sides.Desired
 	sides.Desired = stored.Desired
 	sides.Base = stored.Base
-	assumed := sides.Reported(model.Result{NotEvaluated: opened.NotEvaluated}, sides.Desired)
-	lacking.doubts = append(lacking.doubts, assumed.NotEvaluated...)
+	assumed := sides.OnlyReported(model.Result{NotEvaluated: opened.NotEvaluated}, sides.Desired)
+	missing.notes = append(missing.notes, assumed.NotEvaluated...)
 
-	admission := rules.Admission{Rejected: stored.Rejected, Warnings: stored.Result, CRDs: stored.Given, Unfounded: opened.Unfounded}
-	return input{sides: sides, admission: admission, lacks: lacking}, nil
+	admission := rules.Admission{Rejected: stored.Rejected, Warnings: stored.Result, CRDs: stored.Given, IsFalseRefusal: opened.IsFalseRefusal}
+	return scopeInput{sides: sides, admission: admission, missing: missing}, nil
 }
 
-func serverChange(sides scope.Sides, kapp *kapp) apiserver.Change {
+func apiServerChange(sides scope.Sides, kapp *kapp) apiserver.Change {
 	return apiserver.Change{
-		Desired: sides.Desired,
-		Base:    sides.Base,
-		Selects: sides.Reports,
-		Renamed: func(o *model.Object) bool { return kapp.renamed(sides.Base, o) },
-		ServerSide: func(o *model.Object) bool {
+		Desired:        sides.Desired,
+		Base:           sides.Base,
+		ShouldValidate: sides.Reports,
+		IsRenamed:      func(o *model.Object) bool { return kapp.isRenamed(sides.Base, o) },
+		UsesServerSideApply: func(o *model.Object) bool {
 			outcome := sides.Delivery.Outcome(o.Reference())
-			return outcome != nil && outcome.ServerSide()
+			return outcome != nil && outcome.UsesServerSideApply()
 		},
 	}
 }

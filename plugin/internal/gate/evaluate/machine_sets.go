@@ -18,8 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// A MachineSet without a MachineDeployment only adds and removes machines. Its template is for
-// new ones.
+// A MachineSet without a MachineDeployment only adds and removes machines. Its template is for new ones.
 
 var (
 	machineSet        = model.GroupKind{Group: kinds.ClusterAPI, Kind: "MachineSet"}
@@ -28,8 +27,8 @@ var (
 
 var harmlessInMachineSet = patterns("spec.template.spec", "spec.machineNaming", "spec.machineNamingStrategy")
 
-// standsAlone reports whether an object is a MachineSet that no MachineDeployment owns.
-func standsAlone(o *model.Object) bool {
+// isStandaloneSet reports whether an object is a MachineSet that no MachineDeployment owns.
+func isStandaloneSet(o *model.Object) bool {
 	if _, labeled := o.Label(kinds.ClusterAPI + "/deployment-name"); labeled || o.GroupKind() != machineSet {
 		return false
 	}
@@ -41,8 +40,8 @@ func standsAlone(o *model.Object) bool {
 	return true
 }
 
-func (c *objectChange) harmlessInMachineSet(f field) bool {
-	if !standsAlone(c.old) || !standsAlone(c.new) {
+func (c *objectChange) isHarmlessMachineSetField(f field) bool {
+	if !isStandaloneSet(c.old) || !isStandaloneSet(c.new) {
 		return false
 	}
 	if f.path[0] == "metadata" {
@@ -51,15 +50,15 @@ func (c *objectChange) harmlessInMachineSet(f field) bool {
 	return f.within(harmlessInMachineSet)
 }
 
-// adoptionHazard tells of a MachineSet that a MachineDeployment with another template begins to
-// select. It adopts such a set, and replaces its machines.
+// adoptionHazard warns if a MachineDeployment with another template begins to select a standalone
+// MachineSet. It would adopt the set, and replace its machines. It returns "" otherwise.
 func adoptionHazard(sides scope.Sides, c *objectChange) string {
 	if c.new == nil || sides.Base == nil {
 		return ""
 	}
 	switch c.new.GroupKind() {
 	case machineDeployment:
-		for _, set := range remaining(sides, machineSet, c.new.Namespace) {
+		for _, set := range objectsAfterChange(sides, machineSet, c.new.Namespace) {
 			if sides.IsNew(set.Reference()) {
 				continue
 			}
@@ -71,7 +70,7 @@ func adoptionHazard(sides scope.Sides, c *objectChange) string {
 		if c.old == nil {
 			return ""
 		}
-		for _, pool := range remaining(sides, machineDeployment, c.new.Namespace) {
+		for _, pool := range objectsAfterChange(sides, machineDeployment, c.new.Namespace) {
 			if replacesSet(pool, c.new) && !selectsSet(pool, c.old) {
 				return "the selector of MachineDeployment " + pool.Name + " now matches it, which may adopt and replace it"
 			}
@@ -80,8 +79,7 @@ func adoptionHazard(sides scope.Sides, c *objectChange) string {
 	return ""
 }
 
-// remaining lists the objects of a kind as they are after the change.
-func remaining(sides scope.Sides, gk model.GroupKind, namespace string) []*model.Object {
+func objectsAfterChange(sides scope.Sides, gk model.GroupKind, namespace string) []*model.Object {
 	out := slices.Clip(sides.Desired.List(gk, namespace))
 	for _, o := range sides.Base.List(gk, namespace) {
 		outcome := sides.Delivery.Outcome(o.Reference())
@@ -94,14 +92,14 @@ func remaining(sides scope.Sides, gk model.GroupKind, namespace string) []*model
 }
 
 func replacesSet(pool, set *model.Object) bool {
-	if !standsAlone(set) || !selectsSet(pool, set) {
+	if !isStandaloneSet(set) || !selectsSet(pool, set) {
 		return false
 	}
 	return manifest.Canonical(pool.Find("spec", "template", "spec")) != manifest.Canonical(set.Find("spec", "template", "spec"))
 }
 
 // selectsSet reports whether a MachineDeployment, which may be nil, selects a MachineSet. Cluster API
-// asks for the set's own labels. Those of its template count too: the pool then selects its Machines.
+// matches the set's own labels. Those of its template count too, as the pool then selects its Machines.
 func selectsSet(pool, set *model.Object) bool {
 	if pool == nil || pool.Find("spec", "clusterName").Text() != set.Find("spec", "clusterName").Text() {
 		return false
@@ -112,22 +110,23 @@ func selectsSet(pool, set *model.Object) bool {
 		return false
 	}
 	selector, err := metav1.LabelSelectorAsSelector(&written)
-	if err != nil || selector.Empty() { // an empty one gets the name of the pool
+	if err != nil || selector.Empty() { // an empty selector is defaulted to the name of the pool
 		return false
 	}
 	for _, metadata := range []model.Value{set.Find("metadata"), set.Find("spec", "template", "metadata")} {
-		has := labels.Set{kinds.ClusterAPI + "/cluster-name": set.Find("spec", "clusterName").Text()}
+		setLabels := labels.Set{kinds.ClusterAPI + "/cluster-name": set.Find("spec", "clusterName").Text()}
 		for key, value := range metadata.Find("labels").Fields() {
-			has[key] = value.Text()
+			setLabels[key] = value.Text()
 		}
-		if selector.Matches(has) {
+		if selector.Matches(setLabels) {
 			return true
 		}
 	}
 	return false
 }
 
-// shrinkingMachineSets gives a verdict to those that only lose machines, so that these are counted.
+// shrinkingMachineSets gives a verdict to each standalone MachineSet that is only scaled down, so that
+// the lost machines are counted.
 func shrinkingMachineSets(sides scope.Sides, sizes *size.Reader) []verdict.Pool {
 	var out []verdict.Pool
 	for _, o := range sides.Desired.List(machineSet, "") {
@@ -135,7 +134,7 @@ func shrinkingMachineSets(sides scope.Sides, sizes *size.Reader) []verdict.Pool 
 		if old == nil || !sides.Reports(o) {
 			continue
 		}
-		if !standsAlone(o) || !o.Rendered() {
+		if !isStandaloneSet(o) || !o.Rendered() {
 			continue
 		}
 		if outcome := sides.Delivery.Outcome(o.Reference()); outcome != nil && !isVisibleUpdate(outcome) {
@@ -147,11 +146,11 @@ func shrinkingMachineSets(sides scope.Sides, sizes *size.Reader) []verdict.Pool 
 			Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: o.Find("spec", "clusterName").Text(),
 			Rolls: rollout.No, Machines: poolspec.SizeOf(o).Replicas.Count(), Because: []rollout.Cause{},
 		}
-		if sizes.Shrinks(r) && c.harmless() {
+		if sizes.Shrinks(r) && c.isHarmless() {
 			out = append(out, verdict.Of(r))
 		}
 	}
 	return out
 }
 
-func isVisibleUpdate(o *apply.Outcome) bool { return o.Action == apply.Update && o.Doubt == "" }
+func isVisibleUpdate(o *apply.Outcome) bool { return o.Action == apply.Update && o.WhyMayChange == "" }

@@ -10,28 +10,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// This file tells a move of something unrendered from its removal. A copy in another chart is no
-// move while the old chart remains: that chart has lost the file.
+// This file tells whether a file that could not be rendered (a gap) was moved or removed. A copy in
+// another chart is no move while the old chart remains, because that chart has lost the file.
 
-// inNewUnit reports whether a gap moved along with its unit, which changed in another place.
-func (f *gapFinder) inNewUnit(old *target.Unit, gap render.Gap) bool {
-	remains := f.chartRemains(old)
+// movedWithUnit reports whether a gap of the base reappears unchanged in a new unit of the head.
+func (f *gapFinder) movedWithUnit(old *target.Unit, gap render.Gap) bool {
+	oldChartRemains := f.chartRemains(old)
 	for _, u := range f.Units.Head {
-		switch {
-		case u.Peer != nil, !hasGap(u, gap):
-		case !remains, u.File == old.File:
+		isNewWithGap := u.Peer == nil && hasGap(u, gap)
+		if isNewWithGap && (!oldChartRemains || u.File == old.File) {
 			return true
 		}
 	}
 	return false
 }
 
-// contentLost is fileDiffers for a file of a unit of the base that did not just move.
-func (f *gapFinder) contentLost(old *target.Unit, name string) bool {
-	if !f.fileDiffers(name) {
+// contentIsLost reports whether a file of a base unit is edited or removed, and not just moved.
+func (f *gapFinder) contentIsLost(old *target.Unit, name string) bool {
+	if !f.fileMayDiffer(name) {
 		return false
 	}
-	copies := f.copies()[name]
+	copies := f.copiesOfRemoved()[name]
 	if !f.chartRemains(old) {
 		return len(copies) == 0
 	}
@@ -46,13 +45,14 @@ func (f *gapFinder) chartRemains(old *target.Unit) bool {
 	return old.Peer != nil || slices.ContainsFunc(f.Units.Head, func(u *target.Unit) bool { return u.File == old.File })
 }
 
-// belongsTo reports whether a new file is a part of a chart, or holds values for it outside of all charts.
+// belongsTo reports whether a new file is inside the chart of old, or is a values file for it outside
+// of all charts.
 func (f *gapFinder) belongsTo(old *target.Unit, file string) bool {
-	now := old
+	current := old
 	if old.Peer != nil {
-		now = old.Peer
+		current = old.Peer
 	}
-	if revision.Within(file, path.Dir(now.File)) {
+	if revision.Within(file, path.Dir(current.File)) {
 		return true
 	}
 	for _, u := range f.Units.Head {
@@ -60,5 +60,5 @@ func (f *gapFinder) belongsTo(old *target.Unit, file string) bool {
 			return false
 		}
 	}
-	return slices.ContainsFunc(now.Gaps, func(gap render.Gap) bool { return gap.File == file })
+	return slices.ContainsFunc(current.Gaps, func(gap render.Gap) bool { return gap.File == file })
 }

@@ -12,9 +12,9 @@ import (
 // Deleting a Namespace deletes its pools. Package apply follows that for a Namespace that a unit
 // delivers under a known name. This file finds the other ways.
 
-func findPoolNamespaces(judgements []judgement) []string {
+func findPoolNamespaces(scopeResults []scopeResult) []string {
 	var names []string
-	for _, o := range existingObjects(judgements) {
+	for _, o := range existingObjects(scopeResults) {
 		if kinds.OwnsMachines(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product {
 			names = append(names, o.Namespace)
 		}
@@ -22,7 +22,7 @@ func findPoolNamespaces(judgements []judgement) []string {
 	return lists.Set(names)
 }
 
-// namespaceHazard says how a change may delete the Namespace of a pool, "" if it cannot.
+// namespaceHazard says how a change may delete the Namespace of a pool, or returns "".
 func namespaceHazard(c *objectChange, poolNamespaces func() []string) string {
 	gk := c.object().GroupKind()
 	switch {
@@ -36,8 +36,8 @@ func namespaceHazard(c *objectChange, poolNamespaces func() []string) string {
 		return ""
 	case c.action == deleted:
 		return "it is deleted, and its name is unknown, so it may be the Namespace of a pool"
-	case c.doubt != "":
-		return "it may be the Namespace of a pool, and " + c.doubt
+	case c.whyMayChange != "":
+		return "it may be the Namespace of a pool, and " + c.whyMayChange
 	}
 	return ""
 }
@@ -48,6 +48,7 @@ func hasComputedName(o *model.Object) bool {
 	})
 }
 
+// wrapperHazard is namespaceHazard for an object that embeds manifests, such as a ManifestWork.
 func wrapperHazard(c *objectChange, poolNamespaces func() []string) string {
 	for _, name := range manifest.DeletedNamespaces(c.old, c.new) {
 		switch {

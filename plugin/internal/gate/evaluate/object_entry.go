@@ -14,41 +14,43 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// objectEntries lists changed objects in the result.
-type objectEntries struct {
+// objectReporter turns changed objects into entries of the result.
+type objectReporter struct {
 	digests *unitDigests
 	mask    func(string) string
-	// approvedWithUnits need no approval of their own.
+	// approvedWithUnits are the objects that the approval of a unit covers.
 	approvedWithUnits map[objectKey]bool
 }
 
-// classEditsOfUnits are the edits of classes that are a part of the approval of units which may
-// hold their Clusters.
+// classEditsOfUnits returns the edited ClusterClasses and templates that are part of the approval of an
+// unrendered unit, because that unit may contain their Clusters.
 func classEditsOfUnits(gaps []Gap) map[objectKey]bool {
 	out := map[objectKey]bool{}
 	for _, g := range lists.Filter(gaps, Gap.Blocks) {
-		for _, edit := range g.classes {
+		for _, edit := range g.classEdits {
 			out[objectKey{edit.Object.Reference(), edit.Target}] = true
 		}
 	}
 	return out
 }
 
-// of gives an object its disposition, and an unaccounted one the subject to approve.
-func (e objectEntries) of(c *objectChange, j judgement) Change {
-	sides := j.sides
+// toChange returns an object's entry with its disposition (whether and why it passes). An unaccounted
+// object also gets the subject that an approval must name.
+func (e objectReporter) toChange(c *objectChange, sr scopeResult) Change {
+	sides := sr.sides
 	o := c.object()
 	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: sides.Delivery.Folder, Position: c.position(), object: o}
-	out.Disposition, out.Reason = dispositionOf(c, j.controllers)
+	out.Disposition, out.Reason = dispositionOf(c, sr.controllers)
 	if out.Disposition != Unaccounted {
 		return out
 	}
-	how := reviewIt
-	needsUsers := c.action == updated && c.rollsUsers()
-	if needsUsers && !c.versioned {
-		how = "use --base live, or add the Clusters or pools that reference it with --filename; or " + reviewIt
+
+	how := reviewAdvice
+	needsUsers := c.action == updated && c.mayRollUsers()
+	if needsUsers && !c.kappVersioned {
+		how = "use --base live, or add the Clusters or pools that reference it with --filename; or " + reviewAdvice
 	}
-	out.Reason += classElsewhere(sides, j.Clusters, o)
+	out.Reason += wrongNamespaceHint(sides, sr.Clusters, o)
 	if e.approvedWithUnits[objectKeyOf(sides, o.Reference())] {
 		return out
 	}
@@ -62,10 +64,10 @@ func (e objectEntries) of(c *objectChange, j judgement) Change {
 	return out
 }
 
-// position is that of the first field that may matter.
+// position returns where the first changed field that may matter is, or else the object's name.
 func (c *objectChange) position() model.Position {
 	for _, f := range c.fields {
-		if c.mayAct(f) && !c.harmlessField(f) {
+		if c.mayHaveEffect(f) && !c.isHarmlessField(f) {
 			return c.new.At(f.new)
 		}
 	}
@@ -73,8 +75,8 @@ func (c *objectChange) position() model.Position {
 	return o.At(o.Get("metadata", "name"))
 }
 
-// classElsewhere tells of a Cluster that looks for a class of this name in another namespace.
-func classElsewhere(sides scope.Sides, clusters []upgrade.Judged, class *model.Object) string {
+// wrongNamespaceHint names a Cluster that looks for a class of this name in another namespace, or returns "".
+func wrongNamespaceHint(sides scope.Sides, clusters []upgrade.Judged, class *model.Object) string {
 	if class.GroupKind() != manifest.ClusterClass {
 		return ""
 	}
@@ -87,9 +89,9 @@ func classElsewhere(sides scope.Sides, clusters []upgrade.Judged, class *model.O
 	return ""
 }
 
-// digest identifies the state that an approval is for. It depends on the manifest alone, so
-// that CI and a hook agree, and on no value of a Secret.
-func (e objectEntries) digest(sides scope.Sides, c *objectChange) string {
+// digest identifies the state that an approval is for. It depends on the manifest alone, so that CI and
+// a preflight in the cluster agree, and on no value of a Secret.
+func (e objectReporter) digest(sides scope.Sides, c *objectChange) string {
 	ref := c.object().Reference()
 	if c.action == deleted {
 		return manifest.Hash("removed", ref.Group, ref.Kind, ref.Namespace, ref.Name)
@@ -102,22 +104,22 @@ func (e objectEntries) digest(sides scope.Sides, c *objectChange) string {
 	var metadata []string
 	for _, section := range []string{"labels", "annotations"} {
 		for key, value := range written.Find("metadata", section).Fields() {
-			if c.mayAct(field{path: []string{"metadata", section, key}}) {
+			if c.mayHaveEffect(field{path: []string{"metadata", section, key}}) {
 				metadata = append(metadata, key+"="+value.Text())
 			}
 		}
 	}
 	parts = append(parts, lists.Set(metadata)...)
-	_, tokens := sides.Delivery.Written(ref)
+	_, tokens := sides.Delivery.AsRendered(ref)
 	for _, path := range slices.Sorted(maps.Keys(tokens)) {
 		parts = append(parts, path, tokens[path])
 	}
 	return manifest.Hash(lists.Map(parts, e.mask)...)
 }
 
-// deliveringUnit is the unit whose approval covers an object: it may not have rendered
-// where the approval was recorded.
-func (e objectEntries) deliveringUnit(sides scope.Sides, object *model.Object) []gate.Unit {
+// deliveringUnit returns the unit whose approval covers an object, if any. The unit may not have
+// rendered where the approval was recorded.
+func (e objectReporter) deliveringUnit(sides scope.Sides, object *model.Object) []gate.Unit {
 	o := sides.Delivery.Outcome(object.Reference())
 	if o == nil {
 		return nil
@@ -127,5 +129,5 @@ func (e objectEntries) deliveringUnit(sides scope.Sides, object *model.Object) [
 		return nil
 	}
 	u := members[0].Unit
-	return []gate.Unit{{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Environment, Digest: e.digests.of(sides.Delivery.Folder, u.Key())}}
+	return []gate.Unit{{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Environment, Digest: e.digests.digestOf(sides.Delivery.Folder, u.Key())}}
 }

@@ -11,7 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file decides the disposition of a changed object. objects.go finds the facts.
+// This file decides the disposition of a changed object: whether it passes the gate, and why.
+// objects.go finds the facts. A verdict says whether a pool rolls.
 
 // action is what happens to an object.
 type action int
@@ -25,24 +26,22 @@ const (
 	kept
 )
 
-// coverage says what the verdicts make of an object.
-type coverage int
+// verdictCoverage says how the verdicts account for an object.
+type verdictCoverage int
 
 const (
-	// noVerdict mentions the object.
-	noVerdict coverage = iota
-	// verdictInput is read by the verdict about a pool.
+	noVerdict verdictCoverage = iota
+	// verdictInput is an object from which the verdict of a pool was computed.
 	verdictInput
-	// ownVerdict is a pool or a Cluster with a topology, or is deleted in a verdict.
+	// ownVerdict is a pool, a Cluster with a topology, or an object whose deletion a verdict reports.
 	ownVerdict
 )
 
-// users says what is known of the pools and clusters that refer to an object.
-type users int
+// userState says what is known of the pools and clusters that refer to an object.
+type userState int
 
 const (
-	// noUsers are visible, which does not mean that there are none.
-	noUsers users = iota
+	noVisibleUsers userState = iota
 	// formerUsers are deleted by the change, or no longer refer to the object.
 	formerUsers
 	// excludedUsers are outside the user's selection.
@@ -51,27 +50,27 @@ const (
 	currentUsers
 )
 
-// baseKind says how much the base knows.
+// baseKind says how complete the base is.
 type baseKind int
 
 const (
 	// partialBase is files that may lack objects which exist.
 	partialBase baseKind = iota
-	// wholeBase has every manifest of the input, though others may exist elsewhere.
-	wholeBase
+	// completeBase has every manifest of the input, though others may exist elsewhere.
+	completeBase
 	// clusterBase is the live cluster or a dump, and so shows all users.
 	clusterBase
 )
 
-// objectChange is everything that the disposition of an object depends on.
+// objectChange has the facts that decide the disposition of an object.
 type objectChange struct {
 	action action
 	// old is nil if the object is created, and new if it is deleted.
 	old, new *model.Object
 	// fields are the differences of an update.
 	fields []field
-	// doubt, if set, says why the object may change in a way that cannot be seen.
-	doubt string
+	// whyMayChange, if set, says why the object may change although its manifests do not show it.
+	whyMayChange string
 	// hazard, if set, says how the change may delete or replace machines that do not refer to the object.
 	hazard string
 
@@ -83,23 +82,21 @@ type objectChange struct {
 	renderedBy string
 	// excluded is true outside the user's selection, and refused if admission refuses the update.
 	excluded, refused bool
-	// recorded is true if two dumps are compared.
-	recorded bool
+	comparesDumps     bool
 
 	// selectable is true if a unit that is not rendered may find the object by its labels.
-	selectable bool
-	// ofClass is true for a template that a ClusterClass refers to.
-	ofClass bool
-	// versioned is true for an edited template that kapp gives a new name.
-	versioned bool
+	selectable  bool
+	usedByClass bool
+	// kappVersioned is true for an edited template that Carvel's kapp creates under a new name.
+	kappVersioned bool
 
-	// now is the time of the controllers.
+	// now is the time that the controllers are assumed to see.
 	now time.Time
-	// contents says what the change does to the manifests that a wrapper embeds.
-	contents contents
+	// contents says what the change does to the manifests that the object embeds.
+	contents wrapperContents
 
-	coverage coverage
-	users    users
+	coverage verdictCoverage
+	users    userState
 	base     baseKind
 }
 
@@ -112,17 +109,17 @@ func (c *objectChange) isUnrelated() bool {
 
 func (c *objectChange) isAcceptedUpdate() bool { return c.action == updated && !c.refused }
 
-func (c *objectChange) editsOnlyInertMetadata() bool {
-	if c.action != updated || c.doubt != "" {
+func (c *objectChange) editsOnlyIgnoredMetadata() bool {
+	if c.action != updated || c.whyMayChange != "" {
 		return false
 	}
-	return !slices.ContainsFunc(c.fields, c.mayAct)
+	return !slices.ContainsFunc(c.fields, c.mayHaveEffect)
 }
 
-// disposition is that of firstRule, except that a change does not pass in silence if it also
-// reaches nodes without a verdict.
+// disposition returns the result of firstMatchingRule, unless the change would pass although it affects
+// Karpenter's nodes, which have no verdict.
 func (c *objectChange) disposition() (Disposition, string) {
-	disposition, reason := c.firstRule()
+	disposition, reason := c.firstMatchingRule()
 	if disposition != Evaluated && disposition != NoEffect {
 		return disposition, reason
 	}
@@ -132,8 +129,7 @@ func (c *objectChange) disposition() (Disposition, string) {
 	return disposition, reason
 }
 
-// firstRule applies the first rule that fits.
-func (c *objectChange) firstRule() (Disposition, string) {
+func (c *objectChange) firstMatchingRule() (Disposition, string) {
 	switch {
 	case c.hazard != "" && !c.excluded:
 		return Unaccounted, c.hazard
@@ -149,11 +145,11 @@ func (c *objectChange) firstRule() (Disposition, string) {
 		return NoEffect, "it is " + kinds.Purpose(c.object().GroupKind()) + ", which replaces no machines"
 	case c.relation == definesParts:
 		return NoEffect, "it defines a kind that pools or Clusters refer to, and takes away nothing that they need"
-	case c.versioned:
+	case c.kappVersioned:
 		return Unaccounted, "kapp creates a new version of it under another name, which may roll the pools that use it"
 	case c.coverage == ownVerdict:
-		return c.withVerdict()
-	case c.editsOnlyInertMetadata():
+		return c.dispositionWithVerdict()
+	case c.editsOnlyIgnoredMetadata():
 		return NoEffect, "only metadata changes that no controller acts on"
 	case c.role == kinds.NodeManager:
 		return NotCovered, kinds.Manager(c.object().GroupKind()) + " may replace or restart nodes for it"
@@ -162,30 +158,30 @@ func (c *objectChange) firstRule() (Disposition, string) {
 	case c.contents == unaffectedPools:
 		return NoEffect, "only the pools that it embeds change, and they keep their machines"
 	case c.action == created:
-		return c.creation()
+		return c.dispositionOfCreation()
 	case c.action == deleted:
-		return c.deletion()
+		return c.dispositionOfDeletion()
 	}
-	return c.update()
+	return c.dispositionOfUpdate()
 }
 
-// withVerdict is for pools, which the rules compare field by field.
-func (c *objectChange) withVerdict() (Disposition, string) {
-	if c.action == updated && c.gainsOwner() {
+// dispositionWithVerdict handles pools and Clusters, which the rules compare field by field.
+func (c *objectChange) dispositionWithVerdict() (Disposition, string) {
+	if c.action == updated && c.gainsTopologyOwnedLabel() {
 		return Unaccounted, "it gets the label " + ownedLabel + ", so a topology may take it over or delete it"
 	}
-	if paths := c.clusterChange().Unclassified; len(paths) > 0 {
+	if paths := c.providerClusterChange().Unclassified; len(paths) > 0 {
 		return Unaccounted, unknownEffect(paths)
 	}
 	return Evaluated, "it has a verdict"
 }
 
-func (c *objectChange) creation() (Disposition, string) {
+func (c *objectChange) dispositionOfCreation() (Disposition, string) {
 	switch {
 	case c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
-	case c.doubt != "" && !slices.Contains([]kinds.Role{kinds.Unrelated, kinds.Template}, c.role):
-		return Unaccounted, c.doubt
+	case c.whyMayChange != "" && !slices.Contains([]kinds.Role{kinds.Unrelated, kinds.Template}, c.role):
+		return Unaccounted, c.whyMayChange
 	case kinds.HasVerdict(c.object().GroupKind()) && c.role != kinds.Cluster:
 		return Unaccounted, "no rule gave it a verdict"
 	case c.role == kinds.Product && c.base == partialBase:
@@ -193,13 +189,14 @@ func (c *objectChange) creation() (Disposition, string) {
 	case c.relation == hostsMachines:
 		return NoEffect, "it is a new host, on which no machine runs yet"
 	case c.role == kinds.Unrelated && c.relation != configuresNodes:
-		return Unaccounted, c.whyRelated + ", and it is new" // what it embeds or feeds may exist
+		return Unaccounted, c.whyRelated + ", and it is new" // the pools that it embeds or supplies may already exist
 	}
 	return NoEffect, "it is new, and no existing pool refers to it"
 }
 
-// deletion does not ask whether a verdict read the object: that does not cover its deletion.
-func (c *objectChange) deletion() (Disposition, string) {
+// dispositionOfDeletion handles a deleted object. Except for a template, being the input of a verdict
+// does not cover its deletion.
+func (c *objectChange) dispositionOfDeletion() (Disposition, string) {
 	switch {
 	case c.role == kinds.Template && c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
@@ -211,7 +208,7 @@ func (c *objectChange) deletion() (Disposition, string) {
 		return NoEffect, "deleting a template replaces no machines"
 	case c.role == kinds.Class:
 		return NoEffect, "a ClusterClass cannot be deleted while a Cluster uses it"
-	case c.role == kinds.BootstrapConfig && c.users == noUsers:
+	case c.role == kinds.BootstrapConfig && c.users == noVisibleUsers:
 		return NoEffect, "no pool uses it"
 	case c.users == currentUsers:
 		return Unaccounted, "it is deleted while a pool or cluster refers to it"
@@ -219,45 +216,45 @@ func (c *objectChange) deletion() (Disposition, string) {
 	return Unaccounted, joinReasons(c.whyRelated, "it is deleted, which may delete machines")
 }
 
-func (c *objectChange) update() (Disposition, string) {
-	feedsPools := c.rollsUsers() || c.relation != noRelation
+func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
+	feedsPools := c.mayRollUsers() || c.relation != noRelation
 	switch {
 	case c.refused:
 		return Evaluated, "admission refuses the update"
-	case c.recorded && !feedsPools:
+	case c.comparesDumps && !feedsPools:
 		return NoEffect, "both sides show what a controller recorded, and neither is a manifest"
 	case c.role == kinds.InfrastructureCluster:
 		return c.infrastructureUpdate()
 	case c.object().GroupKind() == manifest.Cluster:
 		return c.plainClusterUpdate()
-	case c.role == kinds.InfrastructurePool && slices.ContainsFunc(c.fields, field.resumes):
+	case c.role == kinds.InfrastructurePool && slices.ContainsFunc(c.fields, field.mayEndPause):
 		return Unaccounted, "its pause ends, which applies the edits that were made during it"
 	case c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
-	case c.doubt == "" && c.harmless():
+	case c.whyMayChange == "" && c.isHarmless():
 		return NoEffect, "none of the changed fields replaces machines"
 	case c.users == excludedUsers:
 		return Excluded, "the pools that reference it are outside the selection"
 	case c.role == kinds.BootstrapConfig:
 		return NoEffect, "existing machines keep the data that they booted with"
-	case c.role == kinds.Template && !c.ofClass:
+	case c.role == kinds.Template && !c.usedByClass:
 		return NoEffect, "no ClusterClass uses it, and pools roll only when its name changes"
-	case c.rollsUsers():
-		return c.withoutUsers()
-	case c.doubt != "":
-		return Unaccounted, c.doubt
+	case c.mayRollUsers():
+		return c.dispositionWithoutUsers()
+	case c.whyMayChange != "":
+		return Unaccounted, c.whyMayChange
 	}
 	return Unaccounted, joinReasons(c.whyRelated, unknownEffect(paths(c.fields)))
 }
 
-// rollsUsers reports whether the rules answer for the object through the pools that use it.
-func (c *objectChange) rollsUsers() bool {
+// mayRollUsers reports whether the rules evaluate the object through the pools that use it.
+func (c *objectChange) mayRollUsers() bool {
 	roles := []kinds.Role{kinds.Class, kinds.Template, kinds.Cluster, kinds.InfrastructurePool}
 	return slices.Contains(roles, c.role) || c.relation == configuresNodes
 }
 
-// withoutUsers is for an edit that could roll pools, of which none has a verdict.
-func (c *objectChange) withoutUsers() (Disposition, string) {
+// dispositionWithoutUsers handles an edit that could roll pools, when no such pool has a verdict.
+func (c *objectChange) dispositionWithoutUsers() (Disposition, string) {
 	switch {
 	case c.base == clusterBase && c.users != currentUsers:
 		return NoEffect, "the cluster has no pool that uses it"
@@ -267,33 +264,33 @@ func (c *objectChange) withoutUsers() (Disposition, string) {
 	return Unaccounted, "it changes, but no pool that uses it was found, so its effect is unknown"
 }
 
-// plainClusterUpdate is for a Cluster without a topology, which has no verdict of its own.
+// plainClusterUpdate handles a Cluster without a topology, which has no verdict of its own.
 func (c *objectChange) plainClusterUpdate() (Disposition, string) {
-	var open []field
+	var unexplained []field
 	for _, f := range c.fields {
 		switch {
-		case !c.mayAct(f), f.within(harmlessInCluster):
-		case f.isPauseAnnotation(): // it holds none of the pools
-		case f.isSpecPaused() && !f.resumes():
+		case !c.mayHaveEffect(f), f.within(harmlessInCluster):
+		case f.isPauseAnnotation(): // on a Cluster, the annotation pauses none of the pools
+		case f.isSpecPaused() && !f.mayEndPause():
 		case f.isSpecPaused() && c.coverage == verdictInput: // the pools' verdicts say what was held back
 		default:
-			open = append(open, f)
+			unexplained = append(unexplained, f)
 		}
 	}
-	if len(open) > 0 {
-		return Unaccounted, unknownEffect(paths(open))
+	if len(unexplained) > 0 {
+		return Unaccounted, unknownEffect(paths(unexplained))
 	}
 	return NoEffect, "none of the changed fields replaces machines"
 }
 
 func (c *objectChange) infrastructureUpdate() (Disposition, string) {
-	switch change := c.clusterChange(); {
+	switch change := c.providerClusterChange(); {
 	case len(change.Unclassified) > 0:
 		return Unaccounted, unknownEffect(change.Unclassified)
 	case c.coverage != noVerdict:
 		return Evaluated, "the verdicts of its pools rest on it"
 	case c.base != clusterBase && len(change.ReachesPools) > 0:
-		return c.withoutUsers()
+		return c.dispositionWithoutUsers()
 	}
 	return NoEffect, "none of the changed fields replaces machines"
 }

@@ -15,39 +15,40 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// This file finds the changed objects and the facts about them. object_rules.go decides.
+// This file finds the changed objects and the facts about them. From those, object_rules.go decides
+// each one's disposition: whether it passes the gate, and why.
 
 // accountForObjects gives each changed object its disposition.
-func accountForObjects(change *pipeline.Change, judgements []judgement, gaps []Gap, digests *unitDigests, kapp *kapp, options Options) []Change {
+func accountForObjects(change *pipeline.Change, scopeResults []scopeResult, gaps []Gap, digests *unitDigests, kapp *kapp, options Options) []Change {
 	if !change.HasBase() {
 		return nil
 	}
 
-	relations := newRelations(change, judgements, options.MachineKinds)
-	lost := lostUnits(gaps)
-	changed := lists.Map(judgements, func(j judgement) []*objectChange {
-		return withDefinitionHazards(changedObjects(j.sides, relations, lost), j.sides, relations, lost)
+	relations := newRelations(change, scopeResults, options.MachineKinds)
+	lost := findLostUnits(gaps)
+	changed := lists.Map(scopeResults, func(sr scopeResult) []*objectChange {
+		return withDefinitionHazards(changedObjects(sr.sides, relations, lost), sr.sides, relations, lost)
 	})
 
 	facts := &objectFacts{
-		options:    options,
-		judgements: judgements,
-		relations:  relations,
-		kapp:       kapp,
-		coverage:   findCoverage(judgements, slices.Concat(changed...)),
+		options:      options,
+		scopeResults: scopeResults,
+		relations:    relations,
+		kapp:         kapp,
+		coverage:     findCoverage(scopeResults, slices.Concat(changed...)),
 	}
-	entries := objectEntries{digests: digests, mask: options.Approvals.mask, approvedWithUnits: classEditsOfUnits(gaps)}
+	entries := objectReporter{digests: digests, mask: options.Approvals.mask, approvedWithUnits: classEditsOfUnits(gaps)}
 
 	var out []Change
-	for i, j := range judgements {
-		refused := refusedObjects(j.Findings)
+	for i, sr := range scopeResults {
+		refused := refusedObjects(sr.Findings)
 		for _, c := range changed[i] {
 			c.refused = refused[c.object().Reference()]
-			facts.addTo(c, j)
+			facts.addTo(c, sr)
 
-			entry := entries.of(c, j)
+			entry := entries.toChange(c, sr)
 			if entry.Disposition == Outside && c.base == clusterBase {
-				continue // a cluster is not asked for unrelated objects, so all look new
+				continue // unrelated objects are not read from a cluster, so they all look new
 			}
 			out = append(out, entry)
 		}
@@ -55,7 +56,8 @@ func accountForObjects(change *pipeline.Change, judgements []judgement, gaps []G
 	return out
 }
 
-// changedObjects lists what differs in a scope. A definition of a unit is left to the unit.
+// changedObjects lists the objects that differ in one management cluster. The definition of a unit,
+// such as a HelmRelease, is accounted for with that unit.
 func changedObjects(sides scope.Sides, relations *relations, lost delivered.LostUnits) []*objectChange {
 	var out []*objectChange
 	if len(sides.Delivery.Outcomes()) == 0 {
@@ -70,9 +72,9 @@ func changedObjects(sides scope.Sides, relations *relations, lost delivered.Lost
 		object := scope.LastManifest(o)
 		switch {
 		case !o.Changes(), object == nil, !sides.Delivery.Reports(object):
-		case lost.Hold(o):
+		case lost.Hides(o):
 		case relations.isUnit(object) && !manifest.IsWrapper(o.GroupKind):
-		case relations.isUnit(object): // its unit does not have the Namespaces that it carries
+		case relations.isUnit(object): // a wrapper's unit does not cover the Namespaces that it embeds
 			if c := changeOf(sides, o); c != nil && namespaceHazard(c, relations.poolNamespaces) != "" {
 				out = append(out, c)
 			}
@@ -92,55 +94,56 @@ func changeOf(sides scope.Sides, o *apply.Outcome) *objectChange {
 		return &objectChange{action: deleted, old: old}
 	}
 	if changed == nil {
-		return nil // it is left out for want of a name, which fails the gate
+		return nil // it was dropped because its name is unknown, which fails the gate
 	}
 	if o.Action == apply.Keep && len(changedFields(old, changed)) == 0 {
 		return &objectChange{action: kept, old: old, new: changed}
 	}
-	return compareObjects(old, changed, cmp.Or(o.Doubt, ambiguity(o)))
+	return compareObjects(old, changed, cmp.Or(o.WhyMayChange, whyAmbiguous(o)))
 }
 
-// ambiguity is set if only a later definition of an object changes, which no rule would see.
-func ambiguity(o *apply.Outcome) string {
+// whyAmbiguous is set if an object has several differing definitions. The rules read only the first.
+func whyAmbiguous(o *apply.Outcome) string {
 	if o.Action == apply.Update && scope.DefinedDifferently(o.Desired) {
 		return "it is defined several times with different content"
 	}
 	return ""
 }
 
-// compareObjects returns nil if nothing changes. Old is nil for a new object.
-func compareObjects(old, changed *model.Object, doubt string) *objectChange {
+// compareObjects returns the change between two versions, or nil if there is none. For a new object, old is nil.
+func compareObjects(old, changed *model.Object, whyMayChange string) *objectChange {
 	if old == nil {
-		return &objectChange{action: created, new: changed, doubt: doubt}
+		return &objectChange{action: created, new: changed, whyMayChange: whyMayChange}
 	}
 	fields := changedFields(old, changed)
-	if len(fields) == 0 && doubt == "" {
+	if len(fields) == 0 && whyMayChange == "" {
 		return nil
 	}
-	return &objectChange{action: updated, old: old, new: changed, fields: fields, doubt: doubt}
+	return &objectChange{action: updated, old: old, new: changed, fields: fields, whyMayChange: whyMayChange}
 }
 
-// objectFacts knows all management clusters: a class that one gets may be used in another.
+// objectFacts finds the facts about changed objects. It knows all management clusters, because a class
+// that one gets may be used in another.
 type objectFacts struct {
-	options    Options
-	judgements []judgement
-	relations  *relations
-	kapp       *kapp
-	coverage   map[objectKey]coverage
-	// references are found when first needed, by the index of the judgement.
+	options      Options
+	scopeResults []scopeResult
+	relations    *relations
+	kapp         *kapp
+	coverage     map[objectKey]verdictCoverage
+	// references caches the dependencies of each management cluster, by its index in scopeResults.
 	references manifest.Memo[int, dependencies]
 }
 
-// addTo completes a change of one management cluster with what its disposition depends on.
-func (f *objectFacts) addTo(c *objectChange, j judgement) {
-	sides := j.sides
+// addTo fills in the facts of c, which is a change in the management cluster of sr.
+func (f *objectFacts) addTo(c *objectChange, sr scopeResult) {
+	sides := sr.sides
 	key := objectKeyOf(sides, c.object().Reference())
 	c.excluded = !sides.Selects(c.object())
 	c.coverage = f.coverage[key]
 	c.base = baseKindOf(sides, c)
 	c.now = f.options.Now
 	if c.action == updated && !sides.Change.ComparesRevisions() {
-		c.recorded = !c.old.Rendered() && !c.new.Rendered()
+		c.comparesDumps = !c.old.Rendered() && !c.new.Rendered()
 	}
 
 	f.relations.classify(c)
@@ -160,39 +163,38 @@ func (f *objectFacts) addTo(c *objectChange, j judgement) {
 		return
 	}
 
-	c.users, c.ofClass = f.users(c, key)
+	c.users, c.usedByClass = f.usersInAllScopes(c, key)
 	if c.relation == embedsManifests {
-		c.contents = judgeContents(c, j, f.judgements, f.options)
+		c.contents = classifyContents(c, sr, f.scopeResults, f.options)
 	}
 	if c.role == kinds.Template && c.action == updated {
-		c.versioned = f.kapp.versions(c.old, c.new)
+		c.kappVersioned = f.kapp.isVersioned(c.old, c.new)
 	}
 }
 
-// users is usersOf for all management clusters that have the object.
-func (f *objectFacts) users(c *objectChange, key objectKey) (found users, ofClass bool) {
-	for i := range f.judgements {
-		sides := f.judgements[i].sides
+func (f *objectFacts) usersInAllScopes(c *objectChange, key objectKey) (found userState, usedByClass bool) {
+	for i := range f.scopeResults {
+		sides := f.scopeResults[i].sides
 		if objectKeyOf(sides, key.Reference) != key {
 			continue
 		}
 
 		refs := f.references.Get(i, func() dependencies { return findReferences(sides) })
-		here, ofClassHere := usersOf(c, sides, refs)
-		found = max(found, here)
-		ofClass = ofClass || ofClassHere
+		inScope, usedByClassInScope := usersOf(c, sides, refs)
+		found = max(found, inScope)
+		usedByClass = usedByClass || usedByClassInScope
 	}
-	return found, ofClass
+	return found, usedByClass
 }
 
 func baseKindOf(sides scope.Sides, c *objectChange) baseKind {
 	switch {
 	case sides.Change.ComparesRevisions():
-		return wholeBase
+		return completeBase
 	case sides.Change.Live, ownership.Stored(c.old):
 		return clusterBase
-	case sides.Whole, len(sides.Base.List(c.object().GroupKind(), "")) > 0:
-		return wholeBase
+	case sides.BaseIsComplete, len(sides.Base.List(c.object().GroupKind(), "")) > 0:
+		return completeBase
 	}
 	return partialBase
 }

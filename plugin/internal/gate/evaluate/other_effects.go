@@ -10,14 +10,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// mostPoolsInError is how many pools an error names for each effect.
-const mostPoolsInError = 10
+// maxPoolsInError is how many pools an error names for each effect.
+const maxPoolsInError = 10
 
 // withOtherEffects adds to the error for a broken unit the pools that the change is certain to delete or roll.
-func withOtherEffects(fault error, judgements []judgement) error {
+func withOtherEffects(buildErr error, scopeResults []scopeResult) error {
 	var deleted, rolled []string
-	for _, j := range judgements {
-		for _, r := range j.pools(j.sides.Desired, j.sides.Base) {
+	for _, sr := range scopeResults {
+		for _, r := range sr.allPools(sr.sides.Desired, sr.sides.Base) {
 			name := path.Join(r.Cluster, r.Name)
 			switch {
 			case r.Rolls != rollout.Yes, !gate.NeedsApproval(r):
@@ -31,13 +31,13 @@ func withOtherEffects(fault error, judgements []judgement) error {
 
 	var effects []string
 	if len(deleted) > 0 {
-		effects = append(effects, "deletes "+lists.Few(lists.Set(deleted), mostPoolsInError))
+		effects = append(effects, "deletes "+lists.Few(lists.Set(deleted), maxPoolsInError))
 	}
 	if len(rolled) > 0 {
-		effects = append(effects, "rolls "+lists.Few(lists.Set(rolled), mostPoolsInError))
+		effects = append(effects, "rolls "+lists.Few(lists.Set(rolled), maxPoolsInError))
 	}
 	if len(effects) == 0 {
-		return fault
+		return buildErr
 	}
-	return fmt.Errorf("%w; apart from that, the change %s", fault, strings.Join(effects, ", and "))
+	return fmt.Errorf("%w; apart from that, the change %s", buildErr, strings.Join(effects, ", and "))
 }

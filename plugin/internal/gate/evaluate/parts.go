@@ -12,32 +12,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// A provider may have any API group. This file finds its objects by the references to them, so
-// that they get the role which those of other providers have by their kind.
+// A part is a template, infrastructure or control plane object that a pool or Cluster refers to.
+// A provider may have any API group, so this file recognizes its parts by those references.
 
-func findRequired(judgements []judgement) *kinds.Required {
+func findRequired(scopeResults []scopeResult) *kinds.Required {
 	var referrers []*model.Object
-	for _, j := range judgements {
-		referrers = append(referrers, kinds.Referrers(j.sides.Desired, j.sides.Base)...)
-		referrers = append(referrers, j.sides.Delivery.Removed...)
+	for _, sr := range scopeResults {
+		referrers = append(referrers, kinds.Referrers(sr.sides.Desired, sr.sides.Base)...)
+		referrers = append(referrers, sr.sides.Delivery.RemovedPools...)
 	}
 	return kinds.NewRequired(referrers)
 }
 
 func (r *relations) isPart(ref model.Reference) bool {
-	return !render.BuiltInGroup(ref.Group) && r.required().RoleOf(ref) != kinds.Unrelated
+	return !render.BuiltInGroup(ref.Group) && r.referencedParts().RoleOf(ref) != kinds.Unrelated
 }
 
-// definesOwnGroup reports whether an object is the CRD of such parts.
-func (r *relations) definesOwnGroup(ref model.Reference) bool {
+// definesProviderPart reports whether an object is the CRD of parts outside Cluster API's groups.
+func (r *relations) definesProviderPart(ref model.Reference) bool {
 	if ref.GroupKind != manifest.CRD || kinds.InAPI(kinds.ParseKind(ref.Name).Group) {
 		return false
 	}
-	return r.required().Has(ref)
+	return r.referencedParts().Has(ref)
 }
 
-// definitionHazard is for a pruned CRD that takes a part along, unless delivery has marked that
-// part as deleted: then it is judged itself.
+// definitionHazard warns if a pruned CRD deletes a part that is still referred to. A part that is
+// already marked as deleted is evaluated by itself.
 func definitionHazard(sides scope.Sides, c *objectChange) string {
 	if c.action != deleted || c.old.GroupKind() != manifest.CRD {
 		return ""
@@ -45,7 +45,7 @@ func definitionHazard(sides scope.Sides, c *objectChange) string {
 
 	crd := sides.Delivery.Outcome(c.old.Reference())
 	if len(crd.Base) == 0 || crd.Base[0].Unit.Definition == nil {
-		return "" // kubectl does not prune one that merely left a folder
+		return "" // kubectl does not prune a CRD that was only removed from a folder
 	}
 
 	isDeleted := func(ref model.Reference) bool {
@@ -61,8 +61,8 @@ func definitionHazard(sides scope.Sides, c *objectChange) string {
 	return ""
 }
 
-// kindsOfOwnGroups finds the kinds of the parts that are in a provider's own API group.
-func kindsOfOwnGroups(sides ...*model.Snapshot) map[model.GroupKind]bool {
+// kindsInProviderGroups finds the kinds of the parts that are in a provider's own API group.
+func kindsInProviderGroups(sides ...*model.Snapshot) map[model.GroupKind]bool {
 	found := map[model.GroupKind]bool{}
 	for _, o := range kinds.Referrers(sides...) {
 		for _, part := range kinds.Parts(o) {
@@ -74,8 +74,8 @@ func kindsOfOwnGroups(sides ...*model.Snapshot) map[model.GroupKind]bool {
 	return found
 }
 
-// unreadParts lists the kinds of parts that the input was not searched for.
-func unreadParts(change *pipeline.Change, read func(model.GroupKind) bool) []kinds.Link {
+// unreadParts lists the kinds of parts that were not read from the input.
+func unreadParts(change *pipeline.Change, wasRead func(model.GroupKind) bool) []kinds.Link {
 	var out []kinds.Link
 	seen := map[model.GroupKind]bool{}
 	for _, s := range change.Scopes {
@@ -86,7 +86,7 @@ func unreadParts(change *pipeline.Change, read func(model.GroupKind) bool) []kin
 				}
 
 				seen[part.GroupKind] = true
-				if part.OwnGroup() && !read(part.GroupKind) {
+				if part.OwnGroup() && !wasRead(part.GroupKind) {
 					out = append(out, linkToKind(part))
 				}
 			}
@@ -97,7 +97,7 @@ func unreadParts(change *pipeline.Change, read func(model.GroupKind) bool) []kin
 
 func linkToKind(part kinds.Part) kinds.Link {
 	if part.Role == kinds.ControlPlane {
-		return kinds.Link{Group: part.Group} // the kind of its machine template shows only once it is read
+		return kinds.Link{Group: part.Group} // the whole group, as the kind of its machine template is not yet known
 	}
 	return kinds.Link{Group: part.Group, Kind: part.Kind}
 }

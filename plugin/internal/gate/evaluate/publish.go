@@ -13,13 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// publish ends the revision of verdicts, and gives them the form that reports read.
-func publish(sides scope.Sides, clusters []upgrade.Judged, pools []verdict.Pool, found model.Result) Verdicts {
+// toVerdicts converts the final verdicts of the pools to the form that reports read.
+func toVerdicts(sides scope.Sides, clusters []upgrade.Judged, pools []verdict.Pool, result model.Result) Verdicts {
 	rollouts, nodePools := verdict.Split(pools)
 	slices.SortStableFunc(nodePools, compareNodePools)
-	found.Merge(unknownNodePools(sides.Desired, nodePools, found.NotEvaluated))
+	result.Merge(unknownNodePools(sides.Desired, nodePools, result.NotEvaluated))
 
-	return Verdicts{Clusters: clusters, Rollouts: rollouts, NodePools: nodePools, Classes: classesOf(sides, rollouts), Result: found}
+	return Verdicts{Clusters: clusters, Rollouts: rollouts, NodePools: nodePools, Classes: classesOf(sides, rollouts), Result: result}
 }
 
 func classesOf(sides scope.Sides, rollouts []rollout.Rollout) map[[2]string]string {
@@ -39,8 +39,8 @@ func classesOf(sides scope.Sides, rollouts []rollout.Rollout) map[[2]string]stri
 	return classes
 }
 
-// unknownNodePools lists unknown verdicts as not evaluated, as the rules of Cluster API
-// do themselves, so that --require-complete sees them.
+// unknownNodePools adds a "not evaluated" note for each NodePool with an unknown verdict, so that
+// --require-complete sees it. The rules of Cluster API add theirs themselves.
 func unknownNodePools(desired *model.Snapshot, nodePools []predict.Change, listed []model.NotEvaluated) (out model.Result) {
 	explained := map[model.Reference]bool{}
 	for _, n := range listed {
@@ -55,7 +55,7 @@ func unknownNodePools(desired *model.Snapshot, nodePools []predict.Change, liste
 			continue
 		}
 		if o := scope.Find(ref, desired); o != nil {
-			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: o.Ref(), Because: n.Cause, How: reviewIt})
+			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: o.Ref(), Because: n.Cause, How: reviewAdvice})
 		}
 	}
 	return out

@@ -17,8 +17,7 @@ var otherRefusalRules = []string{
 	"pin/hosted-release-refused", "pin/nodepool-invalid-config", "pin/nodepool-release-refused",
 }
 
-// IsRefusal reports whether a finding says that the API server, a webhook or a controller
-// rejects its object.
+// IsRefusal reports whether a finding says that the API server, a webhook or a controller rejects its object.
 func IsRefusal(f *model.Finding) bool {
 	if f.Severity != model.Error || f.Object == nil {
 		return false
@@ -29,7 +28,7 @@ func IsRefusal(f *model.Finding) bool {
 	return slices.ContainsFunc(f.Related, func(r model.Related) bool { return slices.Contains(refusalRules, r.Rule) })
 }
 
-// refusedObjects are those whose update the API server refuses.
+// refusedObjects returns the objects whose update the API server refuses.
 func refusedObjects(findings []model.Finding) map[model.Reference]bool {
 	out := map[model.Reference]bool{}
 	for _, f := range findings {

@@ -14,12 +14,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// relation is what ties an object to machines although the rules do not read its API.
+// relation says why an object of a kind that the rules do not read still affects machines.
 type relation int
 
 const (
 	noRelation relation = iota
-	// makesMachines is for the cluster of a product, and the kinds of the setting machineKinds.
+	// makesMachines is for the cluster of a product such as Rancher, and the kinds of the setting machineKinds.
 	makesMachines
 	// configuresNodes is for a ConfigMap or Secret whose content HyperShift puts on nodes.
 	configuresNodes
@@ -27,29 +27,31 @@ const (
 	hostsMachines
 	// indirectInput is read by a product, an operator or a unit that is not rendered.
 	indirectInput
-	// embedsManifests is for a wrapper; see wrappers.go.
+	// embedsManifests is for a wrapper, an object with manifests inside; see wrappers.go.
 	embedsManifests
 	// definesParts is for the CRD of what a pool or Cluster refers to; see parts.go.
 	definesParts
 )
 
-// relations finds out why an object is machine-related although its kind does not say so.
+// relations finds out why an object is machine-related although its kind does not say so. A unit is a
+// chart, Kustomization or the like.
 type relations struct {
 	machineKinds []kinds.Link
 	// nodeContent are the ConfigMaps and Secrets that HyperShift puts on nodes.
 	nodeContent map[model.Reference]bool
-	// incomplete is true if a part that is not rendered may hold pools.
-	incomplete bool
-	// units are the keys of the units that a definition makes.
-	units map[string]bool
-	// unrendered are the inputs of parts that are not rendered, and rendered those of the rest.
-	unrendered []unitLink
-	rendered   func() []unitLink
-	// inputs are those of the pools and clusters that exist.
-	inputs func() *kinds.Inputs
-	// required is what pools and Clusters refer to, on either side.
-	required func() *kinds.Required
-	// poolNamespaces are those that hold pools or clusters, in order.
+	// mayHidePools is true if something that could not be rendered may contain pools.
+	mayHidePools bool
+	// unitKeys are the keys of the units that have a definition.
+	unitKeys map[string]bool
+	// unrenderedInputs are the objects that unrendered parts of units read, and renderedInputs those
+	// that units refer to.
+	unrenderedInputs []unitLink
+	renderedInputs   func() []unitLink
+	// clusterInputs are the objects that existing pools and clusters read indirectly.
+	clusterInputs func() *kinds.Inputs
+	// referencedParts are the objects that pools and Clusters refer to, on either side.
+	referencedParts func() *kinds.Required
+	// poolNamespaces are the Namespaces with pools or clusters, sorted.
 	poolNamespaces func() []string
 	// baseIsPlain is true if the base may be a cluster or a dump.
 	baseIsPlain bool
@@ -61,41 +63,43 @@ type unitLink struct {
 	unit string
 }
 
-func newRelations(change *pipeline.Change, judgements []judgement, machineKinds []kinds.Link) *relations {
-	r := &relations{machineKinds: machineKinds, nodeContent: map[model.Reference]bool{}, units: map[string]bool{}}
-	for _, j := range judgements {
-		maps.Copy(r.nodeContent, nodeContent(j.sides.Delivery))
+func newRelations(change *pipeline.Change, scopeResults []scopeResult, machineKinds []kinds.Link) *relations {
+	r := &relations{machineKinds: machineKinds, nodeContent: map[model.Reference]bool{}, unitKeys: map[string]bool{}}
+	for _, sr := range scopeResults {
+		maps.Copy(r.nodeContent, nodeContent(sr.sides.Delivery))
 	}
+
 	units := slices.Concat(change.Units.Head, change.Units.Base)
 	for _, u := range units {
 		if u.Definition != nil {
-			r.units[u.Key()] = true
+			r.unitKeys[u.Key()] = true
 		}
 		for _, gap := range u.Gaps {
 			if gap.Excluded {
 				continue
 			}
 			if gap.Cause != render.Latent && gap.Extent != render.OnlyListed {
-				r.incomplete = true
+				r.mayHidePools = true
 			}
 			if u.Peer != nil { // a new or removed unit fails the gate itself
-				r.unrendered = append(r.unrendered, linksOf(u, gap.Uses)...)
+				r.unrenderedInputs = append(r.unrenderedInputs, linksOf(u, gap.Uses)...)
 			}
 		}
 	}
-	r.rendered = sync.OnceValue(func() []unitLink { return renderedLinks(units) })
-	r.inputs = sync.OnceValue(func() *kinds.Inputs { return kinds.NewInputs(existingObjects(judgements)) })
-	r.required = sync.OnceValue(func() *kinds.Required { return findRequired(judgements) })
-	r.poolNamespaces = sync.OnceValue(func() []string { return findPoolNamespaces(judgements) })
+
+	r.renderedInputs = sync.OnceValue(func() []unitLink { return renderedLinks(units) })
+	r.clusterInputs = sync.OnceValue(func() *kinds.Inputs { return kinds.NewInputs(existingObjects(scopeResults)) })
+	r.referencedParts = sync.OnceValue(func() *kinds.Required { return findRequired(scopeResults) })
+	r.poolNamespaces = sync.OnceValue(func() []string { return findPoolNamespaces(scopeResults) })
 	r.baseIsPlain = change.BaseIsPlain()
 	return r
 }
 
-func existingObjects(judgements []judgement) []*model.Object {
+func existingObjects(scopeResults []scopeResult) []*model.Object {
 	var out []*model.Object
-	for _, j := range judgements {
-		out = append(out, j.sides.Existing().All()...)
-		out = append(out, j.sides.Delivery.Deleted()...)
+	for _, sr := range scopeResults {
+		out = append(out, sr.sides.Existing().All()...)
+		out = append(out, sr.sides.Delivery.Deleted()...)
 	}
 	return out
 }
@@ -131,7 +135,7 @@ func nodeContent(s *pipeline.Scope) map[model.Reference]bool {
 }
 
 func (r *relations) isUnit(o *model.Object) bool {
-	return manifest.DefinesUnit(o.GroupKind()) && r.units[o.Kind+"/"+o.Namespace+"/"+o.Name]
+	return manifest.DefinesUnit(o.GroupKind()) && r.unitKeys[o.Kind+"/"+o.Namespace+"/"+o.Name]
 }
 
 // classify sets the role of an object, and what relates it to machines.
@@ -151,28 +155,29 @@ func (r *relations) classify(c *objectChange) {
 		return
 	case c.role != kinds.Unrelated:
 		return
-	case r.nodeContent[ref], r.incomplete && kinds.IsNodeConfig(o):
+	case r.nodeContent[ref], r.mayHidePools && kinds.IsNodeConfig(o):
 		c.relation = configuresNodes
 		c.whyRelated = "its content reaches the nodes of a NodePool"
 		return
 	case r.isPart(ref):
-		c.role = r.required().RoleOf(ref)
+		c.role = r.referencedParts().RoleOf(ref)
 		c.whyRelated = "a pool or Cluster refers to it"
 		return
-	case r.definesOwnGroup(ref):
+	case r.definesProviderPart(ref):
 		c.relation = definesParts
 		return
 	}
 
+	// The object's kind does not affect machines, so look at who reads it.
 	c.relation, c.whyRelated = r.indirectRelation(c)
 	if c.relation != noRelation {
 		return
 	}
-	if link, found := findLink(r.unrendered, ref, manifest.SecretOf(o)); found {
+	if link, found := findLink(r.unrenderedInputs, ref, manifest.SecretOf(o)); found {
 		c.relation = indirectInput
 		c.whyRelated = "it is an input of " + link.unit + ", which is not rendered"
 		c.selectable = link.Name == ""
-	} else if link, found := findLink(r.rendered(), ref); found {
+	} else if link, found := findLink(r.renderedInputs(), ref); found {
 		c.renderedBy = link.unit
 	} else if c.isWrapper() {
 		c.relation = embedsManifests
@@ -180,21 +185,22 @@ func (r *relations) classify(c *objectChange) {
 	}
 }
 
-// indirectRelation asks about both sides: an edit may give the Secret of an ExternalSecret another name.
+// indirectRelation finds out whether an existing pool or cluster reads the object indirectly. It checks
+// both sides, as an edit may rename the Secret of an ExternalSecret.
 func (r *relations) indirectRelation(c *objectChange) (relation, string) {
 	if c.object().GroupKind() == manifest.Secret {
 		notInDump := r.baseIsPlain && c.action == created
 		if c.base == clusterBase || notInDump {
-			return noRelation, "" // a cluster is never asked for the values, so each Secret would look changed
+			return noRelation, "" // Secret values are never read from a cluster, so each would look changed
 		}
 	}
 	for _, o := range []*model.Object{c.old, c.new} {
 		if o == nil {
 			continue
 		}
-		switch why := r.inputs().Relation(o.Reference(), manifest.SecretOf(o)); {
+		switch why := r.clusterInputs().Relation(o.Reference(), manifest.SecretOf(o)); {
 		case why == "":
-		case slices.Contains(r.inputs().HostKinds(), o.GroupKind()):
+		case slices.Contains(r.clusterInputs().HostKinds(), o.GroupKind()):
 			return hostsMachines, why
 		default:
 			return indirectInput, why
@@ -214,24 +220,24 @@ func findLink(links []unitLink, names ...model.Reference) (unitLink, bool) {
 
 func (c *objectChange) isWrapper() bool {
 	if c.base == clusterBase && c.object().GroupKind() == manifest.Secret {
-		return false // a cluster is never asked for the values, so each Secret would look changed
+		return false // Secret values are never read from a cluster, so each would look changed
 	}
 	return embeds(c.old) || embeds(c.new)
 }
 
 func embeds(o *model.Object) bool { return o != nil && kinds.Embeds(o) }
 
-// UnreadKinds lists what the pools, Clusters and unrendered units of a change refer to or define,
-// and what the input was not searched for. The caller reads it again with these kinds.
-func UnreadKinds(change *pipeline.Change, read func(model.GroupKind) bool) []kinds.Link {
-	out := unreadParts(change, read)
+// UnreadKinds lists the kinds that the pools, Clusters and unrendered units of a change refer to or
+// define, but that were not read from the input. The caller reads it again with these kinds.
+func UnreadKinds(change *pipeline.Change, wasRead func(model.GroupKind) bool) []kinds.Link {
+	out := unreadParts(change, wasRead)
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
 		for _, gap := range u.Gaps {
 			if gap.Excluded {
 				continue
 			}
 			for _, link := range gap.Uses {
-				if link.Group != "" && !read(model.GroupKind{Group: link.Group, Kind: link.Kind}) {
+				if link.Group != "" && !wasRead(model.GroupKind{Group: link.Group, Kind: link.Kind}) {
 					out = append(out, kinds.Link{Group: link.Group, Kind: link.Kind})
 				}
 			}

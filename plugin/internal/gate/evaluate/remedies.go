@@ -7,8 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 )
 
-// The rules of the gate see only that a pool is unknown. What the renderer knows of a remedy is
-// added afterwards, and not to the pool's reason, which is a part of the fingerprints in baselines.
+// The gate's rules see only that a pool is unknown. The renderer's remedy is added to their findings
+// afterwards. It cannot go into the pool's reason, which is part of the fingerprints in baselines.
 
 const notKnownRule = "rollout/not-known"
 
@@ -25,8 +25,8 @@ func withRemedies(findings []model.Finding, remedies map[model.Reference]string)
 	return findings
 }
 
-// withTemplateRemedies names --ignore where the gate refuses a template of clusterctl. Its pools
-// still count: a script may fill in the variables, and apply the result to a running cluster.
+// withTemplateRemedies suggests --ignore where the gate refuses a clusterctl template. Its pools still
+// count, because a script may fill in the variables and apply the result to a running cluster.
 func withTemplateRemedies(findings []model.Finding, change *pipeline.Change) []model.Finding {
 	templates := ClusterctlTemplates(change)
 	if len(templates) == 0 {
@@ -48,7 +48,7 @@ func IgnoreTemplate(file string) string {
 	return "if this clusterctl template only creates clusters, leave it out with --ignore " + file
 }
 
-// ClusterctlTemplates has the files of both sides that are such templates.
+// ClusterctlTemplates returns the files of both sides that are clusterctl templates.
 func ClusterctlTemplates(change *pipeline.Change) map[string]bool {
 	if !change.HasBase() {
 		return nil // nothing exists yet, so the gate refuses none

@@ -13,35 +13,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// Without its history, the repair of a unit is approved as a whole: in a shallow clone, and by
-// earlier releases. Such an approval covers what the history then shows to change in that unit.
+// A repair makes a unit (a chart, Kustomization or the like) build that did not build in the base.
+// In a shallow clone, and with earlier releases, it is approved as a whole, because the last build
+// is unknown. This file lets such an approval cover what the git history shows to change in that unit.
 
-// Pool implements gate.Approver.
+// Pool implements gate.Approver. It falls back to the approval of a repair that causes the rollout.
 func (a approver) Pool(r rollout.Rollout) gate.Approval {
-	own := a.Matcher.Pool(r)
-	// The approval of a unit says nothing about the controllers.
-	if own.Reason != "" || r.Upgrade != "" {
-		return own
+	poolApproval := a.Matcher.Pool(r)
+	// The approval of a unit does not cover a controller upgrade.
+	if poolApproval.Reason != "" || r.Upgrade != "" {
+		return poolApproval
 	}
-	if covering := a.repairOf(a.Change.Target, verdict.DefinitionOf(&r)); covering.Reason != "" {
+	if covering := a.repairApproval(a.Change.Target, verdict.DefinitionOf(&r)); covering.Reason != "" {
 		return covering
 	}
-	return own
+	return poolApproval
 }
 
-// repairOf finds the approval of a repair that makes all changes of an object, and of what it uses.
-func (a approver) repairOf(folder string, ref model.Reference) gate.Approval {
+// repairApproval finds the approval of a repair that causes all changes of an object, and of what it uses.
+func (a approver) repairApproval(folder string, ref model.Reference) gate.Approval {
 	change := a.gate.change
-	if covering := a.unbuiltParentOf(folder, ref); covering.Reason != "" {
+	if covering := a.unbuiltParentApproval(folder, ref); covering.Reason != "" {
 		return covering
 	}
 	if len(change.Repairs) == 0 {
 		return gate.Approval{}
 	}
 
+	// Every unit needs an approval. One that has a Reason is valid.
 	var answer gate.Approval
-	for _, u := range unitsBehind(change, folder, ref) {
-		answer = a.repairAbove(u)
+	for _, u := range unitsDeliveringChanges(change, folder, ref) {
+		answer = a.approvalOfRepairAbove(u)
 		if answer.Reason == "" {
 			break
 		}
@@ -49,9 +51,9 @@ func (a approver) repairOf(folder string, ref model.Reference) gate.Approval {
 	return answer
 }
 
-// unbuiltParentOf finds the approval of a unit that is not built in the base, for an object below it
-// that may be new. Earlier releases took the object for new, and asked only for that approval.
-func (a approver) unbuiltParentOf(folder string, ref model.Reference) gate.Approval {
+// unbuiltParentApproval finds the approval of a unit that does not build in the base, for an object of
+// its child that may be new. Earlier releases treated the object as new, and asked only for that approval.
+func (a approver) unbuiltParentApproval(folder string, ref model.Reference) gate.Approval {
 	for _, s := range a.gate.change.Scopes {
 		o := s.Outcome(ref)
 		if s.Folder != folder || o == nil || o.Action != apply.Create {
@@ -61,7 +63,7 @@ func (a approver) unbuiltParentOf(folder string, ref model.Reference) gate.Appro
 		u := o.Head[0].Unit
 		unbuilt := target.HiddenBy(u)
 		if unbuilt == nil || slices.ContainsFunc(u.Inputs, a.fileChanged) {
-			continue // the approval covers only the definition of the unit
+			continue // the parent's approval covers only the child's definition, not its files
 		}
 
 		for _, subject := range a.gate.unaccounted {
@@ -83,9 +85,9 @@ func isSubjectOf(subject gate.Unit, u *target.Unit) bool {
 	return id == u.ID && subject.Target == u.Environment
 }
 
-// unitsBehind lists the units of the base that deliver the changes of an object and of what it
-// uses. An entry is nil for a unit that only the head has.
-func unitsBehind(change *pipeline.Change, folder string, ref model.Reference) []*target.Unit {
+// unitsDeliveringChanges lists the units of the base that deliver the changes of an object and of what
+// it uses. An entry is nil for a unit that only the head has.
+func unitsDeliveringChanges(change *pipeline.Change, folder string, ref model.Reference) []*target.Unit {
 	var units []*target.Unit
 	for _, s := range change.Scopes {
 		if s.Folder != folder || s.Outcome(ref) == nil {
@@ -113,10 +115,10 @@ func unitsInBase(o *apply.Outcome) []*target.Unit {
 	return units
 }
 
-// repairAbove finds the approval of a repair that is all that changes in a unit of the base.
-func (a approver) repairAbove(u *target.Unit) gate.Approval {
+// approvalOfRepairAbove finds the approval of a repair of u or an ancestor, if nothing else changes in u.
+func (a approver) approvalOfRepairAbove(u *target.Unit) gate.Approval {
 	change := a.gate.change
-	if u == nil || changesByItself(change, u) {
+	if u == nil || hasOwnEdits(change, u) {
 		return gate.Approval{}
 	}
 
@@ -134,9 +136,9 @@ func (a approver) repairAbove(u *target.Unit) gate.Approval {
 	return gate.Approval{}
 }
 
-// changesByItself reports whether the files of a unit that is not repaired change. The approval of
-// a unit above it covers only its definition.
-func changesByItself(change *pipeline.Change, u *target.Unit) bool {
+// hasOwnEdits reports whether the files of a unit that is not itself repaired change. The approval of
+// an ancestor covers only its definition.
+func hasOwnEdits(change *pipeline.Change, u *target.Unit) bool {
 	for _, repair := range change.Repairs {
 		if render.SameUnit(repair.Unit.Unit, u.Unit) {
 			return false
@@ -155,9 +157,9 @@ func changesByItself(change *pipeline.Change, u *target.Unit) bool {
 	return false
 }
 
-// lackedByBoth reports whether a gap stands for a file that neither revision has, and that
-// therefore holds nothing. It is false for a file that the change itself names by mistake.
-func (f *gapFinder) lackedByBoth(u *target.Unit, gap render.Gap) bool {
+// isMissingOnBothSides reports whether a gap is a file that neither revision has, and that therefore
+// contains nothing. It is false for a file that the change itself names by mistake.
+func (f *gapFinder) isMissingOnBothSides(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case !render.LacksFile(u.Unit, gap):
 		return false

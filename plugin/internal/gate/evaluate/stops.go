@@ -9,9 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file fails a change that stops Flux from delivering pools, although it renders here.
+// This file fails a change that renders here, but keeps Flux from applying a unit (a Kustomization or
+// HelmRelease) that pools depend on. Such a fault, as a broken dependsOn, is called a stop.
 
-// addStops records a fault for a certain stop. One that the cluster may avert can be approved.
+// addStops handles the new stops of a unit. A certain one is an error. One that the cluster may avert
+// becomes a gap, which can be approved.
 func (f *gapFinder) addStops(u *target.Unit) {
 	stops := target.NewStops(u)
 	if len(stops) == 0 {
@@ -20,22 +22,24 @@ func (f *gapFinder) addStops(u *target.Unit) {
 	if f.Unchanged != nil && f.Unchanged(u.Unit) {
 		return
 	}
-	held := lists.Filter(f.heldUpBy(u, waitsForUpdate), f.isKnownToDeliverPools)
+
+	// A unit that fails to build blocks more units than one that only waits.
+	blockedUnits := lists.Filter(f.poolUnitsBlockedBy(u, waitsForUpdate), f.isKnownToDeliverPools)
 	if slices.ContainsFunc(stops, stopsBuild) {
-		held = f.heldUpBy(u, waitsFor)
+		blockedUnits = f.poolUnitsBlockedBy(u, waitsFor)
 	}
-	if len(held) == 0 {
+	if len(blockedUnits) == 0 {
 		return
 	}
 
 	if i := slices.IndexFunc(stops, render.Stop.IsCertain); i >= 0 {
 		stop := stops[i]
-		f.fail(manifest.Errorf(stop.Position, "%s does not build: %s; %s", u.String(), stop.Reason, stop.How))
+		f.recordError(manifest.Errorf(stop.Position, "%s does not build: %s; %s", u.String(), stop.Reason, stop.How))
 		return
 	}
 
-	// Only a rendered base shows that the repository has done without the fault so far.
-	if !hasRenderedBase(u) && !slices.ContainsFunc(held, hasRenderedBase) {
+	// Only a rendered base shows that the fault is new.
+	if !hasRenderedBase(u) && !slices.ContainsFunc(blockedUnits, hasRenderedBase) {
 		return
 	}
 	stop := stops[0]
@@ -44,14 +48,14 @@ func (f *gapFinder) addStops(u *target.Unit) {
 		Reason: stop.Reason,
 		How:    stop.How + ", or approve the change if " + stop.Unless,
 	}
-	f.add(Gap{Gap: gap, Unit: u, Message: u.String() + " may not build: " + stop.Reason, Changed: true, approval: approvalDigest(u, gap)})
+	f.add(Gap{Gap: gap, Unit: u, Message: u.String() + " may not build: " + stop.Reason, Changed: true, approvalDigest: gapApprovalDigest(u, gap)})
 }
 
-// stopsBuild is false for a unit that only waits.
+// stopsBuild is false for a unit that only waits for a missing dependency.
 func stopsBuild(stop render.Stop) bool { return stop.Kind != render.LostDependency }
 
-// isKnownToDeliverPools is false for a chart that was not read. A wait applies nothing, and a
-// change of the chart itself is unknown anyway.
+// isKnownToDeliverPools is false for a chart that was not read. A waiting unit applies nothing, and a
+// change of such a chart fails the gate anyway.
 func (f *gapFinder) isKnownToDeliverPools(u *target.Unit) bool {
 	if target.HoldsPools(u.Unit, target.ShapesMachines(f.machineKinds)) || render.ShowsPools(u.Unit) {
 		return true
@@ -59,9 +63,10 @@ func (f *gapFinder) isKnownToDeliverPools(u *target.Unit) bool {
 	return slices.ContainsFunc(u.Children, f.isKnownToDeliverPools)
 }
 
-func hasRenderedBase(u *target.Unit) bool { return u.Peer != nil && !u.Peer.Observed }
+func hasRenderedBase(u *target.Unit) bool { return u.Peer != nil && !u.Peer.FromCluster }
 
-// digestOfStops keeps an approval from covering another stray file or dependency, which are no inputs of the unit.
+// digestOfStops keeps an approval from covering a different invalid file or dependency, which the
+// unit's digest omits.
 func digestOfStops(stops []render.Stop) string {
 	var parts []string
 	for _, stop := range stops {
@@ -73,18 +78,18 @@ func digestOfStops(stops []render.Stop) string {
 	return manifest.Hash(parts...)
 }
 
-// heldUpBy lists the units that may deliver pools, among a stopped one and those that wait for it.
-func (f *gapFinder) heldUpBy(stopped *target.Unit, waits func(u, other *target.Unit) bool) []*target.Unit {
+// poolUnitsBlockedBy lists the units that may deliver pools, among a stopped unit and those that wait for it.
+func (f *gapFinder) poolUnitsBlockedBy(stopped *target.Unit, waits func(u, other *target.Unit) bool) []*target.Unit {
 	var withPools []*target.Unit
-	held := unitSet{stopped: true}
+	blocked := unitSet{stopped: true}
 	for queue := []*target.Unit{stopped}; len(queue) > 0; queue = queue[1:] {
-		if !target.IsExcludedWhole(queue[0]) && target.MayDeliverPools(queue[0], target.ShapesMachines(f.machineKinds)) {
+		if !target.IsFullyExcluded(queue[0]) && target.MayDeliverPools(queue[0], target.ShapesMachines(f.machineKinds)) {
 			withPools = append(withPools, queue[0])
 		}
 
 		for _, u := range f.Units.Head {
-			if !held[u] && waits(u, queue[0]) {
-				held[u] = true
+			if !blocked[u] && waits(u, queue[0]) {
+				blocked[u] = true
 				queue = append(queue, u)
 			}
 		}
@@ -97,7 +102,7 @@ func waitsFor(u, other *target.Unit) bool {
 	return slices.Contains(u.Providers, other.Unit) || target.DependsOn(u, other)
 }
 
-// waitsForUpdate is waitsFor, except that the cluster has the values and sources of an unchanged unit already.
+// waitsForUpdate is like waitsFor, but the cluster already has the values and sources of an unchanged unit.
 func waitsForUpdate(u, other *target.Unit) bool {
 	if other.Changed() {
 		return waitsFor(u, other)

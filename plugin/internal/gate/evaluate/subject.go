@@ -11,12 +11,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 )
 
-// subject is an unaccounted change as the gate sees it.
+// subject is a change with an unknown effect, as an approval names it.
 type subject struct {
 	gate.Unit
-	// annotation is the reason that a changed object gives itself.
+	// annotation is the reason in the changed object's allow annotation.
 	annotation string
-	// coveredBy are units whose approvals, all together, stand for this one.
+	// coveredBy are units whose approvals, all together, also approve this subject.
 	coveredBy []gate.Unit
 	// formerDigests are those under which earlier releases may have approved the same change.
 	formerDigests []string
@@ -26,18 +26,20 @@ func (s *subject) note() *model.NotEvaluated {
 	return &model.NotEvaluated{ID: unaccountedID, Because: s.Message, How: s.How}
 }
 
-// approver adds to the recorded approvals the other ways in which a subject is allowed.
+// approver adds to the recorded approvals the other ways in which a subject is allowed. An approval is
+// valid if it has a Reason.
 type approver struct {
 	*approval.Matcher
 	gate *gatekeeper
 }
 
-// Unit implements gate.Approver.
+// Unit implements gate.Approver. Without an approval of u itself, it tries the digests of earlier
+// releases, the units and ApplicationSets that cover u, a repair, and the allow annotation.
 func (a approver) Unit(u gate.Unit) gate.Approval {
-	own := a.Matcher.Unit(u)
+	direct := a.Matcher.Unit(u)
 	s := a.gate.subjects[u]
-	if own.Reason != "" || s == nil {
-		return own
+	if direct.Reason != "" || s == nil {
+		return direct
 	}
 	for _, digest := range s.formerDigests {
 		former := u
@@ -46,24 +48,25 @@ func (a approver) Unit(u gate.Unit) gate.Approval {
 			return answer
 		}
 	}
-	if covering := a.all(s.coveredBy); covering.Reason != "" {
+	if covering := a.approvalOfAll(s.coveredBy); covering.Reason != "" {
 		return covering
 	}
-	if covering := a.all(a.gate.generating(s.coveredBy)); covering.Reason != "" {
+	if covering := a.approvalOfAll(a.gate.generatingSets(s.coveredBy)); covering.Reason != "" {
 		return covering
 	}
 	if u.Object != nil && !manifest.IsUnit(u.Object) {
-		if covering := a.repairOf(u.Target, u.Object.Reference()); covering.Reason != "" {
+		if covering := a.repairApproval(u.Target, u.Object.Reference()); covering.Reason != "" {
 			return covering
 		}
 	}
 	if s.annotation != "" && !a.Change.RequireApproval {
 		return gate.Approval{Reason: s.annotation}
 	}
-	return own
+	return direct
 }
 
-func (a approver) all(units []gate.Unit) (last gate.Approval) {
+// approvalOfAll returns an approval only if every unit has one.
+func (a approver) approvalOfAll(units []gate.Unit) (last gate.Approval) {
 	for _, u := range units {
 		if last = a.Matcher.Unit(u); last.Reason == "" {
 			break
@@ -72,34 +75,34 @@ func (a approver) all(units []gate.Unit) (last gate.Approval) {
 	return last
 }
 
-// setKey is for approval.Matcher.Generator.
-func (g *gatekeeper) setKey(application string) string {
-	if set := g.sets()[application]; set != nil {
+// applicationSetKey returns the key of the ApplicationSet whose approval covers an Application, or "".
+func (g *gatekeeper) applicationSetKey(application string) string {
+	if set := g.applicationSets()[application]; set != nil {
 		return set.Key()
 	}
 	return ""
 }
 
-// generating lists the ApplicationSets that generate the units, nil unless each has one.
-func (g *gatekeeper) generating(units []gate.Unit) []gate.Unit {
+// generatingSets lists the ApplicationSets that generate the units, or nil unless each unit has one.
+func (g *gatekeeper) generatingSets(units []gate.Unit) []gate.Unit {
 	var out []gate.Unit
 	for _, u := range units {
-		set := g.sets()[approval.UnitSubject(u).ID]
+		set := g.applicationSets()[approval.UnitSubject(u).ID]
 		if set == nil {
 			return nil
 		}
-		digest := g.digests.of(u.Target, set.Key())
+		digest := g.digests.digestOf(u.Target, set.Key())
 		out = append(out, gate.Unit{Kind: set.Kind, Namespace: set.Namespace, Name: set.Name, Target: u.Target, Digest: digest})
 	}
 	return out
 }
 
-// findSets finds the ApplicationSet whose approval covers an Application, by the key of that.
+// findApplicationSets maps the key of an Application to the ApplicationSet whose approval covers it.
 // The set may not have been expanded where the approval was recorded.
-func findSets(change *pipeline.Change) map[string]*render.Unit {
+func findApplicationSets(change *pipeline.Change) map[string]*render.Unit {
 	sets := map[string]*render.Unit{}
 	for _, u := range slices.Concat(change.Units.Base, change.Units.Head) {
-		delete(sets, u.Key()) // the head decides
+		delete(sets, u.Key()) // the head overrides the base
 		set := u.Unit.Parent
 		isGenerated := set != nil && set.Kind == manifest.ApplicationSet.Kind
 		if isGenerated && digestCovers(set, u.Unit, change) {
@@ -109,8 +112,8 @@ func findSets(change *pipeline.Change) map[string]*render.Unit {
 	return sets
 }
 
-// digestCovers reports whether the digest of a set accounts for all that changes in one of its
-// Applications. It holds the set's definition but no content of files, so no file may change.
+// digestCovers reports whether the digest of an ApplicationSet accounts for everything that changes in
+// one of its Applications. It covers the set's definition but no file contents, so no file may change.
 func digestCovers(set, application *render.Unit, change *pipeline.Change) bool {
 	for _, name := range slices.Concat(set.Inputs, application.Inputs) {
 		if _, changed := change.Files[name]; changed {

@@ -13,52 +13,55 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 )
 
-// unitDigests gives the digests under which units are approved. Each folder's units are found once.
+// unitDigests returns the digests under which units (charts, Kustomizations and the like) are approved.
+// It caches them for the folder of each management cluster.
 type unitDigests struct {
 	change   *pipeline.Change
-	byFolder manifest.Memo[string, map[string]approvable]
+	byFolder manifest.Memo[string, map[string]approvableUnit]
 }
 
-// approvable is a unit of the head, or one that a sync removes from the cluster.
-type approvable struct {
+// approvableUnit is a unit of the head, or one that a sync removes from the cluster.
+type approvableUnit struct {
 	// unit is nil if it is removed.
 	unit   *target.Unit
 	digest string
 }
 
 // find returns the unit with a key, as the management cluster of a folder sees it.
-func (d *unitDigests) find(folder, key string) approvable {
-	return d.byFolder.Get(folder, func() map[string]approvable { return findApprovable(d.change, folder) })[key]
+func (d *unitDigests) find(folder, key string) approvableUnit {
+	return d.byFolder.Get(folder, func() map[string]approvableUnit { return findApprovable(d.change, folder) })[key]
 }
 
-func (d *unitDigests) of(folder, key string) string { return d.find(folder, key).digest }
+func (d *unitDigests) digestOf(folder, key string) string { return d.find(folder, key).digest }
 
-// supplements is for approval.Matcher.Supplements.
+// supplements returns the inputs of a unit that an approval lists besides its digest.
 func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	u := d.find(folder, key).unit
-	successors := d.successors(key)
+	replacements := d.replacementFiles(key)
 	if u == nil {
-		return successors
+		return replacements
 	}
-	now := u.Supplements()
-	before := map[string]string{}
+
+	inHead := u.Supplements()
+	inBase := map[string]string{}
 	if u.Peer != nil {
-		before = u.Peer.Supplements()
+		inBase = u.Peer.Supplements()
 	}
 	var out []approval.Supplement
-	for _, name := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(now)), maps.Keys(before))) {
-		out = append(out, approval.Supplement{Name: name, Digest: now[name], Changed: d.change.ComparesRevisions() && now[name] != before[name]})
+	for _, name := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(inHead)), maps.Keys(inBase))) {
+		out = append(out, approval.Supplement{Name: name, Digest: inHead[name], Changed: d.change.ComparesRevisions() && inHead[name] != inBase[name]})
 	}
-	if u.Peer != nil && u.OwnedDigest()+u.Peer.OwnedDigest() != "" {
+	mayReadOtherFiles := u.Peer != nil && u.OwnedDigest()+u.Peer.OwnedDigest() != ""
+	if mayReadOtherFiles {
 		changed := d.change.ComparesRevisions() && u.OwnedDigest() != u.Peer.OwnedDigest()
-		out = append(out, approval.Supplement{Name: "the other files that it may read", Digest: u.OwnedDigest(), Former: u.FormerOwnedDigest(), Changed: changed})
+		out = append(out, approval.Supplement{Name: "the other files that it may read", Digest: u.OwnedDigest(), LegacyDigest: u.FormerOwnedDigest(), Changed: changed})
 	}
-	return slices.Concat(out, d.changedValuesFiles(u), successors)
+	return slices.Concat(out, d.changedValuesFiles(u), replacements)
 }
 
-// successors ties the approval of a removed template or values file to the new files that are not
-// evaluated either: it may have been moved and edited.
-func (d *unitDigests) successors(key string) []approval.Supplement {
+// replacementFiles ties the approval of a removed template or values file to the new files that are not
+// evaluated either, since it may have been moved and edited.
+func (d *unitDigests) replacementFiles(key string) []approval.Supplement {
 	if !d.change.ComparesRevisions() {
 		return nil
 	}
@@ -76,10 +79,10 @@ func (d *unitDigests) successors(key string) []approval.Supplement {
 			}
 		}
 	}
-	return []approval.Supplement{{Name: "the new files that may replace it", Digest: manifest.Hash(lists.Set(digests)...), Changed: true, IfHeld: true}}
+	return []approval.Supplement{{Name: "the new files that may replace it", Digest: manifest.Hash(lists.Set(digests)...), Changed: true, OnlyIfRecorded: true}}
 }
 
-// losesFile reports whether a file is removed whose effect on a unit of the layout was not evaluated.
+// losesFile reports whether a chart or folder without a definition loses a file whose effect was not evaluated.
 func (d *unitDigests) losesFile(old *target.Unit) bool {
 	if old.Definition != nil {
 		return false
@@ -94,8 +97,8 @@ func (d *unitDigests) losesFile(old *target.Unit) bool {
 	return false
 }
 
-// changedValuesFiles are the edited and removed files with which a script may install a chart.
-// The digest of an approval covers only the first.
+// changedValuesFiles returns the edited and removed files with which a script may install a chart. The
+// digest of an approval covers only the first of them.
 func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
 	if u.Peer == nil || !d.change.ComparesRevisions() {
 		return nil
@@ -107,15 +110,15 @@ func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
 		}
 		name := d.change.WithoutRevision(gap.File)
 		digest := valuesDigest(u, name)
-		// A link is no changed file, but it has other values once its target is edited.
+		// A symbolic link is not among the changed files, but its values change when its target is edited.
 		if _, changed := d.change.Files[name]; changed || digest != removedValues {
-			out = append(out, approval.Supplement{Name: "the values file " + name, Digest: digest, Changed: true, Shown: true})
+			out = append(out, approval.Supplement{Name: "the values file " + name, Digest: digest, Changed: true, VisiblePartInDigest: true})
 		}
 	}
 	return out
 }
 
-// removedValues is the digest of a file that no longer holds values of the chart.
+// removedValues stands in for the digest of a file that no longer has values of the chart.
 const removedValues = "removed"
 
 func valuesDigest(u *target.Unit, file string) string {
@@ -127,17 +130,17 @@ func valuesDigest(u *target.Unit, file string) string {
 	return removedValues
 }
 
-func findApprovable(change *pipeline.Change, folder string) map[string]approvable {
-	out := map[string]approvable{}
+func findApprovable(change *pipeline.Change, folder string) map[string]approvableUnit {
+	out := map[string]approvableUnit{}
 	for _, u := range change.Units.Head {
 		if out[u.Key()].digest == "" || u.Environment == folder {
-			out[u.Key()] = approvable{u, u.Approval}
+			out[u.Key()] = approvableUnit{u, u.Approval}
 		}
 	}
 	for _, u := range change.Units.Base {
 		removedBySync := change.Live && u.Peer == nil
 		if removedBySync && out[u.Key()].digest == "" {
-			out[u.Key()] = approvable{digest: baseApprovalDigest(u)}
+			out[u.Key()] = approvableUnit{digest: baseApprovalDigest(u)}
 		}
 	}
 	return out

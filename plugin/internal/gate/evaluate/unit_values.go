@@ -11,81 +11,83 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// A part that is not rendered reaches machines if it can make the values of a unit that delivers some.
+// Something that could not be rendered affects machines if it may produce the ConfigMap or Secret from
+// which a unit with machines (such as a HelmRelease) takes its values.
 
-// unitValues is a ConfigMap or Secret from which such a unit takes values.
-type unitValues struct {
+// valueSource is such a ConfigMap or Secret.
+type valueSource struct {
 	kind, name string
 	reader     *target.Unit
-	// certain is true if the reader is known to deliver machines, and is not merely unread.
-	certain bool
-	// makers are the units that deliver an object of that name.
-	makers []*target.Unit
+	// readerHasMachines is false if the reader only may have machines, because it was not rendered.
+	readerHasMachines bool
+	// producers are the units that deliver an object of that name.
+	producers []*target.Unit
 }
 
-// mayComeFrom reports whether an object that a unit can make may be these values.
-func (v unitValues) mayComeFrom(u *target.Unit, held kinds.Link) bool {
+// mayComeFrom reports whether an object that u may produce can be this source.
+func (v valueSource) mayComeFrom(u *target.Unit, produced kinds.Link) bool {
 	switch {
-	case held.Kind != v.kind, v.reader == u, v.reader == u.Peer:
+	case produced.Kind != v.kind, v.reader == u, v.reader == u.Peer: // a unit does not supply itself
 		return false
-	case held.Name != "" && held.Name != render.ComputedName:
-		return held.Name == v.name
+	case produced.Name != "" && produced.Name != render.ComputedName:
+		return produced.Name == v.name
 	}
-	// Helm does not take over what another unit delivers.
-	fromAnother := slices.ContainsFunc(v.makers, func(maker *target.Unit) bool { return maker != u && maker != u.Peer })
-	return v.certain && !fromAnother
+	// The name is unknown. Helm does not take over an object that another unit delivers.
+	fromAnother := slices.ContainsFunc(v.producers, func(producer *target.Unit) bool { return producer != u && producer != u.Peer })
+	return v.readerHasMachines && !fromAnother
 }
 
-func (f *gapFinder) findValues() []unitValues {
+func (f *gapFinder) findValueSources() []valueSource {
 	units := slices.Concat(f.Units.Head, f.Units.Base)
-	makers := map[kinds.Link][]*target.Unit{}
-	certain := map[*render.Unit]bool{}
-	possible := map[*render.Unit]bool{}
+	producers := map[kinds.Link][]*target.Unit{}
+	hasMachines := map[*render.Unit]bool{}
+	mayHaveMachines := map[*render.Unit]bool{}
 	for _, u := range units {
 		for _, o := range u.Objects {
-			// A chart that no unit names shows what its installer may make, and is not applied itself.
+			// A chart that no unit installs is not applied itself, so it produces nothing.
 			if manifest.ContentOf(o.GroupKind()) == manifest.Values && u.Kind != string(discover.Chart) {
-				makers[o.Link()] = append(makers[o.Link()], u)
+				producers[o.Link()] = append(producers[o.Link()], u)
 			}
-			if !certain[u.Unit] && f.reachesMachines(o.Object) {
-				markSources(certain, u.Unit)
+			if !hasMachines[u.Unit] && f.affectsMachines(o.Object) {
+				markSources(hasMachines, u.Unit)
 			}
 		}
 		if target.MayHidePools(u.Unit) {
-			markSources(possible, u.Unit)
+			markSources(mayHaveMachines, u.Unit)
 		}
 	}
-	var out []unitValues
+
+	var out []valueSource
 	for _, u := range units {
-		if !certain[u.Unit] && !possible[u.Unit] {
+		if !hasMachines[u.Unit] && !mayHaveMachines[u.Unit] {
 			continue
 		}
-		add := func(link kinds.Link, certain bool) {
+		add := func(link kinds.Link, readerHasMachines bool) {
 			isValues := link.Kind == manifest.ConfigMap.Kind || link.Kind == manifest.Secret.Kind
 			if isValues && link.Name != "" {
-				out = append(out, unitValues{kind: link.Kind, name: link.Name, reader: u, certain: certain, makers: makers[link]})
+				out = append(out, valueSource{kind: link.Kind, name: link.Name, reader: u, readerHasMachines: readerHasMachines, producers: producers[link]})
 			}
 		}
 		for _, ref := range u.Reads {
-			add(kinds.Link{Kind: ref.Kind, Name: ref.Name}, certain[u.Unit])
+			add(kinds.Link{Kind: ref.Kind, Name: ref.Name}, hasMachines[u.Unit])
 		}
 		for _, gap := range u.Gaps {
 			for _, link := range gap.Uses {
-				add(link, true) // the tools that are not rendered never show their machines
+				add(link, true) // the machines of an unrendered tool are never visible, so assume some
 			}
 		}
 	}
 	return out
 }
 
-func (f *gapFinder) reachesMachines(o *model.Object) bool {
+func (f *gapFinder) affectsMachines(o *model.Object) bool {
 	if kinds.ShapesMachines(o, f.machineKinds) {
 		return true
 	}
-	return o.GroupKind() == manifest.ConfigMap && slices.Contains(f.inUse(), o.Reference())
+	return o.GroupKind() == manifest.ConfigMap && slices.Contains(f.poolDependencies(), o.Reference())
 }
 
-// markSources marks a unit with those that deliver its definition and its values.
+// markSources marks a unit, and the units that deliver its definition and its values.
 func markSources(marked map[*render.Unit]bool, u *render.Unit) {
 	if u == nil || marked[u] {
 		return

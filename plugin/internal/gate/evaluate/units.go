@@ -13,21 +13,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// accountForUnits gives each changed unit the strictest disposition of its parts.
+// accountForUnits returns an entry for each changed unit (a chart, Kustomization or the like). Its
+// disposition, whether and why it passes, is the strictest of those of its gaps (unrendered parts).
 func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 	var out []Change
 	listed := unitSet{}
 	relevant := lists.Filter(gaps, func(g Gap) bool { return g.Changed || g.Blocks() })
-	for _, parts := range lists.Groups(relevant, func(g Gap) *target.Unit { return g.Unit }) {
-		g := slices.MinFunc(parts, func(a, b Gap) int { return cmp.Compare(a.Disposition, b.Disposition) })
+	for _, unitGaps := range lists.Groups(relevant, func(g Gap) *target.Unit { return g.Unit }) {
+		g := slices.MinFunc(unitGaps, func(a, b Gap) int { return cmp.Compare(a.Disposition, b.Disposition) })
 		if u := g.Unit; !listed[u.Peer] || g.Blocks() {
 			out = append(out, unitChange(g))
 			listed[u] = true
 		}
 	}
+
 	if !change.HasBase() || change.BaseIsPlain() {
 		return joinClassEdits(out, gaps, change.Units)
 	}
+	// The remaining changed units were rendered completely.
 	for _, u := range target.Awake(change.Units.Head) {
 		if u.Definition == nil {
 			continue
@@ -42,6 +45,8 @@ func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 	return joinClassEdits(out, gaps, change.Units)
 }
 
+// unitChange returns the entry of a unit for one of its gaps. If that fails the gate, the entry gets a
+// subject to approve.
 func unitChange(g Gap) Change {
 	u := g.Unit
 	c := Change{
@@ -53,7 +58,7 @@ func unitChange(g Gap) Change {
 	}
 	c.subject = &subject{Unit: gate.Unit{
 		Kind: c.Kind, Namespace: c.Namespace, Name: c.Name, Target: c.Target,
-		Message: g.Message, How: g.How, Digest: g.approval, Position: g.Position,
+		Message: g.Message, How: g.How, Digest: g.approvalDigest, Position: g.Position,
 	}}
 	c.subject.formerDigests = digestsWithoutVariants(g)
 	if u.Definition != nil {
@@ -67,43 +72,46 @@ func unitChange(g Gap) Change {
 	return c
 }
 
-// joinClassEdits makes one subject of the unchanged units that fail the gate only because a
-// class changes. Approvals of all those units, as earlier releases wrote them, stand for it.
+// joinClassEdits handles unchanged units that fail the gate only because a ClusterClass changes. It
+// lets one approval of the class replace one for each unit. Approvals of all those units, as earlier
+// releases wrote them, also count.
 func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Change {
 	var edits []pipeline.ClassEdit
-	reached := map[string]bool{}
+	digestsOfUnchanged := map[string]bool{}
 	for _, g := range gaps {
 		if g.Blocks() && !g.Changed {
-			edits = append(edits, g.classes...)
-			reached[g.approval] = true
+			edits = append(edits, g.classEdits...)
+			digestsOfUnchanged[g.approvalDigest] = true
 		}
 	}
-	var members []*Change
+
+	var affectedUnits []*Change
 	for i := range changes {
-		if c := &changes[i]; c.subject != nil && reached[c.subject.Digest] {
-			members = append(members, c)
+		if c := &changes[i]; c.subject != nil && digestsOfUnchanged[c.subject.Digest] {
+			affectedUnits = append(affectedUnits, c)
 		}
 	}
-	if len(members) < 2 {
+	if len(affectedUnits) < 2 {
 		return changes
 	}
+
 	class := edits[0].Object
-	how := "run with --fetch, name the units that make no machines with --unrelated, or " + reviewIt
-	if !slices.ContainsFunc(gaps, func(g Gap) bool { return reached[g.approval] && g.MayBeUnrelated }) {
-		how = "run with --fetch, or " + reviewIt
+	how := "run with --fetch, name the units that make no machines with --unrelated, or " + reviewAdvice
+	if !slices.ContainsFunc(gaps, func(g Gap) bool { return digestsOfUnchanged[g.approvalDigest] && g.MayBeUnrelated }) {
+		how = "run with --fetch, or " + reviewAdvice
 	}
-	names := lists.Map(members, func(c *Change) string { return c.Title() })
+	names := lists.Map(affectedUnits, func(c *Change) string { return c.Title() })
 	joined := &subject{Unit: gate.Unit{
-		Kind: class.Kind, Namespace: class.Namespace, Name: class.Name, Target: units.Named(edits[0].Target).Folder,
+		Kind: class.Kind, Namespace: class.Namespace, Name: class.Name, Target: units.ReportedKey(edits[0].Target).Folder,
 		Object: class, Position: class.At(class.Get("spec")),
 		Message: fmt.Sprintf("%s %s changes, and %d units that were not rendered may hold Clusters that use it: %s", class.Kind, class.Name, len(names), lists.Few(names, 3)),
 		How:     how,
 	}}
-	for _, c := range members {
+	for _, c := range affectedUnits {
 		joined.coveredBy = append(joined.coveredBy, c.subject.Unit)
 		c.subject = nil
 	}
 	joined.Digest = manifest.Hash(lists.Set(lists.Map(joined.coveredBy, func(u gate.Unit) string { return u.Digest }))...)
-	members[0].subject = joined
+	affectedUnits[0].subject = joined
 	return changes
 }

@@ -18,107 +18,106 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A script may install machines with a file that no unit reads. Failing on every such file would
-// make the gate unusable, so each is judged by what speaks for that.
+// A script may install machines from a file that no unit (a chart, Kustomization or the like) reads.
+// Failing on every such file would make the gate unusable, so only those with some evidence fail.
 
 // suspicion says why a file that no unit reads may reach a machine, and what the user can do.
 type suspicion struct {
 	reason, how string
-	// needsRelease is true if the remedy is an entry of releases.
+	// needsRelease is true if the remedy is to add the file to the setting `releases`.
 	needsRelease bool
 }
 
-// unreadFiles holds what those files are compared with. Each part is found when first needed.
+// unreadFiles looks for that evidence. Its function fields compute their results when first needed.
 type unreadFiles struct {
 	change *pipeline.Change
 	// baseHasMachines and headHasMachines say whether a unit is known to deliver some.
 	baseHasMachines, headHasMachines func() bool
 	charts                           func() []machineChart
-	// judgedWithChart are the values files that a chart without a unit accounts for.
-	judgedWithChart func() map[string]bool
-	// values are the values files of the head that no unit reads.
-	values func() []string
+	// accountedWithChart are the values files that are evaluated with a chart that no unit installs.
+	accountedWithChart func() map[string]bool
+	unreadValues       func() []string
 }
 
 func newUnreadFiles(change *pipeline.Change, machineKinds []kinds.Link) unreadFiles {
 	return unreadFiles{
-		change:          change,
-		baseHasMachines: sync.OnceValue(func() bool { return deliversMachines(change.Units.Base, machineKinds) }),
-		headHasMachines: sync.OnceValue(func() bool { return deliversMachines(change.Units.Head, machineKinds) }),
-		charts:          sync.OnceValue(func() []machineChart { return findMachineCharts(change, machineKinds) }),
-		judgedWithChart: sync.OnceValue(func() map[string]bool { return findJudgedWithChart(change) }),
-		values:          sync.OnceValue(change.UnreadValues),
+		change:             change,
+		baseHasMachines:    sync.OnceValue(func() bool { return deliversMachines(change.Units.Base, machineKinds) }),
+		headHasMachines:    sync.OnceValue(func() bool { return deliversMachines(change.Units.Head, machineKinds) }),
+		charts:             sync.OnceValue(func() []machineChart { return findMachineCharts(change, machineKinds) }),
+		accountedWithChart: sync.OnceValue(func() map[string]bool { return findAccountedWithChart(change) }),
+		unreadValues:       sync.OnceValue(change.UnreadValues),
 	}
 }
 
-// suspect returns nil if nothing speaks against the file.
-func (f unreadFiles) suspect(name string) *suspicion {
+// findSuspicion returns nil if nothing suggests that the file affects machines.
+func (f unreadFiles) findSuspicion(name string) *suspicion {
 	if !f.change.ComparesRevisions() {
 		return nil
 	}
 
 	file := f.change.Files[name]
-	if held := file.HeldManifests(); len(held) > 0 {
+	if embedded := file.EmbeddedManifests(); len(embedded) > 0 {
 		return &suspicion{
-			reason: "its text holds the manifest of a " + cmp.Or(held[0].Kind, "pool") + ", and no unit reads it",
-			how:    "pipe the generated manifests to check -f -, or leave the file out with --ignore, or " + reviewIt,
+			reason: "its text holds the manifest of a " + cmp.Or(embedded[0].Kind, "pool") + ", and no unit reads it",
+			how:    "pipe the generated manifests to check -f -, or leave the file out with --ignore, or " + reviewAdvice,
 		}
 	}
-	if found := f.suspectKeys(name, anyUnit); found != nil {
+	if found := f.keySuspicion(name, anyUnit); found != nil {
 		return found
 	}
-	if f.isUnguarded(file) {
-		return f.suspectValues(name, "no unit reads these values, and none is known to deliver machines")
+	if f.mayBeOnlyMachineSource(file) {
+		return f.valuesSuspicion(name, "no unit reads these values, and none is known to deliver machines")
 	}
 	return nil
 }
 
-// suspectYtt is also for a file that a unit reads, since the code of ytt is in its comments.
-func (f unreadFiles) suspectYtt(name string) *suspicion {
-	reason := f.change.ThroughYtt(name)
+// yttSuspicion also applies to a file that a unit reads, since the code of ytt is in YAML comments.
+func (f unreadFiles) yttSuspicion(name string) *suspicion {
+	reason := f.change.EffectThroughYtt(name)
 	if reason == "" {
 		return nil
 	}
-	return &suspicion{reason: reason, how: "pipe the output of ytt to check -f -, or leave the file out with --ignore, or " + reviewIt}
+	return &suspicion{reason: reason, how: "pipe the output of ytt to check -f -, or leave the file out with --ignore, or " + reviewAdvice}
 }
 
-// suspectValues adds the consequence and the remedy to the evidence against a values file.
-func (f unreadFiles) suspectValues(name, evidence string) *suspicion {
+// valuesSuspicion adds the consequence and the remedy to the evidence against a values file.
+func (f unreadFiles) valuesSuspicion(name, evidence string) *suspicion {
 	reason := evidence + ", so a script may install a cluster with them"
 	if !f.change.Files[name].InHead() { // no entry of releases can name it
 		return &suspicion{reason: reason, how: "check what becomes of a cluster that was installed with the removed file, and approve the change"}
 	}
-	return &suspicion{reason: reason, how: DeclareRelease(name, f.values()...), needsRelease: true}
+	return &suspicion{reason: reason, how: DeclareRelease(name, f.unreadValues()...), needsRelease: true}
 }
 
-// suspectInChart is for a file in the folder of a chart, which can be values only for that chart.
-func (f unreadFiles) suspectInChart(name string) *suspicion {
-	return f.suspectKeys(name, func(u *target.Unit) bool { return slices.Contains(u.Inputs, name) })
+// suspicionInChart checks a file in the folder of a chart, which can be values only for that chart.
+func (f unreadFiles) suspicionInChart(name string) *suspicion {
+	return f.keySuspicion(name, func(u *target.Unit) bool { return slices.Contains(u.Inputs, name) })
 }
 
 func anyUnit(*target.Unit) bool { return true }
 
-// suspectKeys looks for a key of the file that the chart of one of some units has.
-func (f unreadFiles) suspectKeys(name string, among func(*target.Unit) bool) *suspicion {
+// keySuspicion looks for a key that the file shares with the chart of an included unit.
+func (f unreadFiles) keySuspicion(name string, includeUnit func(*target.Unit) bool) *suspicion {
 	before, after := f.change.Files[name].ChangedKeys()
-	if len(before)+len(after) == 0 || f.judgedWithChart()[name] {
+	if len(before)+len(after) == 0 || f.accountedWithChart()[name] {
 		return nil
 	}
 
 	for _, c := range f.charts() {
-		if !among(c.unit) {
+		if !includeUnit(c.unit) {
 			continue
 		}
 		if key := c.keys.TellingKey(before, after); key != "" {
-			return f.suspectValues(name, "no unit reads these values, but they set "+key+", a key of "+c.unit.String())
+			return f.valuesSuspicion(name, "no unit reads these values, but they set "+key+", a key of "+c.unit.String())
 		}
 	}
 	return nil
 }
 
-// isUnguarded reports whether a file may hold values while the gate knows no machine to guard. A
-// pool that the change adds excuses only the files that it adds too.
-func (f unreadFiles) isUnguarded(file pipeline.ChangedFile) bool {
+// mayBeOnlyMachineSource reports whether a values file changes in a repository where no unit delivers
+// machines, which suggests that a script installs them. A pool that the change adds excuses only new files.
+func (f unreadFiles) mayBeOnlyMachineSource(file pipeline.ChangedFile) bool {
 	switch {
 	case f.baseHasMachines():
 		return false
@@ -128,7 +127,7 @@ func (f unreadFiles) isUnguarded(file pipeline.ChangedFile) bool {
 	return file.ChangesValues()
 }
 
-func findJudgedWithChart(change *pipeline.Change) map[string]bool {
+func findAccountedWithChart(change *pipeline.Change) map[string]bool {
 	names := map[string]bool{}
 	for _, u := range target.Awake(slices.Concat(change.Units.Head, change.Units.Base)) {
 		for _, gap := range u.Gaps {
@@ -140,13 +139,13 @@ func findJudgedWithChart(change *pipeline.Change) map[string]bool {
 	return names
 }
 
-// machineChart has the keys of a unit whose chart has machine-related objects, or may have some.
+// machineChart has the values keys of a unit whose chart has, or may have, machine-related objects.
 type machineChart struct {
 	unit *target.Unit
 	keys *valuesfile.Chart
 }
 
-// findMachineCharts lists the charts that are at hand first, since they explain best.
+// findMachineCharts lists the available charts first, since they give the best explanation.
 func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []machineChart {
 	var known, unknown []machineChart
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
@@ -161,16 +160,16 @@ func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []mac
 		charts := render.ChartsOf(u.Unit)
 		lacksChart := len(charts) == 0 && mayInstallChart(u)
 		for _, c := range charts {
-			keys, atHand := chart.KeysOf(c)
+			keys, available := chart.KeysOf(c)
 			switch {
 			case keys != nil:
 				known = append(known, withValuesOf(u, keys.Clone()))
-			case !atHand, hasMachines: // its values may bring the objects
+			case !available, hasMachines: // the values alone may contain the machine objects
 				lacksChart = true
 			}
 		}
 
-		// Most charts that were not downloaded are add-ons. One that the user declares is not.
+		// Most charts that were not downloaded are add-ons, but one in the setting `releases` is not.
 		if lacksChart {
 			unknown = append(unknown, withValuesOf(u, &valuesfile.Chart{AnyKeyReachesPools: u.IsDeclared()}))
 		}
@@ -178,8 +177,8 @@ func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []mac
 	return append(known, unknown...)
 }
 
-// mayInstallChart is for a unit that names none which could be loaded. A kustomization reads the
-// values of other units.
+// mayInstallChart reports whether a unit without a loadable chart may install one. A kustomization does
+// not: it only reads the values of other units.
 func mayInstallChart(u *target.Unit) bool {
 	isKustomization := u.Kind == manifest.Kustomization.Kind || u.Kind == string(discover.Kustomize)
 	return !u.Rendered() && !isKustomization
@@ -192,8 +191,8 @@ func withValuesOf(u *target.Unit, keys *valuesfile.Chart) machineChart {
 	return machineChart{unit: u, keys: keys}
 }
 
-// deliversMachines leaves out the entries of releases, which must not excuse the values of
-// clusters without one.
+// deliversMachines ignores the units of the setting `releases`, which must not excuse the values files
+// of undeclared clusters.
 func deliversMachines(units []*target.Unit, machineKinds []kinds.Link) bool {
 	for _, u := range units {
 		if !u.IsDeclared() && target.HoldsPools(u.Unit, target.ShapesMachines(machineKinds)) {
@@ -208,18 +207,19 @@ func UndeclaredValues(changes []Change) []string {
 	return lists.Pick(changes, func(c Change) (string, bool) { return c.Name, c.needsRelease })
 }
 
-// DeclareRelease tells how to make a values file the input of a unit. The unread files beside it
-// are only named: they may be the rest of its values, or those of other clusters, which would override it.
+// DeclareRelease returns the advice on how to add a values file to the setting `releases`. It only
+// mentions the unread files beside it: they may be more of its values, or those of other clusters,
+// which would override it.
 func DeclareRelease(file string, unread ...string) string {
 	values := strconv.Quote(file)
 	candidates := ""
 	beside := lists.Filter(unread, func(name string) bool { return name != file && path.Dir(name) == path.Dir(file) })
 	if len(beside) > 0 {
 		values += ", OTHER_FILES"
-		candidates = " (its folder also has " + lists.Few(lists.Map(beside, path.Base), fewValuesFiles) + ")"
+		candidates = " (its folder also has " + lists.Few(lists.Map(beside, path.Base), maxNamedValuesFiles) + ")"
 	}
 	return "if Helm installs it, add `releases: [{name: NAME, namespace: NAMESPACE, repository: URL, chart: CHART, version: VERSION, values: [" + values +
-		"]}]` to the settings, with every file that helm gets with -f, in that order" + candidates + "; otherwise leave it out with --ignore, or " + reviewIt
+		"]}]` to the settings, with every file that helm gets with -f, in that order" + candidates + "; otherwise leave it out with --ignore, or " + reviewAdvice
 }
 
-const fewValuesFiles = 5
+const maxNamedValuesFiles = 5

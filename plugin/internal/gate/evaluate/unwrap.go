@@ -15,19 +15,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
 
-// unwrapped is a wrapper taken apart.
+// unwrapped is a wrapper (an object that embeds manifests) split into those manifests and the rest.
 type unwrapped struct {
 	manifests []*model.Object
-	// shell is a digest of the rest, with the place and the identity of each manifest.
-	shell string
+	// restDigest covers everything else, and the place and name of each manifest.
+	restDigest string
 }
 
-// substitutions start what a later step fills in, or what cannot be read. "#@" is for ytt.
-var substitutions = []string{"{{", "{%", "${", "$(", "#@", "ENC["}
+// templateMarkers start a text that is filled in later, or that is encrypted. "#@" is for ytt.
+var templateMarkers = []string{"{{", "{%", "${", "$(", "#@", "ENC["}
 
-// unwrap is not ok unless all manifests of a wrapper are plain YAML, each of another object.
+// unwrap splits a wrapper. It fails unless all manifests are plain YAML, each for a different object.
+// The add methods below likewise return false for anything else.
 func unwrap(wrapper *model.Object) (u unwrapped, ok bool) {
-	if len(wrapper.Placeholders) > 0 || slices.ContainsFunc(substitutions, wrapper.Mentions) {
+	if len(wrapper.Placeholders) > 0 || slices.ContainsFunc(templateMarkers, wrapper.Mentions) {
 		return u, false
 	}
 	for key, field := range wrapper.Fields() {
@@ -54,7 +55,7 @@ func unwrap(wrapper *model.Object) (u unwrapped, ok bool) {
 }
 
 func (u *unwrapped) add(v model.Value, origin model.Origin) bool {
-	u.shell = manifest.Hash(u.shell, v.Path())
+	u.restDigest = manifest.Hash(u.restDigest, v.Path())
 	switch {
 	case isManifest(v):
 		return u.addManifest(v, origin)
@@ -81,7 +82,7 @@ func (u *unwrapped) addSecretData(secret *model.Object, data model.Value) bool {
 		if !ok || !value.IsScalar() {
 			return false
 		}
-		u.shell = manifest.Hash(u.shell, value.Path())
+		u.restDigest = manifest.Hash(u.restDigest, value.Path())
 		if !u.addScalar(value.Tag(), text, secret.Origin) {
 			return false
 		}
@@ -91,11 +92,11 @@ func (u *unwrapped) addSecretData(secret *model.Object, data model.Value) bool {
 
 func (u *unwrapped) addScalar(tag, text string, origin model.Origin) bool {
 	if len(kinds.ManifestsInText(text)) == 0 {
-		u.shell = manifest.Hash(u.shell, tag, text)
+		u.restDigest = manifest.Hash(u.restDigest, tag, text)
 		return true
 	}
-	for _, substitution := range substitutions {
-		if strings.Contains(text, substitution) { // base64 hides it from the test of the whole wrapper
+	for _, marker := range templateMarkers {
+		if strings.Contains(text, marker) { // base64 hides it from the test of the whole wrapper
 			return false
 		}
 	}
@@ -109,11 +110,11 @@ func isManifest(v model.Value) bool {
 
 func (u *unwrapped) addManifest(v model.Value, origin model.Origin) bool {
 	if len(model.RepeatedKeys(v, origin)) > 0 {
-		return false // the tool that unwraps it may take either
+		return false // the tool that applies it may take either value
 	}
 	o := model.NewObject(v.Node(), origin) // its paths must not start at the wrapper
 	u.manifests = append(u.manifests, o)
-	u.shell = manifest.Hash(u.shell, o.Group(), o.Kind, o.Namespace, o.Name)
+	u.restDigest = manifest.Hash(u.restDigest, o.Group(), o.Kind, o.Namespace, o.Name)
 	return true
 }
 

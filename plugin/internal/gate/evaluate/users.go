@@ -27,8 +27,8 @@ func findReferences(sides scope.Sides) dependencies {
 	return dependencies{before: manifest.NewDependencies(before), after: manifest.NewDependencies(after)}
 }
 
-// usersOf looks for the pools and clusters that depend on an object, and says whether a ClusterClass does.
-func usersOf(c *objectChange, sides scope.Sides, refs dependencies) (found users, ofClass bool) {
+// usersOf classifies the pools and clusters that depend on an object, and says whether a ClusterClass does.
+func usersOf(c *objectChange, sides scope.Sides, refs dependencies) (found userState, usedByClass bool) {
 	ref := c.object().Reference()
 	for user := range refs.before.Users(ref) {
 		if user != ref && kinds.OwnsMachines(user.GroupKind) {
@@ -39,15 +39,15 @@ func usersOf(c *objectChange, sides scope.Sides, refs dependencies) (found users
 		switch o := sides.Latest(user); {
 		case user == ref, o == nil:
 		case user.GroupKind == manifest.ClusterClass:
-			ofClass = true
+			usedByClass = true
 		case !kinds.OwnsMachines(user.GroupKind):
 		case sides.IsNew(user) && c.action != deleted:
 		case user.GroupKind == manifest.HostedCluster && c.action != deleted: // its NodePools count
-		case sides.Judges(o):
+		case sides.NeedsVerdict(o):
 			found = currentUsers
 		default:
 			found = max(found, excludedUsers)
 		}
 	}
-	return found, ofClass
+	return found, usedByClass
 }

@@ -12,17 +12,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A chart that no unit installs is also rendered with the files that look like its values. Such a
-// variant accounts for an edit of its file only if it shows all of that edit.
+// A chart that no unit installs is also rendered with each file that looks like its values. Such a
+// rendering is a variant. It accounts for an edit of its file only if it shows all of that edit.
 
-// showsEdit reports whether a unit of the head is such a variant.
-func showsEdit(u *target.Unit) bool {
-	now := render.VariantOf(u.Unit)
-	if now == nil || u.Peer == nil {
+// variantShowsEdit reports whether a unit of the head is a variant whose output shows the whole edit.
+func variantShowsEdit(u *target.Unit) bool {
+	headVariant := render.VariantOf(u.Unit)
+	if headVariant == nil || u.Peer == nil {
 		return false
 	}
-	before := render.VariantOf(u.Peer.Unit)
-	if before == nil {
+	baseVariant := render.VariantOf(u.Peer.Unit)
+	if baseVariant == nil {
 		return false
 	}
 
@@ -31,8 +31,9 @@ func showsEdit(u *target.Unit) bool {
 			return false
 		}
 	}
-	// A value that the chart starts or stops reading shows on one side only.
-	return !slices.ContainsFunc(now.Unevaluated, func(value string) bool { return slices.Contains(before.Unevaluated, value) })
+	// The edit is hidden if both sides have a value that the chart does not evaluate. One that is
+	// unevaluated on one side only is one that the chart starts or stops reading.
+	return !slices.ContainsFunc(headVariant.Unevaluated, func(value string) bool { return slices.Contains(baseVariant.Unevaluated, value) })
 }
 
 func isVariantWith(u *target.Unit, valuesFile string) bool {
@@ -41,38 +42,38 @@ func isVariantWith(u *target.Unit, valuesFile string) bool {
 }
 
 // evaluatedByVariant reports whether a variant of a chart of either side shows the edit of a values file.
-func (f *gapFinder) evaluatedByVariant(of *target.Unit, file string) bool {
+func (f *gapFinder) evaluatedByVariant(chartUnit *target.Unit, file string) bool {
 	for _, u := range f.Units.Head {
-		if !isVariantWith(u, file) || !showsEdit(u) {
+		if !isVariantWith(u, file) || !variantShowsEdit(u) {
 			continue
 		}
-		if u.File == of.File || u.Peer.File == of.File {
+		if u.File == chartUnit.File || u.Peer.File == chartUnit.File {
 			return true
 		}
 	}
 	return false
 }
 
-// chartDigests is for approval.Matcher.ChartDigests. To approve an edit that a chart does not show
-// with its defaults is to approve what the edit does with the user's values, which variants show.
-// That does not extend to the pools of the defaults, which have always needed their own approval.
-func chartDigests(of *pipeline.Scope, digests *unitDigests, pool model.Reference) []string {
-	variant := variantDelivering(of, pool)
+// chartDigests returns the digests under which the approval of a chart covers a pool of one of its
+// variants. Approving an edit that the chart's defaults do not show also approves what it does with the
+// user's values. Pools that the defaults render still need their own approval.
+func chartDigests(targetScope *pipeline.Scope, digests *unitDigests, pool model.Reference) []string {
+	variant := variantDelivering(targetScope, pool)
 	if variant == nil {
 		return nil
 	}
-	defaults := digests.find(of.Folder, variant.Chart).unit
-	if defaults == nil || defaults.Peer == nil {
+	withDefaults := digests.find(targetScope.Folder, variant.Chart).unit
+	if withDefaults == nil || withDefaults.Peer == nil {
 		return nil
 	}
 
-	gaps := lists.Filter(defaults.Gaps, func(gap render.Gap) bool { return !hasGap(defaults.Peer, gap) })
-	digestOf := func(gap render.Gap) string { return approvalDigest(defaults, gap) }
+	gaps := lists.Filter(withDefaults.Gaps, func(gap render.Gap) bool { return !hasGap(withDefaults.Peer, gap) })
+	digestOf := func(gap render.Gap) string { return gapApprovalDigest(withDefaults, gap) }
 	if !variant.Edited {
-		return append(lists.Map(gaps, digestOf), baseApprovalDigest(defaults.Peer))
+		return append(lists.Map(gaps, digestOf), baseApprovalDigest(withDefaults.Peer))
 	}
 
-	// The approval must hold the edit of the values too.
+	// The approval must include the edit of the values too.
 	gaps = lists.Filter(gaps, func(gap render.Gap) bool { return gap.Reason == chart.UnusedValues })
 	if !slices.ContainsFunc(gaps, func(gap render.Gap) bool { return gap.File == variant.File }) {
 		return nil
@@ -80,15 +81,15 @@ func chartDigests(of *pipeline.Scope, digests *unitDigests, pool model.Reference
 	return lists.Map(gaps, digestOf)
 }
 
-// digestsWithoutVariants is for the gap under which a chart is approved: the first that blocks.
-// Without variants, that may have been an earlier one, for which a variant now accounts.
+// digestsWithoutVariants returns the digests under which releases without variants approved a chart. A
+// chart is approved under its first blocking gap, which may then have been an earlier one than g.
 func digestsWithoutVariants(g Gap) []string {
 	head := g.Unit
 	if g.InBase {
 		head = g.Unit.Peer
 	}
 	isChart := head != nil && head.Kind == string(discover.Chart)
-	if !isChart || len(g.classes) > 0 {
+	if !isChart || len(g.classEdits) > 0 {
 		return nil
 	}
 
@@ -99,15 +100,15 @@ func digestsWithoutVariants(g Gap) []string {
 		}
 		variantsMayShow := gap.Reason == chart.UnusedValues || gap.Reason == chart.Unexercised
 		if variantsMayShow && !hasGap(head.Peer, gap) {
-			digests = append(digests, approvalDigest(head, gap))
+			digests = append(digests, gapApprovalDigest(head, gap))
 		}
 	}
 	return digests
 }
 
-// variantDelivering is nil unless a variant has the object.
-func variantDelivering(of *pipeline.Scope, ref model.Reference) *render.Variant {
-	o := of.Outcome(ref)
+// variantDelivering returns the variant that renders an object, or nil.
+func variantDelivering(targetScope *pipeline.Scope, ref model.Reference) *render.Variant {
+	o := targetScope.Outcome(ref)
 	if o == nil {
 		return nil
 	}

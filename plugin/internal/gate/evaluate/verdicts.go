@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// Verdicts are the answers about clusters and pools, with the findings behind them.
+// Verdicts say whether each cluster and pool rolls, with the findings behind that.
 type Verdicts struct {
 	// Clusters are those with a topology, sorted by namespace and name.
 	Clusters []upgrade.Judged
@@ -33,27 +33,27 @@ func (v *Verdicts) Decide() {
 	v.Rollouts = verdict.Decide(v.Clusters, v.Rollouts, v.Findings)
 }
 
-// Join adds the verdicts of another management cluster. Those about an ambiguous name get
-// its folder, and only the ones for which something changes are kept.
+// Join adds the verdicts of another management cluster. Those about an ambiguous name get its folder,
+// and of several with one name only the affected ones are kept.
 func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(model.Reference) bool) {
-	other.label(folder, ambiguous)
+	other.setFolderIfAmbiguous(folder, ambiguous)
 	v.Merge(other.Result)
 	if v.Classes == nil {
 		v.Classes = map[[2]string]string{}
 	}
 	maps.Copy(v.Classes, other.Classes)
 
-	v.Clusters = join(v.Clusters, other.Clusters,
+	v.Clusters = mergeSorted(v.Clusters, other.Clusters,
 		func(a, b upgrade.Judged) int { return a.New.Ref().Compare(b.New.Ref()) },
 		func(c upgrade.Judged) bool { return c.Kind == topology.Unchanged })
-	v.Rollouts = join(v.Rollouts, other.Rollouts, compareIgnoringFolder,
+	v.Rollouts = mergeSorted(v.Rollouts, other.Rollouts, compareIgnoringFolder,
 		func(r rollout.Rollout) bool { return r.Rolls == rollout.No && r.ScaledDown == 0 })
 	slices.SortStableFunc(v.Rollouts, func(a, b rollout.Rollout) int { return a.Compare(&b) })
-	v.NodePools = join(v.NodePools, other.NodePools, compareNodePools,
+	v.NodePools = mergeSorted(v.NodePools, other.NodePools, compareNodePools,
 		func(n predict.Change) bool { return n.Rolls == nodepool.No && n.ScaledDown == 0 })
 }
 
-func (v *Verdicts) label(folder string, ambiguous func(model.Reference) bool) {
+func (v *Verdicts) setFolderIfAmbiguous(folder string, ambiguous func(model.Reference) bool) {
 	for i := range v.Clusters {
 		if c := &v.Clusters[i]; ambiguous(c.New.Reference()) {
 			c.Folder = folder
@@ -81,8 +81,8 @@ func compareNodePools(a, b predict.Change) int {
 	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }
 
-// join sorts two lists into one. Of those that compare as equal, the unaffected ones go.
-func join[T any](a, b []T, compare func(a, b T) int, unaffected func(T) bool) []T {
+// mergeSorted merges two lists. An unaffected item is dropped if another item compares as equal.
+func mergeSorted[T any](a, b []T, compare func(a, b T) int, unaffected func(T) bool) []T {
 	rank := func(t T) int {
 		if unaffected(t) {
 			return 1
@@ -94,8 +94,8 @@ func join[T any](a, b []T, compare func(a, b T) int, unaffected func(T) bool) []
 	return slices.CompactFunc(out, func(a, b T) bool { return compare(a, b) == 0 && rank(a)+rank(b) > 0 })
 }
 
-// pools lists all verdicts in one form, NodePools last.
-func (v *Verdicts) pools(sides ...*model.Snapshot) []rollout.Rollout {
+// allPools lists all verdicts in one form, NodePools last.
+func (v *Verdicts) allPools(sides ...*model.Snapshot) []rollout.Rollout {
 	out := slices.Clip(v.Rollouts)
 	for _, n := range v.NodePools {
 		out = append(out, *verdict.OfNodePool(n, sides...).Rollout)

@@ -12,20 +12,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// A preflight blocks a whole sync until every approval in it is open. This file finds the
-// approvals for which that never happens.
+// A preflight (the gate inside Flux or Argo CD) blocks a whole sync until the time window of every
+// approval in it is open. This file finds the approvals for which that never happens.
 
-// window is an approval that counts, with the unit whose sync applies its subject.
+// window is a valid approval, with the unit whose sync applies its subject.
 type window struct {
 	approval.Entry
-	// sync is nil if no controller is known.
-	sync *target.Unit
+	// syncUnit is nil if no controller is known.
+	syncUnit *target.Unit
 }
 
 // disjointWindows reports each sync whose last window opens after its first has closed.
 func disjointWindows(windows []window) []model.Finding {
 	var out []model.Finding
-	for _, together := range lists.Groups(windows, func(w window) *target.Unit { return w.sync }) {
+	for _, together := range lists.Groups(windows, func(w window) *target.Unit { return w.syncUnit }) {
 		var closesFirst, opensLast approval.Entry
 		for _, w := range together {
 			closesEarlier := closesFirst.Until.IsZero() || w.Until.Before(closesFirst.Until)
@@ -44,7 +44,7 @@ func disjointWindows(windows []window) []model.Finding {
 }
 
 // windowsOf lists the approvals that let the pools and units of a scope pass.
-func windowsOf(of *pipeline.Scope, in *gate.Input) []window {
+func windowsOf(targetScope *pipeline.Scope, in *gate.Input) []window {
 	matcher, isApprover := in.Approver.(approver)
 	if !isApprover {
 		return nil
@@ -54,22 +54,22 @@ func windowsOf(of *pipeline.Scope, in *gate.Input) []window {
 		if !gate.NeedsApproval(r) || in.Approval(r) == (gate.Approval{}) {
 			continue
 		}
-		if e, found := matcher.Valid(matcher.PoolSubject(r)); found {
-			out = append(out, window{e, syncOf(of, verdict.DefinitionOf(&r))})
+		if e, found := matcher.ValidEntry(matcher.PoolSubject(r)); found {
+			out = append(out, window{e, syncUnitOf(targetScope, verdict.DefinitionOf(&r))})
 		}
 	}
 	for _, u := range in.Units {
-		if e, found := matcher.Valid(matcher.UnitSubject(u)); found && u.Object != nil {
-			out = append(out, window{e, syncOf(of, u.Object.Reference())})
+		if e, found := matcher.ValidEntry(matcher.UnitSubject(u)); found && u.Object != nil {
+			out = append(out, window{e, syncUnitOf(targetScope, u.Object.Reference())})
 		}
 	}
 	return out
 }
 
-// syncOf is the Kustomization or Application that applies an object. A HelmRelease is checked
-// with the unit that delivers it.
-func syncOf(of *pipeline.Scope, ref model.Reference) *target.Unit {
-	o := of.Outcome(ref)
+// syncUnitOf returns the Kustomization or Application that applies an object, or nil. A HelmRelease is
+// checked with the unit that delivers it.
+func syncUnitOf(targetScope *pipeline.Scope, ref model.Reference) *target.Unit {
+	o := targetScope.Outcome(ref)
 	if o == nil {
 		return nil
 	}

@@ -16,31 +16,33 @@ import (
 // Where and when they are applied is not known, so they never get a verdict. This file finds
 // the changes that are harmless even if they are applied.
 
-// contents says what a change does to the manifests in a wrapper.
-type contents int
+// wrapperContents says what a change does to the manifests in a wrapper.
+type wrapperContents int
 
 const (
 	// unknownContents may roll machines.
-	unknownContents contents = iota
-	// poolTemplates are all that the wrapper embeds, and only pools use them.
+	unknownContents wrapperContents = iota
+	// poolTemplates means that the wrapper embeds only templates, and only pools use them.
 	poolTemplates
-	// unaffectedPools are all that changes in the wrapper, and the rules say that they do not roll.
+	// unaffectedPools means that only embedded pools change, and the rules say that they do not roll.
 	unaffectedPools
 )
 
-func judgeContents(c *objectChange, own judgement, all []judgement, options Options) contents {
+func classifyContents(c *objectChange, current scopeResult, all []scopeResult, options Options) wrapperContents {
 	switch {
-	case c.doubt != "":
+	case c.whyMayChange != "":
 		return unknownContents
-	case embedsOnlyPoolTemplates(c, own.templates(), all):
+	case embedsOnlyPoolTemplates(c, current.templates(), all):
 		return poolTemplates
-	case c.action == updated && keepsMachines(own.sides, c, options):
+	case c.action == updated && keepsMachines(current.sides, c, options):
 		return unaffectedPools
 	}
 	return unknownContents
 }
 
-func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []judgement) bool {
+// embedsOnlyPoolTemplates reports whether a wrapper embeds only templates that no ClusterClass may use.
+// Pools roll only if the name of such a template changes.
+func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []scopeResult) bool {
 	for _, wrapper := range []*model.Object{c.old, c.new} {
 		if wrapper == nil {
 			continue
@@ -52,8 +54,8 @@ func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []judgement)
 			case !slices.ContainsFunc(use.ofPools, link.Names):
 				return false // its users are elsewhere, and may be classes
 			case wrapper == c.old && !use.embedded[link]:
-				return false // it may be deleted under its pool
-			case slices.ContainsFunc(all, func(j judgement) bool { return j.templates().classMayUse(link) }):
+				return false // it may be deleted while its pool still uses it
+			case slices.ContainsFunc(all, func(sr scopeResult) bool { return sr.templates().classMayUse(link) }):
 				return false
 			}
 		}
@@ -61,19 +63,19 @@ func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []judgement)
 	return true
 }
 
-// templateUse says who uses and embeds the templates of a scope.
+// templateUse says who uses and embeds the templates of one management cluster.
 type templateUse struct {
 	// ofPools are the templates of pools and control planes after the change, and ofClasses
 	// those of ClusterClasses and their topologies on either side.
 	ofPools, ofClasses []model.Reference
-	// unseenClass is true if there is a ClusterClass whose templates are not known.
-	unseenClass bool
+	// hasUnknownClass is true if there is a ClusterClass whose templates are not known.
+	hasUnknownClass bool
 	// embedded are the manifests in wrappers after the change.
 	embedded map[kinds.Link]bool
 }
 
 func (u *templateUse) classMayUse(template kinds.Link) bool {
-	return u.unseenClass || slices.ContainsFunc(u.ofClasses, template.Names)
+	return u.hasUnknownClass || slices.ContainsFunc(u.ofClasses, template.Names)
 }
 
 func findTemplateUse(sides scope.Sides) *templateUse {
@@ -88,8 +90,8 @@ func findTemplateUse(sides scope.Sides) *templateUse {
 			case owned, o.GroupKind() == manifest.ClusterClass:
 				u.ofClasses = append(u.ofClasses, manifest.References(o)...)
 			case lacksClassOf(sides, o):
-				u.unseenClass = true
-			case side != sides.Desired:
+				u.hasUnknownClass = true
+			case side != sides.Desired: // the rest counts only after the change
 			case kinds.HasVerdict(o.GroupKind()):
 				u.ofPools = append(u.ofPools, manifest.References(o)...)
 			case !kinds.InAPI(o.Group()):
@@ -97,15 +99,15 @@ func findTemplateUse(sides scope.Sides) *templateUse {
 			}
 		}
 	}
-	for _, o := range sides.Delivery.Outcomes() { // the sides lack the Clusters that are not reported
+	for _, o := range sides.Delivery.Outcomes() { // the snapshots lack the Clusters that are not reported
 		if slices.ContainsFunc(o.Desired, func(object *model.Object) bool { return lacksClassOf(sides, object) }) {
-			u.unseenClass = true
+			u.hasUnknownClass = true
 		}
 	}
 	for _, unit := range sides.Change.Units.Head {
 		unseen := unit.Pending && !unit.IsAddOn()
 		if unseen && unit.Content.Has(manifest.Clusters|manifest.Machines) {
-			u.unseenClass = true
+			u.hasUnknownClass = true
 		}
 	}
 	return u
@@ -119,13 +121,13 @@ func lacksClassOf(sides scope.Sides, o *model.Object) bool {
 func (u *templateUse) addWrapper(o *model.Object) {
 	for _, link := range kinds.Embedded(o) {
 		u.embedded[link] = true
-		u.unseenClass = u.unseenClass || link.HasKind(manifest.ClusterClass)
+		u.hasUnknownClass = u.hasUnknownClass || link.HasKind(manifest.ClusterClass)
 	}
 }
 
-// goneForGood lists the classes and templates that leave, except the templates of pools that
+// withoutMovedIntoWrappers drops, from the removed classes and templates, the templates of pools that
 // move into a wrapper.
-func goneForGood(gone []*model.Object, templates func() *templateUse) []*model.Object {
+func withoutMovedIntoWrappers(gone []*model.Object, templates func() *templateUse) []*model.Object {
 	if len(gone) == 0 {
 		return nil
 	}
@@ -137,21 +139,24 @@ func goneForGood(gone []*model.Object, templates func() *templateUse) []*model.O
 	})
 }
 
-// keepsMachines applies the ordinary rules to the manifests in both versions of a wrapper.
+// keepsMachines reports whether the edit of a wrapper would replace no machine. It evaluates the
+// embedded manifests of both versions as an ordinary change.
 func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 	for _, f := range c.fields {
-		if f.path[0] == "metadata" && c.mayAct(f) {
+		if f.path[0] == "metadata" && c.mayHaveEffect(f) {
 			return false
 		}
 	}
+
 	old, oldIsPlain := unwrap(c.old)
 	changed, isPlain := unwrap(c.new)
 	if !oldIsPlain || !isPlain {
 		return false
 	}
-	if old.shell != changed.shell {
+	if old.restDigest != changed.restDigest {
 		return false
 	}
+
 	before := model.NewBuilder()
 	after := model.NewBuilder()
 	for i, o := range changed.manifests {
@@ -167,6 +172,7 @@ func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 		before.Add(old.manifests[i])
 		after.Add(o)
 	}
+
 	change, err := pipeline.Compare(&pipeline.Side{Plain: after.Snapshot()}, &pipeline.Side{Plain: before.Snapshot()}, pipeline.Mode{})
 	if err != nil {
 		return false
@@ -176,10 +182,11 @@ func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 	return err == nil && result.keepsEveryMachine()
 }
 
-// editsPoolOnly is false for the edit of an object that pools outside the wrapper may depend on.
+// editsPoolOnly reports whether an embedded manifest is unchanged, or is a pool or auxiliary object
+// with edited values. Pools outside the wrapper may depend on any other object.
 func editsPoolOnly(old, changed *model.Object) bool {
-	nothing := func(string, model.Value) bool { return false }
-	if old.Canonical(nothing) == changed.Canonical(nothing) {
+	omitNothing := func(string, model.Value) bool { return false }
+	if old.Canonical(omitNothing) == changed.Canonical(omitNothing) {
 		return true
 	}
 	roles := []kinds.Role{kinds.Pool, kinds.ControlPlane, kinds.Auxiliary}

@@ -6,7 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Required reports whether a note fails --require-complete. One with an unknown id does.
+// Required reports whether a "not evaluated" note fails --require-complete. One with an unknown ID does.
 func Required(n model.NotEvaluated) bool {
 	kind, _ := Named(n.ID)
 	return !kind.Optional

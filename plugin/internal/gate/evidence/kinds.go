@@ -1,36 +1,37 @@
-// Package evidence describes what a check can lack, and selects the notes under "not evaluated"
-// that a report for people shows in full.
+// Package evidence describes the inputs that a check can lack, and selects the "not evaluated" notes
+// that a text report shows in full.
 package evidence
 
 import (
 	"slices"
 )
 
-// Kind describes one id of model.NotEvaluated.
+// Kind describes one ID of model.NotEvaluated, the note for a check that lacked input.
 type Kind struct {
 	ID string `json:"id"`
 	// Label is what text reports print, if that is not the id.
 	Label string `json:"-"`
 	Title string `json:"title"`
 	Fix   string `json:"fix"`
-	// Optional is for a check that runs unasked, and that no verdict rests on. Its notes do not fail
-	// --require-complete: scripts that are older than the check lack its input or permission.
+	// Optional is for a check that runs without being requested, and that no verdict depends on. Its
+	// notes do not fail --require-complete, because scripts that are older than the check lack its
+	// input or permission.
 	Optional bool `json:"optional,omitempty"`
 
-	needs need
+	urgency urgency
 }
 
-// need says what a note asks of the user. Only routine notes are folded.
-type need int
+// urgency says whether a note is shown in full. Routine notes are only counted.
+type urgency int
 
 const (
-	// attention is for a note that the verdict rests on, that warns of a specific harm, or that
+	// needsAttention is for a note that the verdict depends on, that warns of a specific harm, or that
 	// belongs to a check which the user asked for.
-	attention need = iota
-	// cluster is for a routine note that --base live answers.
-	cluster
-	// otherInput is for any other routine note.
-	otherInput
+	needsAttention urgency = iota
+	// routineNeedsCluster is for a routine note that --base live resolves.
+	routineNeedsCluster
+	// routineNeedsInput is for any other routine note.
+	routineNeedsInput
 )
 
 // Kinds lists all ids.
@@ -222,7 +223,7 @@ var kinds = []Kind{
 		Title:    "The arguments of a Kubernetes component could not be read",
 		Fix:      "Compare them with the changelog of Kubernetes.",
 		Optional: true,
-		needs:    otherInput,
+		urgency:  routineNeedsInput,
 	},
 
 	// Whether a change of versions is accepted.
@@ -232,58 +233,58 @@ var kinds = []Kind{
 		Fix:   "Use --base live. -o wide lists each check.",
 	},
 	{
-		ID:    "persisted-is-live",
-		Title: "The base does not show what is applied to the cluster",
-		Fix:   "Use --base live or a dump of the cluster. Give the function a base in its functionConfig.",
-		needs: cluster,
+		ID:      "persisted-is-live",
+		Title:   "The base does not show what is applied to the cluster",
+		Fix:     "Use --base live or a dump of the cluster. Give the function a base in its functionConfig.",
+		urgency: routineNeedsCluster,
 	},
 	{
-		ID:    "control-plane-version",
-		Title: "The version that the control plane runs is unknown",
-		Fix:   "Add the control plane object to --base, or use --base live.",
-		needs: cluster,
+		ID:      "control-plane-version",
+		Title:   "The version that the control plane runs is unknown",
+		Fix:     "Add the control plane object to --base, or use --base live.",
+		urgency: routineNeedsCluster,
 	},
 	{
-		ID:    "running-worker-version",
-		Title: "The versions that the pools run are unknown",
-		Fix:   "Add the MachineDeployments and MachinePools to --base, or use --base live.",
-		needs: cluster,
+		ID:      "running-worker-version",
+		Title:   "The versions that the pools run are unknown",
+		Fix:     "Add the MachineDeployments and MachinePools to --base, or use --base live.",
+		urgency: routineNeedsCluster,
 	},
 	{
-		ID:    "cluster-stability",
-		Title: "An upgrade may be in progress, during which a new version is refused",
-		Fix:   "Use --base live, or a dump with the control plane, pools and Machines.",
-		needs: cluster,
+		ID:      "cluster-stability",
+		Title:   "An upgrade may be in progress, during which a new version is refused",
+		Fix:     "Use --base live, or a dump with the control plane, pools and Machines.",
+		urgency: routineNeedsCluster,
 	},
 	{
-		ID:    "class-kubernetes-versions",
-		Title: "The versions that a ClusterClass allows are unknown",
-		Fix:   "Add the ClusterClass to the input, or use --base live.",
-		needs: cluster,
+		ID:      "class-kubernetes-versions",
+		Title:   "The versions that a ClusterClass allows are unknown",
+		Fix:     "Add the ClusterClass to the input, or use --base live.",
+		urgency: routineNeedsCluster,
 	},
 	{
-		ID:    "crd-serves-pin",
-		Title: "It is unknown whether the Cluster CRD has the field for a pool's version",
-		Fix:   "Add the CRD to --base, or use --base live.",
-		needs: cluster,
+		ID:      "crd-serves-pin",
+		Title:   "It is unknown whether the Cluster CRD has the field for a pool's version",
+		Fix:     "Add the CRD to --base, or use --base live.",
+		urgency: routineNeedsCluster,
 	},
 	{
-		ID:    "bootstrap-kind",
-		Title: "The bootstrap provider of a pinned pool is unknown",
-		Fix:   "Add the ClusterClass to the input, or use --base live.",
-		needs: cluster,
+		ID:      "bootstrap-kind",
+		Title:   "The bootstrap provider of a pinned pool is unknown",
+		Fix:     "Add the ClusterClass to the input, or use --base live.",
+		urgency: routineNeedsCluster,
 	},
 	{
-		ID:    "machine-pool-kubelets",
-		Title: "The kubelet versions of a MachinePool are unknown",
-		Fix:   "Add the Nodes of the workload cluster to --base.",
-		needs: otherInput,
+		ID:      "machine-pool-kubelets",
+		Title:   "The kubelet versions of a MachinePool are unknown",
+		Fix:     "Add the Nodes of the workload cluster to --base.",
+		urgency: routineNeedsInput,
 	},
 	{
-		ID:    "feature-gate-state",
-		Title: "It is unknown whether the feature gate for pins is on, or what it does",
-		Fix:   "Pass --feature-gates to match the controllers.",
-		needs: otherInput,
+		ID:      "feature-gate-state",
+		Title:   "It is unknown whether the feature gate for pins is on, or what it does",
+		Fix:     "Pass --feature-gates to match the controllers.",
+		urgency: routineNeedsInput,
 	},
 	{
 		ID:    "upgrade-plan-extension",
@@ -291,10 +292,10 @@ var kinds = []Kind{
 		Fix:   "Ask the extension for its upgrade plan.",
 	},
 	{
-		ID:    "release-version",
-		Title: "The version of an OpenShift release, or the list of supported ones, is unknown",
-		Fix:   "Add the objects that the report names. For explain, pass --assume version=VERSION.",
-		needs: otherInput,
+		ID:      "release-version",
+		Title:   "The version of an OpenShift release, or the list of supported ones, is unknown",
+		Fix:     "Add the objects that the report names. For explain, pass --assume version=VERSION.",
+		urgency: routineNeedsInput,
 	},
 
 	// Reading a cluster.

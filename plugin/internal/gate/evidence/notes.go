@@ -10,14 +10,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Routine are notes that do not affect the verdict. A report counts them in one line.
+// Routine are the "not evaluated" notes that do not affect the verdict. A report counts them in one line.
 type Routine []model.NotEvaluated
 
-// NeedCluster counts the notes that the state of the cluster would answer.
+// NeedCluster counts the notes that reading the cluster would resolve.
 func (r Routine) NeedCluster() int {
 	count := 0
 	for _, n := range r {
-		if needOf(n) == cluster {
+		if urgencyOf(n) == routineNeedsCluster {
 			count++
 		}
 	}
@@ -26,7 +26,7 @@ func (r Routine) NeedCluster() int {
 
 // Fold separates the routine notes from those to show in full.
 func Fold(notes []model.NotEvaluated, pools []predict.Change) (shown []model.NotEvaluated, routine Routine) {
-	// The version of its release may be what the verdict of a NodePool lacks.
+	// Any note about a NodePool with an unknown verdict may explain that verdict, so it is shown.
 	unknown := map[model.ObjectRef]bool{}
 	for _, pool := range pools {
 		if pool.Rolls == nodepool.Unknown {
@@ -35,7 +35,7 @@ func Fold(notes []model.NotEvaluated, pools []predict.Change) (shown []model.Not
 	}
 
 	for _, n := range notes {
-		if needOf(n) == attention || unknown[identity(n.Object)] {
+		if urgencyOf(n) == needsAttention || unknown[objectKey(n.Object)] {
 			shown = append(shown, n)
 		} else {
 			routine = append(routine, n)
@@ -44,51 +44,51 @@ func Fold(notes []model.NotEvaluated, pools []predict.Change) (shown []model.Not
 	return shown, routine
 }
 
-func needOf(n model.NotEvaluated) need {
+func urgencyOf(n model.NotEvaluated) urgency {
 	switch {
 	case n.InvalidBase:
-		return attention
+		return needsAttention
 	case len(n.Rules) == 0:
-		// It is about the run, such as a read that the cluster refused.
-		return attention
+		// The note is about the whole run, such as a read that the cluster refused.
+		return needsAttention
 	case slices.ContainsFunc(n.Rules, diagnosesNodePool):
-		// Those rules run only on request, and share ids with the rules about a change.
-		return attention
+		// These rules run only on request, and share note IDs with the rules about a change.
+		return needsAttention
 	}
 	kind, _ := Named(n.ID)
-	return kind.needs
+	return kind.urgency
 }
 
 func diagnosesNodePool(rule string) bool { return strings.HasPrefix(rule, "nodepool/") }
 
-// Unstated leaves out the notes whose whole text is in a finding of the gate. A note has no
-// position, so one about a file begins with it, in the form that place gives.
-func Unstated(notes []model.NotEvaluated, findings []*model.Finding, place func(model.Position) string) []model.NotEvaluated {
-	exact := map[string]bool{} // spares the search where thousands of files are unknown
-	stated := map[model.ObjectRef][]string{}
+// NotInFindings drops the notes whose whole text is already in a finding of the gate. A note has no
+// position, so one about a file begins with the formatted position.
+func Unstated(notes []model.NotEvaluated, findings []*model.Finding, formatPosition func(model.Position) string) []model.NotEvaluated {
+	exact := map[string]bool{} // avoids the substring search where thousands of files are unknown
+	messagesByObject := map[model.ObjectRef][]string{}
 	for _, f := range findings {
 		if !gate.Approvable(f.Rule) || f.Suppressed != nil {
 			continue
 		}
-		placed := place(f.Position) + ": " + f.Message
+		withPosition := formatPosition(f.Position) + ": " + f.Message
 		exact[f.Message] = true
-		exact[placed] = true
+		exact[withPosition] = true
 
-		object := identity(f.Object)
-		stated[object] = append(stated[object], placed)
+		object := objectKey(f.Object)
+		messagesByObject[object] = append(messagesByObject[object], withPosition)
 	}
 
 	var rest []model.NotEvaluated
 	for _, n := range notes {
 		quotesNote := func(text string) bool { return strings.Contains(text, n.Because) }
-		if !exact[n.Because] && !slices.ContainsFunc(stated[identity(n.Object)], quotesNote) {
+		if !exact[n.Because] && !slices.ContainsFunc(messagesByObject[objectKey(n.Object)], quotesNote) {
 			rest = append(rest, n)
 		}
 	}
 	return rest
 }
 
-func identity(o *model.ObjectRef) model.ObjectRef {
+func objectKey(o *model.ObjectRef) model.ObjectRef {
 	if o == nil {
 		return model.ObjectRef{}
 	}

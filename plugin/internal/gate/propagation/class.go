@@ -15,31 +15,31 @@ import (
 )
 
 const (
-	// topologyTime is how long the topology controller gets for an edit whose result
-	// cannot be computed.
-	topologyTime = time.Minute
-	// backlogTime is how long after an edit a pool may differ from what its class gives.
-	// A difference that outlasts it comes from the running release or from a webhook.
-	backlogTime = 10 * time.Minute
+	// topologyGracePeriod is how long the topology controller gets for an edit whose result cannot be computed.
+	topologyGracePeriod = time.Minute
+	// backlogTimeout is how long after an edit a pool may differ from what its class generates. A
+	// difference that lasts longer comes from the running release or from a webhook.
+	backlogTimeout = 10 * time.Minute
 )
 
 // class is a ClusterClass with its templates.
 type class struct {
 	// object is nil if it cannot be read.
 	object *model.Object
-	// edited is the latest time at which one of them can have been edited.
-	edited time.Time
+	// editedAt is the latest time at which the class or a template can have been edited.
+	editedAt time.Time
 	// version changes with every edit.
 	version   string
 	blueprint *engine.Blueprint
-	// opaque says why the result of the class cannot be computed, "" if it can.
-	opaque string
+	// whyNotComputable is set if the objects that the class generates cannot be computed.
+	whyNotComputable string
 }
 
-func (c *class) unseen() Delay { return unseen(c.object) }
+func (c *class) unobservedDelay() Delay { return unobservedDelay(c.object) }
 
-func (t *trace) readClasses(ctx context.Context, members []member) (map[model.Reference]*class, error) {
-	refs := lists.Distinct(lists.Map(members, func(m member) model.Reference { return model.ClassOf(m.cluster) }))
+// readClasses fetches the ClusterClasses of the pools' Clusters, and their templates.
+func (t *trace) readClasses(ctx context.Context, members []topologyPool) (map[model.Reference]*class, error) {
+	refs := lists.Distinct(lists.Map(members, func(m topologyPool) model.Reference { return model.ClassOf(m.cluster) }))
 	if err := t.fetch(ctx, refs); err != nil {
 		return nil, err
 	}
@@ -61,7 +61,7 @@ func (t *trace) readClasses(ctx context.Context, members []member) (map[model.Re
 	return classes, nil
 }
 
-// templatesIn lists the references of a class, and notes the API versions that they ask for.
+// templatesIn lists the template references in a class's spec, and records their API versions for the fetch.
 func (t *trace) templatesIn(v model.Value, namespace string) []model.Reference {
 	var out []model.Reference
 	for key, field := range v.Fields() {
@@ -84,59 +84,58 @@ func (t *trace) templatesIn(v model.Value, namespace string) []model.Reference {
 func (t *trace) newClass(name model.Reference, templates []model.Reference) *class {
 	c := &class{object: t.fetched[name]}
 	for _, ref := range append([]model.Reference{name}, templates...) {
-		edited := t.unreadSince(ref)
+		editedAt := t.unreadSince(ref)
 		if o := t.fetched[ref]; o != nil {
-			edited = t.editedAt(o)
-		} else if c.opaque == "" {
-			c.opaque = fmt.Sprintf("%s %s cannot be read", ref.Kind, ref.Name)
-			t.Notes = append(t.Notes, fmt.Sprintf("%s, so an edit of it gets %s to reach the pools: if it exists, grant the role in gitops/rbac/wait.yaml", c.opaque, topologyTime))
+			editedAt = t.editedAt(o)
+		} else if c.whyNotComputable == "" {
+			c.whyNotComputable = fmt.Sprintf("%s %s cannot be read", ref.Kind, ref.Name)
+			t.Notes = append(t.Notes, fmt.Sprintf("%s, so an edit of it gets %s to reach the pools: if it exists, grant the role in gitops/rbac/wait.yaml", c.whyNotComputable, topologyGracePeriod))
 		}
-		if edited.After(c.edited) {
-			c.edited = edited
+		if editedAt.After(c.editedAt) {
+			c.editedAt = editedAt
 		}
 		c.version += t.firstSeen[ref].version + " "
 	}
 	return c
 }
 
-// unreadSince is when an object was first asked for. One that cannot be read may have been
-// edited just before.
+// unreadSince returns when an unreadable object was first requested. It may have been edited just before.
 func (t *trace) unreadSince(ref model.Reference) time.Time {
 	if _, known := t.firstSeen[ref]; !known {
-		t.firstSeen[ref] = sighting{at: t.Now}
+		t.firstSeen[ref] = firstRead{at: t.Now}
 	}
 	return t.firstSeen[ref].at
 }
 
-// generate computes what the topology controller makes of a Cluster, or says why it cannot.
-// Call it below engine.With.
-func (t *trace) generate(c *class, cluster *model.Object, versions map[string]string) (_ *engine.Desired, opaque string) {
-	const beyond = "its ClusterClass cannot be evaluated here"
-	if c.opaque == "" && c.blueprint == nil {
+// generate computes the objects that the topology controller generates for a Cluster, or says why
+// it cannot. Call it inside engine.With.
+func (t *trace) generate(c *class, cluster *model.Object, versions map[string]string) (_ *engine.Desired, whyNot string) {
+	const cannotEvaluate = "its ClusterClass cannot be evaluated here"
+	if c.whyNotComputable == "" && c.blueprint == nil {
 		var err error
-		c.blueprint, err = engine.NewBlueprint(content(c.object), func(kind schema.GroupKind, name string) engine.Object {
-			return content(t.fetched[model.Reference{GroupKind: model.GroupKind(kind), Namespace: c.object.Namespace, Name: name}])
+		c.blueprint, err = engine.NewBlueprint(toEngineObject(c.object), func(kind schema.GroupKind, name string) engine.Object {
+			return toEngineObject(t.fetched[model.Reference{GroupKind: model.GroupKind(kind), Namespace: c.object.Namespace, Name: name}])
 		})
 		switch {
 		case err != nil || len(c.blueprint.Missing) > 0:
-			c.opaque = beyond
+			c.whyNotComputable = cannotEvaluate
 		case c.blueprint.External:
-			c.opaque = "its ClusterClass has external patches"
+			c.whyNotComputable = "its ClusterClass has external patches"
 		}
 	}
-	if c.opaque != "" {
-		return nil, c.opaque
+	if c.whyNotComputable != "" {
+		return nil, c.whyNotComputable
 	}
-	// Errors can quote variables. The controller reports its own in TopologyReconciled.
-	desired, _, err := c.blueprint.Desired(content(cluster), versions)
+	// The error is dropped, as it can quote variables. The controller reports its own in TopologyReconciled.
+	desired, _, err := c.blueprint.Desired(toEngineObject(cluster), versions)
 	if err != nil || desired == nil {
-		return nil, beyond
+		return nil, cannotEvaluate
 	}
 	return desired, ""
 }
 
-// content is nil for an object that is absent or unreadable.
-func content(o *model.Object) engine.Object {
+// toEngineObject returns nil for an object that is absent or unreadable.
+func toEngineObject(o *model.Object) engine.Object {
 	if o == nil {
 		return nil
 	}

@@ -23,7 +23,7 @@ var workerLists = []workerList{
 	{pools.MachinePoolKind, "machinePools", "topology.cluster.x-k8s.io/pool-name"},
 }
 
-// EntryOf is the name of a worker pool in its topology. Control planes are no workers.
+// EntryOf returns the name of a worker pool in its Cluster's topology. For a control plane, worker is false.
 func EntryOf(o *model.Object) (entry string, worker bool) {
 	for _, l := range workerLists {
 		if o.GroupKind() == l.kind {
@@ -35,55 +35,60 @@ func EntryOf(o *model.Object) (entry string, worker bool) {
 }
 
 func hasTopology(cluster *model.Object) bool {
-	return cluster.Get("spec", "topology").Exists() && !deleting(cluster)
+	return cluster.Get("spec", "topology").Exists() && !isDeleting(cluster)
 }
 
-// member is a pool that the topology of its Cluster manages.
-type member struct {
+// topologyPool is a pool that the topology of its Cluster manages.
+type topologyPool struct {
 	Pool
 	cluster *model.Object
 }
 
-func (t *trace) clusterPools(ctx context.Context, list []Pool) error {
-	if err := t.fetchMissing(ctx, lists.Map(list, groupOf)); err != nil {
+// traceClusterPools records, for each pool of Cluster API, the first place where an edit is still on
+// its way: the ClusterClass, the Cluster, the generated objects, or the pool itself.
+func (t *trace) traceClusterPools(ctx context.Context, list []Pool) error {
+	if err := t.fetchMissing(ctx, lists.Map(list, instanceGroupOf)); err != nil {
 		return err
 	}
-	var members []member
+	var members []topologyPool
 	for _, p := range list {
-		t.populated[clusterOf(p)] = true
-		if deleting(p.Object) {
+		t.hadPools[clusterOf(p)] = true
+		if isDeleting(p.Object) {
 			continue
 		}
 		cluster := t.find(clusterOf(p))
 		entry, worker := EntryOf(p.Object)
 		switch {
 		case cluster == nil || !hasTopology(cluster):
-			t.record(p, t.ownEdit(p))
+			t.record(p, t.ownEditDelay(p))
 		case worker && entry == "":
-			t.record(p, t.ownEdit(p))
+			t.record(p, t.ownEditDelay(p))
 		default:
-			members = append(members, member{p, cluster})
+			members = append(members, topologyPool{p, cluster})
 		}
 	}
+
 	classes, err := t.readClasses(ctx, members)
 	if err != nil {
 		return err
 	}
-	var open []member
+	var toCompare []topologyPool
 	for _, m := range members {
-		d := first(classes[model.ClassOf(m.cluster)].unseen(), topologyDelay(m.cluster), m.removed())
+		d := firstDelay(classes[model.ClassOf(m.cluster)].unobservedDelay(), topologyDelay(m.cluster), m.removalDelay())
 		if poolspec.TopologyPause(m.cluster).Active() {
-			// The pause is itself an edit that nobody reconciles. The comparison shows any other.
-			d = whilePaused(first(m.removed(), m.pendingVersion()))
+			// Nobody reconciles the edit that paused the topology, so ignore the generation. The
+			// comparison finds other edits.
+			d = whilePaused(firstDelay(m.removalDelay(), m.versionDelay()))
 		}
 		if d.Stage == Arrived {
-			open = append(open, m)
+			toCompare = append(toCompare, m)
 		}
 		t.record(m.Pool, d)
 	}
-	differences, err := t.compare(ctx, open, classes)
-	for _, m := range open {
-		t.record(m.Pool, differences[m.Reference()], t.ownEdit(m.Pool))
+
+	differences, err := t.compareWithClasses(ctx, toCompare, classes)
+	for _, m := range toCompare {
+		t.record(m.Pool, differences[m.Reference()], t.ownEditDelay(m.Pool))
 	}
 	return err
 }
@@ -92,13 +97,13 @@ func clusterOf(p Pool) model.Reference {
 	return model.Reference{GroupKind: pools.ClusterKind, Namespace: p.Namespace, Name: p.Cluster}
 }
 
-// ownEdit follows an edit of the pool itself, or of the instance group of a MachinePool.
-func (t *trace) ownEdit(p Pool) Delay {
+// ownEditDelay returns the delay of an edit of the pool itself, or of the instance group of a MachinePool.
+func (t *trace) ownEditDelay(p Pool) Delay {
 	var unfinished Delay
 	if done, ok := p.Get("status", "observedGeneration").Int(); ok && done < generation(p.Object) {
-		unfinished = delay(Underway, p.Object, "NotReconciled", "its controller has not finished reconciling generation %d", generation(p.Object))
+		unfinished = newDelay(Underway, p.Object, "NotReconciled", "its controller has not finished reconciling generation %d", generation(p.Object))
 	}
-	d := first(unseen(p.Object), unfinished, t.instanceGroup(p))
+	d := firstDelay(unobservedDelay(p.Object), unfinished, t.instanceGroupDelay(p))
 	if poolspec.PauseOf(p.Object, t.find(clusterOf(p)), t.Now).Active() {
 		return whilePaused(d)
 	}
@@ -110,41 +115,41 @@ func topologyCondition(cluster *model.Object) (conditions.Condition, bool) {
 	return c, c.Type != ""
 }
 
-// topologyDelay reads TopologyReconciled, which the topology controller writes after the
-// pools. The Cluster's status.observedGeneration is written by another controller. Other
-// reasons for a false condition concern upgrades, which the health of a pool covers.
+// topologyDelay reads the condition TopologyReconciled, which the topology controller writes after the
+// pools. The Cluster's status.observedGeneration comes from another controller. Other reasons for a
+// false condition concern upgrades, which the health of a pool covers.
 func topologyDelay(cluster *model.Object) Delay {
 	c, found := topologyCondition(cluster)
 	switch {
 	case !found && !cluster.Get("spec", "controlPlaneRef").Exists():
 		return notObserved(cluster)
 	case !found:
-		return unseen(cluster)
+		return unobservedDelay(cluster)
 	case c.ObservedGeneration > 0 && c.ObservedGeneration < generation(cluster):
 		return notObserved(cluster)
-	case c.ObservedGeneration == 0 && unseen(cluster).Stage == Unseen:
+	case c.ObservedGeneration == 0 && unobservedDelay(cluster).Stage == Unseen:
 		return notObserved(cluster)
 	case conditions.ClassifyTopology(c) == conditions.TopologyAwaitsClass:
-		return delay(Unseen, cluster, c.Reason, "%s", c.Summary())
+		return newDelay(Unseen, cluster, c.Reason, "%s", c.Summary())
 	case conditions.ClassifyTopology(c) == conditions.TopologyFails:
-		return delay(Failed, cluster, c.Reason, "%s", conditions.Quote(c))
+		return newDelay(Failed, cluster, c.Reason, "%s", conditions.Quote(c))
 	}
 	return Delay{}
 }
 
-// removed is the delay of a pool that its topology no longer lists.
-func (m member) removed() Delay {
+// removalDelay is the delay of a pool that its topology no longer lists.
+func (m topologyPool) removalDelay() Delay {
 	entry, _ := EntryOf(m.Object)
 	for _, l := range workerLists {
 		if l.kind == m.GroupKind() && !slices.Contains(l.entries(m.cluster), entry) {
-			return delay(Underway, m.cluster, "NotDeleted", "pool %s was removed from the topology, and is not deleted yet", entry)
+			return newDelay(Underway, m.cluster, "NotDeleted", "pool %s was removed from the topology, and is not deleted yet", entry)
 		}
 	}
 	return Delay{}
 }
 
-// pendingVersion is the delay of a pool that has yet to get the version of its topology.
-func (m member) pendingVersion() Delay {
+// versionDelay is the delay of a pool that has yet to get the version of its topology.
+func (m topologyPool) versionDelay() Delay {
 	topology := m.cluster.Get("spec", "topology")
 	want := topology.Get("version").Text()
 	entry, _ := EntryOf(m.Object)
@@ -158,7 +163,7 @@ func (m member) pendingVersion() Delay {
 	if want == versionOf(m.Object) {
 		return Delay{}
 	}
-	return delay(Underway, m.cluster, "UpgradePending", "version %s has not reached the pool yet", want)
+	return newDelay(Underway, m.cluster, "UpgradePending", "version %s has not reached the pool yet", want)
 }
 
 func (l workerList) entries(cluster *model.Object) []string {
@@ -172,9 +177,9 @@ func (l workerList) entries(cluster *model.Object) []string {
 // entryKey names a worker pool by its place in a topology.
 type entryKey struct{ kind, namespace, cluster, entry string }
 
-// newPools finds the Clusters that may still get a pool.
-func (t *trace) newPools(ctx context.Context) error {
-	if err := t.fetchMissing(ctx, lists.Map(t.Whole, planeOf)); err != nil {
+// traceMissingPools records a delay for each Cluster that may still create a pool.
+func (t *trace) traceMissingPools(ctx context.Context) error {
+	if err := t.fetchMissing(ctx, lists.Map(t.Whole, controlPlaneOf)); err != nil {
 		return err
 	}
 	exists := map[entryKey]bool{}
@@ -190,46 +195,46 @@ func (t *trace) newPools(ctx context.Context) error {
 		}
 	}
 	for _, cluster := range t.Whole {
-		d := t.lacking(cluster, exists)
+		d := t.missingPoolDelay(cluster, exists)
 		if d.Stage == Arrived {
 			continue
 		}
 		if hasTopology(cluster) {
-			d = first(topologyDelay(cluster), d)
+			d = firstDelay(topologyDelay(cluster), d)
 		}
 		t.Clusters[cluster.Reference()] = d
 	}
 	return nil
 }
 
-func planeOf(cluster *model.Object) model.Reference {
+func controlPlaneOf(cluster *model.Object) model.Reference {
 	return referenceIn(cluster.Namespace, cluster.Get("spec", "controlPlaneRef"))
 }
 
-// lacking names the first pool that a Cluster asks for and does not have.
-func (t *trace) lacking(cluster *model.Object, exists map[entryKey]bool) Delay {
-	empty := t.NeedsPool && !t.populated[cluster.Reference()]
-	plane := planeOf(cluster)
-	absent := plane.Name != "" && t.find(plane) == nil
+// missingPoolDelay names the first pool that a Cluster asks for and does not have.
+func (t *trace) missingPoolDelay(cluster *model.Object, exists map[entryKey]bool) Delay {
+	empty := t.NeedsPool && !t.hadPools[cluster.Reference()]
+	controlPlane := controlPlaneOf(cluster)
+	absent := controlPlane.Name != "" && t.find(controlPlane) == nil
 	switch {
-	case deleting(cluster) && empty:
-		return delay(Underway, cluster, "NotDeleted", "it has no pools, and is being deleted")
-	case deleting(cluster):
+	case isDeleting(cluster) && empty:
+		return newDelay(Underway, cluster, "NotDeleted", "it has no pools, and is being deleted")
+	case isDeleting(cluster):
 		return Delay{}
-	case absent && !t.Snapshot.Complete(plane.GroupKind, plane.Namespace):
-		return delay(Underway, cluster, "NotServed", "its control plane is a %s, a kind that is not served or cannot be read", plane.Kind)
-	case absent, plane.Name == "" && hasTopology(cluster):
-		return delay(Underway, cluster, "NotCreated", "its control plane is not created yet")
+	case absent && !t.Snapshot.Complete(controlPlane.GroupKind, controlPlane.Namespace):
+		return newDelay(Underway, cluster, "NotServed", "its control plane is a %s, a kind that is not served or cannot be read", controlPlane.Kind)
+	case absent, controlPlane.Name == "" && hasTopology(cluster):
+		return newDelay(Underway, cluster, "NotCreated", "its control plane is not created yet")
 	}
 	for _, l := range workerLists {
 		for _, entry := range l.entries(cluster) {
 			if !exists[entryKey{l.kind.Kind, cluster.Namespace, cluster.Name, entry}] {
-				return delay(Underway, cluster, "NotCreated", "pool %s is not created yet", entry)
+				return newDelay(Underway, cluster, "NotCreated", "pool %s is not created yet", entry)
 			}
 		}
 	}
 	if empty {
-		return delay(Underway, cluster, "NotCreated", "it has no pool yet")
+		return newDelay(Underway, cluster, "NotCreated", "it has no pool yet")
 	}
 	return Delay{}
 }

@@ -16,28 +16,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// comparison is how a pool relates to what its class and Cluster give.
+// comparison is the result of comparing a live pool with what its ClusterClass and Cluster generate.
 type comparison struct {
-	// inputs changes with every edit of the class, its templates or the Cluster.
-	inputs string
-	// differs names a field that the topology controller has yet to write.
-	differs string
-	// opaque says why not everything could be compared.
-	opaque string
+	// inputsVersion changes with every edit of the class, its templates or the Cluster.
+	inputsVersion string
+	// differingField names a field that the topology controller has yet to write.
+	differingField string
+	// whyIncomplete says why not everything could be compared.
+	whyIncomplete string
 }
 
-func (c comparison) equal() bool { return c.differs == "" && c.opaque == "" }
+func (c comparison) equal() bool { return c.differingField == "" && c.whyIncomplete == "" }
 
 // candidate is a pool that a recent edit may not have reached.
 type candidate struct {
-	member
-	class  *class
-	edited time.Time
-	inputs string
+	topologyPool
+	class         *class
+	editedAt      time.Time
+	inputsVersion string
 }
 
-// compare finds the pools that the topology controller has yet to write.
-func (t *trace) compare(ctx context.Context, members []member, classes map[model.Reference]*class) (map[model.Reference]Delay, error) {
+// compareWithClasses finds the pools that the topology controller has yet to write.
+func (t *trace) compareWithClasses(ctx context.Context, members []topologyPool, classes map[model.Reference]*class) (map[model.Reference]Delay, error) {
 	candidates := t.candidates(members, classes)
 	if err := t.fetch(ctx, lists.Concat(candidates, func(c candidate) []model.Reference { return templatesOf(c.Object) })); err != nil {
 		return nil, err
@@ -45,13 +45,13 @@ func (t *trace) compare(ctx context.Context, members []member, classes map[model
 	out := map[model.Reference]Delay{}
 	err := engine.With(nil, func() {
 		for _, group := range lists.Groups(candidates, func(c candidate) *model.Object { return c.cluster }) {
-			desired, opaque := t.generate(group[0].class, group[0].cluster, heldVersions(group))
+			desired, whyIncomplete := t.generate(group[0].class, group[0].cluster, currentVersions(group))
 			for _, c := range group {
-				result := comparison{opaque: opaque}
+				result := comparison{whyIncomplete: whyIncomplete}
 				if desired != nil {
-					result = t.comparePool(c.member, desired)
+					result = t.comparePool(c.topologyPool, desired)
 				}
-				result.inputs = c.inputs
+				result.inputsVersion = c.inputsVersion
 				t.compared[c.Reference()] = result
 				out[c.Reference()] = t.delayOf(c, result)
 			}
@@ -60,45 +60,48 @@ func (t *trace) compare(ctx context.Context, members []member, classes map[model
 	return out, err
 }
 
-func (t *trace) candidates(members []member, classes map[model.Reference]*class) []candidate {
+// candidates selects the pools to compare: those whose inputs were edited recently or whose topology is
+// paused, unless they already compared as equal.
+func (t *trace) candidates(members []topologyPool, classes map[model.Reference]*class) []candidate {
 	var out []candidate
 	for _, m := range members {
-		c := candidate{member: m, class: classes[model.ClassOf(m.cluster)]}
-		c.edited, c.inputs = c.class.edited, fmt.Sprint(c.class.version, generation(m.cluster))
+		c := candidate{topologyPool: m, class: classes[model.ClassOf(m.cluster)]}
+		c.editedAt = c.class.editedAt
+		c.inputsVersion = fmt.Sprint(c.class.version, generation(m.cluster))
 		// Before Cluster API 1.9 the condition does not say which generation it is about.
 		if condition, _ := topologyCondition(m.cluster); condition.ObservedGeneration == 0 {
-			c.edited = slices.MaxFunc([]time.Time{c.edited, t.editedAt(m.cluster)}, time.Time.Compare)
+			c.editedAt = slices.MaxFunc([]time.Time{c.editedAt, t.editedAt(m.cluster)}, time.Time.Compare)
 		}
 		last := t.compared[m.Reference()]
 		switch {
-		case last.inputs == c.inputs && last.equal():
-		case t.Now.Sub(c.edited) < backlogTime, poolspec.TopologyPause(m.cluster).Active():
+		case last.inputsVersion == c.inputsVersion && last.equal():
+		case t.Now.Sub(c.editedAt) < backlogTimeout, poolspec.TopologyPause(m.cluster).Active():
 			out = append(out, c)
-		case last.differs != "":
-			t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s still differs from its ClusterClass in %s, which is no longer waited for", c.Kind, c.Namespace, c.Name, last.differs))
+		case last.differingField != "":
+			t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s still differs from its ClusterClass in %s, which is no longer waited for", c.Kind, c.Namespace, c.Name, last.differingField))
 		}
 	}
 	return out
 }
 
 func (t *trace) delayOf(c candidate, result comparison) Delay {
-	fresh := t.Now.Sub(c.edited) < topologyTime
+	justEdited := t.Now.Sub(c.editedAt) < topologyGracePeriod
 	switch {
-	case poolspec.TopologyPause(c.cluster).Active() && result.differs != "":
-		return delay(Paused, c.cluster, "Paused", "it is paused, so %s is not written yet", result.differs)
-	case poolspec.TopologyPause(c.cluster).Active() && result.opaque != "":
-		t.Notes = append(t.Notes, fmt.Sprintf("Cluster %s/%s is paused and %s, so a pending edit of its topology may be missed", c.Namespace, c.cluster.Name, result.opaque))
-	case result.differs != "":
-		return delay(Unseen, c.cluster, "ClassNotApplied", "the topology controller has not written %s yet", result.differs)
-	case result.opaque != "" && fresh:
-		return hold(topologyTime, c.cluster, "%s; the topology controller gets %s to apply an edit", result.opaque, topologyTime)
+	case poolspec.TopologyPause(c.cluster).Active() && result.differingField != "":
+		return newDelay(Paused, c.cluster, "Paused", "it is paused, so %s is not written yet", result.differingField)
+	case poolspec.TopologyPause(c.cluster).Active() && result.whyIncomplete != "":
+		t.Notes = append(t.Notes, fmt.Sprintf("Cluster %s/%s is paused and %s, so a pending edit of its topology may be missed", c.Namespace, c.cluster.Name, result.whyIncomplete))
+	case result.differingField != "":
+		return newDelay(Unseen, c.cluster, "ClassNotApplied", "the topology controller has not written %s yet", result.differingField)
+	case result.whyIncomplete != "" && justEdited:
+		return timedDelay(topologyGracePeriod, c.cluster, "%s; the topology controller gets %s to apply an edit", result.whyIncomplete, topologyGracePeriod)
 	}
 	return Delay{}
 }
 
-// heldVersions keeps each worker pool at the version that it has. When a new version
-// reaches it is part of its health.
-func heldVersions(group []candidate) map[string]string {
+// currentVersions returns the version of each worker pool that differs from the topology's, so that the
+// generator keeps it. The arrival of a new version is part of the pool's health.
+func currentVersions(group []candidate) map[string]string {
 	out := map[string]string{}
 	for _, c := range group {
 		entry, worker := EntryOf(c.Object)
@@ -123,32 +126,32 @@ func templatesOf(o *model.Object) []model.Reference {
 }
 
 // comparePool compares a pool and its templates with what was computed for them.
-func (t *trace) comparePool(m member, desired *engine.Desired) comparison {
+func (t *trace) comparePool(m topologyPool, desired *engine.Desired) comparison {
 	entry, _ := EntryOf(m.Object)
-	made := desired.ControlPlane
+	generated := desired.ControlPlane
 	switch m.GroupKind() {
 	case pools.MachineDeploymentKind:
-		made = desired.MachineDeployments[entry]
+		generated = desired.MachineDeployments[entry]
 	case pools.MachinePoolKind:
-		made = desired.MachinePools[entry]
+		generated = desired.MachinePools[entry]
 	}
-	if m.pendingVersion().Stage != Arrived {
-		return comparison{} // the controller leaves a pool alone until it takes the version
+	if m.versionDelay().Stage != Arrived {
+		return comparison{} // the controller does not update a pool until it is its turn to upgrade
 	}
 	// Generated names end in random letters, and patches can copy them into templates.
-	names := map[string]string{m.Name: nameOf(made.Object)}
-	pairs := []pair{{m.Object, made.Object}}
-	for _, path := range slices.Sorted(maps.Keys(made.Templates)) {
+	names := map[string]string{m.Name: nameOf(generated.Object)}
+	pairs := []objectPair{{m.Object, generated.Object}}
+	for _, path := range slices.Sorted(maps.Keys(generated.Templates)) {
 		ref := referenceIn(m.Namespace, m.Follow(path))
-		names[ref.Name] = nameOf(made.Templates[path])
-		pairs = append(pairs, pair{t.fetched[ref], made.Templates[path]})
+		names[ref.Name] = nameOf(generated.Templates[path])
+		pairs = append(pairs, objectPair{t.fetched[ref], generated.Templates[path]})
 	}
 	var out comparison
 	for _, p := range pairs {
 		if !p.comparable() {
-			out.opaque = "not all of its templates can be compared with its ClusterClass"
-		} else if field := p.difference(renamer(names)); field != "" {
-			return comparison{differs: p.live.Kind + " " + field}
+			out.whyIncomplete = "not all of its templates can be compared with its ClusterClass"
+		} else if field := p.difference(nameReplacer(names)); field != "" {
+			return comparison{differingField: p.live.Kind + " " + field}
 		}
 	}
 	return out
@@ -160,8 +163,8 @@ func nameOf(o engine.Object) string {
 	return name
 }
 
-// renamer replaces longer names first, because one can begin with another.
-func renamer(names map[string]string) *strings.Replacer {
+// nameReplacer replaces longer names first, because one can begin with another.
+func nameReplacer(names map[string]string) *strings.Replacer {
 	var pairs []string
 	for _, name := range slices.SortedFunc(maps.Keys(names), func(a, b string) int { return len(b) - len(a) }) {
 		if name != "" {

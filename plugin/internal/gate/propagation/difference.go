@@ -14,14 +14,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
-// pair is a live object with what the topology controller would apply to it.
-type pair struct {
+// objectPair is a live object with what the topology controller would apply to it.
+type objectPair struct {
 	live    *model.Object
 	desired engine.Object
 }
 
-// topologyEntry is the entry of the topology controller in managedFields.
-func topologyEntry(o *model.Object) model.Value {
+// topologyManagedFields returns the entry of the topology controller in managedFields.
+func topologyManagedFields(o *model.Object) model.Value {
 	for _, entry := range o.Get("metadata", "managedFields").Items() {
 		if entry.Get("manager").Text() == "capi-topology" && entry.Get("operation").Text() == "Apply" {
 			return entry
@@ -31,37 +31,37 @@ func topologyEntry(o *model.Object) model.Value {
 }
 
 // comparable reports whether both sides and the record of the last apply have one API version.
-func (p pair) comparable() bool {
+func (p objectPair) comparable() bool {
 	if p.live == nil || p.desired["apiVersion"] != p.live.APIVersion {
 		return false
 	}
-	return topologyEntry(p.live).Get("apiVersion").Text() == p.live.APIVersion
+	return topologyManagedFields(p.live).Get("apiVersion").Text() == p.live.APIVersion
 }
 
-// difference is the first field of the spec that a server-side apply would change: one that
-// is wanted otherwise, or one that the controller owns and no longer wants.
-func (p pair) difference(rename *strings.Replacer) string {
+// difference returns the first field of the spec that a server-side apply would change: one with
+// another desired value, or one that the controller owns and no longer sets.
+func (p objectPair) difference(rename *strings.Replacer) string {
 	var desired yaml.Node
 	if desired.Encode(p.desired["spec"]) != nil {
 		return "spec"
 	}
 
-	rules := applyRules{owned: topologyEntry(p.live).Get("fieldsV1"), whole: wholeRules{rename}}
+	rules := applyRules{owned: topologyManagedFields(p.live).Get("fieldsV1"), atomic: atomicRules{rename}}
 	spec := diff.Pair{Path: diff.PathOf("spec"), Old: p.live.Get("spec"), New: model.NewValue(&desired)}
 	first, _ := diff.First(spec, rules)
 	return strings.Join(first.Path.Keys(), ".")
 }
 
-// ignored are labels and annotations, which replace no machines, and the references to
+// ignoredFields are labels and annotations, which replace no machines, and the references to
 // templates, which are compared by their content.
-var ignored = []string{"metadata", "selector", "configRef", "infrastructureRef"}
+var ignoredFields = []string{"metadata", "selector", "configRef", "infrastructureRef"}
 
-// applyRules compare a live value, as the old one, with what a manager would apply. Below a map
-// with entries in owned, fields of other managers and defaults are ignored. Anything else is
-// replaced as a whole.
+// applyRules compare a live value (Old) with what a field manager would apply (New). In a map whose
+// fields are listed in owned, defaults and the fields of other managers are ignored. Anything else is
+// replaced atomically.
 type applyRules struct {
-	owned model.Value
-	whole wholeRules
+	owned  model.Value
+	atomic atomicRules
 }
 
 func (r applyRules) Split(p diff.Pair) ([]diff.Part, bool) {
@@ -84,16 +84,16 @@ func (r applyRules) Split(p diff.Pair) ([]diff.Part, bool) {
 			keys = append(keys, name)
 		}
 	}
-	keys = slices.DeleteFunc(keys, func(key string) bool { return slices.Contains(ignored, key) })
+	keys = slices.DeleteFunc(keys, func(key string) bool { return slices.Contains(ignoredFields, key) })
 	return p.Fields(lists.Set(keys)), true
 }
 
-func (r applyRules) Same(p diff.Pair) bool { return diff.Equal(p.Old, p.New, r.whole) }
+func (r applyRules) Same(p diff.Pair) bool { return diff.Equal(p.Old, p.New, r.atomic) }
 
-// wholeRules compare all of two values. An empty value equals an absent one, which typed clients omit.
-type wholeRules struct{ rename *strings.Replacer }
+// atomicRules compare two values completely. An empty value equals an absent one, since typed clients omit it.
+type atomicRules struct{ rename *strings.Replacer }
 
-func (wholeRules) Split(p diff.Pair) ([]diff.Part, bool) {
+func (atomicRules) Split(p diff.Pair) ([]diff.Part, bool) {
 	switch {
 	case p.Old.IsMap(), !p.Old.Exists() && p.New.IsMap():
 		return p.AllFields(), true
@@ -103,7 +103,7 @@ func (wholeRules) Split(p diff.Pair) ([]diff.Part, bool) {
 	return nil, false
 }
 
-func (r wholeRules) Same(p diff.Pair) bool {
+func (r atomicRules) Same(p diff.Pair) bool {
 	if p.Old.IsList() || p.New.IsList() {
 		return false
 	}
@@ -112,7 +112,7 @@ func (r wholeRules) Same(p diff.Pair) bool {
 	return have == want || r.rename.Replace(have) == want
 }
 
-// scalarText spells a number in one way, and is empty for an absent value.
+// scalarText returns a scalar in one spelling, or "" if it is absent.
 func scalarText(v model.Value) string {
 	plain, err := poolspec.Plain(v)
 	if err != nil || plain == nil {

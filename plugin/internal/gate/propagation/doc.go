@@ -7,10 +7,10 @@
 //   - of a pool or Cluster, when its controller has observed the generation, and any added pools exist.
 //   - of a ClusterClass or its templates, when the pools equal what Cluster API's topology generator
 //     computes, since the topology controller records nothing about them.
-//   - of a HostedCluster or a NodePool's ConfigMap, when the operator has finished a pass, no upgrade
-//     of the control plane is due or running, and operatorTime has passed.
+//   - of a HostedCluster or a NodePool's ConfigMap, when the operator has finished a reconcile, no upgrade
+//     of the control plane is due or running, and operatorGracePeriod has passed.
 //   - of an instance group without observedGeneration, when all its instances are new. If some
-//     changed before the first reading, the last one may be new already, so it gets only twice the
+//     changed before the first poll, the last one may be new already, so it gets only twice the
 //     time that the slowest before it took.
 //
 // Where there is no sign and nothing to compute, the controller is given a fixed time, from the API

@@ -11,57 +11,57 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// The instance group behind a MachinePool, such as an AWSMachinePool, is replaced by the cloud.
-// Most providers record neither the generation that they have seen nor the progress, and the
-// pool looks healthy between two instances. Only the list of instances shows what happens.
+// The cloud replaces the instances of the group behind a MachinePool, such as an AWSMachinePool.
+// Most providers record neither the observed generation nor the progress, and the pool looks
+// healthy between two replacements. Only the list of instances shows what happens.
 const (
-	// providerTime is how long a provider gets to begin after an edit.
-	providerTime = 2 * time.Minute
-	// instanceTime is how long it gets for each further instance.
-	instanceTime = 10 * time.Minute
-	// shortestPatience allows for the delay of a reading.
-	shortestPatience = 10 * time.Second
+	// providerGracePeriod is how long a provider gets to begin after an edit.
+	providerGracePeriod = 2 * time.Minute
+	// instanceTimeout is how long it gets for each further instance.
+	instanceTimeout = 10 * time.Minute
+	// minInstanceTimeout allows for the interval between two polls.
+	minInstanceTimeout = 10 * time.Second
 )
 
-// refresh follows the instances of a group since an edit.
-type refresh struct {
-	// written is the server's time of the edit, and edited the same by our clock at the latest.
-	written, edited time.Time
-	// original are the instances at the first reading, and last those at the latest.
-	original, last []string
-	// joinedLate is true if the instances changed between the edit and the first reading. Then
-	// any of the original ones may be new already.
+// instanceRefresh tracks the replacement of a group's instances since an edit.
+type instanceRefresh struct {
+	// serverEditTime is the API server's time of the edit. editedAt is the same, but not after our own clock.
+	serverEditTime, editedAt time.Time
+	// original are the instances at the first poll, and latest those at the latest.
+	original, latest []string
+	// joinedLate is true if the instances changed between the edit and the first poll. Then any of the
+	// original ones may be new already.
 	joinedLate bool
-	// changed is when the instances last did, zero if they have not since the edit.
-	changed time.Time
-	// added is when a new instance was last seen to appear, and pace the longest time between two.
-	added time.Time
-	pace  time.Duration
+	// changedAt is when the list of instances last changed, zero if it has not since the edit.
+	changedAt time.Time
+	// addedAt is when a new instance last appeared, and longestInterval the longest time between two.
+	addedAt         time.Time
+	longestInterval time.Duration
 }
 
-func newRefresh(group *model.Object, instances []string, now time.Time) *refresh {
-	r := &refresh{written: groupEdited(group), original: instances, last: instances}
-	r.edited = earlier(r.written, now)
+func newRefresh(group *model.Object, instances []string, now time.Time) *instanceRefresh {
+	r := &instanceRefresh{serverEditTime: groupEditedAt(group), original: instances, latest: instances}
+	r.editedAt = earlier(r.serverEditTime, now)
 	return r
 }
 
-// joinRefresh starts to follow a group whose last edit was before the first reading.
-func (t *trace) joinRefresh(group *model.Object, instances []string) *refresh {
+// joinRefresh starts to track a group whose last edit was before the first poll.
+func (t *trace) joinRefresh(group *model.Object, instances []string) *instanceRefresh {
 	r := newRefresh(group, instances, t.Now)
 
-	// A change after the longest possible refresh is an autoscaler's or a repair.
-	listed := instancesListed(group)
-	longest := providerTime + time.Duration(len(instances))*instanceTime
-	if !listed.IsZero() && !listed.Before(r.written) && listed.Sub(r.written) < longest {
+	// A change after the longest possible refresh comes from an autoscaler or a repair.
+	listed := instancesListedAt(group)
+	longest := providerGracePeriod + time.Duration(len(instances))*instanceTimeout
+	if !listed.IsZero() && !listed.Before(r.serverEditTime) && listed.Sub(r.serverEditTime) < longest {
 		r.joinedLate = true
-		r.changed = earlier(listed, t.Now)
+		r.changedAt = earlier(listed, t.Now)
 		return r
 	}
 
-	// No hold will tell that this is assumed.
-	if age := t.Now.Sub(r.edited); age >= providerTime && age < instanceTime {
+	// The grace period is already over, so no delay will mention this assumption.
+	if age := t.Now.Sub(r.editedAt); age >= providerGracePeriod && age < instanceTimeout {
 		t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s: no instance was replaced within %s of its edit, so it is assumed that none will be",
-			group.Kind, group.Namespace, group.Name, providerTime))
+			group.Kind, group.Namespace, group.Name, providerGracePeriod))
 	}
 	return r
 }
@@ -73,24 +73,24 @@ func earlier(a, b time.Time) time.Time {
 	return a
 }
 
-// see takes in the instances of a reading.
-func (r *refresh) see(instances []string, now time.Time) {
-	previous := r.last
-	r.last = instances
-	// A change long after the edit is an autoscaler's or a repair.
-	active := now.Sub(r.edited) < instanceTime || now.Sub(r.changed) < instanceTime
+// observe records the instances of one poll.
+func (r *instanceRefresh) observe(instances []string, now time.Time) {
+	previous := r.latest
+	r.latest = instances
+	// A change long after the edit comes from an autoscaler or a repair.
+	active := now.Sub(r.editedAt) < instanceTimeout || now.Sub(r.changedAt) < instanceTimeout
 	if !active || slices.Equal(instances, previous) {
 		return
 	}
-	r.changed = now
+	r.changedAt = now
 
 	if countIn(instances, previous) == len(instances) {
 		return
 	}
-	if !r.added.IsZero() {
-		r.pace = max(r.pace, now.Sub(r.added))
+	if !r.addedAt.IsZero() {
+		r.longestInterval = max(r.longestInterval, now.Sub(r.addedAt))
 	}
-	r.added = now
+	r.addedAt = now
 }
 
 // countIn counts the instances that are among some others.
@@ -98,31 +98,31 @@ func countIn(instances, others []string) int {
 	return len(lists.Filter(instances, func(id string) bool { return slices.Contains(others, id) }))
 }
 
-// patience is how long the provider gets to replace the next of so many original instances.
-func (r *refresh) patience(left int) time.Duration {
-	// After a late start, the last one is most likely the instance that was new by then.
-	if r.joinedLate && left == 1 && r.pace > 0 {
-		return min(max(2*r.pace, shortestPatience), instanceTime).Round(time.Second)
+// nextInstanceTimeout is how long the provider gets to replace the next of the remaining original instances.
+func (r *instanceRefresh) nextInstanceTimeout(remaining int) time.Duration {
+	// If we joined late, the last one was most likely new already, so do not wait long for it.
+	if r.joinedLate && remaining == 1 && r.longestInterval > 0 {
+		return min(max(2*r.longestInterval, minInstanceTimeout), instanceTimeout).Round(time.Second)
 	}
-	return instanceTime
+	return instanceTimeout
 }
 
-// groupOf names the instance group of a MachinePool. Other pools have none.
-func groupOf(p Pool) model.Reference {
+// instanceGroupOf names the instance group of a MachinePool. Other pools have none.
+func instanceGroupOf(p Pool) model.Reference {
 	if p.GroupKind() != pools.MachinePoolKind {
 		return model.Reference{}
 	}
 	return referenceIn(p.Namespace, p.Get("spec", "template", "spec", "infrastructureRef"))
 }
 
-// instanceGroup follows an edit of the instance group of a pool.
-func (t *trace) instanceGroup(p Pool) Delay {
-	group := t.find(groupOf(p))
+// instanceGroupDelay says why an edit of a pool's instance group is not finished.
+func (t *trace) instanceGroupDelay(p Pool) Delay {
+	group := t.find(instanceGroupOf(p))
 	switch {
 	case group == nil:
 		return Delay{}
 	case reportsGeneration(group):
-		return unseen(group)
+		return unobservedDelay(group)
 	case generation(group) <= 1:
 		return Delay{}
 	}
@@ -131,31 +131,31 @@ func (t *trace) instanceGroup(p Pool) Delay {
 	switch {
 	case r == nil:
 		r = t.joinRefresh(group, instances)
-	case !r.written.Equal(groupEdited(group)):
-		r = newRefresh(group, r.last, t.Now)
+	case !r.serverEditTime.Equal(groupEditedAt(group)):
+		r = newRefresh(group, r.latest, t.Now)
 	}
 	t.refreshes[group.Reference()] = r
-	r.see(instances, t.Now)
+	r.observe(instances, t.Now)
 	return t.refreshDelay(group, r)
 }
 
-func (t *trace) refreshDelay(group *model.Object, r *refresh) Delay {
-	left := countIn(r.last, r.original)
-	replacing := left < len(r.original) && left < len(r.last)
-	if replacing && left == 0 {
+func (t *trace) refreshDelay(group *model.Object, r *instanceRefresh) Delay {
+	remaining := countIn(r.latest, r.original)
+	replacing := remaining < len(r.original) && remaining < len(r.latest)
+	if replacing && remaining == 0 {
 		return Delay{}
 	}
-	if !replacing && t.Now.Sub(r.edited) < providerTime {
-		return hold(providerTime, group, "it was just edited; the provider gets %s to start replacing instances", providerTime)
+	if !replacing && t.Now.Sub(r.editedAt) < providerGracePeriod {
+		return timedDelay(providerGracePeriod, group, "it was just edited; the provider gets %s to start replacing instances", providerGracePeriod)
 	}
 
-	patience := r.patience(left)
-	if !replacing && !r.joinedLate || t.Now.Sub(r.changed) >= patience {
+	timeout := r.nextInstanceTimeout(remaining)
+	if !replacing && !r.joinedLate || t.Now.Sub(r.changedAt) >= timeout {
 		return Delay{}
 	}
-	d := hold(patience, group, "%d of %d instances are from before its edit; the provider gets %s for the next", left, len(r.last), patience)
+	d := timedDelay(timeout, group, "%d of %d instances are from before its edit; the provider gets %s for the next", remaining, len(r.latest), timeout)
 	if r.joinedLate {
-		d.Message = fmt.Sprintf("up to %d of %d instances may still be replaced; the provider gets %s for the next", left, len(r.last), patience)
+		d.Message = fmt.Sprintf("up to %d of %d instances may still be replaced; the provider gets %s for the next", remaining, len(r.latest), timeout)
 		t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s: the ages of its instances are not known, because they changed between its edit and the start of this command",
 			group.Kind, group.Namespace, group.Name))
 	}
@@ -163,8 +163,8 @@ func (t *trace) refreshDelay(group *model.Object, r *refresh) Delay {
 	return d
 }
 
-// instancesListed is when the provider last wrote the ids of the instances, zero if that is not recorded.
-func instancesListed(group *model.Object) time.Time {
+// instancesListedAt is when the provider last wrote the ids of the instances, zero if that is not recorded.
+func instancesListedAt(group *model.Object) time.Time {
 	for _, entry := range group.Get("metadata", "managedFields").Items() {
 		if entry.Get("fieldsV1", "f:spec", "f:providerIDList").Present() {
 			return entry.Get("time").Time()
@@ -180,8 +180,8 @@ func reportsGeneration(o *model.Object) bool {
 	return slices.ContainsFunc(conditions.Of(o), func(c conditions.Condition) bool { return c.ObservedGeneration > 0 })
 }
 
-// groupEdited is when the spec was last written, except for the ids that the provider records there.
-func groupEdited(group *model.Object) time.Time {
+// groupEditedAt is when the spec was last written, except for the ids that the provider records there.
+func groupEditedAt(group *model.Object) time.Time {
 	var at time.Time
 	for _, entry := range group.Get("metadata", "managedFields").Items() {
 		for field := range entry.Get("fieldsV1", "f:spec").Fields() {

@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-// Stage says how far an edit has come.
+// Stage says how far an edit has come on its way to a pool.
 type Stage int
 
 const (
@@ -30,22 +30,22 @@ const (
 	Paused
 )
 
-// Delay is where an edit is on its way to a pool. The zero value is no delay.
+// Delay says where an edit is held up on its way to a pool. The zero value is no delay.
 type Delay struct {
 	Stage Stage
 	// Object is "Kind/name".
 	Object, Reason, Message string
-	// Hold is set if the delay ends after this time, because no controller will give a sign.
+	// GracePeriod is set if the delay simply ends after this time, because no controller reports progress.
 	Hold time.Duration
 }
 
-func delay(stage Stage, o *model.Object, reason, format string, args ...any) Delay {
+func newDelay(stage Stage, o *model.Object, reason, format string, args ...any) Delay {
 	return Delay{Stage: stage, Object: o.Kind + "/" + o.Name, Reason: reason, Message: fmt.Sprintf(format, args...)}
 }
 
-// hold is a delay that ends with time.
-func hold(d time.Duration, o *model.Object, format string, args ...any) Delay {
-	out := delay(Unseen, o, "JustEdited", format, args...)
+// timedDelay returns a delay that ends after a grace period.
+func timedDelay(d time.Duration, o *model.Object, format string, args ...any) Delay {
+	out := newDelay(Unseen, o, "JustEdited", format, args...)
 	out.Hold = d
 	return out
 }
@@ -56,27 +56,26 @@ type Pool struct {
 	Cluster string
 }
 
-// Fetch reads single objects, in the given API versions where there are any. It leaves
-// out what is absent or refused; a refusal is a problem of the result.
+// Fetch reads single objects, in the given API versions where there are any. It omits those that are
+// absent or forbidden; the latter are among the snapshot's problems.
 type Fetch func(ctx context.Context, refs []model.Reference, versions map[model.GroupKind]string) (*model.Snapshot, error)
 
-// Input is one reading of a management cluster.
+// Input is one poll of a management cluster.
 type Input struct {
 	Snapshot *model.Snapshot
 	Now      time.Time
 	Pools    []Pool
-	// Whole are the Clusters of which every pool is wanted, also those that do not exist
-	// yet. Of Partly, a new pool may be wanted: that shows once it exists.
+	// FullySelected are the Clusters of which every pool is wanted, even one that does not exist yet. A
+	// new pool of PartlySelected may be wanted, which shows once it exists.
 	Whole, Partly []*model.Object
-	// NeedsPool is true if a Cluster of Whole that has no pool is waited for until it has one.
+	// NeedsPool is true if a fully selected Cluster without pools is waited for until it has one.
 	NeedsPool bool
 	Fetch     Fetch
 }
 
 // Result has the edits that have not arrived.
 type Result struct {
-	// Pools has the delays of existing pools. Clusters has those of pools that are yet
-	// to be created.
+	// Pools has the delays of existing pools. Clusters has those of pools that are yet to be created.
 	Pools, Clusters map[model.Reference]Delay
 	// Inputs are the objects through which an edit can reach the pools.
 	Inputs []*model.Object
@@ -84,26 +83,25 @@ type Result struct {
 	Notes []string
 }
 
-// Tracer follows edits over successive readings. The zero value is ready for use.
+// Tracer follows edits over successive polls. The zero value is ready for use.
 type Tracer struct {
-	firstSeen map[model.Reference]sighting
+	firstSeen map[model.Reference]firstRead
 	// compared has the last comparison of each pool with its class.
 	compared map[model.Reference]comparison
 	// lastBusy is when the operator was last seen to have work left on a HostedCluster.
 	lastBusy map[model.Reference]time.Time
-	// refreshes are those of the instance groups of MachinePools.
-	refreshes map[model.Reference]*refresh
-	// populated are the Clusters that have had a pool.
-	populated map[model.Reference]bool
+	// refreshes track the instance groups of MachinePools.
+	refreshes map[model.Reference]*instanceRefresh
+	hadPools  map[model.Reference]bool
 }
 
-// sighting is when a version of an object was first read.
-type sighting struct {
+// firstRead is when a version of an object was first read.
+type firstRead struct {
 	version string
 	at      time.Time
 }
 
-// trace is the work on one reading.
+// trace is the state of one call of Trace.
 type trace struct {
 	*Tracer
 	Input
@@ -112,30 +110,34 @@ type trace struct {
 	versions map[model.GroupKind]string
 }
 
-// Trace finds the delays of one reading.
+// Trace finds the delays in one poll.
 func (t *Tracer) Trace(ctx context.Context, in Input) (Result, error) {
 	if t.firstSeen == nil {
-		t.firstSeen, t.compared = map[model.Reference]sighting{}, map[model.Reference]comparison{}
-		t.lastBusy, t.refreshes = map[model.Reference]time.Time{}, map[model.Reference]*refresh{}
-		t.populated = map[model.Reference]bool{}
+		t.firstSeen = map[model.Reference]firstRead{}
+		t.compared = map[model.Reference]comparison{}
+		t.lastBusy = map[model.Reference]time.Time{}
+		t.refreshes = map[model.Reference]*instanceRefresh{}
+		t.hadPools = map[model.Reference]bool{}
 	}
 	tr := &trace{Tracer: t, Input: in, fetched: map[model.Reference]*model.Object{}, versions: map[model.GroupKind]string{}}
 	tr.Result = Result{Pools: map[model.Reference]Delay{}, Clusters: map[model.Reference]Delay{}}
-	var hosted, own []Pool
+
+	var nodePools, clusterAPIPools []Pool
 	for _, p := range in.Pools {
 		if p.GroupKind() == nodepool.NodePoolKind {
-			hosted = append(hosted, p)
+			nodePools = append(nodePools, p)
 		} else {
-			own = append(own, p)
+			clusterAPIPools = append(clusterAPIPools, p)
 		}
 	}
-	if err := tr.nodePools(ctx, hosted); err != nil {
+
+	if err := tr.traceNodePools(ctx, nodePools); err != nil {
 		return Result{}, err
 	}
-	if err := tr.clusterPools(ctx, own); err != nil {
+	if err := tr.traceClusterPools(ctx, clusterAPIPools); err != nil {
 		return Result{}, err
 	}
-	if err := tr.newPools(ctx); err != nil {
+	if err := tr.traceMissingPools(ctx); err != nil {
 		return Result{}, err
 	}
 	tr.Inputs = tr.inputs()
@@ -162,14 +164,14 @@ func (t *trace) inputs() []*model.Object {
 	})
 }
 
-// record keeps the first of the delays, which are in the order in which an edit travels.
+// record stores the first non-zero delay. Pass them in the order in which an edit travels.
 func (t *trace) record(p Pool, delays ...Delay) {
-	if d := first(delays...); d.Stage != Arrived {
+	if d := firstDelay(delays...); d.Stage != Arrived {
 		t.Result.Pools[p.Reference()] = d
 	}
 }
 
-func first(delays ...Delay) Delay {
+func firstDelay(delays ...Delay) Delay {
 	for _, d := range delays {
 		if d.Stage != Arrived {
 			return d
@@ -178,7 +180,7 @@ func first(delays ...Delay) Delay {
 	return Delay{}
 }
 
-// fetch reads those of the objects that were not asked for yet.
+// fetch reads those of the objects that were not requested yet.
 func (t *trace) fetch(ctx context.Context, refs []model.Reference) error {
 	var wanted []model.Reference
 	for _, ref := range refs {
@@ -200,7 +202,7 @@ func (t *trace) fetch(ctx context.Context, refs []model.Reference) error {
 	return nil
 }
 
-// find takes an object from the reading or from those fetched, nil if neither has it.
+// find returns an object from the snapshot or from those fetched, or nil.
 func (t *trace) find(ref model.Reference) *model.Object {
 	if o, ok := t.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
 		return o
@@ -208,7 +210,7 @@ func (t *trace) find(ref model.Reference) *model.Object {
 	return t.fetched[ref]
 }
 
-// fetchMissing reads those of the objects that the reading lacks.
+// fetchMissing reads those of the objects that the snapshot lacks.
 func (t *trace) fetchMissing(ctx context.Context, refs []model.Reference) error {
 	return t.fetch(ctx, slices.DeleteFunc(refs, func(ref model.Reference) bool { return t.find(ref) != nil }))
 }
@@ -222,9 +224,9 @@ func generation(o *model.Object) int {
 	return n
 }
 
-func deleting(o *model.Object) bool { return o.Get("metadata", "deletionTimestamp").Exists() }
+func isDeleting(o *model.Object) bool { return o.Get("metadata", "deletionTimestamp").Exists() }
 
-// whilePaused turns a delay into one that lasts as long as a pause.
+// whilePaused turns a delay into one that lasts as long as a pause, unless it ends by time.
 func whilePaused(d Delay) Delay {
 	if d.Stage != Arrived && d.Hold == 0 {
 		d.Stage = Paused
@@ -232,9 +234,9 @@ func whilePaused(d Delay) Delay {
 	return d
 }
 
-// unseen is the delay of an object whose controller reports only earlier generations.
-// An object that reports no generation at all has none.
-func unseen(o *model.Object) Delay {
+// unobservedDelay is the delay of an object whose controller reports only earlier generations. An
+// object that reports no generation has none.
+func unobservedDelay(o *model.Object) Delay {
 	if o == nil {
 		return Delay{}
 	}
@@ -249,11 +251,11 @@ func unseen(o *model.Object) Delay {
 }
 
 func notObserved(o *model.Object) Delay {
-	return delay(Unseen, o, "NotObserved", "its controller has not seen generation %d yet", generation(o))
+	return newDelay(Unseen, o, "NotObserved", "its controller has not seen generation %d yet", generation(o))
 }
 
-// editedAt is the latest time at which an object can have been edited. Writes of the status
-// count, because an edit that only removes a field leaves no time of its own.
+// editedAt returns the latest time at which an object can have been edited. Writes of the status count,
+// because an edit that only removes a field leaves no time in managedFields.
 func (t *trace) editedAt(o *model.Object) time.Time {
 	version := o.Get("metadata", "uid").Text() + "/" + o.Get("metadata", "generation").Text()
 	if generation(o) == 0 {
@@ -261,7 +263,7 @@ func (t *trace) editedAt(o *model.Object) time.Time {
 	}
 	seen := t.firstSeen[o.Reference()]
 	if seen.version != version {
-		seen = sighting{version, t.Now}
+		seen = firstRead{version, t.Now}
 		t.firstSeen[o.Reference()] = seen
 	}
 	at := o.Get("metadata", "creationTimestamp").Time()
@@ -274,7 +276,7 @@ func (t *trace) editedAt(o *model.Object) time.Time {
 	return at
 }
 
-// lastWrite is the latest time in managedFields, if that is after the given one.
+// lastWrite returns the latest of at and the times in managedFields.
 func lastWrite(o *model.Object, at time.Time) time.Time {
 	for _, entry := range o.Get("metadata", "managedFields").Items() {
 		if written := entry.Get("time").Time(); written.After(at) {

@@ -73,15 +73,15 @@ func TestTheOperatorsTimeBeginsWhenItHasSeenTheEdit(t *testing.T) {
 	assert.Equal(t, Unseen, stageAt(t, &tracer, 0, nodePool, observed("1")))
 	assert.Equal(t, Unseen, stageAt(t, &tracer, time.Minute, nodePool, observed("1")))
 	assert.Equal(t, Unseen, stageAt(t, &tracer, time.Minute+time.Second, nodePool, observed("2")))
-	assert.Equal(t, Arrived, stageAt(t, &tracer, time.Minute+operatorTime, nodePool, observed("2")))
+	assert.Equal(t, Arrived, stageAt(t, &tracer, time.Minute+operatorGracePeriod, nodePool, observed("2")))
 }
 
 func TestARefreshThatStopsHalfway(t *testing.T) {
 	var tracer Tracer
 	assert.Equal(t, Unseen, stageAt(t, &tracer, 0, machinePool, group("a, b")))
 	assert.Equal(t, Underway, stageAt(t, &tracer, time.Minute, machinePool, group("b, c")))
-	assert.Equal(t, Underway, stageAt(t, &tracer, instanceTime, machinePool, group("b, c")))
-	assert.Equal(t, Arrived, stageAt(t, &tracer, time.Minute+instanceTime, machinePool, group("b, c")))
+	assert.Equal(t, Underway, stageAt(t, &tracer, instanceTimeout, machinePool, group("b, c")))
+	assert.Equal(t, Arrived, stageAt(t, &tracer, time.Minute+instanceTimeout, machinePool, group("b, c")))
 }
 
 func TestARefreshThatBeganBeforeTheFirstReading(t *testing.T) {
@@ -145,7 +145,7 @@ spec: {image: one, files: [{path: /web-x7f2k, mode: "0600"}], tags: {a: a, b: b}
 		{"disk: {size: 10}, ", "", "spec.disk.size"},
 		{"unset: {}", "unset: {spot: false}", "spec.unset.spot"},
 	} {
-		desired := content(object(t, "spec: "+strings.Replace(same, c.from, c.to, 1)))
-		assert.Equal(t, c.want, pair{live, desired}.difference(renamer(map[string]string{"web-x7f2k": "web"})), "%+v", c)
+		desired := toEngineObject(object(t, "spec: "+strings.Replace(same, c.from, c.to, 1)))
+		assert.Equal(t, c.want, objectPair{live, desired}.difference(nameReplacer(map[string]string{"web-x7f2k": "web"})), "%+v", c)
 	}
 }

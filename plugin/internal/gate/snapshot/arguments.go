@@ -12,17 +12,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// A snapshot has only the checksum of a patch, from which no rule can read a flag. So it carries
-// an excerpt beside it, which takes the place of a patch that the base cannot supply.
+// A snapshot (the desired objects, stored in ConfigMaps) has only the checksum of a patch, from which
+// no rule can read the flags of Kubernetes components. So an annotation carries an excerpt with those
+// flags, which takes the place of a patch that the base cannot supply.
 
 // WithArguments annotates an object with the excerpts of its patches, unless they hold a secret.
-func WithArguments(o *model.Object, secret func(text string) bool) *model.Object {
+func WithArguments(o *model.Object, isSecret func(text string) bool) *model.Object {
 	excerpts := provider.PatchExcerpts(o.Kind, fieldsOf(o))
 	if len(excerpts) == 0 {
 		return o
 	}
 	text, err := json.Marshal(excerpts)
-	if err != nil || secret(string(text)) {
+	if err != nil || isSecret(string(text)) {
 		return o // an edited patch is then listed as not evaluated
 	}
 	return manifest.Edited(o, func(root *yaml.Node) { format.Annotate(root, format.ArgumentsAnnotation, string(text)) })
@@ -37,7 +38,8 @@ func fieldsOf(o *model.Object) func(path ...string) any {
 
 func isChecksum(text string) bool { return strings.HasPrefix(text, format.ChecksumPrefix) }
 
-// restoreArguments is for the checksums that are left after restoreChecksums. The input still has its markers.
+// restoreArguments replaces the checksums that restoreChecksums has left by their excerpts. It reads
+// those from input, which still has the snapshot's annotations.
 func (s *Opened) restoreArguments(input, base *model.Snapshot) {
 	var restored []*model.Object
 	for _, o := range s.Objects.All() {
@@ -63,7 +65,8 @@ func (s *Opened) restoreArguments(input, base *model.Snapshot) {
 	}
 }
 
-// checksumsInBase lists by field what a base that is a snapshot too has left out of an object.
+// checksumsInBase returns, by field, the checksums in the base's copy of an object, if the base is a
+// snapshot too.
 func checksumsInBase(o *model.Object, base *model.Snapshot) map[string]string {
 	old, found := base.Get(o.GroupKind(), o.Namespace, o.Name)
 	if !found || !old.Mentions(format.ChecksumPrefix) {
@@ -93,7 +96,7 @@ func withExcerpts(o *model.Object, annotation string, inBase map[string]string) 
 				return
 			}
 
-			// With its checksum, the excerpt differs from every patch that the base may have.
+			// The checksum makes the excerpt differ from every patch that the base may have.
 			lines := []string{"# " + n.Value}
 			for _, document := range documents {
 				lines = append(lines, "---", string(document))
@@ -103,6 +106,7 @@ func withExcerpts(o *model.Object, annotation string, inBase map[string]string) 
 	})
 }
 
+// hidesArguments reports whether a checksum stands where an object may set the flags of a component.
 func hidesArguments(o *model.Object) bool {
 	if o.GroupKind() != manifest.ClusterClass {
 		return provider.HidesArguments(o.Kind, fieldsOf(o), isChecksum)

@@ -1,5 +1,5 @@
-// Package snapshot reads the files that the snapshot command of any release wrote, and
-// says what they cannot prove.
+// Package snapshot reads the files that the snapshot command of any release wrote, and says what they
+// cannot prove. A snapshot stores the desired objects, with checksums in place of scripts and credentials.
 package snapshot
 
 import (
@@ -15,9 +15,9 @@ import (
 
 // Opened is an input whose snapshots are ready to be compared with the base.
 type Opened struct {
-	// Objects have what the snapshots left out filled in from the base.
+	// Objects are the input, with what the snapshots left out filled in from the base.
 	Objects *model.Snapshot
-	// Base has what it left out, if it is a snapshot, filled in from the input.
+	// Base is filled in likewise from the input, if it is a snapshot too.
 	Base *model.Snapshot
 	// NotEvaluated says what was assumed for that.
 	NotEvaluated []model.NotEvaluated
@@ -41,7 +41,7 @@ func Open(input, base *model.Snapshot) (*Opened, error) {
 	if err := format.RequireAllParts(input.Every()); err != nil {
 		return nil, err
 	}
-	var stripped, old []*model.Object
+	var stripped, unversioned []*model.Object
 	for _, o := range input.All() {
 		version, marked := o.Annotation(format.VersionAnnotation)
 		if marked && version != format.Version && version != format.Unversioned {
@@ -52,24 +52,25 @@ func Open(input, base *model.Snapshot) (*Opened, error) {
 			stripped = append(stripped, o)
 		}
 		if version == format.Unversioned || !marked && strings.Contains(o.Origin.File, "desired-") && dataKey.MatchString(o.Origin.File) {
-			old = append(old, o)
+			unversioned = append(unversioned, o)
 		}
 	}
 	out.Objects = input.With(stripped...)
-	if len(old) > 0 && format.IsV1(old) {
-		out.fillFormat1(old, base)
+	if len(unversioned) > 0 && format.IsV1(unversioned) {
+		out.fillFormat1(unversioned, base)
 	}
 	out.restoreChecksums(base)
 	out.restoreArguments(input, base)
 	return out, nil
 }
 
-// Unfounded reports whether a finding may come from the fields that a snapshot lacks.
+// IsFalseRefusal reports whether a finding may be caused only by the fields that a snapshot lacks.
 // Admission validates whole objects, and a Cluster together with its class.
-func (s *Opened) Unfounded(f model.Finding) bool {
+func (s *Opened) IsFalseRefusal(f model.Finding) bool {
 	return s.partial && strings.HasPrefix(f.Rule, "admission/")
 }
 
+// fillFormat1 completes the objects of a snapshot in the oldest format with the fields of the base.
 func (s *Opened) fillFormat1(objects []*model.Object, base *model.Snapshot) {
 	lacksFields := false
 	for i, o := range objects {
@@ -79,7 +80,8 @@ func (s *Opened) fillFormat1(objects []*model.Object, base *model.Snapshot) {
 			continue
 		}
 		whole, filled := format.FillV1(o, old)
-		objects[i], lacksFields = whole, lacksFields || filled
+		objects[i] = whole
+		lacksFields = lacksFields || filled
 	}
 	s.Objects = s.Objects.With(objects...)
 	note := model.NotEvaluated{
@@ -98,6 +100,7 @@ func isMarked(o *model.Object) bool {
 	return marked
 }
 
+// restoreChecksums replaces each checksum by the value of the other side that matches it.
 func (s *Opened) restoreChecksums(base *model.Snapshot) {
 	var matched []*model.ObjectRef
 	s.Objects, matched = desired.RestoreMatching(s.Objects, base)

@@ -23,10 +23,10 @@ func argoResources(o *model.Object) []model.Reference {
 }
 
 func argoUnits(s *model.Snapshot) []*unit {
-	return lists.Map(s.List(applicationKind, ""), application)
+	return lists.Map(s.List(applicationKind, ""), newApplicationUnit)
 }
 
-// oneOrMany reads a field that is a list, under its plural, in an Application with several sources.
+// oneOrMany reads a field such as source, or its plural list if the Application has several sources.
 func oneOrMany(v model.Value, field string) []model.Value {
 	if many := v.Get(field + "s").Items(); len(many) > 0 {
 		return many
@@ -34,16 +34,20 @@ func oneOrMany(v model.Value, field string) []model.Value {
 	return []model.Value{v.Get(field)}
 }
 
-func application(o *model.Object) *unit {
+// newApplicationUnit reads from an Application's status which revisions it has applied, and whether it is busy.
+func newApplicationUnit(o *model.Object) *unit {
 	u := &unit{Object: o}
-	sync, operation := o.Get("status", "sync"), o.Get("status", "operationState")
-	synced, phase := sync.Get("status").Text() == "Synced", operation.Get("phase").Text()
+	sync := o.Get("status", "sync")
+	operation := o.Get("status", "operationState")
+	synced := sync.Get("status").Text() == "Synced"
+	phase := operation.Get("phase").Text()
+
 	// sync.revision is what was compared. It was applied only if nothing differs.
 	var results []model.Value
 	if synced {
 		results = append(results, sync)
 	}
-	// A selective sync applies only some resources, and is not recorded in the history.
+	// The history has only complete syncs. A selective one applies only some resources, and is not recorded.
 	history := o.Get("status", "history").Items()
 	slices.Reverse(history)
 	results = append(results, history...)
@@ -52,10 +56,10 @@ func application(o *model.Object) *unit {
 	for i, spec := range sources {
 		target := spec.Get("targetRevision").Text()
 		s := source{repository: repositoryOf(spec.Get("repoURL").Text()), ref: refOf(target), pinned: fixedRef.MatchString(target)}
-		s.commitless = spec.Get("chart").Exists() || strings.HasPrefix(spec.Get("repoURL").Text(), "oci://")
+		s.lacksCommitID = spec.Get("chart").Exists() || strings.HasPrefix(spec.Get("repoURL").Text(), "oci://")
 		for _, result := range results {
 			if list := oneOrMany(result, "revision"); i < len(list) {
-				s.applied = append(s.applied, present(list[i].Text())...)
+				s.applied = append(s.applied, nonEmpty(list[i].Text())...)
 			}
 		}
 		u.sources = append(u.sources, s)
@@ -63,24 +67,26 @@ func application(o *model.Object) *unit {
 	for _, owner := range o.Get("metadata", "ownerReferences").Items() {
 		if owner.Get("kind").Text() == applicationSetKind.Kind {
 			set := model.Reference{GroupKind: applicationSetKind, Namespace: o.Namespace, Name: owner.Get("name").Text()}
-			u.above, u.unrecorded = append(u.above, set), "comes from ApplicationSet "+set.Name+", which records no commit"
+			u.upstreamObjects = append(u.upstreamObjects, set)
+			u.whyUnverifiable = "comes from ApplicationSet " + set.Name + ", which records no commit"
 		}
 	}
 
 	if phase == "Failed" || phase == "Error" {
-		u.failed, u.trouble = true, mask.Message(operation.Get("message").Text())
+		u.failed = true
+		u.problem = mask.Message(operation.Get("message").Text())
 	}
 	switch {
 	case !sameSources(sources, oneOrMany(sync.Get("comparedTo"), "source")):
-		u.busy = "has not compared its latest spec"
+		u.whyBusy = "has not compared its latest spec"
 	case !synced && (len(history) == 0 || !sameSources(sources, oneOrMany(history[0], "source"))):
-		u.busy = "has not synced its latest spec"
+		u.whyBusy = "has not synced its latest spec"
 	case !synced && phase == "Running":
-		u.busy = "is syncing"
+		u.whyBusy = "is syncing"
 	}
 	automated := o.Get("spec", "syncPolicy", "automated").Exists()
 	u.neverApplied = automated && !synced && len(history) == 0
-	u.fresh = u.neverApplied && !u.failed
+	u.awaitsFirstAttempt = u.neverApplied && !u.failed
 	return u
 }
 

@@ -20,7 +20,7 @@ var (
 	artifactKind      = model.GroupKind{Group: sourceGroup, Kind: "OCIRepository"}
 )
 
-// Kinds are those that Check reads, by the name of their resource.
+// Kinds returns the kinds that Check reads, by the name of their resource.
 func Kinds() map[string]model.GroupKind {
 	return map[string]model.GroupKind{
 		"kustomizations": kustomizationKind, "helmreleases": releaseKind, "helmcharts": chartKind,
@@ -28,7 +28,7 @@ func Kinds() map[string]model.GroupKind {
 	}
 }
 
-// Dispensable reports whether Check can do without a kind. The role of earlier releases lacks it.
+// IsOptionalKind reports whether Check can do without a kind. The RBAC role of earlier releases cannot read it.
 func Dispensable(kind model.GroupKind) bool { return kind == artifactKind }
 
 // fluxOwners reads the labels that Flux puts on what it applies.
@@ -43,7 +43,7 @@ func fluxOwners(o *model.Object) []model.Reference {
 	return out
 }
 
-// Namespaces are those of the Flux objects that applied the objects.
+// Namespaces lists the namespaces of the Flux objects that applied the given objects.
 func Namespaces(objects []*model.Object) []string {
 	var out []string
 	for _, o := range objects {
@@ -54,7 +54,7 @@ func Namespaces(objects []*model.Object) []string {
 	return out
 }
 
-// AttemptedID is the commit that an object's Kustomization applies now, or the digest of an
+// AttemptedID returns the commit that an object's Kustomization is applying, or the digest of an
 // artifact that names none. It is "" if the Kustomization is not among the units, or shows neither.
 // Flux records an attempt before it writes anything.
 func AttemptedID(units *model.Snapshot, o *model.Object) string {
@@ -88,63 +88,68 @@ func originOf(units *model.Snapshot, revision string) string {
 func fluxUnits(s *model.Snapshot) []*unit {
 	var out []*unit
 	for _, o := range s.List(kustomizationKind, "") {
-		out = append(out, kustomization(s, o))
+		out = append(out, newKustomizationUnit(s, o))
 	}
 	for _, o := range s.List(releaseKind, "") {
-		out = append(out, release(s, o))
+		out = append(out, newReleaseUnit(s, o))
 	}
 	for _, o := range s.List(chartKind, "") {
-		out = append(out, chart(s, o))
+		out = append(out, newChartUnit(s, o))
 	}
 	return out
 }
 
-// unobserved reports whether the controller has yet to finish with the latest spec.
-func unobserved(o *model.Object) bool {
+// hasUnobservedSpec reports whether the controller has yet to finish with the latest spec.
+func hasUnobservedSpec(o *model.Object) bool {
 	observed, _ := o.Get("status", "observedGeneration").Int()
 	generation, _ := o.Get("metadata", "generation").Int()
 	return observed < generation
 }
 
-func fluxUnit(o *model.Object) *unit {
+// newFluxUnit reads the status fields that all Flux kinds share.
+func newFluxUnit(o *model.Object) *unit {
 	u := &unit{Object: o}
 	ready := conditions.Of(o).Get("Ready")
 	u.suspended = poolspec.IsTrue(o.Get("spec", "suspend"))
 	switch {
 	case u.suspended:
-		u.trouble = "it is suspended"
+		u.problem = "it is suspended"
 	case ready.False():
-		u.trouble = ready.Summary()
+		u.problem = ready.Summary()
 	}
-	if unobserved(o) {
-		u.busy = "has not applied its latest spec" + u.troubleSuffix()
+	if hasUnobservedSpec(o) {
+		u.whyBusy = "has not applied its latest spec" + u.problemSuffix()
 	}
 	observed, _ := o.Get("status", "observedGeneration").Int()
 	u.failed = ready.False() && ready.Reason != "DependencyNotReady"
-	u.fresh = observed < 1 && !u.failed
+	u.awaitsFirstAttempt = observed < 1 && !u.failed
 	return u
 }
 
 // addSource gives a unit the source that a reference names, and the revisions that it has applied.
 func (u *unit) addSource(all *model.Snapshot, ref model.Value, applied ...string) *source {
-	s := source{applied: present(applied...)}
+	s := source{applied: nonEmpty(applied...)}
 	s.object.GroupKind = model.GroupKind{Group: sourceGroup, Kind: ref.Get("kind").Text()}
-	s.object.Namespace, s.object.Name = cmp.Or(ref.Get("namespace").Text(), u.Namespace), ref.Get("name").Text()
-	s.repository = title(s.object)
-	s.commitless = s.object.Kind == "HelmRepository" || s.object.Kind == "Bucket"
+	s.object.Namespace = cmp.Or(ref.Get("namespace").Text(), u.Namespace)
+	s.object.Name = ref.Get("name").Text()
+	s.repository = displayName(s.object)
+	s.lacksCommitID = s.object.Kind == "HelmRepository" || s.object.Kind == "Bucket"
 	if o, found := all.Get(s.object.GroupKind, s.object.Namespace, s.object.Name); found {
-		s.read(o)
+		s.readSourceObject(o)
 	} else {
 		s.unreadable = slices.ContainsFunc(all.Problems(), func(p model.Problem) bool { return p.Kind == s.object.GroupKind })
 	}
-	u.sources, u.above = append(u.sources, s), append(u.above, s.object)
+	u.sources = append(u.sources, s)
+	u.upstreamObjects = append(u.upstreamObjects, s.object)
 	return &u.sources[len(u.sources)-1]
 }
 
-// read takes what a GitRepository or OCIRepository says.
-func (s *source) read(o *model.Object) {
-	ref, artifact := o.Get("spec", "ref"), o.Get("status", "artifact")
-	s.repository, s.latest = repositoryOf(o.Get("spec", "url").Text()), artifact.Get("revision").Text()
+// readSourceObject fills in s from a GitRepository or OCIRepository.
+func (s *source) readSourceObject(o *model.Object) {
+	ref := o.Get("spec", "ref")
+	artifact := o.Get("status", "artifact")
+	s.repository = repositoryOf(o.Get("spec", "url").Text())
+	s.latestRevision = artifact.Get("revision").Text()
 	for _, field := range []string{"commit", "digest", "name", "semver", "tag", "branch"} { // in Flux's order of precedence
 		if text := ref.Get(field).Text(); text != "" {
 			s.ref = refOf(text)
@@ -154,24 +159,25 @@ func (s *source) read(o *model.Object) {
 		}
 	}
 	if o.GroupKind() == artifactKind {
-		s.commitless = !artifact.Get("metadata", originRevision).Exists() && artifact.Exists()
+		s.lacksCommitID = !artifact.Get("metadata", originRevision).Exists() && artifact.Exists()
 		if origin := artifact.Get("metadata", "org.opencontainers.image.source").Text(); origin != "" {
 			s.repository, s.ref = repositoryOf(origin), "the artifact "+s.repository+":"+cmp.Or(s.ref, "latest")
 		}
 	}
-	s.behind = s.latest != "" && (len(s.applied) == 0 || s.applied[0] != s.latest)
+	s.unitIsBehind = s.latestRevision != "" && (len(s.applied) == 0 || s.applied[0] != s.latestRevision)
 
 	// source-controller also sets observedGeneration when it gives up, and then keeps the old artifact.
 	ready := conditions.Of(o).Get("Ready")
-	switch s.edited = o.Get("status").Exists() && unobserved(o); {
-	case s.edited:
-		s.busy = strings.TrimSuffix(title(s.object)+" has not fetched its latest spec: "+failure(ready), ": ")
+	s.specIsNew = o.Get("status").Exists() && hasUnobservedSpec(o)
+	switch {
+	case s.specIsNew:
+		s.whyBusy = strings.TrimSuffix(displayName(s.object)+" has not fetched its latest spec: "+failureSummary(ready), ": ")
 	case ready.False():
-		s.busy = title(s.object) + " is not ready: " + ready.Summary()
+		s.whyBusy = displayName(s.object) + " is not ready: " + ready.Summary()
 	}
 }
 
-func failure(c conditions.Condition) string {
+func failureSummary(c conditions.Condition) string {
 	if !c.False() {
 		return ""
 	}
@@ -181,15 +187,17 @@ func failure(c conditions.Condition) string {
 // originRevision is the annotation of an OCI artifact that names the commit from which it was built.
 const originRevision = "org.opencontainers.image.revision"
 
-func kustomization(s *model.Snapshot, o *model.Object) *unit {
-	u, status := fluxUnit(o), o.Get("status")
+func newKustomizationUnit(s *model.Snapshot, o *model.Object) *unit {
+	u := newFluxUnit(o)
+	status := o.Get("status")
 	var revisions []string
-	// Health checks run after the apply and before lastAppliedRevision is set. They may wait
-	// for the very pools.
+	// Health checks run after the apply and before lastAppliedRevision is set. They may be waiting for
+	// the same pools as we are, so a revision that has reached them counts as applied.
 	if c, checking := healthCheck(o); checking {
 		revisions = append(revisions, status.Get("lastAttemptedRevision").Text())
 		if generation, _ := o.Get("metadata", "generation").Int(); c.ObservedGeneration == generation {
-			u.busy, u.fresh = "", false
+			u.whyBusy = ""
+			u.awaitsFirstAttempt = false
 		}
 	}
 	revisions = append(revisions, status.Get("lastAppliedRevision").Text())
@@ -200,28 +208,30 @@ func kustomization(s *model.Snapshot, o *model.Object) *unit {
 	}
 	source := u.addSource(s, o.Get("spec", "sourceRef"), revisions...)
 	if origin := status.Get("lastAppliedOriginRevision").Text(); origin != "" {
-		source.applied, source.commitless = slices.Insert(source.applied, 0, origin), false
+		source.applied = slices.Insert(source.applied, 0, origin)
+		source.lacksCommitID = false
 	}
 	u.neverApplied = len(source.applied) == 0
 	if from := o.Get("spec", "postBuild", "substituteFrom"); len(from.Items()) > 0 {
-		u.above = append(u.above, u.configMapsIn(from)...)
-		u.unrecorded = "does not record which values of its substituteFrom it has applied"
+		u.upstreamObjects = append(u.upstreamObjects, u.configMapsIn(from)...)
+		u.whyUnverifiable = "does not record which values of its substituteFrom it has applied"
 	}
 	return u
 }
 
-// chart is applied once it is built. A failed build records the revision too, and keeps the old artifact.
-func chart(s *model.Snapshot, o *model.Object) *unit {
-	u := fluxUnit(o)
+// newChartUnit reads a HelmChart, which counts as applied once it is built. A failed build records the
+// revision too, and keeps the old artifact.
+func newChartUnit(s *model.Snapshot, o *model.Object) *unit {
+	u := newFluxUnit(o)
 	u.addSource(s, o.Get("spec", "sourceRef"), o.Get("status", "observedSourceArtifactRevision").Text())
 	u.neverApplied = !o.Get("status", "artifact").Exists()
-	if ready := conditions.Of(o).Get("Ready"); u.busy == "" && ready.Type != "" && !ready.True() {
-		u.busy = "is not built: " + ready.Summary()
+	if ready := conditions.Of(o).Get("Ready"); u.whyBusy == "" && ready.Type != "" && !ready.True() {
+		u.whyBusy = "is not built: " + ready.Summary()
 	}
 	return u
 }
 
-// healthCheck is the condition which shows that the last attempt got as far as its health checks.
+// healthCheck returns the condition which shows that the last attempt got as far as its health checks.
 func healthCheck(o *model.Object) (conditions.Condition, bool) {
 	if ready := conditions.Of(o).Get("Ready"); ready.Reason == "HealthCheckFailed" {
 		return ready, true
@@ -230,10 +240,12 @@ func healthCheck(o *model.Object) (conditions.Condition, bool) {
 	return progress, strings.HasPrefix(progress.Message, "Running health checks for revision "+o.Get("status", "lastAttemptedRevision").Text())
 }
 
-// release has no revision of its own: its spec comes from a parent, its chart from a HelmChart
-// or an OCIRepository.
-func release(s *model.Snapshot, o *model.Object) *unit {
-	u, status, ready := fluxUnit(o), o.Get("status"), conditions.Of(o).Get("Ready")
+// newReleaseUnit reads a HelmRelease. It has no revision of its own: its spec comes from a parent, and
+// its chart from a HelmChart or an OCIRepository.
+func newReleaseUnit(s *model.Snapshot, o *model.Object) *unit {
+	u := newFluxUnit(o)
+	status := o.Get("status")
+	ready := conditions.Of(o).Get("Ready")
 	var outdated bool
 	if ref := o.Get("spec", "chartRef"); ref.Get("kind").Text() == artifactKind.Kind {
 		outdated = u.addArtifact(s, ref)
@@ -245,14 +257,14 @@ func release(s *model.Snapshot, o *model.Object) *unit {
 		}
 		built, found := s.Get(chartKind, name.Namespace, name.Name)
 		outdated = found && built.Get("status", "artifact", "revision").Text() != status.Get("lastAttemptedRevision").Text()
-		u.above = append(u.above, name)
+		u.upstreamObjects = append(u.upstreamObjects, name)
 	}
 	switch {
-	case u.busy != "":
+	case u.whyBusy != "":
 	case outdated:
-		u.busy = "has not installed the latest chart"
+		u.whyBusy = "has not installed the latest chart"
 	case !ready.True():
-		u.busy = "is not ready: " + ready.Summary()
+		u.whyBusy = "is not ready: " + ready.Summary()
 	}
 	u.neverApplied = !ready.True() && !status.Get("history").Exists()
 	u.compareValues(s)
@@ -262,16 +274,16 @@ func release(s *model.Snapshot, o *model.Object) *unit {
 // addArtifact gives a release its OCIRepository, and reports whether it has installed another digest.
 func (u *unit) addArtifact(all *model.Snapshot, ref model.Value) (outdated bool) {
 	s := u.addSource(all, ref)
-	s.behind = false
-	if s.latest == "" {
+	s.unitIsBehind = false
+	if s.latestRevision == "" {
 		return false
 	}
-	// Without a digest, the status has the chart's version with the first digits of one.
-	id, status := idOf(s.latest), u.Get("status")
+	// If the status has no digest, its revision is the chart's version plus the first 12 digits of one.
+	id, status := idOf(s.latestRevision), u.Get("status")
 	if idOf(status.Get("lastAttemptedRevisionDigest").Text()) != id && !strings.HasSuffix(status.Get("lastAttemptedRevision").Text(), "+"+id[:min(len(id), 12)]) {
 		return true
 	}
 	o, _ := all.Get(s.object.GroupKind, s.object.Namespace, s.object.Name)
-	s.applied = present(o.Get("status", "artifact", "metadata", originRevision).Text(), s.latest)
+	s.applied = nonEmpty(o.Get("status", "artifact", "metadata", originRevision).Text(), s.latestRevision)
 	return false
 }

@@ -1,5 +1,5 @@
 // Package synced tells whether Flux or Argo CD has applied a commit to some objects, or that
-// their status cannot prove it.
+// their status cannot prove it. A unit is a Kustomization, HelmRelease, HelmChart or Application.
 package synced
 
 import (
@@ -31,7 +31,7 @@ func ParseCommit(text string) (Commit, error) {
 	return Commit(id), nil
 }
 
-// idOf is "" for a revision that has no id, such as the version of a chart.
+// idOf returns the commit ID or digest in a revision, or "" if it has none, as the version of a chart.
 func idOf(revision string) string {
 	if m := trailingID.FindStringSubmatch(revision); m != nil {
 		return m[1]
@@ -39,14 +39,14 @@ func idOf(revision string) string {
 	return ""
 }
 
-func (c Commit) is(revision string) bool { return strings.HasPrefix(idOf(revision), string(c)) }
+func (c Commit) matches(revision string) bool { return strings.HasPrefix(idOf(revision), string(c)) }
 
-// Relation is what a local clone knows about another commit.
+// Relation is how a commit relates to the awaited one, according to a local clone.
 type Relation int
 
 // The relations.
 const (
-	// Untold is for a clone that lacks the awaited commit or its history, and for no clone.
+	// UnknownRelation is for a clone that lacks the awaited commit or its history, and for no clone.
 	Untold Relation = iota
 	// Contains is for a descendant of the awaited commit.
 	Contains
@@ -92,18 +92,18 @@ type Answer struct {
 // ErrNotDelivered says that nothing can ever report the commit.
 var ErrNotDelivered = errors.New("no Flux Kustomization, HelmRelease or Argo CD Application in this cluster delivers the pools")
 
-// Follower looks for a commit in successive readings.
+// Follower looks for a commit in successive polls of the cluster.
 type Follower struct {
 	Commit Commit
 	// Relate, if set, asks a local clone about a commit id.
 	Relate func(id string) Relation
 
-	// reached are the objects that have shown the commit, and later the ids that they showed after it.
-	reached map[model.Reference]bool
-	later   map[string]bool
+	// sourcesAtCommit are the sources that have shown the commit, and laterIDs the IDs seen after it.
+	sourcesAtCommit map[model.Reference]bool
+	laterIDs        map[string]bool
 }
 
-// Input is one reading.
+// Input is one poll.
 type Input struct {
 	// Snapshot holds the objects of Flux and Argo CD.
 	Snapshot *model.Snapshot
@@ -119,35 +119,37 @@ const newUnitAge = time.Hour
 
 // Check says whether the commit is applied to the objects.
 //
-// The objects can come from several repositories. The commit's is the one from which some unit
-// has applied it. A unit of another must be up to date with its own source, whose tag the commit
-// may have raised.
+// The objects can come from several repositories. The commit belongs to the one from which some unit
+// has applied it. A unit of another repository must be up to date with its own source, since the commit
+// may have changed that source's tag.
 func (f *Follower) Check(in Input) (Answer, error) {
 	g := newGraph(in.Snapshot)
-	f.learnOrder(g.units)
-	wanted := g.delivering(in.Objects...)
+	f.recordLaterRevisions(g.units)
+	wanted := g.unitsDelivering(in.Objects...)
 	if len(wanted) == 0 && in.Scope != Missing || len(g.units) == 0 {
 		return Answer{}, ErrNotDelivered
 	}
+
 	c := &check{Follower: f, Input: in, graph: g}
 	if len(wanted) == 0 || in.Scope == Missing {
-		c.findCarriers(g.units)
+		c.findUnitsWithCommit(g.units)
 	} else {
-		c.findCarriers(wanted)
+		c.findUnitsWithCommit(wanted)
 	}
-	if len(c.carriers) == 0 {
+	if len(c.unitsWithCommit) == 0 {
 		if len(wanted) == 0 {
 			wanted = g.units
 		}
-		return c.nowhere(wanted), nil
+		return c.answerWithoutCommit(wanted), nil
 	}
+
 	var worst Answer
 	for _, u := range slices.Concat(wanted, g.units) {
 		var a Answer
 		if slices.Contains(wanted, u) {
-			a = c.delivers(u)
+			a = c.checkDeliveringUnit(u)
 		} else if in.Scope != Found {
-			a = c.mayDeliver(u)
+			a = c.checkOtherUnit(u)
 		}
 		if a.State > worst.State {
 			worst = a
@@ -156,35 +158,35 @@ func (f *Follower) Check(in Input) (Answer, error) {
 	return worst, nil
 }
 
-// learnOrder notes the revisions that follow the commit. Of those that gave a Kustomization the
-// same objects, Flux keeps only the latest.
-func (f *Follower) learnOrder(units []*unit) {
-	if f.later == nil {
-		f.reached, f.later = map[model.Reference]bool{}, map[string]bool{}
+// recordLaterRevisions remembers the revisions that follow the commit. Flux's history keeps only the
+// latest of the revisions that gave a Kustomization the same objects, so the commit itself may vanish from it.
+func (f *Follower) recordLaterRevisions(units []*unit) {
+	if f.laterIDs == nil {
+		f.sourcesAtCommit, f.laterIDs = map[model.Reference]bool{}, map[string]bool{}
 	}
 	for _, u := range units {
 		for _, s := range u.sources {
-			if i := slices.IndexFunc(s.applied, f.Commit.is); i >= 0 {
+			if i := slices.IndexFunc(s.applied, f.Commit.matches); i >= 0 {
 				for _, revision := range s.applied[:i] {
-					f.later[idOf(revision)] = true
+					f.laterIDs[idOf(revision)] = true
 				}
 			}
-			// A branch that has had the commit only moves on.
+			// Once a branch has had the commit, every other revision of it is a later one.
 			switch {
 			case s.object.Name == "" || s.pinned:
-			case f.Commit.is(s.latest):
-				f.reached[s.object] = true
-			case f.reached[s.object]:
-				f.later[idOf(s.latest)] = true
+			case f.Commit.matches(s.latestRevision):
+				f.sourcesAtCommit[s.object] = true
+			case f.sourcesAtCommit[s.object]:
+				f.laterIDs[idOf(s.latestRevision)] = true
 			}
 		}
 	}
-	delete(f.later, "")
+	delete(f.laterIDs, "")
 }
 
 func (f *Follower) relate(revision string) Relation {
 	switch id := idOf(revision); {
-	case f.Commit.is(revision), f.later[id]:
+	case f.Commit.matches(revision), f.laterIDs[id]:
 		return Contains
 	case id == "" || f.Relate == nil:
 		return Untold
@@ -193,136 +195,136 @@ func (f *Follower) relate(revision string) Relation {
 	}
 }
 
-// has reports whether the commit, or one after it, was applied from a source.
-func (f *Follower) has(s source) bool {
+// hasApplied reports whether the commit, or one after it, was applied from a source.
+func (f *Follower) hasApplied(s source) bool {
 	if len(s.applied) > 0 && f.relate(s.applied[0]) == Contains {
 		return true
 	}
-	return slices.ContainsFunc(s.applied, func(revision string) bool { return f.Commit.is(revision) || f.later[idOf(revision)] })
+	return slices.ContainsFunc(s.applied, func(revision string) bool { return f.Commit.matches(revision) || f.laterIDs[idOf(revision)] })
 }
 
-// check is the work on one reading.
+// check is the state of one call of Check.
 type check struct {
 	*Follower
 	Input
 	*graph
-	// carriers are the units that have applied the commit, and carrying their sources.
-	carriers []*unit
-	carrying []source
+	// unitsWithCommit have applied the commit, from sourcesWithCommit.
+	unitsWithCommit   []*unit
+	sourcesWithCommit []source
 }
 
-func (c *check) findCarriers(units []*unit) {
+func (c *check) findUnitsWithCommit(units []*unit) {
 	for _, u := range units {
 		for _, s := range u.sources {
-			if c.has(s) {
-				c.carriers, c.carrying = append(c.carriers, u), append(c.carrying, s)
+			if c.hasApplied(s) {
+				c.unitsWithCommit = append(c.unitsWithCommit, u)
+				c.sourcesWithCommit = append(c.sourcesWithCommit, s)
 			}
 		}
 	}
 }
 
-// nowhere is the answer while no unit has the commit.
-func (c *check) nowhere(wanted []*unit) Answer {
-	var unfetched, nameless *unit
+// answerWithoutCommit is the answer while no unit has applied the commit.
+func (c *check) answerWithoutCommit(wanted []*unit) Answer {
+	var unfetched, withoutCommitID *unit
 	for _, u := range wanted {
 		for _, s := range u.sources {
 			switch {
-			case s.commitless:
-				nameless = u
+			case s.lacksCommitID:
+				withoutCommitID = u
 			case len(s.applied) > 0 && c.relate(s.applied[0]) == Unfetched:
 				unfetched = u
 			default:
-				return Answer{Pending, c.lacks(u)}
+				return Answer{Pending, c.notAppliedMessage(u)}
 			}
 		}
 	}
 	switch {
 	case unfetched != nil:
-		return Answer{Unprovable, c.lacks(unfetched) + ", a commit that may include it and that this clone lacks: run git fetch"}
-	case nameless != nil:
-		return Answer{Unprovable, nameless.String() + " applies an artifact that names no commit"}
+		return Answer{Unprovable, c.notAppliedMessage(unfetched) + ", a commit that may include it and that this clone lacks: run git fetch"}
+	case withoutCommitID != nil:
+		return Answer{Unprovable, withoutCommitID.String() + " applies an artifact that names no commit"}
 	}
-	return Answer{Pending, c.lacks(wanted[0])}
+	return Answer{Pending, c.notAppliedMessage(wanted[0])}
 }
 
-// delivers judges a unit that is between some source and the objects.
-func (c *check) delivers(u *unit) Answer {
+// checkDeliveringUnit returns the state of a unit that lies between some source and the objects.
+func (c *check) checkDeliveringUnit(u *unit) Answer {
 	var out Answer
 	for _, s := range u.sources {
 		switch {
-		case c.follows(s) && !c.has(s):
-			return Answer{Pending, c.lacks(u)}
-		case s.edited:
-			return Answer{Pending, s.busy}
-		case c.has(s):
-		case s.busy != "" && c.mayEdit(s):
-			return Answer{Pending, s.busy}
-		case s.behind && c.mayEdit(s):
-			return Answer{Pending, u.String() + " has not applied " + s.latest + " of " + title(s.object) + u.troubleSuffix()}
+		case c.tracksCommit(s) && !c.hasApplied(s):
+			return Answer{Pending, c.notAppliedMessage(u)}
+		case s.specIsNew:
+			return Answer{Pending, s.whyBusy}
+		case c.hasApplied(s):
+		case s.whyBusy != "" && c.commitMayEdit(s):
+			return Answer{Pending, s.whyBusy}
+		case s.unitIsBehind && c.commitMayEdit(s):
+			return Answer{Pending, u.String() + " has not applied " + s.latestRevision + " of " + displayName(s.object) + u.problemSuffix()}
 		case s.unreadable:
-			out = Answer{Unprovable, "the commit may edit " + title(s.object) + ", which cannot be read: grant the role in gitops/rbac/wait.yaml"}
-		case c.ofRepository(s) && !s.pinned && !c.leadsToCarrier(u):
-			out = Answer{Unprovable, fmt.Sprintf("%s follows %s of the same repository, which is not known to have %.12s", u, s.followed(), c.Commit)}
+			out = Answer{Unprovable, "the commit may edit " + displayName(s.object) + ", which cannot be read: grant the role in gitops/rbac/wait.yaml"}
+		case c.inCommitRepository(s) && !s.pinned && !c.deliversUnitWithCommit(u):
+			out = Answer{Unprovable, fmt.Sprintf("%s follows %s of the same repository, which is not known to have %.12s", u, s.refName(), c.Commit)}
 		}
 	}
 	switch {
-	case u.busy != "":
-		return Answer{Pending, u.String() + " " + u.busy}
-	case out.State == Applied && u.unrecorded != "":
-		return Answer{Doubtful, u.String() + " " + u.unrecorded}
+	case u.whyBusy != "":
+		return Answer{Pending, u.String() + " " + u.whyBusy}
+	case out.State == Applied && u.whyUnverifiable != "":
+		return Answer{Doubtful, u.String() + " " + u.whyUnverifiable}
 	}
 	return out
 }
 
-// mayDeliver judges a unit that has none of the objects yet, and may bring a new pool.
-func (c *check) mayDeliver(u *unit) Answer {
-	behind := slices.ContainsFunc(u.sources, func(s source) bool { return c.follows(s) && !c.has(s) })
-	isNew := u.fresh || u.neverApplied && c.Now.Sub(u.Get("metadata", "creationTimestamp").Time()) < newUnitAge
+// checkOtherUnit returns the state of a unit that has none of the objects yet, and may bring a new pool.
+func (c *check) checkOtherUnit(u *unit) Answer {
+	behind := slices.ContainsFunc(u.sources, func(s source) bool { return c.tracksCommit(s) && !c.hasApplied(s) })
+	isNew := u.awaitsFirstAttempt || u.neverApplied && c.Now.Sub(u.Get("metadata", "creationTimestamp").Time()) < newUnitAge
 	switch {
 	case u.suspended:
 		return Answer{}
-	case isNew && (behind || c.madeByCarrier(u)):
-		return Answer{Pending, u.String() + " is new, may bring pools, and is not applied yet" + u.troubleSuffix()}
+	case isNew && (behind || c.createdFromCommitBranch(u)):
+		return Answer{Pending, u.String() + " is new, may bring pools, and is not applied yet" + u.problemSuffix()}
 	case behind && c.Scope == Missing && !u.failed:
-		return Answer{Pending, c.lacks(u)}
+		return Answer{Pending, c.notAppliedMessage(u)}
 	case behind && !u.failed:
-		return Answer{Doubtful, c.lacks(u) + ", and may get its first pool from it"}
+		return Answer{Doubtful, c.notAppliedMessage(u) + ", and may get its first pool from it"}
 	}
 	return Answer{}
 }
 
-// mayEdit reports whether a commit can have changed what a source points at.
-func (c *check) mayEdit(s source) bool {
+// commitMayEdit reports whether the commit can have changed what a source points at.
+func (c *check) commitMayEdit(s source) bool {
 	o, _ := c.snapshot.Get(s.object.GroupKind, s.object.Namespace, s.object.Name)
 	return s.pinned || len(c.appliers(s.object, o)) > 0
 }
 
-// follows reports whether a source is a branch or tag that has the commit.
-func (c *check) follows(s source) bool {
-	return slices.ContainsFunc(c.carrying, func(other source) bool { return other.repository == s.repository && other.ref == s.ref })
+// tracksCommit reports whether a source is a branch or tag that is known to have the commit.
+func (c *check) tracksCommit(s source) bool {
+	return slices.ContainsFunc(c.sourcesWithCommit, func(other source) bool { return other.repository == s.repository && other.ref == s.ref })
 }
 
-func (c *check) ofRepository(s source) bool {
-	return slices.ContainsFunc(c.carrying, func(other source) bool { return other.repository == s.repository })
+func (c *check) inCommitRepository(s source) bool {
+	return slices.ContainsFunc(c.sourcesWithCommit, func(other source) bool { return other.repository == s.repository })
 }
 
-// leadsToCarrier reports whether a unit defines one that has the commit. It is then above the
-// commit, and not between it and the objects.
-func (c *check) leadsToCarrier(u *unit) bool {
-	return slices.ContainsFunc(c.carriers, func(carrier *unit) bool { return slices.Contains(c.delivering(carrier.Object), u) })
+// deliversUnitWithCommit reports whether u defines a unit that has the commit. It is then upstream of
+// the commit, and not between it and the objects.
+func (c *check) deliversUnitWithCommit(u *unit) bool {
+	return slices.ContainsFunc(c.unitsWithCommit, func(withCommit *unit) bool { return slices.Contains(c.unitsDelivering(withCommit.Object), u) })
 }
 
-// madeByCarrier reports whether a unit was created from a branch that has the commit.
-func (c *check) madeByCarrier(u *unit) bool {
-	for _, parent := range c.delivering(u.Object) {
-		if slices.ContainsFunc(parent.sources, c.follows) {
+func (c *check) createdFromCommitBranch(u *unit) bool {
+	for _, parent := range c.unitsDelivering(u.Object) {
+		if slices.ContainsFunc(parent.sources, c.tracksCommit) {
 			return true
 		}
 	}
 	return false
 }
 
-func (c *check) lacks(u *unit) string {
+func (c *check) notAppliedMessage(u *unit) string {
 	text := fmt.Sprintf("%s has not applied %.12s", u, c.Commit)
 	var latest []string
 	for _, s := range u.sources {
@@ -333,5 +335,5 @@ func (c *check) lacks(u *unit) string {
 	if len(latest) > 0 {
 		text += "; it is at " + strings.Join(latest, ", ")
 	}
-	return text + u.troubleSuffix()
+	return text + u.problemSuffix()
 }

@@ -16,11 +16,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ConfigMaps lists those from which the units that deliver the objects take values. Check can
-// tell more if its snapshot has them.
+// ConfigMaps lists the ConfigMaps from which the units (HelmReleases and Kustomizations) that deliver
+// the objects take values. Check can tell more if its snapshot has them.
 func ConfigMaps(units *model.Snapshot, objects []*model.Object) []model.Reference {
-	above := lists.Concat(newGraph(units).delivering(objects...), func(u *unit) []model.Reference { return u.above })
-	return lists.Distinct(lists.Filter(above, func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap }))
+	upstream := lists.Concat(newGraph(units).unitsDelivering(objects...), func(u *unit) []model.Reference { return u.upstreamObjects })
+	return lists.Distinct(lists.Filter(upstream, func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap }))
 }
 
 // configMapsIn reads a valuesFrom or a substituteFrom. Secrets are never read.
@@ -31,25 +31,25 @@ func (u *unit) configMapsIn(from model.Value) []model.Reference {
 	})
 }
 
-// compareValues finds out whether a release has the values that its valuesFrom gives now. By
+// compareValues marks a release as busy unless it has the values that its valuesFrom gives now. By
 // default, helm-controller notices an edit of them only at the release's next interval.
 func (u *unit) compareValues(all *model.Snapshot) {
 	from := u.Get("spec", "valuesFrom")
 	if len(from.Items()) == 0 {
 		return
 	}
-	u.above = append(u.above, u.configMapsIn(from)...)
+	u.upstreamObjects = append(u.upstreamObjects, u.configMapsIn(from)...)
 	installed := digest.Digest(u.Get("status", "lastAttemptedConfigDigest").Text())
 	values, err := mergedValues(all, u.Object)
 	switch {
 	case err != nil || installed == "":
-		u.unrecorded = "has a valuesFrom that cannot be compared with what it has installed"
-	case u.busy == "" && !chartutil.VerifyValues(installed, values):
-		u.busy = "has not installed the latest values of its valuesFrom" + u.troubleSuffix()
+		u.whyUnverifiable = "has a valuesFrom that cannot be compared with what it has installed"
+	case u.whyBusy == "" && !chartutil.VerifyValues(installed, values):
+		u.whyBusy = "has not installed the latest values of its valuesFrom" + u.problemSuffix()
 	}
 }
 
-// mergedValues are those of a HelmRelease, by the code that helm-controller uses.
+// mergedValues computes the values of a HelmRelease with the code that helm-controller uses.
 func mergedValues(all *model.Snapshot, release *model.Object) (map[string]any, error) {
 	var inline map[string]any
 	var refs []meta.ValuesReference
@@ -66,7 +66,7 @@ type configMapClient struct {
 	all *model.Snapshot
 }
 
-// errUnread is no NotFound, which would let the library skip an optional reference.
+// errUnread is deliberately not a NotFound error, which would let the library skip an optional reference.
 var errUnread = errors.New("not read")
 
 func (c configMapClient) Get(_ context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {

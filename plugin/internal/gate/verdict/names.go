@@ -7,7 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Key identifies a verdict. That of a topology has a name only where its object was observed.
+// Key identifies the pool of a verdict. A pool in a topology is identified by its Cluster and entry,
+// since its object's name is known only from a cluster.
 type Key struct{ kind, namespace, cluster, name string }
 
 // KeyOf is equal for two verdicts about one pool.

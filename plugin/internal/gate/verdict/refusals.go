@@ -29,14 +29,14 @@ func Decide(clusters []upgrade.Judged, rollouts []rollout.Rollout, findings []mo
 	for i := range clusters {
 		c := &clusters[i]
 		ref := *c.New.Ref()
-		c.Judge(lists.Filter(errorsOf[ref], func(f model.Finding) bool { return !aboutNamesake(f, c, files[ref]) }))
+		c.Judge(lists.Filter(errorsOf[ref], func(f model.Finding) bool { return !isAboutOtherCluster(f, c, files[ref]) }))
 	}
 	return upgrade.Join(clusters, rollouts)
 }
 
-// aboutNamesake reports whether an error is about another Cluster of the same name, in
-// another folder or management cluster. Files are those of all Clusters of that name.
-func aboutNamesake(f model.Finding, c *upgrade.Judged, files []string) bool {
+// isAboutOtherCluster reports whether an error is about another Cluster of the same name, in another
+// folder or management cluster. The files are those of all Clusters of that name.
+func isAboutOtherCluster(f model.Finding, c *upgrade.Judged, files []string) bool {
 	if f.Folder != "" {
 		return f.Folder != c.Folder
 	}

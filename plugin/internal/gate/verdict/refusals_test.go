@@ -25,7 +25,7 @@ func TestAnErrorAboutANamesake(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			finding := model.Finding{Folder: c.folder, Position: model.Position{File: c.file}}
-			assert.Equal(t, c.want, aboutNamesake(finding, judged, []string{"a.yaml", "b.yaml"}))
+			assert.Equal(t, c.want, isAboutOtherCluster(finding, judged, []string{"a.yaml", "b.yaml"}))
 		})
 	}
 }

@@ -1,5 +1,5 @@
-// Package verdict holds the answer about a pool once the rules have given it. Pools of
-// Cluster API and NodePools have one form here, and Revise is the only way to change an answer.
+// Package verdict has the answer whether a pool rolls, once the rules have given it. Pools of Cluster
+// API and NodePools have one form here, and Revise is the only way to change an answer.
 package verdict
 
 import (
@@ -53,11 +53,11 @@ func (p Pool) IsNodePool() bool { return p.nodePool != nil }
 // Revision is a new answer about a pool, with the reason for it.
 type Revision struct {
 	Rolls rollout.Answer
-	// How is how machines are replaced, empty if they are not or nobody knows.
+	// How is how machines are replaced. It is empty if they are not, or if that is unknown.
 	How    string
 	Reason string
-	// Additional is true if the reason comes beside those of the rules, as a controller's
-	// upgrade does. Otherwise it overrides them.
+	// Additional is true if the reason adds to those of the rules, as that of a controller's upgrade
+	// does. Otherwise it overrides them.
 	Additional bool
 }
 
@@ -81,7 +81,8 @@ func (p Pool) Revise(to Revision) {
 	}
 }
 
-// recordReason is for NodePools, which list reasons where other pools list edited fields.
+// recordReason adds the revision's reason to a NodePool, which lists reasons where other pools list
+// edited fields.
 func (p Pool) recordReason(to Revision) {
 	n := p.nodePool
 	if !to.Additional {
@@ -94,7 +95,7 @@ func (p Pool) recordReason(to Revision) {
 		n.Cause = to.Reason
 	}
 	n.Reasons = append(slices.Clip(n.Reasons), to.Reason)
-	n.Forecast = nil // it knows only the reasons of the rules
+	n.Forecast = nil // the forecast covers only the reasons of the rules
 }
 
 // Join lists the verdicts of the rules in one form, NodePools last.

@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// conditionalCause returns a change that makes a pool roll, if every such change has a condition.
+// conditionalCause returns a change that makes a pool roll, if every such change depends on an unknown
+// fact, such as the version of Helm.
 func conditionalCause(sides scope.Sides, r *rollout.Rollout, definition model.Reference) *apply.Outcome {
 	if r.Rolls != rollout.Yes {
 		return nil
@@ -30,6 +31,6 @@ func conditionalCause(sides scope.Sides, r *rollout.Rollout, definition model.Re
 	return first
 }
 
-func unknownCondition(o *apply.Outcome) model.NotEvaluated {
-	return model.NotEvaluated{ID: "opaque-value", Object: o.Head[0].Ref(), Because: o.Condition.Reason, How: o.Condition.Remedy + ", or " + ReviewIt}
+func conditionNote(o *apply.Outcome) model.NotEvaluated {
+	return model.NotEvaluated{ID: "opaque-value", Object: o.Head[0].Ref(), Because: o.Condition.Reason, How: o.Condition.Remedy + ", or " + ReviewAdvice}
 }

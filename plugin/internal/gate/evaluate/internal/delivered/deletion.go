@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// deletion is what happens to an object that machines do not outlive.
+// deletion is the deletion of an object that takes machines with it.
 type deletion struct {
 	*apply.Outcome
 	// action is MayDelete, Delete or Recreate, and Unchanged if the object stays.
@@ -26,14 +26,14 @@ type deletion struct {
 
 // deletions knows which objects of a management cluster are deleted.
 type deletions struct {
-	of *pipeline.Scope
+	targetScope *pipeline.Scope
 	// refused are the objects whose update the API server refuses.
 	refused map[model.Reference]bool
-	// failing are the units that deliver a refused object or pool.
-	failing map[*target.Unit]bool
+	// failingUnits are the units that deliver a refused object or pool.
+	failingUnits map[*target.Unit]bool
 }
 
-func newDeletions(of *pipeline.Scope, pools []verdict.Pool, refused map[model.Reference]bool) deletions {
+func newDeletions(targetScope *pipeline.Scope, pools []verdict.Pool, refused map[model.Reference]bool) deletions {
 	refs := slices.Collect(maps.Keys(refused))
 	for _, p := range pools {
 		if p.Rolls == rollout.Refused {
@@ -41,19 +41,19 @@ func newDeletions(of *pipeline.Scope, pools []verdict.Pool, refused map[model.Re
 		}
 	}
 
-	failing := map[*target.Unit]bool{}
+	failingUnits := map[*target.Unit]bool{}
 	for _, ref := range refs {
-		if o := of.Outcome(ref); o != nil && len(o.Head) > 0 {
-			failing[o.Head[0].Unit] = true
+		if o := targetScope.Outcome(ref); o != nil && len(o.Head) > 0 {
+			failingUnits[o.Head[0].Unit] = true
 		}
 	}
-	return deletions{of: of, refused: refused, failing: failing}
+	return deletions{targetScope: targetScope, refused: refused, failingUnits: failingUnits}
 }
 
-// deletedOwner finds the most certain deletion that takes the machines of a pool along: that
-// of the pool itself, of its Cluster, or of the infrastructure that they run on.
+// deletedOwner finds the most certain deletion that deletes the machines of a pool: that of the pool
+// itself, of its Cluster, or of the infrastructure that they run on.
 func (d deletions) deletedOwner(r *rollout.Rollout) deletion {
-	own := d.of.Outcome(verdict.DefinitionOf(r))
+	own := d.targetScope.Outcome(verdict.DefinitionOf(r))
 	worst := d.deletionOf(own, r.Rolls == rollout.Refused)
 	if own != nil && own.Action == apply.Create {
 		return worst
@@ -65,14 +65,15 @@ func (d deletions) deletedOwner(r *rollout.Rollout) deletion {
 		}
 	}
 	for _, ref := range owners {
-		if other := d.deletionOf(d.of.Outcome(ref), false); other.action > worst.action {
+		if other := d.deletionOf(d.targetScope.Outcome(ref), false); other.action > worst.action {
 			worst = other
 		}
 	}
 	return worst
 }
 
-// deletionOf also finds the refused updates that the controller answers with a deletion.
+// deletionOf returns the deletion of an object, if any. That includes a refused update which the
+// controller answers by deleting the object, as under force.
 func (d deletions) deletionOf(o *apply.Outcome, verdictRefuses bool) deletion {
 	if o == nil {
 		return deletion{}
@@ -82,10 +83,10 @@ func (d deletions) deletionOf(o *apply.Outcome, verdictRefuses bool) deletion {
 	switch {
 	case o.Action >= apply.Delete:
 		return deletion{o, o.Action, o.Why}
-	case o.Forced != "" && refused:
-		return deletion{o, apply.Delete, o.Forced}
-	case o.Uninstalls != "" && d.failing[o.Head[0].Unit]:
-		return deletion{o, apply.Delete, o.Uninstalls}
+	case o.WhyDeletedIfRefused != "" && refused:
+		return deletion{o, apply.Delete, o.WhyDeletedIfRefused}
+	case o.WhyUninstalledIfRefused != "" && d.failingUnits[o.Head[0].Unit]:
+		return deletion{o, apply.Delete, o.WhyUninstalledIfRefused}
 	case o.Action == apply.MayDelete:
 		return deletion{o, o.Action, o.Why}
 	}
@@ -94,41 +95,40 @@ func (d deletions) deletionOf(o *apply.Outcome, verdictRefuses bool) deletion {
 
 func markDeleted(r verdict.Pool, owner deletion) {
 	why := owner.why
-	if owner.Kind != r.Kind && !owner.WithContainer {
+	if owner.Kind != r.Kind && !owner.DeletedWithContainer {
 		why = owner.Kind + " " + owner.Name + " is deleted: " + why
 	}
 	r.Revise(verdict.Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: why})
-	r.Because = removal(owner.Outcome, why)
+	r.Because = deletionCause(owner.Outcome, why)
 }
 
-// markMayBeDeleted keeps a verdict that fails the gate anyway, since that one is certain.
+// markMayBeDeleted makes a pool's verdict unknown. It keeps a verdict that is certain and fails the gate anyway.
 func markMayBeDeleted(r verdict.Pool, owner deletion) {
-	to := verdict.Revision{Rolls: r.Rolls, How: r.How, Reason: owner.why}
+	revision := verdict.Revision{Rolls: r.Rolls, How: r.How, Reason: owner.why}
 	needsApproval := r.Rolls == rollout.Yes && gate.NeedsApproval(*r.Rollout)
 	failsGate := r.Rolls == rollout.Refused || needsApproval
 	if !failsGate || r.UnderWay {
-		to.Rolls = rollout.Unknown
-		to.How = rollout.Deleted
-		r.Because = removal(owner.Outcome, owner.why)
+		revision.Rolls = rollout.Unknown
+		revision.How = rollout.Deleted
+		r.Because = deletionCause(owner.Outcome, owner.why)
 		r.UnderWay = false
 	}
-	r.Revise(to)
+	r.Revise(revision)
 
 	if last := scope.LastManifest(owner.Outcome); last.Kind == r.Kind && !last.Find("spec").Exists() {
 		r.Machines = nil // an inventory gave only its name
 	}
 }
 
-func possibleDeletion(owner deletion) model.NotEvaluated {
+func possibleDeletionNote(owner deletion) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID: removedID, Object: owner.Old[0].Ref(), Because: "its machines may be deleted: " + owner.why,
 		How: "make sure that this is intended; to keep it, make two commits: first switch pruning off for it, and after that has synced, move or remove it",
 	}
 }
 
-// removal is the cause of a deletion. It points at the unit if that is removed, else at
-// the manifest, wherever that last was.
-func removal(o *apply.Outcome, why string) []rollout.Cause {
+// deletionCause points at the unit if that is removed, or else at the last place of the manifest.
+func deletionCause(o *apply.Outcome, why string) []rollout.Cause {
 	last := scope.LastManifest(o)
 	at := last.At(last.Get("metadata", "name"))
 	if len(o.Head) == 0 && len(o.Base) > 0 {
@@ -141,11 +141,11 @@ func removal(o *apply.Outcome, why string) []rollout.Cause {
 
 // DeletedRequirements lists the Secrets, hosts and IP pools that are, or may be, deleted.
 // New machines may need them.
-func DeletedRequirements(of *pipeline.Scope, lost LostUnits) []*model.Object {
+func DeletedRequirements(targetScope *pipeline.Scope, lost LostUnits) []*model.Object {
 	var out []*model.Object
-	for _, o := range of.Outcomes() {
-		leaves := o.Action >= apply.MayDelete && len(o.Desired) == 0
-		if !leaves || lost.Hold(o) {
+	for _, o := range targetScope.Outcomes() {
+		isRemoved := o.Action >= apply.MayDelete && len(o.Desired) == 0
+		if !isRemoved || lost.Hides(o) {
 			continue
 		}
 		if capacity.Counts(o.GroupKind) || slices.Contains(kinds.DataHolders, o.GroupKind) {

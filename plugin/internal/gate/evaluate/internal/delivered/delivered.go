@@ -1,6 +1,6 @@
-// Package delivered adds to the verdicts what the rules cannot see in two snapshots: what Flux,
-// Argo CD or Helm deletes or creates again, and values that are hidden. Package apply has decided
-// that for each object; this package carries it over to the pools.
+// Package delivered adds to the verdicts what the rules cannot see in two snapshots: what Flux, Argo CD
+// or Helm deletes or recreates, and values that cannot be read. Package apply has decided that for each
+// object; this package carries it over to the pools.
 package delivered
 
 import (
@@ -16,70 +16,70 @@ import (
 // Input is what the rules said about one management cluster.
 type Input struct {
 	Sides scope.Sides
-	// Pools and Found are used up: read those of the Result afterwards.
-	Pools []verdict.Pool
-	Found model.Result
+	// Amend modifies Pools and RuleResult; read those of its Result afterwards.
+	Pools      []verdict.Pool
+	RuleResult model.Result
 	// Refused are the objects whose update the API server refuses.
 	Refused map[model.Reference]bool
 	Lost    LostUnits
 }
 
-// Result is the input as delivery amends it.
+// Result is the input after the amendments.
 type Result struct {
-	Pools   []verdict.Pool
-	Found   model.Result
-	Remarks Remarks
+	Pools      []verdict.Pool
+	RuleResult model.Result
+	Remarks    Remarks
 }
 
 // Remarks are what the gate and the report need to know beside the verdicts.
 type Remarks struct {
 	// MayBeDeleted has the pools that may be deleted, also if their verdict is that they roll.
 	MayBeDeleted map[verdict.Key]bool
-	// Remedies say how to make a pool known that hidden values leave unknown, by its definition.
+	// Remedies say, by a pool's definition, how to supply the values that leave its verdict unknown.
 	Remedies map[model.Reference]string
-	// Notes tell of the pools that stay without a manifest.
+	// Notes name the pools that stay in the cluster without a manifest.
 	Notes []string
 }
 
-// removedID is the id of a possible deletion among what was not evaluated.
+// removedID is the ID of the "not evaluated" note for a possible deletion.
 const removedID = "removed"
 
-// Amend corrects the verdicts by what happens to the objects behind them.
+// Amend corrects the verdicts of the pools by what Flux, Argo CD or Helm does to their objects.
 func Amend(in Input) Result {
 	sides := in.Sides
 	if len(sides.Delivery.Outcomes()) == 0 { // plain input is delivered by no tool
-		return Result{Pools: in.Pools, Found: in.Found}
+		return Result{Pools: in.Pools, RuleResult: in.RuleResult}
 	}
 
 	// The rules could only guess what becomes of a removed pool.
-	found := in.Found
-	found.NotEvaluated = slices.DeleteFunc(found.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == removedID })
-	found.Findings = append(found.Findings, unstableObjects(sides)...)
-	found.Findings = append(found.Findings, hiddenSizes(sides)...)
+	result := in.RuleResult
+	result.NotEvaluated = slices.DeleteFunc(result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == removedID })
+	result.Findings = append(result.Findings, unstableObjects(sides)...)
+	result.Findings = append(result.Findings, hiddenSizes(sides)...)
 
 	// Everything that may lose machines needs a verdict before it can be marked as deleted.
 	pools := slices.Concat(in.Pools, unlistedPools(sides))
 	pools = in.Lost.withoutPools(sides.Delivery, pools)
 	nameHostedClusters(sides.Delivery, pools)
 
-	remarks, open := revise(sides, pools, in.Refused)
-	found.NotEvaluated = append(found.NotEvaluated, open...)
-	remarks.Notes = keptPools(sides, pools)
-	return Result{Pools: withoutPlainClusters(sides.Delivery, pools), Found: found, Remarks: remarks}
+	remarks, notes := reviseVerdicts(sides, pools, in.Refused)
+	result.NotEvaluated = append(result.NotEvaluated, notes...)
+	remarks.Notes = keptPoolNotes(sides, pools)
+	return Result{Pools: withoutPlainClusters(sides.Delivery, pools), RuleResult: result, Remarks: remarks}
 }
 
-// revise applies to each pool the first rule that fits, and lists what that leaves open.
-func revise(sides scope.Sides, pools []verdict.Pool, refused map[model.Reference]bool) (Remarks, []model.NotEvaluated) {
+// reviseVerdicts applies the first rule that fits to each pool, and returns a note for each that becomes unknown.
+func reviseVerdicts(sides scope.Sides, pools []verdict.Pool, refused map[model.Reference]bool) (Remarks, []model.NotEvaluated) {
 	deletions := newDeletions(sides.Delivery, pools, refused)
-	doubts := doubtsByUser(sides.Delivery)
+	hiddenChanges := hiddenChangesByUser(sides.Delivery)
 
 	remarks := Remarks{MayBeDeleted: map[verdict.Key]bool{}, Remedies: map[model.Reference]string{}}
-	var open []model.NotEvaluated
+	var notes []model.NotEvaluated
 	for _, p := range pools {
 		ref := verdict.DefinitionOf(p.Rollout)
-		own := sides.Delivery.Outcome(ref)
+		outcome := sides.Delivery.Outcome(ref)
 		owner := deletions.deletedOwner(p.Rollout)
-		doubt := doubts[ref]
+		hiddenChange := hiddenChanges[ref]
 		conditional := conditionalCause(sides, p.Rollout, ref)
 
 		switch {
@@ -88,18 +88,18 @@ func revise(sides scope.Sides, pools []verdict.Pool, refused map[model.Reference
 		case owner.action == apply.MayDelete:
 			markMayBeDeleted(p, owner)
 			remarks.MayBeDeleted[verdict.KeyOf(p.Rollout)] = true
-			open = append(open, possibleDeletion(owner))
-		case doubt != nil && keepsExistingMachines(p, own):
-			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: doubt.Doubt})
-			remarks.Remedies[ref] = doubt.Remedy
-			open = append(open, hiddenValue(doubt))
+			notes = append(notes, possibleDeletionNote(owner))
+		case hiddenChange != nil && claimsMachinesStay(p, outcome):
+			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: hiddenChange.WhyMayChange})
+			remarks.Remedies[ref] = hiddenChange.Remedy
+			notes = append(notes, hiddenValueNote(hiddenChange))
 		case conditional != nil:
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: conditional.Condition.Reason})
 			remarks.Remedies[ref] = conditional.Condition.Remedy
-			open = append(open, unknownCondition(conditional))
-		case p.Rolls == rollout.Unknown && cannotRoll(sides, p.Rollout, own):
+			notes = append(notes, conditionNote(conditional))
+		case p.Rolls == rollout.Unknown && cannotRoll(sides, p.Rollout, outcome):
 			p.Revise(verdict.Revision{Rolls: rollout.No, Reason: "it is new, or none of its inputs changed"})
 		}
 	}
-	return remarks, open
+	return remarks, notes
 }

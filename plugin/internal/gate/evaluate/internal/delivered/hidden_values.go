@@ -13,48 +13,49 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// ReviewIt is the last remedy for whatever cannot be evaluated.
-const ReviewIt = "review the change and approve it"
+// ReviewAdvice is the last remedy for whatever cannot be evaluated.
+const ReviewAdvice = "review the change and approve it"
 
-// doubtsByUser finds the objects with hidden values, by everything that depends on them.
-func doubtsByUser(of *pipeline.Scope) map[model.Reference]*apply.Outcome {
-	doubts := map[model.Reference]*apply.Outcome{}
-	for _, o := range of.Outcomes() {
-		if o.Doubt == "" {
+// hiddenChangesByUser maps each object to one of its dependencies that may change invisibly, as through
+// an encrypted value.
+func hiddenChangesByUser(targetScope *pipeline.Scope) map[model.Reference]*apply.Outcome {
+	byUser := map[model.Reference]*apply.Outcome{}
+	for _, o := range targetScope.Outcomes() {
+		if o.WhyMayChange == "" {
 			continue
 		}
-		for user := range of.Dependencies().Users(o.Reference) {
-			doubts[user] = cmp.Or(doubts[user], o)
+		for user := range targetScope.Dependencies().Users(o.Reference) {
+			byUser[user] = cmp.Or(byUser[user], o)
 		}
 	}
-	return doubts
+	return byUser
 }
 
-func hiddenValue(doubt *apply.Outcome) model.NotEvaluated {
-	how := ReviewIt + ", or check the decrypted and rendered manifests with -f -"
-	if doubt.Remedy != "" {
-		how = doubt.Remedy + ", or " + ReviewIt
+func hiddenValueNote(hiddenChange *apply.Outcome) model.NotEvaluated {
+	how := ReviewAdvice + ", or check the decrypted and rendered manifests with -f -"
+	if hiddenChange.Remedy != "" {
+		how = hiddenChange.Remedy + ", or " + ReviewAdvice
 	}
-	return model.NotEvaluated{ID: "opaque-value", Object: doubt.Head[0].Ref(), Because: doubt.Doubt, How: how}
+	return model.NotEvaluated{ID: "opaque-value", Object: hiddenChange.Head[0].Ref(), Because: hiddenChange.WhyMayChange, How: how}
 }
 
-// unstableObjects reports those that differ with every render.
+// unstableObjects reports the objects that differ on every render.
 func unstableObjects(sides scope.Sides) []model.Finding {
 	var out []model.Finding
 	for _, o := range sides.Delivery.Outcomes() {
-		if o.Unstable != nil && isReported(sides, o) {
-			out = append(out, delivery.Unstable(scope.LastManifest(o), o.Unstable.Field, o.Unstable.Reason))
+		if o.UnstableField != nil && isReported(sides, o) {
+			out = append(out, delivery.Unstable(scope.LastManifest(o), o.UnstableField.Field, o.UnstableField.Reason))
 		}
 	}
 	return out
 }
 
-// hiddenSizes warns of the sizes that change unseen. Their objects look unchanged, so isReported
-// would leave them out under --changed-only.
+// hiddenSizes warns of replicas that may change invisibly. Their objects look unchanged, so isReported
+// would drop them under --changed-only.
 func hiddenSizes(sides scope.Sides) []model.Finding {
 	var out []model.Finding
 	for _, o := range sides.Delivery.Outcomes() {
-		for _, field := range lists.Distinct(o.HiddenSizes) {
+		for _, field := range lists.Distinct(o.HiddenReplicaFields) {
 			object := scope.LastManifest(o)
 			if o.Head[0].Unit.InScope() && sides.Selects(object) {
 				out = append(out, delivery.HiddenSize(object, field))
@@ -64,30 +65,31 @@ func hiddenSizes(sides scope.Sides) []model.Finding {
 	return out
 }
 
-// keepsExistingMachines reports whether a verdict makes a promise that a hidden value could break.
-func keepsExistingMachines(p verdict.Pool, own *apply.Outcome) bool {
+// claimsMachinesStay reports whether a verdict says that existing machines stay, which an unreadable
+// value could make wrong.
+func claimsMachinesStay(p verdict.Pool, outcome *apply.Outcome) bool {
 	if p.Rolls != rollout.No {
 		return false
 	}
-	return !p.Empty() && !certainlyNew(own)
+	return !p.Empty() && !certainlyNew(outcome)
 }
 
 func certainlyNew(o *apply.Outcome) bool {
 	if o == nil {
 		return false
 	}
-	return o.Action == apply.Create && o.Doubt == ""
+	return o.Action == apply.Create && o.WhyMayChange == ""
 }
 
-// cannotRoll is the only way in which a verdict gets milder. Between two revisions, what could
-// not be evaluated does not matter if the pool is new, or none of its inputs changed.
-func cannotRoll(sides scope.Sides, r *rollout.Rollout, own *apply.Outcome) bool {
+// cannotRoll reports whether an unknown verdict can become "no", the only way in which a verdict gets
+// milder. Between two revisions, that is so if the pool is new, or none of its inputs changed.
+func cannotRoll(sides scope.Sides, r *rollout.Rollout, outcome *apply.Outcome) bool {
 	switch {
-	case own == nil, !sides.Change.ComparesRevisions():
+	case outcome == nil, !sides.Change.ComparesRevisions():
 		return false
-	case certainlyNew(own):
-		return len(own.Desired[0].Placeholders) > 0
-	case sides.Delivery.Reached(own.Reference):
+	case certainlyNew(outcome):
+		return len(outcome.Desired[0].Placeholders) > 0
+	case sides.Delivery.IsAffected(outcome.Reference):
 		return false
 	}
 	for _, input := range r.Inputs {

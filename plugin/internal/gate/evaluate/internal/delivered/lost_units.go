@@ -13,8 +13,8 @@ import (
 // version of a chart. They fail the gate in place of their objects, which look removed.
 type LostUnits map[*target.Unit]bool
 
-// Hold reports whether an object looks removed only because one of the units has no output.
-func (lost LostUnits) Hold(o *apply.Outcome) bool {
+// Hides reports whether an object looks removed only because one of the units has no output.
+func (lost LostUnits) Hides(o *apply.Outcome) bool {
 	if o == nil || o.Action != apply.MayDelete {
 		return false
 	}
@@ -32,10 +32,10 @@ func (lost LostUnits) Hold(o *apply.Outcome) bool {
 	return lost[u.Peer]
 }
 
-// withoutPools leaves out the pools of the units, or approving a unit would approve their deletion.
-func (lost LostUnits) withoutPools(of *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
+// withoutPools drops the pools of the lost units. Otherwise approving a unit would approve their deletion.
+func (lost LostUnits) withoutPools(targetScope *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
 	if len(lost) == 0 {
 		return pools
 	}
-	return slices.DeleteFunc(pools, func(p verdict.Pool) bool { return lost.Hold(of.Outcome(verdict.DefinitionOf(p.Rollout))) })
+	return slices.DeleteFunc(pools, func(p verdict.Pool) bool { return lost.Hides(targetScope.Outcome(verdict.DefinitionOf(p.Rollout))) })
 }

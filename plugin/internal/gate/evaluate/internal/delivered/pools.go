@@ -17,7 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// This file decides which pools are listed.
+// This file decides which pools the result lists, when Flux, Argo CD or Helm deletes or keeps objects.
 
 func isReported(sides scope.Sides, o *apply.Outcome) bool {
 	object := scope.LastManifest(o)
@@ -48,12 +48,12 @@ func removedNodePool(o *apply.Outcome) predict.Change {
 }
 
 // hasUnlistedMachines reports whether an object has machines that no verdict covers.
-func hasUnlistedMachines(of *pipeline.Scope, o *apply.Outcome) bool {
+func hasUnlistedMachines(targetScope *pipeline.Scope, o *apply.Outcome) bool {
 	if o.GroupKind != manifest.HostedCluster {
 		return kinds.RoleOf(o.GroupKind) == kinds.Machine
 	}
-	for user := range of.Dependencies().Users(o.Reference) {
-		if user.GroupKind == manifest.NodePool && of.Outcome(user) != nil {
+	for user := range targetScope.Dependencies().Users(o.Reference) {
+		if user.GroupKind == manifest.NodePool && targetScope.Outcome(user) != nil {
 			return false
 		}
 	}
@@ -70,20 +70,21 @@ func unlistedPool(o *apply.Outcome) verdict.Pool {
 	return verdict.Of(r)
 }
 
-// nameHostedClusters is for removed NodePools, which neither side has.
-func nameHostedClusters(of *pipeline.Scope, pools []verdict.Pool) {
+// nameHostedClusters fills in the cluster of removed NodePools, which neither snapshot has.
+func nameHostedClusters(targetScope *pipeline.Scope, pools []verdict.Pool) {
 	for _, p := range pools {
 		if !p.IsNodePool() || p.Cluster != "" {
 			continue
 		}
-		if own := of.Outcome(verdict.DefinitionOf(p.Rollout)); own != nil {
+		if own := targetScope.Outcome(verdict.DefinitionOf(p.Rollout)); own != nil {
 			p.Cluster = scope.LastManifest(own).Find("spec", "clusterName").Text()
 		}
 	}
 }
 
-// keptPools tells of the pools that stay without a manifest, unless they go with their owner.
-func keptPools(sides scope.Sides, pools []verdict.Pool) []string {
+// keptPoolNotes names the pools that stay in the cluster without a manifest, unless they are deleted
+// with their owner.
+func keptPoolNotes(sides scope.Sides, pools []verdict.Pool) []string {
 	deleted := map[model.Reference]bool{}
 	for _, p := range pools {
 		if p.How == rollout.Deleted {
@@ -103,9 +104,9 @@ func keptPools(sides scope.Sides, pools []verdict.Pool) []string {
 	return notes
 }
 
-// withoutPlainClusters leaves out a Cluster without a topology if its pools are listed: it has
-// no other machines.
-func withoutPlainClusters(of *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
+// withoutPlainClusters drops the verdict of a Cluster without a topology if its pools are listed, since
+// it has no other machines.
+func withoutPlainClusters(targetScope *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
 	hasPools := map[model.Reference]bool{}
 	for _, p := range pools {
 		if p.Kind != manifest.Cluster.Kind {
@@ -117,7 +118,7 @@ func withoutPlainClusters(of *pipeline.Scope, pools []verdict.Pool) []verdict.Po
 		if p.Kind != manifest.Cluster.Kind || !hasPools[verdict.ClusterOf(p.Rollout)] {
 			return false
 		}
-		o := of.Outcome(verdict.ClusterOf(p.Rollout))
+		o := targetScope.Outcome(verdict.ClusterOf(p.Rollout))
 		if o == nil || len(o.Old) == 0 {
 			return false
 		}

@@ -10,16 +10,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
-// clues are what an edited line may share with a cause, beside the values that the cause shows.
+// clues are the evidence by which an edited line is matched to the cause of a rollout, besides the
+// values that the cause shows.
 type clues struct {
-	// before and after are the whole values, also of a field that is never shown.
+	// before and after are the complete values of the changed field, even if reports never show them.
 	before, after string
-	// gained is how much more often a line is in the new value than in the old one.
-	gained map[string]int
-	// paths are the files of a deleted pool and of its units, which a dropped entry leads to.
-	paths []string
-	// moved is the file that an object now comes from, if that is another one than before.
-	moved []string
+	// lineCountDelta is how much more often each line occurs in the new value than in the old one.
+	lineCountDelta map[string]int
+	// deletedFiles are the files of a deleted pool and of its units, which a removed line may have named.
+	deletedFiles []string
+	// movedToFiles are the new files of objects that come from another file than before.
+	movedToFiles []string
 }
 
 func (l *Locator) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*apply.Outcome) clues {
@@ -29,41 +30,41 @@ func (l *Locator) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*a
 	}
 	for _, o := range outcomes {
 		if r.How == rollout.Deleted && len(o.Base) > 0 {
-			c.paths = append(c.paths, l.sides.Change.WithoutRevision(o.Base[0].Origin.File))
+			c.deletedFiles = append(c.deletedFiles, l.sides.Change.WithoutRevision(o.Base[0].Origin.File))
 			for u := o.Base[0].Unit; u != nil && u.Definition != nil; u = u.Owner {
-				c.paths = append(c.paths, l.sides.Change.WithoutRevision(u.Definition.Origin.File))
+				c.deletedFiles = append(c.deletedFiles, l.sides.Change.WithoutRevision(u.Definition.Origin.File))
 			}
 		}
 		onBothSides := len(o.Head) > 0 && len(o.Base) > 0
 		if onBothSides && o.Head[0].Origin.File != l.sides.Change.WithoutRevision(o.Base[0].Origin.File) {
-			c.moved = append(c.moved, o.Head[0].Origin.File)
+			c.movedToFiles = append(c.movedToFiles, o.Head[0].Origin.File)
 		}
 	}
 	return c
 }
 
 func valueClues(field string, outcomes []*apply.Outcome) clues {
-	c := clues{gained: map[string]int{}}
+	c := clues{lineCountDelta: map[string]int{}}
 	for _, o := range outcomes {
 		c.before += valuesAt(o.Old, field)
 		c.after += valuesAt(o.Desired, field)
 	}
 	for line := range strings.Lines(c.before) {
-		c.gained[strings.TrimSpace(line)]--
+		c.lineCountDelta[strings.TrimSpace(line)]--
 	}
 	for line := range strings.Lines(c.after) {
-		c.gained[strings.TrimSpace(line)]++
+		c.lineCountDelta[strings.TrimSpace(line)]++
 	}
-	delete(c.gained, "")
+	delete(c.lineCountDelta, "")
 	return c
 }
 
-// inText reports whether an edit is a whole line that the value gains or loses.
-func (c clues) inText(e edit) bool {
-	return c.gained[strings.TrimSpace(e.added)] > 0 || c.gained[strings.TrimSpace(e.removed)] < 0
+// isLineOfValue reports whether an edit is a whole line that the value gains or loses.
+func (c clues) isLineOfValue(e edit) bool {
+	return c.lineCountDelta[strings.TrimSpace(e.added)] > 0 || c.lineCountDelta[strings.TrimSpace(e.removed)] < 0
 }
 
-// valuesAt joins the texts at and below a path; without a path, those of whole objects.
+// valuesAt joins the scalars at and below a path of the first object. An empty path means the whole object.
 func valuesAt(objects []*model.Object, field string) string {
 	if len(objects) == 0 {
 		return ""
@@ -83,19 +84,20 @@ func texts(v model.Value) string {
 	return out.String()
 }
 
-// identityKeys give the objects of a unit other names, or make it deliver others.
+// identityKeys rename the objects of a unit, or make it deliver other objects.
 var identityKeys = []string{"namespace", "namePrefix", "nameSuffix", "targetNamespace", "path", "prune"}
 
+// score rates how well an edit matches the clues. A line that names a deleted or moved file is the best match.
 func (c clues) score(e edit) int {
 	onlyIn := func(line, text, other string) bool {
 		value := lineValue(line)
-		return holdsValue(text, value) && !strings.Contains(other, value)
+		return containsValue(text, value) && !strings.Contains(other, value)
 	}
 	key, _ := keyValue(e.added + e.removed)
 	switch {
-	case leadsTo(c.paths, e.File, e.removed), leadsTo(c.moved, e.File, e.added):
+	case namesAnyFile(c.deletedFiles, e.File, e.removed), namesAnyFile(c.movedToFiles, e.File, e.added):
 		return 5 * valueMatch
-	case len(c.paths) > 0 && slices.Contains(identityKeys, key), c.inText(e):
+	case len(c.deletedFiles) > 0 && slices.Contains(identityKeys, key), c.isLineOfValue(e):
 		return 3 * valueMatch
 	case onlyIn(e.added, c.after, c.before), onlyIn(e.removed, c.before, c.after):
 		return 2 * valueMatch
@@ -103,9 +105,9 @@ func (c clues) score(e edit) int {
 	return 0
 }
 
-// leadsTo reports whether a line names one of the files or a folder above it, as a kustomization
-// does from its own folder and a unit from the root.
-func leadsTo(files []string, from, line string) bool {
+// namesAnyFile reports whether a line of the file from names one of the files, or a folder above it.
+// The path may be relative, as in a kustomization, or from the root, as in a Flux or Argo CD object.
+func namesAnyFile(files []string, from, line string) bool {
 	value := lineValue(line)
 	if value == "" {
 		return false
@@ -118,7 +120,7 @@ func leadsTo(files []string, from, line string) bool {
 	return false
 }
 
-// lineValue is the value of a key, or else the whole list item or line of text.
+// lineValue returns the value of a `key: value` line, or else the whole list item or line.
 func lineValue(line string) string {
 	key, value := keyValue(line)
 	if !strings.Contains(line, ":") {

@@ -28,9 +28,9 @@ type fileDiff struct {
 type edit struct {
 	model.Position
 	added, removed string
-	// context are the keys and names around the line.
+	// context are the keys and names that enclose the line.
 	context []string
-	// comment is also true for a blank line. Either has an effect only inside a text.
+	// comment is true for a comment or a blank line, which has an effect only inside a multi-line string.
 	comment bool
 }
 
@@ -54,7 +54,7 @@ func (d *fileDiffs) diffOf(name string, f pipeline.ChangedFile) *fileDiff {
 
 func compareFile(name string, f pipeline.ChangedFile) *fileDiff {
 	if f.IsChartTest() {
-		return &fileDiff{} // expected output has the new values, but did not cause them
+		return &fileDiff{} // a test's expected output has the new values, but did not cause them
 	}
 
 	old, current := f.Texts()
@@ -90,7 +90,8 @@ func splitLines(text []byte) []string {
 	return strings.SplitN(strings.ReplaceAll(string(text), "\r\n", "\n"), "\n", maxTracedLines)
 }
 
-// isComment is false for a comment that is replaced, since the new line may be none.
+// isComment reports whether an edit adds or removes a comment or blank line. It is false for a replaced
+// comment, since the new line may be code.
 func isComment(removed, added string) bool {
 	text := strings.TrimSpace(cmp.Or(removed, added))
 	if text == "" {
@@ -102,7 +103,7 @@ func isComment(removed, added string) bool {
 
 func indent(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
 
-// enclosing lists the keys of a line and of those around it, with the names of list items.
+// enclosing lists the key of a line and those of its parents, with the values on those lines.
 func enclosing(lines []string, at int) (words []string) {
 	for depth := indent(lines[at]) + 1; at >= 0 && depth > 0; at-- {
 		if line := lines[at]; indent(line) < depth && strings.TrimSpace(line) != "" {

@@ -1,6 +1,6 @@
 // Package locate points causes and findings at the line that the user edited. A field can change
-// although its file does not: a chart gets other values, a kustomization drops an entry or sets
-// a namespace, a patch is switched on, a unit moves. Positions are no part of fingerprints or approvals.
+// although its file does not: a chart gets other values, a kustomization drops an entry or sets a
+// namespace, a patch is switched on, a unit moves. Positions are not part of fingerprints or approvals.
 package locate
 
 import (
@@ -23,21 +23,21 @@ import (
 type Locator struct {
 	sides scope.Sides
 	diffs *fileDiffs
-	// inText has the results of insideText. A fleet has few causes.
-	inText map[model.Position]model.Position
+	// refined caches refineInString. Even a fleet has few distinct causes.
+	refined map[model.Position]model.Position
 }
 
-// New compares no file until it is asked.
+// New returns a Locator that compares files only when it needs them.
 func New(sides scope.Sides) *Locator {
 	return &Locator{
-		sides:  sides,
-		diffs:  &fileDiffs{files: sides.Change.Files, diffs: map[string]*fileDiff{}},
-		inText: map[model.Position]model.Position{},
+		sides:   sides,
+		diffs:   &fileDiffs{files: sides.Change.Files, diffs: map[string]*fileDiff{}},
+		refined: map[model.Position]model.Position{},
 	}
 }
 
-// Causes returns those of a pool. One in an unchanged file moves to the likeliest edited line, and
-// one at the start of a long text to the first edited line of that.
+// Causes returns the causes of a pool's rollout with better positions. One in an unchanged file moves
+// to the likeliest edited line, and one at the start of a multi-line string to its first edited line.
 func (l *Locator) Causes(r *rollout.Rollout) []rollout.Cause {
 	causes := r.Because
 	for i, cause := range r.Because {
@@ -45,13 +45,13 @@ func (l *Locator) Causes(r *rollout.Rollout) []rollout.Cause {
 			cause.Position = l.likeliestEdit(r, cause)
 		}
 
-		at, known := l.inText[cause.Position]
+		at, known := l.refined[cause.Position]
 		if !known {
-			at = l.insideText(cause, slices.Concat([]model.Reference{verdict.DefinitionOf(r)}, r.Inputs)...)
-			l.inText[cause.Position] = at
+			at = l.refineInString(cause, slices.Concat([]model.Reference{verdict.DefinitionOf(r)}, r.Inputs)...)
+			l.refined[cause.Position] = at
 		}
 		if at != causes[i].Position {
-			causes = slices.Clone(causes) // equal Clusters share them
+			causes = slices.Clone(causes) // equal Clusters share this slice
 			causes[i].Position = at
 		}
 	}
@@ -61,10 +61,11 @@ func (l *Locator) Causes(r *rollout.Rollout) []rollout.Cause {
 // Finding returns the position of the edit behind a finding about an object, such as a refusal.
 func (l *Locator) Finding(f *model.Finding) model.Position {
 	ref := f.Object.Reference()
-	return l.insideText(rollout.Cause{Path: f.Field, Position: l.editBehind(f, ref)}, ref)
+	return l.refineInString(rollout.Cause{Path: f.Field, Position: l.editBehind(f, ref)}, ref)
 }
 
-// editBehind keeps a line whose value is wrong without being edited: that is the one to correct.
+// editBehind returns the edited line that causes a finding. If the field itself is not edited, its own
+// line is kept, as that is the one to correct.
 func (l *Locator) editBehind(f *model.Finding, ref model.Reference) model.Position {
 	o := l.sides.Delivery.Outcome(ref)
 	changes := o != nil && o.Changes()
@@ -80,25 +81,25 @@ func (l *Locator) editBehind(f *model.Finding, ref model.Reference) model.Positi
 	}
 	owner := rollout.Rollout{Group: ref.Group, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
 	cause := rollout.Cause{Path: f.Field, Position: f.Position}
-	if !strings.Contains(from+to, "\n") { // any line of a long text would match
+	if !strings.Contains(from+to, "\n") { // with a multi-line value, any of its lines would match
 		cause.From = from
 		cause.To = to
 	}
 	return l.likeliestEdit(&owner, cause)
 }
 
-// GateFindings moves into the diff the gate's findings about pools that have a reason
-// in words and no list of causes, as every NodePool does.
+// GateFindings moves the gate's findings to an edited line, for the pools that have a reason as text
+// but no list of causes, as every NodePool does.
 func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout) []model.Finding {
 	if !l.sides.Change.ComparesRevisions() {
 		return findings
 	}
-	inWords := map[model.ObjectRef]*rollout.Rollout{}
+	withoutCauses := map[model.ObjectRef]*rollout.Rollout{}
 	for i := range pools {
 		r := &pools[i]
-		hasOnlyWords := len(r.Because) == 0 && r.Why != ""
-		if hasOnlyWords && !r.UnderWay {
-			inWords[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r
+		hasOnlyReason := len(r.Because) == 0 && r.Why != ""
+		if hasOnlyReason && !r.UnderWay {
+			withoutCauses[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r
 		}
 	}
 	for i := range findings {
@@ -106,11 +107,11 @@ func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout
 		if !gate.Approvable(f.Rule) || f.Object == nil {
 			continue
 		}
-		r := inWords[model.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}]
+		r := withoutCauses[model.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}]
 		if r == nil {
 			continue
 		}
-		// The finding is at the start of the manifest, which is the edit only if that is removed.
+		// The finding points at the start of the manifest, which is the edit only if the manifest is removed.
 		if r.How != rollout.Deleted || !l.inDiff(f.Position) {
 			f.Position = l.likeliestEdit(r, rollout.Cause{Position: f.Position})
 		}
@@ -123,25 +124,26 @@ func (l *Locator) inDiff(at model.Position) bool {
 	return changed
 }
 
-// likeliestEdit keeps the position of the cause if no changed file leads to the pool.
+// likeliestEdit returns the best-scoring edited line among the files that a pool is rendered from. If
+// none of them changed, it returns the position of the cause.
 func (l *Locator) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) model.Position {
 	outcomes := l.changedInputs(r)
 	clues := l.cluesOf(r, cause, outcomes)
 	best := cause.Position
-	most := -1
-	files := lists.Filter(l.filesBehind(outcomes), func(file string) bool { return l.inDiff(model.Position{File: file}) })
+	bestScore := -1
+	files := lists.Filter(l.sourceFiles(outcomes), func(file string) bool { return l.inDiff(model.Position{File: file}) })
 	if len(files) == 0 {
 		files = l.ignoreFilesAbove(l.sides.Change.WithoutRevision(cause.File))
 	}
 	for _, file := range files {
-		if most < 0 { // an archive has no lines
+		if bestScore < 0 { // an archive has no lines
 			best = model.Position{File: file}
-			most = 0
+			bestScore = 0
 		}
 		for _, e := range l.diffs.editsOf(file) {
-			if score := 1 + e.score(cause, r, clues); score > most {
+			if score := 1 + e.score(cause, r, clues); score > bestScore {
 				best = e.Position
-				most = score
+				bestScore = score
 			}
 		}
 	}
@@ -149,7 +151,7 @@ func (l *Locator) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) model.P
 	return best
 }
 
-// changedInputs are the objects behind a verdict that change. The pool itself is always one.
+// changedInputs returns the changed objects that a verdict was computed from, and always the pool itself.
 func (l *Locator) changedInputs(r *rollout.Rollout) []*apply.Outcome {
 	var out []*apply.Outcome
 	for i, ref := range lists.Distinct(slices.Concat([]model.Reference{verdict.DefinitionOf(r), verdict.ClusterOf(r)}, r.Inputs)) {
@@ -164,8 +166,8 @@ func (l *Locator) changedInputs(r *rollout.Rollout) []*apply.Outcome {
 	return out
 }
 
-// filesBehind lists what the objects are rendered from on either side, the nearest first.
-func (l *Locator) filesBehind(outcomes []*apply.Outcome) []string {
+// sourceFiles lists the files that the objects are rendered from on either side, the nearest first.
+func (l *Locator) sourceFiles(outcomes []*apply.Outcome) []string {
 	var files []string
 	var units []*target.Unit
 	for _, o := range outcomes {
@@ -185,8 +187,8 @@ func (l *Locator) filesBehind(outcomes []*apply.Outcome) []string {
 	return lists.Distinct(lists.Map(files, l.sides.Change.WithoutRevision))
 }
 
-// ignoreFilesAbove lists the changed files that can take a file out of Flux's source. No unit
-// counts them among its inputs.
+// ignoreFilesAbove lists the changed .sourceignore files that can remove a file from Flux's source. No
+// unit counts them among its inputs.
 func (l *Locator) ignoreFilesAbove(file string) []string {
 	return lists.Filter(slices.Sorted(maps.Keys(l.sides.Change.Files)), func(name string) bool {
 		folder, base := path.Split(name)

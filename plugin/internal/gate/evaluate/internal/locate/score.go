@@ -10,21 +10,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// valueMatch is the score for a line that contains a changed value. Other scores are relative to it.
 const valueMatch = 8
 
-// score is negative for an edit that cannot be the cause.
-func (e edit) score(cause rollout.Cause, r *rollout.Rollout, known clues) int {
-	if e.comment && !known.inText(e) {
+// score rates how likely an edited line is to be the cause of a rollout. It is negative if it cannot be.
+func (e edit) score(cause rollout.Cause, r *rollout.Rollout, clues clues) int {
+	if e.comment && !clues.isLineOfValue(e) {
 		return -1
 	}
-	score := known.score(e)
-	has := func(c rollout.Cause) bool { return mentions(e.added, c.To) || mentions(e.removed, c.From) }
-	if has(cause) {
+	score := clues.score(e)
+	showsValueOf := func(c rollout.Cause) bool { return mentions(e.added, c.To) || mentions(e.removed, c.From) }
+	if showsValueOf(cause) {
 		score += 2*valueMatch + e.closeness(cause)
-	} else if shown := lists.Filter(r.Because, has); len(shown) > 0 { // a hashed name follows from a value inside the template
-		inside := lists.Filter(shown, func(c rollout.Cause) bool { return c.Inside })
+	} else if otherCauses := lists.Filter(r.Because, showsValueOf); len(otherCauses) > 0 {
+		// A template's hashed name changes because of a value inside the template.
+		inside := lists.Filter(otherCauses, func(c rollout.Cause) bool { return c.Inside })
 		score += valueMatch + slices.Max(append(lists.Map(inside, e.closeness), 0))
 	}
+	// Break ties in favor of a line under the pool's name, in the cause's file, and outside Chart.yaml.
 	for _, word := range e.context {
 		if strings.Contains("-"+r.Name+"-"+r.Pool+"-"+r.Cluster+"-", "-"+word+"-") {
 			score += 2
@@ -39,8 +42,8 @@ func (e edit) score(cause rollout.Cause, r *rollout.Rollout, known clues) int {
 	return score
 }
 
-// closeness grows with the share that the edited value and the rendered one have in common. An
-// image name may hold the Kubernetes version, and each must lead to its own line.
+// closeness is higher the more of the rendered value the edited value makes up. An image name may
+// contain the Kubernetes version, and each must lead to its own line.
 func (e edit) closeness(cause rollout.Cause) int {
 	line := e.added
 	rendered := cause.To
@@ -53,7 +56,7 @@ func (e edit) closeness(cause rollout.Cause) int {
 	return valueMatch / 2 * min(len(value), len(rendered)) / max(len(value), len(rendered), 1)
 }
 
-// mentions reports whether a line holds a rendered value, or its value is a part of it.
+// mentions reports whether a line contains a rendered value, or the line's value is a part of that.
 func mentions(line, rendered string) bool {
 	if rendered == "" {
 		return false
@@ -62,11 +65,11 @@ func mentions(line, rendered string) bool {
 		return true
 	}
 	_, value := keyValue(line)
-	return holdsValue(rendered, value)
+	return containsValue(rendered, value)
 }
 
-// holdsValue is false for a value so short that it may be in any text by chance.
-func holdsValue(text, value string) bool { return len(value) > 2 && strings.Contains(text, value) }
+// containsValue is false for a value so short that it may be in any text by chance.
+func containsValue(text, value string) bool { return len(value) > 2 && strings.Contains(text, value) }
 
 func keyValue(line string) (key, value string) {
 	key, value, _ = strings.Cut(strings.TrimLeft(line, " -"), ":")

@@ -46,7 +46,7 @@ func TestTheKeysAroundALine(t *testing.T) {
 
 func TestWhichEditedLineAClueFavors(t *testing.T) {
 	at := model.Position{File: "envs/prod/kustomization.yaml"}
-	deleted, moved, values := clues{paths: []string{"envs/pools/web.yaml"}}, clues{moved: []string{"envs/prod/next.yaml"}}, clues{before: "small\nfleet", after: "large\nfleet"}
+	deleted, moved, values := clues{deletedFiles: []string{"envs/pools/web.yaml"}}, clues{movedToFiles: []string{"envs/prod/next.yaml"}}, clues{before: "small\nfleet", after: "large\nfleet"}
 	for name, c := range map[string]struct {
 		clues           clues
 		likelier, other edit

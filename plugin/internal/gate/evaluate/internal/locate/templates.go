@@ -15,8 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// Trace returns the causes of a pool, with those in templated output at the edited line. A template
-// does not say where a value came from, so Trace looks for the value among the edited lines.
+// Trace returns the causes of a pool's rollout, and moves those in templated output to the edited line.
+// A template does not say where a value came from, so Trace looks for the value among the edited lines.
 func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 	outcomes := l.sides.Delivery.Outcomes()
 	if len(outcomes) == 0 || len(r.Because) == 0 {
@@ -24,9 +24,9 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 	}
 
 	pool := l.sides.Delivery.Outcome(verdict.DefinitionOf(r))
-	causes := slices.Clone(r.Because) // equal Clusters share them
+	causes := slices.Clone(r.Because) // equal Clusters share this slice
 	for i, cause := range causes {
-		u := templating(cause, pool, outcomes)
+		u := templatingUnit(cause, pool, outcomes)
 		if u == nil {
 			continue
 		}
@@ -35,40 +35,40 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 		if cause.Inside || r.How == rollout.Deleted {
 			continue
 		}
-		if bump := chartBump(u); bump != "" {
+		if bump := describeChartUpgrade(u); bump != "" {
 			causes[i].Via = append([]string{bump}, cause.Via...)
 		}
 	}
 	return causes
 }
 
-// editInUnit finds the likeliest edit among the sources of a unit. A cause that has a line of
-// its own gives way only to an edit with its value.
+// editInUnit finds the likeliest edit among the source files of a unit (a chart, Kustomization or the
+// like). A cause that already has a line moves only to an edit that shows its value.
 func (l *Locator) editInUnit(u *target.Unit, r *rollout.Rollout, cause rollout.Cause) model.Position {
 	best := u.Position()
-	most := -1
-	if cause.Line > 0 && !outside(u, cause) {
+	bestScore := -1
+	if cause.Line > 0 && !inPinnedRevision(u, cause) {
 		best = cause.Position
-		most = valueMatch - 1
+		bestScore = valueMatch - 1
 	}
 
 	clues := valueClues(cause.Path, l.changedInputs(r))
 	for _, e := range lists.Concat(sourcesOf(u.Unit), l.diffs.editsOf) {
-		if score := e.score(cause, r, clues); score > most {
+		if score := e.score(cause, r, clues); score > bestScore {
 			best = e.Position
-			most = score
+			bestScore = score
 		}
 	}
 
 	best.Template = cause.Template
-	if best.Template == "" && outside(u, cause) {
+	if best.Template == "" && inPinnedRevision(u, cause) {
 		best.Template = cause.File
 	}
 	return best
 }
 
-// chartBump is empty unless a release gets another version of its chart.
-func chartBump(u *target.Unit) string {
+// describeChartUpgrade returns "" unless a release gets another version of its chart.
+func describeChartUpgrade(u *target.Unit) string {
 	hadVersion := u.Peer != nil && u.Peer.ChartVersion != ""
 	if !hadVersion || u.Peer.ChartVersion == u.ChartVersion {
 		return ""
@@ -76,9 +76,8 @@ func chartBump(u *target.Unit) string {
 	return "chart " + u.Chart + " " + u.Peer.ChartVersion + " -> " + u.ChartVersion
 }
 
-// templating finds the unit whose chart, variables, pinned source or ApplicationSet
-// produced a cause, if one did.
-func templating(cause rollout.Cause, pool *apply.Outcome, all []*apply.Outcome) *target.Unit {
+// templatingUnit finds the unit whose chart, variables, pinned source or ApplicationSet produced a cause, or nil.
+func templatingUnit(cause rollout.Cause, pool *apply.Outcome, all []*apply.Outcome) *target.Unit {
 	isDelivered := pool != nil && len(pool.Head) > 0
 	if isDelivered && producedByUnitOf(pool.Head[0], cause) {
 		return pool.Head[0].Unit
@@ -113,15 +112,15 @@ func producedByUnitOf(pool target.Member, cause rollout.Cause) bool {
 	case cause.Line == 0 && u.Changed():
 		return true
 	}
-	return outside(u, cause)
+	return inPinnedRevision(u, cause)
 }
 
-// outside reports whether a cause lies in a pinned revision, which is no part of the diff.
-func outside(u *target.Unit, cause rollout.Cause) bool {
+// inPinnedRevision reports whether a cause lies in a pinned git revision, which is not part of the diff.
+func inPinnedRevision(u *target.Unit, cause rollout.Cause) bool {
 	return slices.ContainsFunc(u.Revisions, func(r render.Revision) bool { return r.Exact && strings.Contains(cause.File, r.Ref+":") })
 }
 
-// sourcesOf lists the files that may hold a unit's values, the likeliest first.
+// sourcesOf lists the files that may contain a unit's values, the likeliest first.
 func sourcesOf(u *render.Unit) []string {
 	files := slices.Clone(u.Inputs)
 	slices.Reverse(files) // values files are read after the chart

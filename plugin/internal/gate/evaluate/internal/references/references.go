@@ -1,6 +1,6 @@
-// Package references follows the references of pools, control planes, classes and Clusters through
-// a change. It reports those that no longer resolve or never did, and doubts the pools whose
-// reference begins to resolve.
+// Package references follows the references of pools, control planes, classes and Clusters to their
+// parts (templates and infrastructure objects). It reports those that no longer resolve or never did,
+// and makes the verdict of a pool unknown if its reference begins to resolve.
 //
 // A template that a pool names must exist, or the pool cannot make a machine. The same holds for
 // control planes, ClusterClasses and the objects that a Cluster names.
@@ -32,28 +32,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// Unrendered says which side has a changed part that was not rendered, and may deliver any object.
+// Unrendered says which side has a changed unit that could not be rendered, and so may deliver any object.
 type Unrendered struct{ Head, Base bool }
 
-// Input is one management cluster, after delivery has amended its verdicts.
+// Input is one management cluster, after package delivered has amended its verdicts.
 type Input struct {
 	Sides scope.Sides
-	// Pools are used up: read those of the Result afterwards.
+	// Follow modifies Pools; read those of its Result afterwards.
 	Pools      []verdict.Pool
 	Lost       delivered.LostUnits
 	Unrendered Unrendered
 }
 
-// Result has the revised verdicts, and what there is to say about references.
+// Result has the revised verdicts, and the findings and notes about references.
 type Result struct {
-	Pools []verdict.Pool
-	Found model.Result
+	Pools  []verdict.Pool
+	Report model.Result
 }
 
 type follower struct {
 	Input
-	// The rest is found when first needed, since most changes leave all references alone.
-	before, after func() *holdings
+	// These are computed when first needed, since most changes leave all references alone.
+	before, after func() *objectIndex
 	unused        func() unusedObjects
 	deleted       func() map[model.Reference]bool
 	clusters      func() model.Clusters
@@ -63,37 +63,37 @@ type follower struct {
 func Follow(in Input) Result {
 	sides := in.Sides
 	f := &follower{Input: in}
-	f.before = sync.OnceValue(func() *holdings { return newHoldings(sides.Base) })
-	f.after = sync.OnceValue(func() *holdings { return newHoldings(sides.Desired) })
+	f.before = sync.OnceValue(func() *objectIndex { return newObjectIndex(sides.Base) })
+	f.after = sync.OnceValue(func() *objectIndex { return newObjectIndex(sides.Desired) })
 	f.unused = sync.OnceValue(func() unusedObjects { return findUnused(sides) })
 	f.deleted = sync.OnceValue(func() map[model.Reference]bool { return deletedPools(in.Pools) })
 	f.clusters = sync.OnceValue(func() model.Clusters { return findClusters(sides) })
 
 	var found model.Result
-	var supplied []supply
+	var added []addedPart
 	for _, from := range f.referrers() {
 		old := kinds.Parts(scope.Find(from.Reference(), sides.Base))
 		for _, part := range kinds.Parts(from) {
 			isNew := !kinds.Names(old, part.Reference)
 			if u, broken := f.unresolved(from, part, isNew); broken {
 				found.Findings = append(found.Findings, delivery.MissingTemplate(u))
-			} else if !isNew && f.supplies(from, part) {
-				supplied = append(supplied, supply{from: from, part: part})
+			} else if !isNew && f.addsMissingPart(from, part) {
+				added = append(added, addedPart{from: from, part: part})
 			}
 		}
 	}
 
-	pools, notes := f.doubt(supplied)
+	pools, notes := f.markUnknown(added)
 	found.NotEvaluated = notes
-	return Result{Pools: pools, Found: found}
+	return Result{Pools: pools, Report: found}
 }
 
-// referrers lists the reported objects whose references people write, as they are after the change.
+// referrers lists the reported objects with hand-written references, as they are after the change.
 func (f *follower) referrers() []*model.Object {
 	var out []*model.Object
 	for _, o := range kinds.Referrers(f.Sides.Desired, f.Sides.Base) {
 		switch {
-		case generated(o), f.Sides.Untouched(o.Reference()):
+		case hasGeneratedReferences(o), f.Sides.IsUnaffected(o.Reference()):
 		case f.Sides.Latest(o.Reference()) != o, !f.Sides.Reports(o):
 		default:
 			out = append(out, o)
@@ -102,8 +102,7 @@ func (f *follower) referrers() []*model.Object {
 	return out
 }
 
-// generated reports whether a controller writes the references of an object.
-func generated(o *model.Object) bool {
+func hasGeneratedReferences(o *model.Object) bool {
 	if _, owned := o.Label("topology.cluster.x-k8s.io/owned"); owned {
 		return true
 	}
@@ -113,22 +112,23 @@ func generated(o *model.Object) bool {
 	return o.GroupKind() == manifest.Cluster && o.Find("spec", "topology").Exists()
 }
 
-// leaves reports whether an object is, or may be, deleted, by itself or with its Cluster.
-func (f *follower) leaves(o *model.Object) bool {
+// isBeingDeleted reports whether an object is, or may be, deleted, by itself or with its Cluster.
+func (f *follower) isBeingDeleted(o *model.Object) bool {
 	if f.deleted()[o.Reference()] || o.Find("metadata", "deletionTimestamp").Exists() {
 		return true
 	}
 
 	cluster := model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: f.clusters().Of(o)}
-	return removed(f.Sides.Delivery.Outcome(o.Reference())) || removed(f.Sides.Delivery.Outcome(cluster))
+	return isRemoved(f.Sides.Delivery.Outcome(o.Reference())) || isRemoved(f.Sides.Delivery.Outcome(cluster))
 }
 
-// removed is false for an object that moves to another unit, which creates it again. The outcome may be nil.
-func removed(o *apply.Outcome) bool {
+// isRemoved reports whether an object may be deleted for good. It is false for one that moves to
+// another unit, which creates it again. The outcome may be nil.
+func isRemoved(o *apply.Outcome) bool {
 	if o == nil || o.Action < apply.MayDelete {
 		return false
 	}
-	return len(o.Desired) == 0 || o.WithContainer
+	return len(o.Desired) == 0 || o.DeletedWithContainer
 }
 
 func deletedPools(pools []verdict.Pool) map[model.Reference]bool {
@@ -145,11 +145,10 @@ func findClusters(sides scope.Sides) model.Clusters {
 	if sides.Base == nil {
 		return model.FindClusters(sides.Desired)
 	}
-	return model.FindClusters(sides.Base.With(sides.Delivery.Removed...), sides.Desired)
+	return model.FindClusters(sides.Base.With(sides.Delivery.RemovedPools...), sides.Desired)
 }
 
-// baseUnread reports whether the cluster refused to show the objects of a kind.
-func (f *follower) baseUnread(gk model.GroupKind) bool {
+func (f *follower) baseReadWasRefused(gk model.GroupKind) bool {
 	if f.Sides.Base == nil {
 		return false
 	}

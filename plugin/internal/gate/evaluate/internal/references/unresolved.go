@@ -12,63 +12,64 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// unresolved finds a reference that the change breaks, or that it adds broken.
+// unresolved checks the reference of from to a part, such as its template. It reports one that the
+// change breaks, or that it adds broken.
 func (f *follower) unresolved(from *model.Object, part kinds.Part, isNew bool) (delivery.Unresolved, bool) {
 	outcome := f.Sides.Delivery.Outcome(part.Reference)
 	switch {
-	case removed(outcome):
-		return f.pruned(from, part, outcome)
+	case isRemoved(outcome):
+		return f.checkPruned(from, part, outcome)
 	case isNew && f.Sides.Latest(part.Reference) == nil:
-		return f.dangling(from, part)
+		return f.checkDangling(from, part)
 	}
 	return delivery.Unresolved{}, false
 }
 
-// pruned is for a reference to an object that leaves.
-func (f *follower) pruned(from *model.Object, part kinds.Part, outcome *apply.Outcome) (delivery.Unresolved, bool) {
+// checkPruned handles a reference to an object that is removed.
+func (f *follower) checkPruned(from *model.Object, part kinds.Part, outcome *apply.Outcome) (delivery.Unresolved, bool) {
 	switch {
 	case part.Role != kinds.Template && part.Role != kinds.BootstrapConfig:
-		return delivery.Unresolved{}, false // its machines go with it, which is a verdict
-	case f.Lost.Hold(outcome), f.leaves(from), f.after().embeds(part.Reference):
+		return delivery.Unresolved{}, false // the machines are deleted with it, which the verdict reports
+	case f.Lost.Hides(outcome), f.isBeingDeleted(from), f.after().embeds(part.Reference):
 		return delivery.Unresolved{}, false
 	}
 
-	u := delivery.Unresolved{From: from, Part: part, Absence: delivery.Pruned, Removed: scope.First(outcome.Old), Similar: f.unused().like(part)}
+	u := delivery.Unresolved{From: from, Part: part, Absence: delivery.Pruned, Removed: scope.First(outcome.Old), Similar: f.unused().findSimilar(part)}
 	switch {
-	case outcome.Action == apply.MayDelete, f.hidesName(from, part):
+	case outcome.Action == apply.MayDelete, f.hasUnknownName(from, part):
 		u.Absence = delivery.MayBePruned
-	case outcome.WithContainer:
-	case f.Unrendered.Head, f.after().mayHold(from, part.Reference):
+	case outcome.DeletedWithContainer:
+	case f.Unrendered.Head, f.after().mayContain(from, part.Reference):
 		u.Absence = delivery.MayBePruned
 	}
 	return u, true
 }
 
-// dangling is for a new reference to an object that neither side has.
-func (f *follower) dangling(from *model.Object, part kinds.Part) (delivery.Unresolved, bool) {
+// checkDangling handles a new reference to an object that neither side has.
+func (f *follower) checkDangling(from *model.Object, part kinds.Part) (delivery.Unresolved, bool) {
 	switch {
-	case f.hidesName(from, part), f.baseUnread(part.GroupKind), f.mayBeDropped(part.GroupKind):
+	case f.hasUnknownName(from, part), f.baseReadWasRefused(part.GroupKind), f.kindMayBeUnread(part.GroupKind):
 		return delivery.Unresolved{}, false
-	case f.after().mayHold(from, part.Reference), f.before().mayHold(from, part.Reference):
+	case f.after().mayContain(from, part.Reference), f.before().mayContain(from, part.Reference):
 		return delivery.Unresolved{}, false
-	case f.after().embeds(part.Reference), f.leaves(from):
+	case f.after().embeds(part.Reference), f.isBeingDeleted(from):
 		return delivery.Unresolved{}, false
 	}
 
-	u := delivery.Unresolved{From: from, Part: part, Absence: delivery.NotInInput, Similar: f.unused().like(part)}
+	u := delivery.Unresolved{From: from, Part: part, Absence: delivery.NotInInput, Similar: f.unused().findSimilar(part)}
 	switch {
 	case !f.clusterLacks(part.Reference):
-		return u, u.Similar != nil || f.holdsOtherParts(from)
+		return u, u.Similar != nil || f.inputHasOtherParts(from)
 	case f.Unrendered.Head:
-	case kinds.RoleOf(from.GroupKind()) == kinds.Cluster: // it waits for its parts, which may be applied next
+	case kinds.RoleOf(from.GroupKind()) == kinds.Cluster: // a Cluster waits for its parts, which may be applied next
 	default:
 		u.Absence = delivery.NotInCluster
 	}
 	return u, true
 }
 
-// hidesName reports whether the name in a reference stands in for an unknown value.
-func (f *follower) hidesName(from *model.Object, part kinds.Part) bool {
+// hasUnknownName reports whether the name in a reference is a placeholder for a value that cannot be read.
+func (f *follower) hasUnknownName(from *model.Object, part kinds.Part) bool {
 	if model.HoldsPlaceholder(part.Name) {
 		return true
 	}
@@ -81,7 +82,7 @@ func (f *follower) hidesName(from *model.Object, part kinds.Part) bool {
 	return slices.ContainsFunc(outcome.Head[0].Opaque, func(hidden render.Opaque) bool { return covers(hidden.Field, name) })
 }
 
-// covers reports whether a path is that of a field, or of something around it.
+// covers reports whether path is that of field, or of one of its parents.
 func covers(path, field string) bool {
 	rest, found := strings.CutPrefix(field, path)
 	if !found {
@@ -90,17 +91,17 @@ func covers(path, field string) bool {
 	return rest == "" || strings.ContainsAny(rest[:1], ".[")
 }
 
-// mayBeDropped reports whether the input may have objects of a kind that were not read.
-func (f *follower) mayBeDropped(gk model.GroupKind) bool {
+// kindMayBeUnread reports whether the input may have objects of a kind that the parser skipped.
+func (f *follower) kindMayBeUnread(gk model.GroupKind) bool {
 	if gk.Group == "" || kinds.InAPI(gk.Group) {
 		return false
 	}
 	return len(f.Sides.Desired.List(gk, "")) == 0
 }
 
-// holdsOtherParts reports whether the input is where the parts of an object are kept. Two revisions
-// also show that by the parts which the object had.
-func (f *follower) holdsOtherParts(from *model.Object) bool {
+// inputHasOtherParts reports whether the input is where the parts of an object are kept. Between two
+// revisions, the parts that the object had in the base count too.
+func (f *follower) inputHasOtherParts(from *model.Object) bool {
 	sides := f.Sides
 	for _, part := range kinds.Parts(from) {
 		if scope.Find(part.Reference, sides.Desired) != nil {

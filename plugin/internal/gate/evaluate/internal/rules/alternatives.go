@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// maxAlternatives bounds how often the rules run again.
+// maxAlternatives limits how many definitions of one pool are evaluated.
 const maxAlternatives = 8
 
 // RunWithAlternatives is Run for input in which several files may define one pool, of which a user
@@ -33,10 +33,10 @@ func RunWithAlternatives(in Input) Answer {
 		}
 
 		if rollingByCount[count] == nil {
-			trials := runEachDefinition(in, count)
-			rollingByCount[count] = rollingInAll(trials)
-			for _, trial := range trials {
-				answer.Ambiguous = append(answer.Ambiguous, trial.Ambiguous...)
+			answers := runEachDefinition(in, count)
+			rollingByCount[count] = rollingInAll(answers)
+			for _, other := range answers {
+				answer.Ambiguous = append(answer.Ambiguous, other.Ambiguous...)
 			}
 		}
 		if rolling, found := rollingByCount[count][verdict.KeyOf(p.Rollout)]; found {
@@ -46,19 +46,20 @@ func RunWithAlternatives(in Input) Answer {
 	return answer
 }
 
-// runEachDefinition runs the rules once for each definition of the objects that have a number of them.
+// runEachDefinition runs the rules count times. Run i sees only definition i of each object that has
+// count definitions.
 func runEachDefinition(in Input, count int) []Answer {
 	answers := make([]Answer, count)
 	for i := range answers {
-		trial := in
-		trial.Sides.Desired = withDefinition(in.Sides.Desired, i, count)
-		trial.Sides.Base = withDefinition(in.Sides.Base, i, count)
-		trial.Resize = size.NewReader(trial.Sides).Resize
-		trial.Admission = Admission{CRDs: in.Admission.CRDs}
+		narrowed := in
+		narrowed.Sides.Desired = withDefinition(in.Sides.Desired, i, count)
+		narrowed.Sides.Base = withDefinition(in.Sides.Base, i, count)
+		narrowed.Resize = size.NewReader(narrowed.Sides).Resize
+		narrowed.Admission = Admission{CRDs: in.Admission.CRDs}
 		if i == 0 { // a refusal is about the first definition
-			trial.Admission.Rejected = in.Admission.Rejected
+			narrowed.Admission.Rejected = in.Admission.Rejected
 		}
-		answers[i] = Run(trial)
+		answers[i] = Run(narrowed)
 	}
 	return answers
 }

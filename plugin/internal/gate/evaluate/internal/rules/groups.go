@@ -19,7 +19,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// groupAnswers are what the groups of rules say, each in its own form.
+// groupAnswers are the results of the groups of rules (topology, machinepool, nodepool), each in its own form.
 type groupAnswers struct {
 	clusters  []upgrade.Judged
 	rollouts  []rollout.Rollout
@@ -27,32 +27,32 @@ type groupAnswers struct {
 	model.Result
 }
 
-func askGroups(in Input) groupAnswers {
+func runGroups(in Input) groupAnswers {
 	sides := in.Sides
 	var out groupAnswers
 	var found model.Result
 
 	if in.Groups.Has("topology") {
-		out.clusters, found = judgeTopologies(sides, in.Config, in.Admission.CRDs)
+		out.clusters, found = evaluateTopologies(sides, in.Config, in.Admission.CRDs)
 		out.Merge(found)
-		out.rollouts, found = judgeRollouts(in, out.clusters)
+		out.rollouts, found = evaluateRollouts(in, out.clusters)
 		out.Merge(found)
 	}
 	if in.Groups.Has("machinepool") {
 		found = poolmanifest.Evaluate(&poolmanifest.Input{New: sides.Desired, Base: sides.Base, Clock: in.Now, ClockKnown: in.NowGiven})
-		out.Merge(sides.Reported(found, sides.Desired))
+		out.Merge(sides.OnlyReported(found, sides.Desired))
 	}
 	if in.Groups.Has("nodepool") {
-		out.nodePools, found = judgeNodePools(sides, in.Admission.Rejected, in.Now)
+		out.nodePools, found = evaluateNodePools(sides, in.Admission.Rejected, in.Now)
 		out.Merge(found)
-		out.Merge(judgeNodePoolManifests(sides, in.Now))
+		out.Merge(checkNodePoolManifests(sides, in.Now))
 	}
 
 	out.Findings = rollout.Join(out.Findings)
 	return out
 }
 
-func judgeTopologies(sides scope.Sides, config Config, crds []*model.Object) ([]upgrade.Judged, model.Result) {
+func evaluateTopologies(sides scope.Sides, config Config, crds []*model.Object) ([]upgrade.Judged, model.Result) {
 	in := topology.Input{Settings: config.Settings, New: sides.Desired, Base: sides.Base, Live: sides.Change.Live, BaseUnknown: config.BaseUnknown}
 	if in.Base != nil {
 		in.Base = withCRDs(in.Base, crds)
@@ -65,7 +65,7 @@ func judgeTopologies(sides scope.Sides, config Config, crds []*model.Object) ([]
 		if !sides.Reports(c.New.Object) {
 			continue
 		}
-		if sides.Affected || c.Reported() {
+		if sides.IncludeAffected || c.Reported() {
 			changes = append(changes, c)
 		}
 	}
@@ -78,7 +78,7 @@ func judgeTopologies(sides scope.Sides, config Config, crds []*model.Object) ([]
 	return clusters, found
 }
 
-// withCRDs adds those that a side lacks. The CRD of Clusters tells whether pins exist.
+// withCRDs adds the CRDs that a side lacks. The CRD of Clusters shows whether pools can pin their own version.
 func withCRDs(side *model.Snapshot, crds []*model.Object) *model.Snapshot {
 	missing := lists.Filter(crds, func(o *model.Object) bool { return scope.Find(o.Reference(), side) == nil })
 	if len(missing) == 0 {
@@ -87,7 +87,7 @@ func withCRDs(side *model.Snapshot, crds []*model.Object) *model.Snapshot {
 	return side.With(missing...)
 }
 
-func judgeRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, model.Result) {
+func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, model.Result) {
 	refused := map[*model.Object]bool{}
 	steps := map[*model.Object][]plan.Step{}
 	for _, c := range clusters {
@@ -99,14 +99,14 @@ func judgeRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, mode
 	return rollout.Evaluate(rollout.Input{
 		New:      sides.Desired,
 		Base:     sides.Base,
-		Whole:    sides.Whole,
+		Whole:    sides.BaseIsComplete,
 		Rejected: in.Admission.Rejected,
-		Removed:  lists.Filter(sides.Delivery.Removed, sides.Reports),
-		Gone:     in.Gone,
+		Removed:  lists.Filter(sides.Delivery.RemovedPools, sides.Reports),
+		Gone:     in.Deleted,
 		Now:      in.Now,
 		Gates:    in.Settings.Gates,
-		Pins:     pinsHold(clusters, in.Settings),
-		Selects:  sides.Judges,
+		Pins:     pinsAreHonored(clusters, in.Settings),
+		Selects:  sides.NeedsVerdict,
 		Resize:   in.Resize,
 		Renamed:  func(o *model.Object) bool { return in.Renamed != nil && in.Renamed(sides.Base, o) },
 		Steps:    func(cluster *model.Object) []plan.Step { return steps[cluster] },
@@ -114,18 +114,19 @@ func judgeRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, mode
 	})
 }
 
-// pinsHold follows the Clusters, whose profile the controller's release and the CRD override.
-// Where they differ, the upgrade plan still rolls the pools whose pins do not hold.
-func pinsHold(clusters []upgrade.Judged, settings topology.Settings) bool {
+// pinsAreHonored reports whether a worker pool's own version (its pin) takes effect. A Cluster's
+// profile overrides the setting, as it reflects the controller's release and the CRD. If Clusters
+// differ, the upgrade plan still rolls the pools whose pins are ignored.
+func pinsAreHonored(clusters []upgrade.Judged, settings topology.Settings) bool {
 	if len(clusters) == 0 {
 		return settings.Profile != topology.Released
 	}
 	return slices.ContainsFunc(clusters, func(c upgrade.Judged) bool { return c.Profile != topology.Released })
 }
 
-func judgeNodePools(sides scope.Sides, rejected []model.Finding, now time.Time) ([]predict.Change, model.Result) {
+func evaluateNodePools(sides scope.Sides, rejected []model.Finding, now time.Time) ([]predict.Change, model.Result) {
 	all, found := predict.Evaluate(&predict.Input{
-		New: sides.Desired, Base: sides.Base, Whole: sides.Whole, Rejected: rejected, Parameters: nodepool.Parameters{Now: now},
+		New: sides.Desired, Base: sides.Base, Whole: sides.BaseIsComplete, Rejected: rejected, Parameters: nodepool.Parameters{Now: now},
 	})
 
 	var reported []predict.Change
@@ -134,12 +135,12 @@ func judgeNodePools(sides scope.Sides, rejected []model.Finding, now time.Time) 
 			reported = append(reported, n)
 		}
 	}
-	return reported, sides.Reported(found, sides.Desired, sides.Base)
+	return reported, sides.OnlyReported(found, sides.Desired, sides.Base)
 }
 
-// judgeNodePoolManifests runs the rules of explain that need only manifests. They see the
-// input as it is written, without what the base or an API server adds.
-func judgeNodePoolManifests(sides scope.Sides, now time.Time) (found model.Result) {
+// checkNodePoolManifests runs the rules of `explain` that need only manifests. They see the input as it
+// is written, without what the base or an API server adds.
+func checkNodePoolManifests(sides scope.Sides, now time.Time) (found model.Result) {
 	pools := lists.Filter(sides.Written.List(manifest.NodePool, ""), sides.Reports)
 	if len(pools) == 0 {
 		return found

@@ -9,9 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// downgradePreexisting lowers errors to warnings where they are about faults that the base
-// revision already had: a duplicate, or an invalid object that the change does not reach.
-// The outcomes are for Answer.Ambiguous.
+// downgradePreexisting lowers errors to warnings if the base revision already had the fault: a
+// duplicate, or an invalid object that the change does not affect. It also returns the objects for
+// Answer.Ambiguous.
 func downgradePreexisting(sides scope.Sides, findings []model.Finding) ([]model.Finding, []*apply.Outcome) {
 	if !sides.Change.ComparesRevisions() {
 		return findings, nil
@@ -29,7 +29,7 @@ func downgradePreexisting(sides scope.Sides, findings []model.Finding) ([]model.
 		case f.Rule == "rollout/defined-twice" && len(o.Old) >= len(o.Desired):
 			f.Severity = model.Warning
 		case !reportsInvalidObject(f.Rule):
-		case sides.Untouched(o.Reference):
+		case sides.IsUnaffected(o.Reference):
 			f.Severity = model.Warning
 		case hasAmbiguousBase(o):
 			f.Severity = model.Warning
@@ -43,7 +43,8 @@ func reportsInvalidObject(rule string) bool {
 	return strings.HasPrefix(rule, "admission/") || strings.HasPrefix(rule, "config/")
 }
 
-// hasAmbiguousBase is for HyperShift. The rules of Cluster API call such an object ambiguous themselves.
+// hasAmbiguousBase reports whether the base defines a HyperShift object in several ways. The rules of
+// Cluster API detect that themselves.
 func hasAmbiguousBase(o *apply.Outcome) bool {
 	if o.Group != kinds.HyperShift || len(o.Head) == 0 {
 		return false

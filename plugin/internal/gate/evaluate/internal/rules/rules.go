@@ -1,5 +1,5 @@
-// Package rules asks the rules in checks about the two sides of one management cluster, and
-// gives each pool its first verdict.
+// Package rules runs the rules in checks on the two sides (base and desired state) of one management
+// cluster, and gives each pool its first verdict.
 package rules
 
 import (
@@ -23,7 +23,7 @@ type Groups []string
 // Has reports whether a group runs.
 func (g Groups) Has(group string) bool { return len(g) == 0 || slices.Contains(g, group) }
 
-// Config is what the user chose. Its fields are those of evaluate.Options.
+// Config is what the user chose. See evaluate.Options for its fields.
 type Config struct {
 	Settings    topology.Settings
 	Groups      Groups
@@ -34,13 +34,14 @@ type Config struct {
 
 // Admission is what the API server says about the change.
 type Admission struct {
-	// Rejected is what it refuses, and Warnings is all else that it says.
+	// Rejected are its refusals, and Warnings everything else that it reports.
 	Rejected []model.Finding
 	Warnings model.Result
-	// CRDs are those of --crds.
+	// CRDs are the definitions given with --crds.
 	CRDs []*model.Object
-	// Unfounded tells the refusals of objects that the input has only in part. It may be nil.
-	Unfounded func(model.Finding) bool
+	// IsFalseRefusal recognizes a refusal that exists only because the input has just a part of the
+	// object. It may be nil.
+	IsFalseRefusal func(model.Finding) bool
 }
 
 // Input is what the rules are told. Only Sides and Config are required.
@@ -48,20 +49,20 @@ type Input struct {
 	Sides scope.Sides
 	Config
 	Admission Admission
-	// Gone are the classes, templates, Secrets, hosts and IP pools that the change deletes.
-	Gone []*model.Object
-	// Renamed reports whether delivery creates an object of the base under a new name.
+	// Deleted are the classes, templates, Secrets, hosts and IP pools that the change deletes.
+	Deleted []*model.Object
+	// Renamed reports whether the delivery tool creates an object of the base under a new name.
 	Renamed func(base *model.Snapshot, o *model.Object) bool
-	// Resize is that of rollout.Input.
+	// Resize corrects the number of machines in a verdict.
 	Resize func(*rollout.Rollout)
 }
 
-// Answer is what the rules say.
+// Answer is the result of the rules.
 type Answer struct {
 	Clusters []upgrade.Judged
 	Pools    []verdict.Pool
-	// Ambiguous are the objects whose errors became warnings, because they may be about the wrong
-	// one of the base's definitions. Their pools must not pass as unchanged.
+	// Ambiguous are the objects whose errors became warnings, because the base defines them several
+	// times, and the errors may be about the wrong definition. Their pools must not pass as unchanged.
 	Ambiguous []*apply.Outcome
 	model.Result
 }
@@ -69,30 +70,30 @@ type Answer struct {
 // Run gives each pool the verdict that follows from the two sides alone.
 func Run(in Input) Answer {
 	sides := in.Sides
-	said := askGroups(in)
+	groups := runGroups(in)
 
-	found := said.Result
-	found.Merge(in.Admission.Warnings)
-	if in.Admission.Unfounded != nil {
-		found.Findings = slices.DeleteFunc(found.Findings, in.Admission.Unfounded)
+	result := groups.Result
+	result.Merge(in.Admission.Warnings)
+	if in.Admission.IsFalseRefusal != nil {
+		result.Findings = slices.DeleteFunc(result.Findings, in.Admission.IsFalseRefusal)
 	}
-	found.Merge(readingFaults(sides))
+	result.Merge(parseProblems(sides))
 
 	// An error refuses its Cluster, so the severities must be final before the verdicts are.
-	findings := model.WithoutPlaceholders(found.Findings, sides.Desired.All())
+	findings := model.WithoutPlaceholders(result.Findings, sides.Desired.All())
 	findings, ambiguous := downgradePreexisting(sides, findings)
-	found.Findings = downgradeUncertainSecrets(sides, findings)
+	result.Findings = downgradeUncertainSecrets(sides, findings)
 
-	rollouts := verdict.Decide(said.clusters, said.rollouts, found.Findings)
+	rollouts := verdict.Decide(groups.clusters, groups.rollouts, result.Findings)
 	rollout.Extend(rollouts, in.Settings.Gates, sides.Desired, sides.Base)
-	pools := verdict.Join(rollouts, said.nodePools, sides.Desired, sides.Base)
+	pools := verdict.Join(rollouts, groups.nodePools, sides.Desired, sides.Base)
 	if in.BaseUnknown {
 		markUnknown(pools)
 	}
-	return Answer{Clusters: said.clusters, Pools: pools, Ambiguous: ambiguous, Result: found}
+	return Answer{Clusters: groups.clusters, Pools: pools, Ambiguous: ambiguous, Result: result}
 }
 
-// markUnknown is for pools that look new only because there is no base.
+// markUnknown makes the verdicts unknown of pools that look new only because there is no base.
 func markUnknown(pools []verdict.Pool) {
 	for _, p := range pools {
 		if p.Rolls == rollout.No && !p.IsNodePool() {
@@ -101,8 +102,8 @@ func markUnknown(pools []verdict.Pool) {
 	}
 }
 
-// readingFaults reports repeated keys on both sides, and what could not be read of the base.
-func readingFaults(sides scope.Sides) model.Result {
+// parseProblems reports repeated keys on both sides, and what could not be read of the base.
+func parseProblems(sides scope.Sides) model.Result {
 	found := duplicateKeys(sides.Desired, sides.Reports)
 	if sides.Base != nil {
 		found.Merge(duplicateKeys(sides.Base, sides.Reports))
@@ -111,7 +112,7 @@ func readingFaults(sides scope.Sides) model.Result {
 	return found
 }
 
-// duplicateKeys leaves out node managers, which are only named in the report.
+// duplicateKeys reports repeated YAML keys. It skips the objects of other node managers, which are not evaluated.
 func duplicateKeys(side *model.Snapshot, reports func(*model.Object) bool) model.Result {
 	var objects []*model.Object
 	for _, o := range side.All() {
@@ -125,11 +126,11 @@ func duplicateKeys(side *model.Snapshot, reports func(*model.Object) bool) model
 	return model.Result{Findings: model.DuplicateKeys(objects)}
 }
 
-// NotEvaluated lists missing evidence in a report, whether or not a gate is set.
+// NotEvaluated turns missing evidence into notes for a report, whether or not a gate is set.
 func NotEvaluated(missing []model.Problem) []model.NotEvaluated {
 	var out []model.NotEvaluated
 	for _, p := range missing {
-		// Hosts and IP pools matter only to a pool that rolls, which its rule knows.
+		// Hosts and IP pools matter only to a pool that rolls, so their rule adds that note itself.
 		if p.Evidence != "" && p.Evidence != capacity.Evidence {
 			out = append(out, model.NotEvaluated{ID: p.Evidence, Because: p.Message, How: p.How})
 		}

@@ -16,7 +16,7 @@ import (
 
 const missingSecretRule = "rollout/missing-secret"
 
-// downgradeUncertainSecrets makes a warning of a missing Secret or key that may be there after all.
+// downgradeUncertainSecrets lowers the error for a missing Secret or key to a warning if it may exist after all.
 func downgradeUncertainSecrets(sides scope.Sides, findings []model.Finding) []model.Finding {
 	for i, f := range findings {
 		if f.Rule != missingSecretRule {
@@ -27,16 +27,16 @@ func downgradeUncertainSecrets(sides scope.Sides, findings []model.Finding) []mo
 		if o == nil || !slices.Contains(kinds.DataHolders, o.GroupKind) {
 			continue
 		}
-		mayBeUnharmed := mayStay(o, sides.Change.Live) || mayHideKeys(o)
-		if mayBeUnharmed || mayBeMadeAnew(o, sides.Change.Files) {
+		mayStillExist := mayStay(o, sides.Change.Live) || mayHideKeys(o)
+		if mayStillExist || mayBeRegenerated(o, sides.Change.Files) {
 			findings[i].Severity = model.Warning
 		}
 	}
 	return findings
 }
 
-// mayStay reports whether it is unknown if an object is pruned. Of a live Secret only the name
-// is known, and not the annotations that may keep it.
+// mayStay reports whether it is unknown if an object is pruned. Of a live Secret only the name is
+// known, and not the annotations that may protect it.
 func mayStay(o *apply.Outcome, live bool) bool {
 	if o.Action == apply.MayDelete {
 		return true
@@ -48,26 +48,27 @@ func mayStay(o *apply.Outcome, live bool) bool {
 	return live && !ownership.Stored(o.Old[0])
 }
 
-// mayHideKeys is false for encrypted values: SOPS leaves the keys readable.
+// mayHideKeys reports whether an object may have keys that cannot be seen. Encrypted values do not
+// count, since SOPS leaves the keys readable.
 func mayHideKeys(o *apply.Outcome) bool {
-	if o.Doubt == "" || len(o.Head) == 0 {
+	if o.WhyMayChange == "" || len(o.Head) == 0 {
 		return false
 	}
 	return slices.ContainsFunc(o.Head[0].Opaque, func(field render.Opaque) bool { return !field.Encrypted })
 }
 
-// secretMaker matches the kinds of other operators that make Secrets. They are not read.
-var secretMaker = regexp.MustCompile(`kind["']?:\s*["']?(\w+Secret|Secret\w|Certificate|OnePasswordItem|Bundle)`)
+// secretGeneratorKind matches the kinds with which other operators make Secrets. The parser skips those.
+var secretGeneratorKind = regexp.MustCompile(`kind["']?:\s*["']?(\w+Secret|Secret\w|Certificate|OnePasswordItem|Bundle)`)
 
-// mayBeMadeAnew reports whether a changed file may replace a deleted Secret with such an object.
-func mayBeMadeAnew(o *apply.Outcome, files map[string]pipeline.ChangedFile) bool {
+// mayBeRegenerated reports whether a changed file may replace a deleted Secret with an object that generates it.
+func mayBeRegenerated(o *apply.Outcome, files map[string]pipeline.ChangedFile) bool {
 	if len(o.Desired) > 0 {
 		return false
 	}
 
 	name := kinds.SecretOf(o.Old[0]).Name
 	for _, file := range files {
-		if _, text := file.Texts(); bytes.Contains(text, []byte(name)) && secretMaker.Match(text) {
+		if _, text := file.Texts(); bytes.Contains(text, []byte(name)) && secretGeneratorKind.Match(text) {
 			return true
 		}
 	}

@@ -1,5 +1,5 @@
-// Package scope holds what every stage of the evaluation reads: the objects of one management
-// cluster before and after a change. It holds no results.
+// Package scope has what every stage of the evaluation reads: the objects of one management cluster
+// before and after a change. It has no results.
 package scope
 
 import (
@@ -19,8 +19,8 @@ type Sides struct {
 	Desired, Base *model.Snapshot
 	// Written is Desired without the API server's defaults.
 	Written *model.Snapshot
-	// Whole is true if what Base lacks does not exist.
-	Whole bool
+	// BaseIsComplete is true if an object that Base lacks does not exist.
+	BaseIsComplete bool
 
 	// Delivery says what Flux, Argo CD or Helm does to each object.
 	Delivery *pipeline.Scope
@@ -29,23 +29,24 @@ type Sides struct {
 
 	// Selects is the user's selection by namespace, label or field.
 	Selects func(*model.Object) bool
-	// Affected adds the Clusters outside the input whose class or templates change.
-	Affected bool
+	// IncludeAffected adds the Clusters outside the input whose class or templates change.
+	IncludeAffected bool
 }
 
-// Reports says whether answers about an object are wanted from this management cluster.
+// Reports reports whether the user wants results about an object, and this management cluster is the
+// one to give them.
 func (s Sides) Reports(o *model.Object) bool { return s.Selects(o) && s.Delivery.Reports(o) }
 
-// Judges says whether a pool or Cluster gets a verdict, if the change reaches it.
-func (s Sides) Judges(o *model.Object) bool {
+// NeedsVerdict reports whether a pool or Cluster gets a verdict if the change affects it.
+func (s Sides) NeedsVerdict(o *model.Object) bool {
 	if !s.Reports(o) {
 		return false
 	}
-	return s.Affected || Find(o.Reference(), s.Desired) != nil
+	return s.IncludeAffected || Find(o.Reference(), s.Desired) != nil
 }
 
-// Reported leaves out what is about objects of the snapshots that are not reported.
-func (s Sides) Reported(r model.Result, in ...*model.Snapshot) model.Result {
+// OnlyReported drops the findings and notes about objects of the snapshots that are not reported.
+func (s Sides) OnlyReported(r model.Result, in ...*model.Snapshot) model.Result {
 	r.Findings = slices.DeleteFunc(r.Findings, func(f model.Finding) bool { return s.omits(f.Object, in) })
 	r.NotEvaluated = slices.DeleteFunc(r.NotEvaluated, func(n model.NotEvaluated) bool { return s.omits(n.Object, in) })
 	return r
@@ -59,7 +60,7 @@ func (s Sides) omits(ref *model.ObjectRef, in []*model.Snapshot) bool {
 	return o != nil && !s.Reports(o)
 }
 
-// Latest is an object as it will be, or else as it was. It is nil if neither side has it.
+// Latest returns an object as it will be, or else as it was. It is nil if neither side has it.
 func (s Sides) Latest(ref model.Reference) *model.Object { return Find(ref, s.Desired, s.Base) }
 
 // IsNew reports whether an object does not exist before the change.
@@ -70,14 +71,15 @@ func (s Sides) IsNew(ref model.Reference) bool {
 	return Find(ref, s.Base) == nil
 }
 
-// Untouched reports whether two revisions agree in an object and in all that it depends on.
-func (s Sides) Untouched(ref model.Reference) bool {
-	return s.Change.ComparesRevisions() && !s.Delivery.Reached(ref)
+// IsUnaffected reports whether an object, and all that it depends on, is the same in two compared revisions.
+func (s Sides) IsUnaffected(ref model.Reference) bool {
+	return s.Change.ComparesRevisions() && !s.Delivery.IsAffected(ref)
 }
 
-// Existing is the base. What a partial base lacks may exist as the input has it.
+// Existing returns the objects that may exist now: the base, and if that is partial, the desired
+// objects that it lacks.
 func (s Sides) Existing() *model.Snapshot {
-	if s.Whole {
+	if s.BaseIsComplete {
 		return s.Base
 	}
 	lacking := lists.Filter(s.Desired.All(), func(o *model.Object) bool { return Find(o.Reference(), s.Base) == nil })
@@ -100,7 +102,7 @@ func Find(ref model.Reference, sides ...*model.Snapshot) *model.Object {
 // LastManifest is the object as it will be, or else as it was.
 func LastManifest(o *apply.Outcome) *model.Object { return cmp.Or(First(o.Desired), First(o.Old)) }
 
-// First is the definition of an object that the rules read, nil if there is none.
+// First returns the first definition of an object, which is the one that the rules read, or nil.
 func First(objects []*model.Object) *model.Object {
 	if len(objects) == 0 {
 		return nil

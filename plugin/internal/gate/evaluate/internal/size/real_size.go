@@ -14,11 +14,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// A written size is not the real size if an autoscaler owns it, or the delivery tool ignores it.
-// Such a pool is never empty, and counts as its maximum, unless a cluster shows its size.
+// The replicas in a manifest are not the real size if an autoscaler owns them, or Flux or Argo CD
+// ignores them. Such a pool is never empty, and counts as its maximum, unless a cluster shows its size.
 
-// OfMachineSet gives the size of a MachineSet, or else its autoscaling maximum.
-func OfMachineSet(set *model.Object, outcome *apply.Outcome) (machines *int, most int) {
+// OfMachineSet returns the size of a MachineSet, or else its autoscaling maximum.
+func OfMachineSet(set *model.Object, outcome *apply.Outcome) (machines *int, maximum int) {
 	written := poolspec.SizeOf(set)
 	drifts := outcome.IgnoresSize() || written.Autoscaled()
 	if !set.Rendered() || !drifts {
@@ -27,23 +27,23 @@ func OfMachineSet(set *model.Object, outcome *apply.Outcome) (machines *int, mos
 	return nil, written.Most()
 }
 
-// Resize replaces a written size that may not be real. It is for rollout.Input.Resize.
+// Resize corrects the number of machines in a verdict if the replicas in the manifest may not be the real size.
 func (s *Reader) Resize(r *rollout.Rollout) {
-	if s.sides.Base == nil || s.sides.Untouched(verdict.DefinitionOf(r)) {
+	if s.sides.Base == nil || s.sides.IsUnaffected(verdict.DefinitionOf(r)) {
 		return
 	}
 
-	base := s.withRemoved()
+	base := s.baseWithRemovedPools()
 	before := s.sizeIn(r, base)
 	after := s.sizeIn(r, s.sides.Desired, base)
-	if before.in == nil || !countsWrittenSize(r, before, after) {
+	if before.object == nil || !countsWrittenSize(r, before, after) {
 		return
 	}
-	if !s.sizeDrifts(r, before, after, base) {
+	if !s.sizeMayDrift(r, before, after, base) {
 		return
 	}
 
-	if !before.in.Rendered() {
+	if !before.object.Rendered() {
 		r.Machines = cmp.Or(before.running, before.replicas.Count(), r.Machines)
 		return
 	}
@@ -56,7 +56,8 @@ func (s *Reader) Resize(r *rollout.Rollout) {
 	r.Machines = nil
 }
 
-// countsWrittenSize is false where the rules found another number, such as that of observed machines.
+// countsWrittenSize reports whether the verdict's number of machines comes from a manifest, and not
+// from observed machines.
 func countsWrittenSize(r *rollout.Rollout, before, after size) bool {
 	switch {
 	case r.Machines == nil, r.Kind == manifest.Cluster.Kind:
@@ -69,15 +70,16 @@ func countsWrittenSize(r *rollout.Rollout, before, after size) bool {
 			return true
 		}
 	}
-	// A plain pool without replicas gets a default.
-	omitsReplicas := before.in.Rendered() && !before.replicas.Exists()
+	// A pool outside a topology gets a default if it omits replicas.
+	omitsReplicas := before.object.Rendered() && !before.replicas.Exists()
 	return r.Group != "" && omitsReplicas
 }
 
-func (s *Reader) sizeDrifts(r *rollout.Rollout, before, after size, base *model.Snapshot) bool {
-	ofTopology := r.Group == "" && r.Kind != manifest.NodePool.Kind
+// sizeMayDrift reports whether something other than the manifest may set the pool's size.
+func (s *Reader) sizeMayDrift(r *rollout.Rollout, before, after size, base *model.Snapshot) bool {
+	inTopology := r.Group == "" && r.Kind != manifest.NodePool.Kind
 	if o := s.sides.Delivery.Outcome(verdict.DefinitionOf(r)); o != nil && o.IgnoresSize() {
-		return !ofTopology || r.Pool != ""
+		return !inTopology || r.Pool != ""
 	}
 	if poolspec.SizeIn(before.pool).Autoscaled() || poolspec.SizeIn(after.pool).Autoscaled() {
 		return true

@@ -10,32 +10,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// This file counts the machines that a lower size removes. Asking for fewer is no rollout,
-// and passes the gate. A size that is dropped is a deletion, which the rules report.
+// This file counts the machines that a lower size removes. Scaling down is no rollout, and passes
+// the gate. Removing the replicas field counts as a deletion, which the rules report.
 
 // ScaleDown counts the machines that a pool loses, and warns if that may be a mistake.
 func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, warnings []model.Finding) {
 	if r.How == rollout.Deleted || r.Rolls == rollout.Refused {
 		return 0, nil
 	}
-	if s.sides.Untouched(verdict.DefinitionOf(r)) {
+	if s.sides.IsUnaffected(verdict.DefinitionOf(r)) {
 		return 0, nil
 	}
 
 	before := s.sizeIn(r, s.sides.Base)
 	after := s.sizeIn(r, s.sides.Desired, s.sides.Base)
-	if before.in == nil || after.in == nil {
+	if before.object == nil || after.object == nil {
 		return 0, nil
 	}
 	if isHosted(r) && after.replicas.Text() != "0" {
 		return 0, nil
 	}
 
-	d := compareSizes(before, after, isControlPlane(r))
-	if d.warning != "" {
-		warnings = append(warnings, delivery.ScaleDown(after.in, d.at, r, d.warning))
+	change := compareSizes(before, after, isControlPlane(r))
+	if change.warning != "" {
+		warnings = append(warnings, delivery.ScaleDown(after.object, change.field, r, change.warning))
 	}
-	return d.machines, warnings
+	return change.machines, warnings
 }
 
 // Shrinks reports whether a pool of workers loses machines, or may.
@@ -49,35 +49,35 @@ type scaleDown struct {
 	machines int
 	// warning, if set, says why the change may be a mistake.
 	warning string
-	at      model.Value
+	field   model.Value
 }
 
-// compareSizes finds the machines that go. A maximum cuts the size at once.
+// compareSizes finds the machines that are removed. A lower autoscaling maximum takes effect at once.
 func compareSizes(before, after size, controlPlane bool) scaleDown {
-	had := before.current()
+	current := before.current()
 	wanted := after.replicas.Count()
 	maximum := poolspec.Number(after.maximum)
 	fixesSize := wanted != nil && before.maximum.Exists()
 	setsMaximum := maximum != nil && after.maximum.Text() != before.maximum.Text()
 
 	switch {
-	case had == nil && fixesSize:
-		return scaleDown{at: after.replicas, warning: fmt.Sprintf("replicas is added to an autoscaled pool: every machine above %d is deleted", *wanted)}
-	case had == nil:
+	case current == nil && fixesSize:
+		return scaleDown{field: after.replicas, warning: fmt.Sprintf("replicas is added to an autoscaled pool: every machine above %d is deleted", *wanted)}
+	case current == nil:
 		return scaleDown{}
-	case wanted != nil && *wanted < *had:
-		d := scaleDown{machines: *had - *wanted, at: after.replicas}
+	case wanted != nil && *wanted < *current:
+		change := scaleDown{machines: *current - *wanted, field: after.replicas}
 		switch {
 		case *wanted == 0:
-			d.warning = fmt.Sprintf("it is scaled from %d to zero, which deletes all its machines", *had)
+			change.warning = fmt.Sprintf("it is scaled from %d to zero, which deletes all its machines", *current)
 		case controlPlane:
-			d.warning = fmt.Sprintf("the control plane shrinks from %d machines to %d", *had, *wanted)
+			change.warning = fmt.Sprintf("the control plane shrinks from %d machines to %d", *current, *wanted)
 		}
-		return d
-	case setsMaximum && *maximum < *had:
+		return change
+	case setsMaximum && *maximum < *current:
 		return scaleDown{
-			machines: *had - *maximum, at: after.maximum,
-			warning: fmt.Sprintf("the autoscaling maximum of %d is below its size of %d", *maximum, *had),
+			machines: *current - *maximum, field: after.maximum,
+			warning: fmt.Sprintf("the autoscaling maximum of %d is below its size of %d", *maximum, *current),
 		}
 	}
 	return scaleDown{}

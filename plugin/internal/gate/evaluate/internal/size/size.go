@@ -32,15 +32,15 @@ import (
 type Reader struct {
 	sides   scope.Sides
 	entries topologyEntries
-	// withRemoved is the base with the pools that leave. It is made when first needed.
-	withRemoved func() *model.Snapshot
+	// baseWithRemovedPools is the base plus the pools that the change deletes. It is built when first needed.
+	baseWithRemovedPools func() *model.Snapshot
 }
 
-// NewReader reads nothing until it is asked.
+// NewReader returns a Reader for the pools of one management cluster.
 func NewReader(sides scope.Sides) *Reader {
 	return &Reader{
-		sides:       sides,
-		withRemoved: sync.OnceValue(func() *model.Snapshot { return sides.Base.With(sides.Delivery.Removed...) }),
+		sides:                sides,
+		baseWithRemovedPools: sync.OnceValue(func() *model.Snapshot { return sides.Base.With(sides.Delivery.RemovedPools...) }),
 	}
 }
 
@@ -60,14 +60,14 @@ type size struct {
 	replicas, maximum model.Value
 	// running is the number that a cluster shows.
 	running *int
-	in      *model.Object
-	// pool is that object, or its entry in the topology.
+	object  *model.Object
+	// pool is the object, or the pool's entry in its topology.
 	pool model.Value
 }
 
-func writtenSize(in *model.Object, pool model.Value) size {
+func writtenSize(object *model.Object, pool model.Value) size {
 	written := poolspec.SizeIn(pool)
-	return size{in: in, pool: pool, replicas: written.Replicas, maximum: written.Max}
+	return size{object: object, pool: pool, replicas: written.Replicas, maximum: written.Max}
 }
 
 func (s size) current() *int { return cmp.Or(s.replicas.Count(), s.running) }
@@ -75,7 +75,7 @@ func (s size) current() *int { return cmp.Or(s.replicas.Count(), s.running) }
 // poolMaximums are where providers keep the autoscaling maximum of a MachinePool.
 var poolMaximums = [][]string{{"maxSize"}, {"scaling", "maxSize"}, {"scaling", "maxCount"}, {"autoscaling", "maxReplicas"}}
 
-// sizeIn reads the size of a pool on one side, whose objects hide those of the next.
+// sizeIn reads the size of a pool, taking each object from the first of the snapshots that has it.
 func (s *Reader) sizeIn(r *rollout.Rollout, sides ...*model.Snapshot) size {
 	o := scope.Find(verdict.DefinitionOf(r), sides...)
 	switch {
@@ -85,7 +85,7 @@ func (s *Reader) sizeIn(r *rollout.Rollout, sides ...*model.Snapshot) size {
 		out := writtenSize(o, o.Value)
 		out.running = o.Find("status", "replicas").Count()
 		return out
-	case r.Group == "":
+	case r.Group == "": // the pool is an entry of a Cluster's topology
 		return writtenSize(o, s.entries.find(r, o))
 	}
 	out := writtenSize(o, o.Value)

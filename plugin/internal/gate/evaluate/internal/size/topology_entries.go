@@ -7,13 +7,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// topologyEntries is Rollout.TopologyEntry for many pools, without a search of the list for each.
-// The pools of a Cluster come in a row, so it keeps only both sides of one.
+// topologyEntries caches Rollout.TopologyEntry, so that the list is not searched for each pool. The
+// pools of a Cluster are asked for in a row, so it keeps only the last two Cluster objects: both sides of one.
 type topologyEntries struct {
-	sides [2]deploymentsOf
+	sides [2]clusterDeployments
 }
 
-type deploymentsOf struct {
+type clusterDeployments struct {
 	cluster *model.Object
 	byName  map[string]model.Value
 }
@@ -32,6 +32,6 @@ func (t *topologyEntries) find(r *rollout.Rollout, cluster *model.Object) model.
 	for _, entry := range slices.Backward(entries) { // the first of a name counts
 		byName[entry.Find("name").Text()] = entry
 	}
-	t.sides = [2]deploymentsOf{t.sides[1], {cluster, byName}}
+	t.sides = [2]clusterDeployments{t.sides[1], {cluster, byName}}
 	return byName[r.Pool]
 }

@@ -126,7 +126,7 @@ func TestArgoCDPrunesWhatLeftGitEarlier(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			gaps := lists.Concat(compare(t, c.before, c.after).Units.Head, apply.Transitions)
+			gaps := lists.Concat(compare(t, c.before, c.after).Units.Head, apply.TransitionGaps)
 			reasons := lists.Map(gaps, func(gap render.Gap) string { return gap.Reason })
 			if !c.unknown {
 				assert.Empty(t, reasons)
@@ -178,7 +178,7 @@ func TestSyncsOutdated(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			sides, _ := edit(c.files, c.files).decide(t)
-			assert.Equal(t, c.want, apply.SyncsOutdated(named(t, sides.Base, "u")))
+			assert.Equal(t, c.want, apply.MaySyncWithOldDefinition(named(t, sides.Base, "u")))
 		})
 	}
 }

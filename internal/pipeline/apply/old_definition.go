@@ -8,14 +8,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// SyncsOutdated reports whether a unit of the base can sync a revision before it gets its
-// definition of that revision.
-func SyncsOutdated(was *target.Unit) bool {
-	switch was.Definition.GroupKind() {
+// MaySyncWithOldDefinition reports whether a unit of the base, such as a Kustomization, can sync the
+// files of a new commit before its own definition is updated to that commit.
+func MaySyncWithOldDefinition(baseUnit *target.Unit) bool {
+	switch baseUnit.Definition.GroupKind() {
 	case manifest.Kustomization:
-		return !Suspended(was) && !waitsForParent(was)
+		return !IsSuspended(baseUnit) && !waitsForParent(baseUnit)
 	case manifest.HelmRelease, manifest.Application, manifest.ApplicationSet:
-		return !Suspended(was)
+		return !IsSuspended(baseUnit)
 	}
 	return false
 }
@@ -46,24 +46,24 @@ func sourceOf(u *target.Unit) [3]string {
 	return [3]string{ref.Find("kind").Text(), cmp.Or(ref.Find("namespace").Text(), u.Namespace), ref.Find("name").Text()}
 }
 
-// prunedOutdated is what a unit does to an object if it syncs the new files under its old definition.
-func prunedOutdated(was *target.Unit, o *model.Object) Action {
-	if !was.Dropped[o.Reference()] {
+// actionOfOldDefinition returns what a unit does to an object if it syncs the new files too early.
+func actionOfOldDefinition(baseUnit *target.Unit, o *model.Object) Action {
+	if !baseUnit.DroppedByOldDefinition[o.Reference()] {
 		return Unchanged
 	}
-	return prune(was, o).action
+	return effectOfPruning(baseUnit, o).action
 }
 
 // mayPruneEarly reports whether the old definition may prune an object that the change means to keep.
 // For a removed unit, only certain pruning counts.
-func mayPruneEarly(was *target.Unit, o *model.Object) bool {
-	action := prunedOutdated(was, o)
-	if was.Peer == nil {
+func mayPruneEarly(baseUnit *target.Unit, o *model.Object) bool {
+	action := actionOfOldDefinition(baseUnit, o)
+	if baseUnit.Peer == nil {
 		return action == Delete
 	}
 	return action >= MayDelete
 }
 
-func outdatedSync(was *target.Unit) string {
-	return was.String() + " can sync the new files before it gets its new definition, and would then prune it"
+func earlyPruneReason(baseUnit *target.Unit) string {
+	return baseUnit.String() + " can sync the new files before it gets its new definition, and would then prune it"
 }

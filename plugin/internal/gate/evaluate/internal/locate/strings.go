@@ -13,9 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// insideText keeps the position of a cause unless a text of several lines begins there. The diff
-// knows the line in any style of text. Without one, the values of the objects must tell.
-func (l *Locator) insideText(cause rollout.Cause, objects ...model.Reference) model.Position {
+// refineInString moves a position from the start of a multi-line string to its first edited line. A
+// file diff shows that line for any YAML style. Without one, only literal blocks can be compared.
+func (l *Locator) refineInString(cause rollout.Cause, objects ...model.Reference) model.Position {
 	at := cause.Position
 	if at.Line == 0 {
 		return at
@@ -29,7 +29,7 @@ func (l *Locator) insideText(cause rollout.Cause, objects ...model.Reference) mo
 		if old == nil || now == nil {
 			continue
 		}
-		if len(now.Sources) > 0 { // a source may write the text in another style
+		if len(now.Sources) > 0 { // the source file may write the string in another style
 			continue
 		}
 		edit, found := diff.First(diff.Pair{Old: old.Follow(cause.Path), New: now.Follow(cause.Path)}, changedScalars{})
@@ -44,7 +44,7 @@ func (l *Locator) insideText(cause rollout.Cause, objects ...model.Reference) mo
 	return at
 }
 
-// changedScalars are the diff.Rules that find only scalars which both sides have.
+// changedScalars are diff.Rules that find only changed scalars which both sides have.
 type changedScalars struct{}
 
 func (changedScalars) Split(p diff.Pair) ([]diff.Part, bool) {
@@ -76,10 +76,11 @@ func firstChangedLine(old, now string) int {
 	return len(lines)
 }
 
-// textStart begins a block scalar, a quoted one or a plain one, after its anchor and tag.
+// textStart matches the start of a block, quoted or plain scalar, after its anchor and tag.
 var textStart = regexp.MustCompile(`^([&!]\S+ +)*([|>"']|[\w/$]([^:]|:\S)*$)`)
 
-// firstEditInText keeps a position where no text begins, or whose own line is edited.
+// firstEditInText returns the first edited line of the string that begins at a position. It returns the
+// position itself if no string begins there, or if that line is edited.
 func (d *fileDiffs) firstEditInText(at model.Position, file pipeline.ChangedFile) model.Position {
 	edited := d.diffOf(at.File, file)
 	text, found := textAt(edited.lines, at)
@@ -91,7 +92,7 @@ func (d *fileDiffs) firstEditInText(at model.Position, file pipeline.ChangedFile
 		if e.Line == at.Line {
 			break
 		}
-		if e.Line > at.Line && text.reaches(e) {
+		if e.Line > at.Line && text.covers(e) {
 			at.Line = min(e.Line, text.last)
 			at.Column = indent(edited.lines[at.Line-1]) + 1
 			break
@@ -102,7 +103,7 @@ func (d *fileDiffs) firstEditInText(at model.Position, file pipeline.ChangedFile
 
 // textBlock is the extent of a scalar in a file.
 type textBlock struct {
-	// depth is the indentation that its lines exceed, and last the number of its last line.
+	// depth is the indentation that the scalar's lines exceed, and last the number of its last line.
 	depth, last int
 }
 
@@ -134,8 +135,8 @@ func textAt(lines []string, at model.Position) (text textBlock, found bool) {
 	return text, true
 }
 
-// reaches reports whether the text extends to an edit, or did before the edit removed its end.
-func (t textBlock) reaches(e edit) bool {
+// covers reports whether the string extends to an edit, or did before the edit removed its end.
+func (t textBlock) covers(e edit) bool {
 	if e.Line <= t.last {
 		return true
 	}

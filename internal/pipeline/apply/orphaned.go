@@ -7,22 +7,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// findStaying marks the removed units whose objects stay as they are, whatever those are.
-func (options Options) findStaying(outcomes []*Outcome, base []*target.Unit) {
+// markOrphaningUnits marks the removed units (such as Kustomizations) all of whose objects stay in the
+// cluster unchanged.
+func (options Options) markOrphaningUnits(outcomes []*Outcome, base []*target.Unit) {
 	for _, u := range base {
 		if u.Peer == nil && hasController(u) {
-			u.Stays = options.whyObjectsStay(u, outcomes)
+			u.WhyObjectsStay = options.whyObjectsStay(u, outcomes)
 		}
 	}
 }
 
-// whyObjectsStay is "" if any object of a removed unit may be deleted or changed.
+// whyObjectsStay says why the objects of a removed unit stay, or returns "" if any may be deleted or changed.
 func (options Options) whyObjectsStay(u *target.Unit, outcomes []*Outcome) string {
-	f := options.fateOf(u, anyObject())
-	if f.action != Keep && preservesResources(u) {
-		f = fate{Keep, u.String() + " is removed, and has preserveResourcesOnDeletion"}
+	removal := options.effectOfRemoval(u, unannotatedObject())
+	if removal.action != Keep && preservesResources(u) {
+		removal = effect{Keep, u.String() + " is removed, and has preserveResourcesOnDeletion"}
 	}
-	if f.action != Keep {
+	if removal.action != Keep {
 		return ""
 	}
 
@@ -30,14 +31,14 @@ func (options Options) whyObjectsStay(u *target.Unit, outcomes []*Outcome) strin
 		return ""
 	}
 	for _, o := range outcomes {
-		if options.disturbs(o, u) {
+		if options.affectsOrphans(o, u) {
 			return ""
 		}
 	}
-	return f.why
+	return removal.why
 }
 
-// preservesResources reports whether a set's Applications are deleted without their objects.
+// preservesResources reports whether an ApplicationSet's Applications are deleted without their objects.
 func preservesResources(u *target.Unit) bool {
 	if !definedBy(u, manifest.ApplicationSet) || u.InputsChanged {
 		return false
@@ -48,12 +49,12 @@ func preservesResources(u *target.Unit) bool {
 
 // keepsRunning reports whether the definition of a removed unit stays in the cluster too.
 func (options Options) keepsRunning(u *target.Unit) bool {
-	return hasController(u.Owner) && options.fateOfDefinition(u).action != Delete
+	return hasController(u.Owner) && options.effectOnDefinition(u).action != Delete
 }
 
-// disturbs reports whether a change may reach the objects that a removed unit leaves behind:
-// it deletes a Namespace or CRD, or changes a source or values that the unit still reads.
-func (options Options) disturbs(o *Outcome, u *target.Unit) bool {
+// affectsOrphans reports whether the outcome o may affect the objects that a removed unit leaves
+// behind: it deletes a Namespace or CRD, or changes a source or values that the unit still reads.
+func (options Options) affectsOrphans(o *Outcome, u *target.Unit) bool {
 	switch {
 	case !o.Changes():
 		return false

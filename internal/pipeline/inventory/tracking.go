@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// This file reads what Flux, Helm and Argo CD record in a cluster.
+// This file reads the inventories, labels and annotations with which Flux, Helm and Argo CD track their objects.
 
 // Entries lists the objects that the status of a Flux or Argo CD object names as its own.
 func Entries(o *model.Object) ([]model.Reference, error) {
@@ -55,9 +55,9 @@ func helmRelease(o *model.Object) release {
 
 const trackingID = "argocd.argoproj.io/tracking-id"
 
-// trackedBy is the Application in the tracking annotation, as NAME or NAMESPACE_NAME. It is empty
-// if the annotation is a copy of that of another object.
-func trackedBy(o *model.Object) string {
+// trackingApplication returns the Application in the tracking annotation, as NAME or NAMESPACE_NAME. It
+// is empty if the annotation was copied from another object.
+func trackingApplication(o *model.Object) string {
 	id, _ := o.Annotation(trackingID)
 	parts := strings.SplitN(id, ":", 3)
 	if len(parts) != 3 || parts[1] != o.Group()+"/"+o.Kind {
@@ -73,11 +73,13 @@ func trackedBy(o *model.Object) string {
 	return parts[0]
 }
 
-// trackingLabels are Argo CD's default before version 3, and that of its Helm chart.
+// trackingLabels are the default label of Argo CD before version 3, and that of its Helm chart.
 var trackingLabels = []string{"app.kubernetes.io/instance", "argocd.argoproj.io/instance"}
 
-// MayBeTracked reports whether an object has a mark by which Argo CD usually knows its own.
-func MayBeTracked(o *model.Object) bool { return trackedBy(o) != "" || hasLabel(o, trackingLabels) }
+// MayBeTracked reports whether an object has Argo CD's tracking annotation or a usual tracking label.
+func MayBeTracked(o *model.Object) bool {
+	return trackingApplication(o) != "" || hasLabel(o, trackingLabels)
+}
 
 // generatingSet is the ApplicationSet that owns an Application.
 func generatingSet(o *model.Object) (model.Reference, bool) {

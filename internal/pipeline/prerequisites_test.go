@@ -60,7 +60,7 @@ func renderedReleases(t *testing.T, options pipeline.Options, files string, edit
 }
 
 // These are the pull requests of the rows addons/ in hack/bench. A check that needs more input has
-// to say which, in supplies.go, instead of rendering every add-on.
+// to say which, in prerequisites.go, instead of rendering every add-on.
 func TestHowManyAddOnsAPullRequestRenders(t *testing.T) {
 	const releases = 5
 	addOn := configMap("'{{ .Release.Name }}'") + strings.Replace(web, "replicas: 1", "imagePullSecrets: []", 1) + extraObjects

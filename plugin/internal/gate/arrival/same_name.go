@@ -10,14 +10,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
-// verifyNamesakes is for a pool that several management clusters have. It does not matter which
-// one is read if the change does the same in all, as when a bootstrap cluster and its successor
-// share their manifests.
-func (p *planner) verifyNamesakes(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) error {
+// verifySameChangeEverywhere checks a pool that several management clusters (scopes) define. It fails
+// unless the change does the same in all, as when a bootstrap cluster and its successor share their
+// manifests. Then it does not matter which one is polled.
+func (p *planner) verifySameChangeEverywhere(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) error {
 	folder := s.Folder
 	alike := true
 	for _, other := range p.change.Scopes {
-		if o := other.Outcome(pool.Definition); o == nil || !defines(other, o, r) {
+		if o := other.Outcome(pool.Definition); o == nil || !definesPool(other, o, r) {
 			continue
 		}
 		folder = cmp.Or(folder, other.Folder)
@@ -33,16 +33,18 @@ func (p *planner) verifyNamesakes(r *rollout.Rollout, pool *Pool, s *pipeline.Sc
 	if folder != "" {
 		advice += ", such as " + folder
 	}
-	return fmt.Errorf("%s is in several management clusters, and changes differently in them: %s", title(pool.Definition), advice)
+	return fmt.Errorf("%s is in several management clusters, and changes differently in them: %s", displayName(pool.Definition), advice)
 }
 
-// changesAlike reports whether there is the same to wait for in two management clusters.
+// changesAlike reports whether the change does the same to a pool in two management clusters.
 func (p *planner) changesAlike(r *rollout.Rollout, pool *Pool, s, other *pipeline.Scope) bool {
-	if s.Reached(pool.Definition) != other.Reached(pool.Definition) {
+	if s.IsAffected(pool.Definition) != other.IsAffected(pool.Definition) {
 		return false
 	}
-	fateIn := func(s *pipeline.Scope) Fate { return p.fateOf(r, s.Outcome(pool.Definition), s.Outcome(pool.Cluster)) }
-	if fateIn(s) != fateIn(other) {
+	effectIn := func(s *pipeline.Scope) Effect {
+		return p.effectOn(r, s.Outcome(pool.Definition), s.Outcome(pool.Cluster))
+	}
+	if effectIn(s) != effectIn(other) {
 		return false
 	}
 
@@ -54,7 +56,7 @@ func (p *planner) changesAlike(r *rollout.Rollout, pool *Pool, s, other *pipelin
 	return true
 }
 
-// equal allows for nil on either side.
+// equal compares two edits, either of which may be nil.
 func (e *edit) equal(other *edit) bool {
 	if e == nil || other == nil {
 		return e == other
@@ -69,6 +71,6 @@ func (f field) equal(other field) bool {
 	return diff.Equal(f.old, other.old, manifestRules{}) && diff.Equal(f.new, other.new, manifestRules{})
 }
 
-func (p *Pool) isNamesake(other *Pool) bool {
+func (p *Pool) hasSameName(other *Pool) bool {
 	return p.Definition == other.Definition && p.Kind == other.Kind && p.Entry == other.Entry
 }

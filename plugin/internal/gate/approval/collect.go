@@ -15,9 +15,9 @@ import (
 
 var clusterKind = model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
 
-// A digest covers every field that is not listed here, so that a field which nobody knows
-// invalidates an approval instead of slipping through. Stored digests depend on these
-// lists: changing one needs a new format version.
+// These lists name the fields that are updated in place, and so are left out of an approval's digest.
+// Every other field counts, so that an unknown field invalidates an approval instead of slipping
+// through. Stored digests depend on these lists: changing one needs a new format version.
 var (
 	// machineInPlace is what Cluster API propagates to running Machines.
 	machineInPlace = []string{"deletion", "nodeDrainTimeout", "nodeVolumeDetachTimeout", "nodeDeletionTimeout", "minReadySeconds", "readinessGates"}
@@ -26,21 +26,21 @@ var (
 		"replicas", "metadata", "healthCheck", "machineHealthCheck", "remediation",
 		"strategy.rollingUpdate", "rollout.strategy.rollingUpdate", "rolloutStrategy.rollingUpdate",
 	})
-	plainInPlace = slices.Concat(poolInPlace, scaling, []string{"template.metadata", "machineTemplate.metadata"},
-		below("template.spec.", machineInPlace), below("machineTemplate.", machineInPlace), below("machineTemplate.spec.", machineInPlace))
+	standaloneInPlace = slices.Concat(poolInPlace, scaling, []string{"template.metadata", "machineTemplate.metadata"},
+		withPrefix("template.spec.", machineInPlace), withPrefix("machineTemplate.", machineInPlace), withPrefix("machineTemplate.spec.", machineInPlace))
 	// scaling is how providers size their machine pools.
 	scaling         = []string{"minSize", "maxSize", "scaling", "autoscaling", "providerIDList"}
 	nodePoolInPlace = []string{
 		"replicas", "nodeCount", "autoScaling", "nodeLabels", "taints", "nodeDrainTimeout", "nodeVolumeDetachTimeout",
 		"management.autoRepair", "management.replace.rollingUpdate", "management.inPlace",
 	}
-	// holds are the annotations that keep a change from the machines.
-	holds = []string{"cluster.x-k8s.io/paused", "topology.cluster.x-k8s.io/defer-upgrade", "topology.cluster.x-k8s.io/hold-upgrade-sequence"}
+	// holdAnnotations keep a change from reaching the machines.
+	holdAnnotations = []string{"cluster.x-k8s.io/paused", "topology.cluster.x-k8s.io/defer-upgrade", "topology.cluster.x-k8s.io/hold-upgrade-sequence"}
 	// deliveryMetadata is what Flux, Argo CD, Helm and kubectl add on the way to a cluster.
 	deliveryMetadata = regexp.MustCompile(`(fluxcd\.io|argoproj\.io|helm\.sh|(kubectl|config)\.kubernetes\.io|config\.k8s\.io|rollout-pin\.dev)/|^app\.kubernetes\.io/(instance|managed-by)$`)
 )
 
-func below(prefix string, paths []string) []string {
+func withPrefix(prefix string, paths []string) []string {
 	out := make([]string, len(paths))
 	for i, p := range paths {
 		out[i] = prefix + p
@@ -48,30 +48,31 @@ func below(prefix string, paths []string) []string {
 	return out
 }
 
-// state collects the manifests that a pool's machines are made from.
-type state struct {
+// stateCollector gathers the excerpts (the fields that can roll a pool) of the manifests that a pool's
+// machines are made from.
+type stateCollector struct {
 	desired, base *model.Snapshot
 	mask          func(string) string
 	written       func(model.Reference) Written
 	excerpts      []*excerpt
 }
 
-// find returns an object as it will be.
-func (s *state) find(ref model.Reference) *model.Object {
-	if o := get(s.desired, ref); o != nil {
+// find returns an object as it will be after the change.
+func (s *stateCollector) find(ref model.Reference) *model.Object {
+	if o := getObject(s.desired, ref); o != nil {
 		return cmp.Or(s.asWritten(ref).Object, o)
 	}
-	return get(s.base, ref)
+	return getObject(s.base, ref)
 }
 
-func (s *state) asWritten(ref model.Reference) Written {
+func (s *stateCollector) asWritten(ref model.Reference) Written {
 	if s.written == nil {
 		return Written{}
 	}
 	return s.written(ref)
 }
 
-func get(s *model.Snapshot, ref model.Reference) *model.Object {
+func getObject(s *model.Snapshot, ref model.Reference) *model.Object {
 	if s == nil {
 		return nil
 	}
@@ -79,16 +80,15 @@ func get(s *model.Snapshot, ref model.Reference) *model.Object {
 	return o
 }
 
-// include adds the fields that pick selects of an object, then the templates that they
-// name. An object that exists only in the cluster has defaults that git does not have: it
-// leads to its templates and counts by its name alone.
-func (s *state) include(ref model.Reference, pick func(*excerpt)) {
+// include adds an excerpt with the fields that pick selects, and then those of the templates that these
+// fields name.
+func (s *stateCollector) include(ref model.Reference, pick func(*excerpt)) {
 	o := s.find(ref)
 	if o == nil || slices.ContainsFunc(s.excerpts, func(e *excerpt) bool { return e.object.Reference() == ref }) {
 		return
 	}
 	written := s.asWritten(ref)
-	e := &excerpt{object: o, fields: map[string]field{}, mask: s.mask, tokens: written.Tokens, hidden: written.Hidden}
+	e := &excerpt{object: o, fields: map[string]field{}, mask: s.mask, tokens: written.Tokens, hiddenInputs: written.HiddenInputs}
 	pick(e)
 	s.excerpts = append(s.excerpts, e)
 	for _, template := range e.templates {
@@ -96,18 +96,19 @@ func (s *state) include(ref model.Reference, pick func(*excerpt)) {
 	}
 }
 
-// collect returns the excerpts of a pool's manifests, sorted.
-func (s *state) collect(r rollout.Rollout) []*excerpt {
-	switch ref := definition(r); {
+// collect returns the excerpts of a pool's manifests, sorted. An object that exists only in the cluster
+// has defaults that git lacks, so it only leads to its templates, and counts by its name alone.
+func (s *stateCollector) collect(r rollout.Rollout) []*excerpt {
+	switch ref := definitionOf(r); {
 	case ref.GroupKind == nodepool.NodePoolKind:
-		s.nodePool(ref)
+		s.includeNodePool(ref)
 	case inTopology(r):
-		s.topologyPool(ref, r)
+		s.includeTopologyPool(ref, r)
 	default:
-		s.plainPool(ref, r)
+		s.includeStandalonePool(ref, r)
 	}
 	out := slices.DeleteFunc(s.excerpts, func(e *excerpt) bool {
-		return !e.object.Rendered() && get(s.desired, e.object.Reference()) == nil
+		return !e.object.Rendered() && getObject(s.desired, e.object.Reference()) == nil
 	})
 	slices.SortFunc(out, func(a, b *excerpt) int { return strings.Compare(a.id(), b.id()) })
 	return out
@@ -117,8 +118,8 @@ func inTopology(r rollout.Rollout) bool {
 	return r.Group == "" && r.Kind != nodepool.NodePoolKind.Kind && r.Kind != clusterKind.Kind && r.Kind != "Namespace"
 }
 
-// definition names the object in which a pool is written.
-func definition(r rollout.Rollout) model.Reference {
+// definitionOf names the object in which a pool is written.
+func definitionOf(r rollout.Rollout) model.Reference {
 	switch {
 	case r.Kind == nodepool.NodePoolKind.Kind:
 		return model.Reference{GroupKind: nodepool.NodePoolKind, Namespace: r.Namespace, Name: r.Name}
@@ -132,84 +133,85 @@ func clusterOf(r rollout.Rollout) model.Reference {
 	return model.Reference{GroupKind: clusterKind, Namespace: r.Namespace, Name: r.Cluster}
 }
 
-// removed reports whether the desired state no longer has the pool.
-func (s *state) removed(r rollout.Rollout) bool {
-	ref := definition(r)
-	o := get(s.desired, ref)
+// isRemoved reports whether the desired state no longer has the pool.
+func (s *stateCollector) isRemoved(r rollout.Rollout) bool {
+	ref := definitionOf(r)
+	o := getObject(s.desired, ref)
 	if o == nil {
 		return r.How == rollout.Deleted || s.find(ref) == nil
 	}
 	return inTopology(r) && r.Pool != "" && !r.TopologyEntry(o).Exists()
 }
 
-func (s *state) plainPool(ref model.Reference, r rollout.Rollout) {
+func (s *stateCollector) includeStandalonePool(ref model.Reference, r rollout.Rollout) {
 	s.include(ref, func(e *excerpt) {
-		e.add("spec", e.object.Get("spec"), plainInPlace...)
-		e.addMetadata("metadata", e.object.Value, isHold)
+		e.add("spec", e.object.Get("spec"), standaloneInPlace...)
+		e.addMetadata("metadata", e.object.Value, isHoldAnnotation)
 	})
 	if !strings.HasSuffix(r.Kind, "MachinePool") {
 		return
 	}
 	// Machine pools inherit tags and image lookups from the Cluster's infrastructure.
 	s.include(clusterOf(r), func(e *excerpt) {
-		e.follow(e.object.Get("spec", "infrastructureRef"))
-		if plane := e.object.Get("spec", "controlPlaneRef"); strings.HasSuffix(plane.Get("kind").Text(), "ManagedControlPlane") {
-			e.follow(plane)
+		e.addTemplateRef(e.object.Get("spec", "infrastructureRef"))
+		if controlPlane := e.object.Get("spec", "controlPlaneRef"); strings.HasSuffix(controlPlane.Get("kind").Text(), "ManagedControlPlane") {
+			e.addTemplateRef(controlPlane)
 		}
 	})
-	s.hostedControlPlane(r)
+	s.includeHostedControlPlane(r)
 }
 
-// hostedControlPlane includes a hosted control plane whose kind is not named as a managed one
-// is. Its settings may roll the pools too.
-func (s *state) hostedControlPlane(r rollout.Rollout) {
+// includeHostedControlPlane adds a hosted control plane whose kind does not end in
+// "ManagedControlPlane". Its settings may roll the pools too.
+func (s *stateCollector) includeHostedControlPlane(r rollout.Rollout) {
 	cluster := s.find(clusterOf(r))
 	if cluster == nil {
 		return
 	}
-	plane := cluster.Get("spec", "controlPlaneRef")
-	ref := model.Reference{GroupKind: model.RefKind(plane), Namespace: r.Namespace, Name: plane.Get("name").Text()}
+	controlPlane := cluster.Get("spec", "controlPlaneRef")
+	ref := model.Reference{GroupKind: model.RefKind(controlPlane), Namespace: r.Namespace, Name: controlPlane.Get("name").Text()}
 	if kind, known := provider.Lookup(ref.Group, ref.Kind); known && kind.Role == provider.RoleHosted {
 		s.include(ref, func(e *excerpt) {
 			e.add("spec", e.object.Get("spec"), slices.Concat(scaling, []string{"replicas"})...)
-			e.templates, e.supplement = nil, true
+			e.templates = nil
+			e.outsideDigest = true
 		})
 	}
 }
 
-func isHold(key string) bool { return slices.Contains(holds, key) }
+func isHoldAnnotation(key string) bool { return slices.Contains(holdAnnotations, key) }
 
 func (e *excerpt) addMetadata(path string, owner model.Value, keep func(key string) bool) {
 	for _, section := range []string{"labels", "annotations"} {
 		for key, v := range owner.Get("metadata", section).Fields() {
 			if keep(key) {
-				e.fields[tree.Join(path+"."+section, key)] = e.scalar(v)
+				e.fields[tree.Join(path+"."+section, key)] = e.scalarField(v)
 			}
 		}
 	}
 }
 
-func (s *state) nodePool(ref model.Reference) {
+func (s *stateCollector) includeNodePool(ref model.Reference) {
 	pool := s.find(ref)
 	if pool == nil {
 		return
 	}
-	sibling := func(kind model.GroupKind, name model.Value) model.Reference {
+	refInNamespace := func(kind model.GroupKind, name model.Value) model.Reference {
 		return model.Reference{GroupKind: kind, Namespace: ref.Namespace, Name: name.Text()}
 	}
-	hyperShift := func(key string) bool { return strings.HasPrefix(key, nodepool.NodePoolKind.Group+"/") }
+	isHyperShiftKey := func(key string) bool { return strings.HasPrefix(key, nodepool.NodePoolKind.Group+"/") }
 	s.include(ref, func(e *excerpt) {
 		e.add("spec", pool.Get("spec"), nodePoolInPlace...)
-		e.addMetadata("metadata", pool.Value, hyperShift)
+		e.addMetadata("metadata", pool.Value, isHyperShiftKey)
 	})
 	configs := slices.Concat(pool.Get("spec", "config").Items(), pool.Get("spec", "tuningConfig").Items())
-	s.include(sibling(nodepool.HostedClusterKind, pool.Get("spec", "clusterName")), func(e *excerpt) {
+	s.include(refInNamespace(nodepool.HostedClusterKind, pool.Get("spec", "clusterName")), func(e *excerpt) {
 		spec := e.object.Get("spec")
 		e.add("spec", spec, "autoscaling")
-		e.addMetadata("metadata", e.object.Value, hyperShift)
+		e.addMetadata("metadata", e.object.Value, isHyperShiftKey)
 		configs = append(configs, spec.Get("additionalTrustBundle"), spec.Get("configuration", "proxy", "trustedCA"))
 	})
 	for _, config := range configs {
-		s.include(sibling(nodepool.ConfigMapKind, config.Get("name")), func(e *excerpt) { e.add("data", e.object.Get("data")) })
+		s.include(refInNamespace(nodepool.ConfigMapKind, config.Get("name")), func(e *excerpt) { e.add("data", e.object.Get("data")) })
 	}
 }

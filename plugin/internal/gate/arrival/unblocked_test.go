@@ -29,7 +29,7 @@ func TestEditsThatMayFreeAPoolOfATopology(t *testing.T) {
 		e := &edit{ref: web.Definition}
 		e.fields = changedFields(object(t, "spec: {topology: {"+c.old+"}}"), object(t, "spec: {topology: {"+c.new+"}}"))
 		assert.NotEmpty(t, e.fields, name)
-		assert.Equal(t, c.want, e.mayFree(web, c.followed), name)
+		assert.Equal(t, c.want, e.mayUnblock(web, c.followed), name)
 	}
 }
 
@@ -41,6 +41,6 @@ func TestLabelsOfNodesFreeNoPool(t *testing.T) {
 	} {
 		e := &edit{fields: changedFields(object(t, "spec: {}"), object(t, "spec: {"+spec+"}"))}
 		assert.NotEmpty(t, e.fields, spec)
-		assert.Equal(t, want, e.mayFree(&Pool{}, false), spec)
+		assert.Equal(t, want, e.mayUnblock(&Pool{}, false), spec)
 	}
 }

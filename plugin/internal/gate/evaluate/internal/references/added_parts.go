@@ -12,17 +12,17 @@ import (
 )
 
 // A pool whose template does not exist cannot begin the rollout that its reference asks for. The
-// change that adds the template begins it, although it leaves the pool alone.
+// change that adds the template begins it, although it does not edit the pool.
 
-// supply is a part that the change adds for a pool which names it already.
-type supply struct {
+// addedPart is a template or other object that the change adds for a pool which already names it.
+type addedPart struct {
 	from *model.Object
 	part kinds.Part
 }
 
-// supplies reports whether the change adds a part of a pool or control plane. The verdicts of a
-// topology compare the templates of its class themselves.
-func (f *follower) supplies(from *model.Object, part kinds.Part) bool {
+// addsMissingPart reports whether the change adds a part that a pool or control plane was missing. The
+// verdicts of a topology compare the templates of its class themselves.
+func (f *follower) addsMissingPart(from *model.Object, part kinds.Part) bool {
 	sides := f.Sides
 	ref := part.Reference
 	switch {
@@ -30,18 +30,18 @@ func (f *follower) supplies(from *model.Object, part kinds.Part) bool {
 		return false
 	case from.Group() == kinds.ClusterAPI && kinds.RoleOf(from.GroupKind()) != kinds.Pool:
 		return false
-	case !sides.Whole && !f.clusterLacks(ref), f.baseUnread(ref.GroupKind), f.Unrendered.Base:
+	case !sides.BaseIsComplete && !f.clusterLacks(ref), f.baseReadWasRefused(ref.GroupKind), f.Unrendered.Base:
 		return false // the base does not show that it was missing
 	case part.OwnGroup() && !sides.Change.Live && !sides.Change.ComparesRevisions():
 		return false // a snapshot leaves out such kinds
 	}
-	return !f.before().mayHold(from, ref) && !f.before().embeds(ref)
+	return !f.before().mayContain(from, ref) && !f.before().embeds(ref)
 }
 
-// doubt makes the verdicts about those pools unknown, unless they say more already.
-func (f *follower) doubt(supplied []supply) ([]verdict.Pool, []model.NotEvaluated) {
+// markUnknown makes the verdicts of those pools unknown, unless they already roll or are refused.
+func (f *follower) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEvaluated) {
 	pools := f.Pools
-	if len(supplied) == 0 {
+	if len(added) == 0 {
 		return pools, nil
 	}
 
@@ -51,19 +51,19 @@ func (f *follower) doubt(supplied []supply) ([]verdict.Pool, []model.NotEvaluate
 	}
 
 	var notes []model.NotEvaluated
-	for _, s := range supplied {
-		p, judged := verdicts[s.from.Reference()]
-		if !judged {
-			if !f.Sides.Judges(s.from) {
+	for _, s := range added {
+		p, hasVerdict := verdicts[s.from.Reference()]
+		if !hasVerdict {
+			if !f.Sides.NeedsVerdict(s.from) {
 				continue
 			}
-			p = f.onlyInBase(s.from)
+			p = f.newVerdict(s.from)
 			verdicts[s.from.Reference()] = p
 			pools = append(pools, p)
 		}
 
-		if mayStart(p) {
-			note := f.note(s)
+		if rolloutMayStart(p) {
+			note := f.addedPartNote(s)
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, Reason: note.Because})
 			notes = append(notes, note)
 		}
@@ -73,15 +73,15 @@ func (f *follower) doubt(supplied []supply) ([]verdict.Pool, []model.NotEvaluate
 	return pools, notes
 }
 
-func mayStart(p verdict.Pool) bool {
+func rolloutMayStart(p verdict.Pool) bool {
 	if p.Empty() || p.How != "" {
 		return false
 	}
 	return p.Rolls == rollout.No || p.Rolls == rollout.Unknown
 }
 
-// onlyInBase is the verdict about a pool that the input lacks, to which the rules gave none.
-func (f *follower) onlyInBase(o *model.Object) verdict.Pool {
+// newVerdict returns a "does not roll" verdict for a pool that only the base has, to which the rules gave none.
+func (f *follower) newVerdict(o *model.Object) verdict.Pool {
 	return verdict.Of(&rollout.Rollout{
 		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: f.clusters().Of(o),
 		Rolls: rollout.No, Because: []rollout.Cause{}, Machines: poolspec.SizeOf(o).Replicas.Count(),
@@ -89,8 +89,8 @@ func (f *follower) onlyInBase(o *model.Object) verdict.Pool {
 	})
 }
 
-func (f *follower) note(s supply) model.NotEvaluated {
-	how := delivered.ReviewIt
+func (f *follower) addedPartNote(s addedPart) model.NotEvaluated {
+	how := delivered.ReviewAdvice
 	if !f.clusterLacks(s.part.Reference) {
 		how = "use --base live to see whether the cluster has it already, or " + how
 	}

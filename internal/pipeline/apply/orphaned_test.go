@@ -13,7 +13,7 @@ import (
 func staying(name string) func(*testing.T, change) string {
 	return func(t *testing.T, c change) string {
 		sides, _ := c.decide(t)
-		return named(t, sides.Base, name).Stays
+		return named(t, sides.Base, name).WhyObjectsStay
 	}
 }
 

@@ -9,21 +9,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// topologyPool includes the parts of the Cluster and its ClusterClass that apply to one
-// pool. Other pools are left out, so they can be added, edited and reordered.
-func (s *state) topologyPool(ref model.Reference, r rollout.Rollout) {
+// includeTopologyPool adds to an approval's digest the parts of the Cluster and its ClusterClass that
+// apply to one pool. Other pools are left out, so they can be added, edited and reordered.
+func (s *stateCollector) includeTopologyPool(ref model.Reference, r rollout.Rollout) {
 	cluster := s.find(ref)
 	if cluster == nil {
 		return
 	}
 	entry, classRef := r.TopologyEntry(cluster), model.ClassOf(cluster)
 	builtins := builtinsRead(s.find(classRef))
-	metadata := func(key string) bool { return isHold(key) || builtins.metadata && !deliveryMetadata.MatchString(key) }
+	countsInDigest := func(key string) bool {
+		return isHoldAnnotation(key) || builtins.metadata && !deliveryMetadata.MatchString(key)
+	}
 	s.include(ref, func(e *excerpt) {
 		e.add("spec", cluster.Get("spec"), "topology.workers", "topology.controlPlane", "controlPlaneRef", "infrastructureRef")
-		e.addMetadata("metadata", cluster.Value, metadata)
+		e.addMetadata("metadata", cluster.Value, countsInDigest)
 		e.add("pool", entry, poolInPlace...)
-		e.addMetadata("pool.metadata", entry, metadata)
+		e.addMetadata("pool.metadata", entry, countsInDigest)
 		if builtins.replicas {
 			e.add("pool.replicas", entry.Get("replicas"))
 		}
@@ -33,18 +35,18 @@ func (s *state) topologyPool(ref model.Reference, r rollout.Rollout) {
 		e.add("spec", spec, "workers", "controlPlane", "infrastructure", "kubernetesVersions")
 		part := spec.Get("controlPlane")
 		if r.Pool != "" {
-			part = worker(spec, r, "class", entry.Get("class").Text())
+			part = workerEntry(spec, r, "class", entry.Get("class").Text())
 		}
 		e.add("pool", part, poolInPlace...)
-		e.addMetadata("pool.metadata", part, metadata)
+		e.addMetadata("pool.metadata", part, countsInDigest)
 		if r.Kind == "MachinePool" {
 			e.add("spec.infrastructure", spec.Get("infrastructure"))
 		}
 	})
 }
 
-// worker finds an entry under "workers" of a topology or a class.
-func worker(parent model.Value, r rollout.Rollout, key, name string) model.Value {
+// workerEntry finds an entry under "workers" of a topology or a class.
+func workerEntry(parent model.Value, r rollout.Rollout, key, name string) model.Value {
 	list := "machineDeployments"
 	if r.Kind == "MachinePool" {
 		list = "machinePools"
@@ -56,14 +58,15 @@ func worker(parent model.Value, r rollout.Rollout, key, name string) model.Value
 	return model.Value{}
 }
 
-// builtins says which otherwise harmless fields a class patches into its templates. With
-// such a class, scaling or a new label is a rolling edit.
-type builtins struct{ replicas, metadata bool }
+// builtinUse says which builtin variables the patches of a class read. With such a class, scaling or a
+// new label changes the templates, and so rolls the pool.
+type builtinUse struct{ replicas, metadata bool }
 
+// wholeBuiltin matches the use of a whole builtin object, such as builtin.cluster, instead of one field.
 var wholeBuiltin = regexp.MustCompile(`\bbuiltin(\.(cluster|controlPlane|machineDeployment|machinePool))?($|[^.\w])`)
 
-func builtinsRead(class *model.Object) builtins {
-	var out builtins
+func builtinsRead(class *model.Object) builtinUse {
+	var out builtinUse
 	if class == nil {
 		return out
 	}

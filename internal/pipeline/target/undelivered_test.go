@@ -50,7 +50,7 @@ func TestDormantUnits(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			dormant := func(u *target.Unit) (string, bool) { return u.Name, u.Dormant }
+			dormant := func(u *target.Unit) (string, bool) { return u.Name, u.Undelivered }
 			sides := compare(t, c.before, c.after)
 			assert.ElementsMatch(t, c.base, lists.Pick(sides.Base, dormant), "in the base")
 			assert.ElementsMatch(t, c.head, lists.Pick(sides.Head, dormant), "in the head")

@@ -23,7 +23,7 @@ func dropped(t *testing.T, change *pipeline.Change) []string {
 	t.Helper()
 	units := lists.Filter(change.Units.Base, func(u *target.Unit) bool { return u.Name == "pools" && u.Definition != nil })
 	require.Len(t, units, 1)
-	return lists.Map(slices.Collect(maps.Keys(units[0].Dropped)), func(r model.Reference) string { return r.Name })
+	return lists.Map(slices.Collect(maps.Keys(units[0].DroppedByOldDefinition)), func(r model.Reference) string { return r.Name })
 }
 
 func TestWhatAnOutdatedKustomizationDrops(t *testing.T) {

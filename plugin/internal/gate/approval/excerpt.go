@@ -24,24 +24,27 @@ func hash(parts ...string) string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// excerpt is the fields of one object that decide about a pool, flattened so that key
-// order, quoting and comments do not count.
+// excerpt is the part of one manifest that determines a pool's machines, and that an approval stores a
+// digest of. Its fields are flattened, so that key order, quoting and comments do not count.
 type excerpt struct {
 	object *model.Object
 	fields map[string]field
-	// templates are the objects that those fields refer to.
+	// templates are the provider objects that those fields refer to.
 	templates []model.Reference
-	mask      func(string) string
-	tokens    map[string]string
-	hidden    []Supplement
-	// supplement is true if earlier releases did not record the object; see Subject.Entry.
-	supplement bool
+	// mask replaces secret values in a text by the names of their variables.
+	mask func(string) string
+	// tokens and hiddenInputs are those of the object's Written form.
+	tokens       map[string]string
+	hiddenInputs []Supplement
+	// outsideDigest is true if earlier releases did not record the object, so the entry's digest must omit it.
+	outsideDigest bool
 }
 
 // field is one scalar, or an empty map.
 type field struct {
 	value string
-	// reference stands for the value in stored digests, if it is not empty.
+	// reference, if set, replaces a secret value in stored digests: it is the ciphertext, or the text
+	// with variable names.
 	reference string
 	// template is the text before variable substitution, if there was any.
 	template string
@@ -51,7 +54,7 @@ func (e *excerpt) id() string {
 	return e.object.Kind + "/" + e.object.Namespace + "/" + e.object.Name
 }
 
-// add takes a value in under a path, without the listed paths below it.
+// add records all scalars of v under path, except for the sub-paths in without.
 func (e *excerpt) add(path string, v model.Value, without ...string) {
 	var walk func(at string, v model.Value)
 	walk = func(at string, v model.Value) {
@@ -62,7 +65,7 @@ func (e *excerpt) add(path string, v model.Value, without ...string) {
 				walk(at+"["+strconv.Itoa(i)+"]", item)
 			}
 		case v.IsMap():
-			e.follow(v)
+			e.addTemplateRef(v)
 			empty := true
 			for key, item := range v.Fields() {
 				empty = false
@@ -72,21 +75,22 @@ func (e *excerpt) add(path string, v model.Value, without ...string) {
 				e.fields[at] = field{value: "{}"}
 			}
 		default:
-			e.fields[at] = e.scalar(v)
+			e.fields[at] = e.scalarField(v)
 		}
 	}
 	walk(path, v)
 }
 
-// follow notes a reference to a provider's object.
-func (e *excerpt) follow(ref model.Value) {
+// addTemplateRef records ref if it refers to an object of a Cluster API provider.
+func (e *excerpt) addTemplateRef(ref model.Value) {
 	name := ref.Get("name").Text()
 	if kind := model.RefKind(ref); name != "" && strings.HasSuffix(kind.Group, "."+clusterKind.Group) {
 		e.templates = append(e.templates, model.Reference{GroupKind: kind, Namespace: e.object.Namespace, Name: name})
 	}
 }
 
-func (e *excerpt) scalar(v model.Value) field {
+// scalarField converts a value to a field. A secret or unresolved value also gets a reference.
+func (e *excerpt) scalarField(v model.Value) field {
 	text := v.Written()
 	f := field{value: text}
 	if plain, err := v.Plain(); err == nil {
@@ -98,7 +102,8 @@ func (e *excerpt) scalar(v model.Value) field {
 	} else if masked != text {
 		f.reference, f.template = masked, masked
 	}
-	leaks := false
+
+	mayLeakSecret := false
 	for _, p := range e.object.Placeholders {
 		if p.Field != v.Path() {
 			continue
@@ -108,9 +113,9 @@ func (e *excerpt) scalar(v model.Value) field {
 			f.reference = masked
 		}
 		// Masking misses values that are very short, or that the substitution transformed.
-		leaks = leaks || p.Secret && !strings.Contains(masked, p.String())
+		mayLeakSecret = mayLeakSecret || p.Secret && !strings.Contains(masked, p.String())
 	}
-	if leaks {
+	if mayLeakSecret {
 		f.reference = f.template
 	}
 	if f.reference != "" && f.template != "" {
@@ -119,7 +124,7 @@ func (e *excerpt) scalar(v model.Value) field {
 	return f
 }
 
-// source is what an entry stores of the excerpt.
+// source returns the digests that an approval entry stores for the excerpt.
 func (e *excerpt) source() Source {
 	s := Source{Object: e.id()}
 	for _, path := range slices.Sorted(maps.Keys(e.fields)) {
@@ -147,14 +152,15 @@ func (e *excerpt) digest(without []Reference) string {
 	return hash(parts...)
 }
 
-// covers includes the fields below: a variable may expand to a list or a map.
+// covers reports whether path is the reference's field or below it, since a variable may expand to a
+// list or a map.
 func (r Reference) covers(path string) bool {
 	rest, found := strings.CutPrefix(path, r.Field)
 	return found && (rest == "" || rest[0] == '.' || rest[0] == '[')
 }
 
-// matches compares the excerpt with a stored one. Resolved says that references may have
-// been replaced by their values, as they are in a hook.
+// matches compares the excerpt with a stored one. If resolved is true, references may have been
+// replaced by their values, as they are inside the cluster.
 func (e *excerpt) matches(s Source, resolved bool) bool {
 	for _, r := range s.References {
 		f := e.fields[r.Field]
@@ -162,16 +168,16 @@ func (e *excerpt) matches(s Source, resolved bool) bool {
 		case hash(f.reference) == r.Digest:
 		case !resolved:
 			return false
-		case r.Template == "" && f.reference == "": // decrypted
-		case hash(f.template) != r.Template && !e.substitutes(r):
+		case r.Template == "" && f.reference == "": // the value has been decrypted
+		case hash(f.template) != r.Template && !e.expandsToCollection(r):
 			return false
 		}
 	}
 	return e.digest(s.References) == s.Digest
 }
 
-// substitutes reports whether the variable of a reference expanded to a list or a map.
-func (e *excerpt) substitutes(r Reference) bool {
+// expandsToCollection reports whether the variable of a reference expanded to a list or a map.
+func (e *excerpt) expandsToCollection(r Reference) bool {
 	_, scalar := e.fields[r.Field]
 	return !scalar && slices.ContainsFunc(e.object.Placeholders, func(p model.Placeholder) bool { return hash(p.Text) == r.Template })
 }

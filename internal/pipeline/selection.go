@@ -7,14 +7,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// SelectsNothing reports whether the named paths hold nothing that a gate judges: no unit, no
-// manifest of any kind, and no values file. It does not depend on what changed. A path that
-// has lost its manifests is no such input, since their removal is evaluated.
+// SelectsNothing reports whether the paths that the user named contain no unit, manifest or values
+// file, changed or not. It is false if only the base has some, because their removal is evaluated.
 func (c *Change) SelectsNothing() bool {
 	if c.head.Plain != nil {
 		return false // a stream has no paths
 	}
-	if c.revisions && c.base.selectsInput() {
+	if c.comparesRevisions && c.base.selectsInput() {
 		return false
 	}
 	return !c.head.selectsInput()
@@ -23,7 +22,7 @@ func (c *Change) SelectsNothing() bool {
 // SelectsFile reports whether the named paths hold a wanted file, in either revision.
 func (c *Change) SelectsFile(wanted func(tree *revision.Tree, name string) bool) bool {
 	graphs := c.head.Graphs
-	if c.revisions {
+	if c.comparesRevisions {
 		graphs = slices.Concat(graphs, c.base.Graphs)
 	}
 
@@ -44,7 +43,7 @@ func (s *Side) selectsInput() bool {
 	return slices.ContainsFunc(s.Graphs, selectsManifest) || len(s.UnreadValues()) > 0
 }
 
-// selectsManifest finds also the manifests that make no unit, because no rule reads their kinds.
+// selectsManifest reports whether a selected file contains a Kubernetes object of any kind.
 func selectsManifest(g *render.Graph) bool {
 	for _, name := range g.Tree.Files(".") {
 		if !g.Selected(name) {

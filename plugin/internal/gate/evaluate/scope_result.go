@@ -18,92 +18,93 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// judgement is the answer about one management cluster, before the gate.
-type judgement struct {
+// scopeResult is the evaluation of one management cluster (a scope), before approvals and limits are applied.
+type scopeResult struct {
 	Verdicts
 	sides   scope.Sides
-	lacks   lacks
+	missing missingInput
 	remarks delivered.Remarks
 	// controllers is what the changed controllers do to the pools.
 	controllers advisory.Assessment
 
-	// These keep what they have found, for the later stages.
+	// templates and locator cache their results for the later stages.
 	templates func() *templateUse
 	locator   *locate.Locator
 }
 
-// judge gives every pool of one management cluster its final verdict.
-func judge(in input, lost delivered.LostUnits, unrendered references.Unrendered, kapp *kapp, options Options) judgement {
+// evaluateScope gives every pool of one management cluster its final verdict: whether it rolls.
+func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered references.Unrendered, kapp *kapp, options Options) scopeResult {
 	sides := in.sides
 	sizes := size.NewReader(sides)
 	locator := locate.New(sides)
 	templates := sync.OnceValue(func() *templateUse { return findTemplateUse(sides) })
 
 	// The rules compare the two sides. They are told what is deleted, since a pool may still need it.
-	ruled := rules.RunWithAlternatives(rules.Input{
+	ruleResult := rules.RunWithAlternatives(rules.Input{
 		Sides:     sides,
-		Config:    options.forRules(),
+		Config:    options.rulesConfig(),
 		Admission: in.admission,
-		Gone:      slices.Concat(goneForGood(sides.Delivery.Gone, templates), delivered.DeletedRequirements(sides.Delivery, lost)),
-		Renamed:   kapp.renamed,
+		Deleted:   slices.Concat(withoutMovedIntoWrappers(sides.Delivery.RemovedTemplates, templates), delivered.DeletedRequirements(sides.Delivery, lost)),
+		Renamed:   kapp.isRenamed,
 		Resize:    sizes.Resize,
 	})
-	doubtAmbiguous(ruled.Ambiguous)
+	markAmbiguous(ruleResult.Ambiguous)
 
-	// Only the causes that the rules give can come from a template, so they are traced before others join them.
-	for _, p := range ruled.Pools {
+	// Only causes from the rules can lie in templated output, so trace them before other causes are added.
+	for _, p := range ruleResult.Pools {
 		if p.IsNodePool() {
-			sizes.Resize(p.Rollout) // the rules of Cluster API ask for this themselves
+			sizes.Resize(p.Rollout) // the rules of Cluster API call this themselves
 		}
 		p.Because = locator.Trace(p.Rollout)
 	}
 
-	// Deletions and hidden values override the rules. They follow them, since a refused update can end in a deletion.
+	// Deletions and unreadable values override the rules. They come second, since a refused update can
+	// end in a deletion.
 	amended := delivered.Amend(delivered.Input{
-		Sides:   sides,
-		Pools:   ruled.Pools,
-		Found:   ruled.Result,
-		Refused: refusedObjects(ruled.Findings),
-		Lost:    lost,
+		Sides:      sides,
+		Pools:      ruleResult.Pools,
+		RuleResult: ruleResult.Result,
+		Refused:    refusedObjects(ruleResult.Findings),
+		Lost:       lost,
 	})
-	found := amended.Found
+	result := amended.RuleResult
 
-	// Whether a reference resolves depends on what is deleted, and pools that go need no template.
-	followed := references.Follow(references.Input{Sides: sides, Pools: amended.Pools, Lost: lost, Unrendered: unrendered})
-	found.Merge(followed.Found)
+	// Whether a reference resolves depends on what is deleted, and deleted pools need no template.
+	resolved := references.Follow(references.Input{Sides: sides, Pools: amended.Pools, Lost: lost, Unrendered: unrendered})
+	result.Merge(resolved.Report)
 
-	// Delivery has cleared the pools whose inputs do not change. An upgraded controller may roll even those.
-	upgraded := withControllerChanges(sides, sizes, followed.Pools, options.forRules())
-	found.Merge(upgraded.found)
+	// Pools whose inputs do not change are known not to roll by now. An upgraded controller may still roll them.
+	upgraded := withControllerChanges(sides, sizes, resolved.Pools, options.rulesConfig())
+	result.Merge(upgraded.result)
 
-	// A pool that is deleted or refused is not scaled, so sizes are compared once the answers stand.
+	// A pool that is deleted or refused is not scaled, so sizes are compared once the verdicts are final.
 	pools, warnings := withSizeChanges(sides, sizes, upgraded.pools)
-	found.Merge(warnings)
+	result.Merge(warnings)
 
-	// All causes are known now. What follows only says where they are.
+	// All causes are known now. The rest only finds their positions in the files.
 	for _, p := range pools {
 		p.Because = locator.Causes(p.Rollout)
 	}
-	for i := range found.Findings {
-		if f := &found.Findings[i]; isAboutEdit(f) {
+	for i := range result.Findings {
+		if f := &result.Findings[i]; isAboutEdit(f) {
 			f.Position = locator.Finding(f)
 		}
 	}
 
-	verdicts := publish(sides, ruled.Clusters, pools, found)
-	verdicts.Merge(in.lacks.Result)
-	return judgement{
+	verdicts := toVerdicts(sides, ruleResult.Clusters, pools, result)
+	verdicts.Merge(in.missing.Result)
+	return scopeResult{
 		Verdicts:    verdicts,
 		sides:       sides,
-		lacks:       in.lacks,
+		missing:     in.missing,
 		remarks:     amended.Remarks,
-		controllers: upgraded.controllers,
+		controllers: upgraded.assessment,
 		templates:   templates,
 		locator:     locator,
 	}
 }
 
-// unrenderedSides says where a part that fails the gate may deliver a template.
+// unrenderedSides says on which sides a gap (an unrendered part) that fails the gate may deliver a template.
 func unrenderedSides(gaps []Gap) references.Unrendered {
 	var out references.Unrendered
 	for _, g := range gaps {
@@ -119,11 +120,11 @@ func unrenderedSides(gaps []Gap) references.Unrendered {
 	return out
 }
 
-// doubtAmbiguous is the only place where the evaluation writes to the change. Delivery, dispositions
-// and approvals then treat these objects like any other whose change cannot be seen.
-func doubtAmbiguous(objects []*apply.Outcome) {
+// markAmbiguous marks objects as changing invisibly, so that later stages treat them like those with
+// unreadable values. It is the only place where the evaluation modifies the pipeline's result.
+func markAmbiguous(objects []*apply.Outcome) {
 	for _, o := range objects {
-		o.Doubt = cmp.Or(o.Doubt, "the base defines it several times, and it is unknown which definition is applied")
+		o.WhyMayChange = cmp.Or(o.WhyMayChange, "the base defines it several times, and it is unknown which definition is applied")
 	}
 }
 

@@ -1,0 +1,167 @@
+package pipeline
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// With --changed-only, unchanged units (charts, Kustomizations and the like) stay pending, that is
+// unrendered, where that is safe. This file recognizes those changes. Any other renders everything.
+
+// unchangedUnitsToRender lists the units to render next, once the changed ones are rendered.
+func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
+	inFullRun := func(u *target.Unit) bool { return u.InScope() || u.Content != 0 }
+	if !c.accountsForEveryFile(units) || slices.ContainsFunc(units, hasChangedGap) || c.hasUnbuiltEdits() {
+		return c.withoutAddOns(pendingUnits(units, inFullRun))
+	}
+	if slices.ContainsFunc(c.Units.Head, func(u *target.Unit) bool { return len(target.NewStops(u)) > 0 }) {
+		return c.withoutAddOns(pendingUnits(units, inFullRun)) // a unit can no longer sync, which may involve a pending one
+	}
+
+	readByUnits := map[model.Reference]bool{}
+	for _, ref := range lists.Concat(units, func(u *target.Unit) []model.Reference { return u.Reads }) {
+		readByUnits[ref] = true
+	}
+	changes := lists.Filter(c.outcomes, func(o *apply.Outcome) bool { return o.Changes() && !affectsNoUnchangedUnit(o, readByUnits) })
+	switch {
+	case len(changes) == 0:
+		return nil
+	case c.updatesOnlyClusters(changes, units, readByUnits) && !c.competesWithPendingClusters(units):
+		return c.selectContextUnits(pendingUnits(units, func(u *target.Unit) bool { return inFullRun(u) && !hasOnlyClusters(u) }), changes)
+	}
+	return c.selectContextUnits(pendingUnits(units, inFullRun), changes)
+}
+
+// accountsForEveryFile reports whether each changed file is documentation, the input of a unit, or a
+// workload outside of all units. Any other file may belong to a unit that turns out not to render, or
+// that a remote chart defines.
+func (c *Change) accountsForEveryFile(units []*target.Unit) bool {
+	isUnitInput := map[string]bool{}
+	for _, u := range units {
+		if u.Idle || u.Kind == string(discover.Chart) { // an undelivered chart may belong to a pending unit
+			continue
+		}
+		for _, name := range lists.Filter(u.Inputs, c.fileChanged) {
+			isUnitInput[name] = true
+		}
+	}
+	for name, file := range c.Files {
+		mayOwn := func(u *target.Unit) bool { return u.Pending && u.MayOwn(file.name) }
+		switch {
+		case !render.MayRead(file.name) && !file.HasObjects() && !file.changesValueKeys(): // documentation
+		case isUnitInput[name] && !file.hasCustomKinds():
+		case !isUnitInput[name] && file.affectsNoOtherUnit() && !slices.ContainsFunc(units, mayOwn):
+		default:
+			return false
+		}
+	}
+	return true
+}
+
+// changesValueKeys reports whether the file may contain Helm values that change. The chart of any unit
+// may read them.
+func (f ChangedFile) changesValueKeys() bool {
+	before, after := f.ChangedKeys()
+	return len(before)+len(after) > 0
+}
+
+// hasCustomKinds reports whether a file has custom resources or CRD defaults, which the parser may have
+// dropped. A Crossplane Composition in a pending unit may turn them into machines.
+func (f ChangedFile) hasCustomKinds() bool {
+	before, after := f.Texts()
+	text := slices.Concat(before, []byte("\n"), after)
+	if hasSchemaDefaults(text) {
+		return true
+	}
+	for _, match := range apiVersionLine.FindAllSubmatch(text, -1) {
+		group := model.GroupOf(string(match[1]))
+		switch {
+		case isBuiltIn(group), kinds.InAPI(group), group == manifest.FluxSource, isUnitGroup(group):
+		default:
+			return true
+		}
+	}
+	return false
+}
+
+func isBuiltIn(group string) bool {
+	return !strings.Contains(group, ".") || strings.HasSuffix(group, ".k8s.io")
+}
+
+func isUnitGroup(group string) bool {
+	return slices.ContainsFunc(commonUnitKinds, func(gk model.GroupKind) bool { return gk.Group == group })
+}
+
+// hasChangedGap reports whether a gap (a part that could not be rendered) changes. Whether that passes
+// depends on what the pools of all other units refer to.
+func hasChangedGap(u *target.Unit) bool {
+	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool {
+		return !gap.Excluded && (u.Peer == nil || !slices.ContainsFunc(u.Peer.Gaps, gap.Equal))
+	})
+}
+
+// hasUnbuiltEdits reports whether a unit that does not build has an edited object, on which the pools
+// of any other unit may depend.
+func (c *Change) hasUnbuiltEdits() bool {
+	inHead := func(u *target.Unit) bool {
+		return u.Changed() && len(target.UnbuiltEdits(target.Counterpart(u), u)) > 0
+	}
+	inBase := func(u *target.Unit) bool {
+		return u.Peer == nil && len(target.UnbuiltEdits(u, target.Counterpart(u))) > 0
+	}
+	return slices.ContainsFunc(c.Units.Head, inHead) || slices.ContainsFunc(c.Units.Base, inBase)
+}
+
+// affectsNoUnchangedUnit is true for workloads, and for the definitions and sources of units, whose
+// change makes those units count as changed.
+func affectsNoUnchangedUnit(o *apply.Outcome, readByUnits map[model.Reference]bool) bool {
+	switch gk := o.GroupKind; {
+	case embedsManifests(o):
+		return false
+	case slices.Contains(commonUnitKinds, gk):
+		return true
+	case gk.Group == manifest.FluxSource:
+		return readByUnits[o.Reference]
+	case manifest.ContentOf(gk) != 0, manifest.IsNamespace(gk), gk == manifest.CRD:
+		return false
+	}
+	return render.BuiltInGroup(o.Group) && !slices.ContainsFunc(slices.Concat(o.Desired, o.Old), install.Defines)
+}
+
+// updatesOnlyClusters reports whether the changes only update Clusters and the values of units. Other
+// Clusters need not be rendered then.
+func (c *Change) updatesOnlyClusters(changes []*apply.Outcome, units []*target.Unit, readByUnits map[model.Reference]bool) bool {
+	for _, o := range changes {
+		updatesCluster := o.GroupKind == manifest.Cluster && o.Action == apply.Update
+		isValues := manifest.ContentOf(o.GroupKind) == manifest.Values && readByUnits[o.Reference]
+		if embedsManifests(o) || !updatesCluster && !isValues {
+			return false
+		}
+	}
+	if slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool { return o.Group == manifest.HyperShift }) {
+		return false
+	}
+	// With Clusters in several folders, duplicate Cluster names decide what the environments are.
+	homes := lists.Distinct(lists.Pick(units, func(u *target.Unit) (string, bool) { return u.Home + u.Destination, u.Content.Has(manifest.Clusters) }))
+	return len(homes) < 2
+}
+
+// competesWithPendingClusters reports whether a changed pool may share hosts or IP addresses with a
+// Cluster that is not rendered.
+func (c *Change) competesWithPendingClusters(units []*target.Unit) bool {
+	return len(pendingUnits(units, hasOnlyClusters)) > 0 && c.prerequisites().sharedWithOtherClusters
+}
+
+func hasOnlyClusters(u *target.Unit) bool {
+	return u.Content&^manifest.Values == manifest.Clusters
+}

@@ -1,0 +1,150 @@
+package pipeline
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// Flux and Argo CD do not apply a commit atomically: a unit, such as a Kustomization, can sync the
+// new files before its own definition is updated or removed. This file renders that state.
+
+// findDroppedByOldDefinitions records for each unit of the base the objects that it would stop
+// delivering in that state.
+func (c *Change) findDroppedByOldDefinitions() error {
+	for _, baseUnit := range c.Units.Base {
+		if !c.maySyncWithOldDefinition(baseUnit) {
+			continue
+		}
+		outdated, err := c.renderWithOldDefinition(baseUnit)
+		if err != nil {
+			return err
+		}
+		if outdated == nil || ignoresChartEdits(baseUnit, outdated) {
+			continue
+		}
+		baseUnit.DroppedByOldDefinition = map[model.Reference]bool{}
+		for _, o := range baseUnit.Objects {
+			baseUnit.DroppedByOldDefinition[o.Reference()] = true
+		}
+		for _, o := range outdated.Objects {
+			delete(baseUnit.DroppedByOldDefinition, o.Reference())
+		}
+	}
+	return nil
+}
+
+// maySyncWithOldDefinition reports whether the definition and the files of a unit change together.
+func (c *Change) maySyncWithOldDefinition(baseUnit *target.Unit) bool {
+	switch {
+	case baseUnit.Definition == nil, baseUnit.Undelivered, baseUnit.Pending, len(baseUnit.Objects) == 0:
+		return false
+	case !baseUnit.Definition.Find("spec").Exists():
+		return false
+	case baseUnit.Peer != nil && sameSpec(baseUnit, baseUnit.Peer):
+		return false
+	case !apply.MaySyncWithOldDefinition(baseUnit):
+		return false
+	case !c.comparesRevisions:
+		return true
+	case baseUnit.Kind == manifest.ApplicationSet.Kind: // its generators may read the names of folders
+		return len(c.Files) > 0
+	}
+	return slices.ContainsFunc(baseUnit.Inputs, c.fileChanged)
+}
+
+// sameSpec compares the specs of two definitions, except for fields that the API server has defaulted.
+func sameSpec(baseUnit, headUnit *target.Unit) bool {
+	old, changed := baseUnit.Definition.Find("spec"), headUnit.Definition.Find("spec")
+	var defaulted []string
+	if baseUnit.FromCluster && !changed.Find("force").Exists() {
+		defaulted = []string{"force"}
+	}
+	return manifest.Canonical(old, defaulted...) == manifest.Canonical(changed, defaulted...)
+}
+
+// ignoresChartEdits reports whether a HelmRelease is not upgraded because its chart's version is unchanged.
+func ignoresChartEdits(baseUnit *target.Unit, outdated *render.Unit) bool {
+	chart := baseUnit.Definition.Find("spec", "chart", "spec")
+	if !chart.Exists() || chart.Find("reconcileStrategy").Text() == "Revision" {
+		return false
+	}
+	return baseUnit.ChartVersion == outdated.ChartVersion
+}
+
+// renderWithOldDefinition renders the files of the head with a definition of the base. It returns nil
+// if that does not build, or reads nothing of the head.
+func (c *Change) renderWithOldDefinition(baseUnit *target.Unit) (*render.Unit, error) {
+	if len(c.head.Graphs) == 0 && baseUnit.Peer != nil {
+		return baseUnit.Peer.Unit, nil // inside Flux or Argo CD, only the output of the new definition is available
+	}
+	key := baseUnit.Key() + baseUnit.Home + baseUnit.Digest
+	if u, known := c.oldDefinitionRenders[key]; known {
+		return u, nil
+	}
+	u, err := c.head.renderDefinition(baseUnit)
+	if c.oldDefinitionRenders == nil {
+		c.oldDefinitionRenders = map[string]*render.Unit{}
+	}
+	c.oldDefinitionRenders[key] = u
+	return u, err
+}
+
+// renderDefinition renders the side's files with only the given unit's definition and sources.
+func (s *Side) renderDefinition(baseUnit *target.Unit) (*render.Unit, error) {
+	isSameUnit := func(u *render.Unit) bool { return u.ID == baseUnit.ID }
+	for _, g := range s.Graphs {
+		in := g.Input
+		in.Paths, in.Kustomization, in.Releases = nil, "", nil
+		in.Other = cmp.Or(in.Other, in.Tree) // a missing file then breaks the build
+		in.Objects = append(objectsReadBy(baseUnit), baseUnit.Definition.Object)
+		graph, err := g.Renderer.Graph(s.ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		side := &Side{Graphs: []*render.Graph{graph}}
+		if err := side.renderPending(func(u *render.Unit) bool { return isSameUnit(u) && len(u.Inputs) > 0 }); err != nil {
+			return nil, err
+		}
+		for _, u := range side.Units() {
+			if isSameUnit(u) && producesOutput(u) {
+				return u, nil
+			}
+		}
+	}
+	return nil, nil
+}
+
+// objectsReadBy lists the sources, ConfigMaps and Secrets of a unit.
+func objectsReadBy(baseUnit *target.Unit) []*model.Object {
+	u := baseUnit
+	if baseUnit.FromCluster && baseUnit.Peer != nil {
+		u = baseUnit.Peer
+	}
+	var out []*model.Object
+	for _, provider := range lists.Distinct(u.Providers) {
+		for _, o := range provider.Objects {
+			if slices.Contains(u.Reads, o.Reference()) || o.GroupKind() == manifest.ArtifactGenerator {
+				out = append(out, o.Object)
+			}
+		}
+	}
+	return out
+}
+
+// producesOutput reports whether the controller's build would succeed, which it needs in order to prune.
+func producesOutput(u *render.Unit) bool {
+	switch {
+	case u.Rendered():
+		return true
+	case u.Pending, len(u.Objects) == 0:
+		return false
+	}
+	return !slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return gap.Cause.FailsForReal() })
+}
