@@ -120,18 +120,18 @@ const (
 	Info           = model.Info
 	InternalError  = model.InternalError
 	LastApplied    = model.LastApplied
-	Given          = model.Given
-	Default        = model.Default
-	Assumed        = model.Assumed
-	Kept           = model.Kept
-	Open           = model.Open
-	Named          = model.Named
-	Dropped        = model.Dropped
+	Given          = model.ValueGiven
+	Default        = model.DefaultUsed
+	Assumed        = model.ValueAssumed
+	Kept           = model.FluxValueKept
+	Open           = model.Unsubstituted
+	Named          = model.ReplacedByName
+	Dropped        = model.FieldDropped
 )
 
 // AmbiguousScalars calls [model.AmbiguousScalars].
 func AmbiguousScalars(o *Object, fields ...Value) []Finding {
-	return model.AmbiguousScalars(o, fields...)
+	return model.AmbiguousScalarFindings(o, fields...)
 }
 
 // ClassOf calls [model.ClassOf].
@@ -152,7 +152,7 @@ func ExampleObject(apiVersion, kind, name, rest string) string {
 }
 
 // DuplicateKeys calls [model.DuplicateKeys].
-func DuplicateKeys(objects []*Object) []Finding { return model.DuplicateKeys(objects) }
+func DuplicateKeys(objects []*Object) []Finding { return model.DuplicateKeyFindings(objects) }
 
 // RepeatedKeys calls [model.RepeatedKeys].
 func RepeatedKeys(v Value, origin Origin) []DuplicateKey { return model.RepeatedKeys(v, origin) }
@@ -167,19 +167,21 @@ func ObjectOf(v Value, origin Origin) *Object { return model.ObjectOf(v, origin)
 func GroupOf(apiVersion string) string { return model.GroupOf(apiVersion) }
 
 // Wildcard calls [model.Wildcard].
-func Wildcard(pattern, text string) bool { return model.Wildcard(pattern, text) }
+func Wildcard(pattern, text string) bool { return model.MatchesWildcard(pattern, text) }
 
 // NameOf calls [model.NameOf].
-func NameOf(variable string) string { return model.NameOf(variable) }
+func NameOf(variable string) string { return model.NameForVariable(variable) }
 
 // HoldsPlaceholder calls [model.HoldsPlaceholder].
-func HoldsPlaceholder(text string) bool { return model.HoldsPlaceholder(text) }
+func HoldsPlaceholder(text string) bool { return model.ContainsVariable(text) }
 
 // Incomparable calls [model.Incomparable].
-func Incomparable(a, b *Object) (missing NotEvaluated, found bool) { return model.Incomparable(a, b) }
+func Incomparable(a, b *Object) (missing NotEvaluated, found bool) {
+	return model.WhyIncomparable(a, b)
+}
 
 // Placeholders calls [model.Placeholders].
-func Placeholders(objects []*Object) Result { return model.Placeholders(objects) }
+func Placeholders(objects []*Object) Result { return model.PlaceholderFindings(objects) }
 
 // WithoutPlaceholders calls [model.WithoutPlaceholders].
 func WithoutPlaceholders(findings []Finding, objects []*Object) []Finding {
@@ -187,24 +189,24 @@ func WithoutPlaceholders(findings []Finding, objects []*Object) []Finding {
 }
 
 // Pruned calls [model.Pruned].
-func Pruned(what, whose string) NotEvaluated { return model.Pruned(what, whose) }
+func Pruned(what, whose string) NotEvaluated { return model.RemovalNote(what, whose) }
 
 // JoinNotEvaluated calls [model.JoinNotEvaluated].
 func JoinNotEvaluated(list []NotEvaluated) []NotEvaluated { return model.JoinNotEvaluated(list) }
 
 // Count calls [model.Count].
-func Count(findings []Finding) (errors, warnings, infos int) { return model.Count(findings) }
+func Count(findings []Finding) (errors, warnings, infos int) { return model.CountBySeverity(findings) }
 
 // Rivals calls [model.Rivals].
 func Rivals(changed, base *Snapshot, same func(a, b *Object) bool) map[*Object][]*Object {
-	return model.Rivals(changed, base, same)
+	return model.ConflictingCopies(changed, base, same)
 }
 
 // Apart calls [model.Apart].
-func Apart(o *Object, others []*Object) string { return model.Apart(o, others) }
+func Apart(o *Object, others []*Object) string { return model.ConflictAdvice(o, others) }
 
 // Environments calls [model.Environments].
-func Environments(a, b *Object) (one, other string, ok bool) { return model.Environments(a, b) }
+func Environments(a, b *Object) (one, other string, ok bool) { return model.DivergingFolders(a, b) }
 
 // Run calls [model.Run].
 func Run[T any](rules []Rule[T], in T) Result { return model.Run(rules, in) }
@@ -216,7 +218,7 @@ func Metas[T any](rules []Rule[T]) []Meta { return model.Metas(rules) }
 func NewBuilder() *Builder { return model.NewBuilder() }
 
 // Nearest calls [model.Nearest].
-func Nearest(word string, known []string) (string, bool) { return model.Nearest(word, known) }
+func Nearest(word string, known []string) (string, bool) { return model.ClosestWord(word, known) }
 
 // NewValue calls [model.NewValue].
 func NewValue(node *yaml.Node) Value { return model.NewValue(node) }
@@ -226,7 +228,7 @@ func ValueOf(t *tree.Tree) Value { return model.ValueOf(t) }
 
 // Excess calls [model.Excess].
 func Excess(drop []Value, replace []Replacement) (places []int, texts []tree.Replacement) {
-	return model.Excess(drop, replace)
+	return model.TrimArguments(drop, replace)
 }
 
 // SourcesOf calls [model.SourcesOf].

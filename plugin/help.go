@@ -86,7 +86,7 @@ func writeHelp(w io.Writer, cmd *cobra.Command) {
 		}
 	} else {
 		for _, g := range commandGroups {
-			section(g.title, commandList(lists.Concat(g.names, func(name string) []*cobra.Command { return commandsNamed(cmd, name) })))
+			section(g.title, commandList(lists.FlatMap(g.names, func(name string) []*cobra.Command { return commandsNamed(cmd, name) })))
 		}
 	}
 	if !cmd.HasAvailableSubCommands() {

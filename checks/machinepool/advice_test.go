@@ -317,7 +317,7 @@ func followAdvice(t *testing.T, rule, sound string, c advised) {
 	if c.remedy != nil {
 		mended = edited(t, faulty, c.remedy)
 	} else if len(own[0].Fix.Edits) > 0 {
-		mended = withEdits(t, faulty, lists.Concat(own, func(f model.Finding) []model.Edit { return f.Fix.Edits }))
+		mended = withEdits(t, faulty, lists.FlatMap(own, func(f model.Finding) []model.Edit { return f.Fix.Edits }))
 	}
 
 	known := slices.Concat(ids(before), ids(Evaluate(input(t, sound, module.Terraform)).Findings))

@@ -95,7 +95,7 @@ func (in *Input) withDesiredCountFix(f model.Finding, group *flow.Node, count fl
 	case withoutAutoscaling.Exists() == flow.No, b.hasLimits && b.pinned != flow.No:
 		return withFix(f, advice, edits)
 	case b.hasLimits:
-		return withFix(f, advice+", and "+b.advice(), append(edits, lists.Concat(b.wrongLimits, in.pinEdits)...))
+		return withFix(f, advice+", and "+b.advice(), append(edits, lists.FlatMap(b.wrongLimits, in.pinEdits)...))
 	}
 
 	reference, isReference := count.Expr.(*hclsyntax.ScopeTraversalExpr)

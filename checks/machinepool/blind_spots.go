@@ -45,7 +45,7 @@ func notingBlindSpot(a aspect, check func(*Input, *model.Sink)) func(*Input, *mo
 		if spot.cause == "" {
 			return
 		}
-		hidden := lists.Pick(aspects, func(other aspect) (string, bool) { return string(other), spots[other] == spot })
+		hidden := lists.FilterMap(aspects, func(other aspect) (string, bool) { return string(other), spots[other] == spot })
 		out.Skip(model.NotEvaluated{ID: "unknown-value", Because: spot.cause + ", so " + joinWithAnd(hidden) + " cannot be judged", How: spot.remedy})
 	}
 }

@@ -68,7 +68,7 @@ func (in *Input) staleAdvice(pool *flow.Node, missing *missingDelivery) string {
 	}
 
 	for _, l := range pool.Row().Launches {
-		if missing.Stuck != "" && len(l.Latest) > 0 && len(lists.Concat(l.Arguments, pool.Settings)) > 0 {
+		if missing.Stuck != "" && len(l.Latest) > 0 && len(lists.FlatMap(l.Arguments, pool.Settings)) > 0 {
 			return "set " + l.Version + " = " + strconv.Quote(l.Latest[0])
 		}
 	}

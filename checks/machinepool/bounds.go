@@ -133,7 +133,7 @@ func (in *Input) boundsFinding(pool *flow.Node, b sizeBounds) model.Finding {
 	}
 	f := newFinding(at, pool.Address(),
 		"while autoscaling is off, the minimum and maximum size of %s %s, and its desired count is not set: the pool ignores spec.replicas", pool.Address(), problem)
-	return withFix(f, b.advice(), lists.Concat(b.wrongLimits, in.pinEdits))
+	return withFix(f, b.advice(), lists.FlatMap(b.wrongLimits, in.pinEdits))
 }
 
 func (b sizeBounds) advice() string {

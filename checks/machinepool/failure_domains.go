@@ -55,5 +55,5 @@ func (s *scenario) placement(pool *flow.Node) *placement {
 // from all others.
 func maxDistinct(list []string) int {
 	fullyKnown := lists.Filter(list, func(text string) bool { return !strings.Contains(text, trial.UnknownMark) })
-	return len(list) - len(fullyKnown) + len(lists.Set(fullyKnown))
+	return len(list) - len(fullyKnown) + len(lists.SortedUnique(fullyKnown))
 }

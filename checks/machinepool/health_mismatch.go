@@ -156,7 +156,7 @@ func checkOneStoppedInstance(in *Input, s *scenario) *violation {
 // instanceStates returns the known states in the instances output.
 func (s *scenario) instanceStates() []string {
 	instances, _ := trial.AsList(s.Output(contract.Instances))
-	return lists.Pick(instances, func(v cty.Value) (string, bool) {
+	return lists.FilterMap(instances, func(v cty.Value) (string, bool) {
 		return trial.AsString(trial.PartialToUnknown(trial.Field(v, "state")))
 	})
 }
@@ -173,9 +173,9 @@ func checkStoppedInstanceState(in *Input, s *scenario) *violation {
 			withAdvice("give a stopped instance the state stopped")
 	}
 
-	allRunning := slices.Equal(lists.Set(states), []string{"running"})
+	allRunning := slices.Equal(lists.SortedUnique(states), []string{"running"})
 	for _, other := range withTopic(in.scenarios().succeeding, cloudChanged) {
-		if allRunning && len(lists.Set(other.instanceStates())) > 1 {
+		if allRunning && len(lists.SortedUnique(other.instanceStates())) > 1 {
 			return in.outputViolation(contract.Instances, "instances says that it is running").
 				withAdvice("give a stopped instance the state stopped")
 		}

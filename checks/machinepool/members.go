@@ -117,7 +117,7 @@ func (in *Input) setsOwnProviderID() bool {
 // memberQuery returns the aws_instances data source that a list is built from, if there is exactly one.
 func (in *Input) memberQuery(list shape.Node) *flow.Node {
 	dependencies := in.allInputsFlow().SourcesOf(list).Nodes
-	dependencies = lists.Distinct(slices.Concat(dependencies, lists.Concat(dependencies, (*flow.Node).Behind)))
+	dependencies = lists.Distinct(slices.Concat(dependencies, lists.FlatMap(dependencies, (*flow.Node).Behind)))
 	sources := lists.Filter(dependencies, func(n *flow.Node) bool { return n.Resource().Type == "aws_instances" })
 	if len(sources) != 1 {
 		return nil

@@ -214,5 +214,5 @@ func failedFiles(t *testing.T, log []byte) []string {
 			names = append(names, d.Range.Filename)
 		}
 	}
-	return lists.Set(names)
+	return lists.SortedUnique(names)
 }

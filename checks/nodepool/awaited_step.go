@@ -13,7 +13,7 @@ import (
 func (p *Pool) awaitedOperatorStep() *health.Fault {
 	if p.Workload != nil && p.WillWrite() == Yes {
 		message := "the operator has not written the change to " + p.WorkloadName()
-		return &health.Fault{Step: health.OperatorPass, Condition: health.Condition{Message: message}}
+		return &health.Fault{Step: health.OperatorReconcile, Condition: health.Condition{Message: message}}
 	}
 	if !p.awaitsCompletionRecord() {
 		return nil
@@ -21,7 +21,7 @@ func (p *Pool) awaitedOperatorStep() *health.Fault {
 
 	fault := &health.Fault{Step: health.RecordCompletion}
 	fault.Condition.Message = "the operator has not recorded that the rollout of " + p.WorkloadName() + " is complete"
-	if conditions.KubeletsDiffer(p.Workload.Object) {
+	if conditions.AnyKubeletDiffers(p.Workload.Object) {
 		fault.Condition.Message += ": " + kubeletMismatchReason
 		fault.Limit = health.CompletionLimit
 		fault.Remedy = "the machines are up to date, so do not replace them; the operator and the hosted cluster's Cluster API need releases that work together"
@@ -47,7 +47,7 @@ func completionFaults(p *Pool) []health.Fault {
 
 	message := p.WorkloadName() + " is complete, but " + strings.Join(describeStaleRecords(p), " and ") +
 		"; if this persists after the next reconcile, the operator does not see the completion"
-	if conditions.KubeletsDiffer(p.Workload.Object) {
+	if conditions.AnyKubeletDiffers(p.Workload.Object) {
 		message += ": " + kubeletMismatchReason
 	}
 

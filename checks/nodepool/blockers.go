@@ -18,7 +18,7 @@ func blockedBy(r *health.Report) []string {
 		}
 	}
 
-	for _, stop := range r.Ruled(health.OperatorPass) {
+	for _, stop := range r.Ruled(health.OperatorReconcile) {
 		if !stop.Advisory {
 			out = append(out, stop.Message)
 		}

@@ -58,7 +58,7 @@ func (cs Conditions) Get(typ string) (Condition, bool) {
 // Blocking returns the conditions that stop the operator's reconcile, in the order in which it
 // evaluates them. All but the first are stale.
 func (cs Conditions) Blocking() []Condition {
-	return lists.Pick(conditions.StopsPass, func(typ string) (Condition, bool) {
+	return lists.FilterMap(conditions.ReconcileStoppingTypes, func(typ string) (Condition, bool) {
 		c, found := cs.Get(typ)
 		return c, found && health.Condition(c).EndsPass()
 	})

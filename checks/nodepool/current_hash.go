@@ -101,10 +101,10 @@ func (p *Pool) currentHashesFromTokens() []string {
 		if _, found := p.Current(ValidPayload); !found {
 			return nil
 		}
-		return lists.Pick(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.isToken() })
+		return lists.FilterMap(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.isToken() })
 	}
 
-	unexpiring := lists.Pick(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.isUnexpiringToken() })
+	unexpiring := lists.FilterMap(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.isUnexpiringToken() })
 	// The operator expires the completed token as soon as it wants another payload.
 	if c := p.Hashes.Completed.Value; slices.Contains(unexpiring, c) {
 		return []string{c}

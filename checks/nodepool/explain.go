@@ -85,7 +85,7 @@ func (p *Pool) dependsOnLastReconcile(n narrowing) bool {
 // narrowWorlds enumerates the worlds that fit the evidence and drops those that the pool's constraints
 // rule out.
 func (p *Pool) narrowWorlds(e Evidence) narrowing {
-	secretHashes := lists.Pick(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.Hash != "" })
+	secretHashes := lists.FilterMap(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.Hash != "" })
 	if hash := p.hashOfMissingToken(); hash != "" {
 		secretHashes = append(secretHashes, hash)
 	}

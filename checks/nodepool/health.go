@@ -113,7 +113,7 @@ func (p *Pool) hasAllMachines() bool {
 // conditionsWithOwnRules returns the condition types that the generic assessment must ignore. Their
 // meaning depends on the state of the payloads, so rules of package hazards report them.
 func (p *Pool) conditionsWithOwnRules() []string {
-	out := append(slices.Clone(conditions.StopsPass), ReachedIgnition)
+	out := append(slices.Clone(conditions.ReconcileStoppingTypes), ReachedIgnition)
 	if p.payloadConditionHasOwnRule() {
 		out = append(out, ValidPayload)
 	}
@@ -227,7 +227,7 @@ func (p *Pool) machinesSeen() int {
 	n := len(p.Machines)
 	for _, typ := range []string{"AllMachinesReady", "AllNodesHealthy"} {
 		if c, _ := p.Conditions.Get(typ); c.False() {
-			n = max(n, conditions.MachinesSummedUp(health.Condition(c)))
+			n = max(n, conditions.MachineCountInMessage(health.Condition(c)))
 		}
 	}
 	return n
@@ -292,7 +292,7 @@ func (p *Pool) operatorFaults() []health.Fault {
 	if p.ClusterMissing() {
 		missing := p.ClusterName + " does not exist"
 		out = append(out, health.Fault{
-			Step: health.OperatorPass, Object: p.Object, Remedy: "create the HostedCluster, or delete the NodePool",
+			Step: health.OperatorReconcile, Object: p.Object, Remedy: "create the HostedCluster, or delete the NodePool",
 			Condition: health.Condition{Reason: "HostedClusterNotFound", Message: "HostedCluster " + missing},
 			Quoted:    &health.Problem{Object: p.Object, At: p.Object.Get("spec", "clusterName"), Message: "HostedCluster " + p.Namespace + "/" + missing + ", so every reconcile fails"},
 		})
@@ -313,7 +313,7 @@ func (p *Pool) operatorFaults() []health.Fault {
 func (b Block) fault(pool *model.Object) health.Fault {
 	c := health.Condition(b.Condition)
 	f := health.Fault{
-		Step: health.OperatorPass, Object: pool, Condition: c, Advisory: b.Over,
+		Step: health.OperatorReconcile, Object: pool, Condition: c, Advisory: b.Over,
 		Quoted: &health.Problem{Object: pool, At: b.Value, Condition: c, Message: b.String()},
 	}
 	if b.Ahead {

@@ -60,7 +60,7 @@ func describeGenerationLag(o *model.Object) string {
 // lastOperatorActivity returns the last time that a reconcile changed a condition or the status, or
 // created a Secret.
 func lastOperatorActivity(p *Pool) time.Time {
-	times := []time.Time{conditions.Written(p.Object, "status")}
+	times := []time.Time{conditions.SubresourceWrittenAt(p.Object, "status")}
 	for _, c := range p.Conditions {
 		times = append(times, c.Changed)
 	}
@@ -100,20 +100,20 @@ func (p *Pool) mayBeUnseen(editedAt time.Time) bool {
 func findUnseenInputEdit(p *Pool) (message string, at time.Time) {
 	const text = "%s was edited after the operator's last reconcile of the pool (%s)"
 	if hc := p.HostedCluster; hc != nil && describeGenerationLag(hc) != "" {
-		return fmt.Sprintf(text, "HostedCluster "+hc.Name, describeGenerationLag(hc)), conditions.Edited(hc, "spec")
+		return fmt.Sprintf(text, "HostedCluster "+hc.Name, describeGenerationLag(hc)), conditions.FieldEditedAt(hc, "spec")
 	}
 	if p.Pass.At.IsZero() {
 		return "", at
 	}
 	if hc := p.HostedCluster; hc != nil {
 		for _, field := range payloadFields {
-			if t := conditions.Edited(hc, slices.Concat([]string{"spec"}, field)...); p.mayBeUnseen(t) {
+			if t := conditions.FieldEditedAt(hc, slices.Concat([]string{"spec"}, field)...); p.mayBeUnseen(t) {
 				return fmt.Sprintf(text, "HostedCluster "+hc.Name, t.Format(time.RFC3339)), t
 			}
 		}
 	}
 
-	if t := conditions.Edited(p.Object, "metadata", "annotations", AnnotationProxyImage); p.mayBeUnseen(t) {
+	if t := conditions.FieldEditedAt(p.Object, "metadata", "annotations", AnnotationProxyImage); p.mayBeUnseen(t) {
 		return fmt.Sprintf(text, "annotation "+AnnotationProxyImage, t.Format(time.RFC3339)), t
 	}
 
@@ -124,7 +124,7 @@ func findUnseenInputEdit(p *Pool) (message string, at time.Time) {
 				continue
 			}
 			createdAt := o.Get("metadata", "creationTimestamp").Time()
-			if t := slices.MaxFunc([]time.Time{conditions.Edited(o, "data"), createdAt}, time.Time.Compare); p.mayBeUnseen(t) {
+			if t := slices.MaxFunc([]time.Time{conditions.FieldEditedAt(o, "data"), createdAt}, time.Time.Compare); p.mayBeUnseen(t) {
 				return fmt.Sprintf(text, "ConfigMap "+o.Name, t.Format(time.RFC3339)), t
 			}
 		}

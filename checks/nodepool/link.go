@@ -143,7 +143,7 @@ func (l *linker) linkNamespace(p *Pool) {
 
 func (l *linker) childNamespaces(p *Pool) []string {
 	children := slices.Concat(l.childrenByPool[MachineDeploymentKind][p.ID()], l.childrenByPool[MachineSetKind][p.ID()])
-	return lists.Set(lists.Map(children, func(o *model.Object) string { return o.Namespace }))
+	return lists.SortedUnique(lists.Map(children, func(o *model.Object) string { return o.Namespace }))
 }
 
 // mayBelongTo reports whether the object's annotation names the pool or is missing.

@@ -99,7 +99,7 @@ func (a Assumption) appliesTo(namespace, name string) bool {
 
 // Strangers returns the pool names in the assumptions that match none of the given NodePools.
 func (p Parameters) Strangers(pools []*model.Object) []string {
-	return lists.Distinct(lists.Pick(p.Assume, func(a Assumption) (string, bool) {
+	return lists.Distinct(lists.FilterMap(p.Assume, func(a Assumption) (string, bool) {
 		matchesPool := slices.ContainsFunc(pools, func(o *model.Object) bool { return a.appliesTo(o.Namespace, o.Name) })
 		return a.Pool, a.Pool != "" && !matchesPool
 	}))

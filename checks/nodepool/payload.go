@@ -174,7 +174,7 @@ func (p *Pool) otherTrustBundles() []string {
 
 func (p *Pool) otherNames(gk model.GroupKind, currentName func(payload.Cluster) string, isCandidate func(*model.Object) bool) []string {
 	current := currentName(payload.NewCluster(p.HostedCluster))
-	out := lists.Pick(p.Snapshot.List(gk, p.Namespace), func(o *model.Object) (string, bool) { return o.Name, o.Name != current && isCandidate(o) })
+	out := lists.FilterMap(p.Snapshot.List(gk, p.Namespace), func(o *model.Object) (string, bool) { return o.Name, o.Name != current && isCandidate(o) })
 	return out[:min(len(out), maxNames)]
 }
 

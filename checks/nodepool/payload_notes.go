@@ -150,7 +150,7 @@ func payloadActions(p *Pool) []string {
 
 // ChangeText summarizes a change of the payload, including changed container images.
 func ChangeText(c payload.Change) string {
-	images := lists.Pick(c.Files, func(f payload.FileChange) (string, bool) {
+	images := lists.FilterMap(c.Files, func(f payload.FileChange) (string, bool) {
 		return fmt.Sprintf("image of container %s from %s to %s", f.Container, f.From, f.To), f.From != ""
 	})
 	text := fmt.Sprintf("%s %s (%s)", c.Document, c.Change, c.Class)

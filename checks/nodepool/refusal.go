@@ -63,7 +63,7 @@ func olderMinor(a, b version.Version) bool {
 }
 
 // Version parses a release version. It returns zero for invalid text.
-func Version(text string) version.Version { return version.Read(text) }
+func Version(text string) version.Version { return version.ParseOrZero(text) }
 
 // minorOfVersion5 is the 4.x minor version that is equivalent to 5.0.
 const minorOfVersion5 = 23

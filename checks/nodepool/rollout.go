@@ -16,7 +16,7 @@ func readRollout(p *Pool) Rollout {
 	}
 
 	c := p.Workload.Counters
-	if conditions.KubeletsDiffer(p.Workload.Object) {
+	if conditions.AnyKubeletDiffers(p.Workload.Object) {
 		c.Updated = p.countUpdatedByTemplate()
 		c.NativeUpdated = c.Updated
 	}

@@ -13,7 +13,7 @@ func (p *Pool) findSilentStop() reconcile.Stop {
 		return reconcile.Stop{}
 	}
 
-	for _, stop := range reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Places: []*model.Snapshot{p.Snapshot}}) {
+	for _, stop := range reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Snapshots: []*model.Snapshot{p.Snapshot}}) {
 		if stop.Step > reconcile.Pause && p.Paused() {
 			break // no reconcile gets that far
 		}
@@ -59,7 +59,7 @@ func (p *Pool) isPausedOrBlocked() bool { return p.Paused() || p.lastStop() != r
 func (p *Pool) silentStopFault() health.Fault {
 	message := p.silentStop.Message + ", so every reconcile fails"
 	return health.Fault{
-		Step:      health.OperatorPass,
+		Step:      health.OperatorReconcile,
 		Object:    p.Object,
 		Remedy:    "correct that; the operator retries by itself",
 		Condition: health.Condition{Reason: "InvalidConfiguration", Message: message},

@@ -19,13 +19,13 @@ func explainUnreadable(p *Pool) {
 // yamlFindings reports duplicate keys in the pool's objects, and strings that Kubernetes reads as
 // another type. Null values count as absent.
 func yamlFindings(p *Pool) []model.Finding {
-	out := model.DuplicateKeys(p.Unread)
+	out := model.DuplicateKeyFindings(p.Unread)
 	if hasDuplicateKeys(p.Object) {
 		return out
 	}
-	out = append(out, model.AmbiguousScalars(p.Object, lists.Filter(poolStringFields(p.Object), model.Value.Exists)...)...)
+	out = append(out, model.AmbiguousScalarFindings(p.Object, lists.Filter(poolStringFields(p.Object), model.Value.Exists)...)...)
 	if p.Workload != nil {
-		out = append(out, model.AmbiguousScalars(p.Workload.Object, lists.Filter(workloadStringFields(p.Workload.Object), model.Value.Exists)...)...)
+		out = append(out, model.AmbiguousScalarFindings(p.Workload.Object, lists.Filter(workloadStringFields(p.Workload.Object), model.Value.Exists)...)...)
 	}
 	return out
 }

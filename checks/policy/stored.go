@@ -12,7 +12,7 @@ import (
 // Stored is an object in the shape that the API server gives to policies: without
 // nulls, in a namespace.
 func Stored(o *model.Object) (*unstructured.Unstructured, error) {
-	plain, err := poolspec.Plain(o.Value)
+	plain, err := poolspec.Decode(o.Value)
 	if err != nil {
 		return nil, fmt.Errorf("%s %s: %w", o.Kind, o.Name, err)
 	}

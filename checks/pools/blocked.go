@@ -31,7 +31,7 @@ var blocked = model.Rule[*Pool]{Meta: model.Meta{
 	}
 
 	var reasons []string
-	for _, group := range lists.Groups(blockers, func(b health.Blocker) string { return b.Reason }) {
+	for _, group := range lists.GroupBy(blockers, func(b health.Blocker) string { return b.Reason }) {
 		reasons = append(reasons, fmt.Sprintf("%s (%d)", group[0].Reason, len(group)))
 	}
 

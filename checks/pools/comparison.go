@@ -139,7 +139,7 @@ func isStatusCurrent(o *model.Object) bool {
 	return ok && seen >= generation
 }
 
-func isDeleting(o *model.Object) bool { return conditions.Deleting(o) }
+func isDeleting(o *model.Object) bool { return conditions.IsDeleting(o) }
 
 func isUpdatingInPlace(m *model.Object) bool {
 	c := conditions.Of(m).Get("UpToDate")

@@ -116,11 +116,11 @@ func managerRelease(o *model.Object) string {
 
 // controllersOfRelease returns nil if release is not a version.
 func controllersOfRelease(release, basis string) *Controllers {
-	v := version.Read(release)
+	v := version.ParseOrZero(release)
 	if v.IsZero() {
 		return nil
 	}
-	age := map[version.Order]string{version.Less: Older, version.Equal: Same, version.Greater: Newer}[version.Compare(v, version.Read(engine.Version), version.CoreOnly)]
+	age := map[version.Order]string{version.Less: Older, version.Equal: Same, version.Greater: Newer}[version.Compare(v, version.ParseOrZero(engine.Version), version.CoreOnly)]
 	return &Controllers{Version: withVPrefix(release), Age: age, Basis: basis}
 }
 

@@ -181,7 +181,7 @@ func objectData(o *model.Object) engine.Object {
 	if o == nil {
 		return nil
 	}
-	out, _ := poolspec.Plain(o.Value)
+	out, _ := poolspec.Decode(o.Value)
 	object, _ := out.(engine.Object)
 	return object
 }

@@ -81,7 +81,7 @@ func matchMachineSets(md *model.Object, sets []*model.Object, now time.Time) (en
 // comparisonData returns only the parts of an object that the comparison reads. Converting the rest
 // would cost more than the comparison itself.
 func comparisonData(o *model.Object) (engine.Object, error) {
-	spec, err := poolspec.Plain(o.Get("spec"))
+	spec, err := poolspec.Decode(o.Get("spec"))
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func comparisonData(o *model.Object) (engine.Object, error) {
 	out := engine.Object{"apiVersion": o.APIVersion, "kind": o.Kind}
 	metadata := engine.Object{"name": o.Name, "namespace": o.Namespace}
 	for _, field := range []string{"creationTimestamp", "annotations", "labels"} {
-		value, err := poolspec.Plain(o.Get("metadata", field))
+		value, err := poolspec.Decode(o.Get("metadata", field))
 		if err != nil {
 			return nil, err
 		}

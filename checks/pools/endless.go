@@ -47,7 +47,7 @@ func (p *Pool) endlessFaults() []health.Fault {
 	var format string
 	generation, _ := p.Object.Get("metadata", "generation").Int()
 	// The minute covers a controller that acted on a cached copy of the previous spec.
-	switch edited := conditions.Edited(p.Object, "spec"); {
+	switch edited := conditions.FieldEditedAt(p.Object, "spec"); {
 	case generation == 1, !edited.IsZero() && createdAt(newest).Sub(edited) > time.Minute:
 		format = "the rollout will not end: %s was created after the last change to the spec and is already out of date (%s)"
 	case edited.IsZero() && p.replacedAllWithoutProgress():

@@ -27,7 +27,7 @@ var engineNewer = model.Rule[*Pool]{Meta: model.Meta{
 		return
 	}
 
-	fields := lists.Set(p.engineOnlyFields)
+	fields := lists.SortedUnique(p.engineOnlyFields)
 	from := ""
 	if p.Controllers != nil && p.Controllers.Version != "" {
 		from = " from " + p.Controllers.Version

@@ -19,7 +19,7 @@ import (
 func (p *Pool) Explain() {
 	p.initExplanation()
 	if len(p.Object.Duplicates) > 0 {
-		p.Findings = model.DuplicateKeys([]*model.Object{p.Object})
+		p.Findings = model.DuplicateKeyFindings([]*model.Object{p.Object})
 		p.health = health.Unassessed() // nothing that the object says can be trusted
 	} else {
 		p.compareMachines()

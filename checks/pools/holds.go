@@ -65,7 +65,7 @@ func (p *Pool) holdFor(reason string) health.Hold {
 		return p.deferredUpgradeHold(deferAnnotation, "the pool upgrades when the defer-upgrade annotation is removed from the topology")
 	case ForConcurrency:
 		others := p.otherUpgradingWorkers()
-		names := lists.Few(lists.Map(others, func(o *model.Object) string { return o.Name }), 3)
+		names := lists.JoinAtMost(lists.Map(others, func(o *model.Object) string { return o.Name }), 3)
 		return p.pendingUpgradeHold(others, "the upgrade of "+names, "the pool upgrades when another pool of the Cluster has finished upgrading")
 	case ForControlPlane:
 		return p.pendingUpgradeHold([]*model.Object{p.controlPlane()}, "the upgrade of the control plane", "the pool upgrades when the control plane has finished upgrading")

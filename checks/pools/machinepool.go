@@ -153,8 +153,8 @@ func (p *Pool) compareManagedControlPlane() {
 	p.allCompared = true
 	p.rolloutStarted = true
 	p.hasAllMachines = true
-	running := version.Read(p.providerVersion)
-	wanted := version.Read(p.Versions.Wanted)
+	running := version.ParseOrZero(p.providerVersion)
+	wanted := version.ParseOrZero(p.Versions.Wanted)
 	unreadable := running.IsZero() || wanted.IsZero()
 	if unreadable || p.runsWantedVersion() {
 		return

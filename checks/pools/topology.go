@@ -25,8 +25,8 @@ func (p *Pool) findPendingVersion() {
 		wanted = pin
 	}
 
-	from := version.Read(p.Versions.Wanted)
-	to := version.Read(wanted.Text())
+	from := version.ParseOrZero(p.Versions.Wanted)
+	to := version.ParseOrZero(wanted.Text())
 	if !version.Older(from, to, version.BuildTags) || from.IsZero() {
 		return
 	}
@@ -47,11 +47,11 @@ func (p *Pool) versionPin() model.Value {
 		return pin
 	}
 
-	release := install.Release{Version: version.Read(p.fleet.Controllers)}
+	release := install.Release{Version: version.ParseOrZero(p.fleet.Controllers)}
 	if release.Version.IsZero() {
 		release, _ = install.CoreReleases(p.fleet.Snapshot)
 	}
-	if release.HoldsNoPin() {
+	if release.IgnoresPins() {
 		return model.Value{}
 	}
 	return pin
@@ -151,17 +151,17 @@ func (p *Pool) controlPlaneWaitReasons() []string {
 		return nil
 	}
 
-	wanted := version.Read(p.pendingVersion.To)
-	specVersion := version.Read(controlPlane.Get("spec", "version").Text())
-	runningVersion := version.Read(controlPlane.Get("status", "version").Text())
+	wanted := version.ParseOrZero(p.pendingVersion.To)
+	specVersion := version.ParseOrZero(controlPlane.Get("spec", "version").Text())
+	runningVersion := version.ParseOrZero(controlPlane.Get("status", "version").Text())
 	switch {
-	case version.Older(specVersion, wanted, version.Plain):
+	case version.Older(specVersion, wanted, version.IgnoreBuild):
 		out := []string{ForControlPlane}
-		if wanted.Minor()-version.Read(p.pendingVersion.From).Minor() > 1 {
+		if wanted.Minor()-version.ParseOrZero(p.pendingVersion.From).Minor() > 1 {
 			out = append(out, ForChain)
 		}
 		return out
-	case !runningVersion.IsZero() && version.Older(runningVersion, wanted, version.Plain):
+	case !runningVersion.IsZero() && version.Older(runningVersion, wanted, version.IgnoreBuild):
 		return []string{ForControlPlane}
 	}
 	return nil
@@ -179,9 +179,9 @@ func (p *Pool) workers() []*model.Object {
 // workersLagControlPlane reports whether workers have to follow before the control plane
 // takes its next step.
 func (p *Pool) workersLagControlPlane() bool {
-	controlPlaneVersion := version.Read(p.Object.Get("spec", "version").Text())
+	controlPlaneVersion := version.ParseOrZero(p.Object.Get("spec", "version").Text())
 	return slices.ContainsFunc(p.workers(), func(o *model.Object) bool {
-		return version.Older(version.Read(o.Get("spec", "template", "spec", "version").Text()), controlPlaneVersion, version.Plain) || p.fleet.isUpgrading(o)
+		return version.Older(version.ParseOrZero(o.Get("spec", "template", "spec", "version").Text()), controlPlaneVersion, version.IgnoreBuild) || p.fleet.isUpgrading(o)
 	})
 }
 

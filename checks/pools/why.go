@@ -132,12 +132,12 @@ func sortedVersionCounts(count map[string]int) []Running {
 	}
 
 	slices.SortStableFunc(out, func(a, b Running) int {
-		x := version.Read(a.Version)
-		y := version.Read(b.Version)
+		x := version.ParseOrZero(a.Version)
+		y := version.ParseOrZero(b.Version)
 		switch {
-		case version.Older(x, y, version.Plain):
+		case version.Older(x, y, version.IgnoreBuild):
 			return -1
-		case version.Older(y, x, version.Plain):
+		case version.Older(y, x, version.IgnoreBuild):
 			return 1
 		}
 		return 0

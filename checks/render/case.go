@@ -119,7 +119,7 @@ func (r Render) contents(o Options) []Content {
 
 // expandLists replaces each List, as kubectl prints them, with its items.
 func (r Render) expandLists() Render {
-	return lists.Concat(r, func(doc Document) []Document {
+	return lists.FlatMap(r, func(doc Document) []Document {
 		v := doc.Root
 		isList := strings.HasSuffix(v.Get("kind").Text(), "List") && v.Get("items").IsList()
 		if !isList || v.Get("metadata", "name").Exists() {

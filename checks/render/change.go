@@ -45,7 +45,7 @@ func Diff(base, head []Output) []Change {
 }
 
 func caseNames(sides ...[]Output) []string {
-	return lists.Set(lists.Map(slices.Concat(sides...), func(o Output) string { return o.Case }))
+	return lists.SortedUnique(lists.Map(slices.Concat(sides...), func(o Output) string { return o.Case }))
 }
 
 func documentsOfCase(outputs []Output, name string) []Content {

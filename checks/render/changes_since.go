@@ -80,7 +80,7 @@ func unnamedDocumentLocations(documents []Content) map[string]string {
 }
 
 func sortedKeyUnion[V any](a, b map[string]V) []string {
-	return lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
+	return lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
 }
 
 func diffDigests(caseName string, pinned, head map[string]string) []Change {

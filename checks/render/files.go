@@ -29,7 +29,7 @@ const filesPointer = "/files/"
 func (out *Output) addFiles(renders [][]File, o Options) {
 	out.hasFiles = renders != nil
 	files := lists.Filter(slices.Concat(renders...), func(f File) bool { return !o.Ignore.Match(filesPointer + f.Name) })
-	for _, copies := range lists.Groups(files, func(f File) string { return f.Name }) {
+	for _, copies := range lists.GroupBy(files, func(f File) string { return f.Name }) {
 		name := copies[0].Name
 		unread := slices.IndexFunc(copies, func(f File) bool { return f.Unread != "" })
 		switch {

@@ -34,7 +34,7 @@ func checkFilesUnpinned(c *Comparison, out *model.Sink) {
 		}
 	}
 	if len(names) > 0 {
-		out.Report(c.finding("the pin covers only YAML and JSON files, not " + lists.Few(names, maxNamed) + ": run " + c.PinCommand))
+		out.Report(c.finding("the pin covers only YAML and JSON files, not " + lists.JoinAtMost(names, maxNamed) + ": run " + c.PinCommand))
 	}
 }
 
@@ -43,6 +43,6 @@ func checkFirstLinesUnpinned(c *Comparison, out *model.Sink) {
 		return
 	}
 	if names := c.Head.documentsWithFirstLine(); len(names) > 0 {
-		out.Report(c.finding("the pin does not cover the first line, such as #cloud-config, of " + lists.Few(names, maxNamed) + ": run " + c.PinCommand))
+		out.Report(c.finding("the pin does not cover the first line, such as #cloud-config, of " + lists.JoinAtMost(names, maxNamed) + ": run " + c.PinCommand))
 	}
 }

@@ -45,7 +45,7 @@ func (c *Comparison) changesText(earlier *Side) string {
 		}
 
 		document := withCaseName(first.Case, cmp.Or(first.File, first.Document))
-		switch fields := lists.Few(changedFields(changes[:end]), maxNamed); {
+		switch fields := lists.JoinAtMost(changedFields(changes[:end]), maxNamed); {
 		case fields == "":
 			documents = append(documents, document)
 		case c.Object != nil:
@@ -59,7 +59,7 @@ func (c *Comparison) changesText(earlier *Side) string {
 	if len(documents) == 0 {
 		return ""
 	}
-	return " (" + lists.Few(documents, maxNamed) + ")"
+	return " (" + lists.JoinAtMost(documents, maxNamed) + ")"
 }
 
 // changedFields returns the changed paths, without those below an added or removed map or list.

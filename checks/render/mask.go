@@ -158,4 +158,4 @@ func pathKeys(path string) []string { return lists.Map(strings.Split(path, "/")[
 
 // Secret reports whether a value under a key must not be shown: the key looks like
 // that of a secret, or the text holds one.
-func Secret(key, text string) bool { return masking.Value(key, text) }
+func Secret(key, text string) bool { return masking.IsSecretValue(key, text) }

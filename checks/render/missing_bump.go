@@ -47,7 +47,7 @@ func noteDroppedDocuments(c *Comparison, out *model.Sink) {
 	}
 	if len(dropped) > 0 {
 		out.Skip(model.NotEvaluated{
-			ID: "embedded", Because: "these values are embedded documents that contain a secret, so other changes in them are not detected: " + lists.Few(dropped, maxNamed),
+			ID: "embedded", Because: "these values are embedded documents that contain a secret, so other changes in them are not detected: " + lists.JoinAtMost(dropped, maxNamed),
 			How: "set spec.openEmbedded: true in the pin, or use --open-embedded",
 		})
 	}
@@ -61,7 +61,7 @@ func noteNewCases(c *Comparison, out *model.Sink) {
 	}
 	if added := c.Head.casesAddedSince(c.Base); len(added) > 0 && c.Verdict() != MissingBump {
 		out.Skip(model.NotEvaluated{
-			ID: "base", Because: "the base has no output for these new cases: " + lists.Few(added, maxNamed),
+			ID: "base", Because: "the base has no output for these new cases: " + lists.JoinAtMost(added, maxNamed),
 			How: "raise the version if the change alters what their inputs render",
 		})
 	}

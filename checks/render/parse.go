@@ -49,7 +49,7 @@ func dropOverriddenKeys(node *yaml.Node) {
 }
 
 func parseRender(file string, data []byte, prepare func(*yaml.Node)) (Render, error) {
-	if tooLarge, ok := errors.AsType[*docsize.TooLarge](docsize.Check(data)); ok {
+	if tooLarge, ok := errors.AsType[*docsize.TooLargeError](docsize.Check(data)); ok {
 		return nil, fmt.Errorf("%s:%d: %w", file, tooLarge.Line, tooLarge)
 	}
 
@@ -70,7 +70,7 @@ func parseRender(file string, data []byte, prepare func(*yaml.Node)) (Render, er
 		}
 
 		prepare(&doc)
-		t, err := (&tree.Preparer{Bounds: *tree.Usual}).Tree(doc.Content[0])
+		t, err := (&tree.Preparer{Bounds: *tree.DefaultBounds}).Tree(doc.Content[0])
 		if err != nil {
 			return nil, fmt.Errorf("%s:%w", file, err)
 		}

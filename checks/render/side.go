@@ -73,7 +73,7 @@ func (s *Side) casesAddedSince(earlier *Side) []string {
 	if s.sameFingerprint(earlier) {
 		return nil
 	}
-	return lists.Pick(s.Outputs, func(o Output) (string, bool) { return o.Case, !earlier.hasCaseOf(o) })
+	return lists.FilterMap(s.Outputs, func(o Output) (string, bool) { return o.Case, !earlier.hasCaseOf(o) })
 }
 
 func (s *Side) limitedToCasesOf(earlier *Side) *Side {

@@ -23,7 +23,7 @@ var stalePinRule = model.Rule[*Comparison]{
 func stalePinMessage(c *Comparison) string {
 	pin := c.Pinned.Side()
 	if c.outputChangeSince(pin) == casesAdded {
-		return fmt.Sprintf("the pin lacks new cases (%s), which alone need no new version: run %s", lists.Few(c.Head.casesAddedSince(pin), maxNamed), c.PinCommand)
+		return fmt.Sprintf("the pin lacks new cases (%s), which alone need no new version: run %s", lists.JoinAtMost(c.Head.casesAddedSince(pin), maxNamed), c.PinCommand)
 	}
 	return fmt.Sprintf("the version was raised from %s to %s and the output%s changed, but the pin was not updated: run %s",
 		pin.Version.Text(), c.Head.Version.Text(), c.changesText(pin), c.PinCommand)

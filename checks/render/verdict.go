@@ -213,7 +213,7 @@ func (c *Comparison) Unequal() []string {
 			}
 		}
 	}
-	return lists.Set(out)
+	return lists.SortedUnique(out)
 }
 
 func withCaseName(name, label string) string {

@@ -220,7 +220,7 @@ func TestReplicasTakenAway(t *testing.T) {
 
 func TestSizesThatAreLeftOpen(t *testing.T) {
 	unsized := strings.Replace(sample.Workers{}.YAML(), "  replicas: 4\n", "", 1)
-	for use, want := range map[model.Use]bool{model.Given: true, model.Dropped: false} {
+	for use, want := range map[model.Use]bool{model.ValueGiven: true, model.FieldDropped: false} {
 		s := snapshot(t, unsized)
 		s.All()[0].Placeholders = []model.Placeholder{{Name: "SIZE", Use: use}}
 		assert.Equal(t, want, compare.WantedMachines(s.All()[0], nil) != nil, "a pool without replicas has one machine, unless a variable says how many")

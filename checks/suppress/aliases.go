@@ -18,7 +18,7 @@ func RuleIDs(id string) []string { return append([]string{id}, formerIDs[id]...)
 // matchesRule reports whether a pattern selects a rule. A former id must be spelled out:
 // a pattern for the rule's former group would silently accept more than it does today.
 func matchesRule(pattern, id string) bool {
-	return pattern != "" && model.Wildcard(pattern, id) || slices.Contains(formerIDs[id], pattern)
+	return pattern != "" && model.MatchesWildcard(pattern, id) || slices.Contains(formerIDs[id], pattern)
 }
 
 // baselineFingerprints returns the fingerprint of a finding under each id of its rule.

@@ -111,7 +111,7 @@ func (run *suppressionRun) unknownRuleFinding(rule string) *model.Finding {
 		ids[i] = m.ID
 	}
 	f := suppressionUnknownRule.Finding(message)
-	if near, ok := model.Nearest(rule, ids); ok {
+	if near, ok := model.ClosestWord(rule, ids); ok {
 		f.Message += fmt.Sprintf("; did you mean %q?", near)
 		f.Fix = &model.Fix{Description: "name the rule " + near}
 	}

@@ -54,14 +54,14 @@ func (s Selector) matches(ref *model.ObjectRef, o *model.Object) bool {
 	if s.isEmpty() {
 		return true
 	}
-	if ref == nil || !model.Wildcard(s.Kind, ref.Kind) || !model.Wildcard(s.Namespace, ref.Namespace) || !model.Wildcard(s.Name, ref.Name) {
+	if ref == nil || !model.MatchesWildcard(s.Kind, ref.Kind) || !model.MatchesWildcard(s.Namespace, ref.Namespace) || !model.MatchesWildcard(s.Name, ref.Name) {
 		return false
 	}
 	for key, pattern := range s.Labels {
 		if o == nil {
 			return false
 		}
-		if value, ok := o.Label(key); !ok || !model.Wildcard(pattern, value) {
+		if value, ok := o.Label(key); !ok || !model.MatchesWildcard(pattern, value) {
 			return false
 		}
 	}
@@ -70,7 +70,7 @@ func (s Selector) matches(ref *model.ObjectRef, o *model.Object) bool {
 
 // matches reports whether the entry covers a finding about o.
 func (i Ignore) matches(f *model.Finding, o *model.Object) bool {
-	return matchesRule(i.Rule, f.Rule) && model.Wildcard(i.Subject, f.Subject) && model.Wildcard(i.File, f.File) && i.Object.matches(f.Object, o)
+	return matchesRule(i.Rule, f.Rule) && model.MatchesWildcard(i.Subject, f.Subject) && model.MatchesWildcard(i.File, f.File) && i.Object.matches(f.Object, o)
 }
 
 // expired reports whether the last valid day is over.

@@ -81,7 +81,7 @@ func (c *Change) changesVersion() bool {
 	if c.From().IsZero() || c.To().IsZero() {
 		return false
 	}
-	return !version.SamePrinted(c.From(), c.To())
+	return !version.SameNormalForm(c.From(), c.To())
 }
 
 // isCreate reports whether there is no old topology to compare with.

@@ -37,7 +37,7 @@ func (c *Class) allowsVersion(text string) bool {
 }
 
 func (c *Class) parsedVersions() []version.Version {
-	return lists.Pick(c.versions, func(text string) (version.Version, bool) {
+	return lists.FilterMap(c.versions, func(text string) (version.Version, bool) {
 		v, err := version.ParseTolerant(text)
 		return v, err == nil
 	})

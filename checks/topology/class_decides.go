@@ -34,5 +34,5 @@ var classDecides = Rule{Meta: model.Meta{
 // changesOnlyBuild reports whether the versions differ only in build metadata, and the upgrade can be
 // planned.
 func (c *Change) changesOnlyBuild() bool {
-	return c.planErr == nil && version.Compare(c.From(), c.To(), version.Plain) == version.Equal
+	return c.planErr == nil && version.Compare(c.From(), c.To(), version.IgnoreBuild) == version.Equal
 }

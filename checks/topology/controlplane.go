@@ -75,7 +75,7 @@ func (c ControlPlane) whyNotAt(want version.Version) string {
 	switch {
 	case c.versionProblem != "":
 		return c.versionProblem
-	case !version.SamePrinted(c.desiredVersion, want):
+	case !version.SameNormalForm(c.desiredVersion, want):
 		return fmt.Sprintf("the topology version %s has not reached %s yet, which is at %s", want, c.displayName(), c.desiredVersion)
 	case len(c.memberVersions) == 0 && c.hasStatus:
 		return fmt.Sprintf("%s is still provisioning: it reports no version", c.displayName())

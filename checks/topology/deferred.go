@@ -18,7 +18,7 @@ var deferred = Rule{Meta: model.Meta{
 	if !c.changesVersion() || !p.isHeldByAnnotation() {
 		return
 	}
-	if version.SamePrinted(running, c.To()) {
+	if version.SameNormalForm(running, c.To()) {
 		return
 	}
 	v, key := p.New.holdingAnnotation()

@@ -81,7 +81,7 @@ func (e *Evaluator) Evaluate(c *Change) Outcome {
 	}
 	out.Conditional = c.notesAffectPlan(out.NotEvaluated)
 	if c.Reported() {
-		out.Findings = append(out.Findings, model.AmbiguousScalars(c.New.Object, c.New.stringFields()...)...)
+		out.Findings = append(out.Findings, model.AmbiguousScalarFindings(c.New.Object, c.New.stringFields()...)...)
 	}
 	return out
 }

@@ -18,7 +18,7 @@ var firstPinRolls = Rule{Meta: model.Meta{
 		return
 	}
 	running, assumed := c.runningVersion(p)
-	upgrades := !version.SameString(p.pin, running) && !version.Older(p.pin, running, version.BuildTags)
+	upgrades := !version.SameText(p.pin, running) && !version.Older(p.pin, running, version.BuildTags)
 	if !p.isFirstPin() || !upgrades {
 		return
 	}

@@ -24,7 +24,7 @@ var pinFirstSet = Rule{Meta: model.Meta{
 		if !p.isFirstPin() {
 			continue
 		}
-		if running, assumed := c.runningVersion(p); !version.SameString(p.pin, running) {
+		if running, assumed := c.runningVersion(p); !version.SameText(p.pin, running) {
 			out.Report(markIfVersionAssumed(c.firstPinMismatchFinding(p, running), assumed))
 		}
 	}
@@ -32,10 +32,10 @@ var pinFirstSet = Rule{Meta: model.Meta{
 
 func (c *Change) firstPinMismatchFinding(p *Pool, running version.Version) model.Finding {
 	f := c.pinFinding(p, "the first pin of %s must be the version that it runs, %s, not %s", p, running, p.pin)
-	if version.Compare(p.pin, running, version.Plain) == version.Equal {
+	if version.Compare(p.pin, running, version.IgnoreBuild) == version.Equal {
 		f.Message += ": versions are compared as strings, so the pool would roll"
 	}
-	if p.Old.upgradeHeld && !version.SamePrinted(running, c.From()) {
+	if p.Old.upgradeHeld && !version.SameNormalForm(running, c.From()) {
 		f.Message += "; an annotation deferred the pool's upgrade, which must finish before a pin is set"
 	}
 	f = withAdvice(f, "pin %s first, and raise the pin in a later change", running)

@@ -18,7 +18,7 @@ var headroom = Rule{Meta: model.Meta{
 		"'at ' + p.pin + ' it leaves no room above ' + variables.to + ': the next minor upgrade is refused until the pin is raised'"),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if p.isHeldByAnnotation() && c.isHeldBehind(p) {
-		if c.changesVersion() && !version.SamePrinted(c.heldVersion(p), c.From()) {
+		if c.changesVersion() && !version.SameNormalForm(c.heldVersion(p), c.From()) {
 			return // this change is already that next upgrade, and another rule refuses it
 		}
 		f := c.heldPoolFinding(p, "%s, deferred at %s, leaves no room: any version after %s is refused until the pool has caught up", p, c.heldVersion(p), c.To())

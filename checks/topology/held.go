@@ -17,7 +17,7 @@ func (c *Change) heldVersion(p *Pool) version.Version {
 		return p.pin
 	}
 	running, _ := c.runningVersion(p)
-	if version.SamePrinted(running, c.To()) {
+	if version.SameNormalForm(running, c.To()) {
 		return version.Version{}
 	}
 	return running
@@ -32,7 +32,7 @@ func (c *Change) isHeldBehind(p *Pool) bool {
 	if !version.SameMajor(at, c.To()) {
 		return false
 	}
-	return !version.SameString(at, c.To()) && !version.Newer(at, c.To(), version.BuildTags)
+	return !version.SameText(at, c.To()) && !version.Newer(at, c.To(), version.BuildTags)
 }
 
 // heldPoolFinding is a finding at the pin or the annotation that holds a pool.

@@ -17,9 +17,9 @@ var noRolloutExpected = Rule{Meta: model.Meta{
 	running, assumed := c.runningVersion(p)
 	var f model.Finding
 	switch {
-	case p.isFirstPin() && version.SameString(p.pin, running):
+	case p.isFirstPin() && version.SameText(p.pin, running):
 		f = c.pinFinding(p, "%s is pinned to the version that it runs: that alone rolls nothing", p)
-	case p.isPinRemoved() && version.SameString(p.oldPin, running):
+	case p.isPinRemoved() && version.SameText(p.oldPin, running):
 		f = c.pinFinding(p, "%s follows the topology again at the version that it runs: that alone rolls nothing", p)
 	default:
 		return

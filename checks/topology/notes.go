@@ -39,7 +39,7 @@ func (inv *inventory) readErrors(id string) string {
 	if inv.base == nil {
 		return ""
 	}
-	return abbreviateReasons(lists.Pick(inv.base.Problems(), func(p model.Problem) (string, bool) {
+	return abbreviateReasons(lists.FilterMap(inv.base.Problems(), func(p model.Problem) (string, bool) {
 		return p.Message, p.Kind.Kind != "" && noteConcernsKind(id, p.Kind)
 	}))
 }

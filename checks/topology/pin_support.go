@@ -11,7 +11,7 @@ import (
 // the controller's release or the CRD does not support them. The plan then upgrades pinned pools like
 // any other.
 func (c *Change) disablePinsIfUnsupported() {
-	if c.release.HoldsNoPin() || c.crdLacksPins() {
+	if c.release.IgnoresPins() || c.crdLacksPins() {
 		c.Profile = Released
 	}
 }
@@ -47,7 +47,7 @@ func (c *Change) effectOfPin(p *Pool) (effect pinEffect, reason string) {
 		return pinDropped, "the CRD of " + c.New.APIVersion + " has no field for pins"
 	case support == supportUnknown && c.release.LacksPinField():
 		return pinDropped, c.release.String() + " has no field for pins"
-	case c.release.HoldsNoPin():
+	case c.release.IgnoresPins():
 		return pinIgnored, c.release.String() + " does not act on pins"
 	case c.crdLacksPins():
 		return pinIgnored, "the CRD lacks the field for other pools, so no pin is taken to hold"

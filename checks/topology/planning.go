@@ -50,7 +50,7 @@ func (c *Change) planInput() plan.Input {
 		Concurrency: c.concurrency(),
 	}
 	in.ControlPlane, in.ControlPlaneAssumed = c.currentControlPlaneVersion()
-	if c.newestRelease.LacksChains() { // no chained upgrades before Cluster API v1.12
+	if c.newestRelease.LacksChainedUpgrades() { // no chained upgrades before Cluster API v1.12
 		in.ClassKnown = true // that release ignores kubernetesVersions
 	} else if c.class != nil {
 		in.ClassKnown = true

@@ -60,7 +60,7 @@ func (p *Pool) pinEdit() pinEdit {
 		return noPinEdit // the pool is deleted, not unpinned
 	case p.New.pin.isSetButInvalid():
 		return noPinEdit
-	case version.SameString(p.oldPin, p.pin):
+	case version.SameText(p.oldPin, p.pin):
 		return noPinEdit
 	case p.Old == nil:
 		return addedWithPin

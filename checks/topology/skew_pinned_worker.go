@@ -32,7 +32,7 @@ var skewPinnedWorker = Rule{Meta: model.Meta{
 	}
 	if version.SameMajor(c.To(), lowest) && version.Skew(c.To(), lowest) > version.MaxSkew {
 		f := c.leftBehindFinding(p, lowest)
-		dependsOnRunningVersion := version.SameString(lowest, running) && !p.wasPinned()
+		dependsOnRunningVersion := version.SameText(lowest, running) && !p.wasPinned()
 		out.Report(markIfVersionAssumed(f, assumed && dependsOnRunningVersion))
 	}
 })}

@@ -80,7 +80,7 @@ func (c *Change) findUpgradeSigns(s *stability) {
 			continue
 		}
 		for _, v := range c.statusVersions(part) {
-			if !v.IsZero() && version.Older(v, c.From(), version.Plain) {
+			if !v.IsZero() && version.Older(v, c.From(), version.IgnoreBuild) {
 				s.upgradeSigns = append(s.upgradeSigns, fmt.Sprintf("status.%s.versions still has %s", part, v))
 			}
 		}
@@ -124,7 +124,7 @@ func (c *Change) checkPoolStability(s *stability, p *Pool) {
 
 // whyNotAt says why a worker does not fully run a version, or returns "".
 func (w *Worker) whyNotAt(want version.Version) string {
-	if !version.SamePrinted(w.version, want) {
+	if !version.SameNormalForm(w.version, want) {
 		return fmt.Sprintf("is at %s and not at %s yet", orNone(w.versionText()), want)
 	}
 	if rolling := w.firstOutdatedMachine(); rolling != "" {

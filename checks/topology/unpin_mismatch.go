@@ -36,13 +36,13 @@ func (c *Change) earlyUnpinFinding(p *Pool) (model.Finding, bool) {
 	isObserved := !assumed && !running.IsZero()
 
 	switch {
-	case !version.SameString(p.oldPin, c.From()):
+	case !version.SameText(p.oldPin, c.From()):
 		f := c.pinFinding(p, "%s cannot be unpinned at %s: the topology is at %s", p, p.oldPin, c.From())
 		return withAdvice(f, "raise the pin to %s, wait for the rollout, then remove the pin", c.From()), true
-	case !version.SameString(p.oldPin, c.To()):
+	case !version.SameText(p.oldPin, c.To()):
 		f := c.pinFinding(p, "%s cannot be unpinned at %s in the change that upgrades the topology to %s", p, p.oldPin, c.To())
 		return withAdvice(f, "unpin first, and change the topology version after it"), true
-	case isObserved && !version.SameString(running, p.oldPin):
+	case isObserved && !version.SameText(running, p.oldPin):
 		f := c.pinFinding(p, "%s cannot be unpinned yet: it is pinned to %s and still at %s", p, p.oldPin, running)
 		return withAdvice(f, "wait until the pool runs %s", p.oldPin), true
 	}

@@ -43,7 +43,7 @@ func readTopologyVersion(v model.Value) versionField {
 	if f.problem != "" {
 		return f
 	}
-	f.isPlaceholder = model.HoldsPlaceholder(text)
+	f.isPlaceholder = model.ContainsVariable(text)
 	if f.isPlaceholder {
 		return f
 	}
@@ -62,7 +62,7 @@ func readPin(v model.Value) versionField {
 	if !v.Exists() {
 		return f
 	}
-	f.isPlaceholder = model.HoldsPlaceholder(v.Text())
+	f.isPlaceholder = model.ContainsVariable(v.Text())
 	if f.isPlaceholder {
 		return f
 	}
@@ -100,4 +100,4 @@ func whyNotString(v model.Value) string {
 }
 
 // parseVersion leniently reads a version from an existing object. It is zero if absent or invalid.
-func parseVersion(v model.Value) version.Version { return version.Read(v.Text()) }
+func parseVersion(v model.Value) version.Version { return version.ParseOrZero(v.Text()) }

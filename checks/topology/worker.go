@@ -32,7 +32,7 @@ func (w *Worker) versionText() string { return w.version.String() }
 func (w *Worker) oldestVersion() version.Version {
 	lowest := w.version
 	for _, n := range w.nodes {
-		if v := parseVersion(n.Get("status", "nodeInfo", "kubeletVersion")); !v.IsZero() && version.Older(v, lowest, version.Plain) && v.Minor() < lowest.Minor() {
+		if v := parseVersion(n.Get("status", "nodeInfo", "kubeletVersion")); !v.IsZero() && version.Older(v, lowest, version.IgnoreBuild) && v.Minor() < lowest.Minor() {
 			lowest = v
 		}
 	}

@@ -71,15 +71,15 @@ const (
 )
 
 // Usual are the bounds where nothing else is asked for. A program may change them.
-var Usual = *tree.Usual
+var Usual = *tree.DefaultBounds
 
-func init() { tree.Usual = &Usual }
+func init() { tree.DefaultBounds = &Usual }
 
 // ErrLimit is [tree.ErrLimit].
 var ErrLimit = tree.ErrLimit
 
 // Closed calls [tree.Closed].
-func Closed(text []byte) bool { return tree.Closed(text) }
+func Closed(text []byte) bool { return tree.QuotesCloseOnTheirLines(text) }
 
 // FromNode calls [tree.FromNode].
 func FromNode(root *yaml.Node, repeats func(*yaml.Node) []Repeat) *Tree {

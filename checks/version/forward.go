@@ -22,7 +22,7 @@ const (
 	Equal     = version.Equal
 	Greater   = version.Greater
 	Unordered = version.Unordered
-	Plain     = version.Plain
+	Plain     = version.IgnoreBuild
 	CoreOnly  = version.CoreOnly
 	BuildTags = version.BuildTags
 	MaxSkew   = version.MaxSkew
@@ -47,7 +47,7 @@ func ParseStrict(s string) (Version, error) { return version.ParseStrict(s) }
 func ParseTolerant(s string) (Version, error) { return version.ParseTolerant(s) }
 
 // Read calls [version.Read].
-func Read(s string) Version { return version.Read(s) }
+func Read(s string) Version { return version.ParseOrZero(s) }
 
 // Skew calls [version.Skew].
 func Skew(controlPlane, worker Version) int { return version.Skew(controlPlane, worker) }
@@ -62,10 +62,10 @@ func PolicySkew(kubelet Version) int { return version.PolicySkew(kubelet) }
 func MinorOf(major, minor int) string { return version.MinorOf(major, minor) }
 
 // SameString calls [version.SameString].
-func SameString(a, b Version) bool { return version.SameString(a, b) }
+func SameString(a, b Version) bool { return version.SameText(a, b) }
 
 // SamePrinted calls [version.SamePrinted].
-func SamePrinted(a, b Version) bool { return version.SamePrinted(a, b) }
+func SamePrinted(a, b Version) bool { return version.SameNormalForm(a, b) }
 
 // SameRelease calls [version.SameRelease].
 func SameRelease(a, b Version) bool { return version.SameRelease(a, b) }

@@ -46,7 +46,7 @@ func Assumptions() []string {
 
 // HasAssumptionFor reports whether an assumption names any of the pools, which are given as by kubectl
 // -o name.
-func Assumes(pools []string) bool {
+func HasAssumptionFor(pools []string) bool {
 	for _, text := range Assumptions() {
 		pool, _, _ := strings.Cut(text, ":")
 		if slices.Contains(pools, "nodepool.hypershift.openshift.io/"+path.Base(pool)) {

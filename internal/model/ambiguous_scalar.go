@@ -34,7 +34,7 @@ spec:
 
 // AmbiguousScalarFindings reports each of the string fields that is unquoted, so that Kubernetes reads
 // it as a boolean, null or a number. Callers leave out fields that a more specific rule checks.
-func AmbiguousScalars(o *Object, fields ...Value) []Finding {
+func AmbiguousScalarFindings(o *Object, fields ...Value) []Finding {
 	var out []Finding
 	for _, v := range fields {
 		if !v.Ambiguous() {

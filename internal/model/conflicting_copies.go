@@ -12,7 +12,7 @@ import (
 //
 // Each key is the copy that the changed snapshot kept. Its value lists the copies that differ from it,
 // beginning with those that the base lacks. The list is empty if only the base has a conflict.
-func Rivals(changed, base *Snapshot, same func(a, b *Object) bool) map[*Object][]*Object {
+func ConflictingCopies(changed, base *Snapshot, same func(a, b *Object) bool) map[*Object][]*Object {
 	newCopies := changed.Copies()
 	oldCopies := base.Copies()
 	for key, copies := range oldCopies {
@@ -82,9 +82,9 @@ func (s *Snapshot) Choose(objects ...*Object) *Snapshot {
 }
 
 // ConflictAdvice tells the user how to check an object that has conflicting copies.
-func Apart(o *Object, others []*Object) string {
+func ConflictAdvice(o *Object, others []*Object) string {
 	for _, other := range others {
-		if one, another, ok := Environments(o, other); ok {
+		if one, another, ok := DivergingFolders(o, other); ok {
 			return "these look like two environments: check them one at a time, with -f " + one + " and with -f " + another
 		}
 	}
@@ -97,7 +97,7 @@ func Apart(o *Object, others []*Object) string {
 // DivergingFolders returns the first folders in which the paths of two objects differ, such as
 // "envs/dev" and "envs/prod". If different folders apply the objects (Origin.By), it compares those
 // paths instead. ok is false if the objects are in the same folder.
-func Environments(a, b *Object) (one, other string, ok bool) {
+func DivergingFolders(a, b *Object) (one, other string, ok bool) {
 	x, y := pathSegments(a), pathSegments(b)
 	if a.Origin.By != "" && b.Origin.By != "" && a.Origin.By != b.Origin.By {
 		x, y = strings.Split(a.Origin.By+"/", "/"), strings.Split(b.Origin.By+"/", "/")

@@ -40,7 +40,7 @@ func TestRivals(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			changed := folders(t, test.changed...)
-			found := Rivals(changed, folders(t, test.base...), same)
+			found := ConflictingCopies(changed, folders(t, test.base...), same)
 			o, _ := changed.Get(GroupKind{Kind: "A"}, "", "a")
 			others, ambiguous := found[o]
 			var specs []string

@@ -25,7 +25,7 @@ func duplicateKeyRule() Meta {
 
 // DuplicateKeyFindings reports every duplicate mapping key of the objects. Callers must not evaluate
 // such objects further.
-func DuplicateKeys(objects []*Object) []Finding {
+func DuplicateKeyFindings(objects []*Object) []Finding {
 	var out []Finding
 	for _, o := range objects {
 		for _, d := range o.Duplicates {

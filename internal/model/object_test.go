@@ -38,7 +38,7 @@ func TestWildcard(t *testing.T) {
 		{"abc", "ab", false},
 		{"a**b", "ab", true},
 	} {
-		assert.Equal(t, c.want, Wildcard(c.pattern, c.text), "%s on %s", c.pattern, c.text)
+		assert.Equal(t, c.want, MatchesWildcard(c.pattern, c.text), "%s on %s", c.pattern, c.text)
 	}
 }
 
@@ -56,7 +56,7 @@ func TestFollowIsTheInverseOfPath(t *testing.T) {
 func TestDuplicateKeys(t *testing.T) {
 	o := object(t, "c1.yaml", "kind: Cluster\nmetadata: {name: c1}\n")
 	o.Duplicates = []DuplicateKey{{Path: "spec.topology.version", First: Position{File: "c1.yaml", Line: 9, Column: 5}, Second: Position{File: "c1.yaml", Line: 20, Column: 5}}}
-	got := DuplicateKeys([]*Object{o, object(t, "c2.yaml", "kind: Cluster\nmetadata: {name: c2}\n")})
+	got := DuplicateKeyFindings([]*Object{o, object(t, "c2.yaml", "kind: Cluster\nmetadata: {name: c2}\n")})
 	require.Len(t, got, 1)
 	assert.Equal(t, Error, got[0].Severity)
 	assert.Equal(t, 20, got[0].Line)
@@ -69,7 +69,7 @@ func TestAmbiguousScalars(t *testing.T) {
 	for _, key := range []string{"a", "b", "c", "d", "e", "f", "absent"} {
 		fields = append(fields, o.Get(key))
 	}
-	got := AmbiguousScalars(o, fields...)
+	got := AmbiguousScalarFindings(o, fields...)
 	require.Len(t, got, 4)
 	assert.Contains(t, got[0].Message, "a is no without quotes, which Kubernetes reads as a boolean")
 	assert.Contains(t, got[1].Message, "b is 1.30 without quotes, which Kubernetes reads as a number")
@@ -79,13 +79,13 @@ func TestAmbiguousScalars(t *testing.T) {
 	assert.Empty(t, got[2].Fix.Edits)
 
 	secret := object(t, "s.yaml", "apiVersion: v1\nkind: Secret\ntype: 123\n")
-	assert.NotContains(t, AmbiguousScalars(secret, secret.Get("type"))[0].Message, "123")
+	assert.NotContains(t, AmbiguousScalarFindings(secret, secret.Get("type"))[0].Message, "123")
 }
 
 func TestNearest(t *testing.T) {
-	near, ok := Nearest("pin/cieling", []string{"pin/skew", "pin/ceiling", "nodepool/paused"})
+	near, ok := ClosestWord("pin/cieling", []string{"pin/skew", "pin/ceiling", "nodepool/paused"})
 	assert.True(t, ok)
 	assert.Equal(t, "pin/ceiling", near)
-	_, ok = Nearest("x", []string{"completely-different"})
+	_, ok = ClosestWord("x", []string{"completely-different"})
 	assert.False(t, ok)
 }

@@ -2,7 +2,7 @@ package model
 
 // MatchesWildcard reports whether text matches a pattern in which * is any text, including slashes, and
 // ? is one byte. The empty pattern matches everything.
-func Wildcard(pattern, text string) bool {
+func MatchesWildcard(pattern, text string) bool {
 	if pattern == "" {
 		return true
 	}

@@ -13,20 +13,20 @@ type Use int
 // The ways to substitute a variable.
 const (
 	// ValueGiven means that the value came from outside the manifest, as with --set.
-	Given Use = iota
-	// Default means that the default in ${NAME:=default} was used.
-	Default
-	// Assumed means that the value came from a Flux Kustomization in the input, which may not apply to
+	ValueGiven Use = iota
+	// DefaultUsed means that the default in ${NAME:=default} was used.
+	DefaultUsed
+	// ValueAssumed means that the value came from a Flux Kustomization in the input, which may not apply to
 	// this object.
-	Assumed
-	// Kept means that a Flux Kustomization's value was used although the user gave another.
-	Kept
+	ValueAssumed
+	// FluxValueKept means that a Flux Kustomization's value was used although the user gave another.
+	FluxValueKept
 	// Unsubstituted means that the variable has no value, and its text remains.
-	Open
+	Unsubstituted
 	// ReplacedByName means that the variable has no value, and was replaced by NameForVariable.
-	Named
-	// Dropped means that the variable has no value, and its field was removed.
-	Dropped
+	ReplacedByName
+	// FieldDropped means that the variable has no value, and its field was removed.
+	FieldDropped
 )
 
 // Placeholder is a variable such as ${NAME} in a manifest, which a tool such as Flux or clusterctl
@@ -47,7 +47,7 @@ type Placeholder struct {
 }
 
 // NameForVariable returns the text that replaces a variable without a value in an object's name.
-func NameOf(variable string) string {
+func NameForVariable(variable string) string {
 	return strings.ToLower(strings.ReplaceAll(variable, "_", "-"))
 }
 
@@ -56,7 +56,7 @@ func (p Placeholder) String() string { return "${" + p.Name + "}" }
 var variablePattern = regexp.MustCompile(`\$\{\s*[A-Za-z_]`)
 
 // ContainsVariable reports whether the text contains an unsubstituted ${NAME}.
-func HoldsPlaceholder(text string) bool {
+func ContainsVariable(text string) bool {
 	return strings.Contains(text, "${") && variablePattern.MatchString(text)
 }
 
@@ -69,12 +69,14 @@ func (p Placeholder) describeWithDefault() string {
 	return p.String()
 }
 
-func (p Placeholder) leavesFieldUnknown() bool { return p.Use == Open || p.Use == Dropped }
+func (p Placeholder) leavesFieldUnknown() bool {
+	return p.Use == Unsubstituted || p.Use == FieldDropped
+}
 
 // WhyIncomparable returns a note if two versions of an object cannot be compared. That is so if a
 // version field has an unsubstituted variable, or if only one of the objects has such a variable in
 // another field. Either object may be nil.
-func Incomparable(a, b *Object) (note NotEvaluated, found bool) {
+func WhyIncomparable(a, b *Object) (note NotEvaluated, found bool) {
 	for _, pair := range [][2]*Object{{a, b}, {b, a}} {
 		object, other := pair[0], pair[1]
 		if object == nil {
@@ -82,7 +84,7 @@ func Incomparable(a, b *Object) (note NotEvaluated, found bool) {
 		}
 
 		for _, p := range object.Placeholders {
-			if p.Use != Open {
+			if p.Use != Unsubstituted {
 				continue
 			}
 			isVersion := strings.HasSuffix(p.Field, ".version")
@@ -98,7 +100,7 @@ func Incomparable(a, b *Object) (note NotEvaluated, found bool) {
 // compare different API versions, because fields move between them.
 func (o *Object) hasUnsubstituted(p Placeholder, inAnyField bool) bool {
 	return slices.ContainsFunc(o.Placeholders, func(q Placeholder) bool {
-		return q.Use == Open && q.Text == p.Text && (inAnyField || q.Field == p.Field)
+		return q.Use == Unsubstituted && q.Text == p.Text && (inAnyField || q.Field == p.Field)
 	})
 }
 
@@ -133,9 +135,9 @@ func unique(list []string) []string {
 	return out
 }
 
-// Placeholders reports the variables for which the user gave no value: one finding for each file, and a
+// PlaceholderFindings reports the variables for which the user gave no value: one finding for each file, and a
 // note for each object that has unknown fields.
-func Placeholders(objects []*Object) Result {
+func PlaceholderFindings(objects []*Object) Result {
 	var r Result
 	byFile := map[string][]Placeholder{}
 	var fileOrder []string
@@ -144,7 +146,7 @@ func Placeholders(objects []*Object) Result {
 			r.NotEvaluated = append(r.NotEvaluated, o.unsetVariablesNote())
 		}
 		for _, p := range o.Placeholders {
-			if p.Use == Given || p.Name == "" {
+			if p.Use == ValueGiven || p.Name == "" {
 				continue
 			}
 			if _, seen := byFile[p.File]; !seen {
@@ -165,14 +167,14 @@ func unsubstitutedFinding(list []Placeholder) Finding {
 	var unset, defaults, assumed, kept []string
 	for _, p := range list {
 		switch p.Use {
-		case Default:
+		case DefaultUsed:
 			defaults = append(defaults, p.describeWithDefault())
-		case Assumed:
+		case ValueAssumed:
 			assumed = append(assumed, p.String())
-		case Kept:
+		case FluxValueKept:
 			kept = append(kept, p.String())
-		case Named:
-			unset = append(unset, p.String()+" (in names: "+NameOf(p.Name)+")")
+		case ReplacedByName:
+			unset = append(unset, p.String()+" (in names: "+NameForVariable(p.Name)+")")
 		default:
 			unset = append(unset, p.String())
 		}

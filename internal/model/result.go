@@ -82,7 +82,7 @@ func JoinNotEvaluated(list []NotEvaluated) []NotEvaluated {
 		for ; count < len(list) && compareNotes(merged, list[count]) == 0; count++ {
 			rules = append(rules, list[count].Rules...)
 		}
-		merged.Rules = lists.Set(rules)
+		merged.Rules = lists.SortedUnique(rules)
 		out = append(out, merged)
 		list = list[count:]
 	}
@@ -93,8 +93,8 @@ func compareNotes(a, b NotEvaluated) int {
 	return cmp.Or(a.Object.Compare(b.Object), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Because, b.Because))
 }
 
-// Count returns the number of unsuppressed findings of each severity.
-func Count(findings []Finding) (errors, warnings, infos int) {
+// CountBySeverity returns the number of unsuppressed findings of each severity.
+func CountBySeverity(findings []Finding) (errors, warnings, infos int) {
 	for _, f := range findings {
 		if f.Suppressed != nil {
 			continue

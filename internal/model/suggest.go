@@ -8,7 +8,7 @@ import (
 
 // ClosestWord returns the known word that a misspelt or abbreviated word most likely means. It returns
 // false if no word is close.
-func Nearest(word string, known []string) (string, bool) {
+func ClosestWord(word string, known []string) (string, bool) {
 	best, distance := "", len(word)/4+2
 	for _, k := range known {
 		if d := levenshtein.Distance(word, k, nil); d < min(distance, len(word)-1) {

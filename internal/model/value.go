@@ -62,7 +62,7 @@ func (v Value) Trim(drop []Value, replace []Replacement, shared *tree.Shapes) Va
 	if len(drop)+len(replace) == 0 {
 		return v
 	}
-	places, texts := Excess(drop, replace)
+	places, texts := TrimArguments(drop, replace)
 	return ValueOf(v.tree.Trim(places, texts, shared))
 }
 
@@ -71,7 +71,7 @@ func (v Value) Trimmed() bool { return v.tree != nil && v.tree.Trimmed() }
 
 // TrimArguments converts the arguments of Value.Trim to the sorted node indexes that package tree
 // takes.
-func Excess(drop []Value, replace []Replacement) (nodes []int, texts []tree.Replacement) {
+func TrimArguments(drop []Value, replace []Replacement) (nodes []int, texts []tree.Replacement) {
 	for _, d := range drop {
 		nodes = append(nodes, int(d.node))
 	}

@@ -29,9 +29,9 @@ type Mode struct {
 	Strict bool
 	// IsNamedFile, if set, reports whether the user named the file explicitly. Such a file must contain
 	// complete objects.
-	Named func(file string) bool
+	IsNamedFile func(file string) bool
 	// IsAlreadyApplied, if set, reports whether a unit that cannot be rendered is already applied.
-	Unchanged func(*render.Unit) bool
+	IsAlreadyApplied func(*render.Unit) bool
 }
 
 // Change is the result of comparing head and base, ready for the rules to evaluate.
@@ -169,7 +169,7 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	}
 	headUnits, baseUnits := head.Selected(), base.Selected()
 	if options.Stored != nil {
-		headUnits = head.Against(options.Stored)
+		headUnits = head.UnitsForCluster(options.Stored)
 	}
 	c.DeletionsUnchecked = c.mayMissDeletions(headUnits)
 	headHasNoUnits := head.Plain != nil && len(headUnits) == 0

@@ -29,7 +29,7 @@ func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 	}
 
 	readByUnits := map[model.Reference]bool{}
-	for _, ref := range lists.Concat(units, func(u *target.Unit) []model.Reference { return u.Reads }) {
+	for _, ref := range lists.FlatMap(units, func(u *target.Unit) []model.Reference { return u.Reads }) {
 		readByUnits[ref] = true
 	}
 	changes := lists.Filter(c.outcomes, func(o *apply.Outcome) bool { return o.Changes() && !affectsNoUnchangedUnit(o, readByUnits) })
@@ -86,7 +86,7 @@ func (f ChangedFile) hasCustomKinds() bool {
 	for _, match := range apiVersionLine.FindAllSubmatch(text, -1) {
 		group := model.GroupOf(string(match[1]))
 		switch {
-		case isBuiltIn(group), kinds.InAPI(group), group == manifest.FluxSource, isUnitGroup(group):
+		case isBuiltIn(group), kinds.IsMachineAPIGroup(group), group == manifest.FluxSource, isUnitGroup(group):
 		default:
 			return true
 		}
@@ -135,7 +135,7 @@ func affectsNoUnchangedUnit(o *apply.Outcome, readByUnits map[model.Reference]bo
 	case manifest.ContentOf(gk) != 0, manifest.IsNamespace(gk), gk == manifest.CRD:
 		return false
 	}
-	return render.BuiltInGroup(o.Group) && !slices.ContainsFunc(slices.Concat(o.Desired, o.Old), install.Defines)
+	return render.BuiltInGroup(o.Group) && !slices.ContainsFunc(slices.Concat(o.Desired, o.Old), install.InstallsController)
 }
 
 // updatesOnlyClusters reports whether the changes only update Clusters and the values of units. Other
@@ -152,7 +152,7 @@ func (c *Change) updatesOnlyClusters(changes []*apply.Outcome, units []*target.U
 		return false
 	}
 	// With Clusters in several folders, duplicate Cluster names decide what the environments are.
-	homes := lists.Distinct(lists.Pick(units, func(u *target.Unit) (string, bool) { return u.Home + u.Destination, u.Content.Has(manifest.Clusters) }))
+	homes := lists.Distinct(lists.FilterMap(units, func(u *target.Unit) (string, bool) { return u.Home + u.Destination, u.Content.Has(manifest.Clusters) }))
 	return len(homes) < 2
 }
 

@@ -24,12 +24,12 @@ func (c *Change) ClassEdits() []ClassEdit {
 	classesAndTemplates := map[model.Reference]bool{}
 	for _, o := range c.outcomes {
 		if o.GroupKind == manifest.ClusterClass {
-			for _, ref := range append(lists.Concat(o.Desired, manifest.References), o.Reference) {
+			for _, ref := range append(lists.FlatMap(o.Desired, manifest.References), o.Reference) {
 				classesAndTemplates[ref] = true
 			}
 		}
 	}
-	return lists.Distinct(lists.Pick(c.outcomes, func(o *apply.Outcome) (ClassEdit, bool) {
+	return lists.Distinct(lists.FilterMap(c.outcomes, func(o *apply.Outcome) (ClassEdit, bool) {
 		// A live base has the Clusters themselves.
 		if !classesAndTemplates[o.Reference] || !o.Changes() || len(o.Old) == 0 || len(o.Desired) == 0 || c.Live {
 			return ClassEdit{}, false

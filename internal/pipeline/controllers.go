@@ -78,7 +78,7 @@ func indexTargets(outcomes []*apply.Outcome, units *target.Comparison) *targetIn
 		index.add(o)
 	}
 
-	for _, u := range target.Awake(slices.Concat(units.Head, units.Base)) {
+	for _, u := range target.DeliveredUnits(slices.Concat(units.Head, units.Base)) {
 		s := index.factsOf(u.Target)
 		if u.Bootstrap {
 			s.hasFlux = true
@@ -99,7 +99,7 @@ func (index *targetIndex) factsOf(key target.Key) *targetFacts {
 
 func (index *targetIndex) add(o *apply.Outcome) {
 	s := index.factsOf(o.Target)
-	if !s.hasMachines && kinds.Describes(o.GroupKind) {
+	if !s.hasMachines && kinds.DescribesMachines(o.GroupKind) {
 		s.hasMachines = true
 		index.withMachines = append(index.withMachines, s)
 	}

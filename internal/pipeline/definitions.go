@@ -38,7 +38,7 @@ func (c *Change) crdWithSpec(m target.Member, pickSide func(before, after []byte
 			continue
 		}
 		if spec := specOfCRD(pickSide(file.Texts()), m.Name); spec != nil {
-			return manifest.Edited(m.Object.Object, func(root *yaml.Node) { manifest.Set(root, []string{"spec"}, spec) })
+			return manifest.EditedCopy(m.Object.Object, func(root *yaml.Node) { manifest.SetAt(root, []string{"spec"}, spec) })
 		}
 	}
 	return nil
@@ -51,7 +51,7 @@ func specOfCRD(text []byte, name string) *yaml.Node {
 			continue
 		}
 
-		bounded, err := (&tree.Preparer{Bounds: *tree.Usual}).Tree(parsed.Content[0])
+		bounded, err := (&tree.Preparer{Bounds: *tree.DefaultBounds}).Tree(parsed.Content[0])
 		if err != nil {
 			continue
 		}

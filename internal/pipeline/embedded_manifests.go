@@ -19,7 +19,7 @@ func (f ChangedFile) EmbeddedManifests() []kinds.Link {
 	before, after := f.Texts()
 	for _, content := range [][]byte{after, before} {
 		text := string(content)
-		if !kinds.Mentioned(text) {
+		if !kinds.MentionsMachineAPI(text) {
 			continue
 		}
 		if embedded := kinds.ManifestsInText(hclAssignment.ReplaceAllString(text, "$1: ")); len(embedded) > 0 {

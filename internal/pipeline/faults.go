@@ -28,7 +28,7 @@ func DescribeGap(u *render.Unit, gap render.Gap) string {
 
 // IsFatalGap reports whether a gap (a part that could not be rendered) ends the run with an error,
 // unless a base revision shows that the unit once rendered.
-func Fatal(u *render.Unit, gap render.Gap) bool {
+func IsFatalGap(u *render.Unit, gap render.Gap) bool {
 	return gap.Cause == render.Broken && !gap.Excluded &&
 		(u.Content.Has(machineContent) || u.Kind == string(discover.Manifests) || errors.Is(gap.Err, tree.ErrLimit))
 }

@@ -31,7 +31,7 @@ func TestWhichGapsEndARunWithoutABase(t *testing.T) {
 		"not a chart that needs values": {pools, render.Gap{Cause: render.RejectsValues}, false},
 		"not a missing download":        {pools, render.Gap{}, false},
 	} {
-		assert.Equal(t, tc.fatal, pipeline.Fatal(tc.unit, tc.gap), name)
+		assert.Equal(t, tc.fatal, pipeline.IsFatalGap(tc.unit, tc.gap), name)
 	}
 }
 

@@ -150,5 +150,5 @@ func (f ChangedFile) PatchesMachines() bool {
 
 func patchesMachines(patch model.Value) bool {
 	to := patch.Find("target")
-	return kinds.MayDescribe(to.Find("group").Text(), to.Find("kind").Text()) || kinds.Mentioned(patch.Find("patch").Text())
+	return kinds.MaySelectMachineKind(to.Find("group").Text(), to.Find("kind").Text()) || kinds.MentionsMachineAPI(patch.Find("patch").Text())
 }

@@ -73,7 +73,7 @@ func (h *buildHistory) graphAt(index int) (*render.Graph, error) {
 	if err != nil {
 		return nil, err
 	}
-	g, err := render.Earlier(h.base, files, commit)
+	g, err := render.GraphOfEarlierCommit(h.base, files, commit)
 	if err != nil {
 		return nil, err
 	}

@@ -101,7 +101,7 @@ func definesUnits(s *model.Snapshot) bool {
 
 // isUnitToRender is false for a unit in a dump, because the dump already has the delivered objects.
 func isUnitToRender(o *model.Object) bool {
-	return manifest.IsUnit(o) && !ownership.Stored(o)
+	return manifest.IsUnit(o) && !ownership.IsFromCluster(o)
 }
 
 // isInLargerRepository reports whether a named folder is a tracked part of a git repository, whose

@@ -101,7 +101,7 @@ func (l *location) expandGlobs(trees ...*revision.Tree) error {
 		}
 		typed, _ := doublestar.SplitPattern(p.typed)
 		fromRoot, _ := doublestar.SplitPattern(p.fromRoot)
-		matches := lists.Set(lists.Concat(trees, func(t *revision.Tree) []string {
+		matches := lists.SortedUnique(lists.FlatMap(trees, func(t *revision.Tree) []string {
 			found, _ := doublestar.Glob(t, p.fromRoot, doublestar.WithNoHidden()) // a bad pattern matches nothing
 			return found
 		}))

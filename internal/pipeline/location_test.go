@@ -87,7 +87,7 @@ func TestWhichFilesAPathSelects(t *testing.T) {
 			side, err := loadRendered(t, o)
 			require.NoError(t, err)
 			assert.ElementsMatch(t, tc.selected, poolFiles(side))
-			assert.ElementsMatch(t, tc.context, lists.Pick(side.Units(), func(u *render.Unit) (string, bool) { return u.File, !u.Selected }))
+			assert.ElementsMatch(t, tc.context, lists.FilterMap(side.Units(), func(u *render.Unit) (string, bool) { return u.File, !u.Selected }))
 		})
 	}
 

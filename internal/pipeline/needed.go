@@ -69,7 +69,7 @@ func (c *Change) possibleControllerUnits(units []*target.Unit) []*render.Unit {
 }
 
 func pendingUnits(units []*target.Unit, wanted func(*target.Unit) bool) []*render.Unit {
-	return lists.Pick(units, func(u *target.Unit) (*render.Unit, bool) { return u.Unit, u.Pending && wanted(u) })
+	return lists.FilterMap(units, func(u *target.Unit) (*render.Unit, bool) { return u.Unit, u.Pending && wanted(u) })
 }
 
 // mustBeCompared reports whether a unit is selected and differs, or is already rendered on the other
@@ -83,12 +83,12 @@ func mustBeCompared(u *target.Unit) bool {
 
 // embedsManifests reports whether an object contains other manifests, whose users may be in any unit.
 func embedsManifests(o *apply.Outcome) bool {
-	return slices.ContainsFunc(o.Desired, kinds.Embeds) || slices.ContainsFunc(o.Old, kinds.Embeds)
+	return slices.ContainsFunc(o.Desired, kinds.EmbedsMachineManifest) || slices.ContainsFunc(o.Old, kinds.EmbedsMachineManifest)
 }
 
 // changesController reports whether a controller is updated, which can reach every pool.
 func changesController(o *apply.Outcome) bool {
-	return o.Action == apply.Update && o.Changes() && slices.ContainsFunc(o.Desired, install.Defines)
+	return o.Action == apply.Update && o.Changes() && slices.ContainsFunc(o.Desired, install.InstallsController)
 }
 
 func dependsOnRelease(o *apply.Outcome) bool {

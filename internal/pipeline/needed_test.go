@@ -114,7 +114,7 @@ func TestWhenAnUnchangedChartIsNeeded(t *testing.T) {
 		"so do those of an Application":    {byArgoCD("valuesObject: {group: cluster.x-k8s.io, kind: MachinePool}"), addOn, addReplica, true},
 		"its values hold a unit":           {otherWith("values: {extra: {apiVersion: argoproj.io/v1alpha1, kind: Application}}"), addOn, addReplica, true},
 		"its values read its files":        {otherWith("values: {extra: '{{ .Files.Get .Values.name }}'}"), addOn, addReplica, true},
-		"its values are encrypted":         {otherWith("values: {extra: '" + manifest.Ciphertext + "data:a,type:str]'}"), addOn, addReplica, true},
+		"its values are encrypted":         {otherWith("values: {extra: '" + manifest.CiphertextPrefix + "data:a,type:str]'}"), addOn, addReplica, true},
 		"its values are elsewhere":         {otherWith("valuesFrom: [{kind: ConfigMap, name: absent}]"), addOn, addReplica, true},
 		"it may configure a NodePool":      {fleet(nodePool), addOn, addReplica, true},
 		"it may use an edited ConfigMap":   {fleet(configMap("banner")), addOn, editBanner, true},
@@ -254,7 +254,7 @@ var controller = pipelinetest.Object(model.GroupKind{Group: "operator.cluster.x-
 
 // renderedUnits leaves out plain files, which are read in any case.
 func renderedUnits(change *pipeline.Change) []string {
-	return lists.Pick(change.Units.Head, func(u *target.Unit) (string, bool) { return u.Name, !u.Pending && u.Kind != string(discover.Manifests) })
+	return lists.FilterMap(change.Units.Head, func(u *target.Unit) (string, bool) { return u.Name, !u.Pending && u.Kind != string(discover.Manifests) })
 }
 
 func TestWhichUnchangedUnitsAChangeNeeds(t *testing.T) {

@@ -69,7 +69,7 @@ func (c *Change) scopes() []*Scope {
 
 func newPartition(outcomes []*apply.Outcome, units *target.Comparison) *partition {
 	p := &partition{
-		objects:             lists.Groups(objectCopies(outcomes), func(o *apply.Outcome) model.Reference { return o.Reference }),
+		objects:             lists.GroupBy(objectCopies(outcomes), func(o *apply.Outcome) model.Reference { return o.Reference }),
 		targets:             indexTargets(outcomes, units),
 		targetsWithMachines: map[target.Key][]*targetFacts{},
 		ambiguous:           map[model.Reference]bool{},
@@ -98,7 +98,7 @@ func duplicatedNames(names []objectCopies, used map[model.Reference]bool) []obje
 		if len(copies) < 2 {
 			return false
 		}
-		return kinds.Describes(copies.name().GroupKind) || used[copies.name()]
+		return kinds.DescribesMachines(copies.name().GroupKind) || used[copies.name()]
 	})
 }
 
@@ -109,7 +109,7 @@ func usedByHyperShift(outcomes []*apply.Outcome) map[model.Reference]bool {
 		if o.Group != manifest.HyperShift {
 			continue
 		}
-		for _, ref := range lists.Concat(o.Desired, manifest.References) {
+		for _, ref := range lists.FlatMap(o.Desired, manifest.References) {
 			used[ref] = true
 		}
 	}

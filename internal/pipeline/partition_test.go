@@ -52,7 +52,7 @@ func TestWhichTargetsGetAScope(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			got := map[string]string{}
 			for _, s := range compared(t, tc.files, tc.files, pipeline.Mode{}).Scopes {
-				got[s.Folder] = strings.Join(lists.Set(lists.Filter(answered(s), func(name string) bool { return name != "a" && name != "b" })), " ")
+				got[s.Folder] = strings.Join(lists.SortedUnique(lists.Filter(answered(s), func(name string) bool { return name != "a" && name != "b" })), " ")
 			}
 			assert.Equal(t, tc.want, got)
 		})

@@ -14,13 +14,13 @@ import (
 // trackedPipes names the pipes whose manifests have tracking labels of Flux or Argo CD, as the output
 // of `flux build` has.
 func (s Streamed) trackedPipes(pipes []*Source) []string {
-	return lists.Pick(pipes, func(pipe *Source) (string, bool) { return pipe.Name, inventory.MayNameUnit(s.objectsOf(pipe)) })
+	return lists.FilterMap(pipes, func(pipe *Source) (string, bool) { return pipe.Name, inventory.MayNameUnit(s.objectsOf(pipe)) })
 }
 
 // UnitsForCluster lists the selected units for a comparison with a cluster, which is nil until it has
 // been read. Piped manifests are grouped into the units that their tracking labels name. The result is
 // empty for other plain input.
-func (s *Side) Against(cluster *model.Snapshot) []*render.Unit {
+func (s *Side) UnitsForCluster(cluster *model.Snapshot) []*render.Unit {
 	units := s.Selected()
 	if len(s.trackedPipes) == 0 {
 		return units
@@ -59,7 +59,7 @@ func (c *Change) mayMissDeletions(units []*render.Unit) bool {
 	}
 	var desired *model.Snapshot
 	for _, o := range c.base.Plain.All() {
-		if !kinds.HasVerdict(o.GroupKind()) || !ownership.Stored(o) || inventory.Generated(o) {
+		if !kinds.HasVerdict(o.GroupKind()) || !ownership.IsFromCluster(o) || inventory.Generated(o) {
 			continue
 		}
 		if desired == nil {

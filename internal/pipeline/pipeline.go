@@ -74,7 +74,7 @@ func (s *Side) Units() []*render.Unit {
 	if s == nil {
 		return nil
 	}
-	return append(lists.Concat(s.Graphs, (*render.Graph).Units), s.Extra...)
+	return append(lists.FlatMap(s.Graphs, (*render.Graph).Units), s.Extra...)
 }
 
 // Selected lists the units that the user asked for.
@@ -153,5 +153,5 @@ func (s *Side) Approvals() []*model.Object {
 	if s == nil {
 		return nil
 	}
-	return lists.Concat(s.Graphs, (*render.Graph).Approvals)
+	return lists.FlatMap(s.Graphs, (*render.Graph).Approvals)
 }

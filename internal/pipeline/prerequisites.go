@@ -24,8 +24,8 @@ type prerequisites struct {
 }
 
 // hostAndAddressKinds are the hosts and IP pools outside of the API groups of Cluster API.
-var hostAndAddressKinds = lists.Pick(slices.Concat(capacity.HostKinds, capacity.AddressKinds), func(gk model.GroupKind) (string, bool) {
-	return gk.Kind, !kinds.InAPI(gk.Group)
+var hostAndAddressKinds = lists.FilterMap(slices.Concat(capacity.HostKinds, capacity.AddressKinds), func(gk model.GroupKind) (string, bool) {
+	return gk.Kind, !kinds.IsMachineAPIGroup(gk.Group)
 })
 
 // kinds lists the kinds of the manifests that may provide a prerequisite.
@@ -36,17 +36,17 @@ func (s prerequisites) kinds() []string {
 	}
 
 	if slices.Contains(names, manifest.Secret.Kind) {
-		for _, maker := range lists.Filter(kinds.DataHolders, kinds.MakesSecret) {
+		for _, maker := range lists.Filter(kinds.SecretAndConfigMapKinds, kinds.MakesSecret) {
 			names = append(names, maker.Kind)
 		}
 	}
-	return lists.Set(names)
+	return lists.SortedUnique(names)
 }
 
 // findPrerequisites returns the prerequisites of the pools that the rendered changes affect.
 func findPrerequisites(outcomes []*apply.Outcome) prerequisites {
 	search := newPrerequisiteSearch(outcomes)
-	changed := lists.Pick(outcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, o.Changes() })
+	changed := lists.FilterMap(outcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, o.Changes() })
 	reached := search.dependencies.Users(changed...)
 	reachesAll := slices.ContainsFunc(outcomes, changesController)
 
@@ -89,7 +89,7 @@ func newPrerequisiteSearch(outcomes []*apply.Outcome) *prerequisiteSearch {
 		case len(o.Desired) == 0:
 		case slices.Contains(capacity.AddressKinds, o.GroupKind):
 			s.hasAddresses = true
-		case slices.Contains(kinds.DataHolders, o.GroupKind):
+		case slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind):
 			name := kinds.SecretOf(o.Desired[0])
 			s.dataSources[name] = append(s.dataSources[name], o)
 		default:
@@ -104,7 +104,7 @@ func newPrerequisiteSearch(outcomes []*apply.Outcome) *prerequisiteSearch {
 func (s *prerequisiteSearch) addPool(pool *apply.Outcome) {
 	for part := range s.dependencies.Used(pool.Reference) {
 		// A chart with only this provider's kinds would not mention Cluster API, so search for the kind.
-		if !kinds.InAPI(part.Group) && !isBuiltIn(part.Group) {
+		if !kinds.IsMachineAPIGroup(part.Group) && !isBuiltIn(part.Group) {
 			s.addKinds([]string{part.Kind})
 		}
 		if claims, claimsHostsOrAddresses := provider.ClaimsOf(part.Kind); claimsHostsOrAddresses {

@@ -31,7 +31,7 @@ func (l *location) releasesInside(entries []render.Release) []render.Release {
 func includesReleaseFile(paths []string, entries []render.Release) bool {
 	for _, name := range paths {
 		dir, _ := realPath(name) // it was just read
-		for _, file := range lists.Concat(entries, render.Release.Files) {
+		for _, file := range lists.FlatMap(entries, render.Release.Files) {
 			if abs, err := realPath(file); err == nil && revision.Within(filepath.ToSlash(abs), filepath.ToSlash(dir)) {
 				return true
 			}
@@ -48,7 +48,7 @@ func matchReleases(head, base *render.Input) {
 	head.Releases = headEntries
 	base.Releases = baseEntries
 
-	declared := lists.Concat(baseEntries, func(entry render.Release) []string { return entry.Values })
+	declared := lists.FlatMap(baseEntries, func(entry render.Release) []string { return entry.Values })
 	for _, entry := range headEntries {
 		if !slices.ContainsFunc(baseEntries, entry.Is) && !isNewRelease(entry, declared, head.Tree, base.Tree) {
 			entry.State = render.Adopted
@@ -79,7 +79,7 @@ func withMergedHiddenKeys(entries, others []render.Release) []render.Release {
 		for name, keys := range entry.HiddenKeys {
 			otherKeys, limited := other.HiddenKeys[name]
 			if limited || !slices.Contains(other.Values, name) {
-				joined[name] = lists.Set(slices.Concat(keys, otherKeys))
+				joined[name] = lists.SortedUnique(slices.Concat(keys, otherKeys))
 			}
 		}
 		entries[i].HiddenKeys = joined

@@ -81,7 +81,7 @@ func (r *Revisions) searchLastBuilds(head, base *render.Graph, units []*target.U
 
 	for i, build := range builds {
 		r.repairs = append(r.repairs, Repair{Unit: units[i], Search: build.search, Commit: build.commit})
-		r.addUnappliedEdits(head, build.graph, lists.Set(build.inputs))
+		r.addUnappliedEdits(head, build.graph, lists.SortedUnique(build.inputs))
 	}
 	return nil
 }

@@ -58,7 +58,7 @@ func (s *Scope) Used(o *model.Object) bool {
 
 // Deleted lists the objects of the base that are, or may be, deleted.
 func (s *Scope) Deleted() []*model.Object {
-	return lists.Concat(lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool { return o.Action >= apply.MayDelete }), func(o *apply.Outcome) []*model.Object { return o.Old })
+	return lists.FlatMap(lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool { return o.Action >= apply.MayDelete }), func(o *apply.Outcome) []*model.Object { return o.Old })
 }
 
 // AsRendered returns an object as its unit renders it, before any field takes its live value. The map
@@ -87,9 +87,9 @@ func isInSelectedUnit(o *apply.Outcome) bool {
 // those that are unrelated to the user's selection, or, with ChangedOnly, unaffected.
 func (s *Scope) markAffectedAndUnreported() {
 	refsWhere := func(keep func(*apply.Outcome) bool) []model.Reference {
-		return lists.Pick(s.orderedOutcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, keep(o) })
+		return lists.FilterMap(s.orderedOutcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, keep(o) })
 	}
-	objects := lists.Concat(s.orderedOutcomes, func(o *apply.Outcome) []*model.Object {
+	objects := lists.FlatMap(s.orderedOutcomes, func(o *apply.Outcome) []*model.Object {
 		if o.Changes() {
 			return slices.Concat(o.Desired, o.Old)
 		}
@@ -194,7 +194,7 @@ func (s *Scope) recordRemoval(o *apply.Outcome) {
 // withoutIgnoredDuplicates keeps only the first copy, unless rules report duplicates of this kind.
 func withoutIgnoredDuplicates(gk model.GroupKind, copies []*model.Object) []*model.Object {
 	switch {
-	case len(copies) < 2, kinds.Describes(gk), gk == manifest.ConfigMap, gk == manifest.Secret:
+	case len(copies) < 2, kinds.DescribesMachines(gk), gk == manifest.ConfigMap, gk == manifest.Secret:
 		return copies
 	}
 	return copies[:1]
@@ -231,7 +231,7 @@ func (s *Scope) withoutUnrelatedClusters(hasSeveralEnvironments bool) []*apply.O
 
 // losesData reports whether a Secret or ConfigMap may be deleted, or loses a key.
 func losesData(o *apply.Outcome) bool {
-	if !o.Changes() || len(o.Old) == 0 || !slices.Contains(kinds.DataHolders, o.GroupKind) {
+	if !o.Changes() || len(o.Old) == 0 || !slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind) {
 		return false
 	}
 	if len(o.Desired) == 0 {

@@ -63,7 +63,7 @@ func TestWhatGetsAnAnswer(t *testing.T) {
 
 // answered lists the objects of both sides for which a scope answers.
 func answered(s *pipeline.Scope) []string {
-	return lists.Pick(s.Outcomes(), func(o *apply.Outcome) (string, bool) { return o.Name, s.Reports(slices.Concat(o.Desired, o.Old)[0]) })
+	return lists.FilterMap(s.Outcomes(), func(o *apply.Outcome) (string, bool) { return o.Name, s.Reports(slices.Concat(o.Desired, o.Old)[0]) })
 }
 
 func TestWhatASelectionGetsAnswersFor(t *testing.T) {
@@ -108,7 +108,7 @@ func TestWhatAChangeReaches(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := compared(t, before, replaced(t, before, tc.edit), pipeline.Mode{}).Scopes[0]
-			assert.ElementsMatch(t, tc.want, lists.Pick(s.Outcomes(), func(o *apply.Outcome) (string, bool) { return o.Name, s.IsAffected(o.Reference) }))
+			assert.ElementsMatch(t, tc.want, lists.FilterMap(s.Outcomes(), func(o *apply.Outcome) (string, bool) { return o.Name, s.IsAffected(o.Reference) }))
 		})
 	}
 

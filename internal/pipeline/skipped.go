@@ -17,7 +17,7 @@ import (
 // AddSkippedFiles extends a comparison of two folders or archives by the changed files that discovery
 // skips: those in hidden folders, in kustomize Components and in charts. A comparison of git revisions
 // lists all files anyway.
-func (c *Change) CompareSkipped(ctx context.Context, o Options, head, base Input) error {
+func (c *Change) AddSkippedFiles(ctx context.Context, o Options, head, base Input) error {
 	if len(head.Filenames) != len(base.Filenames) {
 		return nil
 	}
@@ -42,7 +42,7 @@ func (c *Change) addChangedSkippedFiles(inputPath string, headFiles, baseFiles *
 	if !isDir(inputPath) {
 		inputPath += "!" // as positions name the members of an archive
 	}
-	for _, name := range lists.Set(slices.Concat(skippedFiles(headFiles, "."), skippedFiles(baseFiles, "."))) {
+	for _, name := range lists.SortedUnique(slices.Concat(skippedFiles(headFiles, "."), skippedFiles(baseFiles, "."))) {
 		if !headFiles.Tree.IsFile(name) && !c.Prune {
 			continue
 		}

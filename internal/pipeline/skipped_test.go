@@ -19,7 +19,7 @@ func skipped(t *testing.T, head, base []string, mode pipeline.Mode) []string {
 	options, now := named(head...).Pipeline()
 	_, before := named(base...).Pipeline()
 	change := &pipeline.Change{Mode: mode}
-	require.NoError(t, change.CompareSkipped(t.Context(), options, now, before))
+	require.NoError(t, change.AddSkippedFiles(t.Context(), options, now, before))
 	return slices.Sorted(maps.Keys(change.Files))
 }
 

@@ -55,7 +55,7 @@ func (c *Change) writesOnlyClusterAPI(changes []*apply.Outcome) bool {
 		switch {
 		case o.Action != apply.Create && o.Action != apply.Update:
 			return false
-		case !kinds.InAPI(o.Group), o.GroupKind == manifest.ClusterClass, embedsManifests(o):
+		case !kinds.IsMachineAPIGroup(o.Group), o.GroupKind == manifest.ClusterClass, embedsManifests(o):
 			return false
 		}
 	}
@@ -69,13 +69,13 @@ func (c *Change) writesOnlyClusterAPI(changes []*apply.Outcome) bool {
 // withoutUnrelated drops the units whose text shows that they have nothing that pools need. It leaves
 // add-ons to withoutAddOns, since a summary is cheaper to check.
 func (c *Change) withoutUnrelated(units []*render.Unit) []*render.Unit {
-	render.Recall(units) // loads the cached summaries
+	render.LoadSummaries(units) // loads the cached summaries
 	if !slices.ContainsFunc(units, isUnrelatedByText) {
 		return units
 	}
 
 	wanted := c.prerequisites().kinds()
-	return lists.Filter(units, func(u *render.Unit) bool { return u.IsAddOn() || render.MayGive(u, wanted) })
+	return lists.Filter(units, func(u *render.Unit) bool { return u.IsAddOn() || render.MayDeliverKinds(u, wanted) })
 }
 
 // isUnrelatedByText reports whether a unit has no summary, and its text mentions no machines.
@@ -83,7 +83,7 @@ func isUnrelatedByText(u *render.Unit) bool { return !u.IsAddOn() && u.IsUnrelat
 
 // withoutAddOns drops the add-ons that contain no object that changes or is referred to.
 func (c *Change) withoutAddOns(units []*render.Unit) []*render.Unit {
-	render.Recall(units)
+	render.LoadSummaries(units)
 	if !slices.ContainsFunc(units, (*render.Unit).IsAddOn) {
 		return units
 	}

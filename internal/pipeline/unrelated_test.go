@@ -36,12 +36,12 @@ func machinesAndUnits(change *pipeline.Change) []string {
 	var found []string
 	for _, u := range change.Units.Head {
 		for _, o := range u.Objects {
-			if kinds.MachineRelated(o.Object) || install.Defines(o.Object) || manifest.IsUnit(o.Object) {
+			if kinds.MachineRelated(o.Object) || install.InstallsController(o.Object) || manifest.IsUnit(o.Object) {
 				found = append(found, o.Kind+" "+o.Name)
 			}
 		}
 	}
-	return lists.Set(found)
+	return lists.SortedUnique(found)
 }
 
 // leavesOtherPending also requires that the slow way finds nothing more.
@@ -108,7 +108,7 @@ func TestWhichChartsAnEditOfClusterAPILeavesOut(t *testing.T) {
 		"a group in a values file":     {chart: chart(typed) + file("values/other.yaml", "{group: cluster.x-k8s.io, kind: Cluster}"), source: valuesFile},
 		"a group in a parameter":       {chart: chart(typed), source: "helm: {parameters: [{name: group, value: cluster.x-k8s.io}, {name: kind, value: Cluster}]}"},
 		"a unit of a computed group":   {chart: chart("apiVersion: {{ .Values.group }}/v1\nkind: Application\nmetadata: {name: a}"), source: "helm: {valuesObject: {group: argoproj.io}}"},
-		"encrypted values":             {chart: chart(passing) + file("values/other.yaml", "extra: "+manifest.Ciphertext+"data:a,type:str]"), source: valuesFile},
+		"encrypted values":             {chart: chart(passing) + file("values/other.yaml", "extra: "+manifest.CiphertextPrefix+"data:a,type:str]"), source: valuesFile},
 		"remote values":                {chart: chart(passing), source: "helm: {valueFiles: ['https://example.com/values.yaml']}"},
 		"a missing dependency":         {chart: depends("https://charts.example.com") + file("other/charts/README.md", "none")},
 		"a further source":             {chart: addOn + file("more/a.yaml", web), source: "}, {" + ownURL + ", path: more"},

@@ -31,7 +31,7 @@ func (f ChangedFile) ChangedKeys() (before, after valuesfile.Keys) {
 // installs that chart without them.
 func (f ChangedFile) IsUnusedValuesIn(u *render.Unit) bool {
 	inChart := discover.MayBeExtraValues(f.head.Tree, f.name) || discover.MayBeExtraValues(f.base.Tree, f.name)
-	return inChart && render.OnlyCarries(u, f.name)
+	return inChart && render.IsOnlyChartContent(u, f.name)
 }
 
 func (f ChangedFile) changesData() bool {
@@ -78,7 +78,7 @@ func (c *Change) UnreadValues() []string { return c.head.UnreadValues() }
 // UnreadValues lists the values files of a side that no unit reads.
 func (s *Side) UnreadValues() []string {
 	read := map[string]bool{}
-	for _, name := range lists.Concat(s.Units(), func(u *render.Unit) []string { return u.Inputs }) {
+	for _, name := range lists.FlatMap(s.Units(), func(u *render.Unit) []string { return u.Inputs }) {
 		read[name] = true
 	}
 	var out []string

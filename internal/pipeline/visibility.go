@@ -79,7 +79,7 @@ func (p *partition) relevantObjects(scope target.Key) []objectCopies {
 	found := reachable(p.index.byScope[scope], p.usersOfOnlyCopy)
 	found = reachable(found, func(i int) []int { return p.referredToBy(i, scope) })
 	found = append(found, p.index.shared...)
-	return lists.Map(lists.Set(found), func(i int) objectCopies { return p.objects[i] })
+	return lists.Map(lists.SortedUnique(found), func(i int) objectCopies { return p.objects[i] })
 }
 
 func (p *partition) usersOfOnlyCopy(i int) []int {
@@ -156,7 +156,7 @@ func (p *partition) newIndex() *nameIndex {
 }
 
 func references(o *apply.Outcome) []model.Reference {
-	return lists.Concat(slices.Concat(o.Desired, o.Old), func(object *model.Object) []model.Reference {
+	return lists.FlatMap(slices.Concat(o.Desired, o.Old), func(object *model.Object) []model.Reference {
 		return append(manifest.References(object), clusterOf(object))
 	})
 }

@@ -48,7 +48,7 @@ func (c *Change) providesValues(file string, object model.Reference) bool {
 
 // YttMachineTemplates lists the templates and overlays of ytt that write machine-related objects.
 func (s *Side) YttMachineTemplates() []string {
-	return lists.Concat(s.Graphs, func(g *render.Graph) []string { return carvel.ProjectOf(g).MachineTemplates() })
+	return lists.FlatMap(s.Graphs, func(g *render.Graph) []string { return carvel.ProjectOf(g).MachineTemplates() })
 }
 
 // KindsOverlaidWith lists the kinds selected by those overlays of the head that contain text.

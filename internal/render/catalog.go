@@ -63,8 +63,8 @@ func (g *Graph) ManifestsWith(words ...string) []string {
 // manifestFiles lists the manifests of the input. Outside a git repository the tree is the
 // whole disk, so its root must not be searched.
 func (g *Graph) manifestFiles() []string {
-	files := lists.Concat(lists.Set(slices.Concat(g.Roots, g.Paths)), g.Tree.Files)
-	return lists.Set(lists.Filter(files, discover.IsManifest))
+	files := lists.FlatMap(lists.SortedUnique(slices.Concat(g.Roots, g.Paths)), g.Tree.Files)
+	return lists.SortedUnique(lists.Filter(files, discover.IsManifest))
 }
 
 // EveryManifest returns a digest of all manifests of the revision and of the dumps for `lookup`.

@@ -36,7 +36,7 @@ func (g *Graph) valuesDigest(text string) string {
 		if f.Err != nil || !isOneDocument || !f.Document().IsMap() {
 			return text
 		}
-		parsed, err := manifest.JSON(f.Document())
+		parsed, err := manifest.ToJSON(f.Document())
 		if err != nil {
 			return text
 		}

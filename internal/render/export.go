@@ -44,7 +44,7 @@ func (g *Graph) Units() []*Unit {
 
 	for _, u := range units {
 		for _, l := range u.node.lookups {
-			u.Providers = append(u.Providers, lists.Pick(g.findNearest(u.node, l.ref), func(p providedObject) (*Unit, bool) { return byNode[p.provider], byNode[p.provider] != nil })...)
+			u.Providers = append(u.Providers, lists.FilterMap(g.findNearest(u.node, l.ref), func(p providedObject) (*Unit, bool) { return byNode[p.provider], byNode[p.provider] != nil })...)
 		}
 	}
 	return units
@@ -189,7 +189,7 @@ func (g *Graph) isSelected(n *node) bool {
 	}
 	for ; n.definition != nil; n = n.parent {
 		valueLookups := lists.Filter(n.lookups, func(l lookup) bool { return l.ref.Group == "" })
-		values := lists.Concat(valueLookups, func(l lookup) []providedObject { return l.found })
+		values := lists.FlatMap(valueLookups, func(l lookup) []providedObject { return l.found })
 		if slices.ContainsFunc(append(values, providedObject{n.definition, n.parent}), g.isFromSelectedFile) {
 			return true
 		}
@@ -216,7 +216,7 @@ func (g *Graph) isFromSelectedFile(p providedObject) bool {
 
 // Approvals lists the approval ConfigMaps in charts, and in files that no unit delivers.
 func (g *Graph) Approvals() []*model.Object {
-	objects := lists.Concat(g.layout, (*node).objects)
+	objects := lists.FlatMap(g.layout, (*node).objects)
 	visitedCharts := map[Chart]bool{nil: true}             // nil skips the units without a chart
 	for _, n := range slices.Concat(g.layout, g.defined) { // a chart may not render
 		if visitedCharts[n.lastChart()] {
@@ -229,7 +229,7 @@ func (g *Graph) Approvals() []*model.Object {
 			}
 		}
 	}
-	return lists.Pick(objects, func(o *Object) (*model.Object, bool) {
+	return lists.FilterMap(objects, func(o *Object) (*model.Object, bool) {
 		if _, ok := o.Label(manifest.ApprovalLabel); !ok {
 			return nil, false
 		}

@@ -126,7 +126,7 @@ func (g *Graph) Store() *manifest.Store { return g.store }
 
 // Complete renders pending units of this graph. They may define new ones.
 func (g *Graph) Complete(units []*Unit) error {
-	nodes := lists.Pick(units, func(u *Unit) (*node, bool) { return u.node, u.node != nil && u.node.Graph == g })
+	nodes := lists.FilterMap(units, func(u *Unit) (*node, bool) { return u.node, u.node != nil && u.node.Graph == g })
 	replanned := g.replanPostponed(nodes)
 	g.renderNodes(nodes, func(*node) bool { return true })
 	if !replanned && len(g.children(nodes)) == 0 && !slices.ContainsFunc(g.defined, (*node).looksUpValues) {
@@ -173,7 +173,7 @@ func (g *Graph) renderNodes(nodes []*node, wanted func(*node) bool) {
 	g.prefetch(firstBatch)
 	parallel.Each(parallel.Processors, firstBatch, func(_ int, n *node) { build(n) })
 	parallel.Each(parallel.Processors, secondBatch, func(_ int, n *node) {
-		if gaps := lists.Pick(probes[n.lastChart()], (*node).exceededLimit); len(gaps) == probeReleases {
+		if gaps := lists.FilterMap(probes[n.lastChart()], (*node).exceededLimit); len(gaps) == probeReleases {
 			gaps[0].Digest = n.digest
 			n.output = &Output{Gaps: gaps[:1]}
 		} else {

@@ -32,7 +32,7 @@ func URLTitle(url string) string {
 
 // Unreadable names the first few files or objects with unreadable values, for Gap.Missing.
 func (r *Recipe) Unreadable() string {
-	return lists.Few(lists.Distinct(r.unreadable), 2)
+	return lists.JoinAtMost(lists.Distinct(r.unreadable), 2)
 }
 
 // HiddenInput records values that the render cannot see, such as encrypted ones. token changes with
@@ -69,7 +69,7 @@ func (r *Recipe) untracedTokens() string {
 
 	untraced := Object{Object: def.Object}
 	for _, field := range def.Opaque {
-		keys := manifest.Keys(field.Field)
+		keys := manifest.SplitPath(field.Field)
 		amongValues := len(keys) > 2 && slices.Equal(keys[:2], []string{"spec", "values"})
 		isCiphertext := field.Encrypted && field.Variable == ""
 		if !amongValues || !isCiphertext {
@@ -134,7 +134,7 @@ func IsUnknownCustomKind(gk model.GroupKind) bool {
 
 var builtInKinds = sync.OnceValue(func() (all []model.GroupKind) {
 	for gvk := range scheme.Scheme.AllKnownTypes() {
-		if !kinds.InAPI(gvk.Group) {
+		if !kinds.IsMachineAPIGroup(gvk.Group) {
 			all = append(all, model.GroupKind{Group: gvk.Group, Kind: gvk.Kind})
 		}
 	}

@@ -90,7 +90,7 @@ func TestWhichFieldsCanReplaceMachines(t *testing.T) {
 		`metadata.annotations["example.com/owner"]`:                                                false,
 		"status.phase": false,
 	} {
-		assert.Equal(t, want, render.AffectsMachines(manifest.Keys(field)), field)
+		assert.Equal(t, want, render.AffectsMachines(manifest.SplitPath(field)), field)
 	}
 }
 

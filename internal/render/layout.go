@@ -27,12 +27,12 @@ func (g *Graph) findLayout() {
 	}
 
 	candidates = slices.DeleteFunc(candidates, func(c discover.Candidate) bool { return c.Kind == discover.Helmfile && IsSettings(g, c.File) })
-	g.looseValues = lists.Pick(candidates, func(c discover.Candidate) (string, bool) {
+	g.looseValues = lists.FilterMap(candidates, func(c discover.Candidate) (string, bool) {
 		return c.File, c.Kind == discover.Values && !g.Tree.IsFile(path.Join(path.Dir(c.File), discover.ChartFile))
 	})
 
 	// Folders come first, because the files that they include need no unit.
-	folders := lists.Concat(lists.Filter(candidates, func(c discover.Candidate) bool { return c.Kind != discover.Manifests && c.Kind != discover.Values }), g.planLayout)
+	folders := lists.FlatMap(lists.Filter(candidates, func(c discover.Candidate) bool { return c.Kind != discover.Manifests && c.Kind != discover.Values }), g.planLayout)
 	included := map[string]bool{}
 	for _, n := range folders {
 		selected := g.Selected(n.candidate.File)

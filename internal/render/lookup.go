@@ -54,7 +54,7 @@ func (r *Recipe) lookUp(ref model.Reference, keys []string, use entryUse) Found 
 	if len(found.Delivered) == 1 && found.Delivered[0].GroupKind() == ref.GroupKind {
 		found.Object = found.Delivered[0]
 	}
-	if found.Object == nil || found.Object.Mentions(manifest.Ciphertext) {
+	if found.Object == nil || found.Object.Mentions(manifest.CiphertextPrefix) {
 		r.lookUpInCluster(ref, &found)
 	}
 	for _, o := range found.Delivered {
@@ -86,10 +86,10 @@ func (r *Recipe) lookUpInCluster(ref model.Reference, found *Found) {
 // recordObject records the parts of an object that are not secret, and returns a digest of all that the
 // unit uses of it.
 func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use entryUse) (token string) {
-	if manifest.True(o.Find("spec", "suspend")) {
+	if manifest.IsTrue(o.Find("spec", "suspend")) {
 		r.sourceSuspended = true
 	}
-	data := manifest.Data(o.Object)
+	data := manifest.DecodedData(o.Object)
 	var unused []string
 	for key := range data {
 		if len(keys) > 0 && !slices.Contains(keys, key) {

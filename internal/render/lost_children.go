@@ -179,7 +179,7 @@ func (n *node) hasUnreadableDefinitions() bool {
 
 		data, _ := n.Graph.Tree.ReadFile(name) // a file that cannot be read shows nothing
 		text := lineComment.ReplaceAllString(string(data), "")
-		hasDefinition := manifest.Mentioned(text).Has(manifest.Definitions)
+		hasDefinition := manifest.ContentMentionedIn(text).Has(manifest.Definitions)
 		if hasDefinition && gitSourceField.MatchString(text) {
 			return true
 		}

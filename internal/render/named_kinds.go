@@ -8,7 +8,7 @@ func SetKindSearch(r *Recipe, namesKind func(kind string) bool) { r.namesKind = 
 
 // MayDeliverKinds reports whether a unit may deliver anything that affects Cluster API objects, or an
 // object of one of the kinds. It searches the unit's texts and renders nothing.
-func MayGive(u *Unit, kinds []string) bool {
+func MayDeliverKinds(u *Unit, kinds []string) bool {
 	if !u.IsUnrelated() || u.node.namesKind == nil {
 		return true
 	}

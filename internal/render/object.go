@@ -92,12 +92,12 @@ func (o *Object) Files() []string {
 // markEncrypted finds the values that SOPS encrypted or that a generator could not read.
 func (o *Object) markEncrypted() {
 	if o.Find("sops").Exists() {
-		o.Object = manifest.Edited(o.Object, func(root *yaml.Node) { manifest.Set(root, []string{"sops"}, nil) })
+		o.Object = manifest.EditedCopy(o.Object, func(root *yaml.Node) { manifest.SetAt(root, []string{"sops"}, nil) })
 	}
-	if !o.Mentions(manifest.Ciphertext) && !o.Mentions(kustomize.Unavailable) {
+	if !o.Mentions(manifest.CiphertextPrefix) && !o.Mentions(kustomize.Unavailable) {
 		return
 	}
-	manifest.Leaves(o.Value, func(v model.Value) {
+	manifest.VisitScalars(o.Value, func(v model.Value) {
 		if reason := WhyHidden(v.Text()); reason != "" {
 			o.Opaque = append(o.Opaque, Opaque{Field: v.Path(), Token: manifest.Hash(v.Text()), Reason: reason, Encrypted: IsEncrypted(v.Text()), Masked: true})
 		}
@@ -105,7 +105,7 @@ func (o *Object) markEncrypted() {
 }
 
 // IsEncrypted reports whether a text holds ciphertext of SOPS.
-func IsEncrypted(text string) bool { return strings.Contains(text, manifest.Ciphertext) }
+func IsEncrypted(text string) bool { return strings.Contains(text, manifest.CiphertextPrefix) }
 
 // WhyHidden says why a text is not the real value. It returns "" for a real value.
 func WhyHidden(text string) string {
@@ -120,7 +120,7 @@ func WhyHidden(text string) string {
 
 // Tokens joins the tokens of the opaque fields outside the metadata.
 func (o *Object) Tokens() string {
-	return strings.Join(lists.Pick(o.Opaque, func(field Opaque) (string, bool) {
+	return strings.Join(lists.FilterMap(o.Opaque, func(field Opaque) (string, bool) {
 		return field.Token + field.Layout, !strings.HasPrefix(field.Field, "metadata.")
 	}), "")
 }
@@ -128,13 +128,13 @@ func (o *Object) Tokens() string {
 // Public serializes a part of the object with variable names in place of secret or unknown values. A
 // preflight in the cluster, which knows those values, gets the same text as CI, which does not.
 func (o *Object) Public(v model.Value, except ...string) string {
-	hidden := lists.Filter(o.Placeholders, func(p model.Placeholder) bool { return p.Secret || p.Use >= model.Open })
+	hidden := lists.Filter(o.Placeholders, func(p model.Placeholder) bool { return p.Secret || p.Use >= model.Unsubstituted })
 	if len(hidden) == 0 || !v.Present() {
 		return manifest.Canonical(v, except...)
 	}
-	restored := manifest.Edited(o.Object, func(root *yaml.Node) {
+	restored := manifest.EditedCopy(o.Object, func(root *yaml.Node) {
 		for _, p := range lists.Filter(hidden, func(p model.Placeholder) bool { return p.Field != "" }) {
-			manifest.Set(root, manifest.Keys(p.Field), manifest.String(p.Text))
+			manifest.SetAt(root, manifest.SplitPath(p.Field), manifest.StringNode(p.Text))
 		}
 	})
 	return manifest.Canonical(restored.Follow(v.Path()), except...)
@@ -147,7 +147,7 @@ func (o *Object) PublicSpec() string { return o.Public(o.Find("spec")) }
 // Secrets and of secret variables.
 func (o *Object) PublicContent() string {
 	if o.GroupKind() == manifest.Secret {
-		return strings.Join(slices.Sorted(maps.Keys(manifest.Data(o.Object))), ",")
+		return strings.Join(slices.Sorted(maps.Keys(manifest.DecodedData(o.Object))), ",")
 	}
 	return o.Public(o.Value, "metadata", "status")
 }

@@ -51,7 +51,7 @@ func TestWhatIsPublicOfAnObject(t *testing.T) {
 	}{
 		"the value of an ordinary variable":  {pipelinetest.Workers("size: large"), model.Placeholder{Field: "spec.size", Text: "${size}"}, true},
 		"not that of a secret one":           {pipelinetest.Workers("size: large"), model.Placeholder{Field: "spec.size", Text: "${size}", Secret: true}, false},
-		"not what stands for an unknown one": {pipelinetest.Workers("size: large"), model.Placeholder{Field: "spec.size", Text: "${size}", Use: model.Open}, false},
+		"not what stands for an unknown one": {pipelinetest.Workers("size: large"), model.Placeholder{Field: "spec.size", Text: "${size}", Use: model.Unsubstituted}, false},
 		"the values of a ConfigMap":          {variable("large"), model.Placeholder{}, true},
 		"not those of a Secret":              {core("Secret", "name: a", "stringData: {size: large}"), model.Placeholder{}, false},
 	} {

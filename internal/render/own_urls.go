@@ -29,7 +29,7 @@ type namedPath struct {
 // findOwnURLs collects the URLs that certainly, and those that probably, mean this repository.
 func (g *Graph) findOwnURLs() {
 	var named []namedPath
-	for _, o := range lists.Concat(g.layout, (*node).objects) {
+	for _, o := range lists.FlatMap(g.layout, (*node).objects) {
 		if paths := g.Planner.Kind(o.GroupKind()).Paths; paths != nil {
 			for _, p := range paths(g, o) {
 				named = append(named, namedPath{fetch.NormalizeURL(p.URL), p.Path, isGitURL(p.URL), o})
@@ -71,9 +71,9 @@ func (g *Graph) findCertainOwnURLs(named []namedPath) []string {
 		remotes = forks
 	}
 	if known := slices.Concat(remotes, bootstrap); len(known) > 0 {
-		return lists.Set(known)
+		return lists.SortedUnique(known)
 	}
-	return lists.Set(selfDelivered)
+	return lists.SortedUnique(selfDelivered)
 }
 
 // isForeign reports whether a normalized git URL is known to be that of another repository.

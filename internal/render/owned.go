@@ -93,7 +93,7 @@ func textsThatMayNameFiles(v model.Value) []string {
 	if text := v.Text(); strings.Contains(text, ".") {
 		return []string{text}
 	}
-	texts := lists.Concat(v.Items(), textsThatMayNameFiles)
+	texts := lists.FlatMap(v.Items(), textsThatMayNameFiles)
 	for key, field := range v.Fields() {
 		if !slices.Contains(nonPathFields, key) {
 			texts = append(texts, textsThatMayNameFiles(field)...)
@@ -191,7 +191,7 @@ func (g *Graph) NamedIn(text, dir string) []string {
 			files = append(files, g.filesMatching(name)...)
 		}
 	}
-	return lists.Set(files)
+	return lists.SortedUnique(files)
 }
 
 // usedFiles holds the files that the units of a graph read or name.
@@ -220,7 +220,7 @@ func (g *Graph) fileUsage() *usedFiles {
 
 // filesOwnedBy lists the files that a gap depends on, beside the inputs of its unit.
 func (g *Graph) filesOwnedBy(n *node, gap Gap) []string {
-	nearby := lists.Concat(n.owned.searchPaths, g.Tree.Files)
+	nearby := lists.FlatMap(n.owned.searchPaths, g.Tree.Files)
 	if n.definition != nil && n.isMissingFileGap(gap) {
 		// No script creates the missing file for a controller, but it may be a misnamed manifest.
 		nearby = lists.Filter(nearby, g.holdsRelevantManifests)
@@ -233,7 +233,7 @@ func (g *Graph) filesOwnedBy(n *node, gap Gap) []string {
 			files = append(files, name)
 		}
 	}
-	return lists.Set(files)
+	return lists.SortedUnique(files)
 }
 
 func (g *Graph) holdsRelevantManifests(name string) bool {
@@ -247,7 +247,7 @@ func (g *Graph) unchangedNearbyFiles(n *node) []string {
 	if g.Other == nil {
 		return nil
 	}
-	return lists.Filter(lists.Concat(n.owned.searchPaths, g.Tree.Files), func(name string) bool {
+	return lists.Filter(lists.FlatMap(n.owned.searchPaths, g.Tree.Files), func(name string) bool {
 		return MayAffectOutput(name) && !g.Ignored(name) && g.Tree.ID(name) == g.Other.ID(name)
 	})
 }
@@ -265,7 +265,7 @@ func (g *Graph) exportOwned(u *Unit, gap *Gap) {
 	}
 
 	owned := g.filesOwnedBy(n, *gap)
-	for _, name := range lists.Set(slices.Concat(owned, g.unchangedNearbyFiles(n))) {
+	for _, name := range lists.SortedUnique(slices.Concat(owned, g.unchangedNearbyFiles(n))) {
 		if g.IsApproval(g.Tree, name) {
 			continue
 		}
@@ -324,10 +324,10 @@ func (u *Unit) MayOwn(name string) bool {
 
 // OwnedDigest covers the files that the gaps of a unit own, beside its inputs. It is empty if there are none.
 func (u *Unit) OwnedDigest() string {
-	return strings.Join(lists.Set(lists.Map(u.Gaps, func(gap Gap) string { return gap.Unread })), "")
+	return strings.Join(lists.SortedUnique(lists.Map(u.Gaps, func(gap Gap) string { return gap.Unread })), "")
 }
 
 // FormerOwnedDigest is the OwnedDigest of earlier releases, or empty if that is the same.
 func (u *Unit) FormerOwnedDigest() string {
-	return strings.Join(lists.Set(lists.Map(u.Gaps, func(gap Gap) string { return gap.FormerUnread })), "")
+	return strings.Join(lists.SortedUnique(lists.Map(u.Gaps, func(gap Gap) string { return gap.FormerUnread })), "")
 }

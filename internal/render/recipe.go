@@ -122,7 +122,7 @@ func (r *Recipe) Seal() {
 	r.approval = manifest.Hash(r.inApproval...)
 	r.plannedDigest = r.approval
 	if len(r.onlyInApproval) > 0 {
-		leftOut := lists.Set(r.onlyInApproval)
+		leftOut := lists.SortedUnique(r.onlyInApproval)
 		r.plannedDigest = manifest.Hash(lists.Filter(r.inApproval, func(text string) bool {
 			_, found := slices.BinarySearch(leftOut, text)
 			return !found

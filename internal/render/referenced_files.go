@@ -175,7 +175,7 @@ func computesPath(text string) bool {
 }
 
 func (r referenceSearch) filesBelow(folders []string) []string {
-	return lists.Filter(lists.Concat(folders, r.Tree.Files), MayAffectOutput)
+	return lists.Filter(lists.FlatMap(folders, r.Tree.Files), MayAffectOutput)
 }
 
 // filesNamedIn lists the files that a script names. Folders are left out: `cd` does not read one.

@@ -96,12 +96,12 @@ func (g *Graph) newSettingsNode() *node {
 func (r Release) definition() *model.Object {
 	root := &yaml.Node{Kind: yaml.MappingNode, Line: r.Line, Column: r.Column}
 	spec := &yaml.Node{Kind: yaml.MappingNode, Line: r.Line, Column: r.Column}
-	manifest.Set(spec, []string{"chart"}, manifest.String(path.Base(r.Chart)))
-	manifest.Set(root, []string{"apiVersion"}, manifest.String(manifest.Release.Group+"/v1"))
-	manifest.Set(root, []string{"kind"}, manifest.String(manifest.Release.Kind))
-	manifest.Set(root, []string{"metadata", "name"}, manifest.String(r.Name))
-	manifest.Set(root, []string{"metadata", "namespace"}, manifest.String(r.Namespace))
-	manifest.Set(root, []string{"spec"}, spec)
+	manifest.SetAt(spec, []string{"chart"}, manifest.StringNode(path.Base(r.Chart)))
+	manifest.SetAt(root, []string{"apiVersion"}, manifest.StringNode(manifest.Release.Group+"/v1"))
+	manifest.SetAt(root, []string{"kind"}, manifest.StringNode(manifest.Release.Kind))
+	manifest.SetAt(root, []string{"metadata", "name"}, manifest.StringNode(r.Name))
+	manifest.SetAt(root, []string{"metadata", "namespace"}, manifest.StringNode(r.Namespace))
+	manifest.SetAt(root, []string{"spec"}, spec)
 	return model.NewObject(root, model.Origin{File: r.File})
 }
 

@@ -21,7 +21,7 @@ func GraphOf(u *Unit) *Graph {
 }
 
 // GraphOfEarlierCommit finds the units of a commit before the base. Its positions name the commit.
-func Earlier(base *Graph, files *revision.Tree, commit string) (*Graph, error) {
+func GraphOfEarlierCommit(base *Graph, files *revision.Tree, commit string) (*Graph, error) {
 	in := base.Input
 	in.Tree = files
 	in.Prefix = commit + ":"
@@ -80,7 +80,7 @@ func Restore(base, earlier *Graph, units []*Unit) ([]Restoration, error) {
 // define or supply some units of a later one.
 func FailingDependencies(earlier *Graph, units []*Unit) ([]*Unit, error) {
 	var failing []*Unit
-	for _, n := range lists.Distinct(lists.Concat(units, func(u *Unit) []*node { return u.node.dependencies() })) {
+	for _, n := range lists.Distinct(lists.FlatMap(units, func(u *Unit) []*node { return u.node.dependencies() })) {
 		old, err := earlier.renderCounterpart(n)
 		if err != nil {
 			return nil, err

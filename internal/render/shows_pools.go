@@ -80,7 +80,7 @@ func hidesPools(gap Gap) bool {
 // in part.
 func (n *node) searchCharts() (found, missing bool) {
 	// Rendering always loads an included chart that has pools, even if --unrelated names it.
-	loaded := lists.Pick(n.resourceCharts, func(c resourceChart) (PoolChart, bool) { return c, c.HasPoolsOffline() })
+	loaded := lists.FilterMap(n.resourceCharts, func(c resourceChart) (PoolChart, bool) { return c, c.HasPoolsOffline() })
 	for _, c := range n.charts {
 		switch c, searchable := c.(PoolChart); {
 		case !searchable:
@@ -130,5 +130,5 @@ func (n *node) fileShowsPools(name string) bool {
 	if f != nil && f.Err == nil {
 		return len(kinds.ManifestsInText(string(text))) > 0
 	}
-	return kinds.Mentioned(string(text))
+	return kinds.MentionsMachineAPI(string(text))
 }

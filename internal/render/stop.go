@@ -73,7 +73,7 @@ func (g *Graph) exportStops(out *Output, u *Unit) {
 func SetFileScan(r *Recipe, scansFile func(name string) bool) { r.scansFile = scansFile }
 
 // WouldPickUp reports whether a unit would apply a new file of that name as a manifest.
-func WouldTake(u *Unit, name string) bool {
+func WouldPickUp(u *Unit, name string) bool {
 	if u.node == nil || u.node.scansFile == nil {
 		return false
 	}

@@ -69,7 +69,7 @@ func (s *summary) containsAny(names Names) bool {
 }
 
 // LoadSummaries reads the cached summaries of some units. It may download their charts, but loads none.
-func Recall(units []*Unit) {
+func LoadSummaries(units []*Unit) {
 	parallel.Each(fetch.ParallelDownloads, units, func(_ int, u *Unit) {
 		if u.node != nil {
 			u.node.loadSummary()
@@ -170,7 +170,7 @@ func (out *Output) summary() *summary {
 }
 
 func (o *Object) hasUnknownName() bool {
-	if model.HoldsPlaceholder(o.Name) {
+	if model.ContainsVariable(o.Name) {
 		return true
 	}
 	// An unknown part of a whole document counts as its spec.
@@ -185,11 +185,11 @@ func mattersOnlyByName(o *model.Object) bool {
 	switch {
 	case isApproval, IsClusterSecret(o), kinds.IsNodeConfig(o):
 		return false
-	case kinds.MachineRelated(o), install.Defines(o):
+	case kinds.MachineRelated(o), install.InstallsController(o):
 		return false
 	case gk == manifest.CRD:
 		_, group, _ := strings.Cut(o.Name, ".")
-		return !kinds.InAPI(group)
+		return !kinds.IsMachineAPIGroup(group)
 	}
 	return manifest.ContentOf(gk) == manifest.Values || BuiltInGroup(gk.Group)
 }

@@ -38,7 +38,7 @@ func recalled(t *testing.T, first, next func(*render.Recipe)) *render.Unit {
 	repo.rendered(t)
 	repo.plan = next
 	u := named(t, repo.graph(t).Units(), "probe")
-	render.Recall([]*render.Unit{u})
+	render.LoadSummaries([]*render.Unit{u})
 	return u
 }
 

@@ -32,8 +32,8 @@ type tool struct {
 }
 
 var (
-	argoCD         = tool{keyword: "argocd", versionOf: argoCDVersionOf, helm3Before: version.Read("v3.5.0"), helm4From: version.Read("v3.5.0")}
-	helmController = tool{keyword: "helm-controller", versionOf: helmControllerVersionOf, helm3Before: version.Read("v1.5.0"), helm4From: version.Read("v1.5.5")}
+	argoCD         = tool{keyword: "argocd", versionOf: argoCDVersionOf, helm3Before: version.ParseOrZero("v3.5.0"), helm4From: version.ParseOrZero("v3.5.0")}
+	helmController = tool{keyword: "helm-controller", versionOf: helmControllerVersionOf, helm3Before: version.ParseOrZero("v1.5.0"), helm4From: version.ParseOrZero("v1.5.5")}
 )
 
 // ArgoCDVersion is the oldest version of Argo CD that an image or a version label in the revision
@@ -105,8 +105,8 @@ func (t tool) versionsInRevision(u *Unit) []version.Version {
 			return nil // callers take an unknown version as the stricter case
 		}
 
-		objects := slices.Concat(lists.Concat(fullGraph.activeNodes(), (*node).objects), g.installationObjects(t))
-		return lists.Pick(objects, func(o *Object) (version.Version, bool) {
+		objects := slices.Concat(lists.FlatMap(fullGraph.activeNodes(), (*node).objects), g.installationObjects(t))
+		return lists.FilterMap(objects, func(o *Object) (version.Version, bool) {
 			v := t.versionOf(o.Object)
 			return v, !v.IsZero()
 		})
@@ -142,14 +142,14 @@ func (g *Graph) fullyRendered() (*Graph, error) {
 // units that are not selected.
 func (g *Graph) installationObjects(t tool) (objects []*Object) {
 	if c := g.catalogOf(manifest.ConfigMap); c != nil {
-		objects = append(objects, lists.Concat(c.activeNodes(), (*node).objects)...)
+		objects = append(objects, lists.FlatMap(c.activeNodes(), (*node).objects)...)
 	}
 	for _, kind := range workloadKinds {
 		if len(g.ManifestsWith(kind.Kind, t.keyword)) == 0 {
 			continue
 		}
 		if c := g.catalogOf(kind); c != nil {
-			objects = append(objects, lists.Concat(c.activeNodes(), (*node).objects)...)
+			objects = append(objects, lists.FlatMap(c.activeNodes(), (*node).objects)...)
 		}
 	}
 	return objects
@@ -164,7 +164,7 @@ func argoCDVersionOf(o *model.Object) version.Version {
 		return v
 	}
 	label, _ := o.Label("app.kubernetes.io/version")
-	return version.Read(label)
+	return version.ParseOrZero(label)
 }
 
 func isArgoCDComponent(o *model.Object) bool {
@@ -181,7 +181,7 @@ func imageVersion(workload *model.Object, imageName string) version.Version {
 	for _, container := range workload.Find("spec", "template", "spec", "containers").Items() {
 		image, _, _ := strings.Cut(container.Find("image").Text(), "@")
 		name, tag, _ := strings.Cut(path.Base(image), ":")
-		if v := version.Read(tag); name == imageName && !v.IsZero() {
+		if v := version.ParseOrZero(tag); name == imageName && !v.IsZero() {
 			return v
 		}
 	}
@@ -204,5 +204,5 @@ func helmControllerVersionOf(o *model.Object) version.Version {
 	}
 	minor, _ := strconv.Atoi(match[1]) // the pattern has only digits
 	const minorsAhead = 3              // Flux 2.7 has helm-controller 1.4
-	return version.Read(fmt.Sprintf("v1.%d.0", max(0, minor-minorsAhead)))
+	return version.ParseOrZero(fmt.Sprintf("v1.%d.0", max(0, minor-minorsAhead)))
 }

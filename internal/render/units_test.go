@@ -38,7 +38,7 @@ spec: {{ toJson .Values }}
 func pools(t *testing.T, options pipeline.Options, text string) (out []string) {
 	for _, u := range pipelinetest.Units(t, options, text) {
 		for _, o := range lists.Filter(u.Objects, func(o *render.Object) bool { return o.GroupKind() == pipelinetest.Pool }) {
-			spec, err := manifest.JSON(o.Get("spec"))
+			spec, err := manifest.ToJSON(o.Get("spec"))
 			require.NoError(t, err)
 			out = append(out, o.Namespace+"/"+o.Name+" "+strings.ReplaceAll(string(spec), `"`, ""))
 		}

@@ -50,7 +50,7 @@ func WithUnrelatedAdvice(gap Gap, advice UnrelatedAdvice) Gap {
 }
 
 // ReviewAdvice returns the advice for a gap that is found after rendering.
-func ReviewUnit(u *Unit) string {
+func ReviewAdvice(u *Unit) string {
 	if LeadsToPools(u) {
 		return ReviewIt
 	}

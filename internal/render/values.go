@@ -60,7 +60,7 @@ func ValuesOf(u *Unit) []valuesfile.Keys {
 		if ref.GroupKind != manifest.ConfigMap || len(objects) == 0 {
 			continue
 		}
-		for _, text := range manifest.Data(objects[0].Object) {
+		for _, text := range manifest.DecodedData(objects[0].Object) {
 			out = append(out, valuesfile.Read(g.Parse("values.yaml", []byte(text), 0), nil))
 		}
 	}
@@ -69,7 +69,9 @@ func ValuesOf(u *Unit) []valuesfile.Keys {
 
 // IsOnlyChartContent reports whether a file lies in a chart of a unit, and is not also named as a
 // values file.
-func OnlyCarries(u *Unit, name string) bool { return u.node != nil && u.node.isOnlyChartContent(name) }
+func IsOnlyChartContent(u *Unit, name string) bool {
+	return u.node != nil && u.node.isOnlyChartContent(name)
+}
 
 func (n *node) isOnlyChartContent(name string) bool {
 	if slices.Contains(n.deliveredFiles, name) {

@@ -96,7 +96,7 @@ func (d *decoder) unknownKeyError(key *yaml.Node, fields map[string]int, path st
 	if path != "" {
 		where = " in " + path
 	}
-	if near, ok := model.Nearest(key.Value, known); ok {
+	if near, ok := model.ClosestWord(key.Value, known); ok {
 		return d.errorf(key, "unknown key %q%s: did you mean %q?", key.Value, where, near)
 	}
 	return d.errorf(key, "unknown key %q%s: use %s", key.Value, where, strings.Join(known, ", "))

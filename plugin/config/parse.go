@@ -122,7 +122,7 @@ func (l *Loaded) checkAllowedValue(setting, path, word string) error {
 		return nil
 	}
 	problem := fmt.Sprintf("%s: use %s", path, strings.Join(allowedValues[setting], ", "))
-	if near, ok := model.Nearest(word, allowedValues[setting]); ok {
+	if near, ok := model.ClosestWord(word, allowedValues[setting]); ok {
 		problem += fmt.Sprintf("; did you mean %q?", near)
 	}
 	return &Error{l.Positions[path], problem}

@@ -73,7 +73,7 @@ func Lookup(name, command string) (Format, error) {
 // UnknownFormat returns the error for an unknown format name, with the closest known name.
 func UnknownFormat(name string, known []string) error {
 	known = append(slices.Clone(known), printer.TemplateFormats()...)
-	if near, ok := model.Nearest(name, known); ok {
+	if near, ok := model.ClosestWord(name, known); ok {
 		return fmt.Errorf("unknown output format %q: did you mean %s? There are %s", name, near, strings.Join(known, ", "))
 	}
 	return fmt.Errorf("unknown output format %q: use one of %s", name, strings.Join(known, ", "))

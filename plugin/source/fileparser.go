@@ -42,7 +42,7 @@ const fewAliases = 20
 // text.
 func (p *fileParser) parse(name string, text []byte, line int) *manifest.File {
 	f := &manifest.File{
-		Encrypted:     bytes.Contains(text, []byte("kind: "+manifest.Ciphertext)),
+		Encrypted:     bytes.Contains(text, []byte("kind: "+manifest.CiphertextPrefix)),
 		Ytt:           bytes.Contains(text, []byte(manifest.YttMarker)),
 		SkipRendering: bytes.Contains(text, []byte("+argocd:skip-file-rendering")),
 	}
@@ -56,7 +56,7 @@ func (p *fileParser) parse(name string, text []byte, line int) *manifest.File {
 		return f
 	}
 	f.Stats.SkippedFiles = 1
-	f.Content |= manifest.Mentioned(string(text))
+	f.Content |= manifest.ContentMentionedIn(string(text))
 	f.Template = bytes.Contains(text, []byte("{{")) || bytes.Contains(text, []byte("{%")) || yamlscan.HasLoneVariable(text)
 	f.Unsafe = f.Unsafe || len(aliasToken.FindAllIndex(text, fewAliases)) == fewAliases
 	return f
@@ -119,7 +119,7 @@ func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yam
 	for _, o := range c.out.objects {
 		f.Objects = append(f.Objects, o)
 		f.Content |= manifest.ContentOf(o.GroupKind())
-		if group := o.Find("spec", "group").Text(); o.GroupKind() == manifest.CRD && kinds.Describes(model.GroupKind{Group: group}) {
+		if group := o.Find("spec", "group").Text(); o.GroupKind() == manifest.CRD && kinds.DescribesMachines(model.GroupKind{Group: group}) {
 			f.Content |= manifest.Machines
 		}
 	}

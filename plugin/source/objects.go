@@ -135,7 +135,7 @@ func (c *collector) wants(o *model.Object) bool {
 	case hasAmbiguousKind(o), isWantedController(c.kinds, o):
 		return true
 	}
-	return input.ReadsWrappers(c.kinds) && machine.Embeds(o)
+	return input.ReadsWrappers(c.kinds) && machine.EmbedsMachineManifest(o)
 }
 
 // addInlineList adds a list that still contains its items.
@@ -194,7 +194,7 @@ func hasMorePages(l *model.Object) bool {
 // isWantedController reports whether o is a controller's Deployment, which is read whenever
 // clusterctl's Provider objects are.
 func isWantedController(kinds func(model.GroupKind) bool, o *model.Object) bool {
-	return o.GroupKind() == install.DeploymentKind && kinds(model.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"}) && install.Defines(o)
+	return o.GroupKind() == install.DeploymentKind && kinds(model.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"}) && install.InstallsController(o)
 }
 
 // memoizeKinds caches the answers of a kind filter, since many objects have few kinds.

@@ -62,7 +62,7 @@ func (o Options) renderSnapshot(ctx context.Context) (*model.Snapshot, error) {
 		for _, gap := range u.Gaps {
 			// A gap is a part that could not be rendered. It is always an error in the folder of --kustomize.
 			isNamedKustomization := o.Kustomize != "" && u.Definition == nil
-			if isNamedKustomization || !o.Tolerant && pipeline.Fatal(u, gap) {
+			if isNamedKustomization || !o.Tolerant && pipeline.IsFatalGap(u, gap) {
 				return nil, pipeline.Fault(u, gap)
 			}
 		}

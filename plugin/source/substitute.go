@@ -35,7 +35,7 @@ func (v *Variables) adoptPostBuildValues(s *model.Snapshot) bool {
 	if v == nil || !v.sawPlaceholder {
 		return false
 	}
-	all := lists.Pick(s.Every(manifest.Kustomization), func(k *model.Object) (map[string]string, bool) {
+	all := lists.FilterMap(s.Every(manifest.Kustomization), func(k *model.Object) (map[string]string, bool) {
 		return v.postBuildValues(s, k), k.Find("spec", "postBuild").Exists()
 	})
 	all = slices.CompactFunc(all, maps.Equal)

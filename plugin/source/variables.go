@@ -192,7 +192,7 @@ func (v *Variables) setValue(name, value string) {
 }
 
 func (v *Variables) noteCredential(name, value string) {
-	if v.credentials != nil && mask.Credential(name) {
+	if v.credentials != nil && mask.IsCredentialPath(name) {
 		v.credentials[value] = true
 	}
 }

@@ -7,14 +7,14 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 func (in *Input) ambiguousScalars() model.Result {
 	var out model.Result
 	for _, p := range in.indexed().pools {
-		out.Findings = append(out.Findings, model.AmbiguousScalars(p.object, withoutUnset(p.stringFields())...)...)
+		out.Findings = append(out.Findings, model.AmbiguousScalarFindings(p.object, withoutUnset(p.stringFields())...)...)
 	}
 	for _, g := range in.indexed().groups {
 		ids := append([]model.Value{g.spec.Get("providerID")}, g.spec.Get("providerIDList").Items()...)
-		out.Findings = append(out.Findings, model.AmbiguousScalars(g.object, withoutUnset(ids)...)...)
+		out.Findings = append(out.Findings, model.AmbiguousScalarFindings(g.object, withoutUnset(ids)...)...)
 	}
 	for _, o := range listUnambiguous(in.New, coreGroup, "MachineHealthCheck") {
-		out.Findings = append(out.Findings, model.AmbiguousScalars(o, withoutUnset(mapValues(o.Get("spec", "selector", "matchLabels")))...)...)
+		out.Findings = append(out.Findings, model.AmbiguousScalarFindings(o, withoutUnset(mapValues(o.Get("spec", "selector", "matchLabels")))...)...)
 	}
 	return out
 }

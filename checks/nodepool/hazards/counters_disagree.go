@@ -30,7 +30,7 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 
 	oldComplete, nativeComplete, hasBoth := completionByCounters(p.Workload)
 	disagree := hasBoth && oldComplete != nativeComplete
-	if !disagree || conditions.KubeletsDiffer(p.Workload.Object) {
+	if !disagree || conditions.AnyKubeletDiffers(p.Workload.Object) {
 		return
 	}
 

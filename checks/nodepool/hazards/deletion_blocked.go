@@ -30,7 +30,7 @@ var deletionBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		reasons = append(reasons, f.Message)
 		if n := len(p.Machines); n > 0 {
 			names := lists.Map(p.Machines, func(m *nodepool.Machine) string { return m.Object.Name })
-			reasons = append(reasons, plural.Count(n, "machine")+" left ("+lists.Few(names, 10)+")")
+			reasons = append(reasons, plural.Count(n, "machine")+" left ("+lists.JoinAtMost(names, 10)+")")
 		}
 	}
 

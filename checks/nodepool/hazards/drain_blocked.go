@@ -28,7 +28,7 @@ var drainBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	}
 	if drains := lists.Filter(p.Health().Blockers, health.Blocker.IsDrain); len(drains) > 0 {
 		names := lists.Map(drains, func(b health.Blocker) string { return b.Object.Name })
-		budgets := lists.Concat(drains, func(b health.Blocker) []string { return budgetNames(b.Message) })
+		budgets := lists.FlatMap(drains, func(b health.Blocker) []string { return budgetNames(b.Message) })
 		f := p.Health().Finding(drains[0].Problem, plural.Count(len(names), "machine")+" still draining: "+strings.Join(names, ", ")+blockedByText(budgets))
 		f.Related = append(lists.Map(drains, health.Blocker.Related), p.Health().Symptoms()...)
 		out.Report(f)
@@ -51,5 +51,5 @@ func blockedByText(budgets []string) string {
 	if len(budgets) == 0 {
 		return ""
 	}
-	return "; blocked by PodDisruptionBudget " + strings.Join(lists.Set(budgets), ", ")
+	return "; blocked by PodDisruptionBudget " + strings.Join(lists.SortedUnique(budgets), ", ")
 }

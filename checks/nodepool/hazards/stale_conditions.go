@@ -40,7 +40,7 @@ func oldConditions(p *nodepool.Pool) (types []string, first model.Value) {
 		if !old || p.Suspended(c.Type) {
 			continue
 		}
-		if conditions.Final(conditions.Condition(c), p.Object) {
+		if conditions.IsNeverRewritten(conditions.Condition(c), p.Object) {
 			continue
 		}
 

@@ -50,7 +50,7 @@ func Difference(from, to *Payload) []Change {
 }
 
 func sortedKeyUnion[V any](a, b map[string]V) []string {
-	return lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
+	return lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
 }
 
 func groupByKey(docs []document) map[string][]document {

@@ -82,7 +82,7 @@ func annotationEffects(before, after *model.Object) []effect {
 		what := after.Kind + " " + after.Name + ": annotation " + key + " changes"
 		annotation, known := templateAnnotations[key]
 		platform := after.Find("spec", "platform", "type").Text()
-		mayBeItsPlatform := platform == annotation.platform || model.HoldsPlaceholder(platform)
+		mayBeItsPlatform := platform == annotation.platform || model.ContainsVariable(platform)
 		switch {
 		case after.Kind == nodepool.HostedClusterKind.Kind && slices.Contains(controlPlaneOnlyAnnotations, strings.TrimPrefix(key, annotationPrefix)):
 			out = append(out, effect{rolls: nodepool.No, reason: what + ", which affects only the control plane"})

@@ -175,7 +175,7 @@ func (c *cluster) addNetworkEffects() {
 	rollsIf(hosted.APIPort(before) != hosted.APIPort(now), apiPortPath...)
 	rollsIf(hosted.APIAddress(before) != hosted.APIAddress(now), apiAddressPath...)
 	for _, path := range accessFields {
-		rollsIf(hosted.Private(before.Find("spec").Find(path...)) != hosted.Private(now.Find("spec").Find(path...)), path...)
+		rollsIf(hosted.IsPrivateAccess(before.Find("spec").Find(path...)) != hosted.IsPrivateAccess(now.Find("spec").Find(path...)), path...)
 	}
 
 	sameProxy := equalValues(before.Follow("spec.configuration.proxy"), now.Follow("spec.configuration.proxy"))

@@ -33,7 +33,7 @@ func sortedKeyUnion(a, b model.Value) []string {
 			out = append(out, key)
 		}
 	}
-	return lists.Set(out)
+	return lists.SortedUnique(out)
 }
 
 // describeChange says how a field changes. It shows only scalar values.

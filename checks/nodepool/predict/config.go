@@ -34,7 +34,7 @@ func (p *pool) configListEffects(list configList, verdict func() nodepool.Answer
 	}
 
 	unreadable := false // whether the input lacks the content of an added or removed ConfigMap
-	for _, name := range lists.Set(slices.Concat(before, now)) {
+	for _, name := range lists.SortedUnique(slices.Concat(before, now)) {
 		oldContent, inBase := p.stateBefore().content(list, name)
 		newContent, found := p.stateAfter().content(list, name)
 		switch {
@@ -103,7 +103,7 @@ func (p *pool) noteMissingConfigMaps() {
 			if now != nil || old != nil {
 				continue
 			}
-			if slices.Contains(before, name) || model.HoldsPlaceholder(name) {
+			if slices.Contains(before, name) || model.ContainsVariable(name) {
 				continue
 			}
 

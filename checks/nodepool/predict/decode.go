@@ -29,12 +29,12 @@ func (l configList) validate(docs []document) []reconcile.Stop {
 func (l configList) problemOf(d document) string {
 	kind := d.kind()
 	name := d.ref.Text()
-	opaque := poolspec.OpaqueText(d.raw)
+	opaque := poolspec.IsUnknownText(d.raw)
 
 	switch {
 	case d.malformed:
 		return fmt.Sprintf("data.%s of ConfigMap %s is not valid YAML", l.key, name)
-	case kind == "" && opaque, poolspec.OpaqueText(kind):
+	case kind == "" && opaque, poolspec.IsUnknownText(kind):
 		return ""
 	case kind == "":
 		return fmt.Sprintf("data.%s of ConfigMap %s has a document without a kind, such as a lone comment beside ---", l.key, name)
@@ -53,7 +53,7 @@ func (l configList) problemOf(d document) string {
 }
 
 func (t manifestType) problemOf(d document, strict bool) string {
-	if v := d.text("apiVersion"); !slices.Contains(t.apiVersions, v) && !poolspec.OpaqueText(v) {
+	if v := d.text("apiVersion"); !slices.Contains(t.apiVersions, v) && !poolspec.IsUnknownText(v) {
 		return "apiVersion must be " + t.apiVersions[0]
 	}
 	if problem := metadataShape.mismatch("metadata", d.data["metadata"], false); problem != "" {

@@ -290,6 +290,6 @@ func (p *pool) writtenWhileStopped(o *model.Object, path ...string) bool {
 		since = active.Changed
 	}
 
-	written := conditions.Edited(o, path...)
+	written := conditions.FieldEditedAt(o, path...)
 	return !written.IsZero() && written.After(since.Add(-time.Minute)) // one apply writes several objects
 }

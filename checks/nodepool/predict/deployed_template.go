@@ -91,7 +91,7 @@ func (p *pool) templateDiffers(side poolState, template model.Value) (differs no
 	for _, path := range deployed.differingPaths(wanted) {
 		isCopiedField := slices.ContainsFunc(copied, func(parent string) bool { return isAtOrBelow(path, parent) })
 		// The operator may fill in an omitted field with the deployed value.
-		isExplicit := wanted[path] != "" && !poolspec.OpaqueText(wanted[path])
+		isExplicit := wanted[path] != "" && !poolspec.IsUnknownText(wanted[path])
 		if isCopiedField && isExplicit {
 			return nodepool.Yes, root + "." + path
 		}
@@ -249,5 +249,5 @@ func (p *pool) platformMayBeEdited() bool {
 			return true
 		}
 	}
-	return conditions.Edited(p.old, "spec", "platform").IsZero() || p.writtenWhileStopped(p.old, "spec", "platform")
+	return conditions.FieldEditedAt(p.old, "spec", "platform").IsZero() || p.writtenWhileStopped(p.old, "spec", "platform")
 }

@@ -119,7 +119,7 @@ func splitManifests(text string) []document {
 			return []document{{raw: text, malformed: true}}
 		case strings.TrimSpace(string(raw)) != "":
 			var data any
-			d := document{raw: string(raw), malformed: yaml.Unmarshal(raw, &data) != nil && !poolspec.OpaqueText(text)}
+			d := document{raw: string(raw), malformed: yaml.Unmarshal(raw, &data) != nil && !poolspec.IsUnknownText(text)}
 			d.data, _ = data.(map[string]any)
 			out = append(out, d)
 		}

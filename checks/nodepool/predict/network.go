@@ -29,7 +29,7 @@ func noProxyEntries(hc model.Value) []string {
 			out = append(out, entry.Find("cidr").Text())
 		}
 	}
-	return lists.Set(out)
+	return lists.SortedUnique(out)
 }
 
 // usesSharedIngress reports whether nodes run the HAProxy image of managed Azure's shared ingress.

@@ -48,7 +48,7 @@ func (p *pool) changedImmutableFields() []model.Value {
 	for _, f := range immutableFields {
 		before := p.old.Get("spec").Get(f.path...)
 		now := p.object.Get("spec").Get(f.path...)
-		if poolspec.OpaqueText(before.Text()) || poolspec.OpaqueText(now.Text()) {
+		if poolspec.IsUnknownText(before.Text()) || poolspec.IsUnknownText(now.Text()) {
 			continue
 		}
 		if cmp.Or(before.Text(), f.defaultValue) != cmp.Or(now.Text(), f.defaultValue) {

@@ -61,7 +61,7 @@ func (p *pool) keepsStoredDefault(stop reconcile.Stop) bool {
 	if !p.object.Find("spec", "management", "replace", "strategy").Exists() {
 		omitted = "strategy"
 	}
-	if !ownership.Stored(p.old) {
+	if !ownership.IsFromCluster(p.old) {
 		return omitted == "strategy" // without a stored object, assume that the default strategy stays
 	}
 	return !ownership.Removes(p.old, p.object, "spec", "management", "replace", omitted)
@@ -84,7 +84,7 @@ func (s poolState) stops() []reconcile.Stop {
 
 // fieldStops returns the mistakes that show without parsing ConfigMaps.
 func (s poolState) fieldStops() []reconcile.Stop {
-	stops := reconcile.Stops(reconcile.Input{Pool: s.Object, Cluster: s.cluster, Places: s.snapshots})
+	stops := reconcile.Stops(reconcile.Input{Pool: s.Object, Cluster: s.cluster, Snapshots: s.snapshots})
 	return append(stops, s.architectureStops()...)
 }
 

@@ -260,9 +260,9 @@ func (r *reader) isAffectedByManifests(o *model.Object) bool {
 
 // changesStops reports whether the manifests break or repair the pull secret or trust bundle of a pool of the base.
 func (r *reader) changesStops(o *model.Object) bool {
-	before := reconcile.Input{Pool: o, Cluster: getObject(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)), Places: []*model.Snapshot{r.Base}}
+	before := reconcile.Input{Pool: o, Cluster: getObject(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)), Snapshots: []*model.Snapshot{r.Base}}
 	after := before
-	after.Places = []*model.Snapshot{r.New, r.Base}
+	after.Snapshots = []*model.Snapshot{r.New, r.Base}
 	return !slices.EqualFunc(reconcile.Stops(before), reconcile.Stops(after), func(a, b reconcile.Stop) bool { return a.Message == b.Message })
 }
 

@@ -26,12 +26,12 @@ func (in *Input) removed(gk model.GroupKind) []*model.Object {
 func removedPool(o *model.Object) Change {
 	return Change{
 		Namespace: o.Namespace, Name: o.Name, Change: Removed, Rolls: nodepool.Unknown, How: howDeleted,
-		Reasons: []string{model.Pruned("it", "its machines").Because},
+		Reasons: []string{model.RemovalNote("it", "its machines").Because},
 	}
 }
 
 func clusterRemovedEffect(cluster string) effect {
-	return effect{rolls: nodepool.Unknown, reason: model.Pruned("HostedCluster "+cluster, "the machines of its pools").Because}
+	return effect{rolls: nodepool.Unknown, reason: model.RemovalNote("HostedCluster "+cluster, "the machines of its pools").Because}
 }
 
 // pruningNotes returns a not-evaluated note for each removed object, since it may or may not be pruned.
@@ -42,7 +42,7 @@ func (in *Input) pruningNotes() []model.NotEvaluated {
 		machines string
 	}{{nodepool.NodePoolKind, "its machines"}, {nodepool.HostedClusterKind, "the machines of its pools"}} {
 		for _, o := range in.removed(kind.GroupKind) {
-			n := model.Pruned("it", kind.machines)
+			n := model.RemovalNote("it", kind.machines)
 			n.Object = o.Ref()
 			out = append(out, n)
 		}

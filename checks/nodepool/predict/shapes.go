@@ -141,7 +141,7 @@ func (s shape) field(key string) (field shape, known bool) {
 	switch {
 	case s.element != nil:
 		return *s.element, true
-	case s.fields == nil, poolspec.OpaqueText(key):
+	case s.fields == nil, poolspec.IsUnknownText(key):
 		return shape{}, true
 	}
 
@@ -153,7 +153,7 @@ func (s shape) field(key string) (field shape, known bool) {
 func typeName(value any) string {
 	switch v := value.(type) {
 	case string:
-		if poolspec.OpaqueText(v) {
+		if poolspec.IsUnknownText(v) {
 			return ""
 		}
 		return aString.name

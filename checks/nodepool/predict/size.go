@@ -47,7 +47,7 @@ func (p *pool) markScaledToZero(c *Change) {
 var sizeFields = []string{"replicas", "nodeCount", "autoScaling"}
 
 func hasSize(o *model.Object) bool {
-	if slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool { return v.Use == model.Dropped }) {
+	if slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool { return v.Use == model.FieldDropped }) {
 		return true // it may be a variable without a value
 	}
 	return slices.ContainsFunc(sizeFields, func(field string) bool { return o.Get("spec", field).Exists() })

@@ -22,7 +22,7 @@ func (r *reader) sshEffects(c *cluster) []effect {
 	newKey := sshKeyIn(secret)
 
 	oldKey := sshKeyIn(getObject(r.Base, nodepool.SecretKind, c.old.Namespace, oldName))
-	if oldKey == "" && hosted.ShowsSSHKey(secret) {
+	if oldKey == "" && hosted.HasReadableSSHKey(secret) {
 		oldKey = r.deployedSSHKey(c.old)
 	}
 

@@ -72,7 +72,7 @@ func (s templateSettings) addClusterFields(hc model.Value, paths ...string) {
 }
 
 func (s templateSettings) differingPaths(other templateSettings) []string {
-	return lists.Filter(lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(s)), maps.Keys(other))), func(key string) bool {
+	return lists.Filter(lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(s)), maps.Keys(other))), func(key string) bool {
 		a, inA := s[key]
 		b, inB := other[key]
 		return a != b || inA != inB
@@ -84,7 +84,7 @@ func (s templateSettings) differingPaths(other templateSettings) []string {
 func (s templateSettings) differFrom(other templateSettings) nodepool.Answer {
 	out := nodepool.No
 	for _, key := range s.differingPaths(other) {
-		if !poolspec.OpaqueText(s[key]) && !poolspec.OpaqueText(other[key]) {
+		if !poolspec.IsUnknownText(s[key]) && !poolspec.IsUnknownText(other[key]) {
 			return nodepool.Yes
 		}
 		out = nodepool.Unknown
@@ -123,7 +123,7 @@ func (p *pool) platformType() string { return p.object.Find("spec", "platform", 
 func (p *pool) platformEffects() []effect {
 	before := p.old.Get("spec", "platform")
 	now := p.object.Get("spec", "platform")
-	platformUnknown := p.platformType() == "" || model.HoldsPlaceholder(p.platformType())
+	platformUnknown := p.platformType() == "" || model.ContainsVariable(p.platformType())
 
 	var out []effect
 	for _, name := range sortedKeyUnion(before, now) {
@@ -186,7 +186,7 @@ func (p *pool) olderOperatorText(release string) string {
 
 	shown := lists.Filter([]*model.Snapshot{p.sides.base, p.sides.head}, func(s *model.Snapshot) bool { return s != nil })
 	running := install.ReleaseOf("hypershift", shown...).Version
-	if running.IsZero() || !version.Older(running, version.Read(release), version.CoreOnly) {
+	if running.IsZero() || !version.Older(running, version.ParseOrZero(release), version.CoreOnly) {
 		return ""
 	}
 	return "an operator before v" + release

@@ -26,5 +26,5 @@ func ambiguousScalarFindings(o *model.Object) []model.Finding {
 			list = append(list, item.Get("name"))
 		}
 	}
-	return model.AmbiguousScalars(o, lists.Filter(list, model.Value.Exists)...)
+	return model.AmbiguousScalarFindings(o, lists.Filter(list, model.Value.Exists)...)
 }

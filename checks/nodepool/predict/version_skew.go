@@ -24,7 +24,7 @@ func (p *pool) skew() (versionSkew, bool) {
 
 	d := skewBetween(v, p.cluster.version)
 	next := p.cluster.nextVersion
-	upgrades := !next.IsZero() && version.Newer(next, p.cluster.version, version.Plain)
+	upgrades := !next.IsZero() && version.Newer(next, p.cluster.version, version.IgnoreBuild)
 	if upgrades && !d.poolIsNewer {
 		d = skewBetween(v, next)
 		d.afterUpgrade = true
@@ -43,7 +43,7 @@ func newerPatch(a, b version.Version) bool {
 	if a.Patch() != b.Patch() {
 		return a.Patch() > b.Patch()
 	}
-	return version.Newer(nodepool.Version("0.0.0"+preReleaseSuffix(a)), nodepool.Version("0.0.0"+preReleaseSuffix(b)), version.Plain)
+	return version.Newer(nodepool.Version("0.0.0"+preReleaseSuffix(a)), nodepool.Version("0.0.0"+preReleaseSuffix(b)), version.IgnoreBuild)
 }
 
 func preReleaseSuffix(v version.Version) string {

@@ -168,7 +168,7 @@ func isBlocked(p *nodepool.Pool) bool {
 	if r.Assessment.Health == health.Stuck || r.Assessment.Health == health.Suspended {
 		return true
 	}
-	return slices.ContainsFunc(r.Faults, func(f health.Fault) bool { return f.Step == health.OperatorPass })
+	return slices.ContainsFunc(r.Faults, func(f health.Fault) bool { return f.Step == health.OperatorReconcile })
 }
 
 // isNewerThanPool reports whether the payload's Secrets were created after everything that the pool

@@ -109,12 +109,12 @@ func isBootstrapContent(path string) bool {
 	if !bootstrapField.MatchString(path) {
 		return false
 	}
-	return !clusterConfigurationField.MatchString(path) || mask.FreeForm(path)
+	return !clusterConfigurationField.MatchString(path) || mask.IsFreeFormPath(path)
 }
 
 // Harmless reports whether the text of a field can be shown: it is one word, and no name on the path
 // hints at a script or a secret.
-func Harmless(path, text string) bool { return mask.Printable(path, text) }
+func Harmless(path, text string) bool { return mask.IsPrintable(path, text) }
 
 func toUnstructured(typed any) (Object, error) {
 	out, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)

@@ -48,7 +48,7 @@ func parseAdmissionError(err error, objects ...Object) ([]Refusal, error) {
 func redactMessage(field, message string, objects ...Object) string {
 	message = withoutValue(field, message)
 	namesField := field != "" && field != "<nil>"
-	if namesField && !mask.FreeForm(field) {
+	if namesField && !mask.IsFreeFormPath(field) {
 		return message
 	}
 
@@ -71,7 +71,7 @@ func withoutValue(field, message string) string {
 		return message
 	}
 	if quoted, err := strconv.QuotedPrefix(rest); err == nil {
-		if !mask.FreeForm(field) {
+		if !mask.IsFreeFormPath(field) {
 			return message
 		}
 		return errorType + rest[len(quoted):]

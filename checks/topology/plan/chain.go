@@ -52,7 +52,7 @@ func unplannableError(format string, args ...any) error {
 
 // controlPlaneSteps lists the versions that the control plane goes through, from its next one up to To.
 func controlPlaneSteps(in Input) ([]version.Version, error) {
-	if version.SamePrinted(in.ControlPlane, in.To) {
+	if version.SameNormalForm(in.ControlPlane, in.To) {
 		return nil, nil
 	}
 
@@ -94,7 +94,7 @@ func candidateSteps(in Input) ([]version.Version, error) {
 	}
 
 	newest := newestVersionPerMinor(in)
-	if len(newest) == 0 || !version.SamePrinted(newest[len(newest)-1], in.To) {
+	if len(newest) == 0 || !version.SameNormalForm(newest[len(newest)-1], in.To) {
 		return nil, unplannableError("from %s the versions listed by the class do not lead to %s; versions that differ from the present one by their build only are left out", in.ControlPlane, in.To)
 	}
 	return newest, nil
@@ -105,7 +105,7 @@ func candidateSteps(in Input) ([]version.Version, error) {
 func newestVersionPerMinor(in Input) []version.Version {
 	var out []version.Version
 	for _, v := range in.ClassVersions {
-		if !version.Newer(v, in.ControlPlane, version.Plain) || version.Newer(v, in.To, version.Plain) {
+		if !version.Newer(v, in.ControlPlane, version.IgnoreBuild) || version.Newer(v, in.To, version.IgnoreBuild) {
 			continue
 		}
 		if v.Minor() == in.ControlPlane.Minor() && v.Minor() != in.To.Minor() {
@@ -116,7 +116,7 @@ func newestVersionPerMinor(in Input) []version.Version {
 		case last < 0 || out[last].Minor() != v.Minor():
 			out = append(out, v)
 		// Prefer the newest patch of a minor, but never replace To.
-		case !version.SamePrinted(out[last], in.To) && !version.Older(v, out[last], version.BuildTags):
+		case !version.SameNormalForm(out[last], in.To) && !version.Older(v, out[last], version.BuildTags):
 			out[last] = v
 		}
 	}
@@ -126,7 +126,7 @@ func newestVersionPerMinor(in Input) []version.Version {
 // workerSteps lists the versions that the workers go through: one whenever they would be three minors
 // behind, and then To. lowest is the lowest version of the unpinned pools, or zero if there are none.
 func workerSteps(in Input, steps []version.Version, lowest version.Version) ([]version.Version, error) {
-	if lowest.IsZero() || version.SamePrinted(lowest, in.To) {
+	if lowest.IsZero() || version.SameNormalForm(lowest, in.To) {
 		return nil, nil
 	}
 	out, err := intermediateWorkerSteps(in.To, append([]version.Version{in.ControlPlane}, steps...), lowest)
@@ -179,7 +179,7 @@ func isLower(v, than, controlPlane version.Version) bool {
 	case version.Less:
 		return true
 	case version.Unordered:
-		return !version.SamePrinted(v, controlPlane)
+		return !version.SameNormalForm(v, controlPlane)
 	}
 	return false
 }

@@ -85,7 +85,7 @@ func (s *editSearch) groupPools() bool {
 // pinned to the requested version, so that they do not upgrade further.
 func raiseTargetToPins(in Input) Input {
 	to := highestRequestedVersion(in)
-	if version.SameString(to, in.To) {
+	if version.SameText(to, in.To) {
 		return in
 	}
 	in.Pools = slices.Clone(in.Pools)
@@ -128,12 +128,12 @@ func newPinGroup(in Input, p *Pool) (pinGroup, bool) {
 	}
 
 	group.final = nearestAllowedPin(in, p.Pin)
-	if len(in.ClassVersions) > 0 && !slices.ContainsFunc(in.ClassVersions, func(v version.Version) bool { return version.SameString(v, group.final.Version) }) {
+	if len(in.ClassVersions) > 0 && !slices.ContainsFunc(in.ClassVersions, func(v version.Version) bool { return version.SameText(v, group.final.Version) }) {
 		return group, false
 	}
 
 	if p.OldPin.IsZero() {
-		group.pinAtEnd = version.SameString(group.final.Version, in.To)
+		group.pinAtEnd = version.SameText(group.final.Version, in.To)
 		return group, group.pinAtEnd || !version.Older(p.Pin, in.From, version.BuildTags)
 	}
 	return group, !version.Older(group.final.Version, p.OldPin, version.BuildTags)
@@ -143,7 +143,7 @@ func newPinGroup(in Input, p *Pool) (pinGroup, bool) {
 // version. It skips minors that the class does not list.
 func possibleStops(in Input) []Choice {
 	out := []Choice{{Version: in.From}}
-	if version.SamePrinted(in.From, in.To) {
+	if version.SameNormalForm(in.From, in.To) {
 		return out
 	}
 	for minor := in.From.Minor() + 1; minor < in.To.Minor(); minor++ {
@@ -183,7 +183,7 @@ func (s *editSearch) assignFirstPinStops() {
 				s.stops[j] = Choice{Version: group.final.Version}
 				taken[j] = true
 			}
-			if version.SameString(s.stops[j].Version, group.final.Version) {
+			if version.SameText(s.stops[j].Version, group.final.Version) {
 				group.firstPinStop = j
 			}
 		}
@@ -200,7 +200,7 @@ func (s *editSearch) poolsToRelease() []string {
 		if p.Presence != Kept || !p.OldPin.IsZero() || !p.WasBack {
 			continue
 		}
-		if p.isPinned() || !version.SamePrinted(p.Running, s.in.From) {
+		if p.isPinned() || !version.SameNormalForm(p.Running, s.in.From) {
 			out = append(out, p.String())
 		}
 	}

@@ -119,7 +119,7 @@ func createEdit(in Input) []Edit {
 			continue
 		}
 		to := nearestAllowedPin(in, p.Pin)
-		if version.SameString(to.Version, p.Pin) {
+		if version.SameText(to.Version, p.Pin) {
 			continue
 		}
 		k, seen := indexByPin[p.Pin.String()]
@@ -150,7 +150,7 @@ func oldestAllowedPin(in Input) Choice {
 	lowest := in.To.Minor() - version.MaxSkew
 	var best version.Version
 	for _, v := range in.ClassVersions {
-		if v.Minor() < lowest || version.Newer(v, in.To, version.Plain) {
+		if v.Minor() < lowest || version.Newer(v, in.To, version.IgnoreBuild) {
 			continue
 		}
 		if best.IsZero() || v.Minor() < best.Minor() || (v.Minor() == best.Minor() && !version.Older(v, best, version.BuildTags)) {

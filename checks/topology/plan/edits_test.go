@@ -125,7 +125,7 @@ func (c cluster) refuses(e Edit) string {
 	}
 	for _, p := range e.Pins {
 		for _, i := range p.indexes() {
-			if !version.SameString(p.From, pins[i]) {
+			if !version.SameText(p.From, pins[i]) {
 				return p.String() + ": it is not there"
 			}
 			pins[i] = p.To.Version
@@ -166,12 +166,12 @@ func (c cluster) refusesPin(old, pin, next version.Version) string {
 	case pin.IsZero() && old.IsZero():
 		return ""
 	case pin.IsZero():
-		if !version.SameString(old, next) || !version.SameString(old, c.version) {
+		if !version.SameText(old, next) || !version.SameText(old, c.version) {
 			return "unpinned while not at the topology version"
 		}
 	case version.Newer(pin, c.version, version.BuildTags):
 		return fmt.Sprintf("%s is above %s", pin, c.version)
-	case old.IsZero() && !version.SameString(pin, c.version):
+	case old.IsZero() && !version.SameText(pin, c.version):
 		return "first pin does not match"
 	case version.Older(pin, old, version.BuildTags):
 		return "pin lowered"
@@ -217,7 +217,7 @@ func TestNextEditsAreLegalAndShortest(t *testing.T) {
 			p := Pool{Name: fmt.Sprintf("md-%d", i), Running: in.From}
 			if random.IntN(3) > 0 {
 				p.OldPin = all[random.IntN(len(all))]
-				if version.Newer(p.OldPin, in.From, version.Plain) || Headroom(in.From, p.OldPin) < 0 {
+				if version.Newer(p.OldPin, in.From, version.IgnoreBuild) || Headroom(in.From, p.OldPin) < 0 {
 					p.OldPin = in.From
 				}
 				p.Running = p.OldPin
@@ -259,7 +259,7 @@ func between(in Input) bool {
 			continue
 		}
 		pin := nearestAllowedPin(in, p.Pin).Version
-		if version.Newer(pin, in.From, version.Plain) && version.Older(pin, in.To, version.Plain) {
+		if version.Newer(pin, in.From, version.IgnoreBuild) && version.Older(pin, in.To, version.IgnoreBuild) {
 			return true
 		}
 	}
@@ -326,7 +326,7 @@ func singleEdits(c cluster, all []version.Version) []Edit {
 		for _, combo := range combos {
 			more = append(more, combo)
 			for _, v := range append([]version.Version{{}}, all...) {
-				if !version.SameString(v, old) {
+				if !version.SameText(v, old) {
 					more = append(more, append(append([]PinEdit(nil), combo...), PinEdit{Pools: []string{fmt.Sprintf("MachineDeployment/md-%d", i)}, From: old, To: Choice{Version: v}}))
 				}
 			}

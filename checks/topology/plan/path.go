@@ -135,7 +135,7 @@ func (s *editSearch) initialPinEdits(pinOnTheWay bool) []PinEdit {
 	from := s.stops[0]
 	return s.editPins(func(group *pinGroup) (Choice, bool) {
 		if group.unpinAtEnd {
-			return Choice{}, version.SameString(group.pin, from.Version)
+			return Choice{}, version.SameText(group.pin, from.Version)
 		}
 		waitsForLaterStop := group.pinAtEnd || pinOnTheWay && group.firstPinStop > 0
 		return from, group.pin.IsZero() && !waitsForLaterStop
@@ -152,7 +152,7 @@ func (s *editSearch) setFirstPins(stop int) []PinEdit {
 // raiseBeforeUnpin raises the pins that will be removed to the stop's version.
 func (s *editSearch) raiseBeforeUnpin(unpinStop int) []PinEdit {
 	return s.editPins(func(group *pinGroup) (Choice, bool) {
-		return s.stops[unpinStop], group.unpinAtEnd && !group.pin.IsZero() && !version.SameString(group.pin, s.stops[unpinStop].Version)
+		return s.stops[unpinStop], group.unpinAtEnd && !group.pin.IsZero() && !version.SameText(group.pin, s.stops[unpinStop].Version)
 	})
 }
 
@@ -242,16 +242,16 @@ func (s *editSearch) raisePins(path []searchState, i int) []PinEdit {
 	}
 	return s.editPins(func(group *pinGroup) (Choice, bool) {
 		to := group.pinRaisedTo(stop)
-		reachesFinal := version.SameString(to.Version, group.final.Version)
+		reachesFinal := version.SameText(to.Version, group.final.Version)
 		fallsTooFarBehind := highestMinor-group.pin.Minor() > version.MaxSkew
-		changesPin := !group.pin.IsZero() && !version.SameString(to.Version, group.pin)
+		changesPin := !group.pin.IsZero() && !version.SameText(to.Version, group.pin)
 		return to, changesPin && (reachesFinal || fallsTooFarBehind)
 	})
 }
 
 func (s *editSearch) setFinalPins() []PinEdit {
 	return s.editPins(func(group *pinGroup) (Choice, bool) {
-		return group.final, !group.unpinAtEnd && !version.SameString(group.pin, group.final.Version)
+		return group.final, !group.unpinAtEnd && !version.SameText(group.pin, group.final.Version)
 	})
 }
 

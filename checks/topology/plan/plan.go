@@ -39,7 +39,7 @@ func Compute(in Input) (Plan, error) {
 }
 
 // Bumps reports whether the topology version changes.
-func (in Input) Bumps() bool { return !in.Create && !version.SamePrinted(in.From, in.To) }
+func (in Input) Bumps() bool { return !in.Create && !version.SameNormalForm(in.From, in.To) }
 
 // releasedPools lists the pools that an annotation or a pin (a pool's own version) no longer holds
 // back.
@@ -48,7 +48,7 @@ func releasedPools(in Input) []Pool {
 		if !p.followsTopology() || p.Back {
 			return false
 		}
-		wasPinnedBehind := !p.OldPin.IsZero() && !version.SamePrinted(p.OldPin, in.To)
+		wasPinnedBehind := !p.OldPin.IsZero() && !version.SameNormalForm(p.OldPin, in.To)
 		return p.WasBack || wasPinnedBehind
 	})
 }
@@ -58,7 +58,7 @@ func releasedPools(in Input) []Pool {
 func topologyUpgradeSteps(in Input) ([]Step, *Stall, error) {
 	released := releasedPools(in)
 	switch {
-	case in.Bumps(), len(released) > 0 && !version.SamePrinted(in.ControlPlane, in.To):
+	case in.Bumps(), len(released) > 0 && !version.SameNormalForm(in.ControlPlane, in.To):
 		return chainedUpgradeSteps(in)
 	case len(released) > 0:
 		step, stall := workerUpgradeStep(in, released, in.To)
@@ -114,16 +114,16 @@ func nextMove(in Input, lowest version.Version) (nextVersion version.Version, wo
 	if len(steps) > 0 {
 		nextVersion = steps[0]
 	}
-	workersDue := len(remaining) > 0 && version.SamePrinted(remaining[0], in.ControlPlane)
+	workersDue := len(remaining) > 0 && version.SameNormalForm(remaining[0], in.ControlPlane)
 	return nextVersion, workersDue && hasPoolsToWaitFor(in), nil
 }
 
 // hasPoolsToWaitFor reports whether an unpinned pool is behind the control plane. At the final version,
 // deferred pools do not count.
 func hasPoolsToWaitFor(in Input) bool {
-	atFinalVersion := version.SamePrinted(in.ControlPlane, in.To)
+	atFinalVersion := version.SameNormalForm(in.ControlPlane, in.To)
 	return slices.ContainsFunc(in.Pools, func(p Pool) bool {
-		return p.followsTopology() && !version.SamePrinted(p.Running, in.ControlPlane) && !(atFinalVersion && p.isDeferred())
+		return p.followsTopology() && !version.SameNormalForm(p.Running, in.ControlPlane) && !(atFinalVersion && p.isDeferred())
 	})
 }
 
@@ -142,7 +142,7 @@ func isControlPlaneUpgrading(in Input) bool {
 // manually replaced pools block others.
 func workerUpgradeStep(in Input, pools []Pool, to version.Version) (Step, *Stall) {
 	upgrading := lists.Filter(pools, func(p Pool) bool {
-		return p.followsTopology() && !p.isDeferred() && !version.SamePrinted(p.Running, to)
+		return p.followsTopology() && !p.isDeferred() && !version.SameNormalForm(p.Running, to)
 	})
 	upgrading, stall := stallByManualPools(in, upgrading)
 	return poolStep(Workers, to.String(), upgrading, in.Concurrency, func(*Pool) bool { return true }), stall

@@ -12,7 +12,7 @@ func heldPools(in Input) []string {
 	for _, p := range in.Pools {
 		switch {
 		case p.Presence == Removed:
-		case p.isPinned() && !version.SamePrinted(p.Pin, in.To), p.isDeferred() && !version.SamePrinted(p.Running, in.To):
+		case p.isPinned() && !version.SameNormalForm(p.Pin, in.To), p.isDeferred() && !version.SameNormalForm(p.Running, in.To):
 			out = append(out, p.String())
 		}
 	}

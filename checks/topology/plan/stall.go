@@ -22,7 +22,7 @@ type Stall struct {
 
 // stallByDeferredPools returns a Stall if deferred pools keep the control plane at its current version.
 func stallByDeferredPools(in Input) *Stall {
-	if version.SamePrinted(in.ControlPlane, in.To) {
+	if version.SameNormalForm(in.ControlPlane, in.To) {
 		return nil
 	}
 	s := &Stall{ControlPlane: in.ControlPlane}
@@ -57,7 +57,7 @@ func stallByManualPools(in Input, upgrading []Pool) ([]Pool, *Stall) {
 			slotsTaken[p.Lane]++
 		}
 	}
-	if len(s.Pools) > 0 && !version.SamePrinted(in.ControlPlane, in.To) {
+	if len(s.Pools) > 0 && !version.SameNormalForm(in.ControlPlane, in.To) {
 		s.Waiting = append(s.Waiting, "the control plane")
 	}
 	if len(s.Waiting) == 0 {
@@ -85,4 +85,4 @@ func (s *Stall) String() string {
 	return text
 }
 
-func abbreviateNames(names []string) string { return lists.Few(names, maxListed) }
+func abbreviateNames(names []string) string { return lists.JoinAtMost(names, maxListed) }

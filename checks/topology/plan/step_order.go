@@ -47,7 +47,7 @@ func markParallel(steps []Step) []Step {
 // because upgrade-concurrency applies only to unpinned pools.
 func pinRaiseSteps(in Input) []Step {
 	return stepsByVersion(in.Pools, func(p *Pool) (version.Version, bool) {
-		return p.Pin, p.Presence == Kept && p.isPinned() && !version.SameString(p.Pin, p.OldPin) && !version.SameString(p.Pin, p.Running)
+		return p.Pin, p.Presence == Kept && p.isPinned() && !version.SameText(p.Pin, p.OldPin) && !version.SameText(p.Pin, p.Running)
 	})
 }
 
@@ -80,14 +80,14 @@ func stepsByVersion(pools []Pool, versionOf func(*Pool) (version.Version, bool))
 	hasVersion := func(v version.Version) func(*Pool) bool {
 		return func(p *Pool) bool {
 			poolVersion, included := versionOf(p)
-			return included && version.SameString(v, poolVersion)
+			return included && version.SameText(v, poolVersion)
 		}
 	}
 
 	var versions []version.Version
 	for i := range pools {
 		v, included := versionOf(&pools[i])
-		if included && !slices.ContainsFunc(versions, func(seen version.Version) bool { return version.SameString(seen, v) }) {
+		if included && !slices.ContainsFunc(versions, func(seen version.Version) bool { return version.SameText(seen, v) }) {
 			versions = append(versions, v)
 		}
 	}

@@ -152,7 +152,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 func (s *Server) groups() Object {
 	groups := []Object{}
-	for _, kinds := range lists.Groups(s.Kinds, func(k Kind) string { return k.Group }) {
+	for _, kinds := range lists.GroupBy(s.Kinds, func(k Kind) string { return k.Group }) {
 		if kinds[0].Group == "" {
 			continue
 		}

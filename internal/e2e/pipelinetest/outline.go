@@ -47,11 +47,11 @@ var (
 
 func outlinePool(t testing.TB, o *render.Object) string {
 	t.Helper()
-	spec, err := manifest.JSON(o.Get("spec"))
+	spec, err := manifest.ToJSON(o.Get("spec"))
 	require.NoError(t, err)
 	line := o.Namespace + "/" + o.Name + " " + strings.ReplaceAll(string(spec), `"`, "")
 	if len(o.Opaque) > 0 {
-		line += " unknown: " + strings.Join(lists.Set(lists.Map(o.Opaque, func(field render.Opaque) string { return field.Field })), ", ")
+		line += " unknown: " + strings.Join(lists.SortedUnique(lists.Map(o.Opaque, func(field render.Opaque) string { return field.Field })), ", ")
 	}
 	return line
 }

@@ -26,6 +26,6 @@ var (
 )
 
 // IsCountedKind reports whether objects of a kind are hosts or IP pools.
-func Counts(gk model.GroupKind) bool {
+func IsCountedKind(gk model.GroupKind) bool {
 	return slices.Contains(HostKinds, gk) || slices.Contains(AddressKinds, gk)
 }

@@ -10,7 +10,7 @@ import (
 
 // ReconcileStoppingTypes lists the NodePool conditions at which HyperShift's operator ends its
 // reconcile if they are False, in the order of evaluation.
-var StopsPass = []string{
+var ReconcileStoppingTypes = []string{
 	"UpdateManagementEnabled", "ValidReleaseImage", "IgnitionEndpointAvailable", "ValidArchPlatform",
 	"ValidMachineConfig", "ValidPlatformImage", "ValidTuningConfig", "AWSSecurityGroupAvailable", "ValidMachineTemplate",
 }
@@ -23,13 +23,15 @@ var AlwaysWrittenTypes = []string{
 
 // IsNeverRewritten reports whether the operator never updates a NodePool's condition again, so that its
 // generation falls behind. Nodes that are updated in place do not return to the ignition server.
-func Final(c Condition, pool *model.Object) bool {
+func IsNeverRewritten(c Condition, pool *model.Object) bool {
 	reached := c.Type == "ReachedIgnitionEndpoint" && c.True()
 	return reached && poolspec.OwnStrategy(pool).InPlace()
 }
 
 // EndsPass reports whether this condition ends the operator's reconcile of a NodePool early.
-func (c Condition) EndsPass() bool { return slices.Contains(StopsPass, c.Type) && c.Open() }
+func (c Condition) EndsPass() bool {
+	return slices.Contains(ReconcileStoppingTypes, c.Type) && c.Open()
+}
 
 // isArchWarningOnly reports whether the operator does not know the architecture for the platform, but
 // continues. It stops, with the same reason, only if the release lacks the architecture.

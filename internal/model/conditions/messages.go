@@ -100,7 +100,7 @@ func (c Condition) AwaitsNode() bool {
 }
 
 // MachineCountInMessage returns the 5 of a NodePool's "2 of 5 machines are not ready", or 0.
-func MachinesSummedUp(c Condition) int {
+func MachineCountInMessage(c Condition) int {
 	var failing, all int
 	if _, err := fmt.Sscanf(c.Message, "%d of %d machines are not ", &failing, &all); err != nil {
 		return 0
@@ -131,12 +131,12 @@ func QuotesMachine(c Condition) bool { return strings.Contains(c.Reason, " @ ") 
 
 // NamesInstanceFailure reports whether one of the reasons is a provider's reason for a failed instance.
 func NamesInstanceFailure(c Condition) bool {
-	return slices.ContainsFunc(c.reasons(), provider.InstanceFailure)
+	return slices.ContainsFunc(c.reasons(), provider.IsInstanceFailure)
 }
 
 // NamesLostInstance reports whether a possibly combined reason means a stopped or deleted instance.
 func NamesLostInstance(reason string) bool {
-	return slices.ContainsFunc(Condition{Reason: reason}.reasons(), provider.LostInstance)
+	return slices.ContainsFunc(Condition{Reason: reason}.reasons(), provider.IsLostInstance)
 }
 
 func (c Condition) hasReason(reasons ...string) bool {
@@ -165,7 +165,7 @@ func (c Condition) KubeletDiffers() bool {
 }
 
 // AnyKubeletDiffers reports whether KubeletDiffers is true for any condition of the object.
-func KubeletsDiffer(owner *model.Object) bool {
+func AnyKubeletDiffers(owner *model.Object) bool {
 	return slices.ContainsFunc(Of(owner), Condition.KubeletDiffers)
 }
 

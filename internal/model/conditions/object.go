@@ -41,7 +41,7 @@ func Generations(o *model.Object, list List) (spec, observed int) {
 }
 
 // FieldEditedAt returns when a manager of the field last wrote the object, according to managedFields, or zero.
-func Edited(o *model.Object, path ...string) time.Time {
+func FieldEditedAt(o *model.Object, path ...string) time.Time {
 	var at time.Time
 	for _, entry := range o.Find("metadata", "managedFields").Items() {
 		written := entry.Find("time").Time()
@@ -61,8 +61,8 @@ func Edited(o *model.Object, path ...string) time.Time {
 	return at
 }
 
-// Written is when a subresource was last written, zero if that is not recorded.
-func Written(o *model.Object, subresource string) time.Time {
+// SubresourceWrittenAt is when a subresource was last written, zero if that is not recorded.
+func SubresourceWrittenAt(o *model.Object, subresource string) time.Time {
 	var at time.Time
 	for _, entry := range o.Find("metadata", "managedFields").Items() {
 		if t := entry.Find("time").Time(); entry.Find("subresource").Text() == subresource && t.After(at) {
@@ -95,5 +95,5 @@ func RetriedError(o *model.Object) (Condition, bool) {
 	return Condition{}, false
 }
 
-// Deleting reports whether an object has a deletion timestamp.
-func Deleting(o *model.Object) bool { return o.Find("metadata", "deletionTimestamp").Exists() }
+// IsDeleting reports whether an object has a deletion timestamp.
+func IsDeleting(o *model.Object) bool { return o.Find("metadata", "deletionTimestamp").Exists() }

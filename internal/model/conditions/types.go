@@ -107,7 +107,7 @@ func (c Condition) Role() Role {
 	switch {
 	case role == Setting && c.Reason == "ValidationFailed":
 		return Validity
-	case !listed && provider.HarmlessCondition(c.Type, c.Reason):
+	case !listed && provider.IsHarmlessCondition(c.Type, c.Reason):
 		return Setting
 	}
 	return role
@@ -124,7 +124,7 @@ func (c Condition) Work() bool {
 // isRefusedActivity reports whether a provider says that an activity, such as an upgrade, could not start.
 func (c Condition) isRefusedActivity() bool {
 	saysWhyNot := c.False() && c.Message != ""
-	return saysWhyNot && provider.RefusableActivity(c.Type)
+	return saysWhyNot && provider.IsRefusableActivity(c.Type)
 }
 
 // Activity reports whether the type names an ongoing activity, such as Updating or Progressing.
@@ -169,7 +169,7 @@ var failureReasons = []string{
 
 // Fault reports whether an abnormal condition means a failure rather than a wait.
 func (c Condition) Fault() bool {
-	if !c.Open() || provider.RoutineError(c.Type) {
+	if !c.Open() || provider.IsRoutineError(c.Type) {
 		return false
 	}
 	if c.Severity() == "Error" || c.typeEndsIn(faultSuffixes) {

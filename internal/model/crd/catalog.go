@@ -14,7 +14,7 @@ import (
 var Kind = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 
 // AffectsMachines reports whether objects of the kind can decide what happens to machines.
-func Relevant(gk model.GroupKind) bool {
+func AffectsMachines(gk model.GroupKind) bool {
 	if gk.Group == "hypershift.openshift.io" {
 		return gk.Kind == "NodePool" || gk.Kind == "HostedCluster"
 	}
@@ -22,8 +22,8 @@ func Relevant(gk model.GroupKind) bool {
 	return ok && (groupPrefix == "" || groupPrefix == "infrastructure." || groupPrefix == "bootstrap." || groupPrefix == "controlplane.")
 }
 
-// Defines returns the kind that a CRD defines.
-func Defines(definition *model.Object) model.GroupKind {
+// DefinedKind returns the kind that a CRD defines.
+func DefinedKind(definition *model.Object) model.GroupKind {
 	return model.GroupKind{Group: definition.Find("spec", "group").Text(), Kind: definition.Find("spec", "names", "kind").Text()}
 }
 
@@ -56,7 +56,7 @@ type InvalidDefinition struct {
 func NewCatalog(definitions []*model.Object) *Catalog {
 	c := &Catalog{definitions: map[model.GroupKind]*model.Object{}, schemas: map[[2]string]*Schema{}}
 	for _, d := range definitions {
-		if gk := Defines(d); !c.Has(gk) && d.Version() == "v1" && !d.Find("spec", "versions").Blank() {
+		if gk := DefinedKind(d); !c.Has(gk) && d.Version() == "v1" && !d.Find("spec", "versions").Blank() {
 			c.definitions[gk] = d
 		}
 	}

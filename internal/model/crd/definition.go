@@ -82,7 +82,7 @@ func decodeSchema(v model.Value) (*apiextensions.JSONSchemaProps, error) {
 	if !v.IsMap() {
 		return nil, errors.New("it has no openAPIV3Schema")
 	}
-	plain, err := poolspec.Plain(v)
+	plain, err := poolspec.Decode(v)
 	if err != nil {
 		return nil, err
 	}
@@ -150,7 +150,7 @@ func (d *definition) check(o, old *model.Object) []Violation {
 		}
 	}
 
-	out := lists.Map(errs, func(e *field.Error) Violation { return Violation{Locate(o, e.Field), d.message(e, o, old)} })
+	out := lists.Map(errs, func(e *field.Error) Violation { return Violation{ToValuePath(o, e.Field), d.message(e, o, old)} })
 	if n, _ := o.Follow(d.replicasPath).Int(); n < 0 {
 		out = append(out, Violation{d.replicasPath, "must be at least 0"})
 	}
@@ -186,5 +186,5 @@ func (s *Schema) UnknownFields(o *model.Object) []string {
 	}
 	data, _ := Unstructured(o)
 	paths := pruning.PruneWithOptions(data, s.complete, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
-	return lists.Pick(paths, func(path string) (string, bool) { return Locate(o, path), isAtOrBelow(path, "spec") })
+	return lists.FilterMap(paths, func(path string) (string, bool) { return ToValuePath(o, path), isAtOrBelow(path, "spec") })
 }

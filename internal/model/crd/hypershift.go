@@ -32,12 +32,12 @@ func (in ruleInput) platformIsNot(names ...string) bool {
 	return isKnownText(in.spec.Find("platform", "type").Text()) && !slices.Contains(names, in.spec.Find("platform", "type").Text())
 }
 
-func isKnownText(text string) bool { return text != "" && !poolspec.OpaqueText(text) }
+func isKnownText(text string) bool { return text != "" && !poolspec.IsUnknownText(text) }
 
 // requiresSibling allows a field only if its sibling has the given value.
 func requiresSibling(field, sibling, value string) crossFieldRule {
 	return crossFieldRule{field, "requires " + sibling + " " + value, func(in ruleInput) bool {
-		return in.siblingText(sibling) != value && !poolspec.OpaqueText(in.siblingText(sibling))
+		return in.siblingText(sibling) != value && !poolspec.IsUnknownText(in.siblingText(sibling))
 	}}
 }
 

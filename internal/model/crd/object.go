@@ -15,7 +15,7 @@ import (
 // Unstructured converts an object for Kubernetes' libraries, without its status. ok is false if JSON
 // cannot hold the object, which other rules report.
 func Unstructured(o *model.Object) (data map[string]any, ok bool) {
-	plain, err := poolspec.Plain(o.Value)
+	plain, err := poolspec.Decode(o.Value)
 	if data, ok = plain.(map[string]any); err != nil || !ok {
 		return nil, false
 	}
@@ -80,7 +80,7 @@ func nodeFor(oldNode *yaml.Node, oldValue model.Value, data any) *yaml.Node {
 		out.Value = fmt.Sprint(data)
 	}
 
-	if oldData, err := poolspec.Plain(oldValue); err == nil && oldValue.IsScalar() && oldData == data {
+	if oldData, err := poolspec.Decode(oldValue); err == nil && oldValue.IsScalar() && oldData == data {
 		return oldNode
 	}
 	return out
@@ -97,8 +97,8 @@ func Equal(a, b model.Value) bool {
 		if a.Tag() == b.Tag() && a.Text() == b.Text() {
 			return true
 		}
-		x, errX := poolspec.Plain(a)
-		y, errY := poolspec.Plain(b)
+		x, errX := poolspec.Decode(a)
+		y, errY := poolspec.Decode(b)
 		return a.IsScalar() && b.IsScalar() && errX == nil && errY == nil && x == y
 	}
 	for key, field := range a.Fields() {
@@ -116,12 +116,12 @@ func Equal(a, b model.Value) bool {
 
 // HasUnknownValue reports whether a field, or anything in it, has a variable or placeholder instead of
 // its real value.
-func Opaque(o *model.Object, path string) bool {
+func HasUnknownValue(o *model.Object, path string) bool {
 	if o == nil {
 		return false
 	}
-	return anyScalar(o.Follow(path), poolspec.OpaqueText) || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool {
-		return (p.Use == model.Named || p.Use == model.Dropped) && isAtOrBelow(p.Field, path)
+	return anyScalar(o.Follow(path), poolspec.IsUnknownText) || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool {
+		return (p.Use == model.ReplacedByName || p.Use == model.FieldDropped) && isAtOrBelow(p.Field, path)
 	})
 }
 

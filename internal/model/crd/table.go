@@ -180,7 +180,7 @@ func typeOf(v model.Value) string {
 	case v.IsList():
 		return "array"
 	}
-	switch plain, _ := poolspec.Plain(v); plain := plain.(type) {
+	switch plain, _ := poolspec.Decode(v); plain := plain.(type) {
 	case string:
 		return "string"
 	case bool:

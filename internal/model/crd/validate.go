@@ -39,7 +39,7 @@ func (s *Schema) Validate(o, old *model.Object) []Violation {
 	case !Equal(old.Find("spec"), o.Find("spec")):
 		found = append(found, s.introducedViolations(o, old)...)
 	}
-	found = slices.DeleteFunc(found, func(v Violation) bool { return Opaque(o, v.Field) || Opaque(old, v.Field) })
+	found = slices.DeleteFunc(found, func(v Violation) bool { return HasUnknownValue(o, v.Field) || HasUnknownValue(old, v.Field) })
 	slices.SortFunc(found, func(a, b Violation) int {
 		return cmp.Or(cmp.Compare(a.Field, b.Field), cmp.Compare(a.Message, b.Message))
 	})
@@ -76,7 +76,7 @@ func validateMetadata(o, old *model.Object) []Violation {
 	var out []Violation
 	for _, field := range []string{"labels", "annotations"} {
 		for key, v := range o.Find("metadata", field).Fields() {
-			if !v.Exists() || poolspec.OpaqueText(key) || old != nil && Equal(v, old.Find("metadata", field, key)) {
+			if !v.Exists() || poolspec.IsUnknownText(key) || old != nil && Equal(v, old.Find("metadata", field, key)) {
 				continue
 			}
 			var problems []string
@@ -98,7 +98,7 @@ func validateMetadata(o, old *model.Object) []Violation {
 
 // ToValuePath converts a path in an API server error to the format of model.Value.Path. The API server
 // does not quote keys that contain dots, so the longest key of the object that matches is taken.
-func Locate(o *model.Object, path string) string {
+func ToValuePath(o *model.Object, path string) string {
 	v, rest := o.Value, strings.TrimPrefix(path, "<nil>")
 	for rest = strings.TrimPrefix(rest, "."); rest != ""; rest = strings.TrimPrefix(rest, ".") {
 		var segment string

@@ -18,12 +18,12 @@ type (
 )
 
 // NodeOutcome is what becomes of a Node after its drain.
-type Fate int
+type NodeOutcome int
 
 // The outcomes.
 const (
 	// Replaced Nodes are deleted, and new ones with other names join.
-	Replaced Fate = iota
+	Replaced NodeOutcome = iota
 	// Updated Nodes return, with their local volumes.
 	Updated
 	// Removed Nodes leave nothing in their place.
@@ -33,10 +33,10 @@ const (
 // Plan describes the drains of one pool.
 type Plan struct {
 	Drainer
-	Nodes []*workloadcluster.Node
-	Fate  Fate
+	Nodes   []*workloadcluster.Node
+	Outcome NodeOutcome
 	// KeptNodes is how many of the Nodes are not drained, as in a scale-down. Which ones is unknown.
-	Kept int
+	KeptNodes int
 	// Edit describes the new Nodes. Growth is the change in the pool's size, and may be negative.
 	Edit   NodeEdit
 	Growth int
@@ -54,7 +54,7 @@ type Plan struct {
 // effectiveUnavailable returns maxUnavailable as the simulation uses it: without surge, at least one Node must go.
 func (p *Plan) effectiveUnavailable() int {
 	switch {
-	case p.Fate == Removed:
+	case p.Outcome == Removed:
 		return 0
 	case p.Surge == 0:
 		return max(1, p.Unavailable)
@@ -143,7 +143,7 @@ func Forecast(c *workloadcluster.Cluster, change Change) []Result {
 }
 
 // CurrentObstacles returns why the drain of one Node hangs at present. It predicts nothing about later Nodes.
-func Now(c *workloadcluster.Cluster, n *workloadcluster.Node, drainer Drainer) Result {
+func CurrentObstacles(c *workloadcluster.Cluster, n *workloadcluster.Node, drainer Drainer) Result {
 	plan := &Plan{Drainer: drainer, Nodes: []*node{n}}
 	selected, unavailable := selectPods(c, plan)
 	if unavailable != nil {
@@ -177,13 +177,13 @@ func (f *forecast) finalizeObstacles(plan *Plan, obstacles []Obstacle) []Obstacl
 		switch {
 		case plan.Tentative:
 			o.Outlook = AtRisk
-		case len(o.NodeNames()) <= plan.Kept:
+		case len(o.NodeNames()) <= plan.KeptNodes:
 			o.Outlook = DependsOnMachine
 		case plan.Timeout == 0:
 			// Nothing ends the wait, so it stays Blocked.
 		case len(podsWithVolumes) == 0:
 			o.Outlook = TimesOut
-		case maxPodsOnNodes(podsWithVolumes, plan.Kept) == len(podsWithVolumes):
+		case maxPodsOnNodes(podsWithVolumes, plan.KeptNodes) == len(podsWithVolumes):
 			o.Outlook = DependsOnMachine
 		case o.Cause == PodsLost && len(podsWithVolumes) < len(o.Pods):
 			o.Outlook = AtRisk // the budget may allow the eviction of exactly those pods

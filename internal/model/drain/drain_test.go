@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	inPlace   = planned(Plan{Fate: Updated, Drainer: Drainer{Kubectl: true}})
+	inPlace   = planned(Plan{Outcome: Updated, Drainer: Drainer{Kubectl: true}})
 	noSurge   = planned(Plan{})
 	local     = volumes(corev1.LabelHostname, "a1", "a2", "a3")
 	pinned    = selecting(corev1.LabelHostname, "a1")
@@ -22,7 +22,7 @@ var (
 	waitLabel = labelled(clusterv1.PodDrainLabel, "wait-completed")
 )
 
-func keeping(nodes int) edit { return planned(Plan{Fate: Removed, Kept: nodes}) }
+func keeping(nodes int) edit { return planned(Plan{Outcome: Removed, KeptNodes: nodes}) }
 
 func rule(behavior clusterv1.MachineDrainRuleDrainBehavior) edit {
 	return func(s *scene) {
@@ -198,10 +198,10 @@ func TestMissingInput(t *testing.T) {
 
 func TestNowPredictsNothing(t *testing.T) {
 	c := newScene("a1 a2 a3", 2, local).cluster()
-	assert.Empty(t, Now(c, c.Node("a1"), Drainer{}).Obstacles)
+	assert.Empty(t, CurrentObstacles(c, c.Node("a1"), Drainer{}).Obstacles)
 
 	c = newScene("- a2 a3", 2, volumes(corev1.LabelHostname, "gone", "a2", "a3")).cluster()
-	obstacles := Now(c, c.Node("a2"), Drainer{}).Obstacles
+	obstacles := CurrentObstacles(c, c.Node("a2"), Drainer{}).Obstacles
 	require.Len(t, obstacles, 1)
 	assert.Equal(t, "PodDisruptionBudget apps/db is used up, because pod db-0 is Pending (no Node is left for its volume disk-db-0)", obstacles[0].Reason)
 }

@@ -40,10 +40,10 @@ func (state finalState) mayRemain(s *simNode) bool {
 	switch {
 	case s.origin != existing, !state.completed[s.plan]:
 		return true
-	case s.plan.Fate == Updated, s.hostMayRejoin():
+	case s.plan.Outcome == Updated, s.hostMayRejoin():
 		return true
 	}
-	return s.plan.Kept > 0
+	return s.plan.KeptNodes > 0
 }
 
 // countLostPods counts the pods that fit no remaining Node, plus the replicas for which anti-affinity
@@ -70,7 +70,7 @@ func (state finalState) countLostPods() int {
 
 	lost := 0
 	for plan, pods := range stranded {
-		lost += len(pods) - maxPodsOnNodes(pods, plan.Kept)
+		lost += len(pods) - maxPodsOnNodes(pods, plan.KeptNodes)
 	}
 	for group, replicas := range avoidingEachOther {
 		lost += max(0, len(replicas)-state.maxRunning(replicas, group.topologyKey))
@@ -83,7 +83,7 @@ func (state finalState) isStranded(r *replica, currentNode *simNode) bool {
 	if r.isNeverRecreated() {
 		return true
 	}
-	if currentNode.plan.Fate == Updated || currentNode.hostMayRejoin() {
+	if currentNode.plan.Outcome == Updated || currentNode.hostMayRejoin() {
 		return false
 	}
 

@@ -69,7 +69,7 @@ func (o *Obstacle) NodeNames() []string {
 	for i, p := range o.Pods {
 		names[i] = p.NodeName
 	}
-	return lists.Set(names)
+	return lists.SortedUnique(names)
 }
 
 // mergeByCause keeps the worst obstacle of each cause and subject, with the pods of all.

@@ -85,8 +85,8 @@ func randomChange(seed int) *forecast {
 		plans := []Plan{
 			{Surge: random.IntN(3), Unavailable: random.IntN(3), Growth: random.IntN(4) - 2},
 			{Surge: 1, Edit: NodeEdit{Zones: []string{"4"}, AbsentLabels: []string{"pool"}}},
-			{Fate: Updated, Unavailable: random.IntN(4)},
-			{Fate: Removed, Kept: random.IntN(len(nodes) + 1)},
+			{Outcome: Updated, Unavailable: random.IntN(4)},
+			{Outcome: Removed, KeptNodes: random.IntN(len(nodes) + 1)},
 		}
 		plan := plans[random.IntN(len(plans))]
 		plan.Nodes = nodes

@@ -44,7 +44,7 @@ type budgetPods struct {
 }
 
 func selectPods(c *workloadcluster.Cluster, plan *Plan) (selection, *workloadcluster.UnavailableError) {
-	if unavailable := Incomplete(c, plan.Nodes); unavailable != nil {
+	if unavailable := MissingInput(c, plan.Nodes); unavailable != nil {
 		return selection{}, unavailable
 	}
 
@@ -62,11 +62,11 @@ func selectPods(c *workloadcluster.Cluster, plan *Plan) (selection, *workloadclu
 }
 
 // MissingInput returns what a drain of the Nodes depends on and was not read, or nil.
-func Incomplete(c *workloadcluster.Cluster, nodes []*workloadcluster.Node) *workloadcluster.UnavailableError {
+func MissingInput(c *workloadcluster.Cluster, nodes []*workloadcluster.Node) *workloadcluster.UnavailableError {
 	const how = "dump the workload cluster with `" + workloadcluster.DumpCommand + "`"
 
 	var kinds []string
-	for _, kind := range c.Lacks(nodes) {
+	for _, kind := range c.MissingKinds(nodes) {
 		kinds = append(kinds, string(kind)+"s")
 	}
 	if len(kinds) > 0 {

@@ -57,7 +57,7 @@ func countAlwaysSchedulable(nodes []*simNode) int {
 			// It may never exist.
 		case s.plan == nil:
 			count++
-		case s.plan.Fate == Updated, s.successor != nil && containsNode(nodes, s.successor):
+		case s.plan.Outcome == Updated, s.successor != nil && containsNode(nodes, s.successor):
 			renewedByPlan[s.plan]++
 		}
 	}

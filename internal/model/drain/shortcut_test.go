@@ -65,8 +65,8 @@ func randomSpreadChange(seed int) *forecast {
 			{Surge: 1},
 			{Surge: random.IntN(2), Unavailable: random.IntN(3), Growth: random.IntN(4) - 2},
 			{Surge: 1, Edit: NodeEdit{Zones: []string{"1", "4"}}},
-			{Fate: Updated, Unavailable: random.IntN(4)},
-			{Fate: Removed, Kept: random.IntN(len(nodes) + 1)},
+			{Outcome: Updated, Unavailable: random.IntN(4)},
+			{Outcome: Removed, KeptNodes: random.IntN(len(nodes) + 1)},
 		}
 		plan := plans[random.IntN(len(plans))]
 		plan.Nodes = nodes

@@ -163,7 +163,7 @@ func (ss *simNodes) addPlan(plan *Plan) {
 	for _, n := range plan.Nodes {
 		ss.byName[n.Name].plan = plan
 	}
-	if plan.Fate != Replaced {
+	if plan.Outcome != Replaced {
 		return
 	}
 
@@ -180,8 +180,8 @@ func (ss *simNodes) addPlan(plan *Plan) {
 
 // finalSize returns how many Nodes the plan's pool has after the change.
 func (ss *simNodes) finalSize(plan *Plan) int {
-	if plan.Fate == Removed {
-		return plan.Kept
+	if plan.Outcome == Removed {
+		return plan.KeptNodes
 	}
 	return max(0, len(plan.Nodes)+min(plan.Growth, len(ss.extra[plan])))
 }

@@ -101,7 +101,7 @@ func (sim *simulation) startPools(order int) {
 		}
 		slices.SortStableFunc(run.notCordoned, func(a, b *simNode) int { return cmp.Compare(rank[a.index], rank[b.index]) })
 
-		if plan.Fate == Replaced {
+		if plan.Outcome == Replaced {
 			run.notJoined = slices.Clone(nodes.extra[plan])
 			for _, s := range run.notCordoned {
 				run.notJoined = append(run.notJoined, s.successor)
@@ -203,7 +203,7 @@ func (sim *simulation) evictPods(run *poolRun) (moved bool) {
 // finishDrain ends the drain of a Node, whatever still runs there.
 func (sim *simulation) finishDrain(run *poolRun, s *simNode) {
 	run.draining = slices.DeleteFunc(run.draining, func(other *simNode) bool { return other == s })
-	if run.plan.Fate == Updated {
+	if run.plan.Outcome == Updated {
 		sim.setState(s, nodeSchedulable)
 		run.joined++
 		return

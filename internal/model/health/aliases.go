@@ -65,7 +65,7 @@ const (
 	Unpause                = steps.Unpause
 	ApplyClass             = steps.ApplyClass
 	LifecycleHooks         = steps.LifecycleHooks
-	OperatorPass           = steps.OperatorReconcile
+	OperatorReconcile      = steps.OperatorReconcile
 	ObserveEdit            = steps.ObserveEdit
 	UpdateMachines         = steps.UpdateMachines
 	ClusterInfrastructure  = steps.ClusterInfrastructure

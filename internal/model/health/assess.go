@@ -125,7 +125,7 @@ func newAssessment(analysis cause.Input, d cause.Diagnosis) Assessment {
 		a.Hold = analysis.Holds[0].Kind
 	}
 	for _, u := range analysis.Waiting {
-		stopsOperator := u.Step == OperatorPass && u.Condition.EndsPass()
+		stopsOperator := u.Step == OperatorReconcile && u.Condition.EndsPass()
 		if stopsOperator {
 			a.Underway = new(newLink(chain.ConditionLink(u.Object.Object, u.Condition)))
 		}

@@ -100,7 +100,7 @@ func (r *Report) StuckFinding() model.Finding { return r.findingWithDetails(r.St
 func (*Report) Activity(o *model.Object) time.Time {
 	metadata := o.Find("metadata")
 	at := tree.Latest(metadata.Find("creationTimestamp").Time(), metadata.Find("deletionTimestamp").Time(),
-		conditions.Edited(o, "spec"), conditions.Written(o, "scale"))
+		conditions.FieldEditedAt(o, "spec"), conditions.SubresourceWrittenAt(o, "scale"))
 	for _, c := range conditions.Of(o) {
 		at = tree.Latest(at, c.Changed)
 	}

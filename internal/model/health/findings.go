@@ -76,7 +76,7 @@ func (r *Report) relatedDetails(alreadyQuoted ...Problem) []model.Related {
 	}
 
 	var related []model.Related
-	for _, group := range lists.Groups(unquoted, func(l chain.Link) string { return l.Object.Kind + l.Text() }) {
+	for _, group := range lists.GroupBy(unquoted, func(l chain.Link) string { return l.Object.Kind + l.Text() }) {
 		link := group[0]
 		if len(related) < maxDetails || link.Object == r.Pool {
 			message := link.Text() + andMore(len(group)-1)
@@ -139,7 +139,7 @@ func (r *Report) deletionIsStuck() bool { return r.Assessment.Health == Stuck &&
 func (r *Report) deletionProblem() Problem {
 	o := r.Pool
 	subject := "the pool"
-	if !conditions.Deleting(o) {
+	if !conditions.IsDeleting(o) {
 		o = r.Parent
 		subject = o.Kind + " " + o.Name
 	}

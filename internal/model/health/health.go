@@ -74,7 +74,7 @@ func Headline(a Assessment) string { return a.headline }
 func Next(a Assessment) []string { return a.next }
 
 // CauseSummaryOf returns the cause in plain words. It is zero unless the cause is an unmet step.
-func GistOf(a Assessment) CauseSummary { return a.causeSummary }
+func CauseSummaryOf(a Assessment) CauseSummary { return a.causeSummary }
 
 // Cause is the first link of the chain.
 func (a Assessment) Cause() (Link, bool) {

@@ -93,10 +93,10 @@ type Fault struct {
 
 // Deleting reports whether the pool or its parent is being deleted.
 func (in *Input) Deleting() bool {
-	if in.Parent != nil && conditions.Deleting(in.Parent) {
+	if in.Parent != nil && conditions.IsDeleting(in.Parent) {
 		return true
 	}
-	return in.Pool != nil && conditions.Deleting(in.Pool)
+	return in.Pool != nil && conditions.IsDeleting(in.Pool)
 }
 
 func (in *Input) forTree(workload *WorkloadCluster) tree.Input {

@@ -45,7 +45,7 @@ func objectsToFetch(analysis cause.Input, d cause.Diagnosis, others *otherPools)
 func objectsForLimit(t *tree.Tree, u steps.Unmet) []model.Reference {
 	var refs []model.Reference
 	switch u.Step {
-	case OperatorPass:
+	case OperatorReconcile:
 		refs = t.NotInInput(allInNamespace(EventKind, t.Pool.Object))
 	case ObserveEdit:
 		refs = t.NotInInput(t.ControllersNeededBy(u.Object.Object)...)
@@ -112,7 +112,7 @@ func mergeRequests(wanted []model.Reference) []model.Reference {
 	}
 
 	var requests []model.Reference
-	for _, group := range lists.Groups(lists.Distinct(wanted), listOf) {
+	for _, group := range lists.GroupBy(lists.Distinct(wanted), listOf) {
 		// Deployments are always read by name.
 		if len(group) > maxGets && group[0].GroupKind != tree.DeploymentKind {
 			requests = append(requests, listOf(group[0]))

@@ -26,7 +26,7 @@ func Observe(r *Report) []*model.Object {
 
 	t := r.fullTree()
 	objects := t.Objects()
-	r.Assessment.observations = rankObservations(append(lists.Concat(objects, chain.EvidenceOf), chain.EvidenceOfFormerMachines(t)...))
+	r.Assessment.observations = rankObservations(append(lists.FlatMap(objects, chain.EvidenceOf), chain.EvidenceOfFormerMachines(t)...))
 
 	r.missingForObserve = tree.UnresolvedReferences(objects...)
 	for _, o := range t.PoolLevelObjects {
@@ -62,7 +62,7 @@ func rankObservations(all []chain.Evidence) []Observation {
 	slices.SortStableFunc(all, chain.CompareEvidence)
 
 	var out []Observation
-	for _, group := range lists.Groups(all, func(e chain.Evidence) string { return e.Object.Kind + " " + e.Text() }) {
+	for _, group := range lists.GroupBy(all, func(e chain.Evidence) string { return e.Object.Kind + " " + e.Text() }) {
 		objects := lists.Distinct(lists.Map(group, func(e chain.Evidence) *model.Object { return e.Object }))
 
 		link := newLink(group[0].Link)

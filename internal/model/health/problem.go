@@ -175,7 +175,7 @@ func (r *Report) actionableBlockers() []Blocker {
 // Advice returns each distinct piece of advice for the blockers that need action.
 func (r *Report) Advice() []string {
 	advice := []string{}
-	for _, group := range lists.Groups(r.actionableBlockers(), func(b Blocker) string { return b.template }) {
+	for _, group := range lists.GroupBy(r.actionableBlockers(), func(b Blocker) string { return b.template }) {
 		advice = append(advice, group[0].Subject()+": "+group[0].advice)
 	}
 	return advice
@@ -186,7 +186,7 @@ func (r *Report) routineWaits() []string {
 	routine := lists.Filter(r.Blockers, func(b Blocker) bool { return b.routine })
 
 	var waits []string
-	for _, group := range lists.Groups(routine, func(b Blocker) Step { return b.Step }) {
+	for _, group := range lists.GroupBy(routine, func(b Blocker) Step { return b.Step }) {
 		waits = append(waits, group[0].advice)
 	}
 	return waits

@@ -463,8 +463,8 @@ func limitCases() map[string]limitCase {
 			return append(machinePool(n, false, []fields{cond(n, "BootstrapReady False Odd")}, nil), cluster, provided("infrastructure", "ExampleCluster", "demo", n, nil))
 		}},
 
-		"operator ends its pass silently": {limits.SilentOperator, 30, stuck, health.OperatorPass, "NodePool/workers", func(n int) []fields { return []fields{silentOperator(n)} }},
-		"operator repeats a ReconcileError": {limits.ReconcileError, 10, stuck, health.OperatorPass, "NodePool/workers", func(n int) []fields {
+		"operator ends its pass silently": {limits.SilentOperator, 30, stuck, health.OperatorReconcile, "NodePool/workers", func(n int) []fields { return []fields{silentOperator(n)} }},
+		"operator repeats a ReconcileError": {limits.ReconcileError, 10, stuck, health.OperatorReconcile, "NodePool/workers", func(n int) []fields {
 			return []fields{silentOperator(n + 5), reconcileError(n)}
 		}},
 		"payload is invalid":                          {limits.Blocked, 2, degraded, health.ServePayload, "NodePool/workers", func(n int) []fields { return payloadCondition(n, "False InvalidConfig") }},
@@ -477,8 +477,8 @@ func limitCases() map[string]limitCase {
 		"invalid setting": {limits.PoolCondition, 10, degraded, health.PoolConditions, "NodePool/workers", func(n int) []fields {
 			return []fields{nodePool("aaaaaaaa", fields{"replicas": 2}, 2, cond(n, "ValidPlatformConfig False Odd"))}
 		}},
-		"operator stops": {limits.Blocked, 2, stuck, health.OperatorPass, "NodePool/workers", func(n int) []fields { return stoppedOperator(n, "ValidReleaseImage False ValidationFailed") }},
-		"operator waits for its cluster": {limits.HostedCluster, 30, stuck, health.OperatorPass, "NodePool/workers", func(n int) []fields {
+		"operator stops": {limits.Blocked, 2, stuck, health.OperatorReconcile, "NodePool/workers", func(n int) []fields { return stoppedOperator(n, "ValidReleaseImage False ValidationFailed") }},
+		"operator waits for its cluster": {limits.HostedCluster, 30, stuck, health.OperatorReconcile, "NodePool/workers", func(n int) []fields {
 			return stoppedOperator(n, "ValidMachineConfig False ValidationFailed expected 2 core ignition configs, found 0")
 		}},
 		"ignition": {limits.Ignition, 30, stuck, health.FetchIgnition, "NodePool/workers", func(n int) []fields {

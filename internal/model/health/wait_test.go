@@ -26,7 +26,7 @@ func TestLimitChoosesOnlyTheHealth(t *testing.T) {
 		require.Equal(t, health.Stuck, late.Health, name)
 
 		wait := health.WaitOf(early)
-		assert.Equal(t, health.GistOf(late).Sentence, wait.Sentence, name)
+		assert.Equal(t, health.CauseSummaryOf(late).Sentence, wait.Sentence, name)
 		assert.Equal(t, late.Chain[0].String(), wait.Report.String(), name)
 		assert.Zero(t, health.WaitOf(late), name)
 	}
@@ -35,7 +35,7 @@ func TestLimitChoosesOnlyTheHealth(t *testing.T) {
 func TestEveryLateStepHasAPlainSentence(t *testing.T) {
 	for name, test := range limitCases() {
 		if a, _ := assess(t, health.Clock{}, test.at(test.limit+1)...); a.Step != steps.NoStep {
-			assert.Regexp(t, `^\w[^{]+$`, health.GistOf(a).Sentence, name)
+			assert.Regexp(t, `^\w[^{]+$`, health.CauseSummaryOf(a).Sentence, name)
 		}
 	}
 }

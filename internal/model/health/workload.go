@@ -37,7 +37,7 @@ type Evidence struct {
 type EvidenceFinder func(*Report, cause.Input, cause.Diagnosis) Evidence
 
 // NeedsWorkloadCluster reports whether the cause may lie in the workload cluster, which was not read.
-func WantsWorkload(a Assessment) bool { return a.needsWorkloadCluster }
+func NeedsWorkloadCluster(a Assessment) bool { return a.needsWorkloadCluster }
 
 // MachineNamespace is where a pool's Machines and their MachineDrainRules are.
 func MachineNamespace(r *Report) string { return cmp.Or(r.Workload, r.Pool).Namespace }

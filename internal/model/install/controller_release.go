@@ -54,7 +54,7 @@ func oldestRelease(controller string, s *model.Snapshot) (oldest Release) {
 			if in == nil || in.Controller.Name != controller || in.Version.IsZero() {
 				continue
 			}
-			if oldest.Version.IsZero() || version.Older(in.Version, oldest.Version, version.Plain) {
+			if oldest.Version.IsZero() || version.Older(in.Version, oldest.Version, version.IgnoreBuild) {
 				oldest = Release{Version: in.Version, Source: o.Kind + " " + o.Name}
 			}
 		}
@@ -67,9 +67,9 @@ func oldestRelease(controller string, s *model.Snapshot) (oldest Release) {
 func controlPlaneVersion(o *model.Object) version.Version {
 	switch o.GroupKind() {
 	case model.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KubeadmControlPlane"}:
-		return version.Read(o.Find("spec", "version").Text())
+		return version.ParseOrZero(o.Find("spec", "version").Text())
 	case model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}:
-		return version.Read(o.Find("spec", "topology", "version").Text())
+		return version.ParseOrZero(o.Find("spec", "topology", "version").Text())
 	}
 	return version.Version{}
 }
@@ -92,7 +92,7 @@ func NeedsControlPlaneRelease(o *model.Object) bool {
 // SameControlPlaneVersion reports whether two versions of an object ask for the same control plane
 // version.
 func SameControlPlaneVersion(a, b *model.Object) bool {
-	return version.SameString(controlPlaneVersion(a), controlPlaneVersion(b))
+	return version.SameText(controlPlaneVersion(a), controlPlaneVersion(b))
 }
 
 // HasControlPlaneVersion reports whether an object asks the kubeadm control plane provider for a
@@ -107,7 +107,7 @@ func ChangesMinor(a, b *model.Object) bool {
 	}
 
 	for _, path := range [][]string{{"spec", "version"}, {"spec", "topology", "version"}, {"spec", "template", "spec", "version"}} {
-		if version.Read(a.Find(path...).Text()).Minor() != version.Read(b.Find(path...).Text()).Minor() {
+		if version.ParseOrZero(a.Find(path...).Text()).Minor() != version.ParseOrZero(b.Find(path...).Text()).Minor() {
 			return true
 		}
 	}

@@ -18,11 +18,11 @@ var (
 
 	// firstWithPinField is the first release whose API has worker version pins, which give a worker
 	// pool its own Kubernetes version.
-	firstWithPinField = version.Read("v1.15.0")
+	firstWithPinField = version.ParseOrZero("v1.15.0")
 	// firstThatMayHonorPins is the first release whose controller is not assumed to ignore pins.
-	firstThatMayHonorPins = version.Read("v1.16.0")
+	firstThatMayHonorPins = version.ParseOrZero("v1.16.0")
 	// firstWithChains is the first release with chained upgrades, which step through several minors.
-	firstWithChains = version.Read("v1.12.0")
+	firstWithChains = version.ParseOrZero("v1.12.0")
 )
 
 // Release is the version of a controller, and the object that shows it. The zero value means that the
@@ -42,11 +42,11 @@ func (r Release) String() string {
 func (r Release) LacksPinField() bool { return r.precedes(firstWithPinField) }
 
 // IgnoresPins reports whether the release is known to upgrade a pinned pool together with its Cluster.
-func (r Release) HoldsNoPin() bool { return r.precedes(firstThatMayHonorPins) }
+func (r Release) IgnoresPins() bool { return r.precedes(firstThatMayHonorPins) }
 
 // LacksChainedUpgrades reports whether the release is known to refuse a version that skips a minor,
 // whatever the ClusterClass says.
-func (r Release) LacksChains() bool { return r.precedes(firstWithChains) }
+func (r Release) LacksChainedUpgrades() bool { return r.precedes(firstWithChains) }
 
 func (r Release) precedes(first version.Version) bool {
 	return !r.Version.IsZero() && version.Older(r.Version, first, version.CoreOnly)
@@ -58,10 +58,10 @@ func (r Release) precedes(first version.Version) bool {
 func CoreReleases(sides ...*model.Snapshot) (oldest, newest Release) {
 	for _, side := range sides {
 		for _, r := range coreReleases(side) {
-			if oldest.Version.IsZero() || version.Older(r.Version, oldest.Version, version.Plain) {
+			if oldest.Version.IsZero() || version.Older(r.Version, oldest.Version, version.IgnoreBuild) {
 				oldest = r
 			}
-			if newest.Version.IsZero() || version.Newer(r.Version, newest.Version, version.Plain) {
+			if newest.Version.IsZero() || version.Newer(r.Version, newest.Version, version.IgnoreBuild) {
 				newest = r
 			}
 		}
@@ -108,7 +108,7 @@ func coreVersion(o *model.Object) version.Version {
 	case o.GroupKind() == DeploymentKind:
 		return cmp.Or(in.Version, labelledVersion(o))
 	}
-	return cmp.Or(in.Version, version.Read(o.Get("status", "installedVersion").Text()))
+	return cmp.Or(in.Version, version.ParseOrZero(o.Get("status", "installedVersion").Text()))
 }
 
 // crdVersion returns the release that the Cluster CRD shows by its label. Without one, it recognizes
@@ -134,7 +134,7 @@ func crdVersion(crd *model.Object) version.Version {
 
 func labelledVersion(o *model.Object) version.Version {
 	label, _ := o.Label("app.kubernetes.io/version")
-	return version.Read(label)
+	return version.ParseOrZero(label)
 }
 
 // HasPins reports whether an object is a Cluster with a worker version pin. What happens

@@ -55,7 +55,7 @@ func TestCoreRelease(t *testing.T) {
 		got, _ := CoreReleases(snapshot(t, v.manifest))
 		assert.Equal(t, v.want, got.Version.String(), v.manifest)
 		assert.Equal(t, v.noField, got.LacksPinField(), v.manifest)
-		assert.Equal(t, v.holdsNone, got.HoldsNoPin(), v.manifest)
+		assert.Equal(t, v.holdsNone, got.IgnoresPins(), v.manifest)
 	}
 }
 

@@ -51,17 +51,17 @@ type Setting struct {
 
 // IsInstallerKind reports whether a kind exists to install controllers, so that all its objects are
 // worth reading. Deployments are too many for that, and are filtered with MentionsController.
-func Reads(gk model.GroupKind) bool {
+func IsInstallerKind(gk model.GroupKind) bool {
 	return gk.Group == operatorGroup || gk == turtlesKind || gk == subscriptionKind || gk == inventoryKind
 }
 
 // MentionsController reports whether the text of a Deployment has the label, name or image of a known
 // controller.
-func Mentioned(text []byte) bool { return words.In(controllerWords(), text) }
+func MentionsController(text []byte) bool { return words.In(controllerWords(), text) }
 
 // MayInstallController reports whether a text names a controller, or the API of an operator that
 // installs one.
-func MayDefine(text string) bool {
+func MayInstallController(text string) bool {
 	return words.In(controllerWords(), text) || words.In(operatorGroups, text)
 }
 
@@ -103,8 +103,8 @@ func DefaultObjects(c *provider.Controller) []model.Reference {
 	}
 }
 
-// Defines reports whether an object installs a controller of machines.
-func Defines(o *model.Object) bool { return controllerOf(o) != nil }
+// InstallsController reports whether an object installs a controller of machines.
+func InstallsController(o *model.Object) bool { return controllerOf(o) != nil }
 
 // Of returns the installation that an object describes, or nil if it installs no known controller.
 func Of(o *model.Object) *Installation {
@@ -119,7 +119,7 @@ func Of(o *model.Object) *Installation {
 	case subscriptionKind:
 		in.Build = []model.Value{o.Get("spec", "channel"), o.Get("spec", "startingCSV"), o.Get("spec", "source")}
 	case inventoryKind:
-		in.Version = version.Read(o.Get("version").Text())
+		in.Version = version.ParseOrZero(o.Get("version").Text())
 		in.Build = []model.Value{o.Get("version")}
 	default:
 		in.readProvider(o.Get("spec"))
@@ -216,7 +216,7 @@ func splitImage(image string) (repository, tag string) {
 
 // readProvider reads the provider spec of the Cluster API Operator, which Rancher Turtles embeds.
 func (in *Installation) readProvider(spec model.Value) {
-	in.Version = version.Read(spec.Get("version").Text())
+	in.Version = version.ParseOrZero(spec.Get("version").Text())
 	in.Build = []model.Value{spec.Get("version")}
 	in.readContainer(managerContainer(spec.Get("deployment", "containers")), "imageUrl")
 	in.Build = append(in.Build, spec.Get("fetchConfig", "url"), spec.Get("fetchConfig", "oci"))
@@ -229,8 +229,8 @@ func (in *Installation) readContainer(container model.Value, imageField string) 
 	image := container.Get(imageField)
 	in.Build = append(in.Build, image)
 	// A tag such as 4.19 or 20260101 is no release of a controller.
-	if _, tag := splitImage(image.Text()); strings.Count(tag, ".") >= 2 && !version.Read(tag).IsZero() {
-		in.Version = version.Read(tag)
+	if _, tag := splitImage(image.Text()); strings.Count(tag, ".") >= 2 && !version.ParseOrZero(tag).IsZero() {
+		in.Version = version.ParseOrZero(tag)
 	}
 
 	// args is a map in the Cluster API Operator's objects, and a list in a Deployment.

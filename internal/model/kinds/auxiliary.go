@@ -30,7 +30,7 @@ var auxiliaryKinds = []struct{ suffix, purpose string }{
 // Purpose says what an auxiliary kind is for, such as "a health check". It is empty for
 // all other kinds.
 func Purpose(gk model.GroupKind) string {
-	if !InAPI(gk.Group) {
+	if !IsMachineAPIGroup(gk.Group) {
 		return ""
 	}
 	for _, k := range auxiliaryKinds {

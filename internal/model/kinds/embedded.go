@@ -27,7 +27,7 @@ func findMarkers() []string {
 
 // MentionsMachineAPI reports whether text that cannot be parsed, such as a template, names the API of a
 // kind that can affect machines. A false result proves nothing if the text computes an apiVersion.
-func Mentioned(text string) bool { return words.In(apiVersionMarkers, text) }
+func MentionsMachineAPI(text string) bool { return words.In(apiVersionMarkers, text) }
 
 // MayEmbed is a quick test of a manifest's text. If it is false, so is EmbedsMachineManifest, except
 // for a Secret.
@@ -37,7 +37,7 @@ func MayEmbed(text []byte) bool {
 
 // EmbedsMachineManifest reports whether an object contains the manifest of a pool, control plane,
 // cluster, class or template, as a value or as text. A mere reference has no spec, and does not count.
-func Embeds(o *model.Object) bool { return len(Embedded(o)) > 0 }
+func EmbedsMachineManifest(o *model.Object) bool { return len(EmbeddedManifests(o)) > 0 }
 
 // weaveTemplateKinds are templates from which Weave GitOps writes a pull request. No controller applies
 // their manifests.
@@ -48,7 +48,7 @@ var weaveTemplateKinds = []model.GroupKind{
 
 // EmbeddedManifests returns the group, kind and name of each such manifest. A templated name is left
 // empty.
-func Embedded(o *model.Object) []Link {
+func EmbeddedManifests(o *model.Object) []Link {
 	if o.Kind == "CustomResourceDefinition" || slices.Contains(weaveTemplateKinds, o.GroupKind()) {
 		return nil
 	}
@@ -122,7 +122,7 @@ type textMapping struct {
 
 // ManifestsInText returns the machine manifests in a text that need not be valid YAML.
 func ManifestsInText(text string) []Link {
-	if !strings.Contains(text, "apiVersion") || !Mentioned(text) {
+	if !strings.Contains(text, "apiVersion") || !MentionsMachineAPI(text) {
 		return nil
 	}
 
@@ -170,7 +170,7 @@ func ManifestsInText(text string) []Link {
 // addLine records the fields in a line, which in flow style may be a whole manifest.
 func (m *textMapping) addLine(line string) {
 	for _, match := range apiVersionField.FindAllStringSubmatch(line, -1) {
-		if Mentioned(match[1]) {
+		if MentionsMachineAPI(match[1]) {
 			m.apiVersions = append(m.apiVersions, match[1])
 		}
 	}
@@ -188,7 +188,7 @@ func (m *textMapping) manifests() []Link {
 	if !m.hasSpec {
 		return nil
 	}
-	apiVersions, kinds := lists.Set(m.apiVersions), lists.Set(m.kinds)
+	apiVersions, kinds := lists.SortedUnique(m.apiVersions), lists.SortedUnique(m.kinds)
 	if len(apiVersions)*len(kinds) > maxKindCombinations {
 		return []Link{{}} // The empty link matches any object.
 	}

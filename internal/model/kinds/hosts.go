@@ -23,7 +23,7 @@ func IsHost(gk model.GroupKind) bool { return len(hostProviders[gk]) > 0 }
 
 // usesHosts reports whether an object belongs or refers to a provider that uses the kind of host.
 func usesHosts(o *model.Object, host model.GroupKind) bool {
-	if !InAPI(o.Group()) {
+	if !IsMachineAPIGroup(o.Group()) {
 		return false
 	}
 	spec := o.Find("spec")

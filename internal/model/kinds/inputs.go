@@ -8,7 +8,7 @@ import (
 //   - the servers of a bare-metal provider
 //   - a SealedSecret or ExternalSecret whose Secret reaches the nodes of a NodePool
 //   - objects named by a product that is built on Cluster API, such as k0rdent or Rancher
-type Inputs struct {
+type IndirectInputs struct {
 	hostKindInUse      map[model.GroupKind]bool
 	nodeContent        map[model.Reference]bool
 	productLinksByName map[string][]productLink
@@ -22,8 +22,8 @@ type productLink struct {
 const hostReason = "a machine may run on it"
 
 // NewIndirectInputs collects what the objects depend on.
-func NewInputs(objects []*model.Object) *Inputs {
-	in := &Inputs{hostKindInUse: map[model.GroupKind]bool{}, nodeContent: map[model.Reference]bool{}, productLinksByName: map[string][]productLink{}}
+func NewIndirectInputs(objects []*model.Object) *IndirectInputs {
+	in := &IndirectInputs{hostKindInUse: map[model.GroupKind]bool{}, nodeContent: map[model.Reference]bool{}, productLinksByName: map[string][]productLink{}}
 	for _, o := range objects {
 		for host := range hostProviders {
 			in.hostKindInUse[host] = in.hostKindInUse[host] || usesHosts(o, host)
@@ -43,7 +43,7 @@ func NewInputs(objects []*model.Object) *Inputs {
 }
 
 // HostKinds lists the kinds of hosts whose provider is in use.
-func (in *Inputs) HostKinds() []model.GroupKind {
+func (in *IndirectInputs) HostKinds() []model.GroupKind {
 	var out []model.GroupKind
 	for gk, used := range in.hostKindInUse {
 		if used {
@@ -55,7 +55,7 @@ func (in *Inputs) HostKinds() []model.GroupKind {
 
 // WhyMachineRelated says why an object can affect machines, or returns "" if it is none of these
 // inputs. resulting is the Secret that a controller creates from the object, or else the object itself.
-func (in *Inputs) Relation(ref, resulting model.Reference) string {
+func (in *IndirectInputs) WhyMachineRelated(ref, resulting model.Reference) string {
 	if in.hostKindInUse[ref.GroupKind] {
 		return hostReason
 	}

@@ -53,7 +53,7 @@ const (
 // RoleOf classifies a kind. A provider's kinds are recognized by their suffixes, which Cluster API's
 // contracts prescribe.
 func RoleOf(gk model.GroupKind) Role {
-	if !InAPI(gk.Group) {
+	if !IsMachineAPIGroup(gk.Group) {
 		return managerRole(gk)
 	}
 	if role, listed := coreRoles[gk]; listed {
@@ -97,15 +97,15 @@ var coreRoles = map[model.GroupKind]Role{
 	{Group: HyperShift, Kind: "NodePool"}:             Pool,
 }
 
-// InAPI reports whether a group is HyperShift's, Cluster API's or a provider's.
-func InAPI(group string) bool {
+// IsMachineAPIGroup reports whether a group is HyperShift's, Cluster API's or a provider's.
+func IsMachineAPIGroup(group string) bool {
 	return group == ClusterAPI || group == HyperShift || strings.HasSuffix(group, "."+ClusterAPI)
 }
 
-// InMachineDescribingGroup reports whether a kind is in a machine API group other than the auxiliary
+// DescribesMachines reports whether a kind is in a machine API group other than the auxiliary
 // ones, such as that of add-ons.
-func Describes(gk model.GroupKind) bool {
-	return InAPI(gk.Group) && auxiliaryGroups[gk.Group] == ""
+func DescribesMachines(gk model.GroupKind) bool {
+	return IsMachineAPIGroup(gk.Group) && auxiliaryGroups[gk.Group] == ""
 }
 
 // IsTemplate reports whether machines or clusters are created from objects of the kind.
@@ -123,7 +123,7 @@ func OwnsMachines(gk model.GroupKind) bool { return HasVerdict(gk) || RoleOf(gk)
 // MachineRelated reports whether an object can affect machines, by its kind or by the manifests that it
 // embeds. Other objects can too, if a pool or unrendered input refers to them.
 func MachineRelated(o *model.Object) bool {
-	return InAPI(o.Group()) || RoleOf(o.GroupKind()) == Product || Embeds(o)
+	return IsMachineAPIGroup(o.Group()) || RoleOf(o.GroupKind()) == Product || EmbedsMachineManifest(o)
 }
 
 // ShapesMachines is like MachineRelated, but excludes auxiliary kinds such as health checks, and
@@ -137,9 +137,9 @@ func ShapesMachines(o *model.Object, machineKinds []Link) bool {
 
 // MaySelectMachineKind reports whether a selector, such as a patch's target, may match a kind that
 // describes machines. The group or the kind may be empty.
-func MayDescribe(group, kind string) bool {
+func MaySelectMachineKind(group, kind string) bool {
 	if group != "" {
-		return Describes(model.GroupKind{Group: group})
+		return DescribesMachines(model.GroupKind{Group: group})
 	}
 	for _, candidate := range []string{ClusterAPI, HyperShift} {
 		switch RoleOf(model.GroupKind{Group: candidate, Kind: kind}) {

@@ -63,7 +63,7 @@ func TestEmbeds(t *testing.T) {
 		`{kind: ConfigMap, data: {a: "items:\n- kind: Cluster\n{{ if .a }}\n  apiVersion: cluster.x-k8s.io/v1beta2\n  spec:\n    a: b"}}`: true,
 		`{kind: ConfigMap, data: {a: "spec:\n  refs:\n  - apiVersion: cluster.x-k8s.io/v1beta2\n    kind: Cluster\n  - spec: {}"}}`:       false,
 	} {
-		require.Equal(t, want, Embeds(object(t, text)), text)
+		require.Equal(t, want, EmbedsMachineManifest(object(t, text)), text)
 	}
 }
 

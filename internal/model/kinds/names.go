@@ -9,7 +9,7 @@ import (
 // a template that computes its apiVersion. Bootstrap kinds cannot be recognized by name.
 func MayBeMachineKind(kind string) bool {
 	switch {
-	case MayDescribe("", kind):
+	case MaySelectMachineKind("", kind):
 		return true
 	case strings.HasSuffix(kind, "Machine"): // of an infrastructure provider
 		return true
@@ -19,5 +19,5 @@ func MayBeMachineKind(kind string) bool {
 
 // HasMachineKinds reports whether any kind of an API group is machine-related.
 func HasMachineKinds(group string) bool {
-	return InAPI(group) || slices.ContainsFunc(managers, func(m manager) bool { return m.role == Product && m.group == group })
+	return IsMachineAPIGroup(group) || slices.ContainsFunc(managers, func(m manager) bool { return m.role == Product && m.group == group })
 }

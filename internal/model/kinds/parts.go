@@ -64,7 +64,9 @@ func MayBePart(gk model.GroupKind) bool {
 
 // HasForeignGroup reports whether the part's API group is valid, and outside those of Cluster API and
 // HyperShift.
-func (p Part) OwnGroup() bool { return strings.Contains(p.Group, ".") && !InAPI(p.Group) }
+func (p Part) HasForeignGroup() bool {
+	return strings.Contains(p.Group, ".") && !IsMachineAPIGroup(p.Group)
+}
 
 // Parts returns the parts that an object refers to, or nil for a nil object. They are always in the
 // object's namespace, because references in v1beta2 have no namespace.
@@ -107,7 +109,7 @@ func (l *partList) add(role Role, at model.Value) {
 	}
 
 	ref := model.Reference{GroupKind: model.RefKind(at), Namespace: l.namespace, Name: name}
-	if ref.Kind != "" && !Names(l.parts, ref) {
+	if ref.Kind != "" && !ContainsPart(l.parts, ref) {
 		l.parts = append(l.parts, Part{Reference: ref, Role: role, At: at})
 	}
 }
@@ -135,13 +137,13 @@ func (l *partList) addClass(spec model.Value) {
 	}
 }
 
-// Names reports whether the object is one of the parts.
-func Names(parts []Part, ref model.Reference) bool {
+// ContainsPart reports whether the object is one of the parts.
+func ContainsPart(parts []Part, ref model.Reference) bool {
 	return slices.ContainsFunc(parts, func(p Part) bool { return p.Reference == ref })
 }
 
 // ObjectsWithParts returns the objects whose kind can refer to parts. A snapshot may be nil.
-func Referrers(snapshots ...*model.Snapshot) []*model.Object {
+func ObjectsWithParts(snapshots ...*model.Snapshot) []*model.Object {
 	var out []*model.Object
 	for _, s := range snapshots {
 		if s == nil {

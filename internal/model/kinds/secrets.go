@@ -15,8 +15,8 @@ var (
 	externalSecret = model.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}
 )
 
-// DataHolders are Secrets, ConfigMaps and the kinds that make Secrets.
-var DataHolders = []model.GroupKind{secret, configMap, sealedSecret, externalSecret}
+// SecretAndConfigMapKinds are Secrets, ConfigMaps and the kinds that make Secrets.
+var SecretAndConfigMapKinds = []model.GroupKind{secret, configMap, sealedSecret, externalSecret}
 
 // MakesSecret reports whether a controller turns objects of the kind into a Secret.
 func MakesSecret(gk model.GroupKind) bool { return gk == sealedSecret || gk == externalSecret }
@@ -67,7 +67,7 @@ func DataKeys(o *model.Object) (keys []string, complete bool) {
 		}
 	}
 
-	if slices.ContainsFunc(keys, model.HoldsPlaceholder) {
+	if slices.ContainsFunc(keys, model.ContainsVariable) {
 		return keys, false
 	}
 	// An object without any key is assumed to be filled by something else.
@@ -81,7 +81,7 @@ func mayGetMoreKeys(o *model.Object) bool {
 		}
 	}
 	// With a duplicate key, or one that was dropped for its unset variable, the list is unreliable.
-	return len(o.Duplicates) > 0 || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.Dropped })
+	return len(o.Duplicates) > 0 || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.FieldDropped })
 }
 
 // externalKeys returns the keys of the Secret that an ExternalSecret creates.

@@ -11,12 +11,12 @@ import (
 
 // The ids of the rules that report conflicts.
 const (
-	// Rule reports flags and gates that were removed or locked.
-	Rule = "rollout/removed-flag"
-	// ValueRule reports refused values of flags that exist.
-	ValueRule = "rollout/refused-value"
-	// UnknownRule reports names that the tables lack. A vendor's build may have them.
-	UnknownRule = "rollout/unknown-argument"
+	// RemovedFlagRule reports flags and gates that were removed or locked.
+	RemovedFlagRule = "rollout/removed-flag"
+	// RefusedValueRule reports refused values of flags that exist.
+	RefusedValueRule = "rollout/refused-value"
+	// UnknownArgumentRule reports names that the tables lack. A vendor's build may have them.
+	UnknownArgumentRule = "rollout/unknown-argument"
 )
 
 // Argument is a command-line flag of a Kubernetes component, without its dashes. Feature gates,
@@ -49,7 +49,7 @@ type Conflict struct {
 	// Since is the first Kubernetes minor that refuses the argument, or 0 if all do.
 	Since int
 	// Advice tells the user what to do.
-	Instead string
+	Advice string
 
 	// setting names the refused flag, gate or label, and problem completes "kubelet ..." to a sentence.
 	setting, problem string
@@ -146,9 +146,9 @@ func (s commandLine) spaceConflict(a Argument) (_ Conflict, refused bool) {
 		return Conflict{}, false
 	}
 
-	c := Conflict{Component: s.component, Rule: UnknownRule, Name: name, Field: a.Field, setting: "--" + name}
+	c := Conflict{Component: s.component, Rule: UnknownArgumentRule, Name: name, Field: a.Field, setting: "--" + name}
 	c.problem = "gets " + c.setting + " and its value as one word"
-	c.Instead = "put = between them instead of a space"
+	c.Advice = "put = between them instead of a space"
 	return c, true
 }
 
@@ -164,9 +164,9 @@ type nameKind struct {
 }
 
 var (
-	flagNames   = nameKind{table: flags, noun: "flag", prefix: "--", removalRule: Rule, removalAdvice: "remove it: nothing replaces it"}
-	gateNames   = nameKind{table: gates, noun: "feature gate", removalRule: Rule, removalAdvice: "remove it", sharedByComponents: true}
-	pluginNames = nameKind{table: plugins, noun: "admission plugin", removalRule: ValueRule, removalAdvice: "remove it"}
+	flagNames   = nameKind{table: flags, noun: "flag", prefix: "--", removalRule: RemovedFlagRule, removalAdvice: "remove it: nothing replaces it"}
+	gateNames   = nameKind{table: gates, noun: "feature gate", removalRule: RemovedFlagRule, removalAdvice: "remove it", sharedByComponents: true}
+	pluginNames = nameKind{table: plugins, noun: "admission plugin", removalRule: RefusedValueRule, removalAdvice: "remove it"}
 )
 
 // nameConflict returns a conflict if the component does not know the name in this minor: it was
@@ -181,20 +181,20 @@ func (s commandLine) nameConflict(kind nameKind, a Argument) (_ Conflict, refuse
 		return Conflict{}, false
 	}
 
-	c := Conflict{Component: s.component, Rule: UnknownRule, Name: a.Name, Field: a.Field, setting: kind.prefix + a.Name}
+	c := Conflict{Component: s.component, Rule: UnknownArgumentRule, Name: a.Name, Field: a.Field, setting: kind.prefix + a.Name}
 	c.problem = "has no " + kind.noun + " " + c.setting
 	switch {
 	case hasHappenedBy(s.minor, history.removed):
 		c.Rule = kind.removalRule
 		c.Since = history.removed
 		c.problem += fmt.Sprintf(" since v1.%d", history.removed)
-		c.Instead = cmp.Or(history.advice, kind.removalAdvice)
+		c.Advice = cmp.Or(history.advice, kind.removalAdvice)
 	case s.minor < Oldest, !plainName.MatchString(withoutTemplates(a.Name)):
 		// The tables are incomplete for this minor, or the name is not literal.
 		return Conflict{}, false
 	case listed:
 		c.problem += fmt.Sprintf(" before v1.%d", history.added)
-		c.Instead = "remove it until then"
+		c.Advice = "remove it until then"
 	default:
 		advice, looksMistaken := s.guessCorrection(kind, owner, a.Name)
 		if s.minor > Newest {
@@ -203,7 +203,7 @@ func (s commandLine) nameConflict(kind nameKind, a Argument) (_ Conflict, refuse
 			}
 			c.problem += fmt.Sprintf(" in v1.%d, the newest known minor", Newest)
 		}
-		c.Instead = advice
+		c.Advice = advice
 	}
 	return c, true
 }
@@ -219,7 +219,7 @@ func (s commandLine) guessCorrection(kind nameKind, owner Component, name string
 			return "move it to " + string(other), true
 		}
 	}
-	if meant, found := model.Nearest(name, kind.table().namesIn(owner, s.minor)); found {
+	if meant, found := model.ClosestWord(name, kind.table().namesIn(owner, s.minor)); found {
 		return "write " + meant + " if you meant that", true
 	}
 	return "remove it", false

@@ -76,7 +76,7 @@ func TestConflicts(t *testing.T) {
 		var got []string
 		for _, c := range Conflicts(v.component, v.arguments, v.minor) {
 			got = append(got, c.String())
-			assert.NotEmpty(t, c.Instead, name)
+			assert.NotEmpty(t, c.Advice, name)
 		}
 		assert.Equal(t, v.want, got, name)
 	}
@@ -133,7 +133,7 @@ func TestUnknownNamesGetACorrection(t *testing.T) {
 	} {
 		found := Conflicts(APIServer, []Argument{{Name: name, Field: "here"}}, 34)
 		require.Len(t, found, 1, name)
-		assert.Equal(t, []string{UnknownRule, "here", want}, []string{found[0].Rule, found[0].Field, found[0].Instead})
+		assert.Equal(t, []string{UnknownArgumentRule, "here", want}, []string{found[0].Rule, found[0].Field, found[0].Advice})
 	}
 }
 

@@ -77,10 +77,10 @@ func (s commandLine) formatConflicts() []Conflict {
 			continue
 		}
 
-		c := Conflict{Component: s.component, Rule: ValueRule, Field: a.Field, setting: "--" + a.Name + " value", value: a.Value}
+		c := Conflict{Component: s.component, Rule: RefusedValueRule, Field: a.Field, setting: "--" + a.Name + " value", value: a.Value}
 		c.Name = cmp.Or(a.KubeletConfigField, a.Name)
 		c.problem = "refuses the value of " + a.Written()
-		c.Instead = "write " + f.accepted()
+		c.Advice = "write " + f.accepted()
 		out = append(out, c)
 	}
 	return out

@@ -41,8 +41,8 @@ func (s commandLine) gateConflicts() []Conflict {
 			continue
 		}
 
-		if c.Rule == Rule && history.advice == "" {
-			c.Instead += history.lockNote()
+		if c.Rule == RemovedFlagRule && history.advice == "" {
+			c.Advice += history.lockNote()
 		}
 		out = append(out, c)
 	}
@@ -60,10 +60,10 @@ func (s commandLine) lockConflict(gate Argument, history nameHistory) (_ Conflic
 		return Conflict{}, false // The emulated minor may not have the lock yet.
 	}
 
-	c := Conflict{Component: s.component, Rule: Rule, Name: gate.Name, Field: gate.Field, Since: history.locked, Instead: history.advice, setting: gate.Name}
+	c := Conflict{Component: s.component, Rule: RemovedFlagRule, Name: gate.Name, Field: gate.Field, Since: history.locked, Advice: history.advice, setting: gate.Name}
 	c.problem = fmt.Sprintf("accepts only %s=%t", gate.Name, history.lockedTo)
-	if c.Instead == "" {
-		c.Instead = gateNames.removalAdvice
+	if c.Advice == "" {
+		c.Advice = gateNames.removalAdvice
 	}
 	return c, true
 }
@@ -76,9 +76,9 @@ func (s commandLine) missingValueConflict(gate Argument) (_ Conflict, refused bo
 		return Conflict{}, false
 	}
 
-	c := Conflict{Component: s.component, Rule: ValueRule, Name: gate.Name, Field: gate.Field, setting: gate.Name}
+	c := Conflict{Component: s.component, Rule: RefusedValueRule, Name: gate.Name, Field: gate.Field, setting: gate.Name}
 	c.problem = "refuses the feature gate " + gate.Name + " without a value"
-	c.Instead = "write " + gate.Name + "=true or " + gate.Name + "=false"
+	c.Advice = "write " + gate.Name + "=true or " + gate.Name + "=false"
 	return c, true
 }
 

@@ -42,7 +42,7 @@ func withoutTemplates(text string) string {
 
 // HasUnresolvedName reports whether an expression hides a name that would be checked: that of the flag,
 // or that of a feature gate or plugin in its value.
-func (a Argument) IsOpen() bool {
+func (a Argument) HasUnresolvedName() bool {
 	if strings.Contains(withoutTemplates(a.Name), unresolved) {
 		return true
 	}
@@ -60,7 +60,7 @@ func (a Argument) IsOpen() bool {
 
 // ReplaceExpressions replaces each expression by a plain word, so that the text can be parsed.
 // keepsStructure is false if an expression fills a whole line, and may thus add or remove lines.
-func WithStandIns(text string) (_ string, keepsStructure bool) {
+func ReplaceExpressions(text string) (_ string, keepsStructure bool) {
 	text = withoutTemplates(text)
 	for line := range strings.Lines(text) {
 		if strings.TrimSpace(line) == unresolved {

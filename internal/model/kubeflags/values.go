@@ -60,17 +60,17 @@ func (s commandLine) labelConflicts() []Conflict {
 
 	var out []Conflict
 	for _, label := range s.entries("node-labels") {
-		c := Conflict{Component: Kubelet, Rule: ValueRule, Name: label.Name, Field: label.Field, setting: "label " + label.Name}
+		c := Conflict{Component: Kubelet, Rule: RefusedValueRule, Name: label.Name, Field: label.Field, setting: "label " + label.Name}
 		switch {
 		case isReserved(label.Name):
 			c.problem = "refuses the reserved label " + label.Name + " in --node-labels"
-			c.Instead = "use a label in node.kubernetes.io or in your own domain"
+			c.Advice = "use a label in node.kubernetes.io or in your own domain"
 			if strings.HasPrefix(label.Name, "node-role.kubernetes.io/") || inDomains(label.Name, "node-restriction.kubernetes.io") {
-				c.Instead = roleAdvice
+				c.Advice = roleAdvice
 			}
 		case plainText.MatchString(label.Name) && hasInvalidCharacters(label.Value):
 			c.problem = "refuses the value of the label " + label.Name + " in --node-labels"
-			c.Instead = "use only letters, digits, '-', '_' and '.'"
+			c.Advice = "use only letters, digits, '-', '_' and '.'"
 		default:
 			continue
 		}
@@ -124,14 +124,14 @@ func (s commandLine) cloudConflicts() []Conflict {
 		return nil
 	}
 
-	c := Conflict{Component: s.component, Rule: ValueRule, Name: flag.Name, Field: flag.Field, Since: since, setting: "--cloud-provider=" + flag.Value}
+	c := Conflict{Component: s.component, Rule: RefusedValueRule, Name: flag.Name, Field: flag.Field, Since: since, setting: "--cloud-provider=" + flag.Value}
 	c.problem = "refuses " + c.setting
 	if _, existed := inTreeProviders[flag.Value]; existed {
 		c.problem += fmt.Sprintf(" since v1.%d", since)
 	}
-	c.Instead = "set it to external, and run the cloud's cloud-controller-manager"
+	c.Advice = "set it to external, and run the cloud's cloud-controller-manager"
 	if s.component == APIServer {
-		c.Instead = "remove it, and run the cloud's cloud-controller-manager"
+		c.Advice = "remove it, and run the cloud's cloud-controller-manager"
 	}
 	return []Conflict{c}
 }

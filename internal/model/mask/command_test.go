@@ -103,7 +103,7 @@ func TestReportHidesThePathOfAWebhook(t *testing.T) {
 // The fingerprints of baselines hold the values that causes show, so only the report may hide these.
 func TestCausesKeepWhatOnlyTheReportHides(t *testing.T) {
 	for _, text := range []string{"https://hooks.slack.com/services/T0/B0/fake", "password%3Dfake"} {
-		assert.True(t, Printable("spec.notify", text), text)
+		assert.True(t, IsPrintable("spec.notify", text), text)
 		assert.True(t, Field{Path: []string{"spec", "notify"}, Text: text}.Private(), text)
 	}
 }

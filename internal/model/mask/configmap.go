@@ -48,7 +48,7 @@ const imageTag = `(latest|stable|main|master|nightly|sha-[\da-f]{7,40}|v\d{1,3}|
 var kernelSetting = regexp.MustCompile(`^([a-z][a-z_.-]*)=(.+)$`)
 
 func hasFormOfSetting(text string) bool {
-	if parts := kernelSetting.FindStringSubmatch(text); parts != nil && !Credential(parts[1]) {
+	if parts := kernelSetting.FindStringSubmatch(text); parts != nil && !IsCredentialPath(parts[1]) {
 		text = parts[2]
 	}
 	if neverSecret.MatchString(text) || isIPAddress(text) {

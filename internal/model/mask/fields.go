@@ -27,8 +27,8 @@ var (
 
 // IsPrintable reports whether the text of a field can be shown: it is one word, and no name on the
 // dotted path hints at a script or a secret.
-func Printable(path, text string) bool {
-	if !oneWord.MatchString(text) || Content(text) {
+func IsPrintable(path, text string) bool {
+	if !oneWord.MatchString(text) || ContainsSecret(text) {
 		return false
 	}
 	return recentPaths.Get(path, isPrintablePath)
@@ -38,21 +38,21 @@ var recentPaths memo.Cache[bool]
 
 func isPrintablePath(path string) bool {
 	keys := strings.FieldsFunc(path, func(r rune) bool { return strings.ContainsRune(`.[]"`, r) })
-	return !slices.ContainsFunc(keys, func(key string) bool { return scriptOrKeyName.MatchString(key) || Value(key, "") })
+	return !slices.ContainsFunc(keys, func(key string) bool { return scriptOrKeyName.MatchString(key) || IsSecretValue(key, "") })
 }
 
 // IsBootstrapPath reports whether a dotted path leads into a machine's bootstrap data.
-func Bootstrap(path string) bool { return bootstrap.MatchString(path) }
+func IsBootstrapPath(path string) bool { return bootstrap.MatchString(path) }
 
 // IsSensitiveField reports whether a field may hold a secret: it belongs to a bootstrap provider, or
 // the provider's description lists it as sensitive.
-func Described(group, kind, path string) bool {
+func IsSensitiveField(group, kind, path string) bool {
 	return strings.HasPrefix(group, "bootstrap.") || provider.Sensitive(group, kind, path)
 }
 
 // IsFreeFormPath reports whether a field holds scripts, arguments or variables, so that a message about
 // it must not quote its value.
-func FreeForm(path string) bool { return freeFormField.MatchString(path) }
+func IsFreeFormPath(path string) bool { return freeFormField.MatchString(path) }
 
 // fieldRole is what the name of a field says about its value.
 type fieldRole struct {
@@ -141,7 +141,7 @@ func isPairValue(key string) bool { return key == "value" || key == "values" }
 
 // IsCredentialPath reports whether a path of keys, outermost first, leads to a credential. It knows
 // more names than IsSecretKey.
-func Credential(path ...string) bool {
+func IsCredentialPath(path ...string) bool {
 	return fieldRole{}.withName(strings.Join(path, "/")).holdsCredential() || IsSecretKey(path...)
 }
 
@@ -153,7 +153,7 @@ func CredentialNumber(parent, name, number string) bool {
 		return true
 	}
 	amongCredentials := classOf(strings.TrimSuffix(parent, "s")) >= secretName && !numberRole.reference
-	return isLongNumber(number, minCredentialLength) && (amongCredentials || Credential(name))
+	return isLongNumber(number, minCredentialLength) && (amongCredentials || IsCredentialPath(name))
 }
 
 // Field is one scalar of a document.
@@ -171,14 +171,14 @@ type Field struct {
 // Hidden reports whether a diff of documents must not show the value. In the spec of a Cluster API or
 // HyperShift object, it also hides what the cause of a rollout hides.
 func (f Field) Hidden() bool {
-	if f.secretByName() || f.isFileOfConfigMap() || Content(f.Text) {
+	if f.secretByName() || f.isFileOfConfigMap() || ContainsSecret(f.Text) {
 		return true
 	}
 	if !f.inMachineRelatedSpec() {
 		return false
 	}
 	path := strings.Join(f.Path, ".")
-	return Described(f.Group, f.Kind, path) || Bootstrap(path) || !Printable(path, f.Text)
+	return IsSensitiveField(f.Group, f.Kind, path) || IsBootstrapPath(path) || !IsPrintable(path, f.Text)
 }
 
 // Private reports whether a stored copy of a document must not contain the value. It is like Hidden,
@@ -186,7 +186,7 @@ func (f Field) Hidden() bool {
 func (f Field) Private() bool {
 	path := strings.Join(f.Path, ".")
 	switch {
-	case Content(f.Text), Report(f.Text) != f.Text:
+	case ContainsSecret(f.Text), Report(f.Text) != f.Text:
 		return true
 	case !f.Hidden(), f.describesVariable(), f.isPathOfFile():
 		return false
@@ -194,7 +194,7 @@ func (f Field) Private() bool {
 		return true
 	case poolspec.Encrypted(f.Text): // git has the ciphertext too
 		return false
-	case f.Kind == "ClusterClass" && !Bootstrap(path): // a patch cannot be evaluated without its template
+	case f.Kind == "ClusterClass" && !IsBootstrapPath(path): // a patch cannot be evaluated without its template
 		return hasGeneratedWord(f.Text)
 	case f.isUnknownArgument():
 		return !neverSecret.MatchString(f.Text)

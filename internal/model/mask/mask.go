@@ -6,7 +6,9 @@ import (
 )
 
 // IsSecretValue reports whether the value stored under a key must not be printed.
-func Value(key, value string) bool { return IsSecretKey(strings.Split(key, "/")...) || Content(value) }
+func IsSecretValue(key, value string) bool {
+	return IsSecretKey(strings.Split(key, "/")...) || ContainsSecret(value)
+}
 
 // secretWords are matched against keys after normalize.
 var secretWords = []string{
@@ -67,7 +69,7 @@ var (
 
 // ContainsSecret reports whether a value holds a secret, whatever its key: anything that Text redacts,
 // a kubeconfig, or an assignment such as password=x. It looks through base64, gzip and data URLs.
-func Content(value string) bool { return newScanner().holdsSecret(value) }
+func ContainsSecret(value string) bool { return newScanner().holdsSecret(value) }
 
 func (s *scanner) holdsSecret(value string) bool {
 	if assignment.matches(value) || kubeconfig.matches(value) || bootstrapToken.MatchString(value) || s.redact(value) != value {

@@ -48,7 +48,7 @@ func TestSecretShapes(t *testing.T) {
 		{"https://madeUpMadeUpMadeUpMadeUp@example.com/r", "https://REDACTED@example.com/r"},
 		{"https://example.com/a?v=1&sig=abc%3D", "https://example.com/a?v=1&sig=REDACTED"},
 	} {
-		assert.True(t, Content(c[0]), c[0])
+		assert.True(t, ContainsSecret(c[0]), c[0])
 		assert.Equal(t, "got "+c[1]+" here", Text("got "+c[0]+" here"))
 
 		report, err := json.Marshal([]string{"line\n" + c[0], "next"})
@@ -61,7 +61,7 @@ func TestSecretShapes(t *testing.T) {
 
 func TestWrappedBase64(t *testing.T) {
 	text := encode("# a comment that moves the header over a break\n" + pem)
-	assert.True(t, Content(regexp.MustCompile(`.{76}`).ReplaceAllString(text, "$0\n  ")))
+	assert.True(t, ContainsSecret(regexp.MustCompile(`.{76}`).ReplaceAllString(text, "$0\n  ")))
 }
 
 func TestOrdinaryValuesStay(t *testing.T) {
@@ -72,7 +72,7 @@ func TestOrdinaryValuesStay(t *testing.T) {
 		"/subscriptions/1234/resourceGroups/production/providers/Microsoft.Compute",
 		encode("-----BEGIN CERTIFICATE-----\nabc\n-----END CERTIFICATE-----"), compress(t, "maxPods: 110"),
 	} {
-		assert.False(t, Content(text), text)
+		assert.False(t, ContainsSecret(text), text)
 		assert.Equal(t, text, Text(text))
 	}
 }

@@ -26,7 +26,7 @@ func Credentials(data any) []string {
 func SecretTexts(data any) []string {
 	var found []string
 	eachText(data, fieldRole{}, func(text string, r fieldRole) {
-		if len(text) >= minCredentialLength && (r.holdsCredential() || Content(text)) {
+		if len(text) >= minCredentialLength && (r.holdsCredential() || ContainsSecret(text)) {
 			found = append(found, text)
 		}
 	})

@@ -14,7 +14,7 @@ import (
 )
 
 // Poll is the result of one attempt to read the pools.
-type Reading struct {
+type Poll struct {
 	// Failed is true if a cluster could not be read.
 	Failed bool
 	// Unreadable are the kinds that could not be listed, so that pools may be missing.
@@ -23,11 +23,11 @@ type Reading struct {
 	At    time.Time
 	Pools []pool.Status
 	// Findings counts the findings that are not suppressed.
-	Findings map[Finding]int
+	Findings map[FindingClass]int
 }
 
 // FindingClass groups the findings of one rule and severity.
-type Finding struct{ Rule, Severity string }
+type FindingClass struct{ Rule, Severity string }
 
 // Definition describes a gauge.
 type Definition struct {
@@ -70,7 +70,7 @@ var (
 func ContentType() string { return string(expfmt.NewFormat(expfmt.TypeTextPlain)) }
 
 // Write prints the gauges of a poll, sorted.
-func Write(w io.Writer, r Reading) error {
+func Write(w io.Writer, r Poll) error {
 	registry := prometheus.NewRegistry()
 	if err := registry.Register(collector(r)); err != nil {
 		return fmt.Errorf("register metrics: %w", err)
@@ -87,7 +87,7 @@ func Write(w io.Writer, r Reading) error {
 	return nil
 }
 
-type collector Reading
+type collector Poll
 
 // Describe announces nothing, because the series differ from one poll to the next.
 func (collector) Describe(chan<- *prometheus.Desc) {}

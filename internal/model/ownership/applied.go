@@ -207,7 +207,7 @@ func (r *recovery) sameValue(stored, next model.Value) bool {
 }
 
 func plain(v model.Value) any {
-	data, _ := poolspec.Plain(v) // The admission rules report values that JSON cannot hold.
+	data, _ := poolspec.Decode(v) // The admission rules report values that JSON cannot hold.
 	return data
 }
 

@@ -131,7 +131,7 @@ func (f Fields) Owned() bool {
 // item returns the ownership of a list item. keyed is true if the API server merges the list by key,
 // and false if an apply replaces the list.
 func (f Fields) item(i int, stored, desired model.Value) (_ Fields, keyed bool) {
-	f.records = lists.Pick(f.records, func(r model.Value) (model.Value, bool) {
+	f.records = lists.FilterMap(f.records, func(r model.Value) (model.Value, bool) {
 		for key, set := range r.Fields() {
 			if identifies(key, stored) && identifies(key, desired) {
 				keyed = true

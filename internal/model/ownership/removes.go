@@ -6,12 +6,14 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 // An object in a cluster may have fields that no manifest ever had. If both objects were exported from
 // a cluster, they count as two versions of a manifest.
 func Removes(old, manifest *model.Object, keys ...string) bool {
-	if !Stored(old) || Stored(manifest) {
+	if !IsFromCluster(old) || IsFromCluster(manifest) {
 		return true
 	}
 	owned := Of(old, nil)
 	return owned.Certain && owned.Get(keys...).Owned()
 }
 
-// Stored reports whether an object was read from a cluster. The object may be nil.
-func Stored(o *model.Object) bool { return o != nil && o.Find("metadata", "resourceVersion").Exists() }
+// IsFromCluster reports whether an object was read from a cluster. The object may be nil.
+func IsFromCluster(o *model.Object) bool {
+	return o != nil && o.Find("metadata", "resourceVersion").Exists()
+}

@@ -106,7 +106,7 @@ func New(o *model.Object, cluster, state string, a health.Assessment) Status {
 	s := Status{
 		ID: IDOf(o), Cluster: cluster, State: state,
 		Health: cmp.Or(a.Health, health.Unknown), Since: a.Since, Due: a.Due, Summary: a.Summary,
-		Pending: a.Pending, Rolling: a.Rolling, Hold: a.Hold, WantsWorkload: health.WantsWorkload(a),
+		Pending: a.Pending, Rolling: a.Rolling, Hold: a.Hold, WantsWorkload: health.NeedsWorkloadCluster(a),
 		Desired: a.Counts.Desired, UpToDate: a.Counts.UpToDate, Available: a.Counts.Available,
 		WaitingFor: a.WaitingFor, Advice: a.Advice, Notes: a.Notes, Also: lists.Map(a.Also, newCause),
 	}
@@ -114,7 +114,7 @@ func New(o *model.Object, cluster, state string, a health.Assessment) Status {
 	if cause, ok := a.Cause(); ok {
 		s.Cause = new(newCause(cause))
 		s.Chain = lists.Map(a.Chain[1:], newCause)
-		gist := health.GistOf(a)
+		gist := health.CauseSummaryOf(a)
 		s.Cause.Summary = gist.Sentence
 		s.Cause.Brief = gist.Brief
 	}

@@ -50,12 +50,14 @@ var shortKinds = map[string]string{
 // hyphen.
 var controlPlaneKindPattern = regexp.MustCompile(`^[a-z0-9]*controlplane$`)
 
-// IsPlane reports whether a kind, in any case, is that of a control plane.
-func IsPlane(kind string) bool { return controlPlaneKindPattern.MatchString(strings.ToLower(kind)) }
+// IsControlPlaneKind reports whether a kind, in any case, is that of a control plane.
+func IsControlPlaneKind(kind string) bool {
+	return controlPlaneKindPattern.MatchString(strings.ToLower(kind))
+}
 
 // ParseKind parses a kind as kubectl does: short, singular or plural, with or without its group. The
 // words "pools" and "all" give the empty kind.
-func KindNamed(text string) (kind string, ok bool) {
+func ParseKind(text string) (kind string, ok bool) {
 	kind, group, _ := strings.Cut(strings.ToLower(text), ".")
 	if group != "" && !strings.HasSuffix(group, ".io") {
 		return "", false // This is a field, or a file such as clusters.yaml.
@@ -69,17 +71,17 @@ func KindNamed(text string) (kind string, ok bool) {
 
 	kind = strings.TrimSuffix(kind, "s")
 	known := slices.Contains([]string{"nodepool", "machinedeployment", "machinepool", Cluster, HostedCluster}, kind)
-	return kind, known || IsPlane(kind)
+	return kind, known || IsControlPlaneKind(kind)
 }
 
 // ParseKinds parses a comma-separated list of kinds. It also accepts one of otherKinds, spelled
 // exactly.
-func KindsNamed(text string, otherKinds ...string) (kinds []string, ok bool) {
+func ParseKinds(text string, otherKinds ...string) (kinds []string, ok bool) {
 	if slices.Contains(otherKinds, text) {
 		return []string{strings.ToLower(text)}, true
 	}
 	for word := range strings.SplitSeq(text, ",") {
-		kind, ok := KindNamed(word)
+		kind, ok := ParseKind(word)
 		if !ok {
 			return nil, false
 		}
@@ -96,7 +98,7 @@ func KindsNamed(text string, otherKinds ...string) (kinds []string, ok bool) {
 func Parse(args []string, otherKinds ...string) []Ref {
 	words := splitWords(args)
 	isKinds := func(i int) bool {
-		_, ok := KindsNamed(words[i], otherKinds...)
+		_, ok := ParseKinds(words[i], otherKinds...)
 		return ok && (i == 0 || words[i] != strings.ToLower(words[i]))
 	}
 
@@ -113,7 +115,7 @@ func Parse(args []string, otherKinds ...string) []Ref {
 			continue
 		}
 
-		kinds, _ = KindsNamed(word, otherKinds...)
+		kinds, _ = ParseKinds(word, otherKinds...)
 		if i+1 == len(words) || isKinds(i+1) {
 			for _, kind := range kinds {
 				out = append(out, Ref{Text: kind, Kind: kind})
@@ -143,7 +145,7 @@ func ParseName(text string) Ref { return parseWithKind("", text) }
 func parseWithKind(kind, text string) Ref {
 	r := Ref{Text: text, Kind: kind}
 	parts := strings.Split(text, "/")
-	if named, ok := KindNamed(parts[0]); ok && kind == "" && len(parts) > 1 {
+	if named, ok := ParseKind(parts[0]); ok && kind == "" && len(parts) > 1 {
 		r.Kind = named
 		r.KindWord = parts[0]
 		parts = parts[1:]

@@ -51,7 +51,7 @@ func unsetOr(wanted, actual string) bool { return wanted == "" || wanted == actu
 // topology does not say which one its ClusterClass uses.
 func (r Ref) selectsKind(kind string) bool {
 	if r.Kind == anyControlPlane || kind == anyControlPlane {
-		return r.Kind == "" || IsPlane(r.Kind) && IsPlane(kind)
+		return r.Kind == "" || IsControlPlaneKind(r.Kind) && IsControlPlaneKind(kind)
 	}
 	return unsetOr(r.Kind, kind)
 }
@@ -64,7 +64,7 @@ var randomSuffix = regexp.MustCompile(`-[bcdfghj-np-tv-xz24-9]{5}$`)
 func (p Pool) hasEntryName(name string) bool {
 	entry := p.Entry
 	generated := p.Cluster + "-" + p.Entry
-	if IsPlane(p.Kind) {
+	if IsControlPlaneKind(p.Kind) {
 		entry = controlPlaneEntry
 		generated = p.Cluster
 	}
@@ -127,7 +127,7 @@ func (r Ref) pathInterpretations() []Ref {
 		wholeCluster := r
 		wholeCluster.Kind = Cluster
 		out = append(out, wholeCluster)
-	case IsPlane(r.Kind):
+	case IsControlPlaneKind(r.Kind):
 		// A control plane may be named by its Cluster: ControlPlane/[NAMESPACE/]CLUSTER.
 		controlPlane := r.asEntry()
 		controlPlane.Cluster = r.Name

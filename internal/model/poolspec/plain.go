@@ -2,9 +2,9 @@ package poolspec
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-// Plain decodes a value as the API server receives it. Unlike model.Value.Plain, it takes y and n for
+// Decode decodes a value as the API server receives it. Unlike model.Value.Plain, it takes y and n for
 // booleans. That method cannot change, because stored digests depend on it.
-func Plain(v model.Value) (any, error) {
+func Decode(v model.Value) (any, error) {
 	switch {
 	case v.IsMap():
 		return plainMap(v)
@@ -21,7 +21,7 @@ func Plain(v model.Value) (any, error) {
 func plainMap(v model.Value) (_ any, err error) {
 	fields := map[string]any{}
 	for key, field := range v.Fields() {
-		if fields[key], err = Plain(field); err != nil {
+		if fields[key], err = Decode(field); err != nil {
 			return nil, err
 		}
 	}
@@ -31,7 +31,7 @@ func plainMap(v model.Value) (_ any, err error) {
 func plainList(items []model.Value) (_ any, err error) {
 	list := make([]any, len(items))
 	for i, item := range items {
-		if list[i], err = Plain(item); err != nil {
+		if list[i], err = Decode(item); err != nil {
 			return nil, err
 		}
 	}

@@ -92,6 +92,6 @@ func TestSizes(t *testing.T) {
 		"metadata: {annotations: {" + ReplicasManagedBy + ": 'false'}}":      " 0 false",
 	} {
 		size := SizeIn(object(t, holder).Value)
-		assert.Equal(t, want, fmt.Sprintf("%s %d %t", size.Replicas.Text(), size.Most(), size.Autoscaled()), holder)
+		assert.Equal(t, want, fmt.Sprintf("%s %d %t", size.Replicas.Text(), size.AutoscalerMaximum(), size.Autoscaled()), holder)
 	}
 }

@@ -49,8 +49,8 @@ func Encrypted(text string) bool { return strings.HasPrefix(text, "ENC[") }
 
 // IsUnknownText reports whether the text stands in for a real value: a variable, SOPS ciphertext, an
 // Argo CD Vault placeholder, or a checksum from the snapshot command.
-func OpaqueText(text string) bool {
-	if model.HoldsPlaceholder(text) || Encrypted(text) {
+func IsUnknownText(text string) bool {
+	if model.ContainsVariable(text) || Encrypted(text) {
 		return true
 	}
 	return strings.Contains(text, "<path:") || strings.HasPrefix(text, "rollout-pin.dev/left-out")

@@ -58,7 +58,7 @@ func (s Size) Autoscaled() bool {
 }
 
 // AutoscalerMaximum returns the autoscaler's maximum, or 0 if none is known.
-func (s Size) Most() int {
+func (s Size) AutoscalerMaximum() int {
 	if n := Number(s.Max); n != nil {
 		return *n
 	}

@@ -76,7 +76,7 @@ func (a *Advisory) Affects(v version.Version) bool {
 // Remedy returns advice that names the first fixed release after v, or else the workaround.
 func (a *Advisory) Remedy(v version.Version) string {
 	for _, fixed := range a.Fixed {
-		if version.Newer(version.Read(fixed), v, version.CoreOnly) {
+		if version.Newer(version.ParseOrZero(fixed), v, version.CoreOnly) {
 			return "take " + fixed + " instead"
 		}
 	}
@@ -114,7 +114,7 @@ type Subject struct {
 
 // AppliesTo reports whether the advisory concerns a pool. It fails if the condition needs an absent
 // variable.
-func (a *Advisory) Holds(s Subject) (bool, error) {
+func (a *Advisory) AppliesTo(s Subject) (bool, error) {
 	if len(a.Kinds) > 0 && !matchesAny(a.Kinds, s.Kinds...) {
 		return false, nil
 	}

@@ -315,5 +315,5 @@ func reduceImage(reference string) string {
 
 func imageVersion(reference string) version.Version {
 	reference, _, _ = strings.Cut(reference, "@")
-	return version.Read(reference[strings.LastIndex(reference, ":")+1:])
+	return version.ParseOrZero(reference[strings.LastIndex(reference, ":")+1:])
 }

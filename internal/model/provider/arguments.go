@@ -111,7 +111,7 @@ func ReadArguments(kind string, read func(path ...string) any, poolVersion versi
 			continue
 		}
 
-		if i := slices.IndexFunc(p.Arguments, kubeflags.Argument.IsOpen); i >= 0 {
+		if i := slices.IndexFunc(p.Arguments, kubeflags.Argument.HasUnresolvedName); i >= 0 {
 			r.unreadable = append(r.unreadable, p.Arguments[i].Field+" has a value that is filled in later")
 		}
 		p.Version = r.versionOf(c, poolVersion)

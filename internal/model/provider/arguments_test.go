@@ -21,7 +21,7 @@ func refusedAt(t *testing.T, kind, spec string) []string {
 	o := Object{}
 	setField(o, SpecOf(kind), content)
 
-	found := ReadArguments(kind, func(path ...string) any { return valueAt(o, strings.Join(path, ".")) }, version.Read("v1.34.1"))
+	found := ReadArguments(kind, func(path ...string) any { return valueAt(o, strings.Join(path, ".")) }, version.ParseOrZero("v1.34.1"))
 	var out []string
 	for _, p := range found.Processes {
 		for _, c := range p.Conflicts {
@@ -198,7 +198,7 @@ func TestIncompatibilitiesAreValid(t *testing.T) {
 		assert.Contains(t, stageTitles, row.Stops, row.Source)
 		assert.NotEqual(t, len(row.Fixed) == 0, row.Remedy == "", "%s needs fixed or a remedy", row.Source)
 		for _, fixed := range row.Fixed {
-			assert.False(t, row.CoversRelease(version.Read(fixed)), "%s covers %s", row.Source, fixed)
+			assert.False(t, row.CoversRelease(version.ParseOrZero(fixed)), "%s covers %s", row.Source, fixed)
 		}
 
 		if row.Rule != NoImageForVersion {

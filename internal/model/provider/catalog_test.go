@@ -80,7 +80,7 @@ func TestAdvisoriesAreValid(t *testing.T) {
 			assert.Equal(t, len(a.To) == 0, a.From.Constraints == nil, "%s needs both from and to, or neither", a.ID)
 			assert.NotEqual(t, len(a.Fixed) == 0, a.Workaround == "", "%s needs fixed or a workaround", a.ID)
 			for _, fixed := range a.Fixed {
-				assert.False(t, a.Affects(version.Read(fixed)), "%s affects %s", a.ID, fixed)
+				assert.False(t, a.Affects(version.ParseOrZero(fixed)), "%s affects %s", a.ID, fixed)
 			}
 			if a.When != nil {
 				_, err := a.When.program()

@@ -64,7 +64,7 @@ func TestOtherImageVersion(t *testing.T) {
 		{"KubevirtMachineTemplate", volumes, "v1.32.1"},
 	} {
 		o := Object{"spec": Object{"template": Object{"spec": v.spec}}}
-		_, named := OtherImageVersion(v.kind, func(path ...string) any { return valueAt(o, strings.Join(path, ".")) }, version.Read("v1.33.4"))
+		_, named := OtherImageVersion(v.kind, func(path ...string) any { return valueAt(o, strings.Join(path, ".")) }, version.ParseOrZero("v1.33.4"))
 		assert.Equal(t, v.want, named, "%s %v", v.kind, v.spec)
 	}
 }

@@ -97,7 +97,7 @@ func (row *Incompatibility) CoversKubernetes(v version.Version) bool { return in
 func (row *Incompatibility) CoversRelease(v version.Version) bool { return inAny(row.Releases, v) }
 
 // MatchesSpecs evaluates When. It fails if When reads the control plane and controlPlaneSpec is nil.
-func (row *Incompatibility) Holds(infrastructureSpec, controlPlaneSpec Object) (bool, error) {
+func (row *Incompatibility) MatchesSpecs(infrastructureSpec, controlPlaneSpec Object) (bool, error) {
 	cluster := Object{}
 	if controlPlaneSpec != nil {
 		cluster["spec"] = clone(controlPlaneSpec)
@@ -111,7 +111,7 @@ func (row *Incompatibility) Advice(release version.Version) string {
 		return row.Remedy
 	}
 	newer := slices.DeleteFunc(slices.Clone(row.Fixed), func(fixed string) bool {
-		return !version.Newer(version.Read(fixed), release, version.CoreOnly)
+		return !version.Newer(version.ParseOrZero(fixed), release, version.CoreOnly)
 	})
 	return "upgrade Cluster API first, to at least " + strings.Join(newer, " or ")
 }

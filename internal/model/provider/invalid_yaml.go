@@ -86,7 +86,7 @@ func yamlProblem(content string) string {
 		return ""
 	}
 
-	filled, allReplaced := kubeflags.WithStandIns(content)
+	filled, allReplaced := kubeflags.ReplaceExpressions(content)
 	if !allReplaced || parseProblem(filled) == "" {
 		return ""
 	}

@@ -39,39 +39,41 @@ func BareMetal(kind string) bool {
 	return slices.Contains(statusFacts().BareMetal, strings.TrimSuffix(kind, "Template"))
 }
 
-// OwnHook reports whether a deletion hook is one that a provider sets and removes itself.
-func OwnHook(name string) bool { return slices.Contains(statusFacts().ProviderHooks, name) }
+// IsProviderHook reports whether a deletion hook is one that a provider sets and removes itself.
+func IsProviderHook(name string) bool { return slices.Contains(statusFacts().ProviderHooks, name) }
 
-// RoutineError reports whether a condition type or errorType reports normal provisioning as an error.
-func RoutineError(typ string) bool { return slices.Contains(statusFacts().RoutineErrors, typ) }
+// IsRoutineError reports whether a condition type or errorType reports normal provisioning as an error.
+func IsRoutineError(typ string) bool { return slices.Contains(statusFacts().RoutineErrors, typ) }
 
-// RefusableActivity reports whether a condition type is False with a message only if its activity could not start.
-func RefusableActivity(typ string) bool {
+// IsRefusableActivity reports whether a condition type is False with a message only if its activity could not start.
+func IsRefusableActivity(typ string) bool {
 	return slices.Contains(statusFacts().RefusableActivities, typ)
 }
 
 // IsInstanceFailure reports whether a provider gives this condition reason the severity Error.
-func InstanceFailure(reason string) bool {
+func IsInstanceFailure(reason string) bool {
 	return slices.Contains(statusFacts().InstanceFailures, reason)
 }
 
-// LostInstance reports whether a reason means that an instance was stopped or deleted at the provider.
-func LostInstance(reason string) bool { return slices.Contains(statusFacts().LostInstances, reason) }
+// IsLostInstance reports whether a reason means that an instance was stopped or deleted at the provider.
+func IsLostInstance(reason string) bool { return slices.Contains(statusFacts().LostInstances, reason) }
 
 // IsTerminalReason reports whether the provider never retries an infrastructure machine with this
 // condition reason.
-func TerminalReason(kind, reason string) bool {
+func IsTerminalReason(kind, reason string) bool {
 	return slices.Contains(statusFacts().TerminalReasons[strings.TrimSuffix(kind, "Template")], reason)
 }
 
-// PoolFailure reports whether a reason of a MachinePool is a failure, whatever its severity.
-func PoolFailure(reason string) bool { return slices.Contains(statusFacts().PoolFailures, reason) }
+// IsPoolFailure reports whether a reason of a MachinePool is a failure, whatever its severity.
+func IsPoolFailure(reason string) bool { return slices.Contains(statusFacts().PoolFailures, reason) }
 
-// FirstCondition reports whether the other conditions of an object only wait for one of this type.
-func FirstCondition(typ string) bool { return slices.Contains(statusFacts().FirstConditions, typ) }
+// IsPrerequisiteCondition reports whether the other conditions of an object only wait for one of this type.
+func IsPrerequisiteCondition(typ string) bool {
+	return slices.Contains(statusFacts().FirstConditions, typ)
+}
 
-// BootCondition reports whether a condition type of an infrastructure machine is about the boot of its host.
-func BootCondition(typ string) bool { return slices.Contains(statusFacts().BootConditions, typ) }
+// IsBootCondition reports whether a condition type of an infrastructure machine is about the boot of its host.
+func IsBootCondition(typ string) bool { return slices.Contains(statusFacts().BootConditions, typ) }
 
 // BootLead returns how long an instance of a kind may have been running before it is reported as ready.
 func BootLead(kind string) time.Duration {
@@ -102,8 +104,8 @@ type StatusValue struct {
 // UpdatingStates lists the values with which providers say that they update a pool. Callers must not modify it.
 func UpdatingStates() []StatusValue { return statusFacts().UpdatingStates }
 
-// HarmlessCondition reports whether a provider's condition says nothing about health.
-func HarmlessCondition(typ, reason string) bool {
+// IsHarmlessCondition reports whether a provider's condition says nothing about health.
+func IsHarmlessCondition(typ, reason string) bool {
 	return slices.ContainsFunc(statusFacts().HarmlessConditions, func(c harmlessCondition) bool {
 		return c.Type == typ && (c.Reason == "" || c.Reason == reason)
 	})

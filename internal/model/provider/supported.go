@@ -58,7 +58,7 @@ func (p Product) Supports(release version.Version) Support {
 	}
 
 	for _, row := range slices.Backward(supportTables()[p].Releases) {
-		from := version.Read(row.From)
+		from := version.ParseOrZero(row.From)
 		if version.Older(release, from, version.CoreOnly) {
 			continue
 		}
@@ -124,7 +124,7 @@ func (m *NewMachine) TalosRelease() TalosRelease {
 
 	for _, name := range m.imageNames() {
 		if match := talosInName.FindStringSubmatch(strings.ToLower(name)); match != nil {
-			return TalosRelease{Version: version.Read("v1." + match[1] + ".0"), Basis: "the name of its image"}
+			return TalosRelease{Version: version.ParseOrZero("v1." + match[1] + ".0"), Basis: "the name of its image"}
 		}
 	}
 
@@ -132,7 +132,7 @@ func (m *NewMachine) TalosRelease() TalosRelease {
 	if installer := stringAt(r.document("machine configuration").content, "machine.install.image"); installer != "" {
 		return TalosRelease{Version: imageVersion(installer), Basis: "machine.install.image"}
 	}
-	return TalosRelease{Version: version.Read(stringAt(m.bootstrapConfig(), "talosVersion")), Basis: "talosVersion", AtLeast: true}
+	return TalosRelease{Version: version.ParseOrZero(stringAt(m.bootstrapConfig(), "talosVersion")), Basis: "talosVersion", AtLeast: true}
 }
 
 func (m *NewMachine) imageNames() []string {

@@ -47,7 +47,7 @@ func Split(findings []model.Finding) (shown []model.Finding, hidden []Symptom) {
 }
 
 // HiddenBy recovers the symptoms that Split has hidden, by running their rules again.
-func Behind[T any](shown []model.Finding, rules []model.Rule[T], in T) []Symptom {
+func HiddenBy[T any](shown []model.Finding, rules []model.Rule[T], in T) []Symptom {
 	if !slices.ContainsFunc(shown, isCause) {
 		return nil
 	}
@@ -86,7 +86,7 @@ func explains(cause, f model.Finding) bool {
 
 // AsInfo returns the finding to show once all its causes are suppressed. It may reveal a second
 // mistake, but is only an info, so that the user's suppression keeps passing.
-func (s Symptom) Released() model.Finding {
+func (s Symptom) AsInfo() model.Finding {
 	f := s.Finding
 	f.Severity = model.Info
 	f.Message += " (this may follow from an accepted finding)"

@@ -76,7 +76,7 @@ func (s *Scanner) skipBalancedLine(i int) (next int, ok bool) {
 
 // QuotesCloseOnTheirLines reports whether no quoted scalar spans lines. A quote in a comment or a block
 // scalar can make it return false.
-func Closed(text []byte) bool {
+func QuotesCloseOnTheirLines(text []byte) bool {
 	return linesWithQuoteAreBalanced(text, '"') && linesWithQuoteAreBalanced(text, '\'')
 }
 

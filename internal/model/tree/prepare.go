@@ -35,7 +35,7 @@ type Bounds struct {
 
 // DefaultBounds apply unless a caller sets others. It is a pointer because programs may assign to the
 // released variable in checks/tree, which then replaces it.
-var Usual = &Bounds{Depth: 200, AliasFactor: 10, AliasFloor: 10_000}
+var DefaultBounds = &Bounds{Depth: 200, AliasFactor: 10, AliasFloor: 10_000}
 
 // ErrLimit is wrapped by every error about an exceeded limit.
 var ErrLimit = errors.New("limit exceeded")

@@ -22,8 +22,8 @@ type Mode int
 
 // These are the modes in which Cluster API compares versions.
 const (
-	// Plain is semantic version precedence, which ignores build metadata.
-	Plain Mode = iota
+	// IgnoreBuild is semantic version precedence, which ignores build metadata.
+	IgnoreBuild Mode = iota
 	// CoreOnly looks at major, minor and patch alone.
 	CoreOnly
 	// BuildTags is like Plain, but breaks a tie by the build metadata.
@@ -45,7 +45,7 @@ func Compare(a, b Version, mode Mode) Order {
 	if mode == CoreOnly {
 		return Equal
 	}
-	if c := comparePreRelease(x.pre, y.pre); c != Equal || mode == Plain {
+	if c := comparePreRelease(x.pre, y.pre); c != Equal || mode == IgnoreBuild {
 		return c
 	}
 	return compareIdentifiers(x.build, y.build, func(_, _ string) Order { return Unordered })

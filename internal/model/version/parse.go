@@ -46,7 +46,7 @@ func ParseTolerant(s string) (Version, error) {
 }
 
 // ParseOrZero is like ParseTolerant, but returns the zero Version for invalid text.
-func Read(s string) Version {
+func ParseOrZero(s string) Version {
 	v, _ := ParseTolerant(s)
 	return v
 }

@@ -78,13 +78,13 @@ func MinorOf(major, minor int) string {
 	return "v" + strconv.Itoa(major) + "." + strconv.Itoa(minor)
 }
 
-// SameString reports whether both versions have the same text. Cluster API uses this equality for the
+// SameText reports whether both versions have the same text. Cluster API uses this equality for the
 // versions of a ClusterClass, and in its preflight and kubelet checks.
-func SameString(a, b Version) bool { return a.parts().raw == b.parts().raw }
+func SameText(a, b Version) bool { return a.parts().raw == b.parts().raw }
 
-// SamePrinted reports whether both versions have the same normal form, including the build. Cluster API
+// SameNormalForm reports whether both versions have the same normal form, including the build. Cluster API
 // uses this equality to decide whether a version changed.
-func SamePrinted(a, b Version) bool {
+func SameNormalForm(a, b Version) bool {
 	return SameRelease(a, b) && a.parts().build == b.parts().build
 }
 

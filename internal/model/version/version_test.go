@@ -66,7 +66,7 @@ func TestMeasuredPairs(t *testing.T) {
 			}
 			require.NoError(t, err)
 			b := read(t, tt.b)
-			assert.Equal(t, tt.plain, version.Compare(a, b, version.Plain), "plain")
+			assert.Equal(t, tt.plain, version.Compare(a, b, version.IgnoreBuild), "plain")
 			assert.Equal(t, tt.tags, version.Compare(a, b, version.BuildTags), "build tags")
 			assert.Equal(t, tt.core, version.Compare(a, b, version.CoreOnly), "core only")
 			assert.Equal(t, mirror(tt.tags), version.Compare(b, a, version.BuildTags), "mirrored")
@@ -90,15 +90,15 @@ func read(t *testing.T, s string) version.Version {
 
 // The library that splits versions puts these the other way round.
 func TestShorterPreReleaseIsLower(t *testing.T) {
-	assert.Equal(t, lt, version.Compare(read(t, "v1.31.0-rc"), read(t, "v1.31.0-rc.x"), version.Plain))
-	assert.Equal(t, gt, version.Compare(read(t, "v1.31.0-A.A"), read(t, "v1.31.0-A+0"), version.Plain))
+	assert.Equal(t, lt, version.Compare(read(t, "v1.31.0-rc"), read(t, "v1.31.0-rc.x"), version.IgnoreBuild))
+	assert.Equal(t, gt, version.Compare(read(t, "v1.31.0-A.A"), read(t, "v1.31.0-A+0"), version.IgnoreBuild))
 }
 
 func TestThreeEqualities(t *testing.T) {
 	a, b := read(t, "v1.31.0+01"), read(t, "1.31.0+01")
-	assert.False(t, version.SameString(a, b))
-	assert.True(t, version.SamePrinted(a, b))
-	assert.False(t, version.SamePrinted(a, read(t, "v1.31.0+1")))
+	assert.False(t, version.SameText(a, b))
+	assert.True(t, version.SameNormalForm(a, b))
+	assert.False(t, version.SameNormalForm(a, read(t, "v1.31.0+1")))
 	assert.True(t, version.SameRelease(a, read(t, "v1.31.0+1")))
 	assert.False(t, version.SameRelease(read(t, "v1.31.0-rc.1"), read(t, "v1.31.0")))
 	assert.Equal(t, "v01.31", read(t, "v01.31").String(), "the text is kept")
@@ -136,5 +136,5 @@ func TestLowestSkipsWhatIsUnknown(t *testing.T) {
 	low, high := read(t, "v1.30.1"), read(t, "v1.31.0")
 	assert.Equal(t, low, version.Lowest(none, high, low))
 	assert.True(t, version.Lowest().IsZero())
-	assert.Equal(t, lt, version.Compare(none, low, version.Plain))
+	assert.Equal(t, lt, version.Compare(none, low, version.IgnoreBuild))
 }

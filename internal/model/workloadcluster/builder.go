@@ -48,7 +48,7 @@ func NewBuilder() *Builder {
 func (b *Builder) MarkRead(kind Kind) { b.cluster.readKinds[kind] = true }
 
 // PodsReferTo reports whether any pod added so far refers to an object of the kind.
-func (b *Builder) PodsName(kind Kind) bool { return b.referencedKinds[kind] }
+func (b *Builder) PodsReferTo(kind Kind) bool { return b.referencedKinds[kind] }
 
 // Add records an object of a known kind, and ignores others. The caller must not change the object afterwards.
 func (b *Builder) Add(object runtime.Object) {

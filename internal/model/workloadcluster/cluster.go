@@ -105,8 +105,8 @@ func (c *Cluster) Volumes(pod *Pod) []*Volume {
 	return volumes
 }
 
-// Lacks lists the kinds that a drain of the Nodes depends on, and that were not read.
-func (c *Cluster) Lacks(nodes []*Node) []Kind {
+// MissingKinds lists the kinds that a drain of the Nodes depends on, and that were not read.
+func (c *Cluster) MissingKinds(nodes []*Node) []Kind {
 	needed := map[Kind]bool{NodeKind: true, NamespaceKind: true, PodKind: true}
 	for _, node := range nodes {
 		for _, pod := range node.Pods {

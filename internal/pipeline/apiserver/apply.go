@@ -33,7 +33,7 @@ type Outcome struct {
 	// Rejected has the object, field and reason of every refusal.
 	Rejected []model.Finding
 	// GivenCRDs are CRDs that the user says the server has, in addition to those of both sides.
-	Given []*model.Object
+	GivenCRDs []*model.Object
 	// WithoutSchema lists the provider kinds that have a new or edited object but no CRD.
 	WithoutSchema []string
 	// Result holds warnings and what could not be evaluated.
@@ -49,11 +49,13 @@ func (c Change) Definitions() []*model.Object {
 }
 
 // Kinds lists the desired kinds whose schema matters.
-func (c Change) Kinds() []model.GroupKind { return lists.Filter(c.Desired.Kinds(), crd.Relevant) }
+func (c Change) Kinds() []model.GroupKind {
+	return lists.Filter(c.Desired.Kinds(), crd.AffectsMachines)
+}
 
 // manifests lists the objects to validate.
 func (c Change) manifests() []*model.Object {
-	all := lists.Concat(c.Kinds(), func(gk model.GroupKind) []*model.Object { return c.Desired.List(gk, "") })
+	all := lists.FlatMap(c.Kinds(), func(gk model.GroupKind) []*model.Object { return c.Desired.List(gk, "") })
 	return lists.Filter(all, func(o *model.Object) bool {
 		return len(o.Duplicates) == 0 && (c.ShouldValidate == nil || c.ShouldValidate(o))
 	})
@@ -178,7 +180,7 @@ func findSameObject(s *model.Snapshot, o *model.Object) *model.Object {
 func transform(s *model.Snapshot, f func(*model.Object) *model.Object) *model.Snapshot {
 	var changed []*model.Object
 	copies := s.Copies()
-	for _, gk := range lists.Filter(s.Kinds(), crd.Relevant) {
+	for _, gk := range lists.Filter(s.Kinds(), crd.AffectsMachines) {
 		for _, o := range s.List(gk, "") {
 			if len(o.Duplicates) > 0 {
 				continue

@@ -110,7 +110,7 @@ func ownedSpec(manifest, stored *model.Object) ([]byte, error) {
 	for _, f := range owned.Get("spec").Unowned(stored.Find("spec"), manifest.Find("spec")) {
 		unowned = append(unowned, f.Value)
 	}
-	spec, err := poolspec.Plain(stored.Trim(unowned, nil, nil).Find("spec"))
+	spec, err := poolspec.Decode(stored.Trim(unowned, nil, nil).Find("spec"))
 	if err != nil {
 		return nil, err
 	}

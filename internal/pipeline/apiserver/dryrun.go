@@ -110,7 +110,7 @@ func changedAdmissionDependency(o *model.Object, changed []*model.Object) *model
 var denial = regexp.MustCompile(`denied (the )?request|failed to create typed patch object|strict decoding error|cannot be handled as`)
 
 func (c *Client) dryRunObject(ctx context.Context, manifest, stored *model.Object) (dryRunResult, error) {
-	if manifest.Name == "" || manifest.Find("sops").Exists() || crd.Opaque(manifest, "metadata") {
+	if manifest.Name == "" || manifest.Find("sops").Exists() || crd.HasUnknownValue(manifest, "metadata") {
 		return dryRunResult{whyInconclusive: "the manifest has placeholders or encrypted values"}, nil
 	}
 	result, err := c.apply(ctx, manifest, stored)
@@ -120,7 +120,9 @@ func (c *Client) dryRunObject(ctx context.Context, manifest, stored *model.Objec
 	case apierrors.IsInvalid(err) || denial.MatchString(err.Error()):
 		// Scripts also contain ${...}, so ignore a violation only if its field has a placeholder that
 		// the stored object lacks.
-		found := lists.Filter(parseViolations(err, manifest, stored), func(v crd.Violation) bool { return !crd.Opaque(manifest, v.Field) || crd.Opaque(stored, v.Field) })
+		found := lists.Filter(parseViolations(err, manifest, stored), func(v crd.Violation) bool {
+			return !crd.HasUnknownValue(manifest, v.Field) || crd.HasUnknownValue(stored, v.Field)
+		})
 		if len(found) == 0 {
 			return dryRunResult{whyInconclusive: "the server rejects a field that holds a placeholder"}, nil
 		}
@@ -138,7 +140,7 @@ func (c *Client) dryRunObject(ctx context.Context, manifest, stored *model.Objec
 func parseViolations(err error, manifest, stored *model.Object) []crd.Violation {
 	var out []crd.Violation
 	add := func(field, message string) {
-		out = append(out, crd.Violation{Field: crd.Locate(manifest, field), Message: mask.Objects(message, manifest, stored) + " (server dry run)"})
+		out = append(out, crd.Violation{Field: crd.ToValuePath(manifest, field), Message: mask.Objects(message, manifest, stored) + " (server dry run)"})
 	}
 	if status := apierrors.APIStatus(nil); errors.As(err, &status) && status.Status().Details != nil {
 		for _, cause := range status.Status().Details.Causes {

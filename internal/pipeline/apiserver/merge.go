@@ -29,7 +29,7 @@ func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object
 	if len(retained) == 0 {
 		return manifest
 	}
-	spec, err := poolspec.Plain(manifest.Find("spec"))
+	spec, err := poolspec.Decode(manifest.Find("spec"))
 	if err != nil {
 		return manifest
 	}
@@ -52,7 +52,7 @@ func copyRetainedFields(into any, stored model.Value, retained map[string]bool) 
 		for key, field := range stored.Fields() {
 			if !retained[field.Path()] {
 				copyRetainedFields(into[key], field, retained)
-			} else if value, err := poolspec.Plain(field); err == nil {
+			} else if value, err := poolspec.Decode(field); err == nil {
 				into[key] = value
 			}
 		}

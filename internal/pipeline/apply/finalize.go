@@ -43,7 +43,7 @@ func prunesOnDeletion(u *target.Unit) bool {
 }
 
 func hasResourcesFinalizer(application *target.Unit) bool {
-	for _, name := range manifest.Texts(application.Definition.Find("metadata", "finalizers")) {
+	for _, name := range manifest.StringItems(application.Definition.Find("metadata", "finalizers")) {
 		if strings.HasPrefix(name, "resources-finalizer.argocd.argoproj.io") {
 			return true
 		}

@@ -77,7 +77,7 @@ func hidesName(u *target.Unit, gk model.GroupKind) bool {
 			continue
 		}
 		for _, p := range o.Placeholders {
-			if p.Use >= model.Open && isNameField(p.Field) {
+			if p.Use >= model.Unsubstituted && isNameField(p.Field) {
 				return true
 			}
 		}

@@ -19,7 +19,7 @@ import (
 // UnitsNeedingHelm3 lists both sides of the units that are known to be delivered with Helm 3, and for
 // which the change then has another effect.
 func UnitsNeedingHelm3(head []*target.Unit) []*render.Unit {
-	candidates := lists.Filter(target.Awake(head), mayDependOnHelmVersion)
+	candidates := lists.Filter(target.DeliveredUnits(head), mayDependOnHelmVersion)
 	parallel.Each(parallel.Processors, candidates, func(_ int, u *target.Unit) {
 		render.ObjectsOfHelm3(u.Unit) // fills the unit's cache
 		render.ObjectsOfHelm3(u.Peer.Unit)
@@ -48,10 +48,10 @@ func HelmGaps(u *target.Unit) []render.Gap {
 		return nil
 	}
 
-	onlyHelm3 = lists.Set(onlyHelm3)
+	onlyHelm3 = lists.SortedUnique(onlyHelm3)
 	return []render.Gap{{
 		Position: u.Position(), Cause: render.Latent, Extent: render.OnlyFields, Digest: manifest.Hash(onlyHelm3...),
-		Reason: "Helm 3 would change " + lists.Few(onlyHelm3, 2) + ", and Helm 4 would not",
+		Reason: "Helm 3 would change " + lists.JoinAtMost(onlyHelm3, 2) + ", and Helm 4 would not",
 		How:    helmVersionAdvice(u) + ", or " + render.ReviewIt, Excluded: target.IsFullyExcluded(u),
 	}}
 }
@@ -60,14 +60,14 @@ func HelmGaps(u *target.Unit) []render.Gap {
 // Helm 4 is known to deliver it. No gap is needed, since the rules see all that either version would do.
 func markHelm4Only(outcomes []*Outcome, head []*target.Unit) {
 	conditions := map[*target.Unit]*Condition{}
-	for _, u := range target.Awake(head) {
+	for _, u := range target.DeliveredUnits(head) {
 		helm3, helm4 := editsByHelmVersion(u)
 		if len(helm3) > 0 || len(helm4) == 0 || deliveringHelm(u) == render.Helm4 {
 			continue
 		}
 
-		edits := lists.Set(lists.Map(slices.Collect(maps.Keys(helm4)), edit.String))
-		conditions[u] = &Condition{Reason: "Helm 4 would change " + lists.Few(edits, 2) + ", and Helm 3 would not", Remedy: helmVersionAdvice(u)}
+		edits := lists.SortedUnique(lists.Map(slices.Collect(maps.Keys(helm4)), edit.String))
+		conditions[u] = &Condition{Reason: "Helm 4 would change " + lists.JoinAtMost(edits, 2) + ", and Helm 3 would not", Remedy: helmVersionAdvice(u)}
 	}
 
 	for _, o := range outcomes {
@@ -180,10 +180,10 @@ func fieldsOfPools(u *target.Unit, objects []*render.Object) map[model.Reference
 		}
 
 		fields := map[string]string{}
-		manifest.Leaves(o.Value, func(v model.Value) {
+		manifest.VisitScalars(o.Value, func(v model.Value) {
 			// The API server drops a null, unless it is among the values of another chart.
 			isStored := v.Exists() || definesPools
-			if isStored && render.AffectsMachines(manifest.Keys(v.Path())) {
+			if isStored && render.AffectsMachines(manifest.SplitPath(v.Path())) {
 				fields[v.Path()] = manifest.Canonical(v)
 			}
 		})

@@ -226,7 +226,7 @@ func appliedSpec(t *testing.T, c change) string {
 	if len(desired) == 0 {
 		return ""
 	}
-	spec, err := manifest.JSON(desired[0].Get("spec"))
+	spec, err := manifest.ToJSON(desired[0].Get("spec"))
 	require.NoError(t, err)
 	return "spec: " + strings.ReplaceAll(string(spec), `"`, "")
 }

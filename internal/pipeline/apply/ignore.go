@@ -26,14 +26,14 @@ func ignoredFields(m target.Member) [][]string {
 	case deliveredBy(m, manifest.Kustomization):
 		for _, rule := range m.Unit.Definition.Find("spec", "ignore").Items() {
 			if fluxSelects(rule.Find("target"), m.Object.Object) {
-				fields = append(fields, lists.Map(manifest.Texts(rule.Find("paths")), splitJSONPointer)...)
+				fields = append(fields, lists.Map(manifest.StringItems(rule.Find("paths")), splitJSONPointer)...)
 			}
 		}
 	case deliveredBy(m, manifest.Application) && syncOption(m.Unit, unannotatedObject(), "RespectIgnoreDifferences") == "true":
 		for _, rule := range m.Unit.Definition.Find("spec", "ignoreDifferences").Items() {
 			if argoSelects(rule, m.Object.Object) {
-				fields = append(fields, lists.Map(manifest.Texts(rule.Find("jsonPointers")), splitJSONPointer)...)
-				fields = append(fields, lists.Map(lists.Filter(manifest.Texts(rule.Find("jqPathExpressions")), plainJQ.MatchString), manifest.Keys)...)
+				fields = append(fields, lists.Map(manifest.StringItems(rule.Find("jsonPointers")), splitJSONPointer)...)
+				fields = append(fields, lists.Map(lists.Filter(manifest.StringItems(rule.Find("jqPathExpressions")), plainJQ.MatchString), manifest.SplitPath)...)
 			}
 		}
 	}
@@ -77,13 +77,13 @@ func argoSelects(rule model.Value, o *model.Object) bool {
 
 // withOldValues returns o with the given fields taken from old. Fields that old lacks stay as they are.
 func withOldValues(o, old *model.Object, fields [][]string) *model.Object {
-	fields = lists.Filter(fields, func(field []string) bool { return len(field) > 0 && manifest.Get(old.Value, field).Present() })
+	fields = lists.Filter(fields, func(field []string) bool { return len(field) > 0 && manifest.ValueAt(old.Value, field).Present() })
 	if len(fields) == 0 {
 		return o
 	}
-	return manifest.Edited(o, func(root *yaml.Node) {
+	return manifest.EditedCopy(o, func(root *yaml.Node) {
 		for _, field := range fields {
-			manifest.Set(root, field, manifest.Get(old.Value, field).Node())
+			manifest.SetAt(root, field, manifest.ValueAt(old.Value, field).Node())
 		}
 	})
 }

@@ -49,5 +49,5 @@ func startsPruning(u *target.Unit) bool {
 
 // isPoolRelated is true even for a MachineHealthCheck, whose pool may have left git earlier.
 func isPoolRelated(o *model.Object) bool {
-	return kinds.Describes(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product
+	return kinds.DescribesMachines(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product
 }

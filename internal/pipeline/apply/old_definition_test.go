@@ -126,7 +126,7 @@ func TestArgoCDPrunesWhatLeftGitEarlier(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			gaps := lists.Concat(compare(t, c.before, c.after).Units.Head, apply.TransitionGaps)
+			gaps := lists.FlatMap(compare(t, c.before, c.after).Units.Head, apply.TransitionGaps)
 			reasons := lists.Map(gaps, func(gap render.Gap) string { return gap.Reason })
 			if !c.unknown {
 				assert.Empty(t, reasons)

@@ -18,7 +18,7 @@ import (
 func (o *Outcome) compareOpaqueFields(againstCluster bool) {
 	var placeholderFields, lookupFields [][]string
 	for _, field := range o.differingOpaqueFields() {
-		keys := manifest.Keys(field.Field)
+		keys := manifest.SplitPath(field.Field)
 		switch {
 		case againstCluster && awaitsLookup(field, keys):
 			lookupFields = append(lookupFields, keys)
@@ -48,7 +48,7 @@ func (o *Outcome) compareOpaqueFields(againstCluster bool) {
 
 // mayHoldPlaceholder is false for a null replicas field: the rules must see that it is dropped.
 func mayHoldPlaceholder(o *model.Object, keys []string) bool {
-	value := manifest.Get(o.Value, keys)
+	value := manifest.ValueAt(o.Value, keys)
 	if render.IsReplicas(keys) {
 		return value.Exists()
 	}
@@ -108,13 +108,13 @@ func withStoredFields(o, stored *model.Object, fields [][]string) *model.Object 
 	if len(fields) == 0 {
 		return o
 	}
-	return manifest.Edited(o, func(root *yaml.Node) {
+	return manifest.EditedCopy(o, func(root *yaml.Node) {
 		for _, field := range fields {
 			field = comparablePart(o.Value, stored.Value, field)
-			if old := manifest.Get(stored.Value, field); old.Present() {
-				manifest.Set(root, field, old.Node())
-			} else if manifest.Get(o.Value, field).Present() {
-				manifest.Set(root, field, nil)
+			if old := manifest.ValueAt(stored.Value, field); old.Present() {
+				manifest.SetAt(root, field, old.Node())
+			} else if manifest.ValueAt(o.Value, field).Present() {
+				manifest.SetAt(root, field, nil)
 			}
 		}
 	})
@@ -126,8 +126,8 @@ func comparablePart(now, old model.Value, field []string) []string {
 		if now.IsList() && len(now.Items()) != len(old.Items()) {
 			return field[:i]
 		}
-		now = manifest.Get(now, []string{key})
-		old = manifest.Get(old, []string{key})
+		now = manifest.ValueAt(now, []string{key})
+		old = manifest.ValueAt(old, []string{key})
 		if !now.Present() || !old.Present() {
 			return field[:i+1]
 		}
@@ -140,8 +140,8 @@ func isGuard(field render.Opaque) bool { return field.Guard }
 // visiblyChanged reports whether a field differs in a way that the rules see and evaluate.
 func visiblyChanged(now, old model.Value, keys []string) bool {
 	for _, key := range keys {
-		now = manifest.Get(now, []string{key})
-		old = manifest.Get(old, []string{key})
+		now = manifest.ValueAt(now, []string{key})
+		old = manifest.ValueAt(old, []string{key})
 		if now.Exists() != old.Exists() {
 			return true
 		}
@@ -155,7 +155,7 @@ func (o *Outcome) findUnstableField() {
 		return
 	}
 	for _, field := range o.Head[0].Opaque {
-		if field.Random && render.AffectsMachines(manifest.Keys(field.Field)) {
+		if field.Random && render.AffectsMachines(manifest.SplitPath(field.Field)) {
 			o.UnstableField = &field
 			return
 		}

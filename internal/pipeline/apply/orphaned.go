@@ -43,7 +43,7 @@ func preservesResources(u *target.Unit) bool {
 	if !definedBy(u, manifest.ApplicationSet) || u.InputsChanged {
 		return false
 	}
-	preserves := manifest.True(u.Definition.Find("spec", "syncPolicy", "preserveResourcesOnDeletion"))
+	preserves := manifest.IsTrue(u.Definition.Find("spec", "syncPolicy", "preserveResourcesOnDeletion"))
 	return preserves && !u.Definition.Mentions("resources-finalizer")
 }
 

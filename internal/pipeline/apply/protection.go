@@ -11,7 +11,7 @@ import (
 
 // firstWithApplicationOptions is the release of Argo CD that began to read Prune and Delete from the
 // syncOptions of an Application (argoproj/argo-cd b7e2027f35). Earlier ones read only annotations.
-var firstWithApplicationOptions = version.Read("v3.4.0")
+var firstWithApplicationOptions = version.ParseOrZero("v3.4.0")
 
 // protection says whether Prune=false or Delete=false keeps an object.
 type protection int

@@ -34,7 +34,7 @@ func pruneByKustomization(u *target.Unit, o *model.Object) effect {
 	switch {
 	case !setting.Exists():
 		return effect{MayDelete, ", and does not say whether it prunes"}
-	case !manifest.True(setting), fluxKeeps(o):
+	case !manifest.IsTrue(setting), fluxKeeps(o):
 		return notPruned
 	}
 	return pruned
@@ -97,5 +97,5 @@ func syncsManually(application *target.Unit) bool {
 }
 
 func prunesAutomatically(application *target.Unit) bool {
-	return !syncsManually(application) && manifest.True(application.Definition.Find("spec", "syncPolicy", "automated", "prune"))
+	return !syncsManually(application) && manifest.IsTrue(application.Definition.Find("spec", "syncPolicy", "automated", "prune"))
 }

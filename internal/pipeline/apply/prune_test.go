@@ -195,11 +195,11 @@ func TestAnObjectOfTheClusterMayHaveAHiddenName(t *testing.T) {
 	encrypted := func(field string) fact { return inHead("u", hides(render.Opaque{Field: field})) }
 	replaced := func(facts ...fact) change { return edit(pruning+old, pruning+other, facts...) }
 	actions{
-		"a name has a variable without a value": {replaced(observed, variable("metadata.name", model.Open)), apply.MayDelete, perhaps},
-		"a namespace has one":                   {replaced(observed, variable("metadata.namespace", model.Named)), apply.MayDelete, perhaps},
+		"a name has a variable without a value": {replaced(observed, variable("metadata.name", model.Unsubstituted)), apply.MayDelete, perhaps},
+		"a namespace has one":                   {replaced(observed, variable("metadata.namespace", model.ReplacedByName)), apply.MayDelete, perhaps},
 		"a name is encrypted":                   {replaced(observed, encrypted("metadata.name")), apply.MayDelete, perhaps},
-		"the variable has a value":              {replaced(observed, variable("metadata.name", model.Given)), apply.Delete, prunes},
-		"the variable is in another field":      {replaced(observed, variable("spec.image", model.Open)), apply.Delete, prunes},
+		"the variable has a value":              {replaced(observed, variable("metadata.name", model.ValueGiven)), apply.Delete, prunes},
+		"the variable is in another field":      {replaced(observed, variable("spec.image", model.Unsubstituted)), apply.Delete, prunes},
 		"another field is encrypted":            {replaced(observed, encrypted("spec.image")), apply.Delete, prunes},
 		"the name is that of another kind":      {edit(pruning+old, pruning+addOn, observed, encrypted("metadata.name")), apply.Delete, prunes},
 		"a revision hides the same names":       {replaced(encrypted("metadata.name")), apply.Delete, prunes},

@@ -23,7 +23,7 @@ func uninstallsOnFailure(u *target.Unit) bool {
 	// Each retry follows a remediation, and a negative number retries for ever.
 	retries := remediation.Find("retries")
 	hasRetries := retries.Exists() && retries.Text() != "0"
-	return hasRetries || manifest.True(remediation.Find("remediateLastFailure"))
+	return hasRetries || manifest.IsTrue(remediation.Find("remediateLastFailure"))
 }
 
 // markUninstallRemediation marks the objects that are deleted if a HelmRelease's upgrade fails. If the
@@ -72,8 +72,8 @@ func (o *Outcome) mayBeRefused() bool {
 	kind, described := provider.Lookup(o.Group, o.Kind)
 	if !described {
 		// The Cluster API contract asks for immutable infrastructure templates.
-		return kinds.Describes(o.GroupKind) && strings.HasSuffix(o.Kind, "MachineTemplate")
+		return kinds.DescribesMachines(o.GroupKind) && strings.HasSuffix(o.Kind, "MachineTemplate")
 	}
-	admission := kind.Admit(manifest.Map(o.Old[0]), manifest.Map(o.Desired[0]))
+	admission := kind.Admit(manifest.ToMap(o.Old[0]), manifest.ToMap(o.Desired[0]))
 	return admission.Uncertain || len(admission.Refusals) > 0
 }

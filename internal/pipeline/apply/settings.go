@@ -60,7 +60,7 @@ func byHelmController(u *target.Unit) bool {
 
 // syncOption returns an option of Argo CD from the object, or else from its Application.
 func syncOption(u *target.Unit, o *model.Object, name string) string {
-	return optionIn(append(annotatedOptions(o), manifest.Texts(u.Definition.Find("spec", "syncPolicy", "syncOptions"))...), name)
+	return optionIn(append(annotatedOptions(o), manifest.StringItems(u.Definition.Find("spec", "syncPolicy", "syncOptions"))...), name)
 }
 
 const syncOptionsAnnotation = "argocd.argoproj.io/sync-options"
@@ -118,7 +118,7 @@ func whyForced(m target.Member) string {
 
 func usesForce(m target.Member) bool {
 	if deliveredBy(m, manifest.Kustomization) {
-		return manifest.True(m.Unit.Definition.Find("spec", "force")) || hasFluxSetting(m.Object.Object, "force", "enabled")
+		return manifest.IsTrue(m.Unit.Definition.Find("spec", "force")) || hasFluxSetting(m.Object.Object, "force", "enabled")
 	}
 	return deliveredBy(m, manifest.Application) && syncsWith(m, "Force")
 }
@@ -187,4 +187,4 @@ func IsSuspended(u *target.Unit) bool {
 	return u.Owner != nil && skipSetting(target.Member{Object: u.Definition, Unit: u.Owner}) != ""
 }
 
-func setsSuspend(u *target.Unit) bool { return manifest.True(u.Definition.Find("spec", "suspend")) }
+func setsSuspend(u *target.Unit) bool { return manifest.IsTrue(u.Definition.Find("spec", "suspend")) }

@@ -29,7 +29,7 @@ func driftingFields(m target.Member) []string {
 		spec := m.Unit.Definition.Find("spec")
 		for _, rule := range slices.Concat(spec.Find("ignore").Items(), spec.Find("driftDetection", "ignore").Items()) {
 			if fluxSelects(rule.Find("target"), m.Object.Object) {
-				fields = append(fields, manifest.Texts(rule.Find("paths"))...)
+				fields = append(fields, manifest.StringItems(rule.Find("paths"))...)
 			}
 		}
 	case deliveredBy(m, manifest.Application):
@@ -43,8 +43,8 @@ func driftingFields(m target.Member) []string {
 }
 
 func argoFields(rule model.Value) []string {
-	fields := slices.Concat(manifest.Texts(rule.Find("jsonPointers")), manifest.Texts(rule.Find("jqPathExpressions")))
-	for _, manager := range manifest.Texts(rule.Find("managedFieldsManagers")) {
+	fields := slices.Concat(manifest.StringItems(rule.Find("jsonPointers")), manifest.StringItems(rule.Find("jqPathExpressions")))
+	for _, manager := range manifest.StringItems(rule.Find("managedFieldsManagers")) {
 		if strings.Contains(manager, "autoscaler") {
 			fields = append(fields, "/spec/replicas")
 		}

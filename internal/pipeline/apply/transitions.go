@@ -50,7 +50,7 @@ func unmodeledChanges(u *target.Unit) []render.Gap {
 	fields = slices.AppendSeq(fields, maps.Keys(u.Peer.Unmodeled))
 
 	var changed, digests []string
-	for _, field := range lists.Set(fields) {
+	for _, field := range lists.SortedUnique(fields) {
 		if u.Unmodeled[field] != u.Peer.Unmodeled[field] {
 			changed = append(changed, field)
 			digests = append(digests, field, u.Unmodeled[field])
@@ -60,7 +60,7 @@ func unmodeledChanges(u *target.Unit) []render.Gap {
 		return nil
 	}
 
-	gap := transitionGap(u, "the effect of changing "+lists.Few(changed, 3)+" is unknown", render.ReviewUnit(u.Unit))
+	gap := transitionGap(u, "the effect of changing "+lists.JoinAtMost(changed, 3)+" is unknown", render.ReviewAdvice(u.Unit))
 	gap.Digest = manifest.Hash(digests...)
 	return []render.Gap{gap}
 }
@@ -113,7 +113,7 @@ func updateBlocks(set, u *target.Unit) []string {
 		if set != u && cmp.Or(name, u.Name) != u.Name {
 			continue
 		}
-		for _, field := range append(manifest.Texts(rule.Find("jsonPointers")), manifest.Texts(rule.Find("jqPathExpressions"))...) {
+		for _, field := range append(manifest.StringItems(rule.Find("jsonPointers")), manifest.StringItems(rule.Find("jqPathExpressions"))...) {
 			if set == u && name != "" {
 				field += " of " + name
 			}

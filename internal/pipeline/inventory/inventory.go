@@ -50,7 +50,7 @@ func Find(input []*render.Unit, cluster *model.Snapshot, complete bool) (*Invent
 		renderedBy: map[model.Reference][]*render.Unit{}, units: map[*owner]*render.Unit{},
 	}
 
-	referrers := kinds.Referrers(cluster)
+	referrers := kinds.ObjectsWithParts(cluster)
 	for _, u := range input {
 		for _, o := range u.Objects {
 			f.renderedBy[o.Reference()] = append(f.renderedBy[o.Reference()], u)
@@ -80,7 +80,7 @@ func deletionMayDeleteMachines(ref model.Reference) bool {
 	case kinds.OwnsMachines(gk), kinds.IsHost(gk), manifest.IsNamespace(gk):
 		return true
 	case gk == manifest.CRD:
-		return kinds.Describes(model.GroupKind{Group: kinds.ParseKind(ref.Name).Group})
+		return kinds.DescribesMachines(model.GroupKind{Group: kinds.ParseKind(ref.Name).Group})
 	}
 	return slices.Contains([]kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}, kinds.RoleOf(ref.GroupKind))
 }
@@ -226,9 +226,9 @@ func (f *finder) addNameOnly(ref model.Reference) *model.Object {
 
 func objectWithOnlyName(ref model.Reference) *model.Object {
 	root := &yaml.Node{Kind: yaml.MappingNode}
-	manifest.Set(root, []string{"apiVersion"}, manifest.String(path.Join(ref.Group, "v1")))
-	manifest.Set(root, []string{"kind"}, manifest.String(ref.Kind))
-	manifest.Set(root, []string{"metadata", "name"}, manifest.String(ref.Name))
+	manifest.SetAt(root, []string{"apiVersion"}, manifest.StringNode(path.Join(ref.Group, "v1")))
+	manifest.SetAt(root, []string{"kind"}, manifest.StringNode(ref.Kind))
+	manifest.SetAt(root, []string{"metadata", "name"}, manifest.StringNode(ref.Name))
 	o := model.NewObject(root, model.Origin{})
 	o.Namespace = ref.Namespace
 	return o

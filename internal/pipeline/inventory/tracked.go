@@ -17,7 +17,7 @@ import (
 // from a cluster, which have them too, but are rarely all that their unit delivers.
 func MayNameUnit(objects []*model.Object) bool {
 	marked := func(o *model.Object) bool { return definitionOf(o, nil) != nil }
-	return slices.ContainsFunc(objects, marked) && !slices.ContainsFunc(objects, ownership.Stored)
+	return slices.ContainsFunc(objects, marked) && !slices.ContainsFunc(objects, ownership.IsFromCluster)
 }
 
 // GroupByTrackingLabel sorts manifests into the units that their labels name, and returns the rest. The

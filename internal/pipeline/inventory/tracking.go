@@ -30,7 +30,7 @@ func Entries(o *model.Object) ([]model.Reference, error) {
 		if o.GroupKind() == manifest.ApplicationSet {
 			gk = manifest.Application
 		}
-		if !manifest.True(entry.Find("hook")) {
+		if !manifest.IsTrue(entry.Find("hook")) {
 			refs = append(refs, model.Reference{GroupKind: gk, Namespace: entry.Find("namespace").Text(), Name: entry.Find("name").Text()})
 		}
 	}

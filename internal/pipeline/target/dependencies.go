@@ -94,7 +94,7 @@ func (c *Comparison) findLostDependencies() {
 	}
 	base := dependenciesOf(c.Base)
 
-	for _, u := range Awake(c.Head) {
+	for _, u := range DeliveredUnits(c.Head) {
 		for _, id := range dependsOn(u) {
 			if stop, lost := lostDependency(u, id, base, head); lost {
 				u.newStops = append(u.newStops, stop)

@@ -29,7 +29,7 @@ func (c *Comparison) collectEntries() {
 		byKey:  make(map[entryKey]*Entry, len(c.Head)),
 		byName: make(map[model.Reference][]*Entry, len(c.Head)),
 	}
-	for m := range members(Awake(c.Head)) {
+	for m := range members(DeliveredUnits(c.Head)) {
 		e := index.entryFor(m)
 		e.Head = append(e.Head, m)
 	}

@@ -143,8 +143,8 @@ func foldersThatKeepARemovedUnit(head, base *layout, environments map[string]boo
 	var folders []string
 	for id, homes := range shared {
 		var keeping, losing []string
-		inHead := lists.Set(remaining[id])
-		for _, home := range lists.Set(homes) {
+		inHead := lists.SortedUnique(remaining[id])
+		for _, home := range lists.SortedUnique(homes) {
 			if _, found := slices.BinarySearch(inHead, home); found {
 				keeping = append(keeping, home)
 			} else {

@@ -33,7 +33,7 @@ func Counterpart(u *Unit) *Unit {
 func findHidden(units, others []*Unit) {
 	folders := lists.Filter(others, func(u *Unit) bool { return u.Definition == nil && render.IsUnbuilt(u.Unit) })
 
-	for _, u := range Awake(units) {
+	for _, u := range DeliveredUnits(units) {
 		if u.Peer != nil || u.Definition == nil {
 			continue
 		}

@@ -30,7 +30,7 @@ type nameAtDestination struct {
 }
 
 func layoutOf(units []*Unit) *layout {
-	l := &layout{units: Awake(units), definers: make(map[nameAtDestination][]*Unit, len(units))}
+	l := &layout{units: DeliveredUnits(units), definers: make(map[nameAtDestination][]*Unit, len(units))}
 	for _, u := range l.units {
 		for _, o := range identifyingObjects(u) {
 			name := nameAtDestination{o.Reference(), u.Destination}
@@ -42,7 +42,7 @@ func layoutOf(units []*Unit) *layout {
 
 // fluxFolders lists the folders of the Flux installations.
 func (l *layout) fluxFolders() []string {
-	return lists.Set(lists.Pick(l.units, func(u *Unit) (string, bool) { return u.Home, u.Bootstrap }))
+	return lists.SortedUnique(lists.FilterMap(l.units, func(u *Unit) (string, bool) { return u.Home, u.Bootstrap }))
 }
 
 // foldersWithPoolsAndController lists the folders with pools that install the same controller as another.
@@ -65,7 +65,7 @@ func (l *layout) foldersWithPoolsAndController() []string {
 
 	var folders []string
 	for _, units := range installers {
-		candidates := lists.Set(distinguishingFolders(units))
+		candidates := lists.SortedUnique(distinguishingFolders(units))
 		withPools := lists.Filter(candidates, func(folder string) bool { return hasPools[folder] })
 		if len(withPools) > 1 {
 			folders = append(folders, withPools...)
@@ -115,7 +115,7 @@ func (l *layout) unitHomes(environments map[string]bool) map[entryKey][]string {
 // identifyingObjects returns the objects whose names show which cluster a unit belongs to: its
 // clusters, pools and templates, and the definition of a root unit.
 func identifyingObjects(u *Unit) []*render.Object {
-	objects := lists.Filter(u.Objects, func(o *render.Object) bool { return kinds.Describes(o.GroupKind()) })
+	objects := lists.Filter(u.Objects, func(o *render.Object) bool { return kinds.DescribesMachines(o.GroupKind()) })
 	if u.Root() == u {
 		objects = append(objects, u.Definition)
 	}

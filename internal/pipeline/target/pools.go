@@ -69,10 +69,10 @@ func IsFullyExcluded(u *Unit) bool {
 // IsClusterctlTemplate reports whether no controller delivers an object, and it is named after the
 // variable that clusterctl sets for a new cluster.
 func IsClusterctlTemplate(u *Unit, o *render.Object) bool {
-	if u.Definition != nil || !kinds.Describes(o.GroupKind()) {
+	if u.Definition != nil || !kinds.DescribesMachines(o.GroupKind()) {
 		return false
 	}
-	return slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Name == "CLUSTER_NAME" && p.Use == model.Named })
+	return slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Name == "CLUSTER_NAME" && p.Use == model.ReplacedByName })
 }
 
 // ClusterctlTemplates lists the files of the unit's objects for which IsClusterctlTemplate is true.

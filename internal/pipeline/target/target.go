@@ -133,7 +133,7 @@ func wrap(units []*render.Unit) []*Unit {
 }
 
 // DeliveredUnits omits the undelivered units.
-func Awake(units []*Unit) []*Unit {
+func DeliveredUnits(units []*Unit) []*Unit {
 	return lists.Filter(units, func(u *Unit) bool { return !u.Undelivered })
 }
 

@@ -52,8 +52,8 @@ func TestDormantUnits(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dormant := func(u *target.Unit) (string, bool) { return u.Name, u.Undelivered }
 			sides := compare(t, c.before, c.after)
-			assert.ElementsMatch(t, c.base, lists.Pick(sides.Base, dormant), "in the base")
-			assert.ElementsMatch(t, c.head, lists.Pick(sides.Head, dormant), "in the head")
+			assert.ElementsMatch(t, c.base, lists.FilterMap(sides.Base, dormant), "in the base")
+			assert.ElementsMatch(t, c.head, lists.FilterMap(sides.Head, dormant), "in the head")
 		})
 	}
 }
@@ -61,7 +61,7 @@ func TestDormantUnits(t *testing.T) {
 func TestADormantUnitHasNoPeer(t *testing.T) {
 	u := flux("units", "u", "path: pools") + pool("pools", "x")
 	sides := compare(t, flux("hub", "root", "path: units")+u, u)
-	assert.Empty(t, target.Awake(sides.Head))
+	assert.Empty(t, target.DeliveredUnits(sides.Head))
 	for _, unit := range sides.Base {
 		assert.Nil(t, unit.Peer, unit.Name)
 	}

@@ -56,7 +56,7 @@ func planApplication(r *render.Recipe) {
 	spec := def.Find("spec")
 	namespace := spec.Find("destination", "namespace").Text()
 	r.Record(render.InApproval, namespace)
-	if options := manifest.Texts(spec.Find("syncPolicy", "syncOptions")); slices.Contains(options, "Force=true") && slices.Contains(options, "Replace=true") {
+	if options := manifest.StringItems(spec.Find("syncPolicy", "syncOptions")); slices.Contains(options, "Force=true") && slices.Contains(options, "Replace=true") {
 		r.Record(render.InApproval, "recreate") // switching this on affects objects that do not change
 	}
 	r.NoteUnmodeled(def, spec, applicationFields)
@@ -269,7 +269,7 @@ func withoutEmptyOptions(source model.Value) model.Value {
 	}
 	root := source.Node()
 	for _, tool := range empty {
-		manifest.Set(root, []string{tool}, nil)
+		manifest.SetAt(root, []string{tool}, nil)
 	}
 	return model.NewValue(root)
 }
@@ -314,8 +314,8 @@ func applyOverrideFiles(r *render.Recipe, s *render.Source, dir string, source m
 		if f.Err == nil && !f.Document().Exists() {
 			continue
 		}
-		original, _ := manifest.JSON(source) // merging fails without it
-		patch, _ := manifest.JSON(f.Document())
+		original, _ := manifest.ToJSON(source) // merging fails without it
+		patch, _ := manifest.ToJSON(f.Document())
 		merged, err := jsonpatch.MergePatch(original, patch)
 		if err != nil || f.Err != nil {
 			r.AddGap(render.BrokenGap(cmp.Or(f.Err, manifest.Errorf(model.Position{File: s.Show(name), Line: 1}, "not a map of source options"))))
@@ -331,13 +331,13 @@ func applyOverrideFiles(r *render.Recipe, s *render.Source, dir string, source m
 func planPlugin(r *render.Recipe, s *render.Source, dir string) {
 	r.Consult(s, lists.Filter(s.Tree.Files(dir), render.MayAffectOutput)...)
 	r.Consult(s, kustomize.Load(s.Tree, r.Graph.Store(), dir, model.Value{}).Inputs...)
-	manifest.Leaves(r.Definition().Find("spec"), func(v model.Value) {
+	manifest.VisitScalars(r.Definition().Find("spec"), func(v model.Value) {
 		for word := range strings.FieldsSeq(v.Text()) {
 			r.Consult(s, lists.Filter([]string{path.Join(dir, word), s.Path(word)}, s.Tree.IsFile)...)
 		}
 	})
 	if s.Label == "" {
-		inputs := lists.Set(r.Inputs())
+		inputs := lists.SortedUnique(r.Inputs())
 		r.Own(dir, lists.Filter(render.ReferencedFiles(r.Graph, inputs), func(name string) bool {
 			_, isInput := slices.BinarySearch(inputs, name)
 			return !isInput

@@ -22,7 +22,7 @@ func planApplicationSet(r *render.Recipe) {
 	r.RecordField(spec, "syncPolicy", "strategy")
 	r.NoteUnmodeled(def, spec, applicationSetFields)
 	r.Content = manifest.Definitions
-	text, err := manifest.JSON(def.Value)
+	text, err := manifest.ToJSON(def.Value)
 	if err != nil {
 		r.AddGap(render.BrokenGap(manifest.Errorf(def.At(spec), "the ApplicationSet cannot be read as JSON")))
 		return
@@ -123,7 +123,7 @@ func controllerParams(r *render.Recipe) (params map[string]string, found bool) {
 	if len(objects) != 1 {
 		return nil, false
 	}
-	return manifest.Data(objects[0].Object), true
+	return manifest.DecodedData(objects[0].Object), true
 }
 
 // honorsOwnPolicy reports whether the controller is known to follow the applicationsSync of a set.
@@ -167,7 +167,7 @@ type generatorSource struct {
 }
 
 func (s generatorSource) Files() []string {
-	return lists.Set(lists.Map(s.Tree.Files(s.Root), func(name string) string { return strings.TrimPrefix(name, s.Root+"/") }))
+	return lists.SortedUnique(lists.Map(s.Tree.Files(s.Root), func(name string) string { return strings.TrimPrefix(name, s.Root+"/") }))
 }
 
 func (s generatorSource) ReadFile(name string) ([]byte, error) {

@@ -64,7 +64,7 @@ func clusterIn(o *model.Object) appset.Cluster {
 func secretField(o *model.Object, key string) string {
 	fallback := manifest.SecretOf(o).Name
 	if o.GroupKind() == manifest.Secret {
-		value := manifest.Data(o)[key]
+		value := manifest.DecodedData(o)[key]
 		if render.WhyHidden(value) != "" {
 			return fallback
 		}
@@ -113,5 +113,5 @@ func valueSourceDigest(secretSource *model.Object, key string) string {
 		}
 	}
 	parts = append(parts, manifest.Canonical(spec.Find("dataFrom")), manifest.Canonical(spec.Find("secretStoreRef")))
-	return manifest.Hash(lists.Set(parts)...)
+	return manifest.Hash(lists.SortedUnique(parts)...)
 }

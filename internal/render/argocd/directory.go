@@ -59,9 +59,9 @@ func isIncluded(options model.Value, name string) bool {
 	include, exclude := options.Find("include").Text(), options.Find("exclude").Text()
 	isManifest := slices.Contains([]string{".yaml", ".yml", ".json", ".jsonnet"}, path.Ext(name))
 	switch {
-	case !isManifest && !manifest.True(options.Find("disableExtensionFilter")):
+	case !isManifest && !manifest.IsTrue(options.Find("disableExtensionFilter")):
 		return false
-	case strings.Contains(name, "/") && !manifest.True(options.Find("recurse")):
+	case strings.Contains(name, "/") && !manifest.IsTrue(options.Find("recurse")):
 		return false
 	case exclude != "" && matchesGlob(exclude, name):
 		return false

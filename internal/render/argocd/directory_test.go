@@ -35,7 +35,7 @@ func TestWhichFilesADirectoryHas(t *testing.T) {
 func TestWhichBrokenFilesFailADirectory(t *testing.T) {
 	const service = "apiVersion: v1\nkind: Service\nmetadata: [\n"
 	// As in check, the parser drops the kinds that no rule reads.
-	options, _ := source.Options{Namespace: "default", Kinds: kinds.Describes}.Pipeline()
+	options, _ := source.Options{Namespace: "default", Kinds: kinds.DescribesMachines}.Pipeline()
 	comparison := render.Input{Other: pipelinetest.Tree("")}
 	for name, tc := range map[string]struct {
 		text  string

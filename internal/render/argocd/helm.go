@@ -20,10 +20,10 @@ func (r *sourceBuild) planHelm(source model.Value, rel *chart.Release, dir strin
 	def, options := r.Definition(), source.Find("helm")
 	rel.Name = cmp.Or(options.Find("releaseName").Text(), def.Name)
 	rel.Namespace = cmp.Or(options.Find("namespace").Text(), def.Find("spec", "destination", "namespace").Text())
-	rel.KubeVersion, rel.APIVersions = options.Find("kubeVersion").Text(), manifest.Texts(options.Find("apiVersions"))
-	rel.IncludeCRDs, rel.SkipSchema = !manifest.True(options.Find("skipCrds")), manifest.True(options.Find("skipSchemaValidation"))
+	rel.KubeVersion, rel.APIVersions = options.Find("kubeVersion").Text(), manifest.StringItems(options.Find("apiVersions"))
+	rel.IncludeCRDs, rel.SkipSchema = !manifest.IsTrue(options.Find("skipCrds")), manifest.IsTrue(options.Find("skipSchemaValidation"))
 	rel.TemplateOnly = true
-	rel.SkipTests = manifest.True(options.Find("skipTests"))
+	rel.SkipTests = manifest.IsTrue(options.Find("skipTests"))
 	r.Content |= chart.Mentioned(options)
 
 	files, hiddenToken := r.readValuesFiles(source, rel, dir)
@@ -126,7 +126,7 @@ func (r *sourceBuild) readValuesFiles(source model.Value, rel *chart.Release, di
 
 		for _, name := range inGlobOrder(name, names) {
 			text, err := s.Tree.ReadFile(name)
-			r.Content |= manifest.Mentioned(string(text))
+			r.Content |= manifest.ContentMentionedIn(string(text))
 			encrypted := render.WhyHidden(string(text)) != ""
 			rel.Incomplete = rel.Incomplete || encrypted
 			needsWholeText := parameter != "" || !chart.ReadableValues(string(text))
@@ -174,7 +174,7 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 	var layers, parameters []render.File
 	for _, f := range files {
 		switch {
-		case f.missing && f.parameter == "" && manifest.True(options.Find("ignoreMissingValueFiles")):
+		case f.missing && f.parameter == "" && manifest.IsTrue(options.Find("ignoreMissingValueFiles")):
 		case f.missing:
 			return nil, manifest.Errorf(def.At(options), "the values file %s does not exist", strings.TrimPrefix(f.Name, render.External))
 		case f.parameter != "":
@@ -191,7 +191,7 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 
 	text := []byte(options.Find("values").Text())
 	if object := options.Find("valuesObject"); object.Exists() {
-		text, err = manifest.JSON(object)
+		text, err = manifest.ToJSON(object)
 	}
 	inline, invalid := helm.ParseValues(chart.AsHelmReads(r.Recipe, render.File{Text: text})[0].Text)
 	if err != nil || invalid != nil {
@@ -201,7 +201,7 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 	// The first pass applies --set, and the second --set-string.
 	for forceString, set := range []func(string, chart.Values) error{strvals.ParseInto, strvals.ParseIntoString} {
 		for _, p := range options.Find("parameters").Items() {
-			if manifest.True(p.Find("forceString")) == (forceString == 1) {
+			if manifest.IsTrue(p.Find("forceString")) == (forceString == 1) {
 				err = cmp.Or(err, set(p.Find("name").Text()+"="+escapeCommas(env.expand(p.Find("value").Written())), merged))
 			}
 		}

@@ -19,22 +19,22 @@ func (r *sourceBuild) planKustomize(s *render.Source, dir string, options model.
 	k := kustomization.Overlay{Base: r.Graph.Store().File(s.Tree, kustomize.File(s.Tree, dir)).Document()}
 	k.AddCommonFields(options, s.Tree, dir)
 	k.Replace("namespace", options.Find("namespace"))
-	k.MergeImages(lists.Map(lists.Map(manifest.Texts(options.Find("images")), r.env.expand), imageOverride))
+	k.MergeImages(lists.Map(lists.Map(manifest.StringItems(options.Find("images")), r.env.expand), imageOverride))
 	for key, v := range options.Find("commonAnnotations").Fields() {
 		text := v.Text()
-		if manifest.True(options.Find("commonAnnotationsEnvsubst")) {
+		if manifest.IsTrue(options.Find("commonAnnotationsEnvsubst")) {
 			text = r.env.expand(text)
 		}
-		k.Set(manifest.String(text), "commonAnnotations", key)
+		k.Set(manifest.StringNode(text), "commonAnnotations", key)
 	}
-	if labels := options.Find("commonLabels"); !manifest.True(options.Find("labelWithoutSelector")) {
+	if labels := options.Find("commonLabels"); !manifest.IsTrue(options.Find("labelWithoutSelector")) {
 		for key, v := range labels.Fields() {
-			k.Set(manifest.String(r.env.expand(v.Text())), "commonLabels", key)
+			k.Set(manifest.StringNode(r.env.expand(v.Text())), "commonLabels", key)
 		}
 	} else if !labels.Blank() {
 		var entry kustomization.Overlay
 		for key, v := range labels.Fields() {
-			entry.Set(manifest.String(r.env.expand(v.Text())), "pairs", key)
+			entry.Set(manifest.StringNode(r.env.expand(v.Text())), "pairs", key)
 		}
 		entry.Set(options.Find("labelIncludeTemplates").Node(), "includeTemplates")
 		k.Extend("labels", []*yaml.Node{entry.Node()})
@@ -49,8 +49,8 @@ func imageOverride(text string) model.Value {
 	var image kustomization.Overlay
 	if m := imageText.FindStringSubmatch(text); m != nil {
 		for field, value := range map[string]string{"name": cmp.Or(m[1], m[2]), "newName": m[2], "newTag": m[3], "digest": m[4]} {
-			image.Set(manifest.String(value), field)
+			image.Set(manifest.StringNode(value), field)
 		}
 	}
-	return cmp.Or(image.Value(), model.NewValue(manifest.String(text)))
+	return cmp.Or(image.Value(), model.NewValue(manifest.StringNode(text)))
 }

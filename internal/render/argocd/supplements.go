@@ -21,7 +21,7 @@ func supplementSet(r *render.Recipe, supplements map[string]string) {
 func contentOfInputs(r *render.Recipe) string {
 	g := r.Graph
 	var parts []string
-	for _, name := range lists.Set(r.Inputs()) {
+	for _, name := range lists.SortedUnique(r.Inputs()) {
 		if !g.IsApproval(g.Tree, name) {
 			parts = append(parts, name, g.Tree.ID(name))
 		}
@@ -36,5 +36,5 @@ func metadataOfClusters(secrets []*render.Object) string {
 		metadata := secret.Find("metadata")
 		parts = append(parts, secret.Name+secret.Public(metadata.Find("labels"))+secret.Public(metadata.Find("annotations"), model.LastApplied))
 	}
-	return manifest.Hash(lists.Set(parts)...)
+	return manifest.Hash(lists.SortedUnique(parts)...)
 }

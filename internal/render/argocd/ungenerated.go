@@ -194,7 +194,7 @@ func (set *applicationSet) possibleSources(app *render.Object, source model.Valu
 			return nil, false // the name of the Application selects such a file
 		}
 		root := source.Node()
-		manifest.Set(root, []string{"path"}, manifest.String(strings.TrimPrefix(dir+"/", s.Root+"/")))
+		manifest.SetAt(root, []string{"path"}, manifest.StringNode(strings.TrimPrefix(dir+"/", s.Root+"/")))
 		sources = append(sources, model.NewValue(root))
 	}
 	return sources, true
@@ -208,7 +208,7 @@ func (set *applicationSet) possibleFolders(s *render.Source, name string) []stri
 		for _, file := range s.Tree.Files(appset.FixedFolder(pattern)) {
 			folders = slices.AppendSeq(folders, revision.Ancestors(file))
 		}
-		folders = lists.Filter(lists.Set(folders), func(dir string) bool {
+		folders = lists.Filter(lists.SortedUnique(folders), func(dir string) bool {
 			return s.Tree.IsDir(dir) && appset.MayName(pattern, dir, set.clusters)
 		})
 	}
@@ -254,7 +254,7 @@ func (set *applicationSet) addMachinesGap(gap render.Gap, candidates []candidate
 			}
 		}
 		if len(unbounded) > 0 {
-			gap.Digest = manifest.Hash(lists.Set(unbounded)...)
+			gap.Digest = manifest.Hash(lists.SortedUnique(unbounded)...)
 			out.Gaps = append(out.Gaps, gap)
 		}
 	})
@@ -281,7 +281,7 @@ func (c candidate) narrowGap(gap render.Gap) render.Gap {
 		switch gk := o.GroupKind(); {
 		case kinds.MachineRelated(o.Object), manifest.ContentOf(gk) == manifest.Definitions:
 			hasMachines = true
-		case gk == manifest.CRD && kinds.InAPI(o.Find("spec", "group").Text()):
+		case gk == manifest.CRD && kinds.IsMachineAPIGroup(o.Find("spec", "group").Text()):
 			hasMachines = true
 		case manifest.ContentOf(gk) == manifest.Values, kinds.IsHost(gk):
 			holds = append(holds, linkTo(o))

@@ -68,7 +68,7 @@ func TestWhatASetWithOutsideDataMayDeliver(t *testing.T) {
 				}
 				got = append(got, lists.Map(gap.Holds, func(l kinds.Link) string { return l.Kind + "/" + l.Name })...)
 			}
-			assert.Equal(t, tc.want, cmp.Or(strings.Join(lists.Set(got), " "), nothing))
+			assert.Equal(t, tc.want, cmp.Or(strings.Join(lists.SortedUnique(got), " "), nothing))
 		})
 	}
 }

@@ -26,7 +26,7 @@ func (r *sourceBuild) matchFiles(s *render.Source, pattern string) []string {
 	if appset.IsOpaque(base) {
 		base = appset.FixedFolder(base)
 	}
-	return lists.Set(lists.Filter(s.Tree.Files(base), match))
+	return lists.SortedUnique(lists.Filter(s.Tree.Files(base), match))
 }
 
 // inGlobOrder sorts the matches of a pattern as Argo CD applies them. It uses the same

@@ -42,7 +42,7 @@ func fetchedContent(g *render.Graph, app *model.Object, visited map[string]bool)
 		if len(paths) == 0 {
 			content = max(content, Unavailable)
 		}
-		for _, name := range lists.Concat(paths, g.Tree.Files) {
+		for _, name := range lists.FlatMap(paths, g.Tree.Files) {
 			if !visited[name] && render.MayAffectOutput(name) {
 				visited[name] = true
 				content = max(content, contentOfFile(g, name, visited))
@@ -74,7 +74,7 @@ func contentOfFile(g *render.Graph, name string, visited map[string]bool) Conten
 	f := g.Manifests(name)
 	if f == nil || f.Err != nil { // a template of Helm, Starlark or CUE
 		text, _ := g.Tree.ReadFile(name) // kapp-controller could not read it either
-		if kinds.Mentioned(string(text)) && path.Ext(name) != ".sh" {
+		if kinds.MentionsMachineAPI(string(text)) && path.Ext(name) != ".sh" {
 			return Pools
 		}
 		return AddOns
@@ -83,7 +83,7 @@ func contentOfFile(g *render.Graph, name string, visited map[string]bool) Conten
 	content := AddOns
 	for _, o := range f.Objects {
 		switch {
-		case isMachineKind(o.GroupKind()), kinds.Embeds(o):
+		case isMachineKind(o.GroupKind()), kinds.EmbedsMachineManifest(o):
 			return Pools
 		case o.GroupKind() == manifest.KappApp:
 			content = max(content, fetchedContent(g, o, visited))
@@ -119,7 +119,7 @@ func templatedPaths(app *model.Object, source model.Value) []string {
 
 	var paths []string
 	for _, step := range steps {
-		paths = append(paths, manifest.Texts(step.Find("ytt", "paths"))...)
+		paths = append(paths, manifest.StringItems(step.Find("ytt", "paths"))...)
 		if chart := step.Find("helmTemplate"); chart.Exists() {
 			paths = append(paths, cmp.Or(chart.Find("path").Text(), "."))
 		}

@@ -106,7 +106,7 @@ func (t *template) kindsOfAll(expressions []string, nesting int) []string {
 			break
 		}
 	}
-	return lists.Set(found)
+	return lists.SortedUnique(found)
 }
 
 func kindOfDictionary(text string) string {

@@ -55,7 +55,7 @@ func newProject(g *render.Graph) *Project {
 		}
 	}
 
-	p.files = sync.OnceValue(func() []string { return lists.Concat(g.Paths, g.Tree.Files) })
+	p.files = sync.OnceValue(func() []string { return lists.FlatMap(g.Paths, g.Tree.Files) })
 	p.machineKinds = sync.OnceValue(p.findMachineKinds)
 	p.templates = sync.OnceValue(func() []*template { return lists.Map(lists.Filter(p.sources, (*source).isTemplate), p.newTemplate) })
 	p.machineTemplates = sync.OnceValue(func() []*template {
@@ -90,7 +90,7 @@ func (p *Project) entriesOf(name string) map[entry]*source {
 		if o.GroupKind() != manifest.ConfigMap && o.GroupKind() != manifest.Secret {
 			continue
 		}
-		for key, text := range manifest.Data(o) {
+		for key, text := range manifest.DecodedData(o) {
 			entries[entry{o.Reference(), key}] = newSource(name, text)
 		}
 	}
@@ -133,5 +133,5 @@ func (p *Project) indexMachineTemplateInputs() map[string]string {
 
 // MachineTemplates lists the files of the templates and overlays that write machine-related objects.
 func (p *Project) MachineTemplates() []string {
-	return lists.Set(lists.Map(p.machineTemplates(), func(t *template) string { return p.g.Display(t.file) }))
+	return lists.SortedUnique(lists.Map(p.machineTemplates(), func(t *template) string { return p.g.Display(t.file) }))
 }

@@ -58,7 +58,7 @@ func newSource(file, text string) *source {
 	}
 
 	s.lines = splitLines(text)
-	code := lists.Pick(s.lines, func(l line) (string, bool) { return l.code, l.code != "" })
+	code := lists.FilterMap(s.lines, func(l line) (string, bool) { return l.code, l.code != "" })
 	if len(code) > 0 {
 		code = append(code, textTemplate.FindAllString(text, -1)...)
 	}

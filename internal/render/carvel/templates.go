@@ -24,7 +24,7 @@ var (
 
 // writesMachines reports whether a source holds or selects a machine-related object.
 func (p *Project) writesMachines(s *source) bool {
-	if kinds.Mentioned(s.code) || len(kinds.ManifestsInText(s.text)) > 0 || len(p.appsWithPools(s)) > 0 {
+	if kinds.MentionsMachineAPI(s.code) || len(kinds.ManifestsInText(s.text)) > 0 || len(p.appsWithPools(s)) > 0 {
 		return true
 	}
 
@@ -83,7 +83,7 @@ func (s *source) kindsInText() []model.GroupKind {
 
 func isMachineKind(gk model.GroupKind) bool {
 	role := kinds.RoleOf(gk)
-	return role == kinds.Product || kinds.InAPI(gk.Group) && role != kinds.Auxiliary
+	return role == kinds.Product || kinds.IsMachineAPIGroup(gk.Group) && role != kinds.Auxiliary
 }
 
 // namesMachineKind reports whether a kind without a group may be machine-related. Add-ons have kinds
@@ -94,7 +94,7 @@ func (p *Project) namesMachineKind(kind string) bool {
 		return len(p.machineKinds()) > 0
 	case p.machineKinds()[kind]:
 		return true
-	case !kinds.MayDescribe("", kind):
+	case !kinds.MaySelectMachineKind("", kind):
 		return false
 	case strings.Contains(kind, "Machine"), strings.HasPrefix(kind, "Kubeadm"):
 		return true
@@ -171,7 +171,7 @@ func (p *Project) filesUsedBy(s *source) []string {
 			files = append(files, lists.Filter(p.g.Tree.Files(path.Dir(s.file)), p.mayBeData)...)
 		}
 	}
-	return lists.Set(files)
+	return lists.SortedUnique(files)
 }
 
 // mayBeData reports whether data.read may mean a file. Manifests and templates are checked by

@@ -233,7 +233,7 @@ type valuesFileKey struct{ id, extension string }
 func valuesID(g *render.Graph, t *revision.Tree, name string) string {
 	return render.OncePerRenderer(g, valuesFileKey{t.ID(name), path.Ext(name)}, func() string {
 		if f := g.Store().File(t, name); f.Err == nil && f.Stats.Documents == 0 && len(f.Other) == 1 {
-			if text, err := manifest.JSON(f.Document()); err == nil {
+			if text, err := manifest.ToJSON(f.Document()); err == nil {
 				return manifest.Hash(string(text))
 			}
 		}

@@ -65,7 +65,7 @@ func renderAssumingAPIs(g *render.Graph, c *helm.Chart, options helm.Release) re
 func countMachinesNeedingAPIs(rendered *helm.Output) (count int) {
 	for _, m := range rendered.Manifests {
 		for _, d := range m.Documents {
-			if d.Text == "" && d.Guard.Causes.Has(partial.Capability) && slices.ContainsFunc(kindsOf(d), kinds.Describes) {
+			if d.Text == "" && d.Guard.Causes.Has(partial.Capability) && slices.ContainsFunc(kindsOf(d), kinds.DescribesMachines) {
 				count++
 			}
 		}

@@ -44,7 +44,7 @@ func scanFiles(g *render.Graph, t *revision.Tree, names []string) (all textFacts
 	for _, name := range names {
 		all.add(render.OncePerRenderer(g, factsKey{t.ID(name), path.Base(name)}, func() (f textFacts) {
 			complete := visitTexts(t, name, 0, func(_, text string) {
-				f.add(textFacts{content: manifest.Mentioned(text), readsFiles: ReadsFiles(text), usesLookup: lookupCall.MatchString(text)})
+				f.add(textFacts{content: manifest.ContentMentionedIn(text), readsFiles: ReadsFiles(text), usesLookup: lookupCall.MatchString(text)})
 			})
 			if !complete {
 				return unknownFacts
@@ -109,12 +109,12 @@ func NamesMachines(text string) bool {
 	}
 	var l outputBounds
 	l.addTypes(text)
-	return l.unbounded || l.namesMachineTypes || install.MayDefine(text) || strings.Contains(text, manifest.ApprovalLabel)
+	return l.unbounded || l.namesMachineTypes || install.MayInstallController(text) || strings.Contains(text, manifest.ApprovalLabel)
 }
 
 // SpecNamesMachines is NamesMachines for the definition of a unit, whose values may hold manifests as text or as maps.
 func SpecNamesMachines(spec model.Value) (found bool) {
-	manifest.Leaves(spec, func(v model.Value) { found = found || NamesMachines(": "+v.Text()) })
+	manifest.VisitScalars(spec, func(v model.Value) { found = found || NamesMachines(": "+v.Text()) })
 	return found
 }
 

@@ -79,7 +79,7 @@ func impactOfType(apiVersion, kind partial.Scalar) impact {
 
 // isUnrelatedAPI reports whether an API has no kind of machines, Flux or Argo CD.
 func isUnrelatedAPI(apiVersion string) bool {
-	return !kinds.HasMachineKinds(model.GroupOf(apiVersion)) && !manifest.Mentioned(apiVersion).Has(manifest.Definitions)
+	return !kinds.HasMachineKinds(model.GroupOf(apiVersion)) && !manifest.ContentMentionedIn(apiVersion).Has(manifest.Definitions)
 }
 
 // isConfigKind reports whether a kind ends in "Config", as those of bootstrap providers and many
@@ -97,7 +97,7 @@ func impactOfKind(gk model.GroupKind) impact {
 		return impactIfEdited
 	case role == kinds.Auxiliary:
 		return noImpact
-	case kinds.InAPI(gk.Group), role == kinds.Product:
+	case kinds.IsMachineAPIGroup(gk.Group), role == kinds.Product:
 		return impactOnMachines
 	case manifest.ContentOf(gk) == manifest.Values, gk == manifest.Namespace, render.IsUnknownCustomKind(gk):
 		return impactByName

@@ -98,7 +98,7 @@ func machineTemplates(templates map[string]string) []string {
 	defined := namedTemplates{}
 	for _, text := range all {
 		defined.add(text)
-		if mayGiveMachines(text) || manifest.Mentioned(text).Has(related) {
+		if mayGiveMachines(text) || manifest.ContentMentionedIn(text).Has(related) {
 			texts = append(texts, text)
 		}
 	}

@@ -96,7 +96,7 @@ func answerLookup(r *render.Recipe, call partial.Call) partial.Answer {
 		return partial.Answer{}
 	}
 	var object map[string]any
-	text, err := manifest.JSON(delivered.Value)
+	text, err := manifest.ToJSON(delivered.Value)
 	if err != nil || yaml.Unmarshal(text, &object) != nil || object["apiVersion"] != call.APIVersion {
 		return partial.Answer{}
 	}

@@ -28,7 +28,7 @@ func (c *Chart) NamesKind(g *render.Graph, kind string) bool {
 
 // SpecNamesKind is NamesKind for the spec of a Flux or Argo CD object.
 func SpecNamesKind(spec model.Value, kind string) (found bool) {
-	manifest.Leaves(spec, func(v model.Value) { found = found || NamesKind(v.Text(), kind) })
+	manifest.VisitScalars(spec, func(v model.Value) { found = found || NamesKind(v.Text(), kind) })
 	return found
 }
 

@@ -39,7 +39,7 @@ func NarrowNamespaces(gap render.Gap, c *helm.Chart, options string, files []str
 		return gap
 	}
 	gap.Holds = lists.Filter(gap.Holds, func(link kinds.Link) bool { return link != anyName })
-	for _, name := range lists.Set(names) {
+	for _, name := range lists.SortedUnique(names) {
 		gap.Holds = append(gap.Holds, kinds.Link{Kind: anyName.Kind, Name: name})
 	}
 	return gap
@@ -67,7 +67,7 @@ func namespacesOf(c *helm.Chart, options string, files []string) (names []string
 			}
 		}
 	}
-	for _, key := range lists.Set(keys) {
+	for _, key := range lists.SortedUnique(keys) {
 		given, ok := namesGivenTo(key, values)
 		if !ok || strings.Contains(options, key) {
 			return nil, false

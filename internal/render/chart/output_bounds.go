@@ -79,7 +79,7 @@ func (l *outputBounds) addText(text string) {
 
 // addTypes finds out whether a text can make the output unbounded.
 func (l *outputBounds) addTypes(text string) {
-	if manifest.Mentioned(text).Has(manifest.Clusters | manifest.Definitions) {
+	if manifest.ContentMentionedIn(text).Has(manifest.Clusters | manifest.Definitions) {
 		l.unbounded = true
 	}
 	l.namesMachineTypes = l.namesMachineTypes || machineTypePart.MatchString(text)

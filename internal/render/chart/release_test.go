@@ -185,7 +185,7 @@ func TestWhichCopiesOfASecretAreConcealed(t *testing.T) {
 				}
 			}
 			pipelinetest.Units(t, options, released(tc.template, "valuesFrom: [{kind: Secret, name: s}]")+secret)
-			assert.ElementsMatch(t, tc.want, lists.Set(concealed))
+			assert.ElementsMatch(t, tc.want, lists.SortedUnique(concealed))
 		})
 	}
 }

@@ -66,7 +66,7 @@ func (sc standalone) plan(r *render.Recipe, ciFile string) *Chart {
 	}
 	for _, f := range files {
 		r.Record(render.InApproval, strings.ReplaceAll(string(f.Text), "\r\n", "\n"))
-		r.Content |= manifest.Mentioned(string(f.Text))
+		r.Content |= manifest.ContentMentionedIn(string(f.Text))
 	}
 	r.Record(render.InCacheKey, ciFile)
 	for _, name := range c.files {
@@ -105,7 +105,7 @@ var templateAction = regexp.MustCompile(`(?s)\{\{(?:/\*.*?\*/|"(?:\\.|[^"\\\n])*
 // gave the values.
 func unexercisedGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output) (gaps []render.Gap) {
 	// Rendering drops a separator at the start of a template.
-	output := "---" + string(lists.Concat(rendered.Manifests, func(m helm.Manifest) []byte { return m.Text }))
+	output := "---" + string(lists.FlatMap(rendered.Manifests, func(m helm.Manifest) []byte { return m.Text }))
 	isNotInOutput := func(text string) bool { return !strings.Contains(output, strings.TrimSpace(text)) }
 	templates, machines := c.Templates(), surveyOf(g, c).machineTemplates
 	for _, name := range lists.Filter(slices.Sorted(maps.Keys(templates)), g.Tree.IsFile) {
@@ -150,7 +150,7 @@ func addUnusedValuesGaps(r *render.Recipe, c *Chart, dir string) {
 		keys := slices.Collect(maps.Keys(maps.Collect(g.Store().File(g.Tree, name).Document().Fields())))
 		return 2*len(lists.Filter(keys, func(key string) bool { return known[key] })) > len(keys)
 	})
-	for _, name := range lists.Set(append(inside, outside...)) {
+	for _, name := range lists.SortedUnique(append(inside, outside...)) {
 		digest := manifest.Hash(path.Base(name), manifest.Canonical(g.Store().File(g.Tree, name).Document()), path.Base(path.Dir(name)))
 		r.Record(render.Incidental, digest)
 		r.Record(render.InCacheKey, name)

@@ -42,7 +42,7 @@ func surveyOf(g *render.Graph, c *helm.Chart) templateSurvey {
 		for _, data := range c.Data() {
 			s.add(string(data))
 		}
-		s.apiVersions = lists.Set(s.apiVersions)
+		s.apiVersions = lists.SortedUnique(s.apiVersions)
 		return s
 	})
 }
@@ -50,7 +50,7 @@ func surveyOf(g *render.Graph, c *helm.Chart) templateSurvey {
 // mayGiveMachines reports whether a template may give a machine-related object.
 func mayGiveMachines(template string) bool {
 	computesVersion := strings.Contains(template, kinds.ClusterAPI+"/{{") || strings.Contains(template, kinds.HyperShift+"/{{")
-	return computesVersion || kinds.Mentioned(template)
+	return computesVersion || kinds.MentionsMachineAPI(template)
 }
 
 func machineAPIs(text string) (found []string) {

@@ -69,7 +69,7 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 	}
 	// A pool's approval covers only stand-ins, so new ciphertext needs a gap of its own.
 	if u.encryptedMayRoll {
-		digest := manifest.Hash(lists.Set(ciphertext.FindAllString(fmt.Sprint(options.Values), -1))...)
+		digest := manifest.Hash(lists.SortedUnique(ciphertext.FindAllString(fmt.Sprint(options.Values), -1))...)
 		out.Gaps = append(out.Gaps, render.Gap{
 			Reason: "a field that can replace machines takes encrypted values", How: render.ReviewIt, MayBeUnrelated: true,
 			Digest: digest, Effect: u.effectDigest("values"), Cause: render.Latent, Extent: render.OnlyFields,
@@ -90,7 +90,7 @@ var ciphertext = regexp.MustCompile(`ENC\[[^\]]*\]`)
 
 // effectDigest returns a Gap.Effect. label distinguishes the gaps of one release.
 func (u *unknownMarker) effectDigest(label string) string {
-	return manifest.Hash(append(lists.Set(u.effectDigests), label)...)
+	return manifest.Hash(append(lists.SortedUnique(u.effectDigests), label)...)
 }
 
 func (u *unknownMarker) markDocument(template string, d partial.Document) {
@@ -130,7 +130,7 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 	u.out.Unbounded = u.out.Unbounded || kinds.MachineRelated(o.Object)
 	var maskedPaths [][]string
 	for i, field := range append([]partial.Field{d.Guard}, d.Fields...) {
-		value := manifest.Get(o.Value, field.Path)
+		value := manifest.ValueAt(o.Value, field.Path)
 		mark := render.Opaque{Field: fieldName(field.Path), Token: field.Token, Layout: field.Layout, Reason: u.reason(field.Causes), Computed: true, Guard: i == 0}
 		mark.Remedy = u.valuesRemedy(field.Causes)
 		mark.Unanswered = field.Causes.Has(partial.Lookup)
@@ -156,7 +156,7 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 		// differ.
 		mark.Masked = field.StandIn && value.Present() && !value.IsMap() && !value.IsList() && !isIdentifyingField(field.Path)
 		mark.Assumed = !field.Causes.Has(^(partial.Assumed | partial.Capability)) && !mark.Masked
-		if mark.Masked && kinds.Describes(o.GroupKind()) {
+		if mark.Masked && kinds.DescribesMachines(o.GroupKind()) {
 			maskedPaths = append(maskedPaths, field.Path)
 		}
 		if field.Causes.Has(unpredictable|partial.Encrypted) && render.AffectsMachines(field.Path) && u.mayReplaceMachines(o) {
@@ -174,17 +174,17 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 	}
 
 	if len(maskedPaths) > 0 {
-		o.Object = manifest.Edited(o.Object, func(root *yaml.Node) {
+		o.Object = manifest.EditedCopy(o.Object, func(root *yaml.Node) {
 			for _, keys := range maskedPaths {
-				manifest.Set(root, keys, manifest.String(notKnown))
+				manifest.SetAt(root, keys, manifest.StringNode(notKnown))
 			}
 		})
 	}
 
 	// The rules would parse the masked text as a version, unless it is marked as a variable.
 	for _, keys := range maskedPaths {
-		if v := manifest.Get(o.Value, keys); keys[len(keys)-1] == "version" {
-			o.Placeholders = append(slices.Clip(o.Placeholders), model.Placeholder{Use: model.Open, Text: notKnown, Field: v.Path(), Position: o.At(v)})
+		if v := manifest.ValueAt(o.Value, keys); keys[len(keys)-1] == "version" {
+			o.Placeholders = append(slices.Clip(o.Placeholders), model.Placeholder{Use: model.Unsubstituted, Text: notKnown, Field: v.Path(), Position: o.At(v)})
 		}
 	}
 }
@@ -239,7 +239,7 @@ func (u *unknownMarker) isReadByMachines(name string) bool {
 		if reads && o.Mentions(name) {
 			return true
 		}
-		showsClusterAPI = showsClusterAPI || kinds.Describes(o.GroupKind())
+		showsClusterAPI = showsClusterAPI || kinds.DescribesMachines(o.GroupKind())
 	}
 	// A chart without machines may hold the configuration of a NodePool from another chart.
 	return !showsClusterAPI && slices.ContainsFunc(u.out.Objects, func(o *render.Object) bool { return o.Name == name && holdsNodeConfig(o) })
@@ -343,7 +343,7 @@ func fieldName(keys []string) string {
 func (u *unknownMarker) reason(causes partial.Causes) string {
 	switch {
 	case causes.Has(partial.Lookup):
-		return "depends on a `lookup` of " + lists.Few(lists.Distinct(lists.Map(causes.CallsIn(u.rendered.Unanswered), describeCall)), 3)
+		return "depends on a `lookup` of " + lists.JoinAtMost(lists.Distinct(lists.Map(causes.CallsIn(u.rendered.Unanswered), describeCall)), 3)
 	case causes.Has(partial.Encrypted):
 		return "depends on a value that is encrypted or not in the repository"
 	case causes.Has(partial.Assumed):
@@ -357,7 +357,7 @@ func (u *unknownMarker) reason(causes partial.Causes) string {
 func (u *unknownMarker) setAdvice(gap *render.Gap, causes partial.Causes) {
 	gap.MayBeUnrelated = false
 
-	commands := lists.Distinct(lists.Pick(causes.CallsIn(u.rendered.Unanswered), kubectlCommandFor))
+	commands := lists.Distinct(lists.FilterMap(causes.CallsIn(u.rendered.Unanswered), kubectlCommandFor))
 	switch {
 	case len(commands) > 0:
 		gap.How = "save the output of `" + strings.Join(commands, "` and `") + "`, and name it with --lookup"

@@ -31,7 +31,7 @@ func knowledge(u *render.Unit) (fields []string) {
 			fields = append(fields, text)
 		}
 	}
-	return lists.Set(fields)
+	return lists.SortedUnique(fields)
 }
 
 const (

@@ -83,7 +83,7 @@ func pathsWithVariables(v any, path []string) (paths [][]string) {
 			paths = append(paths, pathsWithVariables(item, append(path, strconv.Itoa(i)))...)
 		}
 	case string:
-		if model.HoldsPlaceholder(v) {
+		if model.ContainsVariable(v) {
 			return [][]string{path}
 		}
 	}
@@ -94,11 +94,11 @@ func pathsWithVariables(v any, path []string) (paths [][]string) {
 // rendered by another unit, has unknown fields.
 func assumeOpaqueValues(def *render.Object, options *helm.Release) {
 	for _, field := range def.Opaque {
-		keys := manifest.Keys(field.Field)
-		value := manifest.Get(def.Value, keys)
+		keys := manifest.SplitPath(field.Field)
+		value := manifest.ValueAt(def.Value, keys)
 		start := slices.IndexFunc(keys, func(key string) bool { return key == "values" || key == "valuesObject" })
 		switch {
-		case start < 0, render.WhyHidden(value.Text()) != "", model.HoldsPlaceholder(value.Text()):
+		case start < 0, render.WhyHidden(value.Text()) != "", model.ContainsVariable(value.Text()):
 		case start+1 < len(keys) && value.Present() && !value.IsMap():
 			options.Assumed = append(options.Assumed, keys[start+1:])
 		case value.IsScalar(): // the values are one text
@@ -115,9 +115,9 @@ func IsSOPSField(path string) bool { return strings.HasPrefix(path, sopsKey+".")
 // Mentioned classifies the objects that values may carry into a chart's output, by the kinds that they
 // name.
 func Mentioned(v model.Value) (c manifest.Content) {
-	manifest.Leaves(v, func(leaf model.Value) {
+	manifest.VisitScalars(v, func(leaf model.Value) {
 		if text := leaf.Text(); strings.ContainsAny(text, "/CS") {
-			c |= manifest.Mentioned(text)
+			c |= manifest.ContentMentionedIn(text)
 		}
 	})
 	return c
@@ -127,7 +127,7 @@ func Mentioned(v model.Value) (c manifest.Content) {
 func MentionedIn(s *render.Source, names []string) (c manifest.Content) {
 	for _, name := range names {
 		text, _ := s.Tree.ReadFile(name) // rendering reports it
-		c |= manifest.Mentioned(string(text))
+		c |= manifest.ContentMentionedIn(string(text))
 	}
 	return c
 }

@@ -60,14 +60,14 @@ func (sc standalone) candidateFiles(g *render.Graph, c *Chart) []string {
 	inside := lists.Filter(c.files, func(name string) bool {
 		return discover.MayBeExtraValues(g.Tree, name) && revision.Within(name, sc.dir)
 	})
-	return lists.Filter(lists.Set(slices.Concat(inside, g.LooseValues(), dotFiles(g))), func(name string) bool {
+	return lists.Filter(lists.SortedUnique(slices.Concat(inside, g.LooseValues(), dotFiles(g))), func(name string) bool {
 		return discover.IsManifest(name) && g.Other.IsFile(name) && !g.Ignored(name) && !examplePath.MatchString(name)
 	})
 }
 
 // dotFiles lists the files that discovery skips as hidden. A workflow may keep its values in .github.
 func dotFiles(g *render.Graph) []string {
-	return lists.Filter(lists.Concat(g.Paths, g.Tree.Files), func(name string) bool {
+	return lists.Filter(lists.FlatMap(g.Paths, g.Tree.Files), func(name string) bool {
 		return slices.ContainsFunc(strings.Split(name, "/"), discover.Hidden)
 	})
 }
@@ -152,7 +152,7 @@ func unevaluatedValues(g *render.Graph, name string, siblings []string, changesO
 
 	isShared := func(keys []string) bool {
 		return slices.ContainsFunc(siblings, func(sibling string) bool {
-			return manifest.Get(g.Store().File(g.Tree, sibling).Document(), keys).Present()
+			return manifest.ValueAt(g.Store().File(g.Tree, sibling).Document(), keys).Present()
 		})
 	}
 	var out []string
@@ -186,7 +186,7 @@ func editedPaths(a, b Values, above []string) [][]string {
 }
 
 func sortedKeys(a, b Values) []string {
-	return lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
+	return lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
 }
 
 func valueAt(values Values, keys []string) (v any, found bool) {

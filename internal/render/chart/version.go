@@ -37,7 +37,7 @@ func markVersion(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 	// A field that differs without the suffix also differs with it, so the rules may still compare it.
 	for _, o := range out.Objects {
 		o.Opaque = slices.DeleteFunc(o.Opaque, func(field render.Opaque) bool {
-			return field.Token == mark.Token && !render.AffectsMachines(manifest.Keys(field.Field))
+			return field.Token == mark.Token && !render.AffectsMachines(manifest.SplitPath(field.Field))
 		})
 		for i := range o.Opaque {
 			o.Opaque[i].Masked = o.Opaque[i].Masked && o.Opaque[i].Token != mark.Token

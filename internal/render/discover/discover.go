@@ -70,10 +70,10 @@ type Layout struct {
 // Find walks a revision, and parses its manifests.
 func Find(t *revision.Tree, store *manifest.Store, o Options) Layout {
 	w := walk(t, store, o)
-	parsed := lists.Pick(w.found, func(c Candidate) (string, bool) { return c.File, c.Kind == Manifests })
+	parsed := lists.FilterMap(w.found, func(c Candidate) (string, bool) { return c.File, c.Kind == Manifests })
 	parallel.Each(parallel.Processors, parsed, func(_ int, name string) { store.File(t, name) })
 
-	found := lists.Pick(w.found, func(c Candidate) (Candidate, bool) {
+	found := lists.FilterMap(w.found, func(c Candidate) (Candidate, bool) {
 		if c.Kind != Manifests {
 			return c, true
 		}
@@ -272,7 +272,7 @@ func (w *walker) generatesPools(name string) bool {
 		return false
 	}
 	text, _ := w.tree.ReadFile(name) // a file that cannot be read generates nothing
-	return manifest.Mentioned(string(text)).Has(manifest.Clusters)
+	return manifest.ContentMentionedIn(string(text)).Has(manifest.Clusters)
 }
 
 func (w *walker) visitLink(name string) {

@@ -120,7 +120,7 @@ func (c artifactCopy) includes(name string) bool {
 
 // excludes reports whether an operation skips a file, or a folder with all its content.
 func (c artifactCopy) excludes(name string) bool {
-	for _, pattern := range manifest.Texts(c.operation.Find("exclude")) {
+	for _, pattern := range manifest.StringItems(c.operation.Find("exclude")) {
 		names := []string{name, strings.TrimPrefix(name, c.folder+"/")}
 		if !strings.Contains(pattern, "/") {
 			names = append(names, path.Base(name))
@@ -183,7 +183,7 @@ func dependOnCopies(r *render.Recipe, copies []artifactCopy) {
 		fileReads.Read(s, names...)
 		mayMakeMachines = mayMakeMachines || slices.ContainsFunc(names, func(name string) bool {
 			text, _ := s.Tree.ReadFile(name) // a file that cannot be read is not copied
-			return revision.IsArchive(name) || manifest.Mentioned(string(text)).Has(manifest.Clusters|manifest.Machines)
+			return revision.IsArchive(name) || manifest.ContentMentionedIn(string(text)).Has(manifest.Clusters|manifest.Machines)
 		})
 	}
 	if mayMakeMachines {

@@ -57,9 +57,9 @@ func planHelmRelease(r *render.Recipe) {
 	rel := &helmRelease{r: r, Release: chart.Release{CanLookUp: true, FollowsLock: true}}
 	rel.Name, rel.Namespace = ReleaseName(def.Object)
 	rel.Upgrade, rel.IncludeCRDs = true, true
-	rel.SkipSchema = manifest.True(spec.Find("upgrade", "disableSchemaValidation"))
+	rel.SkipSchema = manifest.IsTrue(spec.Find("upgrade", "disableSchemaValidation"))
 	r.Record(render.InCacheKey, fmt.Sprint(rel.SkipSchema))
-	rel.Incomplete = len(def.Opaque) > 0 || slices.ContainsFunc(def.Placeholders, func(p model.Placeholder) bool { return p.Use >= model.Open })
+	rel.Incomplete = len(def.Opaque) > 0 || slices.ContainsFunc(def.Placeholders, func(p model.Placeholder) bool { return p.Use >= model.Unsubstituted })
 	rel.VersionSuffix = rel.versionSuffix
 	renderers := spec.Find("postRenderers").Items()
 	rel.PostRenderers = lists.Map(renderers, func(v model.Value) string { return manifest.Canonical(v) })
@@ -90,7 +90,7 @@ func (rel *helmRelease) isUnrelated() bool {
 	switch {
 	case rel.Source != nil, rel.Incomplete, len(rel.r.Graph.Variables) > 0:
 		return false
-	case spec.Find("valuesFrom").Exists(), manifest.True(spec.Find("upgrade", "preserveValues")):
+	case spec.Find("valuesFrom").Exists(), manifest.IsTrue(spec.Find("upgrade", "preserveValues")):
 		return false
 	case render.WhyHidden(values) != "", chart.ReadsFiles(values):
 		return false
@@ -185,8 +185,8 @@ func unbuiltSources(r *render.Recipe, ref model.Reference, delivered render.Foun
 
 // setDefaults reads which files replace the chart's values.yaml.
 func (rel *helmRelease) setDefaults(spec, chartSpec model.Value) {
-	rel.DefaultFiles = manifest.Texts(chartSpec.Find("valuesFiles"))
-	rel.OptionalDefaults = manifest.True(chartSpec.Find("ignoreMissingValuesFiles"))
+	rel.DefaultFiles = manifest.StringItems(chartSpec.Find("valuesFiles"))
+	rel.OptionalDefaults = manifest.IsTrue(chartSpec.Find("ignoreMissingValuesFiles"))
 	if file := chartSpec.Find("valuesFile").Text(); file != "" {
 		rel.DefaultFiles = append([]string{file}, rel.DefaultFiles...)
 	}

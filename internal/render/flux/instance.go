@@ -49,7 +49,7 @@ func planInstance(r *render.Recipe) {
 		}
 		at := def.At(sync)
 		for _, o := range objects {
-			o = manifest.Edited(o, func(root *yaml.Node) { setPosition(root, at) })
+			o = manifest.EditedCopy(o, func(root *yaml.Node) { setPosition(root, at) })
 			o.Origin = model.Origin{File: at.File}
 			out.Objects = append(out.Objects, &render.Object{Object: o})
 		}
@@ -68,7 +68,7 @@ func syncObjects(instance *render.Object) []*model.Object {
 	object := func(group, kind string, fields [][2]string) *model.Object {
 		var o kustomization.Overlay
 		for _, field := range append([][2]string{{"apiVersion", group + "/v1"}, {"kind", kind}, {"metadata.name", name}, {"metadata.namespace", instance.Namespace}}, fields...) {
-			o.Set(manifest.String(field[1]), strings.Split(field[0], ".")...)
+			o.Set(manifest.StringNode(field[1]), strings.Split(field[0], ".")...)
 		}
 		if group == manifest.Kustomization.Group {
 			o.Set(&yaml.Node{Kind: yaml.ScalarNode, Tag: "!!bool", Value: "true"}, "spec", "prune")

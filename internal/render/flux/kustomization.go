@@ -50,7 +50,7 @@ func planKustomization(r *render.Recipe) {
 	if file := kustomize.File(s.Tree, dir); file != "" {
 		k.Base = r.Graph.Store().File(s.Tree, file).Document()
 	} else {
-		k.SetList("resources", lists.Map(scanFolder(r, s, dir), manifest.String))
+		k.SetList("resources", lists.Map(scanFolder(r, s, dir), manifest.StringNode))
 	}
 	k.Replace("namespace", spec.Find("targetNamespace"))
 	addPatches(&k, spec, s.Tree, dir)
@@ -76,15 +76,15 @@ func addPatches(k *kustomization.Overlay, from model.Value, t *revision.Tree, di
 	var patches []*yaml.Node
 	for _, v := range from.Find("patchesJson6902").Items() {
 		patch := v.Node()
-		manifest.Set(patch, []string{"patch"}, inlinePatch(v.Get("patch")))
+		manifest.SetAt(patch, []string{"patch"}, inlinePatch(v.Get("patch")))
 		patches = append(patches, patch)
 	}
 	k.Extend("patchesJson6902", patches)
 }
 
 func inlinePatch(v model.Value) *yaml.Node {
-	text, _ := manifest.JSON(v) // kustomize refuses the empty patch
-	return manifest.String(string(text) + "\n")
+	text, _ := manifest.ToJSON(v) // kustomize refuses the empty patch
+	return manifest.StringNode(string(text) + "\n")
 }
 
 func addCommonMetadata(r *render.Recipe, metadata model.Value) {
@@ -93,10 +93,10 @@ func addCommonMetadata(r *render.Recipe, metadata model.Value) {
 	}
 	r.AddStep(func(out *render.Output) {
 		for _, o := range out.Objects {
-			o.Object = manifest.Edited(o.Object, func(root *yaml.Node) {
+			o.Object = manifest.EditedCopy(o.Object, func(root *yaml.Node) {
 				for _, field := range []string{"labels", "annotations"} {
 					for key, value := range metadata.Find(field).Fields() {
-						manifest.Set(root, []string{"metadata", field, key}, manifest.String(value.Text()))
+						manifest.SetAt(root, []string{"metadata", field, key}, manifest.StringNode(value.Text()))
 					}
 				}
 			})

@@ -39,7 +39,7 @@ func postRender(r *render.Recipe, objects []*model.Object, spec model.Value) ([]
 	}
 	var text []byte
 	for _, o := range objects {
-		marked := manifest.Edited(o, func(root *yaml.Node) { manifest.Set(root, templateKey, manifest.String(o.Origin.Template)) })
+		marked := manifest.EditedCopy(o, func(root *yaml.Node) { manifest.SetAt(root, templateKey, manifest.StringNode(o.Origin.Template)) })
 		document, err := yaml.Marshal(marked.Node())
 		if err != nil {
 			return nil, &manifest.Error{Problem: "the chart's output cannot be written as YAML", Err: err}
@@ -53,7 +53,7 @@ func postRender(r *render.Recipe, objects []*model.Object, spec model.Value) ([]
 	}
 	t := revision.FromFiles(map[string][]byte{"chart.yaml": text})
 	var k kustomization.Overlay
-	k.Extend("resources", []*yaml.Node{manifest.String("chart.yaml")})
+	k.Extend("resources", []*yaml.Node{manifest.StringNode("chart.yaml")})
 	addPatches(&k, kept.Value(), t, ".")
 	built, err := kustomize.Load(t, &manifest.Store{Parse: r.Graph.Parse}, ".", k.Value()).YAML()
 	var out []*model.Object
@@ -69,7 +69,7 @@ func mayMatch(r *render.Recipe, patch model.Value) bool {
 	if patch.Find("target").Exists() {
 		return true
 	}
-	whole, _ := manifest.JSON(patch) // a patch that cannot be read matches nothing
+	whole, _ := manifest.ToJSON(patch) // a patch that cannot be read matches nothing
 	text := cmp.Or(patch.Find("patch").Text(), string(whole))
 	return len(r.Graph.Parse("patch.yaml", []byte(text), 0).Objects) > 0
 }
@@ -82,5 +82,5 @@ func restoreTemplateOrigin(o *model.Object, fallback string) *model.Object {
 		removedPath = removedPath[:2]
 	}
 	o.Origin = model.Origin{File: template, Template: template}
-	return manifest.Edited(o, func(root *yaml.Node) { manifest.Set(root, removedPath, nil) })
+	return manifest.EditedCopy(o, func(root *yaml.Node) { manifest.SetAt(root, removedPath, nil) })
 }

@@ -35,7 +35,7 @@ func TestAPostRendererKeepsTemplatesAndAnnotations(t *testing.T) {
 	files := localRelease(pool("plain"), "", "postRenderers: [{kustomize: {}}]") + file("pool/templates/more.yaml", pool("annotated, annotations: {a: b}"))
 	got := map[string]string{}
 	for _, o := range unitOf(t, files).Objects {
-		metadata, err := manifest.JSON(o.Find("metadata"))
+		metadata, err := manifest.ToJSON(o.Find("metadata"))
 		require.NoError(t, err)
 		got[o.Origin.Template] = string(metadata)
 	}

@@ -15,7 +15,7 @@ import (
 // values, which git does not show. The mark is equal in two revisions only if they set the same keys
 // for the same chart.
 func markPreservedValues(r *render.Recipe, rel *chart.Release) {
-	if !manifest.True(r.Definition().Find("spec", "upgrade", "preserveValues")) || r.Graph.Other == nil {
+	if !manifest.IsTrue(r.Definition().Find("spec", "upgrade", "preserveValues")) || r.Graph.Other == nil {
 		return
 	}
 	r.Record(render.InDigest, "preserveValues")
@@ -30,7 +30,7 @@ func markPreservedValues(r *render.Recipe, rel *chart.Release) {
 			Reason: "may depend on earlier values, which upgrade.preserveValues keeps",
 		}
 		for _, o := range out.Objects {
-			if kinds.Describes(o.GroupKind()) {
+			if kinds.DescribesMachines(o.GroupKind()) {
 				o.Opaque = append(o.Opaque, mark)
 			}
 		}

@@ -95,7 +95,7 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 		s.Partial = true
 	}
 
-	key := artifactKey{s.Tree, s.Root, spec.Find("ignore").Text(), strings.Join(manifest.Texts(spec.Find("sparseCheckout")), "\n")}
+	key := artifactKey{s.Tree, s.Root, spec.Find("ignore").Text(), strings.Join(manifest.StringItems(spec.Find("sparseCheckout")), "\n")}
 	s.Tree = render.OncePerGraph(g, key, key.filter)
 	return s, nil
 }

@@ -77,7 +77,7 @@ func (p *postBuild) syntaxErrors(o *model.Object) []render.Stop {
 	const problem = "a ${ starts no valid variable"
 
 	var stops []render.Stop
-	manifest.Leaves(o.Value, func(field model.Value) {
+	manifest.VisitScalars(o.Value, func(field model.Value) {
 		if parses(field.Text()) {
 			return
 		}
@@ -109,7 +109,7 @@ func (p *postBuild) newStop(o *model.Object, field model.Value, problem, how str
 
 // toYAML returns "" for a value that cannot be encoded, which kustomize has already refused.
 func toYAML(v model.Value) string {
-	asJSON, _ := manifest.JSON(v)
+	asJSON, _ := manifest.ToJSON(v)
 	text, _ := yaml.JSONToYAML(asJSON)
 	return string(text)
 }
@@ -130,7 +130,7 @@ func (p *postBuild) unsetVariables(o *model.Object, text string) []render.Stop {
 	}
 
 	firstUse := map[string]model.Value{}
-	manifest.Leaves(o.Value, func(field model.Value) {
+	manifest.VisitScalars(o.Value, func(field model.Value) {
 		for _, name := range requiredVariables(field.Text()) {
 			firstUse[name] = cmp.Or(firstUse[name], field)
 		}

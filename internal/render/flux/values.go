@@ -72,7 +72,7 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 		v.addHidden(from, found.Token)
 		return
 	}
-	data := manifest.Data(found.Object.Object)
+	data := manifest.DecodedData(found.Object.Object)
 	text := data[key]
 	encrypted := render.WhyHidden(text) != ""
 	switch {
@@ -89,7 +89,7 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 			v.firstOverride = len(v.refs)
 		}
 	}
-	v.r.Content |= manifest.Mentioned(text)
+	v.r.Content |= manifest.ContentMentionedIn(text)
 	v.rel.Substituted = append(v.rel.Substituted, found.Object.Secrets...)
 	if from.Kind == manifest.Secret.Kind {
 		v.addSensitive(text)
@@ -118,7 +118,7 @@ func (v *valuesFrom) addHidden(from meta.ValuesReference, token string) {
 // addSensitive notes the values in an entry of a Secret.
 func (v *valuesFrom) addSensitive(text string) {
 	v.rel.Sensitive = append(v.rel.Sensitive, strings.TrimSpace(text))
-	manifest.Leaves(v.r.Graph.Parse("values.yaml", []byte(text), 0).Document(), func(leaf model.Value) {
+	manifest.VisitScalars(v.r.Graph.Parse("values.yaml", []byte(text), 0).Document(), func(leaf model.Value) {
 		if render.WhyHidden(leaf.Text()) == "" && !chart.IsSOPSField(leaf.Path()) {
 			v.rel.Sensitive = append(v.rel.Sensitive, leaf.Text())
 		}
@@ -163,7 +163,7 @@ func invalidValuesFile(r *render.Recipe, text string) *manifest.Error {
 // hasUnknownEntry reports whether a chart wrote an entry of a ConfigMap or Secret from unknown inputs.
 func hasUnknownEntry(o *render.Object, key string) bool {
 	return slices.ContainsFunc(o.Opaque, func(field render.Opaque) bool {
-		return o.Origin.Template != "" && slices.Contains(manifest.Keys(field.Field), key)
+		return o.Origin.Template != "" && slices.Contains(manifest.SplitPath(field.Field), key)
 	})
 }
 

@@ -45,7 +45,7 @@ func planPostBuild(r *render.Recipe, spec model.Value) *postBuild {
 		ref := model.Reference{GroupKind: model.GroupKind{Kind: from.Find("kind").Text()}, Namespace: def.Namespace, Name: from.Find("name").Text()}
 		switch complete := p.readSource(ref, r.LookUp(ref)); {
 		case complete:
-		case manifest.True(from.Find("optional")):
+		case manifest.IsTrue(from.Find("optional")):
 			p.substitutes = max(p.substitutes, perhaps)
 		default:
 			p.substitutes = certainly
@@ -91,7 +91,7 @@ func (p *postBuild) step(g *render.Graph) func(*render.Output) {
 func (p *postBuild) readSource(ref model.Reference, found render.Found) bool {
 	complete := found.Absent || found.Object != nil
 	if o := found.Object; o != nil {
-		for name, value := range manifest.Data(o.Object) {
+		for name, value := range manifest.DecodedData(o.Object) {
 			complete = complete && !strings.HasPrefix(name, kustomize.UnknownKeys)
 			p.set(name, value, o, cmp.Or(o.Find("stringData", name), o.Find("data", name)).Path())
 		}
@@ -124,7 +124,7 @@ func (p *postBuild) set(name, value string, from *render.Object, field string) {
 	for _, used := range from.Placeholders {
 		if used.Field == field {
 			p.secret[name] = p.secret[name] || used.Secret
-			if used.Use >= model.Open {
+			if used.Use >= model.Unsubstituted {
 				delete(p.values, name)
 			}
 		}
@@ -141,7 +141,7 @@ func (p *postBuild) markHiddenFields(g *render.Graph, o *render.Object) {
 		if hidden.Token != "" {
 			// Where a value is at hand, the comparison itself shows that the text changed.
 			text := used.Text
-			if used.Use < model.Open {
+			if used.Use < model.Unsubstituted {
 				text = ""
 			}
 			o.Opaque = append(o.Opaque, render.Opaque{

@@ -89,7 +89,7 @@ func TestADefaultIsAGuessOnlyIfASourceIsMissing(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := unitOf(t, substituting(fromA)+tc.objects+file("pools/a.yaml", sized("${size:=small}"))).Objects[0]
-			assert.Equal(t, tc.want, slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.Default }))
+			assert.Equal(t, tc.want, slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.DefaultUsed }))
 		})
 	}
 }

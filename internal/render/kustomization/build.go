@@ -127,7 +127,7 @@ func (b *folderBuild) tryVariables(built kustomize.Result, out *render.Output) {
 			objects = append(objects, o.WithVariables)
 		}
 	}
-	for _, stop := range lists.Concat(objects, b.options.TryVariables) {
+	for _, stop := range lists.FlatMap(objects, b.options.TryVariables) {
 		render.AddStop(out, b.source, stop)
 	}
 }

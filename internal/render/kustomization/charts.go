@@ -39,7 +39,7 @@ func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) sup
 	render.UseResourceChart(r, o.Name, c)
 	options := helm.Release{
 		Name: spec.Find("releaseName").Text(), Namespace: entry.Namespace, KubeVersion: spec.Find("kubeVersion").Text(),
-		APIVersions: manifest.Texts(spec.Find("apiVersions")), IncludeCRDs: manifest.True(spec.Find("includeCRDs")),
+		APIVersions: manifest.StringItems(spec.Find("apiVersions")), IncludeCRDs: manifest.IsTrue(spec.Find("includeCRDs")),
 	}
 	return func(plan *kustomize.Plan) error {
 		if r.Graph.IsUnrelated(o.Name) && !c.HasPoolsOffline() {
@@ -65,7 +65,7 @@ func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) sup
 		if rendered.MayDifferInHelm3 {
 			render.NoteHelmDifference(r)
 		}
-		text, err := joinChartOutput(r, rendered, manifest.True(spec.Find("skipHooks")))
+		text, err := joinChartOutput(r, rendered, manifest.IsTrue(spec.Find("skipHooks")))
 		if err == nil {
 			plan.Supply(o, text)
 		}

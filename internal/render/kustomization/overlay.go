@@ -26,7 +26,7 @@ func (o *Overlay) Set(value *yaml.Node, keys ...string) {
 	if o.Root == nil {
 		o.Root = cmp.Or(o.Base.Node(), &yaml.Node{Kind: yaml.MappingNode})
 	}
-	manifest.Set(o.Root, keys, value)
+	manifest.SetAt(o.Root, keys, value)
 }
 
 // SetList sets a field to a list.
@@ -35,7 +35,7 @@ func (o *Overlay) SetList(field string, items []*yaml.Node) { o.Set(sequence(ite
 // Replace sets a field to a text, unless that is empty.
 func (o *Overlay) Replace(field string, v model.Value) {
 	if v.Text() != "" {
-		o.Set(manifest.String(v.Text()), field)
+		o.Set(manifest.StringNode(v.Text()), field)
 	}
 }
 
@@ -61,7 +61,7 @@ func (o *Overlay) MergeImages(overrides []model.Value) {
 				continue
 			}
 			for _, field := range fields {
-				manifest.Set(merged[i], []string{field}, image.Get(field).Node())
+				manifest.SetAt(merged[i], []string{field}, image.Get(field).Node())
 			}
 		}
 	}
@@ -75,8 +75,8 @@ func (o *Overlay) AddCommonFields(from model.Value, t *revision.Tree, dir string
 	o.Replace("namePrefix", from.Find("namePrefix"))
 	o.Replace("nameSuffix", from.Find("nameSuffix"))
 	o.Extend("patches", nodes(from.Find("patches").Items()))
-	o.Extend("components", lists.Pick(manifest.Texts(from.Find("components")), func(name string) (*yaml.Node, bool) {
-		return manifest.String(name), !manifest.True(from.Find("ignoreMissingComponents")) || t.Exists(path.Join(dir, name))
+	o.Extend("components", lists.FilterMap(manifest.StringItems(from.Find("components")), func(name string) (*yaml.Node, bool) {
+		return manifest.StringNode(name), !manifest.IsTrue(from.Find("ignoreMissingComponents")) || t.Exists(path.Join(dir, name))
 	}))
 }
 

@@ -109,7 +109,7 @@ func (p *Plan) batches() []*Plan {
 	var out []*Plan
 	root := p.root.value.Node()
 	for batch := range slices.Chunk(resources, batchSize) {
-		manifest.Set(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(batch, model.Value.Node)})
+		manifest.SetAt(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(batch, model.Value.Node)})
 		part := Load(p.tree, p.store, path.Dir(p.root.file), model.NewValue(root))
 		part.KeepVariables = p.KeepVariables
 		out = append(out, part)

@@ -32,11 +32,11 @@ func (p *Plan) inlineBases(l *layer) *layer {
 			resources.Content = append(resources.Content, item.Node())
 		}
 		for _, name := range files {
-			resources.Content = append(resources.Content, manifest.String(toRoot+name))
+			resources.Content = append(resources.Content, manifest.StringNode(toRoot+name))
 		}
 	}
 	root := l.value.Node()
-	manifest.Set(root, []string{"resources"}, resources)
+	manifest.SetAt(root, []string{"resources"}, resources)
 	return &layer{value: model.NewValue(root)}
 }
 

@@ -37,7 +37,7 @@ k=v
 	require.Nil(t, err)
 	require.Len(t, built.Objects, 2)
 	secret, pool := built.Objects[0], built.Objects[1]
-	require.Contains(t, manifest.Data(secret)["kept-out-of-git"], kustomize.Unavailable)
+	require.Contains(t, manifest.DecodedData(secret)["kept-out-of-git"], kustomize.Unavailable)
 	require.Equal(t, "last/b", pool.Namespace+"/"+pool.Name)
 	require.Equal(t, "base/pool.yaml", pool.At(pool.Get("spec", "replicas")).File)
 }

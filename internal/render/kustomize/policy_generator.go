@@ -89,8 +89,8 @@ func (p *Plan) addWrapped(into *Wrapped, name string, patched bool) (ok bool) {
 }
 
 func mayHoldMachines(text []byte) bool {
-	content := manifest.Mentioned(string(text))
-	return content&^manifest.Values != 0 || bytes.Contains(text, []byte("kind: "+manifest.Ciphertext))
+	content := manifest.ContentMentionedIn(string(text))
+	return content&^manifest.Values != 0 || bytes.Contains(text, []byte("kind: "+manifest.CiphertextPrefix))
 }
 
 var valuesKind = regexp.MustCompile(`kind["']?:\s*["']?(ConfigMap|\w*Secret)\b|(configMap|secret)Generator`)

@@ -83,7 +83,7 @@ func pathValues(key string, v model.Value) []model.Value {
 	if text := v.Text(); text != "" && !strings.Contains(text, "\n") && keyIsOneOf(key, pathFields...) {
 		return []model.Value{v}
 	}
-	out := lists.Concat(v.Items(), func(item model.Value) []model.Value { return pathValues(key, item) })
+	out := lists.FlatMap(v.Items(), func(item model.Value) []model.Value { return pathValues(key, item) })
 	for key, field := range v.Fields() {
 		out = append(out, pathValues(key, field)...)
 	}
@@ -222,7 +222,7 @@ func (p *Plan) addPlugin(l *layer, item model.Value) {
 	case name != "" && p.tree.IsFile(name):
 		f = p.parse(name)
 	}
-	refs := lists.Concat(f.Other, func(v model.Value) []model.Value { return pathValues("", v) })
+	refs := lists.FlatMap(f.Other, func(v model.Value) []model.Value { return pathValues("", v) })
 	allDocumentsHave := func(key, value string) bool {
 		return f.Err == nil && len(f.Other) > 0 && len(f.Other) == f.Stats.Documents &&
 			!slices.ContainsFunc(f.Other, func(v model.Value) bool { return v.Get(key).Text() != value })
@@ -234,7 +234,7 @@ func (p *Plan) addPlugin(l *layer, item model.Value) {
 		p.addFiles(l, cmp.Or(name, l.file), refs)
 	case allDocumentsHave("kind", "ksops") && !slices.ContainsFunc(refs, func(ref model.Value) bool { return !p.hasOnlySecrets(p.locate(l, ref.Text())) }):
 		l.dropped = append(l.dropped, item)
-		for _, o := range lists.Concat(refs, func(ref model.Value) []*model.Object { return p.parse(p.locate(l, ref.Text())).Objects }) {
+		for _, o := range lists.FlatMap(refs, func(ref model.Value) []*model.Object { return p.parse(p.locate(l, ref.Text())).Objects }) {
 			secret := *o
 			for up := l; up != nil; up = up.parent {
 				secret.Namespace = cmp.Or(up.field("namespace").Text(), secret.Namespace)

@@ -126,19 +126,19 @@ func (l *layer) text() ([]byte, error) {
 	}
 	root := l.filter(l.value)
 	if len(l.supplied) > 0 {
-		resources := append(manifest.Texts(model.NewValue(root).Find("resources")), l.supplied...)
-		manifest.Set(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(resources, manifest.String)})
+		resources := append(manifest.StringItems(model.NewValue(root).Find("resources")), l.supplied...)
+		manifest.SetAt(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(resources, manifest.StringNode)})
 	}
 	if len(l.field("resources").Items()) <= len(l.dropped) && !l.field("buildMetadata").Exists() {
 		// Kustomize refuses a kustomization in which nothing is left.
-		manifest.Set(root, []string{"metadata", "name"}, manifest.String("empty"))
+		manifest.SetAt(root, []string{"metadata", "name"}, manifest.StringNode("empty"))
 	}
-	return manifest.JSON(model.NewValue(root))
+	return manifest.ToJSON(model.NewValue(root))
 }
 
 func (l *layer) filter(v model.Value) *yaml.Node {
 	if name, ok := l.downloaded[v]; ok {
-		return manifest.String(name)
+		return manifest.StringNode(name)
 	}
 	if v.IsScalar() || len(l.dropped)+len(l.downloaded) == 0 {
 		return v.Node()
@@ -154,12 +154,12 @@ func (l *layer) filter(v model.Value) *yaml.Node {
 	}
 	for key, field := range v.Fields() {
 		if !slices.Contains(l.dropped, field) {
-			out.Content = append(out.Content, manifest.String(key), l.filter(field))
+			out.Content = append(out.Content, manifest.StringNode(key), l.filter(field))
 		}
 	}
 	if extra := l.literals[v]; extra != nil {
-		literals := lists.Map(append(manifest.Texts(v.Get("literals")), extra...), manifest.String)
-		manifest.Set(out, []string{"literals"}, &yaml.Node{Kind: yaml.SequenceNode, Content: literals})
+		literals := lists.Map(append(manifest.StringItems(v.Get("literals")), extra...), manifest.StringNode)
+		manifest.SetAt(out, []string{"literals"}, &yaml.Node{Kind: yaml.SequenceNode, Content: literals})
 	}
 	return out
 }

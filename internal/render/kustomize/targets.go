@@ -38,7 +38,7 @@ func selectsPools(selector, edit model.Value) bool {
 	gk := model.GroupKind{Group: selector.Find("group").Text(), Kind: selector.Find("kind").Text()}
 	switch {
 	case gk.Group != "":
-		return kinds.InAPI(gk.Group) && kinds.RoleOf(gk) != kinds.Auxiliary
+		return kinds.IsMachineAPIGroup(gk.Group) && kinds.RoleOf(gk) != kinds.Auxiliary
 	case gk.Kind == manifest.Cluster.Kind: // databases have that kind too
 		return strings.Contains(manifest.Canonical(edit), "topology")
 	}

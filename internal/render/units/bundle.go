@@ -51,7 +51,7 @@ func nearbyFiles(g *render.Graph, file string) []string {
 	dir := path.Dir(file)
 	config := g.Store().File(g.Tree, file).Document()
 	files := lists.Filter(g.Tree.Files(dir), render.MayAffectOutput)
-	manifest.Leaves(config, func(v model.Value) {
+	manifest.VisitScalars(config, func(v model.Value) {
 		if strings.HasPrefix(v.Text(), "../") {
 			files = append(files, lists.Filter(g.Tree.Files(path.Join(dir, v.Text())), render.MayAffectOutput)...)
 		}

@@ -76,7 +76,7 @@ func isWorthRendering(r *render.Recipe) bool {
 	switch {
 	case r.Graph.Live != nil:
 		return false // a preflight reads neither templates nor their charts
-	case manifest.True(spec.Find("dryRun")), !spec.Find("config").IsMap():
+	case manifest.IsTrue(spec.Find("dryRun")), !spec.Find("config").IsMap():
 		return false // nothing is applied, until a later change applies everything
 	}
 	return spec.Find("ipamClaim").Blank() // its provider may set any value
@@ -171,7 +171,7 @@ func otherFieldsGap(r *render.Recipe, unrendered render.Gap) render.Gap {
 	}
 
 	return render.Gap{
-		Cause: render.Latent, Extent: render.OnlyFields, Digest: manifest.Hash(lists.Set(parts)...), Uses: unrendered.Uses,
+		Cause: render.Latent, Extent: render.OnlyFields, Digest: manifest.Hash(lists.SortedUnique(parts)...), Uses: unrendered.Uses,
 		Reason: "the effect of its fields other than template, config and services is unknown",
 		How:    "review the change and approve it",
 	}

@@ -35,7 +35,7 @@ func planHelmfile(r *render.Recipe, file string) {
 		}
 	}
 
-	nearby = lists.Set(nearby)
+	nearby = lists.SortedUnique(nearby)
 	var inputs, elsewhere []string
 	for _, name := range referenced {
 		if _, isNearby := slices.BinarySearch(nearby, name); !isNearby {

@@ -67,7 +67,7 @@ func lookUpAppInputs(r *render.Recipe, spec model.Value) {
 func readsEmbeddedPools(r *render.Recipe) bool {
 	for _, objects := range r.Lookups() {
 		for _, o := range objects {
-			if kinds.Embeds(o.Object) {
+			if kinds.EmbedsMachineManifest(o.Object) {
 				return true
 			}
 		}
@@ -93,5 +93,5 @@ func valuesFilesOfApp(g *render.Graph, app *model.Object) []string {
 			}
 		}
 	}
-	return lists.Set(lists.Concat(files, g.Tree.Files))
+	return lists.SortedUnique(lists.FlatMap(files, g.Tree.Files))
 }

@@ -32,7 +32,7 @@ func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release)
 			firstOverride = len(files)
 			continue
 		}
-		r.Content |= manifest.Mentioned(string(text))
+		r.Content |= manifest.ContentMentionedIn(string(text))
 		rel.Incomplete = rel.Incomplete || render.WhyHidden(string(text)) != ""
 		files = append(files, render.File{Name: name, Text: text})
 	}
@@ -57,7 +57,7 @@ func limitHiddenKeys(r *render.Recipe, rel *chart.Release, entry render.Release,
 		rel.ValuesRemedy = fmt.Sprintf("%s cannot be read from git, and may set any value: first merge an entry of releases that lists its keys, as in `hiddenValues: {%s}`",
 			strings.Join(unlimited, " and "), strings.Join(examples, ", "))
 	} else {
-		keys := lists.Set(lists.Concat(hidden, func(name string) []string { return entry.HiddenKeys[name] }))
+		keys := lists.SortedUnique(lists.FlatMap(hidden, func(name string) []string { return entry.HiddenKeys[name] }))
 		rel.HiddenKeys = lists.Map(keys, splitKey)
 		rel.ValuesRemedy = fmt.Sprintf("%s cannot be read from git, and may set %s: if it sets only a part of that, first merge an entry of releases whose hiddenValues names the nested keys",
 			strings.Join(hidden, " and "), strings.Join(keys, ", "))

@@ -32,7 +32,7 @@ func planWrapper(r *render.Recipe) {
 // unwrap adds a manifest inside the definition, with what is known of its positions and variables.
 func unwrap(r *render.Recipe, v model.Value, out *render.Output) {
 	def := r.Definition()
-	text, err := manifest.JSON(v)
+	text, err := manifest.ToJSON(v)
 	if err != nil {
 		out.Gaps = append(out.Gaps, render.BrokenGap(manifest.Errorf(def.At(v), "a manifest in the %s cannot be read as JSON", def.Kind)))
 		return

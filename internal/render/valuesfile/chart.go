@@ -96,7 +96,7 @@ func (c *Chart) AddTemplate(text string) {
 }
 
 // IdentifyingKey returns a key that shows that a changed file may be for the chart, or "".
-func (c *Chart) TellingKey(before, after Keys) string {
+func (c *Chart) IdentifyingKey(before, after Keys) string {
 	for _, side := range []Keys{after, before} {
 		if specific := c.specificKeys(side); len(specific) > 0 {
 			return firstChanged(specific, before, after)
@@ -118,7 +118,7 @@ func (c *Chart) Owns(keys Keys) bool {
 	if len(c.specificKeys(keys)) > 1 {
 		return true
 	}
-	return c.knowsMostOf(keys) && c.TellingKey(nil, keys) != ""
+	return c.knowsMostOf(keys) && c.IdentifyingKey(nil, keys) != ""
 }
 
 // specificKeys lists the keys of a file that the chart has, and not just any chart.

@@ -36,13 +36,13 @@ func TestWhichKeyTellsThatAFileIsForAChart(t *testing.T) {
 		"sops: {mac: b}":                  "",
 		"kind: A\ncontrolPlane: {}":       "",
 	} {
-		assert.Equal(t, want, chart.TellingKey(nil, keysOf(text)), text)
+		assert.Equal(t, want, chart.IdentifyingKey(nil, keysOf(text)), text)
 	}
 
 	whole := chart.Clone()
 	whole.AddTemplate("{{ toYaml .Values | sha256sum }}")
-	assert.Equal(t, "resources", whole.TellingKey(nil, keysOf("resources: {cpu: 2}")))
-	assert.Empty(t, chart.TellingKey(nil, keysOf("resources: {cpu: 2}")), "a clone shares nothing")
+	assert.Equal(t, "resources", whole.IdentifyingKey(nil, keysOf("resources: {cpu: 2}")))
+	assert.Empty(t, chart.IdentifyingKey(nil, keysOf("resources: {cpu: 2}")), "a clone shares nothing")
 }
 
 func TestFilesOfOtherTools(t *testing.T) {

@@ -81,13 +81,13 @@ func (s Scope) lookUp(name string) (value string, use model.Use, ok bool) {
 	value, ok = s.Flux[name]
 	switch {
 	case isGiven && ok && !s.Assumed && given != value:
-		return value, model.Kept, true
+		return value, model.FluxValueKept, true
 	case isGiven:
-		return given, model.Given, true
+		return given, model.ValueGiven, true
 	case !ok && !s.Complete:
-		use = model.Default
+		use = model.DefaultUsed
 	case s.Assumed:
-		use = model.Assumed
+		use = model.ValueAssumed
 	}
 	return value, use, ok
 }
@@ -125,7 +125,7 @@ func (f *filler) shouldSubstitute(text string) bool {
 	if n := strings.Count(text, "$"); n == 0 || strings.Count(text, "${") > maxPlaceholders {
 		return false
 	}
-	return f.Flux != nil || model.HoldsPlaceholder(text) && (len(f.Given) > 0 || simpleValue.MatchString(text))
+	return f.Flux != nil || model.ContainsVariable(text) && (len(f.Given) > 0 || simpleValue.MatchString(text))
 }
 
 func (f *filler) fillScalar(n *yaml.Node, field, key string) {
@@ -150,10 +150,10 @@ func (f *filler) fillScalar(n *yaml.Node, field, key string) {
 	switch {
 	case hasUnset && key == "replicas":
 		*n = yaml.Node{}
-		markUnset(used, model.Dropped)
+		markUnset(used, model.FieldDropped)
 	case hasUnset && (slices.Contains([]string{"name", "namespace", "clusterName", "class"}, key) || strings.Contains(field, "abels")):
-		replace(n, placeholder.ReplaceAllStringFunc(text, func(s string) string { return model.NameOf(placeholder.FindStringSubmatch(s)[1]) }), plain)
-		markUnset(used, model.Named)
+		replace(n, placeholder.ReplaceAllStringFunc(text, func(s string) string { return model.NameForVariable(placeholder.FindStringSubmatch(s)[1]) }), plain)
+		markUnset(used, model.ReplacedByName)
 	default:
 		replace(n, text, plain)
 	}
@@ -172,7 +172,7 @@ func (f *filler) eval(template string, use model.Placeholder) (text string, used
 		text, err = envsubst.Eval(template, func(name string) (string, bool) {
 			value, how, ok := f.lookUp(name)
 			if unset[name] {
-				value, how, ok = "${"+name+"}", model.Open, true
+				value, how, ok = "${"+name+"}", model.Unsubstituted, true
 			}
 			use.Name, use.Use, use.Secret = name, how, f.Secret != nil && f.Secret(name, value)
 			used = append(used, use)
@@ -187,7 +187,7 @@ func (f *filler) eval(template string, use model.Placeholder) (text string, used
 
 func markUnset(used []model.Placeholder, use model.Use) {
 	for i := range used {
-		if used[i].Use == model.Open {
+		if used[i].Use == model.Unsubstituted {
 			used[i].Use = use
 		}
 	}
@@ -209,7 +209,7 @@ func replace(n *yaml.Node, text string, plain bool) {
 		n.Tag, n.Value, n.Style = "!!null", "", 0
 		return
 	}
-	parsed, err := (&tree.Preparer{Bounds: *tree.Usual}).Tree(doc.Content[0])
+	parsed, err := (&tree.Preparer{Bounds: *tree.DefaultBounds}).Tree(doc.Content[0])
 	if err == nil {
 		read := parsed.Node(0)
 		setPosition(read, n.Line, n.Column)

@@ -35,7 +35,7 @@ func TestFillEqualsSubstitutionInTheWholeDocument(t *testing.T) {
 			want, err := kubeyaml.YAMLToJSON([]byte(substituted))
 			require.NoError(t, err)
 
-			got, err := manifest.JSON(Scope{Flux: values, Complete: true}.Fill(object(t, text)).Value)
+			got, err := manifest.ToJSON(Scope{Flux: values, Complete: true}.Fill(object(t, text)).Value)
 			require.NoError(t, err)
 			assert.JSONEq(t, string(want), string(got), "%s with %q", template, value)
 		}
@@ -45,5 +45,5 @@ func TestFillEqualsSubstitutionInTheWholeDocument(t *testing.T) {
 func TestUnknownVariableHidesNoOther(t *testing.T) {
 	o := Scope{Flux: map[string]string{"tag": "v2"}}.Fill(object(t, "kind: Pool\nimage: ${registry}/node:${tag}"))
 	require.Equal(t, "${registry}/node:v2", o.Get("image").Text())
-	require.Equal(t, model.Open, o.Placeholders[0].Use)
+	require.Equal(t, model.Unsubstituted, o.Placeholders[0].Use)
 }

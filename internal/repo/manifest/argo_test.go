@@ -18,6 +18,6 @@ func TestOnlySomeArgoKindsAreUnits(t *testing.T) {
 		api + "kind: App{{ .Values.rest }}\n":                    true,
 		api + "kind: Workflow\nspec:\n  manifest: |\n    " + api: true,
 	} {
-		assert.Equal(t, want, Mentioned(text).Has(Definitions), text)
+		assert.Equal(t, want, ContentMentionedIn(text).Has(Definitions), text)
 	}
 }

@@ -133,7 +133,7 @@ func ContentOf(gk model.GroupKind) Content {
 		return Values
 	case gk == Cluster:
 		return Clusters
-	case kinds.Describes(gk), kinds.RoleOf(gk) == kinds.Product:
+	case kinds.DescribesMachines(gk), kinds.RoleOf(gk) == kinds.Product:
 		return Machines
 	}
 	return 0
@@ -146,7 +146,7 @@ var definitionAPIs = words.New(append(lists.Map(unitKinds, func(gk model.GroupKi
 
 // ContentMentionedIn classifies a text that is not YAML, such as a template, by the API groups and
 // kinds that it names.
-func Mentioned(text string) Content {
+func ContentMentionedIn(text string) Content {
 	var c Content
 	if words.In(definitionAPIs, text) && words.In(definitionAPIs, withoutOtherArgoKinds(text)) {
 		c |= Definitions
@@ -154,7 +154,7 @@ func Mentioned(text string) Content {
 	if strings.Contains(text, ConfigMap.Kind) || strings.Contains(text, Secret.Kind) {
 		c |= Values
 	}
-	if kinds.Mentioned(text) {
+	if kinds.MentionsMachineAPI(text) {
 		c |= Clusters
 		names := kindField.FindAllStringSubmatch(text, -1)
 		if len(names) == 0 || slices.ContainsFunc(names, func(m []string) bool { return m[1] != Cluster.Kind }) {

@@ -33,10 +33,10 @@ func TestHashSeparatesParts(t *testing.T) {
 
 func TestEditedLeavesTheOriginal(t *testing.T) {
 	o := object(t, `{spec: {list: [{"a.b": x}]}}`)
-	keys := Keys(`spec.list[0]["a.b"]`)
-	edited := Edited(o, func(root *yaml.Node) { Set(root, keys, String("y")) })
-	require.Equal(t, "y", Get(edited.Value, keys).Text())
-	require.Equal(t, "x", Get(o.Value, keys).Text())
+	keys := SplitPath(`spec.list[0]["a.b"]`)
+	edited := EditedCopy(o, func(root *yaml.Node) { SetAt(root, keys, StringNode("y")) })
+	require.Equal(t, "y", ValueAt(edited.Value, keys).Text())
+	require.Equal(t, "x", ValueAt(o.Value, keys).Text())
 }
 
 func TestUsersOfATemplateOfAProviderSubgroup(t *testing.T) {

@@ -10,10 +10,10 @@ import (
 // References returns the objects on which the machines of o depend directly.
 func References(o *model.Object) []model.Reference {
 	var out []model.Reference
-	describesMachines := kinds.Describes(o.GroupKind())
+	describesMachines := kinds.DescribesMachines(o.GroupKind())
 	for _, part := range kinds.Parts(o) {
 		// The walk below finds the parts in Cluster API's own groups.
-		if part.OwnGroup() || !describesMachines {
+		if part.HasForeignGroup() || !describesMachines {
 			out = append(out, part.Reference)
 		}
 	}
@@ -35,7 +35,7 @@ func References(o *model.Object) []model.Reference {
 			// HyperShift's references do not say their kind.
 			add(ConfigMap, v.Find("name"))
 			add(Secret, v.Find("name"))
-		case v.Find("kind").Exists() && kinds.Describes(model.RefKind(v)):
+		case v.Find("kind").Exists() && kinds.DescribesMachines(model.RefKind(v)):
 			add(model.RefKind(v), v.Find("name"))
 		}
 		for _, field := range v.Fields() {

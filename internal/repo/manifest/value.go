@@ -50,21 +50,21 @@ func Hash(parts ...string) string {
 	return string(hex.AppendEncode(all[:0], sum[:]))
 }
 
-// True reports whether v is the boolean true.
-func True(v model.Value) bool { return poolspec.IsTrue(v) }
+// IsTrue reports whether v is the boolean true.
+func IsTrue(v model.Value) bool { return poolspec.IsTrue(v) }
 
-// Texts returns the items of a list of strings.
-func Texts(v model.Value) []string { return lists.Map(v.Items(), model.Value.Text) }
+// StringItems returns the items of a list of strings.
+func StringItems(v model.Value) []string { return lists.Map(v.Items(), model.Value.Text) }
 
-// Map decodes an object. It is nil if the object cannot be decoded.
-func Map(o *model.Object) map[string]any {
+// ToMap decodes an object. It is nil if the object cannot be decoded.
+func ToMap(o *model.Object) map[string]any {
 	data, _ := o.Plain()
 	fields, _ := data.(map[string]any)
 	return fields
 }
 
-// JSON encodes a value.
-func JSON(v model.Value) ([]byte, error) {
+// ToJSON encodes a value.
+func ToJSON(v model.Value) ([]byte, error) {
 	data, err := v.Plain()
 	if err != nil {
 		return nil, err
@@ -77,28 +77,28 @@ func Decode[T any](v model.Value, into *T) error {
 	if !v.Exists() {
 		return nil
 	}
-	text, err := JSON(v)
+	text, err := ToJSON(v)
 	if err != nil {
 		return err
 	}
 	return json.Unmarshal(text, into)
 }
 
-// Leaves calls visit for every scalar below v.
-func Leaves(v model.Value, visit func(model.Value)) {
+// VisitScalars calls visit for every scalar below v.
+func VisitScalars(v model.Value, visit func(model.Value)) {
 	if v.IsScalar() {
 		visit(v)
 	}
 	for _, item := range v.Items() {
-		Leaves(item, visit)
+		VisitScalars(item, visit)
 	}
 	for _, field := range v.Fields() {
-		Leaves(field, visit)
+		VisitScalars(field, visit)
 	}
 }
 
 // EditedCopy returns a copy of an object after an edit of its YAML nodes. Positions are kept.
-func Edited(o *model.Object, edit func(root *yaml.Node)) *model.Object {
+func EditedCopy(o *model.Object, edit func(root *yaml.Node)) *model.Object {
 	root := o.Node()
 	edit(root)
 	out := *o
@@ -108,7 +108,7 @@ func Edited(o *model.Object, edit func(root *yaml.Node)) *model.Object {
 
 // SetAt puts value at a path of keys and list indexes, or removes that entry if value is nil. It
 // creates missing mappings.
-func Set(n *yaml.Node, keys []string, value *yaml.Node) {
+func SetAt(n *yaml.Node, keys []string, value *yaml.Node) {
 	// at is the index of the value in n.Content, and width is the number of nodes of an entry.
 	at := -1
 	width := 2
@@ -133,13 +133,13 @@ func Set(n *yaml.Node, keys []string, value *yaml.Node) {
 		n.Kind = yaml.MappingNode
 		n.Tag = "!!map"
 		n.Value = ""
-		n.Content = append(n.Content, String(keys[0]), &yaml.Node{Kind: yaml.MappingNode})
+		n.Content = append(n.Content, StringNode(keys[0]), &yaml.Node{Kind: yaml.MappingNode})
 		at = len(n.Content) - 1
 	}
 
 	switch {
 	case len(keys) > 1:
-		Set(n.Content[at], keys[1:], value)
+		SetAt(n.Content[at], keys[1:], value)
 	case value == nil:
 		n.Content = slices.Delete(n.Content, at+1-width, at+1)
 	default:
@@ -147,8 +147,8 @@ func Set(n *yaml.Node, keys []string, value *yaml.Node) {
 	}
 }
 
-// Get follows a path of keys and list indexes.
-func Get(v model.Value, keys []string) model.Value {
+// ValueAt follows a path of keys and list indexes.
+func ValueAt(v model.Value, keys []string) model.Value {
 	for _, key := range keys {
 		if i, err := strconv.Atoi(key); err == nil && i >= 0 && i < len(v.Items()) {
 			v = v.Items()[i]
@@ -161,8 +161,8 @@ func Get(v model.Value, keys []string) model.Value {
 
 var pathStep = regexp.MustCompile(`"(?:\\.|[^"\\])*"|[^.\[\]]+`)
 
-// Keys splits a path such as spec.list[0]["a.b"].
-func Keys(field string) []string {
+// SplitPath splits a path such as spec.list[0]["a.b"].
+func SplitPath(field string) []string {
 	return lists.Map(pathStep.FindAllString(field, -1), func(step string) string {
 		if key, err := strconv.Unquote(step); err == nil {
 			return key
@@ -171,16 +171,16 @@ func Keys(field string) []string {
 	})
 }
 
-// String makes a string node.
-func String(text string) *yaml.Node {
+// StringNode makes a string node.
+func StringNode(text string) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: text, Style: yaml.DoubleQuotedStyle}
 }
 
 // CiphertextPrefix begins a value that SOPS encrypted.
-const Ciphertext = "ENC[AES256_GCM,"
+const CiphertextPrefix = "ENC[AES256_GCM,"
 
-// Data returns the entries of a ConfigMap or Secret, decoded. Encrypted values stay as they are.
-func Data(o *model.Object) map[string]string {
+// DecodedData returns the entries of a ConfigMap or Secret, decoded. Encrypted values stay as they are.
+func DecodedData(o *model.Object) map[string]string {
 	out := map[string]string{}
 	for key, v := range o.Find("data").Fields() {
 		out[key] = v.Written()

@@ -54,7 +54,7 @@ func namespacesOf(o *model.Object) wrappedNamespaces {
 				found.deliver(v.Find("metadata", "name").Text(), prunes(o))
 			}
 		}
-	case True(o.Find("spec", "disabled")):
+	case IsTrue(o.Find("spec", "disabled")):
 	default:
 		for _, spec := range configurationPolicySpecs(o) {
 			// The action of a Policy overrides those of its templates.
@@ -131,7 +131,7 @@ func prunes(o *model.Object) bool {
 		return spec.Find("resourceApplyMode").Text() == "Sync"
 	}
 	// The remaining wrapper is Crossplane's Object.
-	if policies := Texts(spec.Find("managementPolicies")); len(policies) > 0 && !slices.Contains(policies, "*") {
+	if policies := StringItems(spec.Find("managementPolicies")); len(policies) > 0 && !slices.Contains(policies, "*") {
 		return slices.Contains(policies, "Delete")
 	}
 	return spec.Find("deletionPolicy").Text() != "Orphan"

@@ -65,7 +65,7 @@ func IsWrapper(gk model.GroupKind) bool {
 // templated units that only its controller can complete.
 func Unwrap(o *model.Object) (carried []model.Value, ok bool) {
 	spec, w := o.Find("spec"), wrappers[o.GroupKind()]
-	if Mentioned(Canonical(spec)).Has(Clusters) {
+	if ContentMentionedIn(Canonical(spec)).Has(Clusters) {
 		return nil, false
 	}
 	if w.manifestsPath == "" {
@@ -107,7 +107,7 @@ func isUnitOrSource(v model.Value) bool {
 // hasTemplatedUnit reports whether a policy has a unit or source that contains a template, or that is
 // inside a raw template.
 func hasTemplatedUnit(v model.Value) bool {
-	if raw := v.Find("object-templates-raw").Text(); strings.Contains(raw, "spec:") && Mentioned(raw).Has(Definitions) {
+	if raw := v.Find("object-templates-raw").Text(); strings.Contains(raw, "spec:") && ContentMentionedIn(raw).Has(Definitions) {
 		return true
 	}
 	if isUnitOrSource(v) && !IsWrapper(model.RefKind(v)) {

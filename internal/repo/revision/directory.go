@@ -19,7 +19,7 @@ func Directory(root string, confine ...string) *Tree {
 	var load func(*entry) ([]*entry, error)
 	load = func(dir *entry) ([]*entry, error) {
 		found, err := os.ReadDir(filepath.Join(root, filepath.FromSlash(dir.path)))
-		return lists.Pick(found, func(d fs.DirEntry) (*entry, bool) {
+		return lists.FilterMap(found, func(d fs.DirEntry) (*entry, bool) {
 			e := &entry{path: path.Join(dir.path, d.Name()), name: d.Name(), mode: d.Type(), read: read}
 			if d.IsDir() {
 				e.folder = &folder{load: load}

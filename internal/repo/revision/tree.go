@@ -168,7 +168,7 @@ func (t *Tree) ReadDir(name string) ([]fs.DirEntry, error) {
 	if err != nil {
 		return nil, &fs.PathError{Op: "readdir", Path: name, Err: err}
 	}
-	list := lists.Pick(e.list(), func(c *entry) (fs.DirEntry, bool) { return c, !t.hidden(c) })
+	list := lists.FilterMap(e.list(), func(c *entry) (fs.DirEntry, bool) { return c, !t.hidden(c) })
 	return list, e.folder.err
 }
 
@@ -215,7 +215,7 @@ func Diff(base, head *Tree) []string {
 		}
 		delete(old, e.path)
 	})
-	return lists.Set(slices.AppendSeq(changed, maps.Keys(old)))
+	return lists.SortedUnique(slices.AppendSeq(changed, maps.Keys(old)))
 }
 
 // WouldHide reports whether a view of a tree would lack a new regular file.

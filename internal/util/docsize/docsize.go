@@ -14,18 +14,18 @@ import (
 // objects at the limit must fit into 512 MB.
 const MaxEntries = 200_000
 
-// TooLarge is the error for a document that has more than MaxEntries entries.
-type TooLarge struct {
+// TooLargeError is the error for a document that has more than MaxEntries entries.
+type TooLargeError struct {
 	// Line is where the object or document begins, counted from 1.
 	Line int
 }
 
-func (e *TooLarge) Error() string {
+func (e *TooLargeError) Error() string {
 	return fmt.Sprintf("more than %d keys and list items in one object, far more than an API server stores: split it, or leave the file out", MaxEntries)
 }
 
 // Unwrap lets errors.Is match tree.ErrLimit.
-func (e *TooLarge) Unwrap() error { return tree.ErrLimit }
+func (e *TooLargeError) Unwrap() error { return tree.ErrLimit }
 
 // CheckObjects returns a *TooLargeError if a Kubernetes object exceeds MaxEntries. Each item of a List
 // counts as an object of its own. Documents without a kind are not checked.
@@ -51,7 +51,7 @@ func check(text []byte, limit int, shouldCheck func(*document) bool) error {
 			continue
 		}
 		if largest := doc.largestObject(); largest.entries > limit {
-			return &TooLarge{Line: 1 + bytes.Count(text[:largest.start], []byte("\n"))}
+			return &TooLargeError{Line: 1 + bytes.Count(text[:largest.start], []byte("\n"))}
 		}
 	}
 	return nil

@@ -68,7 +68,7 @@ func TestEachObjectHasItsOwnLimit(t *testing.T) {
 	} {
 		err := check([]byte(text), limit, func(*document) bool { return true })
 		found := none
-		if tooLarge, ok := errors.AsType[*TooLarge](err); ok {
+		if tooLarge, ok := errors.AsType[*TooLargeError](err); ok {
 			found = tooLarge.Line
 		}
 		assert.Equal(t, line, found, text)

@@ -32,7 +32,7 @@ func Filter[S ~[]E, E any](list S, keep func(E) bool) S {
 }
 
 // FilterMap returns the results of f for which it also returns true, or nil if there are none.
-func Pick[S ~[]E, E, T any](list S, f func(E) (T, bool)) []T {
+func FilterMap[S ~[]E, E, T any](list S, f func(E) (T, bool)) []T {
 	var out []T
 	for _, x := range list {
 		if result, ok := f(x); ok {
@@ -43,7 +43,7 @@ func Pick[S ~[]E, E, T any](list S, f func(E) (T, bool)) []T {
 }
 
 // FlatMap returns the results of f for all elements, concatenated.
-func Concat[S ~[]E, E, T any](list S, f func(E) []T) []T { return slices.Concat(Map(list, f)...) }
+func FlatMap[S ~[]E, E, T any](list S, f func(E) []T) []T { return slices.Concat(Map(list, f)...) }
 
 // Distinct returns a new list that has only the first occurrence of each element.
 func Distinct[S ~[]E, E comparable](list S) S {
@@ -56,7 +56,7 @@ func Distinct[S ~[]E, E comparable](list S) S {
 }
 
 // GroupBy groups the elements by key. The groups are in the order of their first elements.
-func Groups[S ~[]E, E any, K comparable](list S, key func(E) K) []S {
+func GroupBy[S ~[]E, E any, K comparable](list S, key func(E) K) []S {
 	// Counting first keeps a large group from being copied as it grows.
 	groupByKey := map[K]int{}
 	groupOf := make([]int, len(list))
@@ -84,14 +84,14 @@ func Groups[S ~[]E, E any, K comparable](list S, key func(E) K) []S {
 }
 
 // SortedUnique returns a sorted copy of the list without duplicates.
-func Set[S ~[]E, E cmp.Ordered](list S) []E {
+func SortedUnique[S ~[]E, E cmp.Ordered](list S) []E {
 	sorted := append([]E(nil), list...)
 	slices.Sort(sorted)
 	return slices.Compact(sorted)
 }
 
 // JoinAtMost joins the first names with commas and counts the rest, as in "a, b and 3 more".
-func Few(names []string, limit int) string {
+func JoinAtMost(names []string, limit int) string {
 	if len(names) <= limit {
 		return strings.Join(names, ", ")
 	}

@@ -12,9 +12,9 @@ func TestLists(t *testing.T) {
 	list := []int{3, 1, 2, 3}
 	require.Equal(t, []string{"3", "1", "2", "3"}, Map(list, strconv.Itoa))
 	require.Equal(t, []int{3, 1, 3}, Filter(list, odd))
-	require.Equal(t, [][]int{{3, 1, 3}, {2}}, Groups(list, odd))
-	require.Equal(t, []int{1, 2, 3}, Set(list))
+	require.Equal(t, [][]int{{3, 1, 3}, {2}}, GroupBy(list, odd))
+	require.Equal(t, []int{1, 2, 3}, SortedUnique(list))
 	require.Equal(t, []int{3, 1, 2}, Distinct(list))
-	require.Equal(t, []int{0, 1, 2, 0, 0, 1, 0, 1, 2}, Concat(list, func(n int) []int { return []int{0, 1, 2}[:n] }))
+	require.Equal(t, []int{0, 1, 2, 0, 0, 1, 0, 1, 2}, FlatMap(list, func(n int) []int { return []int{0, 1, 2}[:n] }))
 	require.Equal(t, []int{3, 1, 2, 3}, list, "the list stays as it is")
 }

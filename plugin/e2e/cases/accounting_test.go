@@ -110,7 +110,7 @@ func mutateObject(t *testing.T, dir, file string, documents []string, i int) {
 	}
 	apiVersion, _ := object["apiVersion"].(string)
 	spec, hasSpec := object["spec"].(map[string]any)
-	if group, _, _ := strings.Cut(apiVersion, "/"); !kinds.InAPI(group) || !hasSpec {
+	if group, _, _ := strings.Cut(apiVersion, "/"); !kinds.IsMachineAPIGroup(group) || !hasSpec {
 		return
 	}
 	spec["fieldOfALaterRelease"] = "on"

@@ -86,7 +86,7 @@ var NotInFunction = map[string]string{
 }
 
 // Lookup finds a rule by its current or a former id.
-func Named(id string) (model.Meta, bool) {
+func Lookup(id string) (model.Meta, bool) {
 	rules := Rules()
 	i := slices.IndexFunc(rules, func(m model.Meta) bool { return slices.Contains(suppress.RuleIDs(m.ID), id) })
 	if i < 0 {

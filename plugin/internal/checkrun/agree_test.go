@@ -37,7 +37,7 @@ func TestPlanAndVerdictsAgree(t *testing.T) {
 // agree returns how many verdicts were compared.
 func agree(t *testing.T, input, base string) (n int) {
 	load := func(name string) *model.Snapshot {
-		s, err := source.Load(context.Background(), source.Options{Filenames: []string{name}, Recursive: true, Namespace: "default", Kinds: Reads})
+		s, err := source.Load(context.Background(), source.Options{Filenames: []string{name}, Recursive: true, Namespace: "default", Kinds: ReadsKind})
 		if err != nil {
 			t.Skip(err)
 		}

@@ -41,7 +41,7 @@ func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 		Ledger: a.Ledger, OnlyLedger: a.OnlyLedger, EnforceWindows: a.enforceWindows,
 		Mask: req.Mask, CountOnly: req.ApproveArgs != nil,
 	}
-	if !req.Policy.Gates() {
+	if !req.Policy.IsGated() {
 		return out, nil
 	}
 	a.Ledger.AddBase(a.base)
@@ -58,7 +58,7 @@ func (req *Request) addGateNotes(doc *report.Check, a Approvals, gateResult eval
 		doc.Notes = append(doc.Notes, "The edit of the setting "+setting.name+" takes effect after the merge. Until then, use --"+setting.flag+".")
 	}
 	if len(gateResult.ApprovedUnits) > 0 {
-		doc.Notes = append(doc.Notes, "Approved without being evaluated: "+lists.Few(lists.Distinct(gateResult.ApprovedUnits), fewNames)+".")
+		doc.Notes = append(doc.Notes, "Approved without being evaluated: "+lists.JoinAtMost(lists.Distinct(gateResult.ApprovedUnits), fewNames)+".")
 	}
 	if len(gateResult.Windows) > 0 {
 		last := slices.MaxFunc(gateResult.Windows, time.Time.Compare).UTC().Format(time.RFC3339)
@@ -76,13 +76,13 @@ func (req *Request) addGateNotes(doc *report.Check, a Approvals, gateResult eval
 func (req *Request) approveCommands(a Approvals, pending []approval.Subject) []string {
 	command := func(args ...string) string {
 		if a.DeliveredFrom != "" {
-			args = append(args, "--dir", workdir.ShellWord(a.DeliveredFrom))
+			args = append(args, "--dir", workdir.ShellQuote(a.DeliveredFrom))
 		}
 		return "kubectl rollout-pin approve " + strings.Join(args, " ") + " --reason '" + PlaceholderReason + "'"
 	}
 	if req.ApproveArgs != nil {
 		return []string{command(req.ApproveArgs()...)}
 	}
-	digests := lists.Map(pending, func(s approval.Subject) string { return workdir.ShellWord(s.ID + "@" + s.Entry().Digest) })
+	digests := lists.Map(pending, func(s approval.Subject) string { return workdir.ShellQuote(s.ID + "@" + s.Entry().Digest) })
 	return []string{command("-f", ".", "--base-ref", "HEAD~1"), command(digests...)}
 }

@@ -26,7 +26,7 @@ import (
 func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 	p := req.Policy
 	a := Approvals{Ledger: approval.NewLedger(), OnlyLedger: p.OnlyApprovalsDir() != ""}
-	if !p.Gates() || req.VerdictsOnly {
+	if !p.IsGated() || req.VerdictsOnly {
 		return a, nil
 	}
 
@@ -62,7 +62,7 @@ func (p Policy) fillLedger(ctx context.Context, ledger *approval.Ledger, inputs 
 		inputs = nil // checkApprovalFiles validates them, from git's file list
 	}
 	for _, name := range p.ApprovalFiles(inputs...) {
-		text, err := workdir.ReadNow(name)
+		text, err := workdir.ReadWorkTree(name)
 		if err != nil {
 			return err
 		}
@@ -99,7 +99,7 @@ func (p Policy) addFolder(ctx context.Context, ledger *approval.Ledger, dir stri
 
 // checkApprovalFiles validates the files in the work tree that the approve command wrote.
 func (p Policy) checkApprovalFiles(head *pipeline.Side) error {
-	if !p.Gates() || p.OnlyApprovalsDir() != "" {
+	if !p.IsGated() || p.OnlyApprovalsDir() != "" {
 		return nil
 	}
 	for _, g := range head.Graphs {
@@ -170,8 +170,8 @@ func (p Policy) ApprovalHistory(ctx context.Context, ledger *approval.Ledger, di
 		}
 		dirs := append(lists.Map(ledger.Files(), filepath.Dir), dir, p.ApprovalsDir())
 		root, _ := workdir.RepositoryOf(p.ApprovalsDir())
-		for _, folder := range lists.Set(lists.Map(dirs, workdir.RelativePath)) {
-			if inside, ok := workdir.Below(root, folder); ok {
+		for _, folder := range lists.SortedUnique(lists.Map(dirs, workdir.RelativePath)) {
+			if inside, ok := workdir.PathWithin(root, folder); ok {
 				args = append(args, path.Join(inside, "approval-*.yaml"))
 			}
 		}

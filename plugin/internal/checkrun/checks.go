@@ -45,7 +45,7 @@ func (req *Request) runsExtraChecks() bool {
 type extraChecks struct {
 	model.Result
 	// head and base hold the suppressions after and before the change. Only those in base are trusted.
-	head, base suppression.Judged
+	head, base suppression.RunInputs
 	// linted are the folders of the pool modules.
 	linted []string
 }
@@ -93,7 +93,7 @@ func (r reader) runExtraChecks(ctx context.Context, input *wholeInput, evaluatio
 // has versioned objects that just did not change.
 func (r reader) checkRenderWithCoverage(ctx context.Context, all *contents, input *wholeInput, entry *coverage.Entry) (extraChecks, error) {
 	found, err := r.checkRender(ctx, all, entry)
-	if err != nil || !entry.Silent() {
+	if err != nil || !entry.HasNoReport() {
 		return found, err
 	}
 
@@ -165,7 +165,7 @@ func unrenderedChangedUnits(gaps []evaluate.Gap) []unreadPart {
 	if len(names) == 0 {
 		return nil
 	}
-	return []unreadPart{{"what is not rendered of " + lists.Few(lists.Set(names), fewNames), "give its sources with --fetch or --source, or name it with --unrelated"}}
+	return []unreadPart{{"what is not rendered of " + lists.JoinAtMost(lists.SortedUnique(names), fewNames), "give its sources with --fetch or --source, or name it with --unrelated"}}
 }
 
 // Explainer returns the findings of explain about the clusters of some manifests. It reads their state

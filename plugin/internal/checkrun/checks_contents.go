@@ -233,5 +233,5 @@ func pairByName(objects []objectChange, state []*model.Object) []objectChange {
 // mayBeRenamed reports whether an object has a render version or a module, which the checks follow
 // through a rename.
 func mayBeRenamed(o *model.Object) bool {
-	return rendercheck.HasVersion(o.Value) || modulelint.HoldsModule(o)
+	return rendercheck.HasVersion(o.Value) || modulelint.ContainsModule(o)
 }

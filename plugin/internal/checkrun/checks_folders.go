@@ -130,7 +130,7 @@ func (r reader) newFolder(head folderSide) folder {
 	starts := append([]string{head.root}, r.inputs()...)
 	ignored := func(name string) bool {
 		for _, start := range starts {
-			if rest, ok := workdir.Below(start, head.displayName(name)); ok && source.Ignored(r.Policy.options.Ignore, rest) {
+			if rest, ok := workdir.PathWithin(start, head.displayName(name)); ok && source.Ignored(r.Policy.options.Ignore, rest) {
 				return true
 			}
 		}

@@ -62,7 +62,7 @@ type moduleSelection struct {
 func (p Policy) selectModules(ctx context.Context) (moduleSelection, error) {
 	current := p.revisions.Current
 	base := p.base
-	if p.revisions.Named {
+	if p.revisions.FromConfigFlag {
 		var err error
 		if base, err = p.revisions.InputAt(ctx, p.baseRef); err != nil {
 			return moduleSelection{}, err
@@ -144,7 +144,7 @@ func (r reader) searchModules(folders []folder, wanted func(dir string) bool) ([
 
 func belowAny(dirs []string, name string) bool {
 	return slices.ContainsFunc(dirs, func(dir string) bool {
-		_, ok := workdir.Below(dir, name)
+		_, ok := workdir.PathWithin(dir, name)
 		return ok
 	})
 }
@@ -157,7 +157,7 @@ func (c *contents) baseText(m *modulelint.Module, file string) string {
 		return c.objects[i].baseText(file)
 	}
 	for _, f := range c.folders {
-		if inside, ok := workdir.Below(f.head.root, m.Tree.DisplayPath(file)); ok && f.base.tree != nil {
+		if inside, ok := workdir.PathWithin(f.head.root, m.Tree.DisplayPath(file)); ok && f.base.tree != nil {
 			return f.baseText(inside)
 		}
 	}

@@ -18,7 +18,7 @@ import (
 // the change.
 type renderChecks struct {
 	rendercheck.Result
-	head, base suppression.Judged
+	head, base suppression.RunInputs
 }
 
 // checkRender checks that rendered output changes only with a version bump. It covers the objects with
@@ -147,7 +147,7 @@ func notesForUnreadObjects(manifests, refused []*model.Object) model.Result {
 		}
 	}
 	if len(unversioned) > 0 {
-		names := lists.Few(lists.Set(unversioned), fewNames)
+		names := lists.JoinAtMost(lists.SortedUnique(unversioned), fewNames)
 		out.Merge(rendercheck.NotCompared(nil, "the cluster refuses to show objects of "+names+", so the removal of a render version there would go unnoticed", grant))
 	}
 	return out

@@ -89,7 +89,7 @@ func (req *Request) newCoverageRecord() *coverage.Record {
 func (req *Request) recordRolloutCoverage(doc *report.Check, input *wholeInput, evaluation *evaluate.Result, entry *coverage.Entry) {
 	c := input.first
 	switch {
-	case !entry.Silent(): // checkSelectors has recorded that a selector matches nothing
+	case !entry.HasNoReport(): // checkSelectors has recorded that a selector matches nothing
 	case req.PoolsOptional && doc.Empty():
 		entry.NotNeeded()
 	case c.baseUnknown:
@@ -108,14 +108,14 @@ func (req *Request) recordRolloutCoverage(doc *report.Check, input *wholeInput, 
 	}
 
 	// Whole means that any pool may be affected, and Part that only a part of the input is missing.
-	entry.AddGaps(coverage.Whole, evaluation.Doubts...)
+	entry.AddGaps(coverage.Whole, evaluation.MissingEvidence...)
 	entry.AddGaps(coverage.Part, c.emptyInputNotes...)
 
 	unreadScope := coverage.Part
-	if req.Policy.Gates() && c.change.HasBase() {
+	if req.Policy.IsGated() && c.change.HasBase() {
 		unreadScope = coverage.Whole // a gate assumes that an unreadable file may hold any pool
 	}
-	entry.AddGaps(unreadScope, Unread(c.change.Problems())...)
+	entry.AddGaps(unreadScope, UnreadFileNotes(c.change.Problems())...)
 
 	for _, g := range evaluation.Gaps {
 		if req.needsGapNote(g, c.change) {
@@ -148,7 +148,7 @@ func (req *Request) recordCoverageByObjects(change *pipeline.Change, entry *cove
 	switch {
 	case len(objects) > 0 && len(selected) == 0:
 		entry.Missed(nothingSelected)
-	case slices.ContainsFunc(selected, PoolKind):
+	case slices.ContainsFunc(selected, IsMachinePoolKind):
 		entry.Examined(1)
 	case slices.Contains(selected, manifest.ClusterClass), slices.ContainsFunc(selected, kinds.IsTemplate):
 		entry.Missed(unusedTemplates)

@@ -60,11 +60,11 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 	if len(result.Clusters) == 0 {
 		entry.NotNeeded()
 	}
-	entry.Examined(len(result.Findings) + len(result.Clear))
+	entry.Examined(len(result.Findings) + len(result.Drainable))
 	entry.Missed(result.NotEvaluated...)
 
 	doc.Merge(model.Result{Findings: result.Findings})
-	doc.AddNotes(result.Clear)
+	doc.AddNotes(result.Drainable)
 	doc.AddNotes(result.Undrained)
 	return nil
 }
@@ -89,7 +89,7 @@ func (req *Request) checkWorkloadNames(input *wholeInput, drained []workloadclus
 			continue
 		}
 
-		existing := lists.Pick(lists.Map(others, clusterOf), func(id workloadcluster.ID) (string, bool) { return id.String(), id.Name != "" })
+		existing := lists.FilterMap(lists.Map(others, clusterOf), func(id workloadcluster.ID) (string, bool) { return id.String(), id.Name != "" })
 		return fmt.Errorf("--workload %s names no cluster, and the drains of %s are not forecast: %s", name, report.Clean(drained[unnamed].String()), unknownNameAdvice(name, existing))
 	}
 	return nil

@@ -125,9 +125,9 @@ func (p Policy) findInputApprovalsDir(ctx context.Context) string {
 	workingRepository, _ := workdir.RepositoryRoot()
 	root := p.Repository()
 	switch {
-	case !p.Gates(), root == workingRepository:
+	case !p.IsGated(), root == workingRepository:
 		return ""
-	case p.revisions.Named, p.OnlyApprovalsDir() != "":
+	case p.revisions.FromConfigFlag, p.OnlyApprovalsDir() != "":
 		return ""
 	}
 	return settings.ApprovalsDirOf(ctx, root, p.options.Inputs, p.baseRef)
@@ -172,7 +172,7 @@ func (p Policy) Options() Options { return p.options }
 func (p Policy) MachineKinds() []kinds.Link { return p.machineKinds }
 
 // IsGated reports whether rollouts are limited or need approval.
-func (p Policy) Gates() bool { return p.options.Limits.Active() }
+func (p Policy) IsGated() bool { return p.options.Limits.Active() }
 
 // OnlyApprovalsDir returns the setting approvalsDir. If it is set, approvals in other folders do not
 // count.
@@ -202,7 +202,7 @@ func (p Policy) Repository() string {
 		}
 		roots = append(roots, root)
 	}
-	if len(lists.Set(roots)) != 1 {
+	if len(lists.SortedUnique(roots)) != 1 {
 		return workingRepository
 	}
 	return roots[0]

@@ -48,20 +48,20 @@ type Input struct {
 
 // ReadsKind reports whether a kind can matter to `check`. Objects of any kind that embed a pool are
 // also kept.
-func Reads(gk model.GroupKind) bool {
+func ReadsKind(gk model.GroupKind) bool {
 	switch role := kinds.RoleOf(gk); {
 	case role == kinds.Product, role == kinds.NodeManager, gk == live.InputProviderKind:
 		return true
-	case kinds.IsHost(gk), capacity.Counts(gk), kinds.InProductGroup(gk), manifest.IsNamespace(gk), manifest.MakesSecret(gk):
+	case kinds.IsHost(gk), capacity.IsCountedKind(gk), kinds.InProductGroup(gk), manifest.IsNamespace(gk), manifest.MakesSecret(gk):
 		return true
-	case manifest.DefinesUnit(gk), gk == manifest.XRD, rollout.Misplaced(gk), install.Reads(gk):
+	case manifest.DefinesUnit(gk), gk == manifest.XRD, rollout.Misplaced(gk), install.IsInstallerKind(gk):
 		return true
 	}
 	return topology.Needs(gk) || poolmanifest.Reads(gk) || predict.Reads(gk) || rollout.Reads(gk)
 }
 
 // IsMachinePoolKind reports whether the MachinePool rules can check a kind by itself.
-func PoolKind(gk model.GroupKind) bool {
+func IsMachinePoolKind(gk model.GroupKind) bool {
 	return poolmanifest.Reads(gk) && gk.Kind != "Cluster" && gk.Kind != "ClusterClass"
 }
 
@@ -109,7 +109,7 @@ func (r reader) withBufferedStdin() (reader, error) {
 	}
 
 	var err error
-	if r.stdin, err = workdir.ReadMost(r.Input.Files.Stdin, maxPipedBytes); err != nil {
+	if r.stdin, err = workdir.ReadAtMost(r.Input.Files.Stdin, maxPipedBytes); err != nil {
 		return r, fmt.Errorf("read standard input: %w", err)
 	}
 	return r, nil
@@ -137,7 +137,7 @@ func (r reader) readsKind(gk model.GroupKind) bool {
 	case r.piped && kinds.MayBePart(gk):
 		return true
 	}
-	return Reads(gk) || kinds.AnyHasKind(r.machineKinds(), gk)
+	return ReadsKind(gk) || kinds.AnyHasKind(r.machineKinds(), gk)
 }
 
 func (r reader) sourceOptions() source.Options {
@@ -154,7 +154,7 @@ func (r reader) sourceOptions() source.Options {
 func (r reader) mode() pipeline.Mode {
 	return pipeline.Mode{
 		Prune: r.Input.Prune, ChangedOnly: r.changedOnly(),
-		OnlySelected: !r.Affected, Strict: r.Input.Files.Kustomize != "", Named: r.isNamedFile,
+		OnlySelected: !r.Affected, Strict: r.Input.Files.Kustomize != "", IsNamedFile: r.isNamedFile,
 	}
 }
 
@@ -272,7 +272,7 @@ func filesAt(ctx context.Context, ref, flag string, names []string) ([]render.Fi
 		if ref != "" && err != nil {
 			err = nil
 			if !source.Tracked(ctx, name) {
-				text, err = workdir.ReadNow(name)
+				text, err = workdir.ReadWorkTree(name)
 			}
 		}
 		if err == nil && ref == "" {

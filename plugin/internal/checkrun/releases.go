@@ -19,7 +19,7 @@ func releasesAt(ctx context.Context, revisions *settings.Revisions, ref string) 
 	}
 	// If the change adds the settings file, the base has no releases.
 	added := ref != "" && s == revisions.Current
-	if added && !revisions.Named {
+	if added && !revisions.FromConfigFlag {
 		return nil, nil
 	}
 	return releasesOf(s), nil
@@ -55,7 +55,7 @@ func releasesOf(s *config.Loaded) []render.Release {
 		entry.HiddenKeys = map[string][]string{}
 		for file, keys := range r.HiddenValues {
 			name := s.Path(file)
-			entry.HiddenKeys[name] = lists.Set(slices.Concat(entry.HiddenKeys[name], keys))
+			entry.HiddenKeys[name] = lists.SortedUnique(slices.Concat(entry.HiddenKeys[name], keys))
 		}
 		out = append(out, entry)
 	}

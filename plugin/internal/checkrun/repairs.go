@@ -19,7 +19,7 @@ func repairNotes(repairs []pipeline.Repair, gaps []evaluate.Gap) []string {
 	}
 
 	shown := lists.Filter(repairs, func(r pipeline.Repair) bool { return needsRepairNote(r, gaps) })
-	groups := lists.Groups(shown, func(r pipeline.Repair) searchResult { return searchResult{r.Search, r.Commit} })
+	groups := lists.GroupBy(shown, func(r pipeline.Repair) searchResult { return searchResult{r.Search, r.Commit} })
 	return lists.Map(groups, repairNote)
 }
 
@@ -37,7 +37,7 @@ func needsRepairNote(r pipeline.Repair, gaps []evaluate.Gap) bool {
 // repairNote describes repairs whose searches ended alike.
 func repairNote(repairs []pipeline.Repair) string {
 	names := lists.Distinct(lists.Map(repairs, func(r pipeline.Repair) string { return r.Unit.String() }))
-	start := "The base does not build " + lists.Few(names, fewNames)
+	start := "The base does not build " + lists.JoinAtMost(names, fewNames)
 
 	switch repairs[0].Search {
 	case pipeline.Found:

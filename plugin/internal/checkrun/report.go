@@ -31,7 +31,7 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 }
 
 // UnreadFileNotes returns a "not evaluated" note for each file that could not be read.
-func Unread(problems []model.Problem) []model.NotEvaluated {
+func UnreadFileNotes(problems []model.Problem) []model.NotEvaluated {
 	var out []model.NotEvaluated
 	for _, p := range problems {
 		if p.Evidence != "" {

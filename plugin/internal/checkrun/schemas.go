@@ -53,7 +53,7 @@ func (a *apiServer) store(ctx context.Context, change apiserver.Change) (apiserv
 	}
 	schemas := crd.NewCatalog(definitions)
 	out := apiserver.Apply(change, schemas)
-	out.Given = a.given
+	out.GivenCRDs = a.given
 	a.withoutSchema = append(a.withoutSchema, out.WithoutSchema...)
 	for _, d := range schemas.Invalid {
 		// The change cannot repair a CRD of the base revision, so such a CRD is only listed as not
@@ -77,7 +77,7 @@ func (a *apiServer) notes(ctx context.Context) []string {
 		notes = append(notes, "The edit of the setting crds or its files takes effect after the merge. Until then, use --crds.")
 	}
 	if len(a.withoutSchema) > 0 && !a.ServerDryRun {
-		kinds := lists.Few(lists.Set(a.withoutSchema), fewKinds)
+		kinds := lists.JoinAtMost(lists.SortedUnique(a.withoutSchema), fewKinds)
 		notes = append(notes, "No schema to validate "+kinds+": give the CRDs with --crds or the setting crds.")
 	}
 	return notes

@@ -65,7 +65,7 @@ func (a *apiServer) readSetting(ctx context.Context) error {
 func crdPaths(s *config.Loaded) []string { return lists.Map(s.CRDs, s.Path) }
 
 // appliesNewCRDs reports whether a new entry of the setting crds applies before it is merged.
-func (p Policy) appliesNewCRDs() bool { return !p.Gates() && p.trust == nil }
+func (p Policy) appliesNewCRDs() bool { return !p.IsGated() && p.trust == nil }
 
 // defersCRDs reports whether the change has edits of the setting crds or its files that apply only
 // after the merge.
@@ -113,7 +113,7 @@ func (a *apiServer) readCRDs(ctx context.Context, from crdSource) error {
 		return fmt.Errorf("%s: %w", from.origin, err)
 	}
 
-	found := lists.Filter(s.Every(crd.Kind), func(d *model.Object) bool { return crd.Relevant(crd.Defines(d)) })
+	found := lists.Filter(s.Every(crd.Kind), func(d *model.Object) bool { return crd.AffectsMachines(crd.DefinedKind(d)) })
 	if len(found) == 0 {
 		return fmt.Errorf("%s %s holds no CRD of Cluster API, its providers or HyperShift: export them with kubectl get crds -o yaml", from.origin, from.path)
 	}

@@ -43,13 +43,13 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		}
 
 		problem := fmt.Sprintf("%s %q matches no object", s.Flag, s.Value)
-		how := unknownNameAdvice(s.Value, lists.Concat(others, s.Choices))
+		how := unknownNameAdvice(s.Value, lists.FlatMap(others, s.Choices))
 		hidden := slices.Concat(lists.Map(withoutAuxiliaryKinds(excluded, others), evaluate.Change.Title), controllers)
 		switch {
 		case len(hidden) == 0:
 		case req.VerdictsOnly:
 			return fmt.Errorf("%s, and hides the change of %s: %s", problem, report.Clean(hidden[0]), how)
-		case req.Policy.Gates():
+		case req.Policy.IsGated():
 			return fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hidden[0]), how)
 		}
 		rollouts.Missed(model.NotEvaluated{ID: "input", Because: problem, How: how})

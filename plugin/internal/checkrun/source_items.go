@@ -71,7 +71,7 @@ func (s Items) loadBase(ctx context.Context, r reader, options pipeline.Options)
 	if err != nil {
 		return nil, err
 	}
-	if r.Policy.Gates() && isEmpty(base.Snapshot()) {
+	if r.Policy.IsGated() && isEmpty(base.Snapshot()) {
 		return nil, errors.New("functionConfig: the base holds nothing that the gate can compare with: give the current state")
 	}
 	return base, nil

@@ -44,7 +44,7 @@ func (r reader) misplacedPools(ctx context.Context, desired, state *model.Snapsh
 	}
 	for _, o := range created {
 		if others := namespaces[o.Reference()]; len(others) > 0 {
-			return []model.Problem{misplacedPoolProblem(o, lists.Set(others))}
+			return []model.Problem{misplacedPoolProblem(o, lists.SortedUnique(others))}
 		}
 	}
 	return nil
@@ -55,7 +55,7 @@ func misplacedPoolProblem(o *model.Object, others []string) model.Problem {
 		Position: o.At(o.Get("metadata", "name")),
 		Evidence: "input",
 		Message: report.Clean(fmt.Sprintf("%s %s has no namespace, and would be new in %s, but the cluster has it in %s",
-			o.Kind, o.Name, o.Namespace, lists.Few(others, fewNames))),
+			o.Kind, o.Name, o.Namespace, lists.JoinAtMost(others, fewNames))),
 		How: "pass --namespace " + others[0] + ", or set metadata.namespace if it is meant to be new",
 	}
 }

@@ -56,9 +56,9 @@ func (paths) finish(req *Request, doc *report.Check, _ *comparison, evaluation *
 		}
 	}
 
-	if len(evaluation.OnlyInBase) > 0 && !req.Policy.Gates() {
+	if len(evaluation.OnlyInBase) > 0 && !req.Policy.IsGated() {
 		names := lists.Map(evaluation.OnlyInBase, func(o *model.Object) string { return o.Kind + " " + o.Namespace + "/" + o.Name })
-		fmt.Fprintln(req.Log, "Only in the base: "+lists.Few(names, 1)+". Use --prune to treat such pools as deleted.")
+		fmt.Fprintln(req.Log, "Only in the base: "+lists.JoinAtMost(names, 1)+". Use --prune to treat such pools as deleted.")
 	}
 }
 
@@ -185,8 +185,8 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	if before != nil && r.Policy.Gates() {
-		if err := change.CompareSkipped(ctx, w.options, w.input, base); err != nil {
+	if before != nil && r.Policy.IsGated() {
+		if err := change.AddSkippedFiles(ctx, w.options, w.input, base); err != nil {
 			return nil, err
 		}
 	}
@@ -248,7 +248,7 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	state, err := r.Cluster.State(ctx, head.Snapshot(), head.Against, r.machineKinds())
+	state, err := r.Cluster.State(ctx, head.Snapshot(), head.UnitsForCluster, r.machineKinds())
 	if err != nil {
 		return nil, s.Hint(err)
 	}
@@ -266,7 +266,7 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 }
 
 // BaseFileArgument prefixes "./" to a file name that would have a special meaning as a value of --base.
-func NamedFile(path string) string {
+func BaseFileArgument(path string) string {
 	if path == "live" || path == "none" || path == "-" {
 		return "." + string(filepath.Separator) + path
 	}

@@ -70,7 +70,7 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	approvals := s.next.Approvals
 	approvals.enforceWindows = true
 	c := &comparison{change: change, approvals: approvals, downloads: rendering.downloads, rereading: readOnce}
-	c.poolsElsewhere = plan.Idle > 0 || slices.ContainsFunc(change.Scopes, r.hasPoolDependencies)
+	c.poolsElsewhere = plan.IdleReleases > 0 || slices.ContainsFunc(change.Scopes, r.hasPoolDependencies)
 	return c, nil
 }
 

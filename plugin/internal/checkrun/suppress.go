@@ -16,7 +16,7 @@ import (
 // applySuppressions marks the suppressed findings, and hides the secrets of both sides. It then audits
 // the suppressions, so that a change cannot pass by suppressing its own findings.
 func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, gateResult evaluate.GateResult, extra extraChecks) error {
-	suppressible := suppression.Judged{Clock: req.Now}
+	suppressible := suppression.RunInputs{Clock: req.Now}
 	suppressible.Covers = func(object *model.Object) bool {
 		return req.Selects(object) && slices.ContainsFunc(change.Scopes, func(s *pipeline.Scope) bool { return s.Reports(object) })
 	}
@@ -33,7 +33,7 @@ func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change
 		return err
 	}
 
-	inBase := suppression.Judged{Clock: req.Now}
+	inBase := suppression.RunInputs{Clock: req.Now}
 	for _, target := range gateResult.Targets {
 		if target.Change.Base != nil {
 			inBase.Snapshots = append(inBase.Snapshots, target.Change.Base)
@@ -52,7 +52,7 @@ func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change
 
 // auditSuppressions returns a warning for each failing finding whose suppression the base revision
 // lacks. If only the base's suppressions count, it also removes that suppression.
-func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.Judged) ([]model.Finding, error) {
+func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.RunInputs) ([]model.Finding, error) {
 	suppressed := lists.Filter(doc.Findings(), req.Policy.needsAudit)
 	if len(suppressed) == 0 || req.Suppressions.WriteBaseline != "" {
 		return nil, nil
@@ -92,7 +92,7 @@ func (p Policy) needsAudit(f *model.Finding) bool {
 		return false
 	case gate.Enforces(f.Rule):
 		return true
-	case p.baseRef == "", !p.Gates():
+	case p.baseRef == "", !p.IsGated():
 		return false
 	}
 	// A refused change has no rollout verdict, so suppressing the refusal would let it pass too.
@@ -100,7 +100,7 @@ func (p Policy) needsAudit(f *model.Finding) bool {
 }
 
 // trustedSuppressor returns a suppressor with only the suppressions that the change cannot have added.
-func (req *Request) trustedSuppressor(inBase suppression.Judged) (suppress.Suppressor, error) {
+func (req *Request) trustedSuppressor(inBase suppression.RunInputs) (suppress.Suppressor, error) {
 	s, err := req.Suppressions.Suppressor("check", inBase)
 	if trust := req.Policy.trust; trust != nil {
 		s.Ignores = trust.ignores

@@ -25,7 +25,7 @@ func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap)
 	}
 
 	removed := lists.Filter(change.Units.Base, func(u *targets.Unit) bool { return u.Peer == nil })
-	units := lists.Pick(targets.Awake(slices.Concat(change.Units.Head, removed)), func(u *targets.Unit) (report.Unit, bool) {
+	units := lists.FilterMap(targets.DeliveredUnits(slices.Concat(change.Units.Head, removed)), func(u *targets.Unit) (report.Unit, bool) {
 		unitGaps := slices.Concat(gaps[u], gaps[u.Peer])
 		entry := unitEntry(u, unitGaps)
 		entry.Changed = entry.Changed && (entry.Rendered || change.HasBase())
@@ -38,7 +38,7 @@ func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap)
 	})
 
 	// The plain manifests of one folder are listed as one unit, which is changed if any of them is.
-	doc.Units = lists.Map(lists.Groups(units, func(u report.Unit) report.Unit {
+	doc.Units = lists.Map(lists.GroupBy(units, func(u report.Unit) report.Unit {
 		u.Changed = false
 		return u
 	}), func(group []report.Unit) report.Unit {
@@ -64,7 +64,7 @@ func gapNote(g evaluate.Gap) model.NotEvaluated {
 	if def := g.Unit.Definition; def != nil {
 		return model.NotEvaluated{ID: "patched", Object: def.Ref(), Because: g.Message, How: g.How}
 	}
-	return Unread([]model.Problem{{Position: g.Position, Message: g.Message, How: g.How}})[0]
+	return UnreadFileNotes([]model.Problem{{Position: g.Position, Message: g.Message, How: g.How}})[0]
 }
 
 // unitEntry returns a unit's entry in the report.

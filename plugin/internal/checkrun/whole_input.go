@@ -116,7 +116,7 @@ func hasUnfetchedSource(u *target.Unit) bool {
 }
 
 func reportedObjects(change *pipeline.Change) []*model.Object {
-	return lists.Concat(change.Scopes, func(s *pipeline.Scope) []*model.Object { return lists.Filter(s.Desired.All(), s.Reports) })
+	return lists.FlatMap(change.Scopes, func(s *pipeline.Scope) []*model.Object { return lists.Filter(s.Desired.All(), s.Reports) })
 }
 
 // search reports whether any object is wanted. If none is, it returns all objects.
@@ -177,12 +177,12 @@ func objectsOf(change *pipeline.Change) []*model.Object {
 func unknownNameAdvice(name string, existing []string) string {
 	const shown = 20
 
-	existing = lists.Set(existing)
+	existing = lists.SortedUnique(existing)
 	if len(existing) == 0 {
 		return "correct the flag, or remove it"
 	}
-	text := "the input has " + report.Clean(lists.Few(existing, shown))
-	if near, ok := model.Nearest(name, existing); ok && len(existing) > shown {
+	text := "the input has " + report.Clean(lists.JoinAtMost(existing, shown))
+	if near, ok := model.ClosestWord(name, existing); ok && len(existing) > shown {
 		text += "; did you mean " + report.Clean(near) + "?"
 	}
 	return text

@@ -55,7 +55,7 @@ func (v *view) hasPools(cluster *model.Object) bool {
 func clusterFindings(r *health.Report) []model.Finding {
 	findings := model.Run(health.Rules(), r).Findings
 
-	rule, _ := catalog.Named("rollout/topology-not-reconciled")
+	rule, _ := catalog.Lookup("rollout/topology-not-reconciled")
 	for _, problem := range r.Ruled(health.ApplyClass, health.LifecycleHooks) {
 		f := r.Finding(problem, "its topology is not reconciled, so no pool is created")
 		f.Rule = rule.ID

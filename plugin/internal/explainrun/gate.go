@@ -36,7 +36,7 @@ func ClustersOf(ctx context.Context, req Request, manifests []*model.Object, dum
 
 	if dump != nil {
 		v.judge(dump)
-	} else if err := v.explainNamespaces(ctx, lists.Set(lists.Map(owners, func(m *model.Object) string { return m.Namespace }))); err != nil {
+	} else if err := v.explainNamespaces(ctx, lists.SortedUnique(lists.Map(owners, func(m *model.Object) string { return m.Namespace }))); err != nil {
 		return model.Result{}, err
 	}
 

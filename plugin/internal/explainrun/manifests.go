@@ -15,7 +15,7 @@ func onlyManifests(s *model.Snapshot) bool {
 			continue
 		}
 		for _, o := range s.List(gk, "") {
-			if ownership.Stored(o) || conditions.HasStatus(o) {
+			if ownership.IsFromCluster(o) || conditions.HasStatus(o) {
 				return false
 			}
 			found = true

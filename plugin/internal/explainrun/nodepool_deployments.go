@@ -66,7 +66,7 @@ func (v *view) ownerNamespaces(ctx context.Context, c *source.Cluster) ([]string
 	if len(wanted) == 0 || v.namespace == "" {
 		return nil, nil
 	}
-	r, err := live.Kind(ctx, c, nodepool.MachineDeploymentKind, v.namespace)
+	r, err := live.ListKind(ctx, c, nodepool.MachineDeploymentKind, v.namespace)
 	if err != nil {
 		return nil, err
 	}
@@ -78,5 +78,5 @@ func (v *view) ownerNamespaces(ctx context.Context, c *source.Cluster) ([]string
 	if len(namespaces) == 1 {
 		return nil, nil
 	}
-	return lists.Set(namespaces), nil
+	return lists.SortedUnique(namespaces), nil
 }

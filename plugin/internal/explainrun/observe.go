@@ -76,9 +76,9 @@ type Observation struct {
 	Pools   []Observed
 	// FullySelected are the Clusters of which every pool is selected, including future ones. In
 	// PartlySelected, a future pool may be selected.
-	Whole, Partly []*model.Object
+	FullySelected, PartlySelected []*model.Object
 	// OpenEnded is true if the selection can match pools of a future Cluster.
-	Open bool
+	OpenEnded bool
 	// NotFound is the error about names that match nothing, or about an empty selection.
 	NotFound error
 	// Redact hides the input's secrets in a controller's message.
@@ -134,13 +134,13 @@ func (t *tracker) lacksPools() bool {
 func (t *tracker) observation() *Observation {
 	v := *t.listed
 	v.snapshot = v.snapshot.With(slices.Collect(maps.Values(t.relatedObjects))...)
-	out := &Observation{Snapshot: v.snapshot, Redact: v.redactor(), Open: v.selection.isOpenEnded()}
-	out.Whole, out.Partly = v.selectedClusters()
+	out := &Observation{Snapshot: v.snapshot, Redact: v.redactor(), OpenEnded: v.selection.isOpenEnded()}
+	out.FullySelected, out.PartlySelected = v.selectedClusters()
 	v.missing = lists.Filter(v.missing, func(n poolname.Ref) bool {
-		return !slices.ContainsFunc(out.Whole, func(cluster *model.Object) bool { return selectsWholeCluster(n, cluster) })
+		return !slices.ContainsFunc(out.FullySelected, func(cluster *model.Object) bool { return selectsWholeCluster(n, cluster) })
 	})
 	out.NotFound = v.missingError()
-	if out.NotFound == nil && len(t.pools)+len(out.Whole) == 0 {
+	if out.NotFound == nil && len(t.pools)+len(out.FullySelected) == 0 {
 		out.NotFound = v.emptyError()
 	}
 	return out
@@ -163,7 +163,7 @@ func (v *view) redactor() func(string) string {
 
 func (v *view) emptyError() error {
 	if v.hasNoPools() {
-		return errors.New("no pool matches: the cluster has no pools: " + live.IsManagement)
+		return errors.New("no pool matches: the cluster has no pools: " + live.ManagementClusterHint)
 	}
 	if v.total == 0 && v.namespace != "" {
 		return fmt.Errorf("no pool matches: namespace %s has no pools; %s", v.namespace, v.noPoolsHint())

@@ -44,5 +44,5 @@ func (v *view) controllerDeployments() []model.Reference {
 
 // origins returns the distinct objects from which the pools' machines were made.
 func origins(list []*pools.Pool) []model.Reference {
-	return lists.Distinct(lists.Concat(list, (*pools.Pool).Origins))
+	return lists.Distinct(lists.FlatMap(list, (*pools.Pool).Origins))
 }

@@ -31,7 +31,7 @@ func (o *run) namesWithNamespaces(ctx context.Context, flags *genericclioptions.
 		return names
 	}
 
-	searches := [][]string{lists.Set(lists.Map(ambiguous, func(n poolname.Ref) string { return n.Namespace }))}
+	searches := [][]string{lists.SortedUnique(lists.Map(ambiguous, func(n poolname.Ref) string { return n.Namespace }))}
 	if contextNamespace, _, err := flags.ToRawKubeConfigLoader().Namespace(); err == nil && !o.Selection.AllNamespaces {
 		searches = append(searches, []string{contextNamespace})
 	}
@@ -105,16 +105,16 @@ func (v *view) otherNamespaces(n poolname.Ref) string {
 
 // noPoolsHint suggests where to look when a live namespace or cluster has no pools.
 func (v *view) noPoolsHint() string {
-	namespaces := lists.Set(lists.Map(v.everywhere, func(p poolname.Pool) string { return p.Namespace }))
+	namespaces := lists.SortedUnique(lists.Map(v.everywhere, func(p poolname.Pool) string { return p.Namespace }))
 	switch {
 	case v.namespace == "" && !v.hasNoPools():
 		return ""
 	case v.namespace == "":
-		return live.IsManagement
+		return live.ManagementClusterHint
 	case len(namespaces) > 0:
 		return "there are pools in " + namespaceList(namespaces) + ": choose one with -n, or all with -A"
 	case v.surveyed:
-		return "no other namespace has any: " + live.IsManagement
+		return "no other namespace has any: " + live.ManagementClusterHint
 	}
 	return "choose another namespace with -n, or all with -A"
 }
@@ -123,7 +123,7 @@ func namespaceList(namespaces []string) string {
 	if len(namespaces) == 1 {
 		return "namespace " + namespaces[0]
 	}
-	return "the namespaces " + lists.Few(namespaces, maxNamespacesInHint)
+	return "the namespaces " + lists.JoinAtMost(namespaces, maxNamespacesInHint)
 }
 
 // asSentence turns a hint into a sentence with a leading space. The hint may be empty, or a question.

@@ -99,7 +99,7 @@ func (v *view) findPart(part poolname.Part, nodePools []*model.Object, clusterAP
 	// Most dumps have no Secrets, so match the name against those of the NodePools' payloads.
 	for _, pool := range nodePools {
 		_, hash := secretstate.PayloadOf(pool.Name, part.Name)
-		controlPlaneNamespace := live.PlaneOf(pool)
+		controlPlaneNamespace := live.ControlPlaneNamespace(pool)
 		if hash != "" && inNamespace(controlPlaneNamespace, pool) && !v.snapshot.Complete(nodepool.SecretKind, controlPlaneNamespace) {
 			found = append(found, namedPart{Part: part, pool: pool})
 		}
@@ -163,7 +163,7 @@ func (v *view) addParts(ctx context.Context, c *source.Cluster) error {
 			return err
 		}
 
-		named, err := live.Named(ctx, c, kindOf(part), cmp.Or(part.Namespace, namespace), part.Name)
+		named, err := live.ListByName(ctx, c, kindOf(part), cmp.Or(part.Namespace, namespace), part.Name)
 		if err != nil {
 			return err
 		}
@@ -180,7 +180,7 @@ func (v *view) addParts(ctx context.Context, c *source.Cluster) error {
 			namespaces = append(namespaces, namespace)
 		}
 	}
-	namespaces = lists.Set(append(namespaces, v.namespace))
+	namespaces = lists.SortedUnique(append(namespaces, v.namespace))
 	if slices.Contains(namespaces, "") {
 		namespaces = nil
 	}
@@ -219,7 +219,7 @@ func (v *view) partsError() error {
 		}
 	}
 
-	words := lists.Concat(secrets, func(p namedPart) []string { return p.Words })
+	words := lists.FlatMap(secrets, func(p namedPart) []string { return p.Words })
 	namesPoolsToo := slices.ContainsFunc(v.selection.names, func(n poolname.Ref) bool { return !slices.Contains(words, n.Text) })
 	if len(secrets) > 0 && namesPoolsToo {
 		return errors.New("name either Secrets or pools: their reports differ")

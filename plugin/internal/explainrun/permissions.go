@@ -40,7 +40,7 @@ func unreadableKinds(s *model.Snapshot) []string {
 			out = append(out, p.Kind.Kind)
 		}
 	}
-	return lists.Set(out)
+	return lists.SortedUnique(out)
 }
 
 func hidesPools(kind model.GroupKind) bool {

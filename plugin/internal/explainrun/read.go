@@ -96,7 +96,7 @@ func (v *view) unknownNamespace() (model.NotEvaluated, bool) {
 	return model.NotEvaluated{
 		ID:      "input",
 		Because: fmt.Sprintf("--namespace %q matches no object", v.namespace),
-		How:     "the input has pools in " + lists.Few(lists.Set(existing), 5),
+		How:     "the input has pools in " + lists.JoinAtMost(lists.SortedUnique(existing), 5),
 	}, true
 }
 
@@ -109,7 +109,7 @@ func checkSingleManagementCluster(s *model.Snapshot) error {
 		if keptUID == "" || droppedUID == "" || keptUID == droppedUID || !slices.Contains(roots, r.Kept.GroupKind()) {
 			continue
 		}
-		one, other, inDifferentFolders := model.Environments(r.Dropped, r.Kept)
+		one, other, inDifferentFolders := model.DivergingFolders(r.Dropped, r.Kept)
 		if !inDifferentFolders {
 			one, other = r.Dropped.Origin.File, r.Kept.Origin.File
 		}
@@ -121,7 +121,7 @@ func checkSingleManagementCluster(s *model.Snapshot) error {
 
 // isRelevantKind reports whether objects of the kind can matter to an explanation.
 func isRelevantKind(gk model.GroupKind) bool {
-	return nodepool.Relevant(gk) || pools.Relevant(gk) || install.Reads(gk) || health.CanExplainHealth(gk)
+	return nodepool.Relevant(gk) || pools.Relevant(gk) || install.IsInstallerKind(gk) || health.CanExplainHealth(gk)
 }
 
 // unreadableFiles returns a note for each file in a directory that could not be read or rendered.
@@ -139,5 +139,5 @@ func unreadableFiles(s *model.Snapshot) []model.NotEvaluated {
 			broken = append(broken, p)
 		}
 	}
-	return checkrun.Unread(append(broken, unrendered...))
+	return checkrun.UnreadFileNotes(append(broken, unrendered...))
 }

@@ -63,14 +63,14 @@ func earliest(a, b time.Time) time.Time {
 
 // rolls reports whether the pool rolls, including because of --upgrade.
 func (r poolRecord) rolls() nodepool.Answer {
-	if upgrade := advisory.RollsBy(r.result.Findings); upgrade != rollout.No && r.rolling != nodepool.Yes {
+	if upgrade := advisory.AnswerFromFindings(r.result.Findings); upgrade != rollout.No && r.rolling != nodepool.Yes {
 		return nodepool.Answer(upgrade)
 	}
 	return r.rolling
 }
 
 func (r poolRecord) hasIssues() bool {
-	errors, warnings, _ := model.Count(r.result.Findings)
+	errors, warnings, _ := model.CountBySeverity(r.result.Findings)
 	return errors+warnings > 0
 }
 

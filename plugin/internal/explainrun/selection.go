@@ -103,8 +103,8 @@ func (s selection) resolveNames(all []poolname.Pool) []poolname.Ref {
 
 // isNameNotControlPlaneKind reports whether a word such as "shopcontrolplane" only looks like a kind.
 func isNameNotControlPlaneKind(word string, all []poolname.Pool) bool {
-	kind, _ := poolname.KindNamed(word)
-	return poolname.IsPlane(kind) &&
+	kind, _ := poolname.ParseKind(word)
+	return poolname.IsControlPlaneKind(kind) &&
 		slices.ContainsFunc(all, func(p poolname.Pool) bool { return p.Name == word }) &&
 		!slices.ContainsFunc(all, func(p poolname.Pool) bool { return strings.EqualFold(p.Kind, kind) })
 }
@@ -130,7 +130,7 @@ func (o *run) withSuggestion(err error) error {
 		if _, statErr := os.Stat(n.Text); statErr == nil && !o.fromFiles() {
 			return fmt.Errorf("%s is a file, not a pool: did you mean --filename %s?", n.Text, n.Text)
 		}
-		if _, ok := catalog.Named(n.Text); ok {
+		if _, ok := catalog.Lookup(n.Text); ok {
 			return fmt.Errorf("%s is a rule, not a pool: did you mean 'rules explain %s'?", n.Text, n.Text)
 		}
 		if d, ok := secretstate.Describe(n.Text); ok && string(d.State) == n.Text {

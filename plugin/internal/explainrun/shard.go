@@ -81,5 +81,5 @@ func (p *shardFilter) findNamespaces(ctx context.Context, c *source.Cluster, nam
 		clusters = append(clusters, r.Snapshot().All()...)
 	}
 	inShard := lists.Filter(clusters, p.includes)
-	return lists.Set(lists.Map(inShard, func(o *model.Object) string { return o.Namespace })), nil
+	return lists.SortedUnique(lists.Map(inShard, func(o *model.Object) string { return o.Namespace })), nil
 }

@@ -63,8 +63,8 @@ func sourceOf(o *model.Object) string {
 func manifestCopies(s *model.Snapshot) [][]*model.Object {
 	var out [][]*model.Object
 	for _, list := range s.Copies() {
-		fromCluster := slices.ContainsFunc(list, func(o *model.Object) bool { return ownership.Stored(o) || conditions.HasStatus(o) })
-		if !fromCluster && len(lists.Set(lists.Map(list, sourceOf))) > 1 {
+		fromCluster := slices.ContainsFunc(list, func(o *model.Object) bool { return ownership.IsFromCluster(o) || conditions.HasStatus(o) })
+		if !fromCluster && len(lists.SortedUnique(lists.Map(list, sourceOf))) > 1 {
 			out = append(out, list)
 		}
 	}
@@ -91,7 +91,7 @@ func markDuplicates(s *model.Snapshot, copies [][]*model.Object) []string {
 	for _, o := range duplicates {
 		o.Origin.Context = sourceOf(o)
 	}
-	return lists.Set(lists.Map(duplicates, sourceOf))
+	return lists.SortedUnique(lists.Map(duplicates, sourceOf))
 }
 
 // nearestCopy returns the copy from the source, or else the first whose path shares the most folders with it.

@@ -26,7 +26,7 @@ func withTopologyPools(s *model.Snapshot) *model.Snapshot {
 	for _, cluster := range s.List(pools.ClusterKind, "") {
 		topology := cluster.Find("spec", "topology")
 		created := clustersWithPools[cluster.Reference()] || cluster.Find("spec", "controlPlaneRef").Exists()
-		if !topology.IsMap() || created || ownership.Stored(cluster) || conditions.HasStatus(cluster) {
+		if !topology.IsMap() || created || ownership.IsFromCluster(cluster) || conditions.HasStatus(cluster) {
 			continue
 		}
 		placeholders = append(placeholders, placeholderPool(cluster, controlPlaneKind(s, cluster), topology.Find("controlPlane"), ""))

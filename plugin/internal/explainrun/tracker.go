@@ -62,7 +62,7 @@ type tracker struct {
 	total int
 	// skipSettledOrigins is true if the objects behind settled pools' machines were too many to read.
 	skipSettledOrigins bool
-	globalFindings     []metrics.Finding
+	globalFindings     []metrics.FindingClass
 	// suppressions counts the entries of the settings and the baseline.
 	suppressions int
 	// baseline identifies the version of the baseline file, and is nil without one.
@@ -76,7 +76,7 @@ type trackedPool struct {
 	Observed
 	// shown is true if the filters select the pool.
 	shown    bool
-	findings []metrics.Finding
+	findings []metrics.FindingClass
 	// lease keeps watching the related objects that its evaluation read.
 	lease *source.Lease
 	// requested are the objects and lists that its diagnosis needed, in any namespace.
@@ -86,7 +86,7 @@ type trackedPool struct {
 func newTracker(ctx context.Context, r *run, pause Pause) (*tracker, error) {
 	flags := r.Config
 	name := live.ContextName(flags)
-	if err := live.Reachable(flags, name); err != nil {
+	if err := live.ValidateContext(flags, name); err != nil {
 		return nil, err
 	}
 	r.selection.names = r.namesWithNamespaces(ctx, flags)
@@ -275,13 +275,13 @@ func (t *tracker) evaluateAll(ctx context.Context) error {
 	}
 
 	// Clusters are in every batch, and so are the findings about them.
-	duplicates := lists.Groups(report.Agreed(findingsByBatch), func(f model.Finding) string { return f.Fingerprint() })
+	duplicates := lists.GroupBy(report.Agreed(findingsByBatch), func(f model.Finding) string { return f.Fingerprint() })
 	t.globalFindings = findingMetrics(lists.Map(duplicates, func(same []model.Finding) model.Finding { return same[0] }))
 	t.listed.total = t.total
 	t.progressTracker.keepOnly(t.hasObject)
 
 	if t.withFindings {
-		s, err := t.Suppressions.Suppressor("explain", suppression.Judged{Clock: t.Now})
+		s, err := t.Suppressions.Suppressor("explain", suppression.RunInputs{Clock: t.Now})
 		if err != nil {
 			return err
 		}
@@ -359,9 +359,9 @@ func (t *tracker) track(r poolRecord, redact func(string) string, lease *source.
 }
 
 // findingMetrics returns the rule and severity of each finding that is not suppressed.
-func findingMetrics(findings []model.Finding) []metrics.Finding {
-	return lists.Pick(findings, func(f model.Finding) (metrics.Finding, bool) {
-		return metrics.Finding{Rule: f.Rule, Severity: string(f.Severity)}, f.Suppressed == nil
+func findingMetrics(findings []model.Finding) []metrics.FindingClass {
+	return lists.FilterMap(findings, func(f model.Finding) (metrics.FindingClass, bool) {
+		return metrics.FindingClass{Rule: f.Rule, Severity: string(f.Severity)}, f.Suppressed == nil
 	})
 }
 

@@ -54,7 +54,7 @@ func (t *tracker) list(ctx context.Context) (*model.Snapshot, error) {
 // control plane is not in its default namespace.
 func (t *tracker) listSelected(ctx context.Context) (_ *model.Snapshot, ok bool, err error) {
 	namespaces := t.selectedNamespaces()
-	r, err := live.Owners(ctx, t.cluster, namespaces)
+	r, err := live.PoolsAndClusters(ctx, t.cluster, namespaces)
 	if err != nil {
 		return nil, false, err
 	}
@@ -72,5 +72,5 @@ func (t *tracker) selectedNamespaces() []string {
 	if slices.Contains(named, "") {
 		return nil
 	}
-	return lists.Set(named)
+	return lists.SortedUnique(named)
 }

@@ -125,7 +125,7 @@ func TestAtRestOnlyWhatIsDueIsEvaluated(t *testing.T) {
 	assert.False(t, w.evaluatesAt("2026-09-25 23:59:59"))
 	assert.Empty(t, w.globalFindings)
 	assert.True(t, w.evaluatesAt("2026-09-26 00:00:00"))
-	assert.Equal(t, []metrics.Finding{{Rule: "config/suppression-expired", Severity: "warning"}}, w.globalFindings)
+	assert.Equal(t, []metrics.FindingClass{{Rule: "config/suppression-expired", Severity: "warning"}}, w.globalFindings)
 
 	assert.False(t, w.evaluatesAt("2026-09-30 23:59:59"))
 	assert.Equal(t, health.Healthy, w.pools[0].Health)
@@ -250,7 +250,7 @@ func TestAnEditedBaselineReachesAllPools(t *testing.T) {
 
 	write(`{rule: rollout/stalled, fingerprint: abc, until: "2026-09-01"}`)
 	assert.True(t, w.evaluatesAt("2026-09-20 10:00:20"))
-	assert.Equal(t, []metrics.Finding{{Rule: "config/suppression-expired", Severity: "warning"}}, w.globalFindings)
+	assert.Equal(t, []metrics.FindingClass{{Rule: "config/suppression-expired", Severity: "warning"}}, w.globalFindings)
 	assert.False(t, w.evaluatesAt("2026-09-20 10:00:30"))
 
 	require.NoError(t, os.Remove(file))

@@ -80,7 +80,7 @@ func (s *staleness) keyOf(o *model.Object) clusterKey {
 	hostedKey := clusterKey{namespace: o.Namespace}
 	switch kind := o.GroupKind(); {
 	case kind == nodepool.NodePoolKind:
-		return clusterKey{namespace: live.PlaneOf(o)}
+		return clusterKey{namespace: live.ControlPlaneNamespace(o)}
 	case kind == nodepool.HostedClusterKind:
 		return clusterKey{namespace: nodepool.ControlPlaneNamespace(o.Namespace, o.Name)}
 	case s.known[hostedKey]:
@@ -109,7 +109,7 @@ func (s *staleness) markAffected(c source.Change, unhealthy map[clusterKey]bool)
 		return // a Secret in a namespace without pools
 	case health.CanExplainHealth(c.GroupKind) && len(candidates) == 0:
 		maps.Copy(s.staleKeys, unhealthy) // an Event or provider's object that any unhealthy pool may use
-	case len(candidates) == 0, c.GroupKind == install.DeploymentKind, install.Reads(c.GroupKind):
+	case len(candidates) == 0, c.GroupKind == install.DeploymentKind, install.IsInstallerKind(c.GroupKind):
 		s.allStale = true // a controller serves every namespace
 	default:
 		s.staleKeys[changedCluster] = true // pools without a cluster are part of every evaluation

@@ -76,7 +76,7 @@ func TestEvaluatingTheChangedClusterIsLikeEvaluatingAll(t *testing.T) {
 
 func TestBatchesAreLikeTheWhole(t *testing.T) {
 	tr := demoTracker(t)
-	got := lists.Concat(divide(tr.listed.snapshot, 3), tr.judged)
+	got := lists.FlatMap(divide(tr.listed.snapshot, 3), tr.judged)
 	slices.SortFunc(got, inReportOrder)
 	assert.Equal(t, tr.pools, got)
 }
@@ -87,19 +87,19 @@ func TestWhatMakesAClusterStale(t *testing.T) {
 		tr.pools[i].Health, tr.pools[i].Due = health.Healthy, time.Time{}
 	}
 	first := &tr.pools[0]
-	own := map[clusterKey]bool{{namespace: live.PlaneOf(first.Object)}: true}
+	own := map[clusterKey]bool{{namespace: live.ControlPlaneNamespace(first.Object)}: true}
 	change := func(kind model.GroupKind, namespace string) []source.Change {
 		o := &model.Object{APIVersion: "v1", Kind: kind.Kind, Namespace: namespace, Name: "x"}
 		return []source.Change{{Reference: o.Reference(), Object: o}}
 	}
-	event := change(model.GroupKind{Kind: "Event"}, live.PlaneOf(first.Object))
+	event := change(model.GroupKind{Kind: "Event"}, live.ControlPlaneNamespace(first.Object))
 
 	assert.Empty(t, tr.staleClusters(nil).staleKeys)
 	assert.True(t, tr.staleClusters([]source.Change{{}}).allStale)
 	foreign := tr.staleClusters(change(nodepool.SecretKind, "kube-system"))
 	assert.False(t, foreign.allStale)
 	assert.Empty(t, foreign.staleKeys)
-	assert.Equal(t, own, tr.staleClusters(change(nodepool.SecretKind, live.PlaneOf(first.Object))).staleKeys)
+	assert.Equal(t, own, tr.staleClusters(change(nodepool.SecretKind, live.ControlPlaneNamespace(first.Object))).staleKeys)
 	assert.Empty(t, tr.staleClusters(event).staleKeys, "Events are not read for Healthy pools")
 	first.Health = health.Stuck
 	assert.Equal(t, own, tr.staleClusters(event).staleKeys)

@@ -31,7 +31,7 @@ func (v *view) addInstallations(ctx context.Context, c *source.Cluster) error {
 		return err
 	}
 	v.snapshot = v.snapshot.With(inventory.Snapshot().All()...)
-	wanted := lists.Concat(v.Upgrades, func(u Upgrade) []model.Reference { return install.DefaultObjects(u.Controller) })
+	wanted := lists.FlatMap(v.Upgrades, func(u Upgrade) []model.Reference { return install.DefaultObjects(u.Controller) })
 	return v.addObjects(ctx, c, lists.Filter(wanted, func(r model.Reference) bool { return r.GroupKind == install.DeploymentKind }))
 }
 
@@ -87,7 +87,7 @@ func (v *view) plannedChange(u Upgrade) advisory.Change {
 		from = running.Version
 	}
 	if v.Controllers != "" && slices.Contains(provider.ControllersCalled("cluster-api"), u.Controller) {
-		from = version.Read(v.Controllers)
+		from = version.ParseOrZero(v.Controllers)
 	}
 	return advisory.Planned(u.Controller, running, from, u.To)
 }

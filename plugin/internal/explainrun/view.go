@@ -283,7 +283,7 @@ func (v *view) document() *report.Explain {
 	doc.Clusters = v.clusters
 	doc.Secrets = v.judgements
 	doc.Others = v.others
-	doc.Result.Findings = lists.Concat(v.clusters, clusterFindings)
+	doc.Result.Findings = lists.FlatMap(v.clusters, clusterFindings)
 	v.addCoverageNotes(doc)
 	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.workloadGaps...)
 	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.bundleGaps...)
@@ -301,8 +301,8 @@ func (v *view) document() *report.Explain {
 
 // judged tells that the report speaks about everything but the pools that were not
 // chosen.
-func (v *view) judged() suppression.Judged {
-	return suppression.Judged{Clock: v.Now, Snapshots: []*model.Snapshot{v.snapshot}, Covers: func(o *model.Object) bool { return !v.left[o] && v.part.includes(o) }}
+func (v *view) judged() suppression.RunInputs {
+	return suppression.RunInputs{Clock: v.Now, Snapshots: []*model.Snapshot{v.snapshot}, Covers: func(o *model.Object) bool { return !v.left[o] && v.part.includes(o) }}
 }
 
 // missingError is about names that no pool has.
@@ -323,15 +323,15 @@ func (v *view) missingError() error {
 	case v.namespace != "":
 		where = "in namespace " + v.namespace + " of the cluster"
 	}
-	others := lists.Set(lists.Map(slices.Collect(maps.Keys(v.left)), func(o *model.Object) string { return o.Name }))
-	near, isNear := model.Nearest(v.missing[0].Name, others)
+	others := lists.SortedUnique(lists.Map(slices.Collect(maps.Keys(v.left)), func(o *model.Object) string { return o.Name }))
+	near, isNear := model.ClosestWord(v.missing[0].Name, others)
 	switch {
 	case elsewhere != "":
 		where += ": " + elsewhere
 	case isNear:
 		where += ": did you mean " + near + "?"
 	case v.hasNoPools():
-		where += ", which has no pools: " + live.IsManagement
+		where += ", which has no pools: " + live.ManagementClusterHint
 	}
 	return fmt.Errorf("%w%s", notFound(v.missing, where), v.refusedHint())
 }
@@ -422,7 +422,7 @@ func namespacesOf(names []poolname.Ref) (out []string, ok bool) {
 		}
 		out = append(out, n.Namespace)
 	}
-	return lists.Set(out), true
+	return lists.SortedUnique(out), true
 }
 
 // readLive reads a namespace, or all of them, as far as the shard needs it.
@@ -455,7 +455,7 @@ func (v *view) addObjects(ctx context.Context, c *source.Cluster, wanted []model
 	if len(wanted) == 0 {
 		return nil
 	}
-	found, err := live.Objects(ctx, c, wanted)
+	found, err := live.GetObjects(ctx, c, wanted)
 	if err != nil {
 		return err
 	}

@@ -26,7 +26,7 @@ type Reading struct {
 	At    time.Time
 	Pools []WatchedPool
 	// Findings are the global ones, about no single pool.
-	Findings []metrics.Finding
+	Findings []metrics.FindingClass
 	// Refusals are the denied list requests because of which pools may be missing. Unreadable has their kinds.
 	Refusals   []model.Problem
 	Unreadable []string
@@ -37,7 +37,7 @@ type WatchedPool struct {
 	pool.Status
 	// Shown is true if the filter selects the pool.
 	Shown    bool
-	Findings []metrics.Finding
+	Findings []metrics.FindingClass
 }
 
 // NewWatch finds the namespace to follow, and reads no pool yet.

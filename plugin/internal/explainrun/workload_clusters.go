@@ -29,7 +29,7 @@ type poolInCluster struct {
 
 // addWorkloadClusters reads the cluster of each pool that is not Healthy, and refines its cause.
 func (v *view) addWorkloadClusters(ctx context.Context, reader *workload.Reader) error {
-	clusters := lists.Groups(v.unhealthyPools(), func(m poolInCluster) workloadcluster.ID { return m.cluster })
+	clusters := lists.GroupBy(v.unhealthyPools(), func(m poolInCluster) workloadcluster.ID { return m.cluster })
 	gaps := make([][]model.NotEvaluated, len(clusters))
 	errs := make([]error, len(clusters))
 	parallel.Each(workloadReaders, clusters, func(i int, members []poolInCluster) {
@@ -77,7 +77,7 @@ func (m poolInCluster) isUnhealthy() bool {
 // for each thing that could not be read.
 func (v *view) refineFromCluster(ctx context.Context, reader *workload.Reader, members []poolInCluster) ([]model.NotEvaluated, error) {
 	id := members[0].cluster
-	wanted := slices.ContainsFunc(members, func(m poolInCluster) bool { return health.WantsWorkload(m.report.Assessment) })
+	wanted := slices.ContainsFunc(members, func(m poolInCluster) bool { return health.NeedsWorkloadCluster(m.report.Assessment) })
 	if !wanted && !reader.Selects(id) {
 		return nil, nil // no cause needs it, and the user did not ask for it
 	}

@@ -42,7 +42,7 @@ func (m *MachineUnits) AffectsMachines(unit *model.Object) bool {
 		return false
 	}
 	refs, _ := inventory.Entries(unit) // The preflight Job reports an invalid inventory.
-	return slices.ContainsFunc(refs, func(ref model.Reference) bool { return kinds.Describes(ref.GroupKind) }) ||
+	return slices.ContainsFunc(refs, func(ref model.Reference) bool { return kinds.DescribesMachines(ref.GroupKind) }) ||
 		slices.ContainsFunc(m.pools, (&owner{Object: unit}).hasInstalled)
 }
 

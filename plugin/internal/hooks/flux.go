@@ -181,7 +181,7 @@ func (w *waiter) await(ctx context.Context, ref model.Reference) error {
 	}
 
 	advice := "check its Ready condition"
-	if manifest.True(kustomization.Get("spec", "wait")) {
+	if manifest.IsTrue(kustomization.Get("spec", "wait")) {
 		advice += ", and if it waits for the gated Kustomization, remove its spec.wait or shorten its spec.timeout"
 	}
 	return fmt.Errorf("%s must apply revision %s first; %s", describeRef(ref), w.Revision, advice)

@@ -66,6 +66,6 @@ func SecretsOf(ctx context.Context, read Reader, kustomization *model.Object) ([
 }
 
 func secretRefs(owners []*owner) []model.Reference {
-	refs := lists.Concat(owners, func(o *owner) []model.Reference { return valueRefs(o.Object) })
+	refs := lists.FlatMap(owners, func(o *owner) []model.Reference { return valueRefs(o.Object) })
 	return lists.Filter(lists.Distinct(refs), func(ref model.Reference) bool { return ref.Kind == "Secret" })
 }

@@ -48,7 +48,7 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, al
 		plan.unchanged[u.ID] = len(u.Inputs) == 0 && sources.isUpToDate(u.Definition.Object, desired)
 	}
 
-	plan.secrets = lists.Pick(secretRefs(owners), func(ref model.Reference) (*model.Object, bool) {
+	plan.secrets = lists.FilterMap(secretRefs(owners), func(ref model.Reference) (*model.Object, bool) {
 		secret, _ := sources.get(ref) // If the render needs the Secret, it reports the error.
 		return secret, secret != nil
 	})
@@ -67,11 +67,11 @@ func (s *liveSources) isUpToDate(definition *model.Object, desired *model.Snapsh
 
 	differsFromLive := func(ref model.Reference) bool {
 		next, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name)
-		if !rendered || ref.GroupKind == manifest.Secret && next.Mentions(manifest.Ciphertext) {
+		if !rendered || ref.GroupKind == manifest.Secret && next.Mentions(manifest.CiphertextPrefix) {
 			return false // The render used the live object.
 		}
 		live, _ := s.get(ref)
-		return live == nil || !sameSpec(next.Find("spec"), live.Find("spec")) || !maps.Equal(manifest.Data(next), manifest.Data(live))
+		return live == nil || !sameSpec(next.Find("spec"), live.Find("spec")) || !maps.Equal(manifest.DecodedData(next), manifest.DecodedData(live))
 	}
 	return !slices.ContainsFunc(append(valueRefs(definition), definition.Reference(), source), differsFromLive)
 }
@@ -94,7 +94,7 @@ func (p *Plan) dropIdleReleases() {
 		sameParent := unitID(live.parent.Object) == u.Parent.ID
 		isInstalled := len(live.Get("status", "history").Items()) > 0
 		if sameParent && isInstalled && !forcesUpgrade {
-			p.Idle++
+			p.IdleReleases++
 			u.Objects = nil
 			live.idle = true
 		}
@@ -114,7 +114,7 @@ func (r *Reconciliation) warnings(units []*render.Unit, desired *model.Snapshot,
 		warnings = append(warnings, r.Warning)
 	}
 	for _, u := range units {
-		affectsMachines := slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return kinds.Describes(o.GroupKind()) })
+		affectsMachines := slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return kinds.DescribesMachines(o.GroupKind()) })
 		if !affectsMachines {
 			continue
 		}
@@ -126,7 +126,7 @@ func (r *Reconciliation) warnings(units []*render.Unit, desired *model.Snapshot,
 		}
 
 		for _, ref := range valueRefs(def) {
-			if next, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name); rendered && next.Mentions(manifest.Ciphertext) {
+			if next, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name); rendered && next.Mentions(manifest.CiphertextPrefix) {
 				warnings = append(warnings, describeRef(ref)+" is encrypted, so "+u.String()+" was rendered with its live values. An edit of them was not checked.")
 			}
 		}

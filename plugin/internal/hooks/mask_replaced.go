@@ -12,7 +12,7 @@ import (
 // ConcealReplaced calls conceal for each secret value that the change removes from a live object, as
 // when a variable is rotated or no longer used. A report would otherwise print it as the old value.
 func (p *Plan) ConcealReplaced(change *pipeline.Change, conceal func(name, value string)) {
-	variables := lists.Map(p.secrets, manifest.Data)
+	variables := lists.Map(p.secrets, manifest.DecodedData)
 	for _, scope := range change.Scopes {
 		for _, o := range scope.Desired.All() {
 			if live, exists := scope.Base.Get(o.GroupKind(), o.Namespace, o.Name); exists {

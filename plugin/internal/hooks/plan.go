@@ -20,7 +20,7 @@ type Plan struct {
 	// Warnings describe how a change can reach machines without being checked.
 	Warnings []string
 	// IdleReleases counts the HelmReleases that are left out because they will not be upgraded.
-	Idle int
+	IdleReleases int
 
 	// units are the rendered Kustomizations, HelmReleases or Application.
 	units []*render.Unit
@@ -81,7 +81,7 @@ func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase Li
 	base := p.baseUnits(liveByRef, desired)
 	base = append(base, unitOfUnmanagedPools(prunable, liveByRef, base)...)
 	return pipeline.Compare(&pipeline.Side{Extra: p.units}, &pipeline.Side{Plain: live, Extra: base},
-		pipeline.Mode{Live: true, Unchanged: func(u *render.Unit) bool { return p.unchanged[u.ID] }})
+		pipeline.Mode{Live: true, IsAlreadyApplied: func(u *render.Unit) bool { return p.unchanged[u.ID] }})
 }
 
 // prunableObjects returns the live objects that the sync may delete and that matter for machines:
@@ -95,7 +95,7 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 
 	var found []*model.Object
 	removed := map[model.Reference]bool{}
-	referencedByDesired := kinds.NewRequired(kinds.Referrers(desired))
+	referencedByDesired := kinds.NewRequired(kinds.ObjectsWithParts(desired))
 	for _, o := range p.owners {
 		if o.idle {
 			o.inventory = nil
@@ -105,7 +105,7 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 		for _, ref := range o.inventory {
 			removed[ref] = !contains(desired, ref)
 			// Outside the Cluster API and HyperShift groups, the Job may not read referenced objects.
-			isUsedTemplate := func() bool { return referencedByDesired.Has(ref) && kinds.InAPI(ref.Group) }
+			isUsedTemplate := func() bool { return referencedByDesired.Has(ref) && kinds.IsMachineAPIGroup(ref.Group) }
 			matters := mayDeleteMachines(ref.GroupKind) || isUsedTemplate()
 			if !removed[ref] || !matters {
 				continue
@@ -167,7 +167,7 @@ func (p *Plan) baseUnits(liveByRef map[model.Reference]*model.Object, desired *m
 // with their Namespace.
 func unitOfUnmanagedPools(prunable []*model.Object, liveByRef map[model.Reference]*model.Object, managed []*render.Unit) []*render.Unit {
 	listed := (&pipeline.Side{Extra: managed}).Snapshot()
-	pools := lists.Pick(prunable, func(o *model.Object) (*model.Object, bool) {
+	pools := lists.FilterMap(prunable, func(o *model.Object) (*model.Object, bool) {
 		_, generated := o.Label(topologyOwnedLabel)
 		return liveByRef[o.Reference()], !generated && o.Kind != "MachineSet" && !contains(listed, o.Reference())
 	})

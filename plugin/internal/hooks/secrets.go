@@ -18,7 +18,7 @@ func (p *Plan) prunedSecrets(ctx context.Context, read Reader, desired *model.Sn
 	var pruned []*model.Object
 	for _, o := range p.owners {
 		for _, ref := range o.inventory {
-			if !slices.Contains(kinds.DataHolders, ref.GroupKind) || contains(desired, ref) {
+			if !slices.Contains(kinds.SecretAndConfigMapKinds, ref.GroupKind) || contains(desired, ref) {
 				continue
 			}
 
@@ -93,6 +93,6 @@ func withoutSecretValues(text string) []byte {
 // machinesMayRead reports whether any Cluster API object mentions the name of a Secret or ConfigMap.
 func machinesMayRead(objects []*model.Object, name string) bool {
 	return slices.ContainsFunc(objects, func(o *model.Object) bool {
-		return kinds.InAPI(o.Group()) && o.Group() != kinds.HyperShift && o.Mentions(name)
+		return kinds.IsMachineAPIGroup(o.Group()) && o.Group() != kinds.HyperShift && o.Mentions(name)
 	})
 }

@@ -23,7 +23,7 @@ type Summary struct {
 	// ApproveCommands are alternative commands that unblock the sync.
 	ApproveCommands []string
 	// IdleReleases counts the HelmReleases that the sync does not upgrade.
-	Idle int
+	IdleReleases int
 }
 
 // String formats the summary, which opens the Job's log.
@@ -40,8 +40,8 @@ func (s Summary) String() string {
 		out.WriteString("To approve, run one of these in the repository and push the result (--base-ref is the last applied commit):\n")
 		fmt.Fprintf(&out, "  %s\n", strings.Join(s.ApproveCommands, "\n  "))
 	}
-	if s.Idle > 0 {
-		fmt.Fprintf(&out, "HelmReleases that are not upgraded, and were not compared: %d\n", s.Idle)
+	if s.IdleReleases > 0 {
+		fmt.Fprintf(&out, "HelmReleases that are not upgraded, and were not compared: %d\n", s.IdleReleases)
 	}
 	if s.Revision != "" {
 		fmt.Fprintf(&out, "Revision: %s\n", s.Revision)

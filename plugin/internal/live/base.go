@@ -28,7 +28,7 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	for _, obj := range desired.All() {
 		needs.add(obj)
 	}
-	named, controllers := comparedByName(desired, machineKinds), lists.Filter(desired.All(), install.Defines)
+	named, controllers := comparedByName(desired, machineKinds), lists.Filter(desired.All(), install.InstallsController)
 	if len(needs.listings())+len(named)+len(controllers) == 0 {
 		return model.NewBuilder().Snapshot(), nil
 	}
@@ -87,10 +87,10 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 // addNamed reads objects by name. Our roles cannot cover a provider's own API group, so a refusal there
 // is recorded under a separate, optional note.
 func addNamed(ctx context.Context, c *source.Cluster, desired *model.Snapshot, named []model.Reference, r *source.Reading) error {
-	required := kinds.NewRequired(kinds.Referrers(desired, r.Snapshot()))
+	required := kinds.NewRequired(kinds.ObjectsWithParts(desired, r.Snapshot()))
 	var standard, providerGroup []model.Reference
 	for _, ref := range named {
-		if required.RoleOf(ref) == kinds.Unrelated || kinds.InAPI(ref.Group) {
+		if required.RoleOf(ref) == kinds.Unrelated || kinds.IsMachineAPIGroup(ref.Group) {
 			standard = append(standard, ref)
 		} else {
 			providerGroup = append(providerGroup, ref)
@@ -115,14 +115,14 @@ func addNamed(ctx context.Context, c *source.Cluster, desired *model.Snapshot, n
 // their live state, an edit would look like a new object.
 func comparedByName(desired *model.Snapshot, machineKinds []kinds.Link) []model.Reference {
 	var out []model.Reference
-	related := kinds.NewInputs(desired.All())
+	related := kinds.NewIndirectInputs(desired.All())
 	for _, object := range desired.All() {
 		switch gk := object.GroupKind(); {
-		case kinds.InAPI(gk.Group), manifest.IsUnit(object): // read elsewhere
+		case kinds.IsMachineAPIGroup(gk.Group), manifest.IsUnit(object): // read elsewhere
 		case gk == manifest.Secret: // its values are never read
 		case gk == InputProviderKind, kinds.AnyHasKind(machineKinds, gk), kinds.MachineRelated(object):
 			out = append(out, object.Reference())
-		case related.Relation(object.Reference(), manifest.SecretOf(object)) != "":
+		case related.WhyMachineRelated(object.Reference(), manifest.SecretOf(object)) != "":
 			out = append(out, object.Reference())
 		}
 	}
@@ -218,7 +218,7 @@ func (n *baseNeeds) limitToDeployments(r *source.Resource) bool {
 // objects.
 func baseListing(r source.Resource, namespaces []string, everywhere bool) source.Listing {
 	r.Optional = true
-	namespaces = lists.Filter(lists.Set(namespaces), func(ns string) bool { return ns != "" })
+	namespaces = lists.Filter(lists.SortedUnique(namespaces), func(ns string) bool { return ns != "" })
 	l := source.Listing{Resource: r, Otherwise: namespaces}
 	if r.Kind == "ConfigMap" || len(namespaces) == 1 && !everywhere {
 		l.Namespaces = namespaces

@@ -90,7 +90,7 @@ func capacityListings(c *source.Cluster, objects []*model.Object, listed map[str
 // capacityKinds names the kinds from which an object's machines may claim hosts or addresses. It
 // searches the whole text, since a patch or a variable can name an IP pool.
 func capacityKinds(o *model.Object) []string {
-	if !kinds.Describes(o.GroupKind()) {
+	if !kinds.DescribesMachines(o.GroupKind()) {
 		return nil
 	}
 

@@ -109,7 +109,7 @@ func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.L
 	if len(groups) == 0 {
 		return nil
 	}
-	namespaces = lists.Filter(lists.Set(namespaces), func(name string) bool { return name != "" })
+	namespaces = lists.Filter(lists.SortedUnique(namespaces), func(name string) bool { return name != "" })
 	var out []source.Listing
 	listed := map[string]bool{}
 	for _, r := range source.CheckResources() {

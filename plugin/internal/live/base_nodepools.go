@@ -20,7 +20,7 @@ func deployedOfNodePools(ctx context.Context, c *source.Cluster, desired *model.
 	}
 
 	base := r.Snapshot()
-	templates, err := Objects(ctx, c, templatesOfStalledPools(base))
+	templates, err := GetObjects(ctx, c, templatesOfStalledPools(base))
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +53,7 @@ func mayBeStalled(p *nodepool.Pool) bool {
 		return true
 	}
 
-	stops := reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Places: []*model.Snapshot{p.Snapshot}})
+	stops := reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Snapshots: []*model.Snapshot{p.Snapshot}})
 	return len(stops) > 0
 }
 
@@ -65,7 +65,7 @@ func namespacesWithSSHKey(desired, base *model.Snapshot) []string {
 			namespaces = append(namespaces, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name))
 		}
 	}
-	return lists.Set(namespaces)
+	return lists.SortedUnique(namespaces)
 }
 
 // sshConfigs reads the control planes' copies of their public keys. It lists, because our role cannot
@@ -87,5 +87,5 @@ func sshConfigs(ctx context.Context, c *source.Cluster, namespaces []string) ([]
 // holdsSSHKey reports whether a Secret has a readable SSH key. An encrypted one does not count, or
 // every check of a folder of Secrets would be unknown.
 func holdsSSHKey(o *model.Object) bool {
-	return o.GroupKind() == nodepool.SecretKind && hosted.ShowsSSHKey(o)
+	return o.GroupKind() == nodepool.SecretKind && hosted.HasReadableSSHKey(o)
 }

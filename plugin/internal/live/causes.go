@@ -28,7 +28,7 @@ func readCause(ctx context.Context, c *source.Cluster, ref model.Reference) Caus
 	var r *source.Reading
 	var err error
 	if ref.Name == "" {
-		r, err = Kind(ctx, c, ref.GroupKind, ref.Namespace)
+		r, err = ListKind(ctx, c, ref.GroupKind, ref.Namespace)
 	} else {
 		r, err = c.FollowAll(ctx, []model.Reference{ref}, "")
 	}

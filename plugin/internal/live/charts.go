@@ -56,7 +56,7 @@ func (l *chartReader) capabilities() (out render.Capabilities) {
 			out.APIVersions = append(out.APIVersions, list.GroupVersion+"/"+resource.Kind)
 		}
 	}
-	out.APIVersions = lists.Set(out.APIVersions)
+	out.APIVersions = lists.SortedUnique(out.APIVersions)
 	return out
 }
 

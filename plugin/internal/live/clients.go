@@ -20,7 +20,7 @@ type clients struct {
 }
 
 func connect(flags *genericclioptions.ConfigFlags) (clients, error) {
-	if err := Reachable(flags, ContextName(flags)); err != nil {
+	if err := ValidateContext(flags, ContextName(flags)); err != nil {
 		return clients{}, err
 	}
 	config, err := flags.ToRESTConfig()

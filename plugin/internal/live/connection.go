@@ -42,7 +42,7 @@ var ErrNoCluster = errors.New("no cluster is configured: set KUBECONFIG or --kub
 // Open returns a reader of the cluster that the flags select.
 func Open(flags *genericclioptions.ConfigFlags) (*source.Cluster, error) {
 	name := ContextName(flags)
-	if err := Reachable(flags, name); err != nil {
+	if err := ValidateContext(flags, name); err != nil {
 		return nil, err
 	}
 	return source.NewCluster(flags, name)
@@ -50,7 +50,7 @@ func Open(flags *genericclioptions.ConfigFlags) (*source.Cluster, error) {
 
 // ValidateContext returns an error if no cluster is configured, in which case client-go would try
 // localhost. It also does so if the context name is missing or unknown, and then lists the contexts.
-func Reachable(flags *genericclioptions.ConfigFlags, name string) error {
+func ValidateContext(flags *genericclioptions.ConfigFlags, name string) error {
 	raw, err := flags.ToRawKubeConfigLoader().RawConfig() // client-go reports this error later
 	hasServerAddress := isSet(flags.APIServer) || os.Getenv("KUBERNETES_SERVICE_HOST") != ""
 	if err == nil && len(raw.Clusters) == 0 && !hasServerAddress {
@@ -63,7 +63,7 @@ func Reachable(flags *genericclioptions.ConfigFlags, name string) error {
 	if name == "" {
 		return fmt.Errorf("the kubeconfig has no current context: choose one with --context from %s", strings.Join(names, ", "))
 	}
-	if near, ok := model.Nearest(name, names); ok {
+	if near, ok := model.ClosestWord(name, names); ok {
 		return fmt.Errorf("context %q does not exist: did you mean %s?", name, near)
 	}
 	return fmt.Errorf("context %q does not exist: use one of %s", name, strings.Join(names, ", "))

@@ -20,7 +20,7 @@ import (
 // NewWorkloadReader returns a reader of workload clusters with the kubeconfig and timeout of the flags.
 func NewWorkloadReader(flags *genericclioptions.ConfigFlags, options workload.Options) (*workload.Reader, error) {
 	if slices.Contains(options.Values, workload.FromSecrets) {
-		err := Reachable(flags, ContextName(flags))
+		err := ValidateContext(flags, ContextName(flags))
 		if errors.Is(err, ErrNoCluster) {
 			err = errors.New("no management cluster is configured: set KUBECONFIG or --kubeconfig")
 		}

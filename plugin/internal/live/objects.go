@@ -14,7 +14,7 @@ import (
 const parallelReads = 16
 
 // GetObjects reads the referenced objects. It skips those that do not exist or are forbidden.
-func Objects(ctx context.Context, c *source.Cluster, refs []model.Reference) ([]*model.Object, error) {
+func GetObjects(ctx context.Context, c *source.Cluster, refs []model.Reference) ([]*model.Object, error) {
 	return readEach(ctx, refs, c.Follow)
 }
 
@@ -35,14 +35,14 @@ func readEach[T any](ctx context.Context, wanted []T, get func(context.Context, 
 }
 
 // ListKind lists one kind in a namespace. The cluster need not serve it.
-func Kind(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace string) (*source.Reading, error) {
+func ListKind(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace string) (*source.Reading, error) {
 	resource := source.Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }, Optional: true}
 	return c.List(ctx, []source.Listing{{Resource: resource, Namespaces: []string{namespace}}})
 }
 
 // ListByName finds the objects of a name in a namespace, or in all if that is "". It lists, because our
 // roles may not allow get. Of Secrets it reads only metadata.
-func Named(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace, name string) ([]*model.Object, error) {
+func ListByName(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace, name string) ([]*model.Object, error) {
 	resource := source.Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }, Optional: true}
 	if secrets := source.SecretResource(); gk.Group == secrets.Group && gk.Kind == secrets.Kind {
 		resource = secrets
@@ -75,7 +75,7 @@ func AdmissionPolicies(ctx context.Context, c *source.Cluster) (*source.Reading,
 }
 
 // ListAll returns the objects of a resource in all namespaces, or none if it is not installed.
-func All(ctx context.Context, c *source.Cluster, resource source.Resource) ([]*model.Object, error) {
+func ListAll(ctx context.Context, c *source.Cluster, resource source.Resource) ([]*model.Object, error) {
 	resource.List, resource.Primary, resource.Optional = true, true, true
 	reading, err := c.List(ctx, []source.Listing{{Resource: resource}})
 	if err != nil {

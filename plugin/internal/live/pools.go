@@ -35,7 +35,7 @@ func Pools(ctx context.Context, c *source.Cluster, requested []string, inShard f
 	if inShard != nil || wasRefused(refusals, pools.ClusterKind) {
 		machineNamespaces = append(machineNamespaces, requested...)
 	}
-	machineNamespaces = lists.Set(machineNamespaces)
+	machineNamespaces = lists.SortedUnique(machineNamespaces)
 	if len(machineNamespaces) == 0 {
 		return r.Snapshot(), nil
 	}
@@ -71,7 +71,7 @@ func Pools(ctx context.Context, c *source.Cluster, requested []string, inShard f
 
 // ManagementClusterHint ends a message about a cluster without pools, which is usually a workload
 // cluster.
-const IsManagement = "is this the management cluster?"
+const ManagementClusterHint = "is this the management cluster?"
 
 // ownerResources returns the kinds of pools and clusters to list: those of Cluster API, and those of
 // HyperShift if it is installed.
@@ -91,7 +91,7 @@ func ownerResources(ctx context.Context, c *source.Cluster) ([]source.Resource, 
 		return nil, err
 	}
 	if !served {
-		return nil, errors.New("the cluster has no nodepools.hypershift.openshift.io and no clusters.cluster.x-k8s.io: neither API is installed; " + IsManagement)
+		return nil, errors.New("the cluster has no nodepools.hypershift.openshift.io and no clusters.cluster.x-k8s.io: neither API is installed; " + ManagementClusterHint)
 	}
 	return clusterAPI, nil
 }
@@ -126,11 +126,11 @@ func nodePoolControlPlanes(r *source.Reading, inShard func(*model.Object) bool) 
 	if inShard != nil {
 		nodePools = lists.Filter(nodePools, inShard)
 	}
-	return lists.Set(lists.Map(nodePools, PlaneOf))
+	return lists.SortedUnique(lists.Map(nodePools, ControlPlaneNamespace))
 }
 
 // ControlPlaneNamespace returns the namespace of a NodePool's hosted control plane.
-func PlaneOf(nodePool *model.Object) string {
+func ControlPlaneNamespace(nodePool *model.Object) string {
 	return nodepool.ControlPlaneNamespace(nodePool.Namespace, nodePool.Get("spec", "clusterName").Text())
 }
 

@@ -13,7 +13,7 @@ import (
 
 // PoolsAndClusters lists the pools of all kinds with their clusters, but unlike Pools without their
 // machines.
-func Owners(ctx context.Context, c *source.Cluster, requested []string) (*source.Reading, error) {
+func PoolsAndClusters(ctx context.Context, c *source.Cluster, requested []string) (*source.Reading, error) {
 	resources, err := ownerResources(ctx, c)
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func Owners(ctx context.Context, c *source.Cluster, requested []string) (*source
 // returns false if a hosted control plane is not in the namespace that its name implies.
 func WithMachines(ctx context.Context, c *source.Cluster, r *source.Reading, nodePools []*model.Object, clusterPools []*pools.Pool) (*model.Snapshot, bool, error) {
 	var wanted []source.Listing
-	controlPlaneNamespaces := lists.Set(lists.Map(nodePools, PlaneOf))
+	controlPlaneNamespaces := lists.SortedUnique(lists.Map(nodePools, ControlPlaneNamespace))
 	if len(controlPlaneNamespaces) > 0 {
 		wanted = append(listingsIn(controlPlaneNamespaces, source.ControlPlaneResources()...), listingsIn(slices.Concat(controlPlaneNamespaces, namespacesOf(nodePools)), source.SecretResource())...)
 	}
@@ -73,7 +73,7 @@ const manyNamespaces = 16
 
 // listingsIn returns listings for some namespaces or, without any, for all.
 func listingsIn(namespaces []string, resources ...source.Resource) []source.Listing {
-	if namespaces = lists.Set(namespaces); len(namespaces) >= manyNamespaces {
+	if namespaces = lists.SortedUnique(namespaces); len(namespaces) >= manyNamespaces {
 		return listings(resources, nil, namespaces)
 	}
 	return listings(resources, namespaces, nil)

@@ -78,7 +78,7 @@ func configMapTree(configMap *model.Object) (*module.Tree, error) {
 }
 
 // ContainsModule reports whether an object is a ConfigMap with Terraform files.
-func HoldsModule(o *model.Object) bool { return len(FilesOf(o)) > 0 }
+func ContainsModule(o *model.Object) bool { return len(FilesOf(o)) > 0 }
 
 // FilesOf returns the files of the module in a ConfigMap, if it has one.
 func FilesOf(o *model.Object) map[string][]byte {

@@ -114,7 +114,7 @@ func (l Linter) Check(list []*Module) {
 		}
 
 		m.Result = machinepool.Evaluate(m.input)
-		m.symptoms = symptom.Behind(m.Result.Findings, rules, m.input)
+		m.symptoms = symptom.HiddenBy(m.Result.Findings, rules, m.input)
 		m.input = nil
 		m.Loaded.Forget()
 
@@ -258,12 +258,12 @@ func (m *Module) Comments() []suppress.Comment { return machinepool.Comments(m.L
 // Comments returns the suppression comments of all modules. Those of a module that several others call
 // are returned once.
 func Comments(modules []*Module) []suppress.Comment {
-	return lists.Distinct(lists.Concat(modules, (*Module).Comments))
+	return lists.Distinct(lists.FlatMap(modules, (*Module).Comments))
 }
 
 // Symptoms returns the findings that the modules withhold because other findings explain them.
 func Symptoms(modules []*Module) []symptom.Symptom {
-	return lists.Concat(modules, func(m *Module) []symptom.Symptom { return m.symptoms })
+	return lists.FlatMap(modules, func(m *Module) []symptom.Symptom { return m.symptoms })
 }
 
 // allowWarnings applies --allow-warning. An allowed finding becomes an info, and no longer counts as

@@ -44,13 +44,13 @@ func (l Linter) Search(files *revision.Tree, name string, skip func(dir string) 
 	}
 
 	// Read the folders of all modules, because a pool module may call any of them.
-	folders = lists.Set(folders)
+	folders = lists.SortedUnique(folders)
 	tree, err := readTree(files, name, lists.Filter(visible, func(file string) bool { return revision.WithinAny(file, folders) }))
 	if err != nil {
 		return nil, err
 	}
 	l.Recursive = true
-	l.onlyDirs = lists.Set(candidates)
+	l.onlyDirs = lists.SortedUnique(candidates)
 	return l.Modules([]*module.Tree{tree})
 }
 

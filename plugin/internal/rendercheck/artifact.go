@@ -73,5 +73,5 @@ func artifactFilesFor(tree *revision.Tree, name string) []string {
 			}
 		}
 	}
-	return lists.Set(files)
+	return lists.SortedUnique(files)
 }

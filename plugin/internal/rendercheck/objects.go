@@ -55,11 +55,11 @@ func Renamed(head *rendering.Object, removed []*rendering.Object) *rendering.Obj
 // identityOutput returns an output with only the object's kind, name and version, for pairing.
 func identityOutput(o *rendering.Object) render.Output {
 	root := &yaml.Node{Kind: yaml.MappingNode}
-	manifest.Set(root, []string{"apiVersion"}, manifest.String(o.APIVersion))
-	manifest.Set(root, []string{"kind"}, manifest.String(o.Kind))
-	manifest.Set(root, []string{"metadata", "name"}, manifest.String(o.Name))
+	manifest.SetAt(root, []string{"apiVersion"}, manifest.StringNode(o.APIVersion))
+	manifest.SetAt(root, []string{"kind"}, manifest.StringNode(o.Kind))
+	manifest.SetAt(root, []string{"metadata", "name"}, manifest.StringNode(o.Name))
 	if version, ok := o.Annotation(render.DefaultVersionKey); ok {
-		manifest.Set(root, []string{"metadata", "annotations", render.DefaultVersionKey}, manifest.String(version))
+		manifest.SetAt(root, []string{"metadata", "annotations", render.DefaultVersionKey}, manifest.StringNode(version))
 	}
 
 	singleRender := render.Case{Renders: []render.Render{{{Root: model.NewValue(root)}}}}
@@ -74,7 +74,7 @@ func Object(head, base *rendering.Object) (model.Result, error) {
 	before := base.Object
 	var ignored render.Globs
 
-	againstCluster := ownership.Stored(before) && !ownership.Stored(now)
+	againstCluster := ownership.IsFromCluster(before) && !ownership.IsFromCluster(now)
 	// Against a cluster, compare the new manifest as it would be sent with the last applied manifest.
 	if againstCluster && now.APIVersion == before.APIVersion {
 		sent, err := asSent(now, before)
@@ -100,7 +100,7 @@ func Object(head, base *rendering.Object) (model.Result, error) {
 		version := head.Get("metadata", "annotations", render.DefaultVersionKey)
 		// Point at the version only in a user's file. The manifests that a controller passes to a hook
 		// are in none.
-		if at := head.Origin.At(version.Line(), version.Column()); at.Line > 0 && !ownership.Stored(base.Object) {
+		if at := head.Origin.At(version.Line(), version.Column()); at.Line > 0 && !ownership.IsFromCluster(base.Object) {
 			c.Head.Version.Position = at
 		}
 		out.Merge(runObjectRules(c, uncertain))
@@ -119,7 +119,7 @@ func runObjectRules(c *render.Comparison, uncertain []string) model.Result {
 	inDoubt := len(uncertain) > 0
 	switch {
 	case passes && inDoubt:
-		return NotCompared(c.Object, "the render version is not raised, and it is not known whether the change edits "+lists.Few(lists.Set(uncertain), maxNamedFields),
+		return NotCompared(c.Object, "the render version is not raised, and it is not known whether the change edits "+lists.JoinAtMost(lists.SortedUnique(uncertain), maxNamedFields),
 			"raise the version if it does; check --base-ref compares manifests without the defaults of a cluster")
 	case passes, inDoubt && c.Verdict() == render.NeedlessBump:
 		return model.Result{}
@@ -150,10 +150,10 @@ func unknownFields(head, base *rendering.Object) (unknown, uncertain []string) {
 }
 
 func blankFields(o *model.Object, paths []string) *model.Object {
-	return manifest.Edited(o, func(root *yaml.Node) {
+	return manifest.EditedCopy(o, func(root *yaml.Node) {
 		for _, field := range paths {
 			if o.Follow(field).Present() {
-				manifest.Set(root, manifest.Keys(field), manifest.String(""))
+				manifest.SetAt(root, manifest.SplitPath(field), manifest.StringNode(""))
 			}
 		}
 	})
@@ -167,7 +167,7 @@ func withContent(o *model.Object, content any) (*model.Object, error) {
 		return nil, fmt.Errorf("compare %s %s: %w", o.Kind, o.Name, err)
 	}
 	if version, ok := o.Annotation(render.DefaultVersionKey); ok {
-		manifest.Set(&root, []string{"metadata", "annotations", render.DefaultVersionKey}, manifest.String(version))
+		manifest.SetAt(&root, []string{"metadata", "annotations", render.DefaultVersionKey}, manifest.StringNode(version))
 	}
 	out := *o
 	out.Value = model.NewValue(&root)
@@ -177,8 +177,8 @@ func withContent(o *model.Object, content any) (*model.Object, error) {
 // outputOf returns the output of one object, with the namespace filled in because a manifest may omit
 // it.
 func outputOf(o *model.Object, ignored render.Globs) render.Output {
-	whole := manifest.Edited(o, func(root *yaml.Node) {
-		manifest.Set(root, []string{"metadata", "namespace"}, manifest.String(o.Namespace))
+	whole := manifest.EditedCopy(o, func(root *yaml.Node) {
+		manifest.SetAt(root, []string{"metadata", "namespace"}, manifest.StringNode(o.Namespace))
 	})
 	singleRender := render.Case{Renders: []render.Render{{{Root: whole.Value}}}}
 	return singleRender.Merge(versionKey.Options(render.Options{Ignore: ignored}))

@@ -217,7 +217,7 @@ func (p *loadedPin) hasOtherVersion(ctx context.Context, base *render.Side) bool
 
 // outputPaths returns the paths of the pin's chart or renders, given the path of its file.
 func (p *loadedPin) outputPaths(file string) []string {
-	names := lists.Concat(p.Spec.Cases, func(c render.PinCase) []string { return c.Renders })
+	names := lists.FlatMap(p.Spec.Cases, func(c render.PinCase) []string { return c.Renders })
 	if p.Spec.Chart != nil {
 		names = append(names, filepath.Join(p.Spec.Chart.Path, "Chart.yaml"))
 	}

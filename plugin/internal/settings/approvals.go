@@ -27,11 +27,11 @@ func ApprovalsDirOf(ctx context.Context, root string, inputs []string, ref strin
 // first. It always ends with root, because a change may have deleted the file there.
 func settingsDirsAbove(root string, inputs []string) []string {
 	var folders []string
-	relative, _ := workdir.Below(root, inputs[0])
+	relative, _ := workdir.PathWithin(root, inputs[0])
 	for ; relative != "."; relative = filepath.Dir(relative) {
 		dir := filepath.Join(root, relative)
 		isOutside := func(input string) bool {
-			_, inside := workdir.Below(dir, input)
+			_, inside := workdir.PathWithin(dir, input)
 			return !inside
 		}
 		if FileIn(dir) != "" && !slices.ContainsFunc(inputs, isOutside) {

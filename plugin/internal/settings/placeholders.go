@@ -17,7 +17,7 @@ type Placeholders struct {
 // Values returns the variables of the work tree.
 func (p Placeholders) Values(current *config.Loaded) (*source.Variables, error) {
 	out := source.NewVariables()
-	return out, p.fill(out, current, workdir.ReadNow)
+	return out, p.fill(out, current, workdir.ReadWorkTree)
 }
 
 // ValuesAt returns the variables at a git revision, because a change may edit only a values file. An
@@ -32,7 +32,7 @@ func (p Placeholders) ValuesAt(ctx context.Context, revisions *Revisions, ref st
 	return out, p.fill(out, s, func(name string) ([]byte, error) {
 		data, err := source.ReadFile(ctx, ref, name)
 		if err != nil && !source.Tracked(ctx, name) {
-			return workdir.ReadNow(name)
+			return workdir.ReadWorkTree(name)
 		}
 		return data, nil
 	})

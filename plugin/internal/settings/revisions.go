@@ -17,7 +17,7 @@ type Revisions struct {
 	// Current holds the settings of the work tree, or the configuration of the KRM function.
 	Current *config.Loaded
 	// FromConfigFlag is true if --config names the settings file.
-	Named bool
+	FromConfigFlag bool
 	// Log receives warnings.
 	Log io.Writer
 
@@ -30,7 +30,7 @@ type Revisions struct {
 // current settings with --config, without a revision, or outside a repository.
 func (r *Revisions) At(ctx context.Context, ref string) (*config.Loaded, error) {
 	root, inRepository := workdir.RepositoryRoot()
-	if ref == "" || r.Named || !inRepository {
+	if ref == "" || r.FromConfigFlag || !inRepository {
 		return r.Current, nil
 	}
 	if ref == r.cachedRef {
@@ -52,7 +52,7 @@ func (r *Revisions) InputAt(ctx context.Context, ref string) (*config.Loaded, er
 	if ref == "" {
 		return current, nil
 	}
-	if r.Named {
+	if r.FromConfigFlag {
 		data, readErr := source.ReadFile(ctx, ref, current.File)
 		before, parseErr := config.Parse(data, current.File)
 		if readErr == nil && parseErr == nil {

@@ -35,7 +35,7 @@ type Options struct {
 }
 
 // RunInputs describes what a run evaluated. Apply needs it in addition to the report.
-type Judged struct {
+type RunInputs struct {
 	// Clock is the time that expiry dates are compared with (--now).
 	Clock time.Time
 	// Snapshots hold the objects that findings name: first the evaluated state, then the state it was
@@ -51,7 +51,7 @@ type Judged struct {
 }
 
 // With returns a copy that includes the snapshots, comments and symptoms of another part of the run.
-func (in Judged) With(more Judged) Judged {
+func (in RunInputs) With(more RunInputs) RunInputs {
 	in.Snapshots = slices.Concat(in.Snapshots, more.Snapshots)
 	in.Comments = slices.Concat(in.Comments, more.Comments)
 	in.Symptoms = slices.Concat(in.Symptoms, more.Symptoms)
@@ -60,7 +60,7 @@ func (in Judged) With(more Judged) Judged {
 
 // Apply marks the suppressed findings and adds findings about the suppressions themselves. It also
 // masks secrets, because every command calls it with the objects that it evaluated.
-func (o Options) Apply(doc report.Document, in Judged) error {
+func (o Options) Apply(doc report.Document, in RunInputs) error {
 	suppressor, err := o.Suppressor(doc.Command(), in)
 	if err != nil {
 		return err
@@ -94,13 +94,13 @@ func (o Options) addUnexplainedSymptoms(doc report.Document, suppressor suppress
 	isUnsuppressed := func(f model.Finding) bool { return f.Suppressed == nil }
 	for _, withheld := range symptoms {
 		if o.WriteBaseline != "" || !slices.ContainsFunc(withheld.Causes, isUnsuppressed) {
-			doc.Add(withheld.Released())
+			doc.Add(withheld.AsInfo())
 		}
 	}
 }
 
 // Suppressor returns a suppressor with all suppressions that apply to a run of command.
-func (o Options) Suppressor(command string, in Judged) (suppress.Suppressor, error) {
+func (o Options) Suppressor(command string, in RunInputs) (suppress.Suppressor, error) {
 	if in.Clock.IsZero() {
 		in.Clock = time.Now()
 	}

@@ -74,7 +74,7 @@ func Buffered(w io.Writer, write func(io.Writer) error) error {
 }
 
 // ReadAtMost reads all of in, and fails if that is more than maxBytes.
-func ReadMost(in io.Reader, maxBytes int64) ([]byte, error) {
+func ReadAtMost(in io.Reader, maxBytes int64) ([]byte, error) {
 	data, err := io.ReadAll(io.LimitReader(in, maxBytes+1))
 	if err == nil && int64(len(data)) > maxBytes {
 		err = fmt.Errorf("more than %d bytes", maxBytes)
@@ -100,12 +100,14 @@ func RelativePath(name string) string {
 }
 
 // ReadWorkTree reads a file of the work tree.
-func ReadNow(name string) ([]byte, error) { return source.ReadFile(context.Background(), "", name) }
+func ReadWorkTree(name string) ([]byte, error) {
+	return source.ReadFile(context.Background(), "", name)
+}
 
 // ReadText reads a file of the work tree and converts it to UTF-8. Do not use it for content that
 // enters a digest.
 func ReadText(name string) ([]byte, error) {
-	content, err := ReadNow(name)
+	content, err := ReadWorkTree(name)
 	if err != nil {
 		return nil, err
 	}
@@ -133,7 +135,7 @@ func RepositoryOf(name string) (root string, found bool) {
 }
 
 // PathWithin returns name relative to dir, with slashes, and reports whether name is inside dir.
-func Below(dir, name string) (relative string, ok bool) {
+func PathWithin(dir, name string) (relative string, ok bool) {
 	absoluteDir, dirErr := filepath.Abs(dir)
 	absolute, nameErr := filepath.Abs(name)
 	relative, err := filepath.Rel(absoluteDir, absolute)

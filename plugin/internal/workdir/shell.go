@@ -8,7 +8,7 @@ import (
 var plainShellWord = regexp.MustCompile(`^[\w@%+=:,./-][\w@%+=:,./~-]*$`)
 
 // ShellQuote quotes a word for a POSIX shell, if necessary.
-func ShellWord(word string) string {
+func ShellQuote(word string) string {
 	if plainShellWord.MatchString(word) {
 		return word
 	}

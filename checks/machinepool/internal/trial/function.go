@@ -243,5 +243,5 @@ func haveDistinctKnownEndings(list cty.Value) bool {
 			return false
 		}
 	}
-	return known && len(lists.Set(endings)) == len(items)
+	return known && len(lists.SortedUnique(endings)) == len(items)
 }

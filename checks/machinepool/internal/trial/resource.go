@@ -81,7 +81,7 @@ func descend(v cty.Value, names []string) []cty.Value {
 
 	// JSON has lists of objects in the place of blocks.
 	if items, isList := AsList(v); isList {
-		return lists.Concat(items, func(item cty.Value) []cty.Value { return descend(item, names) })
+		return lists.FlatMap(items, func(item cty.Value) []cty.Value { return descend(item, names) })
 	}
 	return descend(Field(v, names[0]), names[1:])
 }

@@ -73,7 +73,7 @@ func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Appl
 // canRunWebhooks reports whether a change has no unresolved values, and is not meant for an older
 // Cluster API.
 func canRunWebhooks(old, changed *model.Object) bool {
-	_, incomparable := model.Incomparable(old, changed)
+	_, incomparable := model.WhyIncomparable(old, changed)
 	return !incomparable && !targetsOlderClusterAPI(old, changed)
 }
 
@@ -92,7 +92,7 @@ func (m *assessment) admitClasses() {
 		if !m.shouldCheck(class) || isUnchanged(old, class) {
 			continue
 		}
-		if _, incomparable := model.Incomparable(old, class); incomparable || hasInlineTemplates(class) {
+		if _, incomparable := model.WhyIncomparable(old, class); incomparable || hasInlineTemplates(class) {
 			continue
 		}
 		if old != nil && hasInlineTemplates(old) {
@@ -128,7 +128,7 @@ func (m *assessment) admitNames() {
 			if len(problems) == 0 || !m.Selects(o) {
 				continue
 			}
-			if o.Name == "" || model.HoldsPlaceholder(o.Name) {
+			if o.Name == "" || model.ContainsVariable(o.Name) {
 				continue
 			}
 			if _, exists := m.Base.Get(gk, o.Namespace, o.Name); !exists {
@@ -215,7 +215,7 @@ func (m *assessment) clustersUsing(class *model.Object) (after, before []*model.
 
 // readableData decodes the objects, and skips those that fail.
 func readableData(list []*model.Object) []engine.Object {
-	return lists.Pick(list, func(o *model.Object) (engine.Object, bool) {
+	return lists.FilterMap(list, func(o *model.Object) (engine.Object, bool) {
 		d, err := objectData(o)
 		return d, err == nil
 	})

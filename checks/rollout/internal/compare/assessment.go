@@ -79,7 +79,7 @@ func newAssessment(in Input) *assessment {
 		children:         childrenByOwner(in.Base),
 		observedPools:    map[clusterPoolKey]*model.Object{},
 		classUnchanged:   map[className]bool{},
-		otherDefinitions: model.Rivals(in.New, in.Base, Same),
+		otherDefinitions: model.ConflictingCopies(in.New, in.Base, Same),
 	}
 	m.indexObservedPools()
 
@@ -304,7 +304,7 @@ func (m *assessment) ambiguityNote(objects ...*model.Object) (note model.NotEval
 			if len(others) == 0 {
 				note.Because = "the base defines " + o.Kind + " " + o.Name + " several times with different content, so it is unknown which one the input changes"
 			}
-			note.How = model.Apart(o, others)
+			note.How = model.ConflictAdvice(o, others)
 			return note, true
 		}
 	}

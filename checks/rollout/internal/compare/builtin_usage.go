@@ -134,7 +134,7 @@ func namingTemplates(spec model.Value) []string {
 func namingInputs(spec model.Value) []any {
 	var out []any
 	for _, patch := range spec.Get("patches").Items() {
-		if data, err := poolspec.Plain(patch); err == nil && builtinUsageOf(patch).writesName {
+		if data, err := poolspec.Decode(patch); err == nil && builtinUsageOf(patch).writesName {
 			out = append(out, data)
 		}
 	}

@@ -29,7 +29,7 @@ type editedObject struct {
 
 // withEdits computes the edits of each object, and drops the objects that have none.
 func withEdits(all ...editedObject) []editedObject {
-	return lists.Pick(all, func(s editedObject) (editedObject, bool) {
+	return lists.FilterMap(all, func(s editedObject) (editedObject, bool) {
 		if s.old == nil || s.old == s.new {
 			return s, false
 		}
@@ -241,7 +241,7 @@ func (s editedObject) cause(e edit) Cause {
 	c := Cause{Path: e.value().Path(), Position: s.new.At(e.at)}
 	object := s.objectWith(e)
 	c.Field = keyedPath(object, c.Path)
-	if mask.Described(s.new.Group(), s.new.Kind, c.Path) || mayWriteBootstrap(enclosingItem(object, "patches", c.Path)) {
+	if mask.IsSensitiveField(s.new.Group(), s.new.Kind, c.Path) || mayWriteBootstrap(enclosingItem(object, "patches", c.Path)) {
 		c.From = maskIfPresent(e.old)
 		c.To = maskIfPresent(e.new)
 		return c
@@ -300,7 +300,7 @@ func enclosingItem(o *model.Object, list, path string) model.Value {
 
 func patchesUsingVariable(class *model.Object, title, name string) []string {
 	templateUse := regexp.MustCompile(`\.` + regexp.QuoteMeta(name) + `\b`)
-	return lists.Pick(class.Get("spec", "patches").Items(), func(patch model.Value) (string, bool) {
+	return lists.FilterMap(class.Get("spec", "patches").Items(), func(patch model.Value) (string, bool) {
 		return title + " patch " + quote(patch.Get("name").Text()), usesVariable(patch, name, templateUse)
 	})
 }

@@ -51,7 +51,7 @@ func (m *assessment) danglingReferenceNotes() []model.NotEvaluated {
 
 		old, _ := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 		for _, ref := range addedReferences(old, o) {
-			if m.mayExist(ref) || model.HoldsPlaceholder(ref.Name) {
+			if m.mayExist(ref) || model.ContainsVariable(ref.Name) {
 				continue
 			}
 			text := ref.Kind + " " + ref.Name + " (of " + o.Kind + " " + o.Name

@@ -16,12 +16,12 @@ func displayValue(v model.Value, names ...string) string {
 	if !v.Exists() {
 		return ""
 	}
-	if !v.IsScalar() || mask.Bootstrap(v.Path()) {
+	if !v.IsScalar() || mask.IsBootstrapPath(v.Path()) {
 		return maskedValue
 	}
 
 	text := v.Text()
-	if !mask.Printable(strings.Join(append(names, v.Path()), "."), text) {
+	if !mask.IsPrintable(strings.Join(append(names, v.Path()), "."), text) {
 		return maskedValue
 	}
 	return text

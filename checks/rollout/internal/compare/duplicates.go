@@ -54,7 +54,7 @@ func (t *topology) findDuplicatePools() {
 // poolSignature is equal for entries that get the same verdict. It is empty if the entry cannot be
 // decoded.
 func (t *topology) poolSignature(key poolKey, entry model.Value, usage builtinUsage) string {
-	data, err := poolspec.Plain(entry)
+	data, err := poolspec.Decode(entry)
 	fields, ok := data.(engine.Object)
 	if err != nil || !ok {
 		return ""
@@ -116,7 +116,7 @@ func (t *topology) fingerprint() []byte {
 		return nil
 	}
 
-	topology, err := poolspec.Plain(t.new.Get("spec", "topology"))
+	topology, err := poolspec.Decode(t.new.Get("spec", "topology"))
 	fields, ok := topology.(engine.Object)
 	if err != nil || !ok {
 		return nil
@@ -140,7 +140,7 @@ func (t *topology) fingerprint() []byte {
 		}
 	}
 	for _, v := range values {
-		part, err := poolspec.Plain(v)
+		part, err := poolspec.Decode(v)
 		if err != nil {
 			return nil
 		}

@@ -119,7 +119,7 @@ func (m *merger) merge(old, changed, parent model.Value) (any, bool) {
 func listOrAbsent(v model.Value) bool { return v.IsList() || !v.Present() }
 
 func (m *merger) decode(v model.Value) any {
-	out, err := poolspec.Plain(v)
+	out, err := poolspec.Decode(v)
 	if err != nil && m.err == nil {
 		m.err = err
 	}
@@ -228,8 +228,8 @@ func firstDifferentItem(old []model.Value, list model.Value) model.Value {
 		if i >= len(old) {
 			return item
 		}
-		a, _ := poolspec.Plain(old[i])
-		if b, _ := poolspec.Plain(item); !reflect.DeepEqual(a, b) {
+		a, _ := poolspec.Decode(old[i])
+		if b, _ := poolspec.Decode(item); !reflect.DeepEqual(a, b) {
 			return item
 		}
 	}

@@ -31,7 +31,7 @@ type UnknownField struct {
 
 // Meant returns the known field that this one probably misspells.
 func (f UnknownField) Meant() (name string, found bool) {
-	return model.Nearest(f.name, slices.Sorted(maps.Keys(f.known)))
+	return model.ClosestWord(f.name, slices.Sorted(maps.Keys(f.known)))
 }
 
 // UnknownFields is like Unknown, but its results can suggest the intended name.

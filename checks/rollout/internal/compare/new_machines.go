@@ -111,7 +111,7 @@ func (r *specReader) read(key poolKey) *MachineSpec {
 		return &noMachine
 	}
 
-	s := &MachineSpec{Version: version.Read(r.version(key)), Partial: !r.isFullyGenerated()}
+	s := &MachineSpec{Version: version.ParseOrZero(r.version(key)), Partial: !r.isFullyGenerated()}
 	if r.blueprint == nil { // the class is unknown, so the generated objects are placeholders
 		return s
 	}

@@ -54,7 +54,7 @@ func (m *assessment) admitNodePools() {
 		}
 
 		old, _ := m.Base.Get(NodePoolKind, o.Namespace, o.Name)
-		if _, incomparable := model.Incomparable(old, o); incomparable {
+		if _, incomparable := model.WhyIncomparable(old, o); incomparable {
 			continue
 		}
 

@@ -49,7 +49,7 @@ func fillSharedVersions(o, other *model.Object) *model.Object {
 // isSharedVersion reports whether an unresolved variable is a version, in the same field on the other
 // side too.
 func isSharedVersion(p model.Placeholder, other *model.Object) bool {
-	if p.Use != model.Open || !strings.HasSuffix(p.Field, ".version") {
+	if p.Use != model.Unsubstituted || !strings.HasSuffix(p.Field, ".version") {
 		return false
 	}
 	return slices.ContainsFunc(other.Placeholders, func(q model.Placeholder) bool {

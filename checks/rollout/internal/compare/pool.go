@@ -53,7 +53,7 @@ func (m *assessment) newStandalonePool(o *model.Object) *pool {
 		p.old = old
 	}
 	p.Machines = WantedMachines(o, p.old)
-	p.Most = poolspec.SizeOf(o).Most()
+	p.Most = poolspec.SizeOf(o).AutoscalerMaximum()
 	return p
 }
 
@@ -77,7 +77,7 @@ func (m *assessment) evaluateStandalone(o *model.Object) *pool {
 // decideStandalone fills in the verdict of a pool that no topology generates.
 func (m *assessment) decideStandalone(p *pool) {
 	o := p.new
-	if note, incomparable := model.Incomparable(p.old, o); incomparable {
+	if note, incomparable := model.WhyIncomparable(p.old, o); incomparable {
 		p.markUnknown(note)
 		return
 	}
@@ -299,7 +299,7 @@ func WantedMachines(o, old *model.Object) *int {
 	switch {
 	case hasReplicas:
 		return &replicas
-	case autoscaled, slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.Dropped }):
+	case autoscaled, slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.FieldDropped }):
 		return nil
 	}
 

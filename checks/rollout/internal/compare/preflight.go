@@ -32,7 +32,7 @@ func (m *assessment) failingPreflight(p *pool) string {
 
 	pool, controlPlane := m.skewVersions(p)
 	bothKnown := !pool.IsZero() && !controlPlane.IsZero()
-	if !bothKnown || version.SameString(pool, controlPlane) {
+	if !bothKnown || version.SameText(pool, controlPlane) {
 		return ""
 	}
 

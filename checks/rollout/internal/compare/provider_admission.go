@@ -22,7 +22,7 @@ func (m *assessment) admitProviderObjects() {
 			if old == o || !m.shouldCheck(o) {
 				continue
 			}
-			if _, incomparable := model.Incomparable(withPlaceholderVersions(old, o)); incomparable {
+			if _, incomparable := model.WhyIncomparable(withPlaceholderVersions(old, o)); incomparable {
 				continue
 			}
 

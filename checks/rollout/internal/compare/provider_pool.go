@@ -64,7 +64,7 @@ func (m *assessment) compareMachinePool(p *pool) {
 	case oldInfra == nil:
 		p.markUnknown(model.NotEvaluated{ID: "provider", Because: name + " is not in the base", How: "add it to --base"})
 	case p.Rolls == Yes && !versionsDiffer(c.old.MachinePool, c.new.MachinePool): // the infrastructure alone causes the rollout
-		if note, incomparable := model.Incomparable(withPlaceholderVersions(oldInfra, infra)); incomparable {
+		if note, incomparable := model.WhyIncomparable(withPlaceholderVersions(oldInfra, infra)); incomparable {
 			p.markUnknown(note)
 		}
 	}

@@ -32,7 +32,7 @@ func (m *assessment) removedPool(o *model.Object) *pool {
 	if o.Kind == ClusterKind.Kind {
 		p.Machines = totalReplicas(o)
 	}
-	p.markUnknown(model.Pruned("it", "its machines"))
+	p.markUnknown(model.RemovalNote("it", "its machines"))
 	return p
 }
 

@@ -17,7 +17,7 @@ import (
 //   - the bootstrap configurations and infrastructure of control plane Machines.
 func References(desired, base *model.Snapshot) []model.Reference {
 	refs := referenceCollector{base: base, seen: map[model.Reference]bool{}}
-	requiredObjects := kinds.NewRequired(kinds.Referrers(desired, base))
+	requiredObjects := kinds.NewRequired(kinds.ObjectsWithParts(desired, base))
 	for _, o := range desired.All() {
 		if Reads(o.GroupKind()) || requiredObjects.RoleOf(o.Reference()) != kinds.Unrelated {
 			refs.add(o.Reference())

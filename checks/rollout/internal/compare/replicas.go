@@ -48,7 +48,7 @@ func (p *pool) applyDroppedReplicas() {
 
 // sizeIsPlaceholder reports whether replicas may be missing only because a variable is unresolved.
 func (p *pool) sizeIsPlaceholder() bool {
-	return slices.ContainsFunc(p.new.Placeholders, func(v model.Placeholder) bool { return v.Use == model.Dropped })
+	return slices.ContainsFunc(p.new.Placeholders, func(v model.Placeholder) bool { return v.Use == model.FieldDropped })
 }
 
 // droppedReplicas returns the old size of a pool whose replicas field the change removes, and the value

@@ -83,7 +83,7 @@ func (change *standaloneChange) newData() engine.Object {
 
 // objectData decodes an object for Cluster API's code.
 func objectData(o *model.Object) (engine.Object, error) {
-	data, err := poolspec.Plain(o.Value)
+	data, err := poolspec.Decode(o.Value)
 	if err != nil {
 		return nil, err
 	}

@@ -58,7 +58,7 @@ func (t *topology) templateChanges(before, after engine.Made) []TemplateChange {
 
 // isFieldMasked reports whether the values of a generated field may hold a secret.
 func (t *topology) isFieldMasked(apiVersion, path string) bool {
-	if !strings.HasPrefix(apiVersion, "infrastructure.") || mask.Bootstrap(path) {
+	if !strings.HasPrefix(apiVersion, "infrastructure.") || mask.IsBootstrapPath(path) {
 		return true
 	}
 	return t.before.mustMask(path) || t.after.mustMask(path)
@@ -98,7 +98,7 @@ func (b *blueprint) writesMaskedValue(field string) bool {
 		}
 		from := op.Get("valueFrom")
 		names := identifiers.FindAllString(from.Get("variable").Text()+" "+from.Get("template").Text(), -1)
-		if !mask.Printable(strings.Join(names, "."), "value") {
+		if !mask.IsPrintable(strings.Join(names, "."), "value") {
 			return true
 		}
 		return b.builtinUsage.writesName && builtinUsageOf(from).writesName

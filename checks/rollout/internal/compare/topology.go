@@ -183,7 +183,7 @@ func (side *topologySide) failsForMissingTemplates() bool {
 // incomparableNote returns a note if the Cluster, its class or a template has an unresolved value or an
 // ambiguous definition.
 func (t *topology) incomparableNote() (model.NotEvaluated, bool) {
-	if note, incomparable := model.Incomparable(withPlaceholderVersions(t.old, t.new)); incomparable {
+	if note, incomparable := model.WhyIncomparable(withPlaceholderVersions(t.old, t.new)); incomparable {
 		return note, true
 	}
 	if note, ambiguous := t.ambiguityNote(t.new); ambiguous {
@@ -201,7 +201,7 @@ func (t *topology) incomparableNote() (model.NotEvaluated, bool) {
 		for _, o := range v.blueprint.classAndTemplates {
 			old := t.assessment.before.find(o.GroupKind(), o.Namespace, o.Name)
 			changed := t.assessment.after.find(o.GroupKind(), o.Namespace, o.Name)
-			if note, incomparable := model.Incomparable(withPlaceholderVersions(old, changed)); incomparable {
+			if note, incomparable := model.WhyIncomparable(withPlaceholderVersions(old, changed)); incomparable {
 				return note, true
 			}
 		}
@@ -346,7 +346,7 @@ func (t *topology) addEntryPool(key poolKey, entry model.Value, observed *model.
 		p.Name = observed.Name
 	}
 	p.Machines = entryReplicas(entry, observed)
-	p.Most = poolspec.SizeIn(entry).Most()
+	p.Most = poolspec.SizeIn(entry).AutoscalerMaximum()
 	p.index = len(t.pools)
 	t.pools = append(t.pools, p)
 	return p

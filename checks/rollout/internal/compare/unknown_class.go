@@ -167,5 +167,5 @@ func (t *topology) editedFields() string {
 	if len(fields) == 0 {
 		return "the change"
 	}
-	return "changing " + lists.Few(lists.Distinct(fields), 3)
+	return "changing " + lists.JoinAtMost(lists.Distinct(fields), 3)
 }

@@ -63,7 +63,7 @@ func (t *topology) unsupportedNote() (model.NotEvaluated, bool) {
 	if targetsOlderClusterAPI(t.base, t.new) {
 		return retiredVersionNote(t.new), true
 	}
-	if note, incomparable := model.Incomparable(t.old, t.new); incomparable {
+	if note, incomparable := model.WhyIncomparable(t.old, t.new); incomparable {
 		return note, true // patches can depend on the unresolved version
 	}
 
@@ -123,7 +123,7 @@ func (u unknownValues) add(o *model.Object, types FieldNames) unknownValues {
 			continue
 		}
 		if strings.HasPrefix(v.Path(), "spec.") && v.Exists() {
-			u[[2]string{o.Kind, v.Path()}], _ = poolspec.Plain(v) // an unreadable object is reported elsewhere
+			u[[2]string{o.Kind, v.Path()}], _ = poolspec.Decode(v) // an unreadable object is reported elsewhere
 		}
 	}
 	return u

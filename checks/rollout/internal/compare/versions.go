@@ -17,7 +17,7 @@ func VersionOf(o *model.Object) model.Value {
 }
 
 // ParseVersion is zero for a value that is no version.
-func ParseVersion(v model.Value) version.Version { return version.Read(v.Text()) }
+func ParseVersion(v model.Value) version.Version { return version.ParseOrZero(v.Text()) }
 
 const (
 	deferAnnotation = "topology.cluster.x-k8s.io/defer-upgrade"

@@ -90,7 +90,7 @@ func (p Part) Field(path ...string) any {
 		return nil
 	}
 
-	data, _ := poolspec.Plain(v) // admission reports what cannot be read
+	data, _ := poolspec.Decode(v) // admission reports what cannot be read
 	return data
 }
 

@@ -58,4 +58,4 @@ func poolsRollingTogether(t compare.Topology) []string {
 }
 
 // abbreviateList names a handful and counts the rest.
-func abbreviateList(names []string) string { return lists.Few(names, 8) }
+func abbreviateList(names []string) string { return lists.JoinAtMost(names, 8) }

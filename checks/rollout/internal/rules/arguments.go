@@ -67,8 +67,8 @@ func reportConflict(p compare.Pool, c argumentConflict, out *model.Sink) {
 // namedAfterVariable reports whether a flag's name is only the placeholder of an unresolved variable.
 func namedAfterVariable(o *model.Object, at model.Value, name string) bool {
 	return slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool {
-		namesField := v.Use == model.Named && v.Field == at.Path()
-		return namesField && strings.Contains(name, model.NameOf(v.Name))
+		namesField := v.Use == model.ReplacedByName && v.Field == at.Path()
+		return namesField && strings.Contains(name, model.NameForVariable(v.Name))
 	})
 }
 
@@ -80,7 +80,7 @@ func valueFromVariable(p compare.Pool, c argumentConflict) bool {
 			continue
 		}
 		for _, v := range o.Placeholders {
-			if v.Use == model.Named && c.ValueHas(model.NameOf(v.Name)) {
+			if v.Use == model.ReplacedByName && c.ValueHas(model.NameForVariable(v.Name)) {
 				return true
 			}
 		}
@@ -90,14 +90,14 @@ func valueFromVariable(p compare.Pool, c argumentConflict) bool {
 
 // valueFromScript reports whether a refused value contains a word that a sed command replaces.
 func valueFromScript(p compare.Pool, c argumentConflict) bool {
-	return c.Rule == kubeflags.ValueRule && slices.ContainsFunc(newMachine(p.Steps()[c.step]).SedReplacedWords(), c.ValueHas)
+	return c.Rule == kubeflags.RefusedValueRule && slices.ContainsFunc(newMachine(p.Steps()[c.step]).SedReplacedWords(), c.ValueHas)
 }
 
 // conflictFinding returns the finding for a conflict. at is the argument's position in o, which is nil
 // if unknown.
 func conflictFinding(p compare.Pool, c argumentConflict, o *model.Object, at model.Value) model.Finding {
 	outcome := c.outcome(p)
-	f := p.Finding(p.VersionField(), fmt.Sprintf("%s: %s; %s", outcome, c, c.Instead))
+	f := p.Finding(p.VersionField(), fmt.Sprintf("%s: %s; %s", outcome, c, c.Advice))
 	f.Subject = strings.TrimSpace(f.Subject + " " + c.Setting())
 	f.Fix = &model.Fix{Description: "make that edit before you apply the change"}
 	if c.Since != 0 {
@@ -112,7 +112,7 @@ func conflictFinding(p compare.Pool, c argumentConflict, o *model.Object, at mod
 		f.Field = at.Path()
 		f.Position = o.At(at)
 	case o != nil:
-		f.Message = fmt.Sprintf("%s: %s; in %s %s, %s", outcome, c, o.Kind, o.Name, c.Instead)
+		f.Message = fmt.Sprintf("%s: %s; in %s %s, %s", outcome, c, o.Kind, o.Name, c.Advice)
 		f.Related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(at), Message: "sets " + c.Name}}
 		if p.InTopology() && c.Since != 0 {
 			f.Fix.Description += "; if older Clusters of the class need it, set it in a patch whose enabledIf compares the version"
@@ -129,12 +129,12 @@ func (c argumentConflict) outcome(p compare.Pool) string {
 	}
 
 	pool := describePoolAt(p, c.step)
-	if !version.SameString(c.process.Version, spec.Version) {
+	if !version.SameText(c.process.Version, spec.Version) {
 		pool = fmt.Sprintf("%s, whose %s is at %s,", p.Title(), c.Component, c.process.Version)
 	}
 
 	subject := newReplicasNoun(spec) + " of " + pool
-	if c.Rule == kubeflags.UnknownRule {
+	if c.Rule == kubeflags.UnknownArgumentRule {
 		return subject + " may not start"
 	}
 	return subject + " do not start"

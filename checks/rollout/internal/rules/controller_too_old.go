@@ -56,7 +56,7 @@ var controllerTooOld = Rule{Meta: model.Meta{
 func (c controllerConflict) alreadyUpgraded() bool {
 	running := c.pool.Before().Version
 	if observed := c.pool.Observed(); observed != nil {
-		running = cmp.Or(version.Read(observed.Find("status", "version").Text()), running)
+		running = cmp.Or(version.ParseOrZero(observed.Find("status", "version").Text()), running)
 	}
 	return c.CoversKubernetes(running)
 }

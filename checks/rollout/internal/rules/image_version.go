@@ -88,7 +88,7 @@ func imageHasOldKubelet(p compare.Pool, spec *compare.MachineSpec, image provide
 // nil.
 func hasUnsetVariable(o *model.Object, field string) bool {
 	return o != nil && slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool {
-		return v.Use == model.Named && strings.HasPrefix(v.Field, field)
+		return v.Use == model.ReplacedByName && strings.HasPrefix(v.Field, field)
 	})
 }
 

@@ -31,7 +31,7 @@ var minorSkipped = Rule{Meta: model.Meta{
 	from := compare.VersionOf(p.Old)
 	to := compare.VersionOf(p.Object)
 	// An earlier upgrade may not have finished.
-	if running := p.Old.Get("status", "version"); !compare.ParseVersion(running).IsZero() && version.Older(compare.ParseVersion(running), compare.ParseVersion(from), version.Plain) {
+	if running := p.Old.Get("status", "version"); !compare.ParseVersion(running).IsZero() && version.Older(compare.ParseVersion(running), compare.ParseVersion(from), version.IgnoreBuild) {
 		from = running
 	}
 

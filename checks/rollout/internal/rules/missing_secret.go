@@ -47,7 +47,7 @@ var missingSecret = Rule{Meta: model.Meta{
 		}
 	}
 
-	for _, readers := range lists.Groups(removed, func(found missingContent) contentRef { return found.contentRef }) {
+	for _, readers := range lists.GroupBy(removed, func(found missingContent) contentRef { return found.contentRef }) {
 		if f, selected := s.removalFinding(readers); selected {
 			out.Report(f)
 		}
@@ -78,14 +78,14 @@ func (d dataObject) certainlyLacks(key string) bool {
 
 func dataObjectsOf(side compare.State) map[model.Reference]dataObject {
 	out := map[model.Reference]dataObject{}
-	for _, gk := range kinds.DataHolders {
+	for _, gk := range kinds.SecretAndConfigMapKinds {
 		for _, o := range side.List(gk, "") {
 			data := dataObject{object: o}
 			data.keys, data.complete = kinds.DataKeys(o)
 
 			// If a dump of a cluster has both a Secret and the object that creates it, the creator's
 			// keys count. If both are manifests, either may win, so the keys are uncertain.
-			if other, twice := out[kinds.SecretOf(o)]; twice && !ownership.Stored(other.object) {
+			if other, twice := out[kinds.SecretOf(o)]; twice && !ownership.IsFromCluster(other.object) {
 				data.complete = false
 			}
 			out[kinds.SecretOf(o)] = data
@@ -152,7 +152,7 @@ func (s secretsCheck) findMissing(p compare.Pool) []missingContent {
 
 			found := missingContent{contentRef: wanted, pool: p, field: ref.Field}
 			switch {
-			case model.HoldsPlaceholder(wanted.key):
+			case model.ContainsVariable(wanted.key):
 				continue
 			case lacksKey && !s.definedTwice(current):
 				found.removedByChange = existed && slices.Contains(old.keys, wanted.key)
@@ -215,7 +215,7 @@ func (s secretsCheck) removalFinding(readers []missingContent) (_ model.Finding,
 	}
 
 	// Applying a manifest keeps the keys that others wrote into the live object.
-	keyOfLiveObject := lost.key != "" && ownership.Stored(old)
+	keyOfLiveObject := lost.key != "" && ownership.IsFromCluster(old)
 	mayStay := keyOfLiveObject && !kinds.MakesSecret(o.GroupKind())
 	if mayStay || !certain {
 		f.Severity = model.Warning

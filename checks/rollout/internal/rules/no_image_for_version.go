@@ -63,7 +63,7 @@ func findMissingImage(spec *compare.MachineSpec, kubernetesVersion version.Versi
 			continue
 		}
 
-		matches, err := row.Holds(specOf(infrastructure), specOf(spec.Cluster))
+		matches, err := row.MatchesSpecs(specOf(infrastructure), specOf(spec.Cluster))
 		needsControlPlane := err != nil && !spec.Cluster.Known()
 		if matches || needsControlPlane {
 			return missingImage{incompatibility: row, certain: matches}
@@ -91,7 +91,7 @@ func inheritedVersion(p compare.Pool, spec *compare.MachineSpec) version.Version
 		return version.Version{}
 	}
 	text, _ := spec.Cluster.Field("spec", "version").(string)
-	return version.Read(text)
+	return version.ParseOrZero(text)
 }
 
 func missingImageFinding(p compare.Pool, step int, missing missingImage) model.Finding {

@@ -140,7 +140,7 @@ func rosaSkewFinding(change *compare.Change, p compare.Pool) (model.Finding, boo
 
 	var limit string
 	switch {
-	case version.Newer(poolVersion, controlPlaneVersion, version.Plain):
+	case version.Newer(poolVersion, controlPlaneVersion, version.IgnoreBuild):
 		limit = "newer than its control plane"
 	case version.SameMajor(poolVersion, controlPlaneVersion) && version.Skew(controlPlaneVersion, poolVersion) > rosaSkew:
 		limit = "more than two minors behind its control plane"

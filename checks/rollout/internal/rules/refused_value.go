@@ -8,7 +8,7 @@ import (
 )
 
 var refusedValue = Rule{Meta: model.Meta{
-	ID: kubeflags.ValueRule, Severity: model.Error,
+	ID: kubeflags.RefusedValueRule, Severity: model.Error,
 	Title: "New machines get a value that stops a component of Kubernetes",
 	Why: "The kubelet exits on a node label in kubernetes.io or k8s.io, such as node-role.kubernetes.io/worker, unless it is one of the few that a node may give itself. " +
 		"The components exit on an in-tree cloud provider: openstack since v1.26, aws since v1.27, and the others since v1.29 unless the gate DisableCloudProviders is off. " +
@@ -20,7 +20,7 @@ var refusedValue = Rule{Meta: model.Meta{
 	Fails:  sample.Update(exampleWithNodeLabel("node-role.kubernetes.io/edge="), exampleWithNodeLabel("example.com/tier=edge")),
 	Passes: sample.Update(exampleWithNodeLabel("node.kubernetes.io/tier=edge"), exampleWithNodeLabel("example.com/tier=edge")),
 }, Check: eachAffectedPool(func(_ *compare.Change, p compare.Pool, out *model.Sink) {
-	reportConflicts(kubeflags.ValueRule, p, out)
+	reportConflicts(kubeflags.RefusedValueRule, p, out)
 })}
 
 func exampleWithNodeLabel(label string) []string {

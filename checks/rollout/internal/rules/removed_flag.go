@@ -11,7 +11,7 @@ import (
 )
 
 var removedFlag = Rule{Meta: model.Meta{
-	ID: kubeflags.Rule, Severity: model.Error,
+	ID: kubeflags.RemovedFlagRule, Severity: model.Error,
 	Title: "New machines get a flag or feature gate that their Kubernetes version refuses",
 	Why: "kube-apiserver, kube-controller-manager, kube-scheduler and the kubelet exit on a removed flag or feature gate, and on a locked gate with the other value. " +
 		"The rollout then stops at the first new machine. It is an error if the change introduces the conflict, and a warning if the base has it too, if there is no base, or if an external patch may remove it. " +
@@ -21,7 +21,7 @@ var removedFlag = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{sample.ControlPlane{Version: "v1.33.4", Config: sample.CloudProviderFlag}.YAML()}, []string{sample.ControlPlane{Config: sample.CloudProviderFlag}.YAML()}),
 	Passes: sample.Update([]string{sample.ControlPlane{Version: "v1.32.4", Config: sample.CloudProviderFlag}.YAML()}, []string{sample.ControlPlane{Config: sample.CloudProviderFlag}.YAML()}),
 }, Check: eachAffectedPool(func(_ *compare.Change, p compare.Pool, out *model.Sink) {
-	reportConflicts(kubeflags.Rule, p, out)
+	reportConflicts(kubeflags.RemovedFlagRule, p, out)
 	noteUnknownVersions(p, out)
 	noteUnreadableArguments(p, out)
 })}

@@ -52,7 +52,7 @@ func overwrittenLabel(deployment *model.Object) (value model.Value, label string
 // hasPlaceholderAt reports whether v or the object's name contains an unresolved variable.
 func hasPlaceholderAt(o *model.Object, v model.Value) bool {
 	for _, p := range o.Placeholders {
-		unset := p.Use == model.Open || p.Use == model.Named
+		unset := p.Use == model.Unsubstituted || p.Use == model.ReplacedByName
 		inValueOrName := p.Field == v.Path() || p.Field == "metadata.name"
 		if unset && inValueOrName {
 			return true

@@ -50,7 +50,7 @@ var unknownField = Rule{Meta: model.Meta{
 // release compiled into this program lacks. Patch releases add no fields.
 func controllersAreNewer(change *compare.Change) bool {
 	_, newest := install.CoreReleases(change.Base, change.New)
-	linked := version.Read(compare.ClusterAPI)
+	linked := version.ParseOrZero(compare.ClusterAPI)
 	return version.Newer(newest.Version, linked, version.CoreOnly) && newest.Version.MinorString() != linked.MinorString()
 }
 

@@ -114,7 +114,7 @@ func checkTalosSupport(change *compare.Change, out *model.Sink) {
 
 		before := releaseOf(p.Before())
 		releases := releaseChange{talosRelease(before), talosRelease(after)}
-		sameLowerBound := after.AtLeast && version.SameString(before.Version, after.Version)
+		sameLowerBound := after.AtLeast && version.SameText(before.Version, after.Version)
 		if sameLowerBound && changesImage(p) {
 			releases.after.Newest = 0 // the new image may be a later Talos
 		}

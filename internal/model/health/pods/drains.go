@@ -45,7 +45,7 @@ func drainEvidence(in cause.Input, d cause.Diagnosis, rules []*model.Object) hea
 	for _, r := range running {
 		drainer := r.drainer(in.Cluster)
 		drainer.Rules = decoded
-		result := drain.Now(in.WorkloadCluster().Cluster, r.node, drainer)
+		result := drain.CurrentObstacles(in.WorkloadCluster().Cluster, r.node, drainer)
 		e.Unavailable = cmp.Or(e.Unavailable, result.Unavailable)
 
 		obstacles := lists.Filter(result.Obstacles, r.messageConfirms)

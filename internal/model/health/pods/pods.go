@@ -19,7 +19,7 @@ const maxNotes = 2
 
 // Find returns what the workload cluster's pods add to a diagnosis. It is a health.EvidenceFinder.
 func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
-	incomplete := drain.Incomplete(in.WorkloadCluster().Cluster, nil)
+	incomplete := drain.MissingInput(in.WorkloadCluster().Cluster, nil)
 	if !in.WorkloadCluster().HasRead(workloadcluster.NodeKind) {
 		return health.Evidence{Unavailable: incomplete}
 	}

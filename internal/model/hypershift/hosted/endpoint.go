@@ -10,7 +10,7 @@ import (
 )
 
 // IsPrivateAccess reports whether a field such as endpointAccess has another value than Public.
-func Private(access model.Value) bool { return cmp.Or(access.Text(), "Public") != "Public" }
+func IsPrivateAccess(access model.Value) bool { return cmp.Or(access.Text(), "Public") != "Public" }
 
 // APIPort is the port at which nodes reach the API server locally.
 func APIPort(hostedCluster model.Value) string {

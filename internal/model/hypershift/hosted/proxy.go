@@ -38,7 +38,7 @@ func ProxyRouteChanges(hostedCluster model.Value) (changes, known bool) {
 
 // UsesProxy reports whether the operator considers the HTTPS proxy for the route to the API server.
 func UsesProxy(hostedCluster model.Value) bool {
-	if Private(hostedCluster.Follow("spec.platform.aws.endpointAccess")) || Private(hostedCluster.Follow("spec.platform.azure.topology")) {
+	if IsPrivateAccess(hostedCluster.Follow("spec.platform.aws.endpointAccess")) || IsPrivateAccess(hostedCluster.Follow("spec.platform.azure.topology")) {
 		return false
 	}
 	return hostedCluster.Follow("spec.configuration.proxy.httpsProxy").Text() != ""

@@ -22,7 +22,7 @@ var publicKey = regexp.MustCompile(`\b(ssh|ecdsa)-\S+[ \t]+\S`)
 
 // HasReadableSSHKey reports whether a Secret, which may be nil, has a public key that can be compared.
 // One that is masked, encrypted or filled in later cannot.
-func ShowsSSHKey(secret *model.Object) bool {
+func HasReadableSSHKey(secret *model.Object) bool {
 	if secret == nil {
 		return false
 	}
@@ -35,5 +35,5 @@ func ShowsSSHKey(secret *model.Object) bool {
 		}
 		key = string(decoded)
 	}
-	return publicKey.MatchString(key) && !poolspec.OpaqueText(key)
+	return publicKey.MatchString(key) && !poolspec.IsUnknownText(key)
 }

@@ -79,13 +79,13 @@ func NotFound(ref model.Reference) *model.Object {
 
 // problemOf returns what is wrong with the referenced object, or "" if the input shows no problem.
 func (in Input) problemOf(ref reference) string {
-	if ref.name == "" || poolspec.OpaqueText(ref.name) {
+	if ref.name == "" || poolspec.IsUnknownText(ref.name) {
 		return ""
 	}
 
 	kind := model.GroupKind{Kind: ref.kind}
 	problem := ""
-	for _, snapshot := range in.Places {
+	for _, snapshot := range in.Snapshots {
 		if snapshot == nil {
 			continue
 		}
@@ -114,7 +114,7 @@ func lacksKey(o *model.Object, key string) bool {
 	hasOthers := false
 	for _, field := range []string{"data", "stringData"} {
 		for name := range o.Find(field).Fields() {
-			if name == key || poolspec.OpaqueText(name) {
+			if name == key || poolspec.IsUnknownText(name) {
 				return false
 			}
 			hasOthers = true

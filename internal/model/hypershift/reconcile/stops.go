@@ -27,8 +27,8 @@ type Input struct {
 	Pool *model.Object
 	// Cluster is the HostedCluster, or nil if the input lacks it.
 	Cluster *model.Object
-	// Places are searched for Secrets and ConfigMaps, in order. An entry may be nil.
-	Places []*model.Snapshot
+	// Snapshots are searched for Secrets and ConfigMaps, in order. An entry may be nil.
+	Snapshots []*model.Snapshot
 }
 
 // Stops returns the mistakes that the objects' fields show, in the operator's order. It compares no
@@ -68,7 +68,7 @@ func (in Input) managementStops() []Stop {
 }
 
 func inPlaceLimitStops(limit model.Value) []Stop {
-	if limit.Tag() != "!!str" || poolspec.OpaqueText(limit.Text()) {
+	if limit.Tag() != "!!str" || poolspec.IsUnknownText(limit.Text()) {
 		return nil
 	}
 
@@ -86,7 +86,7 @@ func (in Input) proxyStops() []Stop {
 	}
 
 	address := in.Cluster.Follow("spec.configuration.proxy.httpsProxy").Text()
-	if poolspec.OpaqueText(address) {
+	if poolspec.IsUnknownText(address) {
 		return nil
 	}
 	if parsed, err := url.Parse(address); err == nil && parsed.Scheme != "" {
@@ -107,7 +107,7 @@ func (in Input) platformStops() []Stop {
 	platform := in.Cluster.Find("spec", "platform")
 	clusterPlatform := cmp.Or(platform.Find("type").Text(), poolPlatform.Text())
 	switch {
-	case clusterPlatform == poolPlatform.Text(), poolspec.OpaqueText(clusterPlatform):
+	case clusterPlatform == poolPlatform.Text(), poolspec.IsUnknownText(clusterPlatform):
 		return nil
 	case platform.Find(strings.ToLower(poolPlatform.Text())).Exists():
 		return nil
@@ -141,7 +141,7 @@ func (in Input) nodeLabelStops() []Stop {
 	var stops []Stop
 	for key, value := range in.Pool.Get("spec", "nodeLabels").Fields() {
 		switch {
-		case poolspec.OpaqueText(key), poolspec.OpaqueText(value.Text()):
+		case poolspec.IsUnknownText(key), poolspec.IsUnknownText(value.Text()):
 			continue
 		case len(validation.IsQualifiedName(machineLabelPrefix+key)) > 0:
 			stops = append(stops, Stop{Workload, value, "spec.nodeLabels gives the Machines the label " + machineLabelPrefix + key + ", whose name is too long or not valid"})

@@ -92,7 +92,7 @@ func (o *admissionTestOptions) runCheck(desired *model.Snapshot, b cli.Base) []m
 		Limits:   o.limits, Selects: func(*model.Object) bool { return true }, Affected: true,
 		Now: o.input.Clock, NowGiven: o.input.Now != "",
 	}
-	return evaluate.Written(desired, b.Snapshot, pipeline.Mode{Live: b.Kind == cli.BaseLive, Prune: b.Kind != cli.BaseFiles}, options)
+	return evaluate.EvaluateAsWritten(desired, b.Snapshot, pipeline.Mode{Live: b.Kind == cli.BaseLive, Prune: b.Kind != cli.BaseFiles}, options)
 }
 
 // objectResult is what the policies and `check` find in one object's change.
@@ -116,7 +116,7 @@ type ruleResult struct {
 // Run evaluates every object that a policy applies to.
 func (o *admissionTestOptions) Run(ctx context.Context) error {
 	opts := o.input.FileOptions()
-	opts.Kinds = checkrun.Reads
+	opts.Kinds = checkrun.ReadsKind
 	opts.Inputs = new(coverage.Inputs)
 	desired, err := source.Load(ctx, opts)
 	if err != nil {

@@ -338,7 +338,7 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 	for _, by := range selectors {
 		if !slices.ContainsFunc(all, by.selects) {
 			ids := lists.Map(all, func(s neededApproval) string { return s.ID })
-			return plan, fmt.Errorf("%q names nothing that this change rolls; it needs approval for: %s", by.text, cmp.Or(lists.Few(ids, cli.DefaultLimit), "nothing"))
+			return plan, fmt.Errorf("%q names nothing that this change rolls; it needs approval for: %s", by.text, cmp.Or(lists.JoinAtMost(ids, cli.DefaultLimit), "nothing"))
 		}
 	}
 	if slices.ContainsFunc(run.report.Findings(), func(f *model.Finding) bool {

@@ -20,7 +20,7 @@ import (
 // removed ones. A kustomization delivers only the files that it lists.
 func kustomizationEdits(edits []fileEdit) ([]fileEdit, error) {
 	var out []fileEdit
-	for _, group := range lists.Groups(edits, kustomizationFor) {
+	for _, group := range lists.GroupBy(edits, kustomizationFor) {
 		name := kustomizationFor(group[0])
 		if name == "" {
 			continue
@@ -81,7 +81,7 @@ func nearestKustomization(dir string) string {
 func parentOf(dir string) string { return workdir.RelativePath(filepath.Join(dir, "..")) }
 
 func isInside(dir, name string) bool {
-	_, inside := workdir.Below(dir, name)
+	_, inside := workdir.PathWithin(dir, name)
 	return inside
 }
 

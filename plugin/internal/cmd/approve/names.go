@@ -30,20 +30,20 @@ func selectorOf(ref poolname.Ref, subjects []neededApproval) selector {
 	exact := patternSelector(ref.Text)
 	if ref.Kind != "" && ref.KindWord == "" {
 		exact.selects = func(s neededApproval) bool {
-			return strings.EqualFold(s.kind(), ref.Kind) && s.Named(s.kind()+"/"+ref.Text)
+			return strings.EqualFold(s.kind(), ref.Kind) && s.MatchesName(s.kind()+"/"+ref.Text)
 		}
 	}
 	if ref.Name == "" || slices.ContainsFunc(subjects, exact.selects) {
 		return exact
 	}
 
-	pools := lists.Pick(subjects, func(s neededApproval) (poolname.Pool, bool) { return s.pool, s.isPool() })
+	pools := lists.FilterMap(subjects, func(s neededApproval) (poolname.Pool, bool) { return s.pool, s.isPool() })
 	resolved, _ := ref.Resolve(pools)
 	return selector{ref.Text, func(s neededApproval) bool { return s.isPool() && resolved.Selects(s.pool) }}
 }
 
 func patternSelector(text string) selector {
-	return selector{text, func(s neededApproval) bool { return s.Named(text) }}
+	return selector{text, func(s neededApproval) bool { return s.MatchesName(text) }}
 }
 
 func (s neededApproval) kind() string {

@@ -91,9 +91,9 @@ func (o *approveOptions) warnOfSharedChart(run *gateRun, dir string) {
 		}
 	}
 	var problem string
-	switch releases = lists.Set(releases); {
+	switch releases = lists.SortedUnique(releases); {
 	case len(releases) > 1:
-		problem = "is shared by " + lists.Few(releases, cli.DefaultLimit) + ", and each of them"
+		problem = "is shared by " + lists.JoinAtMost(releases, cli.DefaultLimit) + ", and each of them"
 	case len(releases) == 0 || run.Input.ChangedOnly: // Some releases may not have been rendered.
 		problem = "may be shared by several releases, and each of them"
 	default:

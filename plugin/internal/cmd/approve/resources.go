@@ -16,7 +16,7 @@ import (
 func updateResources(text, dir string, edits []fileEdit) ([]byte, error) {
 	edited := text
 	for _, e := range edits {
-		file, _ := workdir.Below(dir, e.name)
+		file, _ := workdir.PathWithin(dir, e.name)
 
 		var err error
 		if edited, err = setListed(edited, file, e.data != nil); err != nil {

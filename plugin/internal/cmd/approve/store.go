@@ -118,7 +118,7 @@ func (s *approvalStore) open(name string) (*approvalFile, error) {
 }
 
 func (f *approvalFile) read(name string) (err error) {
-	if f.manifest, err = workdir.ReadNow(name); err != nil {
+	if f.manifest, err = workdir.ReadWorkTree(name); err != nil {
 		return err
 	}
 	docs, err := source.ParseDocuments(name, f.manifest, source.Limits{})
@@ -197,7 +197,7 @@ func (s *approvalStore) dropObsolete(targets []*approval.Matcher) {
 			subject := target.PoolSubject(r)
 			for _, f := range s.bySubject[subject.ID] {
 				s.drop(f, func(e approval.Entry) bool {
-					mayDrop := f.edited || !s.ledger.Spent(e) || e.Action == approval.Delete && len(e.Sources) == 0
+					mayDrop := f.edited || !s.ledger.IsUsedUp(e) || e.Action == approval.Delete && len(e.Sources) == 0
 					// An entry without an action has a hook's digest, which only that hook can verify.
 					return mayDrop && e.Subject == subject.ID && e.Target == subject.Target && e.Action != "" && subject.Mismatch(e, false) != ""
 				})

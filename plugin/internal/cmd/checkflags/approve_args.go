@@ -40,7 +40,7 @@ func (f *Flags) approveArgs() []string {
 			if name == "set" {
 				args = append(args, flag, f.quoteSetValue(value))
 			} else {
-				args = append(args, flag, workdir.ShellWord(mask.Text(value)))
+				args = append(args, flag, workdir.ShellQuote(mask.Text(value)))
 			}
 		}
 	}
@@ -51,10 +51,10 @@ func (f *Flags) approveArgs() []string {
 // ${NAME:?}, which fails if the variable is unset: an empty value would approve a different change.
 func (f *Flags) quoteSetValue(pair string) string {
 	name, value, _ := strings.Cut(pair, "=")
-	secret := mask.Credential(name) || mask.Content(value) || mask.Report(pair) != pair || f.Input.Variables.Mask(value) != value
+	secret := mask.IsCredentialPath(name) || mask.ContainsSecret(value) || mask.Report(pair) != pair || f.Input.Variables.Mask(value) != value
 	unprintable := report.Clean(value) != value
 	if value != "" && (secret || unprintable) {
 		return fmt.Sprintf(`"%[1]s=${%[1]s:?}"`, name)
 	}
-	return workdir.ShellWord(pair)
+	return workdir.ShellQuote(pair)
 }

@@ -62,7 +62,7 @@ func (f *Flags) completeBase() error {
 		return fmt.Errorf("%s: base.objects is for the function only: name files", s.File)
 	}
 	for _, file := range s.Base.Files {
-		f.Base.Bases = append(f.Base.Bases, checkrun.NamedFile(s.Path(file)))
+		f.Base.Bases = append(f.Base.Bases, checkrun.BaseFileArgument(s.Path(file)))
 	}
 	return nil
 }
@@ -111,7 +111,7 @@ func (f *Flags) Options() checkrun.Options {
 	if f.Input.Kustomize != "" {
 		o.Inputs = []string{f.Input.Kustomize}
 	}
-	o.Unrelated = lists.Concat(o.Unrelated, splitGlobs)
+	o.Unrelated = lists.FlatMap(o.Unrelated, splitGlobs)
 	o.Ignore = f.Input.Ignore
 	o.FailOn = f.Output.FailOn
 	o.RequireComplete = f.Output.RequireComplete

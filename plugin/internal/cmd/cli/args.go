@@ -103,14 +103,14 @@ func unknownCommandError(cmd *cobra.Command, word string) error {
 	if _, err := os.Stat(word); err == nil && !cmd.HasParent() {
 		return fmt.Errorf("%sit is a path; did you mean '%s check -f %s'?", text, cmd.CommandPath(), word)
 	}
-	if _, ok := catalog.Named(word); ok {
+	if _, ok := catalog.Lookup(word); ok {
 		return fmt.Errorf("%sdid you mean '%s rules explain %s'?", text, cmd.Root().CommandPath(), word)
 	}
 	var names []string
 	for _, c := range cmd.Commands() {
 		names = append(names, c.Name())
 	}
-	if near, ok := model.Nearest(word, names); ok {
+	if near, ok := model.ClosestWord(word, names); ok {
 		return fmt.Errorf("%sdid you mean '%s %s'?", text, cmd.CommandPath(), near)
 	}
 	return fmt.Errorf("%ssee '%s --help'", text, cmd.CommandPath())
@@ -171,7 +171,7 @@ func ExplainFlagError(cmd *cobra.Command, err error) error {
 
 	var names []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
-	if near, ok := model.Nearest(name, names); ok && len(name) > 1 {
+	if near, ok := model.ClosestWord(name, names); ok && len(name) > 1 {
 		return fmt.Errorf("%w: did you mean --%s?", err, near)
 	}
 	return fmt.Errorf("%w: see '%s --help'", err, cmd.CommandPath())

@@ -19,7 +19,7 @@ func WarnOfMisusedFlags(cmd *cobra.Command) {
 
 	globs, _ := cmd.Flags().GetStringArray("ignore")
 	for _, glob := range globs {
-		if _, isRule := catalog.Named(glob); isRule {
+		if _, isRule := catalog.Lookup(glob); isRule {
 			fmt.Fprintf(cmd.ErrOrStderr(), "warning: --ignore skips paths, but %s is a rule: %s\n", glob, suppressionsAdvice)
 		}
 	}

@@ -170,7 +170,7 @@ func AddOutputFlag(fs *pflag.FlagSet, format *string, defaultFormat string, form
 }
 
 // SuppressAndWrite marks the suppressed findings of doc, and then calls WriteReports.
-func (o *OutputOptions) SuppressAndWrite(doc report.Document, inputs suppression.Judged) error {
+func (o *OutputOptions) SuppressAndWrite(doc report.Document, inputs suppression.RunInputs) error {
 	if err := o.Suppress(doc, inputs); err != nil {
 		return err
 	}
@@ -295,7 +295,7 @@ func (o *OutputOptions) Style() report.Style {
 // Outcome applies --fail-on and --require-complete to doc.
 func (o *OutputOptions) Outcome(doc report.Document) coverage.Outcome {
 	policy := coverage.Policy{FailOn: o.FailOn, RequireComplete: o.RequireComplete}
-	return policy.Judge(doc.Findings(), doc.NotEvaluated())
+	return policy.Decide(doc.Findings(), doc.NotEvaluated())
 }
 
 // ExitCode returns the exit code for the outcome of doc.

@@ -55,7 +55,7 @@ func (sh *Shared) WarnOfUnusedSettings(inputs []string) {
 	for _, name := range lists.Distinct(lists.Map(inputs, nearestSettingsFile)) {
 		if info, err := os.Stat(name); err == nil && !os.SameFile(info, used) {
 			fmt.Fprintln(sh.ErrOut, report.Clean(fmt.Sprintf(
-				"warning: the settings in %s are not in use: run the command in %s, or pass --config %s", name, filepath.Dir(name), workdir.ShellWord(name))))
+				"warning: the settings in %s are not in use: run the command in %s, or pass --config %s", name, filepath.Dir(name), workdir.ShellQuote(name))))
 		}
 	}
 }
@@ -93,5 +93,5 @@ func nearestSettingsFile(input string) string {
 // SettingsRevisions returns a reader for the settings at any git revision. Settings must have
 // succeeded.
 func (sh *Shared) SettingsRevisions() *settings.Revisions {
-	return &settings.Revisions{Current: sh.Loaded, Named: sh.settingsFile != "", Log: sh.ErrOut}
+	return &settings.Revisions{Current: sh.Loaded, FromConfigFlag: sh.settingsFile != "", Log: sh.ErrOut}
 }

@@ -32,7 +32,7 @@ func (o *OutputOptions) Suppressions() suppression.Options {
 }
 
 // Suppress marks the suppressed findings of doc, and masks secrets.
-func (o *OutputOptions) Suppress(doc report.Document, inputs suppression.Judged) error {
+func (o *OutputOptions) Suppress(doc report.Document, inputs suppression.RunInputs) error {
 	if _, err := o.Settings(); err != nil {
 		return err
 	}
@@ -40,7 +40,7 @@ func (o *OutputOptions) Suppress(doc report.Document, inputs suppression.Judged)
 }
 
 // Suppressor returns the suppressor for a run of command.
-func (o *OutputOptions) Suppressor(command string, inputs suppression.Judged) (suppress.Suppressor, error) {
+func (o *OutputOptions) Suppressor(command string, inputs suppression.RunInputs) (suppress.Suppressor, error) {
 	if _, err := o.Settings(); err != nil {
 		return suppress.Suppressor{}, err
 	}

@@ -188,5 +188,5 @@ func LiveNames(ctx context.Context, flags *genericclioptions.ConfigFlags, resour
 	if err != nil {
 		return nil
 	}
-	return lists.Set(lists.Map(list.Items, func(item metav1.PartialObjectMetadata) string { return item.Name }))
+	return lists.SortedUnique(lists.Map(list.Items, func(item metav1.PartialObjectMetadata) string { return item.Name }))
 }

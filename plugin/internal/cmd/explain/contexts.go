@@ -38,7 +38,7 @@ func (o *liveOptions) validate(e *Options) error {
 	case o.multiContext && o.watch:
 		return errors.New("--watch follows one cluster: use --context")
 	}
-	o.contexts = lists.Set(o.contexts)
+	o.contexts = lists.SortedUnique(o.contexts)
 	if o.multiContext && e.shard != nil {
 		o.contexts = contextsOfShard(o.contexts, *e.shard)
 	}

@@ -198,7 +198,7 @@ func (o *Options) Run(ctx context.Context) error {
 	if answer.Report.Count() == 0 {
 		fmt.Fprintln(o.InputOptions.ErrOut, answer.WhyEmpty)
 	}
-	if o.Demo && demo.Assumes(answer.Report.Names()) {
+	if o.Demo && demo.HasAssumptionFor(answer.Report.Names()) {
 		fmt.Fprintln(o.InputOptions.ErrOut, o.Style().Wrap(demoHint, "", ""))
 	}
 	if answer.OnlyManifests {

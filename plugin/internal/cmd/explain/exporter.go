@@ -18,7 +18,7 @@ type exporter struct {
 	server  *http.Server
 	address net.Addr
 	// reading is nil until the first poll has ended.
-	reading  atomic.Pointer[metrics.Reading]
+	reading  atomic.Pointer[metrics.Poll]
 	lastRead time.Time
 }
 
@@ -39,7 +39,7 @@ func startExporter(address string) (*exporter, error) {
 }
 
 // readingOrError returns the latest reading. If there is none, it answers 503 and returns nil.
-func (e *exporter) readingOrError(w http.ResponseWriter) *metrics.Reading {
+func (e *exporter) readingOrError(w http.ResponseWriter) *metrics.Poll {
 	reading := e.reading.Load()
 	if reading == nil {
 		http.Error(w, "the first read of the cluster has not ended", http.StatusServiceUnavailable)
@@ -62,7 +62,7 @@ func (e *exporter) serveMetrics(w http.ResponseWriter, _ *http.Request) {
 }
 
 func (e *exporter) publish(reading explainrun.Reading) {
-	r := &metrics.Reading{At: reading.At, Unreadable: reading.Unreadable, Findings: map[metrics.Finding]int{}}
+	r := &metrics.Poll{At: reading.At, Unreadable: reading.Unreadable, Findings: map[metrics.FindingClass]int{}}
 	for _, f := range reading.Findings {
 		r.Findings[f]++
 	}
@@ -82,5 +82,5 @@ func (e *exporter) publish(reading explainrun.Reading) {
 
 // publishFailure withdraws the pools' series, because they may be out of date.
 func (e *exporter) publishFailure() {
-	e.reading.Store(&metrics.Reading{Failed: true, At: e.lastRead})
+	e.reading.Store(&metrics.Poll{Failed: true, At: e.lastRead})
 }

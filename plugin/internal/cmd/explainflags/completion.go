@@ -47,7 +47,7 @@ func (o *Options) completePools(cmd *cobra.Command, args []string, typed string)
 	if !hasSlash && len(args) > 0 {
 		word = args[0]
 	}
-	namedKinds, isKind := poolname.KindsNamed(word)
+	namedKinds, isKind := poolname.ParseKinds(word)
 	kindGiven := isKind && (hasSlash || len(args) > 0)
 	prefix := ""
 	if hasSlash {
@@ -97,7 +97,7 @@ func (o *Options) objectNames(ctx context.Context, kinds []completedKind) []stri
 	} else {
 		out = o.objectNamesInFiles(ctx, kinds)
 	}
-	return lists.Set(out)
+	return lists.SortedUnique(out)
 }
 
 func (o *Options) objectNamesInFiles(ctx context.Context, kinds []completedKind) []string {

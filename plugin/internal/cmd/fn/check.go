@@ -61,7 +61,7 @@ func (o *fnOptions) newRequest(ctx context.Context, call *invocation) (*checkrun
 // checkChange compares the items with the base, the previous state that the functionConfig names.
 func checkChange(ctx context.Context, req checkrun.Request, call *invocation) (*report.Check, error) {
 	// A gate needs the verdict of every pool, whichever groups are listed.
-	if !req.Policy.Gates() {
+	if !req.Policy.IsGated() {
 		req.PoolsOptional = call.poolsOptional()
 		req.Groups = lists.Filter(manifestGroups, call.settings.Evaluates)
 		if len(req.Groups) == 0 {

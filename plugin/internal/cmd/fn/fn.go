@@ -169,7 +169,7 @@ const StampKey = "rollout-pin.dev/checked"
 
 func (c *invocation) stamp() error {
 	for i, n := range c.nodes {
-		if i >= len(c.items) || !checkrun.Reads(model.NewObject(c.items[i].Node(), model.Origin{}).GroupKind()) {
+		if i >= len(c.items) || !checkrun.ReadsKind(model.NewObject(c.items[i].Node(), model.Origin{}).GroupKind()) {
 			continue
 		}
 		if err := n.PipeE(kyaml.SetAnnotation(StampKey, "passed")); err != nil {

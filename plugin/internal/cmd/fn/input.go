@@ -147,7 +147,7 @@ func (c *invocation) baseInput() (names []string, stdin []byte, err error) {
 	}
 	base := c.settings.Base
 	if len(base.Objects) == 0 {
-		return lists.Map(base.Files, checkrun.NamedFile), nil, nil
+		return lists.Map(base.Files, checkrun.BaseFileArgument), nil, nil
 	}
 	stdin, err = yaml.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": base.Objects})
 	if err != nil {

@@ -42,7 +42,7 @@ func (o *fnOptions) lintModules(_ context.Context, req *checkrun.Request, call *
 	for _, m := range nonPoolModules {
 		coverageEntry.Missed(model.NotEvaluated{ID: "input", Object: m.ConfigMap.Ref(), Because: m.Err.Error(), How: "declare the inputs of the contract if it is meant to be one"})
 	}
-	err = req.Suppressions.Apply(doc, suppression.Judged{Clock: req.Now, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
+	err = req.Suppressions.Apply(doc, suppression.RunInputs{Clock: req.Now, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
 	return doc.Result, err
 }
 

@@ -21,7 +21,7 @@ func noteLines(doc *report.Check, notes []model.NotEvaluated) []string {
 	}
 
 	important, routine := evidence.Fold(notes, doc.NodePools)
-	lines := groupedNotes(evidence.Unstated(important, doc.Findings(), report.Place))
+	lines := groupedNotes(evidence.NotInFindings(important, doc.Findings(), report.Place))
 	if len(routine) == 0 {
 		return lines
 	}
@@ -31,7 +31,7 @@ func noteLines(doc *report.Check, notes []model.NotEvaluated) []string {
 // groupedNotes returns one line for each group of notes that differ only in their object.
 func groupedNotes(notes []model.NotEvaluated) []string {
 	var lines []string
-	for _, same := range lists.Groups(notes, func(n model.NotEvaluated) [2]string { return [2]string{n.ID, n.Because} }) {
+	for _, same := range lists.GroupBy(notes, func(n model.NotEvaluated) [2]string { return [2]string{n.ID, n.Because} }) {
 		lines = append(lines, report.Clean("not evaluated "+same[0].ID+objectList(same)+": "+same[0].Because))
 	}
 	return lines
@@ -43,10 +43,10 @@ func routineText(notes []model.NotEvaluated) string {
 		return ""
 	}
 
-	byID := lists.Groups(notes, func(n model.NotEvaluated) string { return n.ID })
+	byID := lists.GroupBy(notes, func(n model.NotEvaluated) string { return n.ID })
 	var parts []string
-	for _, group := range lists.Groups(byID, objectList) {
-		ids := lists.Set(lists.Map(group, func(same []model.NotEvaluated) string { return same[0].ID }))
+	for _, group := range lists.GroupBy(byID, objectList) {
+		ids := lists.SortedUnique(lists.Map(group, func(same []model.NotEvaluated) string { return same[0].ID }))
 		parts = append(parts, strings.Join(ids, ", ")+objectList(group[0]))
 	}
 	slices.Sort(parts)
@@ -66,7 +66,7 @@ func objectList(notes []model.NotEvaluated) string {
 	if len(names) == 0 {
 		return ""
 	}
-	return " (" + lists.Few(lists.Set(names), maxNamedObjects) + ")"
+	return " (" + lists.JoinAtMost(lists.SortedUnique(names), maxNamedObjects) + ")"
 }
 
 // helpLines returns a link to the guide if the gate blocks the change.

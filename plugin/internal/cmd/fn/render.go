@@ -71,7 +71,7 @@ func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Reque
 		return doc.Result, nil
 	}
 	items := source.Memory(lists.Map(call.built, builtItem.Node), req.Input.Files.Namespace, nil)
-	err = req.Suppressions.Apply(doc, suppression.Judged{Clock: req.Now, Snapshots: []*model.Snapshot{items}})
+	err = req.Suppressions.Apply(doc, suppression.RunInputs{Clock: req.Now, Snapshots: []*model.Snapshot{items}})
 	return doc.Result, err
 }
 
@@ -223,7 +223,7 @@ func pinnedBase(pin *render.Pin, objects []*model.Object) *render.Side {
 
 // pinnedOutput converts a build, without the RenderPin itself, into the output of the pin's case.
 func pinnedOutput(pin *render.Pin, build []model.Value) []render.Output {
-	docs := lists.Pick(build, func(v model.Value) (render.Document, bool) { return render.Document{Root: v}, !render.IsPin(v) })
+	docs := lists.FilterMap(build, func(v model.Value) (render.Document, bool) { return render.Document{Root: v}, !render.IsPin(v) })
 	opts := pin.Options()
 	opts.Ignore = slices.Concat(orchestratorFields, opts.Ignore)
 

@@ -77,7 +77,7 @@ func (c *invocation) findingLine(f *model.Finding) string {
 
 // fixOf returns the finding's advice or, for an error or warning without any, its rule's.
 func fixOf(f *model.Finding) string {
-	rule, _ := catalog.Named(f.Rule)
+	rule, _ := catalog.Lookup(f.Rule)
 	var fix string
 	switch {
 	case f.Fix != nil && f.Fix.Description != "":

@@ -26,7 +26,7 @@ func (o *Options) fixModules(trees []*module.Tree, modules []*modulelint.Module)
 	for _, t := range trees {
 		original[t.Name] = t
 	}
-	suppressor, err := o.Suppressor("lint", suppression.Judged{Clock: o.Clock})
+	suppressor, err := o.Suppressor("lint", suppression.RunInputs{Clock: o.Clock})
 	if err != nil {
 		return nil, err
 	}

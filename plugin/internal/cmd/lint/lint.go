@@ -215,7 +215,7 @@ func (o *Options) Run(ctx context.Context) error {
 	}
 
 	record.Close(doc, &doc.Result)
-	err = o.SuppressAndWrite(doc, suppression.Judged{Clock: o.Clock, Snapshots: []*model.Snapshot{snapshot}, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
+	err = o.SuppressAndWrite(doc, suppression.RunInputs{Clock: o.Clock, Snapshots: []*model.Snapshot{snapshot}, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
 	if failures == nil {
 		return err
 	}

@@ -24,20 +24,20 @@ func (o *Options) lintManifests(ctx context.Context, doc *report.Lint, record *c
 	if err != nil {
 		return nil, err
 	}
-	hasPools := slices.ContainsFunc(snapshot.Kinds(), checkrun.PoolKind)
+	hasPools := slices.ContainsFunc(snapshot.Kinds(), checkrun.IsMachinePoolKind)
 	unread, err := o.unreadModules(hasPools)
 	if err != nil {
 		return nil, err
 	}
 	doc.Result.Merge(manifest.Evaluate(&manifest.Input{New: snapshot, Clock: o.Clock, ClockKnown: o.Now != ""}))
-	doc.Result.Merge(model.Result{Findings: model.DuplicateKeys(snapshot.All())})
+	doc.Result.Merge(model.Result{Findings: model.DuplicateKeyFindings(snapshot.All())})
 	doc.Result.Findings = model.WithoutPlaceholders(doc.Result.Findings, snapshot.All())
-	doc.Result.Merge(model.Placeholders(snapshot.All()))
+	doc.Result.Merge(model.PlaceholderFindings(snapshot.All()))
 
 	entry := record.Open(coverage.Manifests, model.NotEvaluated{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"})
 	entry.AddGaps(coverage.Part, unread...)
 	entry.AddGaps(coverage.Part, opts.Inputs.Lost().Notes()...)
-	entry.Missed(checkrun.Unread(snapshot.Problems())...)
+	entry.Missed(checkrun.UnreadFileNotes(snapshot.Problems())...)
 	if hasPools {
 		entry.Examined(snapshot.Objects())
 	}

@@ -142,7 +142,7 @@ func (r *fixGroup) fixRepeatedly(wanted []findingKey) (after []*modulelint.Modul
 
 // fixable returns the findings that have edits, and are neither suppressed nor based on assumptions.
 func (r *fixGroup) fixable(modules []*modulelint.Module) []*model.Finding {
-	return lists.Concat(modules, func(m *modulelint.Module) []*model.Finding {
+	return lists.FlatMap(modules, func(m *modulelint.Module) []*model.Finding {
 		suppressor := r.suppressor
 		suppressor.Comments = m.Comments()
 		findings := report.Pointers(slices.Clone(m.Result.Findings))

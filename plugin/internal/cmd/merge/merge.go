@@ -205,7 +205,7 @@ func (r storedReport) read() ([]byte, error) {
 		return nil, fmt.Errorf("read report: %w", err)
 	}
 	defer f.Close()
-	data, err := workdir.ReadMost(f, maxReportBytes)
+	data, err := workdir.ReadAtMost(f, maxReportBytes)
 	if err != nil {
 		return nil, fmt.Errorf("read report %s: %w", r.name, err)
 	}

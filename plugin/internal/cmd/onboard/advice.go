@@ -50,7 +50,7 @@ func (a CheckOutcome) advice(findings []*model.Finding, parent string) (file, ne
 	}
 	first := findings[0]
 	file = fileAndLine(first.Position)
-	rule, _ := catalog.Named(first.Rule)
+	rule, _ := catalog.Lookup(first.Rule)
 	next = rule.Fix
 	if first.Fix != nil {
 		next = cmp.Or(first.Fix.Description, next)

@@ -184,7 +184,7 @@ func (o *setupOptions) Run(ctx context.Context) error {
 	} else if o.setup.NoPoolsFound && len(out.unreadValues) > 0 {
 		o.setup.UnusedValuesFile = likelyValuesFile(out.unreadValues)
 		out.hasReleaseNote = true
-		out.Notes = append(out.Notes, "No unit reads "+lists.Few(out.unreadValues, maxFiles)+", so an edit of such a file fails the gate. For "+
+		out.Notes = append(out.Notes, "No unit reads "+lists.JoinAtMost(out.unreadValues, maxFiles)+", so an edit of such a file fails the gate. For "+
 			o.setup.UnusedValuesFile+": "+evaluate.DeclareRelease(o.setup.UnusedValuesFile)+".")
 	}
 
@@ -236,7 +236,7 @@ func sourcesNote(pairs []string) string {
 		url, _, _ := strings.Cut(pair, "=")
 		return fetch.NormalizeURL(url)
 	})
-	return "The job does not get your copies of " + strings.Join(lists.Set(urls), ", ") + ", and downloads them instead. " +
+	return "The job does not get your copies of " + strings.Join(lists.SortedUnique(urls), ", ") + ", and downloads them instead. " +
 		"If CI cannot reach them or needs a login, add a step for that, or one that provides the copies for --source."
 }
 

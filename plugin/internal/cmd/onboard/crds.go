@@ -22,7 +22,7 @@ func (s Survey) usesProviders() bool {
 
 // crdsNote warns if Flux would apply the saved CRDs, and prune them with the file.
 func (s Survey) crdsNote() string {
-	if slices.ContainsFunc(s.units, func(u *render.Unit) bool { return render.WouldTake(u, savedCRDs) }) {
+	if slices.ContainsFunc(s.units, func(u *render.Unit) bool { return render.WouldPickUp(u, savedCRDs) }) {
 		return saveCRDsNote + " Flux must not apply that file: init --write lists it in .sourceignore."
 	}
 	return saveCRDsNote

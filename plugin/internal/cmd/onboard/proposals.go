@@ -63,7 +63,7 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 	}
 	if u.Definition != nil {
 		spec := manifest.Canonical(u.Definition.Find("spec"))
-		if machineValues.MatchString(spec) || kinds.Mentioned(spec) {
+		if machineValues.MatchString(spec) || kinds.MentionsMachineAPI(spec) {
 			return nil
 		}
 	}

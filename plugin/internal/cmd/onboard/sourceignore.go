@@ -27,11 +27,11 @@ func ignoreRules(units []*render.Unit, files []File, existing string) string {
 	var patterns, defaults []string
 	for _, f := range slices.Concat(files, []File{{Path: savedCRDs}}) {
 		for _, u := range units {
-			if !render.WouldTake(u, f.Path) {
+			if !render.WouldPickUp(u, f.Path) {
 				continue
 			}
 			patterns = append(patterns, "/"+f.Path)
-			if !render.WouldTake(u, omittedByDefault) {
+			if !render.WouldPickUp(u, omittedByDefault) {
 				defaults = fluxDefaults
 			}
 		}

@@ -228,7 +228,7 @@ func (s Survey) isEmpty() bool {
 
 // templatesNote says what to do about the templates of clusterctl.
 func (s Survey) templatesNote() string {
-	return "These are templates of clusterctl: " + lists.Few(lists.Set(s.clusterctlTemplates), maxFiles) + ". An edit of one fails the gate. " +
+	return "These are templates of clusterctl: " + lists.JoinAtMost(lists.SortedUnique(s.clusterctlTemplates), maxFiles) + ". An edit of one fails the gate. " +
 		"If they only create clusters, leave them out with --ignore. Otherwise give their variables with --set."
 }
 
@@ -240,7 +240,7 @@ func (s Survey) releaseWithoutPins() string {
 		if !m.hasTopologies {
 			continue
 		}
-		if !m.oldestRelease.HoldsNoPin() {
+		if !m.oldestRelease.IgnoresPins() {
 			return ""
 		}
 		release = m.oldestRelease.Version.String()

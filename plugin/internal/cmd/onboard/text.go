@@ -132,7 +132,7 @@ func (p *printer) poolNames(m ManagementCluster) string {
 	if p.wide || len(names) <= maxPools+1 {
 		return strings.Join(names, ", ")
 	}
-	return lists.Few(names, maxPools) + " (-o wide lists all)"
+	return lists.JoinAtMost(names, maxPools) + " (-o wide lists all)"
 }
 
 // countsText omits a count of 0, because pools are often defined apart from their Clusters.
@@ -164,7 +164,7 @@ func (p *printer) printUnreadable(all []Unreadable) {
 	p.line("")
 	p.line("Could not read " + plural.Count(countUnits(all), "unit") + ". A change of one may fail the gate.")
 
-	groups := lists.Groups(all, func(u Unreadable) string { return u.Remedy })
+	groups := lists.GroupBy(all, func(u Unreadable) string { return u.Remedy })
 	shown := p.shownCount(len(groups), maxRemedies)
 	for _, same := range groups[:shown] {
 		p.line("")
@@ -186,7 +186,7 @@ func countUnits(all []Unreadable) int {
 // withFirstRemedy keeps only each unit's first remedy, so that the lines add up to the heading's count.
 func withFirstRemedy(all []Unreadable) []Unreadable {
 	var kept []Unreadable
-	for _, ofUnit := range lists.Groups(all, func(u Unreadable) string { return u.Unit }) {
+	for _, ofUnit := range lists.GroupBy(all, func(u Unreadable) string { return u.Unit }) {
 		kept = append(kept, lists.Filter(ofUnit, func(u Unreadable) bool { return u.Remedy == ofUnit[0].Remedy })...)
 	}
 	return kept
@@ -195,7 +195,7 @@ func withFirstRemedy(all []Unreadable) []Unreadable {
 // unreadableLines returns one line for each unit, so that one unit cannot fill the list.
 func (p *printer) unreadableLines(all []Unreadable) []string {
 	var lines []string
-	for _, ofUnit := range lists.Groups(all, func(u Unreadable) string { return u.Unit }) {
+	for _, ofUnit := range lists.GroupBy(all, func(u Unreadable) string { return u.Unit }) {
 		described := lists.Distinct(lists.Map(ofUnit, Unreadable.describe))
 		if p.wide || len(described) == 1 {
 			lines = append(lines, described...)
@@ -243,7 +243,7 @@ func (p *printer) printHistory(commits []Commit) {
 		p.line("")
 		p.line(group.heading + " (" + plural.Count(len(same), "commit") + "):")
 		shown := p.shownCount(len(same), maxCommits)
-		for _, sameRemedy := range lists.Groups(same[:shown], Commit.remedyKey) {
+		for _, sameRemedy := range lists.GroupBy(same[:shown], Commit.remedyKey) {
 			for _, c := range sameRemedy {
 				p.printCommit(c)
 			}
@@ -253,10 +253,10 @@ func (p *printer) printHistory(commits []Commit) {
 	}
 	introducing := lists.Filter(commits, func(c Commit) bool { return len(c.NewHosts) > 0 })
 	if len(introducing) > 0 {
-		hosts := lists.Concat(introducing, func(c Commit) []string { return c.NewHosts })
+		hosts := lists.FlatMap(introducing, func(c Commit) []string { return c.NewHosts })
 		slices.Sort(hosts)
 		p.line("")
-		p.line(plural.Count(len(introducing), "commit") + " began to use a host (" + lists.Few(slices.Compact(hosts), maxUnits) +
+		p.line(plural.Count(len(introducing), "commit") + " began to use a host (" + lists.JoinAtMost(slices.Compact(hosts), maxUnits) +
 			"). CI downloads from a new host only if the setting fetchAllow of the base names it.")
 	}
 }

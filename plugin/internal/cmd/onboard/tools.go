@@ -28,7 +28,7 @@ func toolWarnings(side *pipeline.Side, mask func(string) string) []string {
 	var notes []string
 	warn := func(tool string, places []string, consequence string) {
 		if len(places) > 0 {
-			notes = append(notes, mask("Warning: pools depend on "+tool+", which the gate does not run ("+lists.Few(lists.Set(places), maxFiles)+"). "+
+			notes = append(notes, mask("Warning: pools depend on "+tool+", which the gate does not run ("+lists.JoinAtMost(lists.SortedUnique(places), maxFiles)+"). "+
 				consequence+" For exact verdicts, pipe the generated manifests to `check -f -`."))
 		}
 	}

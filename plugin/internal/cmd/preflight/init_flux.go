@@ -60,7 +60,7 @@ func (o *initFluxOptions) parse(job *pflag.FlagSet) (err error) {
 		if err != nil {
 			return err
 		}
-		flux.Secrets[secret.Namespace] = lists.Set(append(flux.Secrets[secret.Namespace], secret.Name))
+		flux.Secrets[secret.Namespace] = lists.SortedUnique(append(flux.Secrets[secret.Namespace], secret.Name))
 	}
 	if o.shard != "" {
 		flux.Labels = map[string]string{inspect.ShardLabel: o.shard}

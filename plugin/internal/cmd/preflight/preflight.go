@@ -159,7 +159,7 @@ func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (*
 	result, err := checkrun.Run(ctx, req)
 	if plan := next.Plan(); plan != nil {
 		o.warnings = plan.Warnings
-		o.idleReleases = plan.Idle
+		o.idleReleases = plan.IdleReleases
 	}
 
 	switch {

@@ -16,7 +16,7 @@ import (
 // summary summarizes the report or, if err is set, why the check failed to run.
 func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 	clean := func(text string) string { return report.Sanitize(report.Clean(o.Variables.Mask(text))) }
-	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(o.warnings, clean), Idle: o.idleReleases}
+	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(o.warnings, clean), IdleReleases: o.idleReleases}
 	if o.reportOnly {
 		s.Status = "WOULD BLOCK (--report-only)"
 	}

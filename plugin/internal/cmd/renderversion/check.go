@@ -125,7 +125,7 @@ func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplet
 	baseNote := model.NotEvaluated{ID: "base", Because: whyIncomplete, How: "render the base in another checkout and give it with --base PATH"}
 	if whyIncomplete != "" && c.Base == nil {
 		recordCoverage(doc, baseNote)
-		return o.SuppressAndWrite(doc, suppression.Judged{Clock: time.Now().UTC()})
+		return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
 	}
 	recordCoverage(doc)
 
@@ -139,7 +139,7 @@ func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplet
 			How: "run `render-version check` with --base-ref REVISION or --base PATH",
 		})
 	}
-	return o.SuppressAndWrite(doc, suppression.Judged{Clock: time.Now().UTC()})
+	return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
 }
 
 // recordCoverage records what was compared, so that comparing nothing does not count as a pass.

@@ -150,7 +150,7 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 		doc, missed = o.compareByObject(base, head)
 	}
 	recordCoverage(doc, missed...)
-	return o.SuppressAndWrite(doc, suppression.Judged{Clock: time.Now().UTC()})
+	return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
 }
 
 // pinnedSide is a side that is given as a RenderPin.

@@ -102,7 +102,7 @@ func (o *renderInitOptions) Run(ctx context.Context) error {
 		return err
 	}
 	reader := rendercheck.Reader{UnusedTemplates: func(names []string) {
-		fmt.Fprintf(o.ErrOut, "note: no case renders %s; add a case with values that do\n", report.Clean(lists.Few(names, 3)))
+		fmt.Fprintf(o.ErrOut, "note: no case renders %s; add a case with values that do\n", report.Clean(lists.JoinAtMost(names, 3)))
 	}}
 	head, err := reader.PinnedSide(ctx, o.pinFile, pin)
 	if errors.Is(err, helm.ErrMissingValues) {
@@ -116,7 +116,7 @@ func (o *renderInitOptions) Run(ctx context.Context) error {
 		return fmt.Errorf("cannot read the version: %w", head.VersionErr)
 	}
 	if unequal := c.Unequal(); len(unequal) > 0 {
-		return fmt.Errorf("only some renders have %s: the renders of a case must come from the same inputs; use --case for each set of inputs", lists.Few(unequal, 3))
+		return fmt.Errorf("only some renders have %s: the renders of a case must come from the same inputs; use --case for each set of inputs", lists.JoinAtMost(unequal, 3))
 	}
 	return o.savePin(text, c, head.Pinned())
 }

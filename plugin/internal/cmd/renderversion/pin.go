@@ -94,7 +94,7 @@ func (o *renderCheckOptions) savePin(text []byte, c *render.Comparison, state re
 	c.Pinned = &state
 	doc := renderDocument(o.Command, c)
 	doc.Pinned = o.pinFile
-	return o.SuppressAndWrite(doc, suppression.Judged{Clock: time.Now().UTC()})
+	return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
 }
 
 // refuse reports the verdict. It exits with 1 despite --fail-on, so that scripts notice.

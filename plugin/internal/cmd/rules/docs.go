@@ -32,7 +32,7 @@ func ruleIndex(rules []model.Meta) []byte {
 	b.WriteString("`kubectl rollout-pin rules explain ID` describes a rule on the terminal.\n")
 	b.WriteString("[NodePool secrets](../nodepool-secrets.md) explains the terms of the `nodepool` rules.\n")
 	// The catalog is ordered by package, and several packages have rules of one group.
-	for _, group := range lists.Groups(rules, func(m model.Meta) string { return groupOf(m.ID) }) {
+	for _, group := range lists.GroupBy(rules, func(m model.Meta) string { return groupOf(m.ID) }) {
 		fmt.Fprintf(&b, "\n## %s\n\n", groupOf(group[0].ID))
 		b.Write(ruleTable(group, func(m model.Meta) string { return m.ID + ".md" }))
 	}

@@ -56,7 +56,7 @@ func (o *rulesExplainOptions) Complete(id string) error {
 		return err
 	}
 	var ok bool
-	if o.rule, ok = catalog.Named(id); ok {
+	if o.rule, ok = catalog.Lookup(id); ok {
 		return nil
 	}
 	if kind, found := evidence.Named(id); found {
@@ -78,7 +78,7 @@ func (o *rulesExplainOptions) Complete(id string) error {
 			return fmt.Errorf("there is no rule %q: did you mean %q?", id, m.ID)
 		}
 	}
-	if near, ok := model.Nearest(id, ids); ok {
+	if near, ok := model.ClosestWord(id, ids); ok {
 		return fmt.Errorf("there is no rule %q: did you mean %q?", id, near)
 	}
 	return fmt.Errorf("there is no rule %q: 'rules list' shows all", id)

@@ -50,7 +50,7 @@ func (o *rulesListOptions) Complete(patterns []string) error {
 		return err
 	}
 	o.rules = lists.Filter(catalog.Rules(), func(m model.Meta) bool {
-		return len(patterns) == 0 || slices.ContainsFunc(patterns, func(p string) bool { return p != "" && model.Wildcard(p, m.ID) })
+		return len(patterns) == 0 || slices.ContainsFunc(patterns, func(p string) bool { return p != "" && model.MatchesWildcard(p, m.ID) })
 	})
 	if len(o.rules) == 0 {
 		return fmt.Errorf("no rule matches %s: give an id or a pattern such as pin/*", strings.Join(patterns, ", "))

@@ -23,14 +23,14 @@ var (
 // that the rule's page does not mention.
 func TestPagesNameOtherSeverities(t *testing.T) {
 	for id := range catalog.OtherSeverities {
-		_, exists := catalog.Named(id)
+		_, exists := catalog.Lookup(id)
 		assert.True(t, exists, "there is no rule %s", id)
 	}
 
 	compare := func(file string, findings [][]string) {
 		for _, f := range findings {
 			severity := f[1]
-			rule, exists := catalog.Named(f[2])
+			rule, exists := catalog.Lookup(f[2])
 			if exists && severity != string(rule.Severity) {
 				assert.Contains(t, catalog.OtherSeverities[rule.ID], severity, "%s in %s: say when in catalog.OtherSeverities", rule.ID, file)
 			}

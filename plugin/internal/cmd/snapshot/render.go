@@ -39,7 +39,7 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 	for _, u := range side.Selected() {
 		for _, gap := range u.Gaps {
 			isKustomizeInput := o.Kustomize != "" && u.Definition == nil
-			if isKustomizeInput || pipeline.Fatal(u, gap) {
+			if isKustomizeInput || pipeline.IsFatalGap(u, gap) {
 				return nil, pipeline.Fault(u, gap)
 			}
 		}
@@ -66,7 +66,7 @@ func (o *snapshotOptions) prepareForStorage(objects []*model.Object, secrets *ma
 	b := model.NewBuilder()
 	seen := map[model.Reference]*model.Object{}
 	for _, object := range objects {
-		if other := seen[object.Reference()]; other != nil && kinds.Describes(object.GroupKind()) && !manifest.Equal(other, object) {
+		if other := seen[object.Reference()]; other != nil && kinds.DescribesMachines(object.GroupKind()) && !manifest.Equal(other, object) {
 			fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask(fmt.Sprintf(
 				"warning: %s %s/%s is defined more than once, and the snapshot holds one definition; name the manifests of one management cluster", object.Kind, object.Namespace, object.Name))))
 		}
@@ -91,16 +91,16 @@ func (o *snapshotOptions) withPlaceholders(object *model.Object) *model.Object {
 	if len(object.Duplicates) > 0 || len(object.Placeholders) == 0 && !o.Variables.Secret() {
 		return object
 	}
-	out := manifest.Edited(object, func(root *yaml.Node) {
-		manifest.Leaves(object.Value, func(v model.Value) {
+	out := manifest.EditedCopy(object, func(root *yaml.Node) {
+		manifest.VisitScalars(object.Value, func(v model.Value) {
 			if masked := o.Variables.Mask(v.Text()); masked != v.Text() && v.Path() != "apiVersion" && v.Path() != "kind" {
-				manifest.Set(root, manifest.Keys(v.Path()), manifest.String(masked))
+				manifest.SetAt(root, manifest.SplitPath(v.Path()), manifest.StringNode(masked))
 			}
 		})
 		for _, p := range object.Placeholders {
-			guessed := p.Use == model.Default || p.Use == model.Named || p.Use == model.Dropped
+			guessed := p.Use == model.DefaultUsed || p.Use == model.ReplacedByName || p.Use == model.FieldDropped
 			if p.Field != "" && (p.Secret || guessed && !object.Follow(p.Field).IsMap()) {
-				manifest.Set(root, manifest.Keys(p.Field), manifest.String(p.Text))
+				manifest.SetAt(root, manifest.SplitPath(p.Field), manifest.StringNode(p.Text))
 			}
 		}
 	})

@@ -46,7 +46,7 @@ func identifiersOf(objects []*model.Object) map[string]bool {
 		if o.GroupKind() != manifest.ClusterClass {
 			continue
 		}
-		manifest.Leaves(o.Get("spec", "patches"), func(v model.Value) {
+		manifest.VisitScalars(o.Get("spec", "patches"), func(v model.Value) {
 			for _, match := range templateLiteral.FindAllStringSubmatch(v.Text(), -1) {
 				identifiers[match[1]+match[2]] = true
 			}

@@ -36,7 +36,7 @@ var selectionFlags = []string{"all-namespaces", "selector", "field-selector"}
 
 func (o *changeOptions) addFlags(sh *cli.Shared, fs *pflag.FlagSet) {
 	o.Flags = checkflags.New(sh, fs)
-	o.exposedFlags = lists.Set(o.ComparisonFlags(slices.Concat(selectionFlags, []string{"base", "now", "affected"})...))
+	o.exposedFlags = lists.SortedUnique(o.ComparisonFlags(slices.Concat(selectionFlags, []string{"base", "now", "affected"})...))
 	o.Expose(o.exposedFlags...)
 	fs.Lookup("filename").Usage = "file, directory or glob whose pools to wait for; with --base-ref, only those that the change concerns; repeatable"
 	fs.Lookup("base-ref").Usage = "git revision before the change, such as the previous commit of a push"
@@ -211,12 +211,12 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 		delay, concerned := arrivals.Pools[p.Reference()]
 		return concerned && delay.Stage == propagation.Arrived
 	})
-	delays, err := r.tracer.Trace(ctx, propagation.Input{Snapshot: observed.Snapshot, Now: now, Pools: arrivedPools, Whole: arrivals.Growing, Fetch: r.fetch})
+	delays, err := r.tracer.Trace(ctx, propagation.Input{Snapshot: observed.Snapshot, Now: now, Pools: arrivedPools, FullySelected: arrivals.ClustersLackingPools, Fetch: r.fetch})
 	if err != nil {
 		return nil, err
 	}
 
-	out := &pollResult{at: now, warnings: slices.Concat(arrivals.Notes, delays.Notes), alreadyDeleted: len(arrivals.Gone)}
+	out := &pollResult{at: now, warnings: slices.Concat(arrivals.Notes, delays.Notes), alreadyDeleted: len(arrivals.AlreadyDeleted)}
 	out.differences = lists.Map(arrivals.Differences, observed.Redact)
 	out.rolledBack = lists.Map(arrivals.RolledBack, observed.Redact)
 	for _, p := range observed.Pools {
@@ -232,9 +232,9 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 		s := newPoolStatus(p, delay, observed.Redact)
 		// A failing pool may recover if the change is not in the cluster yet, or has arrived without
 		// starting a rollout of its own (Freed).
-		unblockedAtStart := !r.change.hasPolled && arrivals.Freed[p.Object.Reference()]
+		unblockedAtStart := !r.change.hasPolled && arrivals.OnlyUnblocked[p.Object.Reference()]
 		s.awaitsRepair = p.Failing() && (!inCluster || unblockedAtStart)
-		s.keptByChange = arrivals.Kept[p.Object.Reference()]
+		s.keptByChange = arrivals.ExistOnBothSides[p.Object.Reference()]
 		// A pool that only a person can resume is not waited for, unless someone paused it outside git.
 		switch {
 		case !r.change.hasBase, !s.waitsForPeople():

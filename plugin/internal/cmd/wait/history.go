@@ -114,7 +114,7 @@ func readHistory(ctx context.Context, clone git.Repository, base string, paths [
 	}
 	if !h.Shallow && !h.Truncated {
 		// All commits of the paths are listed, so the parent of the oldest has none of the input.
-		h.Empty.ID = clone.Commit(ctx, commits[len(commits)-1].ID+"^")
+		h.BeforeInput.ID = clone.Commit(ctx, commits[len(commits)-1].ID+"^")
 	}
 	h.SameFiles = commitsOfChangedFiles(ctx, clone, base, paths)
 	return h

@@ -54,8 +54,8 @@ func TestHistoryCountsRelevantCommits(t *testing.T) {
 		assert.Len(t, h.SameFiles, 3, "%s: the commits of the changed file", named)
 	}
 
-	assert.Empty(t, history("HEAD^", "fleet.yaml").Empty.ID, "the first commit has the file")
-	assert.NotEmpty(t, history("HEAD^", "base.yaml").Empty.ID)
+	assert.Empty(t, history("HEAD^", "fleet.yaml").BeforeInput.ID, "the first commit has the file")
+	assert.NotEmpty(t, history("HEAD^", "base.yaml").BeforeInput.ID)
 
 	h = history("HEAD~19", ".")
 	assert.Len(t, h.Earlier, 19, "all of a long change, without the Markdown")

@@ -85,8 +85,8 @@ func (r *poller) pollSelection(ctx context.Context, now time.Time, observed *exp
 	if !r.selectionMatched && r.revision == nil {
 		return nil, permanentError{observed.NotFound}
 	}
-	in := propagation.Input{Snapshot: observed.Snapshot, Now: now, Pools: poolsOf(observed.Pools), Whole: observed.Whole, Partly: observed.Partly, Fetch: r.fetch}
-	namesPools := !observed.Open
+	in := propagation.Input{Snapshot: observed.Snapshot, Now: now, Pools: poolsOf(observed.Pools), FullySelected: observed.FullySelected, PartlySelected: observed.PartlySelected, Fetch: r.fetch}
+	namesPools := !observed.OpenEnded
 	in.NeedsPool = namesPools || len(observed.Pools) == 0 // If so, wait until a selected Cluster has a pool.
 	delays, err := r.tracer.Trace(ctx, in)
 	if err != nil {
@@ -129,7 +129,7 @@ func poolsOf(observed []explainrun.Observed) []propagation.Pool {
 // like success. It allows a user to have access to only one of HyperShift and Cluster API.
 func (r *poller) checkUnreadableKinds(observed *explainrun.Observation) (notes []string, err error) {
 	// Whole and Partly are the Clusters of which all or some pools are selected.
-	r.sawClusterAPI = r.sawClusterAPI || len(observed.Whole)+len(observed.Partly) > 0
+	r.sawClusterAPI = r.sawClusterAPI || len(observed.FullySelected)+len(observed.PartlySelected) > 0
 	for _, p := range observed.Pools {
 		hosted := p.Object.GroupKind() == nodepool.NodePoolKind
 		r.sawHyperShift = r.sawHyperShift || hosted
@@ -148,7 +148,7 @@ func (r *poller) checkUnreadableKinds(observed *explainrun.Observation) (notes [
 		if needed {
 			return nil, fmt.Errorf("%s: %s", p.Message, p.How)
 		}
-		if observed.Open { // The pools are selected by namespace or labels, not by name.
+		if observed.OpenEnded { // The pools are selected by namespace or labels, not by name.
 			notes = append(notes, p.Message+", so they are not waited for")
 		}
 	}

@@ -141,7 +141,7 @@ const minGroupedPools = 10
 func (p *printer) writeLines(now time.Time, events []feed.Event) error {
 	var text strings.Builder
 	at := now.UTC().Format(time.RFC3339)
-	for _, same := range lists.Groups(events, func(e feed.Event) string { return e.Message }) {
+	for _, same := range lists.GroupBy(events, func(e feed.Event) string { return e.Message }) {
 		message := report.Clean(same[0].Message)
 		names := lists.Map(same, func(e feed.Event) string { return e.ID.String() })
 		switch {
@@ -174,7 +174,7 @@ func (p *printer) printFailures(failures []poolStatus) error {
 		}
 		lines = append(lines, fmt.Sprintf("  Details: kubectl rollout-pin explain %s/%s -n %s%s", strings.ToLower(s.Kind), s.Name, s.Namespace, p.clusterFlags))
 	}
-	healths := lists.Set(lists.Map(failures, func(s poolStatus) string { return string(s.Health) }))
+	healths := lists.SortedUnique(lists.Map(failures, func(s poolStatus) string { return string(s.Health) }))
 	return p.finish(cli.ExitFindings, countPools(len(failures))+" "+strings.Join(healths, " or "), lines)
 }
 

@@ -112,8 +112,8 @@ func (p *progress) trackHealth(s *poolStatus, r *pollResult) {
 	if s.keptByChange && !p.receivedChange[s.ID] {
 		p.receivedChange[s.ID] = s.waitState == healthy || s.waitState == idle
 	}
-	if d := s.delay; d.Hold > 0 {
-		remark := fmt.Sprintf("held for up to %s after an edit of %s: no controller records when it has passed that on", d.Hold, d.Object)
+	if d := s.delay; d.GracePeriod > 0 {
+		remark := fmt.Sprintf("held for up to %s after an edit of %s: no controller records when it has passed that on", d.GracePeriod, d.Object)
 		if !slices.Contains(p.remarks, remark) {
 			p.remarks = append(p.remarks, remark)
 		}

@@ -44,7 +44,7 @@ func newRevisionTracker(ctx context.Context, commit synced.Commit) *revisionTrac
 			known[id] = relateCommits(ctx, clone, awaited, id)
 		}
 		if known[id] == synced.Unfetched && shallow {
-			return synced.Untold // The commit may be older than the shallow history.
+			return synced.UnknownRelation // The commit may be older than the shallow history.
 		}
 		return known[id]
 	}
@@ -102,15 +102,15 @@ func (r *poller) listGitOpsObjects(ctx context.Context, fluxNamespaces []string)
 // checkCommit asks the Flux or Argo CD objects that deliver the pools whether they applied the commit.
 func (r *poller) checkCommit(ctx context.Context, now time.Time, observed *explainrun.Observation, inputs []*model.Object) (synced.Answer, error) {
 	in := synced.Input{Now: now}
-	in.Objects = slices.Concat(lists.Map(observed.Pools, func(p explainrun.Observed) *model.Object { return p.Object }), observed.Whole, inputs)
+	in.Objects = slices.Concat(lists.Map(observed.Pools, func(p explainrun.Observed) *model.Object { return p.Object }), observed.FullySelected, inputs)
 	switch {
 	case !r.selectionMatched:
 		in.Scope = synced.Missing
-	case observed.Open, r.observer.SelectsClusters():
+	case observed.OpenEnded, r.observer.SelectsClusters():
 		in.Scope = synced.Open
 	}
 
-	fluxNamespaces := lists.Set(synced.Namespaces(in.Objects))
+	fluxNamespaces := lists.SortedUnique(synced.Namespaces(in.Objects))
 	gitOpsObjects, err := r.listGitOpsObjects(ctx, fluxNamespaces)
 	if err != nil {
 		return synced.Answer{}, err
@@ -125,7 +125,7 @@ func (r *poller) checkCommit(ctx context.Context, now time.Time, observed *expla
 	for _, p := range gitOpsObjects.Problems() {
 		// If some Flux objects are unreadable, the others could report the commit too early.
 		partial := len(fluxNamespaces) > 0 && strings.HasSuffix(p.Kind.Group, ".fluxcd.io")
-		if !synced.Dispensable(p.Kind) && (err != nil || partial) {
+		if !synced.IsOptionalKind(p.Kind) && (err != nil || partial) {
 			return answer, fmt.Errorf("--revision: %s: grant the role in gitops/rbac/wait.yaml", p.Message)
 		}
 	}

@@ -88,7 +88,7 @@ func (s poolStatus) withDelay(d propagation.Delay, redact func(string) string) p
 	case d.Stage == propagation.Unseen && (looksHealthy || failing), d.Stage == propagation.Underway && looksHealthy:
 		s.Health, s.WaitingFor = health.Progressing, d.Object+": "+redact(d.Message)
 		s.Cause = nil
-	case d.Stage == propagation.Unseen && d.Hold == 0 && s.Health != health.Deleting:
+	case d.Stage == propagation.Unseen && d.GracePeriod == 0 && s.Health != health.Deleting:
 		s.WaitingFor = d.Object + ": " + redact(d.Message)
 		if s.Health == health.Progressing {
 			s.Cause = nil // The cause repeats WaitingFor, or is about the old spec.

@@ -24,7 +24,7 @@ type unservedGroup struct {
 func unservedAfter(c Change, in Input) []unservedGroup {
 	var out []unservedGroup
 	for _, removal := range c.Controller.Removals {
-		if !c.crosses(version.Read(removal.In)) {
+		if !c.crosses(version.ParseOrZero(removal.In)) {
 			continue
 		}
 		objects := lists.Filter(afterChange(in), func(o *model.Object) bool {
@@ -101,7 +101,7 @@ func Unserved(base, desired *model.Snapshot) model.Result {
 }
 
 func hasRemoved(in *install.Installation, r *provider.Removal) bool {
-	return !in.Version.IsZero() && !version.Older(in.Version, version.Read(r.In), version.CoreOnly)
+	return !in.Version.IsZero() && !version.Older(in.Version, version.ParseOrZero(r.In), version.CoreOnly)
 }
 
 func unservedManifests(desired *model.Snapshot, running *install.Installation, r *provider.Removal) []model.Finding {
@@ -133,7 +133,7 @@ var apiVersionRemovedRule = model.Rule[Assessment]{Meta: model.Meta{
 		for _, s := range u.unserved {
 			names := lists.Map(s.objects, func(o *model.Object) string { return o.Kind + " " + o.Name })
 			message := fmt.Sprintf("%s, which is announced to stop serving %s, the version of %s (%s)",
-				u, s.APIVersion, plural.Count(len(names), "manifest"), lists.Few(names, maxNamedPools))
+				u, s.APIVersion, plural.Count(len(names), "manifest"), lists.JoinAtMost(names, maxNamedPools))
 			f := u.finding(message, "migrate them to "+s.Use+" first")
 			f.Subject = s.APIVersion
 			out.Report(f)

@@ -120,7 +120,7 @@ func (u *upgrade) matchAdvisory(a *provider.Advisory, p *pool) (match, bool) {
 	// A HyperShift operator with a rollout hash can defer a rollout. No reviewed release has that hash.
 	mayHashRollouts := subject.Unreviewed
 	subject.LeftoverBaseline = mayHashRollouts && p.baseline == unprovenBaseline
-	applies, err := a.Holds(subject)
+	applies, err := a.AppliesTo(subject)
 	if err == nil && !applies {
 		return match{}, false
 	}

@@ -51,7 +51,7 @@ func Changes(base, desired []*model.Object) []Change {
 }
 
 func installations(objects []*model.Object) []*install.Installation {
-	return lists.Pick(objects, func(o *model.Object) (*install.Installation, bool) {
+	return lists.FilterMap(objects, func(o *model.Object) (*install.Installation, bool) {
 		in := install.Of(o)
 		return in, in != nil
 	})
@@ -94,7 +94,7 @@ func compare(old, desired *install.Installation) (c Change, changed bool) {
 			break
 		}
 	}
-	for _, name := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(old.Settings)), maps.Keys(desired.Settings))) {
+	for _, name := range lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(old.Settings)), maps.Keys(desired.Settings))) {
 		was, had := old.Settings[name]
 		is, has := desired.Settings[name]
 		unchanged := had == has && was.Text == is.Text
@@ -154,7 +154,7 @@ func (c Change) String() string {
 		return name + " gets another feature set"
 	case c.newBuild == "":
 		return name + " gets other arguments"
-	case c.To.IsZero(), version.SameString(c.From, c.To):
+	case c.To.IsZero(), version.SameText(c.From, c.To):
 		return name + " gets another image"
 	case c.From.IsZero():
 		return name + " goes to " + c.To.String()
@@ -211,13 +211,13 @@ func (c Change) relevance(a *provider.Advisory) relevance {
 
 // toReviewedRelease reports whether the advisories cover the new release.
 func (c Change) toReviewedRelease() bool {
-	reviewed := version.Read(c.Controller.Reviewed)
+	reviewed := version.ParseOrZero(c.Controller.Reviewed)
 	return !c.To.IsZero() && !reviewed.IsZero() && !version.Newer(c.To, reviewed, version.CoreOnly)
 }
 
 // whyNotCovered says why the advisories do not cover the new build, or returns "".
 func (c Change) whyNotCovered() string {
-	reviewed := version.Read(c.Controller.Reviewed)
+	reviewed := version.ParseOrZero(c.Controller.Reviewed)
 	switch {
 	case c.newBuild == "":
 		return ""

@@ -28,7 +28,7 @@ var controllerAdvisoryRule = model.Rule[Assessment]{Meta: model.Meta{
 		rolls rollout.Answer
 	}
 	for _, u := range a.upgrades {
-		for _, group := range lists.Groups(u.matches, func(m match) outcome { return outcome{m.Advisory, m.rolls} }) {
+		for _, group := range lists.GroupBy(u.matches, func(m match) outcome { return outcome{m.Advisory, m.rolls} }) {
 			u.reportMatches(group, out)
 		}
 		for _, advisory := range u.advisoriesForUnseenPools() {
@@ -86,7 +86,7 @@ func (a Assessment) PoolFindings() map[*model.Object][]model.Finding {
 }
 
 // AnswerFromFindings returns whether a pool rolls according to its PoolFindings. It is No if there are none.
-func RollsBy(findings []model.Finding) rollout.Answer {
+func AnswerFromFindings(findings []model.Finding) rollout.Answer {
 	for _, answer := range []rollout.Answer{rollout.Yes, rollout.Unknown} {
 		hasAnswer := func(f model.Finding) bool {
 			return f.Rule == AdvisoryRule && strings.HasSuffix(f.Subject, "/"+string(answer))

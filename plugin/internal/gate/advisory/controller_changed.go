@@ -11,7 +11,7 @@ const safeUpgradeSteps = "pause the clusters, upgrade, run `kubectl rollout-pin 
 
 // Changed names the controllers that findings report as changed.
 func Changed(findings []model.Finding) []string {
-	return lists.Set(lists.Pick(findings, func(f model.Finding) (string, bool) {
+	return lists.SortedUnique(lists.FilterMap(findings, func(f model.Finding) (string, bool) {
 		return strings.TrimPrefix(f.Subject, subjectPrefix), f.Rule == controllerChangedRule.ID
 	}))
 }

@@ -49,7 +49,7 @@ func TestChanges(t *testing.T) {
 		changes := Changes(snapshot(t, old).All(), snapshot(t, changed).All())
 		assert.Equal(t, want, strings.Join(lists.Map(changes, Change.String), "; "), text)
 		if want != "" && strings.Contains(text, "kind: Deployment") {
-			assert.True(t, install.Mentioned([]byte(changed)), "a reader would drop %s", text)
+			assert.True(t, install.MentionsController([]byte(changed)), "a reader would drop %s", text)
 		}
 	}
 	assert.Empty(t, Changes(nil, snapshot(t, operator("Core", "cluster-api", "v1.11.3")).All()), "a first installation")

@@ -84,11 +84,11 @@ func nodePools(in Input) []*pool {
 		if verdict.Machines == nil {
 			verdict.Machines = o.Get("status", "replicas").Count()
 		}
-		verdict.Most = poolspec.SizeOf(o).Most()
+		verdict.Most = poolspec.SizeOf(o).AutoscalerMaximum()
 		if o.Get("spec", "management", "upgradeType").Text() == rollout.InPlace {
 			verdict.How = rollout.InPlace
 		}
-		self := manifest.Map(o) // if it cannot be read, conditions on it are unknown
+		self := manifest.ToMap(o) // if it cannot be read, conditions on it are unknown
 		operator := p.JudgeOperator()
 		out = append(out, &pool{
 			verdict: verdict, object: o, operator: operator, baseline: baselineOf(p, operator), manual: !p.Automated,

@@ -43,7 +43,7 @@ func describePools(pools []*pool) string {
 	if machines == 0 {
 		size = ""
 	}
-	return plural.Count(len(pools), "pool") + size + " (" + lists.Few(names, maxNamedPools) + ")"
+	return plural.Count(len(pools), "pool") + size + " (" + lists.JoinAtMost(names, maxNamedPools) + ")"
 }
 
 // example upgrades the kubeadm control plane provider.

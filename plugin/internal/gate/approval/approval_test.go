@@ -126,11 +126,11 @@ func TestValuesByReference(t *testing.T) {
 		objects[0].Placeholders = []model.Placeholder{{Name: variable, Text: "${" + variable + "}", Field: "spec.topology.variables[0].value", Use: use, Secret: secret}}
 		return objects
 	}
-	entry := approve(substituted("A", "${A}", model.Open, false))
-	assert.Equal(t, entry, approve(substituted("A", "hunter2", model.Given, true)), "nothing stored depends on a secret")
-	assert.True(t, approved(matcher(substituted("A", "x", model.Given, false), live(t), entry)), "a hook resolves it")
-	assert.False(t, approved(matcher(substituted("A", "x", model.Given, false), nil, entry)), "git gained a value")
-	assert.False(t, approved(matcher(substituted("B", "x", model.Given, true), live(t), entry)), "another variable")
+	entry := approve(substituted("A", "${A}", model.Unsubstituted, false))
+	assert.Equal(t, entry, approve(substituted("A", "hunter2", model.ValueGiven, true)), "nothing stored depends on a secret")
+	assert.True(t, approved(matcher(substituted("A", "x", model.ValueGiven, false), live(t), entry)), "a hook resolves it")
+	assert.False(t, approved(matcher(substituted("A", "x", model.ValueGiven, false), nil, entry)), "git gained a value")
+	assert.False(t, approved(matcher(substituted("B", "x", model.ValueGiven, true), live(t), entry)), "another variable")
 	assert.False(t, approved(matcher(manifests(t), live(t), entry)), "a literal")
 
 	entry = approve(manifests(t, "value: base", "value: ENC[one]"))
@@ -141,7 +141,7 @@ func TestValuesByReference(t *testing.T) {
 func TestDigestIsOfWhatIsWritten(t *testing.T) {
 	cluster := manifests(t, "value: base", "value: ${A}")[0]
 	const field = "spec.topology.variables[0].value"
-	cluster.Placeholders = []model.Placeholder{{Name: "A", Text: "${A}", Field: field, Use: model.Open}}
+	cluster.Placeholders = []model.Placeholder{{Name: "A", Text: "${A}", Field: field, Use: model.Unsubstituted}}
 	digest := func(stored []*model.Object, ciphertext string) string {
 		m := matcher(stored[:1], nil)
 		m.WrittenManifest = func(model.Reference) Written {
@@ -222,8 +222,8 @@ func TestOrderOfEntries(t *testing.T) {
 		l := NewLedger()
 		l.AddBase(stored(c.base))
 		l.History = func() []*model.Object { return stored(c.removed) }
-		assert.Equal(t, c.spent, l.Spent(c.entry), name)
-		assert.False(t, l.Spent(l.Renew(c.entry, nil)), name)
+		assert.Equal(t, c.spent, l.IsUsedUp(c.entry), name)
+		assert.False(t, l.IsUsedUp(l.Renew(c.entry, nil)), name)
 	}
 }
 

@@ -109,7 +109,7 @@ func (e *excerpt) scalarField(v model.Value) field {
 			continue
 		}
 		f.template = p.Text
-		if p.Secret || p.Use == model.Open || p.Use == model.Named {
+		if p.Secret || p.Use == model.Unsubstituted || p.Use == model.ReplacedByName {
 			f.reference = masked
 		}
 		// Masking misses values that are very short, or that the substitution transformed.

@@ -73,7 +73,7 @@ func (l *Ledger) Files() []string {
 // IsUsedUp reports whether an entry was given for an earlier change: the base has, or once had, this
 // entry or a later one. The digest alone cannot tell, because a pool may be deleted twice or roll for a
 // new secret, and `git revert` brings back an old state together with its entry.
-func (l *Ledger) Spent(e Entry) bool {
+func (l *Ledger) IsUsedUp(e Entry) bool {
 	if e.Generation > 0 {
 		return e.Generation <= lastGeneration(l.usedEntries(e), e)
 	}

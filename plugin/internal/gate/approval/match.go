@@ -111,7 +111,7 @@ func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 	}
 	for _, e := range m.Ledger.Entries(s.ID, s.Target) {
 		mismatch := "the recorded approval was for an earlier change"
-		if !m.Ledger.Spent(e) {
+		if !m.Ledger.IsUsedUp(e) {
 			mismatch = s.Mismatch(e, m.Live)
 		}
 		if mismatch == "" {
@@ -132,7 +132,7 @@ func (m *Matcher) ValidEntry(s Subject) (Entry, bool) {
 		s.Target = ""
 	}
 	for _, e := range m.Ledger.Entries(s.ID, s.Target) {
-		if !e.Expired(m.Now) && !m.Ledger.Spent(e) && s.Mismatch(e, m.Live) == "" {
+		if !e.Expired(m.Now) && !m.Ledger.IsUsedUp(e) && s.Mismatch(e, m.Live) == "" {
 			return e, true
 		}
 	}

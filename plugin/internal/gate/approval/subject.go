@@ -130,8 +130,8 @@ func UnitSubject(u gate.Unit) Subject {
 
 func noExcerpts() []*excerpt { return nil }
 
-// Named reports whether a name or a glob selects the subject.
-func (s Subject) Named(pattern string) bool {
+// MatchesName reports whether a name or a glob selects the subject.
+func (s Subject) MatchesName(pattern string) bool {
 	matches := func(name string) bool {
 		matched, _ := path.Match(pattern, name) // a malformed glob can still be a name
 		return name != "" && (matched || name == pattern)

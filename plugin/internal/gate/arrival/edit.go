@@ -34,7 +34,7 @@ func newEdit(o *apply.Outcome, schemas *crd.Catalog) *edit {
 	if o == nil || !o.Changes() || len(o.Desired) == 0 {
 		return nil
 	}
-	if !kinds.Describes(o.GroupKind) && o.GroupKind != manifest.ConfigMap {
+	if !kinds.DescribesMachines(o.GroupKind) && o.GroupKind != manifest.ConfigMap {
 		return nil // Secrets are never read
 	}
 	e := &edit{ref: o.Reference, version: o.Desired[0].Version(), created: len(o.Old) == 0}
@@ -91,7 +91,7 @@ func changedFields(old, changed *model.Object) []field {
 	}
 	for _, name := range []string{"labels", "annotations"} {
 		for _, f := range fieldsBelow(diff.PathOf("metadata", name), old, changed) {
-			if domain, _, _ := strings.Cut(f.name(), "/"); kinds.InAPI(domain) {
+			if domain, _, _ := strings.Cut(f.name(), "/"); kinds.IsMachineAPIGroup(domain) {
 				out = append(out, f)
 			}
 		}
@@ -102,7 +102,7 @@ func changedFields(old, changed *model.Object) []field {
 // normalized returns an object in one form, whichever API version it was written or read in: Cluster
 // API's own kinds in v1beta2, and with the defaults of the CRD. It is nil if the conversion fails.
 func normalized(o *model.Object, schemas *crd.Catalog) *model.Object {
-	if !crd.Relevant(o.GroupKind()) {
+	if !crd.AffectsMachines(o.GroupKind()) {
 		return o
 	}
 	if o.Version() == "v1beta1" && engine.TypeOf(o.APIVersion, o.Kind) != nil && o.Group() != kinds.HyperShift {
@@ -135,16 +135,16 @@ func isHiddenValue(members []target.Member, o *model.Object, v model.Value) bool
 	if !v.Exists() {
 		return false
 	}
-	keys := manifest.Keys(v.Path())
+	keys := manifest.SplitPath(v.Path())
 	for _, m := range members {
 		for _, opaque := range m.Opaque {
-			other := manifest.Keys(opaque.Field)
+			other := manifest.SplitPath(opaque.Field)
 			if n := min(len(keys), len(other)); !opaque.Guard && slices.Equal(keys[:n], other[:n]) {
 				return true
 			}
 		}
 	}
-	return crd.Opaque(o, v.Path()) || poolspec.OpaqueText(v.Text())
+	return crd.HasUnknownValue(o, v.Path()) || poolspec.IsUnknownText(v.Text())
 }
 
 func (f field) name() string { return f.path[len(f.path)-1].Name }

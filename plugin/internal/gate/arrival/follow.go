@@ -38,13 +38,13 @@ type Result struct {
 	// Absent has the delays of pools that do not exist, by the object that defines them.
 	Absent map[model.Reference]propagation.Delay
 	// ClustersLackingPools have received the change, but have not yet created one of its pools.
-	Growing []*model.Object
+	ClustersLackingPools []*model.Object
 	// AlreadyDeleted are the pools that the change deletes, and that no poll has seen.
-	Gone []*Pool
+	AlreadyDeleted []*Pool
 	// OnlyUnblocked are the pools that the change does not roll, but whose earlier rollout it may unblock.
-	Freed map[model.Reference]bool
+	OnlyUnblocked map[model.Reference]bool
 	// ExistOnBothSides are the pools that the change neither creates nor deletes.
-	Kept map[model.Reference]bool
+	ExistOnBothSides map[model.Reference]bool
 	// PausedByDesign are the pools whose pause is declared in git, or is older than the first poll.
 	PausedByDesign map[model.Reference]bool
 	// Differences has a line for each object that differs from the files. It is used only without a base.
@@ -122,8 +122,8 @@ type poll struct {
 func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 	p := &poll{Follower: f, Input: in, delays: map[*edit]propagation.Delay{}}
 	p.Result = Result{Pools: map[model.Reference]propagation.Delay{}, Absent: map[model.Reference]propagation.Delay{}}
-	p.Freed = map[model.Reference]bool{}
-	p.Kept = map[model.Reference]bool{}
+	p.OnlyUnblocked = map[model.Reference]bool{}
+	p.ExistOnBothSides = map[model.Reference]bool{}
 
 	if err := p.compareEdits(ctx); err != nil {
 		return Result{}, err
@@ -142,11 +142,11 @@ func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 	for _, pool := range f.plan.Pools {
 		for _, livePool := range live[pool] {
 			f.everSeen[pool] = true
-			if pool.Effect == Changed || pool.Effect == Freed {
-				p.Kept[livePool.Reference()] = true
+			if pool.Effect == Changed || pool.Effect == Unblocked {
+				p.ExistOnBothSides[livePool.Reference()] = true
 			}
 			if pool.isOnlyUnblocked() {
-				p.Freed[livePool.Reference()] = true
+				p.OnlyUnblocked[livePool.Reference()] = true
 			}
 			// A NodePool can be in the plan for itself and for its ConfigMaps. Keep its first delay.
 			if d := p.delayOfLivePool(pool, livePool); p.Result.Pools[livePool.Reference()].Stage == propagation.Arrived {
@@ -157,7 +157,7 @@ func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 			p.reportAbsentPool(pool)
 		}
 	}
-	p.Growing = lists.Distinct(p.Growing)
+	p.ClustersLackingPools = lists.Distinct(p.ClustersLackingPools)
 	return p.Result, nil
 }
 
@@ -200,7 +200,7 @@ func (p *poll) delayOfEdits(pool *Pool) propagation.Delay {
 		switch {
 		case !delayed:
 		case isOvertaken && !exists: // the later change may have removed what this one created
-		case pool.Effect == Freed && e.refused && exists: // the edit of an existing template will never be accepted
+		case pool.Effect == Unblocked && e.refused && exists: // the edit of an existing template will never be accepted
 		default:
 			return d
 		}
@@ -242,7 +242,7 @@ func (p *poll) reportAbsentPool(pool *Pool) {
 	case pool.Effect == Deleted && pool.isCluster() && definition != nil:
 		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotDeleted", "it is not gone yet")
 	case pool.Effect == Deleted && !p.everSeen[pool]:
-		p.Gone = append(p.Gone, pool)
+		p.AlreadyDeleted = append(p.AlreadyDeleted, pool)
 	case pool.Effect == Deleted, pool.Effect != Created && p.everSeen[pool]:
 		// It has been deleted since the first poll.
 	case d.Stage != propagation.Arrived:
@@ -253,7 +253,7 @@ func (p *poll) reportAbsentPool(pool *Pool) {
 		// An edit that only removes fields of a topology entry seems to have arrived if the entry is missing.
 		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotApplied", "its topology has no pool "+pool.Entry+" yet")
 	case pool.inTopology():
-		p.Growing = append(p.Growing, definition)
+		p.ClustersLackingPools = append(p.ClustersLackingPools, definition)
 	default: // it was created after the pools were listed
 		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotRead", "it is not among the pools yet")
 	}

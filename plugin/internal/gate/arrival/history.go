@@ -31,7 +31,7 @@ type History struct {
 	// they are, the changed fields most likely had other values there.
 	SameFiles []Commit
 	// BeforeInput is the commit before the earlier ones, if the repository had none of the input then.
-	Empty Commit
+	BeforeInput Commit
 	// Shallow is true if the clone lacks commits that would be among the earlier ones.
 	Shallow bool
 	// Truncated is true if there are more earlier commits than are listed.

@@ -49,8 +49,8 @@ func (p *poll) verifyAbsent(ctx context.Context, pool *Pool) error {
 	}
 
 	commit, addedInHistory, err := p.firstCommitWithout(ctx, p.history.Earlier, pool.Definition)
-	if !addedInHistory && p.history.Empty.ID != "" {
-		commit = p.history.Empty
+	if !addedInHistory && p.history.BeforeInput.ID != "" {
+		commit = p.history.BeforeInput
 		addedInHistory = true
 	}
 
@@ -75,7 +75,7 @@ func (p *poll) verifyAbsent(ctx context.Context, pool *Pool) error {
 // hasOnlyRefusedEdits reports whether every cluster is expected to refuse all edits of the pool.
 func (p *Pool) hasOnlyRefusedEdits() bool {
 	accepted := func(e *edit) bool { return !e.refused }
-	return p.Effect == Freed && len(p.edits) > 0 && !slices.ContainsFunc(p.edits, accepted)
+	return p.Effect == Unblocked && len(p.edits) > 0 && !slices.ContainsFunc(p.edits, accepted)
 }
 
 // verifyNamespaces fails unless the namespace of each pool exists. That is the only remaining trace of

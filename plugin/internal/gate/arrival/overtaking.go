@@ -50,7 +50,7 @@ func (obs observation) fieldsThat(want ...fieldState) string {
 			paths = append(paths, f.path.String())
 		}
 	}
-	return lists.Few(paths, 2)
+	return lists.JoinAtMost(paths, 2)
 }
 
 // withStateReplaced returns a copy in which the fields in state old are in state replacement.

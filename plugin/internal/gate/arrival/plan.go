@@ -34,7 +34,7 @@ const (
 	Deleted
 	// Unblocked pools do not roll according to their verdict, but the change may start or unblock an
 	// earlier rollout.
-	Freed
+	Unblocked
 )
 
 // Pool is a pool that a change concerns, or a Cluster that is deleted with pools of unknown names.
@@ -128,7 +128,7 @@ type Plan struct {
 }
 
 func (p *Plan) edits() []*edit {
-	return lists.Distinct(lists.Concat(p.Pools, func(pool *Pool) []*edit { return pool.edits }))
+	return lists.Distinct(lists.FlatMap(p.Pools, func(pool *Pool) []*edit { return pool.edits }))
 }
 
 // references lists the edited objects, and the definitions and Clusters of the pools.
@@ -425,7 +425,7 @@ func unresolvedName(s *model.Snapshot, ref model.Reference) (at model.Position, 
 	}
 	for _, p := range o.Placeholders {
 		identifies := p.Field == "metadata.name" || p.Field == "metadata.namespace"
-		if identifies && (p.Use == model.Open || p.Use == model.Named) {
+		if identifies && (p.Use == model.Unsubstituted || p.Use == model.ReplacedByName) {
 			return p.Position, p.String(), true
 		}
 	}

@@ -31,8 +31,8 @@ func (f *Follower) ClusterCommit(ctx context.Context) (at Commit, found bool) {
 		unexplained = stillUnexplained
 	}
 
-	if f.history.Empty.ID != "" && slices.ContainsFunc(unexplained, f.wasAbsent) {
-		return f.history.Empty, true
+	if f.history.BeforeInput.ID != "" && slices.ContainsFunc(unexplained, f.wasAbsent) {
+		return f.history.BeforeInput, true
 	}
 	return at, found
 }

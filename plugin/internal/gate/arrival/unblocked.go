@@ -42,7 +42,7 @@ func (p *planner) addUnblockedPools() error {
 			continue
 		}
 
-		candidate.pool.Effect = Freed
+		candidate.pool.Effect = Unblocked
 		if err := p.addPool(candidate.verdict, candidate.pool, candidate.scope); err != nil {
 			return err
 		}
@@ -53,7 +53,7 @@ func (p *planner) addUnblockedPools() error {
 // isOnlyUnblocked is also true for a pool that may roll only because an input that it lacked is created.
 func (p *Pool) isOnlyUnblocked() bool {
 	isEdited := func(e *edit) bool { return !e.created }
-	return p.Effect == Freed || p.Effect == Changed && !slices.ContainsFunc(p.edits, isEdited)
+	return p.Effect == Unblocked || p.Effect == Changed && !slices.ContainsFunc(p.edits, isEdited)
 }
 
 // mayUnblock reports whether an edit of one of a pool's inputs can matter to it. inPlan is true if the
@@ -90,7 +90,7 @@ func (f field) isDescriptive() bool {
 	case "metadata.labels", "metadata.annotations":
 		domain, _, _ := strings.Cut(f.name(), "/")
 		isForNodes := strings.HasSuffix("."+domain, ".node."+kinds.ClusterAPI)
-		return isForNodes || !kinds.InAPI(domain)
+		return isForNodes || !kinds.IsMachineAPIGroup(domain)
 	case "spec.labels", "spec.nodeLabels", "spec.kubernetesLabels": // of the nodes of a managed pool
 		return true
 	}
@@ -109,7 +109,7 @@ func changedPrerequisites(s *pipeline.Scope) prerequisites {
 	for _, o := range s.Outcomes() {
 		switch {
 		case len(o.Desired) == 0, !o.Changes():
-		case slices.Contains(kinds.DataHolders, o.GroupKind):
+		case slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind):
 			written.secretsAndConfigMaps[kinds.SecretOf(o.Desired[0])] = true
 		case isHostOrIPPool(o.GroupKind):
 			written.hostsAndIPPools = append(written.hostsAndIPPools, o.Reference)
@@ -120,7 +120,7 @@ func changedPrerequisites(s *pipeline.Scope) prerequisites {
 
 // isHostOrIPPool also accepts the kinds that no capacity rule counts, as they can unblock a rollout too.
 func isHostOrIPPool(gk model.GroupKind) bool {
-	if capacity.Counts(gk) {
+	if capacity.IsCountedKind(gk) {
 		return true
 	}
 	return kinds.IsHost(gk) || strings.HasSuffix(gk.Kind, "IPPool")

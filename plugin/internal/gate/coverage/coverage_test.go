@@ -35,9 +35,9 @@ func TestPrecedenceOfStatuses(t *testing.T) {
 	missing := []model.NotEvaluated{{ID: "input"}}
 	strict := Policy{FailOn: "warning", RequireComplete: true}
 
-	assert.Equal(t, Broken, strict.Judge(warning, []model.NotEvaluated{{ID: model.InternalError}}).Status)
-	assert.Equal(t, Failed, strict.Judge(warning, missing).Status)
-	assert.Equal(t, Incomplete, strict.Judge(nil, missing).Status)
-	assert.Equal(t, Passed, strict.Judge(nil, []model.NotEvaluated{{ID: "capacity"}}).Status)
-	assert.Equal(t, Passed, Policy{FailOn: "error"}.Judge(warning, missing).Status)
+	assert.Equal(t, Broken, strict.Decide(warning, []model.NotEvaluated{{ID: model.InternalError}}).Status)
+	assert.Equal(t, Failed, strict.Decide(warning, missing).Status)
+	assert.Equal(t, Incomplete, strict.Decide(nil, missing).Status)
+	assert.Equal(t, Passed, strict.Decide(nil, []model.NotEvaluated{{ID: "capacity"}}).Status)
+	assert.Equal(t, Passed, Policy{FailOn: "error"}.Decide(warning, missing).Status)
 }

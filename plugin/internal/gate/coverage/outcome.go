@@ -45,7 +45,7 @@ func (p Policy) Fails(f *model.Finding) bool {
 }
 
 // Decide returns the outcome for the findings and notes of a report, after its Record was closed.
-func (p Policy) Judge(findings []*model.Finding, notes []model.NotEvaluated) Outcome {
+func (p Policy) Decide(findings []*model.Finding, notes []model.NotEvaluated) Outcome {
 	failing := lists.Filter(findings, p.Fails)
 	switch {
 	case slices.ContainsFunc(notes, isBug):

@@ -85,7 +85,7 @@ func (e *Entry) AddGaps(extent GapExtent, notes ...model.NotEvaluated) {
 }
 
 // HasNoReport reports whether the check has neither examined a subject nor said why it could not.
-func (e *Entry) Silent() bool {
+func (e *Entry) HasNoReport() bool {
 	explains := func(g gap) bool { return g.extent != Part }
 	return e.State() == NotExamined && !slices.ContainsFunc(e.gaps, explains)
 }
@@ -121,8 +121,8 @@ func (r *Record) Entry(check Check) *Entry {
 	return nil
 }
 
-// Lacks reports whether a requested check examined nothing.
-func (r *Record) Lacks(check Check) bool {
+// ExaminedNothing reports whether a requested check examined nothing.
+func (r *Record) ExaminedNothing(check Check) bool {
 	e := r.Entry(check)
 	return e != nil && e.State() == NotExamined
 }
@@ -134,14 +134,14 @@ func (r *Record) Gaps(check Check, extent GapExtent) []model.NotEvaluated {
 	if e == nil {
 		return nil
 	}
-	return model.JoinNotEvaluated(lists.Pick(e.gaps, func(g gap) (model.NotEvaluated, bool) { return g.note, g.extent == extent }))
+	return model.JoinNotEvaluated(lists.FilterMap(e.gaps, func(g gap) (model.NotEvaluated, bool) { return g.note, g.extent == extent }))
 }
 
 // Close attaches the record to a report. Every gap becomes a note of the result, so the exit code and a
 // stored report reflect everything that the verdict does.
 func (r *Record) Close(report Report, result *model.Result) {
 	for _, e := range r.entries {
-		if e.Silent() {
+		if e.HasNoReport() {
 			e.Missed(e.noSubject)
 		}
 		for _, g := range e.gaps {

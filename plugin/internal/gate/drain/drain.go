@@ -42,7 +42,7 @@ type Result struct {
 	model.Result
 	// Drainable has a sentence for each pool without an obstacle, and Undrained for each whose machines
 	// are deleted without a drain.
-	Clear     []string
+	Drainable []string
 	Undrained []string
 	// Clusters are those in which Nodes are drained.
 	Clusters []workloadcluster.ID
@@ -84,10 +84,10 @@ func Evaluate(in Input) (Result, error) {
 		}
 		result.Merge(results[i].Result)
 		result.Clusters = append(result.Clusters, clusters[i][0].clusterID())
-		result.Clear = append(result.Clear, results[i].Clear...)
+		result.Drainable = append(result.Drainable, results[i].Drainable...)
 	}
-	if len(result.Clear) > 0 {
-		result.Clear = append(result.Clear, forecastLimits)
+	if len(result.Drainable) > 0 {
+		result.Drainable = append(result.Drainable, forecastLimits)
 	}
 	return result, nil
 }
@@ -149,7 +149,7 @@ func readCluster(in Input, pools []*pool) (*workloadcluster.Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	if missing := forecast.Incomplete(c, nil); missing != nil {
+	if missing := forecast.MissingInput(c, nil); missing != nil {
 		return nil, missing
 	}
 	return c, nil
@@ -178,11 +178,11 @@ func (r *Result) addForecast(p *pool, plan *forecast.Plan, answer forecast.Resul
 	drainable := fmt.Sprintf("%s can drain: no obstacle on its %s", p.title(), plural.Count(len(plan.Nodes), "Node"))
 	switch {
 	case len(answer.Obstacles) == 0 && noBudgets:
-		r.Clear = append(r.Clear, drainable+", and no PodDisruptionBudgets were seen.")
+		r.Drainable = append(r.Drainable, drainable+", and no PodDisruptionBudgets were seen.")
 	case len(answer.Obstacles) == 0:
-		r.Clear = append(r.Clear, drainable+".")
+		r.Drainable = append(r.Drainable, drainable+".")
 	case noBudgets:
-		r.Clear = append(r.Clear, "No PodDisruptionBudgets were seen for the drain of "+p.title()+".")
+		r.Drainable = append(r.Drainable, "No PodDisruptionBudgets were seen for the drain of "+p.title()+".")
 	}
 }
 

@@ -31,7 +31,7 @@ func withNewNodes(c *workloadcluster.Cluster, planned []*pool, plans []forecast.
 	np := newNodePredictor(c, pools)
 	replaced := sets.New[*pool]()
 	for i, p := range planned {
-		if plans[i].Fate == forecast.Replaced {
+		if plans[i].Outcome == forecast.Replaced {
 			plans[i].Edit = np.nodeEdit(p)
 			replaced.Insert(p)
 		}
@@ -219,7 +219,7 @@ func (p *pool) size() poolspec.Size {
 // autoscaler without known limits controls it.
 func (p *pool) maxMachines() int {
 	size := p.size()
-	if most := max(p.Most, size.Most()); most > 0 || size.HasLimits() {
+	if most := max(p.Most, size.AutoscalerMaximum()); most > 0 || size.HasLimits() {
 		return most
 	}
 	if hidden := size.Replicas.Exists() && poolspec.Number(size.Replicas) == nil; hidden || size.Autoscaled() {

@@ -24,12 +24,12 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 
 	switch {
 	case !p.losesAllMachines():
-		plan.Fate = forecast.Removed
-		plan.Nodes, plan.Kept = p.scaleDownCandidates(nodes)
+		plan.Outcome = forecast.Removed
+		plan.Nodes, plan.KeptNodes = p.scaleDownCandidates(nodes)
 	case p.How == rollout.Deleted:
-		plan.Fate = forecast.Removed
+		plan.Outcome = forecast.Removed
 	case p.How == rollout.InPlace:
-		plan.Fate = forecast.Updated
+		plan.Outcome = forecast.Updated
 		plan.Unavailable = p.strategy().Unavailable(len(nodes))
 	case p.How == rollout.OnDelete:
 		plan.Tentative = true // nothing is drained until someone deletes a Machine
@@ -41,7 +41,7 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 	}
 
 	// Cloud services are known to respect budgets only during updates, not during deletions.
-	if drainedBy.failingService != "" && plan.Fate == forecast.Removed {
+	if drainedBy.failingService != "" && plan.Outcome == forecast.Removed {
 		plan.Tentative = true
 	}
 
@@ -52,7 +52,7 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 	}
 	_, plan.Nodes = p.splitByAnnotation(plan.Nodes, clusterv1.ExcludeNodeDrainingAnnotation)
 	plan.AwaitsVolumes = p.awaitsVolumes(plan.Nodes)
-	plan.Kept = min(plan.Kept, len(plan.Nodes))
+	plan.KeptNodes = min(plan.KeptNodes, len(plan.Nodes))
 	plan.Drainer = forecast.Drainer{Rules: rules, ClusterLabels: p.clusterLabels(), MachineLabels: p.machineLabels(plan.Nodes)}
 	return plan
 }

@@ -111,7 +111,7 @@ func newPool(v verdict.Pool, scopes []*pipeline.Scope) *pool {
 	}
 	if p.IsNodePool() {
 		p.Cluster = p.definition.Find("spec", "clusterName").Text()
-		p.Most = poolspec.SizeOf(p.definition).Most()
+		p.Most = poolspec.SizeOf(p.definition).AutoscalerMaximum()
 	}
 	p.cluster = p.objects.latest(verdict.ClusterOf(p.Rollout))
 	return p

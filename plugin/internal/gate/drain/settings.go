@@ -115,7 +115,7 @@ func (p *pool) setting(fields []string) model.Value {
 // retainedValue returns a field that someone set in the cluster, if applying the manifest leaves it there.
 func (s scopeObjects) retainedValue(manifest *model.Object, keys ...string) model.Value {
 	old := s.before(manifest.Reference())
-	if !ownership.Stored(old) || !old.Find(keys...).Exists() {
+	if !ownership.IsFromCluster(old) || !old.Find(keys...).Exists() {
 		return model.Value{}
 	}
 	if ownership.Removes(old, manifest, keys...) {

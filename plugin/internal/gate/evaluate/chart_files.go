@@ -99,7 +99,7 @@ func changesBetween(before, after []*model.Object) []*objectChange {
 // a template may set them.
 func (c *objectChange) mayExplain(output *objectChange) bool {
 	if output.object().GroupKind() != c.object().GroupKind() {
-		return kinds.Embeds(output.object())
+		return kinds.EmbedsMachineManifest(output.object())
 	}
 	if output.action != updated || c.action != updated {
 		return output.action == c.action || output.object().Name == c.object().Name
@@ -122,13 +122,13 @@ func containsKindAndName(objects []*model.Object, o *model.Object) bool {
 // kindMissingFromOutput names a machine-related kind that appears in a template's text but not in the
 // output, or returns "".
 func kindMissingFromOutput(text []byte, output []*model.Object) string {
-	if slices.ContainsFunc(output, kinds.Embeds) {
+	if slices.ContainsFunc(output, kinds.EmbedsMachineManifest) {
 		return ""
 	}
 	// Put the text into a dummy object, so that kinds.Embedded finds the manifests in it.
 	wrapper := &yaml.Node{Kind: yaml.MappingNode}
-	manifest.Set(wrapper, []string{"text"}, manifest.String(string(text)))
-	for _, embedded := range kinds.Embedded(model.NewObject(wrapper, model.Origin{})) {
+	manifest.SetAt(wrapper, []string{"text"}, manifest.StringNode(string(text)))
+	for _, embedded := range kinds.EmbeddedManifests(model.NewObject(wrapper, model.Origin{})) {
 		if !slices.ContainsFunc(output, func(o *model.Object) bool { return embedded.HasKind(o.GroupKind()) }) {
 			return "a templated " + embedded.Kind
 		}

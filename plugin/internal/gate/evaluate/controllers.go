@@ -86,7 +86,7 @@ func unchangedPool(upgraded rollout.Rollout) verdict.Pool {
 // controller, the advisories about upgrades decide.
 func dispositionOf(c *objectChange, controllers advisory.Assessment) (Disposition, string) {
 	disposition, reason := c.disposition()
-	if c.action != updated || !install.Defines(c.new) {
+	if c.action != updated || !install.InstallsController(c.new) {
 		return disposition, reason
 	}
 	if disposition != NoEffect && disposition != Outside {

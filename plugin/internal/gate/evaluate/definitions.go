@@ -52,7 +52,7 @@ type kindDefinition struct {
 // hazard returns the definition's change if it may affect pools. It is nil if it does not, or if the
 // instances in the input are evaluated instead.
 func (d kindDefinition) hazard() *objectChange {
-	if kinds.InAPI(manifest.DefinedGroup(d.Old[0])) {
+	if kinds.IsMachineAPIGroup(manifest.DefinedGroup(d.Old[0])) {
 		return nil
 	}
 	if d.Action >= apply.MayDelete {
@@ -163,7 +163,7 @@ func changedDefaults(before, after *model.Object) []schemaDefault {
 			continue
 		}
 		fields := slices.AppendSeq(slices.Collect(maps.Keys(old[version])), maps.Keys(now[version]))
-		for _, field := range lists.Set(fields) {
+		for _, field := range lists.SortedUnique(fields) {
 			if old[version][field] != now[version][field] {
 				mayCreateParents := version == "" || hasDefaultAbove(field, fields)
 				changed = append(changed, schemaDefault{version: version, field: field, mayCreateParents: mayCreateParents})

@@ -48,7 +48,7 @@ type Result struct {
 	// Gaps are the selected parts that could not be rendered, changed or not.
 	Gaps []Gap
 	// MissingEvidence has notes about missing input that any verdict may depend on.
-	Doubts []model.NotEvaluated
+	MissingEvidence []model.NotEvaluated
 	// Files is nil unless two revisions are compared.
 	Files *FileCounts
 	// OnlyInBase are the pools that the input lacks, and that are assumed to stay.
@@ -109,26 +109,26 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		Gate:               gateOutput.approvals,
 		Changes:            changes,
 		Gaps:               gaps,
-		Doubts:             rules.NotEvaluated(missing),
+		MissingEvidence:    rules.NotEvaluated(missing),
 		Files:              counts,
 		DeletionsUnchecked: change.DeletionsUnchecked,
 	}
 	for _, sr := range scopeResults {
 		result.Notes = append(result.Notes, sr.remarks.Notes...)
-		result.Doubts = append(result.Doubts, sr.missing.notes...)
+		result.MissingEvidence = append(result.MissingEvidence, sr.missing.notes...)
 		result.OnlyInBase = append(result.OnlyInBase, sr.missing.onlyInBase...)
 		result.Objects += len(lists.Filter(sr.sides.Desired.All(), sr.sides.Delivery.Reports))
 	}
 	result.Findings = withTemplateRemedies(result.Findings, change)
 	result.Merge(describeChanges(changes))
 	result.Merge(describeAssumptions(gaps))
-	result.Merge(model.Result{NotEvaluated: result.Doubts})
+	result.Merge(model.Result{NotEvaluated: result.MissingEvidence})
 	return result, nil
 }
 
 // EvaluateAsWritten evaluates objects as an admission policy sees them: without Flux, Argo CD or the
 // API server's defaults. The mode says what the base is.
-func Written(desired, base *model.Snapshot, mode pipeline.Mode, options Options) []model.Finding {
+func EvaluateAsWritten(desired, base *model.Snapshot, mode pipeline.Mode, options Options) []model.Finding {
 	sides := scope.Sides{
 		Desired:         desired,
 		Base:            base,

@@ -288,7 +288,7 @@ func TestWrittenJudgesObjectsAsTheyStand(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			read := func(text string) *model.Snapshot { return pipelinetest.Side(t, file("a.yaml", text)).Snapshot() }
 			var rules []string
-			for _, f := range evaluate.Written(read(c.change.after), read(c.change.before), c.mode, gateOptions()) {
+			for _, f := range evaluate.EvaluateAsWritten(read(c.change.after), read(c.change.before), c.mode, gateOptions()) {
 				if f.Severity == model.Error {
 					rules = append(rules, f.Rule)
 				}

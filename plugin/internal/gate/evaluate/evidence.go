@@ -69,14 +69,14 @@ func reportPlaceholders(sides scope.Sides) model.Result {
 	for _, o := range sides.Desired.All() {
 		switch {
 		case len(o.Placeholders) == 0, !sides.Reports(o):
-		case kinds.Describes(o.GroupKind()):
+		case kinds.DescribesMachines(o.GroupKind()):
 			objects = append(objects, withoutUnchangedEncrypted(sides, o))
 		case !hasNodePools:
 		case o.GroupKind() == manifest.ConfigMap && sides.Delivery.Used(o):
 			objects = append(objects, withoutUnchangedEncrypted(sides, o))
 		}
 	}
-	return model.Placeholders(objects)
+	return model.PlaceholderFindings(objects)
 }
 
 // withoutUnchangedEncrypted drops the placeholders that Flux fills from an encrypted value which the
@@ -119,7 +119,7 @@ func withoutUnnamed(desired, base *model.Snapshot) (named *model.Snapshot, out m
 		if i < 0 {
 			return false
 		}
-		if scope.Find(o.Reference(), base) != nil || !kinds.Describes(o.GroupKind()) {
+		if scope.Find(o.Reference(), base) != nil || !kinds.DescribesMachines(o.GroupKind()) {
 			return false
 		}
 		p := o.Placeholders[i]
@@ -133,7 +133,7 @@ func withoutUnnamed(desired, base *model.Snapshot) (named *model.Snapshot, out m
 }
 
 func isInName(p model.Placeholder) bool {
-	return p.Use == model.Named && slices.Contains([]string{"metadata.name", "metadata.namespace"}, p.Field)
+	return p.Use == model.ReplacedByName && slices.Contains([]string{"metadata.name", "metadata.namespace"}, p.Field)
 }
 
 // onlyInBase lists the pools whose manifests only the base has. The input may be only a part of the
@@ -148,7 +148,7 @@ func onlyInBase(sides scope.Sides) []*model.Object {
 		if _, generated := nodepool.Owner(o); generated {
 			continue // HyperShift makes it from a NodePool, so no input has it
 		}
-		if !sides.Reports(o) || ownership.Stored(o) {
+		if !sides.Reports(o) || ownership.IsFromCluster(o) {
 			continue
 		}
 		if scope.Find(o.Reference(), sides.Desired) == nil {

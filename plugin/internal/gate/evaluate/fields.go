@@ -55,8 +55,8 @@ func changedFields(old, changed *model.Object) []field {
 	if old.Value == changed.Value {
 		return nil
 	}
-	d := differ{oldIsStored: ownership.Stored(old), hasSchema: kinds.InAPI(old.Group())}
-	if d.oldIsStored && !ownership.Stored(changed) {
+	d := differ{oldIsStored: ownership.IsFromCluster(old), hasSchema: kinds.IsMachineAPIGroup(old.Group())}
+	if d.oldIsStored && !ownership.IsFromCluster(changed) {
 		owned := ownership.Of(old, nil)
 		d.owned = &owned
 	}

@@ -154,8 +154,8 @@ func (f *gapFinder) findPoolDependencies() []model.Reference {
 }
 
 func (f *gapFinder) findHostKinds() []model.GroupKind {
-	objects := lists.Concat(f.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })
-	return kinds.NewInputs(objects).HostKinds()
+	objects := lists.FlatMap(f.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })
+	return kinds.NewIndirectInputs(objects).HostKinds()
 }
 
 // mayContainDependency reports whether any of the objects that an unrendered part of u may contain is
@@ -212,7 +212,7 @@ func (f *gapFinder) poolNamespaceIn(gap render.Gap) (name string, found bool) {
 	var names []string
 	for _, link := range gap.Holds {
 		if link.Kind == manifest.Namespace.Kind {
-			names = append(names, lists.Pick(f.poolDependencies(), func(ref model.Reference) (string, bool) { return ref.Name, link.Names(ref) })...)
+			names = append(names, lists.FilterMap(f.poolDependencies(), func(ref model.Reference) (string, bool) { return ref.Name, link.Names(ref) })...)
 		}
 	}
 	if len(names) == 0 {

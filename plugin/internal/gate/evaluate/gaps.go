@@ -103,7 +103,7 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 			blocked[g.Unit] = true
 		}
 	}
-	for _, u := range target.Awake(change.Units.Base) {
+	for _, u := range target.DeliveredUnits(change.Units.Base) {
 		switch {
 		case !u.InScope(), f.assumedToStay(u):
 		case blocked[target.Counterpart(u)], blocked[target.HiddenBy(u)]:
@@ -163,11 +163,11 @@ func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 }
 
 func classDigests(edits []pipeline.ClassEdit) []string {
-	return lists.Set(lists.Map(edits, func(edit pipeline.ClassEdit) string { return edit.Digest }))
+	return lists.SortedUnique(lists.Map(edits, func(edit pipeline.ClassEdit) string { return edit.Digest }))
 }
 
 func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
-	if f.Unchanged != nil && f.Unchanged(u.Unit) {
+	if f.IsAlreadyApplied != nil && f.IsAlreadyApplied(u.Unit) {
 		return false
 	}
 	return !hasGap(u.Peer, gap)
@@ -188,7 +188,7 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 			message = u.String() + " is removed, and what it delivered was not rendered: " + gap.Reason
 		case f.removesTemplate(u, gap):
 			gap.Reason = "a template is removed, and it is unknown what it gave"
-			gap.How = render.ReviewUnit(u.Unit)
+			gap.How = render.ReviewAdvice(u.Unit)
 			message = pipeline.DescribeGap(u.Unit, gap)
 		}
 		f.add(Gap{Gap: gap, Unit: u, Message: message, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)})
@@ -276,7 +276,7 @@ func (f *gapFinder) isFatal(g Gap) bool {
 	case g.Cause.FailsForReal() && f.hidesDefinition(u):
 		return true
 	}
-	return pipeline.Fatal(u.Unit, g.Gap)
+	return pipeline.IsFatalGap(u.Unit, g.Gap)
 }
 
 // hidesDefinition reports whether a unit of the head is a broken folder that defined a unit of the base.
@@ -297,7 +297,7 @@ func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
 	return err
 }
 
-func (f *gapFinder) userNamed(file string) bool { return f.Named != nil && f.Named(file) }
+func (f *gapFinder) userNamed(file string) bool { return f.IsNamedFile != nil && f.IsNamedFile(file) }
 
 // unitSet is a set of units of the head.
 type unitSet map[*target.Unit]bool

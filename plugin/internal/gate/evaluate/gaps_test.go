@@ -33,7 +33,7 @@ func TestAUnitThatIsNotRendered(t *testing.T) {
 		"counts as changed against a dump": {change: sides{file("dump.yaml", stored(web)), fleet}, blocked: "HelmRelease fleet/vendor was not rendered"},
 	})
 	applied := func(known bool) comparison {
-		return folders(pipeline.Mode{Live: true, Unchanged: func(*render.Unit) bool { return known }})
+		return folders(pipeline.Mode{Live: true, IsAlreadyApplied: func(*render.Unit) bool { return known }})
 	}
 	testScenarios(t, applied(true), map[string]scenario{
 		"passes if the cluster has applied it": {change: sides{file("dump.yaml", stored(web)), fleet}},
@@ -70,7 +70,9 @@ func TestWhichFaultsEndTheRun(t *testing.T) {
 		"with -k, an old fault ends it":       {change: sides{broken, broken}, fault: "kustomization.yaml"},
 		"with -k, a remote chart is no fault": {change: adding(built+file("release.yaml", remoteRelease("vendor", "")), readme)},
 	})
-	named := func(named bool) comparison { return folders(pipeline.Mode{Named: func(string) bool { return named }}) }
+	named := func(named bool) comparison {
+		return folders(pipeline.Mode{IsNamedFile: func(string) bool { return named }})
+	}
 	testScenarios(t, named(true), map[string]scenario{
 		"an object without a name in a named file": {change: sides{built, built + nameless}, fault: "without metadata.name"},
 	})

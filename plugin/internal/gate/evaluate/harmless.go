@@ -173,7 +173,7 @@ func (c *objectChange) addsUnusedVariables(f field) bool {
 		name := variable.Find("name").Text()
 		read := regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `\b`).MatchString(patches)
 		hasDefault := variable.Find("schema", "openAPIV3Schema", "default").Present()
-		reachesEveryCluster := hasDefault || manifest.True(variable.Find("required"))
+		reachesEveryCluster := hasDefault || manifest.IsTrue(variable.Find("required"))
 		if read || reachesEveryCluster {
 			return false
 		}
@@ -210,7 +210,7 @@ func documentsVariable(f field) bool {
 // hostedClusterRolls reports whether an edit of a HostedCluster may roll its NodePools. They may not be
 // in the input, so it evaluates a minimal NodePool in their place.
 func hostedClusterRolls(old, changed *model.Object, now time.Time) bool {
-	pool := manifest.Edited(old, func(root *yaml.Node) {
+	pool := manifest.EditedCopy(old, func(root *yaml.Node) {
 		root.Content = nil
 		for path, text := range map[string]string{
 			"apiVersion":         old.APIVersion,
@@ -220,7 +220,7 @@ func hostedClusterRolls(old, changed *model.Object, now time.Time) bool {
 			"spec.release.image": old.Find("spec", "release", "image").Text(),
 			"spec.platform.type": old.Find("spec", "platform", "type").Text(),
 		} {
-			manifest.Set(root, strings.Split(path, "."), manifest.String(text))
+			manifest.SetAt(root, strings.Split(path, "."), manifest.StringNode(text))
 		}
 	})
 	pool.Kind = manifest.NodePool.Kind
@@ -232,8 +232,8 @@ func hostedClusterRolls(old, changed *model.Object, now time.Time) bool {
 }
 
 func infrastructurePoolRolls(old, changed *model.Object) bool {
-	before := provider.State{Object: manifest.Map(old)}
-	after := provider.State{Object: manifest.Map(changed)}
+	before := provider.State{Object: manifest.ToMap(old)}
+	after := provider.State{Object: manifest.ToMap(changed)}
 	if before.Object == nil || after.Object == nil {
 		return true
 	}
@@ -243,14 +243,14 @@ func infrastructurePoolRolls(old, changed *model.Object) bool {
 // providerClusterChange classifies the edited fields of an infrastructure cluster or hosted control
 // plane by its provider's description. It is empty for other objects.
 func (c *objectChange) providerClusterChange() provider.ClusterChange {
-	if c.isAcceptedUpdate() && c.role == kinds.InfrastructureCluster && !kinds.InAPI(c.new.Group()) {
+	if c.isAcceptedUpdate() && c.role == kinds.InfrastructureCluster && !kinds.IsMachineAPIGroup(c.new.Group()) {
 		return provider.ClusterChange{Unclassified: paths(lists.Filter(c.fields, c.mayHaveEffect))} // the provider has no description
 	}
 	if !c.isAcceptedUpdate() || !provider.IsClusterLevel(c.new.Group(), c.new.Kind) {
 		return provider.ClusterChange{}
 	}
-	change := provider.CompareCluster(manifest.Map(c.old), manifest.Map(c.new))
-	if ownership.Stored(c.old) && c.old.APIVersion == c.new.APIVersion {
+	change := provider.CompareCluster(manifest.ToMap(c.old), manifest.ToMap(c.new))
+	if ownership.IsFromCluster(c.old) && c.old.APIVersion == c.new.APIVersion {
 		// A stored object also differs in what its controller filled in.
 		change.Unclassified = lists.Filter(change.Unclassified, c.touchesPath)
 	}

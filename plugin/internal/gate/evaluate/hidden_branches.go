@@ -47,9 +47,9 @@ func branchTokens(side []target.Member) []string {
 	}
 	var tokens []string
 	for _, field := range side[0].Opaque {
-		if field.Computed && render.AffectsSpec(manifest.Keys(field.Field)) {
+		if field.Computed && render.AffectsSpec(manifest.SplitPath(field.Field)) {
 			tokens = append(tokens, field.Token+field.Layout)
 		}
 	}
-	return lists.Set(tokens)
+	return lists.SortedUnique(tokens)
 }

@@ -70,7 +70,7 @@ func prepare(change *pipeline.Change, targetScope *pipeline.Scope, kapp *kapp, o
 	assumed := sides.OnlyReported(model.Result{NotEvaluated: opened.NotEvaluated}, sides.Desired)
 	missing.notes = append(missing.notes, assumed.NotEvaluated...)
 
-	admission := rules.Admission{Rejected: stored.Rejected, Warnings: stored.Result, CRDs: stored.Given, IsFalseRefusal: opened.IsFalseRefusal}
+	admission := rules.Admission{Rejected: stored.Rejected, Warnings: stored.Result, CRDs: stored.GivenCRDs, IsFalseRefusal: opened.IsFalseRefusal}
 	return scopeInput{sides: sides, admission: admission, missing: missing}, nil
 }
 

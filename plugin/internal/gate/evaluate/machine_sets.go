@@ -105,7 +105,7 @@ func selectsSet(pool, set *model.Object) bool {
 		return false
 	}
 	var written metav1.LabelSelector
-	text, _ := manifest.JSON(pool.Find("spec", "selector")) // the API server refuses what cannot be read
+	text, _ := manifest.ToJSON(pool.Find("spec", "selector")) // the API server refuses what cannot be read
 	if json.Unmarshal(text, &written) != nil {
 		return false
 	}

@@ -19,7 +19,7 @@ func findPoolNamespaces(scopeResults []scopeResult) []string {
 			names = append(names, o.Namespace)
 		}
 	}
-	return lists.Set(names)
+	return lists.SortedUnique(names)
 }
 
 // namespaceHazard says how a change may delete the Namespace of a pool, or returns "".
@@ -44,7 +44,7 @@ func namespaceHazard(c *objectChange, poolNamespaces func() []string) string {
 
 func hasComputedName(o *model.Object) bool {
 	return manifest.IsComputed(o.Name) || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool {
-		return p.Field == "metadata.name" && p.Use >= model.Open
+		return p.Field == "metadata.name" && p.Use >= model.Unsubstituted
 	})
 }
 

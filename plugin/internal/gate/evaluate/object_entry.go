@@ -109,7 +109,7 @@ func (e objectReporter) digest(sides scope.Sides, c *objectChange) string {
 			}
 		}
 	}
-	parts = append(parts, lists.Set(metadata)...)
+	parts = append(parts, lists.SortedUnique(metadata)...)
 	_, tokens := sides.Delivery.AsRendered(ref)
 	for _, path := range slices.Sorted(maps.Keys(tokens)) {
 		parts = append(parts, path, tokens[path])

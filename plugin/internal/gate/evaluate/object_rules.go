@@ -296,7 +296,7 @@ func (c *objectChange) infrastructureUpdate() (Disposition, string) {
 }
 
 func unknownEffect(paths []string) string {
-	return "it is unknown whether changing " + lists.Few(paths, 3) + " replaces machines"
+	return "it is unknown whether changing " + lists.JoinAtMost(paths, 3) + " replaces machines"
 }
 
 func joinReasons(relation, reason string) string {

@@ -191,7 +191,7 @@ func baseKindOf(sides scope.Sides, c *objectChange) baseKind {
 	switch {
 	case sides.Change.ComparesRevisions():
 		return completeBase
-	case sides.Change.Live, ownership.Stored(c.old):
+	case sides.Change.Live, ownership.IsFromCluster(c.old):
 		return clusterBase
 	case sides.BaseIsComplete, len(sides.Base.List(c.object().GroupKind(), "")) > 0:
 		return completeBase

@@ -31,10 +31,10 @@ func withOtherEffects(buildErr error, scopeResults []scopeResult) error {
 
 	var effects []string
 	if len(deleted) > 0 {
-		effects = append(effects, "deletes "+lists.Few(lists.Set(deleted), maxPoolsInError))
+		effects = append(effects, "deletes "+lists.JoinAtMost(lists.SortedUnique(deleted), maxPoolsInError))
 	}
 	if len(rolled) > 0 {
-		effects = append(effects, "rolls "+lists.Few(lists.Set(rolled), maxPoolsInError))
+		effects = append(effects, "rolls "+lists.JoinAtMost(lists.SortedUnique(rolled), maxPoolsInError))
 	}
 	if len(effects) == 0 {
 		return buildErr

@@ -18,7 +18,7 @@ import (
 func findRequired(scopeResults []scopeResult) *kinds.Required {
 	var referrers []*model.Object
 	for _, sr := range scopeResults {
-		referrers = append(referrers, kinds.Referrers(sr.sides.Desired, sr.sides.Base)...)
+		referrers = append(referrers, kinds.ObjectsWithParts(sr.sides.Desired, sr.sides.Base)...)
 		referrers = append(referrers, sr.sides.Delivery.RemovedPools...)
 	}
 	return kinds.NewRequired(referrers)
@@ -30,7 +30,7 @@ func (r *relations) isPart(ref model.Reference) bool {
 
 // definesProviderPart reports whether an object is the CRD of parts outside Cluster API's groups.
 func (r *relations) definesProviderPart(ref model.Reference) bool {
-	if ref.GroupKind != manifest.CRD || kinds.InAPI(kinds.ParseKind(ref.Name).Group) {
+	if ref.GroupKind != manifest.CRD || kinds.IsMachineAPIGroup(kinds.ParseKind(ref.Name).Group) {
 		return false
 	}
 	return r.referencedParts().Has(ref)
@@ -52,7 +52,7 @@ func definitionHazard(sides scope.Sides, c *objectChange) string {
 		o := sides.Delivery.Outcome(ref)
 		return o != nil && o.Action >= apply.MayDelete
 	}
-	staying := slices.DeleteFunc(kinds.Referrers(sides.Desired), func(o *model.Object) bool { return isDeleted(o.Reference()) })
+	staying := slices.DeleteFunc(kinds.ObjectsWithParts(sides.Desired), func(o *model.Object) bool { return isDeleted(o.Reference()) })
 	for _, part := range kinds.NewRequired(staying).DefinedBy(crd.Reference) {
 		if !isDeleted(part) {
 			return "it is deleted, and with it " + part.Kind + " " + part.Name + ", which a pool or Cluster refers to"
@@ -64,9 +64,9 @@ func definitionHazard(sides scope.Sides, c *objectChange) string {
 // kindsInProviderGroups finds the kinds of the parts that are in a provider's own API group.
 func kindsInProviderGroups(sides ...*model.Snapshot) map[model.GroupKind]bool {
 	found := map[model.GroupKind]bool{}
-	for _, o := range kinds.Referrers(sides...) {
+	for _, o := range kinds.ObjectsWithParts(sides...) {
 		for _, part := range kinds.Parts(o) {
-			if part.OwnGroup() {
+			if part.HasForeignGroup() {
 				found[part.GroupKind] = true
 			}
 		}
@@ -79,14 +79,14 @@ func unreadParts(change *pipeline.Change, wasRead func(model.GroupKind) bool) []
 	var out []kinds.Link
 	seen := map[model.GroupKind]bool{}
 	for _, s := range change.Scopes {
-		for _, o := range kinds.Referrers(s.Desired, s.Base) {
+		for _, o := range kinds.ObjectsWithParts(s.Desired, s.Base) {
 			for _, part := range kinds.Parts(o) {
 				if seen[part.GroupKind] {
 					continue
 				}
 
 				seen[part.GroupKind] = true
-				if part.OwnGroup() && !wasRead(part.GroupKind) {
+				if part.HasForeignGroup() && !wasRead(part.GroupKind) {
 					out = append(out, linkToKind(part))
 				}
 			}

@@ -42,6 +42,6 @@ func TestProviderWithItsOwnGroup(t *testing.T) {
 
 func TestUnreadKindsOfParts(t *testing.T) {
 	change := revisions(t, adding(reconciled(rackPools, ""), banner))
-	read := func(gk model.GroupKind) bool { return kinds.InAPI(gk.Group) || kinds.LooksLikePart(gk) }
+	read := func(gk model.GroupKind) bool { return kinds.IsMachineAPIGroup(gk.Group) || kinds.LooksLikePart(gk) }
 	assert.Equal(t, []kinds.Link{{Group: "racks.example.com", Kind: "RackCluster"}}, evaluate.UnreadKinds(change, read))
 }

@@ -48,7 +48,7 @@ type relations struct {
 	unrenderedInputs []unitLink
 	renderedInputs   func() []unitLink
 	// clusterInputs are the objects that existing pools and clusters read indirectly.
-	clusterInputs func() *kinds.Inputs
+	clusterInputs func() *kinds.IndirectInputs
 	// referencedParts are the objects that pools and Clusters refer to, on either side.
 	referencedParts func() *kinds.Required
 	// poolNamespaces are the Namespaces with pools or clusters, sorted.
@@ -88,7 +88,7 @@ func newRelations(change *pipeline.Change, scopeResults []scopeResult, machineKi
 	}
 
 	r.renderedInputs = sync.OnceValue(func() []unitLink { return renderedLinks(units) })
-	r.clusterInputs = sync.OnceValue(func() *kinds.Inputs { return kinds.NewInputs(existingObjects(scopeResults)) })
+	r.clusterInputs = sync.OnceValue(func() *kinds.IndirectInputs { return kinds.NewIndirectInputs(existingObjects(scopeResults)) })
 	r.referencedParts = sync.OnceValue(func() *kinds.Required { return findRequired(scopeResults) })
 	r.poolNamespaces = sync.OnceValue(func() []string { return findPoolNamespaces(scopeResults) })
 	r.baseIsPlain = change.BaseIsPlain()
@@ -144,7 +144,7 @@ func (r *relations) classify(c *objectChange) {
 	ref := o.Reference()
 	c.role = kinds.RoleOf(ref.GroupKind)
 	switch {
-	case kinds.AnyHasKind(r.machineKinds, ref.GroupKind) && !kinds.InAPI(ref.Group):
+	case kinds.AnyHasKind(r.machineKinds, ref.GroupKind) && !kinds.IsMachineAPIGroup(ref.Group):
 		c.role = kinds.Product
 		c.relation = makesMachines
 		c.whyRelated = "the setting machineKinds names its kind"
@@ -198,7 +198,7 @@ func (r *relations) indirectRelation(c *objectChange) (relation, string) {
 		if o == nil {
 			continue
 		}
-		switch why := r.clusterInputs().Relation(o.Reference(), manifest.SecretOf(o)); {
+		switch why := r.clusterInputs().WhyMachineRelated(o.Reference(), manifest.SecretOf(o)); {
 		case why == "":
 		case slices.Contains(r.clusterInputs().HostKinds(), o.GroupKind()):
 			return hostsMachines, why
@@ -225,7 +225,7 @@ func (c *objectChange) isWrapper() bool {
 	return embeds(c.old) || embeds(c.new)
 }
 
-func embeds(o *model.Object) bool { return o != nil && kinds.Embeds(o) }
+func embeds(o *model.Object) bool { return o != nil && kinds.EmbedsMachineManifest(o) }
 
 // UnreadKinds lists the kinds that the pools, Clusters and unrendered units of a change refer to or
 // define, but that were not read from the input. The caller reads it again with these kinds.

@@ -19,7 +19,7 @@ func (f *gapFinder) addStops(u *target.Unit) {
 	if len(stops) == 0 {
 		return
 	}
-	if f.Unchanged != nil && f.Unchanged(u.Unit) {
+	if f.IsAlreadyApplied != nil && f.IsAlreadyApplied(u.Unit) {
 		return
 	}
 

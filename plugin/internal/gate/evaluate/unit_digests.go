@@ -48,7 +48,7 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 		inBase = u.Peer.Supplements()
 	}
 	var out []approval.Supplement
-	for _, name := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(inHead)), maps.Keys(inBase))) {
+	for _, name := range lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(inHead)), maps.Keys(inBase))) {
 		out = append(out, approval.Supplement{Name: name, Digest: inHead[name], Changed: d.change.ComparesRevisions() && inHead[name] != inBase[name]})
 	}
 	mayReadOtherFiles := u.Peer != nil && u.OwnedDigest()+u.Peer.OwnedDigest() != ""
@@ -79,7 +79,7 @@ func (d *unitDigests) replacementFiles(key string) []approval.Supplement {
 			}
 		}
 	}
-	return []approval.Supplement{{Name: "the new files that may replace it", Digest: manifest.Hash(lists.Set(digests)...), Changed: true, OnlyIfRecorded: true}}
+	return []approval.Supplement{{Name: "the new files that may replace it", Digest: manifest.Hash(lists.SortedUnique(digests)...), Changed: true, OnlyIfRecorded: true}}
 }
 
 // losesFile reports whether a chart or folder without a definition loses a file whose effect was not evaluated.

@@ -19,7 +19,7 @@ func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 	var out []Change
 	listed := unitSet{}
 	relevant := lists.Filter(gaps, func(g Gap) bool { return g.Changed || g.Blocks() })
-	for _, unitGaps := range lists.Groups(relevant, func(g Gap) *target.Unit { return g.Unit }) {
+	for _, unitGaps := range lists.GroupBy(relevant, func(g Gap) *target.Unit { return g.Unit }) {
 		g := slices.MinFunc(unitGaps, func(a, b Gap) int { return cmp.Compare(a.Disposition, b.Disposition) })
 		if u := g.Unit; !listed[u.Peer] || g.Blocks() {
 			out = append(out, unitChange(g))
@@ -31,7 +31,7 @@ func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 		return joinClassEdits(out, gaps, change.Units)
 	}
 	// The remaining changed units were rendered completely.
-	for _, u := range target.Awake(change.Units.Head) {
+	for _, u := range target.DeliveredUnits(change.Units.Head) {
 		if u.Definition == nil {
 			continue
 		}
@@ -104,14 +104,14 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 	joined := &subject{Unit: gate.Unit{
 		Kind: class.Kind, Namespace: class.Namespace, Name: class.Name, Target: units.ReportedKey(edits[0].Target).Folder,
 		Object: class, Position: class.At(class.Get("spec")),
-		Message: fmt.Sprintf("%s %s changes, and %d units that were not rendered may hold Clusters that use it: %s", class.Kind, class.Name, len(names), lists.Few(names, 3)),
+		Message: fmt.Sprintf("%s %s changes, and %d units that were not rendered may hold Clusters that use it: %s", class.Kind, class.Name, len(names), lists.JoinAtMost(names, 3)),
 		How:     how,
 	}}
 	for _, c := range affectedUnits {
 		joined.coveredBy = append(joined.coveredBy, c.subject.Unit)
 		c.subject = nil
 	}
-	joined.Digest = manifest.Hash(lists.Set(lists.Map(joined.coveredBy, func(u gate.Unit) string { return u.Digest }))...)
+	joined.Digest = manifest.Hash(lists.SortedUnique(lists.Map(joined.coveredBy, func(u gate.Unit) string { return u.Digest }))...)
 	affectedUnits[0].subject = joined
 	return changes
 }

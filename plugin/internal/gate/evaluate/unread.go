@@ -108,7 +108,7 @@ func (f unreadFiles) keySuspicion(name string, includeUnit func(*target.Unit) bo
 		if !includeUnit(c.unit) {
 			continue
 		}
-		if key := c.keys.TellingKey(before, after); key != "" {
+		if key := c.keys.IdentifyingKey(before, after); key != "" {
 			return f.valuesSuspicion(name, "no unit reads these values, but they set "+key+", a key of "+c.unit.String())
 		}
 	}
@@ -129,7 +129,7 @@ func (f unreadFiles) mayBeOnlyMachineSource(file pipeline.ChangedFile) bool {
 
 func findAccountedWithChart(change *pipeline.Change) map[string]bool {
 	names := map[string]bool{}
-	for _, u := range target.Awake(slices.Concat(change.Units.Head, change.Units.Base)) {
+	for _, u := range target.DeliveredUnits(slices.Concat(change.Units.Head, change.Units.Base)) {
 		for _, gap := range u.Gaps {
 			if gap.Reason == chart.UnusedValues {
 				names[change.WithoutRevision(gap.File)] = true
@@ -204,7 +204,7 @@ func deliversMachines(units []*target.Unit, machineKinds []kinds.Link) bool {
 
 // UndeclaredValues lists the changed files that fail the gate with the remedy of DeclareRelease.
 func UndeclaredValues(changes []Change) []string {
-	return lists.Pick(changes, func(c Change) (string, bool) { return c.Name, c.needsRelease })
+	return lists.FilterMap(changes, func(c Change) (string, bool) { return c.Name, c.needsRelease })
 }
 
 // DeclareRelease returns the advice on how to add a values file to the setting `releases`. It only
@@ -216,7 +216,7 @@ func DeclareRelease(file string, unread ...string) string {
 	beside := lists.Filter(unread, func(name string) bool { return name != file && path.Dir(name) == path.Dir(file) })
 	if len(beside) > 0 {
 		values += ", OTHER_FILES"
-		candidates = " (its folder also has " + lists.Few(lists.Map(beside, path.Base), maxNamedValuesFiles) + ")"
+		candidates = " (its folder also has " + lists.JoinAtMost(lists.Map(beside, path.Base), maxNamedValuesFiles) + ")"
 	}
 	return "if Helm installs it, add `releases: [{name: NAME, namespace: NAMESPACE, repository: URL, chart: CHART, version: VERSION, values: [" + values +
 		"]}]` to the settings, with every file that helm gets with -f, in that order" + candidates + "; otherwise leave it out with --ignore, or " + reviewAdvice

@@ -128,7 +128,7 @@ func (u *unwrapped) addText(text string, origin model.Origin) bool {
 		if err := decoder.Decode(&document); err != nil {
 			return errors.Is(err, io.EOF)
 		}
-		parsed, err := (&tree.Preparer{Bounds: *tree.Usual}).Tree(document.Content[0])
+		parsed, err := (&tree.Preparer{Bounds: *tree.DefaultBounds}).Tree(document.Content[0])
 		if err != nil {
 			return false
 		}

@@ -25,7 +25,7 @@ type window struct {
 // disjointWindows reports each sync whose last window opens after its first has closed.
 func disjointWindows(windows []window) []model.Finding {
 	var out []model.Finding
-	for _, together := range lists.Groups(windows, func(w window) *target.Unit { return w.syncUnit }) {
+	for _, together := range lists.GroupBy(windows, func(w window) *target.Unit { return w.syncUnit }) {
 		var closesFirst, opensLast approval.Entry
 		for _, w := range together {
 			closesEarlier := closesFirst.Until.IsZero() || w.Until.Before(closesFirst.Until)

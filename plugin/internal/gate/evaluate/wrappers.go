@@ -47,7 +47,7 @@ func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []scopeResul
 		if wrapper == nil {
 			continue
 		}
-		for _, link := range kinds.Embedded(wrapper) {
+		for _, link := range kinds.EmbeddedManifests(wrapper) {
 			switch {
 			case !kinds.IsTemplate(model.GroupKind{Group: link.Group, Kind: link.Kind}):
 				return false
@@ -94,7 +94,7 @@ func findTemplateUse(sides scope.Sides) *templateUse {
 			case side != sides.Desired: // the rest counts only after the change
 			case kinds.HasVerdict(o.GroupKind()):
 				u.ofPools = append(u.ofPools, manifest.References(o)...)
-			case !kinds.InAPI(o.Group()):
+			case !kinds.IsMachineAPIGroup(o.Group()):
 				u.addWrapper(o)
 			}
 		}
@@ -119,7 +119,7 @@ func lacksClassOf(sides scope.Sides, o *model.Object) bool {
 }
 
 func (u *templateUse) addWrapper(o *model.Object) {
-	for _, link := range kinds.Embedded(o) {
+	for _, link := range kinds.EmbeddedManifests(o) {
 		u.embedded[link] = true
 		u.hasUnknownClass = u.hasUnknownClass || link.HasKind(manifest.ClusterClass)
 	}
@@ -163,7 +163,7 @@ func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 		if !editsPoolOnly(old.manifests[i], o) {
 			return false
 		}
-		if !kinds.InAPI(o.Group()) {
+		if !kinds.IsMachineAPIGroup(o.Group()) {
 			continue
 		}
 		if sides.Latest(o.Reference()) != nil {

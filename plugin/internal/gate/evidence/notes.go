@@ -63,7 +63,7 @@ func diagnosesNodePool(rule string) bool { return strings.HasPrefix(rule, "nodep
 
 // NotInFindings drops the notes whose whole text is already in a finding of the gate. A note has no
 // position, so one about a file begins with the formatted position.
-func Unstated(notes []model.NotEvaluated, findings []*model.Finding, formatPosition func(model.Position) string) []model.NotEvaluated {
+func NotInFindings(notes []model.NotEvaluated, findings []*model.Finding, formatPosition func(model.Position) string) []model.NotEvaluated {
 	exact := map[string]bool{} // avoids the substring search where thousands of files are unknown
 	messagesByObject := map[model.ObjectRef][]string{}
 	for _, f := range findings {

@@ -139,7 +139,7 @@ func toEngineObject(o *model.Object) engine.Object {
 	if o == nil {
 		return nil
 	}
-	data, _ := poolspec.Plain(o.Value)
+	data, _ := poolspec.Decode(o.Value)
 	fields, _ := data.(engine.Object)
 	return fields
 }

@@ -179,7 +179,7 @@ type entryKey struct{ kind, namespace, cluster, entry string }
 
 // traceMissingPools records a delay for each Cluster that may still create a pool.
 func (t *trace) traceMissingPools(ctx context.Context) error {
-	if err := t.fetchMissing(ctx, lists.Map(t.Whole, controlPlaneOf)); err != nil {
+	if err := t.fetchMissing(ctx, lists.Map(t.FullySelected, controlPlaneOf)); err != nil {
 		return err
 	}
 	exists := map[entryKey]bool{}
@@ -189,12 +189,12 @@ func (t *trace) traceMissingPools(ctx context.Context) error {
 			exists[entryKey{o.Kind, o.Namespace, o.Get("spec", "clusterName").Text(), entry}] = true
 		}
 	}
-	for _, cluster := range t.Partly {
+	for _, cluster := range t.PartlySelected {
 		if d := topologyDelay(cluster); hasTopology(cluster) && d.Stage == Unseen {
 			t.Clusters[cluster.Reference()] = d
 		}
 	}
-	for _, cluster := range t.Whole {
+	for _, cluster := range t.FullySelected {
 		d := t.missingPoolDelay(cluster, exists)
 		if d.Stage == Arrived {
 			continue

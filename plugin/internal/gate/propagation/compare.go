@@ -39,12 +39,12 @@ type candidate struct {
 // compareWithClasses finds the pools that the topology controller has yet to write.
 func (t *trace) compareWithClasses(ctx context.Context, members []topologyPool, classes map[model.Reference]*class) (map[model.Reference]Delay, error) {
 	candidates := t.candidates(members, classes)
-	if err := t.fetch(ctx, lists.Concat(candidates, func(c candidate) []model.Reference { return templatesOf(c.Object) })); err != nil {
+	if err := t.fetch(ctx, lists.FlatMap(candidates, func(c candidate) []model.Reference { return templatesOf(c.Object) })); err != nil {
 		return nil, err
 	}
 	out := map[model.Reference]Delay{}
 	err := engine.With(nil, func() {
-		for _, group := range lists.Groups(candidates, func(c candidate) *model.Object { return c.cluster }) {
+		for _, group := range lists.GroupBy(candidates, func(c candidate) *model.Object { return c.cluster }) {
 			desired, whyIncomplete := t.generate(group[0].class, group[0].cluster, currentVersions(group))
 			for _, c := range group {
 				result := comparison{whyIncomplete: whyIncomplete}

@@ -85,7 +85,7 @@ func (r applyRules) Split(p diff.Pair) ([]diff.Part, bool) {
 		}
 	}
 	keys = slices.DeleteFunc(keys, func(key string) bool { return slices.Contains(ignoredFields, key) })
-	return p.Fields(lists.Set(keys)), true
+	return p.Fields(lists.SortedUnique(keys)), true
 }
 
 func (r applyRules) Same(p diff.Pair) bool { return diff.Equal(p.Old, p.New, r.atomic) }
@@ -114,7 +114,7 @@ func (r atomicRules) Same(p diff.Pair) bool {
 
 // scalarText returns a scalar in one spelling, or "" if it is absent.
 func scalarText(v model.Value) string {
-	plain, err := poolspec.Plain(v)
+	plain, err := poolspec.Decode(v)
 	if err != nil || plain == nil {
 		return ""
 	}

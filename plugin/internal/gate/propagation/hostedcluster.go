@@ -60,7 +60,7 @@ func blocksEdit(hc *model.Object, c conditions.Condition) bool {
 		return c.Reason == "Blocked" && releasePending(hc)
 	case "ReconciliationSucceeded":
 		// Any step of a reconcile can fail, so only a failure that began with the edit counts.
-		after := c.Changed.Sub(conditions.Edited(hc, "spec"))
+		after := c.Changed.Sub(conditions.FieldEditedAt(hc, "spec"))
 		return after >= -time.Second && after < backlogTimeout
 	}
 	return slices.Contains(validationConditions, c.Type)

@@ -126,7 +126,7 @@ func (t *trace) instanceGroupDelay(p Pool) Delay {
 	case generation(group) <= 1:
 		return Delay{}
 	}
-	instances := lists.Set(lists.Map(group.Get("spec", "providerIDList").Items(), model.Value.Text))
+	instances := lists.SortedUnique(lists.Map(group.Get("spec", "providerIDList").Items(), model.Value.Text))
 	r := t.refreshes[group.Reference()]
 	switch {
 	case r == nil:

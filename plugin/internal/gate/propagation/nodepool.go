@@ -17,7 +17,7 @@ const operatorGracePeriod = 30 * time.Second
 
 // traceNodePools records, for each NodePool, the first reason why an edit has not reached it.
 func (t *trace) traceNodePools(ctx context.Context, list []Pool) error {
-	if err := t.fetch(ctx, lists.Concat(list, configMapsOf)); err != nil {
+	if err := t.fetch(ctx, lists.FlatMap(list, configMapsOf)); err != nil {
 		return err
 	}
 	for _, p := range list {

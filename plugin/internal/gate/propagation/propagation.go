@@ -36,7 +36,7 @@ type Delay struct {
 	// Object is "Kind/name".
 	Object, Reason, Message string
 	// GracePeriod is set if the delay simply ends after this time, because no controller reports progress.
-	Hold time.Duration
+	GracePeriod time.Duration
 }
 
 func newDelay(stage Stage, o *model.Object, reason, format string, args ...any) Delay {
@@ -46,7 +46,7 @@ func newDelay(stage Stage, o *model.Object, reason, format string, args ...any) 
 // timedDelay returns a delay that ends after a grace period.
 func timedDelay(d time.Duration, o *model.Object, format string, args ...any) Delay {
 	out := newDelay(Unseen, o, "JustEdited", format, args...)
-	out.Hold = d
+	out.GracePeriod = d
 	return out
 }
 
@@ -67,7 +67,7 @@ type Input struct {
 	Pools    []Pool
 	// FullySelected are the Clusters of which every pool is wanted, even one that does not exist yet. A
 	// new pool of PartlySelected may be wanted, which shows once it exists.
-	Whole, Partly []*model.Object
+	FullySelected, PartlySelected []*model.Object
 	// NeedsPool is true if a fully selected Cluster without pools is waited for until it has one.
 	NeedsPool bool
 	Fetch     Fetch
@@ -228,7 +228,7 @@ func isDeleting(o *model.Object) bool { return o.Get("metadata", "deletionTimest
 
 // whilePaused turns a delay into one that lasts as long as a pause, unless it ends by time.
 func whilePaused(d Delay) Delay {
-	if d.Stage != Arrived && d.Hold == 0 {
+	if d.Stage != Arrived && d.GracePeriod == 0 {
 		d.Stage = Paused
 	}
 	return d

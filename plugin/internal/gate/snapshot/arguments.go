@@ -26,7 +26,7 @@ func WithArguments(o *model.Object, isSecret func(text string) bool) *model.Obje
 	if err != nil || isSecret(string(text)) {
 		return o // an edited patch is then listed as not evaluated
 	}
-	return manifest.Edited(o, func(root *yaml.Node) { format.Annotate(root, format.ArgumentsAnnotation, string(text)) })
+	return manifest.EditedCopy(o, func(root *yaml.Node) { format.Annotate(root, format.ArgumentsAnnotation, string(text)) })
 }
 
 func fieldsOf(o *model.Object) func(path ...string) any {
@@ -88,7 +88,7 @@ func withExcerpts(o *model.Object, annotation string, inBase map[string]string) 
 		return o
 	}
 
-	return manifest.Edited(o, func(root *yaml.Node) {
+	return manifest.EditedCopy(o, func(root *yaml.Node) {
 		format.Scalars(root, func(field string, n *yaml.Node) {
 			documents, found := excerpts[field]
 			isEdited := isChecksum(n.Value) && n.Value != inBase[field]
@@ -101,7 +101,7 @@ func withExcerpts(o *model.Object, annotation string, inBase map[string]string) 
 			for _, document := range documents {
 				lines = append(lines, "---", string(document))
 			}
-			*n = *manifest.String(strings.Join(lines, "\n"))
+			*n = *manifest.StringNode(strings.Join(lines, "\n"))
 		})
 	})
 }
@@ -114,6 +114,6 @@ func hidesArguments(o *model.Object) bool {
 
 	// A patch of a class may write any part of a configuration.
 	hides := false
-	manifest.Leaves(o.Get("spec", "patches"), func(v model.Value) { hides = hides || isChecksum(v.Text()) })
+	manifest.VisitScalars(o.Get("spec", "patches"), func(v model.Value) { hides = hides || isChecksum(v.Text()) })
 	return hides
 }

@@ -29,7 +29,7 @@ func Kinds() map[string]model.GroupKind {
 }
 
 // IsOptionalKind reports whether Check can do without a kind. The RBAC role of earlier releases cannot read it.
-func Dispensable(kind model.GroupKind) bool { return kind == artifactKind }
+func IsOptionalKind(kind model.GroupKind) bool { return kind == artifactKind }
 
 // fluxOwners reads the labels that Flux puts on what it applies.
 func fluxOwners(o *model.Object) []model.Reference {

@@ -47,7 +47,7 @@ type Relation int
 // The relations.
 const (
 	// UnknownRelation is for a clone that lacks the awaited commit or its history, and for no clone.
-	Untold Relation = iota
+	UnknownRelation Relation = iota
 	// Contains is for a descendant of the awaited commit.
 	Contains
 	// Lacks is for any other commit that the clone has.
@@ -189,7 +189,7 @@ func (f *Follower) relate(revision string) Relation {
 	case f.Commit.matches(revision), f.laterIDs[id]:
 		return Contains
 	case id == "" || f.Relate == nil:
-		return Untold
+		return UnknownRelation
 	default:
 		return f.Relate(id)
 	}

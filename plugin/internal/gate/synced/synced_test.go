@@ -148,7 +148,7 @@ status: {observedGeneration: 1, lastAttemptedRevisionDigest: "sha256:`+digest+`"
 
 func TestALaterCommit(t *testing.T) {
 	pools := []string{cluster("kustomize", "clusters")}
-	for relation, want := range map[Relation]State{Contains: Applied, Lacks: Pending, Untold: Pending, Unfetched: Unprovable} {
+	for relation, want := range map[Relation]State{Contains: Applied, Lacks: Pending, UnknownRelation: Pending, Unfetched: Unprovable} {
 		f := &Follower{Commit: "bbbbbbb", Relate: func(string) Relation { return relation }}
 		assert.Equal(t, want, ask(t, f, Found, pools, applied("clusters", "fleet", "LATER")).State, relation)
 	}

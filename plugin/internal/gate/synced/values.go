@@ -19,13 +19,13 @@ import (
 // ConfigMaps lists the ConfigMaps from which the units (HelmReleases and Kustomizations) that deliver
 // the objects take values. Check can tell more if its snapshot has them.
 func ConfigMaps(units *model.Snapshot, objects []*model.Object) []model.Reference {
-	upstream := lists.Concat(newGraph(units).unitsDelivering(objects...), func(u *unit) []model.Reference { return u.upstreamObjects })
+	upstream := lists.FlatMap(newGraph(units).unitsDelivering(objects...), func(u *unit) []model.Reference { return u.upstreamObjects })
 	return lists.Distinct(lists.Filter(upstream, func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap }))
 }
 
 // configMapsIn reads a valuesFrom or a substituteFrom. Secrets are never read.
 func (u *unit) configMapsIn(from model.Value) []model.Reference {
-	return lists.Pick(from.Items(), func(item model.Value) (model.Reference, bool) {
+	return lists.FilterMap(from.Items(), func(item model.Value) (model.Reference, bool) {
 		ref := model.Reference{GroupKind: manifest.ConfigMap, Namespace: u.Namespace, Name: item.Get("name").Text()}
 		return ref, item.Get("kind").Text() == ref.Kind
 	})

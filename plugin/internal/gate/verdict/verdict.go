@@ -40,7 +40,7 @@ func OfNodePool(n predict.Change, sides ...*model.Snapshot) Pool {
 		}
 		if o, ok := side.Get(manifest.NodePool, n.Namespace, n.Name); ok {
 			r.Cluster = o.Find("spec", "clusterName").Text()
-			r.Most = poolspec.SizeOf(o).Most()
+			r.Most = poolspec.SizeOf(o).AutoscalerMaximum()
 			break
 		}
 	}

@@ -143,7 +143,7 @@ func (a *argoChecker) warnOfSelfHeal(advice string) {
 
 	const orMutating = ", or add the mutating policy"
 	policy := a.app.Get("spec", "syncPolicy")
-	if manifest.True(policy.Get("retry", "refresh")) {
+	if manifest.IsTrue(policy.Get("retry", "refresh")) {
 		a.addWarning("with retry.refresh, all drift stalls"+untilSync, "remove spec.syncPolicy.retry.refresh and set a finite limit"+orMutating)
 	}
 	if paths, _ := a.app.Annotation(argoAnnotationPrefix + "manifest-generate-paths"); paths != "" {
@@ -152,14 +152,14 @@ func (a *argoChecker) warnOfSelfHeal(advice string) {
 	if limit, set := a.app.Get("spec", "revisionHistoryLimit").Int(); set && limit == 0 {
 		a.addWarning("with revisionHistoryLimit: 0, all drift stalls"+untilSync, "raise spec.revisionHistoryLimit"+orMutating)
 	}
-	if resource, found := a.resourceAwaitingPrune(); found && manifest.True(policy.Get("automated", "prune")) {
+	if resource, found := a.resourceAwaitingPrune(); found && manifest.IsTrue(policy.Get("automated", "prune")) {
 		a.addWarning("while "+describe(resource)+" waits to be pruned, as with Prune=false, all drift stalls"+untilSync, "delete that object or put it back into git"+orMutating)
 	}
 }
 
 func (a *argoChecker) resourceAwaitingPrune() (model.Reference, bool) {
 	for _, resource := range a.app.Get("status", "resources").Items() {
-		if manifest.True(resource.Get("requiresPruning")) && !manifest.True(resource.Get("hook")) {
+		if manifest.IsTrue(resource.Get("requiresPruning")) && !manifest.IsTrue(resource.Get("hook")) {
 			return referenceOf(resource), true
 		}
 	}
@@ -168,7 +168,7 @@ func (a *argoChecker) resourceAwaitingPrune() (model.Reference, bool) {
 
 func (a *argoChecker) warnOfEndlessRetries() {
 	retry := a.app.Get("spec", "syncPolicy", "retry")
-	if limit, _ := retry.Get("limit").Int(); limit < 0 && !manifest.True(retry.Get("refresh")) {
+	if limit, _ := retry.Get("limit").Int(); limit < 0 && !manifest.IsTrue(retry.Get("refresh")) {
 		a.addWarning("it retries a blocked commit for ever, so the commit with the approval is never synced", "give spec.syncPolicy.retry a finite limit, or refresh: true")
 	}
 }

@@ -127,7 +127,7 @@ func (a *argoChecker) checkWaves() {
 	var early []string
 	for _, resource := range a.app.Get("status", "resources").Items() {
 		ref := referenceOf(resource)
-		affectsMachines := kinds.Describes(ref.GroupKind) && kinds.Purpose(ref.GroupKind) == ""
+		affectsMachines := kinds.DescribesMachines(ref.GroupKind) && kinds.Purpose(ref.GroupKind) == ""
 		if affectsMachines && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.Job) {
 			early = append(early, describe(ref))
 		}

@@ -176,8 +176,8 @@ func initAdviceFor(ref model.Reference) string {
 
 // gatesOf returns one gate for each gated object, from the first Job that names it.
 func gatesOf(jobs []batchv1.Job) []Gate {
-	all := lists.Pick(jobs, gateOf)
-	gates := lists.Map(lists.Groups(all, func(g Gate) model.Reference { return g.Target }), func(same []Gate) Gate { return same[0] })
+	all := lists.FilterMap(jobs, gateOf)
+	gates := lists.Map(lists.GroupBy(all, func(g Gate) model.Reference { return g.Target }), func(same []Gate) Gate { return same[0] })
 	slices.SortFunc(gates, func(a, b Gate) int { return cmp.Compare(describe(a.Target), describe(b.Target)) })
 	return gates
 }

@@ -99,10 +99,10 @@ func (f *fluxChecker) checkRunner(runner *model.Object) {
 	waitsForJob := slices.ContainsFunc(spec.Get("healthChecks").Items(), func(check model.Value) bool {
 		return check.Get("kind").Text() == "Job" && check.Get("name").Text() == f.Job.Name
 	})
-	if !manifest.True(spec.Get("wait")) && !waitsForJob {
+	if !manifest.IsTrue(spec.Get("wait")) && !waitsForJob {
 		f.addProblem(name+" does not wait for the Job, so every revision passes", "set its spec.wait to true")
 	}
-	if manifest.True(spec.Get("suspend")) {
+	if manifest.IsTrue(spec.Get("suspend")) {
 		f.addProblem(name+" is suspended, so no new revision passes", fmt.Sprintf("run flux resume kustomization -n %s %s", f.runner.Namespace, f.runner.Name))
 	}
 
@@ -208,7 +208,7 @@ func (f *fluxChecker) checkSources(ctx context.Context) error {
 	}
 
 	servers := lists.Filter(flux.Servers, func(s inspect.Server) bool { return artifactServices[s.String()] })
-	if err := f.checkNetwork(ctx, servers, lists.Set(ports)...); err != nil || len(servers) > 0 {
+	if err := f.checkNetwork(ctx, servers, lists.SortedUnique(ports)...); err != nil || len(servers) > 0 {
 		return err
 	}
 	return fmt.Errorf("%s has no artifact on a Service of this cluster", describe(f.source.Reference()))

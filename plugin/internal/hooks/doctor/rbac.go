@@ -40,7 +40,7 @@ func (c *checker) checkRBAC(ctx context.Context) error {
 		c.deniedByAccount[key] = denied
 	}
 	if len(denied) > 0 {
-		c.addProblem(fmt.Sprintf("ServiceAccount %s may not %s", account, lists.Few(lists.Distinct(denied), 5)), c.regenerateAdvice())
+		c.addProblem(fmt.Sprintf("ServiceAccount %s may not %s", account, lists.JoinAtMost(lists.Distinct(denied), 5)), c.regenerateAdvice())
 	}
 	return nil
 }
@@ -57,7 +57,7 @@ func (c *checker) deniedRequests(ctx context.Context, account types.NamespacedNa
 		return nil, err
 	}
 	var denied []string
-	for _, request := range lists.Concat(rules, requestsOf) {
+	for _, request := range lists.FlatMap(rules, requestsOf) {
 		allowed, err := c.Can(ctx, account, request)
 		if err != nil {
 			return nil, err

@@ -19,10 +19,10 @@ func (c *Cluster) ArgoObjects(ctx context.Context, kind model.GroupKind) ([]*mod
 // Argo CD can mistake a new commit for drift.
 func SelfHeals(app *model.Object) bool {
 	automated := app.Get("spec", "syncPolicy", "automated")
-	if enabled := automated.Get("enabled"); enabled.Exists() && !manifest.True(enabled) {
+	if enabled := automated.Get("enabled"); enabled.Exists() && !manifest.IsTrue(enabled) {
 		return false
 	}
-	return manifest.True(automated.Get("selfHeal"))
+	return manifest.IsTrue(automated.Get("selfHeal"))
 }
 
 // ApplicationSetOf returns the name of the ApplicationSet that generated an Application, or "".

@@ -54,7 +54,7 @@ func Connect(ctx context.Context, getter source.Getter, objects *source.Cluster)
 
 // List returns the objects of a resource in all namespaces, or none if it is not installed.
 func (c *Cluster) List(ctx context.Context, resource source.Resource) ([]*model.Object, error) {
-	return live.All(ctx, c.Objects, resource)
+	return live.ListAll(ctx, c.Objects, resource)
 }
 
 // Can asks the API server whether a ServiceAccount may make a request. The SubjectAccessReview that it

@@ -116,7 +116,7 @@ func (f *Flux) ImpersonatedAccount(kustomization *model.Object) (types.Namespace
 // ExcludingSetting returns the name of the setting that excludes a file from a source's artifact, or ""
 // if none does. ignoreFile is the content of the repository's .sourceignore.
 func ExcludingSetting(source *model.Object, ignoreFile, file string) string {
-	folders := manifest.Texts(source.Get("spec", "sparseCheckout"))
+	folders := manifest.StringItems(source.Get("spec", "sparseCheckout"))
 	if len(folders) > 0 && !slices.ContainsFunc(folders, func(folder string) bool { return revision.Within(file, path.Clean(folder)) }) {
 		return "spec.sparseCheckout"
 	}

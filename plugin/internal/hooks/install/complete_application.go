@@ -72,7 +72,7 @@ func (c *hookCompleter) inOneNamespace(objects []*model.Object) ([]*model.Object
 		return preferred, nil
 	}
 
-	namespaces := lists.Set(lists.Map(objects, func(o *model.Object) string { return o.Namespace }))
+	namespaces := lists.SortedUnique(lists.Map(objects, func(o *model.Object) string { return o.Namespace }))
 	if len(namespaces) > 1 {
 		return nil, fmt.Errorf("several namespaces have an %s %s (%s): use --application NAMESPACE/NAME",
 			objects[0].Kind, cmp.Or(c.ArgoCD.Pattern, c.Target.Name), strings.Join(namespaces, ", "))
@@ -110,7 +110,7 @@ func (c *hookCompleter) completePattern(apps []*model.Object) error {
 	case err != nil:
 		return err
 	case len(members) > 0:
-		c.note("The pattern matches %s.", lists.Few(lists.Map(members, func(app *model.Object) string { return app.Name }), 5))
+		c.note("The pattern matches %s.", lists.JoinAtMost(lists.Map(members, func(app *model.Object) string { return app.Name }), 5))
 	case c.cluster != nil:
 		c.note("Warning: no Application in this cluster matches %s.", pattern)
 	default:
@@ -151,7 +151,7 @@ func (c *hookCompleter) completeFromMembers(members []*model.Object) error {
 		c.takeNamespacesFrom(app)
 	}
 
-	projects := lists.Set(lists.Map(members, projectOf))
+	projects := lists.SortedUnique(lists.Map(members, projectOf))
 	switch {
 	case c.ArgoCD.Project != "" || len(projects) == 0:
 	case len(projects) == 1:

@@ -60,7 +60,7 @@ func (c *hookCompleter) discoverFlux(ctx context.Context) (*model.Object, error)
 		return nil, err
 	}
 	for _, secret := range secrets {
-		flux.Secrets[secret.Namespace] = lists.Set(append(flux.Secrets[secret.Namespace], secret.Name))
+		flux.Secrets[secret.Namespace] = lists.SortedUnique(append(flux.Secrets[secret.Namespace], secret.Name))
 	}
 
 	source, err := read(ctx, flux.Source)

@@ -140,7 +140,7 @@ func (c *hookCompleter) warnOfGeneratingSets(sets []*model.Object) {
 		}
 	}
 	if len(names) > 0 {
-		c.note("Warning: ApplicationSet %s may generate it, and would undo edits of it. To gate a whole set, pass its name as --application.", lists.Few(lists.Set(names), 3))
+		c.note("Warning: ApplicationSet %s may generate it, and would undo edits of it. To gate a whole set, pass its name as --application.", lists.JoinAtMost(lists.SortedUnique(names), 3))
 	}
 }
 
@@ -170,7 +170,7 @@ func (c *hookCompleter) completeFluxFromRepository() {
 	}
 	flux.ServiceAccount = cmp.Or(flux.ServiceAccount, gated.Get("spec", "serviceAccountName").Text())
 	for _, name := range substitutedSecrets(gated) {
-		flux.Secrets[gated.Namespace] = lists.Set(append(flux.Secrets[gated.Namespace], name))
+		flux.Secrets[gated.Namespace] = lists.SortedUnique(append(flux.Secrets[gated.Namespace], name))
 	}
 	c.warnAboutLockout(gated)
 }

@@ -162,7 +162,7 @@ func TestTypedLists(t *testing.T) {
 		{"kind":"PodList","apiVersion":"v1","items":[]}`))
 	require.NoError(t, err)
 	assert.NotNil(t, c.Node("one"))
-	assert.Equal(t, []workloadcluster.Kind{workloadcluster.NamespaceKind}, c.Lacks(nil))
+	assert.Equal(t, []workloadcluster.Kind{workloadcluster.NamespaceKind}, c.MissingKinds(nil))
 }
 
 func TestBrokenDumps(t *testing.T) {

@@ -124,7 +124,7 @@ func (c *yamlSplitter) endItem() error {
 // parseItem parses one item, with the fast scanner if possible. alone is false if it needs the rest of
 // the document.
 func (c *yamlSplitter) parseItem(text []byte) (item model.Value, alone bool) {
-	options := tree.Options{Begin: c.dashColumn + len("- "), Depth: tree.Usual.Depth}
+	options := tree.Options{Begin: c.dashColumn + len("- "), Depth: tree.DefaultBounds.Depth}
 	if t, plain := c.scanner.Scan(text, options); plain {
 		return model.ValueOf(t), true
 	}
@@ -172,7 +172,7 @@ func withoutContainers(text []byte, column int) []byte {
 }
 
 func (c *yamlSplitter) endDocument() error {
-	t, plain := c.scanner.Scan(c.document, tree.Options{Depth: tree.Usual.Depth})
+	t, plain := c.scanner.Scan(c.document, tree.Options{Depth: tree.DefaultBounds.Depth})
 	if !plain {
 		return c.dump.addDocuments(c.document, c.documentLine)
 	}

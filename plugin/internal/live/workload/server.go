@@ -79,7 +79,7 @@ func (r *Reader) readServer(ctx context.Context, config *rest.Config) (*workload
 func (r *Reader) listAll(ctx context.Context, client *rest.RESTClient) (c *workloadcluster.Cluster, failed resource, err error) {
 	builder := workloadcluster.NewBuilder()
 	for _, res := range resources {
-		if res.need == ifPodsReferToIt && !builder.PodsName(res.kind) {
+		if res.need == ifPodsReferToIt && !builder.PodsReferTo(res.kind) {
 			continue
 		}
 		if res.need == onRequest && !r.options.Events {

@@ -90,5 +90,5 @@ func OtherReasons(n predict.Change) []string {
 	case n.Cause == "": // without a main cause, all reasons are shown as causes
 		return nil
 	}
-	return lists.Pick(n.Reasons, func(reason string) (string, bool) { return "also: " + reason, reason != n.Cause })
+	return lists.FilterMap(n.Reasons, func(reason string) (string, bool) { return "also: " + reason, reason != n.Cause })
 }

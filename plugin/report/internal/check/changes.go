@@ -24,7 +24,7 @@ func writeDispositions(p *display.Page, d *Check) {
 	}
 	p.BlankLine()
 	p.Line(p.Bold("Changes"))
-	for _, same := range lists.Groups(d.Changes, func(c evaluate.Change) evaluate.Disposition { return c.Disposition }) {
+	for _, same := range lists.GroupBy(d.Changes, func(c evaluate.Change) evaluate.Disposition { return c.Disposition }) {
 		p.Line("  " + dispositionText(same[0].Disposition))
 		for _, c := range same {
 			p.Line(p.Wrap(display.Clean(display.JoinNonEmpty(" in ", c.Title(), c.Target)+": "+c.Reason), "    ", "      "))

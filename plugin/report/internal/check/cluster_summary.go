@@ -169,7 +169,7 @@ func sharedCausesOf(list []rollout.Rollout) []sharedCause {
 		}
 		return key{text, via, edits[0].Position}
 	}
-	return lists.Map(lists.Groups(list, firstCause), func(same []rollout.Rollout) sharedCause {
+	return lists.Map(lists.GroupBy(list, firstCause), func(same []rollout.Rollout) sharedCause {
 		k := firstCause(same[0])
 		return sharedCause{k.text, k.via, k.at, templateDifferences(same[0]), same}
 	})

@@ -52,7 +52,7 @@ func groupByRule(findings []*model.Finding) []RuleGroup {
 		severity   model.Severity
 		suppressed bool
 	}
-	groups := lists.Groups(RuleGroup(findings), func(f *model.Finding) key { return key{f.Rule, f.Severity, f.Suppressed != nil} })
+	groups := lists.GroupBy(RuleGroup(findings), func(f *model.Finding) key { return key{f.Rule, f.Severity, f.Suppressed != nil} })
 	slices.SortStableFunc(groups, func(a, b RuleGroup) int { return a[0].Severity.Rank() - b[0].Severity.Rank() })
 	return groups
 }
@@ -68,8 +68,8 @@ func (g RuleGroup) Examples(limit int) []*model.Finding {
 		return g
 	}
 	// Fields that differ only in a list index or a number have the same cause.
-	byField := lists.Groups(g, func(f *model.Finding) string { return cmp.Or(f.Field, f.About) })
-	causes := lists.Groups(byField, func(same RuleGroup) string {
+	byField := lists.GroupBy(g, func(f *model.Finding) string { return cmp.Or(f.Field, f.About) })
+	causes := lists.GroupBy(byField, func(same RuleGroup) string {
 		path, _, _ := strings.Cut(cmp.Or(same[0].Field, same[0].About), " ")
 		return strings.Map(withoutDigits, path)
 	})

@@ -42,7 +42,7 @@ func (d *Check) groupByClass(all []ClusterSummary) ([]ClusterSummary, []classGro
 func (g classGroup) String() string { return g.title() + ": " + g.rolloutText() }
 
 func (g classGroup) poolsWithAnswer(answer rollout.Answer) []rollout.Rollout {
-	return lists.Concat(g.clusters, func(s ClusterSummary) []rollout.Rollout { return s.PoolsWithAnswer(answer) })
+	return lists.FlatMap(g.clusters, func(s ClusterSummary) []rollout.Rollout { return s.PoolsWithAnswer(answer) })
 }
 
 func (g classGroup) title() string { return "ClusterClass " + g.class }

@@ -81,7 +81,7 @@ func PoolCountText(list []rollout.Rollout) string {
 		}
 		counts[noun]++
 	}
-	parts := lists.Pick([]string{"whole Cluster", "control plane", "pool", document.NodePoolKind}, func(noun string) (string, bool) {
+	parts := lists.FilterMap([]string{"whole Cluster", "control plane", "pool", document.NodePoolKind}, func(noun string) (string, bool) {
 		return display.Count(counts[noun], noun), counts[noun] > 0
 	})
 	return strings.Join(parts, " and ")
@@ -97,7 +97,7 @@ type Section struct {
 func (m Impact) sections() []Section {
 	var out []Section
 	for _, o := range Outcomes {
-		groups := lists.Concat(groupPools(m[o.Answer], Heading), groupByCause)
+		groups := lists.FlatMap(groupPools(m[o.Answer], Heading), groupByCause)
 		slices.SortStableFunc(groups, func(a, b []rollout.Rollout) int { return len(b) - len(a) })
 		for _, pools := range groups {
 			out = append(out, Section{Heading(pools[0]), pools})
@@ -114,7 +114,7 @@ func groupPools(list []rollout.Rollout, key func(rollout.Rollout) string) [][]ro
 		indexes[i] = i
 	}
 	var out [][]rollout.Rollout
-	for _, group := range lists.Groups(indexes, func(i int) string { return key(list[i]) }) {
+	for _, group := range lists.GroupBy(indexes, func(i int) string { return key(list[i]) }) {
 		from, to := group[0], group[len(group)-1]+1
 		if to-from == len(group) {
 			out = append(out, list[from:to:to])
@@ -236,7 +236,7 @@ func templateEffects(r rollout.Rollout) []effect {
 
 // effectTexts returns one example for each changed field.
 func effectTexts(effects []effect) []string {
-	return lists.Map(lists.Groups(lists.Distinct(effects), func(e effect) string { return e.field }), func(same []effect) string {
+	return lists.Map(lists.GroupBy(lists.Distinct(effects), func(e effect) string { return e.field }), func(same []effect) string {
 		if len(same) == 1 {
 			return same[0].text
 		}
@@ -246,7 +246,7 @@ func effectTexts(effects []effect) []string {
 
 // approvalReasons returns why the pools may roll. A reason that covers only some pools says how many.
 func (s Section) approvalReasons() []string {
-	return lists.Pick(groupPools(s.Pools, func(r rollout.Rollout) string { return r.Allowed }), func(same []rollout.Rollout) (string, bool) {
+	return lists.FilterMap(groupPools(s.Pools, func(r rollout.Rollout) string { return r.Allowed }), func(same []rollout.Rollout) (string, bool) {
 		text := same[0].Allowed
 		if len(same) < len(s.Pools) {
 			text += " (" + display.Thousands(len(same)) + " of " + display.Count(len(s.Pools), "pool") + ")"

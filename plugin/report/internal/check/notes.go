@@ -38,7 +38,7 @@ func notesOf(d *Check, style display.Style) Notes {
 	}
 
 	v := VerdictOf(d)
-	for _, n := range document.Notes(evidence.Unstated(important, d.Findings(), document.Place), style) {
+	for _, n := range document.Notes(evidence.NotInFindings(important, d.Findings(), document.Place), style) {
 		if len(n.Places) == 0 && v.restatesNote(n.NotEvaluated) {
 			continue
 		}
@@ -63,7 +63,7 @@ func BriefNotes(d *Check, style display.Style) Notes {
 
 func oneExampleEach(all []document.Note) []document.Note {
 	var out []document.Note
-	for _, same := range lists.Groups(all, func(n document.Note) string { return n.ID }) {
+	for _, same := range lists.GroupBy(all, func(n document.Note) string { return n.ID }) {
 		if len(same) <= 2 {
 			out = append(out, same...)
 			continue

@@ -47,7 +47,7 @@ func (d *Check) Text(style display.Style) string {
 	if style.Wide || !d.repeatsCause(style.Limit) && fitsScreen(inFull) {
 		return d.layOut(style, byCluster, inFull)
 	}
-	isSmall := len(blocks) <= 1 && len(lists.Concat(VerdictOf(d).Impact.sections(), Section.sharedCauses)) <= shownExamples
+	isSmall := len(blocks) <= 1 && len(lists.FlatMap(VerdictOf(d).Impact.sections(), Section.sharedCauses)) <= shownExamples
 	if isSmall || fitsScreen(inBrief) {
 		return d.layOut(style, byCluster, inBrief)
 	}
@@ -80,7 +80,7 @@ func (d *Check) layOut(style display.Style, writePools, writeFindings func(*disp
 // false with --limit 0.
 func (d *Check) repeatsCause(limit int) bool {
 	refusals := lists.Filter(d.Findings(), func(f *model.Finding) bool { return gate.Approvable(f.Rule) && f.Line > 0 && f.Suppressed == nil })
-	return limit > 0 && len(lists.Groups(refusals, func(f *model.Finding) model.Position { return f.Position })) < len(refusals)
+	return limit > 0 && len(lists.GroupBy(refusals, func(f *model.Finding) model.Position { return f.Position })) < len(refusals)
 }
 
 // ApproveIntro is the sentence before the first approve command, or before another.
@@ -182,9 +182,9 @@ func writeSections(p *display.Page, d *Check) {
 
 // LargestSections returns up to limit sections of each outcome, and sentences that count the others.
 func (m Impact) LargestSections(limit int) (shown []Section, omitted []string) {
-	for _, same := range lists.Groups(m.sections(), func(s Section) string { return s.heading }) {
+	for _, same := range lists.GroupBy(m.sections(), func(s Section) string { return s.heading }) {
 		if limit > 0 && len(same) > limit+1 {
-			pools := lists.Concat(same[limit:], func(s Section) []rollout.Rollout { return s.Pools })
+			pools := lists.FlatMap(same[limit:], func(s Section) []rollout.Rollout { return s.Pools })
 			omitted = append(omitted, same[0].heading+" for "+display.Count(len(same)-limit, "more cause")+": "+Extent(pools)+" (--limit 0 names all).")
 			same = same[:limit]
 		}

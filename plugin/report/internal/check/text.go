@@ -112,7 +112,7 @@ func writeCause(p *display.Page, cause sharedCause) {
 			p.Line(p.Wrap(display.Clean(text), "    ", "      "))
 		}
 	}
-	effects := effectTexts(lists.Concat(cause.Rollouts, templateEffects))
+	effects := effectTexts(lists.FlatMap(cause.Rollouts, templateEffects))
 	if !p.Wide {
 		effects = display.FirstFew(effects, shownExamples)
 	}

@@ -60,7 +60,7 @@ func CoverageOf(d *Check, style display.Style) []string {
 		if d.Files == nil { // only a git base shows whether a unit changed
 			noun = "unit"
 		}
-		out = append(out, display.Count(len(units), noun)+" could not be rendered: "+display.SomeOf(lists.Groups(units, Unit.title), 3, titleWithCount)+".")
+		out = append(out, display.Count(len(units), noun)+" could not be rendered: "+display.SomeOf(lists.GroupBy(units, Unit.title), 3, titleWithCount)+".")
 	}
 	if text := d.filesText(style); text != "" {
 		out = append(out, text)

@@ -131,7 +131,7 @@ func (d *Check) computeVerdict() *Verdict {
 	switch {
 	case len(d.Rollouts)+len(d.NodePools) == 0 && d.Files == nil:
 		v.noRolloutReason = noPools
-	case record.Lacks(coverage.Rollouts):
+	case record.ExaminedNothing(coverage.Rollouts):
 		v.noRolloutReason = noPools
 	case d.New:
 		v.noRolloutReason = nothingExists
@@ -171,7 +171,7 @@ func (v *Verdict) setStatus(d *Check) {
 }
 
 func (d *Check) outcome(failOn string) coverage.Outcome {
-	return coverage.Policy{FailOn: failOn, RequireComplete: d.RequireComplete}.Judge(d.Findings(), d.NotEvaluated())
+	return coverage.Policy{FailOn: failOn, RequireComplete: d.RequireComplete}.Decide(d.Findings(), d.NotEvaluated())
 }
 
 // setRefusals collects what admission rejects. A Cluster counts even if its pools roll, which a changed
@@ -207,7 +207,7 @@ func (v *Verdict) setRefusals(d *Check) {
 }
 
 // startRules report an error if the new machines of a rollout would not start.
-var startRules = []string{kubeflags.Rule, kubeflags.ValueRule, provider.NoImageForVersion, provider.KubernetesTooOld, provider.CannotJoin}
+var startRules = []string{kubeflags.RemovedFlagRule, kubeflags.RefusedValueRule, provider.NoImageForVersion, provider.KubernetesTooOld, provider.CannotJoin}
 
 func (v *Verdict) applyFindings(findings []*model.Finding) {
 	for _, f := range findings {

@@ -26,7 +26,7 @@ func findFailedChecks(findings []*model.Finding, severity model.Severity) failed
 			out.count++
 		}
 	}
-	out.texts = lists.Set(out.texts)
+	out.texts = lists.SortedUnique(out.texts)
 	return out
 }
 

@@ -220,7 +220,7 @@ func (v *Verdict) unrenderedText() string {
 
 func unknownPoolTexts(list []rollout.Rollout, suffix string) []string {
 	var parts []string
-	for _, same := range lists.Groups(list, func(r rollout.Rollout) [2]bool { return [2]bool{mayBeDeleted(r), r.Kind == "Cluster"} }) {
+	for _, same := range lists.GroupBy(list, func(r rollout.Rollout) [2]bool { return [2]bool{mayBeDeleted(r), r.Kind == "Cluster"} }) {
 		noun := "pool"
 		if same[0].Kind == "Cluster" {
 			noun = "Cluster"
@@ -284,7 +284,7 @@ func (v *Verdict) Proviso() string {
 func (v *Verdict) caveats() []string {
 	parts := unknownPoolTexts(v.unknownEmpty, " without machines")
 	if len(v.unknownFields) > 0 && v.refusalText() == "" {
-		parts = append(parts, "the API server may refuse the unknown field "+display.Clean(lists.Few(lists.Distinct(v.unknownFields), 2)))
+		parts = append(parts, "the API server may refuse the unknown field "+display.Clean(lists.JoinAtMost(lists.Distinct(v.unknownFields), 2)))
 	}
 	if v.scaledDown > 0 {
 		parts = append(parts, "scales down by "+display.Count(v.scaledDown, "machine"))
@@ -292,7 +292,7 @@ func (v *Verdict) caveats() []string {
 	if len(v.changedControllers) == 1 {
 		parts = append(parts, "the controller "+v.changedControllers[0]+" changes")
 	} else if len(v.changedControllers) > 1 {
-		parts = append(parts, "the controllers "+lists.Few(v.changedControllers, 2)+" change")
+		parts = append(parts, "the controllers "+lists.JoinAtMost(v.changedControllers, 2)+" change")
 	}
 	if len(v.notCovered) > 0 {
 		parts = append(parts, "not covered: "+display.SomeOf(v.notCovered, 2, func(c evaluate.Change) string { return c.Kind + " " + c.Name }))

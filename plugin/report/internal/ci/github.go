@@ -90,7 +90,7 @@ func combineNotes(missing []document.Note) []annotation {
 		return lists.Map(missing, noteAnnotation)
 	}
 	ids := lists.Map(missing, func(n document.Note) string { return n.ID })
-	text := display.Clean(strings.Join(lists.Set(ids), ", ")) + "\nthe other formats say why, and how to get it"
+	text := display.Clean(strings.Join(lists.SortedUnique(ids), ", ")) + "\nthe other formats say why, and how to get it"
 	return []annotation{{"notice", nil, "not evaluated: " + display.Count(len(missing), "note"), text}}
 }
 

@@ -50,7 +50,7 @@ type markdown struct {
 func (m *markdown) printf(format string, args ...any) { fmt.Fprintf(m, format, args...) }
 
 func (m *markdown) writeCounts(unsuppressed []*model.Finding) {
-	errors, warnings, infos := model.Count(document.Values(unsuppressed))
+	errors, warnings, infos := model.CountBySeverity(document.Values(unsuppressed))
 	if len(unsuppressed) == 0 {
 		m.printf("No findings.\n")
 		return

@@ -114,7 +114,7 @@ func clusterRows(d *check.Check) []string {
 	for _, s := range check.ClusterSummaries(d) {
 		var parts []string
 		for _, o := range check.Outcomes {
-			for _, list := range lists.Groups(s.PoolsWithAnswer(o.Answer), check.Heading) {
+			for _, list := range lists.GroupBy(s.PoolsWithAnswer(o.Answer), check.Heading) {
 				parts = append(parts, escapeAndClip(check.Heading(list[0])+": "+check.PoolList(list, false)))
 			}
 		}
@@ -136,7 +136,7 @@ func clusterRows(d *check.Check) []string {
 func tableRow(cells ...string) string { return "| " + strings.Join(cells, " | ") + " |\n" }
 
 func paragraphs(texts []string) []string {
-	return lists.Pick(texts, func(text string) (string, bool) { return escapeAndClip(text) + "\n\n", text != "" })
+	return lists.FilterMap(texts, func(text string) (string, bool) { return escapeAndClip(text) + "\n\n", text != "" })
 }
 
 // escapeAndClip masks, shortens and escapes a text of any length. It cuts between words, since half of

@@ -18,7 +18,7 @@ func Prometheus(w io.Writer, doc document.Document, _ document.Context) error {
 	if !ok {
 		return fmt.Errorf("%s has no metrics", doc.Command())
 	}
-	r := metrics.Reading{At: d.At, Pools: explain.Statuses(d), Unreadable: d.Unreadable, Findings: map[metrics.Finding]int{}}
+	r := metrics.Poll{At: d.At, Pools: explain.Statuses(d), Unreadable: d.Unreadable, Findings: map[metrics.FindingClass]int{}}
 	r.Failed = slices.ContainsFunc(d.Result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == document.UnreachableContext })
 	for i := range r.Pools {
 		p := &r.Pools[i]
@@ -29,7 +29,7 @@ func Prometheus(w io.Writer, doc document.Document, _ document.Context) error {
 	}
 	for _, f := range d.Findings() {
 		if f.Suppressed == nil {
-			r.Findings[metrics.Finding{Rule: f.Rule, Severity: string(f.Severity)}]++
+			r.Findings[metrics.FindingClass{Rule: f.Rule, Severity: string(f.Severity)}]++
 		}
 	}
 	return metrics.Write(w, r)

@@ -73,7 +73,7 @@ func sarifDriver(c document.Context, rules []jsonObject) jsonObject {
 // ruleIDs lists the rules that the document speaks of, sorted.
 func ruleIDs(doc document.Document) []string {
 	ids := lists.Map(doc.Findings(), func(f *model.Finding) string { return f.Rule })
-	return lists.Set(append(ids, lists.Concat(doc.NotEvaluated(), func(n model.NotEvaluated) []string { return n.Rules })...))
+	return lists.SortedUnique(append(ids, lists.FlatMap(doc.NotEvaluated(), func(n model.NotEvaluated) []string { return n.Rules })...))
 }
 
 func ruleDescriptor(c document.Context, id string) jsonObject {

@@ -111,7 +111,7 @@ func codeFlows(c document.Context, f *model.Finding) []jsonObject {
 
 // sarifFix groups the edits by file, in the order of their first edit.
 func sarifFix(c document.Context, f *model.Fix) jsonObject {
-	files := lists.Groups(f.Edits, func(e model.Edit) string { return e.File })
+	files := lists.GroupBy(f.Edits, func(e model.Edit) string { return e.File })
 	return jsonObject{"description": message(display.Clean(f.Description)), "artifactChanges": lists.Map(files, func(edits []model.Edit) jsonObject {
 		return jsonObject{"artifactLocation": jsonObject{"uri": document.URI(c, edits[0].File)}, "replacements": lists.Map(edits, replacement)}
 	})}
@@ -143,7 +143,7 @@ const omittedFindingsRule = "report/left-out"
 // omittedFindingsSummary returns one finding that counts the omitted ones. The list is sorted worst
 // first, and the summary takes the severity and position of its first finding.
 func omittedFindingsSummary(list []*model.Finding, why string) *model.Finding {
-	errors, warnings, infos := model.Count(document.Values(list))
+	errors, warnings, infos := model.CountBySeverity(document.Values(list))
 	return &model.Finding{
 		Rule: omittedFindingsRule, Severity: list[0].Severity, Object: list[0].Object, Position: list[0].Position, Suppressed: list[0].Suppressed,
 		Message: display.Thousands(len(list)) + " more findings are left out, because " + why + ": " +

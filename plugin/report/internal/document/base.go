@@ -80,7 +80,7 @@ func (b *Base) Seal() {
 func Recount(b *Base) {
 	s, findings := &b.Summary, b.Result.Findings
 	b.groups = nil
-	s.Errors, s.Warnings, s.Infos = model.Count(findings)
+	s.Errors, s.Warnings, s.Infos = model.CountBySeverity(findings)
 	s.Suppressed = len(findings) - s.Errors - s.Warnings - s.Infos
 	s.NotEvaluated = len(b.Result.NotEvaluated)
 }

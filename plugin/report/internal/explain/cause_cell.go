@@ -76,7 +76,7 @@ func (l *Line) plainCause() causeCell {
 		cell = causeCell{segments: []string{l.Cause.Brief}}
 	}
 
-	if errors, _, _ := model.Count(l.findings); len(cell.segments) == 0 || errors > 0 {
+	if errors, _, _ := model.CountBySeverity(l.findings); len(cell.segments) == 0 || errors > 0 {
 		cell.issue = issueText(l)
 	}
 	return cell

@@ -77,7 +77,7 @@ func (d *Explain) Command() string { return "explain" }
 
 // Findings returns pointers to the findings of the run and of every pool.
 func (d *Explain) Findings() []*model.Finding {
-	return append(document.Pointers(d.Result.Findings), lists.Concat(d.linesInReportOrder(), func(l *Line) []*model.Finding { return document.Pointers(l.findings) })...)
+	return append(document.Pointers(d.Result.Findings), lists.FlatMap(d.linesInReportOrder(), func(l *Line) []*model.Finding { return document.Pointers(l.findings) })...)
 }
 
 // Add appends a finding about the run as a whole.
@@ -97,7 +97,7 @@ func (d *Explain) notEvaluatedLists() [][]model.NotEvaluated {
 // OnlyIssues removes the pools that have no unsuppressed errors or warnings.
 func (d *Explain) OnlyIssues() {
 	hasNoIssues := func(findings []model.Finding) bool {
-		errors, warnings, _ := model.Count(findings)
+		errors, warnings, _ := model.CountBySeverity(findings)
 		return errors+warnings == 0
 	}
 	d.Pools = slices.DeleteFunc(slices.Clone(d.Pools), func(p *nodepool.Pool) bool { return hasNoIssues(p.Findings) })
@@ -132,7 +132,7 @@ func (d *Explain) Seal() {
 }
 
 func (s *Summary) count(findings []model.Finding) {
-	errors, warnings, infos := model.Count(findings)
+	errors, warnings, infos := model.CountBySeverity(findings)
 	s.Errors += errors
 	s.Warnings += warnings
 	s.Infos += infos

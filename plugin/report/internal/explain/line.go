@@ -126,7 +126,7 @@ func paintState(s display.Style, state nodepool.State) func(string) string {
 }
 
 func issuesCell(s display.Style, l *Line) display.Cell {
-	errors, warnings, infos := model.Count(l.findings)
+	errors, warnings, infos := model.CountBySeverity(l.findings)
 	paint := s.Faint
 	switch {
 	case errors > 0:
@@ -181,7 +181,7 @@ func operatorText(generation string) string {
 
 // upgradeText says what --upgrade would do to a pool.
 func upgradeText(l *Line) string {
-	switch advisory.RollsBy(l.findings) {
+	switch advisory.AnswerFromFindings(l.findings) {
 	case rollout.Yes:
 		return "rolls"
 	case rollout.Unknown:

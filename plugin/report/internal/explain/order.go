@@ -99,8 +99,8 @@ func compareFields(a, b any) int {
 // compareWorst puts the pool with the worst health first, then the one with the worst
 // findings, then the one whose state asks for attention.
 func compareWorst(a, b *Line) int {
-	aErrors, aWarnings, aInfos := model.Count(a.findings)
-	bErrors, bWarnings, bInfos := model.Count(b.findings)
+	aErrors, aWarnings, aInfos := model.CountBySeverity(a.findings)
+	bErrors, bWarnings, bInfos := model.CountBySeverity(b.findings)
 	return cmp.Or(
 		cmp.Compare(a.Health.Rank(), b.Health.Rank()),
 		cmp.Compare(bErrors, aErrors), cmp.Compare(bWarnings, aWarnings),

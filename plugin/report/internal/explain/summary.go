@@ -45,7 +45,7 @@ func (d *Explain) footer(lines []*Line, style display.Style) []string {
 	if style.Wide && slices.ContainsFunc(lines, func(l *Line) bool { return l.Kind == nodepool.NodePoolKind.Kind }) {
 		out = append(out, "OPERATOR: whether it rolls nodes on a management-side change to the ignition payload, or defers it.")
 	}
-	if notes := lists.Distinct(lists.Concat(lines, func(l *Line) []string { return l.Notes })); len(notes) > 0 {
+	if notes := lists.Distinct(lists.FlatMap(lines, func(l *Line) []string { return l.Notes })); len(notes) > 0 {
 		out = append(out, "Notes: "+display.Some(notes, style.Limit)+".")
 	}
 	if text := noteCountsText(d.notEvaluatedLists()); text != "" && !style.Wide && !allManifests(lines) {
@@ -72,7 +72,7 @@ func stateNotes(lines []*Line, limit int) []string {
 
 	var notes []string
 	for _, ordinary := range slices.Sorted(maps.Keys(others)) {
-		states := append([]nodepool.State{ordinary}, lists.Set(others[ordinary])...)
+		states := append([]nodepool.State{ordinary}, lists.SortedUnique(others[ordinary])...)
 		notes = append(notes, secretstate.Footnote(states)+".")
 	}
 	if len(endangered) > 0 {
@@ -89,7 +89,7 @@ func clustersWithIssues(lines []*Line, limit int) string {
 	}
 	byName := map[string]trouble{}
 	for _, l := range lines {
-		errors, warnings, _ := model.Count(l.findings)
+		errors, warnings, _ := model.CountBySeverity(l.findings)
 		if errors+warnings > 0 {
 			t := byName[l.Context+l.Namespace+"/"+l.Cluster]
 			byName[l.Context+l.Namespace+"/"+l.Cluster] = trouble{l.Namespace + "/" + l.Cluster, t.errors + errors, t.warnings + warnings}

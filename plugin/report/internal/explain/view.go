@@ -31,7 +31,7 @@ func (v View) ClusterPool() *pools.Pool { return v.clusterPool }
 func (v View) Findings() []model.Finding { return v.findings }
 
 // Issues counts the findings of the worst severity.
-func (v View) Issues() string { return issuesText(model.Count(v.findings)) }
+func (v View) Issues() string { return issuesText(model.CountBySeverity(v.findings)) }
 
 // Worst returns the rule of the worst finding, or "" if that only repeats the state.
 func (v View) Worst() string {

@@ -30,7 +30,7 @@ func affectedRows(m check.Impact) []affectedRow {
 	for _, o := range check.Outcomes {
 		pools = append(pools, m[o.Answer]...)
 	}
-	return lists.Map(lists.Groups(pools, check.OwnerName), func(pools []rollout.Rollout) affectedRow {
+	return lists.Map(lists.GroupBy(pools, check.OwnerName), func(pools []rollout.Rollout) affectedRow {
 		worst := check.Outcomes[check.Rank(pools...)]
 		row := affectedRow{
 			Name: check.OwnerName(pools[0]), Outcome: outcomeText(pools), Tone: "alert",
@@ -54,7 +54,7 @@ func outcomeText(pools []rollout.Rollout) string {
 	if r := pools[0]; r.Kind == "Cluster" || r.Kind == document.NodePoolKind {
 		return check.Heading(r)
 	}
-	return strings.Join(lists.Map(lists.Groups(pools, check.Heading), func(same []rollout.Rollout) string {
+	return strings.Join(lists.Map(lists.GroupBy(pools, check.Heading), func(same []rollout.Rollout) string {
 		return check.PoolCountText(same) + " " + strings.ToLower(check.Heading(same[0]))
 	}), ", ")
 }

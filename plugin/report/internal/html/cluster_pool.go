@@ -32,7 +32,7 @@ func (c manifestCard) Findings() []model.Finding {
 
 // IssueTone returns the CSS color class of the worst finding.
 func (r htmlRow) IssueTone() string {
-	errors, warnings, _ := model.Count(r.Findings())
+	errors, warnings, _ := model.CountBySeverity(r.Findings())
 	return issueTone(errors, warnings)
 }
 

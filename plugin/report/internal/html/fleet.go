@@ -85,7 +85,7 @@ type fleetBuilder struct {
 }
 
 func (b *fleetBuilder) add(l explain.View) {
-	errors, warnings, _ := model.Count(l.Findings())
+	errors, warnings, _ := model.CountBySeverity(l.Findings())
 	row := fleetRow{
 		Names: []string{l.Name, l.Namespace, l.Cluster}, Kind: l.Kind, Context: l.Context, State: l.BriefState(),
 		Health: string(l.Health), Tone: healthTone(l.Health), Cause: l.BriefCause(),

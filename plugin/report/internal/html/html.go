@@ -200,7 +200,7 @@ func (p *htmlPage) Now() string {
 // Clusters counts the clusters that the pools belong to.
 func (p *htmlPage) Clusters() int {
 	ids := lists.Map(p.Rows, func(r htmlRow) string { return r.Namespace + "/" + r.Cluster })
-	return len(lists.Set(ids))
+	return len(lists.SortedUnique(ids))
 }
 
 // Meaning returns the legend of the segment's color.

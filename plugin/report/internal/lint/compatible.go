@@ -46,7 +46,7 @@ func WriteCompatible(w io.Writer, doc document.Document, _ document.Context) err
 	}
 	m := d.Modules[0]
 	out := compatibleReport{Module: m.Dir, Contract: d.Contract, Role: d.Role, Findings: []compatibleFinding{}}
-	out.Summary.Errors, out.Summary.Warnings, out.Summary.Infos = model.Count(d.Result.Findings)
+	out.Summary.Errors, out.Summary.Warnings, out.Summary.Infos = model.CountBySeverity(d.Result.Findings)
 	for _, f := range d.Result.Findings {
 		if f.Suppressed == nil {
 			file := strings.TrimPrefix(f.File, strings.TrimSuffix(m.Dir, "/")+"/")

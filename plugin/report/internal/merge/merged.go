@@ -61,8 +61,8 @@ func (m *Merged) Merge(data []byte, name string) error {
 		return fmt.Errorf("%s: kind %q, apiVersion %q: expected a Report or an ExplainReport of %s", name, in.Kind, in.APIVersion, document.APIVersion)
 	}
 	m.Sources = append(m.Sources, Source{name, in.Kind, in.Command})
-	m.Result.Findings = append(m.Result.Findings, lists.Concat(in.Findings, document.Entry.Expand)...)
-	m.Result.NotEvaluated = append(m.Result.NotEvaluated, lists.Concat(in.NotEvaluated, document.Note.Expand)...)
+	m.Result.Findings = append(m.Result.Findings, lists.FlatMap(in.Findings, document.Entry.Expand)...)
+	m.Result.NotEvaluated = append(m.Result.NotEvaluated, lists.FlatMap(in.NotEvaluated, document.Note.Expand)...)
 	for _, item := range in.Items {
 		m.Result.Findings = append(m.Result.Findings, item.Findings...)
 		m.Result.NotEvaluated = append(m.Result.NotEvaluated, withDefaultObject(item.NodePool, item.NotEvaluated)...)
@@ -122,7 +122,7 @@ func (m *Merged) Text(style display.Style) string {
 // Names lists the objects with findings.
 func (m *Merged) Names() []string {
 	unsuppressed := lists.Filter(m.Findings(), func(f *model.Finding) bool { return f.Object != nil && f.Suppressed == nil })
-	return lists.Set(lists.Map(unsuppressed, func(f *model.Finding) string { return document.ObjectName(f.Object) }))
+	return lists.SortedUnique(lists.Map(unsuppressed, func(f *model.Finding) string { return document.ObjectName(f.Object) }))
 }
 
 // MarshalJSON writes the report.

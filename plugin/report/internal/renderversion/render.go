@@ -215,7 +215,7 @@ func (r *Render) verdictText(s display.Style) string {
 	switch {
 	case caveat == "":
 		return r.coloredVerdict(s)
-	case coverage.Of(r).Lacks(coverage.RenderVersions):
+	case coverage.Of(r).ExaminedNothing(coverage.RenderVersions):
 		return s.Yellow(caveat)
 	}
 	return r.coloredVerdict(s) + "; " + caveat
@@ -265,7 +265,7 @@ func (r *Render) transitionText(base, head string) string {
 
 // writeChanges writes the changed paths grouped by document.
 func writeChanges(p *display.Page, list []rendering.Change) {
-	for _, same := range lists.Groups(list, documentTitle) {
+	for _, same := range lists.GroupBy(list, documentTitle) {
 		p.BlankLine()
 		p.Line(p.Bold(display.Clean(documentTitle(same[0]))))
 		for _, c := range same[:min(len(same), maxShown)] {

@@ -142,7 +142,7 @@ func parseResponse(r Resource, data []byte) (v model.Value, err error) {
 	if !trim.KeepsManagedFields(r.Kind) {
 		data = jsonscan.WithoutManagedFields(data)
 	}
-	reader := jsonscan.NewReader(data, jsonscan.Options{File: "answer of the cluster", Line: 1, Rendered: true, Depth: tree.Usual.Depth})
+	reader := jsonscan.NewReader(data, jsonscan.Options{File: "answer of the cluster", Line: 1, Rendered: true, Depth: tree.DefaultBounds.Depth})
 	t, err := reader.Next()
 	if err != nil {
 		return v, err

@@ -52,7 +52,7 @@ type Resource struct {
 // The result counts as complete, so it may be used only for those Clusters.
 func (r Resource) OfClusters(names []string) Resource {
 	const maxNames = 100 // a selector is part of a URL
-	names = lists.Set(names)
+	names = lists.SortedUnique(names)
 	labelled, err := labels.NewRequirement(clusterGroup+"/cluster-name", selection.In, names)
 	if err == nil && len(names) <= maxNames && !slices.Contains(names, "") {
 		r.Labels, r.ofClusters = labelled.String(), true

@@ -386,5 +386,5 @@ func (w *watchCache) throttledBefore(at time.Time) []string {
 }
 
 func resourceNames(keys []streamKey) []string {
-	return lists.Set(lists.Map(keys, func(key streamKey) string { return Resource{Group: key.group, Name: key.resource}.String() }))
+	return lists.SortedUnique(lists.Map(keys, func(key streamKey) string { return Resource{Group: key.group, Name: key.resource}.String() }))
 }

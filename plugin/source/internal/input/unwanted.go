@@ -33,7 +33,7 @@ func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 		return !strings.HasSuffix(kind, "List") && !kinds(model.GroupKind{Group: group, Kind: kind}) &&
 			!bytes.Contains(text, []byte(DesiredLabel)) &&
 			(!wrappers || !machine.MayEmbed(text)) &&
-			(kind != "Deployment" || !install.Mentioned(text)) // see isWantedController in package source
+			(kind != "Deployment" || !install.MentionsController(text)) // see isWantedController in package source
 	}
 }
 

@@ -60,7 +60,7 @@ func Excess(t *tree.Tree) (drop []int, replace []tree.Replacement, ok bool) {
 	if o.APIVersion == "" || o.Kind == "" {
 		return nil, nil, false
 	}
-	drop, replace = model.Excess(unneededParts(o))
+	drop, replace = model.TrimArguments(unneededParts(o))
 	return drop, replace, true
 }
 

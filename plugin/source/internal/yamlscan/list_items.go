@@ -85,7 +85,7 @@ func (t lineRange) keyColumn(indent int) int {
 
 // hasClosedQuotes reports whether no quoted string continues past a line end, so that the item really
 // ends where it seems to. A stray quote in a comment also gives false.
-func (t lineRange) hasClosedQuotes() bool { return tree.Closed(t.data) }
+func (t lineRange) hasClosedQuotes() bool { return tree.QuotesCloseOnTheirLines(t.data) }
 
 // withoutItems returns the text of the list around its items, with jumps that keep the line numbers.
 func (l *textList) withoutItems(c chunk) chunk {

@@ -10,7 +10,7 @@ import (
 
 // sizeError gives an error of package docsize its place in the file.
 func sizeError(err error, c chunk, file string) error {
-	tooLarge, ok := errors.AsType[*docsize.TooLarge](err)
+	tooLarge, ok := errors.AsType[*docsize.TooLargeError](err)
 	if !ok {
 		return err
 	}

@@ -117,7 +117,7 @@ func causesOfOtherSteps(in Input, blamed steps.Unmet) []chain.Link {
 	keyOf := func(u steps.Unmet) failureKey { return failureKey{u.Step, u.Condition.Type, u.Condition.Reason} }
 
 	var causes []chain.Link
-	for _, group := range lists.Groups(degradingSteps(in), keyOf) {
+	for _, group := range lists.GroupBy(degradingSteps(in), keyOf) {
 		if isSeparateFailure(group[0], blamed) {
 			causes = append(causes, group[0].Cause())
 		}

@@ -179,7 +179,7 @@ func CompareConditions(a, b tree.Condition) int {
 	return cmp.Compare(significanceOf(a), significanceOf(b))
 }
 
-func isPreferredByProvider(c tree.Condition) bool { return provider.FirstCondition(c.Type) }
+func isPreferredByProvider(c tree.Condition) bool { return provider.IsPrerequisiteCondition(c.Type) }
 
 func hasOwnMessage(c tree.Condition) bool { return c.Words() != "" && !c.Mirrors("NodeHealthy") }
 

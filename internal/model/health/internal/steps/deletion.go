@@ -85,7 +85,7 @@ func currentDeletionStage(list conditions.List) (deletionStage, tree.Condition) 
 // Draining finds the condition with which a deleted Machine waits for its pods to be evicted.
 func Draining(m *model.Object) (tree.Condition, bool) {
 	if s, c := currentDeletionStage(conditions.Of(m)); s.step == Drain {
-		return c, conditions.Deleting(m)
+		return c, conditions.IsDeleting(m)
 	}
 	return tree.Condition{}, false
 }
@@ -221,7 +221,7 @@ func onlyProviderHooks(m *tree.Object, hooks []string) bool {
 		if !hasName {
 			name, _ = m.Annotation(key) // k3s uses the bare prefix as its key
 		}
-		if !provider.OwnHook(name) {
+		if !provider.IsProviderHook(name) {
 			return false
 		}
 	}

@@ -170,7 +170,7 @@ func earlyReconcileEnd(p *Pool) (message string, since time.Time) {
 // isForOldGeneration reports whether the operator has yet to write a condition for the current spec.
 func isForOldGeneration(p *Pool, c tree.Condition) bool {
 	older := c.ObservedGeneration > 0 && c.ObservedGeneration < p.Pool.Generation()
-	return older && !conditions.Final(c, p.Pool.Object)
+	return older && !conditions.IsNeverRewritten(c, p.Pool.Object)
 }
 
 func clusterAPIPoolExists(p *Pool) bool {

@@ -211,7 +211,7 @@ func provisioningTimes(p *Pool, u Unmet) stepTimes {
 
 	responsible := responsibleObject(m, u.Step)
 	for _, c := range responsible.AbnormalConditions() {
-		if provider.RoutineError(c.Type) {
+		if provider.IsRoutineError(c.Type) {
 			times.routineReasons = append(times.routineReasons, c.Reason)
 		}
 	}

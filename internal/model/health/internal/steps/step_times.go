@@ -52,7 +52,7 @@ func (times *stepTimes) observe(o *tree.Object, list conditions.List) {
 		}
 	}
 
-	if c, failed := conditions.RetriedError(o.Object); failed && !provider.RoutineError(c.Reason) {
+	if c, failed := conditions.RetriedError(o.Object); failed && !provider.IsRoutineError(c.Reason) {
 		times.hasFault = true
 	}
 	times.lastProgressAt = tree.Latest(times.lastProgressAt, times.lastSuccessAt)

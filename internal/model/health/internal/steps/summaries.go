@@ -150,7 +150,7 @@ func isProviderError(p *Pool, o *tree.Object, c tree.Condition) bool {
 	case !c.False() || !c.Goal():
 		return false
 	case p.Infrastructure == nil:
-		return provider.PoolFailure(c.Reason)
+		return provider.IsPoolFailure(c.Reason)
 	}
 
 	// Azure gives a failed scale set the severity Info, so only its state field shows the failure.

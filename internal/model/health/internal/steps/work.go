@@ -192,7 +192,7 @@ func updatingState(o *tree.Object) (chain.Link, bool) {
 				Reason:  state.Text(),
 				Message: state.Path() + " is " + state.Text(),
 				At:      state,
-				Since:   conditions.Written(o.Object, "status"),
+				Since:   conditions.SubresourceWrittenAt(o.Object, "status"),
 			}, true
 		}
 	}

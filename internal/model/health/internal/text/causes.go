@@ -60,7 +60,7 @@ func neverRetried(t *tree.Tree, u steps.Unmet) bool {
 		}
 	}
 	reason, _, _ := strings.Cut(u.Cause().Reason, " @ ")
-	return provider.TerminalReason(t.InstanceReference(u.Object).Kind, reason)
+	return provider.IsTerminalReason(t.InstanceReference(u.Object).Kind, reason)
 }
 
 // repeatsInstanceFailure reports whether the cause is a pool's summary with a provider's failure
@@ -129,7 +129,7 @@ func bootFailed(u steps.Unmet) bool {
 	if link.Reason == "BootstrapFailed" {
 		return true
 	}
-	return provider.BootCondition(link.Type) && !strings.HasPrefix(link.Reason, "WaitingFor")
+	return provider.IsBootCondition(link.Type) && !strings.HasPrefix(link.Reason, "WaitingFor")
 }
 
 // NamesQuota reports whether a provider's message blames a quota. That selects the advice and the

@@ -248,7 +248,7 @@ func (in *Input) read(source *model.Object) *Object {
 		Object:         source,
 		CreatedAt:      source.Find("metadata", "creationTimestamp").Time(),
 		DeletedAt:      source.Find("metadata", "deletionTimestamp").Time(),
-		Deleting:       conditions.Deleting(source),
+		Deleting:       conditions.IsDeleting(source),
 		ProgressSeenAt: in.ProgressSeenAt[source.Reference()],
 		UpToDate:       in.UpToDate[source],
 		Warnings:       in.Relations.warningsOf(source),

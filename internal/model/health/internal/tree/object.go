@@ -107,7 +107,7 @@ func (o *Object) ObservedGeneration() int {
 func (o *Object) EditedAt() time.Time {
 	// Reading managedFields is slow, and few healthy pools need it.
 	o.editedOnce.Do(func() {
-		o.editedAt = Latest(conditions.Edited(o.Object, "spec"), conditions.Written(o.Object, "scale"))
+		o.editedAt = Latest(conditions.FieldEditedAt(o.Object, "spec"), conditions.SubresourceWrittenAt(o.Object, "scale"))
 	})
 	return o.editedAt
 }

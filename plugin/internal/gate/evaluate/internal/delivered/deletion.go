@@ -148,7 +148,7 @@ func DeletedRequirements(targetScope *pipeline.Scope, lost LostUnits) []*model.O
 		if !isRemoved || lost.Hides(o) {
 			continue
 		}
-		if capacity.Counts(o.GroupKind) || slices.Contains(kinds.DataHolders, o.GroupKind) {
+		if capacity.IsCountedKind(o.GroupKind) || slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind) {
 			out = append(out, o.Old...)
 		}
 	}

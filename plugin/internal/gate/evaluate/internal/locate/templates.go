@@ -53,7 +53,7 @@ func (l *Locator) editInUnit(u *target.Unit, r *rollout.Rollout, cause rollout.C
 	}
 
 	clues := valueClues(cause.Path, l.changedInputs(r))
-	for _, e := range lists.Concat(sourcesOf(u.Unit), l.diffs.editsOf) {
+	for _, e := range lists.FlatMap(sourcesOf(u.Unit), l.diffs.editsOf) {
 		if score := e.score(cause, r, clues); score > bestScore {
 			best = e.Position
 			bestScore = score

@@ -32,7 +32,7 @@ func (f *follower) addsMissingPart(from *model.Object, part kinds.Part) bool {
 		return false
 	case !sides.BaseIsComplete && !f.clusterLacks(ref), f.baseReadWasRefused(ref.GroupKind), f.Unrendered.Base:
 		return false // the base does not show that it was missing
-	case part.OwnGroup() && !sides.Change.Live && !sides.Change.ComparesRevisions():
+	case part.HasForeignGroup() && !sides.Change.Live && !sides.Change.ComparesRevisions():
 		return false // a snapshot leaves out such kinds
 	}
 	return !f.before().mayContain(from, ref) && !f.before().embeds(ref)

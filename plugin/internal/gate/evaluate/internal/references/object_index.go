@@ -30,11 +30,11 @@ func newObjectIndex(side *model.Snapshot) *objectIndex {
 	for _, o := range side.All() {
 		link := linkTo(o.Reference())
 		index.named[link] = append(index.named[link], o)
-		if model.HoldsPlaceholder(o.Name) {
+		if model.ContainsVariable(o.Name) {
 			index.kindsWithUnknownNames[o.GroupKind()] = true
 		}
-		if !kinds.InAPI(o.Group()) {
-			index.embedded = append(index.embedded, kinds.Embedded(o)...)
+		if !kinds.IsMachineAPIGroup(o.Group()) {
+			index.embedded = append(index.embedded, kinds.EmbeddedManifests(o)...)
 		}
 	}
 	return index
@@ -63,7 +63,7 @@ func (index *objectIndex) mayContain(from *model.Object, ref model.Reference) bo
 }
 
 func hasUnknownNamespace(o *model.Object) bool {
-	return !o.Find("metadata", "namespace").Exists() || model.HoldsPlaceholder(o.Namespace)
+	return !o.Find("metadata", "namespace").Exists() || model.ContainsVariable(o.Namespace)
 }
 
 // unusedObjects are the new objects that nothing refers to, from which a typo in a reference is
@@ -89,7 +89,7 @@ func partialKeys(role kinds.Role, ref model.Reference) []partialKey {
 }
 
 func findUnused(sides scope.Sides) unusedObjects {
-	used := kinds.NewRequired(kinds.Referrers(sides.Desired))
+	used := kinds.NewRequired(kinds.ObjectsWithParts(sides.Desired))
 	out := unusedObjects{}
 	for _, o := range sides.Desired.All() {
 		ref := o.Reference()

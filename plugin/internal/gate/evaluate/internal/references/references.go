@@ -74,7 +74,7 @@ func Follow(in Input) Result {
 	for _, from := range f.referrers() {
 		old := kinds.Parts(scope.Find(from.Reference(), sides.Base))
 		for _, part := range kinds.Parts(from) {
-			isNew := !kinds.Names(old, part.Reference)
+			isNew := !kinds.ContainsPart(old, part.Reference)
 			if u, broken := f.unresolved(from, part, isNew); broken {
 				found.Findings = append(found.Findings, delivery.MissingTemplate(u))
 			} else if !isNew && f.addsMissingPart(from, part) {
@@ -91,7 +91,7 @@ func Follow(in Input) Result {
 // referrers lists the reported objects with hand-written references, as they are after the change.
 func (f *follower) referrers() []*model.Object {
 	var out []*model.Object
-	for _, o := range kinds.Referrers(f.Sides.Desired, f.Sides.Base) {
+	for _, o := range kinds.ObjectsWithParts(f.Sides.Desired, f.Sides.Base) {
 		switch {
 		case hasGeneratedReferences(o), f.Sides.IsUnaffected(o.Reference()):
 		case f.Sides.Latest(o.Reference()) != o, !f.Sides.Reports(o):

@@ -70,7 +70,7 @@ func (f *follower) checkDangling(from *model.Object, part kinds.Part) (delivery.
 
 // hasUnknownName reports whether the name in a reference is a placeholder for a value that cannot be read.
 func (f *follower) hasUnknownName(from *model.Object, part kinds.Part) bool {
-	if model.HoldsPlaceholder(part.Name) {
+	if model.ContainsVariable(part.Name) {
 		return true
 	}
 
@@ -93,7 +93,7 @@ func covers(path, field string) bool {
 
 // kindMayBeUnread reports whether the input may have objects of a kind that the parser skipped.
 func (f *follower) kindMayBeUnread(gk model.GroupKind) bool {
-	if gk.Group == "" || kinds.InAPI(gk.Group) {
+	if gk.Group == "" || kinds.IsMachineAPIGroup(gk.Group) {
 		return false
 	}
 	return len(f.Sides.Desired.List(gk, "")) == 0

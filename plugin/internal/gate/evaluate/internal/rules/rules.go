@@ -123,7 +123,7 @@ func duplicateKeys(side *model.Snapshot, reports func(*model.Object) bool) model
 			objects = append(objects, o)
 		}
 	}
-	return model.Result{Findings: model.DuplicateKeys(objects)}
+	return model.Result{Findings: model.DuplicateKeyFindings(objects)}
 }
 
 // NotEvaluated turns missing evidence into notes for a report, whether or not a gate is set.

@@ -24,7 +24,7 @@ func downgradeUncertainSecrets(sides scope.Sides, findings []model.Finding) []mo
 		}
 
 		o := sides.Delivery.Outcome(f.Object.Reference())
-		if o == nil || !slices.Contains(kinds.DataHolders, o.GroupKind) {
+		if o == nil || !slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind) {
 			continue
 		}
 		mayStillExist := mayStay(o, sides.Change.Live) || mayHideKeys(o)
@@ -45,7 +45,7 @@ func mayStay(o *apply.Outcome, live bool) bool {
 	if !deleted {
 		return false
 	}
-	return live && !ownership.Stored(o.Old[0])
+	return live && !ownership.IsFromCluster(o.Old[0])
 }
 
 // mayHideKeys reports whether an object may have keys that cannot be seen. Encrypted values do not

@@ -24,7 +24,7 @@ func OfMachineSet(set *model.Object, outcome *apply.Outcome) (machines *int, max
 	if !set.Rendered() || !drifts {
 		return written.Replicas.Count(), 0
 	}
-	return nil, written.Most()
+	return nil, written.AutoscalerMaximum()
 }
 
 // Resize corrects the number of machines in a verdict if the replicas in the manifest may not be the real size.
