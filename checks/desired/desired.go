@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Reads reports whether a kind can be part of a desired state.
@@ -35,7 +36,7 @@ func Objects(s *model.Snapshot) []*model.Object {
 }
 
 // annotationDomains are those whose annotations rules read.
-var annotationDomains = []string{"cluster.x-k8s.io", "hypershift.openshift.io", "rollout-pin.dev"}
+var annotationDomains = []string{wellknown.ClusterAPIGroup, wellknown.HyperShiftGroup, "rollout-pin.dev"}
 
 // Reduce returns a copy of an object without status and server fields, in which values that may be
 // secret are replaced by checksums.

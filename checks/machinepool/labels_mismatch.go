@@ -10,6 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func poolLabelsMismatch() Rule {
@@ -34,7 +36,7 @@ func checkNoRestrictedLabelAdded(_ *Input, s *scenario, data *userData) *violati
 		return nil // pool/labels-restricted covers restricted labels in the input.
 	}
 	for _, key := range data.labelKeys {
-		if userdata.Restricted(key) {
+		if !wellknown.KubeletMaySetLabel(key) {
 			return data.violation("registers the restricted label %s, with which no kubelet starts", key).withAdvice("remove the label %s", key)
 		}
 	}

@@ -12,9 +12,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/language"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestRestrictedLabels(t *testing.T) {
@@ -51,7 +52,7 @@ func TestAdvisedFilterKeepsWhatAKubeletMaySet(t *testing.T) {
 				key := prefix + domain + name
 				kept, diags := filter.Value(&hcl.EvalContext{Functions: language.Functions, Variables: inputs{"k": cty.StringVal(key)}})
 				require.Empty(t, diags)
-				assert.Equal(t, !userdata.Restricted(key), kept.True(), key)
+				assert.Equal(t, wellknown.KubeletMaySetLabel(key), kept.True(), key)
 			}
 		}
 	}
@@ -72,7 +73,7 @@ func TestShippedModulesKeepWhatAKubeletMaySet(t *testing.T) {
 			run := trial.New(in.Module, in.Contract).Start(inputs{"node_labels": stringMap(key, "a")}, trial.Cloud{})
 			kept, known := trial.AsInt(run.Output("kept"))
 			require.True(t, known)
-			assert.Equal(t, !userdata.Restricted(key), kept == 1, "%s in %s", key, example)
+			assert.Equal(t, wellknown.KubeletMaySetLabel(key), kept == 1, "%s in %s", key, example)
 		}
 	}
 }

@@ -1,8 +1,8 @@
 package nodepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // blockedBy describes everything that keeps the pool's rollout from advancing, including waits by
@@ -51,7 +51,7 @@ func Describe(b health.Blocker) string {
 	isMachine := b.Object.GroupKind() == machineKind
 	switch {
 	case b.Reason == health.ByPause && b.Remedy == "":
-		return "is paused: remove its annotation " + conditions.PausedAnnotation
+		return "is paused: remove its annotation " + wellknown.PausedAnnotation
 	case b.WaitsForVolumes():
 		return "is waiting for its volumes to detach (spec.nodeVolumeDetachTimeout limits the wait): " + b.Message
 	case b.Reason == health.ByDrain:

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -67,7 +68,7 @@ func (p *Pool) getPoolCommand() string {
 }
 
 func (p *Pool) getWorkloadCommand() string {
-	return fmt.Sprintf("kubectl get %s.%s -n %s %s -o yaml", strings.ToLower(p.workloadKind().Kind), capiGroup, p.ControlPlaneNamespace, p.Name)
+	return fmt.Sprintf("kubectl get %s.%s -n %s %s -o yaml", strings.ToLower(p.workloadKind().Kind), wellknown.ClusterAPIGroup, p.ControlPlaneNamespace, p.Name)
 }
 
 // findDecider returns what the user should get to rule out the most candidate states. It prefers

@@ -9,9 +9,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-var clusterKind = model.GroupKind{Group: capiGroup, Kind: "Cluster"}
+var clusterKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
 
 // Health returns the health assessment that NodePools share with Cluster API pools. It is Unknown
 // before Explain, and for a NodePool with duplicate YAML keys.

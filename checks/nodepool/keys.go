@@ -6,25 +6,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Kinds that take part in an explanation.
 var (
-	NodePoolKind          = model.GroupKind{Group: hyperShiftGroup, Kind: "NodePool"}
-	HostedClusterKind     = model.GroupKind{Group: hyperShiftGroup, Kind: "HostedCluster"}
-	hostedControlKind     = model.GroupKind{Group: hyperShiftGroup, Kind: "HostedControlPlane"}
-	MachineDeploymentKind = model.GroupKind{Group: capiGroup, Kind: "MachineDeployment"}
-	MachineSetKind        = model.GroupKind{Group: capiGroup, Kind: "MachineSet"}
-	machineKind           = model.GroupKind{Group: capiGroup, Kind: "Machine"}
+	NodePoolKind          = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "NodePool"}
+	HostedClusterKind     = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedCluster"}
+	hostedControlKind     = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedControlPlane"}
+	MachineDeploymentKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"}
+	MachineSetKind        = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
+	machineKind           = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}
 	SecretKind            = model.GroupKind{Kind: "Secret"}
 	ConfigMapKind         = model.GroupKind{Kind: "ConfigMap"}
 )
 
 const (
-	hyperShiftGroup = "hypershift.openshift.io"
-	capiGroup       = "cluster.x-k8s.io"
-	infraGroup      = "infrastructure.cluster.x-k8s.io"
-	payloadKind     = "IgnitionPayload"
+	payloadKind = "IgnitionPayload"
 )
 
 // Annotations that the operator writes.
@@ -84,7 +82,7 @@ func ContentCounts(pool *model.Object) bool {
 // readers drop the others early.
 func Relevant(gk model.GroupKind) bool {
 	switch gk.Group {
-	case hyperShiftGroup, capiGroup, infraGroup, kinds.AgentProvider:
+	case wellknown.HyperShiftGroup, wellknown.ClusterAPIGroup, wellknown.InfrastructureGroup, kinds.AgentProvider:
 		return true
 	case "":
 		return slices.Contains([]string{"Secret", "ConfigMap", "Namespace"}, gk.Kind)

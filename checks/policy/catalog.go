@@ -12,14 +12,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var (
-	clusters      = metav1.GroupVersionResource{Group: "cluster.x-k8s.io", Version: "v1beta2", Resource: "clusters"}
-	machinePools  = metav1.GroupVersionResource{Group: "cluster.x-k8s.io", Version: "v1beta2", Resource: "machinepools"}
-	deployments   = metav1.GroupVersionResource{Group: "cluster.x-k8s.io", Version: "v1beta2", Resource: "machinedeployments"}
-	controlPlanes = metav1.GroupVersionResource{Group: "controlplane.cluster.x-k8s.io", Version: "v1beta2", Resource: "kubeadmcontrolplanes"}
-	nodePools     = metav1.GroupVersionResource{Group: "hypershift.openshift.io", Version: "v1beta1", Resource: "nodepools"}
+	clusters      = metav1.GroupVersionResource{Group: wellknown.ClusterAPIGroup, Version: "v1beta2", Resource: "clusters"}
+	machinePools  = metav1.GroupVersionResource{Group: wellknown.ClusterAPIGroup, Version: "v1beta2", Resource: "machinepools"}
+	deployments   = metav1.GroupVersionResource{Group: wellknown.ClusterAPIGroup, Version: "v1beta2", Resource: "machinedeployments"}
+	controlPlanes = metav1.GroupVersionResource{Group: wellknown.ControlPlaneGroup, Version: "v1beta2", Resource: "kubeadmcontrolplanes"}
+	nodePools     = metav1.GroupVersionResource{Group: wellknown.HyperShiftGroup, Version: "v1beta1", Resource: "nodepools"}
 	secrets       = metav1.GroupVersionResource{Version: "v1", Resource: "secrets"}
 )
 

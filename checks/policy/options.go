@@ -13,8 +13,7 @@ import (
 
 // Labels and annotations of the objects.
 const (
-	managedBy = "app.kubernetes.io/managed-by"
-	program   = "kubectl-rollout-pin"
+	program = "kubectl-rollout-pin"
 	// OptionsAnnotation records the Options from which a policy was generated.
 	OptionsAnnotation = "rollout-pin.dev/admission-options"
 )

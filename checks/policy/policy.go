@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Policy is a set of rules that apply to the same requests.
@@ -55,7 +56,7 @@ func (p Policy) Objects(o Options) (*admission.ValidatingAdmissionPolicy, *admis
 
 	policy := &admission.ValidatingAdmissionPolicy{
 		TypeMeta:   metav1.TypeMeta{APIVersion: admission.SchemeGroupVersion.String(), Kind: "ValidatingAdmissionPolicy"},
-		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{managedBy: program}, Annotations: map[string]string{OptionsAnnotation: o.toJSON()}},
+		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{wellknown.AppManagedByLabel: program}, Annotations: map[string]string{OptionsAnnotation: o.toJSON()}},
 		Spec: admission.ValidatingAdmissionPolicySpec{
 			FailurePolicy: &fail,
 			MatchConstraints: &admission.MatchResources{

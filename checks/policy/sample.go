@@ -5,6 +5,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // pinnedPoolsSample raises the version of every worker pool in a Cluster's topology. Like the other
@@ -16,7 +18,7 @@ func pinnedPoolsSample(pools int) Write {
 			entries[i] = map[string]any{"class": "workers", "name": fmt.Sprintf("workers-%04d", i), "version": pin}
 		}
 		return &unstructured.Unstructured{Object: map[string]any{
-			"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "metadata": map[string]any{"name": "sample", "namespace": "default"},
+			"apiVersion": wellknown.ClusterAPIV1Beta2, "kind": "Cluster", "metadata": map[string]any{"name": "sample", "namespace": "default"},
 			"spec": map[string]any{"topology": map[string]any{"version": "v1.33.0", "workers": map[string]any{"machineDeployments": entries}}},
 		}}
 	}
@@ -39,10 +41,10 @@ func autoscaledPoolsSample(pools int) Write {
 	entries := make([]any, pools)
 	for i := range entries {
 		entries[i] = map[string]any{"class": "workers", "name": fmt.Sprintf("workers-%04d", i), "metadata": map[string]any{"annotations": map[string]any{
-			"cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size": "1", "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size": "5",
+			wellknown.AutoscalerMinSizeAnnotation: "1", wellknown.AutoscalerMaxSizeAnnotation: "5",
 		}}}
 	}
-	old := newSampleObject("cluster.x-k8s.io/v1beta2", "Cluster", map[string]any{"spec": map[string]any{"topology": map[string]any{"version": "v1.33.0"}}})
+	old := newSampleObject(wellknown.ClusterAPIV1Beta2, "Cluster", map[string]any{"spec": map[string]any{"topology": map[string]any{"version": "v1.33.0"}}})
 	next := old.DeepCopy()
 	_ = unstructured.SetNestedSlice(next.Object, entries, "spec", "topology", "workers", "machinePools")
 	return Write{Old: old, New: next, Resource: schema.GroupVersionResource(clusters)}
@@ -55,7 +57,7 @@ func controlPlaneSample(files int) Write {
 		for i := range list {
 			list[i] = map[string]any{"path": fmt.Sprintf("/etc/%04d", i), "content": content}
 		}
-		return newSampleObject("controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlane", map[string]any{
+		return newSampleObject(wellknown.ControlPlaneV1Beta2, "KubeadmControlPlane", map[string]any{
 			"metadata": map[string]any{"annotations": map[string]any{"rollout-pin.dev/allow-rollout": "sample"}},
 			"spec":     map[string]any{"version": "v1.33.0", "kubeadmConfigSpec": map[string]any{"files": list}},
 		})
@@ -70,7 +72,7 @@ func nodePoolSample(annotations int) Write {
 		for i := range annotations {
 			all[fmt.Sprintf("example.com/%04d", i)] = value
 		}
-		return newSampleObject("hypershift.openshift.io/v1beta1", "NodePool", map[string]any{"metadata": map[string]any{"annotations": all}})
+		return newSampleObject(wellknown.HyperShiftV1Beta1, "NodePool", map[string]any{"metadata": map[string]any{"annotations": all}})
 	}
 	return Write{Old: pool("a"), New: pool("b"), Resource: schema.GroupVersionResource(nodePools)}
 }
@@ -79,7 +81,7 @@ func nodePoolSample(annotations int) Write {
 func tokenSecretSample(int) Write {
 	return Write{Resource: schema.GroupVersionResource(secrets), Old: newSampleObject("v1", "Secret", map[string]any{"metadata": map[string]any{
 		"name": "token-workers-c3481e6f", "annotations": map[string]any{
-			"hypershift.openshift.io/nodePool": "clusters/workers", "hypershift.openshift.io/ignition-token-expiration-timestamp": "2026-01-01T00:00:00Z",
+			wellknown.NodePoolAnnotation: "clusters/workers", "hypershift.openshift.io/ignition-token-expiration-timestamp": "2026-01-01T00:00:00Z",
 		},
 	}})}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Applied says from where a pool, or else its Cluster, was applied.
@@ -28,8 +29,7 @@ func (a Applied) String() string {
 }
 
 const (
-	argoTracking = "argocd.argoproj.io/tracking-id"
-	revisionKey  = "rollout-pin.dev/revision"
+	revisionKey = "rollout-pin.dev/revision"
 )
 
 // fluxLabels are the prefixes of the labels that Flux puts on the objects that it applies.
@@ -55,7 +55,7 @@ func (p *Pool) appliedFrom() *Applied {
 // argoApplicationOf reads Argo CD's tracking ID. The ID must name the object itself, because
 // controllers copy annotations to the objects that they create.
 func argoApplicationOf(o *model.Object) string {
-	id, _ := o.Annotation(argoTracking)
+	id, _ := o.Annotation(wellknown.ArgoTrackingIDAnnotation)
 	application, object, _ := strings.Cut(id, ":")
 	if application == "" || object != o.Group()+"/"+o.Kind+":"+o.Namespace+"/"+o.Name {
 		return ""

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -95,7 +96,7 @@ func omitsZero(o *model.Object, name string) bool {
 	if has("replicas") || has("unavailableReplicas") {
 		return true
 	}
-	return o.Group() == clusterGroup && has("observedGeneration")
+	return o.Group() == wellknown.ClusterAPIGroup && has("observedGeneration")
 }
 
 // availableCount returns how many of an owner's n machines are available, from its status or else from

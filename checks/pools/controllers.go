@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Controllers describes the release of the Cluster API controllers that run in the cluster.
@@ -33,15 +34,14 @@ const (
 
 var (
 	deploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
-	inventoryKind  = model.GroupKind{Group: "clusterctl." + clusterGroup, Kind: "Provider"}
-	crdKind        = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+	inventoryKind  = model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}
+	crdKind        = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
 )
 
 const (
-	providerLabel = clusterGroup + "/provider"
-	releaseLabel  = "app.kubernetes.io/version"
+	providerLabel = wellknown.ClusterAPIGroup + "/provider"
 	// v1beta2Label is on the CRDs of releases that serve v1beta2.
-	v1beta2Label = clusterGroup + "/v1beta2"
+	v1beta2Label = wellknown.ClusterAPIGroup + "/v1beta2"
 )
 
 // Managers returns the default Deployment of the controller for each kind of pool.
@@ -54,8 +54,8 @@ func Managers() map[model.GroupKind]model.Reference {
 
 // providers has the provider label and the CRD of the same controllers.
 var providers = map[model.GroupKind]struct{ label, crd string }{
-	KubeadmPlaneKind:      {"control-plane-kubeadm", "kubeadmcontrolplanes." + controlPlaneGroup},
-	MachineDeploymentKind: {"cluster-api", "machinedeployments." + clusterGroup},
+	KubeadmPlaneKind:      {"control-plane-kubeadm", "kubeadmcontrolplanes." + wellknown.ControlPlaneGroup},
+	MachineDeploymentKind: {"cluster-api", "machinedeployments." + wellknown.ClusterAPIGroup},
 }
 
 // detectControllers returns the release of the controller for a kind of pool, or nil if the input does
@@ -89,7 +89,7 @@ func (f *fleet) detectControllers(gk model.GroupKind) *Controllers {
 		return nil
 	}
 
-	label, _ := crd.Label(releaseLabel)
+	label, _ := crd.Label(wellknown.AppVersionLabel)
 	if c := controllersOfRelease(label, "CustomResourceDefinition "+crd.Name); c != nil {
 		return c
 	}
@@ -110,7 +110,7 @@ func managerRelease(o *model.Object) string {
 			return tag[1]
 		}
 	}
-	label, _ := o.Label(releaseLabel)
+	label, _ := o.Label(wellknown.AppVersionLabel)
 	return label
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -122,5 +123,5 @@ func (p *Pool) Origins() []model.Reference {
 
 // Hosted reports whether HyperShift made a Cluster.
 func Hosted(cluster *model.Object) bool {
-	return model.RefKind(cluster.Get("spec", "controlPlaneRef")).Group == hyperShiftGroup
+	return model.RefKind(cluster.Get("spec", "controlPlaneRef")).Group == wellknown.HyperShiftGroup
 }

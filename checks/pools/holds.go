@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -60,9 +61,9 @@ func (p *Pool) holdFor(reason string) health.Hold {
 	case ForDeletion:
 		return health.OnDeleteHold(p.Object, p.Namespace)
 	case ForHold:
-		return p.deferredUpgradeHold(holdAnnotation, "the pool upgrades when the hold-upgrade-sequence annotation is removed from the topology")
+		return p.deferredUpgradeHold(wellknown.HoldUpgradeSequenceAnnotation, "the pool upgrades when the hold-upgrade-sequence annotation is removed from the topology")
 	case ForDefer:
-		return p.deferredUpgradeHold(deferAnnotation, "the pool upgrades when the defer-upgrade annotation is removed from the topology")
+		return p.deferredUpgradeHold(wellknown.DeferUpgradeAnnotation, "the pool upgrades when the defer-upgrade annotation is removed from the topology")
 	case ForConcurrency:
 		others := p.otherUpgradingWorkers()
 		names := lists.JoinAtMost(lists.Map(others, func(o *model.Object) string { return o.Name }), 3)

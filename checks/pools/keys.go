@@ -3,40 +3,30 @@ package pools
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-)
-
-const (
-	clusterGroup      = "cluster.x-k8s.io"
-	controlPlaneGroup = "controlplane." + clusterGroup
-	hyperShiftGroup   = "hypershift.openshift.io"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Kinds that explanations describe or read.
 var (
-	ClusterKind           = model.GroupKind{Group: clusterGroup, Kind: "Cluster"}
-	MachineDeploymentKind = model.GroupKind{Group: clusterGroup, Kind: "MachineDeployment"}
-	MachinePoolKind       = model.GroupKind{Group: clusterGroup, Kind: "MachinePool"}
-	KubeadmPlaneKind      = model.GroupKind{Group: controlPlaneGroup, Kind: "KubeadmControlPlane"}
+	ClusterKind           = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
+	MachineDeploymentKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"}
+	MachinePoolKind       = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachinePool"}
+	KubeadmPlaneKind      = model.GroupKind{Group: wellknown.ControlPlaneGroup, Kind: "KubeadmControlPlane"}
 
-	machineSetKind    = model.GroupKind{Group: clusterGroup, Kind: "MachineSet"}
-	machineKind       = model.GroupKind{Group: clusterGroup, Kind: "Machine"}
-	kubeadmConfigKind = model.GroupKind{Group: "bootstrap." + clusterGroup, Kind: "KubeadmConfig"}
+	machineSetKind    = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
+	machineKind       = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}
+	kubeadmConfigKind = model.GroupKind{Group: wellknown.BootstrapGroup, Kind: "KubeadmConfig"}
 	nodeKind          = model.GroupKind{Kind: "Node"}
 )
 
 const (
-	revisionAnnotation    = "machinedeployment.clusters.x-k8s.io/revision"
-	holdAnnotation        = "topology.cluster.x-k8s.io/hold-upgrade-sequence"
-	deferAnnotation       = "topology.cluster.x-k8s.io/defer-upgrade"
-	concurrencyAnnotation = "topology.cluster.x-k8s.io/upgrade-concurrency"
-	deploymentLabel       = "cluster.x-k8s.io/deployment-name"
-	topologyOwnedLabel    = "topology.cluster.x-k8s.io/owned"
+	revisionAnnotation = "machinedeployment.clusters.x-k8s.io/revision"
 )
 
 // entryLabels are the labels that have a pool's name in its Cluster's topology.
 var entryLabels = map[model.GroupKind]string{
-	MachineDeploymentKind: "topology.cluster.x-k8s.io/deployment-name",
-	MachinePoolKind:       "topology.cluster.x-k8s.io/pool-name",
+	MachineDeploymentKind: wellknown.TopologyDeploymentNameLabel,
+	MachinePoolKind:       wellknown.TopologyPoolNameLabel,
 }
 
 // Relevant reports whether objects of the kind can matter to an explanation;

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Pool is a control plane, MachineDeployment or MachinePool with the objects that belong to it.
@@ -104,7 +105,7 @@ func newFleet(in Input) *fleet {
 	for _, gk := range []model.GroupKind{machineSetKind, machineKind} {
 		for _, o := range in.List(gk, "") {
 			kind, name := ownerOf(o)
-			if deployment, ok := o.Label(deploymentLabel); ok && kind == machineSetKind.Kind {
+			if deployment, ok := o.Label(wellknown.MachineDeploymentNameLabel); ok && kind == machineSetKind.Kind {
 				// A Machine shows its blocker even when its MachineSet is not in the input.
 				if _, found := in.Get(machineSetKind, o.Namespace, name); !found {
 					kind = MachineDeploymentKind.Kind
@@ -126,9 +127,9 @@ func newFleet(in Input) *fleet {
 
 // ownerLabels name the owner if a dump lacks the owner references.
 var ownerLabels = []struct{ label, kind string }{
-	{"cluster.x-k8s.io/set-name", "MachineSet"},
-	{deploymentLabel, "MachineDeployment"},
-	{"cluster.x-k8s.io/pool-name", "MachinePool"},
+	{wellknown.MachineSetNameLabel, "MachineSet"},
+	{wellknown.MachineDeploymentNameLabel, "MachineDeployment"},
+	{wellknown.MachinePoolNameLabel, "MachinePool"},
 	{"cluster.x-k8s.io/control-plane-name", KubeadmPlaneKind.Kind},
 }
 
@@ -150,10 +151,10 @@ func ownerOf(o *model.Object) (kind, name string) {
 
 // isControlPlaneKind excludes HyperShift's control planes, which are reported with their NodePools.
 func (f *fleet) isControlPlaneKind(gk model.GroupKind) bool {
-	if gk.Group == hyperShiftGroup || gk.Kind == "" {
+	if gk.Group == wellknown.HyperShiftGroup || gk.Kind == "" {
 		return false
 	}
-	hasControlPlaneName := gk.Group == controlPlaneGroup && strings.HasSuffix(gk.Kind, "ControlPlane")
+	hasControlPlaneName := gk.Group == wellknown.ControlPlaneGroup && strings.HasSuffix(gk.Kind, "ControlPlane")
 	return hasControlPlaneName || f.clusters.Controls(gk)
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
@@ -256,7 +257,7 @@ func (p *Pool) clonedFrom(m *model.Object) string {
 	if infra == nil {
 		return ""
 	}
-	name, _ := infra.Annotation("cluster.x-k8s.io/cloned-from-name")
+	name, _ := infra.Annotation(wellknown.ClonedFromNameAnnotation)
 	return name
 }
 

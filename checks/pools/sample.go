@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // samplePool is the MachineDeployment of the rules' examples. One of its two machines has the new
@@ -32,7 +33,7 @@ const sampleRefs = `bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io
 
 // sampleSet is a MachineSet of samplePool with one machine.
 func sampleSet(name, created, version string) string {
-	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineSet", name, `  creationTimestamp: "`+created+`"
+	return model.ExampleObject(wellknown.ClusterAPIV1Beta2, "MachineSet", name, `  creationTimestamp: "`+created+`"
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDeployment, name: md-0, controller: true}]
 spec:
   clusterName: shop
@@ -45,7 +46,7 @@ status: {replicas: 1, availableReplicas: 1}
 }
 
 func sampleMachine(set, created, version string) string {
-	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "Machine", set+"-0", `  creationTimestamp: "`+created+`"
+	return model.ExampleObject(wellknown.ClusterAPIV1Beta2, "Machine", set+"-0", `  creationTimestamp: "`+created+`"
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: `+set+`, controller: true}]
 spec: {clusterName: shop, version: `+version+`}
 status: {conditions: []}

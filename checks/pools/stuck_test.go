@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -38,7 +38,7 @@ func (in incident) String() string {
 	version := pick(in.v1beta1, "v1beta1", "v1beta2")
 	object := func(kind, name, metadata, spec, status string) string {
 		return fmt.Sprintf("apiVersion: %s/%s\nkind: %s\nmetadata: {name: %s, namespace: default, generation: 2, creationTimestamp: '2026-09-20T07:00:00Z', %s}\nspec: {%s}\nstatus: {observedGeneration: 2, %s}\n",
-			pick(kind == "KubeadmControlPlane", controlPlaneGroup, clusterGroup), version, kind, name, metadata, spec, status)
+			pick(kind == "KubeadmControlPlane", wellknown.ControlPlaneGroup, wellknown.ClusterAPIGroup), version, kind, name, metadata, spec, status)
 	}
 	const template = "clusterName: shop, replicas: 2, selector: {matchLabels: {pool: a}}, template: {spec: {clusterName: shop, version: v1.33.1}}"
 	available := pick(in.noCounters, "", "availableReplicas: 2, ")
@@ -49,14 +49,14 @@ func (in incident) String() string {
 		owner = "{kind: KubeadmControlPlane, name: cp}"
 		docs = append(docs, object("KubeadmControlPlane", "cp", "labels: {cluster.x-k8s.io/cluster-name: shop}", "replicas: 2, version: v1.33.1", status))
 	} else {
-		docs = append(docs, object("MachineDeployment", "md-0", "labels: {"+topologyOwnedLabel+": ''}", template, status))
+		docs = append(docs, object("MachineDeployment", "md-0", "labels: {"+wellknown.TopologyOwnedLabel+": ''}", template, status))
 	}
 	if !in.controlPlane && !in.noSet {
 		docs = append(docs, object("MachineSet", "set", "ownerReferences: [{kind: MachineDeployment, name: md-0}], annotations: {"+in.setAnnotation+"}",
 			template, available+"replicas: "+pick(in.lagging, "1", "2")))
 	}
 	for i, m := range []incident{in, {}} {
-		metadata := "ownerReferences: [" + owner + "], labels: {" + pick(m.unlabelled, "", "pool: a, ") + deploymentLabel + ": md-0}, annotations: {" + m.annotation + "}" +
+		metadata := "ownerReferences: [" + owner + "], labels: {" + pick(m.unlabelled, "", "pool: a, ") + wellknown.MachineDeploymentNameLabel + ": md-0}, annotations: {" + m.annotation + "}" +
 			pick(m.deleting, ", deletionTimestamp: '2026-09-20T07:00:00Z'", "")
 		docs = append(docs, object("Machine", fmt.Sprint("m", i), metadata, "clusterName: shop, version: v1.33.1", pick(m.noNode, "", "nodeRef: {name: node}, ")+"conditions: ["+m.machine+"]"))
 	}
@@ -68,7 +68,7 @@ func rulesOf(p *Pool) []string {
 }
 
 const (
-	pause            = poolspec.PausedAnnotation + ": ''"
+	pause            = wellknown.PausedAnnotation + ": ''"
 	preDrainHook     = "pre-drain.delete.hook.machine.cluster.x-k8s.io"
 	preTerminateHook = "pre-terminate.delete.hook.machine.cluster.x-k8s.io"
 )

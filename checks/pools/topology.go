@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -67,7 +68,7 @@ func (p *Pool) inTopology() bool {
 		return true
 	}
 
-	_, owned := p.Object.Label(topologyOwnedLabel)
+	_, owned := p.Object.Label(wellknown.TopologyOwnedLabel)
 	return p.Entry != "" || owned
 }
 
@@ -123,7 +124,7 @@ func (p *Pool) annotationWaitReasons() []string {
 	var marks []plan.Mark
 	for _, e := range p.cluster.Get("spec", "topology", "workers", p.topologyListField()).Items() {
 		annotation := func(key string) bool { return e.Get("metadata", "annotations", key).Present() }
-		marks = append(marks, plan.Mark{Defer: annotation(deferAnnotation), Hold: annotation(holdAnnotation)})
+		marks = append(marks, plan.Mark{Defer: annotation(wellknown.DeferUpgradeAnnotation), Hold: annotation(wellknown.HoldUpgradeSequenceAnnotation)})
 		if e.Get("name").Text() != p.Entry {
 			continue
 		}
@@ -186,7 +187,7 @@ func (p *Pool) workersLagControlPlane() bool {
 }
 
 func (p *Pool) atUpgradeConcurrencyLimit() bool {
-	text, _ := p.cluster.Annotation(concurrencyAnnotation)
+	text, _ := p.cluster.Annotation(wellknown.UpgradeConcurrencyAnnotation)
 	limit, err := strconv.Atoi(text)
 	if err != nil || limit < 1 {
 		limit = 1

@@ -6,9 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestCannotScale(t *testing.T) {
@@ -17,7 +16,7 @@ func TestCannotScale(t *testing.T) {
 		return strings.Replace(w.YAML(), "  namespace: default\n", "  namespace: default\n  annotations: {"+annotations+"}\n", 1)
 	}
 	scaled := func(most string) string {
-		return annotated(sample.Workers{Version: behind}, poolspec.AutoscalerMin+": '1', "+poolspec.AutoscalerMax+": '"+most+"'")
+		return annotated(sample.Workers{Version: behind}, wellknown.AutoscalerMinSizeAnnotation+": '1', "+wellknown.AutoscalerMaxSizeAnnotation+": '"+most+"'")
 	}
 	small, large := sample.Workers{Version: behind, Replicas: 2}, sample.Workers{Version: behind, Replicas: 5}
 	for name, test := range map[string]struct{ changed, base, basePlane, want string }{
@@ -25,7 +24,7 @@ func TestCannotScale(t *testing.T) {
 		"fewer replicas":                {small.YAML(), large.YAML(), "", "^$"},
 		"no change":                     {large.YAML(), large.YAML(), "", "^$"},
 		"a higher maximum":              {scaled("9"), scaled("5"), "", "^warning"},
-		"the check is skipped":          {annotated(large, compare.SkipPreflight+": KubeadmVersionSkew"), small.YAML(), "", "^$"},
+		"the check is skipped":          {annotated(large, wellknown.SkipPreflightChecksAnnotation+": KubeadmVersionSkew"), small.YAML(), "", "^$"},
 		"upgraded in the same change":   {sample.Workers{Replicas: 5}.YAML(), small.YAML(), "", "^$"},
 		"reported as a stuck rollout":   {sample.Workers{Version: behind, Replicas: 5, Infra: "b"}.YAML(), small.YAML(), "", "^$"},
 		"the control plane goes first":  {large.YAML(), large.YAML(), behind, "^$"},

@@ -6,14 +6,14 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestReferencesToWhatNobodyHasSeenAreTold(t *testing.T) {
 	template := sample.MachineTemplate("prod-md-1", "node:1")
 	made := func(text string) string {
-		return strings.Replace(text, "metadata:\n", "metadata:\n  labels: {"+compare.OwnedLabel+": ''}\n", 1)
+		return strings.Replace(text, "metadata:\n", "metadata:\n  labels: {"+wellknown.TopologyOwnedLabel+": ''}\n", 1)
 	}
 	topology := documents(sample.Cluster{}.YAML(), sample.Classes)
 	for name, v := range map[string]struct {

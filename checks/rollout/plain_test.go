@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var now = time.Date(2026, 9, 20, 10, 30, 0, 0, time.UTC)
@@ -187,15 +187,15 @@ func rewrittenCluster(t *testing.T, from, to string) string {
 
 func TestReplicasTakenAway(t *testing.T) {
 	scaled := func(text string) string {
-		return strings.NewReplacer("  namespace: default\n", "  namespace: default\n  annotations: {"+poolspec.AutoscalerMin+": '1', "+poolspec.AutoscalerMax+": '9'}\n", "  replicas: 4\n", "").Replace(text)
+		return strings.NewReplacer("  namespace: default\n", "  namespace: default\n  annotations: {"+wellknown.AutoscalerMinSizeAnnotation+": '1', "+wellknown.AutoscalerMaxSizeAnnotation+": '9'}\n", "  replicas: 4\n", "").Replace(text)
 	}
 	for name, v := range map[string]struct {
 		changed, base string
 		want          int
 	}{
 		"from a topology":                   {rewrittenCluster(t, "        replicas: 2\n", ""), sample.Cluster{}.YAML(), 1},
-		"from a topology for an autoscaler": {rewrittenCluster(t, "        replicas: 2\n", "        metadata: {annotations: {"+poolspec.AutoscalerMin+": '1', "+poolspec.AutoscalerMax+": '9'}}\n"), sample.Cluster{}.YAML(), 0},
-		"and the autoscaler may have fewer": {rewrittenCluster(t, "        replicas: 2\n", "        metadata: {annotations: {"+poolspec.AutoscalerMin+": '1', "+poolspec.AutoscalerMax+": '1'}}\n"), sample.Cluster{}.YAML(), 1},
+		"from a topology for an autoscaler": {rewrittenCluster(t, "        replicas: 2\n", "        metadata: {annotations: {"+wellknown.AutoscalerMinSizeAnnotation+": '1', "+wellknown.AutoscalerMaxSizeAnnotation+": '9'}}\n"), sample.Cluster{}.YAML(), 0},
+		"and the autoscaler may have fewer": {rewrittenCluster(t, "        replicas: 2\n", "        metadata: {annotations: {"+wellknown.AutoscalerMinSizeAnnotation+": '1', "+wellknown.AutoscalerMaxSizeAnnotation+": '1'}}\n"), sample.Cluster{}.YAML(), 1},
 		"from the control plane of one":     {rewrittenCluster(t, "    controlPlane:\n      replicas: 3\n", ""), sample.Cluster{}.YAML(), 1},
 		"a pool":                            {strings.Replace(sample.Workers{}.YAML(), "  replicas: 4\n", "", 1), sample.Workers{}.YAML(), 1},
 		"a control plane":                   {strings.Replace(sample.ControlPlane{}.YAML(), "  replicas: 3\n", "", 1), sample.ControlPlane{}.YAML(), 1},

@@ -6,15 +6,15 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // A pool whose versions stay apart from those of its control plane gets no new Machine.
 func TestStuck(t *testing.T) {
 	const older, newer = "v1.31.9", "v1.32.1"
 	annotated := func(text, value string) string {
-		return strings.Replace(text, "  namespace: default\n", "  namespace: default\n  annotations: {"+compare.SkipPreflight+": '"+value+"'}\n", 1)
+		return strings.Replace(text, "  namespace: default\n", "  namespace: default\n  annotations: {"+wellknown.SkipPreflightChecksAnnotation+": '"+value+"'}\n", 1)
 	}
 	for name, v := range map[string]struct {
 		changed, base []string

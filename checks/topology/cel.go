@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // MostPinned is how many pinned pools of one Cluster the API server can check within its CEL
@@ -79,7 +80,7 @@ func celMapPools(cluster, record string) string {
 	return "(" + strings.Join(lists, " + ") + ")"
 }
 
-const celHoldingAnnotations = "['" + deferAnnotation + "', '" + holdAnnotation + "'].filter(a, a in p.?metadata.?annotations.orValue({})).join(' and ')"
+const celHoldingAnnotations = "['" + wellknown.DeferUpgradeAnnotation + "', '" + wellknown.HoldUpgradeSequenceAnnotation + "'].filter(a, a in p.?metadata.?annotations.orValue({})).join(' and ')"
 
 // celTopologyVersion returns the topology version with its "v" prefix, or empty if it is invalid.
 func celTopologyVersion(cluster string) string {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Input is what a check compares.
@@ -134,7 +135,7 @@ func (c *Change) findRelatedObjects(builder *changeBuilder) {
 		if s == nil {
 			continue
 		}
-		if crd, ok := s.Get(crdKind, "", crdName); ok {
+		if crd, ok := s.Get(crdKind, "", wellknown.ClusterCRD); ok {
 			c.crd = crd
 		}
 		c.hasInPlaceUpdater = c.hasInPlaceUpdater || updatesInPlace(s)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Cluster is the old or the new Cluster object of a change, in either API version.
@@ -106,7 +107,7 @@ func (c *Cluster) stringFields() []model.Value {
 	}
 	for _, e := range c.entries {
 		out = append(out, e.Find("name"), e.Find("class"))
-		for _, key := range []string{deferAnnotation, holdAnnotation, skipPreflightAnnotation} {
+		for _, key := range []string{wellknown.DeferUpgradeAnnotation, wellknown.HoldUpgradeSequenceAnnotation, wellknown.SkipPreflightChecksAnnotation} {
 			out = append(out, e.annotation(key))
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // A management cluster holds its own Nodes; those of a workload cluster say whose
@@ -18,13 +19,13 @@ func TestNodesOfACluster(t *testing.T) {
 		return snapshot(t, "", doc).All()[0]
 	}
 	for annotations, want := range map[string]bool{
-		"":                                    false,
-		nodeClusterAnnotation + ": prod":      true,
-		nodeClusterAnnotation + ": other":     false,
-		nodeNamespaceAnnotation + ": default": false,
-		placed("prod", "default"):             true,
-		placed("prod", "elsewhere"):           false,
-		placed("other", "default"):            false,
+		"":                                     false,
+		wellknown.ClusterNameLabel + ": prod":  true,
+		wellknown.ClusterNameLabel + ": other": false,
+		nodeNamespaceAnnotation + ": default":  false,
+		placed("prod", "default"):              true,
+		placed("prod", "elsewhere"):            false,
+		placed("other", "default"):             false,
 	} {
 		inv := &inventory{live: true}
 		assert.Equal(t, want, inv.mayBelongTo(node(annotations), clusterKey{"default", "prod"}), annotations)
@@ -33,7 +34,7 @@ func TestNodesOfACluster(t *testing.T) {
 }
 
 func placed(name, namespace string) string {
-	return nodeClusterAnnotation + ": " + name + ", " + nodeNamespaceAnnotation + ": " + namespace
+	return wellknown.ClusterNameLabel + ": " + name + ", " + nodeNamespaceAnnotation + ": " + namespace
 }
 
 // Neither side is a topology's, or one of them is.

@@ -6,9 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// crdName is the CRD of Clusters, whose schema shows whether pins (workers.*.version) are supported.
-const crdName = "clusters.cluster.x-k8s.io"
-
 // fieldSupport tells whether the API server keeps a field.
 type fieldSupport int
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -14,7 +15,7 @@ var deferStalls = Rule{Meta: model.Meta{
 	Why:    "The control plane does not go more than three minors above a pool that follows the topology. It waits at that minor until the annotation is removed, and no webhook warns.",
 	Fix:    "Remove the annotation, or upgrade in two changes.",
 	Source: "webhooks and topology controller of Cluster API",
-	Fails:  updateExample(cluster("v1.34.1", "md-0+"+deferAnnotation), cluster("v1.30.0", "md-0"), classYAML(sampleClass, "v1.30.0", "v1.31.1", "v1.32.0", "v1.33.1", "v1.34.1")),
+	Fails:  updateExample(cluster("v1.34.1", "md-0+"+wellknown.DeferUpgradeAnnotation), cluster("v1.30.0", "md-0"), classYAML(sampleClass, "v1.30.0", "v1.31.1", "v1.32.0", "v1.33.1", "v1.34.1")),
 	Passes: updateExample(cluster("v1.34.1", "md-0"), cluster("v1.30.0", "md-0"), classYAML(sampleClass, "v1.30.0", "v1.31.1", "v1.32.0", "v1.33.1", "v1.34.1")),
 }, Check: func(c *Change, out *model.Sink) {
 	if c.plan.Stall == nil || c.plan.Stall.Manual {

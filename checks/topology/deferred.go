@@ -3,6 +3,7 @@ package topology
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var deferred = Rule{Meta: model.Meta{
@@ -11,7 +12,7 @@ var deferred = Rule{Meta: model.Meta{
 	Why:    "The annotation defer-upgrade holds one pool; hold-upgrade-sequence also holds every later entry in its list. Further version changes are refused until those pools catch up.",
 	Fix:    "Remove the annotation when the pool may roll.",
 	Source: "API types and webhooks of Cluster API",
-	Fails:  updateExample(cluster("v1.32.1", "md-0+"+deferAnnotation), cluster("v1.31.4", "md-0")),
+	Fails:  updateExample(cluster("v1.32.1", "md-0+"+wellknown.DeferUpgradeAnnotation), cluster("v1.31.4", "md-0")),
 	Passes: updateExample(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0")),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	running, _ := c.runningVersion(p)

@@ -2,6 +2,7 @@ package topology
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Strings lists the values that rules read as strings.
@@ -16,6 +17,6 @@ func IsCoreManager(o *model.Object) bool {
 	if o.GroupKind() != (model.GroupKind{Group: "apps", Kind: "Deployment"}) {
 		return false
 	}
-	label, _ := o.Label("cluster.x-k8s.io/provider")
+	label, _ := o.Label(wellknown.ProviderLabel)
 	return label == "cluster-api" || o.Name == "capi-controller-manager"
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestTheDraftImplementation(t *testing.T) {
@@ -15,7 +16,7 @@ func TestTheDraftImplementation(t *testing.T) {
 	unsafe := func(pools ...string) exampleCluster {
 		return at(pools...).withAnnotations(skipVersionAnnotation + `: ""`)
 	}
-	const behind, level, deferred = "md-0@" + older, "md-0@" + current, "md-0+" + deferAnnotation
+	const behind, level, deferred = "md-0@" + older, "md-0@" + current, "md-0+" + wellknown.DeferUpgradeAnnotation
 	const gate = "pin/feature-gate"
 
 	for name, v := range map[string]struct {
@@ -28,7 +29,7 @@ func TestTheDraftImplementation(t *testing.T) {
 		"a deferred pool is pinned":  {from: at(deferred), to: at(behind), lagging: "md-0", refusal: notStableID},
 		"another pinned pool rolls":  {from: at(behind, "md-1@"+current), to: at(level, "md-1@"+current), lagging: "md-0 md-1", refusal: notStableID},
 		"two pins are raised":        {from: at(behind, "md-1@"+older), to: at(level, "md-1@"+current), lagging: "md-0 md-1", rolls: "md-0 md-1"},
-		"an unpin beside a deferral": {from: at(level, "md-1+"+deferAnnotation), to: at("md-0", "md-1+"+deferAnnotation), lagging: "md-1"},
+		"an unpin beside a deferral": {from: at(level, "md-1+"+wellknown.DeferUpgradeAnnotation), to: at("md-0", "md-1+"+wellknown.DeferUpgradeAnnotation), lagging: "md-1"},
 		"an early unpin":             {from: at(behind), to: at("md-0"), lagging: "md-0", refusal: unpinMismatchID},
 
 		"unchecked stability":   {from: at(deferred), to: unsafe(level), lagging: "md-0", rolls: "md-0"},

@@ -3,6 +3,7 @@ package topology
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // The kinds of worker pools.
@@ -21,8 +22,8 @@ var workerKinds = []struct {
 }
 
 var workerGroupKinds = map[plan.Lane]model.GroupKind{
-	MachineDeployment: {Group: clusterGroup, Kind: "MachineDeployment"},
-	MachinePool:       {Group: clusterGroup, Kind: "MachinePool"},
+	MachineDeployment: {Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"},
+	MachinePool:       {Group: wellknown.ClusterAPIGroup, Kind: "MachinePool"},
 }
 
 // Entry is one item of spec.topology.workers.
@@ -48,8 +49,8 @@ func newEntry(kind plan.Lane, index int, v model.Value) *Entry {
 		Value: v, kind: kind, index: index,
 		name: v.Get("name").Text(), class: v.Get("class").Text(), pin: readPin(v.Get("version")),
 	}
-	e.hasDefer = e.annotation(deferAnnotation).Present()
-	e.hasHold = e.annotation(holdAnnotation).Present()
+	e.hasDefer = e.annotation(wellknown.DeferUpgradeAnnotation).Present()
+	e.hasHold = e.annotation(wellknown.HoldUpgradeSequenceAnnotation).Present()
 	return e
 }
 
@@ -71,11 +72,11 @@ func (e *Entry) defersOrHolds() bool { return e.hasDefer || e.hasHold }
 func (e *Entry) holdingAnnotation() (v model.Value, key string) {
 	switch {
 	case e.hasDefer:
-		return e.annotation(deferAnnotation), deferAnnotation
+		return e.annotation(wellknown.DeferUpgradeAnnotation), wellknown.DeferUpgradeAnnotation
 	case e.hasHold:
-		return e.annotation(holdAnnotation), holdAnnotation
+		return e.annotation(wellknown.HoldUpgradeSequenceAnnotation), wellknown.HoldUpgradeSequenceAnnotation
 	case e.heldBy != nil:
-		return e.heldBy.annotation(holdAnnotation), holdAnnotation
+		return e.heldBy.annotation(wellknown.HoldUpgradeSequenceAnnotation), wellknown.HoldUpgradeSequenceAnnotation
 	}
 	return model.Value{}, ""
 }

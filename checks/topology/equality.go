@@ -1,9 +1,12 @@
 package topology
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
 
 // relevantAnnotations are the annotations of a Cluster that rules read.
-var relevantAnnotations = []string{concurrencyAnnotation, skipVersionAnnotation, skipClassAnnotation, hooksAnnotation, stepAnnotation}
+var relevantAnnotations = []string{wellknown.UpgradeConcurrencyAnnotation, skipVersionAnnotation, skipClassAnnotation, hooksAnnotation, stepAnnotation}
 
 // sameTopology reports whether two Clusters have the same topology and relevant annotations, regardless
 // of formatting and API version.

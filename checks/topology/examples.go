@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Arguments of most examples.
@@ -46,7 +47,7 @@ func (s exampleCluster) stored() string { return s.yaml("  resourceVersion: \"47
 
 func (s exampleCluster) yaml(meta string) string {
 	var b strings.Builder
-	b.WriteString(model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", meta))
+	b.WriteString(model.ExampleObject(wellknown.ClusterAPIV1Beta2, "Cluster", "prod", meta))
 	if len(s.annotations) > 0 {
 		b.WriteString("  annotations:\n    " + strings.Join(s.annotations, "\n    ") + "\n")
 	}
@@ -86,7 +87,7 @@ func writeEntry(b *strings.Builder, pool string) {
 
 // controlPlaneYAML is an existing control plane with a desired and a running version.
 func controlPlaneYAML(spec, status string) string {
-	return model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlane", "prod", fmt.Sprintf(`  labels:
+	return model.ExampleObject(wellknown.ControlPlaneV1Beta2, "KubeadmControlPlane", "prod", fmt.Sprintf(`  labels:
     cluster.x-k8s.io/cluster-name: prod
 spec:
   version: %s
@@ -97,11 +98,11 @@ status:
 
 // workerYAML is the existing MachineDeployment or MachinePool of a pool.
 func workerYAML(pool, version string) string {
-	kind, label := "MachineDeployment", deploymentLabel
+	kind, label := "MachineDeployment", wellknown.TopologyDeploymentNameLabel
 	if strings.HasPrefix(pool, "mp") {
-		kind, label = "MachinePool", poolLabel
+		kind, label = "MachinePool", wellknown.TopologyPoolNameLabel
 	}
-	return model.ExampleObject("cluster.x-k8s.io/v1beta2", kind, "prod-"+pool, fmt.Sprintf(`  labels:
+	return model.ExampleObject(wellknown.ClusterAPIV1Beta2, kind, "prod-"+pool, fmt.Sprintf(`  labels:
     cluster.x-k8s.io/cluster-name: prod
     topology.cluster.x-k8s.io/owned: ""
     %s: %s
@@ -115,7 +116,7 @@ spec:
 
 // machineYAML is an observed Machine of a MachineDeployment.
 func machineYAML(pool, version, kubelet string) string {
-	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "Machine", "prod-"+pool+"-abcde", fmt.Sprintf(`  labels:
+	return model.ExampleObject(wellknown.ClusterAPIV1Beta2, "Machine", "prod-"+pool+"-abcde", fmt.Sprintf(`  labels:
     cluster.x-k8s.io/cluster-name: prod
     %s: %s
 spec:
@@ -124,12 +125,12 @@ spec:
 status:
   nodeInfo:
     kubeletVersion: %s
-`, deploymentLabel, pool, version, kubelet))
+`, wellknown.TopologyDeploymentNameLabel, pool, version, kubelet))
 }
 
 // classYAML is a ClusterClass with the versions that it lists.
 func classYAML(name string, versions ...string) string {
-	text := model.ExampleObject("cluster.x-k8s.io/v1beta2", "ClusterClass", name, "spec:\n  workers:\n")
+	text := model.ExampleObject(wellknown.ClusterAPIV1Beta2, "ClusterClass", name, "spec:\n  workers:\n")
 	for _, kind := range workerKinds {
 		text += "    " + kind.listField + `:
     - class: workers
@@ -216,7 +217,7 @@ spec:
 	return b.String()
 }
 
-var clusterWithoutTopology = model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", `  resourceVersion: "4711"
+var clusterWithoutTopology = model.ExampleObject(wellknown.ClusterAPIV1Beta2, "Cluster", "prod", `  resourceVersion: "4711"
 spec:
   paused: false
 `)
@@ -228,6 +229,6 @@ func coreProviderYAML(release string) string {
 // draftProfileExample pins a deferred pool under the draft implementation, with the update checks
 // disabled.
 func draftProfileExample(to exampleCluster) model.Example {
-	e := updateExample(to.withAnnotations(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0+"+deferAnnotation), controlPlaneYAML("v1.32.0", "v1.32.0"), workerYAML("md-0", "v1.31.0"))
+	e := updateExample(to.withAnnotations(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0+"+wellknown.DeferUpgradeAnnotation), controlPlaneYAML("v1.32.0", "v1.32.0"), workerYAML("md-0", "v1.31.0"))
 	return withFlag(e, "--profile "+string(DraftImpl))
 }

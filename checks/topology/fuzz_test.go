@@ -6,14 +6,15 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Whatever the manifests hold, the rules come to an answer, and the same one
 // again.
 func FuzzEvaluate(f *testing.F) {
 	f.Add(plain("v1.32.1").manifest(), plain("v1.31.4").stored())
-	f.Add(three("v1.32.1", "md-0@v1.32.1").manifest(), three("v1.32.1", "md-0@v1.31.4+"+deferAnnotation).stored())
-	f.Add(three("1.30", "md-0@null").withAnnotations(concurrencyAnnotation+": x").manifest(), clusterWithoutTopology)
+	f.Add(three("v1.32.1", "md-0@v1.32.1").manifest(), three("v1.32.1", "md-0@v1.31.4+"+wellknown.DeferUpgradeAnnotation).stored())
+	f.Add(three("1.30", "md-0@null").withAnnotations(wellknown.UpgradeConcurrencyAnnotation+": x").manifest(), clusterWithoutTopology)
 	f.Add(clusterWithoutTopology, plain("v1.31.4").manifest())
 	f.Add("kind: Cluster\napiVersion: cluster.x-k8s.io/v1beta1\nspec: {topology: {class: a, version: {}, workers: {machineDeployments: [1, {name: [a]}, null]}}}", "a: b")
 	f.Fuzz(func(t *testing.T, desired, base string) {

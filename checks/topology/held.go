@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -61,7 +62,7 @@ func (c *Change) skipPreflightAdvice(p *Pool, checks ...string) string {
 	alreadySkipped := strings.Fields(strings.ReplaceAll(c.skippedPreflightChecks(p), ",", " "))
 	value := strings.Join(lists.Distinct(append(alreadySkipped, checks...)), ",")
 
-	how := "set `" + skipPreflightAnnotation + ": " + value + "` in metadata.annotations of the pool's entry in the Cluster"
+	how := "set `" + wellknown.SkipPreflightChecksAnnotation + ": " + value + "` in metadata.annotations of the pool's entry in the Cluster"
 	if p.isHeldByAnnotation() {
 		return how + " in a change before the upgrade, or on the MachineDeployment itself once it is deferred"
 	}

@@ -5,13 +5,15 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestDeferredPoolsGetTheWarningsOfPins(t *testing.T) {
-	const deferring = "md-0+" + deferAnnotation
+	const deferring = "md-0+" + wellknown.DeferUpgradeAnnotation
 	all := []string{"pin/headroom", "pin/kubeadm-join", "pin/preflight-blocks-scale"}
 	skipping := func(s exampleCluster) string {
-		return strings.Replace(s.manifest(), deferAnnotation+`: ""`, deferAnnotation+": \"\"\n            "+skipPreflightAnnotation+": All", 1)
+		return strings.Replace(s.manifest(), wellknown.DeferUpgradeAnnotation+`: ""`, wellknown.DeferUpgradeAnnotation+": \"\"\n            "+wellknown.SkipPreflightChecksAnnotation+": All", 1)
 	}
 	before := scene{}.documents(cluster("v1.31.4", "md-0"))
 	for name, v := range map[string]struct {
@@ -22,7 +24,7 @@ func TestDeferredPoolsGetTheWarningsOfPins(t *testing.T) {
 		"a minor behind": {cluster("v1.32.1", deferring).manifest(), before, all},
 		"a patch behind": {cluster("v1.31.5", deferring).manifest(), before, []string{"pin/headroom", "pin/preflight-blocks-scale"}},
 		"not behind":     {cluster("v1.31.4", deferring).manifest(), before, nil},
-		"a hold":         {cluster("v1.32.1", "md-0+"+holdAnnotation).manifest(), before, all},
+		"a hold":         {cluster("v1.32.1", "md-0+"+wellknown.HoldUpgradeSequenceAnnotation).manifest(), before, all},
 		"left behind earlier": {
 			cluster("v1.32.1", deferring).manifest(), scene{runs: map[string]string{"md-0": "v1.31.4"}}.documents(cluster("v1.32.1", deferring)), all,
 		},
@@ -48,8 +50,8 @@ func TestDeferredPoolsGetTheWarningsOfPins(t *testing.T) {
 
 func TestFixesGiveTheWholePreflightAnnotation(t *testing.T) {
 	annotated := func(version string) string {
-		text := cluster(version, "md-0@v1.31.4+"+skipPreflightAnnotation).manifest()
-		return strings.Replace(text, skipPreflightAnnotation+`: ""`, skipPreflightAnnotation+": ControlPlaneIsStable", 1)
+		text := cluster(version, "md-0@v1.31.4+"+wellknown.SkipPreflightChecksAnnotation).manifest()
+		return strings.Replace(text, wellknown.SkipPreflightChecksAnnotation+`: ""`, wellknown.SkipPreflightChecksAnnotation+": ControlPlaneIsStable", 1)
 	}
 	_, got := evaluate(t, Settings{Profile: CAEP}, []string{annotated("v1.32.1")}, annotated("v1.31.4"), classYAML(sampleClass))
 	fixes := map[string]string{}
@@ -63,6 +65,6 @@ func TestFixesGiveTheWholePreflightAnnotation(t *testing.T) {
 		preflightBlocksScale.ID: "ControlPlaneIsStable,ControlPlaneVersionSkew",
 		kubeadmJoin.ID:          "ControlPlaneIsStable,ControlPlaneVersionSkew,KubeadmVersionSkew",
 	} {
-		assert.Contains(t, fixes[rule], "`"+skipPreflightAnnotation+": "+value+"` in metadata.annotations of the pool's entry", rule)
+		assert.Contains(t, fixes[rule], "`"+wellknown.SkipPreflightChecksAnnotation+": "+value+"` in metadata.annotations of the pool's entry", rule)
 	}
 }

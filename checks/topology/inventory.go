@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // inventory indexes the objects of the base (the old state) by cluster and pool. Searching all objects
@@ -67,22 +68,22 @@ func (inv *inventory) listUnambiguous(gk model.GroupKind) []*model.Object {
 
 // ownerOf is the cluster that an object's label names.
 func ownerOf(o *model.Object) clusterKey {
-	name, _ := o.Label(clusterLabel)
+	name, _ := o.Label(wellknown.ClusterNameLabel)
 	return clusterKey{o.Namespace, name}
 }
 
 // addWorkers indexes the objects that the webhook would list: those with the labels of a cluster and of
 // its topology. If an entry has several, the one with the lowest version counts.
 func (inv *inventory) addWorkers(kind plan.Lane) {
-	label := deploymentLabel
+	label := wellknown.TopologyDeploymentNameLabel
 	if kind == MachinePool {
-		label = poolLabel
+		label = wellknown.TopologyPoolNameLabel
 	}
 	for _, o := range inv.listUnambiguous(workerGroupKinds[kind]) {
 		owner := ownerOf(o)
 		inv.hasKind[clusterAndKind{owner, workerGroupKinds[kind]}] = true
 		name, ok := o.Label(label)
-		ownedValue, hasOwnedLabel := o.Label(ownedLabel)
+		ownedValue, hasOwnedLabel := o.Label(wellknown.TopologyOwnedLabel)
 		if !ok || !hasOwnedLabel || ownedValue != "" {
 			continue // the controllers and the webhook select the label with an empty value
 		}
@@ -103,7 +104,7 @@ func (inv *inventory) addMachines() {
 	for _, o := range inv.listUnambiguous(machineKind) {
 		owner := ownerOf(o)
 		inv.hasKind[clusterAndKind{owner, machineKind}] = true
-		name, ok := o.Label(deploymentLabel)
+		name, ok := o.Label(wellknown.TopologyDeploymentNameLabel)
 		if w := inv.workers[poolKey{owner, MachineDeployment, name}]; ok && w != nil {
 			w.machines = append(w.machines, o)
 		}
@@ -129,7 +130,7 @@ func (inv *inventory) addNodes() {
 // mayBelongTo reports whether a Node may belong to a cluster. A live base has the management cluster's
 // own Nodes, so there the annotation is required.
 func (inv *inventory) mayBelongTo(node *model.Object, c clusterKey) bool {
-	name, ok := node.Annotation(nodeClusterAnnotation)
+	name, ok := node.Annotation(wellknown.ClusterNameLabel)
 	if !ok {
 		return !inv.live
 	}

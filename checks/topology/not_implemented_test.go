@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // rolled names the pools that the plan takes to another version.
@@ -82,10 +83,10 @@ func TestAdviceInsteadOfPinsHoldsTheSamePools(t *testing.T) {
 	}{
 		{
 			cluster("v1.31.4", "md-0@v1.32.1", "md-1"),
-			"annotate MachineDeployment/md-1 with " + deferAnnotation + " and set topology.version to v1.32.1",
-			cluster("v1.32.1", "md-0", "md-1+"+deferAnnotation),
+			"annotate MachineDeployment/md-1 with " + wellknown.DeferUpgradeAnnotation + " and set topology.version to v1.32.1",
+			cluster("v1.32.1", "md-0", "md-1+"+wellknown.DeferUpgradeAnnotation),
 		},
-		{cluster("v1.32.1", "md-0", "md-1@v1.31.4"), "annotate its entry with " + deferAnnotation, cluster("v1.32.1", "md-0", "md-1+"+deferAnnotation)},
+		{cluster("v1.32.1", "md-0", "md-1@v1.31.4"), "annotate its entry with " + wellknown.DeferUpgradeAnnotation, cluster("v1.32.1", "md-0", "md-1+"+wellknown.DeferUpgradeAnnotation)},
 	} {
 		_, got := evaluate(t, gateOn(), []string{v.wanted.manifest()}, base...)
 		assert.Contains(t, findingOf(t, got, fieldNotServedID).Fix.Description, v.advice)

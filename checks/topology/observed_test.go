@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // The webhook refuses what it cannot read, and reads some things more literally than
@@ -47,8 +48,8 @@ func TestObservedStateAsTheWebhookReadsIt(t *testing.T) {
 		{name: "a pool of people", base: append(slices.Clone(settled), strings.Replace(workerYAML("md-9", "v1.30.0"), "topology.cluster.x-k8s.io/owned", "example.com/owned", 1))},
 		{
 			name: "owned label with a value", // the webhook does not find this pool
-			base: edit("topology.cluster.x-k8s.io/owned: \"\"\n    "+deploymentLabel+": md-0\nspec:\n  clusterName: prod\n  template:\n    spec:\n      version: v1.31.4",
-				"topology.cluster.x-k8s.io/owned: \"true\"\n    "+deploymentLabel+": md-0\nspec:\n  clusterName: prod\n  template:\n    spec:\n      version: v1.30.0"),
+			base: edit("topology.cluster.x-k8s.io/owned: \"\"\n    "+wellknown.TopologyDeploymentNameLabel+": md-0\nspec:\n  clusterName: prod\n  template:\n    spec:\n      version: v1.31.4",
+				"topology.cluster.x-k8s.io/owned: \"true\"\n    "+wellknown.TopologyDeploymentNameLabel+": md-0\nspec:\n  clusterName: prod\n  template:\n    spec:\n      version: v1.30.0"),
 		},
 	} {
 		t.Run(v.name, func(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // disablePinsIfUnsupported switches to the profile Released, which has no pins (per-pool versions), if
@@ -61,7 +62,7 @@ func (c *Change) effectOfPin(p *Pool) (effect pinEffect, reason string) {
 func (c *Change) pinAlternativeAdvice(p *Pool) string {
 	pin := p.New.pin.Version
 	if pin.IsZero() || !version.Newer(pin, c.To(), version.BuildTags) {
-		return "remove the pin; to hold the pool during an upgrade, annotate its entry with " + deferAnnotation
+		return "remove the pin; to hold the pool during an upgrade, annotate its entry with " + wellknown.DeferUpgradeAnnotation
 	}
 	others := c.poolNames(func(other *Pool) bool {
 		return other.existsOnBothSides() && !version.Newer(other.New.pin.Version, c.To(), version.BuildTags)
@@ -69,5 +70,5 @@ func (c *Change) pinAlternativeAdvice(p *Pool) string {
 	if len(others) == 0 {
 		return "remove the pin, and set topology.version to " + pin.String()
 	}
-	return "remove the pin; to upgrade this pool first, annotate " + abbreviateNames(others) + " with " + deferAnnotation + " and set topology.version to " + pin.String()
+	return "remove the pin; to upgrade this pool first, annotate " + abbreviateNames(others) + " with " + wellknown.DeferUpgradeAnnotation + " and set topology.version to " + pin.String()
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // makePlan computes the upgrade plan, unless a version is missing, invalid or unresolved.
@@ -83,7 +84,7 @@ func (c *Change) planPool(p *Pool) plan.Pool {
 // concurrency returns how many pools of one kind upgrade at a time. Another rule reports an invalid
 // annotation.
 func (c *Change) concurrency() int {
-	text, _ := c.New.annotation(concurrencyAnnotation)
+	text, _ := c.New.annotation(wellknown.UpgradeConcurrencyAnnotation)
 	n, err := strconv.Atoi(text)
 	if err != nil {
 		return 1

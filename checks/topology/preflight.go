@@ -3,6 +3,8 @@ package topology
 import (
 	"cmp"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // bootstrapKind returns the kind of a pool's bootstrap template, from its object or its class, or "".
@@ -38,7 +40,7 @@ func (c *Change) isPreflightSkipped(p *Pool, check string) bool {
 func (c *Change) skippedPreflightChecks(p *Pool) string {
 	var observed string
 	if p.worker != nil {
-		observed, _ = p.worker.Annotation(skipPreflightAnnotation)
+		observed, _ = p.worker.Annotation(wellknown.SkipPreflightChecksAnnotation)
 	}
 
 	entry := p.entry()
@@ -50,9 +52,9 @@ func (c *Change) skippedPreflightChecks(p *Pool) string {
 		entry = p.Old
 		class = cmp.Or(c.oldClass, c.class)
 	}
-	texts := observed + "," + entry.annotation(skipPreflightAnnotation).Text()
+	texts := observed + "," + entry.annotation(wellknown.SkipPreflightChecksAnnotation).Text()
 	if class != nil {
-		texts += "," + class.annotation(p.Lane, entry.class, skipPreflightAnnotation)
+		texts += "," + class.annotation(p.Lane, entry.class, wellknown.SkipPreflightChecksAnnotation)
 	}
 	return texts
 }

@@ -1,13 +1,16 @@
 package topology
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
 
 var preflightBlocksScale = Rule{Meta: model.Meta{
 	ID: "pin/preflight-blocks-scale", Severity: model.Warning,
 	Title: "A preflight check stops new Machines of a pinned or deferred pool",
 	Why: "ControlPlaneVersionSkew compares a MachineSet with the control plane as text, so every pool that differs, even by a patch, gets no new Machine: no scaling up, no remediation. " +
 		"During an upgrade ControlPlaneIsStable stops it as well. The draft implementation skips the first check for pins.",
-	Fix:    "Skip the check for this pool with the annotation " + skipPreflightAnnotation + ". A deferred pool gets no updates, so set it before the upgrade.",
+	Fix:    "Skip the check for this pool with the annotation " + wellknown.SkipPreflightChecksAnnotation + ". A deferred pool gets no updates, so set it before the upgrade.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  updateExample(cluster("v1.31.5", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
 	Passes: updateExample(cluster("v1.31.4", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),

@@ -3,17 +3,18 @@ package topology
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var stallsBehind = Rule{Meta: model.Meta{
 	ID: "rollout/stalls-behind", Severity: model.Warning,
 	Title: "A paused or OnDelete pool blocks the upgrade of later pools",
 	Why: "A pool with the strategy OnDelete, and a paused one, counts as upgrading as long as any of its Machines has another version. It occupies one slot of " +
-		concurrencyAnnotation + " (1 by default), so later pools of its list do not start, and in a chained upgrade the control plane stays where it is.",
-	Fix:    "Put the pool last in its list, raise the concurrency, or defer it with " + deferAnnotation + " until you can replace its machines.",
+		wellknown.UpgradeConcurrencyAnnotation + " (1 by default), so later pools of its list do not start, and in a chained upgrade the control plane stays where it is.",
+	Fix:    "Put the pool last in its list, raise the concurrency, or defer it with " + wellknown.DeferUpgradeAnnotation + " until you can replace its machines.",
 	Source: "topology controller of Cluster API v1.14.2",
-	Fails:  updateExample(cluster("v1.32.1", "md-0+"+pausedAnnotation, "md-1"), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
-	Passes: updateExample(cluster("v1.32.1", "md-1", "md-0+"+pausedAnnotation), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
+	Fails:  updateExample(cluster("v1.32.1", "md-0+"+wellknown.PausedAnnotation, "md-1"), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
+	Passes: updateExample(cluster("v1.32.1", "md-1", "md-0+"+wellknown.PausedAnnotation), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if c.plan.Stall == nil || !c.plan.Stall.Manual {
 		return
@@ -23,7 +24,7 @@ var stallsBehind = Rule{Meta: model.Meta{
 		if !v.Present() || c.New.At(v).File == "" {
 			f.Position = c.New.At(p.New.Value)
 		}
-		out.Report(withAdvice(f, "put it last in its list, raise %s, or defer it with %s", concurrencyAnnotation, deferAnnotation))
+		out.Report(withAdvice(f, "put it last in its list, raise %s, or defer it with %s", wellknown.UpgradeConcurrencyAnnotation, wellknown.DeferUpgradeAnnotation))
 	}
 })}
 

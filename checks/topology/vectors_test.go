@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // vector is one row of the measured behaviour: a change, what is observed, and
@@ -83,12 +85,12 @@ func TestVectorsWithoutPins(t *testing.T) {
 		},
 		{id: "V16", old: plain("v1.32.3"), new: plain("v1.33.0"), state: scene{hook: true}, want: []string{"e topology/after-cluster-upgrade-pending"}},
 		{
-			id: "V18", old: plain("v1.31.4"), new: three("v1.32.1", "md-0+"+deferAnnotation),
+			id: "V18", old: plain("v1.31.4"), new: three("v1.32.1", "md-0+"+wellknown.DeferUpgradeAnnotation),
 			want:  []string{"i topology/deferred MachineDeployment/md-0", "w pin/headroom MachineDeployment/md-0"},
 			steps: []string{"control plane to v1.32.1", "workers to v1.32.1" + rest}, held: []string{"MachineDeployment/md-0"},
 		},
 		{
-			id: "V19", old: plain("v1.31.4"), new: three("v1.32.1", "md-0+"+holdAnnotation),
+			id: "V19", old: plain("v1.31.4"), new: three("v1.32.1", "md-0+"+wellknown.HoldUpgradeSequenceAnnotation),
 			want: []string{
 				"i topology/deferred MachineDeployment/md-0", "i topology/deferred MachineDeployment/md-1",
 				"w pin/headroom MachineDeployment/md-0", "w pin/headroom MachineDeployment/md-1",
@@ -96,15 +98,15 @@ func TestVectorsWithoutPins(t *testing.T) {
 			steps: []string{"control plane to v1.32.1", "workers to v1.32.1: mp-0"}, held: []string{"MachineDeployment/md-0", "MachineDeployment/md-1"},
 		},
 		{
-			id: "V20", old: three("v1.32.1", "md-0+"+deferAnnotation), new: three("v1.33.0", "md-0+"+deferAnnotation), state: scene{runs: map[string]string{"md-0": "v1.31.4"}},
+			id: "V20", old: three("v1.32.1", "md-0+"+wellknown.DeferUpgradeAnnotation), new: three("v1.33.0", "md-0+"+wellknown.DeferUpgradeAnnotation), state: scene{runs: map[string]string{"md-0": "v1.31.4"}},
 			want: []string{"e topology/machine-deployment-not-settled MachineDeployment/md-0", "i topology/deferred MachineDeployment/md-0"}, held: []string{"MachineDeployment/md-0"},
 		},
 		{
-			id: "V21", old: cluster("v1.31.4", "a", "b", "c", "mp-0"), new: cluster("v1.32.1", "a", "b", "c", "mp-0").withAnnotations(concurrencyAnnotation + `: "2"`),
+			id: "V21", old: cluster("v1.31.4", "a", "b", "c", "mp-0"), new: cluster("v1.32.1", "a", "b", "c", "mp-0").withAnnotations(wellknown.UpgradeConcurrencyAnnotation + `: "2"`),
 			steps: []string{"control plane to v1.32.1", "workers to v1.32.1: a + b, then c | mp-0"},
 		},
-		{id: "V22 zero", old: plain("v1.31.4"), new: plain("v1.31.4").withAnnotations(concurrencyAnnotation + `: "0"`), want: []string{"e topology/upgrade-concurrency-invalid"}},
-		{id: "V22 word", old: plain("v1.31.4"), new: plain("v1.31.4").withAnnotations(concurrencyAnnotation + `: abc`), want: []string{"e topology/upgrade-concurrency-invalid"}},
+		{id: "V22 zero", old: plain("v1.31.4"), new: plain("v1.31.4").withAnnotations(wellknown.UpgradeConcurrencyAnnotation + `: "0"`), want: []string{"e topology/upgrade-concurrency-invalid"}},
+		{id: "V22 word", old: plain("v1.31.4"), new: plain("v1.31.4").withAnnotations(wellknown.UpgradeConcurrencyAnnotation + `: abc`), want: []string{"e topology/upgrade-concurrency-invalid"}},
 		{
 			id: "V23 no v", old: plain("v1.31.4"), new: plain("1.32.0"), want: []string{"w topology/version-prefix-defaulted"},
 			steps: []string{"control plane to v1.32.0", "workers to v1.32.0" + both},
@@ -166,8 +168,8 @@ func TestVectorsWithPins(t *testing.T) {
 			id: "V48", old: three("v1.32.0", "md-0@v1.31.4"), new: three("v1.32.0", "md-0@v1.32.0"), state: scene{status: "v1.31.4"},
 			want: []string{"e pin/above-control-plane " + md0, "e pin/cluster-not-stable " + md0},
 		},
-		{id: "V49 defer", old: three("v1.34.0", "md-0@v1.34.0"), new: three("v1.34.0", "md-0@v1.34.0+"+deferAnnotation), want: []string{"e pin/annotation-conflict " + md0}},
-		{id: "V49 hold", old: three("v1.34.0", "md-0@v1.34.0"), new: three("v1.34.0", "md-0@v1.34.0+"+holdAnnotation), want: []string{"e pin/annotation-conflict " + md0}},
+		{id: "V49 defer", old: three("v1.34.0", "md-0@v1.34.0"), new: three("v1.34.0", "md-0@v1.34.0+"+wellknown.DeferUpgradeAnnotation), want: []string{"e pin/annotation-conflict " + md0}},
+		{id: "V49 hold", old: three("v1.34.0", "md-0@v1.34.0"), new: three("v1.34.0", "md-0@v1.34.0+"+wellknown.HoldUpgradeSequenceAnnotation), want: []string{"e pin/annotation-conflict " + md0}},
 		{id: "V50 no v", old: plain("v1.34.0"), new: three("v1.34.0", "md-0@1.33.0"), want: []string{"e pin/syntax " + md0}},
 		{id: "V50 word", old: plain("v1.34.0"), new: three("v1.34.0", "md-0@vfoo"), want: []string{"e pin/syntax " + md0}},
 		{id: "V50 no patch", old: plain("v1.34.0"), new: three("v1.34.0", "md-0@v1.34"), want: []string{"e pin/syntax " + md0}},
@@ -212,7 +214,7 @@ func TestVectorsWithPins(t *testing.T) {
 			missing: []string{"cluster-stability", "control-plane-version"}, steps: []string{"workers to v1.32.1: md-0"}, open: true,
 		},
 		{
-			id: "V70", old: cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.31.4", "mp-0"), new: cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.32.1", "mp-0"),
+			id: "V70", old: cluster("v1.32.1", "md-0+"+wellknown.HoldUpgradeSequenceAnnotation, "md-1@v1.31.4", "mp-0"), new: cluster("v1.32.1", "md-0+"+wellknown.HoldUpgradeSequenceAnnotation, "md-1@v1.32.1", "mp-0"),
 			want: []string{"i pin/not-held MachineDeployment/md-1"}, steps: []string{"workers to v1.32.1: md-1"},
 		},
 		{id: "another major", old: three("v1.32.0", "md-0@v1.32.0"), new: three("v1.32.0", "md-0@v2.40.0"), want: []string{"e pin/above-control-plane " + md0, "e pin/skew " + md0}},

@@ -3,6 +3,8 @@ package model
 import (
 	"cmp"
 	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Reference identifies an object, regardless of its API version.
@@ -25,7 +27,7 @@ func ClassOf(cluster *Object) Reference {
 	topology := cluster.Get("spec", "topology")
 	ref := topology.Get("classRef")
 	return Reference{
-		GroupKind{Group: "cluster.x-k8s.io", Kind: "ClusterClass"},
+		GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"},
 		cmp.Or(ref.Get("namespace").Text(), topology.Get("classNamespace").Text(), cluster.Namespace),
 		cmp.Or(ref.Get("name").Text(), topology.Get("class").Text()),
 	}
@@ -37,7 +39,7 @@ func RefKind(ref Value) GroupKind {
 	return GroupKind{Group: cmp.Or(ref.Get("apiGroup").Text(), GroupOf(ref.Get("apiVersion").Text())), Kind: ref.Get("kind").Text()}
 }
 
-var clusterKind = GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
+var clusterKind = GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
 
 // Clusters finds the Cluster API Cluster that an object belongs to.
 type Clusters struct {
@@ -64,7 +66,7 @@ func (c Clusters) Of(o *Object) string {
 	if o.GroupKind() == clusterKind {
 		return o.Name
 	}
-	label, _ := o.Label("cluster.x-k8s.io/cluster-name")
+	label, _ := o.Label(wellknown.ClusterNameLabel)
 	return cmp.Or(c.clusterByControlPlane[o.Reference()], o.Get("spec", "clusterName").Text(), label)
 }
 
@@ -73,7 +75,7 @@ func (c Clusters) Controls(gk GroupKind) bool { return gk.Kind != "" && c.contro
 
 // Registered reports whether an ExtensionConfig in the snapshot has a handler for the runtime hook.
 func (s *Snapshot) Registered(hook string) bool {
-	return slices.ContainsFunc(s.List(GroupKind{Group: "runtime.cluster.x-k8s.io", Kind: "ExtensionConfig"}, ""), func(o *Object) bool {
+	return slices.ContainsFunc(s.List(GroupKind{Group: wellknown.RuntimeGroup, Kind: "ExtensionConfig"}, ""), func(o *Object) bool {
 		return slices.ContainsFunc(o.Get("status", "handlers").Items(), func(h Value) bool {
 			return h.Get("requestHook", "hook").Text() == hook
 		})

@@ -7,11 +7,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -241,9 +241,9 @@ func unitOfUnattributedObjects(stored *model.Snapshot, observed *inventory.Inven
 
 // mayComeFromManifest is false for an object of a dump that a controller generated.
 func mayComeFromManifest(o *model.Object) bool {
-	_, owned := o.Label("topology.cluster.x-k8s.io/owned")
-	_, ofPool := o.Annotation(manifest.HyperShift + "/nodePool")
-	_, ofCluster := o.Annotation(manifest.HyperShift + "/cluster")
+	_, owned := o.Label(wellknown.TopologyOwnedLabel)
+	_, ofPool := o.Annotation(wellknown.HyperShiftGroup + "/nodePool")
+	_, ofCluster := o.Annotation(wellknown.HyperShiftGroup + "/cluster")
 	_, malformed := render.Malformed(o)
 	return !owned && !ofPool && !ofCluster && !malformed && (o.Rendered() || kinds.HasVerdict(o.GroupKind()))
 }

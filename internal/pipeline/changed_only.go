@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -86,7 +87,7 @@ func (f ChangedFile) hasCustomKinds() bool {
 	for _, match := range apiVersionLine.FindAllSubmatch(text, -1) {
 		group := model.GroupOf(string(match[1]))
 		switch {
-		case isBuiltIn(group), kinds.IsMachineAPIGroup(group), group == manifest.FluxSource, isUnitGroup(group):
+		case isBuiltIn(group), kinds.IsMachineAPIGroup(group), group == wellknown.FluxSourceGroup, isUnitGroup(group):
 		default:
 			return true
 		}
@@ -130,7 +131,7 @@ func affectsNoUnchangedUnit(o *apply.Outcome, readByUnits map[model.Reference]bo
 		return false
 	case slices.Contains(commonUnitKinds, gk):
 		return true
-	case gk.Group == manifest.FluxSource:
+	case gk.Group == wellknown.FluxSourceGroup:
 		return readByUnits[o.Reference]
 	case manifest.ContentOf(gk) != 0, manifest.IsNamespace(gk), gk == manifest.CRD:
 		return false
@@ -148,7 +149,7 @@ func (c *Change) updatesOnlyClusters(changes []*apply.Outcome, units []*target.U
 			return false
 		}
 	}
-	if slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool { return o.Group == manifest.HyperShift }) {
+	if slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool { return o.Group == wellknown.HyperShiftGroup }) {
 		return false
 	}
 	// With Clusters in several folders, duplicate Cluster names decide what the environments are.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -42,7 +43,7 @@ func configMap(name string) string {
 }
 
 func source(kind, name, url string) string {
-	return pipelinetest.Object(model.GroupKind{Group: manifest.FluxSource, Kind: kind}, "name: "+name, "url: '"+url+"'")
+	return pipelinetest.Object(model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: kind}, "name: "+name, "url: '"+url+"'")
 }
 
 func release(name, chart, spec string) string {
@@ -287,7 +288,7 @@ func TestWhichUnchangedUnitsAChangeNeeds(t *testing.T) {
 		"a new minor needs any controller":           {classCluster, editVersion, all},
 		"a ConfigMap takes the full run":             {configMap("banner"), editBanner, all},
 		"a new Cluster needs the other Clusters":     {web, [2]string{web, classCluster}, all},
-		"so does a Cluster beside a NodePool":        {classCluster + of(manifest.HyperShift, "NodePool"), addReplica, all},
+		"so does a Cluster beside a NodePool":        {classCluster + of(wellknown.HyperShiftGroup, "NodePool"), addReplica, all},
 		"so does a Cluster with several homes":       {classCluster + kustomized("staging", pipelinetest.Object(manifest.Cluster, "name: staging", "")), addReplica, all + " staging"},
 		"so does a pool":                             {workers, addReplica, all},
 		"so does a Namespace":                        {of("", "Namespace"), addReplica, all},

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -57,7 +58,7 @@ func TestWhenAnotherRepositoryIsNeeded(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var asked atomic.Bool
 			// As in a check, the parser drops the kinds that no rule reads.
-			options, _ := files.Options{Namespace: "default", Kinds: func(gk model.GroupKind) bool { return strings.HasSuffix(gk.Group, manifest.ClusterAPI) }}.Pipeline()
+			options, _ := files.Options{Namespace: "default", Kinds: func(gk model.GroupKind) bool { return strings.HasSuffix(gk.Group, wellknown.ClusterAPIGroup) }}.Pipeline()
 			options.Remote = pipelinetest.Published(t, map[string]string{"pool": workers})
 			options.Remote.Git = func(context.Context, string, string) (string, string, error) {
 				asked.Store(true)

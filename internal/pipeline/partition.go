@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -106,7 +107,7 @@ func duplicatedNames(names []objectCopies, used map[model.Reference]bool) []obje
 func usedByHyperShift(outcomes []*apply.Outcome) map[model.Reference]bool {
 	used := map[model.Reference]bool{}
 	for _, o := range outcomes {
-		if o.Group != manifest.HyperShift {
+		if o.Group != wellknown.HyperShiftGroup {
 			continue
 		}
 		for _, ref := range lists.FlatMap(o.Desired, manifest.References) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -181,7 +182,7 @@ func isOmittedFromBase(o *apply.Outcome) bool {
 func (s *Scope) recordRemoval(o *apply.Outcome) {
 	switch {
 	case kinds.HasVerdict(o.GroupKind):
-		if o.Group != manifest.HyperShift && !s.unreported[o.Reference] {
+		if o.Group != wellknown.HyperShiftGroup && !s.unreported[o.Reference] {
 			s.RemovedPools = append(s.RemovedPools, o.Old[0])
 		}
 	case o.GroupKind == manifest.ClusterClass, kinds.IsTemplate(o.GroupKind):

@@ -14,6 +14,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
@@ -82,7 +83,7 @@ func TestFluxArtifacts(t *testing.T) {
 		}
 		return pipelinetest.Archive(t, "-- pools/a.yaml --\n"+pipelinetest.Object(pipelinetest.Pool, "name: files", "replicas: 2")), nil
 	}})
-	source := "-- flux.yaml --\n" + pipelinetest.Object(model.GroupKind{Group: manifest.FluxSource, Kind: "OCIRepository"}, "name: s",
+	source := "-- flux.yaml --\n" + pipelinetest.Object(model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "OCIRepository"}, "name: s",
 		"url: '"+url+"', ref: {semver: 1.x, semverFilter: rc}, layerSelector: {mediaType: layer}")
 	kustomization := source + pipelinetest.Object(manifest.Kustomization, "name: k", "path: ./pools, sourceRef: {kind: OCIRepository, name: s}")
 	assert.Equal(t, []string{"default/files {replicas:2}"}, pools(t, options, kustomization))

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // inPlaceFields are the fields that can change, with all below them, without replacing machines. Full
@@ -53,7 +54,7 @@ func AffectsMachines(field []string) bool {
 
 // deliveryAnnotations can make Flux, Argo CD or Helm delete an object and create it again.
 var deliveryAnnotations = []string{
-	"kustomize.toolkit.fluxcd.io/force", "argocd.argoproj.io/sync-options", "argocd.argoproj.io/hook", "helm.sh/hook",
+	wellknown.FluxForceAnnotation, wellknown.ArgoSyncOptionsAnnotation, wellknown.ArgoHookAnnotation, wellknown.HelmHookAnnotation,
 }
 
 // isControllerAnnotation reports whether a field is an annotation on whose value a controller of
@@ -65,7 +66,7 @@ func isControllerAnnotation(field []string) bool {
 	}
 	domain, name, qualified := strings.Cut(field[last], "/")
 	switch {
-	case !qualified, domain == "node."+kinds.ClusterAPI: // those are copied to nodes
+	case !qualified, domain == "node."+wellknown.ClusterAPIGroup: // those are copied to nodes
 		return false
 	case strings.HasPrefix(name, "cluster-api-autoscaler-"), strings.HasPrefix(name, "autoscaling-options-"):
 		return false

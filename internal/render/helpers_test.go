@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
@@ -27,7 +28,7 @@ var (
 	widget        = model.GroupKind{Group: "example.com", Kind: "Widget"}
 	deployment    = model.GroupKind{Group: "apps", Kind: "Deployment"}
 	sealedSecret  = model.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"}
-	gitRepository = model.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}
+	gitRepository = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "GitRepository"}
 	sizes         = model.Reference{GroupKind: manifest.ConfigMap, Namespace: "default", Name: "sizes"}
 
 	anyPool = pipelinetest.Workers("replicas: 1")

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -38,7 +39,7 @@ func newObjectIndex(g *Graph) objectIndex {
 			g.NoteURL(o.Find("spec", "url").Text())
 		}
 		for _, o := range n.objects() {
-			if o.Group() == manifest.FluxSource || manifest.ContentOf(o.GroupKind()) == manifest.Values {
+			if o.Group() == wellknown.FluxSourceGroup || manifest.ContentOf(o.GroupKind()) == manifest.Values {
 				ref := o.Reference()
 				if manifest.MakesSecret(ref.GroupKind) {
 					ref.GroupKind, ref.Name = manifest.Secret, cmp.Or(o.Find("spec", "target", "name").Text(), o.Name)
@@ -53,7 +54,7 @@ func newObjectIndex(g *Graph) objectIndex {
 					index[key] = append(index[key], providedObject{o, n})
 				}
 			}
-			if o.Group() == manifest.FluxSource {
+			if o.Group() == wellknown.FluxSourceGroup {
 				g.NoteURL(o.Find("spec", "url").Text())
 			}
 			if IsClusterSecret(o.Object) {
@@ -79,7 +80,7 @@ func (n *node) unbuiltSources() (sources []*Object) {
 	}
 	for _, name := range lists.Filter(n.inputs, discover.IsManifest) {
 		for _, o := range n.Graph.store.File(n.Graph.Tree, name).Objects {
-			if o.Group() == manifest.FluxSource && o.Find("spec", "url").Exists() {
+			if o.Group() == wellknown.FluxSourceGroup && o.Find("spec", "url").Exists() {
 				sources = append(sources, &Object{Object: o})
 			}
 		}

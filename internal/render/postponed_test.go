@@ -8,13 +8,13 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func fromArtifact(t *testing.T) repository {
 	t.Helper()
-	source := pipelinetest.Object(model.GroupKind{Group: manifest.FluxSource, Kind: "OCIRepository"}, "name: s", "url: 'oci://registry.example.com/a', ref: {tag: 1.0.0}")
+	source := pipelinetest.Object(model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "OCIRepository"}, "name: s", "url: 'oci://registry.example.com/a', ref: {tag: 1.0.0}")
 	return repository{
 		files:  file("flux.yaml", source, fluxUnit("u", "path: ./units, sourceRef: {kind: OCIRepository, name: s}")),
 		input:  render.Input{Other: pipelinetest.Tree("")},

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -163,12 +164,12 @@ func argoCDVersionOf(o *model.Object) version.Version {
 	if v := imageVersion(o, "argocd"); !v.IsZero() {
 		return v
 	}
-	label, _ := o.Label("app.kubernetes.io/version")
+	label, _ := o.Label(wellknown.AppVersionLabel)
 	return version.ParseOrZero(label)
 }
 
 func isArgoCDComponent(o *model.Object) bool {
-	label, _ := o.Label("app.kubernetes.io/name")
+	label, _ := o.Label(wellknown.AppNameLabel)
 	for _, part := range argoCDComponents {
 		if label == part || strings.HasSuffix(o.Name, part) {
 			return true

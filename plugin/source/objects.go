@@ -11,6 +11,7 @@ import (
 	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	snapshotformat "github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
@@ -194,7 +195,7 @@ func hasMorePages(l *model.Object) bool {
 // isWantedController reports whether o is a controller's Deployment, which is read whenever
 // clusterctl's Provider objects are.
 func isWantedController(kinds func(model.GroupKind) bool, o *model.Object) bool {
-	return o.GroupKind() == install.DeploymentKind && kinds(model.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"}) && install.InstallsController(o)
+	return o.GroupKind() == install.DeploymentKind && kinds(model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}) && install.InstallsController(o)
 }
 
 // memoizeKinds caches the answers of a kind filter, since many objects have few kinds.

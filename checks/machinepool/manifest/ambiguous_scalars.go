@@ -1,6 +1,9 @@
 package manifest
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
 
 // ambiguousScalars reports string fields whose unquoted value YAML reads as another type, such as a
 // number. Null counts as unset and is not reported.
@@ -13,7 +16,7 @@ func (in *Input) ambiguousScalars() model.Result {
 		ids := append([]model.Value{g.spec.Get("providerID")}, g.spec.Get("providerIDList").Items()...)
 		out.Findings = append(out.Findings, model.AmbiguousScalarFindings(g.object, withoutUnset(ids)...)...)
 	}
-	for _, o := range listUnambiguous(in.New, coreGroup, "MachineHealthCheck") {
+	for _, o := range listUnambiguous(in.New, wellknown.ClusterAPIGroup, "MachineHealthCheck") {
 		out.Findings = append(out.Findings, model.AmbiguousScalarFindings(o, withoutUnset(mapValues(o.Get("spec", "selector", "matchLabels")))...)...)
 	}
 	return out

@@ -6,11 +6,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 const (
-	minSizeAnnotation   = poolspec.AutoscalerMin
-	maxSizeAnnotation   = poolspec.AutoscalerMax
 	managedByAnnotation = poolspec.ReplicasManagedBy
 )
 
@@ -26,30 +25,30 @@ type autoscaling struct {
 }
 
 func (p *pool) autoscaling() autoscaling {
-	minAnnotation, maxAnnotation := p.annotation(minSizeAnnotation), p.annotation(maxSizeAnnotation)
+	minAnnotation, maxAnnotation := p.annotation(wellknown.AutoscalerMinSizeAnnotation), p.annotation(wellknown.AutoscalerMaxSizeAnnotation)
 	switch {
 	case !minAnnotation.Present() && !maxAnnotation.Present():
 		return autoscaling{}
 	case !maxAnnotation.Present():
-		return autoscaling{problem: "only " + minSizeAnnotation + " is set", location: p.annotationLocation(minSizeAnnotation)}
+		return autoscaling{problem: "only " + wellknown.AutoscalerMinSizeAnnotation + " is set", location: p.annotationLocation(wellknown.AutoscalerMinSizeAnnotation)}
 	case !minAnnotation.Present():
-		return autoscaling{problem: "only " + maxSizeAnnotation + " is set", location: p.annotationLocation(maxSizeAnnotation)}
+		return autoscaling{problem: "only " + wellknown.AutoscalerMaxSizeAnnotation + " is set", location: p.annotationLocation(wellknown.AutoscalerMaxSizeAnnotation)}
 	}
 	minSize, err := parseSize(minAnnotation)
 	if err != nil {
-		return autoscaling{problem: err.Error(), location: p.annotationLocation(minSizeAnnotation)}
+		return autoscaling{problem: err.Error(), location: p.annotationLocation(wellknown.AutoscalerMinSizeAnnotation)}
 	}
 	maxSize, err := parseSize(maxAnnotation)
 	if err != nil {
-		return autoscaling{problem: err.Error(), location: p.annotationLocation(maxSizeAnnotation)}
+		return autoscaling{problem: err.Error(), location: p.annotationLocation(wellknown.AutoscalerMaxSizeAnnotation)}
 	}
 	switch {
 	case minSize < 0:
-		return autoscaling{problem: fmt.Sprintf("the minimum %d is below 0", minSize), location: p.annotationLocation(minSizeAnnotation)}
+		return autoscaling{problem: fmt.Sprintf("the minimum %d is below 0", minSize), location: p.annotationLocation(wellknown.AutoscalerMinSizeAnnotation)}
 	case minSize > maxSize:
-		return autoscaling{problem: fmt.Sprintf("the minimum %d is above the maximum %d", minSize, maxSize), location: p.annotationLocation(maxSizeAnnotation)}
+		return autoscaling{problem: fmt.Sprintf("the minimum %d is above the maximum %d", minSize, maxSize), location: p.annotationLocation(wellknown.AutoscalerMaxSizeAnnotation)}
 	}
-	return autoscaling{enabled: true, min: minSize, max: maxSize, location: p.annotationLocation(maxSizeAnnotation)}
+	return autoscaling{enabled: true, min: minSize, max: maxSize, location: p.annotationLocation(wellknown.AutoscalerMaxSizeAnnotation)}
 }
 
 // parseSize parses a size annotation as Cluster API does: as a decimal int32.

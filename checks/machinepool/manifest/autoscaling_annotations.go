@@ -1,6 +1,9 @@
 package manifest
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
 
 func autoscalingAnnotations() model.Rule[*Input] {
 	return model.Rule[*Input]{
@@ -26,13 +29,13 @@ func checkAutoscalingAnnotations(p *pool, out *model.Sink) {
 	if scaling.problem == "" {
 		return
 	}
-	inheritsBothSizes := p.declaredIn == inTopology && !p.ownAnnotation(minSizeAnnotation).Present() && !p.ownAnnotation(maxSizeAnnotation).Present()
+	inheritsBothSizes := p.declaredIn == inTopology && !p.ownAnnotation(wellknown.AutoscalerMinSizeAnnotation).Present() && !p.ownAnnotation(wellknown.AutoscalerMaxSizeAnnotation).Present()
 	if inheritsBothSizes {
 		return // The finding is reported on the ClusterClass.
 	}
 	f := p.newFinding(scaling.location, "autoscaling stays off: %s; the controller falls back to enabled=false with AutoscalingActive=False/AutoscalingAnnotationsInvalid, "+
 		"and the Cluster API webhook does not catch it in general: it rejects only an unreadable value, with replicas not set and both annotations there", scaling.problem)
-	f.Fix = &model.Fix{Description: "set " + minSizeAnnotation + " and " + maxSizeAnnotation + " to integers with 0 <= min <= max, or remove both"}
+	f.Fix = &model.Fix{Description: "set " + wellknown.AutoscalerMinSizeAnnotation + " and " + wellknown.AutoscalerMaxSizeAnnotation + " to integers with 0 <= min <= max, or remove both"}
 	out.Report(f)
 }
 

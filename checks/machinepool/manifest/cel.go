@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // MostPools is the largest number of machine pools in one Cluster that the CEL rules check. It stays
@@ -44,7 +45,7 @@ func celPools(object string) string {
 		size := func(key string) string {
 			return "dyn([" + annotations + "[?'" + key + "']].filter(o, o.hasValue()).map(o, o.value()))"
 		}
-		return "{'id': dyn('MachinePool/' + string(" + id + ")), 'entry': dyn(" + entry + "), 'low': " + size(minSizeAnnotation) + ", 'high': " + size(maxSizeAnnotation) +
+		return "{'id': dyn('MachinePool/' + string(" + id + ")), 'entry': dyn(" + entry + "), 'low': " + size(wellknown.AutoscalerMinSizeAnnotation) + ", 'high': " + size(wellknown.AutoscalerMaxSizeAnnotation) +
 			", 'sized': dyn(has(" + replicas + ")), 'taints': dyn(size(" + taints + ".orValue([])))}"
 	}
 	return "(" + object + ".kind == 'MachinePool' ? [" +
@@ -55,8 +56,8 @@ func celPools(object string) string {
 // celInvalidSizeRange reports the pools whose size annotations are not a valid range. A topology entry
 // with only one annotation passes, as its class may set the other.
 const celInvalidSizeRange = "variables.pools.filter(p, size(p.bounds) == 2 || (size(p.bounds) == 1 && !p.entry)).map(p, [p.id, dyn(" +
-	"size(p.high) == 0 ? 'only " + minSizeAnnotation + " is set' : " +
-	"size(p.low) == 0 ? 'only " + maxSizeAnnotation + " is set' : " +
+	"size(p.high) == 0 ? 'only " + wellknown.AutoscalerMinSizeAnnotation + " is set' : " +
+	"size(p.low) == 0 ? 'only " + wellknown.AutoscalerMaxSizeAnnotation + " is set' : " +
 	"p.bounds.exists(b, b == '') ? 'a bound is no whole number' : " +
 	"p.bounds[0] < 0 ? 'the minimum is below 0' : " +
 	"p.bounds[0] > p.bounds[1] ? 'the minimum is above the maximum' : '')" +

@@ -2,6 +2,7 @@ package manifest
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func clusterAutoscaler() model.Rule[*Input] {
@@ -27,7 +28,7 @@ func checkClusterAutoscaler(p *pool, out *model.Sink) {
 	if p.declaredIn == inClass || p.infraKind == "" || p.usesOtherProvider() || !p.autoscaling().enabled {
 		return
 	}
-	out.Report(p.newFinding(p.annotationLocation(minSizeAnnotation), "the autoscaling annotations switch native scaling of the group on; the clusterapi provider of the cluster autoscaler must not drive the same pool"))
+	out.Report(p.newFinding(p.annotationLocation(wellknown.AutoscalerMinSizeAnnotation), "the autoscaling annotations switch native scaling of the group on; the clusterapi provider of the cluster autoscaler must not drive the same pool"))
 }
 
 const clusterAutoscalerExample = autoscaledExample + `spec:

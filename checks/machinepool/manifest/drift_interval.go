@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func driftInterval() model.Rule[*Input] {
@@ -29,7 +30,7 @@ func checkDriftInterval(in *Input, out *model.Sink) {
 			checkOwnDriftInterval(g, interval, out)
 			continue
 		}
-		name, _ := g.object.Label(clusterNameLabel)
+		name, _ := g.object.Label(wellknown.ClusterNameLabel)
 		if cluster := clustersWithZeroInterval[nameKey{g.object.Namespace, name}]; cluster != nil && g.object.Kind == terraformPool {
 			reportInheritedDrift(g, cluster, out)
 		}
@@ -58,9 +59,9 @@ func checkOwnDriftInterval(g *scalingGroup, interval model.Value, out *model.Sin
 func (in *Input) clustersWithZeroDriftInterval() map[nameKey]*model.Object {
 	found, seen := map[nameKey]*model.Object{}, map[nameKey]bool{}
 	for _, side := range []*model.Snapshot{in.New, in.Base} {
-		for _, o := range listUnambiguous(side, infraGroup, "TerraformCluster") {
+		for _, o := range listUnambiguous(side, wellknown.InfrastructureGroup, "TerraformCluster") {
 			key := nameKey{o.Namespace, o.Name}
-			if label, ok := o.Label(clusterNameLabel); ok {
+			if label, ok := o.Label(wellknown.ClusterNameLabel); ok {
 				key.name = label
 			}
 			if seen[key] {

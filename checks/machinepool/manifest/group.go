@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // scalingGroup is the infrastructure object of a pool: a TerraformMachinePool, or the template from
@@ -17,10 +18,10 @@ type scalingGroup struct {
 
 func scalingGroups(s *model.Snapshot) []*scalingGroup {
 	var out []*scalingGroup
-	for _, o := range listUnambiguous(s, infraGroup, terraformPool) {
+	for _, o := range listUnambiguous(s, wellknown.InfrastructureGroup, terraformPool) {
 		out = append(out, &scalingGroup{object: o, spec: o.Get("spec")})
 	}
-	for _, o := range listUnambiguous(s, infraGroup, terraformTemplate) {
+	for _, o := range listUnambiguous(s, wellknown.InfrastructureGroup, terraformTemplate) {
 		out = append(out, &scalingGroup{object: o, spec: o.Get("spec", "template", "spec")})
 	}
 	return out

@@ -2,25 +2,21 @@ package manifest
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 const (
-	coreGroup  = "cluster.x-k8s.io"
-	infraGroup = "infrastructure.cluster.x-k8s.io"
-
 	terraformPool     = "TerraformMachinePool"
 	terraformTemplate = "TerraformMachinePoolTemplate"
-
-	clusterNameLabel = "cluster.x-k8s.io/cluster-name"
 )
 
 // Reads reports whether any rule looks at objects of the kind, so that sources
 // need not keep others.
 func Reads(gk model.GroupKind) bool {
 	switch gk.Group {
-	case coreGroup:
+	case wellknown.ClusterAPIGroup:
 		return gk.Kind == "MachinePool" || gk.Kind == "Cluster" || gk.Kind == "ClusterClass" || gk.Kind == "MachineHealthCheck"
-	case infraGroup:
+	case wellknown.InfrastructureGroup:
 		return gk.Kind == terraformPool || gk.Kind == terraformTemplate || gk.Kind == "TerraformCluster"
 	}
 	return false
@@ -41,16 +37,16 @@ func (in *Input) indexed() *index {
 	in.once.Do(func() {
 		idx := &in.index
 		idx.owners = map[nameKey]*pool{}
-		for _, o := range listUnambiguous(in.New, coreGroup, "MachinePool") {
+		for _, o := range listUnambiguous(in.New, wellknown.ClusterAPIGroup, "MachinePool") {
 			idx.addMachinePool(newMachinePool(o))
 		}
-		for _, o := range listUnambiguous(in.Base, coreGroup, "MachinePool") {
+		for _, o := range listUnambiguous(in.Base, wellknown.ClusterAPIGroup, "MachinePool") {
 			idx.recordOwner(newMachinePool(o))
 		}
-		for _, o := range listUnambiguous(in.New, coreGroup, "ClusterClass") {
+		for _, o := range listUnambiguous(in.New, wellknown.ClusterAPIGroup, "ClusterClass") {
 			idx.pools = append(idx.pools, classPools(o)...)
 		}
-		for _, o := range listUnambiguous(in.New, coreGroup, "Cluster") {
+		for _, o := range listUnambiguous(in.New, wellknown.ClusterAPIGroup, "Cluster") {
 			idx.pools = append(idx.pools, topologyPools(o, in)...)
 		}
 		idx.groups = scalingGroups(in.New)

@@ -2,6 +2,7 @@ package manifest
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func mhcSelectsPool() model.Rule[*Input] {
@@ -20,17 +21,14 @@ func mhcSelectsPool() model.Rule[*Input] {
 	}
 }
 
-// poolNameLabel is set on the objects of a topology pool only.
-const poolNameLabel = "topology.cluster.x-k8s.io/pool-name"
-
 func checkHealthCheckSelectsPool(in *Input, out *model.Sink) {
-	for _, o := range listUnambiguous(in.New, coreGroup, "MachineHealthCheck") {
+	for _, o := range listUnambiguous(in.New, wellknown.ClusterAPIGroup, "MachineHealthCheck") {
 		at := poolLabelRequirement(o.Get("spec", "selector"))
 		if !at.Present() {
 			continue
 		}
 		out.Report(model.Finding{
-			Message: "the selector requires " + poolNameLabel + ", which only machine pools carry: a MachineHealthCheck selects Machines only, and pools have no remediation",
+			Message: "the selector requires " + wellknown.TopologyPoolNameLabel + ", which only machine pools carry: a MachineHealthCheck selects Machines only, and pools have no remediation",
 			Object:  o.Ref(), Field: at.Path(), Position: o.At(at),
 			Fix: &model.Fix{Description: "remove the MachineHealthCheck; the scaling group replaces unhealthy instances"},
 		})
@@ -39,12 +37,12 @@ func checkHealthCheckSelectsPool(in *Input, out *model.Sink) {
 
 // poolLabelRequirement returns the part of a label selector that requires poolNameLabel.
 func poolLabelRequirement(selector model.Value) model.Value {
-	if v := selector.Get("matchLabels", poolNameLabel); v.Present() {
+	if v := selector.Get("matchLabels", wellknown.TopologyPoolNameLabel); v.Present() {
 		return v
 	}
 	for _, e := range selector.Get("matchExpressions").Items() {
 		operator := e.Get("operator").Text()
-		if e.Get("key").Text() == poolNameLabel && (operator == "In" || operator == "Exists") {
+		if e.Get("key").Text() == wellknown.TopologyPoolNameLabel && (operator == "In" || operator == "Exists") {
 			return e
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // pool is a machine pool wherever it is declared: a MachinePool, an entry of a
@@ -97,7 +98,7 @@ func classOf(cluster *model.Object, in *Input) *model.Object {
 		if side == nil {
 			continue
 		}
-		if o, ok := side.Get(model.GroupKind{Group: coreGroup, Kind: "ClusterClass"}, namespace, name); ok && len(o.Duplicates) == 0 {
+		if o, ok := side.Get(model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}, namespace, name); ok && len(o.Duplicates) == 0 {
 			return o
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func restrictedLabels() model.Rule[*Input] {
@@ -31,7 +33,7 @@ func checkRestrictedLabels(p *pool, out *model.Sink) {
 	var restrictedKeys []string
 	var firstRestricted model.Value
 	for key, v := range p.labels[0].Fields() {
-		if !kubeletMaySet(key) {
+		if !wellknown.KubeletMaySetLabel(key) {
 			if len(restrictedKeys) == 0 {
 				firstRestricted = v
 			}
@@ -42,29 +44,6 @@ func checkRestrictedLabels(p *pool, out *model.Sink) {
 		return
 	}
 	out.Report(p.newFinding(firstRestricted, "a kubelet is not allowed to set %s: pool instances have no Machine, so labels are set at kubelet registration, where NodeRestriction rejects these", strings.Join(restrictedKeys, ", ")))
-}
-
-// kubeletMaySet reports whether NodeRestriction lets a kubelet set the label on its own Node.
-func kubeletMaySet(key string) bool {
-	namespace, _, ok := strings.Cut(key, "/")
-	if !ok || (!inDomain(namespace, "kubernetes.io") && !inDomain(namespace, "k8s.io")) {
-		return true
-	}
-	if inDomain(namespace, "kubelet.kubernetes.io") || inDomain(namespace, "node.kubernetes.io") {
-		return true
-	}
-	switch key {
-	case "kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch",
-		"topology.kubernetes.io/region", "topology.kubernetes.io/zone",
-		"failure-domain.beta.kubernetes.io/region", "failure-domain.beta.kubernetes.io/zone",
-		"beta.kubernetes.io/instance-type", "beta.kubernetes.io/os", "beta.kubernetes.io/arch":
-		return true
-	}
-	return false
-}
-
-func inDomain(name, domain string) bool {
-	return name == domain || strings.HasSuffix(name, "."+domain)
 }
 
 const restrictedLabelsExample = poolExample + `spec:

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestKubeletMaySet(t *testing.T) {
@@ -15,6 +17,6 @@ func TestKubeletMaySet(t *testing.T) {
 		"node-restriction.kubernetes.io/a": false, "topology.kubernetes.io/rack": false,
 		"beta.kubernetes.io/arch": true, "failure-domain.beta.kubernetes.io/zone": true,
 	} {
-		require.Equal(t, want, kubeletMaySet(key), key)
+		require.Equal(t, want, wellknown.KubeletMaySetLabel(key), key)
 	}
 }

@@ -1,6 +1,9 @@
 package manifest
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
 
 func sizeRule() model.Rule[*Input] {
 	return model.Rule[*Input]{
@@ -28,9 +31,9 @@ func checkSize(p *pool, out *model.Sink) {
 	if n, ok := p.replicas.Int(); ok {
 		count, at = n, p.replicas
 	}
-	if v := p.annotation(maxSizeAnnotation); v.Present() {
+	if v := p.annotation(wellknown.AutoscalerMaxSizeAnnotation); v.Present() {
 		if n, err := parseSize(v); err == nil && n > count {
-			count, at, sizeName = n, p.annotationLocation(maxSizeAnnotation), "the autoscaling maximum"
+			count, at, sizeName = n, p.annotationLocation(wellknown.AutoscalerMaxSizeAnnotation), "the autoscaling maximum"
 		}
 	}
 	switch {

@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
@@ -12,9 +13,9 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Why:    "Cluster API counts updated replicas in two ways. The old counters can say complete while machines of the previous template are still there; operators that check the old ones alone report a version too early.",
 	Fix:    "Trust the v1beta2 counters (upToDateReplicas).",
 	Source: "HyperShift, OCPBUGS-77922",
-	Fails: example("", samplePool+sampleWorkload, "cluster.x-k8s.io/v1beta2", "cluster.x-k8s.io/v1beta1",
+	Fails: example("", samplePool+sampleWorkload, wellknown.ClusterAPIV1Beta2, wellknown.ClusterAPIV1Beta1,
 		"availableReplicas: 2, upToDateReplicas: 2}", "availableReplicas: 2, updatedReplicas: 2, v1beta2: {upToDateReplicas: 1, availableReplicas: 2}}"),
-	Passes: example("", samplePool+sampleWorkload, "cluster.x-k8s.io/v1beta2", "cluster.x-k8s.io/v1beta1",
+	Passes: example("", samplePool+sampleWorkload, wellknown.ClusterAPIV1Beta2, wellknown.ClusterAPIV1Beta1,
 		"availableReplicas: 2, upToDateReplicas: 2}", "availableReplicas: 2, updatedReplicas: 2, v1beta2: {upToDateReplicas: 2, availableReplicas: 2}}"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	replacesMachines := p.Automated && p.UpgradeType != "InPlace"

@@ -12,6 +12,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/exp/topology/scope"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -124,9 +125,9 @@ func fillMissingRefs(spec *clusterv1.ClusterClassSpec) {
 		if ref.IsDefined() {
 			continue
 		}
-		*ref = clusterv1.ClusterClassTemplateReference{APIVersion: "infrastructure.cluster.x-k8s.io/v1beta2", Kind: "Template", Name: "without a name"}
+		*ref = clusterv1.ClusterClassTemplateReference{APIVersion: wellknown.InfrastructureV1Beta2, Kind: "Template", Name: "without a name"}
 		if i == controlPlaneIndex {
-			ref.APIVersion = "controlplane.cluster.x-k8s.io/v1beta2"
+			ref.APIVersion = wellknown.ControlPlaneV1Beta2
 			ref.Kind = "KubeadmControlPlaneTemplate"
 		}
 	}

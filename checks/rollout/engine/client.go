@@ -7,6 +7,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // stubClient is a client for code that only needs objects to exist. It returns a CRD for every kind and
@@ -21,8 +23,8 @@ var errUnexpected = errors.New("the engine has no such object")
 // contractLabels are the labels by which Cluster API finds the version of a provider's
 // kind.
 var contractLabels = map[string]string{
-	"cluster.x-k8s.io/v1beta2": "v1beta2",
-	"cluster.x-k8s.io/v1beta1": "v1alpha1_v1alpha2_v1alpha3_v1alpha4_v1beta1",
+	wellknown.ClusterAPIV1Beta2: "v1beta2",
+	wellknown.ClusterAPIV1Beta1: "v1alpha1_v1alpha2_v1alpha3_v1alpha4_v1beta1",
 }
 
 func (stubClient) Get(_ context.Context, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {

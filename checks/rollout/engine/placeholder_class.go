@@ -4,6 +4,8 @@ import (
 	"maps"
 
 	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Bare makes a placeholder for an unknown ClusterClass. The class has the worker classes that the
@@ -41,7 +43,7 @@ func Bare(cluster Object) (bare, class Object, err error) {
 	controlPlane := placeholderRef("controlplane", "KubeadmControlPlaneTemplate")
 	maps.Copy(controlPlane, Object{"machineInfrastructure": placeholderRef("infrastructure", "InfraMachineTemplate")})
 	return bare, Object{
-		"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "ClusterClass", "metadata": Object{"name": "unknown"},
+		"apiVersion": wellknown.ClusterAPIV1Beta2, "kind": "ClusterClass", "metadata": Object{"name": "unknown"},
 		"spec": Object{"infrastructure": placeholderRef("infrastructure", "InfraClusterTemplate"), "controlPlane": controlPlane, "workers": workers},
 	}, nil
 }

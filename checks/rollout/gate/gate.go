@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // AllowAnnotation lets the machines of its object roll; the value is the reason.
@@ -189,7 +190,7 @@ func (in *Input) poolObject(r rollout.Rollout) *model.Object {
 }
 
 func (in *Input) clusterObject(r rollout.Rollout) *model.Object {
-	kind := model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
+	kind := model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
 	for _, s := range []*model.Snapshot{in.New, in.Base} {
 		if s == nil {
 			continue

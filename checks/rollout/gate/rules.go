@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
@@ -106,7 +107,7 @@ func annotatedExample(flag, to, annotation, baseAnnotation string) model.Example
 			annotation = "  annotations:\n    " + annotation + "\n"
 		}
 
-		return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", "prod-md-0", annotation+fmt.Sprintf(`spec:
+		return model.ExampleObject(wellknown.ClusterAPIV1Beta2, "MachineDeployment", "prod-md-0", annotation+fmt.Sprintf(`spec:
   clusterName: prod
   replicas: 4
   selector: {}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Evidence is the ID of the "not evaluated" note that is reported if these objects cannot be read.
@@ -12,9 +13,9 @@ const Evidence = "capacity"
 
 // The kinds that are counted.
 var (
-	HostKind       = model.GroupKind{Group: "metal3.io", Kind: "BareMetalHost"}
+	HostKind       = model.GroupKind{Group: wellknown.Metal3Group, Kind: "BareMetalHost"}
 	HardwareKind   = model.GroupKind{Group: "tinkerbell.org", Kind: "Hardware"}
-	Metal3PoolKind = model.GroupKind{Group: "ipam.metal3.io", Kind: "IPPool"}
+	Metal3PoolKind = model.GroupKind{Group: wellknown.Metal3IPAMGroup, Kind: "IPPool"}
 	PoolKind       = model.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "InClusterIPPool"}
 	GlobalPoolKind = model.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "GlobalInClusterIPPool"}
 )

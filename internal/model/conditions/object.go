@@ -6,11 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
-
-// PausedAnnotation stops the reconciliation of a Cluster API object.
-const PausedAnnotation = poolspec.PausedAnnotation
 
 // HasStatus reports whether a controller has written a status. The empty values of `hypershift create
 // --render` do not count.

@@ -8,17 +8,18 @@ import (
 	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Kind is the kind of CRDs.
-var Kind = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+var Kind = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
 
 // AffectsMachines reports whether objects of the kind can decide what happens to machines.
 func AffectsMachines(gk model.GroupKind) bool {
-	if gk.Group == "hypershift.openshift.io" {
+	if gk.Group == wellknown.HyperShiftGroup {
 		return gk.Kind == "NodePool" || gk.Kind == "HostedCluster"
 	}
-	groupPrefix, ok := strings.CutSuffix(gk.Group, "cluster.x-k8s.io")
+	groupPrefix, ok := strings.CutSuffix(gk.Group, wellknown.ClusterAPIGroup)
 	return ok && (groupPrefix == "" || groupPrefix == "infrastructure." || groupPrefix == "bootstrap." || groupPrefix == "controlplane.")
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // crossFieldRule is a constraint between several fields, which the built-in table of single fields
@@ -123,7 +124,7 @@ var hyperShiftRules = map[string][]crossFieldRule{
 }
 
 func crossFieldViolations(o *model.Object, old model.Value) []Violation {
-	if o.APIVersion != "hypershift.openshift.io/v1beta1" {
+	if o.APIVersion != wellknown.HyperShiftV1Beta1 {
 		return nil
 	}
 	var out []Violation

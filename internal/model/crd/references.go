@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // References between objects have an apiVersion in Cluster API's v1beta1, and an apiGroup in v1beta2.
@@ -28,7 +29,7 @@ var referencePathsByKind = map[string][]string{
 // unconvertedReferences returns the paths of the v1beta1 references in a v1beta2 object, which its CRD
 // refuses.
 func unconvertedReferences(o *model.Object) []string {
-	if !strings.HasSuffix(o.APIVersion, "cluster.x-k8s.io/v1beta2") {
+	if !strings.HasSuffix(o.APIVersion, wellknown.ClusterAPIV1Beta2) {
 		return nil
 	}
 	var out []string

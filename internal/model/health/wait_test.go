@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestLimitChoosesOnlyTheHealth(t *testing.T) {
@@ -95,7 +95,7 @@ func TestDeliveryToolThatSetsReplicasIsNamed(t *testing.T) {
 		objects := running().objects()
 		metadata, ok := objects[thePool]["metadata"].(fields)
 		require.True(t, ok)
-		metadata["annotations"] = fields{poolspec.AutoscalerMin: "1", poolspec.AutoscalerMax: "3"}
+		metadata["annotations"] = fields{wellknown.AutoscalerMinSizeAnnotation: "1", wellknown.AutoscalerMaxSizeAnnotation: "3"}
 		metadata["managedFields"] = []fields{{"manager": manager, "fieldsV1": fields{"f:spec": fields{"f:replicas": fields{}}}}}
 
 		a, _ := assess(t, health.Clock{}, objects...)

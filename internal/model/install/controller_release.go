@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // KubeadmControlPlane is the provider label of the kubeadm control plane controller.
@@ -66,9 +67,9 @@ func oldestRelease(controller string, s *model.Snapshot) (oldest Release) {
 // topology may generate one. It is zero for other objects.
 func controlPlaneVersion(o *model.Object) version.Version {
 	switch o.GroupKind() {
-	case model.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KubeadmControlPlane"}:
+	case model.GroupKind{Group: wellknown.ControlPlaneGroup, Kind: "KubeadmControlPlane"}:
 		return version.ParseOrZero(o.Find("spec", "version").Text())
-	case model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}:
+	case model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}:
 		return version.ParseOrZero(o.Find("spec", "topology", "version").Text())
 	}
 	return version.Version{}
@@ -102,7 +103,7 @@ func HasControlPlaneVersion(o *model.Object) bool { return !controlPlaneVersion(
 // ChangesMinor reports whether two versions of a pool, control plane or Cluster ask for different
 // Kubernetes minors.
 func ChangesMinor(a, b *model.Object) bool {
-	if !strings.HasSuffix(a.Group(), "cluster.x-k8s.io") {
+	if !strings.HasSuffix(a.Group(), wellknown.ClusterAPIGroup) {
 		return false
 	}
 

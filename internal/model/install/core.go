@@ -5,16 +5,16 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 const (
-	coreName   = "cluster-api"
-	clusterCRD = "clusters.cluster.x-k8s.io"
+	coreName = "cluster-api"
 )
 
 var (
 	coreProviderKind = model.GroupKind{Group: operatorGroup, Kind: "CoreProvider"}
-	crdKind          = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+	crdKind          = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
 
 	// firstWithPinField is the first release whose API has worker version pins, which give a worker
 	// pool its own Kubernetes version.
@@ -114,7 +114,7 @@ func coreVersion(o *model.Object) version.Version {
 // crdVersion returns the release that the Cluster CRD shows by its label. Without one, it recognizes
 // v1.15 by a field that this minor introduced. The CRD helps where the user may not read Deployments.
 func crdVersion(crd *model.Object) version.Version {
-	if crd.Name != clusterCRD {
+	if crd.Name != wellknown.ClusterCRD {
 		return version.Version{}
 	}
 	if v := labelledVersion(crd); !v.IsZero() {
@@ -133,14 +133,14 @@ func crdVersion(crd *model.Object) version.Version {
 }
 
 func labelledVersion(o *model.Object) version.Version {
-	label, _ := o.Label("app.kubernetes.io/version")
+	label, _ := o.Label(wellknown.AppVersionLabel)
 	return version.ParseOrZero(label)
 }
 
 // HasPins reports whether an object is a Cluster with a worker version pin. What happens
 // to it depends on the release of the core controller.
 func HasPins(o *model.Object) bool {
-	if o.GroupKind() != (model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}) {
+	if o.GroupKind() != (model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}) {
 		return false
 	}
 	for _, list := range []string{"machineDeployments", "machinePools"} {

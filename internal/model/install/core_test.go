@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func snapshot(t *testing.T, manifests ...string) *model.Snapshot {
@@ -35,7 +36,7 @@ func TestCoreRelease(t *testing.T) {
 		schema = "{properties: {" + key + ": " + schema + "}}"
 	}
 	crd := func(schema string) string {
-		return model.ExampleObject("apiextensions.k8s.io/v1", crdKind.Kind, clusterCRD, "spec: {versions: [{schema: {openAPIV3Schema: "+schema+"}}]}\n")
+		return model.ExampleObject("apiextensions.k8s.io/v1", crdKind.Kind, wellknown.ClusterCRD, "spec: {versions: [{schema: {openAPIV3Schema: "+schema+"}}]}\n")
 	}
 	for _, v := range []struct {
 		manifest, want     string

@@ -12,21 +12,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
 
 const (
 	operatorGroup = "operator.cluster.x-k8s.io"
-	providerLabel = "cluster.x-k8s.io/provider"
 )
 
 // DeploymentKind is the kind of a controller's own workload.
 var DeploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
 
 var (
-	turtlesKind      = model.GroupKind{Group: "turtles-capi.cattle.io", Kind: "CAPIProvider"}
-	subscriptionKind = model.GroupKind{Group: "operators.coreos.com", Kind: "Subscription"}
-	inventoryKind    = model.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"}
+	turtlesKind      = model.GroupKind{Group: wellknown.TurtlesGroup, Kind: "CAPIProvider"}
+	subscriptionKind = model.GroupKind{Group: wellknown.OLMGroup, Kind: "Subscription"}
+	inventoryKind    = model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}
 )
 
 // Installation is the version and the settings with which an object installs a controller.
@@ -69,7 +69,7 @@ var operatorGroups = words.New(operatorGroup, turtlesKind.Group, subscriptionKin
 
 // controllerWords are the labels, names and images of controllers.
 var controllerWords = sync.OnceValue(func() *words.Set {
-	patterns := []string{providerLabel}
+	patterns := []string{wellknown.ProviderLabel}
 	for _, c := range provider.Controllers() {
 		namespace, name, _ := strings.Cut(c.Deployment, "/")
 		if !isUniqueName(name) {
@@ -168,7 +168,7 @@ func providerOfType(providerType, name string) *provider.Controller {
 // controllerOfDeployment identifies a Deployment by its label, else by its name, else by its image.
 func controllerOfDeployment(o *model.Object) *provider.Controller {
 	repository, _ := splitImage(managerContainer(o.Get("spec", "template", "spec", "containers")).Get("image").Text())
-	if label, labelled := o.Label(providerLabel); labelled {
+	if label, labelled := o.Label(wellknown.ProviderLabel); labelled {
 		// Azure Service Operator comes with the Azure provider and its label, but has its own versions.
 		if strings.Contains(repository, "azureserviceoperator") {
 			return nil

@@ -4,16 +4,17 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // auxiliaryGroups are the API groups that have only auxiliary kinds, each with their purpose.
 var auxiliaryGroups = map[string]string{
-	"addons." + ClusterAPI:                       "an add-on",
-	"ipam." + ClusterAPI:                         "an IP pool",
-	"operator." + ClusterAPI:                     "a controller",
-	"clusterctl." + ClusterAPI:                   "a controller",
-	"runtime." + ClusterAPI:                      "a controller",
-	"bootstrap.aws.infrastructure." + ClusterAPI: "an identity",
+	"addons." + wellknown.ClusterAPIGroup:                       "an add-on",
+	"ipam." + wellknown.ClusterAPIGroup:                         "an IP pool",
+	"operator." + wellknown.ClusterAPIGroup:                     "a controller",
+	wellknown.ClusterctlGroup:                                   "a controller",
+	wellknown.RuntimeGroup:                                      "a controller",
+	"bootstrap.aws.infrastructure." + wellknown.ClusterAPIGroup: "an identity",
 }
 
 // auxiliaryKinds are matched by how their names end.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
@@ -16,7 +17,7 @@ import (
 var apiVersionMarkers = words.New(findMarkers()...)
 
 func findMarkers() []string {
-	out := []string{ClusterAPI + "/v", HyperShift + "/v"}
+	out := []string{wellknown.ClusterAPIGroup + "/v", wellknown.HyperShiftGroup + "/v"}
 	for _, m := range managers {
 		if m.role == Product {
 			out = append(out, m.group+"/v")

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // AgentProvider is the API group of AgentMachines. Unlike those of other infrastructure
@@ -14,8 +15,8 @@ const AgentProvider = "capi-provider.agent-install.openshift.io"
 // hostProviders maps each kind that represents a physical server to the providers that put machines on
 // it. The kinds of a provider begin with its name.
 var hostProviders = map[model.GroupKind][]string{
-	{Group: "metal3.io", Kind: "BareMetalHost"}:          {"Metal3", "Agent"},
-	{Group: "agent-install.openshift.io", Kind: "Agent"}: {"Agent"},
+	{Group: wellknown.Metal3Group, Kind: "BareMetalHost"}: {"Metal3", "Agent"},
+	{Group: wellknown.AgentInstallGroup, Kind: "Agent"}:   {"Agent"},
 }
 
 // IsHost reports whether objects of a kind stand for the servers of a bare-metal provider.

@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // IndirectInputs recognizes objects that machines depend on, although no pool refers to them directly:
@@ -28,7 +29,7 @@ func NewIndirectInputs(objects []*model.Object) *IndirectInputs {
 		for host := range hostProviders {
 			in.hostKindInUse[host] = in.hostKindInUse[host] || usesHosts(o, host)
 		}
-		if o.Group() == HyperShift {
+		if o.Group() == wellknown.HyperShiftGroup {
 			for _, ref := range NodeContent(o) {
 				in.nodeContent[ref] = true
 			}

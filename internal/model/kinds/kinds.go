@@ -7,12 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-)
-
-// API groups.
-const (
-	ClusterAPI = "cluster.x-k8s.io"
-	HyperShift = "hypershift.openshift.io"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Role says how the objects of a kind relate to machines.
@@ -86,20 +81,20 @@ func RoleOfPart(gk model.GroupKind) Role {
 }
 
 var coreRoles = map[model.GroupKind]Role{
-	{Group: ClusterAPI, Kind: "Cluster"}:              Cluster,
-	{Group: ClusterAPI, Kind: "ClusterClass"}:         Class,
-	{Group: ClusterAPI, Kind: "MachineDeployment"}:    Pool,
-	{Group: ClusterAPI, Kind: "MachinePool"}:          Pool,
-	{Group: "exp." + ClusterAPI, Kind: "MachinePool"}: Pool,
-	{Group: ClusterAPI, Kind: "MachineSet"}:           Machine,
-	{Group: ClusterAPI, Kind: "Machine"}:              Machine,
-	{Group: HyperShift, Kind: "HostedCluster"}:        Cluster,
-	{Group: HyperShift, Kind: "NodePool"}:             Pool,
+	{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}:              Cluster,
+	{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}:         Class,
+	{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"}:    Pool,
+	{Group: wellknown.ClusterAPIGroup, Kind: "MachinePool"}:          Pool,
+	{Group: "exp." + wellknown.ClusterAPIGroup, Kind: "MachinePool"}: Pool,
+	{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}:           Machine,
+	{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}:              Machine,
+	{Group: wellknown.HyperShiftGroup, Kind: "HostedCluster"}:        Cluster,
+	{Group: wellknown.HyperShiftGroup, Kind: "NodePool"}:             Pool,
 }
 
 // IsMachineAPIGroup reports whether a group is HyperShift's, Cluster API's or a provider's.
 func IsMachineAPIGroup(group string) bool {
-	return group == ClusterAPI || group == HyperShift || strings.HasSuffix(group, "."+ClusterAPI)
+	return group == wellknown.ClusterAPIGroup || group == wellknown.HyperShiftGroup || strings.HasSuffix(group, "."+wellknown.ClusterAPIGroup)
 }
 
 // DescribesMachines reports whether a kind is in a machine API group other than the auxiliary
@@ -141,7 +136,7 @@ func MaySelectMachineKind(group, kind string) bool {
 	if group != "" {
 		return DescribesMachines(model.GroupKind{Group: group})
 	}
-	for _, candidate := range []string{ClusterAPI, HyperShift} {
+	for _, candidate := range []string{wellknown.ClusterAPIGroup, wellknown.HyperShiftGroup} {
 		switch RoleOf(model.GroupKind{Group: candidate, Kind: kind}) {
 		case Unclassified, Auxiliary:
 		default:

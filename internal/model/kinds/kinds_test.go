@@ -7,6 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func object(t *testing.T, text string) *model.Object {
@@ -17,26 +18,26 @@ func object(t *testing.T, text string) *model.Object {
 }
 
 func TestRoleOf(t *testing.T) {
-	const infrastructure = "infrastructure." + ClusterAPI
+	const infrastructure = "infrastructure." + wellknown.ClusterAPIGroup
 	for _, c := range []struct {
 		group, kind string
 		want        Role
 	}{
-		{ClusterAPI, "Cluster", Cluster},
-		{HyperShift, "HostedCluster", Cluster},
-		{ClusterAPI, "ClusterClass", Class},
-		{HyperShift, "NodePool", Pool},
-		{ClusterAPI, "MachinePool", Pool},
-		{ClusterAPI, "MachineSet", Machine},
-		{"controlplane." + ClusterAPI, "TalosControlPlane", ControlPlane},
+		{wellknown.ClusterAPIGroup, "Cluster", Cluster},
+		{wellknown.HyperShiftGroup, "HostedCluster", Cluster},
+		{wellknown.ClusterAPIGroup, "ClusterClass", Class},
+		{wellknown.HyperShiftGroup, "NodePool", Pool},
+		{wellknown.ClusterAPIGroup, "MachinePool", Pool},
+		{wellknown.ClusterAPIGroup, "MachineSet", Machine},
+		{"controlplane." + wellknown.ClusterAPIGroup, "TalosControlPlane", ControlPlane},
 		{infrastructure, "AzureManagedControlPlane", ControlPlane},
 		{"vmware." + infrastructure, "VSphereClusterTemplate", Template},
-		{"bootstrap." + ClusterAPI, "KubeadmConfig", BootstrapConfig},
+		{"bootstrap." + wellknown.ClusterAPIGroup, "KubeadmConfig", BootstrapConfig},
 		{infrastructure, "AzureCluster", InfrastructureCluster},
 		{infrastructure, "AWSMachinePool", InfrastructurePool},
 		{infrastructure, "AWSClusterRoleIdentity", Auxiliary},
 		{infrastructure, "Metal3RemediationTemplate", Auxiliary},
-		{"addons." + ClusterAPI, "ClusterResourceSet", Auxiliary},
+		{"addons." + wellknown.ClusterAPIGroup, "ClusterResourceSet", Auxiliary},
 		{infrastructure, "HetznerBareMetalHost", Unclassified},
 		{"apps.cozystack.io", "Kubernetes", Product},
 		{"apps.cozystack.io", "Postgres", Unrelated},

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Link is a pattern for the objects that a configuration refers to. An empty field matches anything, so
@@ -86,7 +87,7 @@ func definedKinds(spec model.Value) []Link {
 		return []Link{{Group: group}}
 	}
 	if schema := spec.Find("schema"); schema.Find("kind").Text() != "" {
-		return []Link{{Group: cmp.Or(schema.Find("group").Text(), "kro.run"), Kind: schema.Find("kind").Text()}}
+		return []Link{{Group: cmp.Or(schema.Find("group").Text(), wellknown.KroGroup), Kind: schema.Find("kind").Text()}}
 	}
 	return nil
 }

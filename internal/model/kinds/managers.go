@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // manager is a controller outside Cluster API and HyperShift whose objects create or replace nodes.
@@ -23,23 +24,23 @@ var managers = []manager{
 	{"Azimuth", Product, "azimuth.stackhpc.com", []string{"Cluster", "ClusterTemplate"}},
 	{"Cozystack", Product, "apps.cozystack.io", []string{"Kubernetes", "KubernetesNodes"}},
 	{"EKS Anywhere", Product, "anywhere.eks.amazonaws.com", nil},
-	{"k0rdent", Product, "k0rdent.mirantis.com", []string{"ClusterDeployment", "ClusterTemplate"}},
-	{"Rancher", Product, "provisioning.cattle.io", []string{"Cluster"}},
-	{"Rancher", Product, "rke.cattle.io", []string{"RKEControlPlane", "RKECluster"}},
+	{"k0rdent", Product, wellknown.K0rdentGroup, []string{"ClusterDeployment", "ClusterTemplate"}},
+	{"Rancher", Product, wellknown.RancherProvisioningGroup, []string{"Cluster"}},
+	{"Rancher", Product, wellknown.RancherRKEGroup, []string{"RKEControlPlane", "RKECluster"}},
 	{"Rancher", Product, "rke-machine-config.cattle.io", nil},
 	{"Tanzu", Product, "run.tanzu.vmware.com", []string{"TanzuKubernetesCluster"}},
 
 	{"Crossplane", NodeManager, ".crossplane.io", crossplanePools},
 	{"Crossplane", NodeManager, ".upbound.io", crossplanePools},
 	{"Gardener", NodeManager, "core.gardener.cloud", []string{"Shoot"}},
-	{"Hive", NodeManager, "hive.openshift.io", []string{"ClusterDeployment", "ClusterPool", "MachinePool"}},
-	{"Karpenter", NodeManager, "karpenter.sh", nil},
+	{"Hive", NodeManager, wellknown.HiveGroup, []string{"ClusterDeployment", "ClusterPool", "MachinePool"}},
+	{"Karpenter", NodeManager, wellknown.KarpenterGroup, nil},
 	{"Karpenter", NodeManager, "karpenter.k8s.aws", nil},
 	{"Karpenter", NodeManager, "karpenter.k8s.gcp", nil},
 	{"Karpenter", NodeManager, "karpenter.azure.com", nil},
-	{"Karpenter", NodeManager, "karpenter." + HyperShift, nil},
+	{"Karpenter", NodeManager, "karpenter." + wellknown.HyperShiftGroup, nil},
 	{"Karpenter", NodeManager, "eks.amazonaws.com", []string{"NodeClass"}},
-	{"the Machine Config Operator", NodeManager, "machineconfiguration.openshift.io", nil},
+	{"the Machine Config Operator", NodeManager, wellknown.MachineConfigGroup, nil},
 	{"the OpenShift Machine API", NodeManager, "machine.openshift.io", nil},
 }
 

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Part is a template, bootstrap configuration or infrastructure object that a Cluster, ClusterClass,
@@ -31,9 +32,9 @@ var machineTemplatePaths = [][]string{
 // HasParts reports whether objects of the kind can refer to parts.
 func HasParts(gk model.GroupKind) bool {
 	if strings.HasSuffix(gk.Kind, "ControlPlane") {
-		return gk.Group != HyperShift
+		return gk.Group != wellknown.HyperShiftGroup
 	}
-	return gk.Group == ClusterAPI && slices.Contains([]string{"Cluster", "ClusterClass", "MachineDeployment", "MachineSet", "MachinePool"}, gk.Kind)
+	return gk.Group == wellknown.ClusterAPIGroup && slices.Contains([]string{"Cluster", "ClusterClass", "MachineDeployment", "MachineSet", "MachinePool"}, gk.Kind)
 }
 
 // providerGroupPrefixes also match providers whose API groups are not below Cluster API's.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestParts(t *testing.T) {
@@ -33,7 +34,7 @@ func TestParts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var node yaml.Node
-			text := fmt.Sprintf("{apiVersion: %s/v1beta2, kind: %s, metadata: {name: x, namespace: fleet}, spec: %s}", ClusterAPI, c.kind, c.spec)
+			text := fmt.Sprintf("{apiVersion: %s/v1beta2, kind: %s, metadata: {name: x, namespace: fleet}, spec: %s}", wellknown.ClusterAPIGroup, c.kind, c.spec)
 			require.NoError(t, yaml.Unmarshal([]byte(text), &node))
 
 			parts := Parts(model.NewObject(&node, model.Origin{}))

@@ -6,13 +6,14 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var (
 	secret         = model.GroupKind{Kind: "Secret"}
 	configMap      = model.GroupKind{Kind: "ConfigMap"}
-	sealedSecret   = model.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"}
-	externalSecret = model.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}
+	sealedSecret   = model.GroupKind{Group: wellknown.SealedSecretsGroup, Kind: "SealedSecret"}
+	externalSecret = model.GroupKind{Group: wellknown.ExternalSecretsGroup, Kind: "ExternalSecret"}
 )
 
 // SecretAndConfigMapKinds are Secrets, ConfigMaps and the kinds that make Secrets.

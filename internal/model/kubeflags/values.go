@@ -3,10 +3,11 @@ package kubeflags
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // This file restates how the components validate the values of flags that they have.
@@ -31,19 +32,6 @@ func (s commandLine) pluginConflicts() []Conflict {
 	return out
 }
 
-// The labels that a kubelet may give its own node, from k8s.io/kubelet/pkg/apis. They are the
-// same in every covered minor.
-var (
-	reservedDomains = []string{"kubernetes.io", "k8s.io"}
-	kubeletDomains  = []string{"kubelet.kubernetes.io", "node.kubernetes.io"}
-	kubeletLabels   = []string{
-		"kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch",
-		"topology.kubernetes.io/zone", "topology.kubernetes.io/region",
-		"failure-domain.beta.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/region",
-		"beta.kubernetes.io/instance-type", "beta.kubernetes.io/os", "beta.kubernetes.io/arch",
-	}
-)
-
 const (
 	firstWithReservedLabels = 16
 	roleAdvice              = "remove it, and label the Machines instead: Cluster API copies that label to the Node"
@@ -65,7 +53,7 @@ func (s commandLine) labelConflicts() []Conflict {
 		case isReserved(label.Name):
 			c.problem = "refuses the reserved label " + label.Name + " in --node-labels"
 			c.Advice = "use a label in node.kubernetes.io or in your own domain"
-			if strings.HasPrefix(label.Name, "node-role.kubernetes.io/") || inDomains(label.Name, "node-restriction.kubernetes.io") {
+			if strings.HasPrefix(label.Name, "node-role.kubernetes.io/") || wellknown.LabelInDomains(label.Name, "node-restriction.kubernetes.io") {
 				c.Advice = roleAdvice
 			}
 		case plainText.MatchString(label.Name) && hasInvalidCharacters(label.Value):
@@ -80,19 +68,11 @@ func (s commandLine) labelConflicts() []Conflict {
 }
 
 func isReserved(label string) bool {
-	if !inDomains(label, reservedDomains...) || inDomains(label, kubeletDomains...) || slices.Contains(kubeletLabels, label) {
+	if wellknown.KubeletMaySetLabel(label) {
 		return false
 	}
 	// A variable may complete it to an allowed label, but no role is allowed.
 	return len(validation.IsQualifiedName(label)) == 0 || label == "node-role.kubernetes.io/"+unresolved
-}
-
-// inDomains reports whether the prefix of a label is one of the domains, or below one.
-func inDomains(label string, domains ...string) bool {
-	prefix, _, prefixed := strings.Cut(label, "/")
-	return prefixed && slices.ContainsFunc(domains, func(domain string) bool {
-		return prefix == domain || strings.HasSuffix(prefix, "."+domain)
-	})
 }
 
 // hasInvalidCharacters checks a label value, but not its length. Similar Clusters share one result

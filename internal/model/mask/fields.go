@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
@@ -218,7 +219,7 @@ func (f Field) secretByName() bool {
 }
 
 func (f Field) inMachineRelatedSpec() bool {
-	ofMachines := strings.HasSuffix(f.Group, "cluster.x-k8s.io") || f.Group == "hypershift.openshift.io"
+	ofMachines := strings.HasSuffix(f.Group, wellknown.ClusterAPIGroup) || f.Group == wellknown.HyperShiftGroup
 	return ofMachines && len(f.Path) > 0 && f.Path[0] == "spec"
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Pool has the properties of a pool that a name can match.
@@ -20,8 +21,8 @@ type Pool struct {
 
 // Of returns the Pool for an object that belongs to the named cluster.
 func Of(o *model.Object, cluster string) Pool {
-	deployment, _ := o.Label("topology.cluster.x-k8s.io/deployment-name")
-	pool, _ := o.Label("topology.cluster.x-k8s.io/pool-name")
+	deployment, _ := o.Label(wellknown.TopologyDeploymentNameLabel)
+	pool, _ := o.Label(wellknown.TopologyPoolNameLabel)
 	return Pool{Kind: o.Kind, Namespace: o.Namespace, Cluster: cluster, Name: o.Name, Entry: cmp.Or(deployment, pool)}
 }
 

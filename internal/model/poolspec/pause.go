@@ -5,10 +5,8 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
-
-// PausedAnnotation stops the reconciliation of the Cluster API object that has it, whatever its value.
-const PausedAnnotation = "cluster.x-k8s.io/paused"
 
 // Pause describes why a controller does not reconcile an object. The zero value means no pause.
 type Pause struct {
@@ -57,7 +55,9 @@ func ClusterPause(cluster *model.Object) Pause { return specPaused(cluster) }
 func TopologyPause(cluster *model.Object) Pause { return OwnPause(cluster) }
 
 // PauseAnnotation returns the paused annotation of an object, or of an entry of a topology.
-func PauseAnnotation(holder model.Value) model.Value { return annotation(holder, PausedAnnotation) }
+func PauseAnnotation(holder model.Value) model.Value {
+	return annotation(holder, wellknown.PausedAnnotation)
+}
 
 // PausedUntil reads the pause of a NodePool or HostedCluster. HyperShift ignores a text that is
 // neither a boolean nor a time.

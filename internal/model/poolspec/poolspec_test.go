@@ -13,6 +13,7 @@ import (
 
 	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func object(t *testing.T, fields string) *model.Object {
@@ -35,7 +36,7 @@ func TestScalarsAreReadAsKubernetesReadsThem(t *testing.T) {
 
 func TestPauses(t *testing.T) {
 	now := time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
-	annotated := "metadata: {annotations: {" + PausedAnnotation + ": 'false'}}"
+	annotated := "metadata: {annotations: {" + wellknown.PausedAnnotation + ": 'false'}}"
 	for _, c := range []struct {
 		pool, cluster          string
 		paused, topologyPaused bool
@@ -85,11 +86,11 @@ func TestAnEntryReplacesTheStrategyOfItsClassWhole(t *testing.T) {
 
 func TestSizes(t *testing.T) {
 	for holder, want := range map[string]string{
-		"spec: {replicas: 3}":                                                "3 0 false",
-		"spec: {autoScaling: {min: 1, max: 5}}":                              " 5 true",
-		"replicas: 2, metadata: {annotations: {" + AutoscalerMax + ": '9'}}": "2 9 true",
-		"metadata: {annotations: {" + ReplicasManagedBy + ": ''}}":           " 0 true",
-		"metadata: {annotations: {" + ReplicasManagedBy + ": 'false'}}":      " 0 false",
+		"spec: {replicas: 3}":                   "3 0 false",
+		"spec: {autoScaling: {min: 1, max: 5}}": " 5 true",
+		"replicas: 2, metadata: {annotations: {" + wellknown.AutoscalerMaxSizeAnnotation + ": '9'}}": "2 9 true",
+		"metadata: {annotations: {" + ReplicasManagedBy + ": ''}}":                                   " 0 true",
+		"metadata: {annotations: {" + ReplicasManagedBy + ": 'false'}}":                              " 0 false",
 	} {
 		size := SizeIn(object(t, holder).Value)
 		assert.Equal(t, want, fmt.Sprintf("%s %d %t", size.Replicas.Text(), size.AutoscalerMaximum(), size.Autoscaled()), holder)

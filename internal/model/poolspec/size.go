@@ -4,12 +4,11 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // The annotations that hand the size of a Cluster API pool to an autoscaler.
 const (
-	AutoscalerMin     = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size"
-	AutoscalerMax     = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size"
 	ReplicasManagedBy = "cluster.x-k8s.io/replicas-managed-by"
 )
 
@@ -29,8 +28,8 @@ func SizeOf(pool *model.Object) Size { return SizeIn(pool.Value) }
 // SizeIn is like SizeOf, but also accepts an entry of a topology.
 func SizeIn(objectOrEntry model.Value) Size {
 	size := Size{
-		Min:       annotation(objectOrEntry, AutoscalerMin),
-		Max:       annotation(objectOrEntry, AutoscalerMax),
+		Min:       annotation(objectOrEntry, wellknown.AutoscalerMinSizeAnnotation),
+		Max:       annotation(objectOrEntry, wellknown.AutoscalerMaxSizeAnnotation),
 		ManagedBy: annotation(objectOrEntry, ReplicasManagedBy),
 	}
 
@@ -86,7 +85,7 @@ func Number(v model.Value) *int {
 // IsAutoscalerAnnotation reports whether an annotation hands the size of a pool to an autoscaler.
 func IsAutoscalerAnnotation(key string) bool {
 	switch key {
-	case AutoscalerMin, AutoscalerMax, ReplicasManagedBy:
+	case wellknown.AutoscalerMinSizeAnnotation, wellknown.AutoscalerMaxSizeAnnotation, ReplicasManagedBy:
 		return true
 	}
 	return false

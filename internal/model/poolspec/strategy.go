@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // The types of strategy.
@@ -103,9 +104,9 @@ var (
 // another API version.
 func strategyPaths(apiVersion string) [][]string {
 	switch apiVersion {
-	case "cluster.x-k8s.io/v1beta2":
+	case wellknown.ClusterAPIV1Beta2:
 		return [][]string{v1beta2Path}
-	case "cluster.x-k8s.io/v1beta1":
+	case wellknown.ClusterAPIV1Beta1:
 		return [][]string{v1beta1Path}
 	}
 	return allPaths

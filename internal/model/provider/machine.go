@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"strings"
 	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Machine is a control plane's Machine with its bootstrap configuration and its
@@ -47,7 +49,7 @@ func (k *Kind) specAtCreation(controlPlane Object, m Machine) (spec Object, comp
 		spec["version"] = version
 	}
 
-	name, hasName := annotation(m.Infra, "cluster.x-k8s.io/cloned-from-name")
+	name, hasName := annotation(m.Infra, wellknown.ClonedFromNameAnnotation)
 	groupKind, hasKind := annotation(m.Infra, "cluster.x-k8s.io/cloned-from-groupkind")
 	if hasName && hasKind && valueAt(k.normalize(State{Object: controlPlane}), templateRefField) != nil {
 		kind, group, _ := strings.Cut(groupKind, ".")

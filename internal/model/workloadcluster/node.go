@@ -5,6 +5,8 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Node is a Node with its pods.
@@ -40,7 +42,7 @@ func trimNode(node *corev1.Node) *Node {
 	annotations := map[string]string{}
 	for key, value := range node.Annotations {
 		domain, _, _ := strings.Cut(key, "/")
-		if domain == "cluster.x-k8s.io" || domain == "machineconfiguration.openshift.io" {
+		if domain == wellknown.ClusterAPIGroup || domain == wellknown.MachineConfigGroup {
 			annotations[key] = value
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -118,7 +119,7 @@ func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *c
 
 // editsProviderObject reports whether a manifest adds an object that only a CRD describes, or changes its spec.
 func (out *Outcome) editsProviderObject(manifest *model.Object) bool {
-	if out.Base == nil || hasGoType(manifest) || manifest.Group() == hyperShiftGroup {
+	if out.Base == nil || hasGoType(manifest) || manifest.Group() == wellknown.HyperShiftGroup {
 		return false
 	}
 
@@ -130,10 +131,8 @@ func (out *Outcome) editsProviderObject(manifest *model.Object) bool {
 	return o != old && !crd.Equal(old.Find("spec"), o.Find("spec"))
 }
 
-const hyperShiftGroup = "hypershift.openshift.io"
-
 func hasGoType(o *model.Object) bool {
-	return o.Group() == clusterGroup || strings.HasPrefix(o.Kind, "Kubeadm")
+	return o.Group() == wellknown.ClusterAPIGroup || strings.HasPrefix(o.Kind, "Kubeadm")
 }
 
 // reportUnknownFields reports the fields that the change adds and the cluster's CRD lacks.

@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
@@ -59,7 +60,7 @@ func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error 
 		out.Rejected = slices.DeleteFunc(out.Rejected, func(f model.Finding) bool { return f.Object.Reference() == o.Reference() })
 		out.reject(o, result.violations)
 		// The rules run the webhooks of Cluster API's core kinds themselves.
-		if result.stored == nil || o.Group() == clusterGroup {
+		if result.stored == nil || o.Group() == wellknown.ClusterAPIGroup {
 			continue
 		}
 		// Without a known applier, the dry run keeps fields that the real apply may remove.

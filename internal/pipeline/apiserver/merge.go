@@ -7,14 +7,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
-
-const clusterGroup = "cluster.x-k8s.io"
 
 // mergeable reports whether stored fields can survive the apply. They cannot if the base is a manifest,
 // which has only fields that the applier owns.
 func mergeable(manifest, stored *model.Object) bool {
-	options, _ := manifest.Annotation("argocd.argoproj.io/sync-options")
+	options, _ := manifest.Annotation(wellknown.ArgoSyncOptionsAnnotation)
 	return stored != nil && !stored.Rendered() && stored.APIVersion == manifest.APIVersion && !strings.Contains(options, "Replace=true")
 }
 
@@ -40,7 +39,7 @@ func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object
 // isFilledInByClusterAPI reports whether Cluster API's webhooks or controllers set the field. The rules
 // run that code themselves, and need to see that the manifest omits it.
 func isFilledInByClusterAPI(o *model.Object, path string) bool {
-	if o.Group() != clusterGroup {
+	if o.Group() != wellknown.ClusterAPIGroup {
 		return false
 	}
 	return path == "spec.replicas" || o.Kind == "Cluster" && (!strings.HasPrefix(path, "spec.topology.") || strings.Contains(path, ".variables"))

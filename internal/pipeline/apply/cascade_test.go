@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -50,8 +51,8 @@ func TestADeletionTakesOtherObjectsWithIt(t *testing.T) {
 		"an object that opts out of pruning": {
 			edit(pruning+annotated(fluxKey+"prune: disabled", "old")+namespace("team"), pruning), apply.Delete, removed,
 		},
-		"its CRD":                    {drops(pruning, crd(manifest.ClusterAPI, "MachineDeployment")), apply.Delete, "its CustomResourceDefinition is removed"},
-		"not a CRD of another kind":  {drops(pruning, crd(manifest.ClusterAPI, "MachinePool")), apply.Unchanged, ""},
+		"its CRD":                    {drops(pruning, crd(wellknown.ClusterAPIGroup, "MachineDeployment")), apply.Delete, "its CustomResourceDefinition is removed"},
+		"not a CRD of another kind":  {drops(pruning, crd(wellknown.ClusterAPIGroup, "MachinePool")), apply.Unchanged, ""},
 		"not a CRD of another group": {drops(pruning, crd("example.com", "MachineDeployment")), apply.Unchanged, ""},
 
 		"the Namespace of its unit":           {lessNamespace("ops", "prune: true", inOps("prune: true")+old), apply.Delete, "it is deleted with Kustomization ops/u"},

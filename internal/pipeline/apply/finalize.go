@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -44,7 +45,7 @@ func prunesOnDeletion(u *target.Unit) bool {
 
 func hasResourcesFinalizer(application *target.Unit) bool {
 	for _, name := range manifest.StringItems(application.Definition.Find("metadata", "finalizers")) {
-		if strings.HasPrefix(name, "resources-finalizer.argocd.argoproj.io") {
+		if strings.HasPrefix(name, wellknown.ArgoResourcesFinalizer) {
 			return true
 		}
 	}

@@ -3,6 +3,7 @@ package apply
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -66,5 +67,5 @@ func (options Options) affectsOrphans(o *Outcome, u *target.Unit) bool {
 		return !slices.EqualFunc(o.Desired, o.Old, manifest.Equal)
 	}
 	// Without its source, a unit applies nothing.
-	return o.Group != manifest.FluxSource || o.Action != Delete
+	return o.Group != wellknown.FluxSourceGroup || o.Action != Delete
 }

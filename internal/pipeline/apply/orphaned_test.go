@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -32,7 +33,7 @@ func TestTheObjectsOfARemovedUnitStay(t *testing.T) {
 			u.Reads = []model.Reference{{GroupKind: gk, Namespace: "default", Name: "other"}}
 		})
 	}
-	git := model.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}
+	git := model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "GitRepository"}
 	values, newValues, readsValues := object(manifest.ConfigMap, "size: 1"), object(manifest.ConfigMap, "size: 2"), reads(manifest.ConfigMap)
 	removedWith := func(rest, before, after string, facts ...fact) change {
 		return edit(rest+notPruning+before, rest+after, facts...)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
@@ -63,10 +64,8 @@ func syncOption(u *target.Unit, o *model.Object, name string) string {
 	return optionIn(append(annotatedOptions(o), manifest.StringItems(u.Definition.Find("spec", "syncPolicy", "syncOptions"))...), name)
 }
 
-const syncOptionsAnnotation = "argocd.argoproj.io/sync-options"
-
 func annotatedOptions(o *model.Object) []string {
-	own, _ := o.Annotation(syncOptionsAnnotation)
+	own, _ := o.Annotation(wellknown.ArgoSyncOptionsAnnotation)
 	return strings.Split(own, ",")
 }
 
@@ -143,7 +142,7 @@ func whyRecreated(m target.Member, updated bool) string {
 }
 
 func whyHelmRecreates(m target.Member) string {
-	hook, _ := m.Annotation("helm.sh/hook")
+	hook, _ := m.Annotation(wellknown.HelmHookAnnotation)
 	if strings.Contains(strings.ToLower(hook), "upgrade") {
 		return "it is a Helm hook, which every upgrade deletes and creates again"
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -103,7 +104,7 @@ func TestEarlierEditsAreReleased(t *testing.T) {
 
 func TestSuspended(t *testing.T) {
 	frozen := unit(manifest.Kustomization, "name: u, annotations: {"+fluxKey+"reconcile: disabled}", "path: pools")
-	source := file("source.yaml", pipelinetest.Object(model.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}, "name: fleet", "suspend: true"))
+	source := file("source.yaml", pipelinetest.Object(model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "GitRepository"}, "name: fleet", "suspend: true"))
 	for name, c := range map[string]struct {
 		files string
 		want  bool

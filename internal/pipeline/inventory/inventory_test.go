@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -104,7 +105,7 @@ func TestDeletionsAgainstADump(t *testing.T) {
 }
 
 func TestCopiedMarksDeleteNothing(t *testing.T) {
-	set := model.GroupKind{Group: manifest.ClusterAPI, Kind: "MachineSet"}
+	set := model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
 	dump := stored(set, "name: web-1, namespace: team, labels: {app.kubernetes.io/instance: pools, cluster.x-k8s.io/deployment-name: web}", "replicas: 3")
 	change, err := pipeline.Compare(pipelinetest.Side(t, argo("automated: {prune: true}")), pipelinetest.Side(t, "-- dump.yaml --\n"+dump), pipeline.Mode{})
 	require.NoError(t, err)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -127,7 +128,7 @@ func (index *ownerIndex) owns(o *owner, object *model.Object) bool {
 		adopted := labeled && current != o.Reference
 		return !notInInventory && !adopted
 	case manifest.Application:
-		if _, annotated := object.Annotation(trackingID); annotated {
+		if _, annotated := object.Annotation(wellknown.ArgoTrackingIDAnnotation); annotated {
 			return slices.Contains(index.byInstance[trackingApplication(object)], o)
 		}
 		return !notInInventory // charts set the same label

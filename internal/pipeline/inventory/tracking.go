@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -53,12 +54,10 @@ func helmRelease(o *model.Object) release {
 	return release{name, namespace}
 }
 
-const trackingID = "argocd.argoproj.io/tracking-id"
-
 // trackingApplication returns the Application in the tracking annotation, as NAME or NAMESPACE_NAME. It
 // is empty if the annotation was copied from another object.
 func trackingApplication(o *model.Object) string {
-	id, _ := o.Annotation(trackingID)
+	id, _ := o.Annotation(wellknown.ArgoTrackingIDAnnotation)
 	parts := strings.SplitN(id, ":", 3)
 	if len(parts) != 3 || parts[1] != o.Group()+"/"+o.Kind {
 		return ""
@@ -93,10 +92,10 @@ func generatingSet(o *model.Object) (model.Reference, bool) {
 
 // Controllers put these on the objects that they create.
 var (
-	generatedLabels      = []string{"topology." + kinds.ClusterAPI + "/owned"}
-	generatedAnnotations = []string{kinds.ClusterAPI + "/cloned-from-name", kinds.HyperShift + "/nodePool", kinds.HyperShift + "/cluster"}
+	generatedLabels      = []string{wellknown.TopologyOwnedLabel}
+	generatedAnnotations = []string{wellknown.ClusterAPIGroup + "/cloned-from-name", wellknown.HyperShiftGroup + "/nodePool", wellknown.HyperShiftGroup + "/cluster"}
 	// ofPoolLabels show that a Machine or MachineSet belongs to a pool or a control plane.
-	ofPoolLabels = []string{kinds.ClusterAPI + "/deployment-name", kinds.ClusterAPI + "/control-plane-name", kinds.ClusterAPI + "/pool-name"}
+	ofPoolLabels = []string{wellknown.ClusterAPIGroup + "/deployment-name", wellknown.ClusterAPIGroup + "/control-plane-name", wellknown.ClusterAPIGroup + "/pool-name"}
 )
 
 // Generated reports whether a controller created an object. It may have copied the labels and

@@ -7,9 +7,9 @@ import (
 	"maps"
 
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
-)
 
-const resourcesFinalizer = "resources-finalizer.argocd.argoproj.io"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
 
 // renderApplication renders the template with one set of parameters.
 func (e *expansion) renderApplication(template, params object) (name string, data []byte, err error) {
@@ -18,7 +18,7 @@ func (e *expansion) renderApplication(template, params object) (name string, dat
 		return "", nil, fmt.Errorf("template: %w", err)
 	}
 	if meta := child(app, "metadata"); meta != nil && isEmpty(meta["finalizers"]) && !e.set.Spec.SyncPolicy.PreserveResourcesOnDeletion {
-		meta["finalizers"] = []any{resourcesFinalizer}
+		meta["finalizers"] = []any{wellknown.ArgoResourcesFinalizer}
 	}
 	if e.set.Spec.TemplatePatch != "" {
 		if app, err = e.applyTemplatePatch(app, params); err != nil {
@@ -33,7 +33,7 @@ func (e *expansion) renderApplication(template, params object) (name string, dat
 	if namespace := e.set.Metadata.Namespace; namespace != "" {
 		meta["namespace"] = namespace
 	}
-	app["apiVersion"], app["kind"] = "argoproj.io/v1alpha1", "Application"
+	app["apiVersion"], app["kind"] = wellknown.ArgoV1Alpha1, "Application"
 	data, err = json.Marshal(app)
 	return name, data, err
 }

@@ -4,10 +4,9 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 )
-
-const hookKey = "argocd.argoproj.io/hook"
 
 // SyncRole is what a sync of Argo CD does with an object.
 type SyncRole int
@@ -27,7 +26,7 @@ const (
 // SyncRoleOf reads the hook annotations as Argo CD does, in any kind of source. Argo CD does not
 // distinguish an install from an upgrade, and uses Helm's annotation only if its own names no phase.
 func SyncRoleOf(o *model.Object) SyncRole {
-	argoHook, helmHook := o.Find("metadata", "annotations", hookKey), o.Find("metadata", "annotations", chart.HookKey)
+	argoHook, helmHook := o.Find("metadata", "annotations", wellknown.ArgoHookAnnotation), o.Find("metadata", "annotations", wellknown.HelmHookAnnotation)
 	types, events := chart.HookTypes(argoHook.Text()), chart.HookTypes(helmHook.Text())
 	skip := slices.Contains(types, "Skip")
 	switch {

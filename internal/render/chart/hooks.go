@@ -5,11 +5,9 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
-
-// HookKey is the annotation that makes an object a hook of Helm.
-const HookKey = "helm.sh/hook"
 
 var (
 	// ApplyEvents are the events of Helm's hooks that an install or upgrade runs.
@@ -29,7 +27,7 @@ func containsAny(list []string, wanted ...string) bool {
 
 // isApplied reports whether an object of a chart's output is applied on an install or upgrade.
 func (rel *Release) isApplied(o *model.Object) bool {
-	annotation, isHook := o.Annotation(HookKey)
+	annotation, isHook := o.Annotation(wellknown.HelmHookAnnotation)
 	if !isHook {
 		return true
 	}
@@ -48,6 +46,6 @@ func (rel *Release) isApplied(o *model.Object) bool {
 
 // IsHelmHook reports whether Helm leaves an object out of the manifest of its release.
 func IsHelmHook(o *model.Object) bool {
-	_, isHook := o.Annotation(HookKey)
+	_, isHook := o.Annotation(wellknown.HelmHookAnnotation)
 	return isHook
 }

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/valuesfile"
@@ -91,7 +91,7 @@ func machineTemplates(templates map[string]string) []string {
 	}
 
 	related := manifest.Definitions
-	if slices.ContainsFunc(all, func(text string) bool { return strings.Contains(text, kinds.HyperShift) }) {
+	if slices.ContainsFunc(all, func(text string) bool { return strings.Contains(text, wellknown.HyperShiftGroup) }) {
 		related |= manifest.Values // NodePools refer to ConfigMaps and Secrets
 	}
 	var texts []string

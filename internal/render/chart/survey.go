@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -49,13 +50,13 @@ func surveyOf(g *render.Graph, c *helm.Chart) templateSurvey {
 
 // mayGiveMachines reports whether a template may give a machine-related object.
 func mayGiveMachines(template string) bool {
-	computesVersion := strings.Contains(template, kinds.ClusterAPI+"/{{") || strings.Contains(template, kinds.HyperShift+"/{{")
+	computesVersion := strings.Contains(template, wellknown.ClusterAPIGroup+"/{{") || strings.Contains(template, wellknown.HyperShiftGroup+"/{{")
 	return computesVersion || kinds.MentionsMachineAPI(template)
 }
 
 func machineAPIs(text string) (found []string) {
 	for line := range strings.Lines(text) {
-		if strings.Contains(line, kinds.ClusterAPI) || strings.Contains(line, kinds.HyperShift) {
+		if strings.Contains(line, wellknown.ClusterAPIGroup) || strings.Contains(line, wellknown.HyperShiftGroup) {
 			found = append(found, machineAPI.FindAllString(line, -1)...)
 		}
 	}
@@ -101,7 +102,7 @@ func isUnrelatedTemplate(text string) bool {
 		return false
 	case (namedTemplates{}).emitsDocuments(text, map[string]bool{}):
 		return false
-	case strings.Contains(text, kinds.ClusterAPI), strings.Contains(text, "hypershift"): // it may run a controller
+	case strings.Contains(text, wellknown.ClusterAPIGroup), strings.Contains(text, "hypershift"): // it may run a controller
 		return false
 	}
 	for _, link := range bounds.objects {

@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
@@ -235,7 +236,7 @@ func (u *unknownMarker) isReadByMachines(name string) bool {
 	showsClusterAPI := false
 	for _, o := range u.out.Objects {
 		localUnit := manifest.DefinesUnit(o.GroupKind()) && deliversLocally(o)
-		reads := localUnit || o.Group() == kinds.HyperShift
+		reads := localUnit || o.Group() == wellknown.HyperShiftGroup
 		if reads && o.Mentions(name) {
 			return true
 		}

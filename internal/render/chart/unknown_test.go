@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -183,7 +184,7 @@ func TestWhereADocumentThatIsNotRenderedIsReported(t *testing.T) {
 	options.Remote = pipelinetest.Published(t, map[string]string{"pool": template})
 	published := file("flux.yaml",
 		pipelinetest.Object(manifest.HelmRelease, "name: u", "chart: {spec: {chart: pool, sourceRef: {kind: HelmRepository, name: charts}}}, "+hiddenValues),
-		pipelinetest.Object(model.GroupKind{Group: manifest.FluxSource, Kind: "HelmRepository"}, "name: charts", "url: 'https://charts.example.com'"))
+		pipelinetest.Object(model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "HelmRepository"}, "name: charts", "url: 'https://charts.example.com'"))
 	for name, tc := range map[string]struct{ files, want string }{
 		"at the template of a local chart":     {released(template, hiddenValues), "pool/templates/all.yaml"},
 		"at the definition of a published one": {published, "flux.yaml"},

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -16,7 +17,7 @@ import (
 var workers = pipelinetest.Workers("replicas: 1")
 
 func source(kind, name, spec string) string {
-	return pipelinetest.Object(model.GroupKind{Group: manifest.FluxSource, Kind: kind}, "name: "+name, spec)
+	return pipelinetest.Object(model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: kind}, "name: "+name, spec)
 }
 
 // kustomization delivers the folder pools.

@@ -7,6 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -83,7 +84,7 @@ func syncObjects(instance *render.Object) []*model.Object {
 		url, ref = "spec.endpoint", "spec.bucketName"
 	}
 	return []*model.Object{
-		object(manifest.FluxSource, kind, [][2]string{{"spec.interval", "1m0s"}, {url, sync.Find("url").Text()}, {ref, sync.Find("ref").Text()}}),
+		object(wellknown.FluxSourceGroup, kind, [][2]string{{"spec.interval", "1m0s"}, {url, sync.Find("url").Text()}, {ref, sync.Find("ref").Text()}}),
 		object(manifest.Kustomization.Group, manifest.Kustomization.Kind, [][2]string{
 			{"spec.interval", "10m0s"}, {"spec.path", sync.Find("path").Text()}, {"spec.sourceRef.kind", kind}, {"spec.sourceRef.name", name},
 		}),

@@ -13,6 +13,7 @@ import (
 	"github.com/fluxcd/pkg/sourceignore/gitignore"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -21,7 +22,7 @@ import (
 
 func sourceRef(def *render.Object, ref model.Value) model.Reference {
 	return model.Reference{
-		GroupKind: model.GroupKind{Group: manifest.FluxSource, Kind: cmp.Or(ref.Find("kind").Text(), "GitRepository")},
+		GroupKind: model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: cmp.Or(ref.Find("kind").Text(), "GitRepository")},
 		Namespace: cmp.Or(ref.Find("namespace").Text(), def.Namespace), Name: cmp.Or(ref.Find("name").Text(), "flux-system"),
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/yaml"
 	"sigs.k8s.io/kustomize/kyaml/yaml/merge2"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
@@ -121,7 +122,7 @@ func joinChartOutput(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([
 		}
 		documents, err := (&kio.ByteReader{Reader: bytes.NewReader(m.Text), OmitReaderAnnotations: true}).Read()
 		for _, d := range documents {
-			if !skipHooks || d.GetAnnotations()["helm.sh/hook"] == "" {
+			if !skipHooks || d.GetAnnotations()[wellknown.HelmHookAnnotation] == "" {
 				err = cmp.Or(err, d.PipeE(yaml.SetAnnotation(konfig.HelmGeneratedAnnotation, "true")), encoder.Encode(d.YNode()))
 			}
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -50,7 +51,7 @@ func (p *Plan) policyGeneratorOutput(l *layer, file string) *Wrapped {
 		if errors.Is(err, io.EOF) {
 			return out
 		}
-		if err != nil || generator.Kind != "PolicyGenerator" || model.GroupOf(generator.APIVersion) != "policy.open-cluster-management.io" {
+		if err != nil || generator.Kind != "PolicyGenerator" || model.GroupOf(generator.APIVersion) != wellknown.OCMPolicyGroup {
 			return nil
 		}
 		for _, policy := range generator.Policies {

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -173,7 +174,7 @@ func (s *sandbox) trimCRDs(text []byte) []byte {
 			continue
 		}
 		head, _, _ := strings.Cut(document, "\nspec:\n")
-		if strings.Contains(head, "\nkind: CustomResourceDefinition\nmetadata:\n") && !strings.Contains(head, manifest.ClusterAPI) && !strings.Contains(head, manifest.HyperShift) {
+		if strings.Contains(head, "\nkind: CustomResourceDefinition\nmetadata:\n") && !strings.Contains(head, wellknown.ClusterAPIGroup) && !strings.Contains(head, wellknown.HyperShiftGroup) {
 			documents[i] = head
 		}
 	}

@@ -8,42 +8,36 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
 
 // These are the kinds that rendering a repository depends on.
 var (
-	Kustomization     = model.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
-	HelmRelease       = model.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
-	Application       = model.GroupKind{Group: "argoproj.io", Kind: "Application"}
-	ApplicationSet    = model.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
-	FluxInstance      = model.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
+	Kustomization     = model.GroupKind{Group: wellknown.FluxKustomizeGroup, Kind: "Kustomization"}
+	HelmRelease       = model.GroupKind{Group: wellknown.FluxHelmGroup, Kind: "HelmRelease"}
+	Application       = model.GroupKind{Group: wellknown.ArgoGroup, Kind: "Application"}
+	ApplicationSet    = model.GroupKind{Group: wellknown.ArgoGroup, Kind: "ApplicationSet"}
+	FluxInstance      = model.GroupKind{Group: wellknown.FluxOperatorGroup, Kind: "FluxInstance"}
 	GitRepo           = model.GroupKind{Group: "fleet.cattle.io", Kind: "GitRepo"}
 	KappApp           = model.GroupKind{Group: "kappctrl.k14s.io", Kind: "App"}
 	ArtifactGenerator = model.GroupKind{Group: "source.extensions.fluxcd.io", Kind: "ArtifactGenerator"}
-	ClusterDeployment = model.GroupKind{Group: "k0rdent.mirantis.com", Kind: "ClusterDeployment"}
-	ClusterTemplate   = model.GroupKind{Group: "k0rdent.mirantis.com", Kind: "ClusterTemplate"}
+	ClusterDeployment = model.GroupKind{Group: wellknown.K0rdentGroup, Kind: "ClusterDeployment"}
+	ClusterTemplate   = model.GroupKind{Group: wellknown.K0rdentGroup, Kind: "ClusterTemplate"}
 	ConfigMap         = model.GroupKind{Kind: "ConfigMap"}
 	Secret            = model.GroupKind{Kind: "Secret"}
 	Namespace         = model.GroupKind{Kind: "Namespace"}
-	Project           = model.GroupKind{Group: "project.openshift.io", Kind: "Project"}
-	CRD               = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
-	Cluster           = model.GroupKind{Group: ClusterAPI, Kind: "Cluster"}
-	ClusterClass      = model.GroupKind{Group: ClusterAPI, Kind: "ClusterClass"}
-	HostedCluster     = model.GroupKind{Group: HyperShift, Kind: "HostedCluster"}
-	NodePool          = model.GroupKind{Group: HyperShift, Kind: "NodePool"}
+	Project           = model.GroupKind{Group: wellknown.OpenShiftProjectGroup, Kind: "Project"}
+	CRD               = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
+	Cluster           = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
+	ClusterClass      = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}
+	HostedCluster     = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedCluster"}
+	NodePool          = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "NodePool"}
 )
 
 // Release is the synthetic kind of an entry of the setting releases. No file has such an object.
 var Release = model.GroupKind{Group: "settings.rollout-pin.dev", Kind: "Release"}
-
-// API groups.
-const (
-	ClusterAPI = kinds.ClusterAPI
-	HyperShift = kinds.HyperShift
-	FluxSource = "source.toolkit.fluxcd.io"
-)
 
 // ApprovalLabel marks the ConfigMaps that `approve` writes.
 const ApprovalLabel = "rollout-pin.dev/approval"
@@ -54,9 +48,9 @@ var unitKinds = []model.GroupKind{
 	Kustomization, HelmRelease, Application, ApplicationSet, FluxInstance, ClusterDeployment, GitRepo, KappApp,
 	{Group: "application.giantswarm.io", Kind: "App"},
 	{Group: "fleet.cattle.io", Kind: "HelmOp"},
-	{Group: "fluxcd.controlplane.io", Kind: "ResourceSet"},
+	{Group: wellknown.FluxOperatorGroup, Kind: "ResourceSet"},
 	{Group: "helm.cattle.io", Kind: "HelmChart"},
-	{Group: "provisioning.cattle.io", Kind: "Cluster"},
+	{Group: wellknown.RancherProvisioningGroup, Kind: "Cluster"},
 }
 
 // DefinesUnit reports whether objects of the kind deliver other objects.
@@ -124,7 +118,7 @@ func (c Content) Has(categories Content) bool { return c&categories != 0 }
 // ContentOf classifies a kind.
 func ContentOf(gk model.GroupKind) Content {
 	switch {
-	case DefinesUnit(gk), gk.Group == FluxSource, gk == ArtifactGenerator:
+	case DefinesUnit(gk), gk.Group == wellknown.FluxSourceGroup, gk == ArtifactGenerator:
 		return Definitions
 	case gk == ClusterTemplate:
 		// It is both the source of a ClusterDeployment and a description of machines.
@@ -142,7 +136,7 @@ func ContentOf(gk model.GroupKind) Content {
 var kindField = regexp.MustCompile(`kind["']?:\s*["']?(\w*)`)
 
 // definitionAPIs are in the apiVersion of every unit and source.
-var definitionAPIs = words.New(append(lists.Map(unitKinds, func(gk model.GroupKind) string { return gk.Group + "/v" }), FluxSource, ArtifactGenerator.Group)...)
+var definitionAPIs = words.New(append(lists.Map(unitKinds, func(gk model.GroupKind) string { return gk.Group + "/v" }), wellknown.FluxSourceGroup, ArtifactGenerator.Group)...)
 
 // ContentMentionedIn classifies a text that is not YAML, such as a template, by the API groups and
 // kinds that it names.

@@ -7,6 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func object(t *testing.T, text string) *model.Object {
@@ -40,7 +41,7 @@ func TestEditedLeavesTheOriginal(t *testing.T) {
 }
 
 func TestUsersOfATemplateOfAProviderSubgroup(t *testing.T) {
-	const group = "vmware.infrastructure." + ClusterAPI
+	const group = "vmware.infrastructure." + wellknown.ClusterAPIGroup
 	class := object(t, `{apiVersion: cluster.x-k8s.io/v1beta2, kind: ClusterClass, metadata: {name: c},
 		spec: {infrastructure: {templateRef: {apiVersion: `+group+`/v1beta2, kind: VSphereClusterTemplate, name: t}}}}`)
 	cluster := object(t, `{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: a}, spec: {topology: {classRef: {name: c}}}}`)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // References returns the objects on which the machines of o depend directly.
@@ -31,7 +32,7 @@ func References(o *model.Object) []model.Reference {
 		switch {
 		case v.IsScalar():
 			return
-		case o.Group() == HyperShift:
+		case o.Group() == wellknown.HyperShiftGroup:
 			// HyperShift's references do not say their kind.
 			add(ConfigMap, v.Find("name"))
 			add(Secret, v.Find("name"))

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // clusterScopedKinds lists, by group, the cluster-scoped kinds that rules look up or that often appear
@@ -13,7 +14,7 @@ var clusterScopedKinds = map[string][]string{
 	"":                                   {"ComponentStatus", "Namespace", "Node", "PersistentVolume"},
 	"admissionregistration.k8s.io":       {"MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding", "MutatingWebhookConfiguration", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration"},
 	"apiextensions.crossplane.io":        {"CompositeResourceDefinition"},
-	"apiextensions.k8s.io":               {"CustomResourceDefinition"},
+	wellknown.APIExtensionsGroup:         {"CustomResourceDefinition"},
 	"apiregistration.k8s.io":             {"APIService"},
 	"certificates.k8s.io":                {"CertificateSigningRequest", "ClusterTrustBundle"},
 	"flowcontrol.apiserver.k8s.io":       {"FlowSchema", "PriorityLevelConfiguration"},
@@ -25,10 +26,10 @@ var clusterScopedKinds = map[string][]string{
 	"cert-manager.io":                    {"ClusterIssuer"},
 	"config.openshift.io":                {"ClusterOperator", "ClusterVersion", "Infrastructure"},
 	"karpenter.k8s.aws":                  {"EC2NodeClass"},
-	"karpenter.sh":                       {"NodeClaim", "NodePool"},
-	"machineconfiguration.openshift.io":  {"ContainerRuntimeConfig", "ControllerConfig", "KubeletConfig", "MachineConfig", "MachineConfigPool"},
-	"project.openshift.io":               {"Project"},
-	"runtime.cluster.x-k8s.io":           {"ExtensionConfig"},
+	wellknown.KarpenterGroup:             {"NodeClaim", "NodePool"},
+	wellknown.MachineConfigGroup:         {"ContainerRuntimeConfig", "ControllerConfig", "KubeletConfig", "MachineConfig", "MachineConfigPool"},
+	wellknown.OpenShiftProjectGroup:      {"Project"},
+	wellknown.RuntimeGroup:               {"ExtensionConfig"},
 	"scheduling.hypershift.openshift.io": {"ClusterSizingConfiguration"},
 	"security.openshift.io":              {"SecurityContextConstraints"},
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // wrappedNamespaces says what a wrapper (an object that embeds manifests, such as a ManifestWork or a
@@ -48,7 +49,7 @@ func namespacesOf(o *model.Object) wrappedNamespaces {
 	var found wrappedNamespaces
 	switch {
 	case o == nil:
-	case o.Group() != ocmPolicy:
+	case o.Group() != wellknown.OCMPolicyGroup:
 		for _, v := range valuesAt(o.Value, strings.Split(wrappers[o.GroupKind()].manifestsPath, ".")) {
 			if IsNamespace(model.RefKind(v)) {
 				found.deliver(v.Find("metadata", "name").Text(), prunes(o))
@@ -123,11 +124,11 @@ func policyPrunes(spec model.Value) bool {
 func prunes(o *model.Object) bool {
 	spec := o.Find("spec")
 	switch o.Group() {
-	case ocmPolicy:
+	case wellknown.OCMPolicyGroup:
 		return slices.ContainsFunc(configurationPolicySpecs(o), policyPrunes) && !strings.EqualFold(spec.Find("remediationAction").Text(), "inform")
-	case ocmWork:
+	case wellknown.OCMWorkGroup:
 		return cmp.Or(spec.Find("manifestWorkTemplate"), spec).Find("deleteOption", "propagationPolicy").Text() != "Orphan"
-	case hive:
+	case wellknown.HiveGroup:
 		return spec.Find("resourceApplyMode").Text() == "Sync"
 	}
 	// The remaining wrapper is Crossplane's Object.

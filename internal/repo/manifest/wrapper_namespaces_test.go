@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestWhichNamespacesAWrapperDeletes(t *testing.T) {
@@ -16,7 +17,7 @@ func TestWhichNamespacesAWrapperDeletes(t *testing.T) {
 		return "{apiVersion: " + group + "/v1, kind: " + kind + ", metadata: {name: w}, spec: {" + spec + "}}"
 	}
 	policy := func(outer, inner string) string {
-		return wrapper(ocmPolicy, "Policy", "policy-templates: [{objectDefinition: "+wrapper(ocmPolicy, "ConfigurationPolicy", inner)+"}], "+outer)
+		return wrapper(wellknown.OCMPolicyGroup, "Policy", "policy-templates: [{objectDefinition: "+wrapper(wellknown.OCMPolicyGroup, "ConfigurationPolicy", inner)+"}], "+outer)
 	}
 	const enforce, inform, prune = "remediationAction: enforce, ", "remediationAction: inform, ", "pruneObjectBehavior: DeleteAll, "
 	const must = "object-templates: [{complianceType: musthave, objectDefinition: " + namespace + "}]"
@@ -37,10 +38,10 @@ func TestWhichNamespacesAWrapperDeletes(t *testing.T) {
 		"pruning begins as it is gone": {policy(enforce, must), policy(enforce, prune), true},
 		"a pruning policy keeps it":    {policy(enforce, must), policy(enforce, prune+must), false},
 		"another policy is deleted":    {policy(enforce, must), "", false},
-		"a ManifestWork drops it":      {wrapper(ocmWork, "ManifestWork", work), wrapper(ocmWork, "ManifestWork", ""), true},
-		"a ManifestWork orphans it":    {wrapper(ocmWork, "ManifestWork", work+", deleteOption: {propagationPolicy: Orphan}"), "", false},
-		"a SyncSet that syncs":         {wrapper(hive, "SyncSet", resources+", resourceApplyMode: Sync"), "", true},
-		"a SyncSet that upserts":       {wrapper(hive, "SyncSet", resources), "", false},
+		"a ManifestWork drops it":      {wrapper(wellknown.OCMWorkGroup, "ManifestWork", work), wrapper(wellknown.OCMWorkGroup, "ManifestWork", ""), true},
+		"a ManifestWork orphans it":    {wrapper(wellknown.OCMWorkGroup, "ManifestWork", work+", deleteOption: {propagationPolicy: Orphan}"), "", false},
+		"a SyncSet that syncs":         {wrapper(wellknown.HiveGroup, "SyncSet", resources+", resourceApplyMode: Sync"), "", true},
+		"a SyncSet that upserts":       {wrapper(wellknown.HiveGroup, "SyncSet", resources), "", false},
 		"a Crossplane Object goes":     {wrapper("kubernetes.crossplane.io", "Object", "forProvider: {manifest: "+namespace+"}"), "", true},
 		"a Crossplane Object observes": {wrapper("kubernetes.crossplane.io", "Object", "managementPolicies: [Observe], forProvider: {manifest: "+namespace+"}"), "", false},
 	} {

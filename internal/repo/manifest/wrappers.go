@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // wrapper describes a kind that embeds the manifests that it delivers, such as a ManifestWork.
@@ -16,25 +17,19 @@ type wrapper struct {
 	destination func(*model.Object) string
 }
 
-const (
-	ocmWork   = "work.open-cluster-management.io"
-	ocmPolicy = "policy.open-cluster-management.io"
-	hive      = "hive.openshift.io"
-)
-
 var wrappers = map[model.GroupKind]wrapper{
-	{Group: ocmWork, Kind: "ManifestWork"}:           {"spec.workload.manifests.*", clusterOfNamespace},
-	{Group: ocmWork, Kind: "ManifestWorkReplicaSet"}: {"spec.manifestWorkTemplate.workload.manifests.*", selectedClusters},
-	{Group: ocmPolicy, Kind: "Policy"}:               {"spec.policy-templates.*.objectDefinition.spec.object-templates.*.objectDefinition", selectedClusters},
-	{Group: ocmPolicy, Kind: "ConfigurationPolicy"}:  {"spec.object-templates.*.objectDefinition", selectedClusters},
-	{Group: hive, Kind: "SyncSet"}:                   {"spec.resources.*", clusterOfNamespace},
-	{Group: hive, Kind: "SelectorSyncSet"}:           {"spec.resources.*", selectedClusters},
+	{Group: wellknown.OCMWorkGroup, Kind: "ManifestWork"}:           {"spec.workload.manifests.*", clusterOfNamespace},
+	{Group: wellknown.OCMWorkGroup, Kind: "ManifestWorkReplicaSet"}: {"spec.manifestWorkTemplate.workload.manifests.*", selectedClusters},
+	{Group: wellknown.OCMPolicyGroup, Kind: "Policy"}:               {"spec.policy-templates.*.objectDefinition.spec.object-templates.*.objectDefinition", selectedClusters},
+	{Group: wellknown.OCMPolicyGroup, Kind: "ConfigurationPolicy"}:  {"spec.object-templates.*.objectDefinition", selectedClusters},
+	{Group: wellknown.HiveGroup, Kind: "SyncSet"}:                   {"spec.resources.*", clusterOfNamespace},
+	{Group: wellknown.HiveGroup, Kind: "SelectorSyncSet"}:           {"spec.resources.*", selectedClusters},
 
 	{Group: "kubernetes.crossplane.io", Kind: "Object"}:   {"spec.forProvider.manifest", clusterOfProviderConfig},
 	{Group: "kubernetes.m.crossplane.io", Kind: "Object"}: {"spec.forProvider.manifest", clusterOfProviderConfig},
 
-	{Group: "apiextensions.crossplane.io", Kind: "Composition"}: {},
-	{Group: "kro.run", Kind: "ResourceGraphDefinition"}:         {},
+	{Group: "apiextensions.crossplane.io", Kind: "Composition"}:  {},
+	{Group: wellknown.KroGroup, Kind: "ResourceGraphDefinition"}: {},
 }
 
 func clusterOfNamespace(o *model.Object) string {
@@ -71,7 +66,7 @@ func Unwrap(o *model.Object) (carried []model.Value, ok bool) {
 	if w.manifestsPath == "" {
 		return nil, true
 	}
-	if o.Group() == ocmPolicy && hasTemplatedUnit(spec) {
+	if o.Group() == wellknown.OCMPolicyGroup && hasTemplatedUnit(spec) {
 		return nil, false
 	}
 	for _, v := range valuesAt(o.Value, strings.Split(w.manifestsPath, ".")) {

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -128,8 +129,8 @@ func (v *view) poolOf(o *model.Object, nodePools []*model.Object, clusterAPIPool
 
 // poolLabels name the pool of a Machine whose owners are not in the input.
 var poolLabels = map[string]model.GroupKind{
-	"cluster.x-k8s.io/deployment-name": pools.MachineDeploymentKind,
-	"cluster.x-k8s.io/pool-name":       pools.MachinePoolKind,
+	wellknown.MachineDeploymentNameLabel: pools.MachineDeploymentKind,
+	wellknown.MachinePoolNameLabel:       pools.MachinePoolKind,
 }
 
 // withOwners lists a Machine, its owners, theirs, and then the pool that its labels name.

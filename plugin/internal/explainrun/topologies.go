@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // withTopologyPools adds a placeholder for each pool that a Cluster's topology has yet to create. The
@@ -17,7 +18,7 @@ import (
 func withTopologyPools(s *model.Snapshot) *model.Snapshot {
 	clustersWithPools := map[model.Reference]bool{}
 	for _, o := range s.List(pools.MachineDeploymentKind, "") {
-		if _, owned := o.Label(topologyOwned); owned {
+		if _, owned := o.Label(wellknown.TopologyOwnedLabel); owned {
 			clustersWithPools[model.Reference{GroupKind: pools.ClusterKind, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}] = true
 		}
 	}
@@ -31,10 +32,10 @@ func withTopologyPools(s *model.Snapshot) *model.Snapshot {
 		}
 		placeholders = append(placeholders, placeholderPool(cluster, controlPlaneKind(s, cluster), topology.Find("controlPlane"), ""))
 		for _, entry := range topology.Find("workers", "machineDeployments").Items() {
-			placeholders = append(placeholders, placeholderPool(cluster, pools.MachineDeploymentKind, entry, "topology.cluster.x-k8s.io/deployment-name"))
+			placeholders = append(placeholders, placeholderPool(cluster, pools.MachineDeploymentKind, entry, wellknown.TopologyDeploymentNameLabel))
 		}
 		for _, entry := range topology.Find("workers", "machinePools").Items() {
-			placeholders = append(placeholders, placeholderPool(cluster, pools.MachinePoolKind, entry, "topology.cluster.x-k8s.io/pool-name"))
+			placeholders = append(placeholders, placeholderPool(cluster, pools.MachinePoolKind, entry, wellknown.TopologyPoolNameLabel))
 		}
 	}
 	if len(placeholders) == 0 {
@@ -42,8 +43,6 @@ func withTopologyPools(s *model.Snapshot) *model.Snapshot {
 	}
 	return s.With(placeholders...)
 }
-
-const topologyOwned = "topology.cluster.x-k8s.io/owned"
 
 // controlPlaneKind returns the kind that the ClusterClass uses, or ControlPlane if the input lacks the class.
 func controlPlaneKind(s *model.Snapshot, cluster *model.Object) model.GroupKind {
@@ -67,7 +66,7 @@ func placeholderPool(cluster *model.Object, gk model.GroupKind, entry model.Valu
 	}
 
 	name := cluster.Name
-	labels := mapping(mapEntry{topologyOwned, scalar("")}, mapEntry{"cluster.x-k8s.io/cluster-name", scalar(cluster.Name)})
+	labels := mapping(mapEntry{wellknown.TopologyOwnedLabel, scalar("")}, mapEntry{wellknown.ClusterNameLabel, scalar(cluster.Name)})
 	spec := mapping(
 		mapEntry{"clusterName", scalar(cluster.Name)}, mapEntry{"replicas", entry.Find("replicas").Node()},
 		mapEntry{"rollout", entry.Find("rollout").Node()}, mapEntry{"strategy", entry.Find("strategy").Node()},

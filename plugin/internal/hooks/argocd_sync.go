@@ -12,6 +12,8 @@ import (
 	"strconv"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // SharedHookRelease is the Helm release name of the Application source that adds a preflight hook
@@ -201,7 +203,7 @@ func (a *application) toSync(manifests []string) (*Sync, error) {
 	s := &Sync{Revisions: a.syncRevisions(), Manifests: manifests, Path: a.manifestPath()}
 	var err error
 	s.Application, err = json.Marshal(map[string]any{
-		"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": a.Metadata, "spec": spec,
+		"apiVersion": wellknown.ArgoV1Alpha1, "kind": "Application", "metadata": a.Metadata, "spec": spec,
 		"status": map[string]any{"resources": a.Status.Resources},
 	})
 	return s, err

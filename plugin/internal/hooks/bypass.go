@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -129,7 +130,7 @@ func (a *fluxAudit) auditSource(unit *model.Object) {
 		}
 	case source == nil || isPinned(source.Kind, source.Get("spec")):
 		// A missing or pinned source delivers nothing new.
-	case unit.Group() == kustomizeGroup:
+	case unit.Group() == wellknown.FluxKustomizeGroup:
 		a.add(unit, "follows "+describeRef(ref)+", which moves without a commit to the gated source",
 			"pin that source, or run kubectl rollout-pin preflight init flux --kustomization "+unit.Namespace+"/"+unit.Name)
 	default:

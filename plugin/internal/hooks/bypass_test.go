@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -46,7 +47,7 @@ spec: {ref: {`+c.ref+`}}
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: values, namespace: ns, labels: {kustomize.toolkit.fluxcd.io/name: root, kustomize.toolkit.fluxcd.io/namespace: ns}}`)
-		units := lists.Map([]model.Reference{KustomizationRef("ns", "clusters"), reference(helmGroup, "HelmRelease", "ns", "pool")}, func(ref model.Reference) *model.Object {
+		units := lists.Map([]model.Reference{KustomizationRef("ns", "clusters"), reference(wellknown.FluxHelmGroup, "HelmRelease", "ns", "pool")}, func(ref model.Reference) *model.Object {
 			unit, err := read.Require(t.Context(), ref)
 			require.NoError(t, err)
 			return unit

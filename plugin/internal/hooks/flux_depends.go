@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // RunnerName returns the name of the runner, the Kustomization that runs the preflight Job for a gated
@@ -34,7 +35,7 @@ type objectGetter func(model.Reference) *model.Object
 // Flux compares revisions only between direct dependencies with the same source, so every link of the
 // chain must have that source. A HelmRelease cannot depend on a Kustomization.
 func dependsOn(kustomization *model.Object, get objectGetter, gates ...model.Reference) bool {
-	if kustomization.Group() != kustomizeGroup {
+	if kustomization.Group() != wellknown.FluxKustomizeGroup {
 		return false
 	}
 	seen := map[model.Reference]bool{}
@@ -59,7 +60,7 @@ func dependsOn(kustomization *model.Object, get objectGetter, gates ...model.Ref
 // waitAdvice says how to make a unit wait for the preflight, if the unit reads the gated source
 // directly.
 func waitAdvice(unit *model.Object, runner model.Reference) string {
-	if unit.Group() != kustomizeGroup {
+	if unit.Group() != wellknown.FluxKustomizeGroup {
 		return "publish the chart and pin its version, or rely on check in CI"
 	}
 	return fmt.Sprintf("add {name: %s, namespace: %s} to its spec.dependsOn, without a readyExpr", runner.Name, runner.Namespace)

@@ -6,30 +6,25 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-)
-
-const (
-	kustomizeGroup = "kustomize.toolkit.fluxcd.io"
-	helmGroup      = "helm.toolkit.fluxcd.io"
 )
 
 // KustomizationRef returns a reference to a Flux Kustomization.
 func KustomizationRef(namespace, name string) model.Reference {
-	return reference(kustomizeGroup, "Kustomization", namespace, name)
+	return reference(wellknown.FluxKustomizeGroup, "Kustomization", namespace, name)
 }
 
 // SourceOf returns the source of a Kustomization or HelmRelease.
 func SourceOf(o *model.Object) model.Reference {
 	ref := cmp.Or(o.Find("spec", "sourceRef"), o.Find("spec", "chartRef"), o.Find("spec", "chart", "spec", "sourceRef"))
-	return reference(manifest.FluxSource, ref.Find("kind").Text(), cmp.Or(ref.Find("namespace").Text(), o.Namespace), ref.Find("name").Text())
+	return reference(wellknown.FluxSourceGroup, ref.Find("kind").Text(), cmp.Or(ref.Find("namespace").Text(), o.Namespace), ref.Find("name").Text())
 }
 
 // AppliedBy returns the Kustomization that applied an object, according to the object's labels.
 func AppliedBy(object *model.Object) (model.Reference, bool) {
-	namespace, _ := object.Label(kustomizeGroup + "/namespace")
-	name, found := object.Label(kustomizeGroup + "/name")
+	namespace, _ := object.Label(wellknown.FluxKustomizeGroup + "/namespace")
+	name, found := object.Label(wellknown.FluxKustomizeGroup + "/name")
 	return KustomizationRef(namespace, name), found
 }
 
@@ -55,7 +50,7 @@ func valueRefs(owner *model.Object) []model.Reference {
 }
 
 func isFluxUnit(ref model.Reference) bool {
-	return ref.Group == kustomizeGroup || ref.Group == helmGroup
+	return ref.Group == wellknown.FluxKustomizeGroup || ref.Group == wellknown.FluxHelmGroup
 }
 
 // SecretsOf returns the Secrets with the variables and values of a live Kustomization and its nested

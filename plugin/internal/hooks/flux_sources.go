@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -38,7 +39,7 @@ func (c *cache[T]) get(ref model.Reference, load func() (T, error)) (T, error) {
 func (s *liveSources) get(ref model.Reference) (*model.Object, error) {
 	return s.objects.get(ref, func() (*model.Object, error) {
 		object, err := s.read(s.ctx, ref)
-		if object != nil && ref.Group == manifest.FluxSource {
+		if object != nil && ref.Group == wellknown.FluxSourceGroup {
 			s.allowHost(object.Get("spec", "url").Text())
 		}
 		return object, err
@@ -86,7 +87,7 @@ func (s *liveSources) chart(release, source *model.Object) (*render.LiveChart, e
 	live, err := s.sourceIfUpToDate(source.Reference(), source.Find("spec"))
 	if template := release.Find("spec", "chart", "spec"); live != nil && template.Exists() {
 		// For spec.chart, helm-controller generates a HelmChart, which has the artifact.
-		live, err = s.sourceIfUpToDate(reference(manifest.FluxSource, "HelmChart", source.Namespace, release.Namespace+"-"+release.Name), template)
+		live, err = s.sourceIfUpToDate(reference(wellknown.FluxSourceGroup, "HelmChart", source.Namespace, release.Namespace+"-"+release.Name), template)
 	}
 	if live == nil || artifactRevision(live) == "" {
 		return nil, err

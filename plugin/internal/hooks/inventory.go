@@ -6,11 +6,9 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 )
-
-// topologyOwnedLabel marks the objects that Cluster API generates from a Cluster.
-const topologyOwnedLabel = "topology.cluster.x-k8s.io/owned"
 
 // owner is a live Kustomization, HelmRelease, Application or ApplicationSet, with the inventory of the
 // objects that it applied.
@@ -59,16 +57,16 @@ func isRemote(o *model.Object) bool {
 // versions of it keep no inventory. Objects that Cluster API creates are excluded, because they inherit
 // the labels.
 func (o *owner) hasInstalled(object *model.Object) bool {
-	namespace, _ := object.Label(helmGroup + "/namespace")
-	name, _ := object.Label(helmGroup + "/name")
-	_, generated := object.Label(topologyOwnedLabel)
-	return o.Group() == helmGroup && o.Namespace == namespace && o.Name == name && !generated && object.Kind != "MachineSet"
+	namespace, _ := object.Label(wellknown.FluxHelmGroup + "/namespace")
+	name, _ := object.Label(wellknown.FluxHelmGroup + "/name")
+	_, generated := object.Label(wellknown.TopologyOwnedLabel)
+	return o.Group() == wellknown.FluxHelmGroup && o.Namespace == namespace && o.Name == name && !generated && object.Kind != "MachineSet"
 }
 
 // noLongerOwns reports whether an object of the inventory is already being deleted, or was adopted by
 // another Kustomization. Flux does not prune an adopted object.
 func (o *owner) noLongerOwns(object *model.Object) bool {
 	current, labelled := AppliedBy(object)
-	adopted := o.Group() == kustomizeGroup && labelled && current != o.Reference()
+	adopted := o.Group() == wellknown.FluxKustomizeGroup && labelled && current != o.Reference()
 	return object.Get("metadata", "deletionTimestamp").Exists() || adopted
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
@@ -168,7 +169,7 @@ func (p *Plan) baseUnits(liveByRef map[model.Reference]*model.Object, desired *m
 func unitOfUnmanagedPools(prunable []*model.Object, liveByRef map[model.Reference]*model.Object, managed []*render.Unit) []*render.Unit {
 	listed := (&pipeline.Side{Extra: managed}).Snapshot()
 	pools := lists.FilterMap(prunable, func(o *model.Object) (*model.Object, bool) {
-		_, generated := o.Label(topologyOwnedLabel)
+		_, generated := o.Label(wellknown.TopologyOwnedLabel)
 		return liveByRef[o.Reference()], !generated && o.Kind != "MachineSet" && !contains(listed, o.Reference())
 	})
 	if len(pools) == 0 {

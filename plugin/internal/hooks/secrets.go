@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // prunedSecrets returns the Secrets and ConfigMaps that the sync may delete although machines may read
@@ -93,6 +94,6 @@ func withoutSecretValues(text string) []byte {
 // machinesMayRead reports whether any Cluster API object mentions the name of a Secret or ConfigMap.
 func machinesMayRead(objects []*model.Object, name string) bool {
 	return slices.ContainsFunc(objects, func(o *model.Object) bool {
-		return kinds.IsMachineAPIGroup(o.Group()) && o.Group() != kinds.HyperShift && o.Mentions(name)
+		return kinds.IsMachineAPIGroup(o.Group()) && o.Group() != wellknown.HyperShiftGroup && o.Mentions(name)
 	})
 }

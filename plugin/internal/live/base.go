@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
@@ -150,7 +151,7 @@ func (n *baseNeeds) add(o *model.Object) {
 	case gk == nodepool.ConfigMapKind, holdsSSHKey(o):
 		n.nodeConfig = true
 		n.hostedNamespaces = append(n.hostedNamespaces, o.Namespace)
-	case strings.HasSuffix(gk.Group, "cluster.x-k8s.io"):
+	case strings.HasSuffix(gk.Group, wellknown.ClusterAPIGroup):
 		n.clusterAPI = true
 		n.clusterClass = n.clusterClass || gk.Kind == "ClusterClass"
 		if gk.Kind == "MachineDeployment" {
@@ -206,7 +207,7 @@ func (n *baseNeeds) listings() []source.Listing {
 // if there are none.
 func (n *baseNeeds) limitToDeployments(r *source.Resource) bool {
 	const maxNames = 100 // a selector is part of a URL
-	owned, err := labels.NewRequirement("cluster.x-k8s.io/deployment-name", operator.In, n.deployments)
+	owned, err := labels.NewRequirement(wellknown.MachineDeploymentNameLabel, operator.In, n.deployments)
 	if err == nil && len(n.deployments) <= maxNames {
 		r.Labels = owned.String()
 	}
@@ -227,4 +228,4 @@ func baseListing(r source.Resource, namespaces []string, everywhere bool) source
 }
 
 // InputProviderKind is the kind that a Flux ResourceSet refers to without naming its group.
-var InputProviderKind = model.GroupKind{Group: "fluxcd.controlplane.io", Kind: "ResourceSetInputProvider"}
+var InputProviderKind = model.GroupKind{Group: wellknown.FluxOperatorGroup, Kind: "ResourceSetInputProvider"}

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -59,7 +60,7 @@ func claimingTemplates(desired, live *model.Snapshot) []model.Reference {
 }
 
 func clusterNameOf(o *model.Object) string {
-	if name, labelled := o.Label(kinds.ClusterAPI + "/cluster-name"); labelled {
+	if name, labelled := o.Label(wellknown.ClusterAPIGroup + "/cluster-name"); labelled {
 		return name
 	}
 	return o.Find("spec", "clusterName").Text()

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -156,7 +157,7 @@ func NamedPools(ctx context.Context, c *source.Cluster, namespaces []string) ([]
 		if _, hosted := nodepool.Owner(o); hosted {
 			continue
 		}
-		label, _ := o.Label("cluster.x-k8s.io/cluster-name")
+		label, _ := o.Label(wellknown.ClusterNameLabel)
 		out = append(out, poolname.Of(o, cmp.Or(o.Find("spec", "clusterName").Text(), label)))
 	}
 	return out, nil

@@ -2,7 +2,6 @@ package userdata
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -35,27 +34,4 @@ func RegisteredKeys(text string) []string {
 		keys = append(keys, match[1])
 	}
 	return keys
-}
-
-// kubeletLabels are the labels under kubernetes.io that a kubelet may set, in addition to those under
-// kubelet.kubernetes.io and node.kubernetes.io.
-var kubeletLabels = []string{
-	"kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch",
-	"beta.kubernetes.io/instance-type", "beta.kubernetes.io/os", "beta.kubernetes.io/arch",
-	"topology.kubernetes.io/zone", "topology.kubernetes.io/region",
-	"failure-domain.beta.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/region",
-}
-
-// Restricted reports whether a kubelet refuses to start when it is given this label.
-func Restricted(key string) bool {
-	namespace, _, qualified := strings.Cut(key, "/")
-	if !qualified || slices.Contains(kubeletLabels, key) {
-		return false
-	}
-
-	inDomain := func(domain string) bool { return strings.HasSuffix("."+namespace, "."+domain) }
-	if inDomain("kubelet.kubernetes.io") || inDomain("node.kubernetes.io") {
-		return false
-	}
-	return inDomain("kubernetes.io") || inDomain("k8s.io")
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -129,7 +130,7 @@ func (m *assessment) indexObservedPools() {
 	for _, workerKind := range workerKinds {
 		for _, o := range m.Base.List(workerKind.kind, "") {
 			if name, ok := o.Label(workerKind.nameLabel); ok {
-				cluster, _ := o.Label(clusterLabel)
+				cluster, _ := o.Label(wellknown.ClusterNameLabel)
 				m.observedPools[clusterPoolKey{o.Namespace, cluster, poolKey{workerKind.kind.Kind, name}}] = o
 			}
 		}

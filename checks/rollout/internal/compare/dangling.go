@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var clusterPartRefs = [][]string{{"spec", "controlPlaneRef"}, {"spec", "infrastructureRef"}}
@@ -19,7 +20,7 @@ func machineReferences(o *model.Object) []model.Reference {
 	}
 
 	refs := referenceCollector{base: model.NewBuilder().Snapshot(), seen: map[model.Reference]bool{}}
-	_, generated := o.Label(OwnedLabel)
+	_, generated := o.Label(wellknown.TopologyOwnedLabel)
 	managedByTopology := generated || hasTopology(o)
 	switch {
 	case managedByTopology, strings.HasPrefix(o.Group(), "infrastructure."): // nothing to collect

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // ClusterAPI is the version of Cluster API that gives the verdicts.
@@ -52,30 +53,22 @@ type Input struct {
 
 // The kinds of Cluster API that are evaluated.
 var (
-	ClusterKind             = model.GroupKind{Group: ClusterGroup, Kind: "Cluster"}
-	ClassKind               = model.GroupKind{Group: ClusterGroup, Kind: "ClusterClass"}
-	MachinePoolKind         = model.GroupKind{Group: ClusterGroup, Kind: "MachinePool"}
-	MachineDeploymentKind   = model.GroupKind{Group: ClusterGroup, Kind: "MachineDeployment"}
-	machineSetKind          = model.GroupKind{Group: ClusterGroup, Kind: "MachineSet"}
-	machineKind             = model.GroupKind{Group: ClusterGroup, Kind: "Machine"}
-	KubeadmControlPlaneKind = model.GroupKind{Group: "controlplane." + ClusterGroup, Kind: "KubeadmControlPlane"}
-)
-
-const (
-	// ClusterGroup is the API group of Cluster API itself.
-	ClusterGroup = "cluster.x-k8s.io"
-	clusterLabel = "cluster.x-k8s.io/cluster-name"
-	// OwnedLabel marks what a topology generates.
-	OwnedLabel = "topology.cluster.x-k8s.io/owned"
+	ClusterKind             = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
+	ClassKind               = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}
+	MachinePoolKind         = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachinePool"}
+	MachineDeploymentKind   = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"}
+	machineSetKind          = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
+	machineKind             = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}
+	KubeadmControlPlaneKind = model.GroupKind{Group: wellknown.ControlPlaneGroup, Kind: "KubeadmControlPlane"}
 )
 
 // Reads reports whether objects of a kind can affect the verdicts. Callers can discard other objects.
 func Reads(gk model.GroupKind) bool {
-	if gk.Group == ClusterGroup {
+	if gk.Group == wellknown.ClusterAPIGroup {
 		return true
 	}
 
-	group, isProviderGroup := strings.CutSuffix(gk.Group, "."+ClusterGroup)
+	group, isProviderGroup := strings.CutSuffix(gk.Group, "."+wellknown.ClusterAPIGroup)
 	// Addons do not affect machines, and the other two groups are configuration files of command line
 	// tools.
 	return isProviderGroup && !slices.Contains([]string{"addons", "clusterctl", "bootstrap.aws.infrastructure"}, group)

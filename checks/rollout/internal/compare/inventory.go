@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Member is a pool in an inventory, whether or not a change affects it.
@@ -77,7 +78,7 @@ func (m *assessment) member(r Rollout, o *model.Object) Member {
 
 	out.Infrastructure = m.after.data(m.after.resolve(o, InfrastructurePath...))
 	out.How = rolloutStrategy(out.Object)
-	if o.Group() == ClusterGroup {
+	if o.Group() == wellknown.ClusterAPIGroup {
 		return out
 	}
 

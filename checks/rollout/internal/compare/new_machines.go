@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // This file finds the objects that a pool's new machines would be created from, for the rules that
@@ -28,7 +29,7 @@ type newMachines struct {
 // bootstrapConfigOf returns the object with a standalone pool's bootstrap configuration, or nil. For a
 // control plane, that is the object itself.
 func (store *objectStore) bootstrapConfigOf(o *model.Object) *model.Object {
-	if o.Group() != ClusterGroup {
+	if o.Group() != wellknown.ClusterAPIGroup {
 		return o
 	}
 	return store.resolve(o, bootstrapPath...)
@@ -60,7 +61,7 @@ func (m *assessment) machineSpec(side *objectStore, o *model.Object) *MachineSpe
 		Bootstrap:      PartOf(side.bootstrapConfigOf(o)),
 		Infrastructure: PartOf(side.infrastructureOf(o)),
 	}
-	if o.Group() == ClusterGroup {
+	if o.Group() == wellknown.ClusterAPIGroup {
 		s.Bootstrap.GroupKind = model.RefKind(o.Find(bootstrapPath...))
 	}
 	s.Infrastructure.GroupKind = model.RefKind(infrastructureRef(o))

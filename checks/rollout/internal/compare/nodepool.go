@@ -3,10 +3,11 @@ package compare
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // NodePoolKind is the kind of HyperShift's NodePools.
-var NodePoolKind = model.GroupKind{Group: "hypershift.openshift.io", Kind: "NodePool"}
+var NodePoolKind = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "NodePool"}
 
 // nodePool has the commonly written fields of a NodePool, for checking their types.
 type nodePool struct {

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // pool is a control plane or worker pool before and after a change, with its verdict.
@@ -222,7 +223,7 @@ func (m *assessment) isGenerated(o *model.Object) bool {
 		old = o
 	}
 
-	_, owned := old.Label(OwnedLabel)
+	_, owned := old.Label(wellknown.TopologyOwnedLabel)
 	for _, s := range []*model.Snapshot{m.New, m.Base} {
 		if c, ok := s.Get(ClusterKind, o.Namespace, m.clusters.Of(o)); ok {
 			// Users may add their own worker pools to any Cluster, but not a control plane.
@@ -272,7 +273,7 @@ func childrenByOwner(s *model.Snapshot) map[model.Reference][]*model.Object {
 
 // hasMachines is false for hosted and managed control planes.
 func hasMachines(o *model.Object) bool {
-	return o.Group() == ClusterGroup || provider.ControlPlane(o.Group(), o.Kind).HasMachines()
+	return o.Group() == wellknown.ClusterAPIGroup || provider.ControlPlane(o.Group(), o.Kind).HasMachines()
 }
 
 // WantedMachines returns a pool's desired size, or nil if it is unknown. If an autoscaler decides or

@@ -7,11 +7,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 const (
-	// SkipPreflight is the annotation that switches preflight checks off.
-	SkipPreflight = "machineset.cluster.x-k8s.io/skip-preflight-checks"
 	preflightGate = "MachineSetPreflightChecks"
 )
 
@@ -37,7 +36,7 @@ func (m *assessment) failingPreflight(p *pool) string {
 	}
 
 	skipped := m.skippedPreflightChecks(p)
-	byKubeadm := model.RefKind(bootstrapRefOf(p)) == model.GroupKind{Group: "bootstrap." + ClusterGroup, Kind: "KubeadmConfigTemplate"}
+	byKubeadm := model.RefKind(bootstrapRefOf(p)) == model.GroupKind{Group: wellknown.BootstrapGroup, Kind: "KubeadmConfigTemplate"}
 	for _, check := range []struct {
 		name  string
 		fails bool
@@ -56,9 +55,9 @@ func (m *assessment) failingPreflight(p *pool) string {
 
 // skippedPreflightChecks reads the annotation of the pool, or else of its bootstrap template.
 func (m *assessment) skippedPreflightChecks(p *pool) []string {
-	text, _ := p.new.Annotation(SkipPreflight)
+	text, _ := p.new.Annotation(wellknown.SkipPreflightChecksAnnotation)
 	for _, template := range m.after.findReferenced(bootstrapRefOf(p), p.Namespace) {
-		onTemplate, _ := template.Annotation(SkipPreflight)
+		onTemplate, _ := template.Annotation(wellknown.SkipPreflightChecksAnnotation)
 		text = cmp.Or(text, onTemplate)
 	}
 	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' })

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Removed lists the owners of machines that are in base but not in desired. Both snapshots must come
@@ -18,7 +19,7 @@ func Removed(desired, base *model.Snapshot) []*model.Object {
 
 // ownsMachines is false for generated objects, which are deleted through their Cluster's topology.
 func ownsMachines(o *model.Object) bool {
-	if _, generated := o.Label(OwnedLabel); generated {
+	if _, generated := o.Label(wellknown.TopologyOwnedLabel); generated {
 		return false
 	}
 	isControlPlane := strings.HasPrefix(o.Group(), "controlplane.") && strings.HasSuffix(o.Kind, "ControlPlane")

@@ -8,16 +8,16 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Labels and annotations of Machines.
 const (
 	RemediateAnnotation = "cluster.x-k8s.io/remediate-machine"
 	controlPlaneLabel   = "cluster.x-k8s.io/control-plane"
-	DeploymentLabel     = "cluster.x-k8s.io/deployment-name"
 )
 
-var healthCheckKind = model.GroupKind{Group: ClusterGroup, Kind: "MachineHealthCheck"}
+var healthCheckKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineHealthCheck"}
 
 // healthyStatus is the normal status of the conditions of the kubelet, node-problem-detector and a
 // Machine.
@@ -74,7 +74,7 @@ func (m *assessment) newTriggers(o *model.Object) []RemediationTrigger {
 
 func triggersOf(o *model.Object) []RemediationTrigger {
 	// A bootstrap or infrastructure template annotates its own clones, not Machines.
-	reachesMachines := o.Group() == ClusterGroup || strings.Contains(o.Kind, "ControlPlane")
+	reachesMachines := o.Group() == wellknown.ClusterAPIGroup || strings.Contains(o.Kind, "ControlPlane")
 	if !reachesMachines || o.GroupKind() == machineKind {
 		return nil
 	}
@@ -141,9 +141,9 @@ func maySelect(check *model.Object, p *pool) bool {
 		poolLabel := p.new.Get("spec", "template", "metadata", "labels", key)
 		namesThisDeployment := p.Kind == MachineDeploymentKind.Kind && wanted.Text() == p.Name
 		switch {
-		case key == controlPlaneLabel && p.Group == ClusterGroup:
+		case key == controlPlaneLabel && p.Group == wellknown.ClusterAPIGroup:
 			return false
-		case key == DeploymentLabel && !namesThisDeployment:
+		case key == wellknown.MachineDeploymentNameLabel && !namesThisDeployment:
 			return false
 		case poolLabel.Exists() && poolLabel.Text() != wanted.Text():
 			return false

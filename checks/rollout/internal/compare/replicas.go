@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // applyDroppedReplicas turns the verdict into a deletion if the change removes replicas and the default
@@ -97,8 +98,8 @@ func (p *pool) droppedReplicas() (int, model.Value) {
 // defaultReplicas returns the size that admission defaults a pool of oldSize to, and its origin in
 // words.
 func (p *pool) defaultReplicas(oldSize int) (int, string) {
-	minSize, minErr := strconv.Atoi(p.annotation(poolspec.AutoscalerMin))
-	maxSize, maxErr := strconv.Atoi(p.annotation(poolspec.AutoscalerMax))
+	minSize, minErr := strconv.Atoi(p.annotation(wellknown.AutoscalerMinSizeAnnotation))
+	maxSize, maxErr := strconv.Atoi(p.annotation(wellknown.AutoscalerMaxSizeAnnotation))
 	hasLimits := minErr == nil && maxErr == nil
 	if p.Kind == KubeadmControlPlaneKind.Kind || !hasLimits {
 		return 1, "1"

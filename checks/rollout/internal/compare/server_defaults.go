@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -14,7 +15,7 @@ import (
 func withoutServerDefaults(base, desired *model.Snapshot) *model.Snapshot {
 	var out []*model.Object
 	for _, gk := range desired.Kinds() {
-		if !Reads(gk) || gk.Group == ClusterGroup {
+		if !Reads(gk) || gk.Group == wellknown.ClusterAPIGroup {
 			continue
 		}
 

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
@@ -290,8 +291,8 @@ var workerKinds = []struct {
 	kind                 model.GroupKind
 	listField, nameLabel string
 }{
-	{MachineDeploymentKind, "machineDeployments", "topology.cluster.x-k8s.io/deployment-name"},
-	{MachinePoolKind, "machinePools", "topology.cluster.x-k8s.io/pool-name"},
+	{MachineDeploymentKind, "machineDeployments", wellknown.TopologyDeploymentNameLabel},
+	{MachinePoolKind, "machinePools", wellknown.TopologyPoolNameLabel},
 }
 
 func (side *topologySide) generatedPool(key poolKey) (engine.Made, bool) {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -90,7 +90,7 @@ func (t *topology) sameInputsWithout(p *pool, drop func(entry engine.Object)) bo
 }
 
 // deliveryDomains are those of the labels and annotations of Flux, Argo CD and Helm.
-var deliveryDomains = []string{"fluxcd.io", "fluxcd.controlplane.io", "argoproj.io", "helm.sh"}
+var deliveryDomains = []string{"fluxcd.io", wellknown.FluxOperatorGroup, wellknown.ArgoGroup, "helm.sh"}
 
 // onlyRoutineMetadata reports whether only unprefixed labels and the keys of delivery tools change on
 // the Cluster. Vendors act on their own keys: Tanzu selects images by annotation.
@@ -141,7 +141,7 @@ func dropSize(entry engine.Object) {
 	for _, section := range []string{"labels", "annotations"} {
 		values, _ := metadata[section].(engine.Object)
 		for key, value := range values {
-			if key != poolspec.AutoscalerMin && key != poolspec.AutoscalerMax {
+			if key != wellknown.AutoscalerMinSizeAnnotation && key != wellknown.AutoscalerMaxSizeAnnotation {
 				kept[section+" "+key] = value
 			}
 		}

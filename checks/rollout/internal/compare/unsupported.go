@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // The input may be written for an older or newer Cluster API than the one that is linked in.
@@ -18,7 +19,7 @@ import (
 // hasRetiredAPIVersion reports whether an object has an API version that Cluster API no longer
 // converts.
 func hasRetiredAPIVersion(o *model.Object) bool {
-	isClusterAPIKind := o.Group() == ClusterGroup || strings.HasPrefix(o.Kind, "Kubeadm")
+	isClusterAPIKind := o.Group() == wellknown.ClusterAPIGroup || strings.HasPrefix(o.Kind, "Kubeadm")
 	alpha := o.Version() == "v1alpha3" || o.Version() == "v1alpha4"
 	return isClusterAPIKind && alpha
 }
@@ -119,7 +120,7 @@ type unknownValues map[[2]string]any
 // machine.
 func (u unknownValues) add(o *model.Object, types FieldNames) unknownValues {
 	for _, v := range types.Unknown(o) {
-		if o.Group() == ClusterGroup && strings.Contains(v.Path(), ".healthCheck.") {
+		if o.Group() == wellknown.ClusterAPIGroup && strings.Contains(v.Path(), ".healthCheck.") {
 			continue
 		}
 		if strings.HasPrefix(v.Path(), "spec.") && v.Exists() {

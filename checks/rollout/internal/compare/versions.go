@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // VersionOf is the Kubernetes version that an object asks for.
@@ -18,11 +19,6 @@ func VersionOf(o *model.Object) model.Value {
 
 // ParseVersion is zero for a value that is no version.
 func ParseVersion(v model.Value) version.Version { return version.ParseOrZero(v.Text()) }
-
-const (
-	deferAnnotation = "topology.cluster.x-k8s.io/defer-upgrade"
-	holdAnnotation  = "topology.cluster.x-k8s.io/hold-upgrade-sequence"
-)
 
 // resolveVersions finds the pools whose version differs from the topology's: those with a version of
 // their own (a pin), those whose upgrade an annotation defers, and those that have not been upgraded
@@ -135,8 +131,8 @@ func deferredPools(c *model.Object) map[poolKey]bool {
 		sequenceHeld := false
 		for _, e := range c.Get("spec", "topology", "workers", workerKind.listField).Items() {
 			annotations := e.Find("metadata", "annotations")
-			sequenceHeld = sequenceHeld || annotations.Find(holdAnnotation).Present()
-			out[poolKey{workerKind.kind.Kind, e.Get("name").Text()}] = sequenceHeld || annotations.Find(deferAnnotation).Present()
+			sequenceHeld = sequenceHeld || annotations.Find(wellknown.HoldUpgradeSequenceAnnotation).Present()
+			out[poolKey{workerKind.kind.Kind, e.Get("name").Text()}] = sequenceHeld || annotations.Find(wellknown.DeferUpgradeAnnotation).Present()
 		}
 	}
 	return out

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var cannotJoin = Rule{Meta: model.Meta{
@@ -142,12 +143,12 @@ func obstacleOutcome(p compare.Pool, step int, match provider.Match) string {
 func exampleOnAmazonLinux2023(bootstrapKind string) []string {
 	kinds := strings.NewReplacer("KubeadmConfigTemplate", bootstrapKind, "DockerMachineTemplate", "AWSMachineTemplate")
 	return []string{
-		model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod",
+		model.ExampleObject(wellknown.ClusterAPIV1Beta2, "Cluster", "prod",
 			"spec:\n  controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: AWSManagedControlPlane, name: prod}\n"),
-		model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", "AWSManagedControlPlane", "prod", "spec:\n  version: v1.32.1\n"),
+		model.ExampleObject(wellknown.ControlPlaneV1Beta2, "AWSManagedControlPlane", "prod", "spec:\n  version: v1.32.1\n"),
 		kinds.Replace(sample.Workers{}.YAML()),
 		model.ExampleObject("bootstrap.cluster.x-k8s.io/v1beta2", bootstrapKind, "prod-md-0", "spec:\n  template: {}\n"),
-		model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "AWSMachineTemplate", "prod-md-0",
+		model.ExampleObject(wellknown.InfrastructureV1Beta2, "AWSMachineTemplate", "prod-md-0",
 			"spec:\n  template:\n    spec:\n      instanceType: m5.large\n      ami: {eksLookupType: AmazonLinux2023}\n"),
 	}
 }

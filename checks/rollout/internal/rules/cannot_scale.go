@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var cannotScale = Rule{Meta: model.Meta{
@@ -16,7 +17,7 @@ var cannotScale = Rule{Meta: model.Meta{
 	Title: "A pool is scaled up but cannot create machines",
 	Why: "kubeadm joins only a control plane of its own minor version, so the preflight checks of a MachineSet block every new Machine of a pool that is behind. " +
 		"Its machines keep running, but scaling up, autoscaling and remediation stop. It is an info when the change only leaves an autoscaled pool behind.",
-	Fix:    "Upgrade the pool to the control plane's version first. The annotation " + compare.SkipPreflight + " skips the checks.",
+	Fix:    "Upgrade the pool to the control plane's version first. The annotation " + wellknown.SkipPreflightChecksAnnotation + " skips the checks.",
 	Source: "preflight checks of MachineSets, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.31.9", Replicas: 9}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.31.9"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.0", Replicas: 9}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
@@ -62,7 +63,7 @@ func scaleUpField(p compare.Pool) (model.Value, bool) {
 		return replicas, true
 	}
 
-	for _, key := range []string{poolspec.AutoscalerMin, poolspec.AutoscalerMax} {
+	for _, key := range []string{wellknown.AutoscalerMinSizeAnnotation, wellknown.AutoscalerMaxSizeAnnotation} {
 		limit := p.Object.Get("metadata", "annotations", key)
 		if annotatedSize(limit) > annotatedSize(p.Old.Get("metadata", "annotations", key)) {
 			return limit, true

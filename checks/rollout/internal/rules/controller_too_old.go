@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var controllerTooOld = Rule{Meta: model.Meta{
@@ -71,7 +72,7 @@ func unknownReleaseNote(c controllerConflict, upgrade string) model.NotEvaluated
 
 func exampleWithController(release, kubernetes string) []string {
 	return []string{
-		model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "ControlPlaneProvider", "kubeadm", "spec:\n  version: "+release+"\n"),
+		model.ExampleObject(wellknown.ClusterAPIOperatorV1Alpha2, "ControlPlaneProvider", "kubeadm", "spec:\n  version: "+release+"\n"),
 		sample.ControlPlane{Version: kubernetes}.YAML(),
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // minorSkipped covers the control planes whose webhooks accept any newer version. If a webhook or a
@@ -21,7 +22,7 @@ var minorSkipped = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{sample.HostedControlPlane("v1.32.4")}, []string{sample.HostedControlPlane("v1.30.1")}),
 	Passes: sample.Update([]string{sample.HostedControlPlane("v1.31.4")}, []string{sample.HostedControlPlane("v1.30.1")}),
 }, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	if p.Group == compare.ClusterGroup || p.Old == nil {
+	if p.Group == wellknown.ClusterAPIGroup || p.Old == nil {
 		return
 	}
 	if p.Rolls == compare.Refused || !change.ChangesVersion(p.Object) {

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var noImageForVersion = Rule{Meta: model.Meta{
@@ -143,7 +144,7 @@ func introducesMissingImage(p compare.Pool, row *provider.Incompatibility) bool 
 // exampleNodeGroup returns a MachinePool on EKS, with its infrastructure.
 func exampleNodeGroup(kubernetes, amiType string) []string {
 	return []string{
-		model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachinePool", "prod-mp-0", `spec:
+		model.ExampleObject(wellknown.ClusterAPIV1Beta2, "MachinePool", "prod-mp-0", `spec:
   clusterName: prod
   replicas: 3
   template:
@@ -157,6 +158,6 @@ func exampleNodeGroup(kubernetes, amiType string) []string {
         kind: AWSManagedMachinePool
         name: prod-mp-0
 `),
-		model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "AWSManagedMachinePool", "prod-mp-0", "spec:\n  amiType: "+amiType+"\n"),
+		model.ExampleObject(wellknown.InfrastructureV1Beta2, "AWSManagedMachinePool", "prod-mp-0", "spec:\n  amiType: "+amiType+"\n"),
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var noRoom = Rule{Meta: model.Meta{
@@ -84,7 +85,7 @@ func demandOf(p compare.Pool, size int) (_ machineDemand, known bool) {
 func exampleOnBareMetal(release string, hosts int) []string {
 	out := []string{
 		strings.Replace(sample.ControlPlane{Version: release}.YAML(), "DockerMachineTemplate", "Metal3MachineTemplate", 1),
-		model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", "Metal3MachineTemplate", "prod-1", "spec:\n  template:\n    spec:\n      image: {url: 'http://images.example/node.raw', checksum: 'http://images.example/node.sum'}\n"),
+		model.ExampleObject(wellknown.InfrastructureV1Beta1, "Metal3MachineTemplate", "prod-1", "spec:\n  template:\n    spec:\n      image: {url: 'http://images.example/node.raw', checksum: 'http://images.example/node.sum'}\n"),
 	}
 	for i := range hosts {
 		out = append(out, model.ExampleObject("metal3.io/v1alpha1", "BareMetalHost", "host-"+strconv.Itoa(i), "spec:\n  online: true\n"))

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // ownedByTopology warns about edits that the topology controller reverts.
@@ -14,7 +15,7 @@ var ownedByTopology = Rule{Meta: model.Meta{
 	Title:  "An object managed by a Cluster topology is edited directly",
 	Why:    "The topology controller generates this object from the Cluster and its ClusterClass, and reverts direct edits on the next reconcile.",
 	Fix:    "Edit spec.topology of the Cluster, or its ClusterClass.",
-	Source: "label " + compare.OwnedLabel + ", Cluster API " + compare.ClusterAPI,
+	Source: "label " + wellknown.TopologyOwnedLabel + ", Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{exampleWithTopologyLabels(sample.Workers{Version: "v1.32.4"})}, []string{exampleWithTopologyLabels(sample.Workers{}), sample.Cluster{}.YAML()}),
 	Passes: sample.Update([]string{exampleWithTopologyLabels(sample.Workers{})}, []string{exampleWithTopologyLabels(sample.Workers{}), sample.Cluster{}.YAML()}),
 }, Check: func(change *compare.Change, out *model.Sink) {
@@ -33,5 +34,5 @@ var ownedByTopology = Rule{Meta: model.Meta{
 
 func exampleWithTopologyLabels(w sample.Workers) string {
 	return strings.Replace(w.YAML(), "  namespace: default\n", "  namespace: default\n  labels:\n    cluster.x-k8s.io/cluster-name: prod\n    "+
-		compare.OwnedLabel+": \"\"\n    topology.cluster.x-k8s.io/deployment-name: md-0\n", 1)
+		wellknown.TopologyOwnedLabel+": \"\"\n    topology.cluster.x-k8s.io/deployment-name: md-0\n", 1)
 }

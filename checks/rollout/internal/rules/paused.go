@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // whilePaused reports rollouts that wait until someone unpauses the pool or its Cluster.
@@ -15,7 +16,7 @@ var whilePaused = Rule{Meta: model.Meta{
 	Title:  "The rollout does not start until the object is unpaused",
 	Why:    "Controllers do not reconcile a paused object, or any object of a paused Cluster. The change is accepted and stays pending, along with any earlier ones.",
 	Fix:    "Unpause when you are ready for the machines to be replaced.",
-	Source: "Cluster API " + compare.ClusterAPI + ": spec.paused and the annotation " + poolspec.PausedAnnotation,
+	Source: "Cluster API " + compare.ClusterAPI + ": spec.paused and the annotation " + wellknown.PausedAnnotation,
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.32.4", Spec: "paused: true"}.YAML()}, []string{sample.Workers{Spec: "paused: true"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML()}),
 }, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // replicasReset warns about machines that are deleted because replicas is removed, or overrides the
@@ -59,7 +60,7 @@ func overriddenAutoscalerSize(p compare.Pool) (int, model.Value) {
 	if !standaloneDeployment || !live {
 		return 0, model.Value{}
 	}
-	if p.Rolls == compare.Refused || p.Annotation(poolspec.AutoscalerMax) == "" {
+	if p.Rolls == compare.Refused || p.Annotation(wellknown.AutoscalerMaxSizeAnnotation) == "" {
 		return 0, model.Value{}
 	}
 

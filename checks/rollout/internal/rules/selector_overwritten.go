@@ -6,13 +6,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // selectorOverwritten reports pools that never find the machines which they create.
 var selectorOverwritten = Rule{Meta: model.Meta{
 	ID: "rollout/selector-overwritten", Severity: model.Error,
 	Title:  "A pool selects a label value that its machines never get",
-	Why:    "The controllers overwrite the labels " + compare.DeploymentLabel + " and " + machineSetLabel + " of each Machine with the names of its owners. A pool that selects another value, as the copy of a pool does, never finds its machines and creates new ones without end.",
+	Why:    "The controllers overwrite the labels " + wellknown.MachineDeploymentNameLabel + " and " + wellknown.MachineSetNameLabel + " of each Machine with the names of its owners. A pool that selects another value, as the copy of a pool does, never finds its machines and creates new ones without end.",
 	Fix:    "Use the pool's own name in the selector and in the template, or remove the label from both.",
 	Source: "the controllers of MachineDeployments and MachineSets, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{exampleSelectingName("prod-md-1")}, []string{sample.Workers{}.YAML()}),
@@ -35,18 +36,16 @@ var selectorOverwritten = Rule{Meta: model.Meta{
 	out.Report(p.Finding(v, p.Title()+" selects "+label+"="+v.Text()+", but the controllers give its Machines another value: it creates machines without end"))
 })}
 
-const machineSetLabel = "cluster.x-k8s.io/set-name"
-
 // overwrittenLabel returns a label in a MachineDeployment's selector that none of its Machines can
 // match, if any.
 func overwrittenLabel(deployment *model.Object) (value model.Value, label string) {
 	labels := deployment.Get("spec", "selector", "matchLabels")
-	name := labels.Get(compare.DeploymentLabel)
+	name := labels.Get(wellknown.MachineDeploymentNameLabel)
 	namesAnother := name.Exists() && name.Text() != deployment.Name
 	if namesAnother && !hasPlaceholderAt(deployment, name) {
-		return name, compare.DeploymentLabel
+		return name, wellknown.MachineDeploymentNameLabel
 	}
-	return labels.Get(machineSetLabel), machineSetLabel // the name of a MachineSet is random
+	return labels.Get(wellknown.MachineSetNameLabel), wellknown.MachineSetNameLabel // the name of a MachineSet is random
 }
 
 // hasPlaceholderAt reports whether v or the object's name contains an unresolved variable.
@@ -62,5 +61,5 @@ func hasPlaceholderAt(o *model.Object, v model.Value) bool {
 }
 
 func exampleSelectingName(name string) string {
-	return strings.ReplaceAll(exampleWithSelector(name), "pool: ", compare.DeploymentLabel+": ")
+	return strings.ReplaceAll(exampleWithSelector(name), "pool: ", wellknown.MachineDeploymentNameLabel+": ")
 }

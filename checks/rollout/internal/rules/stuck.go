@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // stuckRollout warns about pools that begin to roll and get no new Machine.
@@ -14,7 +15,7 @@ var stuckRollout = Rule{Meta: model.Meta{
 	Title: "A rollout starts but cannot create machines",
 	Why: "The change is accepted and a new MachineSet is created, but its preflight checks block every Machine: kubeadm only joins a control plane of the same minor version, " +
 		"and in a Cluster with a topology the versions must match exactly. The old machines stay, or with maxSurge 0 are deleted without a replacement.",
-	Fix:    "Set the pool to the control plane's version, in this change or an earlier one. The annotation " + compare.SkipPreflight + " skips the checks.",
+	Fix:    "Set the pool to the control plane's version, in this change or an earlier one. The annotation " + wellknown.SkipPreflightChecksAnnotation + " skips the checks.",
 	Source: "preflight checks of MachineSets, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.31.9"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),

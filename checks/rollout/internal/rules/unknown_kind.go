@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // unknownKind reports objects whose type is misspelled, so that no other rule checks them.
@@ -55,7 +56,7 @@ func typeProblem(o *model.Object) string {
 // mayBeNewerVersion reports whether an object's API version is newer than all known ones, so that a
 // provider may now serve it. The versions of Cluster API's own kinds are all known.
 func mayBeNewerVersion(o *model.Object, versions string) bool {
-	if o.Group() == compare.ClusterGroup || strings.HasPrefix(o.Kind, "Kubeadm") {
+	if o.Group() == wellknown.ClusterAPIGroup || strings.HasPrefix(o.Kind, "Kubeadm") {
 		return false
 	}
 	return !slices.ContainsFunc(strings.Fields(versions), func(known string) bool {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // ControlPlane is a KubeadmControlPlane of an example. Empty fields have defaults.
@@ -17,7 +18,7 @@ type ControlPlane struct {
 
 // YAML is the manifest.
 func (p ControlPlane) YAML() string {
-	return model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlane", "prod", fmt.Sprintf(`  labels:
+	return model.ExampleObject(wellknown.ControlPlaneV1Beta2, "KubeadmControlPlane", "prod", fmt.Sprintf(`  labels:
     cluster.x-k8s.io/cluster-name: prod
 spec:
   replicas: %d
@@ -42,7 +43,7 @@ type Workers struct {
 
 // YAML is the manifest.
 func (w Workers) YAML() string {
-	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", "prod-md-0", fmt.Sprintf(`spec:
+	return model.ExampleObject(wellknown.ClusterAPIV1Beta2, "MachineDeployment", "prod-md-0", fmt.Sprintf(`spec:
   clusterName: prod
   replicas: %d
   selector: {}
@@ -72,7 +73,7 @@ func Indent(text, by string) string {
 
 // MachineTemplate is what Machines of an example are made from.
 func MachineTemplate(name, image string) string {
-	return model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "DockerMachineTemplate", name, fmt.Sprintf(`spec:
+	return model.ExampleObject(wellknown.InfrastructureV1Beta2, "DockerMachineTemplate", name, fmt.Sprintf(`spec:
   template:
     spec:
       customImage: %s
@@ -97,7 +98,7 @@ type Cluster struct {
 
 // YAML is the manifest.
 func (c Cluster) YAML() string {
-	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", fmt.Sprintf(`spec:
+	return model.ExampleObject(wellknown.ClusterAPIV1Beta2, "Cluster", "prod", fmt.Sprintf(`spec:
   topology:
     classRef:
       name: general
@@ -119,7 +120,7 @@ func (c Cluster) YAML() string {
 }
 
 // Classes is a ClusterClass of an example with its templates.
-var Classes = model.ExampleObject("cluster.x-k8s.io/v1beta2", "ClusterClass", "general", "spec:\n"+
+var Classes = model.ExampleObject(wellknown.ClusterAPIV1Beta2, "ClusterClass", "general", "spec:\n"+
 	"  infrastructure:\n"+TemplateRef("    ", "infrastructure", "DockerClusterTemplate")+
 	"  controlPlane:\n"+TemplateRef("    ", "controlplane", "KubeadmControlPlaneTemplate")+
 	"    machineInfrastructure:\n"+TemplateRef("      ", "infrastructure", "DockerMachineTemplate")+
@@ -171,7 +172,7 @@ func HostedControlPlane(release string) string {
 
 // ScaleSet is a MachinePool on Azure, with its infrastructure.
 func ScaleSet(version, image string) string {
-	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachinePool", "prod-mp-0", fmt.Sprintf(`spec:
+	return model.ExampleObject(wellknown.ClusterAPIV1Beta2, "MachinePool", "prod-mp-0", fmt.Sprintf(`spec:
   clusterName: prod
   replicas: 3
   template:
@@ -188,7 +189,7 @@ func ScaleSet(version, image string) string {
         kind: AzureMachinePool
         name: prod-mp-0
 `, version)) +
-		"---\n" + model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", "AzureMachinePool", "prod-mp-0", fmt.Sprintf(`spec:
+		"---\n" + model.ExampleObject(wellknown.InfrastructureV1Beta1, "AzureMachinePool", "prod-mp-0", fmt.Sprintf(`spec:
   location: westeurope
   template:
     vmSize: Standard_D2s_v3
@@ -201,18 +202,18 @@ func OnImage(release, image string) []string {
 	name := "kube-" + strings.ReplaceAll(image, ".", "-")
 	return []string{
 		strings.Replace(ControlPlane{Version: release, Infra: name}.YAML(), "DockerMachineTemplate", "VSphereMachineTemplate", 1),
-		model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "VSphereMachineTemplate", name, "spec:\n  template:\n    spec:\n      template: ubuntu-2404-kube-"+image+"\n"),
+		model.ExampleObject(wellknown.InfrastructureV1Beta2, "VSphereMachineTemplate", name, "spec:\n  template:\n    spec:\n      template: ubuntu-2404-kube-"+image+"\n"),
 	}
 }
 
 // KubeadmProvider installs a release of the kubeadm bootstrap provider.
 func KubeadmProvider(release string) string {
-	return model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "BootstrapProvider", "kubeadm", "spec:\n  version: "+release+"\n")
+	return model.ExampleObject(wellknown.ClusterAPIOperatorV1Alpha2, "BootstrapProvider", "kubeadm", "spec:\n  version: "+release+"\n")
 }
 
 // HealthCheck is a MachineHealthCheck that remediates nodes on which a condition is False.
 func HealthCheck(condition string) string {
-	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineHealthCheck", "prod", `spec:
+	return model.ExampleObject(wellknown.ClusterAPIV1Beta2, "MachineHealthCheck", "prod", `spec:
   clusterName: prod
   selector:
     matchLabels: {cluster.x-k8s.io/deployment-name: prod-md-0}

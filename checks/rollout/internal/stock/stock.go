@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Use is what the new machines of one pool take from one stock.
@@ -89,7 +90,7 @@ func Size(p compare.Pool) int {
 		size = poolspec.SizeIn(p.Entry())
 	}
 
-	minSize, err := strconv.Atoi(p.Annotation(poolspec.AutoscalerMin))
+	minSize, err := strconv.Atoi(p.Annotation(wellknown.AutoscalerMinSizeAnnotation))
 	autoscaled := err == nil
 	if replicas, hasReplicas := size.Replicas.Int(); hasReplicas && !autoscaled {
 		return replicas

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // buildConfig is what the kustomizations of a build declare about name references. Kustomize does not
@@ -111,7 +112,7 @@ func assumedReferenceConfig(items []model.Value) []byte {
 	var references []nameReference
 	for _, item := range items {
 		group := model.GroupOf(item.Get("apiVersion").Text())
-		if !strings.HasSuffix(group, "cluster.x-k8s.io") && group != "hypershift.openshift.io" {
+		if !strings.HasSuffix(group, wellknown.ClusterAPIGroup) && group != wellknown.HyperShiftGroup {
 			continue
 		}
 		for _, r := range referencesIn(item.Get("spec"), "spec") {

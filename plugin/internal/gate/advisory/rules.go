@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
@@ -58,7 +59,7 @@ func example(from, to string) model.Example {
       apiServer: {timeoutForControlPlane: 20m}
 `)
 	side := func(version string) string {
-		operator := model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "ControlPlaneProvider", "kubeadm", "spec:\n  version: "+version+"\n")
+		operator := model.ExampleObject(wellknown.ClusterAPIOperatorV1Alpha2, "ControlPlaneProvider", "kubeadm", "spec:\n  version: "+version+"\n")
 		return strings.Join([]string{operator, controlPlane}, "---\n")
 	}
 	return model.Example{Args: "check -f new.yaml --base base.yaml", Files: "-- new.yaml --\n" + side(to) + "-- base.yaml --\n" + side(from)}

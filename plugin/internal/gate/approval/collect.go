@@ -11,9 +11,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-var clusterKind = model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
+var clusterKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
 
 // These lists name the fields that are updated in place, and so are left out of an approval's digest.
 // Every other field counts, so that an unknown field invalidates an approval instead of slipping
@@ -35,7 +36,7 @@ var (
 		"management.autoRepair", "management.replace.rollingUpdate", "management.inPlace",
 	}
 	// holdAnnotations keep a change from reaching the machines.
-	holdAnnotations = []string{"cluster.x-k8s.io/paused", "topology.cluster.x-k8s.io/defer-upgrade", "topology.cluster.x-k8s.io/hold-upgrade-sequence"}
+	holdAnnotations = []string{wellknown.PausedAnnotation, wellknown.DeferUpgradeAnnotation, wellknown.HoldUpgradeSequenceAnnotation}
 	// deliveryMetadata is what Flux, Argo CD, Helm and kubectl add on the way to a cluster.
 	deliveryMetadata = regexp.MustCompile(`(fluxcd\.io|argoproj\.io|helm\.sh|(kubectl|config)\.kubernetes\.io|config\.k8s\.io|rollout-pin\.dev)/|^app\.kubernetes\.io/(instance|managed-by)$`)
 )

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -89,7 +90,7 @@ func (f field) isDescriptive() bool {
 	switch strings.Join(keys[len(keys)-3:len(keys)-1], ".") {
 	case "metadata.labels", "metadata.annotations":
 		domain, _, _ := strings.Cut(f.name(), "/")
-		isForNodes := strings.HasSuffix("."+domain, ".node."+kinds.ClusterAPI)
+		isForNodes := strings.HasSuffix("."+domain, ".node."+wellknown.ClusterAPIGroup)
 		return isForNodes || !kinds.IsMachineAPIGroup(domain)
 	case "spec.labels", "spec.nodeLabels", "spec.kubernetesLabels": // of the nodes of a managed pool
 		return true

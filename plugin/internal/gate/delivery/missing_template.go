@@ -3,10 +3,11 @@ package delivery
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func machineTemplate(name string) string {
-	return model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "DockerMachineTemplate", name, "spec:\n  template:\n    spec: {}\n")
+	return model.ExampleObject(wellknown.InfrastructureV1Beta2, "DockerMachineTemplate", name, "spec:\n  template:\n    spec: {}\n")
 }
 
 // templateRefExample adds the template prod-2, and makes the pool refer to the given name.

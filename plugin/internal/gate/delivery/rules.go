@@ -2,7 +2,10 @@
 // the functions here turn them into findings.
 package delivery
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
 
 // Rules lists the rules in the order of the documentation.
 func Rules() []model.Meta {
@@ -10,7 +13,7 @@ func Rules() []model.Meta {
 }
 
 func examplePool(name, template string) string {
-	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", name, `spec:
+	return model.ExampleObject(wellknown.ClusterAPIV1Beta2, "MachineDeployment", name, `spec:
   clusterName: prod
   replicas: 4
   selector: {}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var drainableExample = example("maxUnavailable: 1", "True", "currentHealthy: 1, desiredHealthy: 0, disruptionsAllowed: 1")
@@ -17,7 +18,7 @@ func example(limit, ready, status string) model.Example {
 }
 
 func examplePool(version string) string {
-	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", "prod-md-0", `spec:
+	return model.ExampleObject(wellknown.ClusterAPIV1Beta2, "MachineDeployment", "prod-md-0", `spec:
   clusterName: prod
   replicas: 1
   selector: {}

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	forecast "github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -153,7 +154,7 @@ func (np *nodePredictor) nodeEdit(p *pool) forecast.NodeEdit {
 		}
 	}
 	if p.IsNodePool() {
-		edit.Labels[nodePoolLabel] = p.Name
+		edit.Labels[wellknown.NodePoolAnnotation] = p.Name
 	}
 
 	for _, taint := range after.taints {

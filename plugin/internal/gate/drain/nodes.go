@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/labels/format"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -24,7 +24,6 @@ const (
 	machineDeployment = "MachineDeployment"
 	machinePool       = "MachinePool"
 
-	nodePoolLabel = "hypershift.openshift.io/nodePool"
 	// randomSuffix matches the random part of a generated name in a glob.
 	randomSuffix = "?????"
 )
@@ -58,7 +57,7 @@ func (p *pool) findNodes(c *workloadcluster.Cluster) ([]*node, *unavailableError
 	case p.Machines != nil && *p.Machines+p.ScaledDown == 0:
 		return nil, nil
 	case p.IsNodePool():
-		return nil, &unavailableError{Because: "no Node has the label " + nodePoolLabel + "=" + p.Name, How: "check that --workload names the right cluster, and that its dump is current"}
+		return nil, &unavailableError{Because: "no Node has the label " + wellknown.NodePoolAnnotation + "=" + p.Name, How: "check that --workload names the right cluster, and that its dump is current"}
 	}
 	return nil, &unavailableError{
 		Because: "no Node names it in the annotation " + clusterv1.OwnerNameAnnotation,
@@ -71,12 +70,12 @@ func inWorkerPool(n *node) bool {
 	case machineSet, machinePool:
 		return true
 	}
-	return n.Labels[nodePoolLabel] != ""
+	return n.Labels[wellknown.NodePoolAnnotation] != ""
 }
 
 // machineOf returns the Machine of a Node. It is absent unless the base has it.
 func (p *pool) machineOf(n *node) model.Value {
-	kind := model.GroupKind{Group: kinds.ClusterAPI, Kind: machine}
+	kind := model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: machine}
 	if o := p.objects.latest(model.Reference{GroupKind: kind, Namespace: p.machineNamespace(), Name: n.Annotations[clusterv1.MachineAnnotation]}); o != nil {
 		return o.Value
 	}
@@ -88,7 +87,7 @@ func (p *pool) machineOf(n *node) model.Value {
 func (p *pool) provablyOwns(n *node) (belongs, known bool) {
 	switch {
 	case p.IsNodePool():
-		return n.Labels[nodePoolLabel] == p.Name, true
+		return n.Labels[wellknown.NodePoolAnnotation] == p.Name, true
 	case p.isControlPlane():
 		return strings.HasSuffix(n.Annotations[clusterv1.OwnerKindAnnotation], "ControlPlane"), true
 	case p.Kind == machine:
@@ -177,7 +176,7 @@ func generatedNamePattern(prefix string) string {
 // siblingPatterns are the owner patterns of the cluster's other pools of the same kind.
 func (p *pool) siblingPatterns() []string {
 	var patterns []string
-	for _, o := range p.objects.listBefore(model.GroupKind{Group: kinds.ClusterAPI, Kind: p.Kind}, p.Namespace) {
+	for _, o := range p.objects.listBefore(model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: p.Kind}, p.Namespace) {
 		if o.Name == p.Name || o.Find("spec", "clusterName").Text() != p.Cluster {
 			continue
 		}

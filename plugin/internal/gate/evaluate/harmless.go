@@ -15,13 +15,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file lists the edits that are known to replace no machine. Any other edit may replace some.
-
-const ownedLabel = "topology.cluster.x-k8s.io/owned"
 
 // mayHaveEffect reports whether a controller may act on a field. In the metadata, that is true only for
 // annotations in the domain of the object's API group, and for labels if a selector may find the object.
@@ -52,15 +51,15 @@ func hasDomainOfGroup(key, group string) bool {
 }
 
 func (c *objectChange) gainsTopologyOwnedLabel() bool {
-	_, had := c.old.Label(ownedLabel)
-	_, has := c.new.Label(ownedLabel)
+	_, had := c.old.Label(wellknown.TopologyOwnedLabel)
+	_, has := c.new.Label(wellknown.TopologyOwnedLabel)
 	return has && !had
 }
 
 func (f field) isSpecPaused() bool { return slices.Equal(f.path, []string{"spec", "paused"}) }
 
 func (f field) isPauseAnnotation() bool {
-	return slices.Equal(f.path, []string{"metadata", "annotations", poolspec.PausedAnnotation})
+	return slices.Equal(f.path, []string{"metadata", "annotations", wellknown.PausedAnnotation})
 }
 
 // mayEndPause reports whether an edit may unpause the object. A value that cannot be read may be true or false.
@@ -110,7 +109,7 @@ var (
 )
 
 // hetznerHost is a server whose provider reads the disk hints only to choose, register and install it.
-var hetznerHost = model.GroupKind{Group: "infrastructure." + kinds.ClusterAPI, Kind: "HetznerBareMetalHost"}
+var hetznerHost = model.GroupKind{Group: wellknown.InfrastructureGroup, Kind: "HetznerBareMetalHost"}
 
 func patternsBelow(prefix string, fields []string) []pattern {
 	return patterns(lists.Map(fields, func(field string) string { return prefix + field })...)

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
@@ -21,15 +22,15 @@ import (
 // A MachineSet without a MachineDeployment only adds and removes machines. Its template is for new ones.
 
 var (
-	machineSet        = model.GroupKind{Group: kinds.ClusterAPI, Kind: "MachineSet"}
-	machineDeployment = model.GroupKind{Group: kinds.ClusterAPI, Kind: "MachineDeployment"}
+	machineSet        = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
+	machineDeployment = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"}
 )
 
 var harmlessInMachineSet = patterns("spec.template.spec", "spec.machineNaming", "spec.machineNamingStrategy")
 
 // isStandaloneSet reports whether an object is a MachineSet that no MachineDeployment owns.
 func isStandaloneSet(o *model.Object) bool {
-	if _, labeled := o.Label(kinds.ClusterAPI + "/deployment-name"); labeled || o.GroupKind() != machineSet {
+	if _, labeled := o.Label(wellknown.ClusterAPIGroup + "/deployment-name"); labeled || o.GroupKind() != machineSet {
 		return false
 	}
 	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
@@ -114,7 +115,7 @@ func selectsSet(pool, set *model.Object) bool {
 		return false
 	}
 	for _, metadata := range []model.Value{set.Find("metadata"), set.Find("spec", "template", "metadata")} {
-		setLabels := labels.Set{kinds.ClusterAPI + "/cluster-name": set.Find("spec", "clusterName").Text()}
+		setLabels := labels.Set{wellknown.ClusterAPIGroup + "/cluster-name": set.Find("spec", "clusterName").Text()}
 		for key, value := range metadata.Find("labels").Fields() {
 			setLabels[key] = value.Text()
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -168,7 +169,7 @@ func (c *objectChange) firstMatchingRule() (Disposition, string) {
 // dispositionWithVerdict handles pools and Clusters, which the rules compare field by field.
 func (c *objectChange) dispositionWithVerdict() (Disposition, string) {
 	if c.action == updated && c.gainsTopologyOwnedLabel() {
-		return Unaccounted, "it gets the label " + ownedLabel + ", so a topology may take it over or delete it"
+		return Unaccounted, "it gets the label " + wellknown.TopologyOwnedLabel + ", so a topology may take it over or delete it"
 	}
 	if paths := c.providerClusterChange().Unclassified; len(paths) > 0 {
 		return Unaccounted, unknownEffect(paths)

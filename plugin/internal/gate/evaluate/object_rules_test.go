@@ -10,7 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // parse reads "KIND GROUP FIELDS", where FIELDS is the content of a flow mapping.
@@ -71,7 +71,7 @@ func TestObjectDispositions(t *testing.T) {
 		"pool without a verdict": {pool + one, pool + two, objectChange{}, Unaccounted, "spec.size"},
 		"new pool, no verdict":   {"", pool + one, objectChange{}, Unaccounted, "no rule"},
 		"topology label": {
-			pool + one, pool + "metadata: {name: a, labels: {" + ownedLabel + ": ''}}, " + one, objectChange{coverage: ownVerdict}, Unaccounted, ownedLabel,
+			pool + one, pool + "metadata: {name: a, labels: {" + wellknown.TopologyOwnedLabel + ": ''}}, " + one, objectChange{coverage: ownVerdict}, Unaccounted, wellknown.TopologyOwnedLabel,
 		},
 
 		"foreign annotation": {product + one, product + annotated("example.com/team"), objectChange{}, NoEffect, "metadata"},
@@ -87,7 +87,7 @@ func TestObjectDispositions(t *testing.T) {
 		"new wrapper":               {"", other + one, objectChange{relation: embedsManifests, whyRelated: "it embeds a pool", base: completeBase}, Unaccounted, "embeds"},
 		"unclassified kind":         {"Host" + infra + one, "Host" + infra + two, objectChange{}, Unaccounted, "spec.size"},
 		"two dumps":                 {"Machine" + core + one, "Machine" + core + two, objectChange{comparesDumps: true}, NoEffect, "recorded"},
-		"instances resumed":         {asg + annotated(poolspec.PausedAnnotation), asg + one, objectChange{coverage: verdictInput}, Unaccounted, "pause ends"},
+		"instances resumed":         {asg + annotated(wellknown.PausedAnnotation), asg + one, objectChange{coverage: verdictInput}, Unaccounted, "pause ends"},
 		"machine set unsized":       {"MachineSet" + core + "spec: {replicas: 3}", "MachineSet" + core + "spec: {}", objectChange{}, Unaccounted, "replicas"},
 		"refused":                   {"Host" + infra + one, "Host" + infra + two, objectChange{refused: true}, Evaluated, "refuses"},
 

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
@@ -85,7 +86,7 @@ func findTemplateUse(sides scope.Sides) *templateUse {
 			continue
 		}
 		for _, o := range side.All() {
-			_, owned := o.Label(ownedLabel)
+			_, owned := o.Label(wellknown.TopologyOwnedLabel)
 			switch {
 			case owned, o.GroupKind() == manifest.ClusterClass:
 				u.ofClasses = append(u.ofClasses, manifest.References(o)...)

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -19,8 +20,8 @@ type workerList struct {
 }
 
 var workerLists = []workerList{
-	{pools.MachineDeploymentKind, "machineDeployments", "topology.cluster.x-k8s.io/deployment-name"},
-	{pools.MachinePoolKind, "machinePools", "topology.cluster.x-k8s.io/pool-name"},
+	{pools.MachineDeploymentKind, "machineDeployments", wellknown.TopologyDeploymentNameLabel},
+	{pools.MachinePoolKind, "machinePools", wellknown.TopologyPoolNameLabel},
 }
 
 // EntryOf returns the name of a worker pool in its Cluster's topology. For a control plane, worker is false.

@@ -6,12 +6,13 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var (
-	applicationKind    = model.GroupKind{Group: "argoproj.io", Kind: "Application"}
-	applicationSetKind = model.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
+	applicationKind    = model.GroupKind{Group: wellknown.ArgoGroup, Kind: "Application"}
+	applicationSetKind = model.GroupKind{Group: wellknown.ArgoGroup, Kind: "ApplicationSet"}
 )
 
 // argoResources are the objects that an Application manages, whatever its tracking method.

@@ -8,16 +8,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-const sourceGroup = "source.toolkit.fluxcd.io"
-
 var (
-	kustomizationKind = model.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
-	releaseKind       = model.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
-	chartKind         = model.GroupKind{Group: sourceGroup, Kind: "HelmChart"}
-	repositoryKind    = model.GroupKind{Group: sourceGroup, Kind: "GitRepository"}
-	artifactKind      = model.GroupKind{Group: sourceGroup, Kind: "OCIRepository"}
+	kustomizationKind = model.GroupKind{Group: wellknown.FluxKustomizeGroup, Kind: "Kustomization"}
+	releaseKind       = model.GroupKind{Group: wellknown.FluxHelmGroup, Kind: "HelmRelease"}
+	chartKind         = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "HelmChart"}
+	repositoryKind    = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "GitRepository"}
+	artifactKind      = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "OCIRepository"}
 )
 
 // Kinds returns the kinds that Check reads, by the name of their resource.
@@ -129,7 +128,7 @@ func newFluxUnit(o *model.Object) *unit {
 // addSource gives a unit the source that a reference names, and the revisions that it has applied.
 func (u *unit) addSource(all *model.Snapshot, ref model.Value, applied ...string) *source {
 	s := source{applied: nonEmpty(applied...)}
-	s.object.GroupKind = model.GroupKind{Group: sourceGroup, Kind: ref.Get("kind").Text()}
+	s.object.GroupKind = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: ref.Get("kind").Text()}
 	s.object.Namespace = cmp.Or(ref.Get("namespace").Text(), u.Namespace)
 	s.object.Name = ref.Get("name").Text()
 	s.repository = displayName(s.object)

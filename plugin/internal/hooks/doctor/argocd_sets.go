@@ -9,14 +9,12 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
-
-// resourcesFinalizer makes Argo CD delete an Application's objects with it. A propagation policy may follow.
-const resourcesFinalizer = "resources-finalizer.argocd.argoproj.io"
 
 // matchingApplications returns the live Applications that match the name or pattern of --application.
 // If none does, it returns those of the ApplicationSet with that name.
@@ -71,7 +69,9 @@ func (a *argoChecker) addHookAdvice() string {
 // checkRemoval warns if removing a generated Application from its ApplicationSet would delete its
 // clusters, because no hook runs on deletion.
 func (a *argoChecker) checkRemoval(ctx context.Context) error {
-	deletesResources := func(finalizer model.Value) bool { return strings.HasPrefix(finalizer.Text(), resourcesFinalizer) }
+	deletesResources := func(finalizer model.Value) bool {
+		return strings.HasPrefix(finalizer.Text(), wellknown.ArgoResourcesFinalizer)
+	}
 	if !slices.ContainsFunc(a.app.Get("metadata", "finalizers").Items(), deletesResources) {
 		return nil
 	}
@@ -88,7 +88,7 @@ func (a *argoChecker) checkRemoval(ctx context.Context) error {
 	}
 	fix := "set spec.syncPolicy.preserveResourcesOnDeletion: true in the set"
 	if slices.ContainsFunc(set.Get("spec", "template", "metadata", "finalizers").Items(), deletesResources) {
-		fix += ", and take " + resourcesFinalizer + " out of its template"
+		fix += ", and take " + wellknown.ArgoResourcesFinalizer + " out of its template"
 	}
 	a.addWarning(message, fix)
 	return nil //nolint:nilerr // the warning does not depend on the set

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
@@ -142,9 +143,9 @@ func (c *checker) checkCoverage(ctx context.Context) error {
 		return err
 	}
 	for _, resource := range []source.Resource{
-		{Group: "kustomize.toolkit.fluxcd.io", Name: "kustomizations", Kind: "Kustomization"},
-		{Group: "helm.toolkit.fluxcd.io", Name: "helmreleases", Kind: "HelmRelease"},
-		{Group: "argoproj.io", Name: "applications", Kind: "Application"},
+		{Group: wellknown.FluxKustomizeGroup, Name: "kustomizations", Kind: "Kustomization"},
+		{Group: wellknown.FluxHelmGroup, Name: "helmreleases", Kind: "HelmRelease"},
+		{Group: wellknown.ArgoGroup, Name: "applications", Kind: "Application"},
 	} {
 		units, err := c.List(ctx, resource)
 		if err != nil {

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
@@ -80,12 +81,11 @@ func (f *fluxChecker) checkKustomizations(ctx context.Context) (err error) {
 // jobIsRecreated reports whether Flux recreates the Job on each reconciliation. Its explicit selector
 // makes each apply an immutable change, and the force annotation makes Flux replace it.
 func (f *fluxChecker) jobIsRecreated() bool {
-	const force = "kustomize.toolkit.fluxcd.io/force"
 	selector := f.Job.Spec.Selector
 	if selector == nil || selector.MatchLabels[batchv1.JobNameLabel] == "" {
 		return false
 	}
-	return cmp.Or(f.Job.Annotations[force], f.Job.Labels[force]) == "enabled"
+	return cmp.Or(f.Job.Annotations[wellknown.FluxForceAnnotation], f.Job.Labels[wellknown.FluxForceAnnotation]) == "enabled"
 }
 
 // checkRunner checks the Kustomization that runs the Job.
@@ -224,7 +224,7 @@ func (f *fluxChecker) sources(ctx context.Context) ([]*model.Object, error) {
 	for _, unit := range units {
 		if chart := unit.Get("status", "helmChart").Text(); chart != "" {
 			namespace, name := splitName(chart, unit.Namespace)
-			refs = append(refs, model.Reference{GroupKind: model.GroupKind{Group: manifest.FluxSource, Kind: "HelmChart"}, Namespace: namespace, Name: name})
+			refs = append(refs, model.Reference{GroupKind: model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "HelmChart"}, Namespace: namespace, Name: name})
 		}
 	}
 	var sources []*model.Object

@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -88,7 +89,7 @@ func (c *Cluster) CanRunJob(ctx context.Context, account, job types.NamespacedNa
 // subgroup of cluster.x-k8s.io it returns "*".
 func (c *Cluster) ProviderResources(ctx context.Context) (map[string][]string, error) {
 	definitions, err := c.List(ctx, source.Resource{
-		Group: "apiextensions.k8s.io", Version: "v1", Name: "customresourcedefinitions", Kind: "CustomResourceDefinition",
+		Group: wellknown.APIExtensionsGroup, Version: "v1", Name: "customresourcedefinitions", Kind: "CustomResourceDefinition",
 		ClusterScoped: true, Metadata: true,
 	})
 	found := map[string][]string{}
@@ -97,7 +98,7 @@ func (c *Cluster) ProviderResources(ctx context.Context) (map[string][]string, e
 		switch {
 		case strings.HasSuffix(group, ".cluster.x-k8s.io"):
 			found[group] = []string{"*"}
-		case group != "cluster.x-k8s.io" && hasContractLabel(definition):
+		case group != wellknown.ClusterAPIGroup && hasContractLabel(definition):
 			found[group] = append(found[group], resource)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
@@ -77,7 +78,7 @@ func (c *hookCompleter) addServers(ctx context.Context, servers ...inspect.Serve
 
 	// Ignore the policies that an earlier run generated, or they would appear to be unnecessary.
 	network = network.Without(IsServerPolicy)
-	job := inspect.Pod{Namespace: c.Namespace, Labels: map[string]string{"app.kubernetes.io/name": "rollout-pin", JobLabel: c.jobName().Name}}
+	job := inspect.Pod{Namespace: c.Namespace, Labels: map[string]string{wellknown.AppNameLabel: "rollout-pin", JobLabel: c.jobName().Name}}
 	for _, live := range servers {
 		server := Server{Namespace: live.Service.Namespace, Name: live.Service.Name, Labels: live.Service.Spec.Selector, Port: live.TargetPort}
 		pods := live.Pods

@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
@@ -124,7 +125,7 @@ func (c *hookCompleter) assumeArgoCD() {
 
 	// The operator labels the pods with the Service's name, and the Helm chart with "argocd-server".
 	for _, name := range lists.Distinct([]string{argo.Service, defaultArgoService}) {
-		c.Servers = append(c.Servers, Server{Namespace: argo.Namespace, Name: name, Labels: map[string]string{"app.kubernetes.io/name": name}, Port: inspect.ArgoCDPort})
+		c.Servers = append(c.Servers, Server{Namespace: argo.Namespace, Name: name, Labels: map[string]string{wellknown.AppNameLabel: name}, Port: inspect.ArgoCDPort})
 	}
 }
 

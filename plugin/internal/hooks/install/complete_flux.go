@@ -7,7 +7,7 @@ import (
 	"path"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
@@ -33,7 +33,7 @@ func (c *hookCompleter) completeFlux(ctx context.Context) error {
 
 	flux.Namespace = cmp.Or(flux.Namespace, FluxNamespace)
 	if flux.Source.Name == "" {
-		flux.Source = model.Reference{GroupKind: model.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}, Namespace: flux.Namespace, Name: flux.Namespace}
+		flux.Source = model.Reference{GroupKind: model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "GitRepository"}, Namespace: flux.Namespace, Name: flux.Namespace}
 		c.note("Assuming --source GitRepository/%s/%[1]s.", flux.Namespace)
 	}
 	if len(c.Servers) == 0 {

@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -264,14 +265,14 @@ func (h Hook) Rules() ([]rbacv1.PolicyRule, error) {
 		role.Rules[i].Resources = slices.DeleteFunc(rule.Resources, func(name string) bool { return name == "machinedrainrules" })
 	}
 
-	get := map[string][]string{"argoproj.io": {"applications", "applicationsets"}}
+	get := map[string][]string{wellknown.ArgoGroup: {"applications", "applicationsets"}}
 	if h.Flux != nil {
 		// These are not limited by name, or each new HelmRelease would need an RBAC change.
 		get = map[string][]string{
-			"":                            {"configmaps"},
-			"kustomize.toolkit.fluxcd.io": {"kustomizations"},
-			"helm.toolkit.fluxcd.io":      {"helmreleases"},
-			"source.toolkit.fluxcd.io":    {"gitrepositories", "ocirepositories", "buckets", "externalartifacts", "helmrepositories", "helmcharts"},
+			"":                           {"configmaps"},
+			wellknown.FluxKustomizeGroup: {"kustomizations"},
+			wellknown.FluxHelmGroup:      {"helmreleases"},
+			wellknown.FluxSourceGroup:    {"gitrepositories", "ocirepositories", "buckets", "externalartifacts", "helmrepositories", "helmcharts"},
 		}
 	}
 	for group, resources := range h.Providers {

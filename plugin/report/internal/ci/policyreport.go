@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -100,7 +101,7 @@ func (api policyAPI) report(doc document.Document, namespace string, results []j
 }
 
 func reportLabels(command string) map[string]string {
-	return map[string]string{"app.kubernetes.io/managed-by": "rollout-pin", ReportLabel: strings.ReplaceAll(command, " ", "-")}
+	return map[string]string{wellknown.AppManagedByLabel: "rollout-pin", ReportLabel: strings.ReplaceAll(command, " ", "-")}
 }
 
 // policyName is one name for each command, so that applying a report again

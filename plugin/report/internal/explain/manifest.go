@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -140,7 +141,7 @@ func clusterPoolManifest(p *pools.Pool) *manifestFacts {
 		m.strategy = "the provider's"
 	}
 	cluster := m.resolve(pools.ClusterKind, p.Namespace, p.Cluster)
-	_, inTopology := o.Label("topology.cluster.x-k8s.io/owned")
+	_, inTopology := o.Label(wellknown.TopologyOwnedLabel)
 	switch {
 	case inTopology && cluster != nil:
 		m.addTopologyTriggers(p, cluster)

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -80,7 +81,7 @@ func (m *Merged) Merge(data []byte, name string) error {
 func withDefaultObject(pool model.ObjectRef, list []model.NotEvaluated) []model.NotEvaluated {
 	for i := range list {
 		if list[i].Object == nil {
-			list[i].Object = &model.ObjectRef{APIVersion: "hypershift.openshift.io/v1beta1", Kind: "NodePool", Namespace: pool.Namespace, Name: pool.Name}
+			list[i].Object = &model.ObjectRef{APIVersion: wellknown.HyperShiftV1Beta1, Kind: "NodePool", Namespace: pool.Namespace, Name: pool.Name}
 		}
 	}
 	return list

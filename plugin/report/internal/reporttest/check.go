@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 )
@@ -22,7 +23,7 @@ var causes = []string{"cx23", "HelmRelease prod/batch is removed", "4.19.2"}
 // Pool is a MachineDeployment of three machines in the Cluster prod/shop.
 func Pool(name string, rolls rollout.Answer) rollout.Rollout {
 	return rollout.Rollout{
-		Group: "cluster.x-k8s.io", Kind: "MachineDeployment", Namespace: "prod", Name: name, Cluster: "shop", Rolls: rolls, Machines: new(3),
+		Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment", Namespace: "prod", Name: name, Cluster: "shop", Rolls: rolls, Machines: new(3),
 	}
 }
 

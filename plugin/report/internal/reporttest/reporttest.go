@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -48,7 +49,7 @@ func Empty() *Report {
 
 // Full has one of everything that a format has to cope with.
 func Full() *Report {
-	cluster := &model.ObjectRef{APIVersion: "cluster.x-k8s.io/v1beta2", Kind: "Cluster", Namespace: "team-a", Name: "c1"}
+	cluster := &model.ObjectRef{APIVersion: wellknown.ClusterAPIV1Beta2, Kind: "Cluster", Namespace: "team-a", Name: "c1"}
 	d := &Report{Base: document.Base{Name: "check", Summary: document.Summary{Objects: 3, Read: &model.ReadStats{Files: 2, Documents: 4}}}}
 	d.Result.Findings = []model.Finding{
 		{
@@ -95,7 +96,7 @@ func Full() *Report {
 		},
 		{
 			Rule: "nodepool/paused", Severity: model.Warning,
-			Object:     &model.ObjectRef{APIVersion: "hypershift.openshift.io/v1beta1", Kind: "NodePool", Namespace: "clusters", Name: "workers"},
+			Object:     &model.ObjectRef{APIVersion: wellknown.HyperShiftV1Beta1, Kind: "NodePool", Namespace: "clusters", Name: "workers"},
 			Message:    "the pool is paused",
 			Suppressed: &model.Suppression{Reason: "maintenance", By: "annotation"},
 		},
@@ -123,7 +124,7 @@ func Full() *Report {
 
 // Object refers to an object of Cluster API.
 func Object(kind, namespace, name string) *model.ObjectRef {
-	return &model.ObjectRef{APIVersion: "cluster.x-k8s.io/v1beta2", Kind: kind, Namespace: namespace, Name: name}
+	return &model.ObjectRef{APIVersion: wellknown.ClusterAPIV1Beta2, Kind: kind, Namespace: namespace, Name: name}
 }
 
 // Fleet has n Clusters with the same finding and the same "not evaluated" note.

@@ -4,11 +4,12 @@ import (
 	"context"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // definitionResource are CRDs, read one by one: a list of all can be hundreds of megabytes.
 var definitionResource = Resource{
-	Group: "apiextensions.k8s.io", Version: "v1", Name: "customresourcedefinitions", Kind: "CustomResourceDefinition",
+	Group: wellknown.APIExtensionsGroup, Version: "v1", Name: "customresourcedefinitions", Kind: "CustomResourceDefinition",
 	Get: true, ClusterScoped: true, Evidence: "schema",
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -53,7 +54,7 @@ type Resource struct {
 func (r Resource) OfClusters(names []string) Resource {
 	const maxNames = 100 // a selector is part of a URL
 	names = lists.SortedUnique(names)
-	labelled, err := labels.NewRequirement(clusterGroup+"/cluster-name", selection.In, names)
+	labelled, err := labels.NewRequirement(wellknown.ClusterAPIGroup+"/cluster-name", selection.In, names)
 	if err == nil && len(names) <= maxNames && !slices.Contains(names, "") {
 		r.Labels, r.ofClusters = labelled.String(), true
 	}
@@ -71,54 +72,46 @@ func (r Resource) String() string {
 	return r.Name + "." + r.Group
 }
 
-const (
-	hyperShiftGroup   = "hypershift.openshift.io"
-	clusterGroup      = "cluster.x-k8s.io"
-	controlPlaneGroup = "controlplane.cluster.x-k8s.io"
-	bootstrapGroup    = "bootstrap.cluster.x-k8s.io"
-	infraGroup        = "infrastructure.cluster.x-k8s.io"
-)
-
 // The resources that explain reads.
 var (
 	// poolResources are in the namespace of the NodePools.
 	poolResources = []Resource{
-		{Group: hyperShiftGroup, Name: "nodepools", Kind: "NodePool", List: true, Primary: true},
-		{Group: hyperShiftGroup, Name: "hostedclusters", Kind: "HostedCluster", List: true, Evidence: "hosted-cluster"},
+		{Group: wellknown.HyperShiftGroup, Name: "nodepools", Kind: "NodePool", List: true, Primary: true},
+		{Group: wellknown.HyperShiftGroup, Name: "hostedclusters", Kind: "HostedCluster", List: true, Evidence: "hosted-cluster"},
 	}
 	// clusterPoolResources are in the namespaces of Cluster API's Clusters.
 	clusterPoolResources = []Resource{
-		{Group: clusterGroup, Name: "clusters", Kind: "Cluster", List: true, Optional: true, Evidence: "pool-cluster"},
-		{Group: clusterGroup, Name: "machinepools", Kind: "MachinePool", List: true, Optional: true, Evidence: "machine-pools"},
-		{Group: controlPlaneGroup, Name: "*", Matches: isControlPlane, List: true, Optional: true, Evidence: "control-planes"},
+		{Group: wellknown.ClusterAPIGroup, Name: "clusters", Kind: "Cluster", List: true, Optional: true, Evidence: "pool-cluster"},
+		{Group: wellknown.ClusterAPIGroup, Name: "machinepools", Kind: "MachinePool", List: true, Optional: true, Evidence: "machine-pools"},
+		{Group: wellknown.ControlPlaneGroup, Name: "*", Matches: isControlPlane, List: true, Optional: true, Evidence: "control-planes"},
 	}
 	// machineSourceResources are the configurations, templates and controllers from which machines were
 	// made.
 	machineSourceResources = []Resource{
-		{Group: bootstrapGroup, Name: "kubeadmconfigs", Kind: "KubeadmConfig", Get: true, Evidence: "pool-machines"},
-		{Group: bootstrapGroup, Name: "rke2configs", Kind: "RKE2Config", Get: true, Evidence: "pool-machines"},
-		{Group: bootstrapGroup, Name: "talosconfigs", Kind: "TalosConfig", Get: true, Evidence: "pool-machines"},
-		{Group: bootstrapGroup, Name: "kthreesconfigs", Kind: "KThreesConfig", Get: true, Evidence: "pool-machines"},
-		{Group: bootstrapGroup, Name: "k0scontrollerconfigs", Kind: "K0sControllerConfig", Get: true, Evidence: "pool-machines"},
-		{Group: bootstrapGroup, Name: "kubeadmconfigtemplates", Kind: "KubeadmConfigTemplate", Get: true, Evidence: "pool-machines"},
-		{Group: infraGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, Evidence: "pool-machines"},
+		{Group: wellknown.BootstrapGroup, Name: "kubeadmconfigs", Kind: "KubeadmConfig", Get: true, Evidence: "pool-machines"},
+		{Group: wellknown.BootstrapGroup, Name: "rke2configs", Kind: "RKE2Config", Get: true, Evidence: "pool-machines"},
+		{Group: wellknown.BootstrapGroup, Name: "talosconfigs", Kind: "TalosConfig", Get: true, Evidence: "pool-machines"},
+		{Group: wellknown.BootstrapGroup, Name: "kthreesconfigs", Kind: "KThreesConfig", Get: true, Evidence: "pool-machines"},
+		{Group: wellknown.BootstrapGroup, Name: "k0scontrollerconfigs", Kind: "K0sControllerConfig", Get: true, Evidence: "pool-machines"},
+		{Group: wellknown.BootstrapGroup, Name: "kubeadmconfigtemplates", Kind: "KubeadmConfigTemplate", Get: true, Evidence: "pool-machines"},
+		{Group: wellknown.InfrastructureGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, Evidence: "pool-machines"},
 		{Group: kinds.AgentProvider, Name: "*", Matches: func(string) bool { return true }, Get: true, List: true, Optional: true, Evidence: "pool-machines"},
 		{Group: "apps", Name: "deployments", Kind: "Deployment", Get: true, Evidence: "controllers"},
-		{Group: "clusterctl." + clusterGroup, Name: "providers", Kind: "Provider", List: true, Optional: true, Evidence: "controllers"},
+		{Group: wellknown.ClusterctlGroup, Name: "providers", Kind: "Provider", List: true, Optional: true, Evidence: "controllers"},
 	}
 	// diagnosticResources are listed only in the namespaces of pools that are not Healthy.
 	diagnosticResources = []Resource{
 		{Version: "v1", Name: "events", Kind: "Event", List: true, Evidence: "pool-machines"},
-		{Group: clusterGroup, Name: "machinehealthchecks", Kind: "MachineHealthCheck", List: true, Optional: true, Evidence: "pool-machines"},
-		{Group: controlPlaneGroup, Name: "*", Matches: isControlPlane, Get: true, Evidence: "control-planes"},
+		{Group: wellknown.ClusterAPIGroup, Name: "machinehealthchecks", Kind: "MachineHealthCheck", List: true, Optional: true, Evidence: "pool-machines"},
+		{Group: wellknown.ControlPlaneGroup, Name: "*", Matches: isControlPlane, Get: true, Evidence: "control-planes"},
 	}
 	// controlPlaneResources are in HyperShift's control-plane namespaces.
 	controlPlaneResources = []Resource{
-		{Group: hyperShiftGroup, Name: "hostedcontrolplanes", Kind: "HostedControlPlane", List: true, Evidence: "hosted-cluster"},
-		{Group: hyperShiftGroup, Name: "ignitionpayloads", Kind: "IgnitionPayload", List: true, Optional: true, Evidence: "payloads"},
-		{Group: clusterGroup, Name: "machinedeployments", Kind: "MachineDeployment", List: true, Evidence: "workload"},
-		{Group: clusterGroup, Name: "machinesets", Kind: "MachineSet", List: true, Evidence: "workload"},
-		{Group: clusterGroup, Name: "machines", Kind: "Machine", List: true, Evidence: "machines"},
+		{Group: wellknown.HyperShiftGroup, Name: "hostedcontrolplanes", Kind: "HostedControlPlane", List: true, Evidence: "hosted-cluster"},
+		{Group: wellknown.HyperShiftGroup, Name: "ignitionpayloads", Kind: "IgnitionPayload", List: true, Optional: true, Evidence: "payloads"},
+		{Group: wellknown.ClusterAPIGroup, Name: "machinedeployments", Kind: "MachineDeployment", List: true, Evidence: "workload"},
+		{Group: wellknown.ClusterAPIGroup, Name: "machinesets", Kind: "MachineSet", List: true, Evidence: "workload"},
+		{Group: wellknown.ClusterAPIGroup, Name: "machines", Kind: "Machine", List: true, Evidence: "machines"},
 	}
 	// secretResource is listed as metadata, although RBAC cannot grant access to metadata alone.
 	secretResource = Resource{Version: "v1", Name: "secrets", Kind: "Secret", List: true, Get: true, Metadata: true, Evidence: "secrets"}
@@ -157,7 +150,7 @@ func forSharding(list []Resource, metadata bool, kinds ...string) []Resource {
 
 // WorkerResources returns MachineDeployments, MachineSets and Machines.
 func WorkerResources() []Resource {
-	return slices.DeleteFunc(ControlPlaneResources(), func(r Resource) bool { return r.Group != clusterGroup })
+	return slices.DeleteFunc(ControlPlaneResources(), func(r Resource) bool { return r.Group != wellknown.ClusterAPIGroup })
 }
 
 // ControlPlaneResources returns the kinds in HyperShift's control-plane namespaces.
@@ -177,15 +170,15 @@ func ExplainResources() []Resource {
 
 // addressPoolResources tell whether an IPAddressClaim waits because its pool is full.
 var addressPoolResources = []Resource{
-	{Group: "ipam." + clusterGroup, Name: "inclusterippools", Kind: "InClusterIPPool", Get: true, Optional: true, Evidence: "pool-machines"},
-	{Group: "ipam." + clusterGroup, Name: "globalinclusterippools", Kind: "GlobalInClusterIPPool", Get: true, Optional: true, ClusterScoped: true, Evidence: "pool-machines"},
+	{Group: "ipam." + wellknown.ClusterAPIGroup, Name: "inclusterippools", Kind: "InClusterIPPool", Get: true, Optional: true, Evidence: "pool-machines"},
+	{Group: "ipam." + wellknown.ClusterAPIGroup, Name: "globalinclusterippools", Kind: "GlobalInClusterIPPool", Get: true, Optional: true, ClusterScoped: true, Evidence: "pool-machines"},
 }
 
 // linkedResources returns the objects behind infrastructure machines that are in another API group.
 func linkedResources() []Resource {
 	var out []Resource
 	for _, l := range provider.Links() {
-		if group, kind := l.Target(); group != infraGroup {
+		if group, kind := l.Target(); group != wellknown.InfrastructureGroup {
 			out = append(out, Resource{Group: group, Name: strings.ToLower(kind) + "s", Kind: kind, Get: !l.Owned, List: l.Owned, Optional: true, Evidence: "pool-machines"})
 		}
 	}
@@ -199,20 +192,20 @@ const TemplateEvidence = "template-missing"
 // TopologyResources are the kinds that a check of Clusters compares with.
 func TopologyResources() []Resource {
 	return []Resource{
-		{Group: clusterGroup, Name: "clusters", Kind: "Cluster", List: true, Primary: true},
-		{Group: clusterGroup, Name: "clusterclasses", Kind: "ClusterClass", List: true, Evidence: "class-kubernetes-versions"},
-		{Group: clusterGroup, Name: "machinedeployments", Kind: "MachineDeployment", List: true, Evidence: "running-worker-version"},
-		{Group: clusterGroup, Name: "machinepools", Kind: "MachinePool", List: true, Optional: true, Evidence: "running-worker-version"},
-		{Group: clusterGroup, Name: "machines", Kind: "Machine", List: true, Evidence: "cluster-stability"},
-		{Group: clusterGroup, Name: "machinesets", Kind: "MachineSet", List: true, Optional: true, Evidence: "machine-sets"},
-		anyKindOf(infraGroup), anyKindOf(bootstrapGroup), anyKindOf(controlPlaneGroup), anyKindOf("vmware." + infraGroup),
+		{Group: wellknown.ClusterAPIGroup, Name: "clusters", Kind: "Cluster", List: true, Primary: true},
+		{Group: wellknown.ClusterAPIGroup, Name: "clusterclasses", Kind: "ClusterClass", List: true, Evidence: "class-kubernetes-versions"},
+		{Group: wellknown.ClusterAPIGroup, Name: "machinedeployments", Kind: "MachineDeployment", List: true, Evidence: "running-worker-version"},
+		{Group: wellknown.ClusterAPIGroup, Name: "machinepools", Kind: "MachinePool", List: true, Optional: true, Evidence: "running-worker-version"},
+		{Group: wellknown.ClusterAPIGroup, Name: "machines", Kind: "Machine", List: true, Evidence: "cluster-stability"},
+		{Group: wellknown.ClusterAPIGroup, Name: "machinesets", Kind: "MachineSet", List: true, Optional: true, Evidence: "machine-sets"},
+		anyKindOf(wellknown.InfrastructureGroup), anyKindOf(wellknown.BootstrapGroup), anyKindOf(wellknown.ControlPlaneGroup), anyKindOf("vmware." + wellknown.InfrastructureGroup),
 		{Version: "v1", Name: "nodes", Kind: "Node", List: true, ClusterScoped: true, Evidence: "machine-pool-kubelets"},
 		{
-			Group: "apiextensions.k8s.io", Version: "v1", Name: "customresourcedefinitions", Kind: "CustomResourceDefinition",
-			Suffices: "clusters." + clusterGroup, List: true, ClusterScoped: true, Evidence: "crd-serves-pin",
+			Group: wellknown.APIExtensionsGroup, Version: "v1", Name: "customresourcedefinitions", Kind: "CustomResourceDefinition",
+			Suffices: wellknown.ClusterCRD, List: true, ClusterScoped: true, Evidence: "crd-serves-pin",
 		},
-		{Group: "runtime.cluster.x-k8s.io", Name: "extensionconfigs", Kind: "ExtensionConfig", List: true, ClusterScoped: true, Optional: true, Evidence: "upgrade-plan-extension"},
-		{Group: controlPlaneGroup, Name: "*", Matches: isControlPlane, List: true, Optional: true, Evidence: "control-plane-version"},
+		{Group: wellknown.RuntimeGroup, Name: "extensionconfigs", Kind: "ExtensionConfig", List: true, ClusterScoped: true, Optional: true, Evidence: "upgrade-plan-extension"},
+		{Group: wellknown.ControlPlaneGroup, Name: "*", Matches: isControlPlane, List: true, Optional: true, Evidence: "control-plane-version"},
 		infraResource("azuremanagedcontrolplanes", "AzureManagedControlPlane"),
 		infraResource("azureasomanagedcontrolplanes", "AzureASOManagedControlPlane"),
 		infraResource("gcpmanagedcontrolplanes", "GCPManagedControlPlane"),
@@ -233,7 +226,7 @@ func infraResource(name, kind string) Resource {
 	if !isControlPlane(kind) {
 		evidence = "running-worker-version"
 	}
-	return Resource{Group: infraGroup, Name: name, Kind: kind, List: true, Optional: true, Evidence: evidence}
+	return Resource{Group: wellknown.InfrastructureGroup, Name: name, Kind: kind, List: true, Optional: true, Evidence: evidence}
 }
 
 // NodePoolResources are the kinds that a check of NodePools compares with: no
@@ -256,41 +249,41 @@ var agentTemplates = Resource{Group: kinds.AgentProvider, Name: "agentmachinetem
 
 // drainResources are read only with --workload.
 var drainResources = []Resource{
-	{Group: clusterGroup, Name: "machinedrainrules", Kind: "MachineDrainRule", List: true, Optional: true, Evidence: "workload-cluster"},
+	{Group: wellknown.ClusterAPIGroup, Name: "machinedrainrules", Kind: "MachineDrainRule", List: true, Optional: true, Evidence: "workload-cluster"},
 }
 
 // deliveryResources show what Flux and Argo CD have applied, and so what they would prune.
 var deliveryResources = []Resource{
-	{Group: "kustomize.toolkit.fluxcd.io", Name: "kustomizations", Kind: "Kustomization", List: true, Evidence: "inventory"},
-	{Group: "helm.toolkit.fluxcd.io", Name: "helmreleases", Kind: "HelmRelease", List: true, Evidence: "inventory"},
-	{Group: "argoproj.io", Name: "applications", Kind: "Application", List: true, Evidence: "inventory"},
-	{Group: "argoproj.io", Name: "applicationsets", Kind: "ApplicationSet", List: true, Evidence: "inventory"},
+	{Group: wellknown.FluxKustomizeGroup, Name: "kustomizations", Kind: "Kustomization", List: true, Evidence: "inventory"},
+	{Group: wellknown.FluxHelmGroup, Name: "helmreleases", Kind: "HelmRelease", List: true, Evidence: "inventory"},
+	{Group: wellknown.ArgoGroup, Name: "applications", Kind: "Application", List: true, Evidence: "inventory"},
+	{Group: wellknown.ArgoGroup, Name: "applicationsets", Kind: "ApplicationSet", List: true, Evidence: "inventory"},
 }
 
 // inputResources are read one by one, if pools depend on them or they would be pruned.
 var inputResources = []Resource{
 	{Version: "v1", Name: "namespaces", Kind: "Namespace", Get: true, ClusterScoped: true, Evidence: "inventory"},
-	{Group: "project.openshift.io", Name: "projects", Kind: "Project", Get: true, ClusterScoped: true, Evidence: "inventory"},
-	{Group: "metal3.io", Name: "baremetalhosts", Kind: "BareMetalHost", Get: true, Evidence: TemplateEvidence},
-	{Group: "agent-install.openshift.io", Name: "agents", Kind: "Agent", Get: true, Evidence: TemplateEvidence},
-	{Group: "bitnami.com", Name: "sealedsecrets", Kind: "SealedSecret", Get: true, Evidence: TemplateEvidence},
-	{Group: "external-secrets.io", Name: "externalsecrets", Kind: "ExternalSecret", Get: true, Evidence: TemplateEvidence},
+	{Group: wellknown.OpenShiftProjectGroup, Name: "projects", Kind: "Project", Get: true, ClusterScoped: true, Evidence: "inventory"},
+	{Group: wellknown.Metal3Group, Name: "baremetalhosts", Kind: "BareMetalHost", Get: true, Evidence: TemplateEvidence},
+	{Group: wellknown.AgentInstallGroup, Name: "agents", Kind: "Agent", Get: true, Evidence: TemplateEvidence},
+	{Group: wellknown.SealedSecretsGroup, Name: "sealedsecrets", Kind: "SealedSecret", Get: true, Evidence: TemplateEvidence},
+	{Group: wellknown.ExternalSecretsGroup, Name: "externalsecrets", Kind: "ExternalSecret", Get: true, Evidence: TemplateEvidence},
 }
 
 // capacityResources show whether a rollout has a spare host and address.
 var capacityResources = []Resource{
-	{Group: "metal3.io", Name: "baremetalhosts", Kind: "BareMetalHost", List: true, Evidence: capacity.Evidence},
-	{Group: infraGroup, Name: "metal3datatemplates", Kind: "Metal3DataTemplate", List: true, Evidence: capacity.Evidence},
-	{Group: "ipam.metal3.io", Name: "ippools", Kind: "IPPool", List: true, Evidence: capacity.Evidence},
-	{Group: "ipam." + clusterGroup, Name: "inclusterippools", Kind: "InClusterIPPool", Get: true, List: true, Evidence: capacity.Evidence},
-	{Group: "ipam." + clusterGroup, Name: "globalinclusterippools", Kind: "GlobalInClusterIPPool", Get: true, List: true, ClusterScoped: true, Evidence: capacity.Evidence},
+	{Group: wellknown.Metal3Group, Name: "baremetalhosts", Kind: "BareMetalHost", List: true, Evidence: capacity.Evidence},
+	{Group: wellknown.InfrastructureGroup, Name: "metal3datatemplates", Kind: "Metal3DataTemplate", List: true, Evidence: capacity.Evidence},
+	{Group: wellknown.Metal3IPAMGroup, Name: "ippools", Kind: "IPPool", List: true, Evidence: capacity.Evidence},
+	{Group: "ipam." + wellknown.ClusterAPIGroup, Name: "inclusterippools", Kind: "InClusterIPPool", Get: true, List: true, Evidence: capacity.Evidence},
+	{Group: "ipam." + wellknown.ClusterAPIGroup, Name: "globalinclusterippools", Kind: "GlobalInClusterIPPool", Get: true, List: true, ClusterScoped: true, Evidence: capacity.Evidence},
 }
 
 // controllerResources install controllers. Those of the input are read, to see a version change.
 var controllerResources = []Resource{
 	{Group: "apps", Name: "deployments", Kind: "Deployment", Get: true, Evidence: "controllers"},
-	{Group: "operator." + clusterGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, Evidence: "controllers"},
-	{Group: "clusterctl." + clusterGroup, Name: "providers", Kind: "Provider", Get: true, Evidence: "controllers"},
-	{Group: "turtles-capi.cattle.io", Name: "capiproviders", Kind: "CAPIProvider", Get: true, Evidence: "controllers"},
-	{Group: "operators.coreos.com", Name: "subscriptions", Kind: "Subscription", Get: true, Evidence: "controllers"},
+	{Group: "operator." + wellknown.ClusterAPIGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, Evidence: "controllers"},
+	{Group: wellknown.ClusterctlGroup, Name: "providers", Kind: "Provider", Get: true, Evidence: "controllers"},
+	{Group: wellknown.TurtlesGroup, Name: "capiproviders", Kind: "CAPIProvider", Get: true, Evidence: "controllers"},
+	{Group: wellknown.OLMGroup, Name: "subscriptions", Kind: "Subscription", Get: true, Evidence: "controllers"},
 }

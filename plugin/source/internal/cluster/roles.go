@@ -7,6 +7,8 @@ import (
 	rbac "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Roles returns the ClusterRoles that the commands need, by file name.
@@ -49,7 +51,7 @@ const (
 func roleYAML(name, head string, resources []Resource, watches bool) ([]byte, error) {
 	r := rbac.ClusterRole{
 		TypeMeta:   metav1.TypeMeta{APIVersion: rbac.SchemeGroupVersion.String(), Kind: "ClusterRole"},
-		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"app.kubernetes.io/name": "rollout-pin"}},
+		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{wellknown.AppNameLabel: "rollout-pin"}},
 	}
 	for _, res := range resources {
 		// A watch can read every object without knowing its name, which is too much for ConfigMaps.

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // DesiredLabel marks ConfigMaps whose data are manifests.
@@ -40,5 +41,5 @@ func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 // ReadsWrappers reports whether a selection includes wrappers: kinds such as ManifestWork that embed
 // pools. It then also gets objects of any other kind that embed one.
 func ReadsWrappers(kinds func(model.GroupKind) bool) bool {
-	return kinds(model.GroupKind{Group: "work.open-cluster-management.io", Kind: "ManifestWork"})
+	return kinds(model.GroupKind{Group: wellknown.OCMWorkGroup, Kind: "ManifestWork"})
 }

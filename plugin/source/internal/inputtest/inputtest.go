@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/dumptest"
 )
 
@@ -24,7 +25,7 @@ func List(kind string, items int, indent string) string {
 	for i := range items {
 		apiVersion, name := "v1", "ConfigMap"
 		if i%3 == 0 {
-			apiVersion, name = "hypershift.openshift.io/v1beta1", "NodePool"
+			apiVersion, name = wellknown.HyperShiftV1Beta1, "NodePool"
 		}
 		item := fmt.Sprintf("- apiVersion: %s\n  kind: %s\n  metadata:\n    name: x%d\n    namespace: n\n  data:\n    kind: NodePool\n    text: |\n      - a\n\n      b\n  spec:\n    list:\n    - {a: b}\n", apiVersion, name, i)
 		for line := range strings.Lines(item) {
@@ -47,7 +48,7 @@ func AliasBomb() string {
 
 // OnlyNodePools wants one kind.
 func OnlyNodePools(gk model.GroupKind) bool {
-	return gk == model.GroupKind{Group: "hypershift.openshift.io", Kind: "NodePool"}
+	return gk == model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "NodePool"}
 }
 
 // ListWithFalseItem has 2,500 items, and a text across lines that looks like one more.

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // needsManagedFields reports whether rules ask when the object's fields were edited. Of the many
@@ -33,7 +34,7 @@ func needsLastApplied(o *model.Object) bool {
 
 // keepsSchema reports whether a CRD defines a kind that rules read.
 func keepsSchema(name string) bool {
-	return strings.HasSuffix(name, "cluster.x-k8s.io") || name == "nodepools.hypershift.openshift.io" || name == "hostedclusters.hypershift.openshift.io"
+	return strings.HasSuffix(name, wellknown.ClusterAPIGroup) || name == "nodepools.hypershift.openshift.io" || name == "hostedclusters.hypershift.openshift.io"
 }
 
 // Object removes the large parts of an object that no rule reads.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // maxDepth ends a cycle of owner references.
@@ -88,7 +88,7 @@ func isUnservedClaim(o *tree.Object) bool {
 // mostSevereStatus returns the object's most informative failure field, condition or Warning Event.
 func (r Reader) mostSevereStatus(o *tree.Object, start time.Time) (Link, bool) {
 	if o.PauseAnnotation().Present() {
-		message := "it is paused (annotation " + conditions.PausedAnnotation + ")"
+		message := "it is paused (annotation " + wellknown.PausedAnnotation + ")"
 		return Link{Object: o.Object, Reason: "Paused", Message: message, Significance: Failed}, true
 	}
 

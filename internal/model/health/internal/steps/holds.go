@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // HoldKind is a reason for which a pool waits by design.
@@ -55,7 +55,7 @@ func pauseOfObject(p *Pool, o *tree.Object) (found List, skipOtherSteps bool) {
 	u := Unmet{Step: Unpause, Object: o, State: ListedAsBlocker, Effect: WaitsByDesign}
 	u.Condition = tree.Condition{
 		Reason:  "Paused",
-		Message: "annotation " + conditions.PausedAnnotation + " stops the reconciliation of this " + o.Kind,
+		Message: "annotation " + wellknown.PausedAnnotation + " stops the reconciliation of this " + o.Kind,
 		Value:   annotation,
 	}
 

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // poolDeletion returns the pause or finalizer that blocks the deletion of a pool.
@@ -125,7 +125,7 @@ func pausedDeletion(p *Pool) List {
 			u.Object = o
 			u.Condition = tree.Condition{
 				Reason:  "Paused",
-				Message: "it is paused (annotation " + conditions.PausedAnnotation + "), which holds the deletion",
+				Message: "it is paused (annotation " + wellknown.PausedAnnotation + "), which holds the deletion",
 				Value:   annotation,
 			}
 			found = append(found, u)

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -45,7 +46,7 @@ const (
 
 // stepAdvice says what to do if a step is overdue.
 var stepAdvice = map[steps.Step]string{
-	steps.Unpause:           "remove the annotation " + conditions.PausedAnnotation + " to let the controller continue",
+	steps.Unpause:           "remove the annotation " + wellknown.PausedAnnotation + " to let the controller continue",
 	steps.ApplyClass:        "fix the error in the Cluster's TopologyReconciled condition; the topology controller retries automatically",
 	steps.LifecycleHooks:    "the upgrade continues when the lifecycle hook stops blocking: check the Runtime Extension or annotation that the message names",
 	steps.OperatorReconcile: "fix what the operator reports; until then it does not reconcile the pool",

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // deliveryTools are the field managers that apply a manifest again whenever it drifts or syncs.
@@ -43,10 +44,10 @@ func isScaling(in cause.Input, h cause.Health) bool {
 // topologyEntry is the pool's entry in its Cluster. It is absent without one.
 func topologyEntry(t *tree.Tree) model.Value {
 	list := "machineDeployments"
-	label := "topology.cluster.x-k8s.io/deployment-name"
+	label := wellknown.TopologyDeploymentNameLabel
 	if t.Pool.Kind == "MachinePool" {
 		list = "machinePools"
-		label = "topology.cluster.x-k8s.io/pool-name"
+		label = wellknown.TopologyPoolNameLabel
 	}
 
 	entryName, inTopology := t.Pool.Label(label)

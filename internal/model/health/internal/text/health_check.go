@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 const (
@@ -33,7 +34,7 @@ func raiseStartupTimeout(t *tree.Tree, m *tree.Object) string {
 		raise += " of " + duration.HumanDuration(shortest)
 	}
 
-	_, inTopology := cmp.Or(check, t.Pool).Label("topology.cluster.x-k8s.io/owned")
+	_, inTopology := cmp.Or(check, t.Pool).Label(wellknown.TopologyOwnedLabel)
 	switch {
 	case t.IsNodePool():
 		return raise + " with the NodePool's annotation " + startupAnnotation

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // expandPlaceholders fills in the placeholders of a step's advice. Each value is computed only if
@@ -23,7 +24,7 @@ func expandPlaceholders(t *tree.Tree, u steps.Unmet, advice string) string {
 
 	machineOwner := cmp.Or(t.ClusterAPIPool, u.Object)
 	if strings.Contains(advice, clusterPlaceholder) {
-		label, _ := machineOwner.Label("cluster.x-k8s.io/cluster-name")
+		label, _ := machineOwner.Label(wellknown.ClusterNameLabel)
 		advice = strings.ReplaceAll(advice, clusterPlaceholder, cmp.Or(machineOwner.Find("spec", "clusterName").Text(), label, "CLUSTER"))
 	}
 	if strings.Contains(advice, coreLogsPlaceholder) {
@@ -158,7 +159,7 @@ func timeoutField(t *tree.Tree, field string) string {
 		field = "deletion." + field + "Seconds"
 	}
 
-	_, inTopology := t.Pool.Label("topology.cluster.x-k8s.io/owned")
+	_, inTopology := t.Pool.Label(wellknown.TopologyOwnedLabel)
 	switch {
 	case t.Manager == tree.Provider:
 		return "spec." + field + " on the Machine itself, because a MachinePool does not pass it on"

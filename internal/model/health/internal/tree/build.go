@@ -9,13 +9,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
-
-const clusterGroup = "cluster.x-k8s.io"
 
 // ClusterAPIKind returns a kind of Cluster API's core group.
 func ClusterAPIKind(kind string) model.GroupKind {
-	return model.GroupKind{Group: clusterGroup, Kind: kind}
+	return model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: kind}
 }
 
 // Build reads the objects of a pool, and follows their references.

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // DeploymentKind is the kind of the controllers' Deployments.
@@ -17,7 +18,7 @@ type installedController struct {
 }
 
 func (r *Relations) addController(deployment *model.Object) {
-	label, _ := deployment.Label("cluster.x-k8s.io/provider")
+	label, _ := deployment.Label(wellknown.ProviderLabel)
 	if c := provider.ControllerLabelled(label); c != nil {
 		r.controllers = append(r.controllers, installedController{c, deployment.Reference()})
 	}
@@ -28,10 +29,10 @@ func (t *Tree) ControllerOf(o model.Reference) model.Reference {
 	group := o.Group
 
 	// Each hosted cluster runs its own Cluster API.
-	if t.IsNodePool() && group == clusterGroup {
+	if t.IsNodePool() && group == wellknown.ClusterAPIGroup {
 		return referenceIfNamed(DeploymentKind, o.Namespace, "cluster-api")
 	}
-	ofProvider := strings.HasSuffix(group, clusterGroup) || strings.HasPrefix(group, "capi-provider.")
+	ofProvider := strings.HasSuffix(group, wellknown.ClusterAPIGroup) || strings.HasPrefix(group, "capi-provider.")
 	if t.IsNodePool() && ofProvider {
 		return referenceIfNamed(DeploymentKind, o.Namespace, "capi-provider")
 	}
@@ -46,7 +47,7 @@ func (t *Tree) ControllerOf(o model.Reference) model.Reference {
 }
 
 func (r *Relations) findController(kind, group string) model.Reference {
-	if group == clusterGroup {
+	if group == wellknown.ClusterAPIGroup {
 		kind = "MachineDeployment" // one controller has all core kinds
 	}
 	for _, c := range r.controllers {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -101,7 +102,7 @@ func annotatedForAnother(node, m *model.Object) bool {
 		"machine":           m.Name,
 	}
 	for key, value := range expected {
-		if written, _ := node.Annotation(clusterGroup + "/" + key); contradicts(written, value) {
+		if written, _ := node.Annotation(wellknown.ClusterAPIGroup + "/" + key); contradicts(written, value) {
 			return true
 		}
 	}

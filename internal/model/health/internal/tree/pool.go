@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // IsNodePool reports whether the pool is HyperShift's.
@@ -102,7 +103,7 @@ func (t *Tree) InstanceReference(o *Object) model.Reference {
 	if t.ClusterAPIPool != nil {
 		namespace = t.ClusterAPIPool.Namespace
 	}
-	kind := model.GroupKind{Group: "infrastructure." + clusterGroup, Kind: t.Pool.Find("spec", "platform", "type").Text() + "Machine"}
+	kind := model.GroupKind{Group: wellknown.InfrastructureGroup, Kind: t.Pool.Find("spec", "platform", "type").Text() + "Machine"}
 	return model.Reference{GroupKind: kind, Namespace: namespace}
 }
 

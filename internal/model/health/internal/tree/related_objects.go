@@ -4,10 +4,11 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var hostedControlPlaneKind = model.GroupKind{Group: "hypershift.openshift.io", Kind: "HostedControlPlane"}
+var hostedControlPlaneKind = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedControlPlane"}
 
 // addRelatedObjects adds what only the full listing needs: the ClusterClass, templates and controllers.
 func (b builder) addRelatedObjects() {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Relations indexes the objects that point at a pool's objects. The pools of a snapshot share one.
@@ -57,7 +58,7 @@ func (r *Relations) add(kind model.GroupKind, o *model.Object) {
 	case kind == ClusterAPIKind("MachineHealthCheck"):
 		key := clusterKeyOf(o)
 		r.healthChecks[key] = append(r.healthChecks[key], o)
-	case kind.Group == "", kind.Group == clusterGroup:
+	case kind.Group == "", kind.Group == wellknown.ClusterAPIGroup:
 		// Core kinds cannot explain a problem, and Cluster API's are linked by the caller.
 	case kind == DeploymentKind:
 		r.addController(o)
@@ -84,7 +85,7 @@ func CanExplainHealth(kind model.GroupKind) bool {
 
 // IsRancherKind reports whether a kind is of Rancher's providers, which have API groups of their own.
 func IsRancherKind(kind model.GroupKind) bool {
-	return kind.Group == "rke.cattle.io" || kind.Group == "rke-machine.cattle.io"
+	return kind.Group == wellknown.RancherRKEGroup || kind.Group == "rke-machine.cattle.io"
 }
 
 func targetOf(link provider.Link) model.GroupKind {

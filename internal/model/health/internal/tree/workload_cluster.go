@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
@@ -89,12 +90,12 @@ func (b builder) addWorkloadNodes(w *WorkloadCluster) {
 }
 
 func (t *Tree) ownsNode(n *workloadcluster.Node) bool {
-	kind := n.Annotations[clusterGroup+"/owner-kind"]
-	owner := n.Annotations[clusterGroup+"/owner-name"]
+	kind := n.Annotations[wellknown.ClusterAPIGroup+"/owner-kind"]
+	owner := n.Annotations[wellknown.ClusterAPIGroup+"/owner-name"]
 
 	switch {
 	case t.IsNodePool():
-		return n.Labels["hypershift.openshift.io/nodePool"] == t.Pool.Name
+		return n.Labels[wellknown.NodePoolAnnotation] == t.Pool.Name
 	case t.Manager == MachineSets && kind == "MachineSet":
 		return isGeneratedFrom(owner, t.Pool.Name+"-")
 	}

@@ -5,6 +5,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
@@ -28,7 +29,7 @@ func (f *follower) addsMissingPart(from *model.Object, part kinds.Part) bool {
 	switch {
 	case scope.Find(ref, sides.Base) != nil, scope.Find(ref, sides.Desired) == nil:
 		return false
-	case from.Group() == kinds.ClusterAPI && kinds.RoleOf(from.GroupKind()) != kinds.Pool:
+	case from.Group() == wellknown.ClusterAPIGroup && kinds.RoleOf(from.GroupKind()) != kinds.Pool:
 		return false
 	case !sides.BaseIsComplete && !f.clusterLacks(ref), f.baseReadWasRefused(ref.GroupKind), f.Unrendered.Base:
 		return false // the base does not show that it was missing

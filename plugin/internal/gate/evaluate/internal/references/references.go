@@ -24,6 +24,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
@@ -103,7 +104,7 @@ func (f *follower) referrers() []*model.Object {
 }
 
 func hasGeneratedReferences(o *model.Object) bool {
-	if _, owned := o.Label("topology.cluster.x-k8s.io/owned"); owned {
+	if _, owned := o.Label(wellknown.TopologyOwnedLabel); owned {
 		return true
 	}
 	if o.Kind == "MachineSet" {

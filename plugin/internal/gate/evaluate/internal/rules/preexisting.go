@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
@@ -46,7 +46,7 @@ func reportsInvalidObject(rule string) bool {
 // hasAmbiguousBase reports whether the base defines a HyperShift object in several ways. The rules of
 // Cluster API detect that themselves.
 func hasAmbiguousBase(o *apply.Outcome) bool {
-	if o.Group != kinds.HyperShift || len(o.Head) == 0 {
+	if o.Group != wellknown.HyperShiftGroup || len(o.Head) == 0 {
 		return false
 	}
 	return scope.DefinedDifferently(o.Old)
