@@ -92,6 +92,7 @@ func (in *Input) checkValidVersion(out *model.Sink) {
 		return
 	}
 
+	// Try a wide range of releases, to see whether the condition accepts any.
 	for minor := 16; minor <= 50; minor++ {
 		for _, patch := range []int{0, scenarios.patch, 30} {
 			for _, suffix := range []string{"", "+rke2r1", "+k3s1"} {

@@ -37,9 +37,8 @@ func (in *Input) supportsAutoscaling(n *flow.Node) bool {
 	return in.usesAutoscaling() && in.rejectsMode(autoscaledMode, n) != flow.Yes
 }
 
-// checkDesiredCountIgnored reports a group whose desired count is set while a scaler exists, for
-// several sample autoscaling ranges. Null has the same effect as ignore_changes if the provider
-// computes the count.
+// checkDesiredCountIgnored reports a group whose desired count is set while a scaler (an autoscaler
+// resource) exists. It tries several sample autoscaling ranges.
 func (in *Input) checkDesiredCountIgnored(address string, out *model.Sink) {
 	for _, mode := range []string{autoscaledMode, zeroMinMode, zeroMaxMode} {
 		view := in.dataFlow().In(mode)
@@ -93,6 +92,7 @@ func (in *Input) withDesiredCountFix(f model.Finding, group *flow.Node, count fl
 	edits := in.ignoreEdits(group, size.Argument)
 	switch {
 	case withoutAutoscaling.Exists() == flow.No, b.hasLimits && b.pinned != flow.No:
+		// The group is always autoscaled, or its limits already follow var.replicas.
 		return withFix(f, advice, edits)
 	case b.hasLimits:
 		return withFix(f, advice+", and "+b.advice(), append(edits, lists.FlatMap(b.wrongLimits, in.pinEdits)...))

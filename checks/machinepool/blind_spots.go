@@ -17,18 +17,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// aspect is a part of the contract that is checked by evaluating the module with sample inputs.
-type aspect string
+// contractAspect is a part of the contract that is checked by evaluating the module with sample inputs.
+type contractAspect string
 
 const (
-	membersAspect     aspect = "the members"
-	providerIDsAspect aspect = "the provider IDs"
-	sizeAspect        aspect = "the size"
-	labelsAspect      aspect = "the labels"
-	payloadAspect     aspect = "the payload"
+	membersAspect     contractAspect = "the members"
+	providerIDsAspect contractAspect = "the provider IDs"
+	sizeAspect        contractAspect = "the size"
+	labelsAspect      contractAspect = "the labels"
+	payloadAspect     contractAspect = "the payload"
 )
 
-var aspects = []aspect{membersAspect, providerIDsAspect, sizeAspect, labelsAspect, payloadAspect}
+var aspects = []contractAspect{membersAspect, providerIDsAspect, sizeAspect, labelsAspect, payloadAspect}
 
 // blindSpot says why an aspect cannot be checked, and what the user can do. The zero value means that
 // it can.
@@ -36,7 +36,7 @@ type blindSpot struct{ cause, remedy string }
 
 // notingBlindSpot wraps a rule's Check function, and adds a not-evaluated note if its aspect cannot be
 // checked. Aspects with the same cause share one note.
-func notingBlindSpot(a aspect, check func(*Input, *model.Sink)) func(*Input, *model.Sink) {
+func notingBlindSpot(a contractAspect, check func(*Input, *model.Sink)) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
 		check(in, out)
 
@@ -45,7 +45,7 @@ func notingBlindSpot(a aspect, check func(*Input, *model.Sink)) func(*Input, *mo
 		if spot.cause == "" {
 			return
 		}
-		hidden := lists.FilterMap(aspects, func(other aspect) (string, bool) { return string(other), spots[other] == spot })
+		hidden := lists.FilterMap(aspects, func(other contractAspect) (string, bool) { return string(other), spots[other] == spot })
 		out.Skip(model.NotEvaluated{ID: "unknown-value", Because: spot.cause + ", so " + joinWithAnd(hidden) + " cannot be judged", How: spot.remedy})
 	}
 }
@@ -58,15 +58,15 @@ func joinWithAnd(words []string) string {
 	return strings.Join(words[:last], ", ") + " and " + words[last]
 }
 
-func (in *Input) blindSpots() map[aspect]blindSpot {
+func (in *Input) blindSpots() map[contractAspect]blindSpot {
 	if in.cachedBlindSpots == nil {
 		in.cachedBlindSpots = in.findBlindSpots()
 	}
 	return in.cachedBlindSpots
 }
 
-func (in *Input) findBlindSpots() map[aspect]blindSpot {
-	spots := map[aspect]blindSpot{}
+func (in *Input) findBlindSpots() map[contractAspect]blindSpot {
+	spots := map[contractAspect]blindSpot{}
 	scenarios := in.scenarios()
 	if len(in.poolResources()) == 0 || scenarios.evaluator.Exhausted() {
 		return spots // Other rules add the notes for these cases.
@@ -136,7 +136,7 @@ func (in *Input) membersBlindSpot() blindSpot {
 	return blindSpot{}
 }
 
-// listBlindSpot covers a provider_id_list that cannot be compared with the instances at all.
+// listBlindSpot explains why provider_id_list cannot be compared with the simulated instances.
 func (in *Input) listBlindSpot(list hclsyntax.Expression) blindSpot {
 	s := in.scenarios().usual
 	if _, known := in.simulatedNodes(s); !known {
@@ -189,8 +189,8 @@ func (in *Input) sizeBlindSpot() blindSpot {
 	return blindSpot{}
 }
 
-// userDataBlindSpot covers an input that reaches the instances, but only through an unknown part of the
-// user data.
+// userDataBlindSpot names the unknown part of the user data through which an input may reach the
+// instances.
 func (in *Input) userDataBlindSpot(s *scenario, input string) blindSpot {
 	scenarios := in.scenarios()
 	if in.Module.Variable(input) == nil || !scenarios.applySucceeds(s) {

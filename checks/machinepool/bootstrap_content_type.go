@@ -44,7 +44,7 @@ func (in *Input) unrenderedFinding(u cloudinit.Unrendered) model.Finding {
 		return withAdvice(newFinding(u.At, "Content-Type", "#cloud-config stands before the payload, %s", harm), "remove this line")
 	case cloudinit.SpaceBefore:
 		return withAdvice(newFinding(u.At, "Content-Type", "white space stands before the payload in this part, %s", harm), "start the content with the payload")
-	case cloudinit.WrongType:
+	case cloudinit.WrongType: // handled below
 	}
 	f := newFinding(u.At, "Content-Type", "the payload is declared as %s, %s", u.Type, harm)
 	return withFix(f, "declare the payload as "+autodetectType, in.contentTypeEdits(u))

@@ -32,8 +32,8 @@ func poolBootstrapEncoding() Rule {
 	}
 }
 
-// wrongForms maps the encoding that an argument expects to the forms of the bootstrap payload that are
-// wrong for it.
+// wrongForms maps the encoding that an argument expects to the wrong forms of var.bootstrap_data.
+// AsGiven is base64, Text is decoded, Twice is encoded again, and Mixed is embedded in a larger text.
 var wrongForms = map[provider.Encoding]flow.Form{
 	provider.Base64: flow.Text | flow.Twice | flow.Mixed,
 	provider.Plain:  flow.AsGiven | flow.Twice | flow.MixedBase64,
@@ -71,15 +71,15 @@ func (in *Input) viewsPerAcceptedFormat(n *flow.Node) []*flow.View {
 func (in *Input) checkEncoding(view *flow.View, n *flow.Node, p provider.Payload, out *model.Sink) (reported bool) {
 	want, known := n.Encodes(p)
 	taint := n.Written(p.Argument)
-	getsPayload := view.Of(taint, contract.BootstrapData)
-	if !known && getsPayload != flow.No {
+	carriesPayload := view.Of(taint, contract.BootstrapData)
+	if !known && carriesPayload != flow.No {
 		out.Skip(model.NotEvaluated{
 			ID: "unknown-value", Because: p.SwitchedBy + " of " + n.Address() + " is unknown, and it determines how " + p.Argument + " is encoded",
 			How: "use a literal value, or give the variable a default",
 		})
 	}
 	wrong := taint.Forms() & wrongForms[want]
-	if !known || wrong == 0 || getsPayload != flow.Yes {
+	if !known || wrong == 0 || carriesPayload != flow.Yes {
 		return false
 	}
 	path := append(taint.Steps(), flow.Step{Text: "unreadable user data", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})

@@ -45,7 +45,7 @@ func checkPayloadArrives(in *Input, s *scenario, data *userData) *violation {
 	encoded := s.Inputs[contract.BootstrapData].AsString()
 	for _, value := range data.values {
 		text := trial.DecodeText(value)
-		if v := cmp.Or(data.wrongPayloadPart(text, encoded), data.wrongAddition(s, text, encoded)); v != nil {
+		if v := cmp.Or(data.checkPayloadPart(text, encoded), data.checkAppendedText(s, text, encoded)); v != nil {
 			return v.asWarningIf(v.uncertain || !s.topic.appliesToEveryPool())
 		}
 	}
@@ -92,11 +92,12 @@ func containsPayload(text, encoded string) bool {
 // payloadKeys matches the keys that every cloud-config payload has.
 var payloadKeys = regexp.MustCompile(`(?m)^"?(write_files|runcmd)"?:`)
 
-// wrongAddition returns a violation if text that is appended to the payload breaks it.
-func (d *userData) wrongAddition(s *scenario, text, encoded string) *violation {
+// checkAppendedText returns a violation if text that is appended to the payload breaks it.
+func (d *userData) checkAppendedText(s *scenario, text, encoded string) *violation {
 	added, startsWithPayload := strings.CutPrefix(text, decodeIfBase64(encoded))
 	switch {
 	case !startsWithPayload:
+		return nil
 	case payloadKeys.MatchString(added):
 		return d.violation("appends write_files or runcmd to the payload, which replaces the payload's own").
 			withAdvice("move these keys to a part of their own after the payload, with the merge type %s", cloudinit.Append)
@@ -106,9 +107,9 @@ func (d *userData) wrongAddition(s *scenario, text, encoded string) *violation {
 	return nil
 }
 
-// wrongPayloadPart returns a violation if a multipart message has no parts, or declares the wrong
+// checkPayloadPart returns a violation if a multipart message has no parts, or declares the wrong
 // encoding for the payload.
-func (d *userData) wrongPayloadPart(message, encoded string) *violation {
+func (d *userData) checkPayloadPart(message, encoded string) *violation {
 	parts, multipart := userdata.Parts(message)
 	if !multipart {
 		return nil
@@ -124,6 +125,7 @@ func (d *userData) wrongPayloadPart(message, encoded string) *violation {
 		compactBody := strings.Join(strings.Fields(part.Body), "")
 		switch {
 		case strings.Contains(part.Header, trial.UnknownMark):
+			continue // The part's encoding is unknown.
 		case part.Base64 && strings.TrimSpace(part.Body) == plain:
 			return d.violation("has the decoded payload in a part that declares base64").withAdvice(passUnchangedAdvice)
 		case part.Base64 && decodeIfBase64(compactBody) == encoded:

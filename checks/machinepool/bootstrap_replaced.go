@@ -54,7 +54,7 @@ func (in *Input) mergeConflictFinding(c cloudinit.Conflict) model.Finding {
 		return withAdvice(f, "append to the list, with the operation add and the path /"+c.Key+"/-")
 	case cloudinit.MoveToOwnPart:
 		return withAdvice(f, "move this key to a part of its own after the payload, with the merge type "+cloudinit.Append)
-	case cloudinit.AddMergeType:
+	case cloudinit.AddMergeType: // handled below
 	}
 	if header := c.Later.Header(); header.Filename != "" {
 		return withFix(f, "add this header to the later part: "+strings.TrimSpace(mergeHeader), in.insertHeader(header, mergeHeader))

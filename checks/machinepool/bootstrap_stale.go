@@ -42,6 +42,8 @@ func poolBootstrapStale() Rule {
 	}
 }
 
+// staleFinding reports that new instances lack the current payload. missing.Stuck says why they keep an
+// old one, and is empty if they get none.
 func staleFinding(pool *flow.Node, missing *missingDelivery) model.Finding {
 	at, reason := missing.At.Range, missing.Stuck
 	if reason == "" {

@@ -18,8 +18,9 @@ import (
 // sizeBounds describes the minimum and maximum size of a scaling group while autoscaling is off.
 // If the group does not set its desired count, both must be pinned (set) to var.replicas.
 type sizeBounds struct {
-	// mustBePinned is true if the desired count is unset or, with countIgnored, in ignore_changes.
-	mustBePinned, countIgnored bool
+	// mustBePinned is true if the desired count is unset or ignored.
+	mustBePinned bool
+	countIgnored bool
 	// hasLimits is true if the group or its scaler sets a minimum and a maximum.
 	hasLimits bool
 	// pinned is how certain it is that both equal var.replicas.
@@ -61,8 +62,8 @@ func allUnset(settings []flow.Setting) bool {
 	return !slices.ContainsFunc(settings, func(s flow.Setting) bool { return !s.Unset })
 }
 
-// boundArguments returns the pair of arguments that a resource uses for its limits,
-// nil for a type without any.
+// boundArguments returns the arguments that hold a resource's size limits, or nil. Some types have a
+// second pair (Or), which applies if it is set.
 func boundArguments(n *flow.Node) *provider.Bounds {
 	if n.Row() == nil || n.Row().Bounds == nil {
 		return nil

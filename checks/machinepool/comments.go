@@ -35,6 +35,7 @@ func fileComments(f *module.File) []suppress.Comment {
 	for _, t := range tokens {
 		switch t.Type {
 		case hclsyntax.TokenComment, hclsyntax.TokenNewline, hclsyntax.TokenEOF:
+			continue
 		default:
 			for line := t.Range.Start.Line; line <= t.Range.End.Line; line++ {
 				hasCode[line] = true

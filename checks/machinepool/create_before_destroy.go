@@ -66,8 +66,8 @@ func (in *Input) checkReplacement(address string, out *model.Sink) {
 			}
 			return
 		case createsFirst && hasFixedName(view, n, input):
-			named := uniqueNameArgument(n.Row())
-			f := newFindingWithProof(n.RangeOf(named.Argument), address, replacement.Steps(),
+			nameArgument := uniqueNameArgument(n.Row())
+			f := newFindingWithProof(n.RangeOf(nameArgument.Argument), address, replacement.Steps(),
 				"a change to var.%s replaces %s, and its fixed name collides with the old resource", input, address)
 			out.Report(withAdvice(f, renameAdvice(n, input)))
 			return

@@ -14,9 +14,9 @@ type missingDelivery struct {
 	format string
 }
 
-// findMissingDelivery looks for a bootstrap format, with or without labels, in which new instances
-// certainly do not get an input. It skips those that the module rejects. undecided is true if that is
-// unknown for some.
+// findMissingDelivery tries each bootstrap format that the module accepts, with and without labels. It
+// returns the first in which new instances certainly do not get the input. undecided is true if that is
+// unknown for any.
 func (in *Input) findMissingDelivery(pool *flow.Node, input string) (out *missingDelivery, undecided bool) {
 	acceptedModes, missingModes := 0, 0
 	for _, mode := range bootstrapModes() {
@@ -33,6 +33,7 @@ func (in *Input) findMissingDelivery(pool *flow.Node, input string) (out *missin
 		d := in.delivery(in.dataFlow().OfIn(input, mode), pool, input)
 		switch {
 		case d.Certainty == flow.Yes:
+			continue
 		case d.Certainty == flow.Maybe, refused == flow.Maybe:
 			undecided = true
 		default:

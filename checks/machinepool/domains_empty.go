@@ -17,7 +17,7 @@ func poolDomainsEmpty() Rule {
 			Source: "CAPTF MachinePool role, failure_domains (input)",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("length(var.failure_domains) > 0 ? var.failure_domains : var.cluster_failure_domains", "var.failure_domains")},
 		},
-		Check: preferPoolResource(checkDomainsEmpty),
+		Check: evenWithoutPoolResource(checkDomainsEmpty),
 	}
 }
 
@@ -31,6 +31,7 @@ func checkDomainsEmpty(in *Input, out *model.Sink) {
 		return
 	}
 
+	// Look for an empty list of zones, and then for a pool resource whose count is 0.
 	for _, pool := range in.poolResources() {
 		// Google and Azure choose by themselves.
 		if pool.File().Provider != "aws" {

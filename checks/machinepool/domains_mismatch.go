@@ -50,7 +50,7 @@ func checkPlacement(in *Input, s *scenario) *violation {
 			return wrong("has a zone that is not among them")
 		}
 	}
-	if n := maxDistinct(placement.entries); n < len(wanted) {
+	if n := distinctCountUpperBound(placement.entries); n < len(wanted) {
 		return wrong("has only %d", n)
 	}
 	if !isScalingGroup(pool) {

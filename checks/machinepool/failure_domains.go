@@ -51,9 +51,9 @@ func (s *scenario) placement(pool *flow.Node) *placement {
 	return p
 }
 
-// maxDistinct returns how many different strings the list may have. A partly unknown one may differ
-// from all others.
-func maxDistinct(list []string) int {
+// distinctCountUpperBound returns how many different strings the list may have. A partly unknown one
+// may differ from all others.
+func distinctCountUpperBound(list []string) int {
 	fullyKnown := lists.Filter(list, func(text string) bool { return !strings.Contains(text, trial.UnknownMark) })
 	return len(list) - len(fullyKnown) + len(lists.SortedUnique(fullyKnown))
 }

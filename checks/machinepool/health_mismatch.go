@@ -62,8 +62,8 @@ func (s *scenario) isStable() bool {
 	return len(s.Cloud.Members) == s.Cloud.Desired
 }
 
-// checkHealthyWhenStable and the other checks below each inspect the module's outputs in one scenario:
-// sample inputs with a simulated cloud.
+// checkHealthyWhenStable finds a stable pool that is reported as unhealthy in a scenario (sample inputs
+// with a simulated cloud).
 func checkHealthyWhenStable(in *Input, s *scenario) *violation {
 	if !in.seesSimulatedCloud(s) || !s.isStable() {
 		return nil

@@ -103,6 +103,7 @@ func (want valueSchema) problem(name string, v cty.Value) string {
 	case v.IsNull() && want.required:
 		return name + " is null"
 	case v.IsNull(), !v.IsKnown():
+		return ""
 	case want.items != nil:
 		if keyed || v.Type().IsPrimitiveType() {
 			return name + " is not a list"

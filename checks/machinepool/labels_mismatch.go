@@ -48,6 +48,8 @@ var mayRegisterLabels = regexp.MustCompile(`node.?label|rke2|k3s|\.sh\b|--\S*lab
 
 var writesLabelsToFile = regexp.MustCompile(`write_files|` + sampleLabelKey + `.*>`)
 
+// labelsAreOnlyStored reports whether user data writes the labels to a file that nothing seems to pass
+// to the kubelet.
 func labelsAreOnlyStored(code string) bool {
 	lower := strings.ToLower(code)
 	if strings.Contains(lower, "kubelet") || mayRegisterLabels.MatchString(lower) {
@@ -96,14 +98,15 @@ func labelsProblem(in *Input, s *scenario, data *userData) string {
 	if data.isFullyKnown() && labelsAreOnlyStored(data.withoutComments) {
 		return "writes the labels to a file, but passes them to no kubelet"
 	}
-	return wrongLabelFlags(data.withoutComments, pairs)
+	return labelFlagsProblem(data.withoutComments, pairs)
 }
 
 // quotedValue matches a sample label in quotes, which a shell may remove.
 var quotedValue = regexp.MustCompile(sampleLabelKey + `(=|=` + sampleLabelValue + `\\?["'],)\\?["']`)
 
-// wrongLabelFlags compares the key=value pairs with --node-labels, if its value is literal.
-func wrongLabelFlags(code string, pairs []string) string {
+// labelFlagsProblem describes how --node-labels differs from the key=value pairs. It returns "" if they
+// agree, or if the shell computes the value.
+func labelFlagsProblem(code string, pairs []string) string {
 	flags := strings.Join(userdata.LabelFlags(code), ",")
 	if flags == "{" || flags == "[" {
 		return "passes JSON to --node-labels"

@@ -42,7 +42,7 @@ var shellFilter = regexp.MustCompile(`(\b(e?grep|sed|awk|jq) |=~).*kubernetes(\W
 func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
 	scenarios := in.scenarios()
 	for _, s := range withTopic(scenarios.all, restrictedLabel) {
-		if !in.passesLabel(s, pool) {
+		if !in.restrictedLabelReachesKubelet(s, pool) {
 			continue
 		}
 		if in.anyFileMatches(shellFilter) {
@@ -57,10 +57,10 @@ func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
 	}
 }
 
-// passesLabel reports whether the restricted label of a scenario (a set of sample inputs) reaches the
-// kubelet. If unknown values hide the labels in the evaluated user data, it falls back to the static
-// analysis.
-func (in *Input) passesLabel(s *scenario, pool *flow.Node) bool {
+// restrictedLabelReachesKubelet reports whether the restricted label of a scenario (a set of sample
+// inputs) reaches the kubelet. If unknown values hide the labels in the evaluated user data, it falls
+// back to the static analysis.
+func (in *Input) restrictedLabelReachesKubelet(s *scenario, pool *flow.Node) bool {
 	scenarios := in.scenarios()
 	if scenarios.rejectsScenario(s) || s.mayReject(contract.NodeLabels) {
 		return false
@@ -76,7 +76,7 @@ func (in *Input) passesLabel(s *scenario, pool *flow.Node) bool {
 	case strings.Contains(data.withoutComments, key) && strings.Contains(data.withoutComments, restrictedValue):
 		return true
 	case strings.Contains(withAllowedLabels.withoutComments, sampleLabelKey):
-		return false
+		return false // Allowed labels are visible and this one is not, so it was filtered.
 	}
 	return in.labelFlowsToInstances(pool, key)
 }

@@ -50,16 +50,18 @@ func (s *scenario) liveMembers() []trial.Member {
 	return lists.Filter(s.Cloud.Members, func(m trial.Member) bool { return m.State != trial.Terminated })
 }
 
-// seesSimulatedCloud reports whether the module's resources can reflect the scenario's simulated
+// seesSimulatedCloud reports whether the module's outputs can reflect the scenario's simulated
 // instances.
 func (in *Input) seesSimulatedCloud(s *scenario) bool {
 	if s.topic == noDomains || len(in.poolResources()) == 0 {
 		return false
 	}
+	// A stand-in is a group that is assumed to exist although its count is unknown.
 	if s.hasStandIns && slices.ContainsFunc(in.poolResources(), isScalingGroup) {
 		return true
 	}
-	return s.Platform() != nil || len(s.Cloud.Members) == s.replicas()
+	groupIsSimulated := s.Platform() != nil
+	return groupIsSimulated || len(s.Cloud.Members) == s.replicas()
 }
 
 // usesFewerZones reports whether the group uses fewer zones than failure_domains lists.
@@ -69,11 +71,12 @@ func (in *Input) usesFewerZones(s *scenario) bool {
 		return false
 	}
 	placement := s.placement(pool)
-	return placement != nil && maxDistinct(placement.entries) < len(knownStrings(s.Inputs[failureDomains]))
+	return placement != nil && distinctCountUpperBound(placement.entries) < len(knownStrings(s.Inputs[failureDomains]))
 }
 
 // hardcodedZones returns the zones in which a module that ignores failure_domains looks for its
-// instances. It returns nil for any other module, or if the group has further zones.
+// instances. It returns nil for any other module, or if the group also uses zones where the module does
+// not look.
 func (in *Input) hardcodedZones(scenarios *scenarioSet) []string {
 	if in.usesInput(failureDomains) || scenarios.baseRun.Platform() == nil {
 		return nil
@@ -98,7 +101,7 @@ func (in *Input) hardcodedZones(scenarios *scenarioSet) []string {
 			return nil
 		}
 	}
-	if maxDistinct(placement.entries) > len(listed) {
+	if distinctCountUpperBound(placement.entries) > len(listed) {
 		return nil
 	}
 	return listed

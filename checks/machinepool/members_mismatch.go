@@ -55,7 +55,7 @@ func checkLiveInstancesListed(in *Input, s *scenario) *violation {
 
 	// The controller removes duplicates.
 	listed := lists.Map(ids, trial.KnownText)
-	if n := maxDistinct(listed); n < live {
+	if n := distinctCountUpperBound(listed); n < live {
 		return in.outputViolation(contract.ProviderIDList, "provider_id_list has %d of %d live instances: Cluster API deletes the Nodes of the others", n, live).
 			withAdvice("list every instance that is not terminated, whatever its state, zone or age and the desired count").asWarningIf(uncertain || in.usesFewerZones(s))
 	}

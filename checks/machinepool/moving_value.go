@@ -24,6 +24,7 @@ func poolMovingValue() Rule {
 	}
 }
 
+// checkMovingValue reports a roll that is caused by flow.Moving: the values that change by themselves.
 func checkMovingValue(in *Input, pool *flow.Node, out *model.Sink) {
 	if !slices.ContainsFunc(in.allInputsFlow().Nodes(), (*flow.Node).MayMove) {
 		return
@@ -33,10 +34,12 @@ func checkMovingValue(in *Input, pool *flow.Node, out *model.Sink) {
 	if len(rolls) == 0 {
 		return
 	}
+
 	reportedElsewhere := in.mechanismsReportedElsewhere(pool)
 	undecided := false
 	for _, r := range rolls {
-		certainty := min(r.Certainty, negate(r.Live))
+		needsRestart := negate(r.Live)
+		certainty := min(r.Certainty, needsRestart)
 		if certainty == flow.No || slices.Contains(reportedElsewhere, mechanismOf(pool, r)) {
 			continue
 		}

@@ -71,7 +71,7 @@ locals { machines = [for m in hcloud_server.m : m] }
 			cloud := ""
 			for _, node := range nodes {
 				state := map[trial.State]string{trial.Running: "running", trial.Stopped: "off"}[node.State]
-				cloud += fmt.Sprintf("{ id = %q, status = %q },", strings.TrimPrefix(node.Ending, "hcloud://"), state)
+				cloud += fmt.Sprintf("{ id = %q, status = %q },", strings.TrimPrefix(node.IDSuffix, "hcloud://"), state)
 			}
 			twin := input(t, common+strings.ReplaceAll(fmt.Sprintf(`
 resource "terraform_data" "m" {

@@ -86,8 +86,8 @@ func requirePoolResource(check func(in *Input, out *model.Sink)) func(*Input, *m
 	}
 }
 
-// preferPoolResource is like requirePoolResource, but calls check even without a pool resource.
-func preferPoolResource(check func(in *Input, out *model.Sink)) func(*Input, *model.Sink) {
+// evenWithoutPoolResource is like requirePoolResource, but always calls check.
+func evenWithoutPoolResource(check func(in *Input, out *model.Sink)) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
 		if len(in.poolResources()) == 0 {
 			in.noteMissingPoolResource(out)
@@ -151,7 +151,7 @@ func unverifiedTypeNote(n *flow.Node) model.NotEvaluated {
 
 // noteUnknownEffect adds notes that explain why the effect of an input on a pool resource is unknown.
 func (in *Input) noteUnknownEffect(n *flow.Node, input string, out *model.Sink) {
-	if n.Trust() != flow.Yes {
+	if factsAreVerified := n.Trust() == flow.Yes; !factsAreVerified {
 		out.Skip(unverifiedTypeNote(n))
 		return
 	}

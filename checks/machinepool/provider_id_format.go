@@ -47,7 +47,7 @@ func checkProviderIDFormat(in *Input, out *model.Sink) {
 	reported := false
 	for _, a := range elementExprs {
 		prefix := shape.TextPrefix(a.Node)
-		if !strings.Contains(prefix, "://") || idFormat.Admits(prefix) {
+		if !strings.Contains(prefix, "://") || idFormat.MayStartWith(prefix) {
 			continue
 		}
 
@@ -64,7 +64,7 @@ func checkProviderIDFormat(in *Input, out *model.Sink) {
 		return
 	}
 
-	if beginning, _, _ := strings.Cut(evaluatedIDs[0], trial.UnknownMark); !idFormat.Admits(beginning) {
+	if beginning, _, _ := strings.Cut(evaluatedIDs[0], trial.UnknownMark); !idFormat.MayStartWith(beginning) {
 		f := newFinding(list.Expr.Range(), subject, "provider IDs lack %q: Nodes of this cloud have the form %s, so none of them is ever recognised", idFormat.Prefix, idFormat.Form)
 		if in.prefixMayBeIntended(beginning) {
 			f.Severity = model.Warning
@@ -77,7 +77,7 @@ func checkProviderIDFormat(in *Input, out *model.Sink) {
 // module sets the kubelet's provider ID itself.
 func (in *Input) prefixMayBeIntended(prefix string) bool {
 	for _, pool := range in.poolResources() {
-		if cloud := table.CloudOf(pool.Resource().Type); cloud == nil || cloud.ID.Admits(prefix) {
+		if cloud := table.CloudOf(pool.Resource().Type); cloud == nil || cloud.ID.MayStartWith(prefix) {
 			return true
 		}
 	}

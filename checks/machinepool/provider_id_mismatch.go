@@ -50,7 +50,7 @@ func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 
 		v := in.outputViolation(contract.ProviderIDList, "provider_id_list has %s, which none of their Nodes has", quoteOutputValue(id))
 		v.inputDescription = "instances in the zones " + strings.Join(knownStrings(s.Inputs[failureDomains]), " and ")
-		return v.withAdvice("build each ID from %s", platform.Source).asWarningIf(in.matchesInAnotherZone(s, id, nodes) || in.setsOwnProviderID())
+		return v.withAdvice("build each ID from %s", platform.IDAdvice).asWarningIf(in.matchesInAnotherZone(s, id, nodes) || in.setsOwnProviderID())
 	}
 	return nil
 }
@@ -64,7 +64,7 @@ func (in *Input) matchesInAnotherZone(s *scenario, id string, nodes []trial.Node
 	}
 	for _, zone := range in.scenarios().zones {
 		if slices.ContainsFunc(nodes, func(n trial.Node) bool {
-			return n.Zone != "" && strings.HasSuffix(id, strings.Replace(n.Ending, n.Zone, zone, 1))
+			return n.Zone != "" && strings.HasSuffix(id, strings.Replace(n.IDSuffix, n.Zone, zone, 1))
 		}) {
 			return true
 		}
@@ -74,11 +74,11 @@ func (in *Input) matchesInAnotherZone(s *scenario, id string, nodes []trial.Node
 
 // expectedIDSuffix returns the end of a Node's provider ID, as far as it is certain.
 func (in *Input) expectedIDSuffix(s *scenario, n trial.Node) string {
-	zonal := s.Platform() != nil && strings.Contains(s.Platform().Ending, "{zone}")
+	zonal := s.Platform() != nil && strings.Contains(s.Platform().IDSuffix, "{zone}")
 	if zonal && !in.usesInput(failureDomains) {
-		return n.Name // The group may not be in the simulated zones.
+		return n.IDName // The group may not be in the simulated zones.
 	}
-	return n.Ending
+	return n.IDSuffix
 }
 
 // mayMatchID compares the known text after the last unknown part of id and ending.

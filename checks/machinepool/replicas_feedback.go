@@ -40,19 +40,18 @@ func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint,
 		sizeArgument = n.Row().Size.Argument
 	}
 
-	taint = n.Without(sizeArgument)
+	taint = n.Without(sizeArgument) // all other arguments
 	if !certainlyDependsOn(view, taint, contract.Replicas) {
 		return taint, false
 	}
 	if n.Exists() == flow.Yes {
 		return taint, true
 	}
-
-	c, possible := n.Present()
-	if !possible {
+	existingCase, mayExist := n.Present()
+	if !mayExist {
 		return taint, false
 	}
-	view = in.dataFlow().OfCase(contract.Replicas, autoscaledMode, c)
+	view = in.dataFlow().OfCase(contract.Replicas, autoscaledMode, existingCase)
 	taint = view.Node(n.Address()).Without(sizeArgument)
 	return taint, certainlyDependsOn(view, taint, contract.Replicas)
 }

@@ -74,7 +74,7 @@ func (in *Input) replicasSourceProblem(n shape.Node) string {
 		return "repeats an input"
 	case len(s.Nodes) == 0:
 		return "is a constant"
-	case isLength && s.Single:
+	case isLength && s.Single: // Counting repeated managed resources would be right.
 		return "counts instances"
 	}
 	return ""

@@ -10,12 +10,13 @@ import (
 )
 
 // possibleRolls returns the ways in which a change of an input may replace or restart the pool's
-// instances. It first uses the cheap analysis of all inputs together, and builds proofs only if that
-// finds something.
+// instances. It starts with the cheap analysis of all inputs, and confirms the result by analyzing this
+// input alone.
 func (in *Input) possibleRolls(pool *flow.Node, input string) []flow.Roll {
 	shared := in.dataFlow().Among(input)
 	out := shared.Rolls(shared.Node(pool.Address()), input)
-	if len(out) > 0 && (out[0].Certainty == flow.Yes || len(typicalChanges[input]) > 0) {
+	hasSampleValues := len(typicalChanges[input]) > 0
+	if len(out) > 0 && (out[0].Certainty == flow.Yes || hasSampleValues) {
 		view := in.dataFlow().Of(input)
 		out = view.Rolls(view.Node(pool.Address()), input)
 	}
@@ -55,7 +56,8 @@ func forbidRollOn(input, harm string, hasOwnRule func(r flow.Roll) bool) func(*I
 
 func rollFinding(pool *flow.Node, r flow.Roll, input, harm string) model.Finding {
 	effect := r.Path[len(r.Path)-1].Text
-	if r.Kept != flow.No && r.Effect.Spares != nil {
+	mayKeepInstances := r.Kept != flow.No
+	if mayKeepInstances && r.Effect.Spares != nil {
 		harm += " (" + r.Effect.Spares.Note + ")"
 	}
 	return newFindingWithProof(lastArgumentRange(r.Path), pool.Address(), r.Path, "a change to var.%s rolls the instances of %s (%s): %s", input, pool.Address(), effect, harm)

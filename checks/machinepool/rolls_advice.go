@@ -36,7 +36,7 @@ func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) strin
 	switch {
 	case resource == pool && !isScalingGroup(pool):
 		return "add " + argument + " to ignore_changes of " + pool.Address() + ": running machines then keep theirs, and new ones get the current value"
-	case r.Cause != flow.Rolled:
+	case r.Cause != flow.Rolled: // The group itself is replaced.
 		return "let only a trigger with var.kubernetes_version replace " + pool.Address() + ", not " + resource.Address()
 	}
 	return cmp.Or(noRollSettingsAdvice(pool), keepOut)
@@ -78,6 +78,7 @@ func noRollSettingsAdvice(group *flow.Node) string {
 		case launchRef.Version == "" && len(group.Settings(launchRef.Arguments[0])) > 0 && group.File().Provider == "aws":
 			return `replace the launch configuration with an aws_launch_template, and refer to it with version = "$Latest"`
 		case launchRef.Version == "", len(launchRef.Latest) == 0, len(group.Settings(launchRef.Version)) == 0:
+			continue // There is no version that an alias such as "$Latest" could replace.
 		case group.Meets(provider.Need{Argument: launchRef.Version, In: launchRef.Latest}) != flow.Yes:
 			missing = append(missing, launchRef.Version+" = "+strconv.Quote(launchRef.Latest[0]))
 		}

@@ -52,7 +52,7 @@ type Input struct {
 	cachedPoolResources []*flow.Node
 	cachedFiles         map[string][]byte
 	cachedScenarios     *scenarioSet
-	cachedBlindSpots    map[aspect]blindSpot
+	cachedBlindSpots    map[contractAspect]blindSpot
 }
 
 // Rule is one rule about a module.

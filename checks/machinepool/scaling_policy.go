@@ -46,7 +46,7 @@ func (in *Input) mayBeScaled(group *flow.Node) bool {
 		if n.Targets(group) != flow.No {
 			return true
 		}
-		if n.Managed() && !n.Known() && slices.Contains(n.Behind(), group) {
+		if n.Managed() && !n.Known() && slices.Contains(n.Behind(), group) { // An unknown type refers to the group.
 			return true
 		}
 	}

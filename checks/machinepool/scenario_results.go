@@ -245,6 +245,7 @@ func reportFirstViolation(checks ...scenarioCheck) func(*Input, *model.Sink) {
 
 		switch {
 		case v == nil:
+			return
 		case v.uncertain:
 			out.Report(withSeverity(v.finding(), model.Warning))
 		default:

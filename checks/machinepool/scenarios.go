@@ -41,6 +41,7 @@ const (
 	cloudChanged
 )
 
+// appliesToEveryPool is false for inputs that only some clusters pass.
 func (t topic) appliesToEveryPool() bool {
 	return !slices.Contains([]topic{nullVersion, suffixedVersion, restrictedLabel, gzipPayload, ignitionPayload}, t)
 }

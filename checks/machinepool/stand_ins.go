@@ -73,9 +73,9 @@ func (in *Input) mayLackGroup(s *scenario) bool {
 			continue
 		}
 
-		_, present := n.Present()
+		_, mayExist := n.Present()
 		switch {
-		case !present:
+		case !mayExist:
 			return true
 		case s.topic == noDomains && mayDependOn(view, n.Presence(), failureDomains):
 			return true

@@ -29,8 +29,8 @@ func poolUpgradeIncomplete() Rule {
 // easilyMissedUpgrades do not change a trigger that uses only a part of the version.
 var easilyMissedUpgrades = [][2]string{{"v1.31.4", "v1.32.4"}, {"v1.31.10", "v1.31.11"}}
 
-// poolThatRollsOnUpgrade returns the only pool resource in a scenario (a set of sample inputs), if a
-// new patch release should and may replace its instances.
+// poolThatRollsOnUpgrade returns the only pool resource in a scenario (a set of sample inputs). It is
+// nil for a managed node pool, and if upgrades never roll it, which pool/version-no-roll reports.
 func (in *Input) poolThatRollsOnUpgrade(s *scenario) *flow.Node {
 	pool := in.onlyPoolResource(s)
 	if pool == nil || isManagedNodePool(pool) {
@@ -123,7 +123,7 @@ func checkImageFollowsPatch(in *Input, s *scenario) *violation {
 		before := scenarios.usual.argumentText(r.Address, r.Row.Images...)
 		switch {
 		case s.argumentText(r.Address, r.Row.Images...) != before:
-			return nil
+			return nil // A patch release changes this image.
 		case len(images) > 0 && upgrades[1].argumentText(r.Address, r.Row.Images...) != before:
 			out = newViolation(images[0].At, r.Address, "%s selects the same image as for %s", r.Address, scenarios.usual.Inputs[contract.Version].AsString()).
 				withAdvice("use the whole release, with its patch number, in %s", images[0].Path)

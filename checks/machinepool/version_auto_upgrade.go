@@ -36,6 +36,7 @@ func poolVersionAutoUpgrade() Rule {
 						How: "set auto_upgrade = false in the management block",
 					})
 				case flow.No:
+					continue
 				}
 			}
 		},

@@ -85,6 +85,7 @@ func (in *Input) missingForRollout(group *flow.Node, launches []*flow.Node) []st
 	for _, need := range rollout.Needs {
 		switch {
 		case group.Meets(need) == flow.Yes:
+			continue
 		case need.Block != "":
 			steps = append(steps, "add a block "+need.Block+" to "+group.Address())
 		case need.Argument != "":
@@ -102,8 +103,9 @@ func (in *Input) missingForRollout(group *flow.Node, launches []*flow.Node) []st
 	}
 	view := in.upgradeFlow(group)
 	launch := view.Node(launches[0].Address())
-	if rollout.Spares != nil && len(launch.Row().Images) > 0 {
-		// Another change of the template may be applied to running instances.
+	mayKeepInstances := rollout.Spares != nil
+	if mayKeepInstances && len(launch.Row().Images) > 0 {
+		// Only a new image is sure to replace them.
 		if image := launch.Row().Images[0]; !certainlyDependsOn(view, launch.Argument(image), contract.Version) {
 			steps = append(steps, "choose "+image+" of "+launch.Address()+" by var.kubernetes_version")
 		}
@@ -143,7 +145,8 @@ func (in *Input) noteExternalUpgraders(pool *flow.Node, out *model.Sink) (noted 
 func (in *Input) versionReplacesInstances(view *flow.View, pool *flow.Node) flow.Certainty {
 	out := flow.No
 	for _, r := range view.Rolls(view.Node(pool.Address()), contract.Version) {
-		out = max(out, min(r.Certainty, negate(r.Kept)))
+		replaces := negate(r.Kept)
+		out = max(out, min(r.Certainty, replaces))
 	}
 	return out
 }

@@ -73,7 +73,7 @@ func (in *Input) mayPassVersion() bool {
 
 	for _, n := range in.managedResources() {
 		// Skip scalers, which depend on the version only through the name of their group.
-		if !n.Known() || n.Row().Target != "" {
+		if isScaler := n.Known() && n.Row().Target != ""; isScaler || !n.Known() {
 			continue
 		}
 		if isUtilityType(n.Resource().Type) {

@@ -27,7 +27,7 @@ func poolVersionSuffix() Rule {
 			Source: "CAPTF MachinePool role, kubernetes_version (input)",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("node-${local.release}-*", "node-${var.kubernetes_version}-*")},
 		},
-		Check: preferPoolResource(checkVersionSuffix),
+		Check: evenWithoutPoolResource(checkVersionSuffix),
 	}
 }
 
@@ -46,6 +46,8 @@ func (in *Input) stripAdvice() string {
 	return "strip the suffix: " + before + "var." + contract.Version + after
 }
 
+// checkVersionSuffix looks for failures in the scenarios (sets of sample inputs) with a suffixed
+// version, then for image lookups in the data flow, and last for wrong values.
 func checkVersionSuffix(in *Input, out *model.Sink) {
 	var findings []model.Finding
 	scenarios := in.scenarios()
@@ -124,11 +126,11 @@ func checkNoSuffixedDownload(in *Input, s *scenario, data *userData) *violation 
 
 func (in *Input) fullVersionLookupFindings(view *flow.View, n *flow.Node) []model.Finding {
 	for _, path := range n.Row().Images {
-		taint := n.Written(path)
-		if !certainlyDependsOn(view, taint, contract.Version) || passesOtherDataSource(taint.Steps(), n.Address()) {
+		versionTaint := n.Written(path)
+		if !certainlyDependsOn(view, versionTaint, contract.Version) || passesOtherDataSource(versionTaint.Steps(), n.Address()) {
 			continue
 		}
-		steps := append(taint.Steps(), flow.Step{Text: "image lookup", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
+		steps := append(versionTaint.Steps(), flow.Step{Text: "image lookup", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
 		f := newFindingWithProof(lastArgumentRange(steps), n.Address(), steps,
 			"%s looks up an image by the full version, which fails with a suffix such as +rke2r1", n.Address())
 		return []model.Finding{withFix(f, in.stripAdvice(), in.stripEdits(n, path))}
@@ -136,8 +138,8 @@ func (in *Input) fullVersionLookupFindings(view *flow.View, n *flow.Node) []mode
 	return nil
 }
 
-// passesOtherDataSource reports whether a proof leads through another lookup, which gets its own
-// finding.
+// passesOtherDataSource reports whether a chain of references leads through another lookup, which gets
+// its own finding.
 func passesOtherDataSource(steps []flow.Step, address string) bool {
 	return slices.ContainsFunc(steps, func(s flow.Step) bool {
 		return strings.Contains("."+s.Text, ".data.") && !strings.HasPrefix(s.Text, address)
@@ -149,7 +151,8 @@ func (in *Input) stripEdits(n *flow.Node, path string) []model.Edit {
 	before, after := in.suffixStripWrapper()
 	var edits []model.Edit
 	for _, s := range n.Settings(path) {
-		if s.Expr == nil || !s.Root || in.editableFile(n) == nil {
+		inRootModule := s.Root
+		if s.Expr == nil || !inRootModule || in.editableFile(n) == nil {
 			continue
 		}
 		_ = hclsyntax.VisitAll(s.Expr, func(node hclsyntax.Node) hcl.Diagnostics {

@@ -30,12 +30,15 @@ func poolWaitForCapacity() Rule {
 				}
 				value, known = settingText(s)
 			}
-			isOff := value == waits.Off || waits.Zero && isZeroDuration(value)
+			isDuration := waits.Zero
+			isOff := value == waits.Off || isDuration && isZeroDuration(value)
 			if !known || isOff {
 				return
 			}
+
+			off := quotedOff(waits.Off, isDuration)
 			f := newFinding(pool.RangeOf(waits.Argument), pool.Address(), "an apply waits for the machines of %s (%s), and fails if one is slow", pool.Address(), waits.Argument)
-			out.Report(withFix(f, "switch waiting off: "+waits.Argument+" = "+quotedOff(waits.Off, waits.Zero), in.setArgumentEdits(pool, waits.Argument, quotedOff(waits.Off, waits.Zero))))
+			out.Report(withFix(f, "switch waiting off: "+waits.Argument+" = "+off, in.setArgumentEdits(pool, waits.Argument, off)))
 		}),
 	}
 }

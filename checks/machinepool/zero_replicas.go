@@ -17,7 +17,7 @@ func poolZeroReplicas() Rule {
 			Source: "CAPTF MachinePool role, replicas (input)",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("var.autoscaling.min : var.replicas", "var.autoscaling.min : max(1, var.replicas)")},
 		},
-		Check: preferPoolResource(checkZeroReplicas),
+		Check: evenWithoutPoolResource(checkZeroReplicas),
 	}
 }
 

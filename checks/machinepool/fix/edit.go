@@ -102,10 +102,9 @@ func Append(f *module.File, text string) []model.Edit {
 	}
 	end := position(f.Source, len(f.Source))
 	switch {
-	case len(f.Source) == 0:
 	case strings.HasSuffix(string(f.Source), "\n"):
 		text = "\n" + text
-	default:
+	case len(f.Source) > 0:
 		text = "\n\n" + text
 	}
 	return []model.Edit{Replace(hcl.Range{Filename: f.Name, Start: end, End: end}, text)}

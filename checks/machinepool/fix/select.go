@@ -11,7 +11,7 @@ import (
 func Select(fixes []*model.Fix) map[string][]model.Edit {
 	out := map[string][]model.Edit{}
 	for _, f := range fixes {
-		if fits(out, f.Edits) {
+		if overlapsNone(out, f.Edits) {
 			for _, e := range f.Edits {
 				if !slices.Contains(out[e.File], e) {
 					out[e.File] = append(out[e.File], e)
@@ -22,7 +22,7 @@ func Select(fixes []*model.Fix) map[string][]model.Edit {
 	return out
 }
 
-func fits(taken map[string][]model.Edit, edits []model.Edit) bool {
+func overlapsNone(taken map[string][]model.Edit, edits []model.Edit) bool {
 	return !slices.ContainsFunc(edits, func(e model.Edit) bool {
 		return slices.ContainsFunc(taken[e.File], func(o model.Edit) bool { return o != e && overlap(o, e) })
 	})

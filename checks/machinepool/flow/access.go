@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// child returns the taints of the attribute or element with this name or index.
+// child returns the taints (dependencies on tracked inputs) of the attribute or element with this name
+// or index.
 func (v *Value) child(name string) *Value {
 	if len(v.resources) > 0 {
 		return v.resourceAttribute(name).withTaint(v.taint)
@@ -35,7 +36,7 @@ func (v *Value) resourceAttribute(name string) *Value {
 	values := make([]*Value, len(v.resources))
 	for i, n := range v.resources {
 		values[i] = n.attribute(name)
-		if v.uncertain {
+		if v.resourcesUncertain {
 			values[i] = values[i].atMost(Maybe)
 		}
 	}
@@ -60,15 +61,15 @@ func (v *Value) element() *Value {
 	return unionOfAttributes(elements).withTaint(v.taint)
 }
 
-// unionOfAttributes merges the attributes of an object. It records the sources that only some of them
-// depend on. If an object is rebuilt from the result, those sources are only Maybe for each attribute.
+// unionOfAttributes merges the taints of an object's attributes. It marks in partialYes the inputs that
+// only some of them depend on, which later count as Maybe for any single attribute.
 func unionOfAttributes(attributes []*Value) *Value {
-	common := ^uint64(0)
+	certainInAll := ^uint64(0)
 	for _, a := range attributes {
-		common &= a.taint.yes
+		certainInAll &= a.taint.yes
 	}
 	return union(attributes...).mapTaints(func(t Taint) Taint {
-		t.partialYes |= t.yes &^ common
+		t.partialYes |= t.yes &^ certainInAll
 		return t
 	})
 }

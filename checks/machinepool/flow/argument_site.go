@@ -13,7 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// argumentSite is one place where an argument is written. An argument in a repeated block has several.
+// argumentSite is one place where a resource's argument is written. An argument in a repeated block has
+// several.
 type argumentSite struct {
 	instance *moduleInstance
 	env      *env
@@ -26,7 +27,7 @@ type argumentSite struct {
 	blockExists Certainty
 }
 
-// givenValue evaluates the argument with only the given inputs.
+// givenValue evaluates the argument with only the inputs whose values the analysis fixes.
 func (site argumentSite) givenValue() cty.Value { return site.valueIn(site.instance.givenScope) }
 
 // valueWithDefaults also assumes the defaults of user variables.

@@ -62,7 +62,7 @@ func iteratorValue(list, item *Value) *Value {
 	return &Value{fields: map[string]*Value{"key": valueWithTaint(list.taint), "value": item.withTaint(list.taint)}}
 }
 
-// nth returns the k-th element in Terraform's iteration order.
+// nth returns the taints of the k-th element in Terraform's iteration order.
 func (v *Value) nth(k int) *Value {
 	if f := v.fields[strconv.Itoa(k)]; f != nil && v.isList {
 		return f

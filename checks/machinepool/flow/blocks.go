@@ -65,8 +65,8 @@ func argumentExpr(b *hclsyntax.Body, name string) hclsyntax.Expression {
 	return nil
 }
 
-// BlockTaint returns the taint of an argument in the nested blocks of a type. If when is not empty,
-// only the blocks count in which the argument named when may equal is.
+// BlockTaint returns the taint of an argument in the nested blocks of a type. when and is select some
+// of them, as in resource_type = "volume". If when is empty, all count.
 func (n *Node) BlockTaint(block, argument, when, is string) Taint {
 	blocks := n.writtenArguments().fields[block]
 	if blocks == nil {

@@ -14,6 +14,7 @@ func (s *canonicalWriter) writeCall(i *moduleInstance, x *hclsyntax.FunctionCall
 	name := trimCorePrefix(x.Name)
 	switch {
 	case len(x.Args) == 0:
+		// Written as a plain call below.
 	case functionClasses[name] == returnsArgument:
 		s.write(i, x.Args[0], templateVars)
 		return

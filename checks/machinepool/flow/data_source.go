@@ -11,7 +11,7 @@ import (
 // and through depends_on, which defers the read until a changed dependency is applied.
 func (n *Node) dataSourceTaint() Taint {
 	maxCertainty := Maybe
-	if n.factsCertainty == Yes && n.typeFacts.Reads {
+	if n.factsCertainty == Yes && n.typeFacts.Reads { // Its arguments are known to decide its result.
 		maxCertainty = Yes
 	}
 	t := n.effectiveArguments().totalTaint().atMost(maxCertainty)
@@ -100,6 +100,7 @@ func (n *Node) renderedForms(forms Form) Form {
 	if r.Base64 == "" {
 		return forms
 	}
+	// r.Base64 names the argument that switches the encoding on.
 	encoded := r.Default
 	if sites := n.argumentSites(r.Base64); len(sites) > 0 {
 		v, ok := asBool(sites[0].givenValue())

@@ -46,7 +46,7 @@ func (n *Node) deliveryByUserData(sourceBit uint64) delivery {
 		written := taintAtPath(n.writtenArguments(), payload.Argument)
 		effective := n.Argument(payload.Argument)
 		if n.typeFacts.Kind == provider.Machine {
-			effective = written
+			effective = written // A new machine is created from the current configuration.
 		}
 		if effective.payloadForms == Hashed {
 			continue // A machine cannot use a digest of the value.
@@ -65,8 +65,8 @@ func (n *Node) deliveryByUserData(sourceBit uint64) delivery {
 	return out
 }
 
-// newMembersIgnore reports whether ignore_changes hides an argument's changes from new members. That
-// never applies to single machines, as a new one is created from the current configuration.
+// newMembersIgnore reports whether ignore_changes hides an argument's changes from a group's new
+// members.
 func (n *Node) newMembersIgnore(path string) bool {
 	return n.typeFacts.Kind != provider.Machine && n.Ignores(path)
 }
@@ -116,8 +116,8 @@ func launchTargets(v *Value) []*Node {
 	return out
 }
 
-// limitByTemplateVersion lowers inTemplate unless the group certainly uses the newest state of the
-// launch template target.
+// limitByTemplateVersion lowers inTemplate, the delivery in the launch template target, unless the
+// group certainly uses its newest version.
 func (n *Node) limitByTemplateVersion(launchRef provider.LaunchReference, path string, target *Node, inTemplate delivery) delivery {
 	if launchRef.Version == "" {
 		if n.newMembersIgnore(path) {

@@ -18,15 +18,7 @@
 // An object keeps its fields through for, lookup and merge if it has at most 100
 // known keys. In a reference cycle, a value may depend on everything it refers to.
 //
-// Resources pass taints on in these ways:
-//
-//   - An update in place changes the attributes that the table lists.
-//   - A replacement, also by replace_triggered_by, changes every computed attribute.
-//   - An argument in ignore_changes keeps its value until the resource is replaced.
-//   - A write-only argument counts only together with its version argument.
-//   - A data source that reads a resource of the module repeats its attributes.
-//   - "$Latest" follows the template's newest version if the cloud stores the number.
-//   - A data source is read again, after the apply, when its depends_on changes.
+// Resources pass taints on through the attributes that an update or a replacement changes.
 //
 // Preconditions, validations, checks, descriptions, provisioners and outputs of
 // the root module pass nothing on.

@@ -56,7 +56,7 @@ func (n *Node) effectTaint(e provider.Effect) Taint {
 		enabled = Maybe
 	}
 	var t Taint
-	extraArguments, complete := n.stringList(e.Listed)
+	extraArguments, complete := n.stringList(e.Listed) // such as instance_refresh.triggers
 	for _, path := range slices.Concat(e.Arguments, extraArguments) {
 		t = join(t, join(n.versionAliasTaint(path), n.Argument(path)))
 	}

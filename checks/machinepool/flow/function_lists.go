@@ -51,7 +51,7 @@ func mergeObjects(args []*Value) *Value {
 	return out.withSizeLimit()
 }
 
-func flatten(v *Value) *Value {
+func evalFlatten(v *Value) *Value {
 	if !v.isCollection() {
 		return v
 	}

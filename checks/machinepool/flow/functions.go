@@ -98,7 +98,7 @@ func (i *moduleInstance) reachableArguments(e *env, x *hclsyntax.FunctionCallExp
 			args[n] = args[n].mapTaints(withoutPayloadForms)
 		}
 	}
-	if !slices.ContainsFunc(args, func(a *Value) bool { return a != untainted }) {
+	if allUntainted := !slices.ContainsFunc(args, func(a *Value) bool { return a != untainted }); allUntainted {
 		return args[:1]
 	}
 	for n, a := range x.Args[:len(x.Args)-1] {
@@ -127,7 +127,7 @@ func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.F
 	case "merge":
 		return mergeObjects(args)
 	case "flatten":
-		return flatten(args[0])
+		return evalFlatten(args[0])
 	case "one", "element":
 		out := args[0].element()
 		if !args[0].isCollection() {

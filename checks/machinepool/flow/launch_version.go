@@ -8,8 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// usesNewestVersion returns how certain it is that the group n starts members from the newest version
-// of the launch template target. If it does not, why and at explain that.
+// usesNewestVersion returns how certain it is that the group n starts instances from the newest version
+// of the launch template target. If it does not, why and at explain that. launchRef says how n's type
+// refers to a template.
 func (n *Node) usesNewestVersion(launchRef provider.LaunchReference, target *Node) (certainty Certainty, why string, at hcl.Range) {
 	sites := n.nonNullSites(launchRef.Version)
 	if len(sites) == 0 {
@@ -20,11 +21,11 @@ func (n *Node) usesNewestVersion(launchRef provider.LaunchReference, target *Nod
 	if v := site.likelyValue(); v.IsWhollyKnown() {
 		text := textOf(v)
 		switch {
-		case launchRef.Resolved && n.newMembersIgnore(launchRef.Version):
+		case launchRef.Resolved && n.newMembersIgnore(launchRef.Version): // The cloud stores an alias as a number.
 			return No, n.address + "." + launchRef.Version + " is under ignore_changes", n.ignoreChangesRange()
 		case slices.Contains(launchRef.Latest, text):
 			return Yes, "", at
-		case slices.Contains(launchRef.Moving, text):
+		case slices.Contains(launchRef.Moving, text): // such as "$Default"
 			return n.usesNewestByDefault(launchRef, target, "version "+text, at)
 		}
 		return No, n.address + " stays at version " + text + " of " + target.address, at

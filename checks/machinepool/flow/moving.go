@@ -44,6 +44,8 @@ func (n *Node) newMovingTaint(origin Step) Taint {
 	return Taint{yes: bit, proof: &proofChain{Step: origin}}
 }
 
+// meetsMoveConditions returns how certain it is that m applies. m.With must be set, m.Without must not
+// be, and no filter may select a single result.
 func (n *Node) meetsMoveConditions(m provider.Move) Certainty {
 	switch {
 	case m.Without != "" && len(n.nonNullSites(m.Without)) > 0:

@@ -15,7 +15,7 @@ func (n *Node) meetsAllNeeds(needs []provider.Need) Certainty {
 	out := Yes
 	for _, need := range needs {
 		met := n.meetsNeed(need)
-		if met == No && need.Unknown {
+		if met == No && need.Unknown { // The effect is not known to be absent without it.
 			met = Maybe
 		}
 		out = min(out, met)
@@ -24,7 +24,7 @@ func (n *Node) meetsAllNeeds(needs []provider.Need) Certainty {
 }
 
 func (n *Node) providerVersionWithin(need provider.Need) Certainty {
-	all, some := n.release.Within(need.Since, need.Until)
+	all, some := n.providerVersions.Within(need.Since, need.Until)
 	switch {
 	case all:
 		return Yes

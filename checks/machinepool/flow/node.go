@@ -16,10 +16,10 @@ type Node struct {
 	typeFacts *provider.Row
 	// factsCertainty is Yes if typeFacts is verified for this provider and major version, Maybe if it
 	// is not, and No for an unknown type.
-	factsCertainty Certainty
-	file           *provider.File
-	release        provider.Release
-	address        string
+	factsCertainty   Certainty
+	providerFacts    *provider.File
+	providerVersions provider.Release
+	address          string
 
 	// env binds each and count. presenceTaint is the taint of count and for_each.
 	repetitionLoaded bool

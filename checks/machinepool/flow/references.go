@@ -115,6 +115,7 @@ func (s *Sources) addReferences(i *moduleInstance, x hclsyntax.Expression) {
 		case "ephemeral":
 			s.addResource(i.nodeOrNil(i.module.EphemeralResource(name, stepName(t, 2))))
 		case "each", "count", "path", "terraform", "self":
+			continue
 		default:
 			s.addResource(i.managedNode(t.RootName(), name))
 		}

@@ -38,12 +38,12 @@ func (i *moduleInstance) refine(e *env, expr hclsyntax.Expression, v *Value) *Va
 
 	switch bySamples, withoutDefaults := i.compareSamples(e, expr); {
 	case bySamples == No && withoutDefaults:
-		return &Value{listOrigins: v.listOrigins, isDigest: v.isDigest, isList: v.isList}
+		return &Value{listOrigins: v.listOrigins, isDigest: v.isDigest, isList: v.isList} // untainted
 	case bySamples == No && bySyntax == Yes:
 		return v.atMost(Maybe)
 	case bySamples == Maybe && i.run.soleSource.Mark != "" && i.mayDropElements(e, expr):
 		return v.atMost(Maybe) // The dropped element may be the marked one.
-	case bySamples == Yes && bySyntax == Maybe && v.isScalar():
+	case bySamples == Yes && bySyntax == Maybe && v.isScalar(): // Raise Maybe to Yes.
 		return v.mapTaints(func(t Taint) Taint {
 			t.yes |= t.maybe & bit
 			t.maybe &^= bit

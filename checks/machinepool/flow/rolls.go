@@ -50,7 +50,7 @@ func (n *Node) findRollTriggers() []rollTrigger {
 }
 
 // keepsMembers returns how certain it is that members are only restarted or updated in place when the
-// source with this bit changes.
+// input with this bit changes. e.Spares lists the template arguments that running members can adopt.
 func (n *Node) keepsMembers(e provider.Effect, bit uint64) Certainty {
 	if e.Restart {
 		return Yes
@@ -60,7 +60,6 @@ func (n *Node) keepsMembers(e provider.Effect, bit uint64) Certainty {
 	if e.Spares == nil || !oneLaunch {
 		return No
 	}
-	// The change must affect only arguments of the template that running members can adopt.
 	if launches[0].updateTaint(e.Spares.Arguments).certainty(bit) != No {
 		return No
 	}

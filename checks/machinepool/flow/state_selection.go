@@ -29,6 +29,7 @@ func (n *Node) stateRestriction() (r *Restriction, known bool) {
 		})
 		switch {
 		case len(missing) == 0:
+			continue
 		case r == nil:
 			r = &Restriction{Source: n, Default: s.byDefault, Missing: missing, At: s.at}
 		default:

@@ -25,7 +25,7 @@ func (v *View) Fetches(group *Node, source string) Delivery {
 	var out delivery
 	startupText := ""
 	for _, n := range v.nodes {
-		isManagedStore := n.Kind() == provider.Store && n.resource.Mode == ""
+		isManagedStore := n.Kind() == provider.Store && n.Managed()
 		if !isManagedStore || n.writtenArguments().totalTaint().certainty(bit) == No {
 			continue
 		}

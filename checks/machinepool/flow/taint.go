@@ -30,6 +30,7 @@ func (t Taint) certainty(bit uint64) Certainty {
 func join(a, b Taint) Taint {
 	out := Taint{yes: a.yes | b.yes, payloadForms: a.payloadForms | b.payloadForms, proof: a.proof}
 	out.maybe = (a.maybe | b.maybe) &^ out.yes
+	// An input stays partial unless it affects all attributes of a or of b.
 	out.partialYes = out.yes &^ (a.yes &^ a.partialYes) &^ (b.yes &^ b.partialYes)
 
 	onlySecondIsCertain := a.yes == 0 && b.yes != 0

@@ -25,13 +25,13 @@ func (n *Node) lookUpType() {
 		return
 	}
 	name, source, versions := n.requirements()
-	n.file, n.release = file, file.Release(strings.Join(versions, ", "))
-	if len(n.release.Majors) == 0 && constraint.Conflict(n.release.Constraint) {
+	n.providerFacts, n.providerVersions = file, file.Release(strings.Join(versions, ", "))
+	if len(n.providerVersions.Majors) == 0 && constraint.Conflict(n.providerVersions.Constraint) {
 		// The constraints contradict each other. Use that of the module which declares the resource.
-		n.release = file.Release(versions[0])
+		n.providerVersions = file.Release(versions[0])
 	}
 	described := file.Provider == "terraform" || file.Describes(name, source)
-	if n.typeFacts.Unverified || len(n.release.Majors) == 0 || !described {
+	if n.typeFacts.Unverified || len(n.providerVersions.Majors) == 0 || !described {
 		n.factsCertainty = Maybe
 		return
 	}
@@ -65,7 +65,7 @@ func (n *Node) requirements() (name, source string, versions []string) {
 }
 
 // File returns the table's facts about the resource's provider, or nil for an unknown type.
-func (n *Node) File() *provider.File { return n.file }
+func (n *Node) File() *provider.File { return n.providerFacts }
 
 // Release returns the provider versions that the module's constraint selects.
-func (n *Node) Release() provider.Release { return n.release }
+func (n *Node) Release() provider.Release { return n.providerVersions }

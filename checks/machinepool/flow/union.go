@@ -39,7 +39,7 @@ func union(list ...*Value) *Value {
 		out.taint = join(out.taint, v.taint)
 		out.isList = out.isList || v.isList
 		out.mayLackFields = out.mayLackFields || v.mayLackFields
-		out.uncertain = out.uncertain || v.uncertain
+		out.resourcesUncertain = out.resourcesUncertain || v.resourcesUncertain
 		out.isDigest = out.isDigest && v.isDigest
 		out.resources = appendNew(out.resources, v.resources...)
 		out.copiedFrom = appendNew(out.copiedFrom, v.copiedFrom...)

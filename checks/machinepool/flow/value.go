@@ -16,8 +16,8 @@ type Value struct {
 	anyElement *Value
 	// resources are those that the value may be. Their attributes are computed on demand.
 	resources []*Node
-	// uncertain lowers all taints of resources to Maybe.
-	uncertain bool
+	// resourcesUncertain lowers all taints of resources to Maybe.
+	resourcesUncertain bool
 	// copiedFrom are the resource attributes that the value is a copy of.
 	copiedFrom []Origin
 	// listOrigins records which data sources and filters decide what a list contains.
@@ -56,7 +56,7 @@ func (v *Value) totalTaint() Taint {
 	}
 	for _, n := range v.resources {
 		c := n.anyChangeTaint()
-		if v.uncertain {
+		if v.resourcesUncertain {
 			c = c.atMost(Maybe)
 		}
 		t = join(t, c)

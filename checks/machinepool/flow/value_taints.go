@@ -30,7 +30,7 @@ func (v *Value) atMost(c Certainty) *Value {
 
 func (v *Value) markUncertain() *Value {
 	out := *v
-	out.uncertain = true
+	out.resourcesUncertain = true
 	if v.anyElement != nil {
 		out.anyElement = v.anyElement.markUncertain()
 	}

@@ -35,7 +35,8 @@ func checkHealthCheckSelectsPool(in *Input, out *model.Sink) {
 	}
 }
 
-// poolLabelRequirement returns the part of a label selector that requires poolNameLabel.
+// poolLabelRequirement returns the part of a label selector that requires the topology's pool-name
+// label.
 func poolLabelRequirement(selector model.Value) model.Value {
 	if v := selector.Get("matchLabels", wellknown.TopologyPoolNameLabel); v.Present() {
 		return v

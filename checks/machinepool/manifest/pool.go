@@ -140,6 +140,8 @@ func (p *pool) annotation(key string) model.Value {
 
 func (p *pool) ownAnnotation(key string) model.Value { return p.annotations[0].Get(key) }
 
+func (p *pool) ownLabels() model.Value { return p.labels[0] }
+
 // annotationLocation returns where a finding about an annotation points: to the annotation, or to the
 // pool's declaration if the annotation is inherited.
 func (p *pool) annotationLocation(key string) model.Value {

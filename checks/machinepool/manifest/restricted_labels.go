@@ -32,7 +32,7 @@ func checkRestrictedLabels(p *pool, out *model.Sink) {
 	}
 	var restrictedKeys []string
 	var firstRestricted model.Value
-	for key, v := range p.labels[0].Fields() {
+	for key, v := range p.ownLabels().Fields() {
 		if !wellknown.KubeletMaySetLabel(key) {
 			if len(restrictedKeys) == 0 {
 				firstRestricted = v

@@ -65,6 +65,7 @@ func (d *declarations) recordRequiredProviders(settings *hclsyntax.Block) {
 	for _, b := range settings.Body.Blocks {
 		switch {
 		case b.Type != "required_providers":
+			continue
 		case d.requiredProviders == nil:
 			d.requiredProviders = b
 		default:

@@ -91,6 +91,7 @@ func (e *evaluation) changesOnApply(module, reference string) bool {
 		if row == nil || r.Verdict != Update && r.Verdict != Replace {
 			continue
 		}
+		// Each of row.Updates names attributes that change with an update in place.
 		for _, u := range row.Updates {
 			triggered := slices.ContainsFunc(r.Changes, func(c string) bool { return !slices.Contains(u.Except, c) && !slices.Contains(u.Attributes, c) })
 			if slices.Contains(u.Attributes, parts[2]) && triggered {

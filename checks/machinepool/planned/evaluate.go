@@ -91,7 +91,8 @@ func (e *evaluation) collectResources() {
 			r = additionalChange(e.Plans[0].changes[address], c)
 		}
 		// Only a replacement is proof that the provider was not a mock.
-		mayBeMocked := e.plan.Tested && r.Verdict != Replace && r.Verdict != Unknown && !e.isRealProvider(c.ProviderName)
+		fromTerraformTest := e.plan.Tested
+		mayBeMocked := fromTerraformTest && r.Verdict != Replace && r.Verdict != Unknown && !e.isRealProvider(c.ProviderName)
 		if mayBeMocked && (r.Verdict != None || e.managesMachines(c)) {
 			r.setUnknown("the plan may come from a mock provider, which plans every change in place")
 		}
@@ -114,7 +115,7 @@ func (e *evaluation) evaluateResource(r *Resource) {
 	address := withoutInstanceKeys(r.Address)
 	if !e.managesMachines(r.change) {
 		if row, _ := e.Table.Resource(r.Type); row == nil && (r.Verdict == Replace || r.Verdict == Delete) {
-			e.noteNotEvaluated(fmt.Sprintf("%s replaces %s, which may or may not manage machines", e.cause(), address), "check what the resource manages")
+			e.noteNotEvaluated(fmt.Sprintf("%s replaces %s, which may or may not manage machines", e.changeDescription(), address), "check what the resource manages")
 		}
 		return
 	}
@@ -125,7 +126,7 @@ func (e *evaluation) evaluateResource(r *Resource) {
 	case r.Verdict == Delete && len(e.Plans) == 1:
 		e.noteNotEvaluated("the plan removes "+address, "check whether the pool is scaled down or deleted")
 	case r.Verdict == Replace, r.Verdict == Delete:
-		e.recordRollout(r, fmt.Sprintf("%s replaces %s%s", e.cause(), address, describeReplacePaths(r.ReplacePaths)))
+		e.recordRollout(r, fmt.Sprintf("%s replaces %s%s", e.changeDescription(), address, describeReplacePaths(r.ReplacePaths)))
 	case r.Verdict == Update:
 		e.evaluateUpdate(r, address)
 	}
@@ -135,15 +136,15 @@ func (e *evaluation) evaluateResource(r *Resource) {
 func (e *evaluation) evaluateUpdate(r *Resource, address string) {
 	row, file := e.Table.Resource(r.Type)
 	if row == nil {
-		e.noteNotEvaluated(fmt.Sprintf("%s changes %s in place, with an unknown effect on its machines", e.cause(), address), "check how the resource updates its instances")
+		e.noteNotEvaluated(fmt.Sprintf("%s changes %s in place, with an unknown effect on its machines", e.changeDescription(), address), "check how the resource updates its instances")
 		return
 	}
 	switch certainty, mechanism := e.updateRollsInstances(r, row, file); certainty {
 	case flow.Yes:
 		r.Rolls = mechanism
-		e.recordRollout(r, fmt.Sprintf("%s rolls the instances of %s (%s)", e.cause(), address, mechanism))
+		e.recordRollout(r, fmt.Sprintf("%s rolls the instances of %s (%s)", e.changeDescription(), address, mechanism))
 	case flow.Maybe:
-		e.noteNotEvaluated(fmt.Sprintf("%s changes %s, and perhaps its instances (%s)", e.cause(), address, mechanism), "check the values that are known only after apply")
+		e.noteNotEvaluated(fmt.Sprintf("%s changes %s, and perhaps its instances (%s)", e.changeDescription(), address, mechanism), "check the values that are known only after apply")
 	}
 }
 
@@ -154,7 +155,7 @@ func describeReplacePaths(paths []string) string {
 	return ", as " + strings.Join(paths, ", ") + " cannot change in place"
 }
 
-func (e *evaluation) cause() string {
+func (e *evaluation) changeDescription() string {
 	if len(e.Plans) == 2 {
 		return "a new token"
 	}

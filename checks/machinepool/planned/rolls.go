@@ -14,7 +14,7 @@ import (
 // of resource types (row), and the values that they depend on from the plan.
 func (e *evaluation) updateRollsInstances(r *Resource, row *provider.Row, file *provider.File) (certainty flow.Certainty, mechanism string) {
 	for _, effect := range row.Rolls {
-		extraArguments := scalarStrings(valuesAt(valueAfter(r.change.Change), effect.Listed))
+		extraArguments := scalarStrings(valuesAt(valueAfter(r.change.Change), effect.Listed)) // such as instance_refresh.triggers
 		triggered := e.changesAnyArgument(r, slices.Concat(effect.Arguments, extraArguments))
 		enabled := e.meetsAllNeeds(r, effect.Needs, file)
 		disruptive := flow.Yes - e.updatesLive(r, effect, file) // Swaps Yes and No.
@@ -70,7 +70,7 @@ func (e *evaluation) meetsAllNeeds(r *Resource, needs []provider.Need, file *pro
 	out := flow.Yes
 	for _, need := range needs {
 		c := e.meetsNeed(r, need, file)
-		if c == flow.No && need.Unknown {
+		if c == flow.No && need.Unknown { // The effect is not known to be absent without it.
 			c = flow.Maybe
 		}
 		out = min(out, c)

@@ -19,15 +19,15 @@ func Alternatives(n Node) []Alternative {
 	return w.expand(Alternative{Node: n})
 }
 
-// Elements lists the forms that the elements of a list, set or map may have.
-// The result is empty for a collection that is known to be empty.
+// Elements returns the alternatives for the elements of a list, set or map. The result is empty for a
+// collection that is known to be empty.
 func Elements(n Node) []Alternative {
 	w := &walker{stepsLeft: stepLimit}
 	return w.elements(Alternative{Node: n})
 }
 
-// Attribute lists the forms that an attribute of an object may have. An object
-// that is known not to have it contributes nothing.
+// Attribute returns the alternatives for an attribute of an object. An object that is known to lack it
+// contributes nothing.
 func Attribute(n Node, name string) []Alternative {
 	w := &walker{stepsLeft: stepLimit}
 	return w.applyStepToAll(w.expand(Alternative{Node: n}), hcl.TraverseAttr{Name: name})

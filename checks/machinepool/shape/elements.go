@@ -23,7 +23,7 @@ func (w *walker) elements(a Alternative) []Alternative {
 	return out
 }
 
-// elementsOf is like elements, for an alternative that is already expanded.
+// elementsOf is like elements, for an alternative whose references were already followed.
 func (w *walker) elementsOf(a Alternative) []Alternative {
 	switch e := a.Expr.(type) {
 	case *hclsyntax.TupleConsExpr:

@@ -167,7 +167,7 @@ func (w *orderWalker) unresolvedReferenceOrder(f *Frame, t hcl.Traversal) Order 
 	case "local", "module":
 		return UnknownOrder
 	}
-	if r := Resource(f.Module, t); r != nil && refersToAllInstances(t, r.Mode != "") && r.Repeated() {
+	if r := Resource(f.Module, t); r != nil && refersToAllInstances(t, r.Mode != module.Managed) && r.Repeated() {
 		return Stable
 	}
 	return Unstable
@@ -245,5 +245,5 @@ func isKeyedReference(f *Frame, t hcl.Traversal) bool {
 		return call.Name == "map" || call.Name == "set" || call.Name == "object"
 	}
 	r := Resource(f.Module, t)
-	return r != nil && r.ForEach != nil && refersToAllInstances(t, r.Mode != "")
+	return r != nil && r.ForEach != nil && refersToAllInstances(t, r.Mode != module.Managed)
 }

@@ -16,8 +16,8 @@ func Resource(m *module.Module, t hcl.Traversal) *module.Resource {
 	return m.Resource(root, StepName(t, 1))
 }
 
-func refersToAllInstances(t hcl.Traversal, data bool) bool {
-	if data {
+func refersToAllInstances(t hcl.Traversal, isDataSource bool) bool {
+	if isDataSource {
 		return len(t) == 3
 	}
 	return len(t) == 2

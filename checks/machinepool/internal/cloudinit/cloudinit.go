@@ -88,6 +88,7 @@ type analysis struct {
 	reachesResource      map[string]bool
 }
 
+// visit checks one evaluated text of an argument, local or output.
 func (a *analysis) visit(t siteText) {
 	chars := t.decodedWithMarks()
 	if chars == derivedMark && isUserData(t.name) {
@@ -101,7 +102,7 @@ func (a *analysis) visit(t siteText) {
 	probe := &analysis{reachesResource: a.reachesResource}
 	probe.checkText(text{{chars: chars}}, t.site.IsArgument)
 	if probe.hasFaults() {
-		a.checkText(locate(chars, t.form.Literals(), t.site.At), t.site.IsArgument)
+		a.checkText(locate(chars, t.value.Literals(), t.site.At), t.site.IsArgument)
 		return
 	}
 	a.versionlessFragments = append(a.versionlessFragments, probe.versionlessFragments...)
@@ -171,6 +172,7 @@ func (a *analysis) checkVersion(message Part, chars string, inResource bool) {
 	head, _, _ := strings.Cut(chars[:min(len(chars), versionHeaderLimit)], payloadMark)
 	switch {
 	case strings.Contains(strings.ToLower(head), "mime-version:"):
+		return
 	case message.hasUnknownHeader:
 		a.VersionUnknown = true
 	case !inResource:

@@ -36,32 +36,33 @@ const (
 	MoveToOwnPart
 )
 
-// checkMerge records the conflicts between the part at index payload and every other part.
-func (a *analysis) checkMerge(parts []Part, payload int) {
-	if lines := parts[payload].contentLines(); len(lines) > 1 && slices.ContainsFunc(lines[1:], func(l line) bool { return startsUnknown(l.chars) }) {
+// checkMerge records the conflicts between the payload's part and every other part.
+func (a *analysis) checkMerge(parts []Part, payloadIndex int) {
+	if lines := parts[payloadIndex].contentLines(); len(lines) > 1 && slices.ContainsFunc(lines[1:], func(l line) bool { return startsUnknown(l.chars) }) {
 		a.MergeUnknown = true // more parts may be inserted here
 	}
-	if parts[payload].isPayload() {
+	if parts[payloadIndex].isPayload() {
 		// If the module appends keys to the payload's own document, they override the payload's.
-		appended := Part{body: parts[payload].contentLines()[1:]}
+		appended := Part{body: parts[payloadIndex].contentLines()[1:]}
 		a.recordConflicts(appended.keys(), Conflict{PayloadLost: true, Remedy: MoveToOwnPart}, true)
 	}
 	for n, part := range parts {
 		format := part.format()
 		switch {
-		case n == payload, format == otherFormat, part.isPayload():
+		case n == payloadIndex, format == otherFormat, part.isPayload():
+			continue
 		case format == patchFormat:
-			if n > payload {
-				a.recordConflicts(part.patchedKeys(), Conflict{PayloadLost: true, Later: part, Remedy: AppendInPatch}, parts[payload].isPayload())
+			if n > payloadIndex {
+				a.recordConflicts(part.patchedKeys(), Conflict{PayloadLost: true, Later: part, Remedy: AppendInPatch}, parts[payloadIndex].isPayload())
 			}
 		default:
-			a.checkPair(parts, n, payload)
+			a.checkPair(parts, n, payloadIndex)
 		}
 	}
 }
 
-func (a *analysis) checkPair(parts []Part, modulePart, payload int) {
-	later := parts[max(modulePart, payload)]
+func (a *analysis) checkPair(parts []Part, modulePart, payloadIndex int) {
+	later := parts[max(modulePart, payloadIndex)]
 	mergers := later.mergers()
 	if later.isInclude() {
 		mergers = nil // The merge type of the included text applies instead.
@@ -71,7 +72,8 @@ func (a *analysis) checkPair(parts []Part, modulePart, payload int) {
 		return
 	}
 	// An unknown outcome is treated as the worse one.
-	payloadLost := outcome == unknownOutcome || (modulePart > payload) == (outcome == earlierLost)
+	moduleIsLater := modulePart > payloadIndex
+	payloadLost := outcome == unknownOutcome || moduleIsLater == (outcome == earlierLost)
 	c := Conflict{Later: later, PayloadLost: payloadLost}
 	switch {
 	case len(mergers) > 0:
@@ -79,7 +81,7 @@ func (a *analysis) checkPair(parts []Part, modulePart, payload int) {
 	case later.compressed() || later.inArchive:
 		c.Remedy = MergeInContent
 	}
-	certain := outcome != unknownOutcome && parts[modulePart].format() != unknownFormat && parts[payload].isPayload()
+	certain := outcome != unknownOutcome && parts[modulePart].format() != unknownFormat && parts[payloadIndex].isPayload()
 	a.recordConflicts(parts[modulePart].keys(), c, certain)
 }
 
@@ -91,6 +93,7 @@ func (a *analysis) recordConflicts(keys []key, c Conflict, certain bool) {
 		existing := slices.IndexFunc(a.Conflicts, func(old Conflict) bool { return old.At == c.At && old.Key == c.Key })
 		switch {
 		case k.name != unknownMark && !slices.Contains(payloadKeys, k.name):
+			continue
 		case k.name == unknownMark || !certain:
 			a.MergeUnknown = a.MergeUnknown || c.PayloadLost
 		case existing < 0:

@@ -12,8 +12,8 @@ import (
 // wrapperStart matches the first line of a text that only cloud-init reads.
 var wrapperStart = regexp.MustCompile(`(?i)^\s*(content-type:\s*multipart/|mime-version:|#cloud-config)`)
 
-// WrapsIgnition finds the user data of a resource that is written for cloud-init, in runs whose payload
-// is for Ignition. Its only other form may be the payload alone.
+// WrapsIgnition reports whether a resource wraps an Ignition payload in user data for cloud-init, and
+// no branch builds anything else around it.
 func (m Module) WrapsIgnition(address string) (at hcl.Range, wrapped bool) {
 	for _, site := range m.Sites() {
 		if site.Address != address {
@@ -25,6 +25,7 @@ func (m Module) WrapsIgnition(address string) (at hcl.Range, wrapped bool) {
 			chars := t.withPayloadMark(trial.DecodeText(t.raw))
 			switch {
 			case !isUserData(t.name), chars == "", strings.TrimSpace(chars) == payloadMark:
+				continue
 			case wrapperStart.MatchString(chars) && strings.Contains(t.decodedWithMarks(), payloadMark):
 				at = site.At
 			default:

@@ -31,11 +31,11 @@ func locate(chars string, literals []trial.Literal, fallback hcl.Range) text {
 		return text{{chars: chars, at: fallback}}
 	}
 
-	origins := suffixesByFirstByte(literals)
+	suffixes := suffixesByFirstByte(literals)
 	var out text
 	lineLocated := false
 	for chars != "" {
-		best, length := longestMatch(chars, origins[chars[0]])
+		best, length := longestMatch(chars, suffixes[chars[0]])
 		var p piece
 		if best == nil {
 			p.chars = chars[:wordLength(chars)]
@@ -60,7 +60,7 @@ func locate(chars string, literals []trial.Literal, fallback hcl.Range) text {
 func suffixesByFirstByte(literals []trial.Literal) map[byte][]*literalSuffix {
 	const reliableMatchLength = 8
 
-	origins := map[byte][]*literalSuffix{}
+	suffixes := map[byte][]*literalSuffix{}
 	for _, literal := range literals {
 		rest := strings.ReplaceAll(literal.Text, "\r\n", "\n")
 		previous := &literalSuffix{}
@@ -68,14 +68,14 @@ func suffixesByFirstByte(literals []trial.Literal) map[byte][]*literalSuffix {
 			line, after, _ := strings.Cut(rest, "\n")
 			if visible := strings.TrimSpace(line); visible != "" {
 				o := &literalSuffix{piece: piece{strings.TrimLeft(rest, " \t"), fromLine(literal.At, n), literal.Block}, minMatch: min(len(visible), reliableMatchLength)}
-				origins[o.chars[0]] = append(origins[o.chars[0]], o)
+				suffixes[o.chars[0]] = append(suffixes[o.chars[0]], o)
 				previous.next = o
 				previous = o
 			}
 			rest = after
 		}
 	}
-	return origins
+	return suffixes
 }
 
 func longestMatch(chars string, candidates []*literalSuffix) (best *literalSuffix, length int) {
@@ -91,6 +91,7 @@ func longestMatch(chars string, candidates []*literalSuffix) (best *literalSuffi
 
 		switch {
 		case shared < o.minMatch, shared < length:
+			continue
 		case shared > length, best.used && !o.used:
 			best = o
 			length = shared

@@ -126,6 +126,7 @@ func (p Part) archiveEntries() []Part {
 		for pair := range slices.Chunk(entry.Content, 2) {
 			switch name := pair[0].Value; {
 			case entry.Kind != yaml.MappingNode:
+				continue
 			case name == "content":
 				content = pair[1]
 			case name == "type":
@@ -140,7 +141,6 @@ func (p Part) archiveEntries() []Part {
 	return parts
 }
 
-// rangeOf is where a scalar of the body is written.
 func (p Part) rangeOf(scalar *yaml.Node) hcl.Range {
 	at := p.lineOf(scalar).positionOf("content")
 	if scalar.Style == yaml.LiteralStyle && scalar.Line < len(p.body) && p.body[scalar.Line].start().Start.Line == at.Start.Line+1 {

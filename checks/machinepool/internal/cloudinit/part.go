@@ -215,7 +215,7 @@ func (p Part) keys() []key {
 		return []key{{name: unknownMark}}
 	}
 	switch root := p.document(); {
-	case root == nil:
+	case root == nil: // not valid YAML, see below
 	case root.Kind == yaml.MappingNode:
 		return p.keysOf(root)
 	case root.Kind == yaml.SequenceNode:

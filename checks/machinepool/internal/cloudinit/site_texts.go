@@ -22,8 +22,8 @@ type Module struct {
 
 // siteText is one text that a site evaluates to.
 type siteText struct {
-	site *trial.Site
-	form trial.SiteValue
+	site  *trial.Site
+	value trial.SiteValue
 	// name is the argument or map key. raw is the text before any decoding.
 	name, raw string
 	// payload is var.bootstrap_data.
@@ -51,16 +51,16 @@ func (m Module) texts(site *trial.Site, wanted func(name, text string) bool) (te
 			continue
 		}
 		seen = append(seen, taken)
-		if !anyText(taken, wanted) {
+		if !hasWantedText(taken, wanted) {
 			continue
 		}
 
-		forms, all := taken.Branches()
+		branches, all := taken.Branches()
 		complete = complete && all
-		for _, form := range forms {
-			for name, raw := range form.Texts() {
+		for _, branch := range branches {
+			for name, raw := range branch.Texts() {
 				if !slices.ContainsFunc(texts, func(t siteText) bool { return t.name == name && t.raw == raw }) {
-					texts = append(texts, siteText{site, form, name, raw, run.Inputs[contract.BootstrapData].AsString()})
+					texts = append(texts, siteText{site, branch, name, raw, run.Inputs[contract.BootstrapData].AsString()})
 				}
 			}
 		}
@@ -68,8 +68,8 @@ func (m Module) texts(site *trial.Site, wanted func(name, text string) bool) (te
 	return texts, complete
 }
 
-func anyText(form trial.SiteValue, wanted func(name, text string) bool) bool {
-	for name, text := range form.Texts() {
+func hasWantedText(branch trial.SiteValue, wanted func(name, text string) bool) bool {
+	for name, text := range branch.Texts() {
 		if wanted(name, text) {
 			return true
 		}
@@ -82,7 +82,7 @@ func anyText(form trial.SiteValue, wanted func(name, text string) bool) bool {
 // get derivedMark, as they may contain it.
 func (t siteText) decodedWithMarks() string {
 	chars := t.withPayloadMark(decodeBodies(trial.DecodeText(t.raw), 0))
-	if t.form.Reads(contract.BootstrapData) && !strings.Contains(chars, payloadMark) {
+	if t.value.Reads(contract.BootstrapData) && !strings.Contains(chars, payloadMark) {
 		return strings.ReplaceAll(chars, unknownMark, derivedMark)
 	}
 	return chars
@@ -91,8 +91,8 @@ func (t siteText) decodedWithMarks() string {
 func (t siteText) withPayloadMark(chars string) string {
 	plain := trial.DecodeText(t.payload)
 	quoted, _ := json.Marshal(plain) // a string always encodes
-	for _, form := range []string{t.payload, strings.TrimSpace(plain), strings.Trim(string(quoted), `"`)} {
-		chars = userdata.ReplaceSkippingSpace(chars, form, payloadMark)
+	for _, branch := range []string{t.payload, strings.TrimSpace(plain), strings.Trim(string(quoted), `"`)} {
+		chars = userdata.ReplaceSkippingSpace(chars, branch, payloadMark)
 	}
 	return chars
 }

@@ -16,10 +16,10 @@ type Size struct {
 	Least, Most int
 }
 
-// Size measures a user data argument. A text that is below limit anyway is not compressed, as that is
-// slow. complete is false if the argument has too many branches.
+// Size measures a user data argument. complete is false if it has too many branches.
 func (m Module) Size(site *trial.Site, limit int) (size Size, complete bool) {
-	texts, complete := m.texts(site, func(_, _ string) bool { return true })
+	anyText := func(_, _ string) bool { return true }
+	texts, complete := m.texts(site, anyText)
 	for _, t := range texts {
 		n := t.size(limit)
 		if n == 0 {
@@ -33,8 +33,11 @@ func (m Module) Size(site *trial.Site, limit int) (size Size, complete bool) {
 	return size, complete
 }
 
-var gzippedWord = regexp.MustCompile(trial.GzipMark + `[A-Za-z0-9+/=]*`)
+// gzippedSection matches the base64 of a text that Terraform would have compressed first.
+var gzippedSection = regexp.MustCompile(trial.GzipMark + `[A-Za-z0-9+/=]*`)
 
+// size returns the length of the text without the marks that stand for the payload and for unknown
+// values. Compressing is slow, so it is done only above limit.
 func (t siteText) size(limit int) int {
 	chars := strings.ReplaceAll(t.withPayloadMark(trial.DecodeText(t.raw)), payloadMark, "")
 	if strings.TrimSpace(chars) == "" {
@@ -49,8 +52,9 @@ func (t siteText) size(limit int) int {
 	}
 
 	size := len(chars)
-	for _, word := range gzippedWord.FindAllString(chars, -1) {
-		size += compressedSize(trial.DecodeText(word))*4/3 - len(word)
+	for _, section := range gzippedSection.FindAllString(chars, -1) {
+		base64Size := compressedSize(trial.DecodeText(section)) * 4 / 3
+		size += base64Size - len(section)
 	}
 	return size
 }

@@ -29,9 +29,9 @@ const (
 	SpaceBefore
 )
 
-// checkType records whether cloud-init fails to render the part at index payload as a template.
-func (a *analysis) checkType(parts []Part, payload int) {
-	p := parts[payload]
+// checkType records whether cloud-init fails to render the payload's part as a template.
+func (a *analysis) checkType(parts []Part, payloadIndex int) {
+	p := parts[payloadIndex]
 	format := p.format()
 	switch {
 	case format == templateFormat && p.spaceBeforePayload():
@@ -46,7 +46,7 @@ func (a *analysis) checkType(parts []Part, payload int) {
 	case format == cloudConfigFormat, format == otherFormat && p.hasWrongType():
 		u := Unrendered{Part: p, At: p.contentTypeLine.positionOf(p.mediaType()), Cause: WrongType, Type: p.mediaType()}
 		for n, other := range parts {
-			u.Shared = u.Shared || n != payload && other.contentTypeLine.positionOf(u.Type) == u.At
+			u.Shared = u.Shared || n != payloadIndex && other.contentTypeLine.positionOf(u.Type) == u.At
 		}
 		a.recordUnrendered(u)
 	case format == otherFormat:

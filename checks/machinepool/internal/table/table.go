@@ -33,20 +33,19 @@ type Cloud struct {
 // IDForm describes the provider IDs that the cloud controller manager assigns.
 type IDForm struct {
 	Prefix string `yaml:"prefix"`
-	// Refused is a longer prefix that is wrong.
-	Refused string `yaml:"refused"`
-	// Bare is true if a Node may have the ID without any prefix.
-	Bare bool `yaml:"bare"`
+	// WrongPrefix is a longer prefix that is wrong.
+	WrongPrefix    string `yaml:"refused"`
+	PrefixOptional bool   `yaml:"bare"`
 	// Form shows the format in messages.
 	Form string `yaml:"form"`
 }
 
-// Admits reports whether an ID with this known beginning can be valid.
-func (f IDForm) Admits(beginning string) bool {
-	if f.Refused != "" && strings.HasPrefix(beginning, f.Refused) {
+// MayStartWith reports whether an ID with this known beginning can be valid.
+func (f IDForm) MayStartWith(beginning string) bool {
+	if f.WrongPrefix != "" && strings.HasPrefix(beginning, f.WrongPrefix) {
 		return false
 	}
-	if f.Bare && !strings.Contains(beginning, "://") {
+	if f.PrefixOptional && !strings.Contains(beginning, "://") {
 		return true
 	}
 	return strings.HasPrefix(beginning, f.Prefix) || strings.HasPrefix(f.Prefix, beginning)
@@ -60,21 +59,20 @@ func (f IDForm) Admits(beginning string) bool {
 type Platform struct {
 	// Types are those of the group or machine.
 	Types []string `yaml:"types"`
-	// Name is the part of a provider ID that identifies the member, and Ending how the ID ends.
-	Name   string `yaml:"name"`
-	Ending string `yaml:"ending"`
+	// IDName is the part of a provider ID that identifies the member, and IDSuffix how the ID ends.
+	IDName   string `yaml:"name"`
+	IDSuffix string `yaml:"ending"`
 	// Pattern matches a whole provider ID.
-	Pattern *regexp.Regexp `yaml:"pattern"`
-	// Source tells users where to get the ID.
-	Source string `yaml:"source"`
+	Pattern  *regexp.Regexp `yaml:"pattern"`
+	IDAdvice string         `yaml:"source"`
 
 	States States `yaml:"states"`
-	// AnyCase is true if the cloud does not document the letter case of the states.
-	AnyCase bool `yaml:"anyCase"`
+	// StatesInAnyCase is true if the cloud does not document the letter case of the states.
+	StatesInAnyCase bool `yaml:"anyCase"`
 
-	// Group and Member are attributes that the cloud fills in.
-	Group  map[string]string `yaml:"group"`
-	Member map[string]string `yaml:"member"`
+	// These are the attributes that the cloud fills in.
+	GroupAttributes  map[string]string `yaml:"group"`
+	MemberAttributes map[string]string `yaml:"member"`
 	// Listings are the data sources that have the members in their attribute instances.
 	Listings []Listing `yaml:"listings"`
 }
@@ -92,9 +90,9 @@ type States struct {
 // Listing is a data source that lists members.
 type Listing struct {
 	Type string `yaml:"type"`
-	// Only is set if the list has plain values instead of objects, and names the member attribute that
-	// it lists.
-	Only string `yaml:"only"`
+	// SoleAttribute is set if the list has plain values instead of objects, and names the member
+	// attribute that it lists.
+	SoleAttribute string `yaml:"only"`
 }
 
 // CloudOf finds the cloud of a resource type. It is nil if the table does not describe it.

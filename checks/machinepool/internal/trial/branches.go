@@ -18,7 +18,7 @@ import (
 // assumptions fix the outcome of the open conditions for one run.
 type assumptions struct {
 	// answers maps a question's key to the chosen option. Any other question gets its default option
-	// or, if invertDefaults is set, the one before it.
+	// or, with invertDefaults, another one.
 	answers        map[string]int
 	invertDefaults bool
 	asked          []question
@@ -93,12 +93,15 @@ func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalC
 		}
 	}
 
+	const optionTrue, optionFalse = 0, 1
+
+	// The question is about the condition without its negation.
 	key, negated := questionKey(condition)
-	defaultOption := 0
-	if FullyKnown(v) && trueByDefault == negated {
-		defaultOption = 1
+	defaultOption := optionTrue
+	if questionIsFalse := trueByDefault == negated; FullyKnown(v) && questionIsFalse {
+		defaultOption = optionFalse
 	}
-	holds := s.run.assumed.choose(s.instancePath+key, 2, defaultOption) == 0
+	holds := s.run.assumedOutcomes.choose(s.instancePath+key, 2, defaultOption) == optionTrue
 	return holds != negated
 }
 
@@ -142,7 +145,7 @@ func expressionKey(expr hclsyntax.Expression) string {
 // branch if the assumed one fails or is empty with the defaults, as var.x is in `var.x != null ? var.x
 // : fallback`.
 func (s *scope) evalAssumedBranch(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	s.run.current.reads |= openCondition
+	s.run.current.dependencies |= openCondition
 	taken, other := x.TrueResult, x.FalseResult
 	if !s.decideCondition(x.Condition, names) {
 		taken, other = other, taken
@@ -163,13 +166,13 @@ func (s *scope) assumedElement(collection cty.Value, key hclsyntax.Expression) c
 	if !iterable(collection) || collection.LengthInt() == 0 {
 		return cty.DynamicVal
 	}
-	s.run.current.reads |= openCondition
-	if s.run.assumed == nil {
+	s.run.current.dependencies |= openCondition
+	if s.run.assumedOutcomes == nil {
 		return cty.DynamicVal
 	}
 
 	elements := collection.AsValueSlice()
-	return elements[s.run.assumed.choose(s.instancePath+"["+expressionKey(key)+"]", len(elements), 0)]
+	return elements[s.run.assumedOutcomes.choose(s.instancePath+"["+expressionKey(key)+"]", len(elements), 0)]
 }
 
 // userSettablePrefix plus a name is defined in a template's context if that template variable depends
@@ -180,11 +183,11 @@ const userSettablePrefix = "\ue005"
 // them stay open inside the template.
 func (s *scope) markUserSettable(variables map[string]cty.Value, variablesExpr hclsyntax.Expression, names *hcl.EvalContext) {
 	object, isObject := variablesExpr.(*hclsyntax.ObjectConsExpr)
-	if !isObject || s.run.assumed == nil {
+	if !isObject || s.run.assumedOutcomes == nil {
 		return
 	}
 
-	traced := len(s.run.literals)
+	literalCount := len(s.run.literals)
 	for _, item := range object.Items {
 		outer := s.run.beginTracking()
 		s.value(item.ValueExpr, names)
@@ -192,5 +195,5 @@ func (s *scope) markUserSettable(variables map[string]cty.Value, variablesExpr h
 			variables[userSettablePrefix+module.KeyText(item.KeyExpr)] = cty.True
 		}
 	}
-	s.run.literals = s.run.literals[:traced]
+	s.run.literals = s.run.literals[:literalCount] // Forget those that this second evaluation recorded.
 }

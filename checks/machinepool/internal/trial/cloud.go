@@ -48,7 +48,7 @@ const (
 // GroupType returns the resource type of the module's only scaling group. It is empty if there are
 // none, or several, among which the members cannot be divided.
 func (r *Run) GroupType() string {
-	group := r.root.evaluateCached(nil, "the group", valueAspect, func() cty.Value { return cty.StringVal(r.findGroupType()) })
+	group := r.root.evaluateCached(nil, "the group", valueResult, func() cty.Value { return cty.StringVal(r.findGroupType()) })
 	text, _ := AsString(group.value)
 	return text
 }
@@ -78,15 +78,16 @@ func (r *Run) findGroupType() string {
 	return types[0]
 }
 
-// Platform describes the members of the module's group. It is nil if they cannot be simulated.
+// Platform returns the cloud's description of the group's members, with templates for their attributes.
+// It is nil if they cannot be simulated.
 func (r *Run) Platform() *table.Platform { return table.PlatformOf(r.GroupType()) }
 
 // Node is a member as its cloud's controller manager sees it.
 type Node struct {
 	Member
-	// Name is the part of the provider ID that identifies the member, and Ending how that ID ends. Both
-	// may contain UnknownMark.
-	Name, Ending string
+	// IDName is the part of the provider ID that identifies the member, and IDSuffix how that ID ends.
+	// Both may contain UnknownMark.
+	IDName, IDSuffix string
 }
 
 // Nodes returns a Node for each member of the group.
@@ -99,7 +100,7 @@ func (r *Run) Nodes() []Node {
 }
 
 func nodeOf(p *table.Platform, m Member, values placeholders) Node {
-	return Node{Member: m, Name: values.fill(p.Name), Ending: values.fill(p.Ending)}
+	return Node{Member: m, IDName: values.fill(p.IDName), IDSuffix: values.fill(p.IDSuffix)}
 }
 
 // cloudAttributes returns the attributes that the cloud supplies for the nth instance of a resource.
@@ -109,7 +110,7 @@ func (s *scope) cloudAttributes(resource *Resource, n int) map[string]cty.Value 
 		if answer := s.run.dataSourceAttributes(resource); answer != nil {
 			return answer
 		}
-		return s.unknownListing(resource.Declared)
+		return s.unknownMemberListing(resource.Declared)
 	case resource.Row.Kind == provider.Machine:
 		return s.machineAttributes(resource, n)
 	case resource.Row.Kind == provider.Group:
@@ -124,12 +125,12 @@ func (r *Run) groupAttributes(resource *Resource) map[string]cty.Value {
 		return nil
 	}
 
-	r.current.reads |= cloudDesired
+	r.current.dependencies |= cloudDesired
 	desired := cty.NumberIntVal(int64(r.Cloud.Desired))
-	fields := placeholders{resource: resource}.attributes(p.Group)
+	fields := placeholders{resource: resource}.attributes(p.GroupAttributes)
 	size := resource.Row.Size.Argument
 	if block, name, nested := strings.Cut(size, "."); nested {
-		fields[block] = cty.TupleVal([]cty.Value{openObject(map[string]cty.Value{name: desired})})
+		fields[block] = cty.TupleVal([]cty.Value{objectWithUnknownRest(map[string]cty.Value{name: desired})})
 		return fields
 	}
 	fields[size] = desired
@@ -174,11 +175,11 @@ func (r *Run) listMembers(p *table.Platform, listing table.Listing) cty.Value {
 		if stateName(p, m.State) == "" {
 			continue
 		}
-		attributes := r.placeholders(p, m).attributes(p.Member)
-		if listing.Only != "" {
-			items = append(items, attributes[listing.Only])
+		attributes := r.placeholders(p, m).attributes(p.MemberAttributes)
+		if listing.SoleAttribute != "" {
+			items = append(items, attributes[listing.SoleAttribute])
 		} else {
-			items = append(items, openObject(attributes))
+			items = append(items, objectWithUnknownRest(attributes))
 		}
 	}
 	return cty.TupleVal(items)
@@ -202,7 +203,7 @@ func (s *scope) machineAttributes(resource *Resource, n int) map[string]cty.Valu
 		return nil
 	}
 
-	m := Member{Number: s.position + n}
+	m := Member{Number: s.instanceOffset + n}
 	if members := s.run.readMembers(); m.Number < len(members) && stateName(p, members[m.Number].State) != "" {
 		m.State = members[m.Number].State
 	}
@@ -215,12 +216,12 @@ func (s *scope) machineAttributes(resource *Resource, n int) map[string]cty.Valu
 
 	node := nodeOf(p, m, values)
 	resource.Node = &node
-	return values.attributes(p.Member)
+	return values.attributes(p.MemberAttributes)
 }
 
 // readMembers returns the members, and records that the current declaration depends on them.
 func (r *Run) readMembers() []Member {
-	r.current.reads |= cloudMembers
+	r.current.dependencies |= cloudMembers
 	return r.Cloud.Members
 }
 
@@ -243,7 +244,7 @@ type placeholders struct {
 
 func (r *Run) placeholders(p *table.Platform, m Member) placeholders {
 	values := placeholders{member: m, n: strconv.Itoa(firstMemberNumber + m.Number), state: stateName(p, m.State)}
-	if p.AnyCase && r.evaluator.usesUpperCaseStates() {
+	if p.StatesInAnyCase && r.evaluator.usesUpperCaseStates() {
 		values.state = strings.ToUpper(values.state)
 	}
 	return values
@@ -262,7 +263,7 @@ func usesUpperCaseStates(root *module.Module) bool {
 func (p placeholders) attributes(texts map[string]string) map[string]cty.Value {
 	fields := make(map[string]cty.Value, len(texts)+1)
 	for name, text := range texts {
-		if text == "{current}" {
+		if text == "{current}" { // whether it has the latest launch configuration
 			fields[name] = cty.BoolVal(!p.member.Outdated)
 		} else {
 			fields[name] = cty.StringVal(p.fill(text))

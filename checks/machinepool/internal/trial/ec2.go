@@ -23,7 +23,7 @@ func (r *Run) ec2Instance(p *table.Platform, source *Resource) map[string]cty.Va
 	if err != nil || n < 0 {
 		return nil
 	}
-	return r.placeholders(p, members[n]).attributes(p.Member)
+	return r.placeholders(p, members[n]).attributes(p.MemberAttributes)
 }
 
 // ec2Instances simulates the data source aws_instances. If a filter is not understood, it returns nil,
@@ -43,10 +43,10 @@ func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.V
 		if !r.listsMembers(source.Declared) && !r.isOnlyQuery(source.Declared) {
 			return nil
 		}
-		r.current.reads |= guessedMembers
+		r.current.dependencies |= guessedMembers
 	}
 
-	id := func(m Member) string { return r.placeholders(p, m).fill(p.Name) }
+	id := func(m Member) string { return r.placeholders(p, m).fill(p.IDName) }
 	return map[string]cty.Value{
 		"ids":         StringList(lists.Map(members, id)...),
 		"private_ips": StringList(lists.Map(members, Member.address)...),

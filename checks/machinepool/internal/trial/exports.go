@@ -106,7 +106,7 @@ func comparedExport(node hclsyntax.Node) (name string, v cty.Value) {
 }
 
 func (e export) value() cty.Value {
-	return openObject(map[string]cty.Value{exportKey: cty.CapsuleVal(exportType, &e)})
+	return objectWithUnknownRest(map[string]cty.Value{exportKey: cty.CapsuleVal(exportType, &e)})
 }
 
 func exportOf(v cty.Value) *export {
@@ -117,6 +117,7 @@ func exportOf(v cty.Value) *export {
 	return e
 }
 
+// child returns an attribute or element of the export, guessing its meaning from the key.
 func (e *export) child(key cty.Value) cty.Value {
 	name, isText := AsString(key)
 	if !isText {

@@ -89,7 +89,7 @@ func objectKey(v cty.Value) cty.Value {
 }
 
 func unknownUnlessKeysKnown(v cty.Value) cty.Value {
-	mayDiffer := isOpenObject(v) || v.Type().IsSetType()
+	mayDiffer := hasUnknownRest(v) || v.Type().IsSetType()
 	if mayDiffer && !v.IsWhollyKnown() {
 		return cty.DynamicVal
 	}
@@ -252,7 +252,7 @@ func traverse(v cty.Value, steps hcl.Traversal) (cty.Value, hcl.Diagnostics) {
 			v = element
 			continue
 		}
-		if isOpenObject(v) && !v.IsNull() {
+		if hasUnknownRest(v) && !v.IsNull() {
 			return cty.DynamicVal, nil
 		}
 		return cty.DynamicVal, diags
@@ -271,7 +271,7 @@ func keyOf(step hcl.Traverser) cty.Value {
 }
 
 func (s *scope) evalConditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	if s.run.assumed != nil {
+	if s.run.assumedOutcomes != nil {
 		return s.evalAssumedBranch(x, names)
 	}
 
@@ -283,7 +283,7 @@ func (s *scope) evalConditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalCon
 	outer := s.run.beginTracking()
 	condition, diags := choice.Value(names)
 	if s.run.endTracking(outer)&userVariables != 0 || !condition.IsKnown() {
-		s.run.current.reads |= openCondition
+		s.run.current.dependencies |= openCondition
 	}
 	if diags.HasErrors() || !condition.IsKnown() {
 		return cty.DynamicVal, diags
@@ -294,7 +294,7 @@ func (s *scope) evalConditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalCon
 		taken, other = other, taken
 	}
 	v, diags := s.evaluate(taken, names)
-	if !v.IsWhollyKnown() || s.run.tracing {
+	if !v.IsWhollyKnown() || s.run.recordsLiterals {
 		return v, diags
 	}
 	if v.Type() == cty.String {

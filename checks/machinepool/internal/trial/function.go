@@ -16,8 +16,8 @@ import (
 
 var functions = &hcl.EvalContext{Functions: language.Functions}
 
-// evalCall evaluates a function call. Its arguments may be strings that contain UnknownMark, or
-// simulated exports of the cluster.
+// evalCall evaluates a function call. Its arguments may be partly known strings, in which UnknownMark
+// stands for the rest, or exports (the simulated captf_cluster_outputs).
 func (s *scope) evalCall(call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	name := strings.TrimPrefix(call.Name, "core::")
 	if name == "try" || name == "can" {
@@ -114,12 +114,13 @@ func (s *scope) evalTryOrCan(name string, call *hclsyntax.FunctionCallExpr, name
 			return v, nil
 		}
 
-		s.run.current.reads |= openCondition
-		if s.run.assumed == nil {
+		// The argument may still fail. Only a run that explores both outcomes can go on.
+		s.run.current.dependencies |= openCondition
+		if s.run.assumedOutcomes == nil {
 			return cty.DynamicVal, nil
 		}
 		isLast := n == len(call.Args)-1
-		if isLast || v.IsKnown() || s.run.assumed.choose(s.instancePath+expressionKey(expr), 2, 0) == 0 {
+		if isLast || v.IsKnown() || s.run.assumedOutcomes.choose(s.instancePath+expressionKey(expr), 2, 0) == 0 {
 			return v, nil
 		}
 	}

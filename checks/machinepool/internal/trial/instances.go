@@ -30,7 +30,7 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 		return singleInstance
 	}
 
-	return s.evaluateCached(expr, address, instancesAspect, func() cty.Value {
+	return s.evaluateCached(expr, address, instancesResult, func() cty.Value {
 		v := s.value(expr, emptyContext())
 		if !v.IsKnown() && r.ForEach == nil && s.run.evaluator.useStandIns {
 			v = s.standInCount(expr)
@@ -40,7 +40,7 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 		}
 		switch {
 		case v.IsNull():
-			s.recordFailure(EvaluationError, expr.Range(), "the argument is null", s.run.current.reads)
+			s.recordFailure(EvaluationError, expr.Range(), "the argument is null", s.run.current.dependencies)
 		case r.ForEach != nil:
 			return v
 		case v.RawEquals(cty.True):
@@ -51,7 +51,7 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 			if n, whole := AsInt(v); whole && n >= 0 {
 				return v
 			}
-			s.recordFailure(EvaluationError, expr.Range(), "count is negative or not whole", s.run.current.reads)
+			s.recordFailure(EvaluationError, expr.Range(), "count is negative or not whole", s.run.current.dependencies)
 		}
 		return cty.DynamicVal
 	})

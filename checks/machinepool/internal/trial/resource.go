@@ -100,7 +100,7 @@ func rowOf(r *module.Resource) *provider.Row {
 // postconditions.
 func (s *scope) resource(declared *module.Resource) *result {
 	address := declared.Address()
-	return s.evaluateCached(declared.Block, address, valueAspect, func() cty.Value {
+	return s.evaluateCached(declared.Block, address, valueResult, func() cty.Value {
 		instances, known := s.instances(address, declared.Repetition)
 		if !known {
 			if !s.run.isConditionalMemberListing(declared) {
@@ -116,7 +116,7 @@ func (s *scope) resource(declared *module.Resource) *result {
 
 			var self cty.Value
 			if isCloudInitConfig(declared) {
-				self = openObject(map[string]cty.Value{"rendered": s.cloudInitConfig(declared, i.names)})
+				self = objectWithUnknownRest(map[string]cty.Value{"rendered": s.cloudInitConfig(declared, i.names)})
 			} else {
 				s.addArguments(r, "", declared.Block.Body, i.names)
 				self = s.attributes(r, n)
@@ -146,6 +146,7 @@ func (s *scope) addArguments(r *Resource, prefix string, body *hclsyntax.Body, n
 	for _, b := range body.Blocks {
 		switch {
 		case slices.Contains(metaArguments, prefix+b.Type):
+			continue
 		case b.Type == "dynamic":
 			s.addDynamic(r, prefix, b, names)
 		default:
@@ -215,5 +216,5 @@ func (s *scope) attributes(r *Resource, n int) cty.Value {
 	default:
 		maps.Copy(fields, s.cloudAttributes(r, n))
 	}
-	return openObject(fields)
+	return objectWithUnknownRest(fields)
 }

@@ -33,22 +33,22 @@ func (e *Evaluator) inputBit(input string) dependencySet {
 	return 0
 }
 
-// aspect distinguishes the cached results of one block.
-type aspect int
+// resultKind distinguishes the cached results of one block.
+type resultKind int
 
 const (
-	valueAspect aspect = iota
-	instancesAspect
-	validationsAspect
-	textAspect
+	valueResult resultKind = iota
+	instancesResult
+	validationsResult
+	textResult
 )
 
 // declaration is the cache key of a block or argument in one module instance. node is nil for the
 // result of GroupType.
 type declaration struct {
-	scope  string
-	node   hclsyntax.Node
-	aspect aspect
+	scope string
+	node  hclsyntax.Node
+	kind  resultKind
 }
 
 // history holds the results of a declaration in all runs. index is the declaration's position in
@@ -60,9 +60,9 @@ type history struct {
 
 // result is what a declaration evaluates to.
 type result struct {
-	run     *Run
-	subject string
-	reads   dependencySet
+	run          *Run
+	subject      string
+	dependencies dependencySet
 
 	value     cty.Value
 	failures  []Failure
@@ -71,7 +71,7 @@ type result struct {
 
 // evaluateCached returns the result of a declaration. It calls evaluate only if no run with the same
 // dependencies has done so. In a reference cycle, the value is unknown.
-func (s *scope) evaluateCached(node hclsyntax.Node, address string, a aspect, evaluate func() cty.Value) *result {
+func (s *scope) evaluateCached(node hclsyntax.Node, address string, a resultKind, evaluate func() cty.Value) *result {
 	r := s.run
 	h := r.evaluator.historyOf(declaration{s.instancePath, node, a})
 	if h.index >= len(r.results) {
@@ -95,7 +95,7 @@ func (s *scope) evaluateCached(node hclsyntax.Node, address string, a aspect, ev
 		h.results = append(h.results, out)
 	}
 
-	r.current.reads |= out.reads
+	r.current.dependencies |= out.dependencies
 	return out
 }
 
@@ -110,7 +110,7 @@ func (e *Evaluator) historyOf(d declaration) *history {
 
 func (r *Run) reusableResult(h *history) *result {
 	for _, earlier := range h.results {
-		if !r.differsIn(earlier.reads, earlier.run) {
+		if !r.differsIn(earlier.dependencies, earlier.run) {
 			return earlier
 		}
 	}
@@ -127,7 +127,7 @@ func (r *Run) differsIn(read dependencySet, other *Run) bool {
 	switch {
 	case read&cloudDesired != 0 && r.Cloud.Desired != other.Cloud.Desired:
 		return true
-	case read&openCondition != 0 && r.assumed != other.assumed:
+	case read&openCondition != 0 && r.assumedOutcomes != other.assumedOutcomes:
 		return true
 	}
 	return read&cloudMembers != 0 && !slices.Equal(r.Cloud.Members, other.Cloud.Members)
@@ -182,20 +182,20 @@ func (r *Run) input(name string) cty.Value {
 
 // readInput returns an input, and records that the current declaration depends on it.
 func (r *Run) readInput(name string) cty.Value {
-	r.current.reads |= r.evaluator.inputBit(name)
+	r.current.dependencies |= r.evaluator.inputBit(name)
 	return r.input(name)
 }
 
 // beginTracking starts to record the dependencies of one expression. Pass its result to endTracking.
 func (r *Run) beginTracking() (outer dependencySet) {
-	outer = r.current.reads
-	r.current.reads = 0
+	outer = r.current.dependencies
+	r.current.dependencies = 0
 	return outer
 }
 
 // endTracking returns the dependencies since beginTracking, which the declaration keeps too.
 func (r *Run) endTracking(outer dependencySet) dependencySet {
-	inner := r.current.reads
-	r.current.reads |= outer
+	inner := r.current.dependencies
+	r.current.dependencies |= outer
 	return inner
 }

@@ -23,8 +23,8 @@ type scope struct {
 	// instancePath identifies the module calls that lead here, with their instance keys. addressPrefix
 	// has no keys.
 	instancePath, addressPrefix string
-	// position is the sum of the instance indexes of those calls.
-	position int
+	// instanceOffset is the sum of the instance indexes of those calls.
+	instanceOffset int
 
 	parent *scope
 	call   *module.Call
@@ -86,7 +86,7 @@ func (s *scope) value(expr hclsyntax.Expression, names *hcl.EvalContext) cty.Val
 // expression.
 func (s *scope) recordFailure(cause Cause, at hcl.Range, reason string, read dependencySet) {
 	c := s.run.current
-	c.failures = append(c.failures, Failure{Cause: cause, At: at, Subject: c.subject, Reason: reason, reads: c.reads, exprReads: read})
+	c.failures = append(c.failures, Failure{Cause: cause, At: at, Subject: c.subject, Reason: reason, dependencies: c.dependencies, exprDependencies: read})
 }
 
 func (s *scope) checkConditions(conditions []hclsyntax.Expression, names *hcl.EvalContext) {
@@ -96,9 +96,9 @@ func (s *scope) checkConditions(conditions []hclsyntax.Expression, names *hcl.Ev
 		v := PartialToUnknown(s.value(condition, names))
 		switch {
 		case !v.IsKnown():
-			s.recordFailure(ConditionUnknown, condition.Range(), "", s.run.current.reads)
+			s.recordFailure(ConditionUnknown, condition.Range(), "", s.run.current.dependencies)
 		case v.RawEquals(cty.False):
-			s.recordFailure(ConditionFalse, condition.Range(), "", s.run.current.reads)
+			s.recordFailure(ConditionFalse, condition.Range(), "", s.run.current.dependencies)
 		}
 		s.run.endTracking(outer)
 	}
@@ -113,11 +113,11 @@ func (s *scope) localOf(t hcl.Traversal) *module.Local {
 }
 
 func (s *scope) local(l *module.Local) *result {
-	return s.evaluateCached(l.Attribute, "local."+l.Name, valueAspect, func() cty.Value { return s.value(l.Expr, emptyContext()) })
+	return s.evaluateCached(l.Attribute, "local."+l.Name, valueResult, func() cty.Value { return s.value(l.Expr, emptyContext()) })
 }
 
 func (s *scope) output(o *module.Output) *result {
-	return s.evaluateCached(o.Block, "output."+o.Name, valueAspect, func() cty.Value {
+	return s.evaluateCached(o.Block, "output."+o.Name, valueResult, func() cty.Value {
 		s.checkConditions(o.Preconditions, emptyContext())
 		if o.Value == nil {
 			return cty.DynamicVal
@@ -127,14 +127,14 @@ func (s *scope) output(o *module.Output) *result {
 }
 
 func (s *scope) validations(v *module.Variable) *result {
-	return s.evaluateCached(v.Block, "var."+v.Name, validationsAspect, func() cty.Value {
+	return s.evaluateCached(v.Block, "var."+v.Name, validationsResult, func() cty.Value {
 		s.checkConditions(v.Validations, emptyContext())
 		return cty.DynamicVal
 	})
 }
 
 func (s *scope) variable(v *module.Variable) *result {
-	return s.evaluateCached(v.Block, "var."+v.Name, valueAspect, func() cty.Value {
+	return s.evaluateCached(v.Block, "var."+v.Name, valueResult, func() cty.Value {
 		given := s.rawVariableValue(v)
 		if exportOf(given) != nil {
 			return given // The simulated cluster exports fit any type.
@@ -151,7 +151,7 @@ func (s *scope) rawVariableValue(v *module.Variable) cty.Value {
 	case s.call == nil && s.run.evaluator.userVariablesUnknown:
 		return cty.DynamicVal
 	case s.call == nil:
-		s.run.current.reads |= userVariables
+		s.run.current.dependencies |= userVariables
 	case s.call.Arguments[v.Name] != nil:
 		// each.value has the dependencies of for_each, so record them.
 		s.parent.repetition("module."+s.call.Name, s.call.Repetition)
@@ -166,7 +166,7 @@ func (s *scope) rawVariableValue(v *module.Variable) cty.Value {
 
 // callArguments evaluates the arguments of a module call, also a remote one, to find their failures.
 func (s *scope) callArguments(c *module.Call) *result {
-	return s.evaluateCached(c.Block, "module."+c.Name, validationsAspect, func() cty.Value {
+	return s.evaluateCached(c.Block, "module."+c.Name, validationsResult, func() cty.Value {
 		instances, _ := s.instances("module."+c.Name, c.Repetition)
 		for _, i := range instances {
 			for _, name := range slices.Sorted(maps.Keys(c.Arguments)) {
@@ -180,7 +180,7 @@ func (s *scope) callArguments(c *module.Call) *result {
 func (s *scope) child(c *module.Call, i instance) *scope {
 	s.run.spendSteps(stepsPerBlock)
 	return &scope{
-		run: s.run, module: c.Module, parent: s, call: c, names: i.names, position: s.position + i.position,
+		run: s.run, module: c.Module, parent: s, call: c, names: i.names, instanceOffset: s.instanceOffset + i.position,
 		instancePath: s.instancePath + c.Name + strconv.Quote(i.key), addressPrefix: s.addressPrefix + "module." + c.Name + ".",
 	}
 }
@@ -230,8 +230,8 @@ func (s *scope) resolve(t hcl.Traversal, names *hcl.EvalContext) (cty.Value, hcl
 	root := t.RootName()
 	for ; names != nil; names = names.Parent() {
 		if v, bound := names.Variables[root]; bound {
-			if s.run.assumed != nil && names.Variables[userSettablePrefix+root] != cty.NilVal {
-				s.run.current.reads |= userVariables
+			if s.run.assumedOutcomes != nil && names.Variables[userSettablePrefix+root] != cty.NilVal {
+				s.run.current.dependencies |= userVariables
 			}
 			return v, t[1:]
 		}

@@ -114,7 +114,7 @@ type SiteValue struct {
 // Evaluate returns the site's value in a run.
 func (site *Site) Evaluate(r *Run) SiteValue {
 	s := site.scope.inRun(r)
-	return SiteValue{site, s.evaluateCached(site.node, site.Name, textAspect, func() cty.Value { return withoutExports(site.evaluate(s)) })}
+	return SiteValue{site, s.evaluateCached(site.node, site.Name, textResult, func() cty.Value { return withoutExports(site.evaluate(s)) })}
 }
 
 func (s *scope) inRun(r *Run) *scope {
@@ -132,29 +132,29 @@ const maxBranches = 200
 // Branches returns the site's values for the outcomes of its open conditions (those that are unknown or
 // that users can change). Instead of all combinations it tries the default outcomes, their opposites,
 // and each single deviation from these two. That covers all outcomes of any two conditions.
-func (f SiteValue) Branches() (forms []SiteValue, complete bool) {
-	if f.result.reads&openCondition == 0 {
+func (f SiteValue) Branches() (values []SiteValue, complete bool) {
+	if f.result.dependencies&openCondition == 0 {
 		return []SiteValue{f}, true
 	}
 
 	for _, invertDefaults := range []bool{false, true} {
 		varied := map[string]bool{}
 		for queue := []*assumptions{{invertDefaults: invertDefaults}}; len(queue) > 0; queue = queue[1:] {
-			if len(forms) == maxBranches {
-				return forms, false
+			if len(values) == maxBranches {
+				return values, false
 			}
 			run := f.result.run.With(nil, f.result.run.Cloud)
-			run.assumed = queue[0]
-			forms = append(forms, f.site.Evaluate(run))
-			queue = append(queue, run.assumed.variations(varied)...)
+			run.assumedOutcomes = queue[0]
+			values = append(values, f.site.Evaluate(run))
+			queue = append(queue, run.assumedOutcomes.variations(varied)...)
 		}
 	}
-	return forms, true
+	return values, true
 }
 
 // Reads reports whether the value depends on an input of the contract.
 func (f SiteValue) Reads(input string) bool {
-	return f.result.reads&f.result.run.evaluator.inputBit(input) != 0
+	return f.result.dependencies&f.result.run.evaluator.inputBit(input) != 0
 }
 
 // Texts yields the strings in the value, each with its nearest key. An unknown value is UnknownMark.
@@ -197,14 +197,14 @@ type Literal struct {
 func (f SiteValue) Literals() []Literal {
 	earlier := f.result.run
 	run := earlier.evaluator.withEmptyCache().Start(earlier.Inputs, earlier.Cloud)
-	run.assumed = earlier.assumed
-	run.tracing = true
+	run.assumedOutcomes = earlier.assumedOutcomes
+	run.recordsLiterals = true
 	f.site.Evaluate(run)
 	return run.literals
 }
 
 func (r *Run) recordLiteral(v cty.Value, at hcl.Range) {
-	if !r.tracing {
+	if !r.recordsLiterals {
 		return
 	}
 	if text, isText := AsString(v); isText && at.Filename != "" {

@@ -63,7 +63,7 @@ func (s *scope) standInCount(expr hclsyntax.Expression) cty.Value {
 	}
 
 	// An unknown number of machines is assumed to be the desired one.
-	s.run.current.reads |= cloudDesired
+	s.run.current.dependencies |= cloudDesired
 	return cty.NumberIntVal(int64(s.run.Cloud.Desired))
 }
 

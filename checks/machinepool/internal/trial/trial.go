@@ -6,9 +6,6 @@
 //
 // A run is one such evaluation. A member is an instance of the pool. A user variable is one that is not
 // part of the contract.
-//
-// A precondition may reject autoscaling, labels, a size or a format. It may not reject 0 replicas,
-// empty failure domains or a valid version, unless users can meet it by setting a variable.
 package trial
 
 import (
@@ -87,16 +84,15 @@ type Run struct {
 	// current is the declaration that is being evaluated.
 	current      *result
 	steps, depth int
-	// assumed fixes the outcome of conditions that are unknown or that users can change. It is usually
+	// assumedOutcomes fixes the conditions that are unknown or that users can change. It is usually
 	// nil.
-	assumed *assumptions
-	// literals are kept only while tracing.
-	tracing  bool
-	literals []Literal
+	assumedOutcomes *assumptions
+	recordsLiterals bool
+	literals        []Literal
 
-	applied   bool
-	failures  []Failure
-	resources []*Resource
+	fullyEvaluated bool
+	failures       []Failure
+	resources      []*Resource
 }
 
 // Start returns a new run. An input of the contract that is not given is unknown.
@@ -156,13 +152,13 @@ type Failure struct {
 	// Reason quotes no value, since that could be a secret.
 	Reason string
 
-	// reads holds the dependencies of the declaration so far, and exprReads those of the failing
+	// dependencies are those of the declaration so far, and exprDependencies those of the failing
 	// expression.
-	reads, exprReads dependencySet
+	dependencies, exprDependencies dependencySet
 }
 
 // DependsOnUserVariables reports whether other values of user variables may avoid the failure.
-func (f Failure) DependsOnUserVariables() bool { return f.reads&userVariables != 0 }
+func (f Failure) DependsOnUserVariables() bool { return f.dependencies&userVariables != 0 }
 
 // Unavoidable reports whether f occurs whatever the values of user variables are.
 func (r *Run) Unavoidable(f Failure) bool {
@@ -177,13 +173,13 @@ func (r *Run) Unavoidable(f Failure) bool {
 
 // ReadsExports reports whether the failing expression read the simulated exports of the cluster.
 func (r *Run) ReadsExports(f Failure) bool {
-	return f.exprReads&r.evaluator.inputBit(contract.ClusterOutputs) != 0
+	return f.exprDependencies&r.evaluator.inputBit(contract.ClusterOutputs) != 0
 }
 
 // MayBeDueToExports reports whether real exports may avoid f. That is not so if f depends on the
 // members, which the exports only serve to find.
 func (r *Run) MayBeDueToExports(f Failure) bool {
-	if !r.ReadsExports(f) || f.exprReads&cloudMembers != 0 {
+	if !r.ReadsExports(f) || f.exprDependencies&cloudMembers != 0 {
 		return false
 	}
 	return !r.With(map[string]cty.Value{contract.ClusterOutputs: cty.DynamicVal}, r.Cloud).hasFailure(f)
@@ -200,16 +196,16 @@ func (r *Run) hasFailure(f Failure) bool {
 
 // DependsOnlyOn reports whether the expression of a failure read some of these inputs, and nothing else.
 func (r *Run) DependsOnlyOn(f Failure, inputs ...string) bool {
-	others := f.reads
+	others := f.dependencies
 	for _, input := range inputs {
 		others &^= r.evaluator.inputBit(input)
 	}
-	return f.reads != 0 && others == 0
+	return f.dependencies != 0 && others == 0
 }
 
 // DependsOn reports whether the expression of a failure read an input.
 func (r *Run) DependsOn(f Failure, input string) bool {
-	return f.reads&r.evaluator.inputBit(input) != 0
+	return f.dependencies&r.evaluator.inputBit(input) != 0
 }
 
 // Failures lists what fails anywhere in the module and in the local modules that it calls.
@@ -241,20 +237,20 @@ func (r *Run) SharesOutput(name string, other *Run) bool {
 // ObservesMembers reports whether an output depends on the instances that the cloud reports.
 func (r *Run) ObservesMembers(name string) bool {
 	o := r.root.module.Output(name)
-	return o != nil && r.root.output(o).reads&cloudMembers != 0
+	return o != nil && r.root.output(o).dependencies&cloudMembers != 0
 }
 
 // GuessesMembers reports whether an output is made from a query whose filters are not understood.
 func (r *Run) GuessesMembers(name string) bool {
 	o := r.root.module.Output(name)
-	return o != nil && r.root.output(o).reads&guessedMembers != 0
+	return o != nil && r.root.output(o).dependencies&guessedMembers != 0
 }
 
 func (r *Run) evaluateAll() {
-	if r.applied {
+	if r.fullyEvaluated {
 		return
 	}
-	r.applied = true
+	r.fullyEvaluated = true
 
 	for _, s := range r.root.withDescendants() {
 		s.evaluateAll()

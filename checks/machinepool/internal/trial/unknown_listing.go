@@ -10,10 +10,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// unknownListing simulates a data source that must be the one that lists the members, but whose
+// unknownMemberListing simulates a data source that must be the one that lists the members, but whose
 // attributes are not known. Each attribute that the module uses as a list gets one unknown element per
 // member. It returns nil for any other data source.
-func (s *scope) unknownListing(declared *module.Resource) map[string]cty.Value {
+func (s *scope) unknownMemberListing(declared *module.Resource) map[string]cty.Value {
 	r := s.run
 	if !r.listsMembers(declared) || !mayListMembers(declared) || declared.Repeated() {
 		return nil

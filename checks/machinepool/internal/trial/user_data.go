@@ -17,8 +17,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// DecodeText decodes a text that is entirely base64, and removes GzipMark and inexactMark. UnknownMark
-// stays.
+// DecodeText decodes a text that is entirely base64. It removes GzipMark (Terraform would compress the
+// text) and inexactMark (Terraform may format it differently), and keeps UnknownMark.
 func DecodeText(text string) string {
 	decoded, err := base64.StdEncoding.DecodeString(strings.TrimLeft(text, GzipMark+inexactMark))
 	if err == nil && utf8.Valid(decoded) {
@@ -54,11 +54,14 @@ func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled b
 	}
 
 	text, isText := AsString(arg)
+	if !isText {
+		return cty.NilVal, false
+	}
 	switch {
-	case !isText:
 	case name == "base64gzip":
 		return cty.StringVal(encodeGzip(text)), true
 	case !isPartlyKnown(text):
+		return cty.NilVal, false
 	case name == "base64encode":
 		return cty.StringVal(encodeBase64(text)), true
 	case name == "base64decode" && strings.HasPrefix(text, inexactMark):
@@ -140,8 +143,8 @@ func (s *scope) templateCall(function string, call *hclsyntax.FunctionCallExpr, 
 	if template == nil || !known {
 		return cty.DynamicVal, nil
 	}
-	if s.run.current.reads&userVariables != 0 {
-		s.run.current.reads |= openCondition
+	if s.run.current.dependencies&userVariables != 0 {
+		s.run.current.dependencies |= openCondition
 	}
 	s.markUserSettable(variables, call.Args[len(call.Args)-1], names)
 	return s.evaluate(template, &hcl.EvalContext{Variables: variables})
@@ -238,7 +241,7 @@ func blockOfPart(parent *hclsyntax.Body, part module.Nested) *hclsyntax.Block {
 
 func (s *scope) configPart(block *hclsyntax.Block, boundary string, names *hcl.EvalContext) string {
 	text := "\n--" + boundary + "\nContent-Type: "
-	if s.run.tracing {
+	if s.run.recordsLiterals {
 		at := block.TypeRange
 		at.End = at.Start
 		s.run.literals = append(s.run.literals, Literal{Text: text, At: at, Block: block})

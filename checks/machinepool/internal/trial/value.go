@@ -25,13 +25,14 @@ func isPartlyKnown(text string) bool {
 	return strings.IndexByte(text, firstByte) >= 0 && strings.ContainsAny(text, UnknownMark+inexactMark+GzipMark)
 }
 
-// openObject returns an object whose other attributes are unknown, as no provider schema is available.
-func openObject(fields map[string]cty.Value) cty.Value {
+// objectWithUnknownRest returns an object whose other attributes are unknown, as no provider schema is
+// available.
+func objectWithUnknownRest(fields map[string]cty.Value) cty.Value {
 	fields[UnknownMark] = cty.DynamicVal
 	return cty.ObjectVal(fields)
 }
 
-func isOpenObject(v cty.Value) bool {
+func hasUnknownRest(v cty.Value) bool {
 	return v.Type().IsObjectType() && v.Type().HasAttribute(UnknownMark)
 }
 
@@ -39,7 +40,7 @@ func isKnownNonNull(v cty.Value) bool { return v.IsKnown() && !v.IsNull() }
 
 // iterable reports whether v is a collection whose keys are all known.
 func iterable(v cty.Value) bool {
-	if !isKnownNonNull(v) || isOpenObject(v) {
+	if !isKnownNonNull(v) || hasUnknownRest(v) {
 		return false
 	}
 	if v.Type().IsSetType() {
@@ -88,7 +89,7 @@ func PartialToUnknown(v cty.Value) cty.Value {
 }
 
 func hasPartialKey(v cty.Value) bool {
-	if !v.Type().IsObjectType() || isOpenObject(v) {
+	if !v.Type().IsObjectType() || hasUnknownRest(v) {
 		return false
 	}
 	for name := range v.Type().AttributeTypes() {
@@ -149,11 +150,11 @@ func Field(v cty.Value, name string) cty.Value {
 	if !isKnownNonNull(v) || !hasFields(v) {
 		return cty.DynamicVal
 	}
-	if v.Type().IsObjectType() && !v.Type().HasAttribute(name) && !isOpenObject(v) {
+	if v.Type().IsObjectType() && !v.Type().HasAttribute(name) && !hasUnknownRest(v) {
 		return cty.NullVal(cty.DynamicPseudoType) // Skip HCL's slow search for a similar name.
 	}
 	field, diags := hcl.GetAttr(v, name, nil)
-	if diags.HasErrors() && !isOpenObject(v) {
+	if diags.HasErrors() && !hasUnknownRest(v) {
 		return cty.NullVal(cty.DynamicPseudoType)
 	}
 	return field
