@@ -27,10 +27,10 @@ func payloadFaults(p *Pool) []health.Fault {
 
 	fault := p.bootFault(rule, "PayloadNotGenerated", fix.PayloadNotGenerated, p.findingAt(failure.object, failure.at, failure.secretName, failure.message()))
 	// Prefer the pool's own condition if it shows a problem.
-	if c := conditions.Of(p.Object).Get(ValidPayload); c.Open() {
-		fault.Condition = c
+	if condition := conditions.Of(p.Object).Get(ValidPayload); condition.Open() {
+		fault.Condition = condition
 	} else {
-		fault.Condition.Changed = c.Changed
+		fault.Condition.Changed = condition.Changed
 	}
 
 	// Waiting does not repair an invalid configuration.
@@ -56,7 +56,7 @@ func (f *payloadFailure) message() string {
 // findPayloadFailure looks for a failure in the status of the token Secret, and then in the pool's
 // ValidGeneratedPayload condition. unknown is true if the pool's conditions are stale or missing.
 func findPayloadFailure(p *Pool) (failure *payloadFailure, unknown bool) {
-	if p.EffectiveHash == "" {
+	if p.EffectiveHash == "" { // it is unknown which payload the operator maintains
 		return invalidPayloadFailure(p), false
 	}
 
@@ -80,26 +80,26 @@ func findPayloadFailure(p *Pool) (failure *payloadFailure, unknown bool) {
 		return invalidPayloadFailure(p), false
 	}
 
-	c, isCurrent := p.Current(ValidPayload)
-	tokenNotFound := c.Reason == "NotFound" || c.Reason == "FailedToGet"
+	condition, isCurrent := p.Current(ValidPayload)
+	tokenNotFound := condition.Reason == "NotFound" || condition.Reason == "FailedToGet"
 	// Older ignition servers record no status, so a ready pool proves more than the condition.
-	noStatusRecorded := !c.False() && c.Reason == ""
-	served := noStatusRecorded && conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available)
+	noStatusRecorded := !condition.False() && condition.Reason == ""
+	servedToReadyNodes := noStatusRecorded && conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available)
 	switch {
 	case !isCurrent:
 		_, isStale := p.Conditions.Get(ValidPayload)
 		return nil, isStale || len(p.Conditions) == 0
-	case c.True(), tokenNotFound && !tokenExists, served:
+	case condition.True(), tokenNotFound && !tokenExists, servedToReadyNodes:
 		return nil, false
 	}
-	return &payloadFailure{p.Object, c.Value, p.EffectiveHash, SecretName(TokenSecret, p.Name, p.EffectiveHash), c.Reason, c.Message}, false
+	return &payloadFailure{p.Object, condition.Value, p.EffectiveHash, SecretName(TokenSecret, p.Name, p.EffectiveHash), condition.Reason, condition.Message}, false
 }
 
 // invalidPayloadFailure returns the failure of a payload that was rejected as invalid and whose hash is
 // not certain, or nil.
 func invalidPayloadFailure(p *Pool) *payloadFailure {
-	if c, invalid := p.InvalidPayload(); invalid {
-		return &payloadFailure{p.Object, c.Value, "for the current configuration", "", c.Reason, c.Message}
+	if condition, invalid := p.InvalidPayload(); invalid {
+		return &payloadFailure{p.Object, condition.Value, "for the current configuration", "", condition.Reason, condition.Message}
 	}
 	return nil
 }

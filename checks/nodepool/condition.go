@@ -28,7 +28,7 @@ var conditionsSkippedByPause = []string{UpdatingTemplate, "AutorepairEnabled", "
 // Condition is one entry of status.conditions.
 type Condition health.Condition
 
-// True reports whether the status is True. A failure may also have an empty status.
+// True reports whether the status is True. A failed condition may have an empty status, not False.
 func (c Condition) True() bool { return health.Condition(c).True() }
 
 // False reports whether the status is False.

@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// secretConstraints returns what the pool's Secrets imply about the unknown hashes during an update.
-// The Secrets reflect the last reconcile, so they count only if it ran to its end and no input of the
-// payload was edited since.
+// secretConstraints returns what the pool's Secrets imply during an update about the payload hash that
+// the operator wants now (World.H), which no object records. The Secrets reflect the last reconcile, so
+// they count only if it ran to its end and no input of the payload was edited since.
 func secretConstraints(p *Pool) []constraint {
 	if !conditionsShowUpdate(p) || !p.lastReconcileIsCurrent() {
 		return nil
@@ -21,16 +21,16 @@ func secretConstraints(p *Pool) []constraint {
 }
 
 // newestIsEffective requires the newest unexpiring token to belong to the effective payload (whose
-// Secrets the operator maintains), which must be the deployed or the current one. It applies to
-// operators with a rollout hash, while the deployed payload has not completed. Without a janitor
-// (secret cleanup), the token of an abandoned payload may stay the newest forever.
+// Secrets the operator maintains). That must be the deployed one (on the workload) or the current one
+// (which the operator would generate now). Without a janitor (secret cleanup), the token of an
+// abandoned payload may stay the newest forever.
 func newestIsEffective(newest *Secret, janitorWorks bool) constraint {
 	return constraint{
 		source: "token secret " + newest.Name + " is the newest one without an expiry annotation",
 		inputs: []string{"H"}, kind: circumstantial,
 		allows: func(w *World) bool {
 			if !w.hasRolloutHash() || !w.deployedAhead() {
-				return true
+				return true // it applies only during a rollout, to operators with a rollout hash
 			}
 
 			effective := decideWithoutPath(w).Effective

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// currentHashConstraints narrows down the hash of the payload that an operator of generation A (which
-// has no rollout hash) wanted in its last reconcile. No object records that hash.
+// currentHashConstraints narrows down the current hash: that of the payload which an operator of
+// generation A (with a single hash) wanted in its last reconcile. No object records it.
 //
 // A condition that names a missing token Secret settles it. Otherwise the candidates come from
 // UpdatingConfig and from the token Secrets. If those differ, both are possible: the reconcile may have
@@ -34,8 +34,8 @@ func currentHashConstraints(p *Pool) []constraint {
 	}
 	if len(tokens) > 0 {
 		sources = append(sources, "token secrets without an expiry annotation")
-		// Without tokens, the deployed payload of an unfinished rollout remains possible.
 	} else if len(calculated) > 0 && p.Hashes.deployedAhead() {
+		// Without tokens, the deployed payload of an unfinished rollout remains possible.
 		calculated = append(calculated, p.Hashes.Deployed.Value)
 	}
 	return currentHashIsOneOf(strings.Join(sources, "; "), append(calculated, tokens...)...)
@@ -120,8 +120,9 @@ func (p *Pool) currentHashesFromTokens() []string {
 }
 
 // currentHashFromCondition computes the full hash from the hash without version, which UpdatingConfig
-// reveals. Both start with the machine configuration, and the rest is known from the HostedCluster. The
-// operator may use another formula, so a result counts only if some object has that hash.
+// reveals. Both hash the machine configuration and then a known suffix, so one suffix can be swapped
+// for the other. The operator may use another formula, so a result counts only if some object has that
+// hash.
 func (p *Pool) currentHashFromCondition() []string {
 	withoutVersion, ok := payload.ParseHash(p.currentHashWithoutVersion())
 	version := p.RequestedVersion()

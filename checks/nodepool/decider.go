@@ -71,8 +71,8 @@ func (p *Pool) getWorkloadCommand() string {
 	return fmt.Sprintf("kubectl get %s.%s -n %s %s -o yaml", strings.ToLower(p.workloadKind().Kind), wellknown.ClusterAPIGroup, p.ControlPlaneNamespace, p.Name)
 }
 
-// findDecider returns what the user should get to rule out the most candidate states. It prefers
-// missing objects, and then the input that leaves the fewest states.
+// findDecider returns a Decider: the missing information that would rule out the most candidate states,
+// and how to get it. It prefers missing objects, and then the input that leaves the fewest states.
 func findDecider(p *Pool, unknowns func() []unknownInput, possible []*possibleWorld) *Decider {
 	if d := deciderForMissingObjects(p); d != nil {
 		return d
@@ -80,13 +80,13 @@ func findDecider(p *Pool, unknowns func() []unknownInput, possible []*possibleWo
 
 	best := deciderForHashes(p)
 	fewest := len(p.Candidates)
-	for _, f := range unknowns() {
-		if f.id == currentHashID || f.id == rolloutHashID {
+	for _, input := range unknowns() {
+		if input.id == currentHashID || input.id == rolloutHashID {
 			continue
 		}
-		if remaining := maxRemainingStates(f, possible); remaining < fewest {
+		if remaining := maxRemainingStates(input, possible); remaining < fewest {
 			fewest = remaining
-			best = &Decider{Fact: f.description, How: f.howToGet(), Left: remaining}
+			best = &Decider{Fact: input.description, How: input.howToGet(), Left: remaining}
 		}
 	}
 	return best
@@ -121,7 +121,7 @@ func decidingConditions(p *Pool) []string {
 		return nil // it is True only while the others are False
 	case conditionsShowUpdate(p):
 		return []string{UpdatingConfig}
-	case p.Operator.DualHash():
+	case p.Operator.DualHash(): // only an operator with a rollout hash writes ConfigUpdatePending
 		return []string{UpdatingConfig, UpdatingVersion, configUpdatePending}
 	}
 	return []string{UpdatingConfig, UpdatingVersion}
@@ -152,11 +152,11 @@ func deciderForHashes(p *Pool) *Decider {
 
 // maxRemainingStates returns how many candidate states remain in the worst case once the input is
 // known.
-func maxRemainingStates(f unknownInput, possible []*possibleWorld) int {
+func maxRemainingStates(input unknownInput, possible []*possibleWorld) int {
 	states := map[string][]State{}
 	most := 0
 	for _, w := range possible {
-		v := f.valueIn(&w.World)
+		v := input.valueIn(&w.World)
 		if !slices.Contains(states[v], w.State) {
 			states[v] = append(states[v], w.State)
 		}

@@ -143,12 +143,12 @@ func (p *Pool) explainOutdated(answer Answer, possible []*possibleWorld) string 
 	}
 
 	var texts []string
-	for _, n := range names {
+	for _, name := range names {
 		differs := Unknown
-		if slices.Contains(certain, n) {
+		if slices.Contains(certain, name) {
 			differs = Yes
 		}
-		texts = append(texts, p.describeCause(n, differs))
+		texts = append(texts, p.describeCause(name, differs))
 	}
 
 	if answer == No {

@@ -22,16 +22,16 @@ func (p *Pool) setFixedState(s State) {
 // deletingVerdict predicts what happens to a Secret. A deleted pool's Secrets are deleted after its
 // last machine. If only the cluster is deleted, secret cleanup removes them all.
 func deletingVerdict(p *Pool, s *Secret) Verdict {
-	f := secretOutcome{Deleted, "", "the pool is being deleted and no machine is left"}
+	outcome := secretOutcome{Deleted, "", "the pool is being deleted and no machine is left"}
 	switch {
 	case p.PoolDeleting() && len(p.Machines) > 0:
-		f = secretOutcome{Kept, "", "it is deleted after the pool's last machine"}
+		outcome = secretOutcome{Kept, "", "it is deleted after the pool's last machine"}
 	case p.PoolDeleting() && !p.Has.Machines:
-		f = secretOutcome{Deleted, "", "it is deleted after the pool's last machine; the Machines are not in the input"}
+		outcome = secretOutcome{Deleted, "", "it is deleted after the pool's last machine; the Machines are not in the input"}
 	case !p.PoolDeleting():
-		f = orphanedSecretOutcome(p, s, "the HostedCluster is being deleted")
+		outcome = orphanedSecretOutcome(p, s, "the HostedCluster is being deleted")
 	}
-	return Verdict{Name: s.Name, Role: s.Role, Hash: s.Hash, Observed: true, Fate: f.Fate, At: f.expiresAt, Because: []string{f.because}}
+	return Verdict{Name: s.Name, Role: s.Role, Hash: s.Hash, Observed: true, Fate: outcome.Fate, At: outcome.expiresAt, Because: []string{outcome.because}}
 }
 
 // orphanedSecretOutcome predicts what secret cleanup does to a Secret whose HostedCluster is being

@@ -3,15 +3,7 @@
 // for, what the next reconcile would write and what becomes of every Secret.
 //
 // Start with states.go, which has the state machine of the operator's document "NodePool
-// Rollout State Machine". Its other parts are:
-//
-//	the inputs and annotations     World (world.go)
-//	deployedDiffers and the like   signals.go
-//	isOutdated                     world.go
-//	cleanupOutdated                signals.go, verdict.go
-//	the secret janitor             janitor.go, retention.go
-//	propagation to the workload    gate.go
-//	completion                     rollout.go
+// Rollout State Machine". Its inputs are in world.go, and its comparisons in signals.go.
 //
 // The operator computes some inputs that no object records, such as its current hash. So
 // Pool.Explain runs the state machine for every value that they can have:

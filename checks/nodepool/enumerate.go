@@ -2,33 +2,32 @@ package nodepool
 
 import "slices"
 
-// variable is an unknown input of the operator's decision, with the values that it can have. A World is
-// one combination of such values.
-type variable struct {
+// unknownVariable is an input of the operator's rollout decision that no object shows, with the values
+// that it can have. A World is one guess at all such inputs.
+type unknownVariable struct {
 	values []string
 	set    func(*World, string)
 }
 
-// worldInput is a fact with the setter of its field in World. An optional input that is unknown may
-// also be absent.
+// worldInput is a possibly unknown input with the setter of its field in World. name labels its
+// placeholder.
 type worldInput struct {
-	name     string
-	fact     Fact
-	optional bool
-	set      func(*World, string)
+	name        string
+	fact        Fact
+	mayBeAbsent bool
+	set         func(*World, string)
 }
 
-// assignKnown sets the known inputs of a group of comparable values in w, and returns the unknown ones
-// as variables. A variable can equal any known value of the group, any earlier variable, or nothing
-// else (it then has its own placeholder). That covers every pattern of equalities, and decisions depend
-// on nothing else.
-func assignKnown(w *World, extraValues []string, inputs ...worldInput) []variable {
+// assignKnown sets the known inputs of a group of comparable values in w, and returns the unknown ones.
+// The operator only tests inputs for equality, so an unknown one needs few values: each known value of
+// the group, the placeholder of each earlier unknown one, and a placeholder of its own.
+func assignKnown(w *World, extraValues []string, inputs ...worldInput) []unknownVariable {
 	var constants, placeholders []string
 	if slices.ContainsFunc(inputs, func(in worldInput) bool { return !in.fact.Known }) {
 		constants = knownValues(extraValues, inputs)
 	}
 
-	var out []variable
+	var out []unknownVariable
 	for _, in := range inputs {
 		if in.fact.Known {
 			in.set(w, in.fact.Value)
@@ -37,10 +36,10 @@ func assignKnown(w *World, extraValues []string, inputs ...worldInput) []variabl
 
 		placeholders = append(placeholders, placeholder(in.name))
 		values := slices.Concat(constants, placeholders)
-		if in.optional {
+		if in.mayBeAbsent {
 			values = append(values, "")
 		}
-		out = append(out, variable{values, in.set})
+		out = append(out, unknownVariable{values, in.set})
 	}
 	return out
 }
@@ -58,12 +57,12 @@ func knownValues(extra []string, inputs []worldInput) []string {
 
 // forEachWorld calls visit for every World that fits the evidence, before constraints are applied. It
 // reuses the World between calls.
-func forEachWorld(e *Evidence, janitor Answer, secretHashes []string, visit func(*World)) {
+func forEachWorld(e *Evidence, secretCleanupRuns Answer, secretHashes []string, visit func(*World)) {
 	for _, g := range e.Operator.possibleGenerations() {
 		for _, exists := range e.WorkloadExists.possibleValues() {
 			w := World{Generation: g, Workload: exists}
 			vars := e.unknownVariables(&w, secretHashes)
-			for _, w.Janitor = range janitor.possibleValues() {
+			for _, w.Janitor = range secretCleanupRuns.possibleValues() {
 				e.forEachCombination(&w, vars, visit)
 			}
 		}
@@ -82,7 +81,7 @@ func (a Answer) possibleValues() []bool {
 
 // unknownVariables sets the known inputs in w, whose Generation and Workload are already set, and
 // returns the others. It omits the inputs that this operator generation does not read.
-func (e *Evidence) unknownVariables(w *World, secretHashes []string) []variable {
+func (e *Evidence) unknownVariables(w *World, secretHashes []string) []unknownVariable {
 	hashes := e.Hashes
 	versions := e.Versions
 	deployed := hashes.Deployed
@@ -95,17 +94,18 @@ func (e *Evidence) unknownVariables(w *World, secretHashes []string) []variable 
 		target = gone
 	}
 
-	// Only values within one group are compared: full hashes, versions, rollout hashes, and rollout
-	// hashes without version. The strings only name placeholders.
+	const neverAbsent, mayBeAbsent = false, true
+
+	// Each call is one group: payload hashes, versions, rollout hashes, and those without version.
 	vars := assignKnown(w, secretHashes,
-		worldInput{"H", hashes.Current, false, func(w *World, s string) { w.H = s }},
-		worldInput{"D", deployed, false, func(w *World, s string) { w.D = s }},
-		worldInput{"C", hashes.Completed, true, func(w *World, s string) { w.C = s }})
+		worldInput{"H", hashes.Current, neverAbsent, func(w *World, s string) { w.H = s }},
+		worldInput{"D", deployed, neverAbsent, func(w *World, s string) { w.D = s }},
+		worldInput{"C", hashes.Completed, mayBeAbsent, func(w *World, s string) { w.C = s }})
 	vars = append(vars, assignKnown(w, nil,
-		worldInput{"V", versions.Requested, false, func(w *World, s string) { w.V = s }},
-		worldInput{"S", versions.Completed, true, func(w *World, s string) { w.S = s }},
-		worldInput{"DV", deployedVersion, false, func(w *World, s string) { w.DV = s }})...)
-	if w.Generation == GenerationA {
+		worldInput{"V", versions.Requested, neverAbsent, func(w *World, s string) { w.V = s }},
+		worldInput{"S", versions.Completed, mayBeAbsent, func(w *World, s string) { w.S = s }},
+		worldInput{"DV", deployedVersion, neverAbsent, func(w *World, s string) { w.DV = s }})...)
+	if w.Generation == GenerationA { // the oldest operator design has no rollout hashes
 		return vars
 	}
 	if w.Generation == GenerationB {
@@ -113,18 +113,18 @@ func (e *Evidence) unknownVariables(w *World, secretHashes []string) []variable 
 	}
 
 	vars = append(vars, assignKnown(w, nil,
-		worldInput{"R", hashes.Rollout, false, func(w *World, s string) { w.R = s }},
-		worldInput{"WT", target, true, func(w *World, s string) { w.Target = s }},
-		worldInput{"ip", hashes.InProgress, true, func(w *World, s string) { w.InProgress = s }})...)
+		worldInput{"R", hashes.Rollout, neverAbsent, func(w *World, s string) { w.R = s }},
+		worldInput{"WT", target, mayBeAbsent, func(w *World, s string) { w.Target = s }},
+		worldInput{"ip", hashes.InProgress, mayBeAbsent, func(w *World, s string) { w.InProgress = s }})...)
 	return append(vars, assignKnown(w, nil,
-		worldInput{"Rw", hashes.RolloutWithoutVersion, false, func(w *World, s string) { w.Rw = s }},
-		worldInput{"crc", hashes.RolloutBaseline, true, func(w *World, s string) { w.Baseline = s }})...)
+		worldInput{"Rw", hashes.RolloutWithoutVersion, neverAbsent, func(w *World, s string) { w.Rw = s }},
+		worldInput{"crc", hashes.RolloutBaseline, mayBeAbsent, func(w *World, s string) { w.Baseline = s }})...)
 }
 
 // forEachCombination calls visit for every combination of the variables' values. The operator writes
-// the completed hash and the completed version together, so if both are unknown, both are present or
-// both are absent.
-func (e *Evidence) forEachCombination(w *World, vars []variable, visit func(*World)) {
+// the completed hash (C) and version (S) together, so if both are unknown, both are present or both are
+// absent.
+func (e *Evidence) forEachCombination(w *World, vars []unknownVariable, visit func(*World)) {
 	if len(vars) > 0 {
 		for _, value := range vars[0].values {
 			vars[0].set(w, value)
@@ -134,12 +134,12 @@ func (e *Evidence) forEachCombination(w *World, vars []variable, visit func(*Wor
 	}
 
 	bothUnknown := !e.Hashes.Completed.Known && !e.Versions.Completed.Known
-	onlyOneThere := (w.C == "") != (w.S == "")
-	if bothUnknown && onlyOneThere {
+	onlyOnePresent := (w.C == "") != (w.S == "")
+	if bothUnknown && onlyOnePresent {
 		return
 	}
 
-	switch e.CompletedKey {
+	switch e.CompletedKey { // whether the completed hash's annotation exists, even if empty
 	case Yes:
 		w.CompletedKey = true
 	case No:

@@ -15,11 +15,13 @@ type Evidence struct {
 	WorkloadExists Answer
 }
 
-// Hashes are the hashes of a pool's ignition payload. Current (what the operator would generate now),
-// Deployed (what the workload references) and Completed (what all nodes have) cover the whole payload.
-// CompletedConfig is Completed without the version. The others cover only what users request: Rollout,
-// InProgress and WorkloadTarget include the version, while RolloutWithoutVersion and RolloutBaseline do
-// not.
+// Hashes are the hashes of a pool's ignition payload. Three cover the whole payload: Current (what the
+// operator would generate now), Deployed (what the workload references) and Completed (what all nodes
+// have). CompletedConfig is Completed without the version.
+//
+// The others are rollout hashes, which cover only what users request. Rollout and RolloutWithoutVersion
+// are the current ones, InProgress and WorkloadTarget that of the last rollout started, and
+// RolloutBaseline that of the last completion, without the version.
 type Hashes struct {
 	Current               Fact `json:"current"`
 	Deployed              Fact `json:"deployed"`
@@ -59,7 +61,7 @@ func readEvidence(p *Pool) Evidence {
 	e.Hashes.RolloutBaseline = p.annotationFact(keys.Baseline)
 	e.Hashes.InProgress = p.annotationFact(keys.InProgress)
 
-	e.CompletedKey = p.completedKey()
+	e.CompletedKey = p.hasCompletedAnnotation()
 	e.WorkloadExists = p.workloadExists()
 	e.Hashes.Deployed = p.workloadFact("bootstrap.dataSecretName", func(w *Workload) string { return w.Hash })
 	e.Hashes.WorkloadTarget = p.workloadFact("annotation "+keys.Target, func(w *Workload) string { return w.Target })
@@ -94,7 +96,8 @@ func (p *Pool) annotationFact(key string) Fact {
 	return knownFact("", "no annotation "+key)
 }
 
-func (p *Pool) completedKey() Answer {
+// hasCompletedAnnotation returns whether the NodePool has AnnotationCompleted, even if empty.
+func (p *Pool) hasCompletedAnnotation() Answer {
 	_, present := p.Object.Annotation(AnnotationCompleted)
 	if !present && p.Object.Rendered() {
 		return Unknown

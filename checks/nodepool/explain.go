@@ -95,8 +95,8 @@ func (p *Pool) narrowWorlds(e Evidence) narrowing {
 	}, poolConstraints(p))
 }
 
-// withMachineStates wraps visit so that it is called for each possible state of the machines. Only the
-// oldest operator design, generation A, depends on them.
+// withMachineStates wraps visit so that it is called both with and without machines being replaced
+// (Moving), if that is unknown. Only the oldest operator design, generation A, depends on it.
 func (p *Pool) withMachineStates(visit func(*World)) func(*World) {
 	rewrites := p.rewritesWorkload()
 	moving := p.Rollout.Active.possibleValues()
@@ -121,8 +121,8 @@ func (p *Pool) rewritesWorkload() bool {
 		return false
 	}
 
-	foreignReference := w.Hash != "" && w.Reference != SecretName(UserDataSecret, p.Name, w.Hash)
-	return foreignReference || templateGate(p) == Yes
+	hasCustomSecretName := w.Hash != "" && w.Reference != SecretName(UserDataSecret, p.Name, w.Hash)
+	return hasCustomSecretName || templateGate(p) == Yes
 }
 
 // findContradictions describes the observations that exclude each other. The user's assumptions
@@ -157,8 +157,8 @@ func secretVerdicts(p *Pool, possible []*possibleWorld) []Verdict {
 	}
 	out := []Verdict{}
 	for _, s := range p.Secrets {
-		f := orphanedSecretOutcome(p, s, "the HostedCluster does not exist")
-		out = append(out, Verdict{s.Name, s.Role, s.Hash, true, f.Fate, f.expiresAt, []string{f.because}})
+		outcome := orphanedSecretOutcome(p, s, "the HostedCluster does not exist")
+		out = append(out, Verdict{s.Name, s.Role, s.Hash, true, outcome.Fate, outcome.expiresAt, []string{outcome.because}})
 	}
 	return out
 }

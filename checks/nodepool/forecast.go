@@ -55,16 +55,16 @@ func (p *Pool) Forecast(e Edit) *Forecast {
 // hashes (R, Rw) are unknown, so placeholders stand for them. During a rollout, the edit may also
 // revert the earlier change, with or without a change of content that the operator adds.
 func (w World) afterEdit(e Edit) []World {
-	running := w.rolloutInProgress() || w.rolloutConfigChanged()
-	requested := e.Version != "" || e.Config
+	rolloutUnderWay := w.rolloutInProgress() || w.rolloutConfigChanged()
+	userRequested := e.Version != "" || e.Config
 
 	if e.Version != "" {
 		w.V = e.Version
 	}
-	if requested || e.Management {
+	if userRequested || e.Management {
 		w.H = placeholder("new")
 	}
-	if requested {
+	if userRequested {
 		w.R = placeholder("new")
 	}
 
@@ -73,7 +73,7 @@ func (w World) afterEdit(e Edit) []World {
 		w.Rw = placeholder("new")
 	}
 
-	supersedes := running && requested
+	supersedes := rolloutUnderWay && userRequested
 	hasCompletedRelease := w.completedHash() != "" && !w.versionPending()
 	if !supersedes || !hasCompletedRelease {
 		return []World{w}

@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// simulator steps through the operator's reconciles in one World, for a forecast.
+// simulator steps through the operator's reconciles in one World (a guess at its unknown inputs), for a
+// forecast. The workload is the pool's MachineDeployment or MachineSet.
 //
 // In World, H, D and C are the current, deployed and completed payload hash; V, DV and S are the
 // requested, deployed and completed version; R and Rw are the rollout hash with and without the
@@ -40,15 +41,15 @@ func (p *Pool) simulate(w World, e Edit) *Forecast {
 // reconcile simulates one reconcile, or the wait for the nodes to be updated. done is true if nothing
 // follows.
 func (sim *simulator) reconcile() (out ForecastPass, done bool) {
-	sim.Rewrite = sim.templatePending
+	sim.Rewrite = sim.templatePending // a new template makes the operator write the workload
 	d := Decide(sim.World)
 	out = ForecastPass{State: d.State, Does: sim.createSecrets(d)}
 	retirements := sim.retireOldSecrets(d)
-	writes := sim.updatesWorkload(d)
+	writesPayloadOrVersion := sim.updatesWorkload(d)
 	switch {
-	case writes || sim.templatePending:
-		out.Does = append(out.Does, sim.updateWorkload(d, writes))
-	case sim.Moving || sim.awaitsCompletion():
+	case writesPayloadOrVersion || sim.templatePending:
+		out.Does = append(out.Does, sim.updateWorkload(d, writesPayloadOrVersion))
+	case sim.Moving || sim.awaitsCompletion(): // Moving means that machines are being replaced
 		out.Does = append(out.Does, sim.recordCompletion())
 	default:
 		out.Does = append(out.Does, idleText(d.State))
@@ -122,10 +123,10 @@ func (sim *simulator) retireOldSecrets(d Decision) []string {
 
 // updateWorkload points the workload to the effective payload, switches its machine template, or both,
 // and describes the result.
-func (sim *simulator) updateWorkload(d Decision, writes bool) string {
-	onlyTemplate := sim.templatePending && !writes
+func (sim *simulator) updateWorkload(d Decision, writesPayloadOrVersion bool) string {
+	onlyTemplate := sim.templatePending && !writesPayloadOrVersion
 	cleanupNote := ""
-	if writes {
+	if writesPayloadOrVersion {
 		abandoned := sim.deployedAhead() && sim.deployedHash() != d.Effective
 		cleanedUp := abandoned && sim.Janitor
 		if cleanedUp && isKnownValue(sim.deployedHash()) {

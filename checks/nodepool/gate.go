@@ -1,9 +1,9 @@
 package nodepool
 
-// gates returns which kinds of change make the operator's propagateVersionAndTemplate write the
-// workload in this world (one guess at its unknown inputs). reference is the workload's
-// bootstrap.dataSecretName. All gates are No if the write would change nothing: the operator then goes
-// on to check for completion.
+// gates returns, for each kind of change, whether it makes the operator write the workload (the
+// MachineDeployment or MachineSet) in this world, which is one guess at its unknown inputs. reference
+// is the workload's bootstrap.dataSecretName. Like the operator's propagateVersionAndTemplate, it
+// skips a write that would change nothing: all gates are then No.
 func (w *possibleWorld) gates(reference, pool string) Gates {
 	if !w.hasRolloutHash() {
 		return w.singleHashGates(reference, pool)
@@ -69,7 +69,7 @@ func bootstrapReference(p *Pool, w *possibleWorld) string {
 func templateGate(p *Pool) Answer {
 	c, ok := p.Current(UpdatingTemplate)
 	if !ok {
-		if _, current := p.Current(UpdatingConfig); current && !p.isPausedOrBlocked() {
+		if _, current := p.Current(UpdatingConfig); current && !p.isPausedOrBlocked() { // the last reconcile reported no change
 			return No
 		}
 		return Unknown

@@ -19,16 +19,16 @@ func (p *Pool) Headline() string {
 
 	text = strings.TrimSpace(text + " " + health.Headline(p.Health().Assessment))
 
-	switch {
-	case !p.Paused() || p.Deleting():
-	case p.Outdated == No && p.Rollout.Active == No:
-		text += " A change to its machine template would not show until it is unpaused."
-	default:
-		text += " None of this happens until it is unpaused."
+	if p.Paused() && !p.Deleting() {
+		if p.Outdated == No && p.Rollout.Active == No {
+			text += " A change to its machine template would not show until it is unpaused."
+		} else {
+			text += " None of this happens until it is unpaused."
+		}
 	}
 
 	switch {
-	case p.Ended():
+	case p.Ended(): // a deleted or unsupported pool has no rollout state that could be stale
 	case p.Pass.laterEdit() != "":
 		text += " " + strings.ToUpper(p.Pass.laterEdit()[:1]) + p.Pass.laterEdit()[1:] + "."
 	case p.usesLastReconcile:
@@ -103,46 +103,48 @@ func (p *Pool) upgradeText() string {
 	return fmt.Sprintf("Release %s was requested to replace %s. ", to.Value, from.Value)
 }
 
+// rolloutSentence describes a requested change. WillWrite is whether the next reconcile updates the
+// workload, and Outdated whether the change has yet to complete.
 func (p *Pool) rolloutSentence() string {
-	target := hashText(p.EffectiveHash)
+	targetPayload := hashText(p.EffectiveHash)
 	workloadLost := p.Hashes.Completed.Set() && p.WorkloadExists == No
 	backToCompleted := p.State == WillRoll && p.Outdated == No
 	switch {
-	case !p.Automated:
+	case !p.Automated: // the operator manages no machines on this platform
 		return "A change was requested; the platform has no machines, so the next reconcile only records it."
 	case p.State == SupersededRollout:
-		return fmt.Sprintf("A newer change supersedes the rollout to %s: the next reconcile switches to payload %s.", p.Hashes.Deployed.Value, target)
+		return fmt.Sprintf("A newer change supersedes the rollout to %s: the next reconcile switches to payload %s.", p.Hashes.Deployed.Value, targetPayload)
 	case p.WillWrite() == Yes && p.Hashes.Deployed.Is(p.EffectiveHash):
-		return fmt.Sprintf("The rollout to %s continues with its payload; the next reconcile only writes the version on the workload.", target)
+		return fmt.Sprintf("The rollout to %s continues with its payload; the next reconcile only writes the version on the workload.", targetPayload)
 	case p.State == WillRoll && workloadLost:
-		return fmt.Sprintf("The workload is missing: the next reconcile recreates it with payload %s.", target)
+		return fmt.Sprintf("The workload is missing: the next reconcile recreates it with payload %s.", targetPayload)
 	case backToCompleted && p.WillWrite() == Yes:
-		return fmt.Sprintf("A change was reverted: the workload references payload %s, and the next reconcile rolls the nodes back to the completed one, %s.", hashText(p.Hashes.Deployed.Value), target)
+		return fmt.Sprintf("A change was reverted: the workload references payload %s, and the next reconcile rolls the nodes back to the completed one, %s.", hashText(p.Hashes.Deployed.Value), targetPayload)
 	case p.Gates.PlatformTemplate == Yes && p.WillWrite() != Yes:
-		return "The machine template changes: the next reconcile switches it and the nodes roll; their payload stays " + target + "."
+		return "The machine template changes: the next reconcile switches it and the nodes roll; their payload stays " + targetPayload + "."
 	case p.WillWrite() == Yes:
-		return fmt.Sprintf("A change was requested%s: the next reconcile creates payload %s and the nodes roll to it.", p.changeText(), target)
+		return fmt.Sprintf("A change was requested%s: the next reconcile creates payload %s and the nodes roll to it.", p.changeText(), targetPayload)
 	case p.WillWrite() == Unknown:
 		return "A change was requested, but the input does not show the rollout's progress."
 	case p.Rollout.Complete == Yes:
-		return fmt.Sprintf("The rollout to %s is complete, but its completion is not recorded yet.", target)
+		return fmt.Sprintf("The rollout to %s is complete, but its completion is not recorded yet.", targetPayload)
 	case p.State == AdoptedRollout:
-		return fmt.Sprintf("The operator adopted a rollout that an older operator started: the nodes continue rolling to %s.", target)
+		return fmt.Sprintf("The operator adopted a rollout that an older operator started: the nodes continue rolling to %s.", targetPayload)
 	case p.State == ContinuedRollout:
-		return fmt.Sprintf("The rollout to %s continues; newer management-side content waits for the next change.", target)
+		return fmt.Sprintf("The rollout to %s continues; newer management-side content waits for the next change.", targetPayload)
 	}
 
 	if p.Outdated == No {
-		return fmt.Sprintf("The desired payload is still the completed one, %s: a change was reverted, or the machine template changed.", target)
+		return fmt.Sprintf("The desired payload is still the completed one, %s: a change was reverted, or the machine template changed.", targetPayload)
 	}
 
 	requested := p.Versions.Requested
 	completed := p.Versions.Completed
 	bothSet := requested.Set() && completed.Set()
 	if bothSet && requested.Value != completed.Value {
-		target += " of release " + requested.Value
+		targetPayload += " of release " + requested.Value
 	}
-	return fmt.Sprintf("The nodes are rolling to payload %s.", target)
+	return fmt.Sprintf("The nodes are rolling to payload %s.", targetPayload)
 }
 
 // changeText names the kind of the requested change in parentheses, or returns "" if that is unclear.

@@ -43,7 +43,7 @@ func (p *Pool) healthInput() health.Input {
 		Holds:       p.intendedWaits(),
 		Ignore:      p.conditionsWithOwnRules(),
 		Faults:      slices.Concat(p.operatorFaults(), bootFaults(p), completionFaults(p)),
-		Owed:        p.awaitedOperatorStep(),
+		Owed:        p.awaitedOperatorStep(), // a fault only if it takes too long
 	}
 	if p.Automated {
 		in.Manager = health.MachineSets
@@ -159,7 +159,7 @@ func (p *Pool) pendingWork() health.Work {
 	switch {
 	case !p.Automated:
 		return health.NoWork
-	case p.isNew() && rollout.Complete != Yes:
+	case p.isNew() && rollout.Complete != Yes: // first machines replace nothing
 		return health.Scaling
 	case conditionsShowUpdate(p), p.Rolls() == Yes && !p.onlyScales():
 		return health.Rollout
@@ -176,7 +176,7 @@ func (p *Pool) pendingWork() health.Work {
 func (p *Pool) machineCounts() health.Counts {
 	rollout := p.Rollout
 	c := health.Counts{Desired: rollout.Desired, Total: rollout.Total, UpToDate: rollout.Updated, Available: rollout.Available}
-	if p.Workload == nil && p.Has.Workload {
+	if p.Workload == nil && p.Has.Workload { // it is known not to exist
 		c.Total = new(0)
 	}
 	if c.Total != nil {
@@ -299,8 +299,8 @@ func (p *Pool) operatorFaults() []health.Fault {
 		})
 	}
 
-	if b, ok := p.Blocked(); ok {
-		out = append(out, b.fault(p.Object))
+	if block, ok := p.Blocked(); ok {
+		out = append(out, block.fault(p.Object))
 	}
 	if p.silentStop.Step != reconcile.None {
 		out = append(out, p.silentStopFault())
@@ -317,7 +317,7 @@ func (b Block) fault(pool *model.Object) health.Fault {
 		Step: health.OperatorReconcile, Object: pool, Condition: c, Advisory: b.Over,
 		Quoted: &health.Problem{Object: pool, At: b.Value, Condition: c, Message: b.String()},
 	}
-	if b.Ahead {
+	if b.Ahead { // predicted, and not yet reported by the operator
 		f.Condition = health.Condition{Reason: b.Reason, Message: "the operator will refuse its release: " + b.Message}
 		f.Remedy = "revert spec.release.image"
 	}

@@ -34,7 +34,7 @@ func janitorWorksOnAWS(p *Pool) Answer {
 	minor, _ := strconv.Atoi(m[2])
 	patch, _ := strconv.Atoi(m[3])
 	order := cmp.Or(cmp.Compare(major, 4), cmp.Compare(minor, 16), cmp.Compare(patch, 0))
-	if order == 0 && m[4] != "" {
+	if order == 0 && m[4] != "" { // m[4] is the dash of a pre-release
 		order = -1
 	}
 	return AnswerOf(order >= 0)

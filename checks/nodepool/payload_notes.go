@@ -137,15 +137,15 @@ func (p *Pool) otherReleaseNotes(completed payload.Hash, from payload.Suffix) []
 
 // payloadActions says what a rollout changes on the nodes.
 func payloadActions(p *Pool) []string {
-	e := p.Payload
-	if e.From == "" || p.Ended() {
+	result := p.Payload
+	if result.From == "" || p.Ended() {
 		return nil
 	}
-	parts := lists.Map(e.Difference, ChangeText)
+	parts := lists.Map(result.Difference, ChangeText)
 	if len(parts) == 0 {
-		return []string{fmt.Sprintf("The machine configuration of %s and %s is the same; release, names or cluster configuration make the hashes differ.", e.From, e.To)}
+		return []string{fmt.Sprintf("The machine configuration of %s and %s is the same; release, names or cluster configuration make the hashes differ.", result.From, result.To)}
 	}
-	return []string{fmt.Sprintf("On the nodes the change from %s to %s is: %s.", e.From, e.To, strings.Join(parts, "; "))}
+	return []string{fmt.Sprintf("On the nodes the change from %s to %s is: %s.", result.From, result.To, strings.Join(parts, "; "))}
 }
 
 // ChangeText summarizes a change of the payload, including changed container images.

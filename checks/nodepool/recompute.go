@@ -9,13 +9,14 @@ import (
 )
 
 // computeRolloutHash computes the current rollout hash (the hash of what users request) from readable
-// payloads, if possible. Operator builds differ in their formula, so a formula counts only if it turns
-// the completed payload into the baseline hash that the pool records.
+// ignition payloads, if possible. Operator builds differ in their formula, so it first calibrates: it
+// looks for the formula that turns the completed payload into the baseline, which is the rollout hash
+// that the pool records for it.
 func computeRolloutHash(p *Pool) {
 	if p.Hashes.Rollout.Known || !p.Versions.Requested.Set() {
 		return
 	}
-	if p.HostedCluster == nil || ContentCounts(p.Object) {
+	if p.HostedCluster == nil || ContentCounts(p.Object) { // no formula is known that hashes trust bundles
 		return
 	}
 

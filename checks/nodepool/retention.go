@@ -11,19 +11,19 @@ func (sp secretPredictor) outcomeWithoutJanitor(s secretRef, w *possibleWorld) s
 		return sp.outcomeOfDeployed(w)
 	case sp.isReferenced(s):
 		return secretOutcome{Kept, "", "a Machine or MachineSet references it, and secret cleanup does not run on this platform"}
-	case hasRecognizedHash(s, w):
+	case isKeptByJanitor(s, w):
 		return secretOutcome{Kept, "", "it belongs to a recorded hash, and secret cleanup does not run on this platform"}
 	}
 	return secretOutcome{Leftover, "", "it is unused, but stays forever because secret cleanup does not run on this platform"}
 }
 
-// outcomeWithJanitor predicts what secret cleanup does: it keeps the Secrets of recognized hashes, and
-// removes any other at that Secret's next event.
+// outcomeWithJanitor predicts what secret cleanup does: it keeps the Secrets of the hashes that the
+// operator knows, and removes any other when that Secret next changes.
 func (sp secretPredictor) outcomeWithJanitor(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
-	case s.hasHash(w.deployedHash()) && hasRecognizedHash(s, w):
+	case s.hasHash(w.deployedHash()) && isKeptByJanitor(s, w):
 		return sp.outcomeOfDeployed(w)
-	case hasRecognizedHash(s, w):
+	case isKeptByJanitor(s, w):
 		return secretOutcome{Kept, "", "secret cleanup keeps this hash"}
 	case s.role == TokenSecret:
 		return secretOutcome{Expiring, "", "its hash is not in use: secret cleanup sets it to expire in 2 h when it next runs"}
@@ -31,9 +31,9 @@ func (sp secretPredictor) outcomeWithJanitor(s secretRef, w *possibleWorld) secr
 	return secretOutcome{Deleted, "", "its hash is not in use: secret cleanup deletes it when it next runs"}
 }
 
-// hasRecognizedHash reports whether the Secret has the current hash or, for operators with a rollout
-// hash, the completed or deployed one.
-func hasRecognizedHash(s secretRef, w *possibleWorld) bool {
+// isKeptByJanitor reports whether the Secret has the current hash or, for newer operators (those with a
+// rollout hash), the completed or deployed one.
+func isKeptByJanitor(s secretRef, w *possibleWorld) bool {
 	if s.hasHash(w.currentHash()) {
 		return true
 	}

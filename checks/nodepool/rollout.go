@@ -90,8 +90,8 @@ func isRolloutActive(p *Pool, r Rollout) Answer {
 		return Unknown
 	}
 
-	h := p.Hashes
-	targetCompleted := h.deployedIsCompleted() && h.InProgress.Absent()
+	hashes := p.Hashes
+	targetCompleted := hashes.deployedIsCompleted() && hashes.InProgress.Absent()
 	if p.UpgradeType == "InPlace" || !targetCompleted {
 		return Yes
 	}
@@ -133,11 +133,11 @@ func replaceComplete(c Counters) (Answer, string) {
 	if c.Observed < c.Generation {
 		return No, fmt.Sprintf("its status is for generation %d, but its spec is at %d", c.Observed, c.Generation)
 	}
-	pairs := []counter{{"replicas", c.Total}, {"updated", c.Updated}, {"available", c.Available}}
+	counters := []counter{{"replicas", c.Total}, {"updated", c.Updated}, {"available", c.Available}}
 	if c.HasNative {
-		pairs = append(pairs, counter{"up-to-date (native)", c.NativeUpdated}, counter{"available (native)", c.NativeAvailable})
+		counters = append(counters, counter{"up-to-date (native)", c.NativeUpdated}, counter{"available (native)", c.NativeAvailable})
 	}
-	return compareCounters(c.Desired, pairs)
+	return compareCounters(c.Desired, counters)
 }
 
 type counter struct {

@@ -41,9 +41,9 @@ func distinctRoutes(possible []*possibleWorld) []Route {
 // statesByLikelihood returns all states, the most likely first. A pool whose deployed payload has
 // completed is usually idle; any other is usually rolling.
 func statesByLikelihood(p *Pool) []State {
-	h := p.Hashes
-	rolling := h.Completed.Known && h.deployedAhead()
-	if !h.Deployed.Known {
+	hashes := p.Hashes
+	rolling := hashes.Completed.Known && hashes.deployedAhead()
+	if !hashes.Deployed.Known {
 		rolling = conditionsShowUpdate(p)
 	}
 

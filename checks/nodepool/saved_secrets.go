@@ -20,7 +20,7 @@ func (p *Pool) savedWithWholeNamespace() bool {
 	origin := p.Secrets[0].Object.Origin
 	elsewhere := slices.ContainsFunc(p.Secrets, func(s *Secret) bool { return s.Object.Origin != origin })
 	if origin.File == "" || elsewhere {
-		return false
+		return false // they were not saved together
 	}
 
 	return slices.ContainsFunc(p.Snapshot.List(SecretKind, p.ControlPlaneNamespace), func(o *model.Object) bool {

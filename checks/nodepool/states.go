@@ -110,7 +110,7 @@ func rolloutState(w *World, ask recorder) State {
 		return NewRollout
 	}
 
-	// A rollout is under way, to another payload than the current one. What was it started for?
+	// A rollout is under way to another payload than the current one. Its recorded request shows why.
 	if !ask(AskRequestRecorded, w.requestRecorded()) {
 		if ask(AskDeployedAhead, w.deployedAhead()) {
 			return AdoptedRollout

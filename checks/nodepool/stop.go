@@ -33,11 +33,12 @@ func (p *Pool) lastStop() reconcile.Step {
 	return step
 }
 
-// nextStop returns the earliest step at which the next reconcile stops, and why.
+// nextStop returns the earliest step at which the next reconcile stops, and why: a mistake that sets no
+// condition (silentStop), a failing condition, or a pause.
 func (p *Pool) nextStop() reconcile.Stop {
 	stops := []reconcile.Stop{p.silentStop}
-	if b, _ := p.Blocked(); b.Holds() {
-		stops = append(stops, reconcile.Stop{Step: reconcile.StepOf(b.Type, b.Message), Message: "condition " + b.Type + " stops the operator"})
+	if block, _ := p.Blocked(); block.Holds() { // it is not corrected yet
+		stops = append(stops, reconcile.Stop{Step: reconcile.StepOf(block.Type, block.Message), Message: "condition " + block.Type + " stops the operator"})
 	}
 	if p.Paused() {
 		stops = append(stops, reconcile.Stop{Step: reconcile.Pause, Message: "the pool is paused"})

@@ -7,25 +7,25 @@ import (
 )
 
 // unknownInputNotes returns not-evaluated notes for the unknown inputs that could change the pool's
-// state, its gates or what happens to a Secret.
+// state, its next write or what happens to a Secret.
 func unknownInputNotes(p *Pool, unknowns func() []unknownInput, possible []*possibleWorld) []model.NotEvaluated {
 	if p.isCertain() {
 		return nil
 	}
 
 	var out []model.NotEvaluated
-	for _, f := range unknowns() {
-		if !variesAcrossWorlds(f, possible) {
+	for _, input := range unknowns() {
+		if !variesAcrossWorlds(input, possible) {
 			continue
 		}
 
-		how := f.howToGet()
-		i := slices.IndexFunc(out, func(n model.NotEvaluated) bool { return n.ID == f.id && n.How == how })
+		how := input.howToGet()
+		i := slices.IndexFunc(out, func(n model.NotEvaluated) bool { return n.ID == input.id && n.How == how })
 		if i < 0 {
-			out = append(out, model.NotEvaluated{ID: f.id, How: how, Object: p.Object.Ref(), Because: f.description})
+			out = append(out, model.NotEvaluated{ID: input.id, How: how, Object: p.Object.Ref(), Because: input.description})
 			continue
 		}
-		out[i].Because += ", " + f.description
+		out[i].Because += ", " + input.description
 	}
 
 	for i := range out {
@@ -43,7 +43,7 @@ func (p *Pool) isCertain() bool {
 	return !slices.ContainsFunc(p.Verdicts, func(v Verdict) bool { return v.Fate == UnknownFate })
 }
 
-func variesAcrossWorlds(f unknownInput, possible []*possibleWorld) bool {
-	first := f.valueIn(&possible[0].World)
-	return slices.ContainsFunc(possible, func(w *possibleWorld) bool { return f.valueIn(&w.World) != first })
+func variesAcrossWorlds(input unknownInput, possible []*possibleWorld) bool {
+	first := input.valueIn(&possible[0].World)
+	return slices.ContainsFunc(possible, func(w *possibleWorld) bool { return input.valueIn(&w.World) != first })
 }

@@ -80,8 +80,7 @@ func (sp secretPredictor) remarks(s secretRef) []string {
 }
 
 // outcome follows the order in which the operator works: it maintains the effective Secrets, then
-// retires the completed ones, and leaves the rest to secret cleanup (the janitor). An expiry annotation
-// is removed only from the effective token.
+// retires the completed ones, and leaves the rest to secret cleanup (the janitor).
 func (sp secretPredictor) outcome(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
 	case !sp.stop.Step.WritesSecrets():
@@ -96,7 +95,7 @@ func (sp secretPredictor) outcome(s secretRef, w *possibleWorld) secretOutcome {
 		}
 	}
 
-	if s.observed.Marked {
+	if s.observed.Marked { // it has an expiry annotation, which only the effective token loses
 		return sp.outcomeOfExpiringToken(s)
 	}
 	if !w.Janitor {
@@ -133,7 +132,7 @@ func (sp secretPredictor) outcomeWhileStopped(s secretRef, w *possibleWorld) sec
 func (sp secretPredictor) outcomeIfAbsentWhileStopped(s secretRef, w *possibleWorld) (outcome secretOutcome, known bool) {
 	deployed := s.hasHash(w.deployedHash())
 	switch {
-	case deployed && !sp.Has.Secrets:
+	case deployed && !sp.Has.Secrets: // the input's Secrets may be incomplete
 		return secretOutcome{}, false
 	case s.hasHash(w.completedHash()) && !sp.Has.Secrets:
 		return sp.outcomeIfAbsent(s, w), true

@@ -50,7 +50,8 @@ func (e expression) GetName() string { return e.name }
 
 func (e expression) ReturnTypes() []*celgo.Type { return []*celgo.Type{e.returns} }
 
-// Compile compiles a policy as an API server of the given release compiles a new one.
+// Compile compiles a policy as an API server of the given release compiles a new one: with the CEL
+// libraries of the release before, which allows a rollback.
 func Compile(p *admissionregistration.ValidatingAdmissionPolicy, release *version.Version) (*Program, error) {
 	compiler, err := cel.NewCompositedCompiler(environment.MustBaseEnvSet(release.SubtractMinor(1)))
 	if err != nil {

@@ -14,8 +14,8 @@ import (
 // comparison is the result of comparing a pool's machines with its spec. The pool's state is derived
 // from it.
 type comparison struct {
-	// allCompared is true if every machine is known to be up to date or outdated.
-	allCompared                                      bool
+	// comparedAllMachines is true if every machine is known to be up to date or outdated.
+	comparedAllMachines                              bool
 	totalMachines, deletingMachines, updatingInPlace int
 	// rolloutStarted is true if a Machine or MachineSet has the desired spec, or an outdated machine is
 	// being replaced.
@@ -26,9 +26,9 @@ type comparison struct {
 	providerVersion string
 	// providerIsUpdating is true if the provider has an unfinished update that no Machines show.
 	providerIsUpdating bool
-	// currentObjects are the Machines and the MachineSet that have the desired spec. The rollout waits
+	// upToDate has the Machines and the MachineSet that have the desired spec. The rollout waits
 	// only for these.
-	currentObjects map[*model.Object]bool
+	upToDate map[*model.Object]bool
 	// pendingVersion is the version change that the Cluster's topology has yet to write to the pool, or
 	// nil.
 	pendingVersion *Cause
@@ -36,8 +36,8 @@ type comparison struct {
 	// machines, although the running one does not. engineOnlyMachines counts those machines.
 	engineOnlyFields   []string
 	engineOnlyMachines int
-	// newestIfOutdated is the newest MachineSet or Machine if even that is outdated, or else nil.
-	newestIfOutdated *model.Object
+	// outdatedNewestObject is the newest MachineSet or Machine if even that is outdated, or else nil.
+	outdatedNewestObject *model.Object
 }
 
 // counterNames has the field names of each counter in both API versions, the newer first.
@@ -157,12 +157,12 @@ func valueOrZero(n *int) int {
 	return *n
 }
 
-func (p *Pool) markCurrent(machines ...*model.Object) {
-	if p.currentObjects == nil {
-		p.currentObjects = map[*model.Object]bool{}
+func (p *Pool) markUpToDate(machines ...*model.Object) {
+	if p.upToDate == nil {
+		p.upToDate = map[*model.Object]bool{}
 	}
 	for _, m := range machines {
-		p.currentObjects[m] = true
+		p.upToDate[m] = true
 	}
 }
 

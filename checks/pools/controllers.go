@@ -124,7 +124,7 @@ func controllersOfRelease(release, basis string) *Controllers {
 	return &Controllers{Version: withVPrefix(release), Age: age, Basis: basis}
 }
 
-func (c *Controllers) hasAge(age string) bool { return c != nil && c.Age == age }
+func (c *Controllers) comparesToEngineAs(age string) bool { return c != nil && c.Age == age }
 
 // predictControllerUpgrade sets UpgradeRolls. Releases differ only in how they compare KubeadmConfigs.
 func (p *Pool) predictControllerUpgrade() {
@@ -140,7 +140,7 @@ func (p *Pool) predictControllerUpgrade() {
 		c.UpgradeRolls = nodepool.Unknown
 	case len(p.engineOnlyFields) > 0:
 		c.UpgradeRolls = nodepool.Yes
-	case p.allCompared && !slices.ContainsFunc(p.machines, lacksConfig):
+	case p.comparedAllMachines && !slices.ContainsFunc(p.machines, lacksConfig):
 		c.UpgradeRolls = nodepool.No
 	default:
 		c.UpgradeRolls = nodepool.Unknown

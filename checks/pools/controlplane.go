@@ -33,8 +33,8 @@ func (p *Pool) compareControlPlane() {
 	}
 
 	reportedReplicas := valueOrZero(statusCounter(p.Object, "replicas"))
-	switch complete := p.fleet.Complete(machineKind, p.Namespace); {
-	case complete:
+	switch hasAllMachines := p.fleet.Complete(machineKind, p.Namespace); {
+	case hasAllMachines: // nothing is missing
 	case len(p.machines) == 0:
 		p.noteMissingMachines("the input has no Machines of this control plane, so they cannot be compared with its spec")
 		return
@@ -61,7 +61,7 @@ func (p *Pool) compareControlPlane() {
 		switch m.upToDate {
 		case nodepool.Yes:
 			upToDate++
-			p.markCurrent(m.object)
+			p.markUpToDate(m.object)
 		case nodepool.No:
 			outdated++
 			if !p.rolloutStarted {
@@ -79,7 +79,7 @@ func (p *Pool) compareControlPlane() {
 	if newestOutdated != nil {
 		p.addCauses(newestOutdated.differences)
 		if upToDate == 0 && newestOutdated.object == newestObject(p.machines) {
-			p.newestIfOutdated = newestOutdated.object
+			p.outdatedNewestObject = newestOutdated.object
 		}
 	}
 
@@ -90,7 +90,7 @@ func (p *Pool) compareControlPlane() {
 		return
 	}
 
-	p.allCompared = true
+	p.comparedAllMachines = true
 	p.rolloutStarted = p.rolloutStarted || upToDate > 0
 	p.Rollout.UpToDate = &upToDate
 	p.Rollout.Old = &outdated
@@ -142,7 +142,7 @@ func (p *Pool) trustsOutdatedCondition(conclusive, configAndInfraExist bool) boo
 	if !configAndInfraExist {
 		return false
 	}
-	return isStatusCurrent(p.Object) && !p.Controllers.hasAge(Same)
+	return isStatusCurrent(p.Object) && !p.Controllers.comparesToEngineAs(Same)
 }
 
 // differenceFromCondition returns the field that an UpToDate condition names as outdated. The path may
@@ -213,7 +213,7 @@ func (p *Pool) applyStatusCounters(compared []comparedMachine) {
 		}
 	}
 
-	otherRelease := !p.Controllers.hasAge(Same)
+	otherRelease := !p.Controllers.comparesToEngineAs(Same)
 	statusAcceptsConfigs := statusUpToDate >= upToDate+undecided+configDiffers
 	for i := range compared {
 		m := &compared[i]

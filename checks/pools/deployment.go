@@ -43,12 +43,12 @@ func (p *Pool) compareMachineDeployment() {
 		return
 	}
 
-	p.allCompared = true
+	p.comparedAllMachines = true
 	p.totalMachines = total
 	p.countMachines(sets)
 	p.recordMachineStates(total)
 	if sets.Current == "" {
-		p.newestIfOutdated = newestObject(p.machineSets)
+		p.outdatedNewestObject = newestObject(p.machineSets)
 	}
 }
 
@@ -123,9 +123,9 @@ func (p *Pool) countMachines(sets engine.Sets) {
 		n := p.machineCountOf(set)
 		machines := p.fleet.children(machineKind, set)
 		if set.Name == sets.Current {
-			p.markCurrent(set)
+			p.markUpToDate(set)
 			upToDate = n - min(n, countWhere(machines, isUpdatingInPlace))
-			p.markCurrent(machines...)
+			p.markUpToDate(machines...)
 		}
 
 		running[set.Get("spec", "template", "spec", "version").Text()] += n

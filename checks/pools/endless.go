@@ -30,7 +30,7 @@ const endlessFix = "Pause the pool. Then make the spec match what new machines g
 // endlessFaults returns a fault if even the newest machine, created after the last edit, is out of
 // date. The pool is then Stuck, although it keeps replacing machines.
 func (p *Pool) endlessFaults() []health.Fault {
-	newest := p.newestIfOutdated
+	newest := p.outdatedNewestObject
 	causeIndex := slices.IndexFunc(p.Why, func(c Cause) bool {
 		return !isScheduledRolloutField(c.Path) && !strings.HasPrefix(c.Path, "spec.topology")
 	})

@@ -23,7 +23,7 @@ var engineNewer = model.Rule[*Pool]{Meta: model.Meta{
 	if len(p.engineOnlyFields) == 0 {
 		return
 	}
-	if p.isInState(Deleting) || p.Controllers.hasAge(Newer) {
+	if p.isInState(Deleting) || p.Controllers.comparesToEngineAs(Newer) {
 		return
 	}
 

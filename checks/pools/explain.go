@@ -160,7 +160,7 @@ func (p *Pool) candidateStates() []State {
 		return []State{Paused}
 	case len(p.BlockedBy) > 0:
 		return []State{Blocked}
-	case !p.allCompared:
+	case !p.comparedAllMachines:
 		return p.statesWithoutFullComparison()
 	case !hasWork && availabilityUnknown:
 		p.noteMissingMachines("neither the status nor the Machines in the input say how many machines are available")
@@ -203,7 +203,7 @@ func (p *Pool) statesWithoutFullComparison() []State {
 	switch {
 	case p.hasPendingChange():
 		return rolling
-	case p.health.Moves():
+	case p.health.Moves(): // machines are being created or deleted
 		return append([]State{Scaling}, rolling...)
 	}
 	return slices.Concat([]State{Settled, Scaling}, rolling)
@@ -212,7 +212,7 @@ func (p *Pool) statesWithoutFullComparison() []State {
 func (p *Pool) isRolloutActive() nodepool.Answer {
 	underWay := p.outdatedCount() > 0 && p.rolloutStarted
 	switch {
-	case p.isInState(Undetermined, Blocked) && !p.allCompared:
+	case p.isInState(Undetermined, Blocked) && !p.comparedAllMachines:
 		return nodepool.Unknown
 	case p.providerIsUpdating && p.isInState(RollingOut):
 		return nodepool.Yes
@@ -226,12 +226,12 @@ func (p *Pool) isRolloutComplete() nodepool.Answer {
 	switch {
 	case p.isInState(Blocked):
 		return nodepool.No
-	case p.allCompared && p.providerVersion != "":
+	case p.comparedAllMachines && p.providerVersion != "": // a managed control plane
 		if p.providerIsUpdating {
 			return nodepool.No
 		}
 		return nodepool.Yes
-	case !p.allCompared, p.Rollout.Desired == nil:
+	case !p.comparedAllMachines, p.Rollout.Desired == nil:
 		return nodepool.Unknown
 	case p.Rollout.Available == nil && p.outdatedCount() == 0:
 		return nodepool.Unknown

@@ -41,7 +41,7 @@ func (p *Pool) healthInput() health.Input {
 		Manager:    p.manager(),
 		Work:       p.pendingWork(),
 		Paused:     paused,
-		Converged:  p.providerVersion != "" && !p.providerIsUpdating,
+		Converged:  p.providerVersion != "" && !p.providerIsUpdating, // only for a managed control plane
 		Holds:      p.intendedWaits(),
 		Faults:     append(p.topologyFaults(), p.endlessFaults()...),
 		Edits:      lists.Map(p.Why, Cause.String),
@@ -99,11 +99,11 @@ func (p *Pool) upgradeIsOnlyInTopology() bool {
 func (p *Pool) upToDateObjects() map[*model.Object]bool {
 	for _, m := range p.machines {
 		// Without a full comparison, the version is the best sign of a new machine.
-		if !p.allCompared && sameCoreVersion(runningVersionOf(m), p.wantedVersion()) {
-			p.markCurrent(m)
+		if !p.comparedAllMachines && sameCoreVersion(runningVersionOf(m), p.wantedVersion()) {
+			p.markUpToDate(m)
 		}
 	}
-	return p.currentObjects
+	return p.upToDate
 }
 
 func (p *Pool) manager() health.Manager {
@@ -138,7 +138,7 @@ func (p *Pool) machineCounts() health.Counts {
 		UpToDate:  cmp.Or(p.Rollout.UpToDate, statusCounter(p.Object, "upToDateReplicas")),
 		Available: cmp.Or(p.Rollout.Available, statusCounter(p.Object, "availableReplicas")),
 	}
-	if p.allCompared {
+	if p.comparedAllMachines {
 		c.Total = &p.totalMachines
 	}
 	c.Desired = cmp.Or(p.Rollout.Desired, c.Total)
@@ -153,7 +153,7 @@ func (p *Pool) isEdit(c Cause) bool {
 		return !strings.Contains(c.Path, "ConfigSpec")
 	}
 	return len(p.machines) == 0 || slices.ContainsFunc(p.machines, func(m *model.Object) bool {
-		return !p.currentObjects[m] && createdAt(m).Before(parseTime(c.By.At))
+		return !p.upToDate[m] && createdAt(m).Before(parseTime(c.By.At))
 	})
 }
 

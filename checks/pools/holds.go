@@ -51,7 +51,7 @@ func (p *Pool) isReplacingOrScaling() bool {
 		return true
 	}
 
-	countsMachines := p.allCompared && p.providerVersion == ""
+	countsMachines := p.comparedAllMachines && p.providerVersion == ""
 	return countsMachines && p.totalMachines < valueOrZero(p.Rollout.Desired)
 }
 

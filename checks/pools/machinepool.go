@@ -19,7 +19,7 @@ func (p *Pool) compareMachinePool() {
 		total += n
 	}
 
-	if counted := statusCounter(p.Object, "replicas"); counted == nil || total < *counted {
+	if reportedTotal := statusCounter(p.Object, "replicas"); reportedTotal == nil || total < *reportedTotal {
 		const because = "the input does not show which version the MachinePool's machines run"
 		if len(p.machines) > 0 || len(p.Object.Get("status", "nodeRefs").Items()) == 0 {
 			p.noteMissingMachines(because)
@@ -30,8 +30,8 @@ func (p *Pool) compareMachinePool() {
 	}
 
 	p.recordMachineStates(total)
-	p.markCurrent(p.machines...)
-	p.hasAllMachines = true // most providers have no Machines, and replace instances on their own
+	p.markUpToDate(p.machines...) // even outdated ones, so that health waits for all of them
+	p.hasAllMachines = true       // most providers have no Machines, and replace instances on their own
 	upToDate := 0
 	for v, n := range running {
 		if sameCoreVersion(v, p.Versions.Wanted) {
@@ -40,17 +40,18 @@ func (p *Pool) compareMachinePool() {
 	}
 
 	old := total - upToDate
-	p.allCompared = true
+	p.comparedAllMachines = true
 	p.totalMachines = total
 	p.rolloutStarted = upToDate > 0
 	p.Rollout.UpToDate = &upToDate
 	p.Rollout.Old = &old
 	p.Rollout.Available = availableCount(p.Object, p.machines, total)
 
-	last := newestObject(p.machines)
-	joined := last != nil && hasNode(last)
-	if joined && !sameCoreVersion(runningVersionOf(last), p.Versions.Wanted) {
-		p.newestIfOutdated = last
+	// If even the newest Machine joined with another version, the rollout may never end.
+	newest := newestObject(p.machines)
+	joined := newest != nil && hasNode(newest)
+	if joined && !sameCoreVersion(runningVersionOf(newest), p.Versions.Wanted) {
+		p.outdatedNewestObject = newest
 	}
 	p.Versions.Running = sortedVersionCounts(running)
 	for _, v := range p.Versions.Running {
@@ -62,18 +63,19 @@ func (p *Pool) compareMachinePool() {
 }
 
 // limitedToNodes caps a MachinePool's available replicas at its number of ready Nodes. Without
-// Machines, v1beta2 reports all instances as available.
+// Machines, v1beta2 reports all instances as available, whereas the v1beta1 counters count Nodes.
 func limitedToNodes(pool *model.Object, available int) int {
 	status := pool.Find("status")
 	v1beta1Status := status.Find("deprecated", "v1beta1")
 	if pool.Version() != "v1beta2" {
 		if !status.Find("v1beta2").Exists() {
-			return available // it is the older counter, which counts Nodes
+			return available // it is already the v1beta1 counter
 		}
 		v1beta1Status = status
 	}
 
-	// The older counters omit a zero. Their availableReplicas is not updated once all Nodes are ready.
+	// The v1beta1 counters omit a zero. Their availableReplicas is not updated once all Nodes are
+	// ready.
 	unavailable, _ := v1beta1Status.Find("unavailableReplicas").Int()
 	if ready := cmp.Or(v1beta1Status.Find("readyReplicas").Count(), v1beta1Status.Find("availableReplicas").Count()); ready != nil {
 		available = min(available, *ready)
@@ -150,7 +152,7 @@ func (p *Pool) compareManagedControlPlane() {
 		return
 	}
 
-	p.allCompared = true
+	p.comparedAllMachines = true
 	p.rolloutStarted = true
 	p.hasAllMachines = true
 	running := version.ParseOrZero(p.providerVersion)

@@ -80,7 +80,7 @@ func (p *Pool) isCurrentRollout(e Event) bool {
 	if p.Object.GroupKind() == MachineDeploymentKind {
 		return p.rolloutStarted
 	}
-	return slices.ContainsFunc(p.machines, func(m *model.Object) bool { return p.currentObjects[m] && e.Object == m.Kind+"/"+m.Name })
+	return slices.ContainsFunc(p.machines, func(m *model.Object) bool { return p.upToDate[m] && e.Object == m.Kind+"/"+m.Name })
 }
 
 // PastOf reconstructs the rollouts of a MachineDeployment from its MachineSets and Machines.
@@ -193,10 +193,11 @@ func rolloutCauses(owner *model.Object, previous, g machineGroup) []Cause {
 	return out
 }
 
-// editedBetween reports whether an edit can have led from one group to the next.
-func editedBetween(by *Editor, last, next machineGroup) bool {
+// editedBetween reports whether an edit was made between the creation of two groups, with a minute of
+// tolerance.
+func editedBetween(by *Editor, previous, next machineGroup) bool {
 	at := parseTime(by.At)
-	return !at.Before(createdAt(last.object)) && !at.After(createdAt(next.object).Add(time.Minute))
+	return !at.Before(createdAt(previous.object)) && !at.After(createdAt(next.object).Add(time.Minute))
 }
 
 // setEnd sets Running or Until of the newest rollout from the owner's RollingOut condition.

@@ -25,7 +25,7 @@ func (p *Pool) rolloutPlan() health.Plan {
 }
 
 func (p *Pool) stage() health.Stage {
-	if !p.allCompared {
+	if !p.comparedAllMachines {
 		return health.StageUnknown
 	}
 

@@ -25,7 +25,7 @@ func (p *Pool) newFinding(at objectField, message string) model.Finding {
 // hasPendingChange reports whether machines, or a managed control plane, have yet to get the desired
 // spec.
 func (p *Pool) hasPendingChange() bool {
-	if p.allCompared {
+	if p.comparedAllMachines {
 		outdated := p.outdatedCount() > 0 || p.providerIsUpdating
 		return outdated || p.pendingVersion != nil
 	}

@@ -45,8 +45,7 @@ func (p *Pool) compareScaleSetModel() {
 	p.Why = append(p.Why, Cause{Cause: rollout.Cause{
 		Path: ref.Get("kind").Text() + " " + ref.Get("name").Text(), From: "old model", To: "latest model", Position: p.Object.At(ref),
 	}})
-	// The number of outdated machines is unknown.
-	if oldModelCount == 0 || !p.allCompared {
+	if oldModelCount == 0 || !p.comparedAllMachines { // the number of outdated machines is unknown
 		p.providerIsUpdating = true
 		p.Rollout.UpToDate = nil
 		p.Rollout.Old = nil

@@ -95,7 +95,8 @@ func (p *Pool) topologyEntry() model.Value {
 	return model.Value{}
 }
 
-// addWaitReasons adds to WaitingFor why the controllers wait by design.
+// addWaitReasons adds to WaitingFor why the controllers wait by design. ForChain means that the upgrade
+// goes one minor version at a time, and that another pool must finish a step first.
 func (p *Pool) addWaitReasons() {
 	if p.Rollout.How == rollout.OnDelete && p.outdatedCount() > 0 {
 		p.WaitingFor = append(p.WaitingFor, ForDeletion)
@@ -133,7 +134,7 @@ func (p *Pool) annotationWaitReasons() []string {
 		// Ignore the pool's own defer annotation, so that only holds are considered.
 		marks[len(marks)-1].Defer = false
 		var out []string
-		if plan.KeepBack(marks)[len(marks)-1] {
+		if heldEntries := plan.KeepBack(marks); heldEntries[len(marks)-1] {
 			out = append(out, ForHold)
 		}
 		if own.Defer {

@@ -134,8 +134,8 @@ func configCauses(p *nodepool.Pool, updatingConfig nodepool.Condition, updating 
 
 	// With a single payload hash, a new release alone changes the configuration, through the nodes'
 	// proxy image.
-	byRelease := changesRelease(p) && !p.Operator.DualHash()
-	explained := len(fields) > 0 || byRelease
+	explainedByRelease := changesRelease(p) && !p.Operator.DualHash()
+	explained := len(fields) > 0 || explainedByRelease
 
 	edits := configEdits(p, updating, fields)
 	starts := rolloutStarts(p, updatingConfig, updating)

@@ -48,7 +48,7 @@ func (c *Comparison) changesText(earlier *Side) string {
 		switch fields := lists.JoinAtMost(changedFields(changes[:end]), maxNamed); {
 		case fields == "":
 			documents = append(documents, document)
-		case c.Object != nil:
+		case c.Object != nil: // the finding already names the object
 			documents = append(documents, fields)
 		default:
 			documents = append(documents, fields+" in "+document)
@@ -66,8 +66,8 @@ func (c *Comparison) changesText(earlier *Side) string {
 func changedFields(changes []Change) []string {
 	fields := make([]string, 0, len(changes))
 	for _, ch := range changes {
-		inLast := len(fields) > 0 && strings.HasPrefix(ch.Path, fields[len(fields)-1]+"/")
-		if ch.Path != "" && !inLast {
+		isBelowPrevious := len(fields) > 0 && strings.HasPrefix(ch.Path, fields[len(fields)-1]+"/")
+		if ch.Path != "" && !isBelowPrevious {
 			fields = append(fields, ch.Path)
 		}
 	}

@@ -42,7 +42,7 @@ func mayMatch(pattern, path string) bool {
 		switch pattern[i] {
 		case '*', '?', '[', '{', '\\':
 			return true
-		case path[i]:
+		case path[i]: // equal so far
 		default:
 			return false
 		}

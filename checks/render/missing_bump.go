@@ -56,7 +56,7 @@ func noteDroppedDocuments(c *Comparison, out *model.Sink) {
 // noteNewCases adds a note for cases (sets of inputs) that the base lacks, since it is unknown whether
 // they need a new version.
 func noteNewCases(c *Comparison, out *model.Sink) {
-	if c.Base == nil || c.Head.Version.since(c.Base.Version) != unbumped {
+	if c.Base == nil || c.Head.Version.changeSince(c.Base.Version) != unbumped {
 		return
 	}
 	if added := c.Head.casesAddedSince(c.Base); len(added) > 0 && c.Verdict() != MissingBump {

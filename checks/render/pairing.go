@@ -118,7 +118,7 @@ func realign(pinned, head map[string]string, documents []Content) (map[string]st
 	after := maps.Clone(head)
 
 	// Drop the documents that the pin has at a nearby position, and track how far positions have shifted.
-	var changed []Content
+	var changedDocuments []Content
 	shift := 0
 	for _, doc := range lists.Filter(documents, func(doc Content) bool { return doc.Object == nil && !doc.isFile }) {
 		index, _ := strconv.Atoi(strings.TrimPrefix(doc.Label, "#"))
@@ -129,13 +129,13 @@ func realign(pinned, head map[string]string, documents []Content) (map[string]st
 			continue
 		}
 		doc.identity = positionLabel(index + shift)
-		changed = append(changed, doc)
+		changedDocuments = append(changedDocuments, doc)
 	}
 
 	// Give each changed document a readable label, and pair it with the pin's digest at its expected
 	// position.
 	before := map[string]string{}
-	for _, doc := range changed {
+	for _, doc := range changedDocuments {
 		label := cmp.Or(doc.kindAndName(), doc.Label)
 		if _, taken := after[label]; taken {
 			label = doc.Label

@@ -46,7 +46,9 @@ const (
 	bumped   versionChange = 1
 )
 
-func (v Version) since(earlier Version) versionChange { return versionChange(v.compareTo(earlier)) }
+func (v Version) changeSince(earlier Version) versionChange {
+	return versionChange(v.compareTo(earlier))
+}
 
 // compareTo is positive if v is a bump from base. A switch between integers and semantic
 // versions is one, since it cannot repeat the base's version.

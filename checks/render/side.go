@@ -98,8 +98,8 @@ func (c *Comparison) HeadAgainst(base *Side) *Side {
 	return head
 }
 
-// headWithFilesOf drops the non-manifest files that base lacks if the pin covers only manifests,
-// because those files need not be new.
+// headWithFilesOf returns the head without the non-manifest files that base lacks, if the pin covers
+// only manifests. Such files may have existed all along.
 func (c *Comparison) headWithFilesOf(base *Side) *Side {
 	pinCoversFiles := c.Pinned == nil || c.Pinned.coversAllFiles
 	if pinCoversFiles && !base.withoutFiles {

@@ -75,7 +75,7 @@ func (c *Comparison) againstBase() Verdict {
 	}
 
 	output := c.outputChangeSince(c.Base)
-	switch c.Head.Version.since(c.Base.Version) {
+	switch c.Head.Version.changeSince(c.Base.Version) {
 	case lowered:
 		return VersionLowered
 	case unbumped:
@@ -101,7 +101,7 @@ func (c *Comparison) againstPin() Verdict {
 
 	pin := c.Pinned.Side()
 	output := c.outputChangeSince(pin)
-	switch c.Head.Version.since(pin.Version) {
+	switch c.Head.Version.changeSince(pin.Version) {
 	case lowered:
 		return VersionLowered
 	case unbumped:
@@ -156,7 +156,7 @@ func (c *Comparison) outputChangeSince(earlier *Side) outputChange {
 }
 
 // acceptedUnbumped reports whether the pin accepts exactly this output without a new version, and gives
-// a reason.
+// a reason. An older pin cannot accept a change of first lines such as #cloud-config.
 func (c *Comparison) acceptedUnbumped() bool {
 	if c.Pinned == nil || c.Pinned.Unbumped == "" {
 		return false

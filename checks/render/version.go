@@ -42,7 +42,7 @@ func GoConst(file string, src []byte, name string) (Version, error) {
 	switch len(found) {
 	case 0:
 		return Version{}, fmt.Errorf("%s: no constant or variable %s at package level", file, name)
-	case 1:
+	case 1: // as expected
 	default:
 		return Version{}, fmt.Errorf("%s: %s is declared %d times: keep one declaration", positionOf(fset, found[1].name), name, len(found))
 	}

@@ -37,7 +37,7 @@ func (v Value) Ambiguous() bool {
 // looksLikeNumber reports whether YAML 1.1 reads the unquoted text as a number. The first and last
 // bytes rule out most texts before the slow regular expression runs.
 func looksLikeNumber(text string) bool {
-	if text == "" || text[0] > '9' {
+	if text == "" || text[0] > '9' { // signs, the dot and digits are all at most '9'
 		return false
 	}
 	if strings.IndexByte("0123456789abcdefABCDEF_.nN", text[len(text)-1]) < 0 || !plainNumber.MatchString(text) {

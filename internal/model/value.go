@@ -154,8 +154,8 @@ func (v Value) follow(keys []string) (last Value, n int) {
 	}
 	t, at := v.tree, int(v.node)
 	for i, key := range keys {
-		if parsed := t.Unfold(at); parsed != nil {
-			t, at = parsed, 0
+		if shared := t.Unfold(at); shared != nil {
+			t, at = shared, 0
 		}
 		child, ok := t.Child(at, key)
 		if !ok {
@@ -166,7 +166,7 @@ func (v Value) follow(keys []string) (last Value, n int) {
 	return Value{tree: t, node: int32(at)}, len(keys)
 }
 
-// unfolded returns the parsed form of a map that the reader left as text to save time, or else v
+// unfolded returns the separate tree in which a map that many documents share is stored, or else v
 // itself.
 func (v Value) unfolded() Value {
 	if t := v.tree.Unfold(int(v.node)); t != nil {

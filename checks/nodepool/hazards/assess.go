@@ -22,11 +22,12 @@ func addEdits(p *nodepool.Pool, in *health.Input) {
 // the input cannot prove, it adds missingInputNote instead.
 func reportFaults(p *nodepool.Pool, out *model.Sink, rule string, missingInputNote func(*nodepool.Pool) model.NotEvaluated) {
 	for _, f := range p.Health().Faults {
-		switch {
-		case f.Rule != rule:
-		case f.Finding == nil:
+		if f.Rule != rule {
+			continue
+		}
+		if f.Finding == nil {
 			out.Skip(missingInputNote(p))
-		default:
+		} else {
 			out.Report(*f.Finding)
 		}
 	}

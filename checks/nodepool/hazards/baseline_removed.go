@@ -15,21 +15,22 @@ var baselineRemoved = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", samplePool+sampleWorkload, "    hypershift.openshift.io/nodePoolCurrentRolloutConfig: 38c2a3cd\n", ""),
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	h := p.Evidence.Hashes
-	v := p.Evidence.Versions
-	if p.Ended() || p.Operator.Value == nodepool.GenerationA {
+	hashes := p.Evidence.Hashes
+	versions := p.Evidence.Versions
+	if p.Ended() || p.Operator.Value == nodepool.GenerationA { // A records no baseline
 		return
 	}
-	if !h.RolloutBaseline.Absent() || !h.Completed.Set() {
+	if !hashes.RolloutBaseline.Absent() || !hashes.Completed.Set() {
 		return
 	}
 
+	// A target on the workload proves that an operator which records baselines has rolled this pool.
 	switch {
-	case !h.WorkloadTarget.Known:
+	case !hashes.WorkloadTarget.Known:
 		out.Skip(missingWorkload(p))
-	case h.WorkloadTarget.Set() && !v.Requested.Known:
+	case hashes.WorkloadTarget.Set() && !versions.Requested.Known:
 		out.Skip(missingVersion(p))
-	case h.WorkloadTarget.Set() && v.Requested.Is(v.Completed.Value):
+	case hashes.WorkloadTarget.Set() && versions.Requested.Is(versions.Completed.Value):
 		out.Report(newFinding(p, p.Object, p.Object.Get("metadata", "annotations"), "annotation "+hosted.RolloutKeysOf(p.Object, p.Workload.Object).Baseline+
 			" is missing although the pool has completed a rollout with it: a configuration change made in the meantime never rolls out"))
 	}

@@ -24,7 +24,7 @@ var blocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 			f.Severity = model.Warning // the operator has not said so: it follows from what the input lacks
 		case stop.Advisory:
 			f.Message += ": the pool was edited since"
-		case block.Ahead:
+		case block.Ahead: // predicted, and not yet reported by the operator
 			f.Message += ": the pool is not reconciled until the release is reverted"
 		default:
 			f.Message += ": later conditions are stale"

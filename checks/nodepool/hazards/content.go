@@ -16,43 +16,43 @@ type hashedContent struct {
 	hash            func(name string) (hash string, o *model.Object, ok bool)
 }
 
-// checkContent reports a finding if the content has changed since the operator generated the payload
-// that it maintains.
-func checkContent(p *nodepool.Pool, out *model.Sink, c hashedContent) {
+// checkContent reports a finding if the content has changed since the operator generated the effective
+// payload (the ignition configuration whose Secrets it maintains).
+func checkContent(p *nodepool.Pool, out *model.Sink, content hashedContent) {
 	if p.Ended() || p.EffectiveHash == "" {
 		return
 	}
 	if p.HostedCluster == nil {
-		if p.Params.Payloads {
+		if p.Params.Payloads { // the user passed --payloads
 			out.Skip(missingCluster(p))
 		}
 		return
 	}
 
-	name := c.nameIn(payload.NewCluster(p.HostedCluster))
+	name := content.nameIn(payload.NewCluster(p.HostedCluster))
 	if name == "" {
 		return
 	}
 
-	s, ok := p.Secret(nodepool.TokenSecret, p.EffectiveHash)
+	token, ok := p.Secret(nodepool.TokenSecret, p.EffectiveHash)
 	if !ok {
 		noteMissingPayloads(p, out)
 		return
 	}
 
-	recorded, readable := payload.Text(s.Object, c.key)
+	recorded, readable := payload.Text(token.Object, content.key)
 	hasRecord := readable && isHash(recorded)
-	currentHash, o, known := c.hash(name)
+	currentHash, contentObject, known := content.hash(name)
 	switch {
 	case !hasRecord || !known:
 		noteMissingPayloads(p, out)
 	case recorded != currentHash:
 		consequence := "only its name is hashed, so nothing rolls; use a new name to roll it out"
-		if c.affectsPoolHash != nil && c.affectsPoolHash(p.Object) {
+		if content.affectsPoolHash != nil && content.affectsPoolHash(p.Object) {
 			consequence = "this NodePool's hashes include the content, so its next change rolls the nodes"
 		}
-		f := newFinding(p, o, o.Get("metadata", "name"), "the content of "+c.description+" "+name+" has changed since payload "+p.EffectiveHash+" was generated: "+consequence)
-		f.Subject = s.Name
+		f := newFinding(p, contentObject, contentObject.Get("metadata", "name"), "the content of "+content.description+" "+name+" has changed since payload "+p.EffectiveHash+" was generated: "+consequence)
+		f.Subject = token.Name
 		out.Report(f)
 	}
 }

@@ -25,8 +25,8 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return
 	}
 
-	v := p.Versions
-	keepsRelease := v.Requested.Set() && v.Requested.Value == v.Completed.Value
+	versions := p.Versions
+	keepsRelease := versions.Requested.Set() && versions.Requested.Value == versions.Completed.Value
 	cluster := nodepool.ClusterRelease(p)
 	switch {
 	case p.HostedCluster == nil:
@@ -34,7 +34,7 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	case keepsRelease && clusterUpdated(p, cluster):
 		out.Report(markAssumed(p, newFinding(p, p.Object, p.Object.Get("spec", "release", "image"), fmt.Sprintf(
 			"the update of HostedCluster %s to %s rolls the nodes although the pool stays at %s: %s",
-			p.ClusterName, cluster, v.Requested.Value, strings.Join(lists.Map(p.Payload.Difference, nodepool.ChangeText), "; ")))))
+			p.ClusterName, cluster, versions.Requested.Value, strings.Join(lists.Map(p.Payload.Difference, nodepool.ChangeText), "; ")))))
 	}
 }}
 

@@ -21,14 +21,14 @@ var downgradeLeftovers = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return
 	}
 
-	h := p.Evidence.Hashes
+	hashes := p.Evidence.Hashes
 	keys := hosted.RolloutKeysOf(p.Object)
 	var leftovers []string
 	for _, l := range []struct {
 		what string
 		fact nodepool.Fact
 	}{
-		{keys.Baseline, h.RolloutBaseline}, {keys.InProgress, h.InProgress}, {keys.Target + " on the workload", h.WorkloadTarget},
+		{keys.Baseline, hashes.RolloutBaseline}, {keys.InProgress, hashes.InProgress}, {keys.Target + " on the workload", hashes.WorkloadTarget},
 	} {
 		if l.fact.Set() {
 			leftovers = append(leftovers, l.what)

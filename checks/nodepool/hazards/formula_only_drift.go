@@ -19,16 +19,18 @@ var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("--assume hash=8d3fc104", sampleCluster+samplePool+sampleWorkload, "4.18.5", "4.23.1",
 		"ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	h := p.Hashes
-	v := p.Versions
-	driftsToUnknownHash := p.State == nodepool.ManagementDrift && !h.Current.Known
-	if driftsToUnknownHash && p.Params.Payloads {
+	// Compare the deployed payload's hash with the one that the operator computes now (Current). A
+	// formula is the list of inputs that an operator build hashes.
+	hashes := p.Hashes
+	versions := p.Versions
+	driftsToUnknownHash := p.State == nodepool.ManagementDrift && !hashes.Current.Known
+	if driftsToUnknownHash && p.Params.Payloads { // the user passed --payloads
 		out.Skip(missingHash(p))
 		return
 	}
 
-	bothSet := h.Current.Set() && h.Deployed.Set()
-	differ := bothSet && h.Current.Value != h.Deployed.Value
+	bothSet := hashes.Current.Set() && hashes.Deployed.Set()
+	differ := bothSet && hashes.Current.Value != hashes.Deployed.Value
 	if p.Ended() || !differ {
 		return
 	}
@@ -37,26 +39,26 @@ var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return
 	}
 
-	older, okOld := payload.ParseHash(h.Deployed.Value)
-	newer, okNew := payload.ParseHash(h.Current.Value)
+	older, okOld := payload.ParseHash(hashes.Deployed.Value)
+	newer, okNew := payload.ParseHash(hashes.Current.Value)
 	if !okOld || !okNew {
 		return
 	}
 
-	sameRelease := v.Requested.Set() && v.Requested.Value == v.Deployed.Value
+	sameRelease := versions.Requested.Set() && versions.Requested.Value == versions.Deployed.Value
 	if !sameRelease || len(p.Payload.Difference) > 0 {
 		return
 	}
-	if fit, ok := payload.FormulaOnly(older, newer, p.Formulas(v.Requested.Value)); ok {
+	if olderFormula, ok := payload.FormulaOnly(older, newer, p.Formulas(versions.Requested.Value)); ok {
 		out.Report(markAssumed(p, newFinding(p, p.Object, p.Object.Get("status", "conditions"), fmt.Sprintf(
 			"hashes %s and %s are consistent with the same machine configuration; only the formula differs (%s)",
-			h.Deployed.Value, h.Current.Value, formulaNote(fit)))))
+			hashes.Deployed.Value, hashes.Current.Value, formulaNote(olderFormula)))))
 	}
 }}
 
-func formulaNote(fit payload.Variant) string {
-	if fit.Present() {
+func formulaNote(olderFormula payload.Variant) string {
+	if olderFormula.Present() { // it is the latest known formula
 		return "the newer operator hashes fewer inputs"
 	}
-	return "the older one: " + fit.Notes()
+	return "the older one: " + olderFormula.Notes()
 }

@@ -16,18 +16,18 @@ var payloadHashMismatch = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: payloadExample(userHash, userPayload),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	anyReadable := false
-	for _, x := range p.Payload.Examined {
-		if x.State != payload.Readable || !p.InUse(x.Secret) {
+	for _, examined := range p.Payload.Examined {
+		if examined.State != payload.Readable || !p.InUse(examined.Secret) {
 			continue
 		}
 
 		anyReadable = true
 		switch {
-		case x.ClusterMissing && p.Params.Payloads:
+		case examined.ClusterMissing && p.Params.Payloads:
 			out.Skip(missingCluster(p))
-		case x.Verified == nodepool.No:
-			out.Report(secretFinding(p, x.Secret, x.Secret.Object.Get("metadata", "name"),
-				x.Why+": another operator build, or the names or the cluster configuration have changed since"))
+		case examined.Verified == nodepool.No:
+			out.Report(secretFinding(p, examined.Secret, examined.Secret.Object.Get("metadata", "name"),
+				examined.Why+": another operator build, or the names or the cluster configuration have changed since"))
 		}
 	}
 

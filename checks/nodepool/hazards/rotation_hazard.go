@@ -50,8 +50,8 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 // stillBootsDeployedPayload returns whether machines may still be created with the workload's payload,
 // although the operator maintains another one.
 func stillBootsDeployedPayload(p *nodepool.Pool) nodepool.Answer {
-	h := p.Evidence.Hashes
-	completedAnother := h.Completed.Known && h.Completed.Value != h.Deployed.Value
+	hashes := p.Evidence.Hashes
+	completedAnother := hashes.Completed.Known && hashes.Completed.Value != hashes.Deployed.Value
 	stateUnknown := p.State == nodepool.Undetermined || p.State == ""
 	switch {
 	case p.State == nodepool.CompletedDrift && completedAnother:

@@ -25,7 +25,7 @@ var silentRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	switch {
 	case !configIsFresh || !versionIsFresh:
 		out.Skip(missingConditions(p))
-	case !config.False() || !version.False():
+	case !config.False() || !version.False(): // the conditions do show an update
 	case p.Rollout.Active == nodepool.Unknown:
 		out.Skip(missingWorkload(p))
 	case p.Rollout.Active == nodepool.Yes:
@@ -34,7 +34,7 @@ var silentRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 }}
 
 func likelySilentRolloutReason(p *nodepool.Pool) string {
-	h := p.Evidence.Hashes
+	hashes := p.Evidence.Hashes
 	if _, failed := p.InPlaceFailure(); failed {
 		return "an in-place upgrade failed"
 	}
@@ -42,13 +42,13 @@ func likelySilentRolloutReason(p *nodepool.Pool) string {
 		return "the machine template changed"
 	}
 
-	bothSet := h.Deployed.Set() && h.Completed.Set()
+	bothSet := hashes.Deployed.Set() && hashes.Completed.Set()
 	switch {
 	case p.Operator.Value == nodepool.GenerationA && p.Outdated != nodepool.No:
 		return "the operator has no rollout hash, so a change to the cluster's proxy or image configuration affects only the full hash"
-	case h.InProgress.Set():
+	case hashes.InProgress.Set():
 		return "a change was reverted, and the nodes roll back to the completed configuration"
-	case bothSet && h.Deployed.Value != h.Completed.Value:
+	case bothSet && hashes.Deployed.Value != hashes.Completed.Value:
 		return "a rollout that was already running was absorbed into the baseline, or a change was reverted"
 	}
 	return "a change was reverted, or the workload itself was changed"

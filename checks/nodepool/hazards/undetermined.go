@@ -35,7 +35,7 @@ func undeterminedMessage(p *nodepool.Pool) string {
 
 	d := p.Decider
 	switch {
-	case d != nil && d.Left == 0:
+	case d != nil && d.Left == 0: // how many states would remain is unknown
 		return text + "; get " + d.Fact + ": " + d.How
 	case d == nil || d.Left >= len(p.Candidates):
 		return text + "; more than one value is missing, see notEvaluated"

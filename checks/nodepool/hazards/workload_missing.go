@@ -41,8 +41,8 @@ items:
 // hadWorkload reports whether the operator ever created a workload for the pool. A new pool has none
 // yet.
 func hadWorkload(p *nodepool.Pool) bool {
-	h := p.Evidence.Hashes
-	v := p.Evidence.Versions
-	hasHash := h.Completed.Set() || h.InProgress.Set()
-	return hasHash || v.Completed.Set()
+	hashes := p.Evidence.Hashes
+	versions := p.Evidence.Versions
+	hasHash := hashes.Completed.Set() || hashes.InProgress.Set()
+	return hasHash || versions.Completed.Set()
 }

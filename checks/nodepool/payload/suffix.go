@@ -36,7 +36,7 @@ func (s Suffix) WithoutVersion(config Hash) Hash { return config.Append(s.withou
 // Config recovers the hash of the MachineConfig text from a full hash.
 func (s Suffix) Config(full Hash) Hash { return full.Strip(s.full()) }
 
-// ConfigOfWithoutVersion recovers it from a hash without version.
+// ConfigOfWithoutVersion recovers the hash of the MachineConfig text from a hash without version.
 func (s Suffix) ConfigOfWithoutVersion(h Hash) Hash { return h.Strip(s.withoutVersion()) }
 
 // SameConfig reports whether two full hashes are consistent with one and the

@@ -23,7 +23,7 @@ type Inputs struct {
 }
 
 // Variant is a candidate hash suffix, with how it differs from the suffix that the latest operator
-// builds from the current values.
+// builds from the current values. A formula is the way in which one operator build hashes.
 type Variant struct {
 	Suffix Suffix
 	// Formula says what another operator build would do differently.
@@ -131,9 +131,9 @@ func withEmptyImportMode(global string) string {
 // withGlobalConfigs returns a variant of v for each form, with and without its RHEL stream.
 func withGlobalConfigs(v Variant, forms []globalConfigForm) []Variant {
 	var out []Variant
-	for _, t := range forms {
-		next := v.withSuffix(func(s *Suffix) { s.GlobalConfig = t.text })
-		next.addNotes(t.formulaNote, t.inputNote)
+	for _, form := range forms {
+		next := v.withSuffix(func(s *Suffix) { s.GlobalConfig = form.text })
+		next.addNotes(form.formulaNote, form.inputNote)
 		out = append(out, next)
 		if next.Suffix.Stream != "" {
 			older := next.withSuffix(func(s *Suffix) { s.Stream = "" })
@@ -154,17 +154,17 @@ func withNames(v Variant, in Inputs) []Variant {
 	}
 
 	var out []Variant
-	for _, p := range slices.Concat([]string{pull}, in.OtherPullSecrets) {
-		for _, b := range bundles {
+	for _, pullSecret := range slices.Concat([]string{pull}, in.OtherPullSecrets) {
+		for _, bundle := range bundles {
 			next := v.withSuffix(func(s *Suffix) {
-				s.PullSecret = p
-				s.TrustBundle = b
+				s.PullSecret = pullSecret
+				s.TrustBundle = bundle
 			})
-			if p != pull {
-				next.addNotes("", "pull secret "+p)
+			if pullSecret != pull {
+				next.addNotes("", "pull secret "+pullSecret)
 			}
-			if b != trust {
-				next.addNotes("", "trust bundle "+cmp.Or(b, "(none)"))
+			if bundle != trust {
+				next.addNotes("", "trust bundle "+cmp.Or(bundle, "(none)"))
 			}
 			out = append(out, next)
 		}
@@ -200,10 +200,10 @@ func Fit(full, config Hash, variants []Variant) (Variant, bool) {
 // FormulaOnly reports whether two full hashes can come from the same MachineConfig text and inputs
 // under different formulas. It returns the variant of the older hash.
 func FormulaOnly(older, newer Hash, variants []Variant) (Variant, bool) {
-	for _, b := range variants {
-		for _, a := range variants {
-			if a.Suffix != b.Suffix && SameConfig(older, a.Suffix, newer, b.Suffix) {
-				return a, true
+	for _, newerVariant := range variants {
+		for _, olderVariant := range variants {
+			if olderVariant.Suffix != newerVariant.Suffix && SameConfig(older, olderVariant.Suffix, newer, newerVariant.Suffix) {
+				return olderVariant, true
 			}
 		}
 	}

@@ -30,37 +30,37 @@ type cluster struct {
 	effects, effectsSince423 []effect
 }
 
-// clusterOf returns the HostedCluster of a NodePool, with the effects of its changes. Results are
-// cached.
+// clusterOf returns the HostedCluster of a NodePool, with the effects of its changes on the pool's
+// nodes. Results are cached.
 func (r *reader) clusterOf(nodePool *model.Object) *cluster {
 	key := [2]string{nodePool.Namespace, clusterName(nodePool)}
 	if c, ok := r.clusters[key]; ok {
 		return c
 	}
 
-	now, old := r.sides.object(nodepool.HostedClusterKind, key[0], key[1])
-	c := &cluster{object: now, old: old}
-	onBothSides := now != nil && old != nil
-	if onBothSides && r.rejected[now.Reference()] != "" {
-		c.effects = []effect{{rolls: nodepool.No, reason: "the API server rejects the change to HostedCluster " + now.Name + ": " + r.rejected[now.Reference()]}}
-		now = old
+	after, old := r.sides.object(nodepool.HostedClusterKind, key[0], key[1])
+	c := &cluster{object: after, old: old}
+	onBothSides := after != nil && old != nil
+	if onBothSides && r.rejected[after.Reference()] != "" {
+		c.effects = []effect{{rolls: nodepool.No, reason: "the API server rejects the change to HostedCluster " + after.Name + ": " + r.rejected[after.Reference()]}}
+		after = old
 		c.object = old
 	}
 
-	if now == nil {
+	if after == nil {
 		c.object = old
 	}
 	c.readVersion()
 	switch {
 	case onBothSides:
 		c.addSpecEffects()
-		c.effects = append(c.effects, annotationEffects(old, now)...)
-	case now != nil && r.Base != nil:
-		c.effects = []effect{{rolls: nodepool.Unknown, reason: "HostedCluster " + now.Name + " is not in the base, so what changes in it is unknown"}}
+		c.effects = append(c.effects, annotationEffects(old, after)...)
+	case after != nil && r.Base != nil:
+		c.effects = []effect{{rolls: nodepool.Unknown, reason: "HostedCluster " + after.Name + " is not in the base, so what changes in it is unknown"}}
 	}
 
-	onlyInBase := now == nil && old != nil
-	if onlyInBase && r.SameFiles {
+	onlyInBase := after == nil && old != nil
+	if onlyInBase && r.SameFiles { // it was removed from the files
 		c.effects = []effect{clusterRemovedEffect(old.Name)}
 	}
 	if old != nil {

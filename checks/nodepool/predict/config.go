@@ -44,7 +44,7 @@ func (p *pool) configListEffects(list configList, verdict func() nodepool.Answer
 			unreadable = unreadable || !inBase
 		case found && !inBase:
 			incomparable = append(incomparable, fmt.Sprintf("%s: ConfigMap %s is not in the base, so whether its content changes is unknown", field, name))
-		case oldContent == newContent:
+		case oldContent == newContent: // not edited
 		case poolspec.Encrypted(oldContent) || poolspec.Encrypted(newContent):
 			incomparable = append(incomparable, fmt.Sprintf("%s: ConfigMap %s is encrypted, so its content cannot be compared", field, name))
 		default:

@@ -13,7 +13,8 @@ import (
 
 // While the operator is paused or stopped by a mistake, the spec in the base (the existing state) is
 // not what the nodes have. An edit that lets the operator continue rolls them only if the result
-// differs from what is deployed. This file makes that comparison.
+// differs from what is deployed. This file makes that comparison, and corrects the effects (what each
+// edit does to the nodes).
 
 func (p *pool) baseHasStatus() bool {
 	if p.basePool == nil || p.old == nil {
@@ -30,7 +31,7 @@ func (p *pool) failingStepInBase() reconcile.Step {
 		return step
 	}
 
-	if b, _ := p.basePool.Blocked(); b.Holds() {
+	if b, _ := p.basePool.Blocked(); b.Holds() { // a condition still stops the operator
 		step = reconcile.StepOf(b.Type, b.Message)
 	}
 
@@ -188,8 +189,8 @@ func (p *pool) withPendingPayload(effects []effect) []effect {
 		downgradeToUnknown(effects, func(e effect) bool { return !e.onlyTemplate && !e.editsRelease })
 	}
 
-	reported := slices.ContainsFunc(effects, func(e effect) bool { return !e.onlyTemplate && e.rolls != nodepool.No })
-	if reported {
+	alreadyMayRoll := slices.ContainsFunc(effects, func(e effect) bool { return !e.onlyTemplate && e.rolls != nodepool.No })
+	if alreadyMayRoll {
 		return effects
 	}
 	if !p.mayRepairPool() && !p.inputsEditedWhileStopped() {

@@ -55,11 +55,11 @@ func (p *pool) deployedTemplate() model.Value {
 
 // templateDiffers returns whether the pool, before or after the change, requests another machine
 // template than the deployed one, and in which field.
-func (p *pool) templateDiffers(side poolState, template model.Value) (differs nodepool.Answer, field string) {
+func (p *pool) templateDiffers(state poolState, template model.Value) (differs nodepool.Answer, field string) {
 	name := strings.ToLower(p.platformType())
 	root := "spec.platform." + name
 	hc, _ := p.cluster.beforeAndAfter()
-	wanted := platforms[name].hashedSettings(side.Follow(root), hc)
+	wanted := platforms[name].hashedSettings(state.Follow(root), hc)
 	wanted.drop("spec") // settings of the HostedCluster
 
 	deployed := templateSettings{}
@@ -72,7 +72,7 @@ func (p *pool) templateDiffers(side poolState, template model.Value) (differs no
 	case "agent":
 		normalizeAgent(deployed, template, hc)
 	case "aws":
-		if key := p.differingAWSAnnotation(side, template); key != "" {
+		if key := p.differingAWSAnnotation(state, template); key != "" {
 			return nodepool.Yes, "annotation " + key
 		}
 		p.readAWSTemplate(deployed, wanted, template)
@@ -81,7 +81,7 @@ func (p *pool) templateDiffers(side poolState, template model.Value) (differs no
 	}
 
 	// A field with unknown effect may make a difference too.
-	for key := range side.Follow(root).Fields() {
+	for key := range state.Follow(root).Fields() {
 		if !slices.Contains(platforms[name].fields, key) {
 			differs = nodepool.Unknown
 		}
@@ -132,8 +132,8 @@ func (p *pool) readAWSTemplate(deployed, wanted templateSettings, template model
 
 // differingAWSAnnotation returns an annotation that requests another setting than the template has, or
 // "".
-func (p *pool) differingAWSAnnotation(side poolState, template model.Value) string {
-	wantsTokens := appliedAnnotation(p.old, side.Object, httpTokensAnnotation) == "required"
+func (p *pool) differingAWSAnnotation(state poolState, template model.Value) string {
+	wantsTokens := appliedAnnotation(p.old, state.Object, httpTokensAnnotation) == "required"
 	hasTokens := template.Follow("instanceMetadataOptions.httpTokens").Text() == "required"
 	if wantsTokens != hasTokens {
 		return httpTokensAnnotation
@@ -142,7 +142,7 @@ func (p *pool) differingAWSAnnotation(side poolState, template model.Value) stri
 		return ""
 	}
 
-	wantsAddress := appliedAnnotation(p.cluster.old, side.cluster, publicIPsAnnotation) == "true"
+	wantsAddress := appliedAnnotation(p.cluster.old, state.cluster, publicIPsAnnotation) == "true"
 	if wantsAddress != poolspec.IsTrue(template.Find("publicIP")) {
 		return publicIPsAnnotation
 	}

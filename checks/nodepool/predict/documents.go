@@ -73,8 +73,8 @@ func (p *pool) stateBefore() poolState {
 
 // content returns the entry of a ConfigMap, or false if the input lacks it.
 func (s poolState) content(list configList, name string) (text string, ok bool) {
-	for _, place := range s.snapshots {
-		if o := getObject(place, nodepool.ConfigMapKind, s.Namespace, name); o != nil {
+	for _, snapshot := range s.snapshots {
+		if o := getObject(snapshot, nodepool.ConfigMapKind, s.Namespace, name); o != nil {
 			return o.Find("data", list.key).Text(), o.Find("data").Exists()
 		}
 	}

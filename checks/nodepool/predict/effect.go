@@ -122,7 +122,7 @@ func (p *pool) forecast(effects []effect) *nodepool.Forecast {
 			return nil
 		case e.isManagementSide:
 			edit.Management = true
-		case e.rolls == nodepool.No:
+		case e.rolls == nodepool.No: // nothing to simulate
 		case e.editsRelease:
 			edit.Version = p.newVersion.Value
 		case e.onlyTemplate:
@@ -323,6 +323,7 @@ func (p *pool) otherEffects() []effect {
 	for _, name := range sortedKeyUnion(before, now) {
 		switch {
 		case slices.Contains(fieldsEvaluatedElsewhere, name) || equalValues(before.Get(name), now.Get(name)):
+			continue
 		case name == "pausedUntil":
 			out = append(out, p.pauseEffect())
 		case slices.Contains(fieldsAppliedOnJoin, name):

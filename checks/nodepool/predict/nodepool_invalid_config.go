@@ -50,8 +50,8 @@ func (p *pool) newConfigErrors() []reconcile.Stop {
 	return found
 }
 
-// keepsStoredDefault reports whether a stop is about a part of spec.management.replace that the
-// API server filled in earlier. An apply that omits it leaves it in place.
+// keepsStoredDefault reports whether a stop is a false alarm: the manifest omits a part of
+// spec.management.replace that the API server filled in earlier, and that an apply leaves in place.
 func (p *pool) keepsStoredDefault(stop reconcile.Stop) bool {
 	if stop.Step != reconcile.Management {
 		return false
@@ -150,14 +150,14 @@ func (s poolState) architectureStops() []reconcile.Stop {
 // tagArchitectures are the suffixes of the tags of single-architecture releases.
 var tagArchitectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64", "ppc64le": "ppc64le", "s390x": "s390x"}
 
-// architecture returns the architecture of the release of side, which is the HostedCluster before or
-// after the change. It returns "" if that is unknown.
-func (c *cluster) architecture(side *model.Object) string {
-	if side == nil {
+// architecture returns the architecture of hostedCluster's release, or "" if that is unknown. The
+// existing status is trusted only while the release stays the same.
+func (c *cluster) architecture(hostedCluster *model.Object) string {
+	if hostedCluster == nil {
 		return ""
 	}
 
-	release := releaseImage(side)
+	release := releaseImage(hostedCluster)
 	byTag := tagArchitectures[release[strings.LastIndexByte(release, '-')+1:]]
 	if c.old == nil || releaseImage(c.old) != release {
 		return byTag

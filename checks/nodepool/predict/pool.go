@@ -92,7 +92,7 @@ func (in *Input) linkedPools() []*pool {
 
 		for _, o := range listObjects(in.Base, nodepool.NodePoolKind) {
 			_, inManifests := in.New.Get(nodepool.NodePoolKind, o.Namespace, o.Name)
-			if inManifests || in.SameFiles {
+			if inManifests || in.SameFiles { // already added, or removed
 				continue
 			}
 			if r.isAffectedByManifests(o) {
@@ -208,7 +208,7 @@ func (r *reader) add(o *model.Object) {
 
 // knowsAllPools reports whether a NodePool that the base lacks is known to be new.
 func (r *reader) knowsAllPools(o *model.Object) bool {
-	if r.Base == nil || r.Whole {
+	if r.Base == nil || r.Whole { // Whole means that the base has all existing objects
 		return true
 	}
 	hasSiblings := r.clustersWithBasePools[[2]string{o.Namespace, clusterName(o)}]

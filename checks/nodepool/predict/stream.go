@@ -33,7 +33,7 @@ func (p *pool) streamEffects() []effect {
 	case defaultStream == "" && usesDefault:
 		out.rolls = nodepool.Unknown
 		out.reason += ", and whether that is the default of the release is unknown"
-	case cmp.Or(before.Text(), defaultStream) != cmp.Or(now.Text(), defaultStream):
+	case cmp.Or(before.Text(), defaultStream) != cmp.Or(now.Text(), defaultStream): // it rolls, as set above
 	case switchesFromDefault && p.bootsReleaseImage():
 		out.onlyTemplate = true
 		out.reason += ", which changes the boot image: the nodes run " + running

@@ -130,7 +130,7 @@ func (p *pool) platformEffects() []effect {
 		a := before.Get(name)
 		b := now.Get(name)
 		switch {
-		case name == "type":
+		case name == "type": // immutable, and checked elsewhere
 		case platformUnknown || strings.EqualFold(name, p.platformType()):
 			out = append(out, p.templateEffects(name, a, b)...)
 		case !equalValues(a, b):
@@ -140,6 +140,8 @@ func (p *pool) platformEffects() []effect {
 	return out
 }
 
+// templateEffects returns what the edits of spec.platform.NAME and of the HostedCluster do to the
+// pool's nodes through its machine template.
 func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 	pl := platforms[name]
 	root := "spec.platform." + name
@@ -165,7 +167,7 @@ func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 
 	for _, key := range sortedKeyUnion(before, now) {
 		switch {
-		case equalValues(before.Get(key), now.Get(key)):
+		case equalValues(before.Get(key), now.Get(key)): // not edited
 		case !slices.Contains(pl.fields, key):
 			out = append(out, effect{rolls: nodepool.Unknown, onlyTemplate: true, field: root + "." + key, reason: root + "." + key + unknownEffectSuffix})
 		case slices.Contains(pl.ignored, key) && p.olderOperatorText(pl.ignoredSince) != "":

@@ -43,7 +43,10 @@ func (t *triggers) addObject(textBefore string, gk model.GroupKind, name, textAf
 }
 
 // replacesMachines is false for an in-place pool, whose machine template applies only to new nodes.
-func (t *triggers) replacesMachines() bool { return t.rolloutMethod(true) != howNewNodesOnly }
+func (t *triggers) replacesMachines() bool {
+	const onlyTemplate = true
+	return t.rolloutMethod(onlyTemplate) != howNewNodesOnly
+}
 
 func (t *triggers) addPoolFields() {
 	fields := lists.Map(payloadFields, func(name string) string { return "spec." + name })
@@ -51,7 +54,7 @@ func (t *triggers) addPoolFields() {
 	name := strings.ToLower(t.platformType())
 	pl, known := platforms[name]
 	switch {
-	case !t.replacesMachines():
+	case !t.replacesMachines(): // no platform field rolls it
 	case known:
 		hashed := lists.Filter(pl.fields, func(field string) bool { return !slices.Contains(pl.ignored, field) })
 		t.changes = append(t.changes, "spec.platform."+name+": "+strings.Join(hashed, ", "))

@@ -27,13 +27,13 @@ var plainProfiles = []string{"openshift", "openshift-node", "openshift-control-p
 func (p *pool) tuningVerdict() nodepool.Answer {
 	before := readTuning(p.stateBefore())
 	now := readTuning(p.stateAfter())
-	external := before.usesUnknownProfile || now.usesUnknownProfile
+	mayHaveUnseenArguments := before.usesUnknownProfile || now.usesUnknownProfile
 	switch {
 	case !slices.Equal(before.bootSettings, now.bootSettings):
 		return nodepool.Yes
 	case slices.Equal(before.selection, now.selection):
 		return nodepool.No
-	case len(now.bootSettings) > 0 || external:
+	case len(now.bootSettings) > 0 || mayHaveUnseenArguments:
 		return nodepool.Unknown
 	}
 	return nodepool.No

@@ -87,14 +87,14 @@ func copyOfTarget(alias *yaml.Node) *yaml.Node {
 // merge applies the "<<" keys of a mapping: its own keys win, then the earlier
 // of several merged mappings.
 func (p *Preparer) merge(n *yaml.Node) error {
-	have := map[string]bool{}
+	seenKeys := map[string]bool{}
 	var own, sources []*yaml.Node
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		if isMerge(n.Content[i]) {
 			sources = append(sources, n.Content[i+1])
 			continue
 		}
-		have[n.Content[i].Value] = true
+		seenKeys[n.Content[i].Value] = true
 		own = append(own, n.Content[i], n.Content[i+1])
 	}
 	for _, source := range sources {
@@ -106,17 +106,17 @@ func (p *Preparer) merge(n *yaml.Node) error {
 			if m.Kind != yaml.MappingNode {
 				return faultAt(m, errors.New(`"<<" needs a map, or a list of maps, to merge`))
 			}
-			own = mergeInto(own, m.Content, have)
+			own = mergeInto(own, m.Content, seenKeys)
 		}
 	}
 	n.Content = own
 	return nil
 }
 
-func mergeInto(own, pairs []*yaml.Node, have map[string]bool) []*yaml.Node {
+func mergeInto(own, pairs []*yaml.Node, seenKeys map[string]bool) []*yaml.Node {
 	for i := 0; i+1 < len(pairs); i += 2 {
-		if key := pairs[i].Value; !have[key] {
-			have[key] = true
+		if key := pairs[i].Value; !seenKeys[key] {
+			seenKeys[key] = true
 			own = append(own, pairs[i], pairs[i+1])
 		}
 	}

@@ -12,7 +12,7 @@ import (
 type Builder struct {
 	nodes        []node
 	decodedTexts []string
-	foldedTrees  []*Tree
+	sharedMaps   []*Tree
 	cuts         []cut
 	shapes       Shapes
 	// arena is nil for a builder that makes few trees.
@@ -33,7 +33,7 @@ type cut struct {
 func (b *Builder) Reset() {
 	b.nodes = b.nodes[:0]
 	b.decodedTexts = b.decodedTexts[:0]
-	b.foldedTrees = b.foldedTrees[:0]
+	b.sharedMaps = b.sharedMaps[:0]
 	b.cuts = b.cuts[:0]
 }
 
@@ -61,8 +61,8 @@ func (b *Builder) Aside(at int, text string, style Style) {
 // Cut removes a byte range from the stored text. No node may begin in it.
 func (b *Builder) Cut(from, to int) { b.cuts = append(b.cuts, cut{from: from, to: to}) }
 
-// Excess chooses the nodes to drop and replace, as Tree.Trim takes them. ok is false if it cannot
-// decide. It must keep no string of the tree, whose memory is reused.
+// Excess chooses the nodes that are not worth storing, to be dropped or replaced as by Tree.Trim. ok is
+// false if it cannot decide. It must keep no string of the tree, whose memory is reused.
 type Excess func(*Tree) (drop []int, replace []Replacement, ok bool)
 
 // maxTextToTrim limits the copy that is made for an Excess function.
@@ -72,8 +72,8 @@ const maxTextToTrim = 1 << 20
 // if the text is in no file. excess may be nil.
 func (b *Builder) Tree(data []byte, line int, excess Excess) *Tree {
 	b.untrimmed = Tree{line: line, nodes: b.nodes, text: unsafe.String(unsafe.SliceData(data), len(data))}
-	if len(b.decodedTexts)+len(b.foldedTrees) > 0 {
-		b.untrimmed.extra = &extra{decodedTexts: slices.Clone(b.decodedTexts), foldedTrees: slices.Clone(b.foldedTrees)}
+	if len(b.decodedTexts)+len(b.sharedMaps) > 0 {
+		b.untrimmed.extra = &extra{decodedTexts: slices.Clone(b.decodedTexts), sharedMaps: slices.Clone(b.sharedMaps)}
 	}
 
 	cuts := b.cuts

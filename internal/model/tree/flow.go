@@ -49,7 +49,7 @@ func (s *Scanner) scanFlowKey(i, mapNode int) (next int, ok bool) {
 	}
 	start := i
 	i, ok = s.scanFlowValue(i)
-	if !ok || !s.Fresh(mapNode, s.data) || i-start > maxKeyLength || string(s.data[start:i]) == "<<" {
+	if !ok || !s.Fresh(mapNode, s.data) || i-start > maxKeyLength || string(s.data[start:i]) == "<<" { // Fresh: no duplicate
 		return 0, false
 	}
 	if i+1 >= len(s.data) || s.data[i] != ':' || s.data[i+1] != ' ' {

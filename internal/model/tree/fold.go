@@ -14,19 +14,19 @@ func (s *Scanner) endOfBlock(keyEnd, keyColumn int) (to int, ok bool) {
 		if s.isOutsideBlock(line, i, keyColumn) {
 			break
 		}
-		if to, ok = s.skipBalancedLine(i); ok && string(s.data[i:to]) == fieldsKey+"\n" {
+		if to, ok = s.skipBalancedLine(i); ok && string(s.data[i:to]) == fieldsV1Key+"\n" {
 			to, ok = s.endOfFieldsV1(to-1, i-line)
 		}
 	}
 	return to, ok && to > keyEnd+1
 }
 
-const fieldsKey = "fieldsV1:"
+const fieldsV1Key = "fieldsV1:"
 
 // endOfFieldsV1 is like endOfBlock, for the fieldsV1 of a managedFields entry. These blocks are most of
 // a typical dump and often repeat, so recent ones are recognized without scanning them.
 func (s *Scanner) endOfFieldsV1(keyEnd, keyColumn int) (to int, ok bool) {
-	line := keyEnd - len(fieldsKey) - keyColumn
+	line := keyEnd - len(fieldsV1Key) - keyColumn
 	for _, text := range s.recentFieldsV1 {
 		to = line + len(text)
 		if len(text) > 0 && bytes.HasPrefix(s.data[line:], text) && s.isOutsideBlock(to, s.skipSpaces(to), keyColumn) {
@@ -34,8 +34,8 @@ func (s *Scanner) endOfFieldsV1(keyEnd, keyColumn int) (to int, ok bool) {
 		}
 	}
 	if to, ok = s.endOfBlock(keyEnd, keyColumn); ok && s.data[to-1] == '\n' {
-		s.recentFieldsV1[s.oldest] = append(s.recentFieldsV1[s.oldest][:0], s.data[line:to]...)
-		s.oldest = (s.oldest + 1) % len(s.recentFieldsV1)
+		s.recentFieldsV1[s.oldestFieldsV1] = append(s.recentFieldsV1[s.oldestFieldsV1][:0], s.data[line:to]...)
+		s.oldestFieldsV1 = (s.oldestFieldsV1 + 1) % len(s.recentFieldsV1)
 	}
 	return to, ok
 }
@@ -48,19 +48,19 @@ func (s *Scanner) isOutsideBlock(lineStart, contentStart, keyColumn int) bool {
 // skipBalancedLine returns the start of the next line, and whether every quote and bracket of this line
 // closes on it.
 func (s *Scanner) skipBalancedLine(i int) (next int, ok bool) {
-	double, single, braces, brackets := 0, 0, 0, 0
+	doubleQuotes, singleQuotes, braces, brackets := 0, 0, 0, 0
 	for ; i < len(s.data) && s.data[i] != '\n'; i++ {
 		if byteClass[s.data[i]] == ordinaryByte {
 			continue
 		}
 		switch s.data[i] {
 		case '"':
-			double++
+			doubleQuotes++
 			if s.data[i-1] == '\\' {
 				return i, false
 			}
 		case '\'':
-			single++
+			singleQuotes++
 		case '{':
 			braces++
 		case '}':
@@ -71,7 +71,7 @@ func (s *Scanner) skipBalancedLine(i int) (next int, ok bool) {
 			brackets--
 		}
 	}
-	return min(i+1, len(s.data)), double%2 == 0 && single%2 == 0 && braces == 0 && brackets == 0
+	return min(i+1, len(s.data)), doubleQuotes%2 == 0 && singleQuotes%2 == 0 && braces == 0 && brackets == 0
 }
 
 // QuotesCloseOnTheirLines reports whether no quoted scalar spans lines. A quote in a comment or a block
@@ -113,44 +113,44 @@ func (s *Scanner) dropEntry(line, keyEnd, col int) bool {
 	return s.nextContentLine()
 }
 
-// maxShared limits the caches of folded maps and of node lists.
-const maxShared = 10_000
+// maxCacheEntries limits the caches of shared maps and of node lists.
+const maxCacheEntries = 10_000
 
-// scanFoldedMap stores a fieldsV1 block as a folded map: a separate tree, which all documents with the
-// same block share.
-func (s *Scanner) scanFoldedMap(keyEnd, col int) bool {
+// scanSharedMap stores a fieldsV1 block as a separate tree, which all documents with the same block
+// share.
+func (s *Scanner) scanSharedMap(keyEnd, col int) bool {
 	from := keyEnd + 1
 	to, ok := s.endOfFieldsV1(keyEnd, col)
 	if !ok || s.data[to-1] != '\n' || byteClass[s.data[s.skipSpaces(from)]] != ordinaryByte {
 		return false
 	}
 
-	shared := s.foldedByText[string(s.data[from:to])]
+	shared := s.sharedMapsByText[string(s.data[from:to])]
 	if shared == nil {
 		if shared, ok = new(Scanner).Scan(s.data[from:to], Options{Line: 1, Depth: s.options.Depth}); !ok {
 			return false
 		}
-		if s.foldedByText == nil || len(s.foldedByText) > maxShared {
-			s.foldedByText = map[string]*Tree{}
+		if s.sharedMapsByText == nil || len(s.sharedMapsByText) > maxCacheEntries {
+			s.sharedMapsByText = map[string]*Tree{}
 		}
-		s.foldedByText[string(s.data[from:to])] = shared
+		s.sharedMapsByText[string(s.data[from:to])] = shared
 	}
 
 	at := s.skipSpaces(from)
-	s.Scalar(at, len(s.foldedTrees), 0)
-	s.nodes[len(s.nodes)-1].kind = folded
-	s.foldedTrees = append(s.foldedTrees, shared)
+	s.Scalar(at, len(s.sharedMaps), 0)
+	s.nodes[len(s.nodes)-1].kind = sharedMap
+	s.sharedMaps = append(s.sharedMaps, shared)
 	s.cuts = append(s.cuts, cut{at + 1, to - 1, true})
 	s.pos = to
 	return s.nextContentLine()
 }
 
-// Unfold returns the separate tree of a folded map, or nil for any other node.
+// Unfold returns the separate tree of a shared map, or nil for any other node.
 func (t *Tree) Unfold(i int) *Tree {
-	if t.nodes[i].kind != folded {
+	if t.nodes[i].kind != sharedMap {
 		return nil
 	}
-	out := *t.extra.foldedTrees[t.nodes[i].length]
+	out := *t.extra.sharedMaps[t.nodes[i].length]
 	x := extra{}
 	if out.extra != nil {
 		x = *out.extra

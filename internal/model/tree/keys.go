@@ -23,7 +23,7 @@ func (s *Scanner) scanKey(start int) (after int, ok bool) {
 	for i := start; i < len(s.data) && i < start+maxKeyLength; i++ {
 		b := s.data[i]
 		switch {
-		case byteClass[b] == ordinaryByte:
+		case byteClass[b] == ordinaryByte: // part of the key
 		case b == ':':
 			if s.isSpaceOrEnd(i + 1) {
 				s.Scalar(start, i-start, 0)

@@ -100,7 +100,7 @@ func (t *Tree) Node(i int) *yaml.Node { return (&cursor{tree: t}).node(i) }
 
 func (c *cursor) node(i int) *yaml.Node {
 	t := c.tree
-	if t.nodes[i].kind == folded {
+	if t.nodes[i].kind == sharedMap {
 		return t.Unfold(i).Node(0)
 	}
 	p := c.position(i)

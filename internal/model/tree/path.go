@@ -10,15 +10,15 @@ func (t *Tree) Path(i int) string {
 	var path strings.Builder
 	path.WriteString(t.Root())
 	for at := 0; at != i; {
-		child, n := at+1, 0
+		child, childPosition := at+1, 0
 		for t.Next(child) <= i {
 			child = t.Next(child)
-			n++
+			childPosition++
 		}
 		switch {
 		case t.nodes[at].kind == List:
-			path.WriteString("[" + strconv.Itoa(n) + "]")
-		case n%2 == 1:
+			path.WriteString("[" + strconv.Itoa(childPosition) + "]")
+		case childPosition%2 == 1: // a value, whose key is the node before it
 			join(&path, t.Text(child-1))
 		case child == i:
 			join(&path, t.Text(i)) // a key

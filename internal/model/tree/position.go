@@ -15,7 +15,7 @@ func (t *Tree) Last() Place { return t.Position(len(t.nodes) - 1) }
 // counting from the start each time is slow in a large document.
 type cursor struct {
 	tree *Tree
-	// current is the position of the byte at offset, relative to this tree if it is a folded map.
+	// current is the position of the byte at offset, relative to this tree if it is a shared map.
 	// jumpsApplied counts the tree's jumps (corrections for removed text) up to there.
 	offset, jumpsApplied int
 	current              Place

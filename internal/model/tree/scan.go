@@ -30,11 +30,11 @@ type Scanner struct {
 	Builder
 	// depth is the current nesting of maps and lists.
 	depth int
-	// foldedByText caches the trees of fieldsV1 blocks, which many documents have in common.
-	foldedByText map[string]*Tree
-	// recentFieldsV1 is a ring of the latest fieldsV1 blocks. oldest is the next to be replaced.
+	// sharedMapsByText caches the trees of fieldsV1 blocks, which many documents have in common.
+	sharedMapsByText map[string]*Tree
+	// recentFieldsV1 is a ring of the latest fieldsV1 blocks. oldestFieldsV1 is the next to be replaced.
 	recentFieldsV1 [16][]byte
-	oldest         int
+	oldestFieldsV1 int
 }
 
 // NewScanner returns a scanner that is tuned for many short texts.
@@ -44,7 +44,7 @@ func NewScanner() *Scanner { return &Scanner{Builder: Builder{arena: new(arena)}
 // caller may reuse data afterwards.
 func (s *Scanner) Scan(data []byte, o Options) (*Tree, bool) {
 	s.Reset()
-	*s = Scanner{data: data, options: o, Builder: s.Builder, foldedByText: s.foldedByText, recentFieldsV1: s.recentFieldsV1, oldest: s.oldest}
+	*s = Scanner{data: data, options: o, Builder: s.Builder, sharedMapsByText: s.sharedMapsByText, recentFieldsV1: s.recentFieldsV1, oldestFieldsV1: s.oldestFieldsV1}
 	if len(data) >= 1<<31 {
 		return nil, false
 	}
@@ -71,7 +71,7 @@ func (s *Scanner) nextContentLine() bool {
 			i++
 		}
 		switch {
-		case i == len(s.data):
+		case i == len(s.data): // only spaces were left
 		case s.data[i] == '\n':
 			i++
 		case s.data[i] == '#':
@@ -140,23 +140,23 @@ func (s *Scanner) scanBlock(at location) bool {
 }
 
 func (s *Scanner) scanMap(col int, at location) bool {
-	self := s.Open(Map, s.pos, 0)
+	mapNode := s.Open(Map, s.pos, 0)
 	for s.col == col {
 		start := s.pos
 		after, ok := s.scanKey(start)
-		if !ok || !s.Fresh(self, s.data) {
+		if !ok || !s.Fresh(mapNode, s.data) { // Fresh is false for a duplicate key
 			return false
 		}
 		switch name := s.keyText(len(s.nodes)-1, s.data); {
 		case at == inMetadata && string(name) == "managedFields" && !s.keepsManagedFields():
 			s.nodes = s.nodes[:len(s.nodes)-1]
 			ok = s.dropEntry(start-col, after, col)
-			if len(s.nodes) == self+1 {
+			if len(s.nodes) == mapNode+1 {
 				// The dropped entry was the first, so the map begins at the next one.
-				s.nodes[self].at = uint32(s.pos)
+				s.nodes[mapNode].at = uint32(s.pos)
 			}
 		case at == inManagedFields && string(name) == "fieldsV1":
-			ok = s.scanFoldedMap(after, col)
+			ok = s.scanSharedMap(after, col)
 		default:
 			ok = s.scanValue(after, col, locationBelow(at, name))
 		}
@@ -164,7 +164,7 @@ func (s *Scanner) scanMap(col int, at location) bool {
 			return false
 		}
 	}
-	s.Close(self)
+	s.Close(mapNode)
 	return s.col < col
 }
 
@@ -196,7 +196,7 @@ func (s *Scanner) scanList(col int, at location) bool {
 	if at == inMetadata {
 		at = elsewhere // An object's metadata is never a list.
 	}
-	self := s.Open(List, s.pos, 0)
+	listNode := s.Open(List, s.pos, 0)
 	for s.col == col && s.isDash(s.pos) {
 		i := s.pos + 1
 		for i < len(s.data) && s.data[i] == ' ' {
@@ -214,7 +214,7 @@ func (s *Scanner) scanList(col int, at location) bool {
 			return false
 		}
 	}
-	s.Close(self)
+	s.Close(listNode)
 	return s.col <= col
 }
 
@@ -246,7 +246,7 @@ func (s *Scanner) scanValue(after, col int, at location) bool {
 	case s.col > col, s.col == col && !followsDash && s.isDash(s.pos):
 		return s.scanBlock(at)
 	}
-	s.Scalar(after, 0, 0)
+	s.Scalar(after, 0, 0) // an empty scalar, which is null
 	return true
 }
 
@@ -257,7 +257,7 @@ func (s *Scanner) endLine(i int) bool {
 		i++
 	}
 	switch {
-	case i == len(s.data):
+	case i == len(s.data): // the text ends here
 	case s.data[i] == '\n':
 		i++
 	case s.data[i] == '#' && (i > start || s.data[i-1] == ' '):

@@ -16,7 +16,7 @@ func (s *Shapes) intern(nodes []node) []node {
 	if same := (*s)[sum]; slices.Equal(same, nodes) {
 		return same
 	}
-	if *s == nil || len(*s) > maxShared {
+	if *s == nil || len(*s) > maxCacheEntries {
 		*s = Shapes{}
 	}
 	same := slices.Clone(nodes)

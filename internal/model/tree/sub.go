@@ -69,7 +69,7 @@ func (x *extra) forNodeRange(from, to int) *extra {
 	if x == nil {
 		return nil
 	}
-	out := &extra{decodedTexts: x.decodedTexts, foldedTrees: x.foldedTrees, positions: x.positions, keys: x.keys.forCopy()}
+	out := &extra{decodedTexts: x.decodedTexts, sharedMaps: x.sharedMaps, positions: x.positions, keys: x.keys.forCopy()}
 	for i, tag := range x.tags {
 		if from <= i && i < to {
 			if out.tags == nil {

@@ -19,7 +19,7 @@ type Tree struct {
 	jumps []jump
 	// inlineJumps backs jumps, since most trees have at most one.
 	inlineJumps [1]jump
-	// trimmed is true if an Excess function has already removed the unneeded nodes.
+	// trimmed is true if the nodes that nobody reads were dropped while the tree was built.
 	trimmed bool
 	// line is the line of the first byte of text, counted from 1, or 0 if the text is in no file.
 	line  int
@@ -35,8 +35,8 @@ type extra struct {
 	repeats   map[int][]Repeat
 	// keys is nil unless a map has too many keys to search one by one.
 	keys *keyIndex
-	// foldedTrees are the maps that are stored as separate, shared trees. Such a tree knows its parent.
-	foldedTrees  []*Tree
+	// sharedMaps are the trees of the nodes of kind sharedMap. Unfold sets the parent of such a tree.
+	sharedMaps   []*Tree
 	parent       *Tree
 	nodeInParent int
 }
@@ -51,8 +51,8 @@ type node struct {
 	style Style
 }
 
-// jump corrects the positions from offset at on, where text was cut out before it. lines were removed,
-// and the rest of that line was columns further right.
+// jump keeps positions right where source text was cut out to save memory. Nodes from offset at on are
+// lines further down in the file, and those on the same line are columns further right.
 type jump struct {
 	at, lines uint32
 	columns   int32
@@ -66,8 +66,8 @@ const (
 	Map Kind = iota + 1
 	List
 	Scalar
-	// folded is a map that is stored as a separate tree, which documents share.
-	folded
+	// sharedMap is a map that is stored as a separate tree, which documents share.
+	sharedMap
 )
 
 // Style says how a node is written. Styles can be combined.
@@ -105,12 +105,12 @@ func (t *Tree) Mentions(text string) bool {
 		t.extra != nil && slices.ContainsFunc(t.extra.decodedTexts, func(s string) bool { return strings.Contains(s, text) })
 }
 
-// Trimmed reports whether an Excess function has already removed the unneeded nodes.
+// Trimmed reports whether the nodes that nobody reads were dropped while the tree was built.
 func (t *Tree) Trimmed() bool { return t.trimmed }
 
 // Kind returns the type of node i.
 func (t *Tree) Kind(i int) Kind {
-	if k := t.nodes[i].kind; k != folded {
+	if k := t.nodes[i].kind; k != sharedMap {
 		return k
 	}
 	return Map
@@ -123,9 +123,9 @@ func (t *Tree) Style(i int) Style { return t.nodes[i].style &^ decoded }
 func (t *Tree) Next(i int) int { return i + int(t.nodes[i].size) }
 
 // Empty reports whether a map or list has no entries.
-func (t *Tree) Empty(i int) bool { return t.nodes[i].size == 1 && t.nodes[i].kind != folded }
+func (t *Tree) Empty(i int) bool { return t.nodes[i].size == 1 && t.nodes[i].kind != sharedMap }
 
-// Root returns the path of the tree's root in its parent, which only a result of Unfold has.
+// Root returns the path of a shared map's tree (see Unfold) in its document, or "" for another tree.
 func (t *Tree) Root() string {
 	if t.extra == nil || t.extra.parent == nil {
 		return ""
@@ -143,7 +143,7 @@ func (t *Tree) Child(i int, key string) (value int, ok bool) {
 		return value, ok
 	}
 	for k, end := i+1, t.Next(i); k < end; k = t.Next(k + 1) {
-		if n := &t.nodes[k]; (int(n.length) == len(key) || n.style&decoded != 0) && t.Text(k) == key {
+		if n := &t.nodes[k]; (int(n.length) == len(key) || n.style&decoded != 0) && t.Text(k) == key { // the length is cheaper
 			return k + 1, true
 		}
 	}
@@ -190,12 +190,14 @@ func plainTag(text string) string {
 	if isNull(text) {
 		return "!!null"
 	}
-	switch b := text[0]; {
-	case b > '9' && (len(text) > len("false") || strings.IndexByte("<~tTfFyYnNoO", b) < 0):
-		return "!!str"
-	case '1' <= b && b <= '9' && len(text) < 10 && strings.Trim(text, "0123456789") == "":
+	first := text[0]
+	startsNonzeroDigit := '1' <= first && first <= '9'
+	switch {
+	case first > '9' && (len(text) > len("false") || strings.IndexByte("<~tTfFyYnNoO", first) < 0):
+		return "!!str" // This is a word that cannot be a boolean, null or "<<".
+	case startsNonzeroDigit && len(text) < 10 && strings.Trim(text, "0123456789") == "":
 		return "!!int"
-	case '1' <= b && b <= '9' && !strings.ContainsAny(text, "-:") && (strings.Count(text, ".") > 1 || strings.ContainsAny(text, "abcdf")):
+	case startsNonzeroDigit && !strings.ContainsAny(text, "-:") && (strings.Count(text, ".") > 1 || strings.ContainsAny(text, "abcdf")):
 		return "!!str" // This is a version or a hash. A timestamp would have "-" or ":".
 	}
 	return (&yaml.Node{Kind: yaml.ScalarNode, Value: text}).ShortTag()
