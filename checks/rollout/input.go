@@ -10,11 +10,11 @@ type Input = compare.Input
 
 // Reads reports whether objects of the kind can matter to the verdicts, so that
 // sources need not keep others.
-func Reads(gk model.GroupKind) bool { return compare.Reads(gk) }
+func Reads(gk model.GroupKind) bool { return compare.IsRelevantKind(gk) }
 
 // Misplaced reports whether a kind has the name of a kind that matters to the verdicts, but the wrong
 // API group.
-func Misplaced(gk model.GroupKind) bool { return compare.Misplaced(gk) }
+func Misplaced(gk model.GroupKind) bool { return compare.HasWrongGroup(gk) }
 
 // References lists the objects, such as templates, that the verdicts need and the base (the old state)
 // lacks. A source that reads a cluster fetches them by name.

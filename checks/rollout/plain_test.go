@@ -223,6 +223,6 @@ func TestSizesThatAreLeftOpen(t *testing.T) {
 	for use, want := range map[model.Use]bool{model.ValueGiven: true, model.FieldDropped: false} {
 		s := snapshot(t, unsized)
 		s.All()[0].Placeholders = []model.Placeholder{{Name: "SIZE", Use: use}}
-		assert.Equal(t, want, compare.WantedMachines(s.All()[0], nil) != nil, "a pool without replicas has one machine, unless a variable says how many")
+		assert.Equal(t, want, compare.DesiredMachines(s.All()[0], nil) != nil, "a pool without replicas has one machine, unless a variable says how many")
 	}
 }

@@ -60,5 +60,5 @@ func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
 // Extend marks the rollouts that an in-place update extension, registered in any of the snapshots, may
 // handle.
 func Extend(list []Rollout, gates map[string]bool, sides ...*model.Snapshot) {
-	compare.Extend(list, gates, sides...)
+	compare.MarkInPlaceUpdates(list, gates, sides...)
 }

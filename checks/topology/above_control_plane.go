@@ -26,16 +26,17 @@ var pinAboveControlPlane = Rule{Meta: model.Meta{
 		if !p.isPinned() {
 			continue
 		}
-		if limit, ok := c.exceededCeiling(p); ok {
+		if limit, ok := c.exceededControlPlaneVersion(p); ok {
 			out.Report(c.aboveControlPlaneFinding(p, limit))
 		}
 	}
 }}
 
-// exceededCeiling returns the lowest control plane version that the pin is above.
-func (c *Change) exceededCeiling(p *Pool) (limit version.Version, ok bool) {
-	for _, v := range c.ceilings() {
-		if version.Newer(p.pin, v, c.ceilingMode()) {
+// exceededControlPlaneVersion returns the lowest control plane version that a pool's pin (its own
+// version) is above.
+func (c *Change) exceededControlPlaneVersion(p *Pool) (limit version.Version, ok bool) {
+	for _, v := range c.workerVersionLimits() {
+		if version.Newer(p.pin, v, c.pinComparisonMode()) {
 			limit = version.Lowest(limit, v)
 			ok = true
 		}
@@ -50,7 +51,7 @@ func (c *Change) aboveControlPlaneFinding(p *Pool, limit version.Version) model.
 	}
 
 	observed := []version.Version{c.To(), c.controlPlane.desiredVersion, c.controlPlane.lowestRunning}
-	pinIsAbove := func(v version.Version) bool { return !v.IsZero() && version.Newer(p.pin, v, c.ceilingMode()) }
+	pinIsAbove := func(v version.Version) bool { return !v.IsZero() && version.Newer(p.pin, v, c.pinComparisonMode()) }
 	// If only the old manifest's version is exceeded, the real cluster may already be further.
 	if c.baseIsManifest && !slices.ContainsFunc(observed, pinIsAbove) {
 		f = markAssumed(f, "the cluster matches the base")

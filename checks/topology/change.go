@@ -46,22 +46,21 @@ type Change struct {
 	crd               *model.Object
 	hasInPlaceUpdater bool
 	inventory         *inventory
-	// release is the oldest Cluster API release that may reconcile the change.
-	release install.Release
-	// newestRelease differs from release if the change upgrades Cluster API.
-	newestRelease install.Release
+	// oldestCAPIRelease and newestCAPIRelease may reconcile the change. They differ if it upgrades
+	// Cluster API.
+	oldestCAPIRelease install.Release
+	newestCAPIRelease install.Release
 
 	// representative, if set, is a change that differs only in names, and is evaluated instead.
-	// objectPairs maps its manifests to those of this change.
+	// manifestPairs maps its manifests to those of this change.
 	representative *Change
-	objectPairs    model.Twins
+	manifestPairs  model.Twins
 
 	stability       stability
 	versionRefusals []refusal
 	plan            plan.Plan
-	// plannable is false if the versions are too incomplete to compute plan and planErr.
-	planErr   error
-	plannable bool
+	planErr         error
+	plannable       bool // false if the versions are too incomplete to compute plan and planErr
 }
 
 // From returns the old topology version, or zero.
@@ -130,9 +129,9 @@ func (c *Change) controlPlaneVersions() []version.Version {
 	return slices.DeleteFunc([]version.Version{c.From(), c.To(), c.controlPlane.desiredVersion}, version.Version.IsZero)
 }
 
-// ceilings are the versions that a worker must not exceed: both topology versions, and the control
+// workerVersionLimits are the versions that a worker must not exceed: both topology versions, and the control
 // plane's desired and running versions.
-func (c *Change) ceilings() []version.Version {
+func (c *Change) workerVersionLimits() []version.Version {
 	return slices.DeleteFunc(append(c.statusVersions("controlPlane"), c.To(), c.From(), c.controlPlane.desiredVersion, c.controlPlane.lowestRunning), version.Version.IsZero)
 }
 

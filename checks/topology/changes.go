@@ -22,9 +22,9 @@ type Input struct {
 	BaseUnknown bool
 }
 
-// Changes pairs every Cluster of the input with its old version. It skips Clusters without a topology
-// and those with duplicate YAML keys. Clusters that are only in the base come last, and only if the
-// input has their ClusterClass; Reported is false for them.
+// Changes pairs every Cluster of the input (the new state) with its old version. It skips Clusters
+// without a topology and those with duplicate YAML keys. Clusters that are only in the base come last,
+// and only if the input has their ClusterClass; Reported is false for them.
 func Changes(in Input) []*Change {
 	if in.New == nil {
 		in.New = model.NewBuilder().Snapshot()
@@ -76,7 +76,7 @@ func (builder *changeBuilder) newChange(o, old *model.Object) *Change {
 		return nil
 	}
 
-	c := &Change{Settings: builder.Settings, Kind: Create, New: newCluster(o), baseIsLive: builder.Live, inventory: builder.inventory, release: builder.release, newestRelease: builder.newestRelease}
+	c := &Change{Settings: builder.Settings, Kind: Create, New: newCluster(o), baseIsLive: builder.Live, inventory: builder.inventory, oldestCAPIRelease: builder.release, newestCAPIRelease: builder.newestRelease}
 	c.baseUnknown = builder.BaseUnknown
 	if old != nil && !c.setOldCluster(c.New.readOld(old)) {
 		return nil
@@ -201,7 +201,8 @@ func (c *Change) addPool(e *Entry) *Pool {
 	return p
 }
 
-// addPinsAndWorker fills in a pool's pins, if the profile supports pins, and its object from the base.
+// addPinsAndWorker fills in a pool's pins (its own old and new version), and its object from the base.
+// The profile Released stands for Cluster API without pins.
 func (c *Change) addPinsAndWorker(p *Pool) {
 	if c.Profile != Released {
 		if p.Old != nil {

@@ -100,6 +100,7 @@ func (c *Cluster) isHookPending(name string) bool {
 
 // stringFields lists the values that must be YAML strings and have no syntax rule of their own.
 func (c *Cluster) stringFields() []model.Value {
+	// The capacity counts the fields of the class, the annotations, and five fields for each entry.
 	out := make([]model.Value, 0, 3+len(relevantAnnotations)+5*len(c.entries))
 	out = append(out, c.class.field, c.topology.Find("classRef", "namespace"), c.topology.Find("classNamespace"))
 	for _, key := range relevantAnnotations {

@@ -36,15 +36,17 @@ func unlessBypassed(r Rule) Rule {
 	return r
 }
 
-// mustUnpin reports whether the draft's feature gate is off. Existing pins still apply, but the next
+// draftRequiresUnpin reports whether the draft's feature gate is off. Existing pins still apply, but the next
 // update must remove them, so that is always allowed.
-func (c *Change) mustUnpin() bool { return c.Profile == DraftImpl && c.Gates.isOff(PinningGate) }
+func (c *Change) draftRequiresUnpin() bool {
+	return c.Profile == DraftImpl && c.Gates.isOff(PinningGate)
+}
 
 // whyNotStableInDraft is the draft's version of whyNotStable. Any rolling pool, pinned or not, blocks
 // setting or raising a pin. Removing a pin waits only for its own pool.
 func (c *Change) whyNotStableInDraft(p *Pool) string {
 	if p.isPinRemoved() {
-		if state := c.stability.poolReasons[p]; state != "" && !c.mustUnpin() {
+		if state := c.stability.poolReasons[p]; state != "" && !c.draftRequiresUnpin() {
 			return p.String() + " " + state
 		}
 		return ""
@@ -60,8 +62,8 @@ func (c *Change) whyNotStableInDraft(p *Pool) string {
 // without an annotation.
 func (c *Change) skipsControlPlaneSkew(p *Pool) bool { return c.Profile == DraftImpl && p.isPinned() }
 
-// ceilingMode is how a pin is compared with the control plane: the draft leaves pre-releases out.
-func (c *Change) ceilingMode() version.Mode {
+// pinComparisonMode is how a pin is compared with the control plane: the draft leaves pre-releases out.
+func (c *Change) pinComparisonMode() version.Mode {
 	if c.Profile == DraftImpl {
 		return version.CoreOnly
 	}

@@ -41,9 +41,9 @@ func (builder *changeBuilder) changeFor(o, old *model.Object) *Change {
 	return representative.duplicateFor(o, old)
 }
 
-// computeFingerprint sets m.fingerprint from the class and both manifests, without their names. It
-// returns false if more than the manifests is known about the Cluster, which then must be evaluated by
-// itself.
+// computeFingerprint sets builder.fingerprint from the class and both manifests, without their names.
+// It returns false if more than the manifests is known about the Cluster, which then must be evaluated
+// by itself.
 func (builder *changeBuilder) computeFingerprint(o, old *model.Object) (ok bool) {
 	class := readClass(o, o.Get("spec", "topology")).String()
 	builder.fingerprint = append(append(builder.fingerprint[:0], class...), 0)
@@ -72,9 +72,9 @@ func (c *Change) duplicateFor(o, old *model.Object) *Change {
 	out := *c
 	out.New = &cluster
 	out.representative = c
-	out.objectPairs = model.Twins{{From: c.New.Object, To: o}}
+	out.manifestPairs = model.Twins{{From: c.New.Object, To: o}}
 	if c.Old != nil { // a Cluster that had no topology is not compared
-		out.objectPairs = append(out.objectPairs, model.Twin{From: c.Old.Object, To: old})
+		out.manifestPairs = append(out.manifestPairs, model.Twin{From: c.Old.Object, To: old})
 	}
 	return &out
 }
@@ -83,7 +83,7 @@ func (c *Change) duplicateFor(o, old *model.Object) *Change {
 func (c *Change) copyResult(representative model.Result, to *model.Result) {
 	ref := c.New.Ref()
 	for _, f := range representative.Findings {
-		to.Findings = append(to.Findings, c.objectPairs.Finding(f, ref))
+		to.Findings = append(to.Findings, c.manifestPairs.Finding(f, ref))
 	}
 	for _, n := range representative.NotEvaluated {
 		if n.Object != nil {

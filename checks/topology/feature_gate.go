@@ -22,7 +22,7 @@ var featureGate = Rule{Meta: model.Meta{
 	if !known || on {
 		return
 	}
-	if c.mustUnpin() {
+	if c.draftRequiresUnpin() {
 		c.reportRemainingPins(out)
 		return
 	}

@@ -22,7 +22,7 @@ var firstPinRolls = Rule{Meta: model.Meta{
 	if !p.isFirstPin() || !upgrades {
 		return
 	}
-	if _, above := c.exceededCeiling(p); above {
+	if _, above := c.exceededControlPlaneVersion(p); above {
 		return
 	}
 	f := c.pinFinding(p, "the first pin of %s rolls it from %s to %s at once", p, running, p.pin)

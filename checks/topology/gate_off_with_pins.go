@@ -18,7 +18,7 @@ var gateOffWithPins = Rule{Meta: model.Meta{
 	if len(pinned) == 0 {
 		return
 	}
-	if c.mustUnpin() {
+	if c.draftRequiresUnpin() {
 		if !c.editsCluster() {
 			f := c.newFinding(c.New.topology.Get("workers"), "the feature gate %s is off while pins exist (%s): they still hold, but any update that keeps them is refused", PinningGate, abbreviateNames(pinned))
 			out.Report(withAdvice(f, "re-enable the feature gate, or unpin with the next update"))

@@ -53,7 +53,7 @@ func newInventory(base *model.Snapshot, live bool) *inventory {
 			continue
 		}
 		for _, o := range inv.listUnambiguous(gk) {
-			if key := ownerOf(o); inv.controlPlanes[key] == nil {
+			if key := clusterKeyOf(o); inv.controlPlanes[key] == nil {
 				inv.controlPlanes[key] = o
 			}
 		}
@@ -66,8 +66,7 @@ func (inv *inventory) listUnambiguous(gk model.GroupKind) []*model.Object {
 	return slices.DeleteFunc(slices.Clone(inv.base.List(gk, "")), func(o *model.Object) bool { return len(o.Duplicates) > 0 })
 }
 
-// ownerOf is the cluster that an object's label names.
-func ownerOf(o *model.Object) clusterKey {
+func clusterKeyOf(o *model.Object) clusterKey {
 	name, _ := o.Label(wellknown.ClusterNameLabel)
 	return clusterKey{o.Namespace, name}
 }
@@ -80,7 +79,7 @@ func (inv *inventory) addWorkers(kind plan.Lane) {
 		label = wellknown.TopologyPoolNameLabel
 	}
 	for _, o := range inv.listUnambiguous(workerGroupKinds[kind]) {
-		owner := ownerOf(o)
+		owner := clusterKeyOf(o)
 		inv.hasKind[clusterAndKind{owner, workerGroupKinds[kind]}] = true
 		name, ok := o.Label(label)
 		ownedValue, hasOwnedLabel := o.Label(wellknown.TopologyOwnedLabel)
@@ -102,7 +101,7 @@ func (inv *inventory) addWorkers(kind plan.Lane) {
 
 func (inv *inventory) addMachines() {
 	for _, o := range inv.listUnambiguous(machineKind) {
-		owner := ownerOf(o)
+		owner := clusterKeyOf(o)
 		inv.hasKind[clusterAndKind{owner, machineKind}] = true
 		name, ok := o.Label(wellknown.TopologyDeploymentNameLabel)
 		if w := inv.workers[poolKey{owner, MachineDeployment, name}]; ok && w != nil {

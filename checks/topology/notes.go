@@ -24,7 +24,7 @@ const (
 	baseNotLiveNoteID    = "persisted-is-live"
 )
 
-var irrelevantToPlan = map[string]bool{bootstrapKindNoteID: true}
+var notesIrrelevantToPlan = map[string]bool{bootstrapKindNoteID: true}
 
 func (c *Change) newNote(id, advice, format string, args ...any) model.NotEvaluated {
 	text := fmt.Sprintf(format, args...)
@@ -34,7 +34,8 @@ func (c *Change) newNote(id, advice, format string, args ...any) model.NotEvalua
 	return model.NotEvaluated{ID: id, Because: text, How: advice, Object: c.New.Ref()}
 }
 
-// readErrors describes the failures to list the kinds that a note's missing input comes from.
+// readErrors describes the failures to list objects in the cluster, such as denied access, that explain
+// the note with the given id.
 func (inv *inventory) readErrors(id string) string {
 	if inv.base == nil {
 		return ""
@@ -119,7 +120,6 @@ func (c *Change) isWorkerUnknown(p *Pool) bool {
 
 func joinAll(items []string) string { return strings.Join(items, ", ") }
 
-// noteMissingWorkers adds a note that names the pools whose running version is unknown.
 func (c *Change) noteMissingWorkers(out *model.Sink) {
 	if pools := c.poolNames(c.isWorkerUnknown); len(pools) > 0 {
 		out.Skip(c.newNote(workerVersionsNoteID, "add the MachineDeployments and MachinePools of the cluster to --base, or use --base live",
@@ -143,7 +143,7 @@ func (c *Change) noteMissingClass(out *model.Sink) {
 // notesAffectPlan reports whether the input that the notes ask for could change the plan.
 func (c *Change) notesAffectPlan(notes []model.NotEvaluated) bool {
 	hasUpgrade := len(c.plan.Steps) > 0 || c.whyStepsUnknown() != ""
-	return hasUpgrade && slices.ContainsFunc(notes, func(n model.NotEvaluated) bool { return !irrelevantToPlan[n.ID] })
+	return hasUpgrade && slices.ContainsFunc(notes, func(n model.NotEvaluated) bool { return !notesIrrelevantToPlan[n.ID] })
 }
 
 // noteUnknownStability adds a note if an upgrade in progress cannot be ruled out.
@@ -154,7 +154,6 @@ func (c *Change) noteUnknownStability(out *model.Sink) {
 	}
 }
 
-// noteMissingKubelets adds a note for MachinePools whose Nodes are unknown.
 func (c *Change) noteMissingKubelets(out *model.Sink) {
 	if len(c.stability.poolsWithUnknownNodes) > 0 {
 		out.Skip(c.newNote(kubeletsNoteID, "add the Nodes of the workload cluster to --base; this program never connects to it",

@@ -33,7 +33,7 @@ func (c *Change) Owners() []Owner {
 	if c.representative != nil {
 		out := c.representative.Owners()
 		for i := range out {
-			out[i].Position = c.objectPairs.Position(out[i].Position)
+			out[i].Position = c.manifestPairs.Position(out[i].Position)
 		}
 		return out
 	}

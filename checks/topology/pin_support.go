@@ -12,7 +12,7 @@ import (
 // the controller's release or the CRD does not support them. The plan then upgrades pinned pools like
 // any other.
 func (c *Change) disablePinsIfUnsupported() {
-	if c.release.IgnoresPins() || c.crdLacksPins() {
+	if c.oldestCAPIRelease.IgnoresPins() || c.crdLacksPins() {
 		c.Profile = Released
 	}
 }
@@ -42,17 +42,18 @@ const (
 func (c *Change) effectOfPin(p *Pool) (effect pinEffect, reason string) {
 	support := c.pinSupport(p.Lane)
 	switch {
-	case c.Profile != Released, p.New == nil, !p.New.pin.isSet():
+	case c.Profile != Released, p.New == nil, !p.New.pin.isSet(): // pins are supported, or the pool has none
 		return pinHonored, ""
 	case support == fieldAbsent:
 		return pinDropped, "the CRD of " + c.New.APIVersion + " has no field for pins"
-	case support == supportUnknown && c.release.LacksPinField():
-		return pinDropped, c.release.String() + " has no field for pins"
-	case c.release.IgnoresPins():
-		return pinIgnored, c.release.String() + " does not act on pins"
+	case support == supportUnknown && c.oldestCAPIRelease.LacksPinField():
+		return pinDropped, c.oldestCAPIRelease.String() + " has no field for pins"
+	case c.oldestCAPIRelease.IgnoresPins():
+		return pinIgnored, c.oldestCAPIRelease.String() + " does not act on pins"
 	case c.crdLacksPins():
 		return pinIgnored, "the CRD lacks the field for other pools, so no pin is taken to hold"
-	case support == fieldPresent, !c.release.Version.IsZero():
+	// Neither the CRD nor the release rules pins out, so the user has chosen the profile.
+	case support == fieldPresent, !c.oldestCAPIRelease.Version.IsZero():
 		return pinIgnored, "the profile released says that Cluster API does not act on pins"
 	}
 	return pinDropped, "the profile released says that Cluster API has no pins"

@@ -51,7 +51,7 @@ func (c *Change) planInput() plan.Input {
 		Concurrency: c.concurrency(),
 	}
 	in.ControlPlane, in.ControlPlaneAssumed = c.currentControlPlaneVersion()
-	if c.newestRelease.LacksChainedUpgrades() { // no chained upgrades before Cluster API v1.12
+	if c.newestCAPIRelease.LacksChainedUpgrades() { // no chained upgrades before Cluster API v1.12
 		in.ClassKnown = true // that release ignores kubernetesVersions
 	} else if c.class != nil {
 		in.ClassKnown = true
@@ -65,6 +65,7 @@ func (c *Change) planInput() plan.Input {
 	return in
 }
 
+// planPool converts a pool for the planner. A pin is the pool's own version, and Lane is its kind.
 func (c *Change) planPool(p *Pool) plan.Pool {
 	out := plan.Pool{Lane: p.Lane, Name: p.Name, OldPin: p.oldPin, Pin: p.pin}
 	out.Running, out.Assumed = c.runningVersion(p)
@@ -74,7 +75,7 @@ func (c *Change) planPool(p *Pool) plan.Pool {
 	case p.New == nil:
 		out.Presence = plan.Removed
 	}
-	out.Back = p.New != nil && p.New.upgradeHeld
+	out.Back = p.New != nil && p.New.upgradeHeld // Back and WasBack: an annotation defers the upgrade
 	_, manualReason := c.manualReplacement(p)
 	out.Manual = manualReason != ""
 	out.WasBack = p.Old != nil && p.Old.upgradeHeld

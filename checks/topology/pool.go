@@ -15,7 +15,7 @@ type Pool struct {
 	// oldPin and pin are zero if absent or invalid, and under a profile without pins.
 	oldPin, pin version.Version
 	worker      *Worker // the pool's existing object, nil if unknown
-	order       int
+	order       int     // sorts the findings about pools
 }
 
 // String is the subject of findings, "MachineDeployment/md-0".
@@ -35,7 +35,7 @@ func (p *Pool) entry() *Entry {
 func (p *Pool) isPinned() bool  { return !p.pin.IsZero() }
 func (p *Pool) wasPinned() bool { return !p.oldPin.IsZero() }
 
-// isClusterManaged reports whether the pool follows the topology version on both sides.
+// isClusterManaged reports whether the pool follows the topology version before and after the change.
 func (p *Pool) isClusterManaged() bool { return !p.isPinned() && !p.wasPinned() }
 
 // pinEdit is what a change does to a pin.

@@ -24,7 +24,7 @@ var precedence = []struct {
 // dropSuperseded removes redundant findings. If the change is refused, it also removes the info that a
 // pin edit rolls nothing.
 func dropSuperseded(result model.Result) model.Result {
-	found := map[[2]string]bool{}
+	found := map[[2]string]bool{} // by rule and subject
 	for _, f := range result.Findings {
 		found[[2]string{f.Rule, f.Subject}] = true
 		found[[2]string{f.Rule, anySubject}] = true

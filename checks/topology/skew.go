@@ -52,9 +52,10 @@ func (p versionPair) workerIsNewer() bool {
 	return version.SameMajor(p.controlPlane, p.worker) && version.Skew(p.controlPlane, p.worker) < 0
 }
 
-// widestSkew returns the pair that is furthest outside the skew policy.
+// widestSkew returns the pair that is furthest outside the skew policy, for a pool with a pin (a
+// version of its own).
 func (c *Change) widestSkew(p *Pool) (worst versionPair) {
-	_, above := c.exceededCeiling(p)
+	_, above := c.exceededControlPlaneVersion(p)
 	for _, candidate := range c.coexistingVersions(p) {
 		// pin/above-control-plane already reports a pin that is too new.
 		if above && candidate.workerIsNewer() {

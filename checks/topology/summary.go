@@ -9,7 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Stay describes a pool that does not follow a new topology version.
+// Stay describes a pool that does not follow a new topology version, because of a pin (a version of its
+// own) or an annotation.
 type Stay struct {
 	Pool    string
 	Version version.Version

@@ -16,7 +16,7 @@ var unpinMismatch = Rule{Meta: model.Meta{
 	CEL: celForEachPinnedPool("p.old != '' && !p.set && (p.old != variables.from || p.old != variables.to)",
 		"'it cannot be unpinned at ' + p.old + ': the topology version is ' + variables.change"),
 }, Check: func(c *Change, out *model.Sink) {
-	if c.mustUnpin() {
+	if c.draftRequiresUnpin() {
 		return
 	}
 

@@ -17,7 +17,7 @@ var versionCeiling = Rule{Meta: model.Meta{
 	Fails:  updateExample(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
 	Passes: updateExample(cluster("v1.32.99", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
 }, Check: func(c *Change, out *model.Sink) {
-	if c.newestRelease.LacksChainedUpgrades() {
+	if c.newestCAPIRelease.LacksChainedUpgrades() {
 		reportRefusals(ceilingID, "upgrade to the next minor first, or upgrade Cluster API to v1.12 or later")(c, out)
 		return
 	}
@@ -39,9 +39,9 @@ func (c *Change) minorSkipRefusal() *refusal {
 		return nil
 	case c.class == nil && !version.SameMajor(c.From(), c.To()):
 		return &refusal{rule: ceilingID, text: fmt.Sprintf("%s has a different major version than %s, and major upgrades are not supported", c.To(), c.From())}
-	case c.newestRelease.LacksChainedUpgrades():
+	case c.newestCAPIRelease.LacksChainedUpgrades():
 		return &refusal{rule: ceilingID, text: fmt.Sprintf(
-			"%s is more than one minor above %s, and %s has no chained upgrades: they need v1.12", c.To(), c.From(), c.newestRelease)}
+			"%s is more than one minor above %s, and %s has no chained upgrades: they need v1.12", c.To(), c.From(), c.newestCAPIRelease)}
 	case c.class == nil, len(c.class.versions) > 0, c.class.hasPlanExtension:
 		return nil
 	}

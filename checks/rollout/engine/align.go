@@ -45,10 +45,10 @@ func AlignedView(old, changed Made) (before, after Object, edited bool) {
 		}
 
 		switch kind, _ := newTemplate["kind"].(string); {
-		case sameContent(oldTemplate, newTemplate):
-		case strings.HasSuffix(kind, "Template"):
+		case sameContent(oldTemplate, newTemplate): // the controller keeps the old template
+		case strings.HasSuffix(kind, "Template"): // it creates a template with a new name
 			name = rotatedName
-		default:
+		default: // it edits the object in place
 			edited = true
 		}
 		after = withName(after, name, fields...)
@@ -65,7 +65,7 @@ func sameContent(oldTemplate, newTemplate Object) bool {
 	switch {
 	case Equal(oldTemplate["spec"], newTemplate["spec"]), equality.Semantic.DeepEqual(oldTemplate["spec"], newTemplate["spec"]):
 		return true
-	case equality.Semantic.DeepEqual(asDryRun(oldTemplate)["spec"], asDryRun(newTemplate)["spec"]):
+	case equality.Semantic.DeepEqual(withWebhookDefaults(oldTemplate)["spec"], withWebhookDefaults(newTemplate)["spec"]):
 		return true
 	}
 	return provider.SameTemplate(oldTemplate, newTemplate)
@@ -80,9 +80,9 @@ func pathInOtherAPIVersion(path string) string {
 	return strings.Replace(path, "machineTemplate.", "machineTemplate.spec.", 1)
 }
 
-// asDryRun returns a template as the controller's dry run would see it: in v1beta2, with the defaults
+// withWebhookDefaults returns a template as the controller's dry run would see it: in v1beta2, with the defaults
 // that older webhooks wrote.
-func asDryRun(o Object) Object {
+func withWebhookDefaults(o Object) Object {
 	if o["kind"] != "KubeadmConfigTemplate" {
 		if converted, err := ToHub(o); err == nil && isV1Beta1(o) {
 			return converted

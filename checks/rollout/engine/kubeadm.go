@@ -140,6 +140,7 @@ func simulateMember(controlPlane *controlplanev1.KubeadmControlPlane, join bool,
 		return member{}, err
 	}
 
+	// The Machine is as old as the control plane, or as its last rollout time.
 	machine.CreationTimestamp = controlPlane.CreationTimestamp
 	if after := controlPlane.Spec.Rollout.After; after.Time.Before(now) && after.Time.After(machine.CreationTimestamp.Time) {
 		machine.CreationTimestamp = after

@@ -29,7 +29,7 @@ var notKnown = Rule{Meta: model.Meta{
 	for r := range in.causedRollouts {
 		rollsUncounted := r.Replaces() && r.Machines == nil
 		switch {
-		case in.Permits(r):
+		case in.Permits(r): // approved or annotated, so there is nothing to report
 		case r.Rolls == rollout.Unknown && unknownFails:
 			remedy := supplyInputAdvice
 			if r.How == rollout.Deleted {
@@ -47,6 +47,7 @@ var notKnown = Rule{Meta: model.Meta{
 		}
 	}
 
+	// Unseen lists the changes that could not be read.
 	for _, p := range in.Unseen {
 		out.Report(model.Finding{
 			Message: "it is unknown whether this change rolls machines: " + p.Message, Position: p.Position,

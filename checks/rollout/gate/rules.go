@@ -18,8 +18,8 @@ const (
 	includeUnknown = true
 )
 
-// countMachines counts the machines that roll. With includeUnknown, it adds those that may
-// roll, and counts a pool of unknown size as its autoscaler's maximum.
+// countMachines counts the machines that roll (are replaced). With includeUnknown, it adds those that
+// may roll, and counts a pool of unknown size as its autoscaler's maximum (Most).
 func (in *Input) countMachines(withUnknown bool) (n int, hasUnknownSize bool) {
 	for r := range in.causedRollouts {
 		mayRoll := withUnknown && r.Rolls == rollout.Unknown

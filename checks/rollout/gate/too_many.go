@@ -52,7 +52,7 @@ var tooMany = Rule{Meta: model.Meta{
 func (in *Input) editsClass() bool {
 	isClass := func(ref model.Reference) bool { return ref.Kind == "ClusterClass" }
 	for r := range in.causedRollouts {
-		rollsFromClass := r.Replaces() && slices.ContainsFunc(r.Inputs, isClass)
+		rollsFromClass := r.Replaces() && slices.ContainsFunc(r.Inputs, isClass) // Inputs are what the pool is generated from
 		if rollsFromClass && slices.ContainsFunc(r.Inputs, in.isSpecEdited) {
 			return true
 		}
@@ -71,8 +71,8 @@ func (in *Input) isSpecEdited(ref model.Reference) bool {
 		return false
 	}
 
-	keepAll := func(string, model.Value) bool { return false }
-	return old.Get("spec").Canonical(keepAll) != updated.Get("spec").Canonical(keepAll)
+	skipNoField := func(string, model.Value) bool { return false }
+	return old.Get("spec").Canonical(skipNoField) != updated.Get("spec").Canonical(skipNoField)
 }
 
 // reportPermittedExcess reports a change that may exceed the limit through permitted pools whose

@@ -22,9 +22,10 @@ type Judged struct {
 	Folder string
 }
 
-// Join updates the verdicts from the upgrade plans, modifying the slice, and returns them sorted. The
-// plan decides which pools roll for a version, because it knows pins, annotations and the order. A pool
-// without a verdict gets one: it rolls if its version changes, and is otherwise unknown.
+// Join updates the verdicts (whether each pool's machines are replaced) from the upgrade plans. It
+// modifies the slice, and returns it sorted. The plan decides which pools roll for a version, because
+// it knows pins, annotations and the order. A pool without a verdict gets one: it rolls if its version
+// changes, and is otherwise unknown.
 func Join(changes []Judged, verdicts []rollout.Rollout) []rollout.Rollout {
 	slices.SortFunc(verdicts, compare)
 	sortedCount := len(verdicts)
@@ -89,10 +90,10 @@ func (c Judged) newVerdict(o topology.Owner) rollout.Rollout {
 	return r
 }
 
-// applyOutcome updates one pool's verdict from the plan.
+// applyOutcome updates one pool's verdict from the plan. owner is that pool's part of the plan.
 func applyOutcome(r *rollout.Rollout, owner topology.Owner, outcome topology.Outcome) {
 	templateCauses := slices.DeleteFunc(slices.Clone(r.Because), isVersionCause)
-	rollsUntilStuck := outcome.Stuck != "" && owner.Rolls
+	rollsUntilStuck := outcome.Stuck != "" && owner.Rolls // admission accepts it, and the controller fails later
 	rollsByTemplate := r.Rolls == rollout.Yes && len(templateCauses) > 0
 
 	switch {
@@ -102,7 +103,7 @@ func applyOutcome(r *rollout.Rollout, owner topology.Owner, outcome topology.Out
 		r.How = ""
 		r.Due = time.Time{}
 		r.Stuck = false
-	case r.ByImage, r.Hosted: // the version does not decide
+	case r.ByImage, r.Hosted: // the image decides instead of the version, or there are no machines
 	case owner.Rolls && r.Empty():
 		r.Rolls = rollout.No
 		r.How = ""
@@ -114,7 +115,7 @@ func applyOutcome(r *rollout.Rollout, owner topology.Owner, outcome topology.Out
 		if owner.Manual {
 			r.How = rollout.OnDelete
 		}
-	case outcome.Undecided != "" && !rollsByTemplate:
+	case outcome.Undecided != "" && !rollsByTemplate: // the plan depends on missing input
 		r.Rolls = rollout.Unknown
 		r.How = ""
 	}

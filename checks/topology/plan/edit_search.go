@@ -197,7 +197,7 @@ func (s *editSearch) poolsToRelease() []string {
 	var out []string
 	for i := range s.in.Pools {
 		p := &s.in.Pools[i]
-		if p.Presence != Kept || !p.OldPin.IsZero() || !p.WasBack {
+		if p.Presence != Kept || !p.OldPin.IsZero() || !p.WasBack { // WasBack: it was deferred before the change
 			continue
 		}
 		if p.isPinned() || !version.SameNormalForm(p.Running, s.in.From) {

@@ -8,7 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Edit is one change of the manifest, which admission accepts once the previous edits have rolled out.
+// Edit is one change of the topology version or of pins (pools' own versions), which admission accepts
+// once the previous edits have rolled out.
 type Edit struct {
 	// Wait is true when there is nothing to change yet.
 	Wait bool
@@ -79,7 +80,8 @@ func NextEdits(in Input, settled bool) []Edit {
 }
 
 // postponeDeferrals lets deferred pools follow every new version except the last, because admission
-// refuses a new version while a deferred pool is behind.
+// refuses a new version while a deferred pool is behind. WasBack and Back say whether a pool is
+// deferred before and after the change.
 func (s *editSearch) postponeDeferrals(edits []Edit) []Edit {
 	var steps []*Edit
 	for i := range edits {

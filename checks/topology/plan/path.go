@@ -7,9 +7,13 @@ import (
 )
 
 // This file searches for the shortest sequence of edits that reaches a topology version without leaving
-// a pinned pool more than three minors behind. Each edit either moves the topology to a later stop (an
-// index in editSearch.stops) or changes pins. A first pin is one on a pool that had none.
+// a pinned pool (one with its own version) more than three minors behind. Each edit either moves the
+// topology to a later stop (an index in editSearch.stops) or changes pins. A first pin is one on a pool
+// that had none.
 //
+// For example, from v1.30 to v1.35 with a pool pinned at v1.30: go to v1.33, raise the pin, go to
+// v1.35.
+
 // A searchState is the current stop, and the stop at which pins were last raised, or -1. Raising pins
 // as far as a stop allows is never worse than raising them less, so no other state matters.
 type searchState struct{ stop, raisedAt int }

@@ -45,7 +45,7 @@ func (in Input) Bumps() bool { return !in.Create && !version.SameNormalForm(in.F
 // back.
 func releasedPools(in Input) []Pool {
 	return lists.Filter(in.Pools, func(p Pool) bool {
-		if !p.followsTopology() || p.Back {
+		if !p.followsTopology() || p.Back { // Back and WasBack: an annotation defers the pool after and before the change
 			return false
 		}
 		wasPinnedBehind := !p.OldPin.IsZero() && !version.SameNormalForm(p.OldPin, in.To)
@@ -53,8 +53,9 @@ func releasedPools(in Input) []Pool {
 	})
 }
 
-// topologyUpgradeSteps plans the control plane and the unpinned pools. Without a new version, only
-// released pools upgrade, or the chained upgrade that they were blocking continues.
+// topologyUpgradeSteps plans the control plane and the unpinned pools. If the topology version stays
+// (Bumps is false), only released pools upgrade, or the chained upgrade that they were blocking
+// continues.
 func topologyUpgradeSteps(in Input) ([]Step, *Stall, error) {
 	released := releasedPools(in)
 	switch {

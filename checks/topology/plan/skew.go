@@ -11,7 +11,7 @@ func heldPools(in Input) []string {
 	}
 	for _, p := range in.Pools {
 		switch {
-		case p.Presence == Removed:
+		case p.Presence == Removed: // deleted, so not held
 		case p.isPinned() && !version.SameNormalForm(p.Pin, in.To), p.isDeferred() && !version.SameNormalForm(p.Running, in.To):
 			out = append(out, p.String())
 		}

@@ -35,7 +35,7 @@ func orderSteps(in Input, upgradeSteps []Step, stall *Stall) []Step {
 	return out
 }
 
-// markParallel marks all steps but the first as parallel.
+// markParallel marks all steps but the first to run at the same time as the step before them.
 func markParallel(steps []Step) []Step {
 	for i := range steps {
 		steps[i].Parallel = i > 0

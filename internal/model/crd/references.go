@@ -36,8 +36,8 @@ func unconvertedReferences(o *model.Object) []string {
 	for _, field := range referencePathsByKind[o.Kind] {
 		ref := o.Follow(field)
 		switch {
-		case !ref.IsMap():
-		case field == v1beta1ControlPlaneRef:
+		case !ref.IsMap(): // the object has no such reference
+		case field == v1beta1ControlPlaneRef: // the old location, which matters only without the new one
 			if !o.Follow(v1beta2ControlPlaneRef).Exists() {
 				out = append(out, field)
 			}

@@ -14,11 +14,11 @@ const KubeadmControlPlane = "control-plane-kubeadm"
 
 // releaseKinds are the kinds whose objects show which release of a provider is installed.
 var releaseKinds = []model.GroupKind{
-	DeploymentKind, inventoryKind,
+	DeploymentKind, clusterctlProviderKind,
 	{Group: operatorGroup, Kind: "BootstrapProvider"},
 	{Group: operatorGroup, Kind: "ControlPlaneProvider"},
 	{Group: operatorGroup, Kind: "InfrastructureProvider"},
-	turtlesKind,
+	turtlesProviderKind,
 }
 
 // ProviderRelease is the release of a provider's controller.

@@ -74,7 +74,7 @@ func coreReleases(s *model.Snapshot) []Release {
 	if s == nil {
 		return nil
 	}
-	for _, kind := range []model.GroupKind{DeploymentKind, inventoryKind, coreProviderKind, turtlesKind, crdKind} {
+	for _, kind := range []model.GroupKind{DeploymentKind, clusterctlProviderKind, coreProviderKind, turtlesProviderKind, crdKind} {
 		var out []Release
 		for _, o := range s.List(kind, "") {
 			if r := CoreRelease(o); !r.Version.IsZero() {

@@ -24,9 +24,9 @@ const (
 var DeploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
 
 var (
-	turtlesKind      = model.GroupKind{Group: wellknown.TurtlesGroup, Kind: "CAPIProvider"}
-	subscriptionKind = model.GroupKind{Group: wellknown.OLMGroup, Kind: "Subscription"}
-	inventoryKind    = model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}
+	turtlesProviderKind    = model.GroupKind{Group: wellknown.TurtlesGroup, Kind: "CAPIProvider"}
+	subscriptionKind       = model.GroupKind{Group: wellknown.OLMGroup, Kind: "Subscription"}
+	clusterctlProviderKind = model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}
 )
 
 // Installation is the version and the settings with which an object installs a controller.
@@ -52,7 +52,7 @@ type Setting struct {
 // IsInstallerKind reports whether a kind exists to install controllers, so that all its objects are
 // worth reading. Deployments are too many for that, and are filtered with MentionsController.
 func IsInstallerKind(gk model.GroupKind) bool {
-	return gk.Group == operatorGroup || gk == turtlesKind || gk == subscriptionKind || gk == inventoryKind
+	return gk.Group == operatorGroup || gk == turtlesProviderKind || gk == subscriptionKind || gk == clusterctlProviderKind
 }
 
 // MentionsController reports whether the text of a Deployment has the label, name or image of a known
@@ -65,7 +65,7 @@ func MayInstallController(text string) bool {
 	return words.In(controllerWords(), text) || words.In(operatorGroups, text)
 }
 
-var operatorGroups = words.New(operatorGroup, turtlesKind.Group, subscriptionKind.Group, inventoryKind.Group)
+var operatorGroups = words.New(operatorGroup, turtlesProviderKind.Group, subscriptionKind.Group, clusterctlProviderKind.Group)
 
 // controllerWords are the labels, names and images of controllers.
 var controllerWords = sync.OnceValue(func() *words.Set {
@@ -99,7 +99,7 @@ func DefaultObjects(c *provider.Controller) []model.Reference {
 	}
 	return []model.Reference{
 		{GroupKind: DeploymentKind, Namespace: namespace, Name: name},
-		{GroupKind: inventoryKind, Namespace: namespace, Name: c.Name},
+		{GroupKind: clusterctlProviderKind, Namespace: namespace, Name: c.Name},
 	}
 }
 
@@ -118,7 +118,7 @@ func Of(o *model.Object) *Installation {
 		in.readContainer(managerContainer(o.Get("spec", "template", "spec", "containers")), "image")
 	case subscriptionKind:
 		in.Build = []model.Value{o.Get("spec", "channel"), o.Get("spec", "startingCSV"), o.Get("spec", "source")}
-	case inventoryKind:
+	case clusterctlProviderKind:
 		in.Version = version.ParseOrZero(o.Get("version").Text())
 		in.Build = []model.Value{o.Get("version")}
 	default:
@@ -131,9 +131,9 @@ func controllerOf(o *model.Object) *provider.Controller {
 	switch gk := o.GroupKind(); {
 	case gk == DeploymentKind:
 		return controllerOfDeployment(o)
-	case gk == turtlesKind:
+	case gk == turtlesProviderKind:
 		return providerOfType(o.Get("spec", "type").Text(), cmp.Or(o.Get("spec", "name").Text(), o.Name))
-	case gk == inventoryKind:
+	case gk == clusterctlProviderKind:
 		return provider.ControllerLabelled(o.Name)
 	case gk.Group == operatorGroup:
 		return providerOfType(strings.TrimSuffix(o.Kind, "Provider"), o.Name)

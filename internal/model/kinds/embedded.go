@@ -47,8 +47,8 @@ var weaveTemplateKinds = []model.GroupKind{
 	{Group: "templates.weave.works", Kind: "GitOpsTemplate"},
 }
 
-// EmbeddedManifests returns the group, kind and name of each such manifest. A templated name is left
-// empty.
+// EmbeddedManifests returns the group, kind and name of each manifest that EmbedsMachineManifest looks
+// for. A templated name is left empty.
 func EmbeddedManifests(o *model.Object) []Link {
 	if o.Kind == "CustomResourceDefinition" || slices.Contains(weaveTemplateKinds, o.GroupKind()) {
 		return nil

@@ -138,7 +138,7 @@ func MaySelectMachineKind(group, kind string) bool {
 	}
 	for _, candidate := range []string{wellknown.ClusterAPIGroup, wellknown.HyperShiftGroup} {
 		switch RoleOf(model.GroupKind{Group: candidate, Kind: kind}) {
-		case Unclassified, Auxiliary:
+		case Unclassified, Auxiliary: // try the next group
 		default:
 			return true
 		}

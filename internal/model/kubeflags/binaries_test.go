@@ -152,13 +152,13 @@ func (b binary) checkPlugins(t *testing.T) {
 }
 
 func (b binary) checkGates(t *testing.T, previous binary) {
-	assert.Subset(t, gates().namesIn(b.gateOwner(), b.minor), b.gates)
+	assert.Subset(t, gates().namesIn(b.gateTableKey(), b.minor), b.gates)
 	rows := map[string]nameHistory{}
 	for _, name := range previous.gates {
 		rows[name] = nameHistory{}
 	}
 	for k, r := range gates() {
-		if k.owner == b.gateOwner() {
+		if k.owner == b.gateTableKey() {
 			rows[k.name] = r
 		}
 	}

@@ -46,8 +46,8 @@ type Conflict struct {
 	Rule string
 	// Name is that of the flag, gate, plugin, label or cloud provider, and Field where it is written.
 	Name, Field string
-	// Since is the first Kubernetes minor that refuses the argument, or 0 if all do.
-	Since int
+	// RefusedSince is the first Kubernetes minor that refuses the argument, or 0 if all do.
+	RefusedSince int
 	// Advice tells the user what to do.
 	Advice string
 
@@ -174,7 +174,7 @@ var (
 func (s commandLine) nameConflict(kind nameKind, a Argument) (_ Conflict, refused bool) {
 	owner := s.component
 	if kind.sharedByComponents {
-		owner = s.component.gateOwner()
+		owner = s.component.gateTableKey()
 	}
 	history, listed := kind.table()[tableKey{owner, a.Name}]
 	if listed && history.existsIn(s.minor) {
@@ -186,7 +186,7 @@ func (s commandLine) nameConflict(kind nameKind, a Argument) (_ Conflict, refuse
 	switch {
 	case hasHappenedBy(s.minor, history.removed):
 		c.Rule = kind.removalRule
-		c.Since = history.removed
+		c.RefusedSince = history.removed
 		c.problem += fmt.Sprintf(" since v1.%d", history.removed)
 		c.Advice = cmp.Or(history.advice, kind.removalAdvice)
 	case s.minor < Oldest, !plainName.MatchString(withoutTemplates(a.Name)):

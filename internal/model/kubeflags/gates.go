@@ -29,7 +29,7 @@ func (s commandLine) mayDisable(name string) bool {
 func (s commandLine) gateConflicts() []Conflict {
 	var out []Conflict
 	for _, gate := range s.featureGates() {
-		history := gates()[tableKey{s.component.gateOwner(), gate.Name}]
+		history := gates()[tableKey{s.component.gateTableKey(), gate.Name}]
 		c, refused := s.nameConflict(gateNames, gate)
 		if !refused {
 			c, refused = s.lockConflict(gate, history)
@@ -60,7 +60,7 @@ func (s commandLine) lockConflict(gate Argument, history nameHistory) (_ Conflic
 		return Conflict{}, false // The emulated minor may not have the lock yet.
 	}
 
-	c := Conflict{Component: s.component, Rule: RemovedFlagRule, Name: gate.Name, Field: gate.Field, Since: history.locked, Advice: history.advice, setting: gate.Name}
+	c := Conflict{Component: s.component, Rule: RemovedFlagRule, Name: gate.Name, Field: gate.Field, RefusedSince: history.locked, Advice: history.advice, setting: gate.Name}
 	c.problem = fmt.Sprintf("accepts only %s=%t", gate.Name, history.lockedTo)
 	if c.Advice == "" {
 		c.Advice = gateNames.removalAdvice
@@ -71,7 +71,7 @@ func (s commandLine) lockConflict(gate Argument, history nameHistory) (_ Conflic
 // missingValueConflict returns a conflict for a feature gate without a value. Unlike a flag, a gate
 // does not default to true.
 func (s commandLine) missingValueConflict(gate Argument) (_ Conflict, refused bool) {
-	_, listed := gates()[tableKey{s.component.gateOwner(), gate.Name}]
+	_, listed := gates()[tableKey{s.component.gateTableKey(), gate.Name}]
 	if !listed || gate.Value != "" || s.component == Kubeadm {
 		return Conflict{}, false
 	}

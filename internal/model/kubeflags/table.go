@@ -40,12 +40,12 @@ func Components() []Component {
 	return []Component{APIServer, ControllerManager, Scheduler, Kubelet, Kubeadm}
 }
 
-// gateOwner returns the name under which gates.txt lists the component's feature gates.
-func (c Component) gateOwner() Component {
+// gateTableKey returns the name under which gates.txt lists the component's feature gates.
+func (c Component) gateTableKey() Component {
 	if c == Kubeadm {
 		return Kubeadm
 	}
-	return "kube"
+	return "kube" // all other components share their gates
 }
 
 var (
@@ -92,6 +92,7 @@ func (t table) namesIn(owner Component, minor int) []string {
 	return names
 }
 
+// mustRead parses a table. withLocks is true for gates.txt, which has two more columns.
 func mustRead(text string, withLocks bool) table {
 	out := make(table, strings.Count(text, "\n"))
 	for line := range strings.Lines(text) {

@@ -58,7 +58,7 @@ func (a Argument) HasUnresolvedName() bool {
 	return false
 }
 
-// ReplaceExpressions replaces each expression by a plain word, so that the text can be parsed.
+// ReplaceExpressions replaces each expression by a placeholder, so that the text can be parsed.
 // keepsStructure is false if an expression fills a whole line, and may thus add or remove lines.
 func ReplaceExpressions(text string) (_ string, keepsStructure bool) {
 	text = withoutTemplates(text)

@@ -104,7 +104,7 @@ func (s commandLine) cloudConflicts() []Conflict {
 		return nil
 	}
 
-	c := Conflict{Component: s.component, Rule: RefusedValueRule, Name: flag.Name, Field: flag.Field, Since: since, setting: "--cloud-provider=" + flag.Value}
+	c := Conflict{Component: s.component, Rule: RefusedValueRule, Name: flag.Name, Field: flag.Field, RefusedSince: since, setting: "--cloud-provider=" + flag.Value}
 	c.problem = "refuses " + c.setting
 	if _, existed := inTreeProviders[flag.Value]; existed {
 		c.problem += fmt.Sprintf(" since v1.%d", since)

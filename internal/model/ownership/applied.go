@@ -148,7 +148,7 @@ func (r *recovery) recoverList(stored, next model.Value, owners fieldOwners) []a
 	for _, storedField := range stored.Items() {
 		item := owners.item(storedField)
 		switch {
-		case item.notOwnedByApplier():
+		case item.notOwnedByApplier(): // left out
 		case len(out) < len(desired):
 			out = append(out, r.recoverValue(storedField, desired[len(out)], item))
 		default:

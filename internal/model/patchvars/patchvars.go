@@ -71,7 +71,7 @@ func (f *readCollector) addRead(path []string) {
 
 func (f *readCollector) visit(node parse.Node, d dot) {
 	switch n := node.(type) {
-	case *parse.TextNode, *parse.StringNode, *parse.NumberNode, *parse.BoolNode, *parse.NilNode, *parse.BreakNode, *parse.ContinueNode:
+	case *parse.TextNode, *parse.StringNode, *parse.NumberNode, *parse.BoolNode, *parse.NilNode, *parse.BreakNode, *parse.ContinueNode: // no reads
 	case *parse.IdentifierNode:
 		// A function sees only its arguments, so it reads nothing itself.
 		f.onlyCopies = false

@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// The annotations that hand the size of a Cluster API pool to an autoscaler.
+// ReplicasManagedBy is the annotation that hands the size of a Cluster API pool to another controller.
 const (
 	ReplicasManagedBy = "cluster.x-k8s.io/replicas-managed-by"
 )

@@ -5,7 +5,8 @@ import "slices"
 // Refusal is one reason for which a provider refuses an object. It quotes no value.
 type Refusal struct{ Field, Message string }
 
-// Admission is what the provider's webhooks and CRD say about a change.
+// Admission is what the provider's webhooks and CRD say about a change, according to the provider's
+// description (its YAML file in data/).
 type Admission struct {
 	Refusals []Refusal
 	// Uncertain is true if an immutable field is edited in a way that may be accepted.
@@ -33,8 +34,7 @@ func (k *Kind) admit(old, changed Object, checks []Check) Admission {
 		out = k.admitUpdate(oldSelf, self, enforced)
 	}
 
-	// Nothing is refused for an API version that the provider's description (its YAML file) does not
-	// cover.
+	// Nothing is refused for an API version that the description does not cover.
 	if k.predates(changed) || k.Role == RoleCluster && old != nil && !k.canConvert(old, changed) {
 		return Admission{Uncertain: out.Uncertain || len(out.Refusals) > 0}
 	}
@@ -43,7 +43,7 @@ func (k *Kind) admit(old, changed Object, checks []Check) Admission {
 	for _, c := range checks {
 		// If the old object fails the same check, the installed release of the provider evidently lacks
 		// that check.
-		failsNow := c.applies(variables{self: self, oldSelf: oldSelf, cluster: old, name: name})
+		failsNow := c.applies(variables{self: self, oldSelf: oldSelf, cluster: old, name: name}) // here, cluster is the whole old object
 		if failsNow && (old == nil || !c.applies(variables{self: oldSelf, oldSelf: oldSelf, name: name})) {
 			out.Refusals = append(out.Refusals, Refusal{k.root() + "." + c.Field, c.Message})
 		}
@@ -57,8 +57,8 @@ func (k *Kind) admitUpdate(oldSelf, self Object, enforced bool) (out Admission) 
 	for _, d := range k.diff(nil, oldSelf, self) {
 		maybeDefault := (d.from == nil || d.to == nil) && d.path.within(k.Immutable.Defaulted...)
 		switch {
-		case !k.Immutable.forbids(d):
-		case !enforced || d.onlyEmptiness || maybeDefault || d.path.within(k.Immutable.MutableFields...):
+		case !k.Immutable.forbidsEdit(d): // the field is mutable
+		case !enforced || d.onlyEmptiness || maybeDefault || d.path.within(k.Immutable.MutableFields...): // some releases or defaults accept it
 			out.Uncertain = true
 		case k.Role == RoleTemplate:
 			return Admission{Refusals: []Refusal{{d.path.format(k.root()), "field is immutable: create a template with a new name and refer to it"}}}
@@ -69,12 +69,12 @@ func (k *Kind) admitUpdate(oldSelf, self Object, enforced bool) (out Admission) 
 	return out
 }
 
-func (i Immutable) forbids(d difference) bool {
+func (i Immutable) forbidsEdit(d difference) bool {
 	wasSet, isSet := d.from != nil && d.from != "", d.to != nil && d.to != ""
 	return d.path.within(i.Always...) || wasSet && (d.path.within(i.OnceSet...) || isSet && d.path.within(i.WhileSet...))
 }
 
 func (i Immutable) fields() []string { return slices.Concat(i.Always, i.OnceSet, i.WhileSet) }
 
-// Frozen reports whether the provider refuses every edit of this kind.
-func (k *Kind) Frozen() bool { return slices.Contains(k.Immutable.Always, "*") }
+// IsFullyImmutable reports whether the provider refuses every edit of this kind.
+func (k *Kind) IsFullyImmutable() bool { return slices.Contains(k.Immutable.Always, "*") }

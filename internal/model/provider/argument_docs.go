@@ -80,7 +80,7 @@ func (c Component) notes() string {
 	if c.Note != "" {
 		notes = append(notes, c.Note)
 	}
-	if c.FirstMachine {
+	if c.OnlyForInit {
 		notes = append(notes, "only for `kubeadm init`")
 	}
 	for _, p := range c.From {

@@ -30,9 +30,9 @@ type Layer struct {
 	PlusAppends bool `json:"plusAppends"`
 }
 
-// document is the part of a configuration file that its layers set. What the provider generates is
+// configFile is the part of a configuration file that its layers set. What the provider generates is
 // missing, so a patch creates the parent fields that it needs.
-type document struct {
+type configFile struct {
 	content Object
 	// patches hold the result of applying each patch alone to an empty document.
 	patches []appliedPatch
@@ -47,7 +47,7 @@ type appliedPatch struct {
 
 // argumentsAt returns the arguments at a place (a field that holds arguments) of the document. Each
 // argument names the field of the last patch that sets it.
-func (d *document) argumentsAt(place Place, component kubeflags.Component) []kubeflags.Argument {
+func (d *configFile) argumentsAt(place Place, component kubeflags.Component) []kubeflags.Argument {
 	found := place.decode(place.contentIn(d.content), component)
 	if len(found) == 0 {
 		return nil
@@ -73,12 +73,12 @@ func (p Place) contentIn(document Object) any {
 }
 
 // document returns the named configuration file, which it builds on first use.
-func (r *argumentReader) document(name string) *document {
+func (r *argumentReader) document(name string) *configFile {
 	if d, built := r.documents[name]; built {
 		return d
 	}
 
-	d := &document{content: Object{}, replacedKeys: map[string]bool{}}
+	d := &configFile{content: Object{}, replacedKeys: map[string]bool{}}
 	for _, layer := range r.Documents[name] {
 		if len(layer.Files) == 0 {
 			r.addPatches(d, layer)
@@ -87,13 +87,13 @@ func (r *argumentReader) document(name string) *document {
 		}
 	}
 	if r.documents == nil {
-		r.documents = map[string]*document{}
+		r.documents = map[string]*configFile{}
 	}
 	r.documents[name] = d
 	return d
 }
 
-func (r *argumentReader) addPatches(d *document, layer Layer) {
+func (r *argumentReader) addPatches(d *configFile, layer Layer) {
 	field := joinFields(r.Root, layer.Field)
 	switch content := r.value(layer.Field).(type) {
 	case string:
@@ -110,7 +110,7 @@ func (r *argumentReader) addPatches(d *document, layer Layer) {
 	}
 }
 
-func (r *argumentReader) addFiles(d *document, layer Layer) {
+func (r *argumentReader) addFiles(d *configFile, layer Layer) {
 	files, _ := r.value(layer.Field).([]any)
 	var matching []int
 	for i, file := range files {
@@ -168,7 +168,7 @@ func fileContent(file any) (string, error) {
 }
 
 // addText applies the YAML documents of a text.
-func (r *argumentReader) addText(d *document, layer Layer, field, content string) {
+func (r *argumentReader) addText(d *configFile, layer Layer, field, content string) {
 	patches, parsedAll := layer.parse(content)
 	for _, patch := range patches {
 		if dropIn, isMap := patch.(Object); isMap && layer.PlusAppends {
@@ -205,7 +205,7 @@ func (l Layer) parse(content string) (patches []any, parsedAll bool) {
 
 // addDropIn merges a drop-in file as pkg/configfilearg of k3s does. Within one file, KEY is assumed to
 // come before KEY+.
-func (d *document) addDropIn(field string, dropIn Object) {
+func (d *configFile) addDropIn(field string, dropIn Object) {
 	patchAlone := Object{}
 	for _, written := range slices.Sorted(maps.Keys(dropIn)) {
 		key, appends := strings.CutSuffix(written, "+")
@@ -223,7 +223,7 @@ func (d *document) addDropIn(field string, dropIn Object) {
 	d.patches = append(d.patches, appliedPatch{field, patchAlone})
 }
 
-func (d *document) add(field string, patch any) {
+func (d *configFile) add(field string, patch any) {
 	patchAlone := Object{}
 	applyPatch(patchAlone, patch)
 	d.patches = append(d.patches, appliedPatch{field, patchAlone})
@@ -248,7 +248,7 @@ func mergeInto(target, patch Object) {
 	for key, value := range patch {
 		fields, isMap := value.(Object)
 		switch {
-		case key == "$patch":
+		case key == "$patch": // a directive of a strategic merge patch, read with the parent
 		case value == nil, fields["$patch"] == "delete":
 			delete(target, key)
 		case isMap:

@@ -13,8 +13,11 @@ import (
 )
 
 // A patch may hold secrets anywhere, so a stored copy of an object must not contain it. This file
-// reduces a patch to an excerpt with only what ReadArguments needs: the names of flags, the few
-// values that are checked, and the versions of images.
+// reduces a patch to an excerpt with only what ReadArguments needs: the names of flags, the few values
+// that are checked, and the versions of images.
+//
+// A Layer is a field with patches for a configuration file of the machine. A Place is a field that
+// holds a component's arguments or version, in the object or in such a file (its Document).
 
 // PatchExcerpts returns, by field path, an excerpt of each patch that may set arguments. An excerpt is
 // a list of YAML documents. A patch that does not parse has no excerpt. read returns the object's value
@@ -142,7 +145,7 @@ func anyString(v any, matches func(string) bool) bool {
 	return false
 }
 
-// documentPlaces are the places (fields that hold arguments or versions) of one configuration file.
+// documentPlaces are the places of one configuration file.
 type documentPlaces struct{ arguments, versions []Place }
 
 func (r *argumentReader) placesIn(document string) documentPlaces {

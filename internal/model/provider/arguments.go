@@ -32,8 +32,8 @@ type Component struct {
 	From []Place `json:"from"`
 	// Version lists places that override the pool's version, with a version or an image.
 	Version []Place `json:"version"`
-	// FirstMachine is true if only `kubeadm init` reads these arguments. All later machines join.
-	FirstMachine bool `json:"firstMachine"`
+	// OnlyForInit is true if only `kubeadm init` reads these arguments. All later machines join.
+	OnlyForInit bool `json:"firstMachine"`
 	// When is the condition under which the component runs, with the Root field as self. Note says it
 	// in words.
 	When *Condition `json:"when"`
@@ -129,7 +129,7 @@ type argumentReader struct {
 	spec string
 	read func(path ...string) any
 	// documents caches the configuration files that were built.
-	documents  map[string]*document
+	documents  map[string]*configFile
 	unreadable []string
 }
 

@@ -161,8 +161,8 @@ func (k *Kind) Described() bool { return k.contract != nil }
 // HasMachines is false for hosted and managed control planes.
 func (k *Kind) HasMachines() bool { return k.Role != RoleHosted }
 
-// layers returns the descriptions that apply to the kind: its own, then the contract.
-func (k *Kind) layers() []*Kind {
+// ownAndContract returns the descriptions that apply to the kind: its own, then the contract.
+func (k *Kind) ownAndContract() []*Kind {
 	if k.contract == nil {
 		return []*Kind{k}
 	}

@@ -45,10 +45,10 @@ func CompareCluster(old, changed Object) ClusterChange {
 	}
 	for _, d := range k.diff(nil, k.normalize(State{Object: old}), k.normalize(State{Object: changed})) {
 		switch {
-		case d.onlyEmptiness:
+		case d.onlyEmptiness: // absent and empty are the same
 		case d.path.within(k.ReachesPools...):
 			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
-		case k.replacesNothing(d.path):
+		case k.replacesNothing(d.path): // not reported
 		case !k.canConvert(old, changed): // it may only have been renamed
 			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
 		default:
@@ -59,7 +59,7 @@ func CompareCluster(old, changed Object) ClusterChange {
 }
 
 func (k *Kind) replacesNothing(p path) bool {
-	return slices.ContainsFunc(k.layers(), func(layer *Kind) bool {
+	return slices.ContainsFunc(k.ownAndContract(), func(layer *Kind) bool {
 		return p.within(layer.Harmless...) || p.within(layer.NewMachinesOnly...) || p.within(layer.Immutable.fields()...)
 	})
 }

@@ -43,8 +43,8 @@ type Verdict struct {
 	Due time.Time
 	// OnDelete is true if machines are replaced only when someone deletes them.
 	OnDelete bool
-	// Manual says why the controller does not start a rollout by itself, if it does not.
-	Manual string
+	// ManualReason says why the controller does not start a rollout by itself, if it does not.
+	ManualReason string
 }
 
 // Rolls reports whether machines are replaced or disrupted.
@@ -57,9 +57,10 @@ func (v Verdict) Covers(other Verdict) bool {
 	})
 }
 
-// Compare returns what a change of a provider's object does to machines that match the old state.
+// Compare returns what a change of a provider's object does to machines that match the old state. It
+// looks up each changed field in k, which describes the provider's controller as data.
 func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
-	if k.predates(changed.Object) {
+	if k.predates(changed.Object) { // the API version is older than the description
 		return k.contract.Compare(old, changed, now)
 	}
 	vars := variables{self: k.normalize(changed), oldSelf: k.normalize(old), cluster: old.Cluster, name: stringAt(changed.Object, "metadata.name")}
@@ -68,7 +69,7 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 	for _, d := range k.diff(nil, vars.oldSelf, vars.self) {
 		c := Change{Path: d.path.format(k.root()), From: d.from, To: d.to, Effect: k.effectOf(d, vars), Topic: topicOf(d.path)}
 		switch {
-		case c.Effect == None:
+		case c.Effect == None: // dropped below
 		case c.Effect == Scheduled:
 			c.Topic = Schedule
 			c.Effect, verdict.Due = effectOfRolloutTime(d, parseTime(valueAt(old.Object, "metadata.creationTimestamp")), now)
@@ -93,16 +94,17 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 
 	if verdict.Effect != None {
 		if i := slices.IndexFunc(k.Manual, func(c Check) bool { return c.applies(vars) }); i >= 0 {
-			verdict.Manual = k.Manual[i].Message
+			verdict.ManualReason = k.Manual[i].Message
 		}
 	}
 	return verdict
 }
 
 // effectOf returns the effect of the first rule that covers a difference. The kind's own rules come
-// before those of the generic Cluster API contract.
+// before those of the generic Cluster API contract. onlyEmptiness means that a field goes between
+// absent and empty.
 func (k *Kind) effectOf(d difference, vars variables) Effect {
-	for _, layer := range k.layers() {
+	for _, layer := range k.ownAndContract() {
 		for _, rule := range layer.Effects {
 			if !d.path.within(rule.Fields...) {
 				continue
@@ -165,9 +167,9 @@ func effectOfRolloutTime(d difference, created, now time.Time) (Effect, time.Tim
 	switch {
 	case to.IsZero() && !isZero(d.to):
 		return Unknown, time.Time{}
-	case to.After(now) && !to.Equal(from):
+	case to.After(now) && !to.Equal(from): // a new time in the future
 		return Scheduled, to.UTC()
-	case !to.After(now) && to.After(created) && (to.After(from) || from.After(now)):
+	case !to.After(now) && to.After(created) && (to.After(from) || from.After(now)): // a time that has passed, with older machines
 		return Replace, time.Time{}
 	}
 	return None, time.Time{}
@@ -182,7 +184,7 @@ func parseTime(value any) time.Time {
 
 // OnDelete reports whether a control plane keeps its machines until someone deletes them.
 func (k *Kind) OnDelete(controlPlane Object) bool {
-	return slices.ContainsFunc(k.layers(), func(layer *Kind) bool {
+	return slices.ContainsFunc(k.ownAndContract(), func(layer *Kind) bool {
 		return layer.Strategy != "" && stringAt(controlPlane, "spec."+layer.Strategy) == "OnDelete"
 	})
 }

@@ -188,11 +188,11 @@ func result(k *Kind, old, changed State) string {
 	switch {
 	case len(admission.Refusals) > 0:
 		return "refused"
-	case admission.Uncertain && k.Frozen():
+	case admission.Uncertain && k.IsFullyImmutable():
 		return "uncertain"
 	case k.Role == RoleTemplate || k.Role == RoleOther || k.Role == RoleCluster:
 		return "accepted"
-	case v.Manual != "":
+	case v.ManualReason != "":
 		return "manual"
 	case !v.Due.IsZero():
 		return "due"

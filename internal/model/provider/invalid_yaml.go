@@ -15,11 +15,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-// YAMLTexts is a field of a bootstrap configuration whose patches or files must be valid YAML.
+// YAMLTexts is a field (a Layer) of a bootstrap configuration whose patches or files must be valid
+// YAML.
 type YAMLTexts struct {
 	Layer
-	// FirstMachine is true if only `kubeadm init` reads them.
-	FirstMachine bool `json:"firstMachine"`
+	// OnlyForInit is true if only `kubeadm init` reads them.
+	OnlyForInit bool `json:"firstMachine"`
 }
 
 // InvalidText is a patch or configuration that does not parse.
@@ -27,8 +28,8 @@ type InvalidText struct {
 	// Field is relative to [SpecOf].
 	Field string
 	// Problem continues a sentence about the text. It never quotes the text, which may be secret.
-	Problem      string
-	FirstMachine bool
+	Problem     string
+	OnlyForInit bool
 }
 
 // InvalidTexts lists the texts in a bootstrap configuration or control plane that must be YAML but do
@@ -51,7 +52,7 @@ func InvalidTexts(kind string, read Reader) []InvalidText {
 			parsed[field] = true
 
 			if problem := yamlProblem(texts[field]); problem != "" {
-				out = append(out, InvalidText{Field: field, Problem: problem, FirstMachine: place.FirstMachine})
+				out = append(out, InvalidText{Field: field, Problem: problem, OnlyForInit: place.OnlyForInit})
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func (m *NewMachine) KubeletSource() KubeletSource {
 		return KubeletUnknown
 	case !matchesAny(imageBootstrapKinds, m.Bootstrap.Kind):
 		return KubeletInstalled
-	case m.Bootstrap.Read == nil:
+	case m.Bootstrap.Read == nil: // the object is missing
 		return KubeletUnknown
 	}
 
@@ -56,7 +56,7 @@ func (m *NewMachine) KubeletSource() KubeletSource {
 	}
 	for line := range strings.Lines(strings.ReplaceAll(scripts, "\\\n", " ")) {
 		switch {
-		case strings.HasPrefix(strings.TrimSpace(line), "#"):
+		case strings.HasPrefix(strings.TrimSpace(line), "#"): // a comment
 		case installsKubelet.MatchString(line), m.mentionsVersion(line):
 			return KubeletInstalled
 		case runsDownload.MatchString(line):
@@ -95,7 +95,7 @@ func (m *NewMachine) earlyScripts() (_ string, allReadable bool) {
 
 func looksExecutable(file any) bool {
 	name := stringAt(file, "path")
-	return gopath.Ext(name) == ".sh" || strings.Contains(name, "bin/") || strings.ContainsAny(stringAt(file, "permissions"), "57")
+	return gopath.Ext(name) == ".sh" || strings.Contains(name, "bin/") || strings.ContainsAny(stringAt(file, "permissions"), "57") // 5 and 7 have the execute bit
 }
 
 // writeStrings writes every string in v, each followed by a newline.

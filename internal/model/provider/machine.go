@@ -12,9 +12,9 @@ import (
 // infrastructure machine. Those two are nil if they were not observed.
 type Machine struct{ Machine, Config, Infra Object }
 
-// Outdated lists how a Machine differs from its control plane. The values of Bootstrap changes are left
-// out, as they may be secret. If complete is false, an empty list does not mean that the Machine is up
-// to date.
+// Outdated lists how a Machine differs from its control plane, whose provider k describes. The values
+// of changed bootstrap fields are left out, as they may be secret. If complete is false, an empty list
+// does not mean that the Machine is up to date.
 func (k *Kind) Outdated(controlPlane Object, m Machine, now time.Time) (changes []Change, complete bool) {
 	original, complete := k.specAtCreation(controlPlane, m)
 	// Neither side gets an API version, so every field rename (Move) applies: the Machine's record
@@ -90,7 +90,7 @@ func (r Record) restore(spec Object, m Machine) bool {
 
 // pathInManifest converts a normalized field path back to the path that the manifest uses.
 func (k *Kind) pathInManifest(o Object, field string) string {
-	for _, layer := range k.layers() {
+	for _, layer := range k.ownAndContract() {
 		for _, m := range layer.Moved {
 			if rest, ok := strings.CutPrefix(field, "spec."+m.To); ok && !isZero(valueAt(o, "spec."+m.From)) {
 				return "spec." + m.From + rest

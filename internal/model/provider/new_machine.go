@@ -147,7 +147,7 @@ func (m *NewMachine) flags() map[string]map[string]string {
 
 	for _, process := range m.Arguments.Processes {
 		values := out[string(process.Component.Name)]
-		if process.Component.FirstMachine && process.Component.Name == kubeflags.Kubelet {
+		if process.Component.OnlyForInit && process.Component.Name == kubeflags.Kubelet {
 			values = out[firstKubelet]
 		}
 		for _, a := range process.Arguments {

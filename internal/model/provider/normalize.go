@@ -11,7 +11,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// State is a provider's object before or after a change, with the objects around it.
+// State is a provider's object before or after a change, with the objects around it. The Kind in this
+// file is the description of that object's kind: see data/*.yaml.
 type State struct {
 	// Object is the provider's object. For a pool it is nil when it is not known.
 	Object Object
@@ -55,7 +56,7 @@ func (k *Kind) normalize(s State) Object {
 	setField(spec, "MachinePool", s.MachinePool["spec"])
 	setField(spec, "BootstrapConfig", s.BootstrapConfig["spec"])
 
-	for _, layer := range k.layers() {
+	for _, layer := range k.ownAndContract() {
 		for _, m := range layer.Moved {
 			m.apply(spec, apiVersion(s.Object))
 		}
@@ -74,7 +75,7 @@ func (k *Kind) normalize(s State) Object {
 		})
 	}
 
-	for _, layer := range k.layers() {
+	for _, layer := range k.ownAndContract() {
 		for field, format := range layer.Formats {
 			updateField(spec, splitField(field), normalizers[format])
 		}
@@ -105,7 +106,7 @@ func (m Move) apply(spec Object, version string) {
 // aliases lists a field and its names in other API versions, by precedence.
 func (k *Kind) aliases(field string) []string {
 	out := []string{field}
-	for _, layer := range k.layers() {
+	for _, layer := range k.ownAndContract() {
 		for _, m := range layer.Moved {
 			if m.To == field {
 				out = append(out, m.From)

@@ -61,7 +61,7 @@ type Obstacle struct {
 	// finding be an error. A row with Flags is never certain for a machine with arguments that cannot
 	// be read.
 	Certain *Condition `json:"certain"`
-	// Stops is EveryMachine or Init.
+	// Stops says which machines fail: EveryMachine, or only the first of a cluster (Init).
 	Stops Stage `json:"stops"`
 	// Because is the reason, as a clause, and Remedy is an instruction. {flag} stands for the name of
 	// the flag.
@@ -110,8 +110,8 @@ type Match struct {
 	flag string
 }
 
-// Text puts the name of the flag into Because or Remedy.
-func (m Match) Text(text string) string { return strings.ReplaceAll(text, "{flag}", m.Setting) }
+// FillInFlag puts the name of the flag into Because or Remedy.
+func (m Match) FillInFlag(text string) string { return strings.ReplaceAll(text, "{flag}", m.Setting) }
 
 // Obstacles lists the obstacles that the machine is likely or certain to have.
 func (m *NewMachine) Obstacles() []Match {
@@ -185,7 +185,8 @@ func (row *Obstacle) coversKinds(m *NewMachine) bool {
 	return covers(row.Bootstrap, m.Bootstrap.Kind) && covers(row.Infrastructure, m.Infrastructure.Kind) && covers(row.Owner, m.Owner)
 }
 
-// lacksInput reports whether the row needs a version or an object that is not known.
+// lacksInput reports whether the row needs a version or an object that is not known. Read is nil for an
+// unknown object.
 func (row *Obstacle) lacksInput(m *NewMachine) bool {
 	if len(row.Kubernetes) > 0 && m.Version.IsZero() {
 		return true
@@ -201,7 +202,7 @@ func (row *Obstacle) readsInfrastructure() bool {
 		return true
 	}
 	if row.Before != nil {
-		return false // such a row compares two bootstrap configurations
+		return false // such a row reads only the old and the new bootstrap configuration
 	}
 	return len(row.Infrastructure) > 0 && row.When != nil
 }
@@ -263,7 +264,7 @@ func (m Match) MatchesOldMachine(old *NewMachine) bool {
 // effectiveArgument returns the last occurrence of a flag on a machine that joins the cluster.
 func (m *NewMachine) effectiveArgument(component kubeflags.Component, name string) (kubeflags.Argument, bool) {
 	for _, process := range m.Arguments.Processes {
-		if process.Component.Name != component || process.Component.FirstMachine {
+		if process.Component.Name != component || process.Component.OnlyForInit {
 			continue
 		}
 		for _, a := range slices.Backward(process.Arguments) {

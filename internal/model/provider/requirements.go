@@ -60,8 +60,8 @@ type Claims struct {
 	} `json:"via"`
 	// OncePerPool is true if several references to a pool share one address.
 	OncePerPool bool `json:"oncePerPool"`
-	// OfCluster are IP pools that the provider makes from the Cluster's infrastructure. Each machine takes one address.
-	OfCluster []ClusterAddresses `json:"ofCluster"`
+	// ClusterPools are IP pools that the provider makes from the Cluster's infrastructure. Each machine takes one address.
+	ClusterPools []ClusterAddresses `json:"ofCluster"`
 }
 
 // ClusterAddresses is a field of an infrastructure cluster that has the spec of an InClusterIPPool.
@@ -162,7 +162,7 @@ func ClaimsOf(kind string) (_ Claims, described bool) {
 // DefinesAddresses reports whether a kind of infrastructure cluster has IP pools in its spec.
 func DefinesAddresses(kind string) bool {
 	for _, claims := range requirements().Claims {
-		if slices.ContainsFunc(claims.OfCluster, func(a ClusterAddresses) bool { return a.Kind == kind }) {
+		if slices.ContainsFunc(claims.ClusterPools, func(a ClusterAddresses) bool { return a.Kind == kind }) {
 			return true
 		}
 	}

@@ -103,11 +103,11 @@ func (s Support) String() string {
 type TalosRelease struct {
 	// Version is zero if it is not known.
 	Version version.Version
-	// Basis says where the version was found.
-	Basis string
-	// AtLeast is true if Version comes from talosVersion, which only selects a configuration format
+	// FoundIn says where the version was found.
+	FoundIn string
+	// IsLowerBound is true if Version comes from talosVersion, which only selects a configuration format
 	// that later releases read too.
-	AtLeast bool
+	IsLowerBound bool
 }
 
 // talosInName finds the minor in the name or URL of a disk image. Minors up to 19 cannot be confused
@@ -124,15 +124,15 @@ func (m *NewMachine) TalosRelease() TalosRelease {
 
 	for _, name := range m.imageNames() {
 		if match := talosInName.FindStringSubmatch(strings.ToLower(name)); match != nil {
-			return TalosRelease{Version: version.ParseOrZero("v1." + match[1] + ".0"), Basis: "the name of its image"}
+			return TalosRelease{Version: version.ParseOrZero("v1." + match[1] + ".0"), FoundIn: "the name of its image"}
 		}
 	}
 
 	r := &argumentReader{Configuration: config, spec: SpecOf(m.Bootstrap.Kind), read: m.Bootstrap.Read}
 	if installer := stringAt(r.document("machine configuration").content, "machine.install.image"); installer != "" {
-		return TalosRelease{Version: imageVersion(installer), Basis: "machine.install.image"}
+		return TalosRelease{Version: imageVersion(installer), FoundIn: "machine.install.image"}
 	}
-	return TalosRelease{Version: version.ParseOrZero(stringAt(m.bootstrapConfig(), "talosVersion")), Basis: "talosVersion", AtLeast: true}
+	return TalosRelease{Version: version.ParseOrZero(stringAt(m.bootstrapConfig(), "talosVersion")), FoundIn: "talosVersion", IsLowerBound: true}
 }
 
 func (m *NewMachine) imageNames() []string {

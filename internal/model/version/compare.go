@@ -26,7 +26,7 @@ const (
 	IgnoreBuild Mode = iota
 	// CoreOnly looks at major, minor and patch alone.
 	CoreOnly
-	// BuildTags is like Plain, but breaks a tie by the build metadata.
+	// BuildTags is like IgnoreBuild, but breaks a tie by the build metadata.
 	BuildTags
 )
 

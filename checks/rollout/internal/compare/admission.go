@@ -13,7 +13,7 @@ import (
 
 // This file runs the admission webhooks on the input (the new state), with the objects of the base (the
 // old state) as the stored ones.
-//
+
 // Refusal is one reason for which admission refuses an object.
 type Refusal struct {
 	Object *model.Object
@@ -47,9 +47,9 @@ func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Appl
 		return nil, nil
 	}
 
-	oldData := m.before.data(old)
-	newData := m.after.data(c)
-	refused, err := engine.AdmitCluster(oldData, newData, m.after.findClass)
+	oldData := m.oldStore.data(old)
+	newData := m.newStore.data(c)
+	refused, err := engine.AdmitCluster(oldData, newData, m.newStore.findClass)
 	if err != nil && old == nil {
 		refused = []engine.Refusal{{Message: err.Error()}}
 	}
@@ -64,7 +64,7 @@ func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Appl
 	if !hasTopology(c) || !classMayChange {
 		return nil, nil
 	}
-	if withOldClass, err := engine.AdmitCluster(oldData, newData, m.before.findClass); err == nil && len(withOldClass) > 0 {
+	if withOldClass, err := engine.AdmitCluster(oldData, newData, m.oldStore.findClass); err == nil && len(withOldClass) > 0 {
 		return nil, &ApplyOrder{First: class, Then: c, Refusal: withOldClass[0]}
 	}
 	return nil, nil
@@ -99,8 +99,8 @@ func (m *assessment) admitClasses() {
 			continue
 		}
 
-		oldData := m.before.data(old)
-		newData := m.after.data(class)
+		oldData := m.oldStore.data(old)
+		newData := m.newStore.data(class)
 		newClusters, oldClusters := m.clustersUsing(class)
 		refused, _ := engine.AdmitClass(oldData, newData, readableData(newClusters), mayUseExtensions)
 		for _, r := range refused {
@@ -119,7 +119,7 @@ func (m *assessment) admitClasses() {
 // admitNames refuses new objects with invalid names, which the API server checks instead of a webhook.
 func (m *assessment) admitNames() {
 	for _, gk := range m.New.Kinds() {
-		if !Reads(gk) {
+		if !IsRelevantKind(gk) {
 			continue
 		}
 
@@ -143,7 +143,7 @@ func (m *assessment) admitOthers() {
 	hooks := engine.Hooks()
 	for _, gk := range m.New.Kinds() {
 		hook, ok := hooks[gk.Kind]
-		if !ok || !Reads(gk) {
+		if !ok || !IsRelevantKind(gk) {
 			continue
 		}
 
@@ -156,7 +156,7 @@ func (m *assessment) admitOthers() {
 				continue
 			}
 
-			refused, err := newRefusals(hook, m.before.data(m.oldForAdmission(old, o)), m.after.data(o))
+			refused, err := newRefusals(hook, m.oldStore.data(m.oldForAdmission(old, o)), m.newStore.data(o))
 			if err != nil {
 				refused = []engine.Refusal{{Message: err.Error()}}
 			}

@@ -33,8 +33,8 @@ func findOrderRemedy[T any](old, changed T, sortArguments func(T) (T, bool), equ
 	return sortByName
 }
 
-// orderRemedy returns the remedy for a standalone KubeadmControlPlane. Edited arguments do not roll a
-// standalone MachineDeployment.
+// orderRemedy returns the remedy for a KubeadmControlPlane without a topology. A MachineDeployment
+// needs none, because editing its bootstrap template in place replaces no machine.
 func (change *standaloneChange) orderRemedy(p *pool) OrderRemedy {
 	rollsByEdit := p.Rolls == Yes && len(p.Because) > 0
 	if !rollsByEdit || p.Kind != KubeadmControlPlaneKind.Kind {
@@ -42,7 +42,7 @@ func (change *standaloneChange) orderRemedy(p *pool) OrderRemedy {
 	}
 	old, _ := objectData(change.old) // the comparison has already decoded it
 	return findOrderRemedy(old, change.newData(), withSortedArguments, func(old, changed engine.Object) bool {
-		reasons, err := change.judge.Replaces(old, changed, engine.Observed{}, change.now)
+		reasons, err := change.rolloutLogic.Replaces(old, changed, engine.Observed{}, change.now)
 		return err == nil && reasons.Replace == ""
 	})
 }
@@ -62,7 +62,7 @@ func (m *assessment) refusedOrderRemedy(o *model.Object) OrderRemedy {
 	if !exists || o.Kind != KubeadmControlPlaneKind.Kind+"Template" {
 		return ""
 	}
-	return findOrderRemedy(m.before.data(old), m.after.data(o), withSortedArguments, func(old, changed engine.Object) bool {
+	return findOrderRemedy(m.oldStore.data(old), m.newStore.data(o), withSortedArguments, func(old, changed engine.Object) bool {
 		refused, err := engine.Hooks()[o.Kind](old, changed)
 		return err == nil && len(refused) == 0
 	})

@@ -10,13 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// assessment compares the base (the old state) with the input (the new state), and holds the verdict
-// for each pool.
+// assessment compares the base (the old state) with the input (the new state). It holds the verdict for
+// each pool (control plane or group of workers): whether its machines are replaced.
 type assessment struct {
 	Input
-	// before and after look up objects in the old and the new state.
-	before, after *objectStore
-	topologies    []*topology
+	oldStore, newStore *objectStore
+	topologies         []*topology
 	// duplicateClusters are new Clusters that reuse the verdicts of an equal Cluster.
 	duplicateClusters []duplicateCluster
 	classUnchanged    map[className]bool
@@ -43,14 +42,15 @@ type assessment struct {
 	observedPools map[clusterPoolKey]*model.Object
 	// inputsOfClasses caches classInputs, by the new and the old class.
 	inputsOfClasses map[[2]className][]model.Reference
-	// settings deduplicates the specs of generated objects.
-	settings          settingsStore
+	// sharedSettings stores equal specs of generated objects only once.
+	sharedSettings    settingsStore
 	fingerprintBuffer []byte
 	// fieldNames is a cache for standalone pools only, since it is not safe for concurrent use.
 	fieldNames FieldNames
 }
 
-// duplicateCluster is a Cluster with the sorted pools of its representative.
+// duplicateCluster is a new Cluster, with the sorted pools of the equal Cluster that was evaluated in
+// its place.
 type duplicateCluster struct {
 	*model.Object
 	pools []*pool
@@ -66,7 +66,7 @@ func newAssessment(in Input) *assessment {
 	noBase := in.Base == nil
 	if noBase {
 		in.Base = model.NewBuilder().Snapshot()
-		in.Whole = true
+		in.Whole = true // an object that the base lacks does not exist
 	}
 
 	in.Base = withoutServerDefaults(in.Base, in.New)
@@ -74,8 +74,8 @@ func newAssessment(in Input) *assessment {
 		Input:            in,
 		noBase:           noBase,
 		fieldNames:       FieldNames{},
-		before:           newObjectStore(in.Base),
-		after:            newObjectStore(in.New, in.remainingBase()),
+		oldStore:         newObjectStore(in.Base),
+		newStore:         newObjectStore(in.New, in.baseWithoutDeleted()),
 		clusters:         model.FindClusters(in.Base.With(in.Removed...), in.New),
 		children:         childrenByOwner(in.Base),
 		observedPools:    map[clusterPoolKey]*model.Object{},
@@ -96,7 +96,7 @@ func newAssessment(in Input) *assessment {
 	m.addStandalonePools()
 	m.addAffectedMachinePools()
 	m.addPoolsWithoutVerdict()
-	m.settings.byHash = nil // release the memory
+	m.sharedSettings.byHash = nil // release the memory
 
 	for _, p := range m.pools {
 		m.addInputsAndSize(p)
@@ -163,7 +163,7 @@ func (m *assessment) addTopologies() {
 		if !hasTopology(c) || !m.shouldCheck(c) {
 			continue
 		}
-		if t := m.newTopology(c, c); !m.sameClassCached(t) {
+		if t := m.newTopology(c, c); !m.isClassUnchanged(t) {
 			m.topologies = append(m.topologies, t)
 		}
 	}
@@ -191,23 +191,24 @@ func (t *topology) effectiveTopology() *topology {
 	}
 
 	unedited := t.newTopology(t.old, t.old)
-	if t.sameClassCached(unedited) {
+	if t.isClassUnchanged(unedited) {
 		return t
 	}
 
 	unedited.resolveVersions()
 	unedited.evaluate()
 	for _, p := range unedited.pools {
-		p.Beside = true
+		p.Beside = true // the verdict is for the change of the class alone
 	}
 	return unedited
 }
 
 // isUpdate reports whether the input has a Cluster that the base has too.
-func (t *topology) isUpdate() bool { return t.old != nil && t.hasNewManifest() }
+func (t *topology) isUpdate() bool { return t.old != nil && t.isClusterInInput() }
 
-// evaluateTopologies evaluates one representative of each group of Clusters with equal fingerprints.
-// The others reuse its verdicts where possible.
+// evaluateTopologies groups the Clusters that differ only in their names, which have equal
+// fingerprints. It evaluates one representative of each group, and the others reuse its verdicts where
+// possible.
 func (m *assessment) evaluateTopologies() {
 	var representatives, notShareable []*topology
 	byFingerprint := map[string]*topology{}
@@ -237,7 +238,7 @@ func (m *assessment) evaluateTopologies() {
 	for _, t := range m.topologies {
 		switch {
 		case t.representative == nil: // already evaluated
-		case t.hasNewManifest() && !t.representative.hasNothingToReport():
+		case t.isClusterInInput() && !t.representative.hasNothingToReport():
 			notShareable = append(notShareable, t) // refusals and notes name the Cluster
 		case !t.isNewCluster():
 			t.copyVerdictsFrom(t.representative)
@@ -326,7 +327,7 @@ func (m *assessment) addPool(p *pool) {
 // isControlPlaneKind reports whether a kind is named like a control plane, or a Cluster refers to it as
 // one.
 func (m *assessment) isControlPlaneKind(gk model.GroupKind) bool {
-	hasControlPlaneName := Reads(gk) && strings.HasSuffix(gk.Kind, "ControlPlane")
+	hasControlPlaneName := IsRelevantKind(gk) && strings.HasSuffix(gk.Kind, "ControlPlane")
 	return hasControlPlaneName || m.clusters.Controls(gk)
 }
 

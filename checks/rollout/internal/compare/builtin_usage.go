@@ -10,18 +10,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// Pools and Clusters that differ only in their names (duplicates) can share one verdict, unless
-// the patches of their class treat them differently. This file finds the builtin variables that
-// patches read. A builtin that is in none of the following lists turns the sharing off.
+// Pools and Clusters that differ only in their names (duplicates) are evaluated once, and share the
+// verdict whether their machines are replaced. That is wrong if ClusterClass patches treat them
+// differently, so this file classifies the builtin variables that patches read. A builtin that is in
+// none of the following lists turns the sharing off.
 var (
-	// declaredBuiltins only repeat fields of spec.topology.
-	declaredBuiltins = []string{
+	// topologyBuiltins only repeat fields of spec.topology, which is equal in duplicates.
+	topologyBuiltins = []string{
 		"builtin.cluster.topology", "builtin.controlPlane.version",
 		"builtin.machineDeployment.version", "builtin.machineDeployment.class",
 		"builtin.machinePool.version", "builtin.machinePool.class",
 	}
-	// fingerprintedBuiltins are in the fingerprint of an existing Cluster, but not in that of a new one.
-	fingerprintedBuiltins = []string{"builtin.cluster.network", "builtin.cluster.metadata"}
+	// networkAndMetadataBuiltins are equal in existing duplicates, but may differ between new ones.
+	networkAndMetadataBuiltins = []string{"builtin.cluster.network", "builtin.cluster.metadata"}
 	// replicaBuiltins make pools of different sizes differ.
 	replicaBuiltins = []string{"builtin.controlPlane.replicas", "builtin.machineDeployment.replicas", "builtin.machinePool.replicas"}
 	// nameBuiltins differ between duplicates, but a change does not alter them. Patches may copy them.
@@ -81,7 +82,7 @@ func builtinUsageOf(patches model.Value) builtinUsage {
 		out.readsReplicas = out.readsReplicas || slices.ContainsFunc(replicaBuiltins, r.Touches)
 		out.readsNamespace = out.readsNamespace || r.Touches("builtin.cluster.namespace")
 		switch {
-		case isDeclared(r), slices.ContainsFunc(fingerprintedBuiltins, r.Within):
+		case readsOnlyTopology(r), slices.ContainsFunc(networkAndMetadataBuiltins, r.Within): // equal in duplicates
 		case r.Copied && slices.Contains(nameBuiltins, r.Path):
 			out.writesName = true
 		default:
@@ -92,16 +93,17 @@ func builtinUsageOf(patches model.Value) builtinUsage {
 	return out
 }
 
-// isDeclared reports whether a read yields only what spec.topology says.
-func isDeclared(r patchvars.Read) bool {
-	return !r.Touches("builtin") || slices.ContainsFunc(declaredBuiltins, r.Within) || slices.ContainsFunc(replicaBuiltins, r.Within)
+// readsOnlyTopology reports whether a read yields only values from spec.topology. Within means that the
+// read is at or below a variable; Touches also matches a read of its parent.
+func readsOnlyTopology(r patchvars.Read) bool {
+	return !r.Touches("builtin") || slices.ContainsFunc(topologyBuiltins, r.Within) || slices.ContainsFunc(replicaBuiltins, r.Within)
 }
 
 // variesByCluster reports whether a class may generate different objects for Clusters that differ only
 // in name or network.
 func variesByCluster(spec model.Value) bool {
 	for _, r := range variableReads(spec.Get("patches")) {
-		if !isDeclared(r) {
+		if !readsOnlyTopology(r) {
 			return true
 		}
 	}
@@ -113,8 +115,8 @@ func variesByCluster(spec model.Value) bool {
 	return false
 }
 
-// namingTemplates lists the templates for the names of generated objects, each after the name of its
-// worker class.
+// namingTemplates lists the templates for the names of generated objects. Those of the control plane
+// and the workers are preceded by their class name, so that two results can be compared.
 func namingTemplates(spec model.Value) []string {
 	out := []string{spec.Get("infrastructureNamingStrategy", "template").Text()}
 	parts := []model.Value{spec.Get("infrastructure"), spec.Get("controlPlane")}
@@ -158,9 +160,9 @@ func (t *topology) builtinUsage() builtinUsage {
 	return out
 }
 
-// patchLiterals are the fixed texts that patches can put into a Cluster's templates. If a change swaps
-// a copied name for a literal, the pool or Cluster with exactly that name does not roll, so it cannot
-// share a verdict.
+// patchLiterals are the fixed texts that patches can put into a Cluster's templates. If a patch changes
+// from {{ .builtin.cluster.name }} to "prod", all Clusters roll except the one named prod. So a pool or
+// Cluster whose name is among these texts cannot share a verdict.
 type patchLiterals []string
 
 func (t *topology) patchLiterals(usage builtinUsage) patchLiterals {
@@ -172,7 +174,7 @@ func (t *topology) patchLiterals(usage builtinUsage) patchLiterals {
 	for _, v := range []*topologySide{&t.before, &t.after} {
 		if v.blueprint != nil {
 			out = append(out, v.blueprint.literals())
-			writeValues(&clusterValues, v.cluster.Get("spec", "topology"), false)
+			collectLiterals(&clusterValues, v.cluster.Get("spec", "topology"), false)
 		}
 	}
 	return append(out, clusterValues.String())
@@ -182,11 +184,10 @@ func (l patchLiterals) contain(name string) bool {
 	return slices.ContainsFunc(l, func(text string) bool { return strings.Contains(text, name) })
 }
 
-// classLiterals returns the literals in the class and its templates.
 func (b *blueprint) classLiterals() string {
 	var out strings.Builder
 	for _, other := range b.classAndTemplates {
-		writeValues(&out, other.Get("spec"), false)
+		collectLiterals(&out, other.Get("spec"), false)
 	}
 	return out.String()
 }
@@ -194,9 +195,9 @@ func (b *blueprint) classLiterals() string {
 // valueFields are the fields whose content can reach a generated template.
 var valueFields = []string{"value", "default", "template"}
 
-// writeValues writes the keys and scalars below any of the valueFields. inValue is true if v is already
+// collectLiterals writes the keys and scalars below any of the valueFields. inValue is true if v is already
 // below one.
-func writeValues(out *strings.Builder, v model.Value, inValue bool) {
+func collectLiterals(out *strings.Builder, v model.Value, inValue bool) {
 	if inValue && v.IsScalar() {
 		out.WriteString(v.Text() + "\n")
 	}
@@ -204,9 +205,9 @@ func writeValues(out *strings.Builder, v model.Value, inValue bool) {
 		if inValue {
 			out.WriteString(key + "\n")
 		}
-		writeValues(out, field, inValue || slices.Contains(valueFields, key))
+		collectLiterals(out, field, inValue || slices.Contains(valueFields, key))
 	}
 	for _, item := range v.Items() {
-		writeValues(out, item, inValue)
+		collectLiterals(out, item, inValue)
 	}
 }

@@ -14,29 +14,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file finds the edits that make a generated pool roll. It reverts each edit of the Cluster
-// or its class in turn, generates the pool again, and checks whether that makes a difference.
+// This file finds the edits that make a pool of a ClusterClass topology roll (replace its machines). It
+// reverts each edit of the Cluster or its class in turn, generates the pool again, and checks whether
+// that makes a difference.
 
 // maxEdits limits how many edits are reverted.
 const maxEdits = 40
 
-// editedObject is an object on both sides, with the edits in the field at path.
+// editedObject is the old and the new version of an object, with the edits in the field at path.
 type editedObject struct {
 	old, new *model.Object
 	path     []string
 	edits    []edit
 }
 
-// withEdits computes the edits of each object, and drops the objects that have none.
-func withEdits(all ...editedObject) []editedObject {
-	return lists.FilterMap(all, func(s editedObject) (editedObject, bool) {
-		if s.old == nil || s.old == s.new {
-			return s, false
+// computeEdits computes the edits of each object, and drops the objects that have none.
+func computeEdits(all ...editedObject) []editedObject {
+	return lists.FilterMap(all, func(source editedObject) (editedObject, bool) {
+		if source.old == nil || source.old == source.new {
+			return source, false
 		}
 		var err error
-		s.old = InVersionOf(s.old, s.new)
-		s.edits, err = findEdits(s.old.Get(s.path...), s.new.Get(s.path...))
-		return s, err == nil && len(s.edits) > 0
+		source.old = InVersionOf(source.old, source.new)
+		source.edits, err = findEdits(source.old.Get(source.path...), source.new.Get(source.path...))
+		return source, err == nil && len(source.edits) > 0
 	})
 }
 
@@ -49,11 +50,11 @@ type candidateEdit struct {
 
 func (t *topology) candidateEdits(sources []editedObject) []candidateEdit {
 	var out []candidateEdit
-	after := t.assessment.after
-	for _, s := range sources {
-		for i, e := range s.edits {
+	after := t.assessment.newStore
+	for _, source := range sources {
+		for i, e := range source.edits {
 			if !e.isTemplateRename && len(out) < maxEdits {
-				out = append(out, candidateEdit{t.causeWithVia(s, e), sync.OnceValue(func() *objectStore { return s.revert(after, i) })})
+				out = append(out, candidateEdit{t.causeWithPatches(source, e), sync.OnceValue(func() *objectStore { return source.revert(after, i) })})
 			}
 		}
 	}
@@ -66,7 +67,7 @@ func (t *topology) clusterCandidates() []candidateEdit {
 	if isIdentical(t.old, t.new) {
 		return nil
 	}
-	return t.candidateEdits(withEdits(
+	return t.candidateEdits(computeEdits(
 		editedObject{old: t.old, new: t.new, path: []string{"spec"}},
 		editedObject{old: t.old, new: t.new, path: []string{"metadata", "labels"}},
 		editedObject{old: t.old, new: t.new, path: []string{"metadata", "annotations"}},
@@ -81,7 +82,7 @@ func (t *topology) classCandidates() []candidateEdit {
 	}
 
 	b.candidatesOnce.Do(func() {
-		sources := withEdits(lists.Map(b.classAndTemplates, func(o *model.Object) editedObject {
+		sources := computeEdits(lists.Map(b.classAndTemplates, func(o *model.Object) editedObject {
 			return editedObject{old: t.before.find(o.GroupKind(), o.Namespace, o.Name), new: o, path: []string{"spec"}}
 		})...)
 		if len(sources) > 0 && sources[0].new == b.class {
@@ -92,21 +93,21 @@ func (t *topology) classCandidates() []candidateEdit {
 	return b.candidates
 }
 
-// revert returns the objects of w with edit i undone, or nil if the object cannot be decoded.
-func (s editedObject) revert(w *objectStore, i int) *objectStore {
-	part, err := withoutEdit(s.old.Get(s.path...), s.new.Get(s.path...), i)
-	data, decodeErr := objectData(s.new)
+// revert returns the objects of a store with edit i undone, or nil if the object cannot be decoded.
+func (source editedObject) revert(store *objectStore, i int) *objectStore {
+	part, err := withoutEdit(source.old.Get(source.path...), source.new.Get(source.path...), i)
+	data, decodeErr := objectData(source.new)
 	if err != nil || decodeErr != nil {
 		return nil
 	}
 
 	parent := data
-	for _, field := range s.path[:len(s.path)-1] {
+	for _, field := range source.path[:len(source.path)-1] {
 		parent, _ = parent[field].(engine.Object)
 	}
 
-	parent[s.path[len(s.path)-1]] = part
-	return w.withOverride(s.new, data)
+	parent[source.path[len(source.path)-1]] = part
+	return store.withOverride(source.new, data)
 }
 
 // revertedEdit is the new side of a topology with one edit undone.
@@ -208,6 +209,7 @@ func (t *topology) findCauses(p *pool) []Cause {
 			continue
 		}
 
+		// Replace, Unsure and Due give the reason for a certain, a possible and a scheduled rollout.
 		replaces := reasons.Replace != "" || !reasons.Due.IsZero()
 		endsDeferral := t.deferralEnded[p.key] && reverted.deferredPools[p.key]
 		leavesUnknown := p.Rolls == Unknown && reasons.Unsure != ""
@@ -228,20 +230,20 @@ func (t *topology) findCauses(p *pool) []Cause {
 }
 
 // objectWith returns the new object, or the old one if the edit removes a field.
-func (s editedObject) objectWith(e edit) *model.Object {
+func (source editedObject) objectWith(e edit) *model.Object {
 	if e.new.Present() {
-		return s.new
+		return source.new
 	}
-	return s.old
+	return source.old
 }
 
 // cause describes an edit, and masks values that may be secret, such as bootstrap content.
-func (s editedObject) cause(e edit) Cause {
+func (source editedObject) cause(e edit) Cause {
 	e = e.narrowed()
-	c := Cause{Path: e.value().Path(), Position: s.new.At(e.at)}
-	object := s.objectWith(e)
+	c := Cause{Path: e.value().Path(), Position: source.new.At(e.at)}
+	object := source.objectWith(e)
 	c.Field = keyedPath(object, c.Path)
-	if mask.IsSensitiveField(s.new.Group(), s.new.Kind, c.Path) || mayWriteBootstrap(enclosingItem(object, "patches", c.Path)) {
+	if mask.IsSensitiveField(source.new.Group(), source.new.Kind, c.Path) || mayWriteBootstrap(enclosingItem(object, "patches", c.Path)) {
 		c.From = maskIfPresent(e.old)
 		c.To = maskIfPresent(e.new)
 		return c
@@ -253,10 +255,10 @@ func (s editedObject) cause(e edit) Cause {
 	return c
 }
 
-// causeWithVia describes an edit with the variable and patches that carry it to the machines.
-func (t *topology) causeWithVia(s editedObject, e edit) Cause {
-	c := s.cause(e)
-	object := s.objectWith(e.narrowed())
+// causeWithPatches describes an edit with the variable and patches that carry it to the machines.
+func (t *topology) causeWithPatches(source editedObject, e edit) Cause {
+	c := source.cause(e)
+	object := source.objectWith(e.narrowed())
 	if t.after.blueprint == nil {
 		return c
 	}
@@ -282,7 +284,7 @@ func mayWriteBootstrap(patch model.Value) bool {
 	return false
 }
 
-func quote(s string) string { return `"` + s + `"` }
+func quote(source string) string { return `"` + source + `"` }
 
 // enclosingItem returns the innermost item of the named list that contains path, if any. Variable
 // overrides count as variables.

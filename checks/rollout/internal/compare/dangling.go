@@ -24,7 +24,7 @@ func machineReferences(o *model.Object) []model.Reference {
 	managedByTopology := generated || hasTopology(o)
 	switch {
 	case managedByTopology, strings.HasPrefix(o.Group(), "infrastructure."): // nothing to collect
-	case !Reads(o.GroupKind()) && !kinds.HasParts(o.GroupKind()): // not related to Cluster API
+	case !IsRelevantKind(o.GroupKind()) && !kinds.HasParts(o.GroupKind()): // not related to Cluster API
 	case o.GroupKind() == ClassKind:
 		refs.addClassTemplates(o.Get("spec"), o.Namespace)
 	default:

@@ -14,11 +14,11 @@ import (
 )
 
 // Large fleets have many duplicates: pools or Clusters that differ only in their names. Only one
-// representative of each group is generated and evaluated, and the duplicates copy its verdict.
-// builtin_usage.go decides when the patches of a class make that unsafe.
+// representative of each group is generated and evaluated. The duplicates copy its verdict (whether
+// machines are replaced). builtin_usage.go decides when the patches of a class make that unsafe.
 
-// findDuplicatePools maps each unedited entry of the topology to an earlier entry that differs only in
-// its name.
+// findDuplicatePools maps each unedited worker entry of spec.topology to its representative: an earlier
+// entry that differs only in its name.
 func (t *topology) findDuplicatePools() {
 	usage := t.builtinUsage()
 	if t.old == nil || usage.branchesOnName || !shortcut.Allowed() {
@@ -28,7 +28,7 @@ func (t *topology) findDuplicatePools() {
 	representatives := map[poolKey]poolKey{}
 	bySignature := map[string]poolKey{}
 	oldEntries := workerEntries(t.old)
-	edited := t.hasNewManifest() && !t.isClusterUnchanged()
+	edited := t.isClusterInInput() && !t.isClusterUnchanged()
 	literals := t.patchLiterals(usage)
 	for _, workerKind := range workerKinds {
 		for _, e := range t.new.Get("spec", "topology", "workers", workerKind.listField).Items() {
@@ -64,7 +64,7 @@ func (t *topology) poolSignature(key poolKey, entry model.Value, usage builtinUs
 	if !sizeCounts && entry.Get("replicas").Count() != nil { // an invalid size stays, so that it fails to decode
 		delete(fields, "replicas")
 	}
-	text, _ := json.Marshal([]any{key.kind, fields, t.before.version(key), t.after.version(key), t.deferralEnded[key], t.awaitsUpgrade[key]})
+	text, _ := json.Marshal([]any{key.kind, fields, t.before.version(key), t.after.version(key), t.deferralEnded[key], t.deferredAndBehind[key]})
 	return string(text)
 }
 
@@ -108,7 +108,7 @@ func (t *topology) fingerprint() []byte {
 	}
 	usage := t.builtinUsage()
 
-	edited := t.hasNewManifest() && !t.isClusterUnchanged()
+	edited := t.isClusterInInput() && !t.isClusterUnchanged()
 	if edited || usage.branchesOnName || !dnsLabel.MatchString(t.new.Name) {
 		return nil
 	}
@@ -122,7 +122,7 @@ func (t *topology) fingerprint() []byte {
 		return nil
 	}
 	delete(fields, "workers")
-	parts := []any{classOf(t.new).namespace, classOf(t.new).name, !t.hasNewManifest(), fields}
+	parts := []any{classOf(t.new).namespace, classOf(t.new).name, !t.isClusterInInput(), fields}
 	if usage.readsNamespace {
 		parts = append(parts, t.new.Namespace)
 	}
@@ -171,7 +171,7 @@ func isIdentical(a, b *model.Object) bool {
 	if a.Value == b.Value { // both share one parsed document
 		return true
 	}
-	fingerprintA, okA := a.Mark(nil)
+	fingerprintA, okA := a.Mark(nil) // Mark serializes a manifest without its name
 	fingerprintB, okB := b.Mark(nil)
 	return okA && okB && bytes.Equal(fingerprintA, fingerprintB)
 }
@@ -251,7 +251,7 @@ func (b *blueprint) compare(other *blueprint) classComparison {
 func (t *topology) shareVersions(representative *topology) {
 	t.runningVersions = representative.runningVersions
 	t.deferralEnded = representative.deferralEnded
-	t.awaitsUpgrade = representative.awaitsUpgrade
+	t.deferredAndBehind = representative.deferredAndBehind
 	t.before.versions = representative.before.versions
 	t.after.versions = representative.after.versions
 }

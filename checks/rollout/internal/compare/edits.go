@@ -58,9 +58,9 @@ func (e edit) narrowed() edit {
 	return e
 }
 
-// merger walks two trees together. It records their edits and builds a copy of the new tree, optionally
-// with one edit undone.
-type merger struct {
+// treeDiffer walks an old and a new YAML tree together. It records their edits and builds the merged
+// tree: a copy of the new one, optionally with one edit undone.
+type treeDiffer struct {
 	edits []edit
 	// undo is the index of the edit that the merged tree leaves out, -1 for none.
 	undo int
@@ -69,20 +69,20 @@ type merger struct {
 
 // findEdits lists where two values differ.
 func findEdits(old, changed model.Value) ([]edit, error) {
-	m := merger{undo: -1}
+	m := treeDiffer{undo: -1}
 	m.merge(old, changed, changed)
 	return m.edits, m.err
 }
 
 // withoutEdit returns the changed value with the edit at index undo reverted.
 func withoutEdit(old, changed model.Value, undo int) (any, error) {
-	m := merger{undo: undo}
+	m := treeDiffer{undo: undo}
 	out, _ := m.merge(old, changed, changed)
 	return out, m.err
 }
 
 // merge returns the merged value, and whether it is present.
-func (m *merger) merge(old, changed, parent model.Value) (any, bool) {
+func (m *treeDiffer) merge(old, changed, parent model.Value) (any, bool) {
 	switch {
 	case old.IsMap() && changed.IsMap():
 		return m.mergeMaps(old, changed), true
@@ -118,7 +118,7 @@ func (m *merger) merge(old, changed, parent model.Value) (any, bool) {
 
 func listOrAbsent(v model.Value) bool { return v.IsList() || !v.Present() }
 
-func (m *merger) decode(v model.Value) any {
+func (m *treeDiffer) decode(v model.Value) any {
 	out, err := poolspec.Decode(v)
 	if err != nil && m.err == nil {
 		m.err = err
@@ -126,7 +126,7 @@ func (m *merger) decode(v model.Value) any {
 	return out
 }
 
-func (m *merger) mergeMaps(old, changed model.Value) map[string]any {
+func (m *treeDiffer) mergeMaps(old, changed model.Value) map[string]any {
 	out := map[string]any{}
 	for key, v := range changed.Fields() {
 		if value, ok := m.merge(old.Get(key), v, changed); ok {
@@ -145,7 +145,7 @@ func (m *merger) mergeMaps(old, changed model.Value) map[string]any {
 	return out
 }
 
-func (m *merger) mergeList(items [][2]model.Value, changed model.Value) []any {
+func (m *treeDiffer) mergeList(items [][2]model.Value, changed model.Value) []any {
 	out := []any{}
 	for _, item := range items {
 		if value, ok := m.merge(item[0], item[1], changed); ok {

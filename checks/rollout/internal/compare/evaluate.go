@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// ClusterAPI is the version of Cluster API that gives the verdicts.
+// ClusterAPI is the release of Cluster API that is compiled in. Its code gives the verdicts: whether
+// the machines of a pool are replaced.
 const ClusterAPI = engine.Version
 
 // Input is what a check compares.
@@ -62,8 +63,8 @@ var (
 	KubeadmControlPlaneKind = model.GroupKind{Group: wellknown.ControlPlaneGroup, Kind: "KubeadmControlPlane"}
 )
 
-// Reads reports whether objects of a kind can affect the verdicts. Callers can discard other objects.
-func Reads(gk model.GroupKind) bool {
+// IsRelevantKind reports whether objects of a kind can affect the verdicts. Callers can discard other objects.
+func IsRelevantKind(gk model.GroupKind) bool {
 	if gk.Group == wellknown.ClusterAPIGroup {
 		return true
 	}
@@ -74,9 +75,9 @@ func Reads(gk model.GroupKind) bool {
 	return isProviderGroup && !slices.Contains([]string{"addons", "clusterctl", "bootstrap.aws.infrastructure"}, group)
 }
 
-// judgeOf returns Cluster API's own rollout logic for a kind, if it is linked in. Other kinds are
-// evaluated by the description of their provider.
-func judgeOf(kind string) (_ engine.Judge, builtin bool) {
+// rolloutLogicOf returns Cluster API's own rollout logic for a kind, if it is compiled in. Other kinds
+// are evaluated by the data in package provider.
+func rolloutLogicOf(kind string) (_ engine.Judge, builtin bool) {
 	switch kind {
 	case MachineDeploymentKind.Kind:
 		return engine.MachineDeployments{}, true
@@ -88,7 +89,7 @@ func judgeOf(kind string) (_ engine.Judge, builtin bool) {
 
 // webhookOf finds Cluster API's webhook for a kind that owns machines.
 func webhookOf(kind string) engine.Hook {
-	if judge, builtin := judgeOf(kind); builtin {
+	if judge, builtin := rolloutLogicOf(kind); builtin {
 		return judge.Admit
 	}
 	if kind == MachinePoolKind.Kind {

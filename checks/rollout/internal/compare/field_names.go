@@ -29,8 +29,8 @@ type UnknownField struct {
 	known map[string]reflect.Type
 }
 
-// Meant returns the known field that this one probably misspells.
-func (f UnknownField) Meant() (name string, found bool) {
+// IntendedName returns the known field that this one probably misspells.
+func (f UnknownField) IntendedName() (name string, found bool) {
 	return model.ClosestWord(f.name, slices.Sorted(maps.Keys(f.known)))
 }
 

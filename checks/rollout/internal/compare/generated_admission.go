@@ -20,7 +20,7 @@ func (p *pool) admitGenerated(before, after engine.Made) {
 		if p.observed == nil {
 			return
 		}
-		old = p.topology.assessment.before.data(p.observed)
+		old = p.topology.assessment.oldStore.data(p.observed)
 		desired = runtime.DeepCopyJSON(old)
 		if replicas, found, _ := unstructured.NestedFieldNoCopy(after.Object, "spec", "replicas"); found {
 			_ = unstructured.SetNestedField(desired, replicas, "spec", "replicas")

@@ -8,20 +8,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Gone lists the ClusterClasses and templates that are in base but not in desired. Both snapshots must
-// come from the same files.
+// Gone lists the ClusterClasses and templates that a change deletes: those in base (the old state) but
+// not in desired. Both snapshots must come from the same files.
 func Gone(desired, base *model.Snapshot) []*model.Object {
 	return slices.DeleteFunc(base.All(), func(o *model.Object) bool {
 		_, stays := desired.Get(o.GroupKind(), o.Namespace, o.Name)
-		isTemplate := Reads(o.GroupKind()) && strings.HasSuffix(o.Kind, "Template")
+		isTemplate := IsRelevantKind(o.GroupKind()) && strings.HasSuffix(o.Kind, "Template")
 		isClassOrTemplate := o.GroupKind() == ClassKind || isTemplate
 		return stays || !isClassOrTemplate
 	})
 }
 
-// remainingBase returns the base without the deleted objects. ClusterClasses stay, because admission
+// baseWithoutDeleted returns the base without the deleted objects. ClusterClasses stay, because admission
 // refuses to delete a class that is in use.
-func (in Input) remainingBase() *model.Snapshot {
+func (in Input) baseWithoutDeleted() *model.Snapshot {
 	if len(in.Gone) == 0 {
 		return in.Base
 	}
@@ -40,7 +40,7 @@ func (m *assessment) admitRemovals() {
 			continue
 		}
 		clusters, _ := m.clustersUsing(o)
-		if err := engine.AdmitClassRemoval(m.before.data(o), readableData(clusters)); err != nil {
+		if err := engine.AdmitClassRemoval(m.oldStore.data(o), readableData(clusters)); err != nil {
 			m.refusedDeletions = append(m.refusedDeletions, Refusal{o, engine.Refusal{Message: "it was removed from the input, but cannot be deleted: " + err.Error()}})
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// verdictInputs lists the other objects that a pool's verdict depends on.
+// verdictInputs lists the other objects that decide whether a pool's machines are replaced.
 func (m *assessment) verdictInputs(p *pool) []model.Reference {
 	if t := p.topology; t != nil {
 		return m.classInputs(t)
@@ -27,7 +27,7 @@ func (m *assessment) verdictInputs(p *pool) []model.Reference {
 		add(p.old, TemplateRefs()...)
 	}
 
-	for _, side := range []*objectStore{m.after, m.before} {
+	for _, side := range []*objectStore{m.newStore, m.oldStore} {
 		cluster := side.find(ClusterKind, p.Namespace, p.Cluster)
 		if cluster == nil {
 			continue
@@ -49,7 +49,7 @@ func (m *assessment) classInputs(t *topology) []model.Reference {
 	}
 
 	var out []model.Reference
-	for i, side := range []*objectStore{m.after, m.before} {
+	for i, side := range []*objectStore{m.newStore, m.oldStore} {
 		out = append(out, model.Reference{GroupKind: ClassKind, Namespace: names[i].namespace, Name: names[i].name})
 		if b := side.blueprint(names[i]); b != nil {
 			out = append(out, lists.Map(b.classAndTemplates, (*model.Object).Reference)...)
@@ -70,8 +70,8 @@ func (m *assessment) sameContent(oldClass, newClass *blueprint) bool {
 	}
 
 	for i := range oldClass.classAndTemplates {
-		old := m.before.data(oldClass.classAndTemplates[i])
-		changed := m.after.data(newClass.classAndTemplates[i])
+		old := m.oldStore.data(oldClass.classAndTemplates[i])
+		changed := m.newStore.data(newClass.classAndTemplates[i])
 		bothReadable := old != nil && changed != nil
 		if !bothReadable || !reflect.DeepEqual(old["spec"], changed["spec"]) {
 			return false

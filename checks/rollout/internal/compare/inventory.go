@@ -29,7 +29,7 @@ type Member struct {
 func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
 	side := newObjectStore(s)
 	m := &assessment{
-		Input: Input{New: s, Base: s}, before: side, after: side,
+		Input: Input{New: s, Base: s}, oldStore: side, newStore: side,
 		clusters: model.FindClusters(s), children: childrenByOwner(s), observedPools: map[clusterPoolKey]*model.Object{},
 	}
 	m.indexObservedPools()
@@ -54,11 +54,11 @@ func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
 func (m *assessment) standaloneMembers() []Member {
 	var out []Member
 	for _, gk := range m.New.Kinds() {
-		if !Reads(gk) || !m.isPoolKind(gk) {
+		if !IsRelevantKind(gk) || !m.isPoolKind(gk) {
 			continue
 		}
 		for _, o := range m.New.List(gk, "") {
-			listedByTopology := m.isGenerated(o) && hasTopology(m.after.find(ClusterKind, o.Namespace, m.clusters.Of(o)))
+			listedByTopology := m.isGenerated(o) && hasTopology(m.newStore.find(ClusterKind, o.Namespace, m.clusters.Of(o)))
 			if !listedByTopology && hasMachines(o) {
 				out = append(out, m.member(m.newStandalonePool(o).Rollout, o))
 			}
@@ -69,21 +69,21 @@ func (m *assessment) standaloneMembers() []Member {
 
 // member describes a pool that exists as an object.
 func (m *assessment) member(r Rollout, o *model.Object) Member {
-	out := Member{Rollout: r, Source: o, Kinds: []string{o.Kind}, Object: m.after.data(o)}
+	out := Member{Rollout: r, Source: o, Kinds: []string{o.Kind}, Object: m.newStore.data(o)}
 	for _, path := range TemplateRefs() {
 		if ref := o.Get(path...); ref.Exists() {
 			out.Kinds = append(out.Kinds, ref.Get("kind").Text())
 		}
 	}
 
-	out.Infrastructure = m.after.data(m.after.resolve(o, InfrastructurePath...))
+	out.Infrastructure = m.newStore.data(m.newStore.resolve(o, InfrastructurePath...))
 	out.How = rolloutStrategy(out.Object)
 	if o.Group() == wellknown.ClusterAPIGroup {
-		return out
+		return out // a worker pool; only control planes have Configs
 	}
 
 	for _, machine := range m.children[o.Reference()] {
-		config := m.after.data(m.after.resolve(machine, "spec", "bootstrap", "configRef"))
+		config := m.newStore.data(m.newStore.resolve(machine, "spec", "bootstrap", "configRef"))
 		if config == nil {
 			out.Configs = nil
 			break

@@ -58,8 +58,8 @@ func ClosestKnownKind(gk model.GroupKind) (closest model.GroupKind, versions str
 	return closest, versions, known
 }
 
-// Misplaced reports whether a kind has the name of a known kind, but the wrong API group.
-func Misplaced(gk model.GroupKind) bool {
+// HasWrongGroup reports whether a kind has the name of a known kind, but the wrong API group.
+func HasWrongGroup(gk model.GroupKind) bool {
 	closest, _, known := ClosestKnownKind(gk)
 	return known && closest.Group != gk.Group
 }
@@ -72,7 +72,7 @@ func looksLikeProviderKind(gk model.GroupKind) bool {
 // isMistakenGroup reports whether group is probably a mistake for meant: empty, cut short, misspelled,
 // or another group of Cluster API. cluster.k8s.io, the project's former API, is no mistake.
 func isMistakenGroup(group, meant string) bool {
-	bothOfClusterAPI := Reads(model.GroupKind{Group: group}) && strings.HasSuffix(meant, wellknown.ClusterAPIGroup)
+	bothOfClusterAPI := IsRelevantKind(model.GroupKind{Group: group}) && strings.HasSuffix(meant, wellknown.ClusterAPIGroup)
 	if bothOfClusterAPI || strings.HasPrefix(meant, group) {
 		return true
 	}

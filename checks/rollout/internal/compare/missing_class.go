@@ -55,9 +55,9 @@ func (m *assessment) isTemplateRemoved(template string) bool {
 	return slices.ContainsFunc(m.Gone, func(o *model.Object) bool { return o.Kind+" "+o.Name == template })
 }
 
-// canRuleOutRollout reports whether equal generated objects prove that a pool does not roll, although
-// something is missing. They do if both sides lack the same templates and the patches ran. Otherwise
-// the pool's inputs must be unchanged.
+// canRuleOutRollout reports whether equal generated objects prove that a pool keeps its machines,
+// although the class or a template is missing. That holds if the old and the new class lack the same
+// templates and the patches ran. Otherwise, what the pool is generated from must be unchanged.
 func (t *topology) canRuleOutRollout(p *pool) bool {
 	oldClass := t.before.blueprint
 	newClass := t.after.blueprint
@@ -123,7 +123,7 @@ func (t *topology) editedKeys(section string) []string {
 	})
 }
 
-func (m *assessment) sameClassCached(t *topology) bool {
+func (m *assessment) isClassUnchanged(t *topology) bool {
 	name := classOf(t.new)
 	same, known := m.classUnchanged[name]
 	if !known {
@@ -149,8 +149,7 @@ func (t *topology) hasClassOnOneSideOnly() bool {
 	return (t.before.blueprint == nil) != (t.after.blueprint == nil)
 }
 
-// withReplicas is an argument of poolInputs.
-const withReplicas = true
+const includeReplicas = true
 
 // poolInputs returns the parts of a Cluster that one pool is generated from: its network, and
 // its topology without the other pools.
@@ -179,7 +178,7 @@ func withoutIrrelevantReplicas(entry any, replicasMatter bool) any {
 	return fields
 }
 
-// withoutRedundantPin drops an entry's own version if it equals the topology's.
+// withoutRedundantPin drops a worker entry's own version (its pin) if it equals the topology's.
 func withoutRedundantPin(entry, version any) any {
 	fields, ok := entry.(map[string]any)
 	if !ok || fields["version"] != version {

@@ -15,7 +15,8 @@ import (
 )
 
 // This file finds the objects that a pool's new machines would be created from, for the rules that
-// check whether they start. The input is the new state, and the base is the old one.
+// check whether they start. The input is the new state, the base is the old one, and each is a side. A
+// standalone pool is one that no ClusterClass topology generates.
 
 // newMachines describes the machines that a pool would create before the change, and at each version of
 // its upgrade.
@@ -71,12 +72,12 @@ func (m *assessment) machineSpec(side *objectStore, o *model.Object) *MachineSpe
 
 // readNewMachines fills in p.machines for a standalone pool.
 func (m *assessment) readNewMachines(p *pool) {
-	if _, ambiguous := m.ambiguityNote(p.new, m.after.bootstrapConfigOf(p.new)); ambiguous || p.Rolls == Refused {
+	if _, ambiguous := m.ambiguityNote(p.new, m.newStore.bootstrapConfigOf(p.new)); ambiguous || p.Rolls == Refused {
 		return
 	}
-	p.machines.after = []*MachineSpec{m.machineSpec(m.after, p.new)}
+	p.machines.after = []*MachineSpec{m.machineSpec(m.newStore, p.new)}
 	if p.old != nil {
-		p.machines.before = m.machineSpec(m.before, p.old)
+		p.machines.before = m.machineSpec(m.oldStore, p.old)
 	}
 }
 
@@ -92,7 +93,7 @@ type specReader struct {
 
 func (t *topology) specReader(v *topologySide) *specReader {
 	copiesNames := v.blueprint != nil && v.blueprint.builtinUsage.writesName
-	return &specReader{topologySide: v, store: &t.settings, copiesNames: copiesNames, specs: map[poolKey]*MachineSpec{}}
+	return &specReader{topologySide: v, store: &t.sharedSettings, copiesNames: copiesNames, specs: map[poolKey]*MachineSpec{}}
 }
 
 // machineSpec returns an empty spec if this side does not generate the pool.
@@ -112,7 +113,7 @@ func (r *specReader) read(key poolKey) *MachineSpec {
 		return &noMachine
 	}
 
-	s := &MachineSpec{Version: version.ParseOrZero(r.version(key)), Partial: !r.isFullyGenerated()}
+	s := &MachineSpec{Version: version.ParseOrZero(r.version(key)), IncompleteClass: !r.isFullyGenerated()}
 	if r.blueprint == nil { // the class is unknown, so the generated objects are placeholders
 		return s
 	}
@@ -163,7 +164,7 @@ func (t *topology) readNewMachines() {
 	before := t.specReader(&t.before)
 	after := t.specReader(&t.after)
 	for _, p := range t.pools {
-		if p.Rolls == Refused || t.awaitsUpgrade[p.key] == Yes {
+		if p.Rolls == Refused || t.deferredAndBehind[p.key] == Yes {
 			continue
 		}
 		p.machines = newMachines{before: before.machineSpec(p.key), after: append(intermediate[p.key], after.machineSpec(p.key))}
@@ -220,7 +221,7 @@ func upgradedPools(step plan.Step) []poolKey {
 }
 
 // addPoolsWithoutVerdict adds the pools that are only in the base, if the input changes their templates
-// or installs a controller that affects all pools.
+// or installs a controller that affects all pools. Only their future machines are checked.
 func (m *assessment) addPoolsWithoutVerdict() {
 	affectsAllPools := m.dropsKubernetesVersions()
 	evaluated := map[*model.Object]bool{}
@@ -244,7 +245,7 @@ func (m *assessment) addPoolsWithoutVerdict() {
 				continue
 			}
 
-			partInInput := inInput(m.after.bootstrapConfigOf(o)) || inInput(m.after.infrastructureOf(o))
+			partInInput := inInput(m.newStore.bootstrapConfigOf(o)) || inInput(m.newStore.infrastructureOf(o))
 			if affectsAllPools || partInInput {
 				p := m.newStandalonePool(o)
 				m.readNewMachines(p)
@@ -277,18 +278,18 @@ func (m *assessment) isCreated(p *pool) bool {
 		return false
 	case p.topology == nil && p.old != nil:
 		return false
-	case p.topology == nil:
+	case p.topology == nil: // a standalone pool that the base lacks, so the base must be complete
 		return m.Whole || m.baseHasAllOfKind(p.new, p.Cluster)
-	case p.topology.old == nil:
-		return p.topology.base == nil
+	case p.topology.old == nil: // new, unless an existing Cluster only gains a topology
+		return p.topology.existing == nil
 	}
 
 	_, existed := workerEntries(p.topology.old)[p.key]
 	return p.isWorkerEntry() && !existed
 }
 
-// configTemplate returns the ClusterClass's template with the pool's bootstrap configuration, or nil.
-func (p *pool) configTemplate() *model.Object {
+// bootstrapTemplate returns the ClusterClass's template with the pool's bootstrap configuration, or nil.
+func (p *pool) bootstrapTemplate() *model.Object {
 	class := p.topology.after.blueprint.class
 	refs := []model.Value{class.Find("spec", "controlPlane", "templateRef"), class.Find("spec", "controlPlane", "ref")}
 	for _, workerKind := range workerKinds {

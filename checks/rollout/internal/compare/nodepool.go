@@ -59,7 +59,7 @@ func (m *assessment) admitNodePools() {
 			continue
 		}
 
-		for _, r := range engine.Mistyped(m.after.data(o), nodePool{}) {
+		for _, r := range engine.Mistyped(m.newStore.data(o), nodePool{}) {
 			m.refusals = append(m.refusals, Refusal{o, r})
 		}
 	}

@@ -21,15 +21,15 @@ func (m *assessment) otherPools(inNamespace func(string) bool) []*pool {
 
 	var out []*pool
 	var topologies []*topology
-	for _, gk := range m.after.kinds() {
+	for _, gk := range m.newStore.kinds() {
 		isPool := m.isPoolKind(gk)
 		if !isPool && gk != ClusterKind {
 			continue
 		}
 
-		for _, o := range m.after.list(gk, "") {
+		for _, o := range m.newStore.list(gk, "") {
 			switch {
-			case listed[o.Reference()], !inNamespace(o.Namespace):
+			case listed[o.Reference()], !inNamespace(o.Namespace): // skip
 			case isPool && m.isRemainingStandalonePool(o):
 				p := m.newStandalonePool(o)
 				m.readNewMachines(p)

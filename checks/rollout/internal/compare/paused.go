@@ -17,8 +17,8 @@ func endsOnDelete(before, after poolspec.Strategy) bool {
 	return before.OnDelete() && !after.OnDelete()
 }
 
-// resumeReason says how the change resumes a generated pool, by ending a pause or OnDelete, or returns
-// "". Earlier edits may then replace machines, although this change edits nothing.
+// resumeReason says how the change resumes a pool of a topology, by ending a pause or OnDelete, or
+// returns "". Earlier edits may then replace machines, although this change edits no template.
 func (t *topology) resumeReason(p *pool) string {
 	if t.old == nil || t.new == nil {
 		return ""

@@ -13,7 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// pool is a control plane or worker pool before and after a change, with its verdict.
+// pool is a control plane or worker pool before and after a change. The embedded Rollout is its
+// verdict: whether it rolls (its machines are replaced), and because of which edits. A pool is
+// standalone unless a ClusterClass topology generates it.
 type pool struct {
 	Rollout
 	// new and old are the pool's own object, or its Cluster if a topology generates it. old is nil if
@@ -45,7 +47,6 @@ func (p *pool) isControlPlaneEntry() bool {
 	return !p.isWorkerEntry()
 }
 
-// newStandalonePool returns the pool for an object, without a verdict.
 func (m *assessment) newStandalonePool(o *model.Object) *pool {
 	p := &pool{new: o, Rollout: Rollout{
 		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: m.clusters.Of(o), Because: []Cause{},
@@ -53,12 +54,11 @@ func (m *assessment) newStandalonePool(o *model.Object) *pool {
 	if old, ok := m.Base.Get(o.GroupKind(), o.Namespace, o.Name); ok && len(old.Duplicates) == 0 {
 		p.old = old
 	}
-	p.Machines = WantedMachines(o, p.old)
+	p.Machines = DesiredMachines(o, p.old)
 	p.Most = poolspec.SizeOf(o).AutoscalerMaximum()
 	return p
 }
 
-// evaluateStandalone returns the pool for an object, with its verdict.
 func (m *assessment) evaluateStandalone(o *model.Object) *pool {
 	p := m.newStandalonePool(o)
 	if note, ambiguous := m.ambiguityNote(o); ambiguous {
@@ -91,8 +91,8 @@ func (m *assessment) decideStandalone(p *pool) {
 		return
 	}
 
-	judge, hasBuiltinJudge := judgeOf(o.Kind)
-	change := standaloneChange{judge: judge, new: o, old: p.old, observed: m.observedMachines(o), now: m.Now}
+	judge, hasBuiltinJudge := rolloutLogicOf(o.Kind)
+	change := standaloneChange{rolloutLogic: judge, new: o, old: p.old, observed: m.observedMachines(o), now: m.Now}
 	switch {
 	case !m.admitUpdate(p, &change):
 		return
@@ -143,8 +143,8 @@ func (m *assessment) standaloneResumeReason(p *pool) string {
 		return onDeleteEndedReason
 	}
 
-	oldCluster := m.before.find(ClusterKind, p.Namespace, p.Cluster)
-	newCluster := m.after.find(ClusterKind, p.Namespace, p.Cluster)
+	oldCluster := m.oldStore.find(ClusterKind, p.Namespace, p.Cluster)
+	newCluster := m.newStore.find(ClusterKind, p.Namespace, p.Cluster)
 	if newCluster != nil && endsPause(poolspec.ClusterPause(oldCluster), poolspec.ClusterPause(newCluster)) {
 		return unpausedReason(newCluster)
 	}
@@ -173,7 +173,8 @@ func (m *assessment) admitUpdate(p *pool, change *standaloneChange) bool {
 	return false
 }
 
-// compareWithController fills in the verdict from Cluster API's own rollout logic.
+// compareWithController fills in the verdict from Cluster API's own rollout logic, which gives a reason
+// for a certain (Replace), a possible (Unsure) or a scheduled (Due) rollout.
 func (p *pool) compareWithController(change *standaloneChange) {
 	reasons, causes, err := change.reasonsAndCauses()
 	switch {
@@ -253,8 +254,8 @@ func (m *assessment) observedMachines(o *model.Object) engine.Observed {
 
 	var configs, infras []*model.Object
 	for _, machine := range owned {
-		configs = append(configs, m.before.findReferenced(machine.Get("spec", "bootstrap", "configRef"), o.Namespace)...)
-		infras = append(infras, m.before.findReferenced(machine.Get("spec", "infrastructureRef"), o.Namespace)...)
+		configs = append(configs, m.oldStore.findReferenced(machine.Get("spec", "bootstrap", "configRef"), o.Namespace)...)
+		infras = append(infras, m.oldStore.findReferenced(machine.Get("spec", "infrastructureRef"), o.Namespace)...)
 	}
 	return engine.Observed{Machines: readableData(owned), KubeadmConfigs: readableData(configs), InfraMachines: readableData(infras)}
 }
@@ -276,9 +277,9 @@ func hasMachines(o *model.Object) bool {
 	return o.Group() == wellknown.ClusterAPIGroup || provider.ControlPlane(o.Group(), o.Kind).HasMachines()
 }
 
-// WantedMachines returns a pool's desired size, or nil if it is unknown. If an autoscaler decides or
+// DesiredMachines returns a pool's desired size, or nil if it is unknown. If an autoscaler decides or
 // the manifest has no replicas, it returns the size of old.
-func WantedMachines(o, old *model.Object) *int {
+func DesiredMachines(o, old *model.Object) *int {
 	if !hasMachines(o) {
 		return new(int)
 	}

@@ -43,7 +43,7 @@ func (m *assessment) failingPreflight(p *pool) string {
 	}{
 		{"KubernetesVersionSkew", ExceedsSkewPolicy(pool, controlPlane)},
 		{"KubeadmVersionSkew", byKubeadm && pool.Minor() != controlPlane.Minor()},
-		{"ControlPlaneVersionSkew", hasTopology(m.after.find(ClusterKind, p.Namespace, p.Cluster))},
+		{"ControlPlaneVersionSkew", hasTopology(m.newStore.find(ClusterKind, p.Namespace, p.Cluster))},
 	} {
 		isSkipped := slices.Contains(skipped, check.name) || slices.Contains(skipped, "All")
 		if check.fails && !isSkipped {
@@ -56,7 +56,7 @@ func (m *assessment) failingPreflight(p *pool) string {
 // skippedPreflightChecks reads the annotation of the pool, or else of its bootstrap template.
 func (m *assessment) skippedPreflightChecks(p *pool) []string {
 	text, _ := p.new.Annotation(wellknown.SkipPreflightChecksAnnotation)
-	for _, template := range m.after.findReferenced(bootstrapRefOf(p), p.Namespace) {
+	for _, template := range m.newStore.findReferenced(bootstrapRefOf(p), p.Namespace) {
 		onTemplate, _ := template.Annotation(wellknown.SkipPreflightChecksAnnotation)
 		text = cmp.Or(text, onTemplate)
 	}

@@ -9,60 +9,61 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// providerChange is a change to a standalone control plane, or to a MachinePool and its related
-// objects. It is evaluated by the provider's description, because the controller is not linked in.
+// providerChange is a change to a control plane other than kubeadm's, or to a MachinePool and its
+// related objects. The provider's controller is not compiled in, so the embedded Kind, which describes
+// that controller as data, gives the verdict: whether machines are replaced.
 type providerChange struct {
 	*provider.Kind
 	old, new provider.State
-	inputs   []providerInput
+	tracked  []trackedObject
 }
 
-// providerInput is an object that both sides have, with the new side's content.
-type providerInput struct {
+// trackedObject is an edited object whose edits may cause the verdict, with its new content.
+type trackedObject struct {
 	editedObject
 	content engine.Object
 }
 
-// addInput returns an object's old and new content, and records it in c as a possible cause. An object
+// trackObject returns an object's old and new content, and records it in c as a possible cause. An object
 // that only one side has, or whose change is refused, counts as unchanged.
-func (m *assessment) addInput(c *providerChange, old, changed *model.Object) (before, after engine.Object) {
+func (m *assessment) trackObject(c *providerChange, old, changed *model.Object) (before, after engine.Object) {
 	onBothSides := old != nil && changed != nil
 	mayChange := onBothSides && old != changed
 	if !mayChange || m.isObjectRefused(changed) {
-		content := m.before.data(cmp.Or(old, changed))
+		content := m.oldStore.data(cmp.Or(old, changed))
 		return content, content
 	}
 
-	after = m.after.data(changed)
+	after = m.newStore.data(changed)
 	if after != nil {
-		c.inputs = append(c.inputs, providerInput{editedObject{old: old, new: changed}, after})
+		c.tracked = append(c.tracked, trackedObject{editedObject{old: old, new: changed}, after})
 	}
-	return m.before.data(old), after
+	return m.oldStore.data(old), after
 }
 
-// compareControlPlane evaluates a control plane other than kubeadm's.
 func (m *assessment) compareControlPlane(p *pool) {
 	c := &providerChange{Kind: provider.ControlPlane(p.Group, p.Kind)}
-	c.old.Object, c.new.Object = m.addInput(c, p.old, p.new)
+	c.old.Object, c.new.Object = m.trackObject(c, p.old, p.new)
 	m.applyProviderVerdict(p, c)
 	resumeReason := m.standaloneResumeReason(p)
 	resumes := p.Rolls == No && resumeReason != ""
 	if resumes && c.HasMachines() {
-		m.comparePending(p, c, resumeReason)
+		m.checkOutdatedMachines(p, c, resumeReason)
 	}
 }
 
-// comparePending checks whether a resumed control plane has outdated Machines, which it now replaces.
-func (m *assessment) comparePending(p *pool, c *providerChange, resumeReason string) {
+// checkOutdatedMachines makes a control plane roll if the change unpauses it and it has outdated
+// Machines.
+func (m *assessment) checkOutdatedMachines(p *pool, c *providerChange, resumeReason string) {
 	machines := m.children[p.new.Reference()]
 	allKnown := len(machines) > 0
 	outdated := 0
 	how := InPlace
 	for _, o := range machines {
 		changes, complete := c.Outdated(c.new.Object, provider.Machine{
-			Machine: m.before.data(o),
-			Config:  m.before.data(m.before.resolve(o, "spec", "bootstrap", "configRef")),
-			Infra:   m.before.data(m.before.resolve(o, "spec", "infrastructureRef")),
+			Machine: m.oldStore.data(o),
+			Config:  m.oldStore.data(m.oldStore.resolve(o, "spec", "bootstrap", "configRef")),
+			Infra:   m.oldStore.data(m.oldStore.resolve(o, "spec", "infrastructureRef")),
 		}, m.Now)
 		allKnown = allKnown && complete
 		outdated += min(1, len(changes))
@@ -95,8 +96,8 @@ func (m *assessment) applyProviderVerdict(p *pool, c *providerChange) {
 
 	p.Because = append(p.Because, m.providerCauses(p, c, verdict)...)
 	switch {
-	case verdict.Manual != "":
-		p.markUnknown(manualRolloutNote(p.title(), verdict.Manual))
+	case verdict.ManualReason != "":
+		p.markUnknown(manualRolloutNote(p.title(), verdict.ManualReason))
 	case verdict.Effect == provider.Unknown:
 		field := verdict.Changes[0].Path
 		if len(p.Because) > 0 {
@@ -116,7 +117,7 @@ func (m *assessment) applyProviderVerdict(p *pool, c *providerChange) {
 // verdict. If there is none, it returns all edits.
 func (m *assessment) providerCauses(p *pool, c *providerChange, verdict provider.Verdict) []Cause {
 	var decisive, all []Cause
-	for _, in := range c.inputs {
+	for _, in := range c.tracked {
 		from := in.old.Get("spec")
 		to := in.new.Get("spec")
 		spec := in.content["spec"]

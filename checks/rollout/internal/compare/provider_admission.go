@@ -26,12 +26,12 @@ func (m *assessment) admitProviderObjects() {
 				continue
 			}
 
-			admission := description.Admit(m.before.data(m.oldForAdmission(old, o)), m.after.data(o))
+			admission := description.Admit(m.oldStore.data(m.oldForAdmission(old, o)), m.newStore.data(o))
 			for _, r := range admission.Refusals {
 				m.refusals = append(m.refusals, Refusal{o, engine.Refusal(r)})
 			}
 
-			if admission.Uncertain && description.Frozen() {
+			if admission.Uncertain && description.IsFullyImmutable() {
 				m.maybeRefusedTemplates = append(m.maybeRefusedTemplates, o)
 			}
 		}
@@ -42,7 +42,7 @@ func (m *assessment) admitProviderObjects() {
 // It is empty if the provider accepts edits.
 func RefusalRisk(gk model.GroupKind) string {
 	switch k, described := provider.Lookup(gk.Group, gk.Kind); {
-	case described && k.Frozen():
+	case described && k.IsFullyImmutable():
 		return "the provider refuses this edit, unless it only writes out a default or the installed release allows it"
 	case !described && strings.HasSuffix(gk.Kind, "MachineTemplate"):
 		return "most providers refuse this edit"

@@ -27,9 +27,9 @@ func providerOf(machinePool *model.Object) *provider.Kind {
 // configuration and the cluster settings that it inherits.
 func (m *assessment) compareMachinePool(p *pool) {
 	c := &providerChange{Kind: providerOf(p.new)}
-	oldInfra := m.before.resolve(p.new, InfrastructurePath...)
-	infra := m.after.resolve(p.new, InfrastructurePath...)
-	c.old.MachinePool, c.new.MachinePool = m.addInput(c, p.old, p.new)
+	oldInfra := m.oldStore.resolve(p.new, InfrastructurePath...)
+	infra := m.newStore.resolve(p.new, InfrastructurePath...)
+	c.old.MachinePool, c.new.MachinePool = m.trackObject(c, p.old, p.new)
 	oldRef := p.old.Get(InfrastructurePath...)
 	newRef := p.new.Get(InfrastructurePath...)
 	if model.RefKind(oldRef) != model.RefKind(newRef) || oldRef.Get("name").Text() != newRef.Get("name").Text() {
@@ -38,10 +38,10 @@ func (m *assessment) compareMachinePool(p *pool) {
 		return
 	}
 
-	c.old.Cluster, c.new.Cluster = m.addInput(c, m.clusterSettings(m.before, p.new), m.clusterSettings(m.after, p.new))
-	c.old.BootstrapConfig, c.new.BootstrapConfig = m.addInput(c, m.before.resolve(p.new, bootstrapPath...), m.after.resolve(p.new, bootstrapPath...))
-	c.old.Object, c.new.Object = m.addInput(c, oldInfra, infra)
-	if infra == nil && c.Image != "" {
+	c.old.Cluster, c.new.Cluster = m.trackObject(c, m.clusterSettings(m.oldStore, p.new), m.clusterSettings(m.newStore, p.new))
+	c.old.BootstrapConfig, c.new.BootstrapConfig = m.trackObject(c, m.oldStore.resolve(p.new, bootstrapPath...), m.newStore.resolve(p.new, bootstrapPath...))
+	c.old.Object, c.new.Object = m.trackObject(c, oldInfra, infra)
+	if infra == nil && c.Image != "" { // Image is the path of the image in the infrastructure object
 		c.Kind = provider.MachinePool("", "") // the provider's rules would treat the missing object as empty
 	}
 	m.applyProviderVerdict(p, c)
@@ -73,7 +73,7 @@ func (m *assessment) compareMachinePool(p *pool) {
 // clusterSettings returns the object that a pool inherits settings from: the managed control plane, or
 // else the Cluster's infrastructure.
 func (m *assessment) clusterSettings(side *objectStore, pool *model.Object) *model.Object {
-	cluster := m.after.find(ClusterKind, pool.Namespace, m.clusters.Of(pool))
+	cluster := m.newStore.find(ClusterKind, pool.Namespace, m.clusters.Of(pool))
 	if cluster == nil {
 		return nil
 	}
@@ -105,10 +105,10 @@ func (m *assessment) addAffectedMachinePools() {
 // editsPoolDependency reports whether the change edits the cluster settings that a MachinePool
 // inherits, or a bootstrap configuration whose edits replace its machines.
 func (m *assessment) editsPoolDependency(o *model.Object) bool {
-	if isEdited(m.clusterSettings(m.before, o), m.clusterSettings(m.after, o)) {
+	if isEdited(m.clusterSettings(m.oldStore, o), m.clusterSettings(m.newStore, o)) {
 		return true
 	}
-	editsConfig := isEdited(m.before.resolve(o, bootstrapPath...), m.after.resolve(o, bootstrapPath...))
+	editsConfig := isEdited(m.oldStore.resolve(o, bootstrapPath...), m.newStore.resolve(o, bootstrapPath...))
 	return editsConfig && m.followsBootstrapConfig(o)
 }
 
@@ -120,5 +120,5 @@ func isEdited(old, changed *model.Object) bool {
 
 // followsBootstrapConfig reports whether editing a pool's bootstrap configuration replaces its machines.
 func (m *assessment) followsBootstrapConfig(pool *model.Object) bool {
-	return pool.Kind == MachinePoolKind.Kind && providerOf(pool).FollowsBootstrapConfig(m.after.data(m.after.resolve(pool, InfrastructurePath...)))
+	return pool.Kind == MachinePoolKind.Kind && providerOf(pool).FollowsBootstrapConfig(m.newStore.data(m.newStore.resolve(pool, InfrastructurePath...)))
 }

@@ -11,28 +11,31 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// comparison is the result of comparing the old and new generated objects of a pool.
-type comparison struct {
+// generatedComparison says whether a pool's machines are replaced: certainly (Replace), possibly
+// (Unsure) or at a set time (Due).
+type generatedComparison struct {
 	engine.Reasons
 	strategy string
 	// manualReason says why the provider does not start the rollout by itself.
 	manualReason string
 }
 
-// compareGenerated returns why the machines of a pool are replaced when its generated objects change.
-func (p *pool) compareGenerated(before, after engine.Made) (comparison, error) {
+// compareGenerated compares the objects that a ClusterClass topology generates for a pool before and
+// after the change. It uses Cluster API's own logic if it can, or else the data that describes the
+// provider.
+func (p *pool) compareGenerated(before, after engine.Made) (generatedComparison, error) {
 	old, changed, editedInPlace := engine.AlignedView(before, after)
-	if judge, builtin := judgeOf(p.Kind); builtin {
+	if judge, builtin := rolloutLogicOf(p.Kind); builtin {
 		if engine.Equal(old, changed) {
-			return comparison{}, nil
+			return generatedComparison{}, nil
 		}
 		reasons, err := judge.Replaces(old, changed, engine.Observed{}, p.topology.Now)
-		return comparison{Reasons: reasons, strategy: rolloutStrategy(after.Object)}, err
+		return generatedComparison{Reasons: reasons, strategy: rolloutStrategy(after.Object)}, err
 	}
 
 	description := p.providerDescription(after)
 	verdict := description.Compare(p.providerState(before, old), p.providerState(after, changed), p.topology.Now)
-	out := comparison{Reasons: engine.Reasons{Due: verdict.Due}, strategy: strategyOf(verdict), manualReason: verdict.Manual}
+	out := generatedComparison{Reasons: engine.Reasons{Due: verdict.Due}, strategy: strategyOf(verdict), manualReason: verdict.ManualReason}
 	switch {
 	case verdict.Rolls():
 		out.Replace = verdict.Changes[0].Path
@@ -44,8 +47,8 @@ func (p *pool) compareGenerated(before, after engine.Made) (comparison, error) {
 	return out, nil
 }
 
-// providerDescription returns the description of a generated control plane or MachinePool. An empty
-// Pool name means the control plane.
+// providerDescription returns the data that describes the provider of a generated control plane or
+// MachinePool.
 func (p *pool) providerDescription(generated engine.Made) *provider.Kind {
 	if p.isControlPlaneEntry() {
 		return provider.ControlPlane(provider.GroupKind(generated.Object))

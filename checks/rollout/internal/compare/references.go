@@ -19,7 +19,7 @@ func References(desired, base *model.Snapshot) []model.Reference {
 	refs := referenceCollector{base: base, seen: map[model.Reference]bool{}}
 	requiredObjects := kinds.NewRequired(kinds.ObjectsWithParts(desired, base))
 	for _, o := range desired.All() {
-		if Reads(o.GroupKind()) || requiredObjects.RoleOf(o.Reference()) != kinds.Unrelated {
+		if IsRelevantKind(o.GroupKind()) || requiredObjects.RoleOf(o.Reference()) != kinds.Unrelated {
 			refs.add(o.Reference())
 		}
 		old, _ := base.Get(o.GroupKind(), o.Namespace, o.Name)
@@ -41,7 +41,7 @@ func References(desired, base *model.Snapshot) []model.Reference {
 		refs.addRef(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
 	}
 
-	if slices.ContainsFunc(desired.Kinds(), reachesMachinePools) {
+	if slices.ContainsFunc(desired.Kinds(), affectsMachinePools) {
 		for _, pool := range base.List(MachinePoolKind, "") {
 			refs.addRef(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
 		}
@@ -57,9 +57,9 @@ func References(desired, base *model.Snapshot) []model.Reference {
 	return refs.found
 }
 
-// reachesMachinePools reports whether an edit of an object of the kind can change MachinePools
+// affectsMachinePools reports whether an edit of an object of the kind can change MachinePools
 // that the input does not have.
-func reachesMachinePools(gk model.GroupKind) bool {
+func affectsMachinePools(gk model.GroupKind) bool {
 	isBootstrapConfig := strings.HasPrefix(gk.Group, "bootstrap.") && strings.HasSuffix(gk.Kind, "Config")
 	return isBootstrapConfig || isClusterInfrastructure(gk)
 }

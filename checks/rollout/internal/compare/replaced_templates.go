@@ -47,7 +47,7 @@ func (m *assessment) addTemplateCauses(p *pool) {
 	p.Because = causes[:0:0] // empty, and not sharing memory with causes
 	for _, c := range causes {
 		p.Because = append(p.Because, c)
-		s, ok := compareReferencedTemplates(m.before, m.after, old, p.new, c.Path)
+		s, ok := compareReferencedTemplates(m.oldStore, m.newStore, old, p.new, c.Path)
 		if !ok {
 			continue
 		}

@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// applyDroppedReplicas turns the verdict into a deletion if the change removes replicas and the default
-// is lower. Unlike a lower number, that scale-down is probably unintended.
+// applyDroppedReplicas records a deletion of machines if the change removes the replicas field and the
+// default is lower. Unlike a lower number, that scale-down is probably unintended.
 func (p *pool) applyDroppedReplicas() {
 	if p.dropsHiddenSize() {
 		p.Machines = nil

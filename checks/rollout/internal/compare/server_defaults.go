@@ -15,7 +15,7 @@ import (
 func withoutServerDefaults(base, desired *model.Snapshot) *model.Snapshot {
 	var out []*model.Object
 	for _, gk := range desired.Kinds() {
-		if !Reads(gk) || gk.Group == wellknown.ClusterAPIGroup {
+		if !IsRelevantKind(gk) || gk.Group == wellknown.ClusterAPIGroup {
 			continue
 		}
 
@@ -34,6 +34,8 @@ func withoutServerDefaults(base, desired *model.Snapshot) *model.Snapshot {
 			if old.Version() != o.Version() {
 				continue
 			}
+			// Unowned lists the fields that the manifest neither has nor owns according to
+			// managedFields.
 			if serverSet := ownership.Of(old, InVersionOf).Get("spec").Unowned(old.Get("spec"), o.Get("spec")); len(serverSet) > 0 {
 				trimmed := *old
 				trimmed.Value = old.Trim(lists.Map(serverSet, func(f ownership.Field) model.Value { return f.Value }), nil, nil)

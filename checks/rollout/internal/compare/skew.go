@@ -23,7 +23,7 @@ func ExceedsSkewPolicy(pool, controlPlaneVersion version.Version) bool {
 // skewVersions returns the versions of a standalone pool and of its control plane after the change.
 // Unknown versions are zero.
 func (m *assessment) skewVersions(p *pool) (pool, controlPlaneVersion version.Version) {
-	if c := m.after.find(ClusterKind, p.Namespace, p.Cluster); hasTopology(c) {
+	if c := m.newStore.find(ClusterKind, p.Namespace, p.Cluster); hasTopology(c) {
 		controlPlaneVersion = ParseVersion(c.Get("spec", "topology", "version"))
 	} else if controlPlane := m.effectiveControlPlane(p); controlPlane != nil {
 		controlPlaneVersion = ParseVersion(VersionOf(controlPlane))
@@ -44,7 +44,7 @@ func (m *assessment) changesVersion(o *model.Object) bool {
 func (m *assessment) effectiveControlPlane(p *pool) *model.Object {
 	controlPlane := m.desiredControlPlane(p)
 	if controlPlane != nil && m.isObjectRefused(controlPlane) {
-		return m.before.find(controlPlane.GroupKind(), controlPlane.Namespace, controlPlane.Name)
+		return m.oldStore.find(controlPlane.GroupKind(), controlPlane.Namespace, controlPlane.Name)
 	}
 	return controlPlane
 }
@@ -52,14 +52,14 @@ func (m *assessment) effectiveControlPlane(p *pool) *model.Object {
 // desiredControlPlane finds a pool's control plane through its Cluster's reference, or else by the
 // Cluster's name.
 func (m *assessment) desiredControlPlane(p *pool) *model.Object {
-	if c := m.after.find(ClusterKind, p.Namespace, p.Cluster); c != nil {
+	if c := m.newStore.find(ClusterKind, p.Namespace, p.Cluster); c != nil {
 		ref := c.Get("spec", "controlPlaneRef")
-		if o := m.after.find(model.RefKind(ref), p.Namespace, ref.Get("name").Text()); o != nil {
+		if o := m.newStore.find(model.RefKind(ref), p.Namespace, ref.Get("name").Text()); o != nil {
 			return o
 		}
 	}
 
-	for _, s := range m.after.layers {
+	for _, s := range m.newStore.layers {
 		for _, o := range s.List(KubeadmControlPlaneKind, p.Namespace) {
 			if m.clusters.Of(o) == p.Cluster {
 				return o
@@ -76,7 +76,7 @@ func (m *assessment) isObjectRefused(o *model.Object) bool {
 // autoUpgradedVersion returns the version that an AKS upgrade channel has upgraded a control plane to,
 // or zero.
 func (m *assessment) autoUpgradedVersion(controlPlane *model.Object) version.Version {
-	stored := m.before.find(controlPlane.GroupKind(), controlPlane.Namespace, controlPlane.Name)
+	stored := m.oldStore.find(controlPlane.GroupKind(), controlPlane.Namespace, controlPlane.Name)
 	if stored == nil {
 		return version.Version{}
 	}

@@ -13,10 +13,10 @@ import (
 // standaloneChange is the change of a pool that no topology generates, for evaluation by Cluster API's
 // own code.
 type standaloneChange struct {
-	judge    engine.Judge
-	new, old *model.Object
-	observed engine.Observed
-	now      time.Time
+	rolloutLogic engine.Judge
+	new, old     *model.Object
+	observed     engine.Observed
+	now          time.Time
 }
 
 // admit returns the refusals of the pool's webhook. An unchanged object has none.
@@ -107,7 +107,7 @@ func (change *standaloneChange) reasonsAndCauses() (engine.Reasons, []Cause, err
 		return engine.Reasons{}, nil, err
 	}
 
-	withAllEdits, err := change.judge.Replaces(old, changed, change.observed, change.now)
+	withAllEdits, err := change.rolloutLogic.Replaces(old, changed, change.observed, change.now)
 	if err != nil || withAllEdits == (engine.Reasons{}) {
 		return withAllEdits, nil, err
 	}
@@ -124,7 +124,7 @@ func (change *standaloneChange) reasonsAndCauses() (engine.Reasons, []Cause, err
 		if changed["spec"], err = withoutEdit(from, to, i); err != nil {
 			return withAllEdits, nil, err
 		}
-		reasons, err := change.judge.Replaces(old, changed, change.observed, change.now)
+		reasons, err := change.rolloutLogic.Replaces(old, changed, change.observed, change.now)
 		if err != nil || reasons != withAllEdits {
 			causes = append(causes, change.cause(e))
 		}
@@ -145,7 +145,7 @@ func (change *standaloneChange) jointCauses(old engine.Object, list []edit) ([]C
 		return out, err
 	}
 
-	reasons, err := change.judge.Replaces(old, changed, engine.Observed{}, change.now)
+	reasons, err := change.rolloutLogic.Replaces(old, changed, engine.Observed{}, change.now)
 	if err != nil || reasons == (engine.Reasons{}) {
 		return out, err
 	}

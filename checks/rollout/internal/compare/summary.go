@@ -54,13 +54,14 @@ func (c Cause) Describe() string {
 	return c.String()
 }
 
-// Edits returns the causes that the user wrote. If a template's name is a hash of its content, the
-// differences inside the template replace the edit of the name. A Kubernetes version comes first,
-// unless the pool is deleted.
+// Edits returns the causes of a rollout as the user sees them. If a template's name ends in a hash of
+// its content, the differences inside the template are listed; otherwise the edit of the name is. A
+// Kubernetes version comes first, unless the pool is deleted.
 func (r Rollout) Edits() []Cause {
 	var edits []Cause
 	underHashedName := false
 	for i, c := range r.Because {
+		// Each edit of a template's name is followed by the differences Inside that template.
 		if !c.Inside {
 			contentFollows := i+1 < len(r.Because) && r.Because[i+1].Inside
 			underHashedName = contentFollows && isHashedName(c)
@@ -68,7 +69,7 @@ func (r Rollout) Edits() []Cause {
 
 		switch {
 		case underHashedName && c.Inside:
-			kind, _, _ := strings.Cut(strings.Join(c.Via, " "), " ")
+			kind, _, _ := strings.Cut(strings.Join(c.Via, " "), " ") // Via is "Kind name" of the template
 			c.Field = kind + " " + cmp.Or(c.Field, c.Path)
 			c.Inside = false
 			edits = append(edits, c)
@@ -101,7 +102,8 @@ func isVersion(c Cause) bool {
 	return slices.Contains([]string{"spec.version", "spec.template.spec.version", "spec.topology.version"}, c.Path)
 }
 
-// Summary describes the first edit, and counts the others.
+// Summary describes the first edit, and counts the others. It returns the explanation in Why instead if
+// there is no edit, or if Why explains a deletion.
 func (r Rollout) Summary() string {
 	edits := r.Edits()
 	if len(edits) == 0 {

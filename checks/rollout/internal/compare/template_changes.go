@@ -74,8 +74,8 @@ func maskedText(text string) string {
 var identifiers = regexp.MustCompile(`\w+`)
 
 // mustMask reports whether a patch may write a value to the field that must not be shown. That is a
-// variable with a secret's name, or the name of a pool or Cluster, which would be wrong for the
-// duplicates that share the result.
+// variable with a secret's name, or the name of a pool or Cluster: equal pools share this result, and
+// would show each other's names.
 func (side *topologySide) mustMask(field string) bool {
 	if side.blueprint == nil {
 		return false

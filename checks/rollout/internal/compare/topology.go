@@ -16,15 +16,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// topology is a Cluster with spec.topology before and after a change. It generates the Cluster's
-// objects for both sides and compares them to give each pool a verdict.
+// topology is a Cluster with spec.topology in the base (the old state) and the input (the new state).
+// It generates the Cluster's objects for both sides and compares them to give each pool a verdict:
+// whether it rolls (its machines are replaced).
 type topology struct {
 	*assessment
 	// new is the Cluster in the input, or the existing Cluster if only its class changes. old is nil if
 	// there was no topology.
 	new, old *model.Object
-	// base is the existing Cluster, with or without a topology.
-	base *model.Object
+	// existing is the old Cluster, with or without a topology.
+	existing *model.Object
 	// representative, if set, is an equal Cluster whose verdicts this one copies.
 	representative *topology
 	before, after  topologySide
@@ -32,10 +33,10 @@ type topology struct {
 	runningVersions map[poolKey]string
 	// deferralEnded marks pools whose upgrade is no longer deferred, and whose real version is unknown.
 	deferralEnded map[poolKey]bool
-	// awaitsUpgrade says whether a deferred pool is behind. The controller applies no change to such a
-	// pool.
-	awaitsUpgrade map[poolKey]Answer
-	pools         []*pool
+	// deferredAndBehind says whether a pool with a deferred upgrade runs an older version than the
+	// topology. The controller applies no change to such a pool.
+	deferredAndBehind map[poolKey]Answer
+	pools             []*pool
 	// refusals and applyOrder are the result of admission for the Cluster.
 	refusals          []engine.Refusal
 	applyOrder        *ApplyOrder
@@ -65,18 +66,17 @@ type topologySide struct {
 
 func hasTopology(o *model.Object) bool { return o != nil && o.Get("spec", "topology").Exists() }
 
-// isNewCluster reports whether the Cluster does not exist yet.
-func (t *topology) isNewCluster() bool { return t.base == nil }
+func (t *topology) isNewCluster() bool { return t.existing == nil }
 
-// hasNewManifest is false if the old Cluster object is used on both sides.
-func (t *topology) hasNewManifest() bool { return t.new != t.old }
+// isClusterInInput is false if the old Cluster object is used on both sides.
+func (t *topology) isClusterInInput() bool { return t.new != t.old }
 
 func (m *assessment) newTopology(c, old *model.Object) *topology {
-	t := &topology{assessment: m, new: c, base: old}
-	t.after = topologySide{objectStore: m.after, cluster: c, blueprint: m.after.blueprint(classOf(c)), versions: map[string]string{}}
+	t := &topology{assessment: m, new: c, existing: old}
+	t.after = topologySide{objectStore: m.newStore, cluster: c, blueprint: m.newStore.blueprint(classOf(c)), versions: map[string]string{}}
 	if hasTopology(old) {
 		t.old = old
-		t.before = topologySide{objectStore: m.before, cluster: old, blueprint: m.before.blueprint(classOf(old)), versions: map[string]string{}}
+		t.before = topologySide{objectStore: m.oldStore, cluster: old, blueprint: m.oldStore.blueprint(classOf(old)), versions: map[string]string{}}
 	}
 	return t
 }
@@ -101,7 +101,7 @@ func (t *topology) evaluate() {
 	}
 
 	if note, unsupported := t.unsupportedNote(); unsupported {
-		t.compareInputs(note)
+		t.decideWithoutGenerating(note)
 		return
 	}
 
@@ -114,8 +114,8 @@ func (t *topology) evaluate() {
 		t.generate()
 	}
 
-	if t.hasNewManifest() {
-		t.refusals, t.applyOrder = t.admitCluster(t.new, t.base)
+	if t.isClusterInInput() {
+		t.refusals, t.applyOrder = t.admitCluster(t.new, t.existing)
 		t.refusals = lists.Distinct(append(t.refusals, t.after.refusals...)) // both validate the variables
 	}
 
@@ -160,7 +160,7 @@ func (t *topology) failsForMissingTemplates() bool {
 func (t *topology) generate() {
 	defaulted := t.after.generate()
 	switch {
-	case t.old == nil:
+	case t.old == nil: // there is no old side
 	case !shortcut.Allowed(): // tests turn the optimizations off
 		t.before.generate()
 	case t.before.sameSources(&t.after):
@@ -200,8 +200,8 @@ func (t *topology) incomparableNote() (model.NotEvaluated, bool) {
 		}
 
 		for _, o := range v.blueprint.classAndTemplates {
-			old := t.assessment.before.find(o.GroupKind(), o.Namespace, o.Name)
-			changed := t.assessment.after.find(o.GroupKind(), o.Namespace, o.Name)
+			old := t.assessment.oldStore.find(o.GroupKind(), o.Namespace, o.Name)
+			changed := t.assessment.newStore.find(o.GroupKind(), o.Namespace, o.Name)
 			if note, incomparable := model.WhyIncomparable(withPlaceholderVersions(old, changed)); incomparable {
 				return note, true
 			}
@@ -399,7 +399,7 @@ func (t *topology) decidePool(p *pool) {
 		p.markUnknown(t.generationFailureNote())
 	case !existed:
 		p.Rolls = No // a new pool has no machines to replace
-	case t.awaitsUpgrade[p.key] == Yes:
+	case t.deferredAndBehind[p.key] == Yes:
 		p.Rolls = No // the controller does not touch a deferred pool that is behind
 	default:
 		t.comparePool(p, before, after)
@@ -428,7 +428,7 @@ func (t *topology) markUnknownIfUncertain(p *pool, before, after engine.Made) {
 		p.markUnknown(model.NotEvaluated{ID: "provider", Because: "the content of " + o.Kind + " " + o.Name + " is edited in place: " + RefusalRisk(o.GroupKind()), How: "create a template with a new name; if you did not edit it, use --base live or a dump made with --show-managed-fields so that defaults are recognized"})
 	}
 
-	if t.awaitsUpgrade[p.key] == Unknown && p.Replaces() {
+	if t.deferredAndBehind[p.key] == Unknown && p.Replaces() {
 		p.Due = time.Time{}
 		p.markUnknown(model.NotEvaluated{ID: "machines", Because: "the upgrade of " + p.title() + " is deferred, which blocks all changes to it while it is behind; the base does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
 	}
@@ -451,8 +451,8 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) {
 		return
 	}
 
-	// First decide whether missing parts of the class leave the verdict undecidable.
-	classNote, undecidable := t.missingClassNote()
+	// lacksClassParts stays true only if the missing parts could change the verdict.
+	classNote, lacksClassParts := t.missingClassNote()
 	description := p.providerDescription(after)
 	fixedImageField := description.FixedImage(infrastructureOf(before), infrastructureOf(after))
 	switch {
@@ -461,24 +461,24 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) {
 		return
 	case p.isWorkerEntry() && description.Described(): // a MachinePool of a known provider
 		changesVersion := versionsDiffer(before.Object, after.Object)
-		if undecidable {
+		if lacksClassParts {
 			needsImage := changesVersion && description.Image != ""
 			lacksImage := needsImage && len(specOf(infrastructureOf(after))) == 0
-			undecidable = !t.canRuleOutRollout(p) || lacksImage
+			lacksClassParts = !t.canRuleOutRollout(p) || lacksImage
 		}
-		p.ByImage = undecidable || fixedImageField != ""
+		p.ByImage = lacksClassParts || fixedImageField != ""
 		if changesVersion {
 			p.fixedImageField = fixedImageField
 		}
-	case undecidable && reasons.Replace != "": // the pool rolls, but perhaps only because of an unknown template
-		undecidable = !t.rollsRegardlessOfTemplates(p, before, after)
-	case undecidable: // no rollout is visible, but an unknown template may cause one
+	case lacksClassParts && reasons.Replace != "": // the pool rolls, but perhaps only because of an unknown template
+		lacksClassParts = !t.rollsRegardlessOfTemplates(p, before, after)
+	case lacksClassParts: // no rollout is visible, but an unknown template may cause one
 		unsureOfWorkers := p.isWorkerEntry() && reasons.Unsure != ""
-		undecidable = unsureOfWorkers || !t.canRuleOutRollout(p)
+		lacksClassParts = unsureOfWorkers || !t.canRuleOutRollout(p)
 	}
 
 	switch {
-	case undecidable:
+	case lacksClassParts:
 		p.markUnknown(classNote)
 	case reasons.manualReason != "":
 		p.markUnknown(manualRolloutNote(p.title(), reasons.manualReason))

@@ -25,6 +25,7 @@ var hiddenFromPatches = []string{
 // unknown. It assumes that no patch reads the pool's size or routine labels, and adds a note if it
 // relies on that.
 func (t *topology) keepsMachinesWithoutClass(p *pool) bool {
+	// This applies only if the class is missing before and after the change.
 	if t.before.blueprint != nil || t.after.blueprint != nil {
 		return false
 	}
@@ -114,7 +115,7 @@ func isDeliveryToolKey(key string) bool {
 // inputsWithout returns the parts of a Cluster that a pool is generated from, after drop has removed
 // fields from the pool's entry.
 func inputsWithout(cluster engine.Object, key poolKey, drop func(entry engine.Object)) any {
-	all, _ := poolInputs(cluster, key, withReplicas).(engine.Object)
+	all, _ := poolInputs(cluster, key, includeReplicas).(engine.Object)
 	field := "workers"
 	if key.isControlPlane() {
 		field = "controlPlane"

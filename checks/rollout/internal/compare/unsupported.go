@@ -61,7 +61,7 @@ func hasInlineTemplates(class *model.Object) bool {
 
 // unsupportedNote returns a note if the objects of a topology cannot be generated.
 func (t *topology) unsupportedNote() (model.NotEvaluated, bool) {
-	if targetsOlderClusterAPI(t.base, t.new) {
+	if targetsOlderClusterAPI(t.existing, t.new) {
 		return retiredVersionNote(t.new), true
 	}
 	if note, incomparable := model.WhyIncomparable(t.old, t.new); incomparable {
@@ -79,13 +79,13 @@ func (t *topology) unsupportedNote() (model.NotEvaluated, bool) {
 	return model.NotEvaluated{}, false
 }
 
-// compareInputs gives verdicts without generating objects. A pool does not roll if its inputs are
+// decideWithoutGenerating gives verdicts without generating objects. A pool does not roll if its inputs are
 // unchanged, and is unknown otherwise.
-func (t *topology) compareInputs(note model.NotEvaluated) {
+func (t *topology) decideWithoutGenerating(note model.NotEvaluated) {
 	// Skip admission if the class changes, because the webhook would then compare template references.
 	changesClass := t.old != nil && classOf(t.old) != classOf(t.new)
-	if t.hasNewManifest() && !changesClass {
-		t.refusals, t.applyOrder = t.admitCluster(t.new, t.base)
+	if t.isClusterInInput() && !changesClass {
+		t.refusals, t.applyOrder = t.admitCluster(t.new, t.existing)
 	}
 	t.addPools()
 	for _, p := range t.pools {
@@ -155,14 +155,14 @@ func (t *topology) unknownFieldNote(p *pool, before, after engine.Made) (model.N
 	if t.unknownFields == nil {
 		types := FieldNames{}
 		t.unknownFields = map[*model.Object]unknownValues{}
-		if t.hasNewManifest() && !t.isClusterUnchanged() {
+		if t.isClusterInInput() && !t.isClusterUnchanged() {
 			t.unknownFields[t.old] = unknownValues{}.add(t.old, types)
 			t.unknownFields[t.new] = unknownValues{}.add(t.new, types)
 		}
 	}
 
-	old := t.unknownInputs(&t.before, p.key, before)
-	changed := t.unknownInputs(&t.after, p.key, after)
+	old := t.unknownFieldsOfPool(&t.before, p.key, before)
+	changed := t.unknownFieldsOfPool(&t.after, p.key, after)
 	// Patches can write unknown fields, too.
 	if oldConfig, newConfig := kubeadmConfigOf(before), kubeadmConfigOf(after); !reflect.DeepEqual(oldConfig["spec"], newConfig["spec"]) {
 		old.addGenerated(oldConfig)
@@ -171,8 +171,8 @@ func (t *topology) unknownFieldNote(p *pool, before, after engine.Made) (model.N
 	return changed.changeNote(old)
 }
 
-// unknownInputs collects the unknown fields that can reach one pool on one side.
-func (t *topology) unknownInputs(side *topologySide, key poolKey, generated engine.Made) unknownValues {
+// unknownFieldsOfPool collects the unknown fields that can reach one pool on one side.
+func (t *topology) unknownFieldsOfPool(side *topologySide, key poolKey, generated engine.Made) unknownValues {
 	out := unknownValues{}
 	for field, value := range t.unknownFields[side.cluster] {
 		entryPath := cmp.Or(workerEntries(side.cluster)[key].Path(), "spec.topology.controlPlane")

@@ -145,9 +145,9 @@ const ReplaceUnlessUpdated = Replace + ", unless an update extension takes it"
 // updateHooks are the runtime hooks for in-place updates, by kind of pool.
 var updateHooks = map[string]string{MachineDeploymentKind.Kind: "CanUpdateMachineSet", KubeadmControlPlaneKind.Kind: "CanUpdateMachine"}
 
-// Extend changes Replace to ReplaceUnlessUpdated for pools whose update hook is registered in any of
+// MarkInPlaceUpdates changes Replace to ReplaceUnlessUpdated for pools whose update hook is registered in any of
 // the snapshots.
-func Extend(list []Rollout, gates map[string]bool, sides ...*model.Snapshot) {
+func MarkInPlaceUpdates(list []Rollout, gates map[string]bool, sides ...*model.Snapshot) {
 	if on, isSet := gates["InPlaceUpdates"]; isSet && !on {
 		return
 	}

@@ -21,12 +21,12 @@ func VersionOf(o *model.Object) model.Value {
 func ParseVersion(v model.Value) version.Version { return version.ParseOrZero(v.Text()) }
 
 // resolveVersions finds the pools whose version differs from the topology's: those with a version of
-// their own (a pin), those whose upgrade an annotation defers, and those that have not been upgraded
-// yet.
+// their own (a pin), those whose upgrade an annotation defers, and those that the base (the old state)
+// shows at an older version.
 func (t *topology) resolveVersions() {
 	t.runningVersions = map[poolKey]string{}
 	t.deferralEnded = map[poolKey]bool{}
-	t.awaitsUpgrade = map[poolKey]Answer{}
+	t.deferredAndBehind = map[poolKey]Answer{}
 	if t.old != nil {
 		deferredAfter := deferredPools(t.new)
 		deferredBefore := deferredPools(t.old)
@@ -41,7 +41,7 @@ func (t *topology) resolveVersions() {
 				t.before.versions[key.String()] = t.runningVersions[key]
 			}
 			if deferredAfter[key] && t.pinnedVersion(e) == "" {
-				t.awaitsUpgrade[key] = t.isBehind(key, mayLag)
+				t.deferredAndBehind[key] = t.isBehind(key, mayLag)
 			}
 		}
 	}

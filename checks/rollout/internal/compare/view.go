@@ -23,7 +23,7 @@ type Change struct {
 }
 
 func newChange(m *assessment) *Change {
-	return &Change{Input: m.Input, Before: State{m.before}, After: State{m.after}, assessment: m}
+	return &Change{Input: m.Input, Before: State{m.oldStore}, After: State{m.newStore}, assessment: m}
 }
 
 // State finds objects on one side of a change.
@@ -198,8 +198,8 @@ func SpecEdits(old, changed *model.Object) []Cause {
 	return lists.Map(list, editedObject{old: old, new: changed}.cause)
 }
 
-// EntryOf names the part of a Cluster's topology from which an object is generated.
-func EntryOf(generated *model.Object) string {
+// TopologyEntryName names the part of a Cluster's topology from which an object is generated.
+func TopologyEntryName(generated *model.Object) string {
 	entry := "spec.topology.controlPlane"
 	for _, workerKind := range workerKinds {
 		if name, ok := generated.Label(workerKind.nameLabel); ok {

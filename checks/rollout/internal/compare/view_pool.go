@@ -73,9 +73,9 @@ func (p Pool) After() *MachineSpec {
 // unreadable. For a hosted control plane it describes the pods.
 func (p Pool) Steps() []*MachineSpec { return p.pool.machines.after }
 
-// OwnName adapts a name in a shared spec to this pool. A ClusterClass can copy the name of a Cluster or
+// WithOwnNames adapts a name in a shared spec to this pool. A ClusterClass can copy the name of a Cluster or
 // pool into the spec, and the spec may have been generated for another Cluster or pool.
-func (p Pool) OwnName(spec *MachineSpec, name string) string {
+func (p Pool) WithOwnNames(spec *MachineSpec, name string) string {
 	generatedFor := spec.names
 	if generatedFor == nil || *generatedFor == (poolNames{p.Cluster, p.Pool}) {
 		return name
@@ -109,12 +109,12 @@ func (p Pool) VersionField() model.Value {
 // Annotation is one of the pool's own annotations, or of its entry or worker class.
 func (p Pool) Annotation(key string) string { return p.pool.annotation(key) }
 
-// FixedImage returns the field that keeps a MachinePool on one image although its version changes, or
+// FixedImageField returns the field that keeps a MachinePool on one image although its version changes, or
 // "".
-func (p Pool) FixedImage() string { return p.pool.fixedImageField }
+func (p Pool) FixedImageField() string { return p.pool.fixedImageField }
 
-// OnlyRenamed reports whether each cause is a new name for a template with the same content.
-func (p Pool) OnlyRenamed() bool {
+// OnlyRenamesTemplates reports whether each cause is a new name for a template with the same content.
+func (p Pool) OnlyRenamesTemplates() bool {
 	return p.pool.renamedTemplates > 0 && p.pool.renamedTemplates == len(p.Because)
 }
 
@@ -179,7 +179,7 @@ func (p Pool) BootstrapTemplate() *model.Object {
 	if p.Class() == nil {
 		return nil
 	}
-	return p.pool.configTemplate()
+	return p.pool.bootstrapTemplate()
 }
 
 // ChangesVersion reports whether the change gives an existing pool another Kubernetes version.
@@ -194,8 +194,10 @@ func (p Pool) ChangesVersion() bool {
 	return t.before.version(p.pool.key) != t.after.version(p.pool.key)
 }
 
-// EndsDeferral reports whether the change ends the deferral of a pool whose version the base does not show.
-func (p Pool) EndsDeferral() bool { return p.InTopology() && p.pool.topology.deferralEnded[p.pool.key] }
+// EndsUpgradeDeferral reports whether the change ends the deferral of a pool whose version the base does not show.
+func (p Pool) EndsUpgradeDeferral() bool {
+	return p.InTopology() && p.pool.topology.deferralEnded[p.pool.key]
+}
 
 // Refusals lists why admission refuses the pool's written or generated object.
 func (p Pool) Refusals() []engine.Refusal { return p.pool.refusals }

@@ -24,7 +24,7 @@ var allPoolsAtOnce = Rule{Meta: model.Meta{
 	for t := range change.Topologies() {
 		names := poolsRollingTogether(t)
 		switch {
-		case len(names) < 2:
+		case len(names) < 2: // nothing rolls together
 		case t.OnlyInBase && t.Class != nil:
 			class := t.Class
 			byClass[class] = append(byClass[class], t.Cluster.Namespace+"/"+t.Cluster.Name)

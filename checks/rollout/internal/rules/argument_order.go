@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// argumentOrder explains the most common rollout of a move to v1beta2.
 var argumentOrder = Rule{Meta: model.Meta{
 	ID: "rollout/argument-order", Severity: model.Info,
 	Title:  "Only the order of extraArgs replaces machines",

@@ -44,7 +44,9 @@ func reportConflicts(rule string, p compare.Pool, out *model.Sink) {
 	}
 }
 
-// reportConflict reports a conflict, unless a variable or a script may still change the argument.
+// reportConflict reports a conflict, unless a variable or a script may still change the argument. An
+// unresolved variable such as ${MAX_PODS} has been replaced by a placeholder that is made from its
+// name.
 func reportConflict(p compare.Pool, c argumentConflict, out *model.Sink) {
 	o, at := locateArgument(p, c)
 	if o != nil && namedAfterVariable(o, at, c.Name) {
@@ -57,7 +59,7 @@ func reportConflict(p compare.Pool, c argumentConflict, out *model.Sink) {
 	f := conflictFinding(p, c, o, at)
 	if strings.Contains(c.Name, "/") {
 		// A patch may have copied the name of a pool into the key of a label.
-		ownName := p.OwnName(p.Steps()[c.step], c.Name)
+		ownName := p.WithOwnNames(p.Steps()[c.step], c.Name)
 		f.Subject = strings.ReplaceAll(f.Subject, c.Name, ownName)
 		f.Message = strings.ReplaceAll(f.Message, c.Name, ownName)
 	}
@@ -100,7 +102,7 @@ func conflictFinding(p compare.Pool, c argumentConflict, o *model.Object, at mod
 	f := p.Finding(p.VersionField(), fmt.Sprintf("%s: %s; %s", outcome, c, c.Advice))
 	f.Subject = strings.TrimSpace(f.Subject + " " + c.Setting())
 	f.Fix = &model.Fix{Description: "make that edit before you apply the change"}
-	if c.Since != 0 {
+	if c.RefusedSince != 0 {
 		f.Fix.Description = "make that edit together with the new version, or before it"
 	}
 	if !introducesConflict(p, c) {
@@ -114,7 +116,7 @@ func conflictFinding(p compare.Pool, c argumentConflict, o *model.Object, at mod
 	case o != nil:
 		f.Message = fmt.Sprintf("%s: %s; in %s %s, %s", outcome, c, o.Kind, o.Name, c.Advice)
 		f.Related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(at), Message: "sets " + c.Name}}
-		if p.InTopology() && c.Since != 0 {
+		if p.InTopology() && c.RefusedSince != 0 {
 			f.Fix.Description += "; if older Clusters of the class need it, set it in a patch whose enabledIf compares the version"
 		}
 	}
@@ -124,7 +126,7 @@ func conflictFinding(p compare.Pool, c argumentConflict, o *model.Object, at mod
 // outcome returns the start of the message, which says what fails.
 func (c argumentConflict) outcome(p compare.Pool) string {
 	spec := p.Steps()[c.step]
-	if c.process.Component.FirstMachine && !p.IsCreated() {
+	if c.process.Component.OnlyForInit && !p.IsCreated() {
 		return initFailsMessage(p, spec)
 	}
 
@@ -152,14 +154,14 @@ func introducesConflict(p compare.Pool, c argumentConflict) bool {
 	switch {
 	case p.HasExternalPatches():
 		return false
-	case c.Since == 0 && !kubeflags.Covers(c.process.Version):
+	case c.RefusedSince == 0 && !kubeflags.Covers(c.process.Version):
 		return false // a minor that the flag tables do not cover may accept more values
 	case p.IsCreated():
 		return true
-	case p.EndsDeferral():
+	case p.EndsUpgradeDeferral():
 		// The old version of the deferred pool is unknown, but its machines did start.
 		return true
-	case c.process.Component.FirstMachine, before.Version.Major() != 1:
+	case c.process.Component.OnlyForInit, before.Version.Major() != 1:
 		// Existing clusters do not run `kubeadm init` again, and an unknown old version proves nothing.
 		return false
 	}
@@ -167,20 +169,22 @@ func introducesConflict(p compare.Pool, c argumentConflict) bool {
 	old := before.Arguments()
 	for _, process := range old.Processes {
 		same := func(oldConflict kubeflags.Conflict) bool { return oldConflict.Setting() == c.Setting() }
-		if !process.Component.FirstMachine && slices.ContainsFunc(process.Conflicts, same) {
-			return false
+		if !process.Component.OnlyForInit && slices.ContainsFunc(process.Conflicts, same) {
+			return false // the old machines had the same conflict
 		}
 	}
 
 	// The old arguments are not fully known, so only an upgrade past the flag's removal is certain.
 	if !knowsBootstrap(before) || len(old.Unreadable) > 0 {
-		return before.Version.Minor() < c.Since
+		return before.Version.Minor() < c.RefusedSince
 	}
 	return true
 }
 
 // knowsBootstrap reports whether a machine's bootstrap configuration is fully known.
-func knowsBootstrap(spec *compare.MachineSpec) bool { return spec.Bootstrap.Known() && !spec.Partial }
+func knowsBootstrap(spec *compare.MachineSpec) bool {
+	return spec.Bootstrap.Known() && !spec.IncompleteClass
+}
 
 // locateArgument finds the object and value that set a flag or feature gate. The object is nil if a
 // patch builds the name.

@@ -24,7 +24,7 @@ var cannotJoin = Rule{Meta: model.Meta{
 	Passes: sample.Update(exampleOnAmazonLinux2023("NodeadmConfigTemplate"), exampleOnAmazonLinux2023("EKSConfigTemplate")),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	obstaclesOf := oncePerSpec(func(spec *compare.MachineSpec) []provider.Match {
-		if spec.Partial {
+		if spec.IncompleteClass {
 			return nil // a missing template looks like an empty one, and an extension may change any setting
 		}
 		return newMachine(spec).Obstacles()
@@ -92,10 +92,10 @@ func obstacleSeverity(p compare.Pool, match provider.Match, old *provider.NewMac
 }
 
 func obstacleFinding(p compare.Pool, step int, severity model.Severity, match provider.Match) model.Finding {
-	f := p.Finding(p.VersionField(), obstacleOutcome(p, step, match)+": "+match.Text(match.Because))
+	f := p.Finding(p.VersionField(), obstacleOutcome(p, step, match)+": "+match.FillInFlag(match.Because))
 	f.Severity = severity
 	f.Subject = strings.TrimSpace(f.Subject + " " + match.Setting)
-	f.Fix = &model.Fix{Description: match.Text(match.Remedy)}
+	f.Fix = &model.Fix{Description: match.FillInFlag(match.Remedy)}
 
 	config := p.Steps()[step].Bootstrap.Manifest
 	if config == nil {

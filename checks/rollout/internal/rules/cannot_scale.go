@@ -22,8 +22,8 @@ var cannotScale = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.31.9", Replicas: 9}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.31.9"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.0", Replicas: 9}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
 }, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	hasOwnFinding := p.Stuck || p.Rolls == compare.Refused
-	if hasOwnFinding || p.Empty() {
+	reportedByOtherRule := p.Stuck || p.Rolls == compare.Refused // rollout/stuck or admission/refused
+	if reportedByOtherRule || p.Empty() {
 		return
 	}
 
@@ -41,7 +41,8 @@ var cannotScale = Rule{Meta: model.Meta{
 
 	controlPlane := p.ControlPlane()
 	controlPlaneUpgrades := controlPlane != nil && change.ChangesVersion(controlPlane)
-	if p.Most > 0 && controlPlaneUpgrades {
+	autoscaled := p.Most > 0 // Most is the autoscaler's maximum
+	if autoscaled && controlPlaneUpgrades {
 		f := p.Finding(compare.VersionOf(p.Object), "the autoscaler cannot add machines to "+p.Title()+" until it is upgraded too: "+reason)
 		f.Severity = model.Info
 		out.Report(f)
@@ -52,12 +53,12 @@ var cannotScale = Rule{Meta: model.Meta{
 func scaleUpField(p compare.Pool) (model.Value, bool) {
 	replicas := poolspec.SizeOf(p.Object).Replicas
 	if p.Old == nil {
-		// A pool without an old object is new only if its verdict is No. Otherwise the old state may
-		// just be incomplete.
+		// The old state lacks the pool. Rolls is No if the pool is known to be new, and Unknown if the
+		// old state may just be incomplete.
 		return replicas, p.Rolls == compare.No
 	}
 
-	before := compare.WantedMachines(p.Old, nil)
+	before := compare.DesiredMachines(p.Old, nil)
 	bothCounted := p.Machines != nil && before != nil
 	if bothCounted && *p.Machines > *before {
 		return replicas, true

@@ -29,7 +29,7 @@ var controllerTooOld = Rule{Meta: model.Meta{
 
 	var f model.Finding
 	switch {
-	case c.Stops == provider.Init && p.IsCreated():
+	case c.Stops == provider.Init && p.IsCreated(): // Stops is the stage that fails: kubeadm init, or an upgrade
 		f = c.finding(describeMachinesAt(p, c.step)+" do not start", causedByChange)
 	case c.Stops == provider.Init:
 		f = c.finding(initFailsMessage(p, spec), notCausedByChange)

@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// defaultKept reports that existing Clusters may keep a variable's old default.
 var defaultKept = Rule{Meta: model.Meta{
 	ID: "rollout/default-kept", Severity: model.Info,
 	Title:  "A variable's new default may not reach existing Clusters",

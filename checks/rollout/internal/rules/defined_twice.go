@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// definedTwice reports objects that the input defines again with different content.
 var definedTwice = Rule{Meta: model.Meta{
 	ID: "rollout/defined-twice", Severity: model.Error,
 	Title:  "An object is defined twice",
@@ -18,7 +17,7 @@ var definedTwice = Rule{Meta: model.Meta{
 }, Check: func(change *compare.Change, out *model.Sink) {
 	for o, others := range change.OtherDefinitions() {
 		gk := o.GroupKind()
-		relevant := compare.Reads(gk) || gk.Group == compare.NodePoolKind.Group
+		relevant := compare.IsRelevantKind(gk) || gk.Group == compare.NodePoolKind.Group
 		definedAgain := relevant && len(others) > 0
 		if !definedAgain || !change.Selects(o) {
 			continue

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// generatedRefused reports Clusters that admission accepts, but whose generated objects it refuses.
 var generatedRefused = Rule{Meta: model.Meta{
 	ID: "admission/generated-refused", Severity: model.Error,
 	Title:  "Admission refuses an object that the topology generates",

@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// healthyRemediated reports what makes a MachineHealthCheck replace machines that work.
 var healthyRemediated = Rule{Meta: model.Meta{
 	ID: "rollout/healthy-remediated", Severity: model.Error,
 	Title:  "A health check would replace healthy machines",
@@ -17,7 +16,7 @@ var healthyRemediated = Rule{Meta: model.Meta{
 	Passes: sample.Update([]string{sample.HealthCheck("NodeReady")}, []string{sample.HealthCheck("Ready")}),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	for _, o := range change.New.All() {
-		if !compare.Reads(o.GroupKind()) || !change.Selects(o) {
+		if !compare.IsRelevantKind(o.GroupKind()) || !change.Selects(o) {
 			continue
 		}
 		for _, t := range change.NewRemediationTriggers(o) {

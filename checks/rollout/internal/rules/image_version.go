@@ -36,9 +36,9 @@ var imageVersion = Rule{Meta: model.Meta{
 				break
 			}
 
-			newMinorOnOldImage := changesMinorAt(p, spec) && image.fixed == imageOf(p.Before()).fixed
-			if newMinorOnOldImage && imageHasOldKubelet(p, spec, image.fixed) {
-				out.Report(sameImageFinding(p, step, image.fixed))
+			newMinorOnOldImage := changesMinorAt(p, spec) && image.versionIndependent == imageOf(p.Before()).versionIndependent
+			if newMinorOnOldImage && imageHasOldKubelet(p, spec, image.versionIndependent) {
+				out.Report(sameImageFinding(p, step, image.versionIndependent))
 				break
 			}
 		}
@@ -49,13 +49,12 @@ var imageVersion = Rule{Meta: model.Meta{
 type machineImage struct {
 	// namedVersion is set if the image's name, in nameField, has another version than the machine.
 	nameField, namedVersion string
-	// fixed identifies an image that does not depend on the Kubernetes version.
-	fixed provider.Image
+	versionIndependent      provider.Image
 }
 
 func readImage(spec *compare.MachineSpec) machineImage {
 	infrastructure := spec.Infrastructure
-	image := machineImage{fixed: provider.FixedImageOf(infrastructure.Kind, infrastructure.Field)}
+	image := machineImage{versionIndependent: provider.FixedImageOf(infrastructure.Kind, infrastructure.Field)}
 	image.nameField, image.namedVersion = provider.OtherImageVersion(infrastructure.Kind, infrastructure.Field, spec.Version)
 	return image
 }
@@ -73,7 +72,7 @@ func changesMinorAt(p compare.Pool, spec *compare.MachineSpec) bool {
 // imageHasOldKubelet reports whether an image that the change keeps still has the kubelet of the old
 // version.
 func imageHasOldKubelet(p compare.Pool, spec *compare.MachineSpec, image provider.Image) bool {
-	imageKnown := image.Field != "" && !spec.Partial
+	imageKnown := image.Field != "" && !spec.IncompleteClass
 	if !imageKnown || hasUnsetVariable(spec.Infrastructure.Manifest, image.Field) {
 		return false
 	}

@@ -30,7 +30,7 @@ var invalidPatch = Rule{Meta: model.Meta{
 		var reported []provider.InvalidText
 		for step, spec := range p.Steps() {
 			for _, text := range invalidIn(spec) {
-				untouched := p.Rolls == compare.No && slices.Contains(invalidIn(p.Before()), text)
+				untouched := p.Rolls == compare.No && slices.Contains(invalidIn(p.Before()), text) // an old fault, and no rollout
 				if untouched || slices.Contains(reported, text) {
 					continue
 				}
@@ -44,7 +44,7 @@ var invalidPatch = Rule{Meta: model.Meta{
 func invalidPatchFinding(p compare.Pool, step int, text provider.InvalidText) model.Finding {
 	spec := p.Steps()[step]
 	outcome := "new machines of " + p.Title() + " may not start"
-	if text.FirstMachine && !p.IsCreated() {
+	if text.OnlyForInit && !p.IsCreated() {
 		outcome = initFailsMessage(p, spec)
 	}
 

@@ -22,6 +22,7 @@ var minorSkipped = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{sample.HostedControlPlane("v1.32.4")}, []string{sample.HostedControlPlane("v1.30.1")}),
 	Passes: sample.Update([]string{sample.HostedControlPlane("v1.31.4")}, []string{sample.HostedControlPlane("v1.30.1")}),
 }, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
+	// Only updates of control planes are checked. Worker pools are in Cluster API's core group.
 	if p.Group == wellknown.ClusterAPIGroup || p.Old == nil {
 		return
 	}

@@ -135,10 +135,12 @@ func contentReferences(spec *compare.MachineSpec) []provider.ContentReference {
 }
 
 func contentOf(p compare.Pool, spec *compare.MachineSpec, ref provider.ContentReference) contentRef {
-	name := model.Reference{GroupKind: model.GroupKind{Kind: ref.Kind}, Namespace: cmp.Or(ref.Namespace, p.Namespace), Name: p.OwnName(spec, ref.Name)}
-	return contentRef{name, p.OwnName(spec, ref.Key)}
+	name := model.Reference{GroupKind: model.GroupKind{Kind: ref.Kind}, Namespace: cmp.Or(ref.Namespace, p.Namespace), Name: p.WithOwnNames(spec, ref.Name)}
+	return contentRef{name, p.WithOwnNames(spec, ref.Key)}
 }
 
+// findMissing lists the Secrets, ConfigMaps and keys that a pool reads, but that are missing after the
+// change.
 func (s secretsCheck) findMissing(p compare.Pool) []missingContent {
 	var out []missingContent
 	for _, spec := range p.Steps() {
@@ -257,7 +259,7 @@ func (s secretsCheck) introduces(found missingContent) bool {
 		return false
 	case p.IsCreated():
 		return true
-	case !before.Bootstrap.Known(), before.Partial:
+	case !before.Bootstrap.Known(), before.IncompleteClass:
 		return false
 	}
 

@@ -27,7 +27,7 @@ var noImageForVersion = Rule{Meta: model.Meta{
 	for p := range change.AffectedPools() {
 		for step, spec := range p.Steps() {
 			// A missing template looks like one that selects the default.
-			if spec.Partial && !p.HasExternalPatches() {
+			if spec.IncompleteClass && !p.HasExternalPatches() {
 				continue
 			}
 
@@ -129,13 +129,13 @@ func introducesMissingImage(p compare.Pool, row *provider.Incompatibility) bool 
 	switch {
 	case p.HasExternalPatches():
 		return false
-	case p.IsCreated(), p.EndsDeferral():
+	case p.IsCreated(), p.EndsUpgradeDeferral():
 		return true
 	case before.Version.IsZero():
 		return false
 	case !row.CoversKubernetes(before.Version):
 		return true
-	case !before.Infrastructure.Known(), before.Partial:
+	case !before.Infrastructure.Known(), before.IncompleteClass:
 		return false
 	}
 	return findMissingImage(before, before.Version).incompatibility == nil

@@ -25,6 +25,7 @@ var noRoom = Rule{Meta: model.Meta{
 	Fails:  sample.Update(exampleOnBareMetal("v1.32.4", 3), exampleOnBareMetal("v1.32.1", 3)),
 	Passes: sample.Update(exampleOnBareMetal("v1.32.4", 4), exampleOnBareMetal("v1.32.1", 4)),
 }, Check: func(change *compare.Change, out *model.Sink) {
+	// Package stock counts stocks: sets of hosts or IP addresses that pools share.
 	var needingMachines []compare.Pool
 	for p := range change.Pools() {
 		if !stock.MayClaim(p) {
@@ -45,7 +46,6 @@ var noRoom = Rule{Meta: model.Meta{
 		}
 	}
 
-	// A stock is a set of hosts or IP addresses that pools share.
 	stocks := stock.Count(change, needingMachines)
 	for _, p := range needingMachines {
 		size := stock.Size(p)

@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// onDelete reports rollouts that wait until someone deletes the machines.
 var onDelete = Rule{Meta: model.Meta{
 	ID: "rollout/on-delete", Severity: model.Info,
 	Title:  "Machines are replaced only when someone deletes them",

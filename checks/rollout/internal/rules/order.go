@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// applyOrder warns if one of two changed objects must be applied first.
 var applyOrder = Rule{Meta: model.Meta{
 	ID: "admission/order", Severity: model.Warning,
 	Title:  "A Cluster and its class change together, and only one order is accepted",

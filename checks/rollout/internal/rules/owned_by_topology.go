@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// ownedByTopology warns about edits that the topology controller reverts.
 var ownedByTopology = Rule{Meta: model.Meta{
 	ID: "rollout/owned-by-topology", Severity: model.Warning,
 	Title:  "An object managed by a Cluster topology is edited directly",
@@ -26,7 +25,7 @@ var ownedByTopology = Rule{Meta: model.Meta{
 			continue
 		}
 		out.Report(model.Finding{
-			Message: "the topology controller will revert " + o.Kind + " " + o.Name + ": edit " + compare.EntryOf(o) + " of Cluster " + change.ClusterOf(o),
+			Message: "the topology controller will revert " + o.Kind + " " + o.Name + ": edit " + compare.TopologyEntryName(o) + " of Cluster " + change.ClusterOf(o),
 			Object:  o.Ref(), Field: field, Position: o.At(at),
 		})
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// whilePaused reports rollouts that wait until someone unpauses the pool or its Cluster.
 var whilePaused = Rule{Meta: model.Meta{
 	ID: "rollout/paused", Severity: model.Info,
 	Title:  "The rollout does not start until the object is unpaused",

@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// raisedTogether warns about pools that wait for their control plane.
 var raisedTogether = Rule{Meta: model.Meta{
 	ID: "rollout/raised-together", Severity: model.Warning,
 	Title:  "A control plane and its workers get a new version in one change",

@@ -69,7 +69,7 @@ func whyArgumentsUnreadable(p compare.Pool) (reason, advice string) {
 	const manualCheck = "compare the arguments with the changelog of Kubernetes"
 	spec := p.After()
 	kind := spec.Bootstrap.Kind
-	incomplete := spec.Partial || !spec.Owner.Known()
+	incomplete := spec.IncompleteClass || !spec.Owner.Known()
 
 	switch {
 	case provider.IsManaged(kind):

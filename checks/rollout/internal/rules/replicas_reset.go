@@ -11,8 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// replicasReset warns about machines that are deleted because replicas is removed, or overrides the
-// autoscaler.
 var replicasReset = Rule{Meta: model.Meta{
 	ID: "rollout/replicas-reset", Severity: model.Warning,
 	Title: "Applying the change resets replicas and deletes machines",

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// sameContent reports machines that are replaced only because a template is renamed.
 var sameContent = Rule{Meta: model.Meta{
 	ID: "rollout/same-content", Severity: model.Info,
 	Title:  "Machines are replaced only because a template is renamed",
@@ -18,7 +17,7 @@ var sameContent = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{sample.Workers{Infra: "prod-2"}.YAML(), sample.MachineTemplate("prod-2", "node:1")}, []string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:1")}),
 	Passes: sample.Update([]string{sample.Workers{Infra: "prod-2"}.YAML(), sample.MachineTemplate("prod-2", "node:2")}, []string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:1")}),
 }, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	if p.Rolls == compare.Yes && p.OnlyRenamed() {
+	if p.Rolls == compare.Yes && p.OnlyRenamesTemplates() {
 		ref := p.Object.Follow(p.Because[0].Path)
 		out.Report(p.Finding(ref, fmt.Sprintf("the machines of %s are replaced only because a template is renamed: %s has the same content as the old one", p.Title(), ref.Text())))
 	}

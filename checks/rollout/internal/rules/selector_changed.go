@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// selectorChanged warns about machines that a new selector orphans.
 var selectorChanged = Rule{Meta: model.Meta{
 	ID: "rollout/selector-changed", Severity: model.Warning,
 	Title:  "The new selector does not match the existing machines",

@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// selectorOverwritten reports pools that never find the machines which they create.
 var selectorOverwritten = Rule{Meta: model.Meta{
 	ID: "rollout/selector-overwritten", Severity: model.Error,
 	Title:  "A pool selects a label value that its machines never get",

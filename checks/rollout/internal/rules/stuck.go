@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// stuckRollout warns about pools that begin to roll and get no new Machine.
 var stuckRollout = Rule{Meta: model.Meta{
 	ID: "rollout/stuck", Severity: model.Warning,
 	Title: "A rollout starts but cannot create machines",

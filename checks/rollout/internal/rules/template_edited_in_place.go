@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// templateEdited warns about templates whose content changes under the same name.
 var templateEdited = Rule{Meta: model.Meta{
 	ID: "rollout/template-edited-in-place", Severity: model.Warning,
 	Title:  "A template is edited in place",
@@ -105,7 +104,7 @@ func reportEditedTemplate(change *compare.Change, owner *model.Object, ref model
 // reportImageLookupChanges reports edits of a cluster's image lookup, which reach only new machines.
 func reportImageLookupChanges(change *compare.Change, out *model.Sink) {
 	for _, gk := range change.New.Kinds() {
-		k, described := provider.Lookup(gk.Group, gk.Kind)
+		k, described := provider.Lookup(gk.Group, gk.Kind) // k.NewMachinesOnly has the fields of the image lookup
 		if !described || len(k.NewMachinesOnly) == 0 {
 			continue
 		}

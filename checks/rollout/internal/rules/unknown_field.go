@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// unknownField warns about fields that Cluster API does not have.
 var unknownField = Rule{Meta: model.Meta{
 	ID: "admission/unknown-field", Severity: model.Warning,
 	Title:  "Unknown field in a Cluster API object",
@@ -24,7 +23,7 @@ var unknownField = Rule{Meta: model.Meta{
 	newerControllers := controllersAreNewer(change)
 	fieldNames := compare.FieldNames{}
 	for _, o := range change.New.All() {
-		if !compare.Reads(o.GroupKind()) || strings.HasPrefix(o.Group(), "infrastructure.") {
+		if !compare.IsRelevantKind(o.GroupKind()) || strings.HasPrefix(o.Group(), "infrastructure.") {
 			continue
 		}
 		if len(o.Duplicates) > 0 || !change.Selects(o) {
@@ -35,7 +34,7 @@ var unknownField = Rule{Meta: model.Meta{
 			path := v.Path()
 			message := "Cluster API " + compare.ClusterAPI + " has no field " + path + ": unless you run a newer release that has it, the API server refuses the object or drops the field"
 			if newerControllers {
-				meant, misspelt := v.Meant()
+				meant, misspelt := v.IntendedName()
 				if !misspelt {
 					continue
 				}

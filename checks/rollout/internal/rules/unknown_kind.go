@@ -12,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// unknownKind reports objects whose type is misspelled, so that no other rule checks them.
 var unknownKind = Rule{Meta: model.Meta{
 	ID: "admission/unknown-kind", Severity: model.Error,
 	Title:  "The kind, API group or version is misspelled",

@@ -83,11 +83,11 @@ func clusterAPIRelease(r install.Release) productRelease {
 func objectsWithControllerConflict(change *compare.Change) map[*model.Object]bool {
 	objects := map[*model.Object]bool{}
 	record := func(c controllerConflict, _ *model.Sink) {
-		harmless := false
-		if c.Stops == provider.Upgrade {
-			harmless = c.pool.IsCreated() || c.alreadyUpgraded()
+		unaffected := false
+		if c.Stops == provider.Upgrade { // only an upgrade hangs, so new and upgraded pools are fine
+			unaffected = c.pool.IsCreated() || c.alreadyUpgraded()
 		}
-		if c.releaseKnown() && !harmless {
+		if c.releaseKnown() && !unaffected {
 			objects[c.pool.Object] = true
 		}
 	}
@@ -98,13 +98,15 @@ func objectsWithControllerConflict(change *compare.Change) map[*model.Object]boo
 
 func checkTalosSupport(change *compare.Change, out *model.Sink) {
 	releaseOf := oncePerSpec(func(spec *compare.MachineSpec) provider.TalosRelease {
-		if spec.Partial {
+		if spec.IncompleteClass {
 			return provider.TalosRelease{}
 		}
 		return newMachine(spec).TalosRelease()
 	})
 	imageOf := oncePerSpec(readImage)
-	changesImage := func(p compare.Pool) bool { return imageOf(p.Before()).fixed != imageOf(p.After()).fixed }
+	changesImage := func(p compare.Pool) bool {
+		return imageOf(p.Before()).versionIndependent != imageOf(p.After()).versionIndependent
+	}
 
 	for p := range change.AffectedPools() {
 		after := releaseOf(p.After())
@@ -114,7 +116,7 @@ func checkTalosSupport(change *compare.Change, out *model.Sink) {
 
 		before := releaseOf(p.Before())
 		releases := releaseChange{talosRelease(before), talosRelease(after)}
-		sameLowerBound := after.AtLeast && version.SameText(before.Version, after.Version)
+		sameLowerBound := after.IsLowerBound && version.SameText(before.Version, after.Version)
 		if sameLowerBound && changesImage(p) {
 			releases.after.Newest = 0 // the new image may be a later Talos
 		}
@@ -125,9 +127,9 @@ func checkTalosSupport(change *compare.Change, out *model.Sink) {
 }
 
 func talosRelease(r provider.TalosRelease) productRelease {
-	title := "Talos " + r.Version.MinorString() + " (according to " + r.Basis + ")"
-	if r.AtLeast {
-		title = "Talos " + r.Version.MinorString() + " (according to " + r.Basis + "; the machines may run a later one)"
+	title := "Talos " + r.Version.MinorString() + " (according to " + r.FoundIn + ")"
+	if r.IsLowerBound {
+		title = "Talos " + r.Version.MinorString() + " (according to " + r.FoundIn + "; the machines may run a later one)"
 	}
 	return productRelease{Support: provider.Talos.Supports(r.Version), product: provider.Talos, title: title}
 }

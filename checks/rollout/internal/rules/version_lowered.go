@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// versionLowered warns about downgrades, which the webhooks accept for pools without a topology.
 var versionLowered = Rule{Meta: model.Meta{
 	ID: "rollout/version-lowered", Severity: model.Warning,
 	Title:  "The Kubernetes version is downgraded",

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// versionWithoutImage warns about a new version that replaces no machine, because the image stays.
 var versionWithoutImage = Rule{Meta: model.Meta{
 	ID: "rollout/version-without-image", Severity: model.Warning,
 	Title: "The version of a MachinePool changes and its image does not",
@@ -23,10 +22,10 @@ var versionWithoutImage = Rule{Meta: model.Meta{
 		return
 	}
 	v := p.VersionField()
-	f := p.Finding(v, fmt.Sprintf("%s changes to %s, but its instances keep the image set in %s: none is replaced", p.Title(), v.Text(), p.FixedImage()))
+	f := p.Finding(v, fmt.Sprintf("%s changes to %s, but its instances keep the image set in %s: none is replaced", p.Title(), v.Text(), p.FixedImageField()))
 	f.Fix = &model.Fix{Description: "change the image together with the version"}
 	out.Report(f)
 })}
 
 // keepsImage reports whether a new version replaces nothing because the pool names its image.
-func keepsImage(p compare.Pool) bool { return p.FixedImage() != "" && len(p.Because) == 0 }
+func keepsImage(p compare.Pool) bool { return p.FixedImageField() != "" && len(p.Because) == 0 }

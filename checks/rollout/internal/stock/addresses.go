@@ -8,7 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// addressStock counts the addresses that machines take from IP pools.
+// addressStock counts the addresses that machines take from IP pools. In this file, p is a pool of
+// machines, and pool is an IP pool.
 type addressStock struct {
 	change *compare.Change
 	// pools caches the IP pools. One that is missing, or whose size is unknown, is cached as nil.
@@ -62,22 +63,22 @@ func occurrences(claims []*ipPool, pool *ipPool) int {
 func (s *addressStock) claimsOf(p compare.Pool, spec *compare.MachineSpec, side compare.State) []*ipPool {
 	template := spec.Infrastructure
 	claims, described := provider.ClaimsOf(template.Kind)
-	if !described || spec.Partial {
+	if !described || spec.IncompleteClass {
 		return nil
 	}
 
-	if claims.Via.Kind != "" {
+	if claims.Via.Kind != "" { // the references are in another object, such as a Metal3DataTemplate
 		ref, _ := templateField(template, claims.Via.Field).(map[string]any)
 		name, _ := ref["name"].(string)
-		template = compare.PartOf(side.Find(model.GroupKind{Group: template.Group, Kind: claims.Via.Kind}, p.Namespace, p.OwnName(spec, name)))
+		template = compare.PartOf(side.Find(model.GroupKind{Group: template.Group, Kind: claims.Via.Kind}, p.Namespace, p.WithOwnNames(spec, name)))
 	}
 
 	var out []*ipPool
 	for _, ref := range claims.PoolReferences(template.Field) {
-		out = append(out, s.poolByName(ref.Kind, p.Namespace, p.OwnName(spec, ref.Name)))
+		out = append(out, s.poolByName(ref.Kind, p.Namespace, p.WithOwnNames(spec, ref.Name)))
 	}
 
-	for _, addresses := range claims.OfCluster {
+	for _, addresses := range claims.ClusterPools {
 		out = append(out, s.poolFromClusterSpec(p, addresses))
 	}
 	return lists.Filter(out, func(pool *ipPool) bool { return pool != nil })

@@ -28,25 +28,26 @@ func (k hostKind) scope(namespace string) string {
 	return namespace
 }
 
-// hostStock counts the usable hosts of one kind, by scope.
+// hostStock counts the usable hosts of one kind, and how many of them the pools of machines need. Its
+// maps are keyed by scope: a namespace, or "" for hosts that all namespaces share.
 type hostStock struct {
 	kind  hostKind
 	hosts map[string][]*capacity.Host
 	// selections caches the matching hosts by scope, then by selector.
-	selections map[string]map[string]*selection
+	selections map[string]map[string]*hostSelection
 	// unlistable is true if the hosts could not be listed in the cluster.
 	unlistable bool
 }
 
-// selection is the hosts that a selector matches.
-type selection struct {
+// hostSelection is the hosts that a selector matches.
+type hostSelection struct {
 	hosts map[*capacity.Host]bool
 	// machines is the total size of all pools with that selector.
 	machines int
 }
 
 func newHostStock(change *compare.Change, kind hostKind) *hostStock {
-	s := &hostStock{kind: kind, hosts: map[string][]*capacity.Host{}, selections: map[string]map[string]*selection{}}
+	s := &hostStock{kind: kind, hosts: map[string][]*capacity.Host{}, selections: map[string]map[string]*hostSelection{}}
 	for _, problem := range change.Base.Problems() {
 		s.unlistable = s.unlistable || problem.Kind == kind.GroupKind
 	}
@@ -55,7 +56,7 @@ func newHostStock(change *compare.Change, kind hostKind) *hostStock {
 		host, usable := capacity.ReadHost(o, change.Before.Find(kind.GroupKind, o.Namespace, o.Name))
 		scope := kind.scope(o.Namespace)
 		if s.selections[scope] == nil {
-			s.selections[scope] = map[string]*selection{}
+			s.selections[scope] = map[string]*hostSelection{}
 		}
 		if usable {
 			s.hosts[scope] = append(s.hosts[scope], &host)
@@ -66,14 +67,14 @@ func newHostStock(change *compare.Change, kind hostKind) *hostStock {
 
 // selectionOf returns the hosts that a machine can take. It is nil if the machine needs no host of this
 // kind, or none is known in its scope.
-func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *selection {
+func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *hostSelection {
 	scope := s.kind.scope(p.Namespace)
 	known := s.selections[scope]
 	claims, _ := provider.ClaimsOf(spec.Infrastructure.Kind)
 	if known == nil || claims.HostKind != s.kind.Kind {
 		return nil
 	}
-	if !spec.Infrastructure.Known() || spec.Partial {
+	if !spec.Infrastructure.Known() || spec.IncompleteClass {
 		return nil
 	}
 
@@ -84,7 +85,7 @@ func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *sele
 
 	text := selector.String()
 	if known[text] == nil {
-		known[text] = &selection{hosts: map[*capacity.Host]bool{}}
+		known[text] = &hostSelection{hosts: map[*capacity.Host]bool{}}
 		for _, host := range s.hosts[scope] {
 			if selector.Matches(host) {
 				known[text].hosts[host] = true
@@ -94,12 +95,12 @@ func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *sele
 	return known[text]
 }
 
-// withOwnNames applies Pool.OwnName to every string in v, because spec may have been generated for an
+// withOwnNames applies Pool.WithOwnNames to every string in v, because spec may have been generated for an
 // equal pool with another name.
 func withOwnNames(p compare.Pool, spec *compare.MachineSpec, v any) any {
 	switch v := v.(type) {
 	case string:
-		return p.OwnName(spec, v)
+		return p.WithOwnNames(spec, v)
 	case []any:
 		out := make([]any, len(v))
 		for i, item := range v {
@@ -109,7 +110,7 @@ func withOwnNames(p compare.Pool, spec *compare.MachineSpec, v any) any {
 	case map[string]any:
 		out := make(map[string]any, len(v))
 		for key, field := range v {
-			out[p.OwnName(spec, key)] = withOwnNames(p, spec, field)
+			out[p.WithOwnNames(spec, key)] = withOwnNames(p, spec, field)
 		}
 		return out
 	}
@@ -122,6 +123,8 @@ func (s *hostStock) add(p compare.Pool) {
 	}
 }
 
+// usedBy returns what a pool takes from the hosts. The hosts of its old machines count only if the new
+// selector matches all that the old one did.
 func (s *hostStock) usedBy(p compare.Pool) (_ Use, known bool) {
 	selected := s.selectionOf(p, p.After())
 	if selected == nil || s.unlistable {
@@ -130,7 +133,7 @@ func (s *hostStock) usedBy(p compare.Pool) (_ Use, known bool) {
 
 	old := s.selectionOf(p, oldSpec(p))
 	if old == nil {
-		old = &selection{}
+		old = &hostSelection{}
 	}
 	if len(selected.hosts)+len(old.hosts) == 0 {
 		return Use{}, false // the hosts of this pool are not in the input
@@ -145,7 +148,7 @@ func (s *hostStock) usedBy(p compare.Pool) (_ Use, known bool) {
 }
 
 // overlap counts the hosts of s that are inside and outside other.
-func (s *selection) overlap(other *selection) (inside, outside int) {
+func (s *hostSelection) overlap(other *hostSelection) (inside, outside int) {
 	for host := range s.hosts {
 		if other.hosts[host] {
 			inside++
@@ -156,7 +159,7 @@ func (s *selection) overlap(other *selection) (inside, outside int) {
 
 // wantedByOthers counts the selected hosts that other pools need even if they use all their other hosts
 // first.
-func (s *hostStock) wantedByOthers(p compare.Pool, selected *selection) int {
+func (s *hostStock) wantedByOthers(p compare.Pool, selected *hostSelection) int {
 	sum := 0
 	for _, other := range s.selections[s.kind.scope(p.Namespace)] {
 		machines := other.machines
@@ -170,7 +173,7 @@ func (s *hostStock) wantedByOthers(p compare.Pool, selected *selection) int {
 }
 
 // heldByOthers counts the selected hosts that are in use, but not by the pool's own old machines.
-func heldByOthers(selected, old *selection, oldMachines int) int {
+func heldByOthers(selected, old *hostSelection, oldMachines int) int {
 	inUse := 0
 	mayBeOwn := 0
 	for host := range selected.hosts {

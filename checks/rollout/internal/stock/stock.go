@@ -150,7 +150,7 @@ func oldSize(p compare.Pool) int {
 
 // oldSpec returns the machine before the change, or the new one if the old template is missing.
 func oldSpec(p compare.Pool) *compare.MachineSpec {
-	if p.Before().Infrastructure.Known() && !p.Before().Partial {
+	if p.Before().Infrastructure.Known() && !p.Before().IncompleteClass {
 		return p.Before()
 	}
 	return p.After()
