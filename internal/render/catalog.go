@@ -127,7 +127,7 @@ func (g *Graph) findInCatalog(requester *node, ref model.Reference) []*Object {
 			switch score := g.rankProvider(requester, providedObject{o, provider}); {
 			case score > bestScore:
 				best, bestScore = []*Object{o}, score
-			case score == 0, score < bestScore:
+			case score == 0, score < bestScore: // ruled out, or outranked
 			case !manifest.Equal(best[0].Object, o.Object):
 				best = append(best, o)
 			}

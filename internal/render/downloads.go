@@ -35,7 +35,7 @@ func downloadInParallel(downloads []func()) {
 // IsExcluded reports whether the user has declared that the unit need not be downloaded.
 func (r *Recipe) IsExcluded() bool {
 	id := r.node.id
-	return r.ignored || r.node.offline || r.Graph.IsUnrelated(id.Name, id.Namespace+"/"+id.Name, id.Kind+"/"+id.Name, id.Key())
+	return r.isIgnored || r.node.offline || r.Graph.IsUnrelated(id.Name, id.Namespace+"/"+id.Name, id.Kind+"/"+id.Name, id.Key())
 }
 
 // IsOCI reports whether a URL names an OCI artifact.

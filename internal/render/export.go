@@ -29,7 +29,7 @@ func (g *Graph) Units() []*Unit {
 	byNode := make(map[*node]*Unit, len(nodes))
 	units := lists.Map(nodes, func(n *node) *Unit {
 		u := g.exported[n]
-		outdated := u != nil && u.Pending && n.output != nil
+		outdated := u != nil && u.Pending && n.output != nil // it was rendered since the last call
 		if u == nil || outdated {
 			u = g.newUnit(n, byNode[n.parent])
 		}
@@ -44,7 +44,11 @@ func (g *Graph) Units() []*Unit {
 
 	for _, u := range units {
 		for _, l := range u.node.lookups {
-			u.Providers = append(u.Providers, lists.FilterMap(g.findNearest(u.node, l.ref), func(p providedObject) (*Unit, bool) { return byNode[p.provider], byNode[p.provider] != nil })...)
+			for _, found := range g.findNearest(u.node, l.ref) {
+				if provider := byNode[found.provider]; provider != nil {
+					u.Providers = append(u.Providers, provider)
+				}
+			}
 		}
 	}
 	return units
@@ -168,7 +172,8 @@ func (g *Graph) homePath(n *node) string {
 		return path.Dir(file)
 	case g.claims.isBootstrap(n.top) && len(n.top.claimedFolders) > 0:
 		return n.top.claimedFolders[0]
-	case n.layoutRoot.candidate.Kind != discover.Manifests: // its folder, below
+	case n.layoutRoot.candidate.Kind != discover.Manifests:
+		return path.Dir(file)
 	case n.top.definition.Group() == manifest.Application.Group, n.top.destination != "":
 		return file // one folder often holds the root Applications of several clusters
 	}
@@ -188,7 +193,7 @@ func (g *Graph) isSelected(n *node) bool {
 		return true
 	}
 	for ; n.definition != nil; n = n.parent {
-		valueLookups := lists.Filter(n.lookups, func(l lookup) bool { return l.ref.Group == "" })
+		valueLookups := lists.Filter(n.lookups, func(l lookup) bool { return l.ref.Group == "" }) // ConfigMaps and Secrets
 		values := lists.FlatMap(valueLookups, func(l lookup) []providedObject { return l.found })
 		if slices.ContainsFunc(append(values, providedObject{n.definition, n.parent}), g.isFromSelectedFile) {
 			return true

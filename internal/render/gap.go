@@ -10,8 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Gap is a unit, or a part of one, that could not be rendered. With the zero Cause and Extent, it fails
-// the gate when it changes.
+// Gap is a unit (a Kustomization, Helm release, Application or folder), or a part of one, that could
+// not be rendered. Its digests show whether the missing output may differ between two revisions. With
+// the zero Cause and Extent, such a change fails `check` unless it is approved.
 type Gap struct {
 	model.Position
 	Cause  Cause
@@ -30,18 +31,19 @@ type Gap struct {
 	// Effect, if set, is a digest of what the inputs do to machines. The part counts as changed only if
 	// both digests change. Digest itself cannot be narrowed, since stored approvals hold it.
 	Effect string
-	// Owned is a digest of the files that the part may read; see owned.go. Approvals do not store it.
+	// Owned is a digest of the owned files: those that the unit names, or that lie unread in its
+	// folder. Approvals do not store it.
 	Owned string
-	// Unread is a digest of the owned files that are not inputs of the unit. An approval needs only
-	// these: its own digest covers the inputs, and entries of earlier releases hold nothing else.
+	// Unread is a digest of the owned files that are not inputs of the unit. The approval digest
+	// already covers the inputs, so an approval adds only these.
 	Unread string
 	// FormerUnread, if set, is Unread as earlier releases computed it, from more files.
 	FormerUnread string
-	// Named are the files of the revision that this part alone names.
+	// Named are the files that this part refers to, and the rest of the unit does not.
 	Named []string
-	// OwnsFiles is true for a part that owns files although it is Latent.
+	// OwnsFiles makes owned files count even if the cause is Latent.
 	OwnsFiles bool
-	// Excluded is true if --ignore or --unrelated holds for the part; see unrelated.go.
+	// Excluded is true if --ignore or --unrelated leaves the part out.
 	Excluded bool
 	// Holds lists what a part with the extent OnlyListed may contain: ConfigMaps, Secrets and
 	// Namespaces that a pool may refer to, and kinds that the setting machineKinds may name.
@@ -108,8 +110,8 @@ const (
 	AnyObjects Extent = iota
 	// OnlyFields means that the part may change fields of the rendered objects, but adds no object.
 	OnlyFields
-	// OnlyListed means that the part has nothing machine-related and defines no unit, except as in
-	// Holds.
+	// OnlyListed means that the part defines no unit, and can affect machines only through the objects
+	// in Gap.Holds.
 	OnlyListed
 	// NothingApplied means that the part reaches no cluster.
 	NothingApplied

@@ -38,12 +38,12 @@ type Graph struct {
 	nodesByKey map[nodeKey]*node
 	// exported are the units that Units returned since the graph last changed.
 	exported map[*node]*Unit
-	// fileUsers is nil until it is needed.
-	fileUsers *usedFiles
-	// looseValues are the files outside of charts that may hold values.
-	looseValues []string
-	// parsed are the files that discovery read as manifests.
-	parsed       []string
+	// cachedFileUsage is nil until it is needed.
+	cachedFileUsage *usedFiles
+	// looseValuesFiles are the files outside of charts that may hold values.
+	looseValuesFiles []string
+	// parsedFiles are the files that discovery read as manifests.
+	parsedFiles  []string
 	variablesKey string
 	// These URLs mean this repository; see own_urls.go.
 	probableOwnURLs, certainOwnURLs []string
@@ -155,6 +155,7 @@ func (g *Graph) renderNodes(nodes []*node, wanted func(*node) bool) {
 	for _, n := range nodes {
 		switch {
 		case n.output != nil, n.isPostponed(), !wanted(n):
+			continue
 		case n.lastChart() == nil:
 			firstBatch = append(firstBatch, n)
 		case len(probes[n.lastChart()]) < probeReleases:
@@ -191,7 +192,7 @@ func (n *node) exceededLimit() (Gap, bool) {
 
 // expandUntilStable repeats expand until the top units and the looked-up objects stay the same.
 func (g *Graph) expandUntilStable() error {
-	g.exported, g.fileUsers = nil, nil
+	g.exported, g.cachedFileUsage = nil, nil
 	for range maxRounds {
 		if err := g.expand(); err != nil {
 			return err
@@ -221,6 +222,7 @@ func (g *Graph) renderProviders() {
 		}
 		return NamesOf(refs)
 	})
+	// A cached summary of a unit's object names may show that it provides none of them.
 	g.renderNodes(g.activeNodes(), func(n *node) bool {
 		if n.Remote || !n.Content.Has(manifest.Values) {
 			return false

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Charts are rendered as Helm 4 does. This file renders a unit once more as Helm 3 would, for the
-// comparison in internal/pipeline/apply/helm3.go. Its digests stay as they are.
+// Charts are rendered as Helm 4 does. This file renders a unit (such as a HelmRelease) once more as
+// Helm 3 would, for internal/pipeline/apply/helm3.go. The unit's digests do not change.
 
 // UsesHelm3 reports whether the steps of a recipe must render as Helm 3 would.
 func UsesHelm3(r *Recipe) bool { return r.node != nil && r.node.helm3 }
@@ -49,7 +49,7 @@ func ObjectsOfHelm3(u *Unit) (objects []*Object, ok bool) {
 	return n.helm3Output.Objects, fails(n.output) || !fails(n.helm3Output)
 }
 
-// renderWithHelm3 plans the unit again, since steps run only once.
+// renderWithHelm3 renders a new plan of the unit, since the render steps of a plan run only once.
 func (n *node) renderWithHelm3() *Output {
 	copied := n.helm3Copy()
 	if copied == nil {

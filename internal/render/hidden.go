@@ -44,11 +44,13 @@ func (r *Recipe) HiddenInput(reason, token string) {
 			content |= r.Content
 		}
 		gap := Gap{Cause: Latent, Extent: OnlyFields, Reason: reason, Missing: r.Unreadable(), How: ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(token)}
-		if out.Unbounded || content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions) {
+		mayMakeMachines := out.Unbounded || content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions)
+		if mayMakeMachines {
 			out.Gaps = append(out.Gaps, gap)
 			return
 		}
 
+		// An add-on matters only through the objects that a pool may refer to.
 		gap.Extent, gap.Holds = OnlyListed, out.linksToTemplatedObjects()
 		for _, other := range out.Gaps {
 			gap.Assumption = cmp.Or(gap.Assumption, other.Assumption)
@@ -86,6 +88,7 @@ func (out *Output) linksToTemplatedObjects() []kinds.Link {
 	for _, o := range out.Objects {
 		switch gk := o.GroupKind(); {
 		case o.Origin.Template == "":
+			continue
 		case manifest.ContentOf(gk) == manifest.Values:
 			links = append(links, o.Link())
 			if o.hasHiddenName() {

@@ -18,7 +18,7 @@ func (g *Graph) findLayout() {
 	if g.Kustomization == "" {
 		found := discover.Find(g.Tree, g.store, discover.Options{Paths: g.Paths, Skip: g.Ignored})
 		candidates = found.Candidates
-		g.parsed = found.Parsed
+		g.parsedFiles = found.Parsed
 		g.Stats = found.Stats
 	} else if g.Tree.Exists(g.Kustomization) {
 		file := cmp.Or(kustomize.File(g.Tree, g.Kustomization), path.Join(g.Kustomization, "kustomization.yaml"))
@@ -27,7 +27,7 @@ func (g *Graph) findLayout() {
 	}
 
 	candidates = slices.DeleteFunc(candidates, func(c discover.Candidate) bool { return c.Kind == discover.Helmfile && IsSettings(g, c.File) })
-	g.looseValues = lists.FilterMap(candidates, func(c discover.Candidate) (string, bool) {
+	g.looseValuesFiles = lists.FilterMap(candidates, func(c discover.Candidate) (string, bool) {
 		return c.File, c.Kind == discover.Values && !g.Tree.IsFile(path.Join(path.Dir(c.File), discover.ChartFile))
 	})
 
@@ -38,7 +38,7 @@ func (g *Graph) findLayout() {
 		selected := g.Selected(n.candidate.File)
 		for _, name := range n.deliveredFiles {
 			switch {
-			case name == n.candidate.File:
+			case name == n.candidate.File: // a unit does not replace itself
 			case !selected && g.Selected(name): // what the user names is checked even if something else includes it
 			case n.Cyclic && kustomize.IsFile(name): // otherwise no member of the cycle would remain
 			default:
@@ -91,7 +91,7 @@ func (r *Recipe) Distinguish(name, destination string) {
 }
 
 // LooseValues lists the files outside of charts that may hold values.
-func (g *Graph) LooseValues() []string { return g.looseValues }
+func (g *Graph) LooseValues() []string { return g.looseValuesFiles }
 
 // newGivenObjectsNode makes a unit of Input.Objects.
 func (g *Graph) newGivenObjectsNode() *node {
@@ -108,4 +108,4 @@ func (g *Graph) newGivenObjectsNode() *node {
 }
 
 // ParsedFiles lists the files that discovery read as manifests, whatever they hold.
-func ParsedFiles(g *Graph) []string { return g.parsed }
+func ParsedFiles(g *Graph) []string { return g.parsedFiles }

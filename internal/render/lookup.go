@@ -19,7 +19,7 @@ type Found struct {
 	// Token changes when the content does, even if the content is unknown.
 	Token string
 	// Delivered are the objects of that name in the repository. Unlike Object, they are the same in CI
-	// and in a preflight, which can read the cluster.
+	// and in a preflight (a check that runs in the cluster, and can read it).
 	Delivered []*Object
 }
 
@@ -109,7 +109,7 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 	}
 	for _, field := range o.Opaque {
 		switch {
-		case !field.Masked:
+		case !field.Masked: // only fields that hold a placeholder need a token
 		case ref.Group == "" && strings.HasPrefix(field.Field, "metadata."):
 			// No unit reads metadata. If data has the same token, the returned token covers it.
 			r.Record(OnlyInApproval, field.Token)

@@ -134,7 +134,7 @@ func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) [
 	child.destination = cmp.Or(DestinationOf(def.Object), n.destination)
 	child.top = cmp.Or(n.top, child)
 	n.Graph.plan(child)
-	if child.ignored {
+	if child.isIgnored {
 		return nil
 	}
 	if child.rendersEagerly() && len(child.downloads) == 0 {
@@ -219,7 +219,7 @@ func LeadsToPools(u *Unit) bool {
 
 func (n *node) childrenShowPools() bool {
 	for _, child := range n.Graph.children([]*node{n}) {
-		if child.Recipe == nil || child.ignored { // without a recipe, another unit delivers it
+		if child.Recipe == nil || child.isIgnored { // without a recipe, another unit delivers it
 			continue
 		}
 		if child.findPoolEvidence() != noPools || child.findLostPools().any() || child.childrenShowPools() {

@@ -26,7 +26,8 @@ type Object struct {
 	Globbing string
 }
 
-// Opaque describes a field of a rendered object whose real value is unknown or secret.
+// Opaque describes a field of a rendered object whose real value is unknown or secret. Two revisions
+// are then compared by Token.
 type Opaque struct {
 	Field string
 	// Token is a digest that is equal in two revisions if the real value is.
@@ -37,7 +38,8 @@ type Opaque struct {
 	Reason string
 	// Remedy, if set, says how the user can make the field known.
 	Remedy string
-	// Encrypted is true if SOPS encrypted the value. Variable, if set, is the Flux variable with it.
+	// Encrypted is true if SOPS encrypted the value. Variable is the Flux variable that supplied it, if
+	// any.
 	Encrypted bool
 	Variable  string
 	// Masked is true if the field holds a placeholder, which must not be compared.
@@ -128,7 +130,8 @@ func (o *Object) Tokens() string {
 // Public serializes a part of the object with variable names in place of secret or unknown values. A
 // preflight in the cluster, which knows those values, gets the same text as CI, which does not.
 func (o *Object) Public(v model.Value, except ...string) string {
-	hidden := lists.Filter(o.Placeholders, func(p model.Placeholder) bool { return p.Secret || p.Use >= model.Unsubstituted })
+	isHidden := func(p model.Placeholder) bool { return p.Secret || p.Use >= model.Unsubstituted } // or has no value
+	hidden := lists.Filter(o.Placeholders, isHidden)
 	if len(hidden) == 0 || !v.Present() {
 		return manifest.Canonical(v, except...)
 	}

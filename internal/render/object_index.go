@@ -137,7 +137,7 @@ func (g *Graph) findNearest(n *node, ref model.Reference) []providedObject {
 // object that no other one delivers.
 func (g *Graph) rankProvider(n *node, p providedObject) int {
 	const (
-		delivered = 1 << (iota + 10)
+		deliveredByUnit = 1 << (iota + 10)
 		sameTopUnit
 		sameCluster
 		sameFile
@@ -157,7 +157,7 @@ func (g *Graph) rankProvider(n *node, p providedObject) int {
 		score += sameCluster
 	}
 	if p.provider.definition != nil {
-		score += delivered
+		score += deliveredByUnit
 	}
 	for dir := range revision.Ancestors(n.layoutRoot.candidate.File) {
 		if revision.Within(p.provider.layoutRoot.candidate.File, dir) {

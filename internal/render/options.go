@@ -146,6 +146,7 @@ func (r *Renderer) IsUnrelated(names ...string) bool {
 		for _, name := range names {
 			switch {
 			case name == "":
+				continue
 			case doublestar.MatchUnvalidated(glob, name):
 				return true
 			case strings.Contains(glob, "/") && doublestar.MatchUnvalidated(glob+"/**", name):

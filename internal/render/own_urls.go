@@ -60,7 +60,7 @@ func (g *Graph) findCertainOwnURLs(named []namedPath) []string {
 		root, found := g.RootOf(p.path)
 		dir := path.Join(root, path.Join("/", p.path))
 		switch {
-		case !found || !revision.Within(p.definition.Origin.File, dir):
+		case !found || !revision.Within(p.definition.Origin.File, dir): // it does not deliver its own file
 		case p.definition.Name == bootstrapName && p.definition.GroupKind() == manifest.Kustomization:
 			bootstrap = append(bootstrap, p.url)
 		case dir != root:

@@ -181,7 +181,7 @@ func (g *Graph) NamedIn(text, dir string) []string {
 		name := path.Join(dir, word)
 		namesFolder := strings.Contains(word, "/") || i > 0 && slices.Contains(folderKeys, words[i-1])
 		switch {
-		case strings.Trim(word, "*/") == "":
+		case strings.Trim(word, "*/") == "": // it would match everything
 		case namesFolder && g.Tree.IsDir(name):
 			files = append(files, lists.Filter(g.Tree.Files(name), MayAffectOutput)...)
 			if kustomize.File(g.Tree, name) != "" {
@@ -199,8 +199,8 @@ type usedFiles struct{ read, named map[string]bool }
 
 // fileUsage returns the used files, which are cached until the graph changes.
 func (g *Graph) fileUsage() *usedFiles {
-	if g.fileUsers != nil {
-		return g.fileUsers
+	if g.cachedFileUsage != nil {
+		return g.cachedFileUsage
 	}
 	users := &usedFiles{read: map[string]bool{}, named: map[string]bool{}}
 	for _, n := range g.activeNodes() {
@@ -214,7 +214,7 @@ func (g *Graph) fileUsage() *usedFiles {
 			users.named[name] = true
 		}
 	}
-	g.fileUsers = users
+	g.cachedFileUsage = users
 	return users
 }
 
@@ -252,7 +252,8 @@ func (g *Graph) unchangedNearbyFiles(n *node) []string {
 	})
 }
 
-// exportOwned sets the digests of the files that a gap owns, and adds the files to the unit's inputs.
+// exportOwned sets Owned, Unread and FormerUnread of a gap, and adds the owned files to the unit's
+// inputs.
 func (g *Graph) exportOwned(u *Unit, gap *Gap) {
 	if gap.Cause == Nameless || gap.Cause == Latent && !gap.OwnsFiles {
 		return

@@ -37,7 +37,7 @@ func (g *Graph) planAll(nodes []*node) {
 
 // plan gives a node a new recipe, made from its definition.
 func (g *Graph) plan(n *node) {
-	r := &Recipe{Graph: g, node: n, ignored: g.Ignored(n.definition.Origin.File)}
+	r := &Recipe{Graph: g, node: n, isIgnored: g.Ignored(n.definition.Origin.File)}
 	n.sources.postponed = nil
 	r.Record(InApproval, n.id.Key(), DestinationOf(n.definition.Object))
 	r.Record(InCacheKey, n.definition.Origin.File)

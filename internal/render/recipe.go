@@ -27,7 +27,7 @@ type Recipe struct {
 	Unrelated func() bool
 	// OwnPolicy is copied to Unit.
 	OwnPolicy bool
-	// Cyclic is true for a kustomization that includes itself. It still remains a unit of its own.
+	// Cyclic is true for a kustomization that includes itself.
 	Cyclic bool
 	// Unwrapped is true if the output is only the objects that are embedded in the definition.
 	Unwrapped bool
@@ -41,8 +41,7 @@ type Recipe struct {
 	charts []Chart
 	// resourceCharts are the charts that a kustomization includes.
 	resourceCharts []resourceChart
-	// targetsPools is true for a kustomization that patches pools and has remote parts.
-	targetsPools bool
+	patchesPools   bool
 	// outlines describe the kustomizations with remote parts; see outline.go.
 	outlines []outline
 	// namesKind, if set, reports whether a text of the unit names a kind.
@@ -60,7 +59,7 @@ type Recipe struct {
 	owned                                  ownership
 	revisions                              []Revision
 	lookups                                []lookup
-	ignored                                bool
+	isIgnored                              bool
 	// sourceSuspended, unmodeled and incidental are copied to Unit.
 	sourceSuspended bool
 	unmodeled       map[string]string

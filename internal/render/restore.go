@@ -159,6 +159,8 @@ func (g *Graph) counterpart(original *node) *node {
 	return found[0]
 }
 
+// hasSameDefinitions reports whether two nodes have equal ids, and so do their ancestors up to the top
+// unit.
 func (n *node) hasSameDefinitions(other *node) bool {
 	switch {
 	case n.id != other.id, n.destination != other.destination:

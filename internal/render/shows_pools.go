@@ -45,8 +45,9 @@ func UseResourceChart(r *Recipe, name string, c PoolChart) {
 }
 
 // NoteTargetedPools records that the patches of a unit select pools.
-func NoteTargetedPools(r *Recipe) { r.targetsPools = true }
+func NoteTargetedPools(r *Recipe) { r.patchesPools = true }
 
+// findPoolEvidence searches the unit's output, then its charts, definition and files.
 func (n *node) findPoolEvidence() poolEvidence {
 	inCharts, chartIsMissing := n.searchCharts()
 	switch {
@@ -84,6 +85,7 @@ func (n *node) searchCharts() (found, missing bool) {
 	for _, c := range n.charts {
 		switch c, searchable := c.(PoolChart); {
 		case !searchable:
+			continue
 		case n.output == nil:
 			found = found || c.HasPoolsOffline()
 		default:
@@ -107,7 +109,7 @@ func showsPool(o *model.Object) bool { return kinds.ShapesMachines(o, nil) }
 
 // FilesShowPools reports whether a file that a unit reads or names has a pool, or patches one.
 func FilesShowPools(r *Recipe) bool {
-	if r.targetsPools {
+	if r.patchesPools {
 		return true
 	}
 

@@ -109,8 +109,8 @@ func (r *Recipe) Open(src GitSource, neededPath string) (*Source, error) {
 	return s, err
 }
 
-// locate tries, in order: a local copy from --source, a tag or commit of this repository, a download,
-// and the work tree.
+// locate finds the files of a source. It tries, in order: a local copy from --source, a tag or commit
+// of this repository, a download, and the work tree. "Own" means this repository.
 func (r *Recipe) locate(src GitSource, url, neededPath string) (*Source, error) {
 	g := r.Graph
 	remote := cmp.Or(g.Remote, new(Remote))
@@ -202,7 +202,7 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	r.BuildsFrom(s, dir)
 	r.node.partialSource = r.node.partialSource || s.Partial
 	if s.Own && g.Ignored(dir) {
-		r.ignored = true
+		r.isIgnored = true
 	}
 	if kustomize.File(s.Tree, dir) == "" {
 		s.Tree.NeedAll(dir) // a chart, or a folder that the controller scans

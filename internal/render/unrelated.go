@@ -90,7 +90,7 @@ func (g *Graph) exclusionOf(u *Unit) exclusion {
 	}
 
 	switch {
-	case u.node.ignored, inherited == byIgnore:
+	case u.node.isIgnored, inherited == byIgnore:
 		return byIgnore
 	case len(g.Unrelated) == 0:
 		return notExcluded

@@ -97,6 +97,7 @@ func (e *expansion) merge(g generator, depth int) ([]row, error) {
 		seen, matched := map[string]bool{}, map[string]bool{}
 		rowsBefore := slices.Clone(merged)
 		for _, r := range rows {
+			// An external row stands for data outside the repository, so its merge key is unknown.
 			if r.isExternal {
 				if i == 0 {
 					merged = append(merged, r)

@@ -97,6 +97,7 @@ func isKnown(node parse.Node, params object) bool {
 	var parts []parse.Node
 	switch n := node.(type) {
 	case *parse.TextNode, *parse.StringNode, *parse.NumberNode, *parse.BoolNode, *parse.IdentifierNode:
+		return true
 	case *parse.FieldNode:
 		switch value := parameter(params, n.Ident); value.(type) {
 		case nil, object, map[string]string: // outside data may add keys to a map

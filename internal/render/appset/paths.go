@@ -125,5 +125,6 @@ func toGlob(p string) string {
 	if up := strings.Count(p[first:], "../"); up > 0 {
 		return toGlob(dir + strings.Repeat("../", up))
 	}
+	// The "x" keeps path.Clean from treating the suffix as a path of its own.
 	return escapeBraces.Replace(path.Join("/", dir, start+"*")[1:]) + "{,/**/*}" + escapeBraces.Replace(path.Clean("x" + p[last+2:])[1:]) + "/**"
 }

@@ -187,7 +187,8 @@ func (r *sourceBuild) planFolder(s *render.Source, source model.Value) {
 	if len(tools) > 1 && tools[0] != "plugin" {
 		r.AddGap(render.Gap{Reason: "its source has " + strings.Join(tools, " and ") + " options, which Argo CD refuses", How: "keep the options of one tool", Cause: render.Latent, Extent: render.OnlyFields})
 	}
-	switch append(tools, detectTool(s.Tree, dir))[0] {
+	tool := append(tools, detectTool(s.Tree, dir))[0] // explicit options win over detection
+	switch tool {
 	case "plugin":
 		planPlugin(r.Recipe, s, dir)
 	case "helm":
@@ -292,6 +293,7 @@ func detectTool(t *revision.Tree, dir string) string {
 	for _, e := range entries {
 		switch {
 		case e.IsDir():
+			continue
 		case kustomize.IsFile(e.Name()):
 			tool = "kustomize"
 		case strings.HasSuffix(e.Name(), discover.ChartFile):

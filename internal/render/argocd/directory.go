@@ -85,7 +85,7 @@ func checkSyntax(r *render.Recipe, s *render.Source, name string, f *manifest.Fi
 		gap := render.BrokenGap(f.Err)
 		gap.File = s.Show(gap.File)
 		gap.Digest = s.Tree.ID(name)
-		if r.Graph.Other == nil || f.Template {
+		if isComparison := r.Graph.Other != nil; !isComparison || f.Template {
 			gap.Cause = render.Unavailable
 		}
 		r.AddGap(gap)

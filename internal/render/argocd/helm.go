@@ -16,6 +16,7 @@ import (
 )
 
 // planHelm plans a Helm source of an Application. dir is the chart's folder in its git source.
+// hiddenToken changes with the values files that cannot be read.
 func (r *sourceBuild) planHelm(source model.Value, rel *chart.Release, dir string) {
 	def, options := r.Definition(), source.Find("helm")
 	rel.Name = cmp.Or(options.Find("releaseName").Text(), def.Name)
@@ -38,19 +39,20 @@ func (r *sourceBuild) planHelm(source model.Value, rel *chart.Release, dir strin
 	if r.valuesReadFiles() {
 		r.Content |= rel.Chart.Examples
 	}
-	r.hasRepeatedValuesFiles = r.hasRepeatedValuesFiles || len(withoutRepeats(files, false)) != len(withoutRepeats(files, true))
+	repeatsMatter := len(withoutRepeats(files, false)) != len(withoutRepeats(files, true))
+	r.hasRepeatedValuesFiles = r.hasRepeatedValuesFiles || repeatsMatter
 
 	env := r.env
 	rel.Incomplete = rel.Incomplete || hiddenToken != "" || len(def.Opaque) > 0
 	r.hasHiddenValues = r.hasHiddenValues || rel.Incomplete || appset.IsOpaque(manifest.Canonical(options, "valueFiles"))
 	rel.ReadValues = func(c *helm.Chart) (chart.Values, error) {
-		return r.mergeValues(options, env, withoutRepeats(unpack(files, c), r.repeatValues))
+		return r.mergeValues(options, env, withoutRepeats(readPackagedFiles(files, c), r.repeatValues))
 	}
 	for i, f := range files {
 		if f.unreadable {
 			r.NoteUnreadable(f.Name)
 			rel.ReadOverrides = func(c *helm.Chart) (chart.Values, error) {
-				return r.mergeValues(options, env, withoutRepeats(unpack(files[i:], c), r.repeatValues))
+				return r.mergeValues(options, env, withoutRepeats(readPackagedFiles(files[i:], c), r.repeatValues))
 			}
 		}
 	}
@@ -102,16 +104,13 @@ func (r *sourceBuild) readValuesFiles(source model.Value, rel *chart.Release, di
 			files = append(files, unreadableFile(name, parameter, name))
 			hiddenToken += name
 			continue
-		case s == nil:
+		case s == nil: // the chart is published, so the file is inside its archive
 			files = append(files, helmFile{File: render.File{Name: name}, parameter: parameter, packaged: true})
 			continue
 		}
 
 		names := []string{name}
-		isPattern := isGlob(name) && parameter == ""
-		if appset.IsOpaque(name) {
-			isPattern = true
-		}
+		isPattern := isGlob(name) && parameter == "" || appset.IsOpaque(name)
 		if isPattern {
 			names = r.matchFiles(s, name)
 		}
@@ -175,6 +174,7 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 	for _, f := range files {
 		switch {
 		case f.missing && f.parameter == "" && manifest.IsTrue(options.Find("ignoreMissingValueFiles")):
+			continue
 		case f.missing:
 			return nil, manifest.Errorf(def.At(options), "the values file %s does not exist", strings.TrimPrefix(f.Name, render.External))
 		case f.parameter != "":

@@ -40,7 +40,7 @@ func (set *applicationSet) recordUngenerated(generated []appset.Application, err
 	external, needsData := errors.AsType[*appset.ExternalError](err)
 	var gap render.Gap
 	switch {
-	case err == nil && len(set.clusters) == 0:
+	case err == nil && len(set.clusters) == 0: // all Applications were generated
 		return
 	case err == nil:
 		gap = render.Gap{
@@ -86,8 +86,8 @@ func (set *applicationSet) dependOnFixedSource() {
 	from := sourcesOf(spec.Find("template", "spec"))
 	text := manifest.Canonical(from[0])
 	switch {
-	case len(from) > 1, !from[0].Find("path").Exists(), strings.Contains(text, "{{"), strings.Contains(text, "$"):
-	case spec.Find("templatePatch").Exists(), strings.Contains(manifest.Canonical(spec.Find("generators")), "template"):
+	case len(from) > 1, !from[0].Find("path").Exists(), strings.Contains(text, "{{"), strings.Contains(text, "$"): // not one fixed folder
+	case spec.Find("templatePatch").Exists(), strings.Contains(manifest.Canonical(spec.Find("generators")), "template"): // may be overridden
 	default:
 		fixed := &sourceBuild{Recipe: set.Trial(set.Definition())}
 		fixed.planSource(from[0])
@@ -240,7 +240,7 @@ func (set *applicationSet) addMachinesGap(gap render.Gap, candidates []candidate
 			part := c.narrowGap(planned)
 			part.Digest = manifest.Hash(part.Digest, c.settings, spec)
 			switch {
-			case part.Extent != render.OnlyListed:
+			case part.Extent != render.OnlyListed: // it may make machines
 				unbounded = append(unbounded, part.Digest)
 				if missing, found := c.missingDownload(); found && gap.Err == nil {
 					// Advise the download: it may show that the source makes no machines.
@@ -248,7 +248,7 @@ func (set *applicationSet) addMachinesGap(gap render.Gap, candidates []candidate
 					gap.How, gap.Err = missing.How, missing.Err
 					gap = render.WithUnrelatedAdvice(gap, render.OrNameIt)
 				}
-			case len(part.Holds) > 0:
+			case len(part.Holds) > 0: // it makes only objects that a pool may refer to
 				part.Cause = render.Latent
 				out.Gaps = append(out.Gaps, part)
 			}
@@ -260,7 +260,8 @@ func (set *applicationSet) addMachinesGap(gap render.Gap, candidates []candidate
 	})
 }
 
-// narrowGap limits a gap to what a candidate may contain, and gives it a digest of that.
+// narrowGap limits a gap to the objects that a candidate may deliver, first by the text of its chart
+// and then by rendering it. It also sets the gap's digest.
 func (c candidate) narrowGap(gap render.Gap) render.Gap {
 	gap.Digest = c.Digest() + c.Recorded(render.Incidental)[0]
 	if c.lastChart != nil {

@@ -43,8 +43,8 @@ func inGlobOrder(pattern string, names []string) []string {
 	return ordered
 }
 
-// unpack reads the files that are in a published chart.
-func unpack(files []helmFile, c *helm.Chart) []helmFile {
+// readPackagedFiles reads the files that are in a published chart.
+func readPackagedFiles(files []helmFile, c *helm.Chart) []helmFile {
 	var out []helmFile
 	for _, f := range files {
 		if !f.packaged {
@@ -75,10 +75,10 @@ func withoutRepeats(files []helmFile, repeatNamed bool) []helmFile {
 		same := func(other helmFile) bool { return other.Name == f.Name && other.parameter == "" }
 		named := func(other helmFile) bool { return same(other) && !other.fromGlob }
 		switch {
-		case f.parameter != "":
+		case f.parameter != "": // a file parameter is always kept
 		case f.fromGlob && slices.ContainsFunc(files, named):
 			continue
-		case !f.fromGlob && repeatNamed:
+		case !f.fromGlob && repeatNamed: // kept, even if it is a repeat
 		case slices.ContainsFunc(out, same):
 			continue
 		}

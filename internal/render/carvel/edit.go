@@ -11,7 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 )
 
-// Edit is the change of one file between two revisions, Base and Head.
+// Edit is the change of one file between two revisions, Base and Head. The file may be an input of ytt,
+// which is not run: its effect is estimated from the text of the templates.
 type Edit struct {
 	File       string
 	Base, Head *render.Graph
@@ -27,18 +28,20 @@ func (e Edit) Reaches() string {
 	return cmp.Or(e.effectIn(head, base), e.effectIn(base, head))
 }
 
-// effectIn is Reaches for what the revision p has and the other one lacks.
+// effectIn describes how the file in revision p, compared with the other revision, may affect machines.
 func (e Edit) effectIn(p, other *Project) string {
 	if !p.g.Tree.IsFile(e.File) {
 		return ""
 	}
-	if user := p.machineTemplateByInput()[e.File]; user != "" && !e.editsOnlyComments(p, other) {
-		return "ytt gives it to " + p.g.Display(user) + ", which writes machine-related objects"
+	// A template may load the file.
+	if templateFile := p.machineTemplateByInput()[e.File]; templateFile != "" && !e.editsOnlyComments(p, other) {
+		return "ytt gives it to " + p.g.Display(templateFile) + ", which writes machine-related objects"
 	}
 
 	if !isYAML(e.File) {
 		return ""
 	}
+	// The file itself may be a template or data values.
 	hasTemplates := len(p.machineTemplates()) > 0
 	if p.hasCode(e.File) || hasTemplates && e.mayBePlainValues(p) {
 		if effect := p.effectOfChange(p.sourceOf(e.File), other.sourceOf(e.File)); effect != "" {
@@ -46,14 +49,15 @@ func (e Edit) effectIn(p, other *Project) string {
 		}
 	}
 
-	entries := p.entriesOf(e.File)
-	others := other.entriesOf(e.File)
-	for _, name := range sortedEntries(entries) {
-		s := entries[name]
+	// Its ConfigMaps and Secrets may contain templates or data values.
+	dataEntries := p.dataEntriesOf(e.File)
+	otherDataEntries := other.dataEntriesOf(e.File)
+	for _, name := range sortedEntries(dataEntries) {
+		s := dataEntries[name]
 		if !hasTemplates && !s.isTemplate() {
 			continue
 		}
-		if effect := p.effectOfChange(s, cmp.Or(others[name], newSource(e.File, ""))); effect != "" && !e.IsTaken(name.object) {
+		if effect := p.effectOfChange(s, cmp.Or(otherDataEntries[name], newSource(e.File, ""))); effect != "" && !e.IsTaken(name.object) {
 			return effect
 		}
 	}
@@ -73,10 +77,11 @@ func (p *Project) hasCode(name string) bool {
 // text.
 func (e Edit) editsOnlyComments(p, other *Project) bool {
 	isLibrary := isYAML(e.File) && strings.Contains(path.Base(e.File), ".lib.")
-	return isLibrary && p.sourceOf(e.File).sameText(other.sourceOf(e.File))
+	return isLibrary && p.sourceOf(e.File).sameIgnoringComments(other.sourceOf(e.File))
 }
 
-// mayBePlainValues is false for manifests, and for the files that another tool defines.
+// mayBePlainValues reports whether the file may be ytt data values without annotations. Manifests and
+// the files of other tools are not.
 func (e Edit) mayBePlainValues(p *Project) bool {
 	inChart := p.g.Tree.IsFile(path.Join(path.Dir(e.File), discover.ChartFile))
 	if inChart || discover.IsMarker(e.File) {
@@ -84,11 +89,12 @@ func (e Edit) mayBePlainValues(p *Project) bool {
 	}
 
 	s := p.sourceOf(e.File)
-	hasKeyKind := len(s.kindsInText()) > 0 && !strings.Contains(s.text, "apiVersion")
-	return hasKeyKind || len(render.KeysIn(p.g, p.g.Tree, e.File)) > 0
+	hasKindButNoAPIVersion := len(s.kindsInText()) > 0 && !strings.Contains(s.text, "apiVersion")
+	return hasKindButNoAPIVersion || len(render.KeysIn(p.g, p.g.Tree, e.File)) > 0
 }
 
-// effectOfChange says how the difference between two versions of a source may affect machines, or "".
+// effectOfChange describes how the change of a template or of data values may affect machines, or
+// returns "".
 func (p *Project) effectOfChange(s, other *source) string {
 	if s.text == other.text {
 		return ""
@@ -106,7 +112,7 @@ func (p *Project) effectOfChange(s, other *source) string {
 	isNameless := func(app *model.Object) bool { return app.Name == "" }
 	isCheckedByRules := s.onlyFillsFields() && !slices.ContainsFunc(p.appsWithPools(s), isNameless)
 	switch {
-	case s.sameText(other), isCheckedByRules && s.sameCode(other), !p.newTemplate(s).writesMachines:
+	case s.sameIgnoringComments(other), isCheckedByRules && s.sameCode(other), !p.newTemplate(s).writesMachines:
 		return ""
 	case s.isOverlay():
 		return "it changes a ytt overlay for pools, and ytt is not run"

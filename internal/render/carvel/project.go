@@ -49,8 +49,8 @@ func newProject(g *render.Graph) *Project {
 	p.manifests = lists.Filter(render.ParsedFiles(g), func(name string) bool { return g.Manifests(name) != nil })
 	for _, name := range p.manifests {
 		if g.Manifests(name).Ytt {
-			entries := p.entriesOf(name)
-			all := append(lists.Map(sortedEntries(entries), func(e entry) *source { return entries[e] }), p.sourceOf(name))
+			entries := p.dataEntriesOf(name)
+			all := append(lists.Map(sortedEntries(entries), func(e dataEntry) *source { return entries[e] }), p.sourceOf(name))
 			p.sources = append(p.sources, lists.Filter(all, func(s *source) bool { return s.code != "" })...)
 		}
 	}
@@ -73,33 +73,33 @@ func (p *Project) sourceOf(name string) *source {
 	})
 }
 
-// entry names an entry of a ConfigMap or Secret.
-type entry struct {
+// dataEntry names an entry of a ConfigMap or Secret.
+type dataEntry struct {
 	object model.Reference
 	key    string
 }
 
-func (p *Project) entriesOf(name string) map[entry]*source {
+func (p *Project) dataEntriesOf(name string) map[dataEntry]*source {
 	f := p.g.Manifests(name)
 	if f == nil {
 		return nil
 	}
 
-	entries := map[entry]*source{}
+	entries := map[dataEntry]*source{}
 	for _, o := range f.Objects {
 		if o.GroupKind() != manifest.ConfigMap && o.GroupKind() != manifest.Secret {
 			continue
 		}
 		for key, text := range manifest.DecodedData(o) {
-			entries[entry{o.Reference(), key}] = newSource(name, text)
+			entries[dataEntry{o.Reference(), key}] = newSource(name, text)
 		}
 	}
 	return entries
 }
 
-func sortedEntries(entries map[entry]*source) []entry {
-	text := func(e entry) string { return path.Join(e.object.Kind, e.object.Namespace, e.object.Name, e.key) }
-	return slices.SortedFunc(maps.Keys(entries), func(a, b entry) int { return strings.Compare(text(a), text(b)) })
+func sortedEntries(entries map[dataEntry]*source) []dataEntry {
+	text := func(e dataEntry) string { return path.Join(e.object.Kind, e.object.Namespace, e.object.Name, e.key) }
+	return slices.SortedFunc(maps.Keys(entries), func(a, b dataEntry) int { return strings.Compare(text(a), text(b)) })
 }
 
 func (p *Project) newTemplate(s *source) *template {
@@ -112,7 +112,7 @@ func (p *Project) newTemplate(s *source) *template {
 func (p *Project) indexMachineTemplateInputs() map[string]string {
 	users := map[string]string{}
 	add := func(parts []*source, user *template) {
-		for _, part := range parts[1:] {
+		for _, part := range parts[1:] { // the first part is the source itself
 			if users[part.file] == "" {
 				users[part.file] = user.file
 			}

@@ -138,8 +138,8 @@ func (s *source) onlyFillsFields() bool {
 	return !slices.ContainsFunc(s.lines, func(l line) bool { return l.isOnlyCode() && !l.isLoad() })
 }
 
-// sameText reports whether two sources differ only in comments.
-func (s *source) sameText(other *source) bool { return slices.Equal(s.lines, other.lines) }
+// sameIgnoringComments reports whether two sources differ only in comments.
+func (s *source) sameIgnoringComments(other *source) bool { return slices.Equal(s.lines, other.lines) }
 
 // sameCode reports whether two sources have the same code at the same keys.
 func (s *source) sameCode(other *source) bool {

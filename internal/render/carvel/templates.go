@@ -71,7 +71,7 @@ func (s *source) kindsInText() []model.GroupKind {
 			names = nil
 		case computedKind.MatchString(l.text):
 			names = append(names, unknownKind)
-		case match == nil:
+		case match == nil: // the line sets neither apiVersion nor kind
 		case match[1] == "kind":
 			names = append(names, match[2])
 		default:

@@ -136,7 +136,7 @@ var dropsSiblings = regexp.MustCompile(`overlay/(replace|remove)|schema/(default
 
 // changedSince lists the paths that may have another value than in another revision of the source.
 func (v dataValues) changedSince(other dataValues) []keyPath {
-	if v.sameText(other.source) {
+	if v.sameIgnoringComments(other.source) {
 		return nil
 	}
 	if !v.sameCode(other.source) && dropsSiblings.MatchString(v.code) {

@@ -44,6 +44,7 @@ func (u *unknownMarker) indexAlternatives() {
 // renderedPoolFor returns the rendered pool of which an unrendered document is another form, or is that
 // form's bootstrap configuration or infrastructure. It returns nil for any other document.
 func (u *unknownMarker) renderedPoolFor(d partial.Document) *render.Object {
+	// Only a form that overridable values or the cluster's capabilities select counts.
 	if d.Text != "" || combinedFields(d).Causes.Has(^(partial.Assumed | partial.Capability)) {
 		return nil
 	}
@@ -61,6 +62,7 @@ func (u *unknownMarker) renderedPoolFor(d partial.Document) *render.Object {
 	return u.alternatives[name]
 }
 
+// hasOnlyRole reports whether every kind that the document may have has that role.
 func hasOnlyRole(d partial.Document, role kinds.Role) bool {
 	all := kindsOf(d)
 	hasOtherRole := func(gk model.GroupKind) bool { return kinds.RoleOf(gk) != role }

@@ -109,11 +109,11 @@ func LocalWithoutExamples(r *render.Recipe, s *render.Source, dir string) *Chart
 	return c
 }
 
-// inspectFolder finds the files of a chart and of its local dependencies. Charts with equal files are
-// shared.
+// inspectFolder finds the files of a chart and of its local dependencies, and computes their digests.
+// It then sets up the lazy functions of the Chart, which charts with equal files share.
 func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
 	c := &Chart{name: g.Store().File(t, path.Join(dir, discover.ChartFile)).Document().Find("name").Text()}
-	var digest, exact []string
+	var digestParts, exactDigestParts []string
 	seen := map[string]bool{}
 	readsOutsideFolder, needsNoDownload := false, true
 	for queue := t.Files(dir); len(queue) > 0; queue = queue[1:] {
@@ -127,7 +127,7 @@ func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
 			queue = append(queue, t.Files(resolved)...)
 			readsOutsideFolder = true
 		}
-		exact = append(exact, name, resolved, t.ID(name))
+		exactDigestParts = append(exactDigestParts, name, resolved, t.ID(name))
 		readsOutsideFolder = readsOutsideFolder || !revision.Within(name, dir)
 		if !render.MayAffectOutput(name) {
 			continue
@@ -135,7 +135,7 @@ func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
 		c.files = append(c.files, name)
 		// An additional values file is recorded by the units that use it.
 		if !isValuesFile(dir, name) && !g.IsApproval(t, name) {
-			digest = append(digest, strings.TrimPrefix(name, dir+"/"), contentID(g, t, name))
+			digestParts = append(digestParts, strings.TrimPrefix(name, dir+"/"), contentID(g, t, name))
 		}
 		if base := path.Base(name); base != discover.ChartFile && base != "requirements.yaml" {
 			continue
@@ -158,17 +158,17 @@ func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
 		}
 	}
 
-	c.Digest, c.exactDigest = manifest.Hash(digest...), manifest.Hash(exact...)
+	c.Digest, c.exactDigest = manifest.Hash(digestParts...), manifest.Hash(exactDigestParts...)
 	return render.OncePerRenderer(g, chartKey(c.exactDigest), func() *Chart {
 		c.topLevelKeys = sync.OnceValue(func() map[string]bool { return findTopLevelKeys(g, t, dir, c.files) })
 		reachable := c.files
 		if !readsOutsideFolder {
 			reachable = reachableFiles(g, t, dir, c.files)
 		}
-		all := scanFiles(g, t, c.files)
-		c.Examples = all.content
-		all.content &= scanFiles(g, t, reachable).content | ^manifest.Definitions // an example defines no unit
-		c.add(all)
+		facts := scanFiles(g, t, c.files)
+		c.Examples = facts.content
+		facts.content &= scanFiles(g, t, reachable).content | ^manifest.Definitions // an example defines no unit
+		c.add(facts)
 		if c.readsFiles { // .Files can read dotfiles too
 			reachable = lists.Filter(slices.Sorted(maps.Keys(seen)), func(name string) bool { return path.Ext(name) != ".md" })
 		}

@@ -24,7 +24,7 @@ func setCapabilities(r *render.Recipe, rel *Release, options *helm.Release, s te
 	}
 	options.UnknownKubeVersion = options.KubeVersion == ""
 	switch given := cluster.Given.APIVersions; {
-	case len(options.APIVersions) > 0:
+	case len(options.APIVersions) > 0: // the release lists them itself
 	case len(given) == 0 && len(live.APIVersions) > 0:
 		// Argo CD passes them to `helm template`, which keeps its built-in list.
 		options.APIVersions = live.APIVersions

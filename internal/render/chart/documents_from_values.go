@@ -56,6 +56,7 @@ func (d namedTemplates) emitsDocuments(text string, visited map[string]bool) boo
 	return false
 }
 
+// calleeEmitsDocuments is emitsDocuments for a named template. An undefined one may print anything.
 func (d namedTemplates) calleeEmitsDocuments(name string, visited map[string]bool) bool {
 	if visited[name] {
 		return false

@@ -107,9 +107,9 @@ func NamesMachines(text string) bool {
 	if words.In(encodedManifest, text) {
 		return true
 	}
-	var l outputBounds
-	l.addTypes(text)
-	return l.unbounded || l.namesMachineTypes || install.MayInstallController(text) || strings.Contains(text, manifest.ApprovalLabel)
+	var bounds outputBounds
+	bounds.addTypes(text)
+	return bounds.unbounded || bounds.namesMachineTypes || install.MayInstallController(text) || strings.Contains(text, manifest.ApprovalLabel)
 }
 
 // SpecNamesMachines is NamesMachines for the definition of a unit, whose values may hold manifests as text or as maps.

@@ -14,7 +14,7 @@ import (
 
 // This file says how a template's document can affect machines if it depends on unknown inputs.
 
-// impact is in rising order.
+// impact says how much a document matters for machines. Higher values matter more.
 type impact int
 
 const (
@@ -59,6 +59,8 @@ func impactOf(d partial.Document) impact {
 	return highest
 }
 
+// impactOfType returns the highest impact that a type may have. A Computed part depends on an unknown
+// input, so its text is only probable.
 func impactOfType(apiVersion, kind partial.Scalar) impact {
 	gk := model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text}
 	probable := impactOfKind(gk)
@@ -129,7 +131,7 @@ func kindsOf(d partial.Document) (all []model.GroupKind) {
 	return all
 }
 
-// linksOf lists the objects that a document may give, as far as its text names their types.
+// linksOf lists the objects that a document may produce, by kind and, if it is known, by name.
 func linksOf(d partial.Document) (links []kinds.Link) {
 	for i, types := range typesOf(d) {
 		name := ""

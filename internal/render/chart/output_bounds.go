@@ -51,12 +51,12 @@ var (
 
 // boundsOf returns the bounds of a chart together with further texts.
 func boundsOf(g *render.Graph, c *helm.Chart, texts []string) outputBounds {
-	l := chartBounds(g, c)
-	l.objects = slices.Clone(l.objects)
+	bounds := chartBounds(g, c)
+	bounds.objects = slices.Clone(bounds.objects)
 	for _, text := range texts {
-		l.addText(text)
+		bounds.addText(text)
 	}
-	return l
+	return bounds
 }
 
 // visibleTexts returns the readable inputs of a release besides its chart.
@@ -69,40 +69,40 @@ func visibleTexts(rel *Release, options helm.Release) []string {
 	return append(slices.Clone(rel.PostRenderers), string(text))
 }
 
-func (l *outputBounds) addText(text string) {
-	l.addTypes(text)
-	l.hasSSHKey = l.hasSSHKey || strings.Contains(text, "id_rsa.pub")
+func (bounds *outputBounds) addText(text string) {
+	bounds.addTypes(text)
+	bounds.hasSSHKey = bounds.hasSSHKey || strings.Contains(text, "id_rsa.pub")
 	for _, document := range helm.SplitDocuments(text) {
-		l.addKinds(document)
+		bounds.addKinds(document)
 	}
 }
 
 // addTypes finds out whether a text can make the output unbounded.
-func (l *outputBounds) addTypes(text string) {
+func (bounds *outputBounds) addTypes(text string) {
 	if manifest.ContentMentionedIn(text).Has(manifest.Clusters | manifest.Definitions) {
-		l.unbounded = true
+		bounds.unbounded = true
 	}
-	l.namesMachineTypes = l.namesMachineTypes || machineTypePart.MatchString(text)
+	bounds.namesMachineTypes = bounds.namesMachineTypes || machineTypePart.MatchString(text)
 	for _, document := range helm.SplitDocuments(text) {
-		l.addComputedAPIs(document)
+		bounds.addComputedAPIs(document)
 	}
-	if l.computesType && l.namesMachineTypes {
-		l.unbounded = true
+	if bounds.computesType && bounds.namesMachineTypes {
+		bounds.unbounded = true
 	}
 }
 
 // addComputedAPIs classifies each computed apiVersion by the kind in the same map.
-func (l *outputBounds) addComputedAPIs(document string) {
+func (bounds *outputBounds) addComputedAPIs(document string) {
 	for _, at := range computedAPI.FindAllStringIndex(document, -1) {
-		l.computesAPI = true
+		bounds.computesAPI = true
 		beside := siblingKinds(document, at[0])
-		l.computesType = l.computesType || len(beside) == 0
+		bounds.computesType = bounds.computesType || len(beside) == 0
 		for _, kind := range beside {
 			switch {
 			case kind == "", isConfigKind(kind):
-				l.computesType = true
+				bounds.computesType = true
 			case mayBeRelatedKind(kind):
-				l.unbounded = true
+				bounds.unbounded = true
 			}
 		}
 	}
@@ -141,7 +141,7 @@ func siblingKinds(document string, offset int) (found []string) {
 	return found
 }
 
-func (l *outputBounds) addKinds(document string) {
+func (bounds *outputBounds) addKinds(document string) {
 	found := kindLine.FindAllStringSubmatch(document, -1)
 	for _, m := range found {
 		objectKinds, name := []string{m[1]}, ""
@@ -155,8 +155,8 @@ func (l *outputBounds) addKinds(document string) {
 			name = names[0][1]
 		}
 		for _, kind := range objectKinds {
-			if link := (kinds.Link{Kind: kind, Name: name}); !slices.Contains(l.objects, link) {
-				l.objects = append(l.objects, link)
+			if link := (kinds.Link{Kind: kind, Name: name}); !slices.Contains(bounds.objects, link) {
+				bounds.objects = append(bounds.objects, link)
 			}
 		}
 	}
@@ -164,8 +164,8 @@ func (l *outputBounds) addKinds(document string) {
 
 // mayReachNodes is false for a Secret with a computed name, unless the chart has an SSH key. Such a
 // link would match every Secret, but only an SSH key reaches nodes.
-func (l *outputBounds) mayReachNodes(link kinds.Link) bool {
-	return link.Name != "" || link.Kind != manifest.Secret.Kind || l.hasSSHKey
+func (bounds *outputBounds) mayReachNodes(link kinds.Link) bool {
+	return link.Name != "" || link.Kind != manifest.Secret.Kind || bounds.hasSSHKey
 }
 
 // hiddenInputs says which inputs of a release cannot be read.
@@ -195,22 +195,23 @@ func hiddenInputsOf(r *render.Recipe, rel *Release, options helm.Release) hidden
 }
 
 // narrowGap limits a gap to the listed objects, if the chart can produce nothing machine-related.
-func (l outputBounds) narrowGap(gap render.Gap, hidden hiddenInputs) render.Gap {
-	mayInjectObjects := hidden != hidesNothing && (l.emitsValuesAsDocuments || l.computesType)
+// Hidden values may inject any object if the chart prints values as documents or computes a type.
+func (bounds outputBounds) narrowGap(gap render.Gap, hidden hiddenInputs) render.Gap {
+	mayInjectObjects := hidden != hidesNothing && (bounds.emitsValuesAsDocuments || bounds.computesType)
 	switch {
-	case l.unbounded:
+	case bounds.unbounded:
 		return gap
-	case mayInjectObjects && hidden == hidesSource && l.hasWorkloads:
+	case mayInjectObjects && hidden == hidesSource && bounds.hasWorkloads:
 		gap.Assumption = noPoolInValues
 	case mayInjectObjects:
 		return gap
 	}
 	gap.Extent = render.OnlyListed
-	gap.Holds = lists.Filter(l.objects, l.mayReachNodes)
-	if slices.Contains(l.objects, kinds.Link{Kind: manifest.Secret.Kind}) {
+	gap.Holds = lists.Filter(bounds.objects, bounds.mayReachNodes)
+	if slices.Contains(bounds.objects, kinds.Link{Kind: manifest.Secret.Kind}) {
 		gap.Holds = append(gap.Holds, kinds.Link{Kind: manifest.Secret.Kind, Name: render.ComputedName})
 	}
-	if l.computesType {
+	if bounds.computesType {
 		gap.Holds = append(gap.Holds, render.AnyCustomKind)
 	}
 	slices.SortFunc(gap.Holds, func(a, b kinds.Link) int { return strings.Compare(a.Kind+"/"+a.Name, b.Kind+"/"+b.Name) })

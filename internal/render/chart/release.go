@@ -167,7 +167,7 @@ func narrowReleaseGap(r *render.Recipe, rel *Release, out *render.Output) {
 	if setValues(r, rel, c, &options) != nil {
 		// A values file is missing or broken. r.Content already classifies the text of all values
 		// files.
-		if r.Content&^manifest.Values == 0 {
+		if hasOnlyConfigMapsAndSecrets := r.Content&^manifest.Values == 0; hasOnlyConfigMapsAndSecrets {
 			out.Gaps[0] = NarrowGap(r, out.Gaps[0], c, rel.Incomplete)
 		}
 		return
@@ -183,6 +183,7 @@ func (rel *Release) loadChart() (*helm.Chart, error) {
 	return rel.Chart.Load()
 }
 
+// renderRelease renders a release into out, and marks the fields that depend on unknown inputs.
 func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	c, err := rel.loadChart()
 	if err != nil {

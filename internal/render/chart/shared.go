@@ -17,7 +17,7 @@ import (
 // renderResult is what a chart gives for a release. Units may share it, so they do not modify it.
 type renderResult struct {
 	rendered *helm.Output
-	// otherAPIs is the assumption under which it was rendered.
+	// otherAPIs is what was assumed about the APIs that the cluster is not known to serve.
 	otherAPIs helm.Availability
 	err       error
 }

@@ -100,9 +100,9 @@ func isPartial(template string) bool { return strings.HasPrefix(path.Base(templa
 // templateAction matches an action. Its comments and strings may hold braces.
 var templateAction = regexp.MustCompile(`(?s)\{\{(?:/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\x60[^\x60]*\x60|.)*?\}\}`)
 
-// unexercisedGaps returns a gap for each template without output. In edited templates that can describe
-// machines, it also returns one for each line whose literal text is not in the output, unless the user
-// gave the values.
+// unexercisedGaps reports template text that the given values do not reach. It returns a gap for each
+// template without output. Unless the user gave the values, it also returns one for each line of an
+// edited machine template whose literal text is not in the output.
 func unexercisedGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output) (gaps []render.Gap) {
 	// Rendering drops a separator at the start of a template.
 	output := "---" + string(lists.FlatMap(rendered.Manifests, func(m helm.Manifest) []byte { return m.Text }))
@@ -148,7 +148,8 @@ func addUnusedValuesGaps(r *render.Recipe, c *Chart, dir string) {
 			return false // the gate treats it like any other file that no unit reads
 		}
 		keys := slices.Collect(maps.Keys(maps.Collect(g.Store().File(g.Tree, name).Document().Fields())))
-		return 2*len(lists.Filter(keys, func(key string) bool { return known[key] })) > len(keys)
+		knownKeys := lists.Filter(keys, func(key string) bool { return known[key] })
+		return 2*len(knownKeys) > len(keys)
 	})
 	for _, name := range lists.SortedUnique(append(inside, outside...)) {
 		digest := manifest.Hash(path.Base(name), manifest.Canonical(g.Store().File(g.Tree, name).Document()), path.Base(path.Dir(name)))

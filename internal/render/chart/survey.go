@@ -73,22 +73,22 @@ type boundsKey struct{ chart *helm.Chart }
 // chartBounds returns what a chart can produce at most. It is separate from the survey because it costs
 // more, and only a release that is not fully rendered needs it.
 func chartBounds(g *render.Graph, c *helm.Chart) outputBounds {
-	return render.OncePerRenderer(g, boundsKey{c}, func() (l outputBounds) {
+	return render.OncePerRenderer(g, boundsKey{c}, func() (bounds outputBounds) {
 		templates, defined := c.Templates(), namedTemplates{}
 		for _, text := range templates {
 			defined.add(text)
 		}
 		for name, text := range templates {
-			l.hasWorkloads = l.hasWorkloads || workloadLine.MatchString(text)
+			bounds.hasWorkloads = bounds.hasWorkloads || workloadLine.MatchString(text)
 			if !isPartial(name) && !strings.HasSuffix(name, "NOTES.txt") && defined.emitsDocuments(text, map[string]bool{}) {
-				l.emitsValuesAsDocuments = true
+				bounds.emitsValuesAsDocuments = true
 			}
-			l.addText(text)
+			bounds.addText(text)
 		}
 		for _, data := range c.Data() {
-			l.addText(string(data))
+			bounds.addText(string(data))
 		}
-		return l
+		return bounds
 	})
 }
 

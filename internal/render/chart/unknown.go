@@ -32,6 +32,7 @@ import (
 // the last upgrade, and the next one applies that.
 const unpredictable = partial.Lookup | partial.EncryptedBranch
 
+// unknownMarker marks what depends on unknown inputs in the output of one release.
 type unknownMarker struct {
 	*render.Recipe
 	rel      *Release
@@ -132,7 +133,8 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 	var maskedPaths [][]string
 	for i, field := range append([]partial.Field{d.Guard}, d.Fields...) {
 		value := manifest.ValueAt(o.Value, field.Path)
-		mark := render.Opaque{Field: fieldName(field.Path), Token: field.Token, Layout: field.Layout, Reason: u.reason(field.Causes), Computed: true, Guard: i == 0}
+		isGuard := i == 0 // the conditions under which the object exists
+		mark := render.Opaque{Field: fieldName(field.Path), Token: field.Token, Layout: field.Layout, Reason: u.reason(field.Causes), Computed: true, Guard: isGuard}
 		mark.Remedy = u.valuesRemedy(field.Causes)
 		mark.Unanswered = field.Causes.Has(partial.Lookup)
 		if field.Causes.Has(partial.EncryptedBranch) {
@@ -156,7 +158,8 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 		// Identifying fields are not masked: if they differ between revisions, a known input made them
 		// differ.
 		mark.Masked = field.StandIn && value.Present() && !value.IsMap() && !value.IsList() && !isIdentifyingField(field.Path)
-		mark.Assumed = !field.Causes.Has(^(partial.Assumed | partial.Capability)) && !mark.Masked
+		hasProbableValue := !field.Causes.Has(^(partial.Assumed | partial.Capability))
+		mark.Assumed = hasProbableValue && !mark.Masked
 		if mark.Masked && kinds.DescribesMachines(o.GroupKind()) {
 			maskedPaths = append(maskedPaths, field.Path)
 		}
@@ -190,10 +193,10 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 	}
 }
 
-// unpredictableToken returns the token and layout of a field with an unpredictable cause. After a
-// branch on an encrypted value, the field's own token identifies it, but is returned as layout, which
-// stored approvals do not hold. A ConfigMap or Secret keeps the unit's digest, which the approvals of
-// its readers hold.
+// unpredictableToken returns the digests by which a field with an unpredictable cause is compared.
+// After a `lookup`, and in a ConfigMap or Secret, the token is the unit's digest, which the approvals
+// of its readers hold. Otherwise the field's own token is returned as layout, which stored approvals do
+// not hold.
 func (u *unknownMarker) unpredictableToken(o *render.Object, field partial.Field) (token, layout string) {
 	if field.Causes.Has(partial.Lookup) || manifest.ContentOf(o.GroupKind()) == manifest.Values {
 		return u.Digest(), field.Layout

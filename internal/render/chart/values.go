@@ -26,8 +26,9 @@ func ReadableValues(text string) bool {
 	if err != nil || !isSOPSMetadata(parsed[sopsKey]) {
 		return false
 	}
-	_, binary := parsed["data"].(string)
-	return !binary || len(parsed) > 2
+	_, hasDataText := parsed["data"].(string)
+	isOneEncryptedValue := hasDataText && len(parsed) <= 2 // only "data" and "sops"
+	return !isOneEncryptedValue
 }
 
 func isSOPSMetadata(v any) bool {
@@ -41,7 +42,9 @@ func isSOPSMetadata(v any) bool {
 // HiddenValue returns the placeholder for a single value that cannot be read.
 func HiddenValue(token string) string { return helm.HiddenValue(manifest.Hash(token)) }
 
-// setValues gives a release its values, and says which of them are not known.
+// setValues sets the values in options, and marks those that are not known. Assumed lists values that
+// are only probable. A non-nil Overrides means that an unreadable layer may change all but those
+// values.
 func setValues(r *render.Recipe, rel *Release, c *helm.Chart, options *helm.Release) (err error) {
 	options.Values, err = rel.ReadValues(c)
 	if err != nil {
@@ -56,13 +59,13 @@ func setValues(r *render.Recipe, rel *Release, c *helm.Chart, options *helm.Rele
 		if err != nil {
 			return err
 		}
-		options.Overrides = helm.MergeValues(Values{}, options.Overrides) // not nil
+		options.Overrides = helm.MergeValues(Values{}, options.Overrides) // never nil
 	}
 	if isSOPSMetadata(options.Values[sopsKey]) {
 		options.Values = maps.Clone(options.Values)
 		delete(options.Values, sopsKey)
 	}
-	options.Decrypted = true
+	options.Decrypted = true // the real chart gets the plain text of encrypted values
 	if def := r.Definition(); def != nil && rel.Incomplete {
 		options.Assumed = pathsWithVariables(options.Values, nil)
 		assumeOpaqueValues(def, options)
@@ -90,17 +93,18 @@ func pathsWithVariables(v any, path []string) (paths [][]string) {
 	return paths
 }
 
-// assumeOpaqueValues marks Helm values as only assumed where the HelmRelease or Application, itself
-// rendered by another unit, has unknown fields.
+// assumeOpaqueValues marks Helm values as only probable where def, a HelmRelease or Application that
+// another unit rendered, has unknown (opaque) fields.
 func assumeOpaqueValues(def *render.Object, options *helm.Release) {
 	for _, field := range def.Opaque {
 		keys := manifest.SplitPath(field.Field)
 		value := manifest.ValueAt(def.Value, keys)
-		start := slices.IndexFunc(keys, func(key string) bool { return key == "values" || key == "valuesObject" })
+		valuesIndex := slices.IndexFunc(keys, func(key string) bool { return key == "values" || key == "valuesObject" })
 		switch {
-		case start < 0, render.WhyHidden(value.Text()) != "", model.ContainsVariable(value.Text()):
-		case start+1 < len(keys) && value.Present() && !value.IsMap():
-			options.Assumed = append(options.Assumed, keys[start+1:])
+		case valuesIndex < 0, render.WhyHidden(value.Text()) != "", model.ContainsVariable(value.Text()):
+			continue // not a Helm value, or one that is already treated as unknown
+		case valuesIndex+1 < len(keys) && value.Present() && !value.IsMap(): // a single value
+			options.Assumed = append(options.Assumed, keys[valuesIndex+1:])
 		case value.IsScalar(): // the values are one text
 			options.Overrides = Values{}
 		case options.Overrides == nil: // there may be further values
@@ -116,7 +120,7 @@ func IsSOPSField(path string) bool { return strings.HasPrefix(path, sopsKey+".")
 // name.
 func Mentioned(v model.Value) (c manifest.Content) {
 	manifest.VisitScalars(v, func(leaf model.Value) {
-		if text := leaf.Text(); strings.ContainsAny(text, "/CS") {
+		if text := leaf.Text(); strings.ContainsAny(text, "/CS") { // a quick test for an apiVersion, ConfigMap or Secret
 			c |= manifest.ContentMentionedIn(text)
 		}
 	})

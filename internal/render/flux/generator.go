@@ -167,6 +167,7 @@ func filteredSource(r *render.Recipe, copies []artifactCopy, root, neededPath st
 // dependOnCopies makes a unit depend on the operations that make its source, and on their files if
 // those can make machines. Plain manifests among the files are still checked by themselves.
 func dependOnCopies(r *render.Recipe, copies []artifactCopy) {
+	// A scratch recipe collects the files, so that they count only if they can make machines.
 	fileReads := r.Trial(r.Definition())
 	mayMakeMachines := false
 	for _, c := range copies {

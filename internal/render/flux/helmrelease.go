@@ -26,9 +26,10 @@ import (
 func ReleaseName(o *model.Object) (name, namespace string) {
 	namespace = o.Find("spec", "targetNamespace").Text()
 	name = cmp.Or(o.Find("spec", "releaseName").Text(), strings.TrimPrefix(namespace+"-", "-")+o.Name)
-	if len(name) > 53 {
+	const maxLength, keptLength = 53, 40 // helm-controller shortens a longer name in this way
+	if len(name) > maxLength {
 		sum := sha256.Sum256([]byte(name))
-		name = name[:40] + "-" + hex.EncodeToString(sum[:6])
+		name = name[:keptLength] + "-" + hex.EncodeToString(sum[:6])
 	}
 	return name, cmp.Or(namespace, o.Namespace)
 }

@@ -55,7 +55,7 @@ func planKustomization(r *render.Recipe) {
 	k.Replace("namespace", spec.Find("targetNamespace"))
 	addPatches(&k, spec, s.Tree, dir)
 	options := kustomization.Options{Root: k.Value(), Patches: spec.Find("patches").Items(), ByFlux: true}
-	if substitution != nil && substitution.substitutes != never {
+	if substitution != nil && substitution.willSubstitute != never {
 		options.TryVariables = substitution.findStops
 		substitution.refuseInvalidNames(r, s)
 	}

@@ -46,15 +46,15 @@ func postRender(r *render.Recipe, objects []*model.Object, spec model.Value) ([]
 		}
 		text = append(append(text, "---\n"...), document...)
 	}
-	kept := kustomization.Overlay{Base: spec}
+	applicable := kustomization.Overlay{Base: spec}
 	for _, field := range []string{"patches", "patchesStrategicMerge"} {
 		patches := lists.Filter(spec.Find(field).Items(), func(patch model.Value) bool { return mayMatch(r, patch) })
-		kept.SetList(field, lists.Map(patches, model.Value.Node))
+		applicable.SetList(field, lists.Map(patches, model.Value.Node))
 	}
 	t := revision.FromFiles(map[string][]byte{"chart.yaml": text})
 	var k kustomization.Overlay
 	k.Extend("resources", []*yaml.Node{manifest.StringNode("chart.yaml")})
-	addPatches(&k, kept.Value(), t, ".")
+	addPatches(&k, applicable.Value(), t, ".")
 	built, err := kustomize.Load(t, &manifest.Store{Parse: r.Graph.Parse}, ".", k.Value()).YAML()
 	var out []*model.Object
 	for _, o := range r.Graph.Parse("", built, 0).Objects {
@@ -77,9 +77,10 @@ func mayMatch(r *render.Recipe, patch model.Value) bool {
 // restoreTemplateOrigin moves templateKey back into the origin of an object.
 func restoreTemplateOrigin(o *model.Object, fallback string) *model.Object {
 	template := cmp.Or(o.Find(templateKey...).Text(), fallback)
-	removedPath := templateKey
-	if len(maps.Collect(o.Find(removedPath[:2]...).Fields())) == 1 && o.Find(removedPath...).Exists() {
-		removedPath = removedPath[:2]
+	annotationsPath, removedPath := templateKey[:2], templateKey
+	isOnlyAnnotation := len(maps.Collect(o.Find(annotationsPath...).Fields())) == 1 && o.Find(templateKey...).Exists()
+	if isOnlyAnnotation {
+		removedPath = annotationsPath
 	}
 	o.Origin = model.Origin{File: template, Template: template}
 	return manifest.EditedCopy(o, func(root *yaml.Node) { manifest.SetAt(root, removedPath, nil) })

@@ -41,6 +41,7 @@ func (s folderScan) resources(below string) []string {
 		case e.IsDir():
 			out = append(out, s.resources(relative)...)
 		case !isYAML(name):
+			continue
 		case s.mayHoldObjects(name):
 			out = append(out, relative)
 		case !s.isEmpty(name):

@@ -32,6 +32,7 @@ func revisionOf(spec model.Value) (ref string, branch bool) {
 	for _, field := range []string{"commit", "digest", "name", "semver", "tag"} {
 		switch ref := spec.Find("ref", field).Text(); {
 		case ref == "":
+			continue
 		case field == "semver":
 			return "semver:" + ref, false
 		default:
@@ -41,8 +42,9 @@ func revisionOf(spec model.Value) (ref string, branch bool) {
 	return spec.Find("ref", "branch").Text(), true
 }
 
-// openSource finds the files that source-controller would publish for a source. neededPath is a path in
-// it that the unit reads.
+// openSource finds the files that source-controller would publish for a Flux source, and records the
+// source as an input of the unit (a Kustomization or HelmRelease). neededPath is a path that the unit
+// reads.
 func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*render.Source, error) {
 	g, found := r.Graph, r.LookUp(ref)
 	object := cmp.Or(found.Object, new(render.Object)).Object
@@ -55,6 +57,7 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 		src.Layer = layerSelectionOf(spec)
 	}
 
+	// A check that runs inside the cluster asks for the real artifact.
 	if g.Live != nil {
 		t, err := g.Live.Artifact(ref, object)
 		if t == g.Tree {
@@ -65,18 +68,20 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 		return &render.Source{Tree: t, Root: ".", Label: ref.Kind + "/" + ref.Name + ":"}, err
 	}
 
+	// An ArtifactGenerator is supported only if it selects a subset of one source.
 	copies := artifactCopies(r, ref)
 	if root, ok := commonRoot(copies); ok {
 		return filteredSource(r, copies, root, neededPath)
 	}
 
 	s, err := r.Open(src, neededPath)
+	// Fields that rendering ignores are noted, so that a change to one is reported.
 	if err == nil && render.IsOCI(src.URL) && s.Exact() {
 		r.NoteUnmodeled(found.Object, spec, downloadedSourceFields)
 	} else {
 		r.NoteUnmodeled(found.Object, spec, sourceFields)
 	}
-	if err != nil || !s.Own {
+	if isOtherRepository := err != nil || !s.Own; isOtherRepository {
 		r.Record(render.InApproval, spec.Find("ignore").Text())
 	}
 	if len(copies) > 0 {
@@ -96,18 +101,20 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 		s.Partial = true
 	}
 
-	key := artifactKey{s.Tree, s.Root, spec.Find("ignore").Text(), strings.Join(manifest.StringItems(spec.Find("sparseCheckout")), "\n")}
-	s.Tree = render.OncePerGraph(g, key, key.filter)
+	filter := artifactFilter{s.Tree, s.Root, spec.Find("ignore").Text(), strings.Join(manifest.StringItems(spec.Find("sparseCheckout")), "\n")}
+	s.Tree = render.OncePerGraph(g, filter, filter.apply)
 	return s, nil
 }
 
-type artifactKey struct {
+// artifactFilter selects the files of an artifact. ignore and sparse are spec.ignore and
+// spec.sparseCheckout.
+type artifactFilter struct {
 	tree                 *revision.Tree
 	root, ignore, sparse string
 }
 
-// filter hides what an artifact omits: symbolic links and ignored files.
-func (k artifactKey) filter() *revision.Tree {
+// apply hides what an artifact omits: symbolic links and ignored files.
+func (k artifactFilter) apply() *revision.Tree {
 	split := func(name string) []string {
 		return lists.Filter(strings.Split(name, "/"), func(part string) bool { return part != "." })
 	}
@@ -120,10 +127,10 @@ func (k artifactKey) filter() *revision.Tree {
 	}
 	domain := split(k.root)
 	patterns = append(patterns, sourceignore.ReadPatterns(strings.NewReader(k.ignore), domain)...)
-	match := func(name string) bool { return ignoredByDefault(strings.TrimPrefix(name, k.root+"/")) }
+	isIgnored := func(name string) bool { return ignoredByDefault(strings.TrimPrefix(name, k.root+"/")) }
 	if len(patterns) > 0 {
 		matcher, cache := sourceignore.NewMatcher(append(sourceignore.VCSPatterns(domain), patterns...)), new(manifest.Memo[string, bool])
-		match = func(name string) bool {
+		isIgnored = func(name string) bool {
 			return cache.Get(name, func() bool { return matcher.Match(strings.Split(name, "/"), false) })
 		}
 	}
@@ -132,7 +139,7 @@ func (k artifactKey) filter() *revision.Tree {
 		if sparse != nil && !revision.WithinAny(name, sparse) {
 			return true
 		}
-		return mode == fs.ModeSymlink || match(name)
+		return mode == fs.ModeSymlink || isIgnored(name)
 	})
 }
 
@@ -153,8 +160,8 @@ func ignoredByDefault(name string) bool {
 	return false
 }
 
-// supplementSources adds digests of how a unit's OCIRepositories select content, which the approval
-// digest omits.
+// supplementSources adds to supplements a digest of how each OCIRepository of a unit selects content.
+// Stored approval digests omit that, so it is compared separately.
 func supplementSources(r *render.Recipe, supplements map[string]string) {
 	for ref, sources := range r.Lookups() {
 		if ref.Kind != "OCIRepository" {

@@ -31,7 +31,7 @@ const maxPlaceholders = 10_000
 var variableName = regexp.MustCompile(`^[A-Za-z_]\w*$`)
 
 func (p *postBuild) refuseInvalidNames(r *render.Recipe, s *render.Source) {
-	for _, name := range slices.Sorted(maps.Keys(p.hidden)) {
+	for _, name := range slices.Sorted(maps.Keys(p.hiddenReason)) {
 		if variableName.MatchString(name) || strings.HasPrefix(name, kustomize.UnknownKeys) {
 			continue
 		}
@@ -101,7 +101,7 @@ func (p *postBuild) newStop(o *model.Object, field model.Value, problem, how str
 		Position: o.At(field), Kind: render.BadSubstitution, Subject: o.Kind + " " + o.Name, How: how,
 		Reason: "Flux cannot substitute variables in " + o.Kind + " " + o.Name + ": " + problem,
 	}
-	if p.substitutes == perhaps {
+	if p.willSubstitute == perhaps {
 		stop.Unless = "none of its optional sources of variables exists"
 	}
 	return stop
@@ -148,7 +148,7 @@ func (p *postBuild) unsetVariables(o *model.Object, text string) []render.Stop {
 }
 
 func (p *postBuild) hasVariable(name string) bool {
-	_, defined := p.hidden[name]
+	_, defined := p.hiddenReason[name]
 	_, given := p.given[name]
 	return defined || given
 }
@@ -197,7 +197,7 @@ func (p *postBuild) breaksYAML(text string) bool {
 
 // isVisible reports whether the value of a variable is known, or that it has none.
 func (p *postBuild) isVisible(name string) bool {
-	if hidden, defined := p.hidden[name]; defined {
+	if hidden, defined := p.hiddenReason[name]; defined {
 		_, hasValue := p.values[name]
 		return hasValue && hidden.Token == ""
 	}

@@ -16,13 +16,13 @@ import (
 type postBuild struct {
 	values map[string]string
 	secret map[string]bool
-	// hidden has an entry for each defined variable. Its Token is set if the value is encrypted, or a
-	// missing source may override it. undefinedVariables says the same of all other names.
-	hidden             map[string]render.Opaque
+	// hiddenReason has an entry for each defined variable. Its Token is set if the value is encrypted,
+	// or a missing source may override it. undefinedVariables says the same of all other names.
+	hiddenReason       map[string]render.Opaque
 	undefinedVariables render.Opaque
 	// given are the variables that the user states.
-	given       map[string]string
-	substitutes likelihood
+	given          map[string]string
+	willSubstitute likelihood
 }
 
 // likelihood says whether Flux substitutes at all. Without any variable it does not.
@@ -40,29 +40,29 @@ func planPostBuild(r *render.Recipe, spec model.Value) *postBuild {
 		return nil
 	}
 	def := r.Definition()
-	p := &postBuild{values: map[string]string{}, secret: map[string]bool{}, hidden: map[string]render.Opaque{}, given: r.Graph.Variables}
+	p := &postBuild{values: map[string]string{}, secret: map[string]bool{}, hiddenReason: map[string]render.Opaque{}, given: r.Graph.Variables}
 	for _, from := range spec.Find("substituteFrom").Items() {
 		ref := model.Reference{GroupKind: model.GroupKind{Kind: from.Find("kind").Text()}, Namespace: def.Namespace, Name: from.Find("name").Text()}
 		switch complete := p.readSource(ref, r.LookUp(ref)); {
-		case complete:
+		case complete: // its variables are in p.hiddenReason
 		case manifest.IsTrue(from.Find("optional")):
-			p.substitutes = max(p.substitutes, perhaps)
+			p.willSubstitute = max(p.willSubstitute, perhaps)
 		default:
-			p.substitutes = certainly
+			p.willSubstitute = certainly
 		}
 	}
 	for name, v := range spec.Find("substitute").Fields() {
 		p.set(name, v.Text(), def, v.Path())
 	}
-	if len(p.hidden) > 0 || spec.Find("substituteStrategy").Text() == "Always" {
-		p.substitutes = certainly
+	if len(p.hiddenReason) > 0 || spec.Find("substituteStrategy").Text() == "Always" {
+		p.willSubstitute = certainly
 	}
 	return p
 }
 
 // step substitutes the variables.
 func (p *postBuild) step(g *render.Graph) func(*render.Output) {
-	if p.substitutes == never && len(p.given) == 0 {
+	if p.willSubstitute == never && len(p.given) == 0 {
 		return func(*render.Output) {}
 	}
 	scope := variables.Scope{
@@ -81,7 +81,7 @@ func (p *postBuild) step(g *render.Graph) func(*render.Output) {
 		}
 		for i, gap := range out.Gaps {
 			if gap.Digest != "" && gap.Cause != render.Latent { // an omitted part may use any variable
-				out.Gaps[i].Digest = manifest.Hash(gap.Digest, fmt.Sprint(p.values, p.hidden, p.undefinedVariables))
+				out.Gaps[i].Digest = manifest.Hash(gap.Digest, fmt.Sprint(p.values, p.hiddenReason, p.undefinedVariables))
 			}
 		}
 	}
@@ -101,8 +101,8 @@ func (p *postBuild) readSource(ref model.Reference, found render.Found) bool {
 	}
 	reason := "may come from " + ref.Kind + " " + ref.Name + ", which is not in the repository"
 	p.undefinedVariables = render.Opaque{Token: p.undefinedVariables.Token + found.Token, Reason: reason}
-	for name, old := range p.hidden {
-		p.hidden[name] = render.Opaque{Token: old.Token + found.Token, Reason: cmp.Or(old.Reason, reason), Encrypted: old.Encrypted}
+	for name, old := range p.hiddenReason {
+		p.hiddenReason[name] = render.Opaque{Token: old.Token + found.Token, Reason: cmp.Or(old.Reason, reason), Encrypted: old.Encrypted}
 	}
 	return false
 }
@@ -110,15 +110,15 @@ func (p *postBuild) readSource(ref model.Reference, found render.Found) bool {
 // set takes a variable from a field of an object, with what is hidden about that field.
 func (p *postBuild) set(name, value string, from *render.Object, field string) {
 	p.values[name] = strings.ReplaceAll(value, "\n", "")
-	p.hidden[name] = render.Opaque{}
+	p.hiddenReason[name] = render.Opaque{}
 	p.secret[name] = from.Kind == manifest.Secret.Kind
 	if reason := render.WhyHidden(value); reason != "" {
-		p.hidden[name] = render.Opaque{Token: value, Reason: reason, Encrypted: render.IsEncrypted(value)}
+		p.hiddenReason[name] = render.Opaque{Token: value, Reason: reason, Encrypted: render.IsEncrypted(value)}
 		delete(p.values, name)
 	}
 	for _, opaque := range from.Opaque {
 		if opaque.Field == field {
-			p.hidden[name] = render.Opaque{Token: p.hidden[name].Token + opaque.Token, Reason: opaque.Reason, Encrypted: opaque.Encrypted}
+			p.hiddenReason[name] = render.Opaque{Token: p.hiddenReason[name].Token + opaque.Token, Reason: opaque.Reason, Encrypted: opaque.Encrypted}
 		}
 	}
 	for _, used := range from.Placeholders {
@@ -134,7 +134,7 @@ func (p *postBuild) set(name, value string, from *render.Object, field string) {
 // markHiddenFields marks the fields that depend on hidden variables, and conceals secret values.
 func (p *postBuild) markHiddenFields(g *render.Graph, o *render.Object) {
 	for _, used := range o.Placeholders {
-		hidden, known := p.hidden[used.Name]
+		hidden, known := p.hiddenReason[used.Name]
 		if !known {
 			hidden = p.undefinedVariables
 		}

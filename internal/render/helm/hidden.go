@@ -85,7 +85,7 @@ func (r Release) withUnknownValues(values map[string]any) map[string]any {
 		assume(out, path, strings.Join(path, "."))
 	}
 	switch {
-	case r.Overrides == nil:
+	case r.Overrides == nil: // all layers can be read
 	case r.HiddenKeys == nil:
 		partial.MarkOverridable(out, r.Overrides)
 	default:

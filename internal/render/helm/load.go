@@ -187,6 +187,7 @@ func (l *chartLoader) readFolder(ctx context.Context, root, sub string, rules *i
 		case err != nil:
 			return nil, fileError(full, err)
 		case rules.Ignore(name, info):
+			continue
 		case info.IsDir():
 			nested, err := l.readFolder(ctx, root, name, rules)
 			if err != nil {

@@ -152,26 +152,27 @@ func (c *Chart) newRendering() *rendering {
 // Helm's engine gives the result unless an input is unknown. Package partial then evaluates
 // the templates, to find what depends on it.
 func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
+	// If the engine was skipped in favor of the evaluator, and that fails, the engine runs after all.
 	out := &Output{}
 	renderVariant := c.render
 	evaluate := sync.OnceValues(func() (*rendering, error) { return c.evaluate(ctx, release, scenario{}) })
-	primary, err := c.render(ctx, release, scenario{maySkipEngine: shortcut.Allowed()})
-	if primary.skippedEngine {
+	result, err := c.render(ctx, release, scenario{maySkipEngine: shortcut.Allowed()})
+	if result.skippedEngine {
 		if _, failure := evaluate(); failure != nil {
-			primary, err = c.render(ctx, release, scenario{})
+			result, err = c.render(ctx, release, scenario{})
 		}
 	}
 
-	if primary.needsEvaluation(release, err) {
+	if result.needsEvaluation(release, err) {
 		evaluated, failure := evaluate()
 		failed, isFault := AsFault(failure)
 		switch {
 		case failure == nil:
-			primary, err = evaluated, nil
+			result, err = evaluated, nil
 			renderVariant = c.evaluate
-		case !isFault:
+		case !isFault: // the context has ended
 			err = failure
-		case err == nil:
+		case err == nil: // only the engine succeeded, so its output is used
 			out.Undetermined = c.withoutSecrets(failed, release).Error()
 		case !errors.Is(failed, ErrLimit) && !hasSamePosition(failed, err):
 			err = failed // a stand-in caused the engine's error
@@ -185,8 +186,8 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 
 	// Render again with other random values. If that fails, the manifests become uncertain.
 	release.SkipSchema = true
-	variant := primary
-	if len(primary.randomCalls) > 0 || release.Upgrade && primary.mentions(".Revision") {
+	variant := result
+	if len(result.randomCalls) > 0 || release.Upgrade && result.mentions(".Revision") {
 		if variant, err = renderVariant(ctx, release, scenario{otherRandom: true}); err != nil {
 			variant = nil
 		}
@@ -197,12 +198,12 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 
 	out.Credentials = mask.Credentials([]any{release.Values, release.Defaults, c.root.Values})
 	if release.IncludeCRDs {
-		for _, crd := range primary.chart.CRDObjects() {
+		for _, crd := range result.chart.CRDObjects() {
 			out.Manifests = append(out.Manifests, Manifest{Template: c.files[crd.File].path, Text: crd.File.Data})
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(primary.texts)) {
-		m := primary.manifest(name, variant)
+	for _, name := range slices.Sorted(maps.Keys(result.texts)) {
+		m := result.manifest(name, variant)
 		if release.Helm3 {
 			m.Text = trimDocuments(m.Text)
 			m.RandomVariant = trimDocuments(m.RandomVariant)
@@ -211,8 +212,8 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 			out.Manifests = append(out.Manifests, m)
 		}
 	}
-	out.Empty, out.Unanswered = c.emptyTemplates(out.Manifests), primary.unanswered
-	out.MayDifferInHelm3 = c.mayDifferInHelm3(release, primary)
+	out.Empty, out.Unanswered = c.emptyTemplates(out.Manifests), result.unanswered
+	out.MayDifferInHelm3 = c.mayDifferInHelm3(release, result)
 	return out, nil
 }
 

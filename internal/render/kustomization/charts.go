@@ -93,7 +93,7 @@ func helmChartValues(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart,
 		fileValues = parsed
 	}
 	switch entry.Spec.Find("valuesMerge").Text() {
-	case "replace":
+	case "replace": // the inline values are used alone
 	case "merge":
 		inlineValues, err = merge2.Merge(fileValues, inlineValues, yaml.MergeOptions{})
 	default:

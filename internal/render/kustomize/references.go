@@ -178,6 +178,8 @@ type absentFile struct {
 // revision. The rest of the value identifies the file.
 const Unavailable = "rollout-pin.dev/unavailable:"
 
+// addGenerator records the files of a ConfigMap or Secret generator. One that is remote or missing
+// becomes a literal with a placeholder.
 func (p *Plan) addGenerator(l *layer, item model.Value) {
 	p.Content |= manifest.Values
 	for field, v := range item.Fields() {
@@ -227,12 +229,14 @@ func (p *Plan) addPlugin(l *layer, item model.Value) {
 		return f.Err == nil && len(f.Other) > 0 && len(f.Other) == f.Stats.Documents &&
 			!slices.ContainsFunc(f.Other, func(v model.Value) bool { return v.Get(key).Text() != value })
 	}
+	runsHelm := func(v model.Value) bool { return strings.HasPrefix(v.Get("kind").Text(), "Helm") }
+	hasOtherObjects := func(ref model.Value) bool { return !p.hasOnlySecrets(p.locate(l, ref.Text())) }
 	switch {
-	case allDocumentsHave("apiVersion", "builtin") && !slices.ContainsFunc(f.Other, func(v model.Value) bool { return strings.HasPrefix(v.Get("kind").Text(), "Helm") }):
+	case allDocumentsHave("apiVersion", "builtin") && !slices.ContainsFunc(f.Other, runsHelm):
 		p.Content |= manifest.Values
 		l.patches = append(l.patches, name)
 		p.addFiles(l, cmp.Or(name, l.file), refs)
-	case allDocumentsHave("kind", "ksops") && !slices.ContainsFunc(refs, func(ref model.Value) bool { return !p.hasOnlySecrets(p.locate(l, ref.Text())) }):
+	case allDocumentsHave("kind", "ksops") && !slices.ContainsFunc(refs, hasOtherObjects):
 		l.dropped = append(l.dropped, item)
 		for _, o := range lists.FlatMap(refs, func(ref model.Value) []*model.Object { return p.parse(p.locate(l, ref.Text())).Objects }) {
 			secret := *o

@@ -27,7 +27,8 @@ type sandbox struct {
 	layers map[string]*layer
 	// mounts are the sandboxes of remote components, by their folders.
 	mounts map[string]*sandbox
-	trim   bool
+	// trim makes the build faster: plain bases are inlined, and CRD schemas are dropped.
+	trim bool
 }
 
 func newSandbox(p *Plan, trim bool) *sandbox {
@@ -91,6 +92,7 @@ func (s *sandbox) CleanedAbs(name string) (filesys.ConfirmedDir, string, error) 
 	return filesys.ConfirmedDir(path.Join("/", path.Dir(name))), path.Base(name), nil
 }
 
+// ReadFile serves a kustomization as it was planned, a downloaded (supplied) file, or a recorded input.
 func (s *sandbox) ReadFile(name string) ([]byte, error) {
 	if mount, _, inside := s.mountOf(name); mount != nil {
 		return mount.ReadFile(inside)
@@ -113,7 +115,8 @@ func (s *sandbox) ReadFile(name string) ([]byte, error) {
 		return nil, fs.ErrNotExist
 	}
 	text, err := s.plan.tree.ReadFile(name)
-	if s.trim && len(text) > 8<<10 && slices.Contains(s.plan.resources, name) {
+	const largeFile = 8 << 10
+	if s.trim && len(text) > largeFile && slices.Contains(s.plan.resources, name) {
 		text = s.trimCRDs(text)
 	}
 	return text, err
@@ -137,6 +140,7 @@ func (l *layer) text() ([]byte, error) {
 	return manifest.ToJSON(model.NewValue(root))
 }
 
+// filter copies a part of the kustomization without its dropped entries, and with local names for URLs.
 func (l *layer) filter(v model.Value) *yaml.Node {
 	if name, ok := l.downloaded[v]; ok {
 		return manifest.StringNode(name)

@@ -22,13 +22,13 @@ func (e *Evaluator) mapEntry(m map[string]any, key string) any {
 
 // entryOf is mapEntry for any value. A value that is not a map gives missing{}.
 func (e *Evaluator) entryOf(v any, key string) any {
-	v = e.narrow(v)
+	v = e.narrowToBranch(v)
 	if m, ok := asMap(v); ok {
 		return e.mapEntry(m, key)
 	}
 	switch v := v.(type) {
 	case *choice:
-		then, otherwise := bothSides(e, v, func(side any) any { return e.narrow(e.entryOf(side, key)) })
+		then, otherwise := bothSides(e, v, func(side any) any { return e.narrowToBranch(e.entryOf(side, key)) })
 		return e.choose(v.when, then, otherwise)
 	case *unknown:
 		u := derivePart(v, v.aliases.entry(key), "entry", key)
@@ -46,7 +46,7 @@ func (e *Evaluator) entryOf(v any, key string) any {
 
 // entryOrDefault returns a map entry, or fallback in the cases in which the entry is missing.
 func (e *Evaluator) entryOrDefault(entry, fallback any) any {
-	switch v := e.narrow(entry).(type) {
+	switch v := e.narrowToBranch(entry).(type) {
 	case missing:
 		return fallback
 	case *choice:
@@ -84,14 +84,14 @@ func (e *Evaluator) evalFieldChainAt(receiver any, names []string, args []any, i
 	}
 	var next any
 	var err error
-	switch v := e.narrow(receiver).(type) {
+	switch v := e.narrowToBranch(receiver).(type) {
 	case nil:
 		if isFirst {
 			return nil, nil
 		}
 		return nil, e.errorf("nil pointer evaluating interface {}.%s", names[0])
 	case *choice:
-		return e.forkOnChoice(v, func(side any) (any, error) { return e.evalFieldChainAt(side, names, args, isFirst) })
+		return e.evalEachSide(v, func(side any) (any, error) { return e.evalFieldChainAt(side, names, args, isFirst) })
 	case *unknown:
 		return e.evalUnknownFieldChain(v, names, args, isFirst), nil
 	default:
@@ -199,7 +199,7 @@ func (e *Evaluator) keysOnly(m map[string]any) map[string]any {
 // asReadableMap returns a value as a map, or false if it cannot be one. An unknown value may have any
 // entry.
 func (e *Evaluator) asReadableMap(v any) (map[string]any, bool) {
-	v = e.narrow(v)
+	v = e.narrowToBranch(v)
 	if m, ok := asMap(v); ok || v == nil || isMissing(v) {
 		return m, true
 	}

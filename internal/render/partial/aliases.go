@@ -61,16 +61,16 @@ func newAliasNode(createdAt int) *aliasNode {
 	return &aliasNode{createdAt: createdAt, childWrites: editLog{createdAt: createdAt}, deepWrites: editLog{createdAt: createdAt}}
 }
 
-func (c *aliasNode) child(key string) *aliasNode {
-	if child := c.children[key]; child != nil {
+func (node *aliasNode) child(key string) *aliasNode {
+	if child := node.children[key]; child != nil {
 		return child
 	}
-	if c.children == nil {
-		c.children = map[string]*aliasNode{}
+	if node.children == nil {
+		node.children = map[string]*aliasNode{}
 	}
-	child := newAliasNode(c.createdAt)
-	child.parent = c
-	c.children[key] = child
+	child := newAliasNode(node.createdAt)
+	child.parent = node
+	node.children[key] = child
 	switch key {
 	case byName:
 		child.otherView = byRange
@@ -81,30 +81,30 @@ func (c *aliasNode) child(key string) *aliasNode {
 }
 
 // entry returns the node of a map entry. A nil node, for a value without maps, gives nil.
-func (c *aliasNode) entry(key string) *aliasNode {
-	if c == nil {
+func (node *aliasNode) entry(key string) *aliasNode {
+	if node == nil {
 		return nil
 	}
-	return c.child(byName).child(key)
+	return node.child(byName).child(key)
 }
 
 // elements returns the node of the elements that `range` visits.
-func (c *aliasNode) elements() *aliasNode {
-	if c == nil {
+func (node *aliasNode) elements() *aliasNode {
+	if node == nil {
 		return nil
 	}
-	return c.child(byRange)
+	return node.child(byRange)
 }
 
-func (c *aliasNode) withAncestors() (all []*aliasNode) {
-	for at := c; at != nil; at = at.parent {
+func (node *aliasNode) withAncestors() (all []*aliasNode) {
+	for at := node; at != nil; at = at.parent {
 		all = append(all, at)
 	}
 	return all
 }
 
-func (c *aliasNode) withDescendants() []*aliasNode {
-	all := []*aliasNode{c}
+func (node *aliasNode) withDescendants() []*aliasNode {
+	all := []*aliasNode{node}
 	for i := 0; i < len(all); i++ {
 		for _, key := range slices.Sorted(maps.Keys(all[i].children)) {
 			all = append(all, all[i].children[key])
@@ -114,8 +114,8 @@ func (c *aliasNode) withDescendants() []*aliasNode {
 }
 
 // otherViews lists the views that may reach the same entry in another way.
-func (c *aliasNode) otherViews() (views []*aliasNode) {
-	for _, at := range c.withAncestors() {
+func (node *aliasNode) otherViews() (views []*aliasNode) {
+	for _, at := range node.withAncestors() {
 		if at.otherView != "" {
 			views = append(views, at.parent.child(at.otherView))
 		}
@@ -124,12 +124,12 @@ func (c *aliasNode) otherViews() (views []*aliasNode) {
 }
 
 // edits returns the digest of the writes that may have changed the node's value, or nil.
-func (c *aliasNode) edits() *unknown {
-	if c == nil {
+func (node *aliasNode) edits() *unknown {
+	if node == nil {
 		return nil
 	}
-	all := c.childWrites.digest
-	for at := c; at != nil; at = at.parent {
+	all := node.childWrites.digest
+	for at := node; at != nil; at = at.parent {
 		if at.deepWrites.digest != nil {
 			all = joinDigests(all, at.deepWrites.digest)
 		}
@@ -159,14 +159,14 @@ func (u *unknown) withEdits(label string) *unknown {
 
 // aliasNodeFor makes the node of a value that may refer to any map within values.
 func (e *Evaluator) aliasNodeFor(values ...any) *aliasNode {
-	c := newAliasNode(e.tick())
-	e.addAliases(c, values, 0)
-	return c
+	node := newAliasNode(e.nextTimestamp())
+	e.addAliases(node, values, 0)
+	return node
 }
 
 // toUnknown replaces any value by a single unknown value that may refer to its maps.
 func (e *Evaluator) toUnknown(v any) *unknown {
-	if u, ok := e.narrow(v).(*unknown); ok {
+	if u, ok := e.narrowToBranch(v).(*unknown); ok {
 		return e.withCurrentEdits(u)
 	}
 	u := *e.summarize(v)
@@ -182,57 +182,57 @@ type aliasEdge struct {
 }
 
 // addAliases records that a node may be, or contain, the maps of a value.
-func (e *Evaluator) addAliases(c *aliasNode, v any, depth int) {
+func (e *Evaluator) addAliases(node *aliasNode, v any, depth int) {
 	e.chargeVisit(depth)
 	if m, _ := asMap(v); m != nil {
-		if !e.addAliasEdge(aliasEdge{from: c, dict: address(m)}, e.allocations[address(m)].createdAt) {
+		if !e.addAliasEdge(aliasEdge{from: node, dict: address(m)}, e.allocations[address(m)].createdAt) {
 			return
 		}
-		e.holders[address(m)] = append(e.holders[address(m)], holder{c, len(c.maps)})
-		c.maps = append(c.maps, m)
+		e.holders[address(m)] = append(e.holders[address(m)], holder{node, len(node.maps)})
+		node.maps = append(node.maps, m)
 		for _, key := range slices.Sorted(maps.Keys(m)) {
-			e.addAliases(c, m[key], depth+1)
+			e.addAliases(node, m[key], depth+1)
 		}
 	}
 	switch v := v.(type) {
 	case []any:
 		for _, item := range v {
-			e.addAliases(c, item, depth+1)
+			e.addAliases(node, item, depth+1)
 		}
 	case *choice:
-		e.addAliases(c, v.then, depth+1)
-		e.addAliases(c, v.otherwise, depth+1)
+		e.addAliases(node, v.then, depth+1)
+		e.addAliases(node, v.otherwise, depth+1)
 	case *unknown:
-		if v.aliases == nil || v.aliases == c || v.shape == scalarShape {
+		if v.aliases == nil || v.aliases == node || v.shape == scalarShape {
 			return
 		}
-		if e.addAliasEdge(aliasEdge{from: c, other: v.aliases}, v.aliases.createdAt) {
-			v.aliases.holders = append(v.aliases.holders, holder{c, len(c.otherNodes)})
-			c.otherNodes = append(c.otherNodes, v.aliases)
+		if e.addAliasEdge(aliasEdge{from: node, other: v.aliases}, v.aliases.createdAt) {
+			v.aliases.holders = append(v.aliases.holders, holder{node, len(node.otherNodes)})
+			node.otherNodes = append(node.otherNodes, v.aliases)
 		}
 	}
 }
 
 // addAliasEdge reports whether an edge is new. createdAt is when its target was created.
-func (e *Evaluator) addAliasEdge(h aliasEdge, createdAt int) bool {
-	if e.aliasEdges[h] {
+func (e *Evaluator) addAliasEdge(edge aliasEdge, createdAt int) bool {
+	if e.aliasEdges[edge] {
 		return false
 	}
 	e.budget.Allocate(aliasEdgeBytes)
-	e.aliasEdges[h] = true
-	e.aliasEdgeTimes = append(e.aliasEdgeTimes, max(h.from.createdAt, createdAt))
+	e.aliasEdges[edge] = true
+	e.aliasEdgeTimes = append(e.aliasEdgeTimes, max(edge.from.createdAt, createdAt))
 	return true
 }
 
 // aliasEdgeBytes is the approximate memory of one edge.
 const aliasEdgeBytes = 128
 
-// reachableFrom lists the known maps and the other nodes that a write to c may reach. A deep write also
-// reaches c's descendants.
-func (e *Evaluator) reachableFrom(c *aliasNode, deep bool) (dicts []map[string]any, others []*aliasNode) {
-	queue := c.withAncestors()
+// reachableFrom lists the known maps and the other nodes that a write to node may reach. A deep write also
+// reaches its descendants.
+func (e *Evaluator) reachableFrom(node *aliasNode, deep bool) (dicts []map[string]any, others []*aliasNode) {
+	queue := node.withAncestors()
 	if deep {
-		queue = append(queue, c.withDescendants()...)
+		queue = append(queue, node.withDescendants()...)
 	}
 	visited, listed, found := map[*aliasNode]bool{}, map[*aliasNode]bool{}, map[uintptr]bool{}
 	for ; len(queue) > 0; queue = queue[1:] {
@@ -298,9 +298,9 @@ func (e *Evaluator) writeThroughUnknown(u *unknown, w modification) {
 
 	// Change the ids of the unknown values that may see the write.
 	noted := map[*aliasNode]bool{}
-	for _, c := range append([]*aliasNode{slot}, others...) {
-		e.noteWrite(c, digest, noted)
-		e.addAliasesInAllViews(c, w.value)
+	for _, node := range append([]*aliasNode{slot}, others...) {
+		e.noteWrite(node, digest, noted)
+		e.addAliasesInAllViews(node, w.value)
 	}
 
 	// Each known map may or may not be the one that is written.
@@ -330,23 +330,23 @@ func (e *Evaluator) describeWrite(parts ...any) *unknown {
 	return digest
 }
 
-func (e *Evaluator) addAliasesInAllViews(c *aliasNode, v any) {
-	for _, view := range append(c.otherViews(), c) {
+func (e *Evaluator) addAliasesInAllViews(node *aliasNode, v any) {
+	for _, view := range append(node.otherViews(), node) {
 		e.addAliases(view, v, 0)
 	}
 }
 
-// noteWrite changes the id of every unknown value that may see a write to c.
-func (e *Evaluator) noteWrite(c *aliasNode, digest *unknown, noted map[*aliasNode]bool) {
-	if noted[c] {
+// noteWrite changes the id of every unknown value that may see a write to node.
+func (e *Evaluator) noteWrite(node *aliasNode, digest *unknown, noted map[*aliasNode]bool) {
+	if noted[node] {
 		return
 	}
-	noted[c] = true
-	affectedNodes := c.withAncestors()[1:]
+	noted[node] = true
+	affectedNodes := node.withAncestors()[1:]
 	for _, ancestor := range affectedNodes {
 		e.appendToLog(&ancestor.childWrites, digest)
 	}
-	for _, view := range append(c.otherViews(), c) {
+	for _, view := range append(node.otherViews(), node) {
 		e.appendToLog(&view.deepWrites, digest)
 		affectedNodes = append(affectedNodes, view.withDescendants()...)
 	}

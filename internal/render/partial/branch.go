@@ -52,7 +52,7 @@ type allocation struct {
 
 func address(m map[string]any) uintptr { return reflect.ValueOf(m).Pointer() }
 
-func (e *Evaluator) tick() int {
+func (e *Evaluator) nextTimestamp() int {
 	e.clock++
 	return e.clock
 }
@@ -60,7 +60,7 @@ func (e *Evaluator) tick() int {
 // trackNewMap records when a map was created.
 func (e *Evaluator) trackNewMap(m map[string]any) map[string]any {
 	if len(e.branches) > 0 {
-		e.allocations[address(m)] = allocation{m, e.tick()}
+		e.allocations[address(m)] = allocation{m, e.nextTimestamp()}
 	}
 	return m
 }
@@ -80,7 +80,7 @@ func (e *Evaluator) trackNewValue(v any) any {
 			e.trackNewValue(item)
 		}
 	case []string:
-		e.allocations[reflect.ValueOf(v).Pointer()] = allocation{v, e.tick()}
+		e.allocations[reflect.ValueOf(v).Pointer()] = allocation{v, e.nextTimestamp()}
 	}
 	return v
 }
@@ -143,9 +143,9 @@ func (e *Evaluator) writeToLocation(w *write, value any) {
 // evalBranch evaluates a body as if a condition held, and then undoes its assignments.
 func (e *Evaluator) evalBranch(when condition, body func() (any, error)) *branch {
 	e.budget.Step()
-	b := &branch{when: when, startedAt: e.tick()}
+	b := &branch{when: when, startedAt: e.nextTimestamp()}
 	outerOutput := e.output
-	facts := e.addFacts(when, 0)
+	facts := e.addFacts(when)
 	e.branches = append(e.branches, b)
 	e.output = nil
 	if body != nil {
@@ -172,9 +172,9 @@ func (e *Evaluator) evalBranch(when condition, body func() (any, error)) *branch
 	return b
 }
 
-// fork evaluates the body that a condition selects, or both if it is unknown. Either may be nil. A side
+// evalIfElse evaluates the body that a condition selects, or both if it is unknown. Either may be nil. A side
 // that fails is ruled out: if it were the real one, Helm would apply nothing.
-func (e *Evaluator) fork(c condition, then, otherwise func() (any, error)) (any, error) {
+func (e *Evaluator) evalIfElse(c condition, then, otherwise func() (any, error)) (any, error) {
 	switch c = e.simplify(c); {
 	case c.isConstant(true) && then != nil:
 		return then()
@@ -183,10 +183,10 @@ func (e *Evaluator) fork(c condition, then, otherwise func() (any, error)) (any,
 	case c.predicate == nil:
 		return nil, nil
 	}
-	a, b := e.evalBranch(c, then), e.evalBranch(c.not(), otherwise)
-	likely, unlikely := a, b
+	thenBranch, elseBranch := e.evalBranch(c, then), e.evalBranch(c.not(), otherwise)
+	likely, unlikely := thenBranch, elseBranch
 	if !c.holdsForStandIns() {
-		likely, unlikely = b, a
+		likely, unlikely = elseBranch, thenBranch
 	}
 	switch {
 	case likely.err != nil && unlikely.err != nil:
@@ -196,10 +196,10 @@ func (e *Evaluator) fork(c condition, then, otherwise func() (any, error)) (any,
 	case unlikely.err != nil:
 		return e.commitBranch(likely), nil //nolint:nilerr // as above
 	}
-	e.emitBranch(a, a != likely)
-	e.emitBranch(b, b != likely)
-	e.joinBranches(a, b)
-	return e.choose(c, a.value, b.value), nil
+	e.emitBranch(thenBranch, thenBranch != likely)
+	e.emitBranch(elseBranch, elseBranch != likely)
+	e.joinBranches(thenBranch, elseBranch)
+	return e.choose(c, thenBranch.value, elseBranch.value), nil
 }
 
 // commitBranch applies the output and the assignments of a branch as if it were certain.
@@ -246,9 +246,9 @@ func (e *Evaluator) emitBranch(b *branch, notTaken bool) {
 	e.output = append(append(e.output, b.output...), piece{kind: branchEnd})
 }
 
-// forkOnChoice applies an operation to every alternative of a value.
-func (e *Evaluator) forkOnChoice(v *choice, operation func(any) (any, error)) (any, error) {
-	return e.fork(v.when, func() (any, error) { return operation(v.then) }, func() (any, error) { return operation(v.otherwise) })
+// evalEachSide applies an operation to every alternative of a value.
+func (e *Evaluator) evalEachSide(v *choice, operation func(any) (any, error)) (any, error) {
+	return e.evalIfElse(v.when, func() (any, error) { return operation(v.then) }, func() (any, error) { return operation(v.otherwise) })
 }
 
 // inUnlikelyBranch reports whether an enclosing branch is one that the stand-ins do not take. Only

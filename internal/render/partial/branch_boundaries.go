@@ -146,7 +146,7 @@ func (c *cursor) recordUncertainParent(l pendingLine, indent int) {
 
 func (c *cursor) recordBelow(path []string, guard dependency, l pendingLine) {
 	content := l.digest()
-	for _, leaf := range l.leaves {
+	for _, leaf := range l.unknownLeaves {
 		content.layout, content.causes = hash(content.layout, leaf.id), content.causes.With(leaf.causes)
 	}
 	dependencies := []dependency{{role: placementRole, layout: guard.id, causes: guard.causes}, content}
@@ -156,15 +156,15 @@ func (c *cursor) recordBelow(path []string, guard dependency, l pendingLine) {
 // digest returns a dependency through which another field depends on this line.
 func (l line) digest() dependency {
 	digest := dependency{role: placementRole, layout: hash(l.knownText)}
-	for _, m := range l.dependencies {
-		digest.layout, digest.causes = hash(digest.layout, m.id, m.layout), digest.causes.With(m.causes)
+	for _, dep := range l.dependencies {
+		digest.layout, digest.causes = hash(digest.layout, dep.id, dep.layout), digest.causes.With(dep.causes)
 	}
 	return digest
 }
 
 // listPosition records how many items precede an untaken list item, which has no index.
 func (c *cursor) listPosition(l pendingLine, indent int) (dependencies []dependency) {
-	if !c.notTaken && len(l.structuralHoles) == 0 {
+	if !c.notTaken && len(l.leadingUnknowns) == 0 {
 		return nil
 	}
 	for _, level := range c.levels {
@@ -194,9 +194,9 @@ func (d *documentDraft) markRepeatedKeys(documentGuards []dependency) {
 func (d *documentDraft) shareCauses(path []string, documentGuards []dependency) {
 	shared := dependency{role: placementRole}
 	for _, l := range d.lines {
-		for _, m := range l.dependencies {
-			if l.isBelow(path) && !hasGuard(documentGuards, m) {
-				shared.causes = shared.causes.With(m.causes)
+		for _, dep := range l.dependencies {
+			if l.isBelow(path) && !hasGuard(documentGuards, dep) {
+				shared.causes = shared.causes.With(dep.causes)
 			}
 		}
 	}
@@ -217,12 +217,12 @@ func (d *documentDraft) followAliases() {
 		if l.inMultilineScalar || !strings.ContainsAny(l.knownText, "&*") {
 			continue
 		}
-		for _, m := range anchorOrAlias.FindAllStringSubmatch(l.knownText, -1) {
-			if m[1] == "&" {
-				anchors[m[2]] = append(anchors[m[2]], l.path)
+		for _, dep := range anchorOrAlias.FindAllStringSubmatch(l.knownText, -1) {
+			if dep[1] == "&" {
+				anchors[dep[2]] = append(anchors[dep[2]], l.path)
 				continue
 			}
-			d.lines[i].dependencies = slices.Concat(d.lines[i].dependencies, d.aliasDependencies(anchors, m[2], i))
+			d.lines[i].dependencies = slices.Concat(d.lines[i].dependencies, d.aliasDependencies(anchors, dep[2], i))
 		}
 	}
 }

@@ -52,10 +52,12 @@ func equalsAny(a any, others ...any) (bool, error) {
 		x, y := reflect.ValueOf(a), reflect.ValueOf(b)
 		order, err := compare(a, b)
 		switch {
-		case err == nil && order != 0: // they differ
+		case err == nil && order != 0:
+			continue
 		case err == nil, isNil(x) && isNil(y):
 			return true, nil
 		case isNil(x), isNil(y):
+			continue // nil differs from any other value
 		case x.Kind() != y.Kind() || !x.Comparable():
 			return false, errIncomparable
 		case x.Equal(y):

@@ -5,7 +5,8 @@ import "slices"
 // maxChoices limits the alternatives of one value. More are collapsed into one unknown value.
 const maxChoices = 4
 
-// choose is the conditional expression `c ? then : otherwise`. If c is unknown, it returns a *choice.
+// choose is the conditional expression `c ? then : otherwise` for a template with unknown inputs. If c
+// is unknown, it returns a *choice, which keeps both values.
 func (e *Evaluator) choose(c condition, then, otherwise any) any {
 	switch c = e.simplify(c); {
 	case c.isConstant(true):
@@ -56,7 +57,7 @@ const maxMapChoices = 16
 
 // collapseAlternatives merges alternatives into one unknown value. Up to maxMapChoices maps stay
 // separate, so that their entries stay known.
-func (e *Evaluator) collapseAlternatives(cases []alternative) (fused []alternative) {
+func (e *Evaluator) collapseAlternatives(cases []alternative) (collapsed []alternative) {
 	var dicts, others []alternative
 	for _, one := range cases {
 		_, isMap := asMap(one.value)
@@ -64,7 +65,7 @@ func (e *Evaluator) collapseAlternatives(cases []alternative) (fused []alternati
 		case isMap:
 			dicts = append(dicts, one)
 		case isMissing(one.value):
-			fused = append(fused, one)
+			collapsed = append(collapsed, one)
 		default:
 			others = append(others, one)
 		}
@@ -74,11 +75,11 @@ func (e *Evaluator) collapseAlternatives(cases []alternative) (fused []alternati
 	}
 	switch {
 	case len(others) == 1:
-		fused = append(fused, others...)
+		collapsed = append(collapsed, others...)
 	case len(others) > 1:
-		fused = append(fused, alternative{anyCondition(others), e.toUnknown(buildChoice(others))})
+		collapsed = append(collapsed, alternative{anyCondition(others), e.toUnknown(buildChoice(others))})
 	}
-	return append(fused, dicts...)
+	return append(collapsed, dicts...)
 }
 
 func anyCondition(cases []alternative) condition {
@@ -114,8 +115,8 @@ func (e *Evaluator) appendAlternatives(cases []alternative, when condition, v an
 
 func (e *Evaluator) narrowAssuming(c condition, v any) any {
 	if _, ok := v.(*choice); ok {
-		defer e.removeFacts(e.addFacts(c, 0))
-		return e.narrow(v)
+		defer e.removeFacts(e.addFacts(c))
+		return e.narrowToBranch(v)
 	}
 	return v
 }
@@ -130,10 +131,10 @@ func countAlternatives(v any) int {
 // bothSides reads each side of a choice as if it were the real one. What was assigned to a map
 // through the choice holds only under that condition.
 func bothSides[T any](e *Evaluator, v *choice, read func(any) T) (then, otherwise T) {
-	facts := e.addFacts(v.when, 0)
+	facts := e.addFacts(v.when)
 	then = read(v.then)
 	e.removeFacts(facts)
-	facts = e.addFacts(v.when.not(), 0)
+	facts = e.addFacts(v.when.not())
 	otherwise = read(v.otherwise)
 	e.removeFacts(facts)
 	return then, otherwise

@@ -108,7 +108,9 @@ func (e *Evaluator) simplifyAt(c condition, depth int) condition {
 }
 
 // addFacts assumes that a condition holds. It returns the ids to pass to removeFacts.
-func (e *Evaluator) addFacts(c condition, depth int) (added []string) {
+func (e *Evaluator) addFacts(c condition) []string { return e.addFactsAt(c, 0) }
+
+func (e *Evaluator) addFactsAt(c condition, depth int) (added []string) {
 	if _, settled := e.facts[c.id]; settled {
 		return nil
 	}
@@ -116,7 +118,7 @@ func (e *Evaluator) addFacts(c condition, depth int) (added []string) {
 	added = []string{c.id}
 	if !c.negated && depth < maxConjunction {
 		for _, part := range c.conjuncts {
-			added = append(added, e.addFacts(part, depth+1)...)
+			added = append(added, e.addFactsAt(part, depth+1)...)
 		}
 	}
 	return added
@@ -128,8 +130,8 @@ func (e *Evaluator) removeFacts(facts []string) {
 	}
 }
 
-// narrow drops the alternatives of a value that the enclosing branches rule out.
-func (e *Evaluator) narrow(v any) any {
+// narrowToBranch drops the alternatives of a value that the enclosing branches rule out.
+func (e *Evaluator) narrowToBranch(v any) any {
 	for {
 		c, ok := v.(*choice)
 		if !ok {
@@ -156,7 +158,7 @@ func (e *Evaluator) conditionOfChoice(v *choice, question func(any) condition) c
 
 // truthOf returns the condition under which `if` takes a value as true.
 func (e *Evaluator) truthOf(v any) condition {
-	v = e.narrow(v)
+	v = e.narrowToBranch(v)
 	if m, ok := asMap(v); ok {
 		return e.hasEntries(m)
 	}
@@ -179,7 +181,7 @@ func (e *Evaluator) truthOf(v any) condition {
 
 // existenceOf returns the condition under which a map entry exists.
 func (e *Evaluator) existenceOf(entry any) condition {
-	switch entry := e.narrow(entry).(type) {
+	switch entry := e.narrowToBranch(entry).(type) {
 	case missing:
 		return constant(false)
 	case *choice:

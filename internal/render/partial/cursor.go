@@ -45,11 +45,11 @@ type pendingLine struct {
 	hasContent bool
 	// inItem is true if the line began a list item before the untaken branch.
 	inItem bool
-	// structuralHoles are unknown values at the start of the line, which may expand to any fields.
-	structuralHoles []dependency
-	// leaves are the unknown parts of a map that toYaml wrote at this line.
-	leaves     []leaf
-	leafLayout string
+	// leadingUnknowns are unknown values at the start of the line, which may expand to any fields.
+	leadingUnknowns []dependency
+	// unknownLeaves are the unknown parts of a map that toYaml wrote at this line.
+	unknownLeaves []leaf
+	leafLayout    string
 	// firstGuards and lastGuards are the conditions of its first and last text.
 	firstGuards, lastGuards []dependency
 	// boundaries are the starts and ends of branches, which matter if more text follows on the line.
@@ -157,7 +157,7 @@ func (c *cursor) readUntakenBranch(guard dependency, t Text) Text {
 	copied.notTaken = true
 	copied.guards = append(slices.Clip(c.guards), guard)
 	copied.levels, copied.untakenParents = slices.Clone(c.levels), slices.Clone(c.untakenParents)
-	copied.line.hasContent, copied.line.structuralHoles, copied.line.leaves = false, nil, nil
+	copied.line.hasContent, copied.line.leadingUnknowns, copied.line.unknownLeaves = false, nil, nil
 	copied.line.dependencies, copied.line.untakenParents = slices.Clone(c.line.dependencies), slices.Clone(c.line.untakenParents)
 	copied.line.boundaries = slices.Concat(c.line.boundaries, c.openingBoundary(guard))
 	copied.line.inItem = c.line.inItem || !c.notTaken && strings.HasPrefix(strings.TrimLeft(c.line.renderedText, " "), "- ")
@@ -191,12 +191,12 @@ func (c *cursor) write(p piece) {
 	}
 	// A map from toYaml counts as known text, and only its unknown leaves become dependencies.
 	if p.encoded != nil && p.encoded.leaves != nil && strings.TrimSpace(c.line.renderedText) == "" && !c.withinBlock(len(c.line.renderedText)) {
-		c.line.leaves = append(c.line.leaves, p.encoded.leaves...)
+		c.line.unknownLeaves = append(c.line.unknownLeaves, p.encoded.leaves...)
 		p.kind = literalPiece
 		c.line.leafLayout += p.layout
 	}
 
-	m := dependency{id: p.id, layout: p.layout, causes: p.causes, standIn: !c.notTaken && (p.arbitraryStandIn || p.causes.Has(Encrypted|Lookup))}
+	dep := dependency{id: p.id, layout: p.layout, causes: p.causes, standIn: !c.notTaken && (p.arbitraryStandIn || p.causes.Has(Encrypted|Lookup))}
 	segments := strings.Split(text, "\n")
 	for i, segment := range segments {
 		if i > 0 {
@@ -207,10 +207,10 @@ func (c *cursor) write(p piece) {
 			c.line.knownText += segment
 		} else if !blank || i == len(segments)-1 {
 			if atStart || i > 0 {
-				c.line.structuralHoles = append(c.line.structuralHoles, m)
+				c.line.leadingUnknowns = append(c.line.leadingUnknowns, dep)
 			}
 			c.line.knownText += "\x00"
-			c.line.dependencies = append(c.line.dependencies, m)
+			c.line.dependencies = append(c.line.dependencies, dep)
 			blank = false
 		}
 		if !blank {
@@ -234,7 +234,7 @@ func (c *cursor) readSeparator() {
 	c.startDocument()
 	c.line.renderedText, c.line.knownText = strings.TrimLeft(rest, " "), strings.TrimLeft(strings.TrimPrefix(c.line.knownText, "---"), " ")
 	c.line.untakenParents = nil
-	if c.line.renderedText == "" && len(c.line.structuralHoles) == 0 {
+	if c.line.renderedText == "" && len(c.line.leadingUnknowns) == 0 {
 		c.line = pendingLine{}
 	}
 }
@@ -279,11 +279,11 @@ func (c *cursor) endLine() {
 	case inBlock && blank && !l.hasContent: // its position among the other lines counts
 		c.draft.lines = append(c.draft.lines, line{path: cutAtUntakenItem(c.pathAbove(maxIndent)), blank: true, notTaken: c.notTaken})
 		return
-	case inBlock && blank && len(l.structuralHoles) > 0 && !c.withinBlock(indent): // an unknown value after the block
+	case inBlock && blank && len(l.leadingUnknowns) > 0 && !c.withinBlock(indent): // an unknown value after the block
 		l.path = c.pathAbove(indent)
 	case inBlock:
 		l.path = c.pathAbove(maxIndent)
-	case blank && len(l.structuralHoles) == 0, strings.HasPrefix(content, "#") && len(l.structuralHoles) == 0:
+	case blank && len(l.leadingUnknowns) == 0, strings.HasPrefix(content, "#") && len(l.leadingUnknowns) == 0:
 		return
 	case blank, strings.HasPrefix(content, "#"): // only an unknown value may add fields here
 		l.path = c.pathAbove(indent)
@@ -311,18 +311,20 @@ func (c *cursor) withinBlock(indent int) bool {
 // maxIndent is deeper than any line.
 const maxIndent = 1 << 24
 
+// recordLine adds a line to the document. Unknown values that may expand to further fields are also
+// recorded for the fields that they may affect.
 func (c *cursor) recordLine(l pendingLine, parent []string, startsField bool) {
-	guards := slices.DeleteFunc(slices.Clone(l.dependencies), func(m dependency) bool { return m.role != guardRole })
-	add := func(path []string, marks ...dependency) {
-		c.draft.lines = append(c.draft.lines, line{path: cutAtUntakenItem(path), fullPath: path, dependencies: slices.Concat(guards, marks), notTaken: l.notTaken})
+	guards := slices.DeleteFunc(slices.Clone(l.dependencies), func(dep dependency) bool { return dep.role != guardRole })
+	add := func(path []string, extra ...dependency) {
+		c.draft.lines = append(c.draft.lines, line{path: cutAtUntakenItem(path), fullPath: path, dependencies: slices.Concat(guards, extra), notTaken: l.notTaken})
 	}
 	l.fullPath = l.path
 	l.path = cutAtUntakenItem(l.path)
 	c.draft.lines = append(c.draft.lines, l.line)
-	if startsField && len(l.structuralHoles) > 0 {
-		add(parent, l.structuralHoles...)
+	if startsField && len(l.leadingUnknowns) > 0 {
+		add(parent, l.leadingUnknowns...)
 	}
-	for _, leaf := range l.leaves {
+	for _, leaf := range l.unknownLeaves {
 		standIn := !l.notTaken && (leaf.arbitraryStandIn || leaf.causes.Has(Encrypted|Lookup))
 		add(slices.Concat(parent, leaf.path), dependency{id: hash(append([]string{leaf.id}, leaf.path...)...), layout: l.leafLayout, causes: leaf.causes, standIn: standIn})
 	}

@@ -79,6 +79,7 @@ const (
 	placementRole
 )
 
+// line is a line of template output, with the unknown values and conditions that shape it.
 type line struct {
 	// path is the line's field. fullPath also continues into list items of branches that are not taken.
 	path, fullPath []string
@@ -96,7 +97,7 @@ func (l line) isBelow(path []string) bool {
 }
 
 func (l line) isComputed() bool {
-	return slices.ContainsFunc(l.dependencies, func(m dependency) bool { return m.role == valueRole })
+	return slices.ContainsFunc(l.dependencies, func(dep dependency) bool { return dep.role == valueRole })
 }
 
 // documentDraft collects the lines of a document while it is read.
@@ -115,9 +116,9 @@ func (d *documentDraft) document() Document {
 		out.Text = d.text.String()
 	}
 
-	guards := slices.DeleteFunc(slices.Clone(d.kindLine().dependencies), func(m dependency) bool { return m.role != guardRole })
-	for _, m := range guards {
-		out.Guard.add(m)
+	guards := slices.DeleteFunc(slices.Clone(d.kindLine().dependencies), func(dep dependency) bool { return dep.role != guardRole })
+	for _, dep := range guards {
+		out.Guard.add(dep)
 	}
 	d.markRepeatedKeys(guards)
 	d.followAliases()
@@ -135,9 +136,9 @@ func (d *documentDraft) document() Document {
 			continue
 		}
 		field.Token = hash(field.Token, l.knownText)
-		for _, m := range l.dependencies {
-			if !hasGuard(guards, m) {
-				field.add(m)
+		for _, dep := range l.dependencies {
+			if !hasGuard(guards, dep) {
+				field.add(dep)
 			}
 		}
 		out.readTypeOrName(l)
@@ -155,19 +156,20 @@ func (d *documentDraft) document() Document {
 
 // kindLine returns the line with `kind`, or else the first. Its conditions are those of the document.
 func (d *documentDraft) kindLine() line {
-	isKind := func(l line) bool { return slices.Equal(l.path, []string{"kind"}) && l.notTaken != d.hasContent }
+	// A document that the stand-ins produce has its kind in a taken branch, and any other in an untaken one.
+	isKind := func(l line) bool { return slices.Equal(l.path, []string{"kind"}) && l.notTaken == !d.hasContent }
 	return d.lines[max(0, slices.IndexFunc(d.lines, isKind))]
 }
 
-func (f *Field) add(m dependency) {
-	if m.id != "" {
-		f.Token = hash(f.Token, m.id)
+func (f *Field) add(dep dependency) {
+	if dep.id != "" {
+		f.Token = hash(f.Token, dep.id)
 	}
-	if m.layout != "" {
-		f.Layout = hash(f.Layout, f.Token, m.layout)
+	if dep.layout != "" {
+		f.Layout = hash(f.Layout, f.Token, dep.layout)
 	}
-	f.Causes = f.Causes.With(Causes{Sources: m.causes.Sources, Calls: m.causes.Calls})
-	f.StandIn = f.StandIn || m.standIn
+	f.Causes = f.Causes.With(Causes{Sources: dep.causes.Sources, Calls: dep.causes.Calls})
+	f.StandIn = f.StandIn || dep.standIn
 }
 
 func (f *Field) encodeAsHex() {
@@ -183,25 +185,26 @@ func (d *Document) readTypeOrName(l line) {
 	if len(l.fullPath) > 0 && l.fullPath[0] == "items" {
 		types, path = &d.Items, strings.Join(l.fullPath[min(2, len(l.fullPath)):], "\x00")
 	}
-	_, text, isEntry := strings.Cut(l.renderedText, ":")
+	_, text, hasKey := strings.Cut(l.renderedText, ":")
 	text, _, _ = strings.Cut(text, " #")
 	value := Scalar{Text: strings.Trim(text, " \t\r\"'"), Computed: l.isComputed()}
 	if m := flowName.FindStringSubmatch(value.Text); m != nil && path == "metadata" {
 		path, value.Text = "metadata\x00name", m[1]
 	}
 	switch {
-	case types == &d.Items && path == "":
+	case types == &d.Items && path == "": // the `items` key itself, or the start of an item
 		content := strings.Trim(l.renderedText, " -")
 		hasInlineItems := content != "" && content != "items:" && value.Text != "[]"
 		if value.Computed || hasInlineItems {
 			types.addUnknown()
 		}
-	case !isEntry && !value.Computed && l.renderedText == "", isEntry && value == Scalar{}: // no value
+	case !hasKey && !value.Computed && l.renderedText == "", hasKey && value == Scalar{}:
+		return // the line has no value
 	case path == "apiVersion":
-		types.APIVersions = addScalar(types.APIVersions, value, isEntry)
+		types.APIVersions = addScalar(types.APIVersions, value, hasKey)
 	case path == "kind":
-		types.Kinds = addScalar(types.Kinds, value, isEntry)
-	case path == "metadata\x00name" && types == &d.Types && !isEntry:
+		types.Kinds = addScalar(types.Kinds, value, hasKey)
+	case path == "metadata\x00name" && types == &d.Types && !hasKey: // the name continues on this line
 		d.Name.Computed = true
 	case path == "metadata\x00name" && types == &d.Types:
 		value.Computed = value.Computed || d.Name != Scalar{}
@@ -211,10 +214,11 @@ func (d *Document) readTypeOrName(l line) {
 
 // addScalar adds the value on a line. A line without a key, such as that of an unknown entry
 // of an encoded map, belongs to the last value.
-func addScalar(values []Scalar, value Scalar, isEntry bool) []Scalar {
+func addScalar(values []Scalar, value Scalar, hasKey bool) []Scalar {
 	switch {
-	case isEntry:
-		value.Computed = value.Computed || strings.ContainsAny(value.Text, "*&!|>")
+	case hasKey:
+		isIndirect := strings.ContainsAny(value.Text, "*&!|>") // a YAML alias, anchor, tag or block scalar
+		value.Computed = value.Computed || isIndirect
 		return append(values, value)
 	case len(values) == 0:
 		return []Scalar{{Computed: true}}

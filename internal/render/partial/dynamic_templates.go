@@ -194,11 +194,11 @@ func (e *Evaluator) isLargeContext(dot any) bool {
 
 // includeAny calls a template whose name may be unknown.
 func (e *Evaluator) includeAny(name, dot any) (any, error) {
-	switch name := e.narrow(name).(type) {
+	switch name := e.narrowToBranch(name).(type) {
 	case string:
 		return e.include(name, dot)
 	case *choice:
-		return e.forkOnChoice(name, func(side any) (any, error) { return e.includeAny(side, dot) })
+		return e.evalEachSide(name, func(side any) (any, error) { return e.includeAny(side, dot) })
 	}
 	u := e.summarize(name)
 	standIn := func(name string) (any, error) { return e.include(name, dot) }
@@ -208,25 +208,25 @@ func (e *Evaluator) includeAny(name, dot any) (any, error) {
 		}
 		return e.skipTemplate(u, dot, e.anyTemplateModifiesMaps()), nil
 	}
-	return e.forkOnStandIn(u, standIn, other)
+	return e.evalStandInOrElse(u, standIn, other)
 }
 
-// forkOnStandIn runs the stand-in of a template's name or text. otherwise gives the output for the case
+// evalStandInOrElse runs the stand-in of a template's name or text. otherwise gives the output for the case
 // that the real value differs.
-func (e *Evaluator) forkOnStandIn(u *unknown, run func(string) (any, error), otherwise func() (any, error)) (any, error) {
+func (e *Evaluator) evalStandInOrElse(u *unknown, run func(string) (any, error), otherwise func() (any, error)) (any, error) {
 	standIn, isText := u.standIn.(string)
 	if !isText || u.arbitraryStandIn {
 		return otherwise()
 	}
-	return e.fork(newCondition(u, "as assumed", true), func() (any, error) { return run(standIn) }, otherwise)
+	return e.evalIfElse(newCondition(u, "as assumed", true), func() (any, error) { return run(standIn) }, otherwise)
 }
 
 func (e *Evaluator) tpl(source, dot any) (any, error) {
-	switch source := e.narrow(source).(type) {
+	switch source := e.narrowToBranch(source).(type) {
 	case string:
 		return e.tplString(source, dot)
 	case *choice:
-		return e.forkOnChoice(source, func(side any) (any, error) { return e.tpl(side, dot) })
+		return e.evalEachSide(source, func(side any) (any, error) { return e.tpl(side, dot) })
 	case Text:
 		u := source.summary()
 		u.arbitraryStandIn = false
@@ -252,7 +252,7 @@ func (e *Evaluator) tplUnknown(source any, u *unknown, dot any) (any, error) {
 		modifies := actions&modifyingActions != 0 || actions&callingActions != 0 && e.anyTemplateModifiesMaps()
 		return e.skipTemplate(u, dot, modifies), nil
 	}
-	return e.forkOnStandIn(u, standIn, other)
+	return e.evalStandInOrElse(u, standIn, other)
 }
 
 func (e *Evaluator) tplString(source string, dot any) (any, error) {

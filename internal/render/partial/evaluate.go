@@ -173,7 +173,7 @@ func (e *Evaluator) addDefinitions(f *File) {
 // error is a *manifest.Error that occurs whatever the unknown values are.
 func (e *Evaluator) Execute(name string, dot, enabled any) ([]Document, error) {
 	e.output = nil
-	_, err := e.fork(e.branchCondition(enabled), func() (any, error) { return nil, e.runTemplate(e.templates[name], dot) }, nil)
+	_, err := e.evalIfElse(e.branchCondition(enabled), func() (any, error) { return nil, e.runTemplate(e.templates[name], dot) }, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -245,9 +245,9 @@ func (e *Evaluator) evalNodes(dot any, nodes []parse.Node) error {
 	for i, node := range nodes {
 		// After a `break` or `continue` that may have run, the remaining nodes run only if it has not.
 		if e.loop != nil {
-			if skipped := e.truthOf(e.loop.skipped.value); !skipped.isConstant(false) {
-				_, err := e.fork(skipped, nil, func() (any, error) {
-					e.assign(e.loop.skipped, false)
+			if skipped := e.truthOf(e.loop.skipsRest.value); !skipped.isConstant(false) {
+				_, err := e.evalIfElse(skipped, nil, func() (any, error) {
+					e.assign(e.loop.skipsRest, false)
 					return nil, e.evalNodes(dot, nodes[i:])
 				})
 				return err
@@ -289,9 +289,9 @@ func (e *Evaluator) evalNode(dot any, node parse.Node) error {
 		return err
 	case *parse.BreakNode:
 		e.assign(e.loop.stopped, true)
-		e.assign(e.loop.skipped, true)
+		e.assign(e.loop.skipsRest, true)
 	case *parse.ContinueNode:
-		e.assign(e.loop.skipped, true)
+		e.assign(e.loop.skipsRest, true)
 	}
 	return nil
 }
@@ -306,7 +306,7 @@ func (e *Evaluator) evalIfOrWith(dot any, n *parse.BranchNode) error {
 	if n.NodeType == parse.NodeWith {
 		inner = v
 	}
-	_, err = e.fork(e.branchCondition(v), e.bodyFunc(inner, n.List), e.bodyFunc(dot, n.ElseList))
+	_, err = e.evalIfElse(e.branchCondition(v), e.bodyFunc(inner, n.List), e.bodyFunc(dot, n.ElseList))
 	return err
 }
 
@@ -332,7 +332,7 @@ func (e *Evaluator) bodyFunc(dot any, list *parse.ListNode) func() (any, error) 
 }
 
 func (e *Evaluator) declare(name string, value any) {
-	e.variables = append(e.variables, &variable{name, value, e.tick()})
+	e.variables = append(e.variables, &variable{name, value, e.nextTimestamp()})
 }
 
 func (e *Evaluator) popVariables(count int) { e.variables = e.variables[:count] }
@@ -445,5 +445,5 @@ func (e *Evaluator) shortCircuit(dot any, isOr bool, operands []parse.Node, pipe
 	if !isOr {
 		ends = ends.not()
 	}
-	return e.fork(ends, func() (any, error) { return first, nil }, func() (any, error) { return e.shortCircuit(dot, isOr, operands[1:], piped) })
+	return e.evalIfElse(ends, func() (any, error) { return first, nil }, func() (any, error) { return e.shortCircuit(dot, isOr, operands[1:], piped) })
 }

@@ -12,7 +12,7 @@ import (
 // partly unknown; their class (classes.go) says which maps that result may refer to.
 func (e *Evaluator) evalFunction(name string, args []any) (any, error) {
 	for i := range args {
-		args[i] = e.narrow(args[i])
+		args[i] = e.narrowToBranch(args[i])
 	}
 	if functionClasses[name] == unclassified {
 		e.giveUp("it is unknown what the function %s does with its arguments", name)
@@ -71,7 +71,7 @@ func (e *Evaluator) apply(name string, c functionClass, args []any, operation fu
 	case computing:
 		u.shape = scalarShape
 	case building:
-		u.aliases = newAliasNode(e.tick())
+		u.aliases = newAliasNode(e.nextTimestamp())
 	default:
 		u.aliases = e.aliasNodeFor(args...)
 	}
@@ -192,9 +192,9 @@ func (e *Evaluator) failure(message any) error {
 
 // required assumes that an unknown value is set, since Helm would apply nothing otherwise.
 func (e *Evaluator) required(message, v any) (any, error) {
-	switch v := e.narrow(v).(type) {
+	switch v := e.narrowToBranch(v).(type) {
 	case *choice:
-		return e.forkOnChoice(v, func(side any) (any, error) { return e.required(message, side) })
+		return e.evalEachSide(v, func(side any) (any, error) { return e.required(message, side) })
 	case *unknown:
 		if v.standIn == nil || same(v.standIn, "") {
 			assumedPresent := *v
@@ -212,9 +212,9 @@ func (e *Evaluator) required(message, v any) (any, error) {
 }
 
 func (e *Evaluator) typeFunction(name string, leading []any, v any) (any, error) {
-	switch u := e.narrow(v).(type) {
+	switch u := e.narrowToBranch(v).(type) {
 	case *choice:
-		return e.forkOnChoice(u, func(side any) (any, error) { return e.typeFunction(name, leading, side) })
+		return e.evalEachSide(u, func(side any) (any, error) { return e.typeFunction(name, leading, side) })
 	case Text:
 		v = ""
 	case *unknown:
@@ -246,7 +246,7 @@ func (e *Evaluator) listFunction(name string, args []any) (result any, handled b
 		inspected = nil
 	case "append", "push", "prepend":
 		inspected = args[:min(1, len(args))]
-	case "concat", "first", "last", "rest", "initial", "reverse", "slice", "len":
+	case "concat", "first", "last", "rest", "initial", "reverse", "slice", "len": // all arguments must be concrete
 	default:
 		return nil, false, nil
 	}
@@ -261,7 +261,7 @@ func (e *Evaluator) listFunction(name string, args []any) (result any, handled b
 func (e *Evaluator) sortAlpha(list any) (any, error) {
 	const name = "sortAlpha"
 	if c, ok := list.(*choice); ok && mayBeStringSlice(c) {
-		return e.forkOnChoice(c, func(side any) (any, error) { return e.sortAlpha(e.narrow(side)) })
+		return e.evalEachSide(c, func(side any) (any, error) { return e.sortAlpha(e.narrowToBranch(side)) })
 	}
 	if texts, ok := list.([]string); ok {
 		if !slices.IsSorted(texts) && !e.isLocalToBranch(texts) {
@@ -270,7 +270,7 @@ func (e *Evaluator) sortAlpha(list any) (any, error) {
 		return e.call(name, []any{texts})
 	}
 	sorted, err := e.apply(name, building, []any{list}, func(args []any) (any, error) {
-		return e.call(name, []any{e.clone(args[0], false, 0)})
+		return e.call(name, []any{e.deepCopy(args[0])})
 	})
 	if u, ok := list.(*unknown); ok && !u.rawInput && u.aliases != nil {
 		e.noteWrite(u.aliases, e.describeWrite(name, u.id), map[*aliasNode]bool{})

@@ -32,7 +32,7 @@ func setsEmptyDict(function string, operands []parse.Node) bool {
 
 // emptyMapFor returns the map to assign for `set target key dict`: the shared one, or else newMap.
 func (e *Evaluator) emptyMapFor(target, key, newMap any) any {
-	owner, _ := asMap(e.narrow(target))
+	owner, _ := asMap(e.narrowToBranch(target))
 	name, named := key.(string)
 	if owner == nil || !named || len(e.branches) == 0 {
 		return newMap
@@ -83,6 +83,7 @@ func (e *Evaluator) updateLazyMaps(m map[string]any, key string, value any) {
 	written := e.lazyByAddress[address(m)]
 	switch {
 	case written == nil:
+		return
 	case key != unknownEntriesKey && e.existenceOf(value).isConstant(true):
 		e.assign(written.nonEmpty, true)
 	default:

@@ -108,7 +108,7 @@ func (e *Evaluator) answeredValue(call Call, argsSummary *unknown, answer Answer
 	branches := e.branches
 	e.branches = nil
 	defer func() { e.branches = branches }()
-	object := e.clone(answer.Object, false, 0).(map[string]any)
+	object := e.deepCopy(answer.Object).(map[string]any)
 	for _, path := range answer.Unknown {
 		parent := object
 		for _, key := range path[:len(path)-1] {

@@ -8,12 +8,13 @@ import (
 	"text/template/parse"
 )
 
-// loop is the state of a `range`. `break` sets stopped and skipped, and `continue` sets skipped. Both
-// are variables, so that they can depend on an unknown condition.
+// loop is the state of a template's `range`, whose collection may be unknown. `break` sets stopped and
+// skipsRest, and `continue` sets skipsRest. Both are variables, so that they can depend on an unknown
+// condition.
 type loop struct {
-	node             *parse.RangeNode
-	stopped, skipped *variable
-	loopVariables    []*variable
+	node               *parse.RangeNode
+	stopped, skipsRest *variable
+	loopVariables      []*variable
 }
 
 func (e *Evaluator) evalRange(dot any, n *parse.RangeNode) error {
@@ -22,13 +23,13 @@ func (e *Evaluator) evalRange(dot any, n *parse.RangeNode) error {
 	if err != nil {
 		return err
 	}
-	l := &loop{node: n, stopped: &variable{value: false, createdAt: e.tick()}, skipped: &variable{value: false, createdAt: e.tick()}}
+	l := &loop{node: n, stopped: &variable{value: false, createdAt: e.nextTimestamp()}, skipsRest: &variable{value: false, createdAt: e.nextTimestamp()}}
 	for _, declared := range n.Pipe.Decl {
 		v, _ := e.findVariable(declared.Ident[0]) // the pipeline has just set it
 		l.loopVariables = append(l.loopVariables, v)
 	}
 	if n.ElseList != nil {
-		if _, err := e.fork(e.truthOf(collection), nil, e.bodyFunc(dot, n.ElseList)); err != nil {
+		if _, err := e.evalIfElse(e.truthOf(collection), nil, e.bodyFunc(dot, n.ElseList)); err != nil {
 			return err
 		}
 	}
@@ -42,8 +43,9 @@ func (e *Evaluator) evalRange(dot any, n *parse.RangeNode) error {
 	return e.iterate(l, collection)
 }
 
+// iterate runs the loop body for a collection. For a choice between two collections, it covers both.
 func (e *Evaluator) iterate(l *loop, collection any) error {
-	collection = e.narrow(collection)
+	collection = e.narrowToBranch(collection)
 	if m, ok := asMap(collection); ok {
 		return e.iterateMap(l, m)
 	}
@@ -51,7 +53,7 @@ func (e *Evaluator) iterate(l *loop, collection any) error {
 	case nil:
 		return nil
 	case *choice:
-		_, err := e.forkOnChoice(c, func(v any) (any, error) { return nil, e.iterate(l, v) })
+		_, err := e.evalEachSide(c, func(v any) (any, error) { return nil, e.iterate(l, v) })
 		return err
 	case *unknown, Text:
 		return e.iterateUnknown(l, e.toUnknown(c))
@@ -96,14 +98,14 @@ func (e *Evaluator) elementsOf(collection any) (keys, elements []any, ok bool) {
 
 func (e *Evaluator) iterateMap(l *loop, m map[string]any) error {
 	entries := maps.Clone(m)
-	rest, hasUnknownEntries := entries[unknownEntriesKey]
+	otherEntries, hasUnknownEntries := entries[unknownEntriesKey]
 	delete(entries, unknownEntriesKey)
 	// Unknown entries may sort before, between and after the known ones. That order matters only if the
 	// body changes or reads state outside the loop.
 	var unknownEntries *unknown
 	effect := changesNothing
 	if hasUnknownEntries {
-		unknownEntries = e.toUnknown(rest)
+		unknownEntries = e.toUnknown(otherEntries)
 		effect = e.evalUnknownIterations(l, unknownEntries)
 	}
 	keys := slices.Sorted(maps.Keys(entries))
@@ -112,6 +114,8 @@ func (e *Evaluator) iterateMap(l *loop, m map[string]any) error {
 			return err
 		}
 		isLast := i == len(keys)-1
+		// So they are evaluated again after each known entry if the body reads such state, or at the
+		// end if it only changes some.
 		if effect == readsState || effect == changesState && isLast {
 			e.evalUnknownIterations(l, unknownEntries)
 		}
@@ -145,8 +149,9 @@ func (e *Evaluator) iterateUnknown(l *loop, u *unknown) error {
 	return nil
 }
 
+// evalIteration runs the loop body once, under the condition that when holds and no `break` has run.
 func (e *Evaluator) evalIteration(l *loop, when condition, key, element any) error {
-	_, err := e.fork(and(when, e.truthOf(l.stopped.value).not()), e.loopBody(l, key, element), nil)
+	_, err := e.evalIfElse(and(when, e.truthOf(l.stopped.value).not()), e.loopBody(l, key, element), nil)
 	return err
 }
 
@@ -156,7 +161,7 @@ func (e *Evaluator) loopBody(l *loop, key, element any) func() (any, error) {
 		defer e.popVariables(len(e.variables))
 		for i, v := range l.loopVariables {
 			value := element
-			if i+1 < len(l.loopVariables) {
+			if isKeyVariable := i+1 < len(l.loopVariables); isKeyVariable {
 				value = key
 			}
 			if l.node.Pipe.IsAssign {
@@ -165,7 +170,7 @@ func (e *Evaluator) loopBody(l *loop, key, element any) func() (any, error) {
 				e.declare(v.name, value)
 			}
 		}
-		l.skipped = &variable{value: false, createdAt: e.tick()}
+		l.skipsRest = &variable{value: false, createdAt: e.nextTimestamp()}
 		return nil, e.evalList(element, l.node.List)
 	}
 }

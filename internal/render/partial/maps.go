@@ -15,7 +15,7 @@ func (e *Evaluator) mapFunction(name string, args []any) (result any, handled bo
 	case name == "dict":
 		result, err = e.dict(args)
 	case name == "deepCopy" && n == 1:
-		result = e.clone(args[0], false, 0)
+		result = e.deepCopy(args[0])
 	case name == "index" && n > 0:
 		result, err = e.index(args[0], args[1:])
 	case name == "set" && n == 3:
@@ -84,13 +84,13 @@ func (e *Evaluator) index(v any, keys []any) (any, error) {
 	if len(keys) == 0 {
 		return v, nil
 	}
-	v = e.narrow(v)
+	v = e.narrowToBranch(v)
 	name, named := keys[0].(string)
 	_, isMap := asMap(v)
 	var err error
 	switch container := v.(type) {
 	case *choice:
-		return e.forkOnChoice(container, func(side any) (any, error) { return e.index(side, keys) })
+		return e.evalEachSide(container, func(side any) (any, error) { return e.index(side, keys) })
 	case *unknown:
 		isMap = true
 	}
@@ -122,12 +122,12 @@ func (e *Evaluator) indexUnknown(container, key any) (any, error) {
 }
 
 func (e *Evaluator) set(target, key, value any) (any, error) {
-	target = e.narrow(target)
+	target = e.narrowToBranch(target)
 	m, isMap := asMap(target)
 	name, named := key.(string)
 	switch t := target.(type) {
 	case *choice:
-		_, err := e.forkOnChoice(t, func(side any) (any, error) { return e.set(side, key, value) })
+		_, err := e.evalEachSide(t, func(side any) (any, error) { return e.set(side, key, value) })
 		return target, err
 	case *unknown:
 		return e.setUnknown(t, key, value), nil

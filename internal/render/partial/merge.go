@@ -22,9 +22,9 @@ func (e *Evaluator) mergeAll(name string, args []any) (result any, err error) {
 // merge modifies a map as Sprig does, entry by entry.
 func (e *Evaluator) merge(name string, target, source any, depth int) (any, error) {
 	e.chargeVisit(depth)
-	target = e.narrow(target)
+	target = e.narrowToBranch(target)
 	if c, ok := target.(*choice); ok {
-		return e.forkOnChoice(c, func(side any) (any, error) { return e.merge(name, side, source, depth+1) })
+		return e.evalEachSide(c, func(side any) (any, error) { return e.merge(name, side, source, depth+1) })
 	}
 	from, sourceOK := e.asReadableMap(source)
 	if u, ok := target.(*unknown); ok && sourceOK {
@@ -39,10 +39,10 @@ func (e *Evaluator) merge(name string, target, source any, depth int) (any, erro
 	}
 	keys := sortedKeys(from)
 	oldUnknownEntries := unknownEntriesOf(into)
-	var rest *unknown
+	var newUnknownEntries *unknown
 	if from[unknownEntriesKey] != nil {
 		keys = sortedKeys(from, into)
-		rest = e.mergedUnknownEntries(name, oldUnknownEntries, from[unknownEntriesKey])
+		newUnknownEntries = e.mergedUnknownEntries(name, oldUnknownEntries, from[unknownEntriesKey])
 	}
 	for _, key := range keys {
 		merged, err := e.mergeEntry(name, e.mapEntry(into, key), e.mapEntry(from, key), depth+1)
@@ -51,13 +51,13 @@ func (e *Evaluator) merge(name string, target, source any, depth int) (any, erro
 		}
 		e.updateKnownMap(into, key, merged)
 	}
-	if rest == nil {
+	if newUnknownEntries == nil {
 		return into, nil
 	}
 	if !isMissing(oldUnknownEntries) {
 		e.writeThroughUnknown(e.toUnknown(oldUnknownEntries), modification{operation: name, value: from[unknownEntriesKey], deep: true})
 	}
-	e.updateKnownMap(into, unknownEntriesKey, rest)
+	e.updateKnownMap(into, unknownEntriesKey, newUnknownEntries)
 	return into, nil
 }
 
@@ -82,9 +82,9 @@ func (e *Evaluator) mergeIntoUnknown(name string, target *unknown, from map[stri
 	if out.aliases == nil {
 		return out // it is no map, so the real call fails
 	}
-	given := e.summarize(from)
+	source := e.summarize(from)
 	into, _ := asMap(target.standIn)
-	out.standIn, _ = e.mergeStandIns(name, []any{into, given.standIn}) // two maps always merge
+	out.standIn, _ = e.mergeStandIns(name, []any{into, source.standIn}) // two maps always merge
 	e.writeEntries(name, target, from)
 	return out
 }
@@ -102,14 +102,15 @@ func (e *Evaluator) writeEntries(name string, target *unknown, from map[string]a
 func (e *Evaluator) mergeStandIns(name string, standIns []any) (any, error) {
 	target := standIns[0]
 	if m, _ := asMap(target); m == nil || e.inUnlikelyBranch(anySource) {
-		target = e.clone(target, false, 0)
+		target = e.deepCopy(target)
 	}
-	return e.call(name, []any{target, e.clone(standIns[1], false, 0)})
+	return e.call(name, []any{target, e.deepCopy(standIns[1])})
 }
 
-// mergeEntry returns the merged value of one key. `merge` keeps a non-empty old value.
+// mergeEntry returns the merged value of one key. Two maps are merged. Otherwise `mergeOverwrite` takes
+// the incoming value, and `merge` keeps a non-empty old one.
 func (e *Evaluator) mergeEntry(name string, old, incoming any, depth int) (any, error) {
-	old, incoming = e.narrow(old), e.narrow(incoming)
+	old, incoming = e.narrowToBranch(old), e.narrowToBranch(incoming)
 	overwrites := name == "mergeOverwrite"
 	switch {
 	case isMissing(incoming):
@@ -131,7 +132,7 @@ func (e *Evaluator) mergeEntry(name string, old, incoming any, depth int) (any, 
 // mayBeNil reports whether an entry may be nil, which `merge` skips. A chart value that hidden values
 // set to null does not count, since Helm removes it.
 func (e *Evaluator) mayBeNil(v any) bool {
-	switch v := e.narrow(v).(type) {
+	switch v := e.narrowToBranch(v).(type) {
 	case *choice:
 		return e.mayBeNil(v.then) || e.mayBeNil(v.otherwise)
 	case *unknown:
@@ -143,7 +144,7 @@ func (e *Evaluator) mayBeNil(v any) bool {
 }
 
 func (e *Evaluator) mayBeMap(v any) bool {
-	switch v := e.narrow(v).(type) {
+	switch v := e.narrowToBranch(v).(type) {
 	case *choice:
 		return e.mayBeMap(v.then) || e.mayBeMap(v.otherwise)
 	case *unknown:
@@ -157,10 +158,10 @@ func (e *Evaluator) mayBeMap(v any) bool {
 // mergeMaps merges two entries that may both be maps. Sprig then modifies the old one.
 func (e *Evaluator) mergeMaps(name string, old, incoming any, depth int) (any, error) {
 	if c, ok := old.(*choice); ok {
-		return e.forkOnChoice(c, func(side any) (any, error) { return e.mergeEntry(name, side, incoming, depth+1) })
+		return e.evalEachSide(c, func(side any) (any, error) { return e.mergeEntry(name, side, incoming, depth+1) })
 	}
 	if c, ok := incoming.(*choice); ok {
-		return e.forkOnChoice(c, func(side any) (any, error) { return e.mergeEntry(name, old, side, depth+1) })
+		return e.evalEachSide(c, func(side any) (any, error) { return e.mergeEntry(name, old, side, depth+1) })
 	}
 	if target, ok := old.(*unknown); ok {
 		merged, err := e.pickEntry(name, old, incoming)
@@ -186,7 +187,7 @@ func (e *Evaluator) mergeMaps(name string, old, incoming any, depth int) (any, e
 		return inPlace()
 	}
 	replaced := func() (any, error) { return e.pickEntry(name, old, incoming) }
-	return e.fork(newCondition(e.withCurrentEdits(source), "is a map", likelyMap), inPlace, replaced)
+	return e.evalIfElse(newCondition(e.withCurrentEdits(source), "is a map", likelyMap), inPlace, replaced)
 }
 
 // pickEntry lets Sprig decide between two entries. It modifies neither.

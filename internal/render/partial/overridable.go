@@ -79,7 +79,7 @@ func markKey(values, overrides map[string]any, path []string, id string) {
 		markKey(inner, innerOverrides, path[1:], hash(id, key))
 	case isMap:
 		markOverridable(inner, innerOverrides, nil, hash(id, key))
-	case overridden:
+	case overridden: // a later layer sets it, so it stays known
 	case exists:
 		values[key] = newOverridable(value, id, key)
 	default:

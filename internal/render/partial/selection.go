@@ -21,7 +21,7 @@ func (e *Evaluator) visibleTexts(v any) []string {
 			continue
 		}
 		switch v := queue[0].(type) {
-		case nil, missing, bool, int, int64, float64:
+		case nil, missing, bool, int, int64, float64: // these hold no text
 		case string:
 			texts = append(texts, v)
 		case []any:
@@ -51,7 +51,7 @@ func (e *Evaluator) includeOneOf(name *unknown, texts []string, dot any) (any, e
 		}
 		selected := func() (any, error) { return e.include(text, dot) }
 		others := func() (any, error) { return e.includeOneOf(name, texts[i+1:], dot) }
-		return e.fork(newCondition(name, "is "+text, false), selected, others)
+		return e.evalIfElse(newCondition(name, "is "+text, false), selected, others)
 	}
 	return derive(name, "include"), nil // a name that occurs only in hidden values is not followed
 }

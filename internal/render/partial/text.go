@@ -134,7 +134,7 @@ func (e *Evaluator) emit(v any) {
 
 // print is what an action writes for a value.
 func (e *Evaluator) print(v any) Text {
-	switch v := e.narrow(v).(type) {
+	switch v := e.narrowToBranch(v).(type) {
 	case string:
 		if v == "" {
 			return nil
@@ -145,7 +145,7 @@ func (e *Evaluator) print(v any) Text {
 	case *choice:
 		output := e.output
 		e.output = nil
-		_, _ = e.forkOnChoice(v, func(side any) (any, error) { // printing does not fail
+		_, _ = e.evalEachSide(v, func(side any) (any, error) { // printing does not fail
 			e.emit(side)
 			return nil, nil
 		})
@@ -159,7 +159,7 @@ func (e *Evaluator) print(v any) Text {
 	} else if u.arbitraryStandIn {
 		text = ""
 	}
-	if e.isFullyKnown(e.narrow(v)) {
+	if e.isFullyKnown(e.narrowToBranch(v)) {
 		return Text{{text: text}}
 	}
 	return Text{{kind: unknownPiece, text: text, id: u.id, causes: u.causes, arbitraryStandIn: u.arbitraryStandIn}}
@@ -283,7 +283,7 @@ func (e *Evaluator) encode(name string, v any) (any, error) {
 	if len(text) != 1 {
 		return result, nil
 	}
-	text[0].encoded = &encodedValue{value: e.clone(v, true, 0), format: name}
+	text[0].encoded = &encodedValue{value: e.copyAsJSON(v), format: name}
 	if u, ok := v.(*unknown); ok && u.arbitraryStandIn && u.standIn == nil {
 		text[0].text = ""
 	}
@@ -300,7 +300,7 @@ func (e *Evaluator) encode(name string, v any) (any, error) {
 
 func (e *Evaluator) unknownLeaves(v any, path []string) (out []leaf) {
 	e.chargeVisit(len(path))
-	v, path = e.narrow(v), slices.Clip(path)
+	v, path = e.narrowToBranch(v), slices.Clip(path)
 	m, _ := asMap(v)
 	for _, key := range slices.Sorted(maps.Keys(m)) {
 		if key == unknownEntriesKey {
@@ -337,7 +337,7 @@ func (e *Evaluator) decode(name string, v any) (any, error) {
 	if !readable || !isMap && !isList {
 		return decoded, nil
 	}
-	value = e.clone(value, true, 0)
+	value = e.copyAsJSON(value)
 	if !reflect.DeepEqual(e.summarize(value).standIn, e.summarize(decoded).standIn) {
 		return decoded, nil
 	}

@@ -64,7 +64,7 @@ func (e *Evaluator) evalUnknownIterations(l *loop, collection *unknown) loopEffe
 	}
 
 	c := &loopAnalysis{
-		Evaluator: e, startedAt: e.tick(), causes: collection.causes.withoutActions(), firstBit: e.carriedBits,
+		Evaluator: e, startedAt: e.nextTimestamp(), causes: collection.causes.withoutActions(), firstBit: e.carriedBits,
 		carriedByLocation: map[location]*carriedState{}, logs: map[*editLog]bool{}, histories: map[uint64]*unknown{},
 	}
 	defer func() { e.carriedBits = c.firstBit }()

@@ -249,7 +249,7 @@ func (e *Evaluator) summarize(v any) *unknown { return e.summarizeAt(v, 0) }
 
 func (e *Evaluator) summarizeAt(v any, depth int) *unknown {
 	e.chargeVisit(depth)
-	v = e.narrow(v)
+	v = e.narrowToBranch(v)
 	if m, ok := asMap(v); ok {
 		return e.summarizeMap(m, depth)
 	}
@@ -343,14 +343,18 @@ func same(a, b any) bool {
 	return x.Comparable() && x.Equal(y)
 }
 
-// clone copies the maps and lists of a value. With asJSON, numbers get the type that
-// encoding and decoding them gives.
-func (e *Evaluator) clone(v any, asJSON bool, depth int) any {
+// deepCopy copies the maps and lists of a value.
+func (e *Evaluator) deepCopy(v any) any { return e.cloneAt(v, false, 0) }
+
+// copyAsJSON is deepCopy, but numbers get the type that encoding and decoding them gives.
+func (e *Evaluator) copyAsJSON(v any) any { return e.cloneAt(v, true, 0) }
+
+func (e *Evaluator) cloneAt(v any, asJSON bool, depth int) any {
 	e.chargeVisit(depth)
 	if m, ok := asMap(v); ok {
 		out := make(map[string]any, len(m))
 		for key, entry := range m {
-			out[key] = e.clone(entry, asJSON, depth+1)
+			out[key] = e.cloneAt(entry, asJSON, depth+1)
 		}
 		return e.trackNewMap(out)
 	}
@@ -358,16 +362,16 @@ func (e *Evaluator) clone(v any, asJSON bool, depth int) any {
 	case []any:
 		out := make([]any, len(v))
 		for i, item := range v {
-			out[i] = e.clone(item, asJSON, depth+1)
+			out[i] = e.cloneAt(item, asJSON, depth+1)
 		}
 		return out
 	case *choice:
-		return &choice{v.when, e.clone(v.then, asJSON, depth+1), e.clone(v.otherwise, asJSON, depth+1), v.size}
+		return &choice{v.when, e.cloneAt(v.then, asJSON, depth+1), e.cloneAt(v.otherwise, asJSON, depth+1), v.size}
 	case *unknown:
 		out := *e.withCurrentEdits(v)
-		out.standIn = e.clone(v.standIn, asJSON, depth+1)
+		out.standIn = e.cloneAt(v.standIn, asJSON, depth+1)
 		if v.aliases != nil {
-			out.aliases, out.edits = newAliasNode(e.tick()), ""
+			out.aliases, out.edits = newAliasNode(e.nextTimestamp()), ""
 		}
 		return &out
 	case []string:

@@ -133,11 +133,11 @@ func (f *filler) fillScalar(n *yaml.Node, field, key string) {
 		return
 	}
 	template := spacedPlaceholder.ReplaceAllString(n.Value, "$${$1$2}")
-	plain := n.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle|yaml.LiteralStyle|yaml.FoldedStyle|yaml.TaggedStyle) == 0
+	isPlainScalar := n.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle|yaml.LiteralStyle|yaml.FoldedStyle|yaml.TaggedStyle) == 0
 	if f.Flux != nil {
 		// Flux substitutes in serialized YAML, which has quotes only where it needs them.
 		serialized, _ := kubeyaml.Marshal(map[string]string{"v": template}) // a string always can be
-		template, plain = strings.TrimPrefix(string(serialized), "v: "), true
+		template, isPlainScalar = strings.TrimPrefix(string(serialized), "v: "), true
 	}
 	use := model.Placeholder{Text: n.Value, Field: field, Position: f.object.Origin.At(n.Line, n.Column)}
 	if len(f.object.Sources) > 0 {
@@ -151,11 +151,11 @@ func (f *filler) fillScalar(n *yaml.Node, field, key string) {
 	case hasUnset && key == "replicas":
 		*n = yaml.Node{}
 		markUnset(used, model.FieldDropped)
-	case hasUnset && (slices.Contains([]string{"name", "namespace", "clusterName", "class"}, key) || strings.Contains(field, "abels")):
-		replace(n, placeholder.ReplaceAllStringFunc(text, func(s string) string { return model.NameForVariable(placeholder.FindStringSubmatch(s)[1]) }), plain)
+	case hasUnset && (slices.Contains([]string{"name", "namespace", "clusterName", "class"}, key) || strings.Contains(field, "abels")): // labels, matchLabels
+		replace(n, placeholder.ReplaceAllStringFunc(text, func(s string) string { return model.NameForVariable(placeholder.FindStringSubmatch(s)[1]) }), isPlainScalar)
 		markUnset(used, model.ReplacedByName)
 	default:
-		replace(n, text, plain)
+		replace(n, text, isPlainScalar)
 	}
 	for i := range used {
 		used[i].Default = n.Value
