@@ -78,7 +78,7 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 			u.InputsChanged = u.Peer == nil && slices.ContainsFunc(u.Inputs, c.fileChanged)
 		}
 		for _, u := range c.Units.Head {
-			u.InputsChanged = target.HiddenBy(u) != nil && c.changesFilesOfHiddenUnit(u)
+			u.InputsChanged = target.HiddenBy(u) != nil && c.changesFilesBelowUnbuiltParent(u)
 		}
 		if err := c.findDroppedByOldDefinitions(); err != nil {
 			return nil, err
@@ -140,9 +140,9 @@ func (r *Revisions) renderInitialUnits(mode Mode) error {
 	return cmp.Or(r.Base.Render(wanted), r.Head.Render(wanted))
 }
 
-// changesFilesOfHiddenUnit reports whether a source file of u changes, where u is a unit whose parent
-// could not be built in the base.
-func (c *Change) changesFilesOfHiddenUnit(u *target.Unit) bool {
+// changesFilesBelowUnbuiltParent reports whether a source file of u changes. The base lacks u, because
+// its parent could not be built there.
+func (c *Change) changesFilesBelowUnbuiltParent(u *target.Unit) bool {
 	files := u.Definition.Files()
 	if u.Owner != nil {
 		files = slices.Concat(files, u.Inputs) // a root unit's inputs include the repair itself
@@ -174,7 +174,7 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	c.DeletionsUnchecked = c.mayMissDeletions(headUnits)
 	headHasNoUnits := head.Plain != nil && len(headUnits) == 0
 	needsNoUnits := headHasNoUnits && len(baseUnits) == 0 && !mode.Prune && !mode.ChangedOnly
-	if needsNoUnits && !hasMalformedOrEncrypted(head.Plain) {
+	if needsNoUnits && !hasMalformedOrEncrypted(head.Plain) { // the rules can compare the snapshots as they are
 		c.Scopes = []*Scope{{Desired: head.Plain, Base: options.Stored}}
 		c.Stats = head.Stats()
 		return c, nil
@@ -206,7 +206,7 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	singleCluster := base != nil && (base.Plain != nil || !slices.ContainsFunc(baseUnits, hasController))
 	c.Units = target.Compare(headUnits, baseUnits, singleCluster)
 	for _, u := range c.Units.Base {
-		u.InputsChanged = true
+		u.InputsChanged = true // without two revisions, any file may have changed
 		u.FromCluster = observed.Has(u.Unit)
 	}
 	for _, u := range c.Units.Head {

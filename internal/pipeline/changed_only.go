@@ -21,26 +21,26 @@ import (
 
 // unchangedUnitsToRender lists the units to render next, once the changed ones are rendered.
 func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
-	inFullRun := func(u *target.Unit) bool { return u.InScope() || u.Content != 0 }
+	mayMatter := func(u *target.Unit) bool { return u.InScope() || u.Content != 0 }
 	if !c.accountsForEveryFile(units) || slices.ContainsFunc(units, hasChangedGap) || c.hasUnbuiltEdits() {
-		return c.withoutAddOns(pendingUnits(units, inFullRun))
+		return c.withoutAddOns(pendingUnits(units, mayMatter))
 	}
 	if slices.ContainsFunc(c.Units.Head, func(u *target.Unit) bool { return len(target.NewStops(u)) > 0 }) {
-		return c.withoutAddOns(pendingUnits(units, inFullRun)) // a unit can no longer sync, which may involve a pending one
+		return c.withoutAddOns(pendingUnits(units, mayMatter)) // a unit can no longer sync, which may involve a pending one
 	}
 
 	readByUnits := map[model.Reference]bool{}
 	for _, ref := range lists.FlatMap(units, func(u *target.Unit) []model.Reference { return u.Reads }) {
 		readByUnits[ref] = true
 	}
-	changes := lists.Filter(c.outcomes, func(o *apply.Outcome) bool { return o.Changes() && !affectsNoUnchangedUnit(o, readByUnits) })
+	farReaching := lists.Filter(c.outcomes, func(o *apply.Outcome) bool { return o.Changes() && !affectsNoUnchangedUnit(o, readByUnits) })
 	switch {
-	case len(changes) == 0:
+	case len(farReaching) == 0:
 		return nil
-	case c.updatesOnlyClusters(changes, units, readByUnits) && !c.competesWithPendingClusters(units):
-		return c.selectContextUnits(pendingUnits(units, func(u *target.Unit) bool { return inFullRun(u) && !hasOnlyClusters(u) }), changes)
+	case c.updatesOnlyClusters(farReaching, units, readByUnits) && !c.competesWithPendingClusters(units):
+		return c.selectContextUnits(pendingUnits(units, func(u *target.Unit) bool { return mayMatter(u) && !hasOnlyClusters(u) }), farReaching)
 	}
-	return c.selectContextUnits(pendingUnits(units, inFullRun), changes)
+	return c.selectContextUnits(pendingUnits(units, mayMatter), farReaching)
 }
 
 // accountsForEveryFile reports whether each changed file is documentation, the input of a unit, or a
@@ -60,8 +60,8 @@ func (c *Change) accountsForEveryFile(units []*target.Unit) bool {
 		mayOwn := func(u *target.Unit) bool { return u.Pending && u.MayOwn(file.name) }
 		switch {
 		case !render.MayRead(file.name) && !file.HasObjects() && !file.changesValueKeys(): // documentation
-		case isUnitInput[name] && !file.hasCustomKinds():
-		case !isUnitInput[name] && file.affectsNoOtherUnit() && !slices.ContainsFunc(units, mayOwn):
+		case isUnitInput[name] && !file.hasCustomKinds(): // rendering its unit shows the effect
+		case !isUnitInput[name] && file.affectsNoOtherUnit() && !slices.ContainsFunc(units, mayOwn): // a workload
 		default:
 			return false
 		}
@@ -86,9 +86,7 @@ func (f ChangedFile) hasCustomKinds() bool {
 	}
 	for _, match := range apiVersionLine.FindAllSubmatch(text, -1) {
 		group := model.GroupOf(string(match[1]))
-		switch {
-		case isBuiltIn(group), kinds.IsMachineAPIGroup(group), group == wellknown.FluxSourceGroup, isUnitGroup(group):
-		default:
+		if !isBuiltIn(group) && !kinds.IsMachineAPIGroup(group) && group != wellknown.FluxSourceGroup && !isUnitGroup(group) {
 			return true
 		}
 	}
@@ -141,8 +139,8 @@ func affectsNoUnchangedUnit(o *apply.Outcome, readByUnits map[model.Reference]bo
 
 // updatesOnlyClusters reports whether the changes only update Clusters and the values of units. Other
 // Clusters need not be rendered then.
-func (c *Change) updatesOnlyClusters(changes []*apply.Outcome, units []*target.Unit, readByUnits map[model.Reference]bool) bool {
-	for _, o := range changes {
+func (c *Change) updatesOnlyClusters(farReaching []*apply.Outcome, units []*target.Unit, readByUnits map[model.Reference]bool) bool {
+	for _, o := range farReaching {
 		updatesCluster := o.GroupKind == manifest.Cluster && o.Action == apply.Update
 		isValues := manifest.ContentOf(o.GroupKind) == manifest.Values && readByUnits[o.Reference]
 		if embedsManifests(o) || !updatesCluster && !isValues {
@@ -163,6 +161,8 @@ func (c *Change) competesWithPendingClusters(units []*target.Unit) bool {
 	return len(pendingUnits(units, hasOnlyClusters)) > 0 && c.prerequisites().sharedWithOtherClusters
 }
 
+// hasOnlyClusters reports whether a unit has Clusters and, apart from them, at most ConfigMaps and
+// Secrets.
 func hasOnlyClusters(u *target.Unit) bool {
 	return u.Content&^manifest.Values == manifest.Clusters
 }

@@ -40,6 +40,7 @@ func (c *Change) ClassEdits() []ClassEdit {
 			}
 			return m.Name + m.PublicSpec()
 		})...)
-		return ClassEdit{o.Target, o.Old[0], o.Desired[0], o.WhyMayChange, digest}, o.WhyMayChange != "" || manifest.Canonical(o.Old[0].Find("spec")) != manifest.Canonical(o.Desired[0].Find("spec"))
+		edited := o.WhyMayChange != "" || manifest.Canonical(o.Old[0].Find("spec")) != manifest.Canonical(o.Desired[0].Find("spec"))
+		return ClassEdit{o.Target, o.Old[0], o.Desired[0], o.WhyMayChange, digest}, edited
 	}))
 }

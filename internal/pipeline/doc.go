@@ -7,9 +7,7 @@
 //
 // The package also gives the evaluation these facts:
 //
-//   - Which controllers a pool has (controllers.go). Two targets may be one cluster, so a controller
-//     in one counts for the other, unless both install it, or each has a Flux installation or a root
-//     unit of the same name. A folder inherits those that it lacks from outside of all such folders.
+//   - Which controllers a pool has (controllers.go).
 //   - Which files look like Helm values (values_files.go): a YAML mapping without a kind, a file that
 //     does not parse, a template such as prod.yaml.gotmpl, or JSON with "values" in its path. A hidden
 //     file, or one in a hidden folder, counts only if it shares a key with a chart.

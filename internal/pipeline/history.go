@@ -42,7 +42,9 @@ func (h *History) Revisions(ctx context.Context, head, base Input, commit, paren
 	}
 	h.renderer.ForgetBuilds()
 	out := &Revisions{Head: new(Side), Base: new(Side), Files: map[string]ChangedFile{}}
-	return out, out.addRepository(ctx, h.renderer, withExistingReleases(h.location.revisionInput(head, now)), withExistingReleases(h.location.revisionInput(base, before)), parent)
+	headInput := withExistingReleases(h.location.revisionInput(head, now))
+	baseInput := withExistingReleases(h.location.revisionInput(base, before))
+	return out, out.addRepository(ctx, h.renderer, headInput, baseInput, parent)
 }
 
 // WorkTree renders the folder as it is on disk.

@@ -46,6 +46,7 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 		if err := firstFault(sources.archives); err != nil {
 			return nil, err
 		}
+		// With Context, a unit elsewhere in the repository may deliver the named folders.
 		if !in.Context || !isInLargerRepository(ctx, sources.paths) {
 			return plain, nil
 		}
@@ -56,7 +57,7 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 		return nil, err
 	}
 	if !needsRendering && !slices.ContainsFunc(side.Selected(), needsBuild) {
-		return plain, nil // no unit elsewhere in the repository delivers the named folders
+		return plain, nil // no such unit was found
 	}
 	if len(sources.streams) > 0 {
 		piped, err := fromObjects(ctx, o, streamed.objectsOf(sources.streams...))

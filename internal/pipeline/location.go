@@ -131,7 +131,8 @@ func (l *location) revisionInput(in Input, t *revision.Tree) render.Input {
 	return out
 }
 
-// renderInput returns the renderer's input for a tree of this location.
+// renderInput returns the renderer's input for a tree. The renderer names files relative to the root,
+// while selection, --ignore and messages use the paths as the user typed them.
 func (l *location) renderInput(in Input, t *revision.Tree) render.Input {
 	typed := map[string]string{}
 	for _, p := range l.named {

@@ -17,8 +17,9 @@ import (
 // templates.
 const machineContent = manifest.Clusters | manifest.Machines
 
-// initiallyNeeded selects the units whose inputs differ between the sides, and the ClusterClasses that
-// their Clusters may use. Starting with those usually saves two rounds of comparison.
+// initiallyNeeded selects the units whose inputs differ between base and head. If one of them has only
+// Clusters, it adds those with only pools, templates and ClusterClasses. That usually saves two rounds
+// of comparison.
 func (r *Revisions) initiallyNeeded() func(*render.Unit) bool {
 	head := r.Head.Units()
 	// headMinusBase is not zero for a digest that one side has more often than the other.
@@ -40,16 +41,17 @@ func (c *Change) unitsToRenderNext() []*render.Unit {
 	if changed := pendingUnits(units, mustBeCompared); len(changed) > 0 {
 		return changed
 	}
-	if changed := pendingUnits(units, func(u *target.Unit) bool { return unitOrDeliveryChanges(u) && u.Content != 0 }); len(changed) > 0 {
+	changedContext := func(u *target.Unit) bool { return unitOrDeliveryChanges(u) && u.Content != 0 } // not selected, but has relevant kinds
+	if changed := pendingUnits(units, changedContext); len(changed) > 0 {
 		return changed
 	}
 	// A postponed unit's source is not downloaded yet.
 	if postponed := pendingUnits(units, func(u *target.Unit) bool { return u.Postponed() }); len(postponed) > 0 && c.mayReachOtherRepositories(units) {
 		return postponed
 	}
-	// Whether a pool's own version (its pin) is honored, or an upgrade finishes, depends on a
-	// controller's release, which any unit may install.
-	if slices.ContainsFunc(c.outcomes, dependsOnRelease) {
+	// Any unit may install a controller, whose version decides whether an upgrade finishes, and whether
+	// a pin (a pool's own Kubernetes version) is honored.
+	if slices.ContainsFunc(c.outcomes, dependsOnControllerVersion) {
 		if rest := c.possibleControllerUnits(units); len(rest) > 0 {
 			return rest
 		}
@@ -91,7 +93,7 @@ func changesController(o *apply.Outcome) bool {
 	return o.Action == apply.Update && o.Changes() && slices.ContainsFunc(o.Desired, install.InstallsController)
 }
 
-func dependsOnRelease(o *apply.Outcome) bool {
+func dependsOnControllerVersion(o *apply.Outcome) bool {
 	return changesPinnedCluster(o) || needsControlPlaneRelease(o) || changesMinor(o)
 }
 
@@ -116,13 +118,15 @@ func needsControlPlaneRelease(o *apply.Outcome) bool {
 	return len(o.Old) == 0 || !install.SameControlPlaneVersion(o.Old[0], o.Desired[0])
 }
 
-// unitOrDeliveryChanges reports whether a unit, its definition or that of an ancestor differs from its
-// Peer on the other side.
+// unitOrDeliveryChanges reports whether a unit, its definition or that of an ancestor differs between
+// base and head. Peer is the same unit on the other side.
 func unitOrDeliveryChanges(u *target.Unit) bool {
 	switch {
 	case u.Changed(), u.DeletionRisk != "":
 		return true
-	case u.Home != u.Peer.Home, u.Incidental != u.Peer.Incidental: // it moves, or files that it hardly reads change
+	case u.Home != u.Peer.Home: // it moves to another folder
+		return true
+	case u.Incidental != u.Peer.Incidental: // a file changes that it probably does not read, such as a README
 		return true
 	}
 	for ; u != nil && u.Definition != nil; u = u.Owner {

@@ -52,7 +52,7 @@ func (c *Change) maySyncWithOldDefinition(baseUnit *target.Unit) bool {
 	case !apply.MaySyncWithOldDefinition(baseUnit):
 		return false
 	case !c.comparesRevisions:
-		return true
+		return true // which files changed is unknown
 	case baseUnit.Kind == manifest.ApplicationSet.Kind: // its generators may read the names of folders
 		return len(c.Files) > 0
 	}

@@ -47,22 +47,23 @@ type partition struct {
 func (c *Change) scopes() []*Scope {
 	p := newPartition(c.outcomes, c.Units)
 	keys := p.keys.sorted()
-	named := c.Units.ReportedKey
-	namedKeys := lists.Map(keys, named)
-	keysByNames := lists.Map(p.keysByDuplicateNames.sorted(), named)
+	reportedKey := c.Units.ReportedKey
+	reportedKeys := lists.Map(keys, reportedKey)
+	environments := lists.Map(p.keysByDuplicateNames.sorted(), reportedKey)
 
 	var scopes []*Scope
 	for _, key := range keys {
 		s := p.newScope(c, key)
 		// Approvals store this name, so rule 2 must not change a name that rule 1 gives.
-		s.Folder = cmp.Or(scopeName(named(p.keysByDuplicateNames.scopeOf(key)), keysByNames), scopeName(named(key), namedKeys))
-		s.markAffectedAndUnreported()
+		s.Folder = cmp.Or(scopeName(reportedKey(p.keysByDuplicateNames.scopeOf(key)), environments), scopeName(reportedKey(key), reportedKeys))
+		s.markAffected()
+		s.markUnreported()
 
 		reportsNothing := len(s.unreported) == len(s.orderedOutcomes)
 		if reportsNothing && key != outermostScope {
 			continue
 		}
-		s.buildSnapshots(len(keysByNames) > 1)
+		s.buildSnapshots(len(environments) > 1)
 		scopes = append(scopes, s)
 	}
 	return scopes
@@ -76,15 +77,15 @@ func newPartition(outcomes []*apply.Outcome, units *target.Comparison) *partitio
 		ambiguous:           map[model.Reference]bool{},
 	}
 
-	var separate []target.Key
+	var needOwnScope []target.Key
 	for _, copies := range duplicatedNames(p.objects, usedByHyperShift(outcomes)) {
 		p.ambiguous[copies.name()] = len(lists.Filter(copies, isInSelectedUnit)) > 1
 		for _, o := range copies {
-			separate = append(separate, o.Target)
+			needOwnScope = append(needOwnScope, o.Target)
 		}
 	}
-	p.keysByDuplicateNames = newScopeKeys(separate)
-	p.keys = newScopeKeys(append(separate, p.targets.separateClusters()...))
+	p.keysByDuplicateNames = newScopeKeys(needOwnScope)
+	p.keys = newScopeKeys(append(needOwnScope, p.targets.separateClusters()...))
 
 	for _, s := range p.targets.withMachines {
 		scope := p.keys.scopeOf(s.key)

@@ -139,10 +139,13 @@ func (s *Side) Snapshot() *model.Snapshot {
 			b.MarkComplete(list.GroupKind, list.Namespace)
 		}
 		for _, gap := range u.Gaps {
-			if !gap.Excluded && (gap.Cause != render.Latent || u.Idle) && !reported[gap.Position] {
-				reported[gap.Position] = u.Definition == nil // overlays share the gaps of their base
-				b.Problem(model.Problem{Position: gap.Position, Message: DescribeGap(u, gap), How: gap.How, Idle: u.Idle, Unrendered: gap.Cause == render.Unavailable || gap.Cause == render.LacksValues})
+			isProblem := !gap.Excluded && (gap.Cause != render.Latent || u.Idle)
+			if !isProblem || reported[gap.Position] {
+				continue
 			}
+			reported[gap.Position] = u.Definition == nil // overlays share the gaps of their base
+			unrendered := gap.Cause == render.Unavailable || gap.Cause == render.LacksValues
+			b.Problem(model.Problem{Position: gap.Position, Message: DescribeGap(u, gap), How: gap.How, Idle: u.Idle, Unrendered: unrendered})
 		}
 	}
 	return b.Snapshot()

@@ -86,7 +86,7 @@ func newPrerequisiteSearch(outcomes []*apply.Outcome) *prerequisiteSearch {
 	var all []*model.Object
 	for _, o := range outcomes {
 		switch {
-		case len(o.Desired) == 0:
+		case len(o.Desired) == 0: // it is removed
 		case slices.Contains(capacity.AddressKinds, o.GroupKind):
 			s.hasAddresses = true
 		case slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind):

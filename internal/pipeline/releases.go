@@ -51,8 +51,9 @@ func matchReleases(head, base *render.Input) {
 	declared := lists.FlatMap(baseEntries, func(entry render.Release) []string { return entry.Values })
 	for _, entry := range headEntries {
 		if !slices.ContainsFunc(baseEntries, entry.Is) && !isNewRelease(entry, declared, head.Tree, base.Tree) {
-			entry.State = render.Adopted
-			entry.Values = lists.Filter(entry.Values, func(name string) bool { return base.Tree.IsFile(name) || !head.Tree.IsFile(name) })
+			entry.State = render.Adopted // a script may already have installed it from the base
+			wasNotAdded := func(name string) bool { return base.Tree.IsFile(name) || !head.Tree.IsFile(name) }
+			entry.Values = lists.Filter(entry.Values, wasNotAdded)
 			base.Releases = append(slices.Clip(base.Releases), entry)
 		}
 	}
@@ -75,14 +76,14 @@ func withMergedHiddenKeys(entries, others []render.Release) []render.Release {
 		}
 
 		other := others[j]
-		joined := map[string][]string{}
+		merged := map[string][]string{}
 		for name, keys := range entry.HiddenKeys {
-			otherKeys, limited := other.HiddenKeys[name]
-			if limited || !slices.Contains(other.Values, name) {
-				joined[name] = lists.SortedUnique(slices.Concat(keys, otherKeys))
+			otherKeys, otherDeclaresKeys := other.HiddenKeys[name]
+			if otherDeclaresKeys || !slices.Contains(other.Values, name) { // otherwise the file may have any key
+				merged[name] = lists.SortedUnique(slices.Concat(keys, otherKeys))
 			}
 		}
-		entries[i].HiddenKeys = joined
+		entries[i].HiddenKeys = merged
 	}
 	return entries
 }
@@ -90,16 +91,16 @@ func withMergedHiddenKeys(entries, others []render.Release) []render.Release {
 // isNewRelease reports whether an added entry cannot have been installed from the base: it adds a
 // values file of its own, and its other files are unchanged and declared by other entries.
 func isNewRelease(entry render.Release, declared []string, head, base *revision.Tree) bool {
-	bringsFile := false
+	addsValuesFile := false
 	for _, name := range entry.Values {
 		switch {
 		case !base.IsFile(name):
-			bringsFile = bringsFile || head.IsFile(name)
+			addsValuesFile = addsValuesFile || head.IsFile(name)
 		case !slices.Contains(declared, name), base.ID(name) != head.ID(name):
 			return false
 		}
 	}
-	return bringsFile
+	return addsValuesFile
 }
 
 // withExistingReleases keeps the releases whose values files exist in the tree. A replay of history

@@ -30,7 +30,8 @@ type Scope struct {
 	deps            *manifest.Dependencies
 	// affected are the objects that the change can reach. unreported ones serve only as context.
 	affected, unreported map[model.Reference]bool
-	// ambiguous are the names that several selected targets have.
+	// ambiguous has a key for each name that several targets define, and is true if several of them are
+	// selected.
 	ambiguous map[model.Reference]bool
 }
 
@@ -40,30 +41,31 @@ func (s *Scope) Reports(o *model.Object) bool { return !s.unreported[o.Reference
 // Ambiguous reports whether several targets define the name, so that reports must add the folder.
 func (s *Scope) Ambiguous(ref model.Reference) bool { return s.ambiguous[ref] }
 
-// Outcomes lists what happens to each object. Plain input has none.
+// Outcomes lists what happens to each object. It is empty for plain input, which needed no rendering.
 func (s *Scope) Outcomes() []*apply.Outcome { return s.orderedOutcomes }
 
 // Outcome is what happens to one object, nil if it is on neither side.
 func (s *Scope) Outcome(ref model.Reference) *apply.Outcome { return s.outcomes[ref] }
 
-// Dependencies are the references between the objects of both sides. Plain input has none.
+// Dependencies are the references between the objects of both sides.
 func (s *Scope) Dependencies() *manifest.Dependencies { return s.deps }
 
 // IsAffected reports whether an object changes, or something that it depends on does.
 func (s *Scope) IsAffected(ref model.Reference) bool { return s.affected[ref] }
 
-// Used reports whether a pool may refer to the object. Users includes the object itself.
+// Used reports whether a pool may refer to the object.
 func (s *Scope) Used(o *model.Object) bool {
-	return s.deps == nil || len(s.deps.Users(o.Reference())) > 1
+	return s.deps == nil || len(s.deps.Users(o.Reference())) > 1 // an object counts as its own user
 }
 
 // Deleted lists the objects of the base that are, or may be, deleted.
 func (s *Scope) Deleted() []*model.Object {
-	return lists.FlatMap(lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool { return o.Action >= apply.MayDelete }), func(o *apply.Outcome) []*model.Object { return o.Old })
+	deleted := lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool { return o.Action >= apply.MayDelete })
+	return lists.FlatMap(deleted, func(o *apply.Outcome) []*model.Object { return o.Old })
 }
 
-// AsRendered returns an object as its unit renders it, before any field takes its live value. The map
-// has a token for each field whose value is unknown. Both are nil for plain input.
+// AsRendered returns an object as its unit renders it, before any field takes its live value. For each
+// field whose value cannot be read, the map has a digest of its inputs. Both are nil for plain input.
 func (s *Scope) AsRendered(ref model.Reference) (*model.Object, map[string]string) {
 	o := s.outcomes[ref]
 	if o == nil || len(o.Head) == 0 {
@@ -72,7 +74,8 @@ func (s *Scope) AsRendered(ref model.Reference) (*model.Object, map[string]strin
 	m := o.Head[0]
 	tokens := map[string]string{}
 	for _, field := range m.Opaque {
-		if !strings.HasPrefix(m.Unit.Digest, field.Token) { // the unit's digest would also change with scaling
+		coversWholeUnit := strings.HasPrefix(m.Unit.Digest, field.Token) // such a digest would also change with scaling
+		if !coversWholeUnit {
 			tokens[field.Field] += field.Token
 		}
 	}
@@ -84,12 +87,12 @@ func isInSelectedUnit(o *apply.Outcome) bool {
 	return slices.ContainsFunc(o.Head, inScope) || slices.ContainsFunc(o.Base, inScope)
 }
 
-// markAffectedAndUnreported finds the objects that depend on a changed one. It then hides from reports
-// those that are unrelated to the user's selection, or, with ChangedOnly, unaffected.
-func (s *Scope) markAffectedAndUnreported() {
-	refsWhere := func(keep func(*apply.Outcome) bool) []model.Reference {
-		return lists.FilterMap(s.orderedOutcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, keep(o) })
-	}
+func (s *Scope) refsWhere(keep func(*apply.Outcome) bool) []model.Reference {
+	return lists.FilterMap(s.orderedOutcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, keep(o) })
+}
+
+// markAffected marks the changed objects, those that refer to them, and all pools of an affected Cluster.
+func (s *Scope) markAffected() {
 	objects := lists.FlatMap(s.orderedOutcomes, func(o *apply.Outcome) []*model.Object {
 		if o.Changes() {
 			return slices.Concat(o.Desired, o.Old)
@@ -103,18 +106,23 @@ func (s *Scope) markAffectedAndUnreported() {
 	}
 
 	s.deps = manifest.NewDependencies(objects)
-	s.affected = s.deps.Users(refsWhere((*apply.Outcome).Changes)...)
+	s.affected = s.deps.Users(s.refsWhere((*apply.Outcome).Changes)...)
 	// Rules compare the pools of a Cluster with its control plane.
 	for _, o := range objects {
 		if s.affected[clusterOf(o)] {
 			s.affected[o.Reference()] = true
 		}
 	}
-	for ref := range s.deps.Used(refsWhere(func(o *apply.Outcome) bool { return s.affected[o.Reference] && o.GroupKind == manifest.Cluster })...) {
+	affectedClusters := s.refsWhere(func(o *apply.Outcome) bool { return s.affected[o.Reference] && o.GroupKind == manifest.Cluster })
+	for ref := range s.deps.Used(affectedClusters...) {
 		s.affected[ref] = s.affected[ref] || kinds.OwnsMachines(ref.GroupKind)
 	}
+}
 
-	selectedRefs := refsWhere(isInSelectedUnit)
+// markUnreported hides the objects that are unrelated to the user's selection or, with ChangedOnly,
+// unaffected. The upgrade of a selected controller affects every pool.
+func (s *Scope) markUnreported() {
+	selectedRefs := s.refsWhere(isInSelectedUnit)
 	users, used := s.deps.Users(selectedRefs...), s.deps.Used(selectedRefs...)
 	upgradesController := slices.ContainsFunc(s.orderedOutcomes, func(o *apply.Outcome) bool { return isInSelectedUnit(o) && changesController(o) })
 	for _, o := range s.orderedOutcomes {

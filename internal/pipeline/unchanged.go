@@ -70,7 +70,7 @@ func (c *Change) writesOnlyClusterAPI(changes []*apply.Outcome) bool {
 // withoutUnrelated drops the units whose text shows that they have nothing that pools need. It leaves
 // add-ons to withoutAddOns, since a summary is cheaper to check.
 func (c *Change) withoutUnrelated(units []*render.Unit) []*render.Unit {
-	render.LoadSummaries(units) // loads the cached summaries
+	render.LoadSummaries(units)
 	if !slices.ContainsFunc(units, isUnrelatedByText) {
 		return units
 	}

@@ -67,7 +67,8 @@ func mergeCopies(copies objectCopies) *apply.Outcome {
 func isMerged(o *apply.Outcome) bool { return o.Head == nil && o.Base == nil }
 
 // relevantObjects lists the objects that a scope needs. The outermost scope needs all. Any other needs
-// its own, the users of those that only it defines, whatever all these refer to, and the shared ones.
+// its own objects, their users unless the name is duplicated, whatever all these refer to, and
+// nameIndex.shared.
 func (p *partition) relevantObjects(scope target.Key) []objectCopies {
 	if scope == outermostScope {
 		return p.objects

@@ -72,7 +72,7 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 	out.Desired = transform(c.Desired, func(o *model.Object) *model.Object {
 		old := findSameObject(c.Base, o)
 		if old == o {
-			return findSameObject(out.Base, o)
+			return findSameObject(out.Base, o) // unchanged
 		}
 		if old != nil && crd.WithCurrentReferences(old) != old { // the base already had old-style references
 			o = crd.WithCurrentReferences(o)
@@ -147,7 +147,7 @@ func (out *Outcome) reportUnknownFields(o, old *model.Object, schema *crd.Schema
 
 	for _, path := range schema.UnknownFields(o) {
 		switch {
-		case old != nil && old.Follow(path).Present():
+		case old != nil && old.Follow(path).Present(): // the base has it too
 		case serverSide:
 			out.reject(o, []crd.Violation{{Field: path, Message: "the CRD has no field " + path + ", so server-side apply fails"}})
 		default:

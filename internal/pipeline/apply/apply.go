@@ -158,7 +158,7 @@ func (options Options) decide(o *Outcome) {
 
 func (o *Outcome) decideCreate() {
 	m := o.Head[0]
-	neverApplied := skipSetting(m) != "" && !hasFluxSetting(m.Object.Object, "ssa", "IfNotPresent")
+	neverApplied := skipSetting(m) != "" && !hasFluxSetting(m.Object.Object, "ssa", "IfNotPresent") // that setting skips only updates
 	if neverApplied {
 		o.Desired = nil
 	} else {
@@ -182,7 +182,8 @@ func (options Options) decideUpdate(o *Outcome) {
 		o.WhyMayChange = "a component of " + head.Unit.String() + " is not available"
 	default:
 		o.Desired[0] = withOldValues(o.Desired[0], old, ignoredFields(head))
-		o.compareOpaqueFields(options.Live || len(o.Base) == 0)
+		againstCluster := options.Live || len(o.Base) == 0
+		o.compareOpaqueFields(againstCluster)
 	}
 
 	if !slices.EqualFunc(o.Desired, o.Old, manifest.Equal) {

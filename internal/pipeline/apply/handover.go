@@ -37,8 +37,8 @@ func (options Options) effectOfHandover(base target.Member, head []target.Member
 
 // effectOfAdoption handles an object that moves to another unit. The old unit may delete it first.
 func (options Options) effectOfAdoption(base target.Member, adopter *target.Unit) effect {
-	sameUnitInCluster := base.Unit.Peer == nil && adopter.ID == base.Unit.ID
-	if sameUnitInCluster {
+	keepsItsID := base.Unit.Peer == nil && adopter.ID == base.Unit.ID
+	if keepsItsID {
 		return effect{}
 	}
 

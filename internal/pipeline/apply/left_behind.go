@@ -9,7 +9,8 @@ import (
 
 // Argo CD keeps tracking an object that left git, and prunes it once it may. Flux and Helm forget such an object.
 
-// DeletedLaterBy says what would later delete an object that left git but stays in the cluster.
+// DeletedLaterBy says what would later delete an object that left git but stays in the cluster. It asks
+// the nearest unit above the object that the head still has.
 func (o *Outcome) DeletedLaterBy() string {
 	for _, m := range o.Base {
 		u := m.Unit
@@ -39,9 +40,9 @@ func startsPruning(u *target.Unit) bool {
 		return false
 	}
 
-	certainly := !prunesForCertain(u.Peer) && prunesForCertain(u)
-	perhaps := !mayPruneAutomatically(u.Peer) && mayPruneAutomatically(u)
-	if !certainly && !perhaps {
+	startsForCertain := !prunesForCertain(u.Peer) && prunesForCertain(u)
+	mayStart := !mayPruneAutomatically(u.Peer) && mayPruneAutomatically(u)
+	if !startsForCertain && !mayStart {
 		return false
 	}
 	return target.MayDeliverPools(u, isPoolRelated) || target.MayDeliverPools(u.Peer, isPoolRelated)

@@ -12,9 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// compareOpaqueFields handles opaque fields, whose real values are unknown because they are encrypted,
-// missing or looked up, and which hold placeholders. If one may have changed, the outcome says so. The
-// placeholder is replaced by the old value, so that it does not count as an edit.
+// compareOpaqueFields handles opaque fields, whose real values are encrypted, missing or looked up, and
+// so unknown. If one may have changed, it sets WhyMayChange. A Masked field contains a placeholder,
+// which is replaced by the old value so that it does not count as an edit.
 func (o *Outcome) compareOpaqueFields(againstCluster bool) {
 	var placeholderFields, lookupFields [][]string
 	for _, field := range o.differingOpaqueFields() {
@@ -22,10 +22,10 @@ func (o *Outcome) compareOpaqueFields(againstCluster bool) {
 		switch {
 		case againstCluster && awaitsLookup(field, keys):
 			lookupFields = append(lookupFields, keys)
-		case againstCluster && !field.Masked: // the field has no placeholder
+		case againstCluster && !field.Masked:
 			continue // the rules themselves report a variable without a value
 		}
-		if field.Assumed && visiblyChanged(o.Desired[0].Value, o.Old[0].Value, keys) { // the rules see the assumed value
+		if field.Assumed && visiblyChanged(o.Desired[0].Value, o.Old[0].Value, keys) { // the rules evaluate the assumed value
 			continue
 		}
 
@@ -59,7 +59,7 @@ func mayHoldPlaceholder(o *model.Object, keys []string) bool {
 // the field does not, and `if .Values.replicas` drops it for zero.
 func (o *Outcome) addHiddenReplicas(field render.Opaque) {
 	switch {
-	case !kinds.OwnsMachines(o.GroupKind):
+	case !kinds.OwnsMachines(o.GroupKind): // not a pool
 	case render.IsConditional(field):
 		o.WhyMayChange = cmp.Or(o.WhyMayChange, field.Field+" "+field.Reason+", and may be dropped, which can delete machines")
 	case field.Masked, field.Encrypted:
@@ -69,18 +69,18 @@ func (o *Outcome) addHiddenReplicas(field render.Opaque) {
 
 // differingOpaqueFields lists the opaque fields that only one side has.
 func (o *Outcome) differingOpaqueFields() []render.Opaque {
-	now := o.Head[0].Opaque
-	var before []render.Opaque
+	inHead := o.Head[0].Opaque
+	var inBase []render.Opaque
 	if len(o.Base) > 0 {
-		before = o.Base[0].Opaque
+		inBase = o.Base[0].Opaque
 	}
 
 	// A guard is an unknown condition around the whole object. If the head has none, the pool is either
 	// new or the one in the base, so the guards of the base do not matter.
-	if kinds.RoleOf(o.GroupKind) == kinds.Pool && !slices.ContainsFunc(now, isGuard) {
-		before = slices.DeleteFunc(slices.Clone(before), isGuard)
+	if kinds.RoleOf(o.GroupKind) == kinds.Pool && !slices.ContainsFunc(inHead, isGuard) {
+		inBase = slices.DeleteFunc(slices.Clone(inBase), isGuard)
 	}
-	return append(fieldsNotIn(now, before), fieldsNotIn(before, now)...)
+	return append(fieldsNotIn(inHead, inBase), fieldsNotIn(inBase, inHead)...)
 }
 
 func fieldsNotIn(fields, others []render.Opaque) []render.Opaque {

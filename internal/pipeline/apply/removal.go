@@ -50,7 +50,8 @@ func (options Options) effectOfRemoval(baseUnit *target.Unit, o *model.Object) e
 	return result
 }
 
-// effectOnceSynced is the effect on the object once every unit has its new definition.
+// effectOnceSynced is the effect on the object once every unit has its new definition. A unit's Peer is
+// the same unit in the head, or nil if it is removed.
 func (options Options) effectOnceSynced(baseUnit *target.Unit, o *model.Object) effect {
 	headUnit := baseUnit.Peer
 	switch {

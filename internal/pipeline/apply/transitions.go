@@ -75,12 +75,12 @@ func resumes(u *target.Unit) bool { return IsSuspended(u.Peer) && !IsSuspended(u
 // base, and no longer does. If a set could not generate its Applications, the set itself is checked.
 func removedUpdateBlock(u *target.Unit) string {
 	var before, remaining []string
-	isSet := u.Kind == manifest.ApplicationSet.Kind
+	isApplicationSet := u.Kind == manifest.ApplicationSet.Kind
 	switch {
-	case isSet && len(u.Gaps) > 0:
+	case isApplicationSet && len(u.Gaps) > 0:
 		before = updateBlocks(u.Peer, u.Peer)
 		remaining = updateBlocks(u, u)
-	case !isSet && mayDeliverMachinesOrUnits(u):
+	case !isApplicationSet && mayDeliverMachinesOrUnits(u):
 		before = updateBlocks(u.Peer.Owner, u.Peer)
 		remaining = updateBlocks(u.Owner, u)
 	}
@@ -147,18 +147,17 @@ func readsOtherRevision(u, other *target.Unit) bool {
 	return false
 }
 
-// sameSource reports whether the work tree is a valid substitute for the approximated revision, given
-// the revision of the other side. It always is for the default branch of the same repository. A copy of
-// another repository substitutes only for its own URL.
-func sameSource(approximated, other render.Revision) bool {
-	if approximated.Ref != other.Ref && approximated.Ref != "HEAD" {
+// sameSource reports whether the work tree can stand in for an unreadable revision, given the revision
+// of the other side. That needs the same ref or the default branch, in the same repository.
+func sameSource(unreadable, other render.Revision) bool {
+	if unreadable.Ref != other.Ref && unreadable.Ref != "HEAD" {
 		return false
 	}
-	if approximated.Given {
+	if unreadable.Given { // the copy that --source gives substitutes only for its own URL
 		return true
 	}
-	if approximated.URL == "" || other.URL == "" {
-		return approximated.Name == other.Name
+	if unreadable.URL == "" || other.URL == "" {
+		return unreadable.Name == other.Name
 	}
-	return approximated.URL == other.URL
+	return unreadable.URL == other.URL
 }

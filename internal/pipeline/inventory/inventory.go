@@ -122,7 +122,7 @@ func (f *finder) attribute(o *model.Object) {
 func (f *finder) addToOwners(object *model.Object) *render.Unit {
 	var first *render.Unit
 	for _, o := range f.owners.ownersOf(object) {
-		if !f.stillRenders(o, object.Reference()) && slices.ContainsFunc(o.rendered, mayHideObjects) {
+		if !f.stillRenders(o, object.Reference()) && slices.ContainsFunc(o.inputUnits, mayHideObjects) {
 			continue // the unit is reported as not rendered, which says more than a possible deletion
 		}
 		u := f.unitOf(o)
@@ -140,7 +140,7 @@ func (f *finder) addToOwners(object *model.Object) *render.Unit {
 }
 
 func (f *finder) stillRenders(o *owner, ref model.Reference) bool {
-	return slices.ContainsFunc(f.renderedBy[ref], func(u *render.Unit) bool { return slices.Contains(o.rendered, u) })
+	return slices.ContainsFunc(f.renderedBy[ref], func(u *render.Unit) bool { return slices.Contains(o.inputUnits, u) })
 }
 
 // mayHideObjects reports whether a unit may deliver pools that its output lacks.
@@ -158,50 +158,50 @@ func (f *finder) unitOf(o *owner) *render.Unit {
 		return u
 	}
 	f.units[o] = nil // ends the recursion if units deliver each other
-	if len(o.rendered) == 0 && len(f.renderedBy[o.Reference]) > 0 {
+	if len(o.inputUnits) == 0 && len(f.renderedBy[o.Reference]) > 0 {
 		return nil // the input defines it, but the user did not select it
 	}
 
-	u := &render.Unit{ID: render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}, Home: ".", Selected: true}
-	u.Digest = "stored " + u.Key()
+	unit := &render.Unit{ID: render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}, Home: ".", Selected: true}
+	unit.Digest = "stored " + unit.Key()
 	definition := o.stored
 	switch {
-	case len(o.rendered) > 0:
+	case len(o.inputUnits) > 0:
 		peer := f.matchingInputUnit(o)
-		u.Home, u.Destination = peer.Home, peer.Destination
+		unit.Home, unit.Destination = peer.Home, peer.Destination
 		definition = cmp.Or(definition, peer.Definition.Object)
 	case definition == nil:
 		definition = f.addNameOnly(o.Reference)
 	}
-	u.Definition = &render.Object{Object: definition}
+	unit.Definition = &render.Object{Object: definition}
 	if history := definition.Find("status", "history").Items(); len(history) > 0 {
-		u.Chart, u.ChartVersion = history[0].Find("chartName").Text(), history[0].Find("chartVersion").Text()
+		unit.Chart, unit.ChartVersion = history[0].Find("chartName").Text(), history[0].Find("chartVersion").Text()
 	}
 
-	if o.stored != nil || len(o.rendered) == 0 {
-		u.Parent = f.addToOwners(definition)
+	if o.stored != nil || len(o.inputUnits) == 0 {
+		unit.Parent = f.addToOwners(definition)
 	}
-	if u.Parent == nil && len(o.rendered) == 0 {
+	if unit.Parent == nil && len(o.inputUnits) == 0 {
 		return nil
 	}
-	f.units[o] = u
-	f.observed[u] = true
-	f.Units = append(f.Units, u)
-	return u
+	f.units[o] = unit
+	f.observed[unit] = true
+	f.Units = append(f.Units, unit)
+	return unit
 }
 
 // matchingInputUnit chooses among the input's units of one name, which are for different management
 // clusters: the one with the stored path, or else the one with the most objects in the cluster.
 func (f *finder) matchingInputUnit(o *owner) *render.Unit {
-	if len(o.rendered) == 1 {
-		return o.rendered[0]
+	if len(o.inputUnits) == 1 {
+		return o.inputUnits[0]
 	}
-	for _, u := range o.rendered {
+	for _, u := range o.inputUnits {
 		if o.stored != nil && sourcePath(u.Definition.Object) != "" && sourcePath(u.Definition.Object) == sourcePath(o.stored) {
 			return u
 		}
 	}
-	return slices.MaxFunc(o.rendered, func(a, b *render.Unit) int { return f.countStoredObjects(a) - f.countStoredObjects(b) })
+	return slices.MaxFunc(o.inputUnits, func(a, b *render.Unit) int { return f.countStoredObjects(a) - f.countStoredObjects(b) })
 }
 
 func sourcePath(definition *model.Object) string {

@@ -14,16 +14,17 @@ import (
 // Kinds are the kinds of the units that record in their status what they delivered.
 var Kinds = []model.GroupKind{manifest.Kustomization, manifest.HelmRelease, manifest.Application, manifest.ApplicationSet}
 
-// owner is a unit, such as a Kustomization, that the input, the cluster or an inventory names.
+// owner is a unit, such as a Kustomization, that the input, the cluster or an inventory (the list of
+// objects in a unit's status) names.
 type owner struct {
 	model.Reference
 	// stored is its definition in the cluster, or nil if that was not read.
 	stored *model.Object
 	// hasInventory is true if that definition lists its objects.
 	hasInventory bool
-	// rendered are the units of this name in the input. A repository may have one for each of
+	// inputUnits are the units of this name in the input. A repository may have one for each of
 	// its management clusters.
-	rendered []*render.Unit
+	inputUnits []*render.Unit
 }
 
 // ownerIndex finds the units that an object of a cluster belongs to.
@@ -45,7 +46,7 @@ func findOwners(input []*render.Unit, cluster *model.Snapshot) (*ownerIndex, err
 	for _, u := range input {
 		if IsOwner(u) {
 			o := index.addDefinition(u.Definition.Object)
-			o.rendered = append(o.rendered, u)
+			o.inputUnits = append(o.inputUnits, u)
 		}
 	}
 	for _, definition := range cluster.Every(Kinds...) {

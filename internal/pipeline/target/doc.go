@@ -14,15 +14,8 @@
 //  4. Objects become entries, one for each name in each target (entries.go). An entry without
 //     a Head is no longer delivered; package apply says whether that deletes it.
 //
-// A unit belongs to the folder of the Flux installation or root unit above it. Folders are separate
-// targets if one of these holds:
-//
-//   - Each has its own Flux installation, and the base has several, or its only one moves.
-//   - In the base, both define a cluster, pool, template or root unit of the same name.
-//   - The change adds such a copy. The first copy of a cluster, pool or template is a duplicate
-//     instead, unless it is under Flux, in a chart or outside of the checked paths.
-//   - Each has pools and installs the same controller.
-//   - Both define a unit of the same name, and the change removes it from only one.
+// A unit belongs to the folder of the Flux installation or root unit above it. folders.go has the rules
+// that make folders separate targets.
 //
 // For users, this means the following:
 //

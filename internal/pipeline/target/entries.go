@@ -97,8 +97,8 @@ func kindAndName(m Member) model.Reference {
 	return model.Reference{GroupKind: m.GroupKind(), Name: m.Name}
 }
 
-// isSuccessor reports whether an object that is new in its target is one that the base has in another
-// place. A folder is only a guess at the target, unless it has a Flux installation.
+// isSuccessor reports whether an object that is new in its target is the base's object, moved. Targets
+// are guessed from folders, so that is assumed unless the old folder has a Flux installation.
 func isSuccessor(head, base Member) bool {
 	headUnit, baseUnit := head.Unit, base.Unit
 	if baseUnit.Undelivered {

@@ -6,29 +6,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// FindStops computes NewStops for the units of the head. Missing dependencies count only if the head
-// has all units: a preflight (the gate inside Flux or Argo CD) sees only a part of them.
+// FindStops finds the new stops (faults that keep Flux or Argo CD from applying a unit) of the head.
+// Missing dependencies count only with hasAllUnits: the gate inside Flux or Argo CD sees only some
+// units.
 func FindStops(c *Comparison, hasAllUnits bool) {
 	for _, u := range c.Head {
-		u.newStops = newFaults(u)
+		u.newStops = stopsNotInBase(u)
 	}
 	if hasAllUnits {
 		c.findLostDependencies()
 	}
 }
 
-// NewStops lists the faults that keep Flux or Argo CD from applying a unit, and that the base did not have.
+// NewStops lists the stops of a unit that the base did not have.
 func NewStops(u *Unit) []render.Stop { return u.newStops }
 
-// newFaults omits each fault that the base has too: either the unit was already broken, or something in
-// the cluster prevents the fault.
-func newFaults(u *Unit) []render.Stop {
+// stopsNotInBase omits each stop that Peer, the same unit in the base, has too: either the unit was
+// already broken, or something in the cluster prevents the fault.
+func stopsNotInBase(u *Unit) []render.Stop {
 	stops := slices.Concat(render.StopsOf(u.Unit), failuresOfUnrelatedUnit(u))
 	if u.Peer == nil || len(stops) == 0 {
 		return stops
 	}
 	if slices.ContainsFunc(u.Peer.Gaps, func(gap render.Gap) bool { return gap.Cause.FailsForReal() }) {
-		return nil
+		return nil // it did not build before either
 	}
 
 	type fault struct {
@@ -48,9 +49,9 @@ func newFaults(u *Unit) []render.Stop {
 		case len(same) == 0:
 			added = append(added, stop)
 		case stop.IsCertain() && !same[0].IsCertain():
-			added = append(added, stop)
-		case stop.Kind != render.UnsetVariable: // one more use of a variable is the same fault
-			old[key] = same[1:]
+			added = append(added, stop) // it was only possible before
+		case stop.Kind != render.UnsetVariable:
+			old[key] = same[1:] // each old stop excuses one new stop, but an unset variable excuses all its uses
 		}
 	}
 	return added

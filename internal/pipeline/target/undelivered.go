@@ -58,7 +58,8 @@ func newSideIndex(units []*Unit) sideIndex {
 	return s
 }
 
-// findReaders fills s.readers.
+// findReaders records in s.readers which units deliver the files that only the other side treats as
+// units.
 func (s sideIndex) findReaders(units []*Unit, other sideIndex) {
 	if !slices.ContainsFunc(slices.Collect(maps.Keys(other.withoutDefinition)), func(name string) bool { return s.withoutDefinition[name] == nil }) {
 		return

@@ -137,7 +137,7 @@ func (u *upgrade) matchAdvisory(a *provider.Advisory, p *pool) (match, bool) {
 		m.missing = missingPoolObjects
 	case u.relevance(a) == ifRunningIsOld:
 		m.missing = missingRunningVersion
-	case a.Effect == provider.Unknown:
+	case a.Effect == provider.Unknown: // the advisory itself does not know
 	case a.ManagementSide && p.operator.Value != nodepool.GenerationA:
 		m.missing = missingOperatorGeneration
 	default:

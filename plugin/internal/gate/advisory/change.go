@@ -197,10 +197,10 @@ func (c Change) relevance(a *provider.Advisory) relevance {
 		if slices.Contains(c.editedSettings, a.Setting) {
 			return relevant
 		}
-	case c.newBuild == "":
-	case len(a.To) == 0:
+	case c.newBuild == "": // only other settings change
+	case len(a.To) == 0: // it is about every new build
 		return relevant
-	case !a.Affects(c.To):
+	case !a.Affects(c.To): // it is about other releases
 	case c.From.IsZero():
 		return ifRunningIsOld
 	case a.From.Contains(c.From):

@@ -62,8 +62,8 @@ func outdatedControlPlanes(in Input) map[*model.Object]bool {
 	if i < 0 {
 		return out
 	}
-	unclaimed := func(*model.Object) bool { return false }
-	for _, p := range pools.Find(pools.Input{Snapshot: in.Existing, Now: in.Parameters.Now, Controllers: in.Changes[i].From.String(), Claimed: unclaimed}) {
+	noneClaimed := func(*model.Object) bool { return false }
+	for _, p := range pools.Find(pools.Input{Snapshot: in.Existing, Now: in.Parameters.Now, Controllers: in.Changes[i].From.String(), Claimed: noneClaimed}) {
 		if p.Object.GroupKind() != pools.KubeadmPlaneKind || p.Object.Rendered() {
 			continue
 		}

@@ -54,23 +54,23 @@ func withPrefix(prefix string, paths []string) []string {
 type stateCollector struct {
 	desired, base *model.Snapshot
 	mask          func(string) string
-	written       func(model.Reference) Written
+	writtenForm   func(model.Reference) Written
 	excerpts      []*excerpt
 }
 
 // find returns an object as it will be after the change.
 func (s *stateCollector) find(ref model.Reference) *model.Object {
 	if o := getObject(s.desired, ref); o != nil {
-		return cmp.Or(s.asWritten(ref).Object, o)
+		return cmp.Or(s.beforeDefaults(ref).Object, o)
 	}
 	return getObject(s.base, ref)
 }
 
-func (s *stateCollector) asWritten(ref model.Reference) Written {
-	if s.written == nil {
+func (s *stateCollector) beforeDefaults(ref model.Reference) Written {
+	if s.writtenForm == nil {
 		return Written{}
 	}
-	return s.written(ref)
+	return s.writtenForm(ref)
 }
 
 func getObject(s *model.Snapshot, ref model.Reference) *model.Object {
@@ -88,17 +88,17 @@ func (s *stateCollector) include(ref model.Reference, pick func(*excerpt)) {
 	if o == nil || slices.ContainsFunc(s.excerpts, func(e *excerpt) bool { return e.object.Reference() == ref }) {
 		return
 	}
-	written := s.asWritten(ref)
+	written := s.beforeDefaults(ref)
 	e := &excerpt{object: o, fields: map[string]field{}, mask: s.mask, tokens: written.Tokens, hiddenInputs: written.HiddenInputs}
 	pick(e)
 	s.excerpts = append(s.excerpts, e)
 	for _, template := range e.templates {
-		s.include(template, func(e *excerpt) { e.add("spec", e.object.Get("spec"), scaling...) })
+		s.include(template, func(e *excerpt) { e.addExcept("spec", e.object.Get("spec"), scaling...) })
 	}
 }
 
 // collect returns the excerpts of a pool's manifests, sorted. An object that exists only in the cluster
-// has defaults that git lacks, so it only leads to its templates, and counts by its name alone.
+// has defaults that git lacks, so it is left out, but its templates are not.
 func (s *stateCollector) collect(r rollout.Rollout) []*excerpt {
 	switch ref := definitionOf(r); {
 	case ref.GroupKind == nodepool.NodePoolKind:
@@ -115,6 +115,8 @@ func (s *stateCollector) collect(r rollout.Rollout) []*excerpt {
 	return out
 }
 
+// inTopology reports whether a pool is an entry of a Cluster's topology. Its verdict has no API group,
+// like those of the three kinds below.
 func inTopology(r rollout.Rollout) bool {
 	return r.Group == "" && r.Kind != nodepool.NodePoolKind.Kind && r.Kind != clusterKind.Kind && r.Kind != "Namespace"
 }
@@ -146,7 +148,7 @@ func (s *stateCollector) isRemoved(r rollout.Rollout) bool {
 
 func (s *stateCollector) includeStandalonePool(ref model.Reference, r rollout.Rollout) {
 	s.include(ref, func(e *excerpt) {
-		e.add("spec", e.object.Get("spec"), standaloneInPlace...)
+		e.addExcept("spec", e.object.Get("spec"), standaloneInPlace...)
 		e.addMetadata("metadata", e.object.Value, isHoldAnnotation)
 	})
 	if !strings.HasSuffix(r.Kind, "MachinePool") {
@@ -173,9 +175,9 @@ func (s *stateCollector) includeHostedControlPlane(r rollout.Rollout) {
 	ref := model.Reference{GroupKind: model.RefKind(controlPlane), Namespace: r.Namespace, Name: controlPlane.Get("name").Text()}
 	if kind, known := provider.Lookup(ref.Group, ref.Kind); known && kind.Role == provider.RoleHosted {
 		s.include(ref, func(e *excerpt) {
-			e.add("spec", e.object.Get("spec"), slices.Concat(scaling, []string{"replicas"})...)
-			e.templates = nil
-			e.outsideDigest = true
+			e.addExcept("spec", e.object.Get("spec"), slices.Concat(scaling, []string{"replicas"})...)
+			e.templates = nil // do not follow its references
+			e.omittedFromMainDigest = true
 		})
 	}
 }
@@ -202,17 +204,17 @@ func (s *stateCollector) includeNodePool(ref model.Reference) {
 	}
 	isHyperShiftKey := func(key string) bool { return strings.HasPrefix(key, nodepool.NodePoolKind.Group+"/") }
 	s.include(ref, func(e *excerpt) {
-		e.add("spec", pool.Get("spec"), nodePoolInPlace...)
+		e.addExcept("spec", pool.Get("spec"), nodePoolInPlace...)
 		e.addMetadata("metadata", pool.Value, isHyperShiftKey)
 	})
 	configs := slices.Concat(pool.Get("spec", "config").Items(), pool.Get("spec", "tuningConfig").Items())
 	s.include(refInNamespace(nodepool.HostedClusterKind, pool.Get("spec", "clusterName")), func(e *excerpt) {
 		spec := e.object.Get("spec")
-		e.add("spec", spec, "autoscaling")
+		e.addExcept("spec", spec, "autoscaling")
 		e.addMetadata("metadata", e.object.Value, isHyperShiftKey)
 		configs = append(configs, spec.Get("additionalTrustBundle"), spec.Get("configuration", "proxy", "trustedCA"))
 	})
 	for _, config := range configs {
-		s.include(refInNamespace(nodepool.ConfigMapKind, config.Get("name")), func(e *excerpt) { e.add("data", e.object.Get("data")) })
+		s.include(refInNamespace(nodepool.ConfigMapKind, config.Get("name")), func(e *excerpt) { e.addExcept("data", e.object.Get("data")) })
 	}
 }

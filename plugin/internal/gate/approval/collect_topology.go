@@ -22,25 +22,25 @@ func (s *stateCollector) includeTopologyPool(ref model.Reference, r rollout.Roll
 		return isHoldAnnotation(key) || builtins.metadata && !deliveryMetadata.MatchString(key)
 	}
 	s.include(ref, func(e *excerpt) {
-		e.add("spec", cluster.Get("spec"), "topology.workers", "topology.controlPlane", "controlPlaneRef", "infrastructureRef")
+		e.addExcept("spec", cluster.Get("spec"), "topology.workers", "topology.controlPlane", "controlPlaneRef", "infrastructureRef")
 		e.addMetadata("metadata", cluster.Value, countsInDigest)
-		e.add("pool", entry, poolInPlace...)
+		e.addExcept("pool", entry, poolInPlace...)
 		e.addMetadata("pool.metadata", entry, countsInDigest)
 		if builtins.replicas {
-			e.add("pool.replicas", entry.Get("replicas"))
+			e.addExcept("pool.replicas", entry.Get("replicas"))
 		}
 	})
 	s.include(classRef, func(e *excerpt) {
 		spec := e.object.Get("spec")
-		e.add("spec", spec, "workers", "controlPlane", "infrastructure", "kubernetesVersions")
+		e.addExcept("spec", spec, "workers", "controlPlane", "infrastructure", "kubernetesVersions")
 		part := spec.Get("controlPlane")
 		if r.Pool != "" {
 			part = workerEntry(spec, r, "class", entry.Get("class").Text())
 		}
-		e.add("pool", part, poolInPlace...)
+		e.addExcept("pool", part, poolInPlace...)
 		e.addMetadata("pool.metadata", part, countsInDigest)
 		if r.Kind == "MachinePool" {
-			e.add("spec.infrastructure", spec.Get("infrastructure"))
+			e.addExcept("spec.infrastructure", spec.Get("infrastructure"))
 		}
 	})
 }

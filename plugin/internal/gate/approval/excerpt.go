@@ -33,11 +33,12 @@ type excerpt struct {
 	templates []model.Reference
 	// mask replaces secret values in a text by the names of their variables.
 	mask func(string) string
-	// tokens and hiddenInputs are those of the object's Written form.
+	// tokens are digests of the inputs of the fields without a readable value. hiddenInputs identify
+	// the template branches that such values may select.
 	tokens       map[string]string
 	hiddenInputs []Supplement
-	// outsideDigest is true if earlier releases did not record the object, so the entry's digest must omit it.
-	outsideDigest bool
+	// omittedFromMainDigest is true if earlier releases did not record the object, so the entry's digest must omit it.
+	omittedFromMainDigest bool
 }
 
 // field is one scalar, or an empty map.
@@ -54,8 +55,8 @@ func (e *excerpt) id() string {
 	return e.object.Kind + "/" + e.object.Namespace + "/" + e.object.Name
 }
 
-// add records all scalars of v under path, except for the sub-paths in without.
-func (e *excerpt) add(path string, v model.Value, without ...string) {
+// addExcept records all scalars of v under path, except for the sub-paths in without.
+func (e *excerpt) addExcept(path string, v model.Value, without ...string) {
 	var walk func(at string, v model.Value)
 	walk = func(at string, v model.Value) {
 		switch {
@@ -165,7 +166,7 @@ func (e *excerpt) matches(s Source, resolved bool) bool {
 	for _, r := range s.References {
 		f := e.fields[r.Field]
 		switch {
-		case hash(f.reference) == r.Digest:
+		case hash(f.reference) == r.Digest: // unchanged
 		case !resolved:
 			return false
 		case r.Template == "" && f.reference == "": // the value has been decrypted

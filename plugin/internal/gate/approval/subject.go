@@ -44,7 +44,7 @@ func poolID(r rollout.Rollout) string {
 
 // PoolSubject describes the pool of a verdict. Digests are computed when first needed.
 func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
-	manifests := &stateCollector{desired: m.Change.New, base: m.Change.Base, mask: m.Mask, written: m.WrittenManifest}
+	manifests := &stateCollector{desired: m.Change.New, base: m.Change.Base, mask: m.Mask, writtenForm: m.WrittenManifest}
 	short := cmp.Or(r.Pool, r.Name)
 	if r.Label() == "control plane" {
 		short = "control-plane"
@@ -147,7 +147,7 @@ func (s Subject) Entry() Entry {
 	for _, excerpt := range s.excerpts() {
 		source := excerpt.source()
 		e.Sources = append(e.Sources, source)
-		if excerpt.outsideDigest {
+		if excerpt.omittedFromMainDigest {
 			continue
 		}
 		parts = append(parts, source.Object, source.Digest)
@@ -192,7 +192,7 @@ func (e Entry) hasSource(want Source) bool {
 func (s Subject) Mismatch(e Entry, resolved bool) string {
 	sameDigest := e.Digest == s.Entry().Digest
 	switch {
-	case sameDigest:
+	case sameDigest: // only the sources outside of the main digest are left to compare
 	case !e.allows(s.Action):
 		return "the approval is to " + string(e.Action) + " it, not to " + string(s.Action) + " it"
 	case !s.coversUpgrade(e, resolved):
@@ -210,9 +210,9 @@ func (s Subject) Mismatch(e Entry, resolved bool) string {
 	for _, excerpt := range s.excerpts() {
 		i := slices.IndexFunc(e.Sources, func(source Source) bool { return source.Object == excerpt.id() })
 		switch {
-		case sameDigest && !excerpt.outsideDigest:
+		case sameDigest && !excerpt.omittedFromMainDigest:
 			// The main digest covers this manifest.
-		case i < 0 && excerpt.outsideDigest && (sameDigest || len(s.excerpts()) > 1):
+		case i < 0 && excerpt.omittedFromMainDigest && (sameDigest || len(s.excerpts()) > 1):
 			// The entry has only a digest, or is from an earlier release.
 		case i < 0:
 			return "the approval does not include " + excerpt.id()

@@ -2,19 +2,9 @@
 // cluster. It compares the changed fields with the live objects, so it needs no status of the
 // delivery tool (Flux, Argo CD, Helm or kubectl). A poll is one read of the cluster.
 //
-// # The plan
-//
-// NewPlan selects the pools that the verdicts create, delete, scale or may roll (plan.go). A verdict
-// assumes that the base is rolled out, so it adds those whose rollout the change may start or unblock
-// (unblocked.go). Each pool has the edits of its inputs: the changed fields that a cluster can show (edit.go).
-//
 // # The first poll
 //
-// An absent pool may mean the wrong management cluster, in which every deletion would look done
-// (mismatch.go). It is waited for if an earlier commit lacks it, whatever that commit's date. It is
-// also waited for if its Cluster is there and the history goes on beyond what is searched.
-// A deleted pool counts as gone if its Cluster is there. If the change deletes that too, their
-// namespace is enough, except for "default", which every cluster has.
+// An absent pool may mean the wrong management cluster (mismatch.go).
 //
 // If an edited object is as an earlier commit has it, the commits since then come with the same
 // sync, and their pools join the plan (unapplied.go).

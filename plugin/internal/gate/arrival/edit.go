@@ -156,7 +156,7 @@ func (f field) splitAtTopologyEntry() (entryPath diff.Path, rest string) {
 	text := f.path.String()
 	for _, prefix := range []struct {
 		text  string
-		steps int
+		steps int // up to the entry, as in spec.topology.workers.machineDeployments[0]
 	}{{"spec.topology.workers.", 5}, {"spec.topology.controlPlane.", 3}} {
 		if strings.HasPrefix(text, prefix.text) && len(f.path) > prefix.steps {
 			return f.path[:prefix.steps], f.path[prefix.steps:].String()
@@ -184,7 +184,7 @@ func (e *edit) scalesOrUpgrades(p *Pool) bool {
 	for _, f := range e.fields {
 		entryPath, rest := f.splitAtTopologyEntry()
 		switch {
-		case entryPath != nil && !p.hasEntryAt(entryPath):
+		case entryPath != nil && !p.hasEntryAt(entryPath): // a field of another pool
 		case rest == "replicas", strings.HasPrefix(rest, "autoScaling."):
 			return true
 		case rest == "version", rest == "topology.version", rest == "template.spec.version":

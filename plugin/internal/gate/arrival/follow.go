@@ -78,12 +78,11 @@ type Follower struct {
 	everSeen          map[*Pool]bool
 	// notAwaited are the absent pools that are not waited for.
 	notAwaited map[*Pool]bool
-	// baselines have the first state of each pool whose change cannot be compared, or nil once it has reacted.
-	baselines map[model.Reference]*baseline
+	// firstStates have the first state of each pool whose change cannot be compared, or nil once it has reacted.
+	firstStates map[model.Reference]*poolState
 }
 
-// baseline is the state of a pool at the first poll.
-type baseline struct {
+type poolState struct {
 	spec    string
 	rolling bool
 }
@@ -101,7 +100,7 @@ func NewFollower(plan *Plan, history History) *Follower {
 		notAwaited:        map[*Pool]bool{},
 		manifestsByCommit: map[string]commitObjects{},
 		everSeen:          map[*Pool]bool{},
-		baselines:         map[model.Reference]*baseline{},
+		firstStates:       map[model.Reference]*poolState{},
 		lostAt:            map[*edit]time.Time{},
 
 		pausedInEveryPoll: map[model.Reference]bool{},
@@ -198,7 +197,7 @@ func (p *poll) delayOfEdits(pool *Pool) propagation.Delay {
 		d, delayed := p.delays[e]
 		exists := p.find(e.ref) != nil
 		switch {
-		case !delayed:
+		case !delayed: // it has arrived
 		case isOvertaken && !exists: // the later change may have removed what this one created
 		case pool.Effect == Unblocked && e.refused && exists: // the edit of an existing template will never be accepted
 		default:
@@ -264,19 +263,19 @@ func (p *poll) reportAbsentPool(pool *Pool) {
 func (p *poll) awaitReaction(live propagation.Pool) propagation.Delay {
 	const why = "only a hidden value, a Secret or a controller changes, so the arrival cannot be compared"
 	ref := live.Reference()
-	now := baseline{spec: Fingerprint(live.Object), rolling: p.Rolling[ref]}
-	first, known := p.baselines[ref]
+	now := poolState{spec: Fingerprint(live.Object), rolling: p.Rolling[ref]}
+	first, known := p.firstStates[ref]
 	switch {
 	case !known:
-		p.baselines[ref] = &now
-	case first == nil:
+		p.firstStates[ref] = &now
+	case first == nil: // it has reacted before
 		return propagation.Delay{}
 	case now.spec != first.spec, now.rolling && !first.rolling:
-		p.baselines[ref] = nil
+		p.firstStates[ref] = nil
 		p.Notes = append(p.Notes, displayName(ref)+": "+why+"; the pool has reacted")
 		return propagation.Delay{}
 	case p.Now.Sub(p.started) >= reactionTime:
-		p.baselines[ref] = nil
+		p.firstStates[ref] = nil
 		p.Notes = append(p.Notes, fmt.Sprintf("%s: %s; the pool did not react within %s", displayName(ref), why, reactionTime))
 		return propagation.Delay{}
 	default:

@@ -28,7 +28,7 @@ func (p *poll) verifyCluster(ctx context.Context, live map[*Pool][]propagation.P
 			if err := p.verifyAbsent(ctx, pool); err != nil {
 				return err
 			}
-		case p.find(pool.Cluster) != nil:
+		case p.find(pool.Cluster) != nil: // its Cluster is here, so the pool is already gone
 		case !pool.clusterDeleted:
 			return wrongClusterError("the change deletes %s and not its cluster, but neither is here, so this may be the wrong cluster", pool)
 		case pool.Definition.Namespace == "default": // every cluster has this namespace
@@ -41,7 +41,8 @@ func (p *poll) verifyCluster(ctx context.Context, live map[*Pool][]propagation.P
 }
 
 // verifyAbsent fails if a changed pool that does not exist suggests the wrong cluster. It does not if
-// an earlier commit lacks the pool: the commit that adds it may be unapplied or refused, however old it is.
+// an earlier commit lacks the pool, or may: the commit that adds it may be unapplied or refused,
+// however old it is.
 func (p *poll) verifyAbsent(ctx context.Context, pool *Pool) error {
 	hasCluster := p.find(pool.Cluster) != nil
 	if hasCluster && (p.history.Truncated || p.history.Shallow) {

@@ -27,7 +27,7 @@ func (p *poll) pausedByDesign(ctx context.Context, live map[*Pool][]propagation.
 			}
 
 			switch {
-			case !paused, byDesign[ref]:
+			case !paused, byDesign[ref]: // nothing to decide
 			case p.pausedInEveryPoll[ref], pool.isPausedBy(p.Now, pool.manifests...):
 				byDesign[ref] = true
 			default:

@@ -240,7 +240,7 @@ func (p *planner) recordGaps(gaps []evaluate.Gap) {
 		switch {
 		case !p.change.HasBase() && !g.Excluded && g.Extent == render.AnyObjects && g.Cause != render.Latent:
 			p.Notes = append(p.Notes, g.Message+"; any pools in it are not waited for")
-		case !g.Blocks():
+		case !g.Blocks(): // it cannot affect machines
 		case g.Extent == render.OnlyFields && slices.ContainsFunc(g.Unit.Objects, isPool):
 			for _, o := range g.Unit.Objects {
 				p.unknownEffect[displayName(o.Reference())] = true
@@ -380,7 +380,9 @@ func (p *planner) effectOn(r *rollout.Rollout, outcome, cluster *apply.Outcome) 
 		return Deleted
 	case r.Pool != "" && len(outcome.Desired) > 0 && !r.TopologyEntry(outcome.Desired[0]).Exists():
 		return Deleted
-	case r.Pool != "" && !r.TopologyEntry(outcome.Old[0]).Exists(), r.How == rollout.Deleted:
+	case r.Pool != "" && !r.TopologyEntry(outcome.Old[0]).Exists():
+		return Created
+	case r.How == rollout.Deleted: // it is still delivered, so it is created again
 		return Created
 	}
 	return Changed

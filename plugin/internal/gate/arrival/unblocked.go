@@ -70,7 +70,7 @@ func (e *edit) mayUnblock(pool *Pool, inPlan bool) bool {
 	for _, f := range e.fields {
 		entryPath, _ := f.splitAtTopologyEntry()
 		switch {
-		case f.isDescriptive():
+		case f.isDescriptive(): // it cannot matter
 		case entryPath != nil && pool.inTopology() && pool.hasEntryAt(entryPath):
 			return true
 		case entryPath == nil && !meantForOthers:

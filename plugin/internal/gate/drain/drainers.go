@@ -22,8 +22,8 @@ const (
 // drainer is what drains the Nodes of a pool.
 type drainer struct {
 	kind drainerKind
-	// failingService names the cloud service, if it gives up with an error instead of waiting forever.
-	failingService string
+	// cloudService names the cloud service, if it gives up with an error instead of waiting forever.
+	cloudService string
 	// awaitsEmptyNode is true if the drain fails when an evicted pod returns to the Node.
 	awaitsEmptyNode bool
 	// timeoutField and surgeField are in the spec of a MachinePool's infrastructure. The
@@ -35,10 +35,10 @@ type drainer struct {
 // machinePoolDrainers are keyed by the kind of the infrastructure.
 var machinePoolDrainers = map[string]drainer{
 	"AWSMachinePool":             {kind: noDrainer},
-	"AWSManagedMachinePool":      {kind: likeKubectl, failingService: "EKS", awaitsEmptyNode: true},
-	"AzureASOManagedMachinePool": {kind: likeKubectl, failingService: "AKS"},
+	"AWSManagedMachinePool":      {kind: likeKubectl, cloudService: "EKS", awaitsEmptyNode: true},
+	"AzureASOManagedMachinePool": {kind: likeKubectl, cloudService: "AKS"},
 	"AzureMachinePool":           {kind: clusterAPI, surgeField: "strategy.rollingUpdate.maxSurge"},
-	"AzureManagedMachinePool":    {kind: likeKubectl, failingService: "AKS"},
+	"AzureManagedMachinePool":    {kind: likeKubectl, cloudService: "AKS"},
 	"ROSAMachinePool":            {kind: likeKubectl, timeoutField: "nodeDrainGracePeriod", surgeField: "updateConfig.rollingUpdate.maxSurge"},
 }
 

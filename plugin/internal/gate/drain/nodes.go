@@ -55,7 +55,7 @@ func (p *pool) findNodes(c *workloadcluster.Cluster) ([]*node, *unavailableError
 	case len(nodes) > 0:
 		return nodes, nil
 	case p.Machines != nil && *p.Machines+p.ScaledDown == 0:
-		return nil, nil
+		return nil, nil // the pool had no machines
 	case p.IsNodePool():
 		return nil, &unavailableError{Because: "no Node has the label " + wellknown.NodePoolAnnotation + "=" + p.Name, How: "check that --workload names the right cluster, and that its dump is current"}
 	}

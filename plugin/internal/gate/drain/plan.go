@@ -15,12 +15,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
-// plan says how the pool's Nodes are drained. A plan is tentative if the drain may not happen, or may
-// not respect PodDisruptionBudgets.
+// plan says how the pool's Nodes are drained: in a scale-down, a deletion or a rollout. A plan is
+// tentative if the drain may not happen, or may not respect PodDisruptionBudgets.
 func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.Plan {
 	drainedBy := p.drainer()
 	plan := forecast.Plan{Nodes: nodes, Timeout: p.timeout(drainedBy)}
-	plan.Tentative = p.losesAllMachines() && !p.Replaces()
+	plan.Tentative = p.losesAllMachines() && !p.Replaces() // the verdict is unknown
 
 	switch {
 	case !p.losesAllMachines():
@@ -41,7 +41,7 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 	}
 
 	// Cloud services are known to respect budgets only during updates, not during deletions.
-	if drainedBy.failingService != "" && plan.Outcome == forecast.Removed {
+	if drainedBy.cloudService != "" && plan.Outcome == forecast.Removed {
 		plan.Tentative = true
 	}
 

@@ -64,7 +64,7 @@ func (p *pool) detachTimeoutName() string {
 
 func describeOutcome(p *pool, plan *forecast.Plan, o *forecast.Obstacle) string {
 	hang := "hang while draining"
-	if service := p.drainer().failingService; service != "" {
+	if service := p.drainer().cloudService; service != "" {
 		hang = "fail while " + service + " drains it"
 	}
 	if o.KeepsVolume != nil {

@@ -46,10 +46,10 @@ func editMissingFromOutput(change *pipeline.Change, name string, machineKinds []
 	for _, edit := range edits {
 		o := edit.object()
 		switch {
-		case slices.ContainsFunc(outputChanges, edit.mayExplain):
+		case slices.ContainsFunc(outputChanges, edit.mayExplain): // the output shows it
 		case edit.action == created && existsUnchangedInBase(change, o): // it moved to this file
-		case edit.action == created && containsKindAndName(newOutput, o):
-		case edit.action == deleted && containsKindAndName(oldOutput, o):
+		case edit.action == created && containsKindAndName(newOutput, o): // the chart outputs it
+		case edit.action == deleted && containsKindAndName(oldOutput, o): // the chart did output it
 		default:
 			return o.Kind + " " + o.Name
 		}

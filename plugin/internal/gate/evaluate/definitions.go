@@ -32,12 +32,12 @@ func withDefinitionHazards(changed []*objectChange, sides scope.Sides, r *relati
 			continue
 		}
 
-		hazard := kindDefinition{Outcome: o, sides: sides, relations: r}.hazard()
-		if hazard == nil {
+		hazardousChange := kindDefinition{Outcome: o, sides: sides, relations: r}.hazardousChange()
+		if hazardousChange == nil {
 			continue
 		}
 		changed = slices.DeleteFunc(changed, func(c *objectChange) bool { return c.object().Reference() == o.Reference })
-		changed = append(changed, hazard)
+		changed = append(changed, hazardousChange)
 	}
 	return changed
 }
@@ -49,9 +49,9 @@ type kindDefinition struct {
 	relations *relations
 }
 
-// hazard returns the definition's change if it may affect pools. It is nil if it does not, or if the
+// hazardousChange returns the definition's change if it may affect pools. It is nil if it does not, or if the
 // instances in the input are evaluated instead.
-func (d kindDefinition) hazard() *objectChange {
+func (d kindDefinition) hazardousChange() *objectChange {
 	if kinds.IsMachineAPIGroup(manifest.DefinedGroup(d.Old[0])) {
 		return nil
 	}
@@ -78,9 +78,9 @@ func (d kindDefinition) defaultsHazard() *objectChange {
 	if len(d.Head) == 0 || !d.Head[0].Unit.Changed() {
 		return nil
 	}
-	poolMakers := lists.Filter(d.instances(), d.makesPools)
+	instancesWithPools := lists.Filter(d.instances(), d.makesPools)
 	composition := d.composition()
-	if len(poolMakers) == 0 && composition == nil {
+	if len(instancesWithPools) == 0 && composition == nil {
 		return nil
 	}
 
@@ -90,9 +90,9 @@ func (d kindDefinition) defaultsHazard() *objectChange {
 	}
 	for _, changed := range changedDefaults(before, after) {
 		affected := ""
-		if i := slices.IndexFunc(poolMakers, changed.appliesTo); i >= 0 {
-			affected = poolMakers[i].Kind + " " + poolMakers[i].Name + ", which leads to pools"
-		} else if len(poolMakers) == 0 {
+		if i := slices.IndexFunc(instancesWithPools, changed.appliesTo); i >= 0 {
+			affected = instancesWithPools[i].Kind + " " + instancesWithPools[i].Name + ", which leads to pools"
+		} else if len(instancesWithPools) == 0 {
 			affected = "the instances in the cluster from which " + composition.String() + " makes pools"
 		}
 		if affected == "" {

@@ -113,6 +113,7 @@ func describeChanges(changes []Change) (out model.Result) {
 		case c.Disposition == NotCovered && c.object != nil:
 			out.Findings = append(out.Findings, delivery.NotCovered(c.object, c.Reason))
 		case !c.NeedsApproval():
+			continue
 		case c.object == nil:
 			out.NotEvaluated = append(out.NotEvaluated, *c.subject.note())
 		default:

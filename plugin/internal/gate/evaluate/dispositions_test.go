@@ -40,9 +40,9 @@ func TestFileDispositions(t *testing.T) {
 		facts fileChange
 		want  Disposition
 	}{
-		"rendered":           {fileChange{reader: &fileReader{disposition: Evaluated}}, Evaluated},
-		"ignored, but read":  {fileChange{reader: &fileReader{disposition: Evaluated}, ignored: true}, Evaluated},
-		"of a blocking unit": {fileChange{reader: &fileReader{}}, Unaccounted},
+		"rendered":           {fileChange{reader: &readerDisposition{disposition: Evaluated}}, Evaluated},
+		"ignored, but read":  {fileChange{reader: &readerDisposition{disposition: Evaluated}, ignored: true}, Evaluated},
+		"of a blocking unit": {fileChange{reader: &readerDisposition{}}, Unaccounted},
 		"ignored":            {fileChange{ignored: true}, Excluded},
 		"stray pool":         {fileChange{unrenderedObject: "MachineDeployment a", hasObjects: true}, Unaccounted},
 		"undelivered pool":   {fileChange{undelivered: true, hasObjects: true}, NoEffect},

@@ -36,7 +36,8 @@ func dropDuplicates(parts []scopeVerdicts) []scopeVerdicts {
 	return parts
 }
 
-// mayBeSameCluster is a quick test that saves comparing every pair of a fleet's environments.
+// mayBeSameCluster reports whether one scope has no folder of its own, or s is a remote cluster, which
+// may manage itself. This saves comparing every pair of a fleet's environments.
 func mayBeSameCluster(s, other *pipeline.Scope) bool {
 	if s.Folder == "" || other.Folder == "" {
 		return true

@@ -67,12 +67,11 @@ func reportPlaceholders(sides scope.Sides) model.Result {
 	hasNodePools := len(sides.Desired.List(manifest.NodePool, "")) > 0
 	var objects []*model.Object
 	for _, o := range sides.Desired.All() {
-		switch {
-		case len(o.Placeholders) == 0, !sides.Reports(o):
-		case kinds.DescribesMachines(o.GroupKind()):
-			objects = append(objects, withoutUnchangedEncrypted(sides, o))
-		case !hasNodePools:
-		case o.GroupKind() == manifest.ConfigMap && sides.Delivery.Used(o):
+		isPoolConfig := func() bool { return hasNodePools && o.GroupKind() == manifest.ConfigMap && sides.Delivery.Used(o) }
+		if len(o.Placeholders) == 0 || !sides.Reports(o) {
+			continue
+		}
+		if kinds.DescribesMachines(o.GroupKind()) || isPoolConfig() {
 			objects = append(objects, withoutUnchangedEncrypted(sides, o))
 		}
 	}

@@ -22,9 +22,9 @@ type FileCounts struct {
 	NoneDiffers bool
 }
 
-// fileReader is the disposition that a changed file gets from a unit (a chart, Kustomization or the
-// like) that reads it.
-type fileReader struct {
+// readerDisposition is the disposition that a changed file gets from a unit (a chart, Kustomization or
+// the like) that reads it.
+type readerDisposition struct {
 	disposition Disposition
 	reason      string
 }
@@ -32,7 +32,7 @@ type fileReader struct {
 // fileChange has the facts that decide a file's disposition, that is, whether and why its change passes.
 type fileChange struct {
 	// reader is the strictest of the units that read the file. It is nil if no unit does.
-	reader *fileReader
+	reader *readerDisposition
 	// ignored is true if --ignore names the file.
 	ignored bool
 	// unrenderedObject names a pool or unit that the file changes, although no unit reads the file, or
@@ -45,11 +45,10 @@ type fileChange struct {
 	hasObjects  bool
 }
 
-// isSuspect reports whether the file may reach machines in a way that no unit shows.
+// isSuspect reports whether the file may affect machines in a way that no rendered output shows.
 func (c fileChange) isSuspect() bool { return c.unrenderedObject != "" || c.suspicion != nil }
 
-// isDecided reports whether the file is excluded or fails the gate, whatever else may read it.
-func (c fileChange) isDecided() bool {
+func (c fileChange) isExcludedOrFails() bool {
 	if c.ignored || c.unrenderedObject != "" {
 		return true
 	}
@@ -91,7 +90,7 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.L
 
 		c := fileChange{reader: readers[name], ignored: file.Ignored(), hasObjects: file.HasObjects()}
 		switch {
-		case c.ignored:
+		case c.ignored: // nothing more is needed
 		case onlyUndelivered[name]:
 			c.undelivered = file.Content().Has(manifest.Clusters | manifest.Machines)
 		case c.reader == nil:
@@ -103,7 +102,7 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.L
 			c.suspicion = unread.suspicionInChart(name)
 		}
 
-		if !c.isDecided() {
+		if !c.isExcludedOrFails() {
 			c.suspicion = cmp.Or(unread.yttSuspicion(name), c.suspicion)
 		}
 		entry := c.toChange(name, file)
@@ -124,7 +123,8 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.L
 	return out, counts
 }
 
-// toChange returns the file's entry in the result. A suspect file gets a subject for an approval.
+// toChange returns the file's entry in the result. A suspect file gets a subject, which an approval
+// must name.
 func (c fileChange) toChange(name string, file pipeline.ChangedFile) Change {
 	entry := Change{Type: File, Name: name, OfUnit: c.reader != nil && !c.isSuspect()}
 	entry.Disposition, entry.Reason = c.disposition()
@@ -147,8 +147,10 @@ func (c fileChange) toChange(name string, file pipeline.ChangedFile) Change {
 	return entry
 }
 
-// fileReaders finds the strictest reader of each changed file, and the files that only undelivered units read.
-func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*fileReader, onlyUndelivered map[string]bool) {
+// fileReaders finds the strictest reader of each changed file, and the files that only undelivered
+// (Idle) units read. If a unit has a changed gap (a part that could not be rendered), its files get
+// that gap's disposition.
+func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*readerDisposition, onlyUndelivered map[string]bool) {
 	if len(change.Files) == 0 {
 		return nil, nil
 	}
@@ -162,7 +164,7 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*fileR
 		}
 	}
 
-	readers = map[string]*fileReader{}
+	readers = map[string]*readerDisposition{}
 	onlyUndelivered = map[string]bool{}
 	delivered := map[string]bool{}
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
@@ -184,19 +186,19 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*fileR
 			if wasDeclared && file.InHead() {
 				continue
 			}
-			if isVariantWith(u, name) && !variantShowsEdit(u) {
+			if isVariantWith(u, name) && !variantShowsEdit(u) { // the chart was only tried with this values file
 				continue
 			}
 			delivered[name] = delivered[name] || !u.Idle
 			onlyUndelivered[name] = !delivered[name]
 			switch {
 			case hasChangedGap:
-				readers[name] = stricterReader(readers[name], fileReader{g.Disposition, "it belongs to " + unitChange(g).Title()})
+				readers[name] = stricterReader(readers[name], readerDisposition{g.Disposition, "it belongs to " + unitChange(g).Title()})
 			case u.Idle: // its manifests are not delivered
 			case u.Kind == string(discover.Template):
-				readers[name] = stricterReader(readers[name], fileReader{NoEffect, "it is a template of another tool, and is new or only moved"})
+				readers[name] = stricterReader(readers[name], readerDisposition{NoEffect, "it is a template of another tool, and is new or only moved"})
 			default:
-				readers[name] = stricterReader(readers[name], fileReader{Evaluated, "its objects are compared"})
+				readers[name] = stricterReader(readers[name], readerDisposition{Evaluated, "its objects are compared"})
 			}
 		}
 	}
@@ -206,7 +208,7 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*fileR
 // readerOrder puts first what a user most needs to know about a file that several units read.
 var readerOrder = []Disposition{Unaccounted, Excluded, Evaluated, NoEffect}
 
-func stricterReader(known *fileReader, other fileReader) *fileReader {
+func stricterReader(known *readerDisposition, other readerDisposition) *readerDisposition {
 	if known != nil && slices.Index(readerOrder, known.disposition) <= slices.Index(readerOrder, other.disposition) {
 		return known
 	}

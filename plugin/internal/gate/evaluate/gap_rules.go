@@ -88,6 +88,8 @@ func (c gapChange) passesOnlyByOutput() bool {
 	return otherwise == Unaccounted
 }
 
+// factsOf collects the facts about a gap. The unit's Peer is the same unit on the other side of the
+// change.
 func (f *gapFinder) factsOf(g Gap) gapChange {
 	u := g.Unit
 	c := gapChange{
@@ -104,7 +106,7 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 	case g.Extent == render.NothingApplied, u.Idle && u.Peer == nil:
 		c.content = undeliveredContent
 	case u.DeletionRisk != "":
-		c.content = anyContent
+		c.content = anyContent // all its objects may be deleted, whatever they are
 	case g.Extent == render.OnlyListed && !f.mayContainDependency(u, g.Holds): // Holds lists all that it can produce
 		c.content = noMachineOutput
 	case f.isBrokenWithoutMachines(g), f.losesAddOnFolder(g):

@@ -104,10 +104,8 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 		}
 	}
 	for _, u := range target.DeliveredUnits(change.Units.Base) {
-		switch {
-		case !u.InScope(), f.assumedToStay(u):
-		case blocked[target.Counterpart(u)], blocked[target.HiddenBy(u)]:
-		default:
+		alreadyBlocked := blocked[target.Counterpart(u)] || blocked[target.HiddenBy(u)]
+		if u.InScope() && !f.isAssumedToStay(u) && !alreadyBlocked {
 			f.addBaseGaps(u)
 		}
 	}
@@ -121,8 +119,8 @@ func (f *gapFinder) recordError(err error) {
 	}
 }
 
-// assumedToStay reports whether a file of the base is missing from an input that may be partial.
-func (f *gapFinder) assumedToStay(u *target.Unit) bool {
+// isAssumedToStay reports whether a file of the base is missing from an input that may be partial.
+func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
 	if f.ComparesRevisions() || f.Prune {
 		return false
 	}

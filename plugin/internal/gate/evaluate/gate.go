@@ -232,12 +232,14 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 		} else {
 			v.NodePools[i-len(v.Rollouts)].Allowed = in.Allowed(r)
 		}
-		g.recordIfPending(&result, matcher.PoolSubject(r), in.Approval(r), onlyMaxMachinesApplies(in, r) || in.Permits(r))
+		permitted := onlyMaxMachinesApplies(in, r) || in.Permits(r)
+		g.recordIfPending(&result, matcher.PoolSubject(r), in.Approval(r), permitted)
 	}
 	for _, u := range in.Units {
 		answer := in.UnitApproval(u)
-		g.recordIfPending(&result, matcher.UnitSubject(u), answer, answer.Reason != "")
-		if answer.Reason != "" {
+		approved := answer.Reason != ""
+		g.recordIfPending(&result, matcher.UnitSubject(u), answer, approved)
+		if approved {
 			result.ApprovedUnits = append(result.ApprovedUnits, u.Kind+" "+u.Name+" ("+answer.Reason+")")
 		}
 	}
@@ -246,6 +248,8 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	return gatedVerdicts{Verdicts: v, approvals: result}, nil
 }
 
+// onlyMaxMachinesApplies reports whether a rollout needs no approval of its own, because it is only
+// counted against --max-machines.
 func onlyMaxMachinesApplies(in *gate.Input, r rollout.Rollout) bool {
 	if in.NoRollout || in.RequireApproval {
 		return false

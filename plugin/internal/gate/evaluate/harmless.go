@@ -28,12 +28,12 @@ func (c *objectChange) mayHaveEffect(f field) bool {
 	if f.path[0] != "metadata" {
 		return true
 	}
-	if len(f.path) < 3 {
+	if len(f.path) < 3 { // metadata, section and key
 		return false
 	}
 	switch f.path[1] {
 	case "labels":
-		return c.selectable
+		return c.mayBeSelectedByLabels
 	case "annotations":
 		return hasDomainOfGroup(f.path[2], c.object().Group())
 	}

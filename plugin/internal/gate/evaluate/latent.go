@@ -68,9 +68,9 @@ func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool 
 		return true
 	case u.Definition != nil && u.Peer == nil: // its visible pools get verdicts
 		return gap.Extent == render.AnyObjects
-	case u.Definition != nil:
+	case u.Definition != nil: // the unit stays, and what the gap hid is gone
 		return true
-	case u.Idle, f.movedWithUnit(u, gap):
+	case u.Idle, f.movedWithUnit(u, gap): // it was not delivered, or only moves
 		return false
 	case gap.Reason == chart.UnusedValues:
 		return f.contentIsLost(u, file) && !f.valuesAreEvaluated(slices.Concat(f.Units.Base, f.Units.Head), u, file)

@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file decides the disposition of a changed object: whether it passes the gate, and why.
-// objects.go finds the facts. A verdict says whether a pool rolls.
+// This file decides the disposition of a changed object. Unaccounted needs an approval, Evaluated
+// depends on the pools' verdicts (whether they roll), and the others pass. objects.go finds the facts.
 
 // action is what happens to an object.
 type action int
@@ -75,19 +75,20 @@ type objectChange struct {
 	// hazard, if set, says how the change may delete or replace machines that do not refer to the object.
 	hazard string
 
-	role     kinds.Role
-	relation relation
-	// whyRelated is the relation in words.
+	// role is what the object is to Cluster API. If it has none, relation says how it still affects
+	// machines, and whyRelated says that in words.
+	role       kinds.Role
+	relation   relation
 	whyRelated string
 	// renderedBy is a rendered unit that takes its values or its source from the object.
 	renderedBy string
 	// excluded is true outside the user's selection, and refused if admission refuses the update.
-	excluded, refused bool
-	comparesDumps     bool
+	excluded, refused    bool
+	bothSidesFromCluster bool
 
-	// selectable is true if a unit that is not rendered may find the object by its labels.
-	selectable  bool
-	usedByClass bool
+	// mayBeSelectedByLabels is true if a unit that is not rendered may find the object by its labels.
+	mayBeSelectedByLabels bool
+	usedByClass           bool
 	// kappVersioned is true for an edited template that Carvel's kapp creates under a new name.
 	kappVersioned bool
 
@@ -222,7 +223,7 @@ func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 	switch {
 	case c.refused:
 		return Evaluated, "admission refuses the update"
-	case c.comparesDumps && !feedsPools:
+	case c.bothSidesFromCluster && !feedsPools:
 		return NoEffect, "both sides show what a controller recorded, and neither is a manifest"
 	case c.role == kinds.InfrastructureCluster:
 		return c.infrastructureUpdate()
@@ -270,9 +271,9 @@ func (c *objectChange) plainClusterUpdate() (Disposition, string) {
 	var unexplained []field
 	for _, f := range c.fields {
 		switch {
-		case !c.mayHaveEffect(f), f.within(harmlessInCluster):
+		case !c.mayHaveEffect(f), f.within(harmlessInCluster): // known to be harmless
 		case f.isPauseAnnotation(): // on a Cluster, the annotation pauses none of the pools
-		case f.isSpecPaused() && !f.mayEndPause():
+		case f.isSpecPaused() && !f.mayEndPause(): // pausing applies nothing
 		case f.isSpecPaused() && c.coverage == verdictInput: // the pools' verdicts say what was held back
 		default:
 			unexplained = append(unexplained, f)

@@ -77,7 +77,7 @@ func TestObjectDispositions(t *testing.T) {
 		"foreign annotation": {product + one, product + annotated("example.com/team"), objectChange{}, NoEffect, "metadata"},
 		"own annotation":     {product + one, product + annotated("cozystack.io/rotate"), objectChange{}, Unaccounted, "cozystack.io/rotate"},
 		"label under a selector": {
-			other + one, other + "metadata: {name: a, labels: {env: prod}}, " + one, objectChange{relation: indirectInput, selectable: true}, Unaccounted, "env",
+			other + one, other + "metadata: {name: a, labels: {env: prod}}, " + one, objectChange{relation: indirectInput, mayBeSelectedByLabels: true}, Unaccounted, "env",
 		},
 		"hidden value":              {product + one, product + one, objectChange{whyMayChange: "it is encrypted"}, Unaccounted, "encrypted"},
 		"product":                   {product + one, product + two, objectChange{}, Unaccounted, "spec.size"},
@@ -86,7 +86,7 @@ func TestObjectDispositions(t *testing.T) {
 		"deleted product":           {product + one, "", objectChange{}, Unaccounted, "deleted"},
 		"new wrapper":               {"", other + one, objectChange{relation: embedsManifests, whyRelated: "it embeds a pool", base: completeBase}, Unaccounted, "embeds"},
 		"unclassified kind":         {"Host" + infra + one, "Host" + infra + two, objectChange{}, Unaccounted, "spec.size"},
-		"two dumps":                 {"Machine" + core + one, "Machine" + core + two, objectChange{comparesDumps: true}, NoEffect, "recorded"},
+		"two dumps":                 {"Machine" + core + one, "Machine" + core + two, objectChange{bothSidesFromCluster: true}, NoEffect, "recorded"},
 		"instances resumed":         {asg + annotated(wellknown.PausedAnnotation), asg + one, objectChange{coverage: verdictInput}, Unaccounted, "pause ends"},
 		"machine set unsized":       {"MachineSet" + core + "spec: {replicas: 3}", "MachineSet" + core + "spec: {}", objectChange{}, Unaccounted, "replicas"},
 		"refused":                   {"Host" + infra + one, "Host" + infra + two, objectChange{refused: true}, Evaluated, "refuses"},
@@ -172,8 +172,8 @@ func TestObjectDispositions(t *testing.T) {
 		},
 		"annotation without a domain":    {product + one, product + annotated("rotate"), objectChange{}, NoEffect, "metadata"},
 		"annotation of a similar domain": {product + one, product + annotated("notcozystack.io/rotate"), objectChange{}, NoEffect, "metadata"},
-		"two dumps of a class":           {class + one, class + two, objectChange{comparesDumps: true}, Unaccounted, "no Cluster"},
-		"two dumps of a product":         {product + one, product + two, objectChange{comparesDumps: true, relation: makesMachines}, Unaccounted, "spec.size"},
+		"two dumps of a class":           {class + one, class + two, objectChange{bothSidesFromCluster: true}, Unaccounted, "no Cluster"},
+		"two dumps of a product":         {product + one, product + two, objectChange{bothSidesFromCluster: true, relation: makesMachines}, Unaccounted, "spec.size"},
 
 		"pull secret":  {hostedCluster + "pullSecret: {name: a}}", hostedCluster + "pullSecret: {name: b}}", objectChange{}, Unaccounted, "no pool"},
 		"channel":      {hostedCluster + "channel: a}", hostedCluster + "channel: b}", objectChange{}, NoEffect, "none of"},

@@ -60,7 +60,7 @@ func accountForObjects(change *pipeline.Change, scopeResults []scopeResult, gaps
 // such as a HelmRelease, is accounted for with that unit.
 func changedObjects(sides scope.Sides, relations *relations, lost delivered.LostUnits) []*objectChange {
 	var out []*objectChange
-	if len(sides.Delivery.Outcomes()) == 0 {
+	if len(sides.Delivery.Outcomes()) == 0 { // plain manifests, which no unit delivers
 		for _, o := range sides.Desired.All() {
 			if c := compareObjects(scope.Find(o.Reference(), sides.Base), o, ""); c != nil {
 				out = append(out, c)
@@ -71,9 +71,9 @@ func changedObjects(sides scope.Sides, relations *relations, lost delivered.Lost
 	for _, o := range sides.Delivery.Outcomes() {
 		object := scope.LastManifest(o)
 		switch {
-		case !o.Changes(), object == nil, !sides.Delivery.Reports(object):
-		case lost.Hides(o):
-		case relations.isUnit(object) && !manifest.IsWrapper(o.GroupKind):
+		case !o.Changes(), object == nil, !sides.Delivery.Reports(object): // nothing to report
+		case lost.Hides(o): // it only looks removed, because its unit does not render
+		case relations.isUnit(object) && !manifest.IsWrapper(o.GroupKind): // see accountForUnits
 		case relations.isUnit(object): // a wrapper's unit does not cover the Namespaces that it embeds
 			if c := changeOf(sides, o); c != nil && namespaceHazard(c, relations.poolNamespaces) != "" {
 				out = append(out, c)
@@ -143,7 +143,7 @@ func (f *objectFacts) addTo(c *objectChange, sr scopeResult) {
 	c.base = baseKindOf(sides, c)
 	c.now = f.options.Now
 	if c.action == updated && !sides.Change.ComparesRevisions() {
-		c.comparesDumps = !c.old.Rendered() && !c.new.Rendered()
+		c.bothSidesFromCluster = !c.old.Rendered() && !c.new.Rendered()
 	}
 
 	f.relations.classify(c)
@@ -172,6 +172,8 @@ func (f *objectFacts) addTo(c *objectChange, sr scopeResult) {
 	}
 }
 
+// usersInAllScopes says which pools refer to the object in any management cluster, and whether a
+// ClusterClass does.
 func (f *objectFacts) usersInAllScopes(c *objectChange, key objectKey) (found userState, usedByClass bool) {
 	for i := range f.scopeResults {
 		sides := f.scopeResults[i].sides
@@ -179,7 +181,7 @@ func (f *objectFacts) usersInAllScopes(c *objectChange, key objectKey) (found us
 			continue
 		}
 
-		refs := f.references.Get(i, func() dependencies { return findReferences(sides) })
+		refs := f.references.Get(i, func() dependencies { return findDependencies(sides) })
 		inScope, usedByClassInScope := usersOf(c, sides, refs)
 		found = max(found, inScope)
 		usedByClass = usedByClass || usedByClassInScope

@@ -8,10 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// refusalRules report that the API server or a webhook refuses an object.
-var refusalRules = []string{"admission/refused", "pin/nodepool-immutable"}
+// admissionRefusalRules report that the API server or a webhook refuses an object.
+var admissionRefusalRules = []string{"admission/refused", "pin/nodepool-immutable"}
 
-// otherRefusalRules report refusals that are not those of admission.
 var otherRefusalRules = []string{
 	"admission/generated-refused", "admission/unknown-kind",
 	"pin/hosted-release-refused", "pin/nodepool-invalid-config", "pin/nodepool-release-refused",
@@ -22,10 +21,10 @@ func IsRefusal(f *model.Finding) bool {
 	if f.Severity != model.Error || f.Object == nil {
 		return false
 	}
-	if slices.Contains(refusalRules, f.Rule) || slices.Contains(otherRefusalRules, f.Rule) {
+	if slices.Contains(admissionRefusalRules, f.Rule) || slices.Contains(otherRefusalRules, f.Rule) {
 		return true
 	}
-	return slices.ContainsFunc(f.Related, func(r model.Related) bool { return slices.Contains(refusalRules, r.Rule) })
+	return slices.ContainsFunc(f.Related, func(r model.Related) bool { return slices.Contains(admissionRefusalRules, r.Rule) })
 }
 
 // refusedObjects returns the objects whose update the API server refuses.
@@ -35,7 +34,7 @@ func refusedObjects(findings []model.Finding) map[model.Reference]bool {
 		if f.Severity != model.Error || f.Object == nil {
 			continue
 		}
-		if slices.Contains(refusalRules, f.Rule) {
+		if slices.Contains(admissionRefusalRules, f.Rule) {
 			out[f.Object.Reference()] = true
 		}
 	}

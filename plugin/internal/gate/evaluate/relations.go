@@ -176,7 +176,7 @@ func (r *relations) classify(c *objectChange) {
 	if link, found := findLink(r.unrenderedInputs, ref, manifest.SecretOf(o)); found {
 		c.relation = indirectInput
 		c.whyRelated = "it is an input of " + link.unit + ", which is not rendered"
-		c.selectable = link.Name == ""
+		c.mayBeSelectedByLabels = link.Name == ""
 	} else if link, found := findLink(r.renderedInputs(), ref); found {
 		c.renderedBy = link.unit
 	} else if c.isWrapper() {

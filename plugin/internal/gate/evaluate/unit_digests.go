@@ -34,7 +34,8 @@ func (d *unitDigests) find(folder, key string) approvableUnit {
 
 func (d *unitDigests) digestOf(folder, key string) string { return d.find(folder, key).digest }
 
-// supplements returns the inputs of a unit that an approval lists besides its digest.
+// supplements returns the further inputs of a unit, such as files that it may read, which an approval
+// lists besides the unit's main digest.
 func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	u := d.find(folder, key).unit
 	replacements := d.replacementFiles(key)

@@ -49,11 +49,11 @@ func (f *gapFinder) findValueSources() []valueSource {
 				producers[o.Link()] = append(producers[o.Link()], u)
 			}
 			if !hasMachines[u.Unit] && f.affectsMachines(o.Object) {
-				markSources(hasMachines, u.Unit)
+				markWithSuppliers(hasMachines, u.Unit)
 			}
 		}
 		if target.MayHidePools(u.Unit) {
-			markSources(mayHaveMachines, u.Unit)
+			markWithSuppliers(mayHaveMachines, u.Unit)
 		}
 	}
 
@@ -87,14 +87,14 @@ func (f *gapFinder) affectsMachines(o *model.Object) bool {
 	return o.GroupKind() == manifest.ConfigMap && slices.Contains(f.poolDependencies(), o.Reference())
 }
 
-// markSources marks a unit, and the units that deliver its definition and its values.
-func markSources(marked map[*render.Unit]bool, u *render.Unit) {
+// markWithSuppliers marks a unit, and the units that deliver its definition and its values.
+func markWithSuppliers(marked map[*render.Unit]bool, u *render.Unit) {
 	if u == nil || marked[u] {
 		return
 	}
 	marked[u] = true
-	markSources(marked, u.Parent)
+	markWithSuppliers(marked, u.Parent)
 	for _, provider := range u.Providers {
-		markSources(marked, provider)
+		markWithSuppliers(marked, provider)
 	}
 }

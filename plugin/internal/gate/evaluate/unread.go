@@ -34,19 +34,18 @@ type unreadFiles struct {
 	// baseHasMachines and headHasMachines say whether a unit is known to deliver some.
 	baseHasMachines, headHasMachines func() bool
 	charts                           func() []machineChart
-	// accountedWithChart are the values files that are evaluated with a chart that no unit installs.
-	accountedWithChart func() map[string]bool
-	unreadValues       func() []string
+	valuesOfUninstalledCharts        func() map[string]bool
+	unreadValues                     func() []string
 }
 
 func newUnreadFiles(change *pipeline.Change, machineKinds []kinds.Link) unreadFiles {
 	return unreadFiles{
-		change:             change,
-		baseHasMachines:    sync.OnceValue(func() bool { return deliversMachines(change.Units.Base, machineKinds) }),
-		headHasMachines:    sync.OnceValue(func() bool { return deliversMachines(change.Units.Head, machineKinds) }),
-		charts:             sync.OnceValue(func() []machineChart { return findMachineCharts(change, machineKinds) }),
-		accountedWithChart: sync.OnceValue(func() map[string]bool { return findAccountedWithChart(change) }),
-		unreadValues:       sync.OnceValue(change.UnreadValues),
+		change:                    change,
+		baseHasMachines:           sync.OnceValue(func() bool { return deliversMachines(change.Units.Base, machineKinds) }),
+		headHasMachines:           sync.OnceValue(func() bool { return deliversMachines(change.Units.Head, machineKinds) }),
+		charts:                    sync.OnceValue(func() []machineChart { return findMachineCharts(change, machineKinds) }),
+		valuesOfUninstalledCharts: sync.OnceValue(func() map[string]bool { return findValuesOfUninstalledCharts(change) }),
+		unreadValues:              sync.OnceValue(change.UnreadValues),
 	}
 }
 
@@ -100,7 +99,7 @@ func anyUnit(*target.Unit) bool { return true }
 // keySuspicion looks for a key that the file shares with the chart of an included unit.
 func (f unreadFiles) keySuspicion(name string, includeUnit func(*target.Unit) bool) *suspicion {
 	before, after := f.change.Files[name].ChangedKeys()
-	if len(before)+len(after) == 0 || f.accountedWithChart()[name] {
+	if len(before)+len(after) == 0 || f.valuesOfUninstalledCharts()[name] { // those are evaluated with their chart
 		return nil
 	}
 
@@ -127,7 +126,7 @@ func (f unreadFiles) mayBeOnlyMachineSource(file pipeline.ChangedFile) bool {
 	return file.ChangesValues()
 }
 
-func findAccountedWithChart(change *pipeline.Change) map[string]bool {
+func findValuesOfUninstalledCharts(change *pipeline.Change) map[string]bool {
 	names := map[string]bool{}
 	for _, u := range target.DeliveredUnits(slices.Concat(change.Units.Head, change.Units.Base)) {
 		for _, gap := range u.Gaps {

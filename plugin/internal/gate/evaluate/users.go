@@ -14,7 +14,7 @@ type dependencies struct {
 	before, after *manifest.Dependencies
 }
 
-func findReferences(sides scope.Sides) dependencies {
+func findDependencies(sides scope.Sides) dependencies {
 	before := slices.Concat(sides.Base.All(), sides.Delivery.Deleted())
 	after := sides.Desired.All()
 	for _, o := range sides.Base.All() {
@@ -37,12 +37,12 @@ func usersOf(c *objectChange, sides scope.Sides, refs dependencies) (found userS
 	}
 	for user := range refs.after.Users(ref) {
 		switch o := sides.Latest(user); {
-		case user == ref, o == nil:
+		case user == ref, o == nil: // the object itself, or a missing user
 		case user.GroupKind == manifest.ClusterClass:
 			usedByClass = true
-		case !kinds.OwnsMachines(user.GroupKind):
-		case sides.IsNew(user) && c.action != deleted:
-		case user.GroupKind == manifest.HostedCluster && c.action != deleted: // its NodePools count
+		case !kinds.OwnsMachines(user.GroupKind): // no pool or cluster
+		case sides.IsNew(user) && c.action != deleted: // it has no machines to roll yet
+		case user.GroupKind == manifest.HostedCluster && c.action != deleted: // its NodePools count instead
 		case sides.NeedsVerdict(o):
 			found = currentUsers
 		default:

@@ -55,8 +55,8 @@ func (f *gapFinder) evaluatedByVariant(chartUnit *target.Unit, file string) bool
 }
 
 // chartDigests returns the digests under which the approval of a chart covers a pool of one of its
-// variants. Approving an edit that the chart's defaults do not show also approves what it does with the
-// user's values. Pools that the defaults render still need their own approval.
+// variants. For example, approving a template that the chart's defaults do not render also approves the
+// pools that it renders with a values file. Pools that the defaults render need their own approval.
 func chartDigests(targetScope *pipeline.Scope, digests *unitDigests, pool model.Reference) []string {
 	variant := variantDelivering(targetScope, pool)
 	if variant == nil {

@@ -66,7 +66,7 @@ func (t *trace) templatesIn(v model.Value, namespace string) []model.Reference {
 	var out []model.Reference
 	for key, field := range v.Fields() {
 		switch key {
-		case "patches", "variables":
+		case "patches", "variables": // a "ref" in these names no template
 		case "templateRef", "ref":
 			ref := referenceIn(namespace, field)
 			_, t.versions[ref.GroupKind], _ = strings.Cut(field.Get("apiVersion").Text(), "/")

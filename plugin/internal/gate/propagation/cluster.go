@@ -214,17 +214,17 @@ func controlPlaneOf(cluster *model.Object) model.Reference {
 
 // missingPoolDelay names the first pool that a Cluster asks for and does not have.
 func (t *trace) missingPoolDelay(cluster *model.Object, exists map[entryKey]bool) Delay {
-	empty := t.NeedsPool && !t.hadPools[cluster.Reference()]
+	awaitsFirstPool := t.NeedsPool && !t.hadPools[cluster.Reference()]
 	controlPlane := controlPlaneOf(cluster)
-	absent := controlPlane.Name != "" && t.find(controlPlane) == nil
+	controlPlaneAbsent := controlPlane.Name != "" && t.find(controlPlane) == nil
 	switch {
-	case isDeleting(cluster) && empty:
+	case isDeleting(cluster) && awaitsFirstPool:
 		return newDelay(Underway, cluster, "NotDeleted", "it has no pools, and is being deleted")
 	case isDeleting(cluster):
 		return Delay{}
-	case absent && !t.Snapshot.Complete(controlPlane.GroupKind, controlPlane.Namespace):
+	case controlPlaneAbsent && !t.Snapshot.Complete(controlPlane.GroupKind, controlPlane.Namespace):
 		return newDelay(Underway, cluster, "NotServed", "its control plane is a %s, a kind that is not served or cannot be read", controlPlane.Kind)
-	case absent, controlPlane.Name == "" && hasTopology(cluster):
+	case controlPlaneAbsent, controlPlane.Name == "" && hasTopology(cluster):
 		return newDelay(Underway, cluster, "NotCreated", "its control plane is not created yet")
 	}
 	for _, l := range workerLists {
@@ -234,7 +234,7 @@ func (t *trace) missingPoolDelay(cluster *model.Object, exists map[entryKey]bool
 			}
 		}
 	}
-	if empty {
+	if awaitsFirstPool {
 		return newDelay(Underway, cluster, "NotCreated", "it has no pool yet")
 	}
 	return Delay{}

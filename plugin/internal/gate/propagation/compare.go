@@ -74,7 +74,7 @@ func (t *trace) candidates(members []topologyPool, classes map[model.Reference]*
 		}
 		last := t.compared[m.Reference()]
 		switch {
-		case last.inputsVersion == c.inputsVersion && last.equal():
+		case last.inputsVersion == c.inputsVersion && last.equal(): // already equal
 		case t.Now.Sub(c.editedAt) < backlogTimeout, poolspec.TopologyPause(m.cluster).Active():
 			out = append(out, c)
 		case last.differingField != "":
@@ -139,18 +139,18 @@ func (t *trace) comparePool(m topologyPool, desired *engine.Desired) comparison 
 		return comparison{} // the controller does not update a pool until it is its turn to upgrade
 	}
 	// Generated names end in random letters, and patches can copy them into templates.
-	names := map[string]string{m.Name: nameOf(generated.Object)}
+	generatedNames := map[string]string{m.Name: nameOf(generated.Object)}
 	pairs := []objectPair{{m.Object, generated.Object}}
 	for _, path := range slices.Sorted(maps.Keys(generated.Templates)) {
 		ref := referenceIn(m.Namespace, m.Follow(path))
-		names[ref.Name] = nameOf(generated.Templates[path])
+		generatedNames[ref.Name] = nameOf(generated.Templates[path])
 		pairs = append(pairs, objectPair{t.fetched[ref], generated.Templates[path]})
 	}
 	var out comparison
 	for _, p := range pairs {
 		if !p.comparable() {
 			out.whyIncomplete = "not all of its templates can be compared with its ClusterClass"
-		} else if field := p.difference(nameReplacer(names)); field != "" {
+		} else if field := p.difference(nameReplacer(generatedNames)); field != "" {
 			return comparison{differingField: p.live.Kind + " " + field}
 		}
 	}

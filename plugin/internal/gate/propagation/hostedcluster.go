@@ -104,11 +104,9 @@ func releasePending(hc *model.Object) bool {
 func upgradeDelay(hc *model.Object) Delay {
 	history := versionHistory(hc)
 	progressing := conditions.Of(hc).Get("Progressing")
-	switch {
-	case len(history) >= 2 && history[0].Get("state").Text() == "Partial":
-	case releasePending(hc):
-	case progressing.True() && len(history) > 0 && history[0].Get("state").Text() == "Completed":
-	default:
+	isUpgrading := len(history) >= 2 && history[0].Get("state").Text() == "Partial"
+	beginsUpgrade := progressing.True() && len(history) > 0 && history[0].Get("state").Text() == "Completed"
+	if !isUpgrading && !releasePending(hc) && !beginsUpgrade {
 		return Delay{}
 	}
 	return newDelay(Underway, hc, "Upgrading", "its control plane is being upgraded, which can roll the pool")

@@ -185,8 +185,8 @@ func groupEditedAt(group *model.Object) time.Time {
 	var at time.Time
 	for _, entry := range group.Get("metadata", "managedFields").Items() {
 		for field := range entry.Get("fieldsV1", "f:spec").Fields() {
-			recorded := field == "." || field == "f:providerID" || field == "f:providerIDList"
-			if written := entry.Get("time").Time(); !recorded && written.After(at) {
+			setByProvider := field == "." || field == "f:providerID" || field == "f:providerIDList"
+			if written := entry.Get("time").Time(); !setByProvider && written.After(at) {
 				at = written
 			}
 		}

@@ -153,7 +153,7 @@ func (s *source) readSourceObject(o *model.Object) {
 		if text := ref.Get(field).Text(); text != "" {
 			s.ref = refOf(text)
 			s.pinned = field == "commit" || field == "digest" || field != "branch" && fixedRef.MatchString(text)
-			s.pinned = s.pinned || field == "tag" && o.GroupKind() == repositoryKind
+			s.pinned = s.pinned || field == "tag" && o.GroupKind() == repositoryKind // unlike an OCI tag, a git tag does not move
 			break
 		}
 	}

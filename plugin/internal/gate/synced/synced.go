@@ -60,8 +60,8 @@ const (
 type Scope int
 
 const (
-	// Found means that every wanted pool exists.
-	Found Scope = iota
+	// AllPoolsExist means that every wanted pool exists.
+	AllPoolsExist Scope = iota
 	// Open means that a new pool would be wanted too.
 	Open
 	// Missing means that a wanted pool does not exist, so any unit may deliver it.
@@ -125,30 +125,30 @@ const newUnitAge = time.Hour
 func (f *Follower) Check(in Input) (Answer, error) {
 	g := newGraph(in.Snapshot)
 	f.recordLaterRevisions(g.units)
-	wanted := g.unitsDelivering(in.Objects...)
-	if len(wanted) == 0 && in.Scope != Missing || len(g.units) == 0 {
+	delivering := g.unitsDelivering(in.Objects...)
+	if len(delivering) == 0 && in.Scope != Missing || len(g.units) == 0 {
 		return Answer{}, ErrNotDelivered
 	}
 
 	c := &check{Follower: f, Input: in, graph: g}
-	if len(wanted) == 0 || in.Scope == Missing {
+	if len(delivering) == 0 || in.Scope == Missing {
 		c.findUnitsWithCommit(g.units)
 	} else {
-		c.findUnitsWithCommit(wanted)
+		c.findUnitsWithCommit(delivering)
 	}
 	if len(c.unitsWithCommit) == 0 {
-		if len(wanted) == 0 {
-			wanted = g.units
+		if len(delivering) == 0 {
+			delivering = g.units
 		}
-		return c.answerWithoutCommit(wanted), nil
+		return c.answerWithoutCommit(delivering), nil
 	}
 
 	var worst Answer
-	for _, u := range slices.Concat(wanted, g.units) {
+	for _, u := range slices.Concat(delivering, g.units) {
 		var a Answer
-		if slices.Contains(wanted, u) {
+		if slices.Contains(delivering, u) {
 			a = c.checkDeliveringUnit(u)
-		} else if in.Scope != Found {
+		} else if in.Scope != AllPoolsExist {
 			a = c.checkOtherUnit(u)
 		}
 		if a.State > worst.State {
@@ -173,7 +173,7 @@ func (f *Follower) recordLaterRevisions(units []*unit) {
 			}
 			// Once a branch has had the commit, every other revision of it is a later one.
 			switch {
-			case s.object.Name == "" || s.pinned:
+			case s.object.Name == "" || s.pinned: // no Flux source, or no branch
 			case f.Commit.matches(s.latestRevision):
 				f.sourcesAtCommit[s.object] = true
 			case f.sourcesAtCommit[s.object]:
@@ -225,9 +225,9 @@ func (c *check) findUnitsWithCommit(units []*unit) {
 }
 
 // answerWithoutCommit is the answer while no unit has applied the commit.
-func (c *check) answerWithoutCommit(wanted []*unit) Answer {
+func (c *check) answerWithoutCommit(delivering []*unit) Answer {
 	var unfetched, withoutCommitID *unit
-	for _, u := range wanted {
+	for _, u := range delivering {
 		for _, s := range u.sources {
 			switch {
 			case s.lacksCommitID:
@@ -245,7 +245,7 @@ func (c *check) answerWithoutCommit(wanted []*unit) Answer {
 	case withoutCommitID != nil:
 		return Answer{Unprovable, withoutCommitID.String() + " applies an artifact that names no commit"}
 	}
-	return Answer{Pending, c.notAppliedMessage(wanted[0])}
+	return Answer{Pending, c.notAppliedMessage(delivering[0])}
 }
 
 // checkDeliveringUnit returns the state of a unit that lies between some source and the objects.
@@ -257,7 +257,7 @@ func (c *check) checkDeliveringUnit(u *unit) Answer {
 			return Answer{Pending, c.notAppliedMessage(u)}
 		case s.specIsNew:
 			return Answer{Pending, s.whyBusy}
-		case c.hasApplied(s):
+		case c.hasApplied(s): // nothing to wait for
 		case s.whyBusy != "" && c.commitMayEdit(s):
 			return Answer{Pending, s.whyBusy}
 		case s.unitIsBehind && c.commitMayEdit(s):

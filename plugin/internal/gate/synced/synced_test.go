@@ -81,7 +81,7 @@ status: {observedGeneration: 1, observedSourceArtifactRevision: "main@sha1:`+com
 		"the upgrade is running":  {byHelm, []string{release("2.0.0", "Unknown"), chart("NEW")}, "is not ready"},
 		"the release is upgraded": {byHelm, []string{release("2.0.0", "True"), chart("NEW")}, ""},
 	} {
-		got := ask(t, &Follower{Commit: "bbbbbbb"}, Found, c.objects, c.units...)
+		got := ask(t, &Follower{Commit: "bbbbbbb"}, AllPoolsExist, c.objects, c.units...)
 		assert.Contains(t, got.Reason, c.want, name)
 		assert.Equal(t, c.want == "", got.State == Applied, "%s: %+v", name, got)
 	}
@@ -123,23 +123,23 @@ status: {observedGeneration: 1, lastAttemptedRevisionDigest: "sha256:`+digest+`"
 		units []string
 		want  State
 	}{
-		"a raised tag is fetched":        {"kustomize", Found, []string{child, other("https://example.com/base", "tag: v2", at("LATER"))}, Pending},
-		"and applied":                    {"kustomize", Found, []string{child, other("https://example.com/base", "tag: v2", at("OLD"))}, Applied},
-		"a tag that does not exist":      {"kustomize", Found, []string{child, other("https://example.com/base", "tag: v2", at("OLD")+`, conditions: [{type: Ready, status: "False"}]`)}, Pending},
-		"a tag of the same repository":   {"kustomize", Found, []string{child, other("https://example.com/fleet", "tag: v2", at("OLD"))}, Applied},
-		"another branch":                 {"kustomize", Found, []string{child, other("https://example.com/fleet", "branch: prod", at("OLD"))}, Unprovable},
-		"a range":                        {"kustomize", Found, []string{child, other("https://example.com/fleet", "semver: 1.x", at("OLD"))}, Unprovable},
-		"the default port":               {"kustomize", Found, []string{child, other("ssh://git@example.com:22/fleet.git", "branch: main", at("OLD"))}, Pending},
-		"another port":                   {"kustomize", Found, []string{child, other("ssh://git@example.com:2222/fleet", "branch: main", at("OLD"))}, Pending},
-		"an old digest of a chart":       {"helm", Found, []string{release("OLD", ""), artifact}, Pending},
-		"the new digest":                 {"helm", Found, []string{release("LATER", ""), artifact}, Applied},
-		"values that are installed":      {"helm", Found, withValues("ConfigMap", "foo: bar"), Applied},
-		"values that are not":            {"helm", Found, withValues("ConfigMap", "foo: new"), Pending},
-		"values from a Secret":           {"helm", Found, withValues("Secret", "foo: bar"), Doubtful},
-		"values that cannot be read":     {"helm", Found, withValues("ConfigMap", "foo: bar")[:2], Doubtful},
+		"a raised tag is fetched":        {"kustomize", AllPoolsExist, []string{child, other("https://example.com/base", "tag: v2", at("LATER"))}, Pending},
+		"and applied":                    {"kustomize", AllPoolsExist, []string{child, other("https://example.com/base", "tag: v2", at("OLD"))}, Applied},
+		"a tag that does not exist":      {"kustomize", AllPoolsExist, []string{child, other("https://example.com/base", "tag: v2", at("OLD")+`, conditions: [{type: Ready, status: "False"}]`)}, Pending},
+		"a tag of the same repository":   {"kustomize", AllPoolsExist, []string{child, other("https://example.com/fleet", "tag: v2", at("OLD"))}, Applied},
+		"another branch":                 {"kustomize", AllPoolsExist, []string{child, other("https://example.com/fleet", "branch: prod", at("OLD"))}, Unprovable},
+		"a range":                        {"kustomize", AllPoolsExist, []string{child, other("https://example.com/fleet", "semver: 1.x", at("OLD"))}, Unprovable},
+		"the default port":               {"kustomize", AllPoolsExist, []string{child, other("ssh://git@example.com:22/fleet.git", "branch: main", at("OLD"))}, Pending},
+		"another port":                   {"kustomize", AllPoolsExist, []string{child, other("ssh://git@example.com:2222/fleet", "branch: main", at("OLD"))}, Pending},
+		"an old digest of a chart":       {"helm", AllPoolsExist, []string{release("OLD", ""), artifact}, Pending},
+		"the new digest":                 {"helm", AllPoolsExist, []string{release("LATER", ""), artifact}, Applied},
+		"values that are installed":      {"helm", AllPoolsExist, withValues("ConfigMap", "foo: bar"), Applied},
+		"values that are not":            {"helm", AllPoolsExist, withValues("ConfigMap", "foo: new"), Pending},
+		"values from a Secret":           {"helm", AllPoolsExist, withValues("Secret", "foo: bar"), Doubtful},
+		"values that cannot be read":     {"helm", AllPoolsExist, withValues("ConfigMap", "foo: bar")[:2], Doubtful},
 		"a unit without pools, so far":   {"kustomize", Open, []string{applied("clusters", "fleet", "NEW"), applied("apps", "fleet", "OLD")}, Doubtful},
 		"a new unit":                     {"kustomize", Open, []string{applied("clusters", "fleet", "NEW"), ofRoot(fluxObject("kustomize", "Kustomization", "gpu", "spec: {}"))}, Pending},
-		"a new unit, and names of pools": {"kustomize", Found, []string{applied("clusters", "fleet", "NEW"), ofRoot(fluxObject("kustomize", "Kustomization", "gpu", "spec: {}"))}, Applied},
+		"a new unit, and names of pools": {"kustomize", AllPoolsExist, []string{applied("clusters", "fleet", "NEW"), ofRoot(fluxObject("kustomize", "Kustomization", "gpu", "spec: {}"))}, Applied},
 	} {
 		got := ask(t, &Follower{Commit: "bbbbbbb"}, c.scope, []string{cluster(c.tool, "clusters")}, append(c.units, root...)...)
 		assert.Equal(t, c.want, got.State, "%s: %s", name, got.Reason)
@@ -150,7 +150,7 @@ func TestALaterCommit(t *testing.T) {
 	pools := []string{cluster("kustomize", "clusters")}
 	for relation, want := range map[Relation]State{Contains: Applied, Lacks: Pending, UnknownRelation: Pending, Unfetched: Unprovable} {
 		f := &Follower{Commit: "bbbbbbb", Relate: func(string) Relation { return relation }}
-		assert.Equal(t, want, ask(t, f, Found, pools, applied("clusters", "fleet", "LATER")).State, relation)
+		assert.Equal(t, want, ask(t, f, AllPoolsExist, pools, applied("clusters", "fleet", "LATER")).State, relation)
 	}
 }
 

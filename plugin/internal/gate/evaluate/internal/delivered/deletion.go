@@ -50,13 +50,13 @@ func newDeletions(targetScope *pipeline.Scope, pools []verdict.Pool, refused map
 	return deletions{targetScope: targetScope, refused: refused, failingUnits: failingUnits}
 }
 
-// deletedOwner finds the most certain deletion that deletes the machines of a pool: that of the pool
+// deletionOfMachines finds the most certain deletion that deletes the machines of a pool: that of the pool
 // itself, of its Cluster, or of the infrastructure that they run on.
-func (d deletions) deletedOwner(r *rollout.Rollout) deletion {
+func (d deletions) deletionOfMachines(r *rollout.Rollout) deletion {
 	own := d.targetScope.Outcome(verdict.DefinitionOf(r))
-	worst := d.deletionOf(own, r.Rolls == rollout.Refused)
+	mostCertain := d.deletionOf(own, r.Rolls == rollout.Refused)
 	if own != nil && own.Action == apply.Create {
-		return worst
+		return mostCertain
 	}
 	owners := []model.Reference{verdict.ClusterOf(r)}
 	for _, input := range r.Inputs {
@@ -65,11 +65,12 @@ func (d deletions) deletedOwner(r *rollout.Rollout) deletion {
 		}
 	}
 	for _, ref := range owners {
-		if other := d.deletionOf(d.targetScope.Outcome(ref), false); other.action > worst.action {
-			worst = other
+		const verdictRefuses = false
+		if other := d.deletionOf(d.targetScope.Outcome(ref), verdictRefuses); other.action > mostCertain.action {
+			mostCertain = other
 		}
 	}
-	return worst
+	return mostCertain
 }
 
 // deletionOf returns the deletion of an object, if any. That includes a refused update which the

@@ -78,7 +78,7 @@ func reviseVerdicts(sides scope.Sides, pools []verdict.Pool, refused map[model.R
 	for _, p := range pools {
 		ref := verdict.DefinitionOf(p.Rollout)
 		outcome := sides.Delivery.Outcome(ref)
-		owner := deletions.deletedOwner(p.Rollout)
+		owner := deletions.deletionOfMachines(p.Rollout)
 		hiddenChange := hiddenChanges[ref]
 		conditional := conditionalCause(sides, p.Rollout, ref)
 

@@ -93,10 +93,8 @@ func Follow(in Input) Result {
 func (f *follower) referrers() []*model.Object {
 	var out []*model.Object
 	for _, o := range kinds.ObjectsWithParts(f.Sides.Desired, f.Sides.Base) {
-		switch {
-		case hasGeneratedReferences(o), f.Sides.IsUnaffected(o.Reference()):
-		case f.Sides.Latest(o.Reference()) != o, !f.Sides.Reports(o):
-		default:
+		isLatest := f.Sides.Latest(o.Reference()) == o
+		if !hasGeneratedReferences(o) && !f.Sides.IsUnaffected(o.Reference()) && isLatest && f.Sides.Reports(o) {
 			out = append(out, o)
 		}
 	}

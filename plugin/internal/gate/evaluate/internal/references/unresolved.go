@@ -38,8 +38,8 @@ func (f *follower) checkPruned(from *model.Object, part kinds.Part, outcome *app
 	switch {
 	case outcome.Action == apply.MayDelete, f.hasUnknownName(from, part):
 		u.Absence = delivery.MayBePruned
-	case outcome.DeletedWithContainer:
-	case f.Unrendered.Head, f.after().mayContain(from, part.Reference):
+	case outcome.DeletedWithContainer: // with its Namespace or CRD, so nothing can bring it back
+	case f.Unrendered.Head, f.after().mayContain(from, part.Reference): // another unit or name may still deliver it
 		u.Absence = delivery.MayBePruned
 	}
 	return u, true
@@ -60,7 +60,7 @@ func (f *follower) checkDangling(from *model.Object, part kinds.Part) (delivery.
 	switch {
 	case !f.clusterLacks(part.Reference):
 		return u, u.Similar != nil || f.inputHasOtherParts(from)
-	case f.Unrendered.Head:
+	case f.Unrendered.Head: // a unit that is not rendered may deliver it
 	case kinds.RoleOf(from.GroupKind()) == kinds.Cluster: // a Cluster waits for its parts, which may be applied next
 	default:
 		u.Absence = delivery.NotInCluster

@@ -15,17 +15,17 @@ const maxAlternatives = 8
 // it gets the verdict of its first definition.
 func RunWithAlternatives(in Input) Answer {
 	answer := Run(in)
-	now := in.Sides.Desired.Copies()
-	if len(now) == 0 {
+	headCopies := in.Sides.Desired.Copies()
+	if len(headCopies) == 0 {
 		return answer
 	}
-	before := in.Sides.Base.Copies()
+	baseCopies := in.Sides.Base.Copies()
 
 	rollingByCount := map[int]map[verdict.Key]verdict.Pool{}
 	for i, p := range answer.Pools {
 		ref := verdict.DefinitionOf(p.Rollout)
-		count := len(now[ref])
-		if p.Rolls != rollout.Unknown || count != len(before[ref]) {
+		count := len(headCopies[ref])
+		if p.Rolls != rollout.Unknown || count != len(baseCopies[ref]) {
 			continue
 		}
 		if count < 2 || count > maxAlternatives {

@@ -40,7 +40,8 @@ func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, warnings []model.F
 
 // Shrinks reports whether a pool of workers loses machines, or may.
 func (s *Reader) Shrinks(r *rollout.Rollout) bool {
-	return compareSizes(s.sizeIn(r, s.sides.Base), s.sizeIn(r, s.sides.Desired), false) != scaleDown{}
+	const controlPlane = false
+	return compareSizes(s.sizeIn(r, s.sides.Base), s.sizeIn(r, s.sides.Desired), controlPlane) != scaleDown{}
 }
 
 // scaleDown is a change of size that removes machines, or may.
@@ -57,11 +58,11 @@ func compareSizes(before, after size, controlPlane bool) scaleDown {
 	current := before.current()
 	wanted := after.replicas.Count()
 	maximum := poolspec.Number(after.maximum)
-	fixesSize := wanted != nil && before.maximum.Exists()
+	addsReplicasToAutoscaled := wanted != nil && before.maximum.Exists()
 	setsMaximum := maximum != nil && after.maximum.Text() != before.maximum.Text()
 
 	switch {
-	case current == nil && fixesSize:
+	case current == nil && addsReplicasToAutoscaled:
 		return scaleDown{field: after.replicas, warning: fmt.Sprintf("replicas is added to an autoscaled pool: every machine above %d is deleted", *wanted)}
 	case current == nil:
 		return scaleDown{}
