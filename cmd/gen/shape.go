@@ -236,6 +236,7 @@ func (p *program) structFields(t *types.Struct) map[string]*shape {
 		name, _, _ := strings.Cut(reflect.StructTag(t.Tag(i)).Get("json"), ",")
 		switch {
 		case name == "-":
+			continue
 		case name == "" && field.Embedded():
 			for name, inner := range p.shapeOfType(field.Type()).fields {
 				fields[name] = cmp.Or(fields[name], inner)

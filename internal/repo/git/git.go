@@ -52,8 +52,8 @@ func command(ctx context.Context, unset, args []string) *exec.Cmd {
 	for _, variable := range os.Environ() {
 		name, _, _ := strings.Cut(variable, "=")
 		// Traces can contain credentials.
-		traces := strings.HasPrefix(name, "GIT_TRACE") || name == "GIT_CURL_VERBOSE"
-		if !traces && !slices.Contains(unset, name) {
+		enablesTrace := strings.HasPrefix(name, "GIT_TRACE") || name == "GIT_CURL_VERBOSE"
+		if !enablesTrace && !slices.Contains(unset, name) {
 			cmd.Env = append(cmd.Env, variable)
 		}
 	}

@@ -40,7 +40,7 @@ func Decode(content io.Reader) (io.Reader, error) {
 		return nil, err
 	}
 
-	failed, err := isOnlyErrorMessage(in)
+	isError, err := isOnlyErrorMessage(in)
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +49,7 @@ func Decode(content io.Reader) (io.Reader, error) {
 	if skipped > 0 {
 		text = io.MultiReader(strings.NewReader(strings.Repeat("\n", skipped)), in)
 	}
-	if failed {
+	if isError {
 		return text, ErrErrorMessage
 	}
 	return text, nil
@@ -131,7 +131,7 @@ func asUTF8(in *bufio.Reader) (*bufio.Reader, error) {
 // skipWarnings returns how many lines it has skipped.
 func skipWarnings(in *bufio.Reader) (int, error) {
 	for lines := 0; ; lines++ {
-		start, err := peek(in, longestPrefix)
+		start, err := peek(in, maxMessagePrefix)
 		if err != nil || !IsWarning(start) {
 			return lines, err
 		}
@@ -144,7 +144,7 @@ func skipWarnings(in *bufio.Reader) (int, error) {
 // isOnlyErrorMessage checks a short prefix first, because a dump may have a hundred thousand small
 // files.
 func isOnlyErrorMessage(in *bufio.Reader) (bool, error) {
-	start, err := peek(in, longestPrefix)
+	start, err := peek(in, maxMessagePrefix)
 	if err != nil || !hasErrorPrefix(bytes.TrimLeft(start, "\r\n")) {
 		return false, err
 	}
@@ -157,6 +157,7 @@ func skipLine(in *bufio.Reader) error {
 		_, err := in.ReadSlice('\n')
 		switch {
 		case errors.Is(err, bufio.ErrBufferFull):
+			continue
 		case errors.Is(err, io.EOF):
 			return nil
 		default:

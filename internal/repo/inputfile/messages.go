@@ -13,8 +13,8 @@ import (
 // error, which may hold a credential.
 var ErrErrorMessage = errors.New("it holds the error message of a command: run the command that writes it again, and check that it succeeds")
 
-// longestPrefix is enough of a line for IsWarning.
-const longestPrefix = 32
+// maxMessagePrefix is how many bytes of a line IsWarning needs.
+const maxMessagePrefix = 32
 
 // severalWords distinguishes a message from the YAML value of a key that is called error.
 const severalWords = `[^\s"'{\[|>&*#]\S* \S`
@@ -39,7 +39,7 @@ var (
 // MayBeMessage reports whether a warning or an error message can begin with the byte.
 func MayBeMessage(first byte) bool {
 	switch first {
-	case 'E', 'I', 'T', 'U', 'W', 'b', 'e', 'f', 's', 'z':
+	case 'E', 'I', 'T', 'U', 'W', 'b', 'e', 'f', 's', 'z': // These start warningLine or errorLine.
 		return true
 	}
 	return false
@@ -66,6 +66,7 @@ func IsErrorKey(line, following []byte) bool {
 	for next := range bytes.Lines(following) {
 		switch {
 		case len(bytes.TrimSpace(next)) == 0, next[0] == '#':
+			continue
 		case IsError(next), IsWarning(next), bytes.HasPrefix(next, []byte("apiVersion:")):
 			return false
 		default:

@@ -20,16 +20,16 @@ import (
 // Canonical serializes a value regardless of its style and key order, without the top-level keys in
 // except.
 func Canonical(v model.Value, except ...string) string {
-	// Kubernetes and Helm read an unquoted yes or on as a boolean, so it must differ from a quoted one.
-	var booleans []string
+	var booleanKeys []string
 	text := v.Canonical(func(key string, field model.Value) bool {
+		// Kubernetes and Helm read an unquoted yes or on as a boolean, so it must differ from a quoted one.
 		if len(field.Text()) <= len("yes") && field.Tag() == "!!str" && field.Ambiguous() && !slices.Contains(except, key) {
-			booleans = append(booleans, key)
+			booleanKeys = append(booleanKeys, key)
 		}
 		return false
 	}, except...)
-	slices.Sort(booleans)
-	return text + strings.Join(booleans, ",")
+	slices.Sort(booleanKeys)
+	return text + strings.Join(booleanKeys, ",")
 }
 
 // Equal reports whether two objects have the same content. Either may be nil.

@@ -32,7 +32,7 @@ func DeletedNamespaces(old, changed *model.Object) []string {
 	}
 	// The edit that drops a Namespace may also switch pruning on.
 	for _, name := range before.delivered {
-		pruned := slices.Contains(before.pruned, name) || changed != nil && prunes(changed)
+		pruned := slices.Contains(before.pruned, name) || changed != nil && mayPrune(changed)
 		if pruned && !slices.Contains(after.delivered, name) {
 			names = append(names, name)
 		}
@@ -49,13 +49,15 @@ func namespacesOf(o *model.Object) wrappedNamespaces {
 	var found wrappedNamespaces
 	switch {
 	case o == nil:
+		return found
 	case o.Group() != wellknown.OCMPolicyGroup:
 		for _, v := range valuesAt(o.Value, strings.Split(wrappers[o.GroupKind()].manifestsPath, ".")) {
 			if IsNamespace(model.RefKind(v)) {
-				found.deliver(v.Find("metadata", "name").Text(), prunes(o))
+				found.addDelivered(v.Find("metadata", "name").Text(), mayPrune(o))
 			}
 		}
 	case IsTrue(o.Find("spec", "disabled")):
+		return found
 	default:
 		for _, spec := range configurationPolicySpecs(o) {
 			// The action of a Policy overrides those of its templates.
@@ -67,7 +69,7 @@ func namespacesOf(o *model.Object) wrappedNamespaces {
 	return found
 }
 
-func (n *wrappedNamespaces) deliver(name string, pruned bool) {
+func (n *wrappedNamespaces) addDelivered(name string, pruned bool) {
 	n.delivered = append(n.delivered, name)
 	if pruned {
 		n.pruned = append(n.pruned, name)
@@ -94,8 +96,9 @@ func (n *wrappedNamespaces) addConfigurationPolicy(spec model.Value, enforced bo
 		name := definition.Find("metadata", "name").Text()
 		switch {
 		case !IsNamespace(model.RefKind(definition)):
+			continue
 		case !strings.EqualFold(template.Find("complianceType").Text(), "mustnothave"):
-			n.deliver(name, pruned)
+			n.addDelivered(name, pruned)
 		case enforced && name == "":
 			// A selector chooses the Namespaces.
 			n.forbidden = append(n.forbidden, Canonical(template))
@@ -110,7 +113,7 @@ func (n *wrappedNamespaces) addConfigurationPolicy(spec model.Value, enforced bo
 	if !namespaceKind.MatchString(raw) {
 		return
 	}
-	n.deliver("{"+raw, pruned)
+	n.addDelivered("{"+raw, pruned)
 	if enforced && strings.Contains(strings.ToLower(raw), "mustnothave") {
 		n.forbidden = append(n.forbidden, "{"+raw)
 	}
@@ -120,8 +123,8 @@ func policyPrunes(spec model.Value) bool {
 	return cmp.Or(spec.Find("pruneObjectBehavior").Text(), "None") != "None"
 }
 
-// prunes reports whether a wrapper may delete an object that it stops delivering.
-func prunes(o *model.Object) bool {
+// mayPrune reports whether a wrapper may delete an object that it stops delivering.
+func mayPrune(o *model.Object) bool {
 	spec := o.Find("spec")
 	switch o.Group() {
 	case wellknown.OCMPolicyGroup:

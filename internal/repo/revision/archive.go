@@ -26,7 +26,7 @@ var errArchiveTooLarge = fmt.Errorf("it holds more than %d MiB or %d files; unpa
 
 // FromFiles returns a tree of files in memory, by path.
 func FromFiles(files map[string][]byte) *Tree {
-	x := index{}
+	x := fileIndex{}
 	for name, data := range files {
 		x.add(name, 0, "", func(*entry) ([]byte, error) { return data, nil })
 	}
@@ -79,7 +79,7 @@ func ArchiveFile(name string) (*Tree, error) {
 
 // Archive returns the tree of a zip archive, or of a tar archive that may be gzipped.
 func Archive(data []byte) (*Tree, error) {
-	u := &unpacker{index: index{}}
+	u := &unpacker{fileIndex: fileIndex{}}
 	unpack := u.tar
 	if bytes.HasPrefix(data, []byte("PK")) {
 		unpack = u.zip
@@ -91,7 +91,7 @@ func Archive(data []byte) (*Tree, error) {
 }
 
 type unpacker struct {
-	index
+	fileIndex
 	totalBytes, members int64
 }
 
@@ -106,6 +106,7 @@ func (u *unpacker) tar(data []byte) error {
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
+			return err
 		case h.Typeflag == tar.TypeReg:
 			err = u.addMember(h.Name, 0, h.Size, r)
 		case h.Typeflag == tar.TypeSymlink:

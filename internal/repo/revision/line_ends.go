@@ -17,10 +17,9 @@ import (
 type workTreeReader struct {
 	ctx context.Context
 	// dir is the top of the repository or submodule, and prefix its path in the tree.
-	dir, prefix  string
-	readFromDisk func(*entry) ([]byte, error)
-	// converted caches storesLF, by path.
-	converted sync.Map
+	dir, prefix    string
+	readFromDisk   func(*entry) ([]byte, error)
+	storesLFByPath sync.Map
 }
 
 // readUnchanged reads a file whose id comes from the index.
@@ -39,10 +38,10 @@ func (c *workTreeReader) readEdited(e *entry) ([]byte, error) {
 	if !differs {
 		return data, err
 	}
-	converted, known := c.converted.Load(e.path)
+	converted, known := c.storesLFByPath.Load(e.path)
 	if !known {
 		converted = c.storesLF(strings.TrimPrefix(e.path, c.prefix), lf)
-		c.converted.Store(e.path, converted)
+		c.storesLFByPath.Store(e.path, converted)
 	}
 	if converted == true {
 		return lf, err
@@ -64,8 +63,8 @@ func (c *workTreeReader) storesLF(name string, lf []byte) bool {
 	}
 	info, _, _ = strings.Cut(info, "\t")
 	committedCRLF := strings.HasPrefix(info, "i/crlf") || strings.HasPrefix(info, "i/mixed")
-	forced := strings.Contains(info, "attr/text") && !strings.Contains(info, "attr/text=auto")
-	return forced || !committedCRLF
+	forcesText := strings.Contains(info, "attr/text") && !strings.Contains(info, "attr/text=auto")
+	return forcesText || !committedCRLF
 }
 
 func withLF(data []byte) (lf []byte, differs bool) {

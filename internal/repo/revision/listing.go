@@ -51,24 +51,24 @@ func (files listing) children(start int) (children []*entry) {
 			continue
 		}
 
-		sub := f.path[:start+len(name)+1]
+		subfolder := f.path[:start+len(name)+1]
 		count := 1
-		for count < len(files) && strings.HasPrefix(files[count].path, sub) {
+		for count < len(files) && strings.HasPrefix(files[count].path, subfolder) {
 			count++
 		}
-		children = append(children, files[:count].folder(strings.TrimSuffix(sub, "/"), len(sub)))
+		children = append(children, files[:count].folder(strings.TrimSuffix(subfolder, "/"), len(subfolder)))
 		files = files[count:]
 	}
 	return children
 }
 
-// index collects the files of a tree by path, in any order.
-type index map[string]listedFile
+// fileIndex collects the files of a tree by path, in any order.
+type fileIndex map[string]listedFile
 
-func (x index) add(name string, mode fs.FileMode, id string, read func(*entry) ([]byte, error)) {
+func (x fileIndex) add(name string, mode fs.FileMode, id string, read func(*entry) ([]byte, error)) {
 	x[name] = listedFile{path: name, mode: mode, id: id, read: read}
 }
 
-func (x index) tree() *Tree {
+func (x fileIndex) tree() *Tree {
 	return listing(slices.SortedFunc(maps.Values(x), func(a, b listedFile) int { return strings.Compare(a.path, b.path) })).tree()
 }

@@ -57,7 +57,7 @@ func listCommit(objects *blobReader, ref, prefix string) (listing, error) {
 // WorkTree returns the tree that committing everything in the work tree at top would give. Files that
 // git ignores are left out, except below the paths in include.
 func WorkTree(ctx context.Context, top string, include ...string) (*Tree, error) {
-	x := index{}
+	x := fileIndex{}
 	if err := x.addWorkTree(ctx, top, ""); err != nil {
 		return nil, err
 	}
@@ -75,11 +75,11 @@ func WorkTree(ctx context.Context, top string, include ...string) (*Tree, error)
 }
 
 // addWorkTree takes ids from git's index where it can, so unchanged files are not read.
-func (x index) addWorkTree(ctx context.Context, top, prefix string) error {
+func (x fileIndex) addWorkTree(ctx context.Context, top, prefix string) error {
 	dir := filepath.Join(top, prefix)
 	out, err := git.Run(ctx, dir, "ls-files", "-z", "-v", "--stage", "--modified", "--others", "--exclude-standard")
 	disk := &workTreeReader{ctx: ctx, dir: dir, prefix: prefix, readFromDisk: diskReader(top)}
-	stored := (&blobReader{ctx: ctx, dir: dir}).read
+	readFromGit := (&blobReader{ctx: ctx, dir: dir}).read
 
 	// The status is '?' for untracked, 'H' for tracked, and 'S' for outside a sparse checkout.
 	// A modified file appears a second time, with another status.
@@ -105,7 +105,7 @@ func (x index) addWorkTree(ctx context.Context, top, prefix string) error {
 		case isCheckedOutSubmodule(dir, name):
 			err = cmp.Or(err, x.addWorkTree(ctx, top, prefix+name+"/"))
 		case mode == Submodule, status == 'S' && statErr != nil:
-			x.add(prefix+name, mode, id, stored)
+			x.add(prefix+name, mode, id, readFromGit)
 		case statErr == nil && info.Mode().Type()&^fs.ModeSymlink == 0:
 			x.add(prefix+name, info.Mode().Type(), "", disk.readEdited)
 		}

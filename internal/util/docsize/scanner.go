@@ -161,7 +161,7 @@ func (s *scanner) scanScalar(inFlow bool) []byte {
 	for ; s.pos < len(s.text); s.pos++ {
 		// A case that does not continue has found the end of the scalar.
 		switch s.text[s.pos] {
-		case '\n':
+		case '\n': // A line break always ends it.
 		case ':':
 			if !s.isSpaceOrEnd(s.pos + 1) {
 				continue

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// firstCollection is the memory at which the first collection runs. Most runs end before it.
+	// firstCollectionLimit is the memory at which the first collection runs. Most runs end before it.
 	firstCollectionLimit = 72 << 20
 	// minHeapTarget is about the heap at the first collection. A lower target saves no memory.
 	minHeapTarget = 64 << 20

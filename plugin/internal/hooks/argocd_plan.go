@@ -14,8 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Plan returns the objects as Argo CD will apply them, as one unit, together with the inventory of the
-// Application.
+// Plan returns the objects as Argo CD will apply them, and the Application's inventory.
 func (s *Sync) Plan(ctx context.Context, read Reader, parse manifest.Parser) (*Plan, error) {
 	definitions := parse("application.json", s.Application, 1).Objects
 	if len(definitions) != 1 {

@@ -211,19 +211,19 @@ func (a *application) toSync(manifests []string) (*Sync, error) {
 
 // manifestPath returns a folder that the Application takes manifests from. It prefers a plain folder to
 // a chart's templates, because several Applications may share a chart.
-func (a *application) manifestPath() (chart string) {
+func (a *application) manifestPath() (chartTemplates string) {
 	sourceTypes := a.Status.SourceTypes
 	if len(a.Spec.Sources) == 0 {
 		sourceTypes = []string{a.Status.SourceType}
 	}
 	for i, source := range a.Spec.withoutRevisions() {
 		switch path, _ := source["path"].(string); {
-		case path == "", source.isSharedHook():
+		case path == "", source.isSharedHook(): // This source has no folder for approvals.
 		case i < len(sourceTypes) && sourceTypes[i] == "Helm":
-			chart = path + "/templates"
+			chartTemplates = path + "/templates"
 		default:
 			return path
 		}
 	}
-	return chart
+	return chartTemplates
 }

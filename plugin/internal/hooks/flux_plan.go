@@ -38,14 +38,14 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, al
 		return nil, err
 	}
 
-	plan := &Plan{units: lists.Filter(side.Units(), appliesToThisCluster), owners: owners, unchanged: map[render.ID]bool{}}
+	plan := &Plan{units: lists.Filter(side.Units(), appliesToThisCluster), owners: owners, unchangedUnits: map[render.ID]bool{}}
 	if len(plan.units) == 0 {
 		return nil, fmt.Errorf("%s was not rendered", describeRef(r.kustomization.Reference()))
 	}
 
 	desired := plan.Desired()
 	for _, u := range plan.units {
-		plan.unchanged[u.ID] = len(u.Inputs) == 0 && sources.isUpToDate(u.Definition.Object, desired)
+		plan.unchangedUnits[u.ID] = len(u.Inputs) == 0 && sources.isUpToDate(u.Definition.Object, desired)
 	}
 
 	plan.secrets = lists.FilterMap(secretRefs(owners), func(ref model.Reference) (*model.Object, bool) {
@@ -82,21 +82,21 @@ func (p *Plan) dropIdleReleases() {
 	for _, u := range p.units {
 		i := slices.IndexFunc(p.owners, func(o *owner) bool { return unitID(o.Object) == u.ID })
 		isNested := i > 0 && u.Parent != nil // The first owner is the gated Kustomization.
-		if !isNested || u.Kind != manifest.HelmRelease.Kind || !p.unchanged[u.ID] {
+		if !isNested || u.Kind != manifest.HelmRelease.Kind || !p.unchangedUnits[u.ID] {
 			continue
 		}
 
 		live := p.owners[i]
 		const forceAt = "reconcile.fluxcd.io/forceAt"
-		request, forced := u.Definition.Annotation(forceAt)
-		handled, _ := live.Annotation(forceAt)
-		forcesUpgrade := forced && request != handled
+		forceRequest, forced := u.Definition.Annotation(forceAt)
+		handledForceRequest, _ := live.Annotation(forceAt)
+		forcesUpgrade := forced && forceRequest != handledForceRequest
 		sameParent := unitID(live.parent.Object) == u.Parent.ID
 		isInstalled := len(live.Get("status", "history").Items()) > 0
 		if sameParent && isInstalled && !forcesUpgrade {
 			p.IdleReleases++
 			u.Objects = nil
-			live.idle = true
+			live.isNotUpgraded = true
 		}
 	}
 }

@@ -16,8 +16,8 @@ type owner struct {
 	*model.Object
 	parent    *owner
 	inventory []model.Reference
-	// idle is true for a HelmRelease that this sync will not upgrade.
-	idle bool
+	// isNotUpgraded is true for a HelmRelease that this sync leaves as it is.
+	isNotUpgraded bool
 }
 
 // readOwners returns root and, recursively, the owners in its inventory for which follow is true.
@@ -57,10 +57,10 @@ func isRemote(o *model.Object) bool {
 // versions of it keep no inventory. Objects that Cluster API creates are excluded, because they inherit
 // the labels.
 func (o *owner) hasInstalled(object *model.Object) bool {
-	namespace, _ := object.Label(wellknown.FluxHelmGroup + "/namespace")
-	name, _ := object.Label(wellknown.FluxHelmGroup + "/name")
+	releaseNamespace, _ := object.Label(wellknown.FluxHelmGroup + "/namespace")
+	releaseName, _ := object.Label(wellknown.FluxHelmGroup + "/name")
 	_, generated := object.Label(wellknown.TopologyOwnedLabel)
-	return o.Group() == wellknown.FluxHelmGroup && o.Namespace == namespace && o.Name == name && !generated && object.Kind != "MachineSet"
+	return o.Group() == wellknown.FluxHelmGroup && o.Namespace == releaseNamespace && o.Name == releaseName && !generated && object.Kind != "MachineSet"
 }
 
 // noLongerOwns reports whether an object of the inventory is already being deleted, or was adopted by

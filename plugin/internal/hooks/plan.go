@@ -31,8 +31,8 @@ type Plan struct {
 	secrets []*model.Object
 	// unusedSecrets are the Secrets of an Application that no machine reads.
 	unusedSecrets []*model.Object
-	// unchanged marks the units whose inputs equal the live ones.
-	unchanged map[render.ID]bool
+	// unchangedUnits marks the units whose inputs equal the live ones.
+	unchangedUnits map[render.ID]bool
 }
 
 // Desired returns the rendered objects.
@@ -81,8 +81,9 @@ func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase Li
 	}
 	base := p.baseUnits(liveByRef, desired)
 	base = append(base, unitOfUnmanagedPools(prunable, liveByRef, base)...)
+	// The head (new) side is the plan, and the base side is the cluster.
 	return pipeline.Compare(&pipeline.Side{Extra: p.units}, &pipeline.Side{Plain: live, Extra: base},
-		pipeline.Mode{Live: true, IsAlreadyApplied: func(u *render.Unit) bool { return p.unchanged[u.ID] }})
+		pipeline.Mode{Live: true, IsAlreadyApplied: func(u *render.Unit) bool { return p.unchangedUnits[u.ID] }})
 }
 
 // prunableObjects returns the live objects that the sync may delete and that matter for machines:
@@ -95,20 +96,20 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 	}
 
 	var found []*model.Object
-	removed := map[model.Reference]bool{}
+	isRemoved := map[model.Reference]bool{}
 	referencedByDesired := kinds.NewRequired(kinds.ObjectsWithParts(desired))
 	for _, o := range p.owners {
-		if o.idle {
+		if o.isNotUpgraded {
 			o.inventory = nil
 		} else if len(o.inventory) == 0 {
 			o.inventory = lists.Map(lists.Filter(pools, o.hasInstalled), (*model.Object).Reference)
 		}
 		for _, ref := range o.inventory {
-			removed[ref] = !contains(desired, ref)
+			isRemoved[ref] = !contains(desired, ref)
 			// Outside the Cluster API and HyperShift groups, the Job may not read referenced objects.
 			isUsedTemplate := func() bool { return referencedByDesired.Has(ref) && kinds.IsMachineAPIGroup(ref.Group) }
-			matters := mayDeleteMachines(ref.GroupKind) || isUsedTemplate()
-			if !removed[ref] || !matters {
+			affectsMachines := mayDeleteMachines(ref.GroupKind) || isUsedTemplate()
+			if !isRemoved[ref] || !affectsMachines {
 				continue
 			}
 			object, err := NewReader(cluster)(ctx, ref)
@@ -122,13 +123,13 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 	}
 
 	removedNamespaces := map[string]bool{}
-	for ref, gone := range removed {
+	for ref, gone := range isRemoved {
 		if gone && manifest.IsNamespace(ref.GroupKind) {
 			removedNamespaces[ref.Name] = true
 		}
 	}
 	return append(found, lists.Filter(pools, func(o *model.Object) bool {
-		return !contains(desired, o.Reference()) && (removed[o.Reference()] || removedNamespaces[o.Namespace])
+		return !contains(desired, o.Reference()) && (isRemoved[o.Reference()] || removedNamespaces[o.Namespace])
 	})...), nil
 }
 
@@ -145,7 +146,7 @@ func (p *Plan) baseUnits(liveByRef map[model.Reference]*model.Object, desired *m
 		u := &render.Unit{ID: unitID(o.Object), Definition: &render.Object{Object: o.Object}, Parent: units[o.parent], Home: ".", Selected: true}
 		// A different digest makes the comparison treat the unit as changed.
 		u.Digest = "live " + u.Key()
-		if i := slices.IndexFunc(p.units, func(head *render.Unit) bool { return head.ID == u.ID }); i >= 0 && p.unchanged[u.ID] {
+		if i := slices.IndexFunc(p.units, func(head *render.Unit) bool { return head.ID == u.ID }); i >= 0 && p.unchangedUnits[u.ID] {
 			u.Digest = p.units[i].Digest
 		}
 		if history := o.Get("status", "history").Items(); len(history) > 0 {
@@ -167,10 +168,10 @@ func (p *Plan) baseUnits(liveByRef map[model.Reference]*model.Object, desired *m
 // unitOfUnmanagedPools wraps the prunable pools that no inventory lists in a unit. They are deleted
 // with their Namespace.
 func unitOfUnmanagedPools(prunable []*model.Object, liveByRef map[model.Reference]*model.Object, managed []*render.Unit) []*render.Unit {
-	listed := (&pipeline.Side{Extra: managed}).Snapshot()
+	inInventories := (&pipeline.Side{Extra: managed}).Snapshot()
 	pools := lists.FilterMap(prunable, func(o *model.Object) (*model.Object, bool) {
 		_, generated := o.Label(wellknown.TopologyOwnedLabel)
-		return liveByRef[o.Reference()], !generated && o.Kind != "MachineSet" && !contains(listed, o.Reference())
+		return liveByRef[o.Reference()], !generated && o.Kind != "MachineSet" && !contains(inInventories, o.Reference())
 	})
 	if len(pools) == 0 {
 		return nil

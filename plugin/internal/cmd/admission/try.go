@@ -138,12 +138,12 @@ func (o *admissionTestOptions) Run(ctx context.Context) error {
 	findings := o.runCheck(desired, base)
 	var results []objectResult
 	for _, obj := range desired.All() {
-		t, err := o.evaluateObject(ctx, obj, base, findings)
+		result, err := o.evaluateObject(ctx, obj, base, findings)
 		if err != nil {
 			return err
 		}
-		if t != nil {
-			results = append(results, *t)
+		if result != nil {
+			results = append(results, *result)
 		}
 	}
 	if len(results) == 0 {
@@ -172,9 +172,9 @@ func (o *admissionTestOptions) coveredResources() string {
 
 // evaluateObject compares the policies with `check` for one object. It returns nil if none applies.
 func (o *admissionTestOptions) evaluateObject(ctx context.Context, obj *model.Object, base cli.Base, findings []model.Finding) (*objectResult, error) {
-	w := policy.Write{User: *o.Config.Impersonate, Groups: *o.Config.ImpersonateGroup}
+	write := policy.Write{User: *o.Config.Impersonate, Groups: *o.Config.ImpersonateGroup}
 	var err error
-	if w.New, err = policy.Stored(obj); err != nil {
+	if write.New, err = policy.Stored(obj); err != nil {
 		return nil, err
 	}
 	var old *model.Object
@@ -182,7 +182,7 @@ func (o *admissionTestOptions) evaluateObject(ctx context.Context, obj *model.Ob
 		old, _ = base.Snapshot.Get(obj.GroupKind(), obj.Namespace, obj.Name)
 	}
 	if old != nil {
-		if w.Old, err = policy.Stored(old); err != nil {
+		if write.Old, err = policy.Stored(old); err != nil {
 			return nil, err
 		}
 	}
@@ -194,16 +194,16 @@ func (o *admissionTestOptions) evaluateObject(ctx context.Context, obj *model.Ob
 	}
 	for i, p := range o.policies {
 		var ok bool
-		if w.Resource, ok = p.Resource(obj.GroupKind()); !ok {
+		if write.Resource, ok = p.Resource(obj.GroupKind()); !ok {
 			continue
 		}
 		for _, side := range []*model.Object{obj, old} {
-			if side != nil && side.Version() != w.Resource.Version {
+			if side != nil && side.Version() != write.Resource.Version {
 				return nil, fmt.Errorf("%s: %s is %s, but the policies see the converted object: give it as %s",
-					report.Place(side.At(side.Value)), report.About(side.Ref(), ""), side.Version(), w.Resource.Version)
+					report.Place(side.At(side.Value)), report.About(side.Ref(), ""), side.Version(), write.Resource.Version)
 			}
 		}
-		if err := c.runPolicy(ctx, p, o.programs[i], w); err != nil {
+		if err := c.runPolicy(ctx, p, o.programs[i], write); err != nil {
 			return nil, fmt.Errorf("%s %s: %w", obj.Kind, obj.Name, err)
 		}
 	}
@@ -224,22 +224,22 @@ func (o *admissionTestOptions) print(results []objectResult) error {
 	if o.output == "json" {
 		return o.JSON(map[string]any{"apiVersion": report.APIVersion, "kind": "AdmissionTest", "items": results})
 	}
-	for _, t := range results {
+	for _, result := range results {
 		verdict := "accepts"
-		if t.Refused {
+		if result.Refused {
 			verdict = "refuses"
 		}
-		fmt.Fprintf(o.Out, "The API server %s %s\n", verdict, report.About(t.Object, ""))
-		for _, m := range t.Messages {
+		fmt.Fprintf(o.Out, "The API server %s %s\n", verdict, report.About(result.Object, ""))
+		for _, m := range result.Messages {
 			fmt.Fprintf(o.Out, "  %s\n", report.Clean(m))
 		}
-		if len(t.Rules) == 0 {
+		if len(result.Rules) == 0 {
 			continue
 		}
 		var table strings.Builder
 		w := printers.GetNewTabWriter(&table)
 		fmt.Fprintln(w, "\n  RULE\tSUBJECT\tADMISSION\tCHECK\tWHY THEY DIFFER")
-		for _, r := range t.Rules {
+		for _, r := range result.Rules {
 			fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", r.Rule, report.Clean(r.Subject), foundText(r.Admission), foundText(r.Check), r.Because)
 		}
 		if err := w.Flush(); err != nil {

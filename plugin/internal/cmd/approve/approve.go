@@ -313,22 +313,23 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 		for _, obj := range target.Change.New.All() {
 			namespaceInUse[obj.Namespace] = namespaceInUse[obj.Namespace] || !approval.IsManifest(obj)
 		}
-		for _, s := range byTarget[i] {
-			named := slices.ContainsFunc(selectors, func(by selector) bool { return by.selects(s) })
-			if len(o.pools) > 0 && !named {
+		for _, needed := range byTarget[i] {
+			isNamed := slices.ContainsFunc(selectors, func(by selector) bool { return by.selects(needed) })
+			if len(o.pools) > 0 && !isNamed {
 				continue
 			}
-			r := approvalRecord{Entry: s.Entry(), configMapName: approval.ManifestName(s.Target, s.Namespace, s.Owner)}
+			record := approvalRecord{Entry: needed.Entry(), configMapName: approval.ManifestName(needed.Target, needed.Namespace, needed.Owner)}
 			// Put the approval into the pool's namespace, unless the change may delete that namespace.
-			if s.Action == approval.Replace || namespaceInUse[s.Namespace] {
-				r.namespace = s.Namespace
+			if needed.Action == approval.Replace || namespaceInUse[needed.Namespace] {
+				record.namespace = needed.Namespace
 			}
-			if s.existing.Reason == "" || named || o.hasWindow() {
-				plan.toWrite = append(plan.toWrite, r)
+			// A valid approval is kept, unless the user names its pool or gives a window.
+			if needed.existing.Reason == "" || isNamed || o.hasWindow() {
+				plan.toWrite = append(plan.toWrite, record)
 				continue
 			}
-			r.Reason = s.existing.Reason
-			plan.alreadyApproved = append(plan.alreadyApproved, r)
+			record.Reason = needed.existing.Reason
+			plan.alreadyApproved = append(plan.alreadyApproved, record)
 		}
 		for _, p := range target.Change.Unseen {
 			fmt.Fprintln(o.ErrOut, "Cannot be approved: "+report.Clean(run.Mask(p.Message)))

@@ -197,9 +197,11 @@ func (s *approvalStore) dropObsolete(targets []*approval.Matcher) {
 			subject := target.PoolSubject(r)
 			for _, f := range s.bySubject[subject.ID] {
 				s.drop(f, func(e approval.Entry) bool {
-					mayDrop := f.edited || !s.ledger.IsUsedUp(e) || e.Action == approval.Delete && len(e.Sources) == 0
+					coversRecreatedPool := e.Action == approval.Delete && len(e.Sources) == 0
+					mayDrop := f.edited || !s.ledger.IsUsedUp(e) || coversRecreatedPool
+					isForPool := e.Subject == subject.ID && e.Target == subject.Target
 					// An entry without an action has a hook's digest, which only that hook can verify.
-					return mayDrop && e.Subject == subject.ID && e.Target == subject.Target && e.Action != "" && subject.Mismatch(e, false) != ""
+					return mayDrop && isForPool && e.Action != "" && subject.Mismatch(e, false) != ""
 				})
 			}
 		}

@@ -27,8 +27,8 @@ type changePrinter struct {
 	largeFleet bool
 	// maxNames limits the pools that a grouped line names. 0 means all.
 	maxNames int
-	// last has every pool of the previous poll, and shown marks those that the filters select.
-	last           []pool.Status
+	// lastPools has every pool of the previous poll, and shown marks those that the filters select.
+	lastPools      []pool.Status
 	shown          map[pool.ID]bool
 	polls, changes int
 }
@@ -40,7 +40,7 @@ func (cp *changePrinter) update(all []pool.Status, shown map[pool.ID]bool, now t
 		cp.largeFleet = !cp.json && len(shown) > largeFleetSize
 	}
 	var events []feed.Event
-	for _, c := range pool.Diff(cp.last, all) {
+	for _, c := range pool.Diff(cp.lastPools, all) {
 		id := c.Latest().ID
 		if !shown[id] && !cp.shown[id] {
 			continue
@@ -53,7 +53,7 @@ func (cp *changePrinter) update(all []pool.Status, shown map[pool.ID]bool, now t
 	if cp.polls > 0 {
 		cp.changes += len(events)
 	}
-	cp.last, cp.shown = all, shown
+	cp.lastPools, cp.shown = all, shown
 	cp.polls++
 	return cp.printEvents(events)
 }
@@ -83,38 +83,38 @@ func (cp *changePrinter) healthLine(c pool.Change) string {
 	now := c.Now
 	before := cmp.Or(c.Before, &pool.Status{})
 
-	head := string(now.Health)
+	healthText := string(now.Health)
 	if c.Before != nil && before.Health != now.Health {
-		head = fmt.Sprintf("%s becomes %s", before.Health, now.Health)
+		healthText = fmt.Sprintf("%s becomes %s", before.Health, now.Health)
 	}
 	if cp.largeFleet {
 		if before.Health == now.Health {
 			return ""
 		}
-		return head
+		return healthText
 	}
 
 	if machines := feed.MachineCounts(*now); machines != "" && machines != feed.MachineCounts(*before) {
-		head += " (" + machines + ")"
+		healthText += " (" + machines + ")"
 	}
-	var news []string
+	var details []string
 	if now.WaitingFor != "" && now.WaitingFor != before.WaitingFor && !now.Failing() {
-		news = append(news, "waiting for "+now.WaitingFor)
+		details = append(details, "waiting for "+now.WaitingFor)
 	}
 	if now.Cause != nil && !pool.SameCause(before.Cause, now.Cause) {
-		news = append(news, "cause: "+now.Cause.String())
+		details = append(details, "cause: "+now.Cause.String())
 	}
 	if now.IsNodePool() && cp.stateName(now) != cp.stateName(before) {
-		news = append(news, "secret state "+cp.stateName(now))
+		details = append(details, "secret state "+cp.stateName(now))
 	}
 
 	switch {
-	case len(news) > 0:
-		return head + ": " + strings.Join(news, "; ")
-	case head == string(before.Health):
+	case len(details) > 0:
+		return healthText + ": " + strings.Join(details, "; ")
+	case healthText == string(before.Health):
 		return ""
 	}
-	return head
+	return healthText
 }
 
 // stateName returns the pool's state. JSON keeps the released name, which programs depend on.
@@ -140,12 +140,12 @@ func (cp *changePrinter) printEvents(events []feed.Event) error {
 		poolsByMessage[e.Message] = append(poolsByMessage[e.Message], lineName(e.ID))
 	}
 	for _, e := range events {
-		at, name, names := e.Time.Format(time.RFC3339), lineName(e.ID), poolsByMessage[e.Message]
+		at, name, poolNames := e.Time.Format(time.RFC3339), lineName(e.ID), poolsByMessage[e.Message]
 		switch {
-		case !cp.largeFleet || len(names) == 1:
+		case !cp.largeFleet || len(poolNames) == 1:
 			fmt.Fprint(cp.out, feed.WrapLine(cp.out, at+" "+report.Clean(name)+" "+report.Clean(e.Message)))
-		case names[0] == name:
-			line := fmt.Sprintf("%s %d pools: %s (%s)", at, len(names), report.Clean(e.Message), report.Some(names, cp.maxNames))
+		case poolNames[0] == name: // Print a group once, at its first pool.
+			line := fmt.Sprintf("%s %d pools: %s (%s)", at, len(poolNames), report.Clean(e.Message), report.Some(poolNames, cp.maxNames))
 			fmt.Fprint(cp.out, feed.WrapLine(cp.out, line))
 		}
 	}
@@ -161,7 +161,7 @@ func lineName(id pool.ID) string {
 
 func (cp *changePrinter) summary() string {
 	healths := map[string]int{}
-	for _, p := range cp.last {
+	for _, p := range cp.lastPools {
 		if cp.shown[p.ID] {
 			healths[string(p.Health)]++
 		}
@@ -228,7 +228,7 @@ func rolloutDifferences(old, now pool.Rollout) []string {
 		}
 	}
 	for _, name := range sortedNames(old.Secrets) {
-		if _, there := now.Secrets[name]; !there {
+		if _, stillExists := now.Secrets[name]; !stillExists {
 			out = append(out, fmt.Sprintf("secret %s is gone", name))
 		}
 	}

@@ -13,13 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// exporter serves Prometheus metrics for the latest reading (poll) of the cluster.
+// exporter serves Prometheus metrics for the latest poll of the cluster.
 type exporter struct {
 	server  *http.Server
 	address net.Addr
-	// reading is nil until the first poll has ended.
-	reading  atomic.Pointer[metrics.Poll]
-	lastRead time.Time
+	// latestPoll is nil until the first poll has ended.
+	latestPoll atomic.Pointer[metrics.Poll]
+	lastRead   time.Time
 }
 
 func startExporter(address string) (*exporter, error) {
@@ -32,15 +32,14 @@ func startExporter(address string) (*exporter, error) {
 	mux.HandleFunc("GET /metrics", e.serveMetrics)
 	mux.HandleFunc("GET /healthz", func(http.ResponseWriter, *http.Request) {})
 	// Stay ready while the cluster cannot be read, so that Prometheus can scrape that fact.
-	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) { e.readingOrError(w) })
+	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) { e.latestPollOr503(w) })
 	e.server = &http.Server{Handler: mux, ReadHeaderTimeout: 10 * time.Second, WriteTimeout: time.Minute, IdleTimeout: 5 * time.Minute}
 	go func() { _ = e.server.Serve(listener) }() // Serve returns when the server is closed.
 	return e, nil
 }
 
-// readingOrError returns the latest reading. If there is none, it answers 503 and returns nil.
-func (e *exporter) readingOrError(w http.ResponseWriter) *metrics.Poll {
-	reading := e.reading.Load()
+func (e *exporter) latestPollOr503(w http.ResponseWriter) *metrics.Poll {
+	reading := e.latestPoll.Load()
 	if reading == nil {
 		http.Error(w, "the first read of the cluster has not ended", http.StatusServiceUnavailable)
 	}
@@ -48,7 +47,7 @@ func (e *exporter) readingOrError(w http.ResponseWriter) *metrics.Poll {
 }
 
 func (e *exporter) serveMetrics(w http.ResponseWriter, _ *http.Request) {
-	reading := e.readingOrError(w)
+	reading := e.latestPollOr503(w)
 	if reading == nil {
 		return
 	}
@@ -77,10 +76,10 @@ func (e *exporter) publish(reading explainrun.Reading) {
 		}
 	}
 	e.lastRead = r.At
-	e.reading.Store(r)
+	e.latestPoll.Store(r)
 }
 
 // publishFailure withdraws the pools' series, because they may be out of date.
 func (e *exporter) publishFailure() {
-	e.reading.Store(&metrics.Poll{Failed: true, At: e.lastRead})
+	e.latestPoll.Store(&metrics.Poll{Failed: true, At: e.lastRead})
 }

@@ -30,6 +30,7 @@ func validateFilter(f explainrun.Filter) error {
 	for _, state := range f.States {
 		switch {
 		case lists.ContainsFold(report.States(), state):
+			continue
 		case lists.ContainsFold(healthNames(), state):
 			return fmt.Errorf("--state %q is a health: did you mean --health %s?", state, state)
 		default:

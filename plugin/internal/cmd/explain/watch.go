@@ -94,7 +94,7 @@ func (o *Options) runWatch(ctx context.Context) error {
 	for watch.Wait(ctx) {
 		err := watch.Update(ctx)
 		if err == nil {
-			err = w.processReading()
+			err = w.publishPoll()
 		}
 		if err != nil && ctx.Err() == nil {
 			w.reportFailure(err)
@@ -119,11 +119,11 @@ func (w *watcher) start(ctx context.Context) error {
 	if err := w.watch.CheckNames(ctx); err != nil {
 		return err
 	}
-	return w.processReading()
+	return w.publishPoll()
 }
 
-// processReading publishes the metrics of the latest poll, and prints what has changed.
-func (w *watcher) processReading() error {
+// publishPoll publishes the metrics of the latest poll, and prints what has changed.
+func (w *watcher) publishPoll() error {
 	reading := w.watch.Reading()
 	if w.exporter != nil {
 		w.exporter.publish(reading)

@@ -57,7 +57,7 @@ func (c *invocation) finishBuild(resourceList []byte) ([]byte, error) {
 	}
 	config := readBuildConfig(".")
 	if config.incomplete {
-		c.assumedReferences = slices.ContainsFunc(c.items, isRenamed)
+		c.guessedReferences = slices.ContainsFunc(c.items, isRenamed)
 		config.configurations = append(config.configurations, assumedReferenceConfig(c.items))
 	}
 	built, err := runKustomize(c.nodes, config)

@@ -62,7 +62,7 @@ func (o *fnOptions) newRequest(ctx context.Context, call *invocation) (*checkrun
 func checkChange(ctx context.Context, req checkrun.Request, call *invocation) (*report.Check, error) {
 	// A gate needs the verdict of every pool, whichever groups are listed.
 	if !req.Policy.IsGated() {
-		req.PoolsOptional = call.poolsOptional()
+		req.PoolsOptional = call.isConfiguredForOtherChecks()
 		req.Groups = lists.Filter(manifestGroups, call.settings.Evaluates)
 		if len(req.Groups) == 0 {
 			return report.NewCheck(req.Policy.Options().Profile, nil, model.Result{}), nil
@@ -75,11 +75,12 @@ func checkChange(ctx context.Context, req checkrun.Request, call *invocation) (*
 	return result.Report, nil
 }
 
-// poolsOptional reports whether the function is configured for something other than pools.
-func (c *invocation) poolsOptional() bool {
+// isConfiguredForOtherChecks reports whether the function is used for render versions or modules, so
+// that items without pools are no fault.
+func (c *invocation) isConfiguredForOtherChecks() bool {
 	switch {
 	case len(c.settings.Checks) > 0:
-		return !slices.ContainsFunc([]string{"topology", "machinepool", "nodepool"}, c.listsGroup)
+		return !slices.ContainsFunc([]string{"topology", "machinepool", "nodepool"}, c.isGroupListed)
 	case c.settings.RenderPin != nil, len(c.settings.Modules) > 0:
 		return true
 	}

@@ -17,9 +17,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// What a function may do with its items.
+// The values of --emit.
 const (
-	// The values of --emit.
 	emitItems = "items"
 	emitNone  = "none"
 )

@@ -35,9 +35,8 @@ type invocation struct {
 	nodes []*kyaml.RNode
 	rw    *kio.ByteReadWriter
 	// built are the items with their final names, and without local configuration.
-	built []builtItem
-	// assumedReferences is true if the name references had to be guessed.
-	assumedReferences bool
+	built             []builtItem
+	guessedReferences bool
 	// manifests are the built items as one List, without the annotations of kustomize and kpt.
 	manifests []byte
 	// modules maps the name of each module tree to the ConfigMap that holds it.
@@ -123,8 +122,8 @@ func dropOrchestratorAnnotations(item *kyaml.RNode) {
 	node := annotations.Value.YNode()
 	var kept []*yaml.Node
 	for pair := range slices.Chunk(node.Content, 2) {
-		added := slices.ContainsFunc(orchestratorPrefixes, func(prefix string) bool { return strings.HasPrefix(pair[0].Value, prefix) })
-		if !added {
+		isFromOrchestrator := slices.ContainsFunc(orchestratorPrefixes, func(prefix string) bool { return strings.HasPrefix(pair[0].Value, prefix) })
+		if !isFromOrchestrator {
 			kept = append(kept, pair...)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // noteLines lists the checks that were not evaluated. Routine notes share one line with only their ids,
-// because a function has no -o wide. The results have all notes in full.
+// and notes that a finding repeats are left out. The KRM results have all notes in full.
 func noteLines(doc *report.Check, notes []model.NotEvaluated) []string {
 	if doc.RequireComplete {
 		return groupedNotes(notes)

@@ -117,10 +117,10 @@ func assumedReferenceConfig(items []model.Value) []byte {
 		}
 		for _, r := range referencesIn(item.Get("spec"), "spec") {
 			r.FieldSpecs[0].Group, r.FieldSpecs[0].Kind = group, item.Get("kind").Text()
-			known := slices.ContainsFunc(references, func(other nameReference) bool {
+			isDeclared := slices.ContainsFunc(references, func(other nameReference) bool {
 				return other.Kind == r.Kind && other.FieldSpecs[0] == r.FieldSpecs[0]
 			})
-			if !known {
+			if !isDeclared {
 				references = append(references, r)
 			}
 		}

@@ -41,8 +41,8 @@ func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Reque
 	if err != nil {
 		return model.Result{}, err
 	}
-	readBase := sync.OnceValues(func() ([]*model.Object, error) { return call.baseObjects(ctx) })
-	found, err := call.compareVersions(ctx, readBase, req.Input.Files.Namespace)
+	readBaseOnce := sync.OnceValues(func() ([]*model.Object, error) { return call.baseObjects(ctx) })
+	versions, err := call.compareVersions(ctx, readBaseOnce, req.Input.Files.Namespace)
 	if err != nil {
 		return model.Result{}, err
 	}
@@ -50,23 +50,23 @@ func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Reque
 	coverageEntry := call.coverage.Open(coverage.RenderVersions, noRenderPin)
 	switch {
 	case pin != nil:
-		found.Subjects++
-		base, _ := readBase() // After an error the base is empty, so it will not match the pin.
-		if err := call.compareWithPin(ctx, pin, name, base, &found.Result); err != nil {
+		versions.Subjects++       // Subjects counts the pins and the versioned items.
+		base, _ := readBaseOnce() // After an error the base is empty, so it will not match the pin.
+		if err := call.compareWithPin(ctx, pin, name, base, &versions.Result); err != nil {
 			return model.Result{}, err
 		}
-	case found.Subjects > 0 && !call.hasBase():
-		found.Merge(renderNotCompared(nil, "the function has no base to compare the annotation "+render.DefaultVersionKey+" with", checkrun.GiveBase))
-		found.Subjects = 0
-	case !call.listsGroup("render"):
+	case versions.Subjects > 0 && !call.hasBase():
+		versions.Merge(renderNotCompared(nil, "the function has no base to compare the annotation "+render.DefaultVersionKey+" with", checkrun.GiveBase))
+		versions.Subjects = 0
+	case !call.isGroupListed("render"):
 		coverageEntry.NotNeeded() // The group ran only by default, so it may have nothing to check.
 	}
-	coverageEntry.Examined(found.Subjects)
-	coverageEntry.Missed(found.NotEvaluated...)
+	coverageEntry.Examined(versions.Subjects)
+	coverageEntry.Missed(versions.NotEvaluated...)
 
 	doc := &report.Render{}
 	doc.Name = "fn"
-	doc.Result.Findings = found.Findings
+	doc.Result.Findings = versions.Findings
 	if len(doc.Result.Findings) == 0 {
 		return doc.Result, nil
 	}
@@ -75,8 +75,10 @@ func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Reque
 	return doc.Result, err
 }
 
-// listsGroup reports whether the functionConfig names a group of checks explicitly.
-func (c *invocation) listsGroup(group string) bool { return slices.Contains(c.settings.Checks, group) }
+// isGroupListed reports whether the functionConfig names a group of checks explicitly.
+func (c *invocation) isGroupListed(group string) bool {
+	return slices.Contains(c.settings.Checks, group)
+}
 
 func renderNotCompared(object *model.ObjectRef, because, how string) model.Result {
 	return model.Result{NotEvaluated: []model.NotEvaluated{{ID: "base", Rules: []string{"render/missing-bump"}, Object: object, Because: because, How: how}}}
@@ -90,7 +92,7 @@ func (c *invocation) compareVersions(ctx context.Context, readBase func() ([]*mo
 	switch {
 	case err != nil && versioned:
 		return out, err
-	case err != nil && c.listsGroup("render"):
+	case err != nil && c.isGroupListed("render"):
 		// Do not fail: the other groups accept a base that must be rendered first, such as a chart.
 		out.Merge(renderNotCompared(nil, "the base is not plain manifests, so the removal of a render version would go unnoticed", "give the previous build as the base"))
 	}
@@ -103,7 +105,7 @@ func (c *invocation) compareVersions(ctx context.Context, readBase func() ([]*mo
 		return out, err
 	}
 	alignNamespaces(base, head, cmp.Or(namespace, "default"))
-	if !c.listsGroup("render") {
+	if !c.isGroupListed("render") {
 		base = withoutLiveObjects(base, &out.Result)
 	}
 
@@ -121,8 +123,8 @@ func (c *invocation) compareVersions(ctx context.Context, readBase func() ([]*mo
 
 func hasVersion(o *model.Object) bool { return rendercheck.HasVersion(o.Value) }
 
-// alignNamespaces makes the base write or omit the default namespace as head does. Stored baselines
-// depend on the form in head.
+// alignNamespaces makes base objects write or omit the default namespace as their head (new) versions
+// do, so that they match. Head stays unchanged, as stored baselines depend on it.
 func alignNamespaces(base, head []*model.Object, namespace string) {
 	resolved := func(o *model.Object) model.Reference {
 		ref := o.Reference()
@@ -130,12 +132,12 @@ func alignNamespaces(base, head []*model.Object, namespace string) {
 		return ref
 	}
 
-	written := map[model.Reference]string{}
+	namespaceInHead := map[model.Reference]string{}
 	for _, o := range head {
-		written[resolved(o)] = o.Namespace
+		namespaceInHead[resolved(o)] = o.Namespace
 	}
 	for _, o := range base {
-		if spelling, found := written[resolved(o)]; found {
+		if spelling, found := namespaceInHead[resolved(o)]; found {
 			o.Namespace = spelling
 		}
 	}
@@ -205,14 +207,15 @@ func (c *invocation) compareWithPin(ctx context.Context, pin *render.Pin, name s
 		PinCommand: "`kubectl rollout-pin render-version pin` over the built stream",
 	}
 	if comparison.Verdict() == render.MissingBump {
-		comparison.Base = pinnedBase(pin, base)
+		comparison.Base = baseMatchingPin(pin, base)
 	}
 	out.Merge(model.Run(render.Rules(), comparison))
 	return nil
 }
 
-// pinnedBase returns the base if it matches the pin, or else nil. It shows which fields changed.
-func pinnedBase(pin *render.Pin, objects []*model.Object) *render.Side {
+// baseMatchingPin returns the base if it matches the pin, or else nil. Unlike the pin's digests, the
+// base can show which fields changed.
+func baseMatchingPin(pin *render.Pin, objects []*model.Object) *render.Side {
 	values := lists.Map(objects, func(o *model.Object) model.Value { return o.Value })
 	base := render.NewSide(pin.Pinned.Side().Version, nil, pinnedOutput(pin, values))
 	if base.Digests.Fingerprint != pin.Pinned.Fingerprint {
@@ -221,7 +224,7 @@ func pinnedBase(pin *render.Pin, objects []*model.Object) *render.Side {
 	return base
 }
 
-// pinnedOutput converts a build, without the RenderPin itself, into the output of the pin's case.
+// pinnedOutput converts a build, without the RenderPin itself, to the form that the pin fingerprints.
 func pinnedOutput(pin *render.Pin, build []model.Value) []render.Output {
 	docs := lists.FilterMap(build, func(v model.Value) (render.Document, bool) { return render.Document{Root: v}, !render.IsPin(v) })
 	opts := pin.Options()

@@ -34,7 +34,7 @@ func (c *invocation) textReport(doc *report.Check) string {
 		lines = append(lines, "assumes: "+report.Clean(assumption))
 	}
 	lines = append(lines, noteLines(doc, notes)...)
-	if c.assumedReferences {
+	if c.guessedReferences {
 		lines = append(lines, "note: not every kustomization of the build can be read, so references between "+
 			"Cluster API and HyperShift objects are assumed to follow renamed objects")
 	}

@@ -29,7 +29,8 @@ func (c *invocation) passesWithoutBase(doc *report.Check) bool {
 		return false
 	}
 
-	// Any gap in coverage other than the missing base means that pools are missing or unreadable.
+	// The missing base must be the only gap in what was checked. Any other means that pools are missing
+	// or unreadable.
 	record := coverage.Of(doc)
 	gaps := slices.Concat(record.Gaps(coverage.Rollouts, coverage.Subject), record.Gaps(coverage.Rollouts, coverage.Part), record.Gaps(coverage.Rollouts, coverage.Whole))
 	if len(gaps) != 1 || !checkrun.LacksBase(gaps[0]) {
@@ -40,17 +41,18 @@ func (c *invocation) passesWithoutBase(doc *report.Check) bool {
 	return !slices.ContainsFunc(doc.Findings(), func(f *model.Finding) bool { return f.Severity == model.Error || isSkewRule(f.Rule) })
 }
 
-// verdictWithoutBase words the verdict for passesWithoutBase, and returns the notes that it omits.
+// verdictWithoutBase returns the verdict for a run that passesWithoutBase, and the notes that must
+// still be listed.
 func verdictWithoutBase(doc *report.Check) (verdict string, notes []model.NotEvaluated) {
 	otherNotes := slices.DeleteFunc(slices.Clone(doc.NotEvaluated()), checkrun.LacksBase)
 	important, routine := evidence.Fold(otherNotes, doc.NodePools)
 
-	passed := "pins and skew hold"
+	passedText := "pins and skew hold"
 	if slices.ContainsFunc(otherNotes, mayHideSkew) || lacksControlPlane(doc) {
-		passed += " as far as the build shows"
+		passedText += " as far as the build shows"
 	}
 
-	parts := []string{passed, "rollouts need a base", coverage.Of(doc).Without(coverage.Rollouts).Caveat(), routineText(routine)}
+	parts := []string{passedText, "rollouts need a base", coverage.Of(doc).Without(coverage.Rollouts).Caveat(), routineText(routine)}
 	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
 	return strings.Join(parts, "; "), important
 }

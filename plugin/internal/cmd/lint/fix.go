@@ -30,8 +30,8 @@ func (o *Options) fixModules(trees []*module.Tree, modules []*modulelint.Module)
 	if err != nil {
 		return nil, err
 	}
-	fixed, refused := o.fixInMemory(modules, suppressor)
-	for _, r := range refused {
+	fixed, skipMessages := o.fixInMemory(modules, suppressor)
+	for _, r := range skipMessages {
 		fmt.Fprintln(o.InputOptions.ErrOut, report.Clean(r))
 	}
 	files := changedFiles(original, fixed)

@@ -219,6 +219,7 @@ func (o *Options) Run(ctx context.Context) error {
 	if failures == nil {
 		return err
 	}
+	// A failure overrides the exit code of the findings.
 	var exit cli.ExitError
 	if err != nil && !errors.As(err, &exit) {
 		failures = errors.Join(failures, err)

@@ -25,7 +25,7 @@ func (o *Options) lintManifests(ctx context.Context, doc *report.Lint, record *c
 		return nil, err
 	}
 	hasPools := slices.ContainsFunc(snapshot.Kinds(), checkrun.IsMachinePoolKind)
-	unread, err := o.unreadModules(hasPools)
+	unlintedModules, err := o.unreadModules(hasPools)
 	if err != nil {
 		return nil, err
 	}
@@ -35,7 +35,7 @@ func (o *Options) lintManifests(ctx context.Context, doc *report.Lint, record *c
 	doc.Result.Merge(model.PlaceholderFindings(snapshot.All()))
 
 	entry := record.Open(coverage.Manifests, model.NotEvaluated{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"})
-	entry.AddGaps(coverage.Part, unread...)
+	entry.AddGaps(coverage.Part, unlintedModules...)
 	entry.AddGaps(coverage.Part, opts.Inputs.Lost().Notes()...)
 	entry.Missed(checkrun.UnreadFileNotes(snapshot.Problems())...)
 	if hasPools {

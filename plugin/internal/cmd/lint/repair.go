@@ -20,10 +20,10 @@ import (
 // fixInMemory applies automatic fixes. It skips those that cause new findings, and explains in refused.
 func (o *Options) fixInMemory(modules []*modulelint.Module, suppressor suppress.Suppressor) (fixed []*modulelint.Module, refused []string) {
 	groups := groupBySharedFiles(modules)
-	parallel.Each(parallel.Processors, groups, func(_ int, r *fixGroup) {
-		r.options = o
-		r.suppressor = suppressor
-		r.tryFixes(r.initiallyFixable())
+	parallel.Each(parallel.Processors, groups, func(_ int, group *fixGroup) {
+		group.options = o
+		group.suppressor = suppressor
+		group.tryFixes(group.initiallyFixable())
 	})
 	after := map[*modulelint.Module]*modulelint.Module{}
 	for _, r := range groups {
@@ -96,11 +96,11 @@ func (r *fixGroup) tryFixes(candidates []findingKey) {
 	if len(candidates) == 0 {
 		return
 	}
-	taken := slices.Concat(r.applied, candidates)
-	after, regression := r.fixRepeatedly(taken)
+	attempted := slices.Concat(r.applied, candidates)
+	after, regression := r.fixRepeatedly(attempted)
 	switch {
 	case regression == "":
-		r.applied, r.after = taken, after
+		r.applied, r.after = attempted, after
 	case len(candidates) == 1:
 		r.refused = append(r.refused, fmt.Sprintf("%s: %s for %s is not fixed, because that would lead to %s", candidates[0].file, candidates[0].rule, candidates[0].subject, regression))
 	default:
@@ -118,8 +118,8 @@ func (r *fixGroup) fixRepeatedly(wanted []findingKey) (after []*modulelint.Modul
 	excluded := slices.DeleteFunc(r.initiallyFixable(), func(f findingKey) bool { return slices.Contains(wanted, f) })
 	after = r.before
 	for range maxFixRounds {
-		taken := lists.Filter(r.fixable(after), func(f *model.Finding) bool { return !slices.Contains(excluded, keyOf(f)) })
-		next, err := applyFixes(after, lists.Map(taken, func(f *model.Finding) *model.Fix { return f.Fix }))
+		toFix := lists.Filter(r.fixable(after), func(f *model.Finding) bool { return !slices.Contains(excluded, keyOf(f)) })
+		next, err := applyFixes(after, lists.Map(toFix, func(f *model.Finding) *model.Fix { return f.Fix }))
 		if err != nil {
 			return nil, err.Error()
 		}
@@ -153,8 +153,8 @@ func (r *fixGroup) fixable(modules []*modulelint.Module) []*model.Finding {
 	})
 }
 
-// firstRegression returns the first new or more severe finding, or nil. A variable or output may get a
-// milder finding of another rule, as when a fix adds its missing declaration.
+// firstRegression returns the first finding that the fixes added or made more severe, or nil. It allows
+// a variable or output to get a milder finding of another rule, as when a fix declares it.
 func firstRegression(before, after *modulelint.Module) *model.Finding {
 	i := slices.IndexFunc(after.Result.Findings, func(f model.Finding) bool {
 		isDeclaration := strings.HasPrefix(f.Subject, "var.") || strings.HasPrefix(f.Subject, "output.")

@@ -80,5 +80,6 @@ func isPoolModule(dir string) bool {
 		return false
 	}
 	m, err := module.Load(tree, ".", module.RuntimeOf(tree, ".", module.Terraform))
-	return err == nil && machinepool.NoPool(m, contract.V1Alpha1(), true) == ""
+	const requireClearSigns = true // The user did not name this folder.
+	return err == nil && machinepool.NoPool(m, contract.V1Alpha1(), requireClearSigns) == ""
 }

@@ -17,11 +17,10 @@ import (
 
 const approveAdvice = "record an approval with `kubectl rollout-pin approve --base-ref BASE --reason TEXT`"
 
-// remedyKey groups the blocked commits that need the same action.
+// remedyKey groups the replayed commits that the gate blocks by the advice that they get.
 type remedyKey struct {
 	text string
-	// declareRelease replaces text, which would differ by file, for the advice to declare a Helm
-	// release.
+	// declareRelease stands for the advice to declare a Helm release, whose text differs by file.
 	declareRelease bool
 }
 
@@ -32,18 +31,19 @@ func (c Commit) remedyKey() remedyKey {
 	return remedyKey{text: c.Next}
 }
 
-// needsRelease reports whether the first failing finding is about a Helm values file that nothing uses.
+// needsRelease reports whether the first failing finding is about a Helm values file that no release
+// uses.
 func (a CheckOutcome) needsRelease() bool {
 	if len(a.Failing) == 0 || a.result() != NotKnown {
 		return false
 	}
-	return slices.Contains(a.UndeclaredValues, a.Failing[0].File)
+	return slices.Contains(a.UnusedValuesFiles, a.Failing[0].File)
 }
 
 // advice returns the location of the first finding that blocks a commit, and what to do about it.
-func (a CheckOutcome) advice(findings []*model.Finding, parent string) (file, next string) {
-	if fault, ok := errors.AsType[*manifest.Error](a.Err); ok {
-		return fileAndLine(fault.Position), "correct the file, or leave it out with --ignore"
+func (a CheckOutcome) advice(findings []*model.Finding, parent string) (file, remedy string) {
+	if manifestErr, ok := errors.AsType[*manifest.Error](a.Err); ok {
+		return fileAndLine(manifestErr.Position), "correct the file, or leave it out with --ignore"
 	}
 	if len(findings) == 0 {
 		return "", "check out the commit, and run `kubectl rollout-pin check --no-rollout --base-ref " + parent + "` for details"
@@ -51,24 +51,24 @@ func (a CheckOutcome) advice(findings []*model.Finding, parent string) (file, ne
 	first := findings[0]
 	file = fileAndLine(first.Position)
 	rule, _ := catalog.Lookup(first.Rule)
-	next = rule.Fix
+	remedy = rule.Fix
 	if first.Fix != nil {
-		next = cmp.Or(first.Fix.Description, next)
+		remedy = cmp.Or(first.Fix.Description, remedy)
 	}
-	baseCannotRender := slices.ContainsFunc(a.Gaps, func(g evaluate.Gap) bool { return g.InBase && g.Causes(first) })
+	// A gap is a part of a revision that could not be rendered.
+	parentCannotRender := slices.ContainsFunc(a.Gaps, func(g evaluate.Gap) bool { return g.InBase && g.Causes(first) })
+	effectIsUnknown := first.Rule == notKnownRule
 	switch {
 	case a.result() == NeedsDownload:
-		next = "run `kubectl rollout-pin init --fetch`"
-	case a.Templates[first.File]:
-		next = evaluate.IgnoreTemplate(first.File)
+		remedy = "run `kubectl rollout-pin init --fetch`"
+	case a.ClusterctlTemplates[first.File]:
+		remedy = evaluate.IgnoreTemplate(first.File)
 	case first.Rule == "rollout/not-allowed":
-		next = "if that is intended, " + approveAdvice
-	case first.Rule == notKnownRule && baseCannotRender:
-		next = "review the change, and " + approveAdvice // A commit cannot repair its parent.
-	case first.Rule == notKnownRule && first.Fix == nil:
-		next = "review the change, and " + approveAdvice
+		remedy = "if that is intended, " + approveAdvice
+	case effectIsUnknown && (parentCannotRender || first.Fix == nil):
+		remedy = "review the change, and " + approveAdvice // No known edit of the commit would help.
 	}
-	return file, next
+	return file, remedy
 }
 
 func fileAndLine(at model.Position) string {

@@ -161,65 +161,66 @@ func (o *setupOptions) Run(ctx context.Context) error {
 		return err
 	}
 
-	out := &Report{APIVersion: report.APIVersion, Kind: "Init", Commits: commits, Files: []File{}, Notes: []string{}}
-	if out.Survey, err = r.survey(ctx); err != nil {
+	result := &Report{APIVersion: report.APIVersion, Kind: "Init", Commits: commits, Files: []File{}, Notes: []string{}}
+	if result.Survey, err = r.survey(ctx); err != nil {
 		return err
 	}
-	out.Proposals = Propose(out.Survey, commits)
+	result.Proposals = Propose(result.Survey, commits)
 
-	out.Notes = append(out.Notes, out.toolWarnings...)
-	if len(out.clusterctlTemplates) > 0 {
-		out.Notes = append(out.Notes, out.templatesNote())
+	// Add a note for each thing that the user must know or do before relying on the gate.
+	result.Notes = append(result.Notes, result.toolWarnings...)
+	if len(result.clusterctlTemplates) > 0 {
+		result.Notes = append(result.Notes, result.templatesNote())
 	}
-	o.setup.ReleaseWithoutPins = r.mask(out.releaseWithoutPins())
+	o.setup.ReleaseWithoutPins = r.mask(result.releaseWithoutPins())
 	if o.setup.ReleaseWithoutPins != "" {
-		out.Notes = append(out.Notes, "This repository installs Cluster API "+o.setup.ReleaseWithoutPins+", which does not support worker version pins, so --profile released applies.")
+		result.Notes = append(result.Notes, "This repository installs Cluster API "+o.setup.ReleaseWithoutPins+", which does not support worker version pins, so --profile released applies.")
 	}
 
-	o.setup.NoPoolsFound = out.isEmpty()
-	if len(out.releases) > 0 {
-		out.Releases = out.releases
-		o.setup.Releases = lists.Map(out.releases, Release.yamlEntry)
-		out.Notes = append(out.Notes, releasesNote(o.setup.Releases))
-	} else if o.setup.NoPoolsFound && len(out.unreadValues) > 0 {
-		o.setup.UnusedValuesFile = likelyValuesFile(out.unreadValues)
-		out.hasReleaseNote = true
-		out.Notes = append(out.Notes, "No unit reads "+lists.JoinAtMost(out.unreadValues, maxFiles)+", so an edit of such a file fails the gate. For "+
+	o.setup.NoPoolsFound = result.isEmpty()
+	if len(result.releases) > 0 {
+		result.Releases = result.releases
+		o.setup.Releases = lists.Map(result.releases, Release.yamlEntry)
+		result.Notes = append(result.Notes, releasesNote(o.setup.Releases))
+	} else if o.setup.NoPoolsFound && len(result.unreadValues) > 0 {
+		o.setup.UnusedValuesFile = likelyValuesFile(result.unreadValues)
+		result.hasReleaseNote = true
+		result.Notes = append(result.Notes, "No unit reads "+lists.JoinAtMost(result.unreadValues, maxFiles)+", so an edit of such a file fails the gate. For "+
 			o.setup.UnusedValuesFile+": "+evaluate.DeclareRelease(o.setup.UnusedValuesFile)+".")
 	}
 
 	if historyNote != "" {
-		out.Notes = append(out.Notes, historyNote)
+		result.Notes = append(result.Notes, historyNote)
 	}
 	if hosts := r.history.RefusedHosts(); len(hosts) > 0 {
-		out.Notes = append(out.Notes, r.mask("Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+"."))
+		result.Notes = append(result.Notes, r.mask("Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+"."))
 	}
 	if o.setup.Checks, err = checkrun.UsefulChecks(ctx, r.request); err != nil {
 		return err
 	}
 	if len(o.setup.Checks) > 0 {
-		out.Notes = append(out.Notes, checksNote(o.setup.Checks))
+		result.Notes = append(result.Notes, checksNote(o.setup.Checks))
 	}
-	if out.usesProviders() && len(o.flags.Input.SettingsRevisions().Current.CRDs) == 0 {
-		out.Notes = append(out.Notes, out.crdsNote())
+	if result.usesProviders() && len(o.flags.Input.SettingsRevisions().Current.CRDs) == 0 {
+		result.Notes = append(result.Notes, result.crdsNote())
 	}
 	if sources := r.request.Input.Sources; o.write && len(sources) > 0 {
-		out.Notes = append(out.Notes, r.mask(sourcesNote(sources)))
+		result.Notes = append(result.Notes, r.mask(sourcesNote(sources)))
 	}
 	if o.write && r.request.Input.FetchStrict {
-		out.Notes = append(out.Notes, "The job does not get --fetch-strict: add it to its arguments.")
+		result.Notes = append(result.Notes, "The job does not get --fetch-strict: add it to its arguments.")
 	}
 
-	if err := o.writeIfAsked(ctx, out); err != nil {
+	if err := o.writeIfAsked(ctx, result); err != nil {
 		return err
 	}
 	if o.output == "json" {
-		return o.JSON(out)
+		return o.JSON(result)
 	}
 
 	style := o.flags.Output.Style()
 	style.Wide = o.output == "wide"
-	return out.Print(o.Out, style)
+	return result.Print(o.Out, style)
 }
 
 // checksNote explains why the CI job runs more checks than the replay did.

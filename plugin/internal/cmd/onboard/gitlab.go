@@ -124,7 +124,7 @@ func (c *gitlabConfig) stage() string {
 
 func (c *gitlabConfig) pipelineKind() pipelineKind {
 	switch {
-	case c.workflow.IsList() && rulesAllowMergeRequests(c.workflow):
+	case c.workflow.IsList() && rulesAllowMergeRequests(c.workflow): // Workflow rules override the jobs.
 		return mergeRequestPipelines
 	case c.workflow.IsList():
 		return branchPipelines
@@ -132,7 +132,7 @@ func (c *gitlabConfig) pipelineKind() pipelineKind {
 		return mergeRequestPipelines
 	case c.incomplete:
 		return unknownPipelines
-	case len(c.jobs) == 0:
+	case len(c.jobs) == 0: // This is a new pipeline.
 		return mergeRequestPipelines
 	}
 	return branchPipelines
@@ -159,6 +159,7 @@ func rulesAllowMergeRequests(rules model.Value) bool {
 				return true
 			}
 		case !rule.IsMap(), excludesMergeRequests.MatchString(condition):
+			// The rule does not apply to merge requests.
 		case never && mentionsMergeRequests && !hasOtherTerms:
 			return false
 		case !never && (mentionsMergeRequests || condition == ""):

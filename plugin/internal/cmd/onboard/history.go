@@ -103,11 +103,11 @@ type CheckOutcome struct {
 	// Failing are the findings that fail the run.
 	Failing []*model.Finding
 	Gaps    []evaluate.Gap // The parts that could not be rendered.
-	// UndeclaredValues are failing Helm values files that may lack an entry in the setting "releases".
-	UndeclaredValues []string
-	// Templates are the files that are templates of clusterctl.
-	Templates map[string]bool
-	// NotEvaluated has the reasons of unknown pools.
+	// UnusedValuesFiles are failing Helm values files that may lack an entry in the setting "releases".
+	UnusedValuesFiles []string
+	// ClusterctlTemplates is a set of file names.
+	ClusterctlTemplates map[string]bool
+	// NotEvaluated says why the effect on some pools is unknown.
 	NotEvaluated []model.NotEvaluated
 	// Incomplete is true if the run fails only under requireComplete.
 	Incomplete bool
@@ -117,28 +117,28 @@ type CheckOutcome struct {
 const notKnownRule = "rollout/not-known"
 
 // Record stores the outcome in the commit. mask hides the values of Secrets.
-func (c *Commit) Record(a CheckOutcome, mask func(string) string) {
-	c.Result = a.result()
-	c.Verdict = mask(a.Verdict)
-	c.NewHosts = lists.Map(a.NewHosts, mask)
-	if a.Err != nil {
-		c.Reasons = []string{mask(a.Err.Error())}
+func (c *Commit) Record(outcome CheckOutcome, mask func(string) string) {
+	c.Result = outcome.result()
+	c.Verdict = mask(outcome.Verdict)
+	c.NewHosts = lists.Map(outcome.NewHosts, mask)
+	if outcome.Err != nil {
+		c.Reasons = []string{mask(outcome.Err.Error())}
 	}
-	if a.Incomplete {
+	if outcome.Incomplete {
 		c.Reasons = []string{"something was not evaluated, and the setting requireComplete is on"}
 	}
 	// List the certain findings first. Distinct removes their second copy.
-	known := lists.Filter(a.Failing, func(f *model.Finding) bool { return f.Rule != notKnownRule })
-	for _, f := range slices.Concat(known, a.Failing) {
-		c.Reasons = append(c.Reasons, mask(f.Rule+": "+a.messageWithReason(f)))
+	certain := lists.Filter(outcome.Failing, func(f *model.Finding) bool { return f.Rule != notKnownRule })
+	for _, f := range slices.Concat(certain, outcome.Failing) {
+		c.Reasons = append(c.Reasons, mask(f.Rule+": "+outcome.messageWithReason(f)))
 	}
 	c.Reasons = lists.Distinct(c.Reasons)
 	if c.Result != Passes {
-		file, next := a.advice(slices.Concat(known, a.Failing), ShortID(c.Parent))
+		file, next := outcome.advice(slices.Concat(certain, outcome.Failing), ShortID(c.Parent))
 		c.File, c.Next = mask(strings.TrimPrefix(file, c.Parent+":")), mask(next)
-		c.needsRelease = len(known) == 0 && a.needsRelease()
+		c.needsRelease = len(certain) == 0 && outcome.needsRelease()
 	}
-	for _, gap := range a.Gaps {
+	for _, gap := range outcome.Gaps {
 		if gap.Blocks() && c.Result != Passes {
 			c.unrelatedGlobs = append(c.unrelatedGlobs, unrelatedGlobs(gap.Unit.Unit, gap.Gap)...)
 		}

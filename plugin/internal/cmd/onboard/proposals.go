@@ -40,10 +40,10 @@ func Propose(s Survey, commits []Commit) []Proposal {
 	return out
 }
 
-// These patterns are signs of machines. A match prevents a proposal; no match proves nothing.
+// These patterns suggest that a unit makes machines. A match prevents a proposal.
 var (
-	machineName   = regexp.MustCompile(`(?i)(^|[^a-z])(clusters?|cap[a-z]{1,3}|machines?|pools?|node-?pools?|hypershift|hosted\w*|kubernetes|workers?)($|[^a-z])`)
-	machineValues = regexp.MustCompile(`(?i)(machine(Deployment|Pool|Image|Flavor|Type|Template)s?|node(Pool|Group)s?|controlPlane|instanceType|kubernetesVersion)"?:`)
+	machineNamePattern   = regexp.MustCompile(`(?i)(^|[^a-z])(clusters?|cap[a-z]{1,3}|machines?|pools?|node-?pools?|hypershift|hosted\w*|kubernetes|workers?)($|[^a-z])`)
+	machineValuesPattern = regexp.MustCompile(`(?i)(machine(Deployment|Pool|Image|Flavor|Type|Template)s?|node(Pool|Group)s?|controlPlane|instanceType|kubernetesVersion)"?:`)
 )
 
 // kubernetesOrgURL matches a URL prefix in which the word "kubernetes" is no sign of machines.
@@ -55,15 +55,15 @@ var plainName = regexp.MustCompile(`^\w[\w.-]*$`)
 // unrelatedGlobs returns the entries that would exempt a gap (a part that was not rendered), narrowest
 // first. It returns none if the setting would not help, or the unit may make machines.
 func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
-	if gap.Cause == render.Latent || !gap.MayBeUnrelated {
+	if gap.Cause == render.Latent || !gap.MayBeUnrelated { // A latent gap leaves the output usable.
 		return nil
 	}
-	if machineName.MatchString(u.Name + " " + kubernetesOrgURL.ReplaceAllString(gap.Name, "")) {
+	if machineNamePattern.MatchString(u.Name + " " + kubernetesOrgURL.ReplaceAllString(gap.Name, "")) {
 		return nil
 	}
 	if u.Definition != nil {
 		spec := manifest.Canonical(u.Definition.Find("spec"))
-		if machineValues.MatchString(spec) || kinds.MentionsMachineAPI(spec) {
+		if machineValuesPattern.MatchString(spec) || kinds.MentionsMachineAPI(spec) {
 			return nil
 		}
 	}
@@ -75,7 +75,7 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 		return globs // The missing chart may be unrelated, but not the whole unit.
 	}
 	switch {
-	case u.Definition != nil:
+	case u.Definition != nil: // A Flux or Argo CD object defines the unit.
 		return append(globs, globEscaper.Replace(u.Key()))
 	case u.Name != ".":
 		globs = append(globs, globEscaper.Replace(u.Name))

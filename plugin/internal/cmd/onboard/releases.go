@@ -54,6 +54,7 @@ func (r Release) yamlEntry() string {
 	return fmt.Sprintf("{name: %q, namespace: %q, chart: %q, values: [%s]}", r.Name, r.Namespace, r.Chart, values)
 }
 
+// needsValues reports whether a chart fails to render for lack of valid values, or renders no pool.
 func needsValues(u *render.Unit) bool {
 	if u.Rendered() {
 		return !target.HoldsPools(u, target.ShapesMachines(nil))

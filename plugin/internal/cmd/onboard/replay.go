@@ -72,8 +72,8 @@ func (r *replayer) checkCommit(ctx context.Context, commit Commit) CheckOutcome 
 	}
 	doc.Seal()
 	outcome := CheckOutcome{Verdict: doc.Verdict(), Gaps: result.Evaluation.Gaps, NewHosts: source.NewHosts(), Rolls: rollsMachines(doc)}
-	outcome.UndeclaredValues = evaluate.UndeclaredValues(doc.Changes)
-	outcome.Templates = evaluate.ClusterctlTemplates(result.Change)
+	outcome.UnusedValuesFiles = evaluate.UndeclaredValues(doc.Changes)
+	outcome.ClusterctlTemplates = evaluate.ClusterctlTemplates(result.Change)
 	outcome.NotEvaluated = doc.Result.NotEvaluated
 	switch r.output.ExitCode(doc) {
 	case cli.ExitFailed:

@@ -52,8 +52,9 @@ type ManagementCluster struct {
 	Clusters int    `json:"clusters"`
 	Pools    []Pool `json:"pools"`
 
-	// hasTopologies is true if a Cluster has a topology. oldestRelease is that of Cluster API.
+	// hasTopologies is true if a Cluster has a topology.
 	hasTopologies bool
+	// oldestRelease is the oldest installed release of Cluster API.
 	oldestRelease install.Release
 }
 
@@ -82,8 +83,9 @@ type Unreadable struct {
 // NewSurvey describes a rendered revision. mask hides the values of Secrets in names and messages.
 func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string) string) Survey {
 	s := Survey{ManagementClusters: []ManagementCluster{}, Unreadable: []Unreadable{}, units: side.Units()}
-	byName := map[string]*ManagementCluster{}
+	clustersByName := map[string]*ManagementCluster{}
 	controllersByCluster := map[string]*model.Builder{}
+	// Comparing with no base assigns each unit to its management cluster, its Target.
 	units := target.Compare(side.Selected(), nil, false).Head
 	rendered := lists.Map(units, func(u *target.Unit) *render.Unit { return u.Unit })
 	s.unreadValues = lists.Map(side.UnreadValues(), mask)
@@ -97,7 +99,7 @@ func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string)
 				continue
 			}
 			isClusterAPIController := !install.CoreRelease(o.Object).Version.IsZero()
-			if !isClusterAPIController && !kinds.HasVerdict(o.GroupKind()) {
+			if !isClusterAPIController && !kinds.HasVerdict(o.GroupKind()) { // Clusters and pools have verdicts.
 				continue
 			}
 			name := mask(u.Target.String())
@@ -108,10 +110,10 @@ func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string)
 				controllersByCluster[name].Add(o.Object)
 				continue
 			}
-			if byName[name] == nil {
-				byName[name] = &ManagementCluster{Name: name, Pools: []Pool{}}
+			if clustersByName[name] == nil {
+				clustersByName[name] = &ManagementCluster{Name: name, Pools: []Pool{}}
 			}
-			byName[name].add(o.Object, mask)
+			clustersByName[name].add(o.Object, mask)
 		}
 
 		release, proposed := proposeRelease(u.Unit, mask)
@@ -126,8 +128,8 @@ func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string)
 		}
 	}
 
-	for _, name := range slices.Sorted(maps.Keys(byName)) {
-		m := byName[name]
+	for _, name := range slices.Sorted(maps.Keys(clustersByName)) {
+		m := clustersByName[name]
 		slices.SortFunc(m.Pools, func(a, b Pool) int {
 			return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))
 		})
@@ -144,7 +146,7 @@ func countOtherKinds(units []*target.Unit, machineKinds []kinds.Link, mask func(
 	for _, u := range units {
 		for _, o := range u.Objects {
 			switch gk := o.GroupKind(); {
-			case kinds.HasVerdict(gk), target.IsClusterctlTemplate(u, o):
+			case kinds.HasVerdict(gk), target.IsClusterctlTemplate(u, o): // These are listed elsewhere.
 			case kinds.MachineRelated(o.Object), kinds.AnyHasKind(machineKinds, gk), kinds.Manager(gk) != "":
 				counts[gk]++
 			}
@@ -185,8 +187,8 @@ func actionableGaps(u *render.Unit) []render.Gap {
 	var others, downloads []render.Gap
 	for _, gap := range u.Gaps {
 		switch {
-		case gap.Excluded:
-		case gap.Cause == render.Latent && !u.Idle: // This gap matters only once the part changes.
+		case gap.Excluded: // The user has exempted it.
+		case gap.Cause == render.Latent && !u.Idle: // The output is usable until that part changes.
 		case errors.Is(gap.Err, fetch.ErrDisabled):
 			downloads = append(downloads, gap)
 		default:
@@ -206,6 +208,7 @@ func newUnreadable(u *target.Unit, gap render.Gap, glob string, mask func(string
 		NeedsDownload: errors.Is(gap.Err, fetch.ErrDisabled),
 	}
 	out.File = mask(out.File)
+	// A glob that contains a secret is not proposed.
 	if mask(glob) == glob {
 		out.unrelatedGlob = glob
 	}

@@ -217,8 +217,8 @@ func (u Unreadable) describe() string {
 	return u.Unit + " (" + at + "): " + u.Reason
 }
 
-// blockedResults are in the order of the output, each with its heading.
-var blockedResults = []struct {
+// blockedResultHeadings are in the order of the output.
+var blockedResultHeadings = []struct {
 	result  Result
 	heading string
 }{
@@ -235,7 +235,7 @@ func (p *printer) printHistory(commits []Commit) {
 	blocked := lists.Filter(commits, func(c Commit) bool { return c.Result != Passes })
 	p.line("")
 	p.line(fmt.Sprintf("Replayed %s: the gate would have blocked %d and passed %d.", plural.Count(len(commits), "commit"), len(blocked), len(commits)-len(blocked)))
-	for _, group := range blockedResults {
+	for _, group := range blockedResultHeadings {
 		same := lists.Filter(blocked, func(c Commit) bool { return c.Result == group.result })
 		if len(same) == 0 {
 			continue
@@ -251,12 +251,12 @@ func (p *printer) printHistory(commits []Commit) {
 		}
 		p.printOmitted("  ", len(same)-shown)
 	}
-	introducing := lists.Filter(commits, func(c Commit) bool { return len(c.NewHosts) > 0 })
-	if len(introducing) > 0 {
-		hosts := lists.FlatMap(introducing, func(c Commit) []string { return c.NewHosts })
+	withNewHosts := lists.Filter(commits, func(c Commit) bool { return len(c.NewHosts) > 0 })
+	if len(withNewHosts) > 0 {
+		hosts := lists.FlatMap(withNewHosts, func(c Commit) []string { return c.NewHosts })
 		slices.Sort(hosts)
 		p.line("")
-		p.line(plural.Count(len(introducing), "commit") + " began to use a host (" + lists.JoinAtMost(slices.Compact(hosts), maxUnits) +
+		p.line(plural.Count(len(withNewHosts), "commit") + " began to use a host (" + lists.JoinAtMost(slices.Compact(hosts), maxUnits) +
 			"). CI downloads from a new host only if the setting fetchAllow of the base names it.")
 	}
 }

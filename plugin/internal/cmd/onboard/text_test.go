@@ -79,7 +79,7 @@ func TestALongReportIsCutAndItsUnitsAddUp(t *testing.T) {
 	for i := range 40 {
 		name := fmt.Sprint("unit-", i)
 		r.ManagementClusters = append(r.ManagementClusters, ManagementCluster{Name: name, Pools: []Pool{{Name: "web"}}})
-		r.Commits = append(r.Commits, Commit{ID: name, Result: blockedResults[i%2].result, Reasons: []string{"why"}, Next: name})
+		r.Commits = append(r.Commits, Commit{ID: name, Result: blockedResultHeadings[i%2].result, Reasons: []string{"why"}, Next: name})
 		for _, cluster := range []string{"east", "west"} {
 			r.Unreadable = append(r.Unreadable, Unreadable{Unit: name, ManagementCluster: cluster, Reason: "why", Remedy: fmt.Sprint(cluster, i%10)})
 		}

@@ -14,10 +14,10 @@ func toolWarnings(side *pipeline.Side, mask func(string) string) []string {
 	var apps, repos, templates []string
 	for _, u := range side.Selected() {
 		switch {
-		case !target.MayHidePools(u):
+		case !target.MayHidePools(u): // No pool depends on a part that was not rendered.
 		case u.Kind == string(discover.Template):
 			templates = append(templates, u.File)
-		case u.Definition == nil:
+		case u.Definition == nil: // This is a plain folder or chart.
 		case u.Definition.GroupKind() == manifest.KappApp:
 			apps = append(apps, u.String())
 		case u.Definition.GroupKind() == manifest.GitRepo && hasBundles(u):

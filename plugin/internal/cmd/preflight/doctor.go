@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/types"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
@@ -62,7 +63,7 @@ but something could not be checked. Warnings do not change the exit code.`,
 	return cmd
 }
 
-// Validate parses the name.
+// Validate parses the name into o.target.
 func (o *preflightDoctorOptions) Validate() error {
 	flag := "--kustomization"
 	switch {
@@ -75,9 +76,12 @@ func (o *preflightDoctorOptions) Validate() error {
 		o.target = hooks.KustomizationRef("", "")
 	}
 	if value := cmp.Or(o.kustomization, o.application); value != "" {
-		name, err := parseName(flag, value, "")
+		var name types.NamespacedName
+		var err error
 		if o.application != "" {
 			name, err = parsePattern(flag, value)
+		} else {
+			name, err = parseName(flag, value, "")
 		}
 		if err != nil {
 			return err

@@ -105,9 +105,9 @@ func isNegative(limit *int) bool { return limit != nil && *limit < 0 }
 
 // run checks the sync. It holds back all other output, so that the summary comes first in the log.
 func (o *preflightOptions) run(ctx context.Context, planner syncPlanner) error {
-	var notes bytes.Buffer
+	var heldOutput bytes.Buffer
 	stderr := o.ErrOut
-	o.ErrOut = &notes
+	o.ErrOut = &heldOutput
 	doc, err := o.evaluate(ctx, planner)
 	o.ErrOut = stderr
 	// A container's two streams reach its log in any order, so all text goes to standard output.
@@ -115,7 +115,7 @@ func (o *preflightOptions) run(ctx context.Context, planner syncPlanner) error {
 		o.ErrOut = cli.Sanitized(o.Out)
 	}
 	summary := o.summary(doc, err)
-	fmt.Fprint(o.ErrOut, summary.String(), "\n", o.Variables.Mask(notes.String()))
+	fmt.Fprint(o.ErrOut, summary.String(), "\n", o.Variables.Mask(heldOutput.String()))
 	if o.terminationLog != "" {
 		// The file is a mount, which cannot be replaced by renaming.
 		if err := os.WriteFile(o.terminationLog, []byte(summary.TerminationMessage()), 0o644); err != nil {
@@ -128,7 +128,7 @@ func (o *preflightOptions) run(ctx context.Context, planner syncPlanner) error {
 	} else {
 		err = cli.ExitError{Code: cli.ExitFailed}
 	}
-	if _, reported := errors.AsType[cli.ExitError](err); reported && o.reportOnly {
+	if _, isExitError := errors.AsType[cli.ExitError](err); isExitError && o.reportOnly {
 		return nil
 	}
 	return err
@@ -152,7 +152,8 @@ func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (*
 	}
 	next := &checkrun.Sync{Controller: planner}
 	req.Source = next
-	req.Selects = nil // A sync is applied as a whole, so --namespace must not narrow the check.
+	// A sync is applied as a whole, so --namespace must not narrow the check.
+	req.Selects = nil
 	req.ApproveArgs = nil
 	req.Explain = explainflags.ForGate(o.Shared)
 
@@ -172,8 +173,8 @@ func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (*
 }
 
 // parseName parses a flag of the form [NAMESPACE/]NAME.
-func parseName(flag, value, namespace string) (types.NamespacedName, error) {
-	name := types.NamespacedName{Namespace: namespace, Name: value}
+func parseName(flag, value, defaultNamespace string) (types.NamespacedName, error) {
+	name := types.NamespacedName{Namespace: defaultNamespace, Name: value}
 	if before, after, found := strings.Cut(value, "/"); found {
 		name.Namespace, name.Name = before, after
 		if err := validateNamespace(flag, before); err != nil {

@@ -37,16 +37,16 @@ func (o *renderCheckOptions) readBaseCheckout(ctx context.Context, pin *render.P
 	}
 
 	basePin, err := file.Reader.Pin(ctx, file.Name)
-	isFirstPin := isFolder && errors.Is(err, fs.ErrNotExist)
-	if err != nil && !isFirstPin {
+	baseHasNoPin := isFolder && errors.Is(err, fs.ErrNotExist)
+	if err != nil && !baseHasNoPin {
 		return nil, err
 	}
 
 	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, ""), pin, file, basePin)
 	switch {
-	case isFirstPin && base.Side == nil:
+	case baseHasNoPin && base.Side == nil:
 		return nil, cmp.Or(base.Unavailable, err)
-	case base.Unavailable != nil:
+	case base.Unavailable != nil: // Another checkout must have its output, so report why it cannot be read.
 		return file.Reader.PinnedSide(ctx, file.Name, basePin)
 	}
 	return base.Side, nil
@@ -64,8 +64,8 @@ func (o *renderCheckOptions) readBaseRevision(ctx context.Context, pin *render.P
 	}
 
 	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, ""), pin, file, basePin)
-	unpinned := basePin != nil && basePin.Pinned == nil
-	if unpinned && base.Damaged() {
+	hasNoStoredDigests := basePin != nil && basePin.Pinned == nil
+	if hasNoStoredDigests && base.Damaged() {
 		// Without a stored pin there is no fallback, so report why the base cannot be read.
 		side, err = file.Reader.PinnedSide(ctx, file.Name, basePin)
 		return side, "", err

@@ -48,6 +48,7 @@ func (o *renderPathOptions) validate() error {
 	return errors.Join(render.Globs(o.ignorePaths).Validate(), render.Globs(o.secretPaths).Validate())
 }
 
+// reader returns a reader for a git revision or, for "", the work tree.
 func (o *renderPathOptions) reader(revision string) rendercheck.Reader {
 	return rendercheck.Reader{
 		Revision: revision, Ignore: o.ignorePaths, Secret: o.secretPaths, OpenEmbedded: o.openEmbedded,
@@ -122,9 +123,9 @@ func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *
 // reportComparison writes the report. whyIncomplete is set if the output of --base-ref was not read.
 func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplete string) error {
 	doc := renderDocument(o.Command, c)
-	baseNote := model.NotEvaluated{ID: "base", Because: whyIncomplete, How: "render the base in another checkout and give it with --base PATH"}
+	missingBaseNote := model.NotEvaluated{ID: "base", Because: whyIncomplete, How: "render the base in another checkout and give it with --base PATH"}
 	if whyIncomplete != "" && c.Base == nil {
-		recordCoverage(doc, baseNote)
+		recordCoverage(doc, missingBaseNote)
 		return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
 	}
 	recordCoverage(doc)
@@ -132,7 +133,7 @@ func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplet
 	// With these notes the answer is complete, and only the changed paths are missing.
 	switch {
 	case whyIncomplete != "" && doc.BaseFingerprint != doc.HeadFingerprint:
-		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, baseNote)
+		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, missingBaseNote)
 	case c.Base == nil && (doc.Verdict == render.MissingBump || doc.Verdict == render.StalePin):
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, model.NotEvaluated{
 			ID: "base", Because: "a pin stores only digests, so it cannot show the changed paths",
@@ -143,7 +144,7 @@ func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplet
 }
 
 // recordCoverage records what was compared, so that comparing nothing does not count as a pass.
-func recordCoverage(doc *report.Render, missed ...model.NotEvaluated) {
+func recordCoverage(doc *report.Render, notCompared ...model.NotEvaluated) {
 	var record coverage.Record
 	entry := record.Open(coverage.RenderVersions, model.NotEvaluated{
 		ID: "input", Because: "no document is on both sides", How: "check the paths, and that the command that renders them succeeded",
@@ -152,7 +153,7 @@ func recordCoverage(doc *report.Render, missed ...model.NotEvaluated) {
 	if doc.Verdict != render.OK {
 		entry.Examined(1) // A verdict counts even if all output has disappeared.
 	}
-	entry.Missed(slices.Concat(doc.Result.NotEvaluated, missed)...)
+	entry.Missed(slices.Concat(doc.Result.NotEvaluated, notCompared)...)
 	record.Close(doc, &doc.Result)
 }
 

@@ -18,6 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
+// renderDiffOptions are the flags of `render-version diff`. It fails if rendered output changed without
+// a bump of its version. A RenderPin is a file that names such output and stores its digests.
 type renderDiffOptions struct {
 	cli.OutputOptions
 	paths                    renderPathOptions
@@ -25,7 +27,7 @@ type renderDiffOptions struct {
 	baseVersion, headVersion renderVersionFlag
 	versionKey, versionFrom  string
 	hasVersionFlags          bool
-	key                      render.VersionKey
+	parsedVersionKey         render.VersionKey
 }
 
 // renderVersionFlag is a flag that takes an integer or a semantic version.
@@ -111,7 +113,7 @@ func (o *renderDiffOptions) Validate() error {
 		return errors.New("--version-from and --base-version/--head-version cannot be used together")
 	}
 	var err error
-	if o.key, err = render.ParseVersionKey(o.versionKey); err != nil {
+	if o.parsedVersionKey, err = render.ParseVersionKey(o.versionKey); err != nil {
 		return fmt.Errorf("--version-key: %w", err)
 	}
 	if o.versionFrom != "" {
@@ -133,12 +135,14 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 		return err
 	}
 	if basePin != nil && headPin != nil {
+		// Also render the base with the sets of inputs (cases) that only the new pin has.
 		basePin.side = rendercheck.WithNewCases(ctx, basePin.side, headPin.file, headPin.pin, basePin.file, basePin.pin)
 		base = basePin.side.Outputs
 	}
 
 	var doc *report.Render
-	var missed []model.NotEvaluated
+	var notCompared []model.NotEvaluated
+	// The source of the versions decides whether the output is compared as a whole, or by object.
 	switch {
 	case o.hasVersionFlags:
 		doc = o.compareAsWhole(render.NewSide(o.baseVersion.version, nil, base), render.NewSide(o.headVersion.version, nil, head))
@@ -147,9 +151,9 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 	case o.versionFrom != "":
 		doc = o.compareByConfigMapVersion(base, head)
 	default:
-		doc, missed = o.compareByObject(base, head)
+		doc, notCompared = o.compareByObject(base, head)
 	}
-	recordCoverage(doc, missed...)
+	recordCoverage(doc, notCompared...)
 	return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
 }
 
@@ -181,7 +185,7 @@ func (o *renderDiffOptions) readSide(ctx context.Context, name string) ([]render
 	}
 	opts := reader.Options(render.Options{})
 	if !o.hasVersionFlags {
-		opts = o.key.Options(opts)
+		opts = o.parsedVersionKey.Options(opts) // Ignore the version itself, and the server's fields.
 	}
 	var singleCase render.Case
 	if err := reader.AddRender(ctx, &singleCase, name, docs); err != nil {
@@ -199,28 +203,28 @@ func (o *renderDiffOptions) compareAsWhole(base, head *render.Side) *report.Rend
 func (o *renderDiffOptions) compareByConfigMapVersion(base, head []render.Output) *report.Render {
 	key, _ := render.ParseConfigMapKey(o.versionFrom) // Validate has checked it.
 	side := func(outputs []render.Output, file string) *render.Side {
-		version, rest, err := key.Take(outputs)
+		version, withoutVersion, err := key.Take(outputs)
 		if err != nil {
 			err = fmt.Errorf("%s: %w", file, err)
 		}
-		return render.NewSide(version, err, rest)
+		return render.NewSide(version, err, withoutVersion)
 	}
 	return o.compareAsWhole(side(base, o.base), side(head, o.head))
 }
 
 // compareByObject compares objects that each carry their own version.
 func (o *renderDiffOptions) compareByObject(base, head []render.Output) (*report.Render, []model.NotEvaluated) {
-	sides := &render.Comparison{
+	wholeOutput := &render.Comparison{
 		Head: render.NewSide(render.Version{}, nil, head), Base: render.NewSide(render.Version{}, nil, base),
 		Where: model.Position{File: strings.TrimSuffix(o.head, "/")},
 	}
 	doc := &report.Render{
 		Verdict: render.OK, Changes: render.Diff(base, head),
-		BaseFingerprint: sides.Base.Digests.Fingerprint, HeadFingerprint: sides.Head.Digests.Fingerprint,
+		BaseFingerprint: wholeOutput.Base.Digests.Fingerprint, HeadFingerprint: wholeOutput.Head.Digests.Fingerprint,
 	}
 	doc.Name = o.Command
 
-	pairs, missed := rendercheck.Pairs(base[0], head[0], o.key)
+	pairs, notCompared := rendercheck.Pairs(base[0], head[0], o.parsedVersionKey)
 	for _, c := range pairs {
 		v := c.Verdict()
 		doc.Verdict = render.Worst(doc.Verdict, v)
@@ -231,6 +235,6 @@ func (o *renderDiffOptions) compareByObject(base, head []render.Output) (*report
 		})
 		doc.Summary.Objects++
 	}
-	doc.Result.Merge(model.Run(render.SideRules(), sides))
-	return doc, missed.NotEvaluated
+	doc.Result.Merge(model.Run(render.SideRules(), wholeOutput))
+	return doc, notCompared.NotEvaluated
 }

@@ -65,11 +65,11 @@ func (o *renderPinOptions) Run(ctx context.Context) error {
 // missing bump, because with a first pin or a new case only a comparison with the base shows it.
 func (o *renderPinOptions) unbumpedReason(c *render.Comparison) string {
 	switch c.Verdict() {
-	case render.OK:
+	case render.OK: // The output is as pinned.
 		return cmp.Or(c.Pinned.Unbumped, o.allowUnbumped)
 	case render.StalePin, render.NeedlessBump:
 		if c.Head.Version.Text() != c.Pinned.Side().Version.Text() {
-			return ""
+			return "" // The version was raised.
 		}
 	}
 	return o.allowUnbumped

@@ -22,7 +22,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// render returns the objects as Flux or Argo CD would apply them, ready to be stored.
+// render returns the objects as Flux or Argo CD would apply them, ready to be stored for a hook: a Job
+// in the cluster that compares them with the live objects.
 func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 	ctx, done := context.WithCancel(ctx) // Canceling ends the git processes.
 	defer done()
@@ -36,20 +37,20 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, u := range side.Selected() {
-		for _, gap := range u.Gaps {
-			isKustomizeInput := o.Kustomize != "" && u.Definition == nil
-			if isKustomizeInput || pipeline.IsFatalGap(u, gap) {
-				return nil, pipeline.Fault(u, gap)
+	for _, unit := range side.Selected() {
+		for _, gap := range unit.Gaps { // A gap is a part that could not be rendered.
+			isKustomizeInput := o.Kustomize != "" && unit.Definition == nil // No Flux or Argo CD object defines it.
+			if isKustomizeInput || pipeline.IsFatalGap(unit, gap) {
+				return nil, pipeline.Fault(unit, gap)
 			}
 		}
 	}
 	o.WarnOfSkippedInputs(inputs.With(coverage.Blank, coverage.Foreign, coverage.EmptyList, coverage.ErrorMessage))
 
 	rendered := side.Snapshot()
-	for _, p := range rendered.Problems() {
-		if !p.Idle {
-			fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask("warning: not in the snapshot: "+p.File+": "+p.Message+"; "+p.How)))
+	for _, problem := range rendered.Problems() {
+		if !problem.Idle { // An idle file is not applied to any cluster.
+			fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask("warning: not in the snapshot: "+problem.File+": "+problem.Message+"; "+problem.How)))
 		}
 	}
 	return o.prepareForStorage(rendered.Every(), o.SecretsOf(rendered)), nil
@@ -73,6 +74,7 @@ func (o *snapshotOptions) prepareForStorage(objects []*model.Object, secrets *ma
 		seen[object.Reference()] = object
 		object = o.withPlaceholders(object)
 		if len(object.Duplicates) == 0 { // Run refuses an object with duplicate keys.
+			// Keep the Kubernetes component flags of patches in an annotation, and replace secrets by checksums.
 			object = desired.LeaveOut(gatesnapshot.WithArguments(object, secrets.Contains), isSecret)
 		}
 		b.Add(object)
@@ -85,13 +87,13 @@ func isFromSnapshot(o *model.Object) bool {
 	return marked
 }
 
-// withPlaceholders restores ${NAME} where a value was guessed, since the hook may know it, or is
-// secret, since a snapshot is committed.
+// withPlaceholders puts variables such as ${NAME} back in place of two kinds of values: guessed ones,
+// which the hook may know better, and secret ones, because a snapshot is committed to git.
 func (o *snapshotOptions) withPlaceholders(object *model.Object) *model.Object {
 	if len(object.Duplicates) > 0 || len(object.Placeholders) == 0 && !o.Variables.Secret() {
 		return object
 	}
-	out := manifest.EditedCopy(object, func(root *yaml.Node) {
+	edited := manifest.EditedCopy(object, func(root *yaml.Node) {
 		manifest.VisitScalars(object.Value, func(v model.Value) {
 			if masked := o.Variables.Mask(v.Text()); masked != v.Text() && v.Path() != "apiVersion" && v.Path() != "kind" {
 				manifest.SetAt(root, manifest.SplitPath(v.Path()), manifest.StringNode(masked))
@@ -104,7 +106,7 @@ func (o *snapshotOptions) withPlaceholders(object *model.Object) *model.Object {
 			}
 		}
 	})
-	out.Name = out.Get("metadata", "name").Text()
-	out.Namespace = cmp.Or(out.Get("metadata", "namespace").Text(), out.Namespace)
-	return out
+	edited.Name = edited.Get("metadata", "name").Text()
+	edited.Namespace = cmp.Or(edited.Get("metadata", "namespace").Text(), edited.Namespace)
+	return edited
 }

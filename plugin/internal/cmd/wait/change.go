@@ -26,9 +26,8 @@ import (
 // changeOptions are the flags of `check` that describe the change to wait for.
 type changeOptions struct {
 	*checkflags.Flags
-	exposedFlags []string
-	// selector is the value of --selector.
-	selector string
+	exposedFlags  []string
+	labelSelector string
 }
 
 // selectionFlags select live pools or, with --filename, the objects of the input.
@@ -59,7 +58,7 @@ func (o *changeOptions) complete(cmd *cobra.Command, args []string) error {
 		return errors.New("--revision cannot be combined with --filename or --base-ref, which need no status of Flux or Argo CD")
 	}
 
-	o.selector = flags.Lookup("selector").Value.String()
+	o.labelSelector = flags.Lookup("selector").Value.String()
 	for _, name := range selectionFlags {
 		if err := o.Set(name, flags.Lookup(name).Value.String()); err != nil {
 			return err
@@ -129,8 +128,8 @@ func newChangePlan(ctx context.Context, req checkrun.Request) (*changePlan, erro
 	if err != nil {
 		return nil, req.MaskError(err)
 	}
-	for _, lost := range result.Lost {
-		plan.Notes = append(plan.Notes, lost.Because+": "+lost.How)
+	for _, emptyInputNote := range result.Lost {
+		plan.Notes = append(plan.Notes, emptyInputNote.Because+": "+emptyInputNote.How)
 	}
 	plan.Notes = lists.Map(plan.Notes, req.Mask)
 	plan.Unevaluated = lists.Map(plan.Unevaluated, req.Mask)
@@ -145,8 +144,8 @@ func (o *changeOptions) nothingToWaitForText() string {
 	if namespace := o.Input.SelectedNamespace(); namespace != "" {
 		text += " in namespace " + namespace
 	}
-	if o.selector != "" {
-		text += " with the labels " + o.selector
+	if o.labelSelector != "" {
+		text += " with the labels " + o.labelSelector
 	}
 	return text + " changes, so there is nothing to wait for"
 }
@@ -208,8 +207,8 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 		return nil, err
 	}
 	arrivedPools := lists.Filter(in.Pools, func(p propagation.Pool) bool {
-		delay, concerned := arrivals.Pools[p.Reference()]
-		return concerned && delay.Stage == propagation.Arrived
+		delay, isAffected := arrivals.Pools[p.Reference()]
+		return isAffected && delay.Stage == propagation.Arrived
 	})
 	delays, err := r.tracer.Trace(ctx, propagation.Input{Snapshot: observed.Snapshot, Now: now, Pools: arrivedPools, FullySelected: arrivals.ClustersLackingPools, Fetch: r.fetch})
 	if err != nil {
@@ -220,24 +219,24 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 	out.differences = lists.Map(arrivals.Differences, observed.Redact)
 	out.rolledBack = lists.Map(arrivals.RolledBack, observed.Redact)
 	for _, p := range observed.Pools {
-		delay, concerned := arrivals.Pools[p.Object.Reference()]
-		if !concerned {
+		delay, isAffected := arrivals.Pools[p.Object.Reference()]
+		if !isAffected {
 			continue
 		}
-		inCluster := delay.Stage == propagation.Arrived
-		if inCluster {
+		changeArrived := delay.Stage == propagation.Arrived
+		if changeArrived {
 			delay = delays.Pools[p.Object.Reference()]
 		}
 
 		s := newPoolStatus(p, delay, observed.Redact)
-		// A failing pool may recover if the change is not in the cluster yet, or has arrived without
-		// starting a rollout of its own (Freed).
+		// A failing pool may recover if the change is not in the cluster yet, or has just arrived and
+		// may unblock an earlier rollout of the pool.
 		unblockedAtStart := !r.change.hasPolled && arrivals.OnlyUnblocked[p.Object.Reference()]
-		s.awaitsRepair = p.Failing() && (!inCluster || unblockedAtStart)
+		s.awaitsRepair = p.Failing() && (!changeArrived || unblockedAtStart)
 		s.keptByChange = arrivals.ExistOnBothSides[p.Object.Reference()]
 		// A pool that only a person can resume is not waited for, unless someone paused it outside git.
 		switch {
-		case !r.change.hasBase, !s.waitsForPeople():
+		case !r.change.hasBase, !s.waitsForPeople(): // Keep the state.
 		case s.Hold == health.HoldPaused && !arrivals.PausedByDesign[p.Object.Reference()]:
 			out.notices = append(out.notices, s.ID.String()+" is paused before its machines have the change, and git does not declare that, so the wait goes on")
 		default:

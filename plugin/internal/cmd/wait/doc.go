@@ -7,7 +7,7 @@
 //     arrival whether the change of --filename is in the cluster (change.go).
 //  2. Package propagation reports whether the controllers have passed the change on to the pool.
 //
-// progress.go decides when to stop. Success needs two polls in a row, and a failure must persist.
+// progress.go decides when to stop.
 //
 // # Git history
 //
@@ -55,8 +55,6 @@
 // Once a pool is done, wait ignores its scaling and repairs. It still fails if the pool fails, unless
 // the pool has an autoscaler. cluster/NAME does not succeed while the Cluster has no pool, or the
 // CRD of its control plane is missing. Read errors after the start are retried.
-//
-// A pool that was failing before the change gets up to 10 minutes to recover, instead of 30 seconds.
 //
 // # Special cases of --filename
 //

@@ -25,8 +25,8 @@ type pollResult struct {
 	rolledBack []string
 	// differences has a line for each object that differs from --filename, if there is no --base-ref.
 	differences []string
-	// unsynced says which Flux or Argo CD object has yet to apply --revision. It is empty if none has.
-	unsynced string
+	// whyUnsynced says which Flux or Argo CD object has yet to apply --revision, if any.
+	whyUnsynced string
 	// revisionCaveat says why the commit of --revision is only assumed to be applied.
 	revisionCaveat string
 	// stale is true if the server throttles a watch, so that some objects may be minutes old.
@@ -55,7 +55,7 @@ func compareReferences(a, b model.Reference) int {
 func (r *pollResult) all() []poolStatus { return slices.Concat(r.pools, r.absent) }
 
 // isUsable reports whether the poll succeeded, and the commit of --revision is applied.
-func (r *pollResult) isUsable() bool { return r.err == nil && r.unsynced == "" }
+func (r *pollResult) isUsable() bool { return r.err == nil && r.whyUnsynced == "" }
 
 func (r *pollResult) poolsIn(wanted waitState) []poolStatus {
 	return lists.Filter(r.all(), func(s poolStatus) bool { return s.waitState == wanted })
@@ -78,8 +78,8 @@ func (r *pollResult) remaining() []string {
 	if r.err != nil {
 		out = append(out, "the cluster cannot be read: "+r.err.Error())
 	}
-	if r.unsynced != "" {
-		return append(out, r.unsynced)
+	if r.whyUnsynced != "" {
+		return append(out, r.whyUnsynced)
 	}
 	for _, s := range r.poolsIn(unfinished) {
 		out = append(out, s.ID.String()+" "+s.String())

@@ -85,9 +85,10 @@ func (r *poller) pollSelection(ctx context.Context, now time.Time, observed *exp
 	if !r.selectionMatched && r.revision == nil {
 		return nil, permanentError{observed.NotFound}
 	}
+	// The tracer follows the latest edits from the Clusters and classes to the pools.
 	in := propagation.Input{Snapshot: observed.Snapshot, Now: now, Pools: poolsOf(observed.Pools), FullySelected: observed.FullySelected, PartlySelected: observed.PartlySelected, Fetch: r.fetch}
-	namesPools := !observed.OpenEnded
-	in.NeedsPool = namesPools || len(observed.Pools) == 0 // If so, wait until a selected Cluster has a pool.
+	selectedByName := !observed.OpenEnded
+	in.NeedsPool = selectedByName || len(observed.Pools) == 0 // If so, wait until a selected Cluster has a pool.
 	delays, err := r.tracer.Trace(ctx, in)
 	if err != nil {
 		return nil, err
@@ -105,9 +106,9 @@ func (r *poller) pollSelection(ctx context.Context, now time.Time, observed *exp
 	switch {
 	case err != nil:
 		return nil, err
-	case out.unsynced != "":
+	case out.whyUnsynced != "": // The commit is not applied yet.
 		r.revision.confirming = false
-	case r.revision.confirming:
+	case r.revision.confirming: // Two polls in a row found it applied.
 		r.revision = nil
 		r.revisionCaveat = caveat
 	default:
@@ -128,7 +129,7 @@ func poolsOf(observed []explainrun.Observed) []propagation.Pool {
 // checkUnreadableKinds fails if a needed kind could not be listed, because missing pools would look
 // like success. It allows a user to have access to only one of HyperShift and Cluster API.
 func (r *poller) checkUnreadableKinds(observed *explainrun.Observation) (notes []string, err error) {
-	// Whole and Partly are the Clusters of which all or some pools are selected.
+	// FullySelected and PartlySelected are the Clusters of which all or some pools are selected.
 	r.sawClusterAPI = r.sawClusterAPI || len(observed.FullySelected)+len(observed.PartlySelected) > 0
 	for _, p := range observed.Pools {
 		hosted := p.Object.GroupKind() == nodepool.NodePoolKind

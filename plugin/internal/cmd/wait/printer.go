@@ -91,7 +91,7 @@ func (p *printer) show(r *pollResult) error {
 }
 
 func headline(r *pollResult) string {
-	if r.unsynced != "" {
+	if r.whyUnsynced != "" {
 		return "Waiting for the commit"
 	}
 	return fmt.Sprintf("Healthy pools: %d of %d", len(r.poolsIn(healthy)), len(r.pools))
@@ -108,18 +108,18 @@ func (p *printer) eventsSinceLastPoll(r *pollResult) []feed.Event {
 	}
 	p.lastError = ""
 	var out []feed.Event
-	if r.unsynced != p.lastUnsynced {
-		p.lastUnsynced = r.unsynced
+	if r.whyUnsynced != p.lastUnsynced {
+		p.lastUnsynced = r.whyUnsynced
 		message := "the commit is applied"
 		switch {
-		case r.unsynced != "":
-			message = r.unsynced
+		case r.whyUnsynced != "":
+			message = r.whyUnsynced
 		case r.revisionCaveat != "":
 			message = "the commit is assumed to be applied"
 		}
 		out = append(out, feed.Event{Type: feed.Revision, Message: message})
 	}
-	if r.unsynced != "" {
+	if r.whyUnsynced != "" {
 		return out
 	}
 	now := lists.Map(r.all(), func(s poolStatus) pool.Status { return s.Status })

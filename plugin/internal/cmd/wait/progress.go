@@ -30,7 +30,7 @@ const minHealthyTime = time.Second
 type decision int
 
 const (
-	waiting decision = iota
+	pollLater decision = iota
 	// confirmSuccess means that one poll found everything done. A second must agree, because a poll
 	// lists each kind at a different time, and may see a pool from before its owner's latest edit.
 	confirmSuccess
@@ -45,16 +45,14 @@ const (
 type progress struct {
 	keepWaiting bool
 	last        decision
-	// seen has every pool that any poll found.
-	seen map[pool.ID]bool
+	seenPools   map[pool.ID]bool
 	// receivedChange records whether each pool that the change keeps has been updated.
 	receivedChange map[pool.ID]bool
 	healthyPeriods map[pool.ID]*healthyPeriod
-	failing        []failure
+	failures       []failure
 	// failingBeforeChange holds pools that were failing without the change, until they recover.
 	failingBeforeChange map[pool.ID]poolStatus
-	// remarks are printed with a success.
-	remarks []string
+	successRemarks      []string
 }
 
 // healthyPeriod is a period in which a pool was Healthy with the same spec.
@@ -72,8 +70,8 @@ type failure struct {
 
 // decide records a poll and returns what to do next. It may mark pools of the poll as done.
 func (p *progress) decide(r *pollResult) decision {
-	if p.seen == nil {
-		p.seen = map[pool.ID]bool{}
+	if p.seenPools == nil {
+		p.seenPools = map[pool.ID]bool{}
 		p.healthyPeriods = map[pool.ID]*healthyPeriod{}
 		p.receivedChange = map[pool.ID]bool{}
 		p.failingBeforeChange = map[pool.ID]poolStatus{}
@@ -92,11 +90,11 @@ func (p *progress) decide(r *pollResult) decision {
 	case r.isDone():
 		p.last = confirmSuccess
 	case p.keepWaiting:
-		p.last = waiting
+		p.last = pollLater
 	case len(r.rolledBack) > 0:
 		p.last = changeRolledBack
 	case len(p.expiredFailures(r.at)) == 0:
-		p.last = waiting
+		p.last = pollLater
 	case r.stale:
 		p.last = confirmFailure
 	default:
@@ -108,14 +106,14 @@ func (p *progress) decide(r *pollResult) decision {
 // trackHealth keeps a pool done once it has been Healthy since its last edit, because the pools of a
 // busy fleet are never all Healthy at the same time.
 func (p *progress) trackHealth(s *poolStatus, r *pollResult) {
-	p.seen[s.ID] = true
+	p.seenPools[s.ID] = true
 	if s.keptByChange && !p.receivedChange[s.ID] {
 		p.receivedChange[s.ID] = s.waitState == healthy || s.waitState == idle
 	}
 	if d := s.delay; d.GracePeriod > 0 {
 		remark := fmt.Sprintf("held for up to %s after an edit of %s: no controller records when it has passed that on", d.GracePeriod, d.Object)
-		if !slices.Contains(p.remarks, remark) {
-			p.remarks = append(p.remarks, remark)
+		if !slices.Contains(p.successRemarks, remark) {
+			p.successRemarks = append(p.successRemarks, remark)
 		}
 	}
 
@@ -127,7 +125,7 @@ func (p *progress) trackHealth(s *poolStatus, r *pollResult) {
 		p.healthyPeriods[s.ID] = &healthyPeriod{spec: s.specFingerprint, since: r.at, until: r.at}
 	case s.waitState == healthy:
 		last.until = r.at
-	case last != nil && last.stillCounts(s):
+	case last != nil && last.stillCounts(s): // The pool is only scaling or being repaired.
 		s.waitState = healthy
 	default:
 		delete(p.healthyPeriods, s.ID)
@@ -162,8 +160,8 @@ func (p *progress) trackRepair(s poolStatus) {
 // mayRecover reports whether a failure predates the change, which may still repair it. It is false once
 // the pool has a new generation but the same machine counts, as the change then had no effect.
 func (p *progress) mayRecover(s poolStatus) bool {
-	before, failed := p.failingBeforeChange[s.ID]
-	if !failed {
+	before, wasFailing := p.failingBeforeChange[s.ID]
+	if !wasFailing {
 		return false
 	}
 	return before.generation == s.generation || feed.MachineCounts(before.Status) != feed.MachineCounts(s.Status)
@@ -171,10 +169,10 @@ func (p *progress) mayRecover(s poolStatus) bool {
 
 func (p *progress) trackFailures(r *pollResult) {
 	before := map[pool.ID]failure{}
-	for _, f := range p.failing {
+	for _, f := range p.failures {
 		before[f.ID] = f
 	}
-	p.failing = nil
+	p.failures = nil
 	for _, s := range r.failures() {
 		f := failure{poolStatus: s, since: r.at, gracePeriod: failureGracePeriod}
 		if p.mayRecover(s) {
@@ -185,14 +183,14 @@ func (p *progress) trackFailures(r *pollResult) {
 		if old, ok := before[s.ID]; ok && old.generation == s.generation && feed.MachineCounts(old.Status) == feed.MachineCounts(s.Status) {
 			f.since = old.since
 		}
-		p.failing = append(p.failing, f)
+		p.failures = append(p.failures, f)
 	}
 }
 
 // expiredFailures returns the failures that have outlasted their grace period.
 func (p *progress) expiredFailures(now time.Time) []poolStatus {
 	var out []poolStatus
-	for _, f := range p.failing {
+	for _, f := range p.failures {
 		if now.Sub(f.since) >= f.gracePeriod {
 			out = append(out, f.poolStatus)
 		}
@@ -207,8 +205,8 @@ func (p *progress) successText(r *pollResult) (result string, lines []string) {
 		parts = append(parts, "the cluster differs from the files (pass --base-ref to wait until a change is applied)")
 		lines = append(lines, r.differences...)
 	}
-	lost := p.deletedBeforeUpdate(r)
-	for _, name := range lost {
+	deletedEarly := p.deletedBeforeUpdate(r)
+	for _, name := range deletedEarly {
 		lines = append(lines, "deleted, although the change keeps it: "+name)
 	}
 
@@ -216,11 +214,11 @@ func (p *progress) successText(r *pollResult) (result string, lines []string) {
 		n    int
 		what string
 	}{
-		{len(lost), "gone and never got the change"},
+		{len(deletedEarly), "gone and never got the change"},
 		{len(r.poolsIn(healthy)), "Healthy"},
 		{len(r.poolsIn(idle)), "paused with nothing pending"},
 		{len(r.poolsIn(leftWaiting)), "left waiting by design"},
-		{len(p.seen) - len(r.pools) - len(lost) + r.alreadyDeleted, "gone"},
+		{len(p.seenPools) - len(r.pools) - len(deletedEarly) + r.alreadyDeleted, "gone"},
 	} {
 		if count.n > 0 {
 			parts = append(parts, countPools(count.n)+" "+count.what)
@@ -237,7 +235,7 @@ func (p *progress) successText(r *pollResult) (result string, lines []string) {
 	if r.revisionCaveat != "" {
 		lines = append(lines, r.revisionCaveat)
 	}
-	return cmp.Or(strings.Join(parts, ", "), "no pool is left to wait for"), append(lines, p.remarks...)
+	return cmp.Or(strings.Join(parts, ", "), "no pool is left to wait for"), append(lines, p.successRemarks...)
 }
 
 // deletedBeforeUpdate names the pools that somebody deleted before their machines had the change.
@@ -248,8 +246,8 @@ func (p *progress) deletedBeforeUpdate(r *pollResult) []string {
 	}
 
 	var names []string
-	for id, reached := range gone {
-		if !reached {
+	for id, received := range gone {
+		if !received {
 			names = append(names, id.String())
 		}
 	}

@@ -40,7 +40,7 @@ func TestVerdicts(t *testing.T) {
 	}
 	first := beside(healthy, health.Progressing)
 	unread, unsynced := healthy, stuck
-	unread.err, unsynced.unsynced = errors.New("refused"), "not applied"
+	unread.err, unsynced.whyUnsynced = errors.New("refused"), "not applied"
 	stale := func(r pollResult) pollResult {
 		r.stale = true
 		return r
@@ -60,36 +60,36 @@ func TestVerdicts(t *testing.T) {
 		"two":                           {[]pollResult{healthy, healthy}, succeeded},
 		"two, but not in a row":         {[]pollResult{healthy, rolling, healthy}, confirmSuccess},
 		"an autoscaler after health":    {[]pollResult{healthy, autoscaled}, succeeded},
-		"an autoscaler before health":   {[]pollResult{autoscaled, autoscaled}, waiting},
+		"an autoscaler before health":   {[]pollResult{autoscaled, autoscaled}, pollLater},
 		"a repair after health":         {[]pollResult{first, first, beside(rolling, health.Healthy)}, confirmSuccess},
-		"a failure after health":        {[]pollResult{first, first, beside(stuck, health.Healthy)}, waiting},
-		"a late edit":                   {[]pollResult{healthy, reshaped}, waiting},
-		"an old reading":                {[]pollResult{healthy, unread}, waiting},
-		"a suspended pool":              {[]pollResult{only(withHealth("a", health.Suspended, 2))}, waiting},
-		"a pool without status":         {[]pollResult{only(withHealth("a", health.Unknown, 0))}, waiting},
-		"a short failure":               {[]pollResult{stuck, stuck}, waiting},
+		"a failure after health":        {[]pollResult{first, first, beside(stuck, health.Healthy)}, pollLater},
+		"a late edit":                   {[]pollResult{healthy, reshaped}, pollLater},
+		"an old reading":                {[]pollResult{healthy, unread}, pollLater},
+		"a suspended pool":              {[]pollResult{only(withHealth("a", health.Suspended, 2))}, pollLater},
+		"a pool without status":         {[]pollResult{only(withHealth("a", health.Unknown, 0))}, pollLater},
+		"a short failure":               {[]pollResult{stuck, stuck}, pollLater},
 		"a lasting failure":             {[]pollResult{stuck, stuck, stuck}, failed},
-		"a failure with progress":       {[]pollResult{stuck, stuck, only(withHealth("a", health.Stuck, 2))}, waiting},
-		"a failure with an edit":        {[]pollResult{stuck, stuck, edited}, waiting},
-		"a failure before the commit":   {[]pollResult{unsynced, unsynced, unsynced, stuck}, waiting},
-		"a failure that comes and goes": {[]pollResult{stuck, rolling, stuck}, waiting},
+		"a failure with progress":       {[]pollResult{stuck, stuck, only(withHealth("a", health.Stuck, 2))}, pollLater},
+		"a failure with an edit":        {[]pollResult{stuck, stuck, edited}, pollLater},
+		"a failure before the commit":   {[]pollResult{unsynced, unsynced, unsynced, stuck}, pollLater},
+		"a failure that comes and goes": {[]pollResult{stuck, rolling, stuck}, pollLater},
 
-		"a repair that nothing has retried yet": {[]pollResult{toRepair, stuck, stuck, stuck}, waiting},
+		"a repair that nothing has retried yet": {[]pollResult{toRepair, stuck, stuck, stuck}, pollLater},
 		"one that never works":                  {append([]pollResult{toRepair}, slices.Repeat([]pollResult{stuck}, 30)...), failed},
 		"one that moves no machine":             {[]pollResult{toRepair, edited, edited, edited}, failed},
-		"one that deletes a machine":            {[]pollResult{toRepair, moved, moved, moved}, waiting},
+		"one that deletes a machine":            {[]pollResult{toRepair, moved, moved, moved}, pollLater},
 		"a new failure after a repair":          {[]pollResult{toRepair, rolling, stuck, stuck, stuck}, failed},
 		"a rollback":                            {[]pollResult{healthy, rolledBack}, changeRolledBack},
 
 		"stale health":                       {[]pollResult{rolling, stale(healthy)}, confirmSuccess},
 		"stale health that a list bears out": {[]pollResult{stale(healthy), healthy}, succeeded},
-		"an autoscaler after stale health":   {[]pollResult{stale(healthy), autoscaled}, waiting},
-		"a new size after stale health":      {[]pollResult{stale(first), stale(first), beside(rolling, health.Healthy)}, waiting},
+		"an autoscaler after stale health":   {[]pollResult{stale(healthy), autoscaled}, pollLater},
+		"a new size after stale health":      {[]pollResult{stale(first), stale(first), beside(rolling, health.Healthy)}, pollLater},
 		"a stale failure":                    {[]pollResult{stuck, stale(stuck), stale(stuck)}, confirmFailure},
 		"one that a list bears out":          {[]pollResult{stuck, stale(stuck), stale(stuck), stuck}, failed},
 		"one that is over":                   {[]pollResult{stuck, stale(stuck), stale(stuck), healthy}, confirmSuccess},
 	} {
-		p, got := &progress{}, waiting
+		p, got := &progress{}, pollLater
 		for i, r := range c.readings {
 			r.pools = slices.Clone(r.pools)
 			r.at = time.Unix(int64(20*i), 0)

@@ -62,8 +62,8 @@ func relateCommits(ctx context.Context, clone git.Repository, awaited, id string
 	return synced.Contains
 }
 
-// awaitRevision sets out.unsynced until the commit is applied to the pools and to inputs, the objects
-// that they use. If it has to assume that after the grace period, it returns a caveat.
+// awaitRevision sets out.whyUnsynced until the commit is applied to the pools and to inputs, the
+// objects that they use. If it has to assume that after the grace period, it returns a caveat.
 func (r *poller) awaitRevision(ctx context.Context, out *pollResult, observed *explainrun.Observation, inputs []*model.Object) (caveat string, err error) {
 	answer, err := r.checkCommit(ctx, out.at, observed, inputs)
 	if err != nil {
@@ -77,14 +77,14 @@ func (r *poller) awaitRevision(ctx context.Context, out *pollResult, observed *e
 	gracePeriodOver := out.at.Sub(r.revision.stateSince) >= syncGracePeriod
 	unproven := "cannot prove that the commit has arrived: " + reason + "; " + useFilenameAdvice
 	switch {
-	case answer.State == synced.Applied:
+	case answer.State == synced.Applied: // There is nothing to wait for.
 	case answer.State == synced.Pending:
-		out.unsynced = reason
+		out.whyUnsynced = reason
 	case !gracePeriodOver:
-		out.unsynced = unproven
-	case answer.State == synced.Unprovable:
+		out.whyUnsynced = unproven
+	case answer.State == synced.Unprovable: // The status may never show the commit.
 		return "", permanentError{fmt.Errorf("--revision: %s", unproven)}
-	default:
+	default: // The commit is applied, but something that records no commit may still follow.
 		return fmt.Sprintf("--revision held for %s, and %s", syncGracePeriod, unproven), nil
 	}
 	return "", nil
@@ -105,9 +105,9 @@ func (r *poller) checkCommit(ctx context.Context, now time.Time, observed *expla
 	in.Objects = slices.Concat(lists.Map(observed.Pools, func(p explainrun.Observed) *model.Object { return p.Object }), observed.FullySelected, inputs)
 	switch {
 	case !r.selectionMatched:
-		in.Scope = synced.Missing
+		in.Scope = synced.Missing // Any Flux or Argo CD object may deliver the missing pool.
 	case observed.OpenEnded, r.observer.SelectsClusters():
-		in.Scope = synced.Open
+		in.Scope = synced.Open // A new pool would be selected too.
 	}
 
 	fluxNamespaces := lists.SortedUnique(synced.Namespaces(in.Objects))
@@ -124,8 +124,8 @@ func (r *poller) checkCommit(ctx context.Context, now time.Time, observed *expla
 
 	for _, p := range gitOpsObjects.Problems() {
 		// If some Flux objects are unreadable, the others could report the commit too early.
-		partial := len(fluxNamespaces) > 0 && strings.HasSuffix(p.Kind.Group, ".fluxcd.io")
-		if !synced.IsOptionalKind(p.Kind) && (err != nil || partial) {
+		mayHideFluxObjects := len(fluxNamespaces) > 0 && strings.HasSuffix(p.Kind.Group, ".fluxcd.io")
+		if !synced.IsOptionalKind(p.Kind) && (err != nil || mayHideFluxObjects) {
 			return answer, fmt.Errorf("--revision: %s: grant the role in gitops/rbac/wait.yaml", p.Message)
 		}
 	}

@@ -73,13 +73,13 @@ func (s poolStatus) waitsForPeople() bool {
 }
 
 // withDelay corrects the health for an edit that is still propagating. An edit that no controller has
-// seen can break a healthy pool or repair a failing one, so both count as Progressing.
+// seen (Unseen) can break a healthy pool or repair a failing one, so both count as Progressing.
 func (s poolStatus) withDelay(d propagation.Delay, redact func(string) string) poolStatus {
 	looksHealthy := s.Health == health.Healthy || s.Health == ""
 	failing := s.Failing()
 	s.delay = d
 	switch {
-	case d.Stage == propagation.Failed && s.Health != health.Suspended && !failing:
+	case d.Stage == propagation.Failed && s.Health != health.Suspended && !failing: // The edit cannot reach the pool.
 		s.Health, s.WaitingFor = health.Stuck, ""
 		s.Cause = &pool.Cause{Object: d.Object, Reason: d.Reason, Text: redact(d.Message)}
 	case d.Stage == propagation.Paused && looksHealthy:
@@ -88,7 +88,7 @@ func (s poolStatus) withDelay(d propagation.Delay, redact func(string) string) p
 	case d.Stage == propagation.Unseen && (looksHealthy || failing), d.Stage == propagation.Underway && looksHealthy:
 		s.Health, s.WaitingFor = health.Progressing, d.Object+": "+redact(d.Message)
 		s.Cause = nil
-	case d.Stage == propagation.Unseen && d.GracePeriod == 0 && s.Health != health.Deleting:
+	case d.Stage == propagation.Unseen && d.GracePeriod == 0 && s.Health != health.Deleting: // Keep the health.
 		s.WaitingFor = d.Object + ": " + redact(d.Message)
 		if s.Health == health.Progressing {
 			s.Cause = nil // The cause repeats WaitingFor, or is about the old spec.

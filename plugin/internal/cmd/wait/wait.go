@@ -27,7 +27,7 @@ type Options struct {
 	keepWaiting bool
 	revision    string
 	format      string
-	input       changeOptions
+	change      changeOptions
 
 	// commit is empty without --revision.
 	commit synced.Commit
@@ -79,14 +79,14 @@ cluster or a change that cannot be followed, 3 the time ran out. --keep-waiting 
 	fs.StringVar(&o.revision, "revision", "", "first wait until the Flux or Argo CD objects that deliver the pools have applied this commit")
 	fs.StringVarP(&o.format, "output", "o", "text", "Output format. One of: (text, json). json prints one object per line.")
 	cli.SetCompletions(fs, "output", "text", "json")
-	o.input.addFlags(sh, fs)
+	o.change.addFlags(sh, fs)
 	return cmd
 }
 
 // Complete resolves arguments and flags. An empty --revision is an error, since it is
 // usually a variable that was not set.
 func (o *Options) Complete(cmd *cobra.Command, args []string) error {
-	if err := o.input.complete(cmd, args); err != nil {
+	if err := o.change.complete(cmd, args); err != nil {
 		return err
 	}
 	if cmd.Flags().Changed("revision") {
@@ -128,17 +128,17 @@ func (o *Options) Run(ctx context.Context) error {
 	out := newPrinter(o.IOStreams, o.format == "json")
 	out.clusterFlags = clusterFlagsOf(o.Config)
 	var clusters []model.Reference
-	if o.input.hasChange() {
-		plan, err := o.input.plan(ctx)
+	if o.change.hasChange() {
+		plan, err := o.change.plan(ctx)
 		if err != nil {
 			return err
 		}
 		out.warn(plan.Notes)
 		if len(plan.Pools) == 0 {
-			return out.finish(cli.ExitOK, o.input.nothingToWaitForText(), nil)
+			return out.finish(cli.ExitOK, o.change.nothingToWaitForText(), nil)
 		}
 		clusters = plan.Clusters()
-		r.change = o.input.newChangeTracker(ctx, plan, o.input.Base.Ref, deadline, out)
+		r.change = o.change.newChangeTracker(ctx, plan, o.change.Base.Ref, deadline, out)
 		out.unevaluated = plan.Unevaluated
 	}
 
@@ -195,7 +195,7 @@ func (o *Options) pollUntilDecided(ctx context.Context, r *poller, out *printer,
 		case confirmSuccess, confirmFailure: // Poll again at once, even if the time has run out.
 			o.observer.Refresh()
 			readCtx = ctx
-		case waiting:
+		case pollLater:
 			if !o.observer.Wait(timeoutCtx) {
 				return o.giveUp(timeoutCtx, out, current)
 			}
@@ -219,12 +219,12 @@ func (o *Options) firstPoll(ctx context.Context, r *poller, out *printer) (*poll
 		return first, err
 	}
 
-	wider := o.input.withUnappliedCommits(ctx, r.change, out)
-	if wider == nil {
+	extendedTracker := o.change.withUnappliedCommits(ctx, r.change, out)
+	if extendedTracker == nil {
 		return first, nil
 	}
-	r.change = wider
-	o.observer.SelectClusters(wider.plan.Clusters())
+	r.change = extendedTracker
+	o.observer.SelectClusters(extendedTracker.plan.Clusters())
 	return r.poll(ctx)
 }
 
@@ -237,7 +237,7 @@ func (o *Options) giveUp(ctx context.Context, out *printer, last *pollResult) er
 		return out.printFailures(failures)
 	}
 	lines := last.remaining()
-	if last.unsynced != "" {
+	if last.whyUnsynced != "" {
 		lines = append(lines, "if a later commit overtook this one, no status may ever show it; "+useFilenameAdvice)
 	}
 	return out.finish(cli.ExitIncomplete, fmt.Sprintf("timed out after %s", o.timeout), lines)

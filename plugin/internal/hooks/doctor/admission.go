@@ -67,7 +67,7 @@ const (
 // syncAttempt is an operation, and the status of the Application when it starts.
 type syncAttempt struct{ operation, status celObject }
 
-var someResources = []celObject{{"kind": "MachineDeployment", "name": "probe"}}
+var selectedResources = []celObject{{"kind": "MachineDeployment", "name": "probe"}}
 
 // syncOperation returns the operation that syncs every source to a revision.
 func (sim syncSimulator) syncOperation(revision string, options celObject) celObject {
@@ -77,7 +77,7 @@ func (sim syncSimulator) syncOperation(revision string, options celObject) celOb
 }
 
 func (sim syncSimulator) selfHealOperation(revision string, options celObject) celObject {
-	selective := celObject{"resources": someResources}
+	selective := celObject{"resources": selectedResources}
 	maps.Copy(selective, options)
 
 	operation := sim.syncOperation(revision, selective)
@@ -108,21 +108,21 @@ func (sim syncSimulator) bypassAttempts() []syncAttempt {
 	synced := sim.syncedStatus()
 	awaitsPruning := maps.Clone(synced)
 	awaitsPruning["resources"] = []celObject{{"requiresPruning": true}}
-	outdated := celObject{"history": synced["history"]}
+	withoutSyncStatus := celObject{"history": synced["history"]}
 
 	retried := sim.selfHealOperation(syncedRevision, nil)
 	retried["retry"] = celObject{"refresh": true}
 	pruning := sim.selfHealOperation(syncedRevision, celObject{"prune": true})
 
 	return []syncAttempt{
-		{sim.syncOperation(uncheckedRevision, celObject{"resources": someResources}), synced},
+		{sim.syncOperation(uncheckedRevision, celObject{"resources": selectedResources}), synced}, // A selective sync.
 		{sim.syncOperation(uncheckedRevision, celObject{"syncStrategy": celObject{"apply": celObject{}}}), synced},
 		{sim.syncOperation(uncheckedRevision, celObject{"syncStrategy": celObject{"hook": celObject{"force": true}}}), synced},
-		{sim.syncOperation(uncheckedRevision, celObject{"manifests": []string{"{}"}}), synced},
+		{sim.syncOperation(uncheckedRevision, celObject{"manifests": []string{"{}"}}), synced}, // Local manifests.
 		{sim.selfHealOperation(uncheckedRevision, nil), synced},
 		{retried, synced},
 		{pruning, awaitsPruning},
-		{pruning, outdated},
+		{pruning, withoutSyncStatus},
 	}
 }
 

@@ -37,22 +37,22 @@ type argoChecker struct {
 	app, project *model.Object
 }
 
-func (e *checker) checkArgoCDGate(ctx context.Context) {
-	a := &argoChecker{checker: e}
-	e.run(ctx, "server", a.checkServer)
-	e.run(ctx, "application", a.checkApplication)
-	e.run(ctx, "races", a.checkRaces)
-	e.run(ctx, "policies", a.checkPolicies)
-	e.run(ctx, "token", a.checkToken)
+func (c *checker) checkArgoCDGate(ctx context.Context) {
+	a := &argoChecker{checker: c}
+	c.run(ctx, "server", a.checkServer)
+	c.run(ctx, "application", a.checkApplication)
+	c.run(ctx, "races", a.checkRaces)
+	c.run(ctx, "policies", a.checkPolicies)
+	c.run(ctx, "token", a.checkToken)
 	if a.address != nil {
-		e.run(ctx, "certificate", a.checkCertificate)
-		e.run(ctx, "network", a.checkConnection)
+		c.run(ctx, "certificate", a.checkCertificate)
+		c.run(ctx, "network", a.checkConnection)
 	}
 	if a.app != nil {
-		e.run(ctx, "bypasses", a.checkChildren)
+		c.run(ctx, "bypasses", a.checkChildren)
 	}
 	if a.app != nil && inspect.ApplicationSetOf(a.app) != "" {
-		e.run(ctx, "removal", a.checkRemoval)
+		c.run(ctx, "removal", a.checkRemoval)
 	}
 }
 
@@ -159,11 +159,11 @@ func (a *argoChecker) checkPermissions(ctx context.Context) error {
 func (a *argoChecker) checkLastSync() error {
 	state := a.app.Get("status", "operationState")
 	sync := state.Get("operation", "sync")
-	ran := slices.ContainsFunc(a.jobsOfLastSync(), func(run jobRun) bool { return run.name == a.Job.Name })
+	ranJob := slices.ContainsFunc(a.jobsOfLastSync(), func(run jobRun) bool { return run.name == a.Job.Name })
 	// Self-heal syncs selected resources, and runs no hooks.
 	wasFullSync := state.Get("phase").Text() == "Succeeded" && len(sync.Get("resources").Items()) == 0
 	switch {
-	case ran:
+	case ranJob: // The hook is installed.
 	case wasFullSync && sync.Get("syncStrategy", "apply").Exists():
 		a.addProblem("its last sync used the apply strategy, which runs no hooks", "sync it again without --strategy apply")
 	case wasFullSync:
@@ -227,7 +227,7 @@ func (a *argoChecker) checkChildren(ctx context.Context) error {
 	}
 	for _, unit := range units[1:] {
 		ref := unit.Reference()
-		a.covered[ref] = true
+		a.seenByGate[ref] = true
 		if ref.GroupKind == manifest.Application && !a.hasGate(ref) && machineUnits.AffectsMachines(unit) {
 			a.addProblem("its child "+describe(ref)+" applies clusters or pools, and syncs without a hook", initAdviceForUnit(unit))
 		}

@@ -142,7 +142,7 @@ func (a *argoChecker) checkCertificate(ctx context.Context) error {
 	}
 
 	switch {
-	case served.TrustedBy(ca.content):
+	case served.TrustedBy(ca.content): // The Job accepts it.
 	case ca.content == nil:
 		a.addProblem("no public CA signed "+certificateText, "without --system-ca, "+a.regenerateAdvice())
 	default:

@@ -112,6 +112,7 @@ func (a *argoChecker) syncedWithoutBarriers() bool {
 	for _, run := range runs[first+1:] {
 		switch {
 		case run.namespace != namespace:
+			continue
 		case run.phase == "PreSync" && install.IsBarrier(run.name):
 			missingBarriers--
 		case run.phase == "Sync" && run.name == a.Job.Name:

@@ -114,9 +114,9 @@ type checker struct {
 	currentCheck string
 	// gates are all preflights that were found.
 	gates []Gate
-	// covered marks the Kustomizations, HelmReleases and Applications that the checks of some gate have
+	// seenByGate marks the Kustomizations, HelmReleases and Applications that some gate's checks have
 	// seen.
-	covered map[model.Reference]bool
+	seenByGate map[model.Reference]bool
 	// jobs are the cluster's Jobs, followed by those from files.
 	jobs []batchv1.Job
 	// approvalsDir is the folder of approvals, which Flux artifacts must include.

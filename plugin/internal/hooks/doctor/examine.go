@@ -41,18 +41,18 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 		return nil, fmt.Errorf("%w; name the Job's namespace with --namespace", err)
 	}
 
-	var members []*model.Object
+	var matchingApps []*model.Object
 	if o.Target.Name != "" && o.Target.GroupKind == manifest.Application {
-		members, err = matchingApplications(ctx, cluster, o.Target)
+		matchingApps, err = matchingApplications(ctx, cluster, o.Target)
 	}
 	// A single Application can be checked without the permission to list Applications.
 	if err != nil && (inspect.IsPattern(o.Target.Name) || slices.ContainsFunc(o.Jobs, install.IsShared)) {
 		return nil, err
 	}
 
-	jobs := slices.Concat(live.Items, expandSharedJobs(o.Jobs, members))
+	jobs := slices.Concat(live.Items, expandSharedJobs(o.Jobs, matchingApps))
 	root := checker{
-		Cluster: cluster, jobs: jobs, gates: gatesOf(jobs), covered: map[model.Reference]bool{}, approvalsDir: o.ApprovalsDir,
+		Cluster: cluster, jobs: jobs, gates: gatesOf(jobs), seenByGate: map[model.Reference]bool{}, approvalsDir: o.ApprovalsDir,
 		machineUnits:      sync.OnceValues(func() (*hooks.MachineUnits, error) { return hooks.NewMachineUnits(ctx, cluster.Objects) }),
 		admissionPolicies: sync.OnceValues(func() (*admissionPolicies, error) { return readAdmissionPolicies(ctx, cluster) }),
 		deniedByAccount:   map[accountKey][]string{},
@@ -60,7 +60,7 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 	if o.Target.Name == "" {
 		return &Report{Sections: root.examineAll(ctx, o.Namespace)}, ctx.Err()
 	}
-	return &Report{Sections: root.examineNamed(ctx, o.Target, members)}, ctx.Err()
+	return &Report{Sections: root.examineNamed(ctx, o.Target, matchingApps)}, ctx.Err()
 }
 
 // examineAll checks every preflight. Without a namespace, it adds a section about units that have none.
@@ -78,20 +78,19 @@ func (c *checker) examineAll(ctx context.Context, namespace string) []Section {
 	return sections
 }
 
-// examineNamed checks the preflights of the target. members are the live Applications that the target
-// matches, if any.
-func (c *checker) examineNamed(ctx context.Context, target model.Reference, members []*model.Object) []Section {
-	if len(members) == 0 && inspect.IsPattern(target.Name) {
+// examineNamed checks the preflights of the target. matchingApps are its live Applications, if any.
+func (c *checker) examineNamed(ctx context.Context, target model.Reference, matchingApps []*model.Object) []Section {
+	if len(matchingApps) == 0 && inspect.IsPattern(target.Name) {
 		return []Section{missingJobSection(describe(target), "no Application matches this pattern", "correct the pattern or its namespace")}
 	}
 	// If the target has a gate, Applications of the same name in other namespaces need none.
-	allHaveTargetName := !slices.ContainsFunc(members, func(app *model.Object) bool { return app.Name != target.Name })
-	if len(members) == 0 || allHaveTargetName && c.hasGate(target) {
+	allHaveTargetName := !slices.ContainsFunc(matchingApps, func(app *model.Object) bool { return app.Name != target.Name })
+	if len(matchingApps) == 0 || allHaveTargetName && c.hasGate(target) {
 		return c.examineTarget(ctx, target, initAdviceFor(target))
 	}
 
 	var sections []Section
-	for _, app := range members {
+	for _, app := range matchingApps {
 		sections = append(sections, c.examineTarget(ctx, app.Reference(), initAdviceForUnit(app))...)
 	}
 	return sections
@@ -152,7 +151,7 @@ func (c *checker) checkCoverage(ctx context.Context) error {
 			return err
 		}
 		for _, unit := range units {
-			if ref := unit.Reference(); !c.covered[ref] && !c.hasGate(ref) && machineUnits.AffectsMachines(unit) {
+			if ref := unit.Reference(); !c.seenByGate[ref] && !c.hasGate(ref) && machineUnits.AffectsMachines(unit) {
 				c.addProblem(describe(ref)+" applies clusters or pools, and no preflight checks it", initAdviceForUnit(unit))
 			}
 		}

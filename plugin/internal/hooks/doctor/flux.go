@@ -40,7 +40,7 @@ func (c *checker) checkFluxGate(ctx context.Context) {
 		return
 	}
 	c.run(ctx, "secrets", f.checkSecrets)
-	c.run(ctx, "network", f.checkSources)
+	c.run(ctx, "network", f.checkSourcesReachable)
 	c.run(ctx, "bypasses", f.checkBypasses)
 }
 
@@ -184,13 +184,13 @@ func (f *fluxChecker) checkChartCredentials(ctx context.Context) error {
 	return nil
 }
 
-// checkSources checks that NetworkPolicies let the Job download artifacts and, with --fetch, charts.
-func (f *fluxChecker) checkSources(ctx context.Context) error {
+// checkSourcesReachable checks that NetworkPolicies let the Job download artifacts and, with --fetch, charts.
+func (f *fluxChecker) checkSourcesReachable(ctx context.Context) error {
 	flux, err := f.readFluxInstallation(ctx)
 	if err != nil {
 		return err
 	}
-	sources, err := f.sources(ctx)
+	sources, err := f.readSources(ctx)
 	if err != nil {
 		return err
 	}
@@ -214,8 +214,9 @@ func (f *fluxChecker) checkSources(ctx context.Context) error {
 	return fmt.Errorf("%s has no artifact on a Service of this cluster", describe(f.source.Reference()))
 }
 
-// sources returns the sources and HelmCharts of the gated Kustomization and its nested units.
-func (f *fluxChecker) sources(ctx context.Context) ([]*model.Object, error) {
+// readSources returns the sources and HelmCharts of the gated Kustomization and of the Kustomizations
+// and HelmReleases that it applies.
+func (f *fluxChecker) readSources(ctx context.Context) ([]*model.Object, error) {
 	units, err := hooks.UnitsOf(ctx, f.Read, f.target)
 	if err != nil {
 		return nil, err
@@ -256,7 +257,7 @@ func (f *fluxChecker) checkBypasses(ctx context.Context) error {
 		return err
 	}
 	for _, unit := range units {
-		f.covered[unit.Reference()] = true
+		f.seenByGate[unit.Reference()] = true
 	}
 	machineUnits, err := f.machineUnits()
 	if err != nil {

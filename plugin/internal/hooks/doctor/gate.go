@@ -35,6 +35,7 @@ func gateOf(job batchv1.Job) (Gate, bool) {
 	kustomization, application := g.pod.Flag("--kustomization"), g.pod.Flag("--application")
 	switch {
 	case g.pod.Labels[install.JobLabel] == "":
+		return g, false
 	case kustomization != "":
 		g.Target = hooks.KustomizationRef(splitName(kustomization, install.FluxNamespace))
 	case application != "":

@@ -75,6 +75,7 @@ func (c *Cluster) flagOrEnv(ctx context.Context, pod Pod, flag, variable string)
 		for _, env := range container.Env {
 			switch {
 			case env.Name != variable:
+				continue
 			case env.ValueFrom != nil && env.ValueFrom.ConfigMapKeyRef != nil:
 				return c.ConfigMapValue(ctx, pod.Namespace, env.ValueFrom.ConfigMapKeyRef.Name, env.ValueFrom.ConfigMapKeyRef.Key)
 			default:

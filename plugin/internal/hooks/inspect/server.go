@@ -109,6 +109,7 @@ func (p Pod) Flag(name string) string {
 			given, after, hasValue := strings.Cut(arg, "=")
 			switch {
 			case given != name:
+				continue
 			case hasValue:
 				value = after
 			case i+1 < len(args) && !strings.HasPrefix(args[i+1], "-"):
