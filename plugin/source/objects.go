@@ -71,8 +71,8 @@ func (c *collector) addDocument(d yamlscan.Document) {
 	case !hasAPIVersion || kind == "":
 		c.out.stats.SkippedDocuments++
 		return
-	case d.Cut: // a long list, whose items were parsed separately
-		c.addListItems(model.ObjectOf(d.Value, c.origin), d.CutItems)
+	case d.HasSplitItems: // a long list, whose items were parsed separately
+		c.addListItems(model.ObjectOf(d.Value, c.origin), d.SplitItems)
 	default:
 		c.addValue(d.Value, model.GroupKind{}, "")
 	}

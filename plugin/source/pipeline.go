@@ -67,7 +67,7 @@ func (o Options) renderSnapshot(ctx context.Context) (*model.Snapshot, error) {
 			}
 		}
 		if o.Variables != nil && u.Definition != nil {
-			o.Variables.applied[u.Definition.Origin.File+" "+u.Name] = u.Rendered()
+			o.Variables.renderedUnits[u.Definition.Origin.File+" "+u.Name] = u.Rendered()
 		}
 	}
 
@@ -88,10 +88,15 @@ func (o Options) loadSide(ctx context.Context) (*pipeline.Side, error) {
 	}
 	if o.Kustomize == "" {
 		s, err := in.Stream(ctx)
-		if err != nil || !s.Unrendered && (o.Variables == nil || !slices.ContainsFunc(s.Objects.Kinds(), manifest.DefinesUnit)) {
+		if err != nil {
 			return &pipeline.Side{Plain: s.Objects}, err
 		}
+		needsRendering := s.Unrendered || o.Variables != nil && slices.ContainsFunc(s.Objects.Kinds(), manifest.DefinesUnit)
+		if !needsRendering {
+			return &pipeline.Side{Plain: s.Objects}, nil
+		}
 	}
+	// LoadRevisions loads two sides, of which only the base (the revision) is needed here.
 	both, err := pipeline.LoadRevisions(ctx, options, in, in, o.Revision)
 	if errors.Is(err, fs.ErrNotExist) && o.Kustomize != "" {
 		return new(pipeline.Side), nil

@@ -158,6 +158,7 @@ func loadOnce(ctx context.Context, o Options) (pipeline.Streamed, error) {
 	}
 	summary, err := read(ctx, o, m, asObjects)
 	if err != nil {
+		// An error in an archive is only recorded at first, since the archive may need rendering.
 		for _, source := range summary.Sources {
 			if source.Fault != nil && !source.Unrendered {
 				return pipeline.Streamed{}, source.Fault // the earlier error

@@ -15,7 +15,7 @@ func (v *Variables) forStream() *Variables {
 	if v == nil {
 		return nil
 	}
-	return &Variables{given: v.given, secrets: v.secrets, applied: v.applied}
+	return &Variables{given: v.given, secrets: v.secrets, renderedUnits: v.renderedUnits}
 }
 
 func (v *Variables) substitute(o *model.Object) *model.Object {
@@ -23,7 +23,7 @@ func (v *Variables) substitute(o *model.Object) *model.Object {
 		return o
 	}
 	v.sawPlaceholder = true
-	return variables.Scope{Given: v.given, Flux: v.assumed, Assumed: true, Secret: v.isSecret}.Fill(o)
+	return variables.Scope{Given: v.given, Flux: v.postBuildDefaults, Assumed: true, Secret: v.isSecret}.Fill(o)
 }
 
 func (v *Variables) isSecret(_, value string) bool { return v.secrets[value] != "" }
@@ -40,9 +40,9 @@ func (v *Variables) adoptPostBuildValues(s *model.Snapshot) bool {
 	})
 	all = slices.CompactFunc(all, maps.Equal)
 	if len(all) == 1 {
-		v.assumed = all[0]
+		v.postBuildDefaults = all[0]
 	}
-	return v.assumed != nil
+	return v.postBuildDefaults != nil
 }
 
 // postBuildValues returns the variables of the Kustomization k, as far as the snapshot has their
@@ -62,4 +62,6 @@ func (v *Variables) postBuildValues(s *model.Snapshot, k *model.Object) map[stri
 }
 
 // Applied reports whether Load rendered a Flux or Argo CD object.
-func (v *Variables) Applied(by *model.Object) bool { return v.applied[by.Origin.File+" "+by.Name] }
+func (v *Variables) Applied(by *model.Object) bool {
+	return v.renderedUnits[by.Origin.File+" "+by.Name]
+}

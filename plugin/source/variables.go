@@ -26,17 +26,17 @@ type Variables struct {
 	// credentials are values whose names look secret, such as PASSWORD. Copies share the map.
 	credentials map[string]bool
 
-	// applied are the Flux and Argo CD objects that were rendered.
-	applied map[string]bool
-	// sawPlaceholder is true if a stream of manifests had one. assumed are the postBuild values of a
-	// Flux Kustomization in that stream.
+	// renderedUnits are the Flux and Argo CD objects that were rendered, keyed by "FILE NAME".
+	renderedUnits map[string]bool
+	// sawPlaceholder is true if a stream of manifests had a placeholder.
 	sawPlaceholder bool
-	assumed        map[string]string
+	// postBuildDefaults are the postBuild values of a Flux Kustomization in that stream.
+	postBuildDefaults map[string]string
 }
 
 // NewVariables returns a set without values.
 func NewVariables() *Variables {
-	return &Variables{given: map[string]string{}, secrets: map[string]string{}, credentials: map[string]bool{}, applied: map[string]bool{}}
+	return &Variables{given: map[string]string{}, secrets: map[string]string{}, credentials: map[string]bool{}, renderedUnits: map[string]bool{}}
 }
 
 var (
@@ -61,7 +61,7 @@ func (v *Variables) Set(pair string) error {
 // Other returns an empty set for the other side of a comparison. A secret of either side is masked on
 // both.
 func (v *Variables) Other() *Variables {
-	return &Variables{given: map[string]string{}, secrets: v.secrets, credentials: v.credentials, applied: map[string]bool{}}
+	return &Variables{given: map[string]string{}, secrets: v.secrets, credentials: v.credentials, renderedUnits: map[string]bool{}}
 }
 
 // Read takes the values of a file: lines NAME=VALUE, a ConfigMap, a Secret, a
@@ -117,11 +117,11 @@ func (v *Variables) readEnvFile(file string, data []byte) error {
 	return scan.Err()
 }
 
-func (v *Variables) copyValues(into, values map[string]string, secret bool) {
+func (v *Variables) copyValues(into, values map[string]string, fromSecret bool) {
 	for name, value := range values {
 		into[name] = value
 		v.noteCredential(name, value)
-		if secret {
+		if fromSecret {
 			v.secrets[value] = name
 		}
 	}

@@ -26,16 +26,18 @@ type Approvals struct {
 	// Ledger holds the approvals of the approvals folder. With OnlyLedger, no others count.
 	Ledger     *approval.Ledger
 	OnlyLedger bool
-	// DeliveredFrom is the folder to which a hook asks users to write approvals.
+	// DeliveredFrom is the --dir in the approve commands that a hook prints.
 	DeliveredFrom string
 
 	// desired and base are the approvals in other folders, after and before the change.
 	desired, base []*model.Object
 	// enforceWindows is for hooks: an approval counts only while its window is open.
 	enforceWindows bool
+	// enforceWindows makes an approval count only within its time window. Flux and Argo CD hooks set it.
 }
 
-// gateApprovals returns the approvals for the gate. It adds those from other folders to the ledger.
+// gateApprovals returns the approvals that allow rollouts, and adds those from other folders to the
+// ledger (the set of known approvals).
 func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 	out := evaluate.Approvals{
 		Ledger: a.Ledger, OnlyLedger: a.OnlyLedger, EnforceWindows: a.enforceWindows,

@@ -21,7 +21,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// The groups of checks that --checks can add.
+// The groups that --checks can add. Render finds output that changed without a version bump, lint
+// checks Terraform modules, and explain reports unhealthy pools.
 const (
 	RenderGroup  = "render"
 	LintGroup    = "lint"
@@ -50,8 +51,8 @@ type extraChecks struct {
 	linted []string
 }
 
-// runExtraChecks runs the groups of --checks, and records in record what each examined. They read the
-// input again, with objects of every kind, so that requesting them changes no verdict about machines.
+// runExtraChecks runs the groups of --checks, and notes in record what each examined. They read the
+// input again, with every kind, so that requesting them changes no verdict about machines.
 func (r reader) runExtraChecks(ctx context.Context, input *wholeInput, evaluation *evaluate.Result, record *coverage.Record) (extraChecks, error) {
 	from, ok := r.Source.(contentSource)
 	if !ok || !r.runsExtraChecks() {

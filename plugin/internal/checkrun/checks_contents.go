@@ -39,7 +39,7 @@ type contents struct {
 // is new.
 type objectChange struct {
 	head, base *render.Object
-	// removed are the candidates for the object's previous name. See mayBeRenamed.
+	// removed are the deleted objects of which head may be a renamed version.
 	removed []*render.Object
 }
 
@@ -135,8 +135,8 @@ func (r reader) contentsOf(change *pipeline.Change) *contents {
 	return all
 }
 
-// brokenFiles lists the changed files that no longer parse, and had a versioned object or a module, or
-// name a version. The rollout check lets them pass if they cannot affect machines.
+// brokenFiles lists the changed files that no longer parse and may have an object for --checks. The
+// rollout check lets them pass if they cannot affect machines.
 func brokenFiles(change *pipeline.Change) []unreadPart {
 	var out []unreadPart
 	for _, name := range slices.Sorted(maps.Keys(change.Files)) {
@@ -150,9 +150,9 @@ func brokenFiles(change *pipeline.Change) []unreadPart {
 		}
 
 		_, text := file.Texts()
-		hadSubject := before != nil && slices.ContainsFunc(before.Objects, mayBeRenamed)
+		wasChecked := before != nil && slices.ContainsFunc(before.Objects, hasVersionOrModule)
 		namesVersion := !after.Template && bytes.Contains(text, []byte(versions.DefaultVersionKey))
-		if hadSubject || namesVersion {
+		if wasChecked || namesVersion {
 			out = append(out, unreadPart{name + ", which does not parse", "fix the file, or exclude it with --ignore"})
 		}
 	}
@@ -166,8 +166,8 @@ func pairInUnits(entries []*target.Entry) []objectChange {
 	removedFromTarget := map[target.Key][]*render.Object{}
 	for _, e := range entries {
 		for _, m := range e.Base {
-			stays := slices.ContainsFunc(e.Head, func(head target.Member) bool { return head.Unit.Peer == m.Unit })
-			if !stays && mayBeRenamed(m.Object.Object) {
+			staysInUnit := slices.ContainsFunc(e.Head, func(head target.Member) bool { return head.Unit.Peer == m.Unit })
+			if !staysInUnit && hasVersionOrModule(m.Object.Object) {
 				removedFromUnit[m.Unit] = append(removedFromUnit[m.Unit], m.Object)
 				removedFromTarget[e.Target] = append(removedFromTarget[e.Target], m.Object)
 			}
@@ -198,8 +198,8 @@ func baseVersionOf(head target.Member, e *target.Entry) *render.Object {
 		if base.Unit == head.Unit.Peer {
 			return base.Object
 		}
-		stays := slices.ContainsFunc(e.Head, func(other target.Member) bool { return other.Unit.Peer == base.Unit })
-		if stays {
+		staysInUnit := slices.ContainsFunc(e.Head, func(other target.Member) bool { return other.Unit.Peer == base.Unit })
+		if staysInUnit {
 			continue
 		}
 		if moved == nil || manifest.Equal(base.Object.Object, head.Object.Object) {
@@ -221,7 +221,7 @@ func pairByName(objects []objectChange, state []*model.Object) []objectChange {
 	for _, o := range state {
 		if delivered[o.Reference()] {
 			byName[o.Reference()] = &render.Object{Object: o}
-		} else if mayBeRenamed(o) {
+		} else if hasVersionOrModule(o) {
 			removed = append(removed, &render.Object{Object: o})
 		}
 	}
@@ -230,8 +230,8 @@ func pairByName(objects []objectChange, state []*model.Object) []objectChange {
 	})
 }
 
-// mayBeRenamed reports whether an object has a render version or a module, which the checks follow
+// hasVersionOrModule reports whether the render or lint check examines an object. Both follow it
 // through a rename.
-func mayBeRenamed(o *model.Object) bool {
+func hasVersionOrModule(o *model.Object) bool {
 	return rendercheck.HasVersion(o.Value) || modulelint.ContainsModule(o)
 }

@@ -53,10 +53,10 @@ func (r reader) linter() modulelint.Linter {
 // moduleSelection says which modules are linted. It combines the setting "modules" from before and
 // after the change, so that a change cannot exempt a module.
 type moduleSelection struct {
-	// named are in the current settings, and dropped only in those of the base.
-	named, dropped []string
-	// search is true if either version of the setting is empty, so that all modules are searched.
-	search bool
+	// current are in the current settings, and dropped only in those of the base.
+	current, dropped []string
+	// searchAll is true if either version of the setting is empty.
+	searchAll bool
 }
 
 func (p Policy) selectModules(ctx context.Context) (moduleSelection, error) {
@@ -72,9 +72,9 @@ func (p Policy) selectModules(ctx context.Context) (moduleSelection, error) {
 	named := lists.Distinct(lists.Map(current.Modules, current.Path))
 	before := lists.Distinct(lists.Map(base.Modules, base.Path))
 	return moduleSelection{
-		named:   named,
-		dropped: lists.Filter(before, func(dir string) bool { return !slices.Contains(named, dir) }),
-		search:  len(named) == 0 || len(before) == 0,
+		current:   named,
+		dropped:   lists.Filter(before, func(dir string) bool { return !slices.Contains(named, dir) }),
+		searchAll: len(named) == 0 || len(before) == 0,
 	}, nil
 }
 
@@ -89,7 +89,7 @@ func (r reader) lintFolders(ctx context.Context, folders []folder) ([]*modulelin
 
 	var modules []*modulelint.Module
 	var linted []string
-	for _, dir := range slices.Concat(selection.named, selection.dropped) {
+	for _, dir := range slices.Concat(selection.current, selection.dropped) {
 		found, err := r.lintFolder(dir)
 		if isNoModule(err) && slices.Contains(selection.dropped, dir) {
 			continue // the change removes the module with its entry
@@ -99,7 +99,7 @@ func (r reader) lintFolders(ctx context.Context, folders []folder) ([]*modulelin
 		modules = append(modules, found...)
 		linted = append(linted, dir)
 	}
-	if !selection.search {
+	if !selection.searchAll {
 		return modules, nil
 	}
 
@@ -149,8 +149,8 @@ func belowAny(dirs []string, name string) bool {
 	})
 }
 
-// baseText returns a module's file as it was before the change, or "" if it is new. Only the
-// suppression comments in that text are trusted.
+// baseText returns a module's file as it was before the change, or "" if it is new. A change must not
+// suppress its own findings, so only the comments in that text are trusted.
 func (c *contents) baseText(m *modulelint.Module, file string) string {
 	if m.ConfigMap != nil {
 		i := slices.IndexFunc(c.objects, func(o objectChange) bool { return o.head.Object == m.ConfigMap })

@@ -96,13 +96,13 @@ func (req *Request) recordRolloutCoverage(doc *report.Check, input *wholeInput, 
 		entry.Missed(noBase)
 	case !doc.Empty(): // even an unknown verdict counts, since it names what it lacks
 		entry.Examined(1)
-	case c.poolsElsewhere:
+	case c.poolsElsewhere: // another Kustomization or Application applies the pools
 		entry.NotNeeded()
 	case changesOtherFolders(c.change) && !input.showsPools(req.Policy.options.Fetch):
 		// Probably the wrong folder was named, even if an unrendered add-on might hide pools.
 		req.recordCoverageByObjects(c.change, entry)
 	case slices.ContainsFunc(evaluation.Gaps, mayHidePools), input.skipsPools():
-		entry.NotNeeded()
+		entry.NotNeeded() // the input may have pools, in parts that were not rendered
 	default:
 		req.recordCoverageByObjects(c.change, entry)
 	}

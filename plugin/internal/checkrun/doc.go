@@ -20,10 +20,9 @@
 // -f ../fleet" reads that folder too. The repository's other settings are not used, and a warning says
 // so. --dir, --config, or an approvalsDir in the settings of the working directory, takes precedence.
 //
-// With --dir, approve moves a Cluster's existing file there.
-//
-// It lists a file in the nearest kustomization, in its folder or above it. One above is left alone if
-// it leaves out the other manifests of a folder on the way, and for the default folder.
+// With --dir, approve moves a Cluster's existing file there. It adds a new file to the nearest
+// kustomization in or above its folder. A kustomization above is not edited for the default folder, or
+// if it omits the other manifests of a folder in between.
 //
 // # Settings that weaken the gate
 //
@@ -35,7 +34,7 @@
 // The groups of --checks read the input a second time, with every kind. Their answer is the same with
 // --changed-only: an unchanged module can fail, and lint and explain render every unit.
 //
-// Pins and modules are searched in the whole git repository of the input, except in ignored paths.
+// RenderPins and Terraform modules are searched in the input's git repository, except in ignored paths.
 // Outside git, or if --base names a folder, only the named folders are searched.
 //
 // With --base-ref, a change cannot remove its own check. If it removes:

@@ -24,8 +24,8 @@ import (
 // maxProbeSize is the size from which a file is assumed to have content.
 const maxProbeSize = 256 << 10
 
-// probeFiles classifies the content of the named files, which a comparison of git revisions does not
-// do. A git hook passes any changed file, so most errors are left to that comparison.
+// probeFiles finds the named files that are empty or hold a command's error message, which a comparison
+// of git revisions would not notice. A git hook passes any changed file, so other errors are ignored.
 func probeFiles(ctx context.Context, names []string) (coverage.Inputs, error) {
 	var all coverage.Inputs
 	for _, name := range names {
@@ -67,12 +67,14 @@ func (r reader) emptyInputs(inputs coverage.Inputs, change *pipeline.Change) []m
 	// Between git revisions, an empty folder is valid: the change may delete its last manifest.
 	desired := change.Scopes[0].Desired
 	readNothing := desired.Objects() == 0 && desired.Stats().Documents == 0
-	if readNothing && !change.ComparesRevisions() && !change.SelectsFile(r.checksFile) {
+	if readNothing && !change.ComparesRevisions() && !change.SelectsFile(r.isFileForExtraChecks) {
+		// The input is empty if no document was read. Between git revisions that is valid, since the
+		// change may delete the last manifest.
 		return []model.Problem{noManifests("the input", coverage.CheckTheCommand)}
 	}
 
 	// With VerdictsOnly, the command itself reports that there is no pool.
-	if r.VerdictsOnly || !change.SelectsNothing() || change.SelectsFile(r.checksFile) {
+	if r.VerdictsOnly || !change.SelectsNothing() || change.SelectsFile(r.isFileForExtraChecks) {
 		return nil
 	}
 	what := "the input"
@@ -97,8 +99,7 @@ func noManifests(what, how string) model.Problem {
 	return model.Problem{Evidence: "empty-input", Message: what + " contains no manifests", How: how}
 }
 
-// checksFile reports whether a group of --checks examines a file.
-func (r reader) checksFile(tree *revision.Tree, name string) bool {
+func (r reader) isFileForExtraChecks(tree *revision.Tree, name string) bool {
 	if r.runsGroup(LintGroup) && module.IsModuleFile(name) {
 		return true
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
-// evaluate runs the rules on a comparison and, unless VerdictsOnly is set, checks the limits and
+// evaluate decides whether each pool rolls and, unless VerdictsOnly is set, checks the limits and
 // approvals.
 func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Result, error) {
 	server := &apiServer{Schemas: req.Schemas, policy: req.Policy}
@@ -24,7 +24,7 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 	}
 
 	if req.VerdictsOnly {
-		if unread := slices.Concat(c.change.Problems(), c.missing); len(unread) > 0 {
+		if unread := slices.Concat(c.change.Problems(), c.missingInput); len(unread) > 0 {
 			return nil, fmt.Errorf("the change cannot be evaluated: %s; %s", unread[0].Message, unread[0].How)
 		}
 		return evaluate.Run(c.change, options)
@@ -36,7 +36,7 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 	}
 	options.Approvals = approvals
 	options.Limits = req.Policy.options.Limits
-	options.Missing = c.missing
+	options.Missing = c.missingInput
 	result, err := evaluate.Run(c.change, options)
 	if err != nil {
 		return nil, err

@@ -33,6 +33,8 @@ type Options struct {
 	// Ignore are globs of paths that are not read.
 	Ignore []string
 
+	// Fetch allows downloads, and FetchAllow names further hosts. Unrelated are globs of charts and
+	// Kustomizations that the user declares to make no machines.
 	Fetch                 bool
 	FetchAllow, Unrelated []string
 
@@ -87,8 +89,8 @@ type Policy struct {
 	machineKinds []kinds.Link
 	// deferred are the edited settings that take effect after the merge.
 	deferred []deferredSetting
-	// trust is nil unless the change can edit the settings of an active gate.
-	trust *baseTrust
+	// baseTrust is nil unless the change can edit the settings of an active gate.
+	baseTrust *baseTrust
 	// inputApprovalsDir is the setting approvalsDir of the input's repository, if that is not the
 	// working directory's.
 	inputApprovalsDir string
@@ -111,16 +113,16 @@ func NewPolicy(ctx context.Context, options Options, revisions *settings.Revisio
 	}
 
 	p.deferred = p.options.deferredSettings(p.base, current)
-	p.options, p.trust = p.options.enforceBaseSettings(p.base, current)
-	if p.trust != nil {
-		p.trust.baseline = baselineAt(ctx, baseRef, p.base)
+	p.options, p.baseTrust = p.options.enforceBaseSettings(p.base, current)
+	if p.baseTrust != nil {
+		p.baseTrust.baseline = baselineAt(ctx, baseRef, p.base)
 	}
 	p.inputApprovalsDir = p.findInputApprovalsDir(ctx)
 	return p, nil
 }
 
-// findInputApprovalsDir returns the value for inputApprovalsDir. It is "" if the user chose the
-// settings or a folder, because an input must not add a folder to a gate that accepts only one.
+// findInputApprovalsDir reads approvalsDir from the settings of the input's own repository. It returns
+// "" if the user chose the settings or a folder: an input must not add a second folder then.
 func (p Policy) findInputApprovalsDir(ctx context.Context) string {
 	workingRepository, _ := workdir.RepositoryRoot()
 	root := p.Repository()

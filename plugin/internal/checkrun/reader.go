@@ -71,8 +71,7 @@ type reader struct {
 	*Request
 	// referencedKinds are further kinds to read, because the first read found references to them.
 	referencedKinds []kinds.Link
-	// piped is true if a side comes from a pipe.
-	piped bool
+	hasPipe         bool
 	// everyKind is true in the read for --checks. stdin buffers standard input for that read.
 	everyKind bool
 	stdin     []byte
@@ -88,7 +87,7 @@ type reader struct {
 func newReader(req *Request) reader {
 	r := reader{Request: req, baseHosts: new(sync.Map)}
 	if _, inMemory := req.Source.(Items); !inMemory {
-		r.piped = slices.ContainsFunc(r.filenames(), isPipe)
+		r.hasPipe = slices.ContainsFunc(r.filenames(), isPipe)
 	}
 	return r
 }
@@ -132,9 +131,9 @@ func (r reader) machineKinds() []kinds.Link {
 
 func (r reader) readsKind(gk model.GroupKind) bool {
 	switch {
-	case r.everyKind, kinds.LooksLikePart(gk):
+	case r.everyKind, kinds.LooksLikePart(gk): // a part is a template or configuration of machines
 		return true
-	case r.piped && kinds.MayBePart(gk):
+	case r.hasPipe && kinds.MayBePart(gk): // a pipe cannot be read again if a pool refers to it
 		return true
 	}
 	return ReadsKind(gk) || kinds.AnyHasKind(r.machineKinds(), gk)
@@ -204,8 +203,8 @@ func (r reader) variablesAt(ctx context.Context, ref string) (*source.Variables,
 	return r.Input.Placeholders.ValuesAt(ctx, r.Policy.revisions, ref, r.Input.Files.Variables)
 }
 
-// lookupAt reads the --lookup files of a revision ("" for the work tree). The setting lookup comes from
-// the base, so that a change cannot supply its own answers.
+// lookupAt reads the files that answer Helm's lookup function at a revision ("" for the work tree). The
+// setting lookup comes from the base, so that a change cannot supply its own answers.
 func (r reader) lookupAt(ctx context.Context, ref string) ([]render.File, error) {
 	base := r.Policy.base
 	files, err := filesAt(ctx, ref, "--lookup", r.Input.Lookup)
@@ -231,7 +230,7 @@ func (r reader) lookupAt(ctx context.Context, ref string) ([]render.File, error)
 }
 
 // valuesAt reads the --values files of a revision. It decodes only UTF-16, since the bytes of other
-// files are part of a unit's stored digest.
+// files go into digests that approvals store.
 func valuesAt(ctx context.Context, ref string, names []string) ([]render.File, error) {
 	files, err := filesAt(ctx, ref, "--values", names)
 	if err != nil {
@@ -249,8 +248,8 @@ func valuesAt(ctx context.Context, ref string, names []string) ([]render.File, e
 	return files, nil
 }
 
-// decodeLookup validates a --lookup file. It decodes the file only if it is invalid as saved, since its
-// bytes are part of a unit's stored digest.
+// decodeLookup validates a --lookup file. It decodes the file only if it is invalid as saved, so that
+// stored digests stay the same.
 func decodeLookup(f *render.File) error {
 	if chart.CheckLookup(*f) == nil {
 		return nil

@@ -65,7 +65,7 @@ type Result struct {
 	// Report and Ledger are nil with VerdictsOnly. The ledger has the approvals that the gate saw.
 	Report *report.Check
 	Ledger *approval.Ledger
-	// Lost has notes about named inputs that had no object. It is set only with VerdictsOnly.
+	// EmptyInputNotes are about named inputs that had no object. They are set only with VerdictsOnly.
 	Lost []model.NotEvaluated
 
 	// Series compares the same input with other revisions.
@@ -86,7 +86,7 @@ func Run(ctx context.Context, req Request) (Result, error) {
 
 func (req *Request) run(ctx context.Context) (Result, error) {
 	// Render the states before and after the change, and find what is created, updated and deleted.
-	compared, read, err := compare(ctx, req)
+	compared, inputReader, err := compare(ctx, req)
 	if err != nil {
 		return Result{}, err
 	}
@@ -96,11 +96,11 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	result := Result{Change: compared.change, Evaluation: evaluation, Series: Series{reader: read}}
+	result := Result{Change: compared.change, Evaluation: evaluation, Series: Series{reader: inputReader}}
 
 	// From here on, a requested check that reports nothing counts as not evaluated.
 	record := req.newCoverageRecord()
-	input := newWholeInput(ctx, read, compared)
+	input := newWholeInput(ctx, inputReader, compared)
 	if err := req.checkSelectors(input.withCluster(ctx, req.Cluster), evaluation, record.Entry(coverage.Rollouts)); err != nil {
 		return Result{}, err
 	}
@@ -117,7 +117,7 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	}
 
 	// The groups of --checks join the same report, so that there is one verdict and one exit code.
-	extra, err := read.runExtraChecks(ctx, input, evaluation, record)
+	extra, err := inputReader.runExtraChecks(ctx, input, evaluation, record)
 	if err != nil {
 		return Result{}, err
 	}

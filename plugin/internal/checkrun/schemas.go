@@ -27,10 +27,10 @@ type apiServer struct {
 	cluster *live.Connection
 	policy  Policy
 
-	// given are the CRDs of --crds and of the setting crds, read once for all management clusters.
-	given   []*model.Object
-	sources map[*model.Object]crdSource
-	loaded  bool
+	// userCRDs are those of --crds and of the setting crds, read once for all management clusters.
+	userCRDs []*model.Object
+	sources  map[*model.Object]crdSource
+	loaded   bool
 	// readFromBase are the entries of the setting crds whose files came from the base revision.
 	readFromBase []string
 
@@ -43,7 +43,7 @@ func (a *apiServer) store(ctx context.Context, change apiserver.Change) (apiserv
 	if err := a.loadCRDs(ctx); err != nil {
 		return apiserver.Outcome{}, err
 	}
-	definitions := slices.Concat(a.given, change.Definitions())
+	definitions := slices.Concat(a.userCRDs, change.Definitions())
 	if a.cluster != nil {
 		installed, err := a.cluster.Definitions(ctx, slices.DeleteFunc(change.Kinds(), crd.NewCatalog(definitions).Has))
 		if err != nil {
@@ -53,7 +53,7 @@ func (a *apiServer) store(ctx context.Context, change apiserver.Change) (apiserv
 	}
 	schemas := crd.NewCatalog(definitions)
 	out := apiserver.Apply(change, schemas)
-	out.GivenCRDs = a.given
+	out.GivenCRDs = a.userCRDs
 	a.withoutSchema = append(a.withoutSchema, out.WithoutSchema...)
 	for _, d := range schemas.Invalid {
 		// The change cannot repair a CRD of the base revision, so such a CRD is only listed as not

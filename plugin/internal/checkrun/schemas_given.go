@@ -65,7 +65,7 @@ func (a *apiServer) readSetting(ctx context.Context) error {
 func crdPaths(s *config.Loaded) []string { return lists.Map(s.CRDs, s.Path) }
 
 // appliesNewCRDs reports whether a new entry of the setting crds applies before it is merged.
-func (p Policy) appliesNewCRDs() bool { return !p.IsGated() && p.trust == nil }
+func (p Policy) appliesNewCRDs() bool { return !p.IsGated() && p.baseTrust == nil }
 
 // defersCRDs reports whether the change has edits of the setting crds or its files that apply only
 // after the merge.
@@ -120,6 +120,6 @@ func (a *apiServer) readCRDs(ctx context.Context, from crdSource) error {
 	for _, d := range found {
 		a.sources[d] = from
 	}
-	a.given = append(a.given, found...)
+	a.userCRDs = append(a.userCRDs, found...)
 	return nil
 }

@@ -24,7 +24,7 @@ type Selector struct {
 // checkSelectors reports a selector that matches nothing while changes are excluded, which is probably
 // a typo. A selector that matches any object is trusted: one team's job must pass when another team's
 // pools change.
-func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Result, rollouts *coverage.Entry) error {
+func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Result, rolloutCoverage *coverage.Entry) error {
 	excluded := lists.Filter(evaluation.Changes, func(c evaluate.Change) bool {
 		return c.Type == evaluate.Object && c.Disposition == evaluate.Excluded
 	})
@@ -46,13 +46,13 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		how := unknownNameAdvice(s.Value, lists.FlatMap(others, s.Choices))
 		hidden := slices.Concat(lists.Map(withoutAuxiliaryKinds(excluded, others), evaluate.Change.Title), controllers)
 		switch {
-		case len(hidden) == 0:
+		case len(hidden) == 0: // only auxiliary kinds change, so a note is enough
 		case req.VerdictsOnly:
 			return fmt.Errorf("%s, and hides the change of %s: %s", problem, report.Clean(hidden[0]), how)
 		case req.Policy.IsGated():
 			return fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hidden[0]), how)
 		}
-		rollouts.Missed(model.NotEvaluated{ID: "input", Because: problem, How: how})
+		rolloutCoverage.Missed(model.NotEvaluated{ID: "input", Because: problem, How: how})
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ func (s Series) Open(ctx context.Context) (func(revision string) (*pipeline.Chan
 		return nil, err
 	}
 
-	rendering.options.Summaries = r.summaries(rendering.downloads)
+	rendering.options.Summaries = r.summaryCache(rendering.downloads)
 
 	shared := pipeline.NewSeries(rendering.options)
 	return func(revision string) (*pipeline.Change, error) { return s.compare(ctx, shared, revision) }, nil

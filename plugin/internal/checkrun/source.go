@@ -27,8 +27,8 @@ type Source interface {
 type comparison struct {
 	change    *pipeline.Change
 	approvals Approvals
-	// missing is input without which the check must not pass.
-	missing []model.Problem
+	// missingInput fails the check.
+	missingInput []model.Problem
 	// emptyInputNotes are about named inputs that had no object. They do not fail the check.
 	emptyInputNotes []model.NotEvaluated
 	// baseUnknown is true if no base was given. That differs from an empty base.
@@ -71,7 +71,7 @@ func compare(ctx context.Context, req *Request) (*comparison, reader, error) {
 		return first, r, nil
 	}
 	if first.rereading == piped {
-		first.missing = slices.Insert(first.missing, 0, unreadKindsProblem(r.referencedKinds))
+		first.missingInput = slices.Insert(first.missingInput, 0, unreadKindsProblem(r.referencedKinds))
 		return first, r, nil
 	}
 

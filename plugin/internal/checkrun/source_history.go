@@ -35,15 +35,16 @@ func OpenHistory(ctx context.Context, req Request) (*History, error) {
 	return h, h.openForKinds(nil)
 }
 
-// openForKinds reopens the history if other referenced kinds are needed than before.
+// openForKinds opens the history with a parser that also keeps referencedKinds (further kinds that
+// pools refer to). It does nothing if they are the same as before.
 func (h *History) openForKinds(referencedKinds []kinds.Link) error {
 	if h.commits != nil && slices.Equal(referencedKinds, h.reader.referencedKinds) {
 		return nil
 	}
 	h.reader.referencedKinds = referencedKinds
 	files := h.reader.sourceOptions()
-	current, _ := files.Pipeline()
-	h.renderer.options.Parse = current.Parse
+	options, _ := files.Pipeline()
+	h.renderer.options.Parse = options.Parse
 
 	var err error
 	h.commits, err = pipeline.OpenHistory(h.ctx, h.renderer.options, files.Filenames[0])
@@ -66,14 +67,14 @@ func (h *History) WorkTree(ctx context.Context) (*pipeline.Side, error) {
 // RefusedHosts returns the hosts from which a download was not allowed.
 func (h *History) RefusedHosts() []string { return h.renderer.downloads.Refused() }
 
-// input returns the pipeline input for a revision ("" for the work tree), and adds its hosts to hosts.
-// They may be contacted because, unlike a pull request, the revision was merged.
+// input returns the pipeline input for a revision ("" for the work tree). It trusts the revision's
+// download hosts, since the revision was merged, and adds them to hosts.
 func (h *History) input(ctx context.Context, ref string, hosts *sync.Map) (in pipeline.Input, err error) {
 	r := h.reader
-	current := r.Policy.revisions.Current
+	currentSettings := r.Policy.revisions.Current
 
 	files := r.sourceOptions()
-	if ref != "" && len(current.SetFrom) > 0 {
+	if ref != "" && len(currentSettings.SetFrom) > 0 { // files supply the values of ${NAME} placeholders
 		if files.Variables, err = r.variablesAt(ctx, ref); err != nil {
 			return in, err
 		}
@@ -84,7 +85,7 @@ func (h *History) input(ctx context.Context, ref string, hosts *sync.Map) (in pi
 		r.trustURL(url)
 		hosts.Store(fetch.Host(url), true)
 	}
-	in.Releases = releasesOf(current)
+	in.Releases = releasesOf(currentSettings)
 	in.Lookup, err = r.lookupAt(ctx, ref)
 	return in, err
 }

@@ -12,8 +12,7 @@ import (
 )
 
 // misplacedPools finds a pool without a namespace that looks new only because --namespace is missing or
-// misspelled: the cluster has that name in another namespace. A chosen namespace that has pools is
-// trusted.
+// misspelled: the cluster has that name in another namespace.
 func (r reader) misplacedPools(ctx context.Context, desired, state *model.Snapshot) []model.Problem {
 	assumed := r.Input.Files.Namespace
 	created := lists.Filter(desired.All(), func(o *model.Object) bool {
@@ -32,7 +31,7 @@ func (r reader) misplacedPools(ctx context.Context, desired, state *model.Snapsh
 	if err != nil {
 		return nil
 	}
-	isChosen := assumed != "default"
+	isChosen := assumed != "default" // a namespace that the user chose is trusted if it has pools
 	if isChosen && slices.ContainsFunc(existing, func(o *model.Object) bool { return o.Namespace == assumed }) {
 		return nil
 	}

@@ -24,11 +24,11 @@ import (
 // the base (the state before the change).
 
 // Revisions compares the input with the same paths in the base revision of the policy.
-type Revisions struct{ paths }
+type Revisions struct{ pathSource }
 
 // Files compares the input with files that hold the current state.
 type Files struct {
-	paths
+	pathSource
 	// Base names these files. Without any, nothing exists yet.
 	Base []string
 	// Hint adds advice to the error about a base that cannot be read.
@@ -40,15 +40,15 @@ type Files struct {
 
 // Cluster compares the input with the live cluster.
 type Cluster struct {
-	paths
+	pathSource
 	// Hint adds advice to the error about a cluster that cannot be read.
 	Hint func(error) error
 }
 
-// paths implements finish for these sources.
-type paths struct{}
+// pathSource implements finish for these sources.
+type pathSource struct{}
 
-func (paths) finish(req *Request, doc *report.Check, _ *comparison, evaluation *evaluate.Result) {
+func (pathSource) finish(req *Request, doc *report.Check, _ *comparison, evaluation *evaluate.Result) {
 	// Log that nothing was checked, since some output formats would just be empty.
 	for _, n := range coverage.Of(doc).Gaps(coverage.Rollouts, coverage.Subject) {
 		if len(doc.Result.Findings) == 0 {
@@ -101,14 +101,14 @@ func (w *workTree) load(ctx context.Context) (*pipeline.Side, error) {
 // newComparison wraps a change, and records the inputs that were empty or unusable.
 func (r reader) newComparison(w *workTree, change *pipeline.Change) *comparison {
 	c := &comparison{change: change, approvals: w.approvals, downloads: w.downloads}
-	c.missing = r.emptyInputs(w.namedInputs, change)
+	c.missingInput = r.emptyInputs(w.namedInputs, change)
 
 	// Only plain manifests must contain objects. Other named files may be Helm values, or anything that
 	// a git hook passes.
 	rendered := slices.ContainsFunc(change.Units.Head, func(u *target.Unit) bool { return u.Kind != string(discover.Manifests) })
 	if !rendered && !change.ComparesRevisions() {
 		c.emptyInputNotes = w.namedInputs.With(coverage.Foreign).Notes()
-		c.missing = append(c.missing, failedRenders(w.namedInputs)...)
+		c.missingInput = append(c.missingInput, failedRenders(w.namedInputs)...)
 	}
 
 	if slices.ContainsFunc(r.Input.Files.Filenames, isPipe) {
@@ -137,7 +137,7 @@ func (Revisions) compare(ctx context.Context, r reader) (*comparison, error) {
 
 	mode := r.mode()
 	if mode.ChangedOnly && !r.everyKind { // cached summaries cover only the kinds that affect machines
-		w.options.Summaries = r.summaries(w.downloads)
+		w.options.Summaries = r.summaryCache(w.downloads)
 	}
 	revisions, err := pipeline.LoadRevisions(ctx, w.options, w.input, base, r.Policy.baseRef)
 	if err != nil {
@@ -163,38 +163,38 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 		return nil, err
 	}
 	var namedBases coverage.Inputs
-	base, err := s.baseInput(ctx, r, &namedBases)
+	baseInput, err := s.baseInput(ctx, r, &namedBases)
 	if err != nil {
 		return nil, err
 	}
 
 	// Load the base first: its URLs decide which hosts the input may contact.
-	before, baseErr := s.loadBase(ctx, w.options, base)
+	base, baseErr := s.loadBase(ctx, w.options, baseInput)
 	head, err := w.load(ctx)
 	if err := cmp.Or(err, baseErr); err != nil {
 		return nil, err
 	}
 
-	if before != nil && r.requiresNonEmptyBase(head) {
-		if err := RequireBase(s.Base, before.Snapshot()); err != nil {
+	if base != nil && r.requiresNonEmptyBase(head) {
+		if err := RequireBase(s.Base, base.Snapshot()); err != nil {
 			return nil, err
 		}
 	}
 
-	change, err := pipeline.Compare(head, before, r.mode())
+	change, err := pipeline.Compare(head, base, r.mode())
 	if err != nil {
 		return nil, err
 	}
-	if before != nil && r.Policy.IsGated() {
-		if err := change.AddSkippedFiles(ctx, w.options, w.input, base); err != nil {
+	if base != nil && r.Policy.IsGated() {
+		if err := change.AddSkippedFiles(ctx, w.options, w.input, baseInput); err != nil {
 			return nil, err
 		}
 	}
 
 	c := r.newComparison(w, change)
-	if before != nil && before.Plain != nil {
+	if base != nil && base.Plain != nil {
 		c.emptyInputNotes = append(c.emptyInputNotes, namedBases.With(coverage.Blank, coverage.Foreign).Notes()...)
-		c.missing = append(c.missing, failedRenders(namedBases)...) // the pools of such a file would look new
+		c.missingInput = append(c.missingInput, failedRenders(namedBases)...) // the pools of such a file would look new
 	}
 	if slices.ContainsFunc(s.Base, isPipe) {
 		c.rereading = piped
@@ -232,8 +232,8 @@ func (s Files) loadBase(ctx context.Context, options pipeline.Options, in pipeli
 	return side, nil
 }
 
-// requiresNonEmptyBase reports whether an empty base is an error. It is not if head is empty too and
-// the render check will read both again with every kind.
+// requiresNonEmptyBase reports whether an empty base is an error. If head is empty too, both may hold
+// only kinds that --checks render will read later.
 func (r reader) requiresNonEmptyBase(head *pipeline.Side) bool {
 	readsAgain := r.runsGroup(RenderGroup) && !r.everyKind
 	return !readsAgain || !isEmpty(head.Snapshot())
@@ -261,7 +261,7 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 
 	c := r.newComparison(w, change)
-	c.missing = slices.Concat(state.Missing, c.missing, r.misplacedPools(ctx, head.Snapshot(), state.Snapshot))
+	c.missingInput = slices.Concat(state.Missing, c.missingInput, r.misplacedPools(ctx, head.Snapshot(), state.Snapshot))
 	return c, nil
 }
 

@@ -33,9 +33,9 @@ type NextSync struct {
 type Sync struct {
 	Controller Controller
 
-	next    *NextSync
-	plan    *hooks.Plan
-	conceal func(name, value string)
+	next         *NextSync
+	plan         *hooks.Plan
+	recordSecret func(name, value string)
 }
 
 // Plan returns what the controller will apply, or nil if the run failed before that.
@@ -58,7 +58,7 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 		return nil, err
 	}
 	s.plan = plan
-	s.conceal = rendering.options.Conceal
+	s.recordSecret = rendering.options.Conceal
 
 	change, err := plan.Compare(ctx, cluster, func(ctx context.Context, desired *model.Snapshot) (*model.Snapshot, error) {
 		return r.Cluster.Base(ctx, desired, r.machineKinds())
@@ -88,5 +88,5 @@ func (r reader) hasPoolDependencies(s *pipeline.Scope) bool {
 
 func (s *Sync) finish(_ *Request, doc *report.Check, c *comparison, _ *evaluate.Result) {
 	doc.Seal()
-	s.plan.ConcealReplaced(c.change, s.conceal)
+	s.plan.ConcealReplaced(c.change, s.recordSecret) // mask the secret values that the sync replaces
 }

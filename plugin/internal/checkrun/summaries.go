@@ -8,9 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 )
 
-// summaries returns a cache of what add-on Helm releases contain, so that they need not be rendered
+// summaryCache returns a cache of what add-on Helm releases contain, so that they need not be rendered
 // again. It returns nil if this build cannot be identified.
-func (r reader) summaries(client *fetch.Client) *render.Summaries {
+func (r reader) summaryCache(client *fetch.Client) *render.Summaries {
 	program, known := buildID(r.Input.Version, r.Input.Commit)
 	if !known {
 		return nil

@@ -13,8 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// applySuppressions marks the suppressed findings, and hides the secrets of both sides. It then audits
-// the suppressions, so that a change cannot pass by suppressing its own findings.
+// applySuppressions marks the findings that an annotation, comment, setting or baseline suppresses, and
+// masks secrets. It then compares these suppressions with those before the change (the base), so that a
+// change cannot pass by suppressing its own findings.
 func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, gateResult evaluate.GateResult, extra extraChecks) error {
 	suppressible := suppression.RunInputs{Clock: req.Now}
 	suppressible.Covers = func(object *model.Object) bool {
@@ -43,8 +44,8 @@ func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change
 	if err != nil {
 		return err
 	}
-	if trust := req.Policy.trust; trust != nil {
-		warnings = slices.Concat(trust.relaxed, warnings)
+	if trust := req.Policy.baseTrust; trust != nil {
+		warnings = slices.Concat(trust.warnings, warnings)
 	}
 	doc.Merge(model.Result{Findings: warnings})
 	return nil
@@ -69,16 +70,16 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.RunI
 	})
 	trusted.Apply(recheck)
 
-	binding := req.Policy.baseIsBinding()
+	onlyBaseCounts := req.Policy.baseOverridesChange()
 	var warnings []model.Finding
 	for i, f := range suppressed {
 		if recheck[i].Suppressed != nil {
 			continue
 		}
-		warning := weakenedGateFinding("the change suppresses "+f.Rule+" by "+f.Suppressed.By, f.Subject, f.Position, binding)
+		warning := weakenedGateFinding("the change suppresses "+f.Rule+" by "+f.Suppressed.By, f.Subject, f.Position, onlyBaseCounts)
 		warning.Object = f.Object
 		warnings = append(warnings, warning)
-		if binding {
+		if onlyBaseCounts {
 			f.Suppressed = nil
 		}
 	}
@@ -102,7 +103,7 @@ func (p Policy) needsAudit(f *model.Finding) bool {
 // trustedSuppressor returns a suppressor with only the suppressions that the change cannot have added.
 func (req *Request) trustedSuppressor(inBase suppression.RunInputs) (suppress.Suppressor, error) {
 	s, err := req.Suppressions.Suppressor("check", inBase)
-	if trust := req.Policy.trust; trust != nil {
+	if trust := req.Policy.baseTrust; trust != nil {
 		s.Ignores = trust.ignores
 		if !req.Policy.options.Given["baseline"] {
 			s.Baseline = trust.baseline

@@ -22,10 +22,11 @@ import (
 type baseTrust struct {
 	ignores  []suppress.Ignore
 	baseline []suppress.BaselineEntry
-	// binding is true if the base's settings and suppressions count instead of the change's.
-	binding bool
-	// relaxed are findings about the settings that the change loosens.
-	relaxed []model.Finding
+	// overridesChange is true if the base's settings and suppressions count. Otherwise the change's
+	// count, with a warning.
+	overridesChange bool
+	// warnings are about the settings that the change loosens.
+	warnings []model.Finding
 }
 
 // deferredSetting is a setting whose edit applies only after the merge. Its flag applies at once.
@@ -54,11 +55,12 @@ func (o Options) deferredSettings(before, current *config.Loaded) []deferredSett
 	return out
 }
 
-// enforceBaseSettings finds the settings that the change relaxes, and restores them if the base is
-// binding. The trust is nil if there is only one version of the settings, or neither has limits.
+// enforceBaseSettings warns of each setting that the change relaxes. If the base forbids rollouts or
+// approvals are required, it also restores the base's value. Flags on the command line (Given) always
+// win. The baseTrust is nil if there is only one version of the settings, or no limit.
 func (o Options) enforceBaseSettings(before, current *config.Loaded) (Options, *baseTrust) {
-	switchedOff := o.Given["no-rollout"] && !o.Limits.NoRollout
-	baseForbidsRollouts := settings.Enabled(before.NoRollout) && !switchedOff
+	flagAllowsRollouts := o.Given["no-rollout"] && !o.Limits.NoRollout
+	baseForbidsRollouts := settings.Enabled(before.NoRollout) && !flagAllowsRollouts
 	wasGated := baseForbidsRollouts || before.MaxMachines != nil
 	gated := wasGated || o.Limits.Active()
 	if before == current || !gated {
@@ -66,14 +68,14 @@ func (o Options) enforceBaseSettings(before, current *config.Loaded) (Options, *
 	}
 
 	o.Ignore = slices.Clone(o.Ignore)
-	trust := &baseTrust{ignores: before.Ignore, binding: baseForbidsRollouts || o.Limits.RequireApproval}
+	trust := &baseTrust{ignores: before.Ignore, overridesChange: baseForbidsRollouts || o.Limits.RequireApproval}
 	for _, r := range o.relaxations(before, current) {
 		if !r.relaxed || o.Given[r.flag] {
 			continue
 		}
 		at := cmp.Or(current.Positions[r.setting], model.Position{File: cmp.Or(current.File, before.File), Line: 1})
-		trust.relaxed = append(trust.relaxed, weakenedGateFinding("the change relaxes the setting "+r.setting, r.setting, at, trust.binding))
-		if trust.binding {
+		trust.warnings = append(trust.warnings, weakenedGateFinding("the change relaxes the setting "+r.setting, r.setting, at, trust.overridesChange))
+		if trust.overridesChange {
 			r.restore()
 		}
 	}
@@ -95,10 +97,10 @@ func baselineAt(ctx context.Context, ref string, s *config.Loaded) []suppress.Ba
 	return entries
 }
 
-// baseIsBinding reports whether edits that weaken the gate apply only after the merge.
-func (p Policy) baseIsBinding() bool {
-	if p.trust != nil {
-		return p.trust.binding
+// baseOverridesChange reports whether edits that weaken the gate apply only after the merge.
+func (p Policy) baseOverridesChange() bool {
+	if p.baseTrust != nil {
+		return p.baseTrust.overridesChange
 	}
 	return p.options.Limits.RequireApproval
 }
@@ -119,8 +121,9 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 	profile := func(s *config.Loaded) string { return cmp.Or(s.Profile, string(topology.CAEP)) }
 	newPaths := lists.Filter(current.IgnorePaths, func(glob string) bool { return !slices.Contains(before.IgnorePaths, glob) })
 	dropsCRDs := slices.ContainsFunc(before.CRDs, func(path string) bool { return !slices.Contains(current.CRDs, path) })
+	alreadyEnforced := func() {} // NewPolicy and readSetting take these from the base in any case
 	return []relaxation{
-		{"requireApproval", "require-approval", dropped(before.RequireApproval, current.RequireApproval), func() {}},
+		{"requireApproval", "require-approval", dropped(before.RequireApproval, current.RequireApproval), alreadyEnforced},
 		{"noRollout", "no-rollout", dropped(before.NoRollout, current.NoRollout) && !o.Limits.RequireApproval, func() { o.Limits.NoRollout = true }},
 		{"requireComplete", "require-complete", dropped(before.RequireComplete, current.RequireComplete), func() { o.RequireComplete = true }},
 		{"maxMachines", "max-machines", raised(before.MaxMachines, current.MaxMachines), func() { o.Limits.MaxMachines = before.MaxMachines }},
@@ -135,7 +138,7 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 		{"featureGates", "feature-gates", current.Gates() != before.Gates(), func() {
 			o.Topology.Gates, _ = topology.ParseGates(before.Gates()) // a change that repairs them must be able to pass
 		}},
-		{"crds", "", dropsCRDs, func() {}}, // they are read from the base in any case
+		{"crds", "", dropsCRDs, alreadyEnforced},
 		{"ignorePaths", "", len(newPaths) > 0, func() {
 			for _, glob := range newPaths { // once each: --ignore may give the same glob
 				if i := slices.Index(o.Ignore, glob); i >= 0 {
@@ -146,8 +149,8 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 	}
 }
 
-func weakenedGateFinding(message, subject string, at model.Position, binding bool) model.Finding {
-	if binding {
+func weakenedGateFinding(message, subject string, at model.Position, baseOverrides bool) model.Finding {
+	if baseOverrides {
 		message += "; that counts only once the base has it"
 	}
 	f := gate.Weakened().Finding(message)

@@ -34,7 +34,8 @@ func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap)
 		}
 
 		isRelevant := u.InScope() && u.Name != "" && u.Kind != string(discover.Settings)
-		return entry, isRelevant && (!u.Idle || len(unitGaps) > 0) && (!change.ChangedOnly || entry.Changed)
+		isAppliedOrFails := !u.Idle || len(unitGaps) > 0
+		return entry, isRelevant && isAppliedOrFails && (!change.ChangedOnly || entry.Changed)
 	})
 
 	// The plain manifests of one folder are listed as one unit, which is changed if any of them is.
@@ -50,14 +51,15 @@ func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap)
 // needsGapNote reports whether a gap is listed as not evaluated.
 func (req *Request) needsGapNote(g evaluate.Gap, change *pipeline.Change) bool {
 	switch {
-	case g.Excluded:
+	case g.Excluded: // by the user
 		return false
 	case g.Blocks():
 		return true
-	case g.Changed:
+	case g.Changed: // otherwise it was compared, and cannot affect machines
 		return g.Unit.Idle || !change.HasBase()
 	}
-	return req.Policy.options.RequireComplete && g.Unit.Definition == nil
+	hasFluxOrArgoObject := g.Unit.Definition != nil
+	return req.Policy.options.RequireComplete && !hasFluxOrArgoObject
 }
 
 func gapNote(g evaluate.Gap) model.NotEvaluated {
@@ -67,7 +69,6 @@ func gapNote(g evaluate.Gap) model.NotEvaluated {
 	return UnreadFileNotes([]model.Problem{{Position: g.Position, Message: g.Message, How: g.How}})[0]
 }
 
-// unitEntry returns a unit's entry in the report.
 func unitEntry(u *targets.Unit, gaps []evaluate.Gap) report.Unit {
 	out := report.Unit{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.String(), Changed: u.Changed(), Rendered: !u.Pending, Skipped: u.Pending}
 	if len(gaps) == 0 {

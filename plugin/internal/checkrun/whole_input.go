@@ -16,9 +16,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// wholeInput searches both sides of a change, including the objects that the first comparison skipped
-// as unchanged or of another kind. That shows whether a check was not needed, or had nothing to
-// examine.
+// wholeInput searches the states before and after a change, including the objects that the first
+// comparison skipped as unchanged or of another kind. That tells "no pool changed" from "the input has
+// no pools".
 type wholeInput struct {
 	first *comparison
 	// compareAllOffline repeats the comparison without --changed-only and without downloads. It is nil
@@ -82,7 +82,7 @@ func (in *wholeInput) skipsPools() bool {
 
 // showsPools reports whether the input is known to have objects that affect machines. If downloads are
 // allowed, a source that was not fetched counts too, since a full run would render it.
-func (in *wholeInput) showsPools(downloads bool) bool {
+func (in *wholeInput) showsPools(mayDownload bool) bool {
 	if changeShowsPools(in.first.change) {
 		return true
 	}
@@ -94,7 +94,7 @@ func (in *wholeInput) showsPools(downloads bool) bool {
 	if err != nil {
 		return true // an unchanged unit fails to render, and may have pools
 	}
-	return changeShowsPools(all) || downloads && slices.ContainsFunc(all.Units.Head, hasUnfetchedSource)
+	return changeShowsPools(all) || mayDownload && slices.ContainsFunc(all.Units.Head, hasUnfetchedSource)
 }
 
 func changeShowsPools(change *pipeline.Change) bool {
@@ -115,6 +115,8 @@ func hasUnfetchedSource(u *target.Unit) bool {
 	return u.Selected && slices.ContainsFunc(u.Gaps, func(g render.Gap) bool { return g.Cause == render.Unavailable })
 }
 
+// reportedObjects returns the proposed objects that the report covers, in all management clusters
+// (Scopes).
 func reportedObjects(change *pipeline.Change) []*model.Object {
 	return lists.FlatMap(change.Scopes, func(s *pipeline.Scope) []*model.Object { return lists.Filter(s.Desired.All(), s.Reports) })
 }

@@ -29,8 +29,9 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	for _, obj := range desired.All() {
 		needs.add(obj)
 	}
-	named, controllers := comparedByName(desired, machineKinds), lists.Filter(desired.All(), install.InstallsController)
-	if len(needs.listings())+len(named)+len(controllers) == 0 {
+	named := comparedByName(desired, machineKinds)
+	installers := lists.Filter(desired.All(), install.InstallsController)
+	if len(needs.listings())+len(named)+len(installers) == 0 {
 		return model.NewBuilder().Snapshot(), nil
 	}
 
@@ -46,12 +47,12 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 		c.Versions[gk] = desired.List(gk, "")[0].Version()
 	}
 
-	running, err := conn.readControllers(ctx, c, controllers)
+	running, err := conn.readControllers(ctx, c, installers)
 	if err != nil {
 		return nil, err
 	}
-	needs.addControllerChanges(advisory.Changes(running, controllers))
-	running, err = withControllers(ctx, c, running, decidingControllers(desired))
+	needs.addControllerChanges(advisory.Changes(running, installers))
+	running, err = appendLiveObjects(ctx, c, running, relevantControllerRefs(desired))
 	if err != nil {
 		return nil, err
 	}
@@ -78,15 +79,15 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	if err := addCapacity(ctx, c, desired, reading); err != nil {
 		return nil, err
 	}
-	deployed, err := deployedOfNodePools(ctx, c, desired, reading)
+	deployed, err := readDeployedNodePoolConfig(ctx, c, desired, reading)
 	if err != nil {
 		return nil, err
 	}
 	return reading.Snapshot().With(slices.Concat(running, deployed)...), nil
 }
 
-// addNamed reads objects by name. Our roles cannot cover a provider's own API group, so a refusal there
-// is recorded under a separate, optional note.
+// addNamed reads objects by name into r. This project's RBAC roles cannot cover a provider's own API
+// group, so a refusal there gets a separate, optional note.
 func addNamed(ctx context.Context, c *source.Cluster, desired *model.Snapshot, named []model.Reference, r *source.Reading) error {
 	required := kinds.NewRequired(kinds.ObjectsWithParts(desired, r.Snapshot()))
 	var standard, providerGroup []model.Reference
@@ -191,7 +192,7 @@ func (n *baseNeeds) listings() []source.Listing {
 			continue
 		case r.Kind == "ConfigMap" && len(n.hostedNamespaces) == 0:
 			continue
-		case r.Primary && !n.nodePools: // a ConfigMap alone may have nothing to do with NodePools
+		case r.Primary && !n.nodePools: // with only a ConfigMap, a failure to list NodePools is not fatal
 			r.Primary, r.Optional = false, true
 		}
 		namespaces := n.controlPlaneNamespaces
@@ -214,9 +215,9 @@ func (n *baseNeeds) limitToDeployments(r *source.Resource) bool {
 	return len(n.deployments) > 0
 }
 
-// baseListing lists a single namespace directly, and several with one cluster-wide request. ConfigMaps
-// are too many for that. A kind need not be installed, since a first sync may bring the API with its
-// objects.
+// baseListing lists a single namespace directly, and several with one cluster-wide request (Otherwise,
+// if that is forbidden). ConfigMaps are too many for that. The kind need not be installed, since a
+// first sync may bring its API.
 func baseListing(r source.Resource, namespaces []string, everywhere bool) source.Listing {
 	r.Optional = true
 	namespaces = lists.Filter(lists.SortedUnique(namespaces), func(ns string) bool { return ns != "" })

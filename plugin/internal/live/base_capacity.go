@@ -101,6 +101,7 @@ func capacityKinds(o *model.Object) []string {
 	if claims.HostKind == capacity.HostKind.Kind {
 		out = append(out, capacity.HostKind.Kind)
 	}
+	// Via is a template, such as a Metal3DataTemplate, that names the IP pools.
 	if claims.Via.Kind != "" && o.Mentions(claims.Via.Field) {
 		out = append(out, claims.Via.Kind, capacity.Metal3PoolKind.Kind)
 	}

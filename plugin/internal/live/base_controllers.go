@@ -14,10 +14,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// readControllers reads the live versions of the objects that install controllers. A refusal is only a
-// warning, because roles for reading pools do not cover these kinds.
-func (conn *Connection) readControllers(ctx context.Context, c *source.Cluster, installed []*model.Object) ([]*model.Object, error) {
-	r, err := c.FollowAll(ctx, lists.Map(installed, (*model.Object).Reference), "controllers")
+// readControllers reads the live versions of the input's objects that install controllers, such as
+// Deployments. A forbidden read is only a warning, because the RBAC roles for pools do not cover these
+// kinds.
+func (conn *Connection) readControllers(ctx context.Context, c *source.Cluster, installers []*model.Object) ([]*model.Object, error) {
+	r, err := c.FollowAll(ctx, lists.Map(installers, (*model.Object).Reference), "controllers")
 	if err != nil {
 		return nil, err
 	}
@@ -28,9 +29,10 @@ func (conn *Connection) readControllers(ctx context.Context, c *source.Cluster, 
 	return running.All(), nil
 }
 
-// decidingControllers lists the objects that show the controller releases on which the verdict depends:
-// the core controller for per-pool versions, and the control plane provider for Kubernetes versions.
-func decidingControllers(desired *model.Snapshot) []model.Reference {
+// relevantControllerRefs names the default installations of the controllers whose release affects
+// rollouts: Cluster API's if a worker pool has its own version (a pin), and kubeadm's if a control
+// plane has a version.
+func relevantControllerRefs(desired *model.Snapshot) []model.Reference {
 	var refs []model.Reference
 	if slices.ContainsFunc(desired.All(), install.HasPins) {
 		refs = install.DefaultObjects(provider.ControllerLabelled("cluster-api"))
@@ -41,8 +43,9 @@ func decidingControllers(desired *model.Snapshot) []model.Reference {
 	return refs
 }
 
-// withControllers adds the referenced objects that exist and may be read to running.
-func withControllers(ctx context.Context, c *source.Cluster, running []*model.Object, refs []model.Reference) ([]*model.Object, error) {
+// appendLiveObjects appends the referenced objects to running, unless they are absent, forbidden or
+// already there.
+func appendLiveObjects(ctx context.Context, c *source.Cluster, running []*model.Object, refs []model.Reference) ([]*model.Object, error) {
 	for _, ref := range refs {
 		if slices.ContainsFunc(running, func(o *model.Object) bool { return o.Reference() == ref }) {
 			continue

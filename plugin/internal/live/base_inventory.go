@@ -25,7 +25,8 @@ type State struct {
 // the cluster objects read so far, which may be nil.
 type Units func(cluster *model.Snapshot) []*render.Unit
 
-// State is like Base, but also reads the input's units and the objects that they would prune.
+// State reads the live counterparts of the desired objects, as Base does. It adds the input's units,
+// and the objects that they would prune.
 func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, units Units, machineKinds []kinds.Link) (State, error) {
 	var pruning pruneInventory
 	var err error
@@ -39,7 +40,7 @@ func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, unit
 		return State{}, err
 	}
 	// Prefer the objects from Base, which has read them in the input's API version.
-	unread := lists.Filter(slices.Concat(pruning.definitions, pruning.pruned), func(object *model.Object) bool {
+	unread := lists.Filter(slices.Concat(pruning.liveUnits, pruning.pruned), func(object *model.Object) bool {
 		_, found := live.Get(object.GroupKind(), object.Namespace, object.Name)
 		return !found
 	})
@@ -48,13 +49,13 @@ func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, unit
 
 // pruneInventory is what the cluster shows about pruning by the input's units.
 type pruneInventory struct {
-	// definitions are the live units. pruned are the objects that they no longer apply, and the pools
-	// that would be deleted with those.
-	definitions, pruned []*model.Object
-	missing             []model.Problem
+	// pruned are the objects that the units no longer apply, and the pools that would be deleted with
+	// those.
+	liveUnits, pruned []*model.Object
+	missing           []model.Problem
 }
 
-func (conn *Connection) readPruneInventory(ctx context.Context, listings []source.Listing, desired *model.Snapshot, units Units) (pruneInventory, error) {
+func (conn *Connection) readPruneInventory(ctx context.Context, listings []source.Listing, desired *model.Snapshot, unitsOf Units) (pruneInventory, error) {
 	c, err := conn.Open()
 	if err != nil {
 		return pruneInventory{}, err
@@ -64,7 +65,7 @@ func (conn *Connection) readPruneInventory(ctx context.Context, listings []sourc
 		return pruneInventory{}, err
 	}
 	listed := reading.Snapshot()
-	found, err := inventory.Find(units(listed), listed, false)
+	found, err := inventory.Find(unitsOf(listed), listed, false)
 	if err != nil {
 		return pruneInventory{}, err
 	}
@@ -77,7 +78,7 @@ func (conn *Connection) readPruneInventory(ctx context.Context, listings []sourc
 	}
 
 	full := reading.Snapshot()
-	out := pruneInventory{definitions: listed.Every(inventory.Kinds...), pruned: full.All(), missing: slices.Clone(full.Problems())}
+	out := pruneInventory{liveUnits: listed.Every(inventory.Kinds...), pruned: full.All(), missing: slices.Clone(full.Problems())}
 	for _, p := range listed.Problems() {
 		if mayHideDeletion(p.Kind, found.Foreign) {
 			out.missing = append(out.missing, p)
@@ -114,7 +115,7 @@ func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.L
 	listed := map[string]bool{}
 	for _, r := range source.CheckResources() {
 		isUnit := slices.Contains(groups, r.Group)
-		isPool := r.Name == "*" || kinds.HasVerdict(r.GroupKind()) || r.Kind == "MachineSet"
+		isPool := r.Name == "*" || kinds.HasVerdict(r.GroupKind()) || r.Kind == "MachineSet" // "*" is any control plane
 		if !isUnit && !isPool {
 			continue
 		}
@@ -144,8 +145,8 @@ func cascadeDeleted(pruned, foreign []*model.Object) []*model.Object {
 	return out
 }
 
-// mayHideDeletion reports whether a refused list may hide the deletion of a pool. A pool's labels name
-// its unit, so a list of units matters only if the input lacks that unit.
+// mayHideDeletion reports whether a forbidden list may hide the deletion of a pool. A list of units
+// matters only if the labels of a pool name a unit of that kind that the input lacks.
 func mayHideDeletion(refused model.GroupKind, foreign []*model.Object) bool {
 	if !slices.Contains(inventory.Kinds, refused) {
 		return kinds.HasVerdict(refused)

@@ -12,9 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// deployedOfNodePools reads the machine templates and SSH keys that NodePools really run with, which
+// readDeployedNodePoolConfig reads the machine templates and SSH keys that NodePools really run with, which
 // may differ from their specs. A refusal makes only the verdicts unknown that need the object.
-func deployedOfNodePools(ctx context.Context, c *source.Cluster, desired *model.Snapshot, r *source.Reading) ([]*model.Object, error) {
+func readDeployedNodePoolConfig(ctx context.Context, c *source.Cluster, desired *model.Snapshot, r *source.Reading) ([]*model.Object, error) {
 	if len(r.Objects(nodepool.NodePoolKind)) == 0 {
 		return nil, nil
 	}
@@ -32,8 +32,8 @@ func deployedOfNodePools(ctx context.Context, c *source.Cluster, desired *model.
 	return append(templates, keys...), nil
 }
 
-// templatesOfStalledPools lists the machine templates of the pools whose spec the operator may not have
-// applied.
+// templatesOfStalledPools lists the machine templates of the NodePools whose spec the operator may not
+// have applied. A pool's Workload is its MachineDeployment or MachineSet.
 func templatesOfStalledPools(base *model.Snapshot) []model.Reference {
 	var refs []model.Reference
 	for _, p := range nodepool.NewFleet(base, nodepool.Parameters{}).Pools() {
@@ -53,8 +53,8 @@ func mayBeStalled(p *nodepool.Pool) bool {
 		return true
 	}
 
-	stops := reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Snapshots: []*model.Snapshot{p.Snapshot}})
-	return len(stops) > 0
+	reconcileFailures := reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Snapshots: []*model.Snapshot{p.Snapshot}})
+	return len(reconcileFailures) > 0
 }
 
 // namespacesWithSSHKey lists the control-plane namespaces of the HostedClusters whose SSH key is in the input.

@@ -56,7 +56,9 @@ func ValidateContext(flags *genericclioptions.ConfigFlags, name string) error {
 	if err == nil && len(raw.Clusters) == 0 && !hasServerAddress {
 		return ErrNoCluster
 	}
-	if _, exists := raw.Contexts[name]; exists || len(raw.Contexts) == 0 || name == "" && (hasServerAddress || isSet(flags.ClusterName)) {
+	_, exists := raw.Contexts[name]
+	needsNoContext := name == "" && (hasServerAddress || isSet(flags.ClusterName))
+	if exists || len(raw.Contexts) == 0 || needsNoContext {
 		return nil
 	}
 	names := slices.Sorted(maps.Keys(raw.Contexts))

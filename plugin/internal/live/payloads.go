@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Payloads reads the full ignition Secrets of each NodePool's deployed, completed and effective
-// payload, and its trust bundle.
+// Payloads reads the full ignition Secrets of the payloads that each NodePool is rolling to, last
+// completed or maintains, and its trust bundle.
 func Payloads(ctx context.Context, c *source.Cluster, nodePools []*nodepool.Pool) ([]*model.Object, error) {
 	return readEach(ctx, wantedPayloads(nodePools), func(ctx context.Context, w wantedPayload) (*model.Object, bool, error) {
 		return c.Get(ctx, w.Resource, w.namespace, w.name)

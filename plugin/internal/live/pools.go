@@ -31,9 +31,9 @@ func Pools(ctx context.Context, c *source.Cluster, requested []string, inShard f
 	// Find the namespaces that have machines. If NodePools or Clusters are forbidden, search more
 	// widely.
 	controlPlaneNamespaces := nodePoolControlPlanes(r, inShard)
-	refusals := r.Snapshot()
-	machineNamespaces := slices.Concat(controlPlaneNamespaces, clusterNamespaces(r, wasRefused(refusals, nodepool.NodePoolKind)))
-	if inShard != nil || wasRefused(refusals, pools.ClusterKind) {
+	owners := r.Snapshot()
+	machineNamespaces := slices.Concat(controlPlaneNamespaces, clusterNamespaces(r, wasRefused(owners, nodepool.NodePoolKind)))
+	if inShard != nil || wasRefused(owners, pools.ClusterKind) {
 		machineNamespaces = append(machineNamespaces, requested...)
 	}
 	machineNamespaces = lists.SortedUnique(machineNamespaces)
@@ -55,14 +55,14 @@ func Pools(ctx context.Context, c *source.Cluster, requested []string, inShard f
 		return r.Snapshot(), nil
 	}
 
-	rest, err := readControlPlanes(ctx, c, listIn, machineNamespaces, requested)
+	rest, err := readHostedControlPlanes(ctx, c, listIn, machineNamespaces, requested)
 	if err != nil {
 		return nil, err
 	}
 	if listIn != nil && len(rest.Objects(nodepool.MachineDeploymentKind))+len(rest.Objects(nodepool.MachineSetKind)) == 0 {
 		// Some clusters name their control-plane namespaces differently. Only a cluster-wide list finds
 		// those.
-		if rest, err = readControlPlanes(ctx, c, nil, machineNamespaces, requested); err != nil {
+		if rest, err = readHostedControlPlanes(ctx, c, nil, machineNamespaces, requested); err != nil {
 			return nil, err
 		}
 	}
@@ -106,7 +106,9 @@ func namespacesOf(list []*model.Object) []string {
 	return lists.Map(list, func(o *model.Object) string { return o.Namespace })
 }
 
-func readControlPlanes(ctx context.Context, c *source.Cluster, listIn, machineNamespaces, requested []string) (*source.Reading, error) {
+// readHostedControlPlanes lists machines and Secrets in the namespaces listIn or, if that is nil,
+// cluster-wide. If a cluster-wide list is forbidden, it falls back to the other namespaces.
+func readHostedControlPlanes(ctx context.Context, c *source.Cluster, listIn, machineNamespaces, requested []string) (*source.Reading, error) {
 	wanted := listings(source.ControlPlaneResources(), listIn, machineNamespaces)
 	secrets := source.Listing{Resource: source.SecretResource(), Otherwise: slices.Concat(machineNamespaces, requested)}
 	if listIn != nil {

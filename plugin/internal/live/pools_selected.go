@@ -22,9 +22,9 @@ func PoolsAndClusters(ctx context.Context, c *source.Cluster, requested []string
 	if err != nil {
 		return nil, err
 	}
-	refusals := r.Snapshot()
-	namespaces := clusterNamespaces(r, wasRefused(refusals, nodepool.NodePoolKind))
-	if wasRefused(refusals, pools.ClusterKind) {
+	owners := r.Snapshot()
+	namespaces := clusterNamespaces(r, wasRefused(owners, nodepool.NodePoolKind))
+	if wasRefused(owners, pools.ClusterKind) {
 		namespaces = append(namespaces, requested...)
 	}
 	if len(namespaces) == 0 {
@@ -41,7 +41,7 @@ func PoolsAndClusters(ctx context.Context, c *source.Cluster, requested []string
 
 // WithMachines adds to a result of PoolsAndClusters the machines of the given pools' clusters. It
 // returns false if a hosted control plane is not in the namespace that its name implies.
-func WithMachines(ctx context.Context, c *source.Cluster, r *source.Reading, nodePools []*model.Object, clusterPools []*pools.Pool) (*model.Snapshot, bool, error) {
+func WithMachines(ctx context.Context, c *source.Cluster, r *source.Reading, nodePools []*model.Object, clusterPools []*pools.Pool) (snapshot *model.Snapshot, complete bool, err error) {
 	var wanted []source.Listing
 	controlPlaneNamespaces := lists.SortedUnique(lists.Map(nodePools, ControlPlaneNamespace))
 	if len(controlPlaneNamespaces) > 0 {

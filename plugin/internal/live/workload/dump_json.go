@@ -51,7 +51,7 @@ func (d *dumpReader) readJSON(in *bufio.Reader, firstLine, itemDepth int) error 
 		switch {
 		case len(c.document)+len(c.batch) > maxPieceSize:
 			return d.errorAt(c.line, tooLarge)
-		case readErr == nil:
+		case readErr == nil: // read the next chunk
 		case !errors.Is(readErr, io.EOF):
 			return readErr
 		case c.depth > 0:
@@ -81,7 +81,7 @@ func (c *jsonSplitter) scan(chunk []byte) error {
 			c.depth++
 		case '}', ']':
 			c.depth--
-		case ',':
+		case ',': // may end an item
 		default:
 			continue
 		}

@@ -110,7 +110,8 @@ func (d *dumpReader) read(ctx context.Context, content io.Reader) (*workloadclus
 		// Unlike io.LimitReader, this one fails at its limit.
 		in = bufio.NewReaderSize(http.MaxBytesReader(nil, unzipped, maxUnzipped), 1<<16)
 	}
-	if hasMagic(in, 0, "PK\x03\x04") || hasMagic(in, 257, "ustar") {
+	isZipOrTar := hasMagic(in, 0, "PK\x03\x04") || hasMagic(in, 257, "ustar")
+	if isZipOrTar {
 		return d.loadInMemory(ctx, source.Options{Filenames: []string{stdin}, Stdin: in})
 	}
 

@@ -157,7 +157,7 @@ func withoutContainers(text []byte, column int) []byte {
 	for line := range bytes.Lines(text) {
 		content := bytes.TrimLeft(line, " ")
 		switch indent := len(line) - len(content); {
-		case content[0] == '\n', content[0] == '#':
+		case content[0] == '\n', content[0] == '#': // belongs to the current key
 		case indent < column:
 			dropping = false
 		case indent == column && content[0] != '-':

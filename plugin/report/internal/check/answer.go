@@ -25,9 +25,10 @@ func reasonsWithApproval(n predict.Change) []string {
 // NodePoolVerdictText says whether a NodePool rolls, and how. The proviso, such as " as far as is
 // known", is appended to "does not roll".
 func NodePoolVerdictText(n predict.Change, proviso string) string {
+	pool := *verdict.OfNodePool(n).Rollout
 	switch {
-	case AnswerOf(*verdict.OfNodePool(n).Rollout) == Deleted:
-		return "is deleted with " + machineCountText([]rollout.Rollout{*verdict.OfNodePool(n).Rollout})
+	case AnswerOf(pool) == Deleted:
+		return "is deleted with " + machineCountText([]rollout.Rollout{pool})
 	case n.How == gate.NewNodesOnly:
 		return "does not roll" + proviso + ": only new nodes get the new template"
 	case n.Change == predict.Removed && n.Rolls != nodepool.No:

@@ -212,7 +212,8 @@ func JSONView(d *Check) any {
 	}{document.HeadOf(&d.Base), d.Profile, rollout.ClusterAPI, document.NonNil(clusters), document.NonNil(d.Rollouts), d.NodePools, d.Units, d.Changes, d.Files, d.Notes, d.Approve, document.TailOf(&d.Base)}
 }
 
-// whyNotPlanned says why the change has no upgrade plan, or returns "".
+// whyNotPlanned says why the change has no upgrade plan, or returns "". Stuck is set if admission
+// accepts the change, but the controller then fails.
 func (c CheckedCluster) whyNotPlanned() string {
 	switch {
 	case c.Stuck != "":

@@ -175,8 +175,7 @@ func sharedCausesOf(list []rollout.Rollout) []sharedCause {
 	})
 }
 
-// furtherEdits describes the edits of all pools, except the first edit of each.
-func (r sharedCause) furtherEdits() []string {
+func (r sharedCause) editsAfterFirst() []string {
 	var out []string
 	for _, pool := range r.Rollouts {
 		for i, c := range pool.Edits() {
@@ -245,7 +244,7 @@ func sizeNote(r rollout.Rollout) string {
 	if r.Replaces() && !slices.Contains([]string{"", rollout.Replace, rollout.ReplaceUnlessUpdated, rollout.Deleted}, r.How) {
 		notes = append(notes, r.How)
 	}
-	if at := r.Due.Format(time.RFC3339); AnswerOf(r) == Later {
+	if at := r.Due.Format(time.RFC3339); AnswerOf(r) == Later { // Due is the time of a scheduled rollout
 		notes = append(notes, "at "+at)
 	} else if r.Replaces() && !r.Due.IsZero() {
 		notes = append(notes, "again at "+at)

@@ -67,7 +67,8 @@ func (g RuleGroup) Examples(limit int) []*model.Finding {
 	if limit == 0 || len(g) <= min(limit, 2) { // "and 1 more" would save nothing
 		return g
 	}
-	// Fields that differ only in a list index or a number have the same cause.
+	// Group by field path (or About, if there is no field). Paths that differ only in a number, such as
+	// a list index, have the same cause.
 	byField := lists.GroupBy(g, func(f *model.Finding) string { return cmp.Or(f.Field, f.About) })
 	causes := lists.GroupBy(byField, func(same RuleGroup) string {
 		path, _, _ := strings.Cut(cmp.Or(same[0].Field, same[0].About), " ")
@@ -122,7 +123,7 @@ func writeBriefFindings(p *display.Page, d *Check) {
 		switch {
 		case g[0].Suppressed != nil:
 			suppressed += len(g)
-		case len(g) == 1 || len(g) <= shownExamples && !g.restatesRollouts():
+		case len(g) == 1, len(g) <= shownExamples && !g.restatesRollouts():
 			for _, f := range g {
 				document.WriteFinding(p, document.Entry{Finding: *f})
 			}

@@ -106,8 +106,8 @@ func (m Impact) sections() []Section {
 	return out
 }
 
-// groupPools is like lists.Groups, but a group of adjacent pools is a subslice of the list instead of a
-// copy. That is the usual case, and a Rollout is large.
+// groupPools is like lists.GroupBy, but a group of adjacent pools is a subslice of the list instead of
+// a copy. That is the usual case, and a Rollout is large.
 func groupPools(list []rollout.Rollout, key func(rollout.Rollout) string) [][]rollout.Rollout {
 	indexes := make([]int, len(list))
 	for i := range indexes {
@@ -127,15 +127,16 @@ func groupPools(list []rollout.Rollout, key func(rollout.Rollout) string) [][]ro
 
 var listIndex = regexp.MustCompile(`\[\d+\]`)
 
-// groupByCause groups pools by their first cause. An edited line that affects several Clusters is one
-// cause. Other edits are grouped by field path.
+// groupByCause groups pools by their first cause (Because[0]). An edited line that affects several
+// Clusters is one cause. Other edits are grouped by field path.
 func groupByCause(list []rollout.Rollout) [][]rollout.Rollout {
-	firstOwner, shared := map[model.Position]string{}, map[model.Position]bool{}
+	firstOwner := map[model.Position]string{}
+	affectsSeveralClusters := map[model.Position]bool{}
 	for _, r := range list {
 		if len(r.Because) > 0 && r.Because[0].File != "" {
 			at := r.Because[0].Position
 			firstOwner[at] = cmp.Or(firstOwner[at], OwnerName(r))
-			shared[at] = shared[at] || firstOwner[at] != OwnerName(r)
+			affectsSeveralClusters[at] = affectsSeveralClusters[at] || firstOwner[at] != OwnerName(r)
 		}
 	}
 	return groupPools(list, func(r rollout.Rollout) string {
@@ -146,7 +147,7 @@ func groupByCause(list []rollout.Rollout) [][]rollout.Rollout {
 		if isRemoval(r, c) { // Via has the name of the removed object, so it would split the group
 			return c.Path
 		}
-		if shared[c.Position] {
+		if affectsSeveralClusters[c.Position] {
 			return fmt.Sprint(c.Position)
 		}
 		return listIndex.ReplaceAllString(c.Path, "") + strings.Join(c.Via, "\n")
@@ -192,8 +193,8 @@ const shownExamples = 3
 // Facts returns the lines of a section: the edits, their effect on the machine templates, the
 // approvals, and the pools.
 func (s Section) Facts(c document.Context) []Fact {
-	var edits, vias []string
-	var effects []effect
+	var edits, intermediates []string
+	var effects []templateEffect
 	for _, r := range s.Pools {
 		if len(r.Because) == 0 && r.Why != "" {
 			edits = append(edits, r.Why)
@@ -203,12 +204,12 @@ func (s Section) Facts(c document.Context) []Fact {
 			text, via := describeCause(r, cause)
 			text += document.PlaceSuffix(cause.Position)
 			if cause.Inside { // a difference inside a template, rather than an edit
-				effects = append(effects, effect{cause.Path, via + " " + text})
+				effects = append(effects, templateEffect{cause.Path, via + " " + text})
 				continue
 			}
 			edits = append(edits, text)
 			if via != "" {
-				vias = append(vias, via)
+				intermediates = append(intermediates, via)
 			}
 		}
 		effects = append(effects, templateEffects(r)...)
@@ -221,22 +222,22 @@ func (s Section) Facts(c document.Context) []Fact {
 		}
 	}
 	add("cause", edits)
-	add("through", vias)
+	add("through", intermediates)
 	add("template", effectTexts(effects))
 	add("allowed", s.approvalReasons())
 	return append(out, Fact{"where", s.poolNamesText(c.Style.Limit)})
 }
 
-// effect is a changed field of a machine template.
-type effect struct{ field, text string }
+// templateEffect is a changed field of a machine template.
+type templateEffect struct{ field, text string }
 
-func templateEffects(r rollout.Rollout) []effect {
-	return lists.Map(r.TemplateChanges, func(c rollout.TemplateChange) effect { return effect{c.Kind + c.Path, c.String()} })
+func templateEffects(r rollout.Rollout) []templateEffect {
+	return lists.Map(r.TemplateChanges, func(c rollout.TemplateChange) templateEffect { return templateEffect{c.Kind + c.Path, c.String()} })
 }
 
 // effectTexts returns one example for each changed field.
-func effectTexts(effects []effect) []string {
-	return lists.Map(lists.GroupBy(lists.Distinct(effects), func(e effect) string { return e.field }), func(same []effect) string {
+func effectTexts(effects []templateEffect) []string {
+	return lists.Map(lists.GroupBy(lists.Distinct(effects), func(e templateEffect) string { return e.field }), func(same []templateEffect) string {
 		if len(same) == 1 {
 			return same[0].text
 		}

@@ -82,10 +82,10 @@ func (g *planGraph) addSteps(c CheckedCluster) {
 			lastNodes = append(lastNodes, g.addNode(stepText(s, &controlPlaneVersion), predecessors, ""))
 			continue
 		}
-		verb, to := actionText(s)
+		prefix, suffix := actionText(s)
 		for _, batches := range [][][]string{s.MachineDeployments, s.MachinePools} {
 			if len(batches) > 0 {
-				lastNodes = append(lastNodes, g.addBatches(verb, to, batches, predecessors))
+				lastNodes = append(lastNodes, g.addBatches(prefix, suffix, batches, predecessors))
 			}
 		}
 	}
@@ -95,7 +95,7 @@ func (g *planGraph) addSteps(c CheckedCluster) {
 }
 
 // actionText returns the words before and after the pool names of a step.
-func actionText(s plan.Step) (verb, to string) {
+func actionText(s plan.Step) (prefix, suffix string) {
 	switch {
 	case s.Target == plan.Delete:
 		return "delete ", ""
@@ -106,16 +106,16 @@ func actionText(s plan.Step) (verb, to string) {
 }
 
 // addBatches adds a chain of nodes, one for each batch of pools, and returns the name of the last node.
-func (g *planGraph) addBatches(verb, to string, batches [][]string, from []string) string {
-	rest := 0
+func (g *planGraph) addBatches(prefix, suffix string, batches [][]string, from []string) string {
+	omitted := 0
 	if len(batches) > maxListed+1 {
-		batches, rest = batches[:maxListed], len(batches)-maxListed
+		batches, omitted = batches[:maxListed], len(batches)-maxListed
 	}
 	for _, batch := range batches {
-		from = []string{g.addNode(verb+batchText(batch)+to, from, "")}
+		from = []string{g.addNode(prefix+batchText(batch)+suffix, from, "")}
 	}
-	if rest > 0 {
-		from = []string{g.addNode(verb+strconv.Itoa(rest)+" more, one after the other"+to, from, "")}
+	if omitted > 0 {
+		from = []string{g.addNode(prefix+strconv.Itoa(omitted)+" more, one after the other"+suffix, from, "")}
 	}
 	return from[0]
 }

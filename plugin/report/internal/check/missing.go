@@ -12,10 +12,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// missingInput is the first missing input that makes the verdict unknown. The verdict names only this
-// one; the findings and "not evaluated" notes list the others.
+// missingInput is the first missing input that leaves it unknown whether machines roll. The verdict
+// line names only this one, and the "not evaluated" notes list the others.
 type missingInput struct {
-	part missingFor
+	scope missingFor
 	// description names the file, unit or object, and remedy says how to supply it.
 	description, remedy string
 }
@@ -47,7 +47,7 @@ var (
 func (d *Check) findMissing(unknown []rollout.Rollout, changes []evaluate.Change) missingInput {
 	for _, u := range d.unapprovedFirst(d.unrendered(changedUnits)) {
 		if n, found := d.noteOfUnit(u); found {
-			return missingInput{part: forUnit, description: u.briefFailure(), remedy: display.Clean(n.How)}
+			return missingInput{scope: forUnit, description: u.briefFailure(), remedy: display.Clean(n.How)}
 		}
 	}
 
@@ -74,16 +74,16 @@ func (d *Check) findMissing(unknown []rollout.Rollout, changes []evaluate.Change
 
 // unapprovedFirst moves the units that fail the check for lack of an approval to the front.
 func (d *Check) unapprovedFirst(units []Unit) []Unit {
-	refused := map[model.ObjectRef]bool{}
+	needsApproval := map[model.ObjectRef]bool{}
 	for _, f := range d.Findings() {
 		if f.Object != nil && f.Suppressed == nil && gate.Approvable(f.Rule) {
-			refused[objectKey(f.Object)] = true
+			needsApproval[objectKey(f.Object)] = true
 		}
 	}
 
 	var first, rest []Unit
 	for _, u := range units {
-		if refused[u.objectKey()] {
+		if needsApproval[u.objectKey()] {
 			first = append(first, u)
 		} else {
 			rest = append(rest, u)
@@ -171,12 +171,12 @@ const longestReason = 200
 
 func newMissingInput(part missingFor, n model.NotEvaluated) missingInput {
 	description := display.WithoutMiddle(display.Clean(n.Because), longestReason)
-	return missingInput{part: part, description: description, remedy: display.Clean(n.How)}
+	return missingInput{scope: part, description: description, remedy: display.Clean(n.How)}
 }
 
 // descriptionFor returns the description if the input is missing for that part, or else "".
 func (m missingInput) descriptionFor(part missingFor) string {
-	if m.part != part {
+	if m.scope != part {
 		return ""
 	}
 	return m.description

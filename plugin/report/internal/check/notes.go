@@ -11,14 +11,14 @@ import (
 )
 
 // Notes is the "not evaluated" section of a report: the checks that lacked input. Routine notes, which
-// nearly every run has, are collapsed into one line.
+// nearly every run has, are folded into one line.
 type Notes struct {
 	Shown   []document.Note
 	routine evidence.Routine
 	// hasImportant is true if there are notes besides the routine ones.
 	hasImportant bool
-	// baseIsManifest is true if the change was compared with files instead of a live cluster.
-	baseIsManifest bool
+	// comparedWithFiles is false if the change was compared with a live cluster.
+	comparedWithFiles bool
 }
 
 // notesOf returns the notes, without those that the verdict or a finding already states. With
@@ -32,9 +32,9 @@ func notesOf(d *Check, style display.Style) Notes {
 
 	important, routine := evidence.Fold(all, d.NodePools)
 	notes := Notes{
-		routine:        routine,
-		hasImportant:   len(important) > 0,
-		baseIsManifest: slices.ContainsFunc(routine, assumesBaseIsApplied),
+		routine:           routine,
+		hasImportant:      len(important) > 0,
+		comparedWithFiles: slices.ContainsFunc(routine, assumesBaseIsApplied),
 	}
 
 	v := VerdictOf(d)
@@ -97,7 +97,7 @@ func (n Notes) FoldedTitle() string {
 
 	subject := display.Count(len(n.routine), noun) + verb
 	switch {
-	case !n.baseIsManifest:
+	case !n.comparedWithFiles:
 		return subject + "further input"
 	case n.routine.NeedCluster() < len(n.routine):
 		return subject + "the cluster or other input"
@@ -110,7 +110,7 @@ func (n Notes) foldedLine() string {
 	if len(n.routine) == 1 {
 		advice = "see it with -o wide"
 	}
-	if n.baseIsManifest {
+	if n.comparedWithFiles {
 		advice = "use --base live, or " + advice
 	}
 	return n.FoldedTitle() + ": " + advice
@@ -119,7 +119,7 @@ func (n Notes) foldedLine() string {
 func writeNotes(p *display.Page, notes Notes) {
 	document.WriteNotes(p, notes.Shown)
 	switch {
-	case len(notes.routine) == 0:
+	case len(notes.routine) == 0: // nothing is folded
 	case len(notes.Shown) > 0:
 		p.Line(p.Wrap(notes.foldedLine(), "  ", "    "))
 	default:

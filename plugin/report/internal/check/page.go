@@ -23,35 +23,35 @@ func (d *Check) Text(style display.Style) string {
 	unaffectedLine := ""
 	affected := lists.Filter(blocks, func(b block) bool { return !b.isUnaffected })
 	unaffectedCount := len(blocks) - len(affected)
-	byCluster := func(p *display.Page) {
+	writeByCluster := func(p *display.Page) {
 		for _, b := range blocks {
 			b.write(p)
 		}
 		writeParagraph(p, unaffectedLine)
 	}
-	inFull := func(p *display.Page) { writeFullFindings(p, d) }
-	inBrief := func(p *display.Page) { writeBriefFindings(p, d) }
+	writeAllFindings := func(p *display.Page) { writeFullFindings(p, d) }
+	writeGroupedFindings := func(p *display.Page) { writeBriefFindings(p, d) }
 	fitsScreen := func(findings func(*display.Page)) bool {
 		unwrapped := style
 		unwrapped.Width = 0
-		return len(blocks) < ScreenLines && strings.Count(d.layOut(unwrapped, byCluster, findings), "\n") <= ScreenLines
+		return len(blocks) < ScreenLines && strings.Count(d.layOut(unwrapped, writeByCluster, findings), "\n") <= ScreenLines
 	}
 
 	// Replace the unaffected Clusters by their number if they are many, or if space is short.
-	if !style.Wide && unaffectedCount > 0 && (unaffectedCount > display.Few || !fitsScreen(inFull)) {
+	if !style.Wide && unaffectedCount > 0 && (unaffectedCount > display.Few || !fitsScreen(writeAllFindings)) {
 		blocks = affected
 		unaffectedLine = "Not affected" + VerdictOf(d).Proviso() + ": " + d.ownerCountText(unaffectedCount) + " (-o wide lists them)."
 	}
 
 	// Use the most detailed layout that fits. Grouping by cause does not shorten one Cluster with few causes.
-	if style.Wide || !d.repeatsCause(style.Limit) && fitsScreen(inFull) {
-		return d.layOut(style, byCluster, inFull)
+	if style.Wide || !d.repeatsCause(style.Limit) && fitsScreen(writeAllFindings) {
+		return d.layOut(style, writeByCluster, writeAllFindings)
 	}
 	isSmall := len(blocks) <= 1 && len(lists.FlatMap(VerdictOf(d).Impact.sections(), Section.sharedCauses)) <= shownExamples
-	if isSmall || fitsScreen(inBrief) {
-		return d.layOut(style, byCluster, inBrief)
+	if isSmall || fitsScreen(writeGroupedFindings) {
+		return d.layOut(style, writeByCluster, writeGroupedFindings)
 	}
-	return d.layOut(style, func(p *display.Page) { writeSections(p, d) }, inBrief)
+	return d.layOut(style, func(p *display.Page) { writeSections(p, d) }, writeGroupedFindings)
 }
 
 // layOut returns the whole report, with the given writers for the pools and the findings.
@@ -198,7 +198,7 @@ func CreatedLines(d *Check) []string {
 	var clusters, pools []string
 	for _, s := range ClusterSummaries(d) {
 		switch {
-		case s.isRefused():
+		case s.isRefused(): // nothing is created
 		case s.isNewCluster():
 			clusters = append(clusters, s.namespace+"/"+s.name)
 		default:

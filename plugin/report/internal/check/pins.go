@@ -22,7 +22,7 @@ func (d *Check) poolsDependingOnPins() []string {
 		}
 
 		pools := newlyPinnedPools(c.Change)
-		if c.Headroom != nil {
+		if c.Headroom != nil { // set only if pins limit the control plane's version
 			for _, stay := range c.Stays {
 				if stay.Why == "pinned" {
 					_, name, _ := strings.Cut(stay.Pool, "/")

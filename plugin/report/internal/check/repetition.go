@@ -10,10 +10,10 @@ import (
 // restatesNote reports whether the verdict and its next step already say everything that a "not
 // evaluated" note says, so that the report can omit the note.
 func (v *Verdict) restatesNote(n model.NotEvaluated) bool {
-	switch v.missing.part {
-	case forPool:
+	switch v.missing.scope {
+	case forPool: // the verdict quotes the note
 	case forInput:
-		// The verdict names the unknown parts instead, and never names the object.
+		// The verdict quotes this note only if no specific part is unknown, and without its object.
 		if v.hasUnknownParts() || n.Object != nil {
 			return false
 		}

@@ -23,8 +23,8 @@ func (d *Check) countRepeatedReplacements(rolling []rollout.Rollout) int {
 			key.kind, key.pool = r.Kind, r.Pool
 		}
 		times := 1
-		// Only a pool of a topology follows the steps of the upgrade plan.
-		if r.Group == "" && r.Kind != document.NodePoolKind && !r.ByImage {
+		isTopologyPool := r.Group == "" && r.Kind != document.NodePoolKind
+		if isTopologyPool && !r.ByImage { // only these follow the steps of the upgrade plan
 			times = max(1, upgrades[key])
 		}
 		total += times * *r.Machines

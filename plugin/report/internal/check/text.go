@@ -61,7 +61,7 @@ func writeVerdicts(p *display.Page, s ClusterSummary) {
 		return
 	}
 	rolling, later, unknown := s.PoolsWithAnswer(rollout.Yes), s.PoolsWithAnswer(Later), s.PoolsWithAnswer(rollout.Unknown)
-	if Rank(s.Rollouts...) == len(Outcomes) {
+	if noneAffected := Rank(s.Rollouts...) == len(Outcomes); noneAffected {
 		p.Line("  nothing rolls" + s.Proviso)
 		writePoolLine(p, "creates", lists.Filter(s.Rollouts, isNew))
 		return
@@ -108,7 +108,7 @@ func writeCause(p *display.Page, cause sharedCause) {
 		p.Line(p.Wrap("through "+display.Clean(cause.Via), "    ", "      "))
 	}
 	if p.Wide {
-		for _, text := range cause.furtherEdits() {
+		for _, text := range cause.editsAfterFirst() {
 			p.Line(p.Wrap(display.Clean(text), "    ", "      "))
 		}
 	}
@@ -172,7 +172,7 @@ func writeForecast(p *display.Page, f *nodepool.Forecast) {
 	for i, reconcile := range f.Passes {
 		text := strings.Join(reconcile.Does, "; ")
 		switch {
-		case reconcile.State == state || reconcile.State == nodepool.Undetermined:
+		case reconcile.State == state || reconcile.State == nodepool.Undetermined: // no new state to name
 		case state == nodepool.Undetermined:
 			text = string(reconcile.State) + ": " + text
 		default:

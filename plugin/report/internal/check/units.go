@@ -74,15 +74,14 @@ func CoverageOf(d *Check, style display.Style) []string {
 	return out
 }
 
-// unreadFiles returns how many changed files the verdict reports as not read by any unit. It is 0 if
-// they are all documentation. Otherwise documentation is counted too, so that all formats show the same
-// number.
-func (d *Check) unreadFiles() int {
-	passing := len(lists.Filter(d.Changes, func(c evaluate.Change) bool { return c.PassesUnread }))
-	if passing == 0 || d.Files == nil {
-		return passing
+// countUnreadFiles returns how many changed files no unit reads. It is 0 if they are all documentation.
+// Otherwise it includes documentation, so that all formats show the same number.
+func (d *Check) countUnreadFiles() int {
+	unreadNonDocs := len(lists.Filter(d.Changes, func(c evaluate.Change) bool { return c.PassesUnread }))
+	if unreadNonDocs == 0 || d.Files == nil {
+		return unreadNonDocs
 	}
-	return max(passing, d.Files.Unread)
+	return max(unreadNonDocs, d.Files.Unread)
 }
 
 // filesText counts the changed files that were left out, unless the verdict has done so.

@@ -22,8 +22,8 @@ type Verdict struct {
 	// Impact holds the affected pools.
 	Impact Impact
 	status runStatus
-	// waived is true if the run passes only because of --fail-on never.
-	waived bool
+	// failureWaived is true if the run passes only because of --fail-on never.
+	failureWaived bool
 	// failingCount counts the findings of the worst severity that fails the run.
 	failingCount int
 	severity     model.Severity
@@ -37,14 +37,14 @@ type Verdict struct {
 	// refusedObjects are the other objects that admission rejects.
 	refusedObjects []model.ObjectRef
 	// replacements is 0 unless a chained upgrade replaces machines more than once.
-	replacements int
-	cannotStart  bool
-	cannotDrain  bool
+	replacements           int
+	newMachinesCannotStart bool
+	cannotDrain            bool
 
 	// unknown and unknownEmpty are the pools with an unknown verdict. The latter have no machines.
 	unknown, unknownEmpty []rollout.Rollout
-	// unrendered counts the changed units, such as HelmReleases, that could not be rendered.
-	unrendered int
+	// unrenderedUnits counts the changed units, such as HelmReleases, that could not be rendered.
+	unrenderedUnits int
 	// unaccounted are the changed objects and files that no rule evaluated.
 	unaccounted []evaluate.Change
 	// lacksEssentialInput is true if input is missing that any pool may depend on. gateReportsUnknown
@@ -104,11 +104,11 @@ func (d *Check) computeVerdict() *Verdict {
 	v := &Verdict{
 		Impact:               d.impact(),
 		coverage:             record,
-		unrendered:           len(d.unrendered(changedUnits)),
+		unrenderedUnits:      len(d.unrendered(changedUnits)),
 		unaccounted:          d.unaccounted(),
 		lacksEssentialInput:  len(record.Gaps(coverage.Rollouts, coverage.Whole)) > 0,
 		unreadParts:          len(record.Gaps(coverage.Rollouts, coverage.Part)),
-		unreadFiles:          d.unreadFiles(),
+		unreadFiles:          d.countUnreadFiles(),
 		changedControllers:   advisory.Changed(d.Result.Findings),
 		poolsDependingOnPins: d.poolsDependingOnPins(),
 		notCovered:           d.changesWithDisposition(evaluate.NotCovered),
@@ -144,7 +144,7 @@ func (d *Check) computeVerdict() *Verdict {
 	v.setRefusals(d)
 	v.applyFindings(d.Findings())
 	if d.FailOn == "never" && v.status >= failed {
-		v.waived = d.outcome(d.FailOn).Status == coverage.Passed
+		v.failureWaived = d.outcome(d.FailOn).Status == coverage.Passed
 	}
 	return v
 }
@@ -215,11 +215,11 @@ func (v *Verdict) applyFindings(findings []*model.Finding) {
 			v.gateReportsUnknown = true
 		}
 		switch {
-		case f.Suppressed != nil:
+		case f.Suppressed != nil: // does not count
 		case gate.Enforces(f.Rule):
 			v.status = blocked
 		case slices.Contains(startRules, f.Rule) && f.Severity == model.Error:
-			v.cannotStart = true
+			v.newMachinesCannotStart = true
 		case f.Rule == drain.BlockedRule:
 			v.cannotDrain = true
 		case f.Rule == "admission/unknown-field":
@@ -228,19 +228,19 @@ func (v *Verdict) applyFindings(findings []*model.Finding) {
 	}
 }
 
-// mayReachAnyPool reports whether something was not evaluated that could affect any pool.
-func (v *Verdict) mayReachAnyPool() bool {
-	return len(v.unaccounted)+v.unrendered > 0 || v.lacksEssentialInput
+// mayAffectAnyPool reports whether something was not evaluated that could affect any pool.
+func (v *Verdict) mayAffectAnyPool() bool {
+	return len(v.unaccounted)+v.unrenderedUnits > 0 || v.lacksEssentialInput
 }
 
 // hasUnknownParts reports whether a specific pool, change or unit could not be evaluated.
 func (v *Verdict) hasUnknownParts() bool {
-	return len(v.unknown)+len(v.unaccounted)+v.unrendered > 0
+	return len(v.unknown)+len(v.unaccounted)+v.unrenderedUnits > 0
 }
 
 // mayRoll reports whether machines may roll besides those that are known to.
 func (v *Verdict) mayRoll() bool {
-	return len(v.unknown) > 0 || v.mayReachAnyPool() || v.gateReportsUnknown
+	return len(v.unknown) > 0 || v.mayAffectAnyPool() || v.gateReportsUnknown
 }
 
 func mayBeDeleted(r rollout.Rollout) bool {

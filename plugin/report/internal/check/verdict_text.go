@@ -21,7 +21,7 @@ func (v *Verdict) String() string {
 	if v.status == blocked {
 		text = display.JoinNonEmpty(": ", "not allowed", text)
 	}
-	if v.waived && text != "" {
+	if v.failureWaived && text != "" {
 		text += "; passes only because of --fail-on never"
 	}
 	return text
@@ -70,22 +70,22 @@ func (v *Verdict) Assumption() string {
 
 // Guide returns the address of the help page if the gate blocks the change, or else "".
 func (v *Verdict) Guide() string {
-	if v.status != blocked || v.waived {
+	if v.status != blocked || v.failureWaived {
 		return ""
 	}
 	return project.FileURL("docs/guides/blocked.md")
 }
 
-// summary joins the parts of the verdict. Failed checks and refusals come first, because no approval
-// overrides them. "Nothing rolls" is preceded by whatever else fails the run. The describe function
+// summary joins the parts of the verdict, as in "rolls 6 machines in 2 pools; 1 change excluded".
+// Failed checks and refusals come first, because no approval overrides them. The describe function
 // words a list of pools.
 func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
-	var now []string
+	var rollsNow []string
 	if list := v.Impact[Deleted]; len(list) > 0 {
-		now = append(now, "deletes "+describe(list))
+		rollsNow = append(rollsNow, "deletes "+describe(list))
 	}
 	if list := v.Impact[rollout.Yes]; len(list) > 0 {
-		now = append(now, "rolls "+describe(list)+v.rolloutWarnings())
+		rollsNow = append(rollsNow, "rolls "+describe(list)+v.rolloutWarnings())
 	}
 	later := ""
 	if list := v.Impact[Later]; len(list) > 0 {
@@ -94,15 +94,15 @@ func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
 
 	// The coverage caveat names each incomplete check. It omits the rollout check if unknownText or
 	// nothingRollsText already says what is missing.
-	unreported := v.coverage
+	caveatCoverage := v.coverage
 	if v.mayRoll() {
-		unreported = v.coverage.Without(coverage.Rollouts)
+		caveatCoverage = v.coverage.Without(coverage.Rollouts)
 	}
 
 	parts := []string{v.refusalText()}
 	switch {
-	case len(now) > 0, later != "" && v.mayRoll(): // pools are known to roll
-		parts = slices.Concat(parts, now, []string{later, v.unknownText()})
+	case len(rollsNow) > 0, later != "" && v.mayRoll(): // pools are known to roll
+		parts = slices.Concat(parts, rollsNow, []string{later, v.unknownText()})
 	case v.mayRoll():
 		parts = append(parts, v.mayRollText()+v.unknownText())
 	case later != "": // only scheduled rollouts
@@ -110,16 +110,16 @@ func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
 	case v.noRolloutReason != noPools: // nothing rolls
 		parts = []string{cmp.Or(v.refusalText(), v.failureText()), v.nothingRollsText(), v.unreadText()}
 		if v.unreadParts > 0 && v.status != incomplete {
-			unreported = v.coverage.Without(coverage.Rollouts)
+			caveatCoverage = v.coverage.Without(coverage.Rollouts)
 		}
 	case v.coverage.Caveat() != "": // no pools, and an incomplete check
 		parts = []string{cmp.Or(v.refusalText(), v.failureText())}
 	}
 
 	if v.status == incomplete {
-		parts = slices.Insert(parts, 0, unreported.Caveat())
+		parts = slices.Insert(parts, 0, caveatCoverage.Caveat())
 	} else {
-		parts = append(parts, unreported.Caveat())
+		parts = append(parts, caveatCoverage.Caveat())
 	}
 
 	parts = slices.Concat(v.failedChecks.texts, parts, v.caveats())
@@ -136,7 +136,7 @@ func (v *Verdict) mayRollText() string {
 		return "machines may roll, and no gate is set: "
 	case v.status == allowed:
 		return "machines may roll, which is allowed: "
-	case v.waived:
+	case v.failureWaived:
 		return "machines may roll: "
 	}
 	return "unknown whether anything rolls, because "
@@ -176,7 +176,7 @@ func (v *Verdict) rolloutWarnings() string {
 		}
 		text += display.Count(v.replacements, "replacement")
 	}
-	if v.cannotStart {
+	if v.newMachinesCannotStart {
 		text += ", but new machines would not start"
 	}
 	return text
@@ -191,7 +191,7 @@ func (v *Verdict) unknownText() string {
 	if len(v.unaccounted) > 0 {
 		parts = append(parts, display.SomeOf(v.unaccounted, 1, evaluate.Change.Title)+" could not be evaluated")
 	}
-	if v.unrendered > 0 {
+	if v.unrenderedUnits > 0 {
 		text := v.unrenderedText()
 		if v.breaksBuild {
 			text += "; the change does not build"
@@ -211,9 +211,9 @@ func (v *Verdict) unrenderedText() string {
 	first := v.missing.descriptionFor(forUnit)
 	switch {
 	case first == "":
-		return display.Count(v.unrendered, "changed unit") + " could not be rendered"
-	case v.unrendered > 1:
-		return first + "; " + display.Count(v.unrendered-1, "more changed unit") + " could not be rendered"
+		return display.Count(v.unrenderedUnits, "changed unit") + " could not be rendered"
+	case v.unrenderedUnits > 1:
+		return first + "; " + display.Count(v.unrenderedUnits-1, "more changed unit") + " could not be rendered"
 	}
 	return first
 }
@@ -275,7 +275,7 @@ func (v *Verdict) unreadText() string {
 // Proviso returns the suffix for each statement that a Cluster or NodePool does not roll: " as far as
 // is known", or "".
 func (v *Verdict) Proviso() string {
-	if v.mayReachAnyPool() {
+	if v.mayAffectAnyPool() {
 		return asFarAsKnown
 	}
 	return ""

@@ -58,8 +58,8 @@ func fitGitHubLimit(findings []annotation, notes []document.Note) []annotation {
 		return append(findings, lists.Map(notes, noteAnnotation)...)
 	}
 
-	missing := combineNotes(notes)
-	room = map[string]int{"error": githubLimit, "warning": githubLimit, "notice": githubLimit - len(missing) - 1}
+	combinedNotes := combineNotes(notes)
+	room = map[string]int{"error": githubLimit, "warning": githubLimit, "notice": githubLimit - len(combinedNotes) - 1}
 	var out []annotation
 	omitted := map[string]int{}
 	for _, a := range findings {
@@ -70,7 +70,7 @@ func fitGitHubLimit(findings []annotation, notes []document.Note) []annotation {
 		}
 	}
 
-	out = append(out, missing...)
+	out = append(out, combinedNotes...)
 	if len(omitted) == 0 {
 		return out
 	}

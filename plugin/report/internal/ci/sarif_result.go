@@ -35,10 +35,12 @@ func sarifResult(c document.Context, f *model.Finding) jsonObject {
 	if f.Fix != nil && f.Fix.Description != "" {
 		text += "\nFix: " + display.Clean(f.Fix.Description)
 	}
+	// The first entries of Related are the positions of the steps in Path, which codeFlows writes.
+	related := lists.Map(f.Related[min(len(f.Path), len(f.Related)):], func(r model.Related) jsonObject { return relatedLocation(c, r) })
 	r := jsonObject{
 		"ruleId": f.Rule, "kind": "fail", "level": sarifLevel(f.Severity), "message": message(text),
 		"partialFingerprints": jsonObject{"rolloutPin/v1": f.Fingerprint()},
-		"relatedLocations":    lists.Filter(lists.Map(f.Related[min(len(f.Path), len(f.Related)):], func(r model.Related) jsonObject { return relatedLocation(c, r) }), func(l jsonObject) bool { return len(l) > 0 }),
+		"relatedLocations":    lists.Filter(related, func(l jsonObject) bool { return len(l) > 0 }),
 		"codeFlows":           codeFlows(c, f),
 		"properties":          jsonObject{"field": display.Clean(f.Field), "assumed": f.Assumed}.withoutEmpty(),
 	}.withoutEmpty()

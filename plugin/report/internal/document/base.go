@@ -149,11 +149,11 @@ func BaseText(b *Base, style display.Style) string {
 }
 
 // kindsSuffix returns a text such as " of 3 kinds" if there are many entries and some repeat.
-func (k groupCounts) kindsSuffix(s model.Severity, n int) string {
-	if n <= display.Few || k[s] == n {
+func (counts groupCounts) kindsSuffix(s model.Severity, n int) string {
+	if n <= display.Few || counts[s] == n {
 		return ""
 	}
-	return " of " + display.Count(k[s], "kind")
+	return " of " + display.Count(counts[s], "kind")
 }
 
 // Pointers returns a pointer to each element.

@@ -44,7 +44,7 @@ func (l *Line) quotedCause() causeCell {
 
 	segments := strings.Split(c.Message, ": ")
 	switch {
-	case c.Condition == "":
+	case c.Condition == "": // our own words, which have no reason
 	case lacksMessage(c):
 		segments = []string{cmp.Or(c.Reason, c.Message)}
 	case !strings.Contains(c.Message, c.Reason):

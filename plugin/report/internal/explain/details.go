@@ -141,6 +141,7 @@ func NamedFacts(p *nodepool.Pool) []namedFact {
 
 const factNameWidth = 26
 
+// writeFact writes a row with a name, a value and its Basis (where it was read).
 func (s *nodePoolDetailsWriter) writeFact(name string, f nodepool.Fact) {
 	value := cmp.Or(f.Value, "(none)")
 	if !f.Known {
@@ -148,9 +149,9 @@ func (s *nodePoolDetailsWriter) writeFact(name string, f nodepool.Fact) {
 	}
 	value = display.Clean(value)
 	head := fmt.Sprintf("  %-*s %-12s", factNameWidth, name, value)
-	hanging := strings.Repeat(" ", utf8.RuneCountInString("  ")+factNameWidth+14)
-	text := s.Wrap(ShortenAndClean(f.Basis), hanging, hanging)
-	text = strings.TrimPrefix(text, hanging)
+	basisIndent := strings.Repeat(" ", utf8.RuneCountInString("  ")+factNameWidth+14)
+	text := s.Wrap(ShortenAndClean(f.Basis), basisIndent, basisIndent)
+	text = strings.TrimPrefix(text, basisIndent)
 	if !f.Known {
 		head = strings.Replace(head, value, s.Yellow(value), 1)
 	}

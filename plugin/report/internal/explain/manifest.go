@@ -215,6 +215,7 @@ func rollingFields(kind *provider.Kind) []string {
 		if rule.Effect != provider.Replace && rule.Effect != provider.InPlace {
 			continue
 		}
+		// Paths with these prefixes are in other objects than the provider's.
 		for _, field := range rule.Fields {
 			isProviderField := !strings.HasPrefix(field, "MachinePool") && !strings.HasPrefix(field, "BootstrapConfig") && !strings.HasPrefix(field, "Cluster.")
 			if isProviderField && !strings.HasSuffix(field, "infrastructureRef") {

@@ -90,7 +90,7 @@ func (p poolPage) text(s display.Style) string {
 
 	wait := []pageSection{{title: s.Cyan("Waiting"), titleWidth: len("Waiting"), lead: display.Sentence(p.wait.Sentence), entries: plainParagraphs(4, p.waitDetails()...), priority: priorityCause}}
 	head := append([]pageSection{p.head(s)}, p.machineSections(s)...)
-	why := []pageSection{
+	causeSections := []pageSection{
 		{title: s.Cyan("Cause"), titleWidth: len("Cause"), lead: p.causeSummary(), entries: p.withShortChain(s).causeParagraphs(), priority: priorityCause},
 		{title: s.Cyan("What to do"), entries: plainParagraphs(3, p.whatToDo()...), priority: priorityAdvice},
 		{title: s.Cyan("What changed"), entries: plainParagraphs(2, p.otherEdits()...), priority: priorityEdits},
@@ -102,9 +102,9 @@ func (p poolPage) text(s display.Style) string {
 
 	// In a normal rollout, the user knows the edits, so the wait comes first. Any other cause comes
 	// before the wait.
-	answer := slices.Concat(why, wait)
+	answer := slices.Concat(causeSections, wait)
 	if p.editsAreCause() {
-		answer = slices.Concat(wait, why)
+		answer = slices.Concat(wait, causeSections)
 	}
 	return layOutPage(s, slices.Concat(head, answer, closing, p.kindSections(s)), pageLines-findingLines)
 }
@@ -294,7 +294,7 @@ func (l *Line) briefFindings(s display.Style) string {
 	}
 	more := "-o wide shows the evidence"
 	switch n := len(l.otherObservations()); n {
-	case 0:
+	case 0: // nothing to add
 	case 1:
 		more += " with 1 more condition or Event"
 	default:
@@ -324,8 +324,8 @@ func findingParagraph(f model.Finding, text string, s display.Style) paragraph {
 	}
 }
 
-// payloadSection says what a rollout changes in the ignition payload of the nodes. The check of its
-// hash is shown only with -o wide or --payloads.
+// payloadSection says what a rollout changes in the ignition payload of the nodes. With -o wide or
+// --payloads, it also says whether the payload matches its hash.
 func payloadSection(s display.Style, pool *nodepool.Pool) pageSection {
 	p := pool.Payload
 	var texts []string

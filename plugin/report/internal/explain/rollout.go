@@ -27,7 +27,7 @@ func (s *nodePoolDetailsWriter) writeRollout() {
 // WorkloadUpdateText says whether and why the operator's next reconcile updates the NodePool's workload
 // (its MachineDeployment or MachineSet).
 func WorkloadUpdateText(p *nodepool.Pool) string {
-	g := p.Gates
+	g := p.Gates // for each possible cause, whether it updates the workload
 	causesByAnswer := map[nodepool.Answer][]string{}
 	for _, c := range []struct {
 		cause  string

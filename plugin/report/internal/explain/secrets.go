@@ -18,8 +18,9 @@ var fateColor = map[nodepool.Fate]func(display.Style, string) string{
 	nodepool.UnknownFate: display.Style.Yellow, nodepool.Leftover: display.Style.Faint,
 }
 
-// secretsSection describes the state of a NodePool's ignition Secrets, and what happens to each. If
-// several states are possible, it says what they agree on.
+// secretsSection describes a NodePool's state, which decides the ignition Secrets that the operator
+// keeps, and then what happens to each Secret. If the input allows several states, it says what they
+// agree on.
 func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 	summary := secretstate.Of(p)
 	out := pageSection{
@@ -59,8 +60,8 @@ func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 	return out
 }
 
-// deferredChangeText describes a payload change that the operator defers, or returns "". At most the
-// hash is known, because the operator writes the payload to a Secret only when it rolls out.
+// deferredChangeText describes a change of the ignition payload that the user did not request and that
+// the operator defers, or returns "". Only its hash can be known, since no Secret has it yet.
 func deferredChangeText(p *nodepool.Pool, wide bool) string {
 	if p.State != nodepool.ManagementDrift && p.State != nodepool.ContinuedRollout {
 		return ""
@@ -77,26 +78,25 @@ func deferredChangeText(p *nodepool.Pool, wide bool) string {
 	return what + " Nodes get it with your next edit of the pool's configuration or release."
 }
 
-// stateSentences explains the state. If the possible states treat the Secrets differently, it names the
-// input that would decide between them, and warns of the risk.
 func stateSentences(p *nodepool.Pool, summary secretstate.Summary, wide bool) []string {
 	sentences := []string{display.Sentence(summary.Meaning()), deferredChangeText(p, wide)}
 
-	if !summary.Alike && p.Decider != nil {
+	secretsAreUncertain := !summary.Alike // the possible states keep different Secrets
+	if missingFact := p.Decider; secretsAreUncertain && missingFact != nil {
 		remedy := secretstate.Settle(p)
 		if wide {
-			remedy = "add " + p.Decider.Fact + ": " + p.Decider.How
+			remedy = "add " + missingFact.Fact + ": " + missingFact.How
 		}
 		sentences = append(sentences, display.Sentence("to be sure, "+remedy))
 	}
-	if hazard := secretstate.Hazard(summary.States); hazard != "" && !summary.Alike {
+	if hazard := secretstate.Hazard(summary.States); hazard != "" && secretsAreUncertain {
 		sentences = append(sentences, display.Sentence("warning: "+hazard))
 	}
 	return lists.Filter(sentences, func(text string) bool { return text != "" })
 }
 
-// SortedVerdicts returns the verdict for each Secret: first those of the effective payload hash, then
-// of the deployed and the completed hash.
+// SortedVerdicts returns what happens to each Secret, ordered by payload hash: the one that the
+// operator maintains, the one being deployed, the last completed one, then others.
 func SortedVerdicts(p *nodepool.Pool) []nodepool.Verdict {
 	order := []string{p.EffectiveHash, p.Hashes.Deployed.Value, p.Hashes.Completed.Value}
 	rank := func(v nodepool.Verdict) int {

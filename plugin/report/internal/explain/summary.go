@@ -54,51 +54,51 @@ func (d *Explain) footer(lines []*Line, style display.Style) []string {
 	return out
 }
 
-// stateNotes returns the footnotes for pools with several possible states. They name the alternatives
-// to a marked state, and warn if a possible state is hazardous.
+// stateNotes returns the footnotes for pools whose state is uncertain. They name the alternatives to
+// the state in the table, and warn if a possible state puts Secrets at risk.
 func stateNotes(lines []*Line, limit int) []string {
-	others := map[nodepool.State][]nodepool.State{}
-	var endangered []string
+	alternatives := map[nodepool.State][]nodepool.State{}
+	var poolsAtRisk []string
 	var hazard string
 	for _, l := range lines {
 		switch text := secretstate.Hazard(l.candidates); {
 		case l.showsOneOfSeveralStates():
-			others[l.candidates[0]] = append(others[l.candidates[0]], l.candidates[1:]...)
+			alternatives[l.candidates[0]] = append(alternatives[l.candidates[0]], l.candidates[1:]...)
 		case text != "" && l.Reason() != health.Manifest:
 			hazard = text
-			endangered = append(endangered, l.Namespace+"/"+l.Name)
+			poolsAtRisk = append(poolsAtRisk, l.Namespace+"/"+l.Name)
 		}
 	}
 
 	var notes []string
-	for _, ordinary := range slices.Sorted(maps.Keys(others)) {
-		states := append([]nodepool.State{ordinary}, lists.SortedUnique(others[ordinary])...)
+	for _, shownState := range slices.Sorted(maps.Keys(alternatives)) {
+		states := append([]nodepool.State{shownState}, lists.SortedUnique(alternatives[shownState])...)
 		notes = append(notes, secretstate.Footnote(states)+".")
 	}
-	if len(endangered) > 0 {
-		notes = append(notes, "Warning: for "+display.Some(endangered, limit)+", "+hazard+".")
+	if len(poolsAtRisk) > 0 {
+		notes = append(notes, "Warning: for "+display.Some(poolsAtRisk, limit)+", "+hazard+".")
 	}
 	return notes
 }
 
 // clustersWithIssues names the clusters whose pools have errors or warnings, the worst first.
 func clustersWithIssues(lines []*Line, limit int) string {
-	type trouble struct {
+	type issueCounts struct {
 		name             string
 		errors, warnings int
 	}
-	byName := map[string]trouble{}
+	byName := map[string]issueCounts{}
 	for _, l := range lines {
 		errors, warnings, _ := model.CountBySeverity(l.findings)
 		if errors+warnings > 0 {
 			t := byName[l.Context+l.Namespace+"/"+l.Cluster]
-			byName[l.Context+l.Namespace+"/"+l.Cluster] = trouble{l.Namespace + "/" + l.Cluster, t.errors + errors, t.warnings + warnings}
+			byName[l.Context+l.Namespace+"/"+l.Cluster] = issueCounts{l.Namespace + "/" + l.Cluster, t.errors + errors, t.warnings + warnings}
 		}
 	}
-	list := slices.SortedFunc(maps.Values(byName), func(a, b trouble) int {
+	list := slices.SortedFunc(maps.Values(byName), func(a, b issueCounts) int {
 		return cmp.Or(cmp.Compare(b.errors, a.errors), cmp.Compare(b.warnings, a.warnings), cmp.Compare(a.name, b.name))
 	})
-	return display.SomeOf(list, limit, func(t trouble) string {
+	return display.SomeOf(list, limit, func(t issueCounts) string {
 		return t.name + " (" + display.Count(t.errors, "error") + ", " + display.Count(t.warnings, "warning") + ")"
 	})
 }

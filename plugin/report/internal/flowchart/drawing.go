@@ -49,7 +49,7 @@ type drawnArrow struct {
 
 // columnCenters returns the x coordinate of each column of a chart.
 func columnCenters(f flow) map[int]int {
-	if f.name == singleFlow.name {
+	if f.name == immediateFlow.name {
 		return map[int]int{0: 107, 1: 350, 2: 600, 3: 843}
 	}
 	return map[int]int{0: 107, 1: 350, rootColumn: 492, 2: 634, 3: 878, 4: 1121}
@@ -98,8 +98,8 @@ func drawBox(f flow, n flowNode, top int) drawnBox {
 func (b drawnBox) centre() (x, y int) { return b.X + b.Width/2, b.Y + b.Height/2 }
 
 // drawArrow returns a straight arrow between boxes in one column or row, and else one with corners.
-func drawArrow(w edge, chart string, from, to drawnBox) drawnArrow {
-	a := drawnArrow{ID: arrowID(chart, w), Text: yesNo(w.yes)}
+func drawArrow(e edge, chart string, from, to drawnBox) drawnArrow {
+	a := drawnArrow{ID: arrowID(chart, e), Text: yesNo(e.yes)}
 	fx, fy := from.centre()
 	tx, ty := to.centre()
 	startX, endX, direction := from.X+from.Width, to.X, 1
@@ -131,11 +131,11 @@ func downArrowhead(x, y int) string { return fmt.Sprintf("M%d %dl-5 -9h10z", x, 
 
 func sideArrowhead(x, y, sign int) string { return fmt.Sprintf("M%d %dl%d -5v10z", x, y, -9*sign) }
 
-func arrowID(chart string, w edge) string {
-	if w.yes {
-		return chart + "-" + w.from + "-yes"
+func arrowID(chart string, e edge) string {
+	if e.yes {
+		return chart + "-" + e.from + "-yes"
 	}
-	return chart + "-" + w.from + "-no"
+	return chart + "-" + e.from + "-no"
 }
 
 // Marks are the parts of a chart to highlight for one pool.
@@ -177,4 +177,4 @@ func Marked(p *nodepool.Pool, drawn map[string]Drawing) []Marks {
 }
 
 // Drawings returns the layouts of all charts.
-func Drawings() []Drawing { return []Drawing{draw(dualFlow), draw(singleFlow)} }
+func Drawings() []Drawing { return []Drawing{draw(deferringFlow), draw(immediateFlow)} }

@@ -46,8 +46,8 @@ func (f flow) node(id string) flowNode {
 	return flowNode{}
 }
 
-// dualFlow is the decision of the operator generations B and C, which can defer a payload change.
-var dualFlow = flow{"dual", []flowNode{
+// deferringFlow is the decision of the operator generations B and C, which can defer a payload change.
+var deferringFlow = flow{"dual", []flowNode{
 	{id: "asked", question: nodepool.AskOutdated, yes: "differs", no: "drifts", column: rootColumn},
 	{id: "drifts", question: nodepool.AskDeployedDiffers, yes: "management", no: "completed", column: 1, level: 3},
 	{id: "management", state: nodepool.ManagementDrift, column: 0, level: 3},
@@ -71,8 +71,8 @@ var dualFlow = flow{"dual", []flowNode{
 	{id: "superseded2", state: nodepool.SupersededRollout, column: 4, level: 17},
 }}
 
-// singleFlow is the decision of generation A, which rolls out every payload change.
-var singleFlow = flow{"single", []flowNode{
+// immediateFlow is the decision of generation A, which rolls out every payload change.
+var immediateFlow = flow{"single", []flowNode{
 	{id: "deployed", question: nodepool.AskTargetDeployed, yes: "running", no: "willRoll", column: 1},
 	{id: "willRoll", state: nodepool.WillRoll, column: 0},
 	{id: "running", question: nodepool.AskRolloutInProgress, yes: "rolling", no: "settled", column: 2},
@@ -95,32 +95,32 @@ type visits struct {
 
 // visitRoutes walks the possible routes of a pool. It returns nil if none belongs to this chart.
 func (f flow) visitRoutes(routes []nodepool.Route) *visits {
-	t := &visits{map[string]int{}, map[edge]int{}}
+	counts := &visits{map[string]int{}, map[edge]int{}}
 	for _, r := range routes {
-		f.walk(r, t)
+		f.walk(r, counts)
 	}
-	if len(t.nodes) == 0 {
+	if len(counts.nodes) == 0 {
 		return nil
 	}
-	return t
+	return counts
 }
 
 // walk marks one route and returns the node where it ends. Generation B never asks AskVersionDiffers,
 // so its routes pass that node with the answer no.
-func (f flow) walk(r nodepool.Route, t *visits) flowNode {
+func (f flow) walk(r nodepool.Route, counts *visits) flowNode {
 	if !f.has(r.State) {
 		return flowNode{}
 	}
 	n := f.nodes[0]
 	for _, asked := range r.Path {
 		for n.question != asked.Question && n.question == nodepool.AskVersionDiffers {
-			t.nodes[n.id], t.edges[edge{n.id, false}] = 1, 1
+			counts.nodes[n.id], counts.edges[edge{n.id, false}] = 1, 1
 			n = f.node(n.no)
 		}
-		t.nodes[n.id], t.edges[edge{n.id, asked.Yes}] = 1, 1
+		counts.nodes[n.id], counts.edges[edge{n.id, asked.Yes}] = 1, 1
 		n = f.node(f.next(n, asked.Yes))
 	}
-	t.nodes[n.id], t.nodes[n.key()] = 1, 1
+	counts.nodes[n.id], counts.nodes[n.key()] = 1, 1
 	return n
 }
 
@@ -135,13 +135,13 @@ func (f flow) has(s nodepool.State) bool {
 	return slices.ContainsFunc(f.nodes, func(n flowNode) bool { return n.state == s })
 }
 
-// merge adds the counts of another trail.
-func (t *visits) merge(other *visits) {
+// merge adds the counts of other.
+func (counts *visits) merge(other *visits) {
 	for id, n := range other.nodes {
-		t.nodes[id] += n
+		counts.nodes[id] += n
 	}
-	for w, n := range other.edges {
-		t.edges[w] += n
+	for e, n := range other.edges {
+		counts.edges[e] += n
 	}
 }
 
@@ -168,9 +168,9 @@ func ExitQuestion(s nodepool.State) (question, answer string) {
 
 // visitedFlows returns the charts in which a pool has a route, and what it reaches in each.
 func visitedFlows(p *nodepool.Pool) (charts []flow, visited []*visits) {
-	for _, f := range []flow{dualFlow, singleFlow} {
-		if t := f.visitRoutes(p.Routes); t != nil {
-			charts, visited = append(charts, f), append(visited, t)
+	for _, f := range []flow{deferringFlow, immediateFlow} {
+		if counts := f.visitRoutes(p.Routes); counts != nil {
+			charts, visited = append(charts, f), append(visited, counts)
 		}
 	}
 	return charts, visited

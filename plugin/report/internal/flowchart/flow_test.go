@@ -34,10 +34,10 @@ func everyWorld(visit func(nodepool.World)) {
 // TestChartsAreTheStateMachine walks what the state machine does through the
 // charts: each question, answer and state must be drawn, and nothing else.
 func TestChartsAreTheStateMachine(t *testing.T) {
-	reached := map[string]*visits{dualFlow.name: {map[string]int{}, map[edge]int{}}, singleFlow.name: {map[string]int{}, map[edge]int{}}}
+	reached := map[string]*visits{deferringFlow.name: {map[string]int{}, map[edge]int{}}, immediateFlow.name: {map[string]int{}, map[edge]int{}}}
 	everyWorld(func(w nodepool.World) {
 		d := nodepool.Decide(w)
-		chart, other := dualFlow, singleFlow
+		chart, other := deferringFlow, immediateFlow
 		if w.Generation == nodepool.GenerationA {
 			chart, other = other, chart
 		}
@@ -54,7 +54,7 @@ func TestChartsAreTheStateMachine(t *testing.T) {
 		}
 		reached[chart.name].merge(one)
 	})
-	for _, f := range []flow{dualFlow, singleFlow} {
+	for _, f := range []flow{deferringFlow, immediateFlow} {
 		for _, n := range f.nodes {
 			assert.Positive(t, reached[f.name].nodes[n.id], "nothing leads to %s", n.id)
 			if n.question != "" {
@@ -69,7 +69,7 @@ func TestChartsAreTheStateMachine(t *testing.T) {
 }
 
 func TestBoxesDoNotTouch(t *testing.T) {
-	for _, f := range []flow{dualFlow, singleFlow} {
+	for _, f := range []flow{deferringFlow, immediateFlow} {
 		d := draw(f)
 		for i, a := range d.Boxes {
 			assert.GreaterOrEqual(t, a.X, 0, a.ID)

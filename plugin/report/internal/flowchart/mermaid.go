@@ -21,7 +21,7 @@ func Mermaid(nodePools []*nodepool.Pool, clusterPools []*pools.Pool, states []no
 	g := &decisionGraph{states: states}
 	g.WriteString("flowchart TD\n")
 	switch {
-	case len(nodePools) == 0:
+	case len(nodePools) == 0: // only Cluster API pools
 	case len(nodePools) == 1:
 		g.drawWholeChart(nodePools[0])
 	case len(nodePools) <= maxSubgraphs:
@@ -99,12 +99,12 @@ func (g *decisionGraph) drawSubgraph(i int, p *nodepool.Pool) {
 
 // drawCounts draws one chart with the number of pools at each node and arrow.
 func (g *decisionGraph) drawCounts(pools []*nodepool.Pool) {
-	others := map[nodepool.State]int{}
+	outsideCharts := map[nodepool.State]int{}
 	sums := map[string]*visits{}
 	for _, p := range pools {
 		charts, visited := visitedFlows(p)
 		if len(charts) == 0 {
-			others[p.State]++
+			outsideCharts[p.State]++
 		}
 		for i, f := range charts {
 			if sums[f.name] == nil {
@@ -114,7 +114,7 @@ func (g *decisionGraph) drawCounts(pools []*nodepool.Pool) {
 		}
 	}
 	fmt.Fprintf(g, "  %%%% %d pools; a pool whose state is not certain counts on every way that it can take\n", len(pools))
-	for _, f := range []flow{dualFlow, singleFlow} {
+	for _, f := range []flow{deferringFlow, immediateFlow} {
 		counts := sums[f.name]
 		if counts == nil {
 			continue
@@ -128,8 +128,8 @@ func (g *decisionGraph) drawCounts(pools []*nodepool.Pool) {
 		g.drawChart(f, f.name+"_", labelNode, labelEdge, showAll)
 	}
 	for _, s := range g.states {
-		if others[s] > 0 {
-			g.line("other_%s([%s]):::taken", s, display.MermaidLabel(string(s)+" ("+display.Count(others[s], "pool")+")"))
+		if outsideCharts[s] > 0 {
+			g.line("other_%s([%s]):::taken", s, display.MermaidLabel(string(s)+" ("+display.Count(outsideCharts[s], "pool")+")"))
 		}
 	}
 }

@@ -20,11 +20,10 @@ import (
 // checkPage is the data for the template check.html.
 type checkPage struct {
 	*check.Check
-	proviso string
-	Version string
-	Style   template.CSS
-	// Rolled is the verdict in one line.
-	Rolled string
+	proviso     string
+	Version     string
+	Style       template.CSS
+	VerdictLine string
 	// Next says how to supply the input that an unknown verdict lacks.
 	Next string
 	// Guide is the address of the help page, if the change is blocked.
@@ -74,7 +73,7 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	sections, omitted := v.Impact.LargestSections(c.Style.Limit)
 	p := &checkPage{
 		proviso: v.Proviso(), Next: v.NextStep(), Guide: v.Guide(),
-		Check: d, Version: c.Version, Style: htmlStyle + checkStyle, Rolled: cmp.Or(v.String(), "the input has no pools"),
+		Check: d, Version: c.Version, Style: htmlStyle + checkStyle, VerdictLine: cmp.Or(v.String(), "the input has no pools"),
 		Causes:   lists.Map(sections, func(s check.Section) checkCause { return checkCause{s.Title(), s.Facts(c)} }),
 		Affected: affectedRows(v.Impact), Remarks: append(omitted, check.CoverageOf(d, c.Style)...), Missing: check.BriefNotes(d, c.Style),
 	}
@@ -83,6 +82,8 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	}
 
 	for _, g := range check.RuleGroups(d) {
+		// Findings that differ only in their object become one entry. Otherwise a few examples are
+		// shown.
 		if entries := document.Entries(g, c.Style); len(entries) == 1 && len(g) > 1 {
 			p.Examples = append(p.Examples, entries...)
 			continue
@@ -108,8 +109,8 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	return p
 }
 
-// Fate says whether a NodePool rolls, and how. The template calls it.
-func (p *checkPage) Fate(n predict.Change) string {
+// NodePoolVerdict says whether a NodePool rolls, and how. The template calls it.
+func (p *checkPage) NodePoolVerdict(n predict.Change) string {
 	return check.NodePoolVerdictText(n, p.proviso)
 }
 

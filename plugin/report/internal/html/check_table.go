@@ -65,7 +65,7 @@ func machineCount(pools []rollout.Rollout, answers ...rollout.Answer) tableCount
 	n, suffix := 0, ""
 	for _, r := range pools {
 		switch {
-		case !slices.Contains(answers, check.AnswerOf(r)):
+		case !slices.Contains(answers, check.AnswerOf(r)): // not counted
 		case r.Machines == nil:
 			suffix = "+"
 		default:

@@ -39,8 +39,8 @@ func (r htmlRow) IssueTone() string {
 // clusterPoolCard is the card of a Cluster API pool.
 type clusterPoolCard struct {
 	*pools.Pool
-	Row  htmlRow
-	Line *timeline
+	Row      htmlRow
+	Timeline *timeline
 }
 
 // Layout names the template of the card.

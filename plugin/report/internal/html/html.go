@@ -52,7 +52,7 @@ type htmlPage struct {
 	Style   template.CSS
 	// Filters is CSS that shows only the pools of the selected health, without a script.
 	Filters template.CSS
-	Sums    explain.Summary
+	Totals  explain.Summary
 	Charts  []flowchart.Drawing
 	// Rows and Cards are in the order of the table. A card is a nodePoolCard, clusterPoolCard or
 	// manifestCard.
@@ -133,7 +133,7 @@ func firstNotes(list []document.Note) []document.Note {
 }
 
 func newHTMLPage(d *explain.Explain, c document.Context) *htmlPage {
-	p := &htmlPage{Explain: d, Version: c.Version, Style: htmlStyle, Sums: explain.SummaryOf(d), Charts: flowchart.Drawings(), Open: d.Count() <= openCards}
+	p := &htmlPage{Explain: d, Version: c.Version, Style: htmlStyle, Totals: explain.SummaryOf(d), Charts: flowchart.Drawings(), Open: d.Count() <= openCards}
 	drawn := map[string]flowchart.Drawing{}
 	for _, chart := range p.Charts {
 		drawn[chart.Name] = chart

@@ -20,9 +20,9 @@ import (
 // keep.
 type nodePoolCard struct {
 	*nodepool.Pool
-	Row    htmlRow
-	Charts []flowchart.Marks
-	Line   *timeline
+	Row      htmlRow
+	Charts   []flowchart.Marks
+	Timeline *timeline
 }
 
 // Layout names the template of the card.
@@ -36,8 +36,8 @@ func (c nodePoolCard) Hazards() []model.Finding {
 	return slices.DeleteFunc(slices.Clone(c.Findings), func(f model.Finding) bool { return f.Rule == hazards.UndeterminedRule })
 }
 
-// Outside says why the pool is in no decision chart, or returns "".
-func (c nodePoolCard) Outside() string {
+// WhyInNoChart says why the pool is in no decision chart, or returns "".
+func (c nodePoolCard) WhyInNoChart() string {
 	if len(c.Routes) > 0 {
 		return ""
 	}
@@ -70,8 +70,8 @@ func (c nodePoolCard) Steps() []cardStep {
 // Outcome returns the result of the decision.
 func (c nodePoolCard) Outcome() string { return explain.DecisionOutcome(c.Pool) }
 
-// Described returns the decision in one paragraph, as a text alternative to the chart.
-func (c nodePoolCard) Described() string {
+// DecisionText returns the decision in one paragraph, as a text alternative to the chart.
+func (c nodePoolCard) DecisionText() string {
 	var b strings.Builder
 	for _, s := range c.Steps() {
 		b.WriteString(s.Question + " " + s.Answer + ". ")
@@ -79,16 +79,16 @@ func (c nodePoolCard) Described() string {
 	return b.String() + "Outcome: " + c.Outcome() + "."
 }
 
-// Moving reports whether the card shows the progress of a rollout.
-func (c nodePoolCard) Moving() bool {
+// ShowsRollout reports whether the card shows the progress of a rollout.
+func (c nodePoolCard) ShowsRollout() bool {
 	return c.State != nodepool.Deleting && c.State != nodepool.Unsupported
 }
 
-// Counters returns the replica counts of the pool's workload (its MachineDeployment or MachineSet).
-func (c nodePoolCard) Counters() string { return explain.ReplicasText(c.Pool) }
+// ReplicaCounts returns the replica counts of the pool's workload (its MachineDeployment or MachineSet).
+func (c nodePoolCard) ReplicaCounts() string { return explain.ReplicasText(c.Pool) }
 
-// Writes says whether the next reconcile updates the workload.
-func (c nodePoolCard) Writes() string { return explain.WorkloadUpdateText(c.Pool) }
+// WorkloadUpdate says whether the next reconcile updates the workload.
+func (c nodePoolCard) WorkloadUpdate() string { return explain.WorkloadUpdateText(c.Pool) }
 
 // Progress is the share of updated machines in percent, -1 when not reported.
 func (c nodePoolCard) Progress() int {

@@ -53,7 +53,7 @@ func (d *Lint) Seal() {
 		f := &d.Result.Findings[i]
 		m := moduleOf(f, modules)
 		switch {
-		case m == nil || f.Suppressed != nil:
+		case m == nil || f.Suppressed != nil: // not counted
 		case f.Severity == model.Error:
 			m.Errors++
 		case f.Severity == model.Warning:

@@ -20,9 +20,9 @@ import (
 type Joined struct {
 	explain.Explain
 	shards []shardReport
-	// order has, for each row, the index of its shard. NodePools come first.
-	order []int
-	read  model.ReadStats
+	// shardOfRow has the index in shards for each row. NodePools come first.
+	shardOfRow []int
+	read       model.ReadStats
 }
 
 type shardReport struct {
@@ -120,7 +120,7 @@ func (j *Joined) Join() (complete bool, err error) {
 	slices.SortStableFunc(all, func(a, b rowRef) int { return explain.CompareLines(row(a), row(b)) })
 	for _, s := range all {
 		j.Rows = append(j.Rows, explain.RowOf(row(s)))
-		j.order = append(j.order, s.shard)
+		j.shardOfRow = append(j.shardOfRow, s.shard)
 	}
 	j.Result.Findings = Agreed(runs)
 	j.Read = &j.read

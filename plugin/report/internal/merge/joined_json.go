@@ -48,18 +48,18 @@ func (j *Joined) WriteJSON(w io.Writer) (err error) {
 	}
 	for _, list := range []struct {
 		before, name string
-		order        []int
-	}{{head, "items", j.order[:nodePoolCount]}, {between, "pools", j.order[nodePoolCount:]}} {
+		shardOfRow   []int
+	}{{head, "items", j.shardOfRow[:nodePoolCount]}, {between, "pools", j.shardOfRow[nodePoolCount:]}} {
 		write(list.before + `"` + list.name + `": [`)
-		for i, n := range list.order {
-			if readers[n] == nil {
-				if readers[n], err = j.shards[n].reader(); err != nil {
+		for i, shard := range list.shardOfRow {
+			if readers[shard] == nil {
+				if readers[shard], err = j.shards[shard].reader(); err != nil {
 					return err
 				}
 			}
-			pool, err := readers[n].next(list.name)
+			pool, err := readers[shard].next(list.name)
 			if err != nil {
-				return fmt.Errorf("%s: %w", j.shards[n].name, err)
+				return fmt.Errorf("%s: %w", j.shards[shard].name, err)
 			}
 			if i > 0 {
 				write(",")
@@ -67,7 +67,7 @@ func (j *Joined) WriteJSON(w io.Writer) (err error) {
 			write("\n    ")
 			write(string(pool))
 		}
-		if len(list.order) > 0 {
+		if len(list.shardOfRow) > 0 {
 			write("\n  ")
 		}
 		write("]")

@@ -117,8 +117,8 @@ func (r *Render) Text(style display.Style) string {
 	return p.String() + document.BaseText(&r.Base, style)
 }
 
-// machineEffectText says how the change reaches machines. A change that was accepted without a new
-// version passes the check, but still does not reach them.
+// machineEffectText says how the change reaches machines, which get new output only with a new version.
+// So a change that was accepted without a bump passes the check, but does not reach them.
 func (r *Render) machineEffectText() string {
 	describe := rendering.Machines
 	if r.Chart {
@@ -164,7 +164,7 @@ func (r *Render) recipients() string {
 }
 
 // onlyMetadataDiffers reports whether the versions stay, and only fields differ that need no bump, such
-// as the label helm.sh/chart. It is for the verdict OK.
+// as the label helm.sh/chart. If objects have their own versions, those replace sameVersion.
 func (r *Render) onlyMetadataDiffers(sameVersion bool) bool {
 	for _, o := range r.Objects {
 		sameVersion = o.keepsVersion()

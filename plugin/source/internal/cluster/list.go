@@ -37,7 +37,7 @@ func (c *Cluster) listInto(ctx context.Context, r Resource, namespace string, ou
 		return err
 	}
 	out.objects = append(out.objects, list...)
-	if r.Suffices == "" && (r.Labels == "" || r.ofClusters) {
+	if isUnfiltered := r.Suffices == "" && (r.Labels == "" || r.ofClusters); isUnfiltered {
 		out.complete = append(out.complete, scope{r.GroupKind(), namespace})
 	}
 	return nil
@@ -90,6 +90,7 @@ func isList(page model.Value) bool {
 	return page.Get("items").Present() || strings.HasSuffix(page.Get("kind").Text(), "List")
 }
 
+// withSelectors limits a list to one name (Suffices), to labels, or to Warning Events.
 func withSelectors(req *rest.Request, r Resource) *rest.Request {
 	if r.Suffices != "" {
 		req.Param("fieldSelector", "metadata.name="+r.Suffices)

@@ -60,6 +60,8 @@ func (w *Watch) Begin(ctx context.Context) (*Cluster, []Change, error) {
 	if w.cache == nil {
 		return w.connect()
 	}
+	// A poll is due at its time, or at once if a watch broke. It drops the unwatched entries, so that
+	// the round reads them again.
 	changes, broken := w.cache.applyEvents()
 	if broken || !w.roundStart.Before(w.nextPoll) {
 		w.lastPoll, w.nextPoll = w.roundStart, time.Time{}
@@ -74,7 +76,7 @@ func (w *Watch) Begin(ctx context.Context) (*Cluster, []Change, error) {
 				return nil, nil, err
 			}
 			if apisChanged {
-				changes = append(changes, Change{})
+				changes = append(changes, Change{}) // anything may have changed
 			}
 		}
 	}
@@ -97,7 +99,7 @@ func (w *Watch) connect() (*Cluster, []Change, error) {
 	if w.cache, err = newWatchCache(c, cfg, w.wake); err != nil {
 		return nil, nil, err
 	}
-	return c, []Change{{}}, nil
+	return c, []Change{{}}, nil // everything is new
 }
 
 // Wait returns after an event, or when the next poll is due. It is false if the context has ended.

@@ -67,14 +67,14 @@ type streamKey struct {
 
 // watchStream is a list that a watch keeps current.
 type watchStream struct {
-	key      streamKey
-	resource Resource
-	start    sync.Once
+	key       streamKey
+	resource  Resource
+	startOnce sync.Once
 	// objects are sorted by namespace and name.
 	objects []*model.Object
 	// err is that of the list.
-	err  error
-	used time.Time
+	err      error
+	lastUsed time.Time
 	// stop is nil unless a watch runs.
 	stop context.CancelFunc
 	// throttledSince is set while the server answers the watch with 429.
@@ -90,10 +90,10 @@ type singleKey struct {
 
 // singleObject is the result of a get. Its object is nil if it is absent or forbidden.
 type singleObject struct {
-	start  sync.Once
-	object *model.Object
-	err    error
-	used   time.Time
+	fetchOnce sync.Once
+	object    *model.Object
+	err       error
+	lastUsed  time.Time
 }
 
 func newWatchCache(c *Cluster, cfg *rest.Config, wake chan<- struct{}) (*watchCache, error) {
@@ -132,7 +132,7 @@ func (w *watchCache) getOrAddStream(key streamKey, r Resource) *watchStream {
 		s = &watchStream{key: key, resource: r}
 		w.streams[key] = s
 	}
-	s.used = time.Now()
+	s.lastUsed = time.Now()
 	return s
 }
 
@@ -141,7 +141,7 @@ func (w *watchCache) list(ctx context.Context, r Resource, namespace string) ([]
 	w.mu.Lock()
 	s := w.getOrAddStream(streamKey{group: r.Group, version: r.Version, resource: r.Name, namespace: namespace, labels: r.Labels, name: r.Suffices, metadata: r.Metadata}, r)
 	w.mu.Unlock()
-	s.start.Do(func() {
+	s.startOnce.Do(func() {
 		var version string
 		if s.objects, version, s.err = w.cluster.listFromServer(ctx, r, namespace); s.err == nil {
 			slices.SortFunc(s.objects, byName)
@@ -167,10 +167,10 @@ func (w *watchCache) get(ctx context.Context, r Resource, namespace, name string
 		single = &singleObject{}
 		w.singles[key] = single
 	}
-	single.used = s.used
+	single.lastUsed = s.lastUsed
 	w.mu.Unlock()
-	s.start.Do(func() { w.startWatch(ctx, s, anyVersion) })
-	single.start.Do(func() { single.object, single.err = w.cluster.fetch(ctx, r, namespace, name) })
+	s.startOnce.Do(func() { w.startWatch(ctx, s, anyVersion) })
+	single.fetchOnce.Do(func() { single.object, single.err = w.cluster.fetch(ctx, r, namespace, name) })
 	return single.object, single.err
 }
 
@@ -264,7 +264,7 @@ func (w *watchCache) invalidateSingle(e streamEvent) []Change {
 	switch {
 	case single == nil, single.err != nil:
 		return nil
-	case e.kind == objectDeleted && single.object == nil:
+	case e.kind == objectDeleted && single.object == nil: // already known to be absent
 		return nil
 	case e.kind != objectDeleted && single.object != nil && resourceVersion(single.object) == resourceVersion(e.object):
 		return nil
@@ -287,11 +287,12 @@ func (w *watchCache) expire(ctx context.Context, now time.Time) []Change {
 	}
 	var changes []Change
 	for key, s := range w.streams {
-		keep := s.stop != nil || key.forSingles && w.forbidden[key]
+		isWatched := s.stop != nil
+		keep := isWatched || key.forSingles && w.forbidden[key]
 		if isRefusal(s.err) {
 			keep = !retry || w.stillRefused(ctx, s)
 		}
-		if keep && now.Sub(s.used) < leaseTime {
+		if keep && now.Sub(s.lastUsed) < leaseTime {
 			continue
 		}
 		s.end()
@@ -308,7 +309,7 @@ func (w *watchCache) expire(ctx context.Context, now time.Time) []Change {
 		if isRefusal(single.err) {
 			keep = !retry && w.streams[key.stream.key] == key.stream
 		}
-		if !keep || now.Sub(single.used) >= leaseTime {
+		if !keep || now.Sub(single.lastUsed) >= leaseTime {
 			delete(w.singles, key)
 			changes = append(changes, Change{model.Reference{GroupKind: key.stream.resource.GroupKind(), Namespace: key.namespace, Name: key.name}, single.object})
 		}

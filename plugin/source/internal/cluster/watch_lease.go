@@ -21,12 +21,12 @@ func (w *Watch) Lease(since time.Time) *Lease {
 	w.cache.mu.Lock()
 	defer w.cache.mu.Unlock()
 	for key, s := range w.cache.streams {
-		if !s.used.Before(since) {
+		if !s.lastUsed.Before(since) {
 			l.streams = append(l.streams, key)
 		}
 	}
 	for key, single := range w.cache.singles {
-		if !single.used.Before(since) {
+		if !single.lastUsed.Before(since) {
 			l.singles = append(l.singles, key)
 		}
 	}
@@ -44,12 +44,12 @@ func (l *Lease) Renew(now time.Time) {
 	defer l.cache.mu.Unlock()
 	for _, key := range l.streams {
 		if s := l.cache.streams[key]; s != nil {
-			s.used = now
+			s.lastUsed = now
 		}
 	}
 	for _, key := range l.singles {
 		if single := l.cache.singles[key]; single != nil {
-			single.used = now
+			single.lastUsed = now
 		}
 	}
 }

@@ -14,9 +14,9 @@ func TestOnlyARenewedLeaseKeepsAWatch(t *testing.T) {
 	ask := func(namespace string, at time.Time) {
 		for _, singles := range []bool{false, true} {
 			key := streamKey{namespace: namespace, forSingles: singles}
-			cache.streams[key] = &watchStream{key: key, used: at, stop: func() {}}
+			cache.streams[key] = &watchStream{key: key, lastUsed: at, stop: func() {}}
 			if singles {
-				cache.singles[singleKey{cache.streams[key], namespace, "one"}] = &singleObject{used: at}
+				cache.singles[singleKey{cache.streams[key], namespace, "one"}] = &singleObject{lastUsed: at}
 			}
 		}
 	}

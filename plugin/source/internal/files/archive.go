@@ -54,7 +54,7 @@ func (r *Reader) readZip(ctx context.Context, e entry, in stream) error {
 	if err != nil {
 		return err
 	}
-	pack := &compression{packedSize: func() int64 { return size }}
+	archive := &compression{packedSize: func() int64 { return size }}
 	for _, f := range zr.File {
 		switch {
 		case f.FileInfo().IsDir():
@@ -63,7 +63,7 @@ func (r *Reader) readZip(ctx context.Context, e entry, in stream) error {
 			r.Skipped++
 			continue
 		}
-		if err := r.readMember(ctx, e, f.Name, f.Open, pack); err != nil {
+		if err := r.readMember(ctx, e, f.Name, f.Open, archive); err != nil {
 			return err
 		}
 	}
@@ -72,7 +72,7 @@ func (r *Reader) readZip(ctx context.Context, e entry, in stream) error {
 
 // markAsArchive records that a named input is an archive.
 func (e entry) markAsArchive() {
-	if e.named && e.source != nil {
+	if e.namedByUser && e.source != nil {
 		e.source.Form = pipeline.ArchiveFile
 	}
 }
@@ -95,7 +95,7 @@ func (r *Reader) readerAt(in stream) (io.ReaderAt, int64, error) {
 
 // readMember reads one file of the archive e. Nothing is extracted to disk, but a path outside the
 // archive is still refused as a sign of an attack.
-func (r *Reader) readMember(ctx context.Context, e entry, name string, open func() (io.ReadCloser, error), pack *compression) error {
+func (r *Reader) readMember(ctx context.Context, e entry, name string, open func() (io.ReadCloser, error), archive *compression) error {
 	clean := path.Clean(strings.ReplaceAll(name, `\`, "/"))
 	switch {
 	case path.IsAbs(clean) || clean == ".." || strings.HasPrefix(clean, "../"):
@@ -104,7 +104,7 @@ func (r *Reader) readMember(ctx context.Context, e entry, name string, open func
 		r.Skipped++
 		return nil
 	}
-	if e.named && discover.IsMarker(clean) { // a kustomization or chart, which may have any file extension
+	if e.namedByUser && discover.IsMarker(clean) { // a kustomization or chart, which may have any file extension
 		r.Unrendered = true
 		if e.source != nil {
 			e.source.Unrendered = true
@@ -115,7 +115,7 @@ func (r *Reader) readMember(ctx context.Context, e entry, name string, open func
 		return nil
 	}
 	m := entry{name: e.name + "!/" + clean, baseName: clean, level: e.level, source: e.source}
-	return r.readEntry(ctx, m, open, pack)
+	return r.readEntry(ctx, m, open, archive)
 }
 
 func isHiddenPath(name string) bool {

@@ -100,7 +100,7 @@ func (r *Reader) sendText(ctx context.Context, e entry, in io.Reader) error {
 		return err
 	}
 
-	if e.named {
+	if e.namedByUser {
 		f.Input = &coverage.Input{Name: f.Name}
 		r.Inputs = append(r.Inputs, f.Input)
 	}
@@ -124,7 +124,7 @@ func (r *Reader) readGzip(ctx context.Context, e entry, in stream) error {
 	switch {
 	case detectFormat(head, e.baseName) == formatTar:
 		return r.readTar(ctx, e, out)
-	case !e.named && !hasInputExtension(e.baseName):
+	case !e.namedByUser && !hasInputExtension(e.baseName):
 		r.Skipped++
 		return nil
 	}
@@ -156,7 +156,7 @@ func detectFormat(head []byte, name string) format {
 		return formatGzip
 	case bytes.HasPrefix(head, []byte("PK\x03\x04")), bytes.HasPrefix(head, []byte("PK\x05\x06")):
 		return formatZip
-	case len(head) >= 262 && string(head[257:262]) == "ustar", input.TarName(name) && len(head) == 512:
+	case len(head) >= 262 && string(head[257:262]) == "ustar", input.TarName(name) && len(head) == 512: // old tar formats lack the magic
 		return formatTar
 	case input.ArchiveName(name):
 		return formatUnknown

@@ -33,11 +33,11 @@ func (r *Reader) readAtRevision(ctx context.Context) error {
 
 func (r *Reader) readPathAt(ctx context.Context, revs *revisions, name string) error {
 	if name == input.Stdin {
-		return r.sendError(ctx, entry{name: name, named: true}, errors.New("has no revisions"))
+		return r.sendError(ctx, entry{name: name, namedByUser: true}, errors.New("has no revisions"))
 	}
 	rev, repoPath, err := revs.locate(ctx, name)
 	if err != nil {
-		return r.sendError(ctx, entry{name: name, named: true}, err)
+		return r.sendError(ctx, entry{name: name, namedByUser: true}, err)
 	}
 	displayName := path.Clean(filepath.ToSlash(name))
 	_, err = rev.Stat(orDot(repoPath))
@@ -49,7 +49,7 @@ func (r *Reader) readPathAt(ctx context.Context, revs *revisions, name string) e
 
 // readTreePath reads a file or folder of a revision. displayName is the path as the user wrote it.
 func (r *Reader) readTreePath(ctx context.Context, rev *revision.Tree, displayName, repoPath string) error {
-	e := entry{name: r.Revision + ":" + displayName, baseName: repoPath, named: true}
+	e := entry{name: r.Revision + ":" + displayName, baseName: repoPath, namedByUser: true}
 	info, err := rev.Stat(orDot(repoPath))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -68,7 +68,7 @@ func (r *Reader) readTreePath(ctx context.Context, rev *revision.Tree, displayNa
 func (r *Reader) readGlobAt(ctx context.Context, rev *revision.Tree, displayName, pattern string) error {
 	matches, err := doublestar.Glob(rev, pattern, doublestar.WithNoHidden())
 	if err != nil {
-		return r.sendError(ctx, entry{name: displayName, named: true}, err)
+		return r.sendError(ctx, entry{name: displayName, namedByUser: true}, err)
 	}
 	slices.Sort(matches)
 	written, _ := doublestar.SplitPattern(displayName)

@@ -28,11 +28,11 @@ type compression struct {
 	unpackedSize int64
 }
 
-// newMeter counts a file or, if pack is set, an archive member. Members of a tar archive are not added
-// to the total, since the archive already is.
-func (r *Reader) newMeter(in io.Reader, pack *compression) *meter {
-	m := &meter{in: in, total: &r.totalBytes, limits: &r.Limits, compression: pack}
-	if pack != nil && pack.packedSize == nil {
+// newMeter counts a file or, if archive is set, an archive member. Members of a tar archive are not
+// added to the total, since the archive already is.
+func (r *Reader) newMeter(in io.Reader, archive *compression) *meter {
+	m := &meter{in: in, total: &r.totalBytes, limits: &r.Limits, compression: archive}
+	if archive != nil && archive.packedSize == nil {
 		m.compression, m.total = nil, new(int64)
 	}
 	return m

@@ -73,9 +73,9 @@ type entry struct {
 	name string
 	// baseName is the name without enclosing archives and the compression suffix.
 	baseName string
-	// named is set for what the command line names. It is read whatever its extension, and an error in
-	// it ends the run.
-	named bool
+	// namedByUser is set for a path on the command line. It is read whatever its extension, and an
+	// error in it ends the run.
+	namedByUser bool
 	// level counts the archives around it.
 	level int
 	// source is the named input that the entry is or belongs to. It is nil below a directory and at a
@@ -87,7 +87,7 @@ type entry struct {
 func (r *Reader) newSource(name, baseName string) entry {
 	source := &pipeline.Source{Name: filepath.ToSlash(name)}
 	r.Sources = append(r.Sources, source)
-	return entry{name: name, baseName: baseName, named: true, source: source}
+	return entry{name: name, baseName: baseName, namedByUser: true, source: source}
 }
 
 // ReadMemory reads the content of one file, which may be an archive.
@@ -119,7 +119,7 @@ func (r *Reader) readPath(ctx context.Context, name string) error {
 	case err != nil && strings.ContainsAny(name, "*?[{"):
 		return r.readGlob(ctx, name)
 	case err != nil:
-		return r.sendError(ctx, entry{name: name, named: true}, err)
+		return r.sendError(ctx, entry{name: name, namedByUser: true}, err)
 	case info.IsDir():
 		r.newSource(name, name)
 		return r.readDirectory(ctx, name)
@@ -151,7 +151,7 @@ func (r *Reader) readGlob(ctx context.Context, pattern string) error {
 		err = errors.New("no such file, and nothing matches it as a glob")
 	}
 	if err != nil {
-		return r.sendError(ctx, entry{name: pattern, named: true}, err)
+		return r.sendError(ctx, entry{name: pattern, namedByUser: true}, err)
 	}
 	for _, name := range names {
 		if err := r.readPath(ctx, filepath.Clean(name)); err != nil {
@@ -164,7 +164,7 @@ func (r *Reader) readGlob(ctx context.Context, pattern string) error {
 func (r *Reader) readDirectory(ctx context.Context, name string) error {
 	dir, err := openDir(name)
 	if err != nil {
-		return r.sendError(ctx, entry{name: name, named: true}, err)
+		return r.sendError(ctx, entry{name: name, namedByUser: true}, err)
 	}
 	return errors.Join(r.readFS(ctx, folderPrefix(name), dir), dir.Close())
 }
@@ -176,25 +176,25 @@ func (r *Reader) sendError(ctx context.Context, e entry, err error) error {
 func (r *Reader) newFile(e entry) *yamlscan.File {
 	f := &yamlscan.File{
 		Name:      filepath.ToSlash(e.name),
-		Tolerated: r.Tolerant && !e.named,
-		Found:     !e.named && (!r.Tolerant || r.Revision != ""),
+		Tolerated: r.Tolerant && !e.namedByUser,
+		Found:     !e.namedByUser && (!r.Tolerant || r.Revision != ""),
 	}
-	if r.Objects && !e.named {
+	if r.Objects && !e.namedByUser {
 		f.Archive = e.source
 	}
 	return f
 }
 
-// readEntry reads a file or, if pack is set, an archive member.
-func (r *Reader) readEntry(ctx context.Context, e entry, open func() (io.ReadCloser, error), pack *compression) error {
+// readEntry reads a file or, if archive is set, a member of that archive.
+func (r *Reader) readEntry(ctx context.Context, e entry, open func() (io.ReadCloser, error), archive *compression) error {
 	r.fileCount++
 	if r.fileCount > r.Limits.Files {
-		return r.sendError(ctx, entry{name: e.name, named: true}, input.TooMany(r.Limits.Files, "files"))
+		return r.sendError(ctx, entry{name: e.name, namedByUser: true}, input.TooMany(r.Limits.Files, "files"))
 	}
 	in, err := open()
 	if err == nil {
 		defer in.Close()
-		s := r.newStream(r.newMeter(in, pack), in)
+		s := r.newStream(r.newMeter(in, archive), in)
 		defer r.release(s)
 		err = r.readContent(ctx, e, s)
 	}

@@ -26,7 +26,7 @@ type Limits struct {
 	ParseBytes int64
 	// Documents of all files; default 4,000,000.
 	Documents int
-	// Bounds of one document; default tree.Usual.
+	// Bounds of one document; default tree.DefaultBounds.
 	tree.Bounds
 	// ArchiveRatio is how many times larger than the archive its content may
 	// be; default 200. Below ArchiveFloor bytes the ratio does not matter;

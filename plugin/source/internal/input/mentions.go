@@ -19,7 +19,7 @@ func Mentions(text []byte, drop DropFunc) bool {
 	if drop == nil {
 		return true
 	}
-	kinds := []string{"?"}
+	kinds := []string{"?"} // an unknown kind, which matches if a whole group is wanted
 	for _, m := range kindWord.FindAllSubmatch(text, -1) {
 		if kind := string(m[1]); !strings.HasSuffix(kind, "List") {
 			kinds = append(kinds, kind)

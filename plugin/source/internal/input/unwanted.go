@@ -31,10 +31,13 @@ func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 		if !found {
 			group = ""
 		}
-		return !strings.HasSuffix(kind, "List") && !kinds(model.GroupKind{Group: group, Kind: kind}) &&
-			!bytes.Contains(text, []byte(DesiredLabel)) &&
-			(!wrappers || !machine.MayEmbed(text)) &&
-			(kind != "Deployment" || !install.MentionsController(text)) // see isWantedController in package source
+		if strings.HasSuffix(kind, "List") || kinds(model.GroupKind{Group: group, Kind: kind}) {
+			return false
+		}
+		if bytes.Contains(text, []byte(DesiredLabel)) || wrappers && machine.MayEmbed(text) {
+			return false
+		}
+		return kind != "Deployment" || !install.MentionsController(text) // see isWantedController in package source
 	}
 }
 

@@ -11,7 +11,7 @@ func (r *Reader) readValue(depth int) error {
 	case first == '{':
 		return r.readObject(depth)
 	case first == '[':
-		return r.readArray(depth, func() (int, bool) { return 0, false })
+		return r.readArray(depth, skipNothing)
 	case first == '"':
 		return r.readString()
 	case first == '-' || isDigit(first):
@@ -40,7 +40,7 @@ func (r *Reader) readObject(depth int) error {
 		if err := r.readString(); err != nil {
 			return err
 		}
-		r.mayRepeatKeys = r.mayRepeatKeys || !r.Fresh(self, r.data)
+		r.mayRepeatKeys = r.mayRepeatKeys || !r.Fresh(self, r.data) // Fresh: the key is certainly new in this map
 		key := string(r.data[start+1 : r.pos-1])
 		if r.skipSpace() != ':' {
 			return r.unexpected("a colon")
@@ -64,8 +64,10 @@ func (r *Reader) readFieldValue(key string, depth int) error {
 	return r.readArray(depth+1, r.skippable)
 }
 
-// readArray reads an array from its "[" on, without the elements for which skip is true.
-func (r *Reader) readArray(depth int, skip func() (int, bool)) error {
+func skipNothing() (end int, skip bool) { return 0, false }
+
+// readArray reads an array from its "[" on, without the elements that skip selects.
+func (r *Reader) readArray(depth int, skip func() (end int, skip bool)) error {
 	self := r.Open(tree.List, r.pos, tree.Flow)
 	r.pos++
 	if r.skipSpace() == ']' {

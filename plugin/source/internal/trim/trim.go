@@ -47,11 +47,11 @@ func Object(o *model.Object, shapes *tree.Shapes) {
 		return
 	}
 	o.Value = o.Trim(drop, replace, shapes)
-	now := model.ObjectOf(o.Value, o.Origin)
-	detachString(&o.APIVersion, now.APIVersion)
-	detachString(&o.Kind, now.Kind)
-	detachString(&o.Namespace, now.Namespace)
-	detachString(&o.Name, now.Name)
+	trimmed := model.ObjectOf(o.Value, o.Origin)
+	detachString(&o.APIVersion, trimmed.APIVersion)
+	detachString(&o.Kind, trimmed.Kind)
+	detachString(&o.Namespace, trimmed.Namespace)
+	detachString(&o.Name, trimmed.Name)
 }
 
 // Excess returns the same parts for a document that is being parsed. ok is false for a list item
@@ -105,13 +105,13 @@ func detachString(name *string, trimmed string) {
 // Helm releases or service account tokens, and rules read only a part of HyperShift's many node
 // payloads.
 func shortSecretValue(secret *model.Object, field, key string, value model.Value) (text string, shorter bool) {
-	kind := secret.Find("type").Text()
-	if strings.HasPrefix(kind, "helm.sh/") || kind == "kubernetes.io/service-account-token" {
+	secretType := secret.Find("type").Text()
+	if strings.HasPrefix(secretType, "helm.sh/") || secretType == "kubernetes.io/service-account-token" {
 		return "", true
 	}
 	_, ofPool := secret.Annotation(nodepool.AnnotationNodePool)
 	if !ofPool || field != "data" || len(value.Text()) < payload.Short {
 		return "", false
 	}
-	return payload.Gist(secret, key)
+	return payload.Gist(secret, key) // the part that rules read
 }

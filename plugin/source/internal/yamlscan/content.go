@@ -28,7 +28,7 @@ func (f *File) recordDocuments(result *result) {
 
 // contentOf classifies a document: Kubernetes objects, an empty List, other (foreign) data, or blank.
 func contentOf(d Document) coverage.Content {
-	if d.Cut || d.droppedItems {
+	if d.HasSplitItems || d.droppedItems {
 		return coverage.Objects
 	}
 

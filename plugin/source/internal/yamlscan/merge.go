@@ -102,7 +102,7 @@ func (m *Merger) addListPart(task *task) error {
 	}
 	switch err := cmp.Or(g.err, task.err); {
 	case err == nil && len(task.docs) == 1:
-		task.docs[0].CutItems, task.docs[0].Cut = g.items, true
+		task.docs[0].SplitItems, task.docs[0].HasSplitItems = g.items, true
 	case g.whole.data != nil:
 		task.docs, task.documents, task.err = m.parser.parse(g.whole, task.file.Name)
 	default:

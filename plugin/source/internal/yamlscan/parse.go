@@ -35,10 +35,9 @@ type Document struct {
 	model.Value
 	// index counts the documents of its text.
 	index int
-	// Cut is true for a List whose items were parsed separately. They are then in CutItems, not in
-	// Value.
-	CutItems []model.Value
-	Cut      bool
+	// SplitItems are the items of a List that were parsed separately, and so are not in Value.
+	SplitItems    []model.Value
+	HasSplitItems bool
 	// droppedItems is true for a list in JSON from which unwanted items were left out.
 	droppedItems bool
 	// Template is the chart template from Helm's "# Source:" comment.
