@@ -181,9 +181,9 @@ func (f *forecast) finalizeObstacles(plan *Plan, obstacles []Obstacle) []Obstacl
 			o.Outlook = DependsOnMachine
 		case plan.Timeout == 0:
 			// Nothing ends the wait, so it stays Blocked.
-		case len(podsWithVolumes) == 0:
+		case len(podsWithVolumes) == 0: // no attached volume outlasts the timeout
 			o.Outlook = TimesOut
-		case maxPodsOnNodes(podsWithVolumes, plan.KeptNodes) == len(podsWithVolumes):
+		case maxPodsOnNodes(podsWithVolumes, plan.KeptNodes) == len(podsWithVolumes): // all may be on Nodes that stay
 			o.Outlook = DependsOnMachine
 		case o.Cause == PodsLost && len(podsWithVolumes) < len(o.Pods):
 			o.Outlook = AtRisk // the budget may allow the eviction of exactly those pods

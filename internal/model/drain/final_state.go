@@ -38,7 +38,7 @@ func (s *simNode) hostMayRejoin() bool { return s.successor != nil && s.mayRejoi
 // mayRemain reports whether the Node may still be there in the final state.
 func (state finalState) mayRemain(s *simNode) bool {
 	switch {
-	case s.origin != existing, !state.completed[s.plan]:
+	case s.origin != existingNode, !state.completed[s.plan]:
 		return true
 	case s.plan.Outcome == Updated, s.hostMayRejoin():
 		return true
@@ -109,8 +109,10 @@ func (state finalState) maxRunning(replicas []*replica, topologyKey string) int 
 		occupied.Insert(currentNode.object.Labels[topologyKey])
 		distinctFits.Insert(r.fit)
 	}
+	// Anti-affinity is checked only at scheduling, so replicas that already share a domain set no
+	// limit.
 	if len(occupied) < len(replicas) {
-		return len(replicas) // running pods may go on breaking the rule
+		return len(replicas)
 	}
 
 	for ft := range distinctFits {
@@ -121,11 +123,12 @@ func (state finalState) maxRunning(replicas []*replica, topologyKey string) int 
 		}
 	}
 
+	// Each replica needs a domain of its own, and a Node that its pool keeps.
 	domains := sets.New[string]()
 	perPlan := map[*Plan]int{}
 	for s := range candidates {
 		domain, found := s.object.Labels[topologyKey]
-		if !found || s.origin == onDemand {
+		if !found || s.origin == onDemandNode {
 			return len(replicas)
 		}
 		if state.mayRemain(s) {

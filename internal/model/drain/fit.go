@@ -164,8 +164,10 @@ func (s *simNode) canUseVolumes(volumes []nodeSelector) bool {
 func (s *simNode) checkTaints(tolerations []corev1.Toleration) (fitResult, *corev1.Taint) {
 	result := fits
 	for i := range s.object.Spec.Taints {
-		switch taint := &s.object.Spec.Taints[i]; {
+		taint := &s.object.Spec.Taints[i]
+		switch {
 		case taint.Effect == corev1.TaintEffectPreferNoSchedule, tolerates(tolerations, taint):
+			continue
 		case isTransient(*taint):
 			result = temporarilyTainted
 		default:

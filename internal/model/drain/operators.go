@@ -174,7 +174,7 @@ func (f *forecast) operatorObstacle(g budgetPods) *Obstacle {
 		return nil
 	}
 	if op.Helper != nil && maxDisruptions(g.budget) > 0 {
-		return nil // an ordinary budget that is used up
+		return nil // it could allow disruptions without the helper, so it is merely used up
 	}
 
 	if missing, fix := f.missingForRelease(op, g); missing != "" {

@@ -47,6 +47,8 @@ func (f *forecast) simulatePlacement(b *budget) placement {
 	return result
 }
 
+// cannotStall reports whether every evicted pod of the budget provably finds a Node, so that no
+// simulation is needed.
 func (w *workingSet) cannotStall() bool {
 	for _, r := range w.replicas {
 		if !r.countsInBudget {
@@ -107,6 +109,8 @@ func (sim *simulation) stallObstacle(run *poolRun) *Obstacle {
 		return g.newObstacle(NoRoom, AtRisk, problem, "check that "+op.Name+" has the Nodes and disks to replace it")
 	}
 
+	// If even the best final state loses more pods than the budget spares, no order of drains can
+	// finish.
 	tolerated := maxDisruptions(sim.budget)
 	if lost := sim.podsLostWith(run.plan); lost > tolerated && len(g.pods) > 0 {
 		problem = fmt.Sprintf("spares %s, and %d cannot come back: %s %s", plural.Count(tolerated, "pod"), lost, waiting.pod.Name, reason)
@@ -127,8 +131,8 @@ func (sim *simulation) nearestMiss(r *replica) nearMiss {
 	f := r.newFilter()
 	for _, s := range sim.nodesToExplain(r) {
 		// Among equal results the last wins, which is a new Node if there is one.
-		if result, t := f.check(s); result >= nearest.result && !s.isDedicatedToOthers(result) {
-			nearest = nearMiss{s, result, t}
+		if result, counter := f.check(s); result >= nearest.result && !s.isDedicatedToOthers(result) {
+			nearest = nearMiss{s, result, counter}
 		}
 	}
 	return nearest
@@ -144,9 +148,11 @@ func (sim *simulation) nodesToExplain(r *replica) []*simNode {
 	return lists.Filter(nodes.all, nodes.mayExistAfterChange)
 }
 
+// mayExistAfterChange reports whether a Node is neither replaced, removed with its pool, nor only added
+// on demand.
 func (ss *simNodes) mayExistAfterChange(s *simNode) bool {
 	if s.plan == nil {
-		return s.origin != onDemand
+		return s.origin != onDemandNode
 	}
 	return s.successor == nil && ss.finalSize(s.plan) > 0
 }
@@ -154,7 +160,7 @@ func (ss *simNodes) mayExistAfterChange(s *simNode) bool {
 // isDedicatedToOthers reports whether a taint has always kept the pod off the Node, as on a control plane.
 func (s *simNode) isDedicatedToOthers(result fitResult) bool {
 	_, isControlPlane := s.object.Labels["node-role.kubernetes.io/control-plane"]
-	return result == untoleratedTaint && (s.origin == existing || isControlPlane)
+	return result == untoleratedTaint && (s.origin == existingNode || isControlPlane)
 }
 
 // whyPending returns why a replica fits nowhere, as a predicate for the pod's name, and the fix.
@@ -198,7 +204,7 @@ func (p *Plan) wouldFitWithSurge(r *replica) bool {
 	if p.Surge > 0 || p.Growth < 0 {
 		return false
 	}
-	return slices.ContainsFunc(r.fit.fittingNodes, func(s *simNode) bool { return s.origin == replacement && s.plan == p })
+	return slices.ContainsFunc(r.fit.fittingNodes, func(s *simNode) bool { return s.origin == replacementNode && s.plan == p })
 }
 
 // whyVolumeBlocks distinguishes a zonal volume from one that is local to the drained Node.

@@ -16,7 +16,7 @@ import (
 // PodDisruptionBudgets.
 func (f *forecast) podObstacles(plan *Plan, selected selection) []Obstacle {
 	var obstacles []Obstacle
-	for _, p := range selected.awaited {
+	for _, p := range selected.awaitedToComplete {
 		obstacles = append(obstacles, awaitedPodObstacle(p))
 	}
 
@@ -203,9 +203,9 @@ func (f *forecast) fitsElsewhere(p *pod, currentNode *simNode) bool {
 	taken := f.domainsExcludedByAntiAffinity(p)
 	for _, s := range f.fitOf(p).fittingNodes {
 		switch {
-		case s == currentNode, s.origin == onDemand:
+		case s == currentNode, s.origin == onDemandNode:
 			// Not another Node that is sure to exist.
-		case s.origin == replacement && s.plan.Surge == 0:
+		case s.origin == replacementNode && s.plan.Surge == 0:
 			// It joins only after the drain.
 		case s.plan != nil && f.nodes.finalSize(s.plan) == 0:
 			// Its pool is removed.

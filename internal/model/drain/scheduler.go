@@ -9,13 +9,13 @@ import (
 // InterPodAffinity and PodTopologySpread filters do. Those are in k8s.io/kubernetes, which cannot be imported.
 type domainCounter struct {
 	counterKey
-	pods map[string]int
-	// total is the sum of pods. unlocated counts the further pods whose domain is unknown.
+	podsByDomain map[string]int
+	// total is the sum over all domains. unlocated counts the further pods whose domain is unknown.
 	total     int
 	unlocated int
 
-	// nodes counts the eligible Nodes in each domain, for a spread constraint.
-	nodes map[string]int
+	// nodesByDomain counts the eligible Nodes, for a spread constraint.
+	nodesByDomain map[string]int
 }
 
 func (dc *domainCounter) domain(s *simNode) (name string, found bool) {
@@ -38,7 +38,7 @@ func (dc *domainCounter) countPod(s *simNode, state nodeState, delta int) {
 		return
 	}
 	if domain, found := dc.domain(s); found {
-		dc.pods[domain] += delta
+		dc.podsByDomain[domain] += delta
 		dc.total += delta
 	} else if s.isLabelUnknown(dc.group.topologyKey) {
 		dc.unlocated += delta
@@ -50,23 +50,23 @@ func (dc *domainCounter) countNode(s *simNode, state nodeState, delta int) {
 		return
 	}
 	if domain, found := dc.domain(s); found {
-		dc.nodes[domain] += delta
-		if dc.nodes[domain] == 0 {
-			delete(dc.nodes, domain)
+		dc.nodesByDomain[domain] += delta
+		if dc.nodesByDomain[domain] == 0 {
+			delete(dc.nodesByDomain, domain)
 		}
 	}
 }
 
 func (dc *domainCounter) hasPodInDomainOf(s *simNode) bool {
 	domain, found := dc.domain(s)
-	return found && dc.pods[domain] > 0
+	return found && dc.podsByDomain[domain] > 0
 }
 
 func (dc *domainCounter) satisfiesAffinity(p *pod, s *simNode) bool {
 	if _, found := dc.domain(s); !found {
 		return s.isLabelUnknown(dc.group.topologyKey)
 	}
-	if dc.total == 0 && dc.group.has[p] {
+	if dc.total == 0 && dc.group.members[p] {
 		return true // the first pod of a group with affinity to itself may run anywhere
 	}
 	return dc.unlocated > 0 || dc.hasPodInDomainOf(s)
@@ -75,16 +75,16 @@ func (dc *domainCounter) satisfiesAffinity(p *pod, s *simNode) bool {
 // maxPodsInDomain returns how many pods a domain may already have and still take p.
 func (c spread) maxPodsInDomain(p *pod) int {
 	limit := c.maxSkew
-	if c.group.has[p] {
+	if c.group.members[p] {
 		limit--
 	}
-	if len(c.nodes) < c.minDomains || len(c.nodes) > c.total {
-		return limit // the global minimum is zero
+	if len(c.nodesByDomain) < c.minDomains || len(c.nodesByDomain) > c.total {
+		return limit // too few domains, or an empty one, make the global minimum zero
 	}
 
 	fewest := math.MaxInt32
-	for domain := range c.nodes {
-		fewest = min(fewest, c.pods[domain])
+	for domain := range c.nodesByDomain {
+		fewest = min(fewest, c.podsByDomain[domain])
 	}
 	return limit + fewest
 }
@@ -121,7 +121,7 @@ func (f filter) check(s *simNode) (fitResult, *domainCounter) {
 
 	for i, c := range f.spreads {
 		domain, found := c.domain(s)
-		withinSkew := found && c.pods[domain] <= f.maxPodsBySpread[i]
+		withinSkew := found && c.podsByDomain[domain] <= f.maxPodsBySpread[i]
 		if !withinSkew && !s.isLabelUnknown(c.group.topologyKey) {
 			return violatesSpread, c.domainCounter
 		}

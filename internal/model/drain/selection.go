@@ -30,9 +30,9 @@ type Drainer struct {
 
 // selection holds the pods that the drains of a plan do not skip.
 type selection struct {
-	evicted     []*pod
-	awaited     []*pod
-	terminating []*pod
+	evicted           []*pod
+	awaitedToComplete []*pod
+	terminating       []*pod
 	// byBudget groups the evicted pods that exactly one budget selects.
 	byBudget []budgetPods
 }
@@ -116,10 +116,11 @@ func (s *selection) add(c *workloadcluster.Cluster, n *node, drainer Drainer) er
 		name := types.NamespacedName{Namespace: p.Namespace, Name: p.Name}
 		switch {
 		case skipped[name]:
+			continue
 		case p.Terminating():
 			s.terminating = append(s.terminating, p)
 		case awaited[name]:
-			s.awaited = append(s.awaited, p)
+			s.awaitedToComplete = append(s.awaitedToComplete, p)
 		default:
 			s.evicted = append(s.evicted, p)
 		}

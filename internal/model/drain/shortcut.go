@@ -53,7 +53,7 @@ func countAlwaysSchedulable(nodes []*simNode) int {
 	renewedByPlan := map[*Plan]int{}
 	for _, s := range nodes {
 		switch {
-		case s.origin == onDemand:
+		case s.origin == onDemandNode:
 			// It may never exist.
 		case s.plan == nil:
 			count++

@@ -41,10 +41,10 @@ type Addition struct {
 type origin int
 
 const (
-	existing origin = iota
-	added
-	replacement
-	onDemand
+	existingNode origin = iota
+	addedNode
+	replacementNode
+	onDemandNode
 )
 
 // simNode is a simulated Node, which exists before, during or after the change.
@@ -80,8 +80,8 @@ func (s *simNode) isLabelUnknown(key string) bool {
 type simNodes struct {
 	all    []*simNode
 	byName map[string]*simNode
-	// extra has the Nodes by which a pool grows while it is replaced.
-	extra map[*Plan][]*simNode
+	// growthByPlan has the Nodes by which a pool grows while it is replaced.
+	growthByPlan map[*Plan][]*simNode
 	// hostKeys and zoneKeys are the label keys whose value is a Node's name or zone. Storage drivers add their own.
 	hostKeys sets.Set[string]
 	zoneKeys sets.Set[string]
@@ -96,10 +96,10 @@ var cordonTaint = corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev
 
 func newSimNodes(nodes []*node, change Change) *simNodes {
 	all := &simNodes{
-		byName:   map[string]*simNode{},
-		extra:    map[*Plan][]*simNode{},
-		hostKeys: sets.New(corev1.LabelHostname),
-		zoneKeys: sets.New(corev1.LabelTopologyZone),
+		byName:       map[string]*simNode{},
+		growthByPlan: map[*Plan][]*simNode{},
+		hostKeys:     sets.New(corev1.LabelHostname),
+		zoneKeys:     sets.New(corev1.LabelTopologyZone),
 	}
 	for _, n := range nodes {
 		all.addExisting(n)
@@ -109,16 +109,16 @@ func newSimNodes(nodes []*node, change Change) *simNodes {
 		all.addPlan(&change.Plans[i])
 	}
 	for _, addition := range change.Additions {
-		all.addNewNodes(added, addition)
+		all.addNewNodes(addedNode, addition)
 		if addition.Autoscaled {
 			addition.Count = max(1, len(addition.Like), len(addition.Edit.Zones))
-			all.addNewNodes(onDemand, addition)
+			all.addNewNodes(onDemandNode, addition)
 		}
 	}
 
 	// Karpenter can add a Node of any kind on demand.
 	if slices.ContainsFunc(nodes, func(n *node) bool { return n.Labels[karpenterLabel] != "" }) {
-		all.addNewNodes(onDemand, Addition{Count: 1})
+		all.addNewNodes(onDemandNode, Addition{Count: 1})
 	}
 	return all
 }
@@ -127,7 +127,7 @@ func newSimNodes(nodes []*node, change Change) *simNodes {
 var hostProviders = []string{"agent", "byoh", "maas", "metal3", "sidero", "tinkerbell"}
 
 func (ss *simNodes) addExisting(n *node) {
-	s := ss.add(existing, n.Name, n.Labels)
+	s := ss.add(existingNode, n.Name, n.Labels)
 	ss.byName[n.Name] = s
 	s.object.Spec.Taints = n.Taints
 	if n.Unschedulable {
@@ -141,6 +141,7 @@ func (ss *simNodes) addExisting(n *node) {
 	for key, value := range n.Labels {
 		switch value {
 		case "":
+			continue // it would match a label that the Node lacks
 		case n.Name, n.Labels[corev1.LabelHostname]:
 			ss.hostKeys.Insert(key)
 		case n.Labels[corev1.LabelTopologyZone]:
@@ -168,12 +169,12 @@ func (ss *simNodes) addPlan(plan *Plan) {
 	}
 
 	count := len(plan.Nodes) + max(0, plan.Growth)
-	for i, s := range ss.addNewNodes(replacement, Addition{Like: plan.Nodes, Edit: plan.Edit, Count: count}) {
+	for i, s := range ss.addNewNodes(replacementNode, Addition{Like: plan.Nodes, Edit: plan.Edit, Count: count}) {
 		s.plan = plan
 		if i < len(plan.Nodes) {
 			ss.byName[plan.Nodes[i].Name].successor = s
 		} else {
-			ss.extra[plan] = append(ss.extra[plan], s)
+			ss.growthByPlan[plan] = append(ss.growthByPlan[plan], s)
 		}
 	}
 }
@@ -183,7 +184,7 @@ func (ss *simNodes) finalSize(plan *Plan) int {
 	if plan.Outcome == Removed {
 		return plan.KeptNodes
 	}
-	return max(0, len(plan.Nodes)+min(plan.Growth, len(ss.extra[plan])))
+	return max(0, len(plan.Nodes)+min(plan.Growth, len(ss.growthByPlan[plan])))
 }
 
 // addNewNodes adds Nodes that copy those in a.Like, with a.Edit applied.

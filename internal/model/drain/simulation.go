@@ -17,8 +17,8 @@ const (
 // The first two simulations drain scarce Nodes (see drainRanks) first and last. All later orders are
 // random, seeded with their number.
 const (
-	scarceFirst = iota
-	scarceLast
+	scarceNodesFirst = iota
+	scarceNodesLast
 )
 
 // simulation plays through the drains of a change for one PodDisruptionBudget, in one order of Nodes.
@@ -52,17 +52,18 @@ func (w *workingSet) newSimulation(order int) *simulation {
 	nodes := w.forecast.nodes
 	status := w.budget.Status
 	sim := &simulation{
-		workingSet:         w,
-		random:             rand.New(rand.NewPCG(uint64(order), 0)),
-		states:             make([]nodeState, len(nodes.all)),
-		residents:          make([][]*replica, len(nodes.all)),
+		workingSet: w,
+		random:     rand.New(rand.NewPCG(uint64(order), 0)),
+		states:     make([]nodeState, len(nodes.all)),
+		residents:  make([][]*replica, len(nodes.all)),
+		// The status never goes below zero, so compute the shortfall of a budget that is used up.
 		disruptionsAllowed: int(cmp.Or(status.DisruptionsAllowed, min(0, status.CurrentHealthy-status.DesiredHealthy))),
 	}
 	for _, counter := range w.counters {
-		*counter = domainCounter{counterKey: counter.counterKey, pods: map[string]int{}, nodes: map[string]int{}}
+		*counter = domainCounter{counterKey: counter.counterKey, podsByDomain: map[string]int{}, nodesByDomain: map[string]int{}}
 	}
 
-	sim.makeSchedulable(existing)
+	sim.makeSchedulable(existingNode)
 	for _, r := range w.replicas {
 		r.node = nil
 		if s, found := nodes.byName[r.pod.NodeName]; found {
@@ -76,7 +77,7 @@ func (w *workingSet) newSimulation(order int) *simulation {
 		}
 	}
 
-	sim.makeSchedulable(added)
+	sim.makeSchedulable(addedNode)
 	sim.startPools(order)
 	sim.schedule()
 	return sim
@@ -102,7 +103,7 @@ func (sim *simulation) startPools(order int) {
 		slices.SortStableFunc(run.notCordoned, func(a, b *simNode) int { return cmp.Compare(rank[a.index], rank[b.index]) })
 
 		if plan.Outcome == Replaced {
-			run.notJoined = slices.Clone(nodes.extra[plan])
+			run.notJoined = slices.Clone(nodes.growthByPlan[plan])
 			for _, s := range run.notCordoned {
 				run.notJoined = append(run.notJoined, s.successor)
 			}
@@ -117,7 +118,7 @@ func (sim *simulation) startPools(order int) {
 // fit on few Nodes run there, or could.
 func (sim *simulation) drainRanks(order int) []float64 {
 	rank := make([]float64, len(sim.states))
-	if order > scarceLast {
+	if order > scarceNodesLast {
 		for i := range rank {
 			rank[i] = sim.random.Float64()
 		}
@@ -130,7 +131,7 @@ func (sim *simulation) drainRanks(order int) []float64 {
 			continue
 		}
 		weight := 1 / float64(1+len(r.fit.fittingNodes))
-		if order == scarceFirst {
+		if order == scarceNodesFirst {
 			weight = -weight
 		}
 

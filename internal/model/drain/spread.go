@@ -38,7 +38,7 @@ func (f *forecast) layoutOf(key layoutKey, p *pod) *spreadLayout {
 	for i, s := range f.nodes.all {
 		l.eligible[i] = key.isEligible(s, p)
 		domain, found := s.object.Labels[key.topologyKey]
-		if !l.eligible[i] || !found || s.origin == onDemand {
+		if !l.eligible[i] || !found || s.origin == onDemandNode {
 			continue
 		}
 

@@ -15,16 +15,16 @@ import (
 type podGroup struct {
 	topologyKey string
 	pods        []*pod
-	has         map[*pod]bool
+	members     map[*pod]bool
 }
 
 func newPodGroup(topologyKey string) *podGroup {
-	return &podGroup{topologyKey: topologyKey, has: map[*pod]bool{}}
+	return &podGroup{topologyKey: topologyKey, members: map[*pod]bool{}}
 }
 
 func (g *podGroup) add(p *pod) {
-	if isLive(p) && !g.has[p] {
-		g.has[p] = true
+	if isLive(p) && !g.members[p] {
+		g.members[p] = true
 		g.pods = append(g.pods, p)
 	}
 }
@@ -55,6 +55,7 @@ func newTermResolver(c *workloadcluster.Cluster, index *workloadcluster.PodIndex
 	}
 	t.namespaces = slices.Compact(t.namespaces)
 
+	// Anti-affinity is symmetric: a pod must also stay away from the pods that avoid it.
 	var avoided []*podGroup
 	avoiders := map[*podGroup]*podGroup{}
 	for _, p := range c.Pods {
@@ -140,7 +141,7 @@ func (t *termResolver) countedBySpread(p *pod, constraint *corev1.TopologySpread
 func (t *termResolver) selfAntiAffinityGroups(p *pod) []*podGroup {
 	var groups []*podGroup
 	for _, group := range t.antiAffinity[p][:len(p.AntiAffinity)] {
-		if group.has[p] {
+		if group.members[p] {
 			groups = append(groups, group)
 		}
 	}

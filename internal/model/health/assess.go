@@ -21,7 +21,7 @@ func Assess(in Input, plan Plan) *Report { return assess(in, plan, nil, nil) }
 // assess implements Assess. workload and find are nil unless the pool's workload cluster was read.
 func assess(in Input, plan Plan, workload *WorkloadCluster, find EvidenceFinder) *Report {
 	t := tree.Build(in.forTree(workload))
-	analysis, otherAssessments := in.findUnmet(t)
+	analysis, awaitedPools := in.findUnmet(t)
 
 	in.Empty = t.WantsNoMachines
 	knownHolds := in.Holds
@@ -36,8 +36,8 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, find EvidenceFinder)
 	r.Assessment.next = r.nextSteps(analysis, diagnosis, plan)
 	r.Assessment.wait = newWait(analysis, oldestWait)
 
-	r.missingObjects = append(objectsToFetch(analysis, diagnosis, otherAssessments), objectsForOldestWait(t, oldestWait)...)
-	r.Assessment.Due = otherAssessments.timer.Due()
+	r.missingObjects = append(objectsToFetch(analysis, diagnosis, awaitedPools), objectsForOldestWait(t, oldestWait)...)
+	r.Assessment.Due = awaitedPools.timer.Due()
 	r.plan = plan
 	r.knownHolds = knownHolds
 	r.addWorkloadEvidence(analysis, diagnosis, oldestWait, find)
@@ -48,9 +48,9 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, find EvidenceFinder)
 func (in *Input) findUnmet(t *tree.Tree) (cause.Input, *otherPools) {
 	// The timer sees every comparison with the time, and so learns when the result can next change.
 	timer := clock.New(in.Now)
-	otherAssessments := &otherPools{reportOf: in.ReportOf, timer: timer}
+	awaitedPools := &otherPools{reportOf: in.ReportOf, timer: timer}
 
-	pool := in.forSteps(t, timer, otherAssessments)
+	pool := in.forSteps(t, timer, awaitedPools)
 	unmet := steps.Find(pool)
 
 	// Some unmet steps are waits by design, and join the holds that the caller knows.
@@ -62,20 +62,20 @@ func (in *Input) findUnmet(t *tree.Tree) (cause.Input, *otherPools) {
 		timer.Expect(hold.Ends)
 	}
 
-	return cause.Input{Pool: pool, Result: unmet, Holds: holds, Edits: in.Edits, Attributed: in.Attributed, IsKnownError: text.HasSymptom}, otherAssessments
+	return cause.Input{Pool: pool, Result: unmet, Holds: holds, Edits: in.Edits, HasKnownEdit: in.Attributed, IsKnownError: text.HasSymptom}, awaitedPools
 }
 
 func newReport(in Input, analysis cause.Input, d cause.Diagnosis) *Report {
 	r := &Report{
 		Input:          in,
 		Assessment:     newAssessment(analysis, d),
-		callerProblems: callerProblems(in.Faults, analysis.Reported),
-		evidence:       d.Evidence,
+		callerProblems: callerProblems(in.Faults, analysis.ReportedSteps),
+		otherEvidence:  d.Evidence,
 		chain:          d.Chain,
-		unsettled:      analysis.Unsettled,
+		hasWorkLeft:    analysis.Unsettled,
 	}
 
-	for _, u := range analysis.Reported {
+	for _, u := range analysis.ReportedSteps {
 		r.reported = append(r.reported, newReportedStep(u))
 	}
 	r.Blockers, r.Latent = findBlockers(analysis)
@@ -124,7 +124,7 @@ func newAssessment(analysis cause.Input, d cause.Diagnosis) Assessment {
 	if d.Health == Suspended {
 		a.Hold = analysis.Holds[0].Kind
 	}
-	for _, u := range analysis.Waiting {
+	for _, u := range analysis.WaitingSteps {
 		stopsOperator := u.Step == OperatorReconcile && u.Condition.EndsPass()
 		if stopsOperator {
 			a.Underway = new(newLink(chain.ConditionLink(u.Object.Object, u.Condition)))

@@ -63,7 +63,7 @@ func (r *Report) fillDeprecated(in cause.Input) {
 	}
 
 	r.Stuck.Evidence = slices.Clone(r.Overdue)
-	for _, link := range r.evidence {
+	for _, link := range r.otherEvidence {
 		c := in.ObjectFor(link.Object).Condition(link.Type)
 		r.Stuck.Evidence = append(r.Stuck.Evidence, Problem{Object: link.Object, At: link.At, Message: link.Text(), Condition: c})
 	}

@@ -67,7 +67,7 @@ func (r *Report) relatedDetails(alreadyQuoted ...Problem) []model.Related {
 	}
 
 	var unquoted []chain.Link
-	for _, link := range append(r.stepLinks(), r.evidence...) {
+	for _, link := range append(r.stepLinks(), r.otherEvidence...) {
 		at := place{link.Object, cmp.Or(link.Type, link.Reason)}
 		if !seen[at] {
 			seen[at] = true
@@ -165,8 +165,8 @@ func (r *Report) unexplainedSteps() []reportedStep {
 	return lists.Filter(r.reported, func(s reportedStep) bool { return s.kind == steps.Invalid || s.kind == steps.Unhealthy })
 }
 
-// anotherFindingQuotes reports whether another finding covers the failing conditions. That of a routine
-// wait does not count, as it must not hide a failure.
+// anotherFindingQuotes reports whether another finding covers the failing conditions. The finding of a
+// routine wait does not count, as it must not hide a failure.
 func (r *Report) anotherFindingQuotes() bool {
 	isBlocked := len(r.actionableBlockers()) > 0 && !r.Paused
 	if isBlocked || len(r.Latent) > 0 || r.hasStepOfKind(steps.Stalled) || r.hasStepOfKind(steps.Looping) {

@@ -108,11 +108,11 @@ type Report struct {
 	reported []reportedStep
 	// callerProblems are those that the caller's rules report, overdue or not.
 	callerProblems []Problem
-	// evidence is what else is abnormal in the pool and its cluster.
-	evidence []chain.Link
+	// otherEvidence is what else is abnormal in the pool and its cluster.
+	otherEvidence []chain.Link
 	// chain is Assessment.Chain with times and significance, for the pools that wait for this one.
 	chain             []chain.Link
-	unsettled         bool
+	hasWorkLeft       bool
 	missingObjects    []model.Reference
 	missingForObserve []model.Reference
 
@@ -134,7 +134,7 @@ func Unassessed() *Report {
 }
 
 // Moves reports whether the pool has work left, even if its counters do not show it.
-func (r *Report) Moves() bool { return r.unsettled }
+func (r *Report) Moves() bool { return r.hasWorkLeft }
 
 // Wanted lists the objects that would explain more about the cause, but are not in the input. A
 // reference without a name stands for all objects of the kind in the namespace.

@@ -137,7 +137,7 @@ func (in *Input) forSteps(t *tree.Tree, timer clock.Timer, others *otherPools) *
 		AssessOther:     others.assess,
 	}
 	if in.Owed != nil {
-		p.ExpectedAction = new(in.Owed.forSteps())
+		p.AwaitedControllerAction = new(in.Owed.forSteps())
 	}
 	return p
 }

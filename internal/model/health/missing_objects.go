@@ -21,10 +21,10 @@ func objectsToFetch(analysis cause.Input, d cause.Diagnosis, others *otherPools)
 		refs = append(refs, tree.UnresolvedReferences(m.WithProviderObjects()...)...)
 	}
 
-	for _, u := range analysis.Waiting {
+	for _, u := range analysis.WaitingSteps {
 		refs = append(refs, objectsForLimit(analysis.Tree, u)...)
 	}
-	if len(analysis.Reported) > 0 {
+	if len(analysis.ReportedSteps) > 0 {
 		refs = append(refs, objectsForFailure(analysis)...)
 	}
 
@@ -56,6 +56,7 @@ func objectsForLimit(t *tree.Tree, u steps.Unmet) []model.Reference {
 	default:
 	}
 
+	// Steps are numbered in order, so this is a range of them.
 	createsMachine := u.Step >= ClusterInfrastructure && u.Step <= JoinNode
 	if !createsMachine {
 		return refs
@@ -86,7 +87,7 @@ func objectsForFailure(analysis cause.Input) []model.Reference {
 
 	// Events are in the namespace of their object.
 	objects := slices.Clone(t.PoolLevelObjects)
-	for _, u := range analysis.Reported {
+	for _, u := range analysis.ReportedSteps {
 		objects = append(objects, u.Object.WithProviderObjects()...)
 		if u.Step == ObserveEdit {
 			refs = append(refs, t.NotInInput(t.ControllersNeededBy(u.Object.Object)...)...)

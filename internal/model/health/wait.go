@@ -24,7 +24,7 @@ func newWait(analysis cause.Input, oldestWait cause.Diagnosis) Wait {
 	}
 
 	// Prefer a controller's message to this plugin's remark that an object reports nothing.
-	deepest := max(0, slices.IndexFunc(oldestWait.Chain, func(l chain.Link) bool { return l.Significance > chain.Silent }))
+	deepest := max(0, slices.IndexFunc(oldestWait.Chain, func(l chain.Link) bool { return l.Significance > chain.ReportsNothing }))
 	return Wait{
 		Sentence: text.SummarizeCause(analysis.Tree, oldestWait).Sentence,
 		Report:   newLink(oldestWait.Chain[deepest]),

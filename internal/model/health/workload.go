@@ -79,8 +79,8 @@ func (r *Report) addWorkloadEvidence(analysis cause.Input, d, oldestWait cause.D
 		return
 	}
 
-	hasTimeLeft := oldestWait.Unmet != nil
-	if hasTimeLeft {
+	withinLimit := oldestWait.Unmet != nil
+	if withinLimit {
 		d = oldestWait
 	}
 
@@ -88,10 +88,12 @@ func (r *Report) addWorkloadEvidence(analysis cause.Input, d, oldestWait cause.D
 	r.unavailable = e.Unavailable
 	a.Notes = slices.Concat(e.Notes, a.Notes)
 
+	if e.Cause == "" {
+		return
+	}
+
 	switch {
-	case e.Cause == "":
-		// The workload cluster adds no cause.
-	case hasTimeLeft:
+	case withinLimit:
 		a.wait = Wait{Sentence: e.Cause, Report: *cmp.Or(e.Report, &a.wait.Report), Fix: e.Fix}
 		a.Notes = slices.Insert(a.Notes, 0, e.Cause)
 	default:

@@ -52,7 +52,7 @@ func (c *collector) collectDocument(root model.Value) {
 		case key == "data" && kind == "Secret":
 			c.collectSecretData(field)
 		default:
-			c.walk(field, fieldRole{freeForm: kind == ""}.child(key))
+			c.walk(field, fieldRole{schemaless: kind == ""}.child(key))
 		}
 	}
 
@@ -103,7 +103,7 @@ func (c *collector) walk(v model.Value, r fieldRole) {
 		c.secrets.addCertain(v.Text())
 	case r.holdsCredential(), r.holdsLogin(v.Text()):
 		c.secrets.Add(v.Text())
-	case r.script && !r.reference:
+	case r.inScript && !r.isReference:
 		c.collectScript(v.Text())
 	}
 }
@@ -129,7 +129,7 @@ func (c *collector) collectPairValue(pair, value model.Value, r fieldRole) {
 		valueRole = valueRole.withName(pair.Find(key).Text())
 	}
 	// No rule sees that {key: startup-script, value: x} is a script, so all of it is hidden here.
-	if valueRole.script && !valueRole.reference && !r.script {
+	if valueRole.inScript && !valueRole.isReference && !r.inScript {
 		c.secrets.Add(value.Text())
 	}
 	c.walk(value, valueRole)
@@ -168,9 +168,9 @@ func (c *collector) readPatches(patches model.Value) {
 func (c *collector) readPatch(op model.Value) {
 	template := op.Find("valueFrom", "template").Text()
 	target := fieldRole{}.withName(op.Find("path").Text())
-	isSecretTarget := target.script || target.holdsCredential()
+	isSecretTarget := target.inScript || target.holdsCredential()
 	for _, name := range templateName.FindAllString(templateAction.ReplaceAllString(template, " "), -1) {
-		isSecretTarget = isSecretTarget || roleOf(name).script || roleOf(name).holdsCredential()
+		isSecretTarget = isSecretTarget || roleOf(name).inScript || roleOf(name).holdsCredential()
 	}
 
 	variables := []string{op.Find("valueFrom", "variable").Text()}

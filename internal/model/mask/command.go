@@ -148,6 +148,7 @@ var (
 	restOfItem  = regexp.MustCompile(`^[^"'\\\n]*`)
 )
 
+// find returns the spans of the credentials that the pattern matches.
 func (p credentialPattern) find(text string) []span {
 	var spans []span
 	for _, match := range p.pattern.FindAllStringSubmatchIndex(text, -1) {

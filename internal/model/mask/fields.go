@@ -55,16 +55,16 @@ func IsSensitiveField(group, kind, path string) bool {
 // it must not quote its value.
 func IsFreeFormPath(path string) bool { return freeFormField.MatchString(path) }
 
-// fieldRole is what the name of a field says about its value.
+// fieldRole is what the names of a field and its ancestors say about its value.
 type fieldRole struct {
-	// secret applies to everything below the field, credential only to its own text or list.
-	secret, credential bool
-	// script applies to everything below the field.
-	script bool
-	// freeForm applies below a field that no schema describes, such as the value of a variable.
-	freeForm bool
-	// reference is true if the field names a secret instead of holding it.
-	reference bool
+	// underSecretName applies to everything below the field, namesCredential only to its own text or
+	// list.
+	underSecretName, namesCredential bool
+	inScript                         bool
+	// schemaless applies below a field that no schema describes, such as the value of a variable.
+	schemaless bool
+	// isReference is true if the field names a secret instead of holding it.
+	isReference bool
 	// class is that of the field's own name.
 	class nameClass
 }
@@ -89,12 +89,12 @@ func roleOf(name string) fieldRole {
 	plain := normalize(name)
 	classOfName := classOf(name)
 	r := fieldRole{
-		class:      classOfName,
-		secret:     strings.Contains(plain, "protectedsettings") || slices.ContainsFunc(secretWords, func(word string) bool { return strings.Contains(plain, word) }),
-		credential: classOfName >= credentialIfAssigned || IsSecretKey(name) || credentialEnding.matches(name) && !selectorKey.matches(name),
-		freeForm:   name == "default" || name == "valuesObject",
-		script:     scriptName.matches(name),
-		reference:  slices.ContainsFunc(referenceSuffixes, func(suffix string) bool { return strings.HasSuffix(plain, suffix) }),
+		class:           classOfName,
+		underSecretName: strings.Contains(plain, "protectedsettings") || slices.ContainsFunc(secretWords, func(word string) bool { return strings.Contains(plain, word) }),
+		namesCredential: classOfName >= credentialIfAssigned || IsSecretKey(name) || credentialEnding.matches(name) && !selectorKey.matches(name),
+		schemaless:      name == "default" || name == "valuesObject",
+		inScript:        scriptName.matches(name),
+		isReference:     slices.ContainsFunc(referenceSuffixes, func(suffix string) bool { return strings.HasSuffix(plain, suffix) }),
 	}
 	roles.Store(name, r)
 	return r
@@ -103,9 +103,9 @@ func roleOf(name string) fieldRole {
 // child returns the role of a field within one that has the role r.
 func (r fieldRole) child(name string) fieldRole {
 	childRole := roleOf(name)
-	childRole.secret = childRole.secret || r.secret
-	childRole.script = childRole.script || r.script
-	childRole.freeForm = childRole.freeForm || r.freeForm
+	childRole.underSecretName = childRole.underSecretName || r.underSecretName
+	childRole.inScript = childRole.inScript || r.inScript
+	childRole.schemaless = childRole.schemaless || r.schemaless
 	return childRole
 }
 
@@ -122,10 +122,12 @@ func (r fieldRole) withName(name string) fieldRole {
 
 // asValue returns the role of a field named "value", which inherits that of its parent.
 func (r fieldRole) asValue() fieldRole {
-	return fieldRole{secret: r.secret, credential: r.credential, script: r.script, class: r.class, freeForm: true}
+	return fieldRole{underSecretName: r.underSecretName, namesCredential: r.namesCredential, inScript: r.inScript, class: r.class, schemaless: true}
 }
 
-func (r fieldRole) holdsCredential() bool { return (r.secret || r.credential) && !r.reference }
+func (r fieldRole) holdsCredential() bool {
+	return (r.underSecretName || r.namesCredential) && !r.isReference
+}
 
 // holdsLogin reports whether a user field has the form user:password.
 func (r fieldRole) holdsLogin(text string) bool {
@@ -153,7 +155,7 @@ func CredentialNumber(parent, name, number string) bool {
 	if numberRole.class == passwordName {
 		return true
 	}
-	amongCredentials := classOf(strings.TrimSuffix(parent, "s")) >= secretName && !numberRole.reference
+	amongCredentials := classOf(strings.TrimSuffix(parent, "s")) >= secretName && !numberRole.isReference
 	return isLongNumber(number, minCredentialLength) && (amongCredentials || IsCredentialPath(name))
 }
 
@@ -215,7 +217,7 @@ func (f Field) secretByName() bool {
 	for _, name := range f.Names {
 		r = r.withName(name)
 	}
-	return r.holdsCredential() || r.holdsLogin(f.Text) || r.script && !r.reference || IsSecretKey(f.Path...)
+	return r.holdsCredential() || r.holdsLogin(f.Text) || r.inScript && !r.isReference || IsSecretKey(f.Path...)
 }
 
 func (f Field) inMachineRelatedSpec() bool {

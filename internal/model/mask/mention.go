@@ -19,12 +19,13 @@ type mention struct {
 type joinSyntax int
 
 const (
-	// inSentence has only a space: "token expired".
-	inSentence joinSyntax = iota
-	// labelled has a colon, as error chains have too: "get token: timeout".
-	labelled
-	// assigned leaves no doubt that a value follows: a flag, a variable, a header, a key of YAML or JSON.
-	assigned
+	// joinedBySpace is a sentence: "token expired".
+	joinedBySpace joinSyntax = iota
+	// joinedByColon may also be an error chain: "get token: timeout".
+	joinedByColon
+	// joinedByAssignment leaves no doubt that a value follows: a flag, a variable, a header, a key of
+	// YAML or JSON.
+	joinedByAssignment
 )
 
 var (
@@ -79,7 +80,7 @@ func mentionAt(text string, word span) (m mention, found bool) {
 	}
 
 	if separator := assignmentSeparator.FindString(rest); separator != "" {
-		m.readValue(assigned, word.end+len(separator))
+		m.readValue(joinedByAssignment, word.end+len(separator))
 		return m, true
 	}
 	if separator := colonSeparator.FindString(rest); separator != "" {
@@ -87,15 +88,15 @@ func mentionAt(text string, word span) (m mention, found bool) {
 		return m, !strings.HasPrefix(rest, ":?") // ${PASSWORD:?}
 	}
 	if separator := flagSeparator.FindString(rest); separator != "" && (m.isFlag() || configCommand.MatchString(before)) {
-		m.readValue(assigned, word.end+len(separator))
+		m.readValue(joinedByAssignment, word.end+len(separator))
 		return m, m.isArgument()
 	}
 
 	separator := sentenceSeparator.FindString(rest)
-	m.readValue(inSentence, word.end+len(separator))
+	m.readValue(joinedBySpace, word.end+len(separator))
 	if isQualifiedBy(before, m.name) { // "API key x" says as much as "key: x"
 		m.class = keyName
-		m.syntax = labelled
+		m.syntax = joinedByColon
 	}
 	return m, separator != ""
 }
@@ -125,7 +126,7 @@ func isQualifiedBy(before, name string) bool {
 func (m *mention) readValue(syntax joinSyntax, at int) {
 	m.syntax = syntax
 	m.value, m.quoted = valueAt(m.text, at)
-	if syntax == inSentence || !strings.HasSuffix(strings.ToLower(m.name), "authorization") {
+	if syntax == joinedBySpace || !strings.HasSuffix(strings.ToLower(m.name), "authorization") {
 		return
 	}
 
@@ -134,7 +135,7 @@ func (m *mention) readValue(syntax joinSyntax, at int) {
 	if length == 0 {
 		return
 	}
-	m.syntax = assigned
+	m.syntax = joinedByAssignment
 	if m.quoted {
 		m.value.start = min(m.value.start+length, m.value.end)
 		return
@@ -145,22 +146,22 @@ func (m *mention) readValue(syntax joinSyntax, at int) {
 // readAfterColon reads "name: value", and decides whether it is an assignment (a YAML key, a header or
 // a Go field) or only a label in a sentence.
 func (m *mention) readAfterColon(before, separator string, at int) {
-	m.readValue(labelled, at)
+	m.readValue(joinedByColon, at)
 	word := m.text[m.value.start:m.value.end]
 	switch {
-	case m.quoted, strings.HasSuffix(separator, ":"):
-		m.syntax = assigned
+	case m.quoted, strings.HasSuffix(separator, ":"): // token: "x", or Token:x as Go prints a struct
+		m.syntax = joinedByAssignment
 	case word == "", strings.HasSuffix(word, ":"):
 		// No value follows, or the next part of an error chain does.
 	case strings.ContainsAny(separator, `"'`): // JSON, or an error about a quoted name
 		if isDigits(word) && !m.moreWordsFollow() {
-			m.syntax = assigned
+			m.syntax = joinedByAssignment
 		}
-	case startOfEntry.MatchString(before):
-		m.syntax = assigned
+	case startOfEntry.MatchString(before): // a line of YAML, or a header after -H
+		m.syntax = joinedByAssignment
 		m.extendOver(restOfEntry)
 	case strings.HasPrefix(strings.ToLower(m.name), "x-"), startOfField.MatchString(before) && !m.moreWordsFollow():
-		m.syntax = assigned
+		m.syntax = joinedByAssignment
 	}
 	if strings.HasSuffix(strings.ToLower(m.name), "cookie") {
 		m.extendOver(moreCookies)
@@ -196,7 +197,7 @@ func valueAt(text string, at int) (value span, quoted bool) {
 		at++
 	}
 	if groups := quotedValue.FindStringSubmatchIndex(text[at:]); groups != nil {
-		for i := 2; i < len(groups); i += 2 {
+		for i := 2; i < len(groups); i += 2 { // one group for each kind of quote
 			if groups[i] >= 0 {
 				return span{at + groups[i], at + groups[i+1]}, true
 			}

@@ -103,7 +103,7 @@ var (
 // takesUser reports whether the value may be user:password.
 func (m mention) takesUser() bool {
 	if m.class == userName {
-		return m.syntax == assigned
+		return m.syntax == joinedByAssignment
 	}
 	return m.class == secretName && strings.Contains(strings.ToLower(m.name), "cred")
 }
@@ -148,19 +148,19 @@ func (m mention) isCredential() bool {
 	switch {
 	case word == "", strings.TrimSuffix(word, ":") == Redacted, isVariable(word):
 		return false
-	case m.class != passwordName && filePath.MatchString(word):
+	case m.class != passwordName && filePath.MatchString(word): // token=/var/run/token
 		return false
-	case m.class == userName:
+	case m.class == userName: // only passwordOfUser applies
 		return false
-	case m.class == keyName:
-		return m.syntax != inSentence && (looksRandom(word) || isLongNumber(word, minGeneratedLength))
+	case m.class == keyName: // usually a label's key, so the value must look random
+		return m.syntax != joinedBySpace && (looksRandom(word) || isLongNumber(word, minGeneratedLength))
 	case m.class == secretName:
 		return m.isSecretItself(word)
-	case m.syntax == assigned:
+	case m.syntax == joinedByAssignment:
 		return m.class == passwordName || isLongNumber(word, minSecretLength) || !neverSecret.MatchString(word)
-	case m.class == credentialIfAssigned:
+	case m.class == credentialIfAssigned: // such as "pass" outside an assignment
 		return false
-	case m.syntax == labelled:
+	case m.syntax == joinedByColon:
 		return m.isLabelledCredential(word)
 	}
 	return m.isCredentialInSentence(strings.TrimSuffix(word, ":"))
@@ -168,14 +168,14 @@ func (m mention) isCredential() bool {
 
 // isSecretItself distinguishes a secret value from the name of a Secret.
 func (m mention) isSecretItself(word string) bool {
-	if m.syntax == inSentence {
+	if m.syntax == joinedBySpace {
 		word = strings.TrimSuffix(word, ":")
 		return !objectName.MatchString(word) && (looksGenerated(word) || looksChosen(word))
 	}
 	if objectName.MatchString(word) {
 		return looksRandom(word) || isLongNumber(word, minCredentialLength)
 	}
-	if m.syntax == labelled {
+	if m.syntax == joinedByColon {
 		return looksGenerated(word) || looksRandom(word)
 	}
 	return !isPlainWord(word) || m.quoted && strings.Contains(word, " ")
@@ -187,7 +187,8 @@ func (m mention) isLabelledCredential(word string) bool {
 	case strings.HasSuffix(word, ":"), errorChainEnd.MatchString(word):
 		return false
 	case isPlainWord(word), isLongNumber(word, minSecretLength):
-		return m.class == passwordName && !m.moreWordsFollow() || isLongNumber(word, minCredentialLength)
+		endsWithPassword := m.class == passwordName && !m.moreWordsFollow() // "password: sunshine"
+		return endsWithPassword || isLongNumber(word, minCredentialLength)
 	}
 	return !neverSecret.MatchString(word)
 }

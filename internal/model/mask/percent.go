@@ -27,7 +27,7 @@ func escapedSpans(text string, depth int) []span {
 
 		plain, origins := unescape(text, word)
 		if len(plain) == word.end-word.start {
-			continue
+			continue // nothing was encoded
 		}
 		values := unescapedSpans(plain, depth-1)
 		if spaced := unescapeForm(text[word.start:word.end]); spaced != plain {

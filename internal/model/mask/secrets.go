@@ -123,11 +123,11 @@ func (s *Secrets) Redact(text string) string {
 	text = shownValues.ReplaceAllStringFunc(text, func(match string) string {
 		m := shownValues.FindStringSubmatch(match)
 		switch {
-		case s.Hides(m[1]) || s.Hides(m[2]): // one may be the old password
+		case s.Hides(m[1]) || s.Hides(m[2]): // OLD -> NEW; either may be a password
 			return Redacted + " -> " + Redacted
-		case s.Hides(m[3]):
+		case s.Hides(m[3]): // set to VALUE
 			return "set to " + Redacted
-		case s.Hides(m[4]) && !s.isPartOfObjectName(m[4]):
+		case s.Hides(m[4]) && !s.isPartOfObjectName(m[4]): // "VALUE"
 			return `"` + Redacted + `"`
 		}
 		return match
@@ -181,7 +181,7 @@ func looksGenerated(text string) bool {
 	for _, run := range letterRun.FindAllString(text, -1) {
 		inner := strings.TrimFunc(run, unicode.IsDigit)
 		mixed := strings.ContainsFunc(run, unicode.IsUpper) && strings.ContainsFunc(run, unicode.IsLower)
-		if strings.ContainsFunc(inner, unicode.IsDigit) && (len(run) >= 16 || len(run) >= 8 && mixed) {
+		if strings.ContainsFunc(inner, unicode.IsDigit) && (len(run) >= 16 || len(run) >= minGeneratedLength && mixed) {
 			return true
 		}
 	}

@@ -56,6 +56,7 @@ func secretsInCommand(words []string) []argumentSecret {
 	var found []argumentSecret
 	for _, line := range lines {
 		for _, value := range markedSpans(line.text) {
+			// The credential is in the last argument that starts at or before it.
 			next, _ := slices.BinarySearch(line.starts, value.start+1)
 			found = append(found, argumentSecret{line.text[value.start:value.end], words[max(0, next-1)]})
 		}
@@ -76,7 +77,7 @@ func NamesCredential(key, text string) bool {
 	if !mayHaveClass(text) || !bareName.MatchString(text) {
 		return false
 	}
-	if roleOf(key).secret || switchPrefix.MatchString(text) {
+	if roleOf(key).underSecretName || switchPrefix.MatchString(text) {
 		return false
 	}
 
@@ -136,6 +137,6 @@ func (r fieldRole) mayHoldNamedValue(key string) bool {
 	if isPairValue(key) {
 		return true
 	}
-	identifies := roleOf(key).reference || key == "key" || key == "apiVersion"
-	return r.freeForm && !identifies
+	identifies := roleOf(key).isReference || key == "key" || key == "apiVersion"
+	return r.schemaless && !identifies
 }

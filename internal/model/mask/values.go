@@ -84,6 +84,7 @@ func appendFreeForm(texts []string, path string, data any) []string {
 			texts = appendFreeForm(texts, path, item)
 		}
 	case nil, bool:
+		// These are never secret.
 	default:
 		if text := strings.TrimSpace(fmt.Sprint(data)); len(text) >= minSecretLength && freeFormPath.MatchString(path) {
 			texts = append(texts, text)

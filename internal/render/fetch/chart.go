@@ -106,9 +106,9 @@ func (r chartRef) request() request {
 	switch {
 	case r.tagFilter != "", r.mediaType != "" && r.mediaType != registry.ChartLayerMediaType:
 		out.variant = fmt.Sprintf(" %q %q", r.tagFilter, r.mediaType)
-	case r.repository.Scheme == "oci" && r.tagRule == argoTags && r.resolvedIfMutable("range") != "":
+	case r.repository.Scheme == "oci" && r.tagRule == argoTags && r.isMutable():
 		out.variant = " any tags"
-	case r.mediaType == registry.ChartLayerMediaType && r.resolvedIfMutable("range") != "":
+	case r.mediaType == registry.ChartLayerMediaType && r.isMutable():
 		out.variant = " tags with build metadata"
 	}
 	return out
@@ -116,9 +116,14 @@ func (r chartRef) request() request {
 
 func (r chartRef) isDigest() bool { return strings.HasPrefix(r.version, "sha256:") }
 
-// resolvedIfMutable returns resolved, or "" if the reference is an exact version or a digest.
+// isMutable reports whether the reference is neither an exact version nor a digest.
+func (r chartRef) isMutable() bool {
+	_, err := semver.StrictNewVersion(strings.TrimPrefix(strings.ReplaceAll(r.version, "_", "+"), "v"))
+	return err != nil && !r.isDigest()
+}
+
 func (r chartRef) resolvedIfMutable(resolved string) string {
-	if _, err := semver.StrictNewVersion(strings.TrimPrefix(strings.ReplaceAll(r.version, "_", "+"), "v")); err == nil || r.isDigest() {
+	if !r.isMutable() {
 		return ""
 	}
 	return resolved

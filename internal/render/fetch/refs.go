@@ -31,7 +31,8 @@ func parseRefs(listing string) gitRefs {
 	return refs
 }
 
-// resolve returns the commit of ref. If ref is an abbreviated commit, so is the result.
+// resolve returns the commit of ref. If ref is an abbreviated commit, so is the result. Resolved is set
+// only for a ref that can move, such as a branch or a version range.
 func (refs gitRefs) resolve(ref string) (cacheEntry, error) {
 	if fullDigest.MatchString(ref) {
 		return cacheEntry{Digest: ref}, nil

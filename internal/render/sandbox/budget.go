@@ -35,6 +35,9 @@ const (
 // elementBytes is the size of an interface value in a list or a map.
 const elementBytes = 16
 
+// mapEntryBytes estimates a key, its value and the map's overhead.
+const mapEntryBytes = 3 * elementBytes
+
 // ErrRefused is the cause of every error that says why a template was refused or stopped.
 var ErrRefused = errors.New("the template is refused")
 
@@ -57,7 +60,7 @@ type Budget struct {
 	ctx context.Context
 	err error
 
-	at            position
+	current       position
 	callStack     []frame
 	outermostFile string
 
@@ -76,7 +79,7 @@ func Run(ctx context.Context, f func(*Budget) error) error {
 		defer func() {
 			// The text of a panic may quote a value.
 			if recover() != nil {
-				b.err = limitError(b.at.file, "the template engine crashed on this input")
+				b.err = limitError(b.current.file, "the template engine crashed on this input")
 			}
 		}()
 		runtime.LockOSThread()
@@ -91,10 +94,10 @@ func Run(ctx context.Context, f func(*Budget) error) error {
 }
 
 // File returns the file of the running template.
-func (b *Budget) File() string { return b.at.file }
+func (b *Budget) File() string { return b.current.file }
 
 // SetFile names the file to blame for work outside templates.
-func (b *Budget) SetFile(file string) { b.at = position{file: file} }
+func (b *Budget) SetFile(file string) { b.current = position{file: file} }
 
 // OutermostFile returns the file whose output is being rendered.
 func (b *Budget) OutermostFile() string { return b.outermostFile }
@@ -108,9 +111,9 @@ func (b *Budget) abort(err error) {
 
 // Exceed ends the render with an error about a limit.
 func (b *Budget) Exceed(format string, args ...any) {
-	err := limitError(b.at.file, format, args...)
-	err.Line = b.at.line
-	if b.outermostFile != "" && b.outermostFile != b.at.file {
+	err := limitError(b.current.file, format, args...)
+	err.Line = b.current.line
+	if b.outermostFile != "" && b.outermostFile != b.current.file {
 		err.Problem += " (called from " + b.outermostFile + ")"
 	}
 	b.abort(err)
@@ -170,7 +173,9 @@ func (b *Budget) checkNodes(nodes int) {
 // expandedSize is the size of a value with every shared part expanded, as printing it would.
 type expandedSize struct{ bytes, nodes int }
 
-func (b *Budget) measure(values ...reflect.Value) expandedSize {
+// checkExpandedSize returns the total size of the values. It ends the render if they are too large or
+// cyclic.
+func (b *Budget) checkExpandedSize(values ...reflect.Value) expandedSize {
 	var e expandedSize
 	for _, v := range values {
 		b.addSize(&e, v, 0)
@@ -225,7 +230,8 @@ func shallowSize(v reflect.Value) int {
 	case reflect.Slice:
 		return v.Len() * int(v.Type().Elem().Size())
 	case reflect.Map:
-		return max(v.Len(), 8) * 3 * elementBytes
+		const minEntries = 8
+		return max(v.Len(), minEntries) * mapEntryBytes
 	default:
 		return 0
 	}
@@ -239,7 +245,7 @@ func (b *Budget) Probes() template.FuncMap {
 		probeLoop:  b.loop,
 		probeText:  func(size int) string { b.Write(size); return "" },
 		// A reflect.Value stays addressable, so String methods of pointers still apply.
-		probePrint:  func(v reflect.Value) reflect.Value { b.Write(b.measure(v).bytes); return v },
+		probePrint:  func(v reflect.Value) reflect.Value { b.Write(b.checkExpandedSize(v).bytes); return v },
 		probeResult: func(v reflect.Value) reflect.Value { b.Allocate(shallowSize(v)); return v },
 		probeEncode: b.Encode,
 		probeDecode: b.Decode,
@@ -258,7 +264,7 @@ func (b *Budget) enter(file string, line, nesting int) string {
 	if len(b.callStack) == 0 {
 		b.outermostFile = file
 	}
-	b.callStack = append(b.callStack, frame{caller: b.at, nesting: b.nesting})
+	b.callStack = append(b.callStack, frame{caller: b.current, nesting: b.nesting})
 	b.loop(file, line)
 	if b.nesting += nesting; b.nesting > maxNesting {
 		b.Exceed("templates exceed the limit of %d nested calls and blocks; look for endless recursion", maxNesting)
@@ -268,7 +274,7 @@ func (b *Budget) enter(file string, line, nesting int) string {
 
 func (b *Budget) leave() string {
 	last := len(b.callStack) - 1
-	b.at = b.callStack[last].caller
+	b.current = b.callStack[last].caller
 	b.nesting = b.callStack[last].nesting
 	b.callStack = b.callStack[:last]
 	return ""
@@ -276,7 +282,7 @@ func (b *Budget) leave() string {
 
 func (b *Budget) loop(file string, line int) string {
 	if file != "" {
-		b.at = position{file, line}
+		b.current = position{file, line}
 	}
 	b.Step()
 	return ""
@@ -284,7 +290,7 @@ func (b *Budget) loop(file string, line int) string {
 
 // Encode charges what encoding or copying a value costs, and returns the value.
 func (b *Budget) Encode(value any) any {
-	e := b.measure(reflect.ValueOf(value))
+	e := b.checkExpandedSize(reflect.ValueOf(value))
 	b.checkNodes(e.nodes)
 	b.Allocate(e.bytes)
 	return value

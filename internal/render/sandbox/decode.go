@@ -12,13 +12,13 @@ func (b *Budget) Decode(text string) string {
 	if err != nil {
 		b.Exceed("%v", err)
 	}
-	b.Allocate(e.bytes + e.nodes*3*elementBytes)
+	b.Allocate(e.bytes + e.nodes*mapEntryBytes)
 	return text
 }
 
 // CheckOutput limits the YAML values in the output of all templates together.
 func (b *Budget) CheckOutput(file, text string) {
-	b.at = position{file: file}
+	b.current = position{file: file}
 	b.outermostFile = file
 	e, err := estimateDecodedSize(text)
 	if err != nil {

@@ -38,7 +38,8 @@ func nameSet(names string) map[string]bool {
 // Meter wraps a function so that it charges the budget. The signature stays the same, so text/template
 // converts arguments as before. A function with a Sprig name must have Sprig's signature.
 func (b *Budget) Meter(name string, function any) any {
-	if cheapFunctions[name] || argumentProbes[name] != "" {
+	checkedByProbe := argumentProbes[name] != "" // Instrument adds that check to the template
+	if cheapFunctions[name] || checkedByProbe {
 		return function
 	}
 	f := reflect.ValueOf(function)
@@ -52,9 +53,9 @@ func (b *Budget) Meter(name string, function any) any {
 		results := invoke(args)
 		switch name {
 		case "set", "merge", "mustMerge", "mergeOverwrite", "mustMergeOverwrite":
-			b.Allocate(3 * elementBytes) // they return their argument
+			b.Allocate(mapEntryBytes) // they change and return their argument, which is already charged
 		case "deepCopy", "mustDeepCopy", "chunk", "mustChunk":
-			b.Allocate(b.measure(results[0]).bytes)
+			b.Allocate(b.checkExpandedSize(results[0]).bytes)
 		default:
 			b.CheckSize(float64(shallowSize(results[0])))
 			b.Allocate(shallowSize(results[0]))
@@ -63,11 +64,12 @@ func (b *Budget) Meter(name string, function any) any {
 	}).Interface()
 }
 
+// checkArguments ends the render if the function would walk a value that is too large or cyclic.
 func (b *Budget) checkArguments(name string, args []reflect.Value) {
 	switch name {
 	case "dict": // prints its keys
 		for i := 0; i < args[0].Len(); i += 2 {
-			b.measure(args[0].Index(i))
+			b.checkExpandedSize(args[0].Index(i))
 		}
 	case "merge", "mustMerge", "mergeOverwrite", "mustMergeOverwrite":
 		maps := []reflect.Value{args[0]}
@@ -81,7 +83,7 @@ func (b *Budget) checkArguments(name string, args []reflect.Value) {
 		b.Decode(args[0].String())
 	default:
 		if !shallowFunctions[name] {
-			b.measure(args...)
+			b.checkExpandedSize(args...)
 		}
 	}
 }
@@ -109,9 +111,9 @@ func (b *Budget) predictSize(name string, args []reflect.Value) float64 {
 	sizeOfArg := func(i int) float64 { return float64(shallowSize(args[i])) }
 	partsInArg := func(i int, part string) float64 { return float64(strings.Count(args[i].String(), part) + 1) }
 	switch name {
-	case "repeat":
+	case "repeat": // count, text
 		return intArg(0) * sizeOfArg(1)
-	case "indent", "nindent":
+	case "indent", "nindent": // spaces, text
 		return intArg(0) * partsInArg(1, "\n")
 	case "until":
 		return rangeSize(0, intArg(0), 1)
@@ -119,14 +121,14 @@ func (b *Budget) predictSize(name string, args []reflect.Value) float64 {
 		return rangeSize(intArg(0), intArg(1), intArg(2))
 	case "seq":
 		return seqSize(args[0].Interface().([]int))
-	case "replace":
+	case "replace": // old, new, text
 		return partsInArg(2, args[0].String()) * sizeOfArg(1)
-	case "join":
+	case "join": // separator, list
 		return sizeOfArg(0) * sizeOfArg(1) / elementBytes
-	case "wrapWith":
+	case "wrapWith": // width, separator, text
 		return sizeOfArg(1) * sizeOfArg(2) / max(1, intArg(0))
-	case "split", "splitn", "splitList":
-		return partsInArg(len(args)-1, args[0].String()) * 3 * elementBytes
+	case "split", "splitn", "splitList": // separator first, text last
+		return partsInArg(len(args)-1, args[0].String()) * mapEntryBytes
 	case "concat":
 		size := 0
 		for _, list := range args[0].Seq2() {
@@ -139,7 +141,9 @@ func (b *Budget) predictSize(name string, args []reflect.Value) float64 {
 		return b.formatSize(args[0].String(), args[1])
 	}
 	if len(args) > 1 && (strings.HasPrefix(name, "regex") || strings.HasPrefix(name, "mustRegex")) {
-		b.CheckSize(sizeOfArg(0) * sizeOfArg(1) / 16) // matching takes the product in time
+		// Matching time grows with pattern length times text length, so the size limit bounds that too.
+		const stepsPerByte = 16
+		b.CheckSize(sizeOfArg(0) * sizeOfArg(1) / stepsPerByte)
 		return matchesSize(args)
 	}
 	return 0
@@ -164,7 +168,8 @@ func seqSize(args []int) float64 {
 	return 0
 }
 
-// matchesSize estimates the bytes of a regexp function's matches, or of their replacements.
+// matchesSize estimates the bytes of a regexp function's matches, or of their replacements. args are
+// the pattern, the text, and a replacement or count.
 func matchesSize(args []reflect.Value) float64 {
 	if len(args) < 3 {
 		return 0
@@ -176,6 +181,7 @@ func matchesSize(args []reflect.Value) float64 {
 		perMatch += args[2].Len()
 		groups = strings.Count(args[2].String(), "$")
 	}
+	// Assume a match at every position, and count the real ones only if that would exceed the limit.
 	matches := len(text) + 1
 	if allowed := maxValueBytes / perMatch; matches > allowed {
 		if pattern, err := regexp.Compile(args[0].String()); err == nil {
@@ -200,7 +206,7 @@ func (b *Budget) formatSize(format string, operands reflect.Value) float64 {
 	b.checkNodes(len(verbs))
 	var largest expandedSize
 	for _, operand := range operands.Seq2() {
-		e := b.measure(operand)
+		e := b.checkExpandedSize(operand)
 		largest = expandedSize{max(largest.bytes, e.bytes), max(largest.nodes, e.nodes)}
 	}
 	size := 0.0

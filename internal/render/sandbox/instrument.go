@@ -208,15 +208,15 @@ func (w *rewriter) instrumentPipeline(pipe *parse.PipeNode) {
 		}
 		function, isFunction := command.Args[0].(*parse.IdentifierNode)
 		switch {
-		case len(command.Args) == 1 && i == 0:
+		case len(command.Args) == 1 && i == 0: // a plain value
 			commands = append(commands, command)
-		case !isFunction:
+		case !isFunction: // a method call
 			commands = append(commands, command, newCall(probeResult))
-		case argumentProbes[function.Ident] == "":
+		case argumentProbes[function.Ident] == "": // Meter wraps this function
 			commands = append(commands, command)
-		case len(command.Args) == 1:
+		case len(command.Args) == 1: // x | toYaml becomes x | probe | toYaml
 			commands = append(commands, newCall(argumentProbes[function.Ident]), command)
-		default:
+		default: // toYaml x becomes toYaml (probe x)
 			command.Args[1] = &parse.PipeNode{Cmds: []*parse.CommandNode{newCall(argumentProbes[function.Ident], command.Args[1])}}
 			commands = append(commands, command)
 		}

@@ -22,13 +22,13 @@ const (
 	maxCauseReads = 1000
 )
 
-// readCauseObjects reads the objects that unhealthy pools refer to, and evaluates the view's pools
-// again (judge), until nothing is missing. A read that fails becomes a note of the pools that need it.
+// readCauseObjects reads the objects that unhealthy pools refer to, and explains the pools again, until
+// nothing is missing. A read that fails becomes a note of the pools that need it.
 func (v *view) readCauseObjects(ctx context.Context, c *source.Cluster) error {
 	// failures has every reference that was tried, with a note if the read failed.
 	failures := map[model.Reference]string{}
-	v.asked = map[model.Reference][]model.Reference{}
-	v.unanswered = map[model.Reference]bool{}
+	v.requestedByPool = map[model.Reference][]model.Reference{}
+	v.failedReads = map[model.Reference]bool{}
 
 	for range maxCauseRounds {
 		wanted := lists.Filter(v.missingCauseObjects(), func(ref model.Reference) bool {
@@ -47,13 +47,13 @@ func (v *view) readCauseObjects(ctx context.Context, c *source.Cluster) error {
 			failures[ref] = causes[i].Refusal
 			if causes[i].Err != nil {
 				failures[ref] = mask.Message(causes[i].Err.Error())
-				v.unanswered[ref] = true
+				v.failedReads[ref] = true
 			}
 		}
 		if len(objects) == 0 {
 			break
 		}
-		v.judge(v.snapshot.With(objects...))
+		v.explainSnapshot(v.snapshot.With(objects...))
 	}
 
 	for _, r := range v.unhealthyReports() {
@@ -62,7 +62,8 @@ func (v *view) readCauseObjects(ctx context.Context, c *source.Cluster) error {
 	return nil
 }
 
-// missingCauseObjects returns the distinct objects that the pools need, and records each pool's in v.asked.
+// missingCauseObjects returns the distinct objects that the pools need, and records them in
+// v.requestedByPool.
 func (v *view) missingCauseObjects() []model.Reference {
 	var all []model.Reference
 	for _, r := range v.unhealthyReports() {
@@ -71,15 +72,16 @@ func (v *view) missingCauseObjects() []model.Reference {
 		if v.readsAllEvidence() {
 			wanted = append(wanted, health.MissingForObserve(r)...)
 		}
-		v.asked[pool] = lists.Distinct(append(v.asked[pool], wanted...))
+		v.requestedByPool[pool] = lists.Distinct(append(v.requestedByPool[pool], wanted...))
 		all = append(all, wanted...)
 	}
 	return lists.Distinct(all)
 }
 
-// unhealthyReports returns the reports of the pools that are not Healthy, the worst first.
+// unhealthyReports returns the reports of the pools that are not Healthy, the worst first, or all
+// reports if readsAllEvidence.
 func (v *view) unhealthyReports() []*health.Report {
-	all := slices.Concat(lists.Map(v.pools, (*nodepool.Pool).Health), lists.Map(v.clusterPools, (*pools.Pool).Health), v.clusters)
+	all := slices.Concat(lists.Map(v.nodePools, (*nodepool.Pool).Health), lists.Map(v.clusterAPIPools, (*pools.Pool).Health), v.emptyClusters)
 	if v.readsAllEvidence() {
 		return all
 	}

@@ -12,27 +12,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 
-// chooseClusters assesses the clusters that the user named but that have no pools, and removes their
-// names from v.missing.
-func (v *view) chooseClusters() {
-	v.clusters = nil
-	if len(v.missing) == 0 {
+// selectEmptyClusters assesses the clusters that the user named but that have no pools. Their names
+// then count as matched.
+func (v *view) selectEmptyClusters() {
+	v.emptyClusters = nil
+	if len(v.unmatchedNames) == 0 {
 		return
 	}
 
 	all := slices.Concat(v.snapshot.List(pools.ClusterKind, v.namespace), v.snapshot.List(nodepool.HostedClusterKind, v.namespace))
 	var found []poolname.Ref
 	for _, cluster := range all {
-		names := lists.Filter(v.missing, func(n poolname.Ref) bool { return namesCluster(n, cluster) })
+		names := lists.Filter(v.unmatchedNames, func(n poolname.Ref) bool { return namesCluster(n, cluster) })
 		ofHostedCluster := cluster.GroupKind() == pools.ClusterKind && pools.Hosted(cluster)
 		if len(names) == 0 || ofHostedCluster || v.hasPools(cluster) {
 			continue
 		}
 
 		found = append(found, names...)
-		v.clusters = append(v.clusters, health.AssessCluster(v.snapshot, cluster, v.Parameters.Now, v.Parameters.Clock))
+		v.emptyClusters = append(v.emptyClusters, health.AssessCluster(v.snapshot, cluster, v.Parameters.Now, v.Parameters.Clock))
 	}
-	v.missing = lists.Filter(v.missing, func(n poolname.Ref) bool { return !slices.Contains(found, n) })
+	v.unmatchedNames = lists.Filter(v.unmatchedNames, func(n poolname.Ref) bool { return !slices.Contains(found, n) })
 }
 
 // namesCluster reports whether a name would select every pool that the cluster creates.
@@ -48,7 +48,7 @@ func namesCluster(n poolname.Ref, cluster *model.Object) bool {
 }
 
 func (v *view) hasPools(cluster *model.Object) bool {
-	return slices.ContainsFunc(v.named, func(p poolname.Pool) bool { return p.Namespace == cluster.Namespace && p.Cluster == cluster.Name })
+	return slices.ContainsFunc(v.inputPools, func(p poolname.Pool) bool { return p.Namespace == cluster.Namespace && p.Cluster == cluster.Name })
 }
 
 // clusterFindings returns the findings that a pool of the cluster would get, so that --fail-on treats both alike.

@@ -27,7 +27,7 @@ type ContextFailure struct {
 // Contexts makes one report for the clusters of several kubeconfig contexts. It does not split them into shards.
 func Contexts(ctx context.Context, req Request, contexts []string) (*report.Explain, []ContextFailure, error) {
 	r := newRun(req)
-	r.part = nil
+	r.shardFilter = nil
 
 	views, errs := r.explainContexts(ctx, contexts)
 	all, err := r.mergeViews(views)
@@ -66,7 +66,7 @@ func (o *run) explainContexts(ctx context.Context, contexts []string) ([]*view, 
 	views := make([]*view, len(contexts))
 	failures := make([]error, len(contexts))
 	parallel.Each(maxParallelContexts, contexts, func(i int, name string) {
-		views[i], failures[i] = o.look(ctx, live.WithContext(o.Config, name))
+		views[i], failures[i] = o.readAndExplain(ctx, live.WithContext(o.Config, name))
 	})
 	return views, failures
 }
@@ -81,7 +81,7 @@ func (o *run) mergeViews(views []*view) (*report.Explain, error) {
 		if v == nil {
 			continue
 		}
-		for _, name := range v.missing {
+		for _, name := range v.unmatchedNames {
 			missing[name]++
 		}
 		doc, err := v.finalReport()

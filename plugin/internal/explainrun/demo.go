@@ -50,12 +50,12 @@ func Demo(ctx context.Context, names ...string) (*report.Explain, error) {
 	}
 
 	r := newRun(Request{Demo: true, Now: now, Selection: Selection{Args: names}})
-	r.isSingleRead = true
-	v, err := r.look(ctx, nil)
+	r.isOneShot = true
+	v, err := r.readAndExplain(ctx, nil)
 	if err != nil {
 		return nil, err
 	}
-	doc := &report.Explain{Pools: v.pools, ClusterPools: v.clusterPools}
+	doc := &report.Explain{Pools: v.nodePools, ClusterPools: v.clusterAPIPools}
 	doc.Seal()
 	return doc, v.missingError()
 }

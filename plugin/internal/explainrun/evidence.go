@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// evidenceObserver adds everything abnormal in a pool's objects to its health report, if the output shows that.
-type evidenceObserver struct {
+// evidenceCollector adds everything abnormal in a pool's objects to its health report, if the output shows that.
+type evidenceCollector struct {
 	view    *view
 	enabled bool
 
@@ -18,18 +18,18 @@ type evidenceObserver struct {
 	covered map[*model.Object]bool
 }
 
-func (v *view) newObserver(selectedPools int) *evidenceObserver {
-	o := &evidenceObserver{view: v, enabled: v.Wide || v.isSingleRead && selectedPools == 1}
+func (v *view) newEvidenceCollector(selectedPools int) *evidenceCollector {
+	o := &evidenceCollector{view: v, enabled: v.Wide || v.isOneShot && selectedPools == 1}
 
 	// With a selection, the remaining objects may belong to unselected pools, so they are not listed.
-	allPoolsSelected := selectedPools == v.total && len(v.selection.names) == 0 && v.Shard == nil && v.holds == nil
-	if v.Wide && v.isSingleRead && allPoolsSelected && !v.isLive() {
+	allPoolsSelected := selectedPools == v.totalPools && len(v.selection.names) == 0 && v.Shard == nil && v.inScope == nil
+	if v.Wide && v.isOneShot && allPoolsSelected && !v.isLive() {
 		o.covered = map[*model.Object]bool{}
 	}
 	return o
 }
 
-func (o *evidenceObserver) observe(r *health.Report) {
+func (o *evidenceCollector) observe(r *health.Report) {
 	if !o.enabled {
 		return
 	}
@@ -47,9 +47,9 @@ func (o *evidenceObserver) observe(r *health.Report) {
 }
 
 // finish observes the clusters without pools, and the objects that belong to no pool.
-func (o *evidenceObserver) finish() {
+func (o *evidenceCollector) finish() {
 	v := o.view
-	for _, r := range v.clusters {
+	for _, r := range v.emptyClusters {
 		o.observe(r)
 	}
 	if o.covered == nil {
@@ -60,11 +60,11 @@ func (o *evidenceObserver) finish() {
 		inNamespace := v.namespace == "" || object.Namespace == v.namespace
 		return inNamespace && !o.covered[object]
 	})
-	v.others = health.ObserveOthers(v.snapshot, others)
+	v.observationsOutsidePools = health.ObserveOthers(v.snapshot, others)
 }
 
 // readsAllEvidence reports whether the related objects of a Healthy pool are read too. That costs a
 // request for each kind, so it is done only for the wide output of one pool.
 func (v *view) readsAllEvidence() bool {
-	return v.isSingleRead && v.Wide && len(v.pools)+len(v.clusterPools)+len(v.clusters) == 1
+	return v.isOneShot && v.Wide && len(v.nodePools)+len(v.clusterAPIPools)+len(v.emptyClusters) == 1
 }

@@ -49,22 +49,22 @@ func allows(wanted []string, value string) bool {
 	return len(wanted) == 0 || lists.ContainsFold(wanted, value)
 }
 
-// applyFilter removes the pools that the filter excludes, and marks them as left out in v.left.
+// applyFilter removes the pools that the filter excludes, and records them in v.excluded.
 func (v *view) applyFilter() {
 	if len(v.Filter.Healths)+len(v.Filter.States)+len(v.Filter.Rolls) == 0 {
 		return
 	}
 	for _, p := range v.records() {
-		v.left[p.Object] = !v.Filter.shows(p)
+		v.excluded[p.Object] = !v.Filter.shows(p)
 		if v.Filter.matchesIgnoringState(p) && v.Filter.matchesState(p) == nodepool.Unknown {
 			v.undecidedStates++
 		}
 	}
-	v.clusters = lists.Filter(v.clusters, func(r *health.Report) bool {
+	v.emptyClusters = lists.Filter(v.emptyClusters, func(r *health.Report) bool {
 		return len(v.Filter.States)+len(v.Filter.Rolls) == 0 && allows(v.Filter.Healths, string(r.Assessment.Health))
 	})
-	v.pools = slices.DeleteFunc(v.pools, func(p *nodepool.Pool) bool { return v.left[p.Object] })
-	v.clusterPools = slices.DeleteFunc(v.clusterPools, func(p *pools.Pool) bool { return v.left[p.Object] })
+	v.nodePools = slices.DeleteFunc(v.nodePools, func(p *nodepool.Pool) bool { return v.excluded[p.Object] })
+	v.clusterAPIPools = slices.DeleteFunc(v.clusterAPIPools, func(p *pools.Pool) bool { return v.excluded[p.Object] })
 }
 
 // logUndecidedStates says how many pools --state has left out although they may be in such a state.
@@ -81,8 +81,8 @@ func (v *view) finalReport() (*report.Explain, error) {
 	v.addUpgradeFindings()
 	v.applyFilter()
 	v.explainParts()
-	doc := v.document()
-	if err := v.Suppressions.Apply(doc, v.judged()); err != nil {
+	doc := v.buildReport()
+	if err := v.Suppressions.Apply(doc, v.suppressionInputs()); err != nil {
 		return nil, err
 	}
 	if v.Filter.Issues {

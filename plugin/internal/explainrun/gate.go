@@ -29,18 +29,17 @@ func ClustersOf(ctx context.Context, req Request, manifests []*model.Object, dum
 	}
 
 	v := &view{run: newRun(req)}
-	// Limit the view to the pools of these manifests and their clusters.
-	v.holds = func(p *model.Object) bool {
+	v.inScope = func(p *model.Object) bool {
 		return inManifests[p.Reference()] || clusters[types.NamespacedName{Namespace: p.Namespace, Name: clusterNameOf(p)}]
 	}
 
 	if dump != nil {
-		v.judge(dump)
+		v.explainSnapshot(dump)
 	} else if err := v.explainNamespaces(ctx, lists.SortedUnique(lists.Map(owners, func(m *model.Object) string { return m.Namespace }))); err != nil {
 		return model.Result{}, err
 	}
 
-	doc := v.document()
+	doc := v.buildReport()
 	report.Conceal(doc, v.secrets)
 	result := model.Result{NotEvaluated: doc.NotEvaluated()}
 	for _, f := range doc.Findings() {
@@ -59,7 +58,7 @@ func (v *view) explainNamespaces(ctx context.Context, namespaces []string) error
 	if err != nil {
 		return err
 	}
-	v.judge(s)
+	v.explainSnapshot(s)
 	v.addTrustBundles(ctx, c)
 	return v.addDetails(ctx, c)
 }

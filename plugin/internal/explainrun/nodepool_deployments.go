@@ -13,9 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// namedWorkloads returns the MachineDeployments that md/NAME matches and that belong to a NodePool.
+// namedDeployments returns the MachineDeployments that md/NAME matches and that belong to a NodePool.
 // Such a name selects the NodePool, which is in another namespace.
-func namedWorkloads(s *model.Snapshot, namespace string, n poolname.Ref) []*model.Object {
+func namedDeployments(s *model.Snapshot, namespace string, n poolname.Ref) []*model.Object {
 	if n.Kind != "machinedeployment" || n.Name == "" {
 		return nil
 	}
@@ -25,12 +25,12 @@ func namedWorkloads(s *model.Snapshot, namespace string, n poolname.Ref) []*mode
 	})
 }
 
-// ownersOfWorkloads maps each NodePool, as NAMESPACE/NAME, to the argument that names its
+// ownersOfNamedDeployments maps each NodePool, as NAMESPACE/NAME, to the argument that names its
 // MachineDeployment.
-func ownersOfWorkloads(s *model.Snapshot, sel selection) map[string]poolname.Ref {
+func ownersOfNamedDeployments(s *model.Snapshot, sel selection) map[string]poolname.Ref {
 	out := map[string]poolname.Ref{}
 	for _, n := range sel.names {
-		for _, o := range namedWorkloads(s, sel.namespace, n) {
+		for _, o := range namedDeployments(s, sel.namespace, n) {
 			owner, _ := nodepool.Owner(o)
 			out[owner] = n
 		}
@@ -38,16 +38,16 @@ func ownersOfWorkloads(s *model.Snapshot, sel selection) map[string]poolname.Ref
 	return out
 }
 
-func missingNodePoolMessage(workload *model.Object) string {
-	owner, _ := nodepool.Owner(workload)
+func missingNodePoolMessage(owned *model.Object) string {
+	owner, _ := nodepool.Owner(owned)
 	namespace, _, _ := strings.Cut(owner, "/")
 	return fmt.Sprintf("%s %s/%s belongs to NodePool %s, which is not in the input: add it with kubectl get nodepools,hostedclusters -n %s -o yaml",
-		workload.Kind, workload.Namespace, workload.Name, owner, namespace)
+		owned.Kind, owned.Namespace, owned.Name, owner, namespace)
 }
 
-// addOwners reads the pools again with the NodePool's namespace, if a missing name is its
+// addOwningNodePools reads the pools again with the NodePool's namespace, if a missing name is its
 // MachineDeployment.
-func (v *view) addOwners(ctx context.Context, c *source.Cluster) error {
+func (v *view) addOwningNodePools(ctx context.Context, c *source.Cluster) error {
 	namespaces, err := v.ownerNamespaces(ctx, c)
 	if err != nil || namespaces == nil {
 		return err
@@ -56,13 +56,14 @@ func (v *view) addOwners(ctx context.Context, c *source.Cluster) error {
 	if err != nil {
 		return err
 	}
-	v.judge(s)
+	v.explainSnapshot(s)
 	return nil
 }
 
-// ownerNamespaces returns the current namespace and those of such NodePools, or nil if there are none.
+// ownerNamespaces returns the current namespace and those of the NodePools whose MachineDeployment the
+// user named, or nil if there are none.
 func (v *view) ownerNamespaces(ctx context.Context, c *source.Cluster) ([]string, error) {
-	wanted := lists.Filter(v.missing, func(n poolname.Ref) bool { return n.Kind == "machinedeployment" })
+	wanted := lists.Filter(v.unmatchedNames, func(n poolname.Ref) bool { return n.Kind == "machinedeployment" })
 	if len(wanted) == 0 || v.namespace == "" {
 		return nil, nil
 	}
@@ -71,7 +72,7 @@ func (v *view) ownerNamespaces(ctx context.Context, c *source.Cluster) ([]string
 		return nil, err
 	}
 	namespaces := []string{v.namespace}
-	for owner := range ownersOfWorkloads(r.Snapshot(), selection{names: wanted, namespace: v.namespace}) {
+	for owner := range ownersOfNamedDeployments(r.Snapshot(), selection{names: wanted, namespace: v.namespace}) {
 		namespace, _, _ := strings.Cut(owner, "/")
 		namespaces = append(namespaces, namespace)
 	}

@@ -28,8 +28,9 @@ type Observer struct {
 	// tracker is nil until the first call of Observe.
 	tracker *tracker
 	// last is the latest observation, which was made when the tracker had counted this many evaluations.
-	last        *Observation
-	evaluations int
+	last *Observation
+	// last is the latest observation. It is reused until the tracker evaluates again.
+	lastEvaluationCount int
 }
 
 // NewObserver returns an Observer that has not read anything yet.
@@ -50,7 +51,7 @@ func (ob *Observer) SelectClusters(clusters []model.Reference) {
 
 // Wait returns after a change, or after the interval. It is false if the context has ended.
 func (ob *Observer) Wait(ctx context.Context) bool {
-	return ob.tracker == nil || ob.tracker.source.Wait(ctx)
+	return ob.tracker == nil || ob.tracker.watch.Wait(ctx)
 }
 
 // Refresh makes the next Observe read everything from the server, because the watches of different
@@ -109,17 +110,17 @@ func (ob *Observer) Observe(ctx context.Context, now time.Time) (_ *Observation,
 		return nil, err
 	}
 	if ob.last == nil && t.lacksPools() {
-		t.listed.searchAllNamespaces(ctx)
+		t.listed.searchAllNamespaces(ctx) // for the hint in NotFound
 	}
-	if ob.last == nil || ob.evaluations != t.evaluations {
+	if ob.last == nil || ob.lastEvaluationCount != t.evaluationCount {
 		ob.last = t.observation()
-		ob.evaluations = t.evaluations
+		ob.lastEvaluationCount = t.evaluationCount
 	}
 
 	out := *ob.last
 	out.Pools = lists.Map(t.pools, func(p trackedPool) Observed { return p.Observed })
 	out.Note = t.watchNote()
-	out.Stale = len(t.source.Throttled(0)) > 0
+	out.Stale = len(t.watch.Throttled(0)) > 0
 	out.Cluster = new(*t.cluster) // the caller may set its own Versions
 	return &out, nil
 }
@@ -127,7 +128,7 @@ func (ob *Observer) Observe(ctx context.Context, now time.Time) (_ *Observation,
 // lacksPools reports whether the user's arguments match too little. Pools from SelectClusters may be absent.
 func (t *tracker) lacksPools() bool {
 	fromSelectClusters := len(t.selection.args) == 0 && len(t.selection.names) > 0
-	return !fromSelectClusters && (len(t.pools) == 0 || len(t.listed.missing) > 0)
+	return !fromSelectClusters && (len(t.pools) == 0 || len(t.listed.unmatchedNames) > 0)
 }
 
 // observation returns an Observation without its Pools.
@@ -136,7 +137,8 @@ func (t *tracker) observation() *Observation {
 	v.snapshot = v.snapshot.With(slices.Collect(maps.Values(t.relatedObjects))...)
 	out := &Observation{Snapshot: v.snapshot, Redact: v.redactor(), OpenEnded: v.selection.isOpenEnded()}
 	out.FullySelected, out.PartlySelected = v.selectedClusters()
-	v.missing = lists.Filter(v.missing, func(n poolname.Ref) bool {
+	// A named Cluster that exists is found, even if it has no pools yet.
+	v.unmatchedNames = lists.Filter(v.unmatchedNames, func(n poolname.Ref) bool {
 		return !slices.ContainsFunc(out.FullySelected, func(cluster *model.Object) bool { return selectsWholeCluster(n, cluster) })
 	})
 	out.NotFound = v.missingError()
@@ -165,13 +167,13 @@ func (v *view) emptyError() error {
 	if v.hasNoPools() {
 		return errors.New("no pool matches: the cluster has no pools: " + live.ManagementClusterHint)
 	}
-	if v.total == 0 && v.namespace != "" {
+	if v.totalPools == 0 && v.namespace != "" {
 		return fmt.Errorf("no pool matches: namespace %s has no pools; %s", v.namespace, v.noPoolsHint())
 	}
 	if v.namespace == "" {
-		return fmt.Errorf("no pool matches: the cluster has %s", poolCount(v.total))
+		return fmt.Errorf("no pool matches: the cluster has %s", poolCount(v.totalPools))
 	}
-	return fmt.Errorf("no pool matches: namespace %s has %s; choose another with -n, or all with -A", v.namespace, poolCount(v.total))
+	return fmt.Errorf("no pool matches: namespace %s has %s; choose another with -n, or all with -A", v.namespace, poolCount(v.totalPools))
 }
 
 // isOpenEnded reports whether a new Cluster's pools could be selected.
@@ -188,24 +190,25 @@ func selectsWholeCluster(n poolname.Ref, cluster *model.Object) bool {
 	return (n.Kind == poolname.Cluster || everything) && n.Selects(poolname.Of(cluster, cluster.Name))
 }
 
-// selectedClusters finds the Clusters whose future pools are selected, or may be.
+// selectedClusters returns the Clusters whose future pools are all selected, and those of which only
+// some may be, because of a selector or an argument that names only a kind.
 func (v *view) selectedClusters() (fully, partly []*model.Object) {
 	s := v.selection
 	if s.hostedCluster != "" {
 		return nil, nil
 	}
 	s.namespace = v.namespace
-	s.matches = nil
+	s.matchesSelectors = nil // they apply to pools, not to Clusters
 	kindOnly := slices.ContainsFunc(s.names, func(n poolname.Ref) bool { return n.Name == "" })
 	for _, cluster := range v.snapshot.List(pools.ClusterKind, "") {
 		if pools.Hosted(cluster) || !s.passesFilters(cluster, cluster.Name) {
 			continue
 		}
-		named := len(s.names) == 0 || slices.ContainsFunc(s.names, func(n poolname.Ref) bool { return selectsWholeCluster(n, cluster) })
+		coversCluster := len(s.names) == 0 || slices.ContainsFunc(s.names, func(n poolname.Ref) bool { return selectsWholeCluster(n, cluster) })
 		switch {
-		case named && v.selection.matches == nil:
+		case coversCluster && v.selection.matchesSelectors == nil:
 			fully = append(fully, cluster)
-		case named || kindOnly:
+		case coversCluster || kindOnly:
 			partly = append(partly, cluster)
 		}
 	}

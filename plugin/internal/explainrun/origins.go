@@ -11,20 +11,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// maxOrigins limits the objects that are read one by one.
-const maxOrigins = 1000
+// maxOriginReads limits the objects that are read one by one.
+const maxOriginReads = 1000
 
-// addOrigins reads the bootstrap and infrastructure objects from which the selected pools' machines
-// were made, and evaluates the pools again. If they are too many, it skips settled pools, whose
+// addOrigins reads the origins of the selected pools' machines (their bootstrap and infrastructure
+// objects), and explains the pools again. If there are too many, it skips settled pools, whose
 // controllers count them as up to date.
 func (v *view) addOrigins(ctx context.Context, c *source.Cluster) error {
-	wanted := origins(v.clusterPools)
-	// sparing is set if an earlier evaluation of this fleet already found too many.
-	if len(wanted) > maxOrigins || v.sparing {
-		unsettled := slices.DeleteFunc(slices.Clone(v.clusterPools), func(p *pools.Pool) bool { return p.State == pools.Settled })
+	wanted := origins(v.clusterAPIPools)
+	if len(wanted) > maxOriginReads || v.skipSettledOrigins {
+		unsettled := slices.DeleteFunc(slices.Clone(v.clusterAPIPools), func(p *pools.Pool) bool { return p.State == pools.Settled })
 		reduced := origins(unsettled)
-		v.unread = fmt.Sprintf("%d bootstrap and infrastructure objects were skipped to limit the load on the API server", len(wanted)-min(len(reduced), maxOrigins))
-		wanted = reduced[:min(len(reduced), maxOrigins)]
+		v.skippedOriginsNote = fmt.Sprintf("%d bootstrap and infrastructure objects were skipped to limit the load on the API server", len(wanted)-min(len(reduced), maxOriginReads))
+		wanted = reduced[:min(len(reduced), maxOriginReads)]
 	}
 	wanted = append(wanted, v.controllerDeployments()...)
 	return v.addObjects(ctx, c, wanted)
@@ -35,7 +34,7 @@ func (v *view) addOrigins(ctx context.Context, c *source.Cluster) error {
 func (v *view) controllerDeployments() []model.Reference {
 	var out []model.Reference
 	for gk, r := range pools.Managers() {
-		if v.Controllers == "" && slices.ContainsFunc(v.clusterPools, func(p *pools.Pool) bool { return p.Object.GroupKind() == gk }) {
+		if v.Controllers == "" && slices.ContainsFunc(v.clusterAPIPools, func(p *pools.Pool) bool { return p.Object.GroupKind() == gk }) {
 			out = append(out, r)
 		}
 	}

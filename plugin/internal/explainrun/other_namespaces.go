@@ -35,7 +35,7 @@ func (o *run) namesWithNamespaces(ctx context.Context, flags *genericclioptions.
 	if contextNamespace, _, err := flags.ToRawKubeConfigLoader().Namespace(); err == nil && !o.Selection.AllNamespaces {
 		searches = append(searches, []string{contextNamespace})
 	}
-	for _, namespaces := range append(searches, nil) {
+	for _, namespaces := range append(searches, nil) { // nil means all namespaces
 		found, err := live.NamedPools(ctx, c, namespaces)
 		if err != nil && !apierrors.IsForbidden(err) {
 			break
@@ -50,6 +50,7 @@ func (o *run) namesWithNamespaces(ctx context.Context, flags *genericclioptions.
 	return names
 }
 
+// mayNameCluster reports whether the A in a name A/B could still be a cluster instead of a namespace.
 func mayNameCluster(n poolname.Ref) bool {
 	qualified := n.Namespace != "" && n.Cluster == ""
 	return qualified && !n.Exact && !n.NamesCluster()
@@ -72,8 +73,8 @@ func (o *run) withNamespace(n poolname.Ref, pools []poolname.Pool) poolname.Ref 
 
 // searchAllNamespaces lists the pools of all namespaces, if the requested ones were not found.
 func (v *view) searchAllNamespaces(ctx context.Context) {
-	lacking := len(v.missing) > 0 || v.isEmpty()
-	if !v.isLive() || !lacking || v.part != nil {
+	lacking := len(v.unmatchedNames) > 0 || v.isEmpty()
+	if !v.isLive() || !lacking || v.shardFilter != nil {
 		return
 	}
 
@@ -81,19 +82,19 @@ func (v *view) searchAllNamespaces(ctx context.Context) {
 	if err != nil {
 		return
 	}
-	v.everywhere, err = live.NamedPools(ctx, c, nil)
-	v.surveyed = err == nil
+	v.poolsInAllNamespaces, err = live.NamedPools(ctx, c, nil)
+	v.searchedAllNamespaces = err == nil
 }
 
 // isEmpty reports whether no names were given and no pool was found.
-func (v *view) isEmpty() bool { return v.total == 0 && len(v.selection.names) == 0 }
+func (v *view) isEmpty() bool { return v.totalPools == 0 && len(v.selection.names) == 0 }
 
 // hasNoPools reports whether a live cluster is known to have no pool in any namespace.
-func (v *view) hasNoPools() bool { return v.surveyed && len(v.everywhere) == 0 }
+func (v *view) hasNoPools() bool { return v.searchedAllNamespaces && len(v.poolsInAllNamespaces) == 0 }
 
 // otherNamespaces says in which namespaces a missing pool is, or returns "".
 func (v *view) otherNamespaces(n poolname.Ref) string {
-	namespaces := n.Namespaces(slices.Concat(v.everywhere, v.named))
+	namespaces := n.Namespaces(slices.Concat(v.poolsInAllNamespaces, v.inputPools))
 	if len(namespaces) == 0 || slices.Contains(namespaces, v.namespace) {
 		return ""
 	}
@@ -105,7 +106,7 @@ func (v *view) otherNamespaces(n poolname.Ref) string {
 
 // noPoolsHint suggests where to look when a live namespace or cluster has no pools.
 func (v *view) noPoolsHint() string {
-	namespaces := lists.SortedUnique(lists.Map(v.everywhere, func(p poolname.Pool) string { return p.Namespace }))
+	namespaces := lists.SortedUnique(lists.Map(v.poolsInAllNamespaces, func(p poolname.Pool) string { return p.Namespace }))
 	switch {
 	case v.namespace == "" && !v.hasNoPools():
 		return ""
@@ -113,7 +114,7 @@ func (v *view) noPoolsHint() string {
 		return live.ManagementClusterHint
 	case len(namespaces) > 0:
 		return "there are pools in " + namespaceList(namespaces) + ": choose one with -n, or all with -A"
-	case v.surveyed:
+	case v.searchedAllNamespaces:
 		return "no other namespace has any: " + live.ManagementClusterHint
 	}
 	return "choose another namespace with -n, or all with -A"

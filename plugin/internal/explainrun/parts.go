@@ -37,14 +37,14 @@ type namedPart struct {
 // wantedParts returns the arguments that name a Machine or Secret, and match no pool.
 func (v *view) wantedParts() []poolname.Part {
 	return lists.Filter(poolname.Parts(v.selection.args), func(p poolname.Part) bool {
-		return slices.ContainsFunc(v.missing, func(n poolname.Ref) bool { return n.Text == p.Words[0] })
+		return slices.ContainsFunc(v.unmatchedNames, func(n poolname.Ref) bool { return n.Text == p.Words[0] })
 	})
 }
 
-// chooseByParts adds the pools of the named parts, and returns the chosen NodePools.
-func (v *view) chooseByParts(nodePools []*model.Object, clusterAPIPools []*pools.Pool, chosen []*model.Object) []*model.Object {
+// selectPoolsOfParts adds the pools of the named parts, and returns the chosen NodePools.
+func (v *view) selectPoolsOfParts(nodePools []*model.Object, clusterAPIPools []*pools.Pool, chosen []*model.Object) []*model.Object {
 	v.parts = nil
-	v.unfound = nil
+	v.missingParts = nil
 
 	wanted := v.wantedParts()
 	if len(wanted) == 0 {
@@ -54,15 +54,15 @@ func (v *view) chooseByParts(nodePools []*model.Object, clusterAPIPools []*pools
 	for _, part := range wanted {
 		found := v.findPart(part, nodePools, clusterAPIPools)
 		if len(found) == 0 {
-			v.unfound = append(v.unfound, part)
+			v.missingParts = append(v.missingParts, part)
 		}
 		v.parts = append(v.parts, found...)
 	}
 
-	v.missing = lists.Filter(v.missing, func(n poolname.Ref) bool {
+	v.unmatchedNames = lists.Filter(v.unmatchedNames, func(n poolname.Ref) bool {
 		return !slices.ContainsFunc(wanted, func(p poolname.Part) bool { return slices.Contains(p.Words, n.Text) })
 	})
-	v.clusterPools = lists.Filter(clusterAPIPools, func(p *pools.Pool) bool { return v.hasPartOf(p.Object) || slices.Contains(v.clusterPools, p) })
+	v.clusterAPIPools = lists.Filter(clusterAPIPools, func(p *pools.Pool) bool { return v.hasPartOf(p.Object) || slices.Contains(v.clusterAPIPools, p) })
 	return lists.Filter(nodePools, func(o *model.Object) bool { return v.hasPartOf(o) || slices.Contains(chosen, o) })
 }
 
@@ -190,27 +190,27 @@ func (v *view) addParts(ctx context.Context, c *source.Cluster) error {
 	if err != nil {
 		return err
 	}
-	v.judge(s.With(objects...))
+	v.explainSnapshot(s.With(objects...))
 	return nil
 }
 
 // partsToRead returns all named parts, unless each already has its pool.
 func (v *view) partsToRead() []poolname.Part {
 	anyWithoutPool := slices.ContainsFunc(v.parts, func(p namedPart) bool { return p.pool == nil })
-	if len(v.unfound) == 0 && !anyWithoutPool {
+	if len(v.missingParts) == 0 && !anyWithoutPool {
 		return nil
 	}
-	return append(lists.Map(v.parts, func(p namedPart) poolname.Part { return p.Part }), v.unfound...)
+	return append(lists.Map(v.parts, func(p namedPart) poolname.Part { return p.Part }), v.missingParts...)
 }
 
 // partsError returns an error if a part is missing, has no pool, or is a Secret among pools.
 func (v *view) partsError() error {
-	if len(v.unfound) > 0 {
+	if len(v.missingParts) > 0 {
 		where := "in the input"
 		if v.isLive() {
 			where = "in the cluster: give its namespace with -n, or search all with -A"
 		}
-		return fmt.Errorf("%s %q not found %s%s", strings.ToLower(v.unfound[0].Kind), v.unfound[0].Name, where, v.refusedHint())
+		return fmt.Errorf("%s %q not found %s%s", strings.ToLower(v.missingParts[0].Kind), v.missingParts[0].Name, where, v.refusedHint())
 	}
 
 	secrets := lists.Filter(v.parts, func(p namedPart) bool { return p.Kind == poolname.Secret })
@@ -238,28 +238,28 @@ func machineWithoutPool(machine *model.Object) string {
 // explainParts adds each named Machine to its pool's report. Reports about Secrets replace the pools.
 func (v *view) explainParts() {
 	for _, part := range v.parts {
-		nodePoolIndex := slices.IndexFunc(v.pools, func(p *nodepool.Pool) bool { return p.Object == part.pool })
-		clusterPoolIndex := slices.IndexFunc(v.clusterPools, func(p *pools.Pool) bool { return p.Object == part.pool })
+		nodePoolIndex := slices.IndexFunc(v.nodePools, func(p *nodepool.Pool) bool { return p.Object == part.pool })
+		clusterPoolIndex := slices.IndexFunc(v.clusterAPIPools, func(p *pools.Pool) bool { return p.Object == part.pool })
 
 		switch {
 		case part.Kind == poolname.Secret && nodePoolIndex >= 0:
-			v.judgements = append(v.judgements, evaluateSecret(v.pools[nodePoolIndex], part))
+			v.secretReports = append(v.secretReports, evaluateSecret(v.nodePools[nodePoolIndex], part))
 		case part.Kind == poolname.Secret && part.pool == nil:
-			v.judgements = append(v.judgements, secretstate.Unjudged(part.object))
+			v.secretReports = append(v.secretReports, secretstate.Unjudged(part.object))
 		case nodePoolIndex >= 0:
-			assessMachine(v.pools[nodePoolIndex].Health(), part.object)
+			assessMachine(v.nodePools[nodePoolIndex].Health(), part.object)
 		case clusterPoolIndex >= 0:
-			assessMachine(v.clusterPools[clusterPoolIndex].Health(), part.object)
+			assessMachine(v.clusterAPIPools[clusterPoolIndex].Health(), part.object)
 		}
 	}
-	if len(v.judgements) == 0 {
+	if len(v.secretReports) == 0 {
 		return
 	}
 
-	for _, p := range v.pools {
-		v.left[p.Object] = true
+	for _, p := range v.nodePools {
+		v.excluded[p.Object] = true
 	}
-	v.pools = nil
+	v.nodePools = nil
 }
 
 // evaluateSecret explains a NodePool's Secret. A copy in another namespace does not belong to the pool.

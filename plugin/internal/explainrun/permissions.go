@@ -18,7 +18,7 @@ func (v *view) poolRefusal() (model.Problem, bool) {
 // refusedError returns an error if no pool was found only because the user may not list them.
 func (v *view) refusedError() error {
 	p, ok := v.poolRefusal()
-	if !ok || v.total > 0 || v.snapshot.Complete(nodepool.NodePoolKind, v.namespace) {
+	if !ok || v.totalPools > 0 || v.snapshot.Complete(nodepool.NodePoolKind, v.namespace) {
 		return nil
 	}
 	return fmt.Errorf("no pool can be read: %s: %s", p.Message, p.How)

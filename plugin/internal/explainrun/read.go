@@ -36,7 +36,7 @@ func (v *view) readFiles(ctx context.Context) (*model.Snapshot, error) {
 }
 
 // readDump loads files, and fails if all are empty, as a failed kubectl leaves them. Single empty files
-// are recorded in v.lost.
+// are recorded in v.emptyFiles.
 func (v *view) readDump(ctx context.Context, opts source.Options) (*model.Snapshot, error) {
 	var inputs coverage.Inputs
 	opts.Kinds = isRelevantKind
@@ -48,7 +48,7 @@ func (v *view) readDump(ctx context.Context, opts source.Options) (*model.Snapsh
 	}
 
 	withoutObjects := inputs.Lost()
-	v.lost = append(v.lost, withoutObjects...)
+	v.emptyFiles = append(v.emptyFiles, withoutObjects...)
 	if s.Objects()+len(s.Problems()) > 0 || opts.Kustomize != "" {
 		return s, nil
 	}
@@ -67,20 +67,20 @@ func (v *view) readDump(ctx context.Context, opts source.Options) (*model.Snapsh
 func (v *view) addCoverageNotes(doc *report.Explain) {
 	record := new(coverage.Record)
 	entry := record.Open(coverage.PoolStates, model.NotEvaluated{})
-	entry.AddGaps(coverage.Part, v.lost.Notes()...)
+	entry.AddGaps(coverage.Part, v.emptyFiles.Notes()...)
 	entry.AddGaps(coverage.Part, unreadableFiles(v.snapshot)...)
 
 	if note, misspelt := v.unknownNamespace(); misspelt {
 		entry.Missed(note)
 	} else {
-		entry.Examined(max(1, v.total)) // a list without pools is an answer too
+		entry.Examined(max(1, v.totalPools)) // a list without pools is an answer too
 	}
 	record.Close(new(coverage.Holder), &doc.Result)
 }
 
 // unknownNamespace reports whether --namespace matches no object of the files, and so hides their pools.
 func (v *view) unknownNamespace() (model.NotEvaluated, bool) {
-	if v.isLive() || v.namespace == "" || v.total == 0 {
+	if v.isLive() || v.namespace == "" || v.totalPools == 0 {
 		return model.NotEvaluated{}, false
 	}
 	for _, gk := range v.snapshot.Kinds() {
@@ -90,7 +90,7 @@ func (v *view) unknownNamespace() (model.NotEvaluated, bool) {
 	}
 
 	var existing []string
-	for pool := range v.left {
+	for pool := range v.excluded {
 		existing = append(existing, pool.Namespace)
 	}
 	return model.NotEvaluated{
@@ -129,13 +129,13 @@ func unreadableFiles(s *model.Snapshot) []model.NotEvaluated {
 	// Broken files go first: a summary names only one, and hundreds of charts may be remote.
 	var broken, unrendered []model.Problem
 	for _, p := range s.Problems() {
-		switch {
-		case p.Idle:
-			// Needs no note.
-		case p.Unrendered: // its own advice names flags of check
+		if p.Idle {
+			continue
+		}
+		if p.Unrendered { // its own advice names flags of check
 			p.How = "if it makes pools, render it and give explain the output, or use check"
 			unrendered = append(unrendered, p)
-		default:
+		} else {
 			broken = append(broken, p)
 		}
 	}

@@ -97,13 +97,12 @@ type Answer struct {
 // run is a Request with the values derived from it.
 type run struct {
 	Request
-	selection selection
-	// part is the filter of --shard, or nil.
-	part     *shardFilter
-	progress *live.Progress
-	// isSingleRead is false for watches and comparisons. If true, names may also mean Machines, Secrets
-	// or empty clusters.
-	isSingleRead bool
+	selection   selection
+	shardFilter *shardFilter
+	progress    *live.Progress
+	// isOneShot is false for watches and comparisons. If true, names may also mean Machines, Secrets or
+	// empty clusters.
+	isOneShot bool
 	// undecidedStates counts the pools that --state could not decide.
 	undecidedStates int
 }
@@ -118,13 +117,13 @@ func newRun(req Request) *run {
 	chosen := req.Selection
 	o.selection = selection{
 		args: chosen.Args, names: poolname.Parse(chosen.Args),
-		hostedCluster: chosen.HostedCluster, cluster: chosen.Cluster, matches: chosen.Matches,
+		hostedCluster: chosen.HostedCluster, cluster: chosen.Cluster, matchesSelectors: chosen.Matches,
 	}
 	if !o.isLive() {
 		o.selection.namespace = chosen.Namespace
 	}
 	if req.Shard != nil {
-		o.part = &shardFilter{Shard: *req.Shard}
+		o.shardFilter = &shardFilter{Shard: *req.Shard}
 	}
 	return o
 }
@@ -137,7 +136,7 @@ func (o *run) isLive() bool { return !o.Demo && !o.fromFiles() }
 // Run reads one input and explains the selected pools.
 func Run(ctx context.Context, req Request) (Answer, error) {
 	o := newRun(req)
-	o.isSingleRead = len(req.Since) == 0
+	o.isOneShot = len(req.Since) == 0
 	v, err := o.explainInput(ctx)
 	if err != nil {
 		return Answer{}, err
@@ -151,7 +150,7 @@ func Run(ctx context.Context, req Request) (Answer, error) {
 
 	answer := Answer{Report: doc, OnlyManifests: o.fromFiles() && onlyManifests(v.snapshot)}
 	if doc.Count() == 0 && len(doc.Secrets) == 0 {
-		answer.WhyEmpty = v.nothing()
+		answer.WhyEmpty = v.noPoolsMessage()
 	}
 	if len(doc.Rows) > largeFleet {
 		debug.FreeOSMemory() // what was read is not needed any more, and the table is large
@@ -170,7 +169,7 @@ func (o *run) explainInput(ctx context.Context) (*view, error) {
 		defer o.progress.Stop()
 	}
 
-	v, err := o.look(ctx, o.Config)
+	v, err := o.readAndExplain(ctx, o.Config)
 	if err == nil && len(o.Since) > 0 {
 		err = v.compareWithEarlier(ctx)
 	}

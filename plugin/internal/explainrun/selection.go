@@ -31,12 +31,12 @@ type selection struct {
 	// hostedCluster and cluster are NAME or NAMESPACE/NAME, "" for all; the first
 	// selects NodePools only.
 	hostedCluster, cluster string
-	// matches applies selectors, nil for all.
-	matches func(*model.Object) bool
-	// owners maps NAMESPACE/NAME of a NodePool to the argument that names its MachineDeployment.
-	owners map[string]poolname.Ref
-	// part is the filter of --shard, or nil.
-	part *shardFilter
+	// matchesSelectors is nil if there are no selectors.
+	matchesSelectors func(*model.Object) bool
+	// nodePoolsNamedByDeployment maps NAMESPACE/NAME of a NodePool to the argument that names its
+	// MachineDeployment.
+	nodePoolsNamedByDeployment map[string]poolname.Ref
+	shardFilter                *shardFilter
 }
 
 // passesFilters applies everything but the names.
@@ -49,15 +49,15 @@ func (s selection) passesFilters(o *model.Object, cluster string) bool {
 			return false
 		}
 	}
-	return s.part.includesCluster(o.Namespace, cluster) && (s.matches == nil || s.matches(o))
+	return s.shardFilter.includesCluster(o.Namespace, cluster) && (s.matchesSelectors == nil || s.matchesSelectors(o))
 }
 
-// pick returns the selected NodePools and Cluster API pools, and the names that match no pool.
-func (s selection) pick(allNodePools []*model.Object, clusterAPIPools []*pools.Pool) ([]*model.Object, []*pools.Pool, []poolname.Ref) {
+// apply returns the selected NodePools and Cluster API pools, and the names that match no pool.
+func (s selection) apply(allNodePools []*model.Object, clusterAPIPools []*pools.Pool) ([]*model.Object, []*pools.Pool, []poolname.Ref) {
 	names := s.names
 	found := map[poolname.Ref]bool{}
 	isSelected := func(o *model.Object, cluster string) bool {
-		if n, named := s.owners[o.Namespace+"/"+o.Name]; named && o.Kind == "NodePool" {
+		if n, named := s.nodePoolsNamedByDeployment[o.Namespace+"/"+o.Name]; named && o.Kind == "NodePool" {
 			found[n] = true
 			return true
 		}
@@ -92,7 +92,7 @@ func (s selection) resolveNames(all []poolname.Pool) []poolname.Ref {
 	}
 
 	inNamespace := lists.Filter(all, func(p poolname.Pool) bool { return s.namespace == "" || p.Namespace == s.namespace })
-	deploymentNames := slices.Collect(maps.Values(s.owners))
+	deploymentNames := slices.Collect(maps.Values(s.nodePoolsNamedByDeployment))
 	for i, n := range out {
 		if !slices.Contains(deploymentNames, n) {
 			out[i], _ = n.Resolve(inNamespace)

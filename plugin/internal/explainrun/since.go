@@ -30,10 +30,10 @@ func (v *view) compareWithEarlier(ctx context.Context) error {
 	}
 	earlier.Parameters.Assume = nil // the assumptions are about the present
 	before := &view{run: &earlier, namespace: v.namespace}
-	before.judge(s)
+	before.explainSnapshot(s)
 
 	// A name is only missing if neither input has it.
-	v.missing = slices.DeleteFunc(v.missing, func(n poolname.Ref) bool { return !slices.Contains(before.missing, n) })
+	v.unmatchedNames = slices.DeleteFunc(v.unmatchedNames, func(n poolname.Ref) bool { return !slices.Contains(before.unmatchedNames, n) })
 	shown := map[model.Reference]bool{}
 	for _, p := range slices.Concat(before.records(), v.records()) {
 		if v.Filter.shows(p) {
@@ -54,7 +54,7 @@ func (v *view) compareWithEarlier(ctx context.Context) error {
 func (v *view) moment(shown map[model.Reference]bool) since.Moment {
 	return since.Moment{
 		Snapshot:  v.snapshot,
-		NodePools: lists.Filter(v.pools, func(p *nodepool.Pool) bool { return shown[p.Object.Reference()] }),
-		Pools:     lists.Filter(v.clusterPools, func(p *pools.Pool) bool { return shown[p.Object.Reference()] }),
+		NodePools: lists.Filter(v.nodePools, func(p *nodepool.Pool) bool { return shown[p.Object.Reference()] }),
+		Pools:     lists.Filter(v.clusterAPIPools, func(p *pools.Pool) bool { return shown[p.Object.Reference()] }),
 	}
 }

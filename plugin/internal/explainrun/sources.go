@@ -24,29 +24,29 @@ import (
 func (v *view) explainSources(s *model.Snapshot) {
 	copies := manifestCopies(s)
 	if len(copies) == 0 || len(v.Since) > 0 { // a comparison pairs pools by name
-		v.judge(s)
+		v.explainSnapshot(s)
 		return
 	}
 
 	sources := markDuplicates(s, copies)
-	// holds limits each view to the pools of one source. v itself keeps the pools with unique names.
-	v.holds = func(o *model.Object) bool { return o.Origin.Context == "" }
-	v.judge(s)
+	// inScope limits each view to the pools of one source. v itself keeps the pools with unique names.
+	v.inScope = func(o *model.Object) bool { return o.Origin.Context == "" }
+	v.explainSnapshot(s)
 	for _, source := range sources {
 		sourceView := &view{run: v.run, namespace: v.namespace}
-		sourceView.holds = func(o *model.Object) bool { return o.Origin.Context == source }
-		sourceView.judge(s.With(lists.Map(copies, func(list []*model.Object) *model.Object { return nearestCopy(list, source) })...))
-		v.pools = append(v.pools, sourceView.pools...)
-		v.clusterPools = append(v.clusterPools, sourceView.clusterPools...)
-		v.total += sourceView.total
-		v.missing = lists.Filter(v.missing, func(n poolname.Ref) bool {
-			return slices.ContainsFunc(sourceView.missing, func(other poolname.Ref) bool { return other.Text == n.Text })
+		sourceView.inScope = func(o *model.Object) bool { return o.Origin.Context == source }
+		sourceView.explainSnapshot(s.With(lists.Map(copies, func(list []*model.Object) *model.Object { return nearestCopy(list, source) })...))
+		v.nodePools = append(v.nodePools, sourceView.nodePools...)
+		v.clusterAPIPools = append(v.clusterAPIPools, sourceView.clusterAPIPools...)
+		v.totalPools += sourceView.totalPools
+		v.unmatchedNames = lists.Filter(v.unmatchedNames, func(n poolname.Ref) bool {
+			return slices.ContainsFunc(sourceView.unmatchedNames, func(other poolname.Ref) bool { return other.Text == n.Text })
 		})
-		maps.Copy(v.left, sourceView.left)
+		maps.Copy(v.excluded, sourceView.excluded)
 	}
 
-	slices.SortStableFunc(v.pools, comparePools)
-	slices.SortStableFunc(v.clusterPools, (*pools.Pool).Compare)
+	slices.SortStableFunc(v.nodePools, comparePools)
+	slices.SortStableFunc(v.clusterAPIPools, (*pools.Pool).Compare)
 }
 
 // sourceOf returns the file or folder of an object, or what defines the HelmRelease or similar that renders it.

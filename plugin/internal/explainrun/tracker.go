@@ -34,13 +34,14 @@ type Pause func(begun time.Time) time.Duration
 // evaluates a cluster again only if an object has changed, or a pool is due (a time limit has ended).
 type tracker struct {
 	*run
-	source *source.Watch
+	watch *source.Watch
 	// withFindings is true if findings are wanted, with their suppressions, and the filters apply.
 	withFindings            bool
 	publishesGlobalFindings bool
 	namespace               string
-	// namespaces replaces namespace if an argument names a NodePool's MachineDeployment.
-	namespaces []string
+	// widenedNamespaces replaces namespace if an argument names a NodePool's MachineDeployment, because
+	// the NodePool is in another namespace.
+	widenedNamespaces []string
 	// warnedOfPolling and warnedOfThrottling keep a note from being repeated.
 	warnedOfPolling, warnedOfThrottling bool
 
@@ -55,16 +56,16 @@ type tracker struct {
 	// relatedObjects were read for single pools, in addition to the lists.
 	relatedObjects  map[model.Reference]*model.Object
 	progressTracker progressTracker
-	// evaluations counts the syncs in which anything was read or evaluated.
-	evaluations int
+	// evaluationCount counts the syncs in which anything was read or evaluated.
+	evaluationCount int
 
 	// The rest is from the last time at which all pools were evaluated.
-	total int
+	totalPools int
 	// skipSettledOrigins is true if the objects behind settled pools' machines were too many to read.
 	skipSettledOrigins bool
 	globalFindings     []metrics.FindingClass
-	// suppressions counts the entries of the settings and the baseline.
-	suppressions int
+	// suppressionCount counts the entries of the settings and the baseline.
+	suppressionCount int
 	// baseline identifies the version of the baseline file, and is nil without one.
 	baseline os.FileInfo
 	// nextFullEvaluation is zero for never.
@@ -95,7 +96,7 @@ func newTracker(ctx context.Context, r *run, pause Pause) (*tracker, error) {
 		return nil, err
 	}
 	access := func() source.Getter { return live.Reloaded(flags, name) }
-	return &tracker{run: r, namespace: namespace, source: source.NewWatch(name, access, pause)}, nil
+	return &tracker{run: r, namespace: namespace, watch: source.NewWatch(name, access, pause)}, nil
 }
 
 // update brings the pools up to date as of now. It retries once after a connection error.
@@ -119,7 +120,7 @@ func (t *tracker) update(ctx context.Context, now time.Time) error {
 
 // reset makes the next sync read and evaluate everything.
 func (t *tracker) reset() {
-	t.source.Reset()
+	t.watch.Reset()
 	t.cluster = nil
 	t.listed = nil
 	t.pools = nil
@@ -129,7 +130,7 @@ func (t *tracker) reset() {
 // sync applies the watched changes, and evaluates as few clusters as possible.
 func (t *tracker) sync(ctx context.Context) error {
 	t.renewLeases()
-	c, changes, err := t.source.Begin(ctx)
+	c, changes, err := t.watch.Begin(ctx)
 	if err != nil {
 		return err
 	}
@@ -148,8 +149,8 @@ func (t *tracker) sync(ctx context.Context) error {
 	if t.listed, err = t.readLists(ctx); err != nil {
 		return err
 	}
-	t.lease = t.source.Lease(begun)
-	t.evaluations++
+	t.lease = t.watch.Lease(begun)
+	t.evaluationCount++
 
 	if needsFullEvaluation || !sameKinds(before.snapshot, t.listed.snapshot) {
 		return t.evaluateAll(ctx)
@@ -201,7 +202,8 @@ func (t *tracker) forgetChangedObjects(changes []source.Change) {
 		changed[c.Reference] = true
 	}
 	for ref := range t.relatedObjects {
-		if changed[ref] || changed[model.Reference{GroupKind: ref.GroupKind, Namespace: ref.Namespace}] {
+		wholeList := model.Reference{GroupKind: ref.GroupKind, Namespace: ref.Namespace}
+		if changed[ref] || changed[wholeList] {
 			delete(t.relatedObjects, ref)
 		}
 	}
@@ -212,7 +214,7 @@ func (t *tracker) evaluateDue(ctx context.Context) error {
 	if !slices.ContainsFunc(t.pools, t.isDue) {
 		return nil
 	}
-	t.evaluations++
+	t.evaluationCount++
 	return t.evaluateStale(ctx, t.staleClusters(nil))
 }
 
@@ -224,7 +226,8 @@ func (t *tracker) evaluateStale(ctx context.Context, stale *staleness) error {
 		return err
 	}
 	t.progressTracker.keepOnly(t.hasObject)
-	if t.publishesGlobalFindings && len(globalFindings)+len(t.globalFindings)+t.suppressions > 0 {
+	mayHaveGlobalFindings := len(globalFindings)+len(t.globalFindings)+t.suppressionCount > 0
+	if t.publishesGlobalFindings && mayHaveGlobalFindings {
 		t.nextFullEvaluation = earliest(t.nextFullEvaluation, t.Now.Add(globalFindingsDelay))
 	}
 	return nil
@@ -258,9 +261,9 @@ func (t *tracker) evaluateAll(ctx context.Context) error {
 	t.pools = nil
 	t.relatedObjects = map[model.Reference]*model.Object{}
 	t.skipSettledOrigins = large
-	t.total = 0
+	t.totalPools = 0
 	if large {
-		debug.SetGCPercent(12) // most of the heap is text that stays, and cheap to scan
+		debug.SetGCPercent(lastGCPercent) // most of the heap is text that stays, and cheap to scan
 		defer debug.FreeOSMemory()
 	}
 
@@ -270,14 +273,14 @@ func (t *tracker) evaluateAll(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		t.total += total
+		t.totalPools += total
 		findingsByBatch = append(findingsByBatch, findings)
 	}
 
 	// Clusters are in every batch, and so are the findings about them.
 	duplicates := lists.GroupBy(report.Agreed(findingsByBatch), func(f model.Finding) string { return f.Fingerprint() })
 	t.globalFindings = findingMetrics(lists.Map(duplicates, func(same []model.Finding) model.Finding { return same[0] }))
-	t.listed.total = t.total
+	t.listed.totalPools = t.totalPools
 	t.progressTracker.keepOnly(t.hasObject)
 
 	if t.withFindings {
@@ -285,7 +288,7 @@ func (t *tracker) evaluateAll(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		t.suppressions = len(s.Ignores) + len(s.Baseline)
+		t.suppressionCount = len(s.Ignores) + len(s.Baseline)
 		t.nextFullEvaluation = s.NextExpiry()
 	}
 	return t.listed.refusedError()
@@ -299,8 +302,8 @@ func (t *tracker) evaluate(ctx context.Context, s *model.Snapshot) (total int, g
 
 	begun := time.Now()
 	v := t.newView()
-	v.sparing = t.skipSettledOrigins
-	v.judge(s)
+	v.skipSettledOrigins = t.skipSettledOrigins
+	v.explainSnapshot(s)
 	if err := v.addDetails(ctx, t.cluster); err != nil {
 		return 0, nil, err
 	}
@@ -308,11 +311,11 @@ func (t *tracker) evaluate(ctx context.Context, s *model.Snapshot) (total int, g
 		// The time limits were applied without that progress. A sync reads an object once, so this ends.
 		return t.evaluate(ctx, s)
 	}
-	t.skipSettledOrigins = v.unread != ""
+	t.skipSettledOrigins = v.skippedOriginsNote != ""
 
 	records := v.records()
 	redact := v.redactor()
-	lease := t.source.Lease(begun)
+	lease := t.watch.Lease(begun)
 	if t.withFindings {
 		doc, err := v.finalReport()
 		if err != nil {
@@ -323,8 +326,8 @@ func (t *tracker) evaluate(ctx context.Context, s *model.Snapshot) (total int, g
 
 	for _, r := range records {
 		p := t.track(r, redact, lease)
-		p.requested = v.asked[r.Object.Reference()]
-		if slices.ContainsFunc(p.requested, func(ref model.Reference) bool { return v.unanswered[ref] }) {
+		p.requested = v.requestedByPool[r.Object.Reference()]
+		if slices.ContainsFunc(p.requested, func(ref model.Reference) bool { return v.failedReads[ref] }) {
 			p.Due = earliest(p.Due, t.Now.Add(clock.Refresh)) // after a failed discovery, nothing is watched
 		}
 		t.pools = append(t.pools, p)
@@ -333,7 +336,7 @@ func (t *tracker) evaluate(ctx context.Context, s *model.Snapshot) (total int, g
 	slices.SortFunc(t.pools, inReportOrder)
 	// A pool without a cluster is in every batch.
 	t.pools = slices.CompactFunc(t.pools, func(a, b trackedPool) bool { return a.Object == b.Object })
-	return v.total, globalFindings, nil
+	return v.totalPools, globalFindings, nil
 }
 
 // keepRelatedObjects stores and returns the objects that an evaluation read in addition to the lists.
@@ -392,7 +395,7 @@ func (t *tracker) watchNote() string {
 const briefThrottling = 30 * time.Second
 
 func (t *tracker) throttlingNote() string {
-	throttled := t.source.Throttled(briefThrottling)
+	throttled := t.watch.Throttled(briefThrottling)
 	if t.warnedOfThrottling || len(throttled) == 0 {
 		return ""
 	}
@@ -403,13 +406,13 @@ func (t *tracker) throttlingNote() string {
 
 // pollingNote is empty except the first time that a kind cannot be watched.
 func (t *tracker) pollingNote() string {
-	unwatched := t.source.Unwatched()
+	unwatched := t.watch.Unwatched()
 	if t.warnedOfPolling || len(unwatched) == 0 {
 		return ""
 	}
 	t.warnedOfPolling = true
 	return "the cluster refuses to watch " + strings.Join(unwatched, ", ") +
-		", or keeps ending the watch, so they are read again at every --interval: " + watchAdvice(t.source.Failure())
+		", or keeps ending the watch, so they are read again at every --interval: " + watchAdvice(t.watch.Failure())
 }
 
 // watchAdvice says why a watch may fail. It blames the RBAC role only if the server answered Forbidden.

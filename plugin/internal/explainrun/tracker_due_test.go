@@ -34,7 +34,7 @@ type dump struct {
 func (d dump) at(now time.Time) []poolRecord {
 	v := &view{run: &run{Request: Request{Parameters: d.params}}}
 	v.Parameters.Now = now
-	v.judge(d.snapshot)
+	v.explainSnapshot(d.snapshot)
 	return v.records()
 }
 

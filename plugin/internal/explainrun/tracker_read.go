@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
-// readLists gets the listed objects from the watch, and resolves the selected names against them.
+// readLists returns a view with the watched objects and the resolved names, but no explained pools.
 func (t *tracker) readLists(ctx context.Context) (*view, error) {
 	s, err := t.list(ctx)
 	if err != nil {
@@ -18,31 +18,33 @@ func (t *tracker) readLists(ctx context.Context) (*view, error) {
 	}
 	v := t.newView()
 	v.snapshot = s
-	v.total = t.total
+	v.totalPools = t.totalPools
 	if len(t.selection.names) == 0 {
 		return v, nil
 	}
 
-	v.choose(s)
+	v.selectPools(s)
 	// Keep the resolved names, so that an ambiguous one keeps its meaning when its pool is deleted.
-	t.selection.names = v.names
-	v.clusterPools = nil
+	t.selection.names = v.resolvedNames
+	v.clusterAPIPools = nil // only the names were needed
 
-	if t.namespaces != nil {
+	if t.widenedNamespaces != nil {
 		return v, nil
 	}
 	// If a name means a NodePool's MachineDeployment, list again with that NodePool's namespace.
-	if t.namespaces, err = v.ownerNamespaces(ctx, t.cluster); err != nil || t.namespaces == nil {
+	t.widenedNamespaces, err = v.ownerNamespaces(ctx, t.cluster)
+	if err != nil || t.widenedNamespaces == nil {
 		return v, err
 	}
 	return t.readLists(ctx)
 }
 
+// list reads the pools and their machines, as few of them as the selection allows.
 func (t *tracker) list(ctx context.Context) (*model.Snapshot, error) {
 	switch {
-	case t.namespaces != nil:
-		return live.Pools(ctx, t.cluster, t.namespaces, nil)
-	case t.part == nil && !t.selection.isOpenEnded():
+	case t.widenedNamespaces != nil:
+		return live.Pools(ctx, t.cluster, t.widenedNamespaces, nil)
+	case t.shardFilter == nil && !t.selection.isOpenEnded():
 		if s, ok, err := t.listSelected(ctx); ok || err != nil {
 			return s, err
 		}
@@ -51,7 +53,7 @@ func (t *tracker) list(ctx context.Context) (*model.Snapshot, error) {
 }
 
 // listSelected reads machines only for the clusters with a selected pool. ok is false if a hosted
-// control plane is not in its default namespace.
+// control plane is not in its default namespace; the caller must then read everything.
 func (t *tracker) listSelected(ctx context.Context) (_ *model.Snapshot, ok bool, err error) {
 	namespaces := t.selectedNamespaces()
 	r, err := live.PoolsAndClusters(ctx, t.cluster, namespaces)
@@ -59,8 +61,8 @@ func (t *tracker) listSelected(ctx context.Context) (_ *model.Snapshot, ok bool,
 		return nil, false, err
 	}
 	v := t.newView()
-	_, nodePools := v.choose(r.Snapshot())
-	return live.WithMachines(ctx, t.cluster, r, nodePools, v.clusterPools)
+	_, nodePools := v.selectPools(r.Snapshot())
+	return live.WithMachines(ctx, t.cluster, r, nodePools, v.clusterAPIPools)
 }
 
 // selectedNamespaces returns the namespaces to read, or nil for all.

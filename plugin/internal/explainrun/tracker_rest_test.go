@@ -80,9 +80,9 @@ func (w *timeTravel) evaluatesAt(text string) bool {
 	w.t.Helper()
 	now, err := time.Parse(time.DateTime, text)
 	require.NoError(w.t, err)
-	before := w.evaluations
+	before := w.evaluationCount
 	require.NoError(w.t, w.update(w.t.Context(), now))
-	return w.evaluations > before
+	return w.evaluationCount > before
 }
 
 // change returns when the watch has told of an object.
@@ -91,7 +91,7 @@ func (w *timeTravel) change(text string) {
 	var o fakekube.Object
 	require.NoError(w.t, yaml.Unmarshal([]byte(text), &o))
 	w.events <- o
-	require.True(w.t, w.source.Wait(w.t.Context()))
+	require.True(w.t, w.watch.Wait(w.t.Context()))
 }
 
 const restingPool = `

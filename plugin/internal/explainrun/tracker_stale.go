@@ -22,7 +22,7 @@ type clusterKey struct{ namespace, name string }
 // staleness says which clusters a watch must evaluate again. It works on whole clusters, because their
 // pools wait for each other. An object is skipped only if it is known to belong to another cluster.
 type staleness struct {
-	clusters model.Clusters
+	clusterIndex model.Clusters
 	// known are the clusters of the snapshot, and byNamespace has them by the namespace of their pools.
 	known       map[clusterKey]bool
 	byNamespace map[string][]clusterKey
@@ -38,7 +38,7 @@ func (t *tracker) staleClusters(changes []source.Change) *staleness {
 	changed := map[model.Reference]bool{}
 	for _, c := range changes {
 		changed[c.Reference] = true
-		changed[model.Reference{GroupKind: c.GroupKind, Namespace: c.Namespace}] = true
+		changed[model.Reference{GroupKind: c.GroupKind, Namespace: c.Namespace}] = true // the list that contains it
 	}
 	for _, p := range t.pools {
 		key := s.keyOf(p.Object)
@@ -58,8 +58,8 @@ func (t *tracker) staleClusters(changes []source.Change) *staleness {
 
 func newStaleness(snapshot *model.Snapshot) *staleness {
 	s := &staleness{
-		clusters: model.FindClusters(snapshot),
-		known:    map[clusterKey]bool{}, byNamespace: map[string][]clusterKey{}, staleKeys: map[clusterKey]bool{},
+		clusterIndex: model.FindClusters(snapshot),
+		known:        map[clusterKey]bool{}, byNamespace: map[string][]clusterKey{}, staleKeys: map[clusterKey]bool{},
 	}
 	for _, kind := range []model.GroupKind{nodepool.HostedClusterKind, nodepool.NodePoolKind, pools.ClusterKind} {
 		for _, o := range snapshot.List(kind, "") {
@@ -91,20 +91,21 @@ func (s *staleness) keyOf(o *model.Object) clusterKey {
 	if belongsToNodePool(o) {
 		return clusterKey{}
 	}
-	return clusterKey{o.Namespace, s.clusters.Of(o)}
+	return clusterKey{o.Namespace, s.clusterIndex.Of(o)}
 }
 
-// markAffected marks the clusters that a change can affect as stale.
+// markAffected marks the clusters that a change can affect as stale: the object's own cluster if that
+// is known, or else those with pools in its namespace, and for shared objects others too.
 func (s *staleness) markAffected(c source.Change, unhealthy map[clusterKey]bool) {
-	changedCluster := clusterKey{namespace: c.Namespace}
+	changedKey := clusterKey{namespace: c.Namespace}
 	if c.Object != nil {
-		changedCluster = s.keyOf(c.Object)
+		changedKey = s.keyOf(c.Object)
 	}
 	candidates := s.byNamespace[c.Namespace]
 
 	switch {
-	case s.known[changedCluster]:
-		candidates = []clusterKey{changedCluster}
+	case s.known[changedKey]:
+		candidates = []clusterKey{changedKey}
 	case c.GroupKind == nodepool.SecretKind && c.Object != nil && len(candidates) == 0 && !belongsToNodePool(c.Object):
 		return // a Secret in a namespace without pools
 	case health.CanExplainHealth(c.GroupKind) && len(candidates) == 0:
@@ -112,7 +113,7 @@ func (s *staleness) markAffected(c source.Change, unhealthy map[clusterKey]bool)
 	case len(candidates) == 0, c.GroupKind == install.DeploymentKind, install.IsInstallerKind(c.GroupKind):
 		s.allStale = true // a controller serves every namespace
 	default:
-		s.staleKeys[changedCluster] = true // pools without a cluster are part of every evaluation
+		s.staleKeys[changedKey] = true // pools without a cluster are part of every evaluation
 		if c.GroupKind != health.EventKind {
 			maps.Copy(s.staleKeys, unhealthy) // a host or a ClusterClass can hold the cause of a pool elsewhere
 		}
@@ -151,6 +152,8 @@ func batches(whole *model.Snapshot) []*model.Snapshot {
 	return divide(whole, 1+whole.Objects()/batchObjects)
 }
 
+// divide splits a snapshot. Each part keeps what an evaluation would need if only its clusters were
+// stale.
 func divide(whole *model.Snapshot, parts int) []*model.Snapshot {
 	if parts == 1 {
 		return []*model.Snapshot{whole}

@@ -25,7 +25,7 @@ func demoTracker(t *testing.T) *tracker {
 	require.NoError(t, err)
 	o := newRun(Request{Demo: true, Now: now})
 
-	v, err := o.look(t.Context(), nil)
+	v, err := o.readAndExplain(t.Context(), nil)
 	require.NoError(t, err)
 	tr := &tracker{run: o, listed: v}
 	tr.pools = tr.judged(v.snapshot)
@@ -35,7 +35,7 @@ func demoTracker(t *testing.T) *tracker {
 // judged evaluates without a cluster.
 func (t *tracker) judged(s *model.Snapshot) []trackedPool {
 	v := t.newView()
-	v.judge(s)
+	v.explainSnapshot(s)
 	return lists.Map(v.records(), func(r poolRecord) trackedPool { return t.track(r, func(text string) string { return text }, nil) })
 }
 

@@ -40,7 +40,7 @@ func (v *view) assessUpgrades() advisory.Assessment {
 	return advisory.Assess(advisory.Input{
 		Changes: lists.Map(v.Upgrades, v.plannedChange), Existing: v.snapshot, Complete: true, Parameters: v.Parameters,
 		// Skip the pools that the selection left out, and those of other shards.
-		Selects: func(o *model.Object) bool { return !v.left[o] && v.part.includes(o) && !isCluster(o) },
+		Selects: func(o *model.Object) bool { return !v.excluded[o] && v.shardFilter.includes(o) && !isCluster(o) },
 	})
 }
 

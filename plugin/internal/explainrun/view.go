@@ -28,61 +28,58 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// view is what one input, files or a cluster, says about the chosen pools.
+// view holds the selected pools of one input (files or a live cluster) with their explanations. Each
+// time that more objects are read, explainSnapshot computes them again.
 type view struct {
 	*run
 	snapshot  *model.Snapshot
 	namespace string
-	total     int
-	// pools are NodePools, clusterPools those of Cluster API alone; both are
-	// explained. Missing are the names that no pool has.
-	pools        []*nodepool.Pool
-	clusterPools []*pools.Pool
-	missing      []poolname.Ref
-	// names are those of the selection, with the meaning that the input gives them.
-	names []poolname.Ref
-	// named are all pools of the input, if the selection has names.
-	named []poolname.Pool
-	// everywhere are the pools of all namespaces, if surveyed is true.
-	everywhere []poolname.Pool
-	surveyed   bool
-	// parts are the named Machines and Secrets, and unfound those that the input lacks.
-	parts   []namedPart
-	unfound []poolname.Part
-	// clusters are the named ones that have no pool, and judgements the answers about named Secrets.
-	clusters   []*health.Report
-	judgements []secretstate.Judgement
-	// others is what is abnormal in objects that belong to no pool.
-	others []health.Observation
-	// rows stand for the pools where nobody asks for more.
+	// totalPools counts the pools of the input, selected or not.
+	totalPools int
+	// nodePools and clusterAPIPools are the selected pools.
+	nodePools       []*nodepool.Pool
+	clusterAPIPools []*pools.Pool
+	unmatchedNames  []poolname.Ref
+	// resolvedNames are the selection's names, with ambiguous ones resolved against the input.
+	resolvedNames []poolname.Ref
+	// inputPools is set only if the selection has names.
+	inputPools            []poolname.Pool
+	poolsInAllNamespaces  []poolname.Pool
+	searchedAllNamespaces bool
+	// parts are the Machines and Secrets that the user named instead of a pool.
+	parts        []namedPart
+	missingParts []poolname.Part
+	// emptyClusters are the named clusters that have no pool.
+	emptyClusters            []*health.Report
+	secretReports            []secretstate.Judgement
+	observationsOutsidePools []health.Observation
+	// rows replace the pools if only a table is printed.
 	rows report.Rows
-	// left are pools of the input that the report does not speak about.
-	left map[*model.Object]bool
+	// excluded are the pools of the input that the report leaves out.
+	excluded map[*model.Object]bool
 	// changes are those since an earlier input, nil when none was given.
-	changes *since.Comparison
-	// unread says what was left out to spare the cluster, "" when nothing was.
-	unread string
+	changes            *since.Comparison
+	skippedOriginsNote string
 	// management is the cluster that was read, nil for files.
 	management *source.Cluster
-	// lost are the named files that gave no object.
-	lost coverage.Inputs
+	emptyFiles coverage.Inputs
 	// workloadGaps say what --workload could not read.
-	workloadGaps []model.NotEvaluated
-	// bundleGaps say that a trust bundle could not be read.
-	bundleGaps []model.NotEvaluated
-	// asked has what each pool wanted for its cause, and unanswered the reads that ended in an error.
-	asked      map[model.Reference][]model.Reference
-	unanswered map[model.Reference]bool
-	// sparing is true for a part of a fleet whose origins are too many to read.
-	sparing bool
-	// holds tells the pools that are this view's where manifests define a name twice, else it is nil.
-	holds func(*model.Object) bool
+	workloadGaps    []model.NotEvaluated
+	trustBundleGaps []model.NotEvaluated
+	// requestedByPool has the objects that each pool's diagnosis needs.
+	requestedByPool map[model.Reference][]model.Reference
+	failedReads     map[model.Reference]bool
+	// skipSettledOrigins is true if the fleet has too many bootstrap and infrastructure objects to
+	// read.
+	skipSettledOrigins bool
+	// inScope limits the view to some pools, such as those of one source folder. It is nil for all.
+	inScope func(*model.Object) bool
 }
 
-// look reads an input and explains the chosen pools.
-func (o *run) look(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
+// readAndExplain reads an input and explains the chosen pools.
+func (o *run) readAndExplain(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
 	if len(o.Workload) == 0 {
-		return o.lookAtManagement(ctx, flags)
+		return o.explainManagementCluster(ctx, flags)
 	}
 
 	// A wrong value is refused before a large input is read.
@@ -90,22 +87,22 @@ func (o *run) look(ctx context.Context, flags *genericclioptions.ConfigFlags) (*
 	if err != nil {
 		return nil, err
 	}
-	v, err := o.lookAtManagement(ctx, flags)
+	v, err := o.explainManagementCluster(ctx, flags)
 	if err != nil {
 		return nil, err
 	}
 	return v, v.addWorkloadClusters(ctx, reader)
 }
 
-func (o *run) lookAtManagement(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
+func (o *run) explainManagementCluster(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
 	v := &view{run: o, namespace: o.selection.namespace}
 	if !o.isLive() {
 		s, err := v.readFiles(ctx)
 		if err != nil {
 			return nil, err
 		}
-		if v.part != nil {
-			v.part.setHostedClusters(s.List(nodepool.HostedClusterKind, ""))
+		if v.shardFilter != nil {
+			v.shardFilter.setHostedClusters(s.List(nodepool.HostedClusterKind, ""))
 		}
 		v.explainSources(s)
 		return v, nil
@@ -123,8 +120,8 @@ func (o *run) lookAtManagement(ctx context.Context, flags *genericclioptions.Con
 	if err != nil {
 		return nil, err
 	}
-	v.judge(s)
-	if err := v.addOwners(ctx, c); err != nil {
+	v.explainSnapshot(s)
+	if err := v.addOwningNodePools(ctx, c); err != nil {
 		return nil, err
 	}
 	if err := v.addParts(ctx, c); err != nil {
@@ -137,12 +134,13 @@ func (o *run) lookAtManagement(ctx context.Context, flags *genericclioptions.Con
 	return v, v.addDetails(ctx, c)
 }
 
-// addTrustBundles is not for a watch: no shipped role may watch ConfigMaps.
+// addTrustBundles reads the NodePools' trust bundles, and explains again if one is broken. A watch must
+// not call it, as no shipped RBAC role may watch ConfigMaps.
 func (v *view) addTrustBundles(ctx context.Context, c *source.Cluster) {
-	broken, gaps := live.BrokenTrustBundles(ctx, c, v.pools)
-	v.bundleGaps = gaps
+	broken, gaps := live.BrokenTrustBundles(ctx, c, v.nodePools)
+	v.trustBundleGaps = gaps
 	if len(broken) > 0 {
-		v.judge(v.snapshot.With(broken...))
+		v.explainSnapshot(v.snapshot.With(broken...))
 	}
 }
 
@@ -162,68 +160,73 @@ func (v *view) addDetails(ctx context.Context, c *source.Cluster) error {
 	return v.readCauseObjects(ctx, c)
 }
 
-// choose applies the selection to a snapshot. It returns the NodePools, and keeps the others.
-func (v *view) choose(s *model.Snapshot) (*nodepool.Fleet, []*model.Object) {
+// selectPools applies the selection to a snapshot. It returns the selected NodePools, and stores the
+// selected Cluster API pools in the view.
+func (v *view) selectPools(s *model.Snapshot) (*nodepool.Fleet, []*model.Object) {
 	v.snapshot = s
-	fleet, all := nodepool.NewFleet(s, v.Parameters), s.List(nodepool.NodePoolKind, "")
+	fleet, allNodePools := nodepool.NewFleet(s, v.Parameters), s.List(nodepool.NodePoolKind, "")
 	claimed := func(o *model.Object) bool { return health.IsEvidenceOnly(o.GroupKind()) || fleet.Claims(o) }
-	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.Parameters.Now, Clock: v.Parameters.Clock, Controllers: v.Controllers, Claimed: claimed})
-	if v.holds != nil {
-		all = lists.Filter(all, v.holds)
-		own = lists.Filter(own, func(p *pools.Pool) bool { return v.holds(p.Object) })
+	allClusterAPIPools := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.Parameters.Now, Clock: v.Parameters.Clock, Controllers: v.Controllers, Claimed: claimed})
+	if v.inScope != nil {
+		allNodePools = lists.Filter(allNodePools, v.inScope)
+		allClusterAPIPools = lists.Filter(allClusterAPIPools, func(p *pools.Pool) bool { return v.inScope(p.Object) })
 	}
-	v.total = len(all) + len(own)
+
+	v.totalPools = len(allNodePools) + len(allClusterAPIPools)
 	selection := v.selection
-	selection.namespace, selection.part = v.namespace, v.part
-	selection.owners = ownersOfWorkloads(s, selection)
+	selection.namespace, selection.shardFilter = v.namespace, v.shardFilter
+	selection.nodePoolsNamedByDeployment = ownersOfNamedDeployments(s, selection)
 	if len(selection.names) > 0 {
-		v.named = describePools(all, own)
-		v.names = selection.resolveNames(v.named)
+		v.inputPools = describePools(allNodePools, allClusterAPIPools)
+		v.resolvedNames = selection.resolveNames(v.inputPools)
 	}
-	selection.names = v.names
+	selection.names = v.resolvedNames
+
 	var chosen []*model.Object
-	chosen, v.clusterPools, v.missing = selection.pick(all, own)
-	if v.isSingleRead {
-		chosen = v.chooseByParts(all, own, chosen)
-		v.chooseClusters()
+	chosen, v.clusterAPIPools, v.unmatchedNames = selection.apply(allNodePools, allClusterAPIPools)
+	if v.isOneShot {
+		chosen = v.selectPoolsOfParts(allNodePools, allClusterAPIPools, chosen)
+		v.selectEmptyClusters()
 	}
-	for _, name := range v.Parameters.Strangers(all) {
-		v.missing = append(v.missing, poolname.Ref{Text: name, Name: name})
+
+	// A pool that a parameter names must exist too.
+	for _, name := range v.Parameters.Strangers(allNodePools) {
+		v.unmatchedNames = append(v.unmatchedNames, poolname.Ref{Text: name, Name: name})
 	}
-	v.leave(all, own, chosen)
+	v.recordExcluded(allNodePools, allClusterAPIPools, chosen)
 	return fleet, chosen
 }
 
-// judge links and explains the chosen pools of a snapshot.
-func (v *view) judge(s *model.Snapshot) {
-	fleet, chosen := v.choose(s)
-	observer := v.newObserver(len(chosen) + len(v.clusterPools) + len(v.clusters))
+// explainSnapshot selects the pools of a snapshot and explains them, replacing the earlier results.
+func (v *view) explainSnapshot(s *model.Snapshot) {
+	fleet, chosen := v.selectPools(s)
+	observer := v.newEvidenceCollector(len(chosen) + len(v.clusterAPIPools) + len(v.emptyClusters))
 	defer observer.finish()
 
-	if len(chosen)+len(v.clusterPools) > 1 && v.holds == nil && v.tabular() {
-		v.list(fleet, chosen, observer)
+	if len(chosen)+len(v.clusterAPIPools) > 1 && v.inScope == nil && v.needsOnlyRows() {
+		v.explainAsRows(fleet, chosen, observer)
 		return
 	}
 
 	noteDumpAge := v.dumpAgeNoter()
-	v.pools = make([]*nodepool.Pool, len(chosen))
+	v.nodePools = make([]*nodepool.Pool, len(chosen))
 	parallel.Each(parallel.Processors, chosen, func(i int, o *model.Object) {
-		v.pools[i] = fleet.Pool(o)
-		hazards.Explain(v.pools[i])
-		noteDumpAge(v.pools[i].Health())
-		observer.observe(v.pools[i].Health())
+		v.nodePools[i] = fleet.Pool(o)
+		hazards.Explain(v.nodePools[i])
+		noteDumpAge(v.nodePools[i].Health())
+		observer.observe(v.nodePools[i].Health())
 	})
-	parallel.Each(parallel.Processors, v.clusterPools, func(_ int, p *pools.Pool) {
+	parallel.Each(parallel.Processors, v.clusterAPIPools, func(_ int, p *pools.Pool) {
 		p.Explain()
 		noteDumpAge(p.Health())
 		observer.observe(p.Health())
 	})
 }
 
-// tabular reports whether rows are all that is shown of several pools.
-func (v *view) tabular() bool {
+// needsOnlyRows reports whether the output is a plain table, so that full explanations can be dropped.
+func (v *view) needsOnlyRows() bool {
 	if len(v.Workload) > 0 || len(v.parts) > 0 {
-		return false // a row cannot be refined
+		return false // later stages add to the full explanation
 	}
 
 	filtered := len(v.Filter.States)+len(v.Filter.Rolls)+len(v.Filter.Healths)+len(v.Upgrades) > 0 || v.Filter.Issues
@@ -231,13 +234,12 @@ func (v *view) tabular() bool {
 	return !v.isLive() && !filtered && !compared && v.Detail != Pages
 }
 
-// list explains the pools and keeps their rows: a large fleet costs little more than
-// its table.
-func (v *view) list(fleet *nodepool.Fleet, chosen []*model.Object, observer *evidenceObserver) {
+// explainAsRows explains the pools but keeps only their table rows, to save memory in a large fleet.
+func (v *view) explainAsRows(fleet *nodepool.Fleet, chosen []*model.Object, observer *evidenceCollector) {
 	noteDumpAge := v.dumpAgeNoter()
-	collector := newGCTuner(len(chosen) + len(v.clusterPools))
+	tuner := newGCTuner(len(chosen) + len(v.clusterAPIPools))
 	rows := report.RowMaker{
-		Rows:    make(report.Rows, len(chosen)+len(v.clusterPools)),
+		Rows:    make(report.Rows, len(chosen)+len(v.clusterAPIPools)),
 		Reasons: v.Detail == RowsWithReasons,
 	}
 	parallel.Each(parallel.Processors, chosen, func(i int, o *model.Object) {
@@ -247,50 +249,48 @@ func (v *view) list(fleet *nodepool.Fleet, chosen []*model.Object, observer *evi
 		noteDumpAge(p.Health())
 		observer.observe(p.Health())
 		rows.NodePool(i, p)
-		collector.rowAdded()
+		tuner.rowAdded()
 	})
-	parallel.Each(parallel.Processors, v.clusterPools, func(i int, p *pools.Pool) {
+	parallel.Each(parallel.Processors, v.clusterAPIPools, func(i int, p *pools.Pool) {
 		p.Explain()
 		noteDumpAge(p.Health())
 		observer.observe(p.Health())
 		rows.ClusterPool(len(chosen)+i, p)
-		v.clusterPools[i] = nil
-		collector.rowAdded()
+		v.clusterAPIPools[i] = nil
+		tuner.rowAdded()
 	})
-	v.rows, v.pools, v.clusterPools = rows.Rows, nil, nil
+	v.rows, v.nodePools, v.clusterAPIPools = rows.Rows, nil, nil
 }
 
-// leave notes the pools that are not reported: neither the chosen NodePools nor the
-// pools of Cluster API that are left.
-func (v *view) leave(all []*model.Object, own []*pools.Pool, chosen []*model.Object) {
-	v.left = map[*model.Object]bool{}
-	for _, o := range slices.Concat(all, objectsOf(own)) {
-		v.left[o] = true
+// recordExcluded sets v.excluded to the pools that are not selected.
+func (v *view) recordExcluded(allNodePools []*model.Object, allClusterAPIPools []*pools.Pool, chosen []*model.Object) {
+	v.excluded = map[*model.Object]bool{}
+	for _, o := range slices.Concat(allNodePools, objectsOf(allClusterAPIPools)) {
+		v.excluded[o] = true
 	}
-	for _, o := range slices.Concat(chosen, objectsOf(v.clusterPools)) {
-		delete(v.left, o)
+	for _, o := range slices.Concat(chosen, objectsOf(v.clusterAPIPools)) {
+		delete(v.excluded, o)
 	}
 }
 
-func objectsOf(own []*pools.Pool) []*model.Object {
-	return lists.Map(own, func(p *pools.Pool) *model.Object { return p.Object })
+func objectsOf(list []*pools.Pool) []*model.Object {
+	return lists.Map(list, func(p *pools.Pool) *model.Object { return p.Object })
 }
 
-// document is the report of the view.
-func (v *view) document() *report.Explain {
+func (v *view) buildReport() *report.Explain {
 	stats := v.snapshot.Stats()
-	doc := &report.Explain{At: v.Now, Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.Table, Past: v.History, Since: v.changes, Shard: v.Shard, Unreadable: unreadableKinds(v.snapshot)}
-	doc.Clusters = v.clusters
-	doc.Secrets = v.judgements
-	doc.Others = v.others
-	doc.Result.Findings = lists.FlatMap(v.clusters, clusterFindings)
+	doc := &report.Explain{At: v.Now, Pools: v.nodePools, ClusterPools: v.clusterAPIPools, Rows: v.rows, Read: &stats, Table: v.Table, Past: v.History, Since: v.changes, Shard: v.Shard, Unreadable: unreadableKinds(v.snapshot)}
+	doc.Clusters = v.emptyClusters
+	doc.Secrets = v.secretReports
+	doc.Others = v.observationsOutsidePools
+	doc.Result.Findings = lists.FlatMap(v.emptyClusters, clusterFindings)
 	v.addCoverageNotes(doc)
 	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.workloadGaps...)
-	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.bundleGaps...)
+	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.trustBundleGaps...)
 	doc.Result.Merge(v.upgradeResult())
-	if v.unread != "" {
+	if v.skippedOriginsNote != "" {
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, model.NotEvaluated{
-			ID: "pool-origins", Because: v.unread, Rules: []string{"rollout/engine-newer"}, How: "specify a pool or a Cluster",
+			ID: "pool-origins", Because: v.skippedOriginsNote, Rules: []string{"rollout/engine-newer"}, How: "specify a pool or a Cluster",
 		})
 	}
 	if _, hidden := v.poolRefusal(); doc.Count() > 0 || hidden {
@@ -299,32 +299,31 @@ func (v *view) document() *report.Explain {
 	return doc
 }
 
-// judged tells that the report speaks about everything but the pools that were not
-// chosen.
-func (v *view) judged() suppression.RunInputs {
-	return suppression.RunInputs{Clock: v.Now, Snapshots: []*model.Snapshot{v.snapshot}, Covers: func(o *model.Object) bool { return !v.left[o] && v.part.includes(o) }}
+// suppressionInputs tells the suppressions which objects the report covers.
+func (v *view) suppressionInputs() suppression.RunInputs {
+	return suppression.RunInputs{Clock: v.Now, Snapshots: []*model.Snapshot{v.snapshot}, Covers: func(o *model.Object) bool { return !v.excluded[o] && v.shardFilter.includes(o) }}
 }
 
-// missingError is about names that no pool has.
+// missingError returns an error with a hint if a name matches no pool, or nil.
 func (v *view) missingError() error {
-	if len(v.missing) == 0 {
+	if len(v.unmatchedNames) == 0 {
 		return nil
 	}
-	if workloads := namedWorkloads(v.snapshot, v.namespace, v.missing[0]); len(workloads) > 0 {
+	if workloads := namedDeployments(v.snapshot, v.namespace, v.unmatchedNames[0]); len(workloads) > 0 {
 		return errors.New(missingNodePoolMessage(workloads[0]))
 	}
-	elsewhere := v.otherNamespaces(v.missing[0])
+	elsewhere := v.otherNamespaces(v.unmatchedNames[0])
 	where := "in the cluster"
 	switch {
 	case !v.isLive() && v.namespace != "" && elsewhere != "":
 		where = "in namespace " + v.namespace + " of the input"
 	case !v.isLive():
-		where = "in the input, which has " + poolCount(v.total)
+		where = "in the input, which has " + poolCount(v.totalPools)
 	case v.namespace != "":
 		where = "in namespace " + v.namespace + " of the cluster"
 	}
-	others := lists.SortedUnique(lists.Map(slices.Collect(maps.Keys(v.left)), func(o *model.Object) string { return o.Name }))
-	near, isNear := model.ClosestWord(v.missing[0].Name, others)
+	others := lists.SortedUnique(lists.Map(slices.Collect(maps.Keys(v.excluded)), func(o *model.Object) string { return o.Name }))
+	near, isNear := model.ClosestWord(v.unmatchedNames[0].Name, others)
 	switch {
 	case elsewhere != "":
 		where += ": " + elsewhere
@@ -333,7 +332,7 @@ func (v *view) missingError() error {
 	case v.hasNoPools():
 		where += ", which has no pools: " + live.ManagementClusterHint
 	}
-	return fmt.Errorf("%w%s", notFound(v.missing, where), v.refusedHint())
+	return fmt.Errorf("%w%s", notFound(v.unmatchedNames, where), v.refusedHint())
 }
 
 func poolCount(n int) string {
@@ -346,22 +345,21 @@ func poolCount(n int) string {
 	return fmt.Sprintf("%d pools", n)
 }
 
-// nothing says that no pool was found, as kubectl does for an empty list.
-func (v *view) nothing() string {
+func (v *view) noPoolsMessage() string {
 	switch {
-	case v.total > 0:
-		return "No pool matches the filters; the input has " + poolCount(v.total) + "."
+	case v.totalPools > 0:
+		return "No pool matches the filters; the input has " + poolCount(v.totalPools) + "."
 	case !v.isLive():
-		return "No pools found in the input." + v.ownerless()
+		return "No pools found in the input." + v.incompleteDumpHint()
 	case v.namespace != "":
 		return fmt.Sprintf("No pools found in namespace %s.%s", v.namespace, asSentence(v.noPoolsHint()))
 	}
 	return "No pools found." + asSentence(v.noPoolsHint())
 }
 
-// ownerless says what to do with a dump that has parts of pools, or a Cluster, but no pool. That of
-// a hosted control plane's namespace has the workloads of NodePools alone.
-func (v *view) ownerless() string {
+// incompleteDumpHint says what to add to a dump that has Machines, MachineSets or a Cluster, but no
+// pool.
+func (v *view) incompleteDumpHint() string {
 	for _, gk := range []model.GroupKind{nodepool.MachineDeploymentKind, nodepool.MachineSetKind, machineKind} {
 		for _, o := range v.snapshot.List(gk, "") {
 			if _, ok := nodepool.Owner(o); ok {
@@ -384,21 +382,21 @@ func (v *view) ownerless() string {
 	return ""
 }
 
-// dumpCommand saves the objects of Cluster API in the namespace of an object.
+// dumpCommand returns the command that saves the Cluster API objects in an object's namespace.
 func dumpCommand(o *model.Object) string {
 	return "kubectl get cluster-api -n " + cmp.Or(o.Namespace, "default") + " -o yaml --show-managed-fields"
 }
 
-// liveNamespace is the namespace to read, "" for all: -A, -n, the one that the
-// named pools carry, else that of the context.
+// liveNamespace returns the namespace to read, or "" for all. In order of precedence, it comes from -A,
+// -n, the pools' names, or the kubeconfig's context.
 func (o *run) liveNamespace(flags *genericclioptions.ConfigFlags, names []poolname.Ref) (string, error) {
 	if o.Selection.AllNamespaces {
 		return "", nil
 	}
 	if o.Selection.Namespace == "" && len(names) > 0 {
-		if spaces, ok := namespacesOf(names); ok {
-			if len(spaces) == 1 {
-				return spaces[0], nil
+		if namespaces, ok := namespacesOf(names); ok {
+			if len(namespaces) == 1 {
+				return namespaces[0], nil
 			}
 			return "", nil
 		}
@@ -415,7 +413,7 @@ func (o *run) liveNamespace(flags *genericclioptions.ConfigFlags, names []poolna
 func namespacesOf(names []poolname.Ref) (out []string, ok bool) {
 	for _, n := range names {
 		if n.KindWord == "clusters" && n.Namespace == "" {
-			n.Namespace = n.KindWord
+			n.Namespace = n.KindWord // "clusters" is also HyperShift's default namespace
 		}
 		if n.Namespace == "" {
 			return nil, false
@@ -427,25 +425,25 @@ func namespacesOf(names []poolname.Ref) (out []string, ok bool) {
 
 // readLive reads a namespace, or all of them, as far as the shard needs it.
 func (o *run) readLive(ctx context.Context, c *source.Cluster, namespace string) (*model.Snapshot, error) {
-	var own []string
+	var namespaces []string
 	if namespace != "" {
-		own = []string{namespace}
+		namespaces = []string{namespace}
 	}
-	if o.part == nil {
-		return live.Pools(ctx, c, own, nil)
+	if o.shardFilter == nil {
+		return live.Pools(ctx, c, namespaces, nil)
 	}
-	own, err := o.part.findNamespaces(ctx, c, own)
-	if err != nil || len(own) == 0 {
+	namespaces, err := o.shardFilter.findNamespaces(ctx, c, namespaces)
+	if err != nil || len(namespaces) == 0 {
 		return model.NewBuilder().Snapshot(), err
 	}
-	return live.Pools(ctx, c, own, o.part.includes)
+	return live.Pools(ctx, c, namespaces, o.shardFilter.includes)
 }
 
 // addPayloads reads the payloads of the NodePools, and explains again.
 func (v *view) addPayloads(ctx context.Context, c *source.Cluster) error {
-	found, err := live.Payloads(ctx, c, v.pools)
+	found, err := live.Payloads(ctx, c, v.nodePools)
 	if len(found) > 0 {
-		v.judge(v.snapshot.With(found...))
+		v.explainSnapshot(v.snapshot.With(found...))
 	}
 	return err
 }
@@ -459,6 +457,6 @@ func (v *view) addObjects(ctx context.Context, c *source.Cluster, wanted []model
 	if err != nil {
 		return err
 	}
-	v.judge(v.snapshot.With(found...))
+	v.explainSnapshot(v.snapshot.With(found...))
 	return nil
 }

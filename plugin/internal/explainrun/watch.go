@@ -67,7 +67,7 @@ func (w *Watch) Start(ctx context.Context) error {
 // CheckNames fails if a name has no pool in the latest reading.
 func (w *Watch) CheckNames(ctx context.Context) error {
 	listed := w.tracker.listed
-	if len(listed.missing) == 0 {
+	if len(listed.unmatchedNames) == 0 {
 		return nil
 	}
 	listed.searchAllNamespaces(ctx)
@@ -75,7 +75,7 @@ func (w *Watch) CheckNames(ctx context.Context) error {
 }
 
 // Wait returns after a change, or after the pause. It is false if the context has ended.
-func (w *Watch) Wait(ctx context.Context) bool { return w.tracker.source.Wait(ctx) }
+func (w *Watch) Wait(ctx context.Context) bool { return w.tracker.watch.Wait(ctx) }
 
 // Update applies the watched changes, and evaluates the affected pools.
 func (w *Watch) Update(ctx context.Context) error { return w.tracker.update(ctx, time.Now()) }

@@ -37,8 +37,8 @@ func (v *view) addWorkloadClusters(ctx context.Context, reader *workload.Reader)
 	})
 	v.workloadGaps = slices.Concat(gaps...)
 
-	// A pool's Next is a copy of its advice, so update it too.
-	for _, p := range v.clusterPools {
+	// A pool's next steps (Next) are a copy of its advice, which may have changed.
+	for _, p := range v.clusterAPIPools {
 		if advice := p.Health().Assessment.Advice; p.Next != nil && len(advice) > 0 {
 			p.Next = slices.Clone(advice)
 		}
@@ -51,14 +51,14 @@ func (v *view) addWorkloadClusters(ctx context.Context, reader *workload.Reader)
 
 func (v *view) unhealthyPools() []poolInCluster {
 	var members []poolInCluster
-	for _, p := range v.pools {
+	for _, p := range v.nodePools {
 		id := workloadcluster.ID{Namespace: p.Namespace, Name: p.ClusterName, Hosted: true}
 		if p.HostedCluster != nil {
 			id.InfraID = p.HostedCluster.Find("spec", "infraID").Text()
 		}
 		members = append(members, poolInCluster{id, p.Health()})
 	}
-	for _, p := range v.clusterPools {
+	for _, p := range v.clusterAPIPools {
 		members = append(members, poolInCluster{workloadcluster.ID{Namespace: p.Namespace, Name: p.Cluster}, p.Health()})
 	}
 	return lists.Filter(members, poolInCluster.isUnhealthy)
@@ -108,8 +108,8 @@ func (v *view) refineFromCluster(ctx context.Context, reader *workload.Reader, m
 	return gaps, nil
 }
 
-// liveDrainRules is empty if the rules cannot be listed. Obstacles are also checked against the
-// Machine's message, so explain does not require that permission.
+// liveDrainRules returns the MachineDrainRules, or none if they cannot be listed. What blocks a drain
+// is also checked against the Machine's message, so explain does not require that permission.
 func (v *view) liveDrainRules(ctx context.Context, namespace string) []*model.Object {
 	if v.management == nil {
 		return nil

@@ -86,6 +86,7 @@ func failureBehind(c *workloadcluster.Cluster, o *drain.Obstacle) (failure, bool
 		}
 	}
 
+	// The budget is used up by a pod that does not exist, so ask its controller why.
 	if o.Cause != drain.BudgetUsedUp || len(o.Unhealthy) > 0 {
 		return failure{}, false
 	}

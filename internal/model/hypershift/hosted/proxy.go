@@ -27,10 +27,8 @@ func ProxyRouteChanges(hostedCluster model.Value) (changes, known bool) {
 	exemptBefore := exemptBySubstring(hostedCluster)
 	exemptSince := exemptBySuffixOrCIDR(hostedCluster)
 	host, _ := externalEndpoint(hostedCluster)
-	if host != "" || exemptBefore && exemptSince {
-		return exemptBefore != exemptSince, true
-	}
-	if slices.ContainsFunc(noProxyEntries(hostedCluster), mayNameExternalHost) {
+	hostCannotMatter := exemptBefore && exemptSince
+	if host == "" && !hostCannotMatter && slices.ContainsFunc(noProxyEntries(hostedCluster), mayNameExternalHost) {
 		return false, false
 	}
 	return exemptBefore != exemptSince, true

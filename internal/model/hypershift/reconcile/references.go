@@ -92,7 +92,7 @@ func (in Input) problemOf(ref reference) string {
 
 		o, found := snapshot.Get(kind, in.Pool.Namespace, ref.name)
 		switch {
-		case found && !o.Exists():
+		case found && !o.Exists(): // a placeholder from NotFound
 			return "does not exist"
 		case found && lacksKey(o, ref.key):
 			return "has no key " + ref.key

@@ -18,14 +18,15 @@ type Input struct {
 
 	// Holds are all waits by design: the caller's, and those among the steps.
 	Holds []steps.Hold
-	// Edits and Attributed are documented in health.Input.
-	Edits      []string
-	Attributed bool
+	// Edits are the changes for which the pool rolls. HasKnownEdit is true if one is known to be
+	// somebody's edit.
+	Edits        []string
+	HasKnownEdit bool
 	// IsKnownError reports whether a link's message names a known kind of error. It only ranks evidence.
 	IsKnownError func(chain.Link, steps.Step) bool
 }
 
-// Diagnosis is a health with its cause.
+// Diagnosis is a health with its cause. Each link is what one object reports.
 type Diagnosis struct {
 	Health Health
 	// Since is when the pool got its health, zero when that is not recorded.
@@ -56,7 +57,7 @@ func Diagnose(in Input) Diagnosis {
 	health := decideHealth(in)
 
 	var evidence []chain.Link
-	if len(in.Reported) > 0 {
+	if len(in.ReportedSteps) > 0 {
 		evidence = collectEvidence(in)
 	}
 
@@ -96,8 +97,8 @@ func explain(in Input, health Health, evidence []chain.Link) Diagnosis {
 	}
 }
 
-// withoutRepeats drops the links that only repeat an earlier one. The last link stays, without its
-// reason and message.
+// withoutRepeats drops the links that only repeat an earlier one. The last link stays without its
+// reason and message, so that the chain still leads to the step's object.
 func withoutRepeats(links []chain.Link) []chain.Link {
 	var kept []chain.Link
 	for i, link := range links {
@@ -146,7 +147,7 @@ func (d Diagnosis) MayLieInWorkloadCluster() bool {
 	case steps.FirstControlPlaneMachine:
 		return false // it has no API server yet
 	case steps.RemediationLoop:
-		return d.StepCause.Significance < chain.Failed
+		return d.StepCause.Significance < chain.ReportsError // unless the provider already reports the error
 	default:
 	}
 	return d.Unmet.Step == steps.Drain || d.Unmet.Step == steps.JoinNode

@@ -44,7 +44,7 @@ func findClues(in Input, d Diagnosis) []clue {
 // rank puts every known error above all other evidence.
 func (c clue) rank() chain.Significance {
 	if c.isKnownError {
-		return c.Significance + chain.Failed
+		return c.Significance + chain.ReportsError
 	}
 	return c.Significance
 }
@@ -55,18 +55,20 @@ func lacksExplanation(in Input, d Diagnosis) bool {
 	switch {
 	case u == nil, !u.IsOverdue(), d.ExternalCause != nil:
 		return false
-	case u.Terminal, u.Remedy != "":
-		return false
+	case u.IsTerminalFailure, u.Remedy != "":
+		return false // it has specific advice
 	case u.Step == steps.Unpause, u.Step == steps.Drain:
-		return false
+		return false // its own message names the obstacle
 	}
-	return !slices.ContainsFunc(d.Chain, func(link chain.Link) bool { return link.Significance == chain.Failed || in.IsKnownError(link, u.Step) })
+	return !slices.ContainsFunc(d.Chain, func(link chain.Link) bool {
+		return link.Significance == chain.ReportsError || in.IsKnownError(link, u.Step)
+	})
 }
 
 // causeIsVague reports whether the cause only says that something is missing.
 func (d Diagnosis) causeIsVague() bool {
 	cause := d.Chain[0]
-	if cause.Significance < chain.Explained {
+	if cause.Significance < chain.ReportsDetails {
 		return true
 	}
 	return cause.Type != "" && tree.Condition{Reason: cause.Reason}.Generic()
@@ -135,15 +137,16 @@ func indicatesFailure(c clue, d Diagnosis) bool {
 	switch {
 	case c.Message == "", c.Condition.Activity():
 		return false
-	case c.Significance == chain.Failed:
+	case c.Significance == chain.ReportsError:
 		return true
 	case c.Object.Kind == "Cluster" && c.Source == chain.FromCondition:
 		return false // the Cluster's conditions also summarize other pools
 	case c.isKnownError:
 		return true
-	case c.Significance < chain.Explained, !d.causeIsVague():
+	case c.Significance < chain.ReportsDetails, !d.causeIsVague():
 		return false
 	case c.Source == chain.FromCondition:
+		// Only a provider's own condition with a specific reason adds to a vague cause.
 		return c.Condition.Role() == conditions.ProviderDefined && !c.Condition.Generic()
 	}
 	return true
@@ -154,7 +157,7 @@ func isTimely(in Input, e chain.Evidence) bool {
 	if !in.ChainReader().IsCurrent(e) || in.MachineJoinedSince(e.Time()) {
 		return false
 	}
-	if e.Source != chain.FromCondition || e.Significance == chain.Failed {
+	if e.Source != chain.FromCondition || e.Significance == chain.ReportsError {
 		return true
 	}
 	return in.Clock.Timer.Reached(e.Since.Add(evidenceAge))

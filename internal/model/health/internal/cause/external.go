@@ -20,7 +20,7 @@ func findExternalCause(in Input, u steps.Unmet, cause chain.Link) ([]chain.Link,
 	if conflict := pool.Condition("ClusterNetworkCIDRConflict"); u.Step == steps.JoinNode && conflict.True() {
 		return []chain.Link{conditionLink(pool, conflict)}, nil
 	}
-	if deleted := deletedInfrastructure(in, u); deleted != nil && cause.Significance < chain.Failed {
+	if deleted := deletedInfrastructure(in, u); deleted != nil && cause.Significance < chain.ReportsError {
 		return deleted, nil
 	}
 	if !mayHaveExternalCause(in, u, cause) {
@@ -47,10 +47,10 @@ func mayHaveExternalCause(in Input, u steps.Unmet, cause chain.Link) bool {
 	if awaitsHostedCluster(in, u) || awaitsNode(u) {
 		return true
 	}
-	if u.Terminal || u.Step == steps.Unpause {
+	if u.IsTerminalFailure || u.Step == steps.Unpause {
 		return false
 	}
-	return cause.Significance < chain.Explained
+	return cause.Significance < chain.ReportsDetails
 }
 
 func awaitsHostedCluster(in Input, u steps.Unmet) bool {
@@ -73,22 +73,23 @@ func awaitsNode(u steps.Unmet) bool {
 	return neverJoined || u.Condition.Reason == "ConnectionDown"
 }
 
-// canExplain reports whether a failure of the cluster began early enough to explain a step.
+// canExplain reports whether a failure of the cluster can explain a step: it began early enough, no
+// machine has joined since, and it is not the step's own cause.
 func canExplain(in Input, failure []chain.Link, u steps.Unmet, cause chain.Link) bool {
-	began := failure[len(failure)-1].Since
-	if in.MachineJoinedSince(began) || failure[0].Object == cause.Object {
+	failingSince := failure[len(failure)-1].Since
+	if in.MachineJoinedSince(failingSince) || failure[0].Object == cause.Object {
 		return false
 	}
-	return began.Before(u.Since.Add(maxReportingDelay))
+	return failingSince.Before(u.Since.Add(maxReportingDelay))
 }
 
 // clusterFailures returns a cause chain for each lasting failure of the cluster, the earliest step first.
 func clusterFailures(in Input) [][]chain.Link {
 	var failures [][]chain.Link
 	if in.IsNodePool() {
-		for _, c := range conditions.HostedClusterFailures(in.Parent.Conditions()) {
+		for _, c := range conditions.HostedClusterFailures(in.ParentCluster.Conditions()) {
 			if in.HasLasted(c, limits.ClusterFailure) {
-				failures = append(failures, []chain.Link{conditionLink(in.Parent, c)})
+				failures = append(failures, []chain.Link{conditionLink(in.ParentCluster, c)})
 			}
 		}
 	}
@@ -110,7 +111,7 @@ func infrastructureFailure(in Input) []chain.Link {
 		return append(links, conditionLink(in.Cluster, c))
 	}
 
-	if chain.CauseIsAtLeast(links, chain.Failed) && in.Clock.IsOverdue(links[0].Since, limits.ClusterFailure.Duration()) {
+	if chain.CauseIsAtLeast(links, chain.ReportsError) && in.Clock.IsOverdue(links[0].Since, limits.ClusterFailure.Duration()) {
 		return links
 	}
 	return nil

@@ -16,7 +16,7 @@ func explainFailure(in Input, overdue steps.List, evidence []chain.Link) Diagnos
 
 	links := first.Chain()
 	stepObjectLink := &links[len(links)-1]
-	if !chain.CauseIsAtLeast(first.Causes, chain.Explained) && first.Object.IsMachine() {
+	if !chain.CauseIsAtLeast(first.Causes, chain.ReportsDetails) && first.Object.IsMachine() {
 		*stepObjectLink = in.ChainReader().WithWarning(first.Object, *stepObjectLink)
 	}
 	stepObjectLink.SimilarCount = objectCount - 1
@@ -38,7 +38,7 @@ func explainFailure(in Input, overdue steps.List, evidence []chain.Link) Diagnos
 func stepToBlame(overdue steps.List) steps.Unmet {
 	first := overdue[0]
 	precedesMachines := first.Step < steps.BootstrapData
-	if precedesMachines || first.Cause().Significance == chain.Failed {
+	if precedesMachines || first.Cause().Significance == chain.ReportsError {
 		return first
 	}
 

@@ -46,7 +46,7 @@ func decideHealth(in Input) Health {
 		return Unknown
 	case in.HasPendingWork:
 		return Progressing
-	case in.Reported.AnyReported(steps.Unmet.Degrades):
+	case in.ReportedSteps.AnyReported(steps.Unmet.Degrades):
 		return Degraded
 	case in.Availability == tree.Available:
 		return Healthy
@@ -58,10 +58,10 @@ func decideHealth(in Input) Health {
 
 // mayBeOverdue returns the steps whose start is unknown, so that they may be overdue or not.
 func mayBeOverdue(in Input) steps.List {
-	return lists.Filter(in.Waiting, func(u steps.Unmet) bool {
+	return lists.Filter(in.WaitingSteps, func(u steps.Unmet) bool {
 		// A pool that only shows no progress stays Progressing, with a note.
 		return u.State == steps.StartUnknown && u.Step != steps.CountMachines
 	})
 }
 
-func degradingSteps(in Input) steps.List { return lists.Filter(in.Reported, steps.Unmet.Degrades) }
+func degradingSteps(in Input) steps.List { return lists.Filter(in.ReportedSteps, steps.Unmet.Degrades) }

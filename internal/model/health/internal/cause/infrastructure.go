@@ -19,10 +19,10 @@ const (
 	InfrastructureNotFound = "InfrastructureNotFound"
 )
 
-// needsProvider reports whether a step waits for the infrastructure provider.
+// needsProvider reports whether an unmet step waits for the infrastructure provider.
 func needsProvider(in Input, u steps.Unmet) bool {
 	switch {
-	case u.Terminal:
+	case u.IsTerminalFailure:
 		return false
 	case u.Step == steps.CreateInstance, u.Step == steps.DeleteInstance:
 		return true
@@ -36,7 +36,8 @@ func isInfrastructureOf(in Input, u steps.Unmet, o *model.Object) bool {
 	return slices.ContainsFunc(parts, func(part *tree.Object) bool { return part.Object == o })
 }
 
-// deletedInfrastructure blames the cluster's infrastructure object if the input proves its deletion.
+// deletedInfrastructure returns a cause chain that blames the cluster's infrastructure object, such as
+// an AWSCluster, if the input proves its deletion.
 func deletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
 	ref := in.ClusterInfrastructureReference()
 	if ref.Name == "" || !needsProvider(in, u) {
@@ -48,12 +49,12 @@ func deletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
 			return nil
 		}
 		message := "it has been deleting for " + in.ChainReader().Age(o.DeletedAt) + ", although machines still need it"
-		return []chain.Link{{Object: o.Object, Reason: InfrastructureDeleted, Message: message, Since: o.DeletedAt, Significance: chain.Failed}}
+		return []chain.Link{{Object: o.Object, Reason: InfrastructureDeleted, Message: message, Since: o.DeletedAt, Significance: chain.ReportsError}}
 	}
 
 	reason := in.Cluster.Condition("InfrastructureReady").Reason
-	clusterSaysSo := reason == "Deleted" || reason == "DoesNotExist"
-	if !clusterSaysSo && len(in.NotInInput(ref)) > 0 {
+	clusterReportsDeletion := reason == "Deleted" || reason == "DoesNotExist"
+	if !clusterReportsDeletion && mayExistOutsideInput(in, ref) {
 		return nil
 	}
 	return infrastructureLink(in, InfrastructureDeleted, "does not exist, and the provider needs it to create or delete an instance")
@@ -62,14 +63,17 @@ func deletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
 // possiblyDeletedInfrastructure names the cluster's infrastructure object if the input lacks it, and
 // the provider's machine or pool gives no reason for the wait.
 func possiblyDeletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
-	switch {
-	case !needsProvider(in, u), !providerIsSilent(in, u):
+	if !needsProvider(in, u) || !providerIsSilent(in, u) {
 		return nil
-	case len(in.NotInInput(in.ClusterInfrastructureReference())) == 0, deletedInfrastructure(in, u) != nil:
+	}
+	if !mayExistOutsideInput(in, in.ClusterInfrastructureReference()) || deletedInfrastructure(in, u) != nil {
 		return nil // the input shows whether it exists
 	}
 	return infrastructureLink(in, InfrastructureNotFound, "was not found, and the provider cannot create or delete an instance without it")
 }
+
+// mayExistOutsideInput reports whether an object is absent from an input that may be incomplete.
+func mayExistOutsideInput(in Input, ref model.Reference) bool { return len(in.NotInInput(ref)) > 0 }
 
 // providerIsSilent reports whether the provider's object exists, but gives no reason for the wait.
 func providerIsSilent(in Input, u steps.Unmet) bool {
@@ -80,9 +84,9 @@ func providerIsSilent(in Input, u steps.Unmet) bool {
 	case o == nil:
 		return false
 	case steps.IsDeletion(u.Step):
-		return link.Significance < chain.Explained
+		return link.Significance < chain.ReportsDetails // a deleting object always gets a link, if only about its finalizers
 	}
-	return link.Object == o.Object && link.Significance == chain.Silent
+	return link.Object == o.Object && link.Significance == chain.ReportsNothing
 }
 
 func infrastructureLink(in Input, reason, fact string) []chain.Link {

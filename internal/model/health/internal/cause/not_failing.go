@@ -67,7 +67,7 @@ func explainProgress(in Input) Diagnosis {
 		d.Chain = running[:1]
 	}
 
-	noEditExplainsIt := in.Work == tree.Rollout && !in.Attributed
+	noEditExplainsIt := in.Work == tree.Rollout && !in.HasKnownEdit
 	if noEditExplainsIt && !d.Since.IsZero() {
 		controller := in.ControllerOf(in.Tree.Pool.Reference())
 		d.Controllers = []model.Reference{controller}
@@ -78,7 +78,7 @@ func explainProgress(in Input) Diagnosis {
 
 // withStepAwaitingTimeout makes a step the cause if only its long timeout keeps it from being overdue.
 func withStepAwaitingTimeout(in Input, d Diagnosis) Diagnosis {
-	for _, u := range slices.Concat(in.Reported, in.Waiting) {
+	for _, u := range slices.Concat(in.ReportedSteps, in.WaitingSteps) {
 		if u.AwaitsTimeout() {
 			d.Unmet = &u
 			d.Chain = u.Chain()

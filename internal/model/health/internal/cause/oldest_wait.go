@@ -13,21 +13,23 @@ import (
 // DiagnoseOldestWait diagnoses the oldest unmet step that is within its limit, as if it were overdue.
 // Its Unmet is nil if there is no such step, or if d already has one.
 func DiagnoseOldestWait(in Input, d Diagnosis) Diagnosis {
+	if d.Unmet != nil {
+		return Diagnosis{}
+	}
+
 	var candidates steps.List
 	switch {
-	case d.Unmet != nil:
-		// The pool's own diagnosis is shown instead.
 	case d.Health == Progressing, d.Health == Deleting:
-		candidates = lists.Filter(slices.Concat(in.Reported, in.Waiting), isWorthShowing)
+		candidates = lists.Filter(slices.Concat(in.ReportedSteps, in.WaitingSteps), isWorthShowing)
 	case d.Health == Healthy:
-		candidates = lists.Filter(in.Waiting, isRecentComplaint)
+		candidates = lists.Filter(in.WaitingSteps, isRecentComplaint)
 	}
 	return explainOldest(in, candidates)
 }
 
 // DiagnoseMachine diagnoses the step that one Machine is at. Its Unmet is nil if the Machine is at none.
 func DiagnoseMachine(in Input, m *tree.Object) Diagnosis {
-	return explainOldest(in, lists.Filter(slices.Concat(in.Reported, in.Waiting), func(u steps.Unmet) bool { return u.Object == m }))
+	return explainOldest(in, lists.Filter(slices.Concat(in.ReportedSteps, in.WaitingSteps), func(u steps.Unmet) bool { return u.Object == m }))
 }
 
 func explainOldest(in Input, candidates steps.List) Diagnosis {

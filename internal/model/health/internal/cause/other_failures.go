@@ -23,7 +23,7 @@ func collectEvidence(in Input) []chain.Link {
 	evidence := poolLevelEvidence(in)
 
 	// If a machine gives no reason for its step, a provider's condition on it may.
-	if blamed := in.Reported[0]; blamed.Kind == steps.Stalled && blamed.Object.IsMachine() {
+	if blamed := in.ReportedSteps[0]; blamed.Kind == steps.Stalled && blamed.Object.IsMachine() {
 		for _, c := range blamed.Object.AbnormalConditions() {
 			if c.Role() == conditions.ProviderDefined {
 				evidence = append(evidence, conditionLink(blamed.Object, c))
@@ -48,7 +48,7 @@ func collectEvidence(in Input) []chain.Link {
 // poolLevelEvidence lists the lasting abnormal conditions of the pool, its MachineSets and its
 // provider's object.
 func poolLevelEvidence(in Input) []chain.Link {
-	stalled := in.Reported.AnyReported(func(u steps.Unmet) bool { return u.Kind == steps.Stalled })
+	stalled := in.ReportedSteps.AnyReported(func(u steps.Unmet) bool { return u.Kind == steps.Stalled })
 
 	var evidence []chain.Link
 	for _, o := range in.PoolLevelObjects {
@@ -94,6 +94,7 @@ func otherFailures(in Input, blamed steps.Unmet, causeChain, evidence []chain.Li
 
 // deadMachine finds a dead instance or Node, which explains a drain or a volume detachment that hangs.
 func deadMachine(blamed steps.Unmet) []chain.Link {
+	// Hooks, the drain and the volumes come before DeleteInstance, and need a running machine.
 	needsMachine := steps.IsDeletion(blamed.Step) && blamed.Step < steps.DeleteInstance
 	if !needsMachine || !blamed.Object.IsMachine() {
 		return nil

@@ -25,16 +25,16 @@ func (r Reader) ChainOfChildren(o *tree.Object, start time.Time) []Link {
 	return r.chainOfChildren(o, start, 0)
 }
 
-// ChainOrSilence is ChainOf for the provider's object that performs a step. If it reports nothing, nor
-// does the condition that mirrors it, the chain says that the object gives no reason.
-func (r Reader) ChainOrSilence(o *tree.Object, mirroring tree.Condition, start time.Time) []Link {
+// ChainOrNoReason is ChainOf for the provider's object that performs a step. mirroring is the condition
+// that copies its status. If neither gives a reason, the chain says so.
+func (r Reader) ChainOrNoReason(o *tree.Object, mirroring tree.Condition, start time.Time) []Link {
 	links := r.ChainOf(o, start)
 	if len(links) > 0 || o == nil {
 		return links
 	}
 
 	if mirroring.Type == "" || mirroring.Generic() {
-		return []Link{r.SilenceLink(deepestUnfinished(o))}
+		return []Link{r.NoReasonLink(deepestUnfinished(o))}
 	}
 	return nil
 }
@@ -62,7 +62,7 @@ func (r Reader) chainOf(o *tree.Object, start time.Time, depth int) []Link {
 	if !found {
 		return deeper
 	}
-	if own.Significance == Failed && !CauseIsAtLeast(deeper, Explained) {
+	if own.Significance == ReportsError && !CauseIsAtLeast(deeper, ReportsDetails) {
 		return []Link{own} // its children only wait for it
 	}
 	return append(deeper, own)
@@ -74,7 +74,7 @@ func (r Reader) chainOfChildren(o *tree.Object, start time.Time, depth int) []Li
 	for _, child := range o.Children {
 		links := r.chainOf(child, start, depth+1)
 		if len(links) == 0 && isUnservedClaim(child) {
-			links = []Link{r.SilenceLink(child)}
+			links = []Link{r.NoReasonLink(child)}
 		}
 		best = MoreSignificant(best, links)
 	}
@@ -89,7 +89,7 @@ func isUnservedClaim(o *tree.Object) bool {
 func (r Reader) mostSevereStatus(o *tree.Object, start time.Time) (Link, bool) {
 	if o.PauseAnnotation().Present() {
 		message := "it is paused (annotation " + wellknown.PausedAnnotation + ")"
-		return Link{Object: o.Object, Reason: "Paused", Message: message, Significance: Failed}, true
+		return Link{Object: o.Object, Reason: "Paused", Message: message, Significance: ReportsError}, true
 	}
 
 	link, found := failureOrCondition(o)
@@ -102,7 +102,7 @@ func (r Reader) mostSevereStatus(o *tree.Object, start time.Time) (Link, bool) {
 	}
 
 	// A host's condition can be left from an earlier state.
-	if state := tree.HostState(o.Object); state != "" && link.Significance < Failed {
+	if state := tree.HostState(o.Object); state != "" && link.Significance < ReportsError {
 		link.appendFact("its state is " + Sanitize(state))
 	}
 	return r.WithWarning(o, link), true
@@ -110,7 +110,7 @@ func (r Reader) mostSevereStatus(o *tree.Object, start time.Time) (Link, bool) {
 
 func failureOrCondition(o *tree.Object) (Link, bool) {
 	failure, fails := FailureOf(o)
-	if len(o.AbnormalConditions()) == 0 || failure.Significance == Failed {
+	if len(o.AbnormalConditions()) == 0 || failure.Significance == ReportsError {
 		return failure, fails
 	}
 
@@ -124,9 +124,9 @@ func failureOrCondition(o *tree.Object) (Link, bool) {
 // linkForDeleting describes the pending deletion. It keeps what the object reported only if that is a
 // failure, or the only explanation given since the deletion began.
 func (r Reader) linkForDeleting(o *tree.Object, reported Link) Link {
-	explainedSinceDeletion := reported.Significance == Explained && reported.Since.After(o.DeletedAt)
+	explainedSinceDeletion := reported.Significance == ReportsDetails && reported.Since.After(o.DeletedAt)
 	isOnlyExplanation := explainedSinceDeletion && !slices.ContainsFunc(o.Conditions(), explainsDeletion)
-	if reported.Significance != Failed && !isOnlyExplanation {
+	if reported.Significance != ReportsError && !isOnlyExplanation {
 		return ConditionLink(o.Object, r.PendingDeletion(o))
 	}
 

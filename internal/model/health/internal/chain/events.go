@@ -42,7 +42,7 @@ func (r Reader) LatestWarning(o *tree.Object, start time.Time) (Link, bool) {
 
 // WithWarning appends the object's recent Warning Event to a link, unless the link already explains as much.
 func (r Reader) WithWarning(o *tree.Object, link Link) Link {
-	if link.Significance == Failed && link.Message != "" {
+	if link.Significance == ReportsError && link.Message != "" {
 		return link
 	}
 

@@ -65,7 +65,7 @@ func EvidenceOfFormerMachines(t *tree.Tree) []Evidence {
 		link := eventLink(t.Pool.Object, event)
 		link.Message = "its former " + event.Kind + " " + event.Name + " had " + link.Message
 		if event.Reason == tree.MarkedUnhealthy {
-			link.Significance = Waiting // it does not say what was wrong
+			link.Significance = ReportsWait // it does not say what was wrong
 		}
 		all = append(all, Evidence{Link: link, LastSeen: event.LastSeen, Source: FromEvent})
 	}
@@ -84,7 +84,7 @@ func failureFields(o *tree.Object) []Link {
 		for _, field := range []string{"failureMessage", "errorMessage"} {
 			value := o.Find(path...).Find(field)
 			if value.Text() != "" && value.Node() != first.At.Node() {
-				links = append(links, Link{Object: o.Object, Reason: "Failed", Message: Sanitize(value.Text()), At: value, Significance: Failed})
+				links = append(links, Link{Object: o.Object, Reason: "Failed", Message: Sanitize(value.Text()), At: value, Significance: ReportsError})
 			}
 		}
 	}
@@ -97,7 +97,7 @@ func eventLink(o *model.Object, event tree.Event) Link {
 		Reason:       event.Reason,
 		Message:      "Event " + event.Reason + ": " + Sanitize(event.Message),
 		Since:        event.FirstSeen,
-		Significance: Explained,
+		Significance: ReportsDetails,
 	}
 }
 
@@ -111,13 +111,13 @@ func CompareEvidence(a, b Evidence) int {
 
 // rank returns the significance, but lowers it for running work and vague summary conditions.
 func (e Evidence) rank() Significance {
-	if e.Source != FromCondition || e.Significance == Failed {
+	if e.Source != FromCondition || e.Significance == ReportsError {
 		return e.Significance
 	}
 
 	isSummary := e.Condition.Role() == conditions.Summary || e.Condition.Role() == conditions.MachineSummary
 	if e.Condition.Activity() || isSummary && e.Condition.Generic() {
-		return Silent
+		return ReportsNothing
 	}
 	return e.Significance
 }

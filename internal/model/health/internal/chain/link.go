@@ -37,14 +37,13 @@ type Significance int
 
 // The levels of significance, the lowest first.
 const (
-	// Silent means that the object reports nothing, and this plugin wrote the message.
-	Silent Significance = iota
-	// Waiting means that the controller says that something is missing.
-	Waiting
-	// Explained means that the controller gives details, and does not call them routine.
-	Explained
-	// Failed means that the controller reports an error.
-	Failed
+	// ReportsNothing means that this plugin wrote the message.
+	ReportsNothing Significance = iota
+	// ReportsWait means that the controller only says that something is missing.
+	ReportsWait
+	// ReportsDetails means that the controller gives details, and does not call them routine.
+	ReportsDetails
+	ReportsError
 )
 
 // ConditionLink returns the link that quotes a condition of an object.
@@ -119,20 +118,22 @@ func MoreSignificant(first, second []Link) []Link {
 	return first
 }
 
+// significanceOf ranks a condition. Words is its message, and a generic reason only says that something
+// is missing.
 func significanceOf(c conditions.Condition) Significance {
 	switch {
 	case c.Type == "":
-		return Silent
+		return ReportsNothing
 	case c.Fault():
-		return Failed
+		return ReportsError
 	case c.Severity() == "Info", c.Activity():
-		return Waiting
+		return ReportsWait
 	case c.Words() != "", isPreferredByProvider(c):
-		return Explained
+		return ReportsDetails
 	case c.Severity() == "Warning" && !c.Generic():
-		return Explained
+		return ReportsDetails
 	}
-	return Waiting
+	return ReportsWait
 }
 
 // MostInformative returns the abnormal condition of an object that explains most.

@@ -33,14 +33,14 @@ func FailureOf(o *tree.Object) (Link, bool) {
 	}
 	if failed {
 		message := Sanitize(strings.TrimPrefix(c.Reason+": "+c.Message, ": "))
-		return Link{Object: o.Object, Reason: cmp.Or(c.Reason, "Failed"), Message: message, At: c.Value, Significance: Failed}, true
+		return Link{Object: o.Object, Reason: cmp.Or(c.Reason, "Failed"), Message: message, At: c.Value, Significance: ReportsError}, true
 	}
 
 	// OpenShift reports the update of a Node in its annotations.
 	if state, _ := o.Annotation(tree.MachineConfigPrefix + "state"); state == "Degraded" || state == "Unreconcilable" {
 		reason, _ := o.Annotation(tree.MachineConfigPrefix + "reason")
 		message := Sanitize("its update is " + state + ": " + reason)
-		return Link{Object: o.Object, Reason: state, Message: message, Significance: Failed}, true
+		return Link{Object: o.Object, Reason: state, Message: message, Significance: ReportsError}, true
 	}
 	return FailedState(o)
 }
@@ -51,7 +51,7 @@ func FailedState(o *tree.Object) (Link, bool) {
 		state := o.Find("status", field)
 		if slices.Contains(failedStates, strings.ToLower(state.Text())) {
 			message := "status." + field + " is " + state.Text()
-			return Link{Object: o.Object, Reason: state.Text(), Message: message, At: state, Significance: Explained}, true
+			return Link{Object: o.Object, Reason: state.Text(), Message: message, At: state, Significance: ReportsDetails}, true
 		}
 	}
 	return Link{}, false
@@ -74,11 +74,11 @@ func fullAddressPool(pool *tree.Object) []Link {
 
 	total, _ := counters.Find("total").Int()
 	message := fmt.Sprintf("it has no free address; all %d are in use", total)
-	return []Link{{Object: pool.Object, Reason: PoolExhausted, Message: message, At: counters, Significance: Explained}}
+	return []Link{{Object: pool.Object, Reason: PoolExhausted, Message: message, At: counters, Significance: ReportsDetails}}
 }
 
-// SilenceLink returns the link for an object that is not ready and does not say why.
-func (r Reader) SilenceLink(o *tree.Object) Link {
+// NoReasonLink returns the link for an object that is not ready and does not say why.
+func (r Reader) NoReasonLink(o *tree.Object) Link {
 	link := Link{Object: o.Object}
 	if o.Find("status").Blank() {
 		link.Reason = "NoStatus"

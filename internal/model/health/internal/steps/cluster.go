@@ -58,7 +58,7 @@ func clusterInfrastructureStep(p *Pool) (Unmet, bool) {
 	}
 
 	since, state := times.evaluate(p.Clock, limits.ClusterInfrastructure.Duration(), limits.InfrastructureFault)
-	causes := p.ChainReader().ChainOrSilence(infrastructure, c, times.lastSuccessAt)
+	causes := p.ChainReader().ChainOrNoReason(infrastructure, c, times.lastSuccessAt)
 	return Unmet{
 		Step:   ClusterInfrastructure,
 		Causes: append(causes, chain.ConditionLink(p.Cluster.Object, c)),
@@ -120,7 +120,7 @@ func controlPlaneStep(p *Pool, began time.Time) Unmet {
 	if controlPlane.HasStatus() {
 		u.Causes = p.ChainReader().ChainOf(controlPlane, began)
 	} else {
-		u.Causes = []chain.Link{p.ChainReader().SilenceLink(controlPlane)}
+		u.Causes = []chain.Link{p.ChainReader().NoReasonLink(controlPlane)}
 	}
 	return u
 }

@@ -63,6 +63,7 @@ func currentDeletionStage(list conditions.List) (deletionStage, tree.Condition) 
 	}
 
 	// In v1beta1, a drain that timed out stays False, so the last stage that was reached counts.
+	// "Delet" matches the reasons Deleting, Deleted and DeletionFailed.
 	instance := list.Get("InfrastructureReady")
 	if !instance.False() {
 		instance = tree.Condition{}
@@ -117,7 +118,7 @@ func failedCreation(p *Pool, m *tree.Object) List {
 
 	for _, part := range m.WithProviderObjects() {
 		for _, e := range chain.EvidenceOf(part) {
-			if e.Significance == chain.Failed && e.Since.Before(m.DeletedAt) {
+			if e.Significance == chain.ReportsError && e.Since.Before(m.DeletedAt) {
 				c := tree.Condition{Reason: "CreationFailed", Message: "it was deleted before it had a Node", Value: m.Get("metadata", "deletionTimestamp")}
 				return List{{Step: CreateInstance, Object: m, Condition: c, Causes: []chain.Link{e.Link}, Since: m.CreatedAt, Kind: Unhealthy}}
 			}
@@ -128,24 +129,24 @@ func failedCreation(p *Pool, m *tree.Object) List {
 
 // machineDeletion evaluates the current step of one Machine's deletion.
 func machineDeletion(p *Pool, m *tree.Object) Unmet {
-	s, c := currentDeletionStage(m.Conditions())
+	stage, c := currentDeletionStage(m.Conditions())
 
 	// Without conditions, the annotation alone shows a hook.
-	if hooks := hooksOf(m, preDrainHooks); s.step == RemoveFinalizers && len(hooks) > 0 {
-		s = preDrainHooks
+	if hooks := hooksOf(m, preDrainHooks); stage.step == RemoveFinalizers && len(hooks) > 0 {
+		stage = preDrainHooks
 		c = tree.Condition{
-			Reason:  s.reason,
+			Reason:  stage.reason,
 			Message: "annotation " + hooks[0] + " must be removed before the node is drained",
 			Value:   m.Get("metadata", "annotations", hooks[0]),
 		}
 	}
 
-	u := Unmet{Step: s.step, Object: m, Condition: c, explainsPoolStatus: true}
-	times := newStepTimes(stageStart(m, s))
+	u := Unmet{Step: stage.step, Object: m, Condition: c, explainsPoolStatus: true}
+	times := newStepTimes(stageStart(m, stage))
 
-	switch s.step {
+	switch stage.step {
 	case DeletionHooks:
-		return evaluateHooks(p, u, times, hooksOf(m, s))
+		return evaluateHooks(p, u, times, hooksOf(m, stage))
 	case DeleteInstance, RemoveFinalizers:
 		return evaluateInstanceDeletion(p, u, times)
 	case Drain:

@@ -14,13 +14,10 @@ func evaluateDrain(p *Pool, u Unmet, times stepTimes) Unmet {
 	m := u.Object
 	obstacle := conditions.ParseDrainMessage(u.Condition.Message).Obstacle
 
-	switch obstacle {
-	case conditions.OverlappingBudgets, conditions.BudgetRefuses, conditions.EvictionFails:
-		// The API server answers an eviction, whatever the state of the Node.
-	default:
-		if m.Condition("NodeHealthy").Open() || m.Condition("InfrastructureReady").False() {
-			u.Situation = DrainOfDeadNode
-		}
+	// The API server refuses an eviction whatever the state of the Node, so a dead Node is then not the cause.
+	evictionRejected := obstacle == conditions.OverlappingBudgets || obstacle == conditions.BudgetRefuses || obstacle == conditions.EvictionFails
+	if !evictionRejected && (m.Condition("NodeHealthy").Open() || m.Condition("InfrastructureReady").False()) {
+		u.Situation = DrainOfDeadNode
 	}
 
 	// A budget's refusal is normal in a rollout, so it is not a failure. It is still listed as a blocker.
@@ -51,7 +48,8 @@ func drainInSummary(p *Pool, u Unmet) (Unmet, bool) {
 	return u, u.IsOverdue() || u.AwaitsTimeout()
 }
 
-// evaluateWithTimeout evaluates a deletion step for which a Machine can set a timeout.
+// evaluateWithTimeout evaluates a deletion step for which a Machine can set a timeout. If the step is
+// past its usual limit but within that timeout, it records when the timeout ends.
 func evaluateWithTimeout(p *Pool, u Unmet, times stepTimes, machineSpec model.Value) Unmet {
 	u.Since, u.State = times.evaluate(p.Clock, deletionLimit(machineSpec, u.Step), limits.MachineFault)
 	if u.IsOverdue() || !p.isOverdue(u.Since, usualDeletionLimit(u.Step)) {

@@ -61,14 +61,14 @@ func pauseOfObject(p *Pool, o *tree.Object) (found List, skipOtherSteps bool) {
 
 	awaitsNode := o.IsMachine() && !o.HasNode()
 	switch {
-	case o.Deleting:
+	case o.Deleting: // the pause blocks its deletion
 		u.Effect = BlocksWork
 		u.Since = o.DeletedAt
 		u.State = overdueOr(p.isOverdue(u.Since, limits.Blocked), ListedAsBlocker)
 	case o.UpToDate && o.HasNode():
 		u.Effect = BlocksNothing // nothing has to happen to it yet
 		return List{u}, false
-	case p.Work != tree.NoWork, awaitsNode:
+	case p.Work != tree.NoWork, awaitsNode: // the pause suspends the pool's work
 		u.Hold = HoldPaused
 	}
 	return List{u}, true

@@ -18,7 +18,7 @@ func ignitionStep(p *Pool, earlier List) List {
 	case !c.False(), c.Reason != "ignitionNotReached", !c.HasTime():
 		return nil
 	case c.ObservedGeneration < p.Pool.Generation(), p.Paused, p.WantsNoMachines:
-		return nil
+		return nil // the condition is outdated, or no machine should boot
 	case earlier.AnyReported(func(u Unmet) bool { return u.Step == OperatorReconcile || u.Step == ServePayload }):
 		return nil // there is nothing to fetch
 	}
@@ -43,8 +43,8 @@ func firstBoot(p *Pool) (started time.Time, awaitsNode bool) {
 
 	for _, m := range p.Machines {
 		step, _ := provisioningStep(m)
-		switch {
-		case m.HasNode(), m.Deleting, step == BootstrapData, step == CreateInstance:
+		lacksInstance := step == BootstrapData || step == CreateInstance
+		if m.HasNode() || m.Deleting || lacksInstance {
 			continue
 		}
 

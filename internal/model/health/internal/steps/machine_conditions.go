@@ -28,6 +28,7 @@ func machineCondition(p *Pool, m *tree.Object) (Unmet, bool) {
 	if overdue := lists.Filter(all, Unmet.IsOverdue); len(overdue) > 0 {
 		chosen = slices.MaxFunc(overdue, func(a, b Unmet) int { return chain.CompareConditions(a.Condition, b.Condition) })
 	}
+	// If any overdue condition blocks the pool, so does the step, whichever condition is quoted.
 	if all.AnyReported(func(u Unmet) bool { return u.Kind == Blocking }) {
 		chosen.Kind = Blocking
 		chosen.Effect = BlocksWork
@@ -49,7 +50,8 @@ func evaluateMachineCondition(p *Pool, m *tree.Object, c tree.Condition, limit t
 		return u
 	}
 
-	if c.Role() == conditions.ProviderDefined && !m.Condition("Available", "Ready").Open() {
+	machineNotReady := m.Condition("Available", "Ready").Open()
+	if c.Role() == conditions.ProviderDefined && !machineNotReady {
 		u.Effect = BlocksNothing // the pool counts the machine all the same
 	}
 	return withEffectOnPool(u)
@@ -61,7 +63,7 @@ func machineConditionLimit(p *Pool, m *tree.Object, c tree.Condition) (limit tim
 	case c.Type == "OwnerRemediated", c.Type == "UpToDate":
 		return 0, false // an outdated machine waits for its turn, however long that takes
 	case !c.HasTime() && !c.Fault():
-		return 0, false
+		return 0, false // a wait without a time cannot be overdue
 	case c.Role() == conditions.ProviderDefined:
 		return providerConditionLimit(c)
 	case c.Role() == conditions.Progress:

@@ -31,7 +31,7 @@ func poolBootstrapData(p *Pool, earlier List) List {
 	u.Since = since
 	if state == Overdue {
 		u.State = Overdue
-		u.Causes = p.ChainReader().ChainOrSilence(p.Pool.BootstrapConfig, u.Condition, times.lastSuccessAt)
+		u.Causes = p.ChainReader().ChainOrNoReason(p.Pool.BootstrapConfig, u.Condition, times.lastSuccessAt)
 	}
 	return List{u}
 }

@@ -40,7 +40,7 @@ func explainMissingNode(p *Pool, u Unmet, start time.Time) Unmet {
 // instanceExplanation returns the provider's reason why an instance does not join, such as a failed script.
 func instanceExplanation(p *Pool, m *tree.Object, start time.Time) []chain.Link {
 	links := p.ChainReader().ChainOf(m.Infrastructure, start)
-	if !chain.CauseIsAtLeast(links, chain.Explained) {
+	if !chain.CauseIsAtLeast(links, chain.ReportsDetails) {
 		return nil
 	}
 
@@ -57,7 +57,7 @@ func unmatchedNode(m *tree.Object) (Situation, chain.Link) {
 		return NoSituation, chain.Link{}
 	}
 
-	link := chain.Link{Object: m.Node.Object, Since: m.Node.CreatedAt, Significance: chain.Explained}
+	link := chain.Link{Object: m.Node.Object, Since: m.Node.CreatedAt, Significance: chain.ReportsDetails}
 	registered := "it has registered with the address of Machine " + m.Name
 	machineProviderID := tree.ProviderID(m.Object)
 
@@ -82,7 +82,7 @@ func explainInPlaceStall(p *Pool, u Unmet) Unmet {
 	}
 
 	u.Situation = InPlaceStall
-	if chain.CauseIsAtLeast(u.Causes, chain.Failed) {
+	if chain.CauseIsAtLeast(u.Causes, chain.ReportsError) {
 		return u
 	}
 
@@ -90,7 +90,7 @@ func explainInPlaceStall(p *Pool, u Unmet) Unmet {
 		current, _ := node.Annotation(tree.MachineConfigPrefix + "currentConfig")
 		desired, _ := node.Annotation(tree.MachineConfigPrefix + "desiredConfig")
 		state, _ := node.Annotation(tree.MachineConfigPrefix + "state")
-		link := chain.Link{Object: node.Object, Significance: chain.Waiting}
+		link := chain.Link{Object: node.Object, Significance: chain.ReportsWait}
 
 		switch {
 		case node.AwaitsInPlaceDrain():

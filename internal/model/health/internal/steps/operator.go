@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// stoppedReconcile evaluates a condition at which HyperShift's operator stops reconciling a NodePool.
+// stoppedReconcile evaluates a condition at which HyperShift's operator stops reconciling a NodePool,
+// such as ValidReleaseImage being False.
 func stoppedReconcile(p *Pool, u Unmet) Unmet {
 	limit := limits.Blocked
 	u.Effect = ImpliesWork
@@ -77,7 +78,8 @@ func firstRetry(p *Pool, c tree.Condition) time.Time {
 func unfinishedSince(p *Pool) time.Time {
 	var updatingSince, since time.Time
 	for _, c := range p.Pool.Conditions() {
-		if c.Work() && c.True() {
+		isUpdating := c.Work() && c.True() // such as UpdatingConfig
+		if isUpdating {
 			updatingSince = tree.Latest(updatingSince, c.Changed)
 		}
 
@@ -100,8 +102,8 @@ func incompleteReconcile(p *Pool) List {
 	if !p.IsNodePool() || p.Paused {
 		return nil
 	}
-	if slices.ContainsFunc(p.Pool.Conditions(), tree.Condition.EndsPass) {
-		return nil // stoppedReconcile evaluates the condition at which it stops
+	if stopsAtCondition := slices.ContainsFunc(p.Pool.Conditions(), tree.Condition.EndsPass); stopsAtCondition {
+		return nil // stoppedReconcile evaluates that
 	}
 	message, since := earlyReconcileEnd(p)
 	if message == "" {
@@ -120,7 +122,7 @@ func incompleteReconcile(p *Pool) List {
 		if !p.DuringClusterStartup(u.Since) {
 			limit = limits.ReconcileError
 		}
-	case since.IsZero(), p.ExpectedAction != nil:
+	case since.IsZero(), p.AwaitedControllerAction != nil:
 		return List{u} // stalledWork applies the limit in this case
 	default:
 		u.Situation = OperatorSilent
@@ -151,14 +153,17 @@ func earlyReconcileEnd(p *Pool) (message string, since time.Time) {
 		}
 	}
 
-	if p.ExpectedAction != nil && p.ExpectedAction.Step == OperatorReconcile {
-		return p.ExpectedAction.Condition.Message, tree.LastActivity(pool, p.ClusterAPIPool)
+	// The caller has found something that the operator should have done by now.
+	if p.AwaitedControllerAction != nil && p.AwaitedControllerAction.Step == OperatorReconcile {
+		return p.AwaitedControllerAction.Condition.Message, tree.LastActivity(pool, p.ClusterAPIPool)
+	}
+
+	if clusterAPIPoolExists(p) || p.WantsNoMachines || p.Availability == tree.Available {
+		return "", time.Time{} // the operator got as far as it had to
 	}
 
 	machines := pool.Condition("AllMachinesReady")
 	switch {
-	case clusterAPIPoolExists(p), p.WantsNoMachines, p.Availability == tree.Available:
-		// The operator got as far as it had to.
 	case machines.Reason == "NotFound":
 		return "the operator has created no machines", tree.LastActivity(pool)
 	case machines.Type == "" && pool.Condition("UpdatingConfig").Type == "":

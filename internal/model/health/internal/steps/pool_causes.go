@@ -14,15 +14,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// poolCauses returns a cause chain that explains more than the unmet step's own pool-level condition.
-// It searches the pool, its MachineSets, the provider's objects and the Nodes.
+// poolCauses returns a cause chain for a step that only a condition of the pool or a MachineSet shows,
+// if another object explains more. It searches the pool, its MachineSets, the provider's objects and
+// the Nodes.
 func poolCauses(p *Pool, u Unmet) []chain.Link {
 	c := u.Condition
 	if u.Step == BootstrapData || u.Step == CreateInstance {
 		if u.Object == p.Infrastructure {
 			return p.ChainReader().ChainOf(u.Object, u.Since)
 		}
-		return p.ChainReader().ChainOrSilence(responsibleObject(u.Object, u.Step), c, u.Since)
+		return p.ChainReader().ChainOrNoReason(responsibleObject(u.Object, u.Step), c, u.Since)
 	}
 
 	// A condition that already names a specific reason needs no further cause.
@@ -48,7 +49,7 @@ func poolCauses(p *Pool, u Unmet) []chain.Link {
 	}
 
 	// A summary of the Machines explains more than another condition that only waits.
-	onlyWaits := best[0].Type != "" && best[0].Significance < chain.Failed
+	onlyWaits := best[0].Type != "" && best[0].Significance < chain.ReportsError
 	if c.Role() == conditions.MachineSummary && onlyWaits {
 		return nil
 	}
@@ -88,11 +89,11 @@ func canBeCause(p *Pool, o *tree.Object, c tree.Condition) bool {
 	case conditions.AwaitsInitialization(c) && len(p.Machines) == 0:
 		return true // the other summaries only say that the members are too few
 	case role == conditions.Summary && c.Generic():
-		return false
+		return false // like Ready with the reason NotReady
 	case role == conditions.MachineSummary && p.HasAllMachines:
 		return false // the Machines are examined directly
 	}
-	return !p.MachineJoinedSince(c.Changed)
+	return !p.MachineJoinedSince(c.Changed) // a later join shows that the condition blocks nothing
 }
 
 // silentProvider names the provider's object of a MachinePool that has not followed a change of size.

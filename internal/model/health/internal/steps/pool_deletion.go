@@ -21,8 +21,8 @@ func poolDeletion(p *Pool, machineSteps List) List {
 
 	since := tree.Latest(p.Pool.ProgressSeenAt, p.Pool.DeletedAt)
 	limit := limits.Finalizers
-	if !p.Pool.Deleting {
-		since = p.Parent.DeletedAt
+	if !p.Pool.Deleting { // only its Cluster or HostedCluster is
+		since = p.ParentCluster.DeletedAt
 		limit = limits.ClusterDeletion
 	}
 	for _, m := range p.Machines {
@@ -44,8 +44,9 @@ func poolDeletion(p *Pool, machineSteps List) List {
 	}}
 }
 
-// machineHasOwnLimit reports whether a deleting machine has a limit of its own, which may be longer
-// than that of the pool's finalizers. A machine that reports nothing has none.
+// machineHasOwnLimit reports whether the time limit of a deleting machine's step applies, which may be
+// longer than that of the pool's finalizers. A machine that reports nothing has none, except on bare
+// metal.
 func machineHasOwnLimit(p *Pool) bool {
 	for _, m := range p.Machines {
 		if !m.Deleting {
@@ -74,7 +75,7 @@ func innermostDeleted(p *Pool) *tree.Object {
 			return o
 		}
 	}
-	return p.Parent
+	return p.ParentCluster
 }
 
 // finalizerCauses returns why a finalizer stays: the provider's object, a Warning Event or a stopped operator.

@@ -14,11 +14,13 @@ import (
 // slowDeletionThreshold is when Cluster API mentions a Machine's deletion in the pool's conditions.
 const slowDeletionThreshold = 15 * time.Minute
 
-// poolLevelSteps returns the unmet steps that the pool, its MachineSets and its provider's object
-// report. Each check sees the steps found before it, so that one failure is reported once.
+// poolLevelSteps returns the unmet steps that the conditions of the pool, its MachineSets and its
+// provider's object show. Each check sees the steps found before it (earlier), so that one failure is
+// reported once.
 func poolLevelSteps(p *Pool, earlier List) List {
 	found := slices.Clip(earlier)
 
+	// Only objects that are neither paused nor terminally failed have meaningful conditions.
 	var active []*tree.Object
 	for _, o := range p.PoolLevelObjects {
 		pause, skipOtherSteps := pauseOfObject(p, o)
@@ -41,27 +43,27 @@ func poolLevelSteps(p *Pool, earlier List) List {
 	}
 
 	// Conditions that name a blocker go first, because the others may only summarize them.
-	var others List
+	var remaining List
 	for _, o := range active {
 		for _, c := range o.AbnormalConditions() {
 			u := Unmet{Object: o, Condition: c, Since: c.Changed}
-			blockers, handled := blockingCondition(p, u, found)
+			blockers, isBlocker := blockingCondition(p, u, found)
 			found = append(found, blockers...)
-			if !handled && !p.IsLeftToCaller(o, c) {
-				others = append(others, u)
+			if !isBlocker && !p.IsLeftToCaller(o, c) {
+				remaining = append(remaining, u)
 			}
 		}
 	}
 
-	for _, u := range others {
+	for _, u := range remaining {
 		found = append(found, evaluatePoolCondition(p, u, found)...)
 	}
 	return found[len(earlier):]
 }
 
-// blockingCondition evaluates a condition that says why the pool cannot continue. handled is false for
-// other conditions.
-func blockingCondition(p *Pool, u Unmet, earlier List) (found List, handled bool) {
+// blockingCondition evaluates a condition that says why the pool cannot continue, such as a slow drain
+// or a failed preflight check. isBlocker is false for other conditions.
+func blockingCondition(p *Pool, u Unmet, earlier List) (found List, isBlocker bool) {
 	c := u.Condition
 	u.explainsPoolStatus = true
 	if drained, isSlow := drainInSummary(p, u); isSlow {
@@ -75,7 +77,7 @@ func blockingCondition(p *Pool, u Unmet, earlier List) (found List, handled bool
 	case awaitsRolloutDecision(c) && p.HasLasted(c, limits.PoolCondition):
 		return List{blockedUpdate(u, true)}, true
 
-	case c.DeletionOverdue() && len(p.Machines) == 0:
+	case c.DeletionOverdue() && len(p.Machines) == 0: // no Machine shows the deletion itself
 		if !slowDeletionIsOverdue(p, c) {
 			return nil, false
 		}
@@ -123,7 +125,8 @@ func blockedScaling(p *Pool, u Unmet, earlier List) List {
 	if c.AwaitsMembers() {
 		return waitForMembers(p, u, earlier)
 	}
-	if earlier.AnyReported(func(other Unmet) bool { return other.Object == u.Object && other.Step <= CreateMachine }) {
+	isCreationStepOfObject := func(other Unmet) bool { return other.Object == u.Object && other.Step <= CreateMachine }
+	if earlier.AnyReported(isCreationStepOfObject) {
 		return nil // already reported by the condition of the other API version
 	}
 

@@ -19,7 +19,8 @@ const NoProgress = "NoProgress"
 // clockSkew is how much earlier than its step a status may be dated, and still belong to it.
 const clockSkew = 2 * time.Minute
 
-// machineProvisioning returns the first unmet step of each Machine that is not being deleted.
+// machineProvisioning returns the first unmet step of each Machine that is not being deleted: its
+// bootstrap data, its instance, its Node, or a prerequisite of a new cluster such as the control plane.
 func machineProvisioning(p *Pool) List {
 	prerequisite := clusterPrerequisite(p)
 
@@ -114,6 +115,7 @@ func provisioningStep(m *tree.Object) (Step, tree.Condition) {
 		return CreateInstance, m.AbnormalConditions().Get("NodeHealthy")
 	}
 
+	// The conditions of bootstrap data and instance show nothing missing, so the phase decides.
 	phase := m.Phase()
 	beforeInstance := phase == "Pending" || phase == "Provisioning"
 	switch {
@@ -168,11 +170,11 @@ func evaluateProvisioning(p *Pool, u Unmet) Unmet {
 func WithCauses(p *Pool, u Unmet) Unmet {
 	switch {
 	case len(u.Causes) > 0:
-		// They were already needed to apply the limit.
+		return u // they were already needed to apply the limit
 	case u.Object.IsMachine() && slices.Contains([]Step{BootstrapData, CreateInstance, JoinNode}, u.Step):
 		return explainProvisioning(p, u, provisioningTimes(p, u).lastSuccessAt)
 	case p.IsPoolLevel(u.Object):
-		u.Causes = lists.Filter(poolCauses(p, u), func(l chain.Link) bool { return l.Significance > chain.Silent })
+		u.Causes = lists.Filter(poolCauses(p, u), func(l chain.Link) bool { return l.Significance > chain.ReportsNothing })
 	}
 	return u
 }
@@ -182,8 +184,8 @@ func explainProvisioning(p *Pool, u Unmet, start time.Time) Unmet {
 		return explainMissingNode(p, u, start)
 	}
 
-	u.Causes = p.ChainReader().ChainOrSilence(responsibleObject(u.Object, u.Step), u.Condition, start)
-	if chain.CauseIsAtLeast(u.Causes, chain.Failed) {
+	u.Causes = p.ChainReader().ChainOrNoReason(responsibleObject(u.Object, u.Step), u.Condition, start)
+	if chain.CauseIsAtLeast(u.Causes, chain.ReportsError) {
 		u.Kind = Blocking // even if the Machine itself is silent
 	}
 	return u
@@ -299,7 +301,7 @@ func terminalFailure(p *Pool, o *tree.Object) (Unmet, bool) {
 		return Unmet{}, false
 	}
 
-	u := Unmet{Step: CreateInstance, Object: o, Condition: c, State: Overdue, Terminal: true}
+	u := Unmet{Step: CreateInstance, Object: o, Condition: c, State: Overdue, IsTerminalFailure: true}
 	_, configFailed := chain.FailureOf(o.BootstrapConfig)
 	if configFailed || strings.Contains(c.Message, "referenced resource bootstrap.") {
 		u.Step = BootstrapData
@@ -307,7 +309,7 @@ func terminalFailure(p *Pool, o *tree.Object) (Unmet, bool) {
 
 	links := p.ChainReader().ChainOf(responsibleObject(o, u.Step), time.Time{})
 	switch {
-	case chain.CauseIsAtLeast(links, chain.Explained):
+	case chain.CauseIsAtLeast(links, chain.ReportsDetails):
 		u.Causes = links
 	case o.Condition("NodeHealthy").True():
 		u.Situation = LeftoverFailure
@@ -341,7 +343,7 @@ func neverReconciled(p *Pool, m *tree.Object) bool {
 
 // silentMachine returns the unmet step of a Machine that no controller has reconciled.
 func silentMachine(p *Pool, m *tree.Object) Unmet {
-	silence := p.ChainReader().SilenceLink(m)
+	silence := p.ChainReader().NoReasonLink(m)
 	return Unmet{
 		Step:      CreateMachine,
 		Object:    m,

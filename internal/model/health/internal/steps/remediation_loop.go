@@ -57,6 +57,7 @@ func remediationLoop(p *Pool, earlier List) List {
 }
 
 func oldestBooting(p *Pool) *tree.Object {
+	// oldestBooting returns the oldest machine that waits for a healthy Node, or nil.
 	var oldest *tree.Object
 	for _, m := range p.Machines {
 		if !isBooting(m) {
@@ -103,6 +104,7 @@ func loopInMachineAges(p *Pool, booting *tree.Object) (since time.Time, message 
 		return since, ""
 	}
 
+	// The gap between two machines is longer if it includes a drain, or imaging a host.
 	limit := limits.RemediationLoop
 	if !lastJoined.IsZero() || p.IsBareMetal() {
 		limit = limits.SlowRemediationLoop
@@ -176,7 +178,7 @@ func remediationAllowedSince(p *Pool, m *tree.Object) time.Time {
 // loopCauses returns what the booting machine reports, as its predecessors probably failed the same way.
 func loopCauses(p *Pool, booting *tree.Object, earlier List) []chain.Link {
 	links := p.ChainReader().ChainOf(booting.Infrastructure, booting.CreatedAt)
-	if failures := lists.Filter(links, func(l chain.Link) bool { return l.Significance == chain.Failed }); len(failures) > 0 {
+	if failures := lists.Filter(links, func(l chain.Link) bool { return l.Significance == chain.ReportsError }); len(failures) > 0 {
 		return failures
 	}
 	if ofScalingGroup := p.ChainReader().ChainOf(p.Infrastructure, booting.CreatedAt); len(ofScalingGroup) > 0 {
@@ -190,7 +192,7 @@ func loopCauses(p *Pool, booting *tree.Object, earlier List) []chain.Link {
 
 		// A mere wait for the Node explains nothing.
 		u = WithCauses(p, u)
-		if booting.HasNode() || chain.CauseIsAtLeast(u.Causes, chain.Waiting) {
+		if booting.HasNode() || chain.CauseIsAtLeast(u.Causes, chain.ReportsWait) {
 			return []chain.Link{u.Cause()}
 		}
 	}
@@ -209,8 +211,8 @@ func remediationRetries(m *tree.Object) int {
 	return data.RetryCount
 }
 
-// lacksNodeSince is the earliest recorded time at which the pool lacked a node, zero when
-// there is none. Until its first machine joins, a rollout has lacked one from its start.
+// lacksNodeSince returns the earliest recorded time at which the pool lacked a Node, or zero. If no new
+// machine has joined (noneJoined), a rollout has lacked a Node from its start.
 func lacksNodeSince(p *Pool, noneJoined bool) time.Time {
 	replaces := p.Work == tree.Rollout && p.Strategy == tree.Replace
 	fromStart := replaces && noneJoined

@@ -24,6 +24,7 @@ func explainsStandstill(u Unmet) bool {
 }
 
 // stalledWork evaluates pending work that shows no progress, although no single step is overdue.
+// earlier is the steps found so far.
 func stalledWork(p *Pool, earlier List) List {
 	if !expectsProgress(p, earlier) {
 		return nil
@@ -112,7 +113,7 @@ func explainStall(p *Pool, u Unmet) Unmet {
 	u.State = Overdue
 	u.Condition = tree.Condition{Reason: NoProgress, Value: p.Pool.Get("status")}
 
-	if expected := p.ExpectedAction; expected != nil {
+	if expected := p.AwaitedControllerAction; expected != nil {
 		u.Step = expected.Step
 		u.Situation = ControllerSilent
 		u.Remedy = expected.Remedy
@@ -153,7 +154,7 @@ func evaluateUnseenEdit(p *Pool, edit chain.Link, lastActivity time.Time) Unmet 
 
 // WorkStartIsKnown reports whether the input shows when the pool's work began, so that it can stall.
 func WorkStartIsKnown(p *Pool, r Result) bool {
-	_, startKnown := stallLimit(p, r.Reported)
+	_, startKnown := stallLimit(p, r.ReportedSteps)
 	return startKnown
 }
 
@@ -165,15 +166,15 @@ func stallLimit(p *Pool, earlier List) (limit time.Duration, startKnown bool) {
 	workStartKnown := working || !p.Pool.EditedAt().IsZero()
 
 	switch {
-	case p.ExpectedAction != nil && p.ExpectedAction.Limit > 0:
-		return p.ExpectedAction.Limit, true
+	case p.AwaitedControllerAction != nil && p.AwaitedControllerAction.Limit > 0:
+		return p.AwaitedControllerAction.Limit, true
 	case failing:
 		// The failing condition has a time, and makes a stall likelier.
 		return max(limits.NoProgressWhileFailing.Duration(), summaryLimit(p, earlier)), true
 	case p.Work != tree.Rollout && countersDisagree(p) != nil:
 		// All Machines are ready, so only the counters have to catch up.
 		return limits.Summary.Duration() + p.MinReady(), true
-	case p.ExpectedAction != nil:
+	case p.AwaitedControllerAction != nil:
 		return limits.NoProgress.Duration(), workStartKnown || !p.WorkRequestedAt.IsZero()
 	case p.Work == tree.Rollout && !progressIsVisible(p):
 		// The rollout may be advancing unseen, so allow time for all of it.

@@ -65,8 +65,8 @@ func (times *stepTimes) observeSubtree(o *tree.Object) {
 	}
 }
 
-// evaluate returns since when the step has waited, and whether it is overdue. Providers renew the times
-// of conditions as they retry, so a longer limit applies even while the times keep changing.
+// evaluate returns since when the step has waited, and whether it is overdue: after limit without
+// progress, or after faultLimit with a failure.
 func (times *stepTimes) evaluate(clock limits.Clock, limit time.Duration, faultLimit limits.Limit) (time.Time, State) {
 	if times.hasFault {
 		if since := tree.Latest(times.startedAt, times.faultedAt); clock.IsOverdue(since, faultLimit.Duration()) {
@@ -76,6 +76,8 @@ func (times *stepTimes) evaluate(clock limits.Clock, limit time.Duration, faultL
 		return times.lastProgressAt, Overdue
 	}
 
+	// Providers renew the times of conditions as they retry, so longer limits apply that a retry does
+	// not restart.
 	hardLimit := max(limit, limits.ChangingWait.Duration())
 	if !times.oldestWaitAt.IsZero() {
 		if since := tree.Latest(times.startedAt, times.oldestWaitAt); clock.IsOverdue(since, hardLimit) {

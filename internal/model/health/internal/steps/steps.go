@@ -11,16 +11,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Pool is a pool's objects, the clock, and the caller's facts, which health.Input documents.
+// Pool is a pool's objects, the clock, and the caller's facts.
 type Pool struct {
 	*tree.Tree
 	Clock limits.Clock
 
-	Faults          []Fault
-	Holds           []Hold
-	ExpectedAction  *Fault
-	WorkRequestedAt time.Time
-	InputEditedAt   time.Time
+	Faults []Fault
+	Holds  []Hold
+	// AwaitedControllerAction must happen before a rollout begins or ends. It may be nil.
+	AwaitedControllerAction *Fault
+	WorkRequestedAt         time.Time
+	InputEditedAt           time.Time
 	// AssessOther assesses a pool that this one waits for.
 	AssessOther func(*model.Object) OtherPool
 }
@@ -58,12 +59,12 @@ const (
 
 // Result holds the unmet steps of a pool.
 type Result struct {
-	// Reported are the steps that are overdue or listed as blockers, in step order.
-	Reported List
+	// ReportedSteps are the steps that are overdue or listed as blockers, in step order.
+	ReportedSteps List
 	// StuckSteps are those among them that make a pool with pending work Stuck.
 	StuckSteps List
-	// Waiting are the steps that are within their limit, or whose start is unknown.
-	Waiting List
+	// WaitingSteps are the steps that are within their limit, or whose start is unknown.
+	WaitingSteps List
 	// HoldSteps are the waits by design, besides the caller's holds.
 	HoldSteps List
 
@@ -80,17 +81,17 @@ func Find(p *Pool) Result {
 
 	for _, u := range found {
 		if u.IsReported() {
-			result.Reported = append(result.Reported, u)
+			result.ReportedSteps = append(result.ReportedSteps, u)
 		} else {
-			result.Waiting = append(result.Waiting, u)
+			result.WaitingSteps = append(result.WaitingSteps, u)
 		}
 		if u.Hold != NoHold {
 			result.HoldSteps = append(result.HoldSteps, u)
 		}
 	}
 
-	slices.SortStableFunc(result.Reported, compareUnmet)
-	result.StuckSteps = stuckSteps(p, result.Reported)
+	slices.SortStableFunc(result.ReportedSteps, compareUnmet)
+	result.StuckSteps = stuckSteps(p, result.ReportedSteps)
 	return result
 }
 

@@ -19,8 +19,8 @@ func evaluatePoolCondition(p *Pool, u Unmet, earlier List) List {
 	if !hasAge && !isPreflight(c) {
 		return nil
 	}
-	if c.Work() {
-		return nil // stalledWork evaluates running work
+	if isRunningWork := c.Work(); isRunningWork {
+		return nil // stalledWork evaluates that
 	}
 
 	u.Step = stepOfCondition(p, u.Object, c)
@@ -48,7 +48,8 @@ func evaluatePoolCondition(p *Pool, u Unmet, earlier List) List {
 	return found
 }
 
-// stepOfCondition returns the step that a pool-level condition is about.
+// stepOfCondition returns the step that a pool-level condition is about. A summary condition mirrors
+// another one if its message has a line about it.
 func stepOfCondition(p *Pool, o *tree.Object, c tree.Condition) Step {
 	ofMachines := c.Role() == conditions.MachineSummary
 
@@ -247,7 +248,7 @@ func awaitsFirstInstance(p *Pool, u Unmet) bool {
 	case p.HasAvailableMachines(), p.IsBareMetal():
 		return false
 	}
-	return p.Parent != nil && !p.DuringClusterStartup(u.Since)
+	return p.ParentCluster != nil && !p.DuringClusterStartup(u.Since)
 }
 
 func isClusterAPIPoolNotReady(p *Pool, u Unmet) bool {
@@ -286,7 +287,7 @@ func applyLimit(p *Pool, u Unmet, limit time.Duration) List {
 
 	u.State = Overdue
 	u.Causes = poolCauses(p, u)
-	noReasonGiven := len(u.Causes) > 0 && u.Causes[0].Significance == chain.Silent
+	noReasonGiven := len(u.Causes) > 0 && u.Causes[0].Significance == chain.ReportsNothing
 	if u.Kind == Unhealthy && noReasonGiven {
 		u.Kind = Stalled
 	}

@@ -26,8 +26,8 @@ type Unmet struct {
 	State  State
 	Kind   Kind
 	Effect Effect
-	// Terminal is true if no controller tries again.
-	Terminal bool
+	// IsTerminalFailure is true if no controller tries again.
+	IsTerminalFailure bool
 	// Hold is set if the pool waits by design for this step.
 	Hold HoldKind
 

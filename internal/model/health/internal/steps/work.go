@@ -31,7 +31,7 @@ func blocksChange(u Unmet) bool {
 	if u.Kind != Blocking {
 		return false
 	}
-	if u.Effect == ImpliesWork || u.Terminal {
+	if u.Effect == ImpliesWork || u.IsTerminalFailure {
 		return true
 	}
 	return u.Object.IsMachine() && !u.Object.HasNode()
@@ -47,7 +47,7 @@ func hasPendingWork(p *Pool, found List) bool {
 	case p.Deleting(), unseen, p.Work == tree.Rollout:
 		return true
 	case tree.Differ(c.Desired, c.Total):
-		return true
+		return true // too few or too many machines
 	case p.HasDeletingMachines(), len(p.RunningWork()) > 0:
 		return true
 	case found.AnyReported(func(u Unmet) bool { return u.IsOverdue() && u.Effect == ImpliesWork }):
@@ -93,7 +93,7 @@ func awaitsFirstNode(p *Pool) bool {
 func (p *Pool) UnseenEdit() (chain.Link, bool) {
 	edited := []*tree.Object{p.Pool, p.ClusterAPIPool}
 	if p.IsNodePool() {
-		edited = append(edited, p.Parent)
+		edited = append(edited, p.ParentCluster)
 	}
 
 	for _, o := range tree.DistinctNonNil(edited...) {
@@ -160,6 +160,7 @@ func providerUpdate(p *Pool) (chain.Link, bool) {
 		o = p.Pool
 		c = o.Condition("InfrastructureReady")
 	}
+	// Severity Info marks a routine update rather than a failure.
 	return chain.ConditionLink(o.Object, c), c.False() && c.Severity() == "Info"
 }
 

@@ -214,9 +214,11 @@ func adviceForCause(t *tree.Tree, u steps.Unmet, link chain.Link) string {
 	isDefaultAdvice := advice == stepAdvice[u.Step]
 	causeIsOtherObject := link.Object != u.Object.Object && link.Object.Kind != "Node"
 
+	hasOwnAdvice := u.IsTerminalFailure || u.Remedy != "" || u.Situation != steps.NoSituation
+
 	switch {
-	case u.Terminal, u.Remedy != "", u.Situation != steps.NoSituation:
-		// These have their own advice.
+	case hasOwnAdvice:
+		// Keep it, whatever the cause.
 	case link.Reason == "Paused":
 		advice = stepAdvice[steps.Unpause]
 	case steps.IsDeletion(u.Step):
@@ -258,9 +260,9 @@ func AdviceTemplate(t *tree.Tree, u steps.Unmet) string {
 		return "add an Agent that is approved, validated and unbound, or change the agentLabelSelector so that one matches: kubectl get agents -A --show-labels"
 	case instanceIsLost(t, u):
 		return replaceLostInstance(t, u.Object)
-	case u.Terminal && u.Object.IsMachine(), neverRetried(t, u):
+	case u.IsTerminalFailure && u.Object.IsMachine(), neverRetried(t, u):
 		return "the failure is terminal: fix the cause, then delete the Machine so that it is replaced"
-	case u.Terminal:
+	case u.IsTerminalFailure:
 		return "the failure is terminal: fix the cause, then check the controller's logs" + logsPlaceholder
 	case u.Step == steps.CreateInstance && NamesQuota(u.Cause().Message):
 		return "raise the quota or free up capacity; the provider retries automatically"
@@ -276,6 +278,7 @@ func AdviceTemplate(t *tree.Tree, u steps.Unmet) string {
 	return stepAdvice[u.Step]
 }
 
+// remedyTemplate returns the advice for a step's special situation, with its placeholders, or "".
 func remedyTemplate(t *tree.Tree, u steps.Unmet) string {
 	switch {
 	case u.Remedy != "":
@@ -288,7 +291,7 @@ func remedyTemplate(t *tree.Tree, u steps.Unmet) string {
 	case u.Situation == steps.UnhealthyMember && u.Condition.Status == "Unknown":
 		return "the controller cannot inspect that component: check its pod and the kubelet, and that the kubeconfig in Secret " + clusterPlaceholder +
 			"-kubeconfig reaches the API server; the error is in the controller's logs" + logsPlaceholder
-	case u.Situation == steps.RemediationLoop && u.Cause().Significance == chain.Failed:
+	case u.Situation == steps.RemediationLoop && u.Cause().Significance == chain.ReportsError:
 		return "fix what the error reports, or each replacement fails in the same way; the provider's logs have more" + logsPlaceholder
 	case u.Situation == steps.InPlaceStall:
 		return "a machine-config-daemon pod updates each Node after its drain: check that pod and, if the Node is cordoned, its PodDisruptionBudgets; " +

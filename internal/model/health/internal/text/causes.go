@@ -32,7 +32,7 @@ func stepOfCause(t *tree.Tree, u steps.Unmet, link chain.Link) steps.Unmet {
 
 // lacksNetwork reports whether a Node has registered, and waits for its network plugin.
 func lacksNetwork(u steps.Unmet) bool {
-	if steps.IsDeletion(u.Step) || u.Terminal {
+	if steps.IsDeletion(u.Step) || u.IsTerminalFailure {
 		return false
 	}
 	return conditions.LacksNetwork(u.Cause().Message)
@@ -59,7 +59,7 @@ func neverRetried(t *tree.Tree, u steps.Unmet) bool {
 			return true
 		}
 	}
-	reason, _, _ := strings.Cut(u.Cause().Reason, " @ ")
+	reason, _, _ := strings.Cut(u.Cause().Reason, " @ ") // v1beta1 writes "Reason @ Machine/name"
 	return provider.IsTerminalReason(t.InstanceReference(u.Object).Kind, reason)
 }
 

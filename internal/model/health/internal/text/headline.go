@@ -15,7 +15,7 @@ func WorkSentence(in cause.Input, plan Plan) string {
 	case in.Tree.Pool.Deleting:
 		return "The pool is being deleted."
 	case in.Deleting():
-		return kindAndName(in.Parent.Object) + " is being deleted, and the pool with it."
+		return kindAndName(in.ParentCluster.Object) + " is being deleted, and the pool with it."
 	case in.Paused && in.Work == tree.Rollout:
 		return "The pool is paused with a pending change" + progressClause(in.Counts, plan)
 	case in.Paused:
@@ -81,7 +81,7 @@ func idleSentence(in cause.Input) string {
 		return "No rollout is in progress, but the Cluster's topology fails to reconcile, so changes may be pending."
 	case in.HasPendingWork:
 		return "No rollout is in progress, but a controller has work left."
-	case len(in.Reported) > 0, mayHoldChange, in.Counts.Available == nil:
+	case len(in.ReportedSteps) > 0, mayHoldChange, in.Counts.Available == nil:
 		return "No rollout is in progress."
 	}
 	return machinesAre(*in.Counts.Available) + " up to date and available: nothing rolls."

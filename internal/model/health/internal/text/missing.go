@@ -71,7 +71,7 @@ func whatIsMissing(t *tree.Tree, u steps.Unmet) string {
 		sentence = missingInSituation[u.Situation]
 	case u.Cause().Reason == "CountersDisagree":
 		sentence = "the machines are ready, but the pool does not count them"
-	case u.Terminal:
+	case u.IsTerminalFailure:
 		sentence = kindAndName(u.Object.Object) + " has a terminal failure"
 	case u.Step == steps.BootstrapData && u.Object.HasNode():
 		sentence = "the bootstrap config of " + machinePlaceholder + " is not ready"

@@ -130,7 +130,7 @@ func Notes(in cause.Input, health cause.Health) []string {
 		notes = append(notes, conflict)
 	}
 
-	undated := slices.ContainsFunc(in.Waiting, func(u steps.Unmet) bool { return u.State == steps.StartUnknown })
+	undated := slices.ContainsFunc(in.WaitingSteps, func(u steps.Unmet) bool { return u.State == steps.StartUnknown })
 	if undated && health == cause.Progressing {
 		notes = append(notes, "the input does not show when this work began, so a stall would not show either: add --show-managed-fields to kubectl get")
 	}

@@ -84,7 +84,7 @@ func symptomOf(d cause.Diagnosis) Symptom {
 
 	for _, link := range d.Chain {
 		s := symptomOfLink(link, d.Unmet.Step)
-		if s.Meaning != "" || link.Significance == chain.Failed {
+		if s.Meaning != "" || link.Significance == chain.ReportsError {
 			return s // later links only report the consequences of this error
 		}
 	}

@@ -99,7 +99,7 @@ func (b builder) addMachines() {
 }
 
 func (b builder) addCluster() {
-	b.Parent = b.add(b.in.Parent)
+	b.ParentCluster = b.add(b.in.Parent)
 	b.Cluster = b.add(b.in.Cluster)
 	if b.Cluster == nil {
 		return
@@ -162,6 +162,7 @@ func (b builder) addAddressPool(claim *Object) {
 	ref := parseReference(claim, claim.Find("spec", "poolRef"))
 	switch ref.Kind {
 	case "InClusterIPPool":
+		// It is in the claim's namespace.
 	case "GlobalInClusterIPPool":
 		ref.Namespace = ""
 	default:
@@ -208,12 +209,13 @@ func linkReference(from *Object, link provider.Link) model.Reference {
 	switch {
 	case link.Owned:
 		return model.Reference{GroupKind: kind, Namespace: from.Namespace}
-	case len(link.Ref) == 0:
+	case len(link.Ref) == 0: // the target has the same name
 		return referenceIfNamed(kind, from.Namespace, from.Name)
 	case field.IsMap():
 		return referenceIfNamed(kind, cmp.Or(field.Find("namespace").Text(), from.Namespace), field.Find("name").Text())
 	}
 
+	// The field has the form NAMESPACE/NAME.
 	namespace, name, _ := strings.Cut(field.Text(), "/")
 	return referenceIfNamed(kind, namespace, name)
 }
@@ -225,7 +227,8 @@ func classReference(cluster *Object) model.Reference {
 	return referenceIfNamed(ClusterAPIKind("ClusterClass"), namespace, name)
 }
 
-// poolLevelObjects leaves out old, empty MachineSets, whose conditions are stale.
+// poolLevelObjects returns the pool, the objects behind it, and its MachineSets except old, empty ones,
+// whose conditions are stale.
 func (t *Tree) poolLevelObjects() []*Object {
 	owners := []*Object{t.Pool, t.ClusterAPIPool, t.Infrastructure}
 	for _, set := range t.Sets {

@@ -84,7 +84,7 @@ const clusterStartupPeriod = 30 * time.Minute
 
 // DuringClusterStartup reports whether the cluster was still new at that moment.
 func (t *Tree) DuringClusterStartup(moment time.Time) bool {
-	cluster := cmp.Or(t.Parent, t.Cluster)
+	cluster := cmp.Or(t.ParentCluster, t.Cluster)
 	if cluster == nil || moment.IsZero() {
 		return false
 	}

@@ -25,7 +25,7 @@ func (t *Tree) ProviderManaged() bool { return t.Manager == Provider || t.Manage
 
 // Deleting reports whether the pool or its parent is being deleted.
 func (t *Tree) Deleting() bool {
-	if t.Parent != nil && t.Parent.Deleting {
+	if t.ParentCluster != nil && t.ParentCluster.Deleting {
 		return true
 	}
 	return t.Pool.Deleting

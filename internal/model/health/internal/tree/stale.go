@@ -11,7 +11,7 @@ import (
 func (b builder) dropStaleWaits(o *Object) {
 	stale := func(c Condition) bool { return b.hasPrerequisite(conditions.AwaitedPrerequisite(c), o) }
 
-	for _, part := range o.WithProviderObjects()[1:] {
+	for _, part := range o.WithProviderObjects()[1:] { // all but o itself
 		part.setConditions(slices.DeleteFunc(part.conditions, stale))
 	}
 

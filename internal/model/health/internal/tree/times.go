@@ -79,10 +79,10 @@ func (t *Tree) neverEdited() bool {
 
 // DeletionStart is when the pool or its parent was deleted.
 func (t *Tree) DeletionStart() time.Time {
-	if t.Parent == nil {
+	if t.ParentCluster == nil {
 		return t.Pool.DeletedAt
 	}
-	return Earliest(t.Pool.DeletedAt, t.Parent.DeletedAt)
+	return Earliest(t.Pool.DeletedAt, t.ParentCluster.DeletedAt)
 }
 
 // MachineJoinedSince reports whether a machine created after the time has a healthy Node. If so, a

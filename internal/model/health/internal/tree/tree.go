@@ -107,8 +107,8 @@ type Tree struct {
 	// PoolLevelObjects are Pool, ClusterAPIPool, Infrastructure and the MachineSets in use.
 	PoolLevelObjects []*Object
 
-	// Parent is the Cluster or HostedCluster whose deletion also deletes the pool.
-	Parent                *Object
+	// ParentCluster is the Cluster or HostedCluster whose deletion also deletes the pool.
+	ParentCluster         *Object
 	Cluster               *Object
 	ClusterInfrastructure *Object
 	ControlPlane          *Object

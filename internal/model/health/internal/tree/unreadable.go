@@ -20,7 +20,7 @@ func (t *Tree) UnreadableFields() []string {
 		objects = append(objects, m.WithProviderObjects()...)
 	}
 	objects = append(objects, t.PoolLevelObjects...)
-	objects = append(objects, DistinctNonNil(t.Cluster, t.Parent)...)
+	objects = append(objects, DistinctNonNil(t.Cluster, t.ParentCluster)...)
 
 	var notes []string
 	seen := make(map[*Object]bool, len(objects))
