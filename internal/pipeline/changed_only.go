@@ -21,7 +21,7 @@ import (
 
 // unchangedUnitsToRender lists the units to render next, once the changed ones are rendered.
 func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
-	mayMatter := func(u *target.Unit) bool { return u.InScope() || u.Content != 0 }
+	mayMatter := func(u *target.Unit) bool { return u.SelectedOnEitherSide() || u.Content != 0 }
 	if !c.accountsForEveryFile(units) || slices.ContainsFunc(units, hasChangedGap) || c.hasUnbuiltEdits() {
 		return c.withoutAddOns(pendingUnits(units, mayMatter))
 	}

@@ -80,7 +80,7 @@ func mustBeCompared(u *target.Unit) bool {
 	if u.Peer != nil && !u.Peer.Pending {
 		return true
 	}
-	return u.InScope() && unitOrDeliveryChanges(u)
+	return u.SelectedOnEitherSide() && unitOrDeliveryChanges(u)
 }
 
 // embedsManifests reports whether an object contains other manifests, whose users may be in any unit.

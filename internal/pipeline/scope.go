@@ -83,7 +83,7 @@ func (s *Scope) AsRendered(ref model.Reference) (*model.Object, map[string]strin
 }
 
 func isInSelectedUnit(o *apply.Outcome) bool {
-	inScope := func(m target.Member) bool { return m.Unit.InScope() }
+	inScope := func(m target.Member) bool { return m.Unit.SelectedOnEitherSide() }
 	return slices.ContainsFunc(o.Head, inScope) || slices.ContainsFunc(o.Base, inScope)
 }
 

@@ -63,8 +63,8 @@ type Unit struct {
 // Changed reports whether the unit is added, removed, or has other inputs.
 func (u *Unit) Changed() bool { return u.Peer == nil || u.Peer.Digest != u.Digest }
 
-// InScope reports whether the user selected the unit on either side.
-func (u *Unit) InScope() bool { return u.Selected || u.Peer != nil && u.Peer.Selected }
+// SelectedOnEitherSide reports whether the user selected the unit on either side.
+func (u *Unit) SelectedOnEitherSide() bool { return u.Selected || u.Peer != nil && u.Peer.Selected }
 
 // Member is an object with the unit that renders it.
 type Member struct {

@@ -72,7 +72,7 @@ func TestAUnitIsChangedOrInScope(t *testing.T) {
 				u.Peer = &target.Unit{Unit: c.peer}
 			}
 			assert.Equal(t, c.changed, u.Changed(), "changed")
-			assert.Equal(t, c.inScope, u.InScope(), "in scope")
+			assert.Equal(t, c.inScope, u.SelectedOnEitherSide(), "in scope")
 		})
 	}
 }

@@ -177,7 +177,7 @@ func pairInUnits(entries []*target.Entry) []objectChange {
 	var out []objectChange
 	for _, e := range entries {
 		for _, m := range e.Head {
-			if !m.Unit.InScope() {
+			if !m.Unit.SelectedOnEitherSide() {
 				continue
 			}
 			pair := objectChange{head: m.Object, base: baseVersionOf(m, e), removed: removedFromUnit[m.Unit.Peer]}

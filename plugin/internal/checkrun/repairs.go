@@ -25,7 +25,7 @@ func repairNotes(repairs []pipeline.Repair, gaps []evaluate.Gap) []string {
 
 // needsRepairNote is false for a unit that never built and does not fail the check.
 func needsRepairNote(r pipeline.Repair, gaps []evaluate.Gap) bool {
-	if !r.Unit.InScope() || r.Unit.Excluded {
+	if !r.Unit.SelectedOnEitherSide() || r.Unit.Excluded {
 		return false
 	}
 	if r.Search != pipeline.NeverBuilt {

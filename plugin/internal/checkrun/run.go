@@ -66,7 +66,7 @@ type Result struct {
 	Report *report.Check
 	Ledger *approval.Ledger
 	// EmptyInputNotes are about named inputs that had no object. They are set only with VerdictsOnly.
-	Lost []model.NotEvaluated
+	EmptyInputNotes []model.NotEvaluated
 
 	// Series compares the same input with other revisions.
 	Series Series
@@ -105,7 +105,7 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 		return Result{}, err
 	}
 	if req.VerdictsOnly {
-		result.Lost = compared.emptyInputNotes
+		result.EmptyInputNotes = compared.emptyInputNotes
 		return result, nil
 	}
 

@@ -33,7 +33,7 @@ func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap)
 			entry.Skipped = true // it cannot affect machines
 		}
 
-		isRelevant := u.InScope() && u.Name != "" && u.Kind != string(discover.Settings)
+		isRelevant := u.SelectedOnEitherSide() && u.Name != "" && u.Kind != string(discover.Settings)
 		isAppliedOrFails := !u.Idle || len(unitGaps) > 0
 		return entry, isRelevant && isAppliedOrFails && (!change.ChangedOnly || entry.Changed)
 	})

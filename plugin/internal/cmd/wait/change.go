@@ -128,7 +128,7 @@ func newChangePlan(ctx context.Context, req checkrun.Request) (*changePlan, erro
 	if err != nil {
 		return nil, req.MaskError(err)
 	}
-	for _, emptyInputNote := range result.Lost {
+	for _, emptyInputNote := range result.EmptyInputNotes {
 		plan.Notes = append(plan.Notes, emptyInputNote.Because+": "+emptyInputNote.How)
 	}
 	plan.Notes = lists.Map(plan.Notes, req.Mask)

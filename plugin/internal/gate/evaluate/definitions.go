@@ -28,7 +28,7 @@ func withDefinitionHazards(changed []*objectChange, sides scope.Sides, r *relati
 		if !manifest.DefinesKinds(o.GroupKind) || len(o.Base) == 0 {
 			continue
 		}
-		if !o.Base[0].Unit.InScope() || lost.Hides(o) {
+		if !o.Base[0].Unit.SelectedOnEitherSide() || lost.Hides(o) {
 			continue
 		}
 

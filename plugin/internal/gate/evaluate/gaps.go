@@ -80,7 +80,7 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 	f.hostKinds = sync.OnceValue(f.findHostKinds)
 
 	for _, u := range change.Units.Head {
-		if !u.InScope() {
+		if !u.SelectedOnEitherSide() {
 			continue
 		}
 		if u.Undelivered && !u.Idle {
@@ -105,7 +105,7 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 	}
 	for _, u := range target.DeliveredUnits(change.Units.Base) {
 		alreadyBlocked := blocked[target.Counterpart(u)] || blocked[target.HiddenBy(u)]
-		if u.InScope() && !f.isAssumedToStay(u) && !alreadyBlocked {
+		if u.SelectedOnEitherSide() && !f.isAssumedToStay(u) && !alreadyBlocked {
 			f.addBaseGaps(u)
 		}
 	}

@@ -38,7 +38,7 @@ func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 		if listed[u] || listed[u.Peer] {
 			continue
 		}
-		if u.InScope() && u.Changed() {
+		if u.SelectedOnEitherSide() && u.Changed() {
 			out = append(out, unitChange(Gap{Gap: render.Gap{Position: u.Position()}, Unit: u, Disposition: Evaluated, Why: "its objects are compared"}))
 		}
 	}

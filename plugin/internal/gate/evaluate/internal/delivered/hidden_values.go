@@ -57,7 +57,7 @@ func hiddenSizes(sides scope.Sides) []model.Finding {
 	for _, o := range sides.Delivery.Outcomes() {
 		for _, field := range lists.Distinct(o.HiddenReplicaFields) {
 			object := scope.LastManifest(o)
-			if o.Head[0].Unit.InScope() && sides.Selects(object) {
+			if o.Head[0].Unit.SelectedOnEitherSide() && sides.Selects(object) {
 				out = append(out, delivery.HiddenSize(object, field))
 			}
 		}
