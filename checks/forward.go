@@ -129,7 +129,7 @@ const (
 	Dropped        = model.FieldDropped
 )
 
-// AmbiguousScalars calls [model.AmbiguousScalars].
+// AmbiguousScalars calls [model.AmbiguousScalarFindings].
 func AmbiguousScalars(o *Object, fields ...Value) []Finding {
 	return model.AmbiguousScalarFindings(o, fields...)
 }
@@ -151,7 +151,7 @@ func ExampleObject(apiVersion, kind, name, rest string) string {
 	return model.ExampleObject(apiVersion, kind, name, rest)
 }
 
-// DuplicateKeys calls [model.DuplicateKeys].
+// DuplicateKeys calls [model.DuplicateKeyFindings].
 func DuplicateKeys(objects []*Object) []Finding { return model.DuplicateKeyFindings(objects) }
 
 // RepeatedKeys calls [model.RepeatedKeys].
@@ -166,21 +166,21 @@ func ObjectOf(v Value, origin Origin) *Object { return model.ObjectOf(v, origin)
 // GroupOf calls [model.GroupOf].
 func GroupOf(apiVersion string) string { return model.GroupOf(apiVersion) }
 
-// Wildcard calls [model.Wildcard].
+// Wildcard calls [model.MatchesWildcard].
 func Wildcard(pattern, text string) bool { return model.MatchesWildcard(pattern, text) }
 
-// NameOf calls [model.NameOf].
+// NameOf calls [model.NameForVariable].
 func NameOf(variable string) string { return model.NameForVariable(variable) }
 
-// HoldsPlaceholder calls [model.HoldsPlaceholder].
+// HoldsPlaceholder calls [model.ContainsVariable].
 func HoldsPlaceholder(text string) bool { return model.ContainsVariable(text) }
 
-// Incomparable calls [model.Incomparable].
+// Incomparable calls [model.WhyIncomparable].
 func Incomparable(a, b *Object) (missing NotEvaluated, found bool) {
 	return model.WhyIncomparable(a, b)
 }
 
-// Placeholders calls [model.Placeholders].
+// Placeholders calls [model.PlaceholderFindings].
 func Placeholders(objects []*Object) Result { return model.PlaceholderFindings(objects) }
 
 // WithoutPlaceholders calls [model.WithoutPlaceholders].
@@ -188,24 +188,24 @@ func WithoutPlaceholders(findings []Finding, objects []*Object) []Finding {
 	return model.WithoutPlaceholders(findings, objects)
 }
 
-// Pruned calls [model.Pruned].
+// Pruned calls [model.RemovalNote].
 func Pruned(what, whose string) NotEvaluated { return model.RemovalNote(what, whose) }
 
 // JoinNotEvaluated calls [model.JoinNotEvaluated].
 func JoinNotEvaluated(list []NotEvaluated) []NotEvaluated { return model.JoinNotEvaluated(list) }
 
-// Count calls [model.Count].
+// Count calls [model.CountBySeverity].
 func Count(findings []Finding) (errors, warnings, infos int) { return model.CountBySeverity(findings) }
 
-// Rivals calls [model.Rivals].
+// Rivals calls [model.ConflictingCopies].
 func Rivals(changed, base *Snapshot, same func(a, b *Object) bool) map[*Object][]*Object {
 	return model.ConflictingCopies(changed, base, same)
 }
 
-// Apart calls [model.Apart].
+// Apart calls [model.ConflictAdvice].
 func Apart(o *Object, others []*Object) string { return model.ConflictAdvice(o, others) }
 
-// Environments calls [model.Environments].
+// Environments calls [model.DivergingFolders].
 func Environments(a, b *Object) (one, other string, ok bool) { return model.DivergingFolders(a, b) }
 
 // Run calls [model.Run].
@@ -217,7 +217,7 @@ func Metas[T any](rules []Rule[T]) []Meta { return model.Metas(rules) }
 // NewBuilder calls [model.NewBuilder].
 func NewBuilder() *Builder { return model.NewBuilder() }
 
-// Nearest calls [model.Nearest].
+// Nearest calls [model.ClosestWord].
 func Nearest(word string, known []string) (string, bool) { return model.ClosestWord(word, known) }
 
 // NewValue calls [model.NewValue].
@@ -226,7 +226,7 @@ func NewValue(node *yaml.Node) Value { return model.NewValue(node) }
 // ValueOf calls [model.ValueOf].
 func ValueOf(t *tree.Tree) Value { return model.ValueOf(t) }
 
-// Excess calls [model.Excess].
+// Excess calls [model.TrimArguments].
 func Excess(drop []Value, replace []Replacement) (places []int, texts []tree.Replacement) {
 	return model.TrimArguments(drop, replace)
 }

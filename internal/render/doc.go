@@ -15,7 +15,7 @@
 // # Design
 //
 //   - A unit is planned before it is built. Its recipe lists the inputs and has their digest. Equal
-//     recipes are built once for both revisions. For the changes that internal/pipeline/shortcut.go
+//     recipes are built once for both revisions. For the changes that internal/pipeline/changed_only.go
 //     lists, --changed-only builds only those that it needs. Kustomize sees only the planned files, so
 //     no input can go unrecorded.
 //   - A unit that is not fully rendered owns files: those that its definition names, and those in

@@ -1,4 +1,4 @@
-# What `explain` knows about the status of providers' objects. links.go documents the keys.
+# What `explain` knows about the status of providers' objects. status_facts.go documents the keys.
 
 # The objects behind an infrastructure machine, in which it looks for the cause of a failure.
 # In a dump, owner references between Cluster API kinds need no entry. A cluster is asked only

@@ -284,7 +284,7 @@ func mayWriteBootstrap(patch model.Value) bool {
 	return false
 }
 
-func quote(source string) string { return `"` + source + `"` }
+func quote(text string) string { return `"` + text + `"` }
 
 // enclosingItem returns the innermost item of the named list that contains path, if any. Variable
 // overrides count as variables.

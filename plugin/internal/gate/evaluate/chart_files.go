@@ -125,7 +125,7 @@ func kindMissingFromOutput(text []byte, output []*model.Object) string {
 	if slices.ContainsFunc(output, kinds.EmbedsMachineManifest) {
 		return ""
 	}
-	// Put the text into a dummy object, so that kinds.Embedded finds the manifests in it.
+	// Put the text into a dummy object, so that kinds.EmbeddedManifests finds the manifests in it.
 	wrapper := &yaml.Node{Kind: yaml.MappingNode}
 	manifest.SetAt(wrapper, []string{"text"}, manifest.StringNode(string(text)))
 	for _, embedded := range kinds.EmbeddedManifests(model.NewObject(wrapper, model.Origin{})) {
