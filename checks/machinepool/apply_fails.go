@@ -25,6 +25,8 @@ func poolApplyFails() Rule {
 	}
 }
 
+// checkApplyFails evaluates the module in scenarios (sets of sample inputs, grouped by topic), and
+// reports each expression or condition that fails although the contract allows the inputs.
 func checkApplyFails(in *Input, out *model.Sink) {
 	scenarios := in.scenarios()
 	if scenarios.evaluator.Exhausted() {
@@ -34,17 +36,17 @@ func checkApplyFails(in *Input, out *model.Sink) {
 		})
 	}
 
-	// Other rules report the failures of these scenarios (sets of sample inputs).
+	// Other rules report the failures of these scenarios.
 	reported := map[hcl.Range]bool{}
-	for _, s := range withTopic(scenarios.all, zeroReplicas, noDomains, suffixedVersion) {
-		for _, f := range scenarios.forbiddenFailures(s) {
+	for _, s := range scenariosWithTopic(scenarios.all, zeroReplicasTopic, noDomainsTopic, suffixedVersionTopic) {
+		for _, f := range scenarios.failuresForbiddenByContract(s) {
 			reported[f.At] = true
 		}
 	}
 
 	// Other releases and payload formats are left out, because a module need not support them.
-	for _, s := range withTopic(scenarios.all, nullVersion, otherSize, autoscaled, otherDomains, someLabels, restrictedLabel, cloudChanged) {
-		for _, f := range scenarios.forbiddenFailures(s) {
+	for _, s := range scenariosWithTopic(scenarios.all, nullVersionTopic, otherSizeTopic, autoscaledTopic, otherDomainsTopic, someLabelsTopic, restrictedLabelTopic, cloudChangedTopic) {
+		for _, f := range scenarios.failuresForbiddenByContract(s) {
 			if !reported[f.At] && !scenarios.isUnrelatedFailure(s, f) {
 				reported[f.At] = true
 				out.Report(withAdvice(s.failureFinding(f), failureAdvice(s.topic, f.Cause)))
@@ -54,12 +56,12 @@ func checkApplyFails(in *Input, out *model.Sink) {
 
 	in.checkValidVersion(out)
 
-	// The usual scenario has no labels. An error that goes away with labels is caused by the empty map.
-	if labelled := withTopic(scenarios.succeeding, someLabels); len(labelled) > 0 {
-		for _, f := range scenarios.usual.Failures() {
+	// The typical pool has no labels. An error that goes away with labels is caused by the empty map.
+	if labelled := scenariosWithTopic(scenarios.succeeding, someLabelsTopic); len(labelled) > 0 {
+		for _, f := range scenarios.typicalPool.Failures() {
 			if f.Cause == trial.EvaluationError && !labelled[0].failsAt(f.At) {
 				unlabelled := scenario{description: "node_labels = {}"}
-				out.Report(withAdvice(unlabelled.failureFinding(f), failureAdvice(someLabels, f.Cause)))
+				out.Report(withAdvice(unlabelled.failureFinding(f), failureAdvice(someLabelsTopic, f.Cause)))
 			}
 		}
 	}
@@ -67,17 +69,17 @@ func checkApplyFails(in *Input, out *model.Sink) {
 
 func failureAdvice(scenarioTopic topic, cause trial.Cause) string {
 	switch {
-	case scenarioTopic == nullVersion && cause == trial.ConditionFalse:
+	case scenarioTopic == nullVersionTopic && cause == trial.ConditionFalse:
 		return "begin the condition with var.kubernetes_version == null ||"
-	case scenarioTopic == nullVersion:
+	case scenarioTopic == nullVersionTopic:
 		return "give the expression a fallback for a null version, with try() or coalesce()"
 	case cause == trial.ConditionFalse:
 		return "remove the condition, and report such a pool as not healthy instead"
-	case scenarioTopic == cloudChanged:
+	case scenarioTopic == cloudChangedTopic:
 		return "give the expression a fallback, with try() or lookup(): instances come and go, in any state"
-	case scenarioTopic == autoscaled:
+	case scenarioTopic == autoscaledTopic:
 		return "make the expression depend on var.autoscaling.enabled, and allow limits of 0"
-	case scenarioTopic == otherSize, scenarioTopic == otherDomains:
+	case scenarioTopic == otherSizeTopic, scenarioTopic == otherDomainsTopic:
 		return "loop over the list, or index it with element(), which wraps around"
 	}
 	return "loop over var.node_labels, or use lookup() with a default: a pool may have any labels or none"
@@ -87,8 +89,8 @@ func failureAdvice(scenarioTopic topic, cause trial.Cause) string {
 // some only states which releases the module supports.
 func (in *Input) checkValidVersion(out *model.Sink) {
 	scenarios := in.scenarios()
-	failure := scenarios.blockingFailure(scenarios.usual)
-	if failure == nil || !scenarios.usual.DependsOnlyOn(*failure, contract.Version) {
+	failure := scenarios.blockingFailure(scenarios.typicalPool)
+	if failure == nil || !scenarios.typicalPool.DependsOnlyOn(*failure, contract.Version) {
 		return
 	}
 
@@ -96,7 +98,7 @@ func (in *Input) checkValidVersion(out *model.Sink) {
 	for minor := 16; minor <= 50; minor++ {
 		for _, patch := range []int{0, scenarios.patch, 30} {
 			for _, suffix := range []string{"", "+rke2r1", "+k3s1"} {
-				s := versionScenario(otherVersion, minor, patch, suffix)
+				s := versionScenario(otherVersionTopic, minor, patch, suffix)
 				scenarios.start(s)
 				if !s.failsAt(failure.At) {
 					return
@@ -105,7 +107,7 @@ func (in *Input) checkValidVersion(out *model.Sink) {
 		}
 	}
 
-	valid := versionScenario(usualPool, scenarios.minor, scenarios.patch, "")
+	valid := versionScenario(typicalPoolTopic, scenarios.minor, scenarios.patch, "")
 	valid.description += " or any other release"
 	out.Report(withAdvice(valid.failureFinding(*failure), "let the condition accept versions as the controller passes them: v1.31.4 or v1.31.4+rke2r1"))
 }
@@ -117,10 +119,10 @@ func (s *scenario) failsAt(at hcl.Range) bool {
 // isUnrelatedFailure reports whether f says nothing about the topic of the scenario.
 func (t *scenarioSet) isUnrelatedFailure(s *scenario, f trial.Failure) bool {
 	switch {
-	case s.topic == otherDomains:
+	case s.topic == otherDomainsTopic:
 		return f.DependsOnUserVariables() // A map by zone may lack the sample zones.
-	case s.topic == cloudChanged && f.Cause == trial.ConditionFalse:
-		return slices.ContainsFunc(withTopic(t.all, autoscaled, zeroReplicas), func(other *scenario) bool { return other.failsAt(f.At) })
+	case s.topic == cloudChangedTopic && f.Cause == trial.ConditionFalse: // It may reject the inputs, not the cloud's state.
+		return slices.ContainsFunc(scenariosWithTopic(t.all, autoscaledTopic, zeroReplicasTopic), func(other *scenario) bool { return other.failsAt(f.At) })
 	}
 	return false
 }

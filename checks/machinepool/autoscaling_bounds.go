@@ -85,9 +85,10 @@ func (in *Input) wrongLimitFinding(group *flow.Node, groupAndScalers []*flow.Nod
 				problem = "is under ignore_changes, so it does not follow"
 				advice = "take " + argument + " out of ignore_changes"
 			case !mayDependOn(view, s.Taint, contract.Autoscaling):
-				// The limit does not depend on var.autoscaling.
+				// The limit does not depend on var.autoscaling, so the default problem and advice
+				// apply.
 			case value != strconv.Itoa(l.oppositeValue):
-				return model.Finding{}, false
+				return model.Finding{}, false // It follows var.autoscaling, and is not swapped.
 			}
 			if !wrong {
 				f = newFinding(s.Attribute.NameRange, group.Address(), "while autoscaling is on, %s of %s %s var.autoscaling.%s", argument, n.Address(), problem, l.field)

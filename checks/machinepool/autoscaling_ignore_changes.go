@@ -37,8 +37,10 @@ func (in *Input) supportsAutoscaling(n *flow.Node) bool {
 	return in.usesAutoscaling() && in.rejectsMode(autoscaledMode, n) != flow.Yes
 }
 
-// checkDesiredCountIgnored reports a group whose desired count is set while a scaler (an autoscaler
-// resource) exists. It tries several sample autoscaling ranges.
+// checkDesiredCountIgnored reports a group whose desired count Terraform sets while a scaler (an
+// autoscaler resource) changes it too. The module is analyzed in three modes (sets of known inputs), as
+// its conditions may depend on the autoscaling range. Row().Size names the argument for the desired
+// count.
 func (in *Input) checkDesiredCountIgnored(address string, out *model.Sink) {
 	for _, mode := range []string{autoscaledMode, zeroMinMode, zeroMaxMode} {
 		view := in.dataFlow().In(mode)
@@ -48,7 +50,7 @@ func (in *Input) checkDesiredCountIgnored(address string, out *model.Sink) {
 		}
 		scalers := in.scalersOf(view, group)
 		if len(scalers) == 0 && mode == zeroMaxMode {
-			return
+			return // With a range of 0 to 0 and no scaler, nothing else changes the count.
 		}
 		if in.reportCompetingCounts(group, scalers, out) {
 			return
@@ -69,6 +71,8 @@ func (in *Input) scalersOf(view *flow.View, group *flow.Node) []*flow.Node {
 	return out
 }
 
+// reportCompetingCounts reports each place that sets the desired count while one of the scalers, or an
+// external one if there are none, is active. It returns whether there was any.
 func (in *Input) reportCompetingCounts(group *flow.Node, scalers []*flow.Node, out *model.Sink) bool {
 	size := group.Row().Size
 	contested := group.Contested(size.Argument, size.Computed, scalers)
@@ -86,7 +90,7 @@ func (in *Input) withDesiredCountFix(f model.Finding, group *flow.Node, count fl
 	size := group.Row().Size
 	withoutAutoscaling := in.dataFlow().In(fixedSampleSizeMode).Node(group.Address())
 	var b sizeBounds
-	in.addAllBounds(&b, withoutAutoscaling)
+	in.addGroupAndScalerBounds(&b, withoutAutoscaling)
 
 	advice := "add " + size.Argument + " to ignore_changes"
 	edits := in.ignoreEdits(group, size.Argument)
@@ -98,6 +102,8 @@ func (in *Input) withDesiredCountFix(f model.Finding, group *flow.Node, count fl
 		return withFix(f, advice+", and "+b.advice(), append(edits, lists.FlatMap(b.wrongLimits, in.pinEdits)...))
 	}
 
+	// If null leaves the count to the cloud (Computed), a plain var.replicas in the root module can be
+	// edited.
 	reference, isReference := count.Expr.(*hclsyntax.ScopeTraversalExpr)
 	if size.Computed && count.Root && isReference && isVariable(reference, contract.Replicas) {
 		return withFix(f, switchableAutoscalingAdvice(group), in.replaceEdits(reference.Range(), "var.autoscaling.enabled ? null : var.replicas"))
@@ -105,6 +111,7 @@ func (in *Input) withDesiredCountFix(f model.Finding, group *flow.Node, count fl
 	return withAdvice(f, switchableAutoscalingAdvice(group))
 }
 
+// ignoreEdits returns the edits that add a top-level argument to the group's ignore_changes.
 func (in *Input) ignoreEdits(group *flow.Node, argument string) []model.Edit {
 	file := in.editableFile(group)
 	r := group.Resource()

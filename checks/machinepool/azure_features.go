@@ -73,7 +73,6 @@ func nestedBlock(b *hclsyntax.Block, name string) *hclsyntax.Block {
 	return nil
 }
 
-// insertBlock adds a nested block, in which all flags are false, at the end of outer.
 func insertBlock(file *module.File, outer *hclsyntax.Block, name string, flags []string) []model.Edit {
 	indent := strings.Repeat(" ", outer.TypeRange.Start.Column-1)
 	var text strings.Builder

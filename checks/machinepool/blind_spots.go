@@ -17,7 +17,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// contractAspect is a part of the contract that is checked by evaluating the module with sample inputs.
+// contractAspect is a part of the contract that is checked by evaluating the module in scenarios: sets
+// of sample inputs with a simulated cloud.
 type contractAspect string
 
 const (
@@ -34,9 +35,9 @@ var aspects = []contractAspect{membersAspect, providerIDsAspect, sizeAspect, lab
 // it can.
 type blindSpot struct{ cause, remedy string }
 
-// notingBlindSpot wraps a rule's Check function, and adds a not-evaluated note if its aspect cannot be
-// checked. Aspects with the same cause share one note.
-func notingBlindSpot(a contractAspect, check func(*Input, *model.Sink)) func(*Input, *model.Sink) {
+// withNoteIfUncheckable wraps a rule's Check function, and adds a not-evaluated note if its aspect
+// cannot be checked. Aspects with the same cause share one note.
+func withNoteIfUncheckable(a contractAspect, check func(*Input, *model.Sink)) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
 		check(in, out)
 
@@ -72,11 +73,12 @@ func (in *Input) findBlindSpots() map[contractAspect]blindSpot {
 		return spots // Other rules add the notes for these cases.
 	}
 
+	// If even the typical pool cannot be evaluated, no aspect can be checked.
 	var forAll blindSpot
-	if f := scenarios.blockingFailure(scenarios.usual); f != nil {
+	if f := scenarios.blockingFailure(scenarios.typicalPool); f != nil {
 		forAll = blindSpot{"the condition at " + fileAndLine(f.At) + " rejects the pool that lint tries", testManuallyAdvice}
-	} else if pool := in.poolWithUnknownCount(scenarios.usual); pool != nil {
-		forAll = scenarios.usual.unknownCountBlindSpot(pool)
+	} else if pool := in.poolWithUnknownCount(scenarios.typicalPool); pool != nil {
+		forAll = scenarios.typicalPool.unknownCountBlindSpot(pool)
 	}
 	if forAll.cause != "" {
 		for _, a := range aspects {
@@ -88,8 +90,9 @@ func (in *Input) findBlindSpots() map[contractAspect]blindSpot {
 	spots[membersAspect] = in.membersBlindSpot()
 	spots[providerIDsAspect] = in.idsBlindSpot()
 	spots[sizeAspect] = in.sizeBlindSpot()
-	spots[labelsAspect] = in.userDataBlindSpot(withTopic(scenarios.all, someLabels)[0], contract.NodeLabels)
-	spots[payloadAspect] = in.userDataBlindSpot(scenarios.usual, contract.BootstrapData)
+	withLabels := scenariosWithTopic(scenarios.all, someLabelsTopic)[0]
+	spots[labelsAspect] = in.userDataBlindSpot(withLabels, contract.NodeLabels)
+	spots[payloadAspect] = in.userDataBlindSpot(scenarios.typicalPool, contract.BootstrapData)
 	return spots
 }
 
@@ -112,6 +115,7 @@ func (s *scenario) unknownCountBlindSpot(n *flow.Node) blindSpot {
 	return blindSpot{"the instances of " + n.Address() + " at " + fileAndLine(r.Block.DefRange()) + " are unknown", testManuallyAdvice}
 }
 
+// membersBlindSpot explains why it is unknown which instances provider_id_list contains.
 func (in *Input) membersBlindSpot() blindSpot {
 	scenarios := in.scenarios()
 	list, declared := in.outputExpr(contract.ProviderIDList)
@@ -122,12 +126,12 @@ func (in *Input) membersBlindSpot() blindSpot {
 		return spot
 	}
 
-	for _, s := range withTopic(scenarios.succeeding, cloudChanged) {
+	for _, s := range scenariosWithTopic(scenarios.succeeding, cloudChangedTopic) {
 		if !s.Output(contract.ProviderIDList).IsKnown() {
 			return s.unknownValueBlindSpot("", list.Expr)
 		}
 	}
-	if query := in.memberQuery(list); query != nil && scenarios.usual.GuessesMembers(contract.ProviderIDList) {
+	if query := in.memberQuery(list); query != nil && scenarios.typicalPool.DependsOnGuessedMembers(contract.ProviderIDList) {
 		return blindSpot{
 			"it is unknown which instances the filters of " + query.Address() + " at " + fileAndLine(query.Resource().Block.DefRange()) + " select",
 			"select them by the tag aws:autoscaling:groupName",
@@ -138,7 +142,7 @@ func (in *Input) membersBlindSpot() blindSpot {
 
 // listBlindSpot explains why provider_id_list cannot be compared with the simulated instances.
 func (in *Input) listBlindSpot(list hclsyntax.Expression) blindSpot {
-	s := in.scenarios().usual
+	s := in.scenarios().typicalPool
 	if _, known := in.simulatedNodes(s); !known {
 		pool := in.poolResources()[0]
 		if table.PlatformOf(pool.Resource().Type) == nil {
@@ -152,6 +156,8 @@ func (in *Input) listBlindSpot(list hclsyntax.Expression) blindSpot {
 	return blindSpot{}
 }
 
+// idsBlindSpot finds a provider ID that is too unknown to check. UnknownMark stands for an unknown
+// part.
 func (in *Input) idsBlindSpot() blindSpot {
 	list, declared := in.outputExpr(contract.ProviderIDList)
 	if !declared {
@@ -161,7 +167,7 @@ func (in *Input) idsBlindSpot() blindSpot {
 		return spot
 	}
 
-	s := in.scenarios().usual
+	s := in.scenarios().typicalPool
 	nodes, _ := in.simulatedNodes(s)
 	for _, id := range knownStrings(s.Output(contract.ProviderIDList)) {
 		hasKnownSuffix := slices.ContainsFunc(nodes, func(n trial.Node) bool { return strings.HasSuffix(id, in.expectedIDSuffix(s, n)) })
@@ -172,13 +178,14 @@ func (in *Input) idsBlindSpot() blindSpot {
 	return blindSpot{}
 }
 
+// sizeBlindSpot finds an unknown size argument in the typical pool or in the first autoscaled scenario.
 func (in *Input) sizeBlindSpot() blindSpot {
 	scenarios := in.scenarios()
-	scaled := withTopic(scenarios.succeeding, autoscaled)
-	for _, s := range append([]*scenario{scenarios.usual}, scaled[:min(1, len(scaled))]...) {
+	scaled := scenariosWithTopic(scenarios.succeeding, autoscaledTopic)
+	for _, s := range append([]*scenario{scenarios.typicalPool}, scaled[:min(1, len(scaled))]...) {
 		for _, group := range lists.Filter(in.poolResources(), hasDesiredCount) {
 			for _, r := range in.groupAndEnabledScalers(s, group) {
-				for _, a := range r.Find(desiredArgument(r.Row), minArgument(r.Row), maxArgument(r.Row)) {
+				for _, a := range r.Find(desiredArgument(r.TypeFacts), minArgument(r.TypeFacts), maxArgument(r.TypeFacts)) {
 					if !a.Value.IsKnown() {
 						return s.unknownValueBlindSpot(r.Address, a.Expr)
 					}

@@ -58,7 +58,7 @@ func (in *Input) contentTypeEdits(u cloudinit.Unrendered) []model.Edit {
 	}
 	inPart := u.At.Filename == place.Filename && place.Start.Line <= u.At.Start.Line && u.At.Start.Line <= place.End.Line
 	line := in.sourceLine(u.At)
-	if u.Shared || !inPart || strings.Count(line, u.Type) != 1 {
+	if u.TypeIsShared || !inPart || strings.Count(line, u.Type) != 1 {
 		return nil
 	}
 	before, _, _ := strings.Cut(line, u.Type)

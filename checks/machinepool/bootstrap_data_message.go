@@ -19,10 +19,9 @@ const (
 	autodetectType = "text/plain"
 )
 
-// cloudInitResult returns the cached analysis of the module's multipart user data.
 func (in *Input) cloudInitResult() *cloudinit.Result {
 	if in.cachedCloudInit == nil {
-		result := in.cloudInit(in.scenarios().cloudConfigScenarios()...).Analyze()
+		result := in.cloudInitModule(in.scenarios().cloudConfigScenarios()...).Analyze()
 		in.cachedCloudInit = &result
 	}
 	return in.cachedCloudInit
@@ -31,12 +30,12 @@ func (in *Input) cloudInitResult() *cloudinit.Result {
 // cloudConfigScenarios returns the scenarios with a cloud-config payload whose user data may differ
 // most.
 func (t *scenarioSet) cloudConfigScenarios() []*scenario {
-	scaled := withTopic(t.all, autoscaled)
-	return []*scenario{t.usual, withTopic(t.all, someLabels)[0], scaled[len(scaled)-1]}
+	scaled := scenariosWithTopic(t.all, autoscaledTopic)
+	return []*scenario{t.typicalPool, scenariosWithTopic(t.all, someLabelsTopic)[0], scaled[len(scaled)-1]}
 }
 
-func (in *Input) cloudInit(situations ...*scenario) cloudinit.Module {
-	runs := lists.Map(situations, func(s *scenario) *trial.Run { return s.Run })
+func (in *Input) cloudInitModule(scenarios ...*scenario) cloudinit.Module {
+	runs := lists.Map(scenarios, func(s *scenario) *trial.Run { return s.Run })
 	return cloudinit.Module{Files: in.files(), Sites: in.scenarios().sites, Runs: runs}
 }
 
@@ -51,7 +50,6 @@ func (in *Input) insertHeader(contentType hcl.Range, header string) []model.Edit
 	return []model.Edit{fix.Replace(hcl.Range{Filename: contentType.Filename, Start: start, End: start}, indentation+header)}
 }
 
-// sourceLine is the line of a module file or template in which a range starts.
 func (in *Input) sourceLine(at hcl.Range) string {
 	for name, source := range in.Module.Tree.Files {
 		if in.Module.Tree.DisplayPath(name) != at.Filename {

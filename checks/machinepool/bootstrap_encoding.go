@@ -23,6 +23,8 @@ func poolBootstrapEncoding() Rule {
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("= local.user_data", "= base64encode(var.bootstrap_data)")},
 		},
 		Check: requirePoolResource(func(in *Input, out *model.Sink) {
+			// Check the resources whose type is verified (Trust) in the view that tracks
+			// var.bootstrap_data.
 			for _, n := range in.dataFlow().Of(contract.BootstrapData).Nodes() {
 				if n.Trust() == flow.Yes {
 					in.checkEncodings(n, out)
@@ -68,6 +70,8 @@ func (in *Input) viewsPerAcceptedFormat(n *flow.Node) []*flow.View {
 	return out
 }
 
+// checkEncoding compares the encoding that the argument p expects with the forms in which it gets the
+// payload.
 func (in *Input) checkEncoding(view *flow.View, n *flow.Node, p provider.Payload, out *model.Sink) (reported bool) {
 	want, known := n.Encodes(p)
 	taint := n.Written(p.Argument)
@@ -158,7 +162,6 @@ func (in *Input) encodingEdits(n *flow.Node, argument string, want provider.Enco
 	return nil
 }
 
-// removeCall replaces a call of the named function by its only argument.
 func removeCall(file *module.File, expr hclsyntax.Expression, name string) []model.Edit {
 	call, isCall := expr.(*hclsyntax.FunctionCallExpr)
 	if !isCall {

@@ -28,7 +28,8 @@ func poolBootstrapGzip() Rule {
 func checkGzip(in *Input, pool *flow.Node, out *model.Sink) {
 	const advice = "use an argument that takes base64, or reject payloads that begin with H4sI"
 
-	// The static analysis also covers branches that evaluation with sample inputs cannot decide.
+	// First look for base64decode on the payload's way to the user data, which covers all branches.
+	// Then evaluate the module with a gzipped sample payload.
 	view := in.dataFlow().Of(contract.BootstrapData)
 	steps := view.Delivers(view.Node(pool.Address()), contract.BootstrapData).Path
 	decoding := slices.IndexFunc(steps, func(s flow.Step) bool { return s.Kind == flow.Decoded })
@@ -39,8 +40,8 @@ func checkGzip(in *Input, pool *flow.Node, out *model.Sink) {
 	}
 
 	scenarios := in.scenarios()
-	for _, s := range withTopic(scenarios.all, gzipPayload) {
-		for _, fault := range scenarios.forbiddenFailures(s) {
+	for _, s := range scenariosWithTopic(scenarios.all, gzipPayloadTopic) {
+		for _, fault := range scenarios.failuresForbiddenByContract(s) {
 			if !s.DependsOn(fault, contract.BootstrapData) {
 				continue
 			}

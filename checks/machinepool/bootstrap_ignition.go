@@ -29,10 +29,11 @@ func checkIgnition(in *Input, pool *flow.Node, out *model.Sink) {
 		return // input/required reports it
 	}
 
+	// The user data may be in the pool's resource or in one of its launch templates.
 	launches, _ := pool.Launches()
-	for _, s := range withTopic(in.scenarios().all, ignitionPayload) {
+	for _, s := range scenariosWithTopic(in.scenarios().all, ignitionPayloadTopic) {
 		for _, holder := range append(launches, pool) {
-			at, wrapped := in.cloudInit(s).WrapsIgnition(holder.Address())
+			at, wrapped := in.cloudInitModule(s).WrapsIgnition(holder.Address())
 			if !wrapped || in.mayRejectIgnition(s, pool) {
 				continue
 			}

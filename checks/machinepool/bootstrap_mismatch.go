@@ -28,18 +28,19 @@ func poolBootstrapMismatch() Rule {
 			Source: "CAPTF MachinePool role, bootstrap_data (input)",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("Content-Transfer-Encoding: base64\n", "")},
 		},
-		Check: notingBlindSpot(payloadAspect, reportFirstViolation(eachUserData(checkPayloadArrives))),
+		Check: withNoteIfUncheckable(payloadAspect, reportFirstViolation(eachUserData(checkPayloadArrives))),
 	}
 }
 
 // checkPayloadArrives returns a violation if the user data, evaluated with a scenario's sample inputs,
-// lacks the intact bootstrap payload.
+// lacks the intact bootstrap payload. It is only a warning for an input that few clusters pass, such as
+// Ignition.
 func checkPayloadArrives(in *Input, s *scenario, data *userData) *violation {
 	if isManagedNodePool(data.pool) || s.replicas() == 0 || in.Module.Variable(contract.BootstrapData) == nil {
 		return nil
 	}
 	if s.mayReject(contract.BootstrapData) && !s.topic.appliesToEveryPool() {
-		return nil
+		return nil // A validation may reject this unusual payload on purpose.
 	}
 
 	encoded := s.Inputs[contract.BootstrapData].AsString()
@@ -50,6 +51,7 @@ func checkPayloadArrives(in *Input, s *scenario, data *userData) *violation {
 		}
 	}
 
+	// A payload that is not found is a fault only if it cannot reach the instances in another way.
 	if containsPayload(data.text, encoded) || !in.canOnlyArriveInUserData(data, contract.BootstrapData) {
 		return nil
 	}
@@ -101,7 +103,7 @@ func (d *userData) checkAppendedText(s *scenario, text, encoded string) *violati
 	case payloadKeys.MatchString(added):
 		return d.violation("appends write_files or runcmd to the payload, which replaces the payload's own").
 			withAdvice("move these keys to a part of their own after the payload, with the merge type %s", cloudinit.Append)
-	case s.topic == ignitionPayload && strings.Trim(added, " \n"+trial.UnknownMark) != "":
+	case s.topic == ignitionPayloadTopic && strings.Trim(added, " \n"+trial.UnknownMark) != "":
 		return d.violation("appends text to the payload, which is then no JSON").withAdvice("pass an Ignition payload as it is")
 	}
 	return nil

@@ -56,7 +56,6 @@ func staleFinding(pool *flow.Node, missing *missingDelivery) model.Finding {
 	return newFindingWithProof(at, pool.Address(), path, "new instances of %s do not get the current bootstrap payload%s: %s", pool.Address(), missing.formatSuffix(), reason)
 }
 
-// staleAdvice returns advice for the setting that keeps the old payload.
 func (in *Input) staleAdvice(pool *flow.Node, missing *missingDelivery) string {
 	for _, n := range in.managedResources() {
 		if ignored := n.Resource().Lifecycle.IgnoreAttribute; ignored != nil && ignored.NameRange == missing.At.Range {

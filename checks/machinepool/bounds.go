@@ -15,8 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// sizeBounds describes the minimum and maximum size of a scaling group while autoscaling is off.
-// If the group does not set its desired count, both must be pinned (set) to var.replicas.
+// sizeBounds describes the minimum and maximum size of a scaling group while autoscaling is off. If the
+// group does not set its desired count, both must be pinned (set) to var.replicas. The names of these
+// arguments come from Node.Row, the table of facts about a resource type.
 type sizeBounds struct {
 	// mustBePinned is true if the desired count is unset or ignored.
 	mustBePinned bool
@@ -36,6 +37,7 @@ func (b sizeBounds) lacksRequiredPin() bool {
 	return b.mustBePinned && b.hasLimits && b.pinned == flow.No
 }
 
+// boundsOf analyzes the pool with autoscaling off and with var.replicas set to sampleSize.
 func (in *Input) boundsOf(pool *flow.Node) sizeBounds {
 	view := in.dataFlow().In(fixedSampleSizeMode)
 	group := view.Node(pool.Address())
@@ -45,12 +47,12 @@ func (in *Input) boundsOf(pool *flow.Node) sizeBounds {
 	b := sizeBounds{countIgnored: group.Ignores(group.Row().Size.Argument)}
 	b.mustBePinned = b.countIgnored || allUnset(group.Settings(group.Row().Size.Argument))
 	if b.mustBePinned {
-		in.addAllBounds(&b, group)
+		in.addGroupAndScalerBounds(&b, group)
 	}
 	return b
 }
 
-func (in *Input) addAllBounds(b *sizeBounds, group *flow.Node) {
+func (in *Input) addGroupAndScalerBounds(b *sizeBounds, group *flow.Node) {
 	for _, n := range in.dataFlow().In(fixedSampleSizeMode).Nodes() {
 		if n == group || isScalerOf(n, group) {
 			in.addBounds(b, n)
@@ -75,7 +77,6 @@ func boundArguments(n *flow.Node) *provider.Bounds {
 	return limits
 }
 
-// addBounds adds the limits of one group or scaler to b.
 func (in *Input) addBounds(b *sizeBounds, n *flow.Node) {
 	limits := boundArguments(n)
 	if limits == nil {
@@ -92,20 +93,20 @@ func (in *Input) addBounds(b *sizeBounds, n *flow.Node) {
 		pinned = flow.No
 	}
 	for _, s := range append(low, high...) {
-		c := in.equalsReplicas(n, s)
+		c := in.limitEqualsReplicas(n, s)
 		if c == flow.No {
 			b.wrongLimits = append(b.wrongLimits, s)
 		}
 		pinned = min(pinned, c)
 	}
-	b.pinned = max(b.pinned, pinned)
+	b.pinned = max(b.pinned, pinned) // One pinned pair of limits, in the group or a scaler, is enough.
 }
 
-// equalsReplicas returns how certain it is that a limit equals var.replicas while autoscaling is off.
-func (in *Input) equalsReplicas(n *flow.Node, s flow.Setting) flow.Certainty {
+// limitEqualsReplicas returns how certain it is that a limit equals var.replicas while autoscaling is off.
+func (in *Input) limitEqualsReplicas(n *flow.Node, s flow.Setting) flow.Certainty {
 	v := s.Value
 	if !v.IsWhollyKnown() {
-		v = s.Usual
+		v = s.Usual // the value with the defaults of user variables
 	}
 	if v.IsWhollyKnown() {
 		if size, err := convert.Convert(v, cty.Number); err == nil && size.RawEquals(cty.NumberIntVal(sampleSize)) {
@@ -113,7 +114,8 @@ func (in *Input) equalsReplicas(n *flow.Node, s flow.Setting) flow.Certainty {
 		}
 		return flow.No
 	}
-	// The value is unknown. It can equal var.replicas only if it depends on it.
+	// The value is unknown. It can equal var.replicas only if it depends on that input, so look the
+	// setting up in the analysis that tracks var.replicas with autoscaling off.
 	view := in.dataFlow().OfIn(contract.Replicas, fixedSizeMode)
 	inView := view.Node(n.Address())
 	limits := boundArguments(n)
@@ -162,7 +164,8 @@ func switchableAutoscalingAdvice(group *flow.Node) string {
 	return "use one group for each value of var.autoscaling.enabled, and ignore " + size.Argument + " only in the autoscaled one"
 }
 
-// pinEdits makes a limit that is var.autoscaling.min or max fall back to var.replicas.
+// pinEdits makes a limit in the root module that is var.autoscaling.min or max fall back to
+// var.replicas.
 func (in *Input) pinEdits(s flow.Setting) []model.Edit {
 	if s.Expr == nil || !s.Root {
 		return nil

@@ -34,6 +34,7 @@ func poolCreateBeforeDestroy() Rule {
 	}
 }
 
+// isReplacedByUserData reports whether, by the facts about a resource type, new user data replaces it.
 func isReplacedByUserData(row *provider.Row) bool {
 	return slices.ContainsFunc(row.Payloads, func(p provider.Payload) bool {
 		return slices.ContainsFunc(row.Replaces, func(e provider.Effect) bool {
@@ -45,7 +46,8 @@ func isReplacedByUserData(row *provider.Row) bool {
 }
 
 // checkReplacement reports a group or launch template that a new token or version replaces in a way
-// that fails: while it is in use, or under the same name.
+// that fails: while it is in use, or under the same name. CreatesFirst stands for
+// create_before_destroy.
 func (in *Input) checkReplacement(address string, out *model.Sink) {
 	for _, input := range []string{contract.BootstrapData, contract.Version} {
 		view := in.dataFlow().Of(input)

@@ -75,7 +75,6 @@ const (
 	anyVersionPrefix = "any version, "
 )
 
-// restrictedLabelMode names the mode in which the pool has one of restrictedLabels.
 func restrictedLabelMode(key string) string { return "label " + key }
 
 // bootstrapFormats each name a mode without labels and, with withLabelsSuffix, one with labels.

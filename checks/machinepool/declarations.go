@@ -16,7 +16,6 @@ type normalizedDeclaration struct {
 	text string
 }
 
-// normalizedDeclarations returns all declarations of a module, by address.
 func normalizedDeclarations(m *module.Module) map[string]normalizedDeclaration {
 	d := &normalizer{sources: map[string][]byte{}, out: map[string]normalizedDeclaration{}}
 	for _, f := range m.Files {

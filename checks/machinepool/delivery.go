@@ -14,9 +14,9 @@ type missingDelivery struct {
 	format string
 }
 
-// findMissingDelivery tries each bootstrap format that the module accepts, with and without labels. It
-// returns the first in which new instances certainly do not get the input. undecided is true if that is
-// unknown for any.
+// findMissingDelivery analyzes the module in one mode (set of known inputs) for each bootstrap format
+// that it accepts, with and without labels. It returns the first in which new instances certainly do
+// not get the input. undecided is true if that is unknown for any.
 func (in *Input) findMissingDelivery(pool *flow.Node, input string) (out *missingDelivery, undecided bool) {
 	acceptedModes, missingModes := 0, 0
 	for _, mode := range bootstrapModes() {
@@ -50,7 +50,6 @@ func (in *Input) findMissingDelivery(pool *flow.Node, input string) (out *missin
 	return out, undecided
 }
 
-// formatSuffix names the affected format at the end of a message.
 func (m *missingDelivery) formatSuffix() string {
 	if m.format == "" {
 		return ""
@@ -70,7 +69,7 @@ func (in *Input) delivery(view *flow.View, pool *flow.Node, input string) flow.D
 	if d.Certainty != flow.No {
 		return d
 	}
-	if fetched := view.Fetches(group, input); fetched.Certainty != flow.No || fetched.Stuck != "" {
+	if fetched := view.Fetches(group, input); fetched.Certainty != flow.No || fetched.Stuck != "" { // Stuck says why a stored value is stale.
 		d = fetched
 	}
 	if d.Certainty == flow.No {

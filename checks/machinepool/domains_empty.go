@@ -25,13 +25,14 @@ func checkDomainsEmpty(in *Input, out *model.Sink) {
 	const advice = "use var.cluster_failure_domains when var.failure_domains is empty"
 
 	scenarios := in.scenarios()
-	s := withTopic(scenarios.all, noDomains)[0]
-	if faults := scenarios.forbiddenFailures(s); len(faults) > 0 {
+	s := scenariosWithTopic(scenarios.all, noDomainsTopic)[0]
+	if faults := scenarios.failuresForbiddenByContract(s); len(faults) > 0 {
 		out.Report(withAdvice(s.failureFinding(faults[0]), advice))
 		return
 	}
 
-	// Look for an empty list of zones, and then for a pool resource whose count is 0.
+	// The module accepts the empty list. Look for a group without zones, and then for a pool resource
+	// whose count is 0.
 	for _, pool := range in.poolResources() {
 		// Google and Azure choose by themselves.
 		if pool.File().Provider != "aws" {
@@ -43,7 +44,7 @@ func checkDomainsEmpty(in *Input, out *model.Sink) {
 		}
 	}
 
-	if pool := in.onlyPoolResource(scenarios.usual); pool != nil && scenarios.applySucceeds(s) {
+	if pool := in.onlyPoolResource(scenarios.typicalPool); pool != nil && scenarios.applySucceeds(s) {
 		if len(in.poolResources()) == 1 && s.HasNoInstances(pool.Resource()) {
 			out.Report(withAdvice(s.newFinding(pool.Resource().Block.DefRange(), pool.Address(), "%s has no instance", pool.Address()), advice))
 		}
@@ -53,12 +54,12 @@ func checkDomainsEmpty(in *Input, out *model.Sink) {
 // emptyPlacement returns the argument that leaves the pool without any zone in a scenario (a set of
 // sample inputs), or nil.
 func (in *Input) emptyPlacement(s *scenario, pool *flow.Node) *trial.Argument {
-	usual := in.scenarios().usual
+	usual := in.scenarios().typicalPool
 	if s.HasUnknownCount(pool.Address()) {
-		s = in.withStandIns(s)
-		usual = in.withStandIns(usual)
+		s = in.assumingUnknownBlocksExist(s)
+		usual = in.assumingUnknownBlocksExist(usual)
 	}
-	if p := s.placement(pool); p.empty() && !usual.placement(pool).empty() {
+	if p := s.placementOf(pool); p.empty() && !usual.placementOf(pool).empty() {
 		return &p.Argument
 	}
 	return nil

@@ -25,14 +25,14 @@ func poolDomainsMismatch() Rule {
 // checkPlacement compares the pool's zones or subnets with failure_domains in one scenario (a set of
 // sample inputs).
 func checkPlacement(in *Input, s *scenario) *violation {
-	if s.topic != usualPool && s.topic != otherDomains {
+	if s.topic != typicalPoolTopic && s.topic != otherDomainsTopic {
 		return nil
 	}
 	pool := in.onlyPoolResource(s)
 	if pool == nil {
 		return nil
 	}
-	placement := s.placement(pool)
+	placement := s.placementOf(pool)
 	if placement == nil || placement.empty() {
 		return nil
 	}
@@ -59,7 +59,7 @@ func checkPlacement(in *Input, s *scenario) *violation {
 
 	// A zone may have several subnets, so too many entries are wrong only if their number stays the
 	// same with fewer zones.
-	if usual := scenarios.usual.placement(pool); usual != nil && len(wanted) == 1 {
+	if usual := scenarios.typicalPool.placementOf(pool); usual != nil && len(wanted) == 1 {
 		if len(placement.entries) == len(scenarios.zones) && len(usual.entries) == len(scenarios.zones) {
 			return wrong("still has 3 entries")
 		}

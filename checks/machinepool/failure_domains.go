@@ -30,8 +30,8 @@ type placement struct {
 
 func (p *placement) empty() bool { return p != nil && len(p.entries) == 0 }
 
-// placement returns the pool's zones in the scenario, or nil if not even their number is known.
-func (s *scenario) placement(pool *flow.Node) *placement {
+// placementOf returns the pool's zones in the scenario, or nil if not even their number is known.
+func (s *scenario) placementOf(pool *flow.Node) *placement {
 	var p *placement
 	for _, r := range s.instancesOf(pool) {
 		for _, a := range r.Find(placementArguments...) {

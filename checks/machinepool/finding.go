@@ -18,7 +18,6 @@ func newFinding(at hcl.Range, subject, format string, args ...any) model.Finding
 	return model.Finding{Subject: subject, Message: fmt.Sprintf(format, args...), Position: module.Position(at)}
 }
 
-// withAdvice adds a fix that the user must carry out.
 func withAdvice(f model.Finding, advice string) model.Finding { return withFix(f, advice, nil) }
 
 // withFix adds advice with the edits that carry it out, if any.
@@ -36,7 +35,6 @@ func relatedPosition(at hcl.Range, subject, message string) model.Related {
 	return model.Related{Subject: subject, Position: module.Position(at), Message: message}
 }
 
-// fileOf returns the module file that contains a range, or nil.
 func (in *Input) fileOf(r hcl.Range) *module.File {
 	var out *module.File
 	in.Module.Walk(func(m *module.Module) {
@@ -49,7 +47,6 @@ func (in *Input) fileOf(r hcl.Range) *module.File {
 	return out
 }
 
-// moduleRange returns the position for findings about the module as a whole.
 func (in *Input) moduleRange() hcl.Range {
 	if len(in.Module.Settings.Blocks) > 0 {
 		return in.Module.Settings.Blocks[0].DefRange()
@@ -68,7 +65,6 @@ func eachModule(check func(in *Input, m *module.Module, out *model.Sink)) func(*
 // lintArgs is the command line of the rules' examples.
 const lintArgs = "lint module"
 
-// replaceEdits replaces a range by text. JSON files are not edited.
 func (in *Input) replaceEdits(r hcl.Range, text string) []model.Edit {
 	if f := in.fileOf(r); f == nil || f.JSON {
 		return nil
@@ -108,7 +104,6 @@ func lastArgumentRange(path []flow.Step) hcl.Range {
 	return hcl.Range{}
 }
 
-// wrapEdits puts text around an expression. JSON files are not edited.
 func (in *Input) wrapEdits(n shape.Node, before, after string) []model.Edit {
 	if f := in.fileOf(n.Expr.Range()); f == nil || f.JSON {
 		return nil

@@ -62,8 +62,8 @@ func (s *scenario) isStable() bool {
 	return len(s.Cloud.Members) == s.Cloud.Desired
 }
 
-// checkHealthyWhenStable finds a stable pool that is reported as unhealthy in a scenario (sample inputs
-// with a simulated cloud).
+// checkHealthyWhenStable finds a stable pool that is reported as unhealthy. Like the other checks here,
+// it is called for each scenario: an evaluation of the module with sample inputs and a simulated cloud.
 func checkHealthyWhenStable(in *Input, s *scenario) *violation {
 	if !in.seesSimulatedCloud(s) || !s.isStable() {
 		return nil
@@ -85,6 +85,8 @@ func checkHealthyWhenStable(in *Input, s *scenario) *violation {
 	return nil
 }
 
+// checkUnhealthyBelowCapacity finds a pool that is reported as healthy with too few instances. It
+// applies only if the group can be simulated, and health reads its members.
 func checkUnhealthyBelowCapacity(in *Input, s *scenario) *violation {
 	if s.Platform() == nil || !s.ObservesMembers(contract.Health) {
 		return nil
@@ -99,6 +101,7 @@ func checkUnhealthyBelowCapacity(in *Input, s *scenario) *violation {
 		withAdvice("let healthy also require as many instances as the group desires")
 }
 
+// healthReadsStates reports whether a stopped instance makes the pool unhealthy in any scenario.
 func (in *Input) healthReadsStates() bool {
 	return slices.ContainsFunc(in.scenarios().succeeding, func(s *scenario) bool { return in.hasInstanceInState(s, trial.Stopped) && s.health().unhealthy() })
 }
@@ -153,7 +156,6 @@ func checkOneStoppedInstance(in *Input, s *scenario) *violation {
 	return nil
 }
 
-// instanceStates returns the known states in the instances output.
 func (s *scenario) instanceStates() []string {
 	instances, _ := trial.AsList(s.Output(contract.Instances))
 	return lists.FilterMap(instances, func(v cty.Value) (string, bool) {
@@ -174,7 +176,7 @@ func checkStoppedInstanceState(in *Input, s *scenario) *violation {
 	}
 
 	allRunning := slices.Equal(lists.SortedUnique(states), []string{"running"})
-	for _, other := range withTopic(in.scenarios().succeeding, cloudChanged) {
+	for _, other := range scenariosWithTopic(in.scenarios().succeeding, cloudChangedTopic) {
 		if allRunning && len(lists.SortedUnique(other.instanceStates())) > 1 {
 			return in.outputViolation(contract.Instances, "instances says that it is running").
 				withAdvice("give a stopped instance the state stopped")

@@ -26,10 +26,12 @@ func checkHealthPending(in *Input, out *model.Sink) {
 		return
 	}
 
-	for _, s := range withTopic(in.scenarios().all, usualPool, zeroReplicas, cloudChanged) {
+	// Evaluate the module with sample inputs, for pools that must not be pending: empty by design, or
+	// with instances.
+	for _, s := range scenariosWithTopic(in.scenarios().all, typicalPoolTopic, zeroReplicasTopic, cloudChangedTopic) {
 		var harm string
 		switch {
-		case s.topic == zeroReplicas:
+		case s.topic == zeroReplicasTopic:
 			harm = "such a pool is running and healthy, and would never count as provisioned"
 		case len(s.liveMembers()) > 0 && s.Cloud.Desired > 0:
 			harm = "it flaps whenever the pool scales; the controller refreshes every 30 seconds anyway"
@@ -37,7 +39,7 @@ func checkHealthPending(in *Input, out *model.Sink) {
 			continue
 		}
 
-		s = in.withStandIns(s)
+		s = in.assumingUnknownBlocksExist(s)
 		if in.seesSimulatedCloud(s) && s.health().state == "pending" {
 			f := s.newFinding(in.healthAttributeRange("state", "pending"), "output."+contract.Health, "health is pending: %s", harm)
 			out.Report(withAdvice(f, "report pending only while the desired count is above 0 and no instance is listed"))

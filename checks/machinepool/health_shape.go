@@ -33,33 +33,37 @@ func outputHealthShape() Rule {
 	}
 }
 
-// healthProblems checks the structure of every value that the health output may have.
+// healthProblems checks the structure of every value that the health output may have, such as each
+// branch of a conditional.
 func healthProblems(in *Input) []model.Finding {
 	value, ok := in.outputExpr(contract.Health)
 	if !ok {
 		return nil
 	}
 	c := &shapeChecker{in: in, subject: "output." + contract.Health, fallback: value.Expr.Range()}
-	for _, form := range shape.Alternatives(value) {
-		if !c.checkIsObject(form, "health") {
+	for _, alternative := range shape.Alternatives(value) {
+		if !c.checkIsObject(alternative, "health") {
 			continue
 		}
 		for _, key := range []string{"state", "healthy"} {
-			c.checkRequiredKey(form, key, healthKeys, "health")
+			c.checkRequiredKey(alternative, key, healthKeys, "health")
 		}
-		c.checkState(form, "health.state")
-		c.checkAttributeType(form, "healthy", "health.healthy", "a boolean", cty.Bool, false)
-		c.checkAttributeType(form, "message", "health.message", "a string or null", cty.String, true)
-		c.checkReasons(form)
-		c.checkMisspeltKeys(form)
+		c.checkState(alternative, "health.state")
+		const nullable, notNullable = true, false
+		c.checkAttributeType(alternative, "healthy", "health.healthy", "a boolean", cty.Bool, notNullable)
+		c.checkAttributeType(alternative, "message", "health.message", "a string or null", cty.String, nullable)
+		c.checkReasons(alternative)
+		c.checkMisspeltKeys(alternative)
 	}
 	return c.findings
 }
 
 var healthKeys = []string{"state", "healthy", "message", "reasons"}
 
-func (c *shapeChecker) checkReasons(form shape.Alternative) {
-	for _, a := range shape.Attribute(form.Node, "reasons") {
+// checkReasons reports literals that make reasons other than a list of strings, without advice or
+// edits.
+func (c *shapeChecker) checkReasons(alternative shape.Alternative) {
+	for _, a := range shape.Attribute(alternative.Node, "reasons") {
 		if isScalarLiteral(a.Expr) {
 			c.report(a, "health.reasons must be a list of strings", "", "")
 			continue
@@ -82,8 +86,8 @@ func (c *shapeChecker) checkReasons(form shape.Alternative) {
 }
 
 // checkMisspeltKeys reports misspelt optional keys, which the controller would ignore.
-func (c *shapeChecker) checkMisspeltKeys(form shape.Alternative) {
-	o, ok := form.Expr.(*hclsyntax.ObjectConsExpr)
+func (c *shapeChecker) checkMisspeltKeys(alternative shape.Alternative) {
+	o, ok := alternative.Expr.(*hclsyntax.ObjectConsExpr)
 	if !ok {
 		return
 	}
@@ -92,12 +96,11 @@ func (c *shapeChecker) checkMisspeltKeys(form shape.Alternative) {
 			continue
 		}
 		if written, expr := similarKey(o, key, healthKeys); expr != nil {
-			c.report(form.At(expr), "health has no key "+written+": it is ignored, "+key+" is probably meant", "rename the key to "+key, "")
+			c.report(alternative.At(expr), "health has no key "+written+": it is ignored, "+key+" is probably meant", "rename the key to "+key, "")
 		}
 	}
 }
 
-// similarKey finds a key of o that is not in known and resembles key.
 func similarKey(o *hclsyntax.ObjectConsExpr, key string, known []string) (string, hclsyntax.Expression) {
 	for _, item := range o.Items {
 		name := module.KeyText(item.KeyExpr)

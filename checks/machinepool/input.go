@@ -98,7 +98,6 @@ func variableBlockText(want contract.Input) string {
 	return text + "}\n"
 }
 
-// constantValue evaluates an argument. ok is false if it is absent or not constant.
 func constantValue(a *hclsyntax.Attribute) (v cty.Value, ok bool) {
 	if a == nil {
 		return cty.NilVal, false

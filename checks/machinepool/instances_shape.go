@@ -42,12 +42,12 @@ func checkInstancesShape(in *Input, out *model.Sink) {
 		return
 	}
 	c := &shapeChecker{in: in, subject: "output." + contract.Instances, fallback: value.Expr.Range()}
-	for _, form := range shape.Alternatives(value) {
-		if isMap(form.Expr) {
-			c.report(form, "instances must be a list of objects, not a map", "", "")
+	for _, alternative := range shape.Alternatives(value) {
+		if isMap(alternative.Expr) {
+			c.report(alternative, "instances must be a list of objects, not a map", "", "")
 			continue
 		}
-		for _, e := range shape.Elements(form.Node) {
+		for _, e := range shape.Elements(alternative.Node) {
 			c.checkInstance(e)
 		}
 	}

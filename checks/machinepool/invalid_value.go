@@ -67,7 +67,7 @@ func outputSchemas(c contract.Contract) map[string]valueSchema {
 func checkOutputValues(in *Input, s *scenario) *violation {
 	scenarios := in.scenarios()
 	for _, o := range in.Contract.Outputs {
-		if first := scenarios.succeeding[0]; s != first && s.SharesOutput(o.Name, first.Run) {
+		if first := scenarios.succeeding[0]; s != first && s.HasSameOutputAs(o.Name, first.Run) {
 			continue // The same value was checked in the first scenario.
 		}
 		problem := scenarios.outputSchemas[o.Name].problem(o.Name, s.Output(o.Name))

@@ -25,17 +25,17 @@ func poolLabelsMismatch() Rule {
 			Source: "CAPTF MachinePool role, node_labels (input)",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("--node-labels=${labels}", "--node-labels=node-role.kubernetes.io/worker=,${labels}")},
 		},
-		Check: notingBlindSpot(labelsAspect, reportFirstViolation(eachUserData(checkNoRestrictedLabelAdded), eachUserData(checkLabelsArrive))),
+		Check: withNoteIfUncheckable(labelsAspect, reportFirstViolation(eachUserData(checkNoRestrictedLabelAdded), eachUserData(checkLabelsArrive))),
 	}
 }
 
 // checkNoRestrictedLabelAdded finds a restricted label that the module itself adds to the user data of
 // a scenario (a set of sample inputs).
 func checkNoRestrictedLabelAdded(_ *Input, s *scenario, data *userData) *violation {
-	if s.topic == restrictedLabel {
+	if s.topic == restrictedLabelTopic {
 		return nil // pool/labels-restricted covers restricted labels in the input.
 	}
-	for _, key := range data.labelKeys {
+	for _, key := range data.kubeletLabelKeys {
 		if !wellknown.KubeletMaySetLabel(key) {
 			return data.violation("registers the restricted label %s, with which no kubelet starts", key).withAdvice("remove the label %s", key)
 		}
@@ -43,19 +43,19 @@ func checkNoRestrictedLabelAdded(_ *Input, s *scenario, data *userData) *violati
 	return nil
 }
 
-// mayRegisterLabels matches lower-case text, other than "kubelet", that may pass labels to the kubelet.
-var mayRegisterLabels = regexp.MustCompile(`node.?label|rke2|k3s|\.sh\b|--\S*label`)
+// kubeletLabelHints matches lower-case text, other than "kubelet", that may pass labels to the kubelet.
+var kubeletLabelHints = regexp.MustCompile(`node.?label|rke2|k3s|\.sh\b|--\S*label`)
 
 var writesLabelsToFile = regexp.MustCompile(`write_files|` + sampleLabelKey + `.*>`)
 
 // labelsAreOnlyStored reports whether user data writes the labels to a file that nothing seems to pass
 // to the kubelet.
-func labelsAreOnlyStored(code string) bool {
-	lower := strings.ToLower(code)
-	if strings.Contains(lower, "kubelet") || mayRegisterLabels.MatchString(lower) {
+func labelsAreOnlyStored(userData string) bool {
+	lower := strings.ToLower(userData)
+	if strings.Contains(lower, "kubelet") || kubeletLabelHints.MatchString(lower) {
 		return false
 	}
-	return writesLabelsToFile.MatchString(code)
+	return writesLabelsToFile.MatchString(userData)
 }
 
 func checkLabelsArrive(in *Input, s *scenario, data *userData) *violation {
@@ -69,7 +69,7 @@ func checkLabelsArrive(in *Input, s *scenario, data *userData) *violation {
 // labelsProblem describes how the user data fails to pass node_labels to the kubelet, or returns "".
 func labelsProblem(in *Input, s *scenario, data *userData) string {
 	labels := s.Inputs[contract.NodeLabels].AsValueMap()
-	if len(labels) == 0 || s.topic == restrictedLabel {
+	if len(labels) == 0 || s.topic == restrictedLabelTopic {
 		return ""
 	}
 	if isManagedNodePool(data.pool) {
@@ -85,11 +85,13 @@ func labelsProblem(in *Input, s *scenario, data *userData) string {
 		}
 	}
 
+	// If no label is visible, they may all arrive in a way that lint cannot see.
 	if len(missing) == len(labels) && !in.canOnlyArriveInUserData(data, contract.NodeLabels) {
 		return ""
 	}
 	if len(missing) > 0 {
-		// A condition whose value is unknown may reject these inputs.
+		// A condition whose value is unknown may reject the labels, or an unusual payload such as
+		// Ignition.
 		if s.mayReject(contract.NodeLabels) || s.mayReject(contract.BootstrapData) && !s.topic.appliesToEveryPool() {
 			return ""
 		}
@@ -106,21 +108,21 @@ var quotedValue = regexp.MustCompile(sampleLabelKey + `(=|=` + sampleLabelValue 
 
 // labelFlagsProblem describes how --node-labels differs from the key=value pairs. It returns "" if they
 // agree, or if the shell computes the value.
-func labelFlagsProblem(code string, pairs []string) string {
-	flags := strings.Join(userdata.LabelFlags(code), ",")
+func labelFlagsProblem(userData string, pairs []string) string {
+	flags := strings.Join(userdata.LabelFlags(userData), ",")
 	if flags == "{" || flags == "[" {
 		return "passes JSON to --node-labels"
 	}
-	if strings.ContainsAny(flags, "$%`"+trial.UnknownMark) || quotedValue.MatchString(code) {
+	if strings.ContainsAny(flags, "$%`"+trial.UnknownMark) || quotedValue.MatchString(userData) {
 		return ""
 	}
 	if !strings.Contains(flags, sampleLabelKey) {
-		return ""
+		return "" // The labels are passed in another way.
 	}
 
 	var entries []string
 	for entry := range strings.SplitSeq(flags, ",") {
-		entries = append(entries, strings.TrimRight(entry, ";)]|/#&"))
+		entries = append(entries, strings.TrimRight(entry, ";)]|/#&")) // Drop the shell or sed syntax after it.
 	}
 	for _, pair := range pairs {
 		if !slices.Contains(entries, pair) {

@@ -41,7 +41,7 @@ var shellFilter = regexp.MustCompile(`(\b(e?grep|sed|awk|jq) |=~).*kubernetes(\W
 
 func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
 	scenarios := in.scenarios()
-	for _, s := range withTopic(scenarios.all, restrictedLabel) {
+	for _, s := range scenariosWithTopic(scenarios.all, restrictedLabelTopic) {
 		if !in.restrictedLabelReachesKubelet(s, pool) {
 			continue
 		}
@@ -68,11 +68,12 @@ func (in *Input) restrictedLabelReachesKubelet(s *scenario, pool *flow.Node) boo
 
 	key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
 	data := scenarios.userData(s, pool)
-	withAllowedLabels := scenarios.userData(withTopic(scenarios.all, someLabels)[0], pool)
+	labelsScenario := scenariosWithTopic(scenarios.all, someLabelsTopic)[0]
+	withAllowedLabels := scenarios.userData(labelsScenario, pool)
 	switch {
-	case slices.Contains(withAllowedLabels.labelKeys, sampleLabelKey):
+	case slices.Contains(withAllowedLabels.kubeletLabelKeys, sampleLabelKey):
 		// The kubelet's labels are visible, so a copy elsewhere, as in the metadata, does not count.
-		return slices.Contains(data.labelKeys, key)
+		return slices.Contains(data.kubeletLabelKeys, key)
 	case strings.Contains(data.withoutComments, key) && strings.Contains(data.withoutComments, restrictedValue):
 		return true
 	case strings.Contains(withAllowedLabels.withoutComments, sampleLabelKey):
@@ -81,8 +82,9 @@ func (in *Input) restrictedLabelReachesKubelet(s *scenario, pool *flow.Node) boo
 	return in.labelFlowsToInstances(pool, key)
 }
 
-// labelFlowsToInstances tracks one label statically. The sample change alters its key too, since a
-// filter may look only at keys.
+// labelFlowsToInstances reports whether the static analysis finds one label in the user data. Pairs
+// holds the labels before and after a sample change, which alters the key too, since a filter may look
+// only at keys. Mark is the text that must arrive.
 func (in *Input) labelFlowsToInstances(pool *flow.Node, key string) bool {
 	if labelDelivery(in.allInputsFlow(), pool).Certainty == flow.No {
 		return false

@@ -53,11 +53,11 @@ func (s *scenario) liveMembers() []trial.Member {
 // seesSimulatedCloud reports whether the module's outputs can reflect the scenario's simulated
 // instances.
 func (in *Input) seesSimulatedCloud(s *scenario) bool {
-	if s.topic == noDomains || len(in.poolResources()) == 0 {
+	if s.topic == noDomainsTopic || len(in.poolResources()) == 0 {
 		return false
 	}
-	// A stand-in is a group that is assumed to exist although its count is unknown.
-	if s.hasStandIns && slices.ContainsFunc(in.poolResources(), isScalingGroup) {
+	// The group is assumed to exist, and so to hold the simulated instances.
+	if s.assumesUnknownBlocksExist && slices.ContainsFunc(in.poolResources(), isScalingGroup) {
 		return true
 	}
 	groupIsSimulated := s.Platform() != nil
@@ -70,7 +70,7 @@ func (in *Input) usesFewerZones(s *scenario) bool {
 	if pool == nil || !isScalingGroup(pool) {
 		return false
 	}
-	placement := s.placement(pool)
+	placement := s.placementOf(pool)
 	return placement != nil && distinctCountUpperBound(placement.entries) < len(knownStrings(s.Inputs[failureDomains]))
 }
 
@@ -86,7 +86,7 @@ func (in *Input) hardcodedZones(scenarios *scenarioSet) []string {
 	if pool == nil {
 		return nil
 	}
-	placement := base.placement(pool)
+	placement := base.placementOf(pool)
 	if placement == nil {
 		return nil
 	}
@@ -94,7 +94,7 @@ func (in *Input) hardcodedZones(scenarios *scenarioSet) []string {
 	// Put all instances into each zone in turn, and see whether the module lists them.
 	var listed []string
 	for _, zone := range scenarios.zones {
-		run := scenarios.baseRun.With(nil, *runningCloud(usualReplicas, usualReplicas, []string{zone}))
+		run := scenarios.baseRun.With(nil, *runningCloud(typicalReplicas, typicalReplicas, []string{zone}))
 		if len(knownStrings(run.Output(contract.ProviderIDList))) > 0 {
 			listed = append(listed, zone)
 		} else if slices.Contains(placement.entries, zone) {
@@ -112,7 +112,7 @@ func (in *Input) hardcodedZones(scenarios *scenarioSet) []string {
 func (in *Input) setsOwnProviderID() bool {
 	scenarios := in.scenarios()
 	return slices.ContainsFunc(in.poolResources(), func(pool *flow.Node) bool {
-		code := scenarios.userData(scenarios.usual, pool).withoutComments
+		code := scenarios.userData(scenarios.typicalPool, pool).withoutComments
 		return strings.Contains(code, "provider-id") || strings.Contains(code, "providerID")
 	})
 }

@@ -35,6 +35,8 @@ func poolMembersFiltered() Rule {
 	}
 }
 
+// filteredFinding reports a for expression's condition, or a data source (r.Source), that omits the
+// states r.Missing.
 func (in *Input) filteredFinding(r flow.Restriction) model.Finding {
 	missing := strings.Join(r.Missing, ", ")
 	if r.Source == nil {
@@ -55,6 +57,8 @@ func (in *Input) filteredFinding(r flow.Restriction) model.Finding {
 	}
 	f := newFinding(r.At, r.Source.Address(), "%s %s and leaves out %s: Cluster API deletes the Nodes of instances that leave provider_id_list", r.Source.Address(), what, missing)
 
+	// members.States is the data source's argument that selects states. Any other place is a filter
+	// block.
 	members := r.Source.Row().Members
 	if !r.Default && r.At != r.Source.RangeOf(members.States) {
 		return withAdvice(f, "remove this filter")

@@ -22,19 +22,20 @@ func outputMembersMismatch() Rule {
 			Source: "CAPTF MachinePool role, provider_id_list rule 1",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("sort(local.ids)", "sort(slice(local.ids, 0, min(length(local.ids), var.replicas)))")},
 		},
-		Check: notingBlindSpot(membersAspect, reportFirstViolation(checkLiveInstancesListed, checkLargePoolListed, checkOnlyOwnInstancesListed)),
+		Check: withNoteIfUncheckable(membersAspect, reportFirstViolation(checkLiveInstancesListed, checkLargePoolListed, checkOnlyOwnInstancesListed)),
 	}
 }
 
 // checkLiveInstancesListed compares the length of provider_id_list with the live instances of a
 // scenario (sample inputs with a simulated cloud).
 func checkLiveInstancesListed(in *Input, s *scenario) *violation {
-	if s.topic == noDomains {
-		return nil // the module chose the zones, and may look only there
+	// Without failure domains, the module chooses the zones, and may look for instances only there.
+	if s.topic == noDomainsTopic {
+		return nil
 	}
 
 	live := len(s.liveMembers())
-	uncertain := s.GuessesMembers(contract.ProviderIDList)
+	uncertain := s.DependsOnGuessedMembers(contract.ProviderIDList)
 	if s.Platform() == nil {
 		// There is no group to simulate. Count the single machines instead.
 		pools := in.poolResources()
@@ -73,14 +74,16 @@ var mayTruncateList = regexp.MustCompile(`slice\(|chunklist\(| if \w+ <`)
 func checkLargePoolListed(in *Input, s *scenario) *violation {
 	const size = 1001
 
-	if s.topic != usualPool || s.Platform() == nil {
+	if s.topic != typicalPoolTopic || s.Platform() == nil {
 		return nil
 	}
 	if !in.anyFileMatches(mayTruncateList) {
 		return nil
 	}
 
-	large := replicasScenario(otherSize, size)
+	large := replicasScenario(otherSizeTopic, size)
+	// Use an evaluator of its own, so that the large pool does not exhaust the step budget of the other
+	// scenarios.
 	separate := scenarioSet{sampleValues: in.scenarios().sampleValues, evaluator: trial.New(in.Module, in.Contract)}
 	separate.baseRun = separate.evaluator.Start(s.Inputs, trial.Cloud{})
 	separate.start(large)
@@ -97,7 +100,7 @@ var poolTag = regexp.MustCompile(`(?i)group|pool|name`)
 
 // checkOnlyOwnInstancesListed finds a query that selects the instances of every pool in the cluster.
 func checkOnlyOwnInstancesListed(in *Input, s *scenario) *violation {
-	if s.topic != usualPool {
+	if s.topic != typicalPoolTopic {
 		return nil
 	}
 	list, declared := in.outputExpr(contract.ProviderIDList)
@@ -109,6 +112,7 @@ func checkOnlyOwnInstancesListed(in *Input, s *scenario) *violation {
 		return nil
 	}
 
+	// The query is at fault if it names the sample cluster, and has nothing that may identify the pool.
 	address := source.Address()
 	query := s.argumentText(address, "filter", "instance_tags")
 	if strings.Contains(query, trial.UnknownMark) || strings.Contains(query, samplePool) {

@@ -38,7 +38,7 @@ func checkMovingValue(in *Input, pool *flow.Node, out *model.Sink) {
 	reportedElsewhere := in.mechanismsReportedElsewhere(pool)
 	undecided := false
 	for _, r := range rolls {
-		needsRestart := negate(r.Live)
+		needsRestart := negate(r.Live) // Live: running instances adopt the change.
 		certainty := min(r.Certainty, needsRestart)
 		if certainty == flow.No || slices.Contains(reportedElsewhere, mechanismOf(pool, r)) {
 			continue

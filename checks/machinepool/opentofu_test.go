@@ -107,7 +107,7 @@ func TestIntegrationOpenTofu(t *testing.T) {
 	}
 
 	failures, values := 0, 0
-	for _, topic := range []topic{zeroReplicas, autoscaled, noDomains, nullVersion, suffixedVersion, someLabels, gzipPayload} {
+	for _, topic := range []topic{zeroReplicasTopic, autoscaledTopic, noDomainsTopic, nullVersionTopic, suffixedVersionTopic, someLabelsTopic, gzipPayloadTopic} {
 		files := map[string]string{}
 		for n := range 120 {
 			name := fmt.Sprint("x", n)
@@ -117,7 +117,7 @@ func TestIntegrationOpenTofu(t *testing.T) {
 		}
 
 		in := input(t, base+strings.Join(slices.Collect(maps.Values(files)), ""), module.OpenTofu)
-		s := withTopic(in.scenarios().all, topic)[0]
+		s := scenariosWithTopic(in.scenarios().all, topic)[0]
 		failed, outputs := applyWithOpenTofu(t, program, in.Module.Tree, s.Inputs)
 
 		broken := map[string]bool{}

@@ -22,21 +22,21 @@ func outputRules() []Rule {
 		outputRequired(),
 		outputHealth(),
 		outputReserved(),
-		notingUnknownFunctions(contract.ProviderIDList, outputProviderIDListShape()),
+		withNoteIfFunctionUnknown(contract.ProviderIDList, outputProviderIDListShape()),
 		outputProviderIDOrder(),
 		outputProviderIDFormat(),
-		notingUnknownFunctions(contract.Health, outputHealthShape()),
-		notingUnknownFunctions(contract.Health, outputHealthConstant()),
+		withNoteIfFunctionUnknown(contract.Health, outputHealthShape()),
+		withNoteIfFunctionUnknown(contract.Health, outputHealthConstant()),
 		outputHealthPending(),
-		notingUnknownFunctions(contract.Instances, outputInstancesShape()),
+		withNoteIfFunctionUnknown(contract.Instances, outputInstancesShape()),
 		outputNullLiteral(),
-		notingUnknownFunctions(contract.Replicas, outputReplicasSource()),
+		withNoteIfFunctionUnknown(contract.Replicas, outputReplicasSource()),
 	})
 }
 
-// notingUnknownFunctions extends a rule about an output with a not-evaluated note if the output's value
+// withNoteIfFunctionUnknown extends a rule about an output with a not-evaluated note if the output's value
 // comes from an unknown function.
-func notingUnknownFunctions(name string, r Rule) Rule {
+func withNoteIfFunctionUnknown(name string, r Rule) Rule {
 	check := r.Check
 	r.Check = func(in *Input, out *model.Sink) {
 		check(in, out)
@@ -44,8 +44,8 @@ func notingUnknownFunctions(name string, r Rule) Rule {
 		if !ok {
 			return
 		}
-		for _, form := range shape.Alternatives(value) {
-			if call, ok := form.Expr.(*hclsyntax.FunctionCallExpr); ok && !module.KnownFunction(call.Name) {
+		for _, alternative := range shape.Alternatives(value) {
+			if call, ok := alternative.Expr.(*hclsyntax.FunctionCallExpr); ok && !module.KnownFunction(call.Name) {
 				out.Skip(unknownValueNote(flow.Open{Function: call.Name + "()"}))
 			}
 		}
@@ -53,8 +53,8 @@ func notingUnknownFunctions(name string, r Rule) Rule {
 	return r
 }
 
-// outputExpr returns the expression of an output. ok is false if the output is missing, has no value,
-// or is always null, which output/null-literal reports.
+// outputExpr returns the expression of an output with its module. ok is false if the output is missing,
+// has no value, or is always null, which output/null-literal reports.
 func (in *Input) outputExpr(name string) (n shape.Node, ok bool) {
 	o := in.Module.Output(name)
 	if o == nil || o.Value == nil {
@@ -66,13 +66,13 @@ func (in *Input) outputExpr(name string) (n shape.Node, ok bool) {
 
 // alwaysNull reports whether every alternative of a value, such as each branch, is a literal null.
 func alwaysNull(n shape.Node) bool {
-	forms := shape.Alternatives(n)
-	return len(forms) > 0 && allNull(forms)
+	alternatives := shape.Alternatives(n)
+	return len(alternatives) > 0 && allNull(alternatives)
 }
 
-func allNull(forms []shape.Alternative) bool {
-	return !slices.ContainsFunc(forms, func(form shape.Alternative) bool {
-		v, ok := literalValue(form.Expr)
+func allNull(alternatives []shape.Alternative) bool {
+	return !slices.ContainsFunc(alternatives, func(alternative shape.Alternative) bool {
+		v, ok := literalValue(alternative.Expr)
 		return !ok || !v.IsNull()
 	})
 }
@@ -104,13 +104,13 @@ func missingOutputFinding(in *Input, want contract.Output, format string, args .
 	if want.Skeleton == "" {
 		return withAdvice(f, "declare the output")
 	}
-	text := "output \"" + want.Name + "\" {\n  value = " + in.skeletonValue(want) + "\n}\n"
+	text := "output \"" + want.Name + "\" {\n  value = " + in.placeholderOutputValue(want) + "\n}\n"
 	return withFix(f, "declare the output", fix.Append(in.fileOf(at), text))
 }
 
-// skeletonValue returns a first value for a missing output. For replicas, it is the desired count of
+// placeholderOutputValue returns a first value for a missing output. For replicas, it is the desired count of
 // the only scaling group.
-func (in *Input) skeletonValue(want contract.Output) string {
+func (in *Input) placeholderOutputValue(want contract.Output) string {
 	pools := in.poolResources()
 	if want.Name != contract.Replicas || len(pools) != 1 || !isScalingGroup(pools[0]) {
 		return want.Skeleton

@@ -14,7 +14,7 @@ import (
 )
 
 // poolResources returns the resources that provide the pool's instances: scaling groups of a known
-// type, and single machines whose count depends on var.replicas.
+// type, and single machines whose count or for_each (their Presence) depends on var.replicas.
 func (in *Input) poolResources() []*flow.Node {
 	if in.cachedPoolResources != nil {
 		return in.cachedPoolResources
@@ -136,7 +136,9 @@ func unknownTypeNote(n *flow.Node) model.NotEvaluated {
 	}
 }
 
-// unverifiedTypeNote explains why the built-in facts about a resource type may not apply.
+// unverifiedTypeNote explains why the built-in facts about a resource type may not apply. File holds
+// those facts for the provider, and Release the major versions that both the facts and the module's
+// constraint cover.
 func unverifiedTypeNote(n *flow.Node) model.NotEvaluated {
 	u := unknownTypeNote(n)
 	typ, file, release := n.Resource().Type, n.File(), n.Release()

@@ -39,8 +39,8 @@ func checkProviderIDFormat(in *Input, out *model.Sink) {
 
 	const subject = "output." + contract.ProviderIDList
 	idFormat := cloud.ID
-	advice := "use the form " + idFormat.Form
-	evaluatedIDs := knownStrings(in.withStandIns(in.scenarios().usual).Output(contract.ProviderIDList))
+	advice := "use the form " + idFormat.Example
+	evaluatedIDs := knownStrings(in.assumingUnknownBlocksExist(in.scenarios().typicalPool).Output(contract.ProviderIDList))
 
 	// Check the source first: it has positions, and prefixes that the sample inputs do not reach.
 	elementExprs := shape.Elements(list)
@@ -52,7 +52,7 @@ func checkProviderIDFormat(in *Input, out *model.Sink) {
 		}
 
 		f := newExprFinding(a.Node, list.Expr.Range(), subject,
-			"provider IDs begin with %q, but Nodes of this cloud have the form %s: a Node whose id differs is never recognised", prefix, idFormat.Form)
+			"provider IDs begin with %q, but Nodes of this cloud have the form %s: a Node whose id differs is never recognised", prefix, idFormat.Example)
 		used := len(elementExprs) == 1 || slices.ContainsFunc(evaluatedIDs, func(id string) bool { return strings.HasPrefix(id, prefix) })
 		if !used || in.prefixMayBeIntended(prefix) {
 			f.Severity = model.Info
@@ -64,8 +64,10 @@ func checkProviderIDFormat(in *Input, out *model.Sink) {
 		return
 	}
 
+	// No prefix in the source is wrong, so check the known beginning of an ID that the module computes
+	// for sample inputs.
 	if beginning, _, _ := strings.Cut(evaluatedIDs[0], trial.UnknownMark); !idFormat.MayStartWith(beginning) {
-		f := newFinding(list.Expr.Range(), subject, "provider IDs lack %q: Nodes of this cloud have the form %s, so none of them is ever recognised", idFormat.Prefix, idFormat.Form)
+		f := newFinding(list.Expr.Range(), subject, "provider IDs lack %q: Nodes of this cloud have the form %s, so none of them is ever recognised", idFormat.Prefix, idFormat.Example)
 		if in.prefixMayBeIntended(beginning) {
 			f.Severity = model.Warning
 		}

@@ -38,7 +38,7 @@ func checkProviderIDList(in *Input, out *model.Sink) {
 	switch o := shape.OrderOf(list); {
 	case o.Order == shape.Unstable && !o.Distinct:
 		f.Message = "provider_id_list keeps the order of the cloud API's response, which can differ between refreshes"
-	case o.Named && (o.Order == shape.Stable || o.Distinct):
+	case o.Named && (o.Order == shape.Stable || o.Distinct): // Named: the order comes from a local or other reference.
 		f.Severity = model.Info
 		f.Message = "provider_id_list is sorted in the value that it references: that is correct, but tfcapi-lint checks only this expression and warns"
 	default:

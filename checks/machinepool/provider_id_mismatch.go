@@ -23,14 +23,15 @@ func outputProviderIDMismatch() Rule {
 			Source: "CAPTF MachinePool role, provider_id_list rule 2",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("${data.aws_instance.member[id].availability_zone}", "${local.domains[0]}")},
 		},
-		Check: notingBlindSpot(providerIDsAspect, reportFirstViolation(checkIDsMatchNodes, checkInstancesAreListed)),
+		Check: withNoteIfUncheckable(providerIDsAspect, reportFirstViolation(checkIDsMatchNodes, checkInstancesAreListed)),
 	}
 }
 
-// checkIDsMatchNodes compares provider_id_list with the IDs of the simulated Nodes in the usual
-// scenario.
+// checkIDsMatchNodes compares provider_id_list with the IDs of the simulated Nodes in the scenario
+// (evaluation with sample inputs) of a typical pool. A platform describes the IDs of one kind of group
+// or machine.
 func checkIDsMatchNodes(in *Input, s *scenario) *violation {
-	if s.topic != usualPool {
+	if s.topic != typicalPoolTopic {
 		return nil
 	}
 	nodes, _ := in.simulatedNodes(s)
@@ -40,7 +41,7 @@ func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 	platform := cmp.Or(s.Platform(), table.PlatformOf(in.poolResources()[0].Resource().Type))
 	isOtherPlatform := func(n *flow.Node) bool { return table.PlatformOf(n.Resource().Type) != platform }
 	if s.Platform() == nil && slices.ContainsFunc(in.poolResources(), isOtherPlatform) {
-		return nil
+		return nil // Machines of several kinds have IDs of different forms.
 	}
 
 	for _, id := range knownStrings(s.Output(contract.ProviderIDList)) {
@@ -59,7 +60,7 @@ func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 // zones, and the module is not known to spread its group over the simulated ones.
 func (in *Input) matchesInAnotherZone(s *scenario, id string, nodes []trial.Node) bool {
 	pool := in.onlyPoolResource(s)
-	if pool == nil || s.placement(pool) != nil && !in.usesFewerZones(s) {
+	if pool == nil || s.placementOf(pool) != nil && !in.usesFewerZones(s) {
 		return false
 	}
 	for _, zone := range in.scenarios().zones {
@@ -97,11 +98,11 @@ func knownSuffix(text string) string {
 }
 
 func checkInstancesAreListed(in *Input, s *scenario) *violation {
-	if s.topic != usualPool {
+	if s.topic != typicalPoolTopic {
 		return nil
 	}
 	listed := knownStrings(s.Output(contract.ProviderIDList))
-	if len(listed) != usualReplicas {
+	if len(listed) != typicalReplicas {
 		return nil
 	}
 

@@ -103,7 +103,6 @@ func unconstrained(root *module.Module) []providerUse {
 	return out
 }
 
-// providerName is the local name of a resource's provider.
 func providerName(r *module.Resource) string {
 	if r.Provider != "" {
 		name, _, _ := strings.Cut(r.Provider, ".")

@@ -30,7 +30,8 @@ func poolReplicasFeedback() Rule {
 }
 
 // replicasTaint reports whether an argument of n other than its desired count depends on var.replicas.
-// If n is conditional, only a case in which it exists counts.
+// If n is conditional, it is analyzed again with outcomes of the conditions (a case) under which it
+// exists.
 func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint, dependsOnReplicas bool) {
 	if !n.Managed() {
 		return taint, false

@@ -34,7 +34,7 @@ func checkReplicasOutput(in *Input, s *scenario) *violation {
 		return nil
 	}
 
-	if s.topic == cloudChanged {
+	if s.topic == cloudChangedTopic {
 		return nil
 	}
 	if listed, _ := trial.ListLength(s.Output(contract.ProviderIDList)); got != listed && listed > 0 {

@@ -47,7 +47,6 @@ func checkReplicasSource(in *Input, out *model.Sink) {
 	out.Report(withAdvice(f, in.replicasAdvice()))
 }
 
-// replicasAdvice names the attribute that has the desired count.
 func (in *Input) replicasAdvice() string {
 	for _, pool := range in.poolResources() {
 		if hasDesiredCount(pool) {
@@ -60,21 +59,21 @@ func (in *Input) replicasAdvice() string {
 // replicasSourceProblem describes what is wrong with one alternative of the replicas output. It returns
 // "" if that reads the cloud or cannot be followed.
 func (in *Input) replicasSourceProblem(n shape.Node) string {
-	s := in.allInputsFlow().SourcesOf(n)
+	references := in.allInputsFlow().SourcesOf(n)
 	call, isCall := n.Expr.(*hclsyntax.FunctionCallExpr)
-	onlyReplicas := len(s.Nodes) == 0 && slices.Equal(s.Inputs, []string{contract.Replicas})
+	onlyReplicas := len(references.Nodes) == 0 && slices.Equal(references.Inputs, []string{contract.Replicas})
 	isLength := isCall && call.Name == "length"
 
 	switch {
-	case s.Unknown:
+	case references.Unknown:
 		return ""
 	case onlyReplicas && !slices.ContainsFunc(in.poolResources(), isScalingGroup):
 		return "" // without a scaling group, the input is the desired capacity
-	case len(s.Nodes) == 0 && len(s.Inputs) > 0:
+	case len(references.Nodes) == 0 && len(references.Inputs) > 0:
 		return "repeats an input"
-	case len(s.Nodes) == 0:
+	case len(references.Nodes) == 0:
 		return "is a constant"
-	case isLength && s.Single: // Counting repeated managed resources would be right.
+	case isLength && references.Single: // Counting repeated managed resources would be right.
 		return "counts instances"
 	}
 	return ""

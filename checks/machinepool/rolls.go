@@ -10,8 +10,8 @@ import (
 )
 
 // possibleRolls returns the ways in which a change of an input may replace or restart the pool's
-// instances. It starts with the cheap analysis of all inputs, and confirms the result by analyzing this
-// input alone.
+// instances. It starts with the cheap analysis of many inputs (Among), and confirms the result with
+// that of this input alone (Of).
 func (in *Input) possibleRolls(pool *flow.Node, input string) []flow.Roll {
 	shared := in.dataFlow().Among(input)
 	out := shared.Rolls(shared.Node(pool.Address()), input)
@@ -20,7 +20,7 @@ func (in *Input) possibleRolls(pool *flow.Node, input string) []flow.Roll {
 		view := in.dataFlow().Of(input)
 		out = view.Rolls(view.Node(pool.Address()), input)
 	}
-	// A change that instances adopt while running is not a rollout.
+	// A change that instances adopt while running (Live) is not a rollout.
 	for i, r := range out {
 		out[i].Certainty = min(r.Certainty, negate(r.Live))
 	}
@@ -54,6 +54,8 @@ func forbidRollOn(input, harm string, hasOwnRule func(r flow.Roll) bool) func(*I
 	})
 }
 
+// rollFinding reports a roll with its chain of references. It names the changes that spare running
+// instances, if any.
 func rollFinding(pool *flow.Node, r flow.Roll, input, harm string) model.Finding {
 	effect := r.Path[len(r.Path)-1].Text
 	mayKeepInstances := r.Kept != flow.No

@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// inPlaceAdvice says how to keep a change of an input from rolling the pool in the way that r
-// describes.
+// inPlaceAdvice says how to keep a change of an input from rolling the pool. r.Path is the chain of
+// references from the input to the rollout, and Row holds the built-in facts about a resource type.
 func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) string {
 	isStartupInput := input == contract.BootstrapData || input == contract.NodeLabels
 	if isManagedNodePool(pool) && isStartupInput {
@@ -85,8 +85,8 @@ func noRollSettingsAdvice(group *flow.Node) string {
 	}
 
 	if cloud := table.CloudOf(group.Resource().Type); cloud != nil {
-		for _, argument := range sortedKeys(cloud.InPlace) {
-			value := cloud.InPlace[argument]
+		for _, argument := range sortedKeys(cloud.SettingsAgainstRolls) {
+			value := cloud.SettingsAgainstRolls[argument]
 			if group.Meets(provider.Need{Argument: argument, In: []string{value}, Default: value}) != flow.Yes {
 				missing = append(missing, argument+" = "+strconv.Quote(value))
 			}

@@ -65,7 +65,6 @@ var rules = sync.OnceValue(func() []Rule {
 	return slices.Concat(inputRules(), outputRules(), poolRules(), scenarioRules(), moduleRules(), policyRules())
 })
 
-// withPassingExample sets files as the passing example of each rule that has none.
 func withPassingExample(files string, rules []Rule) []Rule {
 	for i := range rules {
 		if rules[i].Passes.Files == "" {

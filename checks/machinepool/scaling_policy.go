@@ -33,8 +33,8 @@ func poolScalingPolicy() Rule {
 	}
 }
 
-// mayBeScaled reports whether something can change the size of a group while
-// autoscaling is on. That includes what lint cannot look into.
+// mayBeScaled reports whether a setting of the group, a scaler, or something that lint cannot look into
+// (an unknown resource type or a remote module) can change its size while autoscaling is on.
 func (in *Input) mayBeScaled(group *flow.Node) bool {
 	for _, need := range group.Row().Scaling.AnyOf {
 		if group.Meets(need) != flow.No {

@@ -23,14 +23,14 @@ import (
 type scenarioSet struct {
 	sampleValues
 	evaluator *trial.Evaluator
-	// baseRun has the usual inputs, of which each scenario changes some.
+	// baseRun has the inputs of the typical pool, of which each scenario changes some.
 	baseRun *trial.Run
-	// standInRun is baseRun with stand-ins for unknown blocks. It is created on first use.
+	// standInRun is baseRun with one instance assumed for each block of unknown count. It is created on
+	// first use.
 	standInRun    *trial.Run
 	outputSchemas map[string]valueSchema
 	all           []*scenario
-	// usual is the scenario of a typical pool.
-	usual *scenario
+	typicalPool   *scenario
 	// succeeding are the scenarios in which the apply is not known to fail.
 	succeeding     []*scenario
 	violationCache map[*[]scenarioCheck]*violation
@@ -49,15 +49,15 @@ func (in *Input) scenarios() *scenarioSet {
 	set := &scenarioSet{sampleValues: in.chooseSampleValues(), outputSchemas: outputSchemas(in.Contract), decoded: map[string]*decodedText{}}
 	set.violationCache = map[*[]scenarioCheck]*violation{}
 	set.evaluator = trial.New(in.Module, in.Contract)
-	set.baseRun = set.evaluator.Start(set.usualInputs(in.Module), trial.Cloud{})
+	set.baseRun = set.evaluator.Start(set.typicalInputs(in.Module), trial.Cloud{})
 	set.stores = lists.Filter(in.managedResources(), func(n *flow.Node) bool { return n.Kind() == provider.Store })
 	set.hardcodedZones = in.hardcodedZones(set)
 	set.all = set.newScenarios()
-	set.usual = set.all[0]
+	set.typicalPool = set.all[0]
 	for _, s := range set.all {
 		set.start(s)
 	}
-	set.sites = sync.OnceValue(set.usual.Sites)
+	set.sites = sync.OnceValue(set.typicalPool.Sites)
 	set.succeeding = lists.Filter(set.all, set.applySucceeds)
 
 	in.cachedScenarios = set
@@ -89,31 +89,30 @@ func knownStrings(list cty.Value) []string {
 	return lists.Map(items, trial.KnownText)
 }
 
-func withTopic(list []*scenario, topics ...topic) []*scenario {
+func scenariosWithTopic(list []*scenario, topics ...topic) []*scenario {
 	return lists.Filter(list, func(s *scenario) bool { return slices.Contains(topics, s.topic) })
 }
 
-// failsInUsualScenario reports whether f also occurs for the usual pool. Its cause is then a sample
-// name, or a variable that users must set.
-func (set *scenarioSet) failsInUsualScenario(f trial.Failure) bool {
-	return slices.ContainsFunc(set.usual.Failures(), func(usual trial.Failure) bool { return usual.At == f.At && usual.Cause == f.Cause })
+// alsoFailsForTypicalPool reports whether f also occurs for the typical pool. Its cause is then a
+// sample name, or a variable that users must set.
+func (set *scenarioSet) alsoFailsForTypicalPool(f trial.Failure) bool {
+	return slices.ContainsFunc(set.typicalPool.Failures(), func(usual trial.Failure) bool { return usual.At == f.At && usual.Cause == f.Cause })
 }
 
-// failuresCausedBy returns the failures of one kind that the scenario's inputs cause.
 func (set *scenarioSet) failuresCausedBy(s *scenario, cause trial.Cause) []trial.Failure {
 	return lists.Filter(s.Failures(), func(f trial.Failure) bool { return f.Cause == cause && set.isCausedBy(s, f) })
 }
 
 func (set *scenarioSet) isCausedBy(s *scenario, f trial.Failure) bool {
-	if !set.failsInUsualScenario(f) {
-		return !s.MayBeDueToExports(f)
+	if !set.alsoFailsForTypicalPool(f) {
+		return !s.MayBeDueToClusterOutputs(f)
 	}
-	if s.topic != noDomains || s.MayBeDueToExports(f) {
+	if s.topic != noDomainsTopic || s.MayBeDueToClusterOutputs(f) {
 		return false
 	}
 
-	// The module may need another number of zones than the usual pool has.
-	return slices.ContainsFunc(withTopic(set.all, otherDomains), func(other *scenario) bool { return !other.failsAt(f.At) })
+	// The typical pool may fail only because the module needs another number of zones than it has.
+	return slices.ContainsFunc(scenariosWithTopic(set.all, otherDomainsTopic), func(other *scenario) bool { return !other.failsAt(f.At) })
 }
 
 // sampleNameInputs have arbitrary sample values. A module may reject those, which says nothing about a
@@ -128,9 +127,9 @@ func (set *scenarioSet) blockingFailure(s *scenario) *trial.Failure {
 		switch {
 		case f.Cause == trial.ConditionUnknown, s.DependsOnlyOn(f, sampleNameInputs...):
 			// It may not fail with real inputs.
-		case !set.failsInUsualScenario(f):
+		case !set.alsoFailsForTypicalPool(f):
 			return &f
-		case f.DependsOnUserVariables(), s.ReadsExports(f):
+		case f.DependsOnUserVariables(), s.ReadsClusterOutputs(f):
 			// The user's settings or the real cluster may avoid it.
 		case f.Cause == trial.ConditionFalse:
 			return &f
@@ -139,10 +138,10 @@ func (set *scenarioSet) blockingFailure(s *scenario) *trial.Failure {
 	return nil
 }
 
-// rejectsScenario reports whether the scenario has a failure that the usual pool does not have.
+// rejectsScenario reports whether the scenario has a failure that the typical pool does not have.
 func (set *scenarioSet) rejectsScenario(s *scenario) bool {
 	for _, f := range s.Failures() {
-		if f.Cause != trial.ConditionUnknown && !s.DependsOnlyOn(f, sampleNameInputs...) && !set.failsInUsualScenario(f) {
+		if f.Cause != trial.ConditionUnknown && !s.DependsOnlyOn(f, sampleNameInputs...) && !set.alsoFailsForTypicalPool(f) {
 			return true
 		}
 	}
@@ -154,10 +153,10 @@ func (s *scenario) mayReject(input string) bool {
 	return slices.ContainsFunc(s.Failures(), func(f trial.Failure) bool { return f.Cause == trial.ConditionUnknown && s.DependsOn(f, input) })
 }
 
-// forbiddenFailures returns the failures in a scenario that the contract forbids. If a condition is
-// false, evaluation errors do not count. That condition is allowed if the module may reject the topic,
-// or if users can meet it by setting a variable.
-func (set *scenarioSet) forbiddenFailures(s *scenario) []trial.Failure {
+// failuresForbiddenByContract returns the false validations and conditions of a scenario or, if there
+// are none, its evaluation errors. A false condition is allowed if the module may reject the topic, or
+// if users can meet it by setting a variable.
+func (set *scenarioSet) failuresForbiddenByContract(s *scenario) []trial.Failure {
 	rejected := set.failuresCausedBy(s, trial.ConditionFalse)
 	if len(rejected) == 0 {
 		return set.failuresCausedBy(s, trial.EvaluationError)
@@ -165,16 +164,15 @@ func (set *scenarioSet) forbiddenFailures(s *scenario) []trial.Failure {
 	if !slices.Contains(mandatoryTopics, s.topic) {
 		return nil
 	}
-	if s.topic == cloudChanged {
+	if s.topic == cloudChangedTopic {
 		return rejected // no variable keeps instances from starting and stopping
 	}
-	return lists.Filter(rejected, s.Unavoidable)
+	return lists.Filter(rejected, s.FailsForAnyUserVariables)
 }
 
 // mandatoryTopics are those that a module may not reject.
-var mandatoryTopics = []topic{zeroReplicas, noDomains, nullVersion, suffixedVersion, cloudChanged}
+var mandatoryTopics = []topic{zeroReplicasTopic, noDomainsTopic, nullVersionTopic, suffixedVersionTopic, cloudChangedTopic}
 
-// newFinding returns a finding whose message begins with the scenario's inputs.
 func (s *scenario) newFinding(at hcl.Range, subject, format string, args ...any) model.Finding {
 	return newFinding(at, subject, "with %s, %s", s.description, fmt.Sprintf(format, args...))
 }
@@ -232,8 +230,8 @@ func (in *Input) outputViolation(name, format string, args ...any) *violation {
 type scenarioCheck func(in *Input, s *scenario) *violation
 
 // reportFirstViolation returns a rule's Check function that reports one violation, since one mistake
-// shows in many scenarios. It caches the result, because rules run a second time to find the findings
-// that were hidden as symptoms.
+// shows in many scenarios. It caches the result, because lint runs the rules a second time to list the
+// findings that it had hidden as symptoms of others.
 func reportFirstViolation(checks ...scenarioCheck) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
 		scenarios := in.scenarios()

@@ -308,6 +308,6 @@ func TestNumbersInTemplatesAreSpelledAsByHCL(t *testing.T) {
 		in := input(t, "-- module/main.tf --\noutput \"x\" { value = \"n${"+number+"}\" }\n", module.Terraform)
 		want, diags := in.Module.Output("x").Value.Expr.Value(nil)
 		require.Empty(t, diags)
-		assert.Equal(t, want.AsString(), trial.KnownText(in.scenarios().usual.Output("x")))
+		assert.Equal(t, want.AsString(), trial.KnownText(in.scenarios().typicalPool.Output("x")))
 	}
 }

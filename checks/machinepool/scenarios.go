@@ -24,26 +24,26 @@ type inputs = map[string]cty.Value
 type topic int
 
 const (
-	usualPool topic = iota
-	zeroReplicas
-	otherSize
-	autoscaled
-	noDomains
-	otherDomains
-	nullVersion
-	suffixedVersion
-	otherVersion
-	someLabels
-	restrictedLabel
-	gzipPayload
-	ignitionPayload
-	// cloudChanged means that instances started, stopped or were scaled since the last apply.
-	cloudChanged
+	typicalPoolTopic topic = iota
+	zeroReplicasTopic
+	otherSizeTopic
+	autoscaledTopic
+	noDomainsTopic
+	otherDomainsTopic
+	nullVersionTopic
+	suffixedVersionTopic
+	otherVersionTopic
+	someLabelsTopic
+	restrictedLabelTopic
+	gzipPayloadTopic
+	ignitionPayloadTopic
+	// cloudChangedTopic means that instances started, stopped or were scaled since the last apply.
+	cloudChangedTopic
 )
 
 // appliesToEveryPool is false for inputs that only some clusters pass.
 func (t topic) appliesToEveryPool() bool {
-	return !slices.Contains([]topic{nullVersion, suffixedVersion, restrictedLabel, gzipPayload, ignitionPayload}, t)
+	return !slices.Contains([]topic{nullVersionTopic, suffixedVersionTopic, restrictedLabelTopic, gzipPayloadTopic, ignitionPayloadTopic}, t)
 }
 
 // scenario is a set of sample inputs that the contract allows, with a simulated cloud. The module is
@@ -52,20 +52,19 @@ type scenario struct {
 	topic topic
 	// description follows "with" in a finding.
 	description string
-	// changes are the inputs that differ from the usual ones.
+	// changes are the inputs that differ from those of the typical pool.
 	changes inputs
 	// cloud and size are derived from changes by fillDefaults, unless they are set.
-	cloud *trial.Cloud
-	size  *poolSize
-	// hasStandIns is true for a result of withStandIns.
-	hasStandIns bool
+	cloud                     *trial.Cloud
+	size                      *poolSize
+	assumesUnknownBlocksExist bool
 
 	*trial.Run
 	// userData caches the user data of each pool resource.
 	userData map[*flow.Node]*userData
 }
 
-const usualReplicas = 3
+const typicalReplicas = 3
 
 // sampleValues are the zones and the Kubernetes version that suit a module's cloud and images.
 type sampleValues struct {
@@ -106,7 +105,7 @@ func (in *Input) chooseSampleValues() sampleValues {
 	return s
 }
 
-func (s sampleValues) usualInputs(m *module.Module) inputs {
+func (s sampleValues) typicalInputs(m *module.Module) inputs {
 	name := cty.StringVal(samplePool)
 	namespace := cty.StringVal("sample-ns")
 	return inputs{
@@ -116,7 +115,7 @@ func (s sampleValues) usualInputs(m *module.Module) inputs {
 		"machinepool_name":       name,
 		contract.ClusterOutputs:  trial.Exports(m, s.region, s.zones),
 		contract.Tags:            tagValues("a"),
-		contract.Replicas:        numberValue(usualReplicas),
+		contract.Replicas:        numberValue(typicalReplicas),
 		contract.Autoscaling:     autoscalingValue(false, cty.Zero, cty.Zero),
 		contract.BootstrapData:   samplePayload(),
 		contract.BootstrapFormat: cty.StringVal("cloud-config"),
@@ -149,7 +148,7 @@ const (
 // scenarioTableCache holds the scenarios for each sampleValues, which most modules of a cloud share.
 var scenarioTableCache sync.Map
 
-// newScenarios returns fresh copies of all scenarios, not yet started. The usual pool comes first.
+// newScenarios returns fresh copies of all scenarios, not yet started. The typical pool comes first.
 func (s sampleValues) newScenarios() []*scenario {
 	key := fmt.Sprint(s.zones, s.minor, s.patch)
 	shared, _ := scenarioTableCache.LoadOrStore(key, sync.OnceValue(s.buildScenarioTable))
@@ -171,39 +170,39 @@ func (s sampleValues) buildScenarioTable() []*scenario {
 	null := cty.NullVal(cty.String)
 
 	table := []*scenario{
-		replicasScenario(usualPool, usualReplicas),
-		replicasScenario(zeroReplicas, 0),
-		replicasScenario(otherSize, 1),
-		replicasScenario(otherSize, 12),
+		replicasScenario(typicalPoolTopic, typicalReplicas),
+		replicasScenario(zeroReplicasTopic, 0),
+		replicasScenario(otherSizeTopic, 1),
+		replicasScenario(otherSizeTopic, 12),
 
-		autoscalingScenario(sampleMinSize, sampleMaxSize, usualReplicas),
-		autoscalingScenario(0, 500, usualReplicas),
-		autoscalingScenario(usualReplicas, usualReplicas, usualReplicas),
+		autoscalingScenario(sampleMinSize, sampleMaxSize, typicalReplicas),
+		autoscalingScenario(0, 500, typicalReplicas),
+		autoscalingScenario(typicalReplicas, typicalReplicas, typicalReplicas),
 		autoscalingScenario(0, sampleMaxSize, 0),
 		autoscalingScenario(0, 0, 0),
 
-		{topic: noDomains, description: "failure_domains = []", changes: inputs{failureDomains: trial.StringList()}},
-		{topic: otherDomains, description: "one failure domain", changes: inputs{failureDomains: trial.StringList(s.zones[1])}},
-		{topic: otherDomains, description: "three failure domains", changes: inputs{failureDomains: trial.StringList(s.zones...)}},
+		{topic: noDomainsTopic, description: "failure_domains = []", changes: inputs{failureDomains: trial.StringList()}},
+		{topic: otherDomainsTopic, description: "one failure domain", changes: inputs{failureDomains: trial.StringList(s.zones[1])}},
+		{topic: otherDomainsTopic, description: "three failure domains", changes: inputs{failureDomains: trial.StringList(s.zones...)}},
 
-		{topic: nullVersion, description: "kubernetes_version = null", changes: inputs{contract.Version: null}},
-		versionScenario(suffixedVersion, s.minor, s.patch, "+rke2r1"),
-		versionScenario(suffixedVersion, s.minor, s.patch, "+rke2r12"),
-		versionScenario(suffixedVersion, s.minor, s.patch, "+k3s1"),
-		versionScenario(otherVersion, s.minor, s.patch+10, ""),
-		versionScenario(otherVersion, s.minor+1, s.patch, ""),
+		{topic: nullVersionTopic, description: "kubernetes_version = null", changes: inputs{contract.Version: null}},
+		versionScenario(suffixedVersionTopic, s.minor, s.patch, "+rke2r1"),
+		versionScenario(suffixedVersionTopic, s.minor, s.patch, "+rke2r12"),
+		versionScenario(suffixedVersionTopic, s.minor, s.patch, "+k3s1"),
+		versionScenario(otherVersionTopic, s.minor, s.patch+10, ""),
+		versionScenario(otherVersionTopic, s.minor+1, s.patch, ""),
 
-		{topic: gzipPayload, description: "a gzipped payload", changes: inputs{contract.BootstrapData: compressed}},
-		{topic: ignitionPayload, description: "an Ignition payload", changes: inputs{contract.BootstrapFormat: format, contract.BootstrapData: ignition}},
+		{topic: gzipPayloadTopic, description: "a gzipped payload", changes: inputs{contract.BootstrapData: compressed}},
+		{topic: ignitionPayloadTopic, description: "an Ignition payload", changes: inputs{contract.BootstrapFormat: format, contract.BootstrapData: ignition}},
 
-		{topic: someLabels, description: "four node_labels", changes: inputs{contract.NodeLabels: labels}},
-		{topic: someLabels, description: "one entry in node_labels", changes: inputs{contract.NodeLabels: stringMap(sampleLabels[:2]...)}},
-		{topic: autoscaled, description: "node_labels and autoscaling", changes: inputs{contract.NodeLabels: labels, contract.Autoscaling: scaling}},
+		{topic: someLabelsTopic, description: "four node_labels", changes: inputs{contract.NodeLabels: labels}},
+		{topic: someLabelsTopic, description: "one entry in node_labels", changes: inputs{contract.NodeLabels: stringMap(sampleLabels[:2]...)}},
+		{topic: autoscaledTopic, description: "node_labels and autoscaling", changes: inputs{contract.NodeLabels: labels, contract.Autoscaling: scaling}},
 		{
-			topic: ignitionPayload, description: "node_labels and an Ignition payload",
+			topic: ignitionPayloadTopic, description: "node_labels and an Ignition payload",
 			changes: inputs{contract.NodeLabels: labels, contract.BootstrapFormat: format, contract.BootstrapData: ignition},
 		},
-		{topic: gzipPayload, description: "node_labels and a gzipped payload", changes: inputs{contract.NodeLabels: labels, contract.BootstrapData: compressed}},
+		{topic: gzipPayloadTopic, description: "node_labels and a gzipped payload", changes: inputs{contract.NodeLabels: labels, contract.BootstrapData: compressed}},
 
 		s.instanceCountScenario("no instance yet", 0),
 		s.instanceCountScenario("2 of 3 instances", 2),
@@ -214,13 +213,13 @@ func (s sampleValues) buildScenarioTable() []*scenario {
 		s.oneInstanceScenario("a terminated instance", trial.Member{State: trial.Terminated}),
 		s.oneInstanceScenario("an instance of an earlier launch configuration", trial.Member{Outdated: true}),
 		s.oneInstanceScenario("an instance in a zone that failure_domains no longer lists", trial.Member{Zone: s.zones[2]}),
-		{topic: cloudChanged, description: "replicas = 0 and 2 instances still live", changes: inputs{contract.Replicas: cty.Zero}, cloud: runningCloud(0, 2, s.zones[:2])},
-		{topic: cloudChanged, description: "a group that was autoscaled from 3 to 5", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(5, 5, s.zones[:2])},
-		{topic: cloudChanged, description: "a desired capacity of 9 and autoscaling.max = 7", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(9, 9, s.zones[:2])},
-		{topic: cloudChanged, description: "a desired capacity of 0 and autoscaling.min = 2", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(0, 0, nil)},
+		{topic: cloudChangedTopic, description: "replicas = 0 and 2 instances still live", changes: inputs{contract.Replicas: cty.Zero}, cloud: runningCloud(0, 2, s.zones[:2])},
+		{topic: cloudChangedTopic, description: "a group that was autoscaled from 3 to 5", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(5, 5, s.zones[:2])},
+		{topic: cloudChangedTopic, description: "a desired capacity of 9 and autoscaling.max = 7", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(9, 9, s.zones[:2])},
+		{topic: cloudChangedTopic, description: "a desired capacity of 0 and autoscaling.min = 2", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(0, 0, nil)},
 	}
 	for _, key := range restrictedLabels {
-		table = append(table, &scenario{topic: restrictedLabel, description: "the label " + key, changes: inputs{contract.NodeLabels: stringMap(key, restrictedValue)}})
+		table = append(table, &scenario{topic: restrictedLabelTopic, description: "the label " + key, changes: inputs{contract.NodeLabels: stringMap(key, restrictedValue)}})
 	}
 	for _, row := range table {
 		s.fillDefaults(row)
@@ -236,7 +235,7 @@ func replicasScenario(t topic, n int) *scenario {
 
 func autoscalingScenario(low, high, replicas int) *scenario {
 	return &scenario{
-		topic: autoscaled, description: fmt.Sprintf("autoscaling from %d to %d and replicas = %d", low, high, replicas),
+		topic: autoscaledTopic, description: fmt.Sprintf("autoscaling from %d to %d and replicas = %d", low, high, replicas),
 		changes: inputs{contract.Autoscaling: autoscalingValue(true, numberValue(low), numberValue(high)), contract.Replicas: numberValue(replicas)},
 	}
 }
@@ -247,13 +246,13 @@ func versionScenario(t topic, minor, patch int, suffix string) *scenario {
 }
 
 func (s sampleValues) instanceCountScenario(description string, n int) *scenario {
-	return &scenario{topic: cloudChanged, description: description, cloud: runningCloud(usualReplicas, n, s.zones[:2])}
+	return &scenario{topic: cloudChangedTopic, description: description, cloud: runningCloud(typicalReplicas, n, s.zones[:2])}
 }
 
 // oneInstanceScenario replaces the middle instance by m, so that a module which reads only the first or
 // last misses it.
 func (s sampleValues) oneInstanceScenario(description string, m trial.Member) *scenario {
-	out := s.instanceCountScenario(description, usualReplicas)
+	out := s.instanceCountScenario(description, typicalReplicas)
 	m.Number = 1
 	m.Zone = cmp.Or(m.Zone, s.zones[1])
 	out.cloud.Members[1] = m

@@ -74,15 +74,14 @@ func (c *shapeChecker) checkState(a shape.Alternative, name string) {
 	c.checkAllowedValues(a, "state", name, c.in.Contract.States, stateSynonyms)
 }
 
-// checkAllowedValues checks that the literal values of an attribute are in allowed.
 func (c *shapeChecker) checkAllowedValues(a shape.Alternative, key, name string, allowed []string, synonyms map[string]string) {
-	for _, form := range c.nonNullAlternatives(a, key, name, false) {
-		v, ok := literalValue(form.Expr)
+	for _, alternative := range c.nonNullAlternatives(a, key, name, false) {
+		v, ok := literalValue(alternative.Expr)
 		switch {
 		case !ok:
 			continue
 		case v.Type() != cty.String:
-			c.report(form, name+" must be a string", "", "")
+			c.report(alternative, name+" must be a string", "", "")
 			continue
 		}
 		word := v.AsString()
@@ -95,23 +94,23 @@ func (c *shapeChecker) checkAllowedValues(a shape.Alternative, key, name string,
 			replacement = strconv.Quote(meant)
 			advice = "use " + replacement
 		}
-		c.report(form, name+" is "+strconv.Quote(word)+", which the contract does not allow", advice, replacement)
+		c.report(alternative, name+" is "+strconv.Quote(word)+", which the contract does not allow", advice, replacement)
 	}
 }
 
 // checkAttributeType checks an attribute that is a literal or certainly a collection.
 func (c *shapeChecker) checkAttributeType(a shape.Alternative, key, name, typeName string, t cty.Type, nullable bool) {
-	for _, form := range c.nonNullAlternatives(a, key, name, nullable) {
-		v, ok := literalValue(form.Expr)
+	for _, alternative := range c.nonNullAlternatives(a, key, name, nullable) {
+		v, ok := literalValue(alternative.Expr)
 		switch {
 		case ok && v.Type() != t:
 			advice, replacement := "", ""
 			if t == cty.Bool && v.Type() == cty.String && (v.AsString() == "true" || v.AsString() == "false") {
 				advice, replacement = "write it without quotes", v.AsString()
 			}
-			c.report(form, name+" must be "+typeName, advice, replacement)
-		case form.Expr != nil && shape.IsCollection(form.Expr):
-			c.report(form, name+" must be "+typeName+", not a list", "", "")
+			c.report(alternative, name+" must be "+typeName, advice, replacement)
+		case alternative.Expr != nil && shape.IsCollection(alternative.Expr):
+			c.report(alternative, name+" must be "+typeName+", not a list", "", "")
 		}
 	}
 }
@@ -119,15 +118,15 @@ func (c *shapeChecker) checkAttributeType(a shape.Alternative, key, name, typeNa
 // nonNullAlternatives returns the alternatives of an attribute that are not null. It reports null only
 // if there is no other, as a fallback may never be reached.
 func (c *shapeChecker) nonNullAlternatives(a shape.Alternative, key, name string, nullable bool) []shape.Alternative {
-	forms := shape.Attribute(a.Node, key)
+	alternatives := shape.Attribute(a.Node, key)
 	var out []shape.Alternative
-	for _, form := range forms {
-		if v, ok := literalValue(form.Expr); !ok || !v.IsNull() {
-			out = append(out, form)
+	for _, alternative := range alternatives {
+		if v, ok := literalValue(alternative.Expr); !ok || !v.IsNull() {
+			out = append(out, alternative)
 		}
 	}
-	if len(out) == 0 && len(forms) > 0 && !nullable {
-		c.report(forms[0], name+" is always null", "", "")
+	if len(out) == 0 && len(alternatives) > 0 && !nullable {
+		c.report(alternatives[0], name+" is always null", "", "")
 	}
 	return out
 }

@@ -25,7 +25,7 @@ func poolSizeMismatch() Rule {
 			Source: "CAPTF MachinePool role, replicas (input) and autoscaling (input)",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("? var.autoscaling.min :", "? max(1, var.autoscaling.min) :")},
 		},
-		Check: notingBlindSpot(sizeAspect, reportFirstViolation(checkFixedSize, checkFixedMaximum, checkAutoscaledLimits, checkScheduledSize)),
+		Check: withNoteIfUncheckable(sizeAspect, reportFirstViolation(checkFixedSize, checkFixedMaximum, checkAutoscaledLimits, checkScheduledSize)),
 	}
 }
 
@@ -47,7 +47,7 @@ func bySize(a, b sizeSetting) int { return a.size - b.size }
 func sizeSettings(resources []*trial.Resource, argument func(*provider.Row) string) []sizeSetting {
 	var out []sizeSetting
 	for _, r := range resources {
-		for _, a := range r.Find(argument(r.Row)) {
+		for _, a := range r.Find(argument(r.TypeFacts)) {
 			n, known := trial.AsInt(a.Value)
 			if !known {
 				return nil
@@ -64,8 +64,8 @@ func minArgument(row *provider.Row) string { return cmp.Or(row.Bounds, &provider
 
 func maxArgument(row *provider.Row) string { return cmp.Or(row.Bounds, &provider.Bounds{}).Max }
 
-// groupAndEnabledScalers returns the group and its enabled scalers, as evaluated in a scenario (a set
-// of sample inputs).
+// groupAndEnabledScalers returns the group and its enabled scalers (autoscaler resources), as evaluated
+// in a scenario (a set of sample inputs).
 func (in *Input) groupAndEnabledScalers(s *scenario, group *flow.Node) []*trial.Resource {
 	all := s.instancesOf(append(in.scalersOf(in.allInputsFlow(), group), group)...)
 	return lists.Filter(all, func(r *trial.Resource) bool {
@@ -133,7 +133,7 @@ type poolSize struct {
 }
 
 func requestedSize(changes inputs) *poolSize {
-	replicas := usualReplicas
+	replicas := typicalReplicas
 	if changed, found := changes[contract.Replicas]; found {
 		replicas, _ = trial.AsInt(changed)
 	}
@@ -172,6 +172,7 @@ func (in *Input) poolResourceWithTotalSize(s *scenario) *flow.Node {
 	return pool
 }
 
+// checkFixedSize finds a size other than var.replicas while autoscaling is off.
 func checkFixedSize(in *Input, s *scenario) *violation {
 	pool := in.poolResourceWithTotalSize(s)
 	if _, _, isAutoscaled := s.sizeRange(); isAutoscaled || pool == nil {
@@ -200,13 +201,13 @@ func checkFixedMaximum(in *Input, s *scenario) *violation {
 	if _, _, isAutoscaled := s.sizeRange(); isAutoscaled || pool == nil {
 		return nil
 	}
-	if s.GroupType() == "" || s.replicas() == 0 {
+	if s.GroupType() == "" || s.replicas() == 0 { // The type is empty unless there is exactly one group.
 		return nil
 	}
 
 	resources := in.groupAndEnabledScalers(s, pool)
 	hasScaler := slices.ContainsFunc(s.Resources(), func(r *trial.Resource) bool {
-		return r.Row.Kind == provider.Scaler && slices.Contains(resources, r)
+		return r.TypeFacts.Kind == provider.Scaler && slices.Contains(resources, r)
 	})
 	for _, high := range sizeSettings(resources, maxArgument) {
 		mayGrow := hasScaler && high.size > s.replicas()

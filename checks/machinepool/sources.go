@@ -11,14 +11,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
-// sources returns the inputs that the data-flow analysis tracks: the contract inputs that can change,
-// then the user variables.
+// sources returns the inputs that the data-flow analysis tracks: the contract inputs that can change
+// (all but Identity), then the user variables. Pairs holds sample values before and after a change.
 func (in *Input) sources() []flow.Source {
 	var contractInputs, userVariables []flow.Source
 	for _, v := range in.Module.Variables {
 		s := flow.Source{Name: v.Name, Pairs: typicalChanges[v.Name]}
 		if v.Name == contract.BootstrapData {
-			s.Form = flow.AsGiven
+			s.Form = flow.AsGiven // Track its encoding, starting with base64 as the controller passes it.
 		}
 		switch input, ok := in.Contract.Input(v.Name); {
 		case !ok:
@@ -84,15 +84,14 @@ func tagValues(template string) cty.Value {
 		"captf.io/name", "p", "captf.io/managed-by", "captf", "captf.io/template", template)
 }
 
-// verbatimSuffixFlow tracks the version's suffix only where it keeps its "+". A name derived from it,
+// verbatimSuffixView tracks the version's suffix only where it keeps its "+". A name derived from it,
 // such as v1-31-4-rke2r1, is intended.
-func (in *Input) verbatimSuffixFlow() *flow.View {
+func (in *Input) verbatimSuffixView() *flow.View {
 	verbatim := suffixChange
 	verbatim.Mark = "+"
 	return in.dataFlow().Following("lookup", verbatim)
 }
 
-// suffixFlow tracks a change of only the version's suffix.
 func (in *Input) suffixFlow() *flow.View { return in.dataFlow().Following("suffix", suffixChange) }
 
 // minorChange is an upgrade to the next minor release.
@@ -101,9 +100,9 @@ var minorChange = flow.Source{
 	Pairs: [][2]cty.Value{{cty.StringVal("v1.31.4"), cty.StringVal("v1.32.1")}},
 }
 
-// upgradeFlow tracks the smallest change of the version that must roll the pool. A managed service may
+// versionChangeView tracks the smallest change of the version that must roll the pool. A managed service may
 // accept only the minor release, as EKS does.
-func (in *Input) upgradeFlow(pool *flow.Node) *flow.View {
+func (in *Input) versionChangeView(pool *flow.Node) *flow.View {
 	if isManagedNodePool(pool) {
 		return in.dataFlow().Following("minor", minorChange)
 	}

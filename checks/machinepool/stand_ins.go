@@ -10,10 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// withStandIns repeats a scenario (sample inputs with a simulated cloud) in which the groups or their
-// instances are unknown, assuming that each such block exists. The result shows sizes, ID prefixes and
-// health, but not which instances are listed. Any other scenario is returned unchanged.
-func (in *Input) withStandIns(s *scenario) *scenario {
+// assumingUnknownBlocksExist repeats a scenario (sample inputs with a simulated cloud) whose groups or
+// instances are unknown, with a stand-in instance for each block of unknown count. The result shows
+// sizes, ID prefixes and health, but not which instances are listed. Any other scenario is returned
+// unchanged.
+func (in *Input) assumingUnknownBlocksExist(s *scenario) *scenario {
 	if len(in.poolResources()) == 0 || in.instancesAreKnown(s) || in.mayLackGroup(s) {
 		return s
 	}
@@ -23,10 +24,11 @@ func (in *Input) withStandIns(s *scenario) *scenario {
 		scenarios.standInRun = scenarios.baseRun.WithStandIns(in.providerIDDataSources())
 	}
 
-	repeated := &scenario{topic: s.topic, description: s.description, changes: s.changes, size: s.size, hasStandIns: true}
+	repeated := &scenario{topic: s.topic, description: s.description, changes: s.changes, size: s.size, assumesUnknownBlocksExist: true}
 	cloud := s.Cloud
-	if s.GroupType() == "" && s.topic != noDomains {
-		// A module with a group in each zone has just one in a cluster of one zone.
+	if s.GroupType() == "" && s.topic != noDomainsTopic {
+		// There is no single group. Try a cluster of one zone, where a module with a group per zone has
+		// just one.
 		zone := trial.StringList(scenarios.zones[0])
 		repeated.changes = inputs{failureDomains: zone, clusterFailureDomains: zone}
 		maps.Copy(repeated.changes, s.changes)
@@ -73,11 +75,11 @@ func (in *Input) mayLackGroup(s *scenario) bool {
 			continue
 		}
 
-		_, mayExist := n.Present()
+		_, mayExist := n.Present() // Does any outcome of the module's conditions give n instances?
 		switch {
 		case !mayExist:
 			return true
-		case s.topic == noDomains && mayDependOn(view, n.Presence(), failureDomains):
+		case s.topic == noDomainsTopic && mayDependOn(view, n.Presence(), failureDomains):
 			return true
 		case s.replicas() == 0 && mayDependOn(view, n.Presence(), contract.Replicas):
 			return true

@@ -50,8 +50,11 @@ func tagAdvice(n *flow.Node) string {
 	return "set " + n.Row().Tags[0] + " to " + tagsFor(n)
 }
 
+// launchedTagAdvice says how to tag something that a group launches, such as a volume. launched.Tags
+// lists the arguments that can do so.
 func launchedTagAdvice(group *flow.Node, launched provider.Launched) string {
-	// Prefer the first argument: tags on the group do not replace its launch template.
+	// Prefer the first, unless it needs a block: then take the last. Tags on the group do not replace
+	// its template.
 	tags := launched.Tags[0]
 	if tags.Block != "" {
 		tags = launched.Tags[len(launched.Tags)-1]
@@ -67,6 +70,8 @@ func tagsFor(n *flow.Node) string {
 	return "var.captf_tags"
 }
 
+// isTaggedOrUntaggable looks for captf_tags in the tag arguments of n's type and in the provider's
+// default_tags.
 func isTaggedOrUntaggable(view *flow.View, n *flow.Node) bool {
 	if len(n.Row().Tags) == 0 || n.Trust() == flow.No {
 		return true

@@ -42,16 +42,16 @@ func checkTofuShadow(in *Input, out *model.Sink) {
 	}
 	slices.Sort(addresses)
 	for _, address := range slices.Compact(addresses) {
-		l, inTerraform := forTerraform[address]
-		r, inTofu := forTofu[address]
+		terraformDecl, inTerraform := forTerraform[address]
+		tofuDecl, inTofu := forTofu[address]
 		switch {
 		case !inTofu:
-			out.Report(newFinding(l.at, address, "%s exists only for Terraform: a .tofu file hides it from OpenTofu", address))
+			out.Report(newFinding(terraformDecl.at, address, "%s exists only for Terraform: a .tofu file hides it from OpenTofu", address))
 		case !inTerraform:
-			out.Report(newFinding(r.at, address, "%s exists only for OpenTofu: Terraform does not read .tofu files", address))
-		case l.text != r.text:
-			f := newFinding(r.at, address, "%s differs between the files of OpenTofu and those of Terraform", address)
-			f.Related = []model.Related{relatedPosition(l.at, address, "as Terraform reads it")}
+			out.Report(newFinding(tofuDecl.at, address, "%s exists only for OpenTofu: Terraform does not read .tofu files", address))
+		case terraformDecl.text != tofuDecl.text:
+			f := newFinding(tofuDecl.at, address, "%s differs between the files of OpenTofu and those of Terraform", address)
+			f.Related = []model.Related{relatedPosition(terraformDecl.at, address, "as Terraform reads it")}
 			out.Report(f)
 		}
 	}

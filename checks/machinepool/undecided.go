@@ -14,11 +14,11 @@ import (
 // noteUndecidedFlow adds not-evaluated notes that say why the effect of an input on a scaling group is
 // unknown. It always adds at least one, so that the check does not count as passed.
 func (in *Input) noteUndecidedFlow(n *flow.Node, input string, out *model.Sink) {
-	unknowns := n.Open()
+	unknowns := n.Open() // the arguments and function calls whose values are unknown
 	for _, o := range unknowns {
 		out.Skip(unknownValueNote(o))
 	}
-	view := in.dataFlow().Among(input)
+	view := in.dataFlow().Among(input) // an analysis that tracks this input
 	dependencies := view.Node(n.Address()).Behind()
 	// The payload and the labels may also reach instances through resources that the group does not
 	// refer to.
@@ -62,8 +62,8 @@ func unknownValueNote(o flow.Open) model.NotEvaluated {
 	}
 }
 
-// markNewerProviderAssumptions marks findings as assumed, and adds a note, for providers that are newer
-// than the built-in facts about them.
+// markNewerProviderAssumptions marks findings as assumed, and adds a note, if the module requires a
+// provider version (Release) that is newer than the built-in facts about that provider (File).
 func (in *Input) markNewerProviderAssumptions(result *model.Result) {
 	notedProviders := map[string]bool{}
 	for _, n := range in.allInputsFlow().Nodes() {

@@ -82,6 +82,7 @@ func (in *Input) isExemptInput(input string) bool {
 // it.
 type rollMechanism struct{ effect, argument string }
 
+// mechanismOf reads the mechanism from r.Path, the chain of references that ends in the effect.
 func mechanismOf(pool *flow.Node, r flow.Roll) rollMechanism {
 	w := rollMechanism{effect: r.Path[len(r.Path)-1].Text}
 	for _, s := range r.Path {

@@ -36,14 +36,16 @@ func (in *Input) poolThatRollsOnUpgrade(s *scenario) *flow.Node {
 	if pool == nil || isManagedNodePool(pool) {
 		return nil
 	}
-	if pool.Trust() != flow.Yes || in.versionReplacesInstances(in.upgradeFlow(pool), pool) == flow.No {
+	if pool.Trust() != flow.Yes || in.versionReplacesInstances(in.versionChangeView(pool), pool) == flow.No {
 		return nil
 	}
 	return pool
 }
 
+// checkEveryUpgradeRolls analyzes the module with each of easilyMissedUpgrades as the only change of
+// its inputs.
 func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
-	if s.topic != usualPool {
+	if s.topic != typicalPoolTopic {
 		return nil
 	}
 	pool := in.poolThatRollsOnUpgrade(s)
@@ -63,7 +65,7 @@ func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
 }
 
 func checkRollsWithAndWithoutAutoscaling(in *Input, s *scenario) *violation {
-	mode := map[topic]string{usualPool: fixedSizeMode, autoscaled: autoscaledMode}[s.topic]
+	mode := map[topic]string{typicalPoolTopic: fixedSizeMode, autoscaledTopic: autoscaledMode}[s.topic]
 	if mode == "" {
 		return nil
 	}
@@ -105,7 +107,7 @@ func checkInstanceRefreshCanRun(in *Input, s *scenario) *violation {
 func checkImageFollowsPatch(in *Input, s *scenario) *violation {
 	scenarios := in.scenarios()
 	// The first upgrade is to another patch release, and the second to the next minor release.
-	upgrades := withTopic(scenarios.succeeding, otherVersion)
+	upgrades := scenariosWithTopic(scenarios.succeeding, otherVersionTopic)
 	if len(upgrades) != 2 || s != upgrades[0] {
 		return nil
 	}
@@ -113,19 +115,19 @@ func checkImageFollowsPatch(in *Input, s *scenario) *violation {
 	if pool == nil {
 		return nil
 	}
-	if data := scenarios.userData(s, pool); !data.isFullyKnown() || data.text != scenarios.userData(scenarios.usual, pool).text {
+	if data := scenarios.userData(s, pool); !data.isFullyKnown() || data.text != scenarios.userData(scenarios.typicalPool, pool).text {
 		return nil // the user data may install it
 	}
 
 	var out *violation
 	for _, r := range s.Resources() {
-		images := r.Find(r.Row.Images...)
-		before := scenarios.usual.argumentText(r.Address, r.Row.Images...)
+		images := r.Find(r.TypeFacts.Images...)
+		before := scenarios.typicalPool.argumentText(r.Address, r.TypeFacts.Images...)
 		switch {
-		case s.argumentText(r.Address, r.Row.Images...) != before:
+		case s.argumentText(r.Address, r.TypeFacts.Images...) != before:
 			return nil // A patch release changes this image.
-		case len(images) > 0 && upgrades[1].argumentText(r.Address, r.Row.Images...) != before:
-			out = newViolation(images[0].At, r.Address, "%s selects the same image as for %s", r.Address, scenarios.usual.Inputs[contract.Version].AsString()).
+		case len(images) > 0 && upgrades[1].argumentText(r.Address, r.TypeFacts.Images...) != before:
+			out = newViolation(images[0].At, r.Address, "%s selects the same image as for %s", r.Address, scenarios.typicalPool.Inputs[contract.Version].AsString()).
 				withAdvice("use the whole release, with its patch number, in %s", images[0].Path)
 		}
 	}

@@ -48,7 +48,7 @@ func (d *userData) add(address string, arguments []trial.Argument) {
 type decodedText struct {
 	// text has every layer of base64 decoded.
 	text, withoutComments string
-	labelKeys             []string
+	kubeletLabelKeys      []string
 }
 
 func (d *userData) isFullyKnown() bool {
@@ -65,6 +65,9 @@ func (t *scenarioSet) userData(s *scenario, pool *flow.Node) *userData {
 	return s.userData[pool]
 }
 
+// findUserData joins the user data arguments of the pool and its launch templates with all stored
+// objects. It appends UnknownMark, the placeholder for unknown text, if any of them could not be
+// evaluated.
 func (t *scenarioSet) findUserData(s *scenario, pool *flow.Node) *userData {
 	data := &userData{pool: pool}
 	launches, allKnown := pool.Launches()
@@ -98,7 +101,7 @@ func (t *scenarioSet) decode(written string) *decodedText {
 	if t.decoded[written] == nil {
 		text := userdata.Decode(written)
 		code := userdata.WithoutComments(text)
-		t.decoded[written] = &decodedText{text, code, userdata.RegisteredKeys(code)}
+		t.decoded[written] = &decodedText{text, code, userdata.KubeletLabelKeys(code)}
 	}
 	return t.decoded[written]
 }
@@ -116,8 +119,8 @@ func (d *userData) violation(format string, args ...any) *violation {
 // eachUserData returns a scenarioCheck that calls check with the user data of each pool resource.
 func eachUserData(check func(*Input, *scenario, *userData) *violation) scenarioCheck {
 	return func(in *Input, s *scenario) *violation {
-		if s.topic == cloudChanged {
-			return nil
+		if s.topic == cloudChangedTopic {
+			return nil // These scenarios vary the simulated instances, which do not affect user data.
 		}
 		for _, pool := range in.poolResources() {
 			data := in.scenarios().userData(s, pool)

@@ -31,7 +31,7 @@ func checkVersionRolls(in *Input, pool *flow.Node, out *model.Sink) {
 		return
 	}
 
-	rolls := in.versionReplacesInstances(in.upgradeFlow(pool), pool)
+	rolls := in.versionReplacesInstances(in.versionChangeView(pool), pool)
 	if rolls == flow.Yes {
 		return
 	}
@@ -50,7 +50,9 @@ func checkVersionRolls(in *Input, pool *flow.Node, out *model.Sink) {
 	out.Report(withAdvice(f, in.upgradeAdvice(pool)))
 }
 
-// upgradeAdvice says what the pool's resource needs so that a new version rolls it.
+// upgradeAdvice says what the pool's resource needs so that a new version rolls it. row holds the facts
+// about its type: how it refers to launch templates (Launches), and which changes roll its instances
+// (Rolls).
 func (in *Input) upgradeAdvice(pool *flow.Node) string {
 	row := pool.Row()
 	launches, _ := pool.Launches()
@@ -101,9 +103,9 @@ func (in *Input) missingForRollout(group *flow.Node, launches []*flow.Node) []st
 	if len(launches) == 0 {
 		return append(steps, "refer to a launch resource of the module that var.kubernetes_version replaces")
 	}
-	view := in.upgradeFlow(group)
+	view := in.versionChangeView(group)
 	launch := view.Node(launches[0].Address())
-	mayKeepInstances := rollout.Spares != nil
+	mayKeepInstances := rollout.Spares != nil // Running instances can adopt some changes of the template.
 	if mayKeepInstances && len(launch.Row().Images) > 0 {
 		// Only a new image is sure to replace them.
 		if image := launch.Row().Images[0]; !certainlyDependsOn(view, launch.Argument(image), contract.Version) {
@@ -145,7 +147,7 @@ func (in *Input) noteExternalUpgraders(pool *flow.Node, out *model.Sink) (noted 
 func (in *Input) versionReplacesInstances(view *flow.View, pool *flow.Node) flow.Certainty {
 	out := flow.No
 	for _, r := range view.Rolls(view.Node(pool.Address()), contract.Version) {
-		replaces := negate(r.Kept)
+		replaces := negate(r.Kept) // Kept: the instances are only restarted or updated.
 		out = max(out, min(r.Certainty, replaces))
 	}
 	return out

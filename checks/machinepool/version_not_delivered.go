@@ -29,7 +29,7 @@ func poolVersionNotDelivered() Rule {
 var readsTags = regexp.MustCompile(`instance_metadata_tags\W+enabled|describe-tags|meta-data/tags|compute/tags`)
 
 func checkVersionDelivered(in *Input, pool *flow.Node, out *model.Sink) {
-	if isManagedNodePool(pool) || in.versionReplacesInstances(in.upgradeFlow(pool), pool) != flow.Yes {
+	if isManagedNodePool(pool) || in.versionReplacesInstances(in.versionChangeView(pool), pool) != flow.Yes {
 		return
 	}
 	launches, complete := pool.Launches()

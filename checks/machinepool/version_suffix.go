@@ -35,7 +35,7 @@ func poolVersionSuffix() Rule {
 // handles null if the module does.
 func (in *Input) suffixStripWrapper() (before, after string) {
 	scenarios := in.scenarios()
-	if scenarios.applySucceeds(withTopic(scenarios.all, nullVersion)[0]) {
+	if scenarios.applySucceeds(scenariosWithTopic(scenarios.all, nullVersionTopic)[0]) {
 		return `try(split("+", `, `)[0], null)`
 	}
 	return `split("+", `, `)[0]`
@@ -51,8 +51,8 @@ func (in *Input) stripAdvice() string {
 func checkVersionSuffix(in *Input, out *model.Sink) {
 	var findings []model.Finding
 	scenarios := in.scenarios()
-	for _, s := range withTopic(scenarios.all, suffixedVersion) {
-		for _, failure := range scenarios.forbiddenFailures(s) {
+	for _, s := range scenariosWithTopic(scenarios.all, suffixedVersionTopic) {
+		for _, failure := range scenarios.failuresForbiddenByContract(s) {
 			findings = append(findings, withAdvice(s.failureFinding(failure), in.stripAdvice()))
 		}
 		if len(findings) > 0 {
@@ -61,7 +61,7 @@ func checkVersionSuffix(in *Input, out *model.Sink) {
 	}
 
 	if len(in.poolResources()) > 0 {
-		view := in.verbatimSuffixFlow()
+		view := in.verbatimSuffixView()
 		for _, n := range lists.Filter(view.Nodes(), (*flow.Node).Known) {
 			findings = append(findings, in.fullVersionLookupFindings(view, n)...)
 		}
@@ -78,29 +78,29 @@ func checkVersionSuffix(in *Input, out *model.Sink) {
 // checkSuffixHasNoEffect finds an image that keeps the suffix, and an argument that has the same value
 // for a suffixed version as for another release.
 func checkSuffixHasNoEffect(in *Input, s *scenario) *violation {
-	if s.topic != suffixedVersion {
+	if s.topic != suffixedVersionTopic {
 		return nil
 	}
 
 	scenarios := in.scenarios()
 	_, suffix, _ := strings.Cut(s.Inputs[contract.Version].AsString(), "+")
 	for _, r := range s.Resources() {
-		for _, a := range r.Find(r.Row.Images...) {
+		for _, a := range r.Find(r.TypeFacts.Images...) {
 			if strings.Contains(trial.KnownText(a.Value), "+"+suffix) {
 				return newViolation(a.At, r.Address, "%s of %s still has the suffix", a.Path, r.Address).withAdvice("%s", in.stripAdvice())
 			}
 		}
-		if slices.Contains(scenarios.usual.Resources(), r) {
+		if slices.Contains(scenarios.typicalPool.Resources(), r) {
 			continue // Its cached result was reused, so it does not read the version.
 		}
 
 		for _, a := range r.Arguments {
 			got := s.argumentText(r.Address, a.Path)
-			want := scenarios.usual.argumentText(r.Address, a.Path)
+			want := scenarios.typicalPool.argumentText(r.Address, a.Path)
 			if got == want || strings.Contains(got+want, trial.UnknownMark) {
 				continue
 			}
-			for _, other := range withTopic(scenarios.succeeding, otherVersion) {
+			for _, other := range scenariosWithTopic(scenarios.succeeding, otherVersionTopic) {
 				if got == other.argumentText(r.Address, a.Path) {
 					return newViolation(a.At, r.Address, "%s of %s is that of another release, not that of the same one without the suffix", a.Path, r.Address).
 						withAdvice("%s", in.stripAdvice())
@@ -115,7 +115,7 @@ func checkSuffixHasNoEffect(in *Input, s *scenario) *violation {
 var suffixedDownload = regexp.MustCompile(`(kube(let|adm|ctl)[=-]|dl\.k8s\.io/(release/)?)v?[\d.]+\+rke2`)
 
 func checkNoSuffixedDownload(in *Input, s *scenario, data *userData) *violation {
-	if s.topic != suffixedVersion || !strings.Contains(data.withoutComments, "+rke2") {
+	if s.topic != suffixedVersionTopic || !strings.Contains(data.withoutComments, "+rke2") {
 		return nil
 	}
 	if suffixedDownload.MatchString(data.withoutComments) {

@@ -21,29 +21,33 @@ func poolZeroReplicas() Rule {
 	}
 }
 
+// checkZeroReplicas evaluates the module with replicas = 0. That must not fail, keep a minimum size or
+// be unhealthy.
 func checkZeroReplicas(in *Input, out *model.Sink) {
 	scenarios := in.scenarios()
-	s := withTopic(scenarios.all, zeroReplicas)[0]
-	if faults := scenarios.forbiddenFailures(s); len(faults) > 0 {
+	s := scenariosWithTopic(scenarios.all, zeroReplicasTopic)[0]
+	if failures := scenarios.failuresForbiddenByContract(s); len(failures) > 0 {
 		advice := "give the expression a fallback for a pool without instances, as with try()"
-		if faults[0].Cause == trial.ConditionFalse {
+		if failures[0].Cause == trial.ConditionFalse {
 			advice = "let the condition accept var.replicas = 0"
 		}
-		out.Report(withAdvice(s.failureFinding(faults[0]), advice))
+		out.Report(withAdvice(s.failureFinding(failures[0]), advice))
 		return
 	}
 	if !in.usesInput(contract.Replicas) {
 		return // pool/replicas-unused reports it
 	}
 
-	withStandIns := in.withStandIns(s)
+	// If the count of a group is unknown, its size and health are visible only when it is assumed to
+	// exist.
+	completed := in.assumingUnknownBlocksExist(s)
 	for _, pool := range in.poolResources() {
 		if in.boundsOf(pool).lacksRequiredPin() {
 			continue // pool/min-max-pin reports the same arguments
 		}
 		least, known := in.smallestSize(s, pool)
 		if !known && isScalingGroup(pool) {
-			least, _ = in.smallestSize(withStandIns, pool)
+			least, _ = in.smallestSize(completed, pool)
 		}
 		if least.size > 0 {
 			f := s.newFinding(least.at, pool.Address(), "%s is %d, so %s cannot be scaled to zero", least.name, least.size, pool.Address())
@@ -51,8 +55,9 @@ func checkZeroReplicas(in *Input, out *model.Sink) {
 		}
 	}
 
-	h := withStandIns.health()
-	onlyAtZero := h.unhealthy() && !in.withStandIns(scenarios.usual).health().unhealthy()
+	// Report an unhealthy empty pool only if a typical pool is not unhealthy too.
+	h := completed.health()
+	onlyAtZero := h.unhealthy() && !in.assumingUnknownBlocksExist(scenarios.typicalPool).health().unhealthy()
 	// output/health-pending reports a pending state.
 	if onlyAtZero && h.state != "pending" {
 		f := s.newFinding(in.healthAttributeRange("healthy", "false"), "output."+contract.Health, "healthy is false, although the pool has all the instances that it should")

@@ -85,7 +85,6 @@ func offset(src []byte, line, column int) (int, bool) {
 	return at, at <= len(src)
 }
 
-// position turns a byte offset into a line and a column.
 func position(src []byte, at int) hcl.Pos {
 	p := hcl.Pos{Line: bytes.Count(src[:at], []byte("\n")) + 1, Column: 1, Byte: at}
 	for rest := src[lineStart(src, at):at]; len(rest) > 0; p.Column++ {

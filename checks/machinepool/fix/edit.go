@@ -79,7 +79,6 @@ func AddArgument(f *module.File, b *hclsyntax.Block, name, value string) []model
 	return []model.Edit{Replace(hcl.Range{Filename: f.Name, Start: at, End: at}, line)}
 }
 
-// lastArgumentLine returns the line after which AddArgument inserts.
 func lastArgumentLine(f *module.File, b *hclsyntax.Block) int {
 	line, firstBlockLine := b.OpenBraceRange.End.Line, b.CloseBraceRange.Start.Line
 	for _, n := range b.Body.Blocks {

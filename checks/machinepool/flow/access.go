@@ -61,15 +61,15 @@ func (v *Value) element() *Value {
 	return unionOfAttributes(elements).withTaint(v.taint)
 }
 
-// unionOfAttributes merges the taints of an object's attributes. It marks in partialYes the inputs that
-// only some of them depend on, which later count as Maybe for any single attribute.
+// unionOfAttributes merges the taints of an object's attributes. It marks the inputs that only some of
+// them depend on, which later count as Maybe for any single attribute.
 func unionOfAttributes(attributes []*Value) *Value {
 	certainInAll := ^uint64(0)
 	for _, a := range attributes {
 		certainInAll &= a.taint.yes
 	}
 	return union(attributes...).mapTaints(func(t Taint) Taint {
-		t.partialYes |= t.yes &^ certainInAll
+		t.yesForSomeAttributes |= t.yes &^ certainInAll
 		return t
 	})
 }

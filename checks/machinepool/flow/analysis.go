@@ -38,7 +38,7 @@ type Analysis struct {
 	templates map[string]*template
 }
 
-// scopes evaluate expressions in one mode. defaultsScope also assumes the defaults of user variables.
+// scopes evaluate expressions in one mode. userDefaultsScope also assumes the defaults of user variables.
 type scopes struct {
 	givenScope, defaultsScope *module.Scope
 	canonicalCache            map[exprInInstance]canonicalResult
@@ -71,7 +71,7 @@ func (a *Analysis) In(mode string) *View {
 	return a.view("in "+mode, mode, nil, a.sources)
 }
 
-// Of returns a view that tracks one input and keeps proofs. An input that is not in Options.Sources has
+// Of returns a view that tracks one input and records dependency paths. An input that is not in Options.Sources has
 // no sample values.
 func (a *Analysis) Of(name string) *View {
 	return a.view("of "+name, "", nil, a.source(name))

@@ -14,7 +14,7 @@ import (
 )
 
 // argumentSite is one place where a resource's argument is written. An argument in a repeated block has
-// several.
+// several. env binds the iterators of the enclosing blocks.
 type argumentSite struct {
 	instance *moduleInstance
 	env      *env
@@ -27,12 +27,13 @@ type argumentSite struct {
 	blockExists Certainty
 }
 
-// givenValue evaluates the argument with only the inputs whose values the analysis fixes.
-func (site argumentSite) givenValue() cty.Value { return site.valueIn(site.instance.givenScope) }
+// valueWithFixedInputs evaluates the argument with only the inputs whose values the analysis fixes.
+func (site argumentSite) valueWithFixedInputs() cty.Value {
+	return site.valueIn(site.instance.fixedInputsScope)
+}
 
-// valueWithDefaults also assumes the defaults of user variables.
 func (site argumentSite) valueWithDefaults() cty.Value {
-	return site.valueIn(site.instance.defaultsScope)
+	return site.valueIn(site.instance.userDefaultsScope)
 }
 
 // isUnset reports whether the argument is null, or null by default, which is the same as absent.
@@ -41,9 +42,9 @@ func (site argumentSite) isUnset() bool {
 	return v.IsKnown() && v.IsNull()
 }
 
-// likelyValue returns givenValue if that is known, or else valueWithDefaults.
+// likelyValue returns valueWithFixedInputs if that is known, or else valueWithDefaults.
 func (site argumentSite) likelyValue() cty.Value {
-	if v := site.givenValue(); v.IsWhollyKnown() {
+	if v := site.valueWithFixedInputs(); v.IsWhollyKnown() {
 		return v
 	}
 	return site.valueWithDefaults()
@@ -92,7 +93,6 @@ func (n *Node) nonNullSites(path string) []argumentSite {
 	return slices.DeleteFunc(n.argumentSites(path), argumentSite.isUnset)
 }
 
-// argumentSites returns every place where the argument at a dotted path is written.
 func (n *Node) argumentSites(path string) []argumentSite {
 	return findArgumentSites(n.instance, n.iteratorEnv(), n.resource.Block.Body, strings.Split(path, "."), Yes)
 }

@@ -8,21 +8,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// attribute returns the taints of a resource attribute: the inputs that it depends on. The result is
-// cached, and nil in the cache marks a computation in progress.
+// attribute returns the taints of a resource attribute: the inputs that it depends on. It adds the
+// attribute to the dependency path that findings show. In the cache, nil marks a computation in
+// progress.
 func (n *Node) attribute(name string) *Value {
 	v, started := n.attributes[name]
 	switch {
 	case v != nil:
 		return v
 	case started, n.loadingArguments:
-		return n.instance.cyclicValue(n.resource.Block.Body)
+		return n.instance.valueForReferenceCycle(n.resource.Block.Body)
 	}
 
 	n.attributes[name] = nil
-	value := *n.computeAttribute(name).withTaint(n.selfChangeTaint(name)).withStep(n.instance.keepsProofs(), func() Step {
+	value := *n.computeAttribute(name).withTaint(n.selfChangeTaint(name)).withStep(n.instance.recordsDependencyPaths(), func() Step {
 		return Step{Text: n.address + "." + name, Range: n.resource.Block.DefRange()}
 	})
+	// Record where the value comes from, unless a data source only repeats a resource of this module.
 	if n.resource.Mode != module.DataRead || n.resourceReadByDataSource() == nil {
 		value.copiedFrom = []Origin{{n, name}}
 	}
@@ -60,7 +62,8 @@ func (n *Node) computeAttribute(name string) *Value {
 }
 
 // computedAttributeTaint returns the taint of an attribute that the provider fills in. It changes with
-// a replacement, and with the updates that n.typeFacts lists.
+// a replacement, and with the updates that the facts about its type list. For an unknown type, any
+// update may change it.
 func (n *Node) computedAttributeTaint(name string) Taint {
 	t := n.Replacement()
 	if n.typeFacts == nil {
@@ -68,7 +71,7 @@ func (n *Node) computedAttributeTaint(name string) Taint {
 	}
 	for _, u := range n.typeFacts.Updates {
 		if slices.Contains(u.Attributes, name) {
-			t = join(t, n.updateTaint(u.Except).atMost(min(n.factsCertainty, n.meetsAllNeeds(u.Needs))))
+			t = join(t, n.updateTaint(u.Except).atMost(min(n.factsCertainty, n.meetsAllConditions(u.Needs))))
 		}
 	}
 	return t
@@ -87,7 +90,6 @@ func (n *Node) mirroredArgument(name string, written *Value) *Value {
 	return effective.withTaint(intersect(n.Replacement(), written.totalTaint()))
 }
 
-// hasValue returns how certain it is that an argument is not null.
 func (n *Node) hasValue(argument string) Certainty {
 	sites := n.argumentSites(argument)
 	switch {
@@ -102,7 +104,7 @@ func (n *Node) hasValue(argument string) Certainty {
 }
 
 // canBeNull reports whether x is null for some outcome of its conditions, assuming the defaults of user
-// variables.
+// variables. findCase tries the combinations of outcomes.
 func (i *moduleInstance) canBeNull(x hclsyntax.Expression) bool {
 	_, null := findCase(func(q *caseEvaluator) bool {
 		q.assumeDefaults = true

@@ -21,7 +21,8 @@ type blockInstance struct {
 const iterationLimit = 20
 
 // blockInstances returns one instance for a static block (dynamic is nil), and one for each element of
-// a dynamic block. If their number is unknown or too large, one instance stands for all.
+// a dynamic block. If their number is unknown or too large, one instance stands for all. Each iterator
+// is bound to its taints (the inputs that it depends on) and, if possible, to its actual value.
 func (i *moduleInstance) blockInstances(e *env, dynamic *hclsyntax.Block) []blockInstance {
 	if dynamic == nil {
 		return []blockInstance{{e, Yes}}
@@ -73,7 +74,6 @@ func (v *Value) nth(k int) *Value {
 	return v.element()
 }
 
-// nthIterator returns the key and value of the k-th element, or an unknown value.
 func nthIterator(v cty.Value, k int) cty.Value {
 	if !v.IsKnown() || v.IsNull() || !v.CanIterateElements() {
 		return cty.DynamicVal
@@ -90,10 +90,10 @@ func nthIterator(v cty.Value, k int) cty.Value {
 // there are elements. The defaults of user variables can prove that there are elements, but not that
 // there are none.
 func (i *moduleInstance) countElements(e *env, forEach hclsyntax.Expression) (count int, nonEmpty Certainty) {
-	if n, known := lengthOf(e.evaluate(i.givenScope, forEach)); known {
+	if n, known := lengthOf(e.evaluate(i.fixedInputsScope, forEach)); known {
 		return n, ifElse(n == 0, No, Yes)
 	}
-	if n, known := lengthOf(e.evaluate(i.defaultsScope, forEach)); known && n > 0 {
+	if n, known := lengthOf(e.evaluate(i.userDefaultsScope, forEach)); known && n > 0 {
 		return n, Yes
 	}
 	return 0, Maybe
@@ -132,7 +132,7 @@ func (i *moduleInstance) hasInstances(r module.Repetition) Certainty {
 	if countOrEnabled == nil {
 		return Yes
 	}
-	v := i.givenScope.Value(countOrEnabled, nil)
+	v := i.fixedInputsScope.Value(countOrEnabled, nil)
 	if !v.IsKnown() {
 		return Maybe
 	}

@@ -19,7 +19,7 @@ func (i *moduleInstance) evalBody(e *env, b *hclsyntax.Body, path string, skip [
 		if slices.Contains(skip, name) {
 			continue
 		}
-		out.fields[name] = i.eval(e, a.Expr).withStep(i.keepsProofs(), func() Step { return Step{Text: path + "." + name, Range: a.NameRange} })
+		out.fields[name] = i.eval(e, a.Expr).withStep(i.recordsDependencyPaths(), func() Step { return Step{Text: path + "." + name, Range: a.NameRange} })
 	}
 
 	for _, nested := range b.Blocks {
@@ -30,7 +30,7 @@ func (i *moduleInstance) evalBody(e *env, b *hclsyntax.Body, path string, skip [
 		for _, generated := range i.blockInstances(e, dynamic) {
 			v := i.evalBody(generated.env, content, path+"."+name, nil)
 			if dynamic != nil {
-				forEachTaint := withoutPayloadForms(i.eval(e, argumentExpr(dynamic.Body, "for_each")).taint)
+				forEachTaint := withoutPayloadEncodings(i.eval(e, argumentExpr(dynamic.Body, "for_each")).taint)
 				v = v.withTaint(forEachTaint.withStep(func() Step { return Step{Text: path + "." + name, Range: dynamic.DefRange()} }))
 			}
 			list := out.fields[name]
@@ -44,8 +44,7 @@ func (i *moduleInstance) evalBody(e *env, b *hclsyntax.Body, path string, skip [
 	return out
 }
 
-// nestedBlock returns the type and the content of a nested block, and the
-// dynamic block that makes it.
+// nestedBlock returns the type and content of a nested block, and b itself if it is dynamic.
 func nestedBlock(b *hclsyntax.Block) (name string, content *hclsyntax.Body, dynamic *hclsyntax.Block) {
 	if b.Type != "dynamic" || len(b.Labels) != 1 {
 		return b.Type, b.Body, nil
@@ -94,6 +93,6 @@ func (n *Node) argumentMayEqual(e *env, b *hclsyntax.Body, name, value string) b
 	if x == nil {
 		return false
 	}
-	v := e.evaluate(n.instance.givenScope, x)
+	v := e.evaluate(n.instance.fixedInputsScope, x)
 	return !v.IsWhollyKnown() || textOf(v) == value
 }

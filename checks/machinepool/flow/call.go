@@ -6,19 +6,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// child returns the instance of the module that c calls.
+// child returns the analysis state of the module that c calls. That state holds taints: for each value,
+// the inputs of the root module that it depends on.
 func (i *moduleInstance) child(c *module.Call) *moduleInstance {
 	if cached := i.children[c.Name]; cached != nil {
 		return cached
 	}
 	callee := &moduleInstance{
 		run: i.run, module: c.Module, parent: i, call: c, addressPrefix: i.addressPrefix + "module." + c.Name + ".",
-		givenScope: i.givenScope.Child(c), defaultsScope: i.defaultsScope.Child(c),
+		fixedInputsScope: i.fixedInputsScope.Child(c), userDefaultsScope: i.userDefaultsScope.Child(c),
 	}
 	callee.init()
 	i.children[c.Name] = callee
-	for _, p := range i.samples {
-		callee.samples = append(callee.samples, p.child(c))
+	// The callee is also evaluated with each pair of sample input values that the caller is evaluated
+	// with.
+	for _, p := range i.sampleInputScopes {
+		callee.sampleInputScopes = append(callee.sampleInputScopes, p.child(c))
 	}
 	callee.repetitionTaint, callee.env = i.evalRepetition(c.Repetition)
 	callee.presenceTaint = join(callee.repetitionTaint, i.presenceTaint)
@@ -50,7 +53,7 @@ func (i *moduleInstance) evalModuleReference(t hcl.Traversal) *Value {
 // collection if it has count or for_each.
 func (i *moduleInstance) selectFromOutputs(c *module.Call, object *Value, repetitionTaint Taint, t hcl.Traversal) *Value {
 	if c.Repeated() {
-		object = &Value{taint: repetitionTaint, anyElement: object, isList: c.Count != nil, listOrigins: i.repetitionOrigins(c.Repetition)}
+		object = &Value{taint: repetitionTaint, anyElement: object, isList: c.Count != nil, queriesAndFilters: i.repetitionQueriesAndFilters(c.Repetition)}
 	}
 	return i.applyStepsFrom(object, t, 2)
 }
@@ -58,22 +61,22 @@ func (i *moduleInstance) selectFromOutputs(c *module.Call, object *Value, repeti
 // remoteOutputs returns the taint of the outputs of a module whose source is not available. They may
 // depend on any of its arguments.
 func (i *moduleInstance) remoteOutputs(c *module.Call) *Value {
-	if v, ok := i.remotes[c.Name]; ok {
+	if v, ok := i.remoteModuleOutputs[c.Name]; ok {
 		if v == nil {
-			return i.cyclicValue(c.Block.Body)
+			return i.valueForReferenceCycle(c.Block.Body)
 		}
 		return v
 	}
 
-	i.remotes[c.Name] = nil
+	i.remoteModuleOutputs[c.Name] = nil
 	t, _ := i.evalRepetition(c.Repetition)
 	for _, a := range module.SortedAttributes(c.Block.Body) {
 		if c.Arguments[a.Name] != nil {
 			t = join(t, i.eval(nil, a.Expr).totalTaint())
 		}
 	}
-	i.remotes[c.Name] = valueWithTaint(t.atMost(Maybe))
-	return i.remotes[c.Name]
+	i.remoteModuleOutputs[c.Name] = valueWithTaint(t.atMost(Maybe))
+	return i.remoteModuleOutputs[c.Name]
 }
 
 // evalRepetition returns the taint of count, for_each or enabled, and an env that binds count or each.
@@ -91,9 +94,9 @@ func (i *moduleInstance) evalRepetition(r module.Repetition) (Taint, *env) {
 	v := i.eval(nil, r.ForEach)
 	value := v.element()
 	switch {
-	case v.stableElements:
+	case v.elementsSurviveResize:
 		value = v.anyElement
-	case emptyEnv.evaluate(i.givenScope, r.ForEach).Type().IsSetType():
+	case emptyEnv.evaluate(i.fixedInputsScope, r.ForEach).Type().IsSetType():
 		value = untainted
 	}
 	each := &Value{fields: map[string]*Value{"key": untainted, "value": value}}

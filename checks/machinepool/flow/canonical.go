@@ -137,7 +137,6 @@ func (w *operandWriter) Exit(n hclsyntax.Node) hcl.Diagnostics {
 	return nil
 }
 
-// operatorCode returns a character that identifies the operator of x.
 func operatorCode(x hclsyntax.Node) string {
 	var op *hclsyntax.Operation
 	switch x := x.(type) {

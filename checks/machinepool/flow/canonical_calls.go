@@ -56,7 +56,7 @@ func (s *canonicalWriter) writeFormat(i *moduleInstance, args []hclsyntax.Expres
 
 // writeTemplateFile writes the template with its variables substituted. It returns false if it cannot.
 func (s *canonicalWriter) writeTemplateFile(i *moduleInstance, x *hclsyntax.FunctionCallExpr, templateVars map[string]string) bool {
-	t := i.run.readTemplate(i, i.givenScope.Value(x.Args[0], nil))
+	t := i.run.readTemplate(i, i.fixedInputsScope.Value(x.Args[0], nil))
 	vars, ok := stripParentheses(x.Args[1]).(*hclsyntax.ObjectConsExpr)
 	if t.expr == nil || !ok {
 		return false

@@ -44,7 +44,6 @@ func (s *canonicalWriter) writeReference(i *moduleInstance, t hcl.Traversal, tem
 	}
 }
 
-// writeSteps appends the attributes and indexes of t from position from on.
 func (s *canonicalWriter) writeSteps(t hcl.Traversal, from int) {
 	for n := from; n < len(t); n++ {
 		s.WriteString("." + stepName(t, n))

@@ -11,7 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// These separators join the operands of a comparison in the key of a Case.
+// A Case maps the texts of conditions to assumed outcomes. These separators join the operands of a
+// comparison in such a text.
 const (
 	equalsSeparator = delimiter + "is" + delimiter
 	lessSeparator   = delimiter + "below" + delimiter
@@ -21,10 +22,10 @@ const (
 // not decide. It splits the condition into basic parts, and looks each up by its canonical text (with
 // references expanded).
 func (q *caseEvaluator) isTrue(i *moduleInstance, x hclsyntax.Expression) bool {
-	if v, known := asBool(i.givenScope.Value(x, nil)); known {
+	if v, known := asBool(i.fixedInputsScope.Value(x, nil)); known {
 		return v
 	}
-	if v, known := asBool(i.defaultsScope.Value(x, nil)); known && q.assumeDefaults {
+	if v, known := asBool(i.userDefaultsScope.Value(x, nil)); known && q.assumeDefaults {
 		return v
 	}
 
@@ -52,7 +53,6 @@ func (q *caseEvaluator) isTrue(i *moduleInstance, x hclsyntax.Expression) bool {
 	return q.assumedOutcome(text)
 }
 
-// isTrueWithDefaults is like isTrue, but assumes the defaults of user variables.
 func (q *caseEvaluator) isTrueWithDefaults(i *moduleInstance, x hclsyntax.Expression) bool {
 	previous := q.assumeDefaults
 	q.assumeDefaults = true
@@ -100,7 +100,7 @@ func (q *caseEvaluator) isBinaryTrue(i *moduleInstance, x *hclsyntax.BinaryOpExp
 func (q *caseEvaluator) isEqual(i *moduleInstance, a, b hclsyntax.Expression) bool {
 	// Try each operand as the constant one.
 	for _, side := range [][2]hclsyntax.Expression{{a, b}, {b, a}} {
-		if v := i.givenScope.Value(side[1], nil); v.IsWhollyKnown() {
+		if v := i.fixedInputsScope.Value(side[1], nil); v.IsWhollyKnown() {
 			if want, isBool := asBool(v); isBool {
 				return q.isTrue(i, side[0]) == want
 			}
@@ -150,7 +150,7 @@ func (q *caseEvaluator) hasInstances(i *moduleInstance, r module.Repetition) boo
 
 // isNonEmpty reports whether a number is positive, or a collection has elements, in q's case.
 func (q *caseEvaluator) isNonEmpty(i *moduleInstance, x hclsyntax.Expression) bool {
-	v := i.givenScope.Value(x, nil)
+	v := i.fixedInputsScope.Value(x, nil)
 	if n, known := lengthOf(v); known {
 		return n > 0
 	}
@@ -199,7 +199,7 @@ func filtersByElement(x *hclsyntax.ForExpr) bool {
 }
 
 func (q *caseEvaluator) isNull(i *moduleInstance, x hclsyntax.Expression) bool {
-	if v := i.givenScope.Value(x, nil); v.IsKnown() {
+	if v := i.fixedInputsScope.Value(x, nil); v.IsKnown() {
 		return v.IsNull()
 	}
 
@@ -212,6 +212,6 @@ func (q *caseEvaluator) isNull(i *moduleInstance, x hclsyntax.Expression) bool {
 			return q.isNull(i, x.Args[0])
 		}
 	}
-	v := i.defaultsScope.Value(x, nil)
+	v := i.userDefaultsScope.Value(x, nil)
 	return v.IsKnown() && v.IsNull()
 }

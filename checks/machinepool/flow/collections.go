@@ -44,7 +44,7 @@ func (i *moduleInstance) evalObject(e *env, x *hclsyntax.ObjectConsExpr) *Value 
 		out.taint = join(out.taint, key.totalTaint())
 		out.anyElement = union(out.anyElement, v)
 	}
-	return out.withSizeLimit()
+	return out.collapsedIfTooLarge()
 }
 
 func (i *moduleInstance) evalTuple(e *env, exprs []hclsyntax.Expression) *Value {
@@ -55,9 +55,11 @@ func (i *moduleInstance) evalTuple(e *env, exprs []hclsyntax.Expression) *Value 
 	return listOf(items)
 }
 
+// evalIndex returns the taints of collection[key]. An unknown key may select any element, and adds its
+// own.
 func (i *moduleInstance) evalIndex(e *env, x *hclsyntax.IndexExpr) *Value {
 	v := i.eval(e, x.Collection)
-	if key := keyOf(e.evaluate(i.givenScope, x.Key)); key != "" {
+	if key := keyOf(e.evaluate(i.fixedInputsScope, x.Key)); key != "" {
 		return v.child(key)
 	}
 	// The collection holds the instances of a resource, and the key selects the matching one.
@@ -68,7 +70,7 @@ func (i *moduleInstance) evalIndex(e *env, x *hclsyntax.IndexExpr) *Value {
 	if len(v.resources) > 0 {
 		out = valueWithTaint(v.totalTaint())
 	}
-	return out.withTaint(i.selectorTaint(i.eval(e, x.Key).totalTaint()))
+	return out.withTaint(i.taintPassedByConditionOrIndex(i.eval(e, x.Key).totalTaint()))
 }
 
 // isInstanceKey reports whether key is count.index or each.key. With that key, an instance always
@@ -82,6 +84,7 @@ func isInstanceKey(key hclsyntax.Expression) bool {
 	return reference == "count.index" || reference == "each.key"
 }
 
+// evalSplat returns the taints of list[*].attribute, element by element if the elements are known.
 func (i *moduleInstance) evalSplat(e *env, x *hclsyntax.SplatExpr) *Value {
 	v := i.eval(e, x.Source)
 	if v.isList && v.anyElement == nil && len(v.fields) > 0 {
@@ -90,7 +93,7 @@ func (i *moduleInstance) evalSplat(e *env, x *hclsyntax.SplatExpr) *Value {
 			items[n] = i.eval(&env{splatItem: x.Item, value: v.child(strconv.Itoa(n)), outer: e}, x.Each)
 		}
 		out := listOf(items)
-		out.taint, out.listOrigins = v.taint, v.listOrigins
+		out.taint, out.queriesAndFilters = v.taint, v.queriesAndFilters
 		return out
 	}
 	item := v
@@ -98,11 +101,12 @@ func (i *moduleInstance) evalSplat(e *env, x *hclsyntax.SplatExpr) *Value {
 		item = v.element()
 	}
 	each := i.eval(&env{splatItem: x.Item, value: item, outer: e}, x.Each)
-	return &Value{taint: v.taint, anyElement: each, isList: true, listOrigins: v.listOrigins}
+	return &Value{taint: v.taint, anyElement: each, isList: true, queriesAndFilters: v.queriesAndFilters}
 }
 
 // evalFor returns the taints of a for expression. Unless it can be unrolled, the body is analyzed once,
-// for an arbitrary element.
+// for an arbitrary element. A condition is recorded as a filter, so that rules can tell which instances
+// a list omits.
 func (i *moduleInstance) evalFor(e *env, x *hclsyntax.ForExpr) *Value {
 	collection := i.eval(e, x.CollExpr)
 	if out := i.unrollFor(e, x, collection); out != nil {
@@ -114,7 +118,7 @@ func (i *moduleInstance) evalFor(e *env, x *hclsyntax.ForExpr) *Value {
 	switch {
 	case len(collection.resources) > 0:
 		item = valueWithTaint(collection.totalTaint())
-	case collection.stableElements:
+	case collection.elementsSurviveResize:
 		key, item = untainted, collection.anyElement
 	}
 	if x.KeyVar != "" {
@@ -129,14 +133,14 @@ func (i *moduleInstance) evalFor(e *env, x *hclsyntax.ForExpr) *Value {
 
 	out := &Value{
 		taint: collection.taint, anyElement: each, isList: x.KeyExpr == nil,
-		listOrigins: collection.listOrigins, stableElements: collection.stableElements && x.CondExpr == nil,
+		queriesAndFilters: collection.queriesAndFilters, elementsSurviveResize: collection.elementsSurviveResize && x.CondExpr == nil,
 	}
 	if x.KeyExpr != nil {
 		out.taint = join(out.taint, i.eval(inner, x.KeyExpr).totalTaint())
 	}
 	if x.CondExpr != nil {
-		out.taint = join(out.taint, withoutPayloadForms(i.eval(inner, x.CondExpr).totalTaint()))
-		out.listOrigins = addFilter(collection.listOrigins, &filter{instance: i, env: inner, loop: x, cond: x.CondExpr})
+		out.taint = join(out.taint, withoutPayloadEncodings(i.eval(inner, x.CondExpr).totalTaint()))
+		out.queriesAndFilters = addFilter(collection.queriesAndFilters, &filter{instance: i, env: inner, loop: x, cond: x.CondExpr})
 	}
-	return out.withSizeLimit()
+	return out.collapsedIfTooLarge()
 }

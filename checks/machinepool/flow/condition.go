@@ -36,11 +36,11 @@ func (v *View) computeRefuses(n *Node) Certainty {
 func (i *moduleInstance) anyAlwaysFails(conditions []hclsyntax.Expression, owner, n *Node) Certainty {
 	out := No
 	for _, c := range conditions {
-		// Skip conditions that do not depend on the mode's inputs.
-		if c == nil || !i.givenScope.Decides(c) {
+		// Skip conditions that do not depend on the mode's inputs, or that those inputs meet.
+		if c == nil || !i.fixedInputsScope.Decides(c) {
 			continue
 		}
-		if holds, known := asBool(i.givenScope.Value(c, nil)); known && holds {
+		if holds, known := asBool(i.fixedInputsScope.Value(c, nil)); known && holds {
 			continue
 		}
 		out = max(out, i.canPass(c, owner, n).negated())
@@ -48,8 +48,8 @@ func (i *moduleInstance) anyAlwaysFails(conditions []hclsyntax.Expression, owner
 	return out
 }
 
-// canPass returns how certain it is that there is a case in which n exists, and the condition is true
-// or is skipped because its owner has no instances.
+// canPass returns how certain it is that there is a case (an assumed outcome of all unknown conditions)
+// in which n exists, and the condition is true or is skipped because its owner has no instances.
 func (i *moduleInstance) canPass(condition hclsyntax.Expression, owner, n *Node) Certainty {
 	inSomeCase := func(holds func(*caseEvaluator, *moduleInstance, hclsyntax.Expression) bool) Certainty {
 		_, found := findCase(func(q *caseEvaluator) bool {

@@ -38,9 +38,10 @@ func (n *Node) dependsOnTaint(i *moduleInstance, e hclsyntax.Expression) Taint {
 			t = join(t, i.child(c).node(r).anyChangeTaint())
 		}
 	}
-	return withoutPayloadForms(t).withStep(func() Step { return Step{Text: n.address + " (depends_on)", Range: e.Range()} })
+	return withoutPayloadEncodings(t).withStep(func() Step { return Step{Text: n.address + " (depends_on)", Range: e.Range()} })
 }
 
+// dataSourceAttribute returns the taints of an attribute, and records n as the query behind the value.
 func (n *Node) dataSourceAttribute(name string) *Value {
 	if written, ok := n.writtenArguments().fields[name]; ok {
 		return written
@@ -50,10 +51,10 @@ func (n *Node) dataSourceAttribute(name string) *Value {
 		return target.attribute(name).withTaint(t)
 	}
 	if n.typeFacts != nil && n.typeFacts.Renders != nil && n.typeFacts.Renders.Attribute == name {
-		t.payloadForms = n.renderedForms(t.payloadForms)
+		t.payloadEncodings = n.renderedForms(t.payloadEncodings)
 	}
 	out := *valueWithTaint(t)
-	out.listOrigins = []listOrigin{{sources: []*Node{n}}}
+	out.queriesAndFilters = []queryAndFilters{{dataSources: []*Node{n}}}
 	return &out
 }
 
@@ -93,24 +94,25 @@ func (n *Node) findReadResource() *Node {
 }
 
 // renderedForms returns the encodings in which the rendered text of a data source such as
-// cloudinit_config holds the bootstrap payload.
+// cloudinit_config holds the bootstrap payload, given those in its arguments. It returns 0 if they are
+// unknown.
 func (n *Node) renderedForms(forms Form) Form {
 	r := n.typeFacts.Renders
-	forms = afterEmbed.apply(forms)
+	forms = encodingAfterEmbedding.apply(forms)
 	if r.Base64 == "" {
 		return forms
 	}
 	// r.Base64 names the argument that switches the encoding on.
 	encoded := r.Default
 	if sites := n.argumentSites(r.Base64); len(sites) > 0 {
-		v, ok := asBool(sites[0].givenValue())
+		v, ok := asBool(sites[0].valueWithFixedInputs())
 		if !ok {
 			return 0
 		}
 		encoded = v
 	}
 	if encoded {
-		return afterEncode.apply(forms)
+		return encodingAfterBase64.apply(forms)
 	}
 	return forms
 }

@@ -6,14 +6,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// delivery says whether new members of a scaling group get the current value of a source (a tracked
-// input).
+// delivery says whether new members of a scaling group get the current value of a source: an input that
+// the analysis tracks as one bit in the taint (set of dependencies) of each value.
 type delivery struct {
 	Certainty
 	// whyStale explains why members keep getting an old value, and at is its position.
-	whyStale string
-	at       hcl.Range
-	proof    *proofChain
+	whyStale       string
+	at             hcl.Range
+	dependencyPath *stepChain
 }
 
 // betterDelivery returns the more certain delivery or, if they are equal, one that has an explanation.
@@ -26,21 +26,22 @@ func betterDelivery(a, b delivery) delivery {
 }
 
 // deliveryToMembers looks for the source in the user data of a group and of its launch templates.
-func (n *Node) deliveryToMembers(sourceBit uint64) delivery {
+func (n *Node) deliveryToMembers(inputBit uint64) delivery {
 	if n.factsCertainty != Yes {
 		return delivery{Certainty: Maybe}
 	}
-	out := n.deliveryByUserData(sourceBit)
+	out := n.deliveryByUserData(inputBit)
 	for _, launchRef := range n.typeFacts.Launches {
 		for _, path := range launchRef.Arguments {
-			out = betterDelivery(out, n.deliveryByLaunchTemplate(launchRef, path, sourceBit))
+			out = betterDelivery(out, n.deliveryByLaunchTemplate(launchRef, path, inputBit))
 		}
 	}
 	return out
 }
 
-// deliveryByUserData looks for the source in the user data of one resource.
-func (n *Node) deliveryByUserData(sourceBit uint64) delivery {
+// deliveryByUserData looks for the source in the user data of one resource. The written argument is as
+// in the module, and the effective one lacks what ignore_changes hides.
+func (n *Node) deliveryByUserData(inputBit uint64) delivery {
 	var out delivery
 	for _, payload := range n.typeFacts.Payloads {
 		written := taintAtPath(n.writtenArguments(), payload.Argument)
@@ -48,16 +49,16 @@ func (n *Node) deliveryByUserData(sourceBit uint64) delivery {
 		if n.typeFacts.Kind == provider.Machine {
 			effective = written // A new machine is created from the current configuration.
 		}
-		if effective.payloadForms == Hashed {
+		if effective.payloadEncodings == Hashed {
 			continue // A machine cannot use a digest of the value.
 		}
-		found := delivery{Certainty: effective.certainty(sourceBit), proof: effective.proof}
+		found := delivery{Certainty: effective.certainty(inputBit), dependencyPath: effective.proof}
 		// If only the written argument has the source, ignore_changes keeps the old value, unless the
 		// same change also replaces the resource.
-		if written.certainty(sourceBit) > found.Certainty && found.Certainty == No {
-			found = delivery{whyStale: n.address + "." + payload.Argument + " is under ignore_changes", at: n.ignoreChangesRange(), proof: written.proof}
-			if c := intersect(n.Replacement(), written).certainty(sourceBit); c != No {
-				found = delivery{Certainty: c, proof: written.proof}
+		if written.certainty(inputBit) > found.Certainty && found.Certainty == No {
+			found = delivery{whyStale: n.address + "." + payload.Argument + " is under ignore_changes", at: n.ignoreChangesRange(), dependencyPath: written.proof}
+			if c := intersect(n.Replacement(), written).certainty(inputBit); c != No {
+				found = delivery{Certainty: c, dependencyPath: written.proof}
 			}
 		}
 		out = betterDelivery(out, found)
@@ -80,7 +81,7 @@ func (n *Node) ignoreChangesRange() hcl.Range {
 
 // deliveryByLaunchTemplate looks for the source in the launch templates that the argument at path
 // refers to.
-func (n *Node) deliveryByLaunchTemplate(launchRef provider.LaunchReference, path string, sourceBit uint64) delivery {
+func (n *Node) deliveryByLaunchTemplate(launchRef provider.LaunchReference, path string, inputBit uint64) delivery {
 	var out delivery
 	for _, site := range n.nonNullSites(path) {
 		v := site.instance.eval(site.env, site.expr).atPath(site.subpath...)
@@ -90,7 +91,7 @@ func (n *Node) deliveryByLaunchTemplate(launchRef provider.LaunchReference, path
 			out = betterDelivery(out, delivery{Certainty: Maybe})
 		}
 		for _, template := range targets {
-			inTemplate := template.deliveryByUserData(sourceBit)
+			inTemplate := template.deliveryByUserData(inputBit)
 			if template.factsCertainty != Yes {
 				inTemplate = delivery{Certainty: Maybe}
 			}
@@ -116,18 +117,18 @@ func launchTargets(v *Value) []*Node {
 	return out
 }
 
-// limitByTemplateVersion lowers inTemplate, the delivery in the launch template target, unless the
-// group certainly uses its newest version.
+// limitByTemplateVersion lowers the certainty of inTemplate, the delivery in the launch template
+// target, unless the group certainly uses the newest version of that template.
 func (n *Node) limitByTemplateVersion(launchRef provider.LaunchReference, path string, target *Node, inTemplate delivery) delivery {
 	if launchRef.Version == "" {
 		if n.newMembersIgnore(path) {
-			return delivery{whyStale: n.address + "." + path + " is under ignore_changes", at: n.ignoreChangesRange(), proof: inTemplate.proof}
+			return delivery{whyStale: n.address + "." + path + " is under ignore_changes", at: n.ignoreChangesRange(), dependencyPath: inTemplate.dependencyPath}
 		}
 		return inTemplate
 	}
 	c, why, at := n.usesNewestVersion(launchRef, target)
 	if c == No {
-		return delivery{whyStale: why, at: at, proof: inTemplate.proof}
+		return delivery{whyStale: why, at: at, dependencyPath: inTemplate.dependencyPath}
 	}
 	inTemplate.Certainty = min(inTemplate.Certainty, c)
 	return inTemplate

@@ -6,7 +6,7 @@
 //
 //   - source: an input whose changes are tracked;
 //   - taint: the sources that a value depends on, each with no, maybe or yes;
-//   - proof: the chain of references from a source to a value;
+//   - dependency path: the chain of references from a source to a value;
 //   - member: an instance of a scaling group;
 //   - payload: the bootstrap data;
 //   - user variable: an input that is not part of the contract;
@@ -23,7 +23,7 @@
 // Preconditions, validations, checks, descriptions, provisioners and outputs of
 // the root module pass nothing on.
 //
-// Yes always has a proof. Anything that involves an unknown resource type or
+// Yes always has a dependency path. Anything that involves an unknown resource type or
 // function, a remote module or an unverified fact is at most Maybe. So is a result
 // that only some changes affect, such as a comparison or a length, unless sample
 // values of the source decide it.

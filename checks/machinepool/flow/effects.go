@@ -37,7 +37,6 @@ func (n *Node) Replacement() Taint {
 	return t
 }
 
-// replaceTriggerTaint returns the taint of one entry of replace_triggered_by.
 func (n *Node) replaceTriggerTaint(expr hclsyntax.Expression) Taint {
 	v := n.instance.eval(n.iteratorEnv(), expr)
 	return v.totalTaint().withStep(func() Step {
@@ -45,10 +44,11 @@ func (n *Node) replaceTriggerTaint(expr hclsyntax.Expression) Taint {
 	})
 }
 
-// effectTaint returns the inputs that cause an effect, such as a replacement or an instance refresh. It
-// is at most as certain as the effect's conditions.
+// effectTaint returns the inputs that cause an effect of the resource's type, such as a replacement or
+// an instance refresh. They are at most as certain as the effect's conditions (Needs). e.Listed is an
+// argument that names further arguments with this effect.
 func (n *Node) effectTaint(e provider.Effect) Taint {
-	enabled := n.meetsAllNeeds(e.Needs)
+	enabled := n.meetsAllConditions(e.Needs)
 	if enabled == No {
 		return Taint{}
 	}
@@ -88,7 +88,7 @@ func (n *Node) updateTaint(except []string) Taint {
 // anyChangeTaint returns the inputs that update, replace, create or remove the resource.
 func (n *Node) anyChangeTaint() Taint {
 	if n.loadingArguments || n.computingChanges {
-		return n.instance.cyclicValue(n.resource.Block.Body).taint
+		return n.instance.valueForReferenceCycle(n.resource.Block.Body).taint
 	}
 	n.computingChanges = true
 	defer func() { n.computingChanges = false }()

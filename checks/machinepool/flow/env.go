@@ -59,7 +59,6 @@ func (e *env) concreteValues(s *module.Scope) map[string]cty.Value {
 	return out
 }
 
-// evaluate returns the concrete value of x in a scope.
 func (e *env) evaluate(s *module.Scope, x hclsyntax.Expression) cty.Value {
 	return s.Value(x, e.concreteValues(s))
 }

@@ -8,15 +8,17 @@ import (
 // it.
 const depthLimit = 10_000
 
-// eval returns the taints of an expression: which sources (tracked inputs) its value depends on.
+// eval returns the taints of an expression: which tracked inputs its value depends on. It derives them
+// from the syntax. If only one input is tracked, it then corrects them by evaluating expr with sample
+// values.
 func (i *moduleInstance) eval(e *env, expr hclsyntax.Expression) *Value {
 	if i.run.depth >= depthLimit {
-		return i.cyclicValue(expr)
+		return i.valueForReferenceCycle(expr)
 	}
 	i.run.depth++
 	v := i.evalSyntax(e, expr)
 	i.run.depth--
-	if i.run.soleSource != nil {
+	if i.run.soleTrackedInput != nil {
 		v = i.refine(e, expr, v)
 	}
 	return v
@@ -84,8 +86,7 @@ func (i *moduleInstance) evalTemplate(e *env, parts []hclsyntax.Expression) *Val
 	return i.embeddedInText(t)
 }
 
-// embeddedInText returns a text that contains a value with taint t.
 func (i *moduleInstance) embeddedInText(t Taint) *Value {
-	t.payloadForms = afterEmbed.apply(t.payloadForms)
+	t.payloadEncodings = encodingAfterEmbedding.apply(t.payloadEncodings)
 	return valueWithTaint(t)
 }

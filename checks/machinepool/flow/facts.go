@@ -29,11 +29,11 @@ func (n *Node) Kind() provider.Kind {
 // Written returns the taint of an argument, even if ignore_changes covers it.
 func (n *Node) Written(path string) Taint { return taintAtPath(n.writtenArguments(), path) }
 
-// Steps returns the proof of the taint, starting at the source. It is empty in views without proofs.
+// Steps returns the dependency path, source first. It is empty in a view of several sources.
 func (t Taint) Steps() []Step { return t.proof.steps() }
 
 // Forms returns the encodings in which the value holds the bootstrap payload.
-func (t Taint) Forms() Form { return t.payloadForms }
+func (t Taint) Forms() Form { return t.payloadEncodings }
 
 // Without returns the taint of all arguments except path and those in ignore_changes.
 func (n *Node) Without(path string) Taint {

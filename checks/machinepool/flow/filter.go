@@ -10,7 +10,8 @@ import (
 )
 
 // genericStates are state names that modules commonly define themselves. A filter (the condition of a
-// for expression) that accepts Running and rejects all the others selects by state on any cloud.
+// for expression) that accepts Running and rejects all other Live states (of existing instances)
+// selects by state on any cloud.
 var genericStates = provider.States{
 	Running: "running", Live: []string{"pending", "provisioning", "staging", "starting", "stopping", "stopped", "unknown"},
 }
@@ -32,7 +33,6 @@ func (f *filter) excludedStates(clouds []provider.States) []string {
 	return nil
 }
 
-// conjuncts splits the condition at each &&.
 func (f *filter) conjuncts() []*filter {
 	x, ok := stripParentheses(f.cond).(*hclsyntax.BinaryOpExpr)
 	if !ok || x.Op != hclsyntax.OpLogicalAnd || f.negated {
@@ -43,6 +43,8 @@ func (f *filter) conjuncts() []*filter {
 	return append(left.conjuncts(), right.conjuncts()...)
 }
 
+// statesRejectedByCondition tries each attribute that the condition reads as if it held the instance's
+// state.
 func (f *filter) statesRejectedByCondition(clouds []provider.States) []string {
 	if excluded := f.statesMissingFromContainsList(); excluded != nil {
 		return excluded
@@ -85,7 +87,7 @@ func (f *filter) elementPaths() [][]string {
 // keepsElementWith reports whether the filter keeps an element that has v at path. Its other attributes
 // are unknown.
 func (f *filter) keepsElementWith(path []string, v cty.Value) (keeps, known bool) {
-	names := f.env.concreteValues(f.instance.givenScope)
+	names := f.env.concreteValues(f.instance.fixedInputsScope)
 	// Build the element around v, as in {state = v}.
 	for n := len(path) - 1; n > 0; n-- {
 		v = cty.ObjectVal(map[string]cty.Value{path[n]: v})
@@ -96,7 +98,7 @@ func (f *filter) keepsElementWith(path []string, v cty.Value) (keeps, known bool
 		}
 	}
 	names[path[0]] = v
-	keeps, known = asBool(f.instance.givenScope.Value(f.cond, names))
+	keeps, known = asBool(f.instance.fixedInputsScope.Value(f.cond, names))
 	return keeps != f.negated, known
 }
 

@@ -55,13 +55,13 @@ func (f *filter) dropsUnhealthy(path []string) bool {
 }
 
 // statesMissingFromContainsList handles the condition contains(list, ...). It returns the states that
-// every origin of that list omits.
+// every data source or filter behind that list omits.
 func (f *filter) statesMissingFromContainsList() []string {
 	call, ok := stripParentheses(f.cond).(*hclsyntax.FunctionCallExpr)
 	if !ok || call.Name != "contains" || len(call.Args) != 2 {
 		return nil
 	}
-	origins := f.instance.eval(f.env, call.Args[0]).listOrigins
+	origins := f.instance.eval(f.env, call.Args[0]).queriesAndFilters
 	if len(origins) == 0 {
 		return nil
 	}

@@ -4,8 +4,9 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
-// evalToSet returns the taints of toset(v). The elements of a set are its keys, so their taint applies
-// to the set as a whole.
+// evalToSet returns the taints of toset(v). A Value holds the tracked inputs that a value depends on:
+// taint for the keys and length of a collection, fields for known elements, and anyElement for all
+// others. The elements of a set are its keys, so their taint applies to the set as a whole.
 func (i *moduleInstance) evalToSet(v *Value) *Value {
 	out := v.asUnorderedList()
 	return out.withTaint(out.anyElement.totalTaint())
@@ -48,22 +49,24 @@ func mergeObjects(args []*Value) *Value {
 			out.anyElement = union(out.anyElement, a.anyElement)
 		}
 	}
-	return out.withSizeLimit()
+	return out.collapsedIfTooLarge()
 }
 
+// evalFlatten returns the taints of flatten(v), with the data sources and filters that select at any
+// level of v.
 func evalFlatten(v *Value) *Value {
 	if !v.isCollection() {
 		return v
 	}
-	out := &Value{taint: v.taint, isList: true, listOrigins: v.listOrigins}
+	out := &Value{taint: v.taint, isList: true, queriesAndFilters: v.queriesAndFilters}
 	el := v.element()
 	for depth := 0; el.isList && depth < 8; depth++ {
 		out.taint = join(out.taint, el.taint)
-		out.listOrigins = combineOrigins(out.listOrigins, el.listOrigins)
+		out.queriesAndFilters = combineQueriesAndFilters(out.queriesAndFilters, el.queriesAndFilters)
 		el = el.element()
 	}
 	if !el.isList {
-		out.listOrigins = combineOrigins(out.listOrigins, el.listOrigins)
+		out.queriesAndFilters = combineQueriesAndFilters(out.queriesAndFilters, el.queriesAndFilters)
 	}
 	out.anyElement = el
 	return out
@@ -74,10 +77,10 @@ func (i *moduleInstance) evalLookup(e *env, x *hclsyntax.FunctionCallExpr, args 
 		return valueWithTaint(totalTaintOf(args))
 	}
 	var out *Value
-	if key := keyOf(e.evaluate(i.givenScope, x.Args[1])); key != "" {
+	if key := keyOf(e.evaluate(i.fixedInputsScope, x.Args[1])); key != "" {
 		out = args[0].child(key)
 	} else {
-		out = args[0].element().withTaint(i.selectorTaint(args[1].totalTaint()))
+		out = args[0].element().withTaint(i.taintPassedByConditionOrIndex(args[1].totalTaint()))
 	}
 	if len(args) > 2 {
 		out = union(out, args[2])
@@ -90,9 +93,9 @@ func (i *moduleInstance) evalLookup(e *env, x *hclsyntax.FunctionCallExpr, args 
 func (i *moduleInstance) combineSets(name string, args []*Value) *Value {
 	out := args[0].asUnorderedList()
 	for _, a := range args[1:] {
-		out = out.withTaint(withoutPayloadForms(a.totalTaint()))
+		out = out.withTaint(withoutPayloadEncodings(a.totalTaint()))
 		if name != "setsubtract" {
-			out.listOrigins = combineOrigins(out.listOrigins, a.listOrigins)
+			out.queriesAndFilters = combineQueriesAndFilters(out.queriesAndFilters, a.queriesAndFilters)
 		}
 	}
 	return out

@@ -9,7 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// evalCall returns the taints of a function call: which sources (tracked inputs) its result depends on.
+// evalCall returns the taints of a function call: which tracked inputs its result depends on. A taint
+// also records the encodings in which the value contains the bootstrap payload. A result that only
+// depends on the payload, such as its length, has no encodings.
 func (i *moduleInstance) evalCall(e *env, x *hclsyntax.FunctionCallExpr) *Value {
 	name := trimCorePrefix(x.Name)
 	if name == "templatefile" && len(x.Args) == 2 {
@@ -34,21 +36,21 @@ func (i *moduleInstance) evalCall(e *env, x *hclsyntax.FunctionCallExpr) *Value 
 
 	out := i.applyFunction(e, name, functionClasses[name], x, args)
 	// Unless the function says otherwise, a result list is filtered like its arguments.
-	if len(out.listOrigins) == 0 {
-		out = out.withListOrigins(listOriginsOf(args))
+	if len(out.queriesAndFilters) == 0 {
+		out = out.withQueriesAndFilters(queriesAndFiltersOf(args))
 	}
 	if name == "compact" {
 		if f := i.compactFilter(e, x.Args[0]); f != nil {
-			out = out.withListOrigins(addFilter(out.listOrigins, f))
+			out = out.withQueriesAndFilters(addFilter(out.queriesAndFilters, f))
 		}
 	}
 	return out
 }
 
-func listOriginsOf(args []*Value) []listOrigin {
-	var out []listOrigin
+func queriesAndFiltersOf(args []*Value) []queryAndFilters {
+	var out []queryAndFilters
 	for _, a := range args {
-		out = append(out, a.listOrigins...)
+		out = append(out, a.queriesAndFilters...)
 	}
 	return out
 }
@@ -61,6 +63,7 @@ func totalTaintOf(args []*Value) Taint {
 	return t
 }
 
+// applyFunction passes the taints of the arguments to the result, as the function's class prescribes.
 func (i *moduleInstance) applyFunction(e *env, name string, c functionClass, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
 	switch c {
 	case returnsArgument:
@@ -68,13 +71,13 @@ func (i *moduleInstance) applyFunction(e *env, name string, c functionClass, x *
 	case choosesArgument:
 		return union(i.reachableArguments(e, x, args)...)
 	case rearrangesList:
-		return args[0].asUnorderedList().withTaint(withoutPayloadForms(totalTaintOf(args[1:])))
+		return args[0].asUnorderedList().withTaint(withoutPayloadEncodings(totalTaintOf(args[1:])))
 	case joinsLists:
 		return i.joinLists(x, args)
 	case testsArguments:
-		return valueWithTaint(i.possiblyChanged(withoutPayloadForms(totalTaintOf(args))))
+		return valueWithTaint(i.lowerToMaybeUnlessImpure(withoutPayloadEncodings(totalTaintOf(args))))
 	case readsFile:
-		return valueWithTaint(withoutPayloadForms(totalTaintOf(args)))
+		return valueWithTaint(withoutPayloadEncodings(totalTaintOf(args)))
 	case computesDigest:
 		return i.evalDigest(totalTaintOf(args))
 	case editsText:
@@ -94,21 +97,23 @@ func (i *moduleInstance) applyFunction(e *env, name string, c functionClass, x *
 // fallbacks are ignored, as they apply only to a payload that the first cannot handle.
 func (i *moduleInstance) reachableArguments(e *env, x *hclsyntax.FunctionCallExpr, args []*Value) []*Value {
 	for n := range args {
-		if n > 0 && args[0].totalTaint().payloadForms != 0 {
-			args[n] = args[n].mapTaints(withoutPayloadForms)
+		if n > 0 && args[0].totalTaint().payloadEncodings != 0 {
+			args[n] = args[n].mapTaints(withoutPayloadEncodings)
 		}
 	}
 	if allUntainted := !slices.ContainsFunc(args, func(a *Value) bool { return a != untainted }); allUntainted {
 		return args[:1]
 	}
 	for n, a := range x.Args[:len(x.Args)-1] {
-		if v := e.evaluate(i.givenScope, a); v.IsWhollyKnown() && !v.IsNull() && !v.RawEquals(cty.StringVal("")) {
+		if v := e.evaluate(i.fixedInputsScope, a); v.IsWhollyKnown() && !v.IsNull() && !v.RawEquals(cty.StringVal("")) {
 			return args[:n+1]
 		}
 	}
 	return args
 }
 
+// evalSpecialFunction handles the functions that need a rule of their own. In a Value, taint covers the
+// keys and length of a collection, and anyElement its elements.
 func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
 	switch name {
 	case "ephemeralasnull":
@@ -121,7 +126,7 @@ func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.F
 	case "chunklist":
 		return &Value{taint: args[0].taint, anyElement: args[0].asUnorderedList(), isList: true}
 	case "length":
-		return valueWithTaint(i.possiblyChanged(withoutPayloadForms(args[0].taint)))
+		return valueWithTaint(i.lowerToMaybeUnlessImpure(withoutPayloadEncodings(args[0].taint)))
 	case "substr":
 		return i.evalSubstr(e, name, x, args)
 	case "merge":
@@ -134,7 +139,7 @@ func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.F
 			out = args[0]
 		}
 		for _, a := range args[1:] {
-			out = out.withTaint(withoutPayloadForms(a.totalTaint()))
+			out = out.withTaint(withoutPayloadEncodings(a.totalTaint()))
 		}
 		return out
 	case "lookup":
@@ -152,13 +157,13 @@ func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.F
 	case "range":
 		// The elements of range(n) stay the same when n changes, unless there is a step or the start
 		// varies.
-		t := withoutPayloadForms(totalTaintOf(args))
+		t := withoutPayloadEncodings(totalTaintOf(args))
 		hasStep := len(args) > 2
 		startVaries := len(args) == 2 && !args[0].totalTaint().None()
 		if hasStep || startVaries {
 			return valueWithTaint(t)
 		}
-		return &Value{taint: t, anyElement: untainted, isList: true, stableElements: true}
+		return &Value{taint: t, anyElement: untainted, isList: true, elementsSurviveResize: true}
 	case "setintersection", "setproduct", "setsubtract", "matchkeys":
 		return i.combineSets(name, args)
 	}

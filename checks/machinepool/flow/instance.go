@@ -4,8 +4,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// moduleInstance is the root module, or one call of a module, in one run of the taint analysis. It
-// caches the taints of its variables, locals and outputs.
+// moduleInstance is the root module, or one call of a module, in one run of the taint analysis. That
+// analysis computes a Value for each expression: the tracked inputs that it depends on (its taints),
+// with the chain of steps that shows why. moduleInstance caches the Values of variables, locals and
+// outputs.
 type moduleInstance struct {
 	run    *analysisRun
 	module *module.Module
@@ -13,18 +15,18 @@ type moduleInstance struct {
 	call   *module.Call
 	// addressPrefix is "" or, for example, "module.x.".
 	addressPrefix string
-	// givenScope knows only the given inputs. defaultsScope also assumes the defaults of user
-	// variables.
-	givenScope, defaultsScope *module.Scope
-	samples                   []sampleScopes
+	// These evaluate expressions with only the inputs that the analysis fixes, and also with the
+	// defaults of user variables.
+	fixedInputsScope, userDefaultsScope *module.Scope
+	sampleInputScopes                   []sampleScopes
 
 	vars, locals, outputs map[string]*Value
 	localsInProgress      map[string]bool
 	resources             map[*module.Resource]*Node
 	children              map[string]*moduleInstance
-	// remotes holds the results of modules whose source is not available. An entry is nil while it is
+	// remoteModuleOutputs is for modules whose source is not available. An entry is nil while it is
 	// computed.
-	remotes map[string]*Value
+	remoteModuleOutputs map[string]*Value
 	// repetitionTaint is the taint of the call's count or for_each. presenceTaint includes that of all
 	// enclosing calls.
 	repetitionTaint, presenceTaint Taint
@@ -39,13 +41,13 @@ func (i *moduleInstance) init() {
 	i.localsInProgress = map[string]bool{}
 	i.resources = map[*module.Resource]*Node{}
 	i.children = map[string]*moduleInstance{}
-	i.remotes = map[string]*Value{}
+	i.remoteModuleOutputs = map[string]*Value{}
 }
 
-func (i *moduleInstance) keepsProofs() bool { return i.run.soleSource != nil }
+func (i *moduleInstance) recordsDependencyPaths() bool { return i.run.soleTrackedInput != nil }
 
-// variable returns the taints of an input variable: its own source in the root module, or else those of
-// the call's argument.
+// variable returns the taints of an input variable: its own bit in the root module, if it is tracked,
+// or else those of the call's argument.
 func (i *moduleInstance) variable(name string) *Value {
 	if v, ok := i.vars[name]; ok {
 		return v
@@ -62,13 +64,13 @@ func (i *moduleInstance) evalVariable(name string) *Value {
 	}
 	step := func() Step { return Step{Text: i.addressPrefix + "var." + name, Range: decl.Block.DefRange()} }
 	if i.parent == nil {
-		bit, ok := i.run.sourceBits[name]
+		bit, ok := i.run.trackedInputBits[name]
 		if !ok {
 			return untainted
 		}
 		t := Taint{yes: bit}
-		if s := i.run.soleSource; s != nil {
-			t.payloadForms, t.proof = s.Form, &proofChain{Step: step()}
+		if s := i.run.soleTrackedInput; s != nil { // Encodings and paths are recorded only for a single input.
+			t.payloadEncodings, t.proof = s.Form, &stepChain{Step: step()}
 		}
 		return valueWithTaint(t)
 	}
@@ -76,7 +78,7 @@ func (i *moduleInstance) evalVariable(name string) *Value {
 	if a == nil {
 		return untainted
 	}
-	return i.parent.eval(i.env, a.Expr).withStep(i.keepsProofs(), step)
+	return i.parent.eval(i.env, a.Expr).withStep(i.recordsDependencyPaths(), step)
 }
 
 func (i *moduleInstance) local(name string) *Value {
@@ -88,10 +90,10 @@ func (i *moduleInstance) local(name string) *Value {
 	case l == nil:
 		return untainted
 	case i.localsInProgress[name]:
-		return i.cyclicValue(l.Expr)
+		return i.valueForReferenceCycle(l.Expr)
 	}
 	i.localsInProgress[name] = true
-	v := i.eval(nil, l.Expr).withStep(i.keepsProofs(), func() Step {
+	v := i.eval(nil, l.Expr).withStep(i.recordsDependencyPaths(), func() Step {
 		return Step{Text: i.addressPrefix + "local." + name, Range: l.NameRange}
 	})
 	delete(i.localsInProgress, name)
@@ -106,14 +108,14 @@ func (i *moduleInstance) output(name string) *Value {
 	}
 	if v, ok := i.outputs[name]; ok {
 		if v == nil {
-			return i.cyclicValue(o.Value.Expr)
+			return i.valueForReferenceCycle(o.Value.Expr)
 		}
 		return v
 	}
 	i.outputs[name] = nil
 	v := i.eval(nil, o.Value.Expr)
 	if i.parent != nil {
-		v = v.withStep(i.keepsProofs(), func() Step { return Step{Text: i.addressPrefix + name, Range: o.Value.NameRange} })
+		v = v.withStep(i.recordsDependencyPaths(), func() Step { return Step{Text: i.addressPrefix + name, Range: o.Value.NameRange} })
 	}
 	i.outputs[name] = v
 	return v

@@ -45,7 +45,7 @@ func (n *Node) usesNewestByAttribute(launchRef provider.LaunchReference, site ar
 			return No, n.address + "." + launchRef.Version + " is under ignore_changes", n.ignoreChangesRange()
 		case o.Attribute == launchRef.LatestAttribute:
 			return Yes, "", at
-		case o.Attribute == launchRef.MovingAttribute:
+		case o.Attribute == launchRef.MovingAttribute: // such as default_version
 			return n.usesNewestByDefault(launchRef, target, "the default version", at)
 		}
 	}

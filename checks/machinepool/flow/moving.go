@@ -8,11 +8,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// Moving is the source (cause of a change) for values that change although no input does, such as the
-// newest image. Only the view Of(Moving) tracks it. The first step of a proof names the value.
+// Moving is a pseudo-input that the analysis tracks for values that change although no real input does,
+// such as the newest image. Only the view Of(Moving) tracks it. The first step of a dependency path
+// names the value.
 const Moving = "a value that changes by itself"
 
-// MayMove reports whether the resource's type has a value that can change by itself. It evaluates
+// MayMove reports whether the resource's type has a value that can change by itself: an attribute
+// listed in Moves, or a template version alias that the cloud resolves to a number. It evaluates
 // nothing.
 func (n *Node) MayMove() bool {
 	if n.typeFacts == nil {
@@ -23,7 +25,7 @@ func (n *Node) MayMove() bool {
 
 // selfChangeTaint returns the Moving taint of an attribute, if it changes although no argument does.
 func (n *Node) selfChangeTaint(attribute string) Taint {
-	if n.typeFacts == nil || n.instance.run.sourceBits[Moving] == 0 {
+	if n.typeFacts == nil || n.instance.run.trackedInputBits[Moving] == 0 {
 		return Taint{}
 	}
 	var t Taint
@@ -37,15 +39,16 @@ func (n *Node) selfChangeTaint(attribute string) Taint {
 }
 
 func (n *Node) newMovingTaint(origin Step) Taint {
-	bit := n.instance.run.sourceBits[Moving]
+	bit := n.instance.run.trackedInputBits[Moving]
 	if bit == 0 {
 		return Taint{}
 	}
-	return Taint{yes: bit, proof: &proofChain{Step: origin}}
+	return Taint{yes: bit, proof: &stepChain{Step: origin}}
 }
 
-// meetsMoveConditions returns how certain it is that m applies. m.With must be set, m.Without must not
-// be, and no filter may select a single result.
+// meetsMoveConditions returns how certain it is that the attributes in m change by themselves. The
+// argument m.With must be set, the argument m.Without must not be, and no filter may select a single
+// result.
 func (n *Node) meetsMoveConditions(m provider.Move) Certainty {
 	switch {
 	case m.Without != "" && len(n.nonNullSites(m.Without)) > 0:
@@ -57,7 +60,7 @@ func (n *Node) meetsMoveConditions(m provider.Move) Certainty {
 	case n.hasExactFilter(m.ExactFilters):
 		return No
 	}
-	return n.meetsAllNeeds(m.Needs)
+	return n.meetsAllConditions(m.Needs)
 }
 
 // hasExactFilter reports whether a filter block has one of the names and no wildcard in its values.
@@ -106,7 +109,7 @@ func (n *Node) versionAliasTaintAt(launchRef provider.LaunchReference, site argu
 	switch {
 	case slices.Contains(launchRef.Latest, alias):
 		attribute = launchRef.LatestAttribute
-	case slices.Contains(launchRef.Moving, alias):
+	case slices.Contains(launchRef.Moving, alias): // an alias of the default version, such as "$Default"
 		attribute = launchRef.MovingAttribute
 	default:
 		return Taint{}

@@ -9,12 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// meetsAllNeeds returns how certain it is that the resource meets all needs: conditions on its
-// configuration, such as a block that must be present.
-func (n *Node) meetsAllNeeds(needs []provider.Need) Certainty {
+// meetsAllConditions returns how certain it is that the resource meets all conditions for an effect
+// such as a rollout. Each Need demands one thing: a provider version, the presence or absence of a
+// block, a feature flag of the provider, or a value of an argument.
+func (n *Node) meetsAllConditions(needs []provider.Need) Certainty {
 	out := Yes
 	for _, need := range needs {
-		met := n.meetsNeed(need)
+		met := n.meetsCondition(need)
 		if met == No && need.Unknown { // The effect is not known to be absent without it.
 			met = Maybe
 		}
@@ -34,7 +35,7 @@ func (n *Node) providerVersionWithin(need provider.Need) Certainty {
 	return No
 }
 
-func (n *Node) meetsNeed(need provider.Need) Certainty {
+func (n *Node) meetsCondition(need provider.Need) Certainty {
 	switch {
 	case need.Since != 0, need.Until != 0:
 		return n.providerVersionWithin(need)
@@ -66,7 +67,7 @@ func (n *Node) hasBlock(name string) Certainty {
 
 // isEmptyByDefault reports whether a list is empty when user variables have their defaults.
 func (n *Node) isEmptyByDefault(list hclsyntax.Expression) bool {
-	count, known := lengthOf(n.iteratorEnv().evaluate(n.instance.defaultsScope, list))
+	count, known := lengthOf(n.iteratorEnv().evaluate(n.instance.userDefaultsScope, list))
 	return known && count == 0
 }
 
@@ -126,4 +127,4 @@ func (n *Node) stringList(path string) (out []string, complete bool) {
 }
 
 // Meets returns how certain it is that the resource meets one condition.
-func (n *Node) Meets(need provider.Need) Certainty { return n.meetsNeed(need) }
+func (n *Node) Meets(need provider.Need) Certainty { return n.meetsCondition(need) }

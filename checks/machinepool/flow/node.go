@@ -115,9 +115,10 @@ func (i *moduleInstance) nodeOrNil(r *module.Resource) *Node {
 	return i.node(r)
 }
 
-// repetitionOrigins returns the origins of the elements that for_each or count iterates over.
-func (i *moduleInstance) repetitionOrigins(r module.Repetition) []listOrigin {
-	return i.eval(nil, cmp.Or(r.ForEach, r.Count)).listOrigins
+// repetitionQueriesAndFilters returns the data sources and filters that select what for_each or count
+// iterates over.
+func (i *moduleInstance) repetitionQueriesAndFilters(r module.Repetition) []queryAndFilters {
+	return i.eval(nil, cmp.Or(r.ForEach, r.Count)).queriesAndFilters
 }
 
 // resourceValue returns the value of a reference to a resource: an object, or a collection if it has
@@ -131,5 +132,5 @@ func (i *moduleInstance) resourceValue(r *module.Resource) *Value {
 	if !r.Repeated() {
 		return object
 	}
-	return &Value{taint: n.Presence(), anyElement: object, isList: r.Count != nil, listOrigins: i.repetitionOrigins(r.Repetition)}
+	return &Value{taint: n.Presence(), anyElement: object, isList: r.Count != nil, queriesAndFilters: i.repetitionQueriesAndFilters(r.Repetition)}
 }

@@ -23,6 +23,7 @@ type Open struct {
 func (n *Node) Open() []Open {
 	out := append(n.unknownArguments(n.rolloutArguments()), n.unknownDynamicBlocks()...)
 	launches, _ := n.Launches()
+	// These arguments of a template decide which of its versions is the default.
 	for _, launchRef := range n.typeFacts.Launches {
 		for _, target := range launches {
 			out = append(out, target.unknownArguments([]string{launchRef.Moves, launchRef.MovingAttribute})...)
@@ -41,7 +42,8 @@ func unknownFunctionCalls(sources *Sources) []Open {
 	return out
 }
 
-// rolloutArguments returns the arguments whose values decide whether a change rolls the group.
+// rolloutArguments returns the arguments whose values decide whether a change rolls the group: those
+// that list its triggers (Listed), those in its conditions (Needs), and the template version.
 func (n *Node) rolloutArguments() []string {
 	var out []string
 	for _, effect := range n.typeFacts.Rolls {

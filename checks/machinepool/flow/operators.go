@@ -5,17 +5,18 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// evalConditional returns the taints of the branches that the condition can select. A branch that is
-// not taken with the defaults of user variables is at most Maybe.
+// evalConditional returns the taints (dependencies on tracked inputs) of the branches that the
+// condition can select. If the condition is unknown, a branch that the defaults of user variables do
+// not take is at most Maybe.
 func (i *moduleInstance) evalConditional(e *env, x *hclsyntax.ConditionalExpr) *Value {
-	if c, ok := asBool(e.evaluate(i.givenScope, x.Condition)); ok {
+	if c, ok := asBool(e.evaluate(i.fixedInputsScope, x.Condition)); ok {
 		return i.eval(e, ifElse(c, x.TrueResult, x.FalseResult))
 	}
 	if c, ok := i.assumedOutcome(x.Condition); ok {
 		return i.eval(e, ifElse(c, x.TrueResult, x.FalseResult))
 	}
 	ifTrue, ifFalse := i.eval(e, x.TrueResult), i.eval(e, x.FalseResult)
-	if c, ok := asBool(e.evaluate(i.defaultsScope, x.Condition)); ok {
+	if c, ok := asBool(e.evaluate(i.userDefaultsScope, x.Condition)); ok {
 		if c {
 			ifFalse = ifFalse.atMost(Maybe)
 		} else {
@@ -26,7 +27,7 @@ func (i *moduleInstance) evalConditional(e *env, x *hclsyntax.ConditionalExpr) *
 	if sameConstant(x.TrueResult, x.FalseResult) {
 		return out
 	}
-	return out.withTaint(i.selectorTaint(i.eval(e, x.Condition).totalTaint()))
+	return out.withTaint(i.taintPassedByConditionOrIndex(i.eval(e, x.Condition).totalTaint()))
 }
 
 func ifElse[T any](c bool, ifTrue, ifFalse T) T {
@@ -49,38 +50,39 @@ func sameConstant(a, b hclsyntax.Expression) bool {
 	return !d1.HasErrors() && !d2.HasErrors() && x.RawEquals(y)
 }
 
-// withoutPayloadForms returns the taint of a value that depends on the bootstrap payload but does not contain
+// withoutPayloadEncodings returns the taint of a value that depends on the bootstrap payload but does not contain
 // it.
-func withoutPayloadForms(t Taint) Taint {
-	t.payloadForms = 0
+func withoutPayloadEncodings(t Taint) Taint {
+	t.payloadEncodings = 0
 	return t
 }
 
-// selectorTaint returns the taint that a condition or index passes to the value that it selects. That
-// is none for a source with a Mark, whose text must itself reach the value.
-func (i *moduleInstance) selectorTaint(t Taint) Taint {
-	if s := i.run.soleSource; s != nil && s.Mark != "" {
+// taintPassedByConditionOrIndex returns the taint that a condition or index passes to the value that it
+// selects. If the analysis follows a substring (Mark) of an input, it passes none, as that text must
+// itself reach the value.
+func (i *moduleInstance) taintPassedByConditionOrIndex(t Taint) Taint {
+	if s := i.run.soleTrackedInput; s != nil && s.Mark != "" {
 		return Taint{}
 	}
-	return withoutPayloadForms(t)
+	return withoutPayloadEncodings(t)
 }
 
 // evalBinary treats logic and arithmetic as changing with their operands, and comparisons as only
 // possibly changing.
 func (i *moduleInstance) evalBinary(e *env, x *hclsyntax.BinaryOpExpr) *Value {
-	t := withoutPayloadForms(join(i.eval(e, x.LHS).totalTaint(), i.eval(e, x.RHS).totalTaint()))
+	t := withoutPayloadEncodings(join(i.eval(e, x.LHS).totalTaint(), i.eval(e, x.RHS).totalTaint()))
 	switch x.Op {
 	case hclsyntax.OpLogicalAnd, hclsyntax.OpLogicalOr,
 		hclsyntax.OpAdd, hclsyntax.OpSubtract, hclsyntax.OpMultiply, hclsyntax.OpDivide, hclsyntax.OpModulo:
 		return valueWithTaint(t)
 	}
-	return valueWithTaint(i.possiblyChanged(t))
+	return valueWithTaint(i.lowerToMaybeUnlessImpure(t))
 }
 
-// possiblyChanged lowers a taint to Maybe. The taint of impure functions stays, as anything that
+// lowerToMaybeUnlessImpure lowers a taint to Maybe. The taint of impure functions stays, as anything that
 // depends on them is unknown in every plan.
-func (i *moduleInstance) possiblyChanged(t Taint) Taint {
-	impure := t.yes & i.run.sourceBits[Impure]
+func (i *moduleInstance) lowerToMaybeUnlessImpure(t Taint) Taint {
+	impure := t.yes & i.run.trackedInputBits[Impure]
 	t = t.atMost(Maybe)
 	t.yes, t.maybe = impure, t.maybe&^impure
 	return t

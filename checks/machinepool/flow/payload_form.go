@@ -21,7 +21,7 @@ func (i *moduleInstance) splitsRegardlessOfContent(e *env, name string, x *hclsy
 		return false
 	}
 
-	argumentText := func(n int) string { return textOf(e.evaluate(i.givenScope, x.Args[n])) }
+	argumentText := func(n int) string { return textOf(e.evaluate(i.fixedInputsScope, x.Args[n])) }
 	switch name {
 	case "regexall":
 		return matchesAnyPayload(argumentText(0))
@@ -82,11 +82,11 @@ func inClass(bounds []rune, r rune) bool {
 	return false
 }
 
-// refinePayloadForm corrects the form in which a text holds the bootstrap payload, by evaluating it
-// with a sample payload. A payload that was cut is intact if all its characters arrive in order with
-// only white space between them. Otherwise it counts as edited.
+// refinePayloadForm corrects the encodings in which a text holds the bootstrap payload, by evaluating
+// it with a sample payload. A payload that was split (Cut) is intact if all its characters arrive in
+// order with only white space between them. Otherwise it counts as edited.
 func (i *moduleInstance) refinePayloadForm(e *env, expr hclsyntax.Expression, v *Value) *Value {
-	forms := v.taint.payloadForms
+	forms := v.taint.payloadEncodings
 	mayBeWhole := forms != 0 && forms&(Edited|Hashed) == 0
 	if !mayBeWhole || !v.isScalar() {
 		return v
@@ -102,27 +102,28 @@ func (i *moduleInstance) refinePayloadForm(e *env, expr hclsyntax.Expression, v 
 	case forms&Cut != 0:
 		forms = Mixed | Edited
 	}
-	if forms == v.taint.payloadForms {
+	if forms == v.taint.payloadEncodings {
 		return v
 	}
 
 	out := *v
-	out.taint.payloadForms = forms
+	out.taint.payloadEncodings = forms
 	return &out
 }
 
-// evalWithSample returns the source's sample value, and the text of expr for it. Both are empty if the
-// text is unknown.
+// evalWithSample returns the first sample value of the tracked input, and the text of expr for that
+// value, if necessary with the defaults of user variables. Both are empty if the text is unknown.
 func (i *moduleInstance) evalWithSample(e *env, expr hclsyntax.Expression) (payload, text string) {
-	for _, s := range []*module.Scope{i.samples[0].givenScopes[0], i.samples[0].defaultsScopes[0]} {
+	for _, s := range []*module.Scope{i.sampleInputScopes[0].fixedInputsScopes[0], i.sampleInputScopes[0].userDefaultsScopes[0]} {
 		if v := e.evaluate(s, expr); v.IsWhollyKnown() && !v.IsNull() && v.Type() == cty.String {
-			return textOf(i.run.soleSource.Pairs[0][0]), v.AsString()
+			return textOf(i.run.soleTrackedInput.Pairs[0][0]), v.AsString()
 		}
 	}
 	return "", ""
 }
 
-// formOfPayload is the form in which a text holds the payload, or 0.
+// formOfPayload returns how text holds the base64 payload: unchanged (AsGiven), decoded (Text), encoded
+// again (Twice), inside a larger text (Mixed), or not at all (0).
 func formOfPayload(payload, text string) Form {
 	plain, isEncoded := decodeBase64(payload)
 	encodedAgain := base64.StdEncoding.EncodeToString([]byte(payload))

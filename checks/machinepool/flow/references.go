@@ -58,15 +58,15 @@ func (i *moduleInstance) directSources(part hclsyntax.Node) *Sources {
 // Behind returns the resources and data sources that n refers to, directly or indirectly.
 func (n *Node) Behind() []*Node { return n.instance.transitiveSources(n.resource.Block.Body).Nodes }
 
-// cyclicValue stands in for a value that is needed while it is being computed. It may depend on every
+// valueForReferenceCycle stands in for a value that is needed while it is being computed. It may depend on every
 // input that part refers to.
-func (i *moduleInstance) cyclicValue(part hclsyntax.Node) *Value {
+func (i *moduleInstance) valueForReferenceCycle(part hclsyntax.Node) *Value {
 	if part == nil {
 		return untainted
 	}
 	var t Taint
 	for _, name := range i.transitiveSources(part).Inputs {
-		t.maybe |= i.run.sourceBits[name]
+		t.maybe |= i.run.trackedInputBits[name]
 	}
 	return valueWithTaint(t)
 }
@@ -183,7 +183,6 @@ func (n *Node) isRepeated() bool {
 	return n.resource.Repeated() || slices.ContainsFunc(n.instance.callPath(), (*module.Call).Repeated)
 }
 
-// callPath returns the module calls that lead from the root to i.
 func (i *moduleInstance) callPath() []*module.Call {
 	if i.parent == nil {
 		return nil

@@ -12,36 +12,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// refine corrects the taint v, which was derived from the syntax of expr, by evaluating expr with
-// sample values of the source (the tracked input). Different results prove a dependency, and equal
-// results disprove it. If the results needed the defaults of user variables, equality only lowers the
-// taint to Maybe.
+// refine corrects v, the taint (dependency on the tracked input) that was derived from the syntax of
+// expr, by evaluating expr with pairs of sample values of that input. Different results prove a
+// dependency, and equal results disprove it. If the results needed the defaults of user variables,
+// equality only lowers the taint to Maybe.
 func (i *moduleInstance) refine(e *env, expr hclsyntax.Expression, v *Value) *Value {
-	if len(i.samples) == 0 || !isWorthRefining(expr) {
+	if len(i.sampleInputScopes) == 0 || !isWorthRefining(expr) {
 		return v
 	}
-	if i.run.soleSource.Form != 0 {
+	if i.run.soleTrackedInput.Form != 0 { // The input is the bootstrap payload.
 		v = i.refinePayloadForm(e, expr, v)
 	}
 
-	bit := i.run.sourceBits[i.run.soleSource.Name]
+	bit := i.run.trackedInputBits[i.run.soleTrackedInput.Name]
 	bySyntax := v.totalTaint().certainty(bit)
 	if bySyntax == No {
 		return v
 	}
-	// A source with a Mark counts only where that substring survives in the text.
-	if mark := i.run.soleSource.Mark; mark != "" {
+	// Mark is a substring of the sample, such as a label's key. If it is set, only a text that contains
+	// it counts.
+	if mark := i.run.soleTrackedInput.Mark; mark != "" {
 		if _, text := i.evalWithSample(e, expr); text != "" && !hasMark(text, mark) {
-			return &Value{listOrigins: v.listOrigins}
+			return &Value{queriesAndFilters: v.queriesAndFilters}
 		}
 	}
 
 	switch bySamples, withoutDefaults := i.compareSamples(e, expr); {
 	case bySamples == No && withoutDefaults:
-		return &Value{listOrigins: v.listOrigins, isDigest: v.isDigest, isList: v.isList} // untainted
+		return &Value{queriesAndFilters: v.queriesAndFilters, isDigest: v.isDigest, isList: v.isList} // untainted
 	case bySamples == No && bySyntax == Yes:
 		return v.atMost(Maybe)
-	case bySamples == Maybe && i.run.soleSource.Mark != "" && i.mayDropElements(e, expr):
+	case bySamples == Maybe && i.run.soleTrackedInput.Mark != "" && i.mayDropElements(e, expr):
 		return v.atMost(Maybe) // The dropped element may be the marked one.
 	case bySamples == Yes && bySyntax == Maybe && v.isScalar(): // Raise Maybe to Yes.
 		return v.mapTaints(func(t Taint) Taint {
@@ -53,7 +54,6 @@ func (i *moduleInstance) refine(e *env, expr hclsyntax.Expression, v *Value) *Va
 	return v
 }
 
-// isScalar reports whether v has no known parts and is not a resource.
 func (v *Value) isScalar() bool {
 	hasParts := v.fields != nil || v.anyElement != nil
 	return !hasParts && len(v.resources) == 0
@@ -100,11 +100,11 @@ func isWorthRefining(expr hclsyntax.Expression) bool {
 // evaluated. withoutDefaults is false if that needed the defaults of user variables.
 func (i *moduleInstance) compareSamples(e *env, expr hclsyntax.Expression) (result Certainty, withoutDefaults bool) {
 	result, withoutDefaults = No, true
-	for _, p := range i.samples {
-		changed, known := differsBetween(p.givenScopes, e, expr)
+	for _, p := range i.sampleInputScopes {
+		changed, known := differsBetween(p.fixedInputsScopes, e, expr)
 		if !known {
 			withoutDefaults = false
-			if changed, known = differsBetween(p.defaultsScopes, e, expr); !known {
+			if changed, known = differsBetween(p.userDefaultsScopes, e, expr); !known {
 				result = max(result, Maybe)
 				continue
 			}

@@ -22,10 +22,11 @@ type Restriction struct {
 	At hcl.Range
 }
 
-// Restrictions returns what omits existing instances from an output that lists members. unknown is true
-// if the state argument of a data source is unknown.
+// Restrictions returns what omits existing instances from an output that lists members. Each origin is
+// one way for an element to get into that list. unknown is true if the state argument of a data source
+// is unknown.
 func (v *View) Restrictions(output string) (list []Restriction, unknown bool) {
-	origins := v.run.root.output(output).listOrigins
+	origins := v.run.root.output(output).queriesAndFilters
 	if len(origins) == 0 {
 		return nil, false
 	}
@@ -52,9 +53,9 @@ func (v *View) Restrictions(output string) (list []Restriction, unknown bool) {
 	return list, unknown
 }
 
-func (origin listOrigin) restrictions() []Restriction {
+func (origin queryAndFilters) restrictions() []Restriction {
 	var out []Restriction
-	for _, s := range origin.sources {
+	for _, s := range origin.dataSources {
 		if r, _ := s.stateRestriction(); r != nil {
 			out = append(out, *r)
 		}
@@ -69,8 +70,8 @@ func (origin listOrigin) restrictions() []Restriction {
 }
 
 // excludedStates returns the states that any data source or filter of the origin omits.
-func (origin listOrigin) excludedStates() (missing []string, unknown bool) {
-	for _, s := range origin.sources {
+func (origin queryAndFilters) excludedStates() (missing []string, unknown bool) {
+	for _, s := range origin.dataSources {
 		r, known := s.stateRestriction()
 		unknown = unknown || !known
 		if r != nil {
@@ -85,9 +86,9 @@ func (origin listOrigin) excludedStates() (missing []string, unknown bool) {
 }
 
 // cloudStates returns the state names of the clouds that the origin's data sources belong to.
-func (origin listOrigin) cloudStates() []provider.States {
+func (origin queryAndFilters) cloudStates() []provider.States {
 	var out []provider.States
-	for _, s := range origin.sources {
+	for _, s := range origin.dataSources {
 		if _, file := s.instance.run.table.DataSource(s.resource.Type); file != nil {
 			out = append(out, file.States...)
 		}
@@ -95,49 +96,49 @@ func (origin listOrigin) cloudStates() []provider.States {
 	return out
 }
 
-// listOrigin is one way for an element to get into a list: it must pass all of these data sources and
+// queryAndFilters is one origin of a list's elements: they must pass all of these data sources and
 // filters. A concatenation has several origins.
-type listOrigin struct {
-	sources []*Node
-	filters []*filter
+type queryAndFilters struct {
+	dataSources []*Node
+	filters     []*filter
 }
 
 // originLimit limits the number of combined origins. Beyond it the inner restrictions are dropped,
 // which can only suppress findings.
 const originLimit = 64
 
-func (v *Value) withListOrigins(origins []listOrigin) *Value {
+func (v *Value) withQueriesAndFilters(origins []queryAndFilters) *Value {
 	if len(origins) == 0 {
 		return v
 	}
 	out := *v
-	out.listOrigins = origins
+	out.queriesAndFilters = origins
 	return &out
 }
 
-func addFilter(origins []listOrigin, f *filter) []listOrigin {
+func addFilter(origins []queryAndFilters, f *filter) []queryAndFilters {
 	if len(origins) == 0 {
-		return []listOrigin{{filters: []*filter{f}}}
+		return []queryAndFilters{{filters: []*filter{f}}}
 	}
-	out := make([]listOrigin, len(origins))
+	out := make([]queryAndFilters, len(origins))
 	for n, origin := range origins {
-		out[n] = listOrigin{sources: origin.sources, filters: append(origin.filters[:len(origin.filters):len(origin.filters)], f)}
+		out[n] = queryAndFilters{dataSources: origin.dataSources, filters: append(origin.filters[:len(origin.filters):len(origin.filters)], f)}
 	}
 	return out
 }
 
-// combineOrigins returns the origins of elements that must pass both an outer and an inner origin.
-func combineOrigins(outer, inner []listOrigin) []listOrigin {
+// combineQueriesAndFilters returns the origins of elements that must pass both an outer and an inner origin.
+func combineQueriesAndFilters(outer, inner []queryAndFilters) []queryAndFilters {
 	switch {
 	case len(outer) == 0:
 		return inner
 	case len(inner) == 0 || len(outer)*len(inner) > originLimit:
 		return outer
 	}
-	var out []listOrigin
+	var out []queryAndFilters
 	for _, a := range outer {
 		for _, b := range inner {
-			out = append(out, listOrigin{sources: appendNew(a.sources, b.sources...), filters: appendNew(a.filters, b.filters...)})
+			out = append(out, queryAndFilters{dataSources: appendNew(a.dataSources, b.dataSources...), filters: appendNew(a.filters, b.filters...)})
 		}
 	}
 	return out

@@ -49,8 +49,9 @@ func (n *Node) findRollTriggers() []rollTrigger {
 	return out
 }
 
-// keepsMembers returns how certain it is that members are only restarted or updated in place when the
-// input with this bit changes. e.Spares lists the template arguments that running members can adopt.
+// keepsMembers returns how certain it is that the effect e only restarts members or updates them in
+// place when the input with this bit changes. e.Spares lists the launch template's arguments that
+// running members can adopt, so the input must reach no other argument.
 func (n *Node) keepsMembers(e provider.Effect, bit uint64) Certainty {
 	if e.Restart {
 		return Yes
@@ -63,10 +64,11 @@ func (n *Node) keepsMembers(e provider.Effect, bit uint64) Certainty {
 	if launches[0].updateTaint(e.Spares.Arguments).certainty(bit) != No {
 		return No
 	}
-	return n.meetsAllNeeds(e.Spares.Needs)
+	return n.meetsAllConditions(e.Spares.Needs)
 }
 
-// updatesLive returns how certain it is that members adopt a change of the source without a restart.
+// updatesLive returns how certain it is that members adopt a change of the input without even a
+// restart. e.Spares.Live holds the conditions for that.
 func (n *Node) updatesLive(e provider.Effect, bit uint64) Certainty {
 	if e.Spares == nil || len(e.Spares.Live) == 0 {
 		return No
@@ -75,7 +77,7 @@ func (n *Node) updatesLive(e provider.Effect, bit uint64) Certainty {
 	if len(launches) == 0 {
 		return No
 	}
-	out := n.meetsAllNeeds(e.Spares.Live)
+	out := n.meetsAllConditions(e.Spares.Live)
 	if !complete {
 		out = min(out, Maybe)
 	}
@@ -86,7 +88,7 @@ func (n *Node) updatesLive(e provider.Effect, bit uint64) Certainty {
 	return out
 }
 
-// countTaint returns the taint of count and for_each, with a step for them in the proof.
+// countTaint returns the taint of count and for_each, with a step for them in the dependency path.
 func (n *Node) countTaint() Taint {
 	return n.Presence().withStep(func() Step { return Step{Text: n.address + "." + n.repetitionName(), Range: n.repetitionRange()} })
 }
@@ -140,7 +142,7 @@ func (n *Node) createsFirst() bool {
 	if x == nil {
 		return false
 	}
-	return textOf(n.instance.givenScope.Value(x, nil)) == "true"
+	return textOf(n.instance.fixedInputsScope.Value(x, nil)) == "true"
 }
 
 func (n *Node) dependsOn(target *Node) bool {

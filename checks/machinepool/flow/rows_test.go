@@ -71,7 +71,7 @@ func testRow(t *testing.T, text, rowType, typ string) {
 	view := analyse(t, "variable \"s\" {}\n"+text).Of("s")
 	claims := claim.FindAllStringSubmatch(text, -1)
 	require.NotEmpty(t, claims)
-	bit := view.run.sourceBits["s"]
+	bit := view.run.trackedInputBits["s"]
 	for _, c := range claims {
 		address := c[2]
 		if rowType != typ {

@@ -28,11 +28,11 @@ const Impure = "a function that never gives the same result"
 // analysisRun is one taint analysis of a module, for a set of sources.
 type analysisRun struct {
 	table *provider.Table
-	// sourceBits maps each source's name to its bit in a Taint.
-	sourceBits map[string]uint64
-	// soleSource is set if the run has exactly one source. Only such a run keeps proofs.
-	soleSource *Source
-	root       *moduleInstance
+	// trackedInputBits maps each source's name to its bit in a Taint.
+	trackedInputBits map[string]uint64
+	// soleTrackedInput is set if the run has exactly one source. Only such a run records dependency paths.
+	soleTrackedInput *Source
+	root             *moduleInstance
 	// assumedCase fixes the outcome of some conditions. If it is empty, all outcomes are considered.
 	assumedCase Case
 	// depth is the current nesting of eval.
@@ -47,19 +47,19 @@ type analysisRun struct {
 const maxDistinctSources = 62
 
 func newRun(s runConfig, sources []Source) *analysisRun {
-	r := &analysisRun{table: s.table, assumedCase: s.assumed, sourceBits: map[string]uint64{}, templates: s.templates, canonicalCache: s.canonicalCache}
+	r := &analysisRun{table: s.table, assumedCase: s.assumed, trackedInputBits: map[string]uint64{}, templates: s.templates, canonicalCache: s.canonicalCache}
 	for i, src := range sources {
-		r.sourceBits[src.Name] = 1 << min(i, maxDistinctSources)
+		r.trackedInputBits[src.Name] = 1 << min(i, maxDistinctSources)
 	}
 	if len(sources) > 1 {
-		r.sourceBits[Impure] = 1 << 63
+		r.trackedInputBits[Impure] = 1 << 63
 	}
-	r.root = &moduleInstance{run: r, module: s.root, givenScope: s.givenScope, defaultsScope: s.defaultsScope}
+	r.root = &moduleInstance{run: r, module: s.root, fixedInputsScope: s.givenScope, userDefaultsScope: s.defaultsScope}
 	r.root.init()
 	if len(sources) == 1 {
-		r.soleSource = &sources[0]
+		r.soleTrackedInput = &sources[0]
 		for _, pair := range sources[0].Pairs {
-			r.root.samples = append(r.root.samples, s.newSampleScopes(sources[0].Name, pair))
+			r.root.sampleInputScopes = append(r.root.sampleInputScopes, s.newSampleScopes(sources[0].Name, pair))
 		}
 	}
 	return r

@@ -41,8 +41,7 @@ func userDefaults(m *module.Module, isContractInput func(string) bool) map[strin
 // sampleScopes evaluate expressions with a tracked input's sample value before (0) and after (1) a
 // change.
 type sampleScopes struct {
-	// defaultsScopes also assume the defaults of user variables.
-	givenScopes, defaultsScopes [2]*module.Scope
+	fixedInputsScopes, userDefaultsScopes [2]*module.Scope
 }
 
 func (s runConfig) newSampleScopes(name string, values [2]cty.Value) sampleScopes {
@@ -50,16 +49,16 @@ func (s runConfig) newSampleScopes(name string, values [2]cty.Value) sampleScope
 	for i, v := range values {
 		defaults := maps.Clone(s.defaults)
 		delete(defaults, name)
-		p.givenScopes[i] = s.givenScope.Derive(map[string]cty.Value{name: v})
-		p.defaultsScopes[i] = p.givenScopes[i].Derive(defaults)
+		p.fixedInputsScopes[i] = s.givenScope.Derive(map[string]cty.Value{name: v})
+		p.userDefaultsScopes[i] = p.fixedInputsScopes[i].Derive(defaults)
 	}
 	return p
 }
 
 func (p sampleScopes) child(c *module.Call) sampleScopes {
 	var out sampleScopes
-	for i := range p.givenScopes {
-		out.givenScopes[i], out.defaultsScopes[i] = p.givenScopes[i].Child(c), p.defaultsScopes[i].Child(c)
+	for i := range p.fixedInputsScopes {
+		out.fixedInputsScopes[i], out.userDefaultsScopes[i] = p.fixedInputsScopes[i].Child(c), p.userDefaultsScopes[i].Child(c)
 	}
 	return out
 }

@@ -12,26 +12,27 @@ import (
 )
 
 // stateRestriction returns the instance states that a data source omits from its list of members, or
-// nil. known is false if that depends on an unknown value.
+// nil. A complete list includes all states in Members.Live. known is false if the result depends on an
+// unknown value.
 func (n *Node) stateRestriction() (r *Restriction, known bool) {
 	if n.typeFacts == nil || n.typeFacts.Members == nil {
 		return nil, true
 	}
 	members := n.typeFacts.Members
 	known = true
-	for _, s := range n.stateSelectors(members) {
-		if !s.known {
+	for _, selector := range n.stateSelectors(members) {
+		if !selector.known {
 			known = false
 			continue
 		}
 		missing := slices.DeleteFunc(slices.Clone(members.Live), func(live string) bool {
-			return slices.ContainsFunc(s.states, func(w string) bool { return strings.EqualFold(w, live) })
+			return slices.ContainsFunc(selector.states, func(w string) bool { return strings.EqualFold(w, live) })
 		})
 		switch {
 		case len(missing) == 0:
 			continue
 		case r == nil:
-			r = &Restriction{Source: n, Default: s.byDefault, Missing: missing, At: s.at}
+			r = &Restriction{Source: n, Default: selector.byDefault, Missing: missing, At: selector.at}
 		default:
 			r.Missing = appendNew(r.Missing, missing...)
 		}
@@ -47,8 +48,8 @@ type stateSelector struct {
 	byDefault, known bool
 }
 
-// stateSelectors returns the state argument, or its default, and the filter blocks on the state. A
-// filter block does not replace the default.
+// stateSelectors returns the state argument (members.States) or its default, and the filter blocks that
+// select by state (those with a name in members.Named). A filter block does not replace the default.
 func (n *Node) stateSelectors(members *provider.Members) []stateSelector {
 	var out []stateSelector
 	if members.States != "" {
@@ -68,8 +69,8 @@ func (n *Node) stateSelectors(members *provider.Members) []stateSelector {
 	}
 	for _, b := range module.Blocks(n.resource.Block.Body, members.Filter) {
 		for _, t := range n.instance.blockInstances(n.iteratorEnv(), b.Dynamic) {
-			if name := textOf(t.evaluate(n.instance.defaultsScope, argumentExpr(b.Body, "name"))); slices.Contains(members.Named, name) {
-				states, known := stringsOf(t.evaluate(n.instance.defaultsScope, argumentExpr(b.Body, "values")))
+			if name := textOf(t.evaluate(n.instance.userDefaultsScope, argumentExpr(b.Body, "name"))); slices.Contains(members.Named, name) {
+				states, known := stringsOf(t.evaluate(n.instance.userDefaultsScope, argumentExpr(b.Body, "values")))
 				out = append(out, stateSelector{states: states, at: b.Range, known: known})
 			}
 		}
@@ -77,7 +78,6 @@ func (n *Node) stateSelectors(members *provider.Members) []stateSelector {
 	return out
 }
 
-// stringsOf returns the strings of a known list or a single known string.
 func stringsOf(v cty.Value) (out []string, known bool) {
 	if !v.IsWhollyKnown() || v.IsNull() {
 		return nil, false

@@ -22,7 +22,8 @@ const (
 	Effect
 )
 
-// Step is one link of a proof: the chain of references from an input to a value that depends on it.
+// Step is one link of a dependency path: the chain of references from an input to a value that depends
+// on it.
 type Step struct {
 	// Text is an address, "var.x" or "aws_launch_template.lt.user_data", or the
 	// name of an effect.
@@ -31,21 +32,21 @@ type Step struct {
 	Kind  StepKind
 }
 
-// proofChain is a proof as a linked list, last step first, so that proofs can share their beginnings.
-type proofChain struct {
+// stepChain is a dependency path as a linked list, last step first, so that paths can share their
+// beginnings.
+type stepChain struct {
 	Step
-	previous *proofChain
+	previous *stepChain
 }
 
-func (t *proofChain) withStep(s Step) *proofChain {
+func (t *stepChain) withStep(s Step) *stepChain {
 	if t.Text == s.Text && t.Kind == s.Kind {
 		return t
 	}
-	return &proofChain{Step: s, previous: t}
+	return &stepChain{Step: s, previous: t}
 }
 
-// steps returns the proof, source first.
-func (t *proofChain) steps() []Step {
+func (t *stepChain) steps() []Step {
 	var out []Step
 	for ; t != nil; t = t.previous {
 		out = append(out, t.Step)
@@ -55,7 +56,7 @@ func (t *proofChain) steps() []Step {
 }
 
 // joinDeterministically is like join, but its result does not depend on the order of its arguments. Of
-// two equally certain proofs it keeps the shorter, or else the first by text and position.
+// two equally certain dependency paths it keeps the shorter, or else the first by text and position.
 func joinDeterministically(a, b Taint) Taint {
 	out := join(a, b)
 	if a.proof == nil || b.proof == nil {
@@ -69,7 +70,7 @@ func joinDeterministically(a, b Taint) Taint {
 	return out
 }
 
-func (t *proofChain) precedes(o *proofChain) bool {
+func (t *stepChain) precedes(o *stepChain) bool {
 	a, b := t.steps(), o.steps()
 	if len(a) != len(b) {
 		return len(a) < len(b)

@@ -17,11 +17,11 @@ var addressArguments = []string{
 	"storage_account_name", "storage_container_id", "secret_name", "parameter", "path",
 }
 
-// Fetches reports whether new members of a group get the current value of a source from an object
-// store. That requires an object that holds the value, and whose address appears in the members' user
-// data or metadata.
+// Fetches reports whether new members of a group get the current value of a source (a tracked input)
+// from an object store. That requires an object that holds the value, and whose address appears in the
+// members' user data or metadata.
 func (v *View) Fetches(group *Node, source string) Delivery {
-	bit := v.run.sourceBits[source]
+	bit := v.run.trackedInputBits[source]
 	var out delivery
 	startupText := ""
 	for _, n := range v.nodes {
@@ -36,18 +36,19 @@ func (v *View) Fetches(group *Node, source string) Delivery {
 			out = betterDelivery(out, n.storesCurrentValue(bit))
 		}
 	}
-	return Delivery{Certainty: out.Certainty, Stuck: out.whyStale, At: Step{Text: group.address, Range: out.at}, Path: out.proof.steps()}
+	return Delivery{Certainty: out.Certainty, Stuck: out.whyStale, At: Step{Text: group.address, Range: out.at}, Path: out.dependencyPath.steps()}
 }
 
-// storesCurrentValue reports whether the object is updated when the source with this bit changes.
+// storesCurrentValue reports whether the object is updated when the source with this bit changes. The
+// effective arguments are the written ones without those whose change an apply ignores.
 func (n *Node) storesCurrentValue(bit uint64) delivery {
 	written := n.writtenArguments().totalTaint()
 	effective := join(n.effectiveArguments().totalTaint(), n.Replacement())
 	if c := effective.certainty(bit); c != No {
-		return delivery{Certainty: c, proof: effective.proof}
+		return delivery{Certainty: c, dependencyPath: effective.proof}
 	}
 	why, at := n.whyArgumentIsStale(bit)
-	return delivery{whyStale: why, at: at, proof: written.proof}
+	return delivery{whyStale: why, at: at, dependencyPath: written.proof}
 }
 
 // startupText returns the canonical text (with references expanded) of the user data and metadata of a

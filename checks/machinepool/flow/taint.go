@@ -4,12 +4,13 @@ package flow
 // Each source is one bit, which is never set in both.
 type Taint struct {
 	yes, maybe uint64
-	// partialYes holds the bits of yes that apply to only some attributes of an object whose attributes
-	// were merged.
-	partialYes uint64
-	// payloadForms and proof are kept only by runs with a single source.
-	payloadForms Form
-	proof        *proofChain
+	// yesForSomeAttributes holds the bits of yes that apply to only some of an object's merged
+	// attributes.
+	yesForSomeAttributes uint64
+	// These are kept only if a single input is tracked. payloadEncodings is 0 unless the value contains
+	// the payload.
+	payloadEncodings Form
+	proof            *stepChain
 }
 
 // None reports whether the value depends on no source.
@@ -28,10 +29,10 @@ func (t Taint) certainty(bit uint64) Certainty {
 
 // join returns the taint of a value that changes when either a or b does.
 func join(a, b Taint) Taint {
-	out := Taint{yes: a.yes | b.yes, payloadForms: a.payloadForms | b.payloadForms, proof: a.proof}
+	out := Taint{yes: a.yes | b.yes, payloadEncodings: a.payloadEncodings | b.payloadEncodings, proof: a.proof}
 	out.maybe = (a.maybe | b.maybe) &^ out.yes
 	// An input stays partial unless it affects all attributes of a or of b.
-	out.partialYes = out.yes &^ (a.yes &^ a.partialYes) &^ (b.yes &^ b.partialYes)
+	out.yesForSomeAttributes = out.yes &^ (a.yes &^ a.yesForSomeAttributes) &^ (b.yes &^ b.yesForSomeAttributes)
 
 	onlySecondIsCertain := a.yes == 0 && b.yes != 0
 	prefersSecond := a.proof == nil || onlySecondIsCertain
@@ -43,7 +44,7 @@ func join(a, b Taint) Taint {
 
 // intersect returns the taint of a value that changes only when both a and b do.
 func intersect(a, b Taint) Taint {
-	out := Taint{yes: a.yes & b.yes, payloadForms: b.payloadForms, proof: b.proof}
+	out := Taint{yes: a.yes & b.yes, payloadEncodings: b.payloadEncodings, proof: b.proof}
 	out.maybe = (a.yes | a.maybe) & (b.yes | b.maybe) &^ out.yes
 	if out.None() {
 		return Taint{}
@@ -64,13 +65,13 @@ func (t Taint) atMost(c Certainty) Taint {
 
 // ofOneAttribute returns the taint of a single attribute, given that of all attributes merged.
 func (t Taint) ofOneAttribute() Taint {
-	t.maybe |= t.yes & t.partialYes
-	t.yes &^= t.partialYes
-	t.partialYes = 0
+	t.maybe |= t.yes & t.yesForSomeAttributes
+	t.yes &^= t.yesForSomeAttributes
+	t.yesForSomeAttributes = 0
 	return t
 }
 
-// withStep adds a step to the proof. It calls step only if the taint has a proof.
+// withStep adds a step to the dependency path. It calls step only if the taint has one.
 func (t Taint) withStep(step func() Step) Taint {
 	if t.proof != nil {
 		t.proof = t.proof.withStep(step())
@@ -105,12 +106,12 @@ const (
 type formTransition map[Form]Form
 
 var (
-	afterEncode = formTransition{Text: AsGiven, AsGiven: Twice, Mixed: MixedBase64, MixedBase64: Twice}
-	afterDecode = formTransition{AsGiven: Text, Twice: AsGiven, MixedBase64: Mixed}
-	afterHash   = formTransition{Text: Hashed, AsGiven: Hashed, Twice: Hashed, Mixed: Hashed, MixedBase64: Hashed, Edited: Hashed}
-	afterEmbed  = formTransition{Text: Mixed, AsGiven: Mixed, Twice: Mixed, MixedBase64: Mixed}
-	afterEdit   = formTransition{Cut: Edited, Text: Mixed | Edited, AsGiven: Mixed | Edited, Twice: Mixed | Edited, Mixed: Mixed | Edited, MixedBase64: Mixed | Edited}
-	afterCut    = formTransition{Text: Text | Cut, AsGiven: AsGiven | Cut, Twice: Twice | Cut, Mixed: Mixed | Cut, MixedBase64: MixedBase64 | Cut}
+	encodingAfterBase64    = formTransition{Text: AsGiven, AsGiven: Twice, Mixed: MixedBase64, MixedBase64: Twice}
+	encodingAfterDecoding  = formTransition{AsGiven: Text, Twice: AsGiven, MixedBase64: Mixed}
+	encodingAfterHashing   = formTransition{Text: Hashed, AsGiven: Hashed, Twice: Hashed, Mixed: Hashed, MixedBase64: Hashed, Edited: Hashed}
+	encodingAfterEmbedding = formTransition{Text: Mixed, AsGiven: Mixed, Twice: Mixed, MixedBase64: Mixed}
+	encodingAfterEditing   = formTransition{Cut: Edited, Text: Mixed | Edited, AsGiven: Mixed | Edited, Twice: Mixed | Edited, Mixed: Mixed | Edited, MixedBase64: Mixed | Edited}
+	encodingAfterSplitting = formTransition{Text: Text | Cut, AsGiven: AsGiven | Cut, Twice: Twice | Cut, Mixed: Mixed | Cut, MixedBase64: MixedBase64 | Cut}
 )
 
 func (m formTransition) apply(forms Form) Form {

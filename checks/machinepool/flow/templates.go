@@ -19,7 +19,7 @@ type template struct {
 // variable has no effect.
 func (i *moduleInstance) evalTemplateFile(e *env, x *hclsyntax.FunctionCallExpr) *Value {
 	vars := i.eval(e, x.Args[1])
-	name := e.evaluate(i.givenScope, x.Args[0])
+	name := e.evaluate(i.fixedInputsScope, x.Args[0])
 	t := i.run.readTemplate(i, name)
 	if t.expr == nil {
 		return i.embeddedInText(join(vars.totalTaint(), i.eval(e, x.Args[0]).totalTaint())).atMost(Maybe)
@@ -36,7 +36,7 @@ func (i *moduleInstance) evalTemplateFile(e *env, x *hclsyntax.FunctionCallExpr)
 }
 
 func (i *moduleInstance) hasUnreadableTemplate(x *hclsyntax.FunctionCallExpr) bool {
-	return trimCorePrefix(x.Name) == "templatefile" && len(x.Args) == 2 && i.run.readTemplate(i, i.givenScope.Value(x.Args[0], nil)).expr == nil
+	return trimCorePrefix(x.Name) == "templatefile" && len(x.Args) == 2 && i.run.readTemplate(i, i.fixedInputsScope.Value(x.Args[0], nil)).expr == nil
 }
 
 func (r *analysisRun) readTemplate(i *moduleInstance, name cty.Value) *template {

@@ -64,7 +64,6 @@ func stepName(t hcl.Traversal, at int) string {
 	return ""
 }
 
-// keyOf returns a known string or number as text, or else "".
 func keyOf(key cty.Value) string {
 	if !key.IsWhollyKnown() || key.IsNull() {
 		return ""
@@ -78,7 +77,6 @@ func keyOf(key cty.Value) string {
 	return ""
 }
 
-// traversalNames returns the names of all steps of t.
 func traversalNames(t hcl.Traversal) []string {
 	out := []string{t.RootName()}
 	for n := 1; n < len(t); n++ {

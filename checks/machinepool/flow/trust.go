@@ -10,8 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// lookUpType finds the facts about the resource's type. It sets n.factsCertainty to Yes only if they
-// are verified and cover the module's provider and version.
+// lookUpType finds the built-in facts about the resource's type. It sets n.factsCertainty to Yes only
+// if they are verified, and were written for the module's provider and one of the major versions that
+// it allows.
 func (n *Node) lookUpType() {
 	table := n.instance.run.table
 	var file *provider.File

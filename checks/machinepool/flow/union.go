@@ -8,9 +8,9 @@ import (
 // sizeLimit is the most parts of a Value that are tracked separately.
 const sizeLimit = 2000
 
-// withSizeLimit sets the size of a new value. It collapses a value above sizeLimit into a single taint
+// collapsedIfTooLarge sets the size of a new value. It collapses a value above sizeLimit into a single taint
 // that is at most Maybe.
-func (v *Value) withSizeLimit() *Value {
+func (v *Value) collapsedIfTooLarge() *Value {
 	v.size = 1
 	for _, f := range v.fields {
 		v.size += max(f.size, 1)
@@ -43,7 +43,7 @@ func union(list ...*Value) *Value {
 		out.isDigest = out.isDigest && v.isDigest
 		out.resources = appendNew(out.resources, v.resources...)
 		out.copiedFrom = appendNew(out.copiedFrom, v.copiedFrom...)
-		out.listOrigins = append(out.listOrigins, v.listOrigins...)
+		out.queriesAndFilters = append(out.queriesAndFilters, v.queriesAndFilters...)
 		for k, f := range v.fields {
 			if out.fields == nil {
 				out.fields = map[string]*Value{}
@@ -54,7 +54,7 @@ func union(list ...*Value) *Value {
 			out.anyElement = union(out.anyElement, v.anyElement)
 		}
 	}
-	return out.withSizeLimit()
+	return out.collapsedIfTooLarge()
 }
 
 func appendNew[T comparable](list []T, more ...T) []T {
@@ -66,17 +66,16 @@ func appendNew[T comparable](list []T, more ...T) []T {
 	return list
 }
 
-// listOf is a list whose elements are known one by one.
 func listOf(items []*Value) *Value {
 	out := &Value{isList: true, fields: make(map[string]*Value, len(items))}
 	for i, v := range items {
 		out.fields[strconv.Itoa(i)] = v
 	}
-	return out.withSizeLimit()
+	return out.collapsedIfTooLarge()
 }
 
 // asUnorderedList returns a list of v's elements in which positions are no longer tracked.
 func (v *Value) asUnorderedList() *Value {
-	out := &Value{taint: v.taint, anyElement: v.element(), isList: true, listOrigins: v.listOrigins}
-	return out.withSizeLimit()
+	out := &Value{taint: v.taint, anyElement: v.element(), isList: true, queriesAndFilters: v.queriesAndFilters}
+	return out.collapsedIfTooLarge()
 }

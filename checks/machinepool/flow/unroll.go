@@ -18,9 +18,10 @@ const (
 )
 
 // unrollFor analyzes a for expression one element at a time, so that each element of the result has
-// only its own taint. It returns nil unless the collection's keys are known.
+// only its own taint (dependencies on tracked inputs). It returns nil unless the collection's keys are
+// known.
 func (i *moduleInstance) unrollFor(e *env, x *hclsyntax.ForExpr, collection *Value) *Value {
-	evaluated := e.evaluate(i.givenScope, x.CollExpr)
+	evaluated := e.evaluate(i.fixedInputsScope, x.CollExpr)
 	count, _ := lengthOf(evaluated)
 	if count == 0 || count*e.nestedIterations() > nestedIterationLimit {
 		return nil
@@ -29,6 +30,8 @@ func (i *moduleInstance) unrollFor(e *env, x *hclsyntax.ForExpr, collection *Val
 		return nil
 	}
 
+	// Each loop variable is bound to its taint and, through concreteValue, to its actual value in any
+	// scope.
 	elements := cachePerScope(func(s *module.Scope) []cty.Value { return elementsOf(e.evaluate(s, x.CollExpr), count) })
 	out := &Value{isList: x.KeyExpr == nil, fields: make(map[string]*Value, count)}
 	it := evaluated.ElementIterator()
@@ -51,7 +54,7 @@ func (i *moduleInstance) unrollFor(e *env, x *hclsyntax.ForExpr, collection *Val
 	if out.isList && x.CondExpr != nil {
 		return out.asUnorderedList()
 	}
-	return out.withSizeLimit()
+	return out.collapsedIfTooLarge()
 }
 
 // canUnroll accepts a loop over a constant, or one that builds an object from a collection with fixed
@@ -63,7 +66,7 @@ func canUnroll(x *hclsyntax.ForExpr, collection *Value, evaluated cty.Value) boo
 		return false
 	case evaluated.IsWhollyKnown() && collection.totalTaint().None():
 		return true
-	case evaluated.Type().IsSetType(), len(collection.listOrigins) > 0:
+	case evaluated.Type().IsSetType(), len(collection.queriesAndFilters) > 0:
 		return false
 	}
 	return makesObject && collection.taint.None()
@@ -72,17 +75,17 @@ func canUnroll(x *hclsyntax.ForExpr, collection *Value, evaluated cty.Value) boo
 // addIteration adds the result of one iteration to out. It returns false if its key is unknown.
 func (i *moduleInstance) addIteration(out *Value, iteration *env, x *hclsyntax.ForExpr) bool {
 	if x.CondExpr != nil {
-		holds, known := asBool(iteration.evaluate(i.givenScope, x.CondExpr))
+		holds, known := asBool(iteration.evaluate(i.fixedInputsScope, x.CondExpr))
 		if known && !holds {
 			return true
 		}
 		out.mayLackFields = out.mayLackFields || !known
-		out.taint = join(out.taint, withoutPayloadForms(i.eval(iteration, x.CondExpr).totalTaint()))
+		out.taint = join(out.taint, withoutPayloadEncodings(i.eval(iteration, x.CondExpr).totalTaint()))
 	}
 
 	key := strconv.Itoa(len(out.fields))
 	if x.KeyExpr != nil {
-		key = keyOf(iteration.evaluate(i.givenScope, x.KeyExpr))
+		key = keyOf(iteration.evaluate(i.fixedInputsScope, x.KeyExpr))
 		out.taint = join(out.taint, i.eval(iteration, x.KeyExpr).totalTaint())
 	}
 	if key == "" {

@@ -20,12 +20,12 @@ type Value struct {
 	resourcesUncertain bool
 	// copiedFrom are the resource attributes that the value is a copy of.
 	copiedFrom []Origin
-	// listOrigins records which data sources and filters decide what a list contains.
-	listOrigins []listOrigin
+	// queriesAndFilters records which data sources and filters decide what a list contains.
+	queriesAndFilters []queryAndFilters
 	// isDigest is true for a hash, of which every part changes with the input.
 	isDigest bool
-	// stableElements is true if the elements stay the same when their number changes, as in range(n).
-	stableElements bool
+	// elementsSurviveResize is true if the elements stay the same when their number changes, as in range(n).
+	elementsSurviveResize bool
 	// size counts the parts of the value; zero stands for one.
 	size int
 }
@@ -45,7 +45,6 @@ func valueWithTaint(t Taint) *Value {
 	return &Value{taint: t}
 }
 
-// totalTaint returns the taint of v and of everything in it.
 func (v *Value) totalTaint() Taint {
 	t := v.taint
 	for _, f := range v.fields {
@@ -64,7 +63,6 @@ func (v *Value) totalTaint() Taint {
 	return t
 }
 
-// withTaint returns v with t added to its own taint.
 func (v *Value) withTaint(t Taint) *Value {
 	if t.None() {
 		return v

@@ -16,13 +16,12 @@ func (v *Value) mapTaints(f func(Taint) Taint) *Value {
 	return &out
 }
 
-// atMost returns v with no taint more certain than c.
 func (v *Value) atMost(c Certainty) *Value {
 	if c == Yes || v == untainted {
 		return v
 	}
 	if c == No {
-		return &Value{listOrigins: v.listOrigins, isDigest: v.isDigest}
+		return &Value{queriesAndFilters: v.queriesAndFilters, isDigest: v.isDigest}
 	}
 	out := v.mapTaints(func(t Taint) Taint { return t.atMost(c) })
 	return out.markUncertain()
@@ -43,7 +42,7 @@ func (v *Value) markUncertain() *Value {
 	return &out
 }
 
-// withStep adds a step to every proof in the value.
+// withStep adds a step to every dependency path in the value.
 func (v *Value) withStep(keepProofs bool, step func() Step) *Value {
 	if !keepProofs || v == untainted {
 		return v

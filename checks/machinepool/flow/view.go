@@ -39,7 +39,9 @@ func (v *View) Node(address string) *Node {
 }
 
 // Of returns how certainly a value with taint t depends on a source of the view.
-func (v *View) Of(t Taint, source string) Certainty { return t.certainty(v.run.sourceBits[source]) }
+func (v *View) Of(t Taint, source string) Certainty {
+	return t.certainty(v.run.trackedInputBits[source])
+}
 
 // Roll is one way in which a change of a source rolls the members (instances) of a scaling group.
 type Roll struct {
@@ -51,14 +53,14 @@ type Roll struct {
 	Kept Certainty
 	// Live is how certain it is that they are updated without a restart.
 	Live Certainty
-	// Path is the proof, from the source to the effect.
+	// Path is the dependency path, from the source to the effect.
 	Path []Step
 }
 
 // Rolls lists the ways in which the source rolls a group, the most certain
 // first.
 func (v *View) Rolls(n *Node, source string) []Roll {
-	bit := v.run.sourceBits[source]
+	bit := v.run.trackedInputBits[source]
 	var out []Roll
 	for _, r := range n.rollTriggers() {
 		if c := r.taint.certainty(bit); c != No {
@@ -77,14 +79,14 @@ type Delivery struct {
 	Stuck string
 	// At is the position of the cause of Stuck.
 	At Step
-	// Path is the proof, from the source to the user data.
+	// Path is the dependency path, from the source to the user data.
 	Path []Step
 }
 
 // Delivers reports whether the user data of a group's new members has the current value of a source.
 func (v *View) Delivers(n *Node, source string) Delivery {
-	d := n.deliveryToMembers(v.run.sourceBits[source])
-	return Delivery{Certainty: d.Certainty, Stuck: d.whyStale, At: Step{Text: n.address, Range: d.at}, Path: d.proof.steps()}
+	d := n.deliveryToMembers(v.run.trackedInputBits[source])
+	return Delivery{Certainty: d.Certainty, Stuck: d.whyStale, At: Step{Text: n.address, Range: d.at}, Path: d.dependencyPath.steps()}
 }
 
 // Remote returns the taint of the arguments of modules whose source is not available, and their

@@ -71,7 +71,6 @@ func (n *Node) whyArgumentIsStale(bit uint64) (why string, at hcl.Range) {
 	return "", hcl.Range{}
 }
 
-// hasEphemeral reports whether s includes an ephemeral variable or resource.
 func (s *Sources) hasEphemeral(root *module.Module) bool {
 	for _, name := range s.Inputs {
 		if v := root.Variable(name); v != nil && v.Ephemeral != nil {

@@ -48,7 +48,6 @@ func Evaluate(in *Input) model.Result {
 	return result
 }
 
-// eachPool returns a rule's Check function that calls check for every pool.
 func eachPool(check func(p *pool, out *model.Sink)) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
 		for _, p := range in.indexed().pools {
@@ -57,7 +56,6 @@ func eachPool(check func(p *pool, out *model.Sink)) func(*Input, *model.Sink) {
 	}
 }
 
-// eachGroup returns a rule's Check function that calls check for every scaling group.
 func eachGroup(check func(g *scalingGroup, out *model.Sink)) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
 		for _, g := range in.indexed().groups {

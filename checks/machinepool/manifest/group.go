@@ -57,7 +57,6 @@ func (g *scalingGroup) newFinding(at model.Value, format string, args ...any) mo
 	}
 }
 
-// isOutOfRange reports whether a value is set and is not an integer in [low, high].
 func isOutOfRange(v model.Value, low, high int) bool {
 	if !v.Exists() {
 		return false

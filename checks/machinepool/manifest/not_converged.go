@@ -72,7 +72,6 @@ func (in *Input) describeScalingAge(since time.Time, transitionKnown bool) strin
 	return "is assumed to be under way, because the age of this state is unknown"
 }
 
-// withLaterClock sets the example's clock to four hours after its last transition.
 func withLaterClock(e model.Example) model.Example {
 	e.Args += " --now 2026-07-01T12:00:00Z"
 	return e

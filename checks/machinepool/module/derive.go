@@ -83,7 +83,6 @@ func (m *Module) inputDependencies(n symbol) map[string]bool {
 	return inputs
 }
 
-// definingExprs returns the expression of a local value, or the arguments of a module call.
 func (m *Module) definingExprs(n symbol) []hclsyntax.Expression {
 	var out []hclsyntax.Expression
 	if l := m.Local(n.name); n.root == "local" && l != nil {

@@ -68,7 +68,6 @@ func (l *loader) resolve(m *Module, c *Call) (err error) {
 	return err
 }
 
-// whyNotRead returns the reason why dir or one of its parents was not read, or "".
 func (l *loader) whyNotRead(dir string) string {
 	for p := dir; p != "." && p != "/"; p = path.Dir(p) {
 		if why := l.tree.Refused[p]; why != "" {
@@ -82,7 +81,6 @@ func isLocal(source string) bool {
 	return source == "." || source == ".." || strings.HasPrefix(source, "./") || strings.HasPrefix(source, "../")
 }
 
-// isWithinDir reports whether a clean path is dir or lies below it.
 func isWithinDir(p, dir string) bool {
 	if p == ".." || strings.HasPrefix(p, "../") {
 		return false

@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
-// declarations collects top-level blocks by address and merges override files
-// into them, with the rules of the runtimes.
+// declarations collects top-level blocks by address, and merges override files into them as Terraform
+// does.
 type declarations struct {
 	blocks     []*hclsyntax.Block
 	index      map[string]int
@@ -154,7 +154,6 @@ func withoutSettings(b *hclsyntax.Block, replaced map[string]bool) *hclsyntax.Bl
 	return out
 }
 
-// cloneBlock returns a copy of b whose arguments can be changed without changing b.
 func cloneBlock(b *hclsyntax.Block) *hclsyntax.Block {
 	out, body := *b, *b.Body
 	body.Attributes = maps.Clone(b.Body.Attributes)

@@ -28,7 +28,6 @@ func (e *ParseError) Error() string {
 	return fmt.Sprintf("%s:%d:%d: %s", e.File, e.Line, e.Column, e.Summary)
 }
 
-// parseError returns the first error of the diagnostics, nil without one.
 func parseError(file string, diags hcl.Diagnostics) error {
 	for _, d := range diags {
 		if d.Severity != hcl.DiagError {
@@ -50,7 +49,6 @@ func lowerFirst(s string) string {
 	return strings.ToLower(s[:1]) + s[1:]
 }
 
-// parseFile parses a file in native or JSON syntax. The result is cached in the tree.
 func parseFile(t *Tree, p string) (*File, error) {
 	once, _ := t.parsed.LoadOrStore(p, sync.OnceValues(func() (*File, error) { return parseUncached(t, p) }))
 	return once.(func() (*File, error))()

@@ -22,7 +22,8 @@ import (
 type Scope struct {
 	Module *Module
 
-	// base is the scope from which Derive created this one, or nil.
+	// base is the scope that this one copies with some inputs changed, or nil. It answers for all that
+	// is unaffected.
 	base   *Scope
 	inputs map[string]cty.Value
 	// symbolCache holds the values of locals and module calls. evaluating holds those in progress, to
@@ -95,7 +96,6 @@ func (m *Module) Forget() {
 	m.Walk(func(m *Module) { m.dependencyCache.Clear() })
 }
 
-// dependenciesOf returns what an expression uses. The result is cached for all scopes.
 func (m *Module) dependenciesOf(expr hclsyntax.Expression) exprDependencies {
 	if known, ok := m.dependencyCache.Load(expr); ok {
 		return known.(exprDependencies)
@@ -208,7 +208,6 @@ func parseTypeConstraint(a *hclsyntax.Attribute) (cty.Type, *typeexpr.Defaults) 
 	return typ, defaults
 }
 
-// local evaluates a local value and caches it. A cycle yields an unknown value.
 func (s *Scope) local(name string) cty.Value {
 	if s.base != nil && !s.dependsOnChangedInputs("local", name) {
 		return s.base.local(name)
@@ -227,7 +226,6 @@ func (s *Scope) local(name string) cty.Value {
 	return v
 }
 
-// moduleOutputs evaluates a module call and returns its outputs as an object.
 func (s *Scope) moduleOutputs(name string) cty.Value {
 	if s.base != nil && !s.dependsOnChangedInputs("module", name) {
 		return s.base.moduleOutputs(name)
@@ -271,7 +269,6 @@ func (s *Scope) Child(c *Call) *Scope {
 	return s.children[c.Name]
 }
 
-// callArgument evaluates an argument of a module call, with each and count unknown.
 func (s *Scope) callArgument(x hclsyntax.Expression) cty.Value {
 	return s.Value(x, map[string]cty.Value{"each": cty.DynamicVal, "count": cty.DynamicVal})
 }
@@ -317,7 +314,7 @@ func unknownFunctions(expr hclsyntax.Expression) map[string]function.Function {
 
 type functionWalker struct{ unknown map[string]function.Function }
 
-// Enter implements hclsyntax.Walker.
+// Enter adds a stub if n calls an unknown function.
 func (w *functionWalker) Enter(n hclsyntax.Node) hcl.Diagnostics {
 	call, ok := n.(*hclsyntax.FunctionCallExpr)
 	if !ok {

@@ -58,7 +58,6 @@ func ignoredTraversal(e hclsyntax.Expression) hcl.Traversal {
 	return t
 }
 
-// attributeReference returns the reference in an argument, such as aws.alias, or "".
 func attributeReference(a *hclsyntax.Attribute) string {
 	if a == nil {
 		return ""

@@ -63,13 +63,12 @@ var suffixes = []struct{ suffix, hides string }{
 	{".tf.json", ""},
 }
 
-// fileSet holds the regular, override and hidden module files of one directory.
 type fileSet struct {
 	primary, override, hidden []string
 }
 
-// selectFiles applies the file rules of a runtime to one directory; the lists
-// are sorted, as the runtimes read them.
+// selectFiles classifies the files of one directory for a runtime, sorted in the order that it reads
+// them.
 func (t *Tree) selectFiles(dir string, runtime Runtime) fileSet {
 	var set fileSet
 	for _, name := range t.moduleFilesIn(dir) {

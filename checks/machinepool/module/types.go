@@ -35,12 +35,10 @@ type Module struct {
 	Calls      []*Call
 	Providers  []*Provider
 	Settings   Settings
-	// Imports are import blocks.
-	Imports []*hclsyntax.Block
+	Imports    []*hclsyntax.Block
 	// Duplicates are the addresses that are declared twice. The first declaration is used.
 	Duplicates []Duplicate
 
-	// variables and locals index Variables and Locals by name.
 	variables map[string]*Variable
 	locals    map[string]*Local
 	// dependencyCache holds the results of dependenciesOf and inputDependencies.
@@ -235,7 +233,7 @@ func (m *Module) Call(name string) *Call {
 	return find(m.Calls, func(c *Call) bool { return c.Name == name })
 }
 
-// Resource finds a managed resource.
+// Resource returns the managed resource with this type and name, or nil.
 func (m *Module) Resource(typ, name string) *Resource {
 	return find(m.Resources, func(r *Resource) bool { return r.Type == typ && r.Name == name })
 }

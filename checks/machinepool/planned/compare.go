@@ -104,7 +104,6 @@ func toJSON(v any) string {
 	return string(text)
 }
 
-// childKeys returns the attribute names and list indexes that occur in a or b.
 func childKeys(a, b plannedValue) []any {
 	names := map[string]bool{}
 	length := 0

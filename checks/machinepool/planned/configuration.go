@@ -40,7 +40,6 @@ func constantsAt(blocks map[string]*tfjson.Expression, path []string) []any {
 	return out
 }
 
-// expressionsAt returns the expressions at a path, from every repeated block on that path.
 func expressionsAt(blocks map[string]*tfjson.Expression, path []string) []*tfjson.Expression {
 	e := blocks[path[0]]
 	if e == nil || e.ExpressionData == nil {
@@ -102,7 +101,6 @@ func (e *evaluation) changesOnApply(module, reference string) bool {
 	return false
 }
 
-// configOf returns the expressions in a resource's configuration.
 func (e *evaluation) configOf(r *Resource) map[string]*tfjson.Expression {
 	if module := e.plan.moduleConfig(r.change.ModuleAddress); module != nil {
 		for _, c := range module.Resources {

@@ -82,7 +82,6 @@ func (e *evaluation) answer() *Answer {
 	return out
 }
 
-// collectResources fills e.resources with the planned effect on each resource.
 func (e *evaluation) collectResources() {
 	for _, address := range slices.Sorted(maps.Keys(e.plan.changes)) {
 		c := e.plan.changes[address]
@@ -90,7 +89,8 @@ func (e *evaluation) collectResources() {
 		if len(e.Plans) == 2 {
 			r = additionalChange(e.Plans[0].changes[address], c)
 		}
-		// Only a replacement is proof that the provider was not a mock.
+		// Plans from terraform test may use a mock provider. Only a replacement proves that it was not
+		// one.
 		fromTerraformTest := e.plan.Tested
 		mayBeMocked := fromTerraformTest && r.Verdict != Replace && r.Verdict != Unknown && !e.isRealProvider(c.ProviderName)
 		if mayBeMocked && (r.Verdict != None || e.managesMachines(c)) {
@@ -110,7 +110,6 @@ func (e *evaluation) managesMachines(c *tfjson.ResourceChange) bool {
 	return row != nil && (row.Kind == provider.Group || row.Kind == provider.Machine) || e.plan.isOutputAsGroup(c)
 }
 
-// evaluateResource records whether the planned change of r rolls the pool.
 func (e *evaluation) evaluateResource(r *Resource) {
 	address := withoutInstanceKeys(r.Address)
 	if !e.managesMachines(r.change) {

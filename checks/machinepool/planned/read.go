@@ -89,7 +89,6 @@ func describeJSONError(data []byte, err error) string {
 	return fmt.Sprintf("not JSON (line %d): %s", line, showPlanAdvice)
 }
 
-// whyNotPlan describes a document that is not a plan. It returns "" for a plan.
 func (e *envelope) whyNotPlan() string {
 	switch {
 	case e.Values != nil || e.Serial != nil:

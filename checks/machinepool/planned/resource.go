@@ -81,7 +81,7 @@ func verdictOf(actions tfjson.Actions) Verdict {
 	return Unknown
 }
 
-// pathText writes a path of a plan without indexes.
+// pathText returns a path of a plan as dotted names, without indexes.
 func pathText(path any) string {
 	steps, _ := path.([]any)
 	var out []string
@@ -93,7 +93,6 @@ func pathText(path any) string {
 	return strings.Join(out, ".")
 }
 
-// plannedChange returns what a single plan does to a resource.
 func plannedChange(c *tfjson.ResourceChange) Resource {
 	r := newResource(c)
 	if r.Verdict == Update || r.Verdict == Replace {

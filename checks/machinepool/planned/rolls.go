@@ -16,7 +16,7 @@ func (e *evaluation) updateRollsInstances(r *Resource, row *provider.Row, file *
 	for _, effect := range row.Rolls {
 		extraArguments := scalarStrings(valuesAt(valueAfter(r.change.Change), effect.Listed)) // such as instance_refresh.triggers
 		triggered := e.changesAnyArgument(r, slices.Concat(effect.Arguments, extraArguments))
-		enabled := e.meetsAllNeeds(r, effect.Needs, file)
+		enabled := e.meetsAllConditions(r, effect.Needs, file)
 		disruptive := flow.Yes - e.updatesLive(r, effect, file) // Swaps Yes and No.
 		rolls := min(triggered, enabled, disruptive)
 		if effect.Unverified || row.Unverified {
@@ -30,7 +30,8 @@ func (e *evaluation) updateRollsInstances(r *Resource, row *provider.Row, file *
 }
 
 // updatesLive returns how certain it is that instances adopt a new launch template without a restart.
-// The update policy must allow that, and the templates may differ only in effect.Spares.Arguments.
+// The update policy must allow that (Spares.Live), and the templates may differ only in arguments that
+// running instances can adopt (Spares.Arguments).
 func (e *evaluation) updatesLive(r *Resource, effect provider.Effect, file *provider.File) flow.Certainty {
 	if effect.Spares == nil || len(effect.Spares.Live) == 0 {
 		return flow.No
@@ -46,7 +47,7 @@ func (e *evaluation) updatesLive(r *Resource, effect provider.Effect, file *prov
 		}
 		live = flow.Yes
 	}
-	return min(live, e.meetsAllNeeds(r, effect.Spares.Live, file))
+	return min(live, e.meetsAllConditions(r, effect.Spares.Live, file))
 }
 
 // changesAnyArgument returns how certain it is that the plan changes one of the arguments.
@@ -65,11 +66,11 @@ func (e *evaluation) changesAnyArgument(r *Resource, arguments []string) flow.Ce
 	return out
 }
 
-// meetsAllNeeds returns how certain it is that r meets all the conditions of an effect.
-func (e *evaluation) meetsAllNeeds(r *Resource, needs []provider.Need, file *provider.File) flow.Certainty {
+// meetsAllConditions returns how certain it is that r meets all the conditions of an effect.
+func (e *evaluation) meetsAllConditions(r *Resource, needs []provider.Need, file *provider.File) flow.Certainty {
 	out := flow.Yes
 	for _, need := range needs {
-		c := e.meetsNeed(r, need, file)
+		c := e.meetsCondition(r, need, file)
 		if c == flow.No && need.Unknown { // The effect is not known to be absent without it.
 			c = flow.Maybe
 		}
@@ -78,7 +79,7 @@ func (e *evaluation) meetsAllNeeds(r *Resource, needs []provider.Need, file *pro
 	return out
 }
 
-func (e *evaluation) meetsNeed(r *Resource, need provider.Need, file *provider.File) flow.Certainty {
+func (e *evaluation) meetsCondition(r *Resource, need provider.Need, file *provider.File) flow.Certainty {
 	switch {
 	case need.Since != 0, need.Until != 0:
 		_, constraint := e.providerSettings(r, "")

@@ -47,7 +47,9 @@ func (w *walker) enter() bool {
 
 func (w *walker) leave() { w.depth-- }
 
-// expand resolves a's expression to its alternatives. An alternative with a nil Expr is unknown.
+// expand resolves a's expression to its alternatives. a.At(x) is a with the expression x, and a nil
+// Expr is unknown. a.Frame holds the module and the iterators in scope. Guards record the conditions of
+// the branches taken.
 func (w *walker) expand(a Alternative) []Alternative {
 	if a.Expr == nil || !w.enter() {
 		return a.asUnknown()
@@ -180,7 +182,6 @@ func (w *walker) expandModuleOutput(a Alternative, name string, t hcl.Traversal)
 	return w.applyTraversal(w.expand(a.inFrame(a.Frame.calledFrame(c), o.Value.Expr)), rest[1:])
 }
 
-// expandIterator returns the keys or elements that an iterator ranges over.
 func (w *walker) expandIterator(a Alternative, it *iterator) []Alternative {
 	if it.isKey {
 		return w.keys(a.inFrame(it.collection.Frame, it.collection.Expr))

@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// elements returns the alternatives (possible expressions) for the elements of a collection.
+// elements returns the alternatives (possible expressions) for the elements of a collection. expand
+// follows references and branches, and a.At(x) is the alternative a with the expression x.
 func (w *walker) elements(a Alternative) []Alternative {
 	if !w.enter() {
 		return a.asUnknown()
@@ -61,8 +62,8 @@ func (w *walker) isAlwaysEmpty(a Alternative) bool {
 		return false
 	}
 	defer w.leave()
-	forms := w.expand(a)
-	return len(forms) > 0 && !slices.ContainsFunc(forms, func(c Alternative) bool {
+	alternatives := w.expand(a)
+	return len(alternatives) > 0 && !slices.ContainsFunc(alternatives, func(c Alternative) bool {
 		switch e := c.Expr.(type) {
 		case *hclsyntax.TupleConsExpr:
 			return len(e.Exprs) > 0
@@ -77,7 +78,6 @@ func (w *walker) isAlwaysEmpty(a Alternative) bool {
 	})
 }
 
-// forBodyFrame returns f with the iterators of a for expression added.
 func forBodyFrame(f *Frame, e *hclsyntax.ForExpr) *Frame {
 	over := Node{f, e.CollExpr}
 	if e.KeyVar != "" {
@@ -159,7 +159,6 @@ func (w *walker) elementsOfCall(a Alternative, e *hclsyntax.FunctionCallExpr) []
 	return a.asUnknown()
 }
 
-// keys returns the alternatives for the keys of a map.
 func (w *walker) keys(a Alternative) []Alternative {
 	var out []Alternative
 	for _, c := range w.expand(a) {

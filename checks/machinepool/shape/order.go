@@ -33,7 +33,7 @@ type Ordering struct {
 }
 
 // OrderOf determines whether the order of a list is stable. Sorting it, or iterating over a map or set,
-// makes it stable. Lists from resources and data sources have no guaranteed order.
+// makes it so (the zero Ordering). Lists from resources and data sources have no guaranteed order.
 func OrderOf(n Node) Ordering {
 	w := &orderWalker{walker: &walker{stepsLeft: stepLimit}}
 	return w.order(n)
@@ -80,7 +80,7 @@ func (w *orderWalker) order(n Node) Ordering {
 
 // iterationOrder returns the order in which a for expression visits a collection.
 func (w *orderWalker) iterationOrder(n Node) Ordering {
-	if w.isKeyed(n) {
+	if w.isMapOrSet(n) {
 		return Ordering{}
 	}
 	o := w.order(n)
@@ -106,7 +106,6 @@ func (w *orderWalker) callOrder(n Node, e *hclsyntax.FunctionCallExpr) Ordering 
 	return Ordering{Order: UnknownOrder}
 }
 
-// argumentsOrder combines the orders of the first count arguments of a call.
 func (w *orderWalker) argumentsOrder(n Node, e *hclsyntax.FunctionCallExpr, count int) Ordering {
 	if len(e.Args) == 0 || e.ExpandFinal {
 		return Ordering{Order: UnknownOrder}
@@ -133,7 +132,6 @@ func (w *orderWalker) flattenOrder(n Node, e *hclsyntax.FunctionCallExpr) Orderi
 	return out
 }
 
-// referenceOrder returns the order of the value that a reference resolves to.
 func (w *orderWalker) referenceOrder(n Node) Ordering {
 	if e, ok := n.Expr.(*hclsyntax.ScopeTraversalExpr); ok {
 		if l := localOf(n.Frame, e.Traversal); l != nil {
@@ -173,31 +171,31 @@ func (w *orderWalker) unresolvedReferenceOrder(f *Frame, t hcl.Traversal) Order 
 	return Unstable
 }
 
-// isKeyed reports whether a collection is a map, object or set, which Terraform visits in key order.
-func (w *orderWalker) isKeyed(n Node) bool {
+// isMapOrSet reports whether a collection is a map, object or set, which Terraform visits in key order.
+func (w *orderWalker) isMapOrSet(n Node) bool {
 	if !w.enter() {
 		return false
 	}
 	defer w.leave()
 	switch e := n.Expr.(type) {
 	case *hclsyntax.ParenthesesExpr:
-		return w.isKeyed(Node{n.Frame, e.Expression})
+		return w.isMapOrSet(Node{n.Frame, e.Expression})
 	case *hclsyntax.FunctionCallExpr:
-		if known, keyed := returnsKeyed(e.Name); known {
+		if known, keyed := returnsMapOrSet(e.Name); known {
 			return keyed
 		}
 	case *hclsyntax.ScopeTraversalExpr:
 		if l := localOf(n.Frame, e.Traversal); l != nil {
-			return w.isKeyed(Node{n.Frame.withoutIterators(), l.Expr})
+			return w.isMapOrSet(Node{n.Frame.withoutIterators(), l.Expr})
 		}
 	}
-	forms := w.expand(Alternative{Node: n})
-	return len(forms) > 0 && !slices.ContainsFunc(forms, func(a Alternative) bool { return !isKeyedAlternative(a) })
+	alternatives := w.expand(Alternative{Node: n})
+	return len(alternatives) > 0 && !slices.ContainsFunc(alternatives, func(a Alternative) bool { return !isMapOrSetExpr(a) })
 }
 
-// returnsKeyed reports whether a function always returns a map or set. known is false if that depends
+// returnsMapOrSet reports whether a function always returns a map or set. known is false if that depends
 // on its arguments or is not known.
-func returnsKeyed(name string) (known, keyed bool) {
+func returnsMapOrSet(name string) (known, keyed bool) {
 	switch name {
 	case "toset", "tomap", "merge", "zipmap", "setunion", "setintersection", "setsubtract", "setproduct":
 		return true, true
@@ -207,7 +205,6 @@ func returnsKeyed(name string) (known, keyed bool) {
 	return false, false
 }
 
-// localOf returns the local value if t is exactly local.NAME, or else nil.
 func localOf(f *Frame, t hcl.Traversal) *module.Local {
 	if t.RootName() != "local" || len(t) != 2 {
 		return nil
@@ -215,24 +212,24 @@ func localOf(f *Frame, t hcl.Traversal) *module.Local {
 	return f.Module.Local(StepName(t, 1))
 }
 
-func isKeyedAlternative(a Alternative) bool {
+func isMapOrSetExpr(a Alternative) bool {
 	switch e := a.Expr.(type) {
 	case *hclsyntax.ObjectConsExpr:
 		return true
 	case *hclsyntax.ForExpr:
 		return e.KeyExpr != nil
 	case *hclsyntax.FunctionCallExpr:
-		_, keyed := returnsKeyed(e.Name)
+		_, keyed := returnsMapOrSet(e.Name)
 		return keyed
 	case *hclsyntax.ScopeTraversalExpr:
-		return isKeyedReference(a.Frame, e.Traversal)
+		return isMapOrSetReference(a.Frame, e.Traversal)
 	}
 	return false
 }
 
-// isKeyedReference reports whether t is a resource with for_each, or a variable of a map, set or object
+// isMapOrSetReference reports whether t is a resource with for_each, or a variable of a map, set or object
 // type.
-func isKeyedReference(f *Frame, t hcl.Traversal) bool {
+func isMapOrSetReference(f *Frame, t hcl.Traversal) bool {
 	if t.RootName() == "var" && len(t) == 2 {
 		v := f.Module.Variable(StepName(t, 1))
 		if v == nil || v.Type == nil {

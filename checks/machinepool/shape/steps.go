@@ -27,8 +27,8 @@ func (w *walker) applyStepToAll(list []Alternative, s hcl.Traverser) []Alternati
 	return out
 }
 
-// applyStep returns the alternatives for one attribute or index of a. If it cannot look into the
-// expression, it appends the step to it.
+// applyStep returns the alternatives for one attribute or index of a, where a.At(nil) stands for an
+// unknown one. If it cannot look into the expression, it appends the step to it.
 func (w *walker) applyStep(a Alternative, s hcl.Traverser) []Alternative {
 	if a.Expr == nil || !w.enter() {
 		return a.asUnknown()
@@ -98,27 +98,26 @@ func (w *walker) stepIntoCall(a Alternative, e *hclsyntax.FunctionCallExpr, s hc
 func (w *walker) mergedAttribute(a Alternative, args []hclsyntax.Expression, s hcl.Traverser) []Alternative {
 	var out []Alternative
 	for i := len(args) - 1; i >= 0; i-- {
-		forms := w.expand(a.At(args[i]))
-		out = append(out, w.applyStepToAll(forms, s)...)
-		if alwaysHas(forms, StepName(hcl.Traversal{s}, 0)) {
+		alternatives := w.expand(a.At(args[i]))
+		out = append(out, w.applyStepToAll(alternatives, s)...)
+		if alwaysHas(alternatives, StepName(hcl.Traversal{s}, 0)) {
 			break
 		}
 	}
 	return out
 }
 
-func alwaysHas(forms []Alternative, name string) bool {
-	for _, f := range forms {
+func alwaysHas(alternatives []Alternative, name string) bool {
+	for _, f := range alternatives {
 		o, ok := f.Expr.(*hclsyntax.ObjectConsExpr)
 		if !ok || Item(o, name) == nil {
 			return false
 		}
 	}
-	return name != "" && len(forms) > 0
+	return name != "" && len(alternatives) > 0
 }
 
-// Item finds the value of a constant key of an object constructor, nil without
-// one.
+// Item returns the value of a constant key in an object literal, or nil.
 func Item(o *hclsyntax.ObjectConsExpr, name string) hclsyntax.Expression {
 	for _, item := range o.Items {
 		if module.KeyText(item.KeyExpr) == name {

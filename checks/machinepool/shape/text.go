@@ -25,11 +25,11 @@ func (p *prefixer) prefix(n Node) (text string, complete bool) {
 		return "", false
 	}
 	p.stepsLeft--
-	forms := Alternatives(n)
-	if len(forms) != 1 {
+	alternatives := Alternatives(n)
+	if len(alternatives) != 1 {
 		return "", false
 	}
-	n = forms[0].Node
+	n = alternatives[0].Node
 	switch e := n.Expr.(type) {
 	case *hclsyntax.TemplateExpr:
 		return p.template(n, e)

@@ -30,7 +30,8 @@ type Result struct {
 	MergeUnknown, TypeUnknown, VersionUnknown bool
 }
 
-// Analyze checks the user data of a module and of the local modules that it calls.
+// Analyze checks the user data of a module and of the local modules that it calls. It evaluates each
+// site: a local, output or argument whose value may be user data.
 func (m Module) Analyze() Result {
 	if !mayBuildMessage(m.Files) {
 		return Result{}
@@ -91,7 +92,7 @@ type analysis struct {
 // visit checks one evaluated text of an argument, local or output.
 func (a *analysis) visit(t siteText) {
 	chars := t.decodedWithMarks()
-	if chars == derivedMark && isUserData(t.name) {
+	if chars == derivedMark && isUserData(t.name) { // It is computed from the payload in an unknown way.
 		a.markAllUnknown()
 	}
 	if !mayBeMessage(chars) {
@@ -139,7 +140,7 @@ func (a *analysis) checkText(t text, inResource bool) {
 	}
 	parts := message.leafParts(0)
 	if mayHoldPayload(chars) && !slices.ContainsFunc(parts, func(p Part) bool { return mayHoldPayload(joinLines(p.body)) }) {
-		a.MergeUnknown, a.TypeUnknown = true, true
+		a.MergeUnknown, a.TypeUnknown = true, true // The payload is in the message, but its part was not found.
 	}
 	for n, part := range parts {
 		switch {

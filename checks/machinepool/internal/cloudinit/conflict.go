@@ -44,7 +44,8 @@ func (a *analysis) checkMerge(parts []Part, payloadIndex int) {
 	if parts[payloadIndex].isPayload() {
 		// If the module appends keys to the payload's own document, they override the payload's.
 		appended := Part{body: parts[payloadIndex].contentLines()[1:]}
-		a.recordConflicts(appended.keys(), Conflict{PayloadLost: true, Remedy: MoveToOwnPart}, true)
+		const certain = true
+		a.recordConflicts(appended.keys(), Conflict{PayloadLost: true, Remedy: MoveToOwnPart}, certain)
 	}
 	for n, part := range parts {
 		format := part.format()
@@ -71,7 +72,8 @@ func (a *analysis) checkPair(parts []Part, modulePart, payloadIndex int) {
 	if outcome == bothKept {
 		return
 	}
-	// An unknown outcome is treated as the worse one.
+	// The payload's list is lost if its part is the losing one. An unknown outcome is treated as the
+	// worse one.
 	moduleIsLater := modulePart > payloadIndex
 	payloadLost := outcome == unknownOutcome || moduleIsLater == (outcome == earlierLost)
 	c := Conflict{Later: later, PayloadLost: payloadLost}

@@ -67,10 +67,10 @@ func suffixesByFirstByte(literals []trial.Literal) map[byte][]*literalSuffix {
 		for n := 0; rest != ""; n++ {
 			line, after, _ := strings.Cut(rest, "\n")
 			if visible := strings.TrimSpace(line); visible != "" {
-				o := &literalSuffix{piece: piece{strings.TrimLeft(rest, " \t"), fromLine(literal.At, n), literal.Block}, minMatch: min(len(visible), reliableMatchLength)}
-				suffixes[o.chars[0]] = append(suffixes[o.chars[0]], o)
-				previous.next = o
-				previous = o
+				suffix := &literalSuffix{piece: piece{strings.TrimLeft(rest, " \t"), fromLine(literal.At, n), literal.Block}, minMatch: min(len(visible), reliableMatchLength)}
+				suffixes[suffix.chars[0]] = append(suffixes[suffix.chars[0]], suffix)
+				previous.next = suffix
+				previous = suffix
 			}
 			rest = after
 		}
@@ -79,21 +79,21 @@ func suffixesByFirstByte(literals []trial.Literal) map[byte][]*literalSuffix {
 }
 
 func longestMatch(chars string, candidates []*literalSuffix) (best *literalSuffix, length int) {
-	for _, o := range candidates {
+	for _, suffix := range candidates {
 		shared := 0
-		for shared < min(len(chars), len(o.chars)) && chars[shared] == o.chars[shared] {
+		for shared < min(len(chars), len(suffix.chars)) && chars[shared] == suffix.chars[shared] {
 			shared++
 		}
 		// Only a whole literal may end in white space, which otherwise belongs to the next line.
-		if shared < len(o.chars) {
+		if shared < len(suffix.chars) {
 			shared = len(strings.TrimRight(chars[:shared], " \t\n"))
 		}
 
 		switch {
-		case shared < o.minMatch, shared < length:
+		case shared < suffix.minMatch, shared < length:
 			continue
-		case shared > length, best.used && !o.used:
-			best = o
+		case shared > length, best.used && !suffix.used:
+			best = suffix
 			length = shared
 		}
 	}
@@ -101,10 +101,10 @@ func longestMatch(chars string, candidates []*literalSuffix) (best *literalSuffi
 }
 
 // markUsed marks the lines that a match of this length covers.
-func (o *literalSuffix) markUsed(length int) {
-	left := len(o.chars) - length
-	for ; o != nil && len(o.chars) > left; o = o.next {
-		o.used = true
+func (suffix *literalSuffix) markUsed(length int) {
+	left := len(suffix.chars) - length
+	for ; suffix != nil && len(suffix.chars) > left; suffix = suffix.next {
+		suffix.used = true
 	}
 }
 

@@ -68,7 +68,7 @@ func parseMergeType(text string) []merger {
 	return out
 }
 
-// parseMergeKey reads a merge type, or a list of mergers. Each is an object, or a list of its name and settings.
+// parseMergeKey reads a merge type, or a list of mergers: objects, or lists of a name and settings.
 func parseMergeKey(value *yaml.Node) []merger {
 	switch {
 	case value == nil || value.Kind == yaml.AliasNode:

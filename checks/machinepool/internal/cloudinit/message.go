@@ -11,7 +11,8 @@ import (
 
 const maxNesting = 4
 
-// headerLine matches a line that is or may be a header. Any other line starts the body.
+// headerLine matches a line that is or may be a header. Any other line starts the body. The marks are
+// placeholders for unknown text, and for text that is derived from the bootstrap payload.
 var headerLine = regexp.MustCompile(`^([ \t]|[!-9;-~]*[:` + unknownMark + derivedMark + `])`)
 
 // parseMessage splits a MIME message into headers and body. Package mime would lose the source
@@ -28,7 +29,7 @@ func parseMessage(lines []line) Part {
 			p.body = lines[n:]
 			break
 		}
-		if last := len(headers) - 1; last >= 0 && l.indentation() > lines[0].indentation() {
+		if last := len(headers) - 1; last >= 0 && l.indentation() > lines[0].indentation() { // a folded header
 			headers[last] = line{headers[last].chars + l.chars, slices.Concat(headers[last].pieces, l.pieces)}
 		} else {
 			headers = append(headers, l)
@@ -114,6 +115,7 @@ func unknownPart(p Part) Part {
 	return Part{body: text{{chars: unknownMark}}.lines()}
 }
 
+// archiveEntries returns a part for each entry of a cloud-config archive, which is a YAML list.
 func (p Part) archiveEntries() []Part {
 	root := p.document()
 	if root == nil || root.Kind != yaml.SequenceNode {
@@ -141,6 +143,8 @@ func (p Part) archiveEntries() []Part {
 	return parts
 }
 
+// rangeOf returns the position of an entry's content in the module's source, with all lines of a block
+// scalar.
 func (p Part) rangeOf(scalar *yaml.Node) hcl.Range {
 	at := p.lineOf(scalar).positionOf("content")
 	if scalar.Style == yaml.LiteralStyle && scalar.Line < len(p.body) && p.body[scalar.Line].start().Start.Line == at.Start.Line+1 {

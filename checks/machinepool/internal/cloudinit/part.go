@@ -155,7 +155,6 @@ func formatByFirstLine(body []line) partFormat {
 	return otherFormat
 }
 
-// contentLines returns the lines of the body that are neither blank nor comments.
 func (p Part) contentLines() []line {
 	var out []line
 	for _, l := range p.body {

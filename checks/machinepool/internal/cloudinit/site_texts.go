@@ -57,10 +57,10 @@ func (m Module) texts(site *trial.Site, wanted func(name, text string) bool) (te
 
 		branches, all := taken.Branches()
 		complete = complete && all
-		for _, branch := range branches {
-			for name, raw := range branch.Texts() {
+		for _, spelling := range branches {
+			for name, raw := range spelling.Texts() {
 				if !slices.ContainsFunc(texts, func(t siteText) bool { return t.name == name && t.raw == raw }) {
-					texts = append(texts, siteText{site, branch, name, raw, run.Inputs[contract.BootstrapData].AsString()})
+					texts = append(texts, siteText{site, spelling, name, raw, run.Inputs[contract.BootstrapData].AsString()})
 				}
 			}
 		}
@@ -68,8 +68,8 @@ func (m Module) texts(site *trial.Site, wanted func(name, text string) bool) (te
 	return texts, complete
 }
 
-func hasWantedText(branch trial.SiteValue, wanted func(name, text string) bool) bool {
-	for name, text := range branch.Texts() {
+func hasWantedText(spelling trial.SiteValue, wanted func(name, text string) bool) bool {
+	for name, text := range spelling.Texts() {
 		if wanted(name, text) {
 			return true
 		}
@@ -91,8 +91,8 @@ func (t siteText) decodedWithMarks() string {
 func (t siteText) withPayloadMark(chars string) string {
 	plain := trial.DecodeText(t.payload)
 	quoted, _ := json.Marshal(plain) // a string always encodes
-	for _, branch := range []string{t.payload, strings.TrimSpace(plain), strings.Trim(string(quoted), `"`)} {
-		chars = userdata.ReplaceSkippingSpace(chars, branch, payloadMark)
+	for _, spelling := range []string{t.payload, strings.TrimSpace(plain), strings.Trim(string(quoted), `"`)} {
+		chars = userdata.ReplaceSkippingSpace(chars, spelling, payloadMark)
 	}
 	return chars
 }

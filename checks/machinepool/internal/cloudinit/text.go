@@ -104,7 +104,6 @@ func joinLines(lines []line) string {
 	return b.String()
 }
 
-// nthLine is the start of a line in a range.
 func nthLine(r hcl.Range, n int) hcl.Range {
 	r = fromLine(r, n)
 	r.End = r.Start

@@ -15,8 +15,8 @@ type Unrendered struct {
 	Cause Cause
 	// Type is the part's media type.
 	Type string
-	// Shared is true if other parts get their type from the same place.
-	Shared bool
+	// TypeIsShared is true if other parts get their type from the same place.
+	TypeIsShared bool
 }
 
 // Cause is why a payload is not rendered.
@@ -46,7 +46,7 @@ func (a *analysis) checkType(parts []Part, payloadIndex int) {
 	case format == cloudConfigFormat, format == otherFormat && p.hasWrongType():
 		u := Unrendered{Part: p, At: p.contentTypeLine.positionOf(p.mediaType()), Cause: WrongType, Type: p.mediaType()}
 		for n, other := range parts {
-			u.Shared = u.Shared || n != payloadIndex && other.contentTypeLine.positionOf(u.Type) == u.At
+			u.TypeIsShared = u.TypeIsShared || n != payloadIndex && other.contentTypeLine.positionOf(u.Type) == u.At
 		}
 		a.recordUnrendered(u)
 	case format == otherFormat:
@@ -68,7 +68,7 @@ func (a *analysis) recordUnrendered(u Unrendered) {
 		u.At = u.Part.start
 	}
 	if n := slices.IndexFunc(a.Unrendered, func(old Unrendered) bool { return old.At == u.At }); n >= 0 {
-		a.Unrendered[n].Shared = a.Unrendered[n].Shared || u.Shared
+		a.Unrendered[n].TypeIsShared = a.Unrendered[n].TypeIsShared || u.TypeIsShared
 	} else {
 		a.Unrendered = append(a.Unrendered, u)
 	}

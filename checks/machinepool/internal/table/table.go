@@ -25,9 +25,9 @@ type Cloud struct {
 	ID IDForm `yaml:"providerID"`
 	// TagKeys says how the keys of captf_tags must be changed for this cloud. It is empty if they fit.
 	TagKeys string `yaml:"tagKeys"`
-	// InPlace has the values of a group's arguments with which new user data does not roll its members.
-	InPlace   map[string]string `yaml:"inPlace"`
-	Platforms []*Platform       `yaml:"platforms"`
+	// SettingsAgainstRolls has the values of a group's arguments with which new user data does not roll its members.
+	SettingsAgainstRolls map[string]string `yaml:"inPlace"`
+	Platforms            []*Platform       `yaml:"platforms"`
 }
 
 // IDForm describes the provider IDs that the cloud controller manager assigns.
@@ -36,8 +36,8 @@ type IDForm struct {
 	// WrongPrefix is a longer prefix that is wrong.
 	WrongPrefix    string `yaml:"refused"`
 	PrefixOptional bool   `yaml:"bare"`
-	// Form shows the format in messages.
-	Form string `yaml:"form"`
+	// Example shows the format in messages.
+	Example string `yaml:"form"`
 }
 
 // MayStartWith reports whether an ID with this known beginning can be valid.

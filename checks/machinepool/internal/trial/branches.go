@@ -31,6 +31,7 @@ type question struct {
 	options, answer int
 }
 
+// choose returns the answer to a question, and records the question so that later runs can vary it.
 func (a *assumptions) choose(key string, options, defaultOption int) int {
 	answer, given := a.answers[key]
 	if !given {
@@ -66,11 +67,11 @@ func (a *assumptions) variations(varied map[string]bool) []*assumptions {
 
 // decideCondition returns the value of a condition, taking its open parts from the run's assumptions.
 func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalContext) bool {
-	outer := s.run.beginTracking()
+	outer := s.run.beginTrackingDependencies()
 	v, _ := s.evaluate(condition, names) // a failure is unknown
-	read := s.run.endTracking(outer)
+	read := s.run.endTrackingDependencies(outer)
 	trueByDefault := PartialToUnknown(v).RawEquals(cty.True)
-	isClosed := FullyKnown(v) && read&userVariables == 0
+	isClosed := FullyKnown(v) && read&readsUserVariables == 0
 	if isClosed || !s.run.spendSteps(stepsPerBlock) {
 		return trueByDefault
 	}
@@ -141,11 +142,11 @@ func expressionKey(expr hclsyntax.Expression) string {
 	return strings.Join(words, " ")
 }
 
-// evalAssumedBranch evaluates a conditional in a run with assumptions. It falls back to the other
-// branch if the assumed one fails or is empty with the defaults, as var.x is in `var.x != null ? var.x
-// : fallback`.
+// evalAssumedBranch evaluates the branch of a conditional that the run's assumptions select. It falls
+// back to the other branch if that one fails, or is a tested reference without a value, as var.x is by
+// default in `var.x != null ? var.x : fallback`.
 func (s *scope) evalAssumedBranch(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	s.run.current.dependencies |= openCondition
+	s.run.currentDeclaration.dependencies |= readsOpenCondition
 	taken, other := x.TrueResult, x.FalseResult
 	if !s.decideCondition(x.Condition, names) {
 		taken, other = other, taken
@@ -166,7 +167,7 @@ func (s *scope) assumedElement(collection cty.Value, key hclsyntax.Expression) c
 	if !iterable(collection) || collection.LengthInt() == 0 {
 		return cty.DynamicVal
 	}
-	s.run.current.dependencies |= openCondition
+	s.run.currentDeclaration.dependencies |= readsOpenCondition
 	if s.run.assumedOutcomes == nil {
 		return cty.DynamicVal
 	}
@@ -189,9 +190,9 @@ func (s *scope) markUserSettable(variables map[string]cty.Value, variablesExpr h
 
 	literalCount := len(s.run.literals)
 	for _, item := range object.Items {
-		outer := s.run.beginTracking()
+		outer := s.run.beginTrackingDependencies()
 		s.value(item.ValueExpr, names)
-		if s.run.endTracking(outer)&userVariables != 0 {
+		if s.run.endTrackingDependencies(outer)&readsUserVariables != 0 {
 			variables[userSettablePrefix+module.KeyText(item.KeyExpr)] = cty.True
 		}
 	}

@@ -18,7 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Cloud is the simulated state of the pool's scaling group, as a Terraform refresh would find it.
+// Cloud is the simulated state of the pool's scaling group, as a Terraform refresh would find it. A Run
+// (one evaluation of the module) derives the attributes of groups, machines and data sources from it.
 type Cloud struct {
 	Desired int
 	Members []Member
@@ -57,7 +58,7 @@ func (r *Run) findGroupType() string {
 	var types []string
 	for _, s := range r.root.withDescendants() {
 		for _, declared := range s.module.Resources {
-			if rowOf(declared).Kind != provider.Group {
+			if typeFactsOf(declared).Kind != provider.Group {
 				continue
 			}
 			instances, known := s.instances(declared.Address(), declared.Repetition)
@@ -69,8 +70,8 @@ func (r *Run) findGroupType() string {
 			}
 		}
 	}
-	if r.evaluator.useStandIns {
-		types = slices.CompactFunc(types, haveSamePlatform)
+	if r.evaluator.assumeUnknownBlocksExist {
+		types = slices.CompactFunc(types, haveSamePlatform) // Each of these groups then holds the whole pool.
 	}
 	if len(types) != 1 {
 		return ""
@@ -111,26 +112,28 @@ func (s *scope) cloudAttributes(resource *Resource, n int) map[string]cty.Value 
 			return answer
 		}
 		return s.unknownMemberListing(resource.Declared)
-	case resource.Row.Kind == provider.Machine:
+	case resource.TypeFacts.Kind == provider.Machine:
 		return s.machineAttributes(resource, n)
-	case resource.Row.Kind == provider.Group:
+	case resource.TypeFacts.Kind == provider.Group:
 		return s.run.groupAttributes(resource)
 	}
 	return nil
 }
 
+// groupAttributes simulates a scaling group, with the desired count in the argument that holds its
+// size.
 func (r *Run) groupAttributes(resource *Resource) map[string]cty.Value {
 	p := r.Platform()
 	if p == nil {
 		return nil
 	}
 
-	r.current.dependencies |= cloudDesired
+	r.currentDeclaration.dependencies |= readsDesiredCount
 	desired := cty.NumberIntVal(int64(r.Cloud.Desired))
 	fields := placeholders{resource: resource}.attributes(p.GroupAttributes)
-	size := resource.Row.Size.Argument
+	size := resource.TypeFacts.Size.Argument
 	if block, name, nested := strings.Cut(size, "."); nested {
-		fields[block] = cty.TupleVal([]cty.Value{objectWithUnknownRest(map[string]cty.Value{name: desired})})
+		fields[block] = cty.TupleVal([]cty.Value{objectWithOtherAttributesUnknown(map[string]cty.Value{name: desired})})
 		return fields
 	}
 	fields[size] = desired
@@ -147,7 +150,7 @@ func (r *Run) dataSourceAttributes(source *Resource) map[string]cty.Value {
 		// none.
 		p = table.PlatformOf("google_compute_instance_group_manager")
 	}
-	if p == nil && r.listsMembers(source.Declared) {
+	if p == nil && r.isAssumedToListMembers(source.Declared) {
 		p = listingPlatform(source.Declared.Type)
 	}
 	if p == nil {
@@ -161,7 +164,7 @@ func (r *Run) dataSourceAttributes(source *Resource) map[string]cty.Value {
 		return r.ec2Instance(p, source)
 	}
 	for _, listing := range p.Listings {
-		findsAll := len(source.Find("filter")) == 0 || r.listsMembers(source.Declared)
+		findsAll := len(source.Find("filter")) == 0 || r.isAssumedToListMembers(source.Declared)
 		if listing.Type == source.Declared.Type && findsAll {
 			return map[string]cty.Value{"instances": r.listMembers(p, listing)}
 		}
@@ -169,6 +172,8 @@ func (r *Run) dataSourceAttributes(source *Resource) map[string]cty.Value {
 	return nil
 }
 
+// listMembers returns the result of a data source that lists members, without those in a state that the
+// cloud has no name for.
 func (r *Run) listMembers(p *table.Platform, listing table.Listing) cty.Value {
 	var items []cty.Value
 	for _, m := range r.readMembers() {
@@ -179,7 +184,7 @@ func (r *Run) listMembers(p *table.Platform, listing table.Listing) cty.Value {
 		if listing.SoleAttribute != "" {
 			items = append(items, attributes[listing.SoleAttribute])
 		} else {
-			items = append(items, objectWithUnknownRest(attributes))
+			items = append(items, objectWithOtherAttributesUnknown(attributes))
 		}
 	}
 	return cty.TupleVal(items)
@@ -211,7 +216,7 @@ func (s *scope) machineAttributes(resource *Resource, n int) map[string]cty.Valu
 	// Each block numbers its instances from 0, so its address keeps their IDs apart.
 	block := crc32.ChecksumIEEE([]byte(s.instancePath + resource.Address))
 	values := s.run.placeholders(p, m)
-	values.n = fmt.Sprintf("%d%04d", 10_000_000+block%90_000_000, n)
+	values.number = fmt.Sprintf("%d%04d", 10_000_000+block%90_000_000, n)
 	values.resource = resource
 
 	node := nodeOf(p, m, values)
@@ -221,7 +226,7 @@ func (s *scope) machineAttributes(resource *Resource, n int) map[string]cty.Valu
 
 // readMembers returns the members, and records that the current declaration depends on them.
 func (r *Run) readMembers() []Member {
-	r.current.dependencies |= cloudMembers
+	r.currentDeclaration.dependencies |= readsMembers
 	return r.Cloud.Members
 }
 
@@ -236,20 +241,21 @@ const firstMemberNumber = 1000
 // placeholders holds the values for {n}, {state} and the like in the attribute templates of a
 // table.Platform.
 type placeholders struct {
-	member   Member
-	n, state string
+	member        Member
+	number, state string
 	// resource is nil for a member of a group.
 	resource *Resource
 }
 
 func (r *Run) placeholders(p *table.Platform, m Member) placeholders {
-	values := placeholders{member: m, n: strconv.Itoa(firstMemberNumber + m.Number), state: stateName(p, m.State)}
+	values := placeholders{member: m, number: strconv.Itoa(firstMemberNumber + m.Number), state: stateName(p, m.State)}
 	if p.StatesInAnyCase && r.evaluator.usesUpperCaseStates() {
 		values.state = strings.ToUpper(values.state)
 	}
 	return values
 }
 
+// usesUpperCaseStates guesses which spelling a module expects, for clouds that report either.
 func usesUpperCaseStates(root *module.Module) bool {
 	found := false
 	root.Walk(func(m *module.Module) {
@@ -284,7 +290,7 @@ func (p placeholders) fill(text string) string {
 func (p placeholders) valueOf(name string) string {
 	switch {
 	case name == "n":
-		return p.n
+		return p.number
 	case name == "state":
 		return p.state
 	case name == "address":

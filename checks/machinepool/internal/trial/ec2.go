@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ec2Instance simulates the data source aws_instance. It returns nil unless instance_id is that of a
-// simulated member.
+// ec2Instance simulates the data source aws_instance, with the attribute templates of the platform p.
+// It returns nil unless instance_id is that of a simulated member: "i-0a" and its number.
 func (r *Run) ec2Instance(p *table.Platform, source *Resource) map[string]cty.Value {
 	id, _ := AsString(source.Value("instance_id"))
 	number, err := strconv.Atoi(strings.TrimPrefix(id, "i-0a"))
@@ -40,10 +40,10 @@ func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.V
 	}
 
 	if !known {
-		if !r.listsMembers(source.Declared) && !r.isOnlyQuery(source.Declared) {
+		if !r.isAssumedToListMembers(source.Declared) && !r.isOnlyQuery(source.Declared) {
 			return nil
 		}
-		r.current.dependencies |= guessedMembers
+		r.currentDeclaration.dependencies |= readsGuessedMembers
 	}
 
 	id := func(m Member) string { return r.placeholders(p, m).fill(p.IDName) }
@@ -129,7 +129,7 @@ func (r *Run) memberPredicate(p *table.Platform, f ec2Filter) func(Member) bool 
 	if !strings.HasPrefix(f.name, "tag:") {
 		return nil
 	}
-	if version, _ := AsString(r.readInput(contract.Version)); version != "" && strings.Contains(text, version[1:]) {
+	if version, _ := AsString(r.readInput(contract.Version)); version != "" && strings.Contains(text, version[1:]) { // a tag with the version, without its "v"
 		return upToDate
 	}
 	if strings.HasPrefix(f.name, "tag:captf.io/") || strings.Contains(text, KnownText(r.readInput("machinepool_name"))) {

@@ -106,7 +106,7 @@ func comparedExport(node hclsyntax.Node) (name string, v cty.Value) {
 }
 
 func (e export) value() cty.Value {
-	return objectWithUnknownRest(map[string]cty.Value{exportKey: cty.CapsuleVal(exportType, &e)})
+	return objectWithOtherAttributesUnknown(map[string]cty.Value{exportKey: cty.CapsuleVal(exportType, &e)})
 }
 
 func exportOf(v cty.Value) *export {
@@ -117,7 +117,8 @@ func exportOf(v cty.Value) *export {
 	return e
 }
 
-// child returns an attribute or element of the export, guessing its meaning from the key.
+// child returns an attribute or element of the export, guessing its meaning from the key: a number or a
+// zone's name selects the entry of a zone.
 func (e *export) child(key cty.Value) cty.Value {
 	name, isText := AsString(key)
 	if !isText {
@@ -141,6 +142,7 @@ func (e *export) child(key cty.Value) cty.Value {
 	return export{cluster: e.cluster, name: name, zone: e.zone}.value()
 }
 
+// entry returns the element of a collection for a zone. In a list of zones, that is the zone itself.
 func (e *export) entry(zone string) cty.Value {
 	entry := export{cluster: e.cluster, zone: cmp.Or(e.zone, zone)}
 	if zoneListName.MatchString(e.name) {
@@ -170,7 +172,6 @@ func (e *export) asMap() cty.Value {
 	return cty.ObjectVal(entries)
 }
 
-// asText returns the zone's name for a zone entry, or else UnknownMark.
 func (e *export) asText() cty.Value {
 	if e.role == zoneEntry {
 		return cty.StringVal(e.zone)
@@ -275,6 +276,8 @@ func exportsAsArgument(function string, n int, v cty.Value) cty.Value {
 	return withoutExports(v)
 }
 
+// argumentOf converts the export to a text, map or list, whichever the function takes as its nth
+// argument.
 func (e *export) argumentOf(function string, n int) cty.Value {
 	switch function {
 	case "tostring", "lower", "upper", "trimspace", "format":

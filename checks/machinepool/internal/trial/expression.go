@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// An evaluation has a budget of steps. These constants set the cost of data and of blocks.
 const (
 	bytesPerStep  = 100
 	stepsPerBlock = 100
@@ -56,6 +57,8 @@ func (s *scope) operands(list []hclsyntax.Expression, prepare func(cty.Value) ct
 
 func unchanged(v cty.Value) cty.Value { return v }
 
+// markIfUnknown replaces an unknown value by UnknownMark, a placeholder that keeps the text around it
+// known. An export (a part of the simulated captf_cluster_outputs) becomes text too.
 func markIfUnknown(v cty.Value) cty.Value {
 	if !v.IsKnown() {
 		return cty.StringVal(UnknownMark)
@@ -88,8 +91,9 @@ func objectKey(v cty.Value) cty.Value {
 	return PartialToUnknown(v)
 }
 
+// unknownUnlessKeysKnown makes a set or object unknown if it may have more or other keys than it shows.
 func unknownUnlessKeysKnown(v cty.Value) cty.Value {
-	mayDiffer := hasUnknownRest(v) || v.Type().IsSetType()
+	mayDiffer := hasOtherUnknownAttributes(v) || v.Type().IsSetType()
 	if mayDiffer && !v.IsWhollyKnown() {
 		return cty.DynamicVal
 	}
@@ -212,6 +216,8 @@ func splatSource(v cty.Value) cty.Value {
 	return v
 }
 
+// evalIndex evaluates collection[key]. For an unknown key, it returns the element that stands for all
+// keys, if there is one, or else the element that the run assumes.
 func (s *scope) evalIndex(x *hclsyntax.IndexExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	source, failed := s.evaluate(x.Collection, names)
 	key, keyFailed := s.evaluate(x.Key, names)
@@ -236,6 +242,8 @@ func hasKey(v cty.Value, key string) bool {
 	return iterable(v) && v.Type().IsObjectType() && v.Type().HasAttribute(key)
 }
 
+// traverse applies attribute and index steps to v. A missing attribute of a simulated object is
+// unknown, and not an error.
 func traverse(v cty.Value, steps hcl.Traversal) (cty.Value, hcl.Diagnostics) {
 	for _, step := range steps {
 		if e := exportOf(v); e != nil {
@@ -252,7 +260,7 @@ func traverse(v cty.Value, steps hcl.Traversal) (cty.Value, hcl.Diagnostics) {
 			v = element
 			continue
 		}
-		if hasUnknownRest(v) && !v.IsNull() {
+		if hasOtherUnknownAttributes(v) && !v.IsNull() {
 			return cty.DynamicVal, nil
 		}
 		return cty.DynamicVal, diags
@@ -270,6 +278,8 @@ func keyOf(step hcl.Traverser) cty.Value {
 	return cty.DynamicVal
 }
 
+// evalConditional evaluates a conditional. It records a condition as open if it is unknown or users can
+// change it, so that later runs, which have assumedOutcomes, can try each branch.
 func (s *scope) evalConditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	if s.run.assumedOutcomes != nil {
 		return s.evalAssumedBranch(x, names)
@@ -280,10 +290,10 @@ func (s *scope) evalConditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalCon
 	choice.Condition = s.operand(x.Condition, PartialToUnknown)
 	choice.TrueResult = constant(cty.True, x.SrcRange)
 	choice.FalseResult = constant(cty.False, x.SrcRange)
-	outer := s.run.beginTracking()
+	outer := s.run.beginTrackingDependencies()
 	condition, diags := choice.Value(names)
-	if s.run.endTracking(outer)&userVariables != 0 || !condition.IsKnown() {
-		s.run.current.dependencies |= openCondition
+	if s.run.endTrackingDependencies(outer)&readsUserVariables != 0 || !condition.IsKnown() {
+		s.run.currentDeclaration.dependencies |= readsOpenCondition
 	}
 	if diags.HasErrors() || !condition.IsKnown() {
 		return cty.DynamicVal, diags

@@ -67,13 +67,14 @@ func (s *scope) specialFunction(name string, call *hclsyntax.FunctionCallExpr, a
 	}
 
 	switch {
-	case name == "one" && s.run.evaluator.useStandIns:
-		// Mutually exclusive blocks may both be assumed to exist, so several elements are not an error.
+	// Some runs assume that a block with an unknown count exists. Mutually exclusive blocks may then
+	// both exist, so several elements are not an error.
+	case name == "one" && s.run.evaluator.assumeUnknownBlocksExist:
 		n, _ := ListLength(args[0])
 		return cty.DynamicVal, n > 1
 	case len(args) == 1:
 		return s.textFunction(name, args[0])
-	case name == "lookup" && hasKey(args[0], wildcardKey):
+	case name == "lookup" && hasKey(args[0], wildcardKey): // The element under that key matches any lookup.
 		return wildcardElement(args[0])
 	case name == "lookup" && !PartialToUnknown(args[1]).IsKnown():
 		return s.assumedElement(args[0], call), true
@@ -90,9 +91,9 @@ func (s *scope) specialFunction(name string, call *hclsyntax.FunctionCallExpr, a
 func (s *scope) evalTryOrCan(name string, call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	var lastError hcl.Diagnostics
 	for n, expr := range call.Args {
-		outer := s.run.beginTracking()
+		outer := s.run.beginTrackingDependencies()
 		v, diags := s.evaluate(expr, names)
-		read := s.run.endTracking(outer)
+		read := s.run.endTrackingDependencies(outer)
 		if diags.HasErrors() {
 			lastError = diags
 			continue
@@ -115,12 +116,13 @@ func (s *scope) evalTryOrCan(name string, call *hclsyntax.FunctionCallExpr, name
 		}
 
 		// The argument may still fail. Only a run that explores both outcomes can go on.
-		s.run.current.dependencies |= openCondition
+		s.run.currentDeclaration.dependencies |= readsOpenCondition
 		if s.run.assumedOutcomes == nil {
 			return cty.DynamicVal, nil
 		}
+		const assumeSuccess, outcomes = 0, 2
 		isLast := n == len(call.Args)-1
-		if isLast || v.IsKnown() || s.run.assumedOutcomes.choose(s.instancePath+expressionKey(expr), 2, 0) == 0 {
+		if isLast || v.IsKnown() || s.run.assumedOutcomes.choose(s.instancePath+expressionKey(expr), outcomes, assumeSuccess) == assumeSuccess {
 			return v, nil
 		}
 	}
@@ -139,7 +141,7 @@ func callFunction(name string, args []cty.Value, at hcl.Range) (cty.Value, hcl.D
 
 	v, diags := call.Value(functions)
 	if !diags.HasErrors() {
-		return keepInexact(v, name, args), nil
+		return markInexactIfEdited(v, name, args), nil
 	}
 	reason := whyFailed(name, args)
 	if reason == "" {
@@ -155,9 +157,9 @@ func isMultiline(subject cty.Value) bool {
 	return strings.Contains(text, "\n")
 }
 
-// keepInexact marks the result of replace or trim as inexact if the call removed the marks of unknown
-// parts.
-func keepInexact(v cty.Value, function string, args []cty.Value) cty.Value {
+// markInexactIfEdited appends inexactMark, which keeps a text from counting as fully known, to the
+// result of replace or trim if the call removed the marks of unknown parts.
+func markInexactIfEdited(v cty.Value, function string, args []cty.Value) cty.Value {
 	if function != "replace" && !strings.HasPrefix(function, "trim") {
 		return v
 	}

@@ -23,7 +23,8 @@ type instance struct {
 // singleInstance is the count of a block without count or for_each.
 var singleInstance = &result{value: cty.NumberIntVal(1)}
 
-// repetition evaluates count or enabled to a number of instances, or for_each to its collection.
+// repetition evaluates count or enabled to a number of instances, or for_each to its collection. A
+// failure is recorded, with the inputs that the declaration has read, and makes the result unknown.
 func (s *scope) repetition(address string, r module.Repetition) *result {
 	expr := cmp.Or(r.Count, r.ForEach, r.Enabled)
 	if expr == nil {
@@ -32,15 +33,15 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 
 	return s.evaluateCached(expr, address, instancesResult, func() cty.Value {
 		v := s.value(expr, emptyContext())
-		if !v.IsKnown() && r.ForEach == nil && s.run.evaluator.useStandIns {
+		if !v.IsKnown() && r.ForEach == nil && s.run.evaluator.assumeUnknownBlocksExist {
 			v = s.standInCount(expr)
 		}
-		if e := exportOf(v); e != nil {
+		if e := exportOf(v); e != nil { // a part of the simulated captf_cluster_outputs
 			v = e.asMap()
 		}
 		switch {
 		case v.IsNull():
-			s.recordFailure(EvaluationError, expr.Range(), "the argument is null", s.run.current.dependencies)
+			s.recordFailure(EvaluationError, expr.Range(), "the argument is null", s.run.currentDeclaration.dependencies)
 		case r.ForEach != nil:
 			return v
 		case v.RawEquals(cty.True):
@@ -51,12 +52,14 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 			if n, whole := AsInt(v); whole && n >= 0 {
 				return v
 			}
-			s.recordFailure(EvaluationError, expr.Range(), "count is negative or not whole", s.run.current.dependencies)
+			s.recordFailure(EvaluationError, expr.Range(), "count is negative or not whole", s.run.currentDeclaration.dependencies)
 		}
 		return cty.DynamicVal
 	})
 }
 
+// instances returns the instances of a block. A run that assumes unknown blocks to exist gives an
+// unknown for_each one stand-in instance.
 func (s *scope) instances(address string, r module.Repetition) (out []instance, known bool) {
 	v := s.repetition(address, r).value
 	if s.run.evaluator.exhausted {
@@ -64,7 +67,7 @@ func (s *scope) instances(address string, r module.Repetition) (out []instance, 
 	}
 	if r.ForEach != nil {
 		out, known = forEachInstances(v)
-		if !known && s.run.evaluator.useStandIns {
+		if !known && s.run.evaluator.assumeUnknownBlocksExist {
 			return []instance{standIn()}, true
 		}
 		return out, known

@@ -20,11 +20,11 @@ type Resource struct {
 	// Address has no instance keys.
 	Address  string
 	Declared *module.Resource
-	// Row holds the facts about the resource's type. It is empty for an unknown type.
-	Row *provider.Row
+	// TypeFacts holds the facts about the resource's type. It is empty for an unknown type.
+	TypeFacts *provider.Row
 	// Arguments are those that are not null, in nested blocks too.
 	Arguments []Argument
-	// Node is set for a single machine whose type the table describes.
+	// Node is the simulated member, for a resource that is a single machine of a known type.
 	Node *Node
 }
 
@@ -86,14 +86,14 @@ func descend(v cty.Value, names []string) []cty.Value {
 	return descend(Field(v, names[0]), names[1:])
 }
 
-var noRow = &provider.Row{}
+var noTypeFacts = &provider.Row{}
 
-func rowOf(r *module.Resource) *provider.Row {
+func typeFactsOf(r *module.Resource) *provider.Row {
 	row, _ := provider.Known().Resource(r.Type)
 	if r.Mode == module.DataRead {
 		row, _ = provider.Known().DataSource(r.Type)
 	}
-	return cmp.Or(row, noRow)
+	return cmp.Or(row, noTypeFacts)
 }
 
 // resource evaluates all instances of a resource or data source, with their preconditions and
@@ -103,7 +103,7 @@ func (s *scope) resource(declared *module.Resource) *result {
 	return s.evaluateCached(declared.Block, address, valueResult, func() cty.Value {
 		instances, known := s.instances(address, declared.Repetition)
 		if !known {
-			if !s.run.isConditionalMemberListing(declared) {
+			if !s.run.isConditionalMemberListing(declared) { // Such a data source is assumed to exist.
 				return cty.DynamicVal
 			}
 			instances = []instance{{key: "0", names: emptyContext()}}
@@ -111,18 +111,18 @@ func (s *scope) resource(declared *module.Resource) *result {
 
 		var values []cty.Value
 		for n, i := range instances {
-			r := &Resource{Address: s.addressPrefix + address, Declared: declared, Row: rowOf(declared)}
+			r := &Resource{Address: s.addressPrefix + address, Declared: declared, TypeFacts: typeFactsOf(declared)}
 			s.checkConditions(declared.Lifecycle.Preconditions, i.names)
 
 			var self cty.Value
 			if isCloudInitConfig(declared) {
-				self = objectWithUnknownRest(map[string]cty.Value{"rendered": s.cloudInitConfig(declared, i.names)})
+				self = objectWithOtherAttributesUnknown(map[string]cty.Value{"rendered": s.cloudInitConfig(declared, i.names)})
 			} else {
 				s.addArguments(r, "", declared.Block.Body, i.names)
 				self = s.attributes(r, n)
 			}
 			s.checkConditions(declared.Lifecycle.Postconditions, bind(i.names, "self", self))
-			s.run.current.resources = append(s.run.current.resources, r)
+			s.run.currentDeclaration.resources = append(s.run.currentDeclaration.resources, r)
 			values = append(values, self)
 		}
 		return combineInstances(declared.Repetition, instances, values)
@@ -216,5 +216,5 @@ func (s *scope) attributes(r *Resource, n int) cty.Value {
 	default:
 		maps.Copy(fields, s.cloudAttributes(r, n))
 	}
-	return objectWithUnknownRest(fields)
+	return objectWithOtherAttributesUnknown(fields)
 }

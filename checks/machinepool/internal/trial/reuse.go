@@ -8,27 +8,27 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// dependencySet is a bit set of the things that a value was computed from. A later run can reuse the
-// value if it has the same state of all of them.
+// dependencySet is a bit set of the things that a value was computed from. A later run (evaluation of
+// the module with other sample inputs) can reuse the value if it has the same state of all of them.
 type dependencySet uint64
 
 const (
-	// userVariables are the module's variables that are not part of the contract.
-	userVariables dependencySet = 1 << iota
-	cloudDesired
-	cloudMembers
-	// guessedMembers is a query whose filters were assumed to select the members.
-	guessedMembers
-	// openCondition is a condition that a run with assumptions may decide differently.
-	openCondition
-	// firstInput is the bit of the first contract input. The others follow.
-	firstInput
+	// User variables are the module's variables that are not part of the contract.
+	readsUserVariables dependencySet = 1 << iota
+	readsDesiredCount
+	readsMembers
+	// readsGuessedMembers is a query whose filters were assumed to select the members.
+	readsGuessedMembers
+	// An open condition is unknown or up to users, so a run with assumptions may decide it differently.
+	readsOpenCondition
+	// readsFirstInput is the bit of the first contract input. The others follow.
+	readsFirstInput
 )
 
 // inputBit returns the bit of a contract input, or 0 for any other name.
 func (e *Evaluator) inputBit(input string) dependencySet {
 	if n := slices.Index(e.inputs, input); n >= 0 {
-		return firstInput << n
+		return readsFirstInput << n
 	}
 	return 0
 }
@@ -71,9 +71,9 @@ type result struct {
 
 // evaluateCached returns the result of a declaration. It calls evaluate only if no run with the same
 // dependencies has done so. In a reference cycle, the value is unknown.
-func (s *scope) evaluateCached(node hclsyntax.Node, address string, a resultKind, evaluate func() cty.Value) *result {
+func (s *scope) evaluateCached(node hclsyntax.Node, address string, kind resultKind, evaluate func() cty.Value) *result {
 	r := s.run
-	h := r.evaluator.historyOf(declaration{s.instancePath, node, a})
+	h := r.evaluator.historyOf(declaration{s.instancePath, node, kind})
 	if h.index >= len(r.results) {
 		r.results = append(r.results, make([]*result, len(r.evaluator.histories)-len(r.results))...)
 	}
@@ -88,14 +88,14 @@ func (s *scope) evaluateCached(node hclsyntax.Node, address string, a resultKind
 		out = &result{run: r, subject: s.addressPrefix + strings.Clone(address), value: cty.DynamicVal}
 		r.results[h.index] = out
 
-		caller := r.current
-		r.current = out
+		caller := r.currentDeclaration
+		r.currentDeclaration = out
 		out.value = evaluate()
-		r.current = caller
+		r.currentDeclaration = caller
 		h.results = append(h.results, out)
 	}
 
-	r.current.dependencies |= out.dependencies
+	r.currentDeclaration.dependencies |= out.dependencies
 	return out
 }
 
@@ -117,20 +117,19 @@ func (r *Run) reusableResult(h *history) *result {
 	return nil
 }
 
-// differsIn reports whether two runs differ in any of the things that were read.
 func (r *Run) differsIn(read dependencySet, other *Run) bool {
 	for n := range r.inputValueIDs {
-		if read&(firstInput<<n) != 0 && r.inputValueID(n) != other.inputValueID(n) {
+		if read&(readsFirstInput<<n) != 0 && r.inputValueID(n) != other.inputValueID(n) {
 			return true
 		}
 	}
 	switch {
-	case read&cloudDesired != 0 && r.Cloud.Desired != other.Cloud.Desired:
+	case read&readsDesiredCount != 0 && r.Cloud.Desired != other.Cloud.Desired:
 		return true
-	case read&openCondition != 0 && r.assumedOutcomes != other.assumedOutcomes:
+	case read&readsOpenCondition != 0 && r.assumedOutcomes != other.assumedOutcomes:
 		return true
 	}
-	return read&cloudMembers != 0 && !slices.Equal(r.Cloud.Members, other.Cloud.Members)
+	return read&readsMembers != 0 && !slices.Equal(r.Cloud.Members, other.Cloud.Members)
 }
 
 // inputValueID returns a number above 0 that identifies the value of the nth input. It is computed on
@@ -154,19 +153,19 @@ func (e *Evaluator) internValue(input string, v cty.Value) int {
 }
 
 // valuesEqual is a faster RawEquals, which formats numbers to compare them.
-func valuesEqual(a, b cty.Value) bool {
-	if !isKnownNonNull(a) || !isKnownNonNull(b) || !a.Type().Equals(b.Type()) {
-		return a.RawEquals(b)
+func valuesEqual(kind, b cty.Value) bool {
+	if !isKnownNonNull(kind) || !isKnownNonNull(b) || !kind.Type().Equals(b.Type()) {
+		return kind.RawEquals(b)
 	}
-	if a.Type() == cty.Number {
-		return a.AsBigFloat().Cmp(b.AsBigFloat()) == 0
+	if kind.Type() == cty.Number {
+		return kind.AsBigFloat().Cmp(b.AsBigFloat()) == 0
 	}
-	if !a.Type().IsObjectType() {
-		return a.RawEquals(b)
+	if !kind.Type().IsObjectType() {
+		return kind.RawEquals(b)
 	}
 
-	for name := range a.Type().AttributeTypes() {
-		if !valuesEqual(a.GetAttr(name), b.GetAttr(name)) {
+	for name := range kind.Type().AttributeTypes() {
+		if !valuesEqual(kind.GetAttr(name), b.GetAttr(name)) {
 			return false
 		}
 	}
@@ -182,20 +181,20 @@ func (r *Run) input(name string) cty.Value {
 
 // readInput returns an input, and records that the current declaration depends on it.
 func (r *Run) readInput(name string) cty.Value {
-	r.current.dependencies |= r.evaluator.inputBit(name)
+	r.currentDeclaration.dependencies |= r.evaluator.inputBit(name)
 	return r.input(name)
 }
 
-// beginTracking starts to record the dependencies of one expression. Pass its result to endTracking.
-func (r *Run) beginTracking() (outer dependencySet) {
-	outer = r.current.dependencies
-	r.current.dependencies = 0
+// beginTrackingDependencies starts to record the dependencies of one expression. Pass its result to endTrackingDependencies.
+func (r *Run) beginTrackingDependencies() (outer dependencySet) {
+	outer = r.currentDeclaration.dependencies
+	r.currentDeclaration.dependencies = 0
 	return outer
 }
 
-// endTracking returns the dependencies since beginTracking, which the declaration keeps too.
-func (r *Run) endTracking(outer dependencySet) dependencySet {
-	inner := r.current.dependencies
-	r.current.dependencies |= outer
+// endTrackingDependencies returns the dependencies since tracking began, which the declaration keeps too.
+func (r *Run) endTrackingDependencies(outer dependencySet) dependencySet {
+	inner := r.currentDeclaration.dependencies
+	r.currentDeclaration.dependencies |= outer
 	return inner
 }

@@ -15,8 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 )
 
-// scope evaluates the declarations of one module instance in a run. Only run and module are set for the
-// root module.
+// scope evaluates the declarations of one module instance in a run: one evaluation with sample inputs
+// and a simulated cloud. Each result is cached with its dependencies, such as the inputs that it read.
+// The root module's scope has only run and module set.
 type scope struct {
 	run    *Run
 	module *module.Module
@@ -66,9 +67,9 @@ func (s *scope) evaluateAll() {
 // value evaluates a whole argument. If that fails, it records the failure and returns an unknown value,
 // so that its users do not fail too.
 func (s *scope) value(expr hclsyntax.Expression, names *hcl.EvalContext) cty.Value {
-	outer := s.run.beginTracking()
+	outer := s.run.beginTrackingDependencies()
 	v, diags := s.evaluate(expr, names)
-	read := s.run.endTracking(outer)
+	read := s.run.endTrackingDependencies(outer)
 	if !diags.HasErrors() {
 		return v
 	}
@@ -85,22 +86,22 @@ func (s *scope) value(expr hclsyntax.Expression, names *hcl.EvalContext) cty.Val
 // recordFailure adds a failure to the current declaration. read holds the dependencies of the failing
 // expression.
 func (s *scope) recordFailure(cause Cause, at hcl.Range, reason string, read dependencySet) {
-	c := s.run.current
+	c := s.run.currentDeclaration
 	c.failures = append(c.failures, Failure{Cause: cause, At: at, Subject: c.subject, Reason: reason, dependencies: c.dependencies, exprDependencies: read})
 }
 
 func (s *scope) checkConditions(conditions []hclsyntax.Expression, names *hcl.EvalContext) {
 	for _, condition := range conditions {
 		// Track the condition's dependencies apart from those of its block.
-		outer := s.run.beginTracking()
+		outer := s.run.beginTrackingDependencies()
 		v := PartialToUnknown(s.value(condition, names))
 		switch {
 		case !v.IsKnown():
-			s.recordFailure(ConditionUnknown, condition.Range(), "", s.run.current.dependencies)
+			s.recordFailure(ConditionUnknown, condition.Range(), "", s.run.currentDeclaration.dependencies)
 		case v.RawEquals(cty.False):
-			s.recordFailure(ConditionFalse, condition.Range(), "", s.run.current.dependencies)
+			s.recordFailure(ConditionFalse, condition.Range(), "", s.run.currentDeclaration.dependencies)
 		}
-		s.run.endTracking(outer)
+		s.run.endTrackingDependencies(outer)
 	}
 }
 
@@ -143,7 +144,9 @@ func (s *scope) variable(v *module.Variable) *result {
 	})
 }
 
-// rawVariableValue returns the value of a variable before it is converted to its type.
+// rawVariableValue returns the value of a variable before it is converted to its type. In the root
+// module, a contract input (which has an inputBit) gets the run's sample value, and a user variable its
+// default.
 func (s *scope) rawVariableValue(v *module.Variable) cty.Value {
 	switch {
 	case s.call == nil && s.run.evaluator.inputBit(v.Name) != 0:
@@ -151,7 +154,7 @@ func (s *scope) rawVariableValue(v *module.Variable) cty.Value {
 	case s.call == nil && s.run.evaluator.userVariablesUnknown:
 		return cty.DynamicVal
 	case s.call == nil:
-		s.run.current.dependencies |= userVariables
+		s.run.currentDeclaration.dependencies |= readsUserVariables
 	case s.call.Arguments[v.Name] != nil:
 		// each.value has the dependencies of for_each, so record them.
 		s.parent.repetition("module."+s.call.Name, s.call.Repetition)
@@ -230,8 +233,10 @@ func (s *scope) resolve(t hcl.Traversal, names *hcl.EvalContext) (cty.Value, hcl
 	root := t.RootName()
 	for ; names != nil; names = names.Parent() {
 		if v, bound := names.Variables[root]; bound {
+			// A template variable that was computed from a user variable is marked by an entry with
+			// this prefix.
 			if s.run.assumedOutcomes != nil && names.Variables[userSettablePrefix+root] != cty.NilVal {
-				s.run.current.dependencies |= userVariables
+				s.run.currentDeclaration.dependencies |= readsUserVariables
 			}
 			return v, t[1:]
 		}

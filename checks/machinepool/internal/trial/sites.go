@@ -28,6 +28,8 @@ type Site struct {
 // instances. They can be evaluated in any run of the same Evaluator.
 func (r *Run) Sites() []*Site { return r.root.sites() }
 
+// sites collects the locals, outputs and arguments of one module instance, each with a function that
+// evaluates it in a given scope.
 func (s *scope) sites() []*Site {
 	var out []*Site
 	for _, l := range s.module.Locals {
@@ -117,6 +119,7 @@ func (site *Site) Evaluate(r *Run) SiteValue {
 	return SiteValue{site, s.evaluateCached(site.node, site.Name, textResult, func() cty.Value { return withoutExports(site.evaluate(s)) })}
 }
 
+// inRun returns the scope of the same module instance in another run (evaluation with sample inputs).
 func (s *scope) inRun(r *Run) *scope {
 	if s.parent == nil {
 		return r.root
@@ -133,7 +136,7 @@ const maxBranches = 200
 // that users can change). Instead of all combinations it tries the default outcomes, their opposites,
 // and each single deviation from these two. That covers all outcomes of any two conditions.
 func (f SiteValue) Branches() (values []SiteValue, complete bool) {
-	if f.result.dependencies&openCondition == 0 {
+	if f.result.dependencies&readsOpenCondition == 0 {
 		return []SiteValue{f}, true
 	}
 

@@ -11,16 +11,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// WithStandIns repeats a run for a module whose groups or members are unknown, with these assumptions.
-// Its failures and the number of members that it lists are not reliable.
+// WithStandIns repeats a run (an evaluation with sample inputs) for a module whose groups or members
+// are unknown. The new run's failures and number of members are not reliable, because it assumes the
+// following.
 //
 //   - A block whose count or for_each is unknown has one stand-in instance.
 //   - Each of several groups of the same platform holds the whole pool.
 //   - The data sources in listedBy, from which the module makes its provider IDs, find all members.
 func (r *Run) WithStandIns(listedBy []*module.Resource) *Run {
 	e := r.evaluator.withEmptyCache()
-	e.useStandIns = true
-	e.memberDataSources = listedBy
+	e.assumeUnknownBlocksExist = true
+	e.assumedMemberListings = listedBy
 	e.exhausted = r.evaluator.exhausted
 	return e.Start(r.Inputs, r.Cloud)
 }
@@ -29,7 +30,6 @@ func (r *Run) WithStandIns(listedBy []*module.Resource) *Run {
 // marks, so it is unknown to a module that reads the keys.
 const wildcardKey = UnknownMark + UnknownMark
 
-// wildcardElement returns the attribute of v under wildcardKey.
 func wildcardElement(v cty.Value) (element cty.Value, found bool) {
 	if !isKnownNonNull(v) || !v.Type().IsObjectType() || !v.Type().HasAttribute(wildcardKey) {
 		return cty.DynamicVal, false
@@ -63,7 +63,7 @@ func (s *scope) standInCount(expr hclsyntax.Expression) cty.Value {
 	}
 
 	// An unknown number of machines is assumed to be the desired one.
-	s.run.current.dependencies |= cloudDesired
+	s.run.currentDeclaration.dependencies |= readsDesiredCount
 	return cty.NumberIntVal(int64(s.run.Cloud.Desired))
 }
 
@@ -71,7 +71,7 @@ func (s *scope) standInCount(expr hclsyntax.Expression) cty.Value {
 func (s *scope) countsMachines(expr hclsyntax.Expression) bool {
 	for _, declared := range s.module.Resources {
 		if declared.Count != nil && declared.Count.Range().Overlaps(expr.Range()) {
-			return rowOf(declared).Kind == provider.Machine
+			return typeFactsOf(declared).Kind == provider.Machine
 		}
 	}
 	return false
@@ -82,9 +82,9 @@ func haveSamePlatform(groupType, otherType string) bool {
 	return groupType == otherType || p != nil && p == table.PlatformOf(otherType)
 }
 
-// listsMembers reports whether a data source is assumed to find the members, whatever its filters are.
-func (r *Run) listsMembers(declared *module.Resource) bool {
-	return slices.Contains(r.evaluator.memberDataSources, declared)
+// isAssumedToListMembers reports whether a data source is assumed to find the members, whatever its filters are.
+func (r *Run) isAssumedToListMembers(declared *module.Resource) bool {
+	return slices.Contains(r.evaluator.assumedMemberListings, declared)
 }
 
 // listingPlatform is that of the groups whose members a type of data source lists, or nil.

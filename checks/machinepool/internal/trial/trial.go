@@ -40,10 +40,10 @@ type Evaluator struct {
 	distinctInputValues  map[string][]cty.Value
 	exhausted            bool
 	userVariablesUnknown bool
-	// useStandIns and memberDataSources are set by WithStandIns.
-	useStandIns         bool
-	memberDataSources   []*module.Resource
-	usesUpperCaseStates func() bool
+	// assumeUnknownBlocksExist and assumedMemberListings are set by WithStandIns.
+	assumeUnknownBlocksExist bool
+	assumedMemberListings    []*module.Resource
+	usesUpperCaseStates      func() bool
 }
 
 // New returns an Evaluator for a module.
@@ -63,7 +63,7 @@ func (e *Evaluator) withEmptyCache() *Evaluator {
 	return other
 }
 
-// Exhausted reports that a run took too many steps. Later runs evaluate nothing.
+// Exhausted reports whether a run took too many steps. Later runs evaluate nothing.
 func (e *Evaluator) Exhausted() bool { return e.exhausted }
 
 // Exhausted reports whether any run of r's Evaluator took too many steps.
@@ -81,9 +81,9 @@ type Run struct {
 	// inputValueIDs identify the value of each input, so that runs are quick to compare. With shares
 	// those of unchanged inputs.
 	inputValueIDs []*int
-	// current is the declaration that is being evaluated.
-	current      *result
-	steps, depth int
+	// currentDeclaration is the declaration that is being evaluated.
+	currentDeclaration *result
+	steps, depth       int
 	// assumedOutcomes fixes the conditions that are unknown or that users can change. It is usually
 	// nil.
 	assumedOutcomes *assumptions
@@ -125,7 +125,7 @@ func (r *Run) With(changes map[string]cty.Value, cloud Cloud) *Run {
 }
 
 func (e *Evaluator) newRun(inputs map[string]cty.Value, cloud Cloud) *Run {
-	r := &Run{Inputs: inputs, Cloud: cloud, evaluator: e, current: &result{}}
+	r := &Run{Inputs: inputs, Cloud: cloud, evaluator: e, currentDeclaration: &result{}}
 	r.root = &scope{run: r, module: e.root}
 	return r
 }
@@ -158,10 +158,10 @@ type Failure struct {
 }
 
 // DependsOnUserVariables reports whether other values of user variables may avoid the failure.
-func (f Failure) DependsOnUserVariables() bool { return f.dependencies&userVariables != 0 }
+func (f Failure) DependsOnUserVariables() bool { return f.dependencies&readsUserVariables != 0 }
 
-// Unavoidable reports whether f occurs whatever the values of user variables are.
-func (r *Run) Unavoidable(f Failure) bool {
+// FailsForAnyUserVariables reports whether f occurs whatever the values of user variables are.
+func (r *Run) FailsForAnyUserVariables(f Failure) bool {
 	if !f.DependsOnUserVariables() {
 		return true
 	}
@@ -171,15 +171,15 @@ func (r *Run) Unavoidable(f Failure) bool {
 	return e.Start(r.Inputs, r.Cloud).hasFailure(f)
 }
 
-// ReadsExports reports whether the failing expression read the simulated exports of the cluster.
-func (r *Run) ReadsExports(f Failure) bool {
+// ReadsClusterOutputs reports whether the failing expression read the simulated captf_cluster_outputs.
+func (r *Run) ReadsClusterOutputs(f Failure) bool {
 	return f.exprDependencies&r.evaluator.inputBit(contract.ClusterOutputs) != 0
 }
 
-// MayBeDueToExports reports whether real exports may avoid f. That is not so if f depends on the
+// MayBeDueToClusterOutputs reports whether real exports may avoid f. That is not so if f depends on the
 // members, which the exports only serve to find.
-func (r *Run) MayBeDueToExports(f Failure) bool {
-	if !r.ReadsExports(f) || f.exprDependencies&cloudMembers != 0 {
+func (r *Run) MayBeDueToClusterOutputs(f Failure) bool {
+	if !r.ReadsClusterOutputs(f) || f.exprDependencies&readsMembers != 0 {
 		return false
 	}
 	return !r.With(map[string]cty.Value{contract.ClusterOutputs: cty.DynamicVal}, r.Cloud).hasFailure(f)
@@ -228,8 +228,8 @@ func (r *Run) Output(name string) cty.Value {
 	return cty.DynamicVal
 }
 
-// SharesOutput reports whether an output was evaluated once for both runs, and so is the same.
-func (r *Run) SharesOutput(name string, other *Run) bool {
+// HasSameOutputAs reports whether an output was evaluated once for both runs, and so is the same.
+func (r *Run) HasSameOutputAs(name string, other *Run) bool {
 	o := r.root.module.Output(name)
 	return o == nil || r.root.output(o) == other.root.output(o)
 }
@@ -237,13 +237,13 @@ func (r *Run) SharesOutput(name string, other *Run) bool {
 // ObservesMembers reports whether an output depends on the instances that the cloud reports.
 func (r *Run) ObservesMembers(name string) bool {
 	o := r.root.module.Output(name)
-	return o != nil && r.root.output(o).dependencies&cloudMembers != 0
+	return o != nil && r.root.output(o).dependencies&readsMembers != 0
 }
 
-// GuessesMembers reports whether an output is made from a query whose filters are not understood.
-func (r *Run) GuessesMembers(name string) bool {
+// DependsOnGuessedMembers reports whether an output is made from a query whose filters are not understood.
+func (r *Run) DependsOnGuessedMembers(name string) bool {
 	o := r.root.module.Output(name)
-	return o != nil && r.root.output(o).dependencies&guessedMembers != 0
+	return o != nil && r.root.output(o).dependencies&readsGuessedMembers != 0
 }
 
 func (r *Run) evaluateAll() {

@@ -108,7 +108,6 @@ func (u *unknownSearch) searchReference(s *scope, reference hcl.Traversal) Unkno
 	return UnknownCause{Text: s.addressPrefix + module.TraversalText(reference), At: reference.SourceRange()}
 }
 
-// unknownCall finds a call of a function that this package does not compute.
 func unknownCall(expr hclsyntax.Expression) UnknownCause {
 	var found UnknownCause
 	_ = hclsyntax.VisitAll(expr, func(node hclsyntax.Node) hcl.Diagnostics { // the callback returns none

@@ -15,10 +15,10 @@ import (
 // member. It returns nil for any other data source.
 func (s *scope) unknownMemberListing(declared *module.Resource) map[string]cty.Value {
 	r := s.run
-	if !r.listsMembers(declared) || !mayListMembers(declared) || declared.Repeated() {
+	if !r.isAssumedToListMembers(declared) || !mayListMembers(declared) || declared.Repeated() {
 		return nil
 	}
-	for _, other := range r.evaluator.memberDataSources {
+	for _, other := range r.evaluator.assumedMemberListings {
 		if other != declared && mayListMembers(other) {
 			return nil
 		}
@@ -37,14 +37,14 @@ func (s *scope) unknownMemberListing(declared *module.Resource) map[string]cty.V
 // mayListMembers is false for a data source that is known to read something else, or that is read once
 // per member.
 func mayListMembers(declared *module.Resource) bool {
-	row := rowOf(declared)
-	return row.Members != nil || row == noRow && !declared.Repeated()
+	row := typeFactsOf(declared)
+	return row.Members != nil || row == noTypeFacts && !declared.Repeated()
 }
 
 // listFunctions are those whose last argument is a list.
 var listFunctions = []string{"compact", "concat", "distinct", "flatten", "formatlist", "length", "sort", "tolist", "toset"}
 
-// listOperands are the expressions that the locals and outputs of a module use as lists.
+// listOperands returns the expressions that the locals and outputs of a module use as lists.
 func listOperands(m *module.Module) []hclsyntax.Expression {
 	var out []hclsyntax.Expression
 	collect := func(node hclsyntax.Node) hcl.Diagnostics {

@@ -17,8 +17,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// DecodeText decodes a text that is entirely base64. It removes GzipMark (Terraform would compress the
-// text) and inexactMark (Terraform may format it differently), and keeps UnknownMark.
+// DecodeText decodes a text that is entirely base64. Evaluated texts contain marks (reserved
+// characters). It removes GzipMark (Terraform would compress the text) and inexactMark (Terraform may
+// format it differently), and keeps UnknownMark, which stands for an unknown part.
 func DecodeText(text string) string {
 	decoded, err := base64.StdEncoding.DecodeString(strings.TrimLeft(text, GzipMark+inexactMark))
 	if err == nil && utf8.Valid(decoded) {
@@ -46,10 +47,10 @@ func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled b
 	case "file", "filebase64":
 		return s.fileContent(name, arg)
 	case "yamlencode":
-		return serialised(arg, yaml.Marshal), true
+		return serializeWithMarks(arg, yaml.Marshal), true
 	case "jsonencode":
 		if !FullyKnown(arg) {
-			return serialised(arg, json.Marshal), true
+			return serializeWithMarks(arg, json.Marshal), true
 		}
 	}
 
@@ -76,6 +77,8 @@ func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled b
 	return cty.NilVal, false
 }
 
+// fileContent evaluates file or filebase64. It records the text as a literal, so that findings can
+// point into it.
 func (s *scope) fileContent(function string, name cty.Value) (v cty.Value, found bool) {
 	file, content, found := s.file(name)
 	if !found {
@@ -91,7 +94,7 @@ func (s *scope) fileContent(function string, name cty.Value) (v cty.Value, found
 	return v, true
 }
 
-func serialised(v cty.Value, marshal func(any) ([]byte, error)) cty.Value {
+func serializeWithMarks(v cty.Value, marshal func(any) ([]byte, error)) cty.Value {
 	v = withoutExports(v)
 	if !v.IsKnown() {
 		return cty.DynamicVal
@@ -130,7 +133,6 @@ func (s *scope) file(name cty.Value) (file string, content []byte, found bool) {
 	return file, content, found
 }
 
-// templateCall evaluates templatefile or templatestring.
 func (s *scope) templateCall(function string, call *hclsyntax.FunctionCallExpr, args []cty.Value, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	var template hclsyntax.Expression
 	if text, isText := AsString(args[0]); isText && function == "templatestring" {
@@ -143,14 +145,15 @@ func (s *scope) templateCall(function string, call *hclsyntax.FunctionCallExpr, 
 	if template == nil || !known {
 		return cty.DynamicVal, nil
 	}
-	if s.run.current.dependencies&userVariables != 0 {
-		s.run.current.dependencies |= openCondition
+	// If users can change the variables, the template's conditions are open: later runs try each of
+	// their outcomes.
+	if s.run.currentDeclaration.dependencies&readsUserVariables != 0 {
+		s.run.currentDeclaration.dependencies |= readsOpenCondition
 	}
 	s.markUserSettable(variables, call.Args[len(call.Args)-1], names)
 	return s.evaluate(template, &hcl.EvalContext{Variables: variables})
 }
 
-// templateFile renders a template_file data source.
 func (s *scope) templateFile(r *Resource) cty.Value {
 	text, isText := AsString(r.Value("template"))
 	template := s.parseTemplate("", []byte(text))

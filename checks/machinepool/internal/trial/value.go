@@ -25,14 +25,14 @@ func isPartlyKnown(text string) bool {
 	return strings.IndexByte(text, firstByte) >= 0 && strings.ContainsAny(text, UnknownMark+inexactMark+GzipMark)
 }
 
-// objectWithUnknownRest returns an object whose other attributes are unknown, as no provider schema is
+// objectWithOtherAttributesUnknown returns an object whose other attributes are unknown, as no provider schema is
 // available.
-func objectWithUnknownRest(fields map[string]cty.Value) cty.Value {
+func objectWithOtherAttributesUnknown(fields map[string]cty.Value) cty.Value {
 	fields[UnknownMark] = cty.DynamicVal
 	return cty.ObjectVal(fields)
 }
 
-func hasUnknownRest(v cty.Value) bool {
+func hasOtherUnknownAttributes(v cty.Value) bool {
 	return v.Type().IsObjectType() && v.Type().HasAttribute(UnknownMark)
 }
 
@@ -40,7 +40,7 @@ func isKnownNonNull(v cty.Value) bool { return v.IsKnown() && !v.IsNull() }
 
 // iterable reports whether v is a collection whose keys are all known.
 func iterable(v cty.Value) bool {
-	if !isKnownNonNull(v) || hasUnknownRest(v) {
+	if !isKnownNonNull(v) || hasOtherUnknownAttributes(v) {
 		return false
 	}
 	if v.Type().IsSetType() {
@@ -89,7 +89,7 @@ func PartialToUnknown(v cty.Value) cty.Value {
 }
 
 func hasPartialKey(v cty.Value) bool {
-	if !v.Type().IsObjectType() || hasUnknownRest(v) {
+	if !v.Type().IsObjectType() || hasOtherUnknownAttributes(v) {
 		return false
 	}
 	for name := range v.Type().AttributeTypes() {
@@ -150,11 +150,11 @@ func Field(v cty.Value, name string) cty.Value {
 	if !isKnownNonNull(v) || !hasFields(v) {
 		return cty.DynamicVal
 	}
-	if v.Type().IsObjectType() && !v.Type().HasAttribute(name) && !hasUnknownRest(v) {
+	if v.Type().IsObjectType() && !v.Type().HasAttribute(name) && !hasOtherUnknownAttributes(v) {
 		return cty.NullVal(cty.DynamicPseudoType) // Skip HCL's slow search for a similar name.
 	}
 	field, diags := hcl.GetAttr(v, name, nil)
-	if diags.HasErrors() && !hasUnknownRest(v) {
+	if diags.HasErrors() && !hasOtherUnknownAttributes(v) {
 		return cty.NullVal(cty.DynamicPseudoType)
 	}
 	return field

@@ -21,9 +21,9 @@ func LabelFlags(text string) []string {
 	return values
 }
 
-// RegisteredKeys returns the keys of the Node labels that a text passes to the kubelet, by a flag or by
+// KubeletLabelKeys returns the keys of the Node labels that a text passes to the kubelet, by a flag or by
 // the configuration of RKE2 or K3s.
-func RegisteredKeys(text string) []string {
+func KubeletLabelKeys(text string) []string {
 	values := LabelFlags(text)
 	for _, match := range labelsSetting.FindAllStringSubmatch(text, -1) {
 		values = append(values, match[1])
