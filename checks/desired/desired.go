@@ -24,14 +24,14 @@ func Reads(gk model.GroupKind) bool {
 
 // Objects returns the objects of s, without the ConfigMaps that no NodePool references.
 func Objects(s *model.Snapshot) []*model.Object {
-	named := map[[2]string]bool{}
+	referenced := map[[2]string]bool{}
 	for _, pool := range s.List(nodepool.NodePoolKind, "") {
 		for _, ref := range slices.Concat(pool.Get("spec", "config").Items(), pool.Get("spec", "tuningConfig").Items()) {
-			named[[2]string{pool.Namespace, ref.Get("name").Text()}] = true
+			referenced[[2]string{pool.Namespace, ref.Get("name").Text()}] = true
 		}
 	}
 	return slices.DeleteFunc(s.All(), func(o *model.Object) bool {
-		return o.GroupKind() == nodepool.ConfigMapKind && !named[[2]string{o.Namespace, o.Name}]
+		return o.GroupKind() == nodepool.ConfigMapKind && !referenced[[2]string{o.Namespace, o.Name}]
 	})
 }
 

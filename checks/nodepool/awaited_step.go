@@ -21,7 +21,7 @@ func (p *Pool) awaitedOperatorStep() *health.Fault {
 
 	fault := &health.Fault{Step: health.RecordCompletion}
 	fault.Condition.Message = "the operator has not recorded that the rollout of " + p.WorkloadName() + " is complete"
-	if conditions.AnyKubeletDiffers(p.Workload.Object) {
+	if conditions.AnyKubeletDiffers(p.Workload.Object) { // a known incompatibility: see kubeletMismatchReason
 		fault.Condition.Message += ": " + kubeletMismatchReason
 		fault.Limit = health.CompletionLimit
 		fault.Remedy = "the machines are up to date, so do not replace them; the operator and the hosted cluster's Cluster API need releases that work together"
@@ -29,23 +29,23 @@ func (p *Pool) awaitedOperatorStep() *health.Fault {
 	return fault
 }
 
-// awaitsCompletionRecord reports whether the workload is complete, while the pool still records the old
-// target.
+// awaitsCompletionRecord reports whether the workload (the pool's MachineDeployment or MachineSet) has
+// finished its rollout, while the NodePool still records the previous hash or version as completed.
 func (p *Pool) awaitsCompletionRecord() bool {
 	if p.Workload == nil || p.Rollout.Complete != Yes {
 		return false
 	}
-	return len(describeStaleRecords(p)) > 0
+	return len(describeOutdatedCompletionRecords(p)) > 0
 }
 
-// completionFaults reports a completion that the operator has not recorded. That is normal for one
-// reconcile, so the fault is advisory.
+// completionFaults returns a fault if the operator has not recorded a finished rollout. That is normal
+// for one reconcile, so the fault is advisory: it is reported, but does not change the pool's health.
 func completionFaults(p *Pool) []health.Fault {
 	if !p.awaitsCompletionRecord() {
 		return nil
 	}
 
-	message := p.WorkloadName() + " is complete, but " + strings.Join(describeStaleRecords(p), " and ") +
+	message := p.WorkloadName() + " is complete, but " + strings.Join(describeOutdatedCompletionRecords(p), " and ") +
 		"; if this persists after the next reconcile, the operator does not see the completion"
 	if conditions.AnyKubeletDiffers(p.Workload.Object) {
 		message += ": " + kubeletMismatchReason
@@ -57,9 +57,9 @@ func completionFaults(p *Pool) []health.Fault {
 
 const kubeletMismatchReason = "Cluster API v1.14 compares each kubelet's version with that of OpenShift, and so counts no machine as up to date"
 
-// describeStaleRecords describes where the pool's completed hash and version differ from those of the
-// workload.
-func describeStaleRecords(p *Pool) []string {
+// describeOutdatedCompletionRecords describes where the pool's completed hash and version differ from
+// those of the workload.
+func describeOutdatedCompletionRecords(p *Pool) []string {
 	hashes := p.Evidence.Hashes
 	versions := p.Evidence.Versions
 	var out []string

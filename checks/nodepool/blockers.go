@@ -18,7 +18,7 @@ func blockedBy(r *health.Report) []string {
 		}
 	}
 
-	for _, stop := range r.Ruled(health.OperatorReconcile) {
+	for _, stop := range r.Ruled(health.OperatorReconcile) { // Ruled lists the problems at that step
 		if !stop.Advisory {
 			out = append(out, stop.Message)
 		}

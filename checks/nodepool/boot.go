@@ -9,10 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// bootFaults returns the faults that keep new machines from booting. Package hazards has a rule for
-// each.
+// bootFaults returns the faults that keep new machines from booting. A machine boots with a user-data
+// Secret, whose token the ignition server checks against a token Secret before it serves the payload.
+// Both Secrets are named after the payload's hash. Package hazards has a rule for each fault.
 func bootFaults(p *Pool) []health.Fault {
-	if p.Ended() {
+	if p.Ended() { // the pool is being deleted, or its operator is unsupported
 		return nil
 	}
 	return slices.Concat(payloadFaults(p), missingUserDataFaults(p), missingTokenFaults(p), staleBearerFaults(p))
@@ -29,9 +30,9 @@ func (p *Pool) bootFault(rule, reason, remedy string, finding model.Finding) hea
 	}
 }
 
-// unprovenFault returns an advisory fault without a finding, for a problem that the input can neither
+// unverifiableFault returns an advisory fault without a finding, for a problem that the input can neither
 // prove nor exclude.
-func (p *Pool) unprovenFault(rule string) health.Fault {
+func (p *Pool) unverifiableFault(rule string) health.Fault {
 	return health.Fault{Step: health.ServePayload, Object: p.Object, Rule: rule, Advisory: true}
 }
 
@@ -56,7 +57,7 @@ func missingTokenFaults(p *Pool) []health.Fault {
 		}
 		// Without a complete list of Secrets, the token may exist although the input lacks it.
 		if !p.Has.Secrets {
-			return []health.Fault{p.unprovenFault(rule)}
+			return []health.Fault{p.unverifiableFault(rule)}
 		}
 
 		f := p.findingAt(p.Object, p.Object.Value, name,
@@ -82,7 +83,7 @@ func neededTokenHashes(p *Pool) []string {
 	}
 
 	for _, v := range p.Verdicts {
-		missingToken := v.Role == TokenSecret && v.Fate == Missing
+		missingToken := v.Role == TokenSecret && v.Fate == Missing // absent, and no reconcile will create it
 		if !missingToken || v.Hash != p.EffectiveHash {
 			continue
 		}

@@ -19,7 +19,7 @@ func payloadFaults(p *Pool) []health.Fault {
 
 	failure, unknown := findPayloadFailure(p)
 	if unknown {
-		return []health.Fault{p.unprovenFault(rule)}
+		return []health.Fault{p.unverifiableFault(rule)}
 	}
 	if failure == nil {
 		return nil
@@ -27,7 +27,7 @@ func payloadFaults(p *Pool) []health.Fault {
 
 	fault := p.bootFault(rule, "PayloadNotGenerated", fix.PayloadNotGenerated, p.findingAt(failure.object, failure.at, failure.secretName, failure.message()))
 	// Prefer the pool's own condition if it shows a problem.
-	if condition := conditions.Of(p.Object).Get(ValidPayload); condition.Open() {
+	if condition := conditions.Of(p.Object).Get(ValidPayload); condition.Open() { // Open means abnormal
 		fault.Condition = condition
 	} else {
 		fault.Condition.Changed = condition.Changed
@@ -53,8 +53,10 @@ func (f *payloadFailure) message() string {
 	return fmt.Sprintf("payload %s is not generated (%s: %s): machines cannot boot with it", f.hash, cmp.Or(f.reason, "no reason yet"), Quoted(f.detail))
 }
 
-// findPayloadFailure looks for a failure in the status of the token Secret, and then in the pool's
-// ValidGeneratedPayload condition. unknown is true if the pool's conditions are stale or missing.
+// findPayloadFailure looks for a failure of the effective payload (whose Secrets the operator
+// maintains): first in the status that the ignition server writes to the token Secret, and then in the
+// pool's ValidGeneratedPayload condition. unknown is true if the pool's conditions are stale or
+// missing.
 func findPayloadFailure(p *Pool) (failure *payloadFailure, unknown bool) {
 	if p.EffectiveHash == "" { // it is unknown which payload the operator maintains
 		return invalidPayloadFailure(p), false
@@ -71,12 +73,13 @@ func findPayloadFailure(p *Pool) (failure *payloadFailure, unknown bool) {
 		}
 	}
 
-	// While the operator maintains an older payload than it would generate now, the condition may refer
-	// to a payload that is never generated, or whose token Secret does not exist yet.
+	// In these states the operator may maintain an older payload than it would generate now. The
+	// condition may then refer to a payload that is never generated, or whose token Secret does not
+	// exist yet.
 	switch p.State {
-	case ManagementDrift, CompletedDrift:
+	case ManagementDrift, CompletedDrift: // no rollout is requested, so no machine needs the newer payload
 		return nil, false
-	case ContinuedRollout, AdoptedRollout, Undetermined:
+	case ContinuedRollout, AdoptedRollout, Undetermined: // only an invalid configuration is a certain failure
 		return invalidPayloadFailure(p), false
 	}
 

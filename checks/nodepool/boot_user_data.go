@@ -28,7 +28,7 @@ func missingUserDataFaults(p *Pool) []health.Fault {
 		}
 		// Without a complete list of Secrets, this one may exist although the input lacks it.
 		if !p.Has.Secrets {
-			return []health.Fault{p.unprovenFault(rule)}
+			return []health.Fault{p.unverifiableFault(rule)}
 		}
 		if secret.isExpectedlyGone(p) {
 			continue
@@ -115,10 +115,11 @@ func (secret bootstrapSecret) isExpectedlyGone(p *Pool) bool {
 		return true
 	}
 
-	// A requested change (Outdated) makes the operator delete the previous user-data.
+	// When a change is requested (Outdated), the operator deletes the user-data of the payload that
+	// last reached all nodes (Completed).
 	completed := p.Evidence.Hashes.Completed
-	ofCompleted := completed.Set() && secret.name == SecretName(UserDataSecret, p.Name, completed.Value)
-	if ofCompleted && p.Outdated != No {
+	belongsToCompletedPayload := completed.Set() && secret.name == SecretName(UserDataSecret, p.Name, completed.Value)
+	if belongsToCompletedPayload && p.Outdated != No {
 		return true
 	}
 	return p.Outdated == Yes && p.Workload != nil

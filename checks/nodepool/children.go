@@ -61,9 +61,9 @@ func (l *linker) linkSecrets(p *Pool) {
 	}
 }
 
-// setCompleteness records the kinds for which the input has all objects, so that a missing object is
-// known not to exist.
-func (l *linker) setCompleteness(p *Pool) {
+// recordWhichKindsAreComplete records the kinds for which the input has all objects, so that a missing
+// object is known not to exist.
+func (l *linker) recordWhichKindsAreComplete(p *Pool) {
 	ns := p.ControlPlaneNamespace
 	p.Has = Completeness{
 		HostedCluster: l.snapshot.Complete(HostedClusterKind, p.Namespace),
@@ -87,9 +87,9 @@ func (p *Pool) ListSecrets() string {
 	return "kubectl get secrets -n " + p.ControlPlaneNamespace + ` -o go-template='--- {apiVersion: v1, kind: SecretList, items: [` + items + `]}'`
 }
 
-// setAsideUnreadable records the objects with duplicate YAML keys in p.Unread. Except for the NodePool
-// itself, the pool is then evaluated as if the input lacked them.
-func (l *linker) setAsideUnreadable(p *Pool) {
+// setAsideObjectsWithDuplicateKeys records the objects with duplicate YAML keys in p.Unread. Except for
+// the NodePool itself, the pool is then evaluated as if the input lacked them.
+func (l *linker) setAsideObjectsWithDuplicateKeys(p *Pool) {
 	if hasDuplicateKeys(p.Object) {
 		p.Unread = append(p.Unread, p.Object)
 	}

@@ -60,6 +60,6 @@ func (cs Conditions) Get(typ string) (Condition, bool) {
 func (cs Conditions) Blocking() []Condition {
 	return lists.FilterMap(conditions.ReconcileStoppingTypes, func(typ string) (Condition, bool) {
 		c, found := cs.Get(typ)
-		return c, found && health.Condition(c).EndsPass()
+		return c, found && health.Condition(c).EndsPass() // its status ends the reconcile
 	})
 }

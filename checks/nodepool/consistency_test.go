@@ -100,7 +100,7 @@ func stateAgainstRollout(p *Pool) string {
 func verdictsAgainstState(p *Pool) string {
 	for _, v := range p.Verdicts {
 		gone := slices.Contains([]Fate{Expiring, ExpiredFate, Deleted, Leftover}, v.Fate)
-		if s, observed := p.SecretNamed(v.Name); observed && s.Marked && !p.nextStop().Step.WritesSecrets() {
+		if s, observed := p.SecretNamed(v.Name); observed && s.Marked && !p.whereNextReconcileStops().Step.WritesSecrets() {
 			continue // nothing removes its expiry
 		}
 		switch {

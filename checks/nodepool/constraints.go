@@ -3,19 +3,20 @@ package nodepool
 import "slices"
 
 // poolConstraints returns what the operator's design, the conditions and the Secrets imply about the
-// unknown inputs of its decision, strongest first. Each constraint rules out some Worlds (combinations
-// of values for those inputs).
+// inputs of its rollout decision that no object shows, strongest first. A World is one guess at all of
+// those inputs, and each constraint rules out some Worlds.
 //
-// A payload is current (H) if the operator would generate it now, deployed if the workload references
-// it, and completed once all nodes have it. R and Rw are the rollout hash (of user-requested content
-// only) with and without the version; WT is the one on the workload. V, DV and S are the requested,
-// deployed and completed version.
+// A payload is current (World.H) if the operator would generate it now, deployed if the workload (the
+// pool's MachineDeployment or MachineSet) references it, and completed once all nodes have it. V, DV
+// and S are the requested, deployed and completed version. R and Rw are the current rollout hash, which
+// covers only what users request, with and without the version. WT is the workload's rollout hash
+// (Target). Operator generation A has no rollout hash; the later generations B and C have one.
 func poolConstraints(p *Pool) []constraint {
 	out := []constraint{completedPayloadHasCompletedVersion(), currentPayloadHasRequestedVersion(p)}
-	out = append(out, versionConstraints(p)...)
-	out = append(out, configConstraints(p)...)
-	out = append(out, requestConstraints(p)...)
-	out = append(out, driftConstraints(p)...)
+	out = append(out, updatingVersionConstraints(p)...)
+	out = append(out, updatingConfigConstraints(p)...)
+	out = append(out, updateNeedsNewPayloadConstraints(p)...)
+	out = append(out, updatePendingConstraints(p)...)
 	out = append(out, idleWorkloadHasCurrentTarget())
 	out = append(out, currentHashConstraints(p)...)
 	return append(out, secretConstraints(p)...)
@@ -89,10 +90,10 @@ func idleWorkloadHasCurrentTarget() constraint {
 	}
 }
 
-// updatingStatus returns whether a current Updating* condition shows an update. A failed in-place
+// conditionShowsUpdate returns whether a current Updating* condition shows an update. A failed in-place
 // upgrade counts, although its status is False. True proves nothing if the condition's target is
 // already recorded as completed, because a reconcile writes the conditions first.
-func updatingStatus(p *Pool, typ string) Answer {
+func conditionShowsUpdate(p *Pool, typ string) Answer {
 	c, ok := p.Current(typ)
 	switch {
 	case !ok:
@@ -113,27 +114,27 @@ func (p *Pool) isRecordedAsCompleted(target string) bool {
 	}, func(f Fact) bool { return f.Is(target) })
 }
 
-func versionConstraints(p *Pool) []constraint {
+func updatingVersionConstraints(p *Pool) []constraint {
 	c := constraint{inputs: []string{"V", "S"}, kind: fromConditions}
-	switch updatingStatus(p, UpdatingVersion) {
+	switch conditionShowsUpdate(p, UpdatingVersion) {
 	case Yes:
 		c.source = "condition UpdatingVersion is True"
-		c.allows = (*World).versionPending
+		c.allows = (*World).versionNotCompleted
 	case No:
 		c.source = "condition UpdatingVersion is False"
-		c.allows = func(w *World) bool { return !w.versionPending() }
+		c.allows = func(w *World) bool { return !w.versionNotCompleted() }
 	default:
 		return nil
 	}
 	return []constraint{c}
 }
 
-// configConstraints interprets UpdatingConfig. The condition compares the rollout hash without version
-// with the baseline (its value at the last completion). Generation A compares the full hash without
-// version instead. That hash omits the global configuration, so False proves nothing there.
-func configConstraints(p *Pool) []constraint {
+// updatingConfigConstraints interprets UpdatingConfig. The condition compares the rollout hash without
+// version with the baseline (its value at the last completion). Generation A compares the full hash
+// without version instead. That hash omits the global configuration, so False proves nothing there.
+func updatingConfigConstraints(p *Pool) []constraint {
 	c := constraint{inputs: []string{"Rw", "H"}, kind: fromConditions}
-	switch updatingStatus(p, UpdatingConfig) {
+	switch conditionShowsUpdate(p, UpdatingConfig) {
 	case Yes:
 		c.source = "condition UpdatingConfig is True"
 		c.allows = func(w *World) bool {
@@ -153,21 +154,21 @@ func configConstraints(p *Pool) []constraint {
 	return []constraint{c}
 }
 
-func conditionsShowUpdate(p *Pool) bool {
-	return updatingStatus(p, UpdatingConfig) == Yes || conditionsShowUpgrade(p)
+func conditionsShowAnyUpdate(p *Pool) bool {
+	return conditionShowsUpdate(p, UpdatingConfig) == Yes || conditionsShowVersionUpdate(p)
 }
 
 func conditionsRuleOutUpdate(p *Pool) bool {
-	return updatingStatus(p, UpdatingConfig) == No && updatingStatus(p, UpdatingVersion) == No
+	return conditionShowsUpdate(p, UpdatingConfig) == No && conditionShowsUpdate(p, UpdatingVersion) == No
 }
 
-// conditionsShowUpgrade reports whether UpdatingVersion shows an update. If the input lacks that
+// conditionsShowVersionUpdate reports whether UpdatingVersion shows an update. If the input lacks that
 // condition, a requested release that differs from the completed one counts, once the operator has seen
 // the spec. Equal releases do not rule out an upgrade: the other conditions may be from the reconcile
 // that completed it.
-func conditionsShowUpgrade(p *Pool) bool {
+func conditionsShowVersionUpdate(p *Pool) bool {
 	if _, present := p.Conditions.Get(UpdatingVersion); present {
-		return updatingStatus(p, UpdatingVersion) == Yes
+		return conditionShowsUpdate(p, UpdatingVersion) == Yes
 	}
 	if _, seen := p.Current(UpdatingConfig); !seen || p.assumption(KeyVersion).Known {
 		return false
@@ -181,11 +182,11 @@ func conditionsShowUpgrade(p *Pool) bool {
 	return requested.Value != completed.Value
 }
 
-// requestConstraints concludes that if an update runs while the completed payload is deployed, the
-// current payload is a different one. The one exception cannot be detected: a change that became part
-// of the pool's first baseline and was then reverted.
-func requestConstraints(p *Pool) []constraint {
-	if !conditionsShowUpdate(p) {
+// updateNeedsNewPayloadConstraints concludes that if an update runs while the completed payload is
+// deployed, the current payload is a different one. The one exception cannot be detected: a change that
+// became part of the pool's first baseline and was then reverted.
+func updateNeedsNewPayloadConstraints(p *Pool) []constraint {
+	if !conditionsShowAnyUpdate(p) {
 		return nil
 	}
 	return []constraint{{
@@ -195,11 +196,11 @@ func requestConstraints(p *Pool) []constraint {
 	}}
 }
 
-// driftConstraints interprets ConfigUpdatePending. Only operators with a rollout hash write it, and it
-// is True only while nothing updates. Generation B compares the current hash with the completed one.
-// Generation C's code is not public and may use the deployed one, so only conclusions that are valid
+// updatePendingConstraints interprets ConfigUpdatePending. Only operators with a rollout hash write it,
+// and it is True only while nothing updates. Generation B compares the current hash with the completed
+// one. Generation C's code is not public and may use the deployed one, so only conclusions that are valid
 // for both are drawn.
-func driftConstraints(p *Pool) []constraint {
+func updatePendingConstraints(p *Pool) []constraint {
 	c, ok := p.Current(configUpdatePending)
 	if !ok {
 		return nil
@@ -225,8 +226,8 @@ func fitsUpdatePending(w *World) bool {
 		return true
 	}
 
-	drifts := w.deployedDiffers() || !w.currentIsCompleted()
-	return drifts && !w.isUpdating()
+	currentPayloadDiffers := w.deployedDiffers() || !w.currentIsCompleted()
+	return currentPayloadDiffers && !w.isUpdating()
 }
 
 func fitsNoUpdatePending(w *World) bool {

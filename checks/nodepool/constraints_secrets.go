@@ -6,10 +6,11 @@ import (
 )
 
 // secretConstraints returns what the pool's Secrets imply during an update about the payload hash that
-// the operator wants now (World.H), which no object records. The Secrets reflect the last reconcile, so
-// they count only if it ran to its end and no input of the payload was edited since.
+// the operator wants now (World.H), which no object records. Each constraint rules out some Worlds
+// (guesses at the operator's unknown inputs). The Secrets reflect the last reconcile, so they count
+// only if that reconcile ran to its end and no input of the payload was edited since.
 func secretConstraints(p *Pool) []constraint {
-	if !conditionsShowUpdate(p) || !p.lastReconcileIsCurrent() {
+	if !conditionsShowAnyUpdate(p) || !p.lastReconcileIsCurrent() {
 		return nil
 	}
 
@@ -17,14 +18,14 @@ func secretConstraints(p *Pool) []constraint {
 	if !ok || !p.hasAllTokens() {
 		return partialSecretConstraints(p)
 	}
-	return []constraint{newestIsEffective(newest, JanitorWorks(p) == Yes)}
+	return []constraint{newestTokenBelongsToEffectivePayload(newest, JanitorWorks(p) == Yes)}
 }
 
-// newestIsEffective requires the newest unexpiring token to belong to the effective payload (whose
-// Secrets the operator maintains). That must be the deployed one (on the workload) or the current one
-// (which the operator would generate now). Without a janitor (secret cleanup), the token of an
-// abandoned payload may stay the newest forever.
-func newestIsEffective(newest *Secret, janitorWorks bool) constraint {
+// newestTokenBelongsToEffectivePayload requires the newest unexpiring token to belong to the effective
+// payload (whose Secrets the operator maintains). That must be the deployed one (on the workload) or the
+// current one (which the operator would generate now). Without a janitor (secret cleanup), the token of
+// an abandoned payload may stay the newest forever.
+func newestTokenBelongsToEffectivePayload(newest *Secret, janitorWorks bool) constraint {
 	return constraint{
 		source: "token secret " + newest.Name + " is the newest one without an expiry annotation",
 		inputs: []string{"H"}, kind: circumstantial,
@@ -77,8 +78,8 @@ func (p *Pool) workloadMovedOnFrom(hash string, selectedAt time.Time) bool {
 		return false
 	}
 
-	reached, _ := w.Object.Annotation(AnnotationCompleted)
-	if reached == hash && !p.Hashes.Completed.Is(hash) {
+	hashReachedByNodes, _ := w.Object.Annotation(AnnotationCompleted)
+	if hashReachedByNodes == hash && !p.Hashes.Completed.Is(hash) {
 		return true
 	}
 

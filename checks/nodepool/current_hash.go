@@ -8,12 +8,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// currentHashConstraints narrows down the current hash: that of the payload which an operator of
-// generation A (with a single hash) wanted in its last reconcile. No object records it.
+// currentHashConstraints narrows down the current hash (World.H): that of the ignition payload which
+// the operator wanted in its last reconcile. No object records it. The constraints apply only to the
+// oldest operator design, generation A, which has no separate rollout hash. Two hashes are recorded:
+// Deployed, which the pool's workload references, and Completed, which last reached all nodes.
 //
-// A condition that names a missing token Secret settles it. Otherwise the candidates come from
-// UpdatingConfig and from the token Secrets. If those differ, both are possible: the reconcile may have
-// stopped between writing them, or the operator may use another formula.
+// A condition that names a missing token Secret gives the current hash. Otherwise the candidates come
+// from UpdatingConfig and from the token Secrets. If those differ, both are possible: the reconcile may
+// have stopped between writing them, or the operator may use another formula.
 func currentHashConstraints(p *Pool) []constraint {
 	if _, current := p.Current(UpdatingConfig); !current {
 		return nil
@@ -22,23 +24,23 @@ func currentHashConstraints(p *Pool) []constraint {
 		return currentHashIsOneOf("condition ValidGeneratedPayload, which reports the missing token secret "+SecretName(TokenSecret, p.Name, hash), hash)
 	}
 
-	calculated := p.currentHashFromCondition()
-	tokens := p.currentHashesFromTokens()
-	if len(calculated)+len(tokens) == 0 && p.isIdleWithoutSecrets() {
+	fromCondition := p.currentHashFromUpdatingConfig()
+	fromTokens := p.currentHashesFromTokens()
+	if len(fromCondition)+len(fromTokens) == 0 && p.isIdleWithoutSecrets() {
 		return currentHashIsOneOf("current conditions that report no update: every reconcile writes the current hash to "+p.WorkloadName(), p.Hashes.Deployed.Value)
 	}
 
 	var sources []string
-	if len(calculated) > 0 {
+	if len(fromCondition) > 0 {
 		sources = append(sources, "condition UpdatingConfig with the release and the HostedCluster's configuration")
 	}
-	if len(tokens) > 0 {
+	if len(fromTokens) > 0 {
 		sources = append(sources, "token secrets without an expiry annotation")
-	} else if len(calculated) > 0 && p.Hashes.deployedAhead() {
+	} else if len(fromCondition) > 0 && p.Hashes.deployedAhead() {
 		// Without tokens, the deployed payload of an unfinished rollout remains possible.
-		calculated = append(calculated, p.Hashes.Deployed.Value)
+		fromCondition = append(fromCondition, p.Hashes.Deployed.Value)
 	}
-	return currentHashIsOneOf(strings.Join(sources, "; "), append(calculated, tokens...)...)
+	return currentHashIsOneOf(strings.Join(sources, "; "), append(fromCondition, fromTokens...)...)
 }
 
 // isIdleWithoutSecrets reports whether an input without all Secrets, such as that of `hypershift dump
@@ -95,8 +97,8 @@ func (p *Pool) currentHashesFromTokens() []string {
 	if !p.hasAllTokens() {
 		return nil
 	}
-	// A paused or blocked operator expires no token, so any token can be the one that the condition
-	// found.
+	// A paused or blocked operator expires no token. ValidGeneratedPayload shows that the current
+	// payload's token exists, but it can be any of them.
 	if p.isPausedOrBlocked() {
 		if _, found := p.Current(ValidPayload); !found {
 			return nil
@@ -119,11 +121,11 @@ func (p *Pool) currentHashesFromTokens() []string {
 	return unexpiring
 }
 
-// currentHashFromCondition computes the full hash from the hash without version, which UpdatingConfig
+// currentHashFromUpdatingConfig computes the full hash from the hash without version, which UpdatingConfig
 // reveals. Both hash the machine configuration and then a known suffix, so one suffix can be swapped
 // for the other. The operator may use another formula, so a result counts only if some object has that
 // hash.
-func (p *Pool) currentHashFromCondition() []string {
+func (p *Pool) currentHashFromUpdatingConfig() []string {
 	withoutVersion, ok := payload.ParseHash(p.currentHashWithoutVersion())
 	version := p.RequestedVersion()
 	hasInputs := version.Known && p.HostedCluster != nil
@@ -132,7 +134,7 @@ func (p *Pool) currentHashFromCondition() []string {
 	}
 
 	observedHashes := append(lists.Map(p.Secrets, func(s *Secret) string { return s.Hash }), p.Hashes.Deployed.Value, p.Hashes.Completed.Value)
-	for _, v := range p.Formulas(version.Value) {
+	for _, v := range p.Formulas(version.Value) { // one for each known way to build the suffix
 		if h := v.Suffix.Full(v.Suffix.ConfigOfWithoutVersion(withoutVersion)).String(); slices.Contains(observedHashes, h) {
 			return []string{h}
 		}

@@ -42,8 +42,7 @@ type Asked struct {
 	Yes      bool
 }
 
-// Decide runs the operator's resolveEffectiveHash, or generation A's
-// comparison, in one world. It is pure.
+// Decide runs the operator's state machine (its resolveEffectiveHash) for one World. It is pure.
 func Decide(w World) Decision { return decide(&w, w.isOutdated()) }
 
 // decide takes outdated as a parameter instead of computing it from w, because the table of states

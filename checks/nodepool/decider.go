@@ -27,7 +27,9 @@ const (
 	rolloutHashID = "rollout-hash"
 )
 
-// unknownInputs returns the inputs that the evidence lacks, those that are easiest to get first.
+// unknownInputs returns the inputs that the objects do not show, those that are easiest to get first.
+// In World, H, D and C are the current, deployed and completed payload hash; V, DV and S are the
+// requested, deployed and completed version; R and Rw are the rollout hash with and without version.
 func unknownInputs(p *Pool) []unknownInput {
 	hashes := p.Hashes
 	versions := p.Versions
@@ -37,7 +39,7 @@ func unknownInputs(p *Pool) []unknownInput {
 	assumeFlag := func(k Key, value string) string { return "--assume " + p.Name + ":" + string(k) + "=" + value }
 	// No object records the hashes that the operator wants now, so ask for what shows their effect.
 	howToGetHash := func() string {
-		d := deciderForHashes(p)
+		d := askForHashEvidence(p)
 		return "add " + d.Fact + ": " + d.How
 	}
 	all := []unknownInput{
@@ -71,14 +73,15 @@ func (p *Pool) getWorkloadCommand() string {
 	return fmt.Sprintf("kubectl get %s.%s -n %s %s -o yaml", strings.ToLower(p.workloadKind().Kind), wellknown.ClusterAPIGroup, p.ControlPlaneNamespace, p.Name)
 }
 
-// findDecider returns a Decider: the missing information that would rule out the most candidate states,
-// and how to get it. It prefers missing objects, and then the input that leaves the fewest states.
+// findDecider is for a pool whose objects fit several rollout states (p.Candidates). It returns the
+// missing information that would rule out the most of them (Decider.Fact), and how to get it. It
+// prefers missing objects, and then the input that leaves the fewest states.
 func findDecider(p *Pool, unknowns func() []unknownInput, possible []*possibleWorld) *Decider {
-	if d := deciderForMissingObjects(p); d != nil {
+	if d := askForMissingObjects(p); d != nil {
 		return d
 	}
 
-	best := deciderForHashes(p)
+	best := askForHashEvidence(p)
 	fewest := len(p.Candidates)
 	for _, input := range unknowns() {
 		if input.id == currentHashID || input.id == rolloutHashID {
@@ -92,17 +95,17 @@ func findDecider(p *Pool, unknowns func() []unknownInput, possible []*possibleWo
 	return best
 }
 
-// deciderForMissingObjects asks for the pool's live status, workload or current conditions. It returns
+// askForMissingObjects asks for the pool's live status, workload or current conditions. It returns
 // nil if the input has them all.
-func deciderForMissingObjects(p *Pool) *Decider {
-	if p.Object.Rendered() {
+func askForMissingObjects(p *Pool) *Decider {
+	if p.Object.Rendered() { // a manifest, which no API server has seen
 		return &Decider{Fact: "the pool's live status, which the manifest does not include", How: p.getPoolCommand()}
 	}
 	if p.WorkloadExists == Unknown {
 		return &Decider{Fact: "the " + p.workloadKind().Kind, How: p.getWorkloadCommand()}
 	}
 
-	for _, typ := range decidingConditions(p) {
+	for _, typ := range stateDecidingConditionTypes(p) {
 		if _, present := p.Conditions.Get(typ); !present {
 			return &Decider{Fact: "the condition " + typ, How: p.getPoolCommand()}
 		}
@@ -113,13 +116,13 @@ func deciderForMissingObjects(p *Pool) *Decider {
 	return nil
 }
 
-// decidingConditions returns the condition types that can still rule out a state.
-func decidingConditions(p *Pool) []string {
+// stateDecidingConditionTypes returns the condition types that can still rule out a state.
+func stateDecidingConditionTypes(p *Pool) []string {
 	pending, current := p.Current(configUpdatePending)
 	switch {
 	case current && pending.True():
 		return nil // it is True only while the others are False
-	case conditionsShowUpdate(p):
+	case conditionsShowAnyUpdate(p):
 		return []string{UpdatingConfig}
 	case p.Operator.DualHash(): // only an operator with a rollout hash writes ConfigUpdatePending
 		return []string{UpdatingConfig, UpdatingVersion, configUpdatePending}
@@ -127,10 +130,10 @@ func decidingConditions(p *Pool) []string {
 	return []string{UpdatingConfig, UpdatingVersion}
 }
 
-// deciderForHashes asks for objects that reveal the operator's current hashes, which no object records
+// askForHashEvidence asks for objects that reveal the operator's current hashes, which no object records
 // directly.
-func deciderForHashes(p *Pool) *Decider {
-	if d := deciderForMissingObjects(p); d != nil {
+func askForHashEvidence(p *Pool) *Decider {
+	if d := askForMissingObjects(p); d != nil {
 		return d
 	}
 
@@ -138,7 +141,7 @@ func deciderForHashes(p *Pool) *Decider {
 	// single hash.
 	tokensRevealHash := false
 	if p.EffectiveHash == "" {
-		tokensRevealHash = conditionsShowUpdate(p) || !p.Operator.DualHash()
+		tokensRevealHash = conditionsShowAnyUpdate(p) || !p.Operator.DualHash()
 	}
 
 	switch {

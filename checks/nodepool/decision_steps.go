@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// decisionSteps returns the questions of the operator's state machine, each with its answer and a
-// reason for the report. It merges all possible routes through the state machine: the answer is Unknown
-// where they disagree.
+// decisionSteps explains for the report how the operator decides the pool's rollout state. That
+// decision is a tree of yes-or-no questions. Unknown inputs allow several routes through the tree, so
+// the answers of all routes are merged: an answer is Unknown where they disagree.
 func decisionSteps(p *Pool, possible []*possibleWorld) []Step {
 	answers := map[Question]Answer{}
 	timesAsked := map[Question]int{}
@@ -34,7 +34,9 @@ func decisionSteps(p *Pool, possible []*possibleWorld) []Step {
 	return out
 }
 
-// explainAnswer returns the reason for an answer as text that quotes the compared values.
+// explainAnswer returns the reason for an answer as text that quotes the compared values. A payload is
+// current if the operator would generate it now, deployed if the pool's workload references it, and
+// completed once all nodes have it. The rollout hash covers only the part that users request.
 func (p *Pool) explainAnswer(q Question, answer Answer, possible []*possibleWorld) string {
 	hashes := p.Hashes
 	versions := p.Versions
@@ -64,7 +66,7 @@ func (p *Pool) explainAnswer(q Question, answer Answer, possible []*possibleWorl
 		}
 		return text
 	case AskRequestRecorded:
-		return requestText(p)
+		return describeRecordedRequest(p)
 	case AskRequestMatches:
 		return describeComparison("recorded request", p.recordedRequest(), "rollout hash", hashes.Rollout, negate(answer))
 	case AskDeployedAhead:
@@ -122,7 +124,7 @@ func (p *Pool) recordedRequest() Fact {
 	return target
 }
 
-func requestText(p *Pool) string {
+func describeRecordedRequest(p *Pool) string {
 	f := p.recordedRequest()
 	if !f.Known {
 		return "whether a request is recorded is unknown: " + f.Basis
@@ -157,9 +159,9 @@ func (p *Pool) explainOutdated(answer Answer, possible []*possibleWorld) string 
 	return strings.Join(texts, "; ")
 }
 
-// outdatedCauses returns the names of the causes that apply in all possible worlds, and of those that
-// apply only in some.
-func outdatedCauses(possible []*possibleWorld) (all, some []string) {
+// outdatedCauses returns the names of the causes that apply in all possible worlds (guesses at the
+// operator's unknown inputs), and of those that apply only in some.
+func outdatedCauses(possible []*possibleWorld) (inAllWorlds, inSomeWorlds []string) {
 	counts := map[string]int{}
 	var order []string
 	for _, w := range possible {
@@ -176,12 +178,12 @@ func outdatedCauses(possible []*possibleWorld) (all, some []string) {
 	for _, name := range order {
 		switch {
 		case counts[name] == len(possible):
-			all = append(all, name)
+			inAllWorlds = append(inAllWorlds, name)
 		case counts[name] > 0:
-			some = append(some, name)
+			inSomeWorlds = append(inSomeWorlds, name)
 		}
 	}
-	return all, some
+	return inAllWorlds, inSomeWorlds
 }
 
 func (p *Pool) describeCause(name string, differs Answer) string {

@@ -2,15 +2,15 @@ package nodepool
 
 import "slices"
 
-// unknownVariable is an input of the operator's rollout decision that no object shows, with the values
-// that it can have. A World is one guess at all such inputs.
-type unknownVariable struct {
+// unknownChoice is an input of the operator's rollout decision that no object shows, with the values to
+// try for it. A World is one guess at all such inputs.
+type unknownChoice struct {
 	values []string
 	set    func(*World, string)
 }
 
-// worldInput is a possibly unknown input with the setter of its field in World. name labels its
-// placeholder.
+// worldInput is a known or unknown input with the setter of its field in World. If it is unknown, name
+// labels its placeholder: a value such as "?H" that differs from all real ones.
 type worldInput struct {
 	name        string
 	fact        Fact
@@ -18,16 +18,16 @@ type worldInput struct {
 	set         func(*World, string)
 }
 
-// assignKnown sets the known inputs of a group of comparable values in w, and returns the unknown ones.
-// The operator only tests inputs for equality, so an unknown one needs few values: each known value of
-// the group, the placeholder of each earlier unknown one, and a placeholder of its own.
-func assignKnown(w *World, extraValues []string, inputs ...worldInput) []unknownVariable {
-	var constants, placeholders []string
+// assignKnownAndListUnknown sets the known inputs of a group of comparable values in w, and returns the
+// unknown ones. The operator only tests inputs for equality, so an unknown one needs few values: each
+// known value of the group, the placeholder of each earlier unknown one, and a placeholder of its own.
+func assignKnownAndListUnknown(w *World, extraValues []string, inputs ...worldInput) []unknownChoice {
+	var knownChoices, placeholders []string
 	if slices.ContainsFunc(inputs, func(in worldInput) bool { return !in.fact.Known }) {
-		constants = knownValues(extraValues, inputs)
+		knownChoices = knownValues(extraValues, inputs)
 	}
 
-	var out []unknownVariable
+	var out []unknownChoice
 	for _, in := range inputs {
 		if in.fact.Known {
 			in.set(w, in.fact.Value)
@@ -35,11 +35,11 @@ func assignKnown(w *World, extraValues []string, inputs ...worldInput) []unknown
 		}
 
 		placeholders = append(placeholders, placeholder(in.name))
-		values := slices.Concat(constants, placeholders)
+		values := slices.Concat(knownChoices, placeholders)
 		if in.mayBeAbsent {
 			values = append(values, "")
 		}
-		out = append(out, unknownVariable{values, in.set})
+		out = append(out, unknownChoice{values, in.set})
 	}
 	return out
 }
@@ -61,7 +61,7 @@ func forEachWorld(e *Evidence, secretCleanupRuns Answer, secretHashes []string, 
 	for _, g := range e.Operator.possibleGenerations() {
 		for _, exists := range e.WorkloadExists.possibleValues() {
 			w := World{Generation: g, Workload: exists}
-			vars := e.unknownVariables(&w, secretHashes)
+			vars := e.unknownChoices(&w, secretHashes)
 			for _, w.Janitor = range secretCleanupRuns.possibleValues() {
 				e.forEachCombination(&w, vars, visit)
 			}
@@ -79,9 +79,9 @@ func (a Answer) possibleValues() []bool {
 	return []bool{true, false}
 }
 
-// unknownVariables sets the known inputs in w, whose Generation and Workload are already set, and
+// unknownChoices sets the known inputs in w, whose Generation and Workload are already set, and
 // returns the others. It omits the inputs that this operator generation does not read.
-func (e *Evidence) unknownVariables(w *World, secretHashes []string) []unknownVariable {
+func (e *Evidence) unknownChoices(w *World, secretHashes []string) []unknownChoice {
 	hashes := e.Hashes
 	versions := e.Versions
 	deployed := hashes.Deployed
@@ -96,12 +96,13 @@ func (e *Evidence) unknownVariables(w *World, secretHashes []string) []unknownVa
 
 	const neverAbsent, mayBeAbsent = false, true
 
-	// Each call is one group: payload hashes, versions, rollout hashes, and those without version.
-	vars := assignKnown(w, secretHashes,
+	// Each call is one group of values that the operator compares: payload hashes, versions, rollout
+	// hashes (which cover only what users request), and rollout hashes without the version.
+	vars := assignKnownAndListUnknown(w, secretHashes,
 		worldInput{"H", hashes.Current, neverAbsent, func(w *World, s string) { w.H = s }},
 		worldInput{"D", deployed, neverAbsent, func(w *World, s string) { w.D = s }},
 		worldInput{"C", hashes.Completed, mayBeAbsent, func(w *World, s string) { w.C = s }})
-	vars = append(vars, assignKnown(w, nil,
+	vars = append(vars, assignKnownAndListUnknown(w, nil,
 		worldInput{"V", versions.Requested, neverAbsent, func(w *World, s string) { w.V = s }},
 		worldInput{"S", versions.Completed, mayBeAbsent, func(w *World, s string) { w.S = s }},
 		worldInput{"DV", deployedVersion, neverAbsent, func(w *World, s string) { w.DV = s }})...)
@@ -112,11 +113,11 @@ func (e *Evidence) unknownVariables(w *World, secretHashes []string) []unknownVa
 		target = knownFact("", "this operator records no target")
 	}
 
-	vars = append(vars, assignKnown(w, nil,
+	vars = append(vars, assignKnownAndListUnknown(w, nil,
 		worldInput{"R", hashes.Rollout, neverAbsent, func(w *World, s string) { w.R = s }},
 		worldInput{"WT", target, mayBeAbsent, func(w *World, s string) { w.Target = s }},
 		worldInput{"ip", hashes.InProgress, mayBeAbsent, func(w *World, s string) { w.InProgress = s }})...)
-	return append(vars, assignKnown(w, nil,
+	return append(vars, assignKnownAndListUnknown(w, nil,
 		worldInput{"Rw", hashes.RolloutWithoutVersion, neverAbsent, func(w *World, s string) { w.Rw = s }},
 		worldInput{"crc", hashes.RolloutBaseline, mayBeAbsent, func(w *World, s string) { w.Baseline = s }})...)
 }
@@ -124,7 +125,7 @@ func (e *Evidence) unknownVariables(w *World, secretHashes []string) []unknownVa
 // forEachCombination calls visit for every combination of the variables' values. The operator writes
 // the completed hash (C) and version (S) together, so if both are unknown, both are present or both are
 // absent.
-func (e *Evidence) forEachCombination(w *World, vars []unknownVariable, visit func(*World)) {
+func (e *Evidence) forEachCombination(w *World, vars []unknownChoice, visit func(*World)) {
 	if len(vars) > 0 {
 		for _, value := range vars[0].values {
 			vars[0].set(w, value)

@@ -55,7 +55,7 @@ func wideDomain(f Fact, prefix string, optional bool) []string {
 // wide domains.
 func bruteForce(e Evidence, constraints []constraint) map[State]bool {
 	h, v := e.Hashes, e.Versions
-	vars := []unknownVariable{
+	vars := []unknownChoice{
 		{wideDomain(h.Current, "h", false), func(w *World, s string) { w.H = s }},
 		{wideDomain(h.Deployed, "h", false), func(w *World, s string) { w.D = s }},
 		{wideDomain(h.Completed, "h", true), func(w *World, s string) { w.C = s }},

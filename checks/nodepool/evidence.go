@@ -2,8 +2,8 @@ package nodepool
 
 import "fmt"
 
-// Evidence is what the objects and the user's assumptions say about the inputs of the operator's
-// rollout decision.
+// Evidence is what the objects and the user's assumptions (--assume) say about the inputs of the
+// operator's rollout decision. Each Fact is a value that may be unknown, with its source (Basis).
 type Evidence struct {
 	Hashes   Hashes
 	Versions Versions
@@ -81,8 +81,8 @@ func readEvidence(p *Pool) Evidence {
 	return e
 }
 
-// annotationFact reads an annotation of the NodePool. If a rendered manifest lacks it, the live value
-// is unknown.
+// annotationFact reads an annotation of the NodePool. If the NodePool is a rendered manifest (one that
+// no API server has seen) and lacks the annotation, the live value is unknown.
 func (p *Pool) annotationFact(key string) Fact {
 	value, present := p.Object.Annotation(key)
 	switch {
@@ -126,7 +126,7 @@ func (p *Pool) workloadFact(fieldName string, read func(*Workload) string) Fact 
 		return knownFact("", fmt.Sprintf("%s has no usable %s", p.WorkloadName(), fieldName))
 	case p.Workload != nil:
 		return knownFact(read(p.Workload), p.WorkloadName()+" "+fieldName)
-	case p.Has.Workload:
+	case p.Has.Workload: // the input has all workloads
 		return knownFact("", p.WorkloadName()+" does not exist")
 	}
 	return unknownFact(p.WorkloadName() + " is not in the input")
@@ -154,7 +154,7 @@ func (p *Pool) workloadExists() Answer {
 // the message of UpdatingConfig. In-place pools have the upgrader's text in that message instead.
 func rolloutWithoutVersion(p *Pool, op Operator) Fact {
 	f := p.assumption(KeyRolloutWithout)
-	if f.Known || !op.DualHash() {
+	if f.Known || !op.DualHash() { // only an operator with two hashes has a rollout hash
 		return f
 	}
 

@@ -78,13 +78,13 @@ func TestPayloadThatAnswers(t *testing.T) {
 	p := &Pool{}
 	p.EffectiveHash, p.Payload.Examined = "e", []Examined{lost, read}
 	p.Hashes.Deployed.Value, p.Hashes.Deployed.Known = "d", true
-	p.verifyPayload()
+	p.summarizeVerification()
 	assert.Equal(t, Yes, p.Payload.Verified)
 	assert.Equal(t, "same", p.Payload.Basis)
 
 	p = &Pool{}
 	p.Payload.Examined = []Examined{read}
-	p.verifyPayload()
+	p.summarizeVerification()
 	assert.Empty(t, p.Payload.Basis)
 }
 

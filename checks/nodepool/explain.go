@@ -12,9 +12,9 @@ import (
 // the findings. It writes only to p, so different pools can be explained concurrently.
 func (p *Pool) Explain() { p.ExplainWith(func(*Pool, *health.Input) {}) }
 
-// ExplainWith is like Explain, but lets complete amend the input of the health assessment. Package
+// ExplainWith is like Explain, but lets amendInput change the input of the health assessment. Package
 // hazards uses it to add the edits that caused a rollout.
-func (p *Pool) ExplainWith(complete func(*Pool, *health.Input)) {
+func (p *Pool) ExplainWith(amendInput func(*Pool, *health.Input)) {
 	p.Evidence = readEvidence(p)
 	computeRolloutHash(p)
 	p.Rollout = readRollout(p)
@@ -32,12 +32,12 @@ func (p *Pool) ExplainWith(complete func(*Pool, *health.Input)) {
 	examinePayload(p)
 	if !hasDuplicateKeys(p.Object) {
 		in := p.healthInput()
-		complete(p, &in)
+		amendInput(p, &in)
 		p.health = health.Assess(in, p.rolloutPlan(in.Counts))
 	}
 
 	p.Rollout.BlockedBy = blockedBy(p.Health())
-	if !p.Brief {
+	if !p.Brief { // a brief explanation omits what no rule reads
 		p.Next = append(nextActions(p), payloadActions(p)...)
 	}
 	p.Findings = append(p.Findings, yamlFindings(p)...)
@@ -64,7 +64,7 @@ func (p *Pool) explainState() {
 		p.Outdated = p.Outdated.merge(AnswerOf(w.Decision.Outdated))
 	}
 
-	p.Gates = commonGates(p, narrowed.possible)
+	p.Gates = commonGates(p, narrowed.possible) // what the next reconcile writes to the workload
 	p.Verdicts = secretVerdicts(p, narrowed.possible)
 	p.inferRolloutFromConditions()
 	if !p.Brief {
@@ -74,12 +74,13 @@ func (p *Pool) explainState() {
 	p.NotEvaluated = append(p.NotEvaluated, unknownInputNotes(p, unknowns, narrowed.possible)...)
 }
 
-// dependsOnLastReconcile reports whether the explanation uses what the operator's last reconcile wrote.
+// dependsOnLastReconcile reports whether the explanation uses conditions or Secrets that the operator's
+// last reconcile wrote, and not only constraints that follow from the operator's design.
 func (p *Pool) dependsOnLastReconcile(n narrowing) bool {
 	if _, current := p.Current(UpdatingVersion); !current {
 		return false
 	}
-	return conditionsShowUpdate(p) || slices.ContainsFunc(n.used, func(c constraint) bool { return c.kind != byDesign })
+	return conditionsShowAnyUpdate(p) || slices.ContainsFunc(n.used, func(c constraint) bool { return c.kind != byDesign })
 }
 
 // narrowWorlds enumerates the worlds that fit the evidence and drops those that the pool's constraints
@@ -122,7 +123,7 @@ func (p *Pool) rewritesWorkload() bool {
 	}
 
 	hasCustomSecretName := w.Hash != "" && w.Reference != SecretName(UserDataSecret, p.Name, w.Hash)
-	return hasCustomSecretName || templateGate(p) == Yes
+	return hasCustomSecretName || willSwitchTemplate(p) == Yes
 }
 
 // findContradictions describes the observations that exclude each other. The user's assumptions
@@ -140,7 +141,8 @@ func findContradictions(p *Pool, n narrowing) []string {
 	return lists.Distinct(lists.Map(conflicts, func(c constraint) string { return c.source }))
 }
 
-// commonEffectiveHash returns the effective hash if it is known and the same in all worlds, or else "".
+// commonEffectiveHash returns the hash of the payload whose Secrets the operator maintains, if it is
+// known and the same in all worlds, or else "".
 func commonEffectiveHash(possible []*possibleWorld) string {
 	e := possible[0].Effective
 	if !isKnownValue(e) || slices.ContainsFunc(possible, func(w *possibleWorld) bool { return w.Effective != e }) {

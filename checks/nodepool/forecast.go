@@ -52,8 +52,9 @@ func (p *Pool) Forecast(e Edit) *Forecast {
 }
 
 // afterEdit returns the worlds that can result from an edit. The new payload hash (H) and rollout
-// hashes (R, Rw) are unknown, so placeholders stand for them. During a rollout, the edit may also
-// revert the earlier change, with or without a change of content that the operator adds.
+// hashes (R, and Rw without the version) are unknown, so placeholders stand for them. During a rollout,
+// the edit may also revert the earlier change, with or without a change of content that the operator
+// adds.
 func (w World) afterEdit(e Edit) []World {
 	rolloutUnderWay := w.rolloutInProgress() || w.rolloutConfigChanged()
 	userRequested := e.Version != "" || e.Config
@@ -74,7 +75,7 @@ func (w World) afterEdit(e Edit) []World {
 	}
 
 	supersedes := rolloutUnderWay && userRequested
-	hasCompletedRelease := w.completedHash() != "" && !w.versionPending()
+	hasCompletedRelease := w.completedHash() != "" && !w.versionNotCompleted()
 	if !supersedes || !hasCompletedRelease {
 		return []World{w}
 	}
@@ -83,9 +84,9 @@ func (w World) afterEdit(e Edit) []World {
 		reverted.Rw = w.Baseline
 	}
 
-	revertedWithoutDrift := reverted
-	revertedWithoutDrift.H = w.completedHash()
-	return []World{w, reverted, revertedWithoutDrift}
+	revertedToCompletedPayload := reverted
+	revertedToCompletedPayload.H = w.completedHash()
+	return []World{w, reverted, revertedToCompletedPayload}
 }
 
 // commonForecast returns the reconciles and actions that all forecasts share. At the first disagreement

@@ -6,18 +6,20 @@ import (
 	"time"
 )
 
-// simulator steps through the operator's reconciles in one World (a guess at its unknown inputs), for a
-// forecast. The workload is the pool's MachineDeployment or MachineSet.
+// simulator steps through the operator's reconciles in one World (a guess at its unknown inputs), to
+// forecast what an edit does. The workload is the pool's MachineDeployment or MachineSet. Each
+// reconcile picks an effective payload (Decision.Effective), whose Secrets it maintains.
 //
-// In World, H, D and C are the current, deployed and completed payload hash; V, DV and S are the
-// requested, deployed and completed version; R and Rw are the rollout hash with and without the
-// version.
+// In World, H, D and C are the payload hash that the operator would generate now (current), that the
+// workload references (deployed), and that last reached all nodes (completed). V, DV and S are the
+// requested, deployed and completed version. R and Rw are the rollout hash, which covers only what
+// users request, with and without the version. Baseline is Rw at the last completion.
 type simulator struct {
 	*Pool
 	World
 	// templatePending is true until the machine template is switched.
-	templatePending                                bool
-	secretsCreated, oldSecretsRetired, nodesRolled bool
+	templatePending                                       bool
+	describedNewSecrets, describedRetirement, nodesRolled bool
 }
 
 // maxReconciles is more than any change takes.
@@ -69,14 +71,14 @@ func (sim *simulator) updatesWorkload(d Decision) bool {
 	if sim.D != "" {
 		reference = SecretName(UserDataSecret, sim.Name, sim.D)
 	}
-	g := (&possibleWorld{sim.World, d}).gates(reference, sim.Name)
-	return slices.Contains([]Answer{g.Version, g.Config, g.Revert}, Yes)
+	writes := (&possibleWorld{sim.World, d}).workloadWrites(reference, sim.Name)
+	return slices.Contains([]Answer{writes.Version, writes.Config, writes.Revert}, Yes)
 }
 
 // awaitsCompletion reports whether the pool has yet to record the deployed payload as completed.
 func (sim *simulator) awaitsCompletion() bool {
 	switch {
-	case sim.versionPending():
+	case sim.versionNotCompleted():
 		return true
 	case sim.deployedHash() != "" && sim.deployedAhead():
 		return true
@@ -86,22 +88,22 @@ func (sim *simulator) awaitsCompletion() bool {
 
 // createSecrets describes the creation of a new payload's Secrets, at most once.
 func (sim *simulator) createSecrets(d Decision) []string {
-	isNew := !isKnownValue(d.Effective) && d.Effective == sim.H
-	if !isNew || sim.secretsCreated {
+	isNewPayload := !isKnownValue(d.Effective) && d.Effective == sim.H // the edit's hash is only a placeholder
+	if !isNewPayload || sim.describedNewSecrets {
 		return nil
 	}
-	sim.secretsCreated = true
+	sim.describedNewSecrets = true
 	return []string{"a new token and user-data pair is written"}
 }
 
 // retireOldSecrets describes what happens to the Secrets of the completed payload, at most once.
 func (sim *simulator) retireOldSecrets(d Decision) []string {
-	retires := sim.cleanupOutdated(d.Outdated) && sim.completedHash() != d.Effective
-	if !retires || sim.oldSecretsRetired {
+	retires := sim.retiresCompletedSecrets(d.Outdated) && sim.completedHash() != d.Effective
+	if !retires || sim.describedRetirement {
 		return nil
 	}
 
-	sim.oldSecretsRetired = true
+	sim.describedRetirement = true
 	old := "the completed payload"
 	if isKnownValue(sim.C) {
 		old = sim.C
@@ -109,8 +111,8 @@ func (sim *simulator) retireOldSecrets(d Decision) []string {
 
 	when := "two hours after that reconcile"
 	s, ok := sim.Secret(TokenSecret, sim.C)
-	marked := ok && s.Marked
-	if marked && !s.Expires.IsZero() {
+	hasExpiry := ok && s.Marked
+	if hasExpiry && !s.Expires.IsZero() {
 		when = "at " + s.Expires.UTC().Format(time.RFC3339)
 	}
 
@@ -128,15 +130,15 @@ func (sim *simulator) updateWorkload(d Decision, writesPayloadOrVersion bool) st
 	cleanupNote := ""
 	if writesPayloadOrVersion {
 		abandoned := sim.deployedAhead() && sim.deployedHash() != d.Effective
-		cleanedUp := abandoned && sim.Janitor
-		if cleanedUp && isKnownValue(sim.deployedHash()) {
+		secretsGetCleanedUp := abandoned && sim.Janitor
+		if secretsGetCleanedUp && isKnownValue(sim.deployedHash()) {
 			cleanupNote = "; secret cleanup expires the secrets of " + sim.D + ", which no node gets any more"
 		}
 
 		sim.D = d.Effective
 		sim.DV = sim.V
 		sim.InProgress = sim.R
-		if sim.Generation == GenerationC {
+		if sim.Generation == GenerationC { // only the newest operator design records it on the workload
 			sim.Target = sim.R
 		}
 	}
@@ -164,7 +166,7 @@ func (sim *simulator) recordCompletion() string {
 	sim.CompletedKey = true
 
 	sim.C = sim.D
-	if sim.Generation == GenerationA {
+	if sim.Generation == GenerationA { // the oldest operator design, which has no rollout hash
 		sim.C = sim.H
 	} else {
 		sim.Baseline = sim.Rw

@@ -1,31 +1,31 @@
 package nodepool
 
-// gates returns, for each kind of change, whether it makes the operator write the workload (the
-// MachineDeployment or MachineSet) in this world, which is one guess at its unknown inputs. reference
-// is the workload's bootstrap.dataSecretName. Like the operator's propagateVersionAndTemplate, it
-// skips a write that would change nothing: all gates are then No.
-func (w *possibleWorld) gates(reference, pool string) Gates {
+// workloadWrites returns the Gates: for each kind of change, whether it makes the operator write the
+// workload (the MachineDeployment or MachineSet) in this world, which is one guess at its unknown
+// inputs. reference is the workload's bootstrap.dataSecretName. Like the operator's
+// propagateVersionAndTemplate, it skips a write that would change nothing: all gates are then No.
+func (w *possibleWorld) workloadWrites(reference, pool string) Gates {
 	if !w.hasRolloutHash() {
-		return w.singleHashGates(reference, pool)
+		return w.singleHashWorkloadWrites(reference, pool)
 	}
 
 	hasPayload := w.Workload && reference == SecretName(UserDataSecret, pool, w.Effective)
-	if hasPayload && !w.versionChanged() {
+	if hasPayload && !w.workloadLacksRequestedVersion() {
 		return Gates{Version: No, Config: No, Revert: No}
 	}
 
 	return Gates{
-		Version: AnswerOf(w.versionChanged()),
+		Version: AnswerOf(w.workloadLacksRequestedVersion()),
 		Config:  AnswerOf(w.rolloutConfigChanged()),
 		Revert:  AnswerOf(w.requestChanged()),
 	}
 }
 
-// singleHashGates returns the gates of operator generation A, which writes the workload exactly when it
-// does not reference the current payload. The payload's hash includes the version.
-func (w *possibleWorld) singleHashGates(reference, pool string) Gates {
+// singleHashWorkloadWrites returns the gates of operator generation A, which writes the workload exactly
+// when it does not reference the current payload. The payload's hash includes the version.
+func (w *possibleWorld) singleHashWorkloadWrites(reference, pool string) Gates {
 	writes := reference != SecretName(UserDataSecret, pool, w.currentHash())
-	return Gates{Version: AnswerOf(writes && w.versionChanged()), Config: AnswerOf(writes), Revert: No}
+	return Gates{Version: AnswerOf(writes && w.workloadLacksRequestedVersion()), Config: AnswerOf(writes), Revert: No}
 }
 
 func uniformGates(a Answer) Gates {
@@ -47,9 +47,9 @@ func commonGates(p *Pool, possible []*possibleWorld) Gates {
 	}
 	var out Gates
 	for _, w := range possible {
-		out = out.merge(w.gates(bootstrapReference(p, w), p.Name))
+		out = out.merge(w.workloadWrites(bootstrapReference(p, w), p.Name))
 	}
-	out.PlatformTemplate = templateGate(p)
+	out.PlatformTemplate = willSwitchTemplate(p)
 	return out
 }
 
@@ -64,9 +64,9 @@ func bootstrapReference(p *Pool, w *possibleWorld) string {
 	return SecretName(UserDataSecret, p.Name, w.deployedHash())
 }
 
-// templateGate returns whether the machine template is about to be switched. The template's name has a
-// hash that cannot be computed from outside, so the target is read from the condition's message.
-func templateGate(p *Pool) Answer {
+// willSwitchTemplate returns whether the machine template is about to be switched. The template's name
+// has a hash that cannot be computed from outside, so the target is read from the condition's message.
+func willSwitchTemplate(p *Pool) Answer {
 	c, ok := p.Current(UpdatingTemplate)
 	if !ok {
 		if _, current := p.Current(UpdatingConfig); current && !p.isPausedOrBlocked() { // the last reconcile reported no change

@@ -89,7 +89,7 @@ func detectOperatorFromPool(p *Pool) Operator {
 
 	_, updating := p.Conditions.Get(UpdatingConfig)
 	reconciled := updating && p.wasReconciled()
-	if reconciled && p.lastStop().ReportsUpdates() {
+	if reconciled && p.stepOfLastFailure().ReportsUpdates() {
 		return Operator{GenerationA, "the pool is reconciled, but has no rollout baseline or ConfigUpdatePending condition"}
 	}
 	return Operator{GenerationUnknown, "no annotation or condition identifies the operator"}

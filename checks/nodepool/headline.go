@@ -11,10 +11,10 @@ import (
 // state means, the health of the machines, and how recent this information is.
 func (p *Pool) Headline() string {
 	text := p.stateSentence()
-	if b, ok := p.Blocked(); ok && b.Holds() {
-		text = "Blocked: " + b.String() + ", and nothing rolls until the cause is fixed. After that: " + text
+	if block, ok := p.Blocked(); ok && block.Holds() { // it will stop the next reconcile too
+		text = "Blocked: " + block.String() + ", and nothing rolls until the cause is fixed. After that: " + text
 	} else if ok {
-		text = "T" + b.String()[1:] + "; the pool has been edited since, so the next reconcile may succeed. " + text
+		text = "T" + block.String()[1:] + "; the pool has been edited since, so the next reconcile may succeed. " + text // capitalized
 	}
 
 	text = strings.TrimSpace(text + " " + health.Headline(p.Health().Assessment))
@@ -48,7 +48,7 @@ func (p *Pool) stateSentence() string {
 	case Undetermined:
 		return p.undeterminedSentence()
 	case Deleting:
-		return "" // the assessment says it
+		return "" // Headline adds the health assessment, which describes the deletion
 	case Unsupported:
 		return "The operator uses a newer architecture that rollout-pin does not support."
 	}
@@ -104,7 +104,9 @@ func (p *Pool) upgradeText() string {
 }
 
 // rolloutSentence describes a requested change. WillWrite is whether the next reconcile updates the
-// workload, and Outdated whether the change has yet to complete.
+// workload (the pool's MachineDeployment or MachineSet), and Gates says which of its fields. Outdated
+// is whether the change has yet to complete. EffectiveHash names the payload that the operator
+// maintains.
 func (p *Pool) rolloutSentence() string {
 	targetPayload := hashText(p.EffectiveHash)
 	workloadLost := p.Hashes.Completed.Set() && p.WorkloadExists == No
@@ -149,13 +151,13 @@ func (p *Pool) rolloutSentence() string {
 
 // changeText names the kind of the requested change in parentheses, or returns "" if that is unclear.
 func (p *Pool) changeText() string {
-	nothingElse := p.Gates.Version == No && p.Gates.Config == No
+	keepsVersionAndConfig := p.Gates.Version == No && p.Gates.Config == No
 	switch {
 	case p.Gates.Version == Yes && p.Versions.Requested.Known:
 		return " (release " + p.Versions.Requested.Value + ")"
 	case p.Gates.Version == No && p.Gates.Config == Yes:
 		return " (configuration)"
-	case nothingElse && p.Gates.Revert == Yes:
+	case keepsVersionAndConfig && p.Gates.Revert == Yes:
 		return " (an earlier change was reverted)"
 	}
 	return ""

@@ -24,7 +24,8 @@ func (p *Pool) Health() *health.Report {
 }
 
 // healthInput collects the pool's objects, and what its rollout state implies, for the health
-// assessment.
+// assessment. That assessment looks for the earliest step that is overdue. Faults are the problems that
+// only this package can detect, and Holds are waits by design.
 func (p *Pool) healthInput() health.Input {
 	in := health.Input{
 		Now:       p.Params.Now,
@@ -40,12 +41,12 @@ func (p *Pool) healthInput() health.Input {
 		Work:        p.pendingWork(),
 		Paused:      p.Paused(),
 		InputEdited: p.inputEditedAt,
-		Holds:       p.intendedWaits(),
-		Ignore:      p.conditionsWithOwnRules(),
+		Holds:       p.waitsByDesign(),
+		Ignore:      p.conditionTypesReportedByHazards(),
 		Faults:      slices.Concat(p.operatorFaults(), bootFaults(p), completionFaults(p)),
 		Owed:        p.awaitedOperatorStep(), // a fault only if it takes too long
 	}
-	if p.Automated {
+	if p.Automated { // the operator manages machines on this platform
 		in.Manager = health.MachineSets
 		in.Counts = p.machineCounts()
 	}
@@ -111,17 +112,17 @@ func (p *Pool) hasAllMachines() bool {
 	return p.Has.Machines
 }
 
-// conditionsWithOwnRules returns the condition types that the generic assessment must ignore. Their
-// meaning depends on the state of the payloads, so rules of package hazards report them.
-func (p *Pool) conditionsWithOwnRules() []string {
+// conditionTypesReportedByHazards returns the condition types that the generic assessment must ignore.
+// Their meaning depends on the state of the payloads, so rules of package hazards report them.
+func (p *Pool) conditionTypesReportedByHazards() []string {
 	out := append(slices.Clone(conditions.ReconcileStoppingTypes), ReachedIgnition)
-	if p.payloadConditionHasOwnRule() {
+	if p.hazardsReportPayloadCondition() {
 		out = append(out, ValidPayload)
 	}
 	return out
 }
 
-func (p *Pool) payloadConditionHasOwnRule() bool {
+func (p *Pool) hazardsReportPayloadCondition() bool {
 	c, _ := p.Conditions.Get(ValidPayload)
 	// An operator that defers a payload still looks for its token Secret, and reports NotFound.
 	mayBeDeferred := c.Reason == "NotFound" && p.Operator.Value != GenerationA
@@ -137,7 +138,7 @@ func (p *Pool) isPayloadCertain() bool { return p.EffectiveHash != "" && p.State
 
 // isNew reports whether the pool is getting its first machines, which the operator also
 // reports as an update.
-func (p *Pool) isNew() bool { return p.Hashes.Completed.Absent() && conditionsShowUpdate(p) }
+func (p *Pool) isNew() bool { return p.Hashes.Completed.Absent() && conditionsShowAnyUpdate(p) }
 
 // InvalidPayload returns the ValidGeneratedPayload condition if it is current and reports an invalid
 // configuration. The rejected payload has a token Secret, so the operator needs it in every state.
@@ -161,7 +162,7 @@ func (p *Pool) pendingWork() health.Work {
 		return health.NoWork
 	case p.isNew() && rollout.Complete != Yes: // first machines replace nothing
 		return health.Scaling
-	case conditionsShowUpdate(p), p.Rolls() == Yes && !p.onlyScales():
+	case conditionsShowAnyUpdate(p), p.Rolls() == Yes && !p.onlyScales():
 		return health.Rollout
 	case rollout.Complete == No:
 		return health.Scaling
@@ -261,9 +262,8 @@ func (p *Pool) inPlaceProgress() (total, updated int, found bool) {
 	return 0, 0, false
 }
 
-// intendedWaits returns the waits by design: a pause, and outdated machines under the OnDelete
-// strategy.
-func (p *Pool) intendedWaits() []health.Hold {
+// waitsByDesign returns the pool's holds: a pause, and outdated machines under the OnDelete strategy.
+func (p *Pool) waitsByDesign() []health.Hold {
 	var out []health.Hold
 	if p.Paused() {
 		pause := health.Condition{Reason: "Paused", Message: "it is paused (spec.pausedUntil is " + p.Object.Find("spec", "pausedUntil").Text() + ")"}
@@ -311,6 +311,8 @@ func (p *Pool) operatorFaults() []health.Fault {
 	return out
 }
 
+// fault converts a condition that stops the operator. If the pool was edited since (Over), the fault is
+// advisory: it is reported (as Quoted), but does not change the pool's health.
 func (b Block) fault(pool *model.Object) health.Fault {
 	c := health.Condition(b.Condition)
 	f := health.Fault{

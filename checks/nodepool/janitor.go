@@ -40,8 +40,8 @@ func janitorWorksOnAWS(p *Pool) Answer {
 	return AnswerOf(order >= 0)
 }
 
-// ClusterRelease is the version that the janitor looks at: of the newest entry
-// of the version history, else of the release image. "" when not known.
+// ClusterRelease returns the HostedCluster's version as the janitor reads it: from the newest entry of
+// the version history, or else from the release image. It returns "" if that is unknown.
 func ClusterRelease(p *Pool) string {
 	for _, c := range []struct {
 		object  *model.Object

@@ -40,7 +40,7 @@ func (p *Pool) lastReconcileIsCurrent() bool {
 }
 
 func (p *Pool) readLastReconcile() {
-	p.silentStop = p.findSilentStop()
+	p.silentStop = p.findSilentStop() // a mistake that fails every reconcile but sets no condition
 	p.Pass = Pass{At: lastOperatorActivity(p)}
 	if lag := describeGenerationLag(p.Object); lag != "" {
 		p.Pass.PoolEdited = "the NodePool was edited after the operator's last reconcile: " + lag
@@ -51,8 +51,8 @@ func (p *Pool) readLastReconcile() {
 // describeGenerationLag returns a message if the object's generation is newer than all of its
 // conditions, or else "".
 func describeGenerationLag(o *model.Object) string {
-	if generation, seen := conditions.Generations(o, conditions.Of(o)); seen > 0 && generation > seen {
-		return fmt.Sprintf("it is at generation %d, but its conditions are for generation %d", generation, seen)
+	if generation, observedGeneration := conditions.Generations(o, conditions.Of(o)); observedGeneration > 0 && generation > observedGeneration {
+		return fmt.Sprintf("it is at generation %d, but its conditions are for generation %d", generation, observedGeneration)
 	}
 	return ""
 }
@@ -90,7 +90,7 @@ func PayloadFields() []string {
 // nothing leaves no trace, so an older edit counts as seen.
 const maxReactionTime = 30 * time.Minute
 
-func (p *Pool) mayBeUnseen(editedAt time.Time) bool {
+func (p *Pool) operatorMayNotHaveSeen(editedAt time.Time) bool {
 	return editedAt.After(p.Pass.At) && !p.Timer().Reached(editedAt.Add(maxReactionTime))
 }
 
@@ -107,13 +107,13 @@ func findUnseenInputEdit(p *Pool) (message string, at time.Time) {
 	}
 	if hc := p.HostedCluster; hc != nil {
 		for _, field := range payloadFields {
-			if t := conditions.FieldEditedAt(hc, slices.Concat([]string{"spec"}, field)...); p.mayBeUnseen(t) {
+			if t := conditions.FieldEditedAt(hc, slices.Concat([]string{"spec"}, field)...); p.operatorMayNotHaveSeen(t) {
 				return fmt.Sprintf(text, "HostedCluster "+hc.Name, t.Format(time.RFC3339)), t
 			}
 		}
 	}
 
-	if t := conditions.FieldEditedAt(p.Object, "metadata", "annotations", AnnotationProxyImage); p.mayBeUnseen(t) {
+	if t := conditions.FieldEditedAt(p.Object, "metadata", "annotations", AnnotationProxyImage); p.operatorMayNotHaveSeen(t) {
 		return fmt.Sprintf(text, "annotation "+AnnotationProxyImage, t.Format(time.RFC3339)), t
 	}
 
@@ -124,7 +124,7 @@ func findUnseenInputEdit(p *Pool) (message string, at time.Time) {
 				continue
 			}
 			createdAt := o.Get("metadata", "creationTimestamp").Time()
-			if t := slices.MaxFunc([]time.Time{conditions.FieldEditedAt(o, "data"), createdAt}, time.Time.Compare); p.mayBeUnseen(t) {
+			if t := slices.MaxFunc([]time.Time{conditions.FieldEditedAt(o, "data"), createdAt}, time.Time.Compare); p.operatorMayNotHaveSeen(t) {
 				return fmt.Sprintf(text, "ConfigMap "+o.Name, t.Format(time.RFC3339)), t
 			}
 		}

@@ -88,8 +88,8 @@ func (l *linker) Pool(o *model.Object) *Pool {
 	l.linkNamespace(p)
 	l.linkWorkload(p)
 	l.linkSecrets(p)
-	l.setCompleteness(p)
-	l.setAsideUnreadable(p)
+	l.recordWhichKindsAreComplete(p)
+	l.setAsideObjectsWithDuplicateKeys(p)
 	p.readLastReconcile()
 	return p
 }

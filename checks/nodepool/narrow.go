@@ -50,8 +50,8 @@ type worldIterator func(visit func(*World))
 // facts. If conditions contradict each other, it ignores them all.
 func narrow(all worldIterator, constraints []constraint) narrowing {
 	n := applyDroppingConflicts(all, constraints)
-	conditionsConflict := slices.ContainsFunc(n.conflicts, func(c constraint) bool { return c.kind == fromConditions && satisfiable(all, c) })
-	if !conditionsConflict {
+	conditionsContradictEachOther := slices.ContainsFunc(n.conflicts, func(c constraint) bool { return c.kind == fromConditions && satisfiable(all, c) })
+	if !conditionsContradictEachOther {
 		return n
 	}
 	withoutConditions := slices.DeleteFunc(slices.Clone(constraints), func(c constraint) bool { return c.kind == fromConditions })

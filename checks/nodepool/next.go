@@ -8,7 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// nextActions describes in sentences what the operator does next with an explained pool, in order.
+// nextActions describes in sentences what the operator does next with an explained pool, in order. The
+// workload is the pool's MachineDeployment or MachineSet, and EffectiveHash names the ignition payload
+// whose Secrets the operator maintains. Management-side content is what the operator adds to a payload.
 func nextActions(p *Pool) []string {
 	out := []string{}
 	if p.Paused() && !p.Deleting() {
@@ -17,7 +19,7 @@ func nextActions(p *Pool) []string {
 	if p.ClusterMissing() {
 		out = append(out, fmt.Sprintf("Every reconcile fails until HostedCluster %s/%s exists; then:", p.Namespace, p.ClusterName))
 	}
-	if b, ok := p.Blocked(); ok && b.Holds() {
+	if b, ok := p.Blocked(); ok && b.Holds() { // the failing condition will stop the next reconcile too
 		out = append(out, fmt.Sprintf("Every reconcile stops at condition %s (%s) until the cause is fixed; then:", b.Type, b.Reason))
 	}
 	out = append(out, p.Health().Advice()...)
@@ -165,11 +167,11 @@ func rolloutActions(p *Pool) []string {
 // WillWrite returns whether the next reconcile points the workload (the pool's MachineDeployment or
 // MachineSet) to another payload or version.
 func (p *Pool) WillWrite() Answer {
-	gates := []Answer{p.Gates.Version, p.Gates.Config, p.Gates.Revert}
+	writesField := []Answer{p.Gates.Version, p.Gates.Config, p.Gates.Revert}
 	switch {
-	case slices.Contains(gates, Yes):
+	case slices.Contains(writesField, Yes):
 		return Yes
-	case slices.Contains(gates, Unknown):
+	case slices.Contains(writesField, Unknown):
 		return Unknown
 	}
 	return No

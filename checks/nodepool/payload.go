@@ -30,14 +30,14 @@ func examinePayload(p *Pool) {
 		if !ok {
 			continue
 		}
-		examined, content := p.examine(s)
+		examined, content := p.checkPayloadHash(s)
 		p.Payload.Examined = append(p.Payload.Examined, examined)
 		if content != nil {
 			payloadsByHash[hash] = content
 		}
 	}
 
-	p.verifyPayload()
+	p.summarizeVerification()
 	p.comparePayloads(payloadsByHash)
 	p.Payload.Notes = append(hashNotes(p), userDataNotes(p)...)
 }
@@ -52,9 +52,9 @@ func distinctNonEmpty(list ...string) []string {
 	return lists.Distinct(lists.Filter(list, func(text string) bool { return text != "" }))
 }
 
-// verifyPayload copies the result of the first readable payload that is in use to p.Payload. The
-// completed payload is examined only for comparisons.
-func (p *Pool) verifyPayload() {
+// summarizeVerification copies to p.Payload the result for the first readable payload that is in use.
+// Without one, it records why a payload could not be read.
+func (p *Pool) summarizeVerification() {
 	result := &p.Payload
 	for _, examined := range result.Examined {
 		if examined.State == payload.Readable && p.InUse(examined.Secret) {
@@ -72,8 +72,9 @@ func (p *Pool) verifyPayload() {
 	}
 }
 
-// examine recomputes the hash of one token secret.
-func (p *Pool) examine(s *Secret) (Examined, *payload.Payload) {
+// checkPayloadHash recomputes the hash of a token Secret's payload, and compares it with the hash in
+// the Secret's name. It also returns the payload, or nil if that is unreadable.
+func (p *Pool) checkPayloadHash(s *Secret) (Examined, *payload.Payload) {
 	content, state := payload.Read(s.Object)
 	examined := Examined{Secret: s, State: state, Verified: Unknown}
 	if state != payload.Readable {
@@ -121,12 +122,13 @@ func (e *Examined) verify(hashInName, configHash payload.Hash, variants []payloa
 }
 
 // suffixInputs collects the values that the operator hashes after the machine configuration, such as
-// the release and the pull secret's name. If it cannot, missing says why.
+// the release and the pull secret's name. runc is whether the payload selects that container runtime.
+// If a value is not available, missing says why.
 func (p *Pool) suffixInputs(s *Secret, runc bool) (in payload.Inputs, missing string) {
 	if p.HostedCluster == nil {
 		return in, "the hash includes names from HostedCluster " + p.ClusterName + ", which is not in the input"
 	}
-	if ContentCounts(p.Object) {
+	if ContentCounts(p.Object) { // its hashes also cover the contents of trust bundles
 		return in, "the NodePool's hash version is not v1, and its formula is unknown"
 	}
 
@@ -178,8 +180,8 @@ func (p *Pool) otherNames(gk model.GroupKind, currentName func(payload.Cluster) 
 	return out[:min(len(out), maxNames)]
 }
 
-// comparePayloads compares the payload that nodes run with the one that they get. The former is the
-// deployed payload or, once the rollout has started, the completed one.
+// comparePayloads compares the payload that nodes run with the one that they will get (EffectiveHash).
+// They run the one that the workload references or, once the rollout has started, the completed one.
 func (p *Pool) comparePayloads(payloadsByHash map[string]*payload.Payload) {
 	from := p.Hashes.Deployed.Value
 	to := p.EffectiveHash

@@ -10,9 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// hashNotes returns what the pool's hashes show without any Secret. A payload hash covers the machine
-// configuration followed by a suffix that is known from the HostedCluster. The hash function is
-// reversible, so removing the suffix gives the hash of the machine configuration.
+// hashNotes returns remarks for the report on what the pool's hashes show without any Secret. A payload
+// hash covers the machine configuration, followed by a suffix of values from the HostedCluster. The
+// hash function is reversible, so Suffix.Config can strip the suffix to get the hash of the
+// configuration alone. Operator builds differ in that suffix: each payload.Variant is one known formula
+// for it.
 func hashNotes(p *Pool) []string {
 	if p.HostedCluster == nil || p.Ended() {
 		return nil
@@ -47,7 +49,7 @@ func userDataNotes(p *Pool) []string {
 		if u.TargetHash != "" && u.TargetHash != u.Secret.Hash {
 			out = append(out, u.Secret.Name+" asks the ignition server for payload "+u.TargetHash+", not for the one in its name")
 		}
-		if !u.Pool {
+		if !u.Pool { // its content does not name this pool
 			out = append(out, u.Secret.Name+" does not name "+p.ID()+" as its pool")
 		}
 	}
@@ -57,7 +59,7 @@ func userDataNotes(p *Pool) []string {
 // Formulas returns the possible hash suffixes for a release and the HostedCluster's current
 // configuration. It returns nil if the pool's hash scheme is not known.
 func (p *Pool) Formulas(version string) []payload.Variant {
-	if ContentCounts(p.Object) {
+	if ContentCounts(p.Object) { // its hashes also cover the contents of trust bundles
 		return nil
 	}
 
@@ -112,14 +114,14 @@ func (p *Pool) deployedNote(completed payload.Hash, variants []payload.Variant, 
 
 // otherReleaseNotes names the token Secrets whose hash is that of the completed machine configuration
 // in the requested or deployed release.
-func (p *Pool) otherReleaseNotes(completed payload.Hash, from payload.Suffix) []string {
+func (p *Pool) otherReleaseNotes(completed payload.Hash, completedSuffix payload.Suffix) []string {
 	releaseByHash := map[string]string{}
 	for _, version := range []string{p.Versions.Requested.Value, p.Versions.Deployed.Value} {
-		if version == "" || version == from.Version {
+		if version == "" || version == completedSuffix.Version {
 			continue
 		}
-		if to := p.Formulas(version); len(to) > 0 {
-			releaseByHash[payload.Predict(completed, from, to[0].Suffix).String()] = version
+		if variants := p.Formulas(version); len(variants) > 0 {
+			releaseByHash[payload.Predict(completed, completedSuffix, variants[0].Suffix).String()] = version
 		}
 	}
 

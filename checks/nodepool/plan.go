@@ -37,7 +37,7 @@ func (p *Pool) rolloutStage() health.Stage {
 		return health.StageUnknown
 	case switchesPayload && p.State != Undetermined:
 		return health.AboutToBegin
-	case p.onlyScales() && !conditionsShowUpdate(p):
+	case p.onlyScales() && !conditionsShowAnyUpdate(p):
 		return health.NoRollout
 	case p.Rollout.Active == Yes:
 		return health.Running

@@ -158,12 +158,12 @@ func (p *Pool) Fresh(c Condition) bool {
 // alone.
 func (p *Pool) Current(typ string) (Condition, bool) {
 	c, ok := p.Conditions.Get(typ)
-	stop := p.lastStop()
+	failedStep := p.stepOfLastFailure()
 
 	switch {
-	case !ok, !p.Fresh(c), !stop.ReportsUpdates():
+	case !ok, !p.Fresh(c), !failedStep.ReportsUpdates(): // missing, stale, or no reconcile gets far enough
 		return Condition{}, false
-	case stop != reconcile.None && slices.Contains(conditionsSkippedByPause, typ):
+	case failedStep != reconcile.None && slices.Contains(conditionsSkippedByPause, typ):
 		return Condition{}, false
 	case typ != UpdatingVersion && p.Pass.InputEdited != "":
 		return Condition{}, false

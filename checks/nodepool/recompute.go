@@ -10,8 +10,9 @@ import (
 
 // computeRolloutHash computes the current rollout hash (the hash of what users request) from readable
 // ignition payloads, if possible. Operator builds differ in their formula, so it first calibrates: it
-// looks for the formula that turns the completed payload into the baseline, which is the rollout hash
-// that the pool records for it.
+// looks for the formula that turns the payload of the last completed rollout into the rollout hash that
+// the pool recorded then (the baseline). It then applies that formula to the requested payload. The API
+// server proxy's manifest, which the operator adds, is left out of both (HashWithoutProxy).
 func computeRolloutHash(p *Pool) {
 	if p.Hashes.Rollout.Known || !p.Versions.Requested.Set() {
 		return
@@ -32,18 +33,18 @@ func computeRolloutHash(p *Pool) {
 	}
 
 	calibration := payload.Calibrate(completedPayload.HashWithoutProxy(), in, baseline, nil)
-	wantedToken, wanted := p.findRequestedPayload(calibration, in, completedToken, completedPayload)
-	if wanted == nil {
+	requestedToken, requestedPayload := p.findRequestedPayload(calibration, in, completedToken, completedPayload)
+	if requestedPayload == nil {
 		return
 	}
 
-	in, err = p.rolloutInputs(p.Versions.Requested.Value, wanted)
+	in, err = p.rolloutInputs(p.Versions.Requested.Value, requestedPayload)
 	if err != nil {
 		return
 	}
-	if h, ok := calibration.Hash(wanted.HashWithoutProxy(), in); ok {
+	if h, ok := calibration.Hash(requestedPayload.HashWithoutProxy(), in); ok {
 		p.Hashes.Rollout = knownFact(h.String(), fmt.Sprintf(
-			"computed from the payload of %s with the formula that turns %s into the recorded baseline", wantedToken.Name, completedToken.Name))
+			"computed from the payload of %s with the formula that turns %s into the recorded baseline", requestedToken.Name, completedToken.Name))
 	}
 }
 
@@ -88,9 +89,9 @@ func (p *Pool) findRequestedPayload(calibration payload.Calibration, in payload.
 	return nil, nil
 }
 
-// AppendedEndpoint returns the API endpoint that, when appended, turns an explained pool's baseline
-// into its rollout hash. If there is one, the operator's formula has changed and the configuration has
-// not.
+// AppendedEndpoint detects an operator upgrade that added the API endpoint to the hash formula, without
+// any change of configuration. It returns the endpoint that, when appended to the hashed text, turns
+// the rollout hash of the last completion (the baseline) into the current one.
 func (p *Pool) AppendedEndpoint() (string, bool) {
 	baseline, hasBaseline := payload.ParseHash(p.Hashes.RolloutBaseline.Value)
 	wanted, hasWanted := payload.ParseHash(p.Hashes.RolloutWithoutVersion.Value)

@@ -8,7 +8,7 @@ import "slices"
 func (sp secretPredictor) outcomeWithoutJanitor(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
 	case s.hasHash(w.deployedHash()):
-		return sp.outcomeOfDeployed(w)
+		return sp.outcomeOfUnmaintainedDeployed(w)
 	case sp.isReferenced(s):
 		return secretOutcome{Kept, "", "a Machine or MachineSet references it, and secret cleanup does not run on this platform"}
 	case isKeptByJanitor(s, w):
@@ -22,7 +22,7 @@ func (sp secretPredictor) outcomeWithoutJanitor(s secretRef, w *possibleWorld) s
 func (sp secretPredictor) outcomeWithJanitor(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
 	case s.hasHash(w.deployedHash()) && isKeptByJanitor(s, w):
-		return sp.outcomeOfDeployed(w)
+		return sp.outcomeOfUnmaintainedDeployed(w)
 	case isKeptByJanitor(s, w):
 		return secretOutcome{Kept, "", "secret cleanup keeps this hash"}
 	case s.role == TokenSecret:

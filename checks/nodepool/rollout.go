@@ -16,7 +16,7 @@ func readRollout(p *Pool) Rollout {
 	}
 
 	c := p.Workload.Counters
-	if conditions.AnyKubeletDiffers(p.Workload.Object) {
+	if conditions.AnyKubeletDiffers(p.Workload.Object) { // Cluster API's own counter is then wrong
 		c.Updated = p.countUpdatedByTemplate()
 		c.NativeUpdated = c.Updated
 	}
@@ -25,6 +25,7 @@ func readRollout(p *Pool) Rollout {
 	r.Total = c.Total
 	r.Updated = c.Updated
 	r.Available = c.Available
+	// The native counters are those in status.v1beta2 of a v1beta1 object.
 	if c.HasNative && c.NativeUpdated != nil {
 		r.Updated = c.NativeUpdated
 	}
@@ -91,8 +92,8 @@ func isRolloutActive(p *Pool, r Rollout) Answer {
 	}
 
 	hashes := p.Hashes
-	targetCompleted := hashes.deployedIsCompleted() && hashes.InProgress.Absent()
-	if p.UpgradeType == "InPlace" || !targetCompleted {
+	deployedPayloadHasCompleted := hashes.deployedIsCompleted() && hashes.InProgress.Absent()
+	if p.UpgradeType == "InPlace" || !deployedPayloadHasCompleted {
 		return Yes
 	}
 	return AnswerOf(!r.allUpdated())
@@ -114,9 +115,9 @@ func (p *Pool) inferRolloutFromConditions() {
 		return
 	}
 	if !p.Hashes.Completed.Set() {
-		return
+		return // a new pool's first machines are not a rollout
 	}
-	if c, _ := p.Current(UpdatingTemplate); c.True() || conditionsShowUpdate(p) {
+	if c, _ := p.Current(UpdatingTemplate); c.True() || conditionsShowAnyUpdate(p) {
 		p.Rollout.Active = Yes
 	}
 

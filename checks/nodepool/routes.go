@@ -44,7 +44,7 @@ func statesByLikelihood(p *Pool) []State {
 	hashes := p.Hashes
 	rolling := hashes.Completed.Known && hashes.deployedAhead()
 	if !hashes.Deployed.Known {
-		rolling = conditionsShowUpdate(p)
+		rolling = conditionsShowAnyUpdate(p)
 	}
 
 	if rolling {

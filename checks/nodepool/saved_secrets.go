@@ -70,7 +70,9 @@ func completedIsRetired(token *Secret) constraint {
 	return constraint{
 		source: "token secret " + token.Name + " has an expiry annotation",
 		inputs: []string{"H"}, kind: circumstantial,
-		allows: func(w *World) bool { return !w.deployedAhead() || decideWithoutPath(w).Effective != token.Hash },
+		allows: func(w *World) bool {
+			return !w.deployedAhead() || decideWithoutPath(w).Effective != token.Hash
+		},
 	}
 }
 

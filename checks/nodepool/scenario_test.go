@@ -72,7 +72,7 @@ func TestScenarios(t *testing.T) {
 			if tt.name == "workload without reference" {
 				return // what such a reference would be compared with is not public
 			}
-			assert.Equal(t, tt.gates, gateLetters((&possibleWorld{w, d}).gates(ref, "p")))
+			assert.Equal(t, tt.gates, gateLetters((&possibleWorld{w, d}).workloadWrites(ref, "p")))
 		})
 	}
 }

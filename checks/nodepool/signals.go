@@ -37,26 +37,27 @@ func (w *World) deployedAhead() bool { return w.deployedHash() != w.completedHas
 // deployedIsCompleted reports whether a payload is deployed, and has completed.
 func (w *World) deployedIsCompleted() bool { return w.deployedHash() != "" && !w.deployedAhead() }
 
-// versionPending reports whether the requested release is not the one in status.version.
-func (w *World) versionPending() bool { return w.V != w.S }
+// versionNotCompleted reports whether the requested release is not the one in status.version.
+func (w *World) versionNotCompleted() bool { return w.V != w.S }
 
-// versionChanged reports whether the workload lacks the requested release.
-func (w *World) versionChanged() bool { return w.DV != w.V }
+// workloadLacksRequestedVersion is also true for a workload that names no release.
+func (w *World) workloadLacksRequestedVersion() bool { return w.DV != w.V }
 
-// deployedVersionDiffers is versionChanged for a workload that names a release.
-func (w *World) deployedVersionDiffers() bool { return w.DV != "" && w.versionChanged() }
+// workloadHasOtherVersion reports whether the workload names a release other than the requested one.
+func (w *World) workloadHasOtherVersion() bool {
+	return w.DV != "" && w.workloadLacksRequestedVersion()
+}
 
-func (w *World) rolloutInProgress() bool { return w.deployedAhead() || w.versionPending() }
+func (w *World) rolloutInProgress() bool { return w.deployedAhead() || w.versionNotCompleted() }
 
-// awaitsFirstBaseline reports whether the operator has yet to record the pool's first baseline (completed rollout
-// hash).
+// awaitsFirstBaseline reports whether the pool has no baseline (the Rw of its last completion) yet.
 func (w *World) awaitsFirstBaseline() bool { return w.hasRolloutHash() && w.Baseline == "" }
 
 // rolloutConfigChanged reports whether the requested configuration differs from the baseline.
 func (w *World) rolloutConfigChanged() bool { return w.Baseline != "" && w.Rw != w.Baseline }
 
 // isUpdating reports whether UpdatingVersion or UpdatingConfig is True.
-func (w *World) isUpdating() bool { return w.versionPending() || w.rolloutConfigChanged() }
+func (w *World) isUpdating() bool { return w.versionNotCompleted() || w.rolloutConfigChanged() }
 
 // recordedRequest is the operator's inProgress: the rollout hash for which the last rollout was started.
 // Generation C trusts the workload first, so that a lost patch of the pool does not matter.
@@ -72,9 +73,9 @@ func (w *World) requestRecorded() bool { return w.recordedRequest() != "" }
 // requestChanged is the operator's revertPending: the spec no longer gives the recorded rollout hash.
 func (w *World) requestChanged() bool { return w.requestRecorded() && w.R != w.recordedRequest() }
 
-// cleanupOutdated reports whether a reconcile retires the Secrets of the completed payload. Until the
-// pool has a baseline, it spares them while the workload references them.
-func (w *World) cleanupOutdated(outdated bool) bool {
+// retiresCompletedSecrets reports whether the operator's cleanupOutdated retires the Secrets of the
+// completed payload. Until the pool has a baseline, it spares them while the workload references them.
+func (w *World) retiresCompletedSecrets(outdated bool) bool {
 	if !outdated || w.completedHash() == "" {
 		return false
 	}

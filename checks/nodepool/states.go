@@ -99,7 +99,7 @@ func rolloutState(w *World, ask recorder) State {
 	}
 
 	// A payload of another release is never kept. Generation B lacks this step.
-	if w.Generation != GenerationB && ask(AskVersionDiffers, w.deployedVersionDiffers()) {
+	if w.Generation != GenerationB && ask(AskVersionDiffers, w.workloadHasOtherVersion()) {
 		if ask(AskDeployedAhead, w.deployedAhead()) {
 			return SupersededRollout
 		}
@@ -127,7 +127,7 @@ func rolloutState(w *World, ask recorder) State {
 
 // singleHashState is the state under generation A, where any new payload rolls.
 func singleHashState(w *World, outdated bool, ask recorder) State {
-	if !ask(AskTargetDeployed, w.atTarget()) {
+	if !ask(AskTargetDeployed, w.workloadNeedsNoWrite()) {
 		return WillRoll
 	}
 	if ask(AskRolloutInProgress, outdated || w.Moving) {

@@ -6,8 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 )
 
-// findSilentStop looks for a stop (a mistake that fails every reconcile at some step) that sets no
-// condition.
+// findSilentStop returns the first stop that no condition reports, or the zero Stop. A reconcile is a
+// fixed sequence of steps, and a stop is a mistake that fails every reconcile at one of them.
 func (p *Pool) findSilentStop() reconcile.Stop {
 	if p.Deleting() || hasDuplicateKeys(p.Object) {
 		return reconcile.Stop{}
@@ -24,8 +24,8 @@ func (p *Pool) findSilentStop() reconcile.Stop {
 	return reconcile.Stop{}
 }
 
-// lastStop is the step at which the last reconcile failed.
-func (p *Pool) lastStop() reconcile.Step {
+// stepOfLastFailure returns the earliest step at which the last reconcile failed, or reconcile.None.
+func (p *Pool) stepOfLastFailure() reconcile.Step {
 	step := p.silentStop.Step
 	for _, c := range p.Conditions.Blocking() {
 		step = reconcile.First(step, reconcile.StepOf(c.Type, c.Message))
@@ -33,9 +33,9 @@ func (p *Pool) lastStop() reconcile.Step {
 	return step
 }
 
-// nextStop returns the earliest step at which the next reconcile stops, and why: a mistake that sets no
-// condition (silentStop), a failing condition, or a pause.
-func (p *Pool) nextStop() reconcile.Stop {
+// whereNextReconcileStops returns the earliest step at which the next reconcile stops, and why: a mistake
+// that sets no condition (silentStop), a failing condition, or a pause.
+func (p *Pool) whereNextReconcileStops() reconcile.Stop {
 	stops := []reconcile.Stop{p.silentStop}
 	if block, _ := p.Blocked(); block.Holds() { // it is not corrected yet
 		stops = append(stops, reconcile.Stop{Step: reconcile.StepOf(block.Type, block.Message), Message: "condition " + block.Type + " stops the operator"})
@@ -55,7 +55,7 @@ func (p *Pool) nextStop() reconcile.Stop {
 
 // isPausedOrBlocked reports whether a pause or a failure kept the last reconcile from writing the
 // workload.
-func (p *Pool) isPausedOrBlocked() bool { return p.Paused() || p.lastStop() != reconcile.None }
+func (p *Pool) isPausedOrBlocked() bool { return p.Paused() || p.stepOfLastFailure() != reconcile.None }
 
 func (p *Pool) silentStopFault() health.Fault {
 	message := p.silentStop.Message + ", so every reconcile fails"

@@ -24,16 +24,20 @@ func predictSecrets(p *Pool, possible []*possibleWorld) []Verdict {
 	return out
 }
 
-// secretPredictor predicts what happens to a pool's Secrets. Three payload hashes matter: the effective
-// one (whose Secrets the operator maintains), the deployed one (which the workload references) and the
-// completed one (which last reached all nodes).
+// secretPredictor predicts what happens to a pool's Secrets, which is their Fate. Three payload hashes
+// matter: the effective one (whose Secrets the operator maintains), the deployed one (which the
+// workload references) and the completed one (which last reached all nodes). A secretRef names a
+// Secret; its field observed is nil if the input lacks it. Has.Secrets is true if the input has all
+// Secrets.
 type secretPredictor struct {
 	*Pool
 	// stop is the step at which the next reconcile ends.
 	stop reconcile.Stop
 }
 
-func newSecretPredictor(p *Pool) secretPredictor { return secretPredictor{Pool: p, stop: p.nextStop()} }
+func newSecretPredictor(p *Pool) secretPredictor {
+	return secretPredictor{Pool: p, stop: p.whereNextReconcileStops()}
+}
 
 // verdict merges a Secret's outcomes in all possible worlds. If they differ, it lists each as a
 // possibility.
@@ -63,12 +67,12 @@ func (sp secretPredictor) verdict(s secretRef, possible []*possibleWorld) Verdic
 		}
 	}
 
-	v.Because = append(v.Because, sp.remarks(s)...)
+	v.Because = append(v.Because, sp.reasonsInEveryWorld(s)...)
 	return v
 }
 
-// remarks returns the reasons that apply in every world.
-func (sp secretPredictor) remarks(s secretRef) []string {
+// reasonsInEveryWorld returns the reasons that apply in every world.
+func (sp secretPredictor) reasonsInEveryWorld(s secretRef) []string {
 	var out []string
 	if s.observed == nil && !sp.Has.Secrets {
 		out = append(out, "expected, not observed: the input does not contain all secrets of "+sp.ControlPlaneNamespace)
@@ -159,37 +163,38 @@ func (sp secretPredictor) outcomeOfEffective(s secretRef, w *possibleWorld) secr
 // outcomeIfAbsent handles a Secret of the deployed or completed hash that the input lacks. Unless the
 // input has all Secrets, it assumes that the Secret exists.
 func (sp secretPredictor) outcomeIfAbsent(s secretRef, w *possibleWorld) secretOutcome {
-	ofWorkload := s.hasHash(w.deployedHash())
-	ofCompletion := s.hasHash(w.completedHash())
+	ofDeployedPayload := s.hasHash(w.deployedHash())
+	ofCompletedPayload := s.hasHash(w.completedHash())
 
 	switch {
-	case sp.Has.Secrets && ofWorkload:
+	case sp.Has.Secrets && ofDeployedPayload:
 		return secretOutcome{Missing, "", "the workload references this hash, but the secret does not exist and the effective hash differs"}
-	case sp.Has.Secrets && ofCompletion:
+	case sp.Has.Secrets && ofCompletedPayload:
 		return secretOutcome{Deleted, "", "it belongs to the completed hash and was already deleted"}
 	case sp.isRetiredByReconcile(s, w):
 		if outcome, removed := sp.outcomeOfRetired(s); removed {
 			return outcome
 		}
 		return secretOutcome{Kept, "", "this platform keeps user-data of the completed hash while machines may use it"}
-	case ofWorkload:
-		return sp.outcomeOfDeployed(w)
-	case ofCompletion && w.hasRolloutHash():
+	case ofDeployedPayload:
+		return sp.outcomeOfUnmaintainedDeployed(w)
+	case ofCompletedPayload && w.hasRolloutHash():
 		return secretOutcome{Kept, "", "secret cleanup keeps the completed hash"}
 	}
 	return secretOutcome{UnknownFate, "", "nothing requires it"}
 }
 
-// outcomeOfDeployed handles the workload's Secrets when another hash is the effective one.
-func (sp secretPredictor) outcomeOfDeployed(w *possibleWorld) secretOutcome {
+// outcomeOfUnmaintainedDeployed handles the workload's Secrets when another hash is the effective one.
+func (sp secretPredictor) outcomeOfUnmaintainedDeployed(w *possibleWorld) secretOutcome {
 	if w.State == SupersededRollout {
 		return secretOutcome{Kept, "", "the workload still references it; secret cleanup removes it once the workload is updated"}
 	}
 	return secretOutcome{Kept, "", "the workload references it, so it is kept, but the operator does not refresh it"}
 }
 
+// isRetiredByReconcile reports whether a requested change makes the operator expire or delete s.
 func (sp secretPredictor) isRetiredByReconcile(s secretRef, w *possibleWorld) bool {
-	return s.hasHash(w.completedHash()) && w.cleanupOutdated(w.Outdated)
+	return s.hasHash(w.completedHash()) && w.retiresCompletedSecrets(w.Outdated)
 }
 
 // outcomeOfRetired returns what a reconcile does to a Secret of the completed hash. removed is false

@@ -47,8 +47,8 @@ type machines struct {
 	Rewrite bool
 }
 
-// atTarget reports whether generation A has nothing to write to the workload.
-func (w *World) atTarget() bool {
+// workloadNeedsNoWrite reports whether generation A has nothing to write to the workload.
+func (w *World) workloadNeedsNoWrite() bool {
 	if w.None {
 		return w.currentIsCompleted()
 	}
@@ -96,7 +96,7 @@ func (w *World) outdatedChecks() [5]outdatedCause {
 		return [5]outdatedCause{{causeHash, !w.currentIsCompleted()}}
 	}
 
-	version := outdatedCause{causeVersion, w.versionPending()}
+	version := outdatedCause{causeVersion, w.versionNotCompleted()}
 	request := outdatedCause{causeRequest, w.requestChanged()}
 	newPool := outdatedCause{causeNew, w.awaitsFirstBaseline() && !w.CompletedKey}
 	baseline := outdatedCause{causeBaseline, w.rolloutConfigChanged()}
@@ -107,6 +107,6 @@ func (w *World) outdatedChecks() [5]outdatedCause {
 		return [5]outdatedCause{version, baseline, request}
 	}
 
-	deployed := outdatedCause{causeDeployed, w.Workload && w.deployedVersionDiffers()}
+	deployed := outdatedCause{causeDeployed, w.Workload && w.workloadHasOtherVersion()}
 	return [5]outdatedCause{deployed, request, newPool, version, baseline}
 }

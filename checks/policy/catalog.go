@@ -39,7 +39,9 @@ func Catalog(o Options) []Policy {
 	return []Policy{pins, headroom, machinePoolsPolicy(), rolloutsPolicy(o), nodePoolAnnotationsPolicy(o), nodePoolSecretsPolicy(o)}
 }
 
-// pinsPolicy validates pins: worker pools' own versions in a Cluster's topology.
+// pinsPolicy validates pins: worker pools' own versions in a Cluster's topology. In each Policy, When
+// has the match conditions, Limits refuse objects that are too large to evaluate, Beyond tells users
+// what is not checked, and Sample builds a request for measuring the CEL cost.
 func pinsPolicy(o Options) Policy {
 	return Policy{
 		Name: "pins", Title: "refuses invalid edits of worker version pins",

@@ -22,8 +22,8 @@ type comparison struct {
 	rolloutStarted bool
 	// hasAllMachines is true if the input has every Machine, so that no blocker was overlooked.
 	hasAllMachines bool
-	// providerVersion is the running version of a control plane without Machines, or "".
-	providerVersion string
+	// managedPlaneVersion is the running version of a control plane without Machines, or "".
+	managedPlaneVersion string
 	// providerIsUpdating is true if the provider has an unfinished update that no Machines show.
 	providerIsUpdating bool
 	// upToDate has the Machines and the MachineSet that have the desired spec. The rollout waits
@@ -32,10 +32,11 @@ type comparison struct {
 	// pendingVersion is the version change that the Cluster's topology has yet to write to the pool, or
 	// nil.
 	pendingVersion *Cause
-	// engineOnlyFields are the fields for which the built-in Cluster API release would replace
-	// machines, although the running one does not. engineOnlyMachines counts those machines.
-	engineOnlyFields   []string
-	engineOnlyMachines int
+	// fieldsOutdatedOnlyForEngine are the fields for which the engine (the Cluster API code built into
+	// this tool) would replace machines, although the running controllers do not. The next field counts
+	// those machines.
+	fieldsOutdatedOnlyForEngine   []string
+	machinesOutdatedOnlyForEngine int
 	// outdatedNewestObject is the newest MachineSet or Machine if even that is outdated, or else nil.
 	outdatedNewestObject *model.Object
 }
@@ -54,7 +55,7 @@ func statusCounter(o *model.Object, name string) *int {
 		return n
 	}
 	if o.GroupKind() == MachinePoolKind {
-		return new(limitedToNodes(o, *n))
+		return new(capAtReadyNodes(o, *n))
 	}
 	return n
 }
@@ -121,9 +122,9 @@ func availableCount(owner *model.Object, machines []*model.Object, n int) *int {
 
 func hasNode(m *model.Object) bool { return m.Get("status", "nodeRef", "name").Exists() }
 
-// exceedsTopologyLimit reports whether a condition has had its status for longer than a normal
+// isOlderThanTopologyLimit reports whether a condition has had its status for longer than a normal
 // step of a rollout takes.
-func (p *Pool) exceedsTopologyLimit(c health.Condition) bool {
+func (p *Pool) isOlderThanTopologyLimit(c health.Condition) bool {
 	return p.timer.Reached(c.Changed.Add(p.fleet.Clock.Limit(health.TopologyLimit)))
 }
 

@@ -33,9 +33,9 @@ const (
 )
 
 var (
-	deploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
-	inventoryKind  = model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}
-	crdKind        = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
+	deploymentKind         = model.GroupKind{Group: "apps", Kind: "Deployment"}
+	clusterctlProviderKind = model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}
+	crdKind                = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
 )
 
 const (
@@ -59,7 +59,8 @@ var providers = map[model.GroupKind]struct{ label, crd string }{
 }
 
 // detectControllers returns the release of the controller for a kind of pool, or nil if the input does
-// not show it.
+// not show it. It tries the user's option, the controller's Deployment, clusterctl's inventory and the
+// CRD.
 func (f *fleet) detectControllers(gk model.GroupKind) *Controllers {
 	provider, known := providers[gk]
 	if !known {
@@ -78,7 +79,7 @@ func (f *fleet) detectControllers(gk model.GroupKind) *Controllers {
 		}
 	}
 
-	for _, o := range f.List(inventoryKind, "") {
+	for _, o := range f.List(clusterctlProviderKind, "") {
 		if c := controllersOfRelease(o.Get("version").Text(), "Provider "+o.Namespace+"/"+o.Name); c != nil && o.Name == provider.label {
 			return c
 		}
@@ -124,7 +125,7 @@ func controllersOfRelease(release, basis string) *Controllers {
 	return &Controllers{Version: withVPrefix(release), Age: age, Basis: basis}
 }
 
-func (c *Controllers) comparesToEngineAs(age string) bool { return c != nil && c.Age == age }
+func (c *Controllers) hasAge(age string) bool { return c != nil && c.Age == age }
 
 // predictControllerUpgrade sets UpgradeRolls. Releases differ only in how they compare KubeadmConfigs.
 func (p *Pool) predictControllerUpgrade() {
@@ -138,7 +139,7 @@ func (p *Pool) predictControllerUpgrade() {
 	switch {
 	case c.Age == Newer:
 		c.UpgradeRolls = nodepool.Unknown
-	case len(p.engineOnlyFields) > 0:
+	case len(p.fieldsOutdatedOnlyForEngine) > 0:
 		c.UpgradeRolls = nodepool.Yes
 	case p.comparedAllMachines && !slices.ContainsFunc(p.machines, lacksConfig):
 		c.UpgradeRolls = nodepool.No

@@ -45,7 +45,7 @@ func (p *Pool) compareControlPlane() {
 
 	p.recordMachineStates(len(p.machines))
 	compared := p.compareControlPlaneMachines()
-	p.applyStatusCounters(compared)
+	p.correctWithStatusCounters(compared)
 	p.totalMachines = len(compared)
 
 	upToDate := 0
@@ -77,9 +77,9 @@ func (p *Pool) compareControlPlane() {
 	p.Versions.Running = sortedVersionCounts(running)
 	p.Rollout.Available = availableCount(p.Object, p.machines, p.totalMachines)
 	if newestOutdated != nil {
-		p.addCauses(newestOutdated.differences)
+		p.addCauses(newestOutdated.differences) // its differences explain the rollout
 		if upToDate == 0 && newestOutdated.object == newestObject(p.machines) {
-			p.outdatedNewestObject = newestOutdated.object
+			p.outdatedNewestObject = newestOutdated.object // a sign of an endless rollout
 		}
 	}
 
@@ -142,7 +142,7 @@ func (p *Pool) trustsOutdatedCondition(conclusive, configAndInfraExist bool) boo
 	if !configAndInfraExist {
 		return false
 	}
-	return isStatusCurrent(p.Object) && !p.Controllers.comparesToEngineAs(Same)
+	return isStatusCurrent(p.Object) && !p.Controllers.hasAge(Same)
 }
 
 // differenceFromCondition returns the field that an UpToDate condition names as outdated. The path may
@@ -186,10 +186,10 @@ func objectData(o *model.Object) engine.Object {
 	return object
 }
 
-// applyStatusCounters corrects the comparison with the control plane's status, if that is current. The
-// status decides the undecided Machines. The running controllers also have the last word about
+// correctWithStatusCounters corrects the comparison with the control plane's status, if that is current.
+// The status decides the undecided Machines. The running controllers also have the last word about
 // KubeadmConfigs, because releases compare those differently.
-func (p *Pool) applyStatusCounters(compared []comparedMachine) {
+func (p *Pool) correctWithStatusCounters(compared []comparedMachine) {
 	if !isStatusCurrent(p.Object) {
 		return
 	}
@@ -201,7 +201,7 @@ func (p *Pool) applyStatusCounters(compared []comparedMachine) {
 
 	upToDate := 0
 	undecided := 0
-	configDiffers := 0
+	onlyConfigDiffers := 0
 	for _, m := range compared {
 		switch {
 		case m.upToDate == nodepool.Yes:
@@ -209,12 +209,12 @@ func (p *Pool) applyStatusCounters(compared []comparedMachine) {
 		case m.upToDate == "":
 			undecided++
 		case onlyKubeadmConfigDiffers(m.differences):
-			configDiffers++
+			onlyConfigDiffers++
 		}
 	}
 
-	otherRelease := !p.Controllers.comparesToEngineAs(Same)
-	statusAcceptsConfigs := statusUpToDate >= upToDate+undecided+configDiffers
+	controllersMayDifferFromEngine := !p.Controllers.hasAge(Same)
+	statusAcceptsConfigs := statusUpToDate >= upToDate+undecided+onlyConfigDiffers
 	for i := range compared {
 		m := &compared[i]
 		switch {
@@ -223,15 +223,15 @@ func (p *Pool) applyStatusCounters(compared []comparedMachine) {
 		case m.upToDate == "" && statusUpToDate == upToDate: // the status counts none of them
 			m.upToDate = nodepool.No
 			m.differences = differenceFromCondition(conditions.Condition{})
-		case otherRelease && onlyKubeadmConfigDiffers(m.differences):
+		case controllersMayDifferFromEngine && onlyKubeadmConfigDiffers(m.differences):
 			if m.reportedUpToDate == nodepool.Yes || (m.reportedUpToDate == "" && statusAcceptsConfigs) {
-				p.overruleEngine(m)
+				p.markUpToDateDespiteEngine(m)
 			}
 		}
 	}
 
 	noneDiffers := upToDate+undecided == len(compared)
-	if !otherRelease || !noneDiffers {
+	if !controllersMayDifferFromEngine || !noneDiffers {
 		return
 	}
 	if statusUpToDate >= 0 && statusUpToDate < len(compared) {
@@ -258,12 +258,12 @@ func markOldestAsOutdated(compared []comparedMachine, upToDate int) {
 	}
 }
 
-// overruleEngine marks a Machine as up to date that only the engine would replace, and records the
-// fields that differ.
-func (p *Pool) overruleEngine(m *comparedMachine) {
-	p.engineOnlyMachines++
+// markUpToDateDespiteEngine marks a Machine as up to date that only the engine would replace, and records
+// the fields that differ.
+func (p *Pool) markUpToDateDespiteEngine(m *comparedMachine) {
+	p.machinesOutdatedOnlyForEngine++
 	for _, d := range m.differences {
-		p.engineOnlyFields = append(p.engineOnlyFields, d.Path)
+		p.fieldsOutdatedOnlyForEngine = append(p.fieldsOutdatedOnlyForEngine, d.Path)
 	}
 	m.upToDate = nodepool.Yes
 	m.differences = nil

@@ -30,7 +30,7 @@ func (p *Pool) compareMachineDeployment() {
 
 	p.addMachineSetHistory()
 	if old := p.newestOutdatedSet(sets); old != nil {
-		p.addCauses(sets.Old[old.Name])
+		p.addCauses(sets.Old[old.Name]) // the fields in which it differs from the template
 	}
 
 	total := 0
@@ -114,6 +114,7 @@ func reportedReplicas(set *model.Object) int {
 	return n
 }
 
+// countMachines records how many machines are up to date, outdated and available, and their versions.
 func (p *Pool) countMachines(sets engine.Sets) {
 	upToDate := 0
 	available := 0

@@ -19,9 +19,10 @@ func (p *Pool) Machines() (names []string, all bool) {
 }
 
 // Edits returns the changed spec fields between two versions of a pool, and the templates whose content
-// changed under the same name.
+// changed under the same name. old belongs to the snapshot before, and now to the snapshot after. For a
+// template, Cause.Via lists the changed paths, and the values are hidden because they may be secret.
 func Edits(old, now *model.Object, before, after *model.Snapshot) []Cause {
-	from, to := inOneVersion(old, now)
+	from, to := dataInSameAPIVersion(old, now)
 	out := []Cause{}
 	for _, d := range engine.Differences("spec", from["spec"], to["spec"]) {
 		if !mayShowValue(now, d.Path) {
@@ -56,8 +57,8 @@ var templatePaths = [][]string{
 	{"machineTemplate", "infrastructureRef"},
 }
 
-// inOneVersion returns both objects as data, converted to v1beta2 if their API versions differ.
-func inOneVersion(old, now *model.Object) (from, to engine.Object) {
+// dataInSameAPIVersion returns both objects as data, converted to v1beta2 if their API versions differ.
+func dataInSameAPIVersion(old, now *model.Object) (from, to engine.Object) {
 	from = objectData(old)
 	to = objectData(now)
 	if old.APIVersion == now.APIVersion {
@@ -112,6 +113,8 @@ func (p *Pool) Origins() []model.Reference {
 		}
 	}
 
+	// For each cause of the rollout that is a renamed template reference, add the old and the new
+	// template.
 	for _, c := range p.Why {
 		if ref, ok := templateRefPath(c.Path); ok {
 			add(fieldAt(p.Object, ref), c.From)

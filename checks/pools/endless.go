@@ -20,7 +20,7 @@ var endless = model.Rule[*Pool]{Meta: model.Meta{
 	Fails:  example(sampleControlPlane, "generation: 2}", "generation: 1}", "2026-03-01T08", "2026-09-20T10", "upToDateReplicas: 1", "upToDateReplicas: 0", "{certificatesDir: /etc/pki}}", "{certificatesDir: /pki}}"),
 	Passes: example(sampleControlPlane),
 }, Check: func(p *Pool, out *model.Sink) {
-	for _, problem := range p.health.Ruled(health.UpdateMachines) {
+	for _, problem := range p.health.Ruled(health.UpdateMachines) { // the faults from endlessFaults
 		out.Report(p.health.Finding(problem, problem.Message))
 	}
 }}
@@ -31,6 +31,7 @@ const endlessFix = "Pause the pool. Then make the spec match what new machines g
 // date. The pool is then Stuck, although it keeps replacing machines.
 func (p *Pool) endlessFaults() []health.Fault {
 	newest := p.outdatedNewestObject
+	// Find a cause of the rollout (in p.Why) that a newly created machine should not have.
 	causeIndex := slices.IndexFunc(p.Why, func(c Cause) bool {
 		return !isScheduledRolloutField(c.Path) && !strings.HasPrefix(c.Path, "spec.topology")
 	})

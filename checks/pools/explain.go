@@ -55,7 +55,7 @@ func (p *Pool) nextSteps() []string {
 // Headline says what the pool is doing, and names its worst problem if it has one.
 func (p *Pool) Headline() string {
 	headline := health.Headline(p.Health().Assessment)
-	if p.providerVersion != "" {
+	if p.managedPlaneVersion != "" {
 		headline += " " + p.providerVersionText()
 	}
 	return headline
@@ -93,7 +93,7 @@ func (p *Pool) compareMachines() {
 
 func (p *Pool) assessHealth() {
 	in := p.healthInput()
-	in.ReportOf = p.fleet.reportOf
+	in.ReportOf = p.fleet.healthOfAwaitedPool
 	p.health = health.Assess(in, p.rolloutPlan())
 	for _, b := range p.health.Blockers {
 		p.BlockedBy = append(p.BlockedBy, Block{Reason: b.Reason, Object: b.Subject(), Message: b.Message})
@@ -151,8 +151,8 @@ func (p *Pool) outdatedCount() int { return valueOrZero(p.Rollout.Old) }
 // candidateStates returns the states that fit the evidence, the most likely first.
 func (p *Pool) candidateStates() []State {
 	_, paused := p.findPause()
-	hasWork := p.health.Moves()
-	availabilityUnknown := p.Rollout.Available == nil && p.providerVersion == ""
+	hasWork := p.health.Moves()                                                      // machines have to be created, replaced or deleted
+	availabilityUnknown := p.Rollout.Available == nil && p.managedPlaneVersion == "" // a managed control plane has no count
 	switch {
 	case p.isPoolOrClusterDeleting():
 		return []State{Deleting}
@@ -226,7 +226,7 @@ func (p *Pool) isRolloutComplete() nodepool.Answer {
 	switch {
 	case p.isInState(Blocked):
 		return nodepool.No
-	case p.comparedAllMachines && p.providerVersion != "": // a managed control plane
+	case p.comparedAllMachines && p.managedPlaneVersion != "": // a managed control plane
 		if p.providerIsUpdating {
 			return nodepool.No
 		}

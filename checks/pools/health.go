@@ -38,14 +38,14 @@ func (p *Pool) healthInput() health.Input {
 		Current:        p.upToDateObjects(),
 		AllMachines:    p.hasAllMachines && len(p.machines) > 0,
 
-		Manager:    p.manager(),
+		Manager:    p.machineManager(),
 		Work:       p.pendingWork(),
 		Paused:     paused,
-		Converged:  p.providerVersion != "" && !p.providerIsUpdating, // only for a managed control plane
-		Holds:      p.intendedWaits(),
+		Converged:  p.managedPlaneVersion != "" && !p.providerIsUpdating, // only for a managed control plane
+		Holds:      p.waitsByDesign(),
 		Faults:     append(p.topologyFaults(), p.endlessFaults()...),
 		Edits:      lists.Map(p.Why, Cause.String),
-		Attributed: slices.ContainsFunc(p.Why, p.isEdit),
+		Attributed: slices.ContainsFunc(p.Why, p.isCausedByEdit), // p.Why has the causes of the rollout
 	}
 
 	if in.Manager != health.NoMachines {
@@ -72,9 +72,9 @@ func (p *Pool) healthInput() health.Input {
 	return in
 }
 
-// reportOf returns the cached health of a pool that other pools wait for, without following its own
-// waits. It links the pool again, because that pool's Explain may run concurrently, or never.
-func (f *fleet) reportOf(o *model.Object) *health.Report {
+// healthOfAwaitedPool returns the cached health of a pool that other pools wait for, without following
+// its own waits. It links the pool again, because that pool's Explain may run concurrently, or never.
+func (f *fleet) healthOfAwaitedPool(o *model.Object) *health.Report {
 	report, _ := f.healthReports.LoadOrStore(o, sync.OnceValue(func() *health.Report {
 		p := f.newPool(o)
 		p.initExplanation()
@@ -106,7 +106,7 @@ func (p *Pool) upToDateObjects() map[*model.Object]bool {
 	return p.upToDate
 }
 
-func (p *Pool) manager() health.Manager {
+func (p *Pool) machineManager() health.Manager {
 	switch {
 	case p.Object.GroupKind() == MachinePoolKind:
 		return health.Provider
@@ -123,7 +123,7 @@ func (p *Pool) pendingWork() health.Work {
 	switch {
 	case p.hasPendingChange():
 		return health.Rollout
-	case p.manager() == health.NoMachines:
+	case p.machineManager() == health.NoMachines:
 		return health.NoWork
 	case c.Total != nil && *c.Total != valueOrZero(c.Desired), c.Available != nil && *c.Available < valueOrZero(c.Desired):
 		return health.Scaling
@@ -145,10 +145,10 @@ func (p *Pool) machineCounts() health.Counts {
 	return c
 }
 
-// isEdit reports whether a cause comes from an edit. A new controller release can also see a difference
-// in an unchanged spec: in a field that is older than every outdated machine, or in the bootstrap
-// configuration.
-func (p *Pool) isEdit(c Cause) bool {
+// isCausedByEdit reports whether a cause of the rollout comes from an edit, and not from a new
+// controller release that sees a difference in an unchanged spec. If the field's last write (c.By) is
+// known, an outdated machine must predate it. Otherwise only the bootstrap configuration is suspect.
+func (p *Pool) isCausedByEdit(c Cause) bool {
 	if c.By == nil {
 		return !strings.Contains(c.Path, "ConfigSpec")
 	}

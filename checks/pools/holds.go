@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// intendedWaits returns the pool's holds: the reasons for which it waits by design, such as a pause.
-func (p *Pool) intendedWaits() []health.Hold {
+// waitsByDesign returns the pool's holds: the reasons for which it waits on purpose, such as a pause.
+func (p *Pool) waitsByDesign() []health.Hold {
 	var out []health.Hold
 	if pausedBy, paused := p.findPause(); paused {
 		c := conditions.Of(p.Object).Get("Paused")
@@ -28,8 +28,8 @@ func (p *Pool) intendedWaits() []health.Hold {
 	}
 
 	waitingFor := p.WaitingFor
-	onDeleteWithoutWait := len(waitingFor) == 0 && p.Rollout.How == rollout.OnDelete
-	if onDeleteWithoutWait && p.hasPendingChange() {
+	onDeleteWithoutReason := len(waitingFor) == 0 && p.Rollout.How == rollout.OnDelete
+	if onDeleteWithoutReason && p.hasPendingChange() {
 		waitingFor = []string{ForDeletion} // only the counters show the outdated machines
 	}
 	if p.isReplacingOrScaling() {
@@ -51,11 +51,12 @@ func (p *Pool) isReplacingOrScaling() bool {
 		return true
 	}
 
-	countsMachines := p.comparedAllMachines && p.providerVersion == ""
+	countsMachines := p.comparedAllMachines && p.managedPlaneVersion == ""
 	return countsMachines && p.totalMachines < valueOrZero(p.Rollout.Desired)
 }
 
-// holdFor describes one of the reasons in WaitingFor.
+// holdFor describes one of the reasons in WaitingFor. All but ForDeletion delay an upgrade that the
+// Cluster's topology requests (pendingVersion). Hold.Until completes the sentence "it waits for".
 func (p *Pool) holdFor(reason string) health.Hold {
 	switch reason {
 	case ForDeletion:

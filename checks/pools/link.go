@@ -93,7 +93,7 @@ type fleet struct {
 	clusters             model.Clusters
 	deploymentsByCluster map[model.Reference][]*model.Object
 	relations            health.Relations
-	// healthReports caches the results of reportOf, as functions by object.
+	// healthReports caches the results of healthOfAwaitedPool, as functions by object.
 	healthReports sync.Map
 }
 
@@ -169,7 +169,7 @@ func (f *fleet) newPool(o *model.Object) *Pool {
 	p.Name = o.Name
 	p.Context = o.Origin.Context
 	p.Cluster = f.clusters.Of(o)
-	p.Entry, _ = o.Label(entryLabels[o.GroupKind()])
+	p.Entry, _ = o.Label(entryLabels[o.GroupKind()]) // its name in the Cluster's topology
 	p.cluster, _ = f.Get(ClusterKind, o.Namespace, p.Cluster)
 	p.machineSets = f.children(machineSetKind, o)
 	p.machines = f.children(machineKind, o)

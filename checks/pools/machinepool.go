@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// compareMachinePool counts a MachinePool's outdated machines by their Kubernetes version. Only the
-// provider knows anything else about them.
+// compareMachinePool counts a MachinePool's outdated machines by their Kubernetes version, and records
+// the result in p. Only the infrastructure provider knows any other difference.
 func (p *Pool) compareMachinePool() {
 	running := p.countMachinesByVersion()
 	total := 0
@@ -62,9 +62,9 @@ func (p *Pool) compareMachinePool() {
 	}
 }
 
-// limitedToNodes caps a MachinePool's available replicas at its number of ready Nodes. Without
+// capAtReadyNodes caps a MachinePool's available replicas at its number of ready Nodes. Without
 // Machines, v1beta2 reports all instances as available, whereas the v1beta1 counters count Nodes.
-func limitedToNodes(pool *model.Object, available int) int {
+func capAtReadyNodes(pool *model.Object, available int) int {
 	status := pool.Find("status")
 	v1beta1Status := status.Find("deprecated", "v1beta1")
 	if pool.Version() != "v1beta2" {
@@ -146,8 +146,8 @@ func runningVersionOf(m *model.Object) string {
 // no Machines.
 func (p *Pool) compareManagedControlPlane() {
 	p.Rollout.Desired = nil // any replicas are pods
-	p.providerVersion = p.Object.Get("status", "version").Text()
-	if p.providerVersion == "" {
+	p.managedPlaneVersion = p.Object.Get("status", "version").Text()
+	if p.managedPlaneVersion == "" {
 		p.noteMissingMachines("the control plane has no Machines, and its status does not say which version it runs")
 		return
 	}
@@ -155,7 +155,7 @@ func (p *Pool) compareManagedControlPlane() {
 	p.comparedAllMachines = true
 	p.rolloutStarted = true
 	p.hasAllMachines = true
-	running := version.ParseOrZero(p.providerVersion)
+	running := version.ParseOrZero(p.managedPlaneVersion)
 	wanted := version.ParseOrZero(p.Versions.Wanted)
 	unreadable := running.IsZero() || wanted.IsZero()
 	if unreadable || p.runsWantedVersion() {
@@ -165,21 +165,21 @@ func (p *Pool) compareManagedControlPlane() {
 	// replicas) is newer only if the spec was lowered.
 	if version.Older(running, wanted, version.CoreOnly) || poolspec.SizeOf(p.Object).Replicas.Exists() {
 		p.providerIsUpdating = true
-		p.addCauses(engine.Differences("spec.version", p.providerVersion, p.Versions.Wanted))
+		p.addCauses(engine.Differences("spec.version", p.managedPlaneVersion, p.Versions.Wanted))
 	}
 }
 
 // runsWantedVersion also accepts any patch release of a spec that names only the minor version.
 func (p *Pool) runsWantedVersion() bool {
-	return sameCoreVersion(p.providerVersion, p.Versions.Wanted) || strings.HasPrefix(withVPrefix(p.providerVersion), withVPrefix(p.Versions.Wanted)+".")
+	return sameCoreVersion(p.managedPlaneVersion, p.Versions.Wanted) || strings.HasPrefix(withVPrefix(p.managedPlaneVersion), withVPrefix(p.Versions.Wanted)+".")
 }
 
 func (p *Pool) providerVersionText() string {
 	switch {
 	case p.Versions.Wanted == "":
-		return "The provider runs " + p.providerVersion + "."
+		return "The provider runs " + p.managedPlaneVersion + "."
 	case p.runsWantedVersion():
-		return "The provider runs " + p.providerVersion + ", as the spec requests."
+		return "The provider runs " + p.managedPlaneVersion + ", as the spec requests."
 	}
-	return "The provider runs " + p.providerVersion + " and the spec requests " + p.Versions.Wanted + "."
+	return "The provider runs " + p.managedPlaneVersion + " and the spec requests " + p.Versions.Wanted + "."
 }

@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// providerInfo returns what is known about the control plane's provider.
+// providerInfo returns this tool's rules for the control plane's kind: which edits replace its
+// machines.
 func (p *Pool) providerInfo() *provider.Kind { return provider.ControlPlane(p.Object.Group(), p.Kind) }
 
 // isManaged reports whether a control plane runs without Machines.
@@ -22,7 +23,7 @@ func (p *Pool) isManaged() bool {
 	if !kind.HasMachines() {
 		return true
 	}
-	return !kind.Described() && p.Rollout.Desired == nil // an unknown provider without replicas
+	return !kind.Described() && p.Rollout.Desired == nil // a provider that this tool has no rules for, without replicas
 }
 
 // comparisonTime returns the time at which to compare a control plane's Machine, which matters only for
@@ -50,9 +51,11 @@ func (p *Pool) compareNonKubeadmMachine(m *model.Object) (differences []engine.D
 		changes = slices.DeleteFunc(changes, func(c provider.Change) bool { return c.Topic == provider.Bootstrap })
 	}
 
-	replaced := false
+	// Convert the changes to differences. Values of the bootstrap configuration are hidden, as they may
+	// be secret.
+	needsReplacement := false
 	for _, c := range changes {
-		replaced = replaced || c.Effect == provider.Replace
+		needsReplacement = needsReplacement || c.Effect == provider.Replace
 		if c.Topic == provider.Bootstrap {
 			differences = append(differences, engine.Difference{Path: c.Path, From: engine.Hidden, To: engine.Hidden})
 			continue
@@ -62,7 +65,7 @@ func (p *Pool) compareNonKubeadmMachine(m *model.Object) (differences []engine.D
 		differences = append(differences, engine.Difference{Path: c.Path, From: from, To: to})
 	}
 
-	withoutReplacement := len(changes) > 0 && !replaced
+	withoutReplacement := len(changes) > 0 && !needsReplacement
 	if withoutReplacement && !isUpdatingInPlace(m) {
 		p.updatingInPlace++
 		p.rolloutStarted = p.rolloutStarted || isStatusCurrent(p.Object)

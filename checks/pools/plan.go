@@ -8,7 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// rolloutPlan returns the stage of the pool's rollout and the work that remains.
+// rolloutPlan returns the stage of the pool's rollout and the work that remains, for the health
+// assessment. pendingVersion is an upgrade that the Cluster's topology has yet to write to the pool.
 func (p *Pool) rolloutPlan() health.Plan {
 	plan := health.Plan{
 		Stage:    p.stage(),

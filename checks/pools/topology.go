@@ -15,7 +15,7 @@ import (
 )
 
 // findPendingVersion records an upgrade that the Cluster's topology requests and that has not reached
-// the pool.
+// the pool. It adds the upgrade to p.Why, the causes of the pool's rollout.
 func (p *Pool) findPendingVersion() {
 	if !p.inTopology() {
 		return
@@ -122,22 +122,23 @@ func (p *Pool) addWaitReasons() {
 // annotationWaitReasons returns ForHold if this or an earlier entry of the topology has the hold
 // annotation, and ForDefer if this entry has the defer annotation.
 func (p *Pool) annotationWaitReasons() []string {
-	var marks []plan.Mark
+	var entryAnnotations []plan.Mark
 	for _, e := range p.cluster.Get("spec", "topology", "workers", p.topologyListField()).Items() {
 		annotation := func(key string) bool { return e.Get("metadata", "annotations", key).Present() }
-		marks = append(marks, plan.Mark{Defer: annotation(wellknown.DeferUpgradeAnnotation), Hold: annotation(wellknown.HoldUpgradeSequenceAnnotation)})
+		entryAnnotations = append(entryAnnotations, plan.Mark{Defer: annotation(wellknown.DeferUpgradeAnnotation), Hold: annotation(wellknown.HoldUpgradeSequenceAnnotation)})
 		if e.Get("name").Text() != p.Entry {
 			continue
 		}
 
-		own := marks[len(marks)-1]
-		// Ignore the pool's own defer annotation, so that only holds are considered.
-		marks[len(marks)-1].Defer = false
+		ownAnnotations := entryAnnotations[len(entryAnnotations)-1]
+		// KeepBack returns for each entry whether it must wait. Clear the pool's own defer annotation,
+		// so that only holds count.
+		entryAnnotations[len(entryAnnotations)-1].Defer = false
 		var out []string
-		if heldEntries := plan.KeepBack(marks); heldEntries[len(marks)-1] {
+		if heldEntries := plan.KeepBack(entryAnnotations); heldEntries[len(entryAnnotations)-1] {
 			out = append(out, ForHold)
 		}
-		if own.Defer {
+		if ownAnnotations.Defer {
 			out = append(out, ForDefer)
 		}
 		return out

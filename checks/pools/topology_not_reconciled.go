@@ -8,7 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// topologyCondition is the Cluster's TopologyReconciled, with what it means for the pool.
+// topologyCondition returns the Cluster's TopologyReconciled condition and its meaning for the pool. A
+// wait for the ClusterClass counts as a failure once it has lasted too long.
 func (p *Pool) topologyCondition() (health.Condition, conditions.TopologyState) {
 	if !p.inTopology() {
 		return health.Condition{}, conditions.TopologyWorks
@@ -16,7 +17,7 @@ func (p *Pool) topologyCondition() (health.Condition, conditions.TopologyState) 
 
 	c := conditions.Of(p.cluster).Get(conditions.TopologyReconciled)
 	state := conditions.ClassifyTopology(c)
-	if state == conditions.TopologyAwaitsClass && p.exceedsTopologyLimit(c) {
+	if state == conditions.TopologyAwaitsClass && p.isOlderThanTopologyLimit(c) {
 		state = conditions.TopologyFails
 	}
 	return c, state
@@ -28,16 +29,17 @@ func (p *Pool) addTopologyWaitReasons() {
 		return
 	}
 	switch c, status := p.topologyCondition(); {
-	case status == conditions.TopologyHookBlocks && !p.exceedsTopologyLimit(c):
+	case status == conditions.TopologyHookBlocks && !p.isOlderThanTopologyLimit(c):
 		p.WaitingFor = append(p.WaitingFor, ForHook)
 	case status == conditions.TopologyUpgradePending, status == conditions.TopologyAwaitsClass:
 		p.WaitingFor = append(p.WaitingFor, ForTopology)
 	}
 }
 
-// topologyFaults returns why edits of the Cluster do not reach the pool. A fault blocks the pool only
-// if its upgrade is waiting: a rollout that has already reached the pool continues without the topology
-// controller.
+// topologyFaults returns why edits of the Cluster do not reach the pool. A fault blocks the pool at
+// once (Blocks) only if its upgrade is waiting: a rollout that has already reached the pool continues
+// without the topology controller. Other faults count after a time (Limit), or are only reported
+// (Advisory).
 func (p *Pool) topologyFaults() []health.Fault {
 	c, status := p.topologyCondition()
 	fault := health.Fault{Step: health.ApplyClass, Object: p.cluster, Condition: c}
@@ -54,7 +56,7 @@ func (p *Pool) topologyFaults() []health.Fault {
 	case status == conditions.TopologyHookBlocks && isNextToUpgrade:
 		fault.Step = health.LifecycleHooks
 		fault.Blocks = ByHook
-	case status == conditions.TopologyHookBlocks && p.exceedsTopologyLimit(c):
+	case status == conditions.TopologyHookBlocks && p.isOlderThanTopologyLimit(c):
 		fault.Step = health.LifecycleHooks
 		fault.Advisory = true
 	default:

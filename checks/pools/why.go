@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// addCauses adds the fields for which machines are replaced to p.Why.
+// addCauses adds the fields for which machines are replaced to p.Why. If a field names another
+// template, Cause.Via lists the fields in which the two templates differ.
 func (p *Pool) addCauses(differences []engine.Difference) {
 	for _, d := range differences {
 		c := p.cause(d)
@@ -33,13 +34,13 @@ func (p *Pool) cause(d engine.Difference) Cause {
 	c := causeAt(p.Object, d.Path)
 	c.From = d.From
 	c.To = d.To
-	c.AskedBy = p.askedBy(d.Path)
+	c.AskedBy = p.topologyVersionEditor(d.Path)
 	return c
 }
 
-// askedBy returns who wrote the pool's version in the Cluster's topology, or nil. Other fields have no
-// single author, since they come from the class and variables together.
-func (p *Pool) askedBy(path string) *Editor {
+// topologyVersionEditor returns who wrote the pool's version in the Cluster's topology, or nil. Other
+// fields have no single author, since they come from the class and variables together.
+func (p *Pool) topologyVersionEditor(path string) *Editor {
 	hasTopology := p.cluster != nil && p.cluster.Get("spec", "topology").Exists()
 	if !hasTopology || !strings.HasSuffix(path, "spec.version") {
 		return nil

@@ -34,8 +34,8 @@ func WhyOfNodePool(p *nodepool.Pool) []Cause {
 	updatingConfig, _ := p.Conditions.Get(nodepool.UpdatingConfig)
 	updating := updatingConfig.True() || updatingConfig.Reason == nodepool.InPlaceFailed
 	// Without a rollout hash, the operator's conditions miss changes to the HostedCluster's configuration.
-	unreported := !changesRelease(p) && p.Outdated == nodepool.Yes
-	if updating || unreported {
+	changeWithoutCondition := !changesRelease(p) && p.Outdated == nodepool.Yes
+	if updating || changeWithoutCondition {
 		out = append(out, configCauses(p, updatingConfig, updating)...)
 	}
 	return withoutRepeats(out)
@@ -64,7 +64,9 @@ func causeAt(o *model.Object, path string) Cause {
 	return Cause{Cause: rollout.Cause{Path: path, Position: o.At(fieldAt(o, path))}, By: lastEditor(o, path)}
 }
 
-// templateCauses compares the completed machine template with the one that the operator wants.
+// templateCauses returns the causes of a rollout to a new machine template, by comparing the completed
+// template with the one that the operator wants. Cause.Via lists the differing fields, and Cause.By is
+// the last editor.
 func templateCauses(p *nodepool.Pool) []Cause {
 	condition, _ := p.Conditions.Get(nodepool.UpdatingTemplate)
 	if !condition.True() {
@@ -83,7 +85,8 @@ func templateCauses(p *nodepool.Pool) []Cause {
 		return []Cause{c}
 	}
 
-	// The template also holds the release's boot image, and settings of the HostedCluster.
+	// No field that the pool sets is known to differ, so name no editor: the template also has the
+	// release's boot image, and settings of the HostedCluster.
 	c.title = "machine template"
 	c.By = nil
 	if changesRelease(p) {
@@ -120,29 +123,29 @@ func setsTemplateField(p *nodepool.Pool, paths []string) bool {
 // configCauses returns the edits that probably changed the nodes' configuration. It prefers those that
 // hashes prove, and then those made when the rollout started.
 func configCauses(p *nodepool.Pool, updatingConfig nodepool.Condition, updating bool) []Cause {
-	if _, changed := p.AppendedEndpoint(); changed {
+	if _, changed := p.AppendedEndpoint(); changed { // only the operator's hash formula has changed
 		return []Cause{{Cause: rollout.Cause{
 			Path: wording.OperatorFormula, From: p.Hashes.RolloutBaseline.Value, To: p.Hashes.RolloutWithoutVersion.Value,
 			Position: p.Object.At(p.Object.Get("metadata", "annotations", hosted.RolloutKeysOf(p.Object).Baseline)),
 		}}}
 	}
 
-	fields := changedClusterFields(p)
-	if !updating && len(fields) > 0 {
-		return fields
+	provenClusterEdits := changedClusterFields(p)
+	if !updating && len(provenClusterEdits) > 0 {
+		return provenClusterEdits
 	}
 
-	// With a single payload hash, a new release alone changes the configuration, through the nodes'
-	// proxy image.
+	// For an operator with a single payload hash (not DualHash), a new release alone changes the
+	// configuration, through the nodes' proxy image.
 	explainedByRelease := changesRelease(p) && !p.Operator.DualHash()
-	explained := len(fields) > 0 || explainedByRelease
+	explained := len(provenClusterEdits) > 0 || explainedByRelease
 
-	edits := configEdits(p, updating, fields)
+	edits := configEdits(p, updating, provenClusterEdits)
 	starts := rolloutStarts(p, updatingConfig, updating)
 	if atStart := editsNear(edits, starts, operatorReactionTime); explained || len(atStart) > 0 {
-		return append(fields, atStart...)
+		return append(provenClusterEdits, atStart...)
 	}
-	// Try a wider window.
+	// Try a wider window (nodepool.Startup), in case the operator reacted late.
 	if near := editsNear(edits, starts, nodepool.Startup); len(near) > 0 {
 		return near
 	}
@@ -152,11 +155,12 @@ func configCauses(p *nodepool.Pool, updatingConfig nodepool.Condition, updating 
 	if len(later) > 0 {
 		return later
 	}
-	return unattributedPayload(p, updatingConfig)
+	return causesWithoutRecordedEdit(p, updatingConfig)
 }
 
-// unattributedPayload is the cause of a new payload for which no edit is recorded.
-func unattributedPayload(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cause {
+// causesWithoutRecordedEdit names the new payload itself as the cause, preceded by an upgrade of the
+// operator if the health assessment found one.
+func causesWithoutRecordedEdit(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cause {
 	c := Cause{Cause: rollout.Cause{Path: "ignition payload", Position: p.Object.At(updatingConfig.Value)}}
 	deployed := p.Hashes.Deployed
 	completed := p.Hashes.Completed

@@ -14,13 +14,15 @@ import (
 // operatorReactionTime is how soon after an edit HyperShift's operator normally begins a rollout.
 const operatorReactionTime = time.Minute
 
-// configEdits returns the last writes of the objects from which the nodes' configuration is built. It
-// omits the HostedCluster if clusterFields already names its changed fields.
+// configEdits returns the last writes of the objects from which the nodes' configuration is built, as
+// possible causes of a NodePool's rollout. updating is true if condition UpdatingConfig shows an
+// update. It omits the HostedCluster if clusterFields already names its changed fields.
 func configEdits(p *nodepool.Pool, updating bool, clusterFields []Cause) []Cause {
 	var out []Cause
 
-	// With a single payload hash, an edit of the pool's own configuration always shows in
-	// UpdatingConfig, and a release change explains the pool's last write.
+	// An older operator has a single payload hash (not DualHash). There, an edit of the pool's own
+	// configuration always shows in UpdatingConfig, and a release change explains the pool's last
+	// write.
 	if updating || p.Operator.DualHash() {
 		if !changesRelease(p) || p.Operator.DualHash() {
 			out = lastWrites(p.Object, "spec.config", "spec.tuningConfig", "spec.osImageStream", "spec.release.image")
@@ -111,9 +113,10 @@ func clusterField(p *nodepool.Pool, path, from, to string) Cause {
 	return c
 }
 
-// completedInputs guesses the HostedCluster's values at the last completed rollout. The pool records
-// two hashes of that machine configuration. The hash function is reversible, and only the right values
-// lead from both back to the same configuration.
+// completedInputs guesses the HostedCluster's values at the last completed rollout. The operator hashes
+// them as a suffix after the machine configuration, and the pool records that hash with and without the
+// version. The hash function is reversible, so each possible suffix can be stripped from both hashes.
+// Only the right one leaves the same hash of the configuration.
 func completedInputs(p *nodepool.Pool) (payload.Suffix, bool) {
 	full, hasFull := payload.ParseHash(p.Hashes.Completed.Value)
 	withoutVersion, hasWithoutVersion := payload.ParseHash(p.Hashes.CompletedConfig.Value)

@@ -79,7 +79,7 @@ func diffDocuments(caseName string, base, head []Content, level detailLevel) []C
 		}
 	}
 	if level == withValues {
-		maskCopies(out, slices.Concat(base, head))
+		maskSecretsCopiedElsewhere(out, slices.Concat(base, head))
 	}
 	return out
 }

@@ -20,7 +20,8 @@ func withFix(f model.Finding, action string) model.Finding {
 	return f
 }
 
-// decidingSide returns the base or the pin, whichever the verdict comes from.
+// decidingSide returns the earlier state that the verdict comes from: the base (the output before the
+// change) or the pin (the stored fingerprint of accepted output).
 func (c *Comparison) decidingSide() (base *Side, description string) {
 	if c.Base != nil && c.againstBase() == c.Verdict() {
 		return c.Base, "the base"

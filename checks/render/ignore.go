@@ -60,6 +60,7 @@ func dropIgnored(entries []Entry, globs Globs) []Entry {
 
 	children, keptChildren := map[string]int{}, map[string]int{}
 	keep := make([]bool, len(entries))
+	// Walk backwards, so that a container's children are decided before the container itself.
 	for i := len(entries) - 1; i >= 0; i-- {
 		e := entries[i]
 		keep[i] = !globs.Match(e.Path)

@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// mask marks the entries whose values must not be shown: the content of Secrets, the given paths, and
-// whatever package masking hides.
+// mask marks the entries (the values of a flattened document, by JSON pointer) that must not be shown:
+// the content of Secrets, the given paths, and whatever package masking hides.
 func mask(entries []Entry, root model.Value, paths Globs) {
 	names := namesBesideValues(entries)
 	objects := objectsIn(entries, root)
@@ -117,8 +117,9 @@ func namesBesideValues(entries []Entry) map[string][]string {
 	return out
 }
 
-// maskCopies hides the changes that show a value which is secret elsewhere in the documents.
-func maskCopies(changes []Change, documents []Content) {
+// maskSecretsCopiedElsewhere hides the changes that show a value which is secret elsewhere in the
+// documents.
+func maskSecretsCopiedElsewhere(changes []Change, documents []Content) {
 	if !slices.ContainsFunc(changes, func(c Change) bool { return c.From != nil || c.To != nil }) {
 		return
 	}

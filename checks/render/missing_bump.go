@@ -39,7 +39,7 @@ func noteDroppedDocuments(c *Comparison, out *model.Sink) {
 	for _, o := range c.Head.Outputs {
 		for _, d := range o.Documents {
 			for _, e := range d.Entries {
-				if e.Document {
+				if e.Document { // the value is an embedded document that was dropped as secret
 					dropped = append(dropped, e.Path+" of "+withCaseName(o.Case, d.Label))
 				}
 			}

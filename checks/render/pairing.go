@@ -110,9 +110,10 @@ func pairRenamed(pairs []pair, stem func(name string) string) []pair {
 // maxShift bounds how far from its expected position a document is looked for in a pin.
 const maxShift = 20
 
-// realign keeps an inserted or removed document from making those after it look changed. pinned and
-// head map labels such as "#3" to digests. It returns both maps without the documents that only moved,
-// and with the same label for both versions of a changed document.
+// realign keeps an inserted or removed document from making those after it look changed. pinned (from
+// the stored pin) and head (from the new output) map labels such as "#3" to digests. It returns both
+// maps without the documents that only moved, and with the same label for both versions of a changed
+// document.
 func realign(pinned, head map[string]string, documents []Content) (map[string]string, map[string]string) {
 	unmatched := maps.Clone(pinned)
 	after := maps.Clone(head)

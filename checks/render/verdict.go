@@ -79,7 +79,7 @@ func (c *Comparison) againstBase() Verdict {
 	case lowered:
 		return VersionLowered
 	case unbumped:
-		if output == rendererChanged && !c.acceptedUnbumped() {
+		if output == rendererChanged && !c.pinAcceptsWithoutBump() {
 			return MissingBump // every node would look drifted, and none be corrected
 		}
 	case bumped:
@@ -136,7 +136,7 @@ const (
 )
 
 func (c *Comparison) outputChangeSince(earlier *Side) outputChange {
-	compared := c.HeadAgainst(earlier)
+	compared := c.HeadAgainst(earlier) // the head, without what the earlier side does not cover
 	if len(compared.casesAddedSince(earlier)) > 0 {
 		if compared.limitedToCasesOf(earlier).sameOutputAs(earlier) {
 			return casesAdded
@@ -155,9 +155,9 @@ func (c *Comparison) outputChangeSince(earlier *Side) outputChange {
 	return unchangedRendering
 }
 
-// acceptedUnbumped reports whether the pin accepts exactly this output without a new version, and gives
-// a reason. An older pin cannot accept a change of first lines such as #cloud-config.
-func (c *Comparison) acceptedUnbumped() bool {
+// pinAcceptsWithoutBump reports whether the pin accepts exactly this output without a new version, and
+// gives a reason. An older pin cannot accept a change of first lines such as #cloud-config.
+func (c *Comparison) pinAcceptsWithoutBump() bool {
 	if c.Pinned == nil || c.Pinned.Unbumped == "" {
 		return false
 	}

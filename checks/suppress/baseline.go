@@ -36,7 +36,7 @@ var harmlessValue = regexp.MustCompile(`^(v?\d{1,9}(\.\d{1,9}){0,2}([-+][0-9A-Za
 // baselineFingerprint is the fingerprint of the finding together with the value
 // of its field, so that an accepted version does not cover the next one.
 func baselineFingerprint(f *model.Finding, o *model.Object) string {
-	value := f.About
+	value := f.About // the value that the rule names, unless the field has a harmless one
 	if o != nil && f.Field != "" && o.Kind != "Secret" {
 		if text := o.Follow(f.Field).Text(); harmlessValue.MatchString(text) {
 			value = text
@@ -57,7 +57,7 @@ func (s Suppressor) NewBaseline(findings []*model.Finding) []BaselineEntry {
 		}
 
 		ids := baselineFingerprints(*f, run.findObject(f.Object))
-		id := ids[0]
+		id := ids[0] // the others are for the former IDs of a renamed rule
 		if e, ok := entries[id]; ok {
 			e.Count = max(e.Count, 1) + 1
 			continue

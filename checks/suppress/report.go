@@ -11,7 +11,7 @@ import (
 // annotationFindings reports problems with the ignore annotations on the report's objects.
 func (run *suppressionRun) annotationFindings() []model.Finding {
 	var out []model.Finding
-	for _, o := range run.covered {
+	for _, o := range run.objectsInReport {
 		for key, v := range o.Get("metadata", "annotations").Fields() {
 			name, ok := strings.CutPrefix(key, IgnoreAnnotation)
 			if !ok {
@@ -67,7 +67,7 @@ func (run *suppressionRun) appliesToThisRun(entry Ignore) bool {
 	if entry.File != "" {
 		return false
 	}
-	return entry.Object.isEmpty() || slices.ContainsFunc(run.covered, func(o *model.Object) bool { return entry.Object.matches(o.Ref(), o) })
+	return entry.Object.isEmpty() || slices.ContainsFunc(run.objectsInReport, func(o *model.Object) bool { return entry.Object.matches(o.Ref(), o) })
 }
 
 // checkSuppression returns the problem with one suppression, or nil.

@@ -129,7 +129,7 @@ func (s Suppressor) NextExpiry() time.Time {
 func (s Suppressor) Apply(findings []*model.Finding) []model.Finding {
 	run := &suppressionRun{
 		Suppressor: s, usedEntry: map[int]bool{}, usedComment: map[int]bool{}, usedAnnotation: map[string]bool{}, usedBaseline: map[string]bool{},
-		unevaluatedRules: sync.OnceValue(s.missingRules), covered: s.coveredObjects(),
+		unevaluatedRules: sync.OnceValue(s.missingRules), objectsInReport: s.coveredObjects(),
 	}
 
 	var problems []model.Finding
@@ -172,7 +172,7 @@ type suppressionRun struct {
 	usedAnnotation   map[string]bool
 	usedBaseline     map[string]bool
 	unevaluatedRules func() map[string]bool
-	covered          []*model.Object
+	objectsInReport  []*model.Object
 }
 
 func (run *suppressionRun) findObject(ref *model.ObjectRef) *model.Object {

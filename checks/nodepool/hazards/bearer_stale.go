@@ -27,7 +27,7 @@ var bearerStale = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", sampleSettled+staleUserData, userDataItemStart, sampleToken+userDataItemStart),
 	Passes: example("", sampleSettled+freshUserData, userDataItemStart, sampleToken+userDataItemStart),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	reportFaults(p, out, "nodepool/bearer-stale", missingPayloads)
+	reportFaults(p, out, "nodepool/bearer-stale", missingPayloads) // the health assessment finds rejected tokens
 
 	for _, u := range readableUserData(p, out) {
 		at := u.Secret.Object.Get("metadata", "name")

@@ -18,7 +18,7 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  managementExample("A", cpoHash1, cpoPayload1, cpoHash2, cpoPayload2),
 	Passes: managementExample("A", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if p.Ended() || p.Outdated != nodepool.Yes {
+	if p.Ended() || p.Outdated != nodepool.Yes { // it is deleted or unsupported, or no rollout is due
 		return
 	}
 	if !controlPlaneImageOnly(p) {
@@ -27,14 +27,14 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 
 	versions := p.Versions
 	keepsRelease := versions.Requested.Set() && versions.Requested.Value == versions.Completed.Value
-	cluster := nodepool.ClusterRelease(p)
+	clusterVersion := nodepool.ClusterRelease(p)
 	switch {
 	case p.HostedCluster == nil:
 		out.Skip(missingCluster(p))
-	case keepsRelease && clusterUpdated(p, cluster):
+	case keepsRelease && clusterUpdated(p, clusterVersion):
 		out.Report(markAssumed(p, newFinding(p, p.Object, p.Object.Get("spec", "release", "image"), fmt.Sprintf(
 			"the update of HostedCluster %s to %s rolls the nodes although the pool stays at %s: %s",
-			p.ClusterName, cluster, versions.Requested.Value, strings.Join(lists.Map(p.Payload.Difference, nodepool.ChangeText), "; ")))))
+			p.ClusterName, clusterVersion, versions.Requested.Value, strings.Join(lists.Map(p.Payload.Difference, nodepool.ChangeText), "; ")))))
 	}
 }}
 

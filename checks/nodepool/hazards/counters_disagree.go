@@ -29,14 +29,14 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return
 	}
 
-	oldComplete, nativeComplete, hasBoth := completionByCounters(p.Workload)
-	disagree := hasBoth && oldComplete != nativeComplete
-	if !disagree || conditions.AnyKubeletDiffers(p.Workload.Object) {
+	v1beta1Complete, v1beta2Complete, hasBoth := completionByCounters(p.Workload)
+	disagree := hasBoth && v1beta1Complete != v1beta2Complete
+	if !disagree || conditions.AnyKubeletDiffers(p.Workload.Object) { // that makes upToDateReplicas wrong
 		return
 	}
 
 	message := "the v1beta1 counters say complete, the v1beta2 counters (upToDateReplicas) do not; the operator needs both"
-	if nativeComplete {
+	if v1beta2Complete {
 		message = "the v1beta2 counters (upToDateReplicas) say complete, the v1beta1 ones do not; the operator needs both"
 	}
 	if p.Workload.Object.Version() == "v1beta2" {
@@ -48,9 +48,10 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	out.Report(f)
 }}
 
-// completionByCounters reports whether the workload is complete according to its v1beta1 (old) and its
-// v1beta2 (native) counters. hasBoth is false if it has only one set.
-func completionByCounters(w *nodepool.Workload) (oldComplete, nativeComplete, hasBoth bool) {
+// completionByCounters reports whether the workload is complete according to its v1beta1 and its
+// v1beta2 counters. A v1beta1 object has the latter in status.v1beta2 (the Native fields of Counters).
+// hasBoth is false if the workload has only one set.
+func completionByCounters(w *nodepool.Workload) (v1beta1Complete, v1beta2Complete, hasBoth bool) {
 	status := w.Object.Get("status")
 	c := w.Counters
 	if w.Object.Version() != "v1beta2" {

@@ -40,7 +40,7 @@ var expiryPushed = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 func postponedTokens(p *nodepool.Pool) []*nodepool.Secret {
 	var out []*nodepool.Secret
 	for _, s := range p.Secrets {
-		if !s.Marked || isEffective(p, s) {
+		if !s.Marked || isEffective(p, s) { // it has no expiry annotation, or is still maintained
 			continue
 		}
 		if s.Expires.IsZero() || s.Created.IsZero() {
@@ -48,9 +48,9 @@ func postponedTokens(p *nodepool.Pool) []*nodepool.Secret {
 		}
 
 		timer := p.Timer()
-		markedAt := s.Expires.Add(-tokenExpiryDelay)
-		justMarked := timer.Reached(markedAt.Add(-time.Minute)) && !timer.Passed(markedAt.Add(time.Minute))
-		if justMarked && timer.Passed(s.Created.Add(tokenLifetime)) {
+		annotatedAt := s.Expires.Add(-tokenExpiryDelay)
+		justAnnotated := timer.Reached(annotatedAt.Add(-time.Minute)) && !timer.Passed(annotatedAt.Add(time.Minute))
+		if justAnnotated && timer.Passed(s.Created.Add(tokenLifetime)) {
 			out = append(out, s)
 		}
 	}

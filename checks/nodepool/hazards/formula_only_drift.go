@@ -19,12 +19,12 @@ var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("--assume hash=8d3fc104", sampleCluster+samplePool+sampleWorkload, "4.18.5", "4.23.1",
 		"ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	// Compare the deployed payload's hash with the one that the operator computes now (Current). A
-	// formula is the list of inputs that an operator build hashes.
+	// Report a pool whose deployed hash differs from the one that the operator computes now (Current),
+	// only because the formula (the list of inputs that an operator build hashes) has changed.
 	hashes := p.Hashes
 	versions := p.Versions
-	driftsToUnknownHash := p.State == nodepool.ManagementDrift && !hashes.Current.Known
-	if driftsToUnknownHash && p.Params.Payloads { // the user passed --payloads
+	defersPayloadOfUnknownHash := p.State == nodepool.ManagementDrift && !hashes.Current.Known
+	if defersPayloadOfUnknownHash && p.Params.Payloads { // the user passed --payloads
 		out.Skip(missingHash(p))
 		return
 	}

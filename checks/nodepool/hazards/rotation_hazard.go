@@ -47,14 +47,15 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	}
 }}
 
-// stillBootsDeployedPayload returns whether machines may still be created with the workload's payload,
-// although the operator maintains another one.
+// stillBootsDeployedPayload returns whether machines may still be created with the deployed payload
+// (the one that the pool's workload references), although the operator refreshes the Secrets of another
+// one (EffectiveHash). In state CompletedDrift, it refreshes the one that last reached all nodes.
 func stillBootsDeployedPayload(p *nodepool.Pool) nodepool.Answer {
 	hashes := p.Evidence.Hashes
-	completedAnother := hashes.Completed.Known && hashes.Completed.Value != hashes.Deployed.Value
+	completedIsNotDeployed := hashes.Completed.Known && hashes.Completed.Value != hashes.Deployed.Value
 	stateUnknown := p.State == nodepool.Undetermined || p.State == ""
 	switch {
-	case p.State == nodepool.CompletedDrift && completedAnother:
+	case p.State == nodepool.CompletedDrift && completedIsNotDeployed:
 		return nodepool.Yes
 	case p.EffectiveHash == "" && stateUnknown:
 		return nodepool.Unknown

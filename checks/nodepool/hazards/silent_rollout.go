@@ -38,7 +38,7 @@ func likelySilentRolloutReason(p *nodepool.Pool) string {
 	if _, failed := p.InPlaceFailure(); failed {
 		return "an in-place upgrade failed"
 	}
-	if _, a := templateChange(p); a == nodepool.Yes {
+	if _, templateChanged := templateChange(p); templateChanged == nodepool.Yes {
 		return "the machine template changed"
 	}
 
@@ -46,7 +46,7 @@ func likelySilentRolloutReason(p *nodepool.Pool) string {
 	switch {
 	case p.Operator.Value == nodepool.GenerationA && p.Outdated != nodepool.No:
 		return "the operator has no rollout hash, so a change to the cluster's proxy or image configuration affects only the full hash"
-	case hashes.InProgress.Set():
+	case hashes.InProgress.Set(): // the pool still records a started rollout
 		return "a change was reverted, and the nodes roll back to the completed configuration"
 	case bothSet && hashes.Deployed.Value != hashes.Completed.Value:
 		return "a rollout that was already running was absorbed into the baseline, or a change was reverted"

@@ -98,7 +98,7 @@ func subtractDocuments(list, other []document) []document {
 // document without a name (key "#N"), and for that of the API server proxy, whose presence depends on
 // the control plane's release.
 func classOfAddedOrRemoved(key string) Class {
-	if key == proxyKey || key[0] == '#' {
+	if key == apiProxyDocumentKey || key[0] == '#' {
 		return Unknown
 	}
 	return Spec
@@ -109,7 +109,7 @@ func classifyChange(key string, before, after document) Change {
 	switch {
 	case key[0] == '#':
 		c.Class = Unknown
-	case key == proxyKey:
+	case key == apiProxyDocumentKey:
 		c.Files, c.Class = compareProxyDocuments(before.value, after.value)
 	case sameContent(before.value, after.value):
 		c.Class = Unknown

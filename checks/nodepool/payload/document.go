@@ -11,9 +11,9 @@ import (
 
 const (
 	separator = "\n---\n"
-	// proxyKey identifies the document of the API server proxy on the nodes. The operator renders it,
+	// apiProxyDocumentKey identifies the document of the API server proxy on the nodes. The operator renders it,
 	// and leaves it out of the rollout hash if it has one.
-	proxyKey = "MachineConfig/20-apiserver-haproxy"
+	apiProxyDocumentKey = "MachineConfig/20-apiserver-haproxy"
 )
 
 // document is one manifest of a payload.

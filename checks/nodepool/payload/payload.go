@@ -87,7 +87,7 @@ func (p *Payload) Hash() Hash { return Sum(p.text) }
 // HashWithoutProxy is like Hash, but omits the API server proxy's document. Rollout hashes start from
 // it.
 func (p *Payload) HashWithoutProxy() Hash {
-	keep := lists.FilterMap(splitDocuments(p.text), func(d document) (string, bool) { return d.text, d.key != proxyKey })
+	keep := lists.FilterMap(splitDocuments(p.text), func(d document) (string, bool) { return d.text, d.key != apiProxyDocumentKey })
 	return Sum(strings.Join(keep, separator))
 }
 

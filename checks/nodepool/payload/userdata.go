@@ -109,7 +109,7 @@ func compareBearer(header string, token *model.Object) Bearer {
 	switch {
 	case canCompare && matchesToken(sent, previous):
 		return BearerPrevious
-	case state == Readable, state == Absent, token.Get("data", "old_token").Text() == "":
+	case state == Readable, state == Absent, token.Get("data", "old_token").Text() == "": // no previous token matches
 		return BearerStale
 	}
 	return BearerUnknown

@@ -64,7 +64,8 @@ func Variants(in Inputs) ([]Variant, error) {
 	return out, nil
 }
 
-// FormulaVariants are the variants with the present inputs.
+// FormulaVariants returns the variants that have the current values, and so differ only in their
+// formula.
 func FormulaVariants(in Inputs) ([]Variant, error) {
 	in.OtherVersions = nil
 	in.OtherPullSecrets = nil
@@ -84,12 +85,12 @@ type globalConfigForm struct {
 // without proxy and image configuration.
 func globalConfigForms(c Cluster, version string) ([]globalConfigForm, error) {
 	elements := ElementsOf(version)
-	present, err := c.GlobalConfig(elements)
+	currentForm, err := c.GlobalConfig(elements)
 	if err != nil {
 		return nil, err
 	}
 
-	list := []globalConfigForm{{text: present}}
+	list := []globalConfigForm{{text: currentForm}}
 	if elements.TLSProfile {
 		without, err := c.GlobalConfig(Elements{ProxyStatus: true})
 		if err != nil {
@@ -98,16 +99,16 @@ func globalConfigForms(c Cluster, version string) ([]globalConfigForm, error) {
 		list = append(list, globalConfigForm{text: without, formulaNote: "no TLS profile in the hash"})
 	}
 
-	if mode := withEmptyImportMode(present); mode != present {
-		list = append(list, globalConfigForm{text: mode, formulaNote: "an empty imageStreamImportMode in the hash"})
+	if withImportMode := withEmptyImportMode(currentForm); withImportMode != currentForm {
+		list = append(list, globalConfigForm{text: withImportMode, formulaNote: "an empty imageStreamImportMode in the hash"})
 	}
 
-	plain, err := Cluster{}.GlobalConfig(elements)
+	unconfiguredForm, err := Cluster{}.GlobalConfig(elements)
 	if err != nil {
 		return nil, err
 	}
-	if plain != present {
-		list = append(list, globalConfigForm{text: plain, inputNote: "no proxy, image or TLS configuration"})
+	if unconfiguredForm != currentForm {
+		list = append(list, globalConfigForm{text: unconfiguredForm, inputNote: "no proxy, image or TLS configuration"})
 	}
 	return list, nil
 }
@@ -133,11 +134,11 @@ func withGlobalConfigs(v Variant, forms []globalConfigForm) []Variant {
 	var out []Variant
 	for _, form := range forms {
 		next := v.withSuffix(func(s *Suffix) { s.GlobalConfig = form.text })
-		next.addNotes(form.formulaNote, form.inputNote)
+		next.addFormulaAndInputNotes(form.formulaNote, form.inputNote)
 		out = append(out, next)
 		if next.Suffix.Stream != "" {
 			older := next.withSuffix(func(s *Suffix) { s.Stream = "" })
-			older.addNotes("no RHEL stream in the hash", "")
+			older.addFormulaAndInputNotes("no RHEL stream in the hash", "")
 			out = append(out, older)
 		}
 	}
@@ -161,10 +162,10 @@ func withNames(v Variant, in Inputs) []Variant {
 				s.TrustBundle = bundle
 			})
 			if pullSecret != pull {
-				next.addNotes("", "pull secret "+pullSecret)
+				next.addFormulaAndInputNotes("", "pull secret "+pullSecret)
 			}
 			if bundle != trust {
-				next.addNotes("", "trust bundle "+cmp.Or(bundle, "(none)"))
+				next.addFormulaAndInputNotes("", "trust bundle "+cmp.Or(bundle, "(none)"))
 			}
 			out = append(out, next)
 		}
@@ -179,7 +180,7 @@ func (v Variant) withSuffix(edit func(*Suffix)) Variant {
 	return v
 }
 
-func (v *Variant) addNotes(formula, input string) {
+func (v *Variant) addFormulaAndInputNotes(formula, input string) {
 	if formula != "" {
 		v.Formula = append(v.Formula, formula)
 	}

@@ -109,7 +109,7 @@ func annotationChanges(before, after *model.Object, key string) bool {
 		return true
 	}
 
-	owned := ownership.Of(before, nil)
+	owned := ownership.Of(before, nil) // the fields that earlier applies have set
 	return owned.Certain && owned.Get("metadata", "annotations", key).Owned()
 }
 

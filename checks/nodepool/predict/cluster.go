@@ -23,10 +23,10 @@ type cluster struct {
 	version version.Version
 	// versionAssumed is true if version was read from the spec for lack of a status.
 	versionAssumed bool
-	// nextVersion is the release to which the change upgrades the cluster, or zero.
-	nextVersion version.Version
-	// effects apply to every pool of the cluster, and effectsSince423 to pools of release 4.23 or
-	// later.
+	// upgradeVersion is the release to which the change upgrades the cluster, or zero.
+	upgradeVersion version.Version
+	// effects are what the cluster's edits do to the nodes of each of its pools. effectsSince423 apply
+	// only to pools of release 4.23 or later.
 	effects, effectsSince423 []effect
 }
 
@@ -38,32 +38,32 @@ func (r *reader) clusterOf(nodePool *model.Object) *cluster {
 		return c
 	}
 
-	after, old := r.sides.object(nodepool.HostedClusterKind, key[0], key[1])
-	c := &cluster{object: after, old: old}
-	onBothSides := after != nil && old != nil
-	if onBothSides && r.rejected[after.Reference()] != "" {
-		c.effects = []effect{{rolls: nodepool.No, reason: "the API server rejects the change to HostedCluster " + after.Name + ": " + r.rejected[after.Reference()]}}
-		after = old
-		c.object = old
+	inManifests, inBase := r.sides.object(nodepool.HostedClusterKind, key[0], key[1])
+	c := &cluster{object: inManifests, old: inBase}
+	onBothSides := inManifests != nil && inBase != nil
+	if onBothSides && r.rejected[inManifests.Reference()] != "" {
+		c.effects = []effect{{rolls: nodepool.No, reason: "the API server rejects the change to HostedCluster " + inManifests.Name + ": " + r.rejected[inManifests.Reference()]}}
+		inManifests = inBase
+		c.object = inBase
 	}
 
-	if after == nil {
-		c.object = old
+	if inManifests == nil {
+		c.object = inBase
 	}
 	c.readVersion()
 	switch {
 	case onBothSides:
 		c.addSpecEffects()
-		c.effects = append(c.effects, annotationEffects(old, after)...)
-	case after != nil && r.Base != nil:
-		c.effects = []effect{{rolls: nodepool.Unknown, reason: "HostedCluster " + after.Name + " is not in the base, so what changes in it is unknown"}}
+		c.effects = append(c.effects, annotationEffects(inBase, inManifests)...)
+	case inManifests != nil && r.Base != nil:
+		c.effects = []effect{{rolls: nodepool.Unknown, reason: "HostedCluster " + inManifests.Name + " is not in the base, so what changes in it is unknown"}}
 	}
 
-	onlyInBase := after == nil && old != nil
-	if onlyInBase && r.SameFiles { // it was removed from the files
-		c.effects = []effect{clusterRemovedEffect(old.Name)}
+	onlyInBase := inManifests == nil && inBase != nil
+	if onlyInBase && r.SameFiles { // the base was read from the same files, so the change removes it
+		c.effects = []effect{clusterRemovedEffect(inBase.Name)}
 	}
-	if old != nil {
+	if inBase != nil {
 		c.effects = append(c.effects, r.sshEffects(c)...)
 	}
 	r.clusters[key] = c
@@ -89,7 +89,7 @@ func (c *cluster) readVersion() {
 		c.versionAssumed = !wanted.IsZero()
 	}
 	if c.changesRelease() {
-		c.nextVersion = wanted
+		c.upgradeVersion = wanted
 	}
 }
 
@@ -195,8 +195,8 @@ func (c *cluster) beforeAndAfter() (before, now model.Value) {
 	return c.old.Value, c.object.Value
 }
 
-// tunesNodes is false when the capability that reads spec.tuningConfig is disabled.
-func (c *cluster) tunesNodes() bool { return reconcile.TunesNodes(c.object) }
+// supportsTuningConfig is false when the capability that reads spec.tuningConfig is disabled.
+func (c *cluster) supportsTuningConfig() bool { return reconcile.TunesNodes(c.object) }
 
 func (c *cluster) fieldEffect(rolls nodepool.Answer, before, after model.Value) effect {
 	return effect{rolls: rolls, field: after.Path(), reason: fmt.Sprintf("HostedCluster %s: %s", c.object.Name, describeChange(after.Path(), before, after))}

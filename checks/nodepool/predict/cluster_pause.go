@@ -11,12 +11,12 @@ func (p *pool) clusterPauseEffects() []effect {
 	}
 
 	ends := "the pause of HostedCluster " + p.cluster.object.Name + " ends"
-	if p.basePool == nil || p.old.Rendered() {
+	if p.oldWithChildren == nil || p.old.Rendered() {
 		return []effect{{rolls: nodepool.Unknown, reason: ends + ", and whether a change is pending is unknown: the base has no status"}}
 	}
 
 	for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig, nodepool.UpdatingTemplate} {
-		if c, _ := p.basePool.Conditions.Get(name); c.True() {
+		if c, _ := p.oldWithChildren.Conditions.Get(name); c.True() {
 			return []effect{{rolls: nodepool.Unknown, reason: ends + ", and condition " + name + " says that a change is pending"}}
 		}
 	}

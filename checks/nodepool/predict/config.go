@@ -15,16 +15,17 @@ import (
 // configEffects returns what changes to the pool's ConfigMaps do to its nodes. The operator hashes
 // their sorted manifests, so neither names nor order count.
 func (p *pool) configEffects() []effect {
-	out := p.configListEffects(machineConfigs, p.configVerdict, "the configuration that the operator hashes stays the same")
-	if p.cluster.tunesNodes() {
-		out = append(out, p.configListEffects(tuningConfigs, p.tuningVerdict, "no kernel argument or PerformanceProfile changes")...)
+	out := p.configListEffects(machineConfigs, p.machineConfigsRoll, "the configuration that the operator hashes stays the same")
+	if p.cluster.supportsTuningConfig() {
+		out = append(out, p.configListEffects(tuningConfigs, p.tuningConfigsRoll, "no kernel argument or PerformanceProfile changes")...)
 	}
 	return out
 }
 
-// configListEffects returns an effect for each edit of spec.config or spec.tuningConfig. All edits get
-// the verdict (whether nodes roll) of the whole list.
-func (p *pool) configListEffects(list configList, verdict func() nodepool.Answer, whyHarmless string) []effect {
+// configListEffects returns an effect (what an edit does to the nodes) for each edit of spec.config or
+// spec.tuningConfig. The operator hashes the list as a whole, so listRolls decides for all of its
+// edits.
+func (p *pool) configListEffects(list configList, listRolls func() nodepool.Answer, whyNoRollout string) []effect {
 	field := "spec." + list.field
 	before := slices.Sorted(slices.Values(referenceNames(p.old.Follow(field))))
 	now := slices.Sorted(slices.Values(referenceNames(p.object.Follow(field))))
@@ -54,7 +55,7 @@ func (p *pool) configListEffects(list configList, verdict func() nodepool.Answer
 
 	var out []effect
 	if len(edited) > 0 {
-		rolls := verdict()
+		rolls := listRolls()
 		note := ""
 		switch {
 		case unreadable && list.field == machineConfigs.field:
@@ -65,7 +66,7 @@ func (p *pool) configListEffects(list configList, verdict func() nodepool.Answer
 		case rolls == nodepool.Unknown:
 			note = ", which may change kernel arguments"
 		case rolls == nodepool.No:
-			note = ", but " + whyHarmless
+			note = ", but " + whyNoRollout
 		}
 		out = lists.Map(edited, func(what string) effect { return effect{rolls: rolls, field: field, reason: what + note} })
 	} else if !equalValues(p.old.Follow(field), p.object.Follow(field)) {
@@ -74,7 +75,7 @@ func (p *pool) configListEffects(list configList, verdict func() nodepool.Answer
 	return append(out, lists.Map(incomparable, func(why string) effect { return effect{rolls: nodepool.Unknown, field: field, reason: why} })...)
 }
 
-func (p *pool) configVerdict() nodepool.Answer {
+func (p *pool) machineConfigsRoll() nodepool.Answer {
 	hashed := func(s poolState) []string {
 		docs, _ := s.documents(machineConfigs)
 		return slices.Sorted(slices.Values(lists.Map(docs, document.hashedText)))

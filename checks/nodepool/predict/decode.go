@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// validate returns a stop (a mistake that fails the reconcile) for each manifest in the pool's
-// ConfigMaps that the operator cannot decode. It quotes no values, as they may be secret.
+// validate returns a reconcile.Stop (a mistake that fails the operator's reconcile) for each manifest
+// in the pool's ConfigMaps that the operator cannot decode. It quotes no values, as they may be secret.
 func (l configList) validate(docs []document) []reconcile.Stop {
 	var stops []reconcile.Stop
 	for _, d := range docs {
@@ -24,17 +24,17 @@ func (l configList) validate(docs []document) []reconcile.Stop {
 	return stops
 }
 
-// problemOf returns why the operator rejects a manifest, or "". Text that is encrypted or has
-// placeholders (opaque) is not checked.
+// problemOf returns why the operator rejects a manifest, or "". It accepts unknown text, which is
+// encrypted or has placeholders.
 func (l configList) problemOf(d document) string {
 	kind := d.kind()
 	name := d.ref.Text()
-	opaque := poolspec.IsUnknownText(d.raw)
+	hasUnknownText := poolspec.IsUnknownText(d.raw)
 
 	switch {
 	case d.malformed:
 		return fmt.Sprintf("data.%s of ConfigMap %s is not valid YAML", l.key, name)
-	case kind == "" && opaque, poolspec.IsUnknownText(kind):
+	case kind == "" && hasUnknownText, poolspec.IsUnknownText(kind):
 		return ""
 	case kind == "":
 		return fmt.Sprintf("data.%s of ConfigMap %s has a document without a kind, such as a lone comment beside ---", l.key, name)
@@ -42,8 +42,8 @@ func (l configList) problemOf(d document) string {
 		return fmt.Sprintf("ConfigMap %s holds a %s, but spec.%s accepts only %s", name, kind, l.field, strings.Join(l.kinds, ", "))
 	}
 
-	problem := manifestTypes[kind].problemOf(d, l.isStrict())
-	if problem == "" && !opaque {
+	problem := manifestTypes[kind].problemOf(d, l.decodesStrictly())
+	if problem == "" && !hasUnknownText {
 		problem = profileProblem(d)
 	}
 	if problem == "" {
@@ -56,12 +56,12 @@ func (t manifestType) problemOf(d document, strict bool) string {
 	if v := d.text("apiVersion"); !slices.Contains(t.apiVersions, v) && !poolspec.IsUnknownText(v) {
 		return "apiVersion must be " + t.apiVersions[0]
 	}
-	if problem := metadataShape.mismatch("metadata", d.data["metadata"], false); problem != "" {
+	if problem := metadataShape.describeMismatch("metadata", d.data["metadata"], false); problem != "" {
 		return problem
 	}
 
 	root := mappingOf(shapes{"apiVersion": aString, "kind": aString, "metadata": aMapping, "spec": t.spec, "status": aMapping})
-	return root.mismatch("", d.data, strict)
+	return root.describeMismatch("", d.data, strict)
 }
 
 // profileProblem validates the CPUs and the selector of a PerformanceProfile.

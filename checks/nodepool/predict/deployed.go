@@ -14,29 +14,32 @@ import (
 // While the operator is paused or stopped by a mistake, the spec in the base (the existing state) is
 // not what the nodes have. An edit that lets the operator continue rolls them only if the result
 // differs from what is deployed. This file makes that comparison, and corrects the effects (what each
-// edit does to the nodes).
+// edit does to the nodes). p.object is the NodePool after the change, and p.old the one in the base.
+// p.oldWithChildren is p.old with its conditions, Secrets and workload (MachineDeployment or MachineSet).
 
 func (p *pool) baseHasStatus() bool {
-	if p.basePool == nil || p.old == nil {
+	if p.oldWithChildren == nil || p.old == nil {
 		return false
 	}
-	return !p.old.Rendered()
+	return !p.old.Rendered() // Rendered means a manifest that no API server has seen
 }
 
 func (p *pool) baseIsFromCluster() bool { return p.baseHasStatus() && p.old.Origin.File == "" }
 
+// failingStepInBase returns the first step of the operator's reconcile that fails for the existing
+// pool.
 func (p *pool) failingStepInBase() reconcile.Step {
 	step := reconcile.None
 	if !p.baseHasStatus() {
 		return step
 	}
 
-	if b, _ := p.basePool.Blocked(); b.Holds() { // a condition still stops the operator
+	if b, _ := p.oldWithChildren.Blocked(); b.Holds() { // a condition still stops the operator
 		step = reconcile.StepOf(b.Type, b.Message)
 	}
 
-	for _, stop := range p.stateBefore().fieldStops() {
-		if stop.Step.Silent() {
+	for _, stop := range p.stateBefore().mistakesOutsideConfigMaps() {
+		if stop.Step.Silent() { // this step can fail without setting a condition
 			step = reconcile.First(step, stop.Step)
 		}
 	}
@@ -44,13 +47,13 @@ func (p *pool) failingStepInBase() reconcile.Step {
 }
 
 func (p *pool) removesAllMistakes() bool {
-	return len(p.stateBefore().stops()) > 0 && len(p.stateAfter().stops()) == 0
+	return len(p.stateBefore().allMistakes()) > 0 && len(p.stateAfter().allMistakes()) == 0
 }
 
 // mayRepairPool reports whether the change may remove the mistake that stops the operator.
 func (p *pool) mayRepairPool() bool {
 	step := p.failingStepInBase()
-	if step == reconcile.None || len(p.stateAfter().stops()) > 0 {
+	if step == reconcile.None || len(p.stateAfter().allMistakes()) > 0 {
 		return false
 	}
 	if p.removesAllMistakes() {
@@ -85,23 +88,23 @@ func (p *pool) mayRepairRelease() bool {
 	case annotationChanges(before, now, nodepool.AnnotationSkipValidation):
 		return true
 	}
-	return suppliesPullSecret(p.sides.head, p.basePool)
+	return suppliesPullSecret(p.sides.head, p.oldWithChildren)
 }
 
 // clusterUpgradeAllowsRelease reports whether the change upgrades the HostedCluster far enough that the
 // operator accepts the pool's pending release.
 func (p *pool) clusterUpgradeAllowsRelease() bool {
-	if _, pending := p.deployedVersion(); !pending || p.cluster.nextVersion.IsZero() {
+	if _, pending := p.deployedVersion(); !pending || p.cluster.upgradeVersion.IsZero() {
 		return false
 	}
 
 	upgraded := p.releases()
-	upgraded.Cluster = p.cluster.nextVersion
+	upgraded.Cluster = p.cluster.upgradeVersion
 	return upgraded.Refusal() == ""
 }
 
 func (p *pool) endsPause() bool {
-	return p.baseHasStatus() && pauseEndsSooner(p.basePool, &nodepool.Pool{Object: p.object, Params: p.parameters})
+	return p.baseHasStatus() && pauseEndsSooner(p.oldWithChildren, &nodepool.Pool{Object: p.object, Params: p.parameters})
 }
 
 // deployedVersion returns the release that the nodes were given. otherIsPending is true if the base
@@ -110,14 +113,14 @@ func (p *pool) deployedVersion() (version nodepool.Fact, otherIsPending bool) {
 	if !p.baseHasStatus() {
 		return p.oldVersion, false
 	}
-	if p.failingStepInBase() == reconcile.None && !p.basePool.Paused() {
+	if p.failingStepInBase() == reconcile.None && !p.oldWithChildren.Paused() {
 		return p.oldVersion, false
 	}
 
 	deployed := ""
-	if w := p.basePool.Workload; w != nil {
+	if w := p.oldWithChildren.Workload; w != nil {
 		deployed = w.Version
-	} else if c, _ := p.basePool.Conditions.Get(nodepool.UpdatingVersion); c.False() {
+	} else if c, _ := p.oldWithChildren.Conditions.Get(nodepool.UpdatingVersion); c.False() {
 		deployed = p.old.Find("status", "version").Text()
 	}
 
@@ -135,16 +138,16 @@ func (p *pool) adjustForDeployedState(effects []effect) []effect {
 
 	effects = p.withPendingPayload(effects)
 	effects = p.withPendingTemplate(effects)
-	return p.withCaveat(effects)
+	return p.withCaveatIfNotCompared(effects)
 }
 
 func mayRoll(effects []effect) bool {
 	return slices.ContainsFunc(effects, func(e effect) bool { return e.rolls != nodepool.No })
 }
 
-// withCaveat adds a caveat if nothing rolls, but the deployed template or configuration could not
-// be compared.
-func (p *pool) withCaveat(effects []effect) []effect {
+// withCaveatIfNotCompared warns if nothing rolls, but the deployed template or configuration is
+// unknown.
+func (p *pool) withCaveatIfNotCompared(effects []effect) []effect {
 	if mayRoll(effects) {
 		return effects
 	}
@@ -169,11 +172,10 @@ func (p *pool) withCaveat(effects []effect) []effect {
 	return append(effects, effect{rolls: nodepool.No, reason: reason})
 }
 
-// withPendingPayload accounts for a change of the ignition payload that the operator has not applied
-// yet.
+// withPendingPayload corrects the effects for an earlier change of the ignition payload that the
+// operator has not applied yet. That change reaches the nodes now, unless the new edits revert it.
 func (p *pool) withPendingPayload(effects []effect) []effect {
-	// Tuning enters the payload only after the operator has accepted it, so no hash shows a pending
-	// edit.
+	// Tuning enters the payload only once the operator accepts it, so no hash shows a pending edit.
 	if p.failingStepInBase() == reconcile.Tuning {
 		downgradeToUnknown(effects, func(e effect) bool { return e.field == "spec."+tuningConfigs.field })
 	}
@@ -184,7 +186,7 @@ func (p *pool) withPendingPayload(effects []effect) []effect {
 	}
 
 	// A new edit of the payload may revert the pending one.
-	if slices.ContainsFunc(effects, editsPayload) {
+	if slices.ContainsFunc(effects, mayEditPayload) {
 		pending = nodepool.Unknown
 		downgradeToUnknown(effects, func(e effect) bool { return !e.onlyTemplate && !e.editsRelease })
 	}
@@ -193,8 +195,8 @@ func (p *pool) withPendingPayload(effects []effect) []effect {
 	if alreadyMayRoll {
 		return effects
 	}
-	if !p.mayRepairPool() && !p.inputsEditedWhileStopped() {
-		return effects // pauseEffect reports what waits behind a pause
+	if !p.mayRepairPool() && !p.referencedObjectsEditedWhileStopped() {
+		return effects // the change only ends a pause, and pauseEffect already reports the pending change
 	}
 
 	what := "whether its configuration is still the deployed one is unknown"
@@ -204,7 +206,7 @@ func (p *pool) withPendingPayload(effects []effect) []effect {
 	return append(effects, effect{rolls: pending, resumesPool: true, reason: "the operator reconciles the pool again, and " + what})
 }
 
-func editsPayload(e effect) bool {
+func mayEditPayload(e effect) bool {
 	if e.onlyTemplate || e.resumesPool {
 		return false
 	}
@@ -229,7 +231,7 @@ func (p *pool) payloadPending() nodepool.Answer {
 	// If the reconcile gets far enough to update its conditions, they show the answer.
 	case p.failingStepInBase().ReportsUpdates():
 		return p.explainedBase().WillWrite()
-	case !p.stoppedByNonConfigField(), p.editedWhileStopped(), p.inputsEditedWhileStopped(), p.configMayBePending():
+	case !p.stoppedByNonConfigField(), p.poolEditedWhileStopped(), p.referencedObjectsEditedWhileStopped(), p.configMayBePending():
 		return nodepool.Unknown
 	}
 	return nodepool.No
@@ -246,11 +248,11 @@ func (p *pool) stoppedByNonConfigField() bool {
 	return step == reconcile.Management
 }
 
-// editedWhileStopped reports whether the NodePool has had other edits, since its last complete
+// poolEditedWhileStopped reports whether the NodePool has had other edits, since its last complete
 // reconcile, than the one that stopped or paused it.
-func (p *pool) editedWhileStopped() bool {
+func (p *pool) poolEditedWhileStopped() bool {
 	// This condition is written last, after the workload.
-	last, found := p.basePool.Conditions.Get("AutorepairEnabled")
+	last, found := p.oldWithChildren.Conditions.Get("AutorepairEnabled")
 	if !found || last.ObservedGeneration == 0 {
 		return false
 	}
@@ -263,9 +265,9 @@ func (p *pool) editedWhileStopped() bool {
 	return edits > 1 // the first edit is the one that stopped the pool
 }
 
-// inputsEditedWhileStopped reports whether the HostedCluster, a ConfigMap or the pool's HAProxy
+// referencedObjectsEditedWhileStopped reports whether the HostedCluster, a ConfigMap or the pool's HAProxy
 // annotation may have changed since the operator stopped. The pool's generation shows none of them.
-func (p *pool) inputsEditedWhileStopped() bool {
+func (p *pool) referencedObjectsEditedWhileStopped() bool {
 	if p.writtenWhileStopped(p.old, "metadata", "annotations", nodepool.AnnotationProxyImage) {
 		return true
 	}
@@ -285,9 +287,9 @@ func (p *pool) inputsEditedWhileStopped() bool {
 // writtenWhileStopped reports whether managedFields show that a field may have been written since the
 // operator stopped or was paused.
 func (p *pool) writtenWhileStopped(o *model.Object, path ...string) bool {
-	block, _ := p.basePool.Blocked()
+	block, _ := p.oldWithChildren.Blocked()
 	since := block.Changed
-	if active, _ := p.basePool.Conditions.Get("ReconciliationActive"); active.False() {
+	if active, _ := p.oldWithChildren.Conditions.Get("ReconciliationActive"); active.False() {
 		since = active.Changed
 	}
 

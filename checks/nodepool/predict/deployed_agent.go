@@ -10,11 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// hasAgentTemplateOf reports whether the deployed machine template is the one that NodePool o requests.
-// The template's name ends in a hash of its spec, which can be computed for the Agent platform, where
-// the spec is only a selector.
-func (p *pool) hasAgentTemplateOf(o *model.Object) bool {
-	w := p.basePool.Workload
+// deployedAgentTemplateNameMatches reports whether the deployed machine template is the one that NodePool
+// o requests. The template's name ends in a hash of its spec, which can be computed for the Agent
+// platform, where the spec is only a selector.
+func (p *pool) deployedAgentTemplateNameMatches(o *model.Object) bool {
+	w := p.oldWithChildren.Workload
 	if w == nil || p.platformType() != "Agent" {
 		return false
 	}

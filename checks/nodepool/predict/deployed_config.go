@@ -22,7 +22,8 @@ func (p *pool) configMayBePending() bool {
 
 	deployed, readable := p.deployedConfig()
 	if !readable {
-		// Only the token Secret shows a ConfigMap that was dropped from the list.
+		// Only the token Secret could show that a ConfigMap was dropped from spec.config. A live
+		// cluster should have provided that Secret; for files, rely on timestamps instead.
 		if p.baseIsFromCluster() {
 			return true
 		}
@@ -30,7 +31,7 @@ func (p *pool) configMayBePending() bool {
 	}
 
 	if !p.old.Find("spec", tuningConfigs.field).Blank() {
-		return true // the payload has only what another operator generates from it
+		return true // the payload has only what the Node Tuning Operator generates from it, so it cannot be compared
 	}
 
 	wanted, complete := p.stateBefore().documents(machineConfigs)
@@ -39,12 +40,12 @@ func (p *pool) configMayBePending() bool {
 
 // deployedConfig returns the manifests of the deployed payload, from its token Secret.
 func (p *pool) deployedConfig() (docs []document, readable bool) {
-	w := p.basePool.Workload
+	w := p.oldWithChildren.Workload
 	if w == nil {
 		return nil, false
 	}
 
-	for _, s := range p.basePool.Secrets {
+	for _, s := range p.oldWithChildren.Secrets {
 		if s.Role != nodepool.TokenSecret || s.Hash != w.Hash {
 			continue
 		}
@@ -76,7 +77,7 @@ func userManifests(docs []document) []string {
 // namesNewerConfigMap reports whether the base names a ConfigMap that was created after the
 // pool's last update of its configuration.
 func (p *pool) namesNewerConfigMap() bool {
-	updated, _ := p.basePool.Conditions.Get(nodepool.UpdatingConfig)
+	updated, _ := p.oldWithChildren.Conditions.Get(nodepool.UpdatingConfig)
 	if updated.Changed.IsZero() {
 		return false
 	}

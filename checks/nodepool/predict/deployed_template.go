@@ -37,7 +37,7 @@ var copiedFields = map[string]map[string]string{
 // deployedTemplate returns the spec of the machine template that the pool's machines use. It is absent
 // if the base (the existing objects) lacks the template.
 func (p *pool) deployedTemplate() model.Value {
-	w := p.basePool.Workload
+	w := p.oldWithChildren.Workload
 	if w == nil {
 		return model.Value{}
 	}
@@ -53,9 +53,9 @@ func (p *pool) deployedTemplate() model.Value {
 	return model.Value{}
 }
 
-// templateDiffers returns whether the pool, before or after the change, requests another machine
-// template than the deployed one, and in which field.
-func (p *pool) templateDiffers(state poolState, template model.Value) (differs nodepool.Answer, field string) {
+// differsFromDeployedTemplate returns whether the pool, before or after the change, requests another
+// machine template than the deployed one, and in which field.
+func (p *pool) differsFromDeployedTemplate(state poolState, template model.Value) (differs nodepool.Answer, field string) {
 	name := strings.ToLower(p.platformType())
 	root := "spec.platform." + name
 	hc, _ := p.cluster.beforeAndAfter()
@@ -103,13 +103,13 @@ func (p *pool) templateDiffers(state poolState, template model.Value) (differs n
 // readAWSTemplate adds the AWS settings that copiedFields does not cover to deployed, and drops those
 // that the operator filled in by default.
 func (p *pool) readAWSTemplate(deployed, wanted templateSettings, template model.Value) {
-	cluster := p.basePool.Workload.Object.Find("spec", "clusterName").Text()
+	cluster := p.oldWithChildren.Workload.Object.Find("spec", "clusterName").Text()
 	if wanted["instanceProfile"] == "" && deployed["instanceProfile"] == cluster+"-worker-profile" {
 		deployed.drop("instanceProfile")
 	}
 
 	// This condition quotes the image that the operator last found for a pool that names none.
-	found, _ := p.basePool.Conditions.Get("ValidPlatformImage")
+	found, _ := p.oldWithChildren.Conditions.Get("ValidPlatformImage")
 	if wanted["ami"] == "" && strings.Contains(found.Message, strconv.Quote(deployed["ami"])) {
 		deployed.drop("ami")
 		if strings.HasPrefix(found.Message, "Bootstrap Windows") {
@@ -130,8 +130,7 @@ func (p *pool) readAWSTemplate(deployed, wanted templateSettings, template model
 	deployed["placement.capacityReservation.marketType"] = market
 }
 
-// differingAWSAnnotation returns an annotation that requests another setting than the template has, or
-// "".
+// differingAWSAnnotation returns an annotation whose setting differs from the template's, or "".
 func (p *pool) differingAWSAnnotation(state poolState, template model.Value) string {
 	wantsTokens := appliedAnnotation(p.old, state.Object, httpTokensAnnotation) == "required"
 	hasTokens := template.Follow("instanceMetadataOptions.httpTokens").Text() == "required"
@@ -149,15 +148,15 @@ func (p *pool) differingAWSAnnotation(state poolState, template model.Value) str
 	return ""
 }
 
-// withPendingTemplate adjusts the effects for template edits that the stopped or paused operator has
-// not applied. No condition reports such edits.
+// withPendingTemplate corrects the effects (what each edit does to the nodes) for earlier template
+// edits that the stopped or paused operator has not applied. No condition reports such edits.
 func (p *pool) withPendingTemplate(effects []effect) []effect {
 	template := p.deployedTemplate()
 	if !template.Exists() {
-		return p.withMissingTemplate(effects)
+		return p.withPendingTemplateIfUnreadable(effects)
 	}
 
-	pending, _ := p.templateDiffers(p.stateBefore(), template)
+	pending, _ := p.differsFromDeployedTemplate(p.stateBefore(), template)
 	if pending == nodepool.No {
 		return effects // the base has the deployed template, so comparing with the base is correct
 	}
@@ -165,7 +164,7 @@ func (p *pool) withPendingTemplate(effects []effect) []effect {
 		return effects
 	}
 
-	differs, field := p.templateDiffers(p.stateAfter(), template)
+	differs, field := p.differsFromDeployedTemplate(p.stateAfter(), template)
 	if differs == nodepool.No {
 		return withTemplateRestored(effects)
 	}
@@ -182,13 +181,12 @@ func (p *pool) knowsDeployedTemplate() bool {
 	if p.deployedTemplate().Exists() {
 		return true
 	}
-	return p.hasAgentTemplateOf(p.old) || p.hasAgentTemplateOf(p.object)
+	return p.deployedAgentTemplateNameMatches(p.old) || p.deployedAgentTemplateNameMatches(p.object)
 }
 
 func editsTemplate(e effect) bool { return e.onlyTemplate }
 
-// withTemplateRestored cancels the template rollouts, for a change that returns to the deployed
-// template.
+// withTemplateRestored cancels the template rollouts of a change that returns to the deployed template.
 func withTemplateRestored(effects []effect) []effect {
 	for i, e := range effects {
 		if e.onlyTemplate && e.rolls == nodepool.Yes {
@@ -198,26 +196,26 @@ func withTemplateRestored(effects []effect) []effect {
 	return effects
 }
 
-// withMissingTemplate is withPendingTemplate for a base that lacks the template, and relies on the
-// template's name and on traces of edits. Dumps often lack templates, so there it assumes that the edit
-// which stopped the pool changed nothing else.
-func (p *pool) withMissingTemplate(effects []effect) []effect {
+// withPendingTemplateIfUnreadable handles a base that lacks the deployed template. It relies on the
+// template's name and on traces of edits. Dumps often lack templates, so for a dump it assumes that the
+// edit which stopped the pool changed nothing else.
+func (p *pool) withPendingTemplateIfUnreadable(effects []effect) []effect {
 	reason := ""
 	switch {
-	case p.hasAgentTemplateOf(p.old), !p.platformMayBeEdited():
+	case p.deployedAgentTemplateNameMatches(p.old), !p.platformMayBeEdited():
 		return effects
-	case p.hasAgentTemplateOf(p.object):
+	case p.deployedAgentTemplateNameMatches(p.object):
 		return withTemplateRestored(effects)
-	case p.editedWhileStopped():
+	case p.poolEditedWhileStopped():
 		reason = "the NodePool was edited while it was not reconciled, and whether that changed its machine template is unknown"
-	case p.baseIsFromCluster() && p.basePool.Workload != nil:
-		w := p.basePool.Workload
+	case p.baseIsFromCluster() && p.oldWithChildren.Workload != nil:
+		w := p.oldWithChildren.Workload
 		reason = "whether an edit of the machine template is pending is unknown: " + w.Infra + " " + w.Template + " could not be read; gitops/rbac/check.yaml grants that"
-	case p.baseIsFromCluster() && !p.basePool.Has.Workload:
+	case p.baseIsFromCluster() && !p.oldWithChildren.Has.Workload:
 		reason = "whether an edit of the machine template is pending is unknown: the pool's MachineDeployment or MachineSet could not be read"
 	}
 
-	if reason != "" || p.stoppedByTemplate() {
+	if reason != "" || p.stoppedByPlatformSettings() {
 		downgradeToUnknown(effects, editsTemplate)
 	}
 	if reason == "" || mayRoll(effects) {
@@ -226,7 +224,7 @@ func (p *pool) withMissingTemplate(effects []effect) []effect {
 	return append(effects, effect{rolls: nodepool.Unknown, onlyTemplate: true, reason: reason})
 }
 
-func (p *pool) stoppedByTemplate() bool {
+func (p *pool) stoppedByPlatformSettings() bool {
 	step := p.failingStepInBase()
 	return step == reconcile.Platform || step == reconcile.Workload
 }
@@ -234,7 +232,7 @@ func (p *pool) stoppedByTemplate() bool {
 // platformMayBeEdited is false if managedFields show that the platform settings of the pool and its
 // HostedCluster were last written before the operator stopped, as after a pause with `kubectl patch`.
 func (p *pool) platformMayBeEdited() bool {
-	if p.stoppedByTemplate() || p.editedWhileStopped() {
+	if p.stoppedByPlatformSettings() || p.poolEditedWhileStopped() {
 		return true
 	}
 	if p.cluster.old != nil && p.writtenWhileStopped(p.cluster.old, "spec", "platform") {

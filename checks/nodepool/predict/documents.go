@@ -28,13 +28,14 @@ type configList struct {
 	step  reconcile.Step
 }
 
-// isStrict is true where the operator reads one manifest from each ConfigMap, and refuses unknown fields.
-func (l configList) isStrict() bool { return l.step == reconcile.Tuning }
+// decodesStrictly is true where the operator reads one manifest from each ConfigMap, and refuses unknown
+// fields.
+func (l configList) decodesStrictly() bool { return l.step == reconcile.Tuning }
 
 // manifests returns the manifests that the operator reads from one ConfigMap entry.
 func (l configList) manifests(text string) []document {
 	docs := splitManifests(text)
-	if !l.isStrict() {
+	if !l.decodesStrictly() {
 		return docs
 	}
 

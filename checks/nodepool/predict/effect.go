@@ -17,8 +17,7 @@ import (
 // effect is what one edit does to the nodes of a pool.
 type effect struct {
 	rolls nodepool.Answer
-	// onlyTemplate is true if only the machine template changes, which in-place pools use only for new
-	// nodes.
+	// onlyTemplate is true if only the machine template changes, which an in-place pool's nodes ignore.
 	onlyTemplate bool
 	editsRelease bool
 	resumesPool  bool
@@ -50,13 +49,13 @@ const (
 	howNone         = "none"
 )
 
-// change combines the effects into the pool's verdict. Yes takes precedence over Unknown, and Unknown
-// over No.
+// change combines the effects of the pool's edits into its verdict: whether nodes roll, how and why.
+// Yes takes precedence over Unknown, and Unknown over No.
 func (p *pool) change() Change {
 	out := Change{Namespace: p.object.Namespace, Name: p.object.Name, Machines: p.machineCount(), Change: p.kindOfChange(), Rolls: nodepool.No, How: howNone, Reasons: []string{}}
 	onlyTemplate := true
 	effects := p.effects()
-	scalesToZero := p.losesSize()
+	scalesToZero := p.scalesToZeroByOmission()
 	for _, e := range effects {
 		if scalesToZero && e.editsSize {
 			continue // reported as a deletion below
@@ -106,8 +105,8 @@ func (p *pool) machineCount() *int {
 	switch {
 	case known:
 		return &n
-	case p.basePool != nil && p.basePool.Workload != nil:
-		return p.basePool.Workload.Counters.Desired
+	case p.oldWithChildren != nil && p.oldWithChildren.Workload != nil:
+		return p.oldWithChildren.Workload.Counters.Desired
 	}
 	return nil
 }
@@ -134,7 +133,7 @@ func (p *pool) forecast(effects []effect) *nodepool.Forecast {
 		}
 	}
 
-	if edit == (nodepool.Edit{}) || p.basePool == nil {
+	if edit == (nodepool.Edit{}) || p.oldWithChildren == nil {
 		return nil
 	}
 	return p.explainedBase().Forecast(edit)
@@ -142,10 +141,10 @@ func (p *pool) forecast(effects []effect) *nodepool.Forecast {
 
 // explainedBase returns the pool as the base shows it, and explains it on first use.
 func (p *pool) explainedBase() *nodepool.Pool {
-	if p.basePool.State == "" {
-		p.basePool.Explain()
+	if p.oldWithChildren.State == "" {
+		p.oldWithChildren.Explain()
 	}
-	return p.basePool
+	return p.oldWithChildren
 }
 
 // pauseEffect returns the effect of an edit of spec.pausedUntil. If the pause ends, now or earlier than
@@ -156,18 +155,18 @@ func (p *pool) pauseEffect() effect {
 	if at := changed.Resumes(); !at.IsZero() {
 		ends += " at " + at.UTC().Format(time.RFC3339)
 	}
-	if p.basePool != nil && pauseEndsSooner(p.basePool, &changed) {
+	if p.oldWithChildren != nil && pauseEndsSooner(p.oldWithChildren, &changed) {
 		if p.explainedBase().WillWrite() == nodepool.Yes {
 			return effect{rolls: nodepool.Yes, resumesPool: true, reason: ends + ", and the pending change reaches the nodes"}
 		}
 
 		for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig} {
-			if c, _ := p.basePool.Conditions.Get(name); c.True() {
+			if c, _ := p.oldWithChildren.Conditions.Get(name); c.True() {
 				return effect{rolls: nodepool.Unknown, reason: ends + ", and condition " + name + " says that a change is pending"}
 			}
 		}
 
-		if p.old.Rendered() {
+		if p.old.Rendered() { // a manifest that no API server has seen
 			return effect{rolls: nodepool.Unknown, reason: ends + ", and whether a change is pending is unknown: the base has no status"}
 		}
 	}
@@ -177,10 +176,10 @@ func (p *pool) pauseEffect() effect {
 // blockingCondition returns the condition that stops the operator in the base. It ignores a refused
 // release, which is evaluated again for the change.
 func (p *pool) blockingCondition() (nodepool.Block, bool) {
-	if p.basePool == nil {
+	if p.oldWithChildren == nil {
 		return nodepool.Block{}, false
 	}
-	b, ok := p.basePool.Blocked()
+	b, ok := p.oldWithChildren.Blocked()
 	holds := ok && b.Holds()
 	return b, holds && b.Type != "ValidReleaseImage"
 }
@@ -337,8 +336,8 @@ func (p *pool) otherEffects() []effect {
 	return out
 }
 
-// managementEffects covers images that the operator adds to the payload. Only operator generation A
-// rolls nodes for them.
+// managementEffects returns the effects of images that the operator itself adds to the payload. Only
+// the oldest operator design (generation A) rolls nodes for them; B and C wait for the next rollout.
 func (p *pool) managementEffects() []effect {
 	var what []string
 	if annotationChanges(p.old, p.object, nodepool.AnnotationProxyImage) {
@@ -370,8 +369,7 @@ func (p *pool) managementEffect(what string) effect {
 	return effect{rolls: nodepool.Unknown, reason: what + ": whether the operator rolls nodes on that or defers it is unknown"}
 }
 
-// clusterEffects returns the effects of the HostedCluster's changes, which are the same in every
-// operator generation.
+// clusterEffects returns the effects of the HostedCluster's changes on this pool.
 func (p *pool) clusterEffects() []effect {
 	out := slices.Concat(p.cluster.effects, p.clusterPauseEffects())
 	first := nodepool.Version("4.23.0")

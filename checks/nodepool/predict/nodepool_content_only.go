@@ -29,7 +29,8 @@ var objectsHashedByName = []struct {
 	{"additionalTrustBundle", nodepool.ConfigMapKind, "ca-bundle.crt"},
 }
 
-// checkContentOnly never shows the contents, because the pull secret is secret.
+// checkContentOnly reports objects whose content changes under the same name. It never shows the
+// content.
 func checkContentOnly(p *pool, out *model.Sink) {
 	hc := p.cluster.object
 	if p.old == nil || hc == nil {
@@ -38,7 +39,7 @@ func checkContentOnly(p *pool, out *model.Sink) {
 
 	var changed []string
 	for _, ref := range objectsHashedByName {
-		if ref.kind == nodepool.ConfigMapKind && nodepool.ContentCounts(p.old) {
+		if ref.kind == nodepool.ConfigMapKind && nodepool.ContentCounts(p.old) { // the pool's hashes cover the content
 			continue // bundleEffects reports it as a rollout
 		}
 

@@ -26,26 +26,26 @@ var invalidConfig = model.Rule[*Input]{Meta: model.Meta{
 	}
 })}
 
-// newConfigErrors returns the stops (mistakes that fail the operator's reconcile) that the change
-// introduces.
+// newConfigErrors returns the mistakes that the change introduces. A mistake (reconcile.Stop) is
+// something that the API server accepts, but that fails the operator's reconcile at some step.
 func (p *pool) newConfigErrors() []reconcile.Stop {
 	if p.old == nil {
-		return p.stateAfter().stops()
+		return p.stateAfter().allMistakes()
 	}
 
-	findStops := poolState.stops
+	findMistakes := poolState.allMistakes
 	if equalValues(p.old.Get("spec"), p.object.Get("spec")) && len(p.configEffects()) == 0 {
-		findStops = poolState.fieldStops // saves parsing the ConfigMaps of every untouched pool
+		findMistakes = poolState.mistakesOutsideConfigMaps // saves parsing the ConfigMaps of every untouched pool
 	}
 
-	found := findStops(p.stateAfter())
+	found := findMistakes(p.stateAfter())
 	found = slices.DeleteFunc(found, p.keepsStoredDefault)
 	if len(found) == 0 {
 		return nil
 	}
 
-	for _, known := range findStops(p.stateBefore()) {
-		found = slices.DeleteFunc(found, func(s reconcile.Stop) bool { return s.Message == known.Message })
+	for _, existing := range findMistakes(p.stateBefore()) {
+		found = slices.DeleteFunc(found, func(s reconcile.Stop) bool { return s.Message == existing.Message })
 	}
 	return found
 }
@@ -67,55 +67,54 @@ func (p *pool) keepsStoredDefault(stop reconcile.Stop) bool {
 	return !ownership.Removes(p.old, p.object, "spec", "management", "replace", omitted)
 }
 
-// stops returns the mistakes that the API server accepts and the operator does not, in the operator's
-// order.
-func (s poolState) stops() []reconcile.Stop {
+// allMistakes returns the pool's mistakes in the order of the operator's steps.
+func (s poolState) allMistakes() []reconcile.Stop {
 	configs, _ := s.documents(machineConfigs)
-	stops := slices.Concat(s.fieldStops(), machineConfigs.validate(configs), s.streamStops(configs))
+	stops := slices.Concat(s.mistakesOutsideConfigMaps(), machineConfigs.validate(configs), s.osStreamMistakes(configs))
 
 	if reconcile.TunesNodes(s.cluster) {
 		tunings, _ := s.documents(tuningConfigs)
-		stops = slices.Concat(stops, tuningConfigs.validate(tunings), tuningStops(configs, tunings))
+		stops = slices.Concat(stops, tuningConfigs.validate(tunings), tuningMistakes(configs, tunings))
 	}
 
 	slices.SortStableFunc(stops, func(a, b reconcile.Stop) int { return cmp.Compare(a.Step, b.Step) })
 	return stops
 }
 
-// fieldStops returns the mistakes that show without parsing ConfigMaps.
-func (s poolState) fieldStops() []reconcile.Stop {
+// mistakesOutsideConfigMaps returns the mistakes that show without parsing the manifests in ConfigMaps.
+func (s poolState) mistakesOutsideConfigMaps() []reconcile.Stop {
 	stops := reconcile.Stops(reconcile.Input{Pool: s.Object, Cluster: s.cluster, Snapshots: s.snapshots})
-	return append(stops, s.architectureStops()...)
+	return append(stops, s.architectureMistakes()...)
 }
 
-func (s poolState) streamStops(configs []document) []reconcile.Stop {
+func (s poolState) osStreamMistakes(configs []document) []reconcile.Stop {
 	stream := s.Get("spec", "osImageStream", "name")
 	release := nodepool.Version(s.version)
 
 	switch {
-	case stream.Text() != newerStream:
+	case stream.Text() != newerStream: // only rhel-10 has requirements
 		return nil
 	case !release.IsZero() && release.Major() < 5:
-		return stopAt(reconcile.Config, stream, "OS stream rhel-10 requires release 5.0 or later")
+		return mistakeAt(reconcile.Config, stream, "OS stream rhel-10 requires release 5.0 or later")
 	case usesRunc(configs):
-		return stopAt(reconcile.Config, stream, "OS stream rhel-10 does not support the runc runtime that spec.config selects")
+		return mistakeAt(reconcile.Config, stream, "OS stream rhel-10 does not support the runc runtime that spec.config selects")
 	}
 	return nil
 }
 
-// tuningStops reports more KubeletConfigs or PerformanceProfiles than the Node Tuning Operator accepts
+// tuningMistakes reports more KubeletConfigs or PerformanceProfiles than the Node Tuning Operator accepts
 // for one pool.
-func tuningStops(configs, tunings []document) []reconcile.Stop {
+func tuningMistakes(configs, tunings []document) []reconcile.Stop {
 	kubelets := lists.Filter(configs, func(d document) bool { return d.kind() == "KubeletConfig" })
 	profiles := lists.Filter(tunings, func(d document) bool { return d.kind() == "PerformanceProfile" })
 
 	switch {
 	case len(profiles) > 1:
-		return stopAt(reconcile.Tuning, profiles[1].ref, "spec.tuningConfig holds more than one PerformanceProfile")
+		return mistakeAt(reconcile.Tuning, profiles[1].ref, "spec.tuningConfig holds more than one PerformanceProfile")
 	case len(kubelets) > 1:
-		return stopAt(reconcile.Tuning, kubelets[1].ref, "spec.config holds more than one KubeletConfig")
+		return mistakeAt(reconcile.Tuning, kubelets[1].ref, "spec.config holds more than one KubeletConfig")
 	case len(kubelets) == 1 && len(profiles) == 1:
-		return stopAt(reconcile.Tuning, kubelets[0].ref, "spec.config holds a KubeletConfig, and the PerformanceProfile generates a second one")
+		return mistakeAt(reconcile.Tuning, kubelets[0].ref, "spec.config holds a KubeletConfig, and the PerformanceProfile generates a second one")
 	}
 	return nil
 }
@@ -133,7 +132,7 @@ var validatedArchitectures = map[string][]string{
 	"PowerVS":   {"ppc64le"},
 }
 
-func (s poolState) architectureStops() []reconcile.Stop {
+func (s poolState) architectureMistakes() []reconcile.Stop {
 	at := s.Get("spec", "arch")
 	arch := cmp.Or(at.Text(), "amd64")
 	if !slices.Contains(validatedArchitectures[s.Find("spec", "platform", "type").Text()], arch) {
@@ -144,7 +143,7 @@ func (s poolState) architectureStops() []reconcile.Stop {
 	case "", "multi", arch:
 		return nil
 	}
-	return stopAt(reconcile.Architecture, at, "the pool's architecture is "+arch+", but the release of its HostedCluster is only for "+s.clusterArch)
+	return mistakeAt(reconcile.Architecture, at, "the pool's architecture is "+arch+", but the release of its HostedCluster is only for "+s.clusterArch)
 }
 
 // tagArchitectures are the suffixes of the tags of single-architecture releases.
@@ -165,6 +164,6 @@ func (c *cluster) architecture(hostedCluster *model.Object) string {
 	return cmp.Or(strings.ToLower(c.old.Find("status", "payloadArch").Text()), byTag)
 }
 
-func stopAt(step reconcile.Step, at model.Value, message string) []reconcile.Stop {
+func mistakeAt(step reconcile.Step, at model.Value, message string) []reconcile.Stop {
 	return []reconcile.Stop{{Step: step, At: at, Message: message}}
 }

@@ -19,8 +19,8 @@ type platform struct {
 	ignored []string
 	// ignoredSince is the first operator release that ignores them, or "" if all do.
 	ignoredSince string
-	// image lists the fields that override the boot image of the release.
-	image []string
+	// bootImageFields override the boot image of the release.
+	bootImageFields []string
 	// normalize drops the settings that the operator ignores, fills in its defaults, and adds what it
 	// reads from the HostedCluster hc. block is spec.platform.NAME, with CRD defaults already applied.
 	normalize func(s templateSettings, block, hc model.Value)
@@ -30,30 +30,30 @@ type platform struct {
 var platforms = map[string]platform{
 	"agent": {fields: []string{"agentLabelSelector"}, normalize: normalizeAgent},
 	"aws": {
-		fields: strings.Fields("ami imageType instanceProfile instanceType placement resourceTags rootVolume securityGroups subnet"),
-		image:  []string{"ami"}, normalize: normalizeAWS,
+		fields:          strings.Fields("ami imageType instanceProfile instanceType placement resourceTags rootVolume securityGroups subnet"),
+		bootImageFields: []string{"ami"}, normalize: normalizeAWS,
 		ignored: []string{"resourceTags"}, ignoredSince: "0.1.64",
 	},
 	"azure": {
-		fields: strings.Fields("availabilityZone diagnostics encryptionAtHost image osDisk subnetID vmSize"),
-		image:  []string{"image.imageID", "image.azureMarketplace.sku"}, normalize: normalizeAzure,
+		fields:          strings.Fields("availabilityZone diagnostics encryptionAtHost image osDisk subnetID vmSize"),
+		bootImageFields: []string{"image.imageID", "image.azureMarketplace.sku"}, normalize: normalizeAzure,
 	},
 	"gcp": {
-		fields: strings.Fields("bootDisk image machineType networkTags onHostMaintenance provisioningModel resourceLabels serviceAccount subnet zone"),
-		image:  []string{"image"}, normalize: normalizeGCP,
+		fields:          strings.Fields("bootDisk image machineType networkTags onHostMaintenance provisioningModel resourceLabels serviceAccount subnet zone"),
+		bootImageFields: []string{"image"}, normalize: normalizeGCP,
 		ignored: []string{"resourceLabels"},
 	},
 	"kubevirt": {
-		fields: strings.Fields("additionalNetworks attachDefaultNetwork compute hostDevices networkInterfaceMultiqueue nodeSelector rootVolume"),
-		image:  []string{"rootVolume.diskImage.containerDiskImage"}, normalize: normalizeKubeVirt,
+		fields:          strings.Fields("additionalNetworks attachDefaultNetwork compute hostDevices networkInterfaceMultiqueue nodeSelector rootVolume"),
+		bootImageFields: []string{"rootVolume.diskImage.containerDiskImage"}, normalize: normalizeKubeVirt,
 	},
 	"openstack": {
-		fields: strings.Fields("additionalPorts availabilityZone flavor imageName"),
-		image:  []string{"imageName"}, normalize: normalizeOpenStack,
+		fields:          strings.Fields("additionalPorts availabilityZone flavor imageName"),
+		bootImageFields: []string{"imageName"}, normalize: normalizeOpenStack,
 	},
 	"powervs": {
-		fields: strings.Fields("image imageDeletePolicy memoryGiB processorType processors storageType systemType"),
-		image:  []string{"image"}, normalize: normalizePowerVS,
+		fields:          strings.Fields("image imageDeletePolicy memoryGiB processorType processors storageType systemType"),
+		bootImageFields: []string{"image"}, normalize: normalizePowerVS,
 		ignored: []string{"storageType", "imageDeletePolicy"}, // they configure the image import
 	},
 }

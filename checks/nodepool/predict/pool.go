@@ -34,11 +34,11 @@ type pool struct {
 	completedVersionAssumed          bool
 	oldestSupported, newestSupported version.Version
 	operator                         func() nodepool.Operator
-	// basePool is the pool as the base shows it, nil when the base lacks it.
-	basePool     *nodepool.Pool
-	notEvaluated []model.NotEvaluated
-	// rejection is why the API server rejects the manifest, or "". A rejected pool stays in
-	// storedCluster.
+	// oldWithChildren is old with its conditions, workload and Secrets. It is nil if the base lacks it.
+	oldWithChildren *nodepool.Pool
+	notEvaluated    []model.NotEvaluated
+	// rejection is why the API server rejects the manifest, or "". A rejected pool keeps the
+	// HostedCluster that old names, which is storedCluster.
 	rejection     string
 	storedCluster *cluster
 	configErrors  []reconcile.Stop
@@ -92,7 +92,7 @@ func (in *Input) linkedPools() []*pool {
 
 		for _, o := range listObjects(in.Base, nodepool.NodePoolKind) {
 			_, inManifests := in.New.Get(nodepool.NodePoolKind, o.Namespace, o.Name)
-			if inManifests || in.SameFiles { // already added, or removed
+			if inManifests || in.SameFiles { // added above, or deleted from the files that the base was read from
 				continue
 			}
 			if r.isAffectedByManifests(o) {
@@ -112,8 +112,8 @@ type reader struct {
 	*Input
 	sides    sides
 	clusters map[[2]string]*cluster
-	// basePools and manifestPools are keyed by namespace and name. The latter are linked to the other
-	// objects of both sides.
+	// basePools are the NodePools of the base with their children, by namespace and name. manifestPools
+	// are those of the manifests, whose children may come from either side.
 	basePools, manifestPools map[[2]string]*nodepool.Pool
 	// rejected holds the first reason for each object that the API server rejects.
 	rejected                         map[model.Reference]string
@@ -133,7 +133,7 @@ func (r *reader) linkBothSides() {
 		r.basePools = poolsByName(r.Base, r.Parameters)
 	}
 
-	all := r.overlay()
+	all := r.manifestPoolsOverBase()
 	r.manifestPools = poolsByName(all, r.Parameters)
 	r.oldestSupported, r.newestSupported = nodepool.Supported(all)
 }
@@ -146,9 +146,9 @@ func poolsByName(s *model.Snapshot, params nodepool.Parameters) map[[2]string]*n
 	return out
 }
 
-// overlay returns the base with the NodePools of the manifests instead of its own. It prefers the
-// base's HostedCluster, because a manifest has no version history.
-func (r *reader) overlay() *model.Snapshot {
+// manifestPoolsOverBase returns the base with the NodePools of the manifests instead of its own. It
+// prefers the base's HostedCluster, because a manifest has no version history.
+func (r *reader) manifestPoolsOverBase() *model.Snapshot {
 	b := model.NewBuilder()
 	for _, o := range listObjects(r.New, nodepool.NodePoolKind) {
 		b.Add(o)
@@ -167,6 +167,7 @@ func (r *reader) overlay() *model.Snapshot {
 	return b.Snapshot()
 }
 
+// add appends the NodePool o to the affected pools, with its versions and its counterpart in the base.
 func (r *reader) add(o *model.Object) {
 	p := &pool{object: o, sides: r.sides, parameters: r.Parameters, cluster: r.clusterOf(o)}
 	p.old = getObject(r.Base, nodepool.NodePoolKind, o.Namespace, o.Name)
@@ -175,7 +176,7 @@ func (r *reader) add(o *model.Object) {
 	key := [2]string{o.Namespace, o.Name}
 	manifestPool := r.manifestPools[key]
 	basePool := r.basePools[key]
-	p.basePool = basePool
+	p.oldWithChildren = basePool
 	if manifestPool == nil {
 		manifestPool = basePool // only the base has the pool
 	}
@@ -221,7 +222,7 @@ func (p *pool) readCompletedVersion() {
 	if o == nil {
 		o = p.object
 	}
-	if !o.Rendered() {
+	if !o.Rendered() { // it comes from an API server, so it has a status
 		p.completedVersion = nodepool.Version(o.Get("status", "version").Text())
 	} else if p.old != nil {
 		p.completedVersion = nodepool.Version(p.oldVersion.Value)
@@ -248,7 +249,7 @@ func (r *reader) isAffectedByManifests(o *model.Object) bool {
 	if hc != nil && getObject(r.New, nodepool.SecretKind, o.Namespace, sshSecretName(hc)) != nil {
 		return true
 	}
-	if r.changesStops(o) || suppliesPullSecret(r.New, r.basePools[[2]string{o.Namespace, o.Name}]) {
+	if r.changesMistakes(o) || suppliesPullSecret(r.New, r.basePools[[2]string{o.Namespace, o.Name}]) {
 		return true
 	}
 
@@ -258,8 +259,9 @@ func (r *reader) isAffectedByManifests(o *model.Object) bool {
 	})
 }
 
-// changesStops reports whether the manifests break or repair the pull secret or trust bundle of a pool of the base.
-func (r *reader) changesStops(o *model.Object) bool {
+// changesMistakes reports whether the manifests break or repair the pull secret or trust bundle of a pool
+// of the base.
+func (r *reader) changesMistakes(o *model.Object) bool {
 	before := reconcile.Input{Pool: o, Cluster: getObject(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)), Snapshots: []*model.Snapshot{r.Base}}
 	after := before
 	after.Snapshots = []*model.Snapshot{r.New, r.Base}

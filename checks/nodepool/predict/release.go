@@ -6,10 +6,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
+// supportedSkew is the source that the rules about version skew cite.
 const supportedSkew = "HyperShift versioning support: kubelets may be three minors behind"
 
-// reportRelease returns the check of one of the rules about a pool's release. They share
-// releaseFinding, so a pool gets at most one finding from them.
+// reportRelease returns the check of the rule with the given ID, such as releaseRefused. The rules
+// about a pool's release share releaseFinding, so a pool gets at most one finding from them.
 func reportRelease(id string) func(*Input, *model.Sink) {
 	return eachPool(func(p *pool, out *model.Sink) {
 		if f, ok := p.releaseFinding(); ok && f.Rule == id {
@@ -25,7 +26,7 @@ func (p *pool) releaseFinding() (model.Finding, bool) {
 	clusterCatchesUp := refusal != "" && p.clusterUpgradeAllowsRelease()
 	switch {
 	case clusterCatchesUp && releaseImage(p.old) == releaseImage(p.object):
-		return model.Finding{}, false
+		return model.Finding{}, false // the release was refused earlier, and this change repairs that
 	case refusal != "":
 		return p.newReleaseFinding(releaseRefused, model.Error, "%s: the operator stops reconciling the pool until the release is reverted%s", refusal, p.clusterUpgradeClause()), true
 	case !known:
@@ -53,7 +54,7 @@ func (p *pool) releases() nodepool.Releases {
 // clusterUpgradeClause returns the end of the refusal's message if this change also upgrades the
 // HostedCluster far enough.
 func (p *pool) clusterUpgradeClause() string {
-	if next := p.cluster.nextVersion; !next.IsZero() && nodepool.Minor(next) >= nodepool.Minor(nodepool.Version(p.newVersion.Value)) {
+	if next := p.cluster.upgradeVersion; !next.IsZero() && nodepool.Minor(next) >= nodepool.Minor(nodepool.Version(p.newVersion.Value)) {
 		return ", or until the HostedCluster has completed its upgrade to " + next.String()
 	}
 	return ""

@@ -105,9 +105,9 @@ var manifestTypes = map[string]manifestType{
 	})},
 }
 
-// mismatch describes the first field of value that does not fit the shape, or returns "". Unknown
+// describeMismatch describes the first field of value that does not fit the shape, or returns "". Unknown
 // fields count only if strict is true.
-func (s shape) mismatch(path string, value any, strict bool) string {
+func (s shape) describeMismatch(path string, value any, strict bool) string {
 	actual := typeName(value)
 	if actual == "" || s.name == "" {
 		return ""
@@ -118,7 +118,7 @@ func (s shape) mismatch(path string, value any, strict bool) string {
 
 	if items, isList := value.([]any); isList && s.element != nil {
 		for i, item := range items {
-			if problem := s.element.mismatch(fmt.Sprintf("%s[%d]", path, i), item, strict); problem != "" {
+			if problem := s.element.describeMismatch(fmt.Sprintf("%s[%d]", path, i), item, strict); problem != "" {
 				return problem
 			}
 		}
@@ -130,7 +130,7 @@ func (s shape) mismatch(path string, value any, strict bool) string {
 		if strict && !known {
 			return tree.Join(path, key) + " is not a known field"
 		}
-		if problem := field.mismatch(tree.Join(path, key), fields[key], strict); problem != "" {
+		if problem := field.describeMismatch(tree.Join(path, key), fields[key], strict); problem != "" {
 			return problem
 		}
 	}

@@ -10,9 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// losesSize reports whether the change drops the size of a pool that has machines. With
+// scalesToZeroByOmission reports whether the change drops the size of a pool that has machines. With
 // neither replicas nor autoScaling, the operator scales it to zero.
-func (p *pool) losesSize() bool {
+func (p *pool) scalesToZeroByOmission() bool {
 	if p.old == nil || p.rejection != "" {
 		return false
 	}
@@ -21,12 +21,12 @@ func (p *pool) losesSize() bool {
 	}
 
 	dropsSize := !hasSize(p.object) && hasSize(p.old)
-	if !dropsSize || !p.removesSize() {
+	if !dropsSize || !p.applyRemovesSize() {
 		return false
 	}
 
-	had := p.oldSize()
-	return had == nil || *had != 0
+	oldReplicas := p.oldSize()
+	return oldReplicas == nil || *oldReplicas != 0
 }
 
 func (p *pool) oldSize() *int {
@@ -53,8 +53,8 @@ func hasSize(o *model.Object) bool {
 	return slices.ContainsFunc(sizeFields, func(field string) bool { return o.Get("spec", field).Exists() })
 }
 
-// removesSize reports whether applying the manifest removes the size. It does not if another manager
+// applyRemovesSize reports whether applying the manifest removes the size. It does not if another manager
 // may own the field.
-func (p *pool) removesSize() bool {
+func (p *pool) applyRemovesSize() bool {
 	return slices.ContainsFunc(sizeFields, func(field string) bool { return ownership.Removes(p.old, p.object, "spec", field) })
 }

@@ -12,8 +12,8 @@ import (
 
 func sshSecretName(hc *model.Object) string { return hc.Get("spec", "sshKey", "name").Text() }
 
-// sshEffects returns the effect of a change of the HostedCluster's SSH key on its pools. It never shows
-// the key.
+// sshEffects returns what a change of the HostedCluster's SSH key does to the nodes of its pools: they
+// roll if the key's content changes. The base is the existing state. The result never shows the key.
 func (r *reader) sshEffects(c *cluster) []effect {
 	oldName := sshSecretName(c.old)
 	newName := sshSecretName(c.object)

@@ -14,8 +14,8 @@ const (
 	newerStream = "rhel-10"
 )
 
-// streamEffects compares spec.osImageStream, which is hashed only where it differs from
-// the default.
+// streamEffects returns what an edit of spec.osImageStream does to the nodes. The operator hashes the
+// stream only where it differs from the default.
 func (p *pool) streamEffects() []effect {
 	before := p.old.Get("spec", "osImageStream", "name")
 	now := p.object.Get("spec", "osImageStream", "name")
@@ -26,8 +26,8 @@ func (p *pool) streamEffects() []effect {
 	out := effect{rolls: nodepool.Yes, field: "spec.osImageStream.name", reason: describeChange("spec.osImageStream.name", before, now)}
 	running := p.old.Find("status", "osImageStream", "name").Text()
 	usesDefault := before.Text() == "" || now.Text() == ""
-	runsAnother := running != "" && running != now.Text()
-	switchesFromDefault := before.Text() == "" && runsAnother
+	nodesRunOtherStream := running != "" && running != now.Text()
+	switchesFromDefault := before.Text() == "" && nodesRunOtherStream
 
 	switch defaultStream := p.defaultStream(); {
 	case defaultStream == "" && usesDefault:
@@ -69,6 +69,6 @@ func usesRunc(docs []document) bool {
 func (p *pool) bootsReleaseImage() bool {
 	name := strings.ToLower(p.platformType())
 	block := p.object.Find("spec", "platform", name)
-	overrides := platforms[name].image
+	overrides := platforms[name].bootImageFields
 	return len(overrides) > 0 && !slices.ContainsFunc(overrides, func(path string) bool { return block.Follow(path).Exists() })
 }

@@ -27,6 +27,7 @@ func flatten(v model.Value) templateSettings {
 	return s
 }
 
+// add records the scalar values at and below path. It skips "" and 0 unless keepZero is true.
 func (s templateSettings) add(path string, v model.Value, keepZero bool) {
 	isLabelMap := strings.HasSuffix(path, "nodeSelector") || strings.HasSuffix(path, "matchLabels")
 	for key, field := range v.Fields() {
@@ -100,7 +101,8 @@ func isAtOrBelow(path, parent string) bool {
 	return rest[0] == '.' || rest[0] == '['
 }
 
-// hashedSettings returns the settings that determine the hash of the machine template. block is
+// hashedSettings returns the settings that determine the hash of the machine template: the platform's
+// known fields (pl.fields), except those that the operator does not hash (pl.ignored). block is
 // spec.platform.NAME, and hc is the HostedCluster.
 func (pl platform) hashedSettings(block, hc model.Value) templateSettings {
 	s := flatten(block)
@@ -170,8 +172,8 @@ func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 		case equalValues(before.Get(key), now.Get(key)): // not edited
 		case !slices.Contains(pl.fields, key):
 			out = append(out, effect{rolls: nodepool.Unknown, onlyTemplate: true, field: root + "." + key, reason: root + "." + key + unknownEffectSuffix})
-		case slices.Contains(pl.ignored, key) && p.olderOperatorText(pl.ignoredSince) != "":
-			reason := root + "." + key + " changes, which " + p.olderOperatorText(pl.ignoredSince) + " may hash into the machine template"
+		case slices.Contains(pl.ignored, key) && p.describeOperatorIfOlderThan(pl.ignoredSince) != "":
+			reason := root + "." + key + " changes, which " + p.describeOperatorIfOlderThan(pl.ignoredSince) + " may hash into the machine template"
 			out = append(out, effect{rolls: nodepool.Unknown, onlyTemplate: true, field: root + "." + key, reason: reason})
 		case maps.Equal(oldSettings, newSettings):
 			out = append(out, effect{rolls: nodepool.No, reason: root + "." + key + " changes, but the hash of the machine template does not"})
@@ -180,8 +182,9 @@ func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 	return out
 }
 
-// olderOperatorText returns "an operator before vRELEASE" if the input shows such an operator, or else "".
-func (p *pool) olderOperatorText(release string) string {
+// describeOperatorIfOlderThan returns "an operator before vRELEASE" if the input shows such an operator,
+// or else "".
+func (p *pool) describeOperatorIfOlderThan(release string) string {
 	if release == "" {
 		return ""
 	}

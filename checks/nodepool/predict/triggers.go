@@ -72,8 +72,8 @@ func (t *triggers) annotations(gk model.GroupKind) []string {
 	var out []string
 	for _, key := range slices.Sorted(maps.Keys(templateAnnotations)) {
 		a := templateAnnotations[key]
-		read := a.kind == "" || a.kind == gk.Kind
-		if !read || key == enableSpotAnnotation {
+		isReadFromThisKind := a.kind == "" || a.kind == gk.Kind
+		if !isReadFromThisKind || key == enableSpotAnnotation {
 			continue
 		}
 		if a.platform == t.platformType() {
@@ -87,7 +87,7 @@ func (t *triggers) addConfigMaps() {
 	for _, name := range referenceNames(t.object.Get("spec", machineConfigs.field)) {
 		t.addObject("the content of", nodepool.ConfigMapKind, name, "")
 	}
-	if !t.cluster.tunesNodes() {
+	if !t.cluster.supportsTuningConfig() {
 		return
 	}
 	for _, name := range referenceNames(t.object.Get("spec", tuningConfigs.field)) {
@@ -106,14 +106,14 @@ func (t *triggers) addClusterFields() {
 
 func (t *triggers) addClusterObjects(hc *model.Object) {
 	t.addObject("the SSH key in", nodepool.SecretKind, sshSecretName(hc), "")
-	contentCounts := nodepool.ContentCounts(t.object)
+	hashesTrustBundleContent := nodepool.ContentCounts(t.object)
 	for _, ref := range objectsHashedByName {
-		if ref.kind != nodepool.ConfigMapKind || !contentCounts {
+		if ref.kind != nodepool.ConfigMapKind || !hashesTrustBundleContent {
 			t.addObject("the name of", ref.kind, hc.Get("spec", ref.field, "name").Text(), ", not its content")
 		}
 	}
 
-	if contentCounts {
+	if hashesTrustBundleContent {
 		for _, name := range lists.Distinct(trustBundleNames(hc)) {
 			t.addObject("the content of", nodepool.ConfigMapKind, name, "")
 		}

@@ -13,25 +13,25 @@ import (
 type tuning struct {
 	// bootSettings has kernel arguments and PerformanceProfiles.
 	bootSettings []string
-	// selection holds what decides which kernel arguments apply: includes, variables and
+	// selectionRules holds what decides which kernel arguments apply: includes, variables and
 	// recommendations.
-	selection []string
+	selectionRules []string
 	// usesUnknownProfile is true if a profile that the input lacks may add kernel arguments.
 	usesUnknownProfile bool
 }
 
-// plainProfiles ship with the operator and set no kernel arguments.
-var plainProfiles = []string{"openshift", "openshift-node", "openshift-control-plane"}
+// profilesWithoutKernelArguments ship with the operator and set no kernel arguments.
+var profilesWithoutKernelArguments = []string{"openshift", "openshift-node", "openshift-control-plane"}
 
-// tuningVerdict returns whether the change of spec.tuningConfig rolls the nodes.
-func (p *pool) tuningVerdict() nodepool.Answer {
+// tuningConfigsRoll returns whether the change of spec.tuningConfig rolls the nodes.
+func (p *pool) tuningConfigsRoll() nodepool.Answer {
 	before := readTuning(p.stateBefore())
 	now := readTuning(p.stateAfter())
 	mayHaveUnseenArguments := before.usesUnknownProfile || now.usesUnknownProfile
 	switch {
 	case !slices.Equal(before.bootSettings, now.bootSettings):
 		return nodepool.Yes
-	case slices.Equal(before.selection, now.selection):
+	case slices.Equal(before.selectionRules, now.selectionRules):
 		return nodepool.No
 	case len(now.bootSettings) > 0 || mayHaveUnseenArguments:
 		return nodepool.Unknown
@@ -42,32 +42,32 @@ func (p *pool) tuningVerdict() nodepool.Answer {
 func readTuning(s poolState) tuning {
 	docs, complete := s.documents(tuningConfigs)
 	t := tuning{usesUnknownProfile: !complete}
-	defined := slices.Clone(plainProfiles)
-	used := []string(nil)
+	definedProfiles := slices.Clone(profilesWithoutKernelArguments)
+	usedProfiles := []string(nil)
 	for _, d := range docs {
 		spec := d.section("spec")
 		switch d.kind() {
 		case "PerformanceProfile":
 			delete(spec, "machineConfigPoolSelector")
 			t.bootSettings = append(t.bootSettings, d.text("metadata", "name")+canonicalJSON(spec))
-			t.selection = append(t.selection, canonicalJSON(d.section("metadata", "annotations")))
+			t.selectionRules = append(t.selectionRules, canonicalJSON(d.section("metadata", "annotations")))
 		case "Tuned":
 			for _, profile := range listEntries(spec["profile"]) {
-				defined = append(defined, profile.text("name"))
-				used = append(used, t.readProfile(profile.text("name"), profile.text("data"))...)
+				definedProfiles = append(definedProfiles, profile.text("name"))
+				usedProfiles = append(usedProfiles, t.readProfile(profile.text("name"), profile.text("data"))...)
 			}
 			for _, r := range listEntries(spec["recommend"]) {
-				used = append(used, r.text("profile"))
-				t.selection = append(t.selection, canonicalJSON(r.data))
+				usedProfiles = append(usedProfiles, r.text("profile"))
+				t.selectionRules = append(t.selectionRules, canonicalJSON(r.data))
 			}
 		default:
-			t.selection = append(t.selection, d.raw)
+			t.selectionRules = append(t.selectionRules, d.raw)
 		}
 	}
 
-	t.usesUnknownProfile = t.usesUnknownProfile || slices.ContainsFunc(used, func(name string) bool { return !slices.Contains(defined, strings.TrimSpace(name)) })
+	t.usesUnknownProfile = t.usesUnknownProfile || slices.ContainsFunc(usedProfiles, func(name string) bool { return !slices.Contains(definedProfiles, strings.TrimSpace(name)) })
 	slices.Sort(t.bootSettings)
-	slices.Sort(t.selection)
+	slices.Sort(t.selectionRules)
 	return t
 }
 
@@ -101,10 +101,10 @@ func (t *tuning) readProfile(name, text string) (includes []string) {
 	for section, lines := range sections {
 		if section == "bootloader" || slices.Contains(lines, "type=bootloader") {
 			t.bootSettings = append(t.bootSettings, strings.Join(lines, "\n"))
-			t.selection = append(t.selection, name+canonicalJSON(lines))
+			t.selectionRules = append(t.selectionRules, name+canonicalJSON(lines))
 		}
 	}
 
-	t.selection = append(t.selection, name+canonicalJSON(includes)+canonicalJSON(sections["variables"]))
+	t.selectionRules = append(t.selectionRules, name+canonicalJSON(includes)+canonicalJSON(sections["variables"]))
 	return includes
 }

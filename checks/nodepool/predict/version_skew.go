@@ -23,7 +23,7 @@ func (p *pool) skew() (versionSkew, bool) {
 	}
 
 	d := skewBetween(v, p.cluster.version)
-	next := p.cluster.nextVersion
+	next := p.cluster.upgradeVersion
 	upgrades := !next.IsZero() && version.Newer(next, p.cluster.version, version.IgnoreBuild)
 	if upgrades && !d.poolIsNewer {
 		d = skewBetween(v, next)

@@ -12,7 +12,7 @@ import (
 )
 
 // Judgement says whether one Secret of a NodePool can be deleted, and why. It has none of the Secret's
-// data.
+// data. Each ignition payload has a token and a user-data Secret, both named after the payload's hash.
 type Judgement struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
@@ -76,7 +76,7 @@ func Judge(p *nodepool.Pool, name string) Judgement {
 	j := Judgement{Namespace: p.ControlPlaneNamespace, Name: name, Role: role, Hash: hash}
 	j.NodePool = p.ID()
 	j.ReferencedBy = references(p, j.Hash)
-	j.Complete = len(incompleteKinds(p)) == 0
+	j.Complete = len(kindsNotListedCompletely(p)) == 0
 	j.Fate = nodepool.UnknownFate
 
 	if i := slices.IndexFunc(p.Verdicts, func(v nodepool.Verdict) bool { return v.Name == name }); i >= 0 {
@@ -111,7 +111,7 @@ func decideDeletable(p *nodepool.Pool, j Judgement) (deletable nodepool.Answer, 
 	if len(j.ReferencedBy) > 0 {
 		return nodepool.No, j.ReferencedBy[0] + " references its payload", ""
 	}
-	if reason, next := whyNeedsAreUncertain(p); reason != "" {
+	if reason, next := whyPoolMayNeedItLater(p); reason != "" {
 		return nodepool.Unknown, reason, next
 	}
 
@@ -122,7 +122,7 @@ func decideDeletable(p *nodepool.Pool, j Judgement) (deletable nodepool.Answer, 
 	case !observed:
 		return nodepool.Unknown, "the input lacks the Secret, or its annotation " + nodepool.AnnotationNodePool, "add the metadata of the Secrets: " + p.ListSecrets()
 	case !slices.Contains(retiredFates, j.Fate):
-		return nodepool.Unknown, "the input does not show that it is retired in every possible state", Settle(p)
+		return nodepool.Unknown, "the input does not show that it is retired in every possible state", Settle(p) // what would show it
 	case !j.Complete:
 		return nodepool.Unknown, "the input does not prove that nothing references it", listCommands(p)
 	case hasDuplicateKeys(p):
@@ -137,9 +137,9 @@ const readAgain = "read the pool's objects and Secrets again, at the same time"
 
 var retiredFates = []nodepool.Fate{nodepool.Expiring, nodepool.ExpiredFate, nodepool.Deleted, nodepool.Leftover}
 
-// whyNeedsAreUncertain says why the pool may later need a Secret that it does not use now. It returns
+// whyPoolMayNeedItLater says why the pool may later need a Secret that it does not use now. It returns
 // "" if the operator is working normally.
-func whyNeedsAreUncertain(p *nodepool.Pool) (reason, next string) {
+func whyPoolMayNeedItLater(p *nodepool.Pool) (reason, next string) {
 	explainPool := "kubectl rollout-pin explain np/" + p.Name + " -n " + p.Namespace
 
 	switch {
@@ -223,7 +223,7 @@ func references(p *nodepool.Pool, hash string) []string {
 	return found
 }
 
-func incompleteKinds(p *nodepool.Pool) []model.GroupKind {
+func kindsNotListedCompletely(p *nodepool.Pool) []model.GroupKind {
 	return lists.Filter(referringKinds, func(kind model.GroupKind) bool { return !p.Snapshot.Complete(kind, p.ControlPlaneNamespace) })
 }
 
@@ -235,7 +235,7 @@ func listCommands(p *nodepool.Pool) string {
 		version = p.Workload.Object.Version()
 	}
 
-	commands := lists.Map(incompleteKinds(p), func(kind model.GroupKind) string {
+	commands := lists.Map(kindsNotListedCompletely(p), func(kind model.GroupKind) string {
 		return "kubectl get --raw /apis/" + kind.Group + "/" + version + "/namespaces/" + p.ControlPlaneNamespace + "/" + strings.ToLower(kind.Kind) + "s"
 	})
 	return "run explain against the cluster, or add the complete lists, each as a file: " + strings.Join(commands, "; ")

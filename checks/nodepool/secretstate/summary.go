@@ -51,7 +51,7 @@ type Summary struct {
 func Of(p *nodepool.Pool) Summary {
 	s := Summary{States: p.Candidates}
 	s.Outcome, s.Payload = outcomeOf(p)
-	s.Alike = treatedAlike(p)
+	s.Alike = allStatesMaintainSameSecrets(p)
 
 	for _, v := range p.Verdicts {
 		switch {
@@ -65,7 +65,7 @@ func Of(p *nodepool.Pool) Summary {
 	return s
 }
 
-func treatedAlike(p *nodepool.Pool) bool {
+func allStatesMaintainSameSecrets(p *nodepool.Pool) bool {
 	if len(p.Candidates) == 1 || p.EffectiveHash != "" || p.ClusterMissing() {
 		return true
 	}
@@ -74,6 +74,8 @@ func treatedAlike(p *nodepool.Pool) bool {
 	return allAmong(p.Candidates, nodepool.NewRollout, nodepool.SupersededRollout)
 }
 
+// outcomeOf decides the Outcome from p.Candidates, the pool's possible states. p.EffectiveHash is set
+// only if all of them have the same effective payload.
 func outcomeOf(p *nodepool.Pool) (outcome Outcome, payload string) {
 	deployed := p.Hashes.Deployed.Value
 	switch {
@@ -85,7 +87,7 @@ func outcomeOf(p *nodepool.Pool) (outcome Outcome, payload string) {
 		return effectiveOutcome(p), p.EffectiveHash
 	case allAmong(p.Candidates, replacingStates...):
 		return Requested, ""
-	case allAmong(fatesOf(p, deployed), nodepool.Kept), rollsToUnexpiringPayload(p):
+	case allAmong(secretFatesOfPayload(p, deployed), nodepool.Kept), rollsToUnexpiringPayload(p):
 		return KeptForNow, deployed
 	case allAmong(p.Candidates, nodepool.Rolling, nodepool.WillRoll):
 		return Requested, ""
@@ -97,7 +99,7 @@ func outcomeOf(p *nodepool.Pool) (outcome Outcome, payload string) {
 var replacingStates = []nodepool.State{nodepool.NewRollout, nodepool.SupersededRollout, nodepool.WillRoll}
 
 func effectiveOutcome(p *nodepool.Pool) Outcome {
-	fates := fatesOf(p, p.EffectiveHash)
+	fates := secretFatesOfPayload(p, p.EffectiveHash)
 	switch {
 	case slices.Contains(fates, nodepool.Missing):
 		return Missing
@@ -118,14 +120,14 @@ func rollsToUnexpiringPayload(p *nodepool.Pool) bool {
 	}
 
 	for _, role := range []nodepool.SecretRole{nodepool.TokenSecret, nodepool.UserDataSecret} {
-		if s, observed := p.Secret(role, p.Hashes.Deployed.Value); !observed || s.Marked {
+		if s, observed := p.Secret(role, p.Hashes.Deployed.Value); !observed || s.Marked { // Marked: it has an expiry
 			return false
 		}
 	}
 	return true
 }
 
-func fatesOf(p *nodepool.Pool, payload string) []nodepool.Fate {
+func secretFatesOfPayload(p *nodepool.Pool, payload string) []nodepool.Fate {
 	var fates []nodepool.Fate
 	for _, v := range p.Verdicts {
 		if payload != "" && v.Hash == payload {

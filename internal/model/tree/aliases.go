@@ -16,8 +16,8 @@ type expandedSize struct {
 
 func isMerge(key *yaml.Node) bool { return key.Tag == "!!merge" }
 
-// measure computes the size of a tree with its aliases resolved, without
-// resolving them, and stops as soon as it is too large.
+// measure computes the size of a tree with its aliases resolved, without resolving them. It fails as
+// soon as that size exceeds both AliasFloor and AliasFactor times the unresolved size (p.weight).
 func (p *Preparer) measure(n *yaml.Node) (expandedSize, error) {
 	if n.Kind == yaml.AliasNode {
 		return p.measureAlias(n)

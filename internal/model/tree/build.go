@@ -7,8 +7,8 @@ import (
 	"unsafe"
 )
 
-// Builder builds a Tree over a text. Nodes are added in depth-first order. It can be reused after
-// Reset.
+// Builder builds a Tree: a slice of nodes in depth-first order, which point into the source text. Text
+// that no node needs is cut out to save memory. A Builder can be reused after Reset.
 type Builder struct {
 	nodes        []node
 	decodedTexts []string
@@ -100,20 +100,20 @@ func (t *Tree) lengthWithout(cuts []cut) int {
 	return size
 }
 
-// copyTextWithout copies the tree's text into an empty buffer, without the cuts. It moves the nodes
-// accordingly, and records jumps so that they keep their lines and columns.
+// copyTextWithout copies the tree's text into an empty buffer, without the cuts, and moves the nodes'
+// offsets. For each cut it records a jump (a correction), so that nodes keep their lines and columns.
 func (t *Tree) copyTextWithout(cuts []cut, buffer []byte) {
 	data := t.text
-	oldJumps, jumps := t.jumps, t.inlineJumps[:0]
-	from, i := 0, 0
+	earlierJumps, jumps := t.jumps, t.inlineJumps[:0]
+	from, nextNode := 0, 0
 	// A final empty cut copies the rest of the text.
 	for _, c := range append(cuts, cut{from: len(data), to: len(data)}) {
 		removedBytes := uint32(from - len(buffer))
-		for ; len(oldJumps) > 0 && int(oldJumps[0].at) <= c.from; oldJumps = oldJumps[1:] {
-			jumps = append(jumps, jump{oldJumps[0].at - removedBytes, oldJumps[0].lines, oldJumps[0].columns})
+		for ; len(earlierJumps) > 0 && int(earlierJumps[0].at) <= c.from; earlierJumps = earlierJumps[1:] {
+			jumps = append(jumps, jump{earlierJumps[0].at - removedBytes, earlierJumps[0].lines, earlierJumps[0].columns})
 		}
-		for ; i < len(t.nodes) && int(t.nodes[i].at) <= c.from; i++ {
-			t.nodes[i].at -= removedBytes
+		for ; nextNode < len(t.nodes) && int(t.nodes[nextNode].at) <= c.from; nextNode++ {
+			t.nodes[nextNode].at -= removedBytes
 		}
 
 		buffer = append(buffer, data[from:c.from]...)

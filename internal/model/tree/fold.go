@@ -10,12 +10,12 @@ func (s *Scanner) endOfBlock(keyEnd, keyColumn int) (to int, ok bool) {
 		return 0, false
 	}
 	for to, ok = keyEnd+1, true; ok; {
-		line, i := to, s.skipSpaces(to)
-		if s.isOutsideBlock(line, i, keyColumn) {
+		lineStart, contentStart := to, s.skipSpaces(to)
+		if s.isOutsideBlock(lineStart, contentStart, keyColumn) {
 			break
 		}
-		if to, ok = s.skipBalancedLine(i); ok && string(s.data[i:to]) == fieldsV1Key+"\n" {
-			to, ok = s.endOfFieldsV1(to-1, i-line)
+		if to, ok = s.skipBalancedLine(contentStart); ok && string(s.data[contentStart:to]) == fieldsV1Key+"\n" {
+			to, ok = s.endOfFieldsV1(to-1, contentStart-lineStart)
 		}
 	}
 	return to, ok && to > keyEnd+1
@@ -42,7 +42,8 @@ func (s *Scanner) endOfFieldsV1(keyEnd, keyColumn int) (to int, ok bool) {
 
 // isOutsideBlock reports whether a line no longer belongs to the key at keyColumn.
 func (s *Scanner) isOutsideBlock(lineStart, contentStart, keyColumn int) bool {
-	return contentStart == len(s.data) || contentStart-lineStart <= keyColumn && s.data[contentStart] != '\n' && !(contentStart-lineStart == keyColumn && s.isDash(contentStart))
+	isListItemOfKey := contentStart < len(s.data) && contentStart-lineStart == keyColumn && s.isDash(contentStart)
+	return contentStart == len(s.data) || contentStart-lineStart <= keyColumn && s.data[contentStart] != '\n' && !isListItemOfKey
 }
 
 // skipBalancedLine returns the start of the next line, and whether every quote and bracket of this line
@@ -103,12 +104,12 @@ func linesWithQuoteAreBalanced(text []byte, quote byte) bool {
 }
 
 // dropEntry skips a key and its block, and removes both from the stored text.
-func (s *Scanner) dropEntry(line, keyEnd, col int) bool {
+func (s *Scanner) dropEntry(lineStart, keyEnd, col int) bool {
 	to, ok := s.endOfBlock(keyEnd, col)
 	if !ok {
 		return false
 	}
-	s.cuts = append(s.cuts, cut{line, to, true})
+	s.cuts = append(s.cuts, cut{from: lineStart, to: to, ignoresColumns: true})
 	s.pos = to
 	return s.nextContentLine()
 }
@@ -137,15 +138,16 @@ func (s *Scanner) scanSharedMap(keyEnd, col int) bool {
 	}
 
 	at := s.skipSpaces(from)
-	s.Scalar(at, len(s.sharedMaps), 0)
+	s.Scalar(at, len(s.sharedMaps), 0) // a stand-in node, whose length is the index in sharedMaps
 	s.nodes[len(s.nodes)-1].kind = sharedMap
 	s.sharedMaps = append(s.sharedMaps, shared)
-	s.cuts = append(s.cuts, cut{at + 1, to - 1, true})
+	s.cuts = append(s.cuts, cut{from: at + 1, to: to - 1, ignoresColumns: true})
 	s.pos = to
 	return s.nextContentLine()
 }
 
-// Unfold returns the separate tree of a shared map, or nil for any other node.
+// Unfold returns the separate tree of a shared map, linked to t for its positions, or nil for other
+// nodes.
 func (t *Tree) Unfold(i int) *Tree {
 	if t.nodes[i].kind != sharedMap {
 		return nil

@@ -2,20 +2,22 @@ package tree
 
 import "go.yaml.in/yaml/v3"
 
-// FromNode converts the result of the YAML parser. An unresolved alias becomes the text "*name", and a
-// key that is not a scalar becomes empty. duplicateKeys, which may be nil, returns the duplicate keys
-// of a map.
+// FromNode converts the result of the YAML parser to a Tree, which stores its nodes in one slice, each
+// followed by its descendants. An unresolved alias becomes the text "*name", and a key that is not a
+// scalar becomes empty. duplicateKeys, which may be nil, returns the duplicate keys of a map.
 func FromNode(root *yaml.Node, duplicateKeys func(*yaml.Node) []Repeat) *Tree {
-	c := converter{repeats: duplicateKeys, t: &Tree{extra: &extra{positions: []Place{}}}}
+	c := converter{duplicateKeys: duplicateKeys, t: &Tree{extra: &extra{positions: []Place{}}}}
 	c.add(root)
 	return c.t
 }
 
 type converter struct {
-	t       *Tree
-	repeats func(*yaml.Node) []Repeat
+	t             *Tree
+	duplicateKeys func(*yaml.Node) []Repeat
 }
 
+// add appends n and its descendants. What a node cannot take from source text goes to the tables in
+// extra.
 func (c *converter) add(n *yaml.Node) {
 	x := c.t.extra
 	i := len(c.t.nodes)
@@ -26,7 +28,8 @@ func (c *converter) add(n *yaml.Node) {
 		text, tag = "*"+text, "!alias"
 	}
 
-	// The tree has no source text, so every scalar is stored separately.
+	// The tree has no source text, so a scalar's text goes to decodedTexts, and length is its index
+	// there.
 	if c.t.nodes[i].kind == Scalar {
 		c.t.nodes[i].length = uint32(len(x.decodedTexts))
 		c.t.nodes[i].style |= decoded
@@ -40,8 +43,8 @@ func (c *converter) add(n *yaml.Node) {
 		x.tags[i] = tag
 	}
 
-	if c.repeats != nil {
-		if duplicates := c.repeats(n); len(duplicates) > 0 {
+	if c.duplicateKeys != nil {
+		if duplicates := c.duplicateKeys(n); len(duplicates) > 0 {
 			if x.repeats == nil {
 				x.repeats = map[int][]Repeat{}
 			}
@@ -50,7 +53,7 @@ func (c *converter) add(n *yaml.Node) {
 	}
 
 	if n.Kind == yaml.MappingNode && len(n.Content) > 2*maxKeys {
-		x.keys = new(keyIndex)
+		x.keys = new(keyIndex) // large maps are searched through an index
 	}
 	for k, child := range n.Content {
 		if n.Kind == yaml.MappingNode && k%2 == 0 && len(child.Content) > 0 {
@@ -100,7 +103,7 @@ func (t *Tree) Node(i int) *yaml.Node { return (&cursor{tree: t}).node(i) }
 
 func (c *cursor) node(i int) *yaml.Node {
 	t := c.tree
-	if t.nodes[i].kind == sharedMap {
+	if t.nodes[i].kind == sharedMap { // it stands for a map that is stored once and reused
 		return t.Unfold(i).Node(0)
 	}
 	p := c.position(i)

@@ -25,16 +25,16 @@ type cursor struct {
 func (c *cursor) position(i int) Place {
 	t, at := c.tree, int(c.tree.nodes[i].at)
 	switch {
-	case t.extra != nil && t.extra.positions != nil:
+	case t.extra != nil && t.extra.positions != nil: // a tree without source text stores its positions
 		return t.extra.positions[at]
-	case t.line == 0:
+	case t.line == 0: // the text is in no file
 		return Place{}
 	case at < c.offset || c.current.Line == 0:
 		*c = cursor{tree: t, current: Place{Line: t.line, Column: 1}}
 	}
 	c.advanceTo(at)
 	p := c.current
-	if t.extra != nil && t.extra.parent != nil {
+	if t.extra != nil && t.extra.parent != nil { // a shared map counts lines from its place in the document
 		p.Line += t.extra.parent.Position(t.extra.nodeInParent).Line - 1
 	}
 	return p

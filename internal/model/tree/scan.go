@@ -174,6 +174,8 @@ func (s *Scanner) keepsManagedFields() bool {
 	if s.options.Managers == nil {
 		return true
 	}
+	// Walk the root's finished entries: k is a key, and k+1 its value, whose size is 0 while it is
+	// still open.
 	for k := 1; s.nodes[k+1].size > 0; k += 1 + int(s.nodes[k+1].size) {
 		if string(s.keyText(k, s.data)) == "kind" {
 			return s.options.Managers(string(s.keyText(k+1, s.data)))
@@ -281,7 +283,7 @@ func (s *Scanner) scanInlineValue(i, col int) bool {
 		return s.scanLiteral(i, col)
 	case b == '"' || b == '\'':
 		if end, ok = s.scanQuoted(i); ok && s.nodes[len(s.nodes)-1].style&decoded != 0 {
-			s.cuts = append(s.cuts, cut{i + 1, end - 1, true})
+			s.cuts = append(s.cuts, cut{from: i + 1, to: end - 1, ignoresColumns: true}) // the decoded text replaces it
 		}
 	case b == '{' || b == '[':
 		end, ok = s.scanFlowCollection(i)

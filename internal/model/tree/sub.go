@@ -2,12 +2,14 @@ package tree
 
 import "strings"
 
-// Sub returns node i as a separate tree, which does not keep the original's memory alive.
+// Sub returns node i as a separate tree, which does not keep the original's memory alive. Nodes point
+// into the source text, so it copies their part of the text, and the jumps that correct lines and
+// columns.
 func (t *Tree) Sub(i int) *Tree {
 	end := t.Next(i)
 	sub := &Tree{line: t.line, nodes: append([]node(nil), t.nodes[i:end]...), extra: t.extra.forNodeRange(i, end)}
 	sub.dropUnusedTexts()
-	if t.extra != nil && t.extra.positions != nil {
+	if t.extra != nil && t.extra.positions != nil { // the tree has no source text
 		return sub
 	}
 
@@ -19,7 +21,7 @@ func (t *Tree) Sub(i int) *Tree {
 		sub.nodes[k].at -= uint32(from)
 	}
 	sub.text = strings.Clone(t.text[from:to])
-	if t.line == 0 {
+	if t.line == 0 { // the text is in no file, so it has no positions
 		return sub
 	}
 
@@ -42,7 +44,7 @@ func (t *Tree) dropUnusedTexts() {
 	}
 	var used []string
 	for i := range t.nodes {
-		if n := &t.nodes[i]; n.kind == Scalar && n.style&decoded != 0 {
+		if n := &t.nodes[i]; n.kind == Scalar && n.style&decoded != 0 { // length is an index in decodedTexts
 			used = append(used, t.extra.decodedTexts[n.length])
 			n.length = uint32(len(used) - 1)
 		}

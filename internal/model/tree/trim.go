@@ -13,7 +13,7 @@ type Replacement struct {
 
 // Trim returns a copy of the tree without some map entries, and with some scalars replaced. drop has
 // the node indexes of the entries' values. Both lists must be sorted, and no node may be within
-// another.
+// another. shared, which may be nil, lets trees with equal nodes use the same memory.
 func (t *Tree) Trim(drop []int, replace []Replacement, shared *Shapes) *Tree {
 	out := &Tree{text: t.text, nodes: slices.Clone(t.nodes), jumps: t.jumps, line: t.line, extra: t.extra.clone()}
 	if cuts := out.dropAndReplace(drop, replace); len(cuts) > 0 {
@@ -41,7 +41,7 @@ func (t *Tree) dropAndReplace(drop []int, replace []Replacement) (cuts []cut) {
 		t.replaceScalar(n, r.Text)
 	}
 	for _, i := range slices.Backward(drop) {
-		t.dropEntry(i - 1)
+		t.dropEntry(i - 1) // a key is the node before its value
 	}
 	return cuts
 }
@@ -55,7 +55,7 @@ func (t *Tree) endsLine(at int) bool {
 // replaceScalar gives a scalar another value, which is stored outside the text unless it is empty.
 func (t *Tree) replaceScalar(n *node, text string) {
 	switch {
-	case n.style&decoded != 0:
+	case n.style&decoded != 0: // it is already stored outside the text, at index n.length
 		t.extra.decodedTexts[n.length] = text
 	case text == "":
 		n.length = 0
@@ -67,7 +67,7 @@ func (t *Tree) replaceScalar(n *node, text string) {
 		n.style = decoded
 		t.extra.decodedTexts = append(t.extra.decodedTexts, text)
 	}
-	n.style = n.style&decoded | Double
+	n.style = n.style&decoded | Double // it now counts as double-quoted, and so as a string
 }
 
 // dropEntry removes a key and its value, and shrinks their ancestors.

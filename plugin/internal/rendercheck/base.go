@@ -15,7 +15,8 @@ import (
 )
 
 // Base is the rendered output before a change, with which the output after the change (the head) is
-// compared. A pin is a RenderPin file, which names the renders and stores their accepted fingerprint.
+// compared. A pin is a RenderPin file: it names the renders of each case (set of inputs), and stores
+// their accepted fingerprint. A render.Side is the version and output on one side of the change.
 type Base struct {
 	// Side is nil if there is nothing to compare with.
 	Side *render.Side
@@ -23,8 +24,8 @@ type Base struct {
 	// any.
 	Unavailable error
 
-	// fullyCommitted is true if the output needed only the base's own files, and no download.
-	fullyCommitted bool
+	// neededNoDownload is true if the base was rendered from its committed files alone.
+	neededNoDownload bool
 	// versionUnreadable is true if the base renders, and only its version is Unavailable.
 	versionUnreadable bool
 }
@@ -53,8 +54,8 @@ func ReadBase(ctx context.Context, head PinFile, pin *render.Pin, base PinFile, 
 	return out
 }
 
-// WithNewCases extends the base's output, side, by rendering the cases (sets of inputs) that the head
-// adds with the base's renderer.
+// WithNewCases adds to the base's output, side, the cases that only the head has, by rendering their
+// inputs with the base's renderer.
 func WithNewCases(ctx context.Context, side *render.Side, head PinFile, pin *render.Pin, base PinFile, basePin *render.Pin) *render.Side {
 	cases := lists.Filter(pin.Spec.Cases, func(c render.PinCase) bool {
 		_, has := side.Digests.Documents[c.Name]
@@ -62,7 +63,7 @@ func WithNewCases(ctx context.Context, side *render.Side, head PinFile, pin *ren
 	})
 
 	headPin := &loadedPin{head, pin}
-	added, _ := headPin.renderWithBase(ctx, &loadedPin{base, basePin}, cases) // the rules report cases that stay missing
+	added, _ := headPin.renderCasesWithBaseRenderer(ctx, &loadedPin{base, basePin}, cases) // the rules report cases that stay missing
 	if len(added) == 0 {
 		return side
 	}
@@ -76,10 +77,10 @@ func (p *loadedPin) renderAsBase(ctx context.Context) Base {
 	reader := p.Reader
 	reader.Dependencies = func(ctx context.Context, d helm.Dependency) ([]byte, error) {
 		downloaded.Store(true)
-		return p.Reader.dependency(ctx, d)
+		return p.Reader.fetchDependency(ctx, d)
 	}
 
-	side, err := reader.baseSide(ctx, p.Name, p.Pin)
+	side, err := reader.readCommittedSide(ctx, p.Name, p.Pin)
 
 	var out Base
 	switch {
@@ -88,7 +89,7 @@ func (p *loadedPin) renderAsBase(ctx context.Context) Base {
 	case side.VersionErr != nil:
 		out = Base{Unavailable: side.VersionErr, versionUnreadable: true}
 	default:
-		return Base{Side: side, fullyCommitted: !downloaded.Load()}
+		return Base{Side: side, neededNoDownload: !downloaded.Load()}
 	}
 
 	if p.Pinned != nil {
@@ -107,18 +108,18 @@ func (p *loadedPin) baseForNewPin(ctx context.Context, base PinFile) Base {
 		return Base{}
 	}
 
-	outputs, err := p.renderWithBase(ctx, &loadedPin{base, p.Pin}, p.Spec.Cases)
+	outputs, err := p.renderCasesWithBaseRenderer(ctx, &loadedPin{base, p.Pin}, p.Spec.Cases)
 	if len(outputs) == 0 {
 		return Base{Unavailable: err}
 	}
 	return Base{Side: render.NewSide(version, nil, outputs)}
 }
 
-// renderWithBase renders cases of this pin with the base's renderer. It returns the outputs of those
-// that succeed, and the first failure.
-func (p *loadedPin) renderWithBase(ctx context.Context, base *loadedPin, cases []render.PinCase) (outputs []render.Output, failure error) {
+// renderCasesWithBaseRenderer renders cases of this pin with the base's renderer. It returns the outputs
+// of those that succeed, and the first failure.
+func (p *loadedPin) renderCasesWithBaseRenderer(ctx context.Context, base *loadedPin, cases []render.PinCase) (outputs []render.Output, failure error) {
 	reader := base.Reader
-	reader.headPin = &p.PinFile
+	reader.pinWithNewCases = &p.PinFile // the cases' values files are read from the head
 
 	pin := *p.Pin
 	if pin.Spec.Chart != nil && base.Spec.Chart != nil {
@@ -129,7 +130,7 @@ func (p *loadedPin) renderWithBase(ctx context.Context, base *loadedPin, cases [
 
 	for _, c := range cases {
 		pin.Spec.Cases = []render.PinCase{c}
-		side, err := reader.baseSide(ctx, base.Name, &pin)
+		side, err := reader.readCommittedSide(ctx, base.Name, &pin)
 		switch {
 		case err != nil:
 			failure = cmp.Or(failure, err)
@@ -142,8 +143,8 @@ func (p *loadedPin) renderWithBase(ctx context.Context, base *loadedPin, cases [
 	return outputs, failure
 }
 
-// baseSide is like PinnedSide, but fails if some pinned documents are not committed.
-func (r Reader) baseSide(ctx context.Context, name string, pin *render.Pin) (*render.Side, error) {
+// readCommittedSide is like PinnedSide, but fails if some pinned documents are not committed.
+func (r Reader) readCommittedSide(ctx context.Context, name string, pin *render.Pin) (*render.Side, error) {
 	base, err := r.PinnedSide(ctx, name, pin)
 	if err == nil && pin.Spec.Chart == nil {
 		err = checkCommitted(base, pin.Pinned)
@@ -157,8 +158,8 @@ func checkCommitted(base *render.Side, pinned *render.Pinned) error {
 	if pinned == nil || base.Version.Text() != pinned.Side().Version.Text() {
 		return nil
 	}
-	covered := (&render.Comparison{Head: base}).HeadAgainst(pinned.Side())
-	for _, output := range covered.Outputs {
+	documentsThatPinCovers := (&render.Comparison{Head: base}).HeadAgainst(pinned.Side())
+	for _, output := range documentsThatPinCovers.Outputs {
 		if len(output.Documents) < len(pinned.Documents[output.Case]) {
 			return fmt.Errorf("case %s: some pinned documents are %w", output.Case, errNotCommitted)
 		}

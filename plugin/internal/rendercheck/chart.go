@@ -16,8 +16,8 @@ import (
 	repofs "github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// chartCases renders the Helm chart of a pin in dir once for each case (set of values files). unused
-// lists the templates that no case renders.
+// chartCases renders the Helm chart of a pin (a RenderPin file in dir) once for each of its cases (sets
+// of values files). unused lists the templates that no case renders.
 func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec) (cases []render.Case, unused []string, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // stops the git process
@@ -26,7 +26,7 @@ func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec)
 	if err != nil {
 		return nil, nil, err
 	}
-	chart, err := tree.load(ctx, spec.Chart.Path, r.dependency)
+	chart, err := tree.load(ctx, spec.Chart.Path, r.fetchDependency)
 	if err != nil {
 		return nil, nil, tree.withDisplayPath(err)
 	}
@@ -41,7 +41,7 @@ func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec)
 		if err != nil {
 			return nil, nil, fmt.Errorf("case %s: %w", c.Name, tree.withDisplayPath(err))
 		}
-		renders, err := tree.bothRenders(out)
+		renders, err := tree.rendersWithTwoRandomSeeds(out)
 		if err != nil {
 			return nil, nil, fmt.Errorf("case %s: in the output of %w", c.Name, err)
 		}
@@ -64,7 +64,7 @@ type missingDependencyError struct{ error }
 
 func (missingDependencyError) Is(target error) bool { return target == helm.ErrNotVendored }
 
-func (r Reader) dependency(ctx context.Context, d helm.Dependency) ([]byte, error) {
+func (r Reader) fetchDependency(ctx context.Context, d helm.Dependency) ([]byte, error) {
 	if r.Dependencies != nil {
 		archive, err := r.Dependencies(ctx, d)
 		if err != nil {
@@ -84,9 +84,9 @@ func (r Reader) dependency(ctx context.Context, d helm.Dependency) ([]byte, erro
 // side that has the case.
 func (r Reader) readValues(ctx context.Context, dir string, chart *render.PinChart, file string) ([]byte, error) {
 	// The chart's defaults are a part of the renderer, even if a case names them.
-	isInput := filepath.Clean(file) != filepath.Join(chart.Path, "values.yaml")
-	if r.headPin != nil && isInput {
-		return r.headPin.readBeside(ctx, file)
+	isCaseInput := filepath.Clean(file) != filepath.Join(chart.Path, "values.yaml")
+	if r.pinWithNewCases != nil && isCaseInput {
+		return r.pinWithNewCases.readBeside(ctx, file)
 	}
 
 	data, err := r.readFile(ctx, filepath.Join(dir, file))
@@ -177,9 +177,9 @@ func (t chartTree) withDisplayPath(err error) error {
 	return err
 }
 
-// bothRenders returns a release's documents under two sets of random values, so that generated secrets
-// can be recognized.
-func (t chartTree) bothRenders(out *helm.Output) ([]render.Render, error) {
+// rendersWithTwoRandomSeeds returns a release's documents under two sets of random values, so that
+// generated secrets can be recognized.
+func (t chartTree) rendersWithTwoRandomSeeds(out *helm.Output) ([]render.Render, error) {
 	var first, second render.Render
 	for _, m := range out.Manifests {
 		documents, err := render.ParseChartRender(t.displayPath(m.Template), m.Text)

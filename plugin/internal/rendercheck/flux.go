@@ -26,18 +26,18 @@ type sentManifest struct {
 
 // asSent mimics Flux's kustomize-controller, which converts an object of a built-in kind to its Go type
 // and back. That drops some zero values and adds others, so Flux owns fields that no manifest had.
-func asSent(written, stored *model.Object) (sentManifest, error) {
-	content, err := written.Plain()
+func asSent(manifest, stored *model.Object) (sentManifest, error) {
+	content, err := manifest.Plain()
 	out := sentManifest{content: content}
 	byFlux := slices.ContainsFunc(ownership.Managers(stored), func(m ownership.Manager) bool { return m.Name == "kustomize-controller" })
 	if err != nil || !byFlux {
 		return out, err
 	}
 
-	if typed, ok := throughGoType(written, content); ok {
+	if typed, ok := throughGoType(manifest, content); ok {
 		delete(typed, "status")
 		out.content = typed
-		out.fillDefaults(typed, written.Value, stored.Value)
+		out.fillDefaults(typed, manifest.Value, stored.Value)
 	}
 	return out, nil
 }
@@ -57,7 +57,7 @@ func throughGoType(o *model.Object, content any) (map[string]any, bool) {
 }
 
 // fillDefaults sets the fields that the Go type added to content to their stored values, so that they
-// do not count as changes.
+// do not count as changes. written is the same place in the user's manifest, and stored in the cluster.
 func (s *sentManifest) fillDefaults(content any, written, stored model.Value) {
 	switch content := content.(type) {
 	case []any:
@@ -100,7 +100,7 @@ func (s *sentManifest) fillField(content map[string]any, key string, written, st
 // defaultedStructs.
 func (s *sentManifest) allUncertainFields(applied ownership.Applied) []string {
 	out := slices.Clone(s.uncertainFields)
-	for _, field := range applied.Doubtful {
+	for _, field := range applied.Doubtful { // these differ, but may be defaults or edits by others
 		if !slices.ContainsFunc(s.defaultedStructs, func(parent string) bool { return strings.HasPrefix(field, parent+".") }) {
 			out = append(out, field)
 		}

@@ -38,7 +38,7 @@ func Renamed(head *rendering.Object, removed []*rendering.Object) *rendering.Obj
 		if base.Kind != head.Kind || base.Namespace != head.Namespace {
 			continue
 		}
-		if len(render.Objects(identityOutput(base), identityOutput(head), versionKey)) > 0 {
+		if len(render.Objects(outputWithIdentityOnly(base), outputWithIdentityOnly(head), versionKey)) > 0 { // they pair up
 			found = append(found, base)
 		}
 	}
@@ -52,8 +52,8 @@ func Renamed(head *rendering.Object, removed []*rendering.Object) *rendering.Obj
 	})
 }
 
-// identityOutput returns an output with only the object's kind, name and version, for pairing.
-func identityOutput(o *rendering.Object) render.Output {
+// outputWithIdentityOnly returns an output with only the object's kind, name and version, for pairing.
+func outputWithIdentityOnly(o *rendering.Object) render.Output {
 	root := &yaml.Node{Kind: yaml.MappingNode}
 	manifest.SetAt(root, []string{"apiVersion"}, manifest.StringNode(o.APIVersion))
 	manifest.SetAt(root, []string{"kind"}, manifest.StringNode(o.Kind))
@@ -66,10 +66,10 @@ func identityOutput(o *rendering.Object) render.Output {
 	return singleRender.Merge(render.Options{Ignore: render.Globs{"/*"}})
 }
 
-// Object checks that an object's render version was raised if its content changed, as render-version
-// diff does. If base comes from a cluster, only the fields that were applied count.
+// Object checks that an object's render version (an annotation) was raised if its content changed from
+// base to head, as render-version diff does. If base comes from a cluster, only applied fields count.
 func Object(head, base *rendering.Object) (model.Result, error) {
-	unknown, uncertain := unknownFields(head, base)
+	hiddenFields, uncertainFields := findHiddenFields(head, base)
 	now := head.Object
 	before := base.Object
 	var ignored render.Globs
@@ -86,14 +86,14 @@ func Object(head, base *rendering.Object) (model.Result, error) {
 		}
 
 		applied := ownership.AppliedTo(before, render.DefaultVersionKey, now.Value)
-		uncertain = append(uncertain, sent.allUncertainFields(applied)...)
+		uncertainFields = append(uncertainFields, sent.allUncertainFields(applied)...)
 		ignored = deliveryFields
 		if before, err = withContent(before, applied.Manifest); err != nil {
 			return model.Result{}, err
 		}
 	}
 
-	pairs, out := Pairs(outputOf(blankFields(before, unknown), ignored), outputOf(blankFields(now, unknown), ignored), versionKey)
+	pairs, out := Pairs(outputOf(blankFields(before, hiddenFields), ignored), outputOf(blankFields(now, hiddenFields), ignored), versionKey)
 	for _, c := range pairs {
 		c.Object = head.Ref()
 		c.Where = head.Origin.At(head.Line(), head.Column())
@@ -103,7 +103,7 @@ func Object(head, base *rendering.Object) (model.Result, error) {
 		if at := head.Origin.At(version.Line(), version.Column()); at.Line > 0 && !ownership.IsFromCluster(base.Object) {
 			c.Head.Version.Position = at
 		}
-		out.Merge(runObjectRules(c, uncertain))
+		out.Merge(runObjectRules(c, uncertainFields))
 	}
 	return out, nil
 }
@@ -127,22 +127,23 @@ func runObjectRules(c *render.Comparison, uncertain []string) model.Result {
 	return model.Run(render.Rules(), c)
 }
 
-// unknownFields returns the fields whose real value is hidden on either side, such as encrypted ones,
+// findHiddenFields returns the fields whose real value is hidden on either side, such as encrypted ones,
 // and those among them that may have changed.
-func unknownFields(head, base *rendering.Object) (unknown, uncertain []string) {
+func findHiddenFields(head, base *rendering.Object) (unknown, uncertain []string) {
 	for _, field := range slices.Concat(head.Opaque, base.Opaque) {
 		if field.Guard || field.Assumed {
-			continue
+			continue // it is a condition for the whole object, or its probable value is compared
 		}
 		if field.Field != "" {
 			unknown = append(unknown, field.Field)
 		}
 
-		same := func(other rendering.Opaque) bool {
+		// Token and Layout are digests that stay the same if the real value does.
+		sameHiddenValue := func(other rendering.Opaque) bool {
 			return other.Field == field.Field && cmp.Or(other.Token, other.Layout) == cmp.Or(field.Token, field.Layout)
 		}
-		onBothSides := slices.ContainsFunc(head.Opaque, same) && slices.ContainsFunc(base.Opaque, same)
-		if !onBothSides && !field.Random {
+		onBothSides := slices.ContainsFunc(head.Opaque, sameHiddenValue) && slices.ContainsFunc(base.Opaque, sameHiddenValue)
+		if !onBothSides && !field.Random { // a random value differs in every render
 			uncertain = append(uncertain, cmp.Or(field.Field, "the object"))
 		}
 	}

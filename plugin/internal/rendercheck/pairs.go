@@ -13,12 +13,12 @@ func Pairs(base, head render.Output, key render.VersionKey) (pairs []*render.Com
 	unpairedBase := map[model.ObjectRef]render.Content{}
 	for _, doc := range base.Documents {
 		if doc.Object != nil {
-			unpairedBase[inAnyVersion(*doc.Object)] = doc
+			unpairedBase[withoutAPIVersion(*doc.Object)] = doc
 		}
 	}
 	for _, c := range pairs {
 		if c.Object != nil {
-			delete(unpairedBase, inAnyVersion(*c.Object))
+			delete(unpairedBase, withoutAPIVersion(*c.Object))
 		}
 	}
 
@@ -26,12 +26,12 @@ func Pairs(base, head render.Output, key render.VersionKey) (pairs []*render.Com
 		if now.Object == nil {
 			continue
 		}
-		before, found := unpairedBase[inAnyVersion(*now.Object)]
+		before, found := unpairedBase[withoutAPIVersion(*now.Object)]
 		if !found || before.Object.APIVersion == now.Object.APIVersion {
 			continue
 		}
 
-		c := &render.Comparison{Base: versionAlone(before, key), Head: versionAlone(now, key), Object: now.Object, Where: now.Position}
+		c := &render.Comparison{Base: sideWithVersionOnly(before, key), Head: sideWithVersionOnly(now, key), Object: now.Object, Where: now.Position}
 		hadVersion := c.Base.VersionErr == nil
 		raised := c.Verdict() == render.NeedlessBump // without output, every bump has this verdict
 		switch {
@@ -46,12 +46,12 @@ func Pairs(base, head render.Output, key render.VersionKey) (pairs []*render.Com
 	return pairs, notCompared
 }
 
-func inAnyVersion(o model.ObjectRef) model.ObjectRef {
+func withoutAPIVersion(o model.ObjectRef) model.ObjectRef {
 	o.APIVersion = model.GroupOf(o.APIVersion)
 	return o
 }
 
-func versionAlone(doc render.Content, key render.VersionKey) *render.Side {
+func sideWithVersionOnly(doc render.Content, key render.VersionKey) *render.Side {
 	version, err := key.Of(doc)
 	return render.NewSide(version, err, nil)
 }

@@ -33,11 +33,10 @@ type Reader struct {
 	// Dependencies supplies the remote charts that a chart has not vendored. The default is the download cache.
 	Dependencies helm.Resolver
 
-	// removedPin, if set, is a pin that the change removes. Values files that are gone are read beside
-	// it.
+	// removedPin, if set, is a pin that the change removes. Deleted values files are read beside it.
 	removedPin *PinFile
 	// headPin, if set, has cases that the base lacks. Their values files are read beside it.
-	headPin *PinFile
+	pinWithNewCases *PinFile
 }
 
 // Options returns o with the reader's options added.

@@ -68,10 +68,10 @@ type Checkout struct {
 	Place func(path string) PinFile
 }
 
-// Pins checks the pins of a change, as render-version check does. A pin that the change removes, or
-// points at another chart, is still checked.
+// Pins checks, for each pin, that its output changes only together with its render version. A pin that
+// the change removes, or points at another chart, is still checked.
 func Pins(ctx context.Context, head, base Checkout) (Result, error) {
-	var unpaired []*loadedPin
+	var basePinsWithoutSuccessor []*loadedPin
 	damaged := map[string]error{}
 	for _, file := range base.Pins {
 		pin, err := file.Reader.Pin(ctx, file.Name)
@@ -79,7 +79,7 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 			damaged[file.Path] = err // a change that repairs a pin must be able to pass
 			continue
 		}
-		unpaired = append(unpaired, &loadedPin{file, pin})
+		basePinsWithoutSuccessor = append(basePinsWithoutSuccessor, &loadedPin{file, pin})
 	}
 
 	var out Result
@@ -94,8 +94,8 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 		}
 
 		headPin := &loadedPin{file, pin}
-		basePin := predecessor(headPin, unpaired, head.Pins)
-		unpaired = slices.DeleteFunc(unpaired, func(p *loadedPin) bool { return p == basePin })
+		basePin := findBasePin(headPin, basePinsWithoutSuccessor, head.Pins)
+		basePinsWithoutSuccessor = slices.DeleteFunc(basePinsWithoutSuccessor, func(p *loadedPin) bool { return p == basePin })
 		if basePin != nil && headPin.namesOtherChartThan(basePin) {
 			chartChanged = append(chartChanged, basePin)
 		}
@@ -117,8 +117,8 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 		out.Merge(result)
 	}
 
-	out.Subjects = len(head.Pins) + len(unpaired)
-	for _, removed := range slices.Concat(unpaired, chartChanged) {
+	out.Subjects = len(head.Pins) + len(basePinsWithoutSuccessor)
+	for _, removed := range slices.Concat(basePinsWithoutSuccessor, chartChanged) {
 		result, err := checkRemovedPin(ctx, &loadedPin{head.Place(removed.Path), removed.Pin}, removed)
 		if err != nil {
 			return out, err
@@ -139,9 +139,9 @@ func (f PinFile) isForKRMFunction(ctx context.Context) bool {
 	return slices.ContainsFunc(docs, func(d source.Document) bool { return !render.IsPin(d.Value) })
 }
 
-// predecessor finds the pin of the base in the same file, or else the only one of that name
+// findBasePin finds the pin of the base in the same file, or else the only one of that name
 // whose file is gone. It is nil for a new pin.
-func predecessor(headPin *loadedPin, base []*loadedPin, head []PinFile) *loadedPin {
+func findBasePin(headPin *loadedPin, base []*loadedPin, head []PinFile) *loadedPin {
 	var moved []*loadedPin
 	for _, basePin := range base {
 		if basePin.Path == headPin.Path {
@@ -164,7 +164,7 @@ func checkPin(ctx context.Context, headPin *loadedPin, base Base) (model.Result,
 	// Output that a build generates is missing from every checkout. That is an error only if the base
 	// had the output.
 	notBuilt := isAny(err, fs.ErrNotExist, helm.ErrNotVendored, errNotPlain)
-	if notBuilt && !base.fullyCommitted {
+	if notBuilt && !base.neededNoDownload {
 		return NotCompared(nil, fmt.Sprintf("the output that %s pins is unavailable (%v)", headPin.Name, err), "commit it, or build it before this check"), nil
 	}
 	if err != nil {
@@ -184,7 +184,7 @@ func checkPin(ctx context.Context, headPin *loadedPin, base Base) (model.Result,
 // checkRemovedPin accepts the removal of a pin if its output is removed too, or stays the same. headPin
 // is the removed pin, placed in the head.
 func checkRemovedPin(ctx context.Context, headPin, basePin *loadedPin) (model.Result, error) {
-	const separately = "remove the pin in a change of its own"
+	const removeSeparately = "remove the pin in a change of its own"
 
 	baseOutput := basePin.renderAsBase(ctx)
 	base := baseOutput.Side
@@ -197,10 +197,10 @@ func checkRemovedPin(ctx context.Context, headPin, basePin *loadedPin) (model.Re
 	head, err := reader.PinnedSide(ctx, headPin.Name, headPin.Pin)
 	if err != nil {
 		err = fmt.Errorf("the change removes the pin in %s, whose output cannot be compared (%w)", headPin.Name, err)
-		if baseOutput.fullyCommitted && !headPin.hasOtherVersion(ctx, base) {
-			return model.Result{}, fmt.Errorf("%w: %s", err, separately)
+		if baseOutput.neededNoDownload && !headPin.versionDiffersFrom(ctx, base) {
+			return model.Result{}, fmt.Errorf("%w: %s", err, removeSeparately)
 		}
-		return NotCompared(nil, err.Error(), separately), nil
+		return NotCompared(nil, err.Error(), removeSeparately), nil
 	}
 
 	c := &render.Comparison{Head: head, Base: base, Chart: headPin.Spec.Chart != nil, Where: basePin.Place()}
@@ -210,7 +210,7 @@ func checkRemovedPin(ctx context.Context, headPin, basePin *loadedPin) (model.Re
 	return model.Run(render.Rules(), c), nil
 }
 
-func (p *loadedPin) hasOtherVersion(ctx context.Context, base *render.Side) bool {
+func (p *loadedPin) versionDiffersFrom(ctx context.Context, base *render.Side) bool {
 	version, err := p.Reader.Version(ctx, filepath.Dir(p.Name), p.Name, p.Spec.VersionFrom)
 	return err == nil && version.Text() != base.Version.Text()
 }
