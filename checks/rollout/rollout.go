@@ -57,8 +57,7 @@ func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
 	return compare.Inventory(s, gates)
 }
 
-// Extend marks the rollouts that an in-place update extension, registered in any of the snapshots, may
-// handle.
+// Extend marks the rollouts that an in-place update extension, registered in any of the snapshots, may handle.
 func Extend(list []Rollout, gates map[string]bool, sides ...*model.Snapshot) {
 	compare.MarkInPlaceUpdates(list, gates, sides...)
 }

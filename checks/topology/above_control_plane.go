@@ -50,7 +50,7 @@ func (c *Change) aboveControlPlaneFinding(p *Pool, limit version.Version) model.
 		f.Message += "; only the pre-release or the build differs"
 	}
 
-	observed := []version.Version{c.To(), c.controlPlane.desiredVersion, c.controlPlane.lowestRunning}
+	observed := []version.Version{c.To(), c.controlPlane.desiredVersion, c.controlPlane.lowestRunning} // To is the new topology version
 	pinIsAbove := func(v version.Version) bool { return !v.IsZero() && version.Newer(p.pin, v, c.pinComparisonMode()) }
 	// If only the old manifest's version is exceeded, the real cluster may already be further.
 	if c.baseIsManifest && !slices.ContainsFunc(observed, pinIsAbove) {

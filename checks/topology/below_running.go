@@ -14,7 +14,7 @@ var pinBelowRunning = Rule{Meta: model.Meta{
 	Fails:  updateExample(cluster("v1.32.0", "md-0@v1.31.0"), cluster("v1.32.0", "md-0"), workerYAML("md-0", "v1.32.0")),
 	Passes: updateExample(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), workerYAML("md-0", "v1.32.0")),
 }, Check: func(c *Change, out *model.Sink) {
-	c.noteMissingWorkersIfAny(out, func(p *Pool) bool { return p.isFirstPin() || p.isPinChanged() })
+	c.noteMissingWorkersIfNeeded(out, func(p *Pool) bool { return p.isFirstPin() || p.isPinChanged() })
 	for _, p := range c.Pools {
 		if !p.isPinned() || !p.existsOnBothSides() {
 			continue

@@ -9,13 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// MostPinned is how many pinned pools of one Cluster the API server can check within its CEL
-// cost budget, with a margin.
+// MostPinned is how many pinned pools of a Cluster fit the API server's CEL cost budget, with a margin.
 const MostPinned = 500
 
-// CELVariables returns the variables for the CEL form of the pin rules, which an admission
-// policy runs in the API server. A pin is a worker pool's own version. The variable "pools"
-// has a record for each pool that has or had a pin:
+// CELVariables returns the variables of an admission policy that enforces the rules for pins (worker
+// pools' own versions). The cel functions in this file return CEL source, in which [x].map(v, ...)[0]
+// binds v to x. "from" and "to" are the old and new topology version, "persisted" maps each old pool to
+// its pin, and "pools" has a record for each pool that has or had a pin:
 //
 //	id               "MachineDeployment/md-0"
 //	set, text        whether the version field is set, and its text
@@ -39,12 +39,14 @@ func CELVariables(profile Profile) []model.Variable {
 		{Name: "pinned", CEL: celPools("object") + ".filter(p, p.set || variables.persisted[?string(p.id)].orValue('') != '')"},
 		{Name: "tooMany", CEL: fmt.Sprintf("size(variables.pinned) > %d", MostPinned)},
 		{Name: "pools", CEL: "(variables.tooMany ? [] : variables.pinned)" +
-			// CEL has no local variables, so tuples carry the intermediate values: [pool, old], then
-			// [pool, old, minor, oldMinor, kept, comparisons].
+			// CEL has no local variables, so tuples carry the intermediate values. p becomes [pool, old pin].
 			".map(p, [dyn(p), dyn(variables.persisted[?string(p.id)].orValue(''))])" +
+			// Then p[2] is minor, p[3] oldMinor, p[4] kept, and p[5] the list from celComparisons.
 			".map(p, [p[0], p[1], dyn(" + celMinor("string(p[0].pin)") + "), dyn(" + celMinor("string(p[1])") + "), dyn(p[0].id in variables.persisted), dyn(" + celComparisons(profile) + ")])" +
 			".map(p, {'id': p[0].id, 'set': p[0].set, 'text': p[0].text, 'keeper': p[0].keeper, 'pin': p[0].pin, " +
+			// p[5][0] compares the pin with the old pin, and the later items compare it with the ceilings.
 			"'old': p[1], 'minor': p[2], 'oldMinor': p[3], 'kept': p[4], 'down': dyn(p[5][0] == '<'), 'above': dyn(p[5].exists(i, o, i > 0 && o == '>')), " +
+			// An existing pool without an old pin runs the old topology version. -1 means no version.
 			"'lowest': dyn([int(p[2]), int(p[3]), p[4] && p[1] == '' ? variables.fromMinor : -1].filter(n, n >= 0 || (p[2] == -1 && p[3] == -1)).min())})"},
 		{Name: "unsettled", CEL: celUnsettled},
 	}
@@ -70,8 +72,8 @@ func celPools(cluster string) string {
 		"'pin': dyn("+celVersion("string(p.?version.orValue(''))")+"), 'keeper': dyn("+celHoldingAnnotations+")}")
 }
 
-// celMapPools maps each worker entry p of a Cluster to record. "lane" in record is replaced by the
-// entry's kind.
+// celMapPools evaluates the CEL expression record for each worker entry p of a Cluster. The word lane
+// in record is replaced by the entry's kind (its Lane): 'MachineDeployment' or 'MachinePool'.
 func celMapPools(cluster, record string) string {
 	var lists []string
 	for _, kind := range workerKinds {
@@ -87,8 +89,7 @@ func celTopologyVersion(cluster string) string {
 	return "[string(" + cluster + ".?spec.?topology.?version.orValue(''))].map(v, " + celVersion("(v.startsWith('v') ? v : 'v' + v)") + ")[0]"
 }
 
-// celVersion returns text if it is a "v" and a strict semantic version with 32-bit numbers, and else
-// empty.
+// celVersion returns text if it is a "v" and a strict semantic version with 32-bit numbers, and else empty.
 func celVersion(text string) string {
 	return fmt.Sprintf("[%s].map(t, t.startsWith('v') && size(t) <= %d && isSemver(t.substring(1)) && "+
 		"[semver(t.substring(1))].all(s, [s.major(), s.minor(), s.patch()].all(n, n >= 0 && n <= 2147483647)) ? t : '')[0]", text, maxVersionLength)
@@ -105,8 +106,8 @@ func celStatusVersions(part string) string {
 	return "(variables.updates ? oldObject.?status.?" + part + ".?versions.orValue([]) : []).map(r, string(r.?version.orValue(''))).map(v, " + celVersion("v") + ")"
 }
 
-// celComparisons compares the pin of p[0] with the old pin, then with each ceiling. The draft
-// implementation ignores pre-releases and builds when it compares with ceilings.
+// celComparisons lists how the new pin (p[0].pin) compares with the old pin (p[1]), then with each
+// ceiling. Cluster API's draft implementation of pins ignores pre-releases and builds for the ceilings.
 func celComparisons(profile Profile) string {
 	pin := "string(p[0].pin)"
 	v := "v"
@@ -146,8 +147,7 @@ const celOlder = "v != '' && variables.from != '' && semver(v.substring(1)).isLe
 // celHooks falls back to the old annotation, because a write without it does not complete the hook.
 const celHooks = "string(object.?metadata.?annotations[?'" + hooksAnnotation + "'].orValue(oldObject.?metadata.?annotations[?'" + hooksAnnotation + "'].orValue('')))"
 
-// celForEachPinnedPool returns a CEL expression that lists a message for each pool that meets the
-// condition.
+// celForEachPinnedPool returns a CEL expression that lists a message for each pool that meets the condition.
 func celForEachPinnedPool(condition, sentence string) string {
 	return "variables.pools.map(p, " + condition + ", string(p.id) + ': ' + " + sentence + ")"
 }
@@ -168,7 +168,8 @@ var celSkewed = "(p.pin != '' && (" +
 	"(variables.from != '' && (" + celTooFar("variables.fromMinor", "p.minor") + ")) || " +
 	"(variables.to != '' && p.old != '' && (" + celTooFar("variables.toMinor", "p.oldMinor") + " || (p.oldMinor > variables.toMinor && !p.above)))))"
 
-// Enforced lists the rules that an admission policy can enforce, with their CEL for the profile.
+// Enforced lists the rules that an admission policy can enforce, with their CEL for the profile (a
+// version of Cluster API's rules for pins). There are none for Released, in which pins do not exist.
 func Enforced(profile Profile) []model.Meta {
 	if profile == Released {
 		return nil
@@ -177,7 +178,7 @@ func Enforced(profile Profile) []model.Meta {
 	var out []model.Meta
 	for _, m := range model.Metas(Rules()) {
 		if profile == DraftImpl {
-			m.CEL = draftCEL(m)
+			m.CEL = celForDraftProfile(m)
 		}
 		if m.CEL != "" {
 			out = append(out, m)

@@ -46,15 +46,14 @@ type Change struct {
 	crd               *model.Object
 	hasInPlaceUpdater bool
 	inventory         *inventory
-	// oldestCAPIRelease and newestCAPIRelease may reconcile the change. They differ if it upgrades
-	// Cluster API.
+	// oldestCAPIRelease and newestCAPIRelease may reconcile the change. They differ if it upgrades Cluster API.
 	oldestCAPIRelease install.Release
 	newestCAPIRelease install.Release
 
 	// representative, if set, is a change that differs only in names, and is evaluated instead.
-	// manifestPairs maps its manifests to those of this change.
-	representative *Change
-	manifestPairs  model.Twins
+	// representativeManifests maps its manifests to those of this change.
+	representative          *Change
+	representativeManifests model.Twins
 
 	stability       stability
 	versionRefusals []refusal

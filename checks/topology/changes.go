@@ -30,7 +30,7 @@ func Changes(in Input) []*Change {
 		in.New = model.NewBuilder().Snapshot()
 	}
 	builder := &changeBuilder{Input: in, inventory: newInventory(in.Base, in.Live), representatives: map[string]*Change{}, classes: map[*model.Object]*Class{}}
-	builder.release, builder.newestRelease = install.CoreReleases(in.Base, in.New)
+	builder.oldestRelease, builder.newestRelease = install.CoreReleases(in.Base, in.New)
 	var out []*Change
 	for _, o := range in.New.List(clusterKind, "") {
 		if c := builder.changeFor(o, baseCluster(in, o)); c != nil {
@@ -48,8 +48,7 @@ func baseCluster(in Input, o *model.Object) *model.Object {
 	return old
 }
 
-// classOnlyChanges returns a Change for each Cluster that is only in the base and whose class is in the
-// input.
+// classOnlyChanges returns a Change for each Cluster that is only in the base and whose class is in the input.
 func (builder *changeBuilder) classOnlyChanges() []*Change {
 	if builder.Base == nil || len(builder.New.List(classKind, "")) == 0 {
 		return nil
@@ -76,9 +75,9 @@ func (builder *changeBuilder) newChange(o, old *model.Object) *Change {
 		return nil
 	}
 
-	c := &Change{Settings: builder.Settings, Kind: Create, New: newCluster(o), baseIsLive: builder.Live, inventory: builder.inventory, oldestCAPIRelease: builder.release, newestCAPIRelease: builder.newestRelease}
+	c := &Change{Settings: builder.Settings, Kind: Create, New: newCluster(o), baseIsLive: builder.Live, inventory: builder.inventory, oldestCAPIRelease: builder.oldestRelease, newestCAPIRelease: builder.newestRelease}
 	c.baseUnknown = builder.BaseUnknown
-	if old != nil && !c.setOldCluster(c.New.readOld(old)) {
+	if old != nil && !c.setOldCluster(c.New.parseOldVersion(old)) {
 		return nil
 	}
 	if old == nil && !c.New.hasTopology() {
@@ -94,8 +93,8 @@ func (builder *changeBuilder) newChange(o, old *model.Object) *Change {
 	return c
 }
 
-// readOld reads the old version of c. If both are the same parsed document, they share their entries.
-func (c *Cluster) readOld(old *model.Object) *Cluster {
+// parseOldVersion parses old, the base's version of c. If both are one document, it reuses c's fields.
+func (c *Cluster) parseOldVersion(old *model.Object) *Cluster {
 	if old.Value != c.Value || old.Namespace != c.Namespace {
 		return newCluster(old)
 	}
@@ -110,13 +109,13 @@ func (c *Change) setOldCluster(old *Cluster) bool {
 	if !sameTopology(c.New, old) {
 		c.Kind = Update
 	}
-	c.baseIsManifest = old.Rendered()
+	c.baseIsManifest = old.Rendered() // as opposed to an object from a cluster
 	switch {
 	case !old.hasTopology() && !c.New.hasTopology():
 		return false
 	case !old.hasTopology():
 		c.topologyAdded = true
-		return true
+		return true // c.Old stays nil, so the topology counts as new
 	case !c.New.hasTopology():
 		c.topologyRemoved = true
 	}
@@ -130,7 +129,7 @@ func (c *Change) findRelatedObjects(builder *changeBuilder) {
 		c.controlPlane = c.inventory.controlPlane(c.Old)
 	}
 	c.class, c.classInInput = builder.findClass(c.New.class, builder.New, builder.Base)
-	c.oldClass, _ = builder.findClass(c.New.class, nil, builder.Base)
+	c.oldClass, _ = builder.findClass(c.New.class, nil, builder.Base) // the same class, as the base has it
 	for _, s := range []*model.Snapshot{builder.New, builder.Base} {
 		if s == nil {
 			continue
@@ -158,8 +157,7 @@ func (builder *changeBuilder) findClass(name className, input, base *model.Snaps
 	return nil, false
 }
 
-// updatesInPlace reports whether a registered extension can update Machines in
-// place.
+// updatesInPlace reports whether a registered extension can update Machines in place.
 func updatesInPlace(s *model.Snapshot) bool {
 	return s.Registered("CanUpdateMachine") || s.Registered("CanUpdateMachineSet") || s.Registered("UpdateMachine")
 }
@@ -188,7 +186,7 @@ func (c *Change) matchPools() {
 		}
 	}
 
-	slices.SortStableFunc(c.Pools, func(a, b *Pool) int { return cmp.Compare(a.Lane, b.Lane) })
+	slices.SortStableFunc(c.Pools, func(a, b *Pool) int { return cmp.Compare(a.Lane, b.Lane) }) // Lane is the pool's kind
 	for i, p := range c.Pools {
 		p.order = i + 1
 		c.addPinsAndWorker(p)
@@ -202,7 +200,7 @@ func (c *Change) addPool(e *Entry) *Pool {
 }
 
 // addPinsAndWorker fills in a pool's pins (its own old and new version), and its object from the base.
-// The profile Released stands for Cluster API without pins.
+// With the profile Released, the rules of released Cluster API apply, which has no pins.
 func (c *Change) addPinsAndWorker(p *Pool) {
 	if c.Profile != Released {
 		if p.Old != nil {

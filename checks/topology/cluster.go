@@ -48,8 +48,7 @@ func (c *Cluster) Ref() *model.ObjectRef { return c.ref }
 
 func (c *Cluster) hasTopology() bool { return c.topology.Exists() }
 
-// ClassOf names the ClusterClass of a Cluster, "namespace/name"; empty without a
-// topology.
+// ClassOf names the ClusterClass of a Cluster, "namespace/name"; empty without a topology.
 func ClassOf(o *model.Object) string {
 	if t := o.Get("spec", "topology"); t.Exists() {
 		return readClass(o, t).String()
@@ -80,8 +79,7 @@ func (c *Cluster) annotation(key string) (string, bool) {
 	return text, ok
 }
 
-// inheritControllerAnnotations keeps the annotations that applying a manifest without them does not
-// remove.
+// inheritControllerAnnotations keeps the annotations that applying a manifest without them does not remove.
 func (c *Cluster) inheritControllerAnnotations(old *Cluster) {
 	c.controllerAnnotations = map[string]string{}
 	for key, v := range old.Get("metadata", "annotations").Fields() {

@@ -45,8 +45,7 @@ func newControlPlane(o *model.Object) ControlPlane {
 	return c
 }
 
-// readMemberVersions reads status.versions. The webhook requires them to be ordered from oldest to
-// newest.
+// readMemberVersions reads status.versions. The webhook requires them to be ordered from oldest to newest.
 func (c *ControlPlane) readMemberVersions(list []model.Value) {
 	for i, v := range list {
 		text := v.Get("version").Text()
@@ -69,9 +68,9 @@ func (c ControlPlane) canCheckStability() bool { return c.isKnown() || c.version
 
 func (c ControlPlane) displayName() string { return c.Kind + "/" + c.Name }
 
-// whyNotAt says why the control plane does not fully run a version, or returns "". It follows Cluster
+// whyNotRunning says why the control plane does not fully run a version, or returns "". It follows Cluster
 // API's webhook.
-func (c ControlPlane) whyNotAt(want version.Version) string {
+func (c ControlPlane) whyNotRunning(want version.Version) string {
 	switch {
 	case c.versionProblem != "":
 		return c.versionProblem

@@ -7,9 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Two versions of the rules for pins (a worker pool's own version) exist: Cluster API's proposal
-// and its draft implementation. This file has the places where the draft differs.
-// Source: its page of the Cluster API book, Worker Version Pinning.
+// Two versions of the rules for pins (a worker pool's own version) exist: Cluster API's proposal, and
+// its unreleased implementation, here called the draft (the profile DraftImpl). This file has the
+// places where the draft differs. Source: its page of the Cluster API book, Worker Version Pinning.
 
 // The rules about the update of a pin.
 const (
@@ -20,8 +20,7 @@ const (
 	firstSetID      = "pin/first-set-mismatch"
 )
 
-// draftBypassable are the rules that the annotation disable-update-version-check turns off in the
-// draft.
+// draftBypassable are the rules that the annotation disable-update-version-check turns off in the draft.
 var draftBypassable = []string{notStableID, pinDowngradeID, belowRunningID, unpinMismatchID}
 
 // unlessBypassed turns a rule of draftBypassable off if the Cluster's annotation makes the draft's
@@ -42,8 +41,8 @@ func (c *Change) draftRequiresUnpin() bool {
 	return c.Profile == DraftImpl && c.Gates.isOff(PinningGate)
 }
 
-// whyNotStableInDraft is the draft's version of whyNotStable. Any rolling pool, pinned or not, blocks
-// setting or raising a pin. Removing a pin waits only for its own pool.
+// whyNotStableInDraft says why the draft refuses to edit a pool's pin now, or returns "". Any rolling
+// pool, pinned or not, blocks setting or raising a pin. Removing a pin waits only for its own pool.
 func (c *Change) whyNotStableInDraft(p *Pool) string {
 	if p.isPinRemoved() {
 		if state := c.stability.poolReasons[p]; state != "" && !c.draftRequiresUnpin() {
@@ -70,14 +69,15 @@ func (c *Change) pinComparisonMode() version.Mode {
 	return version.BuildTags
 }
 
-// draftCEL returns a rule's CEL expression for the draft, or "" if the draft has no such rule.
-func draftCEL(m model.Meta) string {
+// celForDraftProfile returns a rule's CEL expression for an admission policy that follows the draft, or
+// "" if the draft has no such rule. The expression lists the rule's messages.
+func celForDraftProfile(m model.Meta) string {
 	expression := m.CEL
 	switch m.ID {
 	case firstSetID:
 		return ""
 	case notStableID:
-		expression = celNotStable("p.pin != ''")
+		expression = celNotStable("p.pin != ''") // only for pools that have a pin after the change
 	}
 
 	if expression == "" || !slices.Contains(draftBypassable, m.ID) {

@@ -16,7 +16,7 @@ import (
 type changeBuilder struct {
 	Input
 	*inventory
-	release, newestRelease install.Release
+	oldestRelease, newestRelease install.Release // of the Cluster API controllers in the input and the base
 	// representatives holds the first change with each fingerprint.
 	representatives map[string]*Change
 	fingerprint     []byte
@@ -52,8 +52,7 @@ func (builder *changeBuilder) computeFingerprint(o, old *model.Object) (ok bool)
 	if !ok || old == nil {
 		return ok
 	}
-	// Proves is true if the base shows that objects it lacks do not exist.
-	if builder.live || builder.hasRelatedObjects(o) || builder.base.Proves() {
+	if builder.live || builder.hasRelatedObjects(o) || builder.base.Proves() { // Proves: the base shows that some objects do not exist
 		return false
 	}
 
@@ -72,9 +71,9 @@ func (c *Change) duplicateFor(o, old *model.Object) *Change {
 	out := *c
 	out.New = &cluster
 	out.representative = c
-	out.manifestPairs = model.Twins{{From: c.New.Object, To: o}}
-	if c.Old != nil { // a Cluster that had no topology is not compared
-		out.manifestPairs = append(out.manifestPairs, model.Twin{From: c.Old.Object, To: old})
+	out.representativeManifests = model.Twins{{From: c.New.Object, To: o}} // to move findings to o's file and lines
+	if c.Old != nil {                                                      // a Cluster that had no topology is not compared
+		out.representativeManifests = append(out.representativeManifests, model.Twin{From: c.Old.Object, To: old})
 	}
 	return &out
 }
@@ -83,7 +82,7 @@ func (c *Change) duplicateFor(o, old *model.Object) *Change {
 func (c *Change) copyResult(representative model.Result, to *model.Result) {
 	ref := c.New.Ref()
 	for _, f := range representative.Findings {
-		to.Findings = append(to.Findings, c.manifestPairs.Finding(f, ref))
+		to.Findings = append(to.Findings, c.representativeManifests.Finding(f, ref))
 	}
 	for _, n := range representative.NotEvaluated {
 		if n.Object != nil {
@@ -93,8 +92,8 @@ func (c *Change) copyResult(representative model.Result, to *model.Result) {
 	}
 }
 
-// EvaluateAll evaluates changes in parallel, and returns their outcomes and their merged findings and
-// notes. The result does not depend on the number of goroutines.
+// EvaluateAll evaluates changes in parallel, once for each representative. It returns an outcome for
+// each change, without findings and notes. Those are merged, in the order of changes, in the second result.
 func EvaluateAll(changes []*Change) ([]Outcome, model.Result) {
 	e := NewEvaluator()
 	out := make([]Outcome, len(changes))

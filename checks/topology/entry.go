@@ -81,8 +81,8 @@ func (e *Entry) holdingAnnotation() (v model.Value, key string) {
 	return model.Value{}, ""
 }
 
-// markHeldEntries sets upgradeHeld and heldBy. A hold affects only the later entries of its own kind
-// (Lane).
+// markHeldEntries marks the entries that an annotation keeps at their version. A hold-upgrade-sequence
+// also affects the later entries of its own kind (Lane).
 func markHeldEntries(entries []*Entry) {
 	for _, kind := range workerKinds {
 		var list []*Entry

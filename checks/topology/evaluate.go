@@ -11,23 +11,21 @@ import (
 // Outcome is the result of evaluating the change of one Cluster.
 type Outcome struct {
 	model.Result
-	// Plan is what rolls, in order, unless the change is refused; see Steps.
+	// Plan lists the upgrade steps in order. It is set even for a refused change; Steps is not.
 	Plan []plan.Step
-	// Held are the pools that a pin or an annotation keeps from the new version.
+	// Held names the pools that a pin (their own version) or an annotation keeps from the new version.
 	Held []string
 	// Stalled says where a chained upgrade stops, "" when it does not.
 	Stalled string
-	// Undecided says what the steps depend on if they are unknown, and is otherwise empty.
+	// Undecided names the missing input without which the steps are unknown, or is empty.
 	Undecided string
-	// Conditional is true if missing input could change the plan.
+	// Conditional is true if input that a check lacked could change the plan, or refuse it.
 	Conditional bool
-	// Headroom is how many minors the control plane can go up before a pin blocks it. It is nil without
-	// pins.
+	// Headroom is how many minors the control plane can rise before a pin blocks it, or nil without pins.
 	Headroom *int
-	// Stays describes the pools of Held.
+	// Stays has the version and the reason for each pool in Held.
 	Stays []Stay
-	// Stuck, if set, says what happens to a change that admission accepts but the controller cannot
-	// plan.
+	// Stuck says what happens if admission accepts a change that the controller cannot plan, or is empty.
 	Stuck string
 	// Refused is true if any error rejects the whole Cluster.
 	Refused bool
@@ -48,7 +46,7 @@ func NewEvaluator() *Evaluator {
 
 // Evaluate runs the rules on one change, and adds its upgrade plan.
 func (e *Evaluator) Evaluate(c *Change) Outcome {
-	if c.representative != nil {
+	if c.representative != nil { // an equal Cluster, whose result is reused
 		out := e.Evaluate(c.representative)
 		shared := out.Result
 		out.Result = model.Result{}
@@ -64,7 +62,7 @@ func (e *Evaluator) Evaluate(c *Change) Outcome {
 		rules = e.classOnlyRules
 	}
 
-	out := Outcome{Result: dropSuperseded(model.Run(rules, c))}
+	out := Outcome{Result: dropSuperseded(model.Run(rules, c))} // without findings that others make redundant
 	out.Held = c.plan.Held
 	out.Headroom = c.plan.Headroom
 	out.Stays = c.heldPools()
@@ -80,7 +78,7 @@ func (e *Evaluator) Evaluate(c *Change) Outcome {
 		out.NextEdits = c.nextEdits(out.Findings)
 	}
 	out.Conditional = c.notesAffectPlan(out.NotEvaluated)
-	if c.Reported() {
+	if c.Reported() { // the input has the Cluster itself, not only its class
 		out.Findings = append(out.Findings, model.AmbiguousScalarFindings(c.New.Object, c.New.stringFields()...)...)
 	}
 	return out
@@ -103,8 +101,8 @@ func (o *Outcome) Judge(findings []model.Finding) {
 	}
 }
 
-// Refused reports whether a finding about a Cluster means that its change is rejected. Errors of the
-// machinepool/ and rollout/ rules do not. Nor does a pin that the API lacks, which may just be dropped.
+// Refused reports whether a finding means that admission rejects a Cluster's change. Errors of the
+// machinepool/ and rollout/ rules do not, nor does a pin field that the CRD lacks, which may be dropped.
 func Refused(findings []model.Finding) bool { return slices.ContainsFunc(findings, isRefusal) }
 
 func isRefusal(f model.Finding) bool {

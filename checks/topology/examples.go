@@ -226,8 +226,7 @@ func coreProviderYAML(release string) string {
 	return model.ExampleObject("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider", "cluster-api", "version: "+release+"\n")
 }
 
-// draftProfileExample pins a deferred pool under the draft implementation, with the update checks
-// disabled.
+// draftProfileExample pins a deferred pool under the draft implementation, with the update checks disabled.
 func draftProfileExample(to exampleCluster) model.Example {
 	e := updateExample(to.withAnnotations(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0+"+wellknown.DeferUpgradeAnnotation), controlPlaneYAML("v1.32.0", "v1.32.0"), workerYAML("md-0", "v1.31.0"))
 	return withFlag(e, "--profile "+string(DraftImpl))

@@ -31,8 +31,7 @@ func (c *Change) pinFinding(p *Pool, format string, args ...any) model.Finding {
 	return f
 }
 
-// entryFinding returns a finding at a value in a pool's new entry, or at the entry if the value is
-// absent.
+// entryFinding returns a finding at a value in a pool's new entry, or at the entry if the value is absent.
 func (c *Change) entryFinding(p *Pool, v model.Value, format string, args ...any) model.Finding {
 	f := c.poolFinding(p, v, format, args...)
 	if !v.Present() {
@@ -81,8 +80,7 @@ func withReplacement(f model.Finding, v model.Value, text string) model.Finding 
 	return f
 }
 
-// pointAtClass moves a finding to the class's kubernetesVersions, for a Cluster that is not in the
-// input.
+// pointAtClass moves a finding to the class's kubernetesVersions, for a Cluster that is not in the input.
 func (c *Change) pointAtClass(f model.Finding) model.Finding {
 	f.Related = append(f.Related, model.Related{Position: f.Position, Message: "the Cluster's version"})
 	f.Position = c.class.At(c.class.versionsField)

@@ -19,7 +19,7 @@ var pinFirstSet = Rule{Meta: model.Meta{
 	if c.Profile != CAEP {
 		return
 	}
-	c.noteMissingWorkersIfAny(out, (*Pool).isFirstPin)
+	c.noteMissingWorkersIfNeeded(out, (*Pool).isFirstPin)
 	for _, p := range c.Pools {
 		if !p.isFirstPin() {
 			continue

@@ -12,7 +12,7 @@ import (
 // A pool is held if a pin (its own version) or the annotation defer-upgrade or
 // hold-upgrade-sequence keeps it from the topology version. The skew rules treat these alike.
 
-// heldVersion returns the version at which a pool is held, or zero.
+// heldVersion returns the version at which a pool is held, or zero. c.To is the new topology version.
 func (c *Change) heldVersion(p *Pool) version.Version {
 	if !p.isHeldByAnnotation() {
 		return p.pin
@@ -74,7 +74,8 @@ func (p *Pool) isHeldByAnnotation() bool {
 	return p.existsOnBothSides() && !p.isPinned() && p.New.upgradeHeld
 }
 
-// holderSuffix names the earlier entry whose hold applies, as in " of MachineDeployment/md-0".
+// holderSuffix names the earlier entry whose hold-upgrade-sequence holds e, as in " of
+// MachineDeployment/md-0".
 func (e *Entry) holderSuffix() string {
 	if e.defersOrHolds() || e.heldBy == nil {
 		return ""

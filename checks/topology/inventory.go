@@ -13,8 +13,8 @@ import (
 // for each pool would be quadratic.
 type inventory struct {
 	base    *model.Snapshot
-	live    bool
-	workers map[poolKey]*Worker
+	live    bool                // the base was read from a cluster
+	workers map[poolKey]*Worker // the MachineDeployment or MachinePool of each topology entry
 	// hasKind says for which clusters the base has an object of a kind.
 	hasKind          map[clusterAndKind]bool
 	workersByCluster map[clusterKey][]poolKey
@@ -26,7 +26,7 @@ type clusterKey struct{ namespace, name string }
 
 type poolKey struct {
 	clusterKey
-	kind plan.Lane
+	kind plan.Lane // MachineDeployment or MachinePool
 	name string
 }
 
@@ -151,7 +151,7 @@ func (inv *inventory) hasAllOfKind(gk model.GroupKind, c clusterKey) bool {
 	return inv.base != nil && (inv.base.Complete(gk, c.namespace) || inv.hasKind[clusterAndKind{c, gk}])
 }
 
-// controlPlane finds the old Cluster's control plane by its controlPlaneRef, or else by label.
+// controlPlane finds the old Cluster's control plane. The result is zero if the base does not show it.
 func (inv *inventory) controlPlane(c *Cluster) ControlPlane {
 	if inv.base == nil {
 		return ControlPlane{}

@@ -39,7 +39,7 @@ const exampleFailingStatus = `status:
 
 const topologyReconciled = conditions.TopologyReconciled
 
-// topologyConditions returns TopologyReconciled from both lists of conditions. Either may be zero.
+// topologyConditions returns TopologyReconciled from status and from status.v1beta2. Either may be zero.
 func (c *Cluster) topologyConditions() []conditions.Condition {
 	return []conditions.Condition{
 		conditions.Read(c.Get("status", "conditions")).Get(topologyReconciled),

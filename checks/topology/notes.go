@@ -9,8 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A note tells the user that a check lacked input, and how to supply it. These are the ids of the
-// notes.
+// A note tells the user that a check lacked input, and how to supply it. These are the ids of the notes.
 const (
 	controlPlaneNoteID   = "control-plane-version"
 	workerVersionsNoteID = "running-worker-version"
@@ -84,8 +83,8 @@ func (c *Change) unknownGateNote() model.NotEvaluated {
 	}
 }
 
-// noteInvalidOldVersions adds a note if the base (the old state) has invalid versions. Unresolved
-// variables are reported elsewhere.
+// noteInvalidOldVersions adds a note if the base (the old state) has an invalid topology version or pin
+// (a pool's own version). Unresolved variables are reported elsewhere.
 func (c *Change) noteInvalidOldVersions(out *model.Sink) {
 	invalid := lists.Map(c.poolNames(func(p *Pool) bool { return p.Old != nil && p.Old.pin.isMalformed() }),
 		func(pool string) string { return "the pin of " + pool })
@@ -105,9 +104,8 @@ func (c *Change) manifestBaseNote() model.NotEvaluated {
 		"the base is a manifest without status, so the cluster is assumed to match it")
 }
 
-// noteMissingWorkersIfAny adds a note if the running version of any pool that a rule concerns is
-// unknown.
-func (c *Change) noteMissingWorkersIfAny(out *model.Sink, concerns func(*Pool) bool) {
+// noteMissingWorkersIfNeeded adds a note if the base may lack the object of a pool that concerns accepts.
+func (c *Change) noteMissingWorkersIfNeeded(out *model.Sink, concerns func(*Pool) bool) {
 	if slices.ContainsFunc(c.Pools, func(p *Pool) bool { return concerns(p) && c.isWorkerUnknown(p) }) {
 		c.noteMissingWorkers(out)
 	}

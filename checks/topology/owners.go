@@ -30,10 +30,10 @@ type Owner struct {
 
 // Owners lists the control plane and the pools of the new topology.
 func (c *Change) Owners() []Owner {
-	if c.representative != nil {
+	if c.representative != nil { // an equal Cluster was evaluated instead, so only the positions differ
 		out := c.representative.Owners()
 		for i := range out {
-			out[i].Position = c.manifestPairs.Position(out[i].Position)
+			out[i].Position = c.representativeManifests.Position(out[i].Position)
 		}
 		return out
 	}
@@ -48,12 +48,11 @@ func (c *Change) Owners() []Owner {
 	return out
 }
 
-// upgradedByPlan returns the names of everything that the plan upgrades, including pools that wait for
-// others.
+// upgradedByPlan returns the names of all that the plan upgrades, even if they wait for other pools.
 func (c *Change) upgradedByPlan() map[string]bool {
 	out := map[string]bool{}
 	if errors.Is(c.planErr, plan.ErrStranded) {
-		out[plan.ControlPlane] = true // it upgrades without the workers
+		out[plan.ControlPlane] = true // the controller upgrades it although it has no plan for the workers
 	}
 	for _, s := range c.plan.Steps {
 		if s.Create || s.Target == plan.Delete {
@@ -149,6 +148,5 @@ func (c *Change) addUpgradeDetails(p *Pool, o *Owner) {
 	o.Position = c.New.At(at)
 }
 
-// replicas returns the topology's number, or else the observed one, which an autoscaler or a default
-// has set.
+// replicas returns the topology's number, or else the observed one, which an autoscaler or a default has set.
 func replicas(desired, observed model.Value) *int { return cmp.Or(desired.Count(), observed.Count()) }

@@ -8,9 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// disablePinsIfUnsupported switches to the profile Released, which has no pins (per-pool versions), if
-// the controller's release or the CRD does not support them. The plan then upgrades pinned pools like
-// any other.
+// disablePinsIfUnsupported switches to the rules of released Cluster API (the profile Released) if the
+// controller or the CRD does not support pins, which are per-pool versions. The plan then upgrades
+// pinned pools like any other. pinSupport says whether the CRD has the field for a kind of pool (a Lane).
 func (c *Change) disablePinsIfUnsupported() {
 	if c.oldestCAPIRelease.IgnoresPins() || c.crdLacksPins() {
 		c.Profile = Released

@@ -11,7 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// makePlan computes the upgrade plan, unless a version is missing, invalid or unresolved.
+// makePlan computes the steps of the upgrade from c.From to c.To, the old and the new topology version.
+// It leaves c.plannable false if the topology is added, or a version is missing, invalid or unresolved.
 func (c *Change) makePlan() {
 	hasUnresolvedPin := slices.ContainsFunc(c.New.entries, func(e *Entry) bool { return e.pin.isPlaceholder })
 	if c.topologyAdded || hasUnresolvedPin {
@@ -52,7 +53,7 @@ func (c *Change) planInput() plan.Input {
 	}
 	in.ControlPlane, in.ControlPlaneAssumed = c.currentControlPlaneVersion()
 	if c.newestCAPIRelease.LacksChainedUpgrades() { // no chained upgrades before Cluster API v1.12
-		in.ClassKnown = true // that release ignores kubernetesVersions
+		in.ClassKnown = true // that release ignores the class's kubernetesVersions, so the class does not matter
 	} else if c.class != nil {
 		in.ClassKnown = true
 		in.ClassVersions = c.class.parsedVersions()
@@ -75,15 +76,14 @@ func (c *Change) planPool(p *Pool) plan.Pool {
 	case p.New == nil:
 		out.Presence = plan.Removed
 	}
-	out.Back = p.New != nil && p.New.upgradeHeld // Back and WasBack: an annotation defers the upgrade
+	out.Back = p.New != nil && p.New.upgradeHeld // an annotation defers the upgrade; WasBack is the same before the change
 	_, manualReason := c.manualReplacement(p)
 	out.Manual = manualReason != ""
 	out.WasBack = p.Old != nil && p.Old.upgradeHeld
 	return out
 }
 
-// concurrency returns how many pools of one kind upgrade at a time. Another rule reports an invalid
-// annotation.
+// concurrency returns how many pools of one kind upgrade at a time. Another rule reports an invalid annotation.
 func (c *Change) concurrency() int {
 	text, _ := c.New.annotation(wellknown.UpgradeConcurrencyAnnotation)
 	n, err := strconv.Atoi(text)

@@ -35,8 +35,8 @@ func (c *Change) isPreflightSkipped(p *Pool, check string) bool {
 	return false
 }
 
-// skippedPreflightChecks joins the skip lists of a pool's object, entry and class with commas. A
-// deferred pool is not updated, so its old lists count.
+// skippedPreflightChecks joins, with commas, the skip-preflight-checks annotations of a pool's object,
+// entry and class. The controller does not update a deferred pool, so only its old annotations count.
 func (c *Change) skippedPreflightChecks(p *Pool) string {
 	var observed string
 	if p.worker != nil {

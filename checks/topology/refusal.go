@@ -23,8 +23,8 @@ type refusal struct {
 	text    string
 }
 
-// findVersionRefusals runs the version checks in the order of Cluster API's webhook. The first three
-// stop at the first failure, and the stability checks are all collected.
+// findVersionRefusals returns why Cluster API's webhook refuses the new topology version. Of the first
+// three checks, only the first failure counts. If they pass, it lists all that is still upgrading.
 func (c *Change) findVersionRefusals() []refusal {
 	if !c.changesVersion() {
 		return nil
@@ -66,8 +66,8 @@ func (c *Change) bypassesVersionChecks() bool {
 	return ok
 }
 
-// reportRefusals returns a rule body that reports the refusals with the given rule id. If the version
-// changes, it first calls noteMissingInput.
+// reportRefusals returns a rule body that reports those of c.versionRefusals that have the rule's id.
+// If the version changes, it first calls noteMissingInput, which says what the check could not see.
 func reportRefusals(id, advice string, noteMissingInput ...func(*Change, *model.Sink)) func(*Change, *model.Sink) {
 	return func(c *Change, out *model.Sink) {
 		for _, addNote := range noteMissingInput {

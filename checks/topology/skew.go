@@ -16,12 +16,12 @@ var pinSkew = Rule{Meta: model.Meta{
 	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior",
 	Fails:  updateExample(cluster("v1.32.0", "md-0@v1.28.0"), cluster("v1.32.0", "md-0@v1.32.0")),
 	Passes: updateExample(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0@v1.32.0")),
-	CEL: celForEachPinnedPool(celSkewed+" && !"+celLeftBehind,
+	CEL: celForEachPinnedPool(celSkewed+" && !"+celLeftBehind, // the rule as an admission policy: condition and message
 		"'the pin ' + (p.old == '' || p.old == p.pin ? '' : p.old + ' -> ') + p.pin + ' and the topology version ' + variables.change + ' must have the same major version and stay at most 3 minors apart'"),
 }, Check: func(c *Change, out *model.Sink) {
 	if c.Kind == Update && c.hasPins() {
 		c.noteMissingControlPlane(out)
-		c.noteMissingWorkersIfAny(out, func(p *Pool) bool { return p.existsOnBothSides() && p.isPinned() })
+		c.noteMissingWorkersIfNeeded(out, func(p *Pool) bool { return p.existsOnBothSides() && p.isPinned() })
 	}
 	for _, p := range c.Pools {
 		if !p.isPinned() {
@@ -68,8 +68,8 @@ func (c *Change) widestSkew(p *Pool) (worst versionPair) {
 	return worst
 }
 
-// coexistingVersions lists the old and new versions that can meet while a pinned pool changes. An
-// assumed running version is skipped, because it is just the old pin.
+// coexistingVersions lists the pairs that can meet while the topology goes from c.From to c.To and the
+// pin changes. A running version that is only assumed is skipped, because it is just the old pin.
 func (c *Change) coexistingVersions(p *Pool) []versionPair {
 	var out []versionPair
 	running, assumed := c.runningVersion(p)

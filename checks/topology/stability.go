@@ -19,14 +19,13 @@ type stability struct {
 	// upgradeSigns lists signs of an unfinished upgrade on the Cluster itself.
 	upgradeSigns []string
 	// conditionReason comes from the TopologyReconciled condition. The webhook reads no conditions, so
-	// it counts only for edits of pins, as in the admission policy.
+	// it blocks only edits of pins (a pool's own version), as this project's admission policy does.
 	conditionReason string
 	// poolReasons says for each unstable pool what it waits for.
 	poolReasons map[*Pool]string
 	// orphans are unstable worker objects that the old topology no longer has.
 	orphans []orphanedWorker
-	// unpinnedReasons and pinnedReasons describe the unstable pools without and with a pin (a version
-	// of their own).
+	// unpinnedReasons and pinnedReasons describe the unstable pools without and with a pin.
 	unpinnedReasons, pinnedReasons []string
 	// missingInput names what the base (the old state) lacks for this check.
 	missingInput, poolsWithUnknownNodes []string
@@ -59,7 +58,7 @@ func (c *Change) checkStability() stability {
 
 func (c *Change) checkControlPlaneStability(s *stability) {
 	if c.controlPlane.canCheckStability() {
-		s.controlPlaneReason = c.controlPlane.whyNotAt(c.From())
+		s.controlPlaneReason = c.controlPlane.whyNotRunning(c.From())
 	}
 }
 
@@ -108,7 +107,7 @@ func (c *Change) checkPoolStability(s *stability, p *Pool) {
 	if p.worker == nil {
 		return
 	}
-	if reason := p.worker.whyNotAt(c.oldDesiredVersion(p)); reason != "" {
+	if reason := p.worker.whyNotRunning(c.oldDesiredVersion(p)); reason != "" {
 		s.poolReasons[p] = reason
 		if p.wasPinned() {
 			s.pinnedReasons = append(s.pinnedReasons, p.String()+" "+reason)
@@ -122,8 +121,8 @@ func (c *Change) checkPoolStability(s *stability, p *Pool) {
 	}
 }
 
-// whyNotAt says why a worker does not fully run a version, or returns "".
-func (w *Worker) whyNotAt(want version.Version) string {
+// whyNotRunning says why a worker pool or one of its machines is not at a version, or returns "".
+func (w *Worker) whyNotRunning(want version.Version) string {
 	if !version.SameNormalForm(w.version, want) {
 		return fmt.Sprintf("is at %s and not at %s yet", orNone(w.versionText()), want)
 	}
@@ -144,7 +143,7 @@ func (c *Change) checkOrphanedWorkers(s *stability) {
 		if entries[entryKey{key.kind, key.name}] {
 			continue
 		}
-		if reason := c.inventory.workers[key].whyNotAt(c.From()); reason != "" {
+		if reason := c.inventory.workers[key].whyNotRunning(c.From()); reason != "" {
 			s.orphans = append(s.orphans, orphanedWorker{key.kind, key.name, reason})
 			s.unpinnedReasons = append(s.unpinnedReasons, s.orphans[len(s.orphans)-1].String()+" "+reason)
 		}

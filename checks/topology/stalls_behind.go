@@ -16,10 +16,10 @@ var stallsBehind = Rule{Meta: model.Meta{
 	Fails:  updateExample(cluster("v1.32.1", "md-0+"+wellknown.PausedAnnotation, "md-1"), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
 	Passes: updateExample(cluster("v1.32.1", "md-1", "md-0+"+wellknown.PausedAnnotation), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if c.plan.Stall == nil || !c.plan.Stall.Manual {
+	if c.plan.Stall == nil || !c.plan.Stall.Manual { // Stall is where the upgrade stops; Manual, that such a pool is why
 		return
 	}
-	if v, reason := c.manualReplacement(p); p.String() == c.plan.Stall.Pools[0].String() {
+	if v, reason := c.manualReplacement(p); p.String() == c.plan.Stall.Pools[0].String() { // report only the first blocking pool
 		f := c.newFinding(v, "%s is %s, so it counts as upgrading until its machines are replaced manually; this blocks %s", p, reason, abbreviateNames(c.plan.Stall.Waiting))
 		if !v.Present() || c.New.At(v).File == "" {
 			f.Position = c.New.At(p.New.Value)

@@ -79,7 +79,7 @@ func (s stability) isStable() bool {
 	return s.controlPlaneReason == "" && len(s.upgradeSigns) == 0 && len(s.poolReasons) == 0 && len(s.orphans) == 0
 }
 
-// Headline says in a few words what the change is about.
+// Headline returns the topology version for a title: "v1.31.4 -> v1.32.1", or one if it is unchanged.
 func (c *Change) Headline() string {
 	from, to := c.From(), c.To()
 	switch {

@@ -20,7 +20,7 @@ var unpinMismatch = Rule{Meta: model.Meta{
 		return
 	}
 
-	c.noteMissingWorkersIfAny(out, (*Pool).isPinRemoved)
+	c.noteMissingWorkersIfNeeded(out, (*Pool).isPinRemoved)
 	for _, p := range c.Pools {
 		if !p.isPinRemoved() {
 			continue

@@ -31,8 +31,7 @@ var versionCeiling = Rule{Meta: model.Meta{
 }}
 
 // minorSkipRefusal refuses an upgrade beyond the next minor, unless the class allows a chained upgrade.
-// If the class is unknown, it refuses only another major, and the rule classDecides warns about the
-// rest.
+// If the class is unknown, it refuses only another major, and the rule classDecides warns about the rest.
 func (c *Change) minorSkipRefusal() *refusal {
 	switch {
 	case !c.beyondNextMinor():
@@ -42,7 +41,7 @@ func (c *Change) minorSkipRefusal() *refusal {
 	case c.newestCAPIRelease.LacksChainedUpgrades():
 		return &refusal{rule: ceilingID, text: fmt.Sprintf(
 			"%s is more than one minor above %s, and %s has no chained upgrades: they need v1.12", c.To(), c.From(), c.newestCAPIRelease)}
-	case c.class == nil, len(c.class.versions) > 0, c.class.hasPlanExtension:
+	case c.class == nil, len(c.class.versions) > 0, c.class.hasPlanExtension: // the class may allow a chained upgrade
 		return nil
 	}
 	return &refusal{rule: ceilingID, text: fmt.Sprintf(

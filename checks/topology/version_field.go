@@ -55,8 +55,7 @@ func readTopologyVersion(v model.Value) versionField {
 	return f
 }
 
-// readPin reads a worker entry's own version, to which no "v" is added. An absent or null value is no
-// pin.
+// readPin reads a worker entry's own version, to which no "v" is added. An absent or null value is no pin.
 func readPin(v model.Value) versionField {
 	f := versionField{Value: v}
 	if !v.Exists() {

@@ -25,7 +25,7 @@ func checkUnplannable(c *Change, out *model.Sink) {
 	if !c.changesVersion() {
 		return
 	}
-	c.noteMissingControlPlane(out)
+	c.noteMissingControlPlane(out) // each note says that the plan lacks an input
 	c.noteMissingClass(out)
 	c.noteMissingWorkers(out)
 	if c.class != nil && c.class.hasPlanExtension {

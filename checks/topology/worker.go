@@ -8,8 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Worker is the existing MachineDeployment or MachinePool of a topology entry, with its Machines or
-// Nodes.
+// Worker is the existing MachineDeployment or MachinePool of a topology entry, with its Machines or Nodes.
 type Worker struct {
 	*model.Object
 	version version.Version
@@ -24,8 +23,7 @@ func newWorker(o *model.Object) *Worker {
 	return &Worker{Object: o, version: parseVersion(o.Get("spec", "template", "spec", "version"))}
 }
 
-// versionText returns the version as written. Cluster API compares it as a string with the kubelets'
-// versions.
+// versionText returns the version as written. Cluster API compares it as a string with the kubelets' versions.
 func (w *Worker) versionText() string { return w.version.String() }
 
 // oldestVersion returns the worker's version, or that of a MachinePool's kubelet at an older minor.

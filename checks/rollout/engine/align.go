@@ -12,10 +12,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// Aligned makes the old and the new generated object of a pool comparable. It gives them the same name,
-// and their template references differ only where the templates' content does, because the topology
-// controller keeps a template whose spec is unchanged. edited is true if a referenced object that is
-// not a template, as in a MachinePool, changes under the same name.
+// Aligned makes the old and the new generated object of a pool comparable, despite their random names.
+// It gives both the same name, and lets their template references differ only where the templates'
+// content does, as the topology controller would. edited is true if a referenced object that is not a
+// template, as in a MachinePool, changes under the same name.
 func Aligned(old, changed Made) (before, after Object, edited bool) {
 	before, after, edited = AlignedView(old, changed)
 	return runtime.DeepCopyJSON(before), runtime.DeepCopyJSON(after), edited
@@ -71,8 +71,7 @@ func sameContent(oldTemplate, newTemplate Object) bool {
 	return provider.SameTemplate(oldTemplate, newTemplate)
 }
 
-// pathInOtherAPIVersion converts the path of a control plane's machine template between v1beta1 and
-// v1beta2.
+// pathInOtherAPIVersion converts the path of a control plane's machine template between v1beta1 and v1beta2.
 func pathInOtherAPIVersion(path string) string {
 	if older := strings.Replace(path, "machineTemplate.spec.", "machineTemplate.", 1); older != path {
 		return older
@@ -102,8 +101,7 @@ func withWebhookDefaults(o Object) Object {
 	return o
 }
 
-// withName returns o with name at path, if the parent field exists. It copies only the maps on the
-// path.
+// withName returns o with name at path, if the parent field exists. It copies only the maps on the path.
 func withName(o Object, name string, path ...string) Object {
 	current, found, _ := unstructured.NestedFieldNoCopy(o, path...)
 	hasName := found && current == name

@@ -16,8 +16,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Blueprint is a ClusterClass with its templates. It can be used from any
-// goroutine.
+// Blueprint is a ClusterClass with its templates, ready for Cluster API's topology generator. It can be
+// used from any goroutine.
 type Blueprint struct {
 	class *clusterv1.ClusterClass
 	// templates are those of the class, by reference.
@@ -28,13 +28,12 @@ type Blueprint struct {
 	// External is true when the class has patches or variables of extensions, which
 	// cannot be called.
 	External bool
-	// hasUndiscoveredVariables is true if extensions define variables that the class's status does not
-	// list.
-	hasUndiscoveredVariables bool
+	// hasUnknownVariables is true if runtime extensions define variables that the status does not list.
+	hasUnknownVariables bool
 	// unpatched is the class without its patches, nil if it has none.
 	unpatched *Blueprint
-	// patches is set only if the fast path, patchSpecs, can apply them.
-	patches []cachedPatch
+	// fastPatches are the patches for the fast path, patchSpecs. It is nil if that path cannot apply them.
+	fastPatches []cachedPatch
 }
 
 // Find looks a template up by kind and name, in the namespace of the class.
@@ -43,7 +42,7 @@ type Find func(kind schema.GroupKind, name string) Object
 // Nothing is a [Find] that finds no template.
 func Nothing(schema.GroupKind, string) Object { return nil }
 
-// NewBlueprint decodes a ClusterClass and looks up its templates.
+// NewBlueprint decodes a ClusterClass, prepares it for use without a cluster, and looks up its templates.
 func NewBlueprint(class Object, find Find) (_ *Blueprint, err error) {
 	defer recoverAsError(&err)
 	decoded, err := decodeClass(class)
@@ -52,7 +51,7 @@ func NewBlueprint(class Object, find Find) (_ *Blueprint, err error) {
 	}
 
 	b := &Blueprint{class: decoded, templates: map[clusterv1.ClusterClassTemplateReference]*unstructured.Unstructured{}}
-	b.hasUndiscoveredVariables = lacksDiscoveredVariables(b.class)
+	b.hasUnknownVariables = lacksDiscoveredVariables(b.class)
 	b.class.Status.Variables = statusVariables(b.class)
 	b.External = removeExternalPatches(b.class)
 	fillMissingRefs(&b.class.Spec)
@@ -66,8 +65,8 @@ func NewBlueprint(class Object, find Find) (_ *Blueprint, err error) {
 	if len(b.class.Spec.Patches) > 0 {
 		b.unpatched = b.Unpatched()
 	}
-	if b.patchesOnlySpecs() {
-		b.patches = lists.Map(b.class.Spec.Patches, newCachedPatch)
+	if b.canPatchSpecsDirectly() {
+		b.fastPatches = lists.Map(b.class.Spec.Patches, newCachedPatch)
 	}
 	return b, nil
 }
@@ -234,7 +233,7 @@ func (b *Blueprint) newScope(cluster *clusterv1.Cluster) *scope.Scope {
 
 // Equal reports whether two blueprints generate the same objects for every Cluster.
 func (b *Blueprint) Equal(other *Blueprint) bool {
-	if b.hasUndiscoveredVariables != other.hasUndiscoveredVariables {
+	if b.hasUnknownVariables != other.hasUnknownVariables {
 		return false
 	}
 	return reflect.DeepEqual(b.class, other.class) && reflect.DeepEqual(b.templates, other.templates)
@@ -242,7 +241,7 @@ func (b *Blueprint) Equal(other *Blueprint) bool {
 
 // SameVariables reports whether two blueprints default and validate every Cluster alike.
 func (b *Blueprint) SameVariables(other *Blueprint) bool {
-	return b.hasUndiscoveredVariables == other.hasUndiscoveredVariables && reflect.DeepEqual(b.class.Status.Variables, other.class.Status.Variables)
+	return b.hasUnknownVariables == other.hasUnknownVariables && reflect.DeepEqual(b.class.Status.Variables, other.class.Status.Variables)
 }
 
 // ControlPlane returns the kind and name of the control plane's template, in the format of Missing.
@@ -258,6 +257,6 @@ func (b *Blueprint) Unpatched() *Blueprint {
 	out.class = b.class.DeepCopy()
 	out.class.Spec.Patches = nil
 	out.unpatched = nil
-	out.patches = nil
+	out.fastPatches = nil
 	return &out
 }

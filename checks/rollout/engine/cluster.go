@@ -15,8 +15,9 @@ import (
 // Classes looks up a ClusterClass with its templates. It returns nil for an unknown class.
 type Classes func(namespace, name string) *Blueprint
 
-// AdmitCluster lists why admission refuses a Cluster; old is nil on create. It skips the checks of
-// version updates, which depend on the cluster's status, and the checks that need an unknown class.
+// AdmitCluster runs Cluster API's Cluster webhook in process, and lists why it refuses object; old is
+// nil on create. It skips the checks of version updates, which depend on the cluster's status, and the
+// checks that need an unknown class.
 func AdmitCluster(old, object Object, classes Classes) (_ []Refusal, err error) {
 	defer recoverAsError(&err)
 	before, after, err := decodeBoth(old, object, decodeCluster)
@@ -26,7 +27,7 @@ func AdmitCluster(old, object Object, classes Classes) (_ []Refusal, err error) 
 
 	prepareForAdmission(before, after)
 	if class := classes(classKey(after)); class != nil {
-		class.dropUndiscovered(after)
+		class.dropUnknownVariables(after)
 	}
 
 	ctx, cancel := context.WithCancel(quietContext())
@@ -38,6 +39,7 @@ func AdmitCluster(old, object Object, classes Classes) (_ []Refusal, err error) 
 		_, err = hook.ValidateUpdate(ctx, before, after)
 	}
 
+	// Drop the refusals of the class reference if a class is unknown here, since the cluster may have it.
 	out, err := parseAdmissionError(err, old, object)
 	kept := out[:0]
 	for _, r := range out {
@@ -91,8 +93,8 @@ func WithV(version string) string {
 	return "v" + strings.TrimPrefix(version, "v")
 }
 
-// AdmitClass lists why admission refuses a ClusterClass that the Clusters use. If extensions is true,
-// runtime extensions may be enabled, so external patches are removed instead of refused.
+// AdmitClass lists why admission refuses a ClusterClass; clusters are those that use it. If extensions
+// is true, runtime extensions may be enabled, so external patches are removed instead of refused.
 func AdmitClass(old, object Object, clusters []Object, extensions bool) (_ []Refusal, err error) {
 	defer recoverAsError(&err)
 	before, after, err := decodeBoth(old, object, decodeClass)
@@ -103,7 +105,7 @@ func AdmitClass(old, object Object, clusters []Object, extensions bool) (_ []Ref
 		removeExternalPatches(after)
 	}
 
-	hook := &admission.ClusterClass{Client: classClient{users: decodeValidClusters(clusters)}}
+	hook := &admission.ClusterClass{Client: classClient{clustersOfClass: decodeValidClusters(clusters)}}
 	if before == nil {
 		_, err = hook.ValidateCreate(quietContext(), after)
 	} else {
@@ -119,7 +121,7 @@ func AdmitClassRemoval(class Object, clusters []Object) (err error) {
 	if err != nil {
 		return nil // a class that cannot be decoded was never stored
 	}
-	hook := &admission.ClusterClass{Client: classClient{users: decodeValidClusters(clusters)}}
+	hook := &admission.ClusterClass{Client: classClient{clustersOfClass: decodeValidClusters(clusters)}}
 	_, err = hook.ValidateDelete(quietContext(), decoded)
 	return err
 }
@@ -137,8 +139,8 @@ func decodeValidClusters(clusters []Object) *clusterv1.ClusterList {
 // classClient serves ClusterClasses, and the Clusters that use them, to the webhooks.
 type classClient struct {
 	stubClient
-	classes Classes
-	users   *clusterv1.ClusterList
+	classes         Classes
+	clustersOfClass *clusterv1.ClusterList
 }
 
 func (c classClient) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
@@ -152,6 +154,7 @@ func (c classClient) Get(ctx context.Context, key client.ObjectKey, obj client.O
 		return apierrors.NewNotFound(clusterv1.GroupVersion.WithResource("clusterclasses").GroupResource(), key.Name)
 	}
 
+	// Present the class as reconciled, because the webhook validates variables only against such a class.
 	b.class.DeepCopyInto(class)
 	class.Status.ObservedGeneration = class.Generation
 	class.Status.Conditions = []metav1.Condition{{Type: clusterv1.ClusterClassVariablesReadyCondition, Status: metav1.ConditionTrue}}
@@ -159,8 +162,8 @@ func (c classClient) Get(ctx context.Context, key client.ObjectKey, obj client.O
 }
 
 func (c classClient) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
-	if clusters, ok := list.(*clusterv1.ClusterList); ok && c.users != nil {
-		clusters.Items = c.users.Items
+	if clusters, ok := list.(*clusterv1.ClusterList); ok && c.clustersOfClass != nil {
+		clusters.Items = c.clustersOfClass.Items
 	}
 	return nil
 }

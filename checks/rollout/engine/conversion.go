@@ -25,19 +25,19 @@ var conversions = map[string]kindConversion{
 	"ClusterClass":                newConversion(conversion.ConvertClusterClassV1Beta1ToHub, conversion.ConvertClusterClassHubToV1Beta1),
 	"MachineDeployment":           newConversion(conversion.ConvertMachineDeploymentV1Beta1ToHub, nil),
 	"MachinePool":                 newConversion(conversion.ConvertMachinePoolV1Beta1ToHub, nil),
-	"MachineHealthCheck":          typesOnly(conversion.ConvertMachineHealthCheckV1Beta1ToHub),
+	"MachineHealthCheck":          withoutConverters(conversion.ConvertMachineHealthCheckV1Beta1ToHub),
 	"KubeadmControlPlane":         newConversion(controlplaneconversion.ConvertKubeadmControlPlaneV1Beta1ToHub, nil),
 	"KubeadmControlPlaneTemplate": newConversion(controlplaneconversion.ConvertKubeadmControlPlaneTemplateV1Beta1ToHub, controlplaneconversion.ConvertKubeadmControlPlaneTemplateHubToV1Beta1),
-	"KubeadmConfig":               typesOnly(bootstrapconversion.ConvertKubeadmConfigV1Beta1ToHub),
+	"KubeadmConfig":               withoutConverters(bootstrapconversion.ConvertKubeadmConfigV1Beta1ToHub),
 	"KubeadmConfigTemplate":       newConversion(bootstrapconversion.ConvertKubeadmConfigTemplateV1Beta1ToHub, bootstrapconversion.ConvertKubeadmConfigTemplateHubToV1Beta1),
 }
 
-func typesOnly[Old, Hub any](func(context.Context, *Old, *Hub) error) kindConversion {
+func withoutConverters[Old, Hub any](func(context.Context, *Old, *Hub) error) kindConversion {
 	return kindConversion{hub: reflect.TypeFor[Hub](), v1beta1: reflect.TypeFor[Old]()}
 }
 
 func newConversion[Old, Hub any](toHub func(context.Context, *Old, *Hub) error, toV1Beta1 func(context.Context, *Hub, *Old) error) kindConversion {
-	k := typesOnly(toHub)
+	k := withoutConverters(toHub)
 	k.toHub = func(o Object) (Object, error) { return convert(o, toHub) }
 	if toV1Beta1 != nil {
 		k.toV1Beta1 = func(o Object) (Object, error) { return convert(o, toV1Beta1) }
@@ -76,11 +76,11 @@ func InVersion(object Object, apiVersion string) (out Object, err error) {
 	switch {
 	case strings.HasSuffix(apiVersion, "/v1beta2"):
 		convert = ToHub
-	case known.hub == nil:
+	case known.hub == nil: // a kind of another provider
 		convert = func(o Object) (Object, error) { return maps.Clone(o), nil }
 	case convert == nil:
 		return nil, fmt.Errorf("%v cannot be converted to %s", object["kind"], apiVersion)
-	case object["kind"] == "Cluster":
+	case object["kind"] == "Cluster": // to v1beta1
 		object = withoutReferences(object)
 	}
 

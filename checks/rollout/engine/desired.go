@@ -31,8 +31,8 @@ type Made struct {
 	Object Object
 	// Templates are the objects that Object refers to, by the path of the reference.
 	Templates map[string]Object
-	// Cluster is what a MachinePool inherits settings from: the managed control plane, or
-	// else the Cluster's infrastructure. For a control plane it is always the latter.
+	// Cluster is the object from which a MachinePool inherits settings: the managed control plane, or
+	// else the infrastructure cluster (such as an AWSCluster). For a control plane it is always the latter.
 	Cluster Object
 	// Unhealthy are the conditions for which the health check of the object replaces a machine.
 	Unhealthy []Condition
@@ -98,7 +98,7 @@ type Defaulted struct {
 	decoded  *clusterv1.Cluster
 }
 
-// Default is the first step of Desired. The result is nil if the Cluster is refused or unreadable.
+// Default defaults and validates a Cluster's variables. It returns nil if they are refused or unreadable.
 func (b *Blueprint) Default(cluster Object) (_ *Defaulted, _ []Refusal, err error) {
 	defer recoverAsError(&err)
 	decoded, err := decodeCluster(cluster)
@@ -107,7 +107,7 @@ func (b *Blueprint) Default(cluster Object) (_ *Defaulted, _ []Refusal, err erro
 	}
 
 	decoded.Spec.Topology.Version = WithV(decoded.Spec.Topology.Version)
-	b.dropUndiscovered(decoded)
+	b.dropUnknownVariables(decoded)
 	if errs := (&admission.Cluster{}).DefaultAndValidateVariables(quietContext(), decoded, nil, b.class); len(errs) > 0 {
 		var out []Refusal
 		for _, entry := range errs {
@@ -118,7 +118,7 @@ func (b *Blueprint) Default(cluster Object) (_ *Defaulted, _ []Refusal, err erro
 	return &Defaulted{manifest: cluster, decoded: decoded}, nil, nil
 }
 
-// Generate is the second step of Desired.
+// Generate generates the objects of a Cluster that Default returned. versions is as for Desired.
 func (b *Blueprint) Generate(cluster *Defaulted, versions map[string]string) (_ *Desired, err error) {
 	defer recoverAsError(&err)
 	state, err := b.generate(cluster.decoded, versions)
@@ -131,10 +131,11 @@ func (b *Blueprint) Generate(cluster *Defaulted, versions map[string]string) (_ 
 // generate tries the fast path for patches (patchSpecs) first, and falls back to Cluster API's patch
 // engine. Each attempt gets a copy of the Cluster, because the generator modifies it.
 func (b *Blueprint) generate(cluster *clusterv1.Cluster, versions map[string]string) (*scope.ClusterState, error) {
+	// The class has no patches.
 	if b.unpatched == nil {
 		return runTopologyGenerator(b.newScope(cluster.DeepCopy()), versions)
 	}
-	if b.patches != nil && shortcut.Allowed() {
+	if b.fastPatches != nil && shortcut.Allowed() { // only tests forbid shortcuts
 		if state, err := b.generatePatched(cluster.DeepCopy(), versions, b.patchSpecs); err == nil {
 			return state, nil
 		}
@@ -221,8 +222,8 @@ func runTopologyGenerator(s *scope.Scope, versions map[string]string) (*scope.Cl
 	return state, err
 }
 
-// holdPoolVersions keeps pools at the given versions by presenting them as existing pools with a
-// deferred upgrade.
+// holdPoolVersions makes the generator keep pools at the given versions. It presents each as an
+// existing pool with the defer-upgrade annotation, because a new pool would get the topology's version.
 func holdPoolVersions(s *scope.Scope, versions map[string]string) {
 	workers := &s.Blueprint.Topology.Workers
 	for i := range workers.MachineDeployments {

@@ -28,10 +28,10 @@ func lacksDiscoveredVariables(class *clusterv1.ClusterClass) bool {
 	return false
 }
 
-// dropUndiscovered removes the Cluster's variables that only an extension may define. The generated
+// dropUnknownVariables removes the Cluster's variables that only an extension may define. The generated
 // objects are unaffected, because inline patches see only the variables of the class itself.
-func (b *Blueprint) dropUndiscovered(cluster *clusterv1.Cluster) {
-	if !b.hasUndiscoveredVariables {
+func (b *Blueprint) dropUnknownVariables(cluster *clusterv1.Cluster) {
+	if !b.hasUnknownVariables {
 		return
 	}
 

@@ -16,10 +16,11 @@ import (
 	"sigs.k8s.io/cluster-api/controlplane/kubeadm/webhooks/admission"
 )
 
-// KubeadmControlPlanes is the [Judge] that uses the controller's up-to-date check of each Machine.
+// KubeadmControlPlanes is the [Judge] for that kind: it tells whether admission accepts a change, and
+// whether the change replaces machines. It runs the controller's own up-to-date check on each Machine.
 type KubeadmControlPlanes struct{}
 
-var admitControlPlane = newHook(decodeControlPlane, &admission.KubeadmControlPlane{}, func(before, after *controlplanev1.KubeadmControlPlane) error {
+var controlPlaneWebhook = newHook(decodeControlPlane, &admission.KubeadmControlPlane{}, func(before, after *controlplanev1.KubeadmControlPlane) error {
 	// The API server sees both objects in one API version, and a manifest cannot change the status.
 	after.TypeMeta = before.TypeMeta
 	after.Status = before.Status
@@ -29,10 +30,11 @@ var admitControlPlane = newHook(decodeControlPlane, &admission.KubeadmControlPla
 
 // Admit implements Judge.
 func (KubeadmControlPlanes) Admit(old, object Object) ([]Refusal, error) {
-	return admitControlPlane(old, object)
+	return controlPlaneWebhook(old, object)
 }
 
-// Replaces implements Judge. Machines that were not observed are assumed to match the old object.
+// Replaces returns why the change from old to object replaces Machines, now or at a scheduled time
+// (Due). Machines that were not observed in the cluster are assumed to match the old object.
 func (KubeadmControlPlanes) Replaces(old, object Object, observed Observed, now time.Time) (_ Reasons, err error) {
 	defer recoverAsError(&err)
 	before, after, err := decodeBoth(old, object, decodeControlPlane)
@@ -46,14 +48,14 @@ func (KubeadmControlPlanes) Replaces(old, object Object, observed Observed, now 
 		}
 	}
 
-	out, err := replacedNow(before, after, observed, now)
+	out, err := immediateRolloutReasons(before, after, observed, now)
 	out.Due = scheduledRolloutTime(before.Spec.Rollout.After, after.Spec.Rollout.After, now)
 	return out, err
 }
 
-// replacedNow checks the observed Machines. Without any, it checks a simulated Machine that joined, and
-// then the simulated first Machine.
-func replacedNow(before, after *controlplanev1.KubeadmControlPlane, observed Observed, now time.Time) (Reasons, error) {
+// immediateRolloutReasons returns why Machines are outdated at once. Without observed Machines, it
+// simulates one that ran kubeadm join, and then the first one, whose kubeadm init configuration differs.
+func immediateRolloutReasons(before, after *controlplanev1.KubeadmControlPlane, observed Observed, now time.Time) (Reasons, error) {
 	members, err := observedMembers(before, observed)
 	if err != nil {
 		return Reasons{}, err
@@ -79,8 +81,8 @@ func replacedNow(before, after *controlplanev1.KubeadmControlPlane, observed Obs
 	return uncertainReasons(before, after, first, now)
 }
 
-// uncertainReasons names what only real Machines could tell: whether the Machine that ran kubeadm init
-// still exists, and when certificates expire.
+// uncertainReasons sets Unsure if the result depends on what only real Machines could tell: whether the
+// Machine that ran kubeadm init still exists, or when certificates expire.
 func uncertainReasons(before, after *controlplanev1.KubeadmControlPlane, first member, now time.Time) (Reasons, error) {
 	initial, err := outdatedReasons(after, []member{first}, now)
 	switch {

@@ -15,17 +15,18 @@ import (
 	webhook "sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 )
 
-// MachineDeployments is the [Judge] that uses the controller's search for a matching MachineSet.
+// MachineDeployments is the [Judge] for that kind: it tells whether admission accepts a change, and
+// whether the change replaces machines. It runs the controller's own search for a matching MachineSet.
 type MachineDeployments struct{}
 
-var admitDeployment = newHook(decodeMachineDeployment, &admission.MachineDeployment{}, func(before, after *clusterv1.MachineDeployment) error {
+var deploymentWebhook = newHook(decodeMachineDeployment, &admission.MachineDeployment{}, func(before, after *clusterv1.MachineDeployment) error {
 	after.Spec.Replicas = cmp.Or(after.Spec.Replicas, before.Spec.Replicas)
 	return nil
 })
 
 // Admit implements Judge.
 func (MachineDeployments) Admit(old, object Object) ([]Refusal, error) {
-	return admitDeployment(old, object)
+	return deploymentWebhook(old, object)
 }
 
 // createRequestContext marks the admission request as a create, so that defaulting does not try to
@@ -51,7 +52,8 @@ func decodeAndDefault(old, object Object) (before, after *clusterv1.MachineDeplo
 	return before, after, nil
 }
 
-// Replaces implements Judge. If no MachineSet was observed, one is simulated from the old object.
+// Replaces returns why the change from old to object replaces Machines, now or at a scheduled time
+// (Due). If no MachineSet was observed in the cluster, one is simulated from the old object.
 func (MachineDeployments) Replaces(old, object Object, observed Observed, now time.Time) (_ Reasons, err error) {
 	defer recoverAsError(&err)
 	before, after, err := decodeAndDefault(old, object)

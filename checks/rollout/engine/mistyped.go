@@ -32,8 +32,8 @@ func Mistyped(o Object, prototype any) []Refusal {
 	return out
 }
 
-// decodeError adds the offending field to a decoder's error. It returns a plain error instead of a
-// refusal, because the object may be the old one.
+// decodeError returns a decoder's error with the mistyped field, or else without the object's values,
+// which may be secret. It is never a typeErrors, which would refuse the change: o may be the old object.
 func decodeError(err error, o Object, into any) error {
 	var fields typeErrors
 	fields.collect(o, reflect.TypeOf(into), "")
@@ -80,6 +80,7 @@ func (errs *typeErrors) collect(value any, want reflect.Type, path string) {
 		return
 	}
 
+	// The value is a leaf, or has the wrong shape. Let the JSON decoder decide whether it fits.
 	data, err := json.Marshal(value)
 	if err == nil && json.Unmarshal(data, reflect.New(want).Interface()) != nil {
 		message := "must be " + typeName(want) + ", and is " + typeName(reflect.TypeOf(value))

@@ -19,7 +19,7 @@ import (
 type Sets struct {
 	// Current names the up-to-date MachineSet. It is empty if the next reconcile creates it.
 	Current string
-	// Old has the differences of the others, by name.
+	// Old maps the name of each other MachineSet to its differences from the MachineDeployment.
 	Old map[string][]Difference
 }
 
@@ -126,6 +126,8 @@ func MatchMember(controlPlane Object, m Member, now time.Time) (_ []Difference, 
 	return memberDifferences(kcp, machine, result, now)
 }
 
+// memberDifferences names the fields that make a Machine outdated, which the controller's result has
+// only as log messages.
 func memberDifferences(kcp *controlplanev1.KubeadmControlPlane, machine *clusterv1.Machine, result *pkg.UpToDateResult, now time.Time) ([]Difference, error) {
 	out := Differences("spec.version", machine.Spec.Version, kcp.Spec.Version)
 	if infra := result.CurrentInfraMachine; infra != nil {
@@ -162,6 +164,7 @@ func configDifferences(kcp *controlplanev1.KubeadmControlPlane, current *bootstr
 	if err != nil {
 		return nil, err
 	}
-	wanted, current = pkg.PrepareKubeadmConfigsForDiff(wanted, current, false)
+	const convertInitToJoin = false
+	wanted, current = pkg.PrepareKubeadmConfigsForDiff(wanted, current, convertInitToJoin)
 	return typedDifferences("spec.kubeadmConfigSpec", &current.Spec, &wanted.Spec)
 }

@@ -16,10 +16,10 @@ import (
 	"sigs.k8s.io/cluster-api/exp/topology/scope"
 )
 
-// Cluster API's patch engine spends most of its time converting every template to JSON and
-// back, to protect the fields that the controller owns. If no patch can reach such a field,
-// its patch generator can work on the generated objects directly. Selectors and variables are
-// still evaluated by Cluster API, and on any error its full engine runs.
+// This file is a fast path for ClusterClass patches. Cluster API's patch engine spends most of its time
+// converting every template to JSON and back, to protect the fields that the controller owns. If no
+// patch can reach such a field, its patch generator can work on the generated objects directly.
+// Selectors and variables are still evaluated by Cluster API, and on any error its full engine runs.
 
 const templateSpecPath = "/spec/template/spec"
 
@@ -35,8 +35,9 @@ var (
 	}
 )
 
-// patchesOnlySpecs reports whether patchSpecs gives the same result as the full engine.
-func (b *Blueprint) patchesOnlySpecs() bool {
+// canPatchSpecsDirectly reports whether patchSpecs gives the same result as the full engine: every
+// template has a spec, and every patch writes inside it, to a field that the controller does not own.
+func (b *Blueprint) canPatchSpecsDirectly() bool {
 	for _, template := range b.templates {
 		if _, found, _ := unstructured.NestedMap(template.Object, templateSpec...); !found {
 			return false
@@ -59,17 +60,16 @@ func (b *Blueprint) patchesOnlySpecs() bool {
 
 // patchTarget is a generated object, with the request item that patch selectors and templates see.
 type patchTarget struct {
-	item hooksv1.GeneratePatchesRequestItem
-	// class is the worker class, if any.
-	class    string
+	item     hooksv1.GeneratePatchesRequestItem
+	class    string // the worker class, or "" for the control plane and the infrastructure cluster
 	object   *unstructured.Unstructured
-	specPath []string
+	specPath []string // where object has what its template has at spec.template.spec
 }
 
 // patchRequest is everything that the patches of one Cluster work on.
 type patchRequest struct {
-	global  []hooksv1.Variable
-	targets []*patchTarget
+	globalVariables []hooksv1.Variable
+	targets         []*patchTarget
 }
 
 // patchSpecs applies the patches of the class to a state that was generated without them.
@@ -79,7 +79,7 @@ func (b *Blueprint) patchSpecs(blueprint *scope.ClusterBlueprint, state *scope.C
 		return err
 	}
 	for _, target := range request.targets {
-		operations, err := b.operations(request.global, target)
+		operations, err := b.operations(request.globalVariables, target)
 		if err != nil {
 			return err
 		}
@@ -92,7 +92,7 @@ func (b *Blueprint) patchSpecs(blueprint *scope.ClusterBlueprint, state *scope.C
 
 func (b *Blueprint) operations(global []hooksv1.Variable, target *patchTarget) (jsonpatch.Patch, error) {
 	var out jsonpatch.Patch
-	for _, patch := range b.patches {
+	for _, patch := range b.fastPatches {
 		operations, err := patch.generate(global, target)
 		if err != nil {
 			return nil, err
@@ -118,7 +118,7 @@ func newPatchRequest(b *scope.ClusterBlueprint, state *scope.ClusterState) (_ *p
 		return list
 	}
 
-	r := &patchRequest{global: collectErr(variables.Global(b.Topology, state.Cluster, inlineVariables))}
+	r := &patchRequest{globalVariables: collectErr(variables.Global(b.Topology, state.Cluster, inlineVariables))}
 	r.add("Cluster", "", "spec.infrastructureRef", nil, b.InfrastructureClusterTemplate, state.InfrastructureCluster, objectSpec)
 
 	controlPlane, machineTemplate := state.ControlPlane.Object, state.ControlPlane.InfrastructureMachineTemplate
@@ -144,8 +144,8 @@ func newPatchRequest(b *scope.ClusterBlueprint, state *scope.ClusterState) (_ *p
 	return r, variablesErr
 }
 
-// add registers a generated object. holder is the kind that refers to it, and field is the path of that
-// reference. Patch selectors are matched against template.
+// add registers a generated object as a target. Patch selectors match its template, its worker class,
+// the kind that refers to it (holder) and the path of that reference (field).
 func (r *patchRequest) add(holder, class, field string, vars []hooksv1.Variable, template, object *unstructured.Unstructured, specPath []string) {
 	r.targets = append(r.targets, &patchTarget{class: class, object: object, specPath: specPath, item: hooksv1.GeneratePatchesRequestItem{
 		HolderReference: hooksv1.HolderReference{Kind: holder, FieldPath: field}, Object: runtime.RawExtension{Object: template}, Variables: vars,

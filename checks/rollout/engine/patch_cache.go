@@ -21,11 +21,12 @@ type cachedPatch struct {
 	patch *clusterv1.ClusterClassPatch
 	// reads are the variables that the patch reads.
 	reads []patchvars.Read
-	// results is nil if the patch may read builtin variables, which differ for every pool.
-	results *lru.Cache
-	// selections caches the result of matchingDefinitions, by targetKey.
-	selections *sync.Map
-	templates  valueTemplates
+	// operationsByInput caches JSON patches by target and variable values. It is nil if the patch may
+	// read builtin variables, which differ for every pool.
+	operationsByInput *lru.Cache
+	// definitionsByTarget caches the result of matchingDefinitions, by targetKey.
+	definitionsByTarget *sync.Map
+	templates           valueTemplates
 }
 
 func newCachedPatch(patch clusterv1.ClusterClassPatch) cachedPatch {
@@ -42,20 +43,21 @@ func newCachedPatch(patch clusterv1.ClusterClassPatch) cachedPatch {
 		}
 	}
 
-	p := cachedPatch{patch: &patch, reads: reads, selections: new(sync.Map), templates: newValueTemplates(patch)}
+	p := cachedPatch{patch: &patch, reads: reads, definitionsByTarget: new(sync.Map), templates: newValueTemplates(patch)}
 	if !p.mayRead(hooksv1.BuiltinsName) {
-		p.results = lru.New(maxCachedResults)
+		p.operationsByInput = lru.New(maxCachedResults)
 	}
 	return p
 }
 
-// generate returns the operations for one target, with paths that start at its spec.
+// generate returns the JSON patch for one generated object (the target), with paths relative to its
+// spec. global are the variables of the whole Cluster, and t.item has those of the target.
 func (p cachedPatch) generate(global []hooksv1.Variable, t *patchTarget) (jsonpatch.Patch, error) {
 	definitions, err := p.matchingDefinitions(t)
 	if err != nil || len(definitions) == 0 {
 		return nil, err
 	}
-	if p.results == nil {
+	if p.operationsByInput == nil {
 		return p.evaluate(definitions, global, t.item)
 	}
 
@@ -65,13 +67,13 @@ func (p cachedPatch) generate(global []hooksv1.Variable, t *patchTarget) (jsonpa
 		parts = append(parts, v.Name, string(v.Value.Raw))
 	}
 	key := strings.Join(parts, "\x00")
-	if operations, ok := p.results.Get(key); ok {
+	if operations, ok := p.operationsByInput.Get(key); ok {
 		return operations.(jsonpatch.Patch), nil
 	}
 
 	operations, err := p.evaluate(definitions, global, t.item)
 	if err == nil {
-		p.results.Add(key, operations)
+		p.operationsByInput.Add(key, operations)
 	}
 	return operations, err
 }
@@ -81,13 +83,14 @@ type targetKey struct{ holder, field, class string }
 
 func (p cachedPatch) matchingDefinitions(t *patchTarget) ([]clusterv1.PatchDefinition, error) {
 	key := targetKey{t.item.HolderReference.Kind, t.item.HolderReference.FieldPath, t.class}
-	if definitions, ok := p.selections.Load(key); ok {
+	if definitions, ok := p.definitionsByTarget.Load(key); ok {
 		return definitions.([]clusterv1.PatchDefinition), nil
 	}
 
 	var definitions []clusterv1.PatchDefinition
 	for _, d := range p.patch.Definitions {
-		// The generator answers with an item for each definition that matches, even an empty one.
+		// Test the selector by running Cluster API's generator on a definition without operations: it
+		// returns an item only if the selector matches.
 		items, err := runGenerator([]clusterv1.PatchDefinition{{Selector: d.Selector}}, nil, t.item)
 		if err != nil {
 			return nil, err
@@ -96,7 +99,7 @@ func (p cachedPatch) matchingDefinitions(t *patchTarget) ([]clusterv1.PatchDefin
 			definitions = append(definitions, d)
 		}
 	}
-	p.selections.Store(key, definitions)
+	p.definitionsByTarget.Store(key, definitions)
 	return definitions, nil
 }
 

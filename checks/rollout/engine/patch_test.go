@@ -98,7 +98,7 @@ func TestPatchSpecsEqualsTheFullEngine(t *testing.T) {
 		require.NoError(t, err)
 		unused, err := NewBlueprint(class, template)
 		require.NoError(t, err)
-		if b.patches == nil {
+		if b.fastPatches == nil {
 			continue
 		}
 		_, _ = b.generatePatched(other.DeepCopy(), nil, b.patchSpecs) // fills the caches

@@ -20,8 +20,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
-// valueTemplates are the Go templates of a patch, by their text. Cluster API parses a template
-// and registers all of sprig each time it needs a value, which costs far more than rendering.
+// valueTemplates maps the text of each Go template in a ClusterClass patch to a function that parses it
+// once. Cluster API parses a template and registers all of sprig for each value, which is slow.
 type valueTemplates map[string]func() (*template.Template, error)
 
 func newValueTemplates(patch clusterv1.ClusterClassPatch) valueTemplates {
@@ -82,8 +82,8 @@ func parseOutput(text string) (out templateOutput) {
 	return out
 }
 
-// evaluate returns the JSON patch that the definitions produce for an item, or nil if enabledIf is
-// false.
+// evaluate returns the JSON patch that the definitions produce for one generated object (item), or nil
+// if enabledIf is false. It renders the templates itself, and leaves the rest to Cluster API's generator.
 func (p cachedPatch) evaluate(definitions []clusterv1.PatchDefinition, global []hooksv1.Variable, item hooksv1.GeneratePatchesRequestItem) (jsonpatch.Patch, error) {
 	merged, err := topologymutation.MergeVariableMaps(topologymutation.ToMap(global), topologymutation.ToMap(item.Variables))
 	if err != nil {
@@ -123,8 +123,7 @@ func (p cachedPatch) evaluate(definitions []clusterv1.PatchDefinition, global []
 	return out, nil
 }
 
-// renderAll replaces the templates in operations by their values, and makes the paths relative to the
-// spec.
+// renderAll replaces the templates in operations by their values, and makes the paths relative to the spec.
 func (v valueTemplates) renderAll(operations []clusterv1.JSONPatch, variables []byte) ([]clusterv1.JSONPatch, error) {
 	out := slices.Clone(operations)
 	for i, op := range out {

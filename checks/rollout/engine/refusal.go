@@ -13,8 +13,7 @@ import (
 
 // Refusal is one reason for which admission refuses an object.
 type Refusal struct {
-	// Field is the path in the hub version, "spec.replicas"; empty for the whole
-	// object.
+	// Field is the path in the hub version, "spec.replicas"; empty for the whole object.
 	Field string
 	// Message is in admission's own words, without values that may be secret.
 	Message string
@@ -43,8 +42,7 @@ func parseAdmissionError(err error, objects ...Object) ([]Refusal, error) {
 	return out, nil
 }
 
-// redactMessage removes the values that a webhook's message quotes, unless the field cannot hold
-// secrets.
+// redactMessage removes the values that a webhook's message quotes, unless the field cannot hold secrets.
 func redactMessage(field, message string, objects ...Object) string {
 	message = withoutValue(field, message)
 	namesField := field != "" && field != "<nil>"

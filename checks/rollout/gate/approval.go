@@ -20,11 +20,11 @@ type Approval struct {
 	Reason string
 	// Problem says why a recorded approval does not count.
 	Problem string
-	// Opens is the start of a window that has not opened yet.
+	// Opens is the start of the approval's time window, if that is still in the future.
 	Opens time.Time
 }
 
-// poolKey identifies a verdict within one target.
+// poolKey identifies a pool within one management cluster, for the cache of approvals.
 type poolKey struct{ kind, namespace, cluster, pool, name string }
 
 // Approval looks up the approval of a pool.
@@ -73,8 +73,7 @@ func NeedsApproval(r rollout.Rollout) bool {
 	return mayHaveMachines || r.Most != 0
 }
 
-// Permits reports whether a pool may roll: by an approval, or by an annotation unless approvals are
-// required.
+// Permits reports whether a pool may roll: by an approval, or by an annotation unless approvals are required.
 func (in *Input) Permits(r rollout.Rollout) bool {
 	if in.Approval(r).Reason != "" {
 		return true

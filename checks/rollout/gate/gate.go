@@ -37,21 +37,22 @@ func (l Limits) requiresPermission() bool { return l.NoRollout || l.RequireAppro
 // Input is what the rules look at.
 type Input struct {
 	Limits
+	// Rollouts has a verdict for each pool (a control plane or worker pool): whether the change rolls it.
 	Rollouts []rollout.Rollout
 	// New is the desired state. Base is the old state, and may be nil.
 	New, Base *model.Snapshot
-	// Removed are the deleted objects that Base no longer holds. They give findings a position.
+	// Removed are the objects that the change deletes, which Base omits. They give findings a position.
 	Removed []*model.Object
 	// Unseen are changes that could not be read.
 	Unseen []model.Problem
 	// Units are the changed HelmReleases, Kustomizations and the like that could not be rendered.
 	Units []Unit
-	// UnitDigest returns the Unit.Digest of a rendered unit, by "Kind/namespace/name". An approval that
-	// was recorded while the unit could not be rendered then covers its pools. It may be nil.
+	// UnitDigest returns the digest of a rendered unit's inputs, by "Kind/namespace/name". An approval
+	// that was recorded for that digest while the unit could not be rendered covers its pools. It may be nil.
 	UnitDigest func(unit string) string
 	// Target names the management cluster, empty when it is not known.
 	Target string
-	// Approver may be nil.
+	// Approver looks up recorded approvals. It may be nil.
 	Approver Approver
 
 	approvals map[poolKey]Approval
@@ -80,8 +81,8 @@ func (in *Input) causedRollouts(yield func(rollout.Rollout) bool) {
 	}
 }
 
-// Allowed returns the reason given for a rollout that needs permission, or "" if there is none. It
-// marks a reason that the base has too, which may have been meant for an earlier change.
+// Allowed returns the reason, from an approval or an annotation, for which a rollout is permitted, or
+// "". It adds ", as before" if the base has the same annotation, which may be left from an earlier change.
 func (in *Input) Allowed(r rollout.Rollout) string {
 	needsPermission := in.requiresPermission() && NeedsApproval(r)
 	switch {
@@ -126,8 +127,8 @@ func (in *Input) newFinding(r rollout.Rollout, message string) model.Finding {
 	return f
 }
 
-// fingerprintCause returns the cause in the wording that stored baselines are fingerprinted with, which
-// is "not known" instead of "unknown".
+// fingerprintCause returns the text that identifies a finding in a baseline (a file of accepted
+// findings). Stored baselines were made with "is not known", so that wording must stay.
 func fingerprintCause(r rollout.Rollout) string {
 	if len(r.Because) > 0 {
 		return r.Cause()
@@ -157,8 +158,8 @@ func (in *Input) annotatedReason(r rollout.Rollout) string {
 	return in.classReason(c, r)
 }
 
-// classReason returns the AllowAnnotation of the ClusterClass, unless an edit of the Cluster is among
-// the causes.
+// classReason returns the AllowAnnotation of the ClusterClass. That annotation covers only edits of the
+// class, so the result is "" if an edit of the Cluster c is among the causes of the rollout.
 func (in *Input) classReason(c *model.Object, r rollout.Rollout) string {
 	isClusterEdit := func(c rollout.Cause) bool {
 		return strings.HasPrefix(c.Path, "spec.topology.") || strings.HasPrefix(c.Path, "metadata.")

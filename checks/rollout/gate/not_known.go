@@ -18,6 +18,8 @@ var notKnown = Rule{Meta: model.Meta{
 	Fails:  withoutBaseObject(example("--no-rollout", "v1.32.4", "")),
 	Passes: withoutBaseObject(example("--no-rollout", "v1.32.4", AllowAnnotation+": reviewed by hand")),
 }, Check: func(in *Input, out *model.Sink) {
+	// An unknown verdict fails if rollouts need permission, or if the worst case exceeds
+	// --max-machines.
 	maxCount, hasUnknownSize := in.countMachines(includeUnknown)
 	mayExceed := false
 	if in.MaxMachines != nil {
@@ -27,7 +29,7 @@ var notKnown = Rule{Meta: model.Meta{
 	unknownFails := in.requiresPermission() || mayExceed
 
 	for r := range in.causedRollouts {
-		rollsUncounted := r.Replaces() && r.Machines == nil
+		rollsUncounted := r.Replaces() && r.Machines == nil // the pool certainly rolls, but its size is unknown
 		switch {
 		case in.Permits(r): // approved or annotated, so there is nothing to report
 		case r.Rolls == rollout.Unknown && unknownFails:
@@ -41,6 +43,7 @@ var notKnown = Rule{Meta: model.Meta{
 		}
 	}
 
+	// Units are the changed HelmReleases and the like that could not be rendered. Each needs an approval.
 	for _, u := range in.Units {
 		if approval := in.UnitApproval(u); approval.Reason == "" {
 			out.Report(approval.withProblem(u.finding()))

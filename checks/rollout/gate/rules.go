@@ -85,7 +85,8 @@ func (in *Input) refusalFinding(r rollout.Rollout, message, remedy string) model
 	return in.Approval(r).withProblem(f)
 }
 
-// withProblem adds to a finding why a recorded approval did not count.
+// withProblem adds to a finding why a recorded approval did not count. Opens is set if the approval is
+// for a time window that has not begun.
 func (a Approval) withProblem(f model.Finding) model.Finding {
 	if a.Problem != "" {
 		f.Message += " (" + a.Problem + ")"
@@ -96,7 +97,8 @@ func (a Approval) withProblem(f model.Finding) model.Finding {
 	return f
 }
 
-// example returns a rule example that upgrades a MachineDeployment of four machines to a version.
+// example returns files and arguments for a rule's documentation: check, with flag, upgrades a
+// MachineDeployment of four machines to the version to. annotation is a line of YAML, or "".
 func example(flag, to, annotation string) model.Example {
 	return annotatedExample(flag, to, annotation, "")
 }

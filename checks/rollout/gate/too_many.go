@@ -20,9 +20,10 @@ var tooMany = Rule{Meta: model.Meta{
 		return
 	}
 
+	// First count the pools that certainly roll. If they are within the limit, uncertain ones may exceed it.
 	n, hasUnknownSize := in.countMachines(onlyCertain)
 	if n <= *in.MaxMachines {
-		in.reportPermittedExcess(out)
+		in.reportPossibleExcess(out)
 		return
 	}
 
@@ -47,8 +48,7 @@ var tooMany = Rule{Meta: model.Meta{
 	}
 }}
 
-// editsClass reports whether any pool rolls because its ClusterClass or one of its templates was
-// edited.
+// editsClass reports whether any pool rolls because its ClusterClass or one of its templates was edited.
 func (in *Input) editsClass() bool {
 	isClass := func(ref model.Reference) bool { return ref.Kind == "ClusterClass" }
 	for r := range in.causedRollouts {
@@ -75,9 +75,9 @@ func (in *Input) isSpecEdited(ref model.Reference) bool {
 	return old.Get("spec").Canonical(skipNoField) != updated.Get("spec").Canonical(skipNoField)
 }
 
-// reportPermittedExcess reports a change that may exceed the limit through permitted pools whose
-// verdict or size is unknown. rollout/not-known reports such pools if they are not permitted.
-func (in *Input) reportPermittedExcess(out *model.Sink) {
+// reportPossibleExcess reports a change that may exceed the limit through approved or annotated pools
+// whose verdict or size is unknown. The rule rollout/not-known reports such pools without permission.
+func (in *Input) reportPossibleExcess(out *model.Sink) {
 	maxCount, hasUnknownSize := in.countMachines(includeUnknown)
 	if !hasUnknownSize && maxCount <= *in.MaxMachines {
 		return

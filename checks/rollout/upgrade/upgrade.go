@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 )
 
-// Judged is the change of one Cluster with the outcome of the topology rules.
+// Judged is the change of one Cluster with its Outcome: the upgrade plan, or that the change is refused.
 type Judged struct {
 	*topology.Change
 	topology.Outcome
@@ -44,8 +44,8 @@ func Join(changes []Judged, verdicts []rollout.Rollout) []rollout.Rollout {
 
 func compare(a, b rollout.Rollout) int { return a.Compare(&b) }
 
-// applyPlan updates the Cluster's verdicts, which begin at index from. Missing verdicts are appended
-// after the first sortedCount.
+// applyPlan updates the verdict of each of the Cluster's pools (Owners). The existing verdicts begin at
+// index from, within the first sortedCount, which are sorted. Missing verdicts are appended.
 func (c Judged) applyPlan(verdicts []rollout.Rollout, from, sortedCount int) []rollout.Rollout {
 	to := from
 	for to < sortedCount && c.isSubjectOf(&verdicts[to]) {
@@ -84,7 +84,7 @@ func (c Judged) newVerdict(o topology.Owner) rollout.Rollout {
 		Kind: o.Kind, Namespace: c.New.Namespace, Name: o.Name, Cluster: c.New.Name, Folder: c.Folder, Pool: o.Pool,
 		Rolls: rollout.Unknown, Machines: o.Machines, Because: []rollout.Cause{},
 	}
-	if c.Kind == topology.Create || !c.Reported() { // a new Cluster, or one that its class change does not affect
+	if c.Kind == topology.Create || !c.Reported() { // the Cluster is new, or the input has only its class
 		r.Rolls = rollout.No
 	}
 	return r
@@ -97,14 +97,14 @@ func applyOutcome(r *rollout.Rollout, owner topology.Owner, outcome topology.Out
 	rollsByTemplate := r.Rolls == rollout.Yes && len(templateCauses) > 0
 
 	switch {
-	case r.Beside: // the verdict is for the class alone, since the Cluster's change is refused
+	case r.Beside: // keep a verdict that is about the edit of the class alone, beside a refused Cluster
 	case outcome.Refused && !rollsUntilStuck:
 		r.Rolls = rollout.Refused
 		r.How = ""
 		r.Due = time.Time{}
 		r.Stuck = false
-	case r.ByImage, r.Hosted: // the image decides instead of the version, or there are no machines
-	case owner.Rolls && r.Empty():
+	case r.ByImage, r.Hosted: // keep the verdict: the image decides instead of the version, or there are no machines
+	case owner.Rolls && r.Empty(): // a pool without machines has nothing to replace
 		r.Rolls = rollout.No
 		r.How = ""
 		r.Because = []rollout.Cause{}

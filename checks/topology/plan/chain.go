@@ -11,8 +11,7 @@ import (
 // accept and the topology controller could then not plan.
 var ErrUnplannable = errors.New("the topology controller cannot plan this change")
 
-// ErrUndecided is wrapped by the errors about changes whose steps depend on a missing class or on an
-// extension.
+// ErrUndecided is wrapped by the errors about changes whose steps depend on a missing class or on an extension.
 var ErrUndecided = errors.New("the steps are unknown")
 
 // ErrStranded is wrapped together with ErrUnplannable if the controller does not notice that it has no
@@ -50,7 +49,9 @@ func unplannableError(format string, args ...any) error {
 	return &planError{kind: ErrUnplannable, reason: fmt.Sprintf(format, args...)}
 }
 
-// controlPlaneSteps lists the versions that the control plane goes through, from its next one up to To.
+// controlPlaneSteps lists the versions that the control plane goes through after its current one
+// (in.ControlPlane), up to the new topology version (in.To). Like the topology controller, it takes
+// them from the kubernetesVersions of the ClusterClass.
 func controlPlaneSteps(in Input) ([]version.Version, error) {
 	if version.SameNormalForm(in.ControlPlane, in.To) {
 		return nil, nil
@@ -80,8 +81,7 @@ func controlPlaneSteps(in Input) ([]version.Version, error) {
 // allStepsKnown reports whether the class is known and no extension can add steps.
 func allStepsKnown(in Input) bool { return in.ClassKnown && !in.Extension }
 
-// candidateSteps returns the newest version that the class lists for each minor, or only To if it lists
-// none.
+// candidateSteps returns the newest version that the class lists for each minor, or only To if it lists none.
 func candidateSteps(in Input) ([]version.Version, error) {
 	if !version.SameMajor(in.ControlPlane, in.To) {
 		return nil, unplannableError("%s and %s have different major versions", in.ControlPlane, in.To)
@@ -140,8 +140,7 @@ func workerSteps(in Input, steps []version.Version, lowest version.Version) ([]v
 	return out, nil
 }
 
-// intermediateWorkerSteps picks the control plane versions that are 3, 6, ... minors above the lowest
-// worker.
+// intermediateWorkerSteps picks the control plane versions that are 3, 6, ... minors above the lowest worker.
 func intermediateWorkerSteps(to version.Version, controlPlaneVersions []version.Version, lowest version.Version) ([]version.Version, error) {
 	var out []version.Version
 	nextMinor := lowest.Minor() + version.MaxSkew

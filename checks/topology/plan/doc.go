@@ -78,8 +78,7 @@ type Pool struct {
 	// Back and WasBack say whether an annotation defers the pool's upgrade after and before the change;
 	// see KeepBack.
 	Back, WasBack bool
-	// Manual is true if the pool's machines must be replaced by hand. It counts as upgrading until
-	// then.
+	// Manual is true if the pool's machines must be replaced by hand. It counts as upgrading until then.
 	Manual bool
 }
 

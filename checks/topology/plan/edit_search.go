@@ -7,8 +7,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// editSearch is the state of NextEdits' search for a sequence of accepted edits to the topology version
-// and the pins (pools' own versions). A first pin is one on a pool that had none.
+// editSearch is the state of NextEdits' search for a sequence of edits that admission accepts. The
+// edits raise the topology version from in.From to in.To, and move each pin (a pool's own version)
+// along. A first pin is one on a pool that had none. Admission accepts it only at the version that the
+// pool runs, so the topology must stop at that version. A Choice is an exact version, or any patch of a minor.
 type editSearch struct {
 	in Input
 	// stops are the topology versions that an edit may set, from the current one to the final one.
@@ -19,10 +21,10 @@ type editSearch struct {
 // pinGroup is a set of existing pools with the same old and new pin.
 type pinGroup struct {
 	names []string
-	// pin is the current pin, or zero if the pools follow the topology.
-	pin version.Version
-	// final is the pin to reach.
-	final      Choice
+	// currentPin is the current pin, or zero if the pools follow the topology.
+	currentPin version.Version
+	// finalPin is the pin to reach. If unpinAtEnd is true, the pin is then removed.
+	finalPin   Choice
 	unpinAtEnd bool
 	// pinAtEnd is true for a first pin that equals the final topology version.
 	pinAtEnd bool
@@ -62,7 +64,7 @@ func (s *editSearch) groupPools() bool {
 	indexByPins := map[[2]string]int{}
 	for i := range s.in.Pools {
 		p := &s.in.Pools[i]
-		if p.Presence != Kept || (!p.isPinned() && p.OldPin.IsZero()) {
+		if p.Presence != Kept || (!p.isPinned() && p.OldPin.IsZero()) { // the pool is added or removed, or never has a pin
 			continue
 		}
 		key := [2]string{p.OldPin.String(), p.Pin.String()}
@@ -109,8 +111,8 @@ func highestRequestedVersion(in Input) version.Version {
 	return to
 }
 
-// allowSkippingMinors lets the planner accept several minors at once. The stops divide such an upgrade
-// into single minors later.
+// allowSkippingMinors makes controlPlaneSteps accept several minors at once, by treating a class
+// without versions as unknown. The stops divide such an upgrade into single minors later.
 func allowSkippingMinors(in Input) Input {
 	if len(in.ClassVersions) == 0 {
 		in.ClassKnown = false
@@ -120,23 +122,23 @@ func allowSkippingMinors(in Input) Input {
 
 // newPinGroup returns the group for a pool, and whether its new pin can be reached without a downgrade.
 func newPinGroup(in Input, p *Pool) (pinGroup, bool) {
-	group := pinGroup{pin: p.OldPin}
+	group := pinGroup{currentPin: p.OldPin}
 	if !p.isPinned() {
-		group.final = Choice{Version: in.To}
+		group.finalPin = Choice{Version: in.To}
 		group.unpinAtEnd = true
 		return group, !version.Newer(p.OldPin, in.From, version.BuildTags)
 	}
 
-	group.final = nearestAllowedPin(in, p.Pin)
-	if len(in.ClassVersions) > 0 && !slices.ContainsFunc(in.ClassVersions, func(v version.Version) bool { return version.SameText(v, group.final.Version) }) {
+	group.finalPin = nearestAllowedPin(in, p.Pin)
+	if len(in.ClassVersions) > 0 && !slices.ContainsFunc(in.ClassVersions, func(v version.Version) bool { return version.SameText(v, group.finalPin.Version) }) {
 		return group, false
 	}
 
 	if p.OldPin.IsZero() {
-		group.pinAtEnd = version.SameText(group.final.Version, in.To)
+		group.pinAtEnd = version.SameText(group.finalPin.Version, in.To)
 		return group, group.pinAtEnd || !version.Older(p.Pin, in.From, version.BuildTags)
 	}
-	return group, !version.Older(group.final.Version, p.OldPin, version.BuildTags)
+	return group, !version.Older(group.finalPin.Version, p.OldPin, version.BuildTags)
 }
 
 // possibleStops returns the current version, one version of each minor in between, and the final
@@ -175,25 +177,24 @@ func (s *editSearch) assignFirstPinStops() {
 	taken := map[int]bool{}
 	for i := range s.groups {
 		group := &s.groups[i]
-		if !group.pin.IsZero() || group.unpinAtEnd || group.pinAtEnd {
+		if !group.currentPin.IsZero() || group.unpinAtEnd || group.pinAtEnd {
 			continue
 		}
 		for j := 1; j < len(s.stops)-1; j++ {
-			if s.stops[j].Minor() == group.final.Minor() && !taken[j] {
-				s.stops[j] = Choice{Version: group.final.Version}
+			if s.stops[j].Minor() == group.finalPin.Minor() && !taken[j] {
+				s.stops[j] = Choice{Version: group.finalPin.Version}
 				taken[j] = true
 			}
-			if version.SameText(s.stops[j].Version, group.final.Version) {
+			if version.SameText(s.stops[j].Version, group.finalPin.Version) {
 				group.firstPinStop = j
 			}
 		}
 	}
 }
 
-// poolsToRelease names the deferred pools whose annotations must be removed first: those that are
-// behind, which keep the cluster from being stable, and those that get a pin, which excludes the
-// annotation.
-func (s *editSearch) poolsToRelease() []string {
+// poolsToUndefer names the pools whose defer or hold annotations must be removed first: those that are
+// behind, which keep the cluster from being stable, and those that get a pin, which excludes them.
+func (s *editSearch) poolsToUndefer() []string {
 	var out []string
 	for i := range s.in.Pools {
 		p := &s.in.Pools[i]
@@ -219,10 +220,10 @@ func (s *editSearch) canUpgradeDirectly(from, to int) bool {
 // pinRaisedTo returns the group's pin after raising it as far as a stop allows.
 func (group *pinGroup) pinRaisedTo(stop Choice) Choice {
 	switch {
-	case group.pin.IsZero():
-		return Choice{Version: group.pin}
-	case version.Newer(group.final.Version, stop.Version, version.BuildTags):
+	case group.currentPin.IsZero():
+		return Choice{Version: group.currentPin}
+	case version.Newer(group.finalPin.Version, stop.Version, version.BuildTags):
 		return stop
 	}
-	return group.final
+	return group.finalPin
 }

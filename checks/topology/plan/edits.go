@@ -67,7 +67,7 @@ func NextEdits(in Input, settled bool) []Edit {
 		return nil
 	}
 	var out []Edit
-	if deferred := s.poolsToRelease(); len(deferred) > 0 {
+	if deferred := s.poolsToUndefer(); len(deferred) > 0 {
 		out = append(out, Edit{Release: deferred})
 	} else if !settled {
 		out = append(out, Edit{Wait: true})
@@ -79,9 +79,9 @@ func NextEdits(in Input, settled bool) []Edit {
 	return append(out, s.postponeDeferrals(edits)...)
 }
 
-// postponeDeferrals lets deferred pools follow every new version except the last, because admission
-// refuses a new version while a deferred pool is behind. WasBack and Back say whether a pool is
-// deferred before and after the change.
+// postponeDeferrals handles an upgrade in several steps. Admission refuses a new version while a
+// deferred pool is behind, so the first step removes the pools' defer annotations, and the last step
+// sets them. WasBack and Back say whether a pool is deferred before and after the change.
 func (s *editSearch) postponeDeferrals(edits []Edit) []Edit {
 	var steps []*Edit
 	for i := range edits {
@@ -94,7 +94,7 @@ func (s *editSearch) postponeDeferrals(edits []Edit) []Edit {
 	}
 
 	first, last := steps[0], steps[len(steps)-1]
-	released := s.poolsToRelease()
+	released := s.poolsToUndefer()
 	for i := range s.in.Pools {
 		p := &s.in.Pools[i]
 		if !p.followsTopology() {
@@ -110,8 +110,7 @@ func (s *editSearch) postponeDeferrals(edits []Edit) []Edit {
 	return edits
 }
 
-// createEdit returns the edit that creates a cluster, with each pin moved to the nearest accepted
-// version.
+// createEdit returns the edit that creates a cluster, with each pin moved to the nearest accepted version.
 func createEdit(in Input) []Edit {
 	edit := Edit{Create: true, Version: Choice{Version: in.To}}
 	indexByPin := map[string]int{}
@@ -140,7 +139,7 @@ func nearestAllowedPin(in Input, pin version.Version) Choice {
 	switch {
 	case !version.SameMajor(pin, in.To), version.Newer(pin, in.To, version.BuildTags):
 		return Choice{Version: in.To}
-	case Headroom(in.To, pin) >= 0:
+	case Headroom(in.To, pin) >= 0: // the pin is within the allowed skew
 		return Choice{Version: pin}
 	}
 	return oldestAllowedPin(in)

@@ -7,20 +7,21 @@ import (
 )
 
 // This file searches for the shortest sequence of edits that reaches a topology version without leaving
-// a pinned pool (one with its own version) more than three minors behind. Each edit either moves the
-// topology to a later stop (an index in editSearch.stops) or changes pins. A first pin is one on a pool
-// that had none.
+// a pinned pool (one with its own version) more than three minors behind. s.stops are the topology
+// versions that may be set on the way, and a stop is an index into them. s.groups are the pools,
+// grouped by their old and new pin. Each edit either moves the topology to a later stop or changes
+// pins. A first pin is one on a pool that had none. A pin can be set or removed only at the topology's
+// version.
 //
-// For example, from v1.30 to v1.35 with a pool pinned at v1.30: go to v1.33, raise the pin, go to
-// v1.35.
+// For example, from v1.30 to v1.35 with a pool pinned at v1.30: go to v1.33, raise the pin, go to v1.35.
 
 // A searchState is the current stop, and the stop at which pins were last raised, or -1. Raising pins
 // as far as a stop allows is never worse than raising them less, so no other state matters.
-type searchState struct{ stop, raisedAt int }
+type searchState struct{ stop, pinsRaisedAt int }
 
-// shortestEdits tries every stop as the one where pins are removed. Of equally short sequences, the
-// latest removal wins, because an unpinned pool rolls with every later version. First pins are set as
-// early as possible, or at their own version if that is shorter.
+// shortestEdits builds a sequence for each stop at which pins could be removed, and returns the
+// shortest. In a tie, the latest removal wins, because an unpinned pool rolls with every later version.
+// First pins are set at the start, or when the topology reaches their version if that is shorter.
 func (s *editSearch) shortestEdits() ([]Edit, bool) {
 	var best []Edit
 	for unpinStop := len(s.stops) - 1; unpinStop >= 0; unpinStop-- {
@@ -31,7 +32,7 @@ func (s *editSearch) shortestEdits() ([]Edit, bool) {
 			}
 		}
 		if !slices.ContainsFunc(s.groups, func(group pinGroup) bool { return group.unpinAtEnd }) {
-			break
+			break // no pin is removed, so unpinStop makes no difference
 		}
 	}
 	return best, best != nil
@@ -43,23 +44,23 @@ func (s *editSearch) clone() *editSearch {
 	return &out
 }
 
-// buildSequence returns the edits from one required stop to the next, and removes pins at unpinStop. If
-// pinOnTheWay is true, a first pin is set when the topology reaches its version. Pins that change at
-// the same stop share one edit.
+// buildSequence returns the edits that visit each required stop, and remove pins at unpinStop. If
+// pinOnTheWay is true, a first pin is set when the topology reaches its version. The pin edits of a
+// stop (pins, unpins) are added in the next iteration, so that raises for the next path can join them.
 func (s *editSearch) buildSequence(unpinStop int, pinOnTheWay bool) ([]Edit, bool) {
 	out := []Edit{}
 	pins := s.initialPinEdits(pinOnTheWay)
 	var unpins []PinEdit
-	current := searchState{stop: 0, raisedAt: -1}
+	current := searchState{stop: 0, pinsRaisedAt: -1}
 	for _, stop := range s.requiredStops(unpinStop, pinOnTheWay) {
 		if len(pins) > 0 {
-			current.raisedAt = current.stop // other pins can be raised in the same edit
+			current.pinsRaisedAt = current.stop // other pins can be raised in the same edit
 		}
 		path, ok := s.shortestPath(current, stop)
 		if !ok {
 			return nil, false
 		}
-		if current.raisedAt == current.stop {
+		if current.pinsRaisedAt == current.stop {
 			pins = append(pins, s.raisePins(path, 0)...)
 		}
 		out = appendPinEdits(appendPinEdits(out, pins), unpins)
@@ -78,6 +79,7 @@ func (s *editSearch) buildSequence(unpinStop int, pinOnTheWay bool) ([]Edit, boo
 	return appendPinEdits(appendPinEdits(out, pins), unpins), true
 }
 
+// requiredStops returns, in order, the stops at which pins are set or removed, and the final one.
 func (s *editSearch) requiredStops(unpinStop int, pinOnTheWay bool) []int {
 	out := []int{unpinStop, len(s.stops) - 1}
 	for i := range s.groups {
@@ -139,31 +141,31 @@ func (s *editSearch) initialPinEdits(pinOnTheWay bool) []PinEdit {
 	from := s.stops[0]
 	return s.editPins(func(group *pinGroup) (Choice, bool) {
 		if group.unpinAtEnd {
-			return Choice{}, version.SameText(group.pin, from.Version)
+			return Choice{}, version.SameText(group.currentPin, from.Version)
 		}
 		waitsForLaterStop := group.pinAtEnd || pinOnTheWay && group.firstPinStop > 0
-		return from, group.pin.IsZero() && !waitsForLaterStop
+		return from, group.currentPin.IsZero() && !waitsForLaterStop
 	})
 }
 
 // setFirstPins sets the first pins whose version is that of the stop.
 func (s *editSearch) setFirstPins(stop int) []PinEdit {
 	return s.editPins(func(group *pinGroup) (Choice, bool) {
-		return group.final, group.pin.IsZero() && group.firstPinStop > 0 && group.firstPinStop == stop
+		return group.finalPin, group.currentPin.IsZero() && group.firstPinStop > 0 && group.firstPinStop == stop
 	})
 }
 
 // raiseBeforeUnpin raises the pins that will be removed to the stop's version.
 func (s *editSearch) raiseBeforeUnpin(unpinStop int) []PinEdit {
 	return s.editPins(func(group *pinGroup) (Choice, bool) {
-		return s.stops[unpinStop], group.unpinAtEnd && !group.pin.IsZero() && !version.SameText(group.pin, s.stops[unpinStop].Version)
+		return s.stops[unpinStop], group.unpinAtEnd && !group.currentPin.IsZero() && !version.SameText(group.currentPin, s.stops[unpinStop].Version)
 	})
 }
 
 // setPin changes the group's pin. The zero Choice removes it.
 func (group *pinGroup) setPin(to Choice) PinEdit {
-	edit := PinEdit{Pools: group.names, From: group.pin, To: to}
-	group.pin = to.Version
+	edit := PinEdit{Pools: group.names, From: group.currentPin, To: to}
+	group.currentPin = to.Version
 	return edit
 }
 
@@ -191,12 +193,12 @@ func (s *editSearch) shortestPath(start searchState, end int) ([]searchState, bo
 func (s *editSearch) neighbours(state searchState, end int, limits []int) []searchState {
 	var out []searchState
 	for to := end; to > state.stop; to-- {
-		if s.stops[to].Minor() <= limits[state.raisedAt+1] && s.canUpgradeDirectly(state.stop, to) {
-			out = append(out, searchState{to, state.raisedAt})
+		if s.stops[to].Minor() <= limits[state.pinsRaisedAt+1] && s.canUpgradeDirectly(state.stop, to) {
+			out = append(out, searchState{to, state.pinsRaisedAt})
 		}
 	}
 	// Raising the pins here is a move only if it allows a higher minor.
-	if state.raisedAt < state.stop && limits[state.stop+1] > limits[state.raisedAt+1] {
+	if state.pinsRaisedAt < state.stop && limits[state.stop+1] > limits[state.pinsRaisedAt+1] {
 		out = append(out, searchState{state.stop, state.stop})
 	}
 	return out
@@ -210,10 +212,10 @@ func (s *editSearch) minorLimits() []int {
 		limits[i] = s.in.To.Minor()
 		for j := range s.groups {
 			group := &s.groups[j]
-			if group.pin.IsZero() {
+			if group.currentPin.IsZero() {
 				continue
 			}
-			pin := group.pin
+			pin := group.currentPin
 			if i > 0 {
 				pin = group.pinRaisedTo(s.stops[i-1]).Version
 			}
@@ -239,26 +241,26 @@ func (s *editSearch) raisePins(path []searchState, i int) []PinEdit {
 	stop := s.stops[path[i].stop]
 	highestMinor := 0
 	for _, state := range path[i+1:] {
-		if state.raisedAt != path[i].raisedAt {
+		if state.pinsRaisedAt != path[i].pinsRaisedAt {
 			break
 		}
 		highestMinor = s.stops[state.stop].Minor()
 	}
 	return s.editPins(func(group *pinGroup) (Choice, bool) {
 		to := group.pinRaisedTo(stop)
-		reachesFinal := version.SameText(to.Version, group.final.Version)
-		fallsTooFarBehind := highestMinor-group.pin.Minor() > version.MaxSkew
-		changesPin := !group.pin.IsZero() && !version.SameText(to.Version, group.pin)
+		reachesFinal := version.SameText(to.Version, group.finalPin.Version)
+		fallsTooFarBehind := highestMinor-group.currentPin.Minor() > version.MaxSkew
+		changesPin := !group.currentPin.IsZero() && !version.SameText(to.Version, group.currentPin)
 		return to, changesPin && (reachesFinal || fallsTooFarBehind)
 	})
 }
 
 func (s *editSearch) setFinalPins() []PinEdit {
 	return s.editPins(func(group *pinGroup) (Choice, bool) {
-		return group.final, !group.unpinAtEnd && !version.SameText(group.pin, group.final.Version)
+		return group.finalPin, !group.unpinAtEnd && !version.SameText(group.currentPin, group.finalPin.Version)
 	})
 }
 
 func (s *editSearch) removePins() []PinEdit {
-	return s.editPins(func(group *pinGroup) (Choice, bool) { return Choice{}, group.unpinAtEnd && !group.pin.IsZero() })
+	return s.editPins(func(group *pinGroup) (Choice, bool) { return Choice{}, group.unpinAtEnd && !group.currentPin.IsZero() })
 }

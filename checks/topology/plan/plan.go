@@ -41,9 +41,8 @@ func Compute(in Input) (Plan, error) {
 // Bumps reports whether the topology version changes.
 func (in Input) Bumps() bool { return !in.Create && !version.SameNormalForm(in.From, in.To) }
 
-// releasedPools lists the pools that an annotation or a pin (a pool's own version) no longer holds
-// back.
-func releasedPools(in Input) []Pool {
+// noLongerHeldPools lists the pools that an annotation or a pin (a pool's own version) no longer holds back.
+func noLongerHeldPools(in Input) []Pool {
 	return lists.Filter(in.Pools, func(p Pool) bool {
 		if !p.followsTopology() || p.Back { // Back and WasBack: an annotation defers the pool after and before the change
 			return false
@@ -53,11 +52,11 @@ func releasedPools(in Input) []Pool {
 	})
 }
 
-// topologyUpgradeSteps plans the control plane and the unpinned pools. If the topology version stays
-// (Bumps is false), only released pools upgrade, or the chained upgrade that they were blocking
-// continues.
+// topologyUpgradeSteps plans the upgrade of the control plane and the unpinned pools. If the topology
+// version stays (Bumps is false), only pools that are no longer held catch up, or the chained upgrade
+// that they were blocking continues.
 func topologyUpgradeSteps(in Input) ([]Step, *Stall, error) {
-	released := releasedPools(in)
+	released := noLongerHeldPools(in)
 	switch {
 	case in.Bumps(), len(released) > 0 && !version.SameNormalForm(in.ControlPlane, in.To):
 		return chainedUpgradeSteps(in)
@@ -68,8 +67,9 @@ func topologyUpgradeSteps(in Input) ([]Step, *Stall, error) {
 	return nil, nil, nil
 }
 
-// chainedUpgradeSteps alternates between upgrading the control plane and the workers. Like the topology
-// controller, it plans again after each step, because deferred pools affect the remaining steps.
+// chainedUpgradeSteps takes the control plane from its current version (in.ControlPlane) to the new
+// topology version (in.To), and upgrades the workers in between. Like the topology controller, it plans
+// again after each step, because deferred pools affect the remaining steps.
 func chainedUpgradeSteps(in Input) ([]Step, *Stall, error) {
 	var out []Step
 	if isControlPlaneUpgrading(in) {

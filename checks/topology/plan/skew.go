@@ -2,11 +2,10 @@ package plan
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 
-// heldPools names the pools that a pin (their own version) or an annotation keeps from a new topology
-// version.
+// heldPools names the pools that a pin (their own version) or an annotation keeps from a new topology version.
 func heldPools(in Input) []string {
 	out := []string{}
-	if !in.Bumps() {
+	if !in.Bumps() { // the topology version stays
 		return out
 	}
 	for _, p := range in.Pools {

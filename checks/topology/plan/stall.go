@@ -28,7 +28,7 @@ func stallByDeferredPools(in Input) *Stall {
 	s := &Stall{ControlPlane: in.ControlPlane}
 	for _, p := range in.Pools {
 		switch {
-		case p.isDeferred() && Headroom(in.ControlPlane, p.Running) <= 0:
+		case p.isDeferred() && Headroom(in.ControlPlane, p.Running) <= 0: // the pool is already at the skew limit
 			s.Pools = append(s.Pools, p)
 		case p.followsTopology() || p.Presence == Added:
 			s.Waiting = append(s.Waiting, p.String())

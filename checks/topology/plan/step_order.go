@@ -28,7 +28,7 @@ func orderSteps(in Input, upgradeSteps []Step, stall *Stall) []Step {
 	if upgradesControlPlane && stall == nil {
 		added = markParallel(added)
 		if len(added) > 0 {
-			added[0].Parallel = out[len(out)-1].Target == Workers
+			added[0].Parallel = out[len(out)-1].Target == Workers // the control plane is stable during the last workers' step
 		}
 		out = append(out, added...)
 	}

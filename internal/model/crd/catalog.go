@@ -34,9 +34,8 @@ type Schema struct {
 	defaults *structural.Structural
 	// validate checks an update, or a creation if old is nil.
 	validate func(o, old *model.Object) []Violation
-	// complete is the CRD's whole schema. It is nil for the built-in table, which does not list every
-	// field.
-	complete *structural.Structural
+	// fullSchema is the CRD's whole schema. It is nil for the built-in table, which does not list every field.
+	fullSchema *structural.Structural
 }
 
 // Catalog finds schemas and compiles each on first use. It is not safe for concurrent use.

@@ -73,9 +73,10 @@ func compileVersion(source *model.Object, version model.Value) (*Schema, error) 
 	if d.openAPI, _, err = validation.NewSchemaValidator(props); err != nil {
 		return nil, err
 	}
-	d.celValidator = sync.OnceValue(func() *cel.Validator { return cel.NewValidator(d.schema, true, celconfig.PerCallLimit) })
+	const isResourceRoot = true
+	d.celValidator = sync.OnceValue(func() *cel.Validator { return cel.NewValidator(d.schema, isResourceRoot, celconfig.PerCallLimit) })
 	spec := &structural.Structural{Properties: map[string]structural.Structural{"spec": d.schema.Properties["spec"]}}
-	return &Schema{defaults: onlyDefaults(spec), validate: d.check, complete: d.schema}, nil
+	return &Schema{defaults: onlyDefaults(spec), validate: d.check, fullSchema: d.schema}, nil
 }
 
 func decodeSchema(v model.Value) (*apiextensions.JSONSchemaProps, error) {
@@ -98,14 +99,13 @@ func decodeSchema(v model.Value) (*apiextensions.JSONSchemaProps, error) {
 	return out, apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&external, out, nil)
 }
 
-// decode returns the object as the API server validates it, without unknown fields. It returns nil for
-// nil.
+// decode returns the object as the API server validates it, without unknown fields, or nil if o is nil.
 func (d *definition) decode(o *model.Object) map[string]any {
 	if o == nil {
 		return nil
 	}
 	data, _ := Unstructured(o)
-	pruning.Prune(data, d.schema, true)
+	pruning.Prune(data, d.schema, true) // true: data is a whole resource
 	defaulting.PruneNonNullableNullsWithoutDefaults(data, d.schema)
 	return data
 }
@@ -137,10 +137,10 @@ func (d *definition) check(o, old *model.Object) []Violation {
 	if len(listtype.ValidateListSetsAndMaps(nil, d.schema, before)) == 0 {
 		errs = append(errs, listtype.ValidateListSetsAndMaps(nil, d.schema, after)...)
 	}
-	errs = slices.DeleteFunc(errs, func(e *field.Error) bool { return filledByWebhook(o, e) })
+	errs = slices.DeleteFunc(errs, func(e *field.Error) bool { return isFilledByWebhook(o, e) })
 
 	// The API server skips CEL after a schema error. Here the caller may discard that error, so the
-	// rules run anyway. Only the failures that a malformed value causes in them are dropped.
+	// rules run anyway. If there is a schema error, ignore the rules that could not be evaluated at all.
 	celErrors, _ := d.celValidator().Validate(ctx, nil, d.schema, after, oldSelf, celconfig.RuntimeCELCostBudget, options...)
 	hasSchemaError := len(errs) > 0
 	for _, e := range celErrors {
@@ -157,9 +157,8 @@ func (d *definition) check(o, old *model.Object) []Violation {
 	return out
 }
 
-// filledByWebhook reports a required field that Cluster API's mutating webhook sets before
-// the schema is checked.
-func filledByWebhook(o *model.Object, e *field.Error) bool {
+// isFilledByWebhook reports whether e is about a required field that a mutating webhook would have set.
+func isFilledByWebhook(o *model.Object, e *field.Error) bool {
 	return e.Type == field.ErrorTypeRequired && e.Field == "spec.selector" && (o.Kind == "MachineDeployment" || o.Kind == "MachineSet")
 }
 
@@ -178,13 +177,12 @@ func (d *definition) message(e *field.Error, objects ...*model.Object) string {
 	return mask.Objects(text, objects...)
 }
 
-// UnknownFields returns the fields of the spec that the CRD does not define. Without a CRD, it returns
-// nil.
+// UnknownFields returns the fields of the spec that the CRD does not define. Without a CRD, it returns nil.
 func (s *Schema) UnknownFields(o *model.Object) []string {
-	if s.complete == nil {
+	if s.fullSchema == nil {
 		return nil
 	}
 	data, _ := Unstructured(o)
-	paths := pruning.PruneWithOptions(data, s.complete, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
+	paths := pruning.PruneWithOptions(data, s.fullSchema, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
 	return lists.FilterMap(paths, func(path string) (string, bool) { return ToValuePath(o, path), isAtOrBelow(path, "spec") })
 }

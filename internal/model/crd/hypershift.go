@@ -17,8 +17,7 @@ type crossFieldRule struct {
 	violated       func(in ruleInput) bool
 }
 
-// ruleInput is the value of a rule's field, with its old value, the object's spec and the field's
-// parent.
+// ruleInput is the value of a rule's field, with its old value, the object's spec and the field's parent.
 type ruleInput struct {
 	model.Value
 	old, spec, parent model.Value
@@ -60,9 +59,9 @@ func fixedPresence(parent, field string) crossFieldRule {
 }
 
 const (
-	placement   = "spec.platform.aws.placement"
-	reservation = placement + ".capacityReservation"
-	azure       = "spec.platform.azure"
+	awsPlacement   = "spec.platform.aws.placement"
+	awsReservation = awsPlacement + ".capacityReservation"
+	azurePlatform  = "spec.platform.azure"
 )
 
 // hyperShiftRules restate the CEL validations of HyperShift's API at revision 3ee9615567, by kind.
@@ -86,22 +85,22 @@ var hyperShiftRules = map[string][]crossFieldRule{
 			return in.Text() == "Windows" && isKnownText(arch) && arch != "amd64"
 		}},
 		{"spec.platform.aws.subnet", "needs either an id that starts with subnet- or filters", func(in ruleInput) bool {
-			return strings.HasPrefix(in.Find("id").Text(), "subnet-") != in.Find("filters").Blank()
+			return strings.HasPrefix(in.Find("id").Text(), "subnet-") != in.Find("filters").Blank() // both or neither
 		}},
-		requiresSibling(placement+".spot", "marketType", "Spot"),
-		requiredWhen(placement, "marketType", "CapacityBlocks", "capacityReservation"),
-		forbiddenWhen(placement, "marketType", "Spot", "capacityReservation"),
-		forbiddenWhen(placement, "tenancy", "host", "capacityReservation"),
-		{placement + ".tenancy", "must be default for Spot instances", func(in ruleInput) bool { return in.siblingText("marketType") == "Spot" && in.Text() != "default" }},
-		requiredWhen(reservation, "marketType", "CapacityBlocks", "id"),
-		forbiddenWhen(reservation, "preference", "Open", "id"),
-		forbiddenWhen(reservation, "preference", "None", "id"),
-		requiresSibling(azure+".diagnostics.userManaged", "storageAccountType", "UserManaged"),
-		requiredWhen(azure+".diagnostics", "storageAccountType", "UserManaged", "userManaged"),
-		requiresSibling(azure+".image.azureMarketplace", "type", "AzureMarketplace"),
-		requiresSibling(azure+".image.imageID", "type", "ImageID"),
-		requiredWhen(azure+".image", "type", "ImageID", "imageID"),
-		{azure + ".image.azureMarketplace", "needs all or none of publisher, offer, sku and version", func(in ruleInput) bool {
+		requiresSibling(awsPlacement+".spot", "marketType", "Spot"),
+		requiredWhen(awsPlacement, "marketType", "CapacityBlocks", "capacityReservation"),
+		forbiddenWhen(awsPlacement, "marketType", "Spot", "capacityReservation"),
+		forbiddenWhen(awsPlacement, "tenancy", "host", "capacityReservation"),
+		{awsPlacement + ".tenancy", "must be default for Spot instances", func(in ruleInput) bool { return in.siblingText("marketType") == "Spot" && in.Text() != "default" }},
+		requiredWhen(awsReservation, "marketType", "CapacityBlocks", "id"),
+		forbiddenWhen(awsReservation, "preference", "Open", "id"),
+		forbiddenWhen(awsReservation, "preference", "None", "id"),
+		requiresSibling(azurePlatform+".diagnostics.userManaged", "storageAccountType", "UserManaged"),
+		requiredWhen(azurePlatform+".diagnostics", "storageAccountType", "UserManaged", "userManaged"),
+		requiresSibling(azurePlatform+".image.azureMarketplace", "type", "AzureMarketplace"),
+		requiresSibling(azurePlatform+".image.imageID", "type", "ImageID"),
+		requiredWhen(azurePlatform+".image", "type", "ImageID", "imageID"),
+		{azurePlatform + ".image.azureMarketplace", "needs all or none of publisher, offer, sku and version", func(in ruleInput) bool {
 			return slices.ContainsFunc([]string{"offer", "sku", "version"}, func(name string) bool { return in.hasChild(name) != in.hasChild("publisher") })
 		}},
 		{"spec.platform.gcp.onHostMaintenance", "must be TERMINATE for Spot and Preemptible instances", func(in ruleInput) bool {
@@ -112,10 +111,10 @@ var hyperShiftRules = map[string][]crossFieldRule{
 		{"spec.services", "is immutable", func(in ruleInput) bool {
 			return in.old.Exists() && in.platformIsNot("IBMCloud") && !Equal(in.Value, in.old)
 		}},
-		{azure + ".topology", "cannot change between Public and a private topology", func(in ruleInput) bool {
+		{azurePlatform + ".topology", "cannot change between Public and a private topology", func(in ruleInput) bool {
 			return in.old.Exists() && (in.Text() == "Public") != (in.old.Text() == "Public")
 		}},
-		fixedPresence(azure, "private"),
+		fixedPresence(azurePlatform, "private"),
 		fixedPresence("spec.etcd.managed", "shards"),
 		fixedPresence("spec.etcd.unmanaged", "shards"),
 		fixedPresence("spec.etcd.managed.storage", "restoreSnapshotURL"),

@@ -114,8 +114,8 @@ func Equal(a, b model.Value) bool {
 	return true
 }
 
-// HasUnknownValue reports whether a field, or anything in it, has a variable or placeholder instead of
-// its real value.
+// HasUnknownValue reports whether the real value at or below path is unknown: the text is a variable or
+// placeholder, or an unresolved variable was replaced by its name or made the field disappear.
 func HasUnknownValue(o *model.Object, path string) bool {
 	if o == nil {
 		return false

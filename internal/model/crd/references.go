@@ -26,8 +26,7 @@ var referencePathsByKind = map[string][]string{
 	"MachineSet":          poolReferences,
 }
 
-// unconvertedReferences returns the paths of the v1beta1 references in a v1beta2 object, which its CRD
-// refuses.
+// unconvertedReferences returns the paths of the v1beta1 references in a v1beta2 object, which its CRD refuses.
 func unconvertedReferences(o *model.Object) []string {
 	if !strings.HasSuffix(o.APIVersion, wellknown.ClusterAPIV1Beta2) {
 		return nil

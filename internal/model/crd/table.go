@@ -71,7 +71,7 @@ func builtinSchema(apiVersion, kind string) *Schema {
 			}
 		}
 	}
-	return &Schema{defaults: onlyDefaults(root.structural()), validate: func(o, old *model.Object) []Violation {
+	return &Schema{defaults: onlyDefaults(root.structural()), validate: func(o, old *model.Object) []Violation { // old is nil on create
 		var before model.Value
 		if old != nil {
 			before = old.Value
@@ -115,7 +115,7 @@ func (f *tableField) check(out []Violation, v, old model.Value) []Violation {
 	if f == nil || !v.Exists() {
 		return out
 	}
-	if problem := f.problem(v, old); problem != "" {
+	if problem := f.ownViolation(v, old); problem != "" {
 		return append(out, Violation{v.Path(), problem})
 	}
 	for key, field := range v.Fields() {
@@ -136,8 +136,8 @@ func (f *tableField) check(out []Violation, v, old model.Value) []Violation {
 	return out
 }
 
-// problem returns the message for the first constraint that v itself violates, or "".
-func (f *tableField) problem(v, old model.Value) string {
+// ownViolation returns the message for the first constraint that v itself violates, or "".
+func (f *tableField) ownViolation(v, old model.Value) string {
 	text := v.Text()
 	n, integer := v.Int()
 	switch {

@@ -49,11 +49,11 @@ func (s *Schema) Validate(o, old *model.Object) []Violation {
 var listIndex = regexp.MustCompile(`\[\d+\]`)
 
 // introducedViolations leaves out the violations that the old object has too: the cluster accepted that
-// object, so our schema must differ from the cluster's. With a real CRD and an object from a cluster,
-// validation ratcheting has already decided this.
+// object, so our schema must differ from the cluster's. That is not needed with the full schema of a
+// real CRD and an old object from a cluster (not Rendered), since validation ratcheting then decides.
 func (s *Schema) introducedViolations(o, old *model.Object) []Violation {
 	found := s.validate(o, old)
-	if len(found) == 0 || s.complete != nil && !old.Rendered() {
+	if len(found) == 0 || s.fullSchema != nil && !old.Rendered() {
 		return found
 	}
 
@@ -97,7 +97,8 @@ func validateMetadata(o, old *model.Object) []Violation {
 }
 
 // ToValuePath converts a path in an API server error to the format of model.Value.Path. The API server
-// does not quote keys that contain dots, so the longest key of the object that matches is taken.
+// does not quote keys that contain dots, so each step takes the longest key of the object that matches.
+// If the object lacks a parent of the field, the path is returned unchanged.
 func ToValuePath(o *model.Object, path string) string {
 	v, rest := o.Value, strings.TrimPrefix(path, "<nil>")
 	for rest = strings.TrimPrefix(rest, "."); rest != ""; rest = strings.TrimPrefix(rest, ".") {

@@ -90,8 +90,7 @@ func NeedsControlPlaneRelease(o *model.Object) bool {
 	return false
 }
 
-// SameControlPlaneVersion reports whether two versions of an object ask for the same control plane
-// version.
+// SameControlPlaneVersion reports whether two versions of an object ask for the same control plane version.
 func SameControlPlaneVersion(a, b *model.Object) bool {
 	return version.SameText(controlPlaneVersion(a), controlPlaneVersion(b))
 }

@@ -8,9 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-const (
-	coreName = "cluster-api"
-)
+const coreName = "cluster-api"
 
 var (
 	coreProviderKind = model.GroupKind{Group: operatorGroup, Kind: "CoreProvider"}
@@ -126,7 +124,7 @@ func crdVersion(crd *model.Object) version.Version {
 			schema = schema.Get("properties", key)
 		}
 		if schema.Present() {
-			return firstWithPinField
+			return firstWithPinField // v1.15.0
 		}
 	}
 	return version.Version{}

@@ -1,5 +1,4 @@
-// Package install recognizes the objects that install a controller of Cluster API, a provider or
-// HyperShift.
+// Package install recognizes the objects that install a controller of Cluster API, a provider or HyperShift.
 package install
 
 import (
@@ -16,9 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
 
-const (
-	operatorGroup = "operator.cluster.x-k8s.io"
-)
+const operatorGroup = "operator.cluster.x-k8s.io"
 
 // DeploymentKind is the kind of a controller's own workload.
 var DeploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
@@ -35,11 +32,10 @@ type Installation struct {
 	Object     *model.Object
 	// Version is zero if the object does not name a release.
 	Version version.Version
-	// Build has the fields that select the code to run, such as the image. The most informative comes
-	// first.
+	// Build has the fields that select the code to run, such as the image. The most informative comes first.
 	Build []model.Value
-	// Settings has the flags, the feature gates, and the environment variables that known upgrade
-	// problems (advisories) depend on. They may be secret.
+	// Settings has the flags and feature gates, and those environment variables that matter for a known
+	// upgrade problem (an advisory). The values may be secret.
 	Settings map[string]Setting
 }
 
@@ -59,8 +55,7 @@ func IsInstallerKind(gk model.GroupKind) bool {
 // controller.
 func MentionsController(text []byte) bool { return words.In(controllerWords(), text) }
 
-// MayInstallController reports whether a text names a controller, or the API of an operator that
-// installs one.
+// MayInstallController reports whether a text names a controller, or the API of an operator that installs one.
 func MayInstallController(text string) bool {
 	return words.In(controllerWords(), text) || words.In(operatorGroups, text)
 }
@@ -147,7 +142,7 @@ func controllerOf(o *model.Object) *provider.Controller {
 	return nil
 }
 
-var labelPrefixes = map[string]string{
+var labelPrefixByProviderType = map[string]string{
 	"bootstrap": "bootstrap-", "controlplane": "control-plane-", "infrastructure": "infrastructure-", "runtimeextension": "runtime-extension-",
 }
 
@@ -156,11 +151,11 @@ func providerOfType(providerType, name string) *provider.Controller {
 	if providerType == "core" {
 		return provider.ControllerLabelled("cluster-api")
 	}
-	prefix, managesMachines := labelPrefixes[providerType]
+	prefix, managesMachines := labelPrefixByProviderType[providerType]
 	if !managesMachines {
 		return nil
 	}
-	// With its own fetchConfig an object can have any name, such as kubeadm-control-plane.
+	// Accept names such as control-plane-kubeadm and kubeadm-control-plane, which fetchConfig allows.
 	name = strings.TrimSuffix(strings.TrimPrefix(name, prefix), "-"+strings.TrimSuffix(prefix, "-"))
 	return provider.ControllerLabelled(prefix + name)
 }

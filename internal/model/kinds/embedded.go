@@ -14,9 +14,9 @@ import (
 )
 
 // apiVersionMarkers are in the apiVersion of every kind that can affect machines.
-var apiVersionMarkers = words.New(findMarkers()...)
+var apiVersionMarkers = words.New(machineAPIMarkers()...)
 
-func findMarkers() []string {
+func machineAPIMarkers() []string {
 	out := []string{wellknown.ClusterAPIGroup + "/v", wellknown.HyperShiftGroup + "/v"}
 	for _, m := range managers {
 		if m.role == Product {
@@ -30,8 +30,8 @@ func findMarkers() []string {
 // kind that can affect machines. A false result proves nothing if the text computes an apiVersion.
 func MentionsMachineAPI(text string) bool { return words.In(apiVersionMarkers, text) }
 
-// MayEmbed is a quick test of a manifest's text. If it is false, so is EmbedsMachineManifest, except
-// for a Secret.
+// MayEmbed is a quick test of a manifest's text: if it returns false, the manifest embeds no machine
+// manifest, unless it is a Secret, whose data is encoded.
 func MayEmbed(text []byte) bool {
 	return bytes.Count(text, []byte("apiVersion")) > 1 && words.In(apiVersionMarkers, text)
 }
@@ -47,8 +47,8 @@ var weaveTemplateKinds = []model.GroupKind{
 	{Group: "templates.weave.works", Kind: "GitOpsTemplate"},
 }
 
-// EmbeddedManifests returns the group, kind and name of each manifest that EmbedsMachineManifest looks
-// for. A templated name is left empty.
+// EmbeddedManifests returns a Link (group, kind and name) for each manifest that EmbedsMachineManifest
+// looks for. A templated name is left empty, which matches any name.
 func EmbeddedManifests(o *model.Object) []Link {
 	if o.Kind == "CustomResourceDefinition" || slices.Contains(weaveTemplateKinds, o.GroupKind()) {
 		return nil
@@ -210,7 +210,7 @@ func (m *textMapping) manifests() []Link {
 
 func isMachineManifest(apiVersion, kind string) bool {
 	switch RoleOf(model.GroupKind{Group: model.GroupOf(apiVersion), Kind: kind}) {
-	case Unrelated, Auxiliary, Unclassified, NodeManager:
+	case Unrelated, Auxiliary, Unclassified, NodeManager: // kinds that do not define machines of Cluster API or HyperShift
 		return false
 	}
 	return true

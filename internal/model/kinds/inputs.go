@@ -11,7 +11,7 @@ import (
 //   - objects named by a product that is built on Cluster API, such as k0rdent or Rancher
 type IndirectInputs struct {
 	hostKindInUse      map[model.GroupKind]bool
-	nodeContent        map[model.Reference]bool
+	reachesNodes       map[model.Reference]bool
 	productLinksByName map[string][]productLink
 }
 
@@ -24,14 +24,14 @@ const hostReason = "a machine may run on it"
 
 // NewIndirectInputs collects what the objects depend on.
 func NewIndirectInputs(objects []*model.Object) *IndirectInputs {
-	in := &IndirectInputs{hostKindInUse: map[model.GroupKind]bool{}, nodeContent: map[model.Reference]bool{}, productLinksByName: map[string][]productLink{}}
+	in := &IndirectInputs{hostKindInUse: map[model.GroupKind]bool{}, reachesNodes: map[model.Reference]bool{}, productLinksByName: map[string][]productLink{}}
 	for _, o := range objects {
 		for host := range hostProviders {
 			in.hostKindInUse[host] = in.hostKindInUse[host] || usesHosts(o, host)
 		}
 		if o.Group() == wellknown.HyperShiftGroup {
 			for _, ref := range NodeContent(o) {
-				in.nodeContent[ref] = true
+				in.reachesNodes[ref] = true
 			}
 		}
 		if RoleOf(o.GroupKind()) == Product {
@@ -60,12 +60,12 @@ func (in *IndirectInputs) WhyMachineRelated(ref, resulting model.Reference) stri
 	if in.hostKindInUse[ref.GroupKind] {
 		return hostReason
 	}
-	if resulting != ref && in.nodeContent[resulting] {
+	if resulting != ref && in.reachesNodes[resulting] {
 		return "it makes Secret " + resulting.Name + ", whose content reaches the nodes of a NodePool"
 	}
 	for _, link := range in.productLinksByName[resulting.Name] {
 		isVisibleToProduct := resulting.Namespace == link.from.Namespace || resulting.Namespace == ""
-		if isVisibleToProduct && link.Names(resulting) && link.from != ref {
+		if isVisibleToProduct && link.Names(resulting) && link.from != ref { // Names: the link's pattern matches
 			return link.from.Kind + " " + link.from.Name + " names it"
 		}
 	}

@@ -79,8 +79,7 @@ func Links(config model.Value) []Link {
 	return slices.Concat(definedKinds(config), references("", config))
 }
 
-// definedKinds returns the kinds that a Crossplane Composition or a kro ResourceGraphDefinition
-// defines.
+// definedKinds returns the kinds that a Crossplane Composition or a kro ResourceGraphDefinition defines.
 func definedKinds(spec model.Value) []Link {
 	if group := model.RefKind(spec.Find("compositeTypeRef")).Group; group != "" {
 		// A claim has another kind in the same group, so the whole group matches.

@@ -15,7 +15,7 @@ import (
 // control plane or pool refers to. Cluster API accepts any API group in such a reference.
 type Part struct {
 	model.Reference
-	// Role follows from the field that holds the reference.
+	// Role says what the part is used as, such as Template. It follows from the field that refers to it.
 	Role Role
 	// At is the reference as it is written.
 	At model.Value
@@ -48,11 +48,10 @@ func LooksLikePart(gk model.GroupKind) bool {
 	}
 
 	ofProvider := slices.ContainsFunc(providerGroupPrefixes, func(prefix string) bool { return strings.HasPrefix(gk.Group, prefix) })
-	return ofProvider && RoleOfPart(gk) != Unclassified
+	return ofProvider && RoleOfPart(gk) != Unclassified // the kind's name shows a role
 }
 
-// MayBePart is a wider test than LooksLikePart. It is also true for kinds such as an add-on's
-// CephCluster.
+// MayBePart is a wider test than LooksLikePart. It is also true for kinds such as an add-on's CephCluster.
 func MayBePart(gk model.GroupKind) bool {
 	suffixes := []string{"Cluster", "ControlPlane", "MachinePool", "ClusterTemplate", "ControlPlaneTemplate", "MachinePoolTemplate", "ConfigTemplate", "BootstrapTemplate"}
 	for _, suffix := range suffixes {

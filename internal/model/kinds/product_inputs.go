@@ -7,8 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// InProductGroup reports whether a kind is in the API group of a product built on Cluster API, such as
-// k0rdent.
+// InProductGroup reports whether a kind is in the API group of a product built on Cluster API, such as k0rdent.
 func InProductGroup(gk model.GroupKind) bool {
 	return slices.ContainsFunc(managers, func(m manager) bool { return m.role == Product && m.group == gk.Group })
 }
@@ -28,8 +27,7 @@ func productInputs(o *model.Object) []Link {
 	return out
 }
 
-// linksBelow returns the links in a field's value. A "name" counts under its parent's key, such as
-// secretRef.
+// linksBelow returns the links in a field's value. A "name" counts under its parent's key, such as secretRef.
 func linksBelow(group, key string, v model.Value) []Link {
 	if v.IsScalar() {
 		return guessLink(group, key, v.Text())

@@ -66,8 +66,9 @@ func (c Conflict) Setting() string { return string(c.Component) + " " + c.settin
 // String describes the conflict, as in "kubelet has no flag --x since v1.27".
 func (c Conflict) String() string { return string(c.Component) + " " + c.problem }
 
-// Conflicts returns the arguments that a component of Kubernetes v1.minor refuses. For a minor above
-// Newest, removed names stay refused, but an unlisted name is assumed to be new.
+// Conflicts returns the arguments that a component of Kubernetes v1.minor refuses. It looks them up in
+// generated tables, which say in which minors, from Oldest to Newest, each name exists. For a minor
+// above Newest, removed names stay refused, but an unlisted name is assumed to be new.
 func Conflicts(c Component, arguments []Argument, minor int) []Conflict {
 	s := commandLine{component: c, minor: minor, arguments: slices.Clone(arguments)}
 	for i, a := range arguments {
@@ -102,7 +103,7 @@ func (s commandLine) entries(flag string) []Argument {
 		if a.Name != flag {
 			continue
 		}
-		for item := range strings.SplitSeq(withoutTemplates(a.Value), ",") {
+		for item := range strings.SplitSeq(withoutTemplates(a.Value), ",") { // a template expression may contain commas
 			name, value, _ := strings.Cut(item, "=")
 			entry := Argument{Name: strings.TrimSpace(name), Value: strings.TrimSpace(value), Field: a.Field}
 			if i, repeated := index[entry.Name]; repeated {

@@ -16,8 +16,9 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// This file finds flag values that a component cannot parse. A script may replace a marker such as
-// NODE_IP before the component starts, so a value is refused only if it cannot be such a marker.
+// This file finds flag values that a Kubernetes component cannot parse. A bootstrap script may replace
+// a marker such as NODE_IP before the component starts, so a value is refused only if it cannot be a
+// marker: for example, if it starts with a digit or has a lowercase letter.
 
 // valueFormat is a row of forms.yaml: the format that the values of some flags must have.
 type valueFormat struct {

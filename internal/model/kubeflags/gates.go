@@ -18,7 +18,7 @@ func (s commandLine) featureGates() []Argument {
 	return out
 }
 
-// mayDisable reports whether the arguments turn a feature gate off, or may do so through a variable.
+// mayDisable reports whether the arguments turn a feature gate off, or a gate's name is a variable.
 func (s commandLine) mayDisable(name string) bool {
 	return slices.ContainsFunc(s.featureGates(), func(gate Argument) bool {
 		on, _ := strconv.ParseBool(gate.Value)

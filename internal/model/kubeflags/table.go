@@ -57,7 +57,7 @@ var (
 	pluginsText string
 
 	flags   = sync.OnceValue(func() table { return mustRead(flagsText, false) })
-	gates   = sync.OnceValue(func() table { return mustRead(gatesText, true) })
+	gates   = sync.OnceValue(func() table { return mustRead(gatesText, true) }) // true: with columns for locks
 	plugins = sync.OnceValue(func() table { return mustRead(pluginsText, false) })
 )
 

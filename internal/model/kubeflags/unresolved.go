@@ -13,8 +13,7 @@ import (
 const unresolved = "$"
 
 // Rendering leaves these placeholders for inputs that it cannot read: hiddenName for a name that a
-// chart computes from an encrypted value, and outsideData at the start of an ApplicationSet's external
-// data.
+// chart computes from an encrypted value, and outsideData at the start of an ApplicationSet's external data.
 const (
 	hiddenName  = "hidden"
 	outsideData = "opaque0"

@@ -67,11 +67,12 @@ func (s commandLine) labelConflicts() []Conflict {
 	return out
 }
 
+// isReserved reports whether the kubelet refuses to set a label, because its key belongs to Kubernetes.
 func isReserved(label string) bool {
 	if wellknown.KubeletMaySetLabel(label) {
 		return false
 	}
-	// A variable may complete it to an allowed label, but no role is allowed.
+	// A key with a variable (unresolved) may yet become an allowed label, unless it is a node role.
 	return len(validation.IsQualifiedName(label)) == 0 || label == "node-role.kubernetes.io/"+unresolved
 }
 
@@ -119,7 +120,7 @@ func (s commandLine) cloudConflicts() []Conflict {
 // firstToRefuse returns the first minor in which the component exits on an in-tree cloud provider.
 func (s commandLine) firstToRefuse(provider string) int {
 	removed := max(inTreeProviders[provider], Oldest)
-	keptByGates := s.mayDisable("DisableCloudProviders")
+	keptByGates := s.mayDisable("DisableCloudProviders") // with that gate off, a provider works until its code is removed
 	if s.component == APIServer {
 		removed = max(removed, firstWithProvidersDisabled)
 		keptByGates = keptByGates && s.mayDisable("DisableKubeletCloudCredentialProviders")

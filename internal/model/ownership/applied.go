@@ -12,18 +12,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// Applied is the manifest that was last applied to an object in a cluster, as far as it can be
-// recovered.
+// Applied is the manifest that was last applied to an object in a cluster, as far as it can be recovered.
 type Applied struct {
 	// Manifest is in the shape of model.Value.Plain.
 	Manifest any
-	// Doubtful has the paths of fields that differ from the next manifest, but may be defaults or
-	// somebody else's edits. In Manifest, these fields have the next manifest's values.
+	// Doubtful has the paths of fields that differ from the next manifest (see AppliedTo), but may be
+	// defaults or somebody else's edits. In Manifest, these fields have the next manifest's values.
 	Doubtful []string
 }
 
-// AppliedTo recovers the manifest that was last applied to a stored object. The applier is the field
-// manager that owns the given annotation.
+// AppliedTo reconstructs the manifest that was last applied to a stored object, from kubectl's
+// last-applied annotation or else from managedFields. The applier is the field manager that owns the
+// given annotation.
 //
 // next is the manifest that will be applied, and may be absent. Where the API server has only
 // normalized one of its values, the result has next's spelling, so that it shows no change.
@@ -47,7 +47,7 @@ func AppliedTo(stored *model.Object, annotation string, next model.Value) Applie
 		return Applied{Manifest: plain(last.Value)}
 	}
 
-	r := &recovery{serverSide: serverSide, verbatim: stored.Kind == "ConfigMap"}
+	r := &recovery{serverSide: serverSide, storedVerbatim: stored.Kind == "ConfigMap"}
 	owners.unknown = len(owners.applier) == 0
 	manifest := r.recoverMap(stored.Value, next, owners)
 	return Applied{Manifest: manifest, Doubtful: r.doubtful}
@@ -62,8 +62,8 @@ type fieldOwners struct {
 	unknown bool
 }
 
-// descend returns the owners of the child whose key in the sets matches. An empty set of the applier
-// marks an atomic value.
+// descend returns the owners of a child, whose key in the sets (such as "f:spec") matches. If a set of
+// the applier is empty, the applier owns the value as a whole, and the child's owners are unknown.
 func (o fieldOwners) descend(matches func(member string) bool) fieldOwners {
 	if o.unknown {
 		return o
@@ -71,10 +71,10 @@ func (o fieldOwners) descend(matches func(member string) bool) fieldOwners {
 	if slices.ContainsFunc(o.applier, model.Value.Blank) {
 		return fieldOwners{unknown: true}
 	}
-	return fieldOwners{applier: members(o.applier, matches), others: members(o.others, matches)}
+	return fieldOwners{applier: matchingMembers(o.applier, matches), others: matchingMembers(o.others, matches)}
 }
 
-func members(sets []model.Value, matches func(string) bool) []model.Value {
+func matchingMembers(sets []model.Value, matches func(string) bool) []model.Value {
 	var out []model.Value
 	for _, set := range sets {
 		for member, below := range set.Fields() {
@@ -92,7 +92,7 @@ func (o fieldOwners) field(key string) fieldOwners {
 }
 
 func (o fieldOwners) item(stored model.Value) fieldOwners {
-	return o.descend(func(member string) bool { return member == "v:"+asJSON(stored) || identifies(member, stored) })
+	return o.descend(func(member string) bool { return member == "v:"+asJSON(stored) || keyNamesItem(member, stored) })
 }
 
 func (o fieldOwners) notOwnedByApplier() bool { return !o.unknown && len(o.applier) == 0 }
@@ -102,9 +102,9 @@ type recovery struct {
 	// serverSide is true for server-side apply, where the applier owns only what it wrote. A manager
 	// that creates and patches also owns the defaults.
 	serverSide bool
-	// verbatim is true for a kind that has no defaults, and whose values are stored as they are.
-	verbatim bool
-	doubtful []string
+	// storedVerbatim is true for a kind that has no defaults, and whose values are stored as they are.
+	storedVerbatim bool
+	doubtful       []string
 }
 
 func (r *recovery) recoverValue(stored, next model.Value, owners fieldOwners) any {
@@ -169,7 +169,7 @@ func (r *recovery) mayHaveBeenOmitted(desired model.Value, owners fieldOwners) b
 		return true
 	case `""`, "0", "false":
 		certainlyNew := r.serverSide && owners.notOwnedByApplier()
-		return !r.verbatim && !certainlyNew
+		return !r.storedVerbatim && !certainlyNew
 	}
 	return false
 }
@@ -184,7 +184,7 @@ func (r *recovery) wasApplied(storedField model.Value, owners fieldOwners) bool 
 	case strings.HasPrefix(path, "metadata."):
 		// Metadata has no defaults, but any controller may add to it.
 		return !owners.unknown
-	case r.verbatim, r.serverSide && !owners.unknown:
+	case r.storedVerbatim, r.serverSide && !owners.unknown:
 		return true
 	}
 	r.doubtful = append(r.doubtful, path)
@@ -196,7 +196,7 @@ func (r *recovery) sameValue(stored, next model.Value) bool {
 	if asJSON(stored) == asJSON(next) {
 		return true
 	}
-	if r.verbatim || !next.IsScalar() {
+	if r.storedVerbatim || !next.IsScalar() {
 		return false
 	}
 	if quantity, err := resource.ParseQuantity(next.Text()); err == nil && quantity.String() == stored.Text() {

@@ -8,14 +8,14 @@ import (
 // Inside an atomic list, the result is not Certain.
 func (f Fields) Entry(key string, stored model.Value) Fields {
 	out := Fields{Certain: f.Certain}
-	for _, r := range f.records {
+	for _, r := range f.ownershipRecords {
 		var found model.Value
 		if r.IsMap() && r.Blank() {
 			found = r
 			out.Certain = false
 		}
 		for name, set := range r.Fields() {
-			if identifies(name, stored) {
+			if keyNamesItem(name, stored) {
 				found = set
 			}
 		}
@@ -24,7 +24,7 @@ func (f Fields) Entry(key string, stored model.Value) Fields {
 				found = item
 			}
 		}
-		out.records = append(out.records, found)
+		out.ownershipRecords = append(out.ownershipRecords, found)
 	}
 	return out
 }

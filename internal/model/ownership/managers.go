@@ -30,8 +30,7 @@ type Manager struct {
 	Time time.Time
 }
 
-// rollbackTools can restore an earlier release without a commit. Each is the prefix of a manager's
-// name.
+// rollbackTools can restore an earlier release without a commit. Each is the prefix of a manager's name.
 var rollbackTools = []string{"helm", "terraform-provider-helm", "fleetagent", "argocd"}
 
 // CanRollBack reports whether the manager can write earlier values without a commit that has them.
@@ -49,8 +48,7 @@ func isRollbackTool(manager string) bool {
 	return slices.ContainsFunc(rollbackTools, func(tool string) bool { return strings.HasPrefix(manager, tool) })
 }
 
-// applierRank says how strongly an entry of managedFields suggests that its manager applies the
-// manifests.
+// applierRank says how strongly an entry of managedFields suggests that its manager applies the manifests.
 type applierRank int
 
 // The ranks, from the weakest to the strongest.
@@ -96,7 +94,7 @@ func Managers(stored *model.Object) []Manager {
 	managers := make([]Manager, len(entries))
 	for i, entry := range entries {
 		managers[i] = Manager{
-			Fields: Fields{records: []model.Value{entry.Find("fieldsV1")}, Certain: true},
+			Fields: Fields{ownershipRecords: []model.Value{entry.Find("fieldsV1")}, Certain: true},
 			Name:   managerName(entry),
 			Role:   roleOf(entry, best),
 			Time:   entry.Find("time").Time(),

@@ -18,8 +18,9 @@ import (
 // Fields says which fields at and below one path of an object are owned by its applier, the tool that
 // applies its manifests.
 type Fields struct {
-	// records has the parts for this path of the last applied manifest, and of the managedFields sets.
-	records []model.Value
+	// ownershipRecords say what the applier wrote at this path: parts of the last-applied annotation,
+	// and of managedFields. Without any record, the ownership is unknown, and every field counts as owned.
+	ownershipRecords []model.Value
 	// Certain is false if the object does not show who applies it. Then whatever any manager wrote
 	// counts as owned, and everything does if no manager is recorded.
 	Certain bool
@@ -40,7 +41,7 @@ func Of(stored *model.Object, convert func(applied, like *model.Object) *model.O
 		if applied.APIVersion != stored.APIVersion {
 			return Fields{}
 		}
-		f.records = append(f.records, applied.Value)
+		f.ownershipRecords = append(f.ownershipRecords, applied.Value)
 	}
 
 	managers := stored.Find("metadata", "managedFields").Items()
@@ -49,12 +50,12 @@ func Of(stored *model.Object, convert func(applied, like *model.Object) *model.O
 		// The topology controller applies only two references of a Cluster.
 		owners = lists.Filter(owners, func(m model.Value) bool { return managerName(m) != "capi-topology" })
 	}
-	if len(f.records) > 0 {
+	if len(f.ownershipRecords) > 0 {
 		// The last-applied annotation is more precise than this manager's entry.
 		owners = lists.Filter(owners, func(m model.Value) bool { return managerName(m) != "kubectl-client-side-apply" })
 	}
 
-	f.Certain = len(owners)+len(f.records) > 0
+	f.Certain = len(owners)+len(f.ownershipRecords) > 0
 	if !f.Certain {
 		owners = lists.Filter(managers, writesSpec)
 	}
@@ -62,7 +63,7 @@ func Of(stored *model.Object, convert func(applied, like *model.Object) *model.O
 		if m.Find("apiVersion").Text() != stored.APIVersion {
 			return Fields{}
 		}
-		f.records = append(f.records, m.Find("fieldsV1"))
+		f.ownershipRecords = append(f.ownershipRecords, m.Find("fieldsV1"))
 	}
 	return f
 }
@@ -105,12 +106,12 @@ func ServerSideManager(stored *model.Object) string {
 }
 
 // None returns an ownership of no fields, so that every omitted field is retained.
-func None() Fields { return Fields{records: []model.Value{{}}} }
+func None() Fields { return Fields{ownershipRecords: []model.Value{{}}} } // one record, in which nothing is present
 
 // Get returns the ownership of a nested field.
 func (f Fields) Get(keys ...string) Fields {
 	for _, key := range keys {
-		f.records = lists.Map(f.records, func(r model.Value) model.Value {
+		f.ownershipRecords = lists.Map(f.ownershipRecords, func(r model.Value) model.Value {
 			if field := r.Find(key); field.Present() {
 				return field
 			}
@@ -125,15 +126,15 @@ func (f Fields) Get(keys ...string) Fields {
 
 // Owned reports whether an apply that omits the field removes it.
 func (f Fields) Owned() bool {
-	return len(f.records) == 0 || slices.ContainsFunc(f.records, model.Value.Present)
+	return len(f.ownershipRecords) == 0 || slices.ContainsFunc(f.ownershipRecords, model.Value.Present)
 }
 
 // item returns the ownership of a list item. keyed is true if the API server merges the list by key,
 // and false if an apply replaces the list.
 func (f Fields) item(i int, stored, desired model.Value) (_ Fields, keyed bool) {
-	f.records = lists.FilterMap(f.records, func(r model.Value) (model.Value, bool) {
+	f.ownershipRecords = lists.FilterMap(f.ownershipRecords, func(r model.Value) (model.Value, bool) {
 		for key, set := range r.Fields() {
-			if identifies(key, stored) && identifies(key, desired) {
+			if keyNamesItem(key, stored) && keyNamesItem(key, desired) {
 				keyed = true
 				return set, true
 			}
@@ -144,8 +145,8 @@ func (f Fields) item(i int, stored, desired model.Value) (_ Fields, keyed bool) 
 	return f, keyed
 }
 
-// identifies reports whether a fieldsV1 key such as k:{"name":"a"} names the entry.
-func identifies(key string, entry model.Value) bool {
+// keyNamesItem reports whether a fieldsV1 key such as k:{"name":"a"} names the entry.
+func keyNamesItem(key string, entry model.Value) bool {
 	var fields map[string]any
 	if text, ok := strings.CutPrefix(key, "k:"); !ok || json.Unmarshal([]byte(text), &fields) != nil {
 		return false
@@ -161,14 +162,13 @@ func identifies(key string, entry model.Value) bool {
 // Field is a stored field that the manifest omits and the applier never set.
 type Field struct {
 	model.Value
-	// InAtomicList is true inside a list that an apply replaces. Such a field survives only if it is a
-	// default.
+	// InAtomicList is true inside a list that an apply replaces. Such a field survives only if it is a default.
 	InAtomicList bool
 }
 
 // Unowned lists the fields of stored that desired omits and the applier does not own.
 func (f Fields) Unowned(stored, desired model.Value) []Field {
-	if len(f.records) == 0 {
+	if len(f.ownershipRecords) == 0 {
 		return nil
 	}
 	var out []Field

@@ -38,7 +38,7 @@ func OfTemplate(text string) []Read {
 	tree.Mode = parse.SkipFuncCheck
 	_, err := tree.Parse(text, "", "", defined)
 	if err != nil || len(defined) > 1 {
-		return []Read{{}}
+		return []Read{{}} // reads every variable
 	}
 
 	f := readCollector{onlyCopies: true}

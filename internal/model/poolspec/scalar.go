@@ -12,7 +12,7 @@ import (
 func Bool(v model.Value) (value, ok bool) {
 	switch v.Text() {
 	case "true", "True", "TRUE", "yes", "Yes", "YES", "on", "On", "ON", "y", "Y":
-		unquoted := v.Ambiguous()
+		unquoted := v.Ambiguous() // a quoted word is a string, not a boolean
 		return unquoted, unquoted
 	case "false", "False", "FALSE", "no", "No", "NO", "off", "Off", "OFF", "n", "N":
 		return false, v.Ambiguous()

@@ -8,9 +8,7 @@ import (
 )
 
 // ReplicasManagedBy is the annotation that hands the size of a Cluster API pool to another controller.
-const (
-	ReplicasManagedBy = "cluster.x-k8s.io/replicas-managed-by"
-)
+const ReplicasManagedBy = "cluster.x-k8s.io/replicas-managed-by"
 
 // Size has the fields that set a pool's number of machines. Each may be absent or encrypted.
 type Size struct {

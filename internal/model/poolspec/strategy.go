@@ -42,8 +42,7 @@ func (s Strategy) OnDelete() bool { return s.Type.Text == OnDelete }
 // InPlace reports whether a NodePool updates its nodes without replacing them.
 func (s Strategy) InPlace() bool { return s.Type.Text == InPlace }
 
-// Surge returns how many machines a pool of this size adds before it deletes one. A percentage is
-// rounded up.
+// Surge returns how many machines a pool of this size adds before it deletes one. A percentage is rounded up.
 func (s Strategy) Surge(size int) int {
 	written := intstr.Parse(s.MaxSurge.Text)
 	n, err := intstr.GetScaledValueFromIntOrPercent(&written, size, true)

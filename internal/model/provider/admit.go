@@ -13,24 +13,24 @@ type Admission struct {
 	Uncertain bool
 }
 
-// Admit returns what the provider's admission says about a manifest. old is nil on create.
-func (k *Kind) Admit(old, changed Object) Admission { return k.admit(old, changed, k.Refused) }
+// Admit returns what the provider's admission says about an object of kind k. old is nil on create.
+func (k *Kind) Admit(old, changed Object) Admission { return k.admit(old, changed, k.RefusalChecks) }
 
 // AdmitGenerated validates an object that a topology generates; old is nil on create.
 func (k *Kind) AdmitGenerated(old, changed Object) Admission {
-	return k.admit(old, changed, slices.DeleteFunc(slices.Clone(k.Refused), func(c Check) bool { return c.ManifestOnly }))
+	return k.admit(old, changed, slices.DeleteFunc(slices.Clone(k.RefusalChecks), func(c Check) bool { return c.ManifestOnly }))
 }
 
-// admit checks the immutable fields and then the given checks. self and oldSelf are the normalized
-// specs, named as in CEL.
+// admit checks the kind's immutable fields, and then the given checks, which are CEL conditions. self
+// and oldSelf are the new and the old spec, with defaults and in one spelling.
 func (k *Kind) admit(old, changed Object, checks []Check) Admission {
 	var out Admission
 	self := k.normalize(State{Object: changed})
 	oldSelf := self
 	if old != nil {
 		oldSelf = k.normalize(State{Object: old})
-		convertible := apiVersion(old) == apiVersion(changed) || k.Role != RoleTemplate && k.canConvert(old, changed)
-		enforced := convertible && !slices.Contains(k.Immutable.MutableVersions, apiVersion(changed))
+		convertible := apiVersion(old) == apiVersion(changed) || k.Role != RoleTemplate && k.canConvert(old, changed) // the fields can be matched
+		enforced := convertible && !slices.Contains(k.Immutable.MutableVersions, apiVersion(changed))                 // some API versions accept edits
 		out = k.admitUpdate(oldSelf, self, enforced)
 	}
 

@@ -30,7 +30,8 @@ type Advisory struct {
 	Note string `json:"note"`
 	// Effect is Replace or Unknown.
 	Effect Effect `json:"effect"`
-	// ManagementSide changes are deferred by HyperShift operators that have a rollout hash.
+	// ManagementSide is true for a change that comes from the management cluster instead of the
+	// NodePool's spec. Newer HyperShift operators, which keep a rollout hash, defer such changes.
 	ManagementSide bool `json:"managementSide"`
 	// Fixed are the first good releases of each branch, in ascending order. Without any,
 	// Workaround says what to do.
@@ -83,8 +84,8 @@ func (a *Advisory) Remedy(v version.Version) string {
 	return a.Workaround
 }
 
-// Subject is the pool for which the condition of an advisory is evaluated. Each field except Kinds is a
-// CEL variable, which is absent if the field is nil or empty.
+// Subject is the pool for which an advisory's CEL condition (When) is evaluated. Each field except
+// Kinds is a variable of that condition, which is absent if the field is nil or empty.
 type Subject struct {
 	// Kinds are the kinds of the pool, its infrastructure and its bootstrap configuration.
 	Kinds []string
@@ -107,13 +108,11 @@ type Subject struct {
 	Unreviewed bool
 	// IPv6 tells whether the HostedCluster of a NodePool has an IPv6 network.
 	IPv6 *bool
-	// Settings name the flags and environment variables of the new controller. This variable is never
-	// absent.
+	// Settings name the flags and environment variables of the new controller. This variable is never absent.
 	Settings []string
 }
 
-// AppliesTo reports whether the advisory concerns a pool. It fails if the condition needs an absent
-// variable.
+// AppliesTo reports whether the advisory concerns a pool. It fails if the condition needs an absent variable.
 func (a *Advisory) AppliesTo(s Subject) (bool, error) {
 	if len(a.Kinds) > 0 && !matchesAny(a.Kinds, s.Kinds...) {
 		return false, nil

@@ -15,9 +15,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-// Layer is a field whose patches build a configuration file (a document) of a machine. It holds YAML
-// text, a list of such texts, or the operations of a JSON patch. A text that holds a list is a JSON
-// patch; any other text is merged.
+// Layer is a field of a bootstrap configuration whose patches build a configuration file (a document)
+// of a machine, such as its KubeletConfiguration. This file applies those patches, so that the
+// arguments in the document can be checked. The field holds YAML text, a list of such texts, or the
+// operations of a JSON patch. A text that holds a list is a JSON patch; any other text is merged.
 type Layer struct {
 	Field string `json:"field"`
 	// Files are path patterns. If set, Field is a list of files, and the matching files are applied in
@@ -34,7 +35,7 @@ type Layer struct {
 // missing, so a patch creates the parent fields that it needs.
 type configFile struct {
 	content Object
-	// patches hold the result of applying each patch alone to an empty document.
+	// patches hold the result of each patch alone, which shows the field that an argument comes from.
 	patches []appliedPatch
 	// replacedKeys are the keys for which a drop-in file discards what the provider wrote.
 	replacedKeys map[string]bool
@@ -242,8 +243,7 @@ func applyPatch(target Object, patch any) {
 	}
 }
 
-// mergeInto applies a merge patch. Lists are replaced, as the argument lists of all supported documents
-// are.
+// mergeInto applies a merge patch. Lists are replaced, as the argument lists of all supported documents are.
 func mergeInto(target, patch Object) {
 	for key, value := range patch {
 		fields, isMap := value.(Object)

@@ -12,12 +12,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A patch may hold secrets anywhere, so a stored copy of an object must not contain it. This file
-// reduces a patch to an excerpt with only what ReadArguments needs: the names of flags, the few values
-// that are checked, and the versions of images.
+// A bootstrap configuration, such as a KubeadmConfig, can contain patches for the configuration files
+// of a machine. A patch may hold secrets anywhere, so a stored copy of the object must not contain it.
+// This file reduces a patch to an excerpt with only what the checks of command-line arguments need: the
+// names of flags, the few values that are checked, and the versions of images.
 //
-// A Layer is a field with patches for a configuration file of the machine. A Place is a field that
-// holds a component's arguments or version, in the object or in such a file (its Document).
+// The catalog describes each kind by layers and places. A Layer is a field with patches for one file. A
+// Place is a field that holds a component's arguments (Component.From) or image (Component.Version). It
+// is in the file that Place.Document names, or else in the object itself.
 
 // PatchExcerpts returns, by field path, an excerpt of each patch that may set arguments. An excerpt is
 // a list of YAML documents. A patch that does not parse has no excerpt. read returns the object's value
@@ -41,7 +43,8 @@ func PatchExcerpts(kind string, read func(path ...string) any) map[string][]any 
 	return excerpts
 }
 
-// HidesArguments reports whether a hidden value keeps the arguments of an object from being checked.
+// HidesArguments reports whether a value that cannot be read (isHidden), such as an encrypted one, is
+// in a patch or an argument of the object, so that its arguments cannot be checked.
 func HidesArguments(kind string, read func(path ...string) any, isHidden func(text string) bool) bool {
 	r := newReaderForKindOrTemplate(kind, read)
 	if r == nil {
@@ -117,12 +120,12 @@ func (p Place) hasHiddenArgument(content any, isHidden func(string) bool) bool {
 	if !anyString(content, isHidden) {
 		return false
 	}
-	if p.Option != "" || p.Flag != "" || p.KubeletConfiguration {
+	if p.Option != "" || p.Flag != "" || p.KubeletConfiguration { // the place holds values, not a list of flags
 		return true
 	}
 
 	return slices.ContainsFunc(flagsIn(content), func(a kubeflags.Argument) bool {
-		if a.Name == maskedWord || isHidden(a.Name) {
+		if a.Name == maskedWord || isHidden(a.Name) { // maskedWord stands for a name that may be secret
 			return true
 		}
 		return kubeflags.ReadsValue(a.Name) && isHidden(a.Value)
@@ -163,7 +166,7 @@ func (r *argumentReader) placesIn(document string) documentPlaces {
 // expandFields returns one place for each field that is read: KEY and KEY+ of a k3s drop-in, or each
 // field of a KubeletConfiguration.
 func (p Place) expandFields() []Place {
-	if len(p.Replaces) > 0 {
+	if len(p.ReplacedFields) > 0 { // in a drop-in, KEY replaces earlier arguments and KEY+ appends to them
 		appending := p
 		appending.Field += "+"
 		return []Place{p, appending}
@@ -179,8 +182,7 @@ func (p Place) expandFields() []Place {
 	return places
 }
 
-// excerpt parses a patch and reduces each of its YAML documents. ok is false if the patch does not
-// parse.
+// excerpt parses a patch and reduces each of its YAML documents. ok is false if the patch does not parse.
 func (d documentPlaces) excerpt(content string, layer Layer) (documents []any, ok bool) {
 	patches, ok := layer.parse(content)
 	if !ok {
@@ -234,9 +236,9 @@ func (d documentPlaces) reduce(keys []string, v any) any {
 	last := len(keys) - 1
 	for _, p := range d.arguments {
 		switch field := splitField(p.Field); {
-		case slices.Equal(field, keys):
+		case slices.Equal(field, keys): // v is the whole place
 			return p.reduceList(v)
-		case slices.Equal(field, keys[:last]):
+		case slices.Equal(field, keys[:last]): // v is one flag in the place
 			return reduceValue(cmp.Or(p.Flag, keys[last]), v)
 		}
 	}
@@ -287,8 +289,7 @@ func reduceValue(flag string, v any) any {
 }
 
 var (
-	// plainName matches the name of a flag, feature gate or field. In a k3s drop-in, it may end in a
-	// plus.
+	// plainName matches the name of a flag, feature gate or field. In a k3s drop-in, it may end in a plus.
 	plainName = regexp.MustCompile(`^[\w./:-]*\+?$`)
 	// nameAndValue matches "flag value" written as a name, a mistake that a rule reports.
 	nameAndValue = regexp.MustCompile(`^([\w-]+) `)

@@ -24,7 +24,7 @@ func (p Place) decode(content any, component kubeflags.Component) []kubeflags.Ar
 		content = optionWords(content, p.Option)
 	}
 
-	if p.Flag == "" {
+	if p.Flag == "" { // the field holds many flags; otherwise it holds the value of p.Flag
 		return slices.DeleteFunc(flagsIn(content), func(a kubeflags.Argument) bool {
 			return slices.Contains(p.Ignores, a.Flag())
 		})
@@ -113,13 +113,11 @@ func mayBeSecret(word string) bool {
 	if word == "" || strings.HasPrefix(word, "-") || strings.ContainsAny(word, "= ") {
 		return false
 	}
-	// k3s and RKE2 accept a boolean flag without dashes. Only the list of known flags tells it from a
-	// password.
+	// k3s and RKE2 accept a boolean flag without dashes. Only the list of known flags tells it from a password.
 	return !kubeflags.IsFlag(word)
 }
 
-// maskedWord replaces a word that may be secret. It has the form of a variable, so checks treat it as
-// unknown.
+// maskedWord replaces a word that may be secret. It has the form of a variable, so checks treat it as unknown.
 const maskedWord = "${word}"
 
 // valuesIn returns the values of one flag, which may be written as strings, as the entries of a map, or

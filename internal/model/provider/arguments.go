@@ -9,7 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Configuration says where some kinds keep the arguments of Kubernetes' components.
+// Configuration is the part of a provider's YAML description that says where some kinds, such as
+// KubeadmConfig, keep the command-line arguments of Kubernetes' components.
 type Configuration struct {
 	// Kinds are the kinds that this applies to. They need no [Kind] entry.
 	Kinds []string `json:"kinds"`
@@ -34,16 +35,14 @@ type Component struct {
 	Version []Place `json:"version"`
 	// OnlyForInit is true if only `kubeadm init` reads these arguments. All later machines join.
 	OnlyForInit bool `json:"firstMachine"`
-	// When is the condition under which the component runs, with the Root field as self. Note says it
-	// in words.
+	// When is the condition under which the component runs, with the Root field as self. Note says it in words.
 	When *Condition `json:"when"`
 	Note string     `json:"note"`
 }
 
 // Place is a field with arguments: a map, a list of names and values, or a list of NAME=VALUE texts.
 type Place struct {
-	// Document names the configuration file that has Field. If it is empty, the object itself has
-	// Field.
+	// Document names the configuration file that has Field. If it is empty, the object itself has Field.
 	Document string `json:"document"`
 	Field    string `json:"field"`
 	// Option, if set, makes the field a command line in which this option holds the arguments.
@@ -54,9 +53,9 @@ type Place struct {
 	KubeletConfiguration bool `json:"kubeletConfiguration"`
 	// Ignores are flags, or values of Flag, that the provider does not pass on.
 	Ignores []string `json:"ignores"`
-	// Replaces are the fields of the object that the provider writes to the same key of a document.
+	// ReplacedFields are the fields of the object that the provider writes to the same key of a document.
 	// They are ignored once a drop-in file replaces that key.
-	Replaces []string `json:"replaces"`
+	ReplacedFields []string `json:"replaces"`
 }
 
 // Process is a component with the arguments that it gets.
@@ -155,7 +154,7 @@ func (r *argumentReader) argumentsAt(place Place, component kubeflags.Component)
 // isReplaced reports whether a drop-in file discards the arguments at a place of the object.
 func (r *argumentReader) isReplaced(place Place, c *Component) bool {
 	return slices.ContainsFunc(c.From, func(dropIn Place) bool {
-		return slices.Contains(dropIn.Replaces, place.Field) && r.document(dropIn.Document).replacedKeys[dropIn.Field]
+		return slices.Contains(dropIn.ReplacedFields, place.Field) && r.document(dropIn.Document).replacedKeys[dropIn.Field]
 	})
 }
 

@@ -195,7 +195,7 @@ func TestIncompatibilitiesAreValid(t *testing.T) {
 		assert.Regexp(t, `^https://`, row.Source)
 		assert.NotEmpty(t, row.Kubernetes, row.Source)
 		assert.NotEmpty(t, row.Because, row.Source)
-		assert.Contains(t, stageTitles, row.Stops, row.Source)
+		assert.Contains(t, stageTitles, row.FailingStage, row.Source)
 		assert.NotEqual(t, len(row.Fixed) == 0, row.Remedy == "", "%s needs fixed or a remedy", row.Source)
 		for _, fixed := range row.Fixed {
 			assert.False(t, row.CoversRelease(version.ParseOrZero(fixed)), "%s covers %s", row.Source, fixed)

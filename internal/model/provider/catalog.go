@@ -120,8 +120,7 @@ func Lookup(group, kind string) (*Kind, bool) {
 	return k, ok
 }
 
-// ControlPlane returns the description of a control plane kind, or else the generic Cluster API
-// contract.
+// ControlPlane returns the description of a control plane kind, or else the generic Cluster API contract.
 func ControlPlane(group, kind string) *Kind {
 	if k, ok := Lookup(group, kind); ok && (k.Role == RoleControlPlane || k.Role == RoleHosted) {
 		return k
@@ -148,7 +147,7 @@ func IsManaged(kind string) bool {
 		return true
 	}
 	k, ok := Lookup("controlplane"+groupSuffix, kind)
-	return ok && len(k.ReachesPools) > 0
+	return ok && len(k.ReachesPools) > 0 // pools inherit some of its fields
 }
 
 // TemplateRefs lists every path at which a control plane names its machine template.

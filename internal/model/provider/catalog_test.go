@@ -38,7 +38,7 @@ func validate(t *testing.T, k *Kind) {
 		assert.NotEmpty(t, r.Fields)
 		compiles(r.When, r.Note)
 	}
-	for _, c := range slices.Concat(k.Refused, k.Manual) {
+	for _, c := range slices.Concat(k.RefusalChecks, k.ManualReplacementChecks) {
 		assert.NotEmpty(t, c.Field)
 		compiles(c.When, c.Message)
 	}

@@ -48,7 +48,7 @@ func CompareCluster(old, changed Object) ClusterChange {
 		case d.onlyEmptiness: // absent and empty are the same
 		case d.path.within(k.ReachesPools...):
 			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
-		case k.replacesNothing(d.path): // not reported
+		case k.replacesNoMachine(d.path): // not reported
 		case !k.canConvert(old, changed): // it may only have been renamed
 			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
 		default:
@@ -58,15 +58,14 @@ func CompareCluster(old, changed Object) ClusterChange {
 	return out
 }
 
-func (k *Kind) replacesNothing(p path) bool {
+func (k *Kind) replacesNoMachine(p path) bool {
 	return slices.ContainsFunc(k.ownAndContract(), func(layer *Kind) bool {
 		return p.within(layer.Harmless...) || p.within(layer.NewMachinesOnly...) || p.within(layer.Immutable.fields()...)
 	})
 }
 
 // unknownClusterChanges returns the edits of a pool's cluster whose effect on the pool is unknown.
-// Inherited fields count too if the pool's kind has no description, or if the cluster's API version
-// changes.
+// Inherited fields count too if the pool's kind has no description, or if the cluster's API version changes.
 func (k *Kind) unknownClusterChanges(old, changed State) []Change {
 	c := CompareCluster(old.Cluster, changed.Cluster)
 	fields := c.Unclassified

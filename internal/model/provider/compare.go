@@ -80,7 +80,7 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 			verdict.Changes = append(verdict.Changes, c)
 		}
 	}
-	verdict.Changes = append(verdict.Changes, k.unknownClusterChanges(old, changed)...)
+	verdict.Changes = append(verdict.Changes, k.unknownClusterChanges(old, changed)...) // edits of State.Cluster whose effect is unknown
 
 	// The strongest effect comes last, so it wins.
 	for _, effect := range []Effect{Unknown, InPlace, Replace} {
@@ -92,17 +92,18 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 		verdict.Changes = slices.DeleteFunc(verdict.Changes, func(c Change) bool { return c.Effect == Unknown })
 	}
 
+	// Under some conditions, the provider leaves the replacement to the user.
 	if verdict.Effect != None {
-		if i := slices.IndexFunc(k.Manual, func(c Check) bool { return c.applies(vars) }); i >= 0 {
-			verdict.ManualReason = k.Manual[i].Message
+		if i := slices.IndexFunc(k.ManualReplacementChecks, func(c Check) bool { return c.applies(vars) }); i >= 0 {
+			verdict.ManualReason = k.ManualReplacementChecks[i].Message
 		}
 	}
 	return verdict
 }
 
-// effectOf returns the effect of the first rule that covers a difference. The kind's own rules come
-// before those of the generic Cluster API contract. onlyEmptiness means that a field goes between
-// absent and empty.
+// effectOf returns the effect of the first rule that covers a changed field, or Unknown if none does.
+// The kind's own rules come before those of the generic Cluster API contract. A known field that only
+// goes between absent and empty (onlyEmptiness) has no effect.
 func (k *Kind) effectOf(d difference, vars variables) Effect {
 	for _, layer := range k.ownAndContract() {
 		for _, rule := range layer.Effects {
@@ -159,9 +160,8 @@ func topicOf(p path) Topic {
 	return Bootstrap
 }
 
-// effectOfRolloutTime evaluates an edit of a field such as rolloutAfter, and returns the due time of a
-// future rollout. Machines are assumed to be as old as their owner, or as the previous rollout time if
-// that has passed.
+// effectOfRolloutTime returns what an edit of a field such as rolloutAfter does, and the time of a
+// future rollout. Machines are assumed to date from created, or from the old rollout time if that has passed.
 func effectOfRolloutTime(d difference, created, now time.Time) (Effect, time.Time) {
 	from, to := parseTime(d.from), parseTime(d.to)
 	switch {
@@ -192,8 +192,8 @@ func (k *Kind) OnDelete(controlPlane Object) bool {
 // FixedImage returns the field that names a pool's image both before and after a change. It is empty if
 // the provider looks the image up by version.
 func (k *Kind) FixedImage(old, changed Object) string {
-	field := "spec." + k.Image
-	if k.Image == "" || valueAt(old, field) == nil || valueAt(changed, field) == nil {
+	field := "spec." + k.ImageField
+	if k.ImageField == "" || valueAt(old, field) == nil || valueAt(changed, field) == nil {
 		return ""
 	}
 	return field

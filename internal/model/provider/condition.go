@@ -13,16 +13,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Condition is a CEL expression in a provider's description. Its variables are:
+// Condition is a CEL expression in the YAML file that describes a provider. Its variables are:
 //
 //   - self and oldSelf: the new and old spec, after conversion and defaulting. They are equal on
 //     create.
-//   - cluster: for a pool, the old [State.Cluster], or empty if unknown. In Kind.Refused, the whole old
-//     object.
+//   - cluster: for a MachinePool, the old object whose settings it inherits, or empty if unknown. In
+//     the checks that refuse an update (Kind.RefusalChecks), it is the whole old object.
 //   - name: the object's name.
 //
-// The functions minor(v) and newer(a, b) take versions. [Subject] and [Obstacle] list the variables of
-// advisories and obstacles.
+// The functions minor(v) and newer(a, b) take versions. Conditions about controller upgrades
+// ([Subject]) and about settings that keep machines from joining ([Obstacle]) have the other variables
+// of environment.
 type Condition struct {
 	// program is compiled on first use: most runs need few conditions, or none.
 	program func() (cel.Program, error)

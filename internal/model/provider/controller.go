@@ -37,8 +37,7 @@ type Controller struct {
 // Removal is the end of an API version.
 type Removal struct {
 	APIVersion string `json:"apiVersion"`
-	// Kinds are patterns that limit the removal within a group that providers share. Empty means all
-	// kinds.
+	// Kinds are patterns that limit the removal within a group that providers share. Empty means all kinds.
 	Kinds []string `json:"kinds"`
 	// In is the first release without the API version, and Use is the version to migrate to.
 	In  string `json:"in"`

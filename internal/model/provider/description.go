@@ -88,10 +88,10 @@ type Kind struct {
 	Effects []Rule `json:"effects"`
 	// Strategy is the field that may say OnDelete.
 	Strategy string `json:"strategy"`
-	// Manual lists the states in which the controller leaves replacement to the user.
-	Manual []Check `json:"manual"`
-	// Image is the field of a pool that overrides the image lookup by version.
-	Image string `json:"image"`
+	// ManualReplacementChecks lists the states in which the controller leaves replacement to the user.
+	ManualReplacementChecks []Check `json:"manual"`
+	// ImageField is the field of a pool that overrides the image lookup by version.
+	ImageField string `json:"image"`
 	// Harmless and ReachesPools classify the fields of a cluster or a hosted control plane. Harmless
 	// and immutable fields replace no machine. Pools inherit the fields in ReachesPools, which takes
 	// precedence, so their own Effects decide. Any other field is Unknown.
@@ -101,12 +101,12 @@ type Kind struct {
 	NewMachinesOnly []string `json:"newMachinesOnly"`
 	// UpdateHook is the runtime hook that may turn a replacement into an in-place update.
 	UpdateHook string `json:"updateHook"`
-	// Recorded says where a Machine keeps the configuration that it was created with.
-	Recorded []Record `json:"recorded"`
+	// ConfigRecords says where a Machine keeps the configuration that it was created with.
+	ConfigRecords []Record `json:"recorded"`
 
 	Immutable Immutable `json:"immutable"`
-	// Refused lists the other states and transitions that admission refuses.
-	Refused []Check `json:"refused"`
+	// RefusalChecks lists the other states and transitions that admission refuses.
+	RefusalChecks []Check `json:"refused"`
 
 	// contract is the fallback for this role; nil for the contracts themselves.
 	contract *Kind

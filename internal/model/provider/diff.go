@@ -16,8 +16,7 @@ type difference struct {
 	onlyEmptiness bool
 }
 
-// diff lists the differences below a path, in path order. Lists of different lengths count as one
-// difference.
+// diff lists the differences below a path, in path order. Lists of different lengths count as one difference.
 func (k *Kind) diff(at path, from, to any) []difference {
 	if reflect.DeepEqual(from, to) {
 		return nil

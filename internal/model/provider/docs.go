@@ -122,6 +122,7 @@ func (k *Kind) writeDocs(b *bytes.Buffer) {
 	}
 }
 
+// tableRows returns the Markdown rows that say what an edit of each field of the kind does.
 func (k *Kind) tableRows() []string {
 	var rows []string
 	addRow := func(title, note string, fields ...string) {
@@ -134,7 +135,7 @@ func (k *Kind) tableRows() []string {
 	addRow("Refused", "any edit", k.Immutable.Always...)
 	addRow("Refused", "changing or removing a value", k.Immutable.OnceSet...)
 	addRow("Refused", "changing a value", k.Immutable.WhileSet...)
-	for _, c := range k.Refused {
+	for _, c := range k.RefusalChecks {
 		addRow("Refused", c.Message, c.Field)
 	}
 	for _, r := range k.Effects {
@@ -144,7 +145,7 @@ func (k *Kind) tableRows() []string {
 	addRow("No rollout", "", k.Harmless...)
 	addRow("New machines only", "", k.NewMachinesOnly...)
 	addRow("OnDelete", "", k.Strategy)
-	for _, c := range k.Manual {
+	for _, c := range k.ManualReplacementChecks {
 		addRow("Strategy", "a rollout is `unknown` because "+c.Message, c.Field)
 	}
 	addRow("Inherited", "", slices.Sorted(maps.Keys(k.Inherits))...)

@@ -22,7 +22,7 @@ func OtherImageVersion(kind string, read func(path ...string) any, wanted versio
 		for _, name := range stringsIn(read(splitField(nameField)...), itemField) {
 			for _, v := range versionsIn(name, wanted.Minor()) {
 				switch {
-				case v.minor != wanted.Minor():
+				case v.minor != wanted.Minor(): // keep the first, unless a name has the minor with another patch
 					if imageVersion == "" {
 						field = nameField
 						imageVersion = v.String()
@@ -122,7 +122,7 @@ func versionsIn(name string, poolMinor int) []namedVersion {
 
 		v := namedVersion{patch: noPatch}
 		v.minor, _ = strconv.Atoi(minor)
-		if n, err := strconv.Atoi(patch); err == nil && group(4) == separator && n < 100 && strconv.Itoa(n) == patch {
+		if n, err := strconv.Atoi(patch); err == nil && group(4) == separator && n < 100 && strconv.Itoa(n) == patch { // not a date or a build number
 			v.patch = n
 		}
 

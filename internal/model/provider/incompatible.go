@@ -33,8 +33,8 @@ type Incompatibility struct {
 	Controller string  `json:"controller"`
 	Releases   []Range `json:"releases"`
 	// Fixed are the first good releases of each branch, in ascending order.
-	Fixed []string `json:"fixed"`
-	Stops Stage    `json:"stops"`
+	Fixed        []string `json:"fixed"`
+	FailingStage Stage    `json:"stops"`
 
 	// When reads the spec of the infrastructure object as self, and the managed control plane
 	// as cluster. Note says it in words, and Field is the one to correct.
@@ -42,8 +42,7 @@ type Incompatibility struct {
 	Note  string     `json:"note"`
 	Field string     `json:"field"`
 
-	// Because is the reason, as the end of a sentence about the controller or the infrastructure
-	// object.
+	// Because is the reason, as the end of a sentence about the controller or the infrastructure object.
 	Because string `json:"because"`
 	// Remedy is an instruction, for a row without Fixed.
 	Remedy string `json:"remedy"`

@@ -13,7 +13,7 @@ func writeIncompatibilityDocs(b *bytes.Buffer) {
 	b.WriteString("\n## Versions that do not go together\n\n| Kubernetes | With | Stops | Because it | Rule |\n|---|---|---|---|---|\n")
 	for _, row := range Incompatibilities() {
 		fmt.Fprintf(b, "| %s | %s | %s | [%s](%s) | [%[6]s](rules/%[6]s.md) |\n",
-			formatRanges(row.Kubernetes), row.counterpart(), stageTitles[row.Stops], row.Because, row.Source, row.Rule)
+			formatRanges(row.Kubernetes), row.counterpart(), stageTitles[row.FailingStage], row.Because, row.Source, row.Rule)
 	}
 }
 

@@ -15,8 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-// YAMLTexts is a field (a Layer) of a bootstrap configuration whose patches or files must be valid
-// YAML.
+// YAMLTexts is a field (a Layer) of a bootstrap configuration whose patches or files must be valid YAML.
 type YAMLTexts struct {
 	Layer
 	// OnlyForInit is true if only `kubeadm init` reads them.

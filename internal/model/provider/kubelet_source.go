@@ -20,8 +20,7 @@ const (
 )
 
 var (
-	// imageBootstrapKinds configure the kubelet of the image. All other kinds are assumed to install a
-	// kubelet.
+	// imageBootstrapKinds configure the kubelet of the image. All other kinds are assumed to install a kubelet.
 	imageBootstrapKinds = []string{"Kubeadm*", "EKSConfig*", "NodeadmConfig*"}
 
 	// earlyScriptFields take effect before the machine joins.
@@ -66,8 +65,7 @@ func (m *NewMachine) KubeletSource() KubeletSource {
 	return source
 }
 
-// mentionsVersion reports whether a line contains the machine's version, as the call of an installer
-// does.
+// mentionsVersion reports whether a line contains the machine's version, as the call of an installer does.
 func (m *NewMachine) mentionsVersion(line string) bool {
 	return !m.Version.IsZero() && strings.Contains(line, m.Version.Core())
 }

@@ -17,8 +17,8 @@ type Machine struct{ Machine, Config, Infra Object }
 // does not mean that the Machine is up to date.
 func (k *Kind) Outdated(controlPlane Object, m Machine, now time.Time) (changes []Change, complete bool) {
 	original, complete := k.specAtCreation(controlPlane, m)
-	// Neither side gets an API version, so every field rename (Move) applies: the Machine's record
-	// keeps the field names of the release that wrote it.
+	// Neither side gets an API version, so that Compare converts the old field names of all versions. A
+	// Machine's recorded configuration keeps the names of the release that wrote it.
 	old := Object{"metadata": m.Machine["metadata"], "spec": original}
 	for _, c := range k.Compare(State{Object: old}, State{Object: Object{"spec": controlPlane["spec"]}}, now).Changes {
 		if c.Effect != Replace && c.Effect != InPlace {
@@ -43,7 +43,7 @@ func (k *Kind) specAtCreation(controlPlane Object, m Machine) (spec Object, comp
 
 	version := stringAt(m.Machine, "spec.version")
 	if _, suffix, found := strings.Cut(stringAt(spec, "version"), "+"); found && k.VersionSuffix != "" && !strings.Contains(version, "+") {
-		version += "+" + suffix
+		version += "+" + suffix // the Machine's version lacks the provider's suffix, such as +k0s.0
 	}
 	if stringAt(spec, "version") != "" {
 		spec["version"] = version
@@ -61,14 +61,15 @@ func (k *Kind) specAtCreation(controlPlane Object, m Machine) (spec Object, comp
 	}
 
 	complete = k.Described() && hasName && hasKind
-	for _, r := range k.Recorded {
+	for _, r := range k.ConfigRecords {
 		complete = r.restore(spec, m) && complete
 	}
 	return spec, complete
 }
 
-// restore writes the configuration that a Machine recorded into spec, and reports whether there was a
-// record.
+// restore writes into spec the bootstrap configuration that a Machine was created with: from an
+// annotation if r names one, else from its config object. It returns false if that is missing, or if
+// the annotation r.MutatedIf shows that a webhook has altered it.
 func (r Record) restore(spec Object, m Machine) bool {
 	recorded, found := m.Config["spec"].(Object)
 	if r.Annotation != "" {

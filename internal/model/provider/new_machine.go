@@ -114,7 +114,8 @@ func (m *NewMachine) hasUnreadableInput() bool {
 	})
 }
 
-// celVariables returns the variables for the conditions of an Obstacle.
+// celVariables returns the variables for the CEL conditions that find settings which keep a machine
+// from joining (see Obstacle). a is the argument that the condition is about, if any.
 func (m *NewMachine) celVariables(a kubeflags.Argument) Object {
 	if m.vars == nil {
 		cluster := Object{}

@@ -11,8 +11,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// State is a provider's object before or after a change, with the objects around it. The Kind in this
-// file is the description of that object's kind: see data/*.yaml.
+// State is a provider's object before or after a change, with the objects around it. This file brings a
+// state into one form for comparison, as the description of its kind (Kind, from data/*.yaml) says.
 type State struct {
 	// Object is the provider's object. For a pool it is nil when it is not known.
 	Object Object
@@ -40,8 +40,7 @@ func apiVersion(o Object) string {
 	return version
 }
 
-// predates reports whether an object's API version is older than any that the kind's description
-// covers.
+// predates reports whether an object's API version is older than any that the kind's description covers.
 func (k *Kind) predates(o Object) bool {
 	return o != nil && k.since != "" && apiversion.CompareKubeAwareVersionStrings(apiVersion(o), k.since) < 0
 }
@@ -53,7 +52,7 @@ func (k *Kind) normalize(s State) Object {
 	if !ok {
 		spec = Object{}
 	}
-	setField(spec, "MachinePool", s.MachinePool["spec"])
+	setField(spec, "MachinePool", s.MachinePool["spec"]) // so that a description can name fields of the related objects
 	setField(spec, "BootstrapConfig", s.BootstrapConfig["spec"])
 
 	for _, layer := range k.ownAndContract() {
@@ -68,7 +67,7 @@ func (k *Kind) normalize(s State) Object {
 
 	for _, field := range slices.Sorted(maps.Keys(k.Defaults)) {
 		updateField(spec, splitField(field), func(current any) any {
-			if current == nil || current == "" && !slices.Contains(k.Nullable, field) {
+			if current == nil || current == "" && !slices.Contains(k.Nullable, field) { // in a Nullable field, "" is a value
 				return clone(k.Defaults[field])
 			}
 			return current

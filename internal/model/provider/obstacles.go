@@ -58,13 +58,11 @@ type Obstacle struct {
 	Before *Condition `json:"before"`
 
 	// Certain is the condition under which nothing can compensate for the setting. Only then can a
-	// finding be an error. A row with Flags is never certain for a machine with arguments that cannot
-	// be read.
+	// finding be an error. A row with Flags is never certain for a machine with arguments that cannot be read.
 	Certain *Condition `json:"certain"`
-	// Stops says which machines fail: EveryMachine, or only the first of a cluster (Init).
-	Stops Stage `json:"stops"`
-	// Because is the reason, as a clause, and Remedy is an instruction. {flag} stands for the name of
-	// the flag.
+	// FailingStage says which machines fail: EveryMachine, or only the first of a cluster (Init).
+	FailingStage Stage `json:"stops"`
+	// Because is the reason, as a clause, and Remedy is an instruction. {flag} stands for the name of the flag.
 	Because string `json:"because"`
 	Remedy  string `json:"remedy"`
 	Source  string `json:"source"`

@@ -52,8 +52,7 @@ type Claims struct {
 	HostKind     string `json:"hostKind"`
 	// Addresses are references to IP pools. A bare name, or one without a kind, means an IPPool of Metal3.
 	Addresses []string `json:"addresses"`
-	// Via is a field that names another object of the same API group. Addresses are then fields of that
-	// object.
+	// Via is a field that names another object of the same API group. Addresses are then fields of that object.
 	Via struct {
 		Field string `json:"field"`
 		Kind  string `json:"kind"`
@@ -70,7 +69,7 @@ type ClusterAddresses struct {
 	Field string `json:"field"`
 	// Suffix is appended to the infrastructure cluster's name to give the IP pool's name.
 	Suffix string `json:"suffix"`
-	// Unless is a field that, if set, lets machines use other IP pools.
+	// Unless is a field that, if set, lets machines use other IP pools, so that this one is not counted.
 	Unless string `json:"unless"`
 }
 
@@ -92,8 +91,7 @@ type ContentReference struct {
 	Field string
 }
 
-// ContentReferences lists the Secrets and ConfigMaps that a bootstrap configuration or control plane
-// refers to.
+// ContentReferences lists the Secrets and ConfigMaps that a bootstrap configuration or control plane refers to.
 func ContentReferences(kind string, read Reader) []ContentReference {
 	var out []ContentReference
 	for _, source := range requirements().Content {

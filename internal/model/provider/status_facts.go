@@ -45,7 +45,8 @@ func IsProviderHook(name string) bool { return slices.Contains(statusFacts().Pro
 // IsRoutineError reports whether a condition type or errorType reports normal provisioning as an error.
 func IsRoutineError(typ string) bool { return slices.Contains(statusFacts().RoutineErrors, typ) }
 
-// IsRefusableActivity reports whether a condition type is False with a message only if its activity could not start.
+// IsRefusableActivity reports whether a condition type describes an activity, and is False with a
+// message only if that activity could not start.
 func IsRefusableActivity(typ string) bool {
 	return slices.Contains(statusFacts().RefusableActivities, typ)
 }
@@ -67,7 +68,7 @@ func IsTerminalReason(kind, reason string) bool {
 // IsPoolFailure reports whether a reason of a MachinePool is a failure, whatever its severity.
 func IsPoolFailure(reason string) bool { return slices.Contains(statusFacts().PoolFailures, reason) }
 
-// IsPrerequisiteCondition reports whether the other conditions of an object only wait for one of this type.
+// IsPrerequisiteCondition reports whether an object's other conditions wait for a condition of this type.
 func IsPrerequisiteCondition(typ string) bool {
 	return slices.Contains(statusFacts().FirstConditions, typ)
 }

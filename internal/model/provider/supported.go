@@ -30,8 +30,7 @@ type supportTable struct {
 	Releases []Support `json:"releases"`
 }
 
-// Support is the range of Kubernetes v1 minors that a release supports. A limit is 0 if it is not
-// known.
+// Support is the range of Kubernetes v1 minors that a release supports. A limit is 0 if it is not known.
 type Support struct {
 	// From is the first release with these limits.
 	From   string `json:"from"`
@@ -70,8 +69,7 @@ func (p Product) Supports(release version.Version) Support {
 	return Support{}
 }
 
-// FirstToSupport returns the oldest release in the table that supports a version, or "" if there is
-// none.
+// FirstToSupport returns the oldest release in the table that supports a version, or "" if there is none.
 func (p Product) FirstToSupport(kubernetes version.Version) string {
 	for _, row := range supportTables()[p].Releases {
 		if !row.TooOld(kubernetes) && !row.TooNew(kubernetes) {

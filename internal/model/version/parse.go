@@ -28,8 +28,7 @@ func ParseStrict(s string) (Version, error) {
 }
 
 // ParseTolerant parses a version as Cluster API does for a status. It accepts surrounding spaces, a
-// missing "v" and leading zeros. A version without pre-release and build may also lack its minor or
-// patch.
+// missing "v" and leading zeros. A version without pre-release and build may also lack its minor or patch.
 func ParseTolerant(s string) (Version, error) {
 	rest := strings.TrimPrefix(strings.TrimSpace(s), "v")
 	numbers := strings.SplitN(rest, ".", 3)
@@ -91,7 +90,7 @@ func parseThreeNumbers(text string) (core [3]int32, ok bool) {
 		case c == '.' && digits > 0 && part < 2:
 			part++
 			digits = 0
-		case c < '0' || c > '9' || digits == 9 || digits > 0 && core[part] == 0:
+		case c < '0' || c > '9' || digits == 9 || digits > 0 && core[part] == 0: // no digit, too long for int32, or a leading zero
 			return core, false
 		default:
 			core[part] = 10*core[part] + int32(c-'0')

@@ -2,8 +2,7 @@
 //
 // It uses hashicorp/go-version only to split a version into its parts. That library accepts far more
 // than semantic versions, ignores build metadata, and puts 1.31.0-rc above 1.31.0-rc.x. So the grammar
-// and the order are implemented here, and no other package may use that library on a Kubernetes
-// version.
+// and the order are implemented here, and no other package may use that library on a Kubernetes version.
 package version
 
 import (
@@ -12,7 +11,7 @@ import (
 )
 
 // Version is a parsed version that remembers its text. The zero value means no version. Do not compare
-// with ==: use SameString, SamePrinted, SameRelease or Compare.
+// with ==: use SameText, SameNormalForm, SameRelease or Compare.
 type Version struct {
 	// The parts are interned, because thousands of pools share a few versions.
 	interned unique.Handle[parts]

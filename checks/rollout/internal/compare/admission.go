@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file runs the admission webhooks on the input (the new state), with the objects of the base (the
-// old state) as the stored ones.
+// This file runs Cluster API's admission webhooks in process. m.New, the input, is what is applied, and
+// m.Base, the old state, is what the API server has stored. newStore and oldStore decode their objects.
 
 // Refusal is one reason for which admission refuses an object.
 type Refusal struct {
@@ -57,6 +57,7 @@ func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Appl
 		return refused, nil
 	}
 
+	// The Cluster is accepted. If the input also has its class, check whether the old class accepts it too.
 	name := classOf(c)
 	class, inInput := m.New.Get(ClassKind, name.namespace, name.name)
 	_, inBase := m.Base.Get(ClassKind, name.namespace, name.name)
@@ -70,13 +71,13 @@ func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Appl
 	return nil, nil
 }
 
-// canRunWebhooks reports whether a change has no unresolved values, and is not meant for an older
-// Cluster API.
+// canRunWebhooks reports whether a change has no unresolved values, and is not meant for an older Cluster API.
 func canRunWebhooks(old, changed *model.Object) bool {
 	_, incomparable := model.WhyIncomparable(old, changed)
 	return !incomparable && !targetsOlderClusterAPI(old, changed)
 }
 
+// isUnchanged reports whether old exists, and has the same spec, labels and annotations as changed.
 func isUnchanged(old, changed *model.Object) bool { return old != nil && Same(old, changed) }
 
 // shouldCheck reports whether the user selected an object, and it has no duplicate YAML keys.
@@ -177,8 +178,7 @@ func (m *assessment) oldForAdmission(old, o *model.Object) *model.Object {
 	return old
 }
 
-// usesRefusedTemplate reports whether admission refuses the edit of a template that a pool is generated
-// from.
+// usesRefusedTemplate reports whether admission refuses the edit of a template that a pool is generated from.
 func (t *topology) usesRefusedTemplate(generated engine.Made) bool {
 	return slices.ContainsFunc(t.assessment.refusals, func(r Refusal) bool { return t.usesClassTemplate(generated, r.Object) })
 }
@@ -213,7 +213,7 @@ func (m *assessment) clustersUsing(class *model.Object) (after, before []*model.
 	return after, before
 }
 
-// readableData decodes the objects, and skips those that fail.
+// readableData returns the objects as decoded JSON, and skips those that cannot be decoded.
 func readableData(list []*model.Object) []engine.Object {
 	return lists.FilterMap(list, func(o *model.Object) (engine.Object, bool) {
 		d, err := objectData(o)

@@ -20,7 +20,8 @@ const (
 	keepOrder  OrderRemedy = "keep the order of the base"
 )
 
-// findOrderRemedy returns a remedy if two sides become equivalent once their extraArgs are sorted.
+// findOrderRemedy returns advice if the old and the changed object differ only in the order of their
+// extraArgs. sortArguments sorts them, and reports whether that changed the order.
 func findOrderRemedy[T any](old, changed T, sortArguments func(T) (T, bool), equivalent func(old, changed T) bool) OrderRemedy {
 	sortedOld, oldReordered := sortArguments(old)
 	sortedNew, newReordered := sortArguments(changed)

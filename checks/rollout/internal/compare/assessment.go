@@ -11,17 +11,18 @@ import (
 )
 
 // assessment compares the base (the old state) with the input (the new state). It holds the verdict for
-// each pool (control plane or group of workers): whether its machines are replaced.
+// each pool (control plane or group of workers): whether its machines are replaced ("it rolls"). An
+// object is "observed" if the base has it, and "generated" if a Cluster's topology produces it.
 type assessment struct {
 	Input
 	oldStore, newStore *objectStore
 	topologies         []*topology
 	// duplicateClusters are new Clusters that reuse the verdicts of an equal Cluster.
-	duplicateClusters []duplicateCluster
-	classUnchanged    map[className]bool
+	duplicateClusters   []duplicateCluster
+	classUnchangedCache map[className]bool
 	// pools are all pools with a verdict. standalonePools are those that no topology generates.
 	pools, standalonePools []*pool
-	// poolsWithoutVerdict are only in the base, but the change affects their future machines.
+	// poolsWithoutVerdict are pools that the input lacks, but whose future machines the change affects.
 	poolsWithoutVerdict []*pool
 	// noBase is true if no base was given. Base is then empty.
 	noBase           bool
@@ -32,20 +33,19 @@ type assessment struct {
 	maybeRefusedTemplates []*model.Object
 	// generatedInInput are objects of the input that already exist and that a topology owns.
 	generatedInInput []*model.Object
-	// clusters finds the Cluster that an object belongs to.
-	clusters model.Clusters
-	// children are the observed MachineSets and Machines by their owners.
-	children map[model.Reference][]*model.Object
+	clusterIndex     model.Clusters
+	// childrenByOwner indexes the observed MachineSets and Machines.
+	childrenByOwner map[model.Reference][]*model.Object
 	// otherDefinitions maps an object that is defined several times to its other definitions.
 	otherDefinitions map[*model.Object][]*model.Object
 	// observedPools are the worker pools in the base that topologies generated.
 	observedPools map[clusterPoolKey]*model.Object
-	// inputsOfClasses caches classInputs, by the new and the old class.
-	inputsOfClasses map[[2]className][]model.Reference
+	// classInputsCache holds the results of classInputs, by the new and the old class.
+	classInputsCache map[[2]className][]model.Reference
 	// sharedSettings stores equal specs of generated objects only once.
 	sharedSettings    settingsStore
 	fingerprintBuffer []byte
-	// fieldNames is a cache for standalone pools only, since it is not safe for concurrent use.
+	// fieldNames caches the known fields of API types. Topologies run concurrently and must not use it.
 	fieldNames FieldNames
 }
 
@@ -71,16 +71,16 @@ func newAssessment(in Input) *assessment {
 
 	in.Base = withoutServerDefaults(in.Base, in.New)
 	m := &assessment{
-		Input:            in,
-		noBase:           noBase,
-		fieldNames:       FieldNames{},
-		oldStore:         newObjectStore(in.Base),
-		newStore:         newObjectStore(in.New, in.baseWithoutDeleted()),
-		clusters:         model.FindClusters(in.Base.With(in.Removed...), in.New),
-		children:         childrenByOwner(in.Base),
-		observedPools:    map[clusterPoolKey]*model.Object{},
-		classUnchanged:   map[className]bool{},
-		otherDefinitions: model.ConflictingCopies(in.New, in.Base, Same),
+		Input:               in,
+		noBase:              noBase,
+		fieldNames:          FieldNames{},
+		oldStore:            newObjectStore(in.Base),
+		newStore:            newObjectStore(in.New, in.baseWithoutDeleted()),
+		clusterIndex:        model.FindClusters(in.Base.With(in.Removed...), in.New),
+		childrenByOwner:     childrenByOwner(in.Base),
+		observedPools:       map[clusterPoolKey]*model.Object{},
+		classUnchangedCache: map[className]bool{},
+		otherDefinitions:    model.ConflictingCopies(in.New, in.Base, Same),
 	}
 	m.indexObservedPools()
 
@@ -107,7 +107,7 @@ func newAssessment(in Input) *assessment {
 			p.Due = time.Time{}
 			p.Because = []Cause{}
 		}
-		p.Stuck = m.isStuck(p)
+		p.Stuck = m.isStuck(p) // the rollout begins, but can never create a machine
 	}
 
 	sortPools(m.pools)
@@ -115,6 +115,7 @@ func newAssessment(in Input) *assessment {
 	return m
 }
 
+// addInputsAndSize records which objects the verdict depends on, and lets the caller correct the size.
 func (m *assessment) addInputsAndSize(p *pool) {
 	p.Inputs = m.verdictInputs(p)
 	if m.Resize != nil {
@@ -163,7 +164,7 @@ func (m *assessment) addTopologies() {
 		if !hasTopology(c) || !m.shouldCheck(c) {
 			continue
 		}
-		if t := m.newTopology(c, c); !m.isClassUnchanged(t) {
+		if t := m.newTopology(c, c); !m.isClassUnchanged(t) { // the same Cluster on both sides
 			m.topologies = append(m.topologies, t)
 		}
 	}
@@ -180,8 +181,8 @@ func (m *assessment) addTopologies() {
 	}
 }
 
-// effectiveTopology returns what actually takes effect. If the edit of the Cluster is refused, the
-// change of its class still reaches the old Cluster.
+// effectiveTopology returns the topology whose verdicts are reported, normally t. If admission refuses
+// the edit of the Cluster but not that of its class, it evaluates the old Cluster with the new class.
 func (t *topology) effectiveTopology() *topology {
 	if !t.isUpdate() || !t.isRefused() {
 		return t
@@ -198,7 +199,7 @@ func (t *topology) effectiveTopology() *topology {
 	unedited.resolveVersions()
 	unedited.evaluate()
 	for _, p := range unedited.pools {
-		p.Beside = true // the verdict is for the change of the class alone
+		p.Beside = true // marks a verdict that is reported beside the refusal of the Cluster
 	}
 	return unedited
 }
@@ -239,11 +240,11 @@ func (m *assessment) evaluateTopologies() {
 		switch {
 		case t.representative == nil: // already evaluated
 		case t.isClusterInInput() && !t.representative.hasNothingToReport():
-			notShareable = append(notShareable, t) // refusals and notes name the Cluster
+			notShareable = append(notShareable, t) // refusals and notes name the Cluster, so it needs its own
 		case !t.isNewCluster():
 			t.copyVerdictsFrom(t.representative)
 		default:
-			// A new Cluster needs no pools of its own, which saves memory in large fleets.
+			// A new Cluster only points at the pools of its representative, which saves memory in large fleets.
 			if sorted[t.representative] == nil {
 				sorted[t.representative] = slices.Clone(t.representative.pools)
 				sortPools(sorted[t.representative])
@@ -283,7 +284,7 @@ func (m *assessment) addStandalonePools() {
 				m.generatedInInput = append(m.generatedInInput, o)
 			}
 			// The Cluster's topology was not evaluated, so list its generated pool here.
-			if !evaluatedClusters[model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusters.Of(o)}] {
+			if !evaluatedClusters[model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusterIndex.Of(o)}] {
 				p := m.newStandalonePool(o)
 				p.Rolls = No
 				m.addPool(p)
@@ -292,8 +293,7 @@ func (m *assessment) addStandalonePools() {
 	}
 }
 
-// ambiguityNote returns a note for the first object with a duplicate YAML key or conflicting
-// definitions.
+// ambiguityNote returns a note for the first object with a duplicate YAML key or conflicting definitions.
 func (m *assessment) ambiguityNote(objects ...*model.Object) (note model.NotEvaluated, found bool) {
 	note = model.NotEvaluated{ID: "ambiguous", How: "keep one of them"}
 	for _, o := range objects {
@@ -324,11 +324,10 @@ func (m *assessment) addPool(p *pool) {
 	}
 }
 
-// isControlPlaneKind reports whether a kind is named like a control plane, or a Cluster refers to it as
-// one.
+// isControlPlaneKind reports whether a kind is named like a control plane, or a Cluster refers to it as one.
 func (m *assessment) isControlPlaneKind(gk model.GroupKind) bool {
 	hasControlPlaneName := IsRelevantKind(gk) && strings.HasSuffix(gk.Kind, "ControlPlane")
-	return hasControlPlaneName || m.clusters.Controls(gk)
+	return hasControlPlaneName || m.clusterIndex.Controls(gk)
 }
 
 // isPoolKind reports whether objects of a kind are pools of workers, or control planes.

@@ -40,7 +40,7 @@ var (
 type builtinUsage struct {
 	// branchesOnName is true if a patch may decide by a name, so that no verdict can be shared.
 	branchesOnName bool
-	writesName     bool
+	writesName     bool // a patch may copy a name into a template
 	readsReplicas  bool
 	readsNamespace bool
 }
@@ -115,8 +115,8 @@ func variesByCluster(spec model.Value) bool {
 	return false
 }
 
-// namingTemplates lists the templates for the names of generated objects. Those of the control plane
-// and the workers are preceded by their class name, so that two results can be compared.
+// namingTemplates lists the templates for the names of generated objects. Each worker's template is
+// preceded by its class name, so that comparing two lists also shows a template that moves.
 func namingTemplates(spec model.Value) []string {
 	out := []string{spec.Get("infrastructureNamingStrategy", "template").Text()}
 	parts := []model.Value{spec.Get("infrastructure"), spec.Get("controlPlane")}

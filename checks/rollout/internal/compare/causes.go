@@ -41,13 +41,14 @@ func computeEdits(all ...editedObject) []editedObject {
 	})
 }
 
-// candidateEdit is an edit that may be the cause of a rollout.
+// candidateEdit is an edit that may be the cause of a rollout. cause describes it for the report.
 type candidateEdit struct {
 	cause Cause
 	// reverted returns the new objects without the edit, or nil if that fails.
 	reverted func() *objectStore
 }
 
+// candidateEdits returns up to maxEdits edits. It skips new template names, which alone roll nothing.
 func (t *topology) candidateEdits(sources []editedObject) []candidateEdit {
 	var out []candidateEdit
 	after := t.assessment.newStore
@@ -61,8 +62,7 @@ func (t *topology) candidateEdits(sources []editedObject) []candidateEdit {
 	return out
 }
 
-// clusterCandidates returns the edits of the Cluster, including labels and annotations, which patches
-// may read.
+// clusterCandidates returns the edits of the Cluster, including labels and annotations, which patches may read.
 func (t *topology) clusterCandidates() []candidateEdit {
 	if isIdentical(t.old, t.new) {
 		return nil
@@ -81,16 +81,17 @@ func (t *topology) classCandidates() []candidateEdit {
 		return nil
 	}
 
-	b.candidatesOnce.Do(func() {
+	b.candidateEditsOnce.Do(func() {
 		sources := computeEdits(lists.Map(b.classAndTemplates, func(o *model.Object) editedObject {
 			return editedObject{old: t.before.find(o.GroupKind(), o.Namespace, o.Name), new: o, path: []string{"spec"}}
 		})...)
+		// If the class now refers to another template, compare the contents of the old and the new template.
 		if len(sources) > 0 && sources[0].new == b.class {
 			sources = append(sources, t.replacedTemplates(sources[0])...)
 		}
-		b.candidates = t.candidateEdits(sources)
+		b.candidateEditsCache = t.candidateEdits(sources)
 	})
-	return b.candidates
+	return b.candidateEditsCache
 }
 
 // revert returns the objects of a store with edit i undone, or nil if the object cannot be decoded.
@@ -110,15 +111,15 @@ func (source editedObject) revert(store *objectStore, i int) *objectStore {
 	return store.withOverride(source.new, data)
 }
 
-// revertedEdit is the new side of a topology with one edit undone.
+// revertedEdit is what a topology generates (side) when one edit (cause) is undone. deferredPools are
+// the pools whose upgrade an annotation then defers.
 type revertedEdit struct {
 	cause         Cause
 	side          topologySide
 	deferredPools map[poolKey]bool
 }
 
-// revertEachEdit generates the topology once for each edit, with that edit undone. All pools share the
-// result.
+// revertEachEdit generates the topology once for each edit, with that edit undone. All pools share the result.
 func (t *topology) revertEachEdit() []revertedEdit {
 	if t.revertedEditsDone {
 		return t.revertedEdits
@@ -136,12 +137,13 @@ func (t *topology) revertEachEdit() []revertedEdit {
 
 // revertEdit generates the topology without one edit. If that fails, the result has only the cause.
 func (t *topology) revertEdit(candidate candidateEdit) revertedEdit {
-	side := topologySide{objectStore: candidate.reverted(), cluster: t.new, versions: t.after.versions, representatives: t.after.representatives, unpatched: t.after.unpatched}
+	side := topologySide{objectStore: candidate.reverted(), cluster: t.new, versionOverrides: t.after.versionOverrides, representatives: t.after.representatives, unpatched: t.after.unpatched}
 	out := revertedEdit{cause: candidate.cause}
 	if side.objectStore == nil {
 		return out
 	}
 
+	// If the undone edit is in the Cluster, it may also change the class, pool versions and deferrals.
 	class := classOf(t.new)
 	if data, edited := side.overrides[t.new]; edited {
 		c, err := withContent(t.new, data)
@@ -149,7 +151,7 @@ func (t *topology) revertEdit(candidate candidateEdit) revertedEdit {
 			return out
 		}
 		class = classOf(c)
-		side.versions = t.versionOverrides(c)
+		side.versionOverrides = t.versionOverrides(c)
 		out.deferredPools = deferredPools(c)
 	}
 
@@ -191,8 +193,8 @@ func withContent(o *model.Object, data engine.Object) (*model.Object, error) {
 	return out, nil
 }
 
-// findCauses returns the edits that alone would replace the pool's machines. If there is none, because
-// several edits have the same effect, it returns all edits.
+// findCauses returns the edits whose undoing changes the pool in a way that replaces machines. If there
+// is none, because several edits have the same effect, it returns all edits.
 func (t *topology) findCauses(p *pool) []Cause {
 	after, _ := t.after.generatedPool(p.key)
 	out := []Cause{}
@@ -229,7 +231,7 @@ func (t *topology) findCauses(p *pool) []Cause {
 	return slices.Concat(lists.Filter(out, func(c Cause) bool { return !isAPIVersion(c) }), lists.Filter(out, isAPIVersion))
 }
 
-// objectWith returns the new object, or the old one if the edit removes a field.
+// objectWith returns the object that has the edited field: the new one, or the old one for a removal.
 func (source editedObject) objectWith(e edit) *model.Object {
 	if e.new.Present() {
 		return source.new
@@ -237,7 +239,7 @@ func (source editedObject) objectWith(e edit) *model.Object {
 	return source.old
 }
 
-// cause describes an edit, and masks values that may be secret, such as bootstrap content.
+// cause describes an edit by its most precise path, and masks values that may be secret.
 func (source editedObject) cause(e edit) Cause {
 	e = e.narrowed()
 	c := Cause{Path: e.value().Path(), Position: source.new.At(e.at)}

@@ -15,7 +15,9 @@ import (
 
 // Large fleets have many duplicates: pools or Clusters that differ only in their names. Only one
 // representative of each group is generated and evaluated. The duplicates copy its verdict (whether
-// machines are replaced). builtin_usage.go decides when the patches of a class make that unsafe.
+// machines are replaced). That is unsafe if the class's patches could treat names differently: if they
+// branch on a name (builtinUsage), or the name is among their string constants (patchLiterals). Tests
+// turn all this off through shortcut.Allowed.
 
 // findDuplicatePools maps each unedited worker entry of spec.topology to its representative: an earlier
 // entry that differs only in its name.
@@ -51,8 +53,7 @@ func (t *topology) findDuplicatePools() {
 	t.after.representatives = representatives
 }
 
-// poolSignature is equal for entries that get the same verdict. It is empty if the entry cannot be
-// decoded.
+// poolSignature is equal for entries that get the same verdict. It is empty if the entry cannot be decoded.
 func (t *topology) poolSignature(key poolKey, entry model.Value, usage builtinUsage) string {
 	data, err := poolspec.Decode(entry)
 	fields, ok := data.(engine.Object)
@@ -60,8 +61,8 @@ func (t *topology) poolSignature(key poolKey, entry model.Value, usage builtinUs
 		return ""
 	}
 	delete(fields, "name")
-	sizeCounts := usage.readsReplicas || t.after.blueprint.hasExtensions()
-	if !sizeCounts && entry.Get("replicas").Count() != nil { // an invalid size stays, so that it fails to decode
+	sizeCounts := usage.readsReplicas || t.after.blueprint.hasExtensions() // a patch may read replicas
+	if !sizeCounts && entry.Get("replicas").Count() != nil {               // an invalid size stays, so that it fails to decode
 		delete(fields, "replicas")
 	}
 	text, _ := json.Marshal([]any{key.kind, fields, t.before.version(key), t.after.version(key), t.deferralEnded[key], t.deferredAndBehind[key]})
@@ -97,8 +98,7 @@ func (side *topologySide) withoutDuplicatePools(cluster engine.Object) engine.Ob
 }
 
 // fingerprint is equal for Clusters that get the same verdicts: equal new Clusters, or unedited
-// Clusters that a change of their class affects alike. It is nil if the Cluster must be evaluated by
-// itself.
+// Clusters that a change of their class affects alike. It is nil if the Cluster must be evaluated by itself.
 func (t *topology) fingerprint() []byte {
 	if !shortcut.Allowed() {
 		return nil
@@ -108,6 +108,7 @@ func (t *topology) fingerprint() []byte {
 	}
 	usage := t.builtinUsage()
 
+	// An edited Cluster, or one whose name may be invalid or may affect the patches, has no duplicates.
 	edited := t.isClusterInInput() && !t.isClusterUnchanged()
 	if edited || usage.branchesOnName || !dnsLabel.MatchString(t.new.Name) {
 		return nil
@@ -157,8 +158,8 @@ func (t *topology) fingerprint() []byte {
 	return text
 }
 
-// isClusterUnchanged reports whether the old and the new Cluster are identical, and no other rule
-// refuses it.
+// isClusterUnchanged reports whether the old and the new Cluster are identical, and the caller's
+// Refused function does not refuse the Cluster.
 func (t *topology) isClusterUnchanged() bool {
 	return t.old != nil && (t.Refused == nil || !t.Refused(t.new)) && isIdentical(t.old, t.new)
 }
@@ -206,7 +207,7 @@ func (p *pool) copyVerdict(from *pool) {
 	p.TemplateChanges = from.TemplateChanges
 	p.Hosted = from.Hosted
 	p.orderRemedy = from.orderRemedy
-	p.machines = from.machines
+	p.newMachines = from.newMachines
 }
 
 // canShareVerdict reports whether a pool's verdict depends only on its generated objects, so that
@@ -215,12 +216,12 @@ func (t *topology) canShareVerdict(p *pool) bool {
 	return p != nil && len(p.notes) == 0 && !t.deferralEnded[p.key] && t.before.isFullyGenerated() && t.after.isFullyGenerated()
 }
 
-// sameSources reports whether two sides give the generator the same input.
-func (side *topologySide) sameSources(other *topologySide) bool {
+// sameGeneratorInput reports whether the old and the new side have the same class, versions and Cluster.
+func (side *topologySide) sameGeneratorInput(other *topologySide) bool {
 	a, b := side.blueprint, other.blueprint
 	bothLoaded := a != nil && b != nil && a.err == nil && b.err == nil
 	sameClass := a == b || bothLoaded && a.compare(b).sameContent
-	if !sameClass || !maps.Equal(side.versions, other.versions) {
+	if !sameClass || !maps.Equal(side.versionOverrides, other.versionOverrides) {
 		return false
 	}
 	return isIdentical(side.cluster, other.cluster) || reflect.DeepEqual(side.data(side.cluster), other.data(other.cluster))
@@ -252,6 +253,6 @@ func (t *topology) shareVersions(representative *topology) {
 	t.runningVersions = representative.runningVersions
 	t.deferralEnded = representative.deferralEnded
 	t.deferredAndBehind = representative.deferredAndBehind
-	t.before.versions = representative.before.versions
-	t.after.versions = representative.after.versions
+	t.before.versionOverrides = representative.before.versionOverrides
+	t.after.versionOverrides = representative.after.versionOverrides
 }

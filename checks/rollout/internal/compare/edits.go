@@ -14,8 +14,7 @@ type edit struct {
 	old, new model.Value
 	// at is the value that findings point at: the new value, or the parent of a removed field.
 	at model.Value
-	// isTemplateRename is true if the edit refers to another template, whose content is compared
-	// instead.
+	// isTemplateRename is true if the edit refers to another template, whose content is compared instead.
 	isTemplateRename bool
 }
 
@@ -59,7 +58,7 @@ func (e edit) narrowed() edit {
 }
 
 // treeDiffer walks an old and a new YAML tree together. It records their edits and builds the merged
-// tree: a copy of the new one, optionally with one edit undone.
+// tree: a copy of the new one, optionally with one edit undone, to test whether that edit causes a rollout.
 type treeDiffer struct {
 	edits []edit
 	// undo is the index of the edit that the merged tree leaves out, -1 for none.
@@ -69,16 +68,16 @@ type treeDiffer struct {
 
 // findEdits lists where two values differ.
 func findEdits(old, changed model.Value) ([]edit, error) {
-	m := treeDiffer{undo: -1}
-	m.merge(old, changed, changed)
-	return m.edits, m.err
+	differ := treeDiffer{undo: -1}
+	differ.merge(old, changed, changed)
+	return differ.edits, differ.err
 }
 
 // withoutEdit returns the changed value with the edit at index undo reverted.
 func withoutEdit(old, changed model.Value, undo int) (any, error) {
-	m := treeDiffer{undo: undo}
-	out, _ := m.merge(old, changed, changed)
-	return out, m.err
+	differ := treeDiffer{undo: undo}
+	out, _ := differ.merge(old, changed, changed)
+	return out, differ.err
 }
 
 // merge returns the merged value, and whether it is present.
@@ -156,8 +155,7 @@ func (m *treeDiffer) mergeList(items [][2]model.Value, changed model.Value) []an
 }
 
 // pairItems matches the items of two lists of maps: by a unique key such as name, or else by position
-// if the lengths are equal. It fails for other lists and for reordered ones, which then count as one
-// edit.
+// if the lengths are equal. It fails for other lists and for reordered ones, which then count as one edit.
 func pairItems(old, changed []model.Value) ([][2]model.Value, bool) {
 	for _, key := range []string{"name", "class", "topologyName", "path"} {
 		before, inOld := indexByKey(old, key)

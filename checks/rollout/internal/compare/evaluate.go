@@ -27,8 +27,8 @@ type Input struct {
 	Whole bool
 	// Removed are the pools and Clusters that the change deletes. Base does not contain them.
 	Removed []*model.Object
-	// Gone are the classes, templates, Secrets, ConfigMaps, hosts and IP pools that the change deletes.
-	// Base still contains them.
+	// Gone are the other objects that the change deletes: classes, templates, Secrets, ConfigMaps,
+	// hosts and IP pools. Unlike Removed, Base still contains them.
 	Gone []*model.Object
 	// Gates are the feature gates of the controllers that are known, by name.
 	Gates map[string]bool
@@ -38,15 +38,15 @@ type Input struct {
 	Selects func(*model.Object) bool
 	// Refused reports whether other rules refuse the change of a Cluster.
 	Refused func(*model.Object) bool
-	// Pins is true when an entry of a topology may have a version of its own.
+	// Pins is true if a worker entry of a topology may have a Kubernetes version of its own (a pin).
 	Pins bool
 	// Rejected lists what the API server refuses by schema or in a dry run: object, field and reason.
 	Rejected []model.Finding
 	// Renamed reports whether the deploy tool creates a changed object under a new name
 	// instead of updating it. It may be nil.
 	Renamed func(*model.Object) bool
-	// Resize corrects Machines and Most for a pool whose manifest may not show its real size. It runs
-	// before empty pools are recognized, and may be nil.
+	// Resize corrects the size (Machines) and the autoscaler's maximum (Most) of a pool whose manifest
+	// may not show them. It runs before empty pools are recognized, and may be nil.
 	Resize func(*Rollout)
 	// Steps is the upgrade plan of a Cluster. It may be nil; then only the final version is checked.
 	Steps func(cluster *model.Object) []plan.Step
@@ -70,8 +70,7 @@ func IsRelevantKind(gk model.GroupKind) bool {
 	}
 
 	group, isProviderGroup := strings.CutSuffix(gk.Group, "."+wellknown.ClusterAPIGroup)
-	// Addons do not affect machines, and the other two groups are configuration files of command line
-	// tools.
+	// Addons do not affect machines, and the other two groups are configuration files of command line tools.
 	return isProviderGroup && !slices.Contains([]string{"addons", "clusterctl", "bootstrap.aws.infrastructure"}, group)
 }
 
@@ -98,8 +97,8 @@ func webhookOf(kind string) engine.Hook {
 	return func(_, _ engine.Object) ([]engine.Refusal, error) { return nil, nil }
 }
 
-// Evaluate compares a change and passes it to check. It returns the sorted verdicts, and the findings
-// and notes. check runs under the input's feature gates.
+// Evaluate compares a change, and passes the result to check, which runs the rules under the input's
+// feature gates. It returns a sorted verdict (Rollout) for each pool, and the findings and notes.
 func Evaluate(in Input, check func(*Change) model.Result) (out []Rollout, result model.Result) {
 	err := engine.With(in.Gates, func() { out, result = assessAndCheck(in, check) })
 	if err != nil {
@@ -125,8 +124,8 @@ func assessAndCheck(in Input, check func(*Change) model.Result) ([]Rollout, mode
 	return m.sortedRollouts(), result
 }
 
-// sortedRollouts returns all verdicts in order. Merging the two nearly sorted lists first makes the
-// final sort cheap.
+// sortedRollouts returns all verdicts in order, with a renamed copy for each new Cluster that shares
+// those of an equal Cluster. Merging the two nearly sorted lists first makes the final sort cheap.
 func (m *assessment) sortedRollouts() []Rollout {
 	n := len(m.pools)
 	pools := m.pools

@@ -9,14 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 )
 
-// admitGenerated runs admission on the objects that the topology generates for the pool, and records
-// the refusals. The old object gets the new version, because the controller upgrades it in valid steps.
+// admitGenerated runs admission on the objects that a topology generates for the pool before and after
+// the change, and records the refusals in p.
 func (p *pool) admitGenerated(before, after engine.Made) {
 	var old engine.Object
 	desired := after.Object
 	if p.isControlPlaneEntry() && !p.topology.hasControlPlaneTemplate() {
-		// The template is unknown, so only the new replicas can be checked, on the observed control
-		// plane.
+		// The template is unknown, so only the new replicas can be checked, on the observed control plane.
 		if p.observed == nil {
 			return
 		}
@@ -26,6 +25,8 @@ func (p *pool) admitGenerated(before, after engine.Made) {
 			_ = unstructured.SetNestedField(desired, replicas, "spec", "replicas")
 		}
 	} else if before.Object != nil {
+		// Align the names of both objects, and give the old one the new version. The controller
+		// upgrades in valid steps, so the webhook must not refuse a jump over several minors.
 		old, desired, _ = engine.AlignedView(before, after)
 		for _, path := range [][]string{{"spec", "version"}, {"spec", "template", "spec", "version"}} {
 			oldVersion, hadVersion, _ := unstructured.NestedString(old, path...)
@@ -50,8 +51,7 @@ func (p *pool) admitGenerated(before, after engine.Made) {
 	p.refusals = append(p.refusals, p.providerRefusals(before, after)...)
 }
 
-// hasControlPlaneTemplate reports whether the old and the new class both have their control plane's
-// template.
+// hasControlPlaneTemplate reports whether the old and the new class both have their control plane's template.
 func (t *topology) hasControlPlaneTemplate() bool {
 	for _, v := range []*topologySide{&t.before, &t.after} {
 		if v.cluster == nil {

@@ -46,7 +46,7 @@ func (m *assessment) admitRemovals() {
 	}
 }
 
-// removedTemplateNote returns a note if the change deletes a template that o still refers to.
+// removedTemplateNote returns a "not evaluated" note if the change deletes a template that o refers to.
 func (m *assessment) removedTemplateNote(o *model.Object) (model.NotEvaluated, bool) {
 	for _, path := range TemplateRefs() {
 		ref := o.Get(path...)

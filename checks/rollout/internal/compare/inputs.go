@@ -40,11 +40,10 @@ func (m *assessment) verdictInputs(p *pool) []model.Reference {
 	return lists.Distinct(out)
 }
 
-// classInputs returns the old and new class of a Cluster with their templates. Clusters share the
-// result.
+// classInputs returns the old and new class of a Cluster with their templates. Clusters share the result.
 func (m *assessment) classInputs(t *topology) []model.Reference {
 	names := [2]className{classOf(t.new), classOf(cmp.Or(t.old, t.new))}
-	if known, ok := m.inputsOfClasses[names]; ok {
+	if known, ok := m.classInputsCache[names]; ok {
 		return known
 	}
 
@@ -56,11 +55,11 @@ func (m *assessment) classInputs(t *topology) []model.Reference {
 		}
 	}
 
-	if m.inputsOfClasses == nil {
-		m.inputsOfClasses = map[[2]className][]model.Reference{}
+	if m.classInputsCache == nil {
+		m.classInputsCache = map[[2]className][]model.Reference{}
 	}
-	m.inputsOfClasses[names] = lists.Distinct(out)
-	return m.inputsOfClasses[names]
+	m.classInputsCache[names] = lists.Distinct(out)
+	return m.classInputsCache[names]
 }
 
 // sameContent reports whether a class and its templates are the same on both sides.

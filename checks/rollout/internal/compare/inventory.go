@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// Member is a pool in an inventory, whether or not a change affects it.
+// Member is a pool (a control plane or worker pool) in the inventory of a snapshot.
 type Member struct {
 	// Rollout holds the pool's identity, size and strategy.
 	Rollout
@@ -27,10 +27,11 @@ type Member struct {
 
 // Inventory lists the pools of Cluster API in a snapshot, without hosted control planes.
 func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
+	// Reuse the code that compares a change, with the same snapshot as the old and the new state.
 	side := newObjectStore(s)
 	m := &assessment{
 		Input: Input{New: s, Base: s}, oldStore: side, newStore: side,
-		clusters: model.FindClusters(s), children: childrenByOwner(s), observedPools: map[clusterPoolKey]*model.Object{},
+		clusterIndex: model.FindClusters(s), childrenByOwner: childrenByOwner(s), observedPools: map[clusterPoolKey]*model.Object{},
 	}
 	m.indexObservedPools()
 
@@ -58,7 +59,7 @@ func (m *assessment) standaloneMembers() []Member {
 			continue
 		}
 		for _, o := range m.New.List(gk, "") {
-			listedByTopology := m.isGenerated(o) && hasTopology(m.newStore.find(ClusterKind, o.Namespace, m.clusters.Of(o)))
+			listedByTopology := m.isGenerated(o) && hasTopology(m.newStore.find(ClusterKind, o.Namespace, m.clusterIndex.Of(o)))
 			if !listedByTopology && hasMachines(o) {
 				out = append(out, m.member(m.newStandalonePool(o).Rollout, o))
 			}
@@ -82,7 +83,7 @@ func (m *assessment) member(r Rollout, o *model.Object) Member {
 		return out // a worker pool; only control planes have Configs
 	}
 
-	for _, machine := range m.children[o.Reference()] {
+	for _, machine := range m.childrenByOwner[o.Reference()] {
 		config := m.newStore.data(m.newStore.resolve(machine, "spec", "bootstrap", "configRef"))
 		if config == nil {
 			out.Configs = nil
@@ -93,7 +94,8 @@ func (m *assessment) member(r Rollout, o *model.Object) Member {
 	return out
 }
 
-// members lists the pools of a topology. It prefers objects in the snapshot to generated ones.
+// members lists the pools that a Cluster's topology generates, without a hosted control plane. It
+// describes a pool by its object in the snapshot (observed) if there is one.
 func (t *topology) members() []Member {
 	t.after.generate()
 	t.addPools()

@@ -34,10 +34,10 @@ var providerKindSuffixes = []string{"Cluster", "ClusterTemplate", "Machine", "Ma
 // ClosestKnownKind returns gk if it is a known kind, or else the known kind that it probably misspells,
 // with that kind's API versions.
 func ClosestKnownKind(gk model.GroupKind) (closest model.GroupKind, versions string, known bool) {
-	nearest := 3 // a match must have a lower edit distance
+	lowestDistance := 3 // a match must have a lower edit distance
 	for _, s := range knownKinds {
 		for _, kind := range strings.Fields(s.kinds) {
-			distance := nearest
+			distance := lowestDistance
 			switch {
 			case kind == gk.Kind && s.group == gk.Group:
 				return gk, s.versions, true
@@ -47,8 +47,8 @@ func ClosestKnownKind(gk model.GroupKind) (closest model.GroupKind, versions str
 				distance = levenshtein.Distance(strings.ToLower(kind), strings.ToLower(gk.Kind), nil)
 			}
 
-			if distance < nearest {
-				nearest = distance
+			if distance < lowestDistance {
+				lowestDistance = distance
 				closest = model.GroupKind{Group: s.group, Kind: kind}
 				versions = s.versions
 				known = true

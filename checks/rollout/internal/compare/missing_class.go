@@ -11,8 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// missingClassNote returns a note if the objects of a topology cannot be fully generated, because its
-// ClusterClass or a template is missing, or the class has external patches.
+// missingClassNote returns a "not evaluated" note if a topology cannot be fully generated in the base
+// (the old state) or the input (the new one), because the ClusterClass or a template is missing, or the
+// class has external patches. A side's blueprint is its class with the templates, nil if it is missing.
 func (t *topology) missingClassNote() (model.NotEvaluated, bool) {
 	note := model.NotEvaluated{Object: t.new.Ref()}
 	for _, side := range []*topologySide{&t.before, &t.after} {
@@ -55,9 +56,9 @@ func (m *assessment) isTemplateRemoved(template string) bool {
 	return slices.ContainsFunc(m.Gone, func(o *model.Object) bool { return o.Kind+" "+o.Name == template })
 }
 
-// canRuleOutRollout reports whether equal generated objects prove that a pool keeps its machines,
-// although the class or a template is missing. That holds if the old and the new class lack the same
-// templates and the patches ran. Otherwise, what the pool is generated from must be unchanged.
+// canRuleOutRollout is called for a pool whose generated objects show no rollout, although the class or
+// a template is missing. It reports whether that result can be trusted: if both classes lack the same
+// templates and the patches ran, or if nothing that the pool is generated from changes.
 func (t *topology) canRuleOutRollout(p *pool) bool {
 	oldClass := t.before.blueprint
 	newClass := t.after.blueprint
@@ -70,11 +71,11 @@ func (t *topology) canRuleOutRollout(p *pool) bool {
 	if patchesRan && slices.Equal(oldClass.Missing, newClass.Missing) {
 		return true
 	}
-	return t.sameInputs(p) || t.keepsMachinesWithoutClass(p)
+	return t.samePoolInputs(p) || t.keepsMachinesWithoutClass(p)
 }
 
-// sameInputs reports whether everything that a pool is generated from is unchanged.
-func (t *topology) sameInputs(p *pool) bool {
+// samePoolInputs reports whether everything that a pool is generated from is unchanged.
+func (t *topology) samePoolInputs(p *pool) bool {
 	if !t.sameClass() {
 		return false
 	}
@@ -88,11 +89,10 @@ func (t *topology) sameInputs(p *pool) bool {
 
 	replicasMatter := t.before.blueprint == nil || t.builtinUsage().readsReplicas
 	sameTopology := reflect.DeepEqual(poolInputs(old, p.key, replicasMatter), poolInputs(changed, p.key, replicasMatter))
-	return sameTopology && reflect.DeepEqual(t.before.versions, t.after.versions)
+	return sameTopology && reflect.DeepEqual(t.before.versionOverrides, t.after.versionOverrides)
 }
 
-// editsMetadata reports whether the change edits labels or annotations of the Cluster that a patch may
-// read.
+// editsMetadata reports whether the change edits labels or annotations of the Cluster that a patch may read.
 func (t *topology) editsMetadata() bool {
 	return len(t.editedKeys("labels"))+len(t.editedKeys("annotations")) > 0
 }
@@ -125,10 +125,10 @@ func (t *topology) editedKeys(section string) []string {
 
 func (m *assessment) isClassUnchanged(t *topology) bool {
 	name := classOf(t.new)
-	same, known := m.classUnchanged[name]
+	same, known := m.classUnchangedCache[name]
 	if !known {
 		same = t.sameClass()
-		m.classUnchanged[name] = same
+		m.classUnchangedCache[name] = same
 	}
 	return same
 }
@@ -149,7 +149,7 @@ func (t *topology) hasClassOnOneSideOnly() bool {
 	return (t.before.blueprint == nil) != (t.after.blueprint == nil)
 }
 
-const includeReplicas = true
+const includeReplicas = true // a value of poolInputs' replicasMatter
 
 // poolInputs returns the parts of a Cluster that one pool is generated from: its network, and
 // its topology without the other pools.

@@ -58,8 +58,7 @@ func isCIDR(text string) bool {
 	return err == nil
 }
 
-// hasNothingToReport reports whether a topology and its pools have no refusals, notes or required apply
-// order.
+// hasNothingToReport reports whether a topology and its pools have no refusals, notes or required apply order.
 func (t *topology) hasNothingToReport() bool {
 	for _, p := range t.pools {
 		if len(p.refusals)+len(p.notes) > 0 {

@@ -75,25 +75,26 @@ func (m *assessment) readNewMachines(p *pool) {
 	if _, ambiguous := m.ambiguityNote(p.new, m.newStore.bootstrapConfigOf(p.new)); ambiguous || p.Rolls == Refused {
 		return
 	}
-	p.machines.after = []*MachineSpec{m.machineSpec(m.newStore, p.new)}
+	p.newMachines.after = []*MachineSpec{m.machineSpec(m.newStore, p.new)}
 	if p.old != nil {
-		p.machines.before = m.machineSpec(m.oldStore, p.old)
+		p.newMachines.before = m.machineSpec(m.oldStore, p.old)
 	}
 }
 
-// specReader builds the machine specs of the pools that one side of a topology generates.
+// specReader builds the machine specs of the pools that one side of a topology generates. Pools that
+// differ only in their names (duplicates) share the spec of one of them, their representative.
 type specReader struct {
 	*topologySide
-	store *settingsStore
+	sharedSettings *settingsStore
 	// copiesNames is true if patches write the name of the Cluster or of a pool.
 	copiesNames bool
-	// specs caches the results. Duplicate pools use the entry of their representative.
+	// specs caches the results.
 	specs map[poolKey]*MachineSpec
 }
 
 func (t *topology) specReader(v *topologySide) *specReader {
 	copiesNames := v.blueprint != nil && v.blueprint.builtinUsage.writesName
-	return &specReader{topologySide: v, store: &t.sharedSettings, copiesNames: copiesNames, specs: map[poolKey]*MachineSpec{}}
+	return &specReader{topologySide: v, sharedSettings: &t.sharedSettings, copiesNames: copiesNames, specs: map[poolKey]*MachineSpec{}}
 }
 
 // machineSpec returns an empty spec if this side does not generate the pool.
@@ -136,15 +137,16 @@ func (r *specReader) read(key poolKey) *MachineSpec {
 
 // clusterSettings is the managed control plane, or else the infrastructure of the Cluster.
 func (r *specReader) clusterSettings() Part {
-	controlPlane := r.desired.ControlPlane
+	controlPlane := r.generated.ControlPlane
 	if _, kind := provider.GroupKind(controlPlane.Object); provider.IsManaged(kind) {
 		return r.part(controlPlane.Object)
 	}
 	return r.part(controlPlane.Cluster)
 }
 
+// part wraps a generated object for a MachineSpec, without some fields. Equal settings are stored once.
 func (r *specReader) part(o engine.Object, without ...string) Part {
-	p := r.store.part(o, without...)
+	p := r.sharedSettings.part(o, without...)
 	if r.unpatched { // without the patches, the settings would be wrong
 		p.settings = nil
 	}
@@ -164,10 +166,10 @@ func (t *topology) readNewMachines() {
 	before := t.specReader(&t.before)
 	after := t.specReader(&t.after)
 	for _, p := range t.pools {
-		if p.Rolls == Refused || t.deferredAndBehind[p.key] == Yes {
+		if p.Rolls == Refused || t.deferredAndBehind[p.key] == Yes { // the change does not reach the pool
 			continue
 		}
-		p.machines = newMachines{before: before.machineSpec(p.key), after: append(intermediate[p.key], after.machineSpec(p.key))}
+		p.newMachines = newMachines{before: before.machineSpec(p.key), after: append(intermediate[p.key], after.machineSpec(p.key))}
 	}
 }
 
@@ -180,15 +182,16 @@ func (t *topology) intermediateMachines() map[poolKey][]*MachineSpec {
 
 	out := map[poolKey][]*MachineSpec{}
 	for _, step := range t.Steps(t.new) {
+		// Skip the pools that reach their final version in this step: the caller adds that version.
 		keys := slices.DeleteFunc(upgradedPools(step), func(key poolKey) bool { return t.after.version(key) == engine.WithV(step.To) })
 		if len(keys) == 0 {
 			continue
 		}
 
 		atStep := t.after
-		atStep.versions = maps.Clone(atStep.versions)
+		atStep.versionOverrides = maps.Clone(atStep.versionOverrides)
 		for _, key := range keys {
-			atStep.versions[key.String()] = engine.WithV(step.To)
+			atStep.versionOverrides[key.String()] = engine.WithV(step.To)
 		}
 
 		atStep.generate()
@@ -254,6 +257,7 @@ func (m *assessment) addPoolsWithoutVerdict() {
 		}
 	}
 
+	// A controller that drops Kubernetes versions also affects the topologies that the input lacks.
 	if !affectsAllPools {
 		return
 	}
@@ -281,7 +285,7 @@ func (m *assessment) isCreated(p *pool) bool {
 	case p.topology == nil: // a standalone pool that the base lacks, so the base must be complete
 		return m.Whole || m.baseHasAllOfKind(p.new, p.Cluster)
 	case p.topology.old == nil: // new, unless an existing Cluster only gains a topology
-		return p.topology.existing == nil
+		return p.topology.oldCluster == nil
 	}
 
 	_, existed := workerEntries(p.topology.old)[p.key]
@@ -316,7 +320,7 @@ func (m *assessment) controllerRelease(name string) (before, after install.Provi
 // supports some Kubernetes versions.
 func (m *assessment) dropsKubernetesVersions() bool {
 	for _, row := range provider.Incompatibilities() {
-		if row.Controller == "" || row.Stops != provider.EveryMachine {
+		if row.Controller == "" || row.FailingStage != provider.EveryMachine {
 			continue
 		}
 		before, after := m.controllerRelease(row.Controller)

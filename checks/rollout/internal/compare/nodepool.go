@@ -37,8 +37,8 @@ type nodePool struct {
 	} `json:"spec"`
 }
 
-// admitNodePools records the API server's rejections in Input.Rejected as refusals. It then checks the
-// field types of the other NodePools, in case the caller did not validate them.
+// admitNodePools records as refusals what the caller's schema validation or dry run rejected, of any
+// kind. It then checks the field types of the other NodePools, in case the caller did not validate them.
 func (m *assessment) admitNodePools() {
 	rejected := map[*model.Object]bool{}
 	for _, f := range m.Rejected {

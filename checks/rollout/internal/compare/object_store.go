@@ -62,11 +62,12 @@ func (store *objectStore) resolve(o *model.Object, path ...string) *model.Object
 
 // data returns the decoded object, or nil if o is nil or cannot be decoded.
 func (store *objectStore) data(o *model.Object) engine.Object {
-	data, _ := store.content(o)
+	data, _ := store.dataOrError(o)
 	return data
 }
 
-func (store *objectStore) content(o *model.Object) (engine.Object, error) {
+// dataOrError is like data, but also returns why o cannot be decoded.
+func (store *objectStore) dataOrError(o *model.Object) (engine.Object, error) {
 	if o == nil {
 		return nil, nil
 	}
@@ -91,29 +92,24 @@ func Class(cluster *model.Object, s *model.Snapshot) (class *model.Object, ok bo
 	return s.Get(ClassKind, name.namespace, name.name)
 }
 
-// blueprint is a ClusterClass with its templates, and what is derived from them once for all its
-// Clusters.
+// blueprint is a ClusterClass with its templates, and what is derived from them once for all its Clusters.
 type blueprint struct {
 	*engine.Blueprint
 	class             *model.Object
 	classAndTemplates []*model.Object
-	builtinUsage      builtinUsage
-	namingInputs      []any
-	// literals caches classLiterals.
-	literals func() string
+	builtinUsage      builtinUsage  // how the patches use builtin variables
+	namingInputs      []any         // the patches and naming templates that write names
+	literals          func() string // the constants that patches can write, computed once
 	// variesByCluster is true if the name or network of a Cluster may affect what is generated.
 	variesByCluster    bool
 	hasInlineTemplates bool
-	// unknownFields caches findUnknownFields.
-	unknownFields func() map[*model.Object]unknownValues
-	// candidates caches classCandidates.
-	candidates     []candidateEdit
-	candidatesOnce sync.Once
-	// maskedFields caches mustMask, by field.
-	maskedFields sync.Map
-	// comparisons caches compare, by the other blueprint.
-	comparisons sync.Map
-	err         error
+	unknownFields      func() map[*model.Object]unknownFieldValues // fields that Cluster API lacks, computed once
+	// candidateEditsCache holds the edits of the class that may cause a rollout.
+	candidateEditsCache []candidateEdit
+	candidateEditsOnce  sync.Once
+	maskedFields        sync.Map // by field path: whether a patch may write a secret there
+	comparisons         sync.Map // by other *blueprint: the classComparison with it
+	err                 error
 }
 
 // blueprint returns a ClusterClass with its templates, or nil if this side lacks the class.
@@ -143,7 +139,7 @@ func (store *objectStore) loadBlueprint(name className) *blueprint {
 	b.hasInlineTemplates = hasInlineTemplates(class)
 	b.unknownFields = sync.OnceValue(b.findUnknownFields)
 	b.literals = sync.OnceValue(b.classLiterals)
-	content, decodeErr := store.content(class)
+	content, decodeErr := store.dataOrError(class)
 	b.err = decodeErr
 	if decodeErr != nil {
 		return b
@@ -154,7 +150,7 @@ func (store *objectStore) loadBlueprint(name className) *blueprint {
 		if o != nil {
 			b.classAndTemplates = append(b.classAndTemplates, o)
 		}
-		data, err := store.content(o)
+		data, err := store.dataOrError(o)
 		decodeErr = cmp.Or(decodeErr, err)
 		return data
 	})

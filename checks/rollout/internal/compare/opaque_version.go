@@ -41,13 +41,12 @@ func fillSharedVersions(o, other *model.Object) *model.Object {
 	}
 
 	out := *o
-	out.Value = o.Trim(nil, filled, nil)
+	out.Value = o.Trim(nil, filled, nil) // a copy with these replacements, and nothing removed
 	out.Placeholders = unresolved
 	return &out
 }
 
-// isSharedVersion reports whether an unresolved variable is a version, in the same field on the other
-// side too.
+// isSharedVersion reports whether an unresolved variable is a version, in the same field on the other side too.
 func isSharedVersion(p model.Placeholder, other *model.Object) bool {
 	if p.Use != model.Unsubstituted || !strings.HasSuffix(p.Field, ".version") {
 		return false

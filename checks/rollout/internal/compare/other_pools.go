@@ -56,7 +56,7 @@ func (m *assessment) isRemainingStandalonePool(o *model.Object) bool {
 		return false
 	}
 
-	cluster := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusters.Of(o)}
+	cluster := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusterIndex.Of(o)}
 	return !slices.ContainsFunc(m.Removed, func(removed *model.Object) bool { return removed.Reference() == cluster })
 }
 
@@ -73,8 +73,7 @@ func (store *objectStore) kinds() []model.GroupKind {
 	return out
 }
 
-// list returns the objects of a kind, each from the first layer that has it. An empty namespace means
-// all.
+// list returns the objects of a kind, each from the first layer that has it. An empty namespace means all.
 func (store *objectStore) list(gk model.GroupKind, namespace string) []*model.Object {
 	var out []*model.Object
 	seen := map[model.Reference]bool{}

@@ -27,9 +27,9 @@ type pool struct {
 	fixedImageField string
 	// renamedTemplates counts the causes that only give a template another name.
 	renamedTemplates int
-	// orderRemedy is set if only the order of kubeadm's arguments replaces the machines.
+	// orderRemedy says how to avoid a rollout that only the order of kubeadm's arguments causes.
 	orderRemedy OrderRemedy
-	machines    newMachines
+	newMachines newMachines
 
 	// The following fields are set only for a pool that a topology generates.
 	topology *topology
@@ -49,7 +49,7 @@ func (p *pool) isControlPlaneEntry() bool {
 
 func (m *assessment) newStandalonePool(o *model.Object) *pool {
 	p := &pool{new: o, Rollout: Rollout{
-		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: m.clusters.Of(o), Because: []Cause{},
+		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: m.clusterIndex.Of(o), Because: []Cause{},
 	}}
 	if old, ok := m.Base.Get(o.GroupKind(), o.Namespace, o.Name); ok && len(old.Duplicates) == 0 {
 		p.old = old
@@ -59,6 +59,8 @@ func (m *assessment) newStandalonePool(o *model.Object) *pool {
 	return p
 }
 
+// evaluateStandalone returns a pool that no topology generates, with its verdict. During the
+// comparison, a placeholder stands for a version that is an unresolved variable.
 func (m *assessment) evaluateStandalone(o *model.Object) *pool {
 	p := m.newStandalonePool(o)
 	if note, ambiguous := m.ambiguityNote(o); ambiguous {
@@ -82,6 +84,7 @@ func (m *assessment) decideStandalone(p *pool) {
 		p.markUnknown(note)
 		return
 	}
+	// The compiled-in code cannot read a retired API version, so only scaling is known not to roll.
 	if targetsOlderClusterAPI(p.old, o) {
 		p.Rolls = No
 		keepsTemplate := p.old != nil && onlyReplicasDiffer(p.old, o)
@@ -121,6 +124,7 @@ func (m *assessment) decideStandalone(p *pool) {
 		p.markUnknown(remediationNote(p.title(), reason))
 	}
 
+	// Ending a pause or OnDelete lets earlier edits roll out, which only the existing machines can show.
 	resumeReason := m.standaloneResumeReason(p)
 	resumes := p.Rolls == No && resumeReason != ""
 	machinesUnseen := hasMachines(o) && len(change.observed.MachineSets)+len(change.observed.Machines) == 0
@@ -134,7 +138,8 @@ func (m *assessment) decideStandalone(p *pool) {
 	}
 }
 
-// standaloneResumeReason says how the change ends a pause or OnDelete for a pool, or returns "".
+// standaloneResumeReason says how the change lets a held rollout continue, by unpausing the pool or its
+// Cluster or by leaving the OnDelete strategy. It returns "" if the change does none of that.
 func (m *assessment) standaloneResumeReason(p *pool) string {
 	if endsPause(poolspec.OwnPause(p.old), poolspec.OwnPause(p.new)) {
 		return unpausedReason(p.new)
@@ -226,7 +231,7 @@ func (m *assessment) isGenerated(o *model.Object) bool {
 
 	_, owned := old.Label(wellknown.TopologyOwnedLabel)
 	for _, s := range []*model.Snapshot{m.New, m.Base} {
-		if c, ok := s.Get(ClusterKind, o.Namespace, m.clusters.Of(o)); ok {
+		if c, ok := s.Get(ClusterKind, o.Namespace, m.clusterIndex.Of(o)); ok {
 			// Users may add their own worker pools to any Cluster, but not a control plane.
 			ofTopology := owned || m.isControlPlaneKind(o.GroupKind())
 			return ofTopology && c.Get("spec", "topology").Exists()
@@ -241,13 +246,13 @@ func (m *assessment) baseHasAllOfKind(o *model.Object, cluster string) bool {
 	if m.Base.Complete(o.GroupKind(), o.Namespace) {
 		return true
 	}
-	return slices.ContainsFunc(m.Base.List(o.GroupKind(), o.Namespace), func(other *model.Object) bool { return m.clusters.Of(other) == cluster })
+	return slices.ContainsFunc(m.Base.List(o.GroupKind(), o.Namespace), func(other *model.Object) bool { return m.clusterIndex.Of(other) == cluster })
 }
 
 // observedMachines returns the pool's existing MachineSets, or its Machines with the objects that they
 // refer to.
 func (m *assessment) observedMachines(o *model.Object) engine.Observed {
-	owned := m.children[o.Reference()]
+	owned := m.childrenByOwner[o.Reference()]
 	if o.GroupKind() == MachineDeploymentKind {
 		return engine.Observed{MachineSets: readableData(owned)}
 	}
@@ -272,7 +277,7 @@ func childrenByOwner(s *model.Snapshot) map[model.Reference][]*model.Object {
 	return out
 }
 
-// hasMachines is false for hosted and managed control planes.
+// hasMachines reports whether a pool has Machines. Hosted and managed control planes have none.
 func hasMachines(o *model.Object) bool {
 	return o.Group() == wellknown.ClusterAPIGroup || provider.ControlPlane(o.Group(), o.Kind).HasMachines()
 }
@@ -301,7 +306,7 @@ func DesiredMachines(o, old *model.Object) *int {
 	switch {
 	case hasReplicas:
 		return &replicas
-	case autoscaled, slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.FieldDropped }):
+	case autoscaled, slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.FieldDropped }): // the field may have been an unresolved variable
 		return nil
 	}
 

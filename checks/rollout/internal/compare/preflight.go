@@ -10,17 +10,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-const (
-	preflightGate = "MachineSetPreflightChecks"
-)
+const preflightGate = "MachineSetPreflightChecks"
 
-// isStuck reports whether a pool rolls, but the preflight checks of its MachineSet block every new
-// Machine.
+// isStuck reports whether a pool rolls, but the preflight checks of its MachineSet block every new Machine.
 func (m *assessment) isStuck(p *pool) bool { return p.Replaces() && m.failingPreflight(p) != "" }
 
 // failingPreflight names the check that blocks every new Machine of a standalone MachineDeployment, or
-// returns "". A topology upgrades its pools in a valid order, and other rules check their pinned
-// versions.
+// returns "". A topology upgrades its pools in a valid order, and other rules check their pinned versions.
 func (m *assessment) failingPreflight(p *pool) string {
 	if on, isSet := m.Gates[preflightGate]; isSet && !on {
 		return ""
@@ -43,7 +39,7 @@ func (m *assessment) failingPreflight(p *pool) string {
 	}{
 		{"KubernetesVersionSkew", ExceedsSkewPolicy(pool, controlPlane)},
 		{"KubeadmVersionSkew", byKubeadm && pool.Minor() != controlPlane.Minor()},
-		{"ControlPlaneVersionSkew", hasTopology(m.newStore.find(ClusterKind, p.Namespace, p.Cluster))},
+		{"ControlPlaneVersionSkew", hasTopology(m.newStore.find(ClusterKind, p.Namespace, p.Cluster))}, // any other version fails
 	} {
 		isSkipped := slices.Contains(skipped, check.name) || slices.Contains(skipped, "All")
 		if check.fails && !isSkipped {

@@ -24,8 +24,8 @@ type trackedObject struct {
 	content engine.Object
 }
 
-// trackObject returns an object's old and new content, and records it in c as a possible cause. An object
-// that only one side has, or whose change is refused, counts as unchanged.
+// trackObject returns an object's old and new content, and records it in c as a possible cause. An
+// object that only the old or only the new state has, or whose change admission refuses, counts as unchanged.
 func (m *assessment) trackObject(c *providerChange, old, changed *model.Object) (before, after engine.Object) {
 	onBothSides := old != nil && changed != nil
 	mayChange := onBothSides && old != changed
@@ -41,6 +41,8 @@ func (m *assessment) trackObject(c *providerChange, old, changed *model.Object) 
 	return m.oldStore.data(old), after
 }
 
+// compareControlPlane fills in the verdict of a control plane other than kubeadm's. If the change only
+// ends a pause or OnDelete (resumeReason), the existing Machines decide whether it rolls.
 func (m *assessment) compareControlPlane(p *pool) {
 	c := &providerChange{Kind: provider.ControlPlane(p.Group, p.Kind)}
 	c.old.Object, c.new.Object = m.trackObject(c, p.old, p.new)
@@ -52,10 +54,9 @@ func (m *assessment) compareControlPlane(p *pool) {
 	}
 }
 
-// checkOutdatedMachines makes a control plane roll if the change unpauses it and it has outdated
-// Machines.
+// checkOutdatedMachines makes a control plane roll if the change unpauses it and it has outdated Machines.
 func (m *assessment) checkOutdatedMachines(p *pool, c *providerChange, resumeReason string) {
-	machines := m.children[p.new.Reference()]
+	machines := m.childrenByOwner[p.new.Reference()]
 	allKnown := len(machines) > 0
 	outdated := 0
 	how := InPlace
@@ -113,8 +114,8 @@ func (m *assessment) applyProviderVerdict(p *pool, c *providerChange) {
 	}
 }
 
-// providerCauses reverts each edit in turn, and returns those whose revert removes a change from the
-// verdict. If there is none, it returns all edits.
+// providerCauses returns the edits that cause the verdict. It undoes each edit in turn, and keeps those
+// without which the verdict loses one of its changes. If there is none, it returns all edits.
 func (m *assessment) providerCauses(p *pool, c *providerChange, verdict provider.Verdict) []Cause {
 	var decisive, all []Cause
 	for _, in := range c.tracked {

@@ -23,8 +23,12 @@ func providerOf(machinePool *model.Object) *provider.Kind {
 	return provider.MachinePool(gk.Group, gk.Kind)
 }
 
-// compareMachinePool evaluates a standalone MachinePool together with its infrastructure, its bootstrap
-// configuration and the cluster settings that it inherits.
+// genericMachinePool returns the rules of Cluster API's contract, which hold for any provider.
+func genericMachinePool() *provider.Kind { return provider.MachinePool("", "") }
+
+// compareMachinePool fills in whether a MachinePool without a topology replaces its machines. It
+// gathers the old and new content (trackObject) of the pool, its infrastructure, its bootstrap
+// configuration and the cluster settings that it inherits. The provider's rules (c.Kind) then compare them.
 func (m *assessment) compareMachinePool(p *pool) {
 	c := &providerChange{Kind: providerOf(p.new)}
 	oldInfra := m.oldStore.resolve(p.new, InfrastructurePath...)
@@ -33,7 +37,7 @@ func (m *assessment) compareMachinePool(p *pool) {
 	oldRef := p.old.Get(InfrastructurePath...)
 	newRef := p.new.Get(InfrastructurePath...)
 	if model.RefKind(oldRef) != model.RefKind(newRef) || oldRef.Get("name").Text() != newRef.Get("name").Text() {
-		c.Kind = provider.MachinePool("", "") // a new instance group: the generic contract decides
+		c.Kind = genericMachinePool() // the pool gets a new instance group, whatever the provider
 		m.applyProviderVerdict(p, c)
 		return
 	}
@@ -41,8 +45,8 @@ func (m *assessment) compareMachinePool(p *pool) {
 	c.old.Cluster, c.new.Cluster = m.trackObject(c, m.clusterSettings(m.oldStore, p.new), m.clusterSettings(m.newStore, p.new))
 	c.old.BootstrapConfig, c.new.BootstrapConfig = m.trackObject(c, m.oldStore.resolve(p.new, bootstrapPath...), m.newStore.resolve(p.new, bootstrapPath...))
 	c.old.Object, c.new.Object = m.trackObject(c, oldInfra, infra)
-	if infra == nil && c.Image != "" { // Image is the path of the image in the infrastructure object
-		c.Kind = provider.MachinePool("", "") // the provider's rules would treat the missing object as empty
+	if infra == nil && c.ImageField != "" { // the provider reads an image from that object
+		c.Kind = genericMachinePool() // the provider's rules would treat the missing object as empty
 	}
 	m.applyProviderVerdict(p, c)
 	if versionsDiffer(c.old.MachinePool, c.new.MachinePool) {
@@ -52,7 +56,7 @@ func (m *assessment) compareMachinePool(p *pool) {
 	// Correct the verdict if the infrastructure object is ambiguous, missing, refused or unresolved.
 	name := newRef.Get("kind").Text() + " " + newRef.Get("name").Text()
 	inputInfra, _ := m.New.Get(model.RefKind(newRef), p.Namespace, newRef.Get("name").Text())
-	lacksImage := infra == nil && providerOf(p.new).Image != ""
+	lacksImage := infra == nil && providerOf(p.new).ImageField != ""
 	switch note, ambiguous := m.ambiguityNote(inputInfra); {
 	case ambiguous:
 		p.markUnknown(note)
@@ -73,7 +77,7 @@ func (m *assessment) compareMachinePool(p *pool) {
 // clusterSettings returns the object that a pool inherits settings from: the managed control plane, or
 // else the Cluster's infrastructure.
 func (m *assessment) clusterSettings(side *objectStore, pool *model.Object) *model.Object {
-	cluster := m.newStore.find(ClusterKind, pool.Namespace, m.clusters.Of(pool))
+	cluster := m.newStore.find(ClusterKind, pool.Namespace, m.clusterIndex.Of(pool))
 	if cluster == nil {
 		return nil
 	}

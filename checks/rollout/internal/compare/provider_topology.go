@@ -21,9 +21,9 @@ type generatedComparison struct {
 }
 
 // compareGenerated compares the objects that a ClusterClass topology generates for a pool before and
-// after the change. It uses Cluster API's own logic if it can, or else the data that describes the
-// provider.
+// after the change. It uses Cluster API's own logic if it can, or else the data that describes the provider.
 func (p *pool) compareGenerated(before, after engine.Made) (generatedComparison, error) {
+	// old and changed are the pool's objects with template names that differ only if the templates do.
 	old, changed, editedInPlace := engine.AlignedView(before, after)
 	if judge, builtin := rolloutLogicOf(p.Kind); builtin {
 		if engine.Equal(old, changed) {
@@ -47,8 +47,7 @@ func (p *pool) compareGenerated(before, after engine.Made) (generatedComparison,
 	return out, nil
 }
 
-// providerDescription returns the data that describes the provider of a generated control plane or
-// MachinePool.
+// providerDescription returns the data that describes the provider of a generated control plane or MachinePool.
 func (p *pool) providerDescription(generated engine.Made) *provider.Kind {
 	if p.isControlPlaneEntry() {
 		return provider.ControlPlane(provider.GroupKind(generated.Object))
@@ -56,8 +55,8 @@ func (p *pool) providerDescription(generated engine.Made) *provider.Kind {
 	return provider.MachinePool(provider.GroupKind(infrastructureOf(generated)))
 }
 
-// providerState arranges generated objects for a provider's description. owner is used in place of
-// generated.Object.
+// providerState returns the generated objects in the form that a provider's description compares. owner
+// is the control plane or MachinePool itself, and is used in place of generated.Object.
 func (p *pool) providerState(generated engine.Made, owner engine.Object) provider.State {
 	if p.isControlPlaneEntry() {
 		return provider.State{Object: owner}
@@ -94,8 +93,8 @@ func generatedRefusals(old, changed engine.Object) []engine.Refusal {
 	})
 }
 
-// isFullyGenerated reports whether all templates and patches were applied. It is true for a side
-// without a Cluster.
+// isFullyGenerated reports whether the old or new side of a topology was generated with all templates
+// and patches of its class (the blueprint). It is true for a side without a Cluster.
 func (side *topologySide) isFullyGenerated() bool {
 	if side.cluster == nil {
 		return true

@@ -9,7 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// References lists the objects that the verdicts need and the base (the old state) lacks:
+// References lists the objects to fetch from a cluster before a change can be compared. These are the
+// ones that the comparison needs, and that base (the old state, as fetched so far) lacks:
 //
 //   - the old versions of the desired objects, and what they newly refer to;
 //   - the templates of the affected ClusterClasses;
@@ -17,7 +18,7 @@ import (
 //   - the bootstrap configurations and infrastructure of control plane Machines.
 func References(desired, base *model.Snapshot) []model.Reference {
 	refs := referenceCollector{base: base, seen: map[model.Reference]bool{}}
-	requiredObjects := kinds.NewRequired(kinds.ObjectsWithParts(desired, base))
+	requiredObjects := kinds.NewRequired(kinds.ObjectsWithParts(desired, base)) // what pools and Clusters refer to, in any API group
 	for _, o := range desired.All() {
 		if IsRelevantKind(o.GroupKind()) || requiredObjects.RoleOf(o.Reference()) != kinds.Unrelated {
 			refs.add(o.Reference())
@@ -64,8 +65,7 @@ func affectsMachinePools(gk model.GroupKind) bool {
 	return isBootstrapConfig || isClusterInfrastructure(gk)
 }
 
-// isClusterInfrastructure reports whether a kind is an infrastructure cluster or a managed control
-// plane.
+// isClusterInfrastructure reports whether a kind is an infrastructure cluster or a managed control plane.
 func isClusterInfrastructure(gk model.GroupKind) bool {
 	isInfraCluster := strings.HasPrefix(gk.Group, "infrastructure.") && strings.HasSuffix(gk.Kind, "Cluster")
 	return isInfraCluster || provider.IsManaged(gk.Kind)
@@ -113,7 +113,7 @@ func (f *referenceCollector) add(ref model.Reference) {
 		return
 	}
 	if f.base.Complete(ref.GroupKind, ref.Namespace) {
-		return
+		return // the base has all objects of the kind, so this one does not exist
 	}
 
 	f.seen[ref] = true

@@ -19,8 +19,7 @@ const (
 
 var healthCheckKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineHealthCheck"}
 
-// healthyStatus is the normal status of the conditions of the kubelet, node-problem-detector and a
-// Machine.
+// healthyStatus is the normal status of the conditions of the kubelet, node-problem-detector and a Machine.
 var healthyStatus = map[string]string{
 	"Ready": "True", "MemoryPressure": "False", "DiskPressure": "False", "PIDPressure": "False", "NetworkUnavailable": "False",
 
@@ -50,7 +49,7 @@ func conditionReason(c engine.Condition) string {
 	return "the condition " + c.Type + "=" + c.Status + " is that of a healthy machine"
 }
 
-// newTriggers returns the triggers that the change adds to an object.
+// newTriggers returns the triggers that o has, and that its old version in the base lacks.
 func (m *assessment) newTriggers(o *model.Object) []RemediationTrigger {
 	found := triggersOf(o)
 	if len(found) == 0 {
@@ -62,8 +61,7 @@ func (m *assessment) newTriggers(o *model.Object) []RemediationTrigger {
 		return found
 	}
 
-	// Paths differ between API versions, so each old trigger cancels one new trigger with the same
-	// reason.
+	// Paths differ between API versions, so each old trigger cancels one new trigger with the same reason.
 	for _, known := range triggersOf(old) {
 		if i := slices.IndexFunc(found, func(t RemediationTrigger) bool { return t.Why == known.Why }); i >= 0 {
 			found = slices.Delete(found, i, i+1)
@@ -135,7 +133,8 @@ func (m *assessment) remediationReason(p *pool) string {
 	return ""
 }
 
-// maySelect is false if a health check names another pool, or a label that the pool sets differently.
+// maySelect reports whether a MachineHealthCheck may select the Machines of p. It does not if its
+// selector names the control plane or another pool, or a label that the pool sets differently.
 func maySelect(check *model.Object, p *pool) bool {
 	for key, wanted := range check.Get("spec", "selector", "matchLabels").Fields() {
 		poolLabel := p.new.Get("spec", "template", "metadata", "labels", key)

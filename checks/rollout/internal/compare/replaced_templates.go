@@ -57,7 +57,7 @@ func (m *assessment) addTemplateCauses(p *pool) {
 
 		for _, e := range s.edits {
 			cause := s.cause(e)
-			cause.Inside = true
+			cause.Inside = true // the field is in the template, not in the pool
 			cause.Via = []string{s.new.Kind + " " + s.new.Name}
 			p.Because = append(p.Because, cause)
 		}

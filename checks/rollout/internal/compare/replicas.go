@@ -11,8 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// applyDroppedReplicas records a deletion of machines if the change removes the replicas field and the
-// default is lower. Unlike a lower number, that scale-down is probably unintended.
+// applyDroppedReplicas changes the pool's verdict to "machines are deleted" if the change removes the
+// replicas field and the default is lower. Unlike a lower number, that scale-down is probably
+// unintended. If the old size is hidden, as in an encrypted manifest, the verdict becomes unknown.
 func (p *pool) applyDroppedReplicas() {
 	if p.dropsHiddenSize() {
 		p.Machines = nil
@@ -52,8 +53,8 @@ func (p *pool) sizeIsPlaceholder() bool {
 	return slices.ContainsFunc(p.new.Placeholders, func(v model.Placeholder) bool { return v.Use == model.FieldDropped })
 }
 
-// droppedReplicas returns the old size of a pool whose replicas field the change removes, and the value
-// that held the field. That value is absent if nothing is removed.
+// droppedReplicas returns the old size of a pool whose replicas field the change removes, and the YAML
+// map that held the field, for a finding's position. The map is absent if nothing is removed.
 func (p *pool) droppedReplicas() (int, model.Value) {
 	supportedKinds := []string{MachineDeploymentKind.Kind, MachinePoolKind.Kind, KubeadmControlPlaneKind.Kind}
 	updated := p.old != nil && p.Rolls != Refused
@@ -67,7 +68,7 @@ func (p *pool) droppedReplicas() (int, model.Value) {
 	switch t := p.topology; {
 	case t == nil && !ownership.Removes(p.old, p.new, "spec", "replicas"):
 		return 0, model.Value{} // the live object's replicas may never have been in the manifest
-	case t != nil:
+	case t != nil: // p.old and p.new are Clusters, so the field is in the pool's entry of spec.topology
 		oldSpec = p.old.Get("spec", "topology", "controlPlane")
 		newSpec = p.new.Get("spec", "topology", "controlPlane")
 		if p.isWorkerEntry() {
@@ -95,8 +96,8 @@ func (p *pool) droppedReplicas() (int, model.Value) {
 	return oldSize, newSpec
 }
 
-// defaultReplicas returns the size that admission defaults a pool of oldSize to, and its origin in
-// words.
+// defaultReplicas returns the size that admission gives a pool of oldSize without replicas: 1, or
+// oldSize within the autoscaler's limits. The text names that default in a message about a scale-down.
 func (p *pool) defaultReplicas(oldSize int) (int, string) {
 	minSize, minErr := strconv.Atoi(p.annotation(wellknown.AutoscalerMinSizeAnnotation))
 	maxSize, maxErr := strconv.Atoi(p.annotation(wellknown.AutoscalerMaxSizeAnnotation))

@@ -20,8 +20,8 @@ func ExceedsSkewPolicy(pool, controlPlaneVersion version.Version) bool {
 	return skew < 0 || skew > version.PolicySkew(pool)
 }
 
-// skewVersions returns the versions of a standalone pool and of its control plane after the change.
-// Unknown versions are zero.
+// skewVersions returns the Kubernetes versions that a pool outside any topology and its control plane
+// have after the change. Unknown versions are zero.
 func (m *assessment) skewVersions(p *pool) (pool, controlPlaneVersion version.Version) {
 	if c := m.newStore.find(ClusterKind, p.Namespace, p.Cluster); hasTopology(c) {
 		controlPlaneVersion = ParseVersion(c.Get("spec", "topology", "version"))
@@ -61,7 +61,7 @@ func (m *assessment) desiredControlPlane(p *pool) *model.Object {
 
 	for _, s := range m.newStore.layers {
 		for _, o := range s.List(KubeadmControlPlaneKind, p.Namespace) {
-			if m.clusters.Of(o) == p.Cluster {
+			if m.clusterIndex.Of(o) == p.Cluster {
 				return o
 			}
 		}
@@ -73,8 +73,7 @@ func (m *assessment) isObjectRefused(o *model.Object) bool {
 	return slices.ContainsFunc(m.refusals, func(r Refusal) bool { return r.Object.Reference() == o.Reference() })
 }
 
-// autoUpgradedVersion returns the version that an AKS upgrade channel has upgraded a control plane to,
-// or zero.
+// autoUpgradedVersion returns the version that an AKS upgrade channel has upgraded a control plane to, or zero.
 func (m *assessment) autoUpgradedVersion(controlPlane *model.Object) version.Version {
 	stored := m.oldStore.find(controlPlane.GroupKind(), controlPlane.Namespace, controlPlane.Name)
 	if stored == nil {

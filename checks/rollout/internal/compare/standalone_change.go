@@ -91,7 +91,7 @@ func objectData(o *model.Object) (engine.Object, error) {
 	if !ok {
 		return nil, fmt.Errorf("%s %s is not a mapping", o.Kind, o.Name)
 	}
-	return out, fillHiddenSizes(o, out)
+	return out, fillHiddenSizes(o, out) // an encrypted size would fail to decode
 }
 
 // reasonsAndCauses returns why machines are replaced, and the causes: the edits whose revert changes

@@ -54,9 +54,10 @@ func (c Cause) Describe() string {
 	return c.String()
 }
 
-// Edits returns the causes of a rollout as the user sees them. If a template's name ends in a hash of
-// its content, the differences inside the template are listed; otherwise the edit of the name is. A
-// Kubernetes version comes first, unless the pool is deleted.
+// Edits returns the causes of a rollout (r.Because) as the user made them. Because has both the new
+// name of a template and the differences inside it. If the name ends in a content hash, the user edited
+// the content, so only that is listed; otherwise only the name is. A Kubernetes version comes first,
+// unless the pool is deleted.
 func (r Rollout) Edits() []Cause {
 	var edits []Cause
 	underHashedName := false
@@ -84,8 +85,7 @@ func (r Rollout) Edits() []Cause {
 	return edits
 }
 
-// hashSuffix matches a name that ends in a content hash, as Helm charts, kustomize and scripts write
-// them.
+// hashSuffix matches a name that ends in a content hash, as Helm charts, kustomize and scripts write them.
 var hashSuffix = regexp.MustCompile(`^(.*[-.])([0-9a-f]{5,}|[2456789bcdfghkmt]{10})$`)
 
 // isHashedName reports whether a cause changes only the hash suffix of a name.

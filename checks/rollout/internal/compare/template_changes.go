@@ -73,9 +73,9 @@ func maskedText(text string) string {
 
 var identifiers = regexp.MustCompile(`\w+`)
 
-// mustMask reports whether a patch may write a value to the field that must not be shown. That is a
-// variable with a secret's name, or the name of a pool or Cluster: equal pools share this result, and
-// would show each other's names.
+// mustMask reports whether a patch may write a value to the field that must not be shown: a variable
+// whose name suggests a secret, or the name of a pool or Cluster. Pools that differ only in their names
+// share one list of changes, so a name in it might belong to another pool.
 func (side *topologySide) mustMask(field string) bool {
 	if side.blueprint == nil {
 		return false

@@ -24,8 +24,8 @@ type topology struct {
 	// new is the Cluster in the input, or the existing Cluster if only its class changes. old is nil if
 	// there was no topology.
 	new, old *model.Object
-	// existing is the old Cluster, with or without a topology.
-	existing *model.Object
+	// oldCluster is the Cluster in the base even if it has no topology. It is nil for a new Cluster.
+	oldCluster *model.Object
 	// representative, if set, is an equal Cluster whose verdicts this one copies.
 	representative *topology
 	before, after  topologySide
@@ -43,7 +43,7 @@ type topology struct {
 	revertedEdits     []revertedEdit
 	revertedEditsDone bool
 	// unknownFields caches the unknown fields of the Cluster on both sides.
-	unknownFields map[*model.Object]unknownValues
+	unknownFields map[*model.Object]unknownFieldValues
 }
 
 // topologySide is the old or new side of a topology, with the objects that are generated for it.
@@ -52,31 +52,31 @@ type topologySide struct {
 	cluster *model.Object
 	// blueprint is the ClusterClass with its templates, or nil if the side lacks the class.
 	blueprint *blueprint
-	// versions holds the pools whose version differs from the topology's.
-	versions map[string]string
+	// versionOverrides holds the versions of pools that differ from the topology's, by poolKey.String.
+	versionOverrides map[string]string
 	// representatives maps a pool to the equal pool that is generated in its place.
 	representatives map[poolKey]poolKey
 	// unpatched is true if patches could not be applied because templates are missing.
 	unpatched bool
 
-	desired  *engine.Desired
-	refusals []engine.Refusal
-	err      error
+	generated *engine.Desired
+	refusals  []engine.Refusal
+	err       error
 }
 
 func hasTopology(o *model.Object) bool { return o != nil && o.Get("spec", "topology").Exists() }
 
-func (t *topology) isNewCluster() bool { return t.existing == nil }
+func (t *topology) isNewCluster() bool { return t.oldCluster == nil }
 
-// isClusterInInput is false if the old Cluster object is used on both sides.
+// isClusterInInput reports whether the input has the Cluster. If not, new is the object of the base.
 func (t *topology) isClusterInInput() bool { return t.new != t.old }
 
 func (m *assessment) newTopology(c, old *model.Object) *topology {
-	t := &topology{assessment: m, new: c, existing: old}
-	t.after = topologySide{objectStore: m.newStore, cluster: c, blueprint: m.newStore.blueprint(classOf(c)), versions: map[string]string{}}
+	t := &topology{assessment: m, new: c, oldCluster: old}
+	t.after = topologySide{objectStore: m.newStore, cluster: c, blueprint: m.newStore.blueprint(classOf(c)), versionOverrides: map[string]string{}}
 	if hasTopology(old) {
 		t.old = old
-		t.before = topologySide{objectStore: m.oldStore, cluster: old, blueprint: m.oldStore.blueprint(classOf(old)), versions: map[string]string{}}
+		t.before = topologySide{objectStore: m.oldStore, cluster: old, blueprint: m.oldStore.blueprint(classOf(old)), versionOverrides: map[string]string{}}
 	}
 	return t
 }
@@ -115,7 +115,7 @@ func (t *topology) evaluate() {
 	}
 
 	if t.isClusterInInput() {
-		t.refusals, t.applyOrder = t.admitCluster(t.new, t.existing)
+		t.refusals, t.applyOrder = t.admitCluster(t.new, t.oldCluster)
 		t.refusals = lists.Distinct(append(t.refusals, t.after.refusals...)) // both validate the variables
 	}
 
@@ -134,8 +134,8 @@ func (t *topology) evaluate() {
 	t.addRemovedPools()
 
 	// Release the memory.
-	t.before.desired = nil
-	t.after.desired = nil
+	t.before.generated = nil
+	t.after.generated = nil
 	t.revertedEdits = nil
 	t.before.representatives = nil
 	t.after.representatives = nil
@@ -155,16 +155,15 @@ func (t *topology) failsForMissingTemplates() bool {
 	return t.before.failsForMissingTemplates() || t.after.failsForMissingTemplates()
 }
 
-// generate generates both sides. The old side reuses the work for the new side where their inputs are
-// equal.
+// generate generates both sides. The old side reuses the work for the new side where their inputs are equal.
 func (t *topology) generate() {
 	defaulted := t.after.generate()
 	switch {
 	case t.old == nil: // there is no old side
 	case !shortcut.Allowed(): // tests turn the optimizations off
 		t.before.generate()
-	case t.before.sameSources(&t.after):
-		t.before.desired = t.after.desired
+	case t.before.sameGeneratorInput(&t.after):
+		t.before.generated = t.after.generated
 		t.before.refusals = t.after.refusals
 		t.before.err = t.after.err
 	case defaulted != nil && t.before.sameVariables(&t.after):
@@ -224,7 +223,7 @@ func (t *topology) markAllUnknown(note model.NotEvaluated) {
 // generate runs the topology controller's generator for this side. It returns the defaulted Cluster, or
 // nil if defaulting fails.
 func (side *topologySide) generate() *engine.Defaulted {
-	cluster, err := side.content(side.cluster)
+	cluster, err := side.dataOrError(side.cluster)
 	side.err = err
 	if cluster == nil {
 		return nil
@@ -233,7 +232,7 @@ func (side *topologySide) generate() *engine.Defaulted {
 	b := side.blueprint
 	cluster = side.withoutDuplicatePools(cluster)
 	if b == nil {
-		// The class is unknown, so generate from a placeholder.
+		// The class is unknown, so generate from a made-up class with empty templates, which Bare returns.
 		bare, class, err := engine.Bare(cluster)
 		side.err = err
 		if err != nil {
@@ -251,7 +250,7 @@ func (side *topologySide) generate() *engine.Defaulted {
 
 	defaulted, refused, err := b.Default(cluster)
 	if defaulted == nil {
-		side.desired = nil
+		side.generated = nil
 		side.refusals = refused
 		side.err = err
 		return nil
@@ -267,7 +266,7 @@ func (side *topologySide) generateFrom(b *blueprint, cluster *engine.Defaulted) 
 		class = class.Unpatched()
 	}
 	side.refusals = nil
-	side.desired, side.err = class.Generate(cluster, side.versions)
+	side.generated, side.err = class.Generate(cluster, side.versionOverrides)
 }
 
 func workerEntries(c *model.Object) map[poolKey]model.Value {
@@ -296,19 +295,19 @@ var workerKinds = []struct {
 }
 
 func (side *topologySide) generatedPool(key poolKey) (engine.Made, bool) {
-	if side.desired == nil {
+	if side.generated == nil {
 		return engine.Made{}, false
 	}
 	if key.isControlPlane() {
-		return side.desired.ControlPlane, true
+		return side.generated.ControlPlane, true
 	}
 	if representative, ok := side.representatives[key]; ok {
 		key = representative
 	}
 
-	pools := side.desired.MachinePools
+	pools := side.generated.MachinePools
 	if key.kind == MachineDeploymentKind.Kind {
-		pools = side.desired.MachineDeployments
+		pools = side.generated.MachineDeployments
 	}
 
 	generated, ok := pools[key.pool]
@@ -421,6 +420,7 @@ func (t *topology) markUnknownIfUncertain(p *pool, before, after engine.Made) {
 		p.markUnknown(remediationNote(p.title(), reason))
 	}
 
+	// The provider may refuse an in-place edit of a template, so a rollout that needs the edit is uncertain.
 	i := slices.IndexFunc(t.maybeRefusedTemplates, func(o *model.Object) bool { return t.usesClassTemplate(after, o) })
 	rollsByMaybeRefusedEdit := i >= 0 && p.Replaces()
 	if rollsByMaybeRefusedEdit && !versionsDiffer(before.Object, after.Object) {
@@ -451,9 +451,10 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) {
 		return
 	}
 
-	// lacksClassParts stays true only if the missing parts could change the verdict.
-	classNote, lacksClassParts := t.missingClassNote()
+	// First decide whether a missing class, a missing template or an external patch could change the verdict.
+	classNote, unknownForMissingParts := t.missingClassNote()
 	description := p.providerDescription(after)
+	// fixedImageField is set if a MachinePool names a fixed image, which a new version does not replace.
 	fixedImageField := description.FixedImage(infrastructureOf(before), infrastructureOf(after))
 	switch {
 	case !description.HasMachines():
@@ -461,24 +462,25 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) {
 		return
 	case p.isWorkerEntry() && description.Described(): // a MachinePool of a known provider
 		changesVersion := versionsDiffer(before.Object, after.Object)
-		if lacksClassParts {
-			needsImage := changesVersion && description.Image != ""
+		if unknownForMissingParts {
+			needsImage := changesVersion && description.ImageField != ""
 			lacksImage := needsImage && len(specOf(infrastructureOf(after))) == 0
-			lacksClassParts = !t.canRuleOutRollout(p) || lacksImage
+			unknownForMissingParts = !t.canRuleOutRollout(p) || lacksImage
 		}
-		p.ByImage = lacksClassParts || fixedImageField != ""
+		p.ByImage = unknownForMissingParts || fixedImageField != ""
 		if changesVersion {
 			p.fixedImageField = fixedImageField
 		}
-	case lacksClassParts && reasons.Replace != "": // the pool rolls, but perhaps only because of an unknown template
-		lacksClassParts = !t.rollsRegardlessOfTemplates(p, before, after)
-	case lacksClassParts: // no rollout is visible, but an unknown template may cause one
+	case unknownForMissingParts && reasons.Replace != "": // the pool rolls, but perhaps only because of an unknown template
+		unknownForMissingParts = !t.rollsRegardlessOfTemplates(p, before, after)
+	case unknownForMissingParts: // no rollout is visible, but an unknown template may cause one
 		unsureOfWorkers := p.isWorkerEntry() && reasons.Unsure != ""
-		lacksClassParts = unsureOfWorkers || !t.canRuleOutRollout(p)
+		unknownForMissingParts = unsureOfWorkers || !t.canRuleOutRollout(p)
 	}
 
+	// Then give the verdict. Replace and Unsure hold the reason for a certain and for a possible rollout.
 	switch {
-	case lacksClassParts:
+	case unknownForMissingParts:
 		p.markUnknown(classNote)
 	case reasons.manualReason != "":
 		p.markUnknown(manualRolloutNote(p.title(), reasons.manualReason))

@@ -12,30 +12,31 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// On platforms such as Tanzu and NKP, the vendor's ClusterClass is not in git, or an extension
-// does its patching. This file finds the edits of a topology that replace no machines anyway.
+// On platforms such as Tanzu and NKP, the vendor's ClusterClass is not in git, or a runtime extension
+// does its patching, so the objects of a topology cannot be generated. This file finds the edits of a
+// Cluster that replace no machines anyway. A blueprint is a class with its templates, nil if it is missing.
 
-// hiddenFromPatches are fields of a pool's entry that Cluster API updates in place, and that are
+// fieldsHiddenFromPatches are fields of a pool's entry that Cluster API updates in place, and that are
 // not among the builtin variables.
-var hiddenFromPatches = []string{
+var fieldsHiddenFromPatches = []string{
 	"healthCheck", "machineHealthCheck", "deletion", "nodeDrainTimeout", "nodeVolumeDetachTimeout", "nodeDeletionTimeout", "minReadySeconds",
 }
 
 // keepsMachinesWithoutClass reports whether a pool keeps its machines although its ClusterClass is
-// unknown. It assumes that no patch reads the pool's size or routine labels, and adds a note if it
-// relies on that.
+// unknown. It assumes that no patch reads the pool's size, or the metadata that onlyRoutineMetadata
+// accepts. If the result relies on that, it adds a note to the pool.
 func (t *topology) keepsMachinesWithoutClass(p *pool) bool {
 	// This applies only if the class is missing before and after the change.
 	if t.before.blueprint != nil || t.after.blueprint != nil {
 		return false
 	}
-	if !t.onlyRoutineMetadata() || !maps.Equal(t.before.versions, t.after.versions) {
+	if !t.onlyRoutineMetadata() || !maps.Equal(t.before.versionOverrides, t.after.versionOverrides) {
 		return false
 	}
 
 	var assumed []string
 	if !t.sameInputsWithout(p, dropHiddenFromPatches) {
-		if !t.sameInputsWithout(p, dropSize) {
+		if !t.sameInputsWithout(p, dropSizeAndHidden) {
 			return false
 		}
 		assumed = append(assumed, "replicas or autoscaler limits")
@@ -62,13 +63,13 @@ func (t *topology) keepsMachinesWithoutClass(p *pool) bool {
 // on that.
 func (t *topology) keepsMachinesWithExtensions(p *pool) bool {
 	switch {
-	case !t.sameClass(), t.editsMetadata(), !maps.Equal(t.before.versions, t.after.versions):
+	case !t.sameClass(), t.editsMetadata(), !maps.Equal(t.before.versionOverrides, t.after.versionOverrides):
 		return false
 	case t.sameInputsWithout(p, dropHiddenFromPatches):
 		return true
-	case !t.sameInputsWithout(p, dropSize):
+	case !t.sameInputsWithout(p, dropSizeAndHidden):
 		return false
-	case len(t.after.blueprint.Missing) > 0 && !t.sameInputs(p):
+	case len(t.after.blueprint.Missing) > 0 && !t.samePoolInputs(p):
 		return false // an inline patch may read the size, and could not be applied
 	}
 
@@ -86,6 +87,8 @@ func (b *blueprint) hasExtensions() bool { return b.isReadable() && b.External }
 // isReadable reports whether the class exists and could be decoded.
 func (b *blueprint) isReadable() bool { return b != nil && b.Blueprint != nil }
 
+// sameInputsWithout reports whether the old and the new Cluster agree in everything that p is generated
+// from, apart from the fields that drop removes from the pool's entry.
 func (t *topology) sameInputsWithout(p *pool, drop func(entry engine.Object)) bool {
 	return reflect.DeepEqual(inputsWithout(t.before.data(t.old), p.key, drop), inputsWithout(t.after.data(t.new), p.key, drop))
 }
@@ -130,11 +133,12 @@ func inputsWithout(cluster engine.Object, key poolKey, drop func(entry engine.Ob
 }
 
 func dropHiddenFromPatches(entry engine.Object) {
-	maps.DeleteFunc(entry, func(field string, _ any) bool { return slices.Contains(hiddenFromPatches, field) })
+	maps.DeleteFunc(entry, func(field string, _ any) bool { return slices.Contains(fieldsHiddenFromPatches, field) })
 }
 
-// dropSize also removes the replicas and the autoscaler's limits from an entry.
-func dropSize(entry engine.Object) {
+// dropSizeAndHidden removes replicas, the autoscaler's limits and fieldsHiddenFromPatches from an
+// entry. It flattens the other labels and annotations into one map, so that empty and absent maps are equal.
+func dropSizeAndHidden(entry engine.Object) {
 	dropHiddenFromPatches(entry)
 	delete(entry, "replicas")
 	metadata, _ := entry["metadata"].(engine.Object)

@@ -13,19 +13,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// The input may be written for an older or newer Cluster API than the one that is linked in.
-// The linked code would refuse or ignore such input, so this file makes its verdicts unknown.
+// The input may be written for an older or newer Cluster API than the one that is compiled in, whose
+// code would refuse or ignore it. This file finds such input: retired API versions, inline templates
+// and unknown fields. The verdict (whether a pool's machines are replaced) is then unknown, with a note on why.
 
-// hasRetiredAPIVersion reports whether an object has an API version that Cluster API no longer
-// converts.
+// hasRetiredAPIVersion reports whether an object has an API version that Cluster API no longer converts.
 func hasRetiredAPIVersion(o *model.Object) bool {
 	isClusterAPIKind := o.Group() == wellknown.ClusterAPIGroup || strings.HasPrefix(o.Kind, "Kubeadm")
 	alpha := o.Version() == "v1alpha3" || o.Version() == "v1alpha4"
 	return isClusterAPIKind && alpha
 }
 
-// targetsOlderClusterAPI reports whether a change uses retired API versions throughout. Going back from
-// a served version to a retired one is a mistake instead.
+// targetsOlderClusterAPI reports whether both the old and the new object use a retired API version. If
+// only the new one does, that is a mistake, which admission refuses.
 func targetsOlderClusterAPI(old, changed *model.Object) bool {
 	if !hasRetiredAPIVersion(changed) {
 		return false
@@ -61,7 +61,7 @@ func hasInlineTemplates(class *model.Object) bool {
 
 // unsupportedNote returns a note if the objects of a topology cannot be generated.
 func (t *topology) unsupportedNote() (model.NotEvaluated, bool) {
-	if targetsOlderClusterAPI(t.existing, t.new) {
+	if targetsOlderClusterAPI(t.oldCluster, t.new) {
 		return retiredVersionNote(t.new), true
 	}
 	if note, incomparable := model.WhyIncomparable(t.old, t.new); incomparable {
@@ -85,7 +85,7 @@ func (t *topology) decideWithoutGenerating(note model.NotEvaluated) {
 	// Skip admission if the class changes, because the webhook would then compare template references.
 	changesClass := t.old != nil && classOf(t.old) != classOf(t.new)
 	if t.isClusterInInput() && !changesClass {
-		t.refusals, t.applyOrder = t.admitCluster(t.new, t.existing)
+		t.refusals, t.applyOrder = t.admitCluster(t.new, t.oldCluster)
 	}
 	t.addPools()
 	for _, p := range t.pools {
@@ -106,38 +106,41 @@ func (t *topology) decideWithoutGenerating(note model.NotEvaluated) {
 // isUntouched reports whether the change neither edits a pool's inputs, nor releases earlier edits by
 // ending a pause or deferral.
 func (t *topology) isUntouched(p *pool) bool {
-	if !t.sameInputs(p) || t.editsMetadata() {
+	if !t.samePoolInputs(p) || t.editsMetadata() {
 		return false
 	}
 	return !t.deferralEnded[p.key] && t.resumeReason(p) == ""
 }
 
-// unknownValues holds the values of fields that the linked Cluster API does not have. The key is the
-// kind and the field's path.
-type unknownValues map[[2]string]any
+// unknownFieldValues holds the values of fields that the compiled-in Cluster API does not have.
+type unknownFieldValues map[unknownFieldKey]any
+
+type unknownFieldKey struct{ kind, path string }
 
 // add collects the unknown fields in an object's spec. It skips those of a health check, which reach no
 // machine.
-func (u unknownValues) add(o *model.Object, types FieldNames) unknownValues {
+func (u unknownFieldValues) add(o *model.Object, types FieldNames) unknownFieldValues {
 	for _, v := range types.Unknown(o) {
 		if o.Group() == wellknown.ClusterAPIGroup && strings.Contains(v.Path(), ".healthCheck.") {
 			continue
 		}
 		if strings.HasPrefix(v.Path(), "spec.") && v.Exists() {
-			u[[2]string{o.Kind, v.Path()}], _ = poolspec.Decode(v) // an unreadable object is reported elsewhere
+			u[unknownFieldKey{o.Kind, v.Path()}], _ = poolspec.Decode(v) // an unreadable object is reported elsewhere
 		}
 	}
 	return u
 }
 
 // changeNote returns a note for the first field that differs from old.
-func (u unknownValues) changeNote(old unknownValues) (model.NotEvaluated, bool) {
+func (u unknownFieldValues) changeNote(old unknownFieldValues) (model.NotEvaluated, bool) {
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(u)), maps.Keys(old))
-	slices.SortFunc(keys, func(a, b [2]string) int { return slices.Compare(a[:], b[:]) })
+	slices.SortFunc(keys, func(a, b unknownFieldKey) int {
+		return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.path, b.path))
+	})
 	for _, key := range keys {
 		if !reflect.DeepEqual(old[key], u[key]) {
 			return model.NotEvaluated{
-				ID: "cluster-api-version", Because: key[1] + " of the " + key[0] + " changes, and Cluster API " + ClusterAPI + " does not have that field: a newer release may replace machines for it",
+				ID: "cluster-api-version", Because: key.path + " of the " + key.kind + " changes, and Cluster API " + ClusterAPI + " does not have that field: a newer release may replace machines for it",
 				How: "correct the field name, or check the notes of the release that you run",
 			}, true
 		}
@@ -147,17 +150,17 @@ func (u unknownValues) changeNote(old unknownValues) (model.NotEvaluated, bool) 
 
 // unknownFieldNote returns a note if an unknown field of a standalone pool changes.
 func (m *assessment) unknownFieldNote(p *pool) (model.NotEvaluated, bool) {
-	return unknownValues{}.add(p.new, m.fieldNames).changeNote(unknownValues{}.add(p.old, m.fieldNames))
+	return unknownFieldValues{}.add(p.new, m.fieldNames).changeNote(unknownFieldValues{}.add(p.old, m.fieldNames))
 }
 
 // unknownFieldNote returns a note if an unknown field changes in the inputs of a generated pool.
 func (t *topology) unknownFieldNote(p *pool, before, after engine.Made) (model.NotEvaluated, bool) {
 	if t.unknownFields == nil {
 		types := FieldNames{}
-		t.unknownFields = map[*model.Object]unknownValues{}
+		t.unknownFields = map[*model.Object]unknownFieldValues{}
 		if t.isClusterInInput() && !t.isClusterUnchanged() {
-			t.unknownFields[t.old] = unknownValues{}.add(t.old, types)
-			t.unknownFields[t.new] = unknownValues{}.add(t.new, types)
+			t.unknownFields[t.old] = unknownFieldValues{}.add(t.old, types)
+			t.unknownFields[t.new] = unknownFieldValues{}.add(t.new, types)
 		}
 	}
 
@@ -171,14 +174,15 @@ func (t *topology) unknownFieldNote(p *pool, before, after engine.Made) (model.N
 	return changed.changeNote(old)
 }
 
-// unknownFieldsOfPool collects the unknown fields that can reach one pool on one side.
-func (t *topology) unknownFieldsOfPool(side *topologySide, key poolKey, generated engine.Made) unknownValues {
-	out := unknownValues{}
+// unknownFieldsOfPool collects the unknown fields that can reach one pool in the old or the new state:
+// those of its own entry, of the Cluster outside all entries, of the class, and of the pool's templates.
+func (t *topology) unknownFieldsOfPool(side *topologySide, key poolKey, generated engine.Made) unknownFieldValues {
+	out := unknownFieldValues{}
 	for field, value := range t.unknownFields[side.cluster] {
 		entryPath := cmp.Or(workerEntries(side.cluster)[key].Path(), "spec.topology.controlPlane")
-		if rest, ok := strings.CutPrefix(field[1], entryPath+"."); ok {
-			out[[2]string{"topology entry", rest}] = value
-		} else if !inSomeEntry(field[1]) {
+		if rest, ok := strings.CutPrefix(field.path, entryPath+"."); ok {
+			out[unknownFieldKey{"topology entry", rest}] = value // without the list index, which may change
+		} else if !inSomeEntry(field.path) {
 			out[field] = value
 		}
 	}
@@ -200,11 +204,11 @@ func inSomeEntry(path string) bool {
 }
 
 // findUnknownFields returns the unknown fields of the class and its templates, by object.
-func (b *blueprint) findUnknownFields() map[*model.Object]unknownValues {
-	out := map[*model.Object]unknownValues{}
+func (b *blueprint) findUnknownFields() map[*model.Object]unknownFieldValues {
+	out := map[*model.Object]unknownFieldValues{}
 	types := FieldNames{}
 	for _, o := range b.classAndTemplates {
-		if fields := (unknownValues{}).add(o, types); len(fields) > 0 {
+		if fields := (unknownFieldValues{}).add(o, types); len(fields) > 0 {
 			out[o] = fields
 		}
 	}
@@ -222,7 +226,7 @@ func kubeadmConfigOf(generated engine.Made) engine.Object {
 	return controlPlane
 }
 
-func (u unknownValues) addGenerated(content engine.Object) {
+func (u unknownFieldValues) addGenerated(content engine.Object) {
 	if o, err := withContent(&model.Object{}, content); err == nil {
 		u.add(o, FieldNames{})
 	}

@@ -29,8 +29,7 @@ const (
 	Deleted = "Deleted"
 )
 
-// Rollout is the verdict about one control plane, MachineDeployment or
-// MachinePool.
+// Rollout is the verdict about one control plane, MachineDeployment or MachinePool.
 type Rollout struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace"`
@@ -126,13 +125,11 @@ type Cause struct {
 	Path string `json:"path"`
 	// Field is Path with the entries of lists named by their key; empty if it has none.
 	Field string `json:"-"`
-	// From and To never hold content of bootstrap files: a changed one is
-	// "(changed)".
+	// From and To never hold content of bootstrap files: a changed one is "(changed)".
 	From string `json:"from,omitempty"`
 	To   string `json:"to,omitempty"`
 	model.Position
-	// Via lists the variables, patches and templates that carry the edit to the machines, the nearest
-	// last.
+	// Via lists the variables, patches and templates that carry the edit to the machines, the nearest last.
 	Via []string `json:"via,omitempty"`
 	// Inside is true for a difference inside the new template that the preceding cause refers to.
 	Inside bool `json:"-"`

@@ -32,20 +32,21 @@ func (t *topology) resolveVersions() {
 		deferredBefore := deferredPools(t.old)
 		for key, e := range workerEntries(t.old) {
 			knownVersion := cmp.Or(t.observedVersion(key), t.pinnedVersion(e))
+			// A pool that was deferred, and whose version the base does not show, may run any older version.
 			mayLag := knownVersion == "" && deferredBefore[key]
 			if mayLag && !deferredAfter[key] {
 				t.deferralEnded[key] = true
 			}
 			t.runningVersions[key] = cmp.Or(knownVersion, topologyVersion(t.old))
 			if t.runningVersions[key] != topologyVersion(t.old) {
-				t.before.versions[key.String()] = t.runningVersions[key]
+				t.before.versionOverrides[key.String()] = t.runningVersions[key]
 			}
 			if deferredAfter[key] && t.pinnedVersion(e) == "" {
 				t.deferredAndBehind[key] = t.isBehind(key, mayLag)
 			}
 		}
 	}
-	t.after.versions = t.versionOverrides(t.new)
+	t.after.versionOverrides = t.versionOverrides(t.new)
 }
 
 // isBehind says whether a deferred pool still has to be upgraded. mayLag is true if the pool was
@@ -60,8 +61,8 @@ func (t *topology) isBehind(key poolKey, mayLag bool) Answer {
 	return No
 }
 
-// versionOverrides returns the versions of the pinned and deferred pools of a new Cluster, where they
-// differ from the topology's.
+// versionOverrides returns the versions of the pinned and deferred pools of c, a Cluster after the
+// change, where they differ from the topology's. A deferred pool keeps the version that it runs.
 func (t *topology) versionOverrides(c *model.Object) map[string]string {
 	out := map[string]string{}
 	isDeferred := map[poolKey]bool(nil)
@@ -83,7 +84,7 @@ func (t *topology) versionOverrides(c *model.Object) map[string]string {
 
 // version returns the version of a pool on this side.
 func (side *topologySide) version(key poolKey) string {
-	return cmp.Or(side.versions[key.String()], topologyVersion(side.cluster))
+	return cmp.Or(side.versionOverrides[key.String()], topologyVersion(side.cluster))
 }
 
 // String returns the pool's key in the versions map of package engine.

@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Change is the result of comparing the base (the old state) with the input (the new state). Rules only
-// read it.
+// Change is the result of comparing the base (the old state) with the input (the new state), as rules
+// see it. Each pool (a control plane or worker pool) has a verdict: whether its machines are replaced.
 type Change struct {
 	// Input has both sides as they were given. Its Base is empty instead of nil.
 	Input
@@ -82,8 +82,9 @@ func (c *Change) AffectedPools() iter.Seq[Pool] {
 	}
 }
 
-// OtherPools lists the remaining pools in some namespaces, whatever the user selects. They have no
-// verdict. Each call generates their topologies again.
+// OtherPools lists the pools that the change does not affect, in the namespaces that inNamespace
+// accepts and regardless of the user's filters. They have no verdict. Each call generates their
+// topologies again.
 func (c *Change) OtherPools(inNamespace func(string) bool) iter.Seq[Pool] {
 	return c.assessment.poolViews(c.assessment.otherPools(inNamespace))
 }
@@ -137,7 +138,7 @@ func (c *Change) OtherDefinitions() map[*model.Object][]*model.Object {
 }
 
 // ClusterOf names the Cluster that an object belongs to.
-func (c *Change) ClusterOf(o *model.Object) string { return c.assessment.clusters.Of(o) }
+func (c *Change) ClusterOf(o *model.Object) string { return c.assessment.clusterIndex.Of(o) }
 
 // IsControlPlane reports whether objects of a kind are control planes.
 func (c *Change) IsControlPlane(gk model.GroupKind) bool { return c.assessment.isControlPlaneKind(gk) }
@@ -172,7 +173,7 @@ func (c *Change) NewRemediationTriggers(o *model.Object) []RemediationTrigger {
 	return c.assessment.newTriggers(o)
 }
 
-// RefusedOrderRemedy is set if admission refuses a template only for the order of its arguments.
+// RefusedOrderRemedy returns advice if admission refuses a template only because its arguments are reordered.
 func (c *Change) RefusedOrderRemedy(o *model.Object) OrderRemedy {
 	return c.assessment.refusedOrderRemedy(o)
 }

@@ -18,7 +18,7 @@ type Pool struct {
 	// Object defines the pool after the change: the pool itself, or the Cluster of a topology.
 	// Old is that object in the base, nil if the base lacks it.
 	Object, Old *model.Object
-	// Namespace and Cluster are the pool's own, also where it shares the verdict of another Cluster.
+	// Namespace and Cluster are the pool's own. Rollout may be shared with an equal Cluster, and name that.
 	Namespace, Cluster string
 
 	assessment *assessment
@@ -57,7 +57,7 @@ func (p Pool) IsCreated() bool { return p.assessment.isCreated(p.pool) }
 
 // Before describes a machine that the pool would create before the change. It is empty if the base
 // lacks the pool.
-func (p Pool) Before() *MachineSpec { return cmp.Or(p.pool.machines.before, &noMachine) }
+func (p Pool) Before() *MachineSpec { return cmp.Or(p.pool.newMachines.before, &noMachine) }
 
 // After describes a machine at the pool's final version. It is empty if Steps is empty.
 func (p Pool) After() *MachineSpec {
@@ -71,10 +71,10 @@ func (p Pool) After() *MachineSpec {
 // Steps returns a machine spec for each version that the pool goes to, ending with After. Only a
 // chained upgrade has more than one. It is empty if the pool's change is refused, deferred or
 // unreadable. For a hosted control plane it describes the pods.
-func (p Pool) Steps() []*MachineSpec { return p.pool.machines.after }
+func (p Pool) Steps() []*MachineSpec { return p.pool.newMachines.after }
 
-// WithOwnNames adapts a name in a shared spec to this pool. A ClusterClass can copy the name of a Cluster or
-// pool into the spec, and the spec may have been generated for another Cluster or pool.
+// WithOwnNames returns a name from spec, such as that of a Secret, as this pool would have it. Equal
+// pools share one spec, into which a patch may have copied the name of another Cluster or pool.
 func (p Pool) WithOwnNames(spec *MachineSpec, name string) string {
 	generatedFor := spec.names
 	if generatedFor == nil || *generatedFor == (poolNames{p.Cluster, p.Pool}) {
@@ -109,8 +109,7 @@ func (p Pool) VersionField() model.Value {
 // Annotation is one of the pool's own annotations, or of its entry or worker class.
 func (p Pool) Annotation(key string) string { return p.pool.annotation(key) }
 
-// FixedImageField returns the field that keeps a MachinePool on one image although its version changes, or
-// "".
+// FixedImageField returns the field that keeps a MachinePool on one image although its version changes, or "".
 func (p Pool) FixedImageField() string { return p.pool.fixedImageField }
 
 // OnlyRenamesTemplates reports whether each cause is a new name for a template with the same content.
@@ -118,15 +117,15 @@ func (p Pool) OnlyRenamesTemplates() bool {
 	return p.pool.renamedTemplates > 0 && p.pool.renamedTemplates == len(p.Because)
 }
 
-// OrderRemedy is set if only the order of kubeadm's arguments replaces the machines.
+// OrderRemedy says how to avoid a rollout that only the order of kubeadm's arguments causes, if any.
 func (p Pool) OrderRemedy() OrderRemedy { return p.pool.orderRemedy }
 
-// DroppedReplicas returns the old size of a pool whose replicas field the change removes, and the value
-// that held the field. That value is absent if nothing is removed.
+// DroppedReplicas returns the old size of a pool whose replicas field the change removes, and the YAML
+// map that held the field. The map is absent if nothing is removed.
 func (p Pool) DroppedReplicas() (oldSize int, at model.Value) { return p.pool.droppedReplicas() }
 
-// DefaultReplicas returns the size that admission gives to a pool without replicas, and its origin in
-// words.
+// DefaultReplicas returns the size that admission gives to a pool without replicas, and a text that
+// names this default in a message.
 func (p Pool) DefaultReplicas(oldSize int) (size int, origin string) {
 	return p.pool.defaultReplicas(oldSize)
 }
@@ -141,8 +140,7 @@ func (p Pool) SkewVersions() (pool, controlPlane version.Version) {
 	return p.assessment.skewVersions(p.pool)
 }
 
-// FailingPreflight names the preflight check that blocks every new Machine of a standalone pool, if
-// any.
+// FailingPreflight names the preflight check that blocks every new Machine of a standalone pool, if any.
 func (p Pool) FailingPreflight() string { return p.assessment.failingPreflight(p.pool) }
 
 // InTopology reports whether the topology of a Cluster generates the pool.
@@ -156,8 +154,7 @@ func (p Pool) Entry() model.Value {
 	return p.pool.entry
 }
 
-// Class is the ClusterClass after the change. It is nil for a standalone pool, and if neither side has
-// it.
+// Class is the ClusterClass after the change. It is nil for a standalone pool, and if neither side has it.
 func (p Pool) Class() *model.Object {
 	if !p.InTopology() || p.pool.topology.after.blueprint == nil {
 		return nil

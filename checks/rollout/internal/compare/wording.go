@@ -6,8 +6,7 @@ import (
 	"strings"
 )
 
-// Label names the pool within its Cluster: "control plane", or the name of its topology entry or
-// object.
+// Label names the pool within its Cluster: "control plane", or the name of its topology entry or object.
 func (r Rollout) Label() string {
 	switch {
 	case r.Pool != "":

@@ -25,7 +25,7 @@ var allPoolsAtOnce = Rule{Meta: model.Meta{
 		names := poolsRollingTogether(t)
 		switch {
 		case len(names) < 2: // nothing rolls together
-		case t.OnlyInBase && t.Class != nil:
+		case t.OnlyInBase && t.Class != nil: // only the class is edited, so report its Clusters together
 			class := t.Class
 			byClass[class] = append(byClass[class], t.Cluster.Namespace+"/"+t.Cluster.Name)
 		default:

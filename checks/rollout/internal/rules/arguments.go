@@ -13,14 +13,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// This file is shared by the rules that check the flags and feature gates of Kubernetes' components.
+// This file is shared by the rules that check the flags and feature gates of Kubernetes' components
+// against the pool's version. Package kubeflags finds the conflicts, and this file locates and reports them.
 
 var knownFlagVersions = version.MinorOf(1, kubeflags.Oldest) + " to " + version.MinorOf(1, kubeflags.Newest)
 
 // argumentConflict is a flag, feature gate or value that a component of a new machine refuses.
 type argumentConflict struct {
-	kubeflags.Conflict
-	process provider.Process
+	kubeflags.Conflict // its RefusedSince is the first minor that refuses the argument, or 0 if all do
+	process            provider.Process
 	// step is the index in Pool.Steps, which has a machine for each version of an upgrade.
 	step int
 }
@@ -45,8 +46,7 @@ func reportConflicts(rule string, p compare.Pool, out *model.Sink) {
 }
 
 // reportConflict reports a conflict, unless a variable or a script may still change the argument. An
-// unresolved variable such as ${MAX_PODS} has been replaced by a placeholder that is made from its
-// name.
+// unresolved variable such as ${MAX_PODS} has been replaced by a placeholder that is made from its name.
 func reportConflict(p compare.Pool, c argumentConflict, out *model.Sink) {
 	o, at := locateArgument(p, c)
 	if o != nil && namedAfterVariable(o, at, c.Name) {
@@ -74,8 +74,7 @@ func namedAfterVariable(o *model.Object, at model.Value, name string) bool {
 	})
 }
 
-// valueFromVariable reports whether a refused value may be only the placeholder of an unresolved
-// variable.
+// valueFromVariable reports whether a refused value may be only the placeholder of an unresolved variable.
 func valueFromVariable(p compare.Pool, c argumentConflict) bool {
 	for _, o := range []*model.Object{p.Object, p.Class(), p.BootstrapTemplate(), p.After().Bootstrap.Manifest} {
 		if o == nil {
@@ -90,7 +89,7 @@ func valueFromVariable(p compare.Pool, c argumentConflict) bool {
 	return false
 }
 
-// valueFromScript reports whether a refused value contains a word that a sed command replaces.
+// valueFromScript reports whether a bootstrap command replaces a word of the refused value with sed.
 func valueFromScript(p compare.Pool, c argumentConflict) bool {
 	return c.Rule == kubeflags.RefusedValueRule && slices.ContainsFunc(newMachine(p.Steps()[c.step]).SedReplacedWords(), c.ValueHas)
 }
@@ -199,7 +198,8 @@ func locateArgument(p compare.Pool, c argumentConflict) (*model.Object, model.Va
 		return o, field // the field implies the flag, or is encoded
 	}
 
-	// Patches may have moved the items of a list.
+	// For a generated pool, search the class's template, then its patches, then the Cluster's topology.
+	// Ignore list indexes, because patches may have moved the items.
 	list, _, _ := strings.Cut(c.Field, "[")
 	if template := p.BootstrapTemplate(); template != nil {
 		if at := findMention(template.Follow("spec.template.spec."+list), name); at.Present() {

@@ -23,6 +23,8 @@ var cannotJoin = Rule{Meta: model.Meta{
 	Fails:  sample.Update(exampleOnAmazonLinux2023("EKSConfigTemplate"), exampleOnAmazonLinux2023("NodeadmConfigTemplate")),
 	Passes: sample.Update(exampleOnAmazonLinux2023("NodeadmConfigTemplate"), exampleOnAmazonLinux2023("EKSConfigTemplate")),
 }, Check: func(change *compare.Change, out *model.Sink) {
+	// An obstacle is a known setting that keeps machines from joining, and a Match is its occurrence in
+	// a machine. Steps has a machine for each version of an upgrade. oncePerSpec caches a function's results.
 	obstaclesOf := oncePerSpec(func(spec *compare.MachineSpec) []provider.Match {
 		if spec.IncompleteClass {
 			return nil // a missing template looks like an empty one, and an extension may change any setting
@@ -70,11 +72,11 @@ func machinePart(part compare.Part) provider.MachinePart {
 	return out
 }
 
-// obstacleSeverity decides whether to report an obstacle (a setting that keeps machines from joining).
-// It is an error only if it is certain and the change introduces it.
+// obstacleSeverity decides whether and how to report an obstacle, given old, a machine from before the
+// change. It is an error only if it is certain and the change introduces it.
 func obstacleSeverity(p compare.Pool, match provider.Match, old *provider.NewMachine) (_ model.Severity, report bool) {
 	if !match.MatchesOldMachine(old) {
-		return "", false
+		return "", false // some obstacles apply only to a change from certain old settings
 	}
 
 	before := match.LikelihoodFor(old)
@@ -116,7 +118,7 @@ func obstacleFinding(p compare.Pool, step int, severity model.Severity, match pr
 // obstacleOutcome returns the start of the message, which says what fails.
 func obstacleOutcome(p compare.Pool, step int, match provider.Match) string {
 	spec := p.Steps()[step]
-	if match.Stops == provider.Init {
+	if match.FailingStage == provider.Init { // the setting breaks kubeadm init instead of joining
 		return "a new cluster with " + p.Title() + " at " + spec.Version.String() + " may not come up"
 	}
 
@@ -138,8 +140,7 @@ func obstacleOutcome(p compare.Pool, step int, match provider.Match) string {
 	return machines + " may not " + verb
 }
 
-// exampleOnAmazonLinux2023 returns a MachineDeployment on EKS that uses the given kind of bootstrap
-// template.
+// exampleOnAmazonLinux2023 returns a MachineDeployment on EKS that uses the given kind of bootstrap template.
 func exampleOnAmazonLinux2023(bootstrapKind string) []string {
 	kinds := strings.NewReplacer("KubeadmConfigTemplate", bootstrapKind, "DockerMachineTemplate", "AWSMachineTemplate")
 	return []string{

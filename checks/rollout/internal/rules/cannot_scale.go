@@ -28,7 +28,7 @@ var cannotScale = Rule{Meta: model.Meta{
 	}
 
 	check := p.FailingPreflight()
-	if _, hasSkewFinding := skewFinding(change, p); hasSkewFinding || check == "" {
+	if _, hasSkewFinding := skewFinding(change, p); hasSkewFinding || check == "" { // rollout/plain-skew reports a skew
 		return
 	}
 

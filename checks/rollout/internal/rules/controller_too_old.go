@@ -23,15 +23,17 @@ var controllerTooOld = Rule{Meta: model.Meta{
 	Fails:  sample.Update(exampleWithController("v1.13.1", "v1.35.5"), exampleWithController("v1.13.1", "v1.35.4")),
 	Passes: sample.Update(exampleWithController("v1.13.2", "v1.35.5"), exampleWithController("v1.13.2", "v1.35.4")),
 }, Check: eachControllerConflict(provider.ControllerTooOld, func(c controllerConflict, out *model.Sink) {
+	// c is a known incompatibility between the controller's release and a Kubernetes version in the
+	// pool's upgrade. Steps has a machine for each version, and c.step is the first that is affected.
 	p := c.pool
 	spec := p.Steps()[c.step]
 	upgrade := "the upgrade of " + p.Title() + " to " + spec.Version.String()
 
 	var f model.Finding
 	switch {
-	case c.Stops == provider.Init && p.IsCreated(): // Stops is the stage that fails: kubeadm init, or an upgrade
+	case c.FailingStage == provider.Init && p.IsCreated(): // kubeadm init fails; the other stage is an upgrade
 		f = c.finding(describeMachinesAt(p, c.step)+" do not start", causedByChange)
-	case c.Stops == provider.Init:
+	case c.FailingStage == provider.Init:
 		f = c.finding(initFailsMessage(p, spec), notCausedByChange)
 	case p.IsCreated():
 		return // a new cluster is not affected: kubeadm init sets up what the old controller omits
@@ -48,7 +50,7 @@ var controllerTooOld = Rule{Meta: model.Meta{
 		f = c.finding(p.Title()+" can be created at "+spec.Version.String()+", but an upgrade to that version hangs", notCausedByChange)
 	}
 
-	f.Subject = strings.TrimSpace(f.Subject + " " + string(c.Stops)) // one version can have several incompatibilities
+	f.Subject = strings.TrimSpace(f.Subject + " " + string(c.FailingStage)) // one version can have several incompatibilities
 	out.Report(f)
 })}
 

@@ -1,19 +1,19 @@
-// Package rules has the rules about a change of Cluster API objects, one in each file.
-// A rule reads a compare.Change, and changes no verdict.
+// Package rules has the rules that the check command applies to a change of Cluster API objects, one in
+// each file. A rule reads a compare.Change: the input (the new state), the base (the old state), and for
+// each pool whether it rolls (its machines are replaced). It reports findings, and alters none of that.
+// With "--base live", the base is read from a cluster. The sections below give the limits of some rules.
 //
-// # Arguments
+// # Arguments of Kubernetes components
 //
-// Arguments are read for kubeadm and its KubeletConfiguration patches, Talos, RKE2, k3s, k0s, Kamaji
-// and the EKS bootstrap providers.
+// Several rules check the flags and feature gates of the kubelet and the control plane components. They
+// read them from the bootstrap configurations of kubeadm (with its KubeletConfiguration patches), Talos,
+// RKE2, k3s, k0s, Kamaji and the EKS bootstrap providers.
 //
-// The release of Cluster API comes from an object that installs it, in the input or the base. "--base
-// live" looks for it in the default namespace of the provider.
-//
-// Values are checked for switches, numbers, durations, and the kubelet's policies, reservations,
-// eviction thresholds and taints, and for TLS settings. One that a script may replace, such as MAX_PODS
-// or a word that a sed command names, is not. Nor are arguments that a script or the machine image
-// adds. Settings that exclude each other are only a warning if a script or an unreadable patch may
-// override one, and are not checked in a class with external patches.
+// They check the values of booleans, numbers, durations and TLS settings, and of the kubelet's policies,
+// reservations, eviction thresholds and taints. They skip a value that a script may replace, such as
+// MAX_PODS or a word that a sed command names, and arguments that a script or the machine image adds.
+// Settings that exclude each other are only a warning if a script or an unreadable patch may override
+// one, and are not checked in a ClusterClass with external patches.
 //
 // # Images that hold the kubelet
 //
@@ -32,8 +32,12 @@
 //
 // # Supported versions
 //
-// check warns if a change takes a pool out of the range of its release, or further out. For a release
-// newer than the table, only the lower limit is known.
+// Each release of Cluster API and Talos supports a range of Kubernetes minors, which a built-in table
+// lists. check warns if a change takes a pool out of that range, or further out. For a release newer
+// than the table, only the lower limit is known.
+//
+// The release of Cluster API comes from an object that installs it, in the input or the base. "--base
+// live" looks for that object in the default namespace of the provider.
 //
 // The release of Talos comes from the name of the machine image, else from machine.install.image, else
 // from talosVersion. That field only chooses the format of the configuration, so the finding then says
@@ -53,10 +57,10 @@
 //   - For Metal3 and Proxmox: the addresses of Metal3's IPPool, and of ipv4Config and ipv6Config in a
 //     ProxmoxCluster without zones.
 //
-// The machines of other pools are subtracted. If a cluster or dump shows more hosts or addresses in
-// use, that number counts, and hosts that are paused, unhealthy or in error do not. One spare is enough
-// for any maxSurge: the rollout is only slower. Nothing is reported if neither side has hosts for the
-// pool, or its IP pool.
+// The machines of other pools are subtracted. If objects from a cluster show more hosts or addresses in
+// use, that number is subtracted instead. Hosts that are paused, unhealthy or in error are not counted.
+// One spare is enough for any maxSurge: the rollout is only slower. Nothing is reported if neither the
+// input nor the base has hosts for the pool, or its IP pool.
 //
 // These settings let a pool roll without a spare:
 //
@@ -66,9 +70,9 @@
 //     place.
 //   - k3s control plane: no setting.
 //
-// With "--base live", check lists the hosts and IP pools. If its role may not, the rule is not
-// evaluated, which fails no limit. It never lists Hardware, which holds the bootstrap data of its
-// machine, so only that of the input or a dump counts.
+// With "--base live", check lists the hosts and IP pools. If RBAC forbids that, the rule is reported as
+// not evaluated, which does not fail --no-rollout or --max-machines. check never lists Hardware, which
+// holds the bootstrap data of its machine, so only Hardware in the input or in saved files counts.
 //
 // # Secrets that machines read
 //
@@ -78,13 +82,13 @@
 // EKS, and bootstrap.dataSecretName; Talos has none. A SealedSecret or ExternalSecret counts as the
 // Secret that it makes.
 //
-//   - The change removes the key, adds the reference, or makes Flux or Argo CD delete the Secret:
-//     error.
-//   - The base has the same fault, it is unknown whether the Secret is pruned, or another operator may
-//     make it anew: warning.
-//   - Neither side has the Secret, or its keys are not all visible, as with dataFrom: none.
+//   - It is an error if the change removes the key, adds the reference, or makes Flux or Argo CD delete
+//     the Secret.
+//   - It is a warning if the base has the same fault, if it is unknown whether the Secret is pruned, or
+//     if another operator may create the Secret again.
+//   - Nothing is reported if neither state has the Secret, or some keys are unknown, as with dataFrom.
 //
 // Secrets are never read from a cluster, so "--base live" checks only the keys of those in the input,
-// and a lost key is a warning there. The preflights also warn if the sync prunes a Secret that one of
-// its objects names. They cannot see an annotation that would keep it.
+// and a lost key is a warning there. When check runs inside Flux or Argo CD, it also warns if the sync
+// prunes a Secret that one of its objects names. It cannot see an annotation that would keep the Secret.
 package rules

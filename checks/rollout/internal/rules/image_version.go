@@ -29,16 +29,16 @@ var imageVersion = Rule{Meta: model.Meta{
 			continue
 		}
 
-		for step, spec := range p.Steps() {
+		for step, spec := range p.Steps() { // a machine for each version of an upgrade
 			image := imageOf(spec)
-			if image.namedVersion != "" && kubeletSource(spec) != provider.KubeletInstalled {
+			if image.versionInName != "" && kubeletSource(spec) != provider.KubeletInstalled {
 				out.Report(misnamedImageFinding(p, step, image))
 				break
 			}
 
-			newMinorOnOldImage := changesMinorAt(p, spec) && image.versionIndependent == imageOf(p.Before()).versionIndependent
-			if newMinorOnOldImage && imageHasOldKubelet(p, spec, image.versionIndependent) {
-				out.Report(sameImageFinding(p, step, image.versionIndependent))
+			newMinorOnOldImage := changesMinorAt(p, spec) && image.fixed == imageOf(p.Before()).fixed
+			if newMinorOnOldImage && imageHasOldKubelet(p, spec, image.fixed) {
+				out.Report(sameImageFinding(p, step, image.fixed))
 				break
 			}
 		}
@@ -47,15 +47,15 @@ var imageVersion = Rule{Meta: model.Meta{
 
 // machineImage is what a machine's infrastructure template says about its image.
 type machineImage struct {
-	// namedVersion is set if the image's name, in nameField, has another version than the machine.
-	nameField, namedVersion string
-	versionIndependent      provider.Image
+	// versionInName is set if the image's name, in nameField, has another version than the machine.
+	nameField, versionInName string
+	fixed                    provider.Image // the image, if the template names one instead of looking it up by version
 }
 
 func readImage(spec *compare.MachineSpec) machineImage {
 	infrastructure := spec.Infrastructure
-	image := machineImage{versionIndependent: provider.FixedImageOf(infrastructure.Kind, infrastructure.Field)}
-	image.nameField, image.namedVersion = provider.OtherImageVersion(infrastructure.Kind, infrastructure.Field, spec.Version)
+	image := machineImage{fixed: provider.FixedImageOf(infrastructure.Kind, infrastructure.Field)}
+	image.nameField, image.versionInName = provider.OtherImageVersion(infrastructure.Kind, infrastructure.Field, spec.Version)
 	return image
 }
 
@@ -69,22 +69,19 @@ func changesMinorAt(p compare.Pool, spec *compare.MachineSpec) bool {
 	return bothKnown && before.Minor() != spec.Version.Minor()
 }
 
-// imageHasOldKubelet reports whether an image that the change keeps still has the kubelet of the old
-// version.
+// imageHasOldKubelet reports whether an image that the change keeps still has the kubelet of the old version.
 func imageHasOldKubelet(p compare.Pool, spec *compare.MachineSpec, image provider.Image) bool {
 	imageKnown := image.Field != "" && !spec.IncompleteClass
 	if !imageKnown || hasUnsetVariable(spec.Infrastructure.Manifest, image.Field) {
 		return false
 	}
 
-	// If the name has another version than the old one, an earlier change already selected the new
-	// image.
+	// If the name has another version than the old one, an earlier change already selected the new image.
 	_, otherVersion := provider.OtherImageVersion(spec.Infrastructure.Kind, spec.Infrastructure.Field, p.Before().Version)
 	return otherVersion == "" && kubeletSource(spec) == provider.KubeletInImage
 }
 
-// hasUnsetVariable reports whether a field holds the placeholder of an unresolved variable. o may be
-// nil.
+// hasUnsetVariable reports whether a field holds the placeholder of an unresolved variable. o may be nil.
 func hasUnsetVariable(o *model.Object, field string) bool {
 	return o != nil && slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool {
 		return v.Use == model.ReplacedByName && strings.HasPrefix(v.Field, field)
@@ -92,7 +89,7 @@ func hasUnsetVariable(o *model.Object, field string) bool {
 }
 
 func misnamedImageFinding(p compare.Pool, step int, image machineImage) model.Finding {
-	return imageFinding(p, step, image.nameField, "an image whose name gives "+image.namedVersion)
+	return imageFinding(p, step, image.nameField, "an image whose name gives "+image.versionInName)
 }
 
 func sameImageFinding(p compare.Pool, step int, image provider.Image) model.Finding {

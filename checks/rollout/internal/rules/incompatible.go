@@ -9,8 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// This file is shared by the rules that report controller releases which do not work with a Kubernetes
-// version.
+// This file is shared by the rules that report controller releases which do not work with a Kubernetes version.
 
 // controllerConflict is a pool whose Kubernetes version is incompatible with a controller's release.
 type controllerConflict struct {
@@ -22,8 +21,8 @@ type controllerConflict struct {
 	oldRelease, release install.ProviderRelease
 }
 
-// eachControllerConflict returns a rule body that calls check for each conflict that the given rule
-// reports.
+// eachControllerConflict returns a rule body that calls check for each pool that matches one of the
+// rule's rows in the table of known incompatibilities.
 func eachControllerConflict(rule string, check func(controllerConflict, *model.Sink)) func(*compare.Change, *model.Sink) {
 	return func(change *compare.Change, out *model.Sink) {
 		for _, row := range provider.Incompatibilities() {
@@ -36,9 +35,9 @@ func eachControllerConflict(rule string, check func(controllerConflict, *model.S
 			if c.releaseKnown() && !row.CoversRelease(c.release.Version) {
 				continue
 			}
-			// If the release is unknown, only upgrades get a note, because even a patch upgrade can
-			// hang.
-			if !c.releaseKnown() && row.Stops != provider.Upgrade {
+			// If the release is unknown, check only the rows about upgrades that hang. The rule then
+			// says that it could not evaluate them.
+			if !c.releaseKnown() && row.FailingStage != provider.Upgrade {
 				continue
 			}
 
@@ -73,8 +72,8 @@ const (
 	notCausedByChange = false
 )
 
-// finding returns the finding for the conflict. Its severity is an error only if the change introduces
-// the conflict and the controller's release is certain.
+// finding returns the finding for the conflict. It is an error only if the change introduces the
+// conflict, and the controller's release was read instead of assumed from that of the core controller.
 func (c controllerConflict) finding(outcome string, introduced bool) model.Finding {
 	f := c.pool.Finding(c.pool.VersionField(), outcome+": "+c.release.String()+" "+c.Because)
 	f.Fix = &model.Fix{Description: c.Advice(c.release.Version)}

@@ -28,7 +28,7 @@ var invalidPatch = Rule{Meta: model.Meta{
 
 	for p := range change.AffectedPools() {
 		var reported []provider.InvalidText
-		for step, spec := range p.Steps() {
+		for step, spec := range p.Steps() { // a machine for each version of an upgrade
 			for _, text := range invalidIn(spec) {
 				untouched := p.Rolls == compare.No && slices.Contains(invalidIn(p.Before()), text) // an old fault, and no rollout
 				if untouched || slices.Contains(reported, text) {

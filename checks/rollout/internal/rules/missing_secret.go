@@ -35,7 +35,7 @@ var missingSecret = Rule{Meta: model.Meta{
 			if found.removedByChange {
 				removed = append(removed, found)
 			} else {
-				out.Report(s.referenceFinding(found))
+				out.Report(s.alreadyMissingFinding(found))
 			}
 		}
 	}
@@ -47,6 +47,7 @@ var missingSecret = Rule{Meta: model.Meta{
 		}
 	}
 
+	// Report each removed Secret or key once, with all the pools that read it.
 	for _, readers := range lists.GroupBy(removed, func(found missingContent) contentRef { return found.contentRef }) {
 		if f, selected := s.removalFinding(readers); selected {
 			out.Report(f)
@@ -139,8 +140,7 @@ func contentOf(p compare.Pool, spec *compare.MachineSpec, ref provider.ContentRe
 	return contentRef{name, p.WithOwnNames(spec, ref.Key)}
 }
 
-// findMissing lists the Secrets, ConfigMaps and keys that a pool reads, but that are missing after the
-// change.
+// findMissing lists the Secrets, ConfigMaps and keys that a pool reads, but that are missing after the change.
 func (s secretsCheck) findMissing(p compare.Pool) []missingContent {
 	var out []missingContent
 	for _, spec := range p.Steps() {
@@ -155,10 +155,10 @@ func (s secretsCheck) findMissing(p compare.Pool) []missingContent {
 			found := missingContent{contentRef: wanted, pool: p, field: ref.Field}
 			switch {
 			case model.ContainsVariable(wanted.key):
-				continue
+				continue // the real key is unknown
 			case lacksKey && !s.definedTwice(current):
 				found.removedByChange = existed && slices.Contains(old.keys, wanted.key)
-			case removed && !kinds.SecretOutlives(old.object):
+			case removed && !kinds.SecretOutlives(old.object): // an ExternalSecret, say, may leave its Secret behind
 				found.key = ""
 				found.removedByChange = true
 			default:
@@ -216,7 +216,7 @@ func (s secretsCheck) removalFinding(readers []missingContent) (_ model.Finding,
 		f.Related = []model.Related{{Subject: source.Kind + "/" + source.Name, Position: source.At(source.Follow(readers[0].field)), Message: "reads it"}}
 	}
 
-	// Applying a manifest keeps the keys that others wrote into the live object.
+	// If the old state is a live Secret, others may have written the key, and applying a manifest keeps it.
 	keyOfLiveObject := lost.key != "" && ownership.IsFromCluster(old)
 	mayStay := keyOfLiveObject && !kinds.MakesSecret(o.GroupKind())
 	if mayStay || !certain {
@@ -225,8 +225,8 @@ func (s secretsCheck) removalFinding(readers []missingContent) (_ model.Finding,
 	return f, selected
 }
 
-// referenceFinding reports a pool that reads a key which was already missing before the change.
-func (s secretsCheck) referenceFinding(found missingContent) model.Finding {
+// alreadyMissingFinding reports a pool that reads a key which was already missing before the change.
+func (s secretsCheck) alreadyMissingFinding(found missingContent) model.Finding {
 	p := found.pool
 	data := s.after[found.Reference]
 	keys := slices.Sorted(slices.Values(data.keys))
@@ -244,14 +244,14 @@ func (s secretsCheck) referenceFinding(found missingContent) model.Finding {
 		}
 	}
 
-	if !s.introduces(found) {
+	if !s.changeIntroduces(found) {
 		f.Severity = model.Warning
 	}
 	return f
 }
 
-// introduces reports whether it is certain that the change makes the pool read a missing key.
-func (s secretsCheck) introduces(found missingContent) bool {
+// changeIntroduces reports whether it is certain that the change makes the pool read a missing key.
+func (s secretsCheck) changeIntroduces(found missingContent) bool {
 	p := found.pool
 	before := p.Before()
 	switch {

@@ -25,7 +25,7 @@ var noImageForVersion = Rule{Meta: model.Meta{
 }, Check: func(change *compare.Change, out *model.Sink) {
 	imageOf := oncePerSpec(func(spec *compare.MachineSpec) missingImage { return findMissingImage(spec, spec.Version) })
 	for p := range change.AffectedPools() {
-		for step, spec := range p.Steps() {
+		for step, spec := range p.Steps() { // a machine for each version of an upgrade
 			// A missing template looks like one that selects the default.
 			if spec.IncompleteClass && !p.HasExternalPatches() {
 				continue

@@ -25,7 +25,8 @@ var noRoom = Rule{Meta: model.Meta{
 	Fails:  sample.Update(exampleOnBareMetal("v1.32.4", 3), exampleOnBareMetal("v1.32.1", 3)),
 	Passes: sample.Update(exampleOnBareMetal("v1.32.4", 4), exampleOnBareMetal("v1.32.1", 4)),
 }, Check: func(change *compare.Change, out *model.Sink) {
-	// Package stock counts stocks: sets of hosts or IP addresses that pools share.
+	// Package stock counts the hosts and IP addresses that pools share. MayClaim is true for a pool
+	// whose machines may take some.
 	var needingMachines []compare.Pool
 	for p := range change.Pools() {
 		if !stock.MayClaim(p) {
@@ -41,7 +42,7 @@ var noRoom = Rule{Meta: model.Meta{
 	}
 
 	for _, problem := range change.Base.Problems() {
-		if problem.Evidence == capacity.Evidence {
+		if problem.Evidence == capacity.Evidence { // the cluster's hosts or IP pools could not be read
 			out.Skip(model.NotEvaluated{ID: capacity.Evidence, Because: problem.Message + ", so it is unknown whether new machines get a host or address", How: problem.How})
 		}
 	}
@@ -64,7 +65,7 @@ var noRoom = Rule{Meta: model.Meta{
 
 func replacesMachines(p compare.Pool) bool { return p.Replaces() && p.How == compare.Replace }
 
-// machineDemand says why a pool needs new machines. Its strategy is zero unless the pool rolls.
+// machineDemand says why a pool needs new machines. Its surgeStrategy is zero unless they replace old ones.
 type machineDemand struct {
 	surgeStrategy
 	// purpose is a part of the message, such as "to roll".

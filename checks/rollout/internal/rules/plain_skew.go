@@ -59,7 +59,7 @@ func skewFinding(change *compare.Change, p compare.Pool) (model.Finding, bool) {
 	if p.Old != nil && !change.ChangesVersion(p.Object) {
 		f.Severity = model.Warning
 	}
-	if version.Skew(controlPlaneVersion, poolVersion) < 0 && mayBeAutoUpgraded(change, controlPlane) {
+	if version.Skew(controlPlaneVersion, poolVersion) < 0 && mayBeAutoUpgraded(change, controlPlane) { // the pool is newer
 		f.Message += ", unless its upgrade channel has moved it on, which the base does not show"
 		f.Severity = model.Warning
 	}
@@ -101,8 +101,8 @@ func aksPatchAheadFinding(change *compare.Change, p compare.Pool) (model.Finding
 	return f, true
 }
 
-// mayBeAutoUpgraded reports whether an upgrade channel may have taken a control plane to a newer minor,
-// which only its status would show.
+// mayBeAutoUpgraded reports whether an AKS upgrade channel may have taken a control plane to a newer
+// minor. Only its status would show that, and the old state has none.
 func mayBeAutoUpgraded(change *compare.Change, controlPlane *model.Object) bool {
 	stored := change.Before.Find(controlPlane.GroupKind(), controlPlane.Namespace, controlPlane.Name)
 	if stored == nil || stored.Find("status").Exists() {

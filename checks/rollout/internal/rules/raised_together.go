@@ -59,7 +59,7 @@ func overtakingFinding(change *compare.Change, p compare.Pool, controlPlane *mod
 
 	running := compare.AtLeast(compare.ParseVersion(compare.VersionOf(oldControlPlane)), change.AutoUpgradedVersion(controlPlane))
 	bothKnown := !running.IsZero() && !poolVersion.IsZero()
-	if !bothKnown || version.Skew(running, poolVersion) >= 0 {
+	if !bothKnown || version.Skew(running, poolVersion) >= 0 { // the pool is not ahead of the running minor
 		return model.Finding{}, false
 	}
 	if kind := infrastructureKind(p); strings.Contains(kind, "Managed") || strings.HasPrefix(kind, "ROSA") {

@@ -58,7 +58,7 @@ func nearestField(o *model.Object, path string) model.Value {
 		if name, isItem := strings.CutPrefix(step, "["); isItem {
 			next = compare.NamedItem(v, strings.TrimSuffix(name, "]"))
 		} else if step == "class" && !next.Present() {
-			next = v.Get("classRef")
+			next = v.Get("classRef") // the field's name in v1beta2
 		}
 
 		if !next.Present() {

@@ -29,7 +29,7 @@ var removedFlag = Rule{Meta: model.Meta{
 // noteUnknownVersions adds a note for Kubernetes versions that the flag tables do not cover.
 func noteUnknownVersions(p compare.Pool, out *model.Sink) {
 	keepsKnownMachines := p.Rolls == compare.No && !p.Before().Version.IsZero()
-	if keepsKnownMachines && !changesMinor(p) {
+	if keepsKnownMachines && !changesMinor(p) { // the pool already works at this minor
 		return
 	}
 
@@ -81,7 +81,7 @@ func whyArgumentsUnreadable(p compare.Pool) (reason, advice string) {
 	case kind == "" && bootsFromSecret(spec):
 		return "the bootstrap data is in a Secret", manualCheck
 	case kind == "":
-		return "", ""
+		return "", "" // no bootstrap configuration, so no arguments
 	case !provider.DescribesArguments(kind):
 		return "the arguments of a " + kind + " are not read", manualCheck
 	case !spec.Bootstrap.Known():

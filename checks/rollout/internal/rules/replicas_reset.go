@@ -44,7 +44,7 @@ var replicasReset = Rule{Meta: model.Meta{
 		} else {
 			f.Message += ", unless its class has the autoscaler annotations"
 		}
-		f.Assumed = true
+		f.Assumed = true // the class is unknown, so the message states a condition
 	}
 	out.Report(f)
 })}
@@ -54,7 +54,7 @@ var replicasReset = Rule{Meta: model.Meta{
 // cannot have this conflict.
 func overriddenAutoscalerSize(p compare.Pool) (int, model.Value) {
 	standaloneDeployment := p.Kind == compare.MachineDeploymentKind.Kind && !p.InTopology()
-	live := p.Old != nil && !p.Old.Rendered()
+	live := p.Old != nil && !p.Old.Rendered() // the old object comes from a cluster, not from a manifest
 	if !standaloneDeployment || !live {
 		return 0, model.Value{}
 	}

@@ -28,7 +28,7 @@ var templateEdited = Rule{Meta: model.Meta{
 	}
 
 	reportImageLookupChanges(change, out)
-	for _, o := range classInfrastructureTemplates(change) {
+	for _, o := range classInfrastructureTemplates(change) { // a topology rotates templates, so only a refusal matters
 		if f, ok := contentEditFinding(change, o); ok && compare.RefusalRisk(o.GroupKind()) != "" {
 			f.Message = "the content of " + o.Kind + " " + o.Name + " is edited in place: " + compare.RefusalRisk(o.GroupKind()) + "; a refused edit reaches no Cluster"
 			f.Fix = &model.Fix{Description: "create a template with a new name and refer to it in the ClusterClass"}
@@ -131,8 +131,8 @@ func sameMetadata(old, template *model.Object) bool {
 	return compare.Equal(old.Get("spec", "template", "metadata"), template.Get("spec", "template", "metadata"))
 }
 
-// contentEditFinding returns a finding without a message at the first edit of an existing object. It
-// skips refused, renamed and equivalent objects.
+// contentEditFinding returns a finding, still without a message, at the first edit of o. There is none
+// if admission refuses o, the deploy tool gives it a new name, or its provider sees no difference.
 func contentEditFinding(change *compare.Change, o *model.Object) (model.Finding, bool) {
 	old, inBase := change.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 	mayChange := inBase && old != o

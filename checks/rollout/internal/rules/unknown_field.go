@@ -33,7 +33,7 @@ var unknownField = Rule{Meta: model.Meta{
 		for _, v := range addedUnknownFields(change, o, fieldNames) {
 			path := v.Path()
 			message := "Cluster API " + compare.ClusterAPI + " has no field " + path + ": unless you run a newer release that has it, the API server refuses the object or drops the field"
-			if newerControllers {
+			if newerControllers { // they may have the field, so report only a likely typo
 				meant, misspelt := v.IntendedName()
 				if !misspelt {
 					continue

@@ -39,7 +39,7 @@ var unknownKind = Rule{Meta: model.Meta{
 
 // typeProblem says what is wrong with an object's apiVersion or kind, or returns "".
 func typeProblem(o *model.Object) string {
-	switch intended, versions, known := compare.ClosestKnownKind(o.GroupKind()); {
+	switch intended, versions, known := compare.ClosestKnownKind(o.GroupKind()); { // versions is separated by spaces
 	case !known:
 		return ""
 	case intended.Group != o.Group():

@@ -27,8 +27,8 @@ var unsupportedVersion = Rule{Meta: model.Meta{
 	checkTalosSupport(change, out)
 }}
 
-// productRelease is a release of Cluster API or Talos with the Kubernetes minors that it supports. The
-// limits are 0 if the release is unknown.
+// productRelease is a release of Cluster API or Talos with the range of Kubernetes minors that it
+// supports, from Support.Oldest to Support.Newest. A limit of 0 means that none is known.
 type productRelease struct {
 	provider.Support
 	product provider.Product
@@ -40,7 +40,7 @@ type productRelease struct {
 type releaseChange struct{ before, after productRelease }
 
 func checkClusterAPISupport(change *compare.Change, out *model.Sink) {
-	oldCore, _ := install.CoreReleases(change.Base)
+	oldCore, _ := install.CoreReleases(change.Base) // the oldest release of the core controller
 	core, _ := install.CoreReleases(change.New)
 	if core.Version.IsZero() {
 		core = oldCore
@@ -84,7 +84,7 @@ func objectsWithControllerConflict(change *compare.Change) map[*model.Object]boo
 	objects := map[*model.Object]bool{}
 	record := func(c controllerConflict, _ *model.Sink) {
 		unaffected := false
-		if c.Stops == provider.Upgrade { // only an upgrade hangs, so new and upgraded pools are fine
+		if c.FailingStage == provider.Upgrade { // only an upgrade hangs, so new and upgraded pools are fine
 			unaffected = c.pool.IsCreated() || c.alreadyUpgraded()
 		}
 		if c.releaseKnown() && !unaffected {
@@ -105,7 +105,7 @@ func checkTalosSupport(change *compare.Change, out *model.Sink) {
 	})
 	imageOf := oncePerSpec(readImage)
 	changesImage := func(p compare.Pool) bool {
-		return imageOf(p.Before()).versionIndependent != imageOf(p.After()).versionIndependent
+		return imageOf(p.Before()).fixed != imageOf(p.After()).fixed
 	}
 
 	for p := range change.AffectedPools() {
@@ -116,7 +116,7 @@ func checkTalosSupport(change *compare.Change, out *model.Sink) {
 
 		before := releaseOf(p.Before())
 		releases := releaseChange{talosRelease(before), talosRelease(after)}
-		sameLowerBound := after.IsLowerBound && version.SameText(before.Version, after.Version)
+		sameLowerBound := after.IsLowerBound && version.SameText(before.Version, after.Version) // only "at least this Talos" is known
 		if sameLowerBound && changesImage(p) {
 			releases.after.Newest = 0 // the new image may be a later Talos
 		}

@@ -21,8 +21,8 @@ type ipPool struct {
 	name, description string
 	definition        *model.Object
 	size              int
-	// wanted is how many addresses all machines need, and used is the number in the IP pool's status.
-	wanted, used int
+	// Both count addresses: those that all pools need after the change, and those in use before it.
+	neededByMachines, usedInStatus int
 }
 
 func newAddressStock(change *compare.Change) *addressStock {
@@ -31,7 +31,7 @@ func newAddressStock(change *compare.Change) *addressStock {
 
 func (s *addressStock) add(p compare.Pool) {
 	for _, pool := range s.claimsOf(p, p.After(), s.change.After) {
-		pool.wanted += Size(p)
+		pool.neededByMachines += Size(p)
 	}
 }
 
@@ -49,7 +49,7 @@ func (s *addressStock) usedBy(p compare.Pool) []Use {
 		use.PerNewMachine = occurrences(claims, pool)
 		use.PerOldMachine = occurrences(oldClaims, pool)
 		// Other pools take the larger of what they need and what the IP pool's status shows.
-		use.ByOthers = max(0, pool.wanted-Size(p)*use.PerNewMachine, pool.used-oldSize(p)*use.PerOldMachine)
+		use.ByOthers = max(0, pool.neededByMachines-Size(p)*use.PerNewMachine, pool.usedInStatus-oldSize(p)*use.PerOldMachine)
 		out = append(out, use)
 	}
 	return out
@@ -59,10 +59,10 @@ func occurrences(claims []*ipPool, pool *ipPool) int {
 	return len(lists.Filter(claims, func(other *ipPool) bool { return other == pool }))
 }
 
-// claimsOf returns the IP pool of each address that a machine takes. Unknown IP pools are left out.
+// claimsOf returns the known IP pool of each address that a machine takes, in the old or the new state.
 func (s *addressStock) claimsOf(p compare.Pool, spec *compare.MachineSpec, side compare.State) []*ipPool {
 	template := spec.Infrastructure
-	claims, described := provider.ClaimsOf(template.Kind)
+	claims, described := provider.ClaimsOf(template.Kind) // where this kind of template refers to IP pools
 	if !described || spec.IncompleteClass {
 		return nil
 	}
@@ -109,7 +109,7 @@ func (s *addressStock) poolByName(kind, namespace, name string) *ipPool {
 	if o := find(s.change.After, ref); o != nil {
 		if size, known := sizeOf(compare.PartOf(o).Field("spec")); known {
 			pool = &ipPool{name: o.Kind + "/" + name, description: "addresses of " + o.Kind + " " + name, definition: o, size: size}
-			pool.used = capacity.Used(find(s.change.Before, ref))
+			pool.usedInStatus = capacity.Used(find(s.change.Before, ref))
 		}
 	}
 
@@ -134,7 +134,7 @@ func find(side compare.State, ref model.Reference) *model.Object {
 // poolFromClusterSpec finds an IP pool that the provider makes from the infrastructure of the pool's Cluster.
 func (s *addressStock) poolFromClusterSpec(p compare.Pool, addresses provider.ClusterAddresses) *ipPool {
 	cluster := p.After().Cluster
-	if cluster.Kind != addresses.Kind || cluster.Field("spec", addresses.Unless) != nil {
+	if cluster.Kind != addresses.Kind || cluster.Field("spec", addresses.Unless) != nil { // the field Unless turns the IP pool off
 		return nil
 	}
 
@@ -155,7 +155,7 @@ func (s *addressStock) poolFromClusterSpec(p compare.Pool, addresses provider.Cl
 
 	s.pools[ref] = &ipPool{
 		name: addresses.Field, description: "addresses from " + addresses.Field + " of its " + addresses.Kind,
-		definition: cluster.Manifest, size: size, used: capacity.Used(find(s.change.Before, ref)),
+		definition: cluster.Manifest, size: size, usedInStatus: capacity.Used(find(s.change.Before, ref)),
 	}
 	return s.pools[ref]
 }

@@ -33,8 +33,8 @@ func (k hostKind) scope(namespace string) string {
 type hostStock struct {
 	kind  hostKind
 	hosts map[string][]*capacity.Host
-	// selections caches the matching hosts by scope, then by selector.
-	selections map[string]map[string]*hostSelection
+	// selectionsBySelector caches the matching hosts by scope, then by the text of the selector.
+	selectionsBySelector map[string]map[string]*hostSelection
 	// unlistable is true if the hosts could not be listed in the cluster.
 	unlistable bool
 }
@@ -47,7 +47,7 @@ type hostSelection struct {
 }
 
 func newHostStock(change *compare.Change, kind hostKind) *hostStock {
-	s := &hostStock{kind: kind, hosts: map[string][]*capacity.Host{}, selections: map[string]map[string]*hostSelection{}}
+	s := &hostStock{kind: kind, hosts: map[string][]*capacity.Host{}, selectionsBySelector: map[string]map[string]*hostSelection{}}
 	for _, problem := range change.Base.Problems() {
 		s.unlistable = s.unlistable || problem.Kind == kind.GroupKind
 	}
@@ -55,8 +55,8 @@ func newHostStock(change *compare.Change, kind hostKind) *hostStock {
 	for _, o := range change.After.List(kind.GroupKind, "") {
 		host, usable := capacity.ReadHost(o, change.Before.Find(kind.GroupKind, o.Namespace, o.Name))
 		scope := kind.scope(o.Namespace)
-		if s.selections[scope] == nil {
-			s.selections[scope] = map[string]*hostSelection{}
+		if s.selectionsBySelector[scope] == nil {
+			s.selectionsBySelector[scope] = map[string]*hostSelection{}
 		}
 		if usable {
 			s.hosts[scope] = append(s.hosts[scope], &host)
@@ -69,7 +69,7 @@ func newHostStock(change *compare.Change, kind hostKind) *hostStock {
 // kind, or none is known in its scope.
 func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *hostSelection {
 	scope := s.kind.scope(p.Namespace)
-	known := s.selections[scope]
+	known := s.selectionsBySelector[scope]
 	claims, _ := provider.ClaimsOf(spec.Infrastructure.Kind)
 	if known == nil || claims.HostKind != s.kind.Kind {
 		return nil
@@ -123,8 +123,8 @@ func (s *hostStock) add(p compare.Pool) {
 	}
 }
 
-// usedBy returns what a pool takes from the hosts. The hosts of its old machines count only if the new
-// selector matches all that the old one did.
+// usedBy returns how many hosts a pool can use, and how many of them it and other pools take. Its old
+// machines count as holding such hosts only if the new selector matches all that the old one did.
 func (s *hostStock) usedBy(p compare.Pool) (_ Use, known bool) {
 	selected := s.selectionOf(p, p.After())
 	if selected == nil || s.unlistable {
@@ -157,11 +157,10 @@ func (s *hostSelection) overlap(other *hostSelection) (inside, outside int) {
 	return inside, len(s.hosts) - inside
 }
 
-// wantedByOthers counts the selected hosts that other pools need even if they use all their other hosts
-// first.
+// wantedByOthers counts the selected hosts that other pools need even if they use all their other hosts first.
 func (s *hostStock) wantedByOthers(p compare.Pool, selected *hostSelection) int {
 	sum := 0
-	for _, other := range s.selections[s.kind.scope(p.Namespace)] {
+	for _, other := range s.selectionsBySelector[s.kind.scope(p.Namespace)] {
 		machines := other.machines
 		if other == selected {
 			machines -= Size(p)

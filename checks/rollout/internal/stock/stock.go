@@ -16,8 +16,7 @@ import (
 
 // Use is what the new machines of one pool take from one stock.
 type Use struct {
-	// Name identifies the stock. Description names its items, as in "addresses of InClusterIPPool
-	// nodes".
+	// Name identifies the stock. Description names its items, as in "addresses of InClusterIPPool nodes".
 	Name, Description string
 	// Definition is the object that has the addresses, nil for hosts.
 	Definition *model.Object
@@ -98,7 +97,7 @@ func Size(p compare.Pool) int {
 	if p.Machines != nil {
 		return max(*p.Machines, minSize)
 	}
-	if autoscaled || len(p.Object.Placeholders) > 0 {
+	if autoscaled || len(p.Object.Placeholders) > 0 { // with an unresolved variable, the size may be 0
 		return minSize
 	}
 	return 1 // the default of the webhooks
