@@ -16,9 +16,9 @@ type catalogKey struct {
 	kind  model.GroupKind
 }
 
-// catalogOf returns a catalog: a second graph of the revision, which answers Helm's `lookup` for one
-// kind. The main graph cannot, since it drops the kinds that no rule reads and is unfinished when a
-// chart asks. The result is nil if no file mentions the kind.
+// catalogOf returns a catalog: a second graph of units for the same revision, which keeps the objects
+// of one kind to answer Helm's `lookup`. The main graph cannot, since it drops the kinds that no rule
+// reads and is unfinished when a chart asks. The result is nil if no file mentions the kind.
 func (g *Graph) catalogOf(kind model.GroupKind) *Graph {
 	if g.isCatalog || g.Remote == nil || g.Remote.Cluster.ParserFor == nil {
 		return nil
@@ -89,6 +89,7 @@ func (r *Recipe) DeliveredObject(ref model.Reference) *Object {
 	if catalog == nil {
 		return nil
 	}
+	// Find this unit in the catalog, since the choice among objects depends on which unit asks.
 	i := slices.IndexFunc(catalog.defined, func(other *node) bool {
 		return other.id == n.id && other.layoutRoot.candidate.File == n.layoutRoot.candidate.File
 	})
@@ -105,8 +106,8 @@ func (r *Recipe) DeliveredObject(ref model.Reference) *Object {
 	}
 }
 
-// findInCatalog returns the objects of that name that rank highest for the requester; several if they
-// differ.
+// findInCatalog returns the objects named ref that other units deliver to the requester's cluster. It
+// keeps those whose unit is nearest to the requester, and returns several only if they differ.
 func (g *Graph) findInCatalog(requester *node, ref model.Reference) []*Object {
 	var best []*Object
 	bestScore := 0

@@ -12,8 +12,8 @@ import (
 // or build from a folder, either directly or through the units below them.
 type claimIndex struct{ byFile, byFolder map[string][]*node }
 
-func newClaimIndex(delivered []*node) claimIndex {
-	c := claimIndex{make(map[string][]*node, 2*len(delivered)), make(map[string][]*node, len(delivered))}
+func newClaimIndex(definedUnits []*node) claimIndex {
+	c := claimIndex{make(map[string][]*node, 2*len(definedUnits)), make(map[string][]*node, len(definedUnits))}
 	add := func(index map[string][]*node, names []string, top *node) {
 		for _, name := range names {
 			if list := index[name]; len(list) == 0 || list[len(list)-1] != top {
@@ -21,7 +21,7 @@ func newClaimIndex(delivered []*node) claimIndex {
 			}
 		}
 	}
-	for _, n := range delivered {
+	for _, n := range definedUnits {
 		add(c.byFile, n.allDeliveredFiles(), n.top)
 		add(c.byFolder, n.claimedFolders, n.top)
 	}
@@ -37,9 +37,8 @@ func (c claimIndex) claimingFolderOf(file string) []*node {
 	return out
 }
 
-// claimantsOf lists the top units that decide whether the file with top's definition is applied. An
-// Argo CD Application is often applied by hand from inside a delivered folder, so only units that read
-// its file count.
+// claimantsOf lists the top units that read the file with top's Flux or Argo CD object, or else build
+// from a folder above it. The folder does not count for an Application, which is often applied by hand.
 func (c claimIndex) claimantsOf(top *node) []*node {
 	if top.definition.GroupKind() == manifest.Release {
 		return nil

@@ -54,7 +54,8 @@ func (g *Graph) Units() []*Unit {
 	return units
 }
 
-// newUnit converts a node of the graph to a Unit, whose paths are as the user would name them.
+// newUnit converts an internal node of the graph to the Unit that other packages see, whose paths are
+// as the user would name them.
 func (g *Graph) newUnit(n *node, parent *Unit) *Unit {
 	u := &Unit{
 		ID: n.id, Parent: parent, Destination: n.destination, Home: g.Display(g.homePath(n)), Bootstrap: g.claims.isBootstrap(n.top),
@@ -78,11 +79,13 @@ func (g *Graph) newUnit(n *node, parent *Unit) *Unit {
 	if n.definition == nil && g.exportUndelivered(n, u) {
 		return u
 	}
-	if n.lastBuilt != nil {
+	if n.lastBuilt != nil { // the build fails, so the output of an earlier commit is used
 		u.exportRestored()
 		return u
 	}
 
+	// A unit that the user excluded is not downloaded. A gap (an unrendered part) takes the place of
+	// its objects.
 	if u.Excluded && u.Pending && n.Remote {
 		u.Pending = false
 		u.Gaps = []Gap{{Position: u.Position(), Reason: errNotDownloaded.Error(), Err: errNotDownloaded, Digest: n.digest, Excluded: true}}
@@ -102,6 +105,8 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 		}
 		o = o.Relabel(g.positionFile)
 		o.Origin.Template = template
+		// Record which unit delivers the object. A chart that is rendered with an extra values file (a
+		// variant) shares the approvals of the chart itself.
 		if u.Definition != nil {
 			o.Origin.By, o.Origin.Unit = u.Home, u.Key()
 		} else if v := u.node.variant; v != nil {
@@ -113,7 +118,7 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 	for _, gap := range out.Gaps {
 		g.setGapExclusion(u, &gap)
 		g.addLostInputs(u, &gap)
-		g.exportOwned(u, &gap)
+		g.setOwnedDigests(u, &gap)
 		gap.File = g.positionFile(gap.File)
 		if gap.File == "" {
 			gap.Position = u.Position()
@@ -137,9 +142,9 @@ func (g *Graph) isUndelivered(n *node) bool {
 	return true
 }
 
-// exportUndelivered marks an undelivered unit as Idle, and reports whether it did. Machine-related
-// content gets a gap: whoever edits the file may believe that it is applied, and beside a kustomization
-// without a controller it may be.
+// exportUndelivered marks a unit that nothing applies as Idle, and reports whether it did.
+// Machine-related content gets a gap: whoever edits the file may believe that it is applied, and beside
+// a kustomization that no controller builds, it may really be.
 func (g *Graph) exportUndelivered(n *node, u *Unit) bool {
 	if !g.isUndelivered(n) {
 		return false
@@ -164,7 +169,8 @@ func (g *Graph) exportUndelivered(n *node, u *Unit) bool {
 	return true
 }
 
-// homePath returns Unit.Home, the path that identifies the unit's management cluster.
+// homePath returns the path that identifies the unit's management cluster: the folder that Flux was
+// bootstrapped from, or else the file or folder in which the unit's topmost ancestor was found.
 func (g *Graph) homePath(n *node) string {
 	file := n.layoutRoot.candidate.File
 	switch {

@@ -28,20 +28,20 @@ type Gap struct {
 	MayBeUnrelated bool
 	// Digest changes with everything that the missing part may depend on.
 	Digest string
-	// Effect, if set, is a digest of what the inputs do to machines. The part counts as changed only if
-	// both digests change. Digest itself cannot be narrowed, since stored approvals hold it.
+	// Effect, if set, is a digest of only what the inputs do to machines. The part then counts as
+	// changed only if both digests change. Digest cannot be narrowed instead, since approvals store it.
 	Effect string
-	// Owned is a digest of the owned files: those that the unit names, or that lie unread in its
-	// folder. Approvals do not store it.
+	// Owned is a digest of the files that the real tool may read for this part: those that the unit
+	// names, and those in its folder that no other unit reads. It only detects changes.
 	Owned string
 	// Unread is a digest of the owned files that are not inputs of the unit. The approval digest
 	// already covers the inputs, so an approval adds only these.
 	Unread string
-	// FormerUnread, if set, is Unread as earlier releases computed it, from more files.
+	// FormerUnread, if set, is Unread as earlier versions of this program computed it.
 	FormerUnread string
 	// Named are the files that this part refers to, and the rest of the unit does not.
 	Named []string
-	// OwnsFiles makes owned files count even if the cause is Latent.
+	// OwnsFiles makes owned files count even if the cause is MattersIfChanged.
 	OwnsFiles bool
 	// Excluded is true if --ignore or --unrelated leaves the part out.
 	Excluded bool
@@ -86,12 +86,11 @@ const (
 	// RejectsValues means that a chart fails with its values, also in the real tool. That is
 	// a fault only in a unit that rendered before.
 	RejectsValues
-	// LacksValues means that a chart fails with the known values, but also gets values that cannot be
-	// read.
+	// LacksValues means that a chart fails with the known values, but also gets values that cannot be read.
 	LacksValues
-	// Nameless is an object without a name, such as a patch or a test assertion.
+	// NamelessObject is an object without a name, such as a patch or a test assertion.
 	Nameless
-	// Latent means that the output is usable, and the gap matters only if its digest changes.
+	// MattersIfChanged means that the output is usable, and the gap matters only if its digest changes.
 	Latent
 )
 

@@ -86,8 +86,8 @@ const (
 	maxUnits  = 200_000
 )
 
-// Graph finds the units of a revision. It renders those that may define other units or
-// their values; Complete renders the rest.
+// Graph finds the units of a revision. It renders only those that may define other units or their
+// values. The others stay pending until Graph.Complete is called.
 func (r *Renderer) Graph(ctx context.Context, in Input) (*Graph, error) {
 	if r.store == nil {
 		r.store = &manifest.Store{Parse: r.Parse}
@@ -144,9 +144,9 @@ func (n *node) rendersEagerly() bool {
 	return n.Content.Has(manifest.Definitions) && !n.Remote && n.loadSummary() == nil
 }
 
-// probeReleases is how many releases of a chart are rendered before the others. If all of them exceed a
+// trialReleases is how many releases of a chart are rendered before the others. If all of them exceed a
 // limit, the others fail unrendered, so that an endless loop does not run once per Cluster.
-const probeReleases = 2
+const trialReleases = 2
 
 // renderNodes renders, in parallel, the wanted nodes that have no output yet.
 func (g *Graph) renderNodes(nodes []*node, wanted func(*node) bool) {
@@ -158,7 +158,7 @@ func (g *Graph) renderNodes(nodes []*node, wanted func(*node) bool) {
 			continue
 		case n.lastChart() == nil:
 			firstBatch = append(firstBatch, n)
-		case len(probes[n.lastChart()]) < probeReleases:
+		case len(probes[n.lastChart()]) < trialReleases:
 			firstBatch = append(firstBatch, n)
 			probes[n.lastChart()] = append(probes[n.lastChart()], n)
 		default:
@@ -174,7 +174,7 @@ func (g *Graph) renderNodes(nodes []*node, wanted func(*node) bool) {
 	g.prefetch(firstBatch)
 	parallel.Each(parallel.Processors, firstBatch, func(_ int, n *node) { build(n) })
 	parallel.Each(parallel.Processors, secondBatch, func(_ int, n *node) {
-		if gaps := lists.FilterMap(probes[n.lastChart()], (*node).exceededLimit); len(gaps) == probeReleases {
+		if gaps := lists.FilterMap(probes[n.lastChart()], (*node).exceededLimit); len(gaps) == trialReleases {
 			gaps[0].Digest = n.digest
 			n.output = &Output{Gaps: gaps[:1]}
 		} else {
@@ -197,6 +197,7 @@ func (g *Graph) expandUntilStable() error {
 		if err := g.expand(); err != nil {
 			return err
 		}
+		// Find which files and folders the defined units build from, since those are not also layout units.
 		g.claims = newClaimIndex(g.defined)
 		if slices.ContainsFunc(g.defined, (*node).looksUpValues) {
 			g.renderProviders()

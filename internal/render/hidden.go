@@ -35,15 +35,16 @@ func (r *Recipe) Unreadable() string {
 	return lists.JoinAtMost(lists.Distinct(r.unreadable), 2)
 }
 
-// HiddenInput records values that the render cannot see, such as encrypted ones. token changes with
-// them. The unit gets a gap (an unrendered part) if it can make machines or what a pool reads.
-func (r *Recipe) HiddenInput(reason, token string) {
+// HiddenInput records values that the render cannot see, such as encrypted ones. fingerprint changes
+// with them. If the unit can make machines, or objects that a pool reads, it gets a gap (an unrendered
+// part) that leaves the output usable, but needs an approval when the fingerprint changes.
+func (r *Recipe) HiddenInput(reason, fingerprint string) {
 	r.AddStep(func(out *Output) {
 		content := out.Content()
 		if !r.Remote {
 			content |= r.Content
 		}
-		gap := Gap{Cause: Latent, Extent: OnlyFields, Reason: reason, Missing: r.Unreadable(), How: ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(token)}
+		gap := Gap{Cause: Latent, Extent: OnlyFields, Reason: reason, Missing: r.Unreadable(), How: ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(fingerprint)}
 		mayMakeMachines := out.Unbounded || content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions)
 		if mayMakeMachines {
 			out.Gaps = append(out.Gaps, gap)
@@ -61,8 +62,8 @@ func (r *Recipe) HiddenInput(reason, token string) {
 	})
 }
 
-// untracedTokens returns the change tokens of a definition's hidden values. It omits ciphertext in the
-// values of a HelmRelease, since rendering the chart traces which fields that reaches.
+// untracedTokens returns a fingerprint of the unreadable (opaque) fields of the unit's Flux or Argo CD
+// object. It omits ciphertext in a HelmRelease's values, since rendering traces which fields that reaches.
 func (r *Recipe) untracedTokens() string {
 	def := r.node.definition
 	if def.GroupKind() != manifest.HelmRelease || r.lastChart() == nil {
@@ -82,7 +83,7 @@ func (r *Recipe) untracedTokens() string {
 }
 
 // linksToTemplatedObjects lists the objects from chart templates that a pool may refer to, or whose
-// kind the setting machineKinds may name.
+// kind the setting machineKinds may name. It includes those that only the gaps may contain.
 func (out *Output) linksToTemplatedObjects() []kinds.Link {
 	var links []kinds.Link
 	for _, o := range out.Objects {

@@ -11,19 +11,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// Coverage says which digests of a unit include an input. A unit has a digest that detects changes, an
-// approval digest that users store, and a cache key under which its output is shared.
+// Coverage says which digests of a unit (something rendered as a whole) include an input. A unit has
+// three: a digest that detects changes, an approval digest that users commit to accept a change, and a
+// cache key under which revisions share its output.
 type Coverage int
 
-// The coverages. Use InDigest for a new input.
+// The coverages. Use InChangeDigest for a new input.
 const (
-	// InDigest makes the unit count as changed when the input changes. The input may be secret.
-	InDigest Coverage = iota
-	// InApproval also makes the input a part of Unit.Approval. Users have stored those digests, so a
-	// kind of unit that is already released must not gain such inputs: see Kind.Supplement.
-	InApproval
-	// OnlyInApproval is for what stored approvals hold, although it cannot change the output.
-	OnlyInApproval
+	// InChangeDigest makes the unit count as changed when the input changes. The input may be secret.
+	InChangeDigest Coverage = iota
+	// InApprovalDigest also makes the input a part of Unit.Approval. A new input of this coverage would
+	// invalidate the approvals that users have stored: use Kind.Supplement for that.
+	InApprovalDigest
+	// OnlyInApprovalDigest is for what stored approvals hold, although it cannot change the output.
+	OnlyInApprovalDigest
 	// InCacheKey is for what changes the output but not its meaning, such as the paths in its positions.
 	InCacheKey
 	// Incidental is for what the unit is unlikely to read. If it changes, the unit is rendered to be sure.
@@ -33,11 +34,11 @@ const (
 // Record makes texts an input of the unit. The other methods that record an input call it.
 func (r *Recipe) Record(coverage Coverage, texts ...string) {
 	switch coverage {
-	case InDigest:
+	case InChangeDigest:
 		r.inDigest = append(r.inDigest, texts...)
-	case InApproval:
+	case InApprovalDigest:
 		r.inApproval = append(r.inApproval, texts...)
-	case OnlyInApproval:
+	case OnlyInApprovalDigest:
 		r.inApproval = append(r.inApproval, texts...)
 		r.onlyInApproval = append(r.onlyInApproval, texts...)
 	case InCacheKey:
@@ -47,7 +48,7 @@ func (r *Recipe) Record(coverage Coverage, texts ...string) {
 	}
 }
 
-// OutsideApproval runs plan, and turns the InApproval inputs that it records into InDigest inputs. New
+// OutsideApproval runs plan, and turns the InApprovalDigest inputs that it records into InChangeDigest inputs. New
 // features use it so that stored approvals stay valid.
 func OutsideApproval(r *Recipe, plan func()) {
 	countBefore := len(r.inApproval)
@@ -59,7 +60,7 @@ func OutsideApproval(r *Recipe, plan func()) {
 // Recorded returns the inputs that have been recorded with a coverage so far.
 func (r *Recipe) Recorded(coverage Coverage) []string {
 	switch coverage {
-	case InApproval:
+	case InApprovalDigest:
 		return slices.Clip(r.inApproval)
 	case InCacheKey:
 		return slices.Clip(r.inCacheKey)
@@ -77,18 +78,20 @@ func (r *Recipe) RecordAnswers(answered string) {
 	}
 }
 
-// RecordField records a part of the definition, without some of its keys.
+// RecordField records a part of the unit's Flux or Argo CD object, without some of its keys. The
+// approval digest gets it with secret values left out, while the digest that detects changes sees those too.
 func (r *Recipe) RecordField(v model.Value, except ...string) {
 	def := r.node.definition
+	// Inline values are compared by their parsed content, but stored approvals hold their original text.
 	if parts := r.Graph.digestPartsWithValues(v, except); parts != nil {
-		r.Record(OnlyInApproval, def.Public(v, except...))
-		r.Record(InDigest, parts...)
+		r.Record(OnlyInApprovalDigest, def.Public(v, except...))
+		r.Record(InChangeDigest, parts...)
 		return
 	}
 
-	r.Record(InApproval, def.Public(v, except...))
+	r.Record(InApprovalDigest, def.Public(v, except...))
 	if len(def.Placeholders) > 0 {
-		r.Record(InDigest, manifest.Canonical(v, except...))
+		r.Record(InChangeDigest, manifest.Canonical(v, except...))
 	}
 }
 
@@ -159,8 +162,7 @@ func (g *Graph) IsApproval(t *revision.Tree, name string) bool {
 	})
 }
 
-// Scheduling are fields of Flux objects that say when and how something is applied, and
-// not what.
+// FluxSchedulingFields are the fields of Flux objects that say when and how to apply, and not what.
 var Scheduling = []string{
 	"interval", "retryInterval", "refreshInterval", "timeout", "suspend", "dependsOn", "wait", "healthChecks", "healthCheckExprs", "serviceAccountName",
 	"prune", "force", "deletionPolicy", "ignore", "decryption", "secretRef", "waitStrategy",

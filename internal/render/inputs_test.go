@@ -36,8 +36,8 @@ func TestWhatEachCoverageCovers(t *testing.T) {
 		coverage render.Coverage
 		want     changes
 	}{
-		"InApproval": {render.InApproval, changes{approval: true, digest: true, output: true}},
-		"InDigest":   {render.InDigest, changes{digest: true, output: true}},
+		"InApproval": {render.InApprovalDigest, changes{approval: true, digest: true, output: true}},
+		"InDigest":   {render.InChangeDigest, changes{digest: true, output: true}},
 		"InCacheKey": {render.InCacheKey, changes{output: true}},
 		"Incidental": {render.Incidental, changes{incidental: true}},
 	} {

@@ -11,8 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// findLayout plans the layout units: the charts, kustomizations and manifests that discovery finds
-// among the files. It drops those that another layout unit includes.
+// findLayout plans the layout units: the charts, kustomizations and manifests that are found by
+// scanning the files, and not through a Flux or Argo CD object. It drops those that another layout unit
+// includes.
 func (g *Graph) findLayout() {
 	var candidates []discover.Candidate
 	if g.Kustomization == "" {
@@ -56,6 +57,8 @@ func (g *Graph) findLayout() {
 		}
 	}
 
+	// The Helm releases that the settings declare, and the objects that the caller gives, each form a
+	// unit too.
 	if len(g.Releases) > 0 && g.Kustomization == "" {
 		g.layout = append(g.layout, g.newSettingsNode())
 	}

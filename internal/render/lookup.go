@@ -31,7 +31,7 @@ func (r *Recipe) Find(ref model.Reference) []*Object {
 	return objectsIn(found)
 }
 
-// LookUp finds an object for a unit, and records the given keys of its data (default: all) as inputs.
+// LookUp finds an object that the unit reads, and records the given data keys (default: all) as inputs.
 func (r *Recipe) LookUp(ref model.Reference, keys ...string) Found {
 	return r.lookUp(ref, keys, asText)
 }
@@ -49,7 +49,7 @@ const (
 	asValues
 )
 
-func (r *Recipe) lookUp(ref model.Reference, keys []string, use entryUse) Found {
+func (r *Recipe) lookUp(ref model.Reference, dataKeys []string, use entryUse) Found {
 	found := Found{Delivered: r.Find(ref), Token: fmt.Sprint(ref)}
 	if len(found.Delivered) == 1 && found.Delivered[0].GroupKind() == ref.GroupKind {
 		found.Object = found.Delivered[0]
@@ -58,10 +58,10 @@ func (r *Recipe) lookUp(ref model.Reference, keys []string, use entryUse) Found 
 		r.lookUpInCluster(ref, &found)
 	}
 	for _, o := range found.Delivered {
-		found.Token += r.recordObject(ref, o, keys, use)
+		found.Token += r.recordObject(ref, o, dataKeys, use)
 	}
 	if ref.Group == "" || len(found.Delivered) > 1 {
-		r.Record(InDigest, found.Token)
+		r.Record(InChangeDigest, found.Token)
 	}
 	return found
 }
@@ -83,8 +83,8 @@ func (r *Recipe) lookUpInCluster(ref model.Reference, found *Found) {
 	}
 }
 
-// recordObject records the parts of an object that are not secret, and returns a digest of all that the
-// unit uses of it.
+// recordObject adds the parts of an object that are not secret to the unit's approval digest, which
+// users commit. It returns a fingerprint of all that the unit uses of the object, secrets included.
 func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use entryUse) (token string) {
 	if manifest.IsTrue(o.Find("spec", "suspend")) {
 		r.sourceSuspended = true
@@ -100,21 +100,23 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 		}
 	}
 	switch {
+	// Stored approvals hold the text of the values, although only their parsed content counts as a
+	// change.
 	case ref.GroupKind == manifest.ConfigMap && use == asValues: // the returned token covers the parsed values
-		r.Record(OnlyInApproval, o.Public(o.Find("data"), unused...))
+		r.Record(OnlyInApprovalDigest, o.Public(o.Find("data"), unused...))
 	case ref.GroupKind == manifest.ConfigMap:
-		r.Record(InApproval, o.Public(o.Find("data"), unused...))
+		r.Record(InApprovalDigest, o.Public(o.Find("data"), unused...))
 	case manifest.MakesSecret(o.GroupKind()):
-		r.Record(InApproval, o.Public(o.Find("spec"), Scheduling...))
+		r.Record(InApprovalDigest, o.Public(o.Find("spec"), Scheduling...))
 	}
 	for _, field := range o.Opaque {
 		switch {
 		case !field.Masked: // only fields that hold a placeholder need a token
 		case ref.Group == "" && strings.HasPrefix(field.Field, "metadata."):
 			// No unit reads metadata. If data has the same token, the returned token covers it.
-			r.Record(OnlyInApproval, field.Token)
+			r.Record(OnlyInApprovalDigest, field.Token)
 		default: // ciphertext reveals nothing, and a preflight sees the same
-			r.Record(InApproval, field.Token)
+			r.Record(InApprovalDigest, field.Token)
 		}
 	}
 	return manifest.Hash(fmt.Sprintf("%q", data), manifest.Canonical(o.Find("spec"), Scheduling...)) + o.Tokens()

@@ -32,14 +32,14 @@ type Opaque struct {
 	Field string
 	// Token is a digest that is equal in two revisions if the real value is.
 	Token string
-	// Layout extends Token by how a chart assembles the field. Stored approvals do not include it.
+	// Layout is a second digest, of the template text around the value. It detects changes as Token
+	// does, but stored approvals do not include it.
 	Layout string
 	// Reason completes a sentence that begins with the field.
 	Reason string
 	// Remedy, if set, says how the user can make the field known.
 	Remedy string
-	// Encrypted is true if SOPS encrypted the value. Variable is the Flux variable that supplied it, if
-	// any.
+	// Encrypted is true if SOPS encrypted the value. Variable is the Flux variable that supplied it, if any.
 	Encrypted bool
 	Variable  string
 	// Masked is true if the field holds a placeholder, which must not be compared.
@@ -120,7 +120,8 @@ func WhyHidden(text string) string {
 	return ""
 }
 
-// Tokens joins the tokens of the opaque fields outside the metadata.
+// Tokens returns a fingerprint of the object's unknown values: the digests of its opaque fields outside
+// the metadata.
 func (o *Object) Tokens() string {
 	return strings.Join(lists.FilterMap(o.Opaque, func(field Opaque) (string, bool) {
 		return field.Token + field.Layout, !strings.HasPrefix(field.Field, "metadata.")

@@ -132,9 +132,10 @@ func (g *Graph) findNearest(n *node, ref model.Reference) []providedObject {
 	return best
 }
 
-// rankProvider scores how likely it is that the unit n means the object p; 0 rules p out. The constants
-// are in rising order of weight, and each shared parent folder adds 1. A top unit is a Flux or Argo CD
-// object that no other one delivers.
+// rankProvider scores how likely it is that the unit n means the object p, since a repository may
+// define the same name for several clusters. 0 rules p out. The constants are in rising order of
+// weight, and each shared parent folder adds 1. A top unit is a Flux or Argo CD object that no other
+// one delivers.
 func (g *Graph) rankProvider(n *node, p providedObject) int {
 	const (
 		deliveredByUnit = 1 << (iota + 10)

@@ -16,9 +16,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A planner that fails, or that does not run a tool, cannot say which files it would have read. So a
-// gap (a part of a unit that is not rendered) "owns" the files that the unit names, and those in its
-// folder that no other unit reads: it counts as changed when they change.
+// A unit (a Kustomization, release or folder) that cannot be rendered leaves a gap, and nothing shows
+// which files the real tool would have read. An edit of such a file must not pass unseen. So the gap
+// "owns" the files that the unit's configuration names, and the files in its folder that no other unit
+// reads.
+//
+// Gap.Owned is a digest of those files, by which the gap counts as changed. Gap.Unread covers only
+// those that are not already inputs of the unit, and is what an approval of the gap adds to the unit's
+// digest.
 
 // ownership lists the files of the revision that a unit may read beside its inputs.
 type ownership struct {
@@ -28,13 +33,14 @@ type ownership struct {
 	named, namedByGaps []string
 	// searchPaths are files and folders in which the unit owns whatever no other unit reads.
 	searchPaths []string
-	// identity is the tool's name for the unit, if that is not part of the unit's digest.
-	identity string
-	// formerlyNamed are the named files as earlier releases of this program computed them.
-	formerlyNamed []string
+	// unitName is the tool's name for the unit, if that is not part of the unit's digest.
+	unitName string
+	// legacyNamed are the named files as earlier versions of this program computed them.
+	legacyNamed []string
 }
 
-// BuildsFrom records the folder that a tool is run in.
+// BuildsFrom records the folder that a tool is run in. A source with a Label is another revision or
+// repository, and is skipped.
 func (r *Recipe) BuildsFrom(s *Source, dir string) {
 	if s.Label == "" && !slices.Contains(r.owned.searchPaths, dir) {
 		r.owned.folder = dir
@@ -51,20 +57,21 @@ func (r *Recipe) Own(folder string, named, searchPaths []string) {
 	r.recordOwned(named)
 }
 
-// OwnForPart records the files that one gap lists in Gap.Named.
+// OwnForPart records files that only one gap of the unit owns, such as those that one plugin names.
 func (r *Recipe) OwnForPart(named []string) {
 	r.owned.namedByGaps = append(r.owned.namedByGaps, named...)
 	r.Record(InCacheKey, named...)
 	r.recordOwned(named)
 }
 
-// OwnedFormerly records the sorted files that earlier releases took a unit to own, beside its
-// inputs. Their approvals hold a digest of those.
-func (r *Recipe) OwnedFormerly(named []string) { r.owned.formerlyNamed = named }
+// OwnedFormerly records the sorted files that earlier versions of this program took a unit to own, so
+// that the approvals that those versions made stay valid.
+func (r *Recipe) OwnedFormerly(named []string) { r.owned.legacyNamed = named }
 
 // Identify makes the gaps of a unit depend on its name. Otherwise a unit that only moves is unchanged.
-func (r *Recipe) Identify(name string) { r.owned.identity = name }
+func (r *Recipe) Identify(name string) { r.owned.unitName = name }
 
+// recordOwned makes an edit of one of the files force a render of the unit.
 func (r *Recipe) recordOwned(names []string) {
 	for _, name := range names {
 		r.Record(Incidental, r.Graph.Tree.ID(name))
@@ -74,10 +81,10 @@ func (r *Recipe) recordOwned(names []string) {
 // nonPathFields are the fields of definitions whose texts name no file that the unit reads.
 var nonPathFields = []string{"values", "valuesObject", "patches", "postRenderers", "substitute", "exclude", "repoURL", "url", "sourceRef", "destination"}
 
-// ownNamedFiles records the files that a definition names, and that its planner did not read.
+// ownNamedFiles records the files that the unit's Flux or Argo CD object names, and that are not yet inputs.
 func (r *Recipe) ownNamedFiles() {
 	if r.Unwrapped {
-		return // the units inside it name their own
+		return // the object only wraps other units, which name their own files
 	}
 	var named []string
 	for _, text := range textsThatMayNameFiles(r.node.definition.Find("spec")) {
@@ -221,8 +228,9 @@ func (g *Graph) fileUsage() *usedFiles {
 // filesOwnedBy lists the files that a gap depends on, beside the inputs of its unit.
 func (g *Graph) filesOwnedBy(n *node, gap Gap) []string {
 	nearby := lists.FlatMap(n.owned.searchPaths, g.Tree.Files)
+	// A controller builds from git alone, so of the nearby files only a misnamed manifest can be the
+	// missing one.
 	if n.definition != nil && n.isMissingFileGap(gap) {
-		// No script creates the missing file for a controller, but it may be a misnamed manifest.
 		nearby = lists.Filter(nearby, g.holdsRelevantManifests)
 	}
 
@@ -252,17 +260,18 @@ func (g *Graph) unchangedNearbyFiles(n *node) []string {
 	})
 }
 
-// exportOwned sets Owned, Unread and FormerUnread of a gap, and adds the owned files to the unit's
-// inputs.
-func (g *Graph) exportOwned(u *Unit, gap *Gap) {
+// setOwnedDigests computes the digests of the files that a gap owns, and lists those files in
+// Unit.Inputs. A gap for an object without a name owns none. Nor does a gap beside usable output,
+// unless it asks to.
+func (g *Graph) setOwnedDigests(u *Unit, gap *Gap) {
 	if gap.Cause == Nameless || gap.Cause == Latent && !gap.OwnsFiles {
 		return
 	}
 	n := u.node
 	var ownedParts, unreadParts []string
-	if n.owned.identity != "" {
-		ownedParts = append(ownedParts, n.owned.identity)
-		unreadParts = append(unreadParts, n.owned.identity)
+	if n.owned.unitName != "" {
+		ownedParts = append(ownedParts, n.owned.unitName)
+		unreadParts = append(unreadParts, n.owned.unitName)
 	}
 
 	owned := g.filesOwnedBy(n, *gap)
@@ -279,7 +288,7 @@ func (g *Graph) exportOwned(u *Unit, gap *Gap) {
 			unreadParts = append(unreadParts, relative, g.Tree.ID(name))
 		}
 		u.Inputs = append(u.Inputs, g.Display(name))
-		if file := g.Manifests(name); file != nil && gap.Cause.Fails() {
+		if file := g.Manifests(name); file != nil && gap.Cause.Fails() { // a repaired build may output these objects
 			u.Content |= file.Content
 		}
 	}
@@ -303,7 +312,7 @@ func (o ownership) relativeName(name string) string {
 
 func (g *Graph) formerUnreadDigest(n *node) string {
 	var parts []string
-	for _, name := range n.owned.formerlyNamed {
+	for _, name := range n.owned.legacyNamed {
 		if !g.IsApproval(g.Tree, name) {
 			parts = append(parts, n.owned.relativeName(name), g.Tree.ID(name))
 		}

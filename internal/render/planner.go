@@ -35,21 +35,21 @@ func (g *Graph) planAll(nodes []*node) {
 	parallel.Each(parallel.Processors, nodes, func(_ int, n *node) { g.plan(n) })
 }
 
-// plan gives a node a new recipe, made from its definition.
+// plan gives a node a new recipe, made from its definition (the Flux or Argo CD object).
 func (g *Graph) plan(n *node) {
 	r := &Recipe{Graph: g, node: n, isIgnored: g.Ignored(n.definition.Origin.File)}
 	n.sources.postponed = nil
-	r.Record(InApproval, n.id.Key(), DestinationOf(n.definition.Object))
+	r.Record(InApprovalDigest, n.id.Key(), DestinationOf(n.definition.Object))
 	r.Record(InCacheKey, n.definition.Origin.File)
 	g.Planner.Kind(n.definition.GroupKind()).Plan(r)
 	r.ownNamedFiles()
-	if tokens := n.definition.Tokens(); tokens != "" {
-		r.Record(InDigest, tokens)
+	if tokens := n.definition.Tokens(); tokens != "" { // a fingerprint of its encrypted or unknown fields
+		r.Record(InChangeDigest, tokens)
 		if !r.Unwrapped {
 			r.HiddenInput("its definition has a value that "+n.definition.Opaque[0].Reason, r.untracedTokens())
 		}
 	}
-	if n.isPostponed() {
+	if n.isPostponed() { // its source is not downloaded yet
 		r.Content = AnyContent
 	}
 	r.Seal()

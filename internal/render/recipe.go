@@ -21,11 +21,11 @@ type Recipe struct {
 	Content manifest.Content
 	// Names are charts and paths, for --unrelated.
 	Names []string
-	// Immediate is true if the steps cost nothing, Remote if they may download.
+	// Immediate is true if the steps are cheap and run at once, and Remote if they may download.
 	Immediate, Remote bool
 	// Unrelated, if set, answers Unit.IsUnrelated.
 	Unrelated func() bool
-	// OwnPolicy is copied to Unit.
+	// OwnPolicy is true for an ApplicationSet whose controller honors its applicationsSync.
 	OwnPolicy bool
 	// Cyclic is true for a kustomization that includes itself.
 	Cyclic bool
@@ -40,7 +40,7 @@ type Recipe struct {
 	node   *node
 	charts []Chart
 	// resourceCharts are the charts that a kustomization includes.
-	resourceCharts []resourceChart
+	resourceCharts []kustomizeChart
 	patchesPools   bool
 	// outlines describe the kustomizations with remote parts; see outline.go.
 	outlines []outline
@@ -68,9 +68,10 @@ type Recipe struct {
 	// downloads are what the steps will fetch, so that it can be fetched in parallel beforehand.
 	downloads []func()
 	steps     []func(*Output)
-	// These hold the inputs by Coverage. inApproval includes onlyInApproval.
+	// The inputs of the approval digest, of the change digest alone, and of the cache key.
+	// onlyInApproval is the part of inApproval that the change digest leaves out.
 	inApproval, onlyInApproval, inDigest, inCacheKey []string
-	// plannedDigest is digest without the results of `lookup`.
+	// approval is what users store, and digest detects changes. plannedDigest lacks the `lookup` results.
 	approval, plannedDigest, digest string
 
 	// output is nil until this graph has asked for it.
@@ -120,6 +121,8 @@ func (r *Recipe) Output() *Output { return r.output }
 func (r *Recipe) Seal() {
 	r.approval = manifest.Hash(r.inApproval...)
 	r.plannedDigest = r.approval
+	// The change digest covers the approval inputs, less those that cannot change the output, plus its
+	// own.
 	if len(r.onlyInApproval) > 0 {
 		leftOut := lists.SortedUnique(r.onlyInApproval)
 		r.plannedDigest = manifest.Hash(lists.Filter(r.inApproval, func(text string) bool {
@@ -161,6 +164,7 @@ func (r *Recipe) cacheKey() string {
 	return manifest.Hash(parts...)
 }
 
+// build takes the output from the cache, which all revisions share, or else runs the steps.
 func (r *Recipe) build(key string) {
 	g := r.Graph
 	r.output = g.builds.Get(key, func() *Output {
@@ -191,8 +195,8 @@ func (r *Recipe) Trial(def *Object) *Recipe {
 
 // Include makes the unit depend on what a recipe from Trial read. The approval digest does not change.
 func (r *Recipe) Include(trial *Recipe) {
-	r.Record(InDigest, trial.inApproval...)
-	r.Record(InDigest, trial.inDigest...)
+	r.Record(InChangeDigest, trial.inApproval...)
+	r.Record(InChangeDigest, trial.inDigest...)
 	r.Record(InCacheKey, trial.inCacheKey...)
 	r.inputs = append(r.inputs, trial.inputs...)
 	r.revisions = lists.Distinct(append(r.revisions, trial.revisions...))

@@ -34,7 +34,8 @@ type ReleaseState int
 const (
 	// Declared is an entry in this revision's own settings.
 	Declared ReleaseState = iota
-	// Adopted is an entry that the change adds, applied to a base revision that already has its values.
+	// Adopted is an entry that the change adds. It is also applied to the base revision, which already
+	// has the values files, so that declaring an existing release does not look like creating it.
 	Adopted
 	// Removed is an entry that the change removes.
 	Removed
@@ -68,7 +69,7 @@ func (r Release) WithPaths(rename func(string) string) Release {
 	return r
 }
 
-// Release returns the entry that defines the unit. ok is false if no entry does.
+// Release returns the entry of the setting `releases` that this recipe renders. ok is false for other units.
 func (r *Recipe) Release() (entry Release, ok bool) {
 	for _, entry := range r.Graph.Releases {
 		if entry.Name == r.node.id.Name && entry.Namespace == r.node.id.Namespace {
@@ -86,7 +87,7 @@ func (g *Graph) newSettingsNode() *node {
 	r.Record(InCacheKey, fmt.Sprint(g.Releases))
 	for _, entry := range g.Releases {
 		definition := entry.definition()
-		r.Record(InDigest, manifest.Canonical(definition.Value))
+		r.Record(InChangeDigest, manifest.Canonical(definition.Value))
 		r.AddStep(func(out *Output) { out.Add([]*model.Object{definition}) })
 	}
 	r.Seal()

@@ -114,6 +114,7 @@ func (n *node) dependencies() []*node {
 	return found[1:]
 }
 
+// restore makes n use the output of old, the same unit in an earlier commit.
 func (g *Graph) restore(n, old *node) {
 	copied := *old // the earlier graph may plan its node again
 	n.lastBuilt = &copied
@@ -159,8 +160,7 @@ func (g *Graph) counterpart(original *node) *node {
 	return found[0]
 }
 
-// hasSameDefinitions reports whether two nodes have equal ids, and so do their ancestors up to the top
-// unit.
+// hasSameDefinitions reports whether two nodes have equal ids, and so do their ancestors up to the top unit.
 func (n *node) hasSameDefinitions(other *node) bool {
 	switch {
 	case n.id != other.id, n.destination != other.destination:
@@ -173,6 +173,7 @@ func (n *node) hasSameDefinitions(other *node) bool {
 	return n.parent.hasSameDefinitions(other.parent)
 }
 
+// hasNestedRoot reports whether two units descend from the same file, found through nested folders.
 func (n *node) hasNestedRoot(other *node) bool {
 	if n.top.definition.Origin.File != other.top.definition.Origin.File {
 		return false

@@ -34,14 +34,14 @@ type PoolChart interface {
 	HasPoolsAsLoaded() (found, isComplete bool)
 }
 
-type resourceChart struct {
+type kustomizeChart struct {
 	PoolChart
 	name string
 }
 
 // UseResourceChart records a chart that a kustomization includes.
 func UseResourceChart(r *Recipe, name string, c PoolChart) {
-	r.resourceCharts = append(r.resourceCharts, resourceChart{c, name})
+	r.resourceCharts = append(r.resourceCharts, kustomizeChart{c, name})
 }
 
 // NoteTargetedPools records that the patches of a unit select pools.
@@ -81,7 +81,7 @@ func hidesPools(gap Gap) bool {
 // in part.
 func (n *node) searchCharts() (found, missing bool) {
 	// Rendering always loads an included chart that has pools, even if --unrelated names it.
-	loaded := lists.FilterMap(n.resourceCharts, func(c resourceChart) (PoolChart, bool) { return c, c.HasPoolsOffline() })
+	loaded := lists.FilterMap(n.resourceCharts, func(c kustomizeChart) (PoolChart, bool) { return c, c.HasPoolsOffline() })
 	for _, c := range n.charts {
 		switch c, searchable := c.(PoolChart); {
 		case !searchable:

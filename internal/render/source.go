@@ -38,9 +38,9 @@ func (s *Source) Path(parts ...string) string {
 // URL and revision alone, so that it is valid whether or not that can be downloaded.
 func (s *Source) Coverage() Coverage {
 	if s.Own {
-		return InApproval
+		return InApprovalDigest
 	}
-	return InDigest
+	return InChangeDigest
 }
 
 // Exact reports whether Tree is the requested commit, and not a work tree in its place.
@@ -85,7 +85,7 @@ func (src GitSource) withFullTag() GitSource {
 
 // RecordRemote records a path of another repository.
 func (r *Recipe) RecordRemote(src GitSource, name string) {
-	r.Record(InApproval, cmp.Or(fetch.NormalizeURL(src.URL), src.Name), src.Revision(), name)
+	r.Record(InApprovalDigest, cmp.Or(fetch.NormalizeURL(src.URL), src.Name), src.Revision(), name)
 }
 
 var commitID = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
@@ -110,7 +110,7 @@ func (r *Recipe) Open(src GitSource, neededPath string) (*Source, error) {
 }
 
 // locate finds the files of a source. It tries, in order: a local copy from --source, a tag or commit
-// of this repository, a download, and the work tree. "Own" means this repository.
+// of this repository, a download, and the work tree.
 func (r *Recipe) locate(src GitSource, url, neededPath string) (*Source, error) {
 	g := r.Graph
 	remote := cmp.Or(g.Remote, new(Remote))
@@ -125,6 +125,8 @@ func (r *Recipe) locate(src GitSource, url, neededPath string) (*Source, error) 
 		return &Source{Tree: t, Root: ".", Label: local + "/"}, nil
 	}
 
+	// Decide whether the source is this repository ("own"): its URL is a git remote, or the needed path
+	// exists here.
 	root, found := g.RootOf(neededPath)
 	isCertainlyOwn := hasLocalCopy || slices.Contains(g.RemoteURLs, url)
 	if path.Join("/", neededPath) == "/" && !g.mayBeOwnRepository(src) {
@@ -144,7 +146,8 @@ func (r *Recipe) locate(src GitSource, url, neededPath string) (*Source, error) 
 		}
 	}
 
-	// A ref that is no tag here may be a branch, for which the work tree is read.
+	// For this repository, download only a ref that looks like a version or commit. Any other may be a
+	// branch, for which the work tree is read.
 	err := fetch.ErrDisabled
 	isPinned := !src.Branch && pinnedRef.MatchString(src.Ref)
 	if IsOCI(src.URL) && strings.HasPrefix(src.Ref, "semver:") {
@@ -217,7 +220,7 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	// In the base revision, a folder that the change adds is not an error: it had no objects yet.
 	isBase := g.Prefix != "" && s.Label == ""
 	if !isBase || !g.otherRevisionHas(dir) {
-		r.Record(InApproval, dir)
+		r.Record(InApprovalDigest, dir)
 		how := "correct the path, or remove the unit"
 		if s.Label != "" && !s.Exact() {
 			how = "check out the folder of --source, or correct the path"

@@ -35,11 +35,12 @@ const (
 // IsCertain reports whether nothing in the cluster can avert the stop.
 func (s Stop) IsCertain() bool { return s.Unless == "" }
 
-// PlanStop records a stop that planning finds. Its file need not be an input of the unit.
+// PlanStop records a stop that is found before rendering, and makes it an input of the unit. A certain
+// stop marks the unit as changed when it comes or goes. An uncertain one only forces a render.
 func PlanStop(r *Recipe, s *Source, stop Stop) {
 	coverage := Incidental
 	if stop.IsCertain() {
-		coverage = InDigest // repairing the fault applies the changes that it blocked
+		coverage = InChangeDigest // repairing the fault applies the changes that it blocked
 	}
 	if !slices.Contains(r.Recorded(coverage), string(stop.Kind)) {
 		r.Record(coverage, string(stop.Kind))

@@ -140,7 +140,8 @@ func (r *Recipe) summaryKey(cacheKey string) (key string, ok bool) {
 	return manifest.Hash(parts...), true
 }
 
-// summary returns nil unless the output is that of an add-on, whatever its hidden inputs are.
+// summary lists the objects of an add-on. It returns nil if the output has, or with other unreadable
+// values could have, an object that matters other than by its name.
 func (out *Output) summary() *summary {
 	// An answer to `lookup` hides the branches that another answer would take.
 	if out.Unbounded || out.Answered != "" {

@@ -76,7 +76,7 @@ func TestWhenASummaryHolds(t *testing.T) {
 	addOn, missing := release(download("a"), new(render.Output)), release(download(""), new(render.Output))
 	withInput := func(r *render.Recipe) {
 		addOn(r)
-		r.Record(render.InDigest, "value")
+		r.Record(render.InChangeDigest, "value")
 	}
 	withFile := func(r *render.Recipe) {
 		addOn(r)

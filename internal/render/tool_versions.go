@@ -27,14 +27,14 @@ type tool struct {
 	keyword string
 	// versionOf is zero for an object that shows none.
 	versionOf func(*model.Object) version.Version
-	// helm3Before is the first version without Helm 3, and helm4From the first whose Helm 4
-	// drops null defaults, as ours does.
-	helm3Before, helm4From version.Version
+	// firstWithoutHelm3 is the tool's first version with Helm 4. firstWithOurHelm4 is the first whose
+	// Helm 4 drops null defaults, as the Helm library in this program does.
+	firstWithoutHelm3, firstWithOurHelm4 version.Version
 }
 
 var (
-	argoCD         = tool{keyword: "argocd", versionOf: argoCDVersionOf, helm3Before: version.ParseOrZero("v3.5.0"), helm4From: version.ParseOrZero("v3.5.0")}
-	helmController = tool{keyword: "helm-controller", versionOf: helmControllerVersionOf, helm3Before: version.ParseOrZero("v1.5.0"), helm4From: version.ParseOrZero("v1.5.5")}
+	argoCD         = tool{keyword: "argocd", versionOf: argoCDVersionOf, firstWithoutHelm3: version.ParseOrZero("v3.5.0"), firstWithOurHelm4: version.ParseOrZero("v3.5.0")}
+	helmController = tool{keyword: "helm-controller", versionOf: helmControllerVersionOf, firstWithoutHelm3: version.ParseOrZero("v1.5.0"), firstWithOurHelm4: version.ParseOrZero("v1.5.5")}
 )
 
 // ArgoCDVersion is the oldest version of Argo CD that an image or a version label in the revision
@@ -83,9 +83,9 @@ func HelmOf(u *Unit) Helm {
 
 func (t tool) helmOf(v version.Version) Helm {
 	switch {
-	case version.Older(v, t.helm3Before, version.CoreOnly):
+	case version.Older(v, t.firstWithoutHelm3, version.CoreOnly):
 		return Helm3
-	case version.Older(v, t.helm4From, version.CoreOnly):
+	case version.Older(v, t.firstWithOurHelm4, version.CoreOnly):
 		return UnknownHelm
 	}
 	return Helm4
@@ -139,8 +139,8 @@ func (g *Graph) fullyRendered() (*Graph, error) {
 	}
 }
 
-// installationObjects renders the objects that even a full run drops: workloads, and the ConfigMaps of
-// units that are not selected.
+// installationObjects returns the objects that show a tool's version but that the graph does not keep:
+// workloads, and ConfigMaps of units that are not selected. catalogOf renders again, keeping one kind.
 func (g *Graph) installationObjects(t tool) (objects []*Object) {
 	if c := g.catalogOf(manifest.ConfigMap); c != nil {
 		objects = append(objects, lists.FlatMap(c.activeNodes(), (*node).objects)...)

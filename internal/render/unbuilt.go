@@ -31,7 +31,7 @@ func FailsToBuild(u *Unit) bool {
 }
 
 // HidesDefinition reports whether u is a folder that fails to build, and that defines the unit other in
-// the other revision. A root unit that delivers itself is then missing from u's revision.
+// the other revision. other then only seems to be missing from u's revision.
 func HidesDefinition(u, other *Unit) bool {
 	n := other.node
 	switch {
@@ -55,6 +55,8 @@ func (n *node) isMissingFileGap(gap Gap) bool {
 	return ok && n.isMissingForRealTool(missing.Name)
 }
 
+// failsToBuild reports whether the real tool fails on the unit: its folder is missing, it has a fault
+// that certainly stops the tool, or a part is broken.
 func (n *node) failsToBuild() bool {
 	switch {
 	case n.output == nil:

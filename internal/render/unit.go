@@ -54,8 +54,7 @@ type Unit struct {
 	Reads []model.Reference
 	// Revisions are the git sources that the unit uses.
 	Revisions []Revision
-	// Digest covers the inputs but not their folder. Approval, which users store, also omits values of
-	// Secrets.
+	// Digest covers the inputs but not their folder. Approval, which users store, also omits values of Secrets.
 	Digest, Approval string
 	// Incidental covers files that the unit is unlikely to read, such as a chart's README.
 	// If they change, the unit is rendered to be sure.

@@ -28,10 +28,10 @@ type UnrelatedAdvice string
 
 // The wordings of that advice.
 const (
-	OrNameIt    UnrelatedAdvice = ", or name it with --unrelated if it makes no machines"
-	OrNameUnit  UnrelatedAdvice = ", or name the unit with --unrelated if it makes no machines"
-	OrNameChart UnrelatedAdvice = ", or name the chart with --unrelated if it makes no machines"
-	OrNameSet   UnrelatedAdvice = ", or name the set with --unrelated if it makes no machines"
+	OrMarkItUnrelated    UnrelatedAdvice = ", or name it with --unrelated if it makes no machines"
+	OrMarkUnitUnrelated  UnrelatedAdvice = ", or name the unit with --unrelated if it makes no machines"
+	OrMarkChartUnrelated UnrelatedAdvice = ", or name the chart with --unrelated if it makes no machines"
+	OrMarkSetUnrelated   UnrelatedAdvice = ", or name the set with --unrelated if it makes no machines"
 )
 
 // The notes for a claim that does not hold.
@@ -54,7 +54,7 @@ func ReviewAdvice(u *Unit) string {
 	if LeadsToPools(u) {
 		return ReviewIt
 	}
-	return ReviewIt + string(OrNameUnit)
+	return ReviewIt + string(OrMarkUnitUnrelated)
 }
 
 func (g *Gap) addUnrelatedAdvice() {
@@ -64,15 +64,15 @@ func (g *Gap) addUnrelatedAdvice() {
 	case g.unrelatedAdvice != "":
 		g.How += string(g.unrelatedAdvice)
 	case g.MayBeUnrelated && g.Cause == Latent:
-		g.How += string(OrNameUnit)
+		g.How += string(OrMarkUnitUnrelated)
 	case g.MayBeUnrelated:
-		g.How += string(OrNameIt)
+		g.How += string(OrMarkItUnrelated)
 	}
 }
 
 func (g *Graph) setExclusion(u *Unit) {
 	n := u.node
-	u.lost = sync.OnceValue(n.findLostPools)
+	u.lost = sync.OnceValue(n.findLostPools) // pools below the unit that its failure hides
 	u.poolEvidence = sync.OnceValue(func() poolEvidence {
 		if u.lost().any() {
 			return unrenderedPools
@@ -83,6 +83,7 @@ func (g *Graph) setExclusion(u *Unit) {
 	u.Excluded = u.exclusion == byIgnore || u.exclusion == byUnrelated
 }
 
+// exclusionOf decides whether --ignore or --unrelated leaves out a unit, directly or through its parent.
 func (g *Graph) exclusionOf(u *Unit) exclusion {
 	inherited := notExcluded
 	if u.Parent != nil {
@@ -199,8 +200,7 @@ func (g *Gap) explainMissingDownload() {
 }
 
 // RefuteByPeer ends the exclusion of a unit, or of its gaps, if peer (the same unit in the other
-// revision) shows pools. Those would look new or deleted, although only one version of their chart or
-// base is missing.
+// revision) shows pools. Those would look new or deleted, only because one revision is not downloaded.
 func RefuteByPeer(u, peer *Unit) {
 	if !u.Excluded {
 		refutePartsByPeer(u, peer)
@@ -218,6 +218,7 @@ func RefuteByPeer(u, peer *Unit) {
 	}
 }
 
+// refutePartsByPeer ends the exclusion of each gap that may contain the pools that peer shows.
 func refutePartsByPeer(u, peer *Unit) {
 	for i := range u.Gaps {
 		gap := &u.Gaps[i]
@@ -235,7 +236,7 @@ func refutePartsByPeer(u, peer *Unit) {
 
 // includesChartWithPools reports whether a chart of some name among the resources of a unit shows pools.
 func (u *Unit) includesChartWithPools(name string) bool {
-	return slices.ContainsFunc(u.node.resourceCharts, func(c resourceChart) bool { return c.name == name && c.HasPoolsOffline() })
+	return slices.ContainsFunc(u.node.resourceCharts, func(c kustomizeChart) bool { return c.name == name && c.HasPoolsOffline() })
 }
 
 func (u *Unit) namesForUnrelated() []string {

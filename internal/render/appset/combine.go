@@ -10,8 +10,7 @@ import (
 	"dario.cat/mergo"
 )
 
-// generateChild runs one child of a matrix or merge generator. Each row is one set of template
-// parameters.
+// generateChild runs one child of a matrix or merge generator. Each row is one set of template parameters.
 func (e *expansion) generateChild(entry, outerParams object, depth int) ([]row, error) {
 	kinds := generatorKinds(entry)
 	if len(kinds) != 1 {

@@ -32,8 +32,7 @@ type row struct {
 	params object
 	files  []string
 	// isExternal is true if the row stands for any results that need data from outside the repository.
-	// externalParams are the parameters that such data sets, and mayHaveAnyParam is true if it may set
-	// any.
+	// externalParams are the parameters that such data sets, and mayHaveAnyParam is true if it may set any.
 	isExternal, mayHaveAnyParam bool
 	externalParams              []string
 }
@@ -71,6 +70,8 @@ func (e *expansion) generate(kind string, entry, outerParams object, depth int) 
 	return selected, nil
 }
 
+// runGenerator returns the rows of one generator. One that needs data from outside the repository is an
+// error, unless e.allowsExternal is set: it then gives one row with placeholders.
 func (e *expansion) runGenerator(kind string, spec any, outerParams object, depth int) ([]row, error) {
 	var g generator
 	needsNoServer := slices.Contains([]string{"list", "git", "clusters", "matrix", "merge"}, kind)
@@ -126,9 +127,9 @@ func (e *expansion) list(g generator) ([]row, error) {
 	return rows, nil
 }
 
-func firstNonStringKey(element object, allowValues bool) (key string, found bool) {
+func firstNonStringKey(element object, allowsValuesMap bool) (key string, found bool) {
 	for _, key := range sortedKeys(element) {
-		if values, ok := element[key].(object); ok && allowValues && key == "values" {
+		if values, ok := element[key].(object); ok && allowsValuesMap && key == "values" {
 			if key, found := firstNonStringKey(values, false); found {
 				return "values." + key, true
 			}

@@ -57,7 +57,7 @@ func (b *budget) chargeValue(value any) error {
 	return b.charge(size)
 }
 
-// sizeOf adds the size of v to total. It stops at the limit, also in a cyclic value.
+// sizeOf adds the estimated bytes of v to total. It stops at maxValueBytes or maxDepth, so cycles end too.
 func sizeOf(v reflect.Value, total, depth int) int {
 	if depth > maxDepth {
 		return maxValueBytes + 1
@@ -195,7 +195,8 @@ func (b *budget) meter(name string, function reflect.Value) any {
 
 var formatVerb = regexp.MustCompile(`%[^a-zA-Z%]*`)
 
-// estimateGrowth estimates the work of the functions that can far exceed their arguments' size.
+// estimateGrowth estimates the bytes or steps of a Sprig call that can far exceed the size of its
+// arguments, such as `repeat 1000000 "x"`, so that it is refused before it runs. It is 0 for other calls.
 func estimateGrowth(name string, args []reflect.Value) float64 {
 	number := func(v reflect.Value) float64 { return math.Abs(float64(v.Int())) }
 	length := func(i int) float64 { return float64(args[i].Len()) }

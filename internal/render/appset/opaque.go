@@ -19,7 +19,7 @@ const (
 	otherCluster = opaquePrefix + "cluster"
 )
 
-// IsOpaque reports whether a text contains such a placeholder.
+// IsOpaque reports whether a text contains a placeholder for data from outside the repository.
 func IsOpaque(text string) bool { return strings.Contains(text, opaquePrefix) }
 
 // FixedFolder returns the folder above the first placeholder of a path.

@@ -72,6 +72,7 @@ func generatorPaths(entry object, depth int) (globs, folders []string) {
 	return globs, folders
 }
 
+// templatePaths lists the folders and files that the sources of an Application template name.
 func templatePaths(template object) []string {
 	type source struct {
 		Path, Chart, Ref string

@@ -27,8 +27,7 @@ import (
 // Application says how to plan an Argo CD Application.
 var Application = render.Kind{Plan: planApplication, Paths: sourcePaths}
 
-// sourcePaths lists the paths of an Application. For an ApplicationSet it gives the part before any
-// "{{".
+// sourcePaths lists the paths of an Application. For an ApplicationSet it gives the part before any "{{".
 func sourcePaths(_ *render.Graph, def *render.Object) []render.SourcePath {
 	spec := def.Find("spec")
 	var paths []render.SourcePath
@@ -51,13 +50,15 @@ func gitSourceOf(source model.Value) render.GitSource {
 	return render.GitSource{URL: source.Find("repoURL").Text(), Ref: source.Find("targetRevision").Text(), TagPrefix: source.Find("tagPrefix").Text()}
 }
 
+// planApplication fills in the recipe of an Application: it records the inputs, whose digests detect a
+// change and identify an approval, and adds the steps that render each source as Argo CD would.
 func planApplication(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
 	namespace := spec.Find("destination", "namespace").Text()
-	r.Record(render.InApproval, namespace)
+	r.Record(render.InApprovalDigest, namespace)
 	if options := manifest.StringItems(spec.Find("syncPolicy", "syncOptions")); slices.Contains(options, "Force=true") && slices.Contains(options, "Replace=true") {
-		r.Record(render.InApproval, "recreate") // switching this on affects objects that do not change
+		r.Record(render.InApprovalDigest, "recreate") // switching this on affects objects that do not change
 	}
 	r.NoteUnmodeled(def, spec, applicationFields)
 	build := &sourceBuild{Recipe: r, revision: someRevision}
@@ -65,8 +66,8 @@ func planApplication(r *render.Recipe) {
 	build.markUnstableFields()
 	r.Unrelated = sync.OnceValue(build.isUnrelated)
 	render.SetKindSearch(r, build.namesKind)
-	if def.Globbing != "" {
-		r.Record(render.InDigest, def.Globbing)
+	if def.Globbing != "" { // an ApplicationSet generated it under only one of Argo CD's two glob modes
+		r.Record(render.InChangeDigest, def.Globbing)
 		r.HiddenInput("its ApplicationSet generates it only with Argo CD's "+def.Globbing+" file globbing", def.Globbing)
 	}
 	r.FillVariables()
@@ -90,13 +91,12 @@ type sourceBuild struct {
 	revision string
 	// repeatValues applies a values file as often as it is listed, as Argo CD did before 3.5.
 	repeatValues bool
-	// clusters are the known clusters, which a path with a placeholder for a cluster name cannot mean.
+	// clusters are the clusters in the input. A placeholder for an unknown cluster never matches their names.
 	clusters []appset.Cluster
 
-	// lastChart is that of the last Helm source.
+	// charts are the charts of all Helm sources, and lastChart is the one that was planned last.
+	charts    []*chart.Chart
 	lastChart *chart.Chart
-	// charts are those of all Helm sources.
-	charts []*chart.Chart
 	// env holds the build variables of the current source.
 	env buildEnv
 	// These say whether revision and repeatValues can affect the output.
@@ -118,9 +118,9 @@ func (r *sourceBuild) isUnrelated() bool {
 	switch {
 	case r.hasHiddenValues, r.valuesReadFiles(), len(r.Graph.Variables) > 0:
 		return false
-	case !r.Remote && r.Content&^manifest.Values != 0: // Content says nothing for a published chart
+	case !r.Remote && r.Content&^manifest.Values != 0: // local files name more than ConfigMaps and Secrets
 		return false
-	case len(r.charts) != len(slices.DeleteFunc(slices.Clone(sourcesOf(def.Find("spec"))), providesOnlyValues)):
+	case len(r.charts) != len(slices.DeleteFunc(slices.Clone(sourcesOf(def.Find("spec"))), providesOnlyValues)): // a source is no chart
 		return false
 	case slices.ContainsFunc(r.charts, func(c *chart.Chart) bool { return !c.IsUnrelated() }):
 		return false
@@ -129,6 +129,7 @@ func (r *sourceBuild) isUnrelated() bool {
 	return !slices.ContainsFunc(texts, chart.NamesMachines) && !chart.SpecNamesMachines(def.Find("spec"))
 }
 
+// namesKind reports whether the text of the Application, its values or its charts mentions a kind.
 func (r *sourceBuild) namesKind(kind string) bool {
 	for _, text := range append(slices.Clone(r.valuesFiles), r.helmOptions) {
 		if chart.NamesKind(text, kind) {
@@ -156,6 +157,8 @@ func (r *sourceBuild) planSources() {
 	}
 }
 
+// planSource plans one source: a published chart, or a folder in git. A source that cannot be opened
+// becomes a gap (a part that is not rendered).
 func (r *sourceBuild) planSource(source model.Value) {
 	src, name := gitSourceOf(source), source.Find("path").Text()
 	r.env = newBuildEnv(r.Definition(), source, r.revision)
@@ -219,6 +222,7 @@ func (r *sourceBuild) planPublishedChart(source model.Value) {
 	c := chart.RemoteByURL(r.Recipe, src.URL, name, src.Ref)
 	r.Names = append(r.Names, name)
 	inside := source.Find("path")
+	// The chart is at the root of the artifact, unless the source has a path to a folder inside it.
 	if path.Join("/", inside.Text()) == "/" {
 		r.planHelm(source, &chart.Release{Chart: c}, "")
 		return
@@ -229,6 +233,7 @@ func (r *sourceBuild) planPublishedChart(source model.Value) {
 		r.planFolder(s, source)
 		return
 	}
+	// Without the download, the unit gets a chart that fails to load, which is reported as a gap.
 	r.UnmodeledField(r.Definition(), inside)
 	r.planHelm(source, &chart.Release{Chart: &chart.Chart{Load: func() (*helm.Chart, error) { return nil, err }}}, "")
 }
@@ -338,6 +343,7 @@ func planPlugin(r *render.Recipe, s *render.Source, dir string) {
 			r.Consult(s, lists.Filter([]string{path.Join(dir, word), s.Path(word)}, s.Tree.IsFile)...)
 		}
 	})
+	// For a source in this repository, the gap also changes with the files that those inputs refer to.
 	if s.Label == "" {
 		inputs := lists.SortedUnique(r.Inputs())
 		r.Own(dir, lists.Filter(render.ReferencedFiles(r.Graph, inputs), func(name string) bool {

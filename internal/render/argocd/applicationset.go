@@ -15,7 +15,8 @@ import (
 // ApplicationSet says how to plan an Argo CD ApplicationSet.
 var ApplicationSet = render.Kind{Plan: planApplicationSet, Paths: sourcePaths, Supplement: supplementSet}
 
-// planApplicationSet plans an ApplicationSet. Its objects are the Applications that it generates.
+// planApplicationSet records the inputs of an ApplicationSet, and adds the step that outputs the
+// Applications that it generates. Each of those then becomes a unit (something rendered as a whole).
 func planApplicationSet(r *render.Recipe) {
 	g, def := r.Graph, r.Definition()
 	spec := def.Find("spec")
@@ -37,7 +38,7 @@ func planApplicationSet(r *render.Recipe) {
 	applications, globbing, err := set.generate()
 	set.recordUngenerated(applications, err)
 	for _, a := range applications {
-		r.Record(render.InDigest, string(a.JSON), globbing[a.Name])
+		r.Record(render.InChangeDigest, string(a.JSON), globbing[a.Name])
 	}
 	file := def.At(spec).File
 	r.AddStep(func(out *render.Output) {
@@ -61,11 +62,13 @@ type applicationSet struct {
 	clusters []appset.Cluster
 	// hasPlainSecrets is false if only SealedSecrets and ExternalSecrets register those clusters.
 	hasPlainSecrets bool
-	// globbingUnknown is true if the file globbing matters, and the input does not say which is on.
+	// globbingUnknown is true if a git files generator ran, and the input does not say which of Argo
+	// CD's two glob modes (the default, or enable.new.git.file.globbing) is on.
 	globbingUnknown bool
 }
 
-// env gives the generators their data. reader is the recipe that records the files that they read.
+// env gives the generators their data, and records in reader the files that they read. newGlobbing is
+// the glob mode to assume if the controller's settings do not give one.
 func (set *applicationSet) env(reader *render.Recipe, newGlobbing bool) appset.Env {
 	g := set.Graph
 	return appset.Env{
@@ -96,6 +99,7 @@ func (set *applicationSet) generate() (applications []appset.Application, globbi
 	if !set.globbingUnknown {
 		return applications, nil, err
 	}
+	// Generate again in the newer mode, with a scratch recipe whose file reads are added to the set's inputs.
 	reader := set.Trial(set.Definition())
 	newer, _ := appset.Generate(set.json, set.env(reader, true)) // a set that fails changes nothing
 	set.Include(reader)

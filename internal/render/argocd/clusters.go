@@ -23,9 +23,9 @@ func (set *applicationSet) findClusters() {
 	}
 
 	if len(hidden) > 0 {
-		token := manifest.Hash(hidden...)
-		set.Record(render.InDigest, token)
-		set.HiddenInput("an ExternalSecret computes the labels or annotations of one of its clusters", token)
+		fingerprint := manifest.Hash(hidden...)
+		set.Record(render.InChangeDigest, fingerprint)
+		set.HiddenInput("an ExternalSecret computes the labels or annotations of one of its clusters", fingerprint)
 	}
 }
 
@@ -90,8 +90,7 @@ func MayNameAnotherCluster(old, current *model.Object) bool {
 	return valueSourceDigest(old, "name") != valueSourceDigest(current, "name") || valueSourceDigest(old, "server") != valueSourceDigest(current, "server")
 }
 
-// valueSourceDigest covers what gives a key of the Secret its value. It is empty if the value can be
-// read.
+// valueSourceDigest covers what gives a key of the Secret its value. It is empty if the value can be read.
 func valueSourceDigest(secretSource *model.Object, key string) string {
 	spec := secretSource.Find("spec")
 	template := manifest.SecretTemplate(secretSource)

@@ -15,7 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planDirectory plans an Application's directory source. Jsonnet is not evaluated, and becomes a gap.
+// planDirectory records the files of an Application's directory source, and adds the step that outputs
+// their objects. Jsonnet is not evaluated, and becomes a gap (a part that is not rendered).
 func planDirectory(r *render.Recipe, s *render.Source, dir string, options model.Value) {
 	if resolved, err := s.Tree.Resolve(dir); err == nil {
 		dir = resolved
@@ -46,7 +47,7 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 		part := new(render.Output)
 		for _, f := range files {
 			part.Add(f.Objects)
-			if f.Relevant || f.Unsafe {
+			if f.Relevant || f.Unsafe { // it does not parse, and may be machine-related or exceeds a limit
 				part.Gaps = append(part.Gaps, render.BrokenGap(f.Err))
 			}
 		}
@@ -85,6 +86,7 @@ func checkSyntax(r *render.Recipe, s *render.Source, name string, f *manifest.Fi
 		gap := render.BrokenGap(f.Err)
 		gap.File = s.Show(gap.File)
 		gap.Digest = s.Tree.ID(name)
+		// Argo CD's failure is not claimed for a template, or if there is no other revision to compare with.
 		if isComparison := r.Graph.Other != nil; !isComparison || f.Template {
 			gap.Cause = render.Unavailable
 		}

@@ -15,8 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// planHelm plans a Helm source of an Application. dir is the chart's folder in its git source.
-// hiddenToken changes with the values files that cannot be read.
+// planHelm completes rel from the Helm options of an Application's source, records the values files as
+// inputs, and adds the step that renders the chart. dir is the chart's folder in its git source.
 func (r *sourceBuild) planHelm(source model.Value, rel *chart.Release, dir string) {
 	def, options := r.Definition(), source.Find("helm")
 	rel.Name = cmp.Or(options.Find("releaseName").Text(), def.Name)
@@ -25,29 +25,34 @@ func (r *sourceBuild) planHelm(source model.Value, rel *chart.Release, dir strin
 	rel.IncludeCRDs, rel.SkipSchema = !manifest.IsTrue(options.Find("skipCrds")), manifest.IsTrue(options.Find("skipSchemaValidation"))
 	rel.TemplateOnly = true
 	rel.SkipTests = manifest.IsTrue(options.Find("skipTests"))
-	r.Content |= chart.Mentioned(options)
+	r.Content |= chart.ContentNamedInValues(options) // kinds that inline values name may end up in the output
 
-	files, hiddenToken := r.readValuesFiles(source, rel, dir)
+	files, unreadableFingerprint := r.readValuesFiles(source, rel, dir)
 	if options.Mentions("ARGOCD_APP_") {
-		// Stored approvals use the variables of the first source here, whichever source this is.
-		r.Record(render.InApproval, newBuildEnv(def, sourcesOf(def.Find("spec"))[0], "").expand(manifest.Canonical(options)))
+		// Build variables change the values, so the digest that users store as an approval covers the
+		// expanded options. Existing approvals used the variables of the first source, whichever source
+		// this is.
+		r.Record(render.InApprovalDigest, newBuildEnv(def, sourcesOf(def.Find("spec"))[0], "").expand(manifest.Canonical(options)))
 	}
+	// Keep the text of all values, which isUnrelated searches for machine kinds.
 	r.helmOptions += manifest.Canonical(options)
 	for _, f := range files {
 		r.valuesFiles = append(r.valuesFiles, string(f.Text))
 	}
 	if r.valuesReadFiles() {
-		r.Content |= rel.Chart.Examples
+		r.Content |= rel.Chart.Examples // a value may make the chart print any of its files
 	}
-	repeatsMatter := len(withoutRepeats(files, false)) != len(withoutRepeats(files, true))
+	const keepRepeats = true // Argo CD before 3.5 applies a values file as often as it is listed
+	repeatsMatter := len(withoutRepeats(files, !keepRepeats)) != len(withoutRepeats(files, keepRepeats))
 	r.hasRepeatedValuesFiles = r.hasRepeatedValuesFiles || repeatsMatter
 
 	env := r.env
-	rel.Incomplete = rel.Incomplete || hiddenToken != "" || len(def.Opaque) > 0
+	rel.Incomplete = rel.Incomplete || unreadableFingerprint != "" || len(def.Opaque) > 0
 	r.hasHiddenValues = r.hasHiddenValues || rel.Incomplete || appset.IsOpaque(manifest.Canonical(options, "valueFiles"))
 	rel.ReadValues = func(c *helm.Chart) (chart.Values, error) {
 		return r.mergeValues(options, env, withoutRepeats(readPackagedFiles(files, c), r.repeatValues))
 	}
+	// An unreadable file may set any value. Only the values that are merged after it are certain.
 	for i, f := range files {
 		if f.unreadable {
 			r.NoteUnreadable(f.Name)
@@ -60,12 +65,12 @@ func (r *sourceBuild) planHelm(source model.Value, rel *chart.Release, dir strin
 	r.lastChart = rel.Chart
 	r.charts = append(r.charts, rel.Chart)
 	chart.Plan(r.Recipe, rel)
-	if hiddenToken != "" {
-		r.HiddenInput("it takes values that are encrypted or not in the repository", hiddenToken)
+	if unreadableFingerprint != "" {
+		r.HiddenInput("it takes values that are encrypted or not in the repository", unreadableFingerprint)
 	}
 }
 
-// helmFile is an entry of valueFiles, or of fileParameters if it has a parameter.
+// helmFile is an entry of valueFiles, or an entry of fileParameters that sets the value named parameter.
 type helmFile struct {
 	render.File
 	parameter string
@@ -77,16 +82,16 @@ type helmFile struct {
 }
 
 // unreadableFile takes the place of a file that cannot be read.
-func unreadableFile(name, parameter, token string) helmFile {
+func unreadableFile(name, parameter, fingerprint string) helmFile {
 	if parameter == "" {
 		return helmFile{File: render.File{Name: name}, unreadable: true}
 	}
-	return helmFile{File: render.File{Name: name, Text: []byte(chart.HiddenValue(token))}, parameter: parameter}
+	return helmFile{File: render.File{Name: name, Text: []byte(chart.HiddenValue(fingerprint))}, parameter: parameter}
 }
 
-// readValuesFiles reads the files that a Helm source names. hiddenToken changes with those that cannot
-// be read, because they are remote or encrypted as a whole.
-func (r *sourceBuild) readValuesFiles(source model.Value, rel *chart.Release, dir string) (files []helmFile, hiddenToken string) {
+// readValuesFiles reads the files that a Helm source names, and records them as inputs. Some cannot be
+// read, because they are remote or encrypted as a whole: unreadableFingerprint changes when those do.
+func (r *sourceBuild) readValuesFiles(source model.Value, rel *chart.Release, dir string) (files []helmFile, unreadableFingerprint string) {
 	options := source.Find("helm")
 	for _, entry := range append(options.Find("valueFiles").Items(), options.Find("fileParameters").Items()...) {
 		name, parameter := cmp.Or(entry.Find("path").Text(), entry.Text()), entry.Find("name").Text()
@@ -94,7 +99,7 @@ func (r *sourceBuild) readValuesFiles(source model.Value, rel *chart.Release, di
 			name = rest[strings.LastIndex(rest, "?")+1:] // the helm-secrets plugin
 		} else if ok {
 			files = append(files, unreadableFile(name, parameter, name))
-			hiddenToken += name
+			unreadableFingerprint += name
 			continue
 		}
 		s, name, err := r.resolvePath(rel.Source, dir, name)
@@ -102,7 +107,7 @@ func (r *sourceBuild) readValuesFiles(source model.Value, rel *chart.Release, di
 		case err != nil:
 			r.AddGap(render.UnavailableGap(err))
 			files = append(files, unreadableFile(name, parameter, name))
-			hiddenToken += name
+			unreadableFingerprint += name
 			continue
 		case s == nil: // the chart is published, so the file is inside its archive
 			files = append(files, helmFile{File: render.File{Name: name}, parameter: parameter, packaged: true})
@@ -110,7 +115,7 @@ func (r *sourceBuild) readValuesFiles(source model.Value, rel *chart.Release, di
 		}
 
 		names := []string{name}
-		isPattern := isGlob(name) && parameter == "" || appset.IsOpaque(name)
+		isPattern := isGlob(name) && parameter == "" || appset.IsOpaque(name) // opaque: has an unknown generator parameter
 		if isPattern {
 			names = r.matchFiles(s, name)
 		}
@@ -131,13 +136,13 @@ func (r *sourceBuild) readValuesFiles(source model.Value, rel *chart.Release, di
 			needsWholeText := parameter != "" || !chart.ReadableValues(string(text))
 			if encrypted && needsWholeText {
 				files = append(files, unreadableFile(s.Show(name), parameter, s.Tree.ID(name)))
-				hiddenToken += s.Tree.ID(name)
+				unreadableFingerprint += s.Tree.ID(name)
 			} else {
 				files = append(files, helmFile{File: render.File{Name: s.Show(name), Text: text}, parameter: parameter, missing: err != nil, fromGlob: isPattern})
 			}
 		}
 	}
-	return files, hiddenToken
+	return files, unreadableFingerprint
 }
 
 // resolvePath resolves a path from the chart, from the root, or from the source that $name refers to.
@@ -184,7 +189,7 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 		}
 	}
 
-	merged, err := chart.MergeFiles(chart.AsHelmReads(r.Recipe, layers...))
+	merged, err := chart.MergeFiles(chart.TrimForHelmVersion(r.Recipe, layers...))
 	if err != nil {
 		return nil, err
 	}
@@ -193,12 +198,12 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 	if object := options.Find("valuesObject"); object.Exists() {
 		text, err = manifest.ToJSON(object)
 	}
-	inline, invalid := helm.ParseValues(chart.AsHelmReads(r.Recipe, render.File{Text: text})[0].Text)
+	inline, invalid := helm.ParseValues(chart.TrimForHelmVersion(r.Recipe, render.File{Text: text})[0].Text)
 	if err != nil || invalid != nil {
 		return nil, manifest.Errorf(def.At(options), "the inline values are not valid YAML, or not a map")
 	}
 	merged = helm.MergeValues(merged, inline)
-	// The first pass applies --set, and the second --set-string.
+	// The first pass (forceString is 0) applies --set, and the second applies --set-string.
 	for forceString, set := range []func(string, chart.Values) error{strvals.ParseInto, strvals.ParseIntoString} {
 		for _, p := range options.Find("parameters").Items() {
 			if manifest.IsTrue(p.Find("forceString")) == (forceString == 1) {

@@ -20,8 +20,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file covers the Applications that an ApplicationSet may generate from data outside the
-// repository. They become a gap (an unrendered part), narrowed by trying each source they may have.
+// An ApplicationSet may generate Applications from data outside the repository, such as a list of
+// clusters. Those are reported as a gap (an unrendered part), which fails `check` if its digest
+// changes. To avoid false alarms, the set is expanded with placeholders ("opaque" values) for that
+// data, and each source that fits, a candidate, is rendered to see whether it can affect machines.
 
 // maxCandidates limits the sources that are tried for one ApplicationSet.
 const maxCandidates = 2000
@@ -34,8 +36,8 @@ type candidate struct {
 	hasUnknownOption bool
 }
 
-// recordUngenerated records the Applications that were not generated: because of err, or because
-// Argo CD may know more clusters than the input has.
+// recordUngenerated adds the gap for the Applications that were not generated: because of err, or
+// because Argo CD may know more clusters than the input has.
 func (set *applicationSet) recordUngenerated(generated []appset.Application, err error) {
 	external, needsData := errors.AsType[*appset.ExternalError](err)
 	var gap render.Gap
@@ -51,37 +53,39 @@ func (set *applicationSet) recordUngenerated(generated []appset.Application, err
 		}
 		gap = render.WithUnrelatedAdvice(gap, ", or name the set with --unrelated if the input has the Secrets of all its clusters")
 		if len(generated) > 0 { // the generated Applications are assumed to resemble the others
-			gap.Cause, gap.Extent = render.Latent, render.OnlyFields
+			gap.Cause, gap.Extent = render.Latent, render.OnlyFields // usable output, and no further objects
 		}
 	case needsData && external.Generator == "clusters":
 		gap = render.Gap{Reason: err.Error(), How: "add Argo CD's cluster Secrets to the input, without credentials"}
-		gap = render.WithUnrelatedAdvice(gap, render.OrNameSet)
+		gap = render.WithUnrelatedAdvice(gap, render.OrMarkSetUnrelated)
 		gap.MayBeUnrelated = true
 	default:
 		gap = render.UnavailableGap(err)
 	}
-	// Stored approvals were made without the clusters of SealedSecrets and ExternalSecrets.
-	approvesCandidates := err == nil && set.hasPlainSecrets
-	if needsData || err == nil && !approvesCandidates {
-		set.dependOnFixedSource()
+	// Users have stored approval digests, so what those cover must not change. They cover the
+	// candidates only if plain Secrets register the clusters, and otherwise at most a source that never varies.
+	approvalCoversCandidates := err == nil && set.hasPlainSecrets
+	if needsData || err == nil && !approvalCoversCandidates {
+		set.addFixedSourceToApproval()
 	}
 	if err == nil || needsData {
 		if candidates, ok := set.planCandidates(); ok {
-			if approvesCandidates { // stored approvals of other sets do not cover the candidates' files
-				set.Record(render.InApproval, lists.Map(candidates, func(c candidate) string { return c.Approval() })...)
+			if approvalCoversCandidates {
+				set.Record(render.InApprovalDigest, lists.Map(candidates, func(c candidate) string { return c.Approval() })...)
 			}
 			set.addMachinesGap(gap, candidates, len(generated) == 0)
 			return
 		}
 	}
 
+	// The candidates cannot be listed, so the gap depends on every file that the set's paths match.
 	_, isOtherRepository := errors.AsType[*render.RemoteError](err)
 	set.readGlobs(isOtherRepository)
 	set.AddGap(gap)
 }
 
-// dependOnFixedSource makes an approval cover a source that is the same for all Applications.
-func (set *applicationSet) dependOnFixedSource() {
+// addFixedSourceToApproval makes an approval cover a source that is the same for all Applications.
+func (set *applicationSet) addFixedSourceToApproval() {
 	spec := set.Definition().Find("spec")
 	from := sourcesOf(spec.Find("template", "spec"))
 	text := manifest.Canonical(from[0])
@@ -91,7 +95,7 @@ func (set *applicationSet) dependOnFixedSource() {
 	default:
 		fixed := &sourceBuild{Recipe: set.Trial(set.Definition())}
 		fixed.planSource(from[0])
-		set.Record(render.InApproval, fixed.Recorded(render.InApproval)...)
+		set.Record(render.InApprovalDigest, fixed.Recorded(render.InApprovalDigest)...)
 	}
 }
 
@@ -152,9 +156,10 @@ func (set *applicationSet) planCandidates() (found []candidate, ok bool) {
 	return found, true
 }
 
+// planCandidate plans one possible source of app in a scratch recipe, and adds its inputs to the set's.
 func (set *applicationSet) planCandidate(app *render.Object, source model.Value, settings string) candidate {
 	build := &sourceBuild{Recipe: set.Trial(app), revision: someRevision, clusters: set.clusters}
-	build.Record(render.InApproval, app.Name, app.Find("spec", "destination", "namespace").Text())
+	build.Record(render.InApprovalDigest, app.Name, app.Find("spec", "destination", "namespace").Text())
 	build.RecordField(source)
 	build.planSource(source)
 	set.Include(build.Recipe)
@@ -230,38 +235,39 @@ func inTemplates(t *revision.Tree, dir string) bool {
 func (set *applicationSet) addMachinesGap(gap render.Gap, candidates []candidate, hasNoApplications bool) {
 	def := set.Definition()
 	spec := manifest.Canonical(def.Find("spec"), "syncPolicy", "strategy") + def.Tokens()
-	// A download can wait unless other units are found through this one.
+	// Remote postpones rendering until it is needed, which is safe only if the set defines no Applications.
 	set.Remote = hasNoApplications && slices.ContainsFunc(candidates, func(c candidate) bool { return c.Remote })
 	set.Record(render.InCacheKey, gap.Reason)
 	set.AddStep(func(out *render.Output) {
-		var unbounded []string
+		var machineDigests []string
 		planned, gap := gap, gap
 		for _, c := range candidates {
 			part := c.narrowGap(planned)
 			part.Digest = manifest.Hash(part.Digest, c.settings, spec)
 			switch {
 			case part.Extent != render.OnlyListed: // it may make machines
-				unbounded = append(unbounded, part.Digest)
+				machineDigests = append(machineDigests, part.Digest)
 				if missing, found := c.missingDownload(); found && gap.Err == nil {
 					// Advise the download: it may show that the source makes no machines.
 					gap.Reason += ", and " + missing.Reason
 					gap.How, gap.Err = missing.How, missing.Err
-					gap = render.WithUnrelatedAdvice(gap, render.OrNameIt)
+					gap = render.WithUnrelatedAdvice(gap, render.OrMarkItUnrelated)
 				}
 			case len(part.Holds) > 0: // it makes only objects that a pool may refer to
 				part.Cause = render.Latent
 				out.Gaps = append(out.Gaps, part)
 			}
 		}
-		if len(unbounded) > 0 {
-			gap.Digest = manifest.Hash(lists.SortedUnique(unbounded)...)
+		if len(machineDigests) > 0 {
+			gap.Digest = manifest.Hash(lists.SortedUnique(machineDigests)...)
 			out.Gaps = append(out.Gaps, gap)
 		}
 	})
 }
 
 // narrowGap limits a gap to the objects that a candidate may deliver, first by the text of its chart
-// and then by rendering it. It also sets the gap's digest.
+// and then by rendering it. If none can make machines, the gap lists the ConfigMaps, Secrets, hosts and
+// Namespaces among them, which a pool may refer to. It also sets the gap's digest.
 func (c candidate) narrowGap(gap render.Gap) render.Gap {
 	gap.Digest = c.Digest() + c.Recorded(render.Incidental)[0]
 	if c.lastChart != nil {
@@ -276,7 +282,7 @@ func (c candidate) narrowGap(gap render.Gap) render.Gap {
 		return gap
 	}
 	var related []string
-	var holds []kinds.Link
+	var referable []kinds.Link
 	hasMachines := false
 	for _, o := range c.Output().Objects {
 		switch gk := o.GroupKind(); {
@@ -285,9 +291,9 @@ func (c candidate) narrowGap(gap render.Gap) render.Gap {
 		case gk == manifest.CRD && kinds.IsMachineAPIGroup(o.Find("spec", "group").Text()):
 			hasMachines = true
 		case manifest.ContentOf(gk) == manifest.Values, kinds.IsHost(gk):
-			holds = append(holds, linkTo(o))
+			referable = append(referable, linkTo(o))
 		case manifest.IsNamespace(gk):
-			holds = append(holds, kinds.Link{Kind: manifest.Namespace.Kind, Name: linkTo(o).Name})
+			referable = append(referable, kinds.Link{Kind: manifest.Namespace.Kind, Name: linkTo(o).Name})
 		default:
 			continue
 		}
@@ -297,7 +303,7 @@ func (c candidate) narrowGap(gap render.Gap) render.Gap {
 		gap.Digest = manifest.Hash(related...)
 	}
 	if !hasMachines {
-		gap.Extent, gap.Holds = render.OnlyListed, holds
+		gap.Extent, gap.Holds = render.OnlyListed, referable
 	}
 	return gap
 }
@@ -330,6 +336,8 @@ func linkTo(o *render.Object) kinds.Link {
 	return link
 }
 
+// narrowByChart limits a gap to the objects that the text of the candidate's chart and values can
+// produce.
 func (c candidate) narrowByChart(gap render.Gap) render.Gap {
 	loaded, err := c.lastChart.Load()
 	if err != nil {

@@ -39,15 +39,15 @@ func (env buildEnv) expand(text string) string {
 	return os.Expand(text, func(name string) string { return env[name] })
 }
 
-// noteVariables records the build variables that a source uses.
+// noteVariables makes the values of the build variables that a source uses an input of the unit.
 func (r *sourceBuild) noteVariables(source model.Value) {
 	if source.Mentions("ARGOCD_APP_") {
-		r.Record(render.InDigest, r.env.expand(manifest.Canonical(source)))
+		r.Record(render.InChangeDigest, r.env.expand(manifest.Canonical(source)))
 	}
 	r.usesRevision = r.usesRevision || source.Mentions("ARGOCD_APP_REVISION")
 }
 
-// markUnstableFields marks the fields that depend on the commit or on the version of Argo CD.
+// markUnstableFields marks as unknown the fields that depend on the commit or on Argo CD's version.
 func (r *sourceBuild) markUnstableFields() {
 	if r.usesRevision {
 		mark := render.Opaque{Reason: "depends on ARGOCD_APP_REVISION"}
@@ -56,7 +56,7 @@ func (r *sourceBuild) markUnstableFields() {
 		}
 		if slices.ContainsFunc(r.Revisions(), func(revision render.Revision) bool { return !revision.Exact }) {
 			// The work tree is another commit than the base, whichever files differ.
-			revisionPrefix := r.Graph.Prefix
+			revisionPrefix := r.Graph.Prefix // differs between base and head, so the marks never compare equal
 			mark.Token += revisionPrefix
 			mark.Random = true
 			mark.Reason += ", which changes with every commit"

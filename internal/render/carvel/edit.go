@@ -16,8 +16,7 @@ import (
 type Edit struct {
 	File       string
 	Base, Head *render.Graph
-	// IsTaken reports whether a Flux or Argo CD unit reads a ConfigMap or Secret, and so covers its
-	// change.
+	// IsReadByUnit reports whether a Flux or Argo CD unit reads a ConfigMap or Secret, and so checks it.
 	IsTaken func(model.Reference) bool
 }
 
@@ -73,8 +72,7 @@ func (p *Project) hasCode(name string) bool {
 	return len(p.sources) > 0 && p.sourceOf(name).code != ""
 }
 
-// editsOnlyComments reports whether only comments change in a YAML library. Other files may be read as
-// text.
+// editsOnlyComments reports whether only comments change in a YAML library. Other files may be read as text.
 func (e Edit) editsOnlyComments(p, other *Project) bool {
 	isLibrary := isYAML(e.File) && strings.Contains(path.Base(e.File), ".lib.")
 	return isLibrary && p.sourceOf(e.File).sameIgnoringComments(other.sourceOf(e.File))

@@ -9,7 +9,7 @@ import (
 )
 
 // A ytt overlay applies to every document that ytt gets with it. It is assumed to match machines,
-// unless its matcher has one of the forms below and names another kind.
+// unless its matcher plainly names another kind, as in `by=overlay.subset({"kind": "Service"})`.
 
 var (
 	callExpression = regexp.MustCompile(`^([\w.]+)\((.*)\)$`)

@@ -109,6 +109,8 @@ func (p *Project) newTemplate(s *source) *template {
 	return t
 }
 
+// indexMachineTemplateInputs maps each file that a machine template, or its data values, loads to that
+// template.
 func (p *Project) indexMachineTemplateInputs() map[string]string {
 	users := map[string]string{}
 	add := func(parts []*source, user *template) {

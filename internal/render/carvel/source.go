@@ -129,8 +129,7 @@ func (s *source) isTemplate() bool { return s.code != "" && !s.isValues() }
 
 func (s *source) isOverlay() bool { return strings.Contains(s.code, "overlay/match") }
 
-// onlyFillsFields reports whether code only computes single values, so that the rest reads as plain
-// YAML.
+// onlyFillsFields reports whether code only computes single values, so that the rest reads as plain YAML.
 func (s *source) onlyFillsFields() bool {
 	if s.isOverlay() {
 		return false

@@ -14,7 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file says what one ytt template writes, and which files it uses.
+// This file guesses, from the text alone, which kinds a ytt template (a source) writes and which files
+// it uses. ytt is never run, so this decides whether an edit of a template may affect machines.
 
 var (
 	kindInCode   = regexp.MustCompile(`\bkind["']?\]?\s*(?::|==?)\s*["'](\w+)`)
@@ -57,6 +58,7 @@ func (s *source) documentKinds() []model.GroupKind {
 	return s.kindsInText()
 }
 
+// kindsInText pairs the apiVersion and kind lines of each document. A ytt `end` also closes a document.
 func (s *source) kindsInText() []model.GroupKind {
 	var found []model.GroupKind
 	group := unknownGroup
@@ -174,8 +176,7 @@ func (p *Project) filesUsedBy(s *source) []string {
 	return lists.SortedUnique(files)
 }
 
-// mayBeData reports whether data.read may mean a file. Manifests and templates are checked by
-// themselves.
+// mayBeData reports whether data.read may mean a file. Manifests and templates are checked by themselves.
 func (p *Project) mayBeData(name string) bool {
 	f := p.g.Manifests(name)
 	isManifestOrTemplate := f != nil && (f.Ytt || f.Stats.Documents > 0)

@@ -43,6 +43,7 @@ var (
 	keyStep      = regexp.MustCompile(`[\w-]+`)
 )
 
+// valueReadsOf finds the uses of data.values in ytt code, also through an alias as in `v = data.values`.
 func valueReadsOf(code string) valueReads {
 	aliases := valuesAlias.FindAllStringSubmatch(code, -1)
 	code = valuesAlias.ReplaceAllString(code, "")

@@ -16,8 +16,7 @@ import (
 // unknown field of the rendered pool, and not as a further object.
 
 // indexAlternatives gives u.alternatives a key for each pool name. The value is the rendered pool if
-// the chart has another form of it, and nil otherwise. A document without Text is one that is not
-// rendered.
+// the chart has another form of it (a document without Text), and nil otherwise.
 func (u *unknownMarker) indexAlternatives() {
 	u.alternatives = map[string]*render.Object{}
 	rendered := map[string][]*render.Object{}
@@ -44,7 +43,7 @@ func (u *unknownMarker) indexAlternatives() {
 // renderedPoolFor returns the rendered pool of which an unrendered document is another form, or is that
 // form's bootstrap configuration or infrastructure. It returns nil for any other document.
 func (u *unknownMarker) renderedPoolFor(d partial.Document) *render.Object {
-	// Only a form that overridable values or the cluster's capabilities select counts.
+	// The other form counts only if overridable values or the cluster's capabilities alone select it.
 	if d.Text != "" || combinedFields(d).Causes.Has(^(partial.Assumed | partial.Capability)) {
 		return nil
 	}
@@ -72,7 +71,7 @@ func hasOnlyRole(d partial.Document, role kinds.Role) bool {
 func (u *unknownMarker) markAlternative(pool *render.Object, template string, d partial.Document) {
 	content := combinedFields(d)
 	pool.Opaque = append(pool.Opaque, render.Opaque{Field: "spec", Token: content.Token, Layout: content.Layout, Reason: u.reason(content.Causes), Assumed: true, Computed: true})
-	// A base revision without this release has no token to compare, and may have the other form. So a
-	// gap (an unrendered part) remains, whose digest is the same in all revisions.
+	// A base revision without this release has no such mark to compare, and may have the other form. So
+	// a gap (an unrendered part) with a constant digest is added: it counts only when the release is new.
 	u.addUnrenderedGap(template, d, partial.Field{Token: manifest.Hash("another form", d.Kinds[0].Text), Causes: content.Causes})
 }

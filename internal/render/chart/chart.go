@@ -26,7 +26,8 @@ import (
 // Values are Helm values.
 type Values = map[string]any
 
-// Chart is a Helm chart that is loaded when it is first rendered.
+// Chart is a Helm chart that is loaded when it is first rendered. Its function fields lazily answer,
+// without rendering, whether the chart and its values can affect machine pools.
 type Chart struct {
 	Load func() (*helm.Chart, error)
 	// downloads returns a digest of what the chart downloads. It is nil if that is not known.
@@ -36,8 +37,8 @@ type Chart struct {
 	anyTextMatches func(matches func(text string) bool) bool
 	// machineKeys returns the value keys that machine-related templates read.
 	machineKeys func() (keys *valuesfile.Chart, ok bool)
-	// hasPoolsOffline is nil if Load downloads nothing. hasPoolsInDependencies, if set, searches a
-	// chart that fails to load.
+	// hasPoolsOffline reports whether the files at hand show pools. It is nil if Load downloads
+	// nothing. hasPoolsInDependencies, if set, may also download, and is used for a chart that fails to load.
 	hasPoolsOffline, hasPoolsInDependencies func() bool
 	// loadedPools caches whether the loaded chart has pools.
 	loadedPools manifest.Memo[*helm.Chart, bool]
@@ -49,7 +50,8 @@ type Chart struct {
 	// Digest covers the files that may change the output, and exactDigest all of them.
 	Digest, exactDigest string
 	textFacts
-	// Examples classifies all files, including those that templates read only if a value tells them to.
+	// Examples are the classes of objects that any file of the chart names, including sample files that
+	// templates read only if a value tells them to.
 	Examples manifest.Content
 	// remote is true if a dependency has to be downloaded.
 	remote bool
@@ -59,8 +61,7 @@ type Chart struct {
 	localMachineKeys func() *valuesfile.Chart
 }
 
-// IsUnrelated reports whether all of the chart is available, and none of its texts names a machine
-// kind.
+// IsUnrelated reports whether all of the chart is available, and none of its texts names a machine kind.
 func (c *Chart) IsUnrelated() bool { return c.isUnrelated != nil && c.isUnrelated() }
 
 // Prefetch implements render.Chart.
@@ -85,7 +86,8 @@ type folderKey struct {
 	dir  string
 }
 
-// Local records a chart in a git source as an input of a unit, and returns it.
+// Local returns the chart in a folder of a git source, and records it in r as an input of the unit
+// (such as a HelmRelease), so that an edit of the chart changes the unit's digests.
 func Local(r *render.Recipe, s *render.Source, dir string) *Chart {
 	c := LocalWithoutExamples(r, s, dir)
 	r.Content |= c.Examples
@@ -101,7 +103,7 @@ func LocalWithoutExamples(r *render.Recipe, s *render.Source, dir string) *Chart
 	r.Record(render.InCacheKey, c.exactDigest)
 	r.Names = append(r.Names, c.name)
 	r.Content |= c.content
-	if c.readsFiles {
+	if c.readsFiles { // with .Files even a README may reach the output, so an edit of one forces a render
 		r.Record(render.Incidental, c.exactDigest)
 	}
 	r.Remote = r.Remote || c.remote
@@ -145,7 +147,7 @@ func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
 			if local, ok := strings.CutPrefix(url, "file://"); ok {
 				queue = append(queue, t.Files(path.Join(path.Dir(name), local))...)
 				readsOutsideFolder = true
-			} else if url != "" && !t.IsDir(path.Join(path.Dir(name), "charts")) {
+			} else if url != "" && !t.IsDir(path.Join(path.Dir(name), "charts")) { // a download may hold anything
 				c.remote = true
 				c.content = render.AnyContent
 				needsNoDownload = false
@@ -161,13 +163,14 @@ func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
 	c.Digest, c.exactDigest = manifest.Hash(digestParts...), manifest.Hash(exactDigestParts...)
 	return render.OncePerRenderer(g, chartKey(c.exactDigest), func() *Chart {
 		c.topLevelKeys = sync.OnceValue(func() map[string]bool { return findTopLevelKeys(g, t, dir, c.files) })
+		// reachable are the files that can reach the output. The others are examples.
 		reachable := c.files
 		if !readsOutsideFolder {
 			reachable = reachableFiles(g, t, dir, c.files)
 		}
 		facts := scanFiles(g, t, c.files)
 		c.Examples = facts.content
-		facts.content &= scanFiles(g, t, reachable).content | ^manifest.Definitions // an example defines no unit
+		facts.content &= scanFiles(g, t, reachable).content | ^manifest.Definitions // ignore Flux and Argo CD kinds in examples
 		c.add(facts)
 		if c.readsFiles { // .Files can read dotfiles too
 			reachable = lists.Filter(slices.Sorted(maps.Keys(seen)), func(name string) bool { return path.Ext(name) != ".md" })
@@ -182,7 +185,7 @@ func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
 			if needsNoDownload {
 				return c.localMachineKeys(), true
 			}
-			keys, ok := keysInPackage(g, c)
+			keys, ok := keysInLoadedChart(g, c)
 			return cmp.Or(keys, c.localMachineKeys()), ok || c.localMachineKeys() != nil
 		})
 

@@ -28,7 +28,7 @@ func setCapabilities(r *render.Recipe, rel *Release, options *helm.Release, s te
 	case len(given) == 0 && len(live.APIVersions) > 0:
 		// Argo CD passes them to `helm template`, which keeps its built-in list.
 		options.APIVersions = live.APIVersions
-		options.Discovered = !rel.TemplateOnly
+		options.OnlyListedAPIs = !rel.TemplateOnly
 	case slices.ContainsFunc(given, isMachineAPI):
 		options.APIVersions = given
 	case len(given) > 0: // without the machine APIs, the chart's pools would vanish from both revisions
@@ -60,8 +60,7 @@ func renderAssumingAPIs(g *render.Graph, c *helm.Chart, options helm.Release) re
 	return renderResult{rendered: rendered, otherAPIs: options.OtherAPIs}
 }
 
-// countMachinesNeedingAPIs counts the machine-related objects that only other capabilities would
-// render.
+// countMachinesNeedingAPIs counts the machine-related objects that only further APIs would render.
 func countMachinesNeedingAPIs(rendered *helm.Output) (count int) {
 	for _, m := range rendered.Manifests {
 		for _, d := range m.Documents {

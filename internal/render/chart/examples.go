@@ -15,8 +15,8 @@ import (
 // maxExamples limits how many example files are rendered.
 const maxExamples = 20
 
-// ExampleRelease proposes an entry of the setting `releases` for a chart that no unit installs. Its
-// values are the first test or example file with which the chart gives pools, if there is one.
+// ExampleRelease proposes an entry of this program's setting `releases` for a chart that nothing
+// installs. Its values are the first test or example file with which the chart gives pools, if any.
 func ExampleRelease(u *render.Unit) (entry render.Release, ok bool) {
 	charts := render.ChartsOf(u)
 	if u.Kind != string(discover.Chart) || len(charts) == 0 {

@@ -112,7 +112,7 @@ func NamesMachines(text string) bool {
 	return bounds.unbounded || bounds.namesMachineTypes || install.MayInstallController(text) || strings.Contains(text, manifest.ApprovalLabel)
 }
 
-// SpecNamesMachines is NamesMachines for the definition of a unit, whose values may hold manifests as text or as maps.
+// SpecNamesMachines is NamesMachines for a spec. The added ": " makes each scalar look like a YAML value.
 func SpecNamesMachines(spec model.Value) (found bool) {
 	manifest.VisitScalars(spec, func(v model.Value) { found = found || NamesMachines(": "+v.Text()) })
 	return found

@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file says how a template's document can affect machines if it depends on unknown inputs.
+// This file rates how a YAML document of a chart can affect machines if it depends on unknown inputs,
+// such as encrypted values. A partial.Document lists every apiVersion and kind that its branches may give.
 
 // impact says how much a document matters for machines. Higher values matter more.
 type impact int
@@ -24,7 +25,8 @@ const (
 	impactByName
 	// impactByType is for a document whose apiVersion or kind is unknown.
 	impactByType
-	// impactIfEdited is for what replaces no machines by merely existing.
+	// impactIfEdited is for machine templates and for Flux and Argo CD objects: adding one replaces no
+	// machines, but editing one may.
 	impactIfEdited
 	impactOnMachines
 )
@@ -59,8 +61,8 @@ func impactOf(d partial.Document) impact {
 	return highest
 }
 
-// impactOfType returns the highest impact that a type may have. A Computed part depends on an unknown
-// input, so its text is only probable.
+// impactOfType returns the highest impact that a type may have. A Computed apiVersion or kind depends
+// on an unknown input, so its text is only probable, and the literal part limits what the type can be.
 func impactOfType(apiVersion, kind partial.Scalar) impact {
 	gk := model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text}
 	probable := impactOfKind(gk)
@@ -147,6 +149,8 @@ func linksOf(d partial.Document) (links []kinds.Link) {
 	return lists.Distinct(links)
 }
 
+// linksOfType lists the objects that a type may stand for. An empty field of a link matches anything,
+// and a computed kind of the core group is taken to be a ConfigMap or a Secret.
 func linksOfType(apiVersion, kind partial.Scalar, name string) (links []kinds.Link) {
 	gk := model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text}
 	if kind.Computed && !apiVersion.Computed {

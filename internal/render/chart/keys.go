@@ -52,7 +52,7 @@ func keysInTree(g *render.Graph, t *revision.Tree, dir string, files []string) *
 	return findKeys(g, templates, read("values.yaml"), read(discover.ChartFile))
 }
 
-func keysInPackage(g *render.Graph, c *Chart) (keys *valuesfile.Chart, ok bool) {
+func keysInLoadedChart(g *render.Graph, c *Chart) (keys *valuesfile.Chart, ok bool) {
 	loaded, err := c.Load()
 	if err != nil {
 		return nil, false
@@ -63,6 +63,7 @@ func keysInPackage(g *render.Graph, c *Chart) (keys *valuesfile.Chart, ok bool) 
 	return findKeys(g, loaded.Templates(), defaults, metadata), true
 }
 
+// findKeys collects the value keys of the defaults, the subcharts and the machine-related templates.
 func findKeys(g *render.Graph, templates map[string]string, defaults, metadata []byte) *valuesfile.Chart {
 	texts := machineTemplates(templates)
 	if len(texts) == 0 {

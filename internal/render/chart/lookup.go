@@ -17,8 +17,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file answers Helm's `lookup`. The calls are known only after rendering, so the answers enter
-// the unit's digest afterwards. Revisions share a render only if they give the same answers.
+// This file answers Helm's `lookup` function without a cluster, where possible. The calls are known
+// only after rendering, so the answers are added afterwards to the digest that detects a change of the
+// release. Two revisions share a rendered output only if they give the same answers.
 
 // maxLookups bounds the calls of one unit that get an answer.
 const maxLookups = 200
@@ -77,22 +78,22 @@ var setByServer = [][]string{
 }
 
 // answerLookup asks the --lookup files, then the live cluster. An object that the repository delivers
-// overrides theirs, since it is what the object will be. Secrets are never answered.
+// takes precedence, since the cluster will have it after the change. Secrets are never answered.
 func answerLookup(r *render.Recipe, call partial.Call) partial.Answer {
 	g := r.Graph
 	if isSecret(call) {
 		return partial.Answer{}
 	}
-	stored := dumpOf(g).answer(call)
-	if get := clusterOf(g).Get; !stored.Known && get != nil && r.Destination() == "" {
-		stored = get(call)
+	inCluster := dumpOf(g).answer(call)
+	if get := clusterOf(g).Get; !inCluster.Known && get != nil && r.Destination() == "" {
+		inCluster = get(call)
 	}
 	kind := model.GroupKind{Group: model.GroupOf(call.APIVersion), Kind: call.Kind}
 	delivered := r.DeliveredObject(model.Reference{GroupKind: kind, Namespace: call.Namespace, Name: call.Name})
 	switch {
 	case delivered == nil:
-		return stored
-	case len(delivered.Opaque) > 0:
+		return inCluster
+	case len(delivered.Opaque) > 0: // some of its fields are unknown
 		return partial.Answer{}
 	}
 	var object map[string]any
@@ -104,13 +105,13 @@ func answerLookup(r *render.Recipe, call partial.Call) partial.Answer {
 	if call.Namespace != "" {
 		object = helm.MergeValues(object, Values{"metadata": Values{"namespace": call.Namespace}})
 	}
-	if len(stored.Object) == 0 {
+	if len(inCluster.Object) == 0 {
 		return partial.Answer{Known: true, Object: object, Unknown: setByServer}
 	}
 	// Merging the spec too would hide a field that the change removes.
-	metadata, _ := stored.Object["metadata"].(Values)
+	metadata, _ := inCluster.Object["metadata"].(Values)
 	object = helm.MergeValues(Values{"metadata": metadata}, object)
-	if status := stored.Object["status"]; status != nil {
+	if status := inCluster.Object["status"]; status != nil {
 		object["status"] = status
 	}
 	return partial.Answer{Known: true, Object: object}
@@ -152,8 +153,7 @@ func describeCall(call partial.Call) string {
 	return call.Kind + " " + strings.TrimPrefix(call.Namespace+"/", "/") + call.Name
 }
 
-// kubectlCommandFor returns the command that prints the answer to a call, and whether it may be
-// suggested.
+// kubectlCommandFor returns the command that prints the answer to a call, and whether it may be suggested.
 func kubectlCommandFor(call partial.Call) (string, bool) {
 	words := []string{"kubectl", "get", call.Kind}
 	if group, version, ok := strings.Cut(call.APIVersion, "/"); ok {

@@ -24,9 +24,9 @@ type outputBounds struct {
 	objects []kinds.Link
 	// hasSSHKey is true if the text names the Secret key from which HyperShift reads an SSH key.
 	hasSSHKey bool
-	// hasWorkloads is true if a template gives pods.
+	// hasWorkloads is true if a template makes pods, which suggests an add-on and not a cluster chart.
 	hasWorkloads           bool
-	emitsValuesAsDocuments bool
+	emitsValuesAsDocuments bool // as with a list such as `extraObjects`
 	// computesAPI is true if a template computes an apiVersion, and computesType if it also
 	// computes the kind beside it.
 	computesAPI, computesType bool
@@ -141,6 +141,8 @@ func siblingKinds(document string, offset int) (found []string) {
 	return found
 }
 
+// addKinds adds the kinds that a document names to bounds.objects, with the name if it is unambiguous.
+// A computed kind counts as a ConfigMap and a Secret, which a pool may refer to.
 func (bounds *outputBounds) addKinds(document string) {
 	found := kindLine.FindAllStringSubmatch(document, -1)
 	for _, m := range found {
@@ -173,10 +175,10 @@ type hiddenInputs int
 
 const (
 	hidesNothing hiddenInputs = iota
-	// hidesSource is for a source of values that is wholly encrypted or not in the repository.
-	hidesSource
-	// hidesValues is for single values. Their keys may show that they are whole objects.
-	hidesValues
+	// hidesWholeSource means that a values file is encrypted as a whole or is not in the repository.
+	hidesWholeSource
+	// hidesSingleValues means that the keys can be read, but some of their values cannot.
+	hidesSingleValues
 )
 
 // noPoolInValues is assumed for an add-on (a chart with workloads) whose values cannot be read.
@@ -185,23 +187,24 @@ const noPoolInValues = "its hidden values bring in no pool through a list such a
 func hiddenInputsOf(r *render.Recipe, rel *Release, options helm.Release) hiddenInputs {
 	switch {
 	case render.WhyHidden(fmt.Sprint(options.Values, options.Defaults)) != "", len(options.Assumed) > 0:
-		return hidesValues
+		return hidesSingleValues
 	case rel.ReadOverrides != nil:
-		return hidesSource
+		return hidesWholeSource
 	case r.Definition() != nil && rel.Incomplete:
-		return hidesValues
+		return hidesSingleValues
 	}
 	return hidesNothing
 }
 
-// narrowGap limits a gap to the listed objects, if the chart can produce nothing machine-related.
-// Hidden values may inject any object if the chart prints values as documents or computes a type.
+// narrowGap makes a gap list the only objects that it may contain (Gap.Holds), if the chart can produce
+// nothing machine-related. Hidden values may inject any object if the chart prints values as documents
+// or computes a type. The gap is then narrowed only for an add-on, with a stated assumption.
 func (bounds outputBounds) narrowGap(gap render.Gap, hidden hiddenInputs) render.Gap {
 	mayInjectObjects := hidden != hidesNothing && (bounds.emitsValuesAsDocuments || bounds.computesType)
 	switch {
 	case bounds.unbounded:
 		return gap
-	case mayInjectObjects && hidden == hidesSource && bounds.hasWorkloads:
+	case mayInjectObjects && hidden == hidesWholeSource && bounds.hasWorkloads:
 		gap.Assumption = noPoolInValues
 	case mayInjectObjects:
 		return gap
@@ -223,7 +226,7 @@ func (bounds outputBounds) narrowGap(gap render.Gap, hidden hiddenInputs) render
 func NarrowGap(r *render.Recipe, gap render.Gap, c *helm.Chart, hasHiddenValues bool, texts ...string) render.Gap {
 	hidden := hidesNothing
 	if hasHiddenValues {
-		hidden = hidesValues
+		hidden = hidesSingleValues
 	}
 	return boundsOf(r.Graph, c, texts).narrowGap(gap, hidden)
 }

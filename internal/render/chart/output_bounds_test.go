@@ -17,15 +17,15 @@ func TestComputedAPIVersion(t *testing.T) {
 		hides            hiddenInputs
 		want             render.Extent
 	}{
-		"a built-in kind":           {template: computed + "kind: Ingress\n", hides: hidesValues, want: render.OnlyListed},
-		"an operator's kind":        {template: "kind: ServiceMonitor\n" + computed, hides: hidesValues, want: render.OnlyListed},
+		"a built-in kind":           {template: computed + "kind: Ingress\n", hides: hidesSingleValues, want: render.OnlyListed},
+		"an operator's kind":        {template: "kind: ServiceMonitor\n" + computed, hides: hidesSingleValues, want: render.OnlyListed},
 		"a pool":                    {template: computed + "kind: MachineDeployment\n"},
 		"a unit":                    {template: computed + "kind: Application\n"},
 		"a pool in another branch":  {template: computed + "{{- if .a }}\nkind: Ingress\n{{- else }}\nkind: NodePool\n{{- end }}\n"},
 		"a computed kind":           {template: computed + "kind: {{ .Values.kind }}\n", values: "kind: Rule", want: render.OnlyListed},
 		"values that name a pool":   {template: computed + "kind: {{ .Values.kind }}\n", values: "kind: MachineDeployment"},
 		"values that name a group":  {template: computed + "kind: {{ .Values.kind }}\n", values: "group: cluster.x-k8s.io"},
-		"hidden values decide both": {template: computed + "kind: {{ .Values.kind }}\n", hides: hidesValues},
+		"hidden values decide both": {template: computed + "kind: {{ .Values.kind }}\n", hides: hidesSingleValues},
 	} {
 		var l outputBounds
 		l.addText(test.template)
@@ -36,12 +36,12 @@ func TestComputedAPIVersion(t *testing.T) {
 
 func TestOnlyAnAddOnWithAHiddenSourcePassesOnTheAssumption(t *testing.T) {
 	addOn := outputBounds{emitsValuesAsDocuments: true, hasWorkloads: true}
-	gap := addOn.narrowGap(render.Gap{}, hidesSource)
+	gap := addOn.narrowGap(render.Gap{}, hidesWholeSource)
 	assert.Equal(t, render.OnlyListed, gap.Extent)
 	assert.Equal(t, noPoolInValues, gap.Assumption)
 
-	assert.Equal(t, render.AnyObjects, addOn.narrowGap(render.Gap{}, hidesValues).Extent, "single encrypted values")
-	assert.Equal(t, render.AnyObjects, outputBounds{emitsValuesAsDocuments: true}.narrowGap(render.Gap{}, hidesSource).Extent, "no workloads")
+	assert.Equal(t, render.AnyObjects, addOn.narrowGap(render.Gap{}, hidesSingleValues).Extent, "single encrypted values")
+	assert.Equal(t, render.AnyObjects, outputBounds{emitsValuesAsDocuments: true}.narrowGap(render.Gap{}, hidesWholeSource).Extent, "no workloads")
 }
 
 func TestTemplatesThatPassDocuments(t *testing.T) {

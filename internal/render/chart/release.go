@@ -54,14 +54,15 @@ type Release struct {
 	afterRender func(*helm.Chart, *helm.Output, *render.Output)
 }
 
-// Plan adds the step that renders a release.
+// Plan adds to a unit's recipe the step that renders a release. If rendering fails, the step outputs a
+// gap (a part that is not rendered) in place of the objects.
 func Plan(r *render.Recipe, rel *Release) {
 	r.UseChart(rel.Chart)
 	if def := r.Definition(); def != nil {
 		rel.Substituted = append(rel.Substituted, def.Secrets...)
 	}
 	rel.Sensitive = append(rel.Sensitive, rel.Substituted...)
-	if rel.CanLookUp {
+	if rel.CanLookUp { // the results of `lookup` become inputs of the unit
 		rel.answers = &lookupAnswers{recipe: r, found: map[partial.Call]partial.Answer{}}
 		r.Answer = rel.answers.record
 	}
@@ -91,8 +92,7 @@ func Plan(r *render.Recipe, rel *Release) {
 			out.Merge(releaseOutput, rel.Source)
 			return
 		}
-		// The user cannot open the files of a published chart, so positions name the Flux or Argo CD
-		// object.
+		// The user cannot open the files of a published chart, so positions name the Flux or Argo CD object.
 		file := r.Definition().At(r.Definition().Value).File
 		for _, o := range releaseOutput.Objects {
 			o.Origin.File = file
@@ -115,7 +115,8 @@ func concealValues(r *render.Recipe, rel *Release, out *render.Output) {
 	}
 }
 
-// releaseGap turns a render error into a gap (a part that is not rendered), with its cause and advice.
+// releaseGap turns a render error into a gap. Its cause tells a broken chart from a chart that rejects
+// its values, and from one that may only lack the values that cannot be read here.
 func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
 	if _, remote := errors.AsType[*render.RemoteError](err); remote {
 		return render.UnavailableGap(err)
@@ -146,7 +147,7 @@ func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
 	}
 	needsValues := gap.Cause == render.LacksValues || gap.Cause == render.RejectsValues
 	if needsValues && r.Definition() == nil {
-		gap = render.WithUnrelatedAdvice(gap, render.OrNameChart)
+		gap = render.WithUnrelatedAdvice(gap, render.OrMarkChartUnrelated)
 		gap.How = giveValues
 		gap.MayBeUnrelated = true
 	}
@@ -156,8 +157,8 @@ func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
 	return gap
 }
 
-// narrowReleaseGap limits the gap of a release that failed to what its chart could contain, if that
-// loads.
+// narrowReleaseGap limits the gap of a failed release, out.Gaps[0], to the objects that the text of its
+// chart could produce. So a failing add-on does not count as a possible change of machines.
 func narrowReleaseGap(r *render.Recipe, rel *Release, out *render.Output) {
 	c, err := rel.loadChart()
 	if err != nil {
@@ -165,15 +166,14 @@ func narrowReleaseGap(r *render.Recipe, rel *Release, out *render.Output) {
 	}
 	var options helm.Release
 	if setValues(r, rel, c, &options) != nil {
-		// A values file is missing or broken. r.Content already classifies the text of all values
-		// files.
+		// A values file is missing or broken. r.Content already classifies the text of all values files.
 		if hasOnlyConfigMapsAndSecrets := r.Content&^manifest.Values == 0; hasOnlyConfigMapsAndSecrets {
 			out.Gaps[0] = NarrowGap(r, out.Gaps[0], c, rel.Incomplete)
 		}
 		return
 	}
 	out.Gaps[0] = boundsOf(r.Graph, c, visibleTexts(rel, options)).narrowGap(out.Gaps[0], hiddenInputsOf(r, rel, options))
-	out.Unbounded = out.Gaps[0].Extent != render.OnlyListed
+	out.Unbounded = out.Gaps[0].Extent != render.OnlyListed // hidden values may affect machines
 }
 
 func (rel *Release) loadChart() (*helm.Chart, error) {
@@ -276,7 +276,8 @@ func (rel *Release) readDefaults(c *helm.Chart) (Values, error) {
 	return MergeFiles(files)
 }
 
-// parseRelease parses the text that text selects of each manifest, and runs the post-renderers.
+// parseRelease parses the rendered manifests and runs the post-renderers. text picks the version of
+// each manifest to parse.
 func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text func(helm.Manifest) []byte) ([]*model.Object, error) {
 	var objects []*model.Object
 	for _, m := range rendered.Manifests {

@@ -19,20 +19,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// Remote records a published chart as an input.
+// Remote returns a chart from a Helm repository or OCI registry. It adds the name and version to the
+// unit's approval digest, and allows --fetch to download from the host.
 func Remote(r *render.Recipe, url, name, version string) *Chart {
-	r.Record(render.InApproval, name, version)
+	r.Record(render.InApprovalDigest, name, version)
 	return publishedAndTrusted(r, url, name, version)
 }
 
-// RemoteByURL is Remote for a URL that names the chart itself. Label is the name in approvals.
+// RemoteByURL is Remote for a URL that names the chart itself. label takes the name's place in the digest.
 func RemoteByURL(r *render.Recipe, url, label, version string) *Chart {
-	r.Record(render.InApproval, label, version)
+	r.Record(render.InApprovalDigest, label, version)
 	return publishedAndTrusted(r, url, "", version)
 }
 
 func publishedAndTrusted(r *render.Recipe, url, name, version string) *Chart {
-	// A `releases` entry that the change adds must not make its own host trusted for downloads.
+	// The setting `releases` maps charts to their values. An entry that the change under review adds
+	// (Adopted) must not make its own host trusted for downloads.
 	if entry, ok := r.Release(); !ok || entry.State != render.Adopted {
 		r.Graph.NoteURL(url)
 	}
@@ -42,9 +44,9 @@ func publishedAndTrusted(r *render.Recipe, url, name, version string) *Chart {
 // PublishedUntrusted records a published chart without making its host trusted for downloads.
 func PublishedUntrusted(r *render.Recipe, url, name, version string) *Chart {
 	g := r.Graph
-	r.Record(render.InDigest, url)
+	r.Record(render.InChangeDigest, url)
 	r.Names = append(r.Names, cmp.Or(name, path.Base(url)))
-	r.Content = render.AnyContent
+	r.Content = render.AnyContent // nothing is known until it is downloaded
 	r.Remote = true
 	return fromArchive(g, manifest.Hash(url, name, version), func(ctx context.Context) ([]byte, error) {
 		archive, err := download(ctx, g, "its chart is remote", url, name, version)
@@ -60,7 +62,7 @@ func PublishedUntrusted(r *render.Recipe, url, name, version string) *Chart {
 func FromArtifact(r *render.Recipe, a fetch.Artifact) *Chart {
 	g := r.Graph
 	a.Chart = true
-	r.Record(render.InDigest, manifest.Hash(cmp.Or(a.Version, "latest"), a.TagFilter, a.MediaType))
+	r.Record(render.InChangeDigest, manifest.Hash(cmp.Or(a.Version, "latest"), a.TagFilter, a.MediaType))
 	return fromArchive(g, manifest.Hash("artifact", a.URL, a.Version, a.TagFilter, a.MediaType), func(ctx context.Context) ([]byte, error) {
 		archive, err := render.GetArtifact(ctx, g, a)
 		if err != nil {
@@ -95,7 +97,7 @@ func fromArchive(g *render.Graph, id string, getArchive func(context.Context) ([
 	unrelated := func() bool { return !anyText(NamesMachines) }
 	return render.OncePerRenderer(g, chartKey(id), func() *Chart {
 		c := &Chart{Load: sync.OnceValues(load), downloads: sync.OnceValues(downloads), isUnrelated: sync.OnceValue(unrelated), anyTextMatches: anyText}
-		c.machineKeys = sync.OnceValues(func() (*valuesfile.Chart, bool) { return keysInPackage(g, c) })
+		c.machineKeys = sync.OnceValues(func() (*valuesfile.Chart, bool) { return keysInLoadedChart(g, c) })
 		c.hasPoolsOffline = sync.OnceValue(func() bool {
 			archive, err := getArchive(fetch.Offline(g.Context()))
 			return err == nil && archiveShowsPools(archive)

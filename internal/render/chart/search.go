@@ -10,8 +10,7 @@ import (
 
 // lineSearch is a regular expression that is tried only on lines with one of some words. Every match
 // must have such a word on its first line. Charts carry megabytes of CRDs, on which package regexp
-// needs seconds. Unlike in regexp, `\b` matches at the end of the previous match as at the start of a
-// text.
+// needs seconds. Unlike in regexp, `\b` matches at the end of the previous match as at the start of a text.
 type lineSearch struct {
 	pattern string
 	anyWord *words.Set

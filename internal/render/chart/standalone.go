@@ -16,9 +16,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Standalone plans a chart that no Flux or Argo CD object may install: once with the user's --values,
-// or once for each ci/*-values.yaml, or with its defaults. Without --values, it is also planned with
-// each of its other values files; see variants.go.
+// Standalone plans a chart that was found in the repository, and that no Flux or Argo CD object is
+// known to install. It returns one recipe (inputs and render steps) for the user's --values, or one for
+// each ci/*-values.yaml, or one for the defaults. Without --values, other values files get recipes too.
 func Standalone(g *render.Graph, c discover.Candidate) []*render.Recipe {
 	sc := standalone{file: c.File, dir: path.Dir(c.File), packaged: c.Kind != discover.Chart}
 	if sc.packaged {
@@ -64,20 +64,22 @@ func (sc standalone) plan(r *render.Recipe, ciFile string) *Chart {
 	if sc.packaged {
 		r.Distinguish(sc.file, archiveDestination(g, sc.file))
 	}
+	// The values go into the digest that approvals store. The chart's files only mark the unit as changed.
 	for _, f := range files {
-		r.Record(render.InApproval, strings.ReplaceAll(string(f.Text), "\r\n", "\n"))
+		r.Record(render.InApprovalDigest, strings.ReplaceAll(string(f.Text), "\r\n", "\n"))
 		r.Content |= manifest.ContentMentionedIn(string(f.Text))
 	}
 	r.Record(render.InCacheKey, ciFile)
 	for _, name := range c.files {
 		if !g.IsApproval(s.Tree, name) {
-			r.Record(render.InDigest, s.Tree.ID(name))
+			r.Record(render.InChangeDigest, s.Tree.ID(name))
 		}
 	}
 	rel.Namespace, rel.IncludeCRDs = g.Namespace, true
-	rel.ReadValues = func(*helm.Chart) (Values, error) { return MergeFiles(AsHelmReads(r, files...)) }
+	rel.ReadValues = func(*helm.Chart) (Values, error) { return MergeFiles(TrimForHelmVersion(r, files...)) }
+	// Report what these values leave unchecked, so that an edit there does not pass unseen.
 	rel.afterRender = func(loaded *helm.Chart, rendered *helm.Output, out *render.Output) {
-		out.Gaps = append(out.Gaps, unexercisedGaps(g, loaded, rendered)...)
+		out.Gaps = append(out.Gaps, unreachedTemplateGaps(g, loaded, rendered)...)
 		if sc.packaged {
 			out.Gaps = append(out.Gaps, packagedTemplateGaps(g, sc.file, loaded)...)
 		}
@@ -92,7 +94,7 @@ func (sc standalone) plan(r *render.Recipe, ciFile string) *Chart {
 // valuesGap returns a gap (a part that is not rendered) whose advice is to give --values.
 func valuesGap(file string, line int, reason, digest string) render.Gap {
 	gap := render.Gap{Position: model.Position{File: file, Line: line}, Reason: reason, How: giveValues, Digest: digest, Cause: render.Latent}
-	return render.WithUnrelatedAdvice(gap, render.OrNameChart)
+	return render.WithUnrelatedAdvice(gap, render.OrMarkChartUnrelated)
 }
 
 func isPartial(template string) bool { return strings.HasPrefix(path.Base(template), "_") }
@@ -100,10 +102,10 @@ func isPartial(template string) bool { return strings.HasPrefix(path.Base(templa
 // templateAction matches an action. Its comments and strings may hold braces.
 var templateAction = regexp.MustCompile(`(?s)\{\{(?:/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\x60[^\x60]*\x60|.)*?\}\}`)
 
-// unexercisedGaps reports template text that the given values do not reach. It returns a gap for each
+// unreachedTemplateGaps reports template text that the given values do not reach. It returns a gap for each
 // template without output. Unless the user gave the values, it also returns one for each line of an
 // edited machine template whose literal text is not in the output.
-func unexercisedGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output) (gaps []render.Gap) {
+func unreachedTemplateGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output) (gaps []render.Gap) {
 	// Rendering drops a separator at the start of a template.
 	output := "---" + string(lists.FlatMap(rendered.Manifests, func(m helm.Manifest) []byte { return m.Text }))
 	isNotInOutput := func(text string) bool { return !strings.Contains(output, strings.TrimSpace(text)) }
@@ -118,9 +120,10 @@ func unexercisedGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output) (gap
 			continue
 		case len(g.Values) > 0:
 			continue
-		case g.Other == nil, g.Other.ID(name) == g.Tree.ID(name):
+		case g.Other == nil, g.Other.ID(name) == g.Tree.ID(name): // the change does not edit it
 			continue
 		}
+		// Replace each action by NUL and keep the line breaks, which leaves the literal text of each line.
 		source := strings.Split(templates[name], "\n")
 		literal := templateAction.ReplaceAllStringFunc(templates[name], func(action string) string {
 			return "\x00" + strings.Repeat("\n", strings.Count(action, "\n"))

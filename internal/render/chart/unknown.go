@@ -23,13 +23,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file records what depends on hidden (unreadable) values, on `lookup` and on capabilities. A
-// rendered object gets opaque fields, and an object that is not rendered becomes a gap. A stand-in is
-// the concrete value that was rendered in place of an unknown one.
+// This file records what depends on hidden (unreadable) values, on `lookup` and on capabilities.
+// Package partial renders a chart with a stand-in for each unknown value, and reports the causes of
+// each affected field. Such a field gets a mark (render.Opaque), whose token changes when the field's
+// inputs do. An object that may exist but was not rendered becomes a gap, which needs an approval if
+// its digest changes.
 
-// unpredictable are the causes for which the rendered output is not even probable. A `lookup` also
-// makes a field unknown whenever anything in the release changes: the cluster may have changed since
-// the last upgrade, and the next one applies that.
+// unpredictable are the causes for which the rendered output is not even probable: a `lookup`, or a
+// branch on an encrypted value. A `lookup` also makes a field unknown whenever anything in the release
+// changes: the cluster may have changed since the last upgrade, and the next one applies that.
 const unpredictable = partial.Lookup | partial.EncryptedBranch
 
 // unknownMarker marks what depends on unknown inputs in the output of one release.
@@ -49,6 +51,7 @@ type unknownMarker struct {
 	alternatives map[string]*render.Object
 }
 
+// markUnknown marks the unknown fields in out, and adds a gap for each way in which they may roll a pool.
 func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, rendered *helm.Output, out *render.Output) {
 	u := &unknownMarker{Recipe: r, rel: rel, rendered: rendered, out: out}
 	u.bounds = sync.OnceValue(func() outputBounds { return boundsOf(r.Graph, c, visibleTexts(rel, options)) })
@@ -77,7 +80,7 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 			Digest: digest, Effect: u.effectDigest("values"), Cause: render.Latent, Extent: render.OnlyFields,
 		})
 	}
-	if rendered.Undetermined != "" {
+	if rendered.Undetermined != "" { // the partial evaluation gave up, for this reason
 		gap := render.Gap{Reason: "it is unknown what depends on its hidden inputs: " + rendered.Undetermined, How: render.ReviewIt, MayBeUnrelated: true, Cause: render.Latent}
 		if rel.ReadOverrides != nil {
 			u.setAdvice(&gap, partial.Causes{Sources: partial.Assumed})
@@ -90,11 +93,12 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 
 var ciphertext = regexp.MustCompile(`ENC\[[^\]]*\]`)
 
-// effectDigest returns a Gap.Effect. label distinguishes the gaps of one release.
+// effectDigest returns a digest of the unknown fields that can replace machines. label tells gaps apart.
 func (u *unknownMarker) effectDigest(label string) string {
 	return manifest.Hash(append(lists.SortedUnique(u.effectDigests), label)...)
 }
 
+// markDocument marks the objects rendered from d, and adds a gap if d may also give other objects.
 func (u *unknownMarker) markDocument(template string, d partial.Document) {
 	if !d.Uncertain() {
 		return
@@ -113,6 +117,7 @@ func (u *unknownMarker) markDocument(template string, d partial.Document) {
 	}
 }
 
+// objectsOf finds the rendered objects of a document: by template and kind, and by name if one matches.
 func (u *unknownMarker) objectsOf(template string, d partial.Document) []*render.Object {
 	if d.Text == "" {
 		return nil
@@ -126,8 +131,7 @@ func (u *unknownMarker) objectsOf(template string, d partial.Document) []*render
 	return ofKind
 }
 
-// markObject adds an opaque field for each field of d that has an unknown cause, and masks the
-// stand-ins.
+// markObject adds an opaque field for each field of d that has an unknown cause, and masks the stand-ins.
 func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 	u.out.Unbounded = u.out.Unbounded || kinds.MachineRelated(o.Object)
 	var maskedPaths [][]string
@@ -155,14 +159,15 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 			continue
 		}
 
-		// Identifying fields are not masked: if they differ between revisions, a known input made them
-		// differ.
+		// A stand-in is masked so that no rule takes it for the real value. Names and kinds are not
+		// masked: if they differ between revisions, a known input made them differ.
 		mark.Masked = field.StandIn && value.Present() && !value.IsMap() && !value.IsList() && !isIdentifyingField(field.Path)
 		hasProbableValue := !field.Causes.Has(^(partial.Assumed | partial.Capability))
 		mark.Assumed = hasProbableValue && !mark.Masked
 		if mark.Masked && kinds.DescribesMachines(o.GroupKind()) {
 			maskedPaths = append(maskedPaths, field.Path)
 		}
+		// Collect the unknown fields that can replace machines, for the gaps that markUnknown adds.
 		if field.Causes.Has(unpredictable|partial.Encrypted) && render.AffectsMachines(field.Path) && u.mayReplaceMachines(o) {
 			u.encryptedMayRoll = u.encryptedMayRoll || field.Causes.Has(partial.Encrypted)
 			u.effectDigests = append(u.effectDigests, manifest.Hash(o.Kind, o.Namespace, o.Name, mark.Field, field.Token, field.Layout))
@@ -172,6 +177,8 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 			}
 		}
 		if field.Causes.Has(unpredictable) && render.AffectsMachines(field.Path) && render.IsUnknownCustomKind(o.GroupKind()) {
+			// The setting machineKinds may relate this kind to machines, so any edit of the release
+			// counts.
 			mark.Token = u.Digest()
 		}
 		o.Opaque = append(o.Opaque, mark)
@@ -193,10 +200,9 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 	}
 }
 
-// unpredictableToken returns the digests by which a field with an unpredictable cause is compared.
-// After a `lookup`, and in a ConfigMap or Secret, the token is the unit's digest, which the approvals
-// of its readers hold. Otherwise the field's own token is returned as layout, which stored approvals do
-// not hold.
+// unpredictableToken returns the two digests by which a field with an unpredictable cause is compared.
+// Both detect a change, but only token enters stored approvals. After a `lookup`, and in a ConfigMap or
+// Secret, token is the unit's digest, so any edit of the release counts. Otherwise token is empty.
 func (u *unknownMarker) unpredictableToken(o *render.Object, field partial.Field) (token, layout string) {
 	if field.Causes.Has(partial.Lookup) || manifest.ContentOf(o.GroupKind()) == manifest.Values {
 		return u.Digest(), field.Layout
@@ -223,8 +229,7 @@ func (u *unknownMarker) mayReplaceMachines(o *render.Object) bool {
 	return kinds.MachineRelated(o.Object) && kinds.RoleOf(o.GroupKind()) != kinds.Auxiliary
 }
 
-// deliversLocally reports whether a unit delivers to the management cluster, and not to a workload
-// cluster.
+// deliversLocally reports whether a unit delivers to the management cluster, and not to a workload cluster.
 func deliversLocally(unit *render.Object) bool {
 	config := unit.Find("spec", "kubeConfig") // as a Giant Swarm App has it
 	if poolspec.Text(config.Find("inCluster")) == "false" && config.Find("secret", "name").Text() != "" {
@@ -286,8 +291,7 @@ func (u *unknownMarker) impactOfUnknownType(d partial.Document) (r impact, assum
 	return impactOnMachines, ""
 }
 
-// addUnrenderedGap adds a gap for a document that other values may produce, or produce with another
-// kind.
+// addUnrenderedGap adds a gap for a document that other values may produce, or produce with another kind.
 func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, content partial.Field) {
 	gap := render.Gap{Digest: content.Token, Cause: render.Latent}
 	u.setAdvice(&gap, content.Causes)

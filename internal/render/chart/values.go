@@ -39,12 +39,13 @@ func isSOPSMetadata(v any) bool {
 	return metadata["version"] != nil && len(metadata) == 1
 }
 
-// HiddenValue returns the placeholder for a single value that cannot be read.
-func HiddenValue(token string) string { return helm.HiddenValue(manifest.Hash(token)) }
+// HiddenValue returns the placeholder for one unreadable value. fingerprint changes when the value does.
+func HiddenValue(fingerprint string) string { return helm.HiddenValue(manifest.Hash(fingerprint)) }
 
-// setValues sets the values in options, and marks those that are not known. Assumed lists values that
-// are only probable. A non-nil Overrides means that an unreadable layer may change all but those
-// values.
+// setValues reads the Helm values of a release into options, and marks those that are not known.
+// options.Assumed gets the paths of values that are only probable, such as an unsubstituted
+// ${variable}. options.Overrides is nil unless a values file cannot be read. It then holds the values
+// that are merged after that file, which alone are certain.
 func setValues(r *render.Recipe, rel *Release, c *helm.Chart, options *helm.Release) (err error) {
 	options.Values, err = rel.ReadValues(c)
 	if err != nil {
@@ -93,8 +94,8 @@ func pathsWithVariables(v any, path []string) (paths [][]string) {
 	return paths
 }
 
-// assumeOpaqueValues marks Helm values as only probable where def, a HelmRelease or Application that
-// another unit rendered, has unknown (opaque) fields.
+// assumeOpaqueValues marks Helm values as only probable where def has unknown (opaque) fields. That
+// happens if def, a HelmRelease or Application, was itself rendered from inputs that cannot be read.
 func assumeOpaqueValues(def *render.Object, options *helm.Release) {
 	for _, field := range def.Opaque {
 		keys := manifest.SplitPath(field.Field)
@@ -105,9 +106,9 @@ func assumeOpaqueValues(def *render.Object, options *helm.Release) {
 			continue // not a Helm value, or one that is already treated as unknown
 		case valuesIndex+1 < len(keys) && value.Present() && !value.IsMap(): // a single value
 			options.Assumed = append(options.Assumed, keys[valuesIndex+1:])
-		case value.IsScalar(): // the values are one text
+		case value.IsScalar(): // all values are in one unknown text, so none is certain
 			options.Overrides = Values{}
-		case options.Overrides == nil: // there may be further values
+		case options.Overrides == nil: // a map may have unknown keys, so only the visible values are certain
 			options.Overrides = helm.MergeValues(Values{}, options.Values)
 		}
 	}
@@ -116,9 +117,9 @@ func assumeOpaqueValues(def *render.Object, options *helm.Release) {
 // IsSOPSField reports whether a path is in the metadata of SOPS.
 func IsSOPSField(path string) bool { return strings.HasPrefix(path, sopsKey+".") }
 
-// Mentioned classifies the objects that values may carry into a chart's output, by the kinds that they
-// name.
-func Mentioned(v model.Value) (c manifest.Content) {
+// ContentNamedInValues returns the classes of objects (machines, ConfigMaps and so on) whose kinds or
+// API groups appear in Helm values, since a chart may copy values into its output.
+func ContentNamedInValues(v model.Value) (c manifest.Content) {
 	manifest.VisitScalars(v, func(leaf model.Value) {
 		if text := leaf.Text(); strings.ContainsAny(text, "/CS") { // a quick test for an apiVersion, ConfigMap or Secret
 			c |= manifest.ContentMentionedIn(text)
@@ -127,8 +128,8 @@ func Mentioned(v model.Value) (c manifest.Content) {
 	return c
 }
 
-// MentionedIn is Mentioned for values files.
-func MentionedIn(s *render.Source, names []string) (c manifest.Content) {
+// ContentNamedInFiles is ContentNamedInValues for values files.
+func ContentNamedInFiles(s *render.Source, names []string) (c manifest.Content) {
 	for _, name := range names {
 		text, _ := s.Tree.ReadFile(name) // rendering reports it
 		c |= manifest.ContentMentionedIn(string(text))
@@ -136,8 +137,9 @@ func MentionedIn(s *render.Source, names []string) (c manifest.Content) {
 	return c
 }
 
-// AsHelmReads returns values files as the unit's Helm reads them: Helm 3 reads only the first document.
-func AsHelmReads(r *render.Recipe, files ...render.File) []render.File {
+// TrimForHelmVersion cuts each values file to its first YAML document if r renders as Helm 3, which
+// ignores the others. It notes in r if the Helm version makes a difference.
+func TrimForHelmVersion(r *render.Recipe, files ...render.File) []render.File {
 	files = slices.Clone(files)
 	for i := range files {
 		first, hasMore := helm.FirstDocument(files[i].Text)

@@ -20,7 +20,8 @@ import (
 // chart can be harmless with its defaults and still replace those machines. So the chart is also
 // rendered with each such file (a "variant"), if the chart or the file differs between the revisions.
 
-// planVariants returns the recipes of the variants. defaults is the recipe of the chart by itself.
+// planVariants returns one recipe (inputs and render steps) for each variant. defaults is the recipe of
+// the chart with its default values. g.Other is the revision that this one is compared with.
 func (sc standalone) planVariants(defaults *render.Recipe, c *Chart) []*render.Recipe {
 	g := defaults.Graph
 	if g.Other == nil || !c.content.Has(manifest.Clusters|manifest.Machines) {
@@ -76,6 +77,7 @@ func dotFiles(g *render.Graph) []string {
 // which may be an environment, or example.com in a cluster's name.
 var examplePath = regexp.MustCompile(`(^|/)(examples?|samples?|docs?|tests|testdata|fixtures)/|(^|[/_.-])(example|sample)([_-][^/]*|\.values)?\.\w+$`)
 
+// isValuesFileOf reports whether a file looks like values for the chart, by its name or by its keys.
 func (sc standalone) isValuesFileOf(g *render.Graph, t *revision.Tree, c *Chart, name string) bool {
 	keys := render.KeysIn(g, t, name)
 	if len(keys) == 0 || g.Store().File(t, name).Err != nil {
@@ -84,15 +86,17 @@ func (sc standalone) isValuesFileOf(g *render.Graph, t *revision.Tree, c *Chart,
 	return isValuesFile(sc.dir, name) || c.localMachineKeys() != nil && c.localMachineKeys().Owns(keys)
 }
 
+// planVariant plans the chart with the values file name. siblings are the chart's other values files.
 func (sc standalone) planVariant(r *render.Recipe, name string, siblings []string) {
 	g := r.Graph
 	s := g.WorkTree()
 	c := Local(r, s, sc.dir)
 	r.Distinguish(name, c.name+" with "+g.Display(name))
-	r.Record(render.InApproval, valuesID(g, g.Tree, name))
+	r.Record(render.InApprovalDigest, valuesID(g, g.Tree, name))
 	r.Record(render.InCacheKey, name, g.Tree.ID(name))
 	r.ListFiles(s, []string{name}, nil)
-	// Definitions would make it render eagerly, before it is known whether a unit installs the chart.
+	// A unit that may define Flux or Argo CD objects is rendered at once. A variant must wait until it
+	// is known that no other unit installs the chart.
 	r.Content &^= manifest.Definitions
 
 	release := func(read func() (Values, error)) *Release {
@@ -102,9 +106,9 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 		rel.ReadValues = func(*helm.Chart) (Values, error) { return read() }
 		return rel
 	}
-	rel := release(func() (Values, error) { return MergeFiles(AsHelmReads(r, readFile(g.Tree, name))) })
+	rel := release(func() (Values, error) { return MergeFiles(TrimForHelmVersion(r, readFile(g.Tree, name))) })
 	rel.afterRender = func(loaded *helm.Chart, rendered *helm.Output, out *render.Output) {
-		out.Gaps = append(out.Gaps, unexercisedGaps(g, loaded, rendered)...)
+		out.Gaps = append(out.Gaps, unreachedTemplateGaps(g, loaded, rendered)...)
 	}
 	Plan(r, rel)
 
@@ -113,6 +117,7 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 	}
 	r.Record(render.InCacheKey, g.Other.ID(name))
 	r.Record(render.InCacheKey, lists.Map(siblings, g.Tree.ID)...)
+	// Find the edited values whose effect this render misses, by rendering again with each edit undone.
 	r.AddStep(func(out *render.Output) {
 		renderedText := textOf(out)
 		out.UnevaluatedValues = unevaluatedValues(g, name, siblings, func(values Values) bool {

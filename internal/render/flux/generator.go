@@ -20,8 +20,7 @@ const externalArtifact = "ExternalArtifact"
 
 var errRearranged = errors.New("an ArtifactGenerator assembles its source in a way that is not supported")
 
-// artifactCopy is one copy operation of a Flux ArtifactGenerator, which assembles an artifact from
-// sources.
+// artifactCopy is one copy operation of a Flux ArtifactGenerator, which assembles an artifact from sources.
 type artifactCopy struct {
 	operation model.Value
 	source    model.Reference
@@ -34,6 +33,7 @@ type artifactCopy struct {
 }
 
 // artifactCopies lists the operations that make an ExternalArtifact, if its generator is in the input.
+// A generator with a pathPattern computes its artifacts' names, so it is indexed under the empty name.
 func artifactCopies(r *render.Recipe, ref model.Reference) []artifactCopy {
 	if ref.Kind != externalArtifact {
 		return nil
@@ -73,8 +73,8 @@ func artifactCopies(r *render.Recipe, ref model.Reference) []artifactCopy {
 
 func hasWildcard(pattern string) bool { return strings.ContainsAny(pattern, "*?[") }
 
-// sourceRoot returns the folder of the source that the artifact's root stands for, if the
-// operation does nothing but copy files below it to the same relative paths.
+// sourceRoot returns the folder of the source that corresponds to the artifact's root, if the operation
+// only copies files to the same relative paths. Copying apps/web/** to @artifact/web/ gives "apps".
 func (c artifactCopy) sourceRoot() (string, bool) {
 	// Generators could take each other's artifacts without end.
 	if c.templated || c.source.Kind == externalArtifact {
@@ -101,8 +101,8 @@ func (c artifactCopy) sourceRoot() (string, bool) {
 	return path.Join(".", root), ok
 }
 
-// includes reports whether the operation copies a file of its source. It selects files and whole
-// folders as fs.Glob does, in which ** matches one path element.
+// includes reports whether the operation copies a file of its source. It selects files and whole folders
+// as fs.Glob does, in which ** matches one path element.
 func (c artifactCopy) includes(name string) bool {
 	for at := range revision.Ancestors(name) {
 		selected, _ := path.Match(c.pattern, at) // an invalid pattern selects nothing
@@ -146,11 +146,11 @@ func commonRoot(copies []artifactCopy) (string, bool) {
 	return first, true
 }
 
-// filteredSource returns the files of an artifact whose operations have a common root.
+// filteredSource returns the artifact as a view of its source that hides the files that are not copied.
 func filteredSource(r *render.Recipe, copies []artifactCopy, root, neededPath string) (*render.Source, error) {
 	s, err := openSource(r, copies[0].source, path.Join(root, neededPath))
-	if err != nil || !s.Own {
-		r.Record(render.InDigest, lists.Map(copies, func(c artifactCopy) string { return c.settings })...)
+	if err != nil || !s.Own { // in this repository, the files themselves show what a changed operation does
+		r.Record(render.InChangeDigest, lists.Map(copies, func(c artifactCopy) string { return c.settings })...)
 	}
 	if err != nil {
 		return nil, err
@@ -164,14 +164,14 @@ func filteredSource(r *render.Recipe, copies []artifactCopy, root, neededPath st
 	return &part, nil
 }
 
-// dependOnCopies makes a unit depend on the operations that make its source, and on their files if
-// those can make machines. Plain manifests among the files are still checked by themselves.
-func dependOnCopies(r *render.Recipe, copies []artifactCopy) {
+// recordCopies records the operations that make a unit's source as inputs of the unit, and also their
+// files if those can make machines. Plain manifests among the files are still checked by themselves.
+func recordCopies(r *render.Recipe, copies []artifactCopy) {
 	// A scratch recipe collects the files, so that they count only if they can make machines.
 	fileReads := r.Trial(r.Definition())
 	mayMakeMachines := false
 	for _, c := range copies {
-		r.Record(render.InDigest, c.settings, r.LookUp(c.source).Token)
+		r.Record(render.InChangeDigest, c.settings, r.LookUp(c.source).Token)
 		if c.source.Kind == externalArtifact {
 			continue
 		}

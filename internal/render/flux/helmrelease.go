@@ -50,9 +50,14 @@ type helmRelease struct {
 	fromOCI bool
 }
 
+// planHelmRelease fills in the recipe of a HelmRelease: it records the spec, values and chart as
+// inputs, and adds the steps that render the chart as helm-controller would. Recorded inputs mark the
+// unit as changed. Those recorded InApprovalDigest also enter the digest that users store to approve a
+// rollout.
 func planHelmRelease(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
+	// findChart records the chart. The scheduling fields, such as interval, do not affect the output.
 	r.RecordField(spec, append([]string{"chart", "chartRef"}, render.Scheduling...)...)
 	r.NoteUnmodeled(def, spec, knownReleaseFields(spec))
 	rel := &helmRelease{r: r, Release: chart.Release{CanLookUp: true, FollowsLock: true}}
@@ -60,13 +65,14 @@ func planHelmRelease(r *render.Recipe) {
 	rel.Upgrade, rel.IncludeCRDs = true, true
 	rel.SkipSchema = manifest.IsTrue(spec.Find("upgrade", "disableSchemaValidation"))
 	r.Record(render.InCacheKey, fmt.Sprint(rel.SkipSchema))
+	// The values are incomplete if the HelmRelease itself has unknown fields or unsubstituted variables.
 	rel.Incomplete = len(def.Opaque) > 0 || slices.ContainsFunc(def.Placeholders, func(p model.Placeholder) bool { return p.Use >= model.Unsubstituted })
 	rel.VersionSuffix = rel.versionSuffix
 	renderers := spec.Find("postRenderers").Items()
 	rel.PostRenderers = lists.Map(renderers, func(v model.Value) string { return manifest.Canonical(v) })
 	rel.PostRender = func(objects []*model.Object) ([]*model.Object, error) { return postRenderAll(r, objects, renderers) }
 
-	hiddenToken := planValues(r, &rel.Release, spec)
+	unreadableFingerprint := planValues(r, &rel.Release, spec)
 	if err := rel.findChart(spec); err != nil {
 		r.AddGap(render.UnavailableGap(err))
 		return
@@ -78,8 +84,8 @@ func planHelmRelease(r *render.Recipe) {
 		r.Unrelated = sync.OnceValue(rel.isUnrelated)
 		render.SetKindSearch(r, rel.namesKind)
 	}
-	if hiddenToken != "" {
-		r.HiddenInput("it takes values that are encrypted or not in the repository", hiddenToken)
+	if unreadableFingerprint != "" { // report a change of the values that cannot be read
+		r.HiddenInput("it takes values that are encrypted or not in the repository", unreadableFingerprint)
 	}
 }
 
@@ -136,6 +142,7 @@ func (rel *helmRelease) findChartOfSource(owner *render.Object, spec, chartSpec 
 	}
 	url := rel.findPublishedChart(ref, source, chartSpec)
 
+	// Inside the cluster, Flux has already downloaded the chart.
 	if live := r.Graph.Live; live != nil {
 		liveChart, err := live.Chart(r.Definition().Object, cmp.Or(referenced, new(render.Object)).Object)
 		if err != nil {
@@ -151,6 +158,7 @@ func (rel *helmRelease) findChartOfSource(owner *render.Object, spec, chartSpec 
 		return nil
 	}
 
+	// The URL is unknown: tell the user where the source object should have come from.
 	what := "its chart is remote, and " + ref.Kind + " " + ref.Name
 	if unbuilt := unbuiltSources(r, ref, source); len(unbuilt) > 0 {
 		return &render.RemoteError{What: what + " (" + r.Graph.Display(unbuilt[0].Origin.File) + ") is in a kustomization that does not build", Name: name, How: "repair that kustomization", Err: errUnbuiltSource}
@@ -173,8 +181,8 @@ func ReleaseOfTemplate(r *render.Recipe, template *render.Object, spec model.Val
 	return rel.Release
 }
 
-// unbuiltSources looks for a Flux source that no unit delivers in the files of the units that fail to
-// build.
+// unbuiltSources finds the Flux source ref in the files of kustomizations that fail to build. It
+// returns nil if a unit that does build delivers that source.
 func unbuiltSources(r *render.Recipe, ref model.Reference, delivered render.Found) []*render.Object {
 	// A source without a URL is only a patch, which the failed build did not apply.
 	hasURL := func(o *render.Object) bool { return o != nil && o.Find("spec", "url").Exists() }
@@ -191,12 +199,13 @@ func (rel *helmRelease) setDefaults(spec, chartSpec model.Value) {
 	if file := chartSpec.Find("valuesFile").Text(); file != "" {
 		rel.DefaultFiles = append([]string{file}, rel.DefaultFiles...)
 	}
-	rel.r.Record(render.InApproval, rel.DefaultFiles...)
+	rel.r.Record(render.InApprovalDigest, rel.DefaultFiles...)
+	// With valuesFiles, any edit of the HelmChart changes the chart's version; see versionSuffix.
 	if len(rel.DefaultFiles) > 0 {
 		// A HelmChart that a release makes inherits its interval.
 		interval := cmp.Or(chartSpec.Find("interval").Text(), spec.Find("interval").Text())
 		rel.helmChartSpec = manifest.Hash(manifest.Canonical(chartSpec, "interval"), interval)
-		rel.r.Record(render.InDigest, rel.helmChartSpec)
+		rel.r.Record(render.InChangeDigest, rel.helmChartSpec)
 	}
 }
 
@@ -204,7 +213,7 @@ func (rel *helmRelease) setDefaults(spec, chartSpec model.Value) {
 func (rel *helmRelease) findChartInGit(ref model.Reference, chartSpec model.Value) error {
 	r, name := rel.r, chartSpec.Find("chart").Text()
 	rel.perRevision = chartSpec.Find("reconcileStrategy").Text() == "Revision"
-	r.Record(render.InApproval, fmt.Sprint(rel.perRevision))
+	r.Record(render.InApprovalDigest, fmt.Sprint(rel.perRevision))
 	s, err := openSource(r, ref, path.Join(name, chartMarkerFile(name)))
 	if err != nil {
 		return err
@@ -213,7 +222,7 @@ func (rel *helmRelease) findChartInGit(ref model.Reference, chartSpec model.Valu
 		rel.Chart, rel.Source = chart.Local(r, s, dir), s
 		rel.DefaultFiles = lists.Map(rel.DefaultFiles, func(file string) string { return s.Path(file) })
 		r.Read(s, rel.DefaultFiles...)
-		r.Content |= chart.MentionedIn(s, rel.DefaultFiles)
+		r.Content |= chart.ContentNamedInFiles(s, rel.DefaultFiles)
 	}
 	return nil
 }
@@ -226,7 +235,7 @@ func (rel *helmRelease) findPublishedChart(ref model.Reference, source render.Fo
 		spec := repository.Find("spec")
 		url = spec.Find("url").Text()
 		r.NoteUnmodeled(repository, spec, chartSourceFields)
-		r.Record(render.InDigest, repository.Tokens())
+		r.Record(render.InChangeDigest, repository.Tokens())
 		if ref.Kind == "OCIRepository" {
 			selected, _ := revisionOf(spec)
 			oci = new(layerSelectionOf(spec).Artifact(url, selected))
@@ -236,10 +245,12 @@ func (rel *helmRelease) findPublishedChart(ref model.Reference, source render.Fo
 	if unbuilt := unbuiltSources(r, ref, source); len(unbuilt) == 1 && ref.Kind == "HelmRepository" {
 		url = unbuilt[0].Find("spec", "url").Text()
 	}
-	r.Record(render.InApproval, ref.Kind, ref.Name)
-	dependOnCopies(r, artifactCopies(r, ref))
+	// An approval identifies the chart by its source, so it is valid whether or not that can be
+	// downloaded.
+	r.Record(render.InApprovalDigest, ref.Kind, ref.Name)
+	recordCopies(r, artifactCopies(r, ref))
 	for _, delivered := range source.Delivered {
-		r.Record(render.InApproval, delivered.Public(delivered.Find("spec", "url")))
+		r.Record(render.InApprovalDigest, delivered.Public(delivered.Find("spec", "url")))
 	}
 	rel.Chart = chart.Remote(r, url, chartSpec.Find("chart").Text(), version)
 	if oci != nil {
@@ -248,8 +259,9 @@ func (rel *helmRelease) findPublishedChart(ref model.Reference, source render.Fo
 	return url
 }
 
-// versionSuffix reports whether Flux changes the build metadata of the chart's version, and returns the
-// mark for the fields that depend on it.
+// versionSuffix reports whether Flux appends build metadata to the chart's version, as in 1.2.3+abc123.
+// The suffix is not known here, so it returns a mark for the fields that print the version. The mark's
+// Token changes whenever the suffix would.
 func (rel *helmRelease) versionSuffix(c *helm.Chart) (mark render.Opaque, changes bool) {
 	r := rel.r
 	switch {

@@ -27,9 +27,10 @@ func (rel *helmRelease) useInlineOCI(source model.Value) {
 	url := source.Find("url").Text()
 	selected, _ := revisionOf(source)
 
-	// Earlier releases took this for a chart in Flux's default source. These inputs keep their
-	// approvals valid.
-	r.Record(render.InApproval, "false", "flux-system", "HEAD", discover.ChartFile, "")
+	// Earlier versions of this program took this for a chart in Flux's default git source. Record what
+	// they did (no per-revision version, source, ref, path, ignore rules), so that stored approvals
+	// stay valid.
+	r.Record(render.InApprovalDigest, "false", "flux-system", "HEAD", discover.ChartFile, "")
 	render.OutsideApproval(r, func() { chart.Remote(r, url, "", selected) })
 
 	rel.fromOCI = true

@@ -17,8 +17,8 @@ import (
 // Instance says how to plan a FluxInstance of the Flux Operator.
 var Instance = render.Kind{Plan: planInstance}
 
-// planInstance plans a FluxInstance of the Flux Operator. Its objects are the source and the
-// Kustomization that spec.sync stands for, after its patches. The controllers are left out.
+// planInstance adds the step that outputs what the Flux Operator generates from spec.sync of a
+// FluxInstance: a source and a Kustomization, after its patches. The controllers are left out.
 func planInstance(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
@@ -30,7 +30,7 @@ func planInstance(r *render.Recipe) {
 	r.Content = manifest.Definitions
 	r.RecordField(sync, "interval", "pullSecret", "provider")
 	r.RecordField(spec.Find("kustomize"))
-	// The folder distinguishes the management clusters of a repository.
+	// Claim the synced folder for this unit, since it distinguishes the management clusters of a repository.
 	if root, found := r.Graph.RootOf(sync.Find("path").Text()); found {
 		s := &render.Source{Root: root, Own: true}
 		r.ClaimFolder(s, s.Path(sync.Find("path").Text()))

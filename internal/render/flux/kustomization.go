@@ -26,13 +26,15 @@ func kustomizationPaths(g *render.Graph, def *render.Object) []render.SourcePath
 	return paths
 }
 
-// planKustomization plans a Flux Kustomization: build, substitute, add common metadata.
+// planKustomization records the inputs of a Flux Kustomization, and adds the steps that render it:
+// build, substitute variables, add common metadata.
 //
-// Flux's generator works only on a folder on disk, so its rules are repeated here. A test
-// in hack/gitops compares the result with what kustomize-controller applies.
+// Flux's generator works only on a folder on disk, so its rules are repeated here. A test in
+// hack/gitops compares the result with what kustomize-controller applies.
 func planKustomization(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
+	// The spec is an input, except for its location and for fields such as interval that do not affect output.
 	r.RecordField(spec, append([]string{"path", "sourceRef"}, render.Scheduling...)...)
 	r.NoteUnmodeled(def, spec, kustomizationFields)
 	substitution := planPostBuild(r, spec.Find("postBuild"))
@@ -46,6 +48,7 @@ func planKustomization(r *render.Recipe) {
 		return
 	}
 	r.ClaimFolder(s, dir)
+	// Like Flux, extend the folder's kustomization.yaml in memory, or generate one that lists its manifests.
 	var k kustomization.Overlay
 	if file := kustomize.File(s.Tree, dir); file != "" {
 		k.Base = r.Graph.Store().File(s.Tree, file).Document()
@@ -55,9 +58,9 @@ func planKustomization(r *render.Recipe) {
 	k.Replace("namespace", spec.Find("targetNamespace"))
 	addPatches(&k, spec, s.Tree, dir)
 	options := kustomization.Options{Root: k.Value(), Patches: spec.Find("patches").Items(), ByFlux: true}
-	if substitution != nil && substitution.willSubstitute != never {
-		options.TryVariables = substitution.findStops
-		substitution.refuseInvalidNames(r, s)
+	if substitution != nil && substitution.willSubstitute != never { // report errors that would make Flux fail
+		options.FindSubstitutionErrors = substitution.findStops
+		substitution.reportInvalidNames(r, s)
 	}
 	kustomization.Plan(r, s, dir, options)
 	if substitution != nil {

@@ -15,8 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// templateKey is a temporary annotation that keeps the name of an object's template through a
-// post-renderer.
+// templateKey is a temporary annotation that keeps the name of an object's template through a post-renderer.
 var templateKey = []string{"metadata", "annotations", "rollout-pin.dev/template"}
 
 // postRenderAll runs the post-renderers of a HelmRelease.
@@ -63,8 +62,7 @@ func postRender(r *render.Recipe, objects []*model.Object, spec model.Value) ([]
 	return out, err
 }
 
-// mayMatch is false for a patch of a kind that the parser drops. Kustomize would fail to find its
-// target.
+// mayMatch is false for a patch of a kind that our parser drops, whose target kustomize would not find.
 func mayMatch(r *render.Recipe, patch model.Value) bool {
 	if patch.Find("target").Exists() {
 		return true

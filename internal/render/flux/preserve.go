@@ -12,13 +12,12 @@ import (
 )
 
 // markPreservedValues marks machine-related objects as unknown if upgrade.preserveValues keeps earlier
-// values, which git does not show. The mark is equal in two revisions only if they set the same keys
-// for the same chart.
+// values, which git does not show. Two revisions get the same mark only for the same keys and chart.
 func markPreservedValues(r *render.Recipe, rel *chart.Release) {
 	if !manifest.IsTrue(r.Definition().Find("spec", "upgrade", "preserveValues")) || r.Graph.Other == nil {
 		return
 	}
-	r.Record(render.InDigest, "preserveValues")
+	r.Record(render.InChangeDigest, "preserveValues")
 	r.AddStep(func(out *render.Output) {
 		c, err := rel.Chart.Load()
 		if err != nil {

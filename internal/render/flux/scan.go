@@ -28,6 +28,8 @@ func scanFolder(r *render.Recipe, s *render.Source, dir string) []string {
 
 func isYAML(name string) bool { return path.Ext(name) == ".yaml" || path.Ext(name) == ".yml" }
 
+// resources lists the manifests and kustomization folders below a subfolder. Another YAML file makes Flux
+// fail, which is recorded as a render.Stop.
 func (s folderScan) resources(below string) []string {
 	t := s.source.Tree
 	entries, _ := t.ReadDir(path.Join(s.dir, below)) // discovery reports a folder that cannot be read

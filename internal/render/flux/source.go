@@ -43,8 +43,7 @@ func revisionOf(spec model.Value) (ref string, branch bool) {
 }
 
 // openSource finds the files that source-controller would publish for a Flux source, and records the
-// source as an input of the unit (a Kustomization or HelmRelease). neededPath is a path that the unit
-// reads.
+// source as an input of the unit (a Kustomization or HelmRelease). neededPath is a path that the unit reads.
 func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*render.Source, error) {
 	g, found := r.Graph, r.LookUp(ref)
 	object := cmp.Or(found.Object, new(render.Object)).Object
@@ -64,7 +63,7 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 			return g.WorkTree(), err
 		}
 		r.RecordRemote(src, neededPath)
-		r.Record(render.InApproval, spec.Find("ignore").Text())
+		r.Record(render.InApprovalDigest, spec.Find("ignore").Text())
 		return &render.Source{Tree: t, Root: ".", Label: ref.Kind + "/" + ref.Name + ":"}, err
 	}
 
@@ -75,17 +74,18 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 	}
 
 	s, err := r.Open(src, neededPath)
-	// Fields that rendering ignores are noted, so that a change to one is reported.
+	// Note the fields that rendering ignores, so that a change to one is reported. More fields are
+	// honored for an OCI artifact that was really downloaded.
 	if err == nil && render.IsOCI(src.URL) && s.Exact() {
 		r.NoteUnmodeled(found.Object, spec, downloadedSourceFields)
 	} else {
 		r.NoteUnmodeled(found.Object, spec, sourceFields)
 	}
 	if isOtherRepository := err != nil || !s.Own; isOtherRepository {
-		r.Record(render.InApproval, spec.Find("ignore").Text())
+		r.Record(render.InApprovalDigest, spec.Find("ignore").Text())
 	}
 	if len(copies) > 0 {
-		dependOnCopies(r, copies)
+		recordCopies(r, copies)
 		return nil, errRearranged
 	}
 	if err != nil {
@@ -94,9 +94,10 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 		}
 		return nil, err
 	}
+	// Included repositories are not read. Each becomes a gap (an unrendered part) that matters if it changes.
 	for _, include := range spec.Find("include").Items() {
 		token := r.LookUp(sourceRef(found.Object, include.Find("repository"))).Token + manifest.Canonical(include)
-		r.Record(render.InDigest, token)
+		r.Record(render.InChangeDigest, token)
 		r.AddGap(render.Gap{Reason: "its source includes another repository", How: render.ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(token), Cause: render.Latent})
 		s.Partial = true
 	}
@@ -161,7 +162,7 @@ func ignoredByDefault(name string) bool {
 }
 
 // supplementSources adds to supplements a digest of how each OCIRepository of a unit selects content.
-// Stored approval digests omit that, so it is compared separately.
+// The approval digests that users have stored omit that, so it is compared separately under these names.
 func supplementSources(r *render.Recipe, supplements map[string]string) {
 	for ref, sources := range r.Lookups() {
 		if ref.Kind != "OCIRepository" {

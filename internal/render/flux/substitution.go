@@ -20,8 +20,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Rendering substitutes value by value, and leaves what it cannot fill in. Flux substitutes in the
-// text of a whole object, and stops at the first error. This file finds those errors (render.Stop).
+// This file finds the errors at which Flux's postBuild substitution would fail. Rendering here does not
+// hit them: it substitutes value by value, and leaves what it cannot fill in, while Flux substitutes in
+// the text of a whole object. Each error becomes a render.Stop, whose Subject identifies it across
+// revisions, and whose Unless names a state of the cluster in which Flux would not fail after all.
 
 const escapeAdvice = "write $${ for a literal ${, or annotate the object with kustomize.toolkit.fluxcd.io/substitute: disabled"
 
@@ -30,9 +32,9 @@ const maxPlaceholders = 10_000
 
 var variableName = regexp.MustCompile(`^[A-Za-z_]\w*$`)
 
-func (p *postBuild) refuseInvalidNames(r *render.Recipe, s *render.Source) {
-	for _, name := range slices.Sorted(maps.Keys(p.hiddenReason)) {
-		if variableName.MatchString(name) || strings.HasPrefix(name, kustomize.UnknownKeys) {
+func (p *postBuild) reportInvalidNames(r *render.Recipe, s *render.Source) {
+	for _, name := range slices.Sorted(maps.Keys(p.defined)) {
+		if variableName.MatchString(name) || strings.HasPrefix(name, kustomize.UnknownKeys) { // a marker, not a variable
 			continue
 		}
 		render.PlanStop(r, s, render.Stop{
@@ -44,7 +46,7 @@ func (p *postBuild) refuseInvalidNames(r *render.Recipe, s *render.Source) {
 	}
 }
 
-// findStops returns what stops Flux in one object. It quotes no text, which may hold a secret.
+// findStops returns the substitution errors in one object. It quotes no text, which may hold a secret.
 func (p *postBuild) findStops(o *model.Object) []render.Stop {
 	if !o.Mentions("${") || variables.Disabled(o) {
 		return nil
@@ -72,7 +74,7 @@ func (p *postBuild) findStops(o *model.Object) []render.Stop {
 	return stops
 }
 
-// syntaxErrors has a stop for each line that does not parse, or else one for the object.
+// syntaxErrors returns a stop for each line that does not parse, or else one for the whole object.
 func (p *postBuild) syntaxErrors(o *model.Object) []render.Stop {
 	const problem = "a ${ starts no valid variable"
 
@@ -119,10 +121,10 @@ func parses(text string) bool {
 	return err == nil
 }
 
-// unsetVariables has a stop for each variable without a default that no source can have.
+// unsetVariables returns a stop for each variable that has neither a value nor a default.
 func (p *postBuild) unsetVariables(o *model.Object, text string) []render.Stop {
-	if p.undefinedVariables.Token != "" {
-		return nil
+	if p.otherNames.Token != "" {
+		return nil // a source of variables cannot be read, and may define any name
 	}
 	names := slices.DeleteFunc(requiredVariables(text), p.hasVariable)
 	if len(names) == 0 {
@@ -148,16 +150,15 @@ func (p *postBuild) unsetVariables(o *model.Object, text string) []render.Stop {
 }
 
 func (p *postBuild) hasVariable(name string) bool {
-	_, defined := p.hiddenReason[name]
-	_, given := p.given[name]
-	return defined || given
+	_, isDefined := p.defined[name]
+	_, isFromUser := p.userVariables[name]
+	return isDefined || isFromUser
 }
 
 // defaultOperators are those with which envsubst accepts an unset variable.
 var defaultOperators = []string{"-", "+", "=", "?", ":-", ":+", ":=", ":?"}
 
-// requiredVariables lists the variables without a default. Evaluating the text would name only the
-// first.
+// requiredVariables lists the variables without a default. Evaluating the text would name only the first.
 func requiredVariables(text string) []string {
 	tree, err := parse.Parse(text)
 	if err != nil {
@@ -179,8 +180,7 @@ func requiredVariables(text string) []string {
 	return lists.Distinct(names)
 }
 
-// breaksYAML reports whether substitution gives invalid YAML. It is false if a variable's value is
-// unknown.
+// breaksYAML reports whether substitution gives invalid YAML. It is false if a variable's value is unknown.
 func (p *postBuild) breaksYAML(text string) bool {
 	allVisible := true
 	result, err := envsubst.Eval(text, func(name string) (string, bool) {
@@ -195,12 +195,12 @@ func (p *postBuild) breaksYAML(text string) bool {
 	return err != nil
 }
 
-// isVisible reports whether the value of a variable is known, or that it has none.
+// isVisible reports whether the value that Flux would use for a variable is known, or is known to be unset.
 func (p *postBuild) isVisible(name string) bool {
-	if hidden, defined := p.hiddenReason[name]; defined {
+	if hidden, defined := p.defined[name]; defined {
 		_, hasValue := p.values[name]
 		return hasValue && hidden.Token == ""
 	}
-	_, given := p.given[name]
-	return !given && p.undefinedVariables.Token == ""
+	_, given := p.userVariables[name]
+	return !given && p.otherNames.Token == ""
 }

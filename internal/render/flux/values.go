@@ -22,7 +22,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// valuesFrom are the sources of values of a HelmRelease.
+// valuesFrom collects the ConfigMaps and Secrets from which a HelmRelease takes values.
 type valuesFrom struct {
 	r   *render.Recipe
 	rel *chart.Release
@@ -31,14 +31,15 @@ type valuesFrom struct {
 	// refs are the references that can be merged, and objects has their data.
 	refs    []meta.ValuesReference
 	objects valuesClient
-	// firstOverride is the index of the first of refs that overrides all unreadable sources, or -1 if
-	// there are none.
+	// firstOverride is the index of the first of refs that is merged after all unreadable sources, or
+	// -1 if all can be read. An unreadable source may set anything, so only the values from there on
+	// are certain.
 	firstOverride int
-	// hiddenToken changes with the sources that cannot be read.
-	hiddenToken string
+	// unreadableFingerprint changes when a source that cannot be read changes.
+	unreadableFingerprint string
 }
 
-// planValues plans the values of a HelmRelease. It returns a token for those that cannot be read.
+// planValues records the values of a HelmRelease as inputs, and sets the functions of rel that merge them.
 func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (hiddenToken string) {
 	v := &valuesFrom{r: r, rel: rel, objects: valuesClient{data: map[string]map[string]string{}}, firstOverride: -1}
 	var all []meta.ValuesReference
@@ -49,15 +50,17 @@ func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (hiddenT
 	for _, from := range all {
 		v.lookUp(from)
 	}
-	rel.Incomplete = rel.Incomplete || v.hiddenToken != ""
-	r.Content |= chart.Mentioned(spec.Find("values"))
+	rel.Incomplete = rel.Incomplete || v.unreadableFingerprint != ""
+	r.Content |= chart.ContentNamedInValues(spec.Find("values"))
 	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs) }
 	if v.firstOverride >= 0 {
 		rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs[v.firstOverride:]) }
 	}
-	return v.hiddenToken
+	return v.unreadableFingerprint
 }
 
+// lookUp finds the ConfigMap or Secret of one entry of spec.valuesFrom among the objects that other
+// units deliver, and adds it as a readable or an unreadable source.
 func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 	key := from.GetValuesKey()
 	lookUp := v.r.LookUpValues
@@ -84,7 +87,7 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 		v.rel.Incomplete = true
 	default:
 		v.add(from, data)
-		v.hiddenToken += found.Object.Tokens()
+		v.unreadableFingerprint += found.Object.Tokens()
 		if hasUnknownEntry(found.Object, key) {
 			v.firstOverride = len(v.refs)
 		}
@@ -102,17 +105,17 @@ func (v *valuesFrom) add(from meta.ValuesReference, data map[string]string) {
 }
 
 // addHidden records a source that cannot be read. One with a targetPath sets a single value, which gets
-// a placeholder that carries token to the fields that use it.
-func (v *valuesFrom) addHidden(from meta.ValuesReference, token string) {
-	v.hiddenToken += fmt.Sprint(from)
+// a placeholder, so that the fields that use it change with fingerprint.
+func (v *valuesFrom) addHidden(from meta.ValuesReference, fingerprint string) {
+	v.unreadableFingerprint += fmt.Sprint(from)
 	v.r.NoteUnreadable(from.Kind + " " + from.Name)
 	if from.TargetPath == "" {
-		v.hiddenToken += token
+		v.unreadableFingerprint += fingerprint
 		v.firstOverride = len(v.refs)
 		return
 	}
 	from.Name = fmt.Sprint("hidden/", len(v.refs)) // its other keys may be readable
-	v.add(from, map[string]string{from.GetValuesKey(): chart.HiddenValue(token)})
+	v.add(from, map[string]string{from.GetValuesKey(): chart.HiddenValue(fingerprint)})
 }
 
 // addSensitive notes the values in an entry of a Secret.

@@ -16,12 +16,12 @@ import (
 type postBuild struct {
 	values map[string]string
 	secret map[string]bool
-	// hiddenReason has an entry for each defined variable. Its Token is set if the value is encrypted,
-	// or a missing source may override it. undefinedVariables says the same of all other names.
-	hiddenReason       map[string]render.Opaque
-	undefinedVariables render.Opaque
-	// given are the variables that the user states.
-	given          map[string]string
+	// defined has an entry for each defined variable. Its Token, a fingerprint of the unreadable input,
+	// is set if the value is encrypted or a missing source may override it. otherNames has a Token if a
+	// missing source may define further variables.
+	defined        map[string]render.Opaque
+	otherNames     render.Opaque
+	userVariables  map[string]string
 	willSubstitute likelihood
 }
 
@@ -40,11 +40,11 @@ func planPostBuild(r *render.Recipe, spec model.Value) *postBuild {
 		return nil
 	}
 	def := r.Definition()
-	p := &postBuild{values: map[string]string{}, secret: map[string]bool{}, hiddenReason: map[string]render.Opaque{}, given: r.Graph.Variables}
+	p := &postBuild{values: map[string]string{}, secret: map[string]bool{}, defined: map[string]render.Opaque{}, userVariables: r.Graph.Variables}
 	for _, from := range spec.Find("substituteFrom").Items() {
 		ref := model.Reference{GroupKind: model.GroupKind{Kind: from.Find("kind").Text()}, Namespace: def.Namespace, Name: from.Find("name").Text()}
 		switch complete := p.readSource(ref, r.LookUp(ref)); {
-		case complete: // its variables are in p.hiddenReason
+		case complete: // its variables are in p.defined
 		case manifest.IsTrue(from.Find("optional")):
 			p.willSubstitute = max(p.willSubstitute, perhaps)
 		default:
@@ -54,19 +54,19 @@ func planPostBuild(r *render.Recipe, spec model.Value) *postBuild {
 	for name, v := range spec.Find("substitute").Fields() {
 		p.set(name, v.Text(), def, v.Path())
 	}
-	if len(p.hiddenReason) > 0 || spec.Find("substituteStrategy").Text() == "Always" {
+	if len(p.defined) > 0 || spec.Find("substituteStrategy").Text() == "Always" {
 		p.willSubstitute = certainly
 	}
 	return p
 }
 
-// step substitutes the variables.
+// step returns the render step that substitutes the variables, and marks the fields that stay unknown.
 func (p *postBuild) step(g *render.Graph) func(*render.Output) {
-	if p.willSubstitute == never && len(p.given) == 0 {
+	if p.willSubstitute == never && len(p.userVariables) == 0 {
 		return func(*render.Output) {}
 	}
 	scope := variables.Scope{
-		Given: g.Variables, Flux: p.values, Complete: p.undefinedVariables.Token == "",
+		Given: g.Variables, Flux: p.values, Complete: p.otherNames.Token == "",
 		Secret: func(name, value string) bool {
 			if p.secret[name] {
 				return true
@@ -81,7 +81,7 @@ func (p *postBuild) step(g *render.Graph) func(*render.Output) {
 		}
 		for i, gap := range out.Gaps {
 			if gap.Digest != "" && gap.Cause != render.Latent { // an omitted part may use any variable
-				out.Gaps[i].Digest = manifest.Hash(gap.Digest, fmt.Sprint(p.values, p.hiddenReason, p.undefinedVariables))
+				out.Gaps[i].Digest = manifest.Hash(gap.Digest, fmt.Sprint(p.values, p.defined, p.otherNames))
 			}
 		}
 	}
@@ -99,26 +99,28 @@ func (p *postBuild) readSource(ref model.Reference, found render.Found) bool {
 	if complete {
 		return true
 	}
+	// The unreadable source may define any variable, and may override those of earlier sources.
 	reason := "may come from " + ref.Kind + " " + ref.Name + ", which is not in the repository"
-	p.undefinedVariables = render.Opaque{Token: p.undefinedVariables.Token + found.Token, Reason: reason}
-	for name, old := range p.hiddenReason {
-		p.hiddenReason[name] = render.Opaque{Token: old.Token + found.Token, Reason: cmp.Or(old.Reason, reason), Encrypted: old.Encrypted}
+	p.otherNames = render.Opaque{Token: p.otherNames.Token + found.Token, Reason: reason}
+	for name, old := range p.defined {
+		p.defined[name] = render.Opaque{Token: old.Token + found.Token, Reason: cmp.Or(old.Reason, reason), Encrypted: old.Encrypted}
 	}
 	return false
 }
 
-// set takes a variable from a field of an object, with what is hidden about that field.
+// set defines a variable from a field of an object. If that field is encrypted, unknown or itself has
+// an unsubstituted variable, the variable inherits that.
 func (p *postBuild) set(name, value string, from *render.Object, field string) {
 	p.values[name] = strings.ReplaceAll(value, "\n", "")
-	p.hiddenReason[name] = render.Opaque{}
+	p.defined[name] = render.Opaque{}
 	p.secret[name] = from.Kind == manifest.Secret.Kind
 	if reason := render.WhyHidden(value); reason != "" {
-		p.hiddenReason[name] = render.Opaque{Token: value, Reason: reason, Encrypted: render.IsEncrypted(value)}
+		p.defined[name] = render.Opaque{Token: value, Reason: reason, Encrypted: render.IsEncrypted(value)}
 		delete(p.values, name)
 	}
 	for _, opaque := range from.Opaque {
 		if opaque.Field == field {
-			p.hiddenReason[name] = render.Opaque{Token: p.hiddenReason[name].Token + opaque.Token, Reason: opaque.Reason, Encrypted: opaque.Encrypted}
+			p.defined[name] = render.Opaque{Token: p.defined[name].Token + opaque.Token, Reason: opaque.Reason, Encrypted: opaque.Encrypted}
 		}
 	}
 	for _, used := range from.Placeholders {
@@ -134,9 +136,9 @@ func (p *postBuild) set(name, value string, from *render.Object, field string) {
 // markHiddenFields marks the fields that depend on hidden variables, and conceals secret values.
 func (p *postBuild) markHiddenFields(g *render.Graph, o *render.Object) {
 	for _, used := range o.Placeholders {
-		hidden, known := p.hiddenReason[used.Name]
+		hidden, known := p.defined[used.Name]
 		if !known {
-			hidden = p.undefinedVariables
+			hidden = p.otherNames
 		}
 		if hidden.Token != "" {
 			// Where a value is at hand, the comparison itself shows that the text changed.

@@ -23,7 +23,8 @@ import (
 // their order and their context.
 const evaluateFunction = "_rolloutpin_evaluate"
 
-// evaluate renders a release whose inputs are partly unknown, with package partial.
+// evaluate renders a release whose inputs are partly unknown, such as encrypted values. Package partial
+// runs the templates, and tracks which output depends on those inputs. s fixes the random values and APIs.
 func (c *Chart) evaluate(ctx context.Context, release Release, s scenario) (*rendering, error) {
 	r, err := c.evaluateRun(ctx, release, s, nil)
 	if err != nil || !r.skippedSubcharts {
@@ -59,6 +60,7 @@ func (c *Chart) evaluateRun(ctx context.Context, release Release, s scenario, fi
 		values := release.withUnknownValues(rootContext["Values"].(common.Values))
 		e := r.newEvaluator(ctx, b, release, s, rootContext)
 		rootContext["Values"] = common.Values(values)
+		// Find under which condition each subchart is enabled. The condition may itself be unknown.
 		enabledByChart := map[string]any{}
 		findEnabled(e, c.root, cmp.Or(firstRun, r).chart, values, subchart{path: c.Name(), enabled: true}, enabledByChart)
 		if firstRun != nil {
@@ -66,6 +68,7 @@ func (c *Chart) evaluateRun(ctx context.Context, release Release, s scenario, fi
 		}
 
 		var failure error
+		// Helm's engine calls run once for each template, with that template's context.
 		run := func(dot map[string]any) (string, error) {
 			name := dot["Template"].(common.Values)["Name"].(string)
 			owner := strings.TrimSuffix(dot["Template"].(common.Values)["BasePath"].(string), "/templates")
@@ -200,7 +203,8 @@ func evaluationError(failed *manifest.Error, templates map[string]*sourceFile, s
 	return e
 }
 
-// withRandomMarked marks the fields that differ in others, a run with other random values.
+// withRandomMarked marks as random the fields that differ in others, the result of a run with other
+// random values.
 func withRandomMarked(documents, others []partial.Document) []partial.Document {
 	for i, d := range documents {
 		for j := range d.Fields {

@@ -79,6 +79,7 @@ func firstDefaults(ch *chart.Chart) (first []byte, hasMore bool) {
 
 var blockScalar = regexp.MustCompile(` [|>][-+\d]*\s`)
 
+// mayEndInScalarSpace reports whether trimming a document may change a block scalar at its end.
 func mayEndInScalarSpace(document string) bool {
 	if strings.Contains(document, " |+") || strings.Contains(document, " >+") {
 		return true

@@ -75,10 +75,11 @@ func containsHidden(value any) (found bool) {
 
 // hidesValues reports whether some values are not known.
 func (r Release) hidesValues() bool {
-	return r.Overrides != nil || len(r.Assumed) > 0 || r.Decrypted && containsHidden(r.Values)
+	return r.Overrides != nil || len(r.Assumed) > 0 || r.Decrypted && containsHidden(r.Values) // Overrides: a file is unreadable
 }
 
-// withUnknownValues copies the values of a chart and its subcharts, and marks what is not known.
+// withUnknownValues copies the values of a chart and its subcharts, and marks what is not known. If a
+// values file cannot be read, it may override any value (or any in HiddenKeys) that Overrides lacks.
 func (r Release) withUnknownValues(values map[string]any) map[string]any {
 	out := replaceHidden(values, partial.Ciphertext).(map[string]any)
 	for _, path := range r.Assumed {
@@ -132,7 +133,7 @@ func (r Release) dependsOnHidden(values map[string]any, path []string) bool {
 	if r.HiddenKeys != nil && !slices.ContainsFunc(r.HiddenKeys, overlapsPath) && !slices.Contains(path, "global") {
 		return false
 	}
-	// A list replaces the one below it, whereas maps are merged.
+	// The value is certain only if a later file sets it, or a list above it: a list replaces, but maps merge.
 	for end := 1; end <= len(path); end++ {
 		override := valueAt(r.Overrides, path[:end])
 		if _, isMap := override.(map[string]any); !isMap {

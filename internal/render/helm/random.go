@@ -43,7 +43,7 @@ func (r *fixedRandom) functions() template.FuncMap {
 		"randBytes":     r.base64,
 		"randInt":       func(low, high int) int { return choose(r, low, high-1) },
 		"uuidv4":        r.uuid,
-		"shuffle":       func(s string) string { return string(inOrder(r, []rune(s))) },
+		"shuffle":       func(s string) string { return string(reverseIfAlternate(r, []rune(s))) },
 		"bcrypt":        r.bcrypt,
 		"htpasswd":      func(user, password string) string { return user + ":" + r.bcrypt(password) },
 		"encryptAES":    r.encrypt,
@@ -84,7 +84,7 @@ func choose[T any](r *fixedRandom, first, alternate T) T {
 	return first
 }
 
-func inOrder[T any](r *fixedRandom, items []T) []T {
+func reverseIfAlternate[T any](r *fixedRandom, items []T) []T {
 	r.budget.Allocate(len(items) * int(reflect.TypeFor[T]().Size()))
 	if len(items) > 1 && choose(r, false, true) {
 		slices.Reverse(items)
@@ -137,7 +137,7 @@ func (r *fixedRandom) certificate(...any) certificate {
 func (r *fixedRandom) keys(dicts ...map[string]any) []string {
 	keys := []string{}
 	for _, dict := range dicts {
-		keys = append(keys, inOrder(r, slices.Sorted(maps.Keys(dict)))...)
+		keys = append(keys, reverseIfAlternate(r, slices.Sorted(maps.Keys(dict)))...)
 	}
 	return keys
 }

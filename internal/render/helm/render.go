@@ -53,10 +53,9 @@ type Release struct {
 	UnknownKubeVersion bool
 	// APIVersions adds to Helm's built-in list.
 	APIVersions []string
-	// Discovered is true if APIVersions replaces that list, as it does when Helm asks a cluster.
-	Discovered bool
-	// OtherAPIs says whether the cluster serves the remaining APIs. Those that Serves accepts are
-	// served.
+	// OnlyListedAPIs is true if APIVersions replaces that list, as it does when Helm asks a cluster.
+	OnlyListedAPIs bool
+	// OtherAPIs says whether the cluster serves the remaining APIs. Those that Serves accepts are served.
 	OtherAPIs Availability
 	Serves    func(apiVersion string) bool
 	// Lookup answers `lookup`. Without it every call finds nothing, as in Argo CD.
@@ -149,10 +148,10 @@ func (c *Chart) newRendering() *rendering {
 
 // Render renders a release. Its error is a fault (see AsFault) or that of ctx.
 //
-// Helm's engine gives the result unless an input is unknown. Package partial then evaluates
-// the templates, to find what depends on it.
+// Helm's engine gives the result unless an input is unknown, such as an encrypted value. The evaluator
+// of package partial then runs the templates with stand-ins (made-up values), to find what depends on it.
 func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
-	// If the engine was skipped in favor of the evaluator, and that fails, the engine runs after all.
+	// Run the engine. It skips the templates if the evaluator can replace it, and runs again if that fails.
 	out := &Output{}
 	renderVariant := c.render
 	evaluate := sync.OnceValues(func() (*rendering, error) { return c.evaluate(ctx, release, scenario{}) })
@@ -244,8 +243,8 @@ func (r *rendering) needsEvaluation(release Release, err error) bool {
 }
 
 // evaluatorReplacesEngine reports whether a successful evaluation makes a run of the engine needless.
-// Only the engine rejects an undefined function in a branch that is not taken, and its `lookup` calls
-// are recorded.
+// The engine is still needed to record `lookup` calls, and to reject an undefined function in a branch
+// that is not taken.
 func (r *rendering) evaluatorReplacesEngine(release Release) bool {
 	if release.Lookup != nil || !r.needsEvaluation(release, nil) {
 		return false
@@ -258,7 +257,7 @@ func (r *rendering) evaluatorReplacesEngine(release Release) bool {
 	return true
 }
 
-// manifest compares a template's output with that of the variant, which is nil if it failed.
+// manifest returns a template's output. variant is the run with other random values, or nil if it failed.
 func (r *rendering) manifest(name string, variant *rendering) Manifest {
 	file := r.templates[name].path
 	m := Manifest{Template: file, Text: normalizeDocuments(r.texts[name]), Uncertain: r.randomCalls[file] > 0 && variant == nil}
@@ -460,7 +459,7 @@ func buildRootContext(ch *chart.Chart, release Release, s scenario) (common.Valu
 	if release.Defaults != nil {
 		ch.Values = release.Defaults
 	}
-	if release.Discovered {
+	if release.OnlyListedAPIs {
 		capabilities.APIVersions = nil
 	}
 	capabilities.APIVersions = slices.Concat(capabilities.APIVersions, release.APIVersions)

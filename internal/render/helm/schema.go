@@ -58,7 +58,7 @@ func (s *valuesSchema) compile() error {
 	}
 	var references []string
 	if !findReferences(doc, "", &references) {
-		doc, references = true, nil
+		doc, references = true, nil // the schema `true` accepts everything
 	}
 	compiler := jsonschema.NewCompiler()
 	compiler.UseLoader(jsonschema.SchemeURLLoader{})
@@ -71,7 +71,8 @@ func (s *valuesSchema) compile() error {
 		s.compiled = &jsonschema.Schema{Bool: new(true)}
 		return nil
 	}
-	// References can multiply the work exponentially, and a format is the validator's only callback.
+	// References can multiply the work exponentially. A format is the validator's only callback, so
+	// each subschema with a reference gets one that charges the render's budget.
 	step := &jsonschema.Format{Name: stepFormat, Validate: func(any) error {
 		s.budget.Step()
 		s.budget.Allocate(512)
@@ -87,8 +88,9 @@ func (s *valuesSchema) compile() error {
 
 var pointerEscaper = strings.NewReplacer("~", "~0", "/", "~1", "%", "%25")
 
-// findReferences lists the subschemas with a local reference, and removes remote references. It returns
-// false if the removal could make the schema reject valid values.
+// findReferences appends to local the JSON pointers of the subschemas with a local reference, and
+// removes remote references. It returns false if a removal could make the schema reject valid values,
+// as under "not".
 func findReferences(node any, pointer string, local *[]string) bool {
 	ok := true
 	switch node := node.(type) {

@@ -19,9 +19,9 @@ type subchart struct {
 	enabled any
 }
 
-// findEnabled records whether a chart and each subchart is enabled. processed is the chart after Helm
-// has dropped the subcharts that the stand-ins (placeholders for hidden values) disable; nil if it was
-// dropped.
+// findEnabled records whether a chart and each subchart is enabled, which may depend on unreadable
+// values. declared has all subcharts. processed is the same chart after Helm has dropped those that the
+// made-up values (stand-ins) disable, or nil if it was itself dropped.
 func findEnabled(e *partial.Evaluator, declared, processed *chart.Chart, values map[string]any, current subchart, enabledByPath map[string]any) {
 	enabledByPath[current.path] = current.enabled
 	for _, sub := range declared.Dependencies() {

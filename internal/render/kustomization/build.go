@@ -23,13 +23,12 @@ type Options struct {
 	Patches []model.Value
 	// ByFlux is true for kustomize-controller, which runs neither plugins nor Helm.
 	ByFlux bool
-	// TryVariables, if set, is given the built objects of all kinds that may have a placeholder.
-	TryVariables func(*model.Object) []render.Stop
+	// FindSubstitutionErrors, if set, returns the errors at which Flux's postBuild would stop in an object.
+	FindSubstitutionErrors func(*model.Object) []render.Stop
 }
 
 // folderBuild is the planned build of a folder. An omitted part is one that kustomize may not read
-// itself, such as a remote base. It is either supplied to the build, or becomes a gap (an unrendered
-// part).
+// itself, such as a remote base. It is either supplied to the build, or becomes a gap (an unrendered part).
 type folderBuild struct {
 	recipe  *render.Recipe
 	source  *render.Source
@@ -42,22 +41,24 @@ type folderBuild struct {
 	namedFiles [][]string
 }
 
-// Plan plans the build of a folder.
+// Plan records the files of a kustomization as inputs of a unit, and adds the step that builds it.
 func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	plan := kustomize.Load(s.Tree, r.Graph.Store(), dir, options.Root)
-	b := &folderBuild{recipe: r, source: s, options: options, plan: plan, definitionInputs: r.Recorded(render.InApproval)}
+	b := &folderBuild{recipe: r, source: s, options: options, plan: plan, definitionInputs: r.Recorded(render.InApprovalDigest)}
 	r.BuildsFrom(s, dir)
 	r.Read(s, plan.Inputs...)
-	r.Content |= plan.Content
+	r.Content |= plan.Content // the classes of objects that the build may output
 	r.Cyclic = plan.Cyclic
+	// If parts are omitted, keep what the local files reveal about pools, for the case that the build fails.
 	if len(plan.Omitted) > 0 && plan.TargetsPools() {
 		render.NoteTargetedPools(r)
 	}
 	if len(plan.Omitted) > 0 || plan.Remote {
 		render.UseOutline(r, plan.Outline, b.definitionInputs)
 	}
+	// Each omitted part is an input of the unit, and so are the files that a plugin's configuration names.
 	for _, o := range plan.Omitted {
-		r.Record(render.InDigest, o.Digest)
+		r.Record(render.InChangeDigest, o.Digest)
 		if o.Wrapped != nil {
 			r.Record(render.InCacheKey, fmt.Sprint(*o.Wrapped))
 		}
@@ -70,18 +71,19 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 		b.suppliers = append(b.suppliers, supplierOf(r, s, o, options))
 	}
 	if options.ByFlux {
-		b.addPluginStops()
+		b.reportPluginsFluxRefuses()
 	}
-	plan.KeepVariables = options.TryVariables != nil
+	plan.KeepVariables = options.FindSubstitutionErrors != nil
 	planRemotePatches(r, plan)
 	planGeneratorFiles(r, s, plan)
 	r.AddStep(b.run)
 }
 
+// run supplies the omitted parts that are available, builds the folder, and adds the result to out.
 func (b *folderBuild) run(out *render.Output) {
 	folderOutput := new(render.Output)
 	for i, o := range b.plan.Omitted {
-		if gap, missing := b.supplyOrGap(o, b.suppliers[i]); missing {
+		if gap, missing := b.supplyOmittedPart(o, b.suppliers[i]); missing {
 			gap.Named = b.namedFiles[i]
 			folderOutput.Gaps = append(folderOutput.Gaps, render.Omit(gap))
 		}
@@ -94,14 +96,14 @@ func (b *folderBuild) run(out *render.Output) {
 	}
 	built, err := b.plan.Build(patches)
 	folderOutput.Add(built.Objects)
-	b.tryVariables(built, out)
+	b.reportSubstitutionErrors(built, out)
 	if err != nil {
 		folderOutput.Gaps = append(folderOutput.Gaps, b.failureGap(err, folderOutput.Gaps))
 	}
 	out.Merge(folderOutput, b.source)
 }
 
-func (b *folderBuild) addPluginStops() {
+func (b *folderBuild) reportPluginsFluxRefuses() {
 	entries := b.plan.Plugins()
 	if !b.source.Partial {
 		entries = append(entries, b.plan.MissingValidators()...)
@@ -116,8 +118,8 @@ func (b *folderBuild) addPluginStops() {
 	}
 }
 
-func (b *folderBuild) tryVariables(built kustomize.Result, out *render.Output) {
-	if b.options.TryVariables == nil {
+func (b *folderBuild) reportSubstitutionErrors(built kustomize.Result, out *render.Output) {
+	if b.options.FindSubstitutionErrors == nil {
 		return
 	}
 
@@ -127,12 +129,14 @@ func (b *folderBuild) tryVariables(built kustomize.Result, out *render.Output) {
 			objects = append(objects, o.WithVariables)
 		}
 	}
-	for _, stop := range lists.FlatMap(objects, b.options.TryVariables) {
+	for _, stop := range lists.FlatMap(objects, b.options.FindSubstitutionErrors) {
 		render.AddStop(out, b.source, stop)
 	}
 }
 
-func (b *folderBuild) supplyOrGap(o kustomize.Omission, supply supplier) (gap render.Gap, missing bool) {
+// supplyOmittedPart downloads or renders an omitted part for the build. If it cannot, it returns the
+// part's gap, whose Err tells callers what sort of part is missing.
+func (b *folderBuild) supplyOmittedPart(o kustomize.Omission, supply supplier) (gap render.Gap, missing bool) {
 	gap = render.Gap{Reason: o.Reason, How: render.RenderIt, MayBeUnrelated: true, Name: o.Name}
 	if o.Missing {
 		gap.How = "commit that file, or remove the entry"
@@ -158,7 +162,7 @@ func (b *folderBuild) supplyOrGap(o kustomize.Omission, supply supplier) (gap re
 	if o.Transformer {
 		gap.Err = render.ErrTransformerOmitted
 	}
-	if o.Wrapped != nil {
+	if o.Wrapped != nil { // a PolicyGenerator, whose objects are known without running it
 		gap.Extent, gap.Holds = render.OnlyListed, o.Wrapped.Objects
 	}
 	gap.Position = o.Position
@@ -194,7 +198,7 @@ func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) rend
 	if b.plan.Err == nil && len(omitted) > 0 && omitted[0].Cause != render.Broken {
 		gap.Reason = omitted[0].Reason + ", and without that " + gap.Reason
 		gap.How, gap.Err = omitted[0].How, omitted[0].Err
-		gap = render.WithUnrelatedAdvice(gap, render.OrNameIt)
+		gap = render.WithUnrelatedAdvice(gap, render.OrMarkItUnrelated)
 	}
 	return gap
 }

@@ -20,7 +20,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planHelmChart plans an entry of helmCharts as `kustomize build --enable-helm` renders it.
+// planHelmChart records an entry of helmCharts as an input of the unit. It returns the function that
+// renders the chart as `kustomize build --enable-helm` would, and supplies the output to the build.
 func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) supplier {
 	entry := o.Chart
 	spec := entry.Spec
@@ -28,14 +29,16 @@ func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) sup
 	var c *chart.Chart
 	if entry.Dir != "" {
 		c = chart.Local(r, s, entry.Dir)
-		r.Content |= chart.MentionedIn(s, append([]string{entry.ValuesFile}, entry.AdditionalValues...))
+		r.Content |= chart.ContentNamedInFiles(s, append([]string{entry.ValuesFile}, entry.AdditionalValues...))
 	} else {
 		content := r.Content
 		c = chart.Remote(r, spec.Find("repo").Text(), spec.Find("name").Text(), cmp.Or(spec.Find("version").Text(), "*"))
 		r.Content = content
 		r.WillDownload(o.Name, c.Prefetch)
 	}
-	// Undo what recording the chart set: the rest of the unit is rendered even if --unrelated names it.
+	// Recording the chart added its name to the unit, and may have marked the unit as remote. Undo
+	// that, so that --unrelated with the chart's name leaves out only the chart and not the whole
+	// kustomization.
 	r.Names, r.Remote = names, remote
 	render.UseResourceChart(r, o.Name, c)
 	options := helm.Release{
@@ -82,7 +85,7 @@ func helmChartValues(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart,
 		}
 		return render.File{Name: name, Text: text}
 	})
-	files = chart.AsHelmReads(r, files...)
+	files = chart.TrimForHelmVersion(r, files...)
 	merged, err := chart.MergeFiles(files)
 	inline := entry.Spec.Find("valuesInline")
 	if err != nil || inline.Blank() {

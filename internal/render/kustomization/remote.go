@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// supplier gives a plan a part that kustomize may not read itself.
+// supplier adds to a kustomize build a part that the sandboxed kustomize may not read itself (an
+// Omission), such as a remote base. It downloads or renders the part.
 type supplier func(*kustomize.Plan) error
 
 // supplierOf plans a chart in helmCharts, or a remote resource or component. It returns nil for other parts.
@@ -31,6 +32,8 @@ func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, option
 		return nil
 	}
 
+	// With --unrelated the user says that a part has no machines. That is accepted unless there is
+	// evidence of pools.
 	mayPatchPools := o.Component && r.Content.Has(manifest.Clusters|manifest.Machines)
 	isClaimedUnrelated := g.IsUnrelated(o.Name) && !mayPatchPools && !render.FilesShowPools(r)
 	return func(plan *kustomize.Plan) error {

@@ -22,8 +22,7 @@ import (
 
 // Result is the output of a build.
 type Result struct {
-	// Objects are those of the kinds that the parser keeps, each with the documents that it was made
-	// from.
+	// Objects are those of the kinds that the parser keeps, each with the documents that it was made from.
 	Objects []*model.Object
 	Skipped []manifest.Skipped
 }
@@ -42,6 +41,8 @@ func (p *Plan) Build(patches []model.Source) (Result, *manifest.Error) {
 		return joined, nil
 	}
 
+	// Batches hide a name that two of them share, so in that case kustomize gets the whole list to
+	// report it.
 	batches := p.batches()
 	out, err := buildEach(batches, patches)
 	if err == nil && len(batches) > 1 && !out.hasDistinctNames() {
@@ -71,7 +72,7 @@ func buildEach(parts []*Plan, patches []model.Source) (Result, *manifest.Error) 
 		}
 
 		f := part.store.Parse(path.Dir(part.root.file), text, 0)
-		if f.Relevant || f.Unsafe {
+		if f.Relevant || f.Unsafe { // the output does not parse, and may be machine-related or exceeds a limit
 			return Result{}, cmp.Or(part.syntaxError(), f.Err)
 		}
 		if len(f.Objects) > 0 {
@@ -97,18 +98,17 @@ func (p *Plan) YAML() ([]byte, *manifest.Error) {
 	return text, nil
 }
 
-const batchSize = 50
+const resourcesPerBatch = 50
 
-// batches splits a long list of resources if none can affect another, since kustomize takes quadratic
-// time.
+// batches splits a long list of resources if none can affect another, since kustomize takes quadratic time.
 func (p *Plan) batches() []*Plan {
 	resources := p.root.value.Get("resources").Items()
-	if len(resources) <= batchSize || len(p.supplied)+len(p.mounts) > 0 || slices.ContainsFunc(p.layers, func(l *layer) bool { return !l.allowsBatches(l == p.root) }) {
+	if len(resources) <= resourcesPerBatch || len(p.supplied)+len(p.mounts) > 0 || slices.ContainsFunc(p.layers, func(l *layer) bool { return !l.allowsBatches(l == p.root) }) {
 		return []*Plan{p}
 	}
 	var out []*Plan
 	root := p.root.value.Node()
-	for batch := range slices.Chunk(resources, batchSize) {
+	for batch := range slices.Chunk(resources, resourcesPerBatch) {
 		manifest.SetAt(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(batch, model.Value.Node)})
 		part := Load(p.tree, p.store, path.Dir(p.root.file), model.NewValue(root))
 		part.KeepVariables = p.KeepVariables
@@ -117,6 +117,7 @@ func (p *Plan) batches() []*Plan {
 	return out
 }
 
+// allowsBatches reports whether a kustomization treats each resource independently of the others.
 func (l *layer) allowsBatches(isRoot bool) bool {
 	if !isRoot {
 		// Only these make references between the kinds that matter follow a new name.
@@ -145,8 +146,7 @@ func (p *Plan) usesAnyField(fields ...string) bool {
 	})
 }
 
-// runKustomize runs kustomize in the sandbox. trim saves time by dropping CRD schemas and inlining
-// bases.
+// runKustomize runs kustomize in the sandbox. trim saves time by dropping CRD schemas and inlining bases.
 func (p *Plan) runKustomize(trim bool) (text []byte, err error) {
 	if p.usesAnyField("openapi", "bases", "commonLabels", "imageTags", "patchesJson6902", "patchesStrategicMerge", "vars") {
 		globals.Lock()

@@ -27,6 +27,8 @@ type Chart struct {
 // RemoteBase is a folder of another git repository.
 type RemoteBase struct{ URL, Dir, Ref string }
 
+// addChart records an entry of helmCharts as omitted from the build, since kustomize may not run Helm
+// here. l is the kustomization that lists it. Omission.Chart is set if this program can render the entry.
 func (p *Plan) addChart(l *layer, item model.Value) {
 	name := item.Get("name").Text() + item.Get("chartName").Text()
 	home := cmp.Or(l.field("helmGlobals").Get("chartHome").Text(), "charts")
@@ -89,7 +91,7 @@ func (p *Plan) Supply(o Omission, text []byte) {
 	o.layer.supplied = append(o.layer.supplied, p.addFile(o.layer, text))
 }
 
-// Mount gives the plan of an omitted component, which the build then applies in its place.
+// Mount gives the build the plan of a downloaded remote component, to apply in place of its URL.
 func (p *Plan) Mount(o Omission, component *Plan) {
 	folder := suppliedPrefix + manifest.Hash(o.Name)
 	if p.mounts == nil {
@@ -154,8 +156,7 @@ type RemotePatch struct {
 	ref   model.Value
 }
 
-// hasOwnPath reports whether a path is in the kustomization itself, and not in a plugin's
-// configuration.
+// hasOwnPath reports whether a path is in the kustomization itself, and not in a plugin's configuration.
 func (l *layer) hasOwnPath(ref model.Value) bool {
 	return slices.Contains(pathValues("", l.value), ref)
 }

@@ -172,6 +172,7 @@ func (p *Plan) parse(name string) *manifest.File {
 	return f
 }
 
+// addLayer adds the kustomization of dir, or replacement if that is present, and all that it refers to.
 func (p *Plan) addLayer(dir string, parent *layer, replacement model.Value) *layer {
 	l := &layer{file: File(p.tree, dir), parent: parent}
 	if l.file != "" {

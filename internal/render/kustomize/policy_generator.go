@@ -29,15 +29,13 @@ type policyGenerator struct {
 	}
 }
 
-// Wrapped lists the output of a plugin that produces nothing machine-related, and no Flux or Argo CD
-// object.
+// Wrapped lists the output of a plugin that produces nothing machine-related, and no Flux or Argo CD object.
 type Wrapped struct {
 	// Objects are those that a pool may refer to, or whose kind the setting machineKinds names.
 	Objects []kinds.Link
 }
 
-// policyGeneratorOutput returns nil unless a file has only PolicyGenerators, whose manifests can all be
-// read.
+// policyGeneratorOutput lists what a file's PolicyGenerators wrap, or is nil if that may be machines.
 func (p *Plan) policyGeneratorOutput(l *layer, file string) *Wrapped {
 	text, err := p.tree.ReadFile(file)
 	if err != nil || mayHoldMachines(text) {
@@ -96,17 +94,18 @@ func mayHoldMachines(text []byte) bool {
 
 var valuesKind = regexp.MustCompile(`kind["']?:\s*["']?(ConfigMap|\w*Secret)\b|(configMap|secret)Generator`)
 
-// add takes the objects of a file. A ConfigMap or Secret that is not among them may have any name.
+// add lists the objects of a file. If the text has more ConfigMaps or Secrets than were parsed, or a
+// patch may rename them, it also adds links without a name, which match any.
 func (w *Wrapped) add(objects []*model.Object, text []byte, mayBeRenamed bool) {
-	unnamed := len(valuesKind.FindAll(text, -1))
+	withUnknownName := len(valuesKind.FindAll(text, -1))
 	for _, o := range objects {
 		ref := manifest.SecretOf(o)
 		w.Objects = append(w.Objects, kinds.Link{Group: ref.Group, Kind: ref.Kind, Name: ref.Name})
 		if !mayBeRenamed && slices.Contains([]model.GroupKind{manifest.ConfigMap, manifest.Secret}, ref.GroupKind) {
-			unnamed--
+			withUnknownName--
 		}
 	}
-	if unnamed > 0 {
+	if withUnknownName > 0 {
 		w.Objects = append(w.Objects, kinds.Link{Kind: manifest.ConfigMap.Kind}, kinds.Link{Kind: manifest.Secret.Kind})
 	}
 }

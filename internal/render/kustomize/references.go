@@ -32,8 +32,9 @@ func keyIsOneOf(key string, names ...string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return strings.EqualFold(key, name) })
 }
 
-// followReferences reads what a kustomization refers to. Resources come first: later inputs count
-// as patches of earlier ones when a value is traced to its line.
+// followReferences adds to the plan everything that the kustomization l refers to. Resources come
+// first: when a value is traced to its line, later inputs count as patches of earlier ones.
+// p.transforms becomes true unless the kustomization only lists resources.
 func (p *Plan) followReferences(l *layer) {
 	p.transforms = p.transforms || !l.field("resources").IsList()
 	for key, v := range l.value.Fields() {
@@ -214,8 +215,8 @@ func (p *Plan) addGenerator(l *layer, item model.Value) {
 // UnknownKeys begins the key that stands for all keys of an unavailable env file.
 const UnknownKeys = "rollout-pin.unknown-keys."
 
-// addPlugin keeps a built-in plugin, takes the Secrets of KSOPS as they are, and omits any other
-// plugin.
+// addPlugin handles an entry of generators or transformers. A built-in plugin stays in the build. For
+// KSOPS, the encrypted Secrets are output without decryption. Any other plugin is omitted, and never run.
 func (p *Plan) addPlugin(l *layer, item model.Value) {
 	name, f := p.locate(l, item.Text()), new(manifest.File)
 	switch {
@@ -265,7 +266,9 @@ func (p *Plan) hasOnlySecrets(name string) bool {
 	return len(f.Objects) > 0 && f.Content == manifest.Values && !f.Encrypted
 }
 
-// addOmittedInputs records files and folders that an omitted part would read, and returns their ids.
+// addOmittedInputs records the files that an omitted part would read, including those of a
+// kustomization that it names. It returns their content hashes, so that an edit of one changes the
+// part's digest.
 func (p *Plan) addOmittedInputs(l *layer, refs []model.Value) string {
 	var ids []string
 	for _, ref := range refs {

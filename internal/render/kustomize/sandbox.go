@@ -18,8 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// sandbox is a file system that shows kustomize only the inputs of a plan, with the revision's root at
-// "/".
+// sandbox is a file system that shows kustomize only the files that a Plan has found, with the
+// repository's root at "/". layers holds the parsed kustomization files by their paths.
 type sandbox struct {
 	// FileSystem is empty. It answers the calls that a build does not need.
 	filesys.FileSystem

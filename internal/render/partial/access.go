@@ -6,8 +6,10 @@ import (
 	"slices"
 )
 
-// This file reads fields and map entries of template values. A value may be an *unknown, which has
-// a stand-in (a concrete value used in the output), or a *choice between two values.
+// This file reads fields and map entries while a Helm template is evaluated with partly unknown inputs.
+// A value may be an *unknown, which has a stand-in (a concrete value used in the output), or a *choice
+// between two values. narrowToBranch resolves a choice if the enclosing `if` has decided its condition.
+// A map keeps an unknown value under unknownEntriesKey if it may have further entries.
 
 // mapEntry returns the value under a key, or missing{}. A map with unknown entries may have any key.
 func (e *Evaluator) mapEntry(m map[string]any, key string) any {
@@ -196,8 +198,7 @@ func (e *Evaluator) keysOnly(m map[string]any) map[string]any {
 	return out
 }
 
-// asReadableMap returns a value as a map, or false if it cannot be one. An unknown value may have any
-// entry.
+// asReadableMap returns a value as a map, or false if it cannot be one. An unknown value may have any entry.
 func (e *Evaluator) asReadableMap(v any) (map[string]any, bool) {
 	v = e.narrowToBranch(v)
 	if m, ok := asMap(v); ok || v == nil || isMissing(v) {

@@ -6,9 +6,11 @@ import (
 	"strconv"
 )
 
-// A template can modify a map through any value that refers to it. This file tracks which maps an
-// unknown value may refer to. A write through the value makes the entries of those maps unknown, and
-// a write to one of them changes the value's id (the digest of how it is computed).
+// A Helm template can modify a map with `set` or `merge`, through any value that refers to it. After
+// `$m := index .Values $unknownKey`, a write to $m may change any map in .Values. This file tracks
+// which maps an unknown value may refer to. A write through the value makes the entries of those maps
+// unknown, and a write to one of them changes the value's id (the digest of how it is computed, by
+// which revisions are compared).
 
 // aliasNode stands for the maps within an unknown value. Its descendants stand for the value's entries,
 // so that a write to one entry leaves the ids of the others alone.
@@ -25,8 +27,8 @@ type aliasNode struct {
 	// maps and otherNodes are what this value, or anything within it, may be.
 	maps       []map[string]any
 	otherNodes []*aliasNode
-	// holders are the nodes that list this one in otherNodes.
-	holders   []holder
+	// referrers are the nodes that list this one in otherNodes.
+	referrers []holder
 	createdAt int
 }
 
@@ -35,8 +37,7 @@ const (
 	byRange = "\x00range"
 )
 
-// holder is a node that may refer to a given map or node. position is the index in its maps or
-// otherNodes.
+// holder is a node that may refer to a given map or node. position is the index in its maps or otherNodes.
 type holder struct {
 	*aliasNode
 	position int
@@ -140,8 +141,8 @@ func (node *aliasNode) edits() *unknown {
 // withCurrentEdits returns u with an id that includes the writes so far.
 func (e *Evaluator) withCurrentEdits(u *unknown) *unknown { return u.withEdits("edited") }
 
-// withEditsAtRead is withCurrentEdits for an entry that is read from a map now. It needs another id:
-// the entry keeps its value if the map is modified later.
+// withEditsAtRead is withCurrentEdits for an entry that is copied out of a map now. Its id uses another
+// label, since the copy does not see later writes to the map.
 func withEditsAtRead(u *unknown) *unknown { return u.withEdits("taken") }
 
 func (u *unknown) withEdits(label string) *unknown {
@@ -174,7 +175,7 @@ func (e *Evaluator) toUnknown(v any) *unknown {
 	return &u
 }
 
-// aliasEdge says that a node may refer to a known map, or to another node.
+// aliasEdge says that a node may refer to a known map (dict is its address), or to another node.
 type aliasEdge struct {
 	from  *aliasNode
 	dict  uintptr
@@ -207,7 +208,7 @@ func (e *Evaluator) addAliases(node *aliasNode, v any, depth int) {
 			return
 		}
 		if e.addAliasEdge(aliasEdge{from: node, other: v.aliases}, v.aliases.createdAt) {
-			v.aliases.holders = append(v.aliases.holders, holder{node, len(node.otherNodes)})
+			v.aliases.referrers = append(v.aliases.referrers, holder{node, len(node.otherNodes)})
 			node.otherNodes = append(node.otherNodes, v.aliases)
 		}
 	}
@@ -303,7 +304,8 @@ func (e *Evaluator) writeThroughUnknown(u *unknown, w modification) {
 		e.addAliasesInAllViews(node, w.value)
 	}
 
-	// Each known map may or may not be the one that is written.
+	// Each known map may or may not be the one that is written, so its entries become choices between
+	// the old and the new value. Only `set` with a known key leaves the other entries alone.
 	for i, m := range dicts {
 		reaches := newCondition(digest, "reaches map "+strconv.Itoa(i), false)
 		if named && w.operation == "set" {
@@ -352,7 +354,7 @@ func (e *Evaluator) noteWrite(node *aliasNode, digest *unknown, noted map[*alias
 	}
 	for _, at := range affectedNodes {
 		e.chargeVisit(0)
-		for _, h := range at.holders {
+		for _, h := range at.referrers {
 			if !noted[h.aliasNode] {
 				e.noteWrite(h.aliasNode, derive(digest, strconv.Itoa(h.position)), noted)
 			}
@@ -371,8 +373,7 @@ func (e *Evaluator) appendToLog(l *editLog, digest *unknown) {
 	e.loggedWrites = append(e.loggedWrites, l)
 }
 
-// updateKnownMap applies a template's write to a known map, and to the unknown values that may refer to
-// it.
+// updateKnownMap applies a template's write to a known map, and to the unknown values that may refer to it.
 func (e *Evaluator) updateKnownMap(m map[string]any, key string, value any) {
 	e.updateLazyMaps(m, key, value)
 	if before, existed := m[key]; existed && same(before, value) {

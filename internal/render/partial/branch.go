@@ -103,8 +103,7 @@ func (e *Evaluator) setEntry(m map[string]any, key string, value any) {
 	}
 }
 
-// recordWrite remembers the first write of the current branch to a location that is older than the
-// branch.
+// recordWrite remembers the first write of the current branch to a location that is older than the branch.
 func (e *Evaluator) recordWrite(w *write, createdAt int) {
 	if len(e.branches) == 0 {
 		return
@@ -219,8 +218,7 @@ func (e *Evaluator) joinBranches(a, b *branch) {
 			writes = append(writes, w)
 		}
 	}
-	// Read all values before writing any, since a missing entry falls back to its map's unknown
-	// entries.
+	// Read all values before writing any, since a missing entry falls back to its map's unknown entries.
 	values := make([]any, len(writes))
 	for i, w := range writes {
 		values[i] = e.choose(a.when, e.valueAfter(a, w), e.valueAfter(b, w))

@@ -7,13 +7,14 @@ import (
 	"strings"
 )
 
-// A template branch with an unknown condition (a guard) usually holds whole YAML fields, and does not
-// affect the lines around it. This file adds dependencies for the exceptions: a branch that starts or
-// ends within a line or changes a line's parent, a repeated key, and a YAML alias. "Untaken" branches
-// are those that the stand-ins, the concrete values used for unknown inputs, do not take.
+// A template branch with an unknown condition (a guard) usually holds whole YAML fields. This file
+// covers the exceptions, where it affects other lines: a branch that starts or ends within a line or
+// changes a line's parent, a repeated key, and a YAML alias. Such a line gets a dependency, whose
+// layout text enters the digest by which its field is compared between revisions. With placementRole it
+// changes only where the text stands, and not its value. "Untaken" branches are those that the assumed
+// values do not take.
 
-// openingBoundary returns the dependency for a branch that starts within a line, if it does. Its layout
-// text enters the digest of the line's field.
+// openingBoundary returns the dependency for a branch that starts within a line, or nil.
 func (c *cursor) openingBoundary(guard dependency) []dependency {
 	if strings.TrimSpace(c.line.renderedText) == "" {
 		return nil
@@ -131,7 +132,7 @@ func (c *cursor) recordUncertainParent(l pendingLine, indent int) {
 	for i, level := range c.levels {
 		for _, guard := range level.guards {
 			if level.indent <= indent && !hasGuard(l.lastGuards, guard) {
-				c.recordBelow(pathOf(c.levels[1:i]), guard, l)
+				c.recordAsPossibleChild(pathOf(c.levels[1:i]), guard, l)
 				break
 			}
 		}
@@ -139,12 +140,13 @@ func (c *cursor) recordUncertainParent(l pendingLine, indent int) {
 	for _, r := range c.untakenParents {
 		excluded := slices.ContainsFunc(l.lastGuards, func(guard dependency) bool { return areOpposite(guard.id, r.guard.id) })
 		if !excluded && r.encloses(indent, isItem(strings.TrimSpace(l.renderedText))) {
-			c.recordBelow(r.parent, r.guard, l)
+			c.recordAsPossibleChild(r.parent, r.guard, l)
 		}
 	}
 }
 
-func (c *cursor) recordBelow(path []string, guard dependency, l pendingLine) {
+// recordAsPossibleChild makes the field at path depend on l, and on the guard that decides l's parent.
+func (c *cursor) recordAsPossibleChild(path []string, guard dependency, l pendingLine) {
 	content := l.digest()
 	for _, leaf := range l.unknownLeaves {
 		content.layout, content.causes = hash(content.layout, leaf.id), content.causes.With(leaf.causes)
@@ -191,6 +193,7 @@ func (d *documentDraft) markRepeatedKeys(documentGuards []dependency) {
 	}
 }
 
+// shareCauses gives each line below path the causes (the sorts of unknown input) of all those lines.
 func (d *documentDraft) shareCauses(path []string, documentGuards []dependency) {
 	shared := dependency{role: placementRole}
 	for _, l := range d.lines {

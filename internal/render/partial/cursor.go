@@ -10,13 +10,17 @@ import (
 )
 
 // cursor splits template output into YAML documents, and finds the field of each line by its
-// indentation. A YAML parser cannot, since the output also contains the untaken branches: those that
-// the stand-ins (concrete values used for unknown inputs) do not take. A copy of the cursor reads each.
-// Every line records its dependencies: the unknown values and branch conditions that shape it.
+// indentation, so that each field can be traced to the unknown inputs that shape it (its dependencies).
+//
+// The output is a sequence of pieces: literal text, unknown values, and the starts and ends of
+// branches. An unknown value is printed as a stand-in, a made-up concrete value. The branches that the
+// stand-ins do not take are included too, which rules out a YAML parser. A copy of the cursor reads
+// each untaken branch.
 type cursor struct {
 	drafts *[]*documentDraft
 	draft  *documentDraft
-	// notTaken is true for such a copy. guards are the conditions of the enclosing branches.
+	// notTaken is true for a copy that reads an untaken branch. guards are the conditions of the
+	// enclosing branches.
 	notTaken bool
 	guards   []dependency
 	levels   []level
@@ -132,6 +136,8 @@ func (c *cursor) read(t Text) Text {
 	return nil
 }
 
+// readBranch reads the branch that p starts, with its condition as a guard, and returns the pieces after
+// it.
 func (c *cursor) readBranch(p piece, t Text) Text {
 	// What a chart writes when `lookup` finds nothing, such as "N/A", is a stand-in too.
 	standIn := !p.notTaken && !c.notTaken && p.causes.Has(Encrypted|Lookup)
@@ -178,14 +184,15 @@ func (c *cursor) readUntakenBranch(guard dependency, t Text) Text {
 	return t
 }
 
-// write adds literal text or an unknown value to the current line. In knownText, a NUL replaces the
-// latter.
+// write adds literal text or an unknown value to the current line. renderedText gets the stand-in of an
+// unknown value, and knownText gets a NUL in its place.
 func (c *cursor) write(p piece) {
 	text := strings.ReplaceAll(p.text, noValue, "")
 	atStart := strings.Trim(c.line.renderedText, " -") == ""
 	if p.arbitraryStandIn && strings.TrimSpace(text) == "" && !atStart {
 		text = fillerText
 	}
+	// An unknown value with an empty stand-in at the start of a line may really print whole documents.
 	if p.kind == unknownPiece && p.encoded == nil && c.line.renderedText == "" && strings.TrimSpace(text) == "" {
 		c.draft.mayAddDocuments = true
 	}
@@ -333,8 +340,8 @@ func (c *cursor) recordLine(l pendingLine, parent []string, startsField bool) {
 // untakenItem is the index of a list item in an untaken branch.
 const untakenItem = "-"
 
-// cutAtUntakenItem ends a path at such an item. All of one list form one field, whose digest covers
-// their order.
+// cutAtUntakenItem ends a path at a list item of an untaken branch. Such items have no index, so all
+// those of one list count as a single field, whose digest covers their order.
 func cutAtUntakenItem(path []string) []string {
 	if i := slices.Index(path, untakenItem); i >= 0 {
 		return path[:i+1]

@@ -11,9 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
 )
 
-// This file evaluates `include` and `tpl` when the template's name or text is unknown. An unknown
-// value has a stand-in, a concrete value that is used in its place. Text from a hidden input is
-// assumed to have no {{ actions }}, but an unknown value may also contain visible text that has some.
+// This file evaluates Helm's `include` and `tpl` when the template's name or text is unknown. An
+// unknown value has a stand-in, a concrete value that is used in its place. Text from an unreadable
+// input is assumed to have no {{ actions }}, but an unknown value may also contain visible text that
+// has some. A template that cannot be run is skipped: its output is unknown, and so are the maps that
+// it may modify.
 
 // actionSet says which template actions an unknown text may contain.
 type actionSet uint8
@@ -140,6 +142,7 @@ func (e *Evaluator) capture(d definition, dot any) (Text, error) {
 // maxRecursion ends a recursion that only an unknown value would end.
 const maxRecursion = 3
 
+// include runs a named template. Deep recursion in a branch that the stand-ins do not take is skipped.
 func (e *Evaluator) include(name string, dot any) (any, error) {
 	d, ok := e.templates[name]
 	if !ok {
@@ -211,8 +214,8 @@ func (e *Evaluator) includeAny(name, dot any) (any, error) {
 	return e.evalStandInOrElse(u, standIn, other)
 }
 
-// evalStandInOrElse runs the stand-in of a template's name or text. otherwise gives the output for the case
-// that the real value differs.
+// evalStandInOrElse evaluates both cases for an unknown template name or text: run for the case that it
+// equals its stand-in, and otherwise for the case that it differs.
 func (e *Evaluator) evalStandInOrElse(u *unknown, run func(string) (any, error), otherwise func() (any, error)) (any, error) {
 	standIn, isText := u.standIn.(string)
 	if !isText || u.arbitraryStandIn {
@@ -237,6 +240,7 @@ func (e *Evaluator) tpl(source, dot any) (any, error) {
 	return nil, e.errorf("wrong type for value; expected string; got %T", source)
 }
 
+// tplUnknown evaluates `tpl` on a partly unknown text, whose summary is u. Without actions it is unchanged.
 func (e *Evaluator) tplUnknown(source any, u *unknown, dot any) (any, error) {
 	actions := u.causes.actions
 	if text, _ := u.standIn.(string); actions&unseenActions == 0 && !strings.Contains(text, "{{") {

@@ -89,7 +89,8 @@ type definition struct {
 var ErrRequested = errors.New("the chart asks to fail")
 
 // Evaluator runs the templates of one Helm release whose inputs are partly unknown. Each unknown value
-// has a stand-in, a concrete value that is used in the output.
+// has a stand-in, a concrete value that is used in the output. If the condition of an `if` is unknown,
+// evalIfElse runs both branches and merges their results.
 type Evaluator struct {
 	// Lookup answers `lookup`. Without it, every call finds nothing.
 	Lookup func(Call) Answer
@@ -182,6 +183,7 @@ func (e *Evaluator) Execute(name string, dot, enabled any) ([]Document, error) {
 
 // SubchartEnabled returns true, false or an unknown value. parent says whether the parent chart is
 // enabled, and paths are those of the subchart's condition: the first boolean among them decides.
+// enabledWithStandIns is what Helm decided when it was given the stand-ins.
 func (e *Evaluator) SubchartEnabled(parent any, values map[string]any, paths [][]string, enabledWithStandIns bool) any {
 	var deciders []any
 	for _, path := range paths {

@@ -7,9 +7,9 @@ import (
 	"strings"
 )
 
-// evalFunction calls a template function. Those that only pass values on are modelled here, so that the
-// known parts of their arguments stay known. The others give an unknown result if any argument is
-// partly unknown; their class (classes.go) says which maps that result may refer to.
+// evalFunction calls a template function with arguments that may be unknown, or a choice between two
+// values. Functions that only pass values on, such as `default`, are modelled here, so that the known
+// parts of their arguments stay known. The others give an unknown result if any argument is partly unknown.
 func (e *Evaluator) evalFunction(name string, args []any) (any, error) {
 	for i := range args {
 		args[i] = e.narrowToBranch(args[i])
@@ -29,8 +29,7 @@ func (e *Evaluator) evalFunction(name string, args []any) (any, error) {
 	return e.applyByClass(name, args)
 }
 
-// withoutMustPrefix maps a modelled function such as mustMerge to merge. They differ only in how they
-// fail.
+// withoutMustPrefix maps a modelled function such as mustMerge to merge. They differ only in how they fail.
 func withoutMustPrefix(name string) string {
 	switch name {
 	case "mustMerge", "mustMergeOverwrite", "mustDeepCopy", "mustAppend", "mustPush", "mustPrepend", "mustFirst", "mustLast", "mustToYaml", "mustToJson":
@@ -44,8 +43,7 @@ func (e *Evaluator) applyByClass(name string, args []any) (any, error) {
 }
 
 // apply computes an operation. If an argument is partly unknown, so is the result, and the operation
-// runs on the stand-ins (the concrete values used in place of unknown ones) to give the result's
-// stand-in.
+// runs on the stand-ins (the concrete values used in place of unknown ones) to give the result's stand-in.
 func (e *Evaluator) apply(name string, c functionClass, args []any, operation func([]any) (any, error)) (any, error) {
 	if e.isFullyKnown(args) {
 		return operation(args)
@@ -67,10 +65,11 @@ func (e *Evaluator) apply(name string, c functionClass, args []any, operation fu
 		u.causes.actions = u.causes.actions.derived()
 	}
 
+	// Record which maps the result may refer to, in case the template modifies it later.
 	switch c {
-	case computing:
+	case computing: // a scalar, which holds no map
 		u.shape = scalarShape
-	case building:
+	case building: // a new value, which shares no map with the arguments
 		u.aliases = newAliasNode(e.nextTimestamp())
 	default:
 		u.aliases = e.aliasNodeFor(args...)
@@ -211,6 +210,7 @@ func (e *Evaluator) required(message, v any) (any, error) {
 	return v, nil
 }
 
+// typeFunction evaluates a function such as kindIs on v. The result is known if only v's content is unknown.
 func (e *Evaluator) typeFunction(name string, leading []any, v any) (any, error) {
 	switch u := e.narrowToBranch(v).(type) {
 	case *choice:

@@ -14,8 +14,9 @@ import "text/template/parse"
 type lazyMap struct {
 	// owner is kept alive, so that no other map gets its address.
 	owner, entries map[string]any
-	// nonEmpty is true if the map has an entry, or is not created yet. The conditions of the single
-	// entries would not show that the chart never leaves it empty.
+	// nonEmpty is false only between the map's creation and its first entry. It shows that a chart
+	// which always fills the map never leaves it empty, which the conditions of the single entries
+	// would not.
 	nonEmpty *variable
 	// retired ends the sharing: the entry got another value, or the map may have lost an entry.
 	retired bool

@@ -30,8 +30,7 @@ func (e *Evaluator) evalLookup(args []any) any {
 	if e.Lookup == nil {
 		return e.trackNewMap(map[string]any{})
 	}
-	// Charts repeat a call in every helper. Equal calls share one result, or alternatives would pile
-	// up.
+	// Charts repeat a call in every helper. Equal calls share one result, or alternatives would pile up.
 	argsSummary := e.summarize(args)
 	result := e.lookupsByArgs[argsSummary.id]
 	if result == nil {
@@ -72,8 +71,7 @@ type lookupResult struct {
 	aliases *aliasNode
 }
 
-// detachLookup stops sharing a result that is about to be modified: Helm gives each call its own
-// object.
+// detachLookup stops sharing a result that is about to be modified: Helm gives each call its own object.
 func (e *Evaluator) detachLookup(m map[string]any) {
 	result := e.lookupsByMap[address(m)]
 	if result == nil || e.lookupsByArgs[result.id] != result {

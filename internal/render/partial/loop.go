@@ -100,8 +100,8 @@ func (e *Evaluator) iterateMap(l *loop, m map[string]any) error {
 	entries := maps.Clone(m)
 	otherEntries, hasUnknownEntries := entries[unknownEntriesKey]
 	delete(entries, unknownEntriesKey)
-	// Unknown entries may sort before, between and after the known ones. That order matters only if the
-	// body changes or reads state outside the loop.
+	// The map may have entries with unknown keys, which can sort before, between and after the known ones.
+	// That order matters only if the body changes or reads state outside the loop.
 	var unknownEntries *unknown
 	effect := changesNothing
 	if hasUnknownEntries {

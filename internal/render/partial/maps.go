@@ -121,6 +121,7 @@ func (e *Evaluator) indexUnknown(container, key any) (any, error) {
 	return e.choose(newCondition(selector, "is "+name, true), e.entryOrDefault(e.mapEntry(m, name), nil), other), nil
 }
 
+// set models `set`, and `unset` if value is missing{}. The map and the key may each be unknown.
 func (e *Evaluator) set(target, key, value any) (any, error) {
 	target = e.narrowToBranch(target)
 	m, isMap := asMap(target)
@@ -146,8 +147,7 @@ func (e *Evaluator) set(target, key, value any) (any, error) {
 	return target, nil
 }
 
-// setUnknown writes through an unknown map. Its stand-in changes only in branches that the stand-ins
-// take.
+// setUnknown writes through an unknown map. Its stand-in changes only in branches that the stand-ins take.
 func (e *Evaluator) setUnknown(u *unknown, key, value any) any {
 	e.writeThroughUnknown(u, modification{operation: "set", key: key, value: value})
 	standIn, _ := asMap(u.standIn)

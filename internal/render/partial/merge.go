@@ -39,6 +39,7 @@ func (e *Evaluator) merge(name string, target, source any, depth int) (any, erro
 	}
 	keys := sortedKeys(from)
 	oldUnknownEntries := unknownEntriesOf(into)
+	// If the source has entries with unknown keys, they may also collide with any key of the target.
 	var newUnknownEntries *unknown
 	if from[unknownEntriesKey] != nil {
 		keys = sortedKeys(from, into)
@@ -61,6 +62,8 @@ func (e *Evaluator) merge(name string, target, source any, depth int) (any, erro
 	return into, nil
 }
 
+// mergedUnknownEntries returns the value that stands for the entries with unknown keys after a merge. It
+// is a rawInput (a chart value that no template has transformed) only if both sides are.
 func (e *Evaluator) mergedUnknownEntries(name string, old, incoming any) *unknown {
 	rest := e.newUnknownEntries(name, old, incoming)
 	rest.rawInput = isRawInput(old) && isRawInput(incoming)
@@ -126,7 +129,7 @@ func (e *Evaluator) mergeEntry(name string, old, incoming any, depth int) (any, 
 	case !overwrites && !isSymbolic(old) && e.truthOf(old).isConstant(true):
 		return old, nil
 	}
-	return e.pickEntry(name, old, incoming)
+	return e.mergeWithSprig(name, old, incoming)
 }
 
 // mayBeNil reports whether an entry may be nil, which `merge` skips. A chart value that hidden values
@@ -164,7 +167,7 @@ func (e *Evaluator) mergeMaps(name string, old, incoming any, depth int) (any, e
 		return e.evalEachSide(c, func(side any) (any, error) { return e.mergeEntry(name, old, side, depth+1) })
 	}
 	if target, ok := old.(*unknown); ok {
-		merged, err := e.pickEntry(name, old, incoming)
+		merged, err := e.mergeWithSprig(name, old, incoming)
 		from, _ := e.asReadableMap(incoming) // it is a map or unknown
 		e.writeEntries(name, target, from)
 		return merged, err
@@ -186,12 +189,12 @@ func (e *Evaluator) mergeMaps(name string, old, incoming any, depth int) (any, e
 	if source.rawInput && likelyMap {
 		return inPlace()
 	}
-	replaced := func() (any, error) { return e.pickEntry(name, old, incoming) }
+	replaced := func() (any, error) { return e.mergeWithSprig(name, old, incoming) }
 	return e.evalIfElse(newCondition(e.withCurrentEdits(source), "is a map", likelyMap), inPlace, replaced)
 }
 
-// pickEntry lets Sprig decide between two entries. It modifies neither.
-func (e *Evaluator) pickEntry(name string, old, incoming any) (any, error) {
+// mergeWithSprig has Sprig merge two entries, each wrapped in a map of its own. It modifies neither.
+func (e *Evaluator) mergeWithSprig(name string, old, incoming any) (any, error) {
 	const key = "entry"
 	pair := []any{map[string]any{}, map[string]any{}}
 	for i, v := range []any{old, incoming} {

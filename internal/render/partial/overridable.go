@@ -1,7 +1,8 @@
 package partial
 
 // This file models a layer of Helm values that cannot be read, such as a Secret outside the repository.
-// Each value that the layer may override becomes an unknown value, with the visible one as its stand-in.
+// Each value that the layer may override becomes an unknown value, with the visible one as its stand-in
+// (probable value). Its id is a digest of its path and visible value, by which revisions are compared.
 
 const (
 	rootID    = "values"

@@ -43,7 +43,8 @@ func (e *Evaluator) visibleTexts(v any) []string {
 	return slices.Compact(texts)
 }
 
-// includeOneOf calls the template that an unknown name selects among some texts.
+// includeOneOf calls the template that an unknown name selects among some texts, as an if-else chain. It
+// skips the name's stand-in (its probable value), which the caller has evaluated.
 func (e *Evaluator) includeOneOf(name *unknown, texts []string, dot any) (any, error) {
 	for i, text := range texts {
 		if _, defined := e.templates[text]; !defined || same(name.standIn, text) && !name.arbitraryStandIn {

@@ -25,6 +25,8 @@ const (
 	branchEnd
 )
 
+// piece is one part of a Text. id is a digest of how an unknown value or branch condition is computed,
+// and arbitraryStandIn is true if text is mere filler and not a probable value.
 type piece struct {
 	kind             pieceKind
 	text, id         string
@@ -214,8 +216,8 @@ func (e *Evaluator) indent(t Text, width int, newline bool) any {
 	return out.value()
 }
 
-// trim removes the white space around the text that the stand-ins give. What it removes from the real
-// text depends on the unknown values and branches at the ends, so their layout records it.
+// trim models `trim` on the text that the stand-ins give. What it removes from the real text depends on
+// the unknown values and branches at the ends, so it is noted in their layout, which enters the digest.
 func trim(t Text) Text {
 	t = slices.Clone(t)
 	if len(t) == 1 && t[0].kind == unknownPiece && t[0].layout == "" {
@@ -228,8 +230,8 @@ func trim(t Text) Text {
 	}
 	backward := slices.Clone(forward)
 	slices.Reverse(backward)
-	trimEnd(t, forward, "left", strings.TrimLeftFunc)
-	trimEnd(t, backward, "right", strings.TrimRightFunc)
+	trimOneSide(t, forward, "left", strings.TrimLeftFunc)
+	trimOneSide(t, backward, "right", strings.TrimRightFunc)
 	for i := range t {
 		if t[i].kind == unknownPiece {
 			t[i].id = hash("trim", t[i].id)
@@ -239,8 +241,8 @@ func trim(t Text) Text {
 	return t
 }
 
-// trimEnd trims the pieces in the given order, up to the first one that certainly has text.
-func trimEnd(t Text, order []int, side string, cut func(string, func(rune) bool) string) {
+// trimOneSide trims the pieces in the given order, up to the first one that certainly has text.
+func trimOneSide(t Text, order []int, side string, cut func(string, func(rune) bool) string) {
 	isTaken, trimming, depth := t.takenPieces(), true, 0
 	var uncertainPieces []int
 	removed := ""
@@ -298,6 +300,7 @@ func (e *Evaluator) encode(name string, v any) (any, error) {
 	return text, nil
 }
 
+// unknownLeaves lists the unknown values within maps and lists, each with its path.
 func (e *Evaluator) unknownLeaves(v any, path []string) (out []leaf) {
 	e.chargeVisit(len(path))
 	v, path = e.narrowToBranch(v), slices.Clip(path)

@@ -5,11 +5,13 @@ import (
 	"strconv"
 )
 
-// This file evaluates a `range` over an unknown number of elements.
+// This file evaluates a `range` over an unknown number of elements, such as an encrypted list.
 //
-// One iteration can read what an earlier one assigned. So the body is evaluated with a placeholder
-// in every location that it changes, until no new location turns up. A result that used a
-// placeholder then depends on the location's value before the loop, and on how the body changes it.
+// One iteration can read what an earlier one assigned, as in `$all = append $all .`. So the body is
+// evaluated in passes, with a placeholder in every location (variable or map entry) that it changes,
+// until no new location turns up. A result that used a placeholder then gets a digest of the location's
+// value before the loop, and of how the body changes it. That digest differs between revisions if the
+// result may.
 
 // maxPasses limits how often the body is evaluated.
 const maxPasses = 8
@@ -25,7 +27,8 @@ const (
 	readsState
 )
 
-// carriedState is what one iteration passes to the next: a variable, a map entry, or an edit log.
+// carriedState is what one iteration passes to the next. Either write is set, for a variable or map
+// entry, or log, for the record of writes to the maps inside an unknown value.
 type carriedState struct {
 	write *write
 	log   *editLog
@@ -85,6 +88,9 @@ func (e *Evaluator) evalUnknownIterations(l *loop, collection *unknown) loopEffe
 		if pass.err != nil {
 			return changesNothing // Helm would fail with a further element, so there is none
 		}
+
+		// Repeat while a pass finds new state from before the loop: a location, an alias of a map, or a
+		// map that can no longer be treated as created on first use (lazy).
 		grew := c.addCarriedState(pass, e.loggedWrites[logsBefore:])
 		addedAlias := slices.ContainsFunc(e.aliasEdgeTimes[aliasesBefore:], c.precedesLoop)
 		retiredLazyMap := slices.ContainsFunc(e.retiredMapTimes[retiredBefore:], c.precedesLoop)
@@ -98,6 +104,7 @@ func (e *Evaluator) evalUnknownIterations(l *loop, collection *unknown) loopEffe
 
 func (c *loopAnalysis) precedesLoop(createdAt int) bool { return createdAt < c.startedAt }
 
+// setPlaceholders puts each placeholder into its location, at the start of a pass.
 func (c *loopAnalysis) setPlaceholders() {
 	c.carriedBits = c.firstBit + len(c.carried)
 	for _, p := range c.carried {
@@ -154,6 +161,8 @@ func (c *loopAnalysis) track(p *carriedState) *carriedState {
 	return p
 }
 
+// addActions notes that the carried value may hold template actions, for `tpl`, and reports if that is
+// new.
 func (p *carriedState) addActions(more actionSet) (grew bool) {
 	all := p.placeholder.causes.actions | more.derived()
 	if all == p.placeholder.causes.actions {
@@ -181,6 +190,7 @@ func (c *loopAnalysis) finish(pass *branch) loopEffect {
 		}
 	}
 
+	// In the output, replace the dependency on a placeholder by the history of its location.
 	pass.output = slices.Clone(pass.output)
 	for i := range pass.output {
 		if piece := &pass.output[i]; piece.causes.carried&c.bits != 0 {
@@ -192,6 +202,7 @@ func (c *loopAnalysis) finish(pass *branch) loopEffect {
 	}
 	c.emitBranch(pass, true)
 
+	// After the loop, each location holds either its old value or an unknown result.
 	results := make([]*unknown, len(c.carried))
 	for i, p := range c.carried {
 		results[i] = c.withHistory(p.stepDigest)
@@ -215,8 +226,8 @@ func (c *loopAnalysis) finish(pass *branch) loopEffect {
 	return effect
 }
 
-// withoutPlaceholder replaces the alternatives in which an iteration leaves a location unchanged by a
-// constant. They do not read the value before the loop, which stays an alternative of its own.
+// withoutPlaceholder puts a constant in place of the placeholder where an iteration leaves a location
+// unchanged. Keeping the old value does not count as reading it.
 func withoutPlaceholder(v any, placeholder *unknown) any {
 	switch v := v.(type) {
 	case *choice:
@@ -238,6 +249,7 @@ func (c *loopAnalysis) history(causes Causes) *unknown {
 	if digest := c.histories[used]; digest != nil {
 		return digest
 	}
+	// Add the state that those locations depend on in turn, until no more is found.
 	all := used
 	for before := uint64(0); before != all; {
 		before = all

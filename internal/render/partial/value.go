@@ -72,8 +72,7 @@ func (c Causes) With(other Causes) Causes {
 	return Causes{c.Sources | other.Sources, c.Calls | other.Calls, c.carried | other.carried, c.actions | other.actions}
 }
 
-// withoutActions returns the causes for something that depends on a value, but contains none of its
-// text.
+// withoutActions returns the causes for something that depends on a value, but contains none of its text.
 func (c Causes) withoutActions() Causes {
 	c.actions = 0
 	return c

@@ -17,11 +17,11 @@ import (
 )
 
 // planChartBundle plans a Rancher Fleet bundle with a chart. It is not rendered, and becomes a gap,
-// which is narrowed to what the chart can produce if the chart is local.
+// which needs an approval if its files change. For a local chart, the gap lists what the chart can produce.
 func planChartBundle(r *render.Recipe, file string) {
 	g, dir := r.Graph, path.Dir(file)
 	config := g.Store().File(g.Tree, file).Document()
-	r.Immediate = true // the gap must exist even if the bundle is unchanged, since gap.Uses may change
+	r.Immediate = true // run even if unchanged: the Fleet objects that the bundle reads (gap.Uses) may change
 	files := nearbyFiles(g, file)
 	r.Consult(g.WorkTree(), files...)
 	r.Own(dir, lists.Filter(namedByBundle(g, file), func(name string) bool { return !slices.Contains(files, name) }), nil)
@@ -82,7 +82,7 @@ func localChart(r *render.Recipe, file string, files []string) *chart.Chart {
 	if slices.ContainsFunc(files, kustomize.IsFile) {
 		return nil // Fleet builds it on top of the chart's output
 	}
-	// A scratch recipe keeps the chart out of the digest, which stored approvals hold.
+	// Read the chart into a scratch recipe, so that the digest in stored approvals does not change.
 	trial := r.Trial(nil)
 	c := chart.Local(trial, g.WorkTree(), dir)
 	for _, name := range lists.Filter(trial.Inputs(), render.MayAffectOutput) {

@@ -32,8 +32,8 @@ var shippedTemplate = regexp.MustCompile(`^([a-z][a-z0-9-]*)-(\d+)-(\d+)-(\d+)$`
 // addedValues are the keys that the controller sets if a field of the spec names an object.
 var addedValues = []struct{ field, key string }{{"clusterAuth", "auth"}, {"auditPolicy", "audit"}, {"dataSource", "dataSource"}}
 
-// planClusterDeployment renders that chart if it is known. Otherwise the unit is a gap (it is not
-// rendered).
+// planClusterDeployment adds the steps that render that chart. If the chart is not known or cannot be
+// downloaded, the whole ClusterDeployment becomes a gap, which needs an approval if it changes.
 func planClusterDeployment(r *render.Recipe) {
 	unrenderedGap := recordUnsupported(r)
 
@@ -41,8 +41,8 @@ func planClusterDeployment(r *render.Recipe) {
 	var origin chartOrigin
 	if isWorthRendering(r) {
 		// Without the chart, only the definition counts.
-		unrenderedGap.Digest = manifest.Hash(slices.Concat(r.Recorded(render.InApproval), r.Recorded(render.InDigest), []string{r.Definition().Tokens()})...)
-		render.OutsideApproval(r, func() { origin = findTemplateChart(r, rel) })
+		unrenderedGap.Digest = manifest.Hash(slices.Concat(r.Recorded(render.InApprovalDigest), r.Recorded(render.InChangeDigest), []string{r.Definition().Tokens()})...)
+		render.OutsideApproval(r, func() { origin = findTemplateChart(r, rel) }) // keeps stored approvals valid
 		unrenderedGap.How += origin.remedy
 	}
 	if rel.Chart == nil {
@@ -51,7 +51,7 @@ func planClusterDeployment(r *render.Recipe) {
 		return
 	}
 
-	planConfig(r, rel)
+	setReleaseValues(r, rel)
 	r.AddGap(otherFieldsGap(r, unrenderedGap))
 	chart.Plan(r, rel)
 	if origin.assumption != "" {
@@ -70,7 +70,7 @@ func planClusterDeployment(r *render.Recipe) {
 	})
 }
 
-// isWorthRendering reports whether a render says what the change does.
+// isWorthRendering reports whether rendering the chart would show what the controller applies.
 func isWorthRendering(r *render.Recipe) bool {
 	spec := r.Definition().Find("spec")
 	switch {
@@ -82,8 +82,7 @@ func isWorthRendering(r *render.Recipe) bool {
 	return spec.Find("ipamClaim").Blank() // its provider may set any value
 }
 
-// chartOrigin has the advice for a chart that is not available, and what was assumed to choose the
-// chart.
+// chartOrigin has the advice if the chart is missing, and what was assumed to choose the chart.
 type chartOrigin struct{ remedy, assumption string }
 
 // findTemplateChart sets the chart of a release if it is known.
@@ -111,9 +110,9 @@ func findTemplateChart(r *render.Recipe, rel *chart.Release) (origin chartOrigin
 	return origin
 }
 
-func planConfig(r *render.Recipe, rel *chart.Release) {
+func setReleaseValues(r *render.Recipe, rel *chart.Release) {
 	def := r.Definition()
-	r.Record(render.InDigest, manifest.Canonical(def.Find("metadata", "labels")))
+	r.Record(render.InChangeDigest, manifest.Canonical(def.Find("metadata", "labels")))
 
 	rel.Name = def.Name
 	rel.Namespace = def.Namespace
@@ -122,7 +121,7 @@ func planConfig(r *render.Recipe, rel *chart.Release) {
 	rel.CanLookUp = true
 	rel.Incomplete = true
 
-	// The flags of the controller may set these.
+	// The controller adds values that git does not show. HiddenKeys limits which those can be.
 	for _, key := range []string{"registry", "k0sURL", "registryCertSecret", "k0sURLCertSecret", "registryCredentialSecret"} {
 		rel.HiddenKeys = append(rel.HiddenKeys, []string{"global", key})
 	}
@@ -136,6 +135,8 @@ func planConfig(r *render.Recipe, rel *chart.Release) {
 	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return configOf(def) }
 }
 
+// configOf returns spec.config with the values that the controller adds. The identity comes from a
+// Credential that is not read, so it gets placeholders.
 func configOf(def *render.Object) (chart.Values, error) {
 	config := def.Find("spec", "config")
 	values := chart.Values{}

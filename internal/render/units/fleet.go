@@ -17,8 +17,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// How Rancher Fleet delivers is not modeled. Everything that decides it becomes a gap (a part that is
-// not rendered), which needs a review if it changes and may affect machines.
+// Rancher Fleet's delivery is not modeled. Whatever configures it becomes a gap (an unrendered part),
+// which needs a review if it changes. A gap with the extent OnlyListed matters only if a pool refers to
+// one of the objects in Holds. Uses lists the objects whose change also affects the gap.
 
 func isFleetFile(name string) bool {
 	return path.Base(name) == "fleet.yaml" || path.Base(name) == "fleet.yml"
@@ -36,7 +37,7 @@ func planFleetBundle(r *render.Recipe, file string) {
 		planChartBundle(r, file)
 		return
 	}
-	r.Immediate = true // the gap must exist even if the bundle is unchanged, since gap.Uses may change
+	r.Immediate = true // run even if unchanged: the Fleet objects that the bundle reads (gap.Uses) may change
 	r.Read(g.WorkTree(), file)
 	named, otherYAML := ignoreFiles(g, dir), []string{}
 	for _, name := range lists.Filter(g.Tree.Files(dir), render.MayAffectOutput) {
@@ -47,11 +48,12 @@ func planFleetBundle(r *render.Recipe, file string) {
 			otherYAML = append(otherYAML, name)
 		}
 	}
-	r.Own(dir, named, otherYAML)
+	r.Own(dir, named, otherYAML) // an edit of these files counts as a change of the gap
 	gap := render.Gap{
 		Cause: render.Latent, Extent: render.OnlyFields, OwnsFiles: true, Reason: "the options and overlays of Rancher Fleet are not applied", How: render.ReviewIt, MayBeUnrelated: true,
 		Digest: manifest.Hash(manifest.Canonical(config, "diff", "labels", "dependsOn", "ignore", "rolloutStrategy")),
 	}
+	// The options matter only if the bundle has machines, or objects that a pool may refer to.
 	if content := contentOf(g, dir); content.machines {
 		gap.Uses = clusterInputs([]string{manifest.Canonical(config)})
 		r.AddGap(gap)
@@ -154,6 +156,7 @@ func planGitRepo(r *render.Recipe) {
 			Cause: render.Latent, Reason: "it is unknown what Rancher Fleet then does with the bundles in " + name, How: render.ReviewIt, MayBeUnrelated: true,
 			Name: name, Digest: manifest.Hash(settings, manifest.Canonical(entry)),
 		}
+		// Search the folders that the path names for anything that can affect machines.
 		folders := g.FoldersOf(spec.Find("repo").Text(), name)
 		content := bundleContent{machines: len(folders) == 0} // another repository may hold anything
 		for _, dir := range folders {

@@ -10,28 +10,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planHelmfile plans a helmfile, or a folder of them. It is not rendered, and changes with the files
-// that it names.
+// planHelmfile plans a helmfile, or a folder of them. Helmfile is not run, so the result is a gap (an
+// unrendered part) that counts as changed when a file that the helmfile refers to changes.
 func planHelmfile(r *render.Recipe, file string) {
 	g, dir := r.Graph, path.Dir(file)
-	r.Immediate = true // the gap must exist even if the helmfile is unchanged, since its Uses may change
+	r.Immediate = true // run even if unchanged: the objects that the helmfile reads (Gap.Uses) may change
 
 	roots := []string{file}
 	if discover.InHelmfileFolder(file) {
 		roots = lists.Filter(g.Tree.Files(dir), discover.InHelmfileFolder)
 	}
-	formerlyReferenced := render.ReferencedFiles(g, roots)
+	// Older versions of this program matched more files. Their approvals must stay valid (OwnedFormerly).
+	referencedInOlderVersions := render.ReferencedFiles(g, roots)
 	referenced := render.ReferencedByOwnReleases(g, roots)
 
-	// Stored approvals cover all files in a helmfile's folder, and cover the other files by a separate
-	// digest.
+	// The approval digest that users have stored covers all nearby files, so it still must. Only the
+	// referenced ones mark the unit as changed. Referenced files elsewhere get a separate digest (Own).
 	nearby := roots
 	if discover.IsMarker(file) {
 		nearby = nearbyFiles(g, file)
 	}
 	for _, name := range nearby {
 		if !g.IsApproval(g.Tree, name) {
-			r.Record(render.OnlyInApproval, path.Base(name), g.Tree.ID(name))
+			r.Record(render.OnlyInApprovalDigest, path.Base(name), g.Tree.ID(name))
 		}
 	}
 
@@ -42,12 +43,12 @@ func planHelmfile(r *render.Recipe, file string) {
 			elsewhere = append(elsewhere, name)
 		} else if !g.IsApproval(g.Tree, name) {
 			inputs = append(inputs, name)
-			r.Record(render.InDigest, path.Base(name), g.Tree.ID(name))
+			r.Record(render.InChangeDigest, path.Base(name), g.Tree.ID(name))
 		}
 	}
 	r.ListFiles(g.WorkTree(), inputs, nestedHelmfiles(g, file, referenced))
 	r.Own(dir, elsewhere, nil)
-	r.OwnedFormerly(lists.Filter(formerlyReferenced, func(name string) bool {
+	r.OwnedFormerly(lists.Filter(referencedInOlderVersions, func(name string) bool {
 		_, isNearby := slices.BinarySearch(nearby, name)
 		return !isNearby
 	}))

@@ -33,10 +33,10 @@ func planKappApp(r *render.Recipe) {
 	if content == carvel.Pools {
 		gap.Named = valuesFilesOfApp(g, def.Object)
 		gap.OwnsFiles = len(gap.Named) > 0
-		r.OwnForPart(gap.Named)
+		r.OwnForPart(gap.Named) // an edit of these files counts as a change of the gap
 	} else {
 		gap.Reason = "kapp-controller is not run"
-		gap.Extent = render.OnlyListed
+		gap.Extent = render.OnlyListed // with an empty list: it cannot affect machines
 	}
 
 	// The add-ons of a workload cluster need no assumption.

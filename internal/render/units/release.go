@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// planDeclaredRelease plans an entry of the setting `releases`, as `helm upgrade --install` renders it.
+// planDeclaredRelease plans a Helm release that the user declares in this program's setting `releases`,
+// as `helm upgrade --install` renders it. An Adopted entry is one that the change under review adds.
 func planDeclaredRelease(r *render.Recipe) {
 	entry, ok := r.Release()
 	switch {
@@ -19,20 +20,20 @@ func planDeclaredRelease(r *render.Recipe) {
 		return
 	case entry.State == render.Removed:
 		r.Immediate = true
-		r.Record(render.InApproval, "removed")
+		r.Record(render.InApprovalDigest, "removed")
 		r.AddGap(render.Gap{Reason: "its entry in the setting releases is removed, so it is unknown what becomes of it", How: "restore the entry, or review the change and approve it"})
 		return
 	}
 	rel := &chart.Release{CanLookUp: true}
 	rel.Name, rel.Namespace = entry.Name, entry.Namespace
 	rel.Upgrade, rel.IncludeCRDs = true, true
-	hiddenToken := planValuesFiles(r, rel, entry)
+	unreadableFingerprint := planValuesFiles(r, rel, entry)
 	if !findChart(r, rel, entry) {
 		return
 	}
 	chart.Plan(r, rel)
-	if hiddenToken != "" {
-		r.HiddenInput("it takes values that are encrypted or not in the repository", hiddenToken)
+	if unreadableFingerprint != "" {
+		r.HiddenInput("it takes values that are encrypted or not in the repository", unreadableFingerprint)
 	}
 	if entry.State == render.Adopted {
 		restrictAdopted(r, entry)
@@ -42,7 +43,7 @@ func planDeclaredRelease(r *render.Recipe) {
 func findChart(r *render.Recipe, rel *chart.Release, entry render.Release) (ok bool) {
 	g := r.Graph
 	if entry.Repository != "" {
-		r.Record(render.InApproval, fetch.NormalizeURL(entry.Repository))
+		r.Record(render.InApprovalDigest, fetch.NormalizeURL(entry.Repository))
 		rel.Chart = chart.Remote(r, entry.Repository, entry.Chart, entry.Version)
 		return true
 	}
@@ -57,9 +58,9 @@ func findChart(r *render.Recipe, rel *chart.Release, entry render.Release) (ok b
 	return ok
 }
 
-// restrictAdopted limits what the base revision takes from an entry that the change adds. Its chart may
-// define no units or sources there, since their hosts would become trusted. If its values change too,
-// it must show its machines, or the change is unknown.
+// restrictAdopted limits the base revision's output for an entry that the change adds. Flux and Argo CD
+// objects are dropped, since the hosts that they name would become trusted for downloads. If the values
+// change too, the output must show all machines directly, or else the change is reported as unknown.
 func restrictAdopted(r *render.Recipe, entry render.Release) {
 	g := r.Graph
 	edited := slices.ContainsFunc(entry.Values, func(name string) bool { return g.Tree.ID(name) != g.Other.ID(name) })

@@ -14,42 +14,46 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planValuesFiles plans the values of an entry of `releases`. It returns a token for the files that
-// cannot be read, such as credentials that are kept out of git.
-func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release) (token string) {
+// planValuesFiles records the values files of a Helm release that the user declares in this program's
+// setting `releases`, and tells rel how to merge them. Some may be unreadable, such as credentials that
+// are kept out of git. The result changes when those do, and is "" if there are none.
+func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release) (unreadableFingerprint string) {
 	s := r.Graph.WorkTree()
 	chart.ReadValues(r, s, entry.Values)
 
 	var files []render.File
-	var hidden []string
-	firstOverride := 0
+	var unreadable []string
+	firstAfterUnreadable := 0
 	for _, name := range entry.Values {
 		text, err := s.Tree.ReadFile(name)
 		if err != nil || !chart.ReadableValues(string(text)) {
-			token += name + s.Tree.ID(name)
-			hidden = append(hidden, name)
+			unreadableFingerprint += name + s.Tree.ID(name)
+			unreadable = append(unreadable, name)
 			r.NoteUnreadable(name)
-			firstOverride = len(files)
+			firstAfterUnreadable = len(files)
 			continue
 		}
 		r.Content |= manifest.ContentMentionedIn(string(text))
-		rel.Incomplete = rel.Incomplete || render.WhyHidden(string(text)) != ""
+		rel.Incomplete = rel.Incomplete || render.WhyHidden(string(text)) != "" // single values are encrypted
 		files = append(files, render.File{Name: name, Text: text})
 	}
-	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return chart.MergeFiles(chart.AsHelmReads(r, files...)) }
-	if len(hidden) == 0 {
+	rel.ReadValues = func(*helm.Chart) (chart.Values, error) {
+		return chart.MergeFiles(chart.TrimForHelmVersion(r, files...))
+	}
+	if len(unreadable) == 0 {
 		rel.ValuesRemedy = "if helm also gets a file that is not in git, add it to values in the entry of releases, and its keys to hiddenValues"
 		return ""
 	}
 
 	rel.Incomplete = true
-	rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return chart.MergeFiles(files[firstOverride:]) }
-	limitHiddenKeys(r, rel, entry, hidden)
-	return token
+	// An unreadable file may set any value, so only the files that are merged after it are certain.
+	rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return chart.MergeFiles(files[firstAfterUnreadable:]) }
+	limitHiddenKeys(r, rel, entry, unreadable)
+	return unreadableFingerprint
 }
 
-// limitHiddenKeys confines the files that cannot be read to the keys that the entry gives them,
-// or says how to do that.
+// limitHiddenKeys tells rel that the unreadable files can set only the keys that the setting
+// hiddenValues lists for them. If a file has no such list, it only sets the advice to add one.
 func limitHiddenKeys(r *render.Recipe, rel *chart.Release, entry render.Release, hidden []string) {
 	unlimited := lists.Filter(hidden, func(name string) bool { return entry.HiddenKeys[name] == nil })
 	if len(unlimited) > 0 {
@@ -61,7 +65,7 @@ func limitHiddenKeys(r *render.Recipe, rel *chart.Release, entry render.Release,
 		rel.HiddenKeys = lists.Map(keys, splitKey)
 		rel.ValuesRemedy = fmt.Sprintf("%s cannot be read from git, and may set %s: if it sets only a part of that, first merge an entry of releases whose hiddenValues names the nested keys",
 			strings.Join(hidden, " and "), strings.Join(keys, ", "))
-		r.Record(render.InDigest, slices.Concat([]string{"hidden keys"}, keys)...)
+		r.Record(render.InChangeDigest, slices.Concat([]string{"hidden keys"}, keys)...)
 	}
 	r.Record(render.InCacheKey, rel.ValuesRemedy)
 }

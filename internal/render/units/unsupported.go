@@ -11,10 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planUnsupported plans an object of a delivery tool that is not supported. It becomes a gap: it is not
-// rendered.
+// planUnsupported plans an object of an unsupported delivery tool as a gap (an unrendered part).
 func planUnsupported(r *render.Recipe) {
-	r.Immediate = true // the gap must exist even if the object is unchanged, since gap.Uses may change
+	r.Immediate = true // run even if unchanged: the objects that it reads (Gap.Uses) may change
 	r.AddGap(recordUnsupported(r))
 }
 

@@ -18,18 +18,18 @@ func planWrapper(r *render.Recipe) {
 		planUnsupported(r)
 		return
 	}
-	r.Immediate, r.Unwrapped = true, true
+	r.Immediate, r.Unwrapped = true, true // it is cheap to run, and outputs only embedded objects
 	if r.Graph.Live != nil {
 		return // a preflight cannot read the sources and values of another cluster
 	}
 	for _, v := range embedded {
-		r.Record(render.InDigest, manifest.Canonical(v))
+		r.Record(render.InChangeDigest, manifest.Canonical(v))
 		r.Record(render.InCacheKey, fmt.Sprint(def.At(v)))
 		r.AddStep(func(out *render.Output) { unwrap(r, v, out) })
 	}
 }
 
-// unwrap adds a manifest inside the definition, with what is known of its positions and variables.
+// unwrap outputs the embedded manifest v, with the wrapper's positions, variables and unknown fields.
 func unwrap(r *render.Recipe, v model.Value, out *render.Output) {
 	def := r.Definition()
 	text, err := manifest.ToJSON(v)

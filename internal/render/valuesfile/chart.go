@@ -25,10 +25,10 @@ func isCommon(key string) bool {
 	return slices.Contains(commonChartKeys, key) || slices.Contains(commonFileKeys, key)
 }
 
-// Chart is what is known of the keys that a chart reads. The zero value knows none.
+// Chart is what is known of the top-level keys that a Helm chart reads. It is used to guess whether a
+// changed YAML file that nothing refers to holds values for that chart. The zero value knows no keys.
 type Chart struct {
-	// AnyKeyReachesPools is true if the templates of machine pools use .Values as a whole, or are not
-	// known.
+	// AnyKeyReachesPools is true if the templates of machine pools use .Values as a whole, or are not known.
 	AnyKeyReachesPools bool
 
 	keys map[string]keyUsage
@@ -95,7 +95,8 @@ func (c *Chart) AddTemplate(text string) {
 	}
 }
 
-// IdentifyingKey returns a key that shows that a changed file may be for the chart, or "".
+// IdentifyingKey returns a key that shows that a changed file may be for the chart, or "". Any key that
+// is specific to the chart will do. A common key counts only if it is edited and can change pools.
 func (c *Chart) IdentifyingKey(before, after Keys) string {
 	for _, side := range []Keys{after, before} {
 		if specific := c.specificKeys(side); len(specific) > 0 {
@@ -121,7 +122,7 @@ func (c *Chart) Owns(keys Keys) bool {
 	return c.knowsMostOf(keys) && c.IdentifyingKey(nil, keys) != ""
 }
 
-// specificKeys lists the keys of a file that the chart has, and not just any chart.
+// specificKeys lists the keys of a file that the chart has too, except for the common ones.
 func (c *Chart) specificKeys(keys Keys) []string {
 	var out []string
 	for key := range keys {
@@ -183,6 +184,7 @@ func (u keyUsage) takesNoContainerImage() bool {
 	return isNamed && !slices.ContainsFunc(u.scalars, containerImage.MatchString)
 }
 
+// hasSameShape reports whether v fits how the chart uses the key: as a scalar, or as a map with its fields.
 func (u keyUsage) hasSameShape(v value) bool {
 	switch {
 	case !v.parsed.Exists():

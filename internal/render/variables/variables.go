@@ -74,8 +74,8 @@ func Disabled(o *model.Object) bool {
 	return label == "disabled" || annotation == "disabled"
 }
 
-// lookUp prefers the value that Flux is known to substitute. A value from the user is the same in both
-// revisions, and would hide a change.
+// lookUp returns a variable's value and where it came from. A value that Flux is known to substitute
+// wins over the user's, which is the same in both revisions and would hide a change.
 func (s Scope) lookUp(name string) (value string, use model.Use, ok bool) {
 	given, isGiven := s.Given[name]
 	value, ok = s.Flux[name]
@@ -164,8 +164,8 @@ func (f *filler) fillScalar(n *yaml.Node, field, key string) {
 	f.edited = true
 }
 
-// eval substitutes the variables that have a value or a default, and leaves the others:
-// one that is unknown must not hide the change of another in the same text.
+// eval substitutes the variables that have a value or a default, and leaves the others as they are.
+// envsubst stops at the first unset variable, so eval retries with that one mapped to itself.
 func (f *filler) eval(template string, use model.Placeholder) (text string, used []model.Placeholder, hasUnset bool, err error) {
 	for unset := map[string]bool{}; ; {
 		used = nil
