@@ -59,8 +59,9 @@ type Change struct {
 	oldDefinitionRenders map[string]*render.Unit
 }
 
-// Compare compares both revisions. It works in rounds: each round compares the units (charts,
-// Kustomizations and the like) rendered so far, and then renders those that the result depends on.
+// Compare compares both revisions. It works in rounds: each round pairs the units (charts, Kustomizations
+// and the like) rendered so far, decides what a sync does to each object (its outcome), and then renders
+// the units that the result depends on.
 func (r *Revisions) Compare(mode Mode) (*Change, error) {
 	c := &Change{Mode: mode, head: r.Head, base: r.Base, Files: r.Files, comparesRevisions: true}
 	options := apply.Options{ActionWithoutController: apply.MayDelete}
@@ -83,7 +84,7 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 		if err := c.findDroppedByOldDefinitions(); err != nil {
 			return nil, err
 		}
-		target.FindStops(c.Units, !mode.Live)
+		target.FindStops(c.Units, !mode.Live) // faults that keep Flux or Argo CD from applying a unit
 		c.setOutcomes(apply.DecideAll(c.Units, options))
 
 		renderedMore, err := r.renderForNextRound(c)
@@ -104,8 +105,8 @@ func (c *Change) setOutcomes(outcomes []*apply.Outcome) {
 }
 
 // renderForNextRound renders the units that the comparison still needs, and reports whether there were
-// any. The git history is searched only afterwards, because a unit must be rendered on both sides to be
-// recognized as repaired.
+// any. Only then does it search the git history for the last version that built of each unit that is
+// broken in the base, because a unit must be rendered on both sides to be recognized as repaired.
 func (r *Revisions) renderForNextRound(c *Change) (bool, error) {
 	if needed := c.unitsToRenderNext(); len(needed) > 0 {
 		return true, cmp.Or(r.Base.renderUnits(needed), r.Head.renderUnits(needed))
@@ -130,7 +131,6 @@ func (r *Revisions) renderForNextRound(c *Change) (bool, error) {
 	return true, r.renderInitialUnits(c.Mode)
 }
 
-// renderInitialUnits renders the units that are needed before any comparison.
 func (r *Revisions) renderInitialUnits(mode Mode) error {
 	if mode.ChangedOnly {
 		wanted := r.initiallyNeeded()
@@ -140,11 +140,12 @@ func (r *Revisions) renderInitialUnits(mode Mode) error {
 	return cmp.Or(r.Base.Render(wanted), r.Head.Render(wanted))
 }
 
-// changesFilesBelowUnbuiltParent reports whether a source file of u changes. The base lacks u, because
-// its parent could not be built there.
+// changesFilesBelowUnbuiltParent reports whether a file changes that u reads, itself or through the
+// units that supply its values (Providers). The base lacks u, because its parent could not be built
+// there.
 func (c *Change) changesFilesBelowUnbuiltParent(u *target.Unit) bool {
 	files := u.Definition.Files()
-	if u.Owner != nil {
+	if u.ParentUnit != nil {
 		files = slices.Concat(files, u.Inputs) // a root unit's inputs include the repair itself
 	}
 	for _, provider := range u.Providers {
@@ -152,7 +153,7 @@ func (c *Change) changesFilesBelowUnbuiltParent(u *target.Unit) bool {
 			files = append(files, provider.Inputs...)
 		}
 	}
-	return slices.ContainsFunc(files, c.fileChanged) || u.Owner != nil && u.Owner.InputsChanged
+	return slices.ContainsFunc(files, c.fileChanged) || u.ParentUnit != nil && u.ParentUnit.InputsChanged
 }
 
 func (c *Change) fileChanged(name string) bool {
@@ -160,7 +161,8 @@ func (c *Change) fileChanged(name string) bool {
 	return changed
 }
 
-// Compare compares the head with a cluster, a dump or other manifests. The base is nil if nothing exists yet.
+// Compare compares the head with a cluster, a dump or other manifests. The base is nil if nothing
+// exists yet. A side is Plain if it is only a snapshot of objects, which needed no rendering.
 func Compare(head, base *Side, mode Mode) (*Change, error) {
 	c := &Change{Mode: mode, head: head, base: base, Units: new(target.Comparison)}
 	options := apply.Options{ActionWithoutController: apply.Absent, Live: mode.Live}

@@ -17,9 +17,12 @@ import (
 )
 
 // With --changed-only, unchanged units (charts, Kustomizations and the like) stay pending, that is
-// unrendered, where that is safe. This file recognizes those changes. Any other renders everything.
+// unrendered, if the change cannot affect them. This file decides that. A unit's Content is a bit set of
+// the kinds that its text mentions, which is known before rendering.
 
-// unchangedUnitsToRender lists the units to render next, once the changed ones are rendered.
+// unchangedUnitsToRender lists the units to render next, once the changed ones are rendered. If the
+// effect of the change is unclear, those are all that may matter, except for add-on charts that nothing
+// refers to.
 func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 	mayMatter := func(u *target.Unit) bool { return u.SelectedOnEitherSide() || u.Content != 0 }
 	if !c.accountsForEveryFile(units) || slices.ContainsFunc(units, hasChangedGap) || c.hasUnbuiltEdits() {
@@ -33,14 +36,14 @@ func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 	for _, ref := range lists.FlatMap(units, func(u *target.Unit) []model.Reference { return u.Reads }) {
 		readByUnits[ref] = true
 	}
-	farReaching := lists.Filter(c.outcomes, func(o *apply.Outcome) bool { return o.Changes() && !affectsNoUnchangedUnit(o, readByUnits) })
+	affectingOtherUnits := lists.Filter(c.outcomes, func(o *apply.Outcome) bool { return o.Changes() && !affectsNoUnchangedUnit(o, readByUnits) })
 	switch {
-	case len(farReaching) == 0:
+	case len(affectingOtherUnits) == 0:
 		return nil
-	case c.updatesOnlyClusters(farReaching, units, readByUnits) && !c.competesWithPendingClusters(units):
-		return c.selectContextUnits(pendingUnits(units, func(u *target.Unit) bool { return mayMatter(u) && !hasOnlyClusters(u) }), farReaching)
+	case c.updatesOnlyClusters(affectingOtherUnits, units, readByUnits) && !c.competesWithPendingClusters(units):
+		return c.selectContextUnits(pendingUnits(units, func(u *target.Unit) bool { return mayMatter(u) && !hasOnlyClusters(u) }), affectingOtherUnits)
 	}
-	return c.selectContextUnits(pendingUnits(units, mayMatter), farReaching)
+	return c.selectContextUnits(pendingUnits(units, mayMatter), affectingOtherUnits)
 }
 
 // accountsForEveryFile reports whether each changed file is documentation, the input of a unit, or a
@@ -121,8 +124,9 @@ func (c *Change) hasUnbuiltEdits() bool {
 	return slices.ContainsFunc(c.Units.Head, inHead) || slices.ContainsFunc(c.Units.Base, inBase)
 }
 
-// affectsNoUnchangedUnit is true for workloads, and for the definitions and sources of units, whose
-// change makes those units count as changed.
+// affectsNoUnchangedUnit reports whether a changed object needs no further rendering. That is so for
+// workloads, and for the definitions and sources of units, since their change already marks those units
+// as changed.
 func affectsNoUnchangedUnit(o *apply.Outcome, readByUnits map[model.Reference]bool) bool {
 	switch gk := o.GroupKind; {
 	case embedsManifests(o):
@@ -139,8 +143,8 @@ func affectsNoUnchangedUnit(o *apply.Outcome, readByUnits map[model.Reference]bo
 
 // updatesOnlyClusters reports whether the changes only update Clusters and the values of units. Other
 // Clusters need not be rendered then.
-func (c *Change) updatesOnlyClusters(farReaching []*apply.Outcome, units []*target.Unit, readByUnits map[model.Reference]bool) bool {
-	for _, o := range farReaching {
+func (c *Change) updatesOnlyClusters(affectingOtherUnits []*apply.Outcome, units []*target.Unit, readByUnits map[model.Reference]bool) bool {
+	for _, o := range affectingOtherUnits {
 		updatesCluster := o.GroupKind == manifest.Cluster && o.Action == apply.Update
 		isValues := manifest.ContentOf(o.GroupKind) == manifest.Values && readByUnits[o.Reference]
 		if embedsManifests(o) || !updatesCluster && !isValues {
@@ -150,7 +154,8 @@ func (c *Change) updatesOnlyClusters(farReaching []*apply.Outcome, units []*targ
 	if slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool { return o.Group == wellknown.HyperShiftGroup }) {
 		return false
 	}
-	// With Clusters in several folders, duplicate Cluster names decide what the environments are.
+	// If Clusters are delivered from several folders or to several destinations, all must be rendered:
+	// only a repeated Cluster name shows that two folders are separate management clusters.
 	homes := lists.Distinct(lists.FilterMap(units, func(u *target.Unit) (string, bool) { return u.Home + u.Destination, u.Content.Has(manifest.Clusters) }))
 	return len(homes) < 2
 }

@@ -28,5 +28,5 @@ func RevisionsBelow(ctx context.Context, o Options, head, base *revision.Tree, f
 // Rules whose inputs are easier to state than to render.
 var (
 	Touched = unitOrDeliveryChanges
-	Builds  = producesOutput
+	Builds  = wouldBuild
 )

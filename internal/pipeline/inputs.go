@@ -98,7 +98,6 @@ func firstFault(sources []*Source) error {
 	return nil
 }
 
-// objectsOf lists the objects that came from some pipes.
 func (s Streamed) objectsOf(pipes ...*Source) []*model.Object {
 	return lists.Filter(s.Objects.Every(), func(o *model.Object) bool {
 		return slices.ContainsFunc(pipes, func(pipe *Source) bool {

@@ -16,8 +16,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Load reads and renders one side (base or head) of a change. Input that needs no rendering is only
-// streamed, so dumps of any size stay cheap.
+// Load reads and renders one side (base or head) of a change. It first streams the input as plain
+// manifests, so dumps of any size stay cheap. Only if that finds something to render, such as a chart
+// or a Kustomization, does it discover the units (what is rendered as a whole), in one graph for each
+// repository or archive.
 func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 	if in.Kustomize != "" {
 		side, err := discoverUnits(ctx, o, in, sourcesByForm{paths: []string{in.Kustomize}})
@@ -36,7 +38,7 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 		return nil, err
 	}
 
-	plain := &Side{Plain: streamed.Objects, trackedPipes: streamed.trackedPipes(sources.streams)}
+	plainSide := &Side{Plain: streamed.Objects, trackedPipes: streamed.trackedPipes(sources.streams)}
 	needsRendering := streamed.Unrendered || includesReleaseFile(sources.paths, in.Releases)
 	if in.Variables != nil && definesUnits(streamed.Objects) {
 		needsRendering = true
@@ -46,9 +48,10 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 		if err := firstFault(sources.archives); err != nil {
 			return nil, err
 		}
-		// With Context, a unit elsewhere in the repository may deliver the named folders.
+		// With in.Context the rest of the repository is read too, as a unit there may deliver the named
+		// folders.
 		if !in.Context || !isInLargerRepository(ctx, sources.paths) {
-			return plain, nil
+			return plainSide, nil
 		}
 	}
 
@@ -57,7 +60,7 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 		return nil, err
 	}
 	if !needsRendering && !slices.ContainsFunc(side.Selected(), needsBuild) {
-		return plain, nil // no such unit was found
+		return plainSide, nil // no such unit was found
 	}
 	if len(sources.streams) > 0 {
 		piped, err := fromObjects(ctx, o, streamed.objectsOf(sources.streams...))
@@ -68,7 +71,7 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 			piped.Graphs[0].Stats = streamed.Objects.Stats()
 		}
 		side.Graphs = append(side.Graphs, piped.Graphs...)
-		side.trackedPipes = plain.trackedPipes
+		side.trackedPipes = plainSide.trackedPipes
 	}
 	return side, side.Render(isSelected)
 }

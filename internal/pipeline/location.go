@@ -91,7 +91,6 @@ func (l *location) paths() []string {
 	return lists.Map(l.named, func(p namedPath) string { return p.fromRoot })
 }
 
-// expandGlobs replaces globs with what they match in any of the trees.
 func (l *location) expandGlobs(trees ...*revision.Tree) error {
 	var named []namedPath
 	for _, p := range l.named {

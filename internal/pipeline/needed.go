@@ -18,8 +18,8 @@ import (
 const machineContent = manifest.Clusters | manifest.Machines
 
 // initiallyNeeded selects the units whose inputs differ between base and head. If one of them has only
-// Clusters, it adds those with only pools, templates and ClusterClasses. That usually saves two rounds
-// of comparison.
+// Clusters, it adds the units with only pools, templates and ClusterClasses (Content == Machines),
+// which those Clusters probably use. That usually saves two rounds of comparison.
 func (r *Revisions) initiallyNeeded() func(*render.Unit) bool {
 	head := r.Head.Units()
 	// headMinusBase is not zero for a digest that one side has more often than the other.
@@ -74,8 +74,8 @@ func pendingUnits(units []*target.Unit, wanted func(*target.Unit) bool) []*rende
 	return lists.FilterMap(units, func(u *target.Unit) (*render.Unit, bool) { return u.Unit, u.Pending && wanted(u) })
 }
 
-// mustBeCompared reports whether a unit is selected and differs, or is already rendered on the other
-// side, where its objects would otherwise look deleted or new.
+// mustBeCompared reports whether a unit is selected by the user and differs, or is already rendered on the
+// other side, where its objects would otherwise look deleted or new.
 func mustBeCompared(u *target.Unit) bool {
 	if u.Peer != nil && !u.Peer.Pending {
 		return true
@@ -118,22 +118,22 @@ func needsControlPlaneRelease(o *apply.Outcome) bool {
 	return len(o.Old) == 0 || !install.SameControlPlaneVersion(o.Old[0], o.Desired[0])
 }
 
-// unitOrDeliveryChanges reports whether a unit, its definition or that of an ancestor differs between
-// base and head. Peer is the same unit on the other side.
+// unitOrDeliveryChanges reports whether a unit, its Flux or Argo CD object (Definition) or that of an
+// ancestor differs between base and head.
 func unitOrDeliveryChanges(u *target.Unit) bool {
 	switch {
 	case u.Changed(), u.DeletionRisk != "":
 		return true
 	case u.Home != u.Peer.Home: // it moves to another folder
 		return true
-	case u.Incidental != u.Peer.Incidental: // a file changes that it probably does not read, such as a README
+	case u.Incidental != u.Peer.Incidental: // the digest of files that it probably does not read, such as a README
 		return true
 	}
-	for ; u != nil && u.Definition != nil; u = u.Owner {
+	for ; u != nil && u.Definition != nil; u = u.ParentUnit {
 		switch {
 		case u.Peer == nil, !manifest.Equal(u.Definition.Object, u.Peer.Definition.Object):
 			return true
-		case u.Owner != nil && u.Owner.Peer != u.Peer.Owner:
+		case u.ParentUnit != nil && u.ParentUnit.Peer != u.Peer.ParentUnit:
 			return true
 		}
 	}

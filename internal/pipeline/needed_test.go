@@ -354,16 +354,16 @@ func TestWhenAUnitCountsAsTouched(t *testing.T) {
 		"it moves to another home":           {func(u *target.Unit) { u.Home = "other" }, true},
 		"its objects may be deleted":         {func(u *target.Unit) { u.DeletionRisk = "its parent is removed" }, true},
 		"its definition changes":             {func(u *target.Unit) { u.Definition = definition("prune: false") }, true},
-		"its parent's definition changes":    {func(u *target.Unit) { u.Owner.Definition = definition("prune: false") }, true},
-		"it gets another parent":             {func(u *target.Unit) { u.Owner = pair() }, true},
-		"it gets a new parent":               {func(u *target.Unit) { u.Owner.Peer, u.Peer.Owner = nil, nil }, true},
+		"its parent's definition changes":    {func(u *target.Unit) { u.ParentUnit.Definition = definition("prune: false") }, true},
+		"it gets another parent":             {func(u *target.Unit) { u.ParentUnit = pair() }, true},
+		"it gets a new parent":               {func(u *target.Unit) { u.ParentUnit.Peer, u.Peer.ParentUnit = nil, nil }, true},
 		"not if all stays":                   {func(*target.Unit) {}, false},
-		"not for another file of its parent": {func(u *target.Unit) { u.Owner.Digest = "other" }, false},
+		"not for another file of its parent": {func(u *target.Unit) { u.ParentUnit.Digest = "other" }, false},
 		"not if it has no definition":        {func(u *target.Unit) { u.Definition, u.Peer.Definition = nil, nil }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			u, parent := pair(), pair()
-			u.Owner, u.Peer.Owner = parent, parent.Peer
+			u.ParentUnit, u.Peer.ParentUnit = parent, parent.Peer
 			tc.change(u)
 			assert.Equal(t, tc.want, pipeline.Touched(u))
 		})

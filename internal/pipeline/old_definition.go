@@ -15,25 +15,25 @@ import (
 // Flux and Argo CD do not apply a commit atomically: a unit, such as a Kustomization, can sync the
 // new files before its own definition is updated or removed. This file renders that state.
 
-// findDroppedByOldDefinitions records for each unit of the base the objects that it would stop
-// delivering in that state.
+// findDroppedByOldDefinitions records for each unit of the base the objects that it would stop delivering
+// in that state. A unit's Definition is its Flux or Argo CD object.
 func (c *Change) findDroppedByOldDefinitions() error {
 	for _, baseUnit := range c.Units.Base {
 		if !c.maySyncWithOldDefinition(baseUnit) {
 			continue
 		}
-		outdated, err := c.renderWithOldDefinition(baseUnit)
+		withOldDefinition, err := c.renderWithOldDefinition(baseUnit)
 		if err != nil {
 			return err
 		}
-		if outdated == nil || ignoresChartEdits(baseUnit, outdated) {
+		if withOldDefinition == nil || ignoresChartEdits(baseUnit, withOldDefinition) {
 			continue
 		}
 		baseUnit.DroppedByOldDefinition = map[model.Reference]bool{}
 		for _, o := range baseUnit.Objects {
 			baseUnit.DroppedByOldDefinition[o.Reference()] = true
 		}
-		for _, o := range outdated.Objects {
+		for _, o := range withOldDefinition.Objects {
 			delete(baseUnit.DroppedByOldDefinition, o.Reference())
 		}
 	}
@@ -70,12 +70,12 @@ func sameSpec(baseUnit, headUnit *target.Unit) bool {
 }
 
 // ignoresChartEdits reports whether a HelmRelease is not upgraded because its chart's version is unchanged.
-func ignoresChartEdits(baseUnit *target.Unit, outdated *render.Unit) bool {
+func ignoresChartEdits(baseUnit *target.Unit, withOldDefinition *render.Unit) bool {
 	chart := baseUnit.Definition.Find("spec", "chart", "spec")
 	if !chart.Exists() || chart.Find("reconcileStrategy").Text() == "Revision" {
 		return false
 	}
-	return baseUnit.ChartVersion == outdated.ChartVersion
+	return baseUnit.ChartVersion == withOldDefinition.ChartVersion
 }
 
 // renderWithOldDefinition renders the files of the head with a definition of the base. It returns nil
@@ -96,13 +96,13 @@ func (c *Change) renderWithOldDefinition(baseUnit *target.Unit) (*render.Unit, e
 	return u, err
 }
 
-// renderDefinition renders the side's files with only the given unit's definition and sources.
+// renderDefinition renders the files of s with the definition and sources that a unit has in the base.
 func (s *Side) renderDefinition(baseUnit *target.Unit) (*render.Unit, error) {
 	isSameUnit := func(u *render.Unit) bool { return u.ID == baseUnit.ID }
 	for _, g := range s.Graphs {
 		in := g.Input
 		in.Paths, in.Kustomization, in.Releases = nil, "", nil
-		in.Other = cmp.Or(in.Other, in.Tree) // a missing file then breaks the build
+		in.Other = cmp.Or(in.Other, in.Tree) // with a second revision set, a missing file breaks the build
 		in.Objects = append(objectsReadBy(baseUnit), baseUnit.Definition.Object)
 		graph, err := g.Renderer.Graph(s.ctx, in)
 		if err != nil {
@@ -113,7 +113,7 @@ func (s *Side) renderDefinition(baseUnit *target.Unit) (*render.Unit, error) {
 			return nil, err
 		}
 		for _, u := range side.Units() {
-			if isSameUnit(u) && producesOutput(u) {
+			if isSameUnit(u) && wouldBuild(u) {
 				return u, nil
 			}
 		}
@@ -138,8 +138,8 @@ func objectsReadBy(baseUnit *target.Unit) []*model.Object {
 	return out
 }
 
-// producesOutput reports whether the controller's build would succeed, which it needs in order to prune.
-func producesOutput(u *render.Unit) bool {
+// wouldBuild reports whether the controller's build would succeed, which it needs in order to prune.
+func wouldBuild(u *render.Unit) bool {
 	switch {
 	case u.Rendered():
 		return true

@@ -30,7 +30,6 @@ type objectCopies []*apply.Outcome
 
 func (n objectCopies) name() model.Reference { return n[0].Reference }
 
-// partition assigns each target to a scope.
 type partition struct {
 	objects []objectCopies
 	// keys identify all scopes, and keysByDuplicateNames those that rule 1 alone would give.
@@ -161,7 +160,6 @@ func newScopeKeys(separate []target.Key) *scopeKeys {
 	return &scopeKeys{innermostFirst: keys, cache: map[target.Key]target.Key{}}
 }
 
-// sorted lists all scopes by name.
 func (k *scopeKeys) sorted() []target.Key {
 	keys := lists.Distinct(append([]target.Key{outermostScope}, k.innermostFirst...))
 	slices.SortFunc(keys, func(a, b target.Key) int { return strings.Compare(a.String(), b.String()) })

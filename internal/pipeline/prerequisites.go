@@ -43,7 +43,8 @@ func (s prerequisites) kinds() []string {
 	return lists.SortedUnique(names)
 }
 
-// findPrerequisites returns the prerequisites of the pools that the rendered changes affect.
+// findPrerequisites returns the prerequisites of the pools that the rendered changes affect. An outcome
+// is what a sync does to one object.
 func findPrerequisites(outcomes []*apply.Outcome) prerequisites {
 	search := newPrerequisiteSearch(outcomes)
 	changed := lists.FilterMap(outcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, o.Changes() })
@@ -69,8 +70,7 @@ type prerequisiteSearch struct {
 	objects     map[model.Reference][]*model.Object
 	dataSources map[model.Reference][]*apply.Outcome
 	// dataRefs caches the references of objects to Secrets and ConfigMaps, since many Clusters share a class.
-	dataRefs map[*model.Object][]provider.ContentReference
-	// hasAddresses is true if an IP pool is rendered.
+	dataRefs     map[*model.Object][]provider.ContentReference
 	hasAddresses bool
 
 	found prerequisites
@@ -101,6 +101,7 @@ func newPrerequisiteSearch(outcomes []*apply.Outcome) *prerequisiteSearch {
 	return s
 }
 
+// addPool records what the pool, or any template or class that it uses, needs for new machines.
 func (s *prerequisiteSearch) addPool(pool *apply.Outcome) {
 	for part := range s.dependencies.Used(pool.Reference) {
 		// A chart with only this provider's kinds would not mention Cluster API, so search for the kind.
@@ -155,12 +156,12 @@ func (s *prerequisiteSearch) addDataRef(pool *apply.Outcome, ref provider.Conten
 		return
 	}
 
-	name := ref.Holder(pool.Namespace)
-	for _, holder := range s.dataSources[name] {
+	dataSource := ref.Holder(pool.Namespace)
+	for _, holder := range s.dataSources[dataSource] {
 		keys, _ := kinds.DataKeys(holder.Desired[0])
 		if holder.Target == pool.Target && slices.Contains(keys, ref.Key) {
 			return
 		}
 	}
-	s.found.objects = append(s.found.objects, name)
+	s.found.objects = append(s.found.objects, dataSource)
 }

@@ -41,7 +41,8 @@ func (s *Scope) Reports(o *model.Object) bool { return !s.unreported[o.Reference
 // Ambiguous reports whether several targets define the name, so that reports must add the folder.
 func (s *Scope) Ambiguous(ref model.Reference) bool { return s.ambiguous[ref] }
 
-// Outcomes lists what happens to each object. It is empty for plain input, which needed no rendering.
+// Outcomes lists what a sync does to each object. It is empty for plain input, which needed no
+// rendering.
 func (s *Scope) Outcomes() []*apply.Outcome { return s.orderedOutcomes }
 
 // Outcome is what happens to one object, nil if it is on neither side.
@@ -71,15 +72,15 @@ func (s *Scope) AsRendered(ref model.Reference) (*model.Object, map[string]strin
 	if o == nil || len(o.Head) == 0 {
 		return nil, nil
 	}
-	m := o.Head[0]
-	tokens := map[string]string{}
-	for _, field := range m.Opaque {
-		coversWholeUnit := strings.HasPrefix(m.Unit.Digest, field.Token) // such a digest would also change with scaling
+	rendered := o.Head[0]
+	inputDigests := map[string]string{}
+	for _, field := range rendered.Opaque {
+		coversWholeUnit := strings.HasPrefix(rendered.Unit.Digest, field.Token) // such a digest would also change with scaling
 		if !coversWholeUnit {
-			tokens[field.Field] += field.Token
+			inputDigests[field.Field] += field.Token
 		}
 	}
-	return m.Object.Object, tokens
+	return rendered.Object.Object, inputDigests
 }
 
 func isInSelectedUnit(o *apply.Outcome) bool {
@@ -143,7 +144,8 @@ func clusterOf(o *model.Object) model.Reference {
 	return model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}
 }
 
-// buildSnapshots fills Desired, Base and the lists of removed objects.
+// buildSnapshots fills Desired, Base and the lists of removed objects, from the new (Desired) and old
+// (Old) manifests of each outcome.
 func (s *Scope) buildSnapshots(hasSeveralEnvironments bool) {
 	desired := model.NewBuilder()
 	base := model.NewBuilder()
@@ -209,6 +211,7 @@ func withoutIgnoredDuplicates(gk model.GroupKind, copies []*model.Object) []*mod
 	return copies[:1]
 }
 
+// markComplete records the kinds of which a unit has all objects in a namespace, as from a MachineList.
 func markComplete(b *model.Builder, units []*target.Unit) {
 	for _, u := range units {
 		for _, list := range u.Complete {

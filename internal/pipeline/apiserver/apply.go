@@ -54,15 +54,16 @@ func (c Change) Kinds() []model.GroupKind {
 	return lists.Filter(c.Desired.Kinds(), crd.AffectsMachines)
 }
 
-// manifests lists the objects to validate.
-func (c Change) manifests() []*model.Object {
+func (c Change) manifestsToValidate() []*model.Object {
 	all := lists.FlatMap(c.Kinds(), func(gk model.GroupKind) []*model.Object { return c.Desired.List(gk, "") })
 	return lists.Filter(all, func(o *model.Object) bool {
 		return len(o.Duplicates) == 0 && (c.ShouldValidate == nil || c.ShouldValidate(o))
 	})
 }
 
-// Apply predicts what the API server stores and rejects when the change is applied. It does no I/O.
+// Apply predicts what the API server stores and rejects when the change is applied. It defaults the
+// objects of both sides, keeps the stored fields that the applying tool does not own, and validates the
+// result. It does no I/O.
 func Apply(c Change, schemas *crd.Catalog) Outcome {
 	var out Outcome
 	if c.Base != nil {
@@ -83,7 +84,7 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 		return schemas.For(o).Default(o)
 	})
 
-	for _, manifest := range c.manifests() {
+	for _, manifest := range c.manifestsToValidate() {
 		out.validateManifest(c, manifest, schemas.For(manifest))
 		if out.editsProviderObject(manifest) && !schemas.Has(manifest.GroupKind()) {
 			out.WithoutSchema = append(out.WithoutSchema, manifest.Kind)
@@ -174,14 +175,14 @@ func findSameObject(s *model.Snapshot, o *model.Object) *model.Object {
 	return found
 }
 
-// transform applies f to the objects whose schema matters. It applies f to duplicates too, so that
-// equal ones stay equal.
+// transform returns a snapshot in which f has replaced each object whose schema matters. If an object
+// is defined several times, f replaces every copy, so that equal ones stay equal.
 func transform(s *model.Snapshot, f func(*model.Object) *model.Object) *model.Snapshot {
 	var changed []*model.Object
 	copies := s.Copies()
 	for _, gk := range lists.Filter(s.Kinds(), crd.AffectsMachines) {
 		for _, o := range s.List(gk, "") {
-			if len(o.Duplicates) > 0 {
+			if len(o.Duplicates) > 0 { // it has repeated YAML keys
 				continue
 			}
 			all := copies[o.Reference()]

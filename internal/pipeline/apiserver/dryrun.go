@@ -32,7 +32,7 @@ type dryRunResult struct {
 // DryRun sends the changed objects to the API server. Its answers replace what Apply
 // predicted for them.
 func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error {
-	changed := lists.Filter(change.manifests(), out.mayAlterStored)
+	changed := lists.Filter(change.manifestsToValidate(), out.mayAlterStored)
 	changed = slices.DeleteFunc(changed, change.isRenamed) // the server would validate them as updates
 	results, errs := make([]dryRunResult, len(changed)), make([]error, len(changed))
 	parallel.Each(parallelRequests, changed, func(i int, o *model.Object) {
@@ -59,7 +59,8 @@ func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error 
 		}
 		out.Rejected = slices.DeleteFunc(out.Rejected, func(f model.Finding) bool { return f.Object.Reference() == o.Reference() })
 		out.reject(o, result.violations)
-		// The rules run the webhooks of Cluster API's core kinds themselves.
+		// Keep the object as the server mutated it, except for Cluster API's core kinds, whose webhooks
+		// the rules emulate.
 		if result.stored == nil || o.Group() == wellknown.ClusterAPIGroup {
 			continue
 		}
@@ -72,7 +73,6 @@ func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error 
 	return nil
 }
 
-// mayAlterStored reports whether applying a manifest may alter its stored object.
 func (out *Outcome) mayAlterStored(manifest *model.Object) bool {
 	o, old := findSameObject(out.Desired, manifest), findSameObject(out.Base, manifest)
 	if old == nil || !crd.Equal(o.Find("spec"), old.Find("spec")) {

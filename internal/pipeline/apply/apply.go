@@ -1,7 +1,7 @@
 // Package apply decides what a controller does with each object of a change: create,
 // update, keep, delete or recreate it, after ignore rules, pruning and force.
 //
-// When a folder is deleted, package target gives each of its objects an entry without a Head. Then:
+// When a folder is deleted, package target gives each of its objects an entry without RenderedInHead. Then:
 //
 //  1. The unit that delivered the object decides (removal.go). If that unit remains, the question is
 //     whether it prunes (prune.go). If it is gone too, the same is first asked about its definition,
@@ -94,8 +94,8 @@ func (o *Outcome) escalate(e effect) {
 	}
 }
 
-// unannotatedObject returns an empty object, with which to ask what a unit does by default.
-func unannotatedObject() *model.Object { return new(model.Object) }
+// objectWithoutOverrides returns an empty object, with which to ask what a unit does by default.
+func objectWithoutOverrides() *model.Object { return new(model.Object) }
 
 // hasController reports whether a unit, which may be nil, has a definition such as a Kustomization or
 // an Application. Any other unit is a set of files that somebody applies in an unknown way.
@@ -158,7 +158,7 @@ func (options Options) decide(o *Outcome) {
 
 func (o *Outcome) decideCreate() {
 	m := o.Head[0]
-	neverApplied := skipSetting(m) != "" && !hasFluxSetting(m.Object.Object, "ssa", "IfNotPresent") // that setting skips only updates
+	neverApplied := settingThatSkipsUpdates(m) != "" && !hasFluxSetting(m.Object.Object, "ssa", "IfNotPresent") // that setting skips only updates
 	if neverApplied {
 		o.Desired = nil
 	} else {
@@ -174,7 +174,7 @@ func (options Options) decideUpdate(o *Outcome) {
 	head := o.Head[0]
 	old := o.Old[0]
 	switch {
-	case skipSetting(head) != "":
+	case settingThatSkipsUpdates(head) != "":
 		o.Desired[0] = copyOf(old)
 	case lostComponent(head.Unit) && !manifest.Equal(o.Desired[0], old):
 		// The missing kustomize component may be the only cause of the difference.

@@ -27,7 +27,8 @@ type definitionKey struct {
 
 // cascade extends the deletion of a Namespace to the objects in it, that of a CRD or Crossplane
 // definition to the objects of its kind, and that of a unit's definition (such as a HelmRelease) to the
-// unit's objects.
+// unit's objects. An Outcome is what a sync does to one object; Old has its manifests before the
+// change.
 func cascade(outcomes []*Outcome, base []*target.Unit) {
 	// One deletion can cause another, so repeat. Actions only get more severe, so this ends.
 	d := findDeletions(outcomes)
@@ -35,7 +36,7 @@ func cascade(outcomes []*Outcome, base []*target.Unit) {
 		d = findDeletions(outcomes)
 	}
 
-	// A unit that is not rendered has no outcomes, so it is marked as a whole.
+	// A unit that is not rendered has no outcomes, so the risk is recorded on its version in the head.
 	for _, u := range base {
 		if u.Peer != nil && hasController(u) {
 			u.Peer.DeletionRisk = d.deletionRisk(u)
@@ -63,9 +64,9 @@ func findDeletions(outcomes []*Outcome) deletions {
 	return d
 }
 
-// definesReferencedKind reports whether crd was read without its spec, and defines a kind that a pool
-// or Cluster refers to. That deletion does not cascade: the evaluation refuses it separately, and
-// stored approvals name the CRD.
+// definesReferencedKind reports whether crd was parsed without its spec, and defines a kind that a pool
+// or Cluster refers to. That deletion must not cascade: the gate fails on the CRD itself, and stored
+// approvals name the CRD, not its pools.
 func definesReferencedKind(crd *Outcome, outcomes []*Outcome) bool {
 	if crd.GroupKind != manifest.CRD || len(crd.Old) == 0 || crd.Old[0].Find("spec").Exists() {
 		return false
@@ -127,15 +128,15 @@ func (d deletions) deleteWithContainer(o *Outcome) {
 
 // deleteWithUnit deletes an object along with its unit's definition.
 func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
-	owner := d.deletionOfDefinition(u)
-	if owner == nil || owner.Action <= o.Action {
+	definitionDeletion := d.deletionOfDefinition(u)
+	if definitionDeletion == nil || definitionDeletion.Action <= o.Action {
 		return
 	}
 	if !isDeletedWithUnit(u, o.Old[0]) {
 		return
 	}
 
-	inherited := effect{owner.Action, "it is deleted with " + u.String() + ": " + owner.Why}
+	inherited := effect{definitionDeletion.Action, "it is deleted with " + u.String() + ": " + definitionDeletion.Why}
 	if protectionOf(u, o.Old[0], "Delete") == maybeProtected {
 		inherited = effect{MayDelete, inherited.why + argoCDVersionAdvice("Delete")}
 	}
@@ -145,7 +146,8 @@ func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
 	}
 }
 
-// deletionOfDefinition returns the outcome that deletes a unit which the repository still defines, or nil.
+// deletionOfDefinition returns the outcome that deletes the Flux or Argo CD object of a unit although
+// the repository still defines it, as when its Namespace is deleted. It is nil if there is none.
 func (d deletions) deletionOfDefinition(u *target.Unit) *Outcome {
 	if u.Definition == nil || u.Peer == nil {
 		return nil
@@ -155,12 +157,12 @@ func (d deletions) deletionOfDefinition(u *target.Unit) *Outcome {
 	if own := d.definitions[definitionKey{ref, u}]; own != nil && own.DeletedWithContainer {
 		return own // the unit delivers itself
 	}
-	return d.definitions[definitionKey{ref, u.Owner}]
+	return d.definitions[definitionKey{ref, u.ParentUnit}]
 }
 
 // deletionRisk says why any object of a unit may be deleted, or returns "".
 func (d deletions) deletionRisk(u *target.Unit) string {
-	if o := d.deletionOfDefinition(u); o != nil && isDeletedWithUnit(u, unannotatedObject()) {
+	if o := d.deletionOfDefinition(u); o != nil && isDeletedWithUnit(u, objectWithoutOverrides()) {
 		return o.Why
 	}
 

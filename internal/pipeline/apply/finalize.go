@@ -16,7 +16,7 @@ func isDeletedWithUnit(u *target.Unit, o *model.Object) bool {
 	case manifest.Kustomization:
 		return prunesOnDeletion(u) && !fluxKeeps(o)
 	case manifest.HelmRelease:
-		return !setsSuspend(u) && !uninstallKeeps(o) && !isInCRDFolder(o)
+		return !setsSuspend(u) && !helmKeepsOnUninstall(o) && !isInCRDFolder(o)
 	case manifest.FluxInstance:
 		return false // the operator stops the controllers first
 	case manifest.Application:

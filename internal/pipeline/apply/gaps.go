@@ -10,9 +10,9 @@ import (
 )
 
 // An object that is missing from a unit's output may be in a gap, a part that could not be rendered. A
-// unit's peer is the same unit on the other side of the change.
+// Latent gap omits no object, and one that is OnlyListed can contain only some known kinds.
 
-func hasGapPeerLacks(u *target.Unit) bool {
+func hasGapOnlyOnThisSide(u *target.Unit) bool {
 	for _, gap := range u.Gaps {
 		sameReason := func(other render.Gap) bool { return other.Reason == gap.Reason }
 		if gap.Cause != render.Latent && !slices.ContainsFunc(u.Peer.Gaps, sameReason) {
@@ -25,7 +25,7 @@ func hasGapPeerLacks(u *target.Unit) bool {
 // unbuiltBaseUnit returns the unit that could not be rendered in the base and may already have
 // delivered the objects of the head unit u, or nil.
 func unbuiltBaseUnit(u *target.Unit) *target.Unit {
-	if u.Peer != nil && hasGapPeerLacks(u.Peer) {
+	if u.Peer != nil && hasGapOnlyOnThisSide(u.Peer) {
 		return u.Peer
 	}
 
@@ -49,10 +49,10 @@ func unbuiltAncestor(baseUnit *target.Unit) *target.Unit {
 
 // stopsRendering reports whether a unit of the base has a new gap in the head.
 func stopsRendering(baseUnit *target.Unit) bool {
-	return baseUnit.Peer != nil && hasGapPeerLacks(baseUnit.Peer)
+	return baseUnit.Peer != nil && hasGapOnlyOnThisSide(baseUnit.Peer)
 }
 
-// lostComponent reports whether a unit lacks a kustomize component, and its peer lacks none.
+// lostComponent reports whether a unit lacks a kustomize component only on this side of the change.
 func lostComponent(u *target.Unit) bool {
 	if u.Peer == nil {
 		return false

@@ -26,7 +26,7 @@ func (options Options) effectOfHandover(base target.Member, head []target.Member
 	if actionOfOldDefinition(unit, o) == Delete {
 		return effect{MayDelete, earlyPruneReason(unit)}
 	}
-	if why := whyReinstalled(unit); why != "" && !uninstallKeeps(o) {
+	if why := whyReinstalled(unit); why != "" && !helmKeepsOnUninstall(o) {
 		return effect{Recreate, why}
 	}
 	if becomesHelmHook(base, head) && !helmKeeps(o) {
@@ -76,7 +76,6 @@ func whyReinstalled(base *target.Unit) string {
 	return ""
 }
 
-// releaseID identifies a Helm release.
 type releaseID struct{ name, namespace, storageNamespace string }
 
 func releaseOf(u *target.Unit) releaseID {

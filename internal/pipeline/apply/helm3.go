@@ -16,8 +16,8 @@ import (
 // Helm 3 and Helm 4 may render a chart differently. Charts are rendered with Helm 4 first. The
 // difference matters only if a change edits other fields of pools under Helm 3.
 
-// UnitsNeedingHelm3 lists both sides of the units that are known to be delivered with Helm 3, and for
-// which the change then has another effect.
+// UnitsNeedingHelm3 lists the units that are known to be delivered with Helm 3, and in which the change
+// then edits pools differently. Each is followed by the same unit in the base.
 func UnitsNeedingHelm3(head []*target.Unit) []*render.Unit {
 	candidates := lists.Filter(target.DeliveredUnits(head), mayDependOnHelmVersion)
 	parallel.Each(parallel.Processors, candidates, func(_ int, u *target.Unit) {
@@ -35,7 +35,8 @@ func UnitsNeedingHelm3(head []*target.Unit) []*render.Unit {
 }
 
 // HelmGaps returns a gap (a part whose effect is unknown) if only Helm 3 would edit a pool of the unit,
-// unless Helm 4 is known to deliver it.
+// unless Helm 4 is known to deliver it. The gap is Latent: the rendered output is usable, but may hide
+// that edit.
 func HelmGaps(u *target.Unit) []render.Gap {
 	helm3, helm4 := editsByHelmVersion(u)
 	var onlyHelm3 []string
@@ -56,8 +57,9 @@ func HelmGaps(u *target.Unit) []render.Gap {
 	}}
 }
 
-// markHelm4Only makes the changes of a unit conditional if only Helm 4 would edit its pools, unless
-// Helm 4 is known to deliver it. No gap is needed, since the rules see all that either version would do.
+// markHelm4Only marks the changes of a unit as "may not happen" (a Condition) if only Helm 4 would edit
+// its pools, unless Helm 4 is known to deliver it. No gap is needed, since the rules see all that
+// either version would do.
 func markHelm4Only(outcomes []*Outcome, head []*target.Unit) {
 	conditions := map[*target.Unit]*Condition{}
 	for _, u := range target.DeliveredUnits(head) {
@@ -87,7 +89,8 @@ func helmVersionAdvice(u *target.Unit) string {
 	return "take null values and second documents out of the values files"
 }
 
-// deliveringHelm is unknown if the sides differ: during an upgrade, either version may deliver the unit.
+// deliveringHelm returns the version of Helm that installs the unit. It is unknown if base and head
+// differ in it.
 func deliveringHelm(u *target.Unit) render.Helm {
 	if helm := render.HelmOf(u.Unit); helm == render.HelmOf(u.Peer.Unit) {
 		return helm
@@ -95,6 +98,8 @@ func deliveringHelm(u *target.Unit) render.Helm {
 	return render.UnknownHelm
 }
 
+// mayDependOnHelmVersion reports whether a changed unit is rendered on both sides, and may affect
+// pools.
 func mayDependOnHelmVersion(u *target.Unit) bool {
 	switch {
 	case u.Peer == nil, u.Peer.FromCluster, !u.Changed():

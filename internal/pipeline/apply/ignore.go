@@ -29,7 +29,7 @@ func ignoredFields(m target.Member) [][]string {
 				fields = append(fields, lists.Map(manifest.StringItems(rule.Find("paths")), splitJSONPointer)...)
 			}
 		}
-	case deliveredBy(m, manifest.Application) && syncOption(m.Unit, unannotatedObject(), "RespectIgnoreDifferences") == "true":
+	case deliveredBy(m, manifest.Application) && syncOption(m.Unit, objectWithoutOverrides(), "RespectIgnoreDifferences") == "true":
 		for _, rule := range m.Unit.Definition.Find("spec", "ignoreDifferences").Items() {
 			if argoSelects(rule, m.Object.Object) {
 				fields = append(fields, lists.Map(manifest.StringItems(rule.Find("jsonPointers")), splitJSONPointer)...)

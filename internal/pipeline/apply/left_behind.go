@@ -14,8 +14,8 @@ import (
 func (o *Outcome) DeletedLaterBy() string {
 	for _, m := range o.Base {
 		u := m.Unit
-		for u.Peer == nil && hasController(u.Owner) {
-			u = u.Owner
+		for u.Peer == nil && hasController(u.ParentUnit) {
+			u = u.ParentUnit
 		}
 		if u.Peer != nil && byArgoCD(u) {
 			return "switching pruning on for " + u.String() + ", or a manual sync that prunes"

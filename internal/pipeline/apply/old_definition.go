@@ -23,7 +23,7 @@ func MaySyncWithOldDefinition(baseUnit *target.Unit) bool {
 // waitsForParent reports whether a Kustomization depends on the one that delivers it. Flux
 // compares their revisions only if they have the same source.
 func waitsForParent(u *target.Unit) bool {
-	parent := u.Owner
+	parent := u.ParentUnit
 	if parent == nil || parent.Kind != manifest.Kustomization.Kind {
 		return false
 	}

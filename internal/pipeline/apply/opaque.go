@@ -12,9 +12,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// compareOpaqueFields handles opaque fields, whose real values are encrypted, missing or looked up, and
-// so unknown. If one may have changed, it sets WhyMayChange. A Masked field contains a placeholder,
-// which is replaced by the old value so that it does not count as an edit.
+// compareOpaqueFields handles opaque fields, whose real values are encrypted, missing or looked up, and so
+// unknown. If one may have changed, it sets WhyMayChange. It also replaces each placeholder (a Masked
+// field) by the old value, so that it does not count as an edit. Desired and Old are the manifests that
+// the rules compare.
 func (o *Outcome) compareOpaqueFields(againstCluster bool) {
 	var placeholderFields, lookupFields [][]string
 	for _, field := range o.differingOpaqueFields() {
@@ -67,7 +68,8 @@ func (o *Outcome) addHiddenReplicas(field render.Opaque) {
 	}
 }
 
-// differingOpaqueFields lists the opaque fields that only one side has.
+// differingOpaqueFields lists the opaque fields whose Token (a digest of the real value) only one side
+// has.
 func (o *Outcome) differingOpaqueFields() []render.Opaque {
 	inHead := o.Head[0].Opaque
 	var inBase []render.Opaque
@@ -110,7 +112,7 @@ func withStoredFields(o, stored *model.Object, fields [][]string) *model.Object 
 	}
 	return manifest.EditedCopy(o, func(root *yaml.Node) {
 		for _, field := range fields {
-			field = comparablePart(o.Value, stored.Value, field)
+			field = comparablePrefix(o.Value, stored.Value, field)
 			if old := manifest.ValueAt(stored.Value, field); old.Present() {
 				manifest.SetAt(root, field, old.Node())
 			} else if manifest.ValueAt(o.Value, field).Present() {
@@ -120,8 +122,8 @@ func withStoredFields(o, stored *model.Object, fields [][]string) *model.Object 
 	})
 }
 
-// comparablePart cuts a path at the first field that one side lacks, or at a list whose items cannot be paired.
-func comparablePart(now, old model.Value, field []string) []string {
+// comparablePrefix cuts a path at the first field that one side lacks, or at a list whose items cannot be paired.
+func comparablePrefix(now, old model.Value, field []string) []string {
 	for i, key := range field {
 		if now.IsList() && len(now.Items()) != len(old.Items()) {
 			return field[:i]

@@ -20,7 +20,7 @@ func (options Options) markOrphaningUnits(outcomes []*Outcome, base []*target.Un
 
 // whyObjectsStay says why the objects of a removed unit stay, or returns "" if any may be deleted or changed.
 func (options Options) whyObjectsStay(u *target.Unit, outcomes []*Outcome) string {
-	removal := options.effectOfRemoval(u, unannotatedObject())
+	removal := options.effectOfRemoval(u, objectWithoutOverrides())
 	if removal.action != Keep && preservesResources(u) {
 		removal = effect{Keep, u.String() + " is removed, and has preserveResourcesOnDeletion"}
 	}
@@ -50,7 +50,7 @@ func preservesResources(u *target.Unit) bool {
 
 // keepsRunning reports whether the definition of a removed unit stays in the cluster too.
 func (options Options) keepsRunning(u *target.Unit) bool {
-	return hasController(u.Owner) && options.effectOnDefinition(u).action != Delete
+	return hasController(u.ParentUnit) && options.effectOnDefinition(u).action != Delete
 }
 
 // affectsOrphans reports whether the outcome o may affect the objects that a removed unit leaves

@@ -38,8 +38,8 @@ func protectionOf(u *target.Unit, o *model.Object, option string) protection {
 // readsApplicationOptions reports whether Argo CD is known to be new enough on both sides. If the
 // change upgrades Argo CD, either version may sync it.
 func readsApplicationOptions(u *target.Unit) bool {
-	for u.Peer == nil && u.Owner != nil {
-		u = u.Owner
+	for u.Peer == nil && u.ParentUnit != nil {
+		u = u.ParentUnit
 	}
 	var versions []version.Version
 	for _, side := range []*target.Unit{u, u.Peer} {

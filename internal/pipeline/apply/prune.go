@@ -81,14 +81,14 @@ func pruneByApplication(u *target.Unit, o *model.Object) effect {
 
 // prunesForCertain reports whether a unit prunes every object that does not opt out.
 func prunesForCertain(u *target.Unit) bool {
-	return effectOfPruning(u, unannotatedObject()).action == Delete
+	return effectOfPruning(u, objectWithoutOverrides()).action == Delete
 }
 
 func mayPruneAutomatically(u *target.Unit) bool {
 	if prunesForCertain(u) {
 		return true
 	}
-	return prunesAutomatically(u) && protectionOf(u, unannotatedObject(), "Prune") == maybeProtected
+	return prunesAutomatically(u) && protectionOf(u, objectWithoutOverrides(), "Prune") == maybeProtected
 }
 
 func syncsManually(application *target.Unit) bool {

@@ -53,7 +53,7 @@ func markReleaseObjects(u *target.Unit, objects []*Outcome) {
 	}
 
 	for _, o := range objects {
-		if len(o.Old) == 0 || uninstallKeeps(o.Old[0]) {
+		if len(o.Old) == 0 || helmKeepsOnUninstall(o.Old[0]) {
 			continue
 		}
 		o.WhyUninstalledIfRefused = "the upgrade is refused, so " + uninstall

@@ -50,8 +50,7 @@ func (options Options) effectOfRemoval(baseUnit *target.Unit, o *model.Object) e
 	return result
 }
 
-// effectOnceSynced is the effect on the object once every unit has its new definition. A unit's Peer is
-// the same unit in the head, or nil if it is removed.
+// effectOnceSynced is the effect on the object once every unit has its new definition.
 func (options Options) effectOnceSynced(baseUnit *target.Unit, o *model.Object) effect {
 	headUnit := baseUnit.Peer
 	switch {
@@ -119,8 +118,8 @@ func (options Options) effectInRemovedUnit(baseUnit *target.Unit, o *model.Objec
 // repository is assumed to delete it, and the effect has no reason.
 func (options Options) effectOnDefinition(baseUnit *target.Unit) effect {
 	switch {
-	case hasController(baseUnit.Owner):
-		return options.effectOfRemoval(baseUnit.Owner, baseUnit.Definition.Object)
+	case hasController(baseUnit.ParentUnit):
+		return options.effectOfRemoval(baseUnit.ParentUnit, baseUnit.Definition.Object)
 	case unbuiltAncestor(baseUnit) != nil, options.removalIsUncertain(baseUnit):
 		return effect{action: MayDelete}
 	}
@@ -132,10 +131,10 @@ func (options Options) removalIsUncertain(baseUnit *target.Unit) bool {
 	switch {
 	case options.ActionWithoutController == Absent:
 		return true // the input may be partial
-	case baseUnit.Owner == nil:
+	case baseUnit.ParentUnit == nil:
 		return false
 	}
-	return baseUnit.Owner.Idle || stopsRendering(baseUnit.Owner)
+	return baseUnit.ParentUnit.Idle || stopsRendering(baseUnit.ParentUnit)
 }
 
 // possibleException says what unknown fact may prevent a deletion, or returns "".

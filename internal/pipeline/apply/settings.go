@@ -44,12 +44,13 @@ func isInCRDFolder(o *model.Object) bool {
 	return slices.Contains(folders, "crds")
 }
 
-// uninstallKeeps is helmKeeps for an uninstall. Only there does Helm ignore case and spaces.
-func uninstallKeeps(o *model.Object) bool {
+// helmKeepsOnUninstall is helmKeeps for an uninstall. Only there does Helm ignore case and spaces.
+func helmKeepsOnUninstall(o *model.Object) bool {
 	policy, _ := o.Annotation(helmResourcePolicy)
 	return strings.EqualFold(strings.TrimSpace(policy), "keep")
 }
 
+// deliveredBy reports whether the unit that renders the object m is of a kind, such as Kustomization.
 func deliveredBy(m target.Member, gk model.GroupKind) bool {
 	return definedBy(m.Unit, gk)
 }
@@ -78,8 +79,8 @@ func optionIn(options []string, name string) string {
 	return ""
 }
 
-// skipSetting returns the setting that keeps a controller from updating an object, or "".
-func skipSetting(m target.Member) string {
+// settingThatSkipsUpdates returns the setting that keeps a controller from updating an object, or "".
+func settingThatSkipsUpdates(m target.Member) string {
 	if deliveredBy(m, manifest.Application) && argocd.SyncRoleOf(m.Object.Object) == argocd.SyncSkips {
 		return "hook: Skip"
 	}
@@ -93,7 +94,7 @@ func skipSetting(m target.Member) string {
 
 // UsesServerSideApply reports whether the controller is known to use server-side apply for the object.
 func (o *Outcome) UsesServerSideApply() bool {
-	if len(o.Head) == 0 || skipSetting(o.Head[0]) != "" {
+	if len(o.Head) == 0 || settingThatSkipsUpdates(o.Head[0]) != "" {
 		return false
 	}
 
@@ -163,10 +164,10 @@ func whyArgoCDRecreates(m target.Member, updated bool) string {
 
 // whyEarlierEditsApply says why edits of earlier commits may reach the cluster only now, or returns "".
 func whyEarlierEditsApply(base, head target.Member) string {
-	if skipSetting(head) != "" {
+	if settingThatSkipsUpdates(head) != "" {
 		return ""
 	}
-	if setting := skipSetting(base); setting != "" {
+	if setting := settingThatSkipsUpdates(base); setting != "" {
 		return setting + " is removed, so earlier edits are applied now"
 	}
 	for _, field := range ignoredFields(base) {
@@ -183,7 +184,7 @@ func IsSuspended(u *target.Unit) bool {
 	if setsSuspend(u) || u.SourceSuspended {
 		return true
 	}
-	return u.Owner != nil && skipSetting(target.Member{Object: u.Definition, Unit: u.Owner}) != ""
+	return u.ParentUnit != nil && settingThatSkipsUpdates(target.Member{Object: u.Definition, Unit: u.ParentUnit}) != ""
 }
 
 func setsSuspend(u *target.Unit) bool { return manifest.IsTrue(u.Definition.Find("spec", "suspend")) }

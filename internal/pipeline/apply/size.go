@@ -13,7 +13,7 @@ import (
 // manifest, on either side.
 func (o *Outcome) IgnoresSize() bool {
 	for _, m := range slices.Concat(o.Head, o.Base) {
-		if skipSetting(m) != "" || slices.ContainsFunc(driftingFields(m), coversReplicas) {
+		if settingThatSkipsUpdates(m) != "" || slices.ContainsFunc(driftingFields(m), coversReplicas) {
 			return true
 		}
 	}

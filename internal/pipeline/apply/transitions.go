@@ -74,22 +74,22 @@ func resumes(u *target.Unit) bool { return IsSuspended(u.Peer) && !IsSuspended(u
 // removedUpdateBlock names a setting of an ApplicationSet that kept a unit from being updated in the
 // base, and no longer does. If a set could not generate its Applications, the set itself is checked.
 func removedUpdateBlock(u *target.Unit) string {
-	var before, remaining []string
+	var blocksInBase, blocksInHead []string
 	isApplicationSet := u.Kind == manifest.ApplicationSet.Kind
 	switch {
 	case isApplicationSet && len(u.Gaps) > 0:
-		before = updateBlocks(u.Peer, u.Peer)
-		remaining = updateBlocks(u, u)
+		blocksInBase = updateBlocks(u.Peer, u.Peer)
+		blocksInHead = updateBlocks(u, u)
 	case !isApplicationSet && mayDeliverMachinesOrUnits(u):
-		before = updateBlocks(u.Peer.Owner, u.Peer)
-		remaining = updateBlocks(u.Owner, u)
+		blocksInBase = updateBlocks(u.Peer.ParentUnit, u.Peer)
+		blocksInHead = updateBlocks(u.ParentUnit, u)
 	}
-	if slices.Contains(remaining, noUpdates) {
+	if slices.Contains(blocksInHead, noUpdates) {
 		return ""
 	}
 
-	for _, setting := range before {
-		if !slices.Contains(remaining, setting) {
+	for _, setting := range blocksInBase {
+		if !slices.Contains(blocksInHead, setting) {
 			return setting
 		}
 	}

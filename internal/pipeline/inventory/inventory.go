@@ -25,7 +25,7 @@ type Inventory struct {
 	Units []*render.Unit
 	// KnownOnlyByName are the objects that a unit's status lists and the cluster's state lacks.
 	KnownOnlyByName map[model.Reference]bool
-	// Foreign are the pools whose units are outside the input.
+	// PoolsOfOtherUnits are the pools whose units are outside the input.
 	Foreign []*model.Object
 
 	observed map[*render.Unit]bool
@@ -60,7 +60,7 @@ func Find(input []*render.Unit, cluster *model.Snapshot, complete bool) (*Invent
 	f.required = kinds.NewRequired(referrers)
 
 	for _, o := range cluster.All() {
-		f.attribute(o)
+		f.attributeToUnits(o)
 	}
 	// In a partial dump, an object may exist although only a unit's status lists it.
 	for _, ref := range lists.Distinct(owners.listed) {
@@ -69,7 +69,7 @@ func Find(input []*render.Unit, cluster *model.Snapshot, complete bool) (*Invent
 			continue
 		}
 		if deletionMayDeleteMachines(ref) || f.required.Has(ref) {
-			f.attribute(f.addNameOnly(ref))
+			f.attributeToUnits(f.newNameOnlyObject(ref))
 		}
 	}
 	return f.Inventory, nil
@@ -85,7 +85,6 @@ func deletionMayDeleteMachines(ref model.Reference) bool {
 	return slices.Contains([]kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}, kinds.RoleOf(ref.GroupKind))
 }
 
-// deletionMatters reports whether the deletion of an object has to be evaluated.
 func (f *finder) deletionMatters(o *model.Object) bool {
 	if Generated(o) || o.Find("metadata", "deletionTimestamp").Exists() {
 		return false
@@ -96,6 +95,9 @@ func (f *finder) deletionMatters(o *model.Object) bool {
 	return deletionMayDeleteMachines(o.Reference()) || kinds.IsTemplate(o.GroupKind()) || kinds.IsNodeConfig(o)
 }
 
+// finder builds an Inventory. An owner is a Flux or Argo CD object that, by the cluster's labels,
+// annotations or status lists, delivered an object. Its inputUnits are the units of the same name in
+// the user's input.
 type finder struct {
 	*Inventory
 	owners  *ownerIndex
@@ -108,7 +110,7 @@ type finder struct {
 	units map[*owner]*render.Unit
 }
 
-func (f *finder) attribute(o *model.Object) {
+func (f *finder) attributeToUnits(o *model.Object) {
 	if !f.deletionMatters(o) {
 		return
 	}
@@ -151,8 +153,8 @@ func mayHideObjects(u *render.Unit) bool {
 	return target.MayHidePools(u)
 }
 
-// unitOf returns the unit of an owner as the cluster shows it. It is nil unless the input has the
-// owner, or a unit that delivered the owner and no longer does.
+// unitOf builds the unit that stands for an owner in the base. It returns nil unless the input has the
+// owner, or has a unit that delivered the owner and no longer does.
 func (f *finder) unitOf(o *owner) *render.Unit {
 	if u, known := f.units[o]; known {
 		return u
@@ -171,13 +173,14 @@ func (f *finder) unitOf(o *owner) *render.Unit {
 		unit.Home, unit.Destination = peer.Home, peer.Destination
 		definition = cmp.Or(definition, peer.Definition.Object)
 	case definition == nil:
-		definition = f.addNameOnly(o.Reference)
+		definition = f.newNameOnlyObject(o.Reference)
 	}
 	unit.Definition = &render.Object{Object: definition}
 	if history := definition.Find("status", "history").Items(); len(history) > 0 {
 		unit.Chart, unit.ChartVersion = history[0].Find("chartName").Text(), history[0].Find("chartVersion").Text()
 	}
 
+	// The definition was itself delivered by a unit, which becomes the parent.
 	if o.stored != nil || len(o.inputUnits) == 0 {
 		unit.Parent = f.addToOwners(definition)
 	}
@@ -219,7 +222,7 @@ func (f *finder) countStoredObjects(u *render.Unit) int {
 	return n
 }
 
-func (f *finder) addNameOnly(ref model.Reference) *model.Object {
+func (f *finder) newNameOnlyObject(ref model.Reference) *model.Object {
 	f.KnownOnlyByName[ref] = true
 	return objectWithOnlyName(ref)
 }

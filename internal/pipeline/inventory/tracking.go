@@ -45,7 +45,6 @@ func fluxOwner(o *model.Object, gk model.GroupKind) (model.Reference, bool) {
 	return model.Reference{GroupKind: gk, Namespace: namespace, Name: name}, found
 }
 
-// release is a Helm release.
 type release struct{ name, namespace string }
 
 func helmRelease(o *model.Object) release {

@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// dependsOn lists the units that a Flux Kustomization or HelmRelease waits for.
 func dependsOn(u *Unit) []render.ID {
 	if u.Definition == nil {
 		return nil

@@ -2,7 +2,7 @@
 // management cluster that gets them.
 //
 // An environment is a folder that stands for a management cluster. A unit's home is the folder that
-// it belongs to, and its peer is the same unit on the other side. A layout unit is a folder or file
+// it belongs to, and its peer (OtherSide) is the same unit on the other side. A layout unit is a folder or file
 // without a Flux or Argo CD definition.
 //
 // Compare has these steps:
@@ -12,7 +12,7 @@
 //  3. Each unit is paired with its peer. A unit of the base without a peer is removed,
 //     unless its parent is not built on the other side (hidden.go).
 //  4. Objects become entries, one for each name in each target (entries.go). An entry without
-//     a Head is no longer delivered; package apply says whether that deletes it.
+//     a head object is no longer delivered; package apply says whether that deletes it.
 //
 // A unit belongs to the folder of the Flux installation or root unit above it. folders.go has the rules
 // that make folders separate targets.

@@ -24,6 +24,7 @@ type entryIndex struct {
 	byName map[model.Reference][]*Entry
 }
 
+// collectEntries pairs the objects of head and base, each with the unit that renders it, into entries.
 func (c *Comparison) collectEntries() {
 	index := &entryIndex{
 		byKey:  make(map[entryKey]*Entry, len(c.Head)),
@@ -56,7 +57,6 @@ func (c *Comparison) collectEntries() {
 	c.Entries = index.all
 }
 
-// entryFor finds or adds the entry of an object.
 func (index *entryIndex) entryFor(m Member) *Entry {
 	key := m.key()
 	if e := index.byKey[key]; e != nil {
@@ -71,7 +71,7 @@ func (index *entryIndex) entryFor(m Member) *Entry {
 }
 
 // addDeparted adds an object of the base that its target lacks in the head. It has moved if exactly one
-// new object can be its successor. Otherwise it gets an entry without a Head.
+// new object can be its successor. Otherwise it gets an entry that only the base renders.
 func (index *entryIndex) addDeparted(m Member) {
 	successors := lists.Filter(index.byName[kindAndName(m)], func(e *Entry) bool { return len(e.Base) == 0 && isSuccessor(e.Head[0], m) })
 	switch {

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A unit without a peer is new or removed only if its parent is built on the other side. Otherwise
+// A unit that only one side has is new or removed only if its parent is built on the other side. Otherwise
 // it is hidden there, and nothing is known of it. These follow from that state:
 //
 //   - --unrelated does not hold for the unbuilt unit if a hidden one shows pools.
@@ -20,7 +20,7 @@ import (
 // HiddenBy returns the unbuilt unit of the other side that may define a unit, or nil.
 func HiddenBy(u *Unit) *Unit { return u.hiddenBy }
 
-// Counterpart is the peer of a unit. A root unit that delivers itself is only a folder of the
+// Counterpart is the same unit on the other side. A root unit that delivers itself is only a folder of the
 // layout where it is not built, so those two are counterparts as well.
 func Counterpart(u *Unit) *Unit {
 	if u.Peer != nil {
@@ -49,7 +49,7 @@ func findHidden(units, others []*Unit) {
 }
 
 func unbuiltParent(u *Unit) *Unit {
-	switch parent := u.Owner; {
+	switch parent := u.ParentUnit; {
 	case parent == nil:
 		return nil
 	case parent.Peer == nil:

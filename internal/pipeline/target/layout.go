@@ -40,7 +40,6 @@ func layoutOf(units []*Unit) *layout {
 	return l
 }
 
-// fluxFolders lists the folders of the Flux installations.
 func (l *layout) fluxFolders() []string {
 	return lists.SortedUnique(lists.FilterMap(l.units, func(u *Unit) (string, bool) { return u.Home, u.Bootstrap }))
 }
@@ -100,12 +99,12 @@ func (l *layout) keepsPoolHomesOf(base *layout) bool {
 func (l *layout) unitHomes(environments map[string]bool) map[entryKey][]string {
 	homes := map[entryKey][]string{}
 	for _, u := range l.units {
-		if u.Definition == nil || u.Owner == nil {
+		if u.Definition == nil || u.ParentUnit == nil {
 			continue
 		}
 
 		// A definition is an object of its owner, wherever the unit itself delivers to.
-		definedIn := Key{Destination: u.Owner.Destination, Folder: innermost(environments, u.Home)}
+		definedIn := Key{Destination: u.ParentUnit.Destination, Folder: innermost(environments, u.Home)}
 		key := entryKey{u.Definition.Reference(), definedIn}
 		homes[key] = append(homes[key], u.Home)
 	}

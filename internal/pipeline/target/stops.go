@@ -21,8 +21,8 @@ func FindStops(c *Comparison, hasAllUnits bool) {
 // NewStops lists the stops of a unit that the base did not have.
 func NewStops(u *Unit) []render.Stop { return u.newStops }
 
-// stopsNotInBase omits each stop that Peer, the same unit in the base, has too: either the unit was
-// already broken, or something in the cluster prevents the fault.
+// stopsNotInBase omits each stop that the unit has in the base too: either the unit was already broken, or
+// something in the cluster prevents the fault.
 func stopsNotInBase(u *Unit) []render.Stop {
 	stops := slices.Concat(render.StopsOf(u.Unit), failuresOfUnrelatedUnit(u))
 	if u.Peer == nil || len(stops) == 0 {

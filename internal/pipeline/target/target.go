@@ -34,8 +34,9 @@ type Unit struct {
 	// Environment is the folder by which reports and approvals name the target; see
 	// Comparison.ReportedKey.
 	Environment string
-	// Peer is the same unit on the other side, and Owner the parent on this side.
-	Peer, Owner *Unit
+	// OtherSide is the same unit on the other side of the change, and ParentUnit the unit that defines
+	// this one.
+	Peer, ParentUnit *Unit
 	// Children are the units that it defines.
 	Children []*Unit
 	// Undelivered is true for files that are in the repository but reach no cluster, although a unit
@@ -43,7 +44,7 @@ type Unit struct {
 	Undelivered bool
 	// Bundle names the Rancher Fleet bundle that contains a unit without a definition.
 	Bundle string
-	// InputsChanged is true if the unit has no peer, and its files may have changed too.
+	// InputsChanged is true if the unit exists on one side only, and its files may have changed too.
 	InputsChanged bool
 	// DeletionRisk, if set, says why the objects of a unit that remains may be deleted.
 	DeletionRisk string
@@ -66,13 +67,13 @@ func (u *Unit) Changed() bool { return u.Peer == nil || u.Peer.Digest != u.Diges
 // SelectedOnEitherSide reports whether the user selected the unit on either side.
 func (u *Unit) SelectedOnEitherSide() bool { return u.Selected || u.Peer != nil && u.Peer.Selected }
 
-// Member is an object with the unit that renders it.
+// DeliveredObject is an object with the unit that renders it.
 type Member struct {
 	*render.Object
 	Unit *Unit
 }
 
-// Entry is one object name in one target. A side has several members if it defines the name twice.
+// Entry is one object name in one target. A side has several objects if it defines the name twice.
 type Entry struct {
 	model.Reference
 	Target     Key
@@ -124,7 +125,7 @@ func wrap(units []*render.Unit) []*Unit {
 	wrapped := make(map[*render.Unit]*Unit, len(units))
 	return lists.Map(units, func(u *render.Unit) *Unit {
 		owner := wrapped[u.Parent]
-		wrapped[u] = &Unit{Unit: u, Owner: owner}
+		wrapped[u] = &Unit{Unit: u, ParentUnit: owner}
 		if owner != nil {
 			owner.Children = append(owner.Children, wrapped[u])
 		}
@@ -137,7 +138,7 @@ func DeliveredUnits(units []*Unit) []*Unit {
 	return lists.Filter(units, func(u *Unit) bool { return !u.Undelivered })
 }
 
-// pairUnits sets Peer, trying the strictest match first.
+// pairUnits sets OtherSide, trying the strictest match first.
 func (c *Comparison) pairUnits() {
 	type key struct {
 		render.ID
@@ -163,14 +164,13 @@ func (c *Comparison) pairUnits() {
 				u.Peer = waiting[k][0]
 				waiting[k] = waiting[k][1:]
 				u.Peer.Peer = u
-				render.RefuteByPeer(u.Unit, u.Peer.Unit)
+				render.RefuteByPeer(u.Unit, u.Peer.Unit) // pools on either side refute --unrelated
 				render.RefuteByPeer(u.Peer.Unit, u.Unit)
 			}
 		}
 	}
 }
 
-// members yields the objects of units.
 func members(units []*Unit) iter.Seq[Member] {
 	return func(yield func(Member) bool) {
 		for _, u := range units {

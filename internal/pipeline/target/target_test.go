@@ -135,8 +135,8 @@ func TestAUnitHasAtMostOnePeer(t *testing.T) {
 func TestUnitsKnowTheirOwnerAndChildren(t *testing.T) {
 	parent := &render.Unit{Home: "."}
 	c := target.Compare([]*render.Unit{parent, {Home: ".", Parent: parent}, {Home: ".", Parent: parent}}, nil, false)
-	assert.Nil(t, c.Head[0].Owner)
-	assert.Same(t, c.Head[0], c.Head[1].Owner)
+	assert.Nil(t, c.Head[0].ParentUnit)
+	assert.Same(t, c.Head[0], c.Head[1].ParentUnit)
 	assert.Equal(t, c.Head[1:], c.Head[0].Children)
 }
 

@@ -8,12 +8,12 @@ import (
 )
 
 // This file finds manifests that stay in the repository but stop or start being delivered. A unit's
-// Owner is its parent, and its Definition is its Flux or Argo CD object; a plain folder has none.
+// Definition is its Flux or Argo CD object; a plain folder has none.
 
 // topmostDefinition returns the highest unit with a definition above u, or else u.
 func (u *Unit) topmostDefinition() *Unit {
-	for u.Owner != nil && u.Owner.Definition != nil {
-		u = u.Owner
+	for u.ParentUnit != nil && u.ParentUnit.Definition != nil {
+		u = u.ParentUnit
 	}
 	return u
 }
@@ -48,8 +48,8 @@ func newSideIndex(units []*Unit) sideIndex {
 		s.unitCount[u.ID]++
 		if u.topmostDefinition() != u {
 			s.nestedCount[u.ID]++
-		} else if u.Owner != nil {
-			s.topLevel[definedIn{u.ID, u.Owner.File}] = true
+		} else if u.ParentUnit != nil {
+			s.topLevel[definedIn{u.ID, u.ParentUnit.File}] = true
 		}
 		if u.Definition == nil {
 			s.withoutDefinition[u.File] = u
@@ -92,15 +92,15 @@ func (c *Comparison) markUndelivered() {
 	for _, u := range c.Head {
 		if u.Definition == nil {
 			u.Undelivered = isDeliveredOnOtherSide(u, head, base)
-		} else if u.Owner != nil {
-			u.Undelivered = u.Owner.Undelivered || lostItsParent(u, head, base)
+		} else if u.ParentUnit != nil {
+			u.Undelivered = u.ParentUnit.Undelivered || lostItsParent(u, head, base)
 		}
 	}
 	for _, u := range c.Base {
 		if u.Definition == nil {
 			u.Undelivered = isDeliveredOnOtherSide(u, base, head)
-		} else if u.Owner != nil {
-			u.Undelivered = u.Owner.Undelivered && head.unitCount[u.ID] == 0
+		} else if u.ParentUnit != nil {
+			u.Undelivered = u.ParentUnit.Undelivered && head.unitCount[u.ID] == 0
 		}
 	}
 }
@@ -108,7 +108,7 @@ func (c *Comparison) markUndelivered() {
 // lostItsParent reports whether a top-level definition of the head was delivered by another unit in the
 // base. If it was top-level there too, the nested one was another cluster's unit of the same name.
 func lostItsParent(u *Unit, head, base sideIndex) bool {
-	if u.topmostDefinition() != u || base.topLevel[definedIn{u.ID, u.Owner.File}] {
+	if u.topmostDefinition() != u || base.topLevel[definedIn{u.ID, u.ParentUnit.File}] {
 		return false
 	}
 	return head.nestedCount[u.ID] < base.nestedCount[u.ID]
@@ -118,7 +118,7 @@ func lostItsParent(u *Unit, head, base sideIndex) bool {
 // head has their names only in other targets. Nothing delivered them, so nothing is removed.
 func (c *Comparison) markUnpairedUndelivered() {
 	for _, u := range c.Base {
-		if u.Peer == nil && u.Owner != nil && u.Owner.Undelivered {
+		if u.Peer == nil && u.ParentUnit != nil && u.ParentUnit.Undelivered {
 			u.Undelivered = true
 		}
 	}

@@ -21,6 +21,7 @@ type unservedGroup struct {
 	objects []*model.Object
 }
 
+// unservedAfter finds the objects that a controller upgrade breaks by removing their API version.
 func unservedAfter(c Change, in Input) []unservedGroup {
 	var out []unservedGroup
 	for _, removal := range c.Controller.Removals {
@@ -45,7 +46,6 @@ func (c Change) crosses(release version.Version) bool {
 	return c.From.IsZero() || version.Older(c.From, release, version.CoreOnly)
 }
 
-// afterChange lists the objects as the change leaves them.
 func afterChange(in Input) []*model.Object {
 	if in.Desired == nil {
 		return in.Existing.All()

@@ -54,7 +54,8 @@ type match struct {
 	rolls rollout.Answer
 	// missing is the evidence that would make an unknown answer certain, if any would.
 	missing missingEvidence
-	// needsTwoSteps is true if a NodePool's recorded rollout hash may come from an older formula.
+	// needsTwoSteps is true if the operator should be upgraded in two steps, since a NodePool's
+	// recorded rollout hash may come from an older formula.
 	needsTwoSteps bool
 }
 
@@ -112,12 +113,17 @@ func (u *upgrade) addPool(p *pool) {
 	}
 }
 
-// matchAdvisory returns whether an advisory makes the pool roll. It is not ok if the advisory does not apply.
+// matchAdvisory decides whether an advisory makes the pool roll. The result is not ok if it does not
+// apply.
+//
+// Newer HyperShift operators record a hash of each NodePool's rollout inputs (its baseline), and with
+// it defer changes that are made on the management side. Operators of GenerationA lack that, and roll
+// the pool at once.
 func (u *upgrade) matchAdvisory(a *provider.Advisory, p *pool) (match, bool) {
 	subject := p.subject
 	subject.Settings = slices.Collect(maps.Keys(u.settings))
 	subject.Unreviewed = !u.toReviewedRelease()
-	// A HyperShift operator with a rollout hash can defer a rollout. No reviewed release has that hash.
+	// No release that was reviewed for the advisories has that hash, so only an unreviewed one may.
 	mayHashRollouts := subject.Unreviewed
 	subject.LeftoverBaseline = mayHashRollouts && p.baseline == unprovenBaseline
 	applies, err := a.AppliesTo(subject)
@@ -212,31 +218,31 @@ func WithoutUpgrade(upgrade rollout.Rollout) rollout.Rollout {
 	return upgrade
 }
 
-// Amend merges the verdict of an upgrade into that of the pool's own change. The result is never less strict.
-func Amend(own verdict.Pool, upgrade rollout.Rollout) {
-	if own.Rolls == rollout.Refused || own.How == rollout.Deleted {
+// Amend merges the verdict of an upgrade into that of the pool's own change. The result is never less
+// strict.
+func Amend(poolVerdict verdict.Pool, upgradeVerdict rollout.Rollout) {
+	if poolVerdict.Rolls == rollout.Refused || poolVerdict.How == rollout.Deleted {
 		return
 	}
-	revision := verdict.Revision{Rolls: own.Rolls, How: own.How, Reason: reasonOf(upgrade), Additional: true}
-	if own.UnderWay { // the upgrade replaces the new machines, too
+	revision := verdict.Revision{Rolls: poolVerdict.Rolls, How: poolVerdict.How, Reason: reasonOf(upgradeVerdict), Additional: true}
+	if poolVerdict.UnderWay { // the upgrade replaces the new machines, too
 		revision.Rolls, revision.How = rollout.No, ""
-		own.Why, own.UnderWay = "", false
+		poolVerdict.Why, poolVerdict.UnderWay = "", false
 	}
 	switch {
-	case upgrade.Rolls == rollout.Yes:
-		revision.Rolls, revision.How = rollout.Yes, upgrade.How
-		if own.Machines == nil || upgrade.Machines != nil && *upgrade.Machines > *own.Machines {
-			own.Machines = upgrade.Machines // the pool's own change may replace only some
+	case upgradeVerdict.Rolls == rollout.Yes:
+		revision.Rolls, revision.How = rollout.Yes, upgradeVerdict.How
+		if poolVerdict.Machines == nil || upgradeVerdict.Machines != nil && *upgradeVerdict.Machines > *poolVerdict.Machines {
+			poolVerdict.Machines = upgradeVerdict.Machines // the pool's own change may replace only some
 		}
 	case revision.Rolls == rollout.No:
 		revision.Rolls = rollout.Unknown
 	}
-	own.Revise(revision)
-	own.Because = slices.Concat(own.Because, upgrade.Because) // pools may share their causes
-	own.Upgrade += upgrade.Upgrade + ";"
+	poolVerdict.Revise(revision)
+	poolVerdict.Because = slices.Concat(poolVerdict.Because, upgradeVerdict.Because) // pools may share their causes
+	poolVerdict.Upgrade += upgradeVerdict.Upgrade + ";"
 }
 
-// reasonOf names the upgrade and its advisory.
 func reasonOf(upgrade rollout.Rollout) string {
 	if len(upgrade.Because) == 0 {
 		return upgrade.Cause()

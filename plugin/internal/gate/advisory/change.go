@@ -27,8 +27,7 @@ type Change struct {
 	Object *model.Object
 	Field  model.Value
 	// newBuild identifies the new image or version. It is empty if only settings change.
-	newBuild string
-	// settings are the arguments and variables of the new controller.
+	newBuild       string
 	settings       map[string]install.Setting
 	editedSettings []string
 }
@@ -209,7 +208,6 @@ func (c Change) relevance(a *provider.Advisory) relevance {
 	return irrelevant
 }
 
-// toReviewedRelease reports whether the advisories cover the new release.
 func (c Change) toReviewedRelease() bool {
 	reviewed := version.ParseOrZero(c.Controller.Reviewed)
 	return !c.To.IsZero() && !reviewed.IsZero() && !version.Newer(c.To, reviewed, version.CoreOnly)

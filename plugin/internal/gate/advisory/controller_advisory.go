@@ -41,7 +41,6 @@ var consequenceText = map[rollout.Answer]string{
 	rollout.Yes: ", which rolls ", rollout.Unknown: ", which may roll ", rollout.No: ", and the operator defers the change until the next rollout of ",
 }
 
-// reportMatches reports one finding for matches with the same advisory and answer.
 func (u upgrade) reportMatches(matches []match, out *model.Sink) {
 	m := matches[0]
 	pools := describePools(lists.Map(matches, func(m match) *pool { return m.pool }))

@@ -47,15 +47,15 @@ func usesNewestFormula(p *nodepool.Pool, recorded string) bool {
 		return false
 	}
 	release := p.Workload.Version
-	for _, runc := range []bool{false, true} {
-		stream := payload.Stream(p.Object.Get("spec", "osImageStream", "name").Text(), release, runc)
+	for _, usesRunc := range []bool{false, true} {
+		stream := payload.Stream(p.Object.Get("spec", "osImageStream", "name").Text(), release, usesRunc)
 		in, err := payload.NewCluster(p.HostedCluster).Rollout(release, stream)
 		if err != nil {
 			return false
 		}
 		for _, endpoint := range hosted.HashedEndpoints(hosted.EndpointOf(p.HostedCluster.Value)) {
 			suffix := in.Suffix.PullSecret + in.Suffix.TrustBundle + in.Suffix.GlobalConfig + in.Suffix.Stream + endpoint
-			if baseline.Strip(suffix) == target.Strip(release+suffix) {
+			if baseline.Strip(suffix) == target.Strip(release+suffix) { // Strip undoes the hashing of a suffix
 				return true
 			}
 		}

@@ -14,14 +14,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// pool is a pool of Cluster API or HyperShift, with the facts that advisories match against.
+// pool is a pool of Cluster API or HyperShift, with the facts that advisories (known cases in which the
+// upgrade of a controller replaces machines) match against. Their conditions are evaluated on subject.
 type pool struct {
 	// verdict identifies the pool, and has its size and strategy.
 	verdict rollout.Rollout
 	// object is the pool, or the Cluster whose topology defines it.
 	object  *model.Object
 	subject provider.Subject
-	// operator is the generation of the HyperShift operator, as the NodePool shows it.
+	// operator is the generation of the HyperShift operator, and baseline says how current the rollout hash is
+	// that it recorded on the NodePool.
 	operator nodepool.Operator
 	baseline baselineState
 	// manual is true for a NodePool whose machines the operator does not manage.
@@ -55,7 +57,8 @@ func clusterPools(in Input) []*pool {
 	return out
 }
 
-// outdatedControlPlanes marks the live control planes for which explain reports rollout/engine-newer.
+// outdatedControlPlanes finds the live KubeadmControlPlanes that a newer controller would consider
+// outdated. It runs the rules of `explain`, and looks for the finding rollout/engine-newer.
 func outdatedControlPlanes(in Input) map[*model.Object]bool {
 	out := map[*model.Object]bool{}
 	i := slices.IndexFunc(in.Changes, func(c Change) bool { return c.Controller.Name == "control-plane-kubeadm" })

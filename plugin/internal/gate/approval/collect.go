@@ -50,12 +50,13 @@ func withPrefix(prefix string, paths []string) []string {
 }
 
 // stateCollector gathers the excerpts (the fields that can roll a pool) of the manifests that a pool's
-// machines are made from.
+// machines are made from. An approval stores their digest, so that it lapses when one of those fields
+// changes.
 type stateCollector struct {
-	desired, base *model.Snapshot
-	mask          func(string) string
-	writtenForm   func(model.Reference) Written
-	excerpts      []*excerpt
+	desired, base     *model.Snapshot
+	mask              func(string) string
+	manifestAsWritten func(model.Reference) Written
+	excerpts          []*excerpt
 }
 
 // find returns an object as it will be after the change.
@@ -67,10 +68,10 @@ func (s *stateCollector) find(ref model.Reference) *model.Object {
 }
 
 func (s *stateCollector) beforeDefaults(ref model.Reference) Written {
-	if s.writtenForm == nil {
+	if s.manifestAsWritten == nil {
 		return Written{}
 	}
-	return s.writtenForm(ref)
+	return s.manifestAsWritten(ref)
 }
 
 func getObject(s *model.Snapshot, ref model.Reference) *model.Object {
@@ -89,7 +90,7 @@ func (s *stateCollector) include(ref model.Reference, pick func(*excerpt)) {
 		return
 	}
 	written := s.beforeDefaults(ref)
-	e := &excerpt{object: o, fields: map[string]field{}, mask: s.mask, tokens: written.Tokens, hiddenInputs: written.HiddenInputs}
+	e := &excerpt{object: o, fields: map[string]field{}, mask: s.mask, inputDigests: written.Tokens, hiddenInputs: written.HiddenInputs}
 	pick(e)
 	s.excerpts = append(s.excerpts, e)
 	for _, template := range e.templates {
@@ -115,8 +116,8 @@ func (s *stateCollector) collect(r rollout.Rollout) []*excerpt {
 	return out
 }
 
-// inTopology reports whether a pool is an entry of a Cluster's topology. Its verdict has no API group,
-// like those of the three kinds below.
+// inTopology reports whether a pool is an entry of a Cluster's topology. The verdict r of such a pool
+// has no API group, but neither has that of a NodePool, Cluster or Namespace.
 func inTopology(r rollout.Rollout) bool {
 	return r.Group == "" && r.Kind != nodepool.NodePoolKind.Kind && r.Kind != clusterKind.Kind && r.Kind != "Namespace"
 }

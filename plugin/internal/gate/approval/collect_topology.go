@@ -17,16 +17,16 @@ func (s *stateCollector) includeTopologyPool(ref model.Reference, r rollout.Roll
 		return
 	}
 	entry, classRef := r.TopologyEntry(cluster), model.ClassOf(cluster)
-	builtins := builtinsRead(s.find(classRef))
+	patchesRead := builtinsRead(s.find(classRef))
 	countsInDigest := func(key string) bool {
-		return isHoldAnnotation(key) || builtins.metadata && !deliveryMetadata.MatchString(key)
+		return isHoldAnnotation(key) || patchesRead.metadata && !deliveryMetadata.MatchString(key)
 	}
 	s.include(ref, func(e *excerpt) {
 		e.addExcept("spec", cluster.Get("spec"), "topology.workers", "topology.controlPlane", "controlPlaneRef", "infrastructureRef")
 		e.addMetadata("metadata", cluster.Value, countsInDigest)
 		e.addExcept("pool", entry, poolInPlace...)
 		e.addMetadata("pool.metadata", entry, countsInDigest)
-		if builtins.replicas {
+		if patchesRead.replicas {
 			e.addExcept("pool.replicas", entry.Get("replicas"))
 		}
 	})
@@ -58,15 +58,15 @@ func workerEntry(parent model.Value, r rollout.Rollout, key, name string) model.
 	return model.Value{}
 }
 
-// builtinUse says which builtin variables the patches of a class read. With such a class, scaling or a
+// builtinVariableUse says which builtin variables the patches of a class read. With such a class, scaling or a
 // new label changes the templates, and so rolls the pool.
-type builtinUse struct{ replicas, metadata bool }
+type builtinVariableUse struct{ replicas, metadata bool }
 
 // wholeBuiltin matches the use of a whole builtin object, such as builtin.cluster, instead of one field.
 var wholeBuiltin = regexp.MustCompile(`\bbuiltin(\.(cluster|controlPlane|machineDeployment|machinePool))?($|[^.\w])`)
 
-func builtinsRead(class *model.Object) builtinUse {
-	var out builtinUse
+func builtinsRead(class *model.Object) builtinVariableUse {
+	var out builtinVariableUse
 	if class == nil {
 		return out
 	}

@@ -33,9 +33,9 @@ type excerpt struct {
 	templates []model.Reference
 	// mask replaces secret values in a text by the names of their variables.
 	mask func(string) string
-	// tokens are digests of the inputs of the fields without a readable value. hiddenInputs identify
-	// the template branches that such values may select.
-	tokens       map[string]string
+	// inputDigests has, for each field without a readable value, a digest of its inputs. hiddenInputs
+	// identify the template branches that such values may select.
+	inputDigests map[string]string
 	hiddenInputs []Supplement
 	// omittedFromMainDigest is true if earlier releases did not record the object, so the entry's digest must omit it.
 	omittedFromMainDigest bool
@@ -44,9 +44,10 @@ type excerpt struct {
 // field is one scalar, or an empty map.
 type field struct {
 	value string
-	// reference, if set, replaces a secret value in stored digests: it is the ciphertext, or the text
-	// with variable names.
-	reference string
+	// secretStandIn, if set, replaces a secret value in stored digests: it is the ciphertext, or the
+	// text with variable names. An approval stores each as a separate Reference, outside of the
+	// excerpt's digest.
+	secretStandIn string
 	// template is the text before variable substitution, if there was any.
 	template string
 }
@@ -82,7 +83,6 @@ func (e *excerpt) addExcept(path string, v model.Value, without ...string) {
 	walk(path, v)
 }
 
-// addTemplateRef records ref if it refers to an object of a Cluster API provider.
 func (e *excerpt) addTemplateRef(ref model.Value) {
 	name := ref.Get("name").Text()
 	if kind := model.RefKind(ref); name != "" && strings.HasSuffix(kind.Group, "."+clusterKind.Group) {
@@ -90,7 +90,7 @@ func (e *excerpt) addTemplateRef(ref model.Value) {
 	}
 }
 
-// scalarField converts a value to a field. A secret or unresolved value also gets a reference.
+// scalarField converts a value to a field. A secret or unresolved value also gets a secretStandIn.
 func (e *excerpt) scalarField(v model.Value) field {
 	text := v.Written()
 	f := field{value: text}
@@ -99,9 +99,9 @@ func (e *excerpt) scalarField(v model.Value) field {
 	}
 	masked := e.mask(text)
 	if poolspec.Encrypted(text) {
-		f.reference = text
+		f.secretStandIn = text
 	} else if masked != text {
-		f.reference, f.template = masked, masked
+		f.secretStandIn, f.template = masked, masked
 	}
 
 	mayLeakSecret := false
@@ -111,16 +111,16 @@ func (e *excerpt) scalarField(v model.Value) field {
 		}
 		f.template = p.Text
 		if p.Secret || p.Use == model.Unsubstituted || p.Use == model.ReplacedByName {
-			f.reference = masked
+			f.secretStandIn = masked
 		}
 		// Masking misses values that are very short, or that the substitution transformed.
 		mayLeakSecret = mayLeakSecret || p.Secret && !strings.Contains(masked, p.String())
 	}
 	if mayLeakSecret {
-		f.reference = f.template
+		f.secretStandIn = f.template
 	}
-	if f.reference != "" && f.template != "" {
-		f.reference += e.tokens[v.Path()]
+	if f.secretStandIn != "" && f.template != "" {
+		f.secretStandIn += e.inputDigests[v.Path()]
 	}
 	return f
 }
@@ -130,10 +130,10 @@ func (e *excerpt) source() Source {
 	s := Source{Object: e.id()}
 	for _, path := range slices.Sorted(maps.Keys(e.fields)) {
 		f := e.fields[path]
-		if f.reference == "" {
+		if f.secretStandIn == "" {
 			continue
 		}
-		r := Reference{Field: path, Digest: hash(f.reference)}
+		r := Reference{Field: path, Digest: hash(f.secretStandIn)}
 		if f.template != "" {
 			r.Template = hash(f.template)
 		}
@@ -160,16 +160,17 @@ func (r Reference) covers(path string) bool {
 	return found && (rest == "" || rest[0] == '.' || rest[0] == '[')
 }
 
-// matches compares the excerpt with a stored one. If resolved is true, references may have been
-// replaced by their values, as they are inside the cluster.
-func (e *excerpt) matches(s Source, resolved bool) bool {
+// matches compares the excerpt with a stored one. Inside the cluster, secrets are decrypted and
+// variables substituted. With secretsMayBeResolved, such a field matches if the text before
+// substitution does.
+func (e *excerpt) matches(s Source, secretsMayBeResolved bool) bool {
 	for _, r := range s.References {
 		f := e.fields[r.Field]
 		switch {
-		case hash(f.reference) == r.Digest: // unchanged
-		case !resolved:
+		case hash(f.secretStandIn) == r.Digest: // unchanged
+		case !secretsMayBeResolved:
 			return false
-		case r.Template == "" && f.reference == "": // the value has been decrypted
+		case r.Template == "" && f.secretStandIn == "": // the value has been decrypted
 		case hash(f.template) != r.Template && !e.expandsToCollection(r):
 			return false
 		}

@@ -25,7 +25,8 @@ type Matcher struct {
 	GeneratingSet func(unit string) string
 	// Supplements returns the extra inputs of a unit that its digest omits. It may be nil.
 	Supplements func(target, unit string) []Supplement
-	// ChartDigests returns further digests under which a unit's approval covers the pool. It may be nil.
+	// ChartDigests returns more digests that a unit's approval may have stored, if the pool comes from
+	// a chart that was tried with one of several values files. It may be nil.
 	ChartDigests func(pool model.Reference) []string
 	Now          time.Time
 	// Live is true when the base is a cluster. Secret references may be resolved there, and the
@@ -65,7 +66,8 @@ func (m *Matcher) Pool(r rollout.Rollout) gate.Approval {
 	return poolApproval
 }
 
-// matchCoveringUnit looks for an approval of the pool's unit, recorded where that unit could not be rendered.
+// matchCoveringUnit looks for an approval of the pool's whole unit. Users record one where the unit
+// cannot be rendered, as in CI, and it must still count where the unit's pools are visible.
 func (m *Matcher) matchCoveringUnit(unit string, r rollout.Rollout) (answer gate.Approval, matched bool) {
 	if m.Change.UnitDigest == nil {
 		return answer, false
@@ -100,8 +102,9 @@ func (m *Matcher) Unit(u gate.Unit) gate.Approval {
 	return answer
 }
 
-// match finds the entry that approves a subject, or else says why the last one does not. The result
-// matched is true if any entry is for this state of the subject, whatever its time window.
+// match finds the ledger entry that approves a subject (a pool or unit in its new state), or else says
+// why the last entry does not. matched is true if any entry is for this state, whatever its time
+// window.
 func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 	if s.Action == Apply && s.inputsDigest == "" {
 		return answer, false
@@ -119,7 +122,7 @@ func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 		} else if !matched {
 			answer = gate.Approval{Problem: mismatch}
 		}
-		if answer.Reason != "" {
+		if answer.Reason != "" { // only a valid approval has a reason
 			break
 		}
 	}

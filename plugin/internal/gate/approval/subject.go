@@ -44,7 +44,7 @@ func poolID(r rollout.Rollout) string {
 
 // PoolSubject describes the pool of a verdict. Digests are computed when first needed.
 func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
-	manifests := &stateCollector{desired: m.Change.New, base: m.Change.Base, mask: m.Mask, writtenForm: m.WrittenManifest}
+	manifests := &stateCollector{desired: m.Change.New, base: m.Change.Base, mask: m.Mask, manifestAsWritten: m.WrittenManifest}
 	short := cmp.Or(r.Pool, r.Name)
 	if r.Label() == "control plane" {
 		short = "control-plane"
@@ -92,7 +92,6 @@ func (s Supplement) isRequiredIn(e Entry) bool {
 	return s.Changed
 }
 
-// allSupplements returns the supplements of the unit and of the pool's manifests.
 func (s Subject) allSupplements() []Supplement {
 	all := slices.Clip(s.supplements)
 	for _, e := range s.excerpts() {

@@ -117,7 +117,6 @@ func (f field) stateIn(live *model.Object) fieldState {
 	return hasOtherValue
 }
 
-// hasEntries reports whether a stored list has every entry of another.
 func hasEntries(stored, want model.Value) bool {
 	for _, entry := range want.Items() {
 		if !slices.ContainsFunc(stored.Items(), func(have model.Value) bool { return satisfies(have, entry) }) {

@@ -30,7 +30,7 @@ type edit struct {
 	refused bool
 }
 
-// newEdit returns nil if nothing of the object can be compared.
+// newEdit returns the edit for what a sync does to one object, or nil if nothing of it can be compared.
 func newEdit(o *apply.Outcome, schemas *crd.Catalog) *edit {
 	if o == nil || !o.Changes() || len(o.Desired) == 0 {
 		return nil
@@ -76,7 +76,7 @@ func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
 // isContainedIn reports whether a manifest gives every changed field its new value.
 func (e *edit) isContainedIn(o *model.Object) bool {
 	for _, f := range e.fields {
-		if !diff.Equal(f.new, f.path.In(o.Value), manifestRules{}) {
+		if !diff.Equal(f.new, f.path.In(o.Value), manifestDiffRules{}) {
 			return false
 		}
 	}
@@ -194,7 +194,6 @@ func (e *edit) scalesOrUpgrades(p *Pool) bool {
 	return false
 }
 
-// hasEntryAt reports whether a path leads to the pool's entry in a topology.
 func (p *Pool) hasEntryAt(entryPath diff.Path) bool {
 	last := entryPath[len(entryPath)-1]
 	if p.Entry == "" {

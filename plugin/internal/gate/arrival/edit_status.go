@@ -11,16 +11,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-// editStatus says whether the edit of one object is still waited for.
+// editStatus says whether the edit of one object has reached the cluster. Each poll updates it from an
+// observation, which says of each edited field whether it has the old, the new or another value.
 type editStatus int
 
 const (
 	awaited editStatus = iota
 	applied
-	// overtaken edits were never seen, because a later change had already been applied.
-	overtaken
-	// superseded edits were applied, and have lost a new value since.
-	superseded
+	// overtakenUnseen edits were never seen, because a later change had already been applied.
+	overtakenUnseen
+	// appliedThenChanged edits were applied, and have lost a new value since.
+	appliedThenChanged
 	// rolledBack edits were applied, and undone without a commit.
 	rolledBack
 )
@@ -31,7 +32,7 @@ func (p *poll) needsComparing(e *edit) bool {
 	if e.created {
 		return p.statuses[e] == awaited || isListedInSnapshot(e.ref.GroupKind) || p.differsFromFiles(e)
 	}
-	return p.statuses[e] != overtaken
+	return p.statuses[e] != overtakenUnseen
 }
 
 // compareEdits fetches the edited objects, and updates the status and delay of each edit.
@@ -79,7 +80,7 @@ func (p *poll) compareEdits(ctx context.Context) error {
 			p.RolledBack = append(p.RolledBack, displayName(e.ref)+": "+p.rollbackReasons[e])
 		}
 		if p.differsFromFiles(e) {
-			p.Differences = append(p.Differences, displayName(e.ref)+" has another value of "+p.lastSeen[e].fieldsThat(hasOldValue, hasOtherValue))
+			p.Differences = append(p.Differences, displayName(e.ref)+" has another value of "+p.lastSeen[e].describeFields(hasOldValue, hasOtherValue))
 		}
 	}
 	return nil
@@ -91,7 +92,6 @@ func (p *poll) differsFromFiles(e *edit) bool {
 	return p.plan.withoutBase && !p.lastSeen[e].allFields(hasNewValue)
 }
 
-// compareAbsent handles an edited object that does not exist.
 func (p *poll) compareAbsent(ctx context.Context, e *edit) error {
 	if e.created && p.statuses[e] == applied {
 		if err := p.compareVanished(ctx, e); err != nil {
@@ -126,7 +126,8 @@ func (p *poll) compareEdit(ctx context.Context, e *edit) error {
 		p.firstSeen[e] = current
 	}
 
-	// A tool that has yet to apply the base will undo new values that someone set ahead of it.
+	// If the new values were set by hand or predate the commit, a later sync may still undo them, so
+	// wait again.
 	if p.statuses[e] == applied && p.lastSeen[e].arrivedWithoutSync(p.history.Head.Time) {
 		p.statuses[e] = awaited
 	}
@@ -137,7 +138,7 @@ func (p *poll) compareEdit(ctx context.Context, e *edit) error {
 		p.lastSeen[e] = current
 		delete(p.lostAt, e)
 		if !seenBefore && current.unchangedSince(p.history.Head.Time.Add(-clockSkew)) {
-			p.note("%s had the new value of %s before the commit: its sync cannot be seen, so only the health is waited for", displayName(e.ref), current.fieldsThat(hasNewValue))
+			p.note("%s had the new value of %s before the commit: its sync cannot be seen, so only the health is waited for", displayName(e.ref), current.describeFields(hasNewValue))
 		}
 	case e.created:
 		p.compareCreated(current)
@@ -160,14 +161,13 @@ func (p *poll) note(format string, args ...any) {
 func (p *poll) compareCreated(current observation) {
 	e := current.edit
 	if current.predates(p.history.Head.Time) {
-		p.delays[e] = notArrived(e.ref, "NotApplied", "it is older than the commit that adds it, and lacks the new value of "+current.fieldsThat(hasOldValue, hasOtherValue))
+		p.delays[e] = notArrived(e.ref, "NotApplied", "it is older than the commit that adds it, and lacks the new value of "+current.describeFields(hasOldValue, hasOtherValue))
 		return
 	}
 	p.statuses[e] = applied
 	p.lastSeen[e] = current
 }
 
-// compareWithOldValues handles an object that has all of its old values.
 func (p *poll) compareWithOldValues(ctx context.Context, current observation) error {
 	revert, found, err := p.revertOf(ctx, current)
 	if err != nil {
@@ -190,7 +190,7 @@ func (p *poll) compareMixedValues(ctx context.Context, current observation) erro
 	case err != nil:
 		return err
 	case position.direction == ahead:
-		p.statuses[e] = overtaken
+		p.statuses[e] = overtakenUnseen
 		p.note("%s has %s: the change was overtaken by a later one (%s), so only the health is waited for", displayName(e.ref), current.describeDifference(), position.why)
 	case position.direction == undecided, slices.Contains(current.states, hasOtherValue):
 		p.delays[e] = notArrived(e.ref, "NotApplied", fmt.Sprintf("the change is not applied yet, as far as can be told: it has %s, and %s", current.describeDifference(), position.why))
@@ -201,7 +201,7 @@ func (p *poll) compareMixedValues(ctx context.Context, current observation) erro
 }
 
 func notApplied(s observation) propagation.Delay {
-	return notArrived(s.edit.ref, "NotApplied", "the change of "+s.fieldsThat(hasOldValue)+" is not applied yet")
+	return notArrived(s.edit.ref, "NotApplied", "the change of "+s.describeFields(hasOldValue)+" is not applied yet")
 }
 
 func notArrived(ref model.Reference, reason, message string) propagation.Delay {

@@ -10,7 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
-// field is a scalar that a change sets, edits or removes, or a changed list whose entries cannot be paired.
+// field is a scalar that a change sets, edits or removes, or a changed list whose entries cannot be
+// paired. Its methods use the managedFields of the live object to tell who wrote it. A field manager
+// has the role Applier (the delivery tool, such as Flux), Manual (a person) or Other.
 type field struct {
 	path     diff.Path
 	old, new model.Value
@@ -22,20 +24,20 @@ type field struct {
 func fieldsBelow(at diff.Path, old, changed *model.Object) []field {
 	var out []field
 	root := diff.Pair{Path: at, Old: at.In(old.Value), New: at.In(changed.Value)}
-	for p := range diff.Differences(root, manifestRules{}) {
+	for p := range diff.Differences(root, manifestDiffRules{}) {
 		out = append(out, field{path: p.Path, old: p.Old, new: p.New})
 	}
 	return out
 }
 
-// manifestRules compare two manifests. They split values only into parts whose path also works in the
+// manifestDiffRules compare two manifests. They split values only into parts whose path also works in the
 // live object.
-type manifestRules struct{}
+type manifestDiffRules struct{}
 
 // listKeys are the fields that name the entries of lists in Cluster API, its providers and HyperShift.
 var listKeys = []string{"name", "class", "key", "path"}
 
-func (manifestRules) Split(p diff.Pair) ([]diff.Part, bool) {
+func (manifestDiffRules) Split(p diff.Pair) ([]diff.Part, bool) {
 	if bothAre(model.Value.IsMap, p) {
 		return p.AllFields(), true
 	}
@@ -54,7 +56,7 @@ func (manifestRules) Split(p diff.Pair) ([]diff.Part, bool) {
 	return p.ItemsByIndex()
 }
 
-func (manifestRules) Same(p diff.Pair) bool {
+func (manifestDiffRules) Same(p diff.Pair) bool {
 	return satisfies(p.Old, p.New) && satisfies(p.New, p.Old)
 }
 

@@ -60,12 +60,13 @@ type MismatchError struct{ message string }
 
 func (e MismatchError) Error() string { return e.message }
 
-// Follower tracks over successive polls whether the edits of a plan have arrived in the cluster.
+// Follower tracks over successive polls whether the edits of a plan have arrived in the cluster. The
+// plan lists the pools that a git change concerns, each with the edits of its objects. A Delay says why
+// a pool is still waited for; the zero Delay has the stage Arrived.
 type Follower struct {
-	plan    *Plan
-	history History
-	schemas *crd.Catalog
-	// started is the time of the first poll.
+	plan     *Plan
+	history  History
+	schemas  *crd.Catalog
 	started  time.Time
 	statuses map[*edit]editStatus
 	// firstSeen has the first observation of each edited object, and lastSeen the latest since the edit arrived.
@@ -76,10 +77,9 @@ type Follower struct {
 	pausedInEveryPoll map[model.Reference]bool
 	manifestsByCommit map[string]commitObjects
 	everSeen          map[*Pool]bool
-	// notAwaited are the absent pools that are not waited for.
-	notAwaited map[*Pool]bool
-	// firstStates have the first state of each pool whose change cannot be compared, or nil once it has reacted.
-	firstStates map[model.Reference]*poolState
+	notAwaited        map[*Pool]bool
+	// statesBeforeReaction have the first state of each pool whose change cannot be compared, or nil once it has reacted.
+	statesBeforeReaction map[model.Reference]*poolState
 }
 
 type poolState struct {
@@ -90,18 +90,18 @@ type poolState struct {
 // NewFollower starts to follow a plan.
 func NewFollower(plan *Plan, history History) *Follower {
 	return &Follower{
-		plan:              plan,
-		history:           history,
-		schemas:           crd.NewCatalog(nil),
-		statuses:          map[*edit]editStatus{},
-		firstSeen:         map[*edit]observation{},
-		lastSeen:          map[*edit]observation{},
-		rollbackReasons:   map[*edit]string{},
-		notAwaited:        map[*Pool]bool{},
-		manifestsByCommit: map[string]commitObjects{},
-		everSeen:          map[*Pool]bool{},
-		firstStates:       map[model.Reference]*poolState{},
-		lostAt:            map[*edit]time.Time{},
+		plan:                 plan,
+		history:              history,
+		schemas:              crd.NewCatalog(nil),
+		statuses:             map[*edit]editStatus{},
+		firstSeen:            map[*edit]observation{},
+		lastSeen:             map[*edit]observation{},
+		rollbackReasons:      map[*edit]string{},
+		notAwaited:           map[*Pool]bool{},
+		manifestsByCommit:    map[string]commitObjects{},
+		everSeen:             map[*Pool]bool{},
+		statesBeforeReaction: map[model.Reference]*poolState{},
+		lostAt:               map[*edit]time.Time{},
 
 		pausedInEveryPoll: map[model.Reference]bool{},
 	}
@@ -117,7 +117,8 @@ type poll struct {
 	delays map[*edit]propagation.Delay
 }
 
-// Follow compares one poll of the cluster with the plan.
+// Follow compares one poll of the cluster with the plan. The first poll also checks that this is the
+// right cluster, and whether the edits that `check` expected to be refused were refused.
 func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 	p := &poll{Follower: f, Input: in, delays: map[*edit]propagation.Delay{}}
 	p.Result = Result{Pools: map[model.Reference]propagation.Delay{}, Absent: map[model.Reference]propagation.Delay{}}
@@ -174,7 +175,8 @@ func (p *poll) find(ref model.Reference) *model.Object {
 	return nil
 }
 
-// matchLivePools finds the live pools of each planned pool.
+// matchLivePools finds the live pools of each planned pool. The plan may name a pool by its own object,
+// by its Cluster, or by a ConfigMap that configures its nodes.
 func (p *poll) matchLivePools() map[*Pool][]propagation.Pool {
 	candidates := map[model.Reference][]propagation.Pool{}
 	for _, live := range p.Input.Pools {
@@ -190,15 +192,14 @@ func (p *poll) matchLivePools() map[*Pool][]propagation.Pool {
 	return out
 }
 
-// delayOfEdits returns the delay of the pool's first edit that has not arrived.
 func (p *poll) delayOfEdits(pool *Pool) propagation.Delay {
-	isOvertaken := p.hasEditWithStatus(pool, overtaken)
+	laterChangeApplied := p.hasEditWithStatus(pool, overtakenUnseen)
 	for _, e := range pool.edits {
 		d, delayed := p.delays[e]
 		exists := p.find(e.ref) != nil
 		switch {
 		case !delayed: // it has arrived
-		case isOvertaken && !exists: // the later change may have removed what this one created
+		case laterChangeApplied && !exists: // the later change may have removed what this one created
 		case pool.Effect == Unblocked && e.refused && exists: // the edit of an existing template will never be accepted
 		default:
 			return d
@@ -211,6 +212,8 @@ func (p *poll) hasEditWithStatus(pool *Pool, wanted ...editStatus) bool {
 	return slices.ContainsFunc(pool.edits, func(e *edit) bool { return slices.Contains(wanted, p.statuses[e]) })
 }
 
+// delayOfLivePool returns why an existing pool is still waited for, or the zero Delay if the change has
+// arrived.
 func (p *poll) delayOfLivePool(pool *Pool, live propagation.Pool) propagation.Delay {
 	switch {
 	case pool.notComparable:
@@ -229,7 +232,8 @@ func isDeleting(o *model.Object) bool {
 	return o != nil && o.Get("metadata", "deletionTimestamp").Exists()
 }
 
-// reportAbsentPool adds to the result a planned pool that has no live counterpart.
+// reportAbsentPool adds to the result a planned pool that has no live counterpart. If isNodeConfig is
+// true, the planned pool is a ConfigMap that stands for the NodePools which use it.
 func (p *poll) reportAbsentPool(pool *Pool) {
 	definition := p.find(pool.Definition)
 	d := p.delayOfEdits(pool)
@@ -248,7 +252,7 @@ func (p *poll) reportAbsentPool(pool *Pool) {
 		p.Absent[pool.Definition] = d
 	case definition == nil:
 		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotCreated", "it does not exist yet")
-	case pool.lacksEntry(definition) && !p.hasEditWithStatus(pool, overtaken, superseded):
+	case pool.lacksEntry(definition) && !p.hasEditWithStatus(pool, overtakenUnseen, appliedThenChanged):
 		// An edit that only removes fields of a topology entry seems to have arrived if the entry is missing.
 		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotApplied", "its topology has no pool "+pool.Entry+" yet")
 	case pool.inTopology():
@@ -264,18 +268,18 @@ func (p *poll) awaitReaction(live propagation.Pool) propagation.Delay {
 	const why = "only a hidden value, a Secret or a controller changes, so the arrival cannot be compared"
 	ref := live.Reference()
 	now := poolState{spec: Fingerprint(live.Object), rolling: p.Rolling[ref]}
-	first, known := p.firstStates[ref]
+	first, known := p.statesBeforeReaction[ref]
 	switch {
 	case !known:
-		p.firstStates[ref] = &now
+		p.statesBeforeReaction[ref] = &now
 	case first == nil: // it has reacted before
 		return propagation.Delay{}
 	case now.spec != first.spec, now.rolling && !first.rolling:
-		p.firstStates[ref] = nil
+		p.statesBeforeReaction[ref] = nil
 		p.Notes = append(p.Notes, displayName(ref)+": "+why+"; the pool has reacted")
 		return propagation.Delay{}
 	case p.Now.Sub(p.started) >= reactionTime:
-		p.firstStates[ref] = nil
+		p.statesBeforeReaction[ref] = nil
 		p.Notes = append(p.Notes, fmt.Sprintf("%s: %s; the pool did not react within %s", displayName(ref), why, reactionTime))
 		return propagation.Delay{}
 	default:

@@ -60,11 +60,11 @@ func (h History) isOlderThanLag(c Commit) bool {
 
 // commitObjects are the followed objects as one commit has them. An object that could not be rendered
 // has no entry.
-type commitObjects map[model.Reference]objectAtCommit
+type commitObjects map[model.Reference]manifestsAtCommit
 
-// objectAtCommit is an object as a commit defines it. The zero value means that it is the same as in
+// manifestsAtCommit is an object as a commit defines it. The zero value means that it is the same as in
 // the work tree.
-type objectAtCommit struct {
+type manifestsAtCommit struct {
 	// objects are normalized. There is one for each management cluster.
 	objects []*model.Object
 	absent  bool
@@ -177,8 +177,8 @@ func (f *Follower) firstCommitWithout(ctx context.Context, commits []Commit, ref
 	return Commit{}, false, nil
 }
 
-// manifestsAt renders a commit, and caches the result. A commit that fails to render is no error, since
-// the delivery tool may still have applied it.
+// manifestsAt renders a commit by comparing the work tree with it as the base, and caches the result. A
+// commit that fails to render is no error, since the delivery tool may still have applied it.
 func (f *Follower) manifestsAt(ctx context.Context, commit Commit) (commitObjects, error) {
 	if objects, known := f.manifestsByCommit[commit.ID]; known {
 		return objects, nil
@@ -194,7 +194,7 @@ func (f *Follower) manifestsAt(ctx context.Context, commit Commit) (commitObject
 	objects := commitObjects{}
 	if err == nil {
 		for _, ref := range f.plan.references() {
-			inBase := f.objectInBase(change, ref)
+			inBase := f.manifestsInBase(change, ref)
 			if len(inBase.objects) > 0 || !hiddenInBase(change, ref) {
 				objects[ref] = inBase
 			}
@@ -219,8 +219,8 @@ func baseMayHidePools(m target.Member) bool {
 	return m.Unit.Peer != nil && target.MayHidePools(m.Unit.Peer.Unit)
 }
 
-func (f *Follower) objectInBase(change *pipeline.Change, ref model.Reference) objectAtCommit {
-	var inBase objectAtCommit
+func (f *Follower) manifestsInBase(change *pipeline.Change, ref model.Reference) manifestsAtCommit {
+	var inBase manifestsAtCommit
 	for _, scope := range change.Scopes {
 		outcome := scope.Outcome(ref)
 		if outcome == nil {

@@ -27,7 +27,7 @@ func (p *planner) addNodeConfigs(s *pipeline.Scope, selects func(*model.Object) 
 			pool.edits = []*edit{e}
 		}
 		pool.notComparable = len(pool.edits) == 0
-		delete(p.unaccounted, displayName(o.Reference))
+		delete(p.unknownOutsidePools, displayName(o.Reference))
 		p.Pools = append(p.Pools, pool)
 	}
 }

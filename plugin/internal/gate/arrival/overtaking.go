@@ -42,8 +42,8 @@ func (obs observation) allFields(want fieldState) bool {
 	return !slices.ContainsFunc(obs.states, func(have fieldState) bool { return have != want })
 }
 
-// fieldsThat names, for a message, the fields that are in one of the states.
-func (obs observation) fieldsThat(want ...fieldState) string {
+// describeFields names, for a message, the fields that are in one of the states.
+func (obs observation) describeFields(want ...fieldState) string {
 	var paths []string
 	for i, f := range obs.edit.fields {
 		if slices.Contains(want, obs.states[i]) {
@@ -53,8 +53,8 @@ func (obs observation) fieldsThat(want ...fieldState) string {
 	return lists.JoinAtMost(paths, 2)
 }
 
-// withStateReplaced returns a copy in which the fields in state old are in state replacement.
-func (obs observation) withStateReplaced(replacement, old fieldState) observation {
+// withStateInsteadOf returns a copy in which the fields in state old are in state replacement.
+func (obs observation) withStateInsteadOf(replacement, old fieldState) observation {
 	obs.states = slices.Clone(obs.states)
 	for i := range obs.states {
 		if obs.states[i] == old {
@@ -64,12 +64,11 @@ func (obs observation) withStateReplaced(replacement, old fieldState) observatio
 	return obs
 }
 
-// describeDifference says how the object differs from both sides of the change.
 func (obs observation) describeDifference() string {
 	if slices.Contains(obs.states, hasOtherValue) {
-		return "neither the old nor the new value of " + obs.fieldsThat(hasOtherValue)
+		return "neither the old nor the new value of " + obs.describeFields(hasOtherValue)
 	}
-	return fmt.Sprintf("the new value of %s, but the old one of %s", obs.fieldsThat(hasNewValue), obs.fieldsThat(hasOldValue))
+	return fmt.Sprintf("the new value of %s, but the old one of %s", obs.describeFields(hasNewValue), obs.describeFields(hasOldValue))
 }
 
 // matchesManifest reports whether a manifest gives every changed field its observed value.
@@ -80,9 +79,9 @@ func (obs observation) matchesManifest(o *model.Object) bool {
 		// A manifest also matches if it equals the side that the field is at, which may leave it to a default.
 		switch obs.states[i] {
 		case hasOldValue:
-			agrees = agrees || diff.Equal(f.old, want, manifestRules{})
+			agrees = agrees || diff.Equal(f.old, want, manifestDiffRules{})
 		case hasNewValue:
-			agrees = agrees || diff.Equal(f.new, want, manifestRules{})
+			agrees = agrees || diff.Equal(f.new, want, manifestDiffRules{})
 		case hasOtherValue, maybeDefault:
 		}
 		if !agrees {
@@ -152,8 +151,9 @@ func (obs observation) unchangedSince(at time.Time) bool {
 	return len(obs.edit.fields) > 0
 }
 
-// resolveDefaults decides whether removed fields have their defaults, or the values of an
-// earlier commit that the cluster may still be at.
+// resolveDefaults decides the fields in state maybeDefault, which the change removes but which still
+// have a value. That is either the default, so the change has arrived, or a value from an earlier
+// commit.
 func (f *Follower) resolveDefaults(ctx context.Context, current observation) (observation, error) {
 	if !slices.Contains(current.states, maybeDefault) {
 		return current, nil
@@ -165,9 +165,9 @@ func (f *Follower) resolveDefaults(ctx context.Context, current observation) (ob
 	}
 	_, inEarlier, err := f.firstCommitMatching(ctx, candidates, current)
 	if inEarlier {
-		return current.withStateReplaced(hasOtherValue, maybeDefault), nil
+		return current.withStateInsteadOf(hasOtherValue, maybeDefault), nil
 	}
-	return current.withStateReplaced(hasNewValue, maybeDefault), err
+	return current.withStateInsteadOf(hasNewValue, maybeDefault), err
 }
 
 // direction says on which side of a change an object is.
@@ -188,11 +188,11 @@ type relativePosition struct {
 
 // locate decides whether an object with neither all old nor all new values is behind or ahead of the change.
 func (f *Follower) locate(ctx context.Context, current, first observation) (relativePosition, error) {
-	h, err := f.historyOf(ctx, current.edit)
+	history, err := f.historyOf(ctx, current.edit)
 	if err != nil {
 		return relativePosition{}, err
 	}
-	later, inLater, err := f.firstCommitMatching(ctx, h.Later, current)
+	later, inLater, err := f.firstCommitMatching(ctx, history.Later, current)
 	if err != nil {
 		return relativePosition{}, err
 	}
@@ -209,7 +209,7 @@ func (f *Follower) locate(ctx context.Context, current, first observation) (rela
 		evidence = "commit " + shortID(later) + " has that"
 	case current.deliveredSince(first):
 		evidence = "it was written while waiting"
-	case current.appliedSince(h.Head.Time, margin):
+	case current.appliedSince(history.Head.Time, margin):
 		evidence = "it was applied after the commit"
 	default:
 		return relativePosition{behind, "nothing shows that a later change wrote that"}, nil
@@ -221,18 +221,19 @@ func (f *Follower) locate(ctx context.Context, current, first observation) (rela
 	}
 
 	// A lagging tool may apply earlier commits after the date of this one, and shortly after that of a
-	// later one. So check whether an earlier commit explains the values.
-	b, err := f.backlogOf(ctx, h, first)
+	// later one. So check whether the values come from the backlog: the earlier commits that the
+	// cluster may not have had yet.
+	backlog, err := f.backlogOf(ctx, history, first)
 	if err != nil {
 		return relativePosition{}, err
 	}
 
-	// If a later commit has the values and they were written after it, only a commit that is known to
-	// be in the backlog counts against that.
+	// Older commits that touched the same files (SameFiles) may explain the values too. They do not
+	// count if a later commit has the values, and the values were written after it.
 	laterApplied := inLater && current.appliedSince(later.Time, 0)
-	candidates := b.commits
+	candidates := backlog.commits
 	if !laterApplied {
-		candidates = slices.Concat(b.commits, h.SameFiles)
+		candidates = slices.Concat(backlog.commits, history.SameFiles)
 	}
 
 	earlier, inEarlier, err := f.firstCommitMatching(ctx, candidates, current)
@@ -244,8 +245,8 @@ func (f *Follower) locate(ctx context.Context, current, first observation) (rela
 		return relativePosition{undecided, why}, nil
 	case inEarlier:
 		return relativePosition{behind, "the earlier commit " + shortID(earlier) + " has that"}, nil
-	case b.whyIncomplete != "" && !laterApplied:
-		return relativePosition{undecided, b.whyIncomplete}, nil
+	case backlog.whyIncomplete != "" && !laterApplied:
+		return relativePosition{undecided, backlog.whyIncomplete}, nil
 	}
 	return relativePosition{ahead, evidence}, nil
 }

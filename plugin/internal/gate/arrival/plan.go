@@ -49,7 +49,6 @@ type Pool struct {
 	Entry  string
 	Effect Effect
 
-	// edits are those of the pool and its inputs.
 	edits []*edit
 	// manifests are those of the definition and of the Cluster after the change.
 	manifests []*model.Object
@@ -149,24 +148,25 @@ type planner struct {
 	change  *pipeline.Change
 	schemas *crd.Catalog
 	edits   map[*apply.Outcome]*edit
-	// unaccounted are the changes whose effect is unknown, and that are no input of a selected pool.
-	unaccounted map[string]evaluate.Change
-	// unknownEffect has the display names of all objects whose change has an unknown effect.
-	unknownEffect map[string]bool
-	isPoolInput   map[*apply.Outcome]bool
+	// unknownOutsidePools are the changes whose effect is unknown, and that are no input of a selected pool.
+	unknownOutsidePools map[string]evaluate.Change
+	// hasUnknownEffect has the display names of all objects whose change has an unknown effect.
+	hasUnknownEffect map[string]bool
+	isPoolInput      map[*apply.Outcome]bool
 	// unrendered are the units that may hide pools in the new revision.
 	unrendered map[*target.Unit]bool
-	// refused are the objects whose change `check` expects the cluster to refuse.
 	refused    map[model.Reference]bool
 	nonRolling []nonRollingPool
 }
 
-// NewPlan selects the pools that a change creates, deletes, scales, may roll or may unblock. Without a
-// base, it selects all pools of the input. The user's selection of objects, selects, may be nil.
+// NewPlan selects the pools that a change creates, deletes, scales, may roll or may unblock, from the
+// result of `check`. That has a verdict (whether it rolls) for each pool, and a disposition (how it was
+// accounted for) for each changed object. Without a base, it selects all pools of the input. The user's
+// selection, selects, may be nil.
 func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*model.Object) bool) (*Plan, error) {
 	p := &planner{
 		change: change, schemas: crd.NewCatalog(nil), edits: map[*apply.Outcome]*edit{},
-		unaccounted: map[string]evaluate.Change{}, unknownEffect: map[string]bool{},
+		unknownOutsidePools: map[string]evaluate.Change{}, hasUnknownEffect: map[string]bool{},
 		isPoolInput: map[*apply.Outcome]bool{}, unrendered: map[*target.Unit]bool{},
 		refused: map[model.Reference]bool{},
 	}
@@ -177,8 +177,8 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*mod
 			p.Notes = append(p.Notes, c.Title()+" is not waited for: "+c.Reason)
 		case c.Type == evaluate.Unit, c.OfUnit: // recordGaps handles these
 		case c.Disposition == evaluate.Unaccounted:
-			p.unaccounted[c.Title()] = c
-			p.unknownEffect[c.Title()] = true
+			p.unknownOutsidePools[c.Title()] = c
+			p.hasUnknownEffect[c.Title()] = true
 		}
 	}
 	for _, f := range result.Findings {
@@ -211,8 +211,8 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*mod
 		p.addNodeConfigs(s, selects)
 	}
 
-	for _, name := range slices.Sorted(maps.Keys(p.unaccounted)) {
-		c := p.unaccounted[name]
+	for _, name := range slices.Sorted(maps.Keys(p.unknownOutsidePools)) {
+		c := p.unknownOutsidePools[name]
 		p.notEvaluated(c.Position, name+": "+c.Reason, "name the pools to wait for instead of --filename")
 	}
 	p.noteRefusals()
@@ -234,7 +234,8 @@ func (p *planner) notEvaluated(at model.Position, what, how string) {
 }
 
 // recordGaps notes the gaps (parts that could not be rendered) that may hide pools. If a gap hides only
-// fields, the objects of its unit get an unknown effect instead.
+// fields, the objects of its unit get an unknown effect instead. A Latent gap omits nothing from the
+// output.
 func (p *planner) recordGaps(gaps []evaluate.Gap) {
 	for _, g := range gaps {
 		switch {
@@ -243,7 +244,7 @@ func (p *planner) recordGaps(gaps []evaluate.Gap) {
 		case !g.Blocks(): // it cannot affect machines
 		case g.Extent == render.OnlyFields && slices.ContainsFunc(g.Unit.Objects, isPool):
 			for _, o := range g.Unit.Objects {
-				p.unknownEffect[displayName(o.Reference())] = true
+				p.hasUnknownEffect[displayName(o.Reference())] = true
 			}
 		default:
 			p.unrendered[g.Unit] = true
@@ -262,7 +263,8 @@ func (p *planner) hiddenByGap(o *apply.Outcome) bool {
 
 func isPool(o *render.Object) bool { return kinds.HasVerdict(o.GroupKind()) }
 
-// addIfConcerned adds the pool of a verdict to the plan if the change concerns it.
+// addIfConcerned adds the pool of a verdict to the plan if the change concerns it. The scope s is one
+// management cluster, and an outcome is what a sync does to one object in it.
 func (p *planner) addIfConcerned(r *rollout.Rollout, s *pipeline.Scope) error {
 	pool := &Pool{Definition: definitionOf(r), Kind: r.Kind, Entry: r.Pool}
 	if kinds.RoleOf(pool.Definition.GroupKind) == kinds.Machine {
@@ -295,12 +297,12 @@ func (p *planner) addIfConcerned(r *rollout.Rollout, s *pipeline.Scope) error {
 			pool.edits = append(pool.edits, e)
 		}
 		p.isPoolInput[s.Outcome(ref)] = true
-		hasUnknownEffect = hasUnknownEffect || p.unknownEffect[displayName(ref)]
-		delete(p.unaccounted, displayName(ref))
+		hasUnknownEffect = hasUnknownEffect || p.hasUnknownEffect[displayName(ref)]
+		delete(p.unknownOutsidePools, displayName(ref))
 	}
 
-	rolls := r.Rolls != rollout.No || !r.Due.IsZero()
-	if pool.Effect == Changed && !rolls && !hasUnknownEffect && !p.editOf(outcome).scalesOrUpgrades(pool) {
+	rollsNowOrLater := r.Rolls != rollout.No || !r.Due.IsZero()
+	if pool.Effect == Changed && !rollsNowOrLater && !hasUnknownEffect && !p.editOf(outcome).scalesOrUpgrades(pool) {
 		p.nonRolling = append(p.nonRolling, nonRollingPool{pool: pool, verdict: r, scope: s, inputs: inputs})
 		return nil
 	}
@@ -330,6 +332,8 @@ func (p *planner) addPool(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) err
 	return nil
 }
 
+// definitionOf names the object in which a pool is written. A pool in a Cluster's topology has no API
+// group.
 func definitionOf(r *rollout.Rollout) model.Reference {
 	ref := model.Reference{GroupKind: model.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
 	switch {

@@ -10,8 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
-// An edit that has arrived in the cluster can be lost again: to a later push, which supersedes it,
-// or to a rollback, which leaves the cluster different from git. This file tells them apart.
+// An edit that has arrived in the cluster can be lost again: to a later push, or to a rollback, which
+// leaves the cluster different from git. This file tells them apart. An observation is the state of the
+// edited fields in one poll, and "the tool" is what delivers the object, such as Flux, Argo CD or Helm.
 
 // compareLostValues handles an object that had all of its new values, and no longer has.
 func (p *poll) compareLostValues(ctx context.Context, current observation) error {
@@ -21,24 +22,24 @@ func (p *poll) compareLostValues(ctx context.Context, current observation) error
 		return nil // an earlier poll has already classified these values
 	}
 
-	undone, err := p.isRollback(ctx, current)
+	wasRolledBack, err := p.isRollback(ctx, current)
 	if err != nil {
 		return err
 	}
 	p.lastSeen[e] = current
 
-	lost := current.fieldsThat(hasOldValue, hasOtherValue)
+	lost := current.describeFields(hasOldValue, hasOtherValue)
 	switch {
-	case undone:
+	case wasRolledBack:
 		p.markRolledBack(e, fmt.Sprintf("it no longer has the new value of %s, and no later commit in this clone has its values", lost))
 	case current.scaledByAutoscaler():
-		p.statuses[e] = superseded
+		p.statuses[e] = appliedThenChanged
 		p.note("%s no longer has the new value of %s: it was scaled after the sync, so only the health is waited for", displayName(e.ref), lost)
 	case current.lostByHand():
-		p.statuses[e] = superseded
+		p.statuses[e] = appliedThenChanged
 		p.note("%s no longer has the new value of %s: it was edited by hand after the sync, so only the health is waited for", displayName(e.ref), lost)
 	default:
-		p.statuses[e] = superseded
+		p.statuses[e] = appliedThenChanged
 		p.note("%s no longer has the new value of %s: the change was applied and then overtaken, so only the health is waited for", displayName(e.ref), lost)
 	}
 	return nil
@@ -60,11 +61,13 @@ func (p *poll) isRollback(ctx context.Context, current observation) (bool, error
 	if err != nil {
 		return false, err
 	}
-	_, pushed, err := p.firstCommitMatching(ctx, later, current)
-	if err != nil || pushed {
+	_, inLaterCommit, err := p.firstCommitMatching(ctx, later, current)
+	if err != nil || inLaterCommit {
 		return false, err
 	}
 
+	// Helm or a person can undo a change without a commit. For other tools, their status must show the
+	// rollback.
 	if toolCanRollBack(current.live) || current.lostWithoutTool(p.lastSeen[current.edit]) {
 		return true, nil
 	}
@@ -109,12 +112,12 @@ func (p *poll) compareVanished(ctx context.Context, e *edit) error {
 	if err != nil {
 		return err
 	}
-	_, pushed, err := p.firstCommitWithout(ctx, later, e.ref)
+	_, deletedByLaterCommit, err := p.firstCommitWithout(ctx, later, e.ref)
 	if err != nil {
 		return err
 	}
 
-	undone := !pushed
+	undone := !deletedByLaterCommit
 	if undone && !toolCanRollBack(last.live) {
 		undone, err = p.toolRolledBack(ctx, e, last.live)
 	}
@@ -202,7 +205,6 @@ func (obs observation) scaledByAutoscaler() bool {
 	return false
 }
 
-// lostOnlyReplicas reports whether every field but the replicas has its new value.
 func (obs observation) lostOnlyReplicas() bool {
 	for i, f := range obs.edit.fields {
 		if obs.states[i] != hasNewValue && !f.isReplicas() {

@@ -68,7 +68,7 @@ func (f field) equal(other field) bool {
 	if f.path.String() != other.path.String() {
 		return false
 	}
-	return diff.Equal(f.old, other.old, manifestRules{}) && diff.Equal(f.new, other.new, manifestRules{})
+	return diff.Equal(f.old, other.old, manifestDiffRules{}) && diff.Equal(f.new, other.new, manifestDiffRules{})
 }
 
 func (p *Pool) hasSameName(other *Pool) bool {

@@ -11,11 +11,12 @@ import (
 // delivers what the commits before it did to other pools.
 
 // ClusterCommit finds the commit before the base that the first poll shows the cluster to be at. It
-// finds none if the edited objects are at the base or beyond, or if no commit explains their values.
+// goes back through the history until every edited object has matched a commit. It finds none if the
+// objects are at the base or beyond, or if no commit has their values.
 func (f *Follower) ClusterCommit(ctx context.Context) (at Commit, found bool) {
-	unexplained := lists.Filter(f.plan.edits(), f.isBeforeBase)
+	editsWithoutCommit := lists.Filter(f.plan.edits(), f.isBeforeBase)
 	for _, commit := range f.history.Earlier {
-		if len(unexplained) == 0 {
+		if len(editsWithoutCommit) == 0 {
 			return at, found
 		}
 		objects, err := f.manifestsAt(ctx, commit)
@@ -23,15 +24,15 @@ func (f *Follower) ClusterCommit(ctx context.Context) (at Commit, found bool) {
 			return at, found // the next poll reports a timeout or a signal
 		}
 
-		stillUnexplained := lists.Filter(unexplained, func(e *edit) bool { return !f.firstPollMatches(e, objects[e.ref]) })
-		if len(stillUnexplained) < len(unexplained) && !commit.AfterBase {
+		stillWithoutCommit := lists.Filter(editsWithoutCommit, func(e *edit) bool { return !f.firstPollMatches(e, objects[e.ref]) })
+		if len(stillWithoutCommit) < len(editsWithoutCommit) && !commit.AfterBase {
 			at = commit
 			found = true
 		}
-		unexplained = stillUnexplained
+		editsWithoutCommit = stillWithoutCommit
 	}
 
-	if f.history.BeforeInput.ID != "" && slices.ContainsFunc(unexplained, f.wasAbsent) {
+	if f.history.BeforeInput.ID != "" && slices.ContainsFunc(editsWithoutCommit, f.wasAbsent) { // it predates the files
 		return f.history.BeforeInput, true
 	}
 	return at, found
@@ -55,7 +56,7 @@ func (f *Follower) wasAbsent(e *edit) bool {
 	return !seen
 }
 
-func (f *Follower) firstPollMatches(e *edit, atCommit objectAtCommit) bool {
+func (f *Follower) firstPollMatches(e *edit, atCommit manifestsAtCommit) bool {
 	if f.wasAbsent(e) {
 		return atCommit.absent
 	}

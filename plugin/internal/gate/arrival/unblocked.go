@@ -31,14 +31,14 @@ func (p *planner) addUnblockedPools() error {
 	for _, e := range p.Plan.edits() {
 		inPlan[e] = true
 	}
-	written := map[*pipeline.Scope]prerequisites{}
+	changedByScope := map[*pipeline.Scope]prerequisites{}
 	for _, s := range p.change.Scopes {
-		written[s] = changedPrerequisites(s)
+		changedByScope[s] = changedPrerequisites(s)
 	}
 
 	for _, candidate := range p.nonRolling {
 		edited := slices.ContainsFunc(candidate.pool.edits, func(e *edit) bool { return e.mayUnblock(candidate.pool, inPlan[e]) })
-		getsPrerequisite := candidate.readsAnyOf(written[candidate.scope].secretsAndConfigMaps) || candidate.claimsFromAnyOf(written[candidate.scope].hostsAndIPPools)
+		getsPrerequisite := candidate.readsAnyOf(changedByScope[candidate.scope].secretsAndConfigMaps) || candidate.claimsFromAnyOf(changedByScope[candidate.scope].hostsAndIPPools)
 		if !edited && !getsPrerequisite {
 			continue
 		}
@@ -51,7 +51,8 @@ func (p *planner) addUnblockedPools() error {
 	return nil
 }
 
-// isOnlyUnblocked is also true for a pool that may roll only because an input that it lacked is created.
+// isOnlyUnblocked reports whether the change can only unblock an earlier rollout of the pool. That
+// includes a pool whose only edits create objects, such as a template that it lacked.
 func (p *Pool) isOnlyUnblocked() bool {
 	isEdited := func(e *edit) bool { return !e.created }
 	return p.Effect == Unblocked || p.Effect == Changed && !slices.ContainsFunc(p.edits, isEdited)
@@ -128,20 +129,20 @@ func isHostOrIPPool(gk model.GroupKind) bool {
 }
 
 // readsAnyOf reports whether the pool's new machines need one of the Secrets or ConfigMaps.
-func (n nonRollingPool) readsAnyOf(content map[model.Reference]bool) bool {
-	if len(content) == 0 {
+func (n nonRollingPool) readsAnyOf(secretsAndConfigMaps map[model.Reference]bool) bool {
+	if len(secretsAndConfigMaps) == 0 {
 		return false
 	}
 
 	for _, input := range n.inputs {
-		if input.GroupKind == manifest.Secret && content[input] {
+		if input.GroupKind == manifest.Secret && secretsAndConfigMaps[input] {
 			return true
 		}
 		o, found := n.scope.Desired.Get(input.GroupKind, input.Namespace, input.Name)
 		if !found {
 			continue
 		}
-		isWritten := func(ref provider.ContentReference) bool { return content[ref.Holder(o.Namespace)] }
+		isWritten := func(ref provider.ContentReference) bool { return secretsAndConfigMaps[ref.Holder(o.Namespace)] }
 		if slices.ContainsFunc(provider.ContentReferencesOf(o), isWritten) {
 			return true
 		}

@@ -48,7 +48,8 @@ type Result struct {
 	Clusters []workloadcluster.ID
 }
 
-// Evaluate forecasts the drain of every pool that loses machines.
+// Evaluate forecasts the drain of every pool that loses machines. It makes a plan of which Nodes go,
+// and package forecast tests that against the pods and PodDisruptionBudgets of the workload cluster.
 func Evaluate(in Input) (Result, error) {
 	var result Result
 	var drained []*pool
@@ -122,8 +123,8 @@ func evaluateCluster(in Input, pools []*pool) (Result, error) {
 		}
 
 		plan := p.plan(nodes, rules)
-		if rulesUnknown && !plan.Kubectl {
-			plan.Tentative = true
+		if rulesUnknown && !plan.Kubectl { // only Cluster API's own drain follows MachineDrainRules
+			plan.Tentative = true // its obstacles are reported as possible, not as certain
 		}
 		planned = append(planned, p)
 		plans = append(plans, plan)

@@ -20,8 +20,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// withNewNodes returns the change to forecast. It describes the replacement Nodes in the plan of each
-// pool, and adds the Nodes of pools that grow.
+// withNewNodes returns the change to forecast. Evicted pods need a Node to move to, so it describes the
+// replacement Nodes in the plan of each pool, and adds the Nodes of pools that grow. plans[i] is the
+// plan of planned[i].
 func withNewNodes(c *workloadcluster.Cluster, planned []*pool, plans []forecast.Plan) forecast.Change {
 	if len(planned) == 0 {
 		return forecast.Change{}
@@ -128,18 +129,19 @@ func (np *nodePredictor) zoneOf(domain string) string {
 	return ""
 }
 
-// nodeEdit says how the new Nodes of a pool differ from its existing ones.
+// nodeEdit says how the new Nodes of a pool differ from its existing ones. The edit is Partial if an
+// input changes whose effect on Nodes is unknown, such as a ClusterClass patch.
 func (np *nodePredictor) nodeEdit(p *pool) forecast.NodeEdit {
 	after := p.nodeTemplate()
 	var before nodeTemplate
-	expected := sets.List(np.declaredLabels)
+	labelsToCheck := sets.List(np.declaredLabels)
 	if len(np.nodes[p]) > 0 {
 		before = p.beforeChange().nodeTemplate()
-		expected = slices.Collect(maps.Keys(before.labels))
+		labelsToCheck = slices.Collect(maps.Keys(before.labels))
 	}
 
-	edit := forecast.NodeEdit{Labels: map[string]string{}, Partial: before.opaqueInputs != after.opaqueInputs, RemovedTaints: before.taints}
-	for _, key := range expected {
+	edit := forecast.NodeEdit{Labels: map[string]string{}, Partial: before.unmodeledInputs != after.unmodeledInputs, RemovedTaints: before.taints}
+	for _, key := range labelsToCheck {
 		if after.maySetLabel(key) {
 			edit.UnknownLabels = append(edit.UnknownLabels, key)
 		} else {
@@ -176,8 +178,8 @@ func (np *nodePredictor) zonesOf(domains []string) []string {
 	return zones
 }
 
-// additions returns the Nodes of the pools that are created or grow. The growth of a replaced pool is
-// in its plan.
+// additions returns the Nodes of the pools that are created or grow, each modeled on (Like) the pool's
+// existing Nodes. The growth of a replaced pool is in its plan.
 func (np *nodePredictor) additions(pools []*pool, replaced sets.Set[*pool]) []forecast.Addition {
 	var additions []forecast.Addition
 	for _, p := range pools {
@@ -200,7 +202,6 @@ func (np *nodePredictor) additions(pools []*pool, replaced sets.Set[*pool]) []fo
 	return additions
 }
 
-// nodesOfOtherPools are the workers whose pool is not in the input.
 func (np *nodePredictor) nodesOfOtherPools(c *workloadcluster.Cluster) []*node {
 	described := sets.New[*node]()
 	for _, nodes := range np.nodes {

@@ -15,8 +15,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
-// plan says how the pool's Nodes are drained: in a scale-down, a deletion or a rollout. A plan is
-// tentative if the drain may not happen, or may not respect PodDisruptionBudgets.
+// plan says how the pool's Nodes are drained: in a scale-down, a deletion or a rollout (How). A plan is
+// tentative if the drain may not happen, or may not respect PodDisruptionBudgets. The drainer is
+// Cluster API itself, or a provider or cloud service that drains like kubectl, without
+// MachineDrainRules.
 func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.Plan {
 	drainedBy := p.drainer()
 	plan := forecast.Plan{Nodes: nodes, Timeout: p.timeout(drainedBy)}
@@ -57,6 +59,7 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 	return plan
 }
 
+// timeout returns the pool's drain timeout, or 0 if there is none.
 func (p *pool) timeout(drainedBy drainer) time.Duration {
 	switch {
 	case p.Kind == machinePool:

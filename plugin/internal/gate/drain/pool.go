@@ -15,7 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// pool is a pool's verdict (whether it rolls), with the objects that describe the pool.
+// pool is a pool's verdict (whether it rolls), with the objects that describe the pool. The verdict
+// supplies How (the way its machines go), ScaledDown (the machines that a lower size removes) and Most
+// (its maximum size).
 type pool struct {
 	verdict.Pool
 	objects scopeObjects
@@ -23,8 +25,7 @@ type pool struct {
 	// deleted, it is the version after the change, whose timeout and labels reach the old Machines.
 	definition *model.Object
 	// cluster is the Cluster or HostedCluster, and nil if the input lacks it.
-	cluster *model.Object
-	// clusterPools are all pools of that cluster, including this one.
+	cluster      *model.Object
 	clusterPools []*pool
 }
 
@@ -122,7 +123,7 @@ func (p *pool) losesMachines() bool {
 	switch {
 	case !mayRoll && p.ScaledDown == 0:
 		return false
-	case p.Hosted, p.objects.before(verdict.DefinitionOf(p.Rollout)) == nil:
+	case p.Hosted, p.objects.before(verdict.DefinitionOf(p.Rollout)) == nil: // a hosted control plane, or a new pool
 		return false
 	case p.How == rollout.Deleted && p.objects.action(verdict.ClusterOf(p.Rollout)) >= apply.MayDelete:
 		return false // Cluster API drains no Node of a Cluster that is being deleted

@@ -28,8 +28,8 @@ type nodeTemplate struct {
 	machineLabels map[string]string
 	// configuration is the text of the bootstrap configuration, whose scripts can set labels too.
 	configuration string
-	// opaqueInputs is the text of the inputs whose effect on Nodes is unknown, such as ClusterClass patches.
-	opaqueInputs string
+	// unmodeledInputs is the text of the inputs whose effect on Nodes is unknown, such as ClusterClass patches.
+	unmodeledInputs string
 }
 
 func (p *pool) nodeTemplate() nodeTemplate {
@@ -46,13 +46,13 @@ func (p *pool) nodeTemplate() nodeTemplate {
 	case p.IsNodePool():
 		t.addLabels(p.definition.Find("spec", "nodeLabels"))
 	case p.isPatched():
-		t.opaqueInputs = p.patchInputs()
+		t.unmodeledInputs = p.patchInputs()
 	case p.Kind == machinePool && p.drainer().kind == likeKubectl:
 		t.addManagedPool(p.specOf(p.setting(infrastructureFields)))
 	case config.Exists():
 		t.addBootstrap(config)
 	default:
-		t.opaqueInputs = canonical(p.setting([]string{"template.spec.bootstrap", "class"}))
+		t.unmodeledInputs = canonical(p.setting([]string{"template.spec.bootstrap", "class"}))
 	}
 
 	maps.Copy(t.labels, capilabels.GetManagedLabels(t.machineLabels))
@@ -65,6 +65,8 @@ func canonical(value model.Value) string {
 }
 
 func (p *pool) bootstrapConfig() model.Value {
+	// A control plane has its bootstrap configuration in its own spec, which is the last layer of its
+	// settings.
 	if p.isControlPlane() {
 		layers := p.settingLayers()
 		spec := layers[len(layers)-1]
@@ -110,7 +112,7 @@ func (t *nodeTemplate) addManagedPool(spec model.Value) {
 	t.addLabels(firstValue(spec, "nodeLabels", "labels"))
 	t.addTaints(spec.Find("taints"))
 	if !spec.Exists() {
-		t.opaqueInputs = "infrastructure"
+		t.unmodeledInputs = "infrastructure"
 	}
 }
 
@@ -150,7 +152,7 @@ func (t *nodeTemplate) addLabels(written model.Value) {
 		case isLabelKey(key):
 			t.labels[key] = value
 		case key != "":
-			t.opaqueInputs += pair
+			t.unmodeledInputs += pair
 		}
 	}
 }
@@ -204,7 +206,7 @@ func (t *nodeTemplate) maySetLabel(key string) bool {
 	}
 
 	fromMachine := len(capilabels.GetManagedLabels(map[string]string{key: ""})) > 0
-	return t.opaqueInputs != "" && !fromMachine
+	return t.unmodeledInputs != "" && !fromMachine
 }
 
 func hasTaint(taints []corev1.Taint, wanted corev1.Taint) bool {

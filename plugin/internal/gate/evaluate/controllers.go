@@ -52,7 +52,6 @@ func withControllerChanges(sides scope.Sides, sizes *size.Reader, pools []verdic
 	return out
 }
 
-// withUpgrades merges the verdicts of controller upgrades into those of the pools.
 func withUpgrades(pools []verdict.Pool, upgrades []rollout.Rollout) []verdict.Pool {
 	index := map[verdict.Key]verdict.Pool{}
 	for _, p := range pools {
@@ -85,6 +84,8 @@ func unchangedPool(upgraded rollout.Rollout) verdict.Pool {
 // dispositionOf says whether and why the change of an object passes. For an object that installs a
 // controller, the advisories about upgrades decide.
 func dispositionOf(c *objectChange, controllers advisory.Assessment) (Disposition, string) {
+	// Only the update of a controller that would otherwise pass (NoEffect, or Outside of the gate's
+	// concern) is decided anew.
 	disposition, reason := c.disposition()
 	if c.action != updated || !install.InstallsController(c.new) {
 		return disposition, reason

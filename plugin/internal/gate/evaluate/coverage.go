@@ -45,7 +45,6 @@ func findCoverage(scopeResults []scopeResult, changed []*objectChange) map[objec
 	return out
 }
 
-// visitCovered calls visit for each object that the verdicts cover.
 func visitCovered(sides scope.Sides, v Verdicts, visit func(model.Reference, verdictCoverage)) {
 	pools := v.allPools(sides.Desired, sides.Base)
 	for i := range pools {

@@ -22,7 +22,9 @@ import (
 // those of the input along with it. This file covers changed defaults, and the instances that only
 // the cluster has. The CRDs of Cluster API, HyperShift and their providers are left to the advisories.
 
-// withDefinitionHazards adds to changed each definition whose change may delete or roll pools.
+// withDefinitionHazards adds to changed each definition whose change may delete or roll pools; its hazard
+// says how. An outcome is what a sync does to one object. Lost units are the charts and Kustomizations
+// that did not render.
 func withDefinitionHazards(changed []*objectChange, sides scope.Sides, r *relations, lost delivered.LostUnits) []*objectChange {
 	for _, o := range sides.Delivery.Outcomes() {
 		if !manifest.DefinesKinds(o.GroupKind) || len(o.Base) == 0 {
@@ -32,12 +34,12 @@ func withDefinitionHazards(changed []*objectChange, sides scope.Sides, r *relati
 			continue
 		}
 
-		hazardousChange := kindDefinition{Outcome: o, sides: sides, relations: r}.hazardousChange()
-		if hazardousChange == nil {
+		change := kindDefinition{Outcome: o, sides: sides, relations: r}.hazardousChange()
+		if change == nil {
 			continue
 		}
 		changed = slices.DeleteFunc(changed, func(c *objectChange) bool { return c.object().Reference() == o.Reference })
-		changed = append(changed, hazardousChange)
+		changed = append(changed, change)
 	}
 	return changed
 }
@@ -61,6 +63,7 @@ func (d kindDefinition) hazardousChange() *objectChange {
 	return d.defaultsHazard()
 }
 
+// deletionHazard reports a pruned definition from whose instances a Composition makes pools.
 func (d kindDefinition) deletionHazard() *objectChange {
 	if d.Base[0].Unit.Definition == nil {
 		return nil // kubectl does not prune a definition that was only removed from a folder
@@ -74,6 +77,8 @@ func (d kindDefinition) deletionHazard() *objectChange {
 	return &objectChange{action: deleted, old: d.Old[0], hazard: hazard}
 }
 
+// defaultsHazard reports an edited definition with a changed default that reaches an instance with
+// pools.
 func (d kindDefinition) defaultsHazard() *objectChange {
 	if len(d.Head) == 0 || !d.Head[0].Unit.Changed() {
 		return nil
@@ -221,6 +226,8 @@ func (s schemaDefault) appliesTo(o *apply.Outcome) bool {
 	if s.version != "" && s.version != path.Base(instance.APIVersion) {
 		return false
 	}
+	// Fields that only schedule the syncs of a unit, such as its interval, do not change what it
+	// delivers.
 	if manifest.DefinesUnit(o.GroupKind) && len(keys) > 1 && slices.Contains(render.Scheduling, keys[1]) {
 		return false
 	}

@@ -72,7 +72,7 @@ type Change struct {
 	object *model.Object
 	// subject is what an approval must name. It is nil if the change is accounted for, or if the
 	// subject of another change covers it.
-	subject *subject
+	subject *approvalSubject
 	// needsRelease is true if the remedy is to declare the file in the setting `releases`.
 	needsRelease bool
 }

@@ -18,22 +18,21 @@ import (
 // Two scopes (groups of targets that are evaluated together) can be one management cluster. This
 // file drops the verdicts and findings that both give, so that a report prints and counts them once.
 
-// scopeVerdicts are the verdicts of one management cluster.
 type scopeVerdicts struct {
 	Verdicts
 	targetScope *pipeline.Scope
 }
 
 // dropDuplicates removes from each scope what another scope also reports about the same object.
-func dropDuplicates(parts []scopeVerdicts) []scopeVerdicts {
-	for i := range parts {
-		for k := range parts {
-			if i != k && mayBeSameCluster(parts[i].targetScope, parts[k].targetScope) {
-				parts[i] = withoutDuplicatesOf(parts[i], parts[k])
+func dropDuplicates(scopes []scopeVerdicts) []scopeVerdicts {
+	for i := range scopes {
+		for k := range scopes {
+			if i != k && mayBeSameCluster(scopes[i].targetScope, scopes[k].targetScope) {
+				scopes[i] = withoutDuplicatesOf(scopes[i], scopes[k])
 			}
 		}
 	}
-	return parts
+	return scopes
 }
 
 // mayBeSameCluster reports whether one scope has no folder of its own, or s is a remote cluster, which
@@ -45,6 +44,8 @@ func mayBeSameCluster(s, other *pipeline.Scope) bool {
 	return strings.Contains(s.Folder, kubeConfigPrefix)
 }
 
+// withoutDuplicatesOf drops the verdicts and findings of s that other has too. Each is compared by its
+// object, and by an array of the values that a report prints.
 func withoutDuplicatesOf(s, other scopeVerdicts) scopeVerdicts {
 	s.Rollouts = withoutDuplicates(s.Rollouts, other.Rollouts, func(r rollout.Rollout) (model.Reference, [6]string) {
 		return verdict.DefinitionOf(&r), [...]string{r.Kind, r.Pool, string(r.Rolls), r.How, r.Cause(), r.Allowed}
@@ -68,8 +69,8 @@ func withoutDuplicatesOf(s, other scopeVerdicts) scopeVerdicts {
 // object. The function describe returns an item's object and its comparable content.
 func withoutDuplicates[T any, A comparable](own, others []T, describe func(T) (model.Reference, A), s, other *pipeline.Scope) []T {
 	type statement struct {
-		about  model.Reference
-		answer A
+		about   model.Reference
+		content A
 	}
 	inOther := map[statement]bool{}
 	for _, item := range others {
@@ -82,7 +83,6 @@ func withoutDuplicates[T any, A comparable](own, others []T, describe func(T) (m
 	})
 }
 
-// isSameObject reports whether two scopes mean the same real object by a name.
 func isSameObject(s, other *pipeline.Scope, ref model.Reference) bool {
 	own := s.Outcome(ref)
 	theirs := other.Outcome(ref)

@@ -25,7 +25,7 @@ type Options struct {
 	Groups []string
 	// Selects is the user's selection by namespace, label or field.
 	Selects func(*model.Object) bool
-	// Affected adds the Clusters outside the input whose class or templates change.
+	// IncludeAffectedClusters adds the Clusters outside the input whose class or templates change.
 	Affected bool
 	// MachineKinds are in-house kinds from which a controller makes pools.
 	MachineKinds []kinds.Link
@@ -34,7 +34,7 @@ type Options struct {
 	NowGiven bool
 	// BaseUnknown is true if the user gave no base, not even an empty one.
 	BaseUnknown bool
-	// Missing is evidence that the caller could not get, without which a gate must not pass.
+	// MissingEvidence is what the caller could not get, without which a gate must not pass.
 	Missing []model.Problem
 	// Store returns the change of one management cluster as its API server would store it.
 	Store func(apiserver.Change) (apiserver.Outcome, error)
@@ -61,8 +61,9 @@ type Result struct {
 	Gate    GateResult
 }
 
-// Run evaluates a change. An error means bad input, such as a unit (a chart, Kustomization or the like)
-// that the change breaks.
+// Run evaluates a change: it gives each pool a verdict (whether it rolls), accounts for every changed
+// object, unit and file, and applies the gate. An error means bad input, such as a unit (a chart,
+// Kustomization or the like) that the change breaks.
 func Run(change *pipeline.Change, options Options) (*Result, error) {
 	// Find what could not be rendered first: its objects look removed, and must not count as deleted.
 	gaps, buildErr := findGaps(change, options.MachineKinds)
@@ -73,7 +74,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	unrendered := unrenderedSides(gaps)
 
 	// Evaluate each management cluster separately, since it has its own names and controllers.
-	kapp := newKapp(change)
+	kapp := newKapp(change) // Carvel kapp renames versioned objects instead of updating them
 	var scopeResults []scopeResult
 	for _, targetScope := range change.Scopes {
 		in, err := prepare(change, targetScope, kapp, options)

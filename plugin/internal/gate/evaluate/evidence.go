@@ -46,6 +46,8 @@ func forbiddenReads(desired, live *model.Snapshot, machineKinds []kinds.Link) []
 	return lists.Distinct(out)
 }
 
+// verdictNeeds reports whether a verdict depends on the kind that could not be listed. A problem's
+// Evidence names the purpose of the read, such as counting hosts and IP addresses (capacity).
 func verdictNeeds(p model.Problem, desired, live *model.Snapshot) bool {
 	switch {
 	case slices.Contains(statusKinds, p.Kind.Kind), p.Evidence == capacity.Evidence:
@@ -94,6 +96,8 @@ func withoutUnchangedEncrypted(sides scope.Sides, o *model.Object) *model.Object
 	return &out
 }
 
+// isUnchangedEncrypted reports whether a placeholder stands for an encrypted variable whose object is
+// new, or whose digest (Token) is the same in the base. Opaque lists the fields with unreadable values.
 func isUnchangedEncrypted(p model.Placeholder, o *apply.Outcome) bool {
 	for _, field := range o.Head[0].Opaque {
 		isVariable := field.Field == p.Field && field.Variable == p.Name
@@ -110,9 +114,9 @@ func isUnchangedEncrypted(p model.Placeholder, o *apply.Outcome) bool {
 	return false
 }
 
-// withoutUnnamed drops the objects whose names depend on a variable without a value, and reports them.
+// withoutUnresolvedNames drops the objects whose names depend on a variable without a value, and reports them.
 // Compared with real names, they would look new.
-func withoutUnnamed(desired, base *model.Snapshot) (named *model.Snapshot, out missingInput) {
+func withoutUnresolvedNames(desired, base *model.Snapshot) (named *model.Snapshot, out missingInput) {
 	named = desired.Without(func(o *model.Object) bool {
 		i := slices.IndexFunc(o.Placeholders, isInName)
 		if i < 0 {

@@ -58,7 +58,7 @@ func changedFields(old, changed *model.Object) []field {
 	d := differ{oldIsStored: ownership.IsFromCluster(old), hasSchema: kinds.IsMachineAPIGroup(old.Group())}
 	if d.oldIsStored && !ownership.IsFromCluster(changed) {
 		owned := ownership.Of(old, nil)
-		d.owned = &owned
+		d.ownedByApply = &owned
 	}
 
 	var fields []field
@@ -70,8 +70,8 @@ func changedFields(old, changed *model.Object) []field {
 
 // differ implements diff.Rules for two versions of an object.
 type differ struct {
-	// owned has the fields that an apply owns. It is nil unless a stored object is compared with a manifest.
-	owned *ownership.Fields
+	// ownedByApply has the fields that an apply owns. It is nil unless a stored object is compared with a manifest.
+	ownedByApply *ownership.Fields
 	// oldIsStored is true if the old version comes from a server, where a controller may have dropped
 	// its empty values.
 	oldIsStored bool
@@ -124,11 +124,11 @@ func (d differ) Same(p diff.Pair) bool {
 
 // removes reports whether leaving a field out of the manifest removes it from the object.
 func (d differ) removes(path []string) bool {
-	if d.owned == nil {
+	if d.ownedByApply == nil {
 		return true
 	}
-	ownerIsKnown := d.owned.Certain && !slices.Contains(path, "*")
-	return ownerIsKnown && d.owned.Get(path...).Owned()
+	ownerIsKnown := d.ownedByApply.Certain && !slices.Contains(path, "*")
+	return ownerIsKnown && d.ownedByApply.Get(path...).Owned()
 }
 
 // sameScalar compares two scalars. In free-form values false and "false" differ, because a template

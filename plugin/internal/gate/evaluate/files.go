@@ -32,8 +32,7 @@ type readerDisposition struct {
 // fileChange has the facts that decide a file's disposition, that is, whether and why its change passes.
 type fileChange struct {
 	// reader is the strictest of the units that read the file. It is nil if no unit does.
-	reader *readerDisposition
-	// ignored is true if --ignore names the file.
+	reader  *readerDisposition
 	ignored bool
 	// unrenderedObject names a pool or unit that the file changes, although no unit reads the file, or
 	// the chart that does has no such change in its output.
@@ -55,7 +54,6 @@ func (c fileChange) isExcludedOrFails() bool {
 	return c.reader != nil && slices.Contains([]Disposition{Unaccounted, Excluded}, c.reader.disposition)
 }
 
-// disposition applies the first rule that fits.
 func (c fileChange) disposition() (Disposition, string) {
 	switch {
 	case c.reader != nil && c.unrenderedObject != "":
@@ -76,7 +74,10 @@ func (c fileChange) disposition() (Disposition, string) {
 	return Outside, "no unit reads it"
 }
 
-// accountForFiles gives each changed file its disposition. The counts are nil unless two revisions are compared.
+// accountForFiles gives each changed file its disposition. A file passes if a unit reads it, since the
+// unit's objects are then Evaluated, or if it is Outside of what affects machines. It is Unaccounted,
+// and fails the gate, if it may affect machines in a way that no output shows. The counts are nil
+// unless two revisions are compared.
 func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.Link) ([]Change, *FileCounts) {
 	readers, onlyUndelivered := fileReaders(change, gaps)
 	var out []Change
@@ -138,7 +139,7 @@ func (c fileChange) toChange(name string, file pipeline.ChangedFile) Change {
 		entry.needsRelease = c.suspicion.needsRelease
 	}
 	if c.isSuspect() {
-		entry.subject = &subject{Unit: gate.Unit{
+		entry.subject = &approvalSubject{Unit: gate.Unit{
 			Kind: "File", Name: name, Position: model.Position{File: name, Line: 1, Column: 1}, Digest: file.Digest(),
 			Message: name + ": " + entry.Reason, How: how,
 		}}
@@ -181,12 +182,13 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*reade
 			if !changed {
 				continue
 			}
-			// A script may still install a file that the change removes from the setting `releases`.
+			// A script may still install a values file that the change removes from the user's list of
+			// Helm releases.
 			wasDeclared := u.IsDeclared() && slices.Contains(change.Units.Base, u)
 			if wasDeclared && file.InHead() {
 				continue
 			}
-			if isVariantWith(u, name) && !variantShowsEdit(u) { // the chart was only tried with this values file
+			if isVariantWith(u, name) && !variantShowsEdit(u) { // u only tries its chart with this file, and shows no effect
 				continue
 			}
 			delivered[name] = delivered[name] || !u.Idle

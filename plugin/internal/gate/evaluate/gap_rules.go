@@ -36,7 +36,6 @@ const (
 
 // gapChange has the facts that decide the disposition of a gap.
 type gapChange struct {
-	// reason says why the part was not rendered.
 	reason string
 	// excluded is true if --ignore or --unrelated names the part.
 	excluded bool
@@ -54,7 +53,6 @@ type gapChange struct {
 	content        gapContent
 }
 
-// disposition applies the first rule that fits.
 func (c gapChange) disposition() (Disposition, string) {
 	switch {
 	case c.excluded && !c.hidesVisiblePools:
@@ -88,8 +86,8 @@ func (c gapChange) passesOnlyByOutput() bool {
 	return otherwise == Unaccounted
 }
 
-// factsOf collects the facts about a gap. The unit's Peer is the same unit on the other side of the
-// change.
+// factsOf collects the facts about a gap. An Idle unit is not delivered. The gap's Extent bounds what it
+// may contain; a Latent gap hides only the effect of an input, such as an encrypted value.
 func (f *gapFinder) factsOf(g Gap) gapChange {
 	u := g.Unit
 	c := gapChange{
@@ -161,7 +159,8 @@ func (f *gapFinder) findHostKinds() []model.GroupKind {
 }
 
 // mayContainDependency reports whether any of the objects that an unrendered part of u may contain is
-// needed by machines: as Helm values, node configuration, Namespace, host, or a kind of the setting machineKinds.
+// needed by machines: as Helm values, node configuration, Namespace, host, or a kind of the setting
+// machineKinds. A Link is a pattern for objects, whose kind or name may be unknown.
 func (f *gapFinder) mayContainDependency(u *target.Unit, contents []kinds.Link) bool {
 	for _, link := range contents {
 		if slices.ContainsFunc(f.valueSources(), func(v valueSource) bool { return v.mayComeFrom(u, link) }) {
@@ -229,7 +228,7 @@ func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
 	if !f.ComparesRevisions() {
 		return false
 	}
-	if !g.Cause.FailsForReal() && !f.isMissingOnBothSides(g.Unit, g.Gap) {
+	if !g.Cause.FailsForReal() && !f.isMissingOnBothSides(g.Unit, g.Gap) { // it may build in Flux or Argo CD
 		return false
 	}
 	if g.Unit.Peer == nil && slices.Contains(f.Units.Head, g.Unit) {
@@ -287,8 +286,9 @@ func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
 	return true
 }
 
-// mayHaveLostFile reports whether a repaired unit lacks a file that its last build may have had, where
-// the clone lacks that commit. The repair would then prune or replace the objects of that file.
+// mayHaveLostFile reports whether a unit that the change repairs lacks a file in the base, and the
+// shallow clone ends before the last commit at which it built. The repair may then prune or replace the
+// objects of that file.
 func (f *gapFinder) mayHaveLostFile(u *target.Unit) bool {
 	for _, repair := range f.Repairs {
 		if repair.Search == pipeline.CloneEnds && render.SameUnit(repair.Unit.Unit, u.Unit) {

@@ -18,10 +18,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 )
 
-// This file finds the gaps: the parts of units (charts, Kustomizations and the like) that could not
-// be rendered. gap_rules.go decides whether they pass. A latent gap is in a unit that renders, but
-// whose output may not show the effect of a change, as with an encrypted value. A unit's Peer is the
-// same unit on the other side of the change, and its Definition is its Flux or Argo CD object.
+// This file finds the gaps: the parts of units (charts, Kustomizations and the like) that could not be
+// rendered. gap_rules.go decides whether they pass. A latent gap is in a unit that renders, but whose
+// output may not show the effect of a change, as with an encrypted value. A unit's Definition is its Flux
+// or Argo CD object. A cause FailsForReal if Flux or Argo CD would fail to build too.
 
 // Gap is a part of the input that was not rendered.
 type Gap struct {
@@ -61,10 +61,8 @@ type gapFinder struct {
 	// poolDependencies are the ConfigMaps, Secrets and Namespaces that pools depend on.
 	poolDependencies func() []model.Reference
 	// valueSources are the ConfigMaps and Secrets from which units with machines take values.
-	valueSources func() []valueSource
-	// hostKinds are the kinds of the servers on which machines may run.
-	hostKinds func() []model.GroupKind
-	// copiesOfRemoved maps each removed file to the new files with its content.
+	valueSources    func() []valueSource
+	hostKinds       func() []model.GroupKind
 	copiesOfRemoved func() map[string][]string
 	found           []Gap
 	// buildErr is the error for the first unit that the change breaks.
@@ -83,20 +81,21 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 		if !u.SelectedOnEitherSide() {
 			continue
 		}
-		if u.Undelivered && !u.Idle {
+		if u.Undelivered && !u.Idle { // only the base delivers these files
 			continue
 		}
 		gaps := u.Gaps
-		if !change.Live {
+		if !change.Live { // add the gaps that only the comparison of both sides shows
 			gaps = slices.Concat(gaps, apply.TransitionGaps(u), apply.HelmGaps(u))
 		}
 		for _, gap := range gaps {
 			f.addHeadGap(u, gap)
 		}
-		f.addStops(u)
+		f.addStops(u) // faults that keep Flux from applying the unit
 	}
 
-	// Add the gaps of the base, unless the same unit already fails the gate in the head.
+	// Add the gaps of the base, unless the head already fails the gate for the same unit or for its
+	// unbuilt parent.
 	blocked := unitSet{}
 	for _, g := range f.found {
 		if g.Blocks() {
@@ -193,7 +192,7 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 	}
 }
 
-// removesTemplate reports whether a gap of the base is a template file that the head lacks.
+// removesTemplate reports whether a gap of the base is an unrendered template file that the head lacks.
 func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 	if gap.Reason != chart.Unexercised && u.Kind != string(discover.Template) {
 		return false
@@ -204,7 +203,8 @@ func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 
 // add decides whether a gap passes, and records it.
 func (f *gapFinder) add(g Gap) {
-	// --unrelated no longer applies to a unit that edits something which pools depend on.
+	// An edit of something that pools depend on refutes the user's claim (--unrelated) that the unit is
+	// unrelated.
 	if link, found := f.editedDependency(g); found {
 		g.Gap = render.RefuteByEdit(g.Unit.Unit, g.Gap)
 		g.Message += "; it changes " + describeLink(link) + ", on which pools may depend"
@@ -231,8 +231,9 @@ func hasGap(u *target.Unit, gap render.Gap) bool {
 	return u != nil && slices.ContainsFunc(u.Gaps, gap.Equal)
 }
 
-// gapApprovalDigest returns the digest that an approval of the gap stores: the unit's digest, plus
-// whatever else the gap depends on. It must not change, since users have stored it.
+// gapApprovalDigest returns the digest that an approval of the gap stores: the digest of the unit's
+// inputs (u.Approval), plus whatever else the gap depends on. It must not change, since users have
+// stored it.
 func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
 	switch {
 	case u.Kind == string(discover.Helmfile): // stored approvals used the unit's digest as that of the gap

@@ -72,9 +72,9 @@ type gatekeeper struct {
 	approvals Approvals
 	now       time.Time
 	digests   *unitDigests
-	// unaccounted are the changes with an unknown effect, which need an approval. subjects has more about each.
-	unaccounted []gate.Unit
-	subjects    map[gate.Unit]*subject
+	// unaccounted are the changes with an unknown effect, which need an approval.
+	unaccounted    []gate.Unit
+	subjectDetails map[gate.Unit]*approvalSubject
 	// applicationSets maps the key of an Application to the ApplicationSet whose approval covers it.
 	applicationSets func() map[string]*render.Unit
 }
@@ -86,7 +86,7 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 		approvals:       options.Approvals,
 		now:             options.Now,
 		digests:         digests,
-		subjects:        map[gate.Unit]*subject{},
+		subjectDetails:  map[gate.Unit]*approvalSubject{},
 		applicationSets: sync.OnceValue(func() map[string]*render.Unit { return findApplicationSets(change) }),
 	}
 	if g.approvals.Ledger == nil {
@@ -96,13 +96,15 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 	for _, c := range changes {
 		if c.subject != nil {
 			g.unaccounted = append(g.unaccounted, c.subject.Unit)
-			g.subjects[c.subject.Unit] = c.subject
+			g.subjectDetails[c.subject.Unit] = c.subject
 		}
 	}
 	return g
 }
 
-// run gates each management cluster, then the change as a whole, and joins the verdicts.
+// run gates each management cluster (a scope), then the change as a whole, and joins the verdicts. The
+// whole change has what belongs to no scope: unaccounted changes, and the input that could not be read
+// (Unseen).
 func (g *gatekeeper) run(scopeResults []scopeResult, missing []model.Problem) (gatedVerdicts, error) {
 	first := g.change.Scopes[0]
 	wholeChange := &gate.Input{Limits: g.limits, New: first.Desired, Base: first.Base, Units: g.unaccounted, Unseen: missing}
@@ -149,7 +151,6 @@ func (g *gatekeeper) gateEachScope(scopeResults []scopeResult) (gatedVerdicts, e
 	return joined, nil
 }
 
-// limitMachines applies --max-machines to the sum of all management clusters.
 func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 	first := g.change.Scopes[0]
 	sum := &gate.Input{Limits: gate.Limits{MaxMachines: g.limits.MaxMachines}, New: first.Desired, Base: first.Base}
@@ -178,7 +179,7 @@ func (g *gatekeeper) gateScope(sr scopeResult, in *gate.Input) (gatedVerdicts, e
 	matcher := g.newMatcher(in)
 	matcher.WrittenManifest = func(ref model.Reference) approval.Written { return writtenManifest(sides, ref) }
 	matcher.MayDelete = func(r rollout.Rollout) bool { return sr.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
-	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigests(targetScope, g.digests, pool) }
+	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigestsCoveringPool(targetScope, g.digests, pool) }
 	out, err := g.enforce(sr.Verdicts, in, matcher)
 	if err != nil {
 		return gatedVerdicts{}, err
@@ -192,7 +193,7 @@ func (g *gatekeeper) gateScope(sr scopeResult, in *gate.Input) (gatedVerdicts, e
 
 func writtenManifest(sides scope.Sides, ref model.Reference) approval.Written {
 	object, tokens := sides.Delivery.AsRendered(ref)
-	return approval.Written{Object: cmp.Or(object, scope.Find(ref, sides.Written)), Tokens: tokens, HiddenInputs: hiddenBranches(sides, ref)}
+	return approval.Written{Object: cmp.Or(object, scope.Find(ref, sides.Written)), Tokens: tokens, HiddenInputs: hiddenBranchSupplements(sides, ref)}
 }
 
 func (g *gatekeeper) newMatcher(in *gate.Input) *approval.Matcher {
@@ -208,8 +209,8 @@ func (g *gatekeeper) newMatcher(in *gate.Input) *approval.Matcher {
 	}
 }
 
-// enforce applies the limits and approvals to in. Its rollouts, if it has any, must be v.Rollouts
-// followed by v.NodePools.
+// enforce applies the limits and approvals to in, and records in each verdict of v why its rollout is
+// allowed. If in has rollouts, they must be v.Rollouts followed by v.NodePools.
 func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Matcher) (gatedVerdicts, error) {
 	if !in.Active() {
 		return gatedVerdicts{Verdicts: v}, nil
@@ -217,7 +218,7 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	if err := g.loadApprovals(in); err != nil {
 		return gatedVerdicts{}, err
 	}
-	if in.Base != nil && in.Base.Proves() { // only a cluster or a dump has complete lists
+	if in.Base != nil && in.Base.Proves() { // it has complete lists of objects, so it is a cluster or a dump
 		matcher.Live = true
 	}
 	in.Approver = approver{matcher, g}
@@ -233,12 +234,12 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 			v.NodePools[i-len(v.Rollouts)].Allowed = in.Allowed(r)
 		}
 		permitted := onlyMaxMachinesApplies(in, r) || in.Permits(r)
-		g.recordIfPending(&result, matcher.PoolSubject(r), in.Approval(r), permitted)
+		g.recordWindowOrPending(&result, matcher.PoolSubject(r), in.Approval(r), permitted)
 	}
 	for _, u := range in.Units {
 		answer := in.UnitApproval(u)
 		approved := answer.Reason != ""
-		g.recordIfPending(&result, matcher.UnitSubject(u), answer, approved)
+		g.recordWindowOrPending(&result, matcher.UnitSubject(u), answer, approved)
 		if approved {
 			result.ApprovedUnits = append(result.ApprovedUnits, u.Kind+" "+u.Name+" ("+answer.Reason+")")
 		}
@@ -257,7 +258,6 @@ func onlyMaxMachinesApplies(in *gate.Input, r rollout.Rollout) bool {
 	return r.Rolls != rollout.Unknown && r.Machines != nil
 }
 
-// loadApprovals adds the approvals that come with the input to the ledger.
 func (g *gatekeeper) loadApprovals(in *gate.Input) error {
 	if in.Base != nil {
 		g.approvals.Ledger.AddBase(in.Base.Every(approval.Kind))
@@ -268,7 +268,7 @@ func (g *gatekeeper) loadApprovals(in *gate.Input) error {
 	return g.approvals.Ledger.Add(in.New.Every(approval.Kind))
 }
 
-func (g *gatekeeper) recordIfPending(result *GateResult, s approval.Subject, answer gate.Approval, permitted bool) {
+func (g *gatekeeper) recordWindowOrPending(result *GateResult, s approval.Subject, answer gate.Approval, permitted bool) {
 	switch {
 	case !answer.Opens.IsZero():
 		result.Windows = append(result.Windows, answer.Opens)

@@ -13,16 +13,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// hiddenBranches ties the approval of a pool to what its rendered manifests do not show: template
-// branches that depend on unreadable values, and the text around a placeholder. The digest covers the
-// unit's inputs, since the tokens of those fields may be digests of secrets.
-func hiddenBranches(sides scope.Sides, ref model.Reference) []approval.Supplement {
+// hiddenBranchSupplements returns an extra input for the approval of a pool, so that the approval
+// lapses when something changes that the manifests do not show: template branches that depend on
+// unreadable values, and the text around a placeholder. It stores the digest of the chart's inputs,
+// since those of the fields may be digests of secrets.
+func hiddenBranchSupplements(sides scope.Sides, ref model.Reference) []approval.Supplement {
 	o := sides.Delivery.Outcome(ref)
 	if o == nil || len(o.Head) == 0 {
 		return nil
 	}
-	now := branchTokens(o.Head)
-	before := branchTokens(o.Base)
+	now := computedFieldDigests(o.Head)
+	before := computedFieldDigests(o.Base)
 	if len(now)+len(before) == 0 {
 		return nil
 	}
@@ -40,8 +41,8 @@ func hiddenBranches(sides scope.Sides, ref model.Reference) []approval.Supplemen
 	}}
 }
 
-// branchTokens identifies the fields that can roll machines, and that a chart computes from unreadable values.
-func branchTokens(side []target.Member) []string {
+// computedFieldDigests identifies the fields that can roll machines, and that a chart computes from unreadable values.
+func computedFieldDigests(side []target.Member) []string {
 	if len(side) == 0 {
 		return nil
 	}

@@ -49,7 +49,7 @@ func prepare(change *pipeline.Change, targetScope *pipeline.Scope, kapp *kapp, o
 
 	// Two revisions have the same variables and all their pools. Other input may not match its base in either.
 	if !change.ComparesRevisions() && sides.Base != nil {
-		named, unnamed := withoutUnnamed(sides.Desired, sides.Base)
+		named, unnamed := withoutUnresolvedNames(sides.Desired, sides.Base)
 		sides.Desired = named
 		missing.blocking = append(missing.blocking, unnamed.blocking...)
 		missing.notes = unnamed.NotEvaluated

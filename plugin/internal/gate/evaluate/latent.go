@@ -11,10 +11,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// A gap is a part of a unit (a chart, Kustomization or the like) whose effect is unknown. A latent
-// gap leaves nothing out of the rendered output, but may hide the effect of a change: an encrypted
-// value, a template that the values do not use, a unit that is resumed. A unit's Peer is the same
-// unit on the other side of the change.
+// A gap is a part of a unit (a chart, Kustomization or the like) whose effect is unknown. A latent gap
+// leaves nothing out of the rendered output, but may hide the effect of a change: an encrypted value, a
+// template that the values do not use, a unit that is resumed. Holds lists the objects that it may
+// contain.
 
 // hidesMachineChange reports whether a changed latent gap may hide a change of existing machines.
 func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
@@ -97,9 +97,10 @@ func (f *gapFinder) fileMayBeEdited(name string) bool {
 	return !f.ComparesRevisions()
 }
 
-// valuesAreEvaluated reports whether another unit shows what a values file of a chart does.
+// valuesAreEvaluated reports whether another unit, or a trial render of the chart with the file, shows
+// its effect.
 func (f *gapFinder) valuesAreEvaluated(side []*target.Unit, u *target.Unit, file string) bool {
-	return readByAnother(side, u, file) || f.evaluatedByVariant(u, file)
+	return readByAnotherUnit(side, u, file) || f.evaluatedByVariant(u, file)
 }
 
 // templateIsAccountedFor reports whether a template is rendered elsewhere, or fails the gate already.
@@ -107,7 +108,7 @@ func (f *gapFinder) templateIsAccountedFor(side []*target.Unit, u *target.Unit, 
 	return renderedByAnother(side, u, gap) || f.alreadyFailsGate(gap.File)
 }
 
-func readByAnother(side []*target.Unit, u *target.Unit, file string) bool {
+func readByAnotherUnit(side []*target.Unit, u *target.Unit, file string) bool {
 	for _, other := range side {
 		if other.File == u.File || render.VariantOf(other.Unit) != nil {
 			continue

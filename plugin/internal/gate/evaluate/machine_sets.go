@@ -41,6 +41,8 @@ func isStandaloneSet(o *model.Object) bool {
 	return true
 }
 
+// isHarmlessMachineSetField reports whether an edit of a standalone MachineSet leaves its machines
+// alone.
 func (c *objectChange) isHarmlessMachineSetField(f field) bool {
 	if !isStandaloneSet(c.old) || !isStandaloneSet(c.new) {
 		return false
@@ -63,7 +65,7 @@ func adoptionHazard(sides scope.Sides, c *objectChange) string {
 			if sides.IsNew(set.Reference()) {
 				continue
 			}
-			if replacesSet(c.new, set) && !selectsSet(c.old, set) {
+			if wouldAdoptAndReplace(c.new, set) && !selectsSet(c.old, set) {
 				return "its selector matches MachineSet " + set.Name + ", which it may adopt and replace"
 			}
 		}
@@ -72,7 +74,7 @@ func adoptionHazard(sides scope.Sides, c *objectChange) string {
 			return ""
 		}
 		for _, pool := range objectsAfterChange(sides, machineDeployment, c.new.Namespace) {
-			if replacesSet(pool, c.new) && !selectsSet(pool, c.old) {
+			if wouldAdoptAndReplace(pool, c.new) && !selectsSet(pool, c.old) {
 				return "the selector of MachineDeployment " + pool.Name + " now matches it, which may adopt and replace it"
 			}
 		}
@@ -92,7 +94,7 @@ func objectsAfterChange(sides scope.Sides, gk model.GroupKind, namespace string)
 	return out
 }
 
-func replacesSet(pool, set *model.Object) bool {
+func wouldAdoptAndReplace(pool, set *model.Object) bool {
 	if !isStandaloneSet(set) || !selectsSet(pool, set) {
 		return false
 	}

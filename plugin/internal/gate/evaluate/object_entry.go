@@ -14,7 +14,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// objectReporter turns changed objects into entries of the result.
 type objectReporter struct {
 	digests *unitDigests
 	mask    func(string) string
@@ -46,15 +45,15 @@ func (e objectReporter) toChange(c *objectChange, sr scopeResult) Change {
 	}
 
 	how := reviewAdvice
-	needsUsers := c.action == updated && c.mayRollUsers()
-	if needsUsers && !c.kappVersioned {
+	lacksPoolsThatUseIt := c.action == updated && c.mayRollUsers()
+	if lacksPoolsThatUseIt && !c.kappVersioned {
 		how = "use --base live, or add the Clusters or pools that reference it with --filename; or " + reviewAdvice
 	}
 	out.Reason += wrongNamespaceHint(sides, sr.Clusters, o)
 	if e.approvedWithUnits[objectKeyOf(sides, o.Reference())] {
 		return out
 	}
-	out.subject = &subject{coveredBy: e.deliveringUnit(sides, o), Unit: gate.Unit{
+	out.subject = &approvalSubject{coveredBy: e.deliveringUnit(sides, o), Unit: gate.Unit{
 		Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: sides.Delivery.Folder, Object: o, Position: out.Position,
 		Message: out.Title() + ": " + out.Reason, How: how, Digest: e.digest(sides, c),
 	}}
@@ -110,9 +109,9 @@ func (e objectReporter) digest(sides scope.Sides, c *objectChange) string {
 		}
 	}
 	parts = append(parts, lists.SortedUnique(metadata)...)
-	_, tokens := sides.Delivery.AsRendered(ref)
-	for _, path := range slices.Sorted(maps.Keys(tokens)) {
-		parts = append(parts, path, tokens[path])
+	_, inputDigests := sides.Delivery.AsRendered(ref)
+	for _, path := range slices.Sorted(maps.Keys(inputDigests)) {
+		parts = append(parts, path, inputDigests[path])
 	}
 	return manifest.Hash(lists.Map(parts, e.mask)...)
 }

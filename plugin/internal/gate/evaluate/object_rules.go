@@ -68,8 +68,7 @@ type objectChange struct {
 	action action
 	// old is nil if the object is created, and new if it is deleted.
 	old, new *model.Object
-	// fields are the differences of an update.
-	fields []field
+	fields   []field
 	// whyMayChange, if set, says why the object may change although its manifests do not show it.
 	whyMayChange string
 	// hazard, if set, says how the change may delete or replace machines that do not refer to the object.

@@ -18,7 +18,6 @@ import (
 // This file finds the changed objects and the facts about them. From those, object_rules.go decides
 // each one's disposition: whether it passes the gate, and why.
 
-// accountForObjects gives each changed object its disposition.
 func accountForObjects(change *pipeline.Change, scopeResults []scopeResult, gaps []Gap, digests *unitDigests, kapp *kapp, options Options) []Change {
 	if !change.HasBase() {
 		return nil

@@ -74,7 +74,6 @@ func kindsInProviderGroups(sides ...*model.Snapshot) map[model.GroupKind]bool {
 	return found
 }
 
-// unreadParts lists the kinds of parts that were not read from the input.
 func unreadParts(change *pipeline.Change, wasRead func(model.GroupKind) bool) []kinds.Link {
 	var out []kinds.Link
 	seen := map[model.GroupKind]bool{}

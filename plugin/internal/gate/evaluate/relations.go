@@ -51,8 +51,7 @@ type relations struct {
 	clusterInputs func() *kinds.IndirectInputs
 	// referencedParts are the objects that pools and Clusters refer to, on either side.
 	referencedParts func() *kinds.Required
-	// poolNamespaces are the Namespaces with pools or clusters, sorted.
-	poolNamespaces func() []string
+	poolNamespaces  func() []string
 	// baseIsPlain is true if the base may be a cluster or a dump.
 	baseIsPlain bool
 }

@@ -13,9 +13,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// A repair makes a unit (a chart, Kustomization or the like) build that did not build in the base.
-// In a shallow clone, and with earlier releases, it is approved as a whole, because the last build
-// is unknown. This file lets such an approval cover what the git history shows to change in that unit.
+// A repair makes a unit (a chart, Kustomization or the like) build that did not build in the base. In a
+// shallow clone, and with earlier versions of this program, it is approved as a whole, because the last
+// build is unknown. This file lets such an approval cover what the git history shows to change in that
+// unit.
 
 // Pool implements gate.Approver. It falls back to the approval of a repair that causes the rollout.
 func (a approver) Pool(r rollout.Rollout) gate.Approval {
@@ -52,7 +53,8 @@ func (a approver) repairApproval(folder string, ref model.Reference) gate.Approv
 }
 
 // unbuiltParentApproval finds the approval of a unit that does not build in the base, for an object of
-// its child that may be new. Earlier releases treated the object as new, and asked only for that approval.
+// its child that may be new. Earlier versions of this program treated the object as new, and asked only
+// for that approval.
 func (a approver) unbuiltParentApproval(folder string, ref model.Reference) gate.Approval {
 	for _, s := range a.gate.change.Scopes {
 		o := s.Outcome(ref)

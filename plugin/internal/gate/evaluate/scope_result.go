@@ -21,10 +21,9 @@ import (
 // scopeResult is the evaluation of one management cluster (a scope), before approvals and limits are applied.
 type scopeResult struct {
 	Verdicts
-	sides   scope.Sides
-	missing missingInput
-	remarks delivered.Remarks
-	// controllers is what the changed controllers do to the pools.
+	sides       scope.Sides
+	missing     missingInput
+	remarks     delivered.Remarks
 	controllers advisory.Assessment
 
 	// templates and locator cache their results for the later stages.
@@ -87,7 +86,7 @@ func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered reference
 	}
 	for i := range result.Findings {
 		if f := &result.Findings[i]; isAboutEdit(f) {
-			f.Position = locator.Finding(f)
+			f.Position = locator.FindingPosition(f)
 		}
 	}
 

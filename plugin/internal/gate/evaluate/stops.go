@@ -23,7 +23,8 @@ func (f *gapFinder) addStops(u *target.Unit) {
 		return
 	}
 
-	// A unit that fails to build blocks more units than one that only waits.
+	// A failing build blocks all that waits for the unit. If it only lacks a dependency, fewer units
+	// are blocked.
 	blockedUnits := lists.Filter(f.poolUnitsBlockedBy(u, waitsForUpdate), f.isKnownToDeliverPools)
 	if slices.ContainsFunc(stops, stopsBuild) {
 		blockedUnits = f.poolUnitsBlockedBy(u, waitsFor)

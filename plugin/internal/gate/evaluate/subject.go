@@ -11,18 +11,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 )
 
-// subject is a change with an unknown effect, as an approval names it.
-type subject struct {
+// approvalSubject is a change with an unknown effect, as an approval names it.
+type approvalSubject struct {
 	gate.Unit
 	// annotation is the reason in the changed object's allow annotation.
 	annotation string
 	// coveredBy are units whose approvals, all together, also approve this subject.
 	coveredBy []gate.Unit
-	// formerDigests are those under which earlier releases may have approved the same change.
+	// formerDigests are those under which earlier versions of this program may have approved the same
+	// change.
 	formerDigests []string
 }
 
-func (s *subject) note() *model.NotEvaluated {
+func (s *approvalSubject) note() *model.NotEvaluated {
 	return &model.NotEvaluated{ID: unaccountedID, Because: s.Message, How: s.How}
 }
 
@@ -33,11 +34,12 @@ type approver struct {
 	gate *gatekeeper
 }
 
-// Unit implements gate.Approver. Without an approval of u itself, it tries the digests of earlier
-// releases, the units and ApplicationSets that cover u, a repair, and the allow annotation.
+// Unit implements gate.Approver. Without an approval of u itself, it tries its former digests, the
+// approvals of the units and ApplicationSets that cover u or of the fix of a broken build, and the
+// allow annotation.
 func (a approver) Unit(u gate.Unit) gate.Approval {
 	direct := a.Matcher.Unit(u)
-	s := a.gate.subjects[u]
+	s := a.gate.subjectDetails[u]
 	if direct.Reason != "" || s == nil {
 		return direct
 	}

@@ -38,7 +38,7 @@ func (d *unitDigests) digestOf(folder, key string) string { return d.find(folder
 // lists besides the unit's main digest.
 func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	u := d.find(folder, key).unit
-	replacements := d.replacementFiles(key)
+	replacements := d.possibleReplacements(key)
 	if u == nil {
 		return replacements
 	}
@@ -52,6 +52,7 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	for _, name := range lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(inHead)), maps.Keys(inBase))) {
 		out = append(out, approval.Supplement{Name: name, Digest: inHead[name], Changed: d.change.ComparesRevisions() && inHead[name] != inBase[name]})
 	}
+	// Its owned files are those that it names or has in its folder, but that rendering did not read.
 	mayReadOtherFiles := u.Peer != nil && u.OwnedDigest()+u.Peer.OwnedDigest() != ""
 	if mayReadOtherFiles {
 		changed := d.change.ComparesRevisions() && u.OwnedDigest() != u.Peer.OwnedDigest()
@@ -60,9 +61,9 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	return slices.Concat(out, d.changedValuesFiles(u), replacements)
 }
 
-// replacementFiles ties the approval of a removed template or values file to the new files that are not
+// possibleReplacements ties the approval of a removed template or values file to the new files that are not
 // evaluated either, since it may have been moved and edited.
-func (d *unitDigests) replacementFiles(key string) []approval.Supplement {
+func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
 	if !d.change.ComparesRevisions() {
 		return nil
 	}
@@ -131,6 +132,8 @@ func valuesDigest(u *target.Unit, file string) string {
 	return removedValues
 }
 
+// findApprovable indexes units by key. Among units with the same key, it prefers that of the given
+// folder.
 func findApprovable(change *pipeline.Change, folder string) map[string]approvableUnit {
 	out := map[string]approvableUnit{}
 	for _, u := range change.Units.Head {

@@ -56,11 +56,11 @@ func unitChange(g Gap) Change {
 	if !g.Blocks() {
 		return c
 	}
-	c.subject = &subject{Unit: gate.Unit{
+	c.subject = &approvalSubject{Unit: gate.Unit{
 		Kind: c.Kind, Namespace: c.Namespace, Name: c.Name, Target: c.Target,
 		Message: g.Message, How: g.How, Digest: g.approvalDigest, Position: g.Position,
 	}}
-	c.subject.formerDigests = digestsWithoutVariants(g)
+	c.subject.formerDigests = digestsBeforeVariants(g)
 	if u.Definition != nil {
 		c.subject.Object = u.Definition.Object
 	} else {
@@ -74,7 +74,7 @@ func unitChange(g Gap) Change {
 
 // joinClassEdits handles unchanged units that fail the gate only because a ClusterClass changes. It
 // lets one approval of the class replace one for each unit. Approvals of all those units, as earlier
-// releases wrote them, also count.
+// versions of this program wrote them, also count.
 func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Change {
 	var edits []pipeline.ClassEdit
 	digestsOfUnchanged := map[string]bool{}
@@ -101,7 +101,7 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 		how = "run with --fetch, or " + reviewAdvice
 	}
 	names := lists.Map(affectedUnits, func(c *Change) string { return c.Title() })
-	joined := &subject{Unit: gate.Unit{
+	joined := &approvalSubject{Unit: gate.Unit{
 		Kind: class.Kind, Namespace: class.Namespace, Name: class.Name, Target: units.ReportedKey(edits[0].Target).Folder,
 		Object: class, Position: class.At(class.Get("spec")),
 		Message: fmt.Sprintf("%s %s changes, and %d units that were not rendered may hold Clusters that use it: %s", class.Kind, class.Name, len(names), lists.JoinAtMost(names, 3)),

@@ -19,7 +19,9 @@ import (
 )
 
 // A script may install machines from a file that no unit (a chart, Kustomization or the like) reads.
-// Failing on every such file would make the gate unusable, so only those with some evidence fail.
+// Failing on every such file would make the gate unusable, so only those with some evidence fail. Users
+// can declare the Helm releases that a script installs in the setting `releases`; each then is a unit
+// (IsDeclared).
 
 // suspicion says why a file that no unit reads may reach a machine, and what the user can do.
 type suspicion struct {
@@ -83,7 +85,7 @@ func (f unreadFiles) yttSuspicion(name string) *suspicion {
 // valuesSuspicion adds the consequence and the remedy to the evidence against a values file.
 func (f unreadFiles) valuesSuspicion(name, evidence string) *suspicion {
 	reason := evidence + ", so a script may install a cluster with them"
-	if !f.change.Files[name].InHead() { // no entry of releases can name it
+	if !f.change.Files[name].InHead() { // the setting `releases` cannot name a removed file
 		return &suspicion{reason: reason, how: "check what becomes of a cluster that was installed with the removed file, and approve the change"}
 	}
 	return &suspicion{reason: reason, how: DeclareRelease(name, f.unreadValues()...), needsRelease: true}

@@ -12,10 +12,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A chart that no unit installs is also rendered with each file that looks like its values. Such a
-// rendering is a variant. It accounts for an edit of its file only if it shows all of that edit.
+// A chart that no unit (such as a HelmRelease) installs is rendered with its defaults, and again with
+// each file that looks like its values. Each of the latter renderings is a variant, and a unit of its
+// own.
 
-// variantShowsEdit reports whether a unit of the head is a variant whose output shows the whole edit.
+// variantShowsEdit reports whether a unit of the head is a variant whose output shows the whole edit of
+// its file.
 func variantShowsEdit(u *target.Unit) bool {
 	headVariant := render.VariantOf(u.Unit)
 	if headVariant == nil || u.Peer == nil {
@@ -54,10 +56,10 @@ func (f *gapFinder) evaluatedByVariant(chartUnit *target.Unit, file string) bool
 	return false
 }
 
-// chartDigests returns the digests under which the approval of a chart covers a pool of one of its
-// variants. For example, approving a template that the chart's defaults do not render also approves the
-// pools that it renders with a values file. Pools that the defaults render need their own approval.
-func chartDigests(targetScope *pipeline.Scope, digests *unitDigests, pool model.Reference) []string {
+// chartDigestsCoveringPool lets an approval of a chart also approve a pool that only a variant renders,
+// for example from a template that the defaults skip. It returns the digests that such an approval may
+// have stored: one for each changed gap (unevaluated part) of the chart.
+func chartDigestsCoveringPool(targetScope *pipeline.Scope, digests *unitDigests, pool model.Reference) []string {
 	variant := variantDelivering(targetScope, pool)
 	if variant == nil {
 		return nil
@@ -69,11 +71,11 @@ func chartDigests(targetScope *pipeline.Scope, digests *unitDigests, pool model.
 
 	gaps := lists.Filter(withDefaults.Gaps, func(gap render.Gap) bool { return !hasGap(withDefaults.Peer, gap) })
 	digestOf := func(gap render.Gap) string { return gapApprovalDigest(withDefaults, gap) }
-	if !variant.Edited {
+	if !variant.Edited { // its values file is unchanged
 		return append(lists.Map(gaps, digestOf), baseApprovalDigest(withDefaults.Peer))
 	}
 
-	// The approval must include the edit of the values too.
+	// The values file is edited too, so only an approval of the chart's unused values files counts.
 	gaps = lists.Filter(gaps, func(gap render.Gap) bool { return gap.Reason == chart.UnusedValues })
 	if !slices.ContainsFunc(gaps, func(gap render.Gap) bool { return gap.File == variant.File }) {
 		return nil
@@ -81,9 +83,10 @@ func chartDigests(targetScope *pipeline.Scope, digests *unitDigests, pool model.
 	return lists.Map(gaps, digestOf)
 }
 
-// digestsWithoutVariants returns the digests under which releases without variants approved a chart. A
-// chart is approved under its first blocking gap, which may then have been an earlier one than g.
-func digestsWithoutVariants(g Gap) []string {
+// digestsBeforeVariants returns the digests that older versions of this program, which had no variants,
+// stored for a chart. They used its first blocking gap, which may be one before g that a variant now
+// resolves: a values file (UnusedValues) or a template (Unexercised) that the defaults do not render.
+func digestsBeforeVariants(g Gap) []string {
 	head := g.Unit
 	if g.InBase {
 		head = g.Unit.Peer

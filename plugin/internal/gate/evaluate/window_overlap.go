@@ -79,13 +79,13 @@ func syncUnitOf(targetScope *pipeline.Scope, ref model.Reference) *target.Unit {
 		u = o.Head[0].Unit
 	case len(o.Base) > 0:
 		u = o.Base[0].Unit
-		for u.Peer == nil && u.Owner != nil {
-			u = u.Owner
+		for u.Peer == nil && u.ParentUnit != nil {
+			u = u.ParentUnit
 		}
 		u = u.Peer
 	}
 	for u != nil && u.Kind == manifest.HelmRelease.Kind {
-		u = u.Owner
+		u = u.ParentUnit
 	}
 	if u == nil || u.Definition == nil {
 		return nil

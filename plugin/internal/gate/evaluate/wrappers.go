@@ -149,11 +149,12 @@ func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 		}
 	}
 
-	old, oldIsPlain := unwrap(c.old)
-	changed, isPlain := unwrap(c.new)
-	if !oldIsPlain || !isPlain {
+	old, oldIsPlainYAML := unwrap(c.old)
+	changed, newIsPlainYAML := unwrap(c.new)
+	if !oldIsPlainYAML || !newIsPlainYAML {
 		return false
 	}
+	// Anything but the embedded manifests must be unchanged.
 	if old.restDigest != changed.restDigest {
 		return false
 	}
@@ -161,7 +162,7 @@ func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 	before := model.NewBuilder()
 	after := model.NewBuilder()
 	for i, o := range changed.manifests {
-		if !editsPoolOnly(old.manifests[i], o) {
+		if !editsOnlyPoolValues(old.manifests[i], o) {
 			return false
 		}
 		if !kinds.IsMachineAPIGroup(o.Group()) {
@@ -183,9 +184,9 @@ func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 	return err == nil && result.keepsEveryMachine()
 }
 
-// editsPoolOnly reports whether an embedded manifest is unchanged, or is a pool or auxiliary object
+// editsOnlyPoolValues reports whether an embedded manifest is unchanged, or is a pool or auxiliary object
 // with edited values. Pools outside the wrapper may depend on any other object.
-func editsPoolOnly(old, changed *model.Object) bool {
+func editsOnlyPoolValues(old, changed *model.Object) bool {
 	omitNothing := func(string, model.Value) bool { return false }
 	if old.Canonical(omitNothing) == changed.Canonical(omitNothing) {
 		return true

@@ -46,12 +46,13 @@ type topologyPool struct {
 }
 
 // traceClusterPools records, for each pool of Cluster API, the first place where an edit is still on
-// its way: the ClusterClass, the Cluster, the generated objects, or the pool itself.
+// its way: the ClusterClass, the Cluster, the generated objects, or the pool itself. A zero Delay means
+// Arrived.
 func (t *trace) traceClusterPools(ctx context.Context, list []Pool) error {
 	if err := t.fetchMissing(ctx, lists.Map(list, instanceGroupOf)); err != nil {
 		return err
 	}
-	var members []topologyPool
+	var topologyPools []topologyPool
 	for _, p := range list {
 		t.hadPools[clusterOf(p)] = true
 		if isDeleting(p.Object) {
@@ -65,16 +66,16 @@ func (t *trace) traceClusterPools(ctx context.Context, list []Pool) error {
 		case worker && entry == "":
 			t.record(p, t.ownEditDelay(p))
 		default:
-			members = append(members, topologyPool{p, cluster})
+			topologyPools = append(topologyPools, topologyPool{p, cluster})
 		}
 	}
 
-	classes, err := t.readClasses(ctx, members)
+	classes, err := t.readClasses(ctx, topologyPools)
 	if err != nil {
 		return err
 	}
 	var toCompare []topologyPool
-	for _, m := range members {
+	for _, m := range topologyPools {
 		d := firstDelay(classes[model.ClassOf(m.cluster)].unobservedDelay(), topologyDelay(m.cluster), m.removalDelay())
 		if poolspec.TopologyPause(m.cluster).Active() {
 			// Nobody reconciles the edit that paused the topology, so ignore the generation. The

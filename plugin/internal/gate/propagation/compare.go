@@ -19,11 +19,9 @@ import (
 // comparison is the result of comparing a live pool with what its ClusterClass and Cluster generate.
 type comparison struct {
 	// inputsVersion changes with every edit of the class, its templates or the Cluster.
-	inputsVersion string
-	// differingField names a field that the topology controller has yet to write.
+	inputsVersion  string
 	differingField string
-	// whyIncomplete says why not everything could be compared.
-	whyIncomplete string
+	whyIncomplete  string
 }
 
 func (c comparison) equal() bool { return c.differingField == "" && c.whyIncomplete == "" }
@@ -36,7 +34,8 @@ type candidate struct {
 	inputsVersion string
 }
 
-// compareWithClasses finds the pools that the topology controller has yet to write.
+// compareWithClasses finds the pools that the topology controller has yet to write. It generates their
+// objects with Cluster API's own code (package engine), and compares those with the live ones.
 func (t *trace) compareWithClasses(ctx context.Context, members []topologyPool, classes map[model.Reference]*class) (map[model.Reference]Delay, error) {
 	candidates := t.candidates(members, classes)
 	if err := t.fetch(ctx, lists.FlatMap(candidates, func(c candidate) []model.Reference { return templatesOf(c.Object) })); err != nil {
@@ -72,13 +71,13 @@ func (t *trace) candidates(members []topologyPool, classes map[model.Reference]*
 		if condition, _ := topologyCondition(m.cluster); condition.ObservedGeneration == 0 {
 			c.editedAt = slices.MaxFunc([]time.Time{c.editedAt, t.editedAt(m.cluster)}, time.Time.Compare)
 		}
-		last := t.compared[m.Reference()]
+		lastComparison := t.compared[m.Reference()]
 		switch {
-		case last.inputsVersion == c.inputsVersion && last.equal(): // already equal
+		case lastComparison.inputsVersion == c.inputsVersion && lastComparison.equal(): // already equal
 		case t.Now.Sub(c.editedAt) < backlogTimeout, poolspec.TopologyPause(m.cluster).Active():
 			out = append(out, c)
-		case last.differingField != "":
-			t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s still differs from its ClusterClass in %s, which is no longer waited for", c.Kind, c.Namespace, c.Name, last.differingField))
+		case lastComparison.differingField != "":
+			t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s still differs from its ClusterClass in %s, which is no longer waited for", c.Kind, c.Namespace, c.Name, lastComparison.differingField))
 		}
 	}
 	return out
@@ -125,7 +124,6 @@ func templatesOf(o *model.Object) []model.Reference {
 	return lists.Map(templatePaths, func(path string) model.Reference { return referenceIn(o.Namespace, o.Follow(path)) })
 }
 
-// comparePool compares a pool and its templates with what was computed for them.
 func (t *trace) comparePool(m topologyPool, desired *engine.Desired) comparison {
 	entry, _ := EntryOf(m.Object)
 	generated := desired.ControlPlane
@@ -150,7 +148,7 @@ func (t *trace) comparePool(m topologyPool, desired *engine.Desired) comparison 
 	for _, p := range pairs {
 		if !p.comparable() {
 			out.whyIncomplete = "not all of its templates can be compared with its ClusterClass"
-		} else if field := p.difference(nameReplacer(generatedNames)); field != "" {
+		} else if field := p.firstDifference(nameReplacer(generatedNames)); field != "" {
 			return comparison{differingField: p.live.Kind + " " + field}
 		}
 	}

@@ -38,9 +38,9 @@ func (p objectPair) comparable() bool {
 	return topologyManagedFields(p.live).Get("apiVersion").Text() == p.live.APIVersion
 }
 
-// difference returns the first field of the spec that a server-side apply would change: one with
+// firstDifference returns the first field of the spec that a server-side apply would change: one with
 // another desired value, or one that the controller owns and no longer sets.
-func (p objectPair) difference(rename *strings.Replacer) string {
+func (p objectPair) firstDifference(rename *strings.Replacer) string {
 	var desired yaml.Node
 	if desired.Encode(p.desired["spec"]) != nil {
 		return "spec"

@@ -39,7 +39,6 @@ func (t *trace) hostedClusterDelay(p Pool) Delay {
 	return t.operatorGraceDelay(hc, since)
 }
 
-// refusalDelay is the delay of an edit that the operator rejects.
 func refusalDelay(hc *model.Object) Delay {
 	if generation(hc) <= 1 {
 		return Delay{}

@@ -73,7 +73,6 @@ func earlier(a, b time.Time) time.Time {
 	return a
 }
 
-// observe records the instances of one poll.
 func (r *instanceRefresh) observe(instances []string, now time.Time) {
 	previous := r.latest
 	r.latest = instances
@@ -93,7 +92,6 @@ func (r *instanceRefresh) observe(instances []string, now time.Time) {
 	r.addedAt = now
 }
 
-// countIn counts the instances that are among some others.
 func countIn(instances, others []string) int {
 	return len(lists.Filter(instances, func(id string) bool { return slices.Contains(others, id) }))
 }

@@ -210,7 +210,6 @@ func (t *trace) find(ref model.Reference) *model.Object {
 	return t.fetched[ref]
 }
 
-// fetchMissing reads those of the objects that the snapshot lacks.
 func (t *trace) fetchMissing(ctx context.Context, refs []model.Reference) error {
 	return t.fetch(ctx, slices.DeleteFunc(refs, func(ref model.Reference) bool { return t.find(ref) != nil }))
 }

@@ -146,6 +146,6 @@ spec: {image: one, files: [{path: /web-x7f2k, mode: "0600"}], tags: {a: a, b: b}
 		{"unset: {}", "unset: {spot: false}", "spec.unset.spot"},
 	} {
 		desired := toEngineObject(object(t, "spec: "+strings.Replace(same, c.from, c.to, 1)))
-		assert.Equal(t, c.want, objectPair{live, desired}.difference(nameReplacer(map[string]string{"web-x7f2k": "web"})), "%+v", c)
+		assert.Equal(t, c.want, objectPair{live, desired}.firstDifference(nameReplacer(map[string]string{"web-x7f2k": "web"})), "%+v", c)
 	}
 }

@@ -24,12 +24,12 @@ type Opened struct {
 	// Unproven are the assumptions that a gate must not accept.
 	Unproven []model.Problem
 
-	// partial is set if an object lacks fields that the base could not supply.
-	partial bool
+	// lacksFields is set if an object lacks fields that the base could not supply.
+	lacksFields bool
 }
 
-// dataKey ends the file name of a snapshot ConfigMap's data, mounted or not.
-var dataKey = regexp.MustCompile(`(^|[/\\:])desired-\d+\.yaml$`)
+// snapshotFileName ends the file name of a snapshot ConfigMap's data, mounted or not.
+var snapshotFileName = regexp.MustCompile(`(^|[/\\:])desired-\d+\.yaml$`)
 
 // Open prepares an input for a comparison with the base, which may be nil. Ordinary
 // manifests pass through unchanged.
@@ -43,15 +43,15 @@ func Open(input, base *model.Snapshot) (*Opened, error) {
 	}
 	var stripped, unversioned []*model.Object
 	for _, o := range input.All() {
-		version, marked := o.Annotation(format.VersionAnnotation)
-		if marked && version != format.Version && version != format.Unversioned {
+		version, hasVersionAnnotation := o.Annotation(format.VersionAnnotation)
+		if hasVersionAnnotation && version != format.Version && version != format.Unversioned {
 			return nil, fmt.Errorf("%s: snapshot format %q is not supported: upgrade rollout-pin, or run snapshot again with this version", o.Origin.File, version)
 		}
-		if marked {
+		if hasVersionAnnotation {
 			o = format.WithoutMarkers(o)
 			stripped = append(stripped, o)
 		}
-		if version == format.Unversioned || !marked && strings.Contains(o.Origin.File, "desired-") && dataKey.MatchString(o.Origin.File) {
+		if version == format.Unversioned || !hasVersionAnnotation && strings.Contains(o.Origin.File, "desired-") && snapshotFileName.MatchString(o.Origin.File) {
 			unversioned = append(unversioned, o)
 		}
 	}
@@ -67,21 +67,21 @@ func Open(input, base *model.Snapshot) (*Opened, error) {
 // IsFalseRefusal reports whether a finding may be caused only by the fields that a snapshot lacks.
 // Admission validates whole objects, and a Cluster together with its class.
 func (s *Opened) IsFalseRefusal(f model.Finding) bool {
-	return s.partial && strings.HasPrefix(f.Rule, "admission/")
+	return s.lacksFields && strings.HasPrefix(f.Rule, "admission/")
 }
 
 // fillFormat1 completes the objects of a snapshot in the oldest format with the fields of the base.
 func (s *Opened) fillFormat1(objects []*model.Object, base *model.Snapshot) {
-	lacksFields := false
+	filledFromBase := false
 	for i, o := range objects {
 		old, ok := base.Get(o.GroupKind(), o.Namespace, o.Name)
 		if !ok || old.APIVersion != o.APIVersion {
-			s.partial = s.partial || !format.WholeInV1(o)
+			s.lacksFields = s.lacksFields || !format.WholeInV1(o)
 			continue
 		}
 		whole, filled := format.FillV1(o, old)
 		objects[i] = whole
-		lacksFields = lacksFields || filled
+		filledFromBase = filledFromBase || filled
 	}
 	s.Objects = s.Objects.With(objects...)
 	note := model.NotEvaluated{
@@ -90,12 +90,12 @@ func (s *Opened) fillFormat1(objects []*model.Object, base *model.Snapshot) {
 		How:     "run snapshot again with this version",
 	}
 	s.NotEvaluated = append(s.NotEvaluated, note)
-	if lacksFields || s.partial {
+	if filledFromBase || s.lacksFields {
 		s.Unproven = append(s.Unproven, model.Problem{Position: objects[0].Origin.At(1, 1), Evidence: note.ID, Message: note.Because, How: note.How})
 	}
 }
 
-func isMarked(o *model.Object) bool {
+func hasFormatVersion(o *model.Object) bool {
 	_, marked := o.Annotation(format.VersionAnnotation)
 	return marked
 }
@@ -104,7 +104,7 @@ func isMarked(o *model.Object) bool {
 func (s *Opened) restoreChecksums(base *model.Snapshot) {
 	var matched []*model.ObjectRef
 	s.Objects, matched = desired.RestoreMatching(s.Objects, base)
-	if slices.ContainsFunc(base.All(), isMarked) {
+	if slices.ContainsFunc(base.All(), hasFormatVersion) {
 		var inBase []*model.ObjectRef
 		s.Base, inBase = desired.RestoreMatching(base, s.Objects)
 		matched = append(matched, inBase...)

@@ -105,7 +105,9 @@ func hasUnobservedSpec(o *model.Object) bool {
 	return observed < generation
 }
 
-// newFluxUnit reads the status fields that all Flux kinds share.
+// newFluxUnit reads the status fields that all Flux kinds share. A unit is an object that delivers
+// others; whyBusy says why it has yet to apply something, and whyUnverifiable why its status cannot
+// show that.
 func newFluxUnit(o *model.Object) *unit {
 	u := &unit{Object: o}
 	ready := conditions.Of(o).Get("Ready")
@@ -143,7 +145,6 @@ func (u *unit) addSource(all *model.Snapshot, ref model.Value, applied ...string
 	return &u.sources[len(u.sources)-1]
 }
 
-// readSourceObject fills in s from a GitRepository or OCIRepository.
 func (s *source) readSourceObject(o *model.Object) {
 	ref := o.Get("spec", "ref")
 	artifact := o.Get("status", "artifact")

@@ -56,15 +56,15 @@ const (
 	Unfetched
 )
 
-// Scope says which pools can still appear.
+// PoolScope says which pools can still appear.
 type Scope int
 
 const (
 	// AllPoolsExist means that every wanted pool exists.
 	AllPoolsExist Scope = iota
-	// Open means that a new pool would be wanted too.
+	// MorePoolsMayAppear means that a new pool would be wanted too.
 	Open
-	// Missing means that a wanted pool does not exist, so any unit may deliver it.
+	// WantedPoolMissing means that a wanted pool does not exist, so any unit may deliver it.
 	Missing
 )
 

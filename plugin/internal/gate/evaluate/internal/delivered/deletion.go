@@ -16,7 +16,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// deletion is the deletion of an object that takes machines with it.
+// deletion is the deletion of an object that takes machines with it. Its Outcome is what a sync does to
+// the object.
 type deletion struct {
 	*apply.Outcome
 	// action is MayDelete, Delete or Recreate, and Unchanged if the object stays.
@@ -27,8 +28,7 @@ type deletion struct {
 // deletions knows which objects of a management cluster are deleted.
 type deletions struct {
 	targetScope *pipeline.Scope
-	// refused are the objects whose update the API server refuses.
-	refused map[model.Reference]bool
+	refused     map[model.Reference]bool
 	// failingUnits are the units that deliver a refused object or pool.
 	failingUnits map[*target.Unit]bool
 }
@@ -58,15 +58,15 @@ func (d deletions) deletionOfMachines(r *rollout.Rollout) deletion {
 	if own != nil && own.Action == apply.Create {
 		return mostCertain
 	}
-	owners := []model.Reference{verdict.ClusterOf(r)}
+	clusterAndInfrastructure := []model.Reference{verdict.ClusterOf(r)}
 	for _, input := range r.Inputs {
 		if role := kinds.RoleOfPart(input.GroupKind); role == kinds.InfrastructurePool || role == kinds.InfrastructureCluster {
-			owners = append(owners, input)
+			clusterAndInfrastructure = append(clusterAndInfrastructure, input)
 		}
 	}
-	for _, ref := range owners {
-		const verdictRefuses = false
-		if other := d.deletionOf(d.targetScope.Outcome(ref), verdictRefuses); other.action > mostCertain.action {
+	for _, ref := range clusterAndInfrastructure {
+		const refusedByVerdict = false
+		if other := d.deletionOf(d.targetScope.Outcome(ref), refusedByVerdict); other.action > mostCertain.action {
 			mostCertain = other
 		}
 	}
@@ -75,12 +75,12 @@ func (d deletions) deletionOfMachines(r *rollout.Rollout) deletion {
 
 // deletionOf returns the deletion of an object, if any. That includes a refused update which the
 // controller answers by deleting the object, as under force.
-func (d deletions) deletionOf(o *apply.Outcome, verdictRefuses bool) deletion {
+func (d deletions) deletionOf(o *apply.Outcome, refusedByVerdict bool) deletion {
 	if o == nil {
 		return deletion{}
 	}
 
-	refused := verdictRefuses || d.refused[o.Reference]
+	refused := refusedByVerdict || d.refused[o.Reference]
 	switch {
 	case o.Action >= apply.Delete:
 		return deletion{o, o.Action, o.Why}
@@ -94,36 +94,37 @@ func (d deletions) deletionOf(o *apply.Outcome, verdictRefuses bool) deletion {
 	return deletion{}
 }
 
-func markDeleted(r verdict.Pool, owner deletion) {
-	why := owner.why
-	if owner.Kind != r.Kind && !owner.DeletedWithContainer {
-		why = owner.Kind + " " + owner.Name + " is deleted: " + why
+func markDeleted(r verdict.Pool, cause deletion) {
+	why := cause.why
+	if cause.Kind != r.Kind && !cause.DeletedWithContainer {
+		why = cause.Kind + " " + cause.Name + " is deleted: " + why
 	}
 	r.Revise(verdict.Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: why})
-	r.Because = deletionCause(owner.Outcome, why)
+	r.Because = deletionCause(cause.Outcome, why)
 }
 
-// markMayBeDeleted makes a pool's verdict unknown. It keeps a verdict that is certain and fails the gate anyway.
-func markMayBeDeleted(r verdict.Pool, owner deletion) {
-	revision := verdict.Revision{Rolls: r.Rolls, How: r.How, Reason: owner.why}
+// markMayBeDeleted makes a pool's verdict unknown. It keeps a certain verdict that fails the gate
+// anyway, unless that is about a rollout which began before this change (UnderWay).
+func markMayBeDeleted(r verdict.Pool, cause deletion) {
+	revision := verdict.Revision{Rolls: r.Rolls, How: r.How, Reason: cause.why}
 	needsApproval := r.Rolls == rollout.Yes && gate.NeedsApproval(*r.Rollout)
 	failsGate := r.Rolls == rollout.Refused || needsApproval
 	if !failsGate || r.UnderWay {
 		revision.Rolls = rollout.Unknown
 		revision.How = rollout.Deleted
-		r.Because = deletionCause(owner.Outcome, owner.why)
+		r.Because = deletionCause(cause.Outcome, cause.why)
 		r.UnderWay = false
 	}
 	r.Revise(revision)
 
-	if last := scope.LastManifest(owner.Outcome); last.Kind == r.Kind && !last.Find("spec").Exists() {
+	if last := scope.LastManifest(cause.Outcome); last.Kind == r.Kind && !last.Find("spec").Exists() {
 		r.Machines = nil // an inventory gave only its name
 	}
 }
 
-func possibleDeletionNote(owner deletion) model.NotEvaluated {
+func possibleDeletionNote(cause deletion) model.NotEvaluated {
 	return model.NotEvaluated{
-		ID: removedID, Object: owner.Old[0].Ref(), Because: "its machines may be deleted: " + owner.why,
+		ID: removedID, Object: cause.Old[0].Ref(), Because: "its machines may be deleted: " + cause.why,
 		How: "make sure that this is intended; to keep it, make two commits: first switch pruning off for it, and after that has synced, move or remove it",
 	}
 }

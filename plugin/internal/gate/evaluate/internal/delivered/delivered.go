@@ -58,14 +58,14 @@ func Amend(in Input) Result {
 	result.Findings = append(result.Findings, hiddenSizes(sides)...)
 
 	// Everything that may lose machines needs a verdict before it can be marked as deleted.
-	pools := slices.Concat(in.Pools, unlistedPools(sides))
+	pools := slices.Concat(in.Pools, verdictsForDeletedObjects(sides))
 	pools = in.Lost.withoutPools(sides.Delivery, pools)
 	nameHostedClusters(sides.Delivery, pools)
 
 	remarks, notes := reviseVerdicts(sides, pools, in.Refused)
 	result.NotEvaluated = append(result.NotEvaluated, notes...)
 	remarks.Notes = keptPoolNotes(sides, pools)
-	return Result{Pools: withoutPlainClusters(sides.Delivery, pools), RuleResult: result, Remarks: remarks}
+	return Result{Pools: withoutClustersLackingTopology(sides.Delivery, pools), RuleResult: result, Remarks: remarks}
 }
 
 // reviseVerdicts applies the first rule that fits to each pool, and returns a note for each that becomes unknown.
@@ -78,17 +78,17 @@ func reviseVerdicts(sides scope.Sides, pools []verdict.Pool, refused map[model.R
 	for _, p := range pools {
 		ref := verdict.DefinitionOf(p.Rollout)
 		outcome := sides.Delivery.Outcome(ref)
-		owner := deletions.deletionOfMachines(p.Rollout)
+		deletion := deletions.deletionOfMachines(p.Rollout)
 		hiddenChange := hiddenChanges[ref]
 		conditional := conditionalCause(sides, p.Rollout, ref)
 
 		switch {
-		case owner.action >= apply.Delete:
-			markDeleted(p, owner)
-		case owner.action == apply.MayDelete:
-			markMayBeDeleted(p, owner)
+		case deletion.action >= apply.Delete:
+			markDeleted(p, deletion)
+		case deletion.action == apply.MayDelete:
+			markMayBeDeleted(p, deletion)
 			remarks.MayBeDeleted[verdict.KeyOf(p.Rollout)] = true
-			notes = append(notes, possibleDeletionNote(owner))
+			notes = append(notes, possibleDeletionNote(deletion))
 		case hiddenChange != nil && claimsMachinesStay(p, outcome):
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: hiddenChange.WhyMayChange})
 			remarks.Remedies[ref] = hiddenChange.Remedy

@@ -17,7 +17,8 @@ import (
 const ReviewAdvice = "review the change and approve it"
 
 // hiddenChangesByUser maps each object to one of its dependencies that may change invisibly, as through
-// an encrypted value.
+// an encrypted value. An outcome is what a sync does to one object, and its WhyMayChange is set in that
+// case.
 func hiddenChangesByUser(targetScope *pipeline.Scope) map[model.Reference]*apply.Outcome {
 	byUser := map[model.Reference]*apply.Outcome{}
 	for _, o := range targetScope.Outcomes() {
@@ -81,8 +82,9 @@ func certainlyNew(o *apply.Outcome) bool {
 	return o.Action == apply.Create && o.WhyMayChange == ""
 }
 
-// cannotRoll reports whether an unknown verdict can become "no", the only way in which a verdict gets
-// milder. Between two revisions, that is so if the pool is new, or none of its inputs changed.
+// cannotRoll reports whether an unknown verdict can safely become "no". Between two git revisions, that
+// is so if none of the pool's inputs changed, or if the pool is new and has placeholders, which made
+// its verdict unknown.
 func cannotRoll(sides scope.Sides, r *rollout.Rollout, outcome *apply.Outcome) bool {
 	switch {
 	case outcome == nil, !sides.Change.ComparesRevisions():

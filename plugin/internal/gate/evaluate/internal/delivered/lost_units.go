@@ -26,8 +26,8 @@ func (lost LostUnits) Hides(o *apply.Outcome) bool {
 	if lost[target.HiddenBy(u)] {
 		return true
 	}
-	for u.Peer == nil && u.Owner != nil {
-		u = u.Owner
+	for u.Peer == nil && u.ParentUnit != nil {
+		u = u.ParentUnit
 	}
 	return lost[u.Peer]
 }

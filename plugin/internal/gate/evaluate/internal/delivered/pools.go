@@ -18,23 +18,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// This file decides which pools the result lists, when Flux, Argo CD or Helm deletes or keeps objects.
+// This file decides which pools get a verdict (whether they roll) when Flux, Argo CD or Helm deletes or
+// keeps objects. sides.Delivery has an outcome for each object, whose Action says what a sync does to
+// it.
 
 func isReported(sides scope.Sides, o *apply.Outcome) bool {
 	object := scope.LastManifest(o)
 	return object != nil && sides.Reports(object)
 }
 
-// unlistedPools gives a verdict to each deleted object with machines for which the rules have none.
-func unlistedPools(sides scope.Sides) []verdict.Pool {
+// verdictsForDeletedObjects gives a verdict to each deleted object with machines for which the rules have none.
+func verdictsForDeletedObjects(sides scope.Sides) []verdict.Pool {
 	var out []verdict.Pool
 	for _, o := range sides.Delivery.Outcomes() {
 		switch {
 		case o.Action < apply.MayDelete, !isReported(sides, o):
 		case o.GroupKind == manifest.NodePool && len(o.Desired) == 0:
 			out = append(out, verdict.OfNodePool(removedNodePool(o), sides.Desired, sides.Base))
-		case hasUnlistedMachines(sides.Delivery, o):
-			out = append(out, unlistedPool(o))
+		case hasMachinesWithoutVerdict(sides.Delivery, o):
+			out = append(out, newVerdict(o))
 		}
 	}
 	return out
@@ -48,8 +50,8 @@ func removedNodePool(o *apply.Outcome) predict.Change {
 	return removed
 }
 
-// hasUnlistedMachines reports whether an object has machines that no verdict covers.
-func hasUnlistedMachines(targetScope *pipeline.Scope, o *apply.Outcome) bool {
+// hasMachinesWithoutVerdict reports whether an object has machines that no verdict covers.
+func hasMachinesWithoutVerdict(targetScope *pipeline.Scope, o *apply.Outcome) bool {
 	if o.GroupKind != manifest.HostedCluster {
 		return kinds.RoleOf(o.GroupKind) == kinds.Machine
 	}
@@ -61,7 +63,7 @@ func hasUnlistedMachines(targetScope *pipeline.Scope, o *apply.Outcome) bool {
 	return true
 }
 
-func unlistedPool(o *apply.Outcome) verdict.Pool {
+func newVerdict(o *apply.Outcome) verdict.Pool {
 	object := scope.LastManifest(o)
 	cluster := cmp.Or(object.Find("spec", "clusterName").Text(), o.Name)
 	r := &rollout.Rollout{Group: o.Group, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: cluster}
@@ -105,9 +107,9 @@ func keptPoolNotes(sides scope.Sides, pools []verdict.Pool) []string {
 	return notes
 }
 
-// withoutPlainClusters drops the verdict of a Cluster without a topology if its pools are listed, since
+// withoutClustersLackingTopology drops the verdict of a Cluster without a topology if its pools are listed, since
 // it has no other machines.
-func withoutPlainClusters(targetScope *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
+func withoutClustersLackingTopology(targetScope *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
 	hasPools := map[model.Reference]bool{}
 	for _, p := range pools {
 		if p.Kind != manifest.Cluster.Kind {

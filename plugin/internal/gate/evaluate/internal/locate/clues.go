@@ -31,7 +31,7 @@ func (l *Locator) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*a
 	for _, o := range outcomes {
 		if r.How == rollout.Deleted && len(o.Base) > 0 {
 			c.deletedFiles = append(c.deletedFiles, l.sides.Change.WithoutRevision(o.Base[0].Origin.File))
-			for u := o.Base[0].Unit; u != nil && u.Definition != nil; u = u.Owner {
+			for u := o.Base[0].Unit; u != nil && u.Definition != nil; u = u.ParentUnit {
 				c.deletedFiles = append(c.deletedFiles, l.sides.Change.WithoutRevision(u.Definition.Origin.File))
 			}
 		}

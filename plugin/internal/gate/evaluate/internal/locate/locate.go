@@ -58,8 +58,8 @@ func (l *Locator) Causes(r *rollout.Rollout) []rollout.Cause {
 	return causes
 }
 
-// Finding returns the position of the edit behind a finding about an object, such as a refusal.
-func (l *Locator) Finding(f *model.Finding) model.Position {
+// FindingPosition returns the position of the edit behind a finding about an object, such as a refusal.
+func (l *Locator) FindingPosition(f *model.Finding) model.Position {
 	ref := f.Object.Reference()
 	return l.refineInString(rollout.Cause{Path: f.Field, Position: l.editBehind(f, ref)}, ref)
 }
@@ -124,8 +124,9 @@ func (l *Locator) inDiff(at model.Position) bool {
 	return changed
 }
 
-// likeliestEdit returns the best-scoring edited line among the files that a pool is rendered from. If
-// none of them changed, it returns the position of the cause.
+// likeliestEdit returns the edited line that best matches a cause, among the files that a pool is
+// rendered from. Lines score by clues, such as changed values and names. If no file changed, it returns
+// the position of the cause.
 func (l *Locator) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) model.Position {
 	outcomes := l.changedInputs(r)
 	clues := l.cluesOf(r, cause, outcomes)
@@ -181,7 +182,7 @@ func (l *Locator) sourceFiles(outcomes []*apply.Outcome) []string {
 		if u := units[i]; !seen[u] {
 			seen[u] = true
 			files = append(files, sourcesOf(u.Unit)...)
-			units = append(units, u.Peer, u.Owner)
+			units = append(units, u.Peer, u.ParentUnit)
 		}
 	}
 	return lists.Distinct(lists.Map(files, l.sides.Change.WithoutRevision))

@@ -24,8 +24,8 @@ func (e edit) score(cause rollout.Cause, r *rollout.Rollout, clues clues) int {
 		score += 2*valueMatch + e.closeness(cause)
 	} else if otherCauses := lists.Filter(r.Because, showsValueOf); len(otherCauses) > 0 {
 		// A template's hashed name changes because of a value inside the template.
-		inside := lists.Filter(otherCauses, func(c rollout.Cause) bool { return c.Inside })
-		score += valueMatch + slices.Max(append(lists.Map(inside, e.closeness), 0))
+		insideTemplate := lists.Filter(otherCauses, func(c rollout.Cause) bool { return c.Inside })
+		score += valueMatch + slices.Max(append(lists.Map(insideTemplate, e.closeness), 0))
 	}
 	// Break ties in favor of a line under the pool's name, in the cause's file, and outside Chart.yaml.
 	for _, word := range e.context {

@@ -13,8 +13,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// refineInString moves a position from the start of a multi-line string to its first edited line. A
-// file diff shows that line for any YAML style. Without one, only literal blocks can be compared.
+// refineInString moves the position of a rollout's cause from the start of a multi-line string to its
+// first edited line. Between git revisions, the file diff shows that line for any YAML style. Otherwise
+// it compares the string in both versions of the given objects, which works only for literal blocks
+// (|).
 func (l *Locator) refineInString(cause rollout.Cause, objects ...model.Reference) model.Position {
 	at := cause.Position
 	if at.Line == 0 {
@@ -83,7 +85,7 @@ var textStart = regexp.MustCompile(`^([&!]\S+ +)*([|>"']|[\w/$]([^:]|:\S)*$)`)
 // position itself if no string begins there, or if that line is edited.
 func (d *fileDiffs) firstEditInText(at model.Position, file pipeline.ChangedFile) model.Position {
 	edited := d.diffOf(at.File, file)
-	text, found := textAt(edited.lines, at)
+	block, found := textAt(edited.lines, at)
 	if !found {
 		return at
 	}
@@ -92,8 +94,8 @@ func (d *fileDiffs) firstEditInText(at model.Position, file pipeline.ChangedFile
 		if e.Line == at.Line {
 			break
 		}
-		if e.Line > at.Line && text.covers(e) {
-			at.Line = min(e.Line, text.last)
+		if e.Line > at.Line && block.covers(e) {
+			at.Line = min(e.Line, block.last)
 			at.Column = indent(edited.lines[at.Line-1]) + 1
 			break
 		}

@@ -17,6 +17,7 @@ import (
 
 // Trace returns the causes of a pool's rollout, and moves those in templated output to the edited line.
 // A template does not say where a value came from, so Trace looks for the value among the edited lines.
+// If the chart's version changes, it adds that to the explanation (Via) of the cause.
 func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 	outcomes := l.sides.Delivery.Outcomes()
 	if len(outcomes) == 0 || len(r.Because) == 0 {
@@ -49,7 +50,7 @@ func (l *Locator) editInUnit(u *target.Unit, r *rollout.Rollout, cause rollout.C
 	bestScore := -1
 	if cause.Line > 0 && !inPinnedRevision(u, cause) {
 		best = cause.Position
-		bestScore = valueMatch - 1
+		bestScore = valueMatch - 1 // only a line that contains the value scores higher
 	}
 
 	clues := valueClues(cause.Path, l.changedInputs(r))
@@ -99,13 +100,15 @@ func templatingUnit(cause rollout.Cause, pool *apply.Outcome, all []*apply.Outco
 
 func isFromChart(cause rollout.Cause) bool { return cause.Template != "" && cause.Line == 0 }
 
+// producedByUnitOf reports whether a cause comes from the unit that delivers the pool: from its chart,
+// the ApplicationSet that generates it, a substituted variable, or a pinned revision.
 func producedByUnitOf(pool target.Member, cause rollout.Cause) bool {
 	u := pool.Unit
 	isCause := func(p model.Placeholder) bool { return p.Position == cause.Position }
 	switch {
 	case isFromChart(cause):
 		return u.Chart != "" && u.Changed()
-	case u.Owner != nil && u.Owner.Kind == manifest.ApplicationSet.Kind:
+	case u.ParentUnit != nil && u.ParentUnit.Kind == manifest.ApplicationSet.Kind:
 		return true
 	case u.Definition != nil && slices.ContainsFunc(pool.Placeholders, isCause):
 		return true

@@ -21,8 +21,9 @@ type addedPart struct {
 	part kinds.Part
 }
 
-// addsMissingPart reports whether the change adds a part that a pool or control plane was missing. The
-// verdicts of a topology compare the templates of its class themselves.
+// addsMissingPart reports whether the change adds a part that the pool or control plane `from` was
+// missing. Classes and Clusters are skipped, since the verdicts of a topology compare their templates
+// themselves.
 func (f *follower) addsMissingPart(from *model.Object, part kinds.Part) bool {
 	sides := f.Sides
 	ref := part.Reference
@@ -39,7 +40,8 @@ func (f *follower) addsMissingPart(from *model.Object, part kinds.Part) bool {
 	return !f.before().mayContain(from, ref) && !f.before().embeds(ref)
 }
 
-// markUnknown makes the verdicts of those pools unknown, unless they already roll or are refused.
+// markUnknown makes the verdict unknown for each pool that gets a missing part, unless it already rolls
+// or is refused.
 func (f *follower) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEvaluated) {
 	pools := f.Pools
 	if len(added) == 0 {

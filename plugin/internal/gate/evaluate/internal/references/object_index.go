@@ -20,7 +20,6 @@ type objectIndex struct {
 	embedded []kinds.Link
 }
 
-// newObjectIndex indexes a side, which may be nil.
 func newObjectIndex(side *model.Snapshot) *objectIndex {
 	index := &objectIndex{named: map[kinds.Link][]*model.Object{}, kindsWithUnknownNames: map[model.GroupKind]bool{}}
 	if side == nil {

@@ -12,8 +12,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// unresolved checks the reference of from to a part, such as its template. It reports one that the
-// change breaks, or that it adds broken.
+// unresolved checks the reference of the object `from` to a part, such as its template. It returns true
+// for a reference that the change breaks, or adds broken. before() and after() index the objects of
+// both sides, and find those whose name cannot be read (mayContain) or that another object has as text
+// (embeds).
 func (f *follower) unresolved(from *model.Object, part kinds.Part, isNew bool) (delivery.Unresolved, bool) {
 	outcome := f.Sides.Delivery.Outcome(part.Reference)
 	switch {
@@ -30,7 +32,7 @@ func (f *follower) checkPruned(from *model.Object, part kinds.Part, outcome *app
 	switch {
 	case part.Role != kinds.Template && part.Role != kinds.BootstrapConfig:
 		return delivery.Unresolved{}, false // the machines are deleted with it, which the verdict reports
-	case f.Lost.Hides(outcome), f.isBeingDeleted(from), f.after().embeds(part.Reference):
+	case f.Lost.Hides(outcome), f.isBeingDeleted(from), f.after().embeds(part.Reference): // Lost units did not render
 		return delivery.Unresolved{}, false
 	}
 

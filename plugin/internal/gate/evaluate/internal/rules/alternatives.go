@@ -13,16 +13,16 @@ const maxAlternatives = 8
 // RunWithAlternatives is Run for input in which several files may define one pool, of which a user
 // applies one. The rules call such a pool unknown. If the change rolls it in each of the files,
 // it gets the verdict of its first definition.
-func RunWithAlternatives(in Input) Answer {
-	answer := Run(in)
+func RunWithAlternatives(in Input) Output {
+	result := Run(in)
 	headCopies := in.Sides.Desired.Copies()
 	if len(headCopies) == 0 {
-		return answer
+		return result
 	}
 	baseCopies := in.Sides.Base.Copies()
 
-	rollingByCount := map[int]map[verdict.Key]verdict.Pool{}
-	for i, p := range answer.Pools {
+	rollingByDefinitionCount := map[int]map[verdict.Key]verdict.Pool{}
+	for i, p := range result.Pools {
 		ref := verdict.DefinitionOf(p.Rollout)
 		count := len(headCopies[ref])
 		if p.Rolls != rollout.Unknown || count != len(baseCopies[ref]) {
@@ -32,24 +32,24 @@ func RunWithAlternatives(in Input) Answer {
 			continue
 		}
 
-		if rollingByCount[count] == nil {
+		if rollingByDefinitionCount[count] == nil {
 			answers := runEachDefinition(in, count)
-			rollingByCount[count] = rollingInAll(answers)
+			rollingByDefinitionCount[count] = rollingInAll(answers)
 			for _, other := range answers {
-				answer.Ambiguous = append(answer.Ambiguous, other.Ambiguous...)
+				result.Ambiguous = append(result.Ambiguous, other.Ambiguous...)
 			}
 		}
-		if rolling, found := rollingByCount[count][verdict.KeyOf(p.Rollout)]; found {
-			answer.Pools[i] = rolling
+		if rolling, found := rollingByDefinitionCount[count][verdict.KeyOf(p.Rollout)]; found {
+			result.Pools[i] = rolling
 		}
 	}
-	return answer
+	return result
 }
 
 // runEachDefinition runs the rules count times. Run i sees only definition i of each object that has
 // count definitions.
-func runEachDefinition(in Input, count int) []Answer {
-	answers := make([]Answer, count)
+func runEachDefinition(in Input, count int) []Output {
+	answers := make([]Output, count)
 	for i := range answers {
 		narrowed := in
 		narrowed.Sides.Desired = withDefinition(in.Sides.Desired, i, count)
@@ -64,10 +64,10 @@ func runEachDefinition(in Input, count int) []Answer {
 	return answers
 }
 
-// rollingInAll finds the pools that roll in each of the answers, at their largest size.
-func rollingInAll(answers []Answer) map[verdict.Key]verdict.Pool {
-	rolling := rollingIn(answers[0])
-	for _, answer := range answers[1:] {
+// rollingInAll finds the pools that roll in each of the results, at their largest size.
+func rollingInAll(results []Output) map[verdict.Key]verdict.Pool {
+	rolling := rollingIn(results[0])
+	for _, answer := range results[1:] {
 		other := rollingIn(answer)
 		for key, kept := range rolling {
 			switch p, found := other[key]; {
@@ -83,7 +83,7 @@ func rollingInAll(answers []Answer) map[verdict.Key]verdict.Pool {
 	return rolling
 }
 
-func rollingIn(answer Answer) map[verdict.Key]verdict.Pool {
+func rollingIn(answer Output) map[verdict.Key]verdict.Pool {
 	rolling := map[verdict.Key]verdict.Pool{}
 	for _, p := range answer.Pools {
 		if p.Rolls == rollout.Yes {

@@ -19,17 +19,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// groupAnswers are the results of the groups of rules (topology, machinepool, nodepool), each in its own form.
-type groupAnswers struct {
+// groupResults are the results of the groups of rules (topology, machinepool, nodepool), each in its own form.
+type groupResults struct {
 	clusters  []upgrade.Judged
 	rollouts  []rollout.Rollout
 	nodePools []predict.Change
 	model.Result
 }
 
-func runGroups(in Input) groupAnswers {
+// runGroups runs the selected groups of rules on the base and desired state of one management cluster.
+func runGroups(in Input) groupResults {
 	sides := in.Sides
-	var out groupAnswers
+	var out groupResults
 	var found model.Result
 
 	if in.Groups.Has("topology") {
@@ -52,6 +53,8 @@ func runGroups(in Input) groupAnswers {
 	return out
 }
 
+// evaluateTopologies checks the version changes of each Cluster with a topology, and returns whether it
+// is admitted.
 func evaluateTopologies(sides scope.Sides, config Config, crds []*model.Object) ([]upgrade.Judged, model.Result) {
 	in := topology.Input{Settings: config.Settings, New: sides.Desired, Base: sides.Base, Live: sides.Change.Live, BaseUnknown: config.BaseUnknown}
 	if in.Base != nil {
@@ -87,6 +90,8 @@ func withCRDs(side *model.Snapshot, crds []*model.Object) *model.Snapshot {
 	return side.With(missing...)
 }
 
+// evaluateRollouts decides for each pool of Cluster API whether it rolls, given the upgrade steps of
+// its Cluster.
 func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, model.Result) {
 	refused := map[*model.Object]bool{}
 	steps := map[*model.Object][]plan.Step{}
@@ -114,9 +119,10 @@ func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, m
 	})
 }
 
-// pinsAreHonored reports whether a worker pool's own version (its pin) takes effect. A Cluster's
-// profile overrides the setting, as it reflects the controller's release and the CRD. If Clusters
-// differ, the upgrade plan still rolls the pools whose pins are ignored.
+// pinsAreHonored reports whether a worker pool's own version (its pin) takes effect, which it does not
+// under the released rules of Cluster API (the profile Released). A Cluster's profile overrides the
+// setting, as it reflects the controller's release and the CRD. If Clusters differ, the upgrade plan
+// still rolls the pools whose pins are ignored.
 func pinsAreHonored(clusters []upgrade.Judged, settings topology.Settings) bool {
 	if len(clusters) == 0 {
 		return settings.Profile != topology.Released

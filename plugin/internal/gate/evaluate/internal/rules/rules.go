@@ -57,8 +57,8 @@ type Input struct {
 	Resize func(*rollout.Rollout)
 }
 
-// Answer is the result of the rules.
-type Answer struct {
+// Output has the verdicts (whether each pool rolls) and findings of the rules.
+type Output struct {
 	Clusters []upgrade.Judged
 	Pools    []verdict.Pool
 	// Ambiguous are the objects whose errors became warnings, because the base defines them several
@@ -68,7 +68,7 @@ type Answer struct {
 }
 
 // Run gives each pool the verdict that follows from the two sides alone.
-func Run(in Input) Answer {
+func Run(in Input) Output {
 	sides := in.Sides
 	groups := runGroups(in)
 
@@ -90,7 +90,7 @@ func Run(in Input) Answer {
 	if in.BaseUnknown {
 		markUnknown(pools)
 	}
-	return Answer{Clusters: groups.clusters, Pools: pools, Ambiguous: ambiguous, Result: result}
+	return Output{Clusters: groups.clusters, Pools: pools, Ambiguous: ambiguous, Result: result}
 }
 
 // markUnknown makes the verdicts unknown of pools that look new only because there is no base.

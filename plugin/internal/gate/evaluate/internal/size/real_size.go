@@ -43,6 +43,8 @@ func (s *Reader) Resize(r *rollout.Rollout) {
 		return
 	}
 
+	// A pool that was read from a cluster shows its real size. For a manifest only the maximum (Most)
+	// is known.
 	if !before.object.Rendered() {
 		r.Machines = cmp.Or(before.running, before.replicas.Count(), r.Machines)
 		return
@@ -77,7 +79,7 @@ func countsWrittenSize(r *rollout.Rollout, before, after size) bool {
 
 // sizeMayDrift reports whether something other than the manifest may set the pool's size.
 func (s *Reader) sizeMayDrift(r *rollout.Rollout, before, after size, base *model.Snapshot) bool {
-	inTopology := r.Group == "" && r.Kind != manifest.NodePool.Kind
+	inTopology := r.Group == "" && r.Kind != manifest.NodePool.Kind // there, r.Pool is "" for the control plane
 	if o := s.sides.Delivery.Outcome(verdict.DefinitionOf(r)); o != nil && o.IgnoresSize() {
 		return !inTopology || r.Pool != ""
 	}
