@@ -40,8 +40,7 @@ var commandGroups = []helpGroup{
 	{"Other commands", []string{"rules", "report", "config", "options", "completion", "version"}},
 }
 
-// commonFlags maps a command to the flags that most users need. Its help shows them first, in this
-// order.
+// commonFlags maps a command to the flags that most users need, which its help shows first.
 var commonFlags = map[string][]string{
 	"explain":               {"namespace", "all-namespaces", "filename", "health", "watch", "output", "demo"},
 	"wait":                  {"namespace", "all-namespaces", "filename", "base-ref", "timeout", "output"},
@@ -118,13 +117,11 @@ type flagGroup struct {
 	flags []*pflag.Flag
 }
 
-// subcommandPath returns the path of a command without the program name.
 func subcommandPath(cmd *cobra.Command) string {
 	return strings.TrimPrefix(cmd.CommandPath(), cmd.Root().CommandPath()+" ")
 }
 
-// groupFlags puts each flag under the first heading that names it. It leaves out the flags that
-// `options` lists.
+// groupFlags puts each flag under the first heading that names it, except those that `options` lists.
 func groupFlags(cmd *cobra.Command) []flagGroup {
 	local := cmd.LocalFlags()
 	common := commonFlags[subcommandPath(cmd)]

@@ -23,8 +23,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 )
 
-// Main runs the program and returns its exit code. argv[0] decides the name
-// that help and errors show.
+// Main runs the program and returns its exit code. argv[0] decides the name that help and errors show.
 func Main(ctx context.Context, argv []string, in io.Reader, out, errOut io.Writer) int {
 	streams := genericiooptions.IOStreams{In: in, Out: out, ErrOut: cli.Sanitized(errOut)}
 	root := NewRootCommand(displayName(argv[0]), streams)
@@ -80,6 +79,5 @@ func withoutDuplicateLines(text string) string {
 	return strings.Join(lists.Distinct(strings.Split(strings.TrimSuffix(text, "\n"), "\n")), "\n")
 }
 
-// isCompletionProgram reports whether the program runs under the name by which kubectl
-// asks for completions.
+// isCompletionProgram reports whether kubectl has run the program to get completions.
 func isCompletionProgram(argv0 string) bool { return programName(argv0) == completion.ProgramName }

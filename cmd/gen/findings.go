@@ -155,7 +155,6 @@ func runPlugin(args ...string) (string, error) {
 	return stdout.String(), nil
 }
 
-// wrapLongLines wraps piped output to pageColumns.
 func wrapLongLines(text string) string {
 	var out strings.Builder
 	for line := range strings.Lines(text) {

@@ -63,7 +63,6 @@ func settingDefaults() (map[string]string, error) {
 	return defaults, nil
 }
 
-// fieldComments returns the comment of each field of a struct, on one line.
 func fieldComments(file, typeName string) (map[string]string, error) {
 	parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.ParseComments)
 	if err != nil {

@@ -70,7 +70,6 @@ func (p *program) failedShape(format string, args ...any) *shape {
 	return &shape{kind: jsonAny}
 }
 
-// shapeOfReport returns the shape of a type of package report.
 func (p *program) shapeOfReport(name string) *shape {
 	object := p.packages[modulePath+"/plugin/report"].Types.Scope().Lookup(name)
 	if object == nil {

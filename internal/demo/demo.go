@@ -44,8 +44,7 @@ func Assumptions() []string {
 	}
 }
 
-// HasAssumptionFor reports whether an assumption names any of the pools, which are given as by kubectl
-// -o name.
+// HasAssumptionFor reports whether an assumption names any of the pools, given as by kubectl -o name.
 func HasAssumptionFor(pools []string) bool {
 	for _, text := range Assumptions() {
 		pool, _, _ := strings.Cut(text, ":")

@@ -54,6 +54,7 @@ func (l *Loaded) Effective() []Row {
 	}
 }
 
+// row returns value with its position in the settings file if isSet, and otherwise defaultValue.
 func (l *Loaded) row(name string, isSet bool, value, defaultValue any) Row {
 	if !isSet {
 		return Row{name, defaultValue, "default"}

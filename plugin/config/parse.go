@@ -56,8 +56,7 @@ type envelope struct {
 	Spec       *yaml.Node `json:"spec"`
 }
 
-// FromNode is like Parse, for a document that is already parsed, such as the functionConfig of the KRM
-// function.
+// FromNode is like Parse, for a parsed document, such as the functionConfig of the KRM function.
 func FromNode(node *yaml.Node, file string) (*Loaded, error) {
 	if model.NewValue(node).Get("kind").Present() || model.NewValue(node).Get("spec").Present() {
 		var e envelope

@@ -128,7 +128,7 @@ func asUTF8(in *bufio.Reader) (*bufio.Reader, error) {
 	return in, err
 }
 
-// skipWarnings returns how many lines it has skipped.
+// skipWarnings consumes the warnings at the start of the text, and returns how many lines they took.
 func skipWarnings(in *bufio.Reader) (int, error) {
 	for lines := 0; ; lines++ {
 		start, err := peek(in, maxMessagePrefix)
@@ -166,7 +166,7 @@ func skipLine(in *bufio.Reader) error {
 	}
 }
 
-// peek returns fewer bytes at the end of the text.
+// peek is like Peek, but returns fewer bytes without an error at the end of the text.
 func peek(in *bufio.Reader, size int) ([]byte, error) {
 	head, err := in.Peek(size)
 	if errors.Is(err, io.EOF) {

@@ -20,8 +20,8 @@ type Damage struct {
 // like a space.
 var pasteArtifact = regexp.MustCompile("(?m)^ {0,3}(?:```+|~~~+) ?\\w*[ \t]*\r?$|^ *\t[ \t]*|[" + falsespace.Characters + "]")
 
-// FindDamage looks for the paste artifact that made parse fail: the first one whose repair changes the
-// outcome. Artifacts in comments and values are harmless, and are thus never blamed.
+// FindDamage looks for the paste artifact that made parse fail with failure: the first one whose repair
+// changes that error. Artifacts in comments and values are harmless, and are thus never blamed.
 func FindDamage(file string, text []byte, failure error, parse func([]byte) error) (Damage, bool) {
 	artifacts := pasteArtifact.FindAllIndex(text, -1)
 	first := sort.Search(len(artifacts), func(i int) bool {
@@ -39,6 +39,7 @@ func FindDamage(file string, text []byte, failure error, parse func([]byte) erro
 	return Damage{Position: at, Problem: problemOf(text[start:end])}, true
 }
 
+// repaired returns text without the given artifacts, each of which is a start and an end offset.
 func repaired(text []byte, artifacts [][]int) []byte {
 	var out []byte
 	done := 0

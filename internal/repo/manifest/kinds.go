@@ -36,7 +36,8 @@ var (
 	NodePool          = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "NodePool"}
 )
 
-// Release is the synthetic kind of an entry of the setting releases. No file has such an object.
+// Release is the synthetic kind of a Helm release that the setting "releases" declares. No file has
+// one.
 var Release = model.GroupKind{Group: "settings.rollout-pin.dev", Kind: "Release"}
 
 // ApprovalLabel marks the ConfigMaps that `approve` writes.
@@ -139,9 +140,11 @@ var kindField = regexp.MustCompile(`kind["']?:\s*["']?(\w*)`)
 var definitionAPIs = words.New(append(lists.Map(unitKinds, func(gk model.GroupKind) string { return gk.Group + "/v" }), wellknown.FluxSourceGroup, ArtifactGenerator.Group)...)
 
 // ContentMentionedIn classifies a text that is not YAML, such as a template, by the API groups and
-// kinds that it names.
+// kinds that it names. A Cluster API text counts as Machines too, unless its only kind is Cluster.
 func ContentMentionedIn(text string) Content {
 	var c Content
+	// The second search ignores other Argo products, such as Workflows, which share Argo CD's API
+	// group.
 	if words.In(definitionAPIs, text) && words.In(definitionAPIs, withoutOtherArgoKinds(text)) {
 		c |= Definitions
 	}

@@ -13,7 +13,8 @@ func References(o *model.Object) []model.Reference {
 	var out []model.Reference
 	describesMachines := kinds.DescribesMachines(o.GroupKind())
 	for _, part := range kinds.Parts(o) {
-		// The walk below finds the parts in Cluster API's own groups.
+		// Parts are the objects that o names as its templates, control plane and so on. Those in
+		// Cluster API's own groups are left to the walk over the spec below.
 		if part.HasForeignGroup() || !describesMachines {
 			out = append(out, part.Reference)
 		}

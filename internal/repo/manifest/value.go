@@ -17,8 +17,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Canonical serializes a value regardless of its style and key order, without the top-level keys in
-// except.
+// Canonical serializes a value regardless of its style and key order, and omits the top-level keys in
+// except. It appends the keys whose value is an unquoted yes, on or the like.
 func Canonical(v model.Value, except ...string) string {
 	var booleanKeys []string
 	text := v.Canonical(func(key string, field model.Value) bool {
@@ -109,24 +109,24 @@ func EditedCopy(o *model.Object, edit func(root *yaml.Node)) *model.Object {
 // SetAt puts value at a path of keys and list indexes, or removes that entry if value is nil. It
 // creates missing mappings.
 func SetAt(n *yaml.Node, keys []string, value *yaml.Node) {
-	// at is the index of the value in n.Content, and width is the number of nodes of an entry.
-	at := -1
-	width := 2
+	// A mapping's Content alternates keys and values, while a list has one node for each entry.
+	valueIndex := -1
+	nodesPerEntry := 2
 	if n.Kind == yaml.SequenceNode {
 		i, err := strconv.Atoi(keys[0])
 		if err != nil || i < 0 || i >= len(n.Content) {
 			return
 		}
-		at = i
-		width = 1
+		valueIndex = i
+		nodesPerEntry = 1
 	}
 	for i := 0; n.Kind == yaml.MappingNode && i+1 < len(n.Content); i += 2 {
 		if n.Content[i].Value == keys[0] {
-			at = i + 1
+			valueIndex = i + 1
 		}
 	}
 
-	if at < 0 {
+	if valueIndex < 0 {
 		if value == nil {
 			return
 		}
@@ -134,16 +134,16 @@ func SetAt(n *yaml.Node, keys []string, value *yaml.Node) {
 		n.Tag = "!!map"
 		n.Value = ""
 		n.Content = append(n.Content, StringNode(keys[0]), &yaml.Node{Kind: yaml.MappingNode})
-		at = len(n.Content) - 1
+		valueIndex = len(n.Content) - 1
 	}
 
 	switch {
 	case len(keys) > 1:
-		SetAt(n.Content[at], keys[1:], value)
+		SetAt(n.Content[valueIndex], keys[1:], value)
 	case value == nil:
-		n.Content = slices.Delete(n.Content, at+1-width, at+1)
+		n.Content = slices.Delete(n.Content, valueIndex+1-nodesPerEntry, valueIndex+1)
 	default:
-		n.Content[at] = value
+		n.Content[valueIndex] = value
 	}
 }
 

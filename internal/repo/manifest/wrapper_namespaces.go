@@ -107,8 +107,8 @@ func (n *wrappedNamespaces) addConfigurationPolicy(spec model.Value, enforced bo
 		}
 	}
 
-	// A raw template is not YAML, so any edit of it may concern any Namespace. The brace marks the name
-	// as computed.
+	// A raw template is not YAML, so any edit of it may concern any Namespace. It gets a made-up name
+	// that changes with its text, and that IsComputed accepts because of the brace.
 	raw := spec.Find("object-templates-raw").Text()
 	if !namespaceKind.MatchString(raw) {
 		return

@@ -56,8 +56,8 @@ func IsWrapper(gk model.GroupKind) bool {
 }
 
 // Unwrap returns the embedded units (such as HelmReleases), their sources, and ConfigMaps and Secrets.
-// ok is false if the wrapper cannot be evaluated: it embeds objects of Cluster API or HyperShift, or
-// templated units that only its controller can complete.
+// ok is false if the wrapper cannot be evaluated: it embeds objects of Cluster API or HyperShift (the
+// content Clusters), or templated units that only its controller can complete.
 func Unwrap(o *model.Object) (carried []model.Value, ok bool) {
 	spec, w := o.Find("spec"), wrappers[o.GroupKind()]
 	if ContentMentionedIn(Canonical(spec)).Has(Clusters) {

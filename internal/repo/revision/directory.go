@@ -16,18 +16,18 @@ import (
 // given, links are followed only into those subfolders.
 func Directory(root string, confine ...string) *Tree {
 	read := diskReader(root)
-	var load func(*entry) ([]*entry, error)
-	load = func(dir *entry) ([]*entry, error) {
+	var listFolder func(*entry) ([]*entry, error)
+	listFolder = func(dir *entry) ([]*entry, error) {
 		found, err := os.ReadDir(filepath.Join(root, filepath.FromSlash(dir.path)))
 		return lists.FilterMap(found, func(d fs.DirEntry) (*entry, bool) {
 			e := &entry{path: path.Join(dir.path, d.Name()), name: d.Name(), mode: d.Type(), read: read}
 			if d.IsDir() {
-				e.folder = &folder{load: load}
+				e.folder = &folder{load: listFolder}
 			}
 			return e, d.Name() != ".git" && d.Type()&^(fs.ModeDir|fs.ModeSymlink) == 0
 		}), err
 	}
-	return &Tree{root: &entry{path: ".", name: ".", mode: fs.ModeDir, folder: &folder{load: load}}, confine: confine}
+	return &Tree{root: &entry{path: ".", name: ".", mode: fs.ModeDir, folder: &folder{load: listFolder}}, confine: confine}
 }
 
 func diskReader(root string) func(*entry) ([]byte, error) {

@@ -34,24 +34,23 @@ func (files listing) tree() *Tree {
 	return t
 }
 
-// folder returns the entry for dir, which holds all the files. start is the length of their common
-// prefix.
-func (files listing) folder(dir string, start int) *entry {
-	load := func(*entry) ([]*entry, error) { return files.children(start), nil }
+// folder returns the entry for dir, which holds all the files. prefixLength is that of "dir/".
+func (files listing) folder(dir string, prefixLength int) *entry {
+	load := func(*entry) ([]*entry, error) { return files.children(prefixLength), nil }
 	return &entry{path: dir, name: path.Base(dir), mode: fs.ModeDir, folder: &folder{load: load}}
 }
 
-func (files listing) children(start int) (children []*entry) {
+func (files listing) children(prefixLength int) (children []*entry) {
 	for len(files) > 0 {
 		f := files[0]
-		name, _, isNested := strings.Cut(f.path[start:], "/")
+		name, _, isNested := strings.Cut(f.path[prefixLength:], "/")
 		if !isNested {
 			children = append(children, &entry{path: f.path, name: name, mode: f.mode, id: f.id, read: f.read})
 			files = files[1:]
 			continue
 		}
 
-		subfolder := f.path[:start+len(name)+1]
+		subfolder := f.path[:prefixLength+len(name)+1]
 		count := 1
 		for count < len(files) && strings.HasPrefix(files[count].path, subfolder) {
 			count++

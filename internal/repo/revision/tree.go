@@ -69,8 +69,8 @@ func Ancestors(name string) iter.Seq[string] {
 	}
 }
 
-// find returns the entry at a path, following symbolic links. links counts those followed so far.
-func (t *Tree) find(name string, links int) (*entry, error) {
+// find returns the entry at a path, following symbolic links. Callers pass 0 for linksFollowed.
+func (t *Tree) find(name string, linksFollowed int) (*entry, error) {
 	if name == ".." || strings.HasPrefix(name, "../") || path.IsAbs(name) {
 		return nil, ErrOutside
 	}
@@ -87,14 +87,14 @@ func (t *Tree) find(name string, links int) (*entry, error) {
 			continue
 		}
 		link, err := at.read(at)
-		if err != nil || links == maxLinks {
+		if err != nil || linksFollowed == maxLinks {
 			return nil, fs.ErrNotExist
 		}
 		next := path.Join(path.Dir(at.path), string(link), rest)
 		if path.IsAbs(string(link)) || !t.Confines(next) {
 			return nil, ErrOutside
 		}
-		return t.find(next, links+1)
+		return t.find(next, linksFollowed+1)
 	}
 	return at, nil
 }

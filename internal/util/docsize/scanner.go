@@ -90,7 +90,8 @@ func (s *scanner) scanBlockLine(d *document, lineStart int, topLevel bool) {
 // maxParsedDepth is the nesting at which the YAML parser gives up.
 const maxParsedDepth = 10_000
 
-// scanFlowCollection reads a map or list in brackets.
+// scanFlowCollection counts the entries of a map or list in brackets. An entry starts after an opening
+// bracket or a comma. Its first token is a key or a list item.
 func (s *scanner) scanFlowCollection(d *document, isWholeDocument bool) {
 	// The depth is 1 among the top-level keys, and 2 among the entries of their values.
 	depth := 1
@@ -99,7 +100,7 @@ func (s *scanner) scanFlowCollection(d *document, isWholeDocument bool) {
 	}
 
 	startDepth := depth
-	beginsEntry := false
+	expectsEntry := false
 	for s.pos < len(s.text) {
 		switch s.text[s.pos] {
 		case ' ', '\t', '\r', '\n', ':':
@@ -110,11 +111,11 @@ func (s *scanner) scanFlowCollection(d *document, isWholeDocument bool) {
 			continue
 		case ',':
 			s.pos++
-			beginsEntry = true
+			expectsEntry = true
 			continue
 		case '}', ']':
 			s.pos++
-			beginsEntry = false
+			expectsEntry = false
 			depth--
 			if depth == startDepth {
 				return
@@ -128,16 +129,16 @@ func (s *scanner) scanFlowCollection(d *document, isWholeDocument bool) {
 			return
 		}
 
-		isEntry := beginsEntry
+		isEntry := expectsEntry
 		if isEntry && depth == 2 && s.atCollection() {
 			d.currentItem = extent{start: s.pos}
 		}
-		beginsEntry = s.atCollection()
+		expectsEntry = s.atCollection()
 		switch {
-		case beginsEntry:
+		case expectsEntry:
 			s.pos++
 			depth++
-		case depth > 1:
+		case depth > 1: // Only top-level scalars matter: a key, or the value of "kind".
 			s.scanScalar(true)
 		case isEntry:
 			d.currentTopLevelKey = s.scanScalar(true)
@@ -211,7 +212,6 @@ func (s *scanner) skipScalarLines(column int) {
 	}
 }
 
-// skipProperties skips a YAML anchor and tag.
 func (s *scanner) skipProperties() {
 	for s.at('&') || s.at('!') {
 		for !s.isSpaceOrEnd(s.pos) {
@@ -253,7 +253,7 @@ func (s *scanner) atCollection() bool { return s.at('{') || s.at('[') }
 
 func (s *scanner) atBlockScalar() bool { return s.at('|') || s.at('>') }
 
-// atLineEnd is also true at a comment.
+// atLineEnd reports whether only a comment, or nothing, is left on the line.
 func (s *scanner) atLineEnd() bool { return s.pos == len(s.text) || s.at('\n') || s.at('#') }
 
 func (s *scanner) atSeparator() bool {

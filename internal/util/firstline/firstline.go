@@ -24,7 +24,7 @@ func Of(text []byte) string {
 	}
 
 	text, hasByteOrderMark := bytes.CutPrefix(text, []byte("\xEF\xBB\xBF"))
-	prefix := ""
+	precedingText := ""
 	var headers []string
 	for line := range bytes.Lines(text) {
 		line = bytes.TrimSpace(line)
@@ -32,12 +32,12 @@ func Of(text []byte) string {
 			continue
 		}
 		if len(headers) == 0 && string(line) == "---" {
-			prefix = "---\n"
+			precedingText = "---\n"
 			continue
 		}
 		if match := templateHeader.Find(line); match != nil && len(headers) == 0 {
-			if prefix == "" && !templateHeader.Match(text) {
-				prefix = "\n"
+			if precedingText == "" && !templateHeader.Match(text) {
+				precedingText = "\n"
 			}
 			headers = append(headers, string(match))
 			continue
@@ -53,7 +53,7 @@ func Of(text []byte) string {
 	}
 
 	if hasByteOrderMark {
-		prefix = "<byte order mark>" + prefix
+		precedingText = "<byte order mark>" + precedingText
 	}
-	return prefix + strings.Join(headers, "\n")
+	return precedingText + strings.Join(headers, "\n")
 }

@@ -78,7 +78,7 @@ func Start() {
 
 		firstCollection.pending = false
 		debug.SetMemoryLimit(originalLimit)
-		adjustAfterEachCollection(1, -1)
+		adjustAfterEachCollection(1, -1) // This is the first cycle, and GOGC was last set to off (-1).
 	})
 }
 

@@ -45,7 +45,6 @@ type sourceSet struct {
 	Sources []applicationSource `json:"sources,omitempty"`
 }
 
-// withoutRevisions returns the sources without their targetRevision.
 func (s sourceSet) withoutRevisions() []applicationSource {
 	sources := slices.Clone(s.Sources)
 	if len(sources) == 0 {

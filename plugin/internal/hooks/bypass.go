@@ -47,8 +47,7 @@ func (m *MachineUnits) AffectsMachines(unit *model.Object) bool {
 		slices.ContainsFunc(m.pools, (&owner{Object: unit}).hasInstalled)
 }
 
-// UnitsOf returns a live Kustomization or Application, followed by the units that it applies,
-// recursively.
+// UnitsOf returns a live Kustomization or Application, and then the units that it applies, recursively.
 func UnitsOf(ctx context.Context, read Reader, root *model.Object) ([]*model.Object, error) {
 	follow := isFluxUnit
 	if root.GroupKind() == manifest.Application {

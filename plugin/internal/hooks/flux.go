@@ -99,7 +99,7 @@ func revisionChangedError(from, to string) error {
 // be checked against their old content. The runner cannot use dependsOn for this, which deadlocks if a
 // parent waits for the health of its children.
 func (r *Reconciliation) awaitInputs(ctx context.Context, blocked []model.Reference) error {
-	w := &waiter{Reconciliation: r, blocked: blocked, seen: map[model.Reference]bool{}}
+	w := &waiter{Reconciliation: r, waitingForCheck: blocked, seen: map[model.Reference]bool{}}
 	err := w.awaitOwner(ctx, r.kustomization)
 	if err != nil {
 		return err
@@ -129,12 +129,14 @@ func (r *Reconciliation) awaitInputs(ctx context.Context, blocked []model.Refere
 // waiter waits for Kustomizations to apply the revision under check.
 type waiter struct {
 	*Reconciliation
-	// blocked are the Kustomizations that wait for this check, so waiting for them would deadlock.
-	blocked []model.Reference
-	seen    map[model.Reference]bool
+	// waitingForCheck are the target and the runner. Waiting for them would deadlock.
+	waitingForCheck []model.Reference
+	seen            map[model.Reference]bool
 }
 
-func (w *waiter) isBlocked(ref model.Reference) bool { return slices.Contains(w.blocked, ref) }
+func (w *waiter) waitsForCheck(ref model.Reference) bool {
+	return slices.Contains(w.waitingForCheck, ref)
+}
 
 func (w *waiter) awaitOwner(ctx context.Context, object *model.Object) error {
 	if owner, found := AppliedBy(object); found {
@@ -146,7 +148,7 @@ func (w *waiter) awaitOwner(ctx context.Context, object *model.Object) error {
 // await waits until a Kustomization and its ancestors have applied the revision. It does not wait for
 // one that is missing or suspended, has another source, or waits for this check.
 func (w *waiter) await(ctx context.Context, ref model.Reference) error {
-	if w.seen[ref] || w.isBlocked(ref) {
+	if w.seen[ref] || w.waitsForCheck(ref) {
 		return nil
 	}
 	w.seen[ref] = true
@@ -164,7 +166,7 @@ func (w *waiter) await(ctx context.Context, ref model.Reference) error {
 			return err
 		}
 		suspended := poolspec.IsTrue(kustomization.Get("spec", "suspend"))
-		waitsForThisCheck := func() bool { return dependsOn(kustomization, w.lenientGetter(ctx), w.blocked...) }
+		waitsForThisCheck := func() bool { return dependsOn(kustomization, w.lenientGetter(ctx), w.waitingForCheck...) }
 		if suspended || SourceOf(kustomization) != w.source || hasApplied(kustomization, w.Revision) || waitsForThisCheck() {
 			return nil
 		}

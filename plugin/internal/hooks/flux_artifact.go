@@ -35,7 +35,6 @@ func downloadFiles(ctx context.Context, source *model.Object) (*revision.Tree, e
 	return files, nil
 }
 
-// downloadArtifact returns the verified archive that a Flux source publishes.
 func downloadArtifact(ctx context.Context, source *model.Object) ([]byte, error) {
 	name := describeRef(source.Reference())
 	artifact := source.Get("status", "artifact")

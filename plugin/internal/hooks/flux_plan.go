@@ -14,9 +14,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Plan renders the artifact with the live Kustomization, into units: the Kustomization itself, and the
-// Kustomizations and HelmReleases that it applies. allowHost is called with the URL of each live
-// source, before anything is fetched from it.
+// Plan renders the artifact that Flux is about to apply, into units: the checked Kustomization, and the
+// Kustomizations and HelmReleases that it applies. Their live objects are the owners. allowHost is
+// called with the URL of each live source, before anything is fetched from it.
 func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, allowHost func(url string)) (*Plan, error) {
 	owners, err := readOwners(ctx, r.read, r.kustomization, isFluxUnit)
 	if err != nil {
@@ -43,6 +43,8 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, al
 		return nil, fmt.Errorf("%s was not rendered", describeRef(r.kustomization.Reference()))
 	}
 
+	// A unit is unchanged if it reads no file of the artifact (Inputs), and its objects equal the live
+	// ones.
 	desired := plan.Desired()
 	for _, u := range plan.units {
 		plan.unchangedUnits[u.ID] = len(u.Inputs) == 0 && sources.isUpToDate(u.Definition.Object, desired)

@@ -46,8 +46,7 @@ func (s *liveSources) get(ref model.Reference) (*model.Object, error) {
 	})
 }
 
-// sourceIfUpToDate returns a live source if it has the given spec and Flux has reconciled that spec.
-// Otherwise it returns nil.
+// sourceIfUpToDate returns a live source if Flux has reconciled it with the given spec, or else nil.
 func (s *liveSources) sourceIfUpToDate(ref model.Reference, spec model.Value) (*model.Object, error) {
 	live, err := s.get(ref)
 	if live == nil || !sameSpec(spec, live.Find("spec")) {
@@ -78,8 +77,7 @@ func (s *liveSources) artifact(ref model.Reference, desired *model.Object) (*rev
 	return s.trees.get(ref, func() (*revision.Tree, error) { return downloadFiles(s.ctx, live) })
 }
 
-// chart returns the live artifact of a release's chart, or nil if the release now asks for a different
-// chart.
+// chart returns the live artifact of a release's chart, or nil if the release asks for another chart.
 func (s *liveSources) chart(release, source *model.Object) (*render.LiveChart, error) {
 	if source == nil {
 		return nil, nil
@@ -124,8 +122,7 @@ var specDefaults = []string{
 	"deletionPropagation=background", "ignoreMissingValuesFiles=false",
 }
 
-// sameSpec reports whether the specs of two Flux objects are equal, ignoring intervals, timeouts and
-// default values.
+// sameSpec compares the specs of two Flux objects, ignoring intervals, timeouts and default values.
 func sameSpec(a, b model.Value) bool {
 	// A HelmChart's sourceRef has no namespace or apiVersion, unlike the HelmRelease's template for it.
 	isChart := a.Find("chart").IsScalar()

@@ -46,7 +46,6 @@ type transientError struct{ error }
 
 func (e transientError) Unwrap() error { return e.error }
 
-// retry repeats a call while it fails with a transientError.
 func retry[T any](ctx context.Context, call func() (T, error)) (T, error) {
 	for attempt := 1; ; attempt++ {
 		result, err := call()
@@ -60,7 +59,6 @@ func retry[T any](ctx context.Context, call func() (T, error)) (T, error) {
 	}
 }
 
-// sleep waits for d. It returns false if the context ends first.
 func sleep(ctx context.Context, d time.Duration) bool {
 	select {
 	case <-ctx.Done():

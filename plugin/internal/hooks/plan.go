@@ -16,7 +16,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Plan is what Flux or Argo CD is about to apply, and what it applied before.
+// Plan is what Flux or Argo CD is about to apply, and what it applied before. To compare the two, each
+// becomes a pipeline.Side, whose Extra holds units that are already rendered.
 type Plan struct {
 	// Warnings describe how a change can reach machines without being checked.
 	Warnings []string
@@ -96,8 +97,10 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 	}
 
 	var found []*model.Object
-	isRemoved := map[model.Reference]bool{}
+	leavesInventory := map[model.Reference]bool{}
 	referencedByDesired := kinds.NewRequired(kinds.ObjectsWithParts(desired))
+	// A release that is not upgraded prunes nothing. For an empty inventory, use the pools that the
+	// owner installed.
 	for _, o := range p.owners {
 		if o.isNotUpgraded {
 			o.inventory = nil
@@ -105,11 +108,11 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 			o.inventory = lists.Map(lists.Filter(pools, o.hasInstalled), (*model.Object).Reference)
 		}
 		for _, ref := range o.inventory {
-			isRemoved[ref] = !contains(desired, ref)
+			leavesInventory[ref] = !contains(desired, ref)
 			// Outside the Cluster API and HyperShift groups, the Job may not read referenced objects.
 			isUsedTemplate := func() bool { return referencedByDesired.Has(ref) && kinds.IsMachineAPIGroup(ref.Group) }
 			affectsMachines := mayDeleteMachines(ref.GroupKind) || isUsedTemplate()
-			if !isRemoved[ref] || !affectsMachines {
+			if !leavesInventory[ref] || !affectsMachines {
 				continue
 			}
 			object, err := NewReader(cluster)(ctx, ref)
@@ -122,14 +125,15 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 		}
 	}
 
+	// Add the pools that the sync prunes, directly or with their Namespace.
 	removedNamespaces := map[string]bool{}
-	for ref, gone := range isRemoved {
+	for ref, gone := range leavesInventory {
 		if gone && manifest.IsNamespace(ref.GroupKind) {
 			removedNamespaces[ref.Name] = true
 		}
 	}
 	return append(found, lists.Filter(pools, func(o *model.Object) bool {
-		return !contains(desired, o.Reference()) && (isRemoved[o.Reference()] || removedNamespaces[o.Namespace])
+		return !contains(desired, o.Reference()) && (leavesInventory[o.Reference()] || removedNamespaces[o.Namespace])
 	})...), nil
 }
 
@@ -139,12 +143,14 @@ func mayDeleteMachines(gk model.GroupKind) bool {
 	return manifest.IsNamespace(gk) || kinds.IsHost(gk) || slices.Contains(roles, kinds.RoleOf(gk))
 }
 
-// baseUnits turns the live inventories into units for the base side of the comparison.
+// baseUnits turns each live owner and its inventory into a unit for the base (old) side of the
+// comparison.
 func (p *Plan) baseUnits(liveByRef map[model.Reference]*model.Object, desired *model.Snapshot) []*render.Unit {
 	units := map[*owner]*render.Unit{}
 	return lists.Map(p.owners, func(o *owner) *render.Unit {
 		u := &render.Unit{ID: unitID(o.Object), Definition: &render.Object{Object: o.Object}, Parent: units[o.parent], Home: ".", Selected: true}
-		// A different digest makes the comparison treat the unit as changed.
+		// The comparison treats a unit as changed if its digests differ, so only an unchanged one gets
+		// the same.
 		u.Digest = "live " + u.Key()
 		if i := slices.IndexFunc(p.units, func(head *render.Unit) bool { return head.ID == u.ID }); i >= 0 && p.unchangedUnits[u.ID] {
 			u.Digest = p.units[i].Digest

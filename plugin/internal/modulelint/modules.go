@@ -116,8 +116,9 @@ func (l Linter) Check(list []*Module) {
 		m.Result = machinepool.Evaluate(m.input)
 		m.symptoms = symptom.HiddenBy(m.Result.Findings, rules, m.input)
 		m.input = nil
-		m.Loaded.Forget()
+		m.Loaded.Forget() // Free the memory of the analysis.
 
+		// Order sorts the findings of a report by module.
 		for j := range m.Result.Findings {
 			m.Result.Findings[j].Order = i
 		}
@@ -164,7 +165,6 @@ func (l Linter) load(m *Module) {
 	}
 }
 
-// hasTofuFiles reports whether a tree has files that only OpenTofu reads.
 func hasTofuFiles(t *module.Tree) bool {
 	for name := range t.Files {
 		if strings.HasSuffix(name, ".tofu") || strings.HasSuffix(name, ".tofu.json") {

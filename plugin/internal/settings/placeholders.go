@@ -21,8 +21,8 @@ func (p Placeholders) Values(current *config.Loaded) (*source.Variables, error) 
 }
 
 // ValuesAt returns the variables at a git revision, because a change may edit only a values file. An
-// untracked file is read from the work tree, so it applies to both sides. The result shares its list of
-// secrets with current.
+// untracked file is read from the work tree, so it applies to both revisions. The result shares its
+// list of secrets with current, the variables of the work tree.
 func (p Placeholders) ValuesAt(ctx context.Context, revisions *Revisions, ref string, current *source.Variables) (*source.Variables, error) {
 	s, err := revisions.InputAt(ctx, ref)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 var gateLine = regexp.MustCompile(`(?m)(?:^[ \t]*|[{,] *)(noRollout|requireApproval|requireComplete|maxMachines): *(\w+)`)
 
 // salvageSettings returns the valid settings and list entries of an invalid settings file. From a file
-// that does not parse, it takes only the settings that enable the gate.
+// that does not parse, it takes only those that make `check` block rollouts (the gate).
 func salvageSettings(data []byte, name string) *config.Loaded {
 	builder := &settingsBuilder{file: name, loaded: new(config.Loaded)}
 	var document yaml.Node

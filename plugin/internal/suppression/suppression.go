@@ -21,8 +21,7 @@ import (
 
 // Options lists the sources of suppressions.
 type Options struct {
-	// Baseline is the file of accepted findings. WriteBaseline is a file to write all current findings
-	// to.
+	// Baseline is the file of accepted findings. WriteBaseline is a file to write all findings to.
 	Baseline, WriteBaseline string
 	// BaselineOnly disables annotations, comments and Ignores.
 	BaselineOnly bool

@@ -15,13 +15,13 @@ type comparison struct {
 	objectResult
 	options     *admissionTestOptions
 	object, old *model.Object
-	// applicable are the policies for the object's kind. evaluated are those whose conditions match.
-	applicable, evaluated []policy.Policy
-	// exempting are the policies that would have been evaluated for another user.
-	exempting []policy.Policy
+	// policiesForKind apply to the object's kind. evaluatedPolicies are those whose conditions match
+	// too.
+	policiesForKind, evaluatedPolicies []policy.Policy
+	policiesExemptingUser              []policy.Policy
 }
 
-// rowFor returns the table row of a finding, and adds the row if necessary.
+// rowFor returns the row of c.Rules for a finding's rule and subject, and adds the row if necessary.
 func (c *comparison) rowFor(f model.Finding) *ruleResult {
 	if f.Subject == c.object.Kind+"/"+c.object.Name {
 		f.Subject = ""
@@ -35,24 +35,26 @@ func (c *comparison) rowFor(f model.Finding) *ruleResult {
 	return &c.Rules[len(c.Rules)-1]
 }
 
+// runPolicy evaluates a policy on the request w, and records its messages and the rules that it flags.
 func (c *comparison) runPolicy(ctx context.Context, p policy.Policy, program *policy.Program, w policy.Write) error {
 	c.Object = c.object.Ref()
-	c.applicable = append(c.applicable, p)
+	c.policiesForKind = append(c.policiesForKind, p)
 	verdict, err := program.Judge(ctx, w)
 	if err != nil {
 		return err
 	}
 	if !verdict.Judged {
-		// Try again as an anonymous user, to see whether this user is exempt.
+		// The policy does not match the request. If it matches for an anonymous user, this user is
+		// exempt.
 		w.User, w.Groups = "", nil
 		verdict, err = program.Judge(ctx, w)
 		if verdict.Judged {
-			c.exempting = append(c.exempting, p)
+			c.policiesExemptingUser = append(c.policiesExemptingUser, p)
 			return nil
 		}
 		return err
 	}
-	c.evaluated = append(c.evaluated, p)
+	c.evaluatedPolicies = append(c.evaluatedPolicies, p)
 	c.Messages = append(c.Messages, verdict.Refusals...)
 	c.Refused = c.Refused || len(verdict.Refusals) > 0 && !p.Warns
 	list, err := program.Found(ctx, w, p.Rules)
@@ -87,6 +89,8 @@ func (c *comparison) checkInIsolation() []model.Finding {
 	return c.options.runCheck(empty.With(c.object), before)
 }
 
+// whyTheyDiffer explains why only one of the policies and `check` flags the rule r. foundInIsolation is
+// true if `check` flags it even without the other objects of the base (the previous state).
 func (c *comparison) whyTheyDiffer(r *ruleResult, foundInIsolation bool) string {
 	hasRule := func(p policy.Policy) bool {
 		return slices.ContainsFunc(p.Rules, func(m model.Meta) bool { return m.ID == r.Rule })
@@ -97,7 +101,7 @@ func (c *comparison) whyTheyDiffer(r *ruleResult, foundInIsolation bool) string 
 		}
 		return "check has no such rule, or no evidence for it"
 	}
-	i := slices.IndexFunc(c.applicable, hasRule)
+	i := slices.IndexFunc(c.policiesForKind, hasRule)
 	switch {
 	case i < 0:
 		for _, p := range policy.Catalog(c.options.Options) {
@@ -106,13 +110,13 @@ func (c *comparison) whyTheyDiffer(r *ruleResult, foundInIsolation bool) string 
 			}
 		}
 		return "the rule needs more than the old and the new object"
-	case slices.ContainsFunc(c.exempting, hasRule):
+	case slices.ContainsFunc(c.policiesExemptingUser, hasRule):
 		return "the policy exempts this user"
-	case !slices.ContainsFunc(c.evaluated, hasRule):
+	case !slices.ContainsFunc(c.evaluatedPolicies, hasRule):
 		return "the change touches no field that the policy checks"
 	case !foundInIsolation:
 		return "other objects of the base prove it"
 	}
-	missingInput, _, _ := strings.Cut(c.applicable[i].Beyond, ":")
+	missingInput, _, _ := strings.Cut(c.policiesForKind[i].Beyond, ":") // Beyond says what a policy cannot check.
 	return missingInput
 }

@@ -43,33 +43,33 @@ func (o *admissionDiffOptions) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	differ, found := false, false
+	anyDiffers, anyInstalled := false, false
 	for _, obj := range installed.List(model.GroupKind{Group: policy.Group, Kind: "ValidatingAdmissionPolicy"}, "") {
 		optionsText, isOurs := obj.Annotation(policy.OptionsAnnotation)
 		if !isOurs {
 			continue
 		}
-		found = true
+		anyInstalled = true
 		lines, err := describeDifferences(obj, optionsText, installed)
 		if err != nil {
 			return fmt.Errorf("%s: %w", obj.Name, err)
 		}
-		gaps, err := served.unenforcedWarnings(obj)
+		unenforced, err := served.unenforcedWarnings(obj)
 		if err != nil {
 			return fmt.Errorf("%s: %w", obj.Name, err)
 		}
-		lines = append(gaps, lines...)
+		lines = append(unenforced, lines...)
 		if len(lines) == 0 {
 			lines = []string{"up to date"}
 		} else {
-			differ = true
+			anyDiffers = true
 		}
 		fmt.Fprintf(o.Out, "%s: %s\n", report.Clean(obj.Name), strings.Join(lines, "\n  "))
 	}
-	if !found {
+	if !anyInstalled {
 		fmt.Fprintln(o.Out, "No policy is installed: kubectl rollout-pin admission print | kubectl apply -f -")
 	}
-	if differ || !found {
+	if anyDiffers || !anyInstalled {
 		return cli.ExitError{Code: cli.ExitFindings}
 	}
 	return nil
@@ -106,6 +106,7 @@ func describeDifferences(obj *model.Object, options string, installed *model.Sna
 	if !catalog[i].Warns && refusesAsInvalid(obj) {
 		lines = append(lines, "upgrade now: this policy refuses with HTTP 422, so a forced apply (kubectl, Flux, Argo CD) deletes the object and its machines")
 	}
+	// Early releases of this policy lacked the match condition that exempts controllers.
 	if catalog[i].Name == "rollouts" && !hasCondition(obj, "not-the-operator") {
 		lines = append(lines, "upgrade now: this policy refuses the writes of the HyperShift operator and of other controllers that own pools, so their rollouts stall")
 	}

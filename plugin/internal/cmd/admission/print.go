@@ -77,7 +77,6 @@ func (o *admissionPrintOptions) Run(ctx context.Context) error {
 	return nil
 }
 
-// printManifest prints an object without its status.
 func (o *admissionPrintOptions) printManifest(object any) error {
 	plain, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object)
 	if err != nil {
@@ -92,7 +91,7 @@ func (o *admissionPrintOptions) printManifest(object any) error {
 	return err
 }
 
-// sampleParts is the number of changed parts in the sample request for --cost.
+// sampleParts is the number of pools, files or annotations that the sample request of --cost changes.
 const sampleParts = 200
 
 func (o *admissionPrintOptions) printCosts(ctx context.Context, p policy.Policy, definition *admissionregistration.ValidatingAdmissionPolicy) error {

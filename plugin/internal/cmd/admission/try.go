@@ -85,7 +85,8 @@ func (o *admissionTestOptions) Complete(names []string) error {
 	return nil
 }
 
-// runCheck runs the rules of `check` on the objects as written, which is how a policy sees them.
+// runCheck runs the rules of `check` on the objects as written, which is how a policy sees them. It
+// includes the Clusters whose class changes (Affected), and base b is the previous state.
 func (o *admissionTestOptions) runCheck(desired *model.Snapshot, b cli.Base) []model.Finding {
 	options := evaluate.Options{
 		Settings: topology.Settings{Profile: o.Profile, Gates: topology.Gates{topology.PinningGate: true}},
@@ -186,6 +187,7 @@ func (o *admissionTestOptions) evaluateObject(ctx context.Context, obj *model.Ob
 			return nil, err
 		}
 	}
+	// Record what `check` found for this object, and then what each policy finds.
 	c := comparison{options: o, object: obj, old: old}
 	for _, f := range findings {
 		if f.Object != nil && *f.Object == *obj.Ref() && (f.Severity == model.Error || o.isInWarningPolicy(f)) {
@@ -207,7 +209,7 @@ func (o *admissionTestOptions) evaluateObject(ctx context.Context, obj *model.Ob
 			return nil, fmt.Errorf("%s %s: %w", obj.Kind, obj.Name, err)
 		}
 	}
-	if c.applicable == nil {
+	if c.policiesForKind == nil {
 		return nil, nil
 	}
 	c.explainDifferences()

@@ -1,4 +1,5 @@
-// Package approve is the `approve` command.
+// Package approve is the `approve` command. It runs `check` on a change, and writes an approval into a
+// ConfigMap file for each pool that would roll. An approval has a digest of the state that it approves.
 package approve
 
 import (
@@ -89,7 +90,8 @@ shop/shop-web, or a glob. POOL@DIGEST, as a blocked preflight hook prints it, ne
 	return cmd
 }
 
-// hasDigestArgs reports whether the arguments have the form POOL@DIGEST, which a preflight prints.
+// hasDigestArgs reports whether the arguments have the form POOL@DIGEST. A preflight (the check inside
+// Flux or Argo CD) prints that form when it blocks a sync.
 func (o *approveOptions) hasDigestArgs() bool {
 	return slices.ContainsFunc(o.pools, func(arg string) bool { return strings.Contains(arg, "@") })
 }
@@ -217,11 +219,11 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	return nil
 }
 
-// gateRun is the result of running `check` on the change, with the existing approvals in ledger.
+// gateRun is the result of running `check` on the change. ledger indexes the existing approvals.
 type gateRun struct {
 	checkrun.Request
 	ledger *approval.Ledger
-	// report and targets (one for each management cluster) are empty if no change is compared.
+	// targets has one entry per management cluster. It and report are empty if no change is compared.
 	report  *report.Check
 	targets []*approval.Matcher
 }
@@ -309,6 +311,7 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 	all := slices.Concat(byTarget...)
 	selectors := selectorsOf(o.pools, all)
 	for i, target := range run.targets {
+		// Find the namespaces that still have objects other than approvals after the change.
 		namespaceInUse := map[string]bool{}
 		for _, obj := range target.Change.New.All() {
 			namespaceInUse[obj.Namespace] = namespaceInUse[obj.Namespace] || !approval.IsManifest(obj)
@@ -331,7 +334,7 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 			record.Reason = needed.existing.Reason
 			plan.alreadyApproved = append(plan.alreadyApproved, record)
 		}
-		for _, p := range target.Change.Unseen {
+		for _, p := range target.Change.Unseen { // These changes could not be read.
 			fmt.Fprintln(o.ErrOut, "Cannot be approved: "+report.Clean(run.Mask(p.Message)))
 		}
 	}
@@ -358,7 +361,7 @@ func (o *approveOptions) recordsFromDigests() ([]approvalRecord, error) {
 		if err := e.Validate(); err != nil {
 			return nil, fmt.Errorf("%q is not POOL@DIGEST as a hook prints it: %w", arg, err)
 		}
-		parts := strings.Split(subject, "/")
+		parts := strings.Split(subject, "/") // parts[1] is the namespace, and parts[2] names the ConfigMap.
 		records = append(records, approvalRecord{Entry: e, namespace: parts[1], configMapName: approval.ManifestName("", parts[1], parts[2])})
 	}
 	return records, nil

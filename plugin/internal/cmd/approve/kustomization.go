@@ -40,8 +40,9 @@ func kustomizationEdits(edits []fileEdit) ([]fileEdit, error) {
 	return out, nil
 }
 
-// kustomizationFor returns the kustomization that must list a file, or "". That is the nearest one,
-// unless a folder in between has manifests that it does not list, and so is delivered otherwise.
+// kustomizationFor returns the kustomization that must list an approval file, or "". That is the
+// nearest one, unless a folder in between has manifests that it does not list, which something else
+// must deliver.
 func kustomizationFor(e fileEdit) string {
 	dir := filepath.Dir(e.name)
 	name := nearestKustomization(dir)

@@ -77,6 +77,8 @@ func (o *approveOptions) warnOfSharedChart(run *gateRun, dir string) {
 	if !found {
 		return
 	}
+	// Collect the releases that render the chart. An object's Origin names its template and its
+	// release.
 	var releases []string
 	for _, target := range run.targets {
 		for _, obj := range target.Change.New.All() {
@@ -103,7 +105,6 @@ func (o *approveOptions) warnOfSharedChart(run *gateRun, dir string) {
 		" delivers the same approval ConfigMap: use a folder that only one application reads"))
 }
 
-// enclosingChart returns the chart whose templates folder contains dir.
 func enclosingChart(dir string) (chart string, found bool) {
 	dir, err := filepath.Abs(dir)
 	for ; err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {

@@ -29,8 +29,9 @@ func updateResources(text, dir string, edits []fileEdit) ([]byte, error) {
 	return []byte(edited), nil
 }
 
-// setListed adds a file to the resources of a kustomization, or removes it. It prefers to edit one line
-// of the text, because the YAML encoder drops blank lines and realigns comments.
+// setListed adds a file to the resources of a kustomization, or removes it. The YAML encoder drops
+// blank lines and realigns comments, so it edits one line instead, if that gives the same data as the
+// encoder.
 func setListed(text, file string, listed bool) (string, error) {
 	root, err := kyaml.Parse(text)
 	if err != nil {
@@ -51,12 +52,12 @@ func setListed(text, file string, listed bool) (string, error) {
 		return text, nil
 	}
 
-	var lineEdited string
+	var editedByLine string
 	if listed {
-		lineEdited = withItem(text, list, file)
+		editedByLine = withItem(text, list, file)
 		list.Content = append(list.Content, kyaml.NewStringRNode(file).YNode())
 	} else {
-		lineEdited = withoutLine(text, list.Content[i].Line)
+		editedByLine = withoutLine(text, list.Content[i].Line)
 		list.Content = slices.Delete(list.Content, i, i+1)
 	}
 
@@ -65,8 +66,8 @@ func setListed(text, file string, listed bool) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if sameData(lineEdited, string(encoded)) {
-		return lineEdited, nil
+	if sameData(editedByLine, string(encoded)) {
+		return editedByLine, nil
 	}
 	return string(encoded), nil
 }

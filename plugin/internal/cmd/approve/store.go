@@ -38,14 +38,15 @@ type approvalFile struct {
 // approvalStore edits approval files in memory. A subject is the pool or unit that an entry approves,
 // and a target is the management cluster that has it.
 type approvalStore struct {
+	// ledger has the existing approvals, and knows which of them an earlier change has used up.
 	ledger *approval.Ledger
 	// dir is where new files go. Unless dirIsExplicit is set, a Cluster keeps its existing file.
 	dir           string
 	dirIsExplicit bool
 	files         map[string]*approvalFile
-	// bySubject and byName index the files that existed before this run.
-	bySubject map[string][]*approvalFile
-	byName    map[string]string
+	// filesBySubject and pathByFileName index the files that existed before this run.
+	filesBySubject map[string][]*approvalFile
+	pathByFileName map[string]string
 	// dropped are the entries that were replaced or removed.
 	dropped       []approval.Entry
 	needsApproval map[subjectInTarget]bool
@@ -57,7 +58,7 @@ type subjectInTarget struct{ subject, target string }
 func openApprovalStore(run *gateRun, dir string, extraFiles []string) (*approvalStore, error) {
 	s := &approvalStore{
 		ledger: run.ledger, dir: workdir.RelativePath(cmp.Or(dir, run.Policy.ApprovalsDir())), dirIsExplicit: dir != "",
-		files: map[string]*approvalFile{}, bySubject: map[string][]*approvalFile{}, byName: map[string]string{},
+		files: map[string]*approvalFile{}, filesBySubject: map[string][]*approvalFile{}, pathByFileName: map[string]string{},
 	}
 	requiredDir := run.Policy.OnlyApprovalsDir()
 	if inside, err := filepath.Rel(workdir.RelativePath(requiredDir), s.dir); requiredDir != "" && (err != nil || !filepath.IsLocal(inside)) {
@@ -72,9 +73,9 @@ func openApprovalStore(run *gateRun, dir string, extraFiles []string) (*approval
 		}
 		// Skip approvals in rendered output or among other manifests: they cannot be rewritten.
 		if f, err := s.open(workdir.RelativePath(name)); err == nil && f.exists {
-			s.byName[filepath.Base(name)] = workdir.RelativePath(name)
+			s.pathByFileName[filepath.Base(name)] = workdir.RelativePath(name)
 			for _, e := range f.entries {
-				s.bySubject[e.Subject] = append(s.bySubject[e.Subject], f)
+				s.filesBySubject[e.Subject] = append(s.filesBySubject[e.Subject], f)
 			}
 		}
 	}
@@ -135,7 +136,6 @@ func (f *approvalFile) read(name string) (err error) {
 	return fmt.Errorf("%s holds something other than one approval ConfigMap: move it, or use --dir", name)
 }
 
-// drop removes entries from a file and returns them.
 func (s *approvalStore) drop(f *approvalFile, obsolete func(approval.Entry) bool) []approval.Entry {
 	dropped := lists.Filter(f.entries, obsolete)
 	f.entries = slices.DeleteFunc(f.entries, obsolete)
@@ -144,16 +144,14 @@ func (s *approvalStore) drop(f *approvalFile, obsolete func(approval.Entry) bool
 	return dropped
 }
 
-// dropExpired removes the entries whose window has closed.
 func (s *approvalStore) dropExpired(now time.Time) {
 	for _, name := range slices.Sorted(maps.Keys(s.files)) {
 		s.drop(s.files[name], func(e approval.Entry) bool { return e.Expired(now) })
 	}
 }
 
-// findReplaced returns the existing entry that r would replace.
 func (s *approvalStore) findReplaced(r approvalRecord) (approval.Entry, bool) {
-	for _, f := range s.bySubject[r.Subject] {
+	for _, f := range s.filesBySubject[r.Subject] {
 		if i := slices.IndexFunc(f.entries, s.replacedBy(r)); i >= 0 {
 			return f.entries[i], true
 		}
@@ -164,7 +162,7 @@ func (s *approvalStore) findReplaced(r approvalRecord) (approval.Entry, bool) {
 // put adds an entry in place of those that it replaces.
 func (s *approvalStore) put(r approvalRecord) error {
 	name := filepath.Join(s.dir, r.configMapName+".yaml")
-	previous := s.byName[r.configMapName+".yaml"]
+	previous := s.pathByFileName[r.configMapName+".yaml"]
 	if !s.dirIsExplicit {
 		name = cmp.Or(previous, name)
 	}
@@ -180,8 +178,9 @@ func (s *approvalStore) put(r approvalRecord) error {
 		old.entries = nil
 		old.edited = true
 	}
+	// Renew numbers the new entry above those that it replaces, so that it does not count as used up.
 	replaced := s.ledger.Entries(r.Subject, r.Target)
-	for _, holder := range append(s.bySubject[r.Subject], f) {
+	for _, holder := range append(s.filesBySubject[r.Subject], f) {
 		replaced = append(replaced, s.drop(holder, s.replacedBy(r))...)
 	}
 	f.entries = append(f.entries, s.ledger.Renew(r.Entry, replaced))
@@ -189,13 +188,14 @@ func (s *approvalStore) put(r approvalRecord) error {
 	return nil
 }
 
-// dropObsolete removes entries that no longer match their pool. To avoid merge conflicts, it leaves
-// used entries in otherwise unedited files, unless they would allow deleting a recreated pool.
+// dropObsolete removes the entries whose digest no longer matches their pool. To avoid merge conflicts,
+// an entry that an earlier change has used up stays if its file needs no other edit. The exception is a
+// deletion without digests of manifests (Sources), which would also allow deleting a recreated pool.
 func (s *approvalStore) dropObsolete(targets []*approval.Matcher) {
 	for _, target := range targets {
 		for _, r := range target.Change.Rollouts {
 			subject := target.PoolSubject(r)
-			for _, f := range s.bySubject[subject.ID] {
+			for _, f := range s.filesBySubject[subject.ID] {
 				s.drop(f, func(e approval.Entry) bool {
 					coversRecreatedPool := e.Action == approval.Delete && len(e.Sources) == 0
 					mayDrop := f.edited || !s.ledger.IsUsedUp(e) || coversRecreatedPool
@@ -216,7 +216,7 @@ func (s *approvalStore) edits() ([]fileEdit, error) {
 		switch {
 		case !f.edited:
 		case len(f.entries) == 0:
-			edits = append(edits, fileEdit{name: name})
+			edits = append(edits, fileEdit{name: name}) // An edit without content deletes the file.
 		default:
 			data, err := approval.Encode(f.manifest, f.entries)
 			if err != nil {

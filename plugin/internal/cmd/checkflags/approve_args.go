@@ -12,8 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// repeatedGlobalFlags are the global flags that the suggested approve command repeats. Flags that may
-// hold credentials are left out.
+// repeatedGlobalFlags are repeated in the suggested approve command. None of them holds a credential.
 var repeatedGlobalFlags = []string{"namespace", "kubeconfig", "context", "cluster", "user", "config"}
 
 // approveArgs returns the shell-quoted flags that make `approve` see the same change as this run.

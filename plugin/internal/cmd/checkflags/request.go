@@ -76,7 +76,7 @@ func (f *Flags) selectionPredicate() (func(*model.Object) bool, error) {
 	}, err
 }
 
-// Validate checks that the flags fit together.
+// Validate checks the ranges of the flags, and that they fit together.
 func (f *Flags) Validate() error {
 	if f.maxMinorSkew < 0 {
 		return fmt.Errorf("--max-minor-skew %d: give 0 or more", f.maxMinorSkew)
@@ -103,8 +103,8 @@ func (f *Flags) validateSchemas() error {
 	return nil
 }
 
-// Options returns the values of the flags. After Complete and Validate, they include the current
-// settings.
+// Options returns the values of the flags, and in Given which of them the user set. After Complete and
+// Validate, the values include those of the settings file.
 func (f *Flags) Options() checkrun.Options {
 	o := f.options
 	o.Inputs = f.Input.Filenames
@@ -175,7 +175,8 @@ func (f *Flags) warnOfChecksSetting() {
 // ResolveRef resolves a range in --base-ref to its merge base. Call it before Request.
 func (f *Flags) ResolveRef(ctx context.Context) error { return f.Base.ResolveRef(ctx, &f.Input) }
 
-// Request builds the request for a gate, a run that passes or fails the change.
+// Request builds the request for a gate, a run that passes or fails the change. Its policy combines the
+// options with the settings of both revisions, so that a change cannot weaken its own gate.
 func (f *Flags) Request(ctx context.Context, options checkrun.Options) (checkrun.Request, error) {
 	f.Input.WarnOfUnusedSettings(append(slices.Clone(f.Input.Filenames), f.Input.Kustomize))
 	f.warnOfChecksSetting()
@@ -221,6 +222,7 @@ func (f *Flags) newRequest(ctx context.Context, policy checkrun.Policy) checkrun
 	}
 }
 
+// baseSource returns where the previous state comes from. Hint adds advice if it cannot be read.
 func (f *Flags) baseSource(ctx context.Context) checkrun.Source {
 	switch f.Base.Kind() {
 	case cli.BaseRef:

@@ -9,7 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 )
 
-// selectors returns one Selector for each selection flag that was given. Complete has validated them.
+// selectors returns one Selector for each selection flag that was given, so that a flag that matches
+// nothing can be reported. Choices lists the values that would match an object.
 func (f *Flags) selectors() []checkrun.Selector {
 	var out []checkrun.Selector
 	if namespace := f.Input.SelectedNamespace(); namespace != "" {

@@ -177,8 +177,8 @@ func (o *OutputOptions) SuppressAndWrite(doc report.Document, inputs suppression
 	return o.WriteReports(doc)
 }
 
-// WriteReports writes doc to every destination, and a summary to standard error. It returns an
-// ExitError if doc calls for an exit code other than 0.
+// WriteReports finishes (seals) doc, writes it to every destination, and prints a summary to standard
+// error. It returns an ExitError if doc calls for an exit code other than 0.
 func (o *OutputOptions) WriteReports(doc report.Document) error {
 	if check, ok := doc.(*report.Check); ok && o.Variables.Secret() {
 		check.Mask(o.Variables.Mask)

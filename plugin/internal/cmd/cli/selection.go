@@ -53,8 +53,7 @@ func (o *SelectionOptions) Matcher() (func(*model.Object) bool, error) {
 	}, nil
 }
 
-// ByLabel returns --selector and its predicate, which is nil without the flag. Matcher must have
-// validated the flag.
+// ByLabel returns --selector and its predicate, which is nil without the flag. Call Matcher first.
 func (o *SelectionOptions) ByLabel() (text string, matches func(*model.Object) bool) {
 	matches, _ = (&SelectionOptions{labelSelector: o.labelSelector}).Matcher()
 	return o.labelSelector, matches

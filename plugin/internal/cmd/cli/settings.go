@@ -90,8 +90,7 @@ func nearestSettingsFile(input string) string {
 	}
 }
 
-// SettingsRevisions returns a reader for the settings at any git revision. Settings must have
-// succeeded.
+// SettingsRevisions returns a reader for the settings at any git revision. Call Settings first.
 func (sh *Shared) SettingsRevisions() *settings.Revisions {
 	return &settings.Revisions{Current: sh.Loaded, FromConfigFlag: sh.settingsFile != "", Log: sh.ErrOut}
 }

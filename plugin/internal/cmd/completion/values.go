@@ -138,7 +138,6 @@ func (c completer) namespaces(cmd *cobra.Command) []string {
 	return LiveNames(cmd.Context(), c.Config, schema.GroupVersionResource{Version: "v1", Resource: "namespaces"}, "")
 }
 
-// gitRefs returns the branches and tags of the working directory's repository.
 func gitRefs(cmd *cobra.Command) []string {
 	ctx, cancel := context.WithTimeout(cmd.Context(), Timeout)
 	defer cancel()

@@ -27,22 +27,23 @@ type changePrinter struct {
 	largeFleet bool
 	// maxNames limits the pools that a grouped line names. 0 means all.
 	maxNames int
-	// lastPools has every pool of the previous poll, and shown marks those that the filters select.
-	lastPools      []pool.Status
-	shown          map[pool.ID]bool
+	// previousPools has every pool of the previous poll. wasSelected marks those that the filters
+	// selected.
+	previousPools  []pool.Status
+	wasSelected    map[pool.ID]bool
 	polls, changes int
 }
 
 // update prints the changes since the previous poll, or every pool on the first poll. A change is
 // printed if the filters select the pool before or after it.
-func (cp *changePrinter) update(all []pool.Status, shown map[pool.ID]bool, now time.Time) error {
+func (cp *changePrinter) update(all []pool.Status, isSelected map[pool.ID]bool, now time.Time) error {
 	if cp.polls == 0 {
-		cp.largeFleet = !cp.json && len(shown) > largeFleetSize
+		cp.largeFleet = !cp.json && len(isSelected) > largeFleetSize
 	}
 	var events []feed.Event
-	for _, c := range pool.Diff(cp.lastPools, all) {
+	for _, c := range pool.Diff(cp.previousPools, all) {
 		id := c.Latest().ID
-		if !shown[id] && !cp.shown[id] {
+		if !isSelected[id] && !cp.wasSelected[id] {
 			continue
 		}
 		if e := cp.eventFor(c); e.Message != "" {
@@ -53,7 +54,7 @@ func (cp *changePrinter) update(all []pool.Status, shown map[pool.ID]bool, now t
 	if cp.polls > 0 {
 		cp.changes += len(events)
 	}
-	cp.lastPools, cp.shown = all, shown
+	cp.previousPools, cp.wasSelected = all, isSelected
 	cp.polls++
 	return cp.printEvents(events)
 }
@@ -68,9 +69,9 @@ func (cp *changePrinter) eventFor(c pool.Change) feed.Event {
 	case cp.brief:
 		e.Message = cp.healthLine(c)
 	case c.Before == nil:
-		e.Message = cp.describe(c.Now)
+		e.Message = cp.describeNewPool(c.Now)
 	default:
-		e.Message = strings.Join(cp.differences(c.Before, c.Now), "; ")
+		e.Message = strings.Join(cp.detailedDifferences(c.Before, c.Now), "; ")
 	}
 	if c.Before == nil && cp.polls > 0 {
 		e.Message = "is new: " + e.Message
@@ -78,7 +79,8 @@ func (cp *changePrinter) eventFor(c pool.Change) feed.Event {
 	return e
 }
 
-// healthLine returns a pool's health followed by what is new, or "" if nothing is new.
+// healthLine returns the brief form of a change: the pool's health and what is new, or "" if nothing
+// is.
 func (cp *changePrinter) healthLine(c pool.Change) string {
 	now := c.Now
 	before := cmp.Or(c.Before, &pool.Status{})
@@ -117,7 +119,8 @@ func (cp *changePrinter) healthLine(c pool.Change) string {
 	return healthText
 }
 
-// stateName returns the pool's state. JSON keeps the released name, which programs depend on.
+// stateName returns the pool's state, which for a NodePool is that of its ignition Secrets. JSON keeps
+// the older names of those states, which programs depend on.
 func (cp *changePrinter) stateName(p *pool.Status) string {
 	if cp.json {
 		return p.State
@@ -161,8 +164,8 @@ func lineName(id pool.ID) string {
 
 func (cp *changePrinter) summary() string {
 	healths := map[string]int{}
-	for _, p := range cp.lastPools {
-		if cp.shown[p.ID] {
+	for _, p := range cp.previousPools {
+		if cp.wasSelected[p.ID] {
 			healths[string(p.Health)]++
 		}
 	}
@@ -170,7 +173,7 @@ func (cp *changePrinter) summary() string {
 	return fmt.Sprintf("%d polls, %d changes; pools at the end: %s", cp.polls, cp.changes, cmp.Or(strings.Join(parts, ", "), "none"))
 }
 
-func (cp *changePrinter) describe(p *pool.Status) string {
+func (cp *changePrinter) describeNewPool(p *pool.Status) string {
 	text := string(p.Health) + ", " + cp.stateName(p)
 	switch {
 	case cp.largeFleet && p.Rollout.Blocked:
@@ -187,7 +190,7 @@ func (cp *changePrinter) describe(p *pool.Status) string {
 	return text
 }
 
-func (cp *changePrinter) differences(old, p *pool.Status) []string {
+func (cp *changePrinter) detailedDifferences(old, p *pool.Status) []string {
 	var out []string
 	if p.Health != old.Health {
 		out = append(out, fmt.Sprintf("%s becomes %s", old.Health, p.Health))

@@ -244,7 +244,8 @@ func (o *Options) buildRequest() explainrun.Request {
 	return req
 }
 
-// neededDetail returns the highest level of detail that any of the report formats shows.
+// neededDetail returns the highest level of detail that any of the report formats shows. A format that
+// is not just table rows needs the full page of each pool, which takes the most memory.
 func (o *Options) neededDetail() explainrun.Detail {
 	detail := explainrun.Rows
 	for _, target := range o.Destinations {

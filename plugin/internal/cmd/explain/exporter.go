@@ -18,8 +18,8 @@ type exporter struct {
 	server  *http.Server
 	address net.Addr
 	// latestPoll is nil until the first poll has ended.
-	latestPoll atomic.Pointer[metrics.Poll]
-	lastRead   time.Time
+	latestPoll         atomic.Pointer[metrics.Poll]
+	lastSuccessfulPoll time.Time
 }
 
 func startExporter(address string) (*exporter, error) {
@@ -60,6 +60,7 @@ func (e *exporter) serveMetrics(w http.ResponseWriter, _ *http.Request) {
 	_, _ = w.Write(page.Bytes()) // The client notices a failed write.
 }
 
+// publish replaces the served metrics with the pools that the filters select, and counts the findings.
 func (e *exporter) publish(reading explainrun.Reading) {
 	r := &metrics.Poll{At: reading.At, Unreadable: reading.Unreadable, Findings: map[metrics.FindingClass]int{}}
 	for _, f := range reading.Findings {
@@ -75,11 +76,11 @@ func (e *exporter) publish(reading explainrun.Reading) {
 			r.Findings[f]++
 		}
 	}
-	e.lastRead = r.At
+	e.lastSuccessfulPoll = r.At
 	e.latestPoll.Store(r)
 }
 
 // publishFailure withdraws the pools' series, because they may be out of date.
 func (e *exporter) publishFailure() {
-	e.latestPoll.Store(&metrics.Poll{Failed: true, At: e.lastRead})
+	e.latestPoll.Store(&metrics.Poll{Failed: true, At: e.lastSuccessfulPoll})
 }

@@ -64,8 +64,8 @@ type watcher struct {
 	printer *changePrinter
 	// exporter is nil without --metrics-address.
 	exporter *exporter
-	// unreadable are the kinds that could not be listed in the last printed poll.
-	unreadable []string
+	// unreadableKinds are the kinds that could not be listed in the last printed poll.
+	unreadableKinds []string
 	// lastError is the error that was printed last. A successful poll clears it.
 	lastError string
 }
@@ -131,12 +131,15 @@ func (w *watcher) publishPoll() error {
 	if note := w.watch.Note(); note != "" {
 		w.printToStderr("warning: " + note)
 	}
+	// Refusals are denied list requests. Those of the first poll only cause a warning, and a later one
+	// makes the poll fail.
 	for _, p := range reading.Refusals {
-		if slices.Contains(w.unreadable, p.Kind.Kind) {
+		if slices.Contains(w.unreadableKinds, p.Kind.Kind) {
 			continue
 		}
 		if w.printer.polls > 0 {
-			// A starting API server refuses lists for a moment. Do not report their pools as gone.
+			// A starting API server refuses lists for a moment. Do not report the missing pools as
+			// gone.
 			w.printError(errors.New(p.Message))
 			return nil
 		}
@@ -146,7 +149,7 @@ func (w *watcher) publishPoll() error {
 		w.lastError = ""
 		w.printToStderr(w.watch.Now().Format(time.RFC3339) + " the cluster can be read again")
 	}
-	w.unreadable = reading.Unreadable
+	w.unreadableKinds = reading.Unreadable
 	all, shown := make([]pool.Status, len(reading.Pools)), make(map[pool.ID]bool, len(reading.Pools))
 	for i, p := range reading.Pools {
 		all[i] = p.Status

@@ -30,7 +30,7 @@ const (
 // indexKey is the annotation that carries an item's index through the rest of the build.
 const indexKey = "config.k8s.io/rollout-pin-index"
 
-// builtItem is an object as the build will print it, and the input item that it comes from.
+// builtItem is an object as the kustomize build will print it, and the input item that it comes from.
 type builtItem struct {
 	model.Value
 	original model.Value
@@ -47,24 +47,26 @@ func needsFinishing(item model.Value) bool {
 
 // finishBuild does what kustomize does only after the last function: it adds hash suffixes, updates
 // name references and drops local configuration. It runs kustomize on the items, whose annotations
-// carry the state of the build. It fills c.built, and returns the built items as YAML.
+// carry the state of the build. It fills c.builtItems, and returns the built items as YAML.
 func (c *invocation) finishBuild(resourceList []byte) ([]byte, error) {
-	if !slices.ContainsFunc(c.items, needsFinishing) {
-		for _, item := range c.items {
-			c.built = append(c.built, builtItem{item, item})
+	if !slices.ContainsFunc(c.inputItems, needsFinishing) {
+		for _, item := range c.inputItems {
+			c.builtItems = append(c.builtItems, builtItem{item, item})
 		}
 		return resourceList, nil
 	}
+	// Reuse the name references and variables of the kustomizations on disk. If some cannot be read,
+	// assume that the references of Cluster API and HyperShift objects follow a rename.
 	config := readBuildConfig(".")
 	if config.incomplete {
-		c.guessedReferences = slices.ContainsFunc(c.items, isRenamed)
-		config.configurations = append(config.configurations, assumedReferenceConfig(c.items))
+		c.guessedReferences = slices.ContainsFunc(c.inputItems, isRenamed)
+		config.configurations = append(config.configurations, assumedReferenceConfig(c.inputItems))
 	}
-	built, err := runKustomize(c.nodes, config)
+	built, err := runKustomize(c.outputNodes, config)
 	if err != nil && len(config.vars) > 0 {
 		// A variable that is unique in its own base may be ambiguous in the whole build.
 		config.vars = nil
-		built, err = runKustomize(c.nodes, config)
+		built, err = runKustomize(c.outputNodes, config)
 	}
 	if err != nil {
 		// Omit kustomize's message: it quotes whole objects, which may be Secrets.
@@ -90,6 +92,7 @@ func isRenamed(item model.Value) bool {
 	return original != "" && original != item.Get("metadata", "name").Text()
 }
 
+// readBuilt fills c.builtItems, and pairs each object with its input item by the annotation indexKey.
 func (c *invocation) readBuilt(resourceList []byte) error {
 	docs, err := source.ParseDocuments("<stdin>", resourceList, source.Limits{})
 	if err != nil {
@@ -97,10 +100,10 @@ func (c *invocation) readBuilt(resourceList []byte) error {
 	}
 	for _, item := range docs[0].Get("items").Items() {
 		index, err := strconv.Atoi(item.Get("metadata", "annotations", indexKey).Text())
-		if err != nil || index >= len(c.items) {
+		if err != nil || index >= len(c.inputItems) {
 			return errors.New("<stdin>: an item of the ResourceList is a list of objects")
 		}
-		c.built = append(c.built, builtItem{item, c.items[index]})
+		c.builtItems = append(c.builtItems, builtItem{item, c.inputItems[index]})
 	}
 	return nil
 }

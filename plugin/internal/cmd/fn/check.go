@@ -15,8 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// manifestGroups are the groups of checks that `check` runs on the items. For "render", it reports only
-// how the items are written, such as repeated keys.
+// manifestGroups are the groups of rules that `check` runs on the items, the function's input objects.
+// From "render", `check` has only the rules about how YAML is written, such as repeated keys.
 var manifestGroups = []string{"topology", "machinepool", "nodepool", "render"}
 
 // newRequest builds the request of `check -f -`, with the functionConfig as its settings.
@@ -32,7 +32,8 @@ func (o *fnOptions) newRequest(ctx context.Context, call *invocation) (*checkrun
 	if err != nil {
 		return nil, err
 	}
-	policy, err := checkrun.NewPolicy(ctx, options, o.SettingsRevisions(), "")
+	const noBaseRef = "" // A function compares no git revisions.
+	policy, err := checkrun.NewPolicy(ctx, options, o.SettingsRevisions(), noBaseRef)
 	if err != nil {
 		return nil, err
 	}
@@ -41,16 +42,16 @@ func (o *fnOptions) newRequest(ctx context.Context, call *invocation) (*checkrun
 	if prune && !call.hasBase() {
 		return nil, errors.New("functionConfig: prune needs a base: " + checkrun.GiveBase)
 	}
-	base, baseList, err := call.baseInput()
+	baseFileNames, inlineBaseYAML, err := call.baseInput()
 	if err != nil {
 		return nil, err
 	}
 
 	return &checkrun.Request{
 		Policy:       policy,
-		Source:       checkrun.Items{List: call.manifests, Base: base, BaseList: baseList},
+		Source:       checkrun.Items{List: call.builtListYAML, Base: baseFileNames, BaseList: inlineBaseYAML},
 		Input:        checkrun.Input{Files: input.FileOptions(), Prune: prune},
-		Affected:     true,
+		Affected:     true, // Also report the base's Clusters whose class or templates the items change.
 		Now:          input.Clock,
 		NowGiven:     o.now != "",
 		Suppressions: o.output.Suppressions(),
@@ -60,7 +61,8 @@ func (o *fnOptions) newRequest(ctx context.Context, call *invocation) (*checkrun
 
 // checkChange compares the items with the base, the previous state that the functionConfig names.
 func checkChange(ctx context.Context, req checkrun.Request, call *invocation) (*report.Check, error) {
-	// A gate needs the verdict of every pool, whichever groups are listed.
+	// Run only the groups that the settings select, unless rollouts are limited or need approval
+	// (IsGated): that takes the verdict of every pool.
 	if !req.Policy.IsGated() {
 		req.PoolsOptional = call.isConfiguredForOtherChecks()
 		req.Groups = lists.Filter(manifestGroups, call.settings.Evaluates)
@@ -84,5 +86,5 @@ func (c *invocation) isConfiguredForOtherChecks() bool {
 	case c.settings.RenderPin != nil, len(c.settings.Modules) > 0:
 		return true
 	}
-	return slices.ContainsFunc(c.items, render.IsPin) || slices.ContainsFunc(c.items, rendercheck.HasVersion)
+	return slices.ContainsFunc(c.inputItems, render.IsPin) || slices.ContainsFunc(c.inputItems, rendercheck.HasVersion)
 }

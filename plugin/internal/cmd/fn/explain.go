@@ -21,9 +21,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// explainPools explains the pools of the items and the base (the previous state). If both have an
-// object, the copy from a cluster is used, because only that has a status.
+// explainPools runs `explain` on the items (the function's input) and the base (the previous state),
+// and adds the state of each pool to call.poolStates. If both have an object, the copy from a cluster is
+// used, because only that has a status.
 func (o *fnOptions) explainPools(ctx context.Context, _ *checkrun.Request, call *invocation) (model.Result, error) {
+	// The entry reports this note unless Examined counts at least one pool.
 	coverageEntry := call.coverage.Open(coverage.PoolStates, model.NotEvaluated{
 		ID: "input", Because: "the items and the base have no pool to explain", How: "give a dump of the management cluster as spec.base.files",
 	})
@@ -37,18 +39,18 @@ func (o *fnOptions) explainPools(ctx context.Context, _ *checkrun.Request, call 
 		result.Findings = append(result.Findings, *f)
 	}
 	coverageEntry.Examined(doc.Count())
-	for _, p := range doc.Pools {
+	for _, p := range doc.Pools { // These are HyperShift NodePools.
 		state := newPoolState(p.Object, pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment), p.Candidates)
 		// kustomize shows only the message, not the tags.
 		state.message = strings.TrimSuffix(state.message, ".") + ". Secrets: " + secretstate.Of(p).String() + "."
-		call.states = append(call.states, state)
+		call.poolStates = append(call.poolStates, state)
 
 		for _, secret := range p.Verdicts {
-			call.states = append(call.states, newSecretState(p.Object, secret))
+			call.poolStates = append(call.poolStates, newSecretState(p.Object, secret))
 		}
 	}
-	for _, p := range doc.ClusterPools {
-		call.states = append(call.states, newPoolState(p.Object, pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment), p.Candidates))
+	for _, p := range doc.ClusterPools { // These are Cluster API pools.
+		call.poolStates = append(call.poolStates, newPoolState(p.Object, pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment), p.Candidates))
 	}
 	return result, nil
 }
@@ -60,7 +62,7 @@ func (o *fnOptions) explainReport(ctx context.Context, call *invocation) (*repor
 		return nil, err
 	}
 	sh := *o.Shared
-	sh.In = bytes.NewReader(slices.Concat(call.manifests, []byte("\n---\n"), baseObjects))
+	sh.In = bytes.NewReader(slices.Concat(call.builtListYAML, []byte("\n---\n"), baseObjects))
 	if len(call.settings.Set)+len(call.settings.SetFrom) == 0 {
 		sh.Variables = nil // Like the explain command, do not substitute variables.
 	}
@@ -89,6 +91,7 @@ type poolState struct {
 	tags    map[string]string
 }
 
+// newPoolState describes a pool's health. candidates are the states that the evidence leaves possible.
 func newPoolState[State ~string](o *model.Object, status pool.Status, candidates []State) poolState {
 	names := lists.Map(candidates, func(s State) string { return string(s) })
 	s := poolState{
@@ -102,6 +105,7 @@ func newPoolState[State ~string](o *model.Object, status pool.Status, candidates
 	return s
 }
 
+// newSecretState describes what will happen to a NodePool's Secret (its Fate), and why.
 func newSecretState(o *model.Object, secret nodepool.Verdict) poolState {
 	s := poolState{
 		pool: o.Ref(), topic: "secret", message: secret.Name + " " + string(secret.Fate) + ": " + strings.Join(secret.Because, "; "),

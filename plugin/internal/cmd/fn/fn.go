@@ -112,7 +112,7 @@ func (o *fnOptions) runChecks(ctx context.Context, call *invocation) (*report.Ch
 	if err != nil {
 		return nil, 0, err
 	}
-	// Each group applies suppressions as its command does.
+	// Run the groups that stand for other commands. Each applies suppressions as its command does.
 	for _, group := range []struct {
 		name string
 		run  func(context.Context, *checkrun.Request, *invocation) (model.Result, error)
@@ -126,14 +126,14 @@ func (o *fnOptions) runChecks(ctx context.Context, call *invocation) (*report.Ch
 		}
 		doc.Merge(result)
 	}
-	call.coverage.Close(doc, &doc.Result)
+	call.coverage.Close(doc, &doc.Result) // Add a note for each thing that a group could not check.
 	doc.Seal()
 	return doc, o.output.ExitCode(doc), nil
 }
 
 // write prints the ResourceList, with the masked results and, unless emit is none, the items.
 func (c *invocation) write(w io.Writer, mask func(string) string, doc *report.Check, passed bool) error {
-	nodes := c.nodes
+	nodes := c.outputNodes
 	switch {
 	case c.emit == emitNone:
 		nodes = nil
@@ -167,8 +167,8 @@ func (c *invocation) write(w io.Writer, mask func(string) string, doc *report.Ch
 const StampKey = "rollout-pin.dev/checked"
 
 func (c *invocation) stamp() error {
-	for i, n := range c.nodes {
-		if i >= len(c.items) || !checkrun.ReadsKind(model.NewObject(c.items[i].Node(), model.Origin{}).GroupKind()) {
+	for i, n := range c.outputNodes {
+		if i >= len(c.inputItems) || !checkrun.ReadsKind(model.NewObject(c.inputItems[i].Node(), model.Origin{}).GroupKind()) {
 			continue
 		}
 		if err := n.PipeE(kyaml.SetAnnotation(StampKey, "passed")); err != nil {

@@ -25,24 +25,24 @@ import (
 
 // invocation holds the input and the state of one call of the function.
 type invocation struct {
-	// coverage records what was evaluated by the groups of checks that do not run through `check`.
+	// coverage records what the groups render, explain and lint examined, and what they left out.
 	coverage coverage.Record
 
 	settings *config.Loaded
 	emit     string
-	// items are the input objects for the rules. nodes are the same objects, for the output.
-	items []model.Value
-	nodes []*kyaml.RNode
-	rw    *kio.ByteReadWriter
-	// built are the items with their final names, and without local configuration.
-	built             []builtItem
+	// inputItems are the input objects for the rules. outputNodes are the same objects, to write back.
+	inputItems  []model.Value
+	outputNodes []*kyaml.RNode
+	rw          *kio.ByteReadWriter
+	// builtItems are the objects as kustomize will print them: renamed, without local configuration.
+	builtItems        []builtItem
 	guessedReferences bool
-	// manifests are the built items as one List, without the annotations of kustomize and kpt.
-	manifests []byte
+	// builtListYAML has builtItems as one List, without the annotations of kustomize and kpt.
+	builtListYAML []byte
 	// modules maps the name of each module tree to the ConfigMap that holds it.
 	modules map[string]*model.Object
-	// states are the informational results of the explain group.
-	states []poolState
+	// poolStates are the informational results of the explain group.
+	poolStates []poolState
 }
 
 // readInvocation parses the input twice: with size limits for the rules, and with kyaml for the output,
@@ -67,7 +67,7 @@ func (o *fnOptions) readInvocation() (*invocation, error) {
 		return nil, err
 	}
 
-	call := &invocation{items: root.Get("items").Items()}
+	call := &invocation{inputItems: root.Get("items").Items()}
 	if call.settings, err = functionSettings(root.Get("functionConfig")); err != nil {
 		return nil, err
 	}
@@ -80,13 +80,13 @@ func (o *fnOptions) readInvocation() (*invocation, error) {
 	}
 
 	call.rw = &kio.ByteReadWriter{Reader: bytes.NewReader(data), OmitReaderAnnotations: true, KeepReaderAnnotations: true}
-	if call.nodes, err = call.rw.Read(); err != nil {
+	if call.outputNodes, err = call.rw.Read(); err != nil {
 		return nil, errors.New("<stdin>: not a valid ResourceList")
 	}
 	if data, err = call.finishBuild(data); err != nil {
 		return nil, err
 	}
-	call.manifests, err = manifestList(data)
+	call.builtListYAML, err = manifestList(data)
 	return call, err
 }
 
@@ -176,7 +176,7 @@ func validateResourceList(root model.Value) error {
 
 // refuseItemsWithPaths guards "emit: none", with which kpt would delete the items' files.
 func (c *invocation) refuseItemsWithPaths() error {
-	for _, item := range c.items {
+	for _, item := range c.inputItems {
 		a := item.Get("metadata", "annotations")
 		for _, key := range []string{"internal.config.kubernetes.io/path", "config.kubernetes.io/path"} {
 			if path := a.Get(key).Text(); path != "" {

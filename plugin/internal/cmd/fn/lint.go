@@ -16,6 +16,7 @@ import (
 
 // lintModules lints the Terraform modules in the functionConfig's folders and in ConfigMap items.
 func (o *fnOptions) lintModules(_ context.Context, req *checkrun.Request, call *invocation) (model.Result, error) {
+	// The entry reports this note unless Examined counts at least one module.
 	coverageEntry := call.coverage.Open(coverage.Modules, model.NotEvaluated{
 		ID: "input", Because: "there is no pool module to lint", How: "list its folder under spec.modules, or add a ConfigMap of its .tf files to the items",
 	})
@@ -26,7 +27,7 @@ func (o *fnOptions) lintModules(_ context.Context, req *checkrun.Request, call *
 		return model.Result{}, err
 	}
 
-	items := lists.Map(call.items, func(item model.Value) *model.Object { return model.NewObject(item.Node(), model.Origin{}) })
+	items := lists.Map(call.inputItems, func(item model.Value) *model.Object { return model.NewObject(item.Node(), model.Origin{}) })
 	inItems, nonPoolModules, err := linter.ConfigMaps(items)
 	if err != nil {
 		return model.Result{}, err

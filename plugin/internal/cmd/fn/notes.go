@@ -20,7 +20,7 @@ func noteLines(doc *report.Check, notes []model.NotEvaluated) []string {
 		return groupedNotes(notes)
 	}
 
-	important, routine := evidence.Fold(notes, doc.NodePools)
+	important, routine := evidence.Fold(notes, doc.NodePools) // Routine notes do not affect the verdict.
 	lines := groupedNotes(evidence.NotInFindings(important, doc.Findings(), report.Place))
 	if len(routine) == 0 {
 		return lines

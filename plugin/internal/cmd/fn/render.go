@@ -34,8 +34,9 @@ var noRenderPin = model.NotEvaluated{
 	How:     "give spec.renderPin in the functionConfig, or a RenderPin among the items",
 }
 
-// checkRenderVersions reports output that changed without a version bump. It compares the items with a
-// RenderPin (a stored fingerprint), and versioned items with the base (the previous build).
+// checkRenderVersions reports rendered output that changed without a bump of its version, in two ways.
+// It compares all items with a RenderPin (a stored version and fingerprint), and each item that has a
+// version annotation with its counterpart in the base (the previous build).
 func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Request, call *invocation) (model.Result, error) {
 	pin, name, err := o.findRenderPin(ctx, call)
 	if err != nil {
@@ -47,6 +48,8 @@ func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Reque
 		return model.Result{}, err
 	}
 
+	// The coverage entry keeps a run that compared nothing from looking like a pass: it reports
+	// noRenderPin unless something was Examined or the check is NotNeeded.
 	coverageEntry := call.coverage.Open(coverage.RenderVersions, noRenderPin)
 	switch {
 	case pin != nil:
@@ -59,7 +62,7 @@ func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Reque
 		versions.Merge(renderNotCompared(nil, "the function has no base to compare the annotation "+render.DefaultVersionKey+" with", checkrun.GiveBase))
 		versions.Subjects = 0
 	case !call.isGroupListed("render"):
-		coverageEntry.NotNeeded() // The group ran only by default, so it may have nothing to check.
+		coverageEntry.NotNeeded() // The user did not ask for this group, so it may have nothing to check.
 	}
 	coverageEntry.Examined(versions.Subjects)
 	coverageEntry.Missed(versions.NotEvaluated...)
@@ -70,7 +73,7 @@ func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Reque
 	if len(doc.Result.Findings) == 0 {
 		return doc.Result, nil
 	}
-	items := source.Memory(lists.Map(call.built, builtItem.Node), req.Input.Files.Namespace, nil)
+	items := source.Memory(lists.Map(call.builtItems, builtItem.Node), req.Input.Files.Namespace, nil)
 	err = req.Suppressions.Apply(doc, suppression.RunInputs{Clock: req.Now, Snapshots: []*model.Snapshot{items}})
 	return doc.Result, err
 }
@@ -80,6 +83,7 @@ func (c *invocation) isGroupListed(group string) bool {
 	return slices.Contains(c.settings.Checks, group)
 }
 
+// renderNotCompared returns a note that a comparison was impossible. object is nil if it concerns all.
 func renderNotCompared(object *model.ObjectRef, because, how string) model.Result {
 	return model.Result{NotEvaluated: []model.NotEvaluated{{ID: "base", Rules: []string{"render/missing-bump"}, Object: object, Because: because, How: how}}}
 }
@@ -87,20 +91,20 @@ func renderNotCompared(object *model.ObjectRef, because, how string) model.Resul
 // compareVersions compares the items that have a render version with the base.
 func (c *invocation) compareVersions(ctx context.Context, readBase func() ([]*model.Object, error), namespace string) (rendercheck.Result, error) {
 	var out rendercheck.Result
-	versioned := slices.ContainsFunc(c.items, rendercheck.HasVersion)
+	versioned := slices.ContainsFunc(c.inputItems, rendercheck.HasVersion)
 	base, err := readBase()
 	switch {
 	case err != nil && versioned:
 		return out, err
 	case err != nil && c.isGroupListed("render"):
-		// Do not fail: the other groups accept a base that must be rendered first, such as a chart.
+		// The base may be a chart or the like, which the other groups accept. Add a note instead of failing.
 		out.Merge(renderNotCompared(nil, "the base is not plain manifests, so the removal of a render version would go unnoticed", "give the previous build as the base"))
 	}
 	if !versioned && !slices.ContainsFunc(base, hasVersion) {
 		return out, nil
 	}
 
-	head, err := readObjects(ctx, []string{"-"}, c.manifests)
+	head, err := readObjects(ctx, []string{"-"}, c.builtListYAML)
 	if err != nil {
 		return out, err
 	}
@@ -190,18 +194,19 @@ func readObjects(ctx context.Context, names []string, stdin []byte) ([]*model.Ob
 			values = d.Get("items").Items()
 		}
 		for _, v := range values {
-			out = append(out, model.ObjectOf(v.Alone(), model.Origin{}))
+			out = append(out, model.ObjectOf(v.Alone(), model.Origin{})) // Alone makes field paths start at v.
 		}
 	}
 	return out, nil
 }
 
+// compareWithPin adds to out the findings about the built items (Head) against the pin's stored state.
 func (c *invocation) compareWithPin(ctx context.Context, pin *render.Pin, name string, base []*model.Object, out *model.Result) error {
 	if len(pin.Spec.Cases) != 1 {
 		return fmt.Errorf("%s: the items of a function are one render: the pin must have one case, not %d", name, len(pin.Spec.Cases))
 	}
 	version, err := rendercheck.Reader{}.Version(ctx, ".", name, pin.Spec.VersionFrom)
-	items := lists.Map(c.built, func(item builtItem) model.Value { return item.Value })
+	items := lists.Map(c.builtItems, func(item builtItem) model.Value { return item.Value })
 	comparison := &render.Comparison{
 		Head: render.NewSide(version, err, pinnedOutput(pin, items)), Pinned: pin.Pinned, HasPin: true,
 		PinCommand: "`kubectl rollout-pin render-version pin` over the built stream",
@@ -235,6 +240,8 @@ func pinnedOutput(pin *render.Pin, build []model.Value) []render.Output {
 	return []render.Output{output}
 }
 
+// findRenderPin returns the pin that the functionConfig names or contains, or else the last among the
+// items, or nil. name identifies it in errors.
 func (o *fnOptions) findRenderPin(ctx context.Context, call *invocation) (pin *render.Pin, name string, err error) {
 	node := call.settings.RenderPin
 	if node != nil && node.Kind == yaml.ScalarNode {
@@ -246,7 +253,7 @@ func (o *fnOptions) findRenderPin(ctx context.Context, call *invocation) (pin *r
 		return pin, node.Value, err
 	}
 	name = "functionConfig"
-	for _, item := range call.items {
+	for _, item := range call.inputItems {
 		if node == nil && render.IsPin(item) {
 			node, name = item.Node(), "RenderPin "+item.Get("metadata", "name").Text()
 		}

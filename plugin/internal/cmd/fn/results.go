@@ -20,7 +20,7 @@ import (
 // results converts the report to KRM function results. It omits field values, which may be secret.
 func (c *invocation) results(doc *report.Check) framework.Results {
 	unsuppressed := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil })
-	return slices.Concat(lists.Map(unsuppressed, c.findingResult), lists.Map(c.states, poolState.result), lists.Map(doc.NotEvaluated(), notEvaluatedResult))
+	return slices.Concat(lists.Map(unsuppressed, c.findingResult), lists.Map(c.poolStates, poolState.result), lists.Map(doc.NotEvaluated(), notEvaluatedResult))
 }
 
 func notEvaluatedResult(n model.NotEvaluated) *framework.Result {
@@ -102,7 +102,7 @@ func resourceRef(o *model.ObjectRef) *kyaml.ResourceIdentifier {
 
 // sourceFile returns an object's file. kpt records it always, kustomize with originAnnotations.
 func (c *invocation) sourceFile(ref *model.ObjectRef) *framework.File {
-	for _, item := range c.built {
+	for _, item := range c.builtItems {
 		o := model.NewObject(item.Node(), model.Origin{})
 		if o.Kind != ref.Kind || o.Name != ref.Name || o.APIVersion != ref.APIVersion || cmp.Or(o.Namespace, ref.Namespace) != ref.Namespace {
 			continue

@@ -27,7 +27,7 @@ func (c *invocation) textReport(doc *report.Check) string {
 			lines = append(lines, "  fix: "+report.Clean(fix))
 		}
 	}
-	for _, s := range c.states {
+	for _, s := range c.poolStates {
 		lines = append(lines, report.Clean(s.line()))
 	}
 	if assumption := doc.Assumption(); assumption != "" {
@@ -45,8 +45,9 @@ func (c *invocation) textReport(doc *report.Check) string {
 	return strings.Join(lists.Map(lines, func(line string) string { return line + "\n" }), "")
 }
 
-// verdict returns the verdict line, and the not-evaluated notes that it does not include. Without a
-// base (a previous state) everything looks new, so the verdict then says nothing about machines.
+// verdict returns the verdict line, and the notes about checks that lacked input which the line omits.
+// Without a base (a previous state) everything looks new, so the line then says nothing about machines.
+// It may be only a Caveat, which names the incomplete checks.
 func (c *invocation) verdict(doc *report.Check) (string, []model.NotEvaluated) {
 	switch {
 	case c.hasBase():

@@ -29,8 +29,8 @@ func (c *invocation) passesWithoutBase(doc *report.Check) bool {
 		return false
 	}
 
-	// The missing base must be the only gap in what was checked. Any other means that pools are missing
-	// or unreadable.
+	// The missing base must be the only gap (unchecked part) in the prediction of rollouts, whatever
+	// its extent. Any other gap means that pools are missing or unreadable.
 	record := coverage.Of(doc)
 	gaps := slices.Concat(record.Gaps(coverage.Rollouts, coverage.Subject), record.Gaps(coverage.Rollouts, coverage.Part), record.Gaps(coverage.Rollouts, coverage.Whole))
 	if len(gaps) != 1 || !checkrun.LacksBase(gaps[0]) {

@@ -185,6 +185,7 @@ func (o *Options) Run(ctx context.Context) error {
 	}
 	o.warnOfUnknownRules()
 
+	// A tree is the files of one named folder, and may contain several modules.
 	trees, failures := modulelint.ReadTrees(o.Dirs)
 	modules, err := o.linter().Modules(trees)
 	failures = errors.Join(failures, err)
@@ -196,11 +197,11 @@ func (o *Options) Run(ctx context.Context) error {
 
 	doc := &report.Lint{ShowUnknown: o.showUnknown, Contract: o.contract, Role: o.role}
 	doc.Name = "lint"
-	record := new(coverage.Record)
+	record := new(coverage.Record) // It tracks what was checked, so that checking nothing is not a pass.
 	if len(o.Dirs) > 0 {
 		recordModuleCoverage(record, trees, modules)
 	}
-	reported := map[string]bool{}
+	reported := map[string]bool{} // Modules that share a file report its findings once.
 	for _, m := range modules {
 		m.AddTo(doc, reported)
 	}

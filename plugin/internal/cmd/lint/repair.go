@@ -17,7 +17,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// fixInMemory applies automatic fixes. It skips those that cause new findings, and explains in refused.
+// fixInMemory returns the modules with their automatic fixes applied, and writes no file. It skips the
+// fixes that cause new findings, and returns a message for each in refused.
 func (o *Options) fixInMemory(modules []*modulelint.Module, suppressor suppress.Suppressor) (fixed []*modulelint.Module, refused []string) {
 	groups := groupBySharedFiles(modules)
 	parallel.Each(parallel.Processors, groups, func(_ int, group *fixGroup) {
@@ -26,11 +27,11 @@ func (o *Options) fixInMemory(modules []*modulelint.Module, suppressor suppress.
 		group.tryFixes(group.initiallyFixable())
 	})
 	after := map[*modulelint.Module]*modulelint.Module{}
-	for _, r := range groups {
-		for i, m := range r.before {
-			after[m] = r.after[i]
+	for _, group := range groups {
+		for i, m := range group.before {
+			after[m] = group.after[i]
 		}
-		refused = append(refused, r.refused...)
+		refused = append(refused, group.refused...)
 	}
 	return lists.Map(modules, func(m *modulelint.Module) *modulelint.Module { return after[m] }), refused
 }

@@ -31,8 +31,7 @@ func (c Commit) remedyKey() remedyKey {
 	return remedyKey{text: c.Next}
 }
 
-// needsRelease reports whether the first failing finding is about a Helm values file that no release
-// uses.
+// needsRelease reports whether the first failure is about a Helm values file that no release uses.
 func (a CheckOutcome) needsRelease() bool {
 	if len(a.Failing) == 0 || a.result() != NotKnown {
 		return false

@@ -145,7 +145,8 @@ func (o *setupOptions) findRepository(ctx context.Context) error {
 	return err
 }
 
-// Run replays recent commits through the gate, surveys the work tree and, with --write, writes files.
+// Run replays recent commits through the gate (`check --require-approval`), lists the pools and the
+// unreadable parts of the work tree (the survey) and, with --write, writes the settings and the CI job.
 func (o *setupOptions) Run(ctx context.Context) error {
 	ctx, done := context.WithCancel(ctx) // Canceling ends the git processes.
 	defer done()
@@ -177,6 +178,8 @@ func (o *setupOptions) Run(ctx context.Context) error {
 		result.Notes = append(result.Notes, "This repository installs Cluster API "+o.setup.ReleaseWithoutPins+", which does not support worker version pins, so --profile released applies.")
 	}
 
+	// Helm releases that a script installs must be declared in the setting "releases". Propose complete
+	// entries if possible, and otherwise point to a values file that nothing reads.
 	o.setup.NoPoolsFound = result.isEmpty()
 	if len(result.releases) > 0 {
 		result.Releases = result.releases

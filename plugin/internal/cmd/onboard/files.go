@@ -108,6 +108,7 @@ func (s Setup) Write() (files []File, notes []string, err error) {
 		files[i].Written = true
 	}
 
+	// If Flux would apply the new files as manifests, add them to .sourceignore.
 	hidden, err := hideFromFlux(root, s.Units, files)
 	if err != nil {
 		return nil, nil, errors.Join(fmt.Errorf("write %s: %w", sourceignore.IgnoreFile, err), removeWritten(root, files))
@@ -138,7 +139,8 @@ func (s Setup) settingsFile() string {
 	return config.FileName
 }
 
-// gateFlags returns the job's flags. Unlike settings, they cannot be weakened by editing that file.
+// gateFlags returns the flags of `check` in the CI job. A change cannot weaken them by editing the
+// settings.
 func (s Setup) gateFlags() string {
 	if len(s.Checks) == 0 {
 		return "--require-approval"
@@ -177,6 +179,7 @@ func removeWritten(root *os.Root, files []File) (err error) {
 	return err
 }
 
+// nextSteps tells the user what is left to do. files[0] is the settings file, and files[1] the CI job.
 func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []string {
 	var steps []string
 	if settings := files[0]; !settings.Written {

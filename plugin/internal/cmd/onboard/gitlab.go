@@ -112,8 +112,7 @@ func (c *gitlabConfig) addInclude(repository fs.FS, include model.Value) {
 	}
 }
 
-// stage returns "test" if the pipeline has it, or else its first stage. A job in .pre starts no
-// pipeline.
+// stage returns "test" if the pipeline has it, or else its first stage. .pre starts no pipeline.
 func (c *gitlabConfig) stage() string {
 	stages := lists.Filter(c.stages, func(s string) bool { return s != "" && s != ".pre" && s != ".post" })
 	if len(stages) == 0 || slices.Contains(stages, "test") {

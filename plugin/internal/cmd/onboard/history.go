@@ -48,8 +48,7 @@ type Commit struct {
 	// NewHosts are the hosts that the parent did not use, and that no setting allows.
 	NewHosts []string `json:"newHosts,omitempty"`
 
-	// unrelatedGlobs are entries for the setting "unrelated" that would exempt what could not be
-	// rendered.
+	// unrelatedGlobs are entries for the setting "unrelated" that would exempt the unrendered parts.
 	unrelatedGlobs []string
 	// needsRelease is true if Next advises to declare a Helm release for File.
 	needsRelease bool
@@ -114,6 +113,7 @@ type CheckOutcome struct {
 	NewHosts   []string
 }
 
+// notKnownRule reports a change whose effect is unknown. Findings of other rules are "certain".
 const notKnownRule = "rollout/not-known"
 
 // Record stores the outcome in the commit. mask hides the values of Secrets.
@@ -145,7 +145,7 @@ func (c *Commit) Record(outcome CheckOutcome, mask func(string) string) {
 	}
 }
 
-// messageWithReason returns a finding's message. For an unknown pool, it adds why that is unknown.
+// messageWithReason returns a finding's message. If a pool's verdict is unknown, it adds the reason.
 func (a CheckOutcome) messageWithReason(f *model.Finding) string {
 	causedByGap := slices.ContainsFunc(a.Gaps, func(g evaluate.Gap) bool { return g.Causes(f) })
 	if f.Rule != notKnownRule || f.Object == nil || causedByGap {

@@ -22,8 +22,8 @@ type Release struct {
 	Values []string `json:"values"`
 }
 
-// proposeRelease proposes an entry for a chart that has pool templates, but needs values to render
-// them.
+// proposeRelease proposes an entry for a chart (u) that has templates of pools, but needs values to
+// render them. mask hides secret values. A chart that the user has exempted (Excluded) gets none.
 func proposeRelease(u *render.Unit, mask func(string) string) (Release, bool) {
 	if u.Excluded || !needsValues(u) || !render.ShowsPools(u) {
 		return Release{}, false

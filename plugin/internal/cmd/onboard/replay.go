@@ -56,6 +56,7 @@ func (r *replayer) replay(ctx context.Context, commits []Commit) error {
 	return nil
 }
 
+// checkCommit runs `check` on a commit against its parent, as of the time of the commit.
 func (r *replayer) checkCommit(ctx context.Context, commit Commit) CheckOutcome {
 	source := &checkrun.Commit{History: r.history, ID: commit.ID, Parent: commit.Parent}
 	req := r.request

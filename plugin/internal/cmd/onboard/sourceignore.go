@@ -22,7 +22,8 @@ var fluxDefaults = strings.Split(sourceignore.ExcludeExt+","+sourceignore.Exclud
 // omittedByDefault is a file that fluxDefaults exclude, so it shows whether they are in effect.
 const omittedByDefault = ".flux.yaml"
 
-// ignoreRules returns the text to add to .sourceignore, or "" if Flux would read none of the files.
+// ignoreRules returns the text to add to .sourceignore, or "" if no Kustomization (unit) would read the
+// files. savedCRDs is the file in which init advises the user to store CRDs.
 func ignoreRules(units []*render.Unit, files []File, existing string) string {
 	var patterns, defaults []string
 	for _, f := range slices.Concat(files, []File{{Path: savedCRDs}}) {

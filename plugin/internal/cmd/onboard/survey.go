@@ -80,13 +80,15 @@ type Unreadable struct {
 	unrelatedGlob string
 }
 
-// NewSurvey describes a rendered revision. mask hides the values of Secrets in names and messages.
+// NewSurvey describes a rendered revision (side). machineKinds are extra kinds that the settings
+// declare to affect machines. mask hides the values of Secrets in names and messages.
 func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string) string) Survey {
 	s := Survey{ManagementClusters: []ManagementCluster{}, Unreadable: []Unreadable{}, units: side.Units()}
 	clustersByName := map[string]*ManagementCluster{}
 	controllersByCluster := map[string]*model.Builder{}
-	// Comparing with no base assigns each unit to its management cluster, its Target.
-	units := target.Compare(side.Selected(), nil, false).Head
+	// Comparing with no base only assigns each unit to its management cluster, its Target.
+	const singleCluster = false
+	units := target.Compare(side.Selected(), nil, singleCluster).Head
 	rendered := lists.Map(units, func(u *target.Unit) *render.Unit { return u.Unit })
 	s.unreadValues = lists.Map(side.UnreadValues(), mask)
 	s.toolWarnings = toolWarnings(side, mask)
@@ -116,6 +118,8 @@ func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string)
 			clustersByName[name].add(o.Object, mask)
 		}
 
+		// List what could not be rendered. A chart that lacks values gets a proposed Helm release
+		// instead of its usual advice.
 		release, proposed := proposeRelease(u.Unit, mask)
 		if proposed {
 			s.addRelease(release)
@@ -188,7 +192,7 @@ func actionableGaps(u *render.Unit) []render.Gap {
 	for _, gap := range u.Gaps {
 		switch {
 		case gap.Excluded: // The user has exempted it.
-		case gap.Cause == render.Latent && !u.Idle: // The output is usable until that part changes.
+		case gap.Cause == render.Latent && !u.Idle: // The unit is applied, and usable until that part changes.
 		case errors.Is(gap.Err, fetch.ErrDisabled):
 			downloads = append(downloads, gap)
 		default:
@@ -229,7 +233,6 @@ func (s Survey) isEmpty() bool {
 	return len(s.ManagementClusters)+len(s.OtherKinds)+len(s.clusterctlTemplates) == 0
 }
 
-// templatesNote says what to do about the templates of clusterctl.
 func (s Survey) templatesNote() string {
 	return "These are templates of clusterctl: " + lists.JoinAtMost(lists.SortedUnique(s.clusterctlTemplates), maxFiles) + ". An edit of one fails the gate. " +
 		"If they only create clusters, leave them out with --ignore. Otherwise give their variables with --set."

@@ -25,9 +25,12 @@ const (
 	maxCommits  = 3
 )
 
-// Print writes the report for people. In a wide style, no list is cut short.
+// Print writes the report of `init` for people: the pools, the units (charts, Kustomizations, ...) that
+// could not be rendered, and the past commits that the gate would have blocked.
 func (r *Report) Print(w io.Writer, style report.Style) error {
 	p := &printer{wide: style.Wide, width: lineWidth(style), remedyLocations: map[remedyKey]string{}}
+	// A note at the end says how to declare a Helm release, so commits with that remedy only refer to
+	// it.
 	if r.hasReleaseNote {
 		p.remedyLocations[remedyKey{declareRelease: true}] = "the note on values files below"
 	}

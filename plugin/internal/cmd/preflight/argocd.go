@@ -65,7 +65,8 @@ func (o *preflightArgoCDOptions) Validate() (err error) {
 	return nil
 }
 
-// Next gets the manifests of the running sync.
+// Next gets the manifests of the running sync. Approvals count only if they are among those manifests,
+// so the ledger (the index of approvals) starts empty.
 func (o *preflightArgoCDOptions) Next(ctx context.Context, read hooks.Reader, _ manifest.Parser) (*checkrun.NextSync, error) {
 	client, err := o.client()
 	if err != nil {

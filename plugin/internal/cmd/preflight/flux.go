@@ -23,8 +23,8 @@ type preflightFluxOptions struct {
 	preflightOptions
 	kustomization, preflight string
 
-	// gated is the Kustomization to check. runner is the Kustomization that runs this Job.
-	gated, runner types.NamespacedName
+	// gatedKustomization is the one to check. runnerKustomization is the one that runs this Job.
+	gatedKustomization, runnerKustomization types.NamespacedName
 }
 
 func newPreflightFluxCommand(sh *cli.Shared) *cobra.Command {
@@ -50,25 +50,25 @@ command of the Job that preflight init flux generates; it must reach source-cont
 
 // Validate parses the names.
 func (o *preflightFluxOptions) Validate() (err error) {
-	if o.gated, err = parseName("--kustomization", o.kustomization, cmp.Or(*o.Config.Namespace, "flux-system")); err != nil {
+	if o.gatedKustomization, err = parseName("--kustomization", o.kustomization, cmp.Or(*o.Config.Namespace, "flux-system")); err != nil {
 		return err
 	}
-	o.subject = "Kustomization " + o.gated.String()
-	o.runner, err = parseName("--preflight", cmp.Or(o.preflight, hooks.RunnerName(o.gated.Name)), o.gated.Namespace)
+	o.subject = "Kustomization " + o.gatedKustomization.String()
+	o.runnerKustomization, err = parseName("--preflight", cmp.Or(o.preflight, hooks.RunnerName(o.gatedKustomization.Name)), o.gatedKustomization.Namespace)
 	return err
 }
 
-// Next downloads the source's current artifact.
+// Next downloads the source's current artifact, and returns its approvals and a function to render it.
 func (o *preflightFluxOptions) Next(ctx context.Context, read hooks.Reader, parse manifest.Parser) (*checkrun.NextSync, error) {
-	getRunner := read
+	getRunner := read // Unlike Require, read returns nil for a missing object.
 	if o.preflight != "" {
 		getRunner = read.Require
 	}
-	runner, err := getRunner(ctx, hooks.KustomizationRef(o.runner.Namespace, o.runner.Name))
+	runner, err := getRunner(ctx, hooks.KustomizationRef(o.runnerKustomization.Namespace, o.runnerKustomization.Name))
 	if err != nil {
 		return nil, err
 	}
-	next, err := hooks.NextReconciliation(ctx, read, hooks.KustomizationRef(o.gated.Namespace, o.gated.Name), runner)
+	next, err := hooks.NextReconciliation(ctx, read, hooks.KustomizationRef(o.gatedKustomization.Namespace, o.gatedKustomization.Name), runner)
 	if err != nil {
 		return nil, err
 	}
@@ -98,6 +98,6 @@ func (o *preflightFluxOptions) readApprovals(next *hooks.Reconciliation, parse m
 	if err != nil {
 		return checkrun.Approvals{}, err
 	}
-	a := checkrun.Approvals{Ledger: approval.NewLedger(), OnlyLedger: dir != ""}
+	a := checkrun.Approvals{Ledger: approval.NewLedger(), OnlyLedger: dir != ""} // With a folder, no others count.
 	return a, a.Ledger.Add(manifests)
 }

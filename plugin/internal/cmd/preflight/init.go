@@ -29,7 +29,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// preflightInitOptions are the flags of `preflight init`.
+// preflightInitOptions are the flags of `preflight init`, which generates a hook: a Job that checks
+// each sync of one Kustomization or Application (the target).
 type preflightInitOptions struct {
 	*cli.Shared
 	hook                                  install.Hook

@@ -44,6 +44,7 @@ func newInitArgoCDCommand(sh *cli.Shared) *cobra.Command {
 	return cmd
 }
 
+// parse validates the flags and copies them into o.hook. job has the flags for the Job's own command.
 func (o *initArgoCDOptions) parse(job *pflag.FlagSet) (err error) {
 	argo := o.hook.ArgoCD
 	if err := cmp.Or(

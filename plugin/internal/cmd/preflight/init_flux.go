@@ -44,6 +44,7 @@ func newInitFluxCommand(sh *cli.Shared) *cobra.Command {
 	return cmd
 }
 
+// parse validates the flags and copies them into o.hook. job has the flags for the Job's own command.
 func (o *initFluxOptions) parse(job *pflag.FlagSet) (err error) {
 	flux := o.hook.Flux
 	if err := cmp.Or(

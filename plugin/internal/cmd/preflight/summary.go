@@ -13,7 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// summary summarizes the report or, if err is set, why the check failed to run.
+// summary builds the lines that open the Job's log: whether the sync passed, and why. If err is set,
+// the check could not run, which blocks the sync.
 func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 	clean := func(text string) string { return report.Sanitize(report.Clean(o.Variables.Mask(text))) }
 	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(o.warnings, clean), IdleReleases: o.idleReleases}
@@ -32,6 +33,7 @@ func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 	outcome := o.flags.Output.Outcome(doc)
 	if outcome.Status == coverage.Passed {
 		s.Status = "PASSED"
+		// Even on a pass, name the changes whose effect on the pools could not be evaluated.
 		for _, n := range coverage.Of(doc).Gaps(coverage.Rollouts, coverage.Subject) {
 			s.Reasons = append(s.Reasons, clean(n.Because))
 		}

@@ -27,7 +27,6 @@ func (o *renderCheckOptions) readBase(ctx context.Context, pin *render.Pin) (sid
 	return side, "", err
 }
 
-// readBaseCheckout reads the base from the pin file or folder of --base.
 func (o *renderCheckOptions) readBaseCheckout(ctx context.Context, pin *render.Pin) (*render.Side, error) {
 	file := o.paths.pinFile(o.bases[0], "")
 	info, err := os.Stat(file.Name)
@@ -46,7 +45,7 @@ func (o *renderCheckOptions) readBaseCheckout(ctx context.Context, pin *render.P
 	switch {
 	case baseHasNoPin && base.Side == nil:
 		return nil, cmp.Or(base.Unavailable, err)
-	case base.Unavailable != nil: // Another checkout must have its output, so report why it cannot be read.
+	case base.Unavailable != nil: // A checkout must have its output. Read it again to get the error.
 		return file.Reader.PinnedSide(ctx, file.Name, basePin)
 	}
 	return base.Side, nil

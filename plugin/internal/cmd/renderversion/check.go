@@ -104,6 +104,7 @@ func (o *renderCheckOptions) Run(ctx context.Context) error {
 	return o.reportComparison(c, whyIncomplete)
 }
 
+// compareWithPin reads the pin file and the current output (the head), and compares the two.
 func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *render.Comparison, error) {
 	if _, err := os.Stat(o.pinFile); errors.Is(err, os.ErrNotExist) {
 		return nil, nil, fmt.Errorf("%s: no such file; create it with `kubectl rollout-pin render-version init`", o.pinFile)
@@ -120,7 +121,8 @@ func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *
 	return pin, rendercheck.AgainstPin(o.pinFile, pin, head), nil
 }
 
-// reportComparison writes the report. whyIncomplete is set if the output of --base-ref was not read.
+// reportComparison writes the report. whyIncomplete is set if the output of --base-ref was not read. If
+// that leaves no base at all, the check counts as incomplete.
 func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplete string) error {
 	doc := renderDocument(o.Command, c)
 	missingBaseNote := model.NotEvaluated{ID: "base", Because: whyIncomplete, How: "render the base in another checkout and give it with --base PATH"}
@@ -130,7 +132,7 @@ func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplet
 	}
 	recordCoverage(doc)
 
-	// With these notes the answer is complete, and only the changed paths are missing.
+	// Here the verdict stands, and a note only says why the changed paths cannot be listed.
 	switch {
 	case whyIncomplete != "" && doc.BaseFingerprint != doc.HeadFingerprint:
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, missingBaseNote)
@@ -168,7 +170,7 @@ func renderDocument(command string, c *render.Comparison) *report.Render {
 		SemanticVersion: semanticVersions(base, c.Head), HeadFingerprint: c.Head.Digests.Fingerprint,
 	}
 	if base != nil {
-		head := c.HeadAgainst(base)
+		head := c.HeadAgainst(base) // This leaves out the parts that an older pin does not record.
 		doc.BaseFingerprint, doc.HeadFingerprint = base.Digests.Fingerprint, head.Digests.Fingerprint
 		doc.Changes = head.ChangesSince(base)
 	}

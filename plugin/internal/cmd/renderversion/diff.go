@@ -87,7 +87,6 @@ or field of each object (--version-key), or from one ConfigMap (--version-from).
 	return cmd
 }
 
-// takeArgs sets the two renders from the arguments, if there are any.
 func (o *renderDiffOptions) takeArgs(args []string) error {
 	switch {
 	case len(args) == 0:
@@ -191,10 +190,9 @@ func (o *renderDiffOptions) readSide(ctx context.Context, name string) ([]render
 	if err := reader.AddRender(ctx, &singleCase, name, docs); err != nil {
 		return nil, nil, err
 	}
-	return []render.Output{singleCase.Merge(opts)}, nil, nil
+	return []render.Output{singleCase.Merge(opts)}, nil, nil // Merge reduces the renders of a case to one output.
 }
 
-// compareAsWhole compares two outputs that have one version each.
 func (o *renderDiffOptions) compareAsWhole(base, head *render.Side) *report.Render {
 	c := &render.Comparison{Base: base, Head: head, Where: model.Position{File: o.head}}
 	return renderDocument(o.Command, c)
@@ -212,7 +210,6 @@ func (o *renderDiffOptions) compareByConfigMapVersion(base, head []render.Output
 	return o.compareAsWhole(side(base, o.base), side(head, o.head))
 }
 
-// compareByObject compares objects that each carry their own version.
 func (o *renderDiffOptions) compareByObject(base, head []render.Output) (*report.Render, []model.NotEvaluated) {
 	wholeOutput := &render.Comparison{
 		Head: render.NewSide(render.Version{}, nil, head), Base: render.NewSide(render.Version{}, nil, base),
@@ -235,6 +232,6 @@ func (o *renderDiffOptions) compareByObject(base, head []render.Output) (*report
 		})
 		doc.Summary.Objects++
 	}
-	doc.Result.Merge(model.Run(render.SideRules(), wholeOutput))
+	doc.Result.Merge(model.Run(render.SideRules(), wholeOutput)) // These rules run once, not for each object.
 	return doc, notCompared.NotEvaluated
 }

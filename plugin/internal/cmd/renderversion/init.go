@@ -26,6 +26,9 @@ import (
 // chartLabelGlob matches the label helm.sh/chart. It repeats the chart's version, so it is ignored.
 const chartLabelGlob = "/**/helm.sh~1chart"
 
+// renderInitOptions are the flags of `render-version init`. A case is one set of inputs, and a render
+// is the output for it. Fields that differ between two renders of a case are random, and are not
+// pinned.
 type renderInitOptions struct {
 	renderCheckOptions
 	chart                  render.PinChart

@@ -42,7 +42,6 @@ func ruleIndex(rules []model.Meta) []byte {
 	return b.Bytes()
 }
 
-// ruleTable lists rules, linked to their pages.
 func ruleTable(rules []model.Meta, link func(model.Meta) string) []byte {
 	var b bytes.Buffer
 	b.WriteString("| Rule | Severity | Runs in | What it finds |\n|---|---|---|---|\n")
@@ -102,7 +101,6 @@ func exampleMarkdown(e model.Example, shown []txtar.File) string {
 	return b.String()
 }
 
-// language names the syntax of a file for highlighting.
 func language(file string) string {
 	switch ext := strings.TrimPrefix(path.Ext(file), "."); ext {
 	case "tf", "tofu":

@@ -18,7 +18,6 @@ import (
 // blockedGuide is the page for an author whom the gate blocks.
 const blockedGuide = "guides/blocked.md"
 
-// ruleText describes a rule on a terminal.
 func ruleText(m model.Meta, style report.Style) []byte {
 	var b bytes.Buffer
 	paragraph := func(title, text string) {
@@ -57,7 +56,6 @@ func exampleText(b *bytes.Buffer, title string, e model.Example, style report.St
 
 func exampleFiles(e model.Example) []txtar.File { return txtar.Parse([]byte(e.Files)).Files }
 
-// commandLine is what a user types to run an example.
 func commandLine(e model.Example) string {
 	line := "kubectl rollout-pin " + e.Args
 	for _, f := range exampleFiles(e) {
@@ -68,7 +66,6 @@ func commandLine(e model.Example) string {
 	return line
 }
 
-// howToAccept says how to approve or suppress a finding of the rule.
 func howToAccept(m model.Meta) string {
 	const noSuppression = " Under `--require-approval`, a suppression that comes with the change does not count."
 	if gate.Approvable(m.ID) {

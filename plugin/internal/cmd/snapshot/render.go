@@ -45,6 +45,7 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 			}
 		}
 	}
+	// Warn of the inputs that gave no object, which suggests that the command that made them failed.
 	o.WarnOfSkippedInputs(inputs.With(coverage.Blank, coverage.Foreign, coverage.EmptyList, coverage.ErrorMessage))
 
 	rendered := side.Snapshot()
@@ -74,7 +75,8 @@ func (o *snapshotOptions) prepareForStorage(objects []*model.Object, secrets *ma
 		seen[object.Reference()] = object
 		object = o.withPlaceholders(object)
 		if len(object.Duplicates) == 0 { // Run refuses an object with duplicate keys.
-			// Keep the Kubernetes component flags of patches in an annotation, and replace secrets by checksums.
+			// Copy the flags of Kubernetes components from ClusterClass patches into an annotation,
+			// because LeaveOut then replaces scripts and secrets by checksums.
 			object = desired.LeaveOut(gatesnapshot.WithArguments(object, secrets.Contains), isSecret)
 		}
 		b.Add(object)
@@ -99,6 +101,7 @@ func (o *snapshotOptions) withPlaceholders(object *model.Object) *model.Object {
 				manifest.SetAt(root, manifest.SplitPath(v.Path()), manifest.StringNode(masked))
 			}
 		})
+		// A placeholder is a use of a variable. It is guessed if the input gave the variable no value.
 		for _, p := range object.Placeholders {
 			guessed := p.Use == model.DefaultUsed || p.Use == model.ReplacedByName || p.Use == model.FieldDropped
 			if p.Field != "" && (p.Secret || guessed && !object.Follow(p.Field).IsMap()) {

@@ -12,8 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// secretMatcher returns a predicate for the texts that a snapshot replaces by a checksum. A secret that
-// is also an identifier in the manifests is kept, or other ClusterClass patches would apply.
+// secretMatcher returns a predicate for the texts that a snapshot replaces by a checksum. A secret
+// value that is also a name in the manifests is kept, because replacing it would change which patches
+// apply.
 func secretMatcher(objects []*model.Object, secrets *mask.Secrets) func(text string) bool {
 	identifiers := sync.OnceValue(func() map[string]bool { return identifiersOf(objects) })
 	return func(text string) bool {

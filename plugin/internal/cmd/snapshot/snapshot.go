@@ -131,7 +131,6 @@ func (o *snapshotOptions) writeJSON(s *model.Snapshot) error {
 	return o.JSON(list)
 }
 
-// nodeJSON converts a YAML node to JSON.
 func nodeJSON(n *yaml.Node) (json.RawMessage, error) {
 	v, err := decode(n)
 	if err != nil {
@@ -217,7 +216,8 @@ func (o *snapshotOptions) configMap(name, key, data string) configMap {
 	return m
 }
 
-// snapshotManifest reduces an object and adds the markers of the format.
+// snapshotManifest reduces an object to the fields that a hook reads, and annotates it with the
+// format's version. part says which of several ConfigMaps holds it, and is "" if there is only one.
 func snapshotManifest(obj *model.Object, part string) *yaml.Node {
 	n := desired.Reduce(obj)
 	format.Annotate(n, format.VersionAnnotation, format.Version)

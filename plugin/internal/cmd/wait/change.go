@@ -58,12 +58,13 @@ func (o *changeOptions) complete(cmd *cobra.Command, args []string) error {
 		return errors.New("--revision cannot be combined with --filename or --base-ref, which need no status of Flux or Argo CD")
 	}
 
+	// Move the selectors from the live pools to the rendered input: a topology's pools lack the labels
+	// of their Cluster.
 	o.labelSelector = flags.Lookup("selector").Value.String()
 	for _, name := range selectionFlags {
 		if err := o.Set(name, flags.Lookup(name).Value.String()); err != nil {
 			return err
 		}
-		// Reset the flag for live pools: a topology's pools lack the labels of their Cluster.
 		if err := flags.Set(name, flags.Lookup(name).DefValue); err != nil {
 			return err
 		}
@@ -84,7 +85,8 @@ func (o *changeOptions) complete(cmd *cobra.Command, args []string) error {
 type changePlan struct {
 	*arrival.Plan
 	request checkrun.Request
-	series  checkrun.Series
+	// series compares the same input with other commits, to tell which of them the cluster has.
+	series checkrun.Series
 	// emptyInput is true if neither revision has manifests in the named paths.
 	emptyInput bool
 }
@@ -150,7 +152,8 @@ func (o *changeOptions) nothingToWaitForText() string {
 	return text + " changes, so there is nothing to wait for"
 }
 
-// changeTracker follows the change of --filename into the cluster.
+// changeTracker detects, poll by poll, whether the edited fields of the change have arrived in the
+// cluster. If the cluster has other values, search looks for the commit that they come from.
 type changeTracker struct {
 	*arrival.Follower
 	plan      *changePlan
@@ -206,6 +209,7 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 	if err != nil {
 		return nil, err
 	}
+	// Where the change has arrived, trace how far the controllers have passed it on to the pool.
 	arrivedPools := lists.Filter(in.Pools, func(p propagation.Pool) bool {
 		delay, isAffected := arrivals.Pools[p.Reference()]
 		return isAffected && delay.Stage == propagation.Arrived
@@ -245,6 +249,7 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 		out.pools = append(out.pools, s)
 	}
 	r.change.hasPolled = true
+	// Also wait for the pools that do not exist yet.
 	maps.Copy(arrivals.Absent, delays.Clusters)
 	out.addAbsent(arrivals.Absent, observed)
 	return out, nil

@@ -27,16 +27,16 @@ func (o *changeOptions) history(ctx context.Context, base string, inputs []strin
 	if base == "" {
 		return arrival.History{}
 	}
-	named := slices.Clone(o.Input.Filenames)
-	if o.Input.Kustomize != "" || len(named) == 0 {
-		named = append(named, o.Input.Kustomize)
+	inputPaths := slices.Clone(o.Input.Filenames)
+	if o.Input.Kustomize != "" || len(inputPaths) == 0 {
+		inputPaths = append(inputPaths, o.Input.Kustomize)
 	}
-	dir, err := source.Repository(ctx, named[0])
+	dir, err := source.Repository(ctx, inputPaths[0])
 	if err != nil {
 		return arrival.History{}
 	}
 
-	return readHistory(ctx, git.Repository{Dir: dir}, base, relevantPaths(dir, named, inputs))
+	return readHistory(ctx, git.Repository{Dir: dir}, base, relevantPaths(dir, inputPaths, inputs))
 }
 
 // relevantPaths returns git pathspecs for the named paths and the files that they use, without
@@ -88,7 +88,7 @@ func readHistory(ctx context.Context, clone git.Repository, base string, paths [
 	}
 
 	base = clone.Commit(ctx, base)
-	// If Dirty is true, the change is in the work tree, so HEAD counts as an earlier commit.
+	// Dirty means that the change is uncommitted, so HEAD counts as an earlier commit.
 	h := arrival.History{
 		Head:  head[0],
 		Dirty: base == head[0].ID || source.Differs(ctx, "HEAD", clone.Dir),

@@ -38,6 +38,7 @@ type pollResult struct {
 	notices []string
 }
 
+// addAbsent records the pools or Clusters that are still missing. Each delay says what they wait for.
 func (r *pollResult) addAbsent(delays map[model.Reference]propagation.Delay, observed *explainrun.Observation) {
 	for _, ref := range slices.SortedFunc(maps.Keys(delays), compareReferences) {
 		s := poolStatus{Status: pool.Status{ID: pool.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Context: observed.Cluster.Context}}}

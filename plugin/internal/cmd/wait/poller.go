@@ -85,7 +85,8 @@ func (r *poller) pollSelection(ctx context.Context, now time.Time, observed *exp
 	if !r.selectionMatched && r.revision == nil {
 		return nil, permanentError{observed.NotFound}
 	}
-	// The tracer follows the latest edits from the Clusters and classes to the pools.
+	// Find each pool's delay: how far the controllers have passed on the latest edit of its Cluster or
+	// class.
 	in := propagation.Input{Snapshot: observed.Snapshot, Now: now, Pools: poolsOf(observed.Pools), FullySelected: observed.FullySelected, PartlySelected: observed.PartlySelected, Fetch: r.fetch}
 	selectedByName := !observed.OpenEnded
 	in.NeedsPool = selectedByName || len(observed.Pools) == 0 // If so, wait until a selected Cluster has a pool.
@@ -99,6 +100,7 @@ func (r *poller) pollSelection(ctx context.Context, now time.Time, observed *exp
 	}
 	out.addAbsent(delays.Clusters, observed)
 
+	// With --revision, the pools' health counts only once Flux or Argo CD has applied that commit.
 	if r.revision == nil {
 		return out, nil
 	}

@@ -97,7 +97,8 @@ func headline(r *pollResult) string {
 	return fmt.Sprintf("Healthy pools: %d of %d", len(r.poolsIn(healthy)), len(r.pools))
 }
 
-// eventsSinceLastPoll omits pools until the commit of --revision is applied: their health is outdated.
+// eventsSinceLastPoll returns what is new in a poll: an error, the state of the commit of --revision,
+// and the pools' changes. It omits pools until that commit is applied, as their health is outdated.
 func (p *printer) eventsSinceLastPoll(r *pollResult) []feed.Event {
 	if r.err != nil {
 		if r.err.Error() == p.lastError {

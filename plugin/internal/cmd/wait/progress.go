@@ -43,13 +43,14 @@ const (
 
 // progress decides from successive polls when to stop waiting.
 type progress struct {
-	keepWaiting bool
-	last        decision
-	seenPools   map[pool.ID]bool
-	// receivedChange records whether each pool that the change keeps has been updated.
-	receivedChange map[pool.ID]bool
-	healthyPeriods map[pool.ID]*healthyPeriod
-	failures       []failure
+	keepWaiting  bool
+	lastDecision decision
+	seenPools    map[pool.ID]bool
+	// updatedByChange records, for each pool that the change does not delete, whether it has been
+	// updated.
+	updatedByChange map[pool.ID]bool
+	healthyPeriods  map[pool.ID]*healthyPeriod
+	failures        []failure
 	// failingBeforeChange holds pools that were failing without the change, until they recover.
 	failingBeforeChange map[pool.ID]poolStatus
 	successRemarks      []string
@@ -73,7 +74,7 @@ func (p *progress) decide(r *pollResult) decision {
 	if p.seenPools == nil {
 		p.seenPools = map[pool.ID]bool{}
 		p.healthyPeriods = map[pool.ID]*healthyPeriod{}
-		p.receivedChange = map[pool.ID]bool{}
+		p.updatedByChange = map[pool.ID]bool{}
 		p.failingBeforeChange = map[pool.ID]poolStatus{}
 	}
 	if r.isUsable() {
@@ -85,30 +86,31 @@ func (p *progress) decide(r *pollResult) decision {
 	p.trackFailures(r)
 
 	switch {
-	case r.isDone() && p.last == confirmSuccess:
-		p.last = succeeded
+	case r.isDone() && p.lastDecision == confirmSuccess:
+		p.lastDecision = succeeded
 	case r.isDone():
-		p.last = confirmSuccess
+		p.lastDecision = confirmSuccess
 	case p.keepWaiting:
-		p.last = pollLater
+		p.lastDecision = pollLater
 	case len(r.rolledBack) > 0:
-		p.last = changeRolledBack
+		p.lastDecision = changeRolledBack
 	case len(p.expiredFailures(r.at)) == 0:
-		p.last = pollLater
+		p.lastDecision = pollLater
 	case r.stale:
-		p.last = confirmFailure
+		p.lastDecision = confirmFailure
 	default:
-		p.last = failed
+		p.lastDecision = failed
 	}
-	return p.last
+	return p.lastDecision
 }
 
 // trackHealth keeps a pool done once it has been Healthy since its last edit, because the pools of a
 // busy fleet are never all Healthy at the same time.
 func (p *progress) trackHealth(s *poolStatus, r *pollResult) {
 	p.seenPools[s.ID] = true
-	if s.keptByChange && !p.receivedChange[s.ID] {
-		p.receivedChange[s.ID] = s.waitState == healthy || s.waitState == idle
+	if s.keptByChange && !p.updatedByChange[s.ID] {
+		p.updatedByChange[s.ID] = s.waitState == healthy || s.waitState == idle
+		// A delay with a GracePeriod is a fixed wait after an edit whose progress no controller reports.
 	}
 	if d := s.delay; d.GracePeriod > 0 {
 		remark := fmt.Sprintf("held for up to %s after an edit of %s: no controller records when it has passed that on", d.GracePeriod, d.Object)
@@ -125,16 +127,17 @@ func (p *progress) trackHealth(s *poolStatus, r *pollResult) {
 		p.healthyPeriods[s.ID] = &healthyPeriod{spec: s.specFingerprint, since: r.at, until: r.at}
 	case s.waitState == healthy:
 		last.until = r.at
-	case last != nil && last.stillCounts(s): // The pool is only scaling or being repaired.
+	case last != nil && last.keepsPoolDone(s): // The pool is only scaling or being repaired.
 		s.waitState = healthy
 	default:
 		delete(p.healthyPeriods, s.ID)
 	}
 }
 
-// stillCounts reports whether a pool that is no longer Healthy stays done, because it was not edited
-// since. A failing pool does not, unless an autoscaler's new machines may be the reason.
-func (period *healthyPeriod) stillCounts(s *poolStatus) bool {
+// keepsPoolDone reports whether a pool that is no longer Healthy still counts as done. It does not
+// after an edit of itself or of its owner, or if it is failing, unless an autoscaler's new machines may
+// be why.
+func (period *healthyPeriod) keepsPoolDone(s *poolStatus) bool {
 	ownerEdited := s.delay.Stage != propagation.Arrived && s.delay.Object != s.Kind+"/"+s.Name
 	if period.spec != s.specFingerprint || ownerEdited || s.Rolling {
 		return false
@@ -148,6 +151,7 @@ func (period *healthyPeriod) stillCounts(s *poolStatus) bool {
 	return !s.Failing() && period.until.Sub(period.since) >= minHealthyTime
 }
 
+// trackRepair remembers the pools that fail before they have the change, until they recover with it.
 func (p *progress) trackRepair(s poolStatus) {
 	switch {
 	case s.awaitsRepair:
@@ -187,7 +191,6 @@ func (p *progress) trackFailures(r *pollResult) {
 	}
 }
 
-// expiredFailures returns the failures that have outlasted their grace period.
 func (p *progress) expiredFailures(now time.Time) []poolStatus {
 	var out []poolStatus
 	for _, f := range p.failures {
@@ -240,7 +243,7 @@ func (p *progress) successText(r *pollResult) (result string, lines []string) {
 
 // deletedBeforeUpdate names the pools that somebody deleted before their machines had the change.
 func (p *progress) deletedBeforeUpdate(r *pollResult) []string {
-	gone := maps.Clone(p.receivedChange)
+	gone := maps.Clone(p.updatedByChange)
 	for _, s := range r.pools {
 		delete(gone, s.ID)
 	}

@@ -15,7 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
-// syncGracePeriod is how long to wait if the status of Flux or Argo CD cannot prove the commit.
+// syncGracePeriod is how long to wait if the status of Flux or Argo CD cannot show that a commit is
+// applied.
 const syncGracePeriod = 30 * time.Second
 
 const useFilenameAdvice = "wait -f PATH --base-ref REF compares the change itself"
@@ -30,6 +31,8 @@ type revisionTracker struct {
 	confirming bool
 }
 
+// newRevisionTracker tracks a commit. If the local clone has it, later commits that contain it count
+// too.
 func newRevisionTracker(ctx context.Context, commit synced.Commit) *revisionTracker {
 	r := &revisionTracker{Follower: synced.Follower{Commit: commit}}
 	clone := git.Repository{}
@@ -63,7 +66,7 @@ func relateCommits(ctx context.Context, clone git.Repository, awaited, id string
 }
 
 // awaitRevision sets out.whyUnsynced until the commit is applied to the pools and to inputs, the
-// objects that they use. If it has to assume that after the grace period, it returns a caveat.
+// objects that they use. If after syncGracePeriod it can only assume that, it returns a caveat.
 func (r *poller) awaitRevision(ctx context.Context, out *pollResult, observed *explainrun.Observation, inputs []*model.Object) (caveat string, err error) {
 	answer, err := r.checkCommit(ctx, out.at, observed, inputs)
 	if err != nil {

@@ -25,6 +25,7 @@ type historySearch struct {
 	openedAt time.Time
 }
 
+// render returns the difference between a commit and the change. It fails once the deadline has passed.
 func (s *historySearch) render(ctx context.Context, commit string) (*pipeline.Change, error) {
 	if s.isPastDeadline() {
 		return nil, arrival.ErrOutOfTime

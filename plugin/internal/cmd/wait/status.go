@@ -72,8 +72,9 @@ func (s poolStatus) waitsForPeople() bool {
 	return slices.Contains([]health.HoldKind{health.HoldPaused, health.HoldOnDelete, health.HoldDeferred}, s.Hold)
 }
 
-// withDelay corrects the health for an edit that is still propagating. An edit that no controller has
-// seen (Unseen) can break a healthy pool or repair a failing one, so both count as Progressing.
+// withDelay corrects the health for an edit of an owner that has not reached the pool. An edit that no
+// controller has looked at yet (Unseen) may break a healthy pool or repair a failing one, so both count
+// as Progressing. One that the controllers are working on (Underway) only affects a healthy pool.
 func (s poolStatus) withDelay(d propagation.Delay, redact func(string) string) poolStatus {
 	looksHealthy := s.Health == health.Healthy || s.Health == ""
 	failing := s.Failing()
@@ -88,7 +89,7 @@ func (s poolStatus) withDelay(d propagation.Delay, redact func(string) string) p
 	case d.Stage == propagation.Unseen && (looksHealthy || failing), d.Stage == propagation.Underway && looksHealthy:
 		s.Health, s.WaitingFor = health.Progressing, d.Object+": "+redact(d.Message)
 		s.Cause = nil
-	case d.Stage == propagation.Unseen && d.GracePeriod == 0 && s.Health != health.Deleting: // Keep the health.
+	case d.Stage == propagation.Unseen && d.GracePeriod == 0 && s.Health != health.Deleting: // Only name the delay.
 		s.WaitingFor = d.Object + ": " + redact(d.Message)
 		if s.Health == health.Progressing {
 			s.Cause = nil // The cause repeats WaitingFor, or is about the old spec.

@@ -26,7 +26,9 @@ import (
 // clockSkew is how far Argo CD's clock may be ahead of the API server's.
 const clockSkew = time.Minute
 
-// argoChecker checks the preflight of a gated Argo CD Application.
+// argoChecker checks the preflight of an Argo CD Application: the PreSync Job (a.Job) that blocks syncs
+// without an approval. Each check adds what is wrong to the report, and returns an error if it cannot
+// tell.
 type argoChecker struct {
 	*checker
 	// address is the Argo CD server that the Job connects to.
@@ -104,7 +106,6 @@ func (a *argoChecker) checkConnection(ctx context.Context) error {
 	return a.checkNetwork(ctx, []inspect.Server{a.instance.Server})
 }
 
-// argoNamespace returns the namespace that Argo CD runs in.
 func (a *argoChecker) argoNamespace() string {
 	if a.instance != nil {
 		return a.instance.Service.Namespace
@@ -148,7 +149,7 @@ func (a *argoChecker) checkPermissions(ctx context.Context) error {
 		return err
 	}
 	jobs := []string{a.Job.Name}
-	if isHookOfPhase(a.Job, "Sync") {
+	if isHookOfPhase(a.Job, "Sync") { // Such a hook comes with barrier Jobs, which prevent a stale result.
 		jobs = append(jobs, install.BarrierNames(a.Target.Name)...)
 	}
 	return a.checkCanCreateJobs(ctx, types.NamespacedName{Namespace: a.argoNamespace(), Name: account}, jobs,
@@ -225,7 +226,7 @@ func (a *argoChecker) checkChildren(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	for _, unit := range units[1:] {
+	for _, unit := range units[1:] { // units[0] is the Application itself.
 		ref := unit.Reference()
 		a.seenByGate[ref] = true
 		if ref.GroupKind == manifest.Application && !a.hasGate(ref) && machineUnits.AffectsMachines(unit) {

@@ -41,7 +41,6 @@ func parseToken(token []byte) (c tokenClaims, ok bool) {
 	return c, err == nil
 }
 
-// checkToken checks the Argo CD token that is mounted into the Job.
 func (a *argoChecker) checkToken(ctx context.Context) error {
 	file, err := a.readMountedFile(ctx, a.pod.Flag("--argocd-token-file"))
 	if err != nil {

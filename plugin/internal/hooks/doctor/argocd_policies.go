@@ -16,7 +16,7 @@ import (
 
 const (
 	applyPoliciesAdvice = "repeat your preflight init command with --overwrite, and run kubectl apply -k on its folder policies"
-	untilSync           = " until the next whole sync"
+	untilFullSync       = " until the next whole sync"
 )
 
 // admissionPolicies holds the cluster's admission policies. The validating policy refuses Argo CD syncs
@@ -44,8 +44,9 @@ func readAdmissionPolicies(ctx context.Context, cluster *inspect.Cluster) (*admi
 	return found, nil
 }
 
-// checkPolicies checks that a policy refuses the syncs that run no hook. A missing policy is a problem
-// only with self-heal, and otherwise a warning, because a person must request every other such sync.
+// checkPolicies checks that an admission policy refuses the syncs of the Application that would skip
+// the preflight Job. A missing policy is a problem with self-heal, which starts such syncs by itself.
+// Otherwise it is a warning, because a person must request them.
 func (a *argoChecker) checkPolicies(ctx context.Context) error {
 	if a.app == nil {
 		return errors.New("the Application was not read; if it has selfHeal, its cluster needs the admission policies")
@@ -139,21 +140,21 @@ func (ap *admissionPolicies) mutatingPolicyAdvice() string {
 // through, and the harmless ones that it refuses.
 func (a *argoChecker) warnOfSelfHeal(advice string) {
 	a.addWarning("without the mutating policy, self-heal skips the Job when the synced commit applies something else, as after drift or a removed ignoreDifferences rule", advice)
-	a.addWarning("without the mutating policy, drift after an unrelated commit waits for the next poll, and a commit that was dry-run first stalls"+untilSync, "")
+	a.addWarning("without the mutating policy, drift after an unrelated commit waits for the next poll, and a commit that was dry-run first stalls"+untilFullSync, "")
 
 	const orMutating = ", or add the mutating policy"
 	policy := a.app.Get("spec", "syncPolicy")
 	if manifest.IsTrue(policy.Get("retry", "refresh")) {
-		a.addWarning("with retry.refresh, all drift stalls"+untilSync, "remove spec.syncPolicy.retry.refresh and set a finite limit"+orMutating)
+		a.addWarning("with retry.refresh, all drift stalls"+untilFullSync, "remove spec.syncPolicy.retry.refresh and set a finite limit"+orMutating)
 	}
 	if paths, _ := a.app.Annotation(argoAnnotationPrefix + "manifest-generate-paths"); paths != "" {
-		a.addWarning("with manifest-generate-paths, drift after an unrelated commit, and a commit during a sync, stall"+untilSync, "remove that annotation"+orMutating)
+		a.addWarning("with manifest-generate-paths, drift after an unrelated commit, and a commit during a sync, stall"+untilFullSync, "remove that annotation"+orMutating)
 	}
 	if limit, set := a.app.Get("spec", "revisionHistoryLimit").Int(); set && limit == 0 {
-		a.addWarning("with revisionHistoryLimit: 0, all drift stalls"+untilSync, "raise spec.revisionHistoryLimit"+orMutating)
+		a.addWarning("with revisionHistoryLimit: 0, all drift stalls"+untilFullSync, "raise spec.revisionHistoryLimit"+orMutating)
 	}
 	if resource, found := a.resourceAwaitingPrune(); found && manifest.IsTrue(policy.Get("automated", "prune")) {
-		a.addWarning("while "+describe(resource)+" waits to be pruned, as with Prune=false, all drift stalls"+untilSync, "delete that object or put it back into git"+orMutating)
+		a.addWarning("while "+describe(resource)+" waits to be pruned, as with Prune=false, all drift stalls"+untilFullSync, "delete that object or put it back into git"+orMutating)
 	}
 }
 

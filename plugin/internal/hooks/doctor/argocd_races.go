@@ -93,8 +93,7 @@ func (a *argoChecker) knownBarriers() []batchv1.Job {
 	return barriers
 }
 
-// syncedWithoutBarriers reports whether the last sync ran the Job, but not in the order Job, barriers,
-// Job.
+// syncedWithoutBarriers reports whether the last sync ran the Job, but not as Job, barriers, Job.
 func (a *argoChecker) syncedWithoutBarriers() bool {
 	if a.app == nil || a.app.Get("status", "operationState", "phase").Text() != "Succeeded" {
 		return false
@@ -122,7 +121,7 @@ func (a *argoChecker) syncedWithoutBarriers() bool {
 	return true
 }
 
-// checkWaves reports machine-related resources that Argo CD applies before the Job's second run has
+// checkWaves reports the pools and templates that Argo CD applies before the Job's second run has
 // ended.
 func (a *argoChecker) checkWaves() {
 	var early []string
@@ -165,7 +164,6 @@ func (a *argoChecker) jobsOfLastSync() []jobRun {
 	return runs
 }
 
-// isHookOfPhase reports whether a Job is an Argo CD hook of the given phase.
 func isHookOfPhase(job batchv1.Job, phase string) bool {
 	return slices.Contains(annotationList(job, "hook"), phase)
 }

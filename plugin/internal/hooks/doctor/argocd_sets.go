@@ -33,8 +33,7 @@ func matchingApplications(ctx context.Context, cluster *inspect.Cluster, target 
 	return members, nil
 }
 
-// expandSharedJobs replaces each Job of a hook that several Applications share with one Job for each of
-// apps.
+// expandSharedJobs replaces each Job that several Applications share with one Job for each of apps.
 func expandSharedJobs(manifests []batchv1.Job, apps []*model.Object) []batchv1.Job {
 	var jobs []batchv1.Job
 	for _, job := range manifests {

@@ -34,7 +34,8 @@ type Options struct {
 	ApprovalsDir string
 }
 
-// Examine checks the preflights of a cluster.
+// Examine checks the preflights of a cluster. A preflight is a Job that checks each sync of one
+// Kustomization or Application, its target. A Gate pairs the two.
 func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report, error) {
 	live, err := cluster.Kube.BatchV1().Jobs(o.Namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
@@ -50,6 +51,7 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 		return nil, err
 	}
 
+	// A Job that several Applications share is checked once for each of them.
 	jobs := slices.Concat(live.Items, expandSharedJobs(o.Jobs, matchingApps))
 	root := checker{
 		Cluster: cluster, jobs: jobs, gates: gatesOf(jobs), seenByGate: map[model.Reference]bool{}, approvalsDir: o.ApprovalsDir,
@@ -63,7 +65,8 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 	return &Report{Sections: root.examineNamed(ctx, o.Target, matchingApps)}, ctx.Err()
 }
 
-// examineAll checks every preflight. Without a namespace, it adds a section about units that have none.
+// examineAll checks every preflight. Without a namespace, it adds a section about the Kustomizations,
+// HelmReleases and Applications (units) that have none.
 func (c *checker) examineAll(ctx context.Context, namespace string) []Section {
 	sections := c.examineGates(ctx, c.gates)
 	switch {
@@ -163,7 +166,6 @@ func (c *checker) hasGate(ref model.Reference) bool {
 	return slices.ContainsFunc(c.gates, func(g Gate) bool { return g.guards(ref) })
 }
 
-// initAdviceFor says how to add a preflight to an object.
 func initAdviceFor(ref model.Reference) string {
 	switch ref.GroupKind {
 	case manifest.HelmRelease:

@@ -23,13 +23,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
-// fluxChecker checks the preflight of a gated Flux Kustomization.
+// fluxChecker checks the preflight of a Flux Kustomization (the target). The target dependsOn a second
+// Kustomization (the runner), which applies the preflight Job, and is Ready only if that Job passes.
 type fluxChecker struct {
 	*checker
 	// target is the gated Kustomization, and source its source. checkKustomizations sets both.
 	target, source *model.Object
-	// runner is the Kustomization that runs the Job.
-	runner model.Reference
+	runner         model.Reference
 }
 
 func (c *checker) checkFluxGate(ctx context.Context) {
@@ -88,7 +88,6 @@ func (f *fluxChecker) jobIsRecreated() bool {
 	return cmp.Or(f.Job.Annotations[wellknown.FluxForceAnnotation], f.Job.Labels[wellknown.FluxForceAnnotation]) == "enabled"
 }
 
-// checkRunner checks the Kustomization that runs the Job.
 func (f *fluxChecker) checkRunner(runner *model.Object) {
 	name := describe(f.runner)
 	spec := runner.Get("spec")
@@ -251,6 +250,8 @@ func portOf(address *url.URL) int32 {
 	return 443
 }
 
+// checkBypasses reports how the target, or what it applies, can change machines without waiting for the
+// Job.
 func (f *fluxChecker) checkBypasses(ctx context.Context) error {
 	units, err := hooks.UnitsOf(ctx, f.Read, f.target)
 	if err != nil {

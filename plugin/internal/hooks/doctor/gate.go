@@ -57,7 +57,6 @@ func (g Gate) account() types.NamespacedName {
 	return types.NamespacedName{Namespace: g.Job.Namespace, Name: cmp.Or(g.pod.Spec.ServiceAccountName, "default")}
 }
 
-// boolFlag returns the value of one of the Job's boolean flags.
 func (g Gate) boolFlag(flag string, defaultValue bool) bool {
 	value, err := strconv.ParseBool(g.pod.Flag(flag))
 	if err != nil {

@@ -25,7 +25,7 @@ func (c *checker) checkJob(ctx context.Context) error {
 		reportDisablingFlag("--report-only")
 	case c.pod.Flag("--fail-on") == "never":
 		reportDisablingFlag("--fail-on=never")
-	case !c.boolFlag("--no-rollout", true) && !c.boolFlag("--require-approval", false):
+	case !c.boolFlag("--no-rollout", true) && !c.boolFlag("--require-approval", false): // The booleans are defaults.
 		reportDisablingFlag("--no-rollout=false")
 	}
 

@@ -55,8 +55,7 @@ func (c *Cluster) PolicyVersions(ctx context.Context) (PolicyVersions, error) {
 	return served, nil
 }
 
-// ValidatingPolicies lists the validating policies with their bindings. It returns none if version is
-// "".
+// ValidatingPolicies lists the validating policies with their bindings, or none if version is "".
 func (c *Cluster) ValidatingPolicies(ctx context.Context, version string) ([]Policy, error) {
 	return c.policies(ctx, version, validatingPolicies, "validatingadmissionpolicybindings")
 }

@@ -37,7 +37,7 @@ func JobFor(shared batchv1.Job, application string) batchv1.Job {
 
 func (h Hook) isShared() bool { return h.ArgoCD != nil && h.ArgoCD.Pattern != "" }
 
-// gatedName returns the name of the gated object as it is written in the Jobs.
+// gatedName returns the name of the Application that the hook checks, as it is written in the Jobs.
 func (h Hook) gatedName() string {
 	if h.isShared() {
 		return appNamePlaceholder
@@ -45,7 +45,6 @@ func (h Hook) gatedName() string {
 	return h.Target.Name
 }
 
-// argoFiles returns the files that only an Argo CD hook has.
 func (h Hook) argoFiles() []File {
 	files := []File{
 		{Path: "policies/kustomization.yaml", template: "policies.yaml", Optional: true},

@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
-// hookCompleter fills in the fields of a Hook that the user has not set.
+// hookCompleter fills in the fields of a Hook (the description of a preflight Job) that no flag has
+// set.
 type hookCompleter struct {
 	*Hook
 	// cluster is nil if there is none to read.

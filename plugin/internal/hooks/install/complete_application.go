@@ -13,12 +13,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
-// completeTarget resolves --application to an Application, an ApplicationSet or a pattern, and fills in
-// the hook from it. An Application wins over a set of the same name, and the cluster wins over the
-// repository.
+// completeTarget resolves --application to an Application, an ApplicationSet or a pattern, and takes
+// the project and namespaces of the preflight hook from it. An Application wins over a set of the same
+// name, and the cluster wins over the repository.
 func (c *hookCompleter) completeTarget(ctx context.Context) error {
 	apps := c.listLive(ctx, manifest.Application)
-	if c.isShared() {
+	if c.isShared() { // --application is a pattern, such as prod-*.
 		return c.completePattern(apps)
 	}
 
@@ -54,7 +54,6 @@ func (c *hookCompleter) listLive(ctx context.Context, kind model.GroupKind) []*m
 	return objects
 }
 
-// findByTargetName returns the object that has the target's name, or nil.
 func (c *hookCompleter) findByTargetName(objects []*model.Object) (*model.Object, error) {
 	found, err := c.inOneNamespace(lists.Filter(objects, func(o *model.Object) bool { return o.Name == c.Target.Name }))
 	if len(found) == 0 {
@@ -192,7 +191,6 @@ func namePatternOf(set *model.Object) string {
 	return pattern
 }
 
-// completePolicies finds out which admission policies the cluster serves.
 func (c *hookCompleter) completePolicies(ctx context.Context) {
 	if c.cluster == nil {
 		return

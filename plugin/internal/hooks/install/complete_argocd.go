@@ -24,8 +24,9 @@ const (
 	openShiftInstance = "openshift-gitops"
 )
 
-// completeArgoCD fills in an Argo CD hook. Values that are already set always win, which is why the
-// code uses cmp.Or.
+// completeArgoCD fills in how the preflight Job reaches Argo CD, from the live server or else by
+// convention. Values that are already set always win. c.Target is the Application, and c.Namespace the
+// Job's.
 func (c *hookCompleter) completeArgoCD(ctx context.Context) error {
 	argo := c.ArgoCD
 	if argo.Server != nil {

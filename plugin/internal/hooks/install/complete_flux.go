@@ -17,7 +17,8 @@ import (
 // FluxNamespace is where Flux is installed by default.
 const FluxNamespace = "flux-system"
 
-// completeFlux fills in a Flux hook from the cluster or the repository, and then from defaults.
+// completeFlux fills in the settings of a Flux preflight Job from the cluster or the repository, and
+// then from defaults. c.Target is the Kustomization that the Job checks (gates).
 func (c *hookCompleter) completeFlux(ctx context.Context) error {
 	flux := c.Flux
 	c.Namespace = cmp.Or(c.Namespace, c.Target.Namespace)

@@ -19,9 +19,9 @@ import (
 // Repository lists the objects of a kind in the user's repository.
 type Repository func(model.GroupKind) ([]*model.Object, error)
 
-// findInRepository returns the manifest of the gated object, or nil. usedNames extracts the names that
-// the hook takes from it. In this file, flags is the text that tells the user which flags set those
-// names instead.
+// findInRepository returns the manifest of the target, the Kustomization or Application that the hook
+// checks, or nil. usedNames extracts the names that the hook copies from it, such as its project. In
+// this file, flags is the text that tells the user which flags set those names instead.
 func (c *hookCompleter) findInRepository(kind model.GroupKind, usedNames func(*model.Object) []string, flags string) *model.Object {
 	return c.firstIfConsistent(c.targetCandidates(kind, flags), usedNames, flags)
 }
