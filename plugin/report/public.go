@@ -150,7 +150,7 @@ func Conceal(doc Document, secrets func() *mask.Secrets) {
 	}
 	texts := conceal.Find(roots...)
 	texts.Replace(mask.Report)
-	if quotesValues || texts.ShowValues() {
+	if quotesValues || texts.ShowsChangedValues() {
 		texts.Redact(secrets())
 	}
 }

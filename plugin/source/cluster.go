@@ -73,8 +73,7 @@ func ExplainResources() []Resource { return cluster.ExplainResources() }
 // TopologyResources are the kinds that a check of Clusters compares with.
 func TopologyResources() []Resource { return cluster.TopologyResources() }
 
-// NodePoolResources are the kinds that a check of NodePools compares with: no
-// Secrets among them.
+// NodePoolResources are the kinds that a check of NodePools compares with: no Secrets among them.
 func NodePoolResources() []Resource { return cluster.NodePoolResources() }
 
 // CheckResources is everything that `check --base live` reads.

@@ -34,9 +34,9 @@ func newFileParser(kinds func(model.GroupKind) bool, limits Limits) manifest.Par
 
 var aliasToken = regexp.MustCompile(`(?m)(^|[\s,\[{])\*[\w-]`)
 
-// fewAliases is the number of YAML aliases from which a broken file counts as unsafe. Fewer can expand
-// a text only some thousand times.
-const fewAliases = 20
+// unsafeAliasCount is the number of YAML aliases from which a broken file may be an alias bomb. Fewer
+// can expand a text only some thousand times.
+const unsafeAliasCount = 20
 
 // parse implements manifest.Parser. The text begins at the given line of its file; 0 means rendered
 // text.
@@ -55,10 +55,12 @@ func (p *fileParser) parse(name string, text []byte, line int) *manifest.File {
 		f.Stats.Files = 1
 		return f
 	}
+	// The file is broken. Guess from its text what sorts of objects it has (Content, a bit set),
+	// whether it is a template, and whether it is unsafe to pass to another parser.
 	f.Stats.SkippedFiles = 1
 	f.Content |= manifest.ContentMentionedIn(string(text))
 	f.Template = bytes.Contains(text, []byte("{{")) || bytes.Contains(text, []byte("{%")) || yamlscan.HasLoneVariable(text)
-	f.Unsafe = f.Unsafe || len(aliasToken.FindAllIndex(text, fewAliases)) == fewAliases
+	f.Unsafe = f.Unsafe || len(aliasToken.FindAllIndex(text, unsafeAliasCount)) == unsafeAliasCount
 	return f
 }
 
@@ -98,7 +100,7 @@ func (p *fileParser) parseAsStream(f *manifest.File, name string, text []byte) {
 // kustomizeGroups are those of documents that configure kustomize and reach no cluster.
 var kustomizeGroups = []string{"kustomize.config.k8s.io", "builtin", "viaduct.ai"}
 
-// addDocument adds the objects of a document to the file, and records what sort of content they are.
+// addDocument adds a document's objects to f, and their sorts to f.Content. Other data goes to f.Other.
 func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yamlscan.Document) {
 	if group, _, _ := strings.Cut(d.Find("apiVersion").Text(), "/"); slices.Contains(kustomizeGroups, group) {
 		f.Other = append(f.Other, d.Value)
@@ -128,11 +130,11 @@ func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yam
 	}
 }
 
-// recordError keeps the first error, and prefers one about a kind that matters.
-func recordError(f *manifest.File, name string, err error, relevant bool) {
-	if known, ok := errors.AsType[*Error](input.FileError(name, err)); ok && (f.Err == nil || relevant && !f.Relevant) {
+// recordError keeps the file's first error, or else the first in text that may have a wanted kind.
+func recordError(f *manifest.File, name string, err error, mayHaveWantedKind bool) {
+	if known, ok := errors.AsType[*Error](input.FileError(name, err)); ok && (f.Err == nil || mayHaveWantedKind && !f.Relevant) {
 		f.Err = &manifest.Error{Position: known.Position, Problem: known.Problem, Err: known.Err}
 	}
-	f.Relevant = f.Relevant || relevant
+	f.Relevant = f.Relevant || mayHaveWantedKind
 	f.Unsafe = f.Unsafe || errors.Is(err, ErrLimit)
 }

@@ -15,14 +15,14 @@ import (
 // which may be nil, are substituted.
 func Memory(trees []*yaml.Node, namespace string, variables *Variables) *model.Snapshot {
 	variables = variables.forStream()
-	s := inMemory(trees, namespace, variables)
+	s := collectObjects(trees, namespace, variables)
 	if !variables.adoptPostBuildValues(s) {
 		return s
 	}
-	return inMemory(trees, namespace, variables)
+	return collectObjects(trees, namespace, variables)
 }
 
-func inMemory(trees []*yaml.Node, namespace string, variables *Variables) *model.Snapshot {
+func collectObjects(trees []*yaml.Node, namespace string, variables *Variables) *model.Snapshot {
 	b := model.NewBuilder()
 	for i, t := range trees {
 		c := collector{namespace: namespace, variables: variables, origin: model.Origin{Document: i}}

@@ -33,7 +33,8 @@ func (o Options) Pipeline() (pipeline.Options, pipeline.Input) {
 		Ignored: func(name string) bool { return files.Ignored(o.Ignore, name) }, Stream: o.stream, Check: files.RefusePatch,
 	}
 	if v := o.Variables; v != nil {
-		// Rendering adds to v.secrets while it reads them, so it gets a copy to read.
+		// Rendering adds secret values to v.secrets while it also looks them up, so the lookups get a
+		// copy.
 		in.Variables, in.Secret = v.given, (&Variables{secrets: maps.Clone(v.secrets)}).isSecret
 		options.Conceal = v.addSecret
 	}
@@ -50,7 +51,8 @@ func withRenderKinds(wanted func(model.GroupKind) bool) func(model.GroupKind) bo
 	}
 }
 
-// renderSnapshot puts the output of all selected units into one snapshot.
+// renderSnapshot renders the units that the options name, and returns their objects of the wanted
+// kinds.
 func (o Options) renderSnapshot(ctx context.Context) (*model.Snapshot, error) {
 	ctx, done := context.WithCancel(ctx)
 	defer done()
@@ -79,8 +81,8 @@ func (o Options) renderSnapshot(ctx context.Context) (*model.Snapshot, error) {
 	return s.Without(func(object *model.Object) bool { return !o.Kinds(object.GroupKind()) && !hasAmbiguousKind(object) }), nil
 }
 
-// loadSide renders the working tree, or the revision. Plain manifests at a revision are only streamed,
-// which is faster.
+// loadSide renders the working tree, or else the git revision. Plain manifests at a revision are read
+// without rendering, which is faster.
 func (o Options) loadSide(ctx context.Context) (*pipeline.Side, error) {
 	options, in := o.Pipeline()
 	if o.Revision == "" {

@@ -64,9 +64,8 @@ type Options struct {
 	Namespace string
 	// Stdin is read for "-".
 	Stdin io.Reader
-	// Kinds, when not nil, says which kinds matter; documents of other kinds
-	// are counted and dropped, if possible without parsing them: then they are
-	// not checked for errors either.
+	// Kinds, when not nil, says which kinds matter; documents of other kinds are counted and dropped,
+	// if possible without parsing them: then they are not checked for errors either.
 	Kinds func(model.GroupKind) bool
 	// Tolerant lists unreadable files below directories and in archives as
 	// problems of the snapshot instead of failing.
@@ -98,7 +97,7 @@ func Load(ctx context.Context, o Options) (*model.Snapshot, error) {
 }
 
 // stream reads the files as plain manifests, and reports whether it skipped folders that need
-// rendering. Piped input is read a second time if it contains a Kustomization that defines its
+// rendering. Piped input is read a second time if a Flux Kustomization in it defines postBuild
 // variables.
 func (o Options) stream(ctx context.Context) (pipeline.Streamed, error) {
 	if o.Variables == nil {

@@ -18,6 +18,7 @@ func (v *Variables) forStream() *Variables {
 	return &Variables{given: v.given, secrets: v.secrets, renderedUnits: v.renderedUnits}
 }
 
+// substitute fills in the ${NAME} placeholders of an object, from the given values or else Flux's.
 func (v *Variables) substitute(o *model.Object) *model.Object {
 	if v == nil || !o.Mentions("${") {
 		return o

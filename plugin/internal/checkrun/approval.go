@@ -23,7 +23,8 @@ const PlaceholderReason = "WHY"
 
 // Approvals are the rollout approvals that a Source has besides those among its rendered manifests.
 type Approvals struct {
-	// Ledger holds the approvals of the approvals folder. With OnlyLedger, no others count.
+	// Ledger is the set of known approvals, at first those of the approvals folder. With OnlyLedger,
+	// approvals in other folders do not count.
 	Ledger     *approval.Ledger
 	OnlyLedger bool
 	// DeliveredFrom is the --dir in the approve commands that a hook prints.
@@ -31,13 +32,12 @@ type Approvals struct {
 
 	// desired and base are the approvals in other folders, after and before the change.
 	desired, base []*model.Object
-	// enforceWindows is for hooks: an approval counts only while its window is open.
-	enforceWindows bool
 	// enforceWindows makes an approval count only within its time window. Flux and Argo CD hooks set it.
+	enforceWindows bool
 }
 
-// gateApprovals returns the approvals that allow rollouts, and adds those from other folders to the
-// ledger (the set of known approvals).
+// gateApprovals returns the approvals by which the gate (the check that fails on unapproved rollouts)
+// allows a rollout. It first adds the approvals from other folders to the ledger.
 func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 	out := evaluate.Approvals{
 		Ledger: a.Ledger, OnlyLedger: a.OnlyLedger, EnforceWindows: a.enforceWindows,
@@ -74,7 +74,7 @@ func (req *Request) addGateNotes(doc *report.Check, a Approvals, gateResult eval
 }
 
 // approveCommands returns the commands that would approve the pending rollouts. A hook or KRM function
-// cannot name its input, so it also offers a command with the digests that it would accept.
+// has no ApproveArgs (the flags that name its input), so it suggests the last commit, or exact digests.
 func (req *Request) approveCommands(a Approvals, pending []approval.Subject) []string {
 	command := func(args ...string) string {
 		if a.DeliveredFrom != "" {

@@ -21,8 +21,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// ReadApprovals reads the approvals folders for a gate (a check that fails on unapproved rollouts) on
-// the work tree.
+// ReadApprovals reads the approvals folders of the work tree into a ledger (the set of known
+// approvals). The ledger stays empty unless the run is gated, that is, fails on unapproved rollouts.
 func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 	p := req.Policy
 	a := Approvals{Ledger: approval.NewLedger(), OnlyLedger: p.OnlyApprovalsDir() != ""}
@@ -35,17 +35,19 @@ func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 		return a, err
 	}
 
-	if a.OnlyLedger || p.approving {
+	if a.OnlyLedger || p.isApproveCommand {
 		return a, nil
 	}
 
+	// The input's repository may have its own approvals folder, if it is not the working directory's.
 	if p.inputApprovalsDir != "" {
 		if err := p.addFolder(ctx, a.Ledger, p.inputApprovalsDir); err != nil {
 			return a, err
 		}
 	}
 
-	// Earlier releases wrote to the repository of the working directory, wherever the input was.
+	// Earlier versions of this program wrote approvals to the repository of the working directory,
+	// wherever the input was, so read those too.
 	workingRepository, _ := workdir.RepositoryRoot()
 	if workingRepository == p.Repository() {
 		return a, nil
@@ -162,6 +164,8 @@ func (p Policy) ApprovalHistory(ctx context.Context, ledger *approval.Ledger, di
 	if p.baseRef == "" {
 		return nil
 	}
+	// Take the old text of each approval file that a commit modified or deleted. With the whole file as
+	// context, each patch contains that text in full.
 	return func() []*model.Object {
 		// With the whole file as context, each patch contains the previous version of the file.
 		args := []string{

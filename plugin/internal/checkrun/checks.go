@@ -45,20 +45,19 @@ func (req *Request) runsExtraChecks() bool {
 // extraChecks holds the findings of the groups of --checks.
 type extraChecks struct {
 	model.Result
-	// head and base hold the suppressions after and before the change. Only those in base are trusted.
-	head, base suppression.RunInputs
-	// linted are the folders of the pool modules.
-	linted []string
+	// These hold the suppressions after and before the change. Only the earlier ones are trusted.
+	headSuppressions, baseSuppressions suppression.RunInputs
+	lintedDirs                         []string
 }
 
-// runExtraChecks runs the groups of --checks, and notes in record what each examined. They read the
-// input again, with every kind, so that requesting them changes no verdict about machines.
+// runExtraChecks runs the groups of --checks, and records in record what each group examined. The input
+// is read again with every kind, so that requesting a group changes no verdict about machines.
 func (r reader) runExtraChecks(ctx context.Context, input *wholeInput, evaluation *evaluate.Result, record *coverage.Record) (extraChecks, error) {
 	from, ok := r.Source.(contentSource)
 	if !ok || !r.runsExtraChecks() {
 		return extraChecks{}, nil
 	}
-	r.everyKind = true
+	r.readsEveryKind = true
 	all, err := from.contents(ctx, r, input.first)
 	if err != nil {
 		return extraChecks{}, err
@@ -90,8 +89,8 @@ func (r reader) runExtraChecks(ctx context.Context, input *wholeInput, evaluatio
 	return out, nil
 }
 
-// checkRenderWithCoverage runs the group render. If that examined nothing, it records whether the input
-// has versioned objects that just did not change.
+// checkRenderWithCoverage runs the render group. A group whose coverage entry stays empty is reported
+// as not evaluated, so the entry is marked as not needed if all versioned objects are just unchanged.
 func (r reader) checkRenderWithCoverage(ctx context.Context, all *contents, input *wholeInput, entry *coverage.Entry) (extraChecks, error) {
 	found, err := r.checkRender(ctx, all, entry)
 	if err != nil || !entry.HasNoReport() {
@@ -108,9 +107,9 @@ func (r reader) checkRenderWithCoverage(ctx context.Context, all *contents, inpu
 
 func (o *extraChecks) add(more extraChecks) {
 	o.Merge(more.Result)
-	o.head = o.head.With(more.head)
-	o.base = o.base.With(more.base)
-	o.linted = append(o.linted, more.linted...)
+	o.headSuppressions = o.headSuppressions.With(more.headSuppressions)
+	o.baseSuppressions = o.baseSuppressions.With(more.baseSuppressions)
+	o.lintedDirs = append(o.lintedDirs, more.lintedDirs...)
 }
 
 // addTo adds the findings that the report does not have yet. Duplicates arise because explain shares
@@ -138,8 +137,8 @@ func (o *extraChecks) addTo(doc *report.Check) {
 	}
 	doc.Merge(added)
 
-	// A module's files count as unread, since nothing renders them. If they were linted, they were
-	// read.
+	// A changed file that nothing renders is reported as unread (PassesUnread). Clear that mark for the
+	// files of linted modules, since lint has read them.
 	for i, c := range doc.Changes {
 		if c.PassesUnread && o.hasLinted(c.Name) {
 			doc.Changes[i].PassesUnread = false
@@ -149,10 +148,11 @@ func (o *extraChecks) addTo(doc *report.Check) {
 
 func (o *extraChecks) hasLinted(file string) bool {
 	isCode := module.IsModuleFile(path.Base(file)) || path.Ext(file) == ".tftpl"
-	return isCode && slices.Contains(o.linted, workdir.RelativePath(path.Dir(file)))
+	return isCode && slices.Contains(o.lintedDirs, workdir.RelativePath(path.Dir(file)))
 }
 
-// unrenderedChangedUnits names the changed units that have gaps (parts that could not be rendered).
+// unrenderedChangedUnits names the changed units (such as HelmReleases) that have gaps, which are parts
+// that could not be rendered. It skips gaps that the user excluded, and units that nothing applies.
 func unrenderedChangedUnits(gaps []evaluate.Gap) []unreadPart {
 	var names []string
 	for _, g := range gaps {
@@ -176,7 +176,7 @@ type Explainer func(ctx context.Context, now time.Time, manifests []*model.Objec
 func (r reader) checkExplain(ctx context.Context, all *contents, entry *coverage.Entry) (model.Result, error) {
 	manifests := all.manifests()
 	var dump *model.Snapshot
-	if !all.live {
+	if !all.baseIsLive {
 		dump = cmp.Or(all.plainBase, model.NewBuilder().Snapshot()).With(lists.Filter(manifests, conditions.HasStatus)...)
 		if !slices.ContainsFunc(dump.All(), conditions.HasStatus) {
 			entry.Missed(model.NotEvaluated{

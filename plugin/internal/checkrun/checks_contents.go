@@ -19,16 +19,16 @@ import (
 
 // contentSource is a Source that supports --checks.
 type contentSource interface {
-	// contents reads the source again, with a reader that keeps every kind. first is the earlier
-	// comparison.
-	contents(ctx context.Context, r reader, first *comparison) (*contents, error)
+	// contents reads the source again, with a reader that keeps every kind. firstRead is the result of
+	// the earlier read for the rollout check, and is used if the input cannot be read twice.
+	contents(ctx context.Context, r reader, firstRead *comparison) (*contents, error)
 }
 
 // contents are the objects and files of a change, as the groups of --checks need them.
 type contents struct {
 	objects []objectChange
-	// live is true if the base (the state before the change) is the cluster, which is not read yet.
-	live bool
+	// baseIsLive is true if the base (the state before the change) is the cluster, which is not read yet.
+	baseIsLive bool
 	// plainBase is the base, if that is a dump or plain manifests.
 	plainBase   *model.Snapshot
 	folders     []folder
@@ -93,7 +93,7 @@ func (Cluster) contents(ctx context.Context, r reader, first *comparison) (*cont
 	if err != nil {
 		return nil, err
 	}
-	all.live = true
+	all.baseIsLive = true
 	return all, nil
 }
 
@@ -107,7 +107,7 @@ func (s *Sync) contents(ctx context.Context, r reader, _ *comparison) (*contents
 		return nil, err
 	}
 
-	all := &contents{live: true}
+	all := &contents{baseIsLive: true}
 	for _, o := range plan.Objects() {
 		all.objects = append(all.objects, objectChange{head: o})
 	}
@@ -119,7 +119,8 @@ func (s *Sync) contents(ctx context.Context, r reader, _ *comparison) (*contents
 	return all, nil
 }
 
-// contentsOf pairs the objects of a change within each management cluster.
+// contentsOf pairs each proposed object with its previous version. A change has one Scope for each
+// management cluster, and plain manifests or a dump have exactly one.
 func (r reader) contentsOf(change *pipeline.Change) *contents {
 	all := &contents{objects: pairInUnits(change.Units.Entries), unreadParts: brokenFiles(change)}
 	if len(change.Units.Entries) == 0 { // plain manifests have no units
@@ -135,8 +136,8 @@ func (r reader) contentsOf(change *pipeline.Change) *contents {
 	return all
 }
 
-// brokenFiles lists the changed files that no longer parse and may have an object for --checks. The
-// rollout check lets them pass if they cannot affect machines.
+// brokenFiles lists the changed files that no longer parse, if they had an object that --checks
+// examines or now mention a render version. The rollout check may have ignored them.
 func brokenFiles(change *pipeline.Change) []unreadPart {
 	var out []unreadPart
 	for _, name := range slices.Sorted(maps.Keys(change.Files)) {
@@ -159,8 +160,9 @@ func brokenFiles(change *pipeline.Change) []unreadPart {
 	return out
 }
 
-// pairInUnits pairs the objects that units (such as Kustomizations) render. An entry has all versions
-// of one object in one cluster, and a unit's Peer is the same unit on the other side.
+// pairInUnits pairs the objects that units (such as Kustomizations) render. An entry has every copy of
+// one object in one cluster (Target), before (Base) and after (Head) the change. A unit's Peer is the
+// same unit on the other side, or nil. The first loop collects the candidates for renames.
 func pairInUnits(entries []*target.Entry) []objectChange {
 	removedFromUnit := map[*target.Unit][]*render.Object{}
 	removedFromTarget := map[target.Key][]*render.Object{}
@@ -181,6 +183,7 @@ func pairInUnits(entries []*target.Entry) []objectChange {
 				continue
 			}
 			pair := objectChange{head: m.Object, base: baseVersionOf(m, e), removed: removedFromUnit[m.Unit.Peer]}
+			// A new unit may take over a renamed object from any unit of its cluster.
 			if m.Unit.Peer == nil {
 				pair.removed = removedFromTarget[e.Target]
 			}
@@ -209,7 +212,7 @@ func baseVersionOf(head target.Member, e *target.Entry) *render.Object {
 	return moved
 }
 
-// pairByName takes the base of each object from the state of one cluster.
+// pairByName pairs each object with the object of the same name in state, the content of one cluster.
 func pairByName(objects []objectChange, state []*model.Object) []objectChange {
 	delivered := map[model.Reference]bool{}
 	for _, o := range objects {

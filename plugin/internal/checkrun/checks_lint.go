@@ -32,11 +32,13 @@ func (r reader) checkLint(ctx context.Context, all *contents, entry *coverage.En
 
 	modules := slices.Concat(inFolders, inConfigMaps)
 	out := extraChecks{Result: modulelint.Report(modules).Result}
-	out.linted = lists.Map(inFolders, func(m *modulelint.Module) string { return workdir.RelativePath(m.Name()) })
-	out.head.Comments = modulelint.Comments(modules)
-	out.head.Symptoms = modulelint.Symptoms(modules)
+	out.lintedDirs = lists.Map(inFolders, func(m *modulelint.Module) string { return workdir.RelativePath(m.Name()) })
+	// A change must not suppress its own findings, so collect the suppression comments from both before
+	// and after it. Symptoms are findings that lint withholds because others explain them.
+	out.headSuppressions.Comments = modulelint.Comments(modules)
+	out.headSuppressions.Symptoms = modulelint.Symptoms(modules)
 	for _, m := range modules {
-		out.base.Comments = append(out.base.Comments, m.CommentsIn(func(file string) string { return all.baseText(m, file) })...)
+		out.baseSuppressions.Comments = append(out.baseSuppressions.Comments, m.CommentsIn(func(file string) string { return all.baseText(m, file) })...)
 	}
 
 	entry.Examined(len(modules))
@@ -53,9 +55,9 @@ func (r reader) linter() modulelint.Linter {
 // moduleSelection says which modules are linted. It combines the setting "modules" from before and
 // after the change, so that a change cannot exempt a module.
 type moduleSelection struct {
-	// current are in the current settings, and dropped only in those of the base.
-	current, dropped []string
-	// searchAll is true if either version of the setting is empty.
+	// current are the folders that the setting lists now, and droppedByChange those it listed before.
+	current, droppedByChange []string
+	// searchAll is true if either version of the setting is empty, which means "find all modules".
 	searchAll bool
 }
 
@@ -72,12 +74,13 @@ func (p Policy) selectModules(ctx context.Context) (moduleSelection, error) {
 	named := lists.Distinct(lists.Map(current.Modules, current.Path))
 	before := lists.Distinct(lists.Map(base.Modules, base.Path))
 	return moduleSelection{
-		current:   named,
-		dropped:   lists.Filter(before, func(dir string) bool { return !slices.Contains(named, dir) }),
-		searchAll: len(named) == 0 || len(before) == 0,
+		current:         named,
+		droppedByChange: lists.Filter(before, func(dir string) bool { return !slices.Contains(named, dir) }),
+		searchAll:       len(named) == 0 || len(before) == 0,
 	}, nil
 }
 
+// lintFolders lints the modules that the setting "modules" lists, or else searches folders.
 func (r reader) lintFolders(ctx context.Context, folders []folder) ([]*modulelint.Module, error) {
 	if _, inHook := r.Source.(*Sync); inHook {
 		return r.lintArtifacts(folders)
@@ -89,9 +92,9 @@ func (r reader) lintFolders(ctx context.Context, folders []folder) ([]*modulelin
 
 	var modules []*modulelint.Module
 	var linted []string
-	for _, dir := range slices.Concat(selection.current, selection.dropped) {
+	for _, dir := range slices.Concat(selection.current, selection.droppedByChange) {
 		found, err := r.lintFolder(dir)
-		if isNoModule(err) && slices.Contains(selection.dropped, dir) {
+		if isNoModule(err) && slices.Contains(selection.droppedByChange, dir) {
 			continue // the change removes the module with its entry
 		} else if err != nil {
 			return nil, fmt.Errorf("the setting modules: %w", err)
@@ -107,8 +110,7 @@ func (r reader) lintFolders(ctx context.Context, folders []folder) ([]*modulelin
 	return append(modules, found...), err
 }
 
-// lintArtifacts lints the modules for a Flux or Argo CD hook, whose setting "modules" has paths in the
-// repository.
+// lintArtifacts lints the modules in the repository files that a Flux or Argo CD hook has downloaded.
 func (r reader) lintArtifacts(folders []folder) ([]*modulelint.Module, error) {
 	named := r.Policy.revisions.Current.Modules
 	return r.searchModules(folders, func(dir string) bool { return len(named) == 0 || belowAny(named, dir) })
@@ -149,24 +151,23 @@ func belowAny(dirs []string, name string) bool {
 	})
 }
 
-// baseText returns a module's file as it was before the change, or "" if it is new. A change must not
-// suppress its own findings, so only the comments in that text are trusted.
+// baseText returns a module's file as it was before the change, or "" if the file is new.
 func (c *contents) baseText(m *modulelint.Module, file string) string {
 	if m.ConfigMap != nil {
 		i := slices.IndexFunc(c.objects, func(o objectChange) bool { return o.head.Object == m.ConfigMap })
-		return c.objects[i].baseText(file)
+		return c.objects[i].baseConfigMapText(file)
 	}
 	for _, f := range c.folders {
 		if inside, ok := workdir.PathWithin(f.head.root, m.Tree.DisplayPath(file)); ok && f.base.tree != nil {
-			return f.baseText(inside)
+			return f.baseFileText(inside)
 		}
 	}
 	return ""
 }
 
-// baseText returns the previous text of a ConfigMap's file. If the ConfigMap is renamed, it joins that
+// baseConfigMapText returns the previous text of a ConfigMap's file. If the ConfigMap is renamed, it joins that
 // file from all removed ones.
-func (o objectChange) baseText(file string) string {
+func (o objectChange) baseConfigMapText(file string) string {
 	if o.base != nil {
 		return string(modulelint.FilesOf(o.base.Object)[file])
 	}
@@ -177,9 +178,9 @@ func (o objectChange) baseText(file string) string {
 	return string(text)
 }
 
-// baseText returns the previous text of a file. If the file is new, it joins the removed files of the
+// baseFileText returns the previous text of a file. If the file is new, it joins the removed files of the
 // same name, since the module may have moved.
-func (f folder) baseText(name string) string {
+func (f folder) baseFileText(name string) string {
 	if text, err := f.base.tree.ReadFile(name); err == nil {
 		return string(text)
 	}

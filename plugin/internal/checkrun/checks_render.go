@@ -21,12 +21,14 @@ type renderChecks struct {
 	head, base suppression.RunInputs
 }
 
-// checkRender checks that rendered output changes only with a version bump. It covers the objects with
-// a render version on either side, and the RenderPins (stored fingerprints of output).
+// checkRender checks that rendered output changes only with a version bump. It covers the objects that
+// have a render version (a marker of that version) before or after the change, and the RenderPins
+// (files with fingerprints of output). entry records what was and was not examined.
 func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.Entry) (extraChecks, error) {
 	objects := all.objects
 	var unread model.Result
-	if all.live {
+	// If the base is the live cluster, read the previous version of each object from it.
+	if all.baseIsLive {
 		stored, err := r.Cluster.Stored(ctx, all.manifests(), render.DefaultVersionKey)
 		if err != nil {
 			return extraChecks{}, err
@@ -58,11 +60,11 @@ func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.
 
 	entry.Examined(out.Subjects + len(out.Findings)) // a finding may be about a removed pin
 	entry.Missed(out.NotEvaluated...)
-	return extraChecks{Result: model.Result{Findings: out.Findings}, head: out.head, base: out.base}, nil
+	return extraChecks{Result: model.Result{Findings: out.Findings}, headSuppressions: out.head, baseSuppressions: out.base}, nil
 }
 
-// checkPins checks the RenderPins of a folder. Chart dependencies are downloaded as for any other
-// chart.
+// checkPins checks the RenderPins of a folder before (base) and after (head) the change. Their charts
+// may download dependencies. The hosts that the base uses become trusted, so the head may use them too.
 func (r reader) checkPins(ctx context.Context, f folder, charts renderer) (rendercheck.Result, error) {
 	download := func(ctx context.Context, d helm.Dependency) ([]byte, error) {
 		return charts.downloads.Chart(ctx, d.Repository, d.Name, d.Version)
@@ -88,6 +90,7 @@ func CheckVersions(head, base []*model.Object) (rendercheck.Result, error) {
 	return found.Result, err
 }
 
+// checkVersions compares each versioned object with its previous version, following renames.
 func checkVersions(objects []objectChange) (renderChecks, error) {
 	var out renderChecks
 	heads := model.NewBuilder()

@@ -14,72 +14,73 @@ import (
 )
 
 // LacksBase reports whether a note says that the KRM function has no base to compare with.
-func LacksBase(n model.NotEvaluated) bool { return n.ID == noBase.ID && n.Object == nil }
+func LacksBase(n model.NotEvaluated) bool { return n.ID == noBaseNote.ID && n.Object == nil }
 
 // The "not evaluated" notes of checks that find nothing to examine.
 var (
-	noPools = model.NotEvaluated{
+	noPoolsNote = model.NotEvaluated{
 		ID: "input", Because: "the input has no Cluster with a topology, no NodePool and no MachinePool", How: "name the manifests with --filename or --kustomize",
 	}
-	noItems = model.NotEvaluated{
+	noPoolsInItemsNote = model.NotEvaluated{
 		ID: "input", Because: "the items have no Cluster, pool or control plane", How: "run the function where the pools are built",
 	}
-	nothingDelivered = model.NotEvaluated{
+	noPoolsInSyncNote = model.NotEvaluated{
 		ID: "input", Because: "the revision has no pools", How: "gate the Kustomization or Application that delivers them",
 	}
-	noBase = model.NotEvaluated{
+	noBaseNote = model.NotEvaluated{
 		ID:      "persisted-is-live",
 		Because: "the function has no base, so rules that compare with the previous state are not evaluated",
 		How:     GiveBase + ", or run check with --base on the built stream",
 	}
-	nothingSelected = model.NotEvaluated{
+	nothingSelectedNote = model.NotEvaluated{
 		ID: "input", Because: "the filters match no object in the input", How: "check --namespace, --selector and --field-selector",
 	}
-	unusedTemplates = model.NotEvaluated{
+	unusedTemplatesNote = model.NotEvaluated{
 		ID:      "input",
 		Because: "no Cluster in the input or the base uses these ClusterClasses and templates, so their effect is unknown",
 		How:     "use --base live, or add the folder of the Clusters with --filename",
 	}
-	noForecast = model.NotEvaluated{
+	noForecastNote = model.NotEvaluated{
 		ID: "workload-cluster", Because: "no drain is forecast", How: "check the names in --workload",
 	}
-	noVersions = model.NotEvaluated{
+	noVersionsNote = model.NotEvaluated{
 		ID:      "render-check",
 		Because: "there is no RenderPin, and no object with a render version",
 		How:     "create a pin with `kubectl rollout-pin render-version init`, or take render out of --checks",
 	}
-	noModules = model.NotEvaluated{
+	noModulesNote = model.NotEvaluated{
 		ID: "lint-check", Because: "there is no pool module to lint", How: "list its folder in the setting modules, or take lint out of --checks",
 	}
-	noStates = model.NotEvaluated{
+	noPoolStatesNote = model.NotEvaluated{
 		ID: "explain-check", Because: "the input has no pool to explain", How: "name the manifests of the pools, or take explain out of --checks",
 	}
 )
 
-// newCoverageRecord returns a record with an entry for each requested check. An entry that stays empty
-// yields its note, so that a check cannot pass by examining nothing.
+// newCoverageRecord opens an entry for each requested check, so that no check can pass by examining
+// nothing. The check must then call Examined, NotNeeded (the change does not concern it) or Missed
+// (input is lacking) on its entry. If it calls none, the report shows the note that was given to Open.
 func (req *Request) newCoverageRecord() *coverage.Record {
 	record := new(coverage.Record)
 	switch req.Source.(type) {
 	case Items:
-		record.Open(coverage.Rollouts, noItems)
+		record.Open(coverage.Rollouts, noPoolsInItemsNote)
 	case *Sync:
-		record.Open(coverage.Rollouts, nothingDelivered)
+		record.Open(coverage.Rollouts, noPoolsInSyncNote)
 	default:
-		record.Open(coverage.Rollouts, noPools)
+		record.Open(coverage.Rollouts, noPoolsNote)
 	}
 
 	if req.Workloads != nil {
-		record.Open(coverage.Drains, noForecast)
+		record.Open(coverage.Drains, noForecastNote)
 	}
 	if req.runsGroup(RenderGroup) {
-		record.Open(coverage.RenderVersions, noVersions)
+		record.Open(coverage.RenderVersions, noVersionsNote)
 	}
 	if req.runsGroup(LintGroup) {
-		record.Open(coverage.Modules, noModules)
+		record.Open(coverage.Modules, noModulesNote)
 	}
 	if req.runsGroup(ExplainGroup) {
-		record.Open(coverage.PoolStates, noStates)
+		record.Open(coverage.PoolStates, noPoolStatesNote)
 	}
 	return record
 }
@@ -93,15 +94,15 @@ func (req *Request) recordRolloutCoverage(doc *report.Check, input *wholeInput, 
 	case req.PoolsOptional && doc.Empty():
 		entry.NotNeeded()
 	case c.baseUnknown:
-		entry.Missed(noBase)
+		entry.Missed(noBaseNote)
 	case !doc.Empty(): // even an unknown verdict counts, since it names what it lacks
 		entry.Examined(1)
 	case c.poolsElsewhere: // another Kustomization or Application applies the pools
 		entry.NotNeeded()
-	case changesOtherFolders(c.change) && !input.showsPools(req.Policy.options.Fetch):
+	case changesOtherFolders(c.change) && !input.isKnownToHavePools(req.Policy.options.Fetch):
 		// Probably the wrong folder was named, even if an unrendered add-on might hide pools.
 		req.recordCoverageByObjects(c.change, entry)
-	case slices.ContainsFunc(evaluation.Gaps, mayHidePools), input.skipsPools():
+	case slices.ContainsFunc(evaluation.Gaps, mayHidePools), input.maySkipPools():
 		entry.NotNeeded() // the input may have pools, in parts that were not rendered
 	default:
 		req.recordCoverageByObjects(c.change, entry)
@@ -140,17 +141,17 @@ func changesOtherFolders(change *pipeline.Change) bool {
 // mayHidePools reports whether an unrendered part is changed, or belongs to a Flux or Argo CD object.
 func mayHidePools(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil }
 
-// recordCoverageByObjects decides by the kinds in the input, for a report without verdicts. Findings do
-// not count, since they may be about any file.
+// recordCoverageByObjects fills the entry by the kinds in the input, for a report without verdicts. It
+// leaves the entry empty if there is no pool, class or template.
 func (req *Request) recordCoverageByObjects(change *pipeline.Change, entry *coverage.Entry) {
 	objects := reportedObjects(change)
 	selected := lists.Map(lists.Filter(objects, req.Selects), (*model.Object).GroupKind)
 	switch {
 	case len(objects) > 0 && len(selected) == 0:
-		entry.Missed(nothingSelected)
+		entry.Missed(nothingSelectedNote)
 	case slices.ContainsFunc(selected, IsMachinePoolKind):
 		entry.Examined(1)
 	case slices.Contains(selected, manifest.ClusterClass), slices.ContainsFunc(selected, kinds.IsTemplate):
-		entry.Missed(unusedTemplates)
+		entry.Missed(unusedTemplatesNote)
 	}
 }

@@ -19,8 +19,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// forecastDrains reads the workload clusters, and reports whether the nodes that a rollout removes can
-// be drained.
+// forecastDrains reads the workload clusters of --workload, and adds to doc whether the nodes that a
+// rollout removes can be drained. entry records which drains were examined.
 func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input *wholeInput, evaluation *evaluate.Result, entry *coverage.Entry) error {
 	if req.Workloads == nil {
 		return nil
@@ -70,8 +70,8 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 	return nil
 }
 
-// checkWorkloadNames rejects a --workload that names no existing cluster if a drained cluster has no
-// --workload, since that is probably a typo.
+// checkWorkloadNames catches typos in --workload. If a cluster with drains has no --workload, each
+// given name must be that of a cluster in the input.
 func (req *Request) checkWorkloadNames(input *wholeInput, drained []workloadcluster.ID) error {
 	unnamed := slices.IndexFunc(drained, func(id workloadcluster.ID) bool { return !req.Workloads.Selects(id) })
 	if unnamed < 0 {

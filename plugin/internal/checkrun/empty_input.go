@@ -24,8 +24,9 @@ import (
 // maxProbeSize is the size from which a file is assumed to have content.
 const maxProbeSize = 256 << 10
 
-// probeFiles finds the named files that are empty or hold a command's error message, which a comparison
-// of git revisions would not notice. A git hook passes any changed file, so other errors are ignored.
+// probeFiles classifies the content of the named files, to find those that are empty or hold a
+// command's error message. A comparison of git revisions would not notice them. Other read errors are
+// ignored, because a git hook passes any changed file.
 func probeFiles(ctx context.Context, names []string) (coverage.Inputs, error) {
 	var all coverage.Inputs
 	for _, name := range names {
@@ -49,9 +50,9 @@ func isManifestName(name string) bool {
 	return slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(name)))
 }
 
-// emptyInputs returns a problem for each empty file or pipe, or else for the whole input if it has
+// emptyInputProblems returns a problem for each empty file or pipe, or else for the whole input if it has
 // nothing to check.
-func (r reader) emptyInputs(inputs coverage.Inputs, change *pipeline.Change) []model.Problem {
+func (r reader) emptyInputProblems(inputs coverage.Inputs, change *pipeline.Change) []model.Problem {
 	var empty []model.Problem
 	for _, in := range inputs.With(coverage.Blank, coverage.EmptyList) {
 		problem := noManifests(in.Title(), coverage.CheckTheCommand)
@@ -64,16 +65,16 @@ func (r reader) emptyInputs(inputs coverage.Inputs, change *pipeline.Change) []m
 		return empty
 	}
 
-	// Between git revisions, an empty folder is valid: the change may delete its last manifest.
+	// The input is empty if no document was read. Between git revisions that is valid, since the change
+	// may delete the last manifest.
 	desired := change.Scopes[0].Desired
 	readNothing := desired.Objects() == 0 && desired.Stats().Documents == 0
 	if readNothing && !change.ComparesRevisions() && !change.SelectsFile(r.isFileForExtraChecks) {
-		// The input is empty if no document was read. Between git revisions that is valid, since the
-		// change may delete the last manifest.
 		return []model.Problem{noManifests("the input", coverage.CheckTheCommand)}
 	}
 
-	// With VerdictsOnly, the command itself reports that there is no pool.
+	// Documents were read, but the named paths may still hold no manifests. A command that wants only
+	// verdicts (VerdictsOnly) reports that itself.
 	if r.VerdictsOnly || !change.SelectsNothing() || change.SelectsFile(r.isFileForExtraChecks) {
 		return nil
 	}

@@ -20,7 +20,7 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 		Settings: req.Policy.options.Topology, MachineKinds: req.Policy.machineKinds,
 		Groups: req.Groups, Selects: req.Selects, Affected: req.Affected,
 		Now: req.Now, NowGiven: req.NowGiven, BaseUnknown: c.baseUnknown,
-		Store: func(change apiserver.Change) (apiserver.Outcome, error) { return server.store(ctx, change) },
+		Store: func(change apiserver.Change) (apiserver.Outcome, error) { return server.simulateApply(ctx, change) },
 	}
 
 	if req.VerdictsOnly {

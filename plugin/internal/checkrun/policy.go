@@ -89,13 +89,14 @@ type Policy struct {
 	machineKinds []kinds.Link
 	// deferred are the edited settings that take effect after the merge.
 	deferred []deferredSetting
-	// baseTrust is nil unless the change can edit the settings of an active gate.
+	// baseTrust holds the base's suppressions. It is nil unless the change can edit an active gate's
+	// settings.
 	baseTrust *baseTrust
 	// inputApprovalsDir is the setting approvalsDir of the input's repository, if that is not the
 	// working directory's.
 	inputApprovalsDir string
-	// approving is set by ForApproving.
-	approving bool
+	// isApproveCommand is set by ForApproving.
+	isApproveCommand bool
 }
 
 // NewPolicy returns the policy of a gate, which a change cannot weaken by editing the settings. With
@@ -139,7 +140,7 @@ func (p Policy) findInputApprovalsDir(ctx context.Context) string {
 // the approvals that its gate reads count. A folder that the user chose overrides that repository's
 // setting.
 func (p Policy) ForApproving(chosenDir string) Policy {
-	p.approving = true
+	p.isApproveCommand = true
 	if chosenDir != "" {
 		p.inputApprovalsDir = ""
 	}
@@ -179,7 +180,7 @@ func (p Policy) IsGated() bool { return p.options.Limits.Active() }
 // OnlyApprovalsDir returns the setting approvalsDir. If it is set, approvals in other folders do not
 // count.
 func (p Policy) OnlyApprovalsDir() string {
-	if p.approving && p.inputApprovalsDir != "" {
+	if p.isApproveCommand && p.inputApprovalsDir != "" {
 		return p.inputApprovalsDir
 	}
 	current := p.revisions.Current

@@ -46,8 +46,8 @@ type Input struct {
 	Version, Commit string
 }
 
-// ReadsKind reports whether a kind can matter to `check`. Objects of any kind that embed a pool are
-// also kept.
+// ReadsKind reports whether any rule of `check` reads a kind. Product kinds are those of tools such as
+// Rancher that generate Cluster API objects, and NodeManager kinds those of tools such as Karpenter.
 func ReadsKind(gk model.GroupKind) bool {
 	switch role := kinds.RoleOf(gk); {
 	case role == kinds.Product, role == kinds.NodeManager, gk == live.InputProviderKind:
@@ -72,12 +72,12 @@ type reader struct {
 	// referencedKinds are further kinds to read, because the first read found references to them.
 	referencedKinds []kinds.Link
 	hasPipe         bool
-	// everyKind is true in the read for --checks. stdin buffers standard input for that read.
-	everyKind bool
-	stdin     []byte
-	// everyUnit overrides --changed-only. A unit is what is rendered as a whole, such as a
+	// readsEveryKind is true in the read for --checks. stdin buffers standard input for that read.
+	readsEveryKind bool
+	stdin          []byte
+	// rendersEveryUnit overrides --changed-only. A unit is what is rendered as a whole, such as a
 	// Kustomization.
-	everyUnit bool
+	rendersEveryUnit bool
 	// offline forbids downloads, also with --fetch.
 	offline bool
 	// baseHosts are the hosts from which the base downloads. The change may use them too.
@@ -131,7 +131,7 @@ func (r reader) machineKinds() []kinds.Link {
 
 func (r reader) readsKind(gk model.GroupKind) bool {
 	switch {
-	case r.everyKind, kinds.LooksLikePart(gk): // a part is a template or configuration of machines
+	case r.readsEveryKind, kinds.LooksLikePart(gk): // a part is a template or configuration of machines
 		return true
 	case r.hasPipe && kinds.MayBePart(gk): // a pipe cannot be read again if a pool refers to it
 		return true
@@ -157,13 +157,13 @@ func (r reader) mode() pipeline.Mode {
 	}
 }
 
-// changedOnly reports whether unchanged units are skipped. The read for --checks ignores the flag: only
-// a changed object can lack a version bump, but lint and explain need every unit.
+// changedOnly reports whether unchanged units are skipped. The read for --checks ignores
+// --changed-only: the render group needs only the changed units, but lint and explain need all.
 func (r reader) changedOnly() bool {
-	if r.everyUnit {
+	if r.rendersEveryUnit {
 		return false
 	}
-	if r.everyKind {
+	if r.readsEveryKind {
 		return !r.runsGroup(LintGroup) && !r.runsGroup(ExplainGroup)
 	}
 	return r.Input.ChangedOnly
@@ -174,8 +174,8 @@ func (r reader) isNamedFile(file string) bool {
 	return slices.ContainsFunc(r.Input.Files.Filenames, func(name string) bool { return name == "-" || filepath.Clean(name) == filepath.Clean(file) })
 }
 
-// inputAt returns the pipeline input for files, with the values, lookups and releases of the revision
-// ref ("" for the work tree).
+// inputAt returns the pipeline input for files. It adds the Helm values, lookup files and configured
+// Helm releases as they are in the git revision ref ("" for the work tree).
 func (r reader) inputAt(ctx context.Context, files source.Options, ref string) (in pipeline.Input, err error) {
 	_, in = files.Pipeline()
 	if in.Values, err = valuesAt(ctx, ref, r.Input.Values); err != nil {
@@ -229,8 +229,8 @@ func (r reader) lookupAt(ctx context.Context, ref string) ([]render.File, error)
 	return files, nil
 }
 
-// valuesAt reads the --values files of a revision. It decodes only UTF-16, since the bytes of other
-// files go into digests that approvals store.
+// valuesAt reads the --values files of a revision. It converts UTF-16 files to UTF-8, and leaves others
+// byte for byte, since stored approvals contain digests of those bytes.
 func valuesAt(ctx context.Context, ref string, names []string) ([]render.File, error) {
 	files, err := filesAt(ctx, ref, "--values", names)
 	if err != nil {

@@ -36,25 +36,25 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 		}
 	}
 
-	given, resolved, err := localSources(r.Input.Sources)
+	sourcesAsWritten, resolvedSources, err := localSources(r.Input.Sources)
 	if err != nil {
 		return renderer{}, err
 	}
-	fetching := fetch.Options{Enabled: r.Policy.options.Fetch && !r.offline, Strict: r.Input.FetchStrict, Allowed: r.mayContact, Local: given}
+	fetching := fetch.Options{Enabled: r.Policy.options.Fetch && !r.offline, Strict: r.Input.FetchStrict, Allowed: r.mayContact, Local: sourcesAsWritten}
 	if file, ok := r.Log.(interface{ Fd() uintptr }); ok && term.IsTerminal(int(file.Fd())) {
 		fetching.Progress = r.Log
 	}
 	client := fetch.New(fetching)
 
-	charts, err := offlineChartCluster(r.Input.Capabilities)
+	chartCluster, err := offlineChartCluster(r.Input.Capabilities)
 	if err != nil {
 		return renderer{}, err
 	}
 	if cluster != nil {
-		charts = cluster.AnswerCharts(ctx, charts)
+		chartCluster = cluster.WithLiveChartQueries(ctx, chartCluster)
 	}
 
-	options.Remote = &render.Remote{Chart: client.Chart, Git: client.Git, Artifact: client.Artifact, File: client.File, Local: resolved, Cluster: charts}
+	options.Remote = &render.Remote{Chart: client.Chart, Git: client.Git, Artifact: client.Artifact, File: client.File, Local: resolvedSources, Cluster: chartCluster}
 	return renderer{options: options, downloads: client}, nil
 }
 
@@ -93,7 +93,8 @@ func parserFor(kind model.GroupKind) manifest.Parser {
 	return options.Parse
 }
 
-// trustURL allows downloads from a host that the base uses.
+// trustURL allows downloads from the URL's host. It is called for each URL that the state before the
+// change uses, so that a change cannot make this program contact a new host.
 func (r reader) trustURL(url string) {
 	if host := fetch.Host(url); host != "" {
 		r.baseHosts.Store(host, true)

@@ -14,7 +14,7 @@ import (
 // fewNames is how many names a note lists.
 const fewNames = 5
 
-// newReport builds the report from an evaluation.
+// newReport builds the report of `check` from the compared input and the verdicts about it.
 func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *report.Check {
 	options := req.Policy.options
 	doc := report.CheckOf(options.Profile, evaluation)

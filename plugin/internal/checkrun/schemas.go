@@ -38,8 +38,9 @@ type apiServer struct {
 	withoutSchema []string
 }
 
-// store returns the change of one management cluster as its API server would store it.
-func (a *apiServer) store(ctx context.Context, change apiserver.Change) (apiserver.Outcome, error) {
+// simulateApply returns the change of one management cluster as its API server would default, validate
+// and store it. The CRDs come from the user, then from the change itself, then from the live cluster.
+func (a *apiServer) simulateApply(ctx context.Context, change apiserver.Change) (apiserver.Outcome, error) {
 	if err := a.loadCRDs(ctx); err != nil {
 		return apiserver.Outcome{}, err
 	}

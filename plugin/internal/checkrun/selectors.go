@@ -21,9 +21,9 @@ type Selector struct {
 	Choices func(*model.Object) []string
 }
 
-// checkSelectors reports a selector that matches nothing while changes are excluded, which is probably
-// a typo. A selector that matches any object is trusted: one team's job must pass when another team's
-// pools change.
+// checkSelectors catches a typo in a selector: one that matches no object while it excludes changes. A
+// selector that matches any object is trusted, since one team's job must pass when another team's pools
+// change.
 func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Result, rolloutCoverage *coverage.Entry) error {
 	excluded := lists.Filter(evaluation.Changes, func(c evaluate.Change) bool {
 		return c.Type == evaluate.Object && c.Disposition == evaluate.Excluded
@@ -44,13 +44,13 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 
 		problem := fmt.Sprintf("%s %q matches no object", s.Flag, s.Value)
 		how := unknownNameAdvice(s.Value, lists.FlatMap(others, s.Choices))
-		hidden := slices.Concat(lists.Map(withoutAuxiliaryKinds(excluded, others), evaluate.Change.Title), controllers)
+		hiddenChanges := slices.Concat(lists.Map(withoutAuxiliaryKinds(excluded, others), evaluate.Change.Title), controllers)
 		switch {
-		case len(hidden) == 0: // only auxiliary kinds change, so a note is enough
+		case len(hiddenChanges) == 0: // only auxiliary kinds change, so a note is enough
 		case req.VerdictsOnly:
-			return fmt.Errorf("%s, and hides the change of %s: %s", problem, report.Clean(hidden[0]), how)
+			return fmt.Errorf("%s, and hides the change of %s: %s", problem, report.Clean(hiddenChanges[0]), how)
 		case req.Policy.IsGated():
-			return fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hidden[0]), how)
+			return fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hiddenChanges[0]), how)
 		}
 		rolloutCoverage.Missed(model.NotEvaluated{ID: "input", Because: problem, How: how})
 	}

@@ -14,8 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// History renders past commits with the settings of the work tree. The commits share downloads and
-// unchanged output.
+// History renders the past commits of a folder, with the settings of the work tree. Downloads and
+// unchanged output are reused between commits.
 type History struct {
 	// ctx ends the git processes, which outlive the run of one commit.
 	ctx      context.Context
@@ -95,14 +95,15 @@ type Commit struct {
 	History    *History
 	ID, Parent string
 
-	hosts, parentHosts sync.Map
+	// These are the sets of hosts from which the commit and its parent download.
+	commitHosts, parentHosts sync.Map
 }
 
 // NewHosts lists, after a run, the hosts that the commit added and the policy does not allow. As a pull
 // request, it could not have downloaded from them.
 func (s *Commit) NewHosts() []string {
 	var out []string
-	for key := range s.hosts.Range {
+	for key := range s.commitHosts.Range {
 		host, _ := key.(string)
 		_, known := s.parentHosts.Load(host)
 		if known || host == "" {
@@ -121,7 +122,7 @@ func (s *Commit) compare(ctx context.Context, r reader) (*comparison, error) {
 	if err := h.openForKinds(r.referencedKinds); err != nil {
 		return nil, err
 	}
-	head, headErr := h.input(ctx, s.ID, &s.hosts)
+	head, headErr := h.input(ctx, s.ID, &s.commitHosts)
 	base, baseErr := h.input(ctx, s.Parent, &s.parentHosts)
 	if err := errors.Join(headErr, baseErr); err != nil {
 		return nil, err

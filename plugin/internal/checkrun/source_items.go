@@ -79,6 +79,6 @@ func (s Items) loadBase(ctx context.Context, r reader, options pipeline.Options)
 
 func (Items) finish(_ *Request, doc *report.Check, c *comparison, _ *evaluate.Result) {
 	if c.baseUnknown { // also where pools are optional
-		doc.Merge(model.Result{NotEvaluated: []model.NotEvaluated{noBase}})
+		doc.Merge(model.Result{NotEvaluated: []model.NotEvaluated{noBaseNote}})
 	}
 }

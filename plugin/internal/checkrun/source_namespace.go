@@ -11,9 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// misplacedPools finds a pool without a namespace that looks new only because --namespace is missing or
+// poolsInWrongNamespace finds a pool without a namespace that looks new only because --namespace is missing or
 // misspelled: the cluster has that name in another namespace.
-func (r reader) misplacedPools(ctx context.Context, desired, state *model.Snapshot) []model.Problem {
+func (r reader) poolsInWrongNamespace(ctx context.Context, desired, state *model.Snapshot) []model.Problem {
 	assumed := r.Input.Files.Namespace
 	created := lists.Filter(desired.All(), func(o *model.Object) bool {
 		if o.Namespace != assumed || !kinds.OwnsMachines(o.GroupKind()) {
@@ -43,13 +43,13 @@ func (r reader) misplacedPools(ctx context.Context, desired, state *model.Snapsh
 	}
 	for _, o := range created {
 		if others := namespaces[o.Reference()]; len(others) > 0 {
-			return []model.Problem{misplacedPoolProblem(o, lists.SortedUnique(others))}
+			return []model.Problem{wrongNamespaceProblem(o, lists.SortedUnique(others))}
 		}
 	}
 	return nil
 }
 
-func misplacedPoolProblem(o *model.Object, others []string) model.Problem {
+func wrongNamespaceProblem(o *model.Object, others []string) model.Problem {
 	return model.Problem{
 		Position: o.At(o.Get("metadata", "name")),
 		Evidence: "input",

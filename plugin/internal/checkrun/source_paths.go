@@ -45,11 +45,11 @@ type Cluster struct {
 	Hint func(error) error
 }
 
-// pathSource implements finish for these sources.
+// pathSource implements finish, the step after the report is built, for these sources.
 type pathSource struct{}
 
 func (pathSource) finish(req *Request, doc *report.Check, _ *comparison, evaluation *evaluate.Result) {
-	// Log that nothing was checked, since some output formats would just be empty.
+	// If the rollout check saw no pool (its Subject), log why: some output formats would be empty.
 	for _, n := range coverage.Of(doc).Gaps(coverage.Rollouts, coverage.Subject) {
 		if len(doc.Result.Findings) == 0 {
 			fmt.Fprintln(req.Log, "Nothing to check: "+req.Mask(n.Because)+".")
@@ -101,10 +101,10 @@ func (w *workTree) load(ctx context.Context) (*pipeline.Side, error) {
 // newComparison wraps a change, and records the inputs that were empty or unusable.
 func (r reader) newComparison(w *workTree, change *pipeline.Change) *comparison {
 	c := &comparison{change: change, approvals: w.approvals, downloads: w.downloads}
-	c.missingInput = r.emptyInputs(w.namedInputs, change)
+	c.missingInput = r.emptyInputProblems(w.namedInputs, change)
 
-	// Only plain manifests must contain objects. Other named files may be Helm values, or anything that
-	// a git hook passes.
+	// Warn of named files without a Kubernetes object (Foreign), but only if the input is plain
+	// manifests. Otherwise they may be Helm values, or anything that a git hook passes.
 	rendered := slices.ContainsFunc(change.Units.Head, func(u *target.Unit) bool { return u.Kind != string(discover.Manifests) })
 	if !rendered && !change.ComparesRevisions() {
 		c.emptyInputNotes = w.namedInputs.With(coverage.Foreign).Notes()
@@ -136,7 +136,7 @@ func (Revisions) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 
 	mode := r.mode()
-	if mode.ChangedOnly && !r.everyKind { // cached summaries cover only the kinds that affect machines
+	if mode.ChangedOnly && !r.readsEveryKind { // cached summaries cover only the kinds that affect machines
 		w.options.Summaries = r.summaryCache(w.downloads)
 	}
 	revisions, err := pipeline.LoadRevisions(ctx, w.options, w.input, base, r.Policy.baseRef)
@@ -192,6 +192,7 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 
 	c := r.newComparison(w, change)
+	// Also report the files of a plain base that are empty or hold no Kubernetes object.
 	if base != nil && base.Plain != nil {
 		c.emptyInputNotes = append(c.emptyInputNotes, namedBases.With(coverage.Blank, coverage.Foreign).Notes()...)
 		c.missingInput = append(c.missingInput, failedRenders(namedBases)...) // the pools of such a file would look new
@@ -232,10 +233,10 @@ func (s Files) loadBase(ctx context.Context, options pipeline.Options, in pipeli
 	return side, nil
 }
 
-// requiresNonEmptyBase reports whether an empty base is an error. If head is empty too, both may hold
-// only kinds that --checks render will read later.
+// requiresNonEmptyBase reports whether an empty base is an error. It is not if head is empty too and
+// --checks render will read both again, since they may hold only kinds that this first read skipped.
 func (r reader) requiresNonEmptyBase(head *pipeline.Side) bool {
-	readsAgain := r.runsGroup(RenderGroup) && !r.everyKind
+	readsAgain := r.runsGroup(RenderGroup) && !r.readsEveryKind
 	return !readsAgain || !isEmpty(head.Snapshot())
 }
 
@@ -261,7 +262,7 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 
 	c := r.newComparison(w, change)
-	c.missingInput = slices.Concat(state.Missing, c.missingInput, r.misplacedPools(ctx, head.Snapshot(), state.Snapshot))
+	c.missingInput = slices.Concat(state.Missing, c.missingInput, r.poolsInWrongNamespace(ctx, head.Snapshot(), state.Snapshot))
 	return c, nil
 }
 

@@ -21,15 +21,16 @@ type Controller interface {
 
 // NextSync is the revision that a controller is about to apply.
 type NextSync struct {
-	// Plan renders the revision. It passes the URLs of the live sources to trust before it fetches from
-	// them.
+	// Plan renders the revision. Before it fetches from a source in the cluster, it calls trust with
+	// the source's URL, which allows that download.
 	Plan      func(options pipeline.Options, trust func(url string)) (*hooks.Plan, error)
 	Approvals Approvals
 	// Files are the repository's files, or nil if the controller does not provide them.
 	Files *revision.Tree
 }
 
-// Sync is a Source that compares what Flux or Argo CD is about to apply with the live cluster.
+// Sync is a Source (the two sides of a change) for a hook: it compares what Flux or Argo CD is about to
+// apply with the live cluster.
 type Sync struct {
 	Controller Controller
 
@@ -69,6 +70,8 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 
 	approvals := s.next.Approvals
 	approvals.enforceWindows = true
+	// The hook's RBAC role permits no second read with more kinds. A sync without pools is not an error
+	// if it skips unchanged HelmReleases (IdleReleases), or applies only what pools depend on.
 	c := &comparison{change: change, approvals: approvals, downloads: rendering.downloads, rereading: readOnce}
 	c.poolsElsewhere = plan.IdleReleases > 0 || slices.ContainsFunc(change.Scopes, r.hasPoolDependencies)
 	return c, nil

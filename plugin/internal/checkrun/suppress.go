@@ -17,6 +17,7 @@ import (
 // masks secrets. It then compares these suppressions with those before the change (the base), so that a
 // change cannot pass by suppressing its own findings.
 func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, gateResult evaluate.GateResult, extra extraChecks) error {
+	// Apply all suppressions, including the annotations of the proposed objects and of the base.
 	suppressible := suppression.RunInputs{Clock: req.Now}
 	suppressible.Covers = func(object *model.Object) bool {
 		return req.Selects(object) && slices.ContainsFunc(change.Scopes, func(s *pipeline.Scope) bool { return s.Reports(object) })
@@ -24,7 +25,7 @@ func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change
 	for _, s := range change.Scopes {
 		suppressible.Snapshots = append(suppressible.Snapshots, s.Desired)
 	}
-	suppressible = suppressible.With(extra.head)
+	suppressible = suppressible.With(extra.headSuppressions)
 	for _, s := range change.Scopes {
 		if s.Base != nil {
 			suppressible.Snapshots = append(suppressible.Snapshots, s.Base)
@@ -34,13 +35,14 @@ func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change
 		return err
 	}
 
+	// Check the suppressed findings again, with only the suppressions that existed before the change.
 	inBase := suppression.RunInputs{Clock: req.Now}
 	for _, target := range gateResult.Targets {
 		if target.Change.Base != nil {
 			inBase.Snapshots = append(inBase.Snapshots, target.Change.Base)
 		}
 	}
-	warnings, err := req.auditSuppressions(doc, inBase.With(extra.base))
+	warnings, err := req.auditSuppressions(doc, inBase.With(extra.baseSuppressions))
 	if err != nil {
 		return err
 	}
@@ -63,17 +65,17 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.RunI
 	if err != nil {
 		return nil, err
 	}
-	recheck := lists.Map(suppressed, func(f *model.Finding) *model.Finding {
+	judgedByBase := lists.Map(suppressed, func(f *model.Finding) *model.Finding {
 		unsuppressed := *f
 		unsuppressed.Suppressed = nil
 		return &unsuppressed
 	})
-	trusted.Apply(recheck)
+	trusted.Apply(judgedByBase)
 
 	onlyBaseCounts := req.Policy.baseOverridesChange()
 	var warnings []model.Finding
 	for i, f := range suppressed {
-		if recheck[i].Suppressed != nil {
+		if judgedByBase[i].Suppressed != nil {
 			continue
 		}
 		warning := weakenedGateFinding("the change suppresses "+f.Rule+" by "+f.Suppressed.By, f.Subject, f.Position, onlyBaseCounts)
@@ -96,7 +98,8 @@ func (p Policy) needsAudit(f *model.Finding) bool {
 	case p.baseRef == "", !p.IsGated():
 		return false
 	}
-	// A refused change has no rollout verdict, so suppressing the refusal would let it pass too.
+	// Audit every failing finding: a change that admission refuses has no rollout verdict, so
+	// suppressing that refusal would let its rollout pass the gate.
 	return report.Context{FailOn: p.options.FailOn}.Fails(&model.Finding{Severity: f.Severity})
 }
 

@@ -22,9 +22,8 @@ import (
 type baseTrust struct {
 	ignores  []suppress.Ignore
 	baseline []suppress.BaselineEntry
-	// overridesChange is true if the base's settings and suppressions count. Otherwise the change's
-	// count, with a warning.
-	overridesChange bool
+	// baseWins is true if the base's settings and suppressions apply instead of the change's.
+	baseWins bool
 	// warnings are about the settings that the change loosens.
 	warnings []model.Finding
 }
@@ -32,7 +31,8 @@ type baseTrust struct {
 // deferredSetting is a setting whose edit applies only after the merge. Its flag applies at once.
 type deferredSetting struct{ name, flag string }
 
-// deferredSettings lists the settings that are read from the base, and to which the change adds.
+// deferredSettings lists the settings that are always read from the base revision, and that the change
+// extends. Given holds the flags that are on the command line.
 func (o Options) deferredSettings(before, current *config.Loaded) []deferredSetting {
 	adds := func(was, is []string) bool {
 		return slices.ContainsFunc(is, func(item string) bool { return !slices.Contains(was, item) })
@@ -68,14 +68,14 @@ func (o Options) enforceBaseSettings(before, current *config.Loaded) (Options, *
 	}
 
 	o.Ignore = slices.Clone(o.Ignore)
-	trust := &baseTrust{ignores: before.Ignore, overridesChange: baseForbidsRollouts || o.Limits.RequireApproval}
+	trust := &baseTrust{ignores: before.Ignore, baseWins: baseForbidsRollouts || o.Limits.RequireApproval}
 	for _, r := range o.relaxations(before, current) {
 		if !r.relaxed || o.Given[r.flag] {
 			continue
 		}
 		at := cmp.Or(current.Positions[r.setting], model.Position{File: cmp.Or(current.File, before.File), Line: 1})
-		trust.warnings = append(trust.warnings, weakenedGateFinding("the change relaxes the setting "+r.setting, r.setting, at, trust.overridesChange))
-		if trust.overridesChange {
+		trust.warnings = append(trust.warnings, weakenedGateFinding("the change relaxes the setting "+r.setting, r.setting, at, trust.baseWins))
+		if trust.baseWins {
 			r.restore()
 		}
 	}
@@ -100,7 +100,7 @@ func baselineAt(ctx context.Context, ref string, s *config.Loaded) []suppress.Ba
 // baseOverridesChange reports whether edits that weaken the gate apply only after the merge.
 func (p Policy) baseOverridesChange() bool {
 	if p.baseTrust != nil {
-		return p.baseTrust.overridesChange
+		return p.baseTrust.baseWins
 	}
 	return p.options.Limits.RequireApproval
 }
@@ -112,6 +112,7 @@ type relaxation struct {
 	restore       func()
 }
 
+// relaxations has an entry for each setting that can weaken the gate. Its restore modifies o.
 func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 	dropped := func(was, is *bool) bool { return settings.Enabled(was) && !settings.Enabled(is) }
 	raised := func(was, is *int) bool { return was != nil && (is == nil || *is > *was) }

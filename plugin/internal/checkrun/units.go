@@ -24,6 +24,7 @@ func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap)
 		}
 	}
 
+	// List the proposed and removed units. Without a base, an unrendered unit is not marked changed.
 	removed := lists.Filter(change.Units.Base, func(u *targets.Unit) bool { return u.Peer == nil })
 	units := lists.FilterMap(targets.DeliveredUnits(slices.Concat(change.Units.Head, removed)), func(u *targets.Unit) (report.Unit, bool) {
 		unitGaps := slices.Concat(gaps[u], gaps[u.Peer])
@@ -48,14 +49,14 @@ func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap)
 	})
 }
 
-// needsGapNote reports whether a gap is listed as not evaluated.
+// needsGapNote reports whether a gap gets a "not evaluated" note in the report.
 func (req *Request) needsGapNote(g evaluate.Gap, change *pipeline.Change) bool {
 	switch {
 	case g.Excluded: // by the user
 		return false
 	case g.Blocks():
 		return true
-	case g.Changed: // otherwise it was compared, and cannot affect machines
+	case g.Changed: // an applied unit that was compared with a base, and does not block, cannot affect machines
 		return g.Unit.Idle || !change.HasBase()
 	}
 	hasFluxOrArgoObject := g.Unit.Definition != nil
@@ -69,6 +70,7 @@ func gapNote(g evaluate.Gap) model.NotEvaluated {
 	return UnreadFileNotes([]model.Problem{{Position: g.Position, Message: g.Message, How: g.How}})[0]
 }
 
+// unitEntry returns the report's entry for a unit. A Pending unit is one that was never rendered.
 func unitEntry(u *targets.Unit, gaps []evaluate.Gap) report.Unit {
 	out := report.Unit{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.String(), Changed: u.Changed(), Rendered: !u.Pending, Skipped: u.Pending}
 	if len(gaps) == 0 {
@@ -81,8 +83,8 @@ func unitEntry(u *targets.Unit, gaps []evaluate.Gap) report.Unit {
 	g := gaps[max(0, slices.IndexFunc(gaps, evaluate.Gap.Blocks))]
 	out.Reason, out.Skipped = g.Reason, g.Excluded
 
-	// The unit counts as rendered if its change is in the rendered part. Otherwise it counts as changed
-	// only if the gap is.
+	// A unit with gaps counts as rendered if its change lies wholly in the part that did render.
+	// Otherwise it counts as changed only if the gap is affected by the change.
 	out.Rendered = u.Changed() && !g.Changed && !g.Blocks() && len(u.Objects) > 0
 	if !out.Rendered {
 		out.Changed = g.Changed

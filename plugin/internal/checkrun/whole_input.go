@@ -17,15 +17,15 @@ import (
 )
 
 // wholeInput searches the states before and after a change, including the objects that the first
-// comparison skipped as unchanged or of another kind. That tells "no pool changed" from "the input has
-// no pools".
+// comparison skipped as unchanged or of another kind. That distinguishes "no pool changed" from "the
+// input has no pools".
 type wholeInput struct {
 	first *comparison
 	// compareAllOffline repeats the comparison without --changed-only and without downloads. It is nil
 	// if that is impossible or not needed.
 	compareAllOffline func() (*pipeline.Change, error)
-	// reads are ordered by cost. Each runs once, when it is first needed.
-	reads []func() ([]*model.Object, error)
+	// readsByCost are ever wider reads of the input. Each runs once, when it is first needed.
+	readsByCost []func() ([]*model.Object, error)
 }
 
 func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput {
@@ -43,14 +43,14 @@ func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput
 			in.addChange(func() (*pipeline.Change, error) { return r.compareAll(ctx) })
 		}
 		allKindsReader := r
-		allKindsReader.everyKind = true
+		allKindsReader.readsEveryKind = true
 		in.addChange(func() (*pipeline.Change, error) { return allKindsReader.compareAll(ctx) })
 	}
 	return in
 }
 
 func (in *wholeInput) add(read func() ([]*model.Object, error)) {
-	in.reads = append(in.reads, sync.OnceValues(read))
+	in.readsByCost = append(in.readsByCost, sync.OnceValues(read))
 }
 
 func (in *wholeInput) addChange(read func() (*pipeline.Change, error)) {
@@ -63,9 +63,9 @@ func (in *wholeInput) addChange(read func() (*pipeline.Change, error)) {
 	})
 }
 
-// skipsPools reports whether --changed-only may have skipped pools. If the files show none, only a full
-// comparison can tell, since a ConfigMap may affect the pools that use it.
-func (in *wholeInput) skipsPools() bool {
+// maySkipPools reports whether --changed-only may have skipped pools. If the first comparison shows
+// none, it compares all units to be sure.
+func (in *wholeInput) maySkipPools() bool {
 	if in.first.change.MaySkipPools() {
 		return true
 	}
@@ -80,10 +80,10 @@ func (in *wholeInput) skipsPools() bool {
 	return slices.ContainsFunc(all.Units.Head, hasUnfetchedSource) || slices.ContainsFunc(reportedObjects(all), kinds.MachineRelated)
 }
 
-// showsPools reports whether the input is known to have objects that affect machines. If downloads are
+// isKnownToHavePools reports whether the input is known to have objects that affect machines. If downloads are
 // allowed, a source that was not fetched counts too, since a full run would render it.
-func (in *wholeInput) showsPools(mayDownload bool) bool {
-	if changeShowsPools(in.first.change) {
+func (in *wholeInput) isKnownToHavePools(mayDownload bool) bool {
+	if changeHasPools(in.first.change) {
 		return true
 	}
 	if in.compareAllOffline == nil {
@@ -94,10 +94,10 @@ func (in *wholeInput) showsPools(mayDownload bool) bool {
 	if err != nil {
 		return true // an unchanged unit fails to render, and may have pools
 	}
-	return changeShowsPools(all) || mayDownload && slices.ContainsFunc(all.Units.Head, hasUnfetchedSource)
+	return changeHasPools(all) || mayDownload && slices.ContainsFunc(all.Units.Head, hasUnfetchedSource)
 }
 
-func changeShowsPools(change *pipeline.Change) bool {
+func changeHasPools(change *pipeline.Change) bool {
 	for _, u := range change.Units.Head {
 		if u.Content == render.AnyContent {
 			continue // its content is unknown, as for a remote chart, so only its rendered objects count
@@ -121,9 +121,9 @@ func reportedObjects(change *pipeline.Change) []*model.Object {
 	return lists.FlatMap(change.Scopes, func(s *pipeline.Scope) []*model.Object { return lists.Filter(s.Desired.All(), s.Reports) })
 }
 
-// search reports whether any object is wanted. If none is, it returns all objects.
+// search reports whether any object is wanted. If none is, others has all objects, for suggestions.
 func (in *wholeInput) search(wanted func(*model.Object) bool) (found bool, others []*model.Object, err error) {
-	for _, read := range in.reads {
+	for _, read := range in.readsByCost {
 		objects, err := read()
 		if err != nil {
 			return false, nil, err
@@ -138,7 +138,7 @@ func (in *wholeInput) search(wanted func(*model.Object) bool) (found bool, other
 
 // withCluster also searches all clusters and pools of the live cluster, if that is the base.
 func (in *wholeInput) withCluster(ctx context.Context, cluster *live.Connection) *wholeInput {
-	wider := &wholeInput{first: in.first, reads: slices.Clone(in.reads)}
+	wider := &wholeInput{first: in.first, readsByCost: slices.Clone(in.readsByCost)}
 	if in.first.change.Live {
 		wider.add(func() ([]*model.Object, error) { return cluster.Names(ctx) })
 	}
@@ -151,7 +151,7 @@ func (r reader) compareAll(ctx context.Context) (*pipeline.Change, error) {
 		from = Files{chartCluster: r.Cluster}
 	}
 
-	r.everyUnit = true
+	r.rendersEveryUnit = true
 	again, err := from.compare(ctx, r)
 	if err != nil {
 		return nil, err

@@ -23,7 +23,7 @@ import (
 )
 
 // Base reads the live objects that the desired ones are compared with. If there are none to compare,
-// the cluster is not contacted. Objects of machineKinds are compared too, although no rule reads them.
+// the cluster is not contacted. machineKinds are further kinds that affect machines, and are read too.
 func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machineKinds []kinds.Link) (*model.Snapshot, error) {
 	var needs baseNeeds
 	for _, obj := range desired.All() {
@@ -47,6 +47,7 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 		c.Versions[gk] = desired.List(gk, "")[0].Version()
 	}
 
+	// Read the running Cluster API and HyperShift controllers, whose upgrade can roll any pool.
 	running, err := conn.readControllers(ctx, c, installers)
 	if err != nil {
 		return nil, err
@@ -70,10 +71,10 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	if needs.allNamespaces {
 		referring = reading.Snapshot().With(desired.All()...)
 	}
-	if needs.clusterAPI {
+	if needs.hasClusterAPI {
 		named = append(named, rollout.References(referring, reading.Snapshot())...)
 	}
-	if err := addNamed(ctx, c, desired, named, reading); err != nil {
+	if err := readByName(ctx, c, desired, named, reading); err != nil {
 		return nil, err
 	}
 	if err := addCapacity(ctx, c, desired, reading); err != nil {
@@ -86,9 +87,9 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	return reading.Snapshot().With(slices.Concat(running, deployed)...), nil
 }
 
-// addNamed reads objects by name into r. This project's RBAC roles cannot cover a provider's own API
-// group, so a refusal there gets a separate, optional note.
-func addNamed(ctx context.Context, c *source.Cluster, desired *model.Snapshot, named []model.Reference, r *source.Reading) error {
+// readByName reads the named objects into r. This project's RBAC roles cannot cover a provider's own
+// API group, so a forbidden read there gets a different "not evaluated" note.
+func readByName(ctx context.Context, c *source.Cluster, desired *model.Snapshot, named []model.Reference, r *source.Reading) error {
 	required := kinds.NewRequired(kinds.ObjectsWithParts(desired, r.Snapshot()))
 	var standard, providerGroup []model.Reference
 	for _, ref := range named {
@@ -133,9 +134,8 @@ func comparedByName(desired *model.Snapshot, machineKinds []kinds.Link) []model.
 
 // baseNeeds collects what must be listed in the cluster to compare the input with it.
 type baseNeeds struct {
-	// These say which sorts of objects the input has. nodeConfig is a ConfigMap or SSH key that a
-	// NodePool may use.
-	clusterAPI, clusterClass, nodePools, nodeConfig             bool
+	// hasNodeConfig is true if the input has a ConfigMap or SSH key that a NodePool may use.
+	hasClusterAPI, hasClusterClass, hasNodePools, hasNodeConfig bool
 	clusterNamespaces, hostedNamespaces, controlPlaneNamespaces []string
 	// allNamespaces is true if a controller changes, which affects all its pools.
 	allNamespaces bool
@@ -150,11 +150,11 @@ func (n *baseNeeds) add(o *model.Object) {
 	case gk == nodepool.HostedClusterKind:
 		n.addHostedCluster(o.Namespace, o.Name)
 	case gk == nodepool.ConfigMapKind, holdsSSHKey(o):
-		n.nodeConfig = true
+		n.hasNodeConfig = true
 		n.hostedNamespaces = append(n.hostedNamespaces, o.Namespace)
 	case strings.HasSuffix(gk.Group, wellknown.ClusterAPIGroup):
-		n.clusterAPI = true
-		n.clusterClass = n.clusterClass || gk.Kind == "ClusterClass"
+		n.hasClusterAPI = true
+		n.hasClusterClass = n.hasClusterClass || gk.Kind == "ClusterClass"
 		if gk.Kind == "MachineDeployment" {
 			n.deployments = append(n.deployments, o.Name)
 		}
@@ -163,7 +163,7 @@ func (n *baseNeeds) add(o *model.Object) {
 }
 
 func (n *baseNeeds) addHostedCluster(namespace, cluster string) {
-	n.nodePools = true
+	n.hasNodePools = true
 	n.hostedNamespaces = append(n.hostedNamespaces, namespace)
 	n.controlPlaneNamespaces = append(n.controlPlaneNamespaces, nodepool.ControlPlaneNamespace(namespace, cluster))
 }
@@ -171,7 +171,7 @@ func (n *baseNeeds) addHostedCluster(namespace, cluster string) {
 // listings returns the lists to request. A ClusterClass needs its Clusters in all namespaces.
 func (n *baseNeeds) listings() []source.Listing {
 	var out []source.Listing
-	if n.clusterAPI {
+	if n.hasClusterAPI {
 		for _, r := range source.TopologyResources() {
 			if !r.List || r.Kind == "MachineSet" && !n.limitToDeployments(&r) {
 				continue
@@ -180,19 +180,19 @@ func (n *baseNeeds) listings() []source.Listing {
 			if r.Kind == "MachineDeployment" {
 				namespaces = slices.Concat(namespaces, n.controlPlaneNamespaces)
 			}
-			out = append(out, baseListing(r, namespaces, n.clusterClass || n.allNamespaces))
+			out = append(out, baseListing(r, namespaces, n.hasClusterClass || n.allNamespaces))
 		}
 	}
 
 	// A ConfigMap beside Cluster API objects is not taken for NodePool configuration.
-	needsHyperShift := n.nodePools || n.nodeConfig && !n.clusterAPI
+	needsHyperShift := n.hasNodePools || n.hasNodeConfig && !n.hasClusterAPI
 	for _, r := range source.NodePoolResources() {
 		switch {
-		case !needsHyperShift, n.clusterAPI && r.Kind == "MachineDeployment": // the latter is listed above
+		case !needsHyperShift, n.hasClusterAPI && r.Kind == "MachineDeployment": // the latter is listed above
 			continue
 		case r.Kind == "ConfigMap" && len(n.hostedNamespaces) == 0:
 			continue
-		case r.Primary && !n.nodePools: // with only a ConfigMap, a failure to list NodePools is not fatal
+		case r.Primary && !n.hasNodePools: // with only a ConfigMap, a failure to list NodePools is not fatal
 			r.Primary, r.Optional = false, true
 		}
 		namespaces := n.controlPlaneNamespaces
@@ -215,9 +215,9 @@ func (n *baseNeeds) limitToDeployments(r *source.Resource) bool {
 	return len(n.deployments) > 0
 }
 
-// baseListing lists a single namespace directly, and several with one cluster-wide request (Otherwise,
-// if that is forbidden). ConfigMaps are too many for that. The kind need not be installed, since a
-// first sync may bring its API.
+// baseListing returns the request for one kind. It lists a single namespace directly, and several with
+// one cluster-wide request, or one by one (Otherwise) if that is forbidden. ConfigMaps are too many for
+// a cluster-wide request. The kind need not be installed, since a first sync may bring its API.
 func baseListing(r source.Resource, namespaces []string, everywhere bool) source.Listing {
 	r.Optional = true
 	namespaces = lists.Filter(lists.SortedUnique(namespaces), func(ns string) bool { return ns != "" })

@@ -66,8 +66,8 @@ func clusterNameOf(o *model.Object) string {
 	return o.Find("spec", "clusterName").Text()
 }
 
-// capacityListings returns the listings that the objects need and that are not in listed yet, and adds
-// them to it.
+// capacityListings returns the list requests for the hosts and IP pools that the objects may claim. It
+// skips the kinds in listed, and adds the others to it.
 func capacityListings(c *source.Cluster, objects []*model.Object, listed map[string]bool) []source.Listing {
 	namespaces := map[string][]string{}
 	for _, o := range objects {
@@ -77,6 +77,7 @@ func capacityListings(c *source.Cluster, objects []*model.Object, listed map[str
 	}
 
 	var out []source.Listing
+	// Evidence marks the kinds that are read for the capacity rule.
 	for _, r := range source.CheckResources() {
 		if r.Evidence != capacity.Evidence || listed[r.Kind] || len(namespaces[r.Kind]) == 0 {
 			continue

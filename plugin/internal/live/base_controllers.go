@@ -66,9 +66,9 @@ func (n *baseNeeds) addControllerChanges(changes []advisory.Change) {
 	for _, c := range changes {
 		n.allNamespaces = true
 		if c.Controller.ManagesAny([]string{nodepool.NodePoolKind.Kind}) {
-			n.nodePools = true
+			n.hasNodePools = true
 		} else {
-			n.clusterAPI = true
+			n.hasClusterAPI = true
 		}
 	}
 }

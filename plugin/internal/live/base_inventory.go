@@ -25,8 +25,8 @@ type State struct {
 // the cluster objects read so far, which may be nil.
 type Units func(cluster *model.Snapshot) []*render.Unit
 
-// State reads the live counterparts of the desired objects, as Base does. It adds the input's units,
-// and the objects that they would prune.
+// State reads the live counterparts of the desired objects, as Base does. It adds the live Flux and
+// Argo CD objects of the input, and the objects that they would prune because the input lacks them.
 func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, units Units, machineKinds []kinds.Link) (State, error) {
 	var pruning pruneInventory
 	var err error
@@ -49,12 +49,13 @@ func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, unit
 
 // pruneInventory is what the cluster shows about pruning by the input's units.
 type pruneInventory struct {
-	// pruned are the objects that the units no longer apply, and the pools that would be deleted with
-	// those.
+	// liveUnits are the Flux and Argo CD objects in the cluster. pruned are the objects that the
+	// input's units no longer apply, and the pools that would be deleted with those.
 	liveUnits, pruned []*model.Object
 	missing           []model.Problem
 }
 
+// readPruneInventory finds the objects that the input's units once applied and no longer render.
 func (conn *Connection) readPruneInventory(ctx context.Context, listings []source.Listing, desired *model.Snapshot, unitsOf Units) (pruneInventory, error) {
 	c, err := conn.Open()
 	if err != nil {
@@ -79,6 +80,7 @@ func (conn *Connection) readPruneInventory(ctx context.Context, listings []sourc
 
 	full := reading.Snapshot()
 	out := pruneInventory{liveUnits: listed.Every(inventory.Kinds...), pruned: full.All(), missing: slices.Clone(full.Problems())}
+	// A forbidden list counts as missing input only if it may hide a deletion.
 	for _, p := range listed.Problems() {
 		if mayHideDeletion(p.Kind, found.Foreign) {
 			out.missing = append(out.missing, p)
@@ -129,8 +131,8 @@ func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.L
 	return out
 }
 
-// cascadeDeleted lists the pools of other units (foreign) that are deleted with a pruned Namespace or
-// CRD.
+// cascadeDeleted lists the pools that are deleted with a pruned Namespace or CRD. foreign are the pools
+// that belong to units outside the input.
 func cascadeDeleted(pruned, foreign []*model.Object) []*model.Object {
 	var out []*model.Object
 	for _, o := range pruned {
@@ -145,8 +147,8 @@ func cascadeDeleted(pruned, foreign []*model.Object) []*model.Object {
 	return out
 }
 
-// mayHideDeletion reports whether a forbidden list may hide the deletion of a pool. A list of units
-// matters only if the labels of a pool name a unit of that kind that the input lacks.
+// mayHideDeletion reports whether the forbidden list of a kind may hide the deletion of a pool. A kind
+// of pool always may. A kind of unit may only if the labels of a foreign pool name such a unit.
 func mayHideDeletion(refused model.GroupKind, foreign []*model.Object) bool {
 	if !slices.Contains(inventory.Kinds, refused) {
 		return kinds.HasVerdict(refused)

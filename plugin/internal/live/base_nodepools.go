@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// readDeployedNodePoolConfig reads the machine templates and SSH keys that NodePools really run with, which
-// may differ from their specs. A refusal makes only the verdicts unknown that need the object.
+// readDeployedNodePoolConfig reads the machine templates and SSH keys that NodePools really run with,
+// which may differ from their specs. A forbidden read only makes some verdicts unknown.
 func readDeployedNodePoolConfig(ctx context.Context, c *source.Cluster, desired *model.Snapshot, r *source.Reading) ([]*model.Object, error) {
 	if len(r.Objects(nodepool.NodePoolKind)) == 0 {
 		return nil, nil
@@ -48,6 +48,7 @@ func templatesOfStalledPools(base *model.Snapshot) []model.Reference {
 	return refs
 }
 
+// mayBeStalled reports whether the operator may stop reconciling a NodePool before it applies the spec.
 func mayBeStalled(p *nodepool.Pool) bool {
 	if _, blocked := p.Blocked(); blocked || p.Object.Find("spec", "pausedUntil").Exists() {
 		return true
@@ -68,8 +69,8 @@ func namespacesWithSSHKey(desired, base *model.Snapshot) []string {
 	return lists.SortedUnique(namespaces)
 }
 
-// sshConfigs reads the control planes' copies of their public keys. It lists, because our role cannot
-// get ConfigMaps.
+// sshConfigs reads the ConfigMaps in which hosted control planes keep their public SSH keys. It uses a
+// list request, because this project's RBAC role has no "get" on ConfigMaps.
 func sshConfigs(ctx context.Context, c *source.Cluster, namespaces []string) ([]*model.Object, error) {
 	if len(namespaces) == 0 {
 		return nil, nil

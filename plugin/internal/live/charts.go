@@ -15,8 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// AnswerCharts returns cluster with Helm's .Capabilities and lookup backed by the live cluster.
-func (conn *Connection) AnswerCharts(ctx context.Context, cluster render.Cluster) render.Cluster {
+// WithLiveChartQueries returns cluster with Helm's .Capabilities and lookup backed by the live cluster.
+func (conn *Connection) WithLiveChartQueries(ctx context.Context, cluster render.Cluster) render.Cluster {
 	l := &chartReader{connect: sync.OnceValues(func() (clients, error) { return connect(conn.flags) })}
 
 	cluster.Discover = sync.OnceValue(l.capabilities)
@@ -26,8 +26,8 @@ func (conn *Connection) AnswerCharts(ctx context.Context, cluster render.Cluster
 	return cluster
 }
 
-// chartReader answers the queries of charts as the cluster would answer Helm. On an error the answer is
-// unknown; Base reports an unreachable cluster.
+// chartReader answers the queries of Helm charts from the cluster. An error yields the zero answer,
+// which means unknown. It is not reported here, since Connection.Base reports an unreachable cluster.
 type chartReader struct {
 	connect func() (clients, error)
 	answers manifest.Memo[partial.Call, partial.Answer]
@@ -60,6 +60,7 @@ func (l *chartReader) capabilities() (out render.Capabilities) {
 	return out
 }
 
+// get answers one call of Helm's lookup function. Secrets are never read.
 func (l *chartReader) get(ctx context.Context, call partial.Call) partial.Answer {
 	c, err := l.connect()
 	isSecret := model.GroupOf(call.APIVersion) == "" && call.Kind == manifest.Secret.Kind

@@ -28,8 +28,8 @@ func Pools(ctx context.Context, c *source.Cluster, requested []string, inShard f
 		return nil, err
 	}
 
-	// Find the namespaces that have machines. If NodePools or Clusters are forbidden, search more
-	// widely.
+	// Find the namespaces that have machines. If listing NodePools or Clusters is forbidden, search
+	// more.
 	controlPlaneNamespaces := nodePoolControlPlanes(r, inShard)
 	owners := r.Snapshot()
 	machineNamespaces := slices.Concat(controlPlaneNamespaces, clusterNamespaces(r, wasRefused(owners, nodepool.NodePoolKind)))

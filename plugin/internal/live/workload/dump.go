@@ -33,8 +33,8 @@ type dumpReader struct {
 	scratch []byte
 	// objects counts the objects of all kinds.
 	objects int
-	// probing ends the reading at the first object, with errProbed.
-	probing bool
+	// stopAtFirstObject ends the reading at the first object, with errProbed.
+	stopAtFirstObject bool
 }
 
 func newDumpReader(path string) *dumpReader {

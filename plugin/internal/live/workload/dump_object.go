@@ -50,7 +50,7 @@ var (
 // that no string keeps the source text in memory.
 func (d *dumpReader) addObject(value model.Value, group, kind string) error {
 	d.objects++
-	if d.probing {
+	if d.stopAtFirstObject {
 		return errProbed
 	}
 

@@ -57,8 +57,8 @@ func (r *Reader) checkDump(name string) error {
 	return fmt.Errorf("%w: %s, or name a context as context:NAME", failed.Err, dumpRemedy)
 }
 
-// ProbeUnread returns an error if a dump that Read did not need has no objects. Otherwise a job whose
-// kubectl fails would pass until the day it needs the dump.
+// ProbeUnread returns an error if a dump that no forecast needed is unreadable or empty. Otherwise a CI
+// job whose kubectl step fails would pass until the day it needs the dump.
 func (r *Reader) ProbeUnread(ctx context.Context) error {
 	for _, name := range r.Names() {
 		from := r.origins[name]
@@ -67,7 +67,7 @@ func (r *Reader) ProbeUnread(ctx context.Context) error {
 		}
 
 		d := newDumpReader(from.path)
-		d.probing = true
+		d.stopAtFirstObject = true
 		if _, err := r.readDump(ctx, d); d.objects == 0 {
 			return fmt.Errorf("--workload %s: %w", from.value, err)
 		}

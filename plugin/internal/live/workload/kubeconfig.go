@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
+// contextConfig returns the client configuration for a named context of the user's kubeconfig.
 func contextConfig(kubeconfig clientcmd.ClientConfig, name string) (*rest.Config, error) {
 	raw, err := kubeconfig.RawConfig()
 	if err != nil {
@@ -35,6 +36,7 @@ func kubeconfigSecret(id workloadcluster.ID) (name, key string) {
 	return id.Name + "-kubeconfig", "value"
 }
 
+// readWithSecret reads a workload cluster with the admin kubeconfig that its management cluster stores.
 func (r *Reader) readWithSecret(ctx context.Context, id workloadcluster.ID) (*workloadcluster.Cluster, error) {
 	management, err := r.options.Kubeconfig.ClientConfig()
 	if err != nil {

@@ -76,6 +76,7 @@ func (r *Reader) readServer(ctx context.Context, config *rest.Config) (*workload
 	}
 }
 
+// listAll lists the resources of a workload cluster. Events (onRequest) may fail to list.
 func (r *Reader) listAll(ctx context.Context, client *rest.RESTClient) (c *workloadcluster.Cluster, failed resource, err error) {
 	builder := workloadcluster.NewBuilder()
 	for _, res := range resources {

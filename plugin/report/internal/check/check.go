@@ -136,8 +136,8 @@ func (d *Check) Verdict() string { return VerdictOf(d).String() }
 // Assumption returns what the Verdict assumes and the input cannot show, or "".
 func (d *Check) Assumption() string { return VerdictOf(d).Assumption() }
 
-// Effect returns the Verdict without whether the gate allows the change.
-func (d *Check) Effect() string { return VerdictOf(d).summary(Extent) }
+// Effect returns the Verdict without the prefix that says whether the gate allows the change.
+func (d *Check) Effect() string { return VerdictOf(d).summary(MachinesAndPoolsText) }
 
 // Decide marks the changes that the findings refuse, and gives each pool one verdict. Only programs
 // that build a report with New need it.
@@ -226,6 +226,9 @@ func (c CheckedCluster) whyNotPlanned() string {
 	return ""
 }
 
+// isConditional, stalled and nextEdits return the fields of those names where they apply. A plan is
+// conditional if missing input could change it, and stalled says where a chained upgrade stops. The
+// next edits are the steps by which a refused change can be made.
 func (c CheckedCluster) isConditional() bool { return c.Conditional && !c.Refused }
 
 func (c CheckedCluster) stalled() string {
@@ -252,8 +255,7 @@ func (d *Check) Empty() bool {
 	return len(d.Clusters)+len(d.Rollouts)+len(d.NodePools)+len(d.unrendered(changedUnits))+len(d.unaccounted()) == 0
 }
 
-// Names lists clusters, pools and plain objects whose machines roll, as `kubectl -o name`
-// does.
+// Names lists clusters, pools and plain objects whose machines roll, as `kubectl -o name` does.
 func (d *Check) Names() []string {
 	out := lists.Map(d.reportedClusters(), func(c CheckedCluster) string { return "cluster.cluster.x-k8s.io/" + c.New.Name })
 	for _, r := range d.Rollouts {

@@ -16,7 +16,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// ClusterSummary holds the change of one Cluster and the verdicts of its pools.
+// ClusterSummary is the part of the `check` report about one Cluster: its change, and whether each of
+// its pools rolls.
 type ClusterSummary struct {
 	namespace, name, folder string
 	// Change is nil for a Cluster without a topology.
@@ -137,8 +138,8 @@ func (s ClusterSummary) isNewCluster() bool {
 	return s.Change != nil && s.Change.Kind == topology.Create
 }
 
-// sharedCause is the first cause of a rollout, with all pools that have it. Via names the objects
-// through which the edit reaches the machines.
+// sharedCause is the first cause of a rollout (an edit, described by Text and found At), with all pools
+// that have it. Via names the objects through which the edit reaches the machines.
 type sharedCause struct {
 	Text string
 	Via  string
@@ -175,6 +176,7 @@ func sharedCausesOf(list []rollout.Rollout) []sharedCause {
 	})
 }
 
+// editsAfterFirst describes the further causes of the pools, for -o wide.
 func (r sharedCause) editsAfterFirst() []string {
 	var out []string
 	for _, pool := range r.Rollouts {
@@ -234,9 +236,10 @@ func machineCountText(list []rollout.Rollout) string {
 }
 
 // labelWithSize returns a pool's label with its number of machines, such as "md-0 (3)".
-func labelWithSize(r rollout.Rollout) string { return r.Label() + sizeNote(r) }
+func labelWithSize(r rollout.Rollout) string { return r.Label() + poolNotesSuffix(r) }
 
-func sizeNote(r rollout.Rollout) string {
+// poolNotesSuffix returns a text such as " (3, stuck)": the size, and anything unusual in the rollout.
+func poolNotesSuffix(r rollout.Rollout) string {
 	var notes []string
 	if r.Machines != nil {
 		notes = append(notes, display.Thousands(*r.Machines))
@@ -270,7 +273,7 @@ func UpdateExtensionCaveat(list []rollout.Rollout) string {
 func namesWithSizes(list []rollout.Rollout) string {
 	var parts []string
 	for _, r := range list {
-		parts = append(parts, nameAmong(r, list)+sizeNote(r))
+		parts = append(parts, nameAmong(r, list)+poolNotesSuffix(r))
 	}
 	return strings.Join(parts, ", ")
 }

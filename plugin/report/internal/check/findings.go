@@ -20,12 +20,12 @@ type RuleGroup []*model.Finding
 // RuleGroups groups the findings by rule, for a report that shows the cause of each rollout elsewhere.
 func RuleGroups(d *Check) []RuleGroup { return groupByRule(d.shortenedFindings()) }
 
-// shortenedFindings returns the findings. From those that ask for an approval, it removes what the
-// report says elsewhere: how many machines roll, why, the next step, and the approve command.
+// shortenedFindings returns the findings. Those that ask for the approval of a rollout are shortened,
+// since the report gives their size, cause, next step and approve command elsewhere.
 func (d *Check) shortenedFindings() []*model.Finding {
 	findings := d.Findings()
 	v := VerdictOf(d)
-	isOnlyUnknown := len(lists.Filter(findings, isUnknownRolloutFinding)) == 1
+	hasOneUnknownRollout := len(lists.Filter(findings, isUnknownRolloutFinding)) == 1
 
 	return lists.Map(findings, func(f *model.Finding) *model.Finding {
 		if !gate.Approvable(f.Rule) {
@@ -34,7 +34,7 @@ func (d *Check) shortenedFindings() []*model.Finding {
 
 		short := *f
 		if isUnknownRolloutFinding(f) {
-			short.Fix = v.withoutNextStep(f.Fix, isOnlyUnknown)
+			short.Fix = v.withoutNextStep(f.Fix, hasOneUnknownRollout)
 		}
 		if f.Cause != "" {
 			short.Message = strings.Replace(short.Message, f.Cause, " needs an approval", 1)
@@ -57,8 +57,8 @@ func groupByRule(findings []*model.Finding) []RuleGroup {
 	return groups
 }
 
-// restatesRollouts reports whether the findings only repeat rollouts that the report lists anyway.
-func (g RuleGroup) restatesRollouts() bool {
+// repeatsListedRollouts reports whether the findings only repeat rollouts that the report lists anyway.
+func (g RuleGroup) repeatsListedRollouts() bool {
 	return gate.Approvable(g[0].Rule) || g[0].Rule == "rollout/stale-approval" || g[0].Severity == model.Info
 }
 
@@ -77,7 +77,7 @@ func (g RuleGroup) Examples(limit int) []*model.Finding {
 	out := lists.Map(causes[:min(len(causes), limit)], func(same []RuleGroup) *model.Finding { return same[0][0] })
 	// Fill up with further findings, unless they would only repeat listed rollouts.
 	for _, f := range g {
-		if len(out) >= limit || g.restatesRollouts() && f.Object != nil {
+		if len(out) >= limit || g.repeatsListedRollouts() && f.Object != nil {
 			break
 		}
 		if !slices.Contains(out, f) {
@@ -123,7 +123,7 @@ func writeBriefFindings(p *display.Page, d *Check) {
 		switch {
 		case g[0].Suppressed != nil:
 			suppressed += len(g)
-		case len(g) == 1, len(g) <= shownExamples && !g.restatesRollouts():
+		case len(g) == 1, len(g) <= shownExamples && !g.repeatsListedRollouts():
 			for _, f := range g {
 				document.WriteFinding(p, document.Entry{Finding: *f})
 			}

@@ -26,15 +26,15 @@ var Outcomes = []struct {
 	{Deleted, "Deleted"}, {rollout.Yes, "Replaced"}, {Later, "Replaced later"}, {rollout.Unknown, "Unknown"}, {rollout.Refused, "Refused"},
 }
 
-// Heading names what happens to an affected pool.
-func Heading(r rollout.Rollout) string {
+// OutcomeHeading names what happens to an affected pool.
+func OutcomeHeading(r rollout.Rollout) string {
 	switch {
 	case r.Rolls == rollout.Yes && r.How == rollout.InPlace:
 		return "Updated in place"
 	case mayBeDeleted(r):
 		return "May be deleted"
 	}
-	return Outcomes[Rank(r)].heading
+	return Outcomes[OutcomeRank(r)].heading
 }
 
 func (d *Check) impact() Impact {
@@ -56,8 +56,8 @@ func OwnerName(r rollout.Rollout) string {
 	return display.JoinNonEmpty(" in ", r.Namespace+"/"+cmp.Or(r.Cluster, r.Name), r.Folder)
 }
 
-// Extent returns a text such as "8,315 machines in 528 pools of 100 Clusters".
-func Extent(list []rollout.Rollout) string {
+// MachinesAndPoolsText returns a text such as "8,315 machines in 528 pools of 100 Clusters".
+func MachinesAndPoolsText(list []rollout.Rollout) string {
 	text := machineCountText(list) + " in " + PoolCountText(list)
 	standsAlone := func(r rollout.Rollout) bool { return r.Kind == document.NodePoolKind || r.Kind == "Cluster" }
 	if clusters := len(groupPools(list, OwnerName)); clusters > 1 && !slices.ContainsFunc(list, standsAlone) {
@@ -97,10 +97,10 @@ type Section struct {
 func (m Impact) sections() []Section {
 	var out []Section
 	for _, o := range Outcomes {
-		groups := lists.FlatMap(groupPools(m[o.Answer], Heading), groupByCause)
+		groups := lists.FlatMap(groupPools(m[o.Answer], OutcomeHeading), groupByCause)
 		slices.SortStableFunc(groups, func(a, b []rollout.Rollout) int { return len(b) - len(a) })
 		for _, pools := range groups {
-			out = append(out, Section{Heading(pools[0]), pools})
+			out = append(out, Section{OutcomeHeading(pools[0]), pools})
 		}
 	}
 	return out
@@ -127,8 +127,8 @@ func groupPools(list []rollout.Rollout, key func(rollout.Rollout) string) [][]ro
 
 var listIndex = regexp.MustCompile(`\[\d+\]`)
 
-// groupByCause groups pools by their first cause (Because[0]). An edited line that affects several
-// Clusters is one cause. Other edits are grouped by field path.
+// groupByCause groups pools by their first cause (Because[0]). A line that affects several Clusters, as
+// in a ClusterClass, is one cause. Other edits are grouped by their field path without list indexes.
 func groupByCause(list []rollout.Rollout) [][]rollout.Rollout {
 	firstOwner := map[model.Position]string{}
 	affectsSeveralClusters := map[model.Position]bool{}
@@ -154,7 +154,8 @@ func groupByCause(list []rollout.Rollout) [][]rollout.Rollout {
 	})
 }
 
-// isRemoval reports whether a cause is the deletion of a whole object. Its Via then holds the reason.
+// isRemoval reports whether a cause is the deletion of a whole object. Via, which usually names the
+// objects between an edit and the machines, then holds the reason for the deletion.
 func isRemoval(r rollout.Rollout, c rollout.Cause) bool {
 	return r.How == rollout.Deleted && c.Path == "metadata.name" && len(c.Via) > 0
 }
@@ -168,8 +169,8 @@ func describeCause(r rollout.Rollout, c rollout.Cause) (text, via string) {
 	return c.Describe(), via
 }
 
-// templateDifferences returns the differences between a pool's old and new templates that its Edits do
-// not list.
+// templateDifferences returns the differences between a pool's old and new machine templates (Inside),
+// except those that are already listed as its causes (Edits).
 func templateDifferences(r rollout.Rollout) []rollout.Cause {
 	edits := r.Edits()
 	return lists.Filter(r.Inside(), func(c rollout.Cause) bool {
@@ -181,7 +182,7 @@ func (s Section) sharedCauses() []sharedCause { return sharedCausesOf(s.Pools) }
 
 // Title says what happens to how many machines.
 func (s Section) Title() string {
-	return s.heading + ": " + Extent(s.Pools) + UpdateExtensionCaveat(s.Pools)
+	return s.heading + ": " + MachinesAndPoolsText(s.Pools) + UpdateExtensionCaveat(s.Pools)
 }
 
 // Fact is a labelled line of a section.

@@ -34,12 +34,12 @@ const (
 
 // The ids of "not evaluated" notes, grouped by what they leave unknown. The likeliest reason is first.
 var (
-	unitNotes = []string{"patched"}
-	poolNotes = []string{
+	unitNoteIDs = []string{"patched"}
+	poolNoteIDs = []string{
 		"cluster-class", "class-missing", "template-missing", "template-added", "external-patches", "rollout-base", "ambiguous",
 		"placeholder", "opaque-value", "cluster-api-version", "topology", "provider", "machines", "release-version", "unaccounted",
 	}
-	changeNotes = []string{"unaccounted", "input"}
+	changeNoteIDs = []string{"unaccounted", "input"}
 )
 
 // findMissing returns the missing input to name in the verdict. Its texts come from the notes, because
@@ -53,7 +53,7 @@ func (d *Check) findMissing(unknown []rollout.Rollout, changes []evaluate.Change
 
 	if i := slices.IndexFunc(unknown, func(r rollout.Rollout) bool { return !mayBeDeleted(r) }); i >= 0 {
 		aboutPool := func(n model.NotEvaluated) bool { return isPoolOrItsCluster(n.Object, unknown[i]) }
-		if n, found := d.firstNote(poolNotes, aboutPool); found {
+		if n, found := d.firstNote(poolNoteIDs, aboutPool); found {
 			return newMissingInput(forPool, n)
 		}
 	}
@@ -130,7 +130,7 @@ func (u Unit) briefFailure() string {
 // noteOfUnit returns the note that says why a unit was not rendered. A chart or folder is not an
 // object, so its note is found through its entry in Changes.
 func (d *Check) noteOfUnit(u Unit) (model.NotEvaluated, bool) {
-	if n, found := d.firstNote(unitNotes, aboutObject(u.objectKey())); found {
+	if n, found := d.firstNote(unitNoteIDs, aboutObject(u.objectKey())); found {
 		return n, true
 	}
 
@@ -148,7 +148,7 @@ func (d *Check) noteOfChange(c evaluate.Change) (model.NotEvaluated, bool) {
 	if c.Note != nil {
 		return *c.Note, true
 	}
-	return d.firstNote(changeNotes, aboutObject(objectKeyOfChange(c)))
+	return d.firstNote(changeNoteIDs, aboutObject(objectKeyOfChange(c)))
 }
 
 // aboutObject selects the notes about an object.

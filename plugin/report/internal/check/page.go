@@ -19,12 +19,12 @@ const ScreenLines = 38
 // Text returns the verdict, what happens to machines, the findings and how to approve. It has a
 // paragraph for each Cluster if that fits on a screen, and otherwise one for each cause.
 func (d *Check) Text(style display.Style) string {
-	blocks := d.blocks()
+	paragraphs := d.ownerParagraphs()
 	unaffectedLine := ""
-	affected := lists.Filter(blocks, func(b block) bool { return !b.isUnaffected })
-	unaffectedCount := len(blocks) - len(affected)
+	affected := lists.Filter(paragraphs, func(b ownerParagraph) bool { return !b.isUnaffected })
+	unaffectedCount := len(paragraphs) - len(affected)
 	writeByCluster := func(p *display.Page) {
-		for _, b := range blocks {
+		for _, b := range paragraphs {
 			b.write(p)
 		}
 		writeParagraph(p, unaffectedLine)
@@ -34,28 +34,28 @@ func (d *Check) Text(style display.Style) string {
 	fitsScreen := func(findings func(*display.Page)) bool {
 		unwrapped := style
 		unwrapped.Width = 0
-		return len(blocks) < ScreenLines && strings.Count(d.layOut(unwrapped, writeByCluster, findings), "\n") <= ScreenLines
+		return len(paragraphs) < ScreenLines && strings.Count(d.fullText(unwrapped, writeByCluster, findings), "\n") <= ScreenLines
 	}
 
 	// Replace the unaffected Clusters by their number if they are many, or if space is short.
 	if !style.Wide && unaffectedCount > 0 && (unaffectedCount > display.Few || !fitsScreen(writeAllFindings)) {
-		blocks = affected
+		paragraphs = affected
 		unaffectedLine = "Not affected" + VerdictOf(d).Proviso() + ": " + d.ownerCountText(unaffectedCount) + " (-o wide lists them)."
 	}
 
 	// Use the most detailed layout that fits. Grouping by cause does not shorten one Cluster with few causes.
 	if style.Wide || !d.repeatsCause(style.Limit) && fitsScreen(writeAllFindings) {
-		return d.layOut(style, writeByCluster, writeAllFindings)
+		return d.fullText(style, writeByCluster, writeAllFindings)
 	}
-	isSmall := len(blocks) <= 1 && len(lists.FlatMap(VerdictOf(d).Impact.sections(), Section.sharedCauses)) <= shownExamples
+	isSmall := len(paragraphs) <= 1 && len(lists.FlatMap(VerdictOf(d).Impact.sections(), Section.sharedCauses)) <= shownExamples
 	if isSmall || fitsScreen(writeGroupedFindings) {
-		return d.layOut(style, writeByCluster, writeGroupedFindings)
+		return d.fullText(style, writeByCluster, writeGroupedFindings)
 	}
-	return d.layOut(style, func(p *display.Page) { writeSections(p, d) }, writeGroupedFindings)
+	return d.fullText(style, func(p *display.Page) { writeSections(p, d) }, writeGroupedFindings)
 }
 
-// layOut returns the whole report, with the given writers for the pools and the findings.
-func (d *Check) layOut(style display.Style, writePools, writeFindings func(*display.Page)) string {
+// fullText returns the whole report, with the given writers for the pools and the findings.
+func (d *Check) fullText(style display.Style, writePools, writeFindings func(*display.Page)) string {
 	p := &display.Page{Style: style}
 	if verdict := d.Verdict(); verdict != "" {
 		p.Line(p.Bold(p.Wrap("Verdict: "+verdict, "", "  ")))
@@ -65,7 +65,7 @@ func (d *Check) layOut(style display.Style, writePools, writeFindings func(*disp
 	writePools(p)
 	writeFindings(p)
 	writeDispositions(p, d)
-	writeParagraph(p, CoverageOf(d, style)...)
+	writeParagraph(p, OmissionTexts(d, style)...)
 	if guide := VerdictOf(d).Guide(); guide != "" {
 		writeParagraph(p, "Help: "+guide)
 	}
@@ -76,14 +76,14 @@ func (d *Check) layOut(style display.Style, writePools, writeFindings func(*disp
 	return p.String()
 }
 
-// repeatsCause reports whether one edited line causes several findings that need an approval. It is
-// false with --limit 0.
+// repeatsCause reports whether one edited line causes several findings that need an approval, so that
+// grouping by cause is clearer. It is false if limit (--limit) is 0, which asks for every finding.
 func (d *Check) repeatsCause(limit int) bool {
 	refusals := lists.Filter(d.Findings(), func(f *model.Finding) bool { return gate.Approvable(f.Rule) && f.Line > 0 && f.Suppressed == nil })
 	return limit > 0 && len(lists.GroupBy(refusals, func(f *model.Finding) model.Position { return f.Position })) < len(refusals)
 }
 
-// ApproveIntro is the sentence before the first approve command, or before another.
+// ApproveIntro returns the sentence before the approve command with the given index.
 func ApproveIntro(alternative int) string {
 	if alternative > 0 {
 		return "Or approve exactly what this run saw:"
@@ -115,17 +115,17 @@ func writeFullFindings(p *display.Page, d *Check) {
 	writeNotes(p, notesOf(d, p.Style))
 }
 
-// block is the paragraph about one Cluster or NodePool.
-type block struct {
-	// rank is the Rank of its pools.
+// ownerParagraph is the paragraph about one Cluster or NodePool.
+type ownerParagraph struct {
+	// rank is the OutcomeRank of its pools.
 	rank         int
 	isUnaffected bool
 	write        func(*display.Page)
 }
 
-// Rank returns the index in Outcomes of the most severe outcome of the pools. It returns len(Outcomes)
+// OutcomeRank returns the index in Outcomes of the most severe outcome of the pools. It returns len(Outcomes)
 // if none is affected.
-func Rank(pools ...rollout.Rollout) int {
+func OutcomeRank(pools ...rollout.Rollout) int {
 	first := len(Outcomes)
 	for i := range pools {
 		answer := AnswerOf(pools[i])
@@ -138,22 +138,22 @@ func Rank(pools ...rollout.Rollout) int {
 	return first
 }
 
-// blocks lists the paragraphs, deletions first.
-func (d *Check) blocks() []block {
-	var blocks []block
+// ownerParagraphs returns a paragraph for each Cluster and NodePool, the most severe outcome first.
+func (d *Check) ownerParagraphs() []ownerParagraph {
+	var paragraphs []ownerParagraph
 	for _, s := range ClusterSummaries(d) {
-		r := Rank(s.Rollouts...)
+		r := OutcomeRank(s.Rollouts...)
 		isUnaffected := r == len(Outcomes) && (s.Change == nil || !s.isChanged())
-		blocks = append(blocks, block{r, isUnaffected, func(p *display.Page) { writeClusterSummary(p, s) }})
+		paragraphs = append(paragraphs, ownerParagraph{r, isUnaffected, func(p *display.Page) { writeClusterSummary(p, s) }})
 	}
 	proviso := VerdictOf(d).Proviso()
 	for _, n := range d.NodePools {
-		r := Rank(*verdict.OfNodePool(n).Rollout)
+		r := OutcomeRank(*verdict.OfNodePool(n).Rollout)
 		isUnaffected := r == len(Outcomes) && n.Change == "unchanged" && len(n.Reasons) == 0
-		blocks = append(blocks, block{r, isUnaffected, func(p *display.Page) { writeNodePool(p, n, proviso) }})
+		paragraphs = append(paragraphs, ownerParagraph{r, isUnaffected, func(p *display.Page) { writeNodePool(p, n, proviso) }})
 	}
-	slices.SortStableFunc(blocks, func(a, b block) int { return a.rank - b.rank })
-	return blocks
+	slices.SortStableFunc(paragraphs, func(a, b ownerParagraph) int { return a.rank - b.rank })
+	return paragraphs
 }
 
 // ownerCountText returns n with the noun that fits the report: Clusters, NodePools or both.
@@ -185,7 +185,7 @@ func (m Impact) LargestSections(limit int) (shown []Section, omitted []string) {
 	for _, same := range lists.GroupBy(m.sections(), func(s Section) string { return s.heading }) {
 		if limit > 0 && len(same) > limit+1 {
 			pools := lists.FlatMap(same[limit:], func(s Section) []rollout.Rollout { return s.Pools })
-			omitted = append(omitted, same[0].heading+" for "+display.Count(len(same)-limit, "more cause")+": "+Extent(pools)+" (--limit 0 names all).")
+			omitted = append(omitted, same[0].heading+" for "+display.Count(len(same)-limit, "more cause")+": "+MachinesAndPoolsText(pools)+" (--limit 0 names all).")
 			same = same[:limit]
 		}
 		shown = append(shown, same...)
@@ -203,7 +203,7 @@ func CreatedLines(d *Check) []string {
 			clusters = append(clusters, s.namespace+"/"+s.name)
 		default:
 			for _, r := range lists.Filter(s.Rollouts, isNew) {
-				pools = append(pools, fullName(r)+sizeNote(r))
+				pools = append(pools, fullName(r)+poolNotesSuffix(r))
 			}
 		}
 	}

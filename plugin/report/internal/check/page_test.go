@@ -41,8 +41,8 @@ func TestOnlyASeriesOfNotesIsCut(t *testing.T) {
 	d.AddNotes([]string{"A chart was resolved."})
 	d.Notes = append(d.Notes, "Downloads were refused.")
 	want := []string{"Web is kept.", "And 2 more like these (--limit 0 names all).", "A chart was resolved.", "Downloads were refused."}
-	assert.Equal(t, want, check.CoverageOf(d, display.Style{Limit: 1}))
-	assert.Equal(t, d.Notes, check.CoverageOf(d, display.Style{}))
+	assert.Equal(t, want, check.OmissionTexts(d, display.Style{Limit: 1}))
+	assert.Equal(t, d.Notes, check.OmissionTexts(d, display.Style{}))
 }
 
 func TestNodePoolsAreGroupedByTheEditedField(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 
 // poolsDependingOnPins names the pools whose verdict assumes that Cluster API honors pins (a worker
 // pool's own Kubernetes version), which no release is known to do. These pools get a pin, are held back
-// or upgraded by one, or are refused because of one.
+// (Stays) or upgraded by one, or are refused because of one.
 func (d *Check) poolsDependingOnPins() []string {
 	var out []string
 	refusals := d.pinRefusals()
@@ -52,6 +52,7 @@ func newlyPinnedPools(c *topology.Change) (pools []string) {
 	return pools
 }
 
+// poolsUpgradedByPin names the pools that are upgraded by a version field in their own topology entry.
 func poolsUpgradedByPin(c *topology.Change) (pools []string) {
 	if c.Old == nil { // nothing rolls in a new Cluster, and Owners is costly
 		return nil

@@ -10,7 +10,7 @@ import (
 // restatesNote reports whether the verdict and its next step already say everything that a "not
 // evaluated" note says, so that the report can omit the note.
 func (v *Verdict) restatesNote(n model.NotEvaluated) bool {
-	switch v.missing.scope {
+	switch v.firstMissingInput.scope {
 	case forPool: // the verdict quotes the note
 	case forInput:
 		// The verdict quotes this note only if no specific part is unknown, and without its object.
@@ -20,7 +20,7 @@ func (v *Verdict) restatesNote(n model.NotEvaluated) bool {
 	default:
 		return false
 	}
-	return v.missing.description == display.Clean(n.Because) && v.isNextStep(n.How)
+	return v.firstMissingInput.description == display.Clean(n.Because) && v.isNextStep(n.How)
 }
 
 func (v *Verdict) isNextStep(remedy string) bool { return v.NextStep() == display.Clean(remedy) }

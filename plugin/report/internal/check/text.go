@@ -18,6 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
+// writeClusterSummary writes the paragraph about one Cluster in the text report of `check`.
 func writeClusterSummary(p *display.Page, s ClusterSummary) {
 	p.BlankLine()
 	p.Line(strings.TrimRight(p.Bold(display.Clean(s.Title()))+"  "+display.Clean(s.ChangeText()), " "))
@@ -61,15 +62,15 @@ func writeVerdicts(p *display.Page, s ClusterSummary) {
 		return
 	}
 	rolling, later, unknown := s.PoolsWithAnswer(rollout.Yes), s.PoolsWithAnswer(Later), s.PoolsWithAnswer(rollout.Unknown)
-	if noneAffected := Rank(s.Rollouts...) == len(Outcomes); noneAffected {
+	if noneAffected := OutcomeRank(s.Rollouts...) == len(Outcomes); noneAffected {
 		p.Line("  nothing rolls" + s.Proviso)
 		writePoolLine(p, "creates", lists.Filter(s.Rollouts, isNew))
 		return
 	}
-	writeReplaced(p, "deletes ", s.PoolsWithAnswer(Deleted))
-	writeReplaced(p, "may delete ", lists.Filter(unknown, mayBeDeleted))
-	writeReplaced(p, "rolls ", rolling)
-	writeReplaced(p, "rolls later ", later)
+	writePoolsByCause(p, "deletes ", s.PoolsWithAnswer(Deleted))
+	writePoolsByCause(p, "may delete ", lists.Filter(unknown, mayBeDeleted))
+	writePoolsByCause(p, "rolls ", rolling)
+	writePoolsByCause(p, "rolls later ", later)
 	writePoolLine(p, "refused", s.PoolsWithAnswer(rollout.Refused))
 	writePoolLine(p, "unknown whether it rolls", slices.DeleteFunc(unknown, mayBeDeleted))
 	unaffected := s.PoolsWithAnswer(rollout.No)
@@ -79,8 +80,8 @@ func writeVerdicts(p *display.Page, s ClusterSummary) {
 
 func isNew(r rollout.Rollout) bool { return r.New }
 
-// writeReplaced writes a line for the pools of each cause, with their machines, and the cause below it.
-func writeReplaced(p *display.Page, label string, list []rollout.Rollout) {
+// writePoolsByCause writes a line for the pools of each cause, with their machines, and the cause below it.
+func writePoolsByCause(p *display.Page, label string, list []rollout.Rollout) {
 	for _, cause := range sharedCausesOf(list) {
 		pools := cause.Rollouts
 		names := PoolList(pools, p.Wide)
@@ -162,7 +163,8 @@ func writeNodePool(p *display.Page, n predict.Change, proviso string) {
 	}
 }
 
-// writeForecast writes what the HyperShift operator will do in each reconcile.
+// writeForecast writes what the HyperShift operator will do in each reconcile (Passes), and how the
+// NodePool's state changes.
 func writeForecast(p *display.Page, f *nodepool.Forecast) {
 	if f == nil {
 		return
@@ -186,7 +188,8 @@ func writeForecast(p *display.Page, f *nodepool.Forecast) {
 	}
 }
 
-// stepText describes a step of an upgrade plan. It advances controlPlaneVersion if the step changes it.
+// stepText describes a step of an upgrade plan. controlPlaneVersion is the version before the step; if
+// the step upgrades the control plane, it is updated for the next call.
 func stepText(s plan.Step, controlPlaneVersion *version.Version) string {
 	var text string
 	switch {

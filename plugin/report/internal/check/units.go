@@ -52,8 +52,8 @@ func (d *Check) unrendered(changed bool) []Unit {
 	return lists.Filter(d.Units, func(u Unit) bool { return !u.Rendered && !u.Skipped && u.Changed == changed })
 }
 
-// CoverageOf says, one sentence each, which parts of the repository the check left out.
-func CoverageOf(d *Check, style display.Style) []string {
+// OmissionTexts says, one sentence each, which parts of the repository the check left out.
+func OmissionTexts(d *Check, style display.Style) []string {
 	var out []string
 	if units := d.unrendered(unchangedUnits); len(units) > 0 {
 		noun := "unchanged unit"

@@ -36,17 +36,17 @@ type Verdict struct {
 	refusedClusters int
 	// refusedObjects are the other objects that admission rejects.
 	refusedObjects []model.ObjectRef
-	// replacements is 0 unless a chained upgrade replaces machines more than once.
-	replacements           int
+	// totalReplacements is set only if a chained upgrade replaces machines more than once.
+	totalReplacements      int
 	newMachinesCannotStart bool
 	cannotDrain            bool
 
-	// unknown and unknownEmpty are the pools with an unknown verdict. The latter have no machines.
-	unknown, unknownEmpty []rollout.Rollout
+	// These are the pools with an unknown verdict, with and without machines.
+	unknownPools, unknownEmptyPools []rollout.Rollout
 	// unrenderedUnits counts the changed units, such as HelmReleases, that could not be rendered.
 	unrenderedUnits int
-	// unaccounted are the changed objects and files that no rule evaluated.
-	unaccounted []evaluate.Change
+	// unevaluatedChanges are the changed objects and files that no rule evaluated.
+	unevaluatedChanges []evaluate.Change
 	// lacksEssentialInput is true if input is missing that any pool may depend on. gateReportsUnknown
 	// is true if the gate has a finding about an unknown rollout.
 	lacksEssentialInput, gateReportsUnknown bool
@@ -55,9 +55,9 @@ type Verdict struct {
 	// unreadFiles counts the changed files that nothing renders, unless they are all documentation.
 	unreadFiles int
 	// unknownFields are added fields that no schema has, so the API server may refuse the change.
-	unknownFields   []string
-	noRolloutReason noRolloutReason
-	missing         missingInput
+	unknownFields     []string
+	noRolloutReason   noRolloutReason
+	firstMissingInput missingInput
 
 	// The remaining fields become caveats in the text, even if the change passes the gate.
 	scaledDown           int // machines that a lower replica count removes
@@ -74,11 +74,11 @@ type Verdict struct {
 type runStatus int
 
 const (
-	ungated    runStatus = iota // it passes, and no limit is set
-	allowed                     // it passes the limits
-	incomplete                  // --require-complete or a bug fails it
-	failed                      // a finding fails it
-	blocked                     // the gate fails it
+	statusUngated    runStatus = iota // it passes, and no limit is set
+	statusAllowed                     // it passes the limits
+	statusIncomplete                  // --require-complete or a bug fails it
+	statusFailed                      // a finding fails it
+	statusBlocked                     // the gate fails it
 )
 
 // noRolloutReason says why nothing rolls, if that is the verdict.
@@ -105,7 +105,7 @@ func (d *Check) computeVerdict() *Verdict {
 		Impact:               d.impact(),
 		coverage:             record,
 		unrenderedUnits:      len(d.unrendered(changedUnits)),
-		unaccounted:          d.unaccounted(),
+		unevaluatedChanges:   d.unaccounted(),
 		lacksEssentialInput:  len(record.Gaps(coverage.Rollouts, coverage.Whole)) > 0,
 		unreadParts:          len(record.Gaps(coverage.Rollouts, coverage.Part)),
 		unreadFiles:          d.countUnreadFiles(),
@@ -117,10 +117,10 @@ func (d *Check) computeVerdict() *Verdict {
 		onlyInBase:           d.onlyInBase,
 		breaksBuild:          d.breaksBuild,
 	}
-	v.replacements = d.countRepeatedReplacements(v.Impact[rollout.Yes])
-	v.unknown = lists.Filter(v.Impact[rollout.Unknown], func(r rollout.Rollout) bool { return !r.Empty() })
-	v.unknownEmpty = lists.Filter(v.Impact[rollout.Unknown], rollout.Rollout.Empty)
-	v.missing = d.findMissing(v.unknown, v.unaccounted)
+	v.totalReplacements = d.countRepeatedReplacements(v.Impact[rollout.Yes])
+	v.unknownPools = lists.Filter(v.Impact[rollout.Unknown], func(r rollout.Rollout) bool { return !r.Empty() })
+	v.unknownEmptyPools = lists.Filter(v.Impact[rollout.Unknown], rollout.Rollout.Empty)
+	v.firstMissingInput = d.findMissing(v.unknownPools, v.unevaluatedChanges)
 	for i := range d.Rollouts {
 		v.scaledDown += d.Rollouts[i].ScaledDown
 	}
@@ -142,8 +142,8 @@ func (d *Check) computeVerdict() *Verdict {
 	v.setStatus(d)
 	v.failedChecks = findFailedChecks(d.Findings(), v.severity)
 	v.setRefusals(d)
-	v.applyFindings(d.Findings())
-	if d.FailOn == "never" && v.status >= failed {
+	v.setFromFindings(d.Findings())
+	if d.FailOn == "never" && v.status >= statusFailed {
 		v.failureWaived = d.outcome(d.FailOn).Status == coverage.Passed
 	}
 	return v
@@ -160,13 +160,13 @@ func (v *Verdict) setStatus(d *Check) {
 	switch outcome := d.outcome(failOn); {
 	case len(outcome.Findings) > 0:
 		worst := slices.MinFunc(outcome.Findings, func(a, b *model.Finding) int { return a.Severity.Rank() - b.Severity.Rank() })
-		v.status = failed
+		v.status = statusFailed
 		v.severity = worst.Severity
 		v.failingCount = len(lists.Filter(outcome.Findings, func(f *model.Finding) bool { return f.Severity == worst.Severity }))
 	case outcome.Status != coverage.Passed:
-		v.status = incomplete
+		v.status = statusIncomplete
 	case d.gated:
-		v.status = allowed
+		v.status = statusAllowed
 	}
 }
 
@@ -174,33 +174,33 @@ func (d *Check) outcome(failOn string) coverage.Outcome {
 	return coverage.Policy{FailOn: failOn, RequireComplete: d.RequireComplete}.Decide(d.Findings(), d.NotEvaluated())
 }
 
-// setRefusals collects what admission rejects. A Cluster counts even if its pools roll, which a changed
-// ClusterClass can cause.
+// setRefusals collects the Clusters and other objects whose change admission webhooks would reject. A
+// Stuck change is accepted and fails later, so it does not count.
 func (v *Verdict) setRefusals(d *Check) {
-	clusters := map[string]bool{}
-	counted := map[model.ObjectRef]bool{}
+	refusedClusters := map[string]bool{}
+	alreadyCounted := map[model.ObjectRef]bool{}
 	addCluster := func(r rollout.Rollout) {
-		clusters[OwnerName(r)] = true
-		counted[model.ObjectRef{Kind: "Cluster", Namespace: r.Namespace, Name: r.Cluster}] = true
+		refusedClusters[OwnerName(r)] = true
+		alreadyCounted[model.ObjectRef{Kind: "Cluster", Namespace: r.Namespace, Name: r.Cluster}] = true
 	}
 	for _, r := range v.Impact[rollout.Refused] {
 		addCluster(r)
-		counted[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = true
+		alreadyCounted[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = true
 	}
 	for _, c := range d.Clusters {
 		if c.Refused && c.Stuck == "" {
 			addCluster(rollout.Rollout{Namespace: c.New.Namespace, Cluster: c.New.Name, Folder: c.Folder})
 		}
 	}
-	v.refusedClusters = len(clusters)
+	v.refusedClusters = len(refusedClusters)
 
 	for _, f := range d.Findings() {
 		if f.Suppressed != nil || !evaluate.IsRefusal(f) {
 			continue
 		}
 		ref := model.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}
-		if !counted[ref] {
-			counted[ref] = true
+		if !alreadyCounted[ref] {
+			alreadyCounted[ref] = true
 			v.refusedObjects = append(v.refusedObjects, ref)
 		}
 	}
@@ -209,7 +209,7 @@ func (v *Verdict) setRefusals(d *Check) {
 // startRules report an error if the new machines of a rollout would not start.
 var startRules = []string{kubeflags.RemovedFlagRule, kubeflags.RefusedValueRule, provider.NoImageForVersion, provider.KubernetesTooOld, provider.CannotJoin}
 
-func (v *Verdict) applyFindings(findings []*model.Finding) {
+func (v *Verdict) setFromFindings(findings []*model.Finding) {
 	for _, f := range findings {
 		if isUnknownRolloutFinding(f) {
 			v.gateReportsUnknown = true
@@ -217,7 +217,7 @@ func (v *Verdict) applyFindings(findings []*model.Finding) {
 		switch {
 		case f.Suppressed != nil: // does not count
 		case gate.Enforces(f.Rule):
-			v.status = blocked
+			v.status = statusBlocked
 		case slices.Contains(startRules, f.Rule) && f.Severity == model.Error:
 			v.newMachinesCannotStart = true
 		case f.Rule == drain.BlockedRule:
@@ -230,17 +230,17 @@ func (v *Verdict) applyFindings(findings []*model.Finding) {
 
 // mayAffectAnyPool reports whether something was not evaluated that could affect any pool.
 func (v *Verdict) mayAffectAnyPool() bool {
-	return len(v.unaccounted)+v.unrenderedUnits > 0 || v.lacksEssentialInput
+	return len(v.unevaluatedChanges)+v.unrenderedUnits > 0 || v.lacksEssentialInput
 }
 
 // hasUnknownParts reports whether a specific pool, change or unit could not be evaluated.
 func (v *Verdict) hasUnknownParts() bool {
-	return len(v.unknown)+len(v.unaccounted)+v.unrenderedUnits > 0
+	return len(v.unknownPools)+len(v.unevaluatedChanges)+v.unrenderedUnits > 0
 }
 
 // mayRoll reports whether machines may roll besides those that are known to.
 func (v *Verdict) mayRoll() bool {
-	return len(v.unknown) > 0 || v.mayAffectAnyPool() || v.gateReportsUnknown
+	return len(v.unknownPools) > 0 || v.mayAffectAnyPool() || v.gateReportsUnknown
 }
 
 func mayBeDeleted(r rollout.Rollout) bool {

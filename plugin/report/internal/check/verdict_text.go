@@ -15,10 +15,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// String returns the verdict in one line. It is empty if there is nothing to report.
+// String returns the overall verdict of `check` in one line, or "" if there is nothing to report.
 func (v *Verdict) String() string {
-	text := v.summary(Extent)
-	if v.status == blocked {
+	text := v.summary(MachinesAndPoolsText)
+	if v.status == statusBlocked {
 		text = display.JoinNonEmpty(": ", "not allowed", text)
 	}
 	if v.failureWaived && text != "" {
@@ -33,13 +33,13 @@ func (v *Verdict) lastLine() string {
 	text := v.summary(func(list []rollout.Rollout) string {
 		switch {
 		case len(list) > maxListed:
-			return Extent(list)
-		case v.status == blocked: // the report has already counted the machines twice
+			return MachinesAndPoolsText(list)
+		case v.status == statusBlocked: // the report has already counted the machines twice
 			return namesWithSizes(list)
 		}
 		return machineCountText(list) + ": " + namesWithSizes(list)
 	})
-	if v.status == blocked {
+	if v.status == statusBlocked {
 		return display.JoinNonEmpty(": ", "not allowed", text)
 	}
 	return text
@@ -48,10 +48,10 @@ func (v *Verdict) lastLine() string {
 // NextStep says how to supply the first input that an unknown verdict lacks. It is empty for any other
 // verdict, and once the change is approved.
 func (v *Verdict) NextStep() string {
-	if v.status == allowed {
+	if v.status == statusAllowed {
 		return ""
 	}
-	return v.missing.remedy
+	return v.firstMissingInput.remedy
 }
 
 // Assumption returns a sentence if the verdict assumes that Cluster API honors pins (per-pool
@@ -70,30 +70,29 @@ func (v *Verdict) Assumption() string {
 
 // Guide returns the address of the help page if the gate blocks the change, or else "".
 func (v *Verdict) Guide() string {
-	if v.status != blocked || v.failureWaived {
+	if v.status != statusBlocked || v.failureWaived {
 		return ""
 	}
 	return project.FileURL("docs/guides/blocked.md")
 }
 
 // summary joins the parts of the verdict, as in "rolls 6 machines in 2 pools; 1 change excluded".
-// Failed checks and refusals come first, because no approval overrides them. The describe function
-// words a list of pools.
-func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
+// Failed checks and refusals by admission come first, because no approval overrides them.
+func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
 	var rollsNow []string
 	if list := v.Impact[Deleted]; len(list) > 0 {
-		rollsNow = append(rollsNow, "deletes "+describe(list))
+		rollsNow = append(rollsNow, "deletes "+describePools(list))
 	}
 	if list := v.Impact[rollout.Yes]; len(list) > 0 {
-		rollsNow = append(rollsNow, "rolls "+describe(list)+v.rolloutWarnings())
+		rollsNow = append(rollsNow, "rolls "+describePools(list)+v.rolloutWarnings())
 	}
 	later := ""
 	if list := v.Impact[Later]; len(list) > 0 {
-		later = "rolls later " + describe(list)
+		later = "rolls later " + describePools(list)
 	}
 
-	// The coverage caveat names each incomplete check. It omits the rollout check if unknownText or
-	// nothingRollsText already says what is missing.
+	// The verdict also names each check that could not examine all of its input (Caveat). Leave out the
+	// rollout check if unknownText or nothingRollsText already says what it is missing.
 	caveatCoverage := v.coverage
 	if v.mayRoll() {
 		caveatCoverage = v.coverage.Without(coverage.Rollouts)
@@ -109,14 +108,14 @@ func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
 		parts = []string{cmp.Or(v.refusalText(), v.failureText()), "nothing rolls now", later, v.unreadText()}
 	case v.noRolloutReason != noPools: // nothing rolls
 		parts = []string{cmp.Or(v.refusalText(), v.failureText()), v.nothingRollsText(), v.unreadText()}
-		if v.unreadParts > 0 && v.status != incomplete {
+		if v.unreadParts > 0 && v.status != statusIncomplete {
 			caveatCoverage = v.coverage.Without(coverage.Rollouts)
 		}
 	case v.coverage.Caveat() != "": // no pools, and an incomplete check
 		parts = []string{cmp.Or(v.refusalText(), v.failureText())}
 	}
 
-	if v.status == incomplete {
+	if v.status == statusIncomplete {
 		parts = slices.Insert(parts, 0, caveatCoverage.Caveat())
 	} else {
 		parts = append(parts, caveatCoverage.Caveat())
@@ -132,9 +131,9 @@ func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
 // mayRollText returns the words that introduce an unknown verdict. They warn if the run passes anyway.
 func (v *Verdict) mayRollText() string {
 	switch {
-	case v.status == ungated:
+	case v.status == statusUngated:
 		return "machines may roll, and no gate is set: "
-	case v.status == allowed:
+	case v.status == statusAllowed:
 		return "machines may roll, which is allowed: "
 	case v.failureWaived:
 		return "machines may roll: "
@@ -160,7 +159,7 @@ func (v *Verdict) failureText() string {
 	switch {
 	case v.failingCount > v.failedChecks.count:
 		return "the change has " + display.Count(v.failingCount, string(v.severity))
-	case v.status == incomplete && v.coverage.Caveat() == "":
+	case v.status == statusIncomplete && v.coverage.Caveat() == "":
 		return "not everything was evaluated"
 	}
 	return ""
@@ -169,12 +168,12 @@ func (v *Verdict) failureText() string {
 // rolloutWarnings says if machines are replaced more than once, or if new machines would not start.
 func (v *Verdict) rolloutWarnings() string {
 	text := ""
-	if v.replacements > 0 {
+	if v.totalReplacements > 0 {
 		text = ", with "
 		if slices.ContainsFunc(v.Impact[rollout.Yes], func(r rollout.Rollout) bool { return r.Machines == nil }) {
 			text += "at least "
 		}
-		text += display.Count(v.replacements, "replacement")
+		text += display.Count(v.totalReplacements, "replacement")
 	}
 	if v.newMachinesCannotStart {
 		text += ", but new machines would not start"
@@ -185,11 +184,11 @@ func (v *Verdict) rolloutWarnings() string {
 // unknownText names what could not be evaluated.
 func (v *Verdict) unknownText() string {
 	var parts []string
-	if pools := strings.Join(unknownPoolTexts(v.unknown, ""), ", "); pools != "" {
-		parts = append(parts, display.JoinNonEmpty(": ", pools, v.missing.descriptionFor(forPool)))
+	if pools := strings.Join(unknownPoolTexts(v.unknownPools, ""), ", "); pools != "" {
+		parts = append(parts, display.JoinNonEmpty(": ", pools, v.firstMissingInput.descriptionFor(forPool)))
 	}
-	if len(v.unaccounted) > 0 {
-		parts = append(parts, display.SomeOf(v.unaccounted, 1, evaluate.Change.Title)+" could not be evaluated")
+	if len(v.unevaluatedChanges) > 0 {
+		parts = append(parts, display.SomeOf(v.unevaluatedChanges, 1, evaluate.Change.Title)+" could not be evaluated")
 	}
 	if v.unrenderedUnits > 0 {
 		text := v.unrenderedText()
@@ -200,7 +199,7 @@ func (v *Verdict) unknownText() string {
 	}
 
 	if !v.hasUnknownParts() && v.mayRoll() {
-		return cmp.Or(v.missing.descriptionFor(forInput), "input is missing")
+		return cmp.Or(v.firstMissingInput.descriptionFor(forInput), "input is missing")
 	}
 	return strings.Join(parts, ", ")
 }
@@ -208,7 +207,7 @@ func (v *Verdict) unknownText() string {
 // unrenderedText names the first changed unit (such as a HelmRelease) that was not rendered, and counts
 // the others.
 func (v *Verdict) unrenderedText() string {
-	first := v.missing.descriptionFor(forUnit)
+	first := v.firstMissingInput.descriptionFor(forUnit)
 	switch {
 	case first == "":
 		return display.Count(v.unrenderedUnits, "changed unit") + " could not be rendered"
@@ -281,8 +280,9 @@ func (v *Verdict) Proviso() string {
 	return ""
 }
 
+// caveats returns the remarks that end the verdict, whether or not anything rolls.
 func (v *Verdict) caveats() []string {
-	parts := unknownPoolTexts(v.unknownEmpty, " without machines")
+	parts := unknownPoolTexts(v.unknownEmptyPools, " without machines")
 	if len(v.unknownFields) > 0 && v.refusalText() == "" {
 		parts = append(parts, "the API server may refuse the unknown field "+display.Clean(lists.JoinAtMost(lists.Distinct(v.unknownFields), 2)))
 	}

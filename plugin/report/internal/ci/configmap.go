@@ -42,7 +42,7 @@ func ConfigMap(w io.Writer, doc document.Document, c document.Context) error {
 	}
 	data, err := yaml.Marshal(jsonObject{
 		"apiVersion": "v1", "kind": "ConfigMap", "binaryData": map[string][]byte{ConfigMapKey: zipped.Bytes()},
-		"metadata": jsonObject{"name": policyName(doc.Command()) + shardSuffix(doc), "labels": reportLabels(doc.Command()), "ownerReferences": owners}.withoutEmpty(),
+		"metadata": jsonObject{"name": policyReportName(doc.Command()) + shardSuffix(doc), "labels": reportLabels(doc.Command()), "ownerReferences": owners}.withoutEmpty(),
 	})
 	if err != nil {
 		return fmt.Errorf("encode report: %w", err)

@@ -59,7 +59,7 @@ func TestGitHubCommandsCannotBeInjected(t *testing.T) {
 
 func TestPolicyReportNames(t *testing.T) {
 	for _, command := range []string{"check", "render-version check", "report merge"} {
-		assert.Empty(t, validation.IsDNS1123Subdomain(policyName(command)), command)
+		assert.Empty(t, validation.IsDNS1123Subdomain(policyReportName(command)), command)
 	}
 	for _, doc := range strings.Split(string(reporttest.Render(t, PolicyReport, reporttest.Full(), reporttest.Context())), "---\n")[1:] {
 		var r struct {

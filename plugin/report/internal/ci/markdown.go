@@ -168,8 +168,8 @@ var markdownEscapes = strings.NewReplacer(
 // these after it has decoded entities, so only a code span keeps them plain text.
 var autolink = regexp.MustCompile(`[\w./:@#%?=+-]*(?:@\w|#\d|://|(?i:www\.|gh-\d))[\w./:@#%?=+-]*`)
 
-// quotedCode matches a command or a name in backticks, as our messages have them. It must be a separate
-// word, and have no character that could end a table cell or begin a tag.
+// quotedCode matches a command or a name in backticks, as in this program's messages. It must be a
+// separate word, and have no character that could end a table cell or begin a tag.
 var quotedCode = regexp.MustCompile("(?:^|[ (])(`[\\w ./:=,{}'-]+`)[.,:;)]?(?: |$)")
 
 // escapeMarkdown keeps text plain, except that quoted code is shown as code.
@@ -188,6 +188,7 @@ func escapeMarkdown(s string) string {
 	}
 }
 
+// escapePlain escapes Markdown, and puts each word that GitHub would link into a code span.
 func escapePlain(s string) string {
 	var out strings.Builder
 	end := 0

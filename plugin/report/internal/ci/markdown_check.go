@@ -13,17 +13,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// GitHub refuses a comment of more than 65,536 characters. Each part has a budget in
-// bytes, so that no part can push another one out; together they leave room for headings
-// and for what a workflow adds.
+// GitHub refuses a comment of more than 65,536 characters. Each part has a budget in bytes, so that no
+// part can push another one out; together they leave room for headings and for what a workflow adds.
 const (
-	causesBudget   = 18000
-	errorsBudget   = 12000
-	unknownBudget  = 6000
-	notesBudget    = 2000
-	commandBudget  = 4000
-	foldedBudget   = 3750 // for each of the four collapsed sections
-	longestMessage = 600
+	causesBudget       = 18000
+	errorsBudget       = 12000
+	notEvaluatedBudget = 6000
+	coverageBudget     = 2000
+	commandBudget      = 4000
+	collapsedBudget    = 3750 // for each of the four collapsed sections
+	longestMessage     = 600
 )
 
 // writeCheck writes the report of `check` as the body of a pull request comment.
@@ -58,9 +57,9 @@ func (m *markdown) writeCheck(d *check.Check) {
 
 	const notesHead = "| Evidence | Where | Why | How to get it |\n|---|---|---|---|\n"
 	notes := check.BriefNotes(d, m.Style)
-	m.writeTable("#### Not evaluated\n\n"+notesHead, unknownBudget, lists.Map(notes.Shown, m.noteRow))
+	m.writeTable("#### Not evaluated\n\n"+notesHead, notEvaluatedBudget, lists.Map(notes.Shown, m.noteRow))
 	m.printf("\n")
-	m.writeWithinBudget(notesBudget, paragraphs(check.CoverageOf(d, m.Style)))
+	m.writeWithinBudget(coverageBudget, paragraphs(check.OmissionTexts(d, m.Style)))
 
 	if guide := v.Guide(); guide != "" {
 		m.printf("Help: [My pull request is blocked](%s)\n\n", guide)
@@ -88,6 +87,7 @@ func (m *markdown) sectionText(s check.Section) string {
 	return "#### " + s.Title() + "\n\n" + strings.Join(display.FirstFew(lines, check.ScreenLines), "") + "\n"
 }
 
+// findingRows returns table rows for a few examples of one rule's findings, without repeating a fix.
 func (m *markdown) findingRows(g check.RuleGroup) []string {
 	shown := g.Examples(m.Style.Limit)
 	rows, lastFix := make([]string, len(shown)), ""
@@ -114,8 +114,8 @@ func clusterRows(d *check.Check) []string {
 	for _, s := range check.ClusterSummaries(d) {
 		var parts []string
 		for _, o := range check.Outcomes {
-			for _, list := range lists.GroupBy(s.PoolsWithAnswer(o.Answer), check.Heading) {
-				parts = append(parts, escapeAndClip(check.Heading(list[0])+": "+check.PoolList(list, false)))
+			for _, list := range lists.GroupBy(s.PoolsWithAnswer(o.Answer), check.OutcomeHeading) {
+				parts = append(parts, escapeAndClip(check.OutcomeHeading(list[0])+": "+check.PoolList(list, false)))
 			}
 		}
 		if order := s.NumberedSteps(); len(order) > 1 && len(parts) > 0 {
@@ -169,7 +169,7 @@ func (m *markdown) writeTable(head string, budget int, rows []string) {
 func (m *markdown) writeCollapsedTable(summary, head string, rows []string) {
 	if len(rows) > 0 {
 		m.printf("<details><summary>%s</summary>\n", summary)
-		m.writeTable(head, foldedBudget, rows)
+		m.writeTable(head, collapsedBudget, rows)
 		m.printf("\n</details>\n")
 	}
 }

@@ -37,7 +37,7 @@ const policyLimit = 1000
 // An error becomes "fail", a warning or info "warn", a suppressed finding "skip", and a check that was
 // not evaluated "error".
 func (api policyAPI) write(w io.Writer, doc document.Document) error {
-	findings, missing := map[string][]*model.Finding{}, map[string][]model.NotEvaluated{}
+	findings, notEvaluated := map[string][]*model.Finding{}, map[string][]model.NotEvaluated{}
 	namespaces := map[string]bool{}
 	if d, ok := doc.(interface{ Namespaces() []string }); ok {
 		for _, ns := range d.Namespaces() {
@@ -51,7 +51,7 @@ func (api policyAPI) write(w io.Writer, doc document.Document) error {
 	}
 	for _, n := range doc.NotEvaluated() {
 		ns := reportNamespace(n.Object)
-		missing[ns] = append(missing[ns], n)
+		notEvaluated[ns] = append(notEvaluated[ns], n)
 		namespaces[ns] = true
 	}
 	if len(namespaces) == 0 {
@@ -60,7 +60,7 @@ func (api policyAPI) write(w io.Writer, doc document.Document) error {
 
 	var b bytes.Buffer
 	for _, ns := range slices.Sorted(maps.Keys(namespaces)) {
-		data, err := yaml.Marshal(api.report(doc, ns, policyResults(findings[ns], missing[ns])))
+		data, err := yaml.Marshal(api.report(doc, ns, policyResults(findings[ns], notEvaluated[ns])))
 		if err == nil {
 			data, err = display.SanitizeYAML(data)
 		}
@@ -76,13 +76,13 @@ func (api policyAPI) write(w io.Writer, doc document.Document) error {
 
 // policyResults returns a result for each finding and for each group of equal notes. Above policyLimit,
 // it keeps the worst findings.
-func policyResults(findings []*model.Finding, missing []model.NotEvaluated) []jsonObject {
-	notes := document.Notes(missing, display.Style{Complete: true})
+func policyResults(findings []*model.Finding, notEvaluated []model.NotEvaluated) []jsonObject {
+	notes := document.Notes(notEvaluated, display.Style{Complete: true})
 	if room := max(policyLimit-len(notes), 1); len(findings) > room {
 		findings = worstFirst(findings)
 		findings = append(findings[:room-1:room-1], omittedFindingsSummary(findings[room-1:], "a report holds "+display.Thousands(policyLimit)+" results"))
 	}
-	return slices.Concat(lists.Map(findings, policyFinding), lists.Map(notes, policyMissing))
+	return slices.Concat(lists.Map(findings, policyFindingResult), lists.Map(notes, policyNoteResult))
 }
 
 func (api policyAPI) report(doc document.Document, namespace string, results []jsonObject) jsonObject {
@@ -96,7 +96,7 @@ func (api policyAPI) report(doc document.Document, namespace string, results []j
 	}
 	return jsonObject{
 		"apiVersion": api.version, "kind": kind, "summary": summary, "results": document.NonNil(results),
-		"metadata": jsonObject{"name": policyName(doc.Command()) + shardSuffix(doc), "namespace": namespace, "labels": reportLabels(doc.Command())}.withoutEmpty(),
+		"metadata": jsonObject{"name": policyReportName(doc.Command()) + shardSuffix(doc), "namespace": namespace, "labels": reportLabels(doc.Command())}.withoutEmpty(),
 	}
 }
 
@@ -104,9 +104,8 @@ func reportLabels(command string) map[string]string {
 	return map[string]string{wellknown.AppManagedByLabel: "rollout-pin", ReportLabel: strings.ReplaceAll(command, " ", "-")}
 }
 
-// policyName is one name for each command, so that applying a report again
-// replaces the last one.
-func policyName(command string) string {
+// policyReportName is one name for each command, so that applying a report again replaces the last one.
+func policyReportName(command string) string {
 	return "rollout-pin-" + strings.ReplaceAll(command, " ", "-")
 }
 
@@ -119,7 +118,7 @@ func reportNamespace(o *model.ObjectRef) string {
 	return o.Namespace
 }
 
-func policyFinding(f *model.Finding) jsonObject {
+func policyFindingResult(f *model.Finding) jsonObject {
 	result := "warn"
 	switch {
 	case f.Suppressed != nil:
@@ -134,7 +133,7 @@ func policyFinding(f *model.Finding) jsonObject {
 	return out.with(jsonObject{"source": "rollout-pin", "policy": display.Clean(group), "result": result, "scored": result == "fail", "message": display.Clean(f.Message)})
 }
 
-func policyMissing(n document.Note) jsonObject {
+func policyNoteResult(n document.Note) jsonObject {
 	all := resources(n.Object)
 	for _, p := range n.Places {
 		all = append(all, resources(p.Object)...)

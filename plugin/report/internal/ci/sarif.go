@@ -33,7 +33,7 @@ func SARIF(w io.Writer, doc document.Document, c document.Context) error {
 		rules = append(rules, omittedFindingsRule)
 		descriptors = append(descriptors, jsonObject{"id": omittedFindingsRule, "shortDescription": message("More findings than a report can hold")})
 	}
-	position := physicalPosition(doc)
+	position := findingPositionFunc(doc)
 	results := lists.Map(findings, func(f *model.Finding) jsonObject {
 		r := sarifResult(c, f)
 		r["locations"] = locations(c, f.Object, f.Subject, position(f))
@@ -95,9 +95,9 @@ func ruleDescriptor(c document.Context, id string) jsonObject {
 	}
 }
 
-func sarifInvocation(c document.Context, missing []document.Note) jsonObject {
+func sarifInvocation(c document.Context, notes []document.Note) jsonObject {
 	var internalErrors, notEvaluated []jsonObject
-	for _, n := range missing {
+	for _, n := range notes {
 		text := "not evaluated: " + display.Clean(n.Because)
 		if len(n.Places) > 0 {
 			text += "\n" + n.Places.String() + ": " + strings.Join(n.Places.Named(c.Style.Limit), "; ")
@@ -128,9 +128,9 @@ func sarifLevel(s model.Severity) string {
 	return "note"
 }
 
-// physicalPosition returns a function that gives every finding a file, because GitHub code scanning
-// rejects the whole upload if one result has none.
-func physicalPosition(doc document.Document) func(*model.Finding) model.Position {
+// findingPositionFunc returns a function that gives every finding a file, made up if need be, because
+// GitHub code scanning rejects the whole upload if one result has none.
+func findingPositionFunc(doc document.Document) func(*model.Finding) model.Position {
 	return func(f *model.Finding) model.Position {
 		at := f.Position
 		for _, r := range f.Related {
@@ -149,8 +149,8 @@ func physicalPosition(doc document.Document) func(*model.Finding) model.Position
 	}
 }
 
-// commitPrefix matches the "COMMIT:" before a file that was read from an earlier commit, because it
-// does not build in the base revision.
+// commitPrefix matches the "COMMIT:" before a file name. A file has it if the base revision did not
+// build, and an earlier commit was compared with instead.
 var commitPrefix = regexp.MustCompile(`^[0-9a-f]{8,64}:`)
 
 // pathInDiff removes the revision from a name such as "main:a.yaml", so that it matches the path in a

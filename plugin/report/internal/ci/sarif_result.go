@@ -30,6 +30,7 @@ func (o jsonObject) with(more jsonObject) jsonObject {
 
 func message(text string) jsonObject { return jsonObject{"text": text} }
 
+// sarifResult returns the SARIF result of a finding, without its locations and rule index.
 func sarifResult(c document.Context, f *model.Finding) jsonObject {
 	text := display.Clean(f.Message)
 	if f.Fix != nil && f.Fix.Description != "" {
@@ -55,7 +56,7 @@ func sarifResult(c document.Context, f *model.Finding) jsonObject {
 	return r
 }
 
-// locations returns a list of at most one SARIF location, which is never empty.
+// locations returns a list with the SARIF location of a file position and an object, or nil.
 func locations(c document.Context, o *model.ObjectRef, subject string, at model.Position) []jsonObject {
 	var parts []string
 	if o != nil {

@@ -39,15 +39,15 @@ func Find(roots ...any) *Texts {
 
 // Replace passes each text through hide.
 func (t *Texts) Replace(hide func(string) string) {
-	hidden := map[string]string{} // a cache, since many Clusters repeat the same messages
+	replacements := map[string]string{} // a cache, since many Clusters repeat the same messages
 	changed := map[*string]string{}
 
 	// All are read before any is written, since equal Clusters share their texts.
 	for _, text := range t.all {
-		replacement, done := hidden[*text]
+		replacement, done := replacements[*text]
 		if !done {
 			replacement = hide(*text)
-			hidden[*text] = replacement
+			replacements[*text] = replacement
 		}
 		if replacement != *text {
 			changed[text] = replacement
@@ -59,15 +59,15 @@ func (t *Texts) Replace(hide func(string) string) {
 	}
 }
 
-// ShowValues reports whether the document shows the old or new value of a changed field.
-func (t *Texts) ShowValues() bool { return len(t.changes) > 0 }
+// ShowsChangedValues reports whether the document shows the old or new value of a changed field.
+func (t *Texts) ShowsChangedValues() bool { return len(t.fromToPairs) > 0 }
 
 // Redact hides secret values. If the old or the new value of a field is secret, it hides both.
 func (t *Texts) Redact(s *mask.Secrets) {
 	if s.Empty() {
 		return
 	}
-	for _, change := range t.changes {
+	for _, change := range t.fromToPairs {
 		if !s.Hides(*change[0]) && !s.Hides(*change[1]) {
 			continue
 		}
@@ -83,9 +83,9 @@ func (t *Texts) Redact(s *mask.Secrets) {
 // Texts are the exported strings of a document.
 type Texts struct {
 	all []*string
-	// changes are the fields From and To of one struct, if they show a value.
-	changes [][2]*string
-	seen    map[visited]bool
+	// fromToPairs are the fields From and To of each struct that shows an old or a new value.
+	fromToPairs [][2]*string
+	seen        map[visited]bool
 	// printed caches printedFields.
 	printed map[reflect.Type][]printedField
 }
@@ -176,7 +176,7 @@ func (t *Texts) walkStruct(v reflect.Value) {
 		t.walk(v.Field(field.index))
 	}
 	if from != nil && to != nil && (showsValue(*from) || showsValue(*to)) {
-		t.changes = append(t.changes, [2]*string{from, to})
+		t.fromToPairs = append(t.fromToPairs, [2]*string{from, to})
 	}
 }
 

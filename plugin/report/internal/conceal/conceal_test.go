@@ -13,7 +13,7 @@ func TestReplace(t *testing.T) {
 	shared := []rollout.Cause{{To: "a", Via: []string{"a"}}}
 	pools := []rollout.Rollout{{Name: "a", Cluster: "a", How: "a", Why: "a", Because: shared}, {Because: shared}}
 	texts := Find(&pools)
-	assert.True(t, texts.ShowValues())
+	assert.True(t, texts.ShowsChangedValues())
 
 	texts.Replace(func(text string) string { return "<" + text + ">" })
 	want := []rollout.Cause{{To: "<a>", Via: []string{"<a>"}}}

@@ -14,17 +14,17 @@ type Cell struct {
 	Paint func(string) string
 }
 
-// Column is a column of a table. If the terminal is too narrow, the columns of the highest rank are
-// dropped first. Rank 0 is never dropped.
+// Column is a column of a table. If the terminal is too narrow, the column with the highest dropOrder
+// is dropped first, and one with 0 never.
 type Column struct {
-	title string
-	rank  int
-	Cells []Cell
+	title     string
+	dropOrder int
+	Cells     []Cell
 }
 
 // ColumnOf returns a column with a cell for each element of a list.
-func ColumnOf[T any](title string, rank int, list []T, text func(T) Cell) *Column {
-	return &Column{title, rank, lists.Map(list, func(x T) Cell {
+func ColumnOf[T any](title string, dropOrder int, list []T, text func(T) Cell) *Column {
+	return &Column{title, dropOrder, lists.Map(list, func(x T) Cell {
 		c := text(x)
 		return Cell{Clean(c.Text), c.Paint}
 	})}
@@ -47,19 +47,19 @@ func (c *Column) Width() int {
 // ColumnGap is the space between two columns.
 const ColumnGap = 3
 
-// Fit drops columns, those of the highest rank first, until the rest fits.
+// Fit drops columns, those with the highest dropOrder first, until the rest fits.
 func Fit(columns []*Column, width int) []*Column {
 	for width > 0 && TableWidth(columns) > width {
-		worst := -1
+		nextToDrop := -1
 		for i, c := range columns {
-			if c.rank > 0 && (worst < 0 || c.rank >= columns[worst].rank) {
-				worst = i
+			if c.dropOrder > 0 && (nextToDrop < 0 || c.dropOrder >= columns[nextToDrop].dropOrder) {
+				nextToDrop = i
 			}
 		}
-		if worst < 0 {
+		if nextToDrop < 0 {
 			return columns
 		}
-		columns = append(columns[:worst:worst], columns[worst+1:]...)
+		columns = append(columns[:nextToDrop:nextToDrop], columns[nextToDrop+1:]...)
 	}
 	return columns
 }

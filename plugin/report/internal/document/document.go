@@ -30,8 +30,7 @@ const APIVersion = "rollout-pin.dev/v1alpha1"
 type Document interface {
 	// Command is what ran, for example "check".
 	Command() string
-	// Findings points at every finding, in report order, so that suppressions
-	// can be marked in place.
+	// Findings points at every finding, in report order, so that suppressions can be marked in place.
 	Findings() []*model.Finding
 	// Add appends a finding about the run as a whole.
 	Add(model.Finding)

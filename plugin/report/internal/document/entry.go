@@ -45,7 +45,7 @@ func joinedEntry(same []*model.Finding) Entry {
 		for i, f := range same {
 			e.Places[i] = place{f.Object, f.Subject, f.Position}
 		}
-		e.generalize(same)
+		e.standForAll(same)
 	}
 	return e
 }
@@ -90,15 +90,15 @@ func UnlessWide[T any](style display.Style, keyOf func(T) GroupKey) func(T) Grou
 	return keyOf
 }
 
-const likewise = " (likewise for the others)"
+const likewiseSuffix = " (likewise for the others)"
 
 // othersSuffix is appended to a text that names only the first place.
 func (p Places) othersSuffix() string {
 	return " (and " + display.Thousands(len(p)-1) + " more like it)"
 }
 
-// generalize turns the entry for the first finding into one that stands for all.
-func (e *Entry) generalize(same []*model.Finding) {
+// standForAll turns the entry for the first finding into one that stands for all.
+func (e *Entry) standForAll(same []*model.Finding) {
 	e.Object, e.Subject, e.Field, e.Position, e.Related = nil, "", "", model.Position{}, nil
 	if slices.ContainsFunc(same, func(f *model.Finding) bool { return f.Message != e.Message }) {
 		e.Message += e.Places.othersSuffix()
@@ -108,7 +108,7 @@ func (e *Entry) generalize(same []*model.Finding) {
 	}
 	text := e.Fix.Description
 	if slices.ContainsFunc(same, func(f *model.Finding) bool { return f.Fix.Description != text }) {
-		text += likewise
+		text += likewiseSuffix
 	}
 	e.Fix = &model.Fix{Description: text}
 }
@@ -122,21 +122,21 @@ func Notes(list []model.NotEvaluated, style display.Style) []Note {
 	for _, same := range GroupByKey(list, UnlessWide(style, noteKey)) {
 		n := Note{NotEvaluated: same[0]}
 		if len(same) > 1 {
-			n.generalize(same)
+			n.standForAll(same)
 		}
 		out = append(out, n)
 	}
 	return out
 }
 
-func (n *Note) generalize(same []model.NotEvaluated) {
+func (n *Note) standForAll(same []model.NotEvaluated) {
 	n.Places = lists.Map(same, func(s model.NotEvaluated) place { return place{Object: s.Object} })
 	n.Object = nil
 	if slices.ContainsFunc(same, func(s model.NotEvaluated) bool { return s.Because != n.Because }) {
 		n.Because += n.Places.othersSuffix()
 	}
 	if slices.ContainsFunc(same, func(s model.NotEvaluated) bool { return s.How != n.How }) {
-		n.How += likewise
+		n.How += likewiseSuffix
 	}
 }
 

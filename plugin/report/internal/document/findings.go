@@ -12,12 +12,12 @@ import (
 
 // FindingsText returns the findings and the "not evaluated" notes as text, in the given order.
 // Suppressed findings are only counted, unless the style is wide.
-func FindingsText(findings []*model.Finding, missing []model.NotEvaluated, style display.Style) string {
-	return GroupsText(GroupByKey(findings, UnlessWide(style, FindingKey)), missing, style)
+func FindingsText(findings []*model.Finding, notEvaluated []model.NotEvaluated, style display.Style) string {
+	return GroupsText(GroupByKey(findings, UnlessWide(style, FindingKey)), notEvaluated, style)
 }
 
 // GroupsText is FindingsText for findings that are grouped already.
-func GroupsText(groups [][]*model.Finding, missing []model.NotEvaluated, style display.Style) string {
+func GroupsText(groups [][]*model.Finding, notEvaluated []model.NotEvaluated, style display.Style) string {
 	p := &display.Page{Style: style}
 	suppressed := 0
 	for _, same := range groups {
@@ -31,11 +31,12 @@ func GroupsText(groups [][]*model.Finding, missing []model.NotEvaluated, style d
 		p.BlankLine()
 		p.Line(style.Faint(fmt.Sprintf("%s suppressed; -o wide shows them", display.Count(suppressed, "finding"))))
 	}
-	writeMissing(p, missing)
+	writeNotEvaluated(p, notEvaluated)
 	return p.String()
 }
 
-// WriteFinding writes the paragraph of a finding.
+// WriteFinding writes the paragraph of a finding. An entry with Places stands for the same finding on
+// several objects. Path is a flow of data, and the first entries of Related are its steps' positions.
 func WriteFinding(p *display.Page, e Entry) {
 	f := &e.Finding
 	p.BlankLine()
@@ -49,7 +50,7 @@ func WriteFinding(p *display.Page, e Entry) {
 		head += "  " + at
 	}
 	p.Line(head)
-	if about := unnamedSubject(f); about != "" {
+	if about := subjectUnlessInMessage(f); about != "" {
 		p.Line(p.Wrap(about, "  ", "  "))
 	}
 	p.Line(p.Wrap(display.Clean(f.Message), "  ", "  "))
@@ -96,7 +97,9 @@ func stepPlace(f *model.Finding, i int) string {
 	return " (" + Place(at) + ")"
 }
 
-func writeMissing(p *display.Page, list []model.NotEvaluated) { WriteNotes(p, Notes(list, p.Style)) }
+func writeNotEvaluated(p *display.Page, list []model.NotEvaluated) {
+	WriteNotes(p, Notes(list, p.Style))
+}
 
 // WriteNotes writes the "not evaluated" section.
 func WriteNotes(p *display.Page, list []Note) {
@@ -143,8 +146,7 @@ func Place(at model.Position) string {
 	return out
 }
 
-// About names an object and a part of it, cleaned: "Cluster default/c1,
-// MachineDeployment/md-0".
+// About names an object and a part of it, cleaned: "Cluster default/c1, MachineDeployment/md-0".
 func About(o *model.ObjectRef, subject string) string {
 	if o == nil {
 		return display.Clean(subject)
@@ -152,8 +154,8 @@ func About(o *model.ObjectRef, subject string) string {
 	return display.JoinNonEmpty(", ", display.Clean(o.Kind+" "+Qualified(o)), display.Clean(subject))
 }
 
-// unnamedSubject returns the name of the finding's object, or "" if the message already begins with it.
-func unnamedSubject(f *model.Finding) string {
+// subjectUnlessInMessage names the finding's object, or returns "" if the message begins with that.
+func subjectUnlessInMessage(f *model.Finding) string {
 	if f.Rule == drain.BlockedRule || f.Rule == drain.AtRiskRule {
 		return "" // the message names both the pool and the obstacle
 	}
@@ -171,8 +173,7 @@ func unnamedSubject(f *model.Finding) string {
 	return about
 }
 
-// ObjectName is the name of an object as -o name prints it: kind in lower case,
-// group and name.
+// ObjectName is the name of an object as -o name prints it: kind in lower case, group and name.
 func ObjectName(o *model.ObjectRef) string {
 	kind := strings.ToLower(o.Kind)
 	if group, _, ok := strings.Cut(o.APIVersion, "/"); ok {
@@ -213,7 +214,7 @@ func SuppressedText(s *model.Suppression) string {
 // WithSubject returns the finding's message, preceded by the name of its object unless it begins with
 // that.
 func WithSubject(f *model.Finding) string {
-	return display.JoinNonEmpty(": ", unnamedSubject(f), display.Clean(f.Message))
+	return display.JoinNonEmpty(": ", subjectUnlessInMessage(f), display.Clean(f.Message))
 }
 
 // PlaceSuffix returns " (file:line:column)", or "" if the position is unknown.

@@ -27,8 +27,7 @@ func (p pathStyle) absolute(name string) bool {
 	return strings.HasPrefix(name, "/") || p.windows && len(name) > 2 && name[1:3] == ":/"
 }
 
-// relative names a file below a directory relative to it, with slashes; others keep
-// their names.
+// relative names a file below a directory relative to it, with slashes; others keep their names.
 func (p pathStyle) relative(dir, file string) string {
 	file = p.slashed(file)
 	if dir == "" || !p.absolute(file) {

@@ -43,8 +43,8 @@ func placeholderOrLiteral(field, placeholder, written string) string {
 func (p place) replaceNames(text string) string {
 	type name struct{ name, placeholder string }
 	object := cmp.Or(p.Object, new(model.ObjectRef))
-	_, part, _ := strings.Cut(p.Subject, "/")
-	names := slices.DeleteFunc([]name{{cmp.Or(part, p.Subject), "PART"}, {object.Name, "NAME"}, {object.Namespace, "NAMESPACE"}}, func(n name) bool {
+	_, subjectName, _ := strings.Cut(p.Subject, "/")
+	names := slices.DeleteFunc([]name{{cmp.Or(subjectName, p.Subject), "PART"}, {object.Name, "NAME"}, {object.Namespace, "NAMESPACE"}}, func(n name) bool {
 		return !strings.Contains(text, n.name)
 	})
 	if len(names) > 1 { // longest first, since a longer name may contain a shorter one

@@ -27,8 +27,8 @@ func (c causeCell) String() string {
 	return display.JoinNonEmpty("; ", cause, c.issue)
 }
 
-// quotedCause returns the cause in the controller's words, or else what the pool waits for.
-func (l *Line) quotedCause() causeCell {
+// controllerCause returns the cause in the controller's words, or else what the pool waits for.
+func (l *Line) controllerCause() causeCell {
 	c := l.Cause
 	switch {
 	case c == nil && l.WaitingFor != "":
@@ -65,13 +65,13 @@ func lacksMessage(c *pool.Cause) bool {
 	return false
 }
 
-// briefCause returns quotedCause as text, or "-".
-func (l *Line) briefCause() string { return cmp.Or(l.quotedCause().String(), "-") }
+// briefCause returns controllerCause as text, or "-".
+func (l *Line) briefCause() string { return cmp.Or(l.controllerCause().String(), "-") }
 
-// plainCause returns the cause in our own words if there are any, or else quotedCause. It adds the
-// worst finding if there is no cause, or if the pool has errors.
+// plainCause returns the cause in this program's words (Brief) if there are any, or else
+// controllerCause. It adds the worst finding if there is no cause, or if the pool has errors.
 func (l *Line) plainCause() causeCell {
-	cell := l.quotedCause()
+	cell := l.controllerCause()
 	if l.Cause != nil && l.Cause.Brief != "" {
 		cell = causeCell{segments: []string{l.Cause.Brief}}
 	}

@@ -33,6 +33,7 @@ func (p clusterPool) MarshalJSON() ([]byte, error) {
 	}{p.Explanation, p.past, document.NonNil(p.Findings), document.NonNil(p.NotEvaluated)})
 }
 
+// clusterPoolLine returns the table row of a Cluster API pool. Cells that only NodePools have are "-".
 func clusterPoolLine(p *pools.Pool) *Line {
 	candidates := document.NonNil(lists.Map(p.Candidates, func(s pools.State) nodepool.State { return nodepool.State(s) }))
 	return &Line{
@@ -51,7 +52,7 @@ func clusterPoolStatus(p *pools.Pool) pool.Status {
 
 // clusterPoolRolloutText returns the ROLLOUT cell, such as "rolling 2/5".
 func clusterPoolRolloutText(p *pools.Pool) string {
-	if isManifest(p.Health()) {
+	if hasOnlyManifest(p.Health()) {
 		return "-"
 	}
 	r, progress := p.Rollout, ""
@@ -94,7 +95,7 @@ func ClusterVersion(p *pools.Pool) string {
 	return strings.Join(otherVersions, ", ") + " to " + p.Versions.Wanted
 }
 
-// clusterPoolDetails is what -o wide adds to the page of a Cluster API pool.
+// clusterPoolDetails returns what -o wide adds to a Cluster API pool's page, except messages in shown.
 func clusterPoolDetails(p *pools.Pool, shown shownMessages, style display.Style) string {
 	s := &display.Page{Style: style}
 	s.Heading("Details")

@@ -27,8 +27,8 @@ func ShortenAndClean(text string) string {
 	return display.Clean(strings.ReplaceAll(text, "hypershift.openshift.io/", ""))
 }
 
-// nodePoolDetails explains how the NodePool's state was decided. That state determines which ignition
-// Secrets the operator keeps.
+// nodePoolDetails explains how a NodePool's state was decided, which determines the ignition Secrets
+// that the HyperShift operator keeps. It does not repeat the messages in shown, which are on the page.
 func nodePoolDetails(p *nodepool.Pool, shown shownMessages, style display.Style) string {
 	s := &nodePoolDetailsWriter{display.Page{Style: style}, p, shown}
 	s.writeIntro()
@@ -57,15 +57,15 @@ func isCausedByOperator(c pools.Cause) bool {
 	return c.Path == wording.OperatorFormula || c.Path == wording.OperatorUpgrade
 }
 
-// NodePoolCauses describes the edits that caused a rollout, with their authors. If no author is known,
-// it adds a hint.
+// NodePoolCauses describes the edits that caused a rollout, with their authors (By, from
+// managedFields). If no author is known, it adds a hint on why.
 func NodePoolCauses(p *nodepool.Pool) []string {
 	causes := pools.WhyOfNodePool(p)
 	out := CauseTexts(causes)
-	_, formulaChanged := p.AppendedEndpoint()
+	_, operatorChangedHashInput := p.AppendedEndpoint()
 	switch {
 	case len(causes) == 0, slices.ContainsFunc(causes, func(c pools.Cause) bool { return c.By != nil }): // no hint is needed
-	case formulaChanged:
+	case operatorChangedHashInput:
 		out = append(out, "nobody edited the configuration: a new operator appends the API endpoint to the same input")
 	case slices.ContainsFunc(causes, isCausedByOperator): // the cause already names the operator
 	case p.Object.Get("metadata", "managedFields").Exists():
@@ -76,6 +76,7 @@ func NodePoolCauses(p *nodepool.Pool) []string {
 	return out
 }
 
+// writeDecision writes the questions by which the operator picks the state, with their answers.
 func (s *nodePoolDetailsWriter) writeDecision() {
 	if len(s.pool.Decision) == 0 {
 		return
@@ -121,7 +122,7 @@ type namedFact struct {
 	Fact nodepool.Fact
 }
 
-// NamedFacts returns the hashes and versions that decide a NodePool's state.
+// NamedFacts returns the hashes and versions that the operator compares to decide a NodePool's state.
 func NamedFacts(p *nodepool.Pool) []namedFact {
 	h, v := p.Hashes, p.Versions
 	return []namedFact{

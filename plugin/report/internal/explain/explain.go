@@ -35,8 +35,7 @@ type Explain struct {
 	Secrets []secretstate.Judgement
 	// Others are the abnormal conditions and Events of objects that belong to no pool.
 	Others []health.Observation
-	// Result is about the run as a whole, for example files that could not be
-	// read.
+	// Result is about the run as a whole, for example files that could not be read.
 	Result model.Result
 	// At is the time at which the pools were evaluated.
 	At time.Time
@@ -49,12 +48,13 @@ type Explain struct {
 	Past bool
 	// Since is what changed since an earlier input, nil when there is none.
 	Since *since.Comparison
-	// Shard is set if the report covers only one part of a split run.
+	// Shard is set if the report covers only one part of a run that --shard splits.
 	Shard *Shard
 	// Unreadable are the kinds of pools, and of their Clusters, that could not be listed.
 	Unreadable []string
 
-	// Rows are pools whose details were dropped, or were read from the report of a shard.
+	// Rows are pools without their details, which were dropped or are not in the shard report they came
+	// from.
 	Rows    Rows
 	summary Summary
 }

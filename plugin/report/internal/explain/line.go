@@ -19,8 +19,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Line is one pool of any kind (a NodePool or a Cluster API pool) as a row of the table. A line may
-// lack the pool's details, if they were dropped to save memory or if it was read from a shard's report.
+// Line is a NodePool or Cluster API pool as a row of the table of `explain`. It may lack the details
+// for the pool's own page: they can be dropped to save memory, and a shard (part of a split run) stores
+// none.
 type Line struct {
 	pool.Status
 
@@ -145,7 +146,7 @@ func rolloutText(p *nodepool.Pool) string {
 		progress = fmt.Sprintf(" %d/%d", *r.Updated, *r.Desired)
 	}
 	switch {
-	case p.State == nodepool.Deleting, isManifest(p.Health()) && p.Workload == nil:
+	case p.State == nodepool.Deleting, hasOnlyManifest(p.Health()) && p.Workload == nil:
 		return "-"
 	case p.Paused():
 		return "paused"
@@ -165,8 +166,8 @@ func rolloutText(p *nodepool.Pool) string {
 	return "?"
 }
 
-// operatorText says whether a generation of the HyperShift operator rolls nodes when the management
-// cluster changes their ignition payload.
+// operatorText says what a generation (a range of releases) of the HyperShift operator does if the
+// management cluster changes the nodes' ignition payload: roll them, or defer that to the next edit.
 func operatorText(generation string) string {
 	switch nodepool.Generation(generation) {
 	case nodepool.GenerationA:
@@ -179,7 +180,7 @@ func operatorText(generation string) string {
 	return generation
 }
 
-// upgradeText says what --upgrade would do to a pool.
+// upgradeText says whether the controller upgrade that --upgrade names would roll a pool.
 func upgradeText(l *Line) string {
 	switch advisory.AnswerFromFindings(l.findings) {
 	case rollout.Yes:

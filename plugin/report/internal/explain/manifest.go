@@ -31,7 +31,7 @@ type manifestFacts struct {
 	input *model.Snapshot
 }
 
-func isManifest(r *health.Report) bool {
+func hasOnlyManifest(r *health.Report) bool {
 	cause, _ := r.Assessment.Cause()
 	return cause.Reason == health.Manifest
 }
@@ -40,6 +40,7 @@ func (m *manifestFacts) spec() []string {
 	return []string{"Size: " + m.size, "Version: " + cmp.Or(m.version, "not set"), "Strategy: " + m.strategy}
 }
 
+// sections returns the page's sections. The numbers limit the lines of each paragraph.
 func (m *manifestFacts) sections(s display.Style) []pageSection {
 	out := []pageSection{
 		{title: s.Cyan("Spec"), entries: plainParagraphs(2, m.spec()...), priority: priorityCause},
@@ -52,8 +53,8 @@ func (m *manifestFacts) sections(s display.Style) []pageSection {
 	return out
 }
 
-// resolve returns a referenced object. If the input lacks it, it records that and returns nil.
-func (m *manifestFacts) resolve(gk model.GroupKind, namespace, name string) *model.Object {
+// getOrNoteMissing returns a referenced object. If the input lacks it, it records that and returns nil.
+func (m *manifestFacts) getOrNoteMissing(gk model.GroupKind, namespace, name string) *model.Object {
 	o, found := m.input.Get(gk, namespace, name)
 	if text := gk.Kind + " " + name; !found && name != "" && !slices.Contains(m.missingObjects, text) {
 		m.missingObjects = append(m.missingObjects, text)
@@ -116,9 +117,9 @@ func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
 		m.strategy = "Replace, " + m.strategy
 	}
 	var objects []model.Reference
-	m.triggers, objects = predict.Triggers(p.Object, m.resolve(nodepool.HostedClusterKind, p.Namespace, p.ClusterName))
+	m.triggers, objects = predict.Triggers(p.Object, m.getOrNoteMissing(nodepool.HostedClusterKind, p.Namespace, p.ClusterName))
 	for _, ref := range objects {
-		m.resolve(ref.GroupKind, ref.Namespace, ref.Name)
+		m.getOrNoteMissing(ref.GroupKind, ref.Namespace, ref.Name)
 	}
 	return m
 }
@@ -130,7 +131,7 @@ func (m *manifestFacts) addNameTrigger(gk model.GroupKind, namespace, name strin
 		return nil
 	}
 	m.triggers = append(m.triggers, "the name of "+gk.Kind+" "+name+", not its content")
-	return m.resolve(gk, namespace, name)
+	return m.getOrNoteMissing(gk, namespace, name)
 }
 
 func clusterPoolManifest(p *pools.Pool) *manifestFacts {
@@ -140,7 +141,7 @@ func clusterPoolManifest(p *pools.Pool) *manifestFacts {
 	if p.Kind == "MachinePool" {
 		m.strategy = "the provider's"
 	}
-	cluster := m.resolve(pools.ClusterKind, p.Namespace, p.Cluster)
+	cluster := m.getOrNoteMissing(pools.ClusterKind, p.Namespace, p.Cluster)
 	_, inTopology := o.Label(wellknown.TopologyOwnedLabel)
 	switch {
 	case inTopology && cluster != nil:
@@ -169,7 +170,7 @@ func (m *manifestFacts) addWorkerTriggers(o *model.Object) {
 		if fields := rollingFields(provider.MachinePool(gk.Group, gk.Kind)); len(fields) > 0 {
 			m.triggers = append(m.triggers, gk.Kind+" "+infra.Find("name").Text()+": "+strings.Join(fields, ", "))
 		}
-		m.resolve(gk, o.Namespace, infra.Find("name").Text())
+		m.getOrNoteMissing(gk, o.Namespace, infra.Find("name").Text())
 	} else {
 		m.triggers = []string{"spec.template.spec.version, spec.template.spec.failureDomain, " + rolloutAfterPath(o)}
 		m.addNameTrigger(model.RefKind(infra), o.Namespace, infra.Find("name").Text())
@@ -177,7 +178,7 @@ func (m *manifestFacts) addWorkerTriggers(o *model.Object) {
 	m.addNameTrigger(nodepool.SecretKind, o.Namespace, template.Find("bootstrap", "dataSecretName").Text())
 	ref := template.Find("bootstrap", "configRef")
 	if config := m.addNameTrigger(model.RefKind(ref), o.Namespace, ref.Find("name").Text()); config != nil {
-		m.resolveFileSecrets(o.Namespace, config.Find("spec", "template", "spec", "files"))
+		m.noteMissingFileSecrets(o.Namespace, config.Find("spec", "template", "spec", "files"))
 	}
 }
 
@@ -186,7 +187,7 @@ func (m *manifestFacts) addControlPlaneTriggers(o *model.Object) {
 	switch {
 	case o.GroupKind() == pools.KubeadmPlaneKind:
 		m.triggers = []string{"spec.version, spec.kubeadmConfigSpec, " + rolloutAfterPath(o)}
-		m.resolveFileSecrets(o.Namespace, o.Find("spec", "kubeadmConfigSpec", "files"))
+		m.noteMissingFileSecrets(o.Namespace, o.Find("spec", "kubeadmConfigSpec", "files"))
 	case kind.HasMachines():
 		m.triggers = []string{strings.Join(lists.Distinct(append([]string{"spec.version"}, rollingFields(kind)...)), ", ")}
 	default:
@@ -200,11 +201,11 @@ func (m *manifestFacts) addControlPlaneTriggers(o *model.Object) {
 	}
 }
 
-// resolveFileSecrets resolves the Secrets that supply the content of files. A change of their content
-// rolls nothing.
-func (m *manifestFacts) resolveFileSecrets(namespace string, files model.Value) {
+// noteMissingFileSecrets records the Secrets that supply bootstrap files and that the input lacks. They
+// are no triggers, since a change of their content rolls nothing.
+func (m *manifestFacts) noteMissingFileSecrets(namespace string, files model.Value) {
 	for _, file := range files.Items() {
-		m.resolve(nodepool.SecretKind, namespace, file.Find("contentFrom", "secret", "name").Text())
+		m.getOrNoteMissing(nodepool.SecretKind, namespace, file.Find("contentFrom", "secret", "name").Text())
 	}
 }
 
@@ -233,5 +234,5 @@ func (m *manifestFacts) addTopologyTriggers(p *pools.Pool, cluster *model.Object
 		m.triggers = append(m.triggers, "its entry "+p.Entry+" in spec.topology.workers: class, failure domain and variable overrides")
 	}
 	m.triggers = append(m.triggers, "ClusterClass "+class.Name+": this pool's templates, their content, and the patches of them")
-	m.resolve(class.GroupKind, class.Namespace, class.Name)
+	m.getOrNoteMissing(class.GroupKind, class.Namespace, class.Name)
 }

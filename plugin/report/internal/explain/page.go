@@ -60,7 +60,7 @@ func nodePoolPage(p *nodepool.Pool) poolPage {
 		machines:     health.MachinesOf(p.Health().Assessment),
 		kindSections: func(s display.Style) []pageSection { return []pageSection{secretsSection(s, p), payloadSection(s, p)} },
 	}
-	if isManifest(p.Health()) && p.Workload == nil && len(p.Secrets) == 0 {
+	if hasOnlyManifest(p.Health()) && p.Workload == nil && len(p.Secrets) == 0 {
 		page.manifest = nodePoolManifest(p)
 	}
 	return page
@@ -73,7 +73,7 @@ func clusterPoolPage(p *pools.Pool) poolPage {
 		machines:     health.MachinesOf(p.Health().Assessment),
 		kindSections: func(display.Style) []pageSection { return nil },
 	}
-	if isManifest(p.Health()) {
+	if hasOnlyManifest(p.Health()) {
 		page.manifest = clusterPoolManifest(p)
 	}
 	if p.Applied != nil && len(page.edits) > 0 {
@@ -82,18 +82,19 @@ func clusterPoolPage(p *pools.Pool) poolPage {
 	return page
 }
 
-// text returns the page without the findings.
+// text returns the page without the findings. The number given to plainParagraphs limits the lines of
+// each paragraph. If the page is still too long, layOutPage shortens the sections by priority.
 func (p poolPage) text(s display.Style) string {
 	if p.manifest != nil {
 		return layOutPage(s, append([]pageSection{p.head(s)}, p.manifest.sections(s)...), pageLines-findingLines)
 	}
 
-	wait := []pageSection{{title: s.Cyan("Waiting"), titleWidth: len("Waiting"), lead: display.Sentence(p.wait.Sentence), entries: plainParagraphs(4, p.waitDetails()...), priority: priorityCause}}
+	wait := []pageSection{{title: s.Cyan("Waiting"), titleWidth: len("Waiting"), leadSentence: display.Sentence(p.wait.Sentence), entries: plainParagraphs(4, p.waitDetails()...), priority: priorityCause}}
 	head := append([]pageSection{p.head(s)}, p.machineSections(s)...)
 	causeSections := []pageSection{
-		{title: s.Cyan("Cause"), titleWidth: len("Cause"), lead: p.causeSummary(), entries: p.withShortChain(s).causeParagraphs(), priority: priorityCause},
+		{title: s.Cyan("Cause"), titleWidth: len("Cause"), leadSentence: p.causeSummary(), entries: p.withShortChain(s).causeParagraphs(), priority: priorityCause},
 		{title: s.Cyan("What to do"), entries: plainParagraphs(3, p.whatToDo()...), priority: priorityAdvice},
-		{title: s.Cyan("What changed"), entries: plainParagraphs(2, p.otherEdits()...), priority: priorityEdits},
+		{title: s.Cyan("What changed"), entries: plainParagraphs(2, p.editsBesidesCause()...), priority: priorityEdits},
 	}
 	closing := []pageSection{
 		{title: s.Cyan("What happens next"), entries: plainParagraphs(2, p.whatNext()...), priority: priorityNext},
@@ -103,7 +104,7 @@ func (p poolPage) text(s display.Style) string {
 	// In a normal rollout, the user knows the edits, so the wait comes first. Any other cause comes
 	// before the wait.
 	answer := slices.Concat(causeSections, wait)
-	if p.editsAreCause() {
+	if p.isNormalRollout() {
 		answer = slices.Concat(wait, causeSections)
 	}
 	return layOutPage(s, slices.Concat(head, answer, closing, p.kindSections(s)), pageLines-findingLines)
@@ -152,11 +153,10 @@ func (p poolPage) errorHint() string {
 	return "It needs attention: see error " + strings.Join(lists.Distinct(rules), " and ") + " below."
 }
 
-// editsAreCause reports whether the pool is in a normal rollout, whose only cause is a change of its
-// spec.
-func (p poolPage) editsAreCause() bool { return p.Reason() == health.SpecChanged }
+// isNormalRollout reports whether the only cause of the pool's state is an edit of its spec.
+func (p poolPage) isNormalRollout() bool { return p.Reason() == health.SpecChanged }
 
-// causeSummary returns the cause in our own words, or "".
+// causeSummary returns this program's wording of the cause, as opposed to the controller's, or "".
 func (p poolPage) causeSummary() string {
 	if p.Cause == nil {
 		return ""
@@ -167,8 +167,8 @@ func (p poolPage) causeSummary() string {
 // maxCauseEntries leaves room for the advice in the first ten lines.
 const maxCauseEntries = 3
 
-// withShortChain shortens a long Chain (the conditions that result from the cause). It drops conditions
-// without a message, the outermost first.
+// withShortChain shortens Chain (the conditions that result from the cause) if it and Also (unrelated
+// failures) take too many entries. It drops conditions without a message, the outermost first.
 func (p poolPage) withShortChain(s display.Style) poolPage {
 	if s.Wide {
 		return p
@@ -203,7 +203,7 @@ func (p poolPage) notes() []string {
 // causeParagraphs returns the root cause, its consequences ("so ...") and unrelated failures ("also
 // ..."). A message is quoted only once.
 func (p poolPage) causeParagraphs() []paragraph {
-	if p.editsAreCause() {
+	if p.isNormalRollout() {
 		return plainParagraphs(2, p.edits...)
 	}
 	var out []paragraph
@@ -233,8 +233,8 @@ func (p poolPage) causeLine(c pool.Cause) string {
 	return c.Line
 }
 
-func (p poolPage) otherEdits() []string {
-	if p.editsAreCause() {
+func (p poolPage) editsBesidesCause() []string {
+	if p.isNormalRollout() {
 		return nil
 	}
 	return p.edits
@@ -274,7 +274,8 @@ var rulesRestatingCause = []string{
 	"nodepool/inplace-failed", "nodepool/ignition-not-reached",
 }
 
-// briefFindings returns the end of a page: a line or two for each finding, and what -o wide would add.
+// briefFindings returns the end of a pool's page: a line or two for each finding, without the messages
+// that the Cause section has already quoted, and then a line on what -o wide would add.
 func (l *Line) briefFindings(s display.Style) string {
 	list := pageSection{title: s.Cyan("Findings")}
 	failing := l.Failing()
@@ -324,8 +325,8 @@ func findingParagraph(f model.Finding, text string, s display.Style) paragraph {
 	}
 }
 
-// payloadSection says what a rollout changes in the ignition payload of the nodes. With -o wide or
-// --payloads, it also says whether the payload matches its hash.
+// payloadSection says what a rollout changes in the nodes' ignition payload (their boot configuration).
+// With -o wide or --payloads, it also says whether the payload matches the hash in its Secret's name.
 func payloadSection(s display.Style, pool *nodepool.Pool) pageSection {
 	p := pool.Payload
 	var texts []string
@@ -354,7 +355,7 @@ func (l *Line) whyAndNext() (why, next []string) {
 		return append([]string{p.summary()}, p.manifest.spec()...), nil
 	}
 	summary := display.JoinNonEmpty(" ", p.summary(), display.Sentence(p.wait.Sentence))
-	why = slices.Concat([]string{summary}, p.waitDetails(), p.causeLines(), p.otherEdits(), p.notes())
+	why = slices.Concat([]string{summary}, p.waitDetails(), p.causeLines(), p.editsBesidesCause(), p.notes())
 	return why, append(lists.Map(p.Advice, display.Sentence), p.whatNext()...)
 }
 

@@ -13,10 +13,10 @@ import (
 type pageSection struct {
 	// title may contain color codes. It is empty for the head of the page.
 	title string
-	// lead is a sentence on the line of the title, whose width on the screen is titleWidth.
-	lead       string
-	titleWidth int
-	entries    []paragraph
+	// leadSentence is a sentence on the line of the title, whose width on the screen is titleWidth.
+	leadSentence string
+	titleWidth   int
+	entries      []paragraph
 	// priority decides which section loses entries first if the page is too long: the lowest.
 	priority int
 	// omitted counts the entries that were dropped.
@@ -24,12 +24,12 @@ type pageSection struct {
 }
 
 func (x pageSection) heading(s display.Style) string {
-	if x.lead == "" {
+	if x.leadSentence == "" {
 		return x.title
 	}
 
 	indent := strings.Repeat(" ", x.titleWidth+2)
-	return x.title + "  " + strings.TrimPrefix(s.Wrap(display.Clean(x.lead), indent, indent), indent)
+	return x.title + "  " + strings.TrimPrefix(s.Wrap(display.Clean(x.leadSentence), indent, indent), indent)
 }
 
 // paragraph is an entry of a section.

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
+// writeRollout writes the Rollout section of a NodePool's details: its progress, and what blocks it.
 func (s *nodePoolDetailsWriter) writeRollout() {
 	if s.pool.State == nodepool.Deleting || s.pool.State == nodepool.Unsupported {
 		return
@@ -27,12 +28,12 @@ func (s *nodePoolDetailsWriter) writeRollout() {
 // WorkloadUpdateText says whether and why the operator's next reconcile updates the NodePool's workload
 // (its MachineDeployment or MachineSet).
 func WorkloadUpdateText(p *nodepool.Pool) string {
-	g := p.Gates // for each possible cause, whether it updates the workload
+	updatesBecauseOf := p.Gates // for each possible cause, whether it updates the workload
 	causesByAnswer := map[nodepool.Answer][]string{}
 	for _, c := range []struct {
 		cause  string
 		answer nodepool.Answer
-	}{{"version", g.Version}, {"configuration", g.Config}, {"reversion", g.Revert}, {"machine template", g.PlatformTemplate}} {
+	}{{"version", updatesBecauseOf.Version}, {"configuration", updatesBecauseOf.Config}, {"reversion", updatesBecauseOf.Revert}, {"machine template", updatesBecauseOf.PlatformTemplate}} {
 		causesByAnswer[c.answer] = append(causesByAnswer[c.answer], c.cause)
 	}
 	yes, unknown := strings.Join(causesByAnswer[nodepool.Yes], ", "), strings.Join(causesByAnswer[nodepool.Unknown], ", ")

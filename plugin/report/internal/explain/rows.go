@@ -16,8 +16,8 @@ import (
 // Rows are pools reduced to what a table shows, to save memory.
 type Rows []*Row
 
-// Row is the public form of a Line. Its exported fields are copies that exist for compatibility; the
-// report is printed from the line.
+// Row is the public form of a Line (a pool in the table of `explain`). Its exported fields are copies
+// for programs that use this package; the report itself is printed from the line.
 type Row struct {
 	Kind, Namespace, Name, Cluster string
 	State                          nodepool.State

@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// fateColor has a color for each thing that the operator may do with an ignition Secret (its Fate).
+// fateColor has a color for each Fate: what the HyperShift operator does with an ignition Secret.
 var fateColor = map[nodepool.Fate]func(display.Style, string) string{
 	nodepool.Kept: display.Style.Green, nodepool.Created: display.Style.Green, nodepool.Missing: display.Style.Red,
 	nodepool.Expiring: display.Style.Yellow, nodepool.ExpiredFate: display.Style.Yellow, nodepool.Deleted: display.Style.Yellow,
@@ -19,24 +19,24 @@ var fateColor = map[nodepool.Fate]func(display.Style, string) string{
 }
 
 // secretsSection describes a NodePool's state, which decides the ignition Secrets that the operator
-// keeps, and then what happens to each Secret. If the input allows several states, it says what they
+// keeps, and then lists each Secret with its Fate. If several states are possible, it says what they
 // agree on.
 func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 	summary := secretstate.Of(p)
 	out := pageSection{
-		title:      s.Cyan("Secrets"),
-		titleWidth: len("Secrets"),
-		lead:       summary.String(),
-		entries:    plainParagraphs(4, stateSentences(p, summary, s.Wide)...),
-		priority:   prioritySecrets,
+		title:        s.Cyan("Secrets"),
+		titleWidth:   len("Secrets"),
+		leadSentence: summary.String(),
+		entries:      plainParagraphs(4, stateSentences(p, summary, s.Wide)...),
+		priority:     prioritySecrets,
 	}
 
-	verdicts := SortedVerdicts(p)
+	secrets := SortedVerdicts(p)
 	width := 0
-	for _, v := range verdicts {
+	for _, v := range secrets {
 		width = max(width, len(display.Clean(v.Name)))
 	}
-	for i, v := range verdicts {
+	for i, v := range secrets {
 		fate := display.JoinNonEmpty(" at ", string(v.Fate), v.At)
 		if v.Fate == nodepool.UnknownFate {
 			fate = unknownActionText(secretstate.Expiry(p, v.Name))
@@ -47,21 +47,21 @@ func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 			label += s.Faint("  (not observed)")
 		}
 		out.entries = append(out.entries, paragraph{label: label, maxLines: 1})
-		nextHasSameReasons := i+1 < len(verdicts) && slices.Equal(v.Because, verdicts[i+1].Because)
+		nextHasSameReasons := i+1 < len(secrets) && slices.Equal(v.Because, secrets[i+1].Because)
 		if s.Wide && !nextHasSameReasons {
 			for _, because := range v.Because {
 				out.entries = append(out.entries, paragraph{label: "  ", labelWidth: 2, text: ShortenAndClean(because)})
 			}
 		}
 	}
-	if len(verdicts) == 0 {
+	if len(secrets) == 0 {
 		out.entries = append(out.entries, paragraph{text: "The input has no Secrets of this pool.", maxLines: 1})
 	}
 	return out
 }
 
-// deferredChangeText describes a change of the ignition payload that the user did not request and that
-// the operator defers, or returns "". Only its hash can be known, since no Secret has it yet.
+// deferredChangeText describes a change of the ignition payload that came from the management cluster
+// and that the operator defers, or returns "". Only its hash is known, since no Secret has it yet.
 func deferredChangeText(p *nodepool.Pool, wide bool) string {
 	if p.State != nodepool.ManagementDrift && p.State != nodepool.ContinuedRollout {
 		return ""
@@ -78,6 +78,7 @@ func deferredChangeText(p *nodepool.Pool, wide bool) string {
 	return what + " Nodes get it with your next edit of the pool's configuration or release."
 }
 
+// stateSentences explains the state. If that is uncertain, it names the input that would decide it.
 func stateSentences(p *nodepool.Pool, summary secretstate.Summary, wide bool) []string {
 	sentences := []string{display.Sentence(summary.Meaning()), deferredChangeText(p, wide)}
 

@@ -16,6 +16,7 @@ type shownMessages []string
 // seeAbove replaces a message that was already shown.
 const seeAbove = "(see above)"
 
+// causeMessages returns the messages that the Cause section of a pool's page quotes.
 func causeMessages(s pool.Status) shownMessages {
 	if s.Cause == nil {
 		return nil

@@ -20,13 +20,13 @@ func (d *Explain) tableText(style display.Style) string {
 	var text string
 	switch {
 	case d.NoHeaders:
-		return t.full()
+		return t.fullLayout()
 	case style.Wide, style.Width == 0:
-		text = t.full()
+		text = t.fullLayout()
 	case allManifests(t.lines):
-		text = t.manifests()
+		text = t.manifestLayout()
 	default:
-		text = t.brief()
+		text = t.briefLayout()
 	}
 	for _, line := range d.footer(t.lines, style) {
 		text += "\n" + style.Wrap(line, "", "") + "\n"
@@ -34,27 +34,27 @@ func (d *Explain) tableText(style display.Style) string {
 	return text
 }
 
-// table formats the pools of a report. Its methods full, brief and manifests are the three layouts.
+// table formats the pools of a report in one of three layouts.
 type table struct {
 	*Explain
 	lines []*Line
 	style display.Style
 }
 
-// column describes a column that is used if shown is true. If space is short, the highest rank is
-// dropped first. Rank 0 is never dropped.
+// column describes a column that is used if shown is true. If space is short, the column with the
+// highest dropOrder is dropped first, and one with 0 never.
 type column struct {
-	title string
-	rank  int
-	shown bool
-	cell  func(*Line) display.Cell
+	title     string
+	dropOrder int
+	shown     bool
+	cell      func(*Line) display.Cell
 }
 
 func (t table) columns(all ...column) []*display.Column {
 	var out []*display.Column
 	for _, c := range all {
 		if c.shown {
-			out = append(out, display.ColumnOf(c.title, c.rank, t.lines, c.cell))
+			out = append(out, display.ColumnOf(c.title, c.dropOrder, t.lines, c.cell))
 		}
 	}
 	return out
@@ -63,9 +63,9 @@ func (t table) columns(all ...column) []*display.Column {
 // causeWidth limits the CAUSE column of the full table.
 const causeWidth = 100
 
-// full returns the table with all columns, whatever the width. Scripts select columns by position, so
-// released positions must not change. That is why some titles appear twice, for different options.
-func (t table) full() string {
+// fullLayout returns the table with all columns, whatever the width. Scripts select columns by
+// position, so new columns go last with --no-headers. That is why some titles appear twice.
+func (t table) fullLayout() string {
 	nodePools, clusterPools := t.hasPoolKinds()
 	wide, headers := t.style.Wide, !t.NoHeaders
 	onTerminal := headers && t.style.Width > 0
@@ -109,8 +109,8 @@ func (t table) full() string {
 	return display.FormatTable(columns, t.style, headers)
 }
 
-// manifests returns the terminal table for pools without a status: their spec and source file.
-func (t table) manifests() string {
+// manifestLayout returns the terminal table for pools without a status: their spec and source file.
+func (t table) manifestLayout() string {
 	hasIssues := slices.ContainsFunc(t.lines, func(l *Line) bool { return issueText(l) != "" })
 	columns := t.columns(append(t.identityColumns(),
 		column{"SIZE", 0, true, display.Uncolored(sizeText)},
@@ -127,19 +127,19 @@ func (t table) manifests() string {
 // widthWithSecrets is the terminal width from which the SECRETS column is never dropped.
 const widthWithSecrets = 80
 
-// brief returns the terminal table, with a shortened cause for each pool.
-func (t table) brief() string {
+// briefLayout returns the terminal table, with a shortened cause for each pool.
+func (t table) briefLayout() string {
 	nodePools, _ := t.hasPoolKinds()
-	secretsRank := 0
+	secretsDropOrder := 0
 	if t.style.Width < widthWithSecrets {
-		secretsRank = 5
+		secretsDropOrder = 5
 	}
 
 	columns := t.columns(append(t.identityColumns(),
 		column{"HEALTH", 0, true, t.healthCell},
 		column{"READY", 2, true, display.Uncolored(readyText)},
 		column{"AGE", 3, true, ageCell},
-		column{"SECRETS", secretsRank, nodePools, display.Uncolored(secretsText)},
+		column{"SECRETS", secretsDropOrder, nodePools, display.Uncolored(secretsText)},
 		column{"ON-UPGRADE", 0, t.anyRollsOnUpgrade(), display.Uncolored(upgradeText)},
 		column{"LABELS", 0, t.ShowLabels, labelsCell},
 	)...)
@@ -184,13 +184,13 @@ func (t table) identityColumns() []column {
 	}
 
 	// If all pools are in one namespace, that column may be dropped, last, to make room for SECRETS.
-	namespaceRank := 0
+	namespaceDropOrder := 0
 	if t.showsSecrets() && !t.poolsDifferIn(func(l *Line) string { return l.Namespace }) {
-		namespaceRank = 1
+		namespaceDropOrder = 1
 	}
 	return []column{
 		{"CONTEXT", 0, t.Contexts, contextCell},
-		{"NAMESPACE", namespaceRank, true, namespaceCell},
+		{"NAMESPACE", namespaceDropOrder, true, namespaceCell},
 		{"NAME", 0, true, name},
 		{"CLUSTER", 4, true, clusterCell},
 	}
@@ -205,7 +205,7 @@ func (t table) poolsDifferIn(value func(*Line) string) bool {
 	return len(lists.Distinct(lists.Map(t.lines, value))) > 1
 }
 
-// hasDuplicateNames reports whether two pools have the same kind, name and value.
+// hasDuplicateNames reports whether two pools agree in kind, name and the given value.
 func hasDuplicateNames(lines []*Line, value func(*Line) string) bool {
 	keys := lists.Map(lines, func(l *Line) [3]string { return [3]string{l.Kind, l.Name, value(l)} })
 	return len(lists.Distinct(keys)) < len(keys)
@@ -278,8 +278,8 @@ func (t table) stateText(l *Line) string {
 	return secretsText(l)
 }
 
-// showsOneOfSeveralStates reports whether the line shows the most ordinary of several possible states,
-// with a footnote mark.
+// showsOneOfSeveralStates reports whether the input allows several states (candidates), and the line
+// shows only the first, with a footnote mark.
 func (l *Line) showsOneOfSeveralStates() bool {
 	return len(l.candidates) > 1 && l.secretState == string(l.candidates[0])+secretstate.Mark
 }

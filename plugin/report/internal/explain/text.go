@@ -35,6 +35,7 @@ func (d *Explain) Text(style display.Style) string {
 	return text + d.runFindingsText(style)
 }
 
+// singlePoolText returns one pool's page. Messages that its Cause section quotes are not repeated.
 func (d *Explain) singlePoolText(style display.Style) string {
 	l := d.linesInReportOrder()[0]
 	if !style.Wide {

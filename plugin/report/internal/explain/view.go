@@ -99,7 +99,7 @@ type List struct {
 	Items []string
 }
 
-// Answer returns the main sections of the pool's page: cause, advice and notes.
+// Answer returns the main sections of the pool's page: its cause, advice and notes, or else its spec.
 func (v View) Answer() []List {
 	if manifest := v.Manifest(); manifest != nil {
 		return manifest

@@ -10,10 +10,10 @@ import (
 
 // Sizes in the chart, in units of its SVG view box.
 const (
-	boxWidth, boxHeight   = 192, 60
-	leafWidth, leafHeight = 198, 42
-	halfRow, chartMargin  = 31, 8
-	textLine, textColumns = 15, 25
+	boxWidth, boxHeight        = 192, 60
+	leafWidth, leafHeight      = 198, 42
+	halfRowHeight, chartMargin = 31, 8
+	lineHeight, charsPerLine   = 15, 25
 	// rootColumn is centered between the columns 1 and 2.
 	rootColumn = -1
 )
@@ -60,7 +60,7 @@ func draw(f flow) Drawing {
 	d := Drawing{Name: f.name}
 	top := 0
 	for _, n := range f.nodes {
-		top = min(top, n.level*halfRow)
+		top = min(top, n.level*halfRowHeight)
 	}
 	for _, n := range f.nodes {
 		b := drawBox(f, n, top)
@@ -84,13 +84,13 @@ func drawBox(f flow, n flowNode, top int) drawnBox {
 		b.Width, b.Height = leafWidth, leafHeight
 		texts = []string{string(n.state), payloadActionText[n.state]}
 	} else {
-		texts = strings.Split(display.Style{Width: textColumns}.Wrap(QuestionText[n.question], "", ""), "\n")
+		texts = strings.Split(display.Style{Width: charsPerLine}.Wrap(QuestionText[n.question], "", ""), "\n")
 	}
-	x, y := columnCenters(f)[n.column], chartMargin+boxHeight/2+n.level*halfRow-top
+	x, y := columnCenters(f)[n.column], chartMargin+boxHeight/2+n.level*halfRowHeight-top
 	b.X, b.Y = x-b.Width/2, y-b.Height/2
-	first := y - (len(texts)-1)*textLine/2 + 4
+	first := y - (len(texts)-1)*lineHeight/2 + 4
 	for i, text := range texts {
-		b.Lines = append(b.Lines, drawnLine{x, first + i*textLine, text, b.State && i == 0})
+		b.Lines = append(b.Lines, drawnLine{x, first + i*lineHeight, text, b.State && i == 0})
 	}
 	return b
 }
@@ -149,7 +149,7 @@ type Marks struct {
 	Right bool
 }
 
-// Marked returns the marks of a pool for each chart in which it has a route.
+// Marked returns what to highlight in each chart that has a route (a possible path) of the pool.
 func Marked(p *nodepool.Pool, drawn map[string]Drawing) []Marks {
 	charts, visited := visitedFlows(p)
 	var out []Marks

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 )
 
-// flow is the decision tree of some generations of the HyperShift operator. A state that several routes
-// lead to has several leaves.
+// flow is the decision tree of some generations (ranges of releases) of the HyperShift operator. A
+// route is one path from its root to a leaf, and a state may have several leaves.
 type flow struct {
 	name string
 	// nodes are in the order of drawing, the first one is the root.
@@ -22,13 +22,12 @@ type flowNode struct {
 	question nodepool.Question
 	yes, no  string
 	state    nodepool.State
-	// column and level place the node: columns count from the left, levels
-	// are half rows from the top.
+	// column and level place the node: columns count from the left, levels are half rows from the top.
 	column, level int
 }
 
-// key is the same for all leaves of a state.
-func (n flowNode) key() string {
+// sharedID returns the id of a question, or the state of a leaf, which all leaves of a state share.
+func (n flowNode) sharedID() string {
 	if n.state != "" {
 		return string(n.state)
 	}
@@ -120,7 +119,7 @@ func (f flow) walk(r nodepool.Route, counts *visits) flowNode {
 		counts.nodes[n.id], counts.edges[edge{n.id, asked.Yes}] = 1, 1
 		n = f.node(f.next(n, asked.Yes))
 	}
-	counts.nodes[n.id], counts.nodes[n.key()] = 1, 1
+	counts.nodes[n.id], counts.nodes[n.sharedID()] = 1, 1
 	return n
 }
 
@@ -155,8 +154,8 @@ var payloadActionText = map[nodepool.State]string{
 	nodepool.WillRoll: "creates the current payload",
 }
 
-// ExitQuestion returns the question and answer for a state that is in no chart.
-func ExitQuestion(s nodepool.State) (question, answer string) {
+// QuestionOutsideCharts returns the question and answer for a state that is in no chart.
+func QuestionOutsideCharts(s nodepool.State) (question, answer string) {
 	switch s {
 	case nodepool.Deleting:
 		return "Is the pool or its HostedCluster being deleted?", "Yes"

@@ -76,7 +76,7 @@ func TestBoxesDoNotTouch(t *testing.T) {
 			assert.GreaterOrEqual(t, a.Y, 0, a.ID)
 			for _, line := range a.Lines {
 				assert.Less(t, line.Y, a.Y+a.Height, "%s runs out of its box", line.Text)
-				assert.LessOrEqual(t, len(line.Text), textColumns+2, line.Text)
+				assert.LessOrEqual(t, len(line.Text), charsPerLine+2, line.Text)
 			}
 			for _, b := range d.Boxes[i+1:] {
 				apart := a.X+a.Width < b.X || b.X+b.Width < a.X || a.Y+a.Height < b.Y || b.Y+b.Height < a.Y

@@ -14,9 +14,10 @@ import (
 // diagrams of 500 arrows or 50,000 characters.
 const maxSubgraphs = 40
 
-// Mermaid draws how the operator decides the state of NodePools. For one pool, it draws the whole chart
-// with the possible routes highlighted. For several, it draws only the routes, in one subgraph for each
-// pool. For many, it draws one chart that counts the pools on each route.
+// Mermaid draws the questions by which the HyperShift operator decides the state of NodePools. For one
+// pool, it draws the whole chart and highlights the possible routes through it. For several, it draws
+// only the routes, in a subgraph each. For many, it draws one chart that counts the pools on each
+// route.
 func Mermaid(nodePools []*nodepool.Pool, clusterPools []*pools.Pool, states []nodepool.State) string {
 	g := &decisionGraph{states: states}
 	g.WriteString("flowchart TD\n")
@@ -59,7 +60,7 @@ func (g *decisionGraph) drawWholeChart(p *nodepool.Pool) {
 	if len(charts) == 0 {
 		g.line("about --> pool_q")
 		g.edges++
-		g.drawExit("pool", p)
+		g.drawOutsideCharts("pool", p)
 		return
 	}
 	for i, f := range charts {
@@ -67,7 +68,7 @@ func (g *decisionGraph) drawWholeChart(p *nodepool.Pool) {
 		g.line("about --> %s_%s", f.name, f.nodes[0].id)
 		g.edges++
 		labelNode := func(n flowNode) (string, bool) {
-			reached := counts.nodes[n.key()] > 0
+			reached := counts.nodes[n.sharedID()] > 0
 			return g.nodeTextWithHash(p, n, reached), reached
 		}
 		labelEdge := func(e edge) (string, bool) { return yesNo(e.yes), counts.edges[e] > 0 }
@@ -91,7 +92,7 @@ func (g *decisionGraph) drawSubgraph(i int, p *nodepool.Pool) {
 		g.drawChart(f, name+"_"+f.name+"_", labelNode, labelEdge, isReached)
 	}
 	if len(charts) == 0 {
-		g.drawExit(name, p)
+		g.drawOutsideCharts(name, p)
 	}
 	g.indent = ""
 	g.line("end")
@@ -120,7 +121,7 @@ func (g *decisionGraph) drawCounts(pools []*nodepool.Pool) {
 			continue
 		}
 		labelNode := func(n flowNode) (string, bool) {
-			return nodeText(n) + " (" + display.Count(counts.nodes[n.key()], "pool") + ")", counts.nodes[n.key()] > 0
+			return nodeText(n) + " (" + display.Count(counts.nodes[n.sharedID()], "pool") + ")", counts.nodes[n.sharedID()] > 0
 		}
 		labelEdge := func(e edge) (string, bool) {
 			return yesNo(e.yes) + " (" + strconv.Itoa(counts.edges[e]) + ")", counts.edges[e] > 0
@@ -139,17 +140,17 @@ func (g *decisionGraph) drawCounts(pools []*nodepool.Pool) {
 func (g *decisionGraph) drawChart(f flow, prefix string, labelNode func(flowNode) (string, bool), labelEdge func(edge) (string, bool), isShown func(string) bool) {
 	drawn := map[string]bool{}
 	for _, n := range f.nodes {
-		if !isShown(n.id) || drawn[n.key()] {
+		if !isShown(n.id) || drawn[n.sharedID()] {
 			continue
 		}
-		drawn[n.key()] = true
+		drawn[n.sharedID()] = true
 		text, marked := labelNode(n)
 		class := ""
 		if marked {
 			class = ":::taken"
 		}
 		if n.state != "" {
-			g.line("%s%s([%s])%s", prefix, n.key(), display.MermaidLabel(text), class)
+			g.line("%s%s([%s])%s", prefix, n.sharedID(), display.MermaidLabel(text), class)
 		} else {
 			g.line("%s%s{%s}%s", prefix, n.id, display.MermaidLabel(text), class)
 		}
@@ -161,7 +162,7 @@ func (g *decisionGraph) drawChart(f flow, prefix string, labelNode func(flowNode
 				continue
 			}
 			text, marked := labelEdge(edge{n.id, yes})
-			g.arrow(prefix+n.id, text, prefix+f.node(to).key(), marked)
+			g.arrow(prefix+n.id, text, prefix+f.node(to).sharedID(), marked)
 		}
 	}
 }
@@ -174,9 +175,9 @@ func (g *decisionGraph) arrow(from, text, to string, marked bool) {
 	g.edges++
 }
 
-// drawExit draws a pool whose state is in no chart.
-func (g *decisionGraph) drawExit(name string, p *nodepool.Pool) {
-	question, answer := ExitQuestion(p.State)
+// drawOutsideCharts draws a pool whose state is in no chart.
+func (g *decisionGraph) drawOutsideCharts(name string, p *nodepool.Pool) {
+	question, answer := QuestionOutsideCharts(p.State)
 	g.line("%s_q{%s}:::taken", name, display.MermaidLabel(question))
 	g.line("%s_s([%s]):::taken", name, display.MermaidLabel(string(p.State)))
 	g.arrow(name+"_q", answer, name+"_s", true)

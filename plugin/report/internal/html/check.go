@@ -28,11 +28,11 @@ type checkPage struct {
 	Next string
 	// Guide is the address of the help page, if the change is blocked.
 	Guide string
-	// Cards has up to drawnCards Clusters, and More counts the others. Open expands the cards.
+	// Cards has up to maxCards Clusters, and More counts the others. Open expands the cards.
 	Cards []checkCard
 	More  int
 	Open  bool
-	// Causes and Affected cover every Cluster; Remarks say what was left out.
+	// Causes and Affected summarize all Clusters, by cause and by pool. Remarks say what was left out.
 	Causes   []checkCause
 	Affected []affectedRow
 	Remarks  []string
@@ -75,7 +75,7 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 		proviso: v.Proviso(), Next: v.NextStep(), Guide: v.Guide(),
 		Check: d, Version: c.Version, Style: htmlStyle + checkStyle, VerdictLine: cmp.Or(v.String(), "the input has no pools"),
 		Causes:   lists.Map(sections, func(s check.Section) checkCause { return checkCause{s.Title(), s.Facts(c)} }),
-		Affected: affectedRows(v.Impact), Remarks: append(omitted, check.CoverageOf(d, c.Style)...), Missing: check.BriefNotes(d, c.Style),
+		Affected: affectedRows(v.Impact), Remarks: append(omitted, check.OmissionTexts(d, c.Style)...), Missing: check.BriefNotes(d, c.Style),
 	}
 	if len(p.Affected) > 1 {
 		p.Script, p.Hash = scriptWithHash(checkScript)
@@ -100,9 +100,11 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	}
 
 	all := check.ClusterSummaries(d)
-	slices.SortStableFunc(all, func(a, b check.ClusterSummary) int { return check.Rank(a.Rollouts...) - check.Rank(b.Rollouts...) })
-	p.Open = len(all) <= openCards
-	p.More = max(0, len(all)-drawnCards)
+	slices.SortStableFunc(all, func(a, b check.ClusterSummary) int {
+		return check.OutcomeRank(a.Rollouts...) - check.OutcomeRank(b.Rollouts...)
+	})
+	p.Open = len(all) <= maxOpenCards
+	p.More = max(0, len(all)-maxCards)
 	for i, s := range all[:len(all)-p.More] {
 		p.Cards = append(p.Cards, newCheckCard(i+1, s))
 	}
@@ -117,19 +119,21 @@ func (p *checkPage) NodePoolVerdict(n predict.Change) string {
 // Reasons returns the reasons for a NodePool's verdict that Causes does not show.
 func (p *checkPage) Reasons(n predict.Change) []string { return check.OtherReasons(n) }
 
-// tones gives each answer a color class and a word, the worst first. The class "alert" is for trouble,
+// answerStyles gives each answer a color class and a word, the worst first. The class "alert" is for trouble,
 // "move" for a change, and "rest" for no change.
-var tones = []struct {
+var answerStyles = []struct {
 	answer     rollout.Answer
 	tone, text string
 }{
 	{check.Deleted, "alert", "deletes"}, {rollout.Refused, "alert", "refused"}, {rollout.Yes, "move", "rolls"}, {check.Later, "move", "rolls later"}, {rollout.Unknown, "alert", "unknown"}, {rollout.No, "rest", "stays"},
 }
 
+// newCheckCard returns the card of the i-th Cluster. Its color is that of the worst answer of its
+// pools.
 func newCheckCard(i int, s check.ClusterSummary) checkCard {
 	c := checkCard{Anchor: fmt.Sprintf("cluster-%d", i), Title: s.Title(), About: s.ChangeText(), Tone: "rest"}
 	var answers []string
-	for _, t := range tones {
+	for _, t := range answerStyles {
 		list := s.PoolsWithAnswer(t.answer)
 		if len(list) == 0 {
 			continue
@@ -140,7 +144,7 @@ func newCheckCard(i int, s check.ClusterSummary) checkCard {
 		if t.answer == rollout.No {
 			t.text += s.Proviso
 		} else {
-			answers = append(answers, t.text+": "+check.Extent(list))
+			answers = append(answers, t.text+": "+check.MachinesAndPoolsText(list))
 		}
 		for _, r := range list {
 			c.Rows = append(c.Rows, newCheckRow(r, t.tone, t.text))

@@ -25,13 +25,14 @@ type tableCount struct {
 	Value int
 }
 
+// affectedRows returns a row for each Cluster or NodePool whose machines the change affects.
 func affectedRows(m check.Impact) []affectedRow {
 	var pools []rollout.Rollout
 	for _, o := range check.Outcomes {
 		pools = append(pools, m[o.Answer]...)
 	}
 	return lists.Map(lists.GroupBy(pools, check.OwnerName), func(pools []rollout.Rollout) affectedRow {
-		worst := check.Outcomes[check.Rank(pools...)]
+		worst := check.Outcomes[check.OutcomeRank(pools...)]
 		row := affectedRow{
 			Name: check.OwnerName(pools[0]), Outcome: outcomeText(pools), Tone: "alert",
 			Counts: []tableCount{
@@ -52,10 +53,10 @@ func affectedRows(m check.Impact) []affectedRow {
 // outcome.
 func outcomeText(pools []rollout.Rollout) string {
 	if r := pools[0]; r.Kind == "Cluster" || r.Kind == document.NodePoolKind {
-		return check.Heading(r)
+		return check.OutcomeHeading(r)
 	}
-	return strings.Join(lists.Map(lists.GroupBy(pools, check.Heading), func(same []rollout.Rollout) string {
-		return check.PoolCountText(same) + " " + strings.ToLower(check.Heading(same[0]))
+	return strings.Join(lists.Map(lists.GroupBy(pools, check.OutcomeHeading), func(same []rollout.Rollout) string {
+		return check.PoolCountText(same) + " " + strings.ToLower(check.OutcomeHeading(same[0]))
 	}), ", ")
 }
 

@@ -61,7 +61,7 @@ func newMachineTimeline(id string, p *pools.Pool) *timeline {
 	var times []time.Time
 	var revisions []pools.Revision
 	for _, r := range p.History {
-		if t, err := time.Parse(time.RFC3339, r.At); err == nil && (r.Replicas > 0 || len(p.History) <= openCards) {
+		if t, err := time.Parse(time.RFC3339, r.At); err == nil && (r.Replicas > 0 || len(p.History) <= maxOpenCards) {
 			times = append(times, t)
 			revisions = append(revisions, r)
 		}

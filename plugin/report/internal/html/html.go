@@ -35,15 +35,15 @@ var (
 	htmlScript string
 )
 
-// openCards is the number of pools up to which the page shows every card open.
-const openCards = 12
+// maxOpenCards is the number of pools up to which the page shows every card open.
+const maxOpenCards = 12
 
-// drawnCards is the number of pools up to which each gets a card with a chart and a timeline. More
+// maxCards is the number of pools up to which each gets a card with a chart and a timeline. More
 // pools get a searchable table, since browsers cannot cope with thousands of charts.
-const drawnCards = 40
+const maxCards = 40
 
-// shownNotes limits the "not evaluated" notes of a page.
-const shownNotes = 200
+// maxNotes limits the "not evaluated" notes of a page.
+const maxNotes = 200
 
 // htmlPage is the data for page.html, which has a card for each pool.
 type htmlPage struct {
@@ -85,7 +85,7 @@ func Write(w io.Writer, doc document.Document, c document.Context) error {
 	case *merge.Joined:
 		page = newFleetPage(&d.Explain, c)
 	case *explain.Explain:
-		if d.Count() > drawnCards {
+		if d.Count() > maxCards {
 			page = newFleetPage(d, c)
 		} else {
 			name, page = "page.html", newHTMLPage(d, c)
@@ -123,20 +123,20 @@ func htmlFuncs(style display.Style) template.FuncMap {
 	}
 }
 
-// firstNotes keeps shownNotes notes, and counts the others.
+// firstNotes keeps maxNotes notes, and counts the others.
 func firstNotes(list []document.Note) []document.Note {
-	if more := len(list) - shownNotes; more > 0 {
+	if more := len(list) - maxNotes; more > 0 {
 		text := display.Thousands(more) + " more notes, listed with each pool"
-		return append(list[:shownNotes:shownNotes], document.Note{NotEvaluated: model.NotEvaluated{ID: "more", Because: text, How: "-o json has them all"}})
+		return append(list[:maxNotes:maxNotes], document.Note{NotEvaluated: model.NotEvaluated{ID: "more", Because: text, How: "-o json has them all"}})
 	}
 	return list
 }
 
 func newHTMLPage(d *explain.Explain, c document.Context) *htmlPage {
-	p := &htmlPage{Explain: d, Version: c.Version, Style: htmlStyle, Totals: explain.SummaryOf(d), Charts: flowchart.Drawings(), Open: d.Count() <= openCards}
-	drawn := map[string]flowchart.Drawing{}
+	p := &htmlPage{Explain: d, Version: c.Version, Style: htmlStyle, Totals: explain.SummaryOf(d), Charts: flowchart.Drawings(), Open: d.Count() <= maxOpenCards}
+	chartByName := map[string]flowchart.Drawing{}
 	for _, chart := range p.Charts {
-		drawn[chart.Name] = chart
+		chartByName[chart.Name] = chart
 	}
 	healths := map[health.Health]int{}
 	for i, l := range explain.Views(d) {
@@ -146,7 +146,7 @@ func newHTMLPage(d *explain.Explain, c document.Context) *htmlPage {
 		case row.Manifest() != nil, l.NodePool() == nil && l.ClusterPool() == nil: // or a cluster without pools
 			p.Cards = append(p.Cards, manifestCard{row})
 		case l.NodePool() != nil:
-			p.Cards = append(p.Cards, nodePoolCard{l.NodePool(), row, flowchart.Marked(l.NodePool(), drawn), newSecretTimeline(row.Anchor, l.NodePool())})
+			p.Cards = append(p.Cards, nodePoolCard{l.NodePool(), row, flowchart.Marked(l.NodePool(), chartByName), newSecretTimeline(row.Anchor, l.NodePool())})
 		default:
 			p.Cards = append(p.Cards, clusterPoolCard{l.ClusterPool(), row, newMachineTimeline(row.Anchor, l.ClusterPool())})
 		}

@@ -15,9 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/flowchart"
 )
 
-// nodePoolCard is the card of a NodePool. The template card.html calls its methods. The decision is the
-// series of questions by which the operator picks the pool's state, and so the ignition Secrets to
-// keep.
+// nodePoolCard is the part of the HTML page about one NodePool; the template card.html calls its
+// methods. The decision is the series of questions by which the HyperShift operator picks the pool's
+// state, and so the ignition Secrets to keep. Routes are the possible paths through those questions.
 type nodePoolCard struct {
 	*nodepool.Pool
 	Row      htmlRow
@@ -41,7 +41,7 @@ func (c nodePoolCard) WhyInNoChart() string {
 	if len(c.Routes) > 0 {
 		return ""
 	}
-	question, answer := flowchart.ExitQuestion(c.State)
+	question, answer := flowchart.QuestionOutsideCharts(c.State)
 	return question + " " + answer + "."
 }
 
@@ -119,7 +119,7 @@ type cardSecret struct {
 
 type cardTime struct{ What, At, Ago string }
 
-// SecretList lists the secrets, those of the effective hash first.
+// SecretList lists the Secrets, those of the payload that the operator maintains first.
 func (c nodePoolCard) SecretList() []cardSecret {
 	var out []cardSecret
 	for _, v := range explain.SortedVerdicts(c.Pool) {

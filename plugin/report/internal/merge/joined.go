@@ -158,9 +158,9 @@ func (j *Joined) checkShards() (bool, error) {
 	return len(missing) == 0 && !unread, nil
 }
 
-// Agreed merges the findings of several runs. It keeps all findings about objects. A finding about the
-// settings is kept once, and only if every run reported it: a suppression is not unused if one run
-// needs it.
+// Agreed merges the findings of several runs, such as shards. It keeps all findings about objects. A
+// finding about the settings is kept once, and only if every run reported it: for example, a
+// suppression is unused only if no run needs it.
 func Agreed(runs [][]model.Finding) []model.Finding {
 	key := func(f model.Finding) string { return f.Fingerprint() + f.Message }
 	count := map[string]int{}

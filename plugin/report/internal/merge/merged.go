@@ -51,8 +51,7 @@ type input struct {
 	} `json:"summary"`
 }
 
-// Merge adds a report that was written with -o json or -o yaml. The name is
-// that of its file.
+// Merge adds a report that was written with -o json or -o yaml. The name is that of its file.
 func (m *Merged) Merge(data []byte, name string) error {
 	var in input
 	if err := yaml.Unmarshal(data, &in); err != nil {

@@ -117,8 +117,8 @@ func (r *Render) Text(style display.Style) string {
 	return p.String() + document.BaseText(&r.Base, style)
 }
 
-// machineEffectText says how the change reaches machines, which get new output only with a new version.
-// So a change that was accepted without a bump passes the check, but does not reach them.
+// machineEffectText says how the change reaches machines. They get new output only with a new version,
+// so a change that the user accepted without a bump passes the check, but does not reach them.
 func (r *Render) machineEffectText() string {
 	describe := rendering.Machines
 	if r.Chart {
@@ -163,8 +163,9 @@ func (r *Render) recipients() string {
 	return "Machines"
 }
 
-// onlyMetadataDiffers reports whether the versions stay, and only fields differ that need no bump, such
-// as the label helm.sh/chart. If objects have their own versions, those replace sameVersion.
+// onlyMetadataDiffers reports whether the versions stay, and only fields that need no bump differ, such
+// as the label helm.sh/chart. If objects have their own versions, sameVersion is ignored and all must
+// stay.
 func (r *Render) onlyMetadataDiffers(sameVersion bool) bool {
 	for _, o := range r.Objects {
 		sameVersion = o.keepsVersion()
@@ -189,7 +190,7 @@ func (o RenderObject) keepsVersion() bool {
 	return o.SemanticVersion.Head != "" && o.SemanticVersion.Base == o.SemanticVersion.Head
 }
 
-// lacksBase reports whether all that differs are new documents, and the base could not be rendered for some.
+// lacksBase reports whether the only changes are added documents, and the base failed to render.
 func (r *Render) lacksBase() bool {
 	edits := slices.ContainsFunc(r.Changes, func(c rendering.Change) bool { return c.Path != "" || c.Kind != rendering.Added })
 	return !edits && slices.ContainsFunc(r.Result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == "base" })

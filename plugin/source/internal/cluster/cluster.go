@@ -33,8 +33,8 @@ type Cluster struct {
 	Context string
 	// Read, if not nil, is called with the size of each page, possibly concurrently.
 	Read func(objects int)
-	// Versions are the API versions that FollowAll prefers, because providers rename fields between
-	// versions.
+	// Versions are the API versions to prefer when reading referenced objects, because providers rename
+	// fields between versions.
 	Versions map[model.GroupKind]string
 
 	client *rest.RESTClient
@@ -99,8 +99,7 @@ type scope struct {
 	namespace string
 }
 
-// Absent lists the primary kinds whose API the cluster does not have, so that no
-// such object exists.
+// Absent lists the Primary (essential) kinds that the cluster does not serve, so that none exist.
 func (r *Reading) Absent() []Resource { return r.absent }
 
 // List runs the listings in parallel. A resource that is forbidden or not installed is recorded as a
@@ -138,6 +137,7 @@ func (c *Cluster) list(ctx context.Context, l Listing, out *Reading) error {
 	return nil
 }
 
+// handleNotInstalled handles a kind that is not served. If it is Optional, it counts as an empty list.
 func (c *Cluster) handleNotInstalled(r Resource, out *Reading) error {
 	switch {
 	case r.Optional:

@@ -24,8 +24,8 @@ const pageSize = 500
 
 const metadataList = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 
-// listInto adds the objects of one list request to out, and marks the scope as complete unless a
-// selector limits it.
+// listInto adds the objects of one list to out. It marks the kind as completely read in the namespace,
+// unless a selector limits the list to one name (Suffices) or to labels other than cluster names.
 func (c *Cluster) listInto(ctx context.Context, r Resource, namespace string, out *Reading) (err error) {
 	var list []*model.Object
 	if c.cache != nil {
@@ -151,7 +151,8 @@ func parseResponse(r Resource, data []byte) (v model.Value, err error) {
 	return model.ValueOf(t), nil
 }
 
-// newObject trims a list item, and sets the apiVersion and kind that the server omits.
+// newObject makes an object of a list item. It copies the item out of its page (Alone), trims unused
+// fields, and sets apiVersion and kind. shapes lets objects of the same structure share memory.
 func (c *Cluster) newObject(r Resource, v model.Value, shapes *tree.Shapes) *model.Object {
 	v = v.Alone()
 	if r.Metadata {
@@ -165,8 +166,8 @@ func (c *Cluster) newObject(r Resource, v model.Value, shapes *tree.Shapes) *mod
 	return o
 }
 
-// withoutFieldsTypes drops the constant fieldsType from managedFields. This makes sure that the object
-// is trimmed, since only trimmed objects can share their structure in memory.
+// withoutFieldsTypes drops the constant fieldsType from managedFields. That forces a call of Trim,
+// which is what makes the object share its structure with others.
 func withoutFieldsTypes(v model.Value, shapes *tree.Shapes) model.Value {
 	var drop []model.Value
 	for _, entry := range v.Find("metadata", "managedFields").Items() {

@@ -15,16 +15,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Resource is a kind that a command reads from clusters. The requests of the
-// commands and the roles that permit them are made from the same tables.
+// Resource is a kind that a command reads from clusters. Both the requests and the RBAC roles are made
+// from the tables in this file. Evidence names the note that a report gets if the kind is unreadable.
 type Resource struct {
 	Group string
 	// Version is "" where discovery chooses one.
 	Version string
 	// Prefer is the version that discovery chooses if the cluster serves it.
 	Prefer string
-	// Name is the plural that the API uses, "*" for every kind of the group
-	// whose name passes Matches.
+	// Name is the plural that the API uses, "*" for every kind of the group whose name passes Matches.
 	Name, Kind string
 	// Matches selects kinds when Name is "*".
 	Matches func(kind string) bool
@@ -74,8 +73,8 @@ func (r Resource) String() string {
 
 // The resources that explain reads.
 var (
-	// poolResources are in the namespace of the NodePools.
-	poolResources = []Resource{
+	// hyperShiftPoolResources are in the namespace of the NodePools.
+	hyperShiftPoolResources = []Resource{
 		{Group: wellknown.HyperShiftGroup, Name: "nodepools", Kind: "NodePool", List: true, Primary: true},
 		{Group: wellknown.HyperShiftGroup, Name: "hostedclusters", Kind: "HostedCluster", List: true, Evidence: "hosted-cluster"},
 	}
@@ -120,28 +119,28 @@ var (
 )
 
 // PoolResources returns NodePools and HostedClusters.
-func PoolResources() []Resource { return append([]Resource{}, poolResources...) }
+func PoolResources() []Resource { return append([]Resource{}, hyperShiftPoolResources...) }
 
 // ClusterPoolResources returns Clusters, MachinePools and control planes.
 func ClusterPoolResources() []Resource { return append([]Resource{}, clusterPoolResources...) }
 
 // ClusterNames returns HostedClusters and Clusters as metadata, for dividing pools among shards.
 func ClusterNames() []Resource {
-	return forSharding(slices.Concat(poolResources, clusterPoolResources), true, "HostedCluster", "Cluster")
+	return readableIfInstalled(slices.Concat(hyperShiftPoolResources, clusterPoolResources), true, "HostedCluster", "Cluster")
 }
 
 // PoolNames returns all kinds of pools, for dividing them among shards. The empty kind selects the
 // control planes.
 func PoolNames() []Resource {
-	return forSharding(slices.Concat(poolResources, controlPlaneResources, clusterPoolResources), false, "NodePool", "MachineDeployment", "MachinePool", "")
+	return readableIfInstalled(slices.Concat(hyperShiftPoolResources, controlPlaneResources, clusterPoolResources), false, "NodePool", "MachineDeployment", "MachinePool", "")
 }
 
-// forSharding selects kinds that need not be installed, but must be readable if they are.
-func forSharding(list []Resource, metadata bool, kinds ...string) []Resource {
+// readableIfInstalled selects kinds, and marks them so that a forbidden list is an error.
+func readableIfInstalled(list []Resource, metadataOnly bool, kinds ...string) []Resource {
 	var out []Resource
 	for _, r := range list {
 		if r.List && slices.Contains(kinds, r.Kind) {
-			r.Metadata, r.Primary, r.Optional = metadata, true, true
+			r.Metadata, r.Primary, r.Optional = metadataOnly, true, true
 			out = append(out, r)
 		}
 	}
@@ -164,7 +163,7 @@ func ConfigMapResource() Resource { return configMapResource }
 
 // ExplainResources is everything that `explain` reads.
 func ExplainResources() []Resource {
-	return slices.Concat(poolResources, controlPlaneResources, []Resource{secretResource, configMapResource}, clusterPoolResources, machineSourceResources,
+	return slices.Concat(hyperShiftPoolResources, controlPlaneResources, []Resource{secretResource, configMapResource}, clusterPoolResources, machineSourceResources,
 		diagnosticResources, linkedResources(), addressPoolResources)
 }
 
@@ -229,10 +228,9 @@ func infraResource(name, kind string) Resource {
 	return Resource{Group: wellknown.InfrastructureGroup, Name: name, Kind: kind, List: true, Optional: true, Evidence: evidence}
 }
 
-// NodePoolResources are the kinds that a check of NodePools compares with: no
-// Secrets among them.
+// NodePoolResources are the kinds that a check of NodePools compares with: no Secrets among them.
 func NodePoolResources() []Resource {
-	out := lists.Filter(slices.Concat(poolResources, controlPlaneResources), func(r Resource) bool {
+	out := lists.Filter(slices.Concat(hyperShiftPoolResources, controlPlaneResources), func(r Resource) bool {
 		return r.Kind != "Machine" && r.Kind != "HostedControlPlane"
 	})
 	return append(out, Resource{Version: "v1", Name: "configmaps", Kind: "ConfigMap", List: true, Evidence: "release-version"})

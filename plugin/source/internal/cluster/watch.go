@@ -8,12 +8,13 @@ import (
 )
 
 // Watch serves a command that reads one cluster repeatedly, in rounds. What a round lists or gets is
-// cached and watched, so later rounds send no requests. What cannot be watched is read again at each
-// poll. One goroutine calls Begin, Wait and Reset, between the rounds.
+// cached and watched, so later rounds send no requests. What cannot be watched is read again in a poll,
+// a round that is due after pollInterval. One goroutine calls Begin, Wait and Reset, between the
+// rounds.
 type Watch struct {
-	name   string
-	access func() Getter
-	pause  func(begun time.Time) time.Duration
+	name           string
+	loadKubeconfig func() Getter
+	pollInterval   func(begun time.Time) time.Duration
 	// wake has a value if an event has come since the round began.
 	wake chan struct{}
 
@@ -46,7 +47,7 @@ const (
 // NewWatch returns a Watch for the kubeconfig context name. The access function is called for every
 // connection, and should reload the kubeconfig. The pause function returns the time between polls.
 func NewWatch(name string, access func() Getter, pause func(begun time.Time) time.Duration) *Watch {
-	return &Watch{name: name, access: access, pause: pause, wake: make(chan struct{}, 1)}
+	return &Watch{name: name, loadKubeconfig: access, pollInterval: pause, wake: make(chan struct{}, 1)}
 }
 
 // Begin starts a round, and returns what changed since the previous one. The Cluster shows one
@@ -85,7 +86,7 @@ func (w *Watch) Begin(ctx context.Context) (*Cluster, []Change, error) {
 
 func (w *Watch) connect() (*Cluster, []Change, error) {
 	w.lastPoll, w.nextPoll = w.roundStart, time.Time{}
-	cfg, err := w.access().ToRESTConfig()
+	cfg, err := w.loadKubeconfig().ToRESTConfig()
 	if err != nil {
 		return nil, nil, connectionError(err)
 	}
@@ -105,7 +106,7 @@ func (w *Watch) connect() (*Cluster, []Change, error) {
 // Wait returns after an event, or when the next poll is due. It is false if the context has ended.
 func (w *Watch) Wait(ctx context.Context) bool {
 	if w.nextPoll.IsZero() {
-		w.nextPoll = time.Now().Add(w.pause(w.lastPoll))
+		w.nextPoll = time.Now().Add(w.pollInterval(w.lastPoll))
 	}
 	// Under a steady stream of events, long rounds get longer pauses.
 	pause := min(max(4*time.Since(w.roundStart), shortestPause), longestPause)
@@ -145,7 +146,7 @@ func (w *Watch) Unwatched() []string {
 	if w.cache == nil {
 		return nil
 	}
-	return w.cache.unwatched()
+	return w.cache.unwatchedResources()
 }
 
 // Failure returns why the kinds of Unwatched cannot be watched. It prefers other errors to Forbidden,
@@ -154,7 +155,7 @@ func (w *Watch) Failure() error {
 	if w.cache == nil {
 		return nil
 	}
-	return w.cache.failure()
+	return w.cache.watchError()
 }
 
 // Throttled names the kinds whose watch the server had answered with 429 for at least some time
@@ -163,5 +164,5 @@ func (w *Watch) Throttled(atLeast time.Duration) []string {
 	if w.cache == nil {
 		return nil
 	}
-	return w.cache.throttledBefore(w.roundStart.Add(-atLeast))
+	return w.cache.resourcesThrottledBefore(w.roundStart.Add(-atLeast))
 }

@@ -28,9 +28,9 @@ const (
 	maxFailures = 3
 )
 
-// watchCache holds the lists (streams) and the single objects that were read over one connection, and
-// keeps them current with watches. The caller reads it in rounds, and events are applied between the
-// rounds.
+// watchCache holds the lists (streams) and the objects read by name (singles) of one connection, and
+// keeps them current with watches. The caller reads the cache in rounds. Events are queued during a
+// round and applied between rounds; wake signals that one is waiting.
 type watchCache struct {
 	cluster *Cluster
 	// watcher is a client without a timeout. requestTimeout is that of other requests, or 0.
@@ -38,10 +38,9 @@ type watchCache struct {
 	requestTimeout time.Duration
 	wake           chan<- struct{}
 
-	opened, nextRetry time.Time
-	// probed is when the server last showed that it is alive.
-	probed  time.Time
-	running sync.WaitGroup
+	openedAt, nextRetry time.Time
+	lastAliveAt         time.Time
+	running             sync.WaitGroup
 
 	// mu guards what the requests of a round share with each other, and with the watches.
 	mu      sync.Mutex
@@ -104,7 +103,7 @@ func newWatchCache(c *Cluster, cfg *rest.Config, wake chan<- struct{}) (*watchCa
 		return nil, connectionError(err)
 	}
 	c.cache = &watchCache{
-		cluster: c, watcher: watcher, requestTimeout: cfg.Timeout, wake: wake, opened: time.Now(),
+		cluster: c, watcher: watcher, requestTimeout: cfg.Timeout, wake: wake, openedAt: time.Now(),
 		streams: map[streamKey]*watchStream{}, singles: map[singleKey]*singleObject{}, forbidden: map[streamKey]bool{},
 		failures: map[streamKey]int{}, lastErrors: map[streamKey]error{},
 	}
@@ -226,7 +225,7 @@ func (w *watchCache) applyEvents() (changes []Change, broken bool) {
 	defer w.mu.Unlock()
 	for _, e := range w.events {
 		switch {
-		case e.kind == watchBroke:
+		case e.kind == watchInterrupted:
 			broken = broken || e.stream.stop != nil
 			e.stream.end()
 		case e.kind == watchFailed:
@@ -277,12 +276,12 @@ func resourceVersion(o *model.Object) string { return o.Get("metadata", "resourc
 
 func isRefusal(err error) bool { return apierrors.IsForbidden(err) || apierrors.IsNotFound(err) }
 
-// expire drops the entries that no watch keeps current or that nobody uses any more. A refusal stays
-// cached until the next retry.
+// expire drops the entries that no watch keeps current or that were unused for leaseTime, and returns
+// them as changes, so that they are read again if needed. A refusal stays cached until the next retry.
 func (w *watchCache) expire(ctx context.Context, now time.Time) []Change {
 	retry := !now.Before(w.nextRetry)
 	if retry {
-		w.nextRetry = now.Add(min(now.Sub(w.opened), longestRetry))
+		w.nextRetry = now.Add(min(now.Sub(w.openedAt), longestRetry))
 		clear(w.forbidden)
 	}
 	var changes []Change
@@ -325,13 +324,14 @@ func (w *watchCache) stillRefused(ctx context.Context, s *watchStream) bool {
 	return isRefusal(err)
 }
 
-func (w *watchCache) unwatched() []string {
+func (w *watchCache) unwatchedResources() []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return resourceNames(w.unwatchedKeys())
 }
 
-func (w *watchCache) failure() error {
+// watchError returns why a watch is impossible. Any other error takes precedence over Forbidden.
+func (w *watchCache) watchError() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
@@ -373,7 +373,7 @@ func (w *watchCache) unwatchedKeys() []streamKey {
 	return keys
 }
 
-func (w *watchCache) throttledBefore(at time.Time) []string {
+func (w *watchCache) resourcesThrottledBefore(at time.Time) []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 

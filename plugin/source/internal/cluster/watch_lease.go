@@ -5,8 +5,8 @@ import "time"
 // leaseTime is how long something is kept after it was last asked for, or its lease renewed.
 const leaseTime = 5 * time.Minute
 
-// Lease lists the cache entries from which a result was computed. While it is renewed, they stay
-// watched even if no round reads them.
+// Lease lists the entries of a Watch's cache from which a result was computed: lists (streams) and
+// objects read by name (singles). While it is renewed, they stay watched even if nothing reads them.
 type Lease struct {
 	cache   *watchCache
 	streams []streamKey

@@ -18,7 +18,7 @@ const (
 // probe fails if the server does not answer. Watches cannot tell a quiet cluster from a server
 // that has stopped without closing its connections.
 func (w *watchCache) probe(ctx context.Context, now time.Time) error {
-	if now.Sub(w.probed) < probePause {
+	if now.Sub(w.lastAliveAt) < probePause {
 		return nil
 	}
 	limit := probeTimeout * max(1, w.requestTimeout/time.Minute)
@@ -31,6 +31,6 @@ func (w *watchCache) probe(ctx context.Context, now time.Time) error {
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return fmt.Errorf("the API server has not answered for %s: %w", limit, ctx.Err())
 	}
-	w.probed = now
+	w.lastAliveAt = now
 	return nil
 }

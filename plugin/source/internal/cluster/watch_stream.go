@@ -27,8 +27,8 @@ type streamEventKind int
 const (
 	objectChanged streamEventKind = iota
 	objectDeleted
-	// watchBroke is the end of a watch that worked. The list is read again at once.
-	watchBroke
+	// watchInterrupted is the end of a watch that worked. The list is read again at once.
+	watchInterrupted
 	// watchFailed is the end of a watch that had just begun, or keeps ending. The list is read at the
 	// next poll.
 	watchFailed
@@ -58,9 +58,10 @@ const (
 	anyVersion = "0"
 )
 
-// startWatch watches a stream from a resource version on, beyond the current round. If that fails, the
-// stream is polled.
-func (w *watchCache) startWatch(round context.Context, s *watchStream, version string) {
+// startWatch keeps a cached list (stream) current from a resource version on. The watch outlives
+// roundCtx, which covers one round of reading the cache. If it cannot start, the list is polled
+// instead.
+func (w *watchCache) startWatch(roundCtx context.Context, s *watchStream, version string) {
 	w.mu.Lock()
 	forbidden := w.forbidden[s.key]
 	w.mu.Unlock()
@@ -68,8 +69,8 @@ func (w *watchCache) startWatch(round context.Context, s *watchStream, version s
 		return
 	}
 	// The end of the round cancels only the opening of the watch.
-	ctx, stop := context.WithCancel(logr.NewContext(context.WithoutCancel(round), logr.Discard()))
-	detachFromRound := context.AfterFunc(round, stop)
+	ctx, stop := context.WithCancel(logr.NewContext(context.WithoutCancel(roundCtx), logr.Discard()))
+	detachFromRound := context.AfterFunc(roundCtx, stop)
 	first, err := w.open(ctx, s, version, firstWatchTimeout)
 	detachFromRound()
 
@@ -106,7 +107,7 @@ func (w *watchCache) recordOpenError(key streamKey, err error) {
 	}
 }
 
-// recordEnd records the end of a watch, and returns watchBroke or watchFailed.
+// recordEnd records the end of a watch, and returns watchInterrupted or watchFailed.
 func (w *watchCache) recordEnd(s *watchStream, lasted time.Duration) streamEventKind {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -119,18 +120,18 @@ func (w *watchCache) recordEnd(s *watchStream, lasted time.Duration) streamEvent
 
 	if lasted >= steadyTime {
 		delete(w.failures, key)
-		return watchBroke
+		return watchInterrupted
 	}
 
 	w.failures[key]++
 	if lasted < time.Second || w.failures[key] >= maxFailures {
 		return watchFailed
 	}
-	return watchBroke
+	return watchInterrupted
 }
 
-// listWatch returns the reflector's source. Its list is empty, because the round has read the real one
-// and handled its errors. first is the watch that is already open, or nil.
+// listWatch returns the source for client-go's reflector. Its list is empty, because the cache has
+// already read the real one. first is the watch that is already open, or nil.
 func (w *watchCache) listWatch(s *watchStream, version string, first watch.Interface) cache.ListerWatcher {
 	r := &watchOpener{cache: w, stream: s, first: first}
 	return withoutWatchList{&cache.ListWatch{

@@ -114,7 +114,7 @@ func (r *Reader) readMember(ctx context.Context, e entry, name string, open func
 		r.Skipped++
 		return nil
 	}
-	m := entry{name: e.name + "!/" + clean, baseName: clean, level: e.level, source: e.source}
+	m := entry{name: e.name + "!/" + clean, baseName: clean, archiveDepth: e.archiveDepth, source: e.source}
 	return r.readEntry(ctx, m, open, archive)
 }
 

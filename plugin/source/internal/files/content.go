@@ -56,7 +56,7 @@ func (r *Reader) readContent(ctx context.Context, e entry, in stream) error {
 		return err
 	}
 	format := detectFormat(head, e.baseName)
-	if format.isArchive() && e.level >= r.Limits.ArchiveLevels {
+	if format.isArchive() && e.archiveDepth >= r.Limits.ArchiveLevels {
 		r.Skipped++
 		return nil
 	}
@@ -64,10 +64,10 @@ func (r *Reader) readContent(ctx context.Context, e entry, in stream) error {
 	case formatGzip:
 		return r.readGzip(ctx, e, in)
 	case formatTar:
-		e.level++
+		e.archiveDepth++
 		return r.readTar(ctx, e, in)
 	case formatZip:
-		e.level++
+		e.archiveDepth++
 		return r.readZip(ctx, e, in)
 	case formatUnknown:
 		return errors.New("the archive format does not match the file extension")
@@ -82,18 +82,18 @@ func (r *Reader) readContent(ctx context.Context, e entry, in stream) error {
 	return r.out.Send(ctx, r.newFile(e), in.Reader)
 }
 
-// sendText sends manifests that may be the redirected output of a command, and so may contain its
-// warnings or errors.
+// sendText sends manifests that may be the redirected output of a command, with its warnings or errors.
+// An error message is fatal in a file that the user named, but not in one found in a folder.
 func (r *Reader) sendText(ctx context.Context, e entry, in io.Reader) error {
 	f := r.newFile(e)
 	f.Messages = yamlscan.RefuseErrors
-	if f.Found {
+	if f.InFolder {
 		f.Messages = yamlscan.SkipWarnings
 	}
 
 	text, err := inputfile.Decode(in)
 	switch {
-	case f.Found && errors.Is(err, inputfile.ErrErrorMessage):
+	case f.InFolder && errors.Is(err, inputfile.ErrErrorMessage):
 		// A repository may contain any text, so only record it. The command decides whether it matters.
 		r.Inputs = append(r.Inputs, &coverage.Input{Name: f.Name, Content: coverage.ErrorMessage})
 	case err != nil:
@@ -120,7 +120,7 @@ func (r *Reader) readGzip(ctx context.Context, e entry, in stream) error {
 		return err
 	}
 	e.baseName = input.UnzippedName(e.baseName)
-	e.level++
+	e.archiveDepth++
 	switch {
 	case detectFormat(head, e.baseName) == formatTar:
 		return r.readTar(ctx, e, out)

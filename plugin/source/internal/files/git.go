@@ -48,8 +48,7 @@ func (r *revisions) locate(ctx context.Context, name string) (*revision.Tree, st
 	return rev, path.Join(strings.TrimSpace(prefix), rest), nil
 }
 
-// ExistingDir splits a path into its longest part that is a directory now, and
-// the rest.
+// ExistingDir splits a path into its longest part that is a directory now, and the rest.
 func ExistingDir(name string) (dir, rest string, err error) {
 	if dir, err = filepath.Abs(name); err != nil {
 		return "", "", err

@@ -75,16 +75,15 @@ type entry struct {
 	baseName string
 	// namedByUser is set for a path on the command line. It is read whatever its extension, and an
 	// error in it ends the run.
-	namedByUser bool
-	// level counts the archives around it.
-	level int
+	namedByUser  bool
+	archiveDepth int
 	// source is the named input that the entry is or belongs to. It is nil below a directory and at a
 	// revision.
 	source *pipeline.Source
 }
 
-// newSource makes the entry of a named input.
-func (r *Reader) newSource(name, baseName string) entry {
+// addNamedInput records a path of the command line in Sources, and returns its entry.
+func (r *Reader) addNamedInput(name, baseName string) entry {
 	source := &pipeline.Source{Name: filepath.ToSlash(name)}
 	r.Sources = append(r.Sources, source)
 	return entry{name: name, baseName: baseName, namedByUser: true, source: source}
@@ -121,10 +120,10 @@ func (r *Reader) readPath(ctx context.Context, name string) error {
 	case err != nil:
 		return r.sendError(ctx, entry{name: name, namedByUser: true}, err)
 	case info.IsDir():
-		r.newSource(name, name)
+		r.addNamedInput(name, name)
 		return r.readDirectory(ctx, name)
 	}
-	e := r.newSource(name, name)
+	e := r.addNamedInput(name, name)
 	if err := RefusePatch(name); err != nil && r.Objects {
 		return r.sendError(ctx, e, err)
 	}
@@ -136,7 +135,7 @@ func (r *Reader) readPath(ctx context.Context, name string) error {
 }
 
 func (r *Reader) readStdin(ctx context.Context) error {
-	e := r.newSource(input.Stdin, "")
+	e := r.addNamedInput(input.Stdin, "")
 	if r.stdinRead {
 		return r.sendError(ctx, e, errors.New("named twice: it can be read only once"))
 	}
@@ -177,7 +176,7 @@ func (r *Reader) newFile(e entry) *yamlscan.File {
 	f := &yamlscan.File{
 		Name:      filepath.ToSlash(e.name),
 		Tolerated: r.Tolerant && !e.namedByUser,
-		Found:     !e.namedByUser && (!r.Tolerant || r.Revision != ""),
+		InFolder:  !e.namedByUser && (!r.Tolerant || r.Revision != ""),
 	}
 	if r.Objects && !e.namedByUser {
 		f.Archive = e.source

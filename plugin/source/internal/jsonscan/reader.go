@@ -85,7 +85,7 @@ func (r *Reader) readDocument() (*tree.Tree, error) {
 	return t, err
 }
 
-// readTree parses the value at start. Cut excludes the text around it from the tree.
+// readTree parses the value at start. The tree refers to the text, and Cut excludes the text around it.
 func (r *Reader) readTree(start int) (*tree.Tree, error) {
 	r.Reset()
 	r.mayRepeatKeys = false

@@ -29,8 +29,8 @@ func (r *Reader) readString() error {
 	return r.unexpected("")
 }
 
-// addString adds the string that ends at r.pos. A string with escapes is stored decoded, apart from the
-// source text.
+// addString adds the string that ends at r.pos to the tree, as a reference into the text (Scalar). A
+// string with escapes is stored decoded (Aside), and its text is cut out.
 func (r *Reader) addString(start int, escaped bool) error {
 	raw := r.data[start:r.pos]
 	if !escaped {

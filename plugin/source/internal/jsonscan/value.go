@@ -20,7 +20,7 @@ func (r *Reader) readValue(depth int) error {
 	return r.readLiteral()
 }
 
-// readObject reads a map from its "{" on.
+// readObject reads a JSON object from its "{" on. Open and Close add its node to the tree being built.
 func (r *Reader) readObject(depth int) error {
 	self := r.Open(tree.Map, r.pos, tree.Flow)
 	r.pos++

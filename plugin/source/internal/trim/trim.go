@@ -54,8 +54,8 @@ func Object(o *model.Object, shapes *tree.Shapes) {
 	detachString(&o.Name, trimmed.Name)
 }
 
-// Excess returns the same parts for a document that is being parsed. ok is false for a list item
-// without a kind, which Object trims later.
+// Excess selects the parts that Object would remove, for a document that is still being parsed. ok is
+// false for a list item without a kind, which Object trims later.
 func Excess(t *tree.Tree) (drop []int, replace []tree.Replacement, ok bool) {
 	o := model.ObjectOf(model.ValueOf(t), model.Origin{})
 	if o.APIVersion == "" || o.Kind == "" {

@@ -5,7 +5,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 )
 
-// recordContent records what sort of content a named file has. The highest value wins.
+// recordContent records what sort of content a named file has. Of several, the most substantial wins.
 func (f *File) recordContent(content coverage.Content) {
 	if f.Input != nil {
 		f.Input.Content = max(f.Input.Content, content)

@@ -54,8 +54,7 @@ func (m lineMap) position(line, column int) (int, int) {
 	return line + m.base, column
 }
 
-// hasRareBreak reports whether the text has a line break that is neither LF
-// nor CR LF.
+// hasRareBreak reports whether the text has a line break that is neither LF nor CR LF.
 func hasRareBreak(data []byte) bool {
 	for rest := data; ; {
 		i := bytes.IndexByte(rest, '\r')

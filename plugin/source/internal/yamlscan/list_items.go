@@ -11,7 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// wantedItems returns the items that have to be parsed.
+// wantedItems returns the items of a YAML List that have to be parsed. An item is skipped only if a
+// scan of its text shows for certain that drop rejects its kind.
 func (l *textList) wantedItems(drop input.DropFunc) []lineRange {
 	if drop == nil {
 		return l.items
@@ -19,8 +20,8 @@ func (l *textList) wantedItems(drop input.DropFunc) []lineRange {
 	list := l.itemTypeMeta()
 	var kept []lineRange
 	for _, item := range l.items {
-		id := item.typeMeta(l.indent)
-		if !id.orDefault(list).isUnwanted(drop, item.data) || !item.hasClosedQuotes() {
+		meta := item.typeMeta(l.indent)
+		if !meta.orDefault(list).isUnwanted(drop, item.data) || !item.hasClosedQuotes() {
 			kept = append(kept, item)
 		}
 	}
@@ -30,24 +31,24 @@ func (l *textList) wantedItems(drop input.DropFunc) []lineRange {
 // itemTypeMeta returns the default for the list's items, such as Pod for a PodList. It is uncertain
 // unless the document is certainly a list.
 func (l *textList) itemTypeMeta() typeMeta {
-	var id typeMeta
+	var meta typeMeta
 	for _, runs := range [][]lineRange{l.head, l.tail} {
 		for _, run := range runs {
-			id.scanLines(run.data)
+			meta.scanLines(run.data)
 		}
 	}
-	kind, typed := strings.CutSuffix(string(id.kind), "List")
-	id.kind = []byte(kind)
-	id.uncertain = id.uncertain || !typed
-	return id
+	kind, typed := strings.CutSuffix(string(meta.kind), "List")
+	meta.kind = []byte(kind)
+	meta.uncertain = meta.uncertain || !typed
+	return meta
 }
 
 // orDefault returns the list's default if apiVersion and kind are certainly absent.
-func (id typeMeta) orDefault(list typeMeta) typeMeta {
-	if !id.uncertain && id.kind == nil && id.apiVersion == nil {
+func (meta typeMeta) orDefault(list typeMeta) typeMeta {
+	if !meta.uncertain && meta.kind == nil && meta.apiVersion == nil {
 		return list
 	}
-	return id
+	return meta
 }
 
 // typeMeta scans the lines of an item that begin at the column of its first key.
@@ -56,22 +57,22 @@ func (t lineRange) typeMeta(indent int) typeMeta {
 	if column == 0 {
 		return typeMeta{uncertain: true}
 	}
-	var id typeMeta
+	var meta typeMeta
 	isFirstLine := true
 	for line := range bytes.Lines(t.data) {
 		at := indentation(line)
 		switch {
 		case isFirstLine, at == column:
-			id.scanKey(line[column:])
+			meta.scanKey(line[column:])
 		case at >= 0 && at < column:
-			id.uncertain = true
+			meta.uncertain = true
 		}
 		isFirstLine = false
-		if id.uncertain {
+		if meta.uncertain {
 			break
 		}
 	}
-	return id
+	return meta
 }
 
 // keyColumn returns the column of the text after the dash, or 0 if there is none.

@@ -55,13 +55,13 @@ func NewScanner(limits input.Limits) *Scanner {
 }
 
 // Scan passes each document of a text to take. The text begins at the given line of its file; 0 means
-// rendered text. Scan passes each error to fail, with the text that caused it, and continues with the
-// next document.
+// rendered text. A parse error goes to fail with the document's text, and Scan continues. If the text
+// cannot be split into documents, fail gets the whole text, and Scan stops.
 func (w *Scanner) Scan(name string, text []byte, line int, take func(Document), fail func(err error, text []byte)) {
 	w.in.Reset(bytes.NewReader(text))
 	s := newSplitter(w.in, w.limits.DocumentBytes)
 	s.newBuffer = func() []byte { return w.buffer }
-	p := parser{limits: w.limits, scan: w.scan, excess: trim.Excess}
+	p := parser{limits: w.limits, scan: w.scan, unusedFields: trim.Excess}
 
 	for {
 		c, err := s.next()

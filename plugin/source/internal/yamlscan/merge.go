@@ -10,11 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// Merger receives the parse results of a Stream in input order, and passes on the documents.
+// Merger receives the results of a Stream's parallel parsers in input order, and passes on the
+// documents.
 type Merger struct {
 	// Document is called for each document.
 	Document func(file string, index int, d Document) error
-	// Problem is called with the first error of a Tolerated file.
+	// Problem is called with the first error of a Tolerated file, which is one that may be skipped.
 	Problem func(*input.Error)
 
 	// IgnoredError is the first parse error in a text that mentions no wanted kind.
@@ -25,7 +26,8 @@ type Merger struct {
 	documents int
 }
 
-// add handles one result. It returns an error if the run has to end.
+// add handles one task: a read error, a part of a list, or a chunk of text. Its dropped documents are
+// those of unwanted kinds before it, which are only counted. An error ends the run.
 func (m *Merger) add(task *task) (err error) {
 	f := task.file
 	f.documents += task.dropped
@@ -49,9 +51,9 @@ func (m *Merger) add(task *task) (err error) {
 
 func (m *Merger) endFile(f *File) error {
 	switch {
-	case f.Name == input.Stdin && f.documents == 0 && !f.broken:
+	case f.Name == input.Stdin && f.documents == 0 && !f.hasError:
 		return m.handleError(f, errors.New("no data: did the command before the pipe fail?"))
-	case f.broken:
+	case f.hasError:
 		m.Stats.SkippedFiles++
 	default:
 		m.Stats.Files++
@@ -72,7 +74,7 @@ func (m *Merger) addDocuments(task *task) error {
 	m.Stats.Documents += task.documents - len(task.docs)
 	if task.isErrIgnorable {
 		m.IgnoredError = cmp.Or(m.IgnoredError, input.FileError(task.file.Name, task.err))
-		task.file.broken = true
+		task.file.hasError = true
 		task.err = nil
 	}
 	return m.countDocuments(task.file, task.documents, task.err)
@@ -94,38 +96,38 @@ func (m *Merger) countDocuments(f *File, documents int, err error) error {
 // addListPart collects the items of a split list. The frame (the list without its items) comes last,
 // and completes the document. If a part failed, the list is parsed again as a whole.
 func (m *Merger) addListPart(task *task) error {
-	g := task.splitList
+	list := task.splitList
 	if !task.isFrame {
-		g.items = append(g.items, task.result.items...)
-		g.err = cmp.Or(g.err, task.err)
+		list.items = append(list.items, task.result.items...)
+		list.err = cmp.Or(list.err, task.err)
 		return nil
 	}
-	switch err := cmp.Or(g.err, task.err); {
+	switch err := cmp.Or(list.err, task.err); {
 	case err == nil && len(task.docs) == 1:
-		task.docs[0].SplitItems, task.docs[0].HasSplitItems = g.items, true
-	case g.whole.data != nil:
-		task.docs, task.documents, task.err = m.parser.parse(g.whole, task.file.Name)
+		task.docs[0].SplitItems, task.docs[0].HasSplitItems = list.items, true
+	case list.whole.data != nil:
+		task.docs, task.documents, task.err = m.parser.parse(list.whole, task.file.Name)
 	default:
 		return m.handleError(task.file, longListError(err, m.parser.limits.ParseBytes))
 	}
 	return m.addDocuments(task)
 }
 
-// handleError returns err if it ends the run. It only records the first error of a Tolerated file, or
-// of an archive that may still be rendered.
+// handleError returns err if it must end the run. For a Tolerated file it reports only the first error.
+// For an archive it stores the error, which does not matter if the archive is rendered later.
 func (m *Merger) handleError(f *File, err error) error {
 	err = input.FileError(f.Name, err)
 	if f.Archive != nil && !f.Tolerated && !errors.Is(err, tree.ErrLimit) {
 		f.Archive.Fault = cmp.Or(f.Archive.Fault, err)
-		f.broken = true
+		f.hasError = true
 		return nil
 	}
 	var e *input.Error
 	if !f.Tolerated || !errors.As(err, &e) {
 		return err
 	}
-	if !f.broken {
-		f.broken = true
+	if !f.hasError {
+		f.hasError = true
 		m.Problem(e)
 	}
 	return nil

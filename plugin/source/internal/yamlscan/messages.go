@@ -25,16 +25,16 @@ func (s *splitter) isMessage(line []byte) bool {
 	if s.messages == KeepMessages || !inputfile.MayBeMessage(line[0]) {
 		return false
 	}
-	return s.followsOutput() && (inputfile.IsWarning(line) || s.isError(line))
+	return s.mayHaveMessageHere() && (inputfile.IsWarning(line) || s.isError(line))
 }
 
 func (s *splitter) isError(line []byte) bool {
 	return s.messages == RefuseErrors && inputfile.IsError(line)
 }
 
-// followsOutput reports whether a message may stand here: between documents, or in one that begins as
+// mayHaveMessageHere reports whether a message may stand here: between documents, or in one that begins as
 // kubectl's output does. Elsewhere, as in Helm values, "Warning:" may be a key.
-func (s *splitter) followsOutput() bool {
+func (s *splitter) mayHaveMessageHere() bool {
 	if !s.hasContent || s.isPortioned {
 		return true
 	}

@@ -19,7 +19,7 @@ func TestAnErrorBelowALongListIsRefused(t *testing.T) {
 
 	first, err := s.next()
 	require.NoError(t, err)
-	require.True(t, first.more)
+	require.True(t, first.continues)
 
 	_, err = s.next()
 	require.ErrorIs(t, err, inputfile.ErrErrorMessage)

@@ -26,8 +26,8 @@ type parser struct {
 	drop input.DropFunc
 	// scan is used by one goroutine; nil makes one for each text.
 	scan *tree.Scanner
-	// excess selects the fields to leave out. If nil, all are kept.
-	excess tree.Excess
+	// unusedFields selects the fields to leave out. If nil, all are kept.
+	unusedFields tree.Excess
 }
 
 // Document is one parsed document.
@@ -46,7 +46,8 @@ type Document struct {
 	FirstLine string
 }
 
-// parse returns the documents of a chunk, and their count including the dropped ones.
+// parse returns the documents of a chunk (the text between two "---"), and their count with those of
+// unwanted kinds. If pasted text explains an error, pasteError gives the clearer message.
 func (p parser) parse(c chunk, file string) (docs []Document, documents int, err error) {
 	docs, documents, err = p.parseText(c, file)
 	if cause := pasteError(c, file, err); cause != nil {
@@ -103,7 +104,7 @@ func (p parser) parsePlainYAML(c chunk, column int) (doc Document, ok bool) {
 	if c.rendered {
 		line = 0
 	}
-	t, ok := scan.Scan(c.data, tree.Options{Line: line, Begin: column, Depth: p.limits.Depth / 2, Managers: trim.KeepsManagedFields, Excess: p.excess})
+	t, ok := scan.Scan(c.data, tree.Options{Line: line, Begin: column, Depth: p.limits.Depth / 2, Managers: trim.KeepsManagedFields, Excess: p.unusedFields})
 	if !ok {
 		return doc, false
 	}

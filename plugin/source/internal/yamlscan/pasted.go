@@ -107,12 +107,13 @@ func hasMisplacedSpace(data []byte) bool {
 	return false
 }
 
+// firstMisread returns the first plain scalar that is a key with a false space, or a misread entry.
 func firstMisread(parent *yaml.Node) *yaml.Node {
 	for i, n := range parent.Content {
 		inMap := parent.Kind == yaml.MappingNode
-		key := inMap && i%2 == 0
-		ownLine := parent.Kind == yaml.DocumentNode || inMap && !key && n.Line > parent.Content[i-1].Line
-		if n.Kind == yaml.ScalarNode && n.Style == 0 && (key && damagedKey.MatchString(n.Value) || ownLine && damagedEntry.MatchString(n.Value)) {
+		isKey := inMap && i%2 == 0
+		startsLine := parent.Kind == yaml.DocumentNode || inMap && !isKey && n.Line > parent.Content[i-1].Line
+		if n.Kind == yaml.ScalarNode && n.Style == 0 && (isKey && damagedKey.MatchString(n.Value) || startsLine && damagedEntry.MatchString(n.Value)) {
 			return n
 		}
 		if found := firstMisread(n); found != nil {

@@ -28,9 +28,9 @@ type File struct {
 	Name string
 	// Tolerated makes an error in the file a recorded problem instead of ending the run.
 	Tolerated bool
-	// Found marks a manifest that was found in a folder, rather than named. A parse error in it matters
-	// only if the text mentions a wanted kind. It is false for the files of a cluster dump.
-	Found bool
+	// InFolder marks a manifest that was found in a folder, rather than named. A parse error in it
+	// matters only if the text mentions a wanted kind. It is false for the files of a cluster dump.
+	InFolder bool
 	// Rendered text has no lines in any file.
 	Rendered bool
 	// Archive is set for a member of a named archive that may be rendered.
@@ -40,7 +40,7 @@ type File struct {
 	Input *coverage.Input
 	// Only the Merger uses these: the documents so far, and whether an error was recorded.
 	documents int
-	broken    bool
+	hasError  bool
 }
 
 // request is one message from the reader: text to parse, or the failure or end of a file.
@@ -97,13 +97,13 @@ func (j *job) weight() int64 { return min(int64(j.bytes+512*len(j.tasks)), maxBy
 
 // Stream connects a reader to a Merger. It parses in parallel, and delivers the results in input order.
 type Stream struct {
-	parser   parser
-	workers  int
-	cutLists bool
-	order    chan *job // to the Merger
-	work     chan *job // to the workers
-	inFlight *semaphore.Weighted
-	buffers  sync.Pool
+	parser      parser
+	workers     int
+	splitsLists bool
+	order       chan *job // to the Merger
+	work        chan *job // to the workers
+	inFlight    *semaphore.Weighted
+	buffers     sync.Pool
 	// next is the job that is being filled.
 	next job
 }
@@ -124,13 +124,13 @@ type Options struct {
 func NewStream(o Options) *Stream {
 	p := parser{limits: o.Limits, drop: o.Drop}
 	if o.Objects {
-		p.excess = trim.Excess
+		p.unusedFields = trim.Excess
 	}
 	if o.Workers <= 0 {
 		o.Workers = runtime.GOMAXPROCS(0)
 	}
 	return &Stream{
-		parser: p, workers: o.Workers, cutLists: o.Objects,
+		parser: p, workers: o.Workers, splitsLists: o.Objects,
 		order: make(chan *job, 64), work: make(chan *job, 64),
 		inFlight: semaphore.NewWeighted(maxBytesInFlight),
 	}
@@ -219,7 +219,7 @@ func (s *Stream) parse(p parser, t *task) {
 		t.request.items = nil
 	case len(t.chunk.data) > 0:
 		t.docs, t.documents, t.err = p.parse(t.chunk, t.file.Name)
-		t.isErrIgnorable = t.err != nil && t.file.Found && !errors.Is(t.err, tree.ErrLimit) && !input.Mentions(t.chunk.data, p.drop)
+		t.isErrIgnorable = t.err != nil && t.file.InFolder && !errors.Is(t.err, tree.ErrLimit) && !input.Mentions(t.chunk.data, p.drop)
 		s.putBuffer(t.chunk.data)
 		t.chunk.data = nil
 	}

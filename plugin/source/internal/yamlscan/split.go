@@ -20,8 +20,8 @@ type chunk struct {
 	line int
 	// jumps correct the line numbers if parts of the document were cut out.
 	jumps []jump
-	// more is set for a portion of a long document that continues in the next chunk.
-	more bool
+	// continues is set for a portion of a long document that continues in the next chunk.
+	continues bool
 	// rendered text has no lines in any file: its positions are zero.
 	rendered bool
 	// template is the chart template from Helm's "# Source:" comment.
@@ -113,9 +113,9 @@ func (s *splitter) next() (chunk, error) {
 			return chunk{}, err
 		}
 		piece, err := s.readLineStart()
-		piece, refusal := s.withoutMessage(piece)
-		if refusal != nil {
-			return chunk{}, refusal
+		piece, messageErr := s.withoutMessage(piece)
+		if messageErr != nil {
+			return chunk{}, messageErr
 		}
 		if len(piece) > 0 {
 			if s.addLine(piece) {
@@ -129,7 +129,7 @@ func (s *splitter) next() (chunk, error) {
 			return chunk{}, err
 		}
 		if err == nil {
-			if c := s.takePortion(); c.more {
+			if c := s.takePortion(); c.continues {
 				return c, nil
 			}
 			continue
@@ -246,7 +246,7 @@ func (s *splitter) takePortion() (c chunk) {
 		s.portionThreshold *= 2
 		return c
 	}
-	c = chunk{data: s.buf[:n:n], line: s.startLine, more: true}
+	c = chunk{data: s.buf[:n:n], line: s.startLine, continues: true}
 	s.buf = append(make([]byte, 0, 2*portionSize), s.buf[n:]...)
 	s.startLine += bytes.Count(c.data, []byte{'\n'})
 	s.portionThreshold = portionSize

@@ -10,16 +10,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// Send splits a file into documents, and sends the wanted ones to the workers. It returns only errors
-// of reading; parse errors reach the Merger. A list that is too long to parse at once is sent in
-// portions.
+// Send splits a file into documents, and sends those of wanted kinds to the parsing workers; the others
+// are only counted as dropped. It returns only read errors, since parse errors go to the Merger. A List
+// that is too long to parse at once arrives in portions, which long keeps track of.
 func (s *Stream) Send(ctx context.Context, f *File, in io.Reader) error {
 	splitter := newSplitter(in, s.parser.limits.DocumentBytes)
 	splitter.maxFileBytes = s.parser.limits.FileBytes
 	splitter.newBuffer = s.getBuffer
 	splitter.messages = f.Messages
 	long := &longList{drop: s.parser.drop}
-	if s.cutLists {
+	if s.splitsLists {
 		splitter.portionLength, splitter.portionThreshold = long.completeItemBytes, int(s.parser.limits.ParseBytes)
 	}
 
@@ -34,7 +34,7 @@ func (s *Stream) Send(ctx context.Context, f *File, in io.Reader) error {
 			return splitter.wrapError(f.Name, err)
 		}
 
-		id, drop := scanTypeMeta(c.data, s.parser.drop)
+		meta, drop := scanTypeMeta(c.data, s.parser.drop)
 		if drop && !long.begun {
 			dropped++
 			s.putBuffer(c.data)
@@ -42,21 +42,21 @@ func (s *Stream) Send(ctx context.Context, f *File, in io.Reader) error {
 		}
 
 		c.rendered = f.Rendered
-		p := request{file: f, chunk: c, dropped: dropped, endOfFile: splitter.atEOF()}
+		req := request{file: f, chunk: c, dropped: dropped, endOfFile: splitter.atEOF()}
 		dropped = 0
 		if long.begun {
-			err = s.sendPortion(ctx, p, long)
-		} else if sent, sendErr := s.sendDocument(ctx, p, id); sendErr != nil || !sent {
+			err = s.sendPortion(ctx, req, long)
+		} else if sent, sendErr := s.sendDocument(ctx, req, meta); sendErr != nil || !sent {
 			// A list without wanted items counts as dropped, and the end of the file is sent later.
-			dropped = p.dropped + 1
-			p.endOfFile = false
+			dropped = req.dropped + 1
+			req.endOfFile = false
 			err = sendErr
 		}
-		if err != nil || p.endOfFile {
+		if err != nil || req.endOfFile {
 			return err
 		}
 
-		if !c.more {
+		if !c.continues {
 			*long = longList{drop: long.drop}
 			splitter.portionThreshold = int(s.parser.limits.ParseBytes)
 		}
@@ -65,71 +65,72 @@ func (s *Stream) Send(ctx context.Context, f *File, in io.Reader) error {
 
 // sendDocument sends one document. Of a list it sends only the wanted items, or nothing if there are
 // none.
-func (s *Stream) sendDocument(ctx context.Context, p request, id typeMeta) (sent bool, err error) {
-	if !s.cutLists || id.isCertain() && !bytes.HasSuffix(id.kind, []byte("List")) {
-		return true, s.send(ctx, p)
+func (s *Stream) sendDocument(ctx context.Context, req request, meta typeMeta) (sent bool, err error) {
+	if !s.splitsLists || meta.isCertain() && !bytes.HasSuffix(meta.kind, []byte("List")) {
+		return true, s.send(ctx, req)
 	}
-	list, cut := cutList(p.chunk.data, s.parser.drop)
+	list, cut := cutList(req.chunk.data, s.parser.drop)
 	switch {
 	case !cut:
-		return true, s.send(ctx, p)
+		return true, s.send(ctx, req)
 	case len(list.items) == 0:
 		return false, nil
 	}
-	p.splitList = &splitList{whole: p.chunk}
-	return true, s.sendList(ctx, p, list)
+	req.splitList = &splitList{whole: req.chunk}
+	return true, s.sendList(ctx, req, list)
 }
 
 // sendList sends the items of a list in batches, and then its frame (the list without its items).
-func (s *Stream) sendList(ctx context.Context, p request, list textList) error {
-	frame, end := list.withoutItems(p.chunk), p.endOfFile
-	p.endOfFile = false
-	if err := s.sendItems(ctx, &p, list.items); err != nil {
+func (s *Stream) sendList(ctx context.Context, req request, list textList) error {
+	frame, end := list.withoutItems(req.chunk), req.endOfFile
+	req.endOfFile = false
+	if err := s.sendItems(ctx, &req, list.items); err != nil {
 		return err
 	}
-	p.chunk = frame
-	p.items = nil
-	p.isFrame = true
-	p.endOfFile = end
-	return s.send(ctx, p)
+	req.chunk = frame
+	req.items = nil
+	req.isFrame = true
+	req.endOfFile = end
+	return s.send(ctx, req)
 }
 
 // sendItems sends list items in batches. Their positions are relative to the request's chunk.
-func (s *Stream) sendItems(ctx context.Context, p *request, items []lineRange) error {
-	p.chunk.data = nil
+func (s *Stream) sendItems(ctx context.Context, req *request, items []lineRange) error {
+	req.chunk.data = nil
 	for len(items) > 0 {
 		n, size := 0, 0
 		for n < len(items) && size < itemBatchSize {
 			size += len(items[n].data)
 			n++
 		}
-		p.items = items[:n]
-		if err := s.send(ctx, *p); err != nil {
+		req.items = items[:n]
+		if err := s.send(ctx, *req); err != nil {
 			return err
 		}
 		items = items[n:]
-		p.dropped = 0 // counted with the first batch
+		req.dropped = 0 // counted with the first batch
 	}
 	return nil
 }
 
 // sendPortion sends the items of one portion of a long list and, after the last portion, the frame.
-func (s *Stream) sendPortion(ctx context.Context, p request, long *longList) error {
+func (s *Stream) sendPortion(ctx context.Context, req request, long *longList) error {
 	if long.splitList == nil {
-		long.splitList, long.line = new(splitList), p.chunk.line
+		long.splitList, long.line = new(splitList), req.chunk.line
 	}
-	p.splitList = long.splitList
-	if p.chunk.more {
-		return s.sendItems(ctx, &p, long.wantedItems())
+	req.splitList = long.splitList
+	if req.chunk.continues {
+		return s.sendItems(ctx, &req, long.wantedItems())
 	}
-	if !long.splitPortion(p.chunk.data) || long.list.itemTypeMeta().uncertain {
+	if !long.splitPortion(req.chunk.data) || long.list.itemTypeMeta().uncertain {
 		err := tooLongToParseError(s.parser.limits.ParseBytes)
-		return &input.Error{Position: model.Position{File: p.file.Name, Line: long.line}, Problem: err.Error(), Err: err}
+		return &input.Error{Position: model.Position{File: req.file.Name, Line: long.line}, Problem: err.Error(), Err: err}
 	}
 	long.list.items = long.wantedItems()
-	// The head was read with the first portion, so its line is before this chunk.
-	long.list.head[0].line = long.line - p.chunk.line
-	return s.sendList(ctx, p, long.list)
+	// The head (the text before the items) came with the first portion, so its relative line is
+	// negative.
+	long.list.head[0].line = long.line - req.chunk.line
+	return s.sendList(ctx, req, long.list)
 }
 
 // Fail sends the error that stopped the reading of a file.
