@@ -19,7 +19,6 @@ type Host struct {
 	InUse bool
 }
 
-// hardwareOwnerLabel names the machine that has taken a Hardware.
 const hardwareOwnerLabel = "v1alpha1.tinkerbell.org/ownerName"
 
 // Annotations and states with which Metal3 does not choose a host. States that end by
@@ -31,7 +30,7 @@ var (
 
 // ReadHost reads a host as it is after a change. old is the same host before the change, or nil.
 func ReadHost(o, old *model.Object) (_ Host, usable bool) {
-	// Applying a manifest keeps what controllers and people wrote into the live object.
+	// If old is a live object, applying the manifest keeps what controllers and people wrote into it.
 	versions := []*model.Object{o}
 	if old != nil && old != o && !old.Rendered() {
 		versions = []*model.Object{old, o}

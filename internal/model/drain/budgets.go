@@ -15,31 +15,33 @@ import (
 
 // budgetObstacles returns, for each plan (the drains of one pool), the worst obstacle that one
 // PodDisruptionBudget causes. groups has that budget's evicted pods, one entry per plan.
-func (f *forecast) budgetObstacles(groups []budgetPods) map[*Plan]*Obstacle {
-	if len(groups) == 0 {
+func (f *forecast) budgetObstacles(podsByPlan []budgetPods) map[*Plan]*Obstacle {
+	if len(podsByPlan) == 0 {
 		return nil
 	}
 
 	refusals := map[*Plan]*Obstacle{}
-	onlyUsedUp := true
-	for _, g := range groups {
+	allMayRecover := true
+	for _, g := range podsByPlan {
 		if refused := f.evictionRefusal(g); refused != nil {
 			refusals[f.evictedBy[g.pods[0]]] = refused
-			onlyUsedUp = onlyUsedUp && refused.Cause == BudgetUsedUp
+			allMayRecover = allMayRecover && refused.Cause == BudgetUsedUp
 		}
 	}
-	if !onlyUsedUp {
+	// A refusal other than BudgetUsedUp (too few healthy pods at present) stops the drain wherever the
+	// pods would go.
+	if !allMayRecover {
 		return refusals
 	}
 
 	// The budget allows evictions now or may recover, so check whether the evicted pods find new Nodes.
-	placed := f.simulatePlacement(groups[0].budget)
-	if placed.allowsEviction {
-		return placed.stalls
+	simulated := f.simulatePlacement(podsByPlan[0].budget)
+	if simulated.allowsEviction {
+		return simulated.stalls
 	}
 
 	// Unhealthy pods may recover, so a permanent block is the more important obstacle.
-	for plan, stall := range placed.stalls {
+	for plan, stall := range simulated.stalls {
 		if stall.Outlook == Blocked {
 			refusals[plan] = stall
 		}
@@ -79,6 +81,8 @@ func (f *forecast) evictionRefusal(g budgetPods) *Obstacle {
 	return f.usedUpObstacle(g)
 }
 
+// allowsUnhealthyEviction reports whether the eviction API evicts the budget's unhealthy pods without
+// counting them.
 func allowsUnhealthyEviction(b *budget) bool {
 	if ptr.Deref(b.Spec.UnhealthyPodEvictionPolicy, "") == policyv1.AlwaysAllow {
 		return true
@@ -107,6 +111,7 @@ func hasIntegerMinAvailable(b *budget) bool {
 	return b.Spec.MinAvailable != nil && b.Spec.MinAvailable.Type == intstr.Int
 }
 
+// maxHealthyPods returns how many healthy pods the budget would count if all its pods recovered.
 func maxHealthyPods(b *budget) int {
 	expected := b.Status.ExpectedPods
 	if hasIntegerMinAvailable(b) {
@@ -122,7 +127,8 @@ func maxHealthyPods(b *budget) int {
 // maxDisruptions returns how many disruptions the budget allows when all its pods are healthy.
 func maxDisruptions(b *budget) int { return maxHealthyPods(b) - int(b.Status.DesiredHealthy) }
 
-// newObstacle returns an obstacle whose reason is the budget's name followed by problem.
+// newObstacle builds an obstacle for this budget. Its outlook is Blocked (the drain never ends) or
+// AtRisk (it may end).
 func (g budgetPods) newObstacle(cause Cause, outlook Outlook, problem, fix string) *Obstacle {
 	return &Obstacle{
 		Cause:   cause,
@@ -159,7 +165,7 @@ func staleStatusObstacle(g budgetPods) *Obstacle {
 func noExpectedPodsObstacle(g budgetPods) *Obstacle {
 	b := g.budget
 	if b.Spec.MinAvailable == nil && b.Spec.MaxUnavailable == nil {
-		return g.newObstacle(BudgetCountsNone, blockedUnlessCompleting(g.pods),
+		return g.newObstacle(BudgetCountsNone, blockedUnlessBatchPods(g.pods),
 			"sets neither minAvailable nor maxUnavailable, so it never allows an eviction", "allow maxUnavailable: 1")
 	}
 
@@ -195,7 +201,7 @@ func needsAllPodsObstacle(g budgetPods) *Obstacle {
 	default:
 		fix = fmt.Sprintf("run %d replicas, or allow maxUnavailable: 1", desired+1)
 	}
-	return g.newObstacle(BudgetNeedsAll, blockedUnlessCompleting(g.pods), needs, fix)
+	return g.newObstacle(BudgetNeedsAll, blockedUnlessBatchPods(g.pods), needs, fix)
 }
 
 // podCountSubject returns "Deployment ledger has" if the budget covers one workload, and else "selects".

@@ -78,18 +78,18 @@ type Result struct {
 	Unavailable *workloadcluster.UnavailableError
 }
 
-// forecast holds what the plans of one cluster share.
+// forecast predicts what blocks the planned drains (obstacles) of one cluster, and holds what the plans
+// share.
 type forecast struct {
 	Change
-	cluster     *workloadcluster.Cluster
-	pods        *workloadcluster.PodIndex
-	nodes       *simNodes
-	resolver    func() *termResolver
-	fitCache    map[string]*nodeFit
-	layoutCache map[layoutKey]*spreadLayout
-	evictedBy   map[*pod]*Plan
-	// helperRuns caches the results of helperExists.
-	helperRuns map[*operator]bool
+	cluster           *workloadcluster.Cluster
+	pods              *workloadcluster.PodIndex
+	nodes             *simNodes
+	resolver          func() *termResolver
+	fitCache          map[string]*nodeFit
+	layoutCache       map[layoutKey]*spreadLayout
+	evictedBy         map[*pod]*Plan
+	helperExistsCache map[*operator]bool
 }
 
 func newForecast(c *workloadcluster.Cluster, change Change) *forecast {
@@ -98,15 +98,15 @@ func newForecast(c *workloadcluster.Cluster, change Change) *forecast {
 
 	pods := workloadcluster.NewPodIndex(c.Pods)
 	return &forecast{
-		Change:      change,
-		cluster:     c,
-		pods:        pods,
-		nodes:       newSimNodes(c.Nodes, change),
-		resolver:    sync.OnceValue(func() *termResolver { return newTermResolver(c, pods) }),
-		fitCache:    map[string]*nodeFit{},
-		layoutCache: map[layoutKey]*spreadLayout{},
-		evictedBy:   map[*pod]*Plan{},
-		helperRuns:  map[*operator]bool{},
+		Change:            change,
+		cluster:           c,
+		pods:              pods,
+		nodes:             newSimNodes(c.Nodes, change),
+		resolver:          sync.OnceValue(func() *termResolver { return newTermResolver(c, pods) }),
+		fitCache:          map[string]*nodeFit{},
+		layoutCache:       map[layoutKey]*spreadLayout{},
+		evictedBy:         map[*pod]*Plan{},
+		helperExistsCache: map[*operator]bool{},
 	}
 }
 
@@ -160,8 +160,9 @@ func CurrentObstacles(c *workloadcluster.Cluster, n *workloadcluster.Node, drain
 	return Result{Obstacles: f.finalizeObstacles(plan, obstacles)}
 }
 
-// finalizeObstacles merges the obstacles of one cause, and lowers the outlook Blocked where the plan
-// may avoid the block: the drain is tentative, its Node may be kept, or a timeout ends it.
+// finalizeObstacles merges the obstacles of one cause. It softens the outlook Blocked (the drain never
+// ends) if the plan may avoid the block: the drain is tentative, its Node may be kept, or a timeout
+// ends it.
 func (f *forecast) finalizeObstacles(plan *Plan, obstacles []Obstacle) []Obstacle {
 	obstacles = mergeByCause(obstacles)
 	for i := range obstacles {

@@ -7,16 +7,16 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// finalState is the most optimistic state of the cluster after the completed plans. If even then too
-// few pods of a PodDisruptionBudget can run, no order of drains can finish.
+// finalState is the most optimistic state of the cluster after the completed plans (each the drains of
+// one pool). If even then too few pods of a PodDisruptionBudget can run, no order of drains can finish.
 type finalState struct {
 	*workingSet
 	completed map[*Plan]bool
 }
 
-// podsLostWith returns the minimum number of the budget's pods that never run again after the change.
+// minPodsLostWith returns the minimum number of the budget's pods that never run again after the change.
 // It is 0 if the plan adds nothing to that number.
-func (w *workingSet) podsLostWith(plan *Plan) int {
+func (w *workingSet) minPodsLostWith(plan *Plan) int {
 	state := finalState{w, map[*Plan]bool{}}
 	for i := range w.forecast.Plans {
 		other := &w.forecast.Plans[i]
@@ -147,7 +147,7 @@ func (state finalState) maxRunning(replicas []*replica, topologyKey string) int 
 	return min(len(domains), nodes)
 }
 
-// maxPodsOnNodes returns how many of the pods run on the given number of fullest Nodes.
+// maxPodsOnNodes returns the most of these pods that so many Nodes hold together.
 func maxPodsOnNodes(pods []*pod, nodes int) int {
 	perNode := map[string]int{}
 	for _, p := range pods {

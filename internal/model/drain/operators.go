@@ -27,11 +27,11 @@ type operator struct {
 	OneCause bool `json:"oneCause"`
 	// Rebalances is true if it can make up for pods that never come back.
 	Rebalances bool `json:"rebalances"`
-	// Until continues "allows no eviction until NAME".
+	// Until completes the sentence "allows no eviction until OPERATOR", as in "has switched over".
 	Until string `json:"until"`
 	Fix   string `json:"fix"`
 
-	// The remaining fields are conditions without which it never releases a budget.
+	// The remaining fields are requirements without which the operator never allows an eviction.
 	Standby *standbyRule `json:"standby"`
 	Helper  *helperRule  `json:"helper"`
 	Roles   *rolesRule   `json:"roles"`
@@ -177,7 +177,7 @@ func (f *forecast) operatorObstacle(g budgetPods) *Obstacle {
 		return nil // it could allow disruptions without the helper, so it is merely used up
 	}
 
-	if missing, fix := f.missingForRelease(op, g); missing != "" {
+	if missing, fix := f.missingToAllowEviction(op, g); missing != "" {
 		return g.newObstacle(HeldByOperator, Blocked, "allows no eviction, and "+op.Name+" has "+missing, fix)
 	}
 
@@ -188,8 +188,9 @@ func (f *forecast) operatorObstacle(g budgetPods) *Obstacle {
 	return o
 }
 
-// missingForRelease returns what the operator lacks to ever release the budget, or "" if the pods show nothing.
-func (f *forecast) missingForRelease(op *operator, g budgetPods) (missing, fix string) {
+// missingToAllowEviction returns what the operator lacks to ever allow an eviction, or "" if nothing is
+// known.
+func (f *forecast) missingToAllowEviction(op *operator, g budgetPods) (missing, fix string) {
 	switch {
 	case op.Standby != nil:
 		return f.missingStandby(op.Standby, g.pods[0])
@@ -223,10 +224,10 @@ func (f *forecast) missingStandby(s *standbyRule, primary *pod) (missing, fix st
 }
 
 func (f *forecast) helperExists(op *operator) bool {
-	exists, known := f.helperRuns[op]
+	exists, known := f.helperExistsCache[op]
 	if !known {
 		exists = slices.ContainsFunc(op.Helper.Pods, func(s selector) bool { return s.count(f.cluster.Pods) > 0 })
-		f.helperRuns[op] = exists
+		f.helperExistsCache[op] = exists
 	}
 	return exists
 }

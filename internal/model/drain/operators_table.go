@@ -22,7 +22,7 @@ func OperatorSummaries() []OperatorSummary {
 	return summaries
 }
 
-// blockedIf describes the cases of missingForRelease.
+// blockedIf describes the cases of missingToAllowEviction.
 func (op *operator) blockedIf() string {
 	switch {
 	case op.Standby != nil:

@@ -11,7 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// A small cluster is simulated in more orders of Nodes: that is cheap, and the order matters most there.
+// The number of drain orders that are simulated per budget. A small cluster gets more: that is cheap,
+// and order matters most.
 const (
 	fewestOrders             = 3
 	mostOrders               = 16
@@ -26,11 +27,13 @@ type placement struct {
 	allowsEviction bool
 }
 
-// simulatePlacement drains the Nodes in several orders, and records where the budget blocks a pool.
+// simulatePlacement simulates the planned drains in several orders of Nodes, to find pools whose drain
+// stalls: an evicted pod fits on no Node, so its PodDisruptionBudget refuses the next eviction. A Plan
+// is the drains of one pool.
 func (f *forecast) simulatePlacement(b *budget) placement {
 	w := f.newWorkingSet(b)
 	result := placement{stalls: map[*Plan]*Obstacle{}, allowsEviction: true}
-	if shortcut.Allowed() && w.cannotStall() {
+	if shortcut.Allowed() && w.cannotStall() { // tests can turn this optimization off
 		result.allowsEviction = b.Status.DisruptionsAllowed > 0
 		return result
 	}
@@ -61,7 +64,8 @@ func (w *workingSet) cannotStall() bool {
 	return true
 }
 
-// findStalls adds an obstacle for each pool that stalls. A pool with a drain timeout then continues.
+// findStalls runs the simulation, and adds an obstacle for each pool that stalls. A pool with a drain
+// timeout continues.
 func (sim *simulation) findStalls(stalls map[*Plan]*Obstacle) {
 	for timedOut := true; timedOut; {
 		stalled := sim.runUntilStalled()
@@ -105,16 +109,16 @@ func (sim *simulation) stallObstacle(run *poolRun) *Obstacle {
 
 	reason, fix := sim.whyPending(waiting, run.plan)
 	problem := "waits for an evicted pod that cannot start again: " + waiting.pod.Name + " " + reason
-	if op := operatorOfBudget(sim.budget); op != nil && op.Rebalances {
-		return g.newObstacle(NoRoom, AtRisk, problem, "check that "+op.Name+" has the Nodes and disks to replace it")
+	if operator := operatorOfBudget(sim.budget); operator != nil && operator.Rebalances {
+		return g.newObstacle(NoRoom, AtRisk, problem, "check that "+operator.Name+" has the Nodes and disks to replace it")
 	}
 
-	// If even the best final state loses more pods than the budget spares, no order of drains can
-	// finish.
+	// If more pods are left without a Node after all drains than the budget lets be down, no order of
+	// drains can finish.
 	tolerated := maxDisruptions(sim.budget)
-	if lost := sim.podsLostWith(run.plan); lost > tolerated && len(g.pods) > 0 {
+	if lost := sim.minPodsLostWith(run.plan); lost > tolerated && len(g.pods) > 0 {
 		problem = fmt.Sprintf("spares %s, and %d cannot come back: %s %s", plural.Count(tolerated, "pod"), lost, waiting.pod.Name, reason)
-		return g.newObstacle(PodsLost, blockedUnlessCompleting(g.pods), problem, fix)
+		return g.newObstacle(PodsLost, blockedUnlessBatchPods(g.pods), problem, fix)
 	}
 	return g.newObstacle(NoRoom, AtRisk, problem, fix)
 }
@@ -126,6 +130,8 @@ type nearMiss struct {
 	counter *domainCounter
 }
 
+// nearestMiss finds the Node that passes the most scheduling filters. A fitResult is greater for a
+// later filter.
 func (sim *simulation) nearestMiss(r *replica) nearMiss {
 	var nearest nearMiss
 	f := r.newFilter()
@@ -138,8 +144,9 @@ func (sim *simulation) nearestMiss(r *replica) nearMiss {
 	return nearest
 }
 
-// nodesToExplain returns the schedulable Nodes. If the replica fits only Nodes that go away, that is
-// the deeper cause, and it returns the Nodes that remain instead.
+// nodesToExplain returns the Nodes whose rejection of a pending replica is worth reporting: the
+// schedulable ones or, if the replica fits only Nodes that the change removes, those that remain after
+// the change.
 func (sim *simulation) nodesToExplain(r *replica) []*simNode {
 	nodes := sim.forecast.nodes
 	if slices.ContainsFunc(r.fit.fittingNodes, nodes.mayExistAfterChange) {
@@ -163,7 +170,8 @@ func (s *simNode) isDedicatedToOthers(result fitResult) bool {
 	return result == untoleratedTaint && (s.origin == existingNode || isControlPlane)
 }
 
-// whyPending returns why a replica fits nowhere, as a predicate for the pod's name, and the fix.
+// whyPending returns why a replica fits nowhere, as words that follow the pod's name in a sentence, and
+// the fix.
 func (sim *simulation) whyPending(r *replica, plan *Plan) (reason, fix string) {
 	if r.isNeverRecreated() {
 		return "has no controller", "run the pods in a Deployment or StatefulSet, or delete the budget"

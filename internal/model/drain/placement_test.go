@@ -117,7 +117,7 @@ func TestNoOrderFinishesAfterAnError(t *testing.T) {
 	for seed := range 1500 {
 		f := randomChange(seed)
 		w := f.newWorkingSet(f.cluster.Budgets[0])
-		if max(w.podsLostWith(&f.Plans[0]), w.podsLostWith(&f.Plans[1])) <= maxDisruptions(w.budget) {
+		if max(w.minPodsLostWith(&f.Plans[0]), w.minPodsLostWith(&f.Plans[1])) <= maxDisruptions(w.budget) {
 			continue
 		}
 

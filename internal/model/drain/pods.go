@@ -12,8 +12,9 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// podObstacles returns what keeps pods on their Nodes, regardless of the counts in their
-// PodDisruptionBudgets.
+// podObstacles returns what keeps single pods on their Nodes during the drains of one pool (a plan),
+// such as a finalizer. budgetObstacles covers the counts in PodDisruptionBudgets. plan.Kubectl means
+// that the drain works like kubectl's.
 func (f *forecast) podObstacles(plan *Plan, selected selection) []Obstacle {
 	var obstacles []Obstacle
 	for _, p := range selected.awaitedToComplete {
@@ -44,7 +45,7 @@ func (f *forecast) podObstacles(plan *Plan, selected selection) []Obstacle {
 		switch {
 		case down && !p.Finished():
 			undeletable = append(undeletable, p)
-		case len(byFinalizers) == 0 && f.isOverdue(p):
+		case len(byFinalizers) == 0 && f.isTerminationOverdue(p):
 			obstacles = append(obstacles, overdueTerminationObstacle(p))
 		}
 	}
@@ -82,7 +83,7 @@ func awaitedPodObstacle(p *pod) Obstacle {
 
 func (f *forecast) overlapObstacle(p *pod) Obstacle {
 	pods := []*pod{p}
-	outlook := blockedUnlessCompleting(pods)
+	outlook := blockedUnlessBatchPods(pods)
 
 	var names []string
 	for _, b := range p.Budgets {
@@ -105,8 +106,9 @@ func (f *forecast) overlapObstacle(p *pod) Obstacle {
 	}
 }
 
-// blockedUnlessCompleting returns the outlook for pods that can never be evicted: batch pods still end by themselves.
-func blockedUnlessCompleting(pods []*pod) Outlook {
+// blockedUnlessBatchPods returns the outlook for pods that can never be evicted: batch pods still end
+// by themselves.
+func blockedUnlessBatchPods(pods []*pod) Outlook {
 	for _, p := range pods {
 		if !isBatch(p) {
 			return Blocked
@@ -146,8 +148,8 @@ func finalizerObstacles(p *pod) []Obstacle {
 	return obstacles
 }
 
-// overdueAfter is far more than a working kubelet needs after the grace period.
-const overdueAfter = 10 * time.Minute
+// terminationOverdueAfter is far more than a working kubelet needs after the grace period.
+const terminationOverdueAfter = 10 * time.Minute
 
 func lastHeartbeat(nodes []*node) time.Time {
 	var last time.Time
@@ -159,8 +161,8 @@ func lastHeartbeat(nodes []*node) time.Time {
 	return last
 }
 
-func (f *forecast) isOverdue(p *pod) bool {
-	return p.Terminating() && f.Now.Sub(p.GracePeriodEnd) > overdueAfter
+func (f *forecast) isTerminationOverdue(p *pod) bool {
+	return p.Terminating() && f.Now.Sub(p.GracePeriodEnd) > terminationOverdueAfter
 }
 
 func overdueTerminationObstacle(p *pod) Obstacle {
@@ -174,8 +176,8 @@ func overdueTerminationObstacle(p *pod) Obstacle {
 	}
 }
 
-// returningPodObstacles reports a pod whose replacement can land on the cordoned Node, which the
-// scheduler prefers as the emptiest.
+// returningPodObstacles reports a pod that can keep a drain from ending: it tolerates the cordon, so
+// its replacement can land on the drained Node again, which the scheduler prefers as the emptiest.
 func (f *forecast) returningPodObstacles(plan *Plan, p *pod) []Obstacle {
 	switch {
 	case plan.Kubectl && !plan.AwaitsEmptyNode:
@@ -191,25 +193,24 @@ func (f *forecast) returningPodObstacles(plan *Plan, p *pod) []Obstacle {
 	case !f.fitsElsewhere(p, currentNode):
 		return []Obstacle{newReturningObstacle(plan, p, " and fits only Node "+p.NodeName+", so its pod returns")}
 	case len(f.Plans) == 0:
-		return nil // CurrentObstacles has no plans, and a mere chance does not explain its drain
+		return nil // a running drain is being explained, for which the mere chance of a return is not enough
 	case p.Controller.Kind == "ReplicaSet" && len(f.resolver().selfAntiAffinityGroups(p)) > 0:
 		return nil // the terminating pod repels its replacement
 	}
 	return []Obstacle{newReturningObstacle(plan, p, ", so its pod can return to the emptied Node")}
 }
 
-// fitsElsewhere reports whether another Node can take the pod when the first drain begins.
 func (f *forecast) fitsElsewhere(p *pod, currentNode *simNode) bool {
-	taken := f.domainsExcludedByAntiAffinity(p)
+	excluded := f.domainsExcludedByAntiAffinity(p)
 	for _, s := range f.fitOf(p).fittingNodes {
 		switch {
 		case s == currentNode, s.origin == onDemandNode:
-			// Not another Node that is sure to exist.
+			// An onDemandNode exists only if an autoscaler adds it.
 		case s.origin == replacementNode && s.plan.Surge == 0:
 			// It joins only after the drain.
 		case s.plan != nil && f.nodes.finalSize(s.plan) == 0:
 			// Its pool is removed.
-		case !taken.include(s):
+		case !excluded.include(s):
 			return true
 		}
 	}
@@ -229,19 +230,19 @@ func (d domains) include(s *simNode) bool {
 }
 
 func (f *forecast) domainsExcludedByAntiAffinity(p *pod) domains {
-	taken := domains{}
+	excluded := domains{}
 	for _, group := range f.resolver().antiAffinity[p] {
 		key := group.topologyKey
-		if taken[key] == nil {
-			taken[key] = sets.New[string]()
+		if excluded[key] == nil {
+			excluded[key] = sets.New[string]()
 		}
 		for _, other := range group.pods {
 			if n := f.cluster.Node(other.NodeName); n != nil && other != p {
-				taken[key].Insert(n.Labels[key])
+				excluded[key].Insert(n.Labels[key])
 			}
 		}
 	}
-	return taken
+	return excluded
 }
 
 // isRecreated reports whether a controller replaces an evicted pod. A DaemonSet's pod is only

@@ -34,7 +34,8 @@ type spread struct {
 	minDomains int
 }
 
-// counterKey says what a domainCounter counts. layout and honorsTaints are only set for a spread.
+// counterKey selects the pods (group) that a domainCounter counts per topology domain. For a spread
+// constraint, layout has the eligible Nodes.
 type counterKey struct {
 	group        *podGroup
 	layout       *spreadLayout

@@ -61,7 +61,8 @@ func selectPods(c *workloadcluster.Cluster, plan *Plan) (selection, *workloadclu
 	return selected, nil
 }
 
-// MissingInput returns what a drain of the Nodes depends on and was not read, or nil.
+// MissingInput reports the objects that are needed to simulate a drain of the Nodes but were not read.
+// It is nil if none.
 func MissingInput(c *workloadcluster.Cluster, nodes []*workloadcluster.Node) *workloadcluster.UnavailableError {
 	const how = "dump the workload cluster with `" + workloadcluster.DumpCommand + "`"
 
@@ -86,7 +87,8 @@ func MissingInput(c *workloadcluster.Cluster, nodes []*workloadcluster.Node) *wo
 	return nil
 }
 
-// lacksVolume reports whether a budget depends on a volume that was not read, and that may be local.
+// lacksVolume reports whether a healthy pod with a budget has a volume that was not read, which may tie
+// it to its Node.
 func lacksVolume(c *workloadcluster.Cluster, p *pod) bool {
 	if !p.Healthy() || len(p.Budgets) == 0 {
 		return false

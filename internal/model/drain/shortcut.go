@@ -6,11 +6,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// alwaysFindsNode reports whether an evicted replica provably finds a schedulable Node, so that it
-// needs no simulation. The proof covers a pod with a controller and only these constraints:
+// alwaysFindsNode reports whether an evicted pod is sure to find a schedulable Node, so that its drain
+// needs no simulation. It is true only for a pod with a controller and at most these constraints:
 //
-//   - anti-affinity and spread by host. Each of the other pods excludes at most one Node, since no
-//     spread refuses a domain without pods.
+//   - anti-affinity and spread by host. Each other pod excludes at most one Node, since no spread
+//     refuses a domain without pods.
 //   - one spread by any other key. It never refuses the domain with the fewest pods, so it is enough
 //     that every domain keeps a Node.
 func (r *replica) alwaysFindsNode() bool {
@@ -46,11 +46,11 @@ func (r *replica) alwaysFindsNode() bool {
 }
 
 // countAlwaysSchedulable returns how many of the nodes, sorted by index, are schedulable at every
-// moment of the change. A Node that is replaced within the list counts too, less those that its pool
-// takes down at once.
+// moment of the change. A Node that is drained counts only if it returns, or its successor is in the
+// list.
 func countAlwaysSchedulable(nodes []*simNode) int {
 	count := 0
-	renewedByPlan := map[*Plan]int{}
+	returningByPlan := map[*Plan]int{}
 	for _, s := range nodes {
 		switch {
 		case s.origin == onDemandNode:
@@ -58,13 +58,13 @@ func countAlwaysSchedulable(nodes []*simNode) int {
 		case s.plan == nil:
 			count++
 		case s.plan.Outcome == Updated, s.successor != nil && containsNode(nodes, s.successor):
-			renewedByPlan[s.plan]++
+			returningByPlan[s.plan]++
 		}
 	}
 
 	// Subtract the Nodes that a pool drains at once, and those by which it shrinks.
-	for plan, renewedCount := range renewedByPlan {
-		count += max(0, renewedCount-plan.Surge-plan.effectiveUnavailable()-max(0, -plan.Growth))
+	for plan, returning := range returningByPlan {
+		count += max(0, returning-plan.Surge-plan.effectiveUnavailable()-max(0, -plan.Growth))
 	}
 	return count
 }

@@ -37,14 +37,13 @@ type Addition struct {
 	Autoscaled bool
 }
 
-// origin says how a simulated Node comes to exist.
 type origin int
 
 const (
 	existingNode origin = iota
-	addedNode
+	addedNode           // joins without replacing a Node
 	replacementNode
-	onDemandNode
+	onDemandNode // joins only if an autoscaler needs it
 )
 
 // simNode is a simulated Node, which exists before, during or after the change.
@@ -80,14 +79,15 @@ func (s *simNode) isLabelUnknown(key string) bool {
 type simNodes struct {
 	all    []*simNode
 	byName map[string]*simNode
-	// growthByPlan has the Nodes by which a pool grows while it is replaced.
-	growthByPlan map[*Plan][]*simNode
+	// scaleUpNodesByPlan has the Nodes by which a pool grows while it is replaced.
+	scaleUpNodesByPlan map[*Plan][]*simNode
 	// hostKeys and zoneKeys are the label keys whose value is a Node's name or zone. Storage drivers add their own.
 	hostKeys sets.Set[string]
 	zoneKeys sets.Set[string]
 }
 
-// growthMargin bounds the work for a huge number of replicas: a pool grows by at most this and the cluster's size.
+// growthMargin bounds the work for huge replica counts: a pool grows by at most this plus the cluster's
+// size.
 const growthMargin = 100
 
 const karpenterLabel = "karpenter.sh/nodepool"
@@ -96,10 +96,10 @@ var cordonTaint = corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev
 
 func newSimNodes(nodes []*node, change Change) *simNodes {
 	all := &simNodes{
-		byName:       map[string]*simNode{},
-		growthByPlan: map[*Plan][]*simNode{},
-		hostKeys:     sets.New(corev1.LabelHostname),
-		zoneKeys:     sets.New(corev1.LabelTopologyZone),
+		byName:             map[string]*simNode{},
+		scaleUpNodesByPlan: map[*Plan][]*simNode{},
+		hostKeys:           sets.New(corev1.LabelHostname),
+		zoneKeys:           sets.New(corev1.LabelTopologyZone),
 	}
 	for _, n := range nodes {
 		all.addExisting(n)
@@ -174,7 +174,7 @@ func (ss *simNodes) addPlan(plan *Plan) {
 		if i < len(plan.Nodes) {
 			ss.byName[plan.Nodes[i].Name].successor = s
 		} else {
-			ss.growthByPlan[plan] = append(ss.growthByPlan[plan], s)
+			ss.scaleUpNodesByPlan[plan] = append(ss.scaleUpNodesByPlan[plan], s)
 		}
 	}
 }
@@ -184,7 +184,7 @@ func (ss *simNodes) finalSize(plan *Plan) int {
 	if plan.Outcome == Removed {
 		return plan.KeptNodes
 	}
-	return max(0, len(plan.Nodes)+min(plan.Growth, len(ss.growthByPlan[plan])))
+	return max(0, len(plan.Nodes)+min(plan.Growth, len(ss.scaleUpNodesByPlan[plan])))
 }
 
 // addNewNodes adds Nodes that copy those in a.Like, with a.Edit applied.

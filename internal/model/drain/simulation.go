@@ -21,8 +21,10 @@ const (
 	scarceNodesLast
 )
 
-// simulation plays through the drains of a change for one PodDisruptionBudget, in one order of Nodes.
-// All pools proceed together.
+// simulation plays through all drains of a change in one order of Nodes, to see whether one
+// PodDisruptionBudget blocks them. The workingSet has that budget, the pods that affect it (replicas),
+// and counters of pods per topology domain, for affinity and spread rules. A Plan is the drains of one
+// pool, and all pools proceed together.
 type simulation struct {
 	*workingSet
 	random *rand.Rand
@@ -71,7 +73,8 @@ func (w *workingSet) newSimulation(order int) *simulation {
 		}
 	}
 	for _, r := range w.replicas {
-		// A Pending pod that seems to fit waits for something unknown, which a new Node may lack too.
+		// Retry a Pending pod only if no Node fits it now. Otherwise it waits for something unknown,
+		// and stays Pending.
 		if r.pod.NodeName == "" && sim.chooseNode(r) == nil {
 			sim.pending = append(sim.pending, r)
 		}
@@ -83,6 +86,8 @@ func (w *workingSet) newSimulation(order int) *simulation {
 	return sim
 }
 
+// makeSchedulable adds the Nodes of one origin: those that exist now, or those that the change adds
+// without a drain.
 func (sim *simulation) makeSchedulable(from origin) {
 	for _, s := range sim.forecast.nodes.all {
 		if s.origin == from {
@@ -103,7 +108,7 @@ func (sim *simulation) startPools(order int) {
 		slices.SortStableFunc(run.notCordoned, func(a, b *simNode) int { return cmp.Compare(rank[a.index], rank[b.index]) })
 
 		if plan.Outcome == Replaced {
-			run.notJoined = slices.Clone(nodes.growthByPlan[plan])
+			run.notJoined = slices.Clone(nodes.scaleUpNodesByPlan[plan])
 			for _, s := range run.notCordoned {
 				run.notJoined = append(run.notJoined, s.successor)
 			}
@@ -115,7 +120,8 @@ func (sim *simulation) startPools(order int) {
 }
 
 // drainRanks returns a rank for each Node; the lowest is drained first. A Node is scarce if pods that
-// fit on few Nodes run there, or could.
+// fit on few Nodes run there, or could. Replicas with the same constraints share one nodeFit, whose
+// Nodes are weighted only once.
 func (sim *simulation) drainRanks(order int) []float64 {
 	rank := make([]float64, len(sim.states))
 	if order > scarceNodesLast {
@@ -169,7 +175,6 @@ func (sim *simulation) joinNewNodes(run *poolRun) {
 	}
 }
 
-// cordonOldNodes starts as many drains as maxUnavailable allows.
 func (sim *simulation) cordonOldNodes(run *poolRun) {
 	for len(run.notCordoned) > 0 && len(run.notCordoned)+run.joined > run.finalSize-run.plan.effectiveUnavailable() {
 		sim.setState(run.notCordoned[0], nodeCordoned)
@@ -204,7 +209,7 @@ func (sim *simulation) evictPods(run *poolRun) (moved bool) {
 // finishDrain ends the drain of a Node, whatever still runs there.
 func (sim *simulation) finishDrain(run *poolRun, s *simNode) {
 	run.draining = slices.DeleteFunc(run.draining, func(other *simNode) bool { return other == s })
-	if run.plan.Outcome == Updated {
+	if run.plan.Outcome == Updated { // in place, so the same Node returns
 		sim.setState(s, nodeSchedulable)
 		run.joined++
 		return
@@ -277,6 +282,8 @@ func (sim *simulation) bind(r *replica, s *simNode) {
 	sim.countReplica(r, 1)
 }
 
+// countReplica adds a replica to the counters of its topology domains (delta 1), or removes it (delta
+// -1).
 func (sim *simulation) countReplica(r *replica, delta int) {
 	for _, counter := range r.countedBy {
 		counter.countPod(r.node, sim.states[r.node.index], delta)

@@ -123,7 +123,6 @@ func (t *termResolver) namespacesOf(p *pod, term corev1.PodAffinityTerm) []strin
 	return names
 }
 
-// countedBySpread returns the pods that a spread constraint counts.
 func (t *termResolver) countedBySpread(p *pod, constraint *corev1.TopologySpreadConstraint) *podGroup {
 	selector := constraint.LabelSelector.DeepCopy()
 	for _, key := range constraint.MatchLabelKeys {

@@ -14,17 +14,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Assess reports whether a pool is healthy and, if not, why. It reads nothing but its input. The plan
-// only affects the wording of Headline and Next.
+// Assess reports whether a pool is healthy and, if not, why. It links the pool's objects into a tree,
+// finds the unmet steps (work that a controller has not finished), and picks the cause. plan only
+// affects the wording of Headline and Next.
 func Assess(in Input, plan Plan) *Report { return assess(in, plan, nil, nil) }
 
-// assess implements Assess. workload and find are nil unless the pool's workload cluster was read.
-func assess(in Input, plan Plan, workload *WorkloadCluster, find EvidenceFinder) *Report {
+// assess implements Assess. workload and findEvidence are nil unless the pool's workload cluster was
+// read.
+func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence EvidenceFinder) *Report {
 	t := tree.Build(in.forTree(workload))
 	analysis, awaitedPools := in.findUnmet(t)
 
+	// The report keeps a copy of the input, completed with what the analysis found.
 	in.Empty = t.WantsNoMachines
-	knownHolds := in.Holds
+	callerHolds := in.Holds
 	in.Holds = analysis.Holds
 
 	// The first overdue step is the cause. Without one, the oldest wait is shown instead.
@@ -39,8 +42,8 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, find EvidenceFinder)
 	r.missingObjects = append(objectsToFetch(analysis, diagnosis, awaitedPools), objectsForOldestWait(t, oldestWait)...)
 	r.Assessment.Due = awaitedPools.timer.Due()
 	r.plan = plan
-	r.knownHolds = knownHolds
-	r.addWorkloadEvidence(analysis, diagnosis, oldestWait, find)
+	r.callerHolds = callerHolds
+	r.addWorkloadEvidence(analysis, diagnosis, oldestWait, findEvidence)
 	return r
 }
 
@@ -89,11 +92,12 @@ func (r *Report) nextSteps(analysis cause.Input, d cause.Diagnosis, plan Plan) [
 		return nil
 	}
 
+	// Underway is a condition that has only recently stopped HyperShift's operator.
 	if stop := r.Assessment.Underway; stop != nil {
 		return []string{"the operator applies no change to the pool until " + stop.Type + " is True"}
 	}
 
-	// A fault within its limit changes no health yet, but the pool cannot continue until it is fixed.
+	// A blocker within its time limit does not change the health yet, but the user must still fix it.
 	if len(r.actionableBlockers()) > 0 && !r.Deleting() {
 		return r.Advice()
 	}
@@ -101,7 +105,7 @@ func (r *Report) nextSteps(analysis cause.Input, d cause.Diagnosis, plan Plan) [
 }
 
 func newAssessment(analysis cause.Input, d cause.Diagnosis) Assessment {
-	_, unseen := analysis.UnseenEdit()
+	_, hasUnobservedEdit := analysis.UnseenEdit()
 	a := Assessment{
 		Health:       d.Health,
 		Since:        d.Since,
@@ -110,7 +114,7 @@ func newAssessment(analysis cause.Input, d cause.Diagnosis) Assessment {
 		WaitingFor:   text.WaitingFor(analysis, d),
 		Pending:      analysis.HasPendingWork,
 		Rolling:      analysis.Work == Rollout,
-		Unseen:       unseen,
+		Unseen:       hasUnobservedEdit,
 		Chain:        lists.Map(d.Chain, newLink),
 		Also:         lists.Map(d.OtherFailures, newLink),
 		Advice:       text.Advice(analysis, d),

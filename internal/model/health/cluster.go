@@ -25,9 +25,9 @@ func AssessCluster(s *model.Snapshot, cluster *model.Object, now time.Time, cloc
 		in.Holds = []Hold{{Kind: HoldPaused, Object: cluster, Condition: paused, Until: "the pause to end", Advice: "end the pause of the Cluster"}}
 	}
 
-	// A cluster that has been up needs no further steps: its pools are missing from the input, or it has none.
-	hasRun := all.Get("ControlPlaneInitialized").True() || all.Get("Available", "Ready").True()
-	if !hasRun {
+	// A cluster that never came up is assessed as if it were rolling out, so that it can be Stuck.
+	hasBeenUp := all.Get("ControlPlaneInitialized").True() || all.Get("Available", "Ready").True()
+	if !hasBeenUp {
 		in.Work = Rollout
 	}
 

@@ -41,6 +41,8 @@ type diagnosis struct {
 	Evidence []Problem
 }
 
+// fillDeprecated derives Expect, Overdue and Stuck from the reported steps (unfinished work of
+// controllers).
 func (r *Report) fillDeprecated(in cause.Input) {
 	r.Expect = r.expectation(in)
 	for _, step := range r.reported {

@@ -26,7 +26,8 @@ func (r *Report) Finding(p Problem, message string) model.Finding {
 	return f
 }
 
-// stepsOfKind returns the reported steps (unfinished work of controllers) that one rule covers.
+// stepsOfKind returns the reported steps (unfinished work of controllers) of one kind. Each kind has
+// its own finding.
 func (r *Report) stepsOfKind(kind steps.Kind) []reportedStep {
 	return lists.Filter(r.reported, func(s reportedStep) bool { return s.kind == kind })
 }
@@ -35,8 +36,8 @@ func (r *Report) hasStepOfKind(kind steps.Kind) bool {
 	return slices.ContainsFunc(r.reported, func(s reportedStep) bool { return s.kind == kind })
 }
 
-// Ruled returns the problems at the given steps that the caller's own rules report. A Fault is listed
-// at once, although it changes the health only after its limit.
+// Ruled returns the problems at the given steps that the caller found itself (Input.Faults) or has its
+// own lint rules for. It includes those within their time limit, which do not change the health yet.
 func (r *Report) Ruled(steps ...Step) []Problem {
 	return lists.Filter(r.callerProblems, func(p Problem) bool { return slices.Contains(steps, p.Step) })
 }
@@ -54,8 +55,9 @@ func (r *Report) Symptoms() []model.Related {
 	return r.relatedDetails(lists.Map(slices.Concat(r.Blockers, r.Latent), func(b Blocker) Problem { return b.Problem })...)
 }
 
-// relatedDetails returns the causes, other steps and evidence that are not already quoted. Objects that
-// report the same are merged.
+// relatedDetails returns a finding's related entries: each condition or Event (a chain.Link) that the
+// report has and the finding does not quote already. Objects of one kind that report the same text
+// share an entry.
 func (r *Report) relatedDetails(alreadyQuoted ...Problem) []model.Related {
 	type place struct {
 		object    *model.Object
@@ -152,22 +154,24 @@ func (r *Report) deletionProblem() Problem {
 	return Problem{Object: o, At: timestamp, Message: message, Condition: Condition{Reason: "DeletionPending"}}
 }
 
-// ageAndTime uses its own timer, so that an age in a finding does not trigger a new evaluation.
+// ageAndTime formats an age with a separate timer, as the assessment's timer would schedule a
+// reassessment for it.
 func (r *Report) ageAndTime(since time.Time) string {
 	return chain.Reader{Timer: clock.Timer{}.At(r.Now)}.AgeAndTime(since)
 }
 
-// unexplainedSteps returns the failing conditions that no other finding quotes.
-func (r *Report) unexplainedSteps() []reportedStep {
-	if r.anotherFindingQuotes() {
+// stepsWithoutOtherFinding returns the failing conditions that no other finding quotes.
+func (r *Report) stepsWithoutOtherFinding() []reportedStep {
+	if r.otherFindingCoversConditions() {
 		return r.stepsOfKind(steps.Invalid)
 	}
 	return lists.Filter(r.reported, func(s reportedStep) bool { return s.kind == steps.Invalid || s.kind == steps.Unhealthy })
 }
 
-// anotherFindingQuotes reports whether another finding covers the failing conditions. The finding of a
-// routine wait does not count, as it must not hide a failure.
-func (r *Report) anotherFindingQuotes() bool {
+// otherFindingCoversConditions reports whether another finding already lists the failing conditions.
+// Routine waits do not count, as they must not hide a failure. Latent has the problems that would block
+// only the next rollout.
+func (r *Report) otherFindingCoversConditions() bool {
 	isBlocked := len(r.actionableBlockers()) > 0 && !r.Paused
 	if isBlocked || len(r.Latent) > 0 || r.hasStepOfKind(steps.Stalled) || r.hasStepOfKind(steps.Looping) {
 		return true
@@ -192,13 +196,12 @@ func (r *Report) Headline() string {
 		return r.Latent[0].Subject() + " has a problem that may block the next rollout."
 	}
 
-	if failing := r.unexplainedSteps(); len(failing) > 0 {
+	if failing := r.stepsWithoutOtherFinding(); len(failing) > 0 {
 		return failing[0].Subject() + " has been unhealthy for " + r.ageAndTime(failing[0].Since) + "."
 	}
 	return ""
 }
 
-// blockerNames names the first blocker with its reason, and counts the others.
 func blockerNames(blockers []Blocker) string {
 	names := blockers[0].Subject() + " (" + blockers[0].Reason + ")"
 	if more := len(blockers) - 1; more > 0 {

@@ -116,9 +116,9 @@ type Report struct {
 	missingObjects    []model.Reference
 	missingForObserve []model.Reference
 
-	// plan and knownHolds are the caller's, for Refine.
-	plan       Plan
-	knownHolds []Hold
+	// plan and callerHolds are the caller's, for Refine.
+	plan        Plan
+	callerHolds []Hold
 	// unavailable is what could not be read in the workload cluster, or nil.
 	unavailable *workloadcluster.UnavailableError
 }

@@ -22,7 +22,7 @@ type Machine struct {
 // AssessMachine adds the assessment of one of the pool's machines to the report.
 func AssessMachine(r *Report, machine *model.Object) {
 	in := r.Input
-	in.Holds = r.knownHolds
+	in.Holds = r.callerHolds
 
 	t := r.fullTree()
 	analysis, _ := in.findUnmet(t)

@@ -10,11 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// maxGets is how many objects of a kind are asked for by name. For more, one list is cheaper.
-const maxGets = 3
+// maxRequestsByName is how many objects of a kind are asked for by name. For more, one list is cheaper.
+const maxRequestsByName = 3
 
 // objectsToFetch lists the objects that the input lacks, and that could change the assessment. Each
-// costs a request to a live cluster, so a pool that only waits asks for less than one that fails.
+// costs a request, so a step within its time limit (WaitingSteps) asks for less than a failing one.
 func objectsToFetch(analysis cause.Input, d cause.Diagnosis, others *otherPools) []model.Reference {
 	refs := analysis.NotInInput(d.Controllers...)
 	for _, m := range analysis.Machines {
@@ -22,7 +22,7 @@ func objectsToFetch(analysis cause.Input, d cause.Diagnosis, others *otherPools)
 	}
 
 	for _, u := range analysis.WaitingSteps {
-		refs = append(refs, objectsForLimit(analysis.Tree, u)...)
+		refs = append(refs, objectsForTimeLimit(analysis.Tree, u)...)
 	}
 	if len(analysis.ReportedSteps) > 0 {
 		refs = append(refs, objectsForFailure(analysis)...)
@@ -41,8 +41,7 @@ func objectsToFetch(analysis cause.Input, d cause.Diagnosis, others *otherPools)
 	return refs
 }
 
-// objectsForLimit lists the objects on which the time limit of a waiting step depends.
-func objectsForLimit(t *tree.Tree, u steps.Unmet) []model.Reference {
+func objectsForTimeLimit(t *tree.Tree, u steps.Unmet) []model.Reference {
 	var refs []model.Reference
 	switch u.Step {
 	case OperatorReconcile:
@@ -62,7 +61,7 @@ func objectsForLimit(t *tree.Tree, u steps.Unmet) []model.Reference {
 		return refs
 	}
 	if !t.EverInitialized() {
-		return append(refs, missingInCluster(t)...)
+		return append(refs, missingClusterObjects(t)...)
 	}
 	// The control plane shows whether it delayed a machine, which would otherwise look like a
 	// remediation loop.
@@ -80,7 +79,7 @@ func objectsForOldestWait(t *tree.Tree, oldestWait cause.Diagnosis) []model.Refe
 // objectsForFailure lists what can explain a failure: providers' objects, health checks, controllers and Events.
 func objectsForFailure(analysis cause.Input) []model.Reference {
 	t := analysis.Tree
-	refs := append(tree.UnresolvedReferences(t.Pool.WithProviderObjects()...), missingInCluster(t)...)
+	refs := append(tree.UnresolvedReferences(t.Pool.WithProviderObjects()...), missingClusterObjects(t)...)
 	if len(t.Machines) > 0 {
 		refs = append(refs, t.NotInInput(allInNamespace(tree.ClusterAPIKind("MachineHealthCheck"), t.Machines[0].Object))...)
 	}
@@ -97,11 +96,10 @@ func objectsForFailure(analysis cause.Input) []model.Reference {
 	return append(refs, t.NotInInput(lists.Distinct(events)...)...)
 }
 
-func missingInCluster(t *tree.Tree) []model.Reference {
+func missingClusterObjects(t *tree.Tree) []model.Reference {
 	return tree.UnresolvedReferences(slices.Concat(tree.DistinctNonNil(t.Cluster), t.ClusterInfrastructure.Subtree())...)
 }
 
-// allInNamespace refers to all objects of a kind in the namespace of o.
 func allInNamespace(kind model.GroupKind, o *model.Object) model.Reference {
 	return model.Reference{GroupKind: kind, Namespace: o.Namespace}
 }
@@ -115,7 +113,7 @@ func mergeRequests(wanted []model.Reference) []model.Reference {
 	var requests []model.Reference
 	for _, group := range lists.GroupBy(lists.Distinct(wanted), listOf) {
 		// Deployments are always read by name.
-		if len(group) > maxGets && group[0].GroupKind != tree.DeploymentKind {
+		if len(group) > maxRequestsByName && group[0].GroupKind != tree.DeploymentKind {
 			requests = append(requests, listOf(group[0]))
 		} else {
 			requests = append(requests, group...)

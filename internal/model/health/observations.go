@@ -51,6 +51,7 @@ func ObserveOthers(s *model.Snapshot, objects []*model.Object) []Observation {
 	return rankObservations(all)
 }
 
+// fullTree links all objects of the pool, including those that Assess skips.
 func (r *Report) fullTree() *tree.Tree {
 	in := r.forTree(nil)
 	in.IncludeAll = true

@@ -55,7 +55,8 @@ func (p Problem) isSameReport(other Problem) bool {
 	return words(p.Condition) == words(other.Condition)
 }
 
-// callerProblems lists what the caller's rules report. A fault is listed even before its limit.
+// callerProblems lists the problems that the caller found itself (faults), or has its own lint rule
+// for.
 func callerProblems(faults []Fault, reported steps.List) []Problem {
 	var problems []Problem
 	for _, f := range faults {
@@ -72,6 +73,7 @@ func callerProblems(faults []Fault, reported steps.List) []Problem {
 		problems = append(problems, p)
 	}
 
+	// The caller also has a rule for FetchIgnition, although this package finds that step.
 	for _, u := range reported {
 		if u.Step == FetchIgnition {
 			problems = append(problems, problemOf(u))
@@ -102,9 +104,9 @@ type Blocker struct {
 
 	// routine is true for a wait that normal rollouts have, within its limit.
 	routine bool
-	// advice is for this object; for a routine wait, it only describes the wait. template is the advice
-	// before its placeholders are filled in, by which blockers are grouped.
-	advice, template string
+	// advice is for this object; for a routine wait, it only describes the wait. adviceTemplate is the
+	// advice before its placeholders are filled in, by which blockers are grouped.
+	advice, adviceTemplate string
 }
 
 // IsDrain reports whether a machine waits for its pods to go.
@@ -137,7 +139,7 @@ func findBlockers(analysis cause.Input) (current, latent []Blocker) {
 func newBlocker(t *tree.Tree, u steps.Unmet, reason string) Blocker {
 	b := Blocker{Problem: problemOf(u), Reason: reason, Remedy: text.Remedy(t, u), advice: text.StepAdvice(t, u)}
 	b.Message = blockerMessage(u)
-	b.template = text.AdviceTemplate(t, u)
+	b.adviceTemplate = text.AdviceTemplate(t, u)
 	if u.IsRoutine() {
 		b.routine = true
 		b.advice = text.RoutineWait(u)
@@ -169,7 +171,6 @@ func blockerMessage(u steps.Unmet) string {
 	return c.Reason + ": " + message
 }
 
-// actionableBlockers returns all blockers but the routine waits.
 func (r *Report) actionableBlockers() []Blocker {
 	return lists.Filter(r.Blockers, func(b Blocker) bool { return !b.routine })
 }
@@ -177,13 +178,12 @@ func (r *Report) actionableBlockers() []Blocker {
 // Advice returns each distinct piece of advice for the blockers that need action.
 func (r *Report) Advice() []string {
 	advice := []string{}
-	for _, group := range lists.GroupBy(r.actionableBlockers(), func(b Blocker) string { return b.template }) {
+	for _, group := range lists.GroupBy(r.actionableBlockers(), func(b Blocker) string { return b.adviceTemplate }) {
 		advice = append(advice, group[0].Subject()+": "+group[0].advice)
 	}
 	return advice
 }
 
-// routineWaits describes one waiting object for each step with routine waits.
 func (r *Report) routineWaits() []string {
 	routine := lists.Filter(r.Blockers, func(b Blocker) bool { return b.routine })
 

@@ -11,7 +11,7 @@ var unhealthyRule = model.Rule[*Report]{Meta: model.Meta{
 	Fails:  example(`{type: HealthCheckSucceeded, status: "True"`, `{type: HealthCheckSucceeded, status: "False", message: the node reports KernelDeadlock`),
 	Passes: example(),
 }, Check: func(r *Report, out *model.Sink) {
-	problems := r.unexplainedSteps()
+	problems := r.stepsWithoutOtherFinding()
 	if len(problems) == 0 {
 		return
 	}

@@ -50,13 +50,13 @@ func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster
 	a.needsWorkloadCluster = false
 	a.Notes = lists.Distinct(slices.Concat(refined.Assessment.Notes, a.Notes))
 
-	if better := refined.Assessment; better.Health == a.Health {
-		a.Step = better.Step
-		a.Chain = better.Chain
-		a.Also = better.Also
-		a.Advice = better.Advice
-		a.causeSummary = better.causeSummary
-		a.wait = better.wait
+	if updated := refined.Assessment; updated.Health == a.Health {
+		a.Step = updated.Step
+		a.Chain = updated.Chain
+		a.Also = updated.Also
+		a.Advice = updated.Advice
+		a.causeSummary = updated.causeSummary
+		a.wait = updated.wait
 	}
 	return refined.unavailable
 }
@@ -64,18 +64,19 @@ func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster
 // reassessWith assesses a pool again. The pools that it waits for have the same workload cluster.
 func (r *Report) reassessWith(w *WorkloadCluster, find EvidenceFinder) *Report {
 	in := r.Input
-	in.Holds = r.knownHolds
+	in.Holds = r.callerHolds
 	if r.ReportOf != nil {
 		in.ReportOf = func(o *model.Object) *Report { return r.ReportOf(o).reassessWith(w, find) }
 	}
 	return assess(in, r.plan, w, find)
 }
 
-// addWorkloadEvidence lets the workload cluster refine the cause or, if no step is overdue, the oldest wait.
+// addWorkloadEvidence lets the workload cluster's pods explain the cause or, failing that, the oldest
+// wait.
 func (r *Report) addWorkloadEvidence(analysis cause.Input, d, oldestWait cause.Diagnosis, find EvidenceFinder) {
 	a := &r.Assessment
 	if analysis.WorkloadCluster() == nil {
-		a.needsWorkloadCluster = d.MayLieInWorkloadCluster() || d.MayLieInStorageDriver()
+		a.needsWorkloadCluster = d.MayBeCausedInWorkloadCluster() || d.MayBeCausedByStorageDriver()
 		return
 	}
 

@@ -78,7 +78,8 @@ func (c *collector) collectSecretData(data model.Value) {
 	}
 }
 
-// walk adds the secrets in a value at any depth. r is what the enclosing field names say about it.
+// walk adds the secrets in a value. r is what the enclosing field names imply, such as a password or a
+// script.
 func (c *collector) walk(v model.Value, r fieldRole) {
 	switch {
 	case v.IsMap():
@@ -100,7 +101,7 @@ func (c *collector) walk(v model.Value, r fieldRole) {
 			c.walk(item, r)
 		}
 	case r.class == passwordName:
-		c.secrets.addCertain(v.Text())
+		c.secrets.addKnownCredential(v.Text())
 	case r.holdsCredential(), r.holdsLogin(v.Text()):
 		c.secrets.Add(v.Text())
 	case r.inScript && !r.isReference:
@@ -117,7 +118,7 @@ func itemsOrSelf(v model.Value) []model.Value {
 
 func (c *collector) collectArguments(items []model.Value) {
 	for _, found := range secretsInCommand(lists.Map(items, model.Value.Text)) {
-		c.secrets.addCertain(found.value)
+		c.secrets.addKnownCredential(found.value)
 		c.secrets.Add(found.argument)
 	}
 }
@@ -128,7 +129,8 @@ func (c *collector) collectPairValue(pair, value model.Value, r fieldRole) {
 	for _, key := range pairNames {
 		valueRole = valueRole.withName(pair.Find(key).Text())
 	}
-	// No rule sees that {key: startup-script, value: x} is a script, so all of it is hidden here.
+	// The field name "value" does not show that {key: startup-script, value: x} is a script, so hide
+	// all of it.
 	if valueRole.inScript && !valueRole.isReference && !r.inScript {
 		c.secrets.Add(value.Text())
 	}
@@ -140,8 +142,8 @@ func (c *collector) collectScript(text string) {
 		return
 	}
 	c.seenScripts[text] = true
-	for _, value := range markedSpans(text) {
-		c.secrets.addCertain(text[value.start:value.end])
+	for _, value := range spansMarkedAsCredential(text) {
+		c.secrets.addKnownCredential(text[value.start:value.end])
 	}
 	c.secrets.AddGenerated(text)
 }

@@ -32,7 +32,7 @@ const opensslCipher = `(?:enc|aes|aria|bf|camellia|cast|chacha|des|idea|rc[245]|
 
 // credentialPattern describes one position at which a text has a credential.
 type credentialPattern struct {
-	// hints are a cheap pre-check: the result of plainWords contains one of them for every match.
+	// hints are a cheap pre-check: the result of textForHints contains one of them for every match.
 	hints []string
 	// pattern has one group, which holds the credential.
 	pattern *regexp.Regexp
@@ -70,8 +70,8 @@ var hostedWebhook = newPattern(`://[^\s/]+/hooks/([a-z0-9]{26}|[A-Za-z0-9]{17,24
 
 var credentialPatterns = []credentialPattern{
 	// For any program, -p or -w next to a user option is the password.
-	newPattern(wordGap+`(?:-[uUD]|--user(?:name)?)(?:=|`+wordGap+`)`+anyArgument+wordGap+`-[pPw]`+wordGap+argument, unlessPortOrPath, passwordOptions...),
-	newPattern(wordGap+`-[pPw]`+wordGap+argument+`\\*["']?`+wordGap+`(?:-[uU]|--user(?:name)?)\b`, unlessPortOrPath, passwordOptions...),
+	newPattern(wordGap+`(?:-[uUD]|--user(?:name)?)(?:=|`+wordGap+`)`+anyArgument+wordGap+`-[pPw]`+wordGap+argument, argumentUnlessPortOrPath, passwordOptions...),
+	newPattern(wordGap+`-[pPw]`+wordGap+argument+`\\*["']?`+wordGap+`(?:-[uU]|--user(?:name)?)\b`, argumentUnlessPortOrPath, passwordOptions...),
 	newPattern(`(?:^|`+wordGap+`)-[uU]`+wordGap+argument, passwordAfterUser, " -u ", ` -u\`),
 	// A word that ends in a colon shows a sentence: "login failed: ssh -p 22".
 	newPattern(`\blogin`+wordGap+`(?:[^\s;|&]*[^\s;|&:]`+wordGap+`)*?-p(?:=|`+wordGap+`)?`+argument, wholeArgument, "login"),
@@ -93,13 +93,13 @@ var credentialPatterns = []credentialPattern{
 	optionPattern("w", "ldap", "ipa-client-install"),
 	optionPattern("r", "suseconnect"),
 	optionPattern("cAX", "snmpget", "snmpwalk"),
-	newPattern(`\b(?:vault (?:login|operator unseal)|(?:pro|ua) attach)(?: -\S+)* `+argument, unlessPlainWord, "vault", "attach"),
+	newPattern(`\b(?:vault (?:login|operator unseal)|(?:pro|ua) attach)(?: -\S+)* `+argument, argumentUnlessPlainWord, "vault", "attach"),
 	newPattern(`\b(?:htpasswd -[^\Wn]*b[^\Wn]* [^\s;|&-][^\s;|&]*|htpasswd -\w*b\w*(?: \S*/\S*)?|wpa_passphrase|user set password) `+anyArgument+` `+argument, wholeArgument, "pass"),
 	newPattern(`(?i)\b(?:identified by|ConvertTo-SecureString(?: -String)?) (\\*["'][^"'\\\n]*)`, wholeArgument, "identified by", "securestring"),
 	newPattern(`\bopenssl`+wordGap+opensslCipher+sameCommand+`--?[kK](?:=|`+wordGap+`)`+argument, wholeArgument, "openssl"),
 	newPattern(`\bopenssl`+sameCommand+`-(?:hmac|srppass)`+wordGap+argument, wholeArgument, "openssl"),
 	newPattern(`-(?:mac|kdf|pkey)opt`+wordGap+`["']?(?:hex)?(?:key|pass|secret):`+argument, wholeArgument, "-macopt", "-kdfopt", "-pkeyopt"),
-	newPattern(`\bopenssl`+wordGap+`passwd(?:`+wordGap+`(?:-salt`+wordGap+anyArgument+`|-(?:[156]|apr1|aixmd5|crypt)))+`+wordGap+argument, unlessOption, "openssl"),
+	newPattern(`\bopenssl`+wordGap+`passwd(?:`+wordGap+`(?:-salt`+wordGap+anyArgument+`|-(?:[156]|apr1|aixmd5|crypt)))+`+wordGap+argument, argumentUnlessOption, "openssl"),
 
 	// Files: .netrc, and the list of cloud-init's chpasswd.
 	newPattern(`\bmachine \S+\s+login \S+\s+password `+argument, wholeArgument, "login"),
@@ -123,9 +123,9 @@ var credentialPatterns = []credentialPattern{
 		"ghp_", "gho_", "ghu_", "ghs_", "ghr_", "glpat-", "xox", "sha256~", "hvs.", "tskey-", "age-secret-key-1"),
 }
 
-// plainWords writes a text in lower case, with spaces in the place of quotes and line ends, and one
+// textForHints writes a text in lower case, with spaces in the place of quotes and line ends, and one
 // at the start. A hint can then tell the option -p from a name such as eu-prod.
-func plainWords(text string) string {
+func textForHints(text string) string {
 	return " " + strings.Map(spaceForSeparator, strings.ToLower(text))
 }
 
@@ -137,7 +137,7 @@ func spaceForSeparator(r rune) rune {
 	return r
 }
 
-// mayBeIn reports whether the pattern can match. words is the result of plainWords.
+// mayBeIn reports whether the pattern can match. words is the result of textForHints.
 func (p credentialPattern) mayBeIn(words string) bool {
 	return hasHint(words, p.hints, strings.Contains)
 }
@@ -181,8 +181,8 @@ func isVariable(word string) bool { return shellVariable.MatchString(word) }
 
 var ports = regexp.MustCompile(`^\d{1,5}(?::\d{1,5})?$`)
 
-// unlessPortOrPath is for an option that has other meanings too.
-func unlessPortOrPath(word string) span {
+// argumentUnlessPortOrPath is for an option that has other meanings too.
+func argumentUnlessPortOrPath(word string) span {
 	value := unquoted(word)
 	if len(value) < minSecretLength || ports.MatchString(value) || filePath.MatchString(value) || flagWithoutValue.MatchString(value) {
 		return span{}
@@ -190,16 +190,16 @@ func unlessPortOrPath(word string) span {
 	return wholeArgument(word)
 }
 
-// unlessOption is for an argument that a command may lack.
-func unlessOption(word string) span {
+// argumentUnlessOption is for an argument that a command may lack.
+func argumentUnlessOption(word string) span {
 	if strings.ContainsAny(word[:1], "-<>") {
 		return span{}
 	}
 	return wholeArgument(word)
 }
 
-// unlessPlainWord is for a place at which a sentence may go on: "vault login failed".
-func unlessPlainWord(word string) span {
+// argumentUnlessPlainWord is for a place at which a sentence may go on: "vault login failed".
+func argumentUnlessPlainWord(word string) span {
 	isSetting := strings.Contains(strings.TrimRight(word, "="), "=")
 	if isSetting || strings.HasPrefix(word, "-") || isPlainWord(strings.TrimRight(word, ":,")) {
 		return span{}

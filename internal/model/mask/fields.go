@@ -13,9 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
-// Rules call IsPrintable, IsBootstrapPath and IsSensitiveField before they print a value in a rollout's
-// cause. Stored baseline fingerprints include that text, so these three must keep their answers. New
-// secret names go into IsCredentialPath, which Secrets applies afterwards.
+// Rules call IsPrintable, IsBootstrapPath and IsSensitiveField before they print a changed value.
+// Stored baselines include that text, so these three must keep their answers. New secret names go into
+// IsCredentialPath, which a later pass applies.
 
 var (
 	// oneWord is what names, versions, instance types, images and resource ids look like.
@@ -65,7 +65,7 @@ type fieldRole struct {
 	schemaless bool
 	// isReference is true if the field names a secret instead of holding it.
 	isReference bool
-	// class is that of the field's own name.
+	// class says how surely the field's own name means a credential; a greater class is surer.
 	class nameClass
 }
 
@@ -129,7 +129,6 @@ func (r fieldRole) holdsCredential() bool {
 	return (r.underSecretName || r.namesCredential) && !r.isReference
 }
 
-// holdsLogin reports whether a user field has the form user:password.
 func (r fieldRole) holdsLogin(text string) bool {
 	if r.class != userName || !userBeforeColon.MatchString(text) {
 		return false
@@ -202,7 +201,7 @@ func (f Field) Private() bool {
 	case f.isUnknownArgument():
 		return !neverSecret.MatchString(f.Text)
 	}
-	return !isOrdinary(placeholder.ReplaceAllString(f.Text, ""))
+	return !isOrdinaryText(placeholder.ReplaceAllString(f.Text, ""))
 }
 
 func (f Field) secretByName() bool {
@@ -225,7 +224,6 @@ func (f Field) inMachineRelatedSpec() bool {
 	return ofMachines && len(f.Path) > 0 && f.Path[0] == "spec"
 }
 
-// isPathOfFile reports whether the field is the path of a file in a bootstrap configuration.
 func (f Field) isPathOfFile() bool {
 	return len(f.Path) > 1 && slices.Equal(f.Path[len(f.Path)-2:], []string{"files", "path"})
 }
@@ -272,8 +270,8 @@ var (
 	quantity = regexp.MustCompile(`^(?:\d+(?:[KMGT]i?|ms|[hms]|xlarge))+$`)
 )
 
-// isOrdinary reports whether a text has only words, numbers and versions, and is one line.
-func isOrdinary(text string) bool {
+// isOrdinaryText reports whether a text has only words, numbers and versions, and is one line.
+func isOrdinaryText(text string) bool {
 	if strings.Contains(strings.TrimSpace(text), "\n") || hasGeneratedWord(text) {
 		return false
 	}

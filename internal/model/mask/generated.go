@@ -27,10 +27,10 @@ var commandSigns = regexp.MustCompile(strings.Join([]string{
 // shellWord is a word without the punctuation that joins a value to a name, a user or a host.
 var shellWord = regexp.MustCompile("[^\\s\"'`\\\\=:@,;&|()<>{}\\[\\]]+")
 
-// redactGenerated hides the words that look generated or chosen, from the first line that quotes a command.
-// Nothing shows where a command ends, and its output may repeat it.
+// redactGenerated hides the words that look like passwords, from the first line that quotes a command
+// on. Nothing shows where a command ends, and its output may repeat it.
 func redactGenerated(text string) string {
-	words := append(generatedWords(text), chosenWords(text)...)
+	words := append(generatedWords(text), humanPasswordWords(text)...)
 	if len(words) == 0 {
 		return text
 	}
@@ -47,12 +47,12 @@ func redactGenerated(text string) string {
 	}))
 }
 
-// chosenSymbols occur in passwords that people choose, but not in versions, URLs or patterns.
-const chosenSymbols = "!#^"
+// humanPasswordSymbols occur in passwords that people choose, but not in versions, URLs or patterns.
+const humanPasswordSymbols = "!#^"
 
-// chosenWords finds the words that somebody may have chosen as a password, such as Harbour_2026!.
-func chosenWords(text string) []span {
-	if !strings.ContainsAny(text, chosenSymbols) {
+// humanPasswordWords finds the words that somebody may have chosen as a password, such as Harbour_2026!.
+func humanPasswordWords(text string) []span {
+	if !strings.ContainsAny(text, humanPasswordSymbols) {
 		return nil
 	}
 
@@ -63,7 +63,7 @@ func chosenWords(text string) []span {
 		}
 		for _, part := range splitWord(text, span{at[0], at[1]}) {
 			word := text[part.start:part.end]
-			if strings.ContainsAny(word, chosenSymbols) && word != strings.ToLower(word) && looksChosen(word) {
+			if strings.ContainsAny(word, humanPasswordSymbols) && word != strings.ToLower(word) && looksLikeHumanPassword(word) {
 				found = append(found, part)
 			}
 		}
@@ -73,7 +73,6 @@ func chosenWords(text string) []span {
 
 func hasGeneratedWord(text string) bool { return len(generatedWords(text)) > 0 }
 
-// span is a part of a text.
 type span struct{ start, end int }
 
 // digestLabel precedes a checksum, such as that of an image.

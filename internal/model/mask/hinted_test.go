@@ -74,7 +74,7 @@ func TestHintsMissNoMatch(t *testing.T) {
 func TestTheHintsOfAPlaceMissNoMatch(t *testing.T) {
 	for _, p := range credentialPatterns {
 		for _, text := range matchesOf(t, p.pattern) {
-			require.True(t, p.mayBeIn(plainWords(text)), "%s matches %q", p.pattern, text)
+			require.True(t, p.mayBeIn(textForHints(text)), "%s matches %q", p.pattern, text)
 		}
 	}
 }

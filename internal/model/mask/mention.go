@@ -213,8 +213,8 @@ func valueAt(text string, at int) (value span, quoted bool) {
 
 func endOfUnquoted(text string, at int) int { return at + endOfValue.FindStringIndex(text[at:])[0] }
 
-// untruncated extends a value that valueAt may have cut.
-func untruncated(text string, value span) span {
+// extendTruncatedValue extends a value that valueAt may have cut.
+func extendTruncatedValue(text string, value span) span {
 	if value.end-value.start == maxUnquotedLength {
 		value.end = endOfUnquoted(text, value.end)
 	}

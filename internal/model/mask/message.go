@@ -16,7 +16,7 @@ func Message(text string) string { return redactGenerated(Report(text)) }
 // plugin's own messages, whose commands have commits, digests and paths that the reader needs.
 func Report(text string) string {
 	text = Text(text)
-	return redactSpans(text, markedSpans(text))
+	return redactSpans(text, spansMarkedAsCredential(text))
 }
 
 // redactSpans replaces the spans, which may be unsorted and overlap.
@@ -37,16 +37,15 @@ func redactSpans(text string, spans []span) string {
 	return out.String() + text[copied:]
 }
 
-// markedSpans finds the values that a name, an option or the syntax around them marks as
+// spansMarkedAsCredential finds the values that a name, an option or the syntax around them marks as
 // credentials, whatever they look like. They may overlap.
-func markedSpans(text string) []span {
-	return append(literalSpans(text), escapedSpans(text, maxDepth)...)
+func spansMarkedAsCredential(text string) []span {
+	return append(credentialSpansWithoutDecoding(text), percentEncodedCredentialSpans(text, maxDepth)...)
 }
 
-// literalSpans is markedSpans without percent-decoding.
-func literalSpans(text string) []span {
+func credentialSpansWithoutDecoding(text string) []span {
 	spans := namedSpans(text)
-	words := plainWords(text)
+	words := textForHints(text)
 	for _, p := range credentialPatterns {
 		if p.mayBeIn(words) {
 			spans = append(spans, p.find(text)...)
@@ -74,7 +73,7 @@ func namedSpans(text string) []span {
 			continue
 		}
 		if value, found := valueOfName(text, span{start, at}); found {
-			value = untruncated(text, value)
+			value = extendTruncatedValue(text, value)
 			spans = append(spans, value)
 			at = value.end
 		}
@@ -82,7 +81,8 @@ func namedSpans(text string) []span {
 	return spans
 }
 
-// valueOfName finds the credential that follows a word, if the word names one.
+// valueOfName finds the credential after a word that names one. A mention is such a name with its
+// value.
 func valueOfName(text string, name span) (value span, found bool) {
 	m, found := mentionAt(text, name)
 	if !found {
@@ -155,7 +155,7 @@ func (m mention) isCredential() bool {
 	case m.class == keyName: // usually a label's key, so the value must look random
 		return m.syntax != joinedBySpace && (looksRandom(word) || isLongNumber(word, minGeneratedLength))
 	case m.class == secretName:
-		return m.isSecretItself(word)
+		return m.isValueRatherThanSecretName(word)
 	case m.syntax == joinedByAssignment:
 		return m.class == passwordName || isLongNumber(word, minSecretLength) || !neverSecret.MatchString(word)
 	case m.class == credentialIfAssigned: // such as "pass" outside an assignment
@@ -166,11 +166,10 @@ func (m mention) isCredential() bool {
 	return m.isCredentialInSentence(strings.TrimSuffix(word, ":"))
 }
 
-// isSecretItself distinguishes a secret value from the name of a Secret.
-func (m mention) isSecretItself(word string) bool {
+func (m mention) isValueRatherThanSecretName(word string) bool {
 	if m.syntax == joinedBySpace {
 		word = strings.TrimSuffix(word, ":")
-		return !objectName.MatchString(word) && (looksGenerated(word) || looksChosen(word))
+		return !objectName.MatchString(word) && (looksGenerated(word) || looksLikeHumanPassword(word))
 	}
 	if objectName.MatchString(word) {
 		return looksRandom(word) || isLongNumber(word, minCredentialLength)
@@ -224,12 +223,12 @@ func looksRandom(word string) bool {
 	if objectName.MatchString(word) && strings.ContainsAny(word, "./-") {
 		return false
 	}
-	return isGeneratedWord(word) || looksChosen(word)
+	return isGeneratedWord(word) || looksLikeHumanPassword(word)
 }
 
-// looksChosen reports whether a word follows the usual rules for passwords: it has a letter, a
+// looksLikeHumanPassword reports whether a word follows the usual rules for passwords: it has a letter, a
 // digit and a symbol that no name has.
-func looksChosen(word string) bool {
+func looksLikeHumanPassword(word string) bool {
 	if len(word) < minCredentialLength || strings.ContainsAny(word, " /") {
 		return false
 	}

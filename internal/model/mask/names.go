@@ -64,7 +64,7 @@ var nameHints = []string{
 	"jwt", "otp", "pat", "sas", "community", "code", "license", "user", "login",
 }
 
-func mayHaveClass(name string) bool { return recentlyHinted.Get(name, hasNameHint) }
+func mayNameCredential(name string) bool { return recentlyHinted.Get(name, hasNameHint) }
 
 var recentlyHinted memo.Cache[bool]
 
@@ -78,7 +78,7 @@ func classOf(name string) nameClass { return recentClasses.Get(name, classify) }
 var recentClasses memo.Cache[nameClass]
 
 func classify(name string) nameClass {
-	if !mayHaveClass(name) {
+	if !mayNameCredential(name) {
 		return ordinaryName
 	}
 

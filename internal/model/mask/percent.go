@@ -11,8 +11,8 @@ import (
 // escapedWordDelimiters are the characters that no percent-encoded word has.
 const escapedWordDelimiters = " \t\r\n\"'`<>\\&"
 
-// escapedSpans finds the credentials in the words of a text that are percent-encoded, up to depth times.
-func escapedSpans(text string, depth int) []span {
+// percentEncodedCredentialSpans finds the credentials in the words of a text that are percent-encoded, up to depth times.
+func percentEncodedCredentialSpans(text string, depth int) []span {
 	if depth == 0 {
 		return nil
 	}
@@ -83,8 +83,8 @@ func unescapeForm(word string) string {
 
 // unescapedSpans finds all that Report would hide in a decoded word.
 func unescapedSpans(plain string, depth int) []span {
-	spans := escapedSpans(plain, depth)
-	for _, value := range literalSpans(plain) {
+	spans := percentEncodedCredentialSpans(plain, depth)
+	for _, value := range credentialSpansWithoutDecoding(plain) {
 		spans = append(spans, wholeParameter(plain, value))
 	}
 

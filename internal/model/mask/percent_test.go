@@ -52,7 +52,7 @@ func TestReportKeepsOtherPercentEncodedText(t *testing.T) {
 func FuzzEscapedSpans(f *testing.F) {
 	f.Add("a password%3Dx%20y%26b%253A%2F%2Fu%3Ap%40h %")
 	f.Fuzz(func(t *testing.T, text string) {
-		for _, found := range escapedSpans(text, maxDepth) {
+		for _, found := range percentEncodedCredentialSpans(text, maxDepth) {
 			assert.NotEmpty(t, text[found.start:found.end])
 		}
 	})

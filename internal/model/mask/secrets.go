@@ -47,8 +47,8 @@ func (s *Secrets) Add(values ...string) {
 	}
 }
 
-// addCertain is Add for a value that is a credential even if it is a short number.
-func (s *Secrets) addCertain(value string) {
+// addKnownCredential is like Add, but also accepts a short number.
+func (s *Secrets) addKnownCredential(value string) {
 	s.Add(value)
 	if isDigits(value) && len(value) <= maxSecretLength {
 		s.add(value)
@@ -96,14 +96,14 @@ func (s *Secrets) Empty() bool { return len(s.values) == 0 }
 func (s *Secrets) Hides(value string) bool {
 	const minSubstringLength = 8 // a shorter plain word is a part of other words by chance
 	_, length := s.find(value, func(secret string) bool {
-		return secret == value || !s.isPartOfObjectName(secret) && (len(secret) >= minSubstringLength || s.isUnambiguous(secret))
+		return secret == value || !s.isPartOfObjectName(secret) && (len(secret) >= minSubstringLength || s.cannotBeOrdinaryText(secret))
 	})
 	return length > 0
 }
 
 // Contains is like Hides, but for a file that is parsed again, so names and plain words must stay.
 func (s *Secrets) Contains(value string) bool {
-	_, length := s.find(value, s.isUnambiguous)
+	_, length := s.find(value, s.cannotBeOrdinaryText)
 	return length > 0
 }
 
@@ -135,7 +135,7 @@ func (s *Secrets) Redact(text string) string {
 
 	var out strings.Builder
 	for {
-		start, length := s.find(text, s.isUnambiguous)
+		start, length := s.find(text, s.cannotBeOrdinaryText)
 		if length == 0 {
 			return out.String() + text
 		}
@@ -158,8 +158,8 @@ func (s *Secrets) find(text string, accept func(secret string) bool) (start, len
 	return 0, 0
 }
 
-// isUnambiguous reports whether a secret cannot also be an ordinary word or name.
-func (s *Secrets) isUnambiguous(secret string) bool {
+// cannotBeOrdinaryText reports whether a secret cannot also be an ordinary word or name.
+func (s *Secrets) cannotBeOrdinaryText(secret string) bool {
 	return len(secret) >= minCredentialLength && !isPlainWord(secret) && !s.isPartOfObjectName(secret)
 }
 

@@ -55,7 +55,7 @@ func secretsInCommand(words []string) []argumentSecret {
 
 	var found []argumentSecret
 	for _, line := range lines {
-		for _, value := range markedSpans(line.text) {
+		for _, value := range spansMarkedAsCredential(line.text) {
 			// The credential is in the last argument that starts at or before it.
 			next, _ := slices.BinarySearch(line.starts, value.start+1)
 			found = append(found, argumentSecret{line.text[value.start:value.end], words[max(0, next-1)]})
@@ -74,7 +74,7 @@ var bareName = regexp.MustCompile(`^-{0,2}[A-Za-z][\w.-]{0,63}( [A-Za-z]+){0,2}[
 // NamesCredential reports whether a field says that a value beside it is a credential, as
 // {flag: --password} does. One such as {secretName: registry-token} names an object instead.
 func NamesCredential(key, text string) bool {
-	if !mayHaveClass(text) || !bareName.MatchString(text) {
+	if !mayNameCredential(text) || !bareName.MatchString(text) {
 		return false
 	}
 	if roleOf(key).underSecretName || switchPrefix.MatchString(text) {
@@ -113,7 +113,7 @@ func (c *collector) collectBesideCredentialName(object model.Value, r fieldRole)
 
 	for key, field := range object.Fields() {
 		isTheName := len(namingKeys) == 1 && namingKeys[0] == key
-		if isTheName || !r.mayHoldNamedValue(key) {
+		if isTheName || !r.mayHoldCredentialNamedBeside(key) {
 			continue
 		}
 		c.collectNamedValue(field, r)
@@ -127,13 +127,13 @@ func (c *collector) collectNamedValue(v model.Value, r fieldRole) {
 		c.collectNamedValue(item, r)
 	}
 	for key, field := range v.Fields() {
-		if r.mayHoldNamedValue(key) {
+		if r.mayHoldCredentialNamedBeside(key) {
 			c.collectNamedValue(field, r)
 		}
 	}
 }
 
-func (r fieldRole) mayHoldNamedValue(key string) bool {
+func (r fieldRole) mayHoldCredentialNamedBeside(key string) bool {
 	if isPairValue(key) {
 		return true
 	}

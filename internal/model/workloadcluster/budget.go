@@ -37,7 +37,6 @@ func trimBudget(budget *policyv1.PodDisruptionBudget) *Budget {
 	return b
 }
 
-// linkBudgets fills in Budget.Pods and Pod.Budgets.
 func linkBudgets(budgets []*Budget, pods []*Pod) {
 	index := NewPodIndex(pods)
 	for _, budget := range budgets {
@@ -85,7 +84,7 @@ func (x *PodIndex) Select(namespace string, selector labels.Selector) []*Pod {
 		if requirement.Operator() != selection.Equals && requirement.Operator() != selection.In {
 			continue
 		}
-		if groups, count := x.withValues(labelKey{namespace, requirement.Key()}, requirement.Values().List()); count < fewest {
+		if groups, count := x.podsWithLabelValues(labelKey{namespace, requirement.Key()}, requirement.Values().List()); count < fewest {
 			candidates = groups
 			fewest = count
 		}
@@ -102,7 +101,7 @@ func (x *PodIndex) Select(namespace string, selector labels.Selector) []*Pod {
 	return selected
 }
 
-func (x *PodIndex) withValues(label labelKey, values []string) (groups [][]*Pod, count int) {
+func (x *PodIndex) podsWithLabelValues(label labelKey, values []string) (groups [][]*Pod, count int) {
 	byValue, indexed := x.byValue[label]
 	if !indexed {
 		byValue = map[string][]*Pod{}

@@ -24,7 +24,7 @@ type Builder struct {
 	previousPod     *Pod
 }
 
-// NewBuilder returns a builder of an empty cluster.
+// NewBuilder returns an empty Builder.
 func NewBuilder() *Builder {
 	return &Builder{
 		cluster: &Cluster{

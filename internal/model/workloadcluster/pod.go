@@ -73,7 +73,6 @@ func (p *Pod) Workload() Owner {
 	return p.Controller
 }
 
-// referencedKinds returns the kinds of other objects that are needed to evaluate this pod.
 func (p *Pod) referencedKinds() []Kind {
 	var kinds []Kind
 	if p.Controller.Kind == string(DaemonSetKind) {

@@ -28,7 +28,7 @@ func (c *Client) Artifact(ctx context.Context, a Artifact) ([]byte, error) {
 	if err != nil || ref.repository.Scheme != "oci" {
 		return nil, request{kind: "artifact", version: a.Version}.wrap(errors.New("its URL is not a valid oci:// URL"))
 	}
-	ref.tagRule = fluxTags
+	ref.tagSyntax = tagsWithPrefixV
 	ref.mediaType = a.MediaType
 	if strings.HasPrefix(ref.version, semverPrefix) {
 		ref.tagFilter = a.TagFilter
@@ -40,7 +40,7 @@ func (c *Client) Artifact(ctx context.Context, a Artifact) ([]byte, error) {
 	r := ref.request()
 	r.kind = "artifact"
 	data, err := c.contents.get(r, func() ([]byte, error) {
-		return c.obtainContent(ctx, r, func(ctx context.Context) ([]byte, string, error) {
+		return c.cachedOrDownloadedContent(ctx, r, func(ctx context.Context) ([]byte, string, error) {
 			data, resolved, err := c.pull(ctx, ref)
 			if err != nil {
 				return nil, "", err

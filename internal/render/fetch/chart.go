@@ -35,7 +35,7 @@ func (c *Client) chart(ctx context.Context, ref chartRef) ([]byte, error) {
 	helm.SilenceLog()
 	r := ref.request()
 	data, err := c.contents.get(r, func() ([]byte, error) {
-		localPath, ok := c.localChartPath(ref)
+		localPath, ok := c.localCopyOfChart(ref)
 		if !ok {
 			return c.remoteChart(ctx, ref)
 		}
@@ -58,12 +58,11 @@ func (c *Client) chart(ctx context.Context, ref chartRef) ([]byte, error) {
 	return data, r.wrap(err)
 }
 
-// chartRef identifies a version of a chart or artifact in a repository or registry.
 type chartRef struct {
 	repository    *url.URL
 	name, version string
 	// The rest applies to a registry.
-	tagRule              tagRule
+	tagSyntax            tagSyntax
 	tagFilter, mediaType string
 }
 
@@ -80,11 +79,11 @@ func parseChartRef(repoURL, name, version string) (chartRef, error) {
 		return chartRef{}, errors.New("its repository is not a valid http://, https:// or oci:// URL")
 	}
 
-	tags := helmTags
+	tags := tagsWithUnderscore
 	u.Path = strings.TrimRight(u.Path, "/")
 	if name == "" || name == "." {
 		// The URL's last segment names the chart.
-		tags = argoTags
+		tags = tagsWithEither
 		u.Path, name = path.Split(u.Path)
 		u.Path = strings.TrimRight(u.Path, "/")
 	}
@@ -96,17 +95,17 @@ func parseChartRef(repoURL, name, version string) (chartRef, error) {
 	}
 	// In TAG@DIGEST, the digest decides.
 	version = version[strings.LastIndex(version, "@")+1:]
-	return chartRef{repository: u, name: name, version: cmp.Or(strings.TrimSpace(version), "*"), tagRule: tags}, nil
+	return chartRef{repository: u, name: name, version: cmp.Or(strings.TrimSpace(version), "*"), tagSyntax: tags}, nil
 }
 
-// request returns the cache key. Its variant separates references whose filter or tag rule can give
-// another result for the same version.
+// request returns the cache key. Its variant separates references that name the same version, but can
+// select another tag or layer.
 func (r chartRef) request() request {
 	out := request{kind: "chart", source: withoutCredentials(r.repository.String()) + "/" + r.name, version: r.version}
 	switch {
 	case r.tagFilter != "", r.mediaType != "" && r.mediaType != registry.ChartLayerMediaType:
 		out.variant = fmt.Sprintf(" %q %q", r.tagFilter, r.mediaType)
-	case r.repository.Scheme == "oci" && r.tagRule == argoTags && r.isMutable():
+	case r.repository.Scheme == "oci" && r.tagSyntax == tagsWithEither && r.isMutable():
 		out.variant = " any tags"
 	case r.mediaType == registry.ChartLayerMediaType && r.isMutable():
 		out.variant = " tags with build metadata"
@@ -134,7 +133,7 @@ func (c *Client) remoteChart(ctx context.Context, ref chartRef) ([]byte, error) 
 	if ref.repository.Scheme == "oci" {
 		download = c.pull
 	}
-	return c.obtainContent(ctx, ref.request(), func(ctx context.Context) ([]byte, string, error) {
+	return c.cachedOrDownloadedContent(ctx, ref.request(), func(ctx context.Context) ([]byte, string, error) {
 		data, version, err := download(ctx, ref)
 		if err != nil {
 			return nil, "", err

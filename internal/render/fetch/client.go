@@ -157,7 +157,6 @@ func (c *Client) recordResolution(r request, e cacheEntry, cached bool) {
 	c.resolved = append(c.resolved, Resolution{Source: r.source, Requested: cmp.Or(r.version, "(unversioned)"), Resolved: e.Resolved, Cached: cached})
 }
 
-// allows reports whether a host is allowed by name.
 func (c *Client) allows(host string) bool {
 	if c.options.Allowed == nil {
 		return false
@@ -169,7 +168,6 @@ func (c *Client) allows(host string) bool {
 	return err == nil && c.options.Allowed(name)
 }
 
-// checkHost returns an error unless downloads from the host are enabled and allowed.
 func (c *Client) checkHost(host string) error {
 	switch {
 	case !c.options.Enabled:
@@ -195,9 +193,9 @@ func (e *hostError) Error() string {
 	return fmt.Sprintf("the host %s %s; if you trust it, add --fetch-allow %[1]s", e.host, e.reason)
 }
 
-// obtain returns the digest of a request's content, which is in the cache afterwards. intact verifies
+// cachedOrDownloaded returns the digest of a request's content, which is in the cache afterwards. intact verifies
 // cached content, and download stores new content. A mutable reference is resolved again if downloads are enabled.
-func (c *Client) obtain(ctx context.Context, r request, intact func(digest string) bool, download func(context.Context) (cacheEntry, error)) (_ string, err error) {
+func (c *Client) cachedOrDownloaded(ctx context.Context, r request, intact func(digest string) bool, download func(context.Context) (cacheEntry, error)) (_ string, err error) {
 	defer func() { c.noteRefusal(err) }()
 
 	if e, ok := c.cache.lookup(r); ok && (e.Resolved == "" || !c.options.Enabled) && intact(e.Digest) {
@@ -230,15 +228,15 @@ func (c *Client) obtain(ctx context.Context, r request, intact func(digest strin
 	return e.Digest, c.cache.storeEntry(r, e)
 }
 
-// obtainContent is obtain for content that is one file. For a mutable reference, download also returns
-// what it resolved to.
-func (c *Client) obtainContent(ctx context.Context, r request, download func(context.Context) (data []byte, resolved string, err error)) ([]byte, error) {
+// cachedOrDownloadedContent is cachedOrDownloaded for content that is one file. For a mutable
+// reference, download also returns what it resolved to.
+func (c *Client) cachedOrDownloadedContent(ctx context.Context, r request, download func(context.Context) (data []byte, resolved string, err error)) ([]byte, error) {
 	var data []byte
 	intact := func(digest string) bool {
 		data = c.cache.content(digest)
 		return data != nil
 	}
-	_, err := c.obtain(ctx, r, intact, func(ctx context.Context) (e cacheEntry, err error) {
+	_, err := c.cachedOrDownloaded(ctx, r, intact, func(ctx context.Context) (e cacheEntry, err error) {
 		if data, e.Resolved, err = download(ctx); err == nil {
 			e.Digest, err = c.cache.storeContent(data)
 		}

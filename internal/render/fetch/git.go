@@ -32,7 +32,7 @@ func (c *Client) Git(ctx context.Context, url, ref string) (gitDir, commit strin
 		if u, ok := parse(url); !ok || u.Scheme == "oci" || strings.ContainsAny(url, "?#") {
 			return gitRevision{}, errors.New("not a valid https://, http://, ssh:// or git:// URL; give a local copy with --source URL=PATH")
 		}
-		commit, err := c.obtain(ctx, r,
+		commit, err := c.cachedOrDownloaded(ctx, r,
 			func(commit string) bool { return c.hasCommit(ctx, commit) },
 			func(ctx context.Context) (cacheEntry, error) { return c.downloadRevision(ctx, url, r.version) })
 		return gitRevision{c.cache.gitDir(commit), commit}, err
@@ -90,7 +90,8 @@ func (c *Client) downloadRevision(ctx context.Context, url, ref string) (e cache
 			return err
 		}
 
-		// If the target exists, another run was faster, or the cached copy is damaged and is replaced.
+		// The move fails if the target exists. Then another run was faster, or the cached copy is
+		// damaged.
 		target := c.cache.gitDir(e.Digest)
 		if moveIntoPlace(gitDir, target) == nil || c.hasCommit(ctx, e.Digest) || ctx.Err() != nil {
 			return ctx.Err()
@@ -157,14 +158,14 @@ var errGitRedirect = errors.New("the server redirects to another URL; use that U
 // their addresses cannot be checked here: every host must be allowed by name.
 func (c *Client) movedRepository(ctx context.Context, url string) (string, error) {
 	const discovery = "/info/refs"
-	guarded := c.newTransport(ctx, Host(url), nil)
-	defer guarded.close()
-	guarded.strict = true
+	hostCheckingTransport := c.newTransport(ctx, Host(url), nil)
+	defer hostCheckingTransport.close()
+	hostCheckingTransport.onlyAllowedHosts = true
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.TrimRight(url, "/")+discovery+"?service=git-upload-pack", http.NoBody)
 	if err != nil {
 		return "", errGitRedirect
 	}
-	resp, err := (&http.Client{Transport: guarded}).Do(req)
+	resp, err := (&http.Client{Transport: hostCheckingTransport}).Do(req)
 	if errors.Is(err, ErrHostNotAllowed) {
 		return "", err
 	} else if err != nil {

@@ -29,7 +29,7 @@ import (
 // ErrNotInCopy says that the folder of --source lacks a version of a chart.
 var ErrNotInCopy = errors.New("that version is not in the local copy")
 
-func (c *Client) localChartPath(ref chartRef) (string, bool) {
+func (c *Client) localCopyOfChart(ref chartRef) (string, bool) {
 	if local, ok := c.localCopies[NormalizeURL(ref.request().source)]; ok {
 		return local, true
 	}
@@ -37,10 +37,10 @@ func (c *Client) localChartPath(ref chartRef) (string, bool) {
 	return local, ok
 }
 
-// localChart returns a chart from a folder of --source. It requires the requested version: if one copy
-// stood for both sides of a version bump, the bump would seem to change nothing.
+// localChart returns a chart from a local copy (--source URL=PATH), from its files or git tags. The
+// version must match: if one copy stood for both sides of a version bump, the bump would seem empty.
 func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]byte, error) {
-	inFiles, err := c.localIndexes.get(local, func() (*repo.IndexFile, error) {
+	filesIndex, err := c.localIndexes.get(local, func() (*repo.IndexFile, error) {
 		index := repo.NewIndexFile()
 		const searchDepth = 2
 		err := indexCharts(index, local, searchDepth)
@@ -61,11 +61,11 @@ func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]
 		version = "*"
 	}
 
-	tagged, err := c.taggedVersions(ctx, chartInClone{local, name}, inFiles.Entries[name], exactVersion(version, filter))
+	tagged, err := c.taggedVersions(ctx, chartInClone{local, name}, filesIndex.Entries[name], exactVersion(version, filter))
 	if err != nil {
 		return nil, fmt.Errorf("--source: cannot read the tags of %s: %w", local, err)
 	}
-	available := tagged.mergeWith(inFiles.Entries[name])
+	available := tagged.mergeWith(filesIndex.Entries[name])
 	index := repo.NewIndexFile()
 	index.Entries[name] = slices.DeleteFunc(slices.Clone(available), func(v *repo.ChartVersion) bool { return !filter.MatchString(v.Version) })
 	found, err := index.Get(name, version)
@@ -93,7 +93,6 @@ func exactVersion(version string, filter *regexp.Regexp) string {
 	return version
 }
 
-// describeVersions names the versions of a local copy that are nearest to the wanted one.
 func describeVersions(name, wanted string, available repo.ChartVersions, tagged taggedVersions) string {
 	if len(available) == 0 {
 		return "no chart " + name
@@ -170,7 +169,6 @@ func readMetadata(name string) (*chart.Metadata, error) {
 	return archiveMetadata(data)
 }
 
-// maxMetadataBytes bounds what leadingMetadata unpacks.
 const maxMetadataBytes = 1 << 20
 
 // leadingMetadata reads Chart.yaml without unpacking the rest, if it is the first file, as in the
@@ -210,7 +208,8 @@ func archiveMetadata(data []byte) (*chart.Metadata, error) {
 	return nil, errors.New("it has no Chart.yaml")
 }
 
-// packageFolder archives a chart folder. Its file:// dependencies may lie outside, since the user chose it.
+// packageFolder archives a chart folder. The user chose it, so its file:// dependencies may lie outside
+// it.
 func packageFolder(ctx context.Context, dir string) ([]byte, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {

@@ -27,7 +27,8 @@ import (
 	"oras.land/oras-go/v2/registry/remote/errcode"
 )
 
-// pull gets a layer from an OCI registry. Like Docker, it accepts plain HTTP only on loopback.
+// pull downloads a chart or artifact from an OCI registry. Like Docker, it accepts plain HTTP only on
+// loopback.
 func (c *Client) pull(ctx context.Context, ref chartRef) (data []byte, resolved string, err error) {
 	host := hostOf(ref.repository)
 	guarded := c.newTransport(ctx, host, nil)
@@ -91,9 +92,10 @@ func (c *Client) pullFrom(ctx context.Context, repository *remote.Repository, re
 	case rangeErr != nil: // a digest, or a tag such as "latest"
 		return pullLayer(ctx, repository, ref.version, ref.mediaType)
 	case validTag.MatchString(ref.version):
-		// "1.2" and "1.x" can be a tag or a range. The tag wins.
+		// "1.2" and "1.x" can be a tag or a range. The tag wins, and an OCIRepository never treats it
+		// as a range.
 		data, resolved, err = pullLayer(ctx, repository, ref.version, ref.mediaType)
-		if !errors.Is(err, errdef.ErrNotFound) || ref.tagRule == fluxTags {
+		if !errors.Is(err, errdef.ErrNotFound) || ref.tagSyntax == tagsWithPrefixV {
 			return data, resolved, err
 		}
 	}
@@ -116,24 +118,24 @@ func (c *Client) pullFrom(ctx context.Context, repository *remote.Repository, re
 	return data, strings.ReplaceAll(tag, "_", "+"), err
 }
 
-// tagRule says which tags of a registry count as versions.
-type tagRule int
+// tagSyntax says which tags of a registry count as versions.
+type tagSyntax int
 
 const (
-	// helmTags are strict versions, with "_" for "+".
-	helmTags tagRule = iota
-	// fluxTags, those of an OCIRepository, may begin with "v".
-	fluxTags
-	// argoTags may have both. They are those of a URL that names the chart, and of an
-	// OCIRepository that selects Helm's layer.
-	argoTags
+	// tagsWithUnderscore are Helm's: strict versions, with "_" for "+".
+	tagsWithUnderscore tagSyntax = iota
+	// tagsWithPrefixV, those of a Flux OCIRepository, may begin with "v".
+	tagsWithPrefixV
+	// tagsWithEither may have both. That is so for a URL that names the chart, as in Argo CD, and for
+	// an OCIRepository that selects Helm's layer.
+	tagsWithEither
 )
 
-func (rule tagRule) parse(tag string) (*semver.Version, error) {
-	if rule != fluxTags {
+func (rule tagSyntax) parse(tag string) (*semver.Version, error) {
+	if rule != tagsWithPrefixV {
 		tag = strings.ReplaceAll(tag, "_", "+")
 	}
-	if rule != helmTags {
+	if rule != tagsWithUnderscore {
 		tag = strings.TrimPrefix(tag, "v")
 	}
 	return semver.StrictNewVersion(tag)
@@ -144,9 +146,9 @@ func (r chartRef) highestTag(tags []string, constraint *semver.Constraints) (str
 	if err != nil {
 		return "", fmt.Errorf("invalid semverFilter: %w", err)
 	}
-	rule := r.tagRule
-	if rule == fluxTags && r.mediaType == registry.ChartLayerMediaType {
-		rule = argoTags
+	rule := r.tagSyntax
+	if rule == tagsWithPrefixV && r.mediaType == registry.ChartLayerMediaType {
+		rule = tagsWithEither
 	}
 	var best string
 	var highest *semver.Version

@@ -19,14 +19,13 @@ import (
 	"helm.sh/helm/v4/pkg/repo/v1"
 )
 
-// downloadChart gets a chart from an HTTP repository.
 func (c *Client) downloadChart(ctx context.Context, ref chartRef) (data []byte, version string, err error) {
 	settings, err := repositorySettings(ref)
 	if err != nil {
 		return nil, "", err
 	}
 	if strings.HasSuffix(ref.name, ".tgz") {
-		data, err := c.get(ctx, settings, ref.repository.JoinPath(ref.name).String())
+		data, err := c.downloadURL(ctx, settings, ref.repository.JoinPath(ref.name).String())
 		return data, "sha256:" + digestOf(data), err
 	}
 
@@ -55,7 +54,7 @@ func (c *Client) downloadChart(ctx context.Context, ref chartRef) (data []byte, 
 	if data = c.cache.content(wantDigest); data != nil {
 		return data, chart.Version, nil
 	}
-	if data, err = c.get(ctx, settings, location); err != nil {
+	if data, err = c.downloadURL(ctx, settings, location); err != nil {
 		return nil, "", err
 	}
 	if got := digestOf(data); wantDigest != "" && got != wantDigest {
@@ -74,6 +73,7 @@ func findInIndex(index *repo.IndexFile, ref chartRef) (*repo.ChartVersion, error
 		return nil, errors.New("the repository has no chart of that name")
 	}
 	chart, err := index.Get(ref.name, ref.version)
+	// The requested version may also be the digest of an archive.
 	if i := slices.IndexFunc(versions, func(v *repo.ChartVersion) bool { return "sha256:"+indexDigest(v) == ref.version }); i >= 0 {
 		chart, err = versions[i], nil
 	}
@@ -91,7 +91,7 @@ func (c *Client) downloadIndex(ctx context.Context, settings repo.Entry) (index 
 	if err != nil {
 		return nil, err
 	}
-	data, err := c.get(ctx, settings, location)
+	data, err := c.downloadURL(ctx, settings, location)
 	if err != nil {
 		return nil, err
 	}
@@ -109,8 +109,8 @@ func (c *Client) downloadIndex(ctx context.Context, settings repo.Entry) (index 
 	return index, err
 }
 
-// get downloads a URL with the credentials and TLS settings of a Helm repository.
-func (c *Client) get(ctx context.Context, settings repo.Entry, location string) ([]byte, error) {
+// downloadURL downloads a URL with the credentials and TLS settings of a Helm repository.
+func (c *Client) downloadURL(ctx context.Context, settings repo.Entry, location string) ([]byte, error) {
 	config, err := tlsConfig(settings)
 	if err != nil {
 		return nil, fmt.Errorf("TLS settings of the Helm repository %s: %w", settings.Name, err)
@@ -135,7 +135,6 @@ func (c *Client) get(ctx context.Context, settings repo.Entry, location string) 
 	return body.Bytes(), nil
 }
 
-// helmRepositories reads what `helm repo add` has stored.
 func helmRepositories() ([]*repo.Entry, error) {
 	path := cmp.Or(os.Getenv("HELM_REPOSITORY_CONFIG"), helmpath.ConfigPath("repositories.yaml"))
 	file, err := repo.LoadFile(path)

@@ -40,7 +40,6 @@ type taggedChart struct {
 	stamp helm.Stamp
 }
 
-// taggedVersions are the versions of a chart that tags supply.
 type taggedVersions struct {
 	isClone bool
 	charts  map[string]taggedChart
@@ -70,8 +69,8 @@ func (t taggedVersions) mergeWith(inFiles repo.ChartVersions) repo.ChartVersions
 // taggedVersions returns the versions of a chart that a clone's tags supply, as far as needed to choose
 // one. exact is the wanted version, or empty for a range.
 func (c *Client) taggedVersions(ctx context.Context, wanted chartInClone, inFiles repo.ChartVersions, exact string) (taggedVersions, error) {
-	isDefinite := isDefiniteVersion(exact)
-	if isDefinite && slices.ContainsFunc(inFiles, func(v *repo.ChartVersion) bool { return v.Version == exact }) {
+	isRealVersion := cannotBePlaceholder(exact)
+	if isRealVersion && slices.ContainsFunc(inFiles, func(v *repo.ChartVersion) bool { return v.Version == exact }) {
 		return taggedVersions{}, nil
 	}
 
@@ -80,8 +79,8 @@ func (c *Client) taggedVersions(ctx context.Context, wanted chartInClone, inFile
 		return taggedVersions{}, err
 	}
 
-	if isDefinite {
-		named, err := repository.versionFromOwnTag(ctx, wanted.name, exact)
+	if isRealVersion {
+		named, err := repository.versionFromTagsNamedAfterIt(ctx, wanted.name, exact)
 		if err != nil || len(named.charts) > 0 {
 			return named, err
 		}
@@ -89,17 +88,16 @@ func (c *Client) taggedVersions(ctx context.Context, wanted chartInClone, inFile
 	return c.chartTags.get(wanted, func() (taggedVersions, error) { return repository.allVersions(ctx, wanted.name) })
 }
 
-// isDefiniteVersion reports whether a version cannot be a placeholder. A chart in the folder's files,
-// or else a tag named after the version, then decides without reading all tags.
-func isDefiniteVersion(exact string) bool {
+// cannotBePlaceholder reports whether a version is surely a real one. A chart in the folder's files, or
+// else a tag named after the version, can then be used without reading all tags.
+func cannotBePlaceholder(exact string) bool {
 	if exact == "" || !shortcut.Allowed() {
 		return false
 	}
 	return !mayBePlaceholder(exact) && !isZeroVersion(exact)
 }
 
-// versionFromOwnTag looks for the version only in the tags that are named after it.
-func (c *clone) versionFromOwnTag(ctx context.Context, name, version string) (taggedVersions, error) {
+func (c *clone) versionFromTagsNamedAfterIt(ctx context.Context, name, version string) (taggedVersions, error) {
 	tags := lists.Filter(c.tags, func(t gitTag) bool {
 		return strings.HasSuffix(t.name, strings.TrimPrefix(version, "v")) && versionTag.MatchString(t.name)
 	})
@@ -115,7 +113,7 @@ func (c *clone) versionFromOwnTag(ctx context.Context, name, version string) (ta
 func (c *clone) allVersions(ctx context.Context, name string) (taggedVersions, error) {
 	tags := c.versionTags()
 	if len(tags) == 0 {
-		return taggedVersions{isClone: c.prefix == ""}, nil
+		return taggedVersions{isClone: c.prefix == ""}, nil // prefix is the folder's path within the clone
 	}
 
 	charts, err := c.chartsAt(ctx, name, tags)
@@ -219,7 +217,7 @@ func versionsOf(charts []taggedChart) taggedVersions {
 		out.placeholder = placeholderOf(charts)
 	}
 
-	claims := map[string][]taggedChart{}
+	chartsByVersion := map[string][]taggedChart{}
 	for _, c := range charts {
 		version := c.metadata.Version
 		if developedHere && (version == out.placeholder || isZeroVersion(version)) {
@@ -227,27 +225,26 @@ func versionsOf(charts []taggedChart) taggedVersions {
 			c.stamp = helm.Stamp{Version: version, AppVersion: appVersionIsPlaceholder(c.metadata)}
 		}
 		if version != "" {
-			claims[version] = append(claims[version], c)
+			chartsByVersion[version] = append(chartsByVersion[version], c)
 		}
 	}
 
-	for version, claiming := range claims {
-		if named := lists.Filter(claiming, taggedChart.tagMatchesChartVersion); len(named) > 0 {
-			claiming = named
+	for version, candidates := range chartsByVersion {
+		if named := lists.Filter(candidates, taggedChart.tagMatchesChartVersion); len(named) > 0 {
+			candidates = named
 		}
-		first := claiming[0]
-		if !slices.ContainsFunc(claiming, func(c taggedChart) bool { return c.treeID != first.treeID }) {
+		first := candidates[0]
+		if !slices.ContainsFunc(candidates, func(c taggedChart) bool { return c.treeID != first.treeID }) {
 			out.charts[version] = first
 		}
 	}
 	return out
 }
 
-// vendorFolder matches folders of third-party code.
 var vendorFolder = regexp.MustCompile(`(?i)(^|/)(vendor(ed)?|third[_-]?party|external|upstream)(/|$)`)
 
-// isDevelopedHere reports whether the tags are evidently releases of the chart. A vendored copy
-// also keeps its version from tag to tag, but then it keeps its content too.
+// isDevelopedHere reports whether the tags are releases of the chart itself, not of a project that
+// vendors it: the chart is at the root, a tag names it, or its content changes between tags.
 func isDevelopedHere(charts []taggedChart) bool {
 	for _, c := range charts {
 		label := versionTag.FindStringSubmatch(c.tag)[1]
@@ -261,7 +258,6 @@ func isDevelopedHere(charts []taggedChart) bool {
 	return false
 }
 
-// helmCreateVersion is the version that `helm create` writes.
 const helmCreateVersion = "0.1.0"
 
 // placeholderOf returns the version in Chart.yaml if it is a placeholder: it is the same at every tag,

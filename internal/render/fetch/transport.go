@@ -23,13 +23,13 @@ var errTooLarge = fmt.Errorf("the download exceeds the limit of %d MiB", maxDown
 // transport applies the host rules and size limits to every HTTP request. The clients of Helm and ORAS
 // follow redirects, token services and index entries to any host, and Helm's takes no context.
 type transport struct {
-	ctx    context.Context
-	client *Client
-	strict bool
-	// host is the source's own. Only it gets the source's TLS settings.
+	ctx              context.Context
+	client           *Client
+	onlyAllowedHosts bool
+	// host is that of the chart or repository being fetched. Only it gets the configured TLS settings.
 	host string
-	// sourceHost has those TLS settings, and publicOnly connects only to public addresses.
-	sourceHost, anyAddress, publicOnly *http.Transport
+	// toSourceHost has those TLS settings.
+	toSourceHost, toAnyAddress, toPublicAddresses *http.Transport
 }
 
 func (c *Client) newTransport(ctx context.Context, host string, config *tls.Config) *transport {
@@ -49,27 +49,28 @@ func (c *Client) newTransport(ctx context.Context, host string, config *tls.Conf
 	}
 	publicOnly.DialContext = c.network.dialPublic
 	publicOnly.Proxy = nil
-	return &transport{ctx: ctx, client: c, strict: c.options.Strict, host: host, sourceHost: sourceHost, anyAddress: anyAddress, publicOnly: publicOnly}
+	return &transport{ctx: ctx, client: c, onlyAllowedHosts: c.options.Strict, host: host, toSourceHost: sourceHost, toAnyAddress: anyAddress, toPublicAddresses: publicOnly}
 }
 
 func (t *transport) close() {
-	t.sourceHost.CloseIdleConnections()
-	t.anyAddress.CloseIdleConnections()
-	t.publicOnly.CloseIdleConnections()
+	t.toSourceHost.CloseIdleConnections()
+	t.toAnyAddress.CloseIdleConnections()
+	t.toPublicAddresses.CloseIdleConnections()
 }
 
-// route picks the transport for a request, or refuses it. The source's host was checked before the
-// download, so any other host is one to which an allowed host has sent the client.
+// route picks the transport for a request, or refuses it. An allowed host may redirect to a host that
+// is not on the allow list. Unless onlyAllowedHosts is set, that is accepted over HTTPS to a public
+// address.
 func (t *transport) route(req *http.Request) (*http.Transport, error) {
 	host := hostOf(req.URL)
 	switch allowed := t.client.allows(host); {
 	case host == "":
 		return nil, errNoHost
 	case allowed && host == t.host:
-		return t.sourceHost, nil
+		return t.toSourceHost, nil
 	case allowed:
-		return t.anyAddress, nil
-	case t.strict:
+		return t.toAnyAddress, nil
+	case t.onlyAllowedHosts:
 		return nil, &hostError{host, notAllowed}
 	case req.URL.Scheme != "https":
 		return nil, &hostError{host, "does not use HTTPS"}
@@ -79,11 +80,11 @@ func (t *transport) route(req *http.Request) (*http.Transport, error) {
 		return nil, errors.New("HTTPS_PROXY is not a valid URL") // the cause quotes it
 	}
 	if proxy == nil {
-		return t.publicOnly, nil
+		return t.toPublicAddresses, nil
 	}
 	// The proxy dials, so the addresses can only be checked beforehand.
 	_, err = t.client.network.publicAddresses(t.ctx, req.URL)
-	return t.anyAddress, err
+	return t.toAnyAddress, err
 }
 
 func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {

@@ -35,7 +35,6 @@ const (
 // elementBytes is the size of an interface value in a list or a map.
 const elementBytes = 16
 
-// mapEntryBytes estimates a key, its value and the map's overhead.
 const mapEntryBytes = 3 * elementBytes
 
 // ErrRefused is the cause of every error that says why a template was refused or stopped.
@@ -237,7 +236,7 @@ func shallowSize(v reflect.Value) int {
 	}
 }
 
-// Probes returns the functions that instrumented templates call.
+// Probes returns the functions that Instrument inserts into templates, to charge the budget.
 func (b *Budget) Probes() template.FuncMap {
 	return template.FuncMap{
 		probeEnter: b.enter,
@@ -303,7 +302,8 @@ func (b *Budget) instrumentTpl(text string) string {
 	if !strings.Contains(text, "{{") {
 		return text
 	}
-	// Every enclosing call keeps its parsed text, and quotes it if this one fails.
+	// Charge for the parsed actions, and for the copy that each enclosing call quotes if this one
+	// fails.
 	b.Allocate(len(text)*len(b.callStack) + 1024*strings.Count(text, "{{"))
 	p, err := Instrument("", text)
 	if refused, ok := errors.AsType[*manifest.Error](err); ok {

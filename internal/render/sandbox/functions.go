@@ -35,8 +35,8 @@ func nameSet(names string) map[string]bool {
 	return set
 }
 
-// Meter wraps a function so that it charges the budget. The signature stays the same, so text/template
-// converts arguments as before. A function with a Sprig name must have Sprig's signature.
+// Meter wraps a template function so that it charges the budget (the limits of one render). The
+// signature stays the same. A function with a Sprig name must have Sprig's signature.
 func (b *Budget) Meter(name string, function any) any {
 	checkedByProbe := argumentProbes[name] != "" // Instrument adds that check to the template
 	if cheapFunctions[name] || checkedByProbe {
@@ -109,12 +109,12 @@ func (b *Budget) checkMerge(target, source reflect.Value, depth int) {
 func (b *Budget) predictSize(name string, args []reflect.Value) float64 {
 	intArg := func(i int) float64 { return float64(args[i].Int()) }
 	sizeOfArg := func(i int) float64 { return float64(shallowSize(args[i])) }
-	partsInArg := func(i int, part string) float64 { return float64(strings.Count(args[i].String(), part) + 1) }
+	piecesAfterSplit := func(i int, part string) float64 { return float64(strings.Count(args[i].String(), part) + 1) }
 	switch name {
 	case "repeat": // count, text
 		return intArg(0) * sizeOfArg(1)
 	case "indent", "nindent": // spaces, text
-		return intArg(0) * partsInArg(1, "\n")
+		return intArg(0) * piecesAfterSplit(1, "\n")
 	case "until":
 		return rangeSize(0, intArg(0), 1)
 	case "untilStep":
@@ -122,13 +122,13 @@ func (b *Budget) predictSize(name string, args []reflect.Value) float64 {
 	case "seq":
 		return seqSize(args[0].Interface().([]int))
 	case "replace": // old, new, text
-		return partsInArg(2, args[0].String()) * sizeOfArg(1)
+		return piecesAfterSplit(2, args[0].String()) * sizeOfArg(1)
 	case "join": // separator, list
 		return sizeOfArg(0) * sizeOfArg(1) / elementBytes
 	case "wrapWith": // width, separator, text
 		return sizeOfArg(1) * sizeOfArg(2) / max(1, intArg(0))
 	case "split", "splitn", "splitList": // separator first, text last
-		return partsInArg(len(args)-1, args[0].String()) * mapEntryBytes
+		return piecesAfterSplit(len(args)-1, args[0].String()) * mapEntryBytes
 	case "concat":
 		size := 0
 		for _, list := range args[0].Seq2() {

@@ -100,7 +100,6 @@ func Instrument(file, source string) (*Program, error) {
 	return w.Program, nil
 }
 
-// rewriter prints a parsed template with probes added.
 type rewriter struct {
 	*Program
 	file     string
@@ -109,7 +108,8 @@ type rewriter struct {
 	out      strings.Builder
 }
 
-func (w *rewriter) moveTo(node parse.Node) {
+// setSourceLine makes the node's source line the one that the following output maps to.
+func (w *rewriter) setSourceLine(node parse.Node) {
 	before, _ := slices.BinarySearch(w.newlines, node.Position())
 	w.line = before + 1
 }
@@ -132,7 +132,7 @@ func (w *rewriter) writeTemplate(root *parse.ListNode) {
 		w.write(root.String())
 		return
 	}
-	w.moveTo(root)
+	w.setSourceLine(root)
 	w.writeAction("%s %q %d %d", probeEnter, w.file, w.line, nestingDepth(root))
 	w.writeList(root)
 	w.writeAction("%s", probeLeave)
@@ -149,7 +149,7 @@ func (w *rewriter) writeList(list *parse.ListNode) {
 		w.writeAction("%s %d", probeText, literal)
 	}
 	for _, node := range list.Nodes {
-		w.moveTo(node)
+		w.setSourceLine(node)
 		w.writeNode(node)
 	}
 }

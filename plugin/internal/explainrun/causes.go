@@ -22,31 +22,31 @@ const (
 	maxCauseReads = 1000
 )
 
-// readCauseObjects reads the objects that unhealthy pools refer to, and explains the pools again, until
-// nothing is missing. A read that fails becomes a note of the pools that need it.
+// readCauseObjects reads the objects that could explain why pools are unhealthy, and explains the pools
+// again, until nothing is missing. A read that fails becomes a note on the pools that need it.
 func (v *view) readCauseObjects(ctx context.Context, c *source.Cluster) error {
-	// failures has every reference that was tried, with a note if the read failed.
-	failures := map[model.Reference]string{}
+	// readErrors has every reference that was tried, with a note if the read failed.
+	readErrors := map[model.Reference]string{}
 	v.requestedByPool = map[model.Reference][]model.Reference{}
 	v.failedReads = map[model.Reference]bool{}
 
 	for range maxCauseRounds {
 		wanted := lists.Filter(v.missingCauseObjects(), func(ref model.Reference) bool {
-			_, tried := failures[ref]
+			_, tried := readErrors[ref]
 			return !tried
 		})
-		wanted = wanted[:min(len(wanted), maxCauseReads-len(failures))]
-		causes := live.Causes(ctx, c, wanted)
+		wanted = wanted[:min(len(wanted), maxCauseReads-len(readErrors))]
+		results := live.Causes(ctx, c, wanted)
 		if err := ctx.Err(); err != nil {
 			return err
 		}
 
 		var objects []*model.Object
 		for i, ref := range wanted {
-			objects = append(objects, causes[i].Objects...)
-			failures[ref] = causes[i].Refusal
-			if causes[i].Err != nil {
-				failures[ref] = mask.Message(causes[i].Err.Error())
+			objects = append(objects, results[i].Objects...)
+			readErrors[ref] = results[i].Refusal
+			if results[i].Err != nil {
+				readErrors[ref] = mask.Message(results[i].Err.Error())
 				v.failedReads[ref] = true
 			}
 		}
@@ -57,7 +57,7 @@ func (v *view) readCauseObjects(ctx context.Context, c *source.Cluster) error {
 	}
 
 	for _, r := range v.unhealthyReports() {
-		noteFailures(r, failures)
+		noteFailures(r, readErrors)
 	}
 	return nil
 }
@@ -69,7 +69,7 @@ func (v *view) missingCauseObjects() []model.Reference {
 	for _, r := range v.unhealthyReports() {
 		pool := r.Pool.Reference()
 		wanted := r.Wanted()
-		if v.readsAllEvidence() {
+		if v.listsAllAbnormalObjects() {
 			wanted = append(wanted, health.MissingForObserve(r)...)
 		}
 		v.requestedByPool[pool] = lists.Distinct(append(v.requestedByPool[pool], wanted...))
@@ -78,16 +78,16 @@ func (v *view) missingCauseObjects() []model.Reference {
 	return lists.Distinct(all)
 }
 
-// unhealthyReports returns the reports of the pools that are not Healthy, the worst first, or all
-// reports if readsAllEvidence.
+// unhealthyReports returns the reports of the pools that are not Healthy, the worst first. If the
+// output lists all that is abnormal, it returns those of all pools.
 func (v *view) unhealthyReports() []*health.Report {
 	all := slices.Concat(lists.Map(v.nodePools, (*nodepool.Pool).Health), lists.Map(v.clusterAPIPools, (*pools.Pool).Health), v.emptyClusters)
-	if v.readsAllEvidence() {
+	if v.listsAllAbnormalObjects() {
 		return all
 	}
 
 	all = slices.DeleteFunc(all, func(r *health.Report) bool {
-		// A NodePool can look Healthy while its operator is stopped, and only Events show since when.
+		// Underway is set if a Healthy NodePool's operator has stopped. Only Events show since when.
 		return r.Assessment.Health == health.Healthy && r.Assessment.Underway == nil
 	})
 	slices.SortStableFunc(all, func(a, b *health.Report) int {

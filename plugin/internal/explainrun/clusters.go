@@ -23,7 +23,7 @@ func (v *view) selectEmptyClusters() {
 	all := slices.Concat(v.snapshot.List(pools.ClusterKind, v.namespace), v.snapshot.List(nodepool.HostedClusterKind, v.namespace))
 	var found []poolname.Ref
 	for _, cluster := range all {
-		names := lists.Filter(v.unmatchedNames, func(n poolname.Ref) bool { return namesCluster(n, cluster) })
+		names := lists.Filter(v.unmatchedNames, func(n poolname.Ref) bool { return selectsAllPoolsOf(n, cluster) })
 		ofHostedCluster := cluster.GroupKind() == pools.ClusterKind && pools.Hosted(cluster)
 		if len(names) == 0 || ofHostedCluster || v.hasPools(cluster) {
 			continue
@@ -35,8 +35,8 @@ func (v *view) selectEmptyClusters() {
 	v.unmatchedNames = lists.Filter(v.unmatchedNames, func(n poolname.Ref) bool { return !slices.Contains(found, n) })
 }
 
-// namesCluster reports whether a name would select every pool that the cluster creates.
-func namesCluster(n poolname.Ref, cluster *model.Object) bool {
+// selectsAllPoolsOf reports whether a name would select every pool that the cluster creates.
+func selectsAllPoolsOf(n poolname.Ref, cluster *model.Object) bool {
 	// Test with an imaginary pool whose name is invalid, so that only its cluster can select it.
 	future := poolname.Pool{Kind: pools.MachineDeploymentKind.Kind, Namespace: cluster.Namespace, Cluster: cluster.Name, Name: "/"}
 	if cluster.GroupKind() == nodepool.HostedClusterKind {

@@ -75,14 +75,14 @@ func (o *run) explainContexts(ctx context.Context, contexts []string) ([]*view, 
 // have the same name.
 func (o *run) mergeViews(views []*view) (*report.Explain, error) {
 	all := &report.Explain{At: o.Now, Table: o.Table, Contexts: true, Read: &model.ReadStats{}, Shard: o.Shard}
-	missing := map[poolname.Ref]int{}
+	clustersLackingName := map[poolname.Ref]int{}
 	var findingsByCluster [][]model.Finding
 	for _, v := range views {
 		if v == nil {
 			continue
 		}
 		for _, name := range v.unmatchedNames {
-			missing[name]++
+			clustersLackingName[name]++
 		}
 		doc, err := v.finalReport()
 		if err != nil {
@@ -97,7 +97,7 @@ func (o *run) mergeViews(views []*view) (*report.Explain, error) {
 	all.Result.Findings = report.Agreed(findingsByCluster)
 	slices.SortStableFunc(all.Pools, comparePools)
 	slices.SortStableFunc(all.ClusterPools, func(a, b *pools.Pool) int { return a.Compare(b) })
-	return all, notInAnyClusterError(missing, len(findingsByCluster))
+	return all, notInAnyClusterError(clustersLackingName, len(findingsByCluster))
 }
 
 func comparePools(a, b *nodepool.Pool) int {
@@ -105,7 +105,6 @@ func comparePools(a, b *nodepool.Pool) int {
 		cmp.Compare(a.Object.Origin.Context, b.Object.Origin.Context))
 }
 
-// notInAnyClusterError returns an error about the names that every cluster lacks, or nil.
 func notInAnyClusterError(missingCounts map[poolname.Ref]int, clusters int) error {
 	names := lists.Filter(slices.Collect(maps.Keys(missingCounts)), func(name poolname.Ref) bool { return missingCounts[name] == clusters })
 	if len(names) == 0 {

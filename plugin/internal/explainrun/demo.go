@@ -50,7 +50,7 @@ func Demo(ctx context.Context, names ...string) (*report.Explain, error) {
 	}
 
 	r := newRun(Request{Demo: true, Now: now, Selection: Selection{Args: names}})
-	r.isOneShot = true
+	r.isSingleReport = true
 	v, err := r.readAndExplain(ctx, nil)
 	if err != nil {
 		return nil, err

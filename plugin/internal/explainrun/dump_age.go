@@ -40,7 +40,6 @@ func (v *view) dumpAgeNoter() func(*health.Report) {
 	}
 }
 
-// newestTimestamp is the last time that an API server or a controller recorded in any object, up to now.
 func newestTimestamp(s *model.Snapshot, now time.Time) time.Time {
 	var newest time.Time
 	consider := func(v model.Value) {

@@ -19,11 +19,11 @@ type evidenceCollector struct {
 }
 
 func (v *view) newEvidenceCollector(selectedPools int) *evidenceCollector {
-	o := &evidenceCollector{view: v, enabled: v.Wide || v.isOneShot && selectedPools == 1}
+	o := &evidenceCollector{view: v, enabled: v.Wide || v.isSingleReport && selectedPools == 1}
 
 	// With a selection, the remaining objects may belong to unselected pools, so they are not listed.
 	allPoolsSelected := selectedPools == v.totalPools && len(v.selection.names) == 0 && v.Shard == nil && v.inScope == nil
-	if v.Wide && v.isOneShot && allPoolsSelected && !v.isLive() {
+	if v.Wide && v.isSingleReport && allPoolsSelected && !v.isLive() {
 		o.covered = map[*model.Object]bool{}
 	}
 	return o
@@ -63,8 +63,8 @@ func (o *evidenceCollector) finish() {
 	v.observationsOutsidePools = health.ObserveOthers(v.snapshot, others)
 }
 
-// readsAllEvidence reports whether the related objects of a Healthy pool are read too. That costs a
+// listsAllAbnormalObjects reports whether the related objects of a Healthy pool are read too. That costs a
 // request for each kind, so it is done only for the wide output of one pool.
-func (v *view) readsAllEvidence() bool {
-	return v.isOneShot && v.Wide && len(v.nodePools)+len(v.clusterAPIPools)+len(v.emptyClusters) == 1
+func (v *view) listsAllAbnormalObjects() bool {
+	return v.isSingleReport && v.Wide && len(v.nodePools)+len(v.clusterAPIPools)+len(v.emptyClusters) == 1
 }

@@ -33,13 +33,13 @@ func (f Filter) matchesIgnoringState(p poolRecord) bool {
 // matchesState applies --state. If the input fits several states, the answer is Yes if all of them are
 // wanted, and Unknown if only some are.
 func (f Filter) matchesState(p poolRecord) nodepool.Answer {
-	wanted := lists.Filter(p.candidates, func(state string) bool { return allows(f.States, state) })
+	wanted := lists.Filter(p.possibleStates, func(state string) bool { return allows(f.States, state) })
 	switch {
 	case allows(f.States, p.State):
 		return nodepool.Yes
 	case len(wanted) == 0:
 		return nodepool.No
-	case len(wanted) == len(p.candidates):
+	case len(wanted) == len(p.possibleStates):
 		return nodepool.Yes
 	}
 	return nodepool.Unknown
@@ -49,7 +49,6 @@ func allows(wanted []string, value string) bool {
 	return len(wanted) == 0 || lists.ContainsFold(wanted, value)
 }
 
-// applyFilter removes the pools that the filter excludes, and records them in v.excluded.
 func (v *view) applyFilter() {
 	if len(v.Filter.Healths)+len(v.Filter.States)+len(v.Filter.Rolls) == 0 {
 		return

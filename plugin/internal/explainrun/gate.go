@@ -48,7 +48,6 @@ func ClustersOf(ctx context.Context, req Request, manifests []*model.Object, dum
 	return result, nil
 }
 
-// explainNamespaces explains the pools in some namespaces of the live cluster.
 func (v *view) explainNamespaces(ctx context.Context, namespaces []string) error {
 	c, err := live.Open(v.Config)
 	if err != nil {

@@ -25,11 +25,10 @@ import (
 type Observer struct {
 	run   *run
 	pause Pause
-	// tracker is nil until the first call of Observe.
+	// tracker keeps the pools current from watches. It is nil until the first call of Observe.
 	tracker *tracker
-	// last is the latest observation, which was made when the tracker had counted this many evaluations.
-	last *Observation
-	// last is the latest observation. It is reused until the tracker evaluates again.
+	// last is the latest observation. It is reused until the tracker's evaluationCount changes.
+	last                *Observation
 	lastEvaluationCount int
 }
 
@@ -125,13 +124,12 @@ func (ob *Observer) Observe(ctx context.Context, now time.Time) (_ *Observation,
 	return &out, nil
 }
 
-// lacksPools reports whether the user's arguments match too little. Pools from SelectClusters may be absent.
+// lacksPools reports whether no pool is selected or a name matches none. SelectClusters allows both.
 func (t *tracker) lacksPools() bool {
 	fromSelectClusters := len(t.selection.args) == 0 && len(t.selection.names) > 0
 	return !fromSelectClusters && (len(t.pools) == 0 || len(t.listed.unmatchedNames) > 0)
 }
 
-// observation returns an Observation without its Pools.
 func (t *tracker) observation() *Observation {
 	v := *t.listed
 	v.snapshot = v.snapshot.With(slices.Collect(maps.Values(t.relatedObjects))...)
@@ -184,7 +182,6 @@ func (s selection) isOpenEnded() bool {
 	return len(s.names) == 0 || slices.ContainsFunc(s.names, func(n poolname.Ref) bool { return n.Name == "" })
 }
 
-// selectsWholeCluster reports whether the name means every pool of a Cluster.
 func selectsWholeCluster(n poolname.Ref, cluster *model.Object) bool {
 	everything := n.Kind == "" && n.Name == ""
 	return (n.Kind == poolname.Cluster || everything) && n.Selects(poolname.Of(cluster, cluster.Name))

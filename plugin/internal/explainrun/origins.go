@@ -14,15 +14,15 @@ import (
 // maxOriginReads limits the objects that are read one by one.
 const maxOriginReads = 1000
 
-// addOrigins reads the origins of the selected pools' machines (their bootstrap and infrastructure
+// addMachineObjects reads the origins of the selected pools' machines (their bootstrap and infrastructure
 // objects), and explains the pools again. If there are too many, it skips settled pools, whose
 // controllers count them as up to date.
-func (v *view) addOrigins(ctx context.Context, c *source.Cluster) error {
+func (v *view) addMachineObjects(ctx context.Context, c *source.Cluster) error {
 	wanted := origins(v.clusterAPIPools)
-	if len(wanted) > maxOriginReads || v.skipSettledOrigins {
+	if len(wanted) > maxOriginReads || v.skipMachineObjectsOfSettledPools {
 		unsettled := slices.DeleteFunc(slices.Clone(v.clusterAPIPools), func(p *pools.Pool) bool { return p.State == pools.Settled })
 		reduced := origins(unsettled)
-		v.skippedOriginsNote = fmt.Sprintf("%d bootstrap and infrastructure objects were skipped to limit the load on the API server", len(wanted)-min(len(reduced), maxOriginReads))
+		v.skippedMachineObjectsNote = fmt.Sprintf("%d bootstrap and infrastructure objects were skipped to limit the load on the API server", len(wanted)-min(len(reduced), maxOriginReads))
 		wanted = reduced[:min(len(reduced), maxOriginReads)]
 	}
 	wanted = append(wanted, v.controllerDeployments()...)

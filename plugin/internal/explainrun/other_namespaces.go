@@ -22,7 +22,7 @@ const maxNamespacesInHint = 5
 // namespace is read. It searches namespace A, then the context's namespace, then all.
 func (o *run) namesWithNamespaces(ctx context.Context, flags *genericclioptions.ConfigFlags) []poolname.Ref {
 	names := slices.Clone(o.selection.names)
-	ambiguous := lists.Filter(names, mayNameCluster)
+	ambiguous := lists.Filter(names, mayBeClusterSlashPool)
 	if len(ambiguous) == 0 || o.Selection.Namespace != "" {
 		return names
 	}
@@ -43,22 +43,22 @@ func (o *run) namesWithNamespaces(ctx context.Context, flags *genericclioptions.
 		for i, n := range names {
 			names[i] = o.withNamespace(n, found)
 		}
-		if !slices.ContainsFunc(names, mayNameCluster) {
+		if !slices.ContainsFunc(names, mayBeClusterSlashPool) {
 			break
 		}
 	}
 	return names
 }
 
-// mayNameCluster reports whether the A in a name A/B could still be a cluster instead of a namespace.
-func mayNameCluster(n poolname.Ref) bool {
+// mayBeClusterSlashPool reports whether the A in a name A/B could still be a cluster instead of a namespace.
+func mayBeClusterSlashPool(n poolname.Ref) bool {
 	qualified := n.Namespace != "" && n.Cluster == ""
 	return qualified && !n.Exact && !n.NamesCluster()
 }
 
 // withNamespace resolves a name, and sets its namespace if all matching pools are in one.
 func (o *run) withNamespace(n poolname.Ref, pools []poolname.Pool) poolname.Ref {
-	if !mayNameCluster(n) {
+	if !mayBeClusterSlashPool(n) {
 		return n
 	}
 	resolved, ok := n.Resolve(pools)
@@ -73,7 +73,7 @@ func (o *run) withNamespace(n poolname.Ref, pools []poolname.Pool) poolname.Ref 
 
 // searchAllNamespaces lists the pools of all namespaces, if the requested ones were not found.
 func (v *view) searchAllNamespaces(ctx context.Context) {
-	lacking := len(v.unmatchedNames) > 0 || v.isEmpty()
+	lacking := len(v.unmatchedNames) > 0 || v.foundNoPoolsAndHasNoNames()
 	if !v.isLive() || !lacking || v.shardFilter != nil {
 		return
 	}
@@ -86,10 +86,10 @@ func (v *view) searchAllNamespaces(ctx context.Context) {
 	v.searchedAllNamespaces = err == nil
 }
 
-// isEmpty reports whether no names were given and no pool was found.
-func (v *view) isEmpty() bool { return v.totalPools == 0 && len(v.selection.names) == 0 }
+func (v *view) foundNoPoolsAndHasNoNames() bool {
+	return v.totalPools == 0 && len(v.selection.names) == 0
+}
 
-// hasNoPools reports whether a live cluster is known to have no pool in any namespace.
 func (v *view) hasNoPools() bool { return v.searchedAllNamespaces && len(v.poolsInAllNamespaces) == 0 }
 
 // otherNamespaces says in which namespaces a missing pool is, or returns "".

@@ -41,7 +41,8 @@ func (v *view) wantedParts() []poolname.Part {
 	})
 }
 
-// selectPoolsOfParts adds the pools of the named parts, and returns the chosen NodePools.
+// selectPoolsOfParts adds the parts' pools to the selection. It returns chosen, the selected NodePools,
+// extended.
 func (v *view) selectPoolsOfParts(nodePools []*model.Object, clusterAPIPools []*pools.Pool, chosen []*model.Object) []*model.Object {
 	v.parts = nil
 	v.missingParts = nil
@@ -97,7 +98,8 @@ func (v *view) findPart(part poolname.Part, nodePools []*model.Object, clusterAP
 		return found
 	}
 
-	// Most dumps have no Secrets, so match the name against those of the NodePools' payloads.
+	// Most dumps have no Secrets. A NodePool's Secrets are named after it and a hash, so match the name
+	// instead.
 	for _, pool := range nodePools {
 		_, hash := secretstate.PayloadOf(pool.Name, part.Name)
 		controlPlaneNamespace := live.ControlPlaneNamespace(pool)
@@ -203,7 +205,8 @@ func (v *view) partsToRead() []poolname.Part {
 	return append(lists.Map(v.parts, func(p namedPart) poolname.Part { return p.Part }), v.missingParts...)
 }
 
-// partsError returns an error if a part is missing, has no pool, or is a Secret among pools.
+// partsError returns an error if a part is missing, a Machine has no pool, or both Secrets and pools
+// are named.
 func (v *view) partsError() error {
 	if len(v.missingParts) > 0 {
 		where := "in the input"

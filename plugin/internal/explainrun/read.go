@@ -19,7 +19,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// readFiles loads the demo sample or the user's files.
 func (v *view) readFiles(ctx context.Context) (*model.Snapshot, error) {
 	if v.Demo {
 		opts := v.Files
@@ -63,7 +62,8 @@ func (v *view) readDump(ctx context.Context, opts source.Options) (*model.Snapsh
 	return s, nil
 }
 
-// addCoverageNotes adds a "not evaluated" note to the report for each part of the input that was not read.
+// addCoverageNotes records how many pools were examined, so that unread input becomes a "not evaluated"
+// note in the report, and never looks like a pass.
 func (v *view) addCoverageNotes(doc *report.Explain) {
 	record := new(coverage.Record)
 	entry := record.Open(coverage.PoolStates, model.NotEvaluated{})
@@ -78,7 +78,8 @@ func (v *view) addCoverageNotes(doc *report.Explain) {
 	record.Close(new(coverage.Holder), &doc.Result)
 }
 
-// unknownNamespace reports whether --namespace matches no object of the files, and so hides their pools.
+// unknownNamespace returns a note if --namespace matches no object of the files, and so hides their
+// pools.
 func (v *view) unknownNamespace() (model.NotEvaluated, bool) {
 	if v.isLive() || v.namespace == "" || v.totalPools == 0 {
 		return model.NotEvaluated{}, false
@@ -103,10 +104,10 @@ func (v *view) unknownNamespace() (model.NotEvaluated, bool) {
 // checkSingleManagementCluster fails if two dumps have a pool or cluster of the same name with
 // different UIDs, because their objects would be mixed up.
 func checkSingleManagementCluster(s *model.Snapshot) error {
-	roots := []model.GroupKind{nodepool.NodePoolKind, nodepool.HostedClusterKind, pools.ClusterKind}
+	poolAndClusterKinds := []model.GroupKind{nodepool.NodePoolKind, nodepool.HostedClusterKind, pools.ClusterKind}
 	for _, r := range s.Repeats() {
 		keptUID, droppedUID := r.Kept.Get("metadata", "uid").Text(), r.Dropped.Get("metadata", "uid").Text()
-		if keptUID == "" || droppedUID == "" || keptUID == droppedUID || !slices.Contains(roots, r.Kept.GroupKind()) {
+		if keptUID == "" || droppedUID == "" || keptUID == droppedUID || !slices.Contains(poolAndClusterKinds, r.Kept.GroupKind()) {
 			continue
 		}
 		one, other, inDifferentFolders := model.DivergingFolders(r.Dropped, r.Kept)
@@ -119,7 +120,6 @@ func checkSingleManagementCluster(s *model.Snapshot) error {
 	return nil
 }
 
-// isRelevantKind reports whether objects of the kind can matter to an explanation.
 func isRelevantKind(gk model.GroupKind) bool {
 	return nodepool.Relevant(gk) || pools.Relevant(gk) || install.IsInstallerKind(gk) || health.CanExplainHealth(gk)
 }
@@ -129,7 +129,7 @@ func unreadableFiles(s *model.Snapshot) []model.NotEvaluated {
 	// Broken files go first: a summary names only one, and hundreds of charts may be remote.
 	var broken, unrendered []model.Problem
 	for _, p := range s.Problems() {
-		if p.Idle {
+		if p.Idle { // the file is not applied to any cluster
 			continue
 		}
 		if p.Unrendered { // its own advice names flags of check

@@ -20,10 +20,10 @@ type poolRecord struct {
 	Observed
 	// result is the pool's findings, in which suppressed ones get marked.
 	result *model.Result
-	// rolling says whether machines are being or will be replaced, ignoring --upgrade.
-	rolling nodepool.Answer
-	// candidates are the states that are consistent with the input.
-	candidates []string
+	// rollsWithoutUpgrade says whether machines are being or will be replaced, ignoring --upgrade.
+	rollsWithoutUpgrade nodepool.Answer
+	// possibleStates are the states that are consistent with the input.
+	possibleStates []string
 }
 
 // records are the explained pools, in the order of reports.
@@ -63,10 +63,10 @@ func earliest(a, b time.Time) time.Time {
 
 // rolls reports whether the pool rolls, including because of --upgrade.
 func (r poolRecord) rolls() nodepool.Answer {
-	if upgrade := advisory.AnswerFromFindings(r.result.Findings); upgrade != rollout.No && r.rolling != nodepool.Yes {
+	if upgrade := advisory.AnswerFromFindings(r.result.Findings); upgrade != rollout.No && r.rollsWithoutUpgrade != nodepool.Yes {
 		return nodepool.Answer(upgrade)
 	}
-	return r.rolling
+	return r.rollsWithoutUpgrade
 }
 
 func (r poolRecord) hasIssues() bool {

@@ -100,9 +100,9 @@ type run struct {
 	selection   selection
 	shardFilter *shardFilter
 	progress    *live.Progress
-	// isOneShot is false for watches and comparisons. If true, names may also mean Machines, Secrets or
-	// empty clusters.
-	isOneShot bool
+	// isSingleReport is false for watches and comparisons. If true, names may also mean Machines,
+	// Secrets or empty clusters.
+	isSingleReport bool
 	// undecidedStates counts the pools that --state could not decide.
 	undecidedStates int
 }
@@ -130,13 +130,12 @@ func newRun(req Request) *run {
 
 func (o *run) fromFiles() bool { return len(o.Files.Filenames) > 0 || o.Files.Kustomize != "" }
 
-// isLive reports whether pools are read from clusters.
 func (o *run) isLive() bool { return !o.Demo && !o.fromFiles() }
 
 // Run reads one input and explains the selected pools.
 func Run(ctx context.Context, req Request) (Answer, error) {
 	o := newRun(req)
-	o.isOneShot = len(req.Since) == 0
+	o.isSingleReport = len(req.Since) == 0
 	v, err := o.explainInput(ctx)
 	if err != nil {
 		return Answer{}, err

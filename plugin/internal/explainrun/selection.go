@@ -22,7 +22,6 @@ func isField(text string) bool {
 	return slices.Contains([]string{"metadata", "spec", "status"}, first)
 }
 
-// selection says which pools of an input are explained.
 type selection struct {
 	// args are the command's arguments, from which names were parsed.
 	args      []string
@@ -109,7 +108,6 @@ func isNameNotControlPlaneKind(word string, all []poolname.Pool) bool {
 		!slices.ContainsFunc(all, func(p poolname.Pool) bool { return strings.EqualFold(p.Kind, kind) })
 }
 
-// describePools returns the kind, name and cluster of each pool, for matching against arguments.
 func describePools(nodePools []*model.Object, clusterAPIPools []*pools.Pool) []poolname.Pool {
 	var out []poolname.Pool
 	for _, o := range nodePools {
@@ -121,7 +119,6 @@ func describePools(nodePools []*model.Object, clusterAPIPools []*pools.Pool) []p
 	return out
 }
 
-// errNoPool is wrapped by errors about names that match no pool.
 var errNoPool = errors.New("not found")
 
 // withSuggestion replaces err by a hint if an argument is a file, rule, state or field instead of a pool.

@@ -45,7 +45,7 @@ func (v *view) compareWithEarlier(ctx context.Context) error {
 	if !dumpedAt.IsZero() {
 		out.At = dumpedAt.UTC().Format(time.RFC3339)
 	}
-	v.changes = &out
+	v.comparison = &out
 	return nil
 }
 

@@ -29,7 +29,8 @@ func (v *view) explainSources(s *model.Snapshot) {
 	}
 
 	sources := markDuplicates(s, copies)
-	// inScope limits each view to the pools of one source. v itself keeps the pools with unique names.
+	// v keeps the pools with unique names, which markDuplicates left unmarked. Each source gets its own
+	// view.
 	v.inScope = func(o *model.Object) bool { return o.Origin.Context == "" }
 	v.explainSnapshot(s)
 	for _, source := range sources {

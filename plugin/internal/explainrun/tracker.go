@@ -31,7 +31,8 @@ const globalFindingsDelay = 5 * time.Minute
 type Pause func(begun time.Time) time.Duration
 
 // tracker keeps the status of the selected pools current, for wait, --watch and the exporter. It
-// evaluates a cluster again only if an object has changed, or a pool is due (a time limit has ended).
+// evaluates a cluster again only if an object has changed, or a pool is due (a time limit has ended). A
+// view is one evaluation's objects and pools. A watch ends unless its lease is renewed.
 type tracker struct {
 	*run
 	watch *source.Watch
@@ -61,9 +62,9 @@ type tracker struct {
 
 	// The rest is from the last time at which all pools were evaluated.
 	totalPools int
-	// skipSettledOrigins is true if the objects behind settled pools' machines were too many to read.
-	skipSettledOrigins bool
-	globalFindings     []metrics.FindingClass
+	// skipMachineObjectsOfSettledPools is true if their bootstrap and infrastructure objects are too many.
+	skipMachineObjectsOfSettledPools bool
+	globalFindings                   []metrics.FindingClass
 	// suppressionCount counts the entries of the settings and the baseline.
 	suppressionCount int
 	// baseline identifies the version of the baseline file, and is nil without one.
@@ -137,7 +138,7 @@ func (t *tracker) sync(ctx context.Context) error {
 	t.cluster = c
 	c.Read = t.progress.Add
 
-	changes = slices.DeleteFunc(changes, t.ignores)
+	changes = slices.DeleteFunc(changes, t.isIgnoredChange)
 	baselineChanged := t.baselineChanged()
 	needsFullEvaluation := t.listed == nil || t.reached(t.nextFullEvaluation) || baselineChanged
 	if !needsFullEvaluation && len(changes) == 0 {
@@ -183,7 +184,6 @@ func (t *tracker) statBaseline() os.FileInfo {
 	return info
 }
 
-// renewLeases keeps the watches of all objects that the pools' status depends on.
 func (t *tracker) renewLeases() {
 	if t.listed == nil {
 		return
@@ -238,8 +238,9 @@ func (t *tracker) hasObject(ref model.Reference) bool {
 	return listed || t.relatedObjects[ref] != nil
 }
 
-// ignores is true for the ConfigMaps that only wait reads. No shipped RBAC role may watch them.
-func (t *tracker) ignores(c source.Change) bool {
+// isIgnoredChange is true for a ConfigMap, unless payloads are read. No shipped RBAC role may watch
+// those.
+func (t *tracker) isIgnoredChange(c source.Change) bool {
 	return !t.Parameters.Payloads && c.GroupKind == source.ConfigMapResource().GroupKind()
 }
 
@@ -260,7 +261,7 @@ func (t *tracker) evaluateAll(ctx context.Context) error {
 	large := len(snapshots) > 1
 	t.pools = nil
 	t.relatedObjects = map[model.Reference]*model.Object{}
-	t.skipSettledOrigins = large
+	t.skipMachineObjectsOfSettledPools = large
 	t.totalPools = 0
 	if large {
 		debug.SetGCPercent(lastGCPercent) // most of the heap is text that stays, and cheap to scan
@@ -302,16 +303,17 @@ func (t *tracker) evaluate(ctx context.Context, s *model.Snapshot) (total int, g
 
 	begun := time.Now()
 	v := t.newView()
-	v.skipSettledOrigins = t.skipSettledOrigins
+	v.skipMachineObjectsOfSettledPools = t.skipMachineObjectsOfSettledPools
 	v.explainSnapshot(s)
 	if err := v.addDetails(ctx, t.cluster); err != nil {
 		return 0, nil, err
 	}
 	if progressed := t.progressTracker.observe(t.keepRelatedObjects(s, v.snapshot), t.Now); progressed {
-		// The time limits were applied without that progress. A sync reads an object once, so this ends.
+		// An object that was just read shows progress, so apply the time limits again. Each is read
+		// only once.
 		return t.evaluate(ctx, s)
 	}
-	t.skipSettledOrigins = v.skippedOriginsNote != ""
+	t.skipMachineObjectsOfSettledPools = v.skippedMachineObjectsNote != ""
 
 	records := v.records()
 	redact := v.redactor()
@@ -328,7 +330,7 @@ func (t *tracker) evaluate(ctx context.Context, s *model.Snapshot) (total int, g
 		p := t.track(r, redact, lease)
 		p.requested = v.requestedByPool[r.Object.Reference()]
 		if slices.ContainsFunc(p.requested, func(ref model.Reference) bool { return v.failedReads[ref] }) {
-			p.Due = earliest(p.Due, t.Now.Add(clock.Refresh)) // after a failed discovery, nothing is watched
+			p.Due = earliest(p.Due, t.Now.Add(clock.Refresh)) // a failed read starts no watch, so try again later
 		}
 		t.pools = append(t.pools, p)
 	}
@@ -361,7 +363,6 @@ func (t *tracker) track(r poolRecord, redact func(string) string, lease *source.
 	}
 }
 
-// findingMetrics returns the rule and severity of each finding that is not suppressed.
 func findingMetrics(findings []model.Finding) []metrics.FindingClass {
 	return lists.FilterMap(findings, func(f model.Finding) (metrics.FindingClass, bool) {
 		return metrics.FindingClass{Rule: f.Rule, Severity: string(f.Severity)}, f.Suppressed == nil

@@ -149,7 +149,7 @@ func (r poolRecord) verdict() []any {
 		causes = append(causes, *r.Cause)
 	}
 	findings := lists.Map(r.result.Findings, func(f model.Finding) string { return fmt.Sprint(f.Rule, f.Severity, f.Object, f.Subject) })
-	return []any{r.Health, r.Since, r.State, r.Rollout, r.rolling, r.Pending, r.Hold, r.Underway != nil, lists.Map(causes, subject), findings}
+	return []any{r.Health, r.Since, r.State, r.Rollout, r.rollsWithoutUpgrade, r.Pending, r.Hold, r.Underway != nil, lists.Map(causes, subject), findings}
 }
 
 // holdsUntilDue compares each pool with itself just before it is due, and at a random time

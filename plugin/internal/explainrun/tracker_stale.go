@@ -19,8 +19,8 @@ import (
 // so that two which share one stay together.
 type clusterKey struct{ namespace, name string }
 
-// staleness says which clusters a watch must evaluate again. It works on whole clusters, because their
-// pools wait for each other. An object is skipped only if it is known to belong to another cluster.
+// staleness says which clusters a watch must evaluate again (the stale ones). It works on whole
+// clusters, because their pools wait for each other. Objects of unknown clusters are always evaluated.
 type staleness struct {
 	clusterIndex model.Clusters
 	// known are the clusters of the snapshot, and byNamespace has them by the namespace of their pools.
@@ -77,14 +77,14 @@ func newStaleness(snapshot *model.Snapshot) *staleness {
 
 // keyOf returns the key of an object's cluster. It is zero for an object that clusters can share.
 func (s *staleness) keyOf(o *model.Object) clusterKey {
-	hostedKey := clusterKey{namespace: o.Namespace}
+	keyIfControlPlaneNamespace := clusterKey{namespace: o.Namespace}
 	switch kind := o.GroupKind(); {
 	case kind == nodepool.NodePoolKind:
 		return clusterKey{namespace: live.ControlPlaneNamespace(o)}
 	case kind == nodepool.HostedClusterKind:
 		return clusterKey{namespace: nodepool.ControlPlaneNamespace(o.Namespace, o.Name)}
-	case s.known[hostedKey]:
-		return hostedKey
+	case s.known[keyIfControlPlaneNamespace]:
+		return keyIfControlPlaneNamespace
 	case kind == nodepool.SecretKind, strings.HasSuffix(kind.Kind, "Template"):
 		return clusterKey{} // whatever its labels say, other clusters can use it
 	}
@@ -101,16 +101,16 @@ func (s *staleness) markAffected(c source.Change, unhealthy map[clusterKey]bool)
 	if c.Object != nil {
 		changedKey = s.keyOf(c.Object)
 	}
-	candidates := s.byNamespace[c.Namespace]
+	affected := s.byNamespace[c.Namespace]
 
 	switch {
 	case s.known[changedKey]:
-		candidates = []clusterKey{changedKey}
-	case c.GroupKind == nodepool.SecretKind && c.Object != nil && len(candidates) == 0 && !belongsToNodePool(c.Object):
+		affected = []clusterKey{changedKey}
+	case c.GroupKind == nodepool.SecretKind && c.Object != nil && len(affected) == 0 && !belongsToNodePool(c.Object):
 		return // a Secret in a namespace without pools
-	case health.CanExplainHealth(c.GroupKind) && len(candidates) == 0:
+	case health.CanExplainHealth(c.GroupKind) && len(affected) == 0:
 		maps.Copy(s.staleKeys, unhealthy) // an Event or provider's object that any unhealthy pool may use
-	case len(candidates) == 0, c.GroupKind == install.DeploymentKind, install.IsInstallerKind(c.GroupKind):
+	case len(affected) == 0, c.GroupKind == install.DeploymentKind, install.IsInstallerKind(c.GroupKind):
 		s.allStale = true // a controller serves every namespace
 	default:
 		s.staleKeys[changedKey] = true // pools without a cluster are part of every evaluation
@@ -118,7 +118,7 @@ func (s *staleness) markAffected(c source.Change, unhealthy map[clusterKey]bool)
 			maps.Copy(s.staleKeys, unhealthy) // a host or a ClusterClass can hold the cause of a pool elsewhere
 		}
 	}
-	for _, key := range candidates {
+	for _, key := range affected {
 		// Events and providers' objects are read only for pools that are not Healthy.
 		if unhealthy[key] || !health.CanExplainHealth(c.GroupKind) {
 			s.staleKeys[key] = true
@@ -147,13 +147,11 @@ func (s *staleness) canOmit(o *model.Object) bool {
 // batchObjects is about how many objects are evaluated at once.
 const batchObjects = 12_000
 
-// batches divides a snapshot by clusters.
 func batches(whole *model.Snapshot) []*model.Snapshot {
 	return divide(whole, 1+whole.Objects()/batchObjects)
 }
 
-// divide splits a snapshot. Each part keeps what an evaluation would need if only its clusters were
-// stale.
+// divide splits a snapshot by clusters. Each part also keeps the objects that clusters can share.
 func divide(whole *model.Snapshot, parts int) []*model.Snapshot {
 	if parts == 1 {
 		return []*model.Snapshot{whole}

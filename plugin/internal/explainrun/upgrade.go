@@ -44,7 +44,6 @@ func (v *view) assessUpgrades() advisory.Assessment {
 	})
 }
 
-// addUpgradeFindings gives each pool that an upgrade would roll a finding of its own.
 func (v *view) addUpgradeFindings() {
 	if len(v.Upgrades) == 0 {
 		return
@@ -76,7 +75,7 @@ func asErrors(findings []model.Finding) []model.Finding {
 	return findings
 }
 
-// isCluster matches the Cluster that stands in for pools which its topology has not created yet.
+// isCluster matches a Cluster, which advisories report in place of pools that are not created yet.
 func isCluster(o *model.Object) bool { return o.Kind == "Cluster" }
 
 // plannedChange describes an upgrade, starting from the detected release or the one that the user gave.

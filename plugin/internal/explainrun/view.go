@@ -57,21 +57,21 @@ type view struct {
 	rows report.Rows
 	// excluded are the pools of the input that the report leaves out.
 	excluded map[*model.Object]bool
-	// changes are those since an earlier input, nil when none was given.
-	changes            *since.Comparison
-	skippedOriginsNote string
-	// management is the cluster that was read, nil for files.
-	management *source.Cluster
-	emptyFiles coverage.Inputs
-	// workloadGaps say what --workload could not read.
+	// comparison is that with an earlier input (--since), or nil.
+	comparison                *since.Comparison
+	skippedMachineObjectsNote string
+	// managementCluster is nil for files.
+	managementCluster *source.Cluster
+	emptyFiles        coverage.Inputs
+	// workloadGaps and trustBundleGaps are notes about workload clusters and trust bundles that were
+	// not read.
 	workloadGaps    []model.NotEvaluated
 	trustBundleGaps []model.NotEvaluated
 	// requestedByPool has the objects that each pool's diagnosis needs.
 	requestedByPool map[model.Reference][]model.Reference
 	failedReads     map[model.Reference]bool
-	// skipSettledOrigins is true if the fleet has too many bootstrap and infrastructure objects to
-	// read.
-	skipSettledOrigins bool
+	// skipMachineObjectsOfSettledPools is true if their bootstrap and infrastructure objects are too many.
+	skipMachineObjectsOfSettledPools bool
 	// inScope limits the view to some pools, such as those of one source folder. It is nil for all.
 	inScope func(*model.Object) bool
 }
@@ -114,7 +114,7 @@ func (o *run) explainManagementCluster(ctx context.Context, flags *genericcliopt
 	if v.namespace, err = o.liveNamespace(flags, o.namesWithNamespaces(ctx, flags)); err != nil {
 		return nil, err
 	}
-	v.management = c
+	v.managementCluster = c
 	c.Read = o.progress.Add
 	s, err := o.readLive(ctx, c, v.namespace)
 	if err != nil {
@@ -146,7 +146,7 @@ func (v *view) addTrustBundles(ctx context.Context, c *source.Cluster) {
 
 // addDetails reads what the chosen pools refer to, and explains again.
 func (v *view) addDetails(ctx context.Context, c *source.Cluster) error {
-	if err := v.addOrigins(ctx, c); err != nil {
+	if err := v.addMachineObjects(ctx, c); err != nil {
 		return err
 	}
 	if err := v.addInstallations(ctx, c); err != nil {
@@ -165,8 +165,8 @@ func (v *view) addDetails(ctx context.Context, c *source.Cluster) error {
 func (v *view) selectPools(s *model.Snapshot) (*nodepool.Fleet, []*model.Object) {
 	v.snapshot = s
 	fleet, allNodePools := nodepool.NewFleet(s, v.Parameters), s.List(nodepool.NodePoolKind, "")
-	claimed := func(o *model.Object) bool { return health.IsEvidenceOnly(o.GroupKind()) || fleet.Claims(o) }
-	allClusterAPIPools := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.Parameters.Now, Clock: v.Parameters.Clock, Controllers: v.Controllers, Claimed: claimed})
+	isNotClusterAPIPool := func(o *model.Object) bool { return health.IsEvidenceOnly(o.GroupKind()) || fleet.Claims(o) }
+	allClusterAPIPools := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.Parameters.Now, Clock: v.Parameters.Clock, Controllers: v.Controllers, Claimed: isNotClusterAPIPool})
 	if v.inScope != nil {
 		allNodePools = lists.Filter(allNodePools, v.inScope)
 		allClusterAPIPools = lists.Filter(allClusterAPIPools, func(p *pools.Pool) bool { return v.inScope(p.Object) })
@@ -182,44 +182,44 @@ func (v *view) selectPools(s *model.Snapshot) (*nodepool.Fleet, []*model.Object)
 	}
 	selection.names = v.resolvedNames
 
-	var chosen []*model.Object
-	chosen, v.clusterAPIPools, v.unmatchedNames = selection.apply(allNodePools, allClusterAPIPools)
-	if v.isOneShot {
-		chosen = v.selectPoolsOfParts(allNodePools, allClusterAPIPools, chosen)
+	var selectedNodePools []*model.Object
+	selectedNodePools, v.clusterAPIPools, v.unmatchedNames = selection.apply(allNodePools, allClusterAPIPools)
+	if v.isSingleReport {
+		selectedNodePools = v.selectPoolsOfParts(allNodePools, allClusterAPIPools, selectedNodePools)
 		v.selectEmptyClusters()
 	}
 
-	// A pool that a parameter names must exist too.
+	// Strangers are the pools that a flag names and the input lacks. They are not found either.
 	for _, name := range v.Parameters.Strangers(allNodePools) {
 		v.unmatchedNames = append(v.unmatchedNames, poolname.Ref{Text: name, Name: name})
 	}
-	v.recordExcluded(allNodePools, allClusterAPIPools, chosen)
-	return fleet, chosen
+	v.recordExcluded(allNodePools, allClusterAPIPools, selectedNodePools)
+	return fleet, selectedNodePools
 }
 
 // explainSnapshot selects the pools of a snapshot and explains them, replacing the earlier results.
 func (v *view) explainSnapshot(s *model.Snapshot) {
-	fleet, chosen := v.selectPools(s)
-	observer := v.newEvidenceCollector(len(chosen) + len(v.clusterAPIPools) + len(v.emptyClusters))
-	defer observer.finish()
+	fleet, selectedNodePools := v.selectPools(s)
+	evidence := v.newEvidenceCollector(len(selectedNodePools) + len(v.clusterAPIPools) + len(v.emptyClusters))
+	defer evidence.finish()
 
-	if len(chosen)+len(v.clusterAPIPools) > 1 && v.inScope == nil && v.needsOnlyRows() {
-		v.explainAsRows(fleet, chosen, observer)
+	if len(selectedNodePools)+len(v.clusterAPIPools) > 1 && v.inScope == nil && v.needsOnlyRows() {
+		v.explainAsRows(fleet, selectedNodePools, evidence)
 		return
 	}
 
 	noteDumpAge := v.dumpAgeNoter()
-	v.nodePools = make([]*nodepool.Pool, len(chosen))
-	parallel.Each(parallel.Processors, chosen, func(i int, o *model.Object) {
+	v.nodePools = make([]*nodepool.Pool, len(selectedNodePools))
+	parallel.Each(parallel.Processors, selectedNodePools, func(i int, o *model.Object) {
 		v.nodePools[i] = fleet.Pool(o)
 		hazards.Explain(v.nodePools[i])
 		noteDumpAge(v.nodePools[i].Health())
-		observer.observe(v.nodePools[i].Health())
+		evidence.observe(v.nodePools[i].Health())
 	})
 	parallel.Each(parallel.Processors, v.clusterAPIPools, func(_ int, p *pools.Pool) {
 		p.Explain()
 		noteDumpAge(p.Health())
-		observer.observe(p.Health())
+		evidence.observe(p.Health())
 	})
 }
 
@@ -235,40 +235,39 @@ func (v *view) needsOnlyRows() bool {
 }
 
 // explainAsRows explains the pools but keeps only their table rows, to save memory in a large fleet.
-func (v *view) explainAsRows(fleet *nodepool.Fleet, chosen []*model.Object, observer *evidenceCollector) {
+func (v *view) explainAsRows(fleet *nodepool.Fleet, selectedNodePools []*model.Object, evidence *evidenceCollector) {
 	noteDumpAge := v.dumpAgeNoter()
-	tuner := newGCTuner(len(chosen) + len(v.clusterAPIPools))
+	tuner := newGCTuner(len(selectedNodePools) + len(v.clusterAPIPools))
 	rows := report.RowMaker{
-		Rows:    make(report.Rows, len(chosen)+len(v.clusterAPIPools)),
+		Rows:    make(report.Rows, len(selectedNodePools)+len(v.clusterAPIPools)),
 		Reasons: v.Detail == RowsWithReasons,
 	}
-	parallel.Each(parallel.Processors, chosen, func(i int, o *model.Object) {
+	parallel.Each(parallel.Processors, selectedNodePools, func(i int, o *model.Object) {
 		p := fleet.Pool(o)
 		p.Brief = true
 		hazards.Explain(p)
 		noteDumpAge(p.Health())
-		observer.observe(p.Health())
+		evidence.observe(p.Health())
 		rows.NodePool(i, p)
 		tuner.rowAdded()
 	})
 	parallel.Each(parallel.Processors, v.clusterAPIPools, func(i int, p *pools.Pool) {
 		p.Explain()
 		noteDumpAge(p.Health())
-		observer.observe(p.Health())
-		rows.ClusterPool(len(chosen)+i, p)
+		evidence.observe(p.Health())
+		rows.ClusterPool(len(selectedNodePools)+i, p)
 		v.clusterAPIPools[i] = nil
 		tuner.rowAdded()
 	})
 	v.rows, v.nodePools, v.clusterAPIPools = rows.Rows, nil, nil
 }
 
-// recordExcluded sets v.excluded to the pools that are not selected.
-func (v *view) recordExcluded(allNodePools []*model.Object, allClusterAPIPools []*pools.Pool, chosen []*model.Object) {
+func (v *view) recordExcluded(allNodePools []*model.Object, allClusterAPIPools []*pools.Pool, selectedNodePools []*model.Object) {
 	v.excluded = map[*model.Object]bool{}
 	for _, o := range slices.Concat(allNodePools, objectsOf(allClusterAPIPools)) {
 		v.excluded[o] = true
 	}
-	for _, o := range slices.Concat(chosen, objectsOf(v.clusterAPIPools)) {
+	for _, o := range slices.Concat(selectedNodePools, objectsOf(v.clusterAPIPools)) {
 		delete(v.excluded, o)
 	}
 }
@@ -279,7 +278,7 @@ func objectsOf(list []*pools.Pool) []*model.Object {
 
 func (v *view) buildReport() *report.Explain {
 	stats := v.snapshot.Stats()
-	doc := &report.Explain{At: v.Now, Pools: v.nodePools, ClusterPools: v.clusterAPIPools, Rows: v.rows, Read: &stats, Table: v.Table, Past: v.History, Since: v.changes, Shard: v.Shard, Unreadable: unreadableKinds(v.snapshot)}
+	doc := &report.Explain{At: v.Now, Pools: v.nodePools, ClusterPools: v.clusterAPIPools, Rows: v.rows, Read: &stats, Table: v.Table, Past: v.History, Since: v.comparison, Shard: v.Shard, Unreadable: unreadableKinds(v.snapshot)}
 	doc.Clusters = v.emptyClusters
 	doc.Secrets = v.secretReports
 	doc.Others = v.observationsOutsidePools
@@ -288,9 +287,9 @@ func (v *view) buildReport() *report.Explain {
 	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.workloadGaps...)
 	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.trustBundleGaps...)
 	doc.Result.Merge(v.upgradeResult())
-	if v.skippedOriginsNote != "" {
+	if v.skippedMachineObjectsNote != "" {
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, model.NotEvaluated{
-			ID: "pool-origins", Because: v.skippedOriginsNote, Rules: []string{"rollout/engine-newer"}, How: "specify a pool or a Cluster",
+			ID: "pool-origins", Because: v.skippedMachineObjectsNote, Rules: []string{"rollout/engine-newer"}, How: "specify a pool or a Cluster",
 		})
 	}
 	if _, hidden := v.poolRefusal(); doc.Count() > 0 || hidden {
@@ -304,7 +303,6 @@ func (v *view) suppressionInputs() suppression.RunInputs {
 	return suppression.RunInputs{Clock: v.Now, Snapshots: []*model.Snapshot{v.snapshot}, Covers: func(o *model.Object) bool { return !v.excluded[o] && v.shardFilter.includes(o) }}
 }
 
-// missingError returns an error with a hint if a name matches no pool, or nil.
 func (v *view) missingError() error {
 	if len(v.unmatchedNames) == 0 {
 		return nil
@@ -439,7 +437,6 @@ func (o *run) readLive(ctx context.Context, c *source.Cluster, namespace string)
 	return live.Pools(ctx, c, namespaces, o.shardFilter.includes)
 }
 
-// addPayloads reads the payloads of the NodePools, and explains again.
 func (v *view) addPayloads(ctx context.Context, c *source.Cluster) error {
 	found, err := live.Payloads(ctx, c, v.nodePools)
 	if len(found) > 0 {

@@ -21,7 +21,6 @@ import (
 // workloadReaders bounds the workload clusters that are in memory at once.
 const workloadReaders = 4
 
-// poolInCluster is a pool's health report with the ID of its workload cluster.
 type poolInCluster struct {
 	cluster workloadcluster.ID
 	report  *health.Report
@@ -108,14 +107,14 @@ func (v *view) refineFromCluster(ctx context.Context, reader *workload.Reader, m
 	return gaps, nil
 }
 
-// liveDrainRules returns the MachineDrainRules, or none if they cannot be listed. What blocks a drain
-// is also checked against the Machine's message, so explain does not require that permission.
+// liveDrainRules returns the MachineDrainRules, or none if they cannot be listed. That is no error,
+// because what blocks a drain is also checked against the Machine's message.
 func (v *view) liveDrainRules(ctx context.Context, namespace string) []*model.Object {
-	if v.management == nil {
+	if v.managementCluster == nil {
 		return nil
 	}
 
-	rules, _ := live.DrainRules(ctx, v.management, namespace)
+	rules, _ := live.DrainRules(ctx, v.managementCluster, namespace)
 	return rules
 }
 

@@ -17,18 +17,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// runningDrain is the drain of one Node.
 type runningDrain struct {
 	node *workloadcluster.Node
 	// machine is nil if the input lacks it, and during an in-place update.
 	machine *tree.Object
 	inPlace bool
 	// message is Cluster API's message about the drain.
-	message string
-	isCause bool
+	message          string
+	isDiagnosedCause bool
 }
 
-// drainEvidence explains the drain that the diagnosis blames. The obstacles of other drains become notes.
+// drainEvidence finds the pods and PodDisruptionBudgets that block the pool's drains. The first
+// obstacle of the drain that the diagnosis blames becomes the cause, and the others become notes.
 func drainEvidence(in cause.Input, d cause.Diagnosis, rules []*model.Object) health.Evidence {
 	running := runningDrains(in, d)
 	if len(running) == 0 {
@@ -49,7 +49,7 @@ func drainEvidence(in cause.Input, d cause.Diagnosis, rules []*model.Object) hea
 		e.Unavailable = cmp.Or(e.Unavailable, result.Unavailable)
 
 		obstacles := lists.Filter(result.Obstacles, r.messageConfirms)
-		if len(obstacles) == 0 && r.isCause && takesTooLong(d.Unmet) {
+		if len(obstacles) == 0 && r.isDiagnosedCause && takesTooLong(d.Unmet) {
 			e.Notes = append(e.Notes, r.notesWithoutObstacle(in.WorkloadCluster(), result)...)
 		}
 		for i := range obstacles {
@@ -63,7 +63,7 @@ func drainEvidence(in cause.Input, d cause.Diagnosis, rules []*model.Object) hea
 }
 
 func addObstacle(e *health.Evidence, c *workloadcluster.Cluster, r runningDrain, o *drain.Obstacle) {
-	if !r.isCause || e.Cause != "" {
+	if !r.isDiagnosedCause || e.Cause != "" {
 		e.Notes = append(e.Notes, "the drain of Node "+r.node.Name+" waits: "+o.Reason)
 		return
 	}
@@ -98,14 +98,14 @@ func failureBehind(c *workloadcluster.Cluster, o *drain.Obstacle) (failure, bool
 func runningDrains(in cause.Input, d cause.Diagnosis) []runningDrain {
 	c := in.WorkloadCluster()
 	var blamed steps.Unmet
-	if d.MayLieInWorkloadCluster() {
+	if d.MayBeCausedInWorkloadCluster() {
 		blamed = *d.Unmet
 	}
 
 	var all []runningDrain
 	for _, m := range in.Machines {
 		if condition, draining := steps.Draining(m.Object); draining && m.Node != nil {
-			all = append(all, runningDrain{node: c.Node(m.Node.Name), machine: m, message: condition.Message, isCause: blamed.Object == m})
+			all = append(all, runningDrain{node: c.Node(m.Node.Name), machine: m, message: condition.Message, isDiagnosedCause: blamed.Object == m})
 		}
 	}
 
@@ -113,14 +113,14 @@ func runningDrains(in cause.Input, d cause.Diagnosis) []runningDrain {
 	for _, o := range in.Nodes {
 		switch node := c.Node(o.Name); {
 		case o.AwaitsInPlaceDrain():
-			all = append(all, runningDrain{node: node, inPlace: true, isCause: blamed.Situation == steps.InPlaceDrain})
+			all = append(all, runningDrain{node: node, inPlace: true, isDiagnosedCause: blamed.Situation == steps.InPlaceDrain})
 		case drainWithoutMachines && node.Unschedulable:
-			all = append(all, runningDrain{node: node, message: blamed.Condition.Message, isCause: true})
+			all = append(all, runningDrain{node: node, message: blamed.Condition.Message, isDiagnosedCause: true})
 		}
 	}
 
-	causes := lists.Filter(all, func(r runningDrain) bool { return r.isCause })
-	return append(causes, lists.Filter(all, func(r runningDrain) bool { return !r.isCause })...)
+	causes := lists.Filter(all, func(r runningDrain) bool { return r.isDiagnosedCause })
+	return append(causes, lists.Filter(all, func(r runningDrain) bool { return !r.isDiagnosedCause })...)
 }
 
 func (r runningDrain) drainer(cluster *tree.Object) drain.Drainer {
@@ -134,8 +134,8 @@ func (r runningDrain) drainer(cluster *tree.Object) drain.Drainer {
 	return drainer
 }
 
-// messageConfirms reports whether Cluster API's message agrees with a computed obstacle. The input may
-// lack a MachineDrainRule that skips or awaits its pods.
+// messageConfirms reports whether Cluster API's message agrees with a computed obstacle. The
+// computation can be wrong if the input lacks a MachineDrainRule that skips or awaits the pods.
 func (r runningDrain) messageConfirms(o drain.Obstacle) bool {
 	reported := conditions.ParseDrainMessage(r.message)
 	switch {
@@ -148,10 +148,10 @@ func (r runningDrain) messageConfirms(o drain.Obstacle) bool {
 	case o.Subject == "PodDisruptionBudget/"+reported.Namespace+"/"+reported.Budget:
 		return true
 	}
-	return slices.ContainsFunc(o.Pods, r.messageNames)
+	return slices.ContainsFunc(o.Pods, r.messageMentionsPod)
 }
 
-func (r runningDrain) messageNames(p *workloadcluster.Pod) bool {
+func (r runningDrain) messageMentionsPod(p *workloadcluster.Pod) bool {
 	words := strings.FieldsFunc(r.message, func(c rune) bool { return strings.ContainsRune(" \n,:", c) })
 	return slices.Contains(words, p.String())
 }

@@ -26,6 +26,7 @@ type failure struct {
 	container string
 }
 
+// failureOfPod describes why a pod does not start or stop, from its status and its last Warning Event.
 func failureOfPod(c *workloadcluster.Cluster, p *workloadcluster.Pod) (failure, bool) {
 	f := failure{Ref: workloadcluster.Ref{Kind: "Pod", Namespace: p.Namespace, Name: p.Name}, predicate: "does not run"}
 	event, hasWarning := c.LatestWarning(f.Ref)

@@ -17,11 +17,12 @@ import (
 // maxNotes keeps a page short.
 const maxNotes = 2
 
-// Find returns what the workload cluster's pods add to a diagnosis. It is a health.EvidenceFinder.
+// Find returns what the workload cluster's pods and Nodes add to the diagnosis d of an unhealthy pool,
+// whose Unmet is the blamed step (unfinished work). It is a health.EvidenceFinder.
 func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
-	incomplete := drain.MissingInput(in.WorkloadCluster().Cluster, nil)
+	missingInput := drain.MissingInput(in.WorkloadCluster().Cluster, nil)
 	if !in.WorkloadCluster().HasRead(workloadcluster.NodeKind) {
-		return health.Evidence{Unavailable: incomplete}
+		return health.Evidence{Unavailable: missingInput}
 	}
 
 	rules := slices.Concat(r.Snapshot.List(drain.RuleKind, health.MachineNamespace(r)), in.WorkloadCluster().DrainRules)
@@ -30,7 +31,7 @@ func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
 		addSystemPods(&e, in, d)
 	}
 
-	overdue := d.MayLieInWorkloadCluster() && takesTooLong(d.Unmet)
+	overdue := d.MayBeCausedInWorkloadCluster() && takesTooLong(d.Unmet)
 	if overdue && d.Unmet.Step != steps.Drain {
 		e.Notes = append(notesAboutNode(in, d), e.Notes...)
 	}
@@ -41,7 +42,7 @@ func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
 		}
 	}
 
-	e.Unavailable = cmp.Or(e.Unavailable, incomplete)
+	e.Unavailable = cmp.Or(e.Unavailable, missingInput)
 	e.Cause = chain.Sanitize(e.Cause)
 	e.Notes = lists.Map(e.Notes[:min(len(e.Notes), maxNotes)], chain.Sanitize)
 	return e
@@ -50,7 +51,7 @@ func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
 // takesTooLong reports whether a step is overdue, or would be without its longer timeout.
 func takesTooLong(u *steps.Unmet) bool { return u.IsOverdue() || u.AwaitsTimeout() }
 
-// lacksNode reports whether a step is about a Node that must exist, and the cluster has none for it.
+// lacksNode reports whether a step needs an existing Node, and the workload cluster has none for it.
 func lacksNode(in cause.Input, u *steps.Unmet) bool {
 	switch {
 	case u.Step == steps.JoinNode:
@@ -65,7 +66,7 @@ func lacksNode(in cause.Input, u *steps.Unmet) bool {
 func notesAboutNode(in cause.Input, d cause.Diagnosis) []string {
 	c := in.WorkloadCluster()
 	if d.StepCause.Object.Kind == "Node" {
-		return nil
+		return nil // the diagnosis already quotes the Node
 	}
 
 	m := d.Unmet.Object

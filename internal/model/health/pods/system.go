@@ -51,7 +51,7 @@ func awaitedComponent(u *steps.Unmet, n *workloadcluster.Node) component {
 		return component{} // the status of its pods is stale
 	case u.Situation == steps.InPlaceStall:
 		return updater
-	case u.Situation == steps.UnhealthyMember:
+	case u.Situation == steps.UnhealthyControlPlaneMember:
 		return controlPlane
 	case u.Cause().Reason == "NoProviderID", u.Step == steps.CreateInstance && n.ProviderID == "":
 		return cloudProvider

@@ -34,7 +34,7 @@ type Input struct {
 // Stops returns the mistakes that the objects' fields show, in the operator's order. It compares no
 // releases, and does not read the manifests inside ConfigMaps.
 func Stops(in Input) []Stop {
-	stops := slices.Concat(in.managementStops(), in.referenceStops(), in.proxyStops(), in.platformStops(), in.kubeVirtStops(), in.nodeLabelStops())
+	stops := slices.Concat(in.managementStops(), in.referenceStops(), in.proxyStops(), in.platformMismatchStops(), in.kubeVirtStops(), in.nodeLabelStops())
 	if !ManagesMachines(in.Pool) {
 		stops = slices.DeleteFunc(stops, func(s Stop) bool { return s.Step == Workload })
 	}
@@ -43,7 +43,8 @@ func Stops(in Input) []Stop {
 	return stops
 }
 
-// ManagesMachines is false if the user provisions the machines. Reconciles then end before step Workload.
+// ManagesMachines is false if the user provisions the machines. The operator then skips the step
+// Workload, which writes the MachineDeployment.
 func ManagesMachines(pool *model.Object) bool {
 	platform := pool.Find("spec", "platform")
 	return platform.Find("type").Text() != "None" && platform.Find("ibmcloud", "providerType").Text() != "UPI"
@@ -97,7 +98,7 @@ func (in Input) proxyStops() []Stop {
 	return []Stop{{Proxy, in.Pool.Get("spec", "clusterName"), message}}
 }
 
-func (in Input) platformStops() []Stop {
+func (in Input) platformMismatchStops() []Stop {
 	poolPlatform := in.Pool.Get("spec", "platform", "type")
 	needsCluster := poolPlatform.Text() == "AWS" || poolPlatform.Text() == "GCP"
 	if in.Cluster == nil || !needsCluster {

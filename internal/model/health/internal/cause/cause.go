@@ -127,16 +127,16 @@ func conditionLink(o *tree.Object, c tree.Condition) chain.Link {
 	return chain.ConditionLink(o.Object, c)
 }
 
-// MayLieInStorageDriver reports whether a pod of the workload cluster's CSI driver can be the cause.
-func (d Diagnosis) MayLieInStorageDriver() bool {
+// MayBeCausedByStorageDriver reports whether a pod of the workload cluster's CSI driver can be the cause.
+func (d Diagnosis) MayBeCausedByStorageDriver() bool {
 	if d.Unmet == nil || d.ExternalCause != nil {
 		return false
 	}
 	return d.Unmet.Step == steps.DetachVolumes
 }
 
-// MayLieInWorkloadCluster reports whether the cause can lie in the workload cluster.
-func (d Diagnosis) MayLieInWorkloadCluster() bool {
+// MayBeCausedInWorkloadCluster reports whether the pods or Nodes there can explain the step.
+func (d Diagnosis) MayBeCausedInWorkloadCluster() bool {
 	if d.Unmet == nil || d.ExternalCause != nil {
 		return false
 	}

@@ -11,8 +11,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// clue is evidence outside the cause chain that may explain an overdue step. A step often reports only
-// that it waits, while another object says why. Clues change neither the health nor the cause.
+// clue is a condition, failure field or Event outside the cause chain that may explain an overdue step.
+// A step (such as creating an instance) often reports only that it waits, while another object says
+// why. Clues change neither the health nor the cause. Their Significance rises from ReportsNothing
+// through ReportsWait and ReportsDetails to ReportsError.
 type clue struct {
 	chain.Evidence
 	isKnownError bool
@@ -31,8 +33,8 @@ func findClues(in Input, d Diagnosis) []clue {
 		}
 
 		c := clue{Evidence: e, isKnownError: in.IsKnownError(e.Link, d.Unmet.Step)}
-		inChain := slices.ContainsFunc(d.Chain, func(link chain.Link) bool { return reportsOverlap(link, e.Link) })
-		if !inChain && indicatesFailure(c, d) && isTimely(in, e) {
+		inChain := slices.ContainsFunc(d.Chain, func(link chain.Link) bool { return saySameThing(link, e.Link) })
+		if !inChain && addsToCause(c, d) && isRelevantNow(in, e) {
 			clues = append(clues, c)
 		}
 	}
@@ -82,7 +84,7 @@ func evidenceAround(in Input, u steps.Unmet) []chain.Evidence {
 	var all []chain.Evidence
 	for _, o := range tree.DistinctNonNil(near...) {
 		for _, e := range chain.EvidenceOf(o) {
-			if !in.IsLeftToCaller(o, e.Condition) {
+			if !in.IsEvaluatedByCaller(o, e.Condition) {
 				all = append(all, e)
 			}
 		}
@@ -121,7 +123,7 @@ func withoutMachineItems(in Input, c tree.Condition) string {
 	return strings.Join(kept, "; ")
 }
 
-func reportsOverlap(link, other chain.Link) bool {
+func saySameThing(link, other chain.Link) bool {
 	if link.SameCondition(other) {
 		return true
 	}
@@ -131,9 +133,8 @@ func reportsOverlap(link, other chain.Link) bool {
 	return strings.Contains(link.Message, other.Message) || strings.Contains(other.Message, link.Message)
 }
 
-// indicatesFailure reports whether a clue is worth showing. Errors always are, and other details only
-// if the cause is vague.
-func indicatesFailure(c clue, d Diagnosis) bool {
+// addsToCause is true for an error, and for other details only if the cause is vague.
+func addsToCause(c clue, d Diagnosis) bool {
 	switch {
 	case c.Message == "", c.Condition.Activity():
 		return false
@@ -152,15 +153,16 @@ func indicatesFailure(c clue, d Diagnosis) bool {
 	return true
 }
 
-// isTimely rejects evidence that has expired, has not kept a machine from joining, or is too recent.
-func isTimely(in Input, e chain.Evidence) bool {
+// isRelevantNow rejects an expired Event, evidence older than the last machine's join, and a wait that
+// has just begun.
+func isRelevantNow(in Input, e chain.Evidence) bool {
 	if !in.ChainReader().IsCurrent(e) || in.MachineJoinedSince(e.Time()) {
 		return false
 	}
 	if e.Source != chain.FromCondition || e.Significance == chain.ReportsError {
 		return true
 	}
-	return in.Clock.Timer.Reached(e.Since.Add(evidenceAge))
+	return in.Clock.Timer.Reached(e.Since.Add(minEvidenceAge))
 }
 
 // withClues adds the best clue to the other failures. A known error goes first, and selects the advice
@@ -172,7 +174,7 @@ func withClues(in Input, d Diagnosis) Diagnosis {
 	}
 
 	if best := clues[0]; best.isKnownError {
-		others := slices.DeleteFunc(d.OtherFailures, func(link chain.Link) bool { return reportsOverlap(link, best.Link) })
+		others := slices.DeleteFunc(d.OtherFailures, func(link chain.Link) bool { return saySameThing(link, best.Link) })
 		d.OtherFailures = slices.Insert(others[:min(len(others), maxOtherFailures-1)], 0, best.Link)
 		if d.causeIsVague() {
 			d.LikelyReason = &best.Link

@@ -13,44 +13,47 @@ import (
 // maxReportingDelay is how long after a step's start a failure may be reported, and still explain it.
 const maxReportingDelay = 30 * time.Minute
 
-// findExternalCause returns a failure outside the pool's machines, such as a controller that is down,
-// for a step that shows no error itself. It also returns the controllers that it looked up.
-func findExternalCause(in Input, u steps.Unmet, cause chain.Link) ([]chain.Link, []model.Reference) {
+// findExternalCause explains an unmet step (unfinished work of a controller) by a failure outside the
+// pool's machines, such as a controller that is down. ownCause is the best explanation so far. It
+// returns a cause chain (what objects report, the root cause first) or nil, and the controllers that it
+// looked up, so that the caller can fetch them.
+func findExternalCause(in Input, u steps.Unmet, ownCause chain.Link) ([]chain.Link, []model.Reference) {
 	pool := in.Tree.Pool
 	if conflict := pool.Condition("ClusterNetworkCIDRConflict"); u.Step == steps.JoinNode && conflict.True() {
 		return []chain.Link{conditionLink(pool, conflict)}, nil
 	}
-	if deleted := deletedInfrastructure(in, u); deleted != nil && cause.Significance < chain.ReportsError {
+	if deleted := deletedInfrastructure(in, u); deleted != nil && ownCause.Significance < chain.ReportsError {
 		return deleted, nil
 	}
-	if !mayHaveExternalCause(in, u, cause) {
+	if !mayHaveExternalCause(in, u, ownCause) {
 		return nil, nil
 	}
 
+	// A failure of the cluster keeps machines from starting, but not from being deleted.
 	if !steps.IsDeletion(u.Step) {
 		for _, failure := range clusterFailures(in) {
-			if awaitsHostedCluster(in, u) || canExplain(in, failure, u, cause) {
+			if awaitsHostedCluster(in, u) || canExplain(in, failure, u, ownCause) {
 				return failure, nil
 			}
 		}
 	}
 
-	controllers := in.ControllersNeededBy(cause.Object)
-	if controller, down := in.UnavailableController(cause.Object); down {
+	controllers := in.ControllersNeededBy(ownCause.Object)
+	if controller, down := in.UnavailableController(ownCause.Object); down {
 		return []chain.Link{controller}, controllers
 	}
 	return nil, controllers
 }
 
 // mayHaveExternalCause reports whether a step waits for the cluster, or shows no reason of its own.
-func mayHaveExternalCause(in Input, u steps.Unmet, cause chain.Link) bool {
+func mayHaveExternalCause(in Input, u steps.Unmet, ownCause chain.Link) bool {
 	if awaitsHostedCluster(in, u) || awaitsNode(u) {
 		return true
 	}
 	if u.IsTerminalFailure || u.Step == steps.Unpause {
 		return false
 	}
-	return cause.Significance < chain.ReportsDetails
+	return ownCause.Significance < chain.ReportsDetails
 }
 
 func awaitsHostedCluster(in Input, u steps.Unmet) bool {
@@ -75,9 +78,9 @@ func awaitsNode(u steps.Unmet) bool {
 
 // canExplain reports whether a failure of the cluster can explain a step: it began early enough, no
 // machine has joined since, and it is not the step's own cause.
-func canExplain(in Input, failure []chain.Link, u steps.Unmet, cause chain.Link) bool {
+func canExplain(in Input, failure []chain.Link, u steps.Unmet, ownCause chain.Link) bool {
 	failingSince := failure[len(failure)-1].Since
-	if in.MachineJoinedSince(failingSince) || failure[0].Object == cause.Object {
+	if in.MachineJoinedSince(failingSince) || failure[0].Object == ownCause.Object {
 		return false
 	}
 	return failingSince.Before(u.Since.Add(maxReportingDelay))

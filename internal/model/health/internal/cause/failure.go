@@ -9,27 +9,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// explainFailure picks the cause among overdue steps, which are sorted by step, and builds its chain.
+// explainFailure blames one of the overdue steps, which are sorted in the order of a machine's life,
+// and builds its cause chain: what objects report about it, the root cause first.
 func explainFailure(in Input, overdue steps.List, evidence []chain.Link) Diagnosis {
-	first := stepToBlame(overdue)
-	since, objectCount := countSimilar(first, overdue)
+	blamed := stepToBlame(overdue)
+	since, objectCount := countSimilar(blamed, overdue)
 
-	links := first.Chain()
+	links := blamed.Chain()
 	stepObjectLink := &links[len(links)-1]
-	if !chain.CauseIsAtLeast(first.Causes, chain.ReportsDetails) && first.Object.IsMachine() {
-		*stepObjectLink = in.ChainReader().WithWarning(first.Object, *stepObjectLink)
+	if !chain.CauseIsAtLeast(blamed.Causes, chain.ReportsDetails) && blamed.Object.IsMachine() {
+		*stepObjectLink = in.ChainReader().WithWarning(blamed.Object, *stepObjectLink)
 	}
 	stepObjectLink.SimilarCount = objectCount - 1
 
-	d := Diagnosis{Since: since, Chain: links, Unmet: &first, StepCause: links[0]}
-	external, controllers := findExternalCause(in, first, d.StepCause)
+	d := Diagnosis{Since: since, Chain: links, Unmet: &blamed, StepCause: links[0]}
+	external, controllers := findExternalCause(in, blamed, d.StepCause)
 	d.Controllers = controllers
 	if len(external) > 0 {
 		d.ExternalCause = external[0].Object
 		d.Chain = slices.Concat(external, links[:1])
 	}
 
-	d.OtherFailures = otherFailures(in, first, d.Chain, evidence)
+	d.OtherFailures = otherFailures(in, blamed, d.Chain, evidence)
 	return d
 }
 

@@ -42,7 +42,7 @@ func decideHealth(in Input) Health {
 		return Deleting
 	case len(in.Holds) > 0:
 		return Suspended
-	case len(mayBeOverdue(in)) > 0:
+	case len(stepsWithUnknownStart(in)) > 0:
 		return Unknown
 	case in.HasPendingWork:
 		return Progressing
@@ -56,8 +56,8 @@ func decideHealth(in Input) Health {
 	return Unknown
 }
 
-// mayBeOverdue returns the steps whose start is unknown, so that they may be overdue or not.
-func mayBeOverdue(in Input) steps.List {
+// stepsWithUnknownStart returns the steps whose start is unknown, so that they may be overdue or not.
+func stepsWithUnknownStart(in Input) steps.List {
 	return lists.Filter(in.WaitingSteps, func(u steps.Unmet) bool {
 		// A pool that only shows no progress stays Progressing, with a note.
 		return u.State == steps.StartUnknown && u.Step != steps.CountMachines

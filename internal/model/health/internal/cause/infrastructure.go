@@ -19,7 +19,7 @@ const (
 	InfrastructureNotFound = "InfrastructureNotFound"
 )
 
-// needsProvider reports whether an unmet step waits for the infrastructure provider.
+// needsProvider reports whether an unmet step (unfinished work) waits for the infrastructure provider.
 func needsProvider(in Input, u steps.Unmet) bool {
 	switch {
 	case u.IsTerminalFailure:
@@ -30,7 +30,6 @@ func needsProvider(in Input, u steps.Unmet) bool {
 	return isInfrastructureOf(in, u, u.Cause().Object)
 }
 
-// isInfrastructureOf reports whether o is an infrastructure object of the step's Machine or MachinePool.
 func isInfrastructureOf(in Input, u steps.Unmet, o *model.Object) bool {
 	parts := cmp.Or(u.Object.Infrastructure, in.Infrastructure).Subtree()
 	return slices.ContainsFunc(parts, func(part *tree.Object) bool { return part.Object == o })
@@ -72,7 +71,6 @@ func possiblyDeletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
 	return infrastructureLink(in, InfrastructureNotFound, "was not found, and the provider cannot create or delete an instance without it")
 }
 
-// mayExistOutsideInput reports whether an object is absent from an input that may be incomplete.
 func mayExistOutsideInput(in Input, ref model.Reference) bool { return len(in.NotInInput(ref)) > 0 }
 
 // providerIsSilent reports whether the provider's object exists, but gives no reason for the wait.

@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Reasons in the cause chain of a pool that does not fail.
+// Reasons that a diagnosis gives for a pool that is not failing: it is progressing, or its health is
+// unknown.
 const (
 	// SpecChanged is a rollout that the pool's edits explain.
 	SpecChanged = "SpecChanged"
@@ -32,7 +33,9 @@ const (
 	windowAfterUpgrade  = 30 * time.Minute
 )
 
-// explainHold explains a wait by design. If the pool waits for a failing pool, that pool's cause goes first.
+// explainHold explains a wait by design, such as a pause. The Chain of a Diagnosis lists what objects
+// report, the root cause first. If the pool waits for other pools (hold.Others) and one of them fails,
+// that pool's chain goes first.
 func explainHold(in Input) Diagnosis {
 	hold := in.Holds[0]
 	d := Diagnosis{Since: hold.Condition.Changed, Chain: []chain.Link{chain.ConditionLink(hold.Object, hold.Condition)}}
@@ -76,7 +79,8 @@ func explainProgress(in Input) Diagnosis {
 	return d
 }
 
-// withStepAwaitingTimeout makes a step the cause if only its long timeout keeps it from being overdue.
+// withStepAwaitingTimeout makes a slow step, such as a drain, the cause if only the Machine's timeout
+// still allows it.
 func withStepAwaitingTimeout(in Input, d Diagnosis) Diagnosis {
 	for _, u := range slices.Concat(in.ReportedSteps, in.WaitingSteps) {
 		if u.AwaitsTimeout() {
@@ -89,7 +93,8 @@ func withStepAwaitingTimeout(in Input, d Diagnosis) Diagnosis {
 	return d
 }
 
-// workStart is when the pending work began.
+// workStart returns when the pending work began: by the conditions that report it (running), or else by
+// the Machines.
 func workStart(in Input, running []chain.Link) time.Time {
 	var start time.Time
 	for _, link := range running {
@@ -142,7 +147,7 @@ func explainUnknown(in Input) Diagnosis {
 	link := chain.Link{Object: pool.Object, Reason: NoStatus}
 	var d Diagnosis
 
-	switch undated := mayBeOverdue(in); {
+	switch undated := stepsWithUnknownStart(in); {
 	case len(undated) > 0:
 		link = undated[0].Cause()
 	case in.HasStatus():

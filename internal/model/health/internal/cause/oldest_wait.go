@@ -10,8 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// DiagnoseOldestWait diagnoses the oldest unmet step that is within its limit, as if it were overdue.
-// Its Unmet is nil if there is no such step, or if d already has one.
+// DiagnoseOldestWait diagnoses the oldest step (unfinished work of a controller) that is within its
+// time limit, as if it were overdue. The result is zero if there is none, or if d already blames a
+// step.
 func DiagnoseOldestWait(in Input, d Diagnosis) Diagnosis {
 	if d.Unmet != nil {
 		return Diagnosis{}
@@ -22,7 +23,7 @@ func DiagnoseOldestWait(in Input, d Diagnosis) Diagnosis {
 	case d.Health == Progressing, d.Health == Deleting:
 		candidates = lists.Filter(slices.Concat(in.ReportedSteps, in.WaitingSteps), isWorthShowing)
 	case d.Health == Healthy:
-		candidates = lists.Filter(in.WaitingSteps, isRecentComplaint)
+		candidates = lists.Filter(in.WaitingSteps, isRecentProblem)
 	}
 	return explainOldest(in, candidates)
 }
@@ -46,8 +47,8 @@ func explainOldest(in Input, candidates steps.List) Diagnosis {
 	return explainFailure(in, steps.List{oldest}, nil)
 }
 
-// isRecentComplaint reports whether a controller reports a problem that is too new to change the health.
-func isRecentComplaint(u steps.Unmet) bool {
+// isRecentProblem reports whether a controller reports a problem that is too new to change the health.
+func isRecentProblem(u steps.Unmet) bool {
 	return u.Effect != steps.WaitsByDesign && u.Condition.Type != "" && u.Condition.Words() != ""
 }
 
@@ -62,7 +63,7 @@ func isWorthShowing(u steps.Unmet) bool {
 	return u.Step != steps.CountMachines && u.Condition.Type != ""
 }
 
-// compareWaits puts faults before waits, and machines before the summaries that repeat them.
+// compareWaits puts failures first, then waits of Machines, then those of the pool, each oldest first.
 func compareWaits(a, b steps.Unmet) int {
 	return cmp.Or(cmp.Compare(waitRank(a), waitRank(b)), a.Since.Compare(b.Since), cmp.Compare(a.Step, b.Step))
 }

@@ -14,11 +14,13 @@ import (
 const (
 	// maxOtherFailures is how many failures are named besides the cause.
 	maxOtherFailures = 2
-	// evidenceAge is how long a condition must have been abnormal to be worth quoting.
-	evidenceAge = 10 * time.Minute
+	// minEvidenceAge is how long a condition must have been abnormal to be worth quoting.
+	minEvidenceAge = 10 * time.Minute
 )
 
-// collectEvidence lists what has long been abnormal in the pool and its cluster.
+// collectEvidence lists the conditions of a failing pool and its cluster that have long been abnormal.
+// It supplements the blamed step: the first reported piece of unfinished work, which is shown as the
+// cause.
 func collectEvidence(in Input) []chain.Link {
 	evidence := poolLevelEvidence(in)
 
@@ -58,9 +60,9 @@ func poolLevelEvidence(in Input) []chain.Link {
 			switch {
 			case isRunningWork && !stalled:
 				continue
-			case in.IsLeftToCaller(o, c) && !c.EndsPass():
+			case in.IsEvaluatedByCaller(o, c) && !c.EndsPass():
 				continue // the caller's rules decide, unless it stops HyperShift's operator
-			case in.Clock.Timer.Reached(c.Changed.Add(evidenceAge)):
+			case in.Clock.Timer.Reached(c.Changed.Add(minEvidenceAge)):
 				evidence = append(evidence, conditionLink(o, c))
 			}
 		}
@@ -68,7 +70,8 @@ func poolLevelEvidence(in Input) []chain.Link {
 	return evidence
 }
 
-// otherFailures lists the failures that the cause chain does not mention, the newest first.
+// otherFailures picks the failures to show besides the cause: those that causeChain does not mention,
+// the newest first.
 func otherFailures(in Input, blamed steps.Unmet, causeChain, evidence []chain.Link) []chain.Link {
 	candidates := causesOfOtherSteps(in, blamed)
 	for _, link := range evidence {
@@ -76,11 +79,11 @@ func otherFailures(in Input, blamed steps.Unmet, causeChain, evidence []chain.Li
 			candidates = append(candidates, link)
 		}
 	}
-	candidates = append(candidates, stalledWork(in, blamed)...)
+	candidates = append(candidates, workOfUnexplainedStall(in, blamed)...)
 	slices.SortStableFunc(candidates, func(a, b chain.Link) int { return b.Since.Compare(a.Since) })
 
 	// Failures that may explain the blamed step go before unrelated ones.
-	candidates = slices.Concat(deadMachine(blamed), possiblyDeletedInfrastructure(in, blamed), candidates)
+	candidates = slices.Concat(deadInstanceOrNode(blamed), possiblyDeletedInfrastructure(in, blamed), candidates)
 
 	var failures []chain.Link
 	for _, link := range candidates {
@@ -92,8 +95,8 @@ func otherFailures(in Input, blamed steps.Unmet, causeChain, evidence []chain.Li
 	return failures
 }
 
-// deadMachine finds a dead instance or Node, which explains a drain or a volume detachment that hangs.
-func deadMachine(blamed steps.Unmet) []chain.Link {
+// deadInstanceOrNode finds a dead instance or Node, which explains a drain or a volume detachment that hangs.
+func deadInstanceOrNode(blamed steps.Unmet) []chain.Link {
 	// Hooks, the drain and the volumes come before DeleteInstance, and need a running machine.
 	needsMachine := steps.IsDeletion(blamed.Step) && blamed.Step < steps.DeleteInstance
 	if !needsMachine || !blamed.Object.IsMachine() {
@@ -109,7 +112,6 @@ func deadMachine(blamed steps.Unmet) []chain.Link {
 	return nil
 }
 
-// causesOfOtherSteps returns one cause for each other distinct overdue step.
 func causesOfOtherSteps(in Input, blamed steps.Unmet) []chain.Link {
 	type failureKey struct {
 		step        steps.Step
@@ -140,7 +142,8 @@ func isSeparateFailure(u, blamed steps.Unmet) bool {
 	}
 }
 
-// addsInformation reports whether a piece of evidence says something that the machines do not.
+// addsInformation reports whether evidence from the pool's own conditions says more than its Machines
+// and causeChain do.
 func addsInformation(in Input, link chain.Link, causeChain []chain.Link) bool {
 	i := slices.IndexFunc(in.PoolLevelObjects, func(o *tree.Object) bool { return o.Object == link.Object })
 	if i < 0 {
@@ -154,14 +157,15 @@ func addsInformation(in Input, link chain.Link, causeChain []chain.Link) bool {
 	case conditions.QuotesMachine(c), c.Role() == conditions.MachineSummary:
 		return false // it repeats the machines
 	case c.Role() == conditions.Preflight && causeChain[len(causeChain)-1].Object.Kind == "Machine":
-		// A member already explains the failure, so only another error of the control plane adds something.
+		// A control plane Machine is already the cause, so a preflight condition matters only if it is
+		// a different error.
 		return c.Fault() && c.Type != "ControlPlaneComponentsHealthy"
 	}
 	return !slices.ContainsFunc(causeChain, func(quoted chain.Link) bool { return quoted.Reason == c.Reason })
 }
 
-// stalledWork names the running work of a pool that stalls without any cause.
-func stalledWork(in Input, blamed steps.Unmet) []chain.Link {
+// workOfUnexplainedStall names the running work of a pool that stalls without any cause.
+func workOfUnexplainedStall(in Input, blamed steps.Unmet) []chain.Link {
 	unexplained := blamed.Kind == steps.Stalled && len(blamed.Causes) == 0
 	if blamed.Object != in.Tree.Pool || !unexplained {
 		return nil

@@ -13,8 +13,9 @@ import (
 // maxDepth ends a cycle of owner references.
 const maxDepth = 6
 
-// Reader builds cause chains: lists of what an object and its children report, the deepest first. Timer
-// gives the time, for ages and for expired Events.
+// Reader builds cause chains. A chain lists what an object and its children report, one Link each, the
+// deepest first. A Link's Significance rises from ReportsNothing through ReportsWait and ReportsDetails
+// to ReportsError. Timer gives the time, for ages and for expired Events.
 type Reader struct{ Timer clock.Timer }
 
 // ChainOf returns the chain of an object, which may be nil. Events before start are ignored.
@@ -25,15 +26,16 @@ func (r Reader) ChainOfChildren(o *tree.Object, start time.Time) []Link {
 	return r.chainOfChildren(o, start, 0)
 }
 
-// ChainOrNoReason is ChainOf for the provider's object that performs a step. mirroring is the condition
-// that copies its status. If neither gives a reason, the chain says so.
-func (r Reader) ChainOrNoReason(o *tree.Object, mirroring tree.Condition, start time.Time) []Link {
+// ChainOrNoReason is ChainOf for a provider's object that is not ready. ownerCondition is its owner's
+// copy of its status, such as a Machine's InfrastructureReady. If neither gives a reason, the chain is
+// one link that says so.
+func (r Reader) ChainOrNoReason(o *tree.Object, ownerCondition tree.Condition, start time.Time) []Link {
 	links := r.ChainOf(o, start)
 	if len(links) > 0 || o == nil {
 		return links
 	}
 
-	if mirroring.Type == "" || mirroring.Generic() {
+	if ownerCondition.Type == "" || ownerCondition.Generic() {
 		return []Link{r.NoReasonLink(deepestUnfinished(o))}
 	}
 	return nil
@@ -44,8 +46,8 @@ func deepestUnfinished(o *tree.Object) *tree.Object {
 	deepest := o
 	for _, part := range o.Subtree() {
 		state := tree.HostState(part.Object)
-		hostAtWork := state != "" && !strings.HasSuffix(state, "provisioned")
-		if hostAtWork || part.ReportsNotProvisioned() {
+		bareMetalHostIsBusy := state != "" && !strings.HasSuffix(state, "provisioned")
+		if bareMetalHostIsBusy || part.ReportsNotProvisioned() {
 			deepest = part
 		}
 	}
@@ -57,18 +59,17 @@ func (r Reader) chainOf(o *tree.Object, start time.Time, depth int) []Link {
 		return nil
 	}
 
-	deeper := MoreSignificant(fullAddressPool(o.AddressPool), r.chainOfChildren(o, start, depth))
-	own, found := r.mostSevereStatus(o, start)
+	deeper := MoreSignificant(exhaustedIPPoolChain(o.AddressPool), r.chainOfChildren(o, start, depth))
+	ownLink, found := r.mostSevereStatus(o, start)
 	if !found {
 		return deeper
 	}
-	if own.Significance == ReportsError && !CauseIsAtLeast(deeper, ReportsDetails) {
-		return []Link{own} // its children only wait for it
+	if ownLink.Significance == ReportsError && !CauseIsAtLeast(deeper, ReportsDetails) {
+		return []Link{ownLink} // its children only wait for it
 	}
-	return append(deeper, own)
+	return append(deeper, ownLink)
 }
 
-// chainOfChildren returns the most significant chain among the object's children.
 func (r Reader) chainOfChildren(o *tree.Object, start time.Time, depth int) []Link {
 	var best []Link
 	for _, child := range o.Children {
@@ -81,6 +82,8 @@ func (r Reader) chainOfChildren(o *tree.Object, start time.Time, depth int) []Li
 	return best
 }
 
+// isUnservedClaim reports whether the object is a claim, such as an IPAddressClaim, that no controller
+// has answered.
 func isUnservedClaim(o *tree.Object) bool {
 	return strings.HasSuffix(o.Kind, "Claim") && o.Find("status").Blank()
 }
@@ -101,7 +104,7 @@ func (r Reader) mostSevereStatus(o *tree.Object, start time.Time) (Link, bool) {
 		return r.LatestWarning(o, tree.Latest(start, tree.LastActivity(o)))
 	}
 
-	// A host's condition can be left from an earlier state.
+	// The condition of a BareMetalHost can date from an earlier state, so add the present state.
 	if state := tree.HostState(o.Object); state != "" && link.Significance < ReportsError {
 		link.appendFact("its state is " + Sanitize(state))
 	}

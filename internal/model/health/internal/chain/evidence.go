@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Evidence is one abnormal thing that an object reports: a condition, a failure field or an Event.
+// Evidence is one abnormal thing that an object reports: a condition, a failure field or an Event. Its
+// Link has the object, the message, and a Significance that says how much it explains.
 type Evidence struct {
 	Link
 	// Condition is zero for a failure field or an Event.
@@ -38,11 +39,12 @@ func EvidenceOf(o *tree.Object) []Evidence {
 	}
 
 	for _, c := range o.Conditions() {
-		if !c.Open() {
+		if abnormal := c.Open(); !abnormal {
 			continue
 		}
 
-		// The older API version repeats a type, often without its words.
+		// An object can have a condition in both API versions, and the older one often lacks the
+		// message. Keep only one.
 		link := ConditionLink(o.Object, c)
 		repeated := slices.ContainsFunc(all, func(e Evidence) bool {
 			return e.Type == link.Type && (link.Message == "" || link.Message == e.Message)

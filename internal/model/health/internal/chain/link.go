@@ -138,18 +138,18 @@ func significanceOf(c conditions.Condition) Significance {
 
 // MostInformative returns the abnormal condition of an object that explains most.
 func MostInformative(abnormal conditions.List) tree.Condition {
-	candidates := lists.Filter(abnormal, func(c tree.Condition) bool { return !hidesReason(c, abnormal) })
+	candidates := lists.Filter(abnormal, func(c tree.Condition) bool { return !repeatsSpecificCondition(c, abnormal) })
 	return slices.MaxFunc(candidates, CompareConditions)
 }
 
-// hidesReason reports whether a summary such as Ready only repeats a condition with a specific reason.
-func hidesReason(summary tree.Condition, abnormal conditions.List) bool {
-	if isSpecific(summary) {
+// repeatsSpecificCondition reports whether a summary such as Ready only quotes another condition.
+func repeatsSpecificCondition(summary tree.Condition, abnormal conditions.List) bool {
+	if isNotSummary(summary) {
 		return false
 	}
 
 	for _, c := range abnormal {
-		if !isSpecific(c) || c.Generic() {
+		if !isNotSummary(c) || c.Generic() {
 			continue
 		}
 
@@ -163,7 +163,7 @@ func hidesReason(summary tree.Condition, abnormal conditions.List) bool {
 }
 
 // preferences rank conditions. The first one that is true for only one of two conditions decides.
-var preferences = []func(tree.Condition) bool{tree.Condition.Fault, isPreferredByProvider, hasOwnMessage, isSpecific, tree.Condition.False, soundsAlarming}
+var preferences = []func(tree.Condition) bool{tree.Condition.Fault, isPreferredByProvider, hasOwnMessage, isNotSummary, tree.Condition.False, soundsAlarming}
 
 // CompareConditions orders the abnormal conditions of one object by rank, the most informative last.
 func CompareConditions(a, b tree.Condition) int {
@@ -184,7 +184,7 @@ func isPreferredByProvider(c tree.Condition) bool { return provider.IsPrerequisi
 
 func hasOwnMessage(c tree.Condition) bool { return c.Words() != "" && !c.Mirrors("NodeHealthy") }
 
-func isSpecific(c tree.Condition) bool { return c.Role() != conditions.Summary }
+func isNotSummary(c tree.Condition) bool { return c.Role() != conditions.Summary }
 
 // soundsAlarming depends on a provider's wording, and so only breaks ties.
 func soundsAlarming(c tree.Condition) bool {

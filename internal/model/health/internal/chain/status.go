@@ -21,7 +21,8 @@ var (
 	failedStates = []string{"error", "failed", "state_failed", "timeout", "state_timeout", "shutoff", "stopped", "terminated"}
 )
 
-// FailureOf returns a failure that an object reports outside its conditions. o may be nil.
+// FailureOf returns, as a link of a cause chain, a failure that an object reports outside its
+// conditions. o may be nil.
 func FailureOf(o *tree.Object) (Link, bool) {
 	if o == nil {
 		return Link{}, false
@@ -60,9 +61,9 @@ func FailedState(o *tree.Object) (Link, bool) {
 // PoolExhausted is Cluster API's reason for an IP pool without a free address.
 const PoolExhausted = "PoolExhausted"
 
-// fullAddressPool returns a link if the IP pool, which may be nil, is exhausted. Its claims often
+// exhaustedIPPoolChain returns a link if the IP pool, which may be nil, is exhausted. Its claims often
 // report nothing.
-func fullAddressPool(pool *tree.Object) []Link {
+func exhaustedIPPoolChain(pool *tree.Object) []Link {
 	if pool == nil {
 		return nil
 	}
@@ -114,6 +115,8 @@ func (r Reader) PendingDeletion(o *tree.Object) tree.Condition {
 	return pending
 }
 
+// explainsDeletion reports whether a condition is abnormal (Open), has a message (Words), and is about
+// the deletion.
 func explainsDeletion(c tree.Condition) bool {
 	if !c.Open() || c.Words() == "" {
 		return false

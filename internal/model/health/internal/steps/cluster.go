@@ -12,8 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// clusterPrerequisite returns the unmet step of a new cluster that keeps all machines from starting:
-// its infrastructure or its control plane. The result has no Object, and is zero if machines can start.
+// clusterPrerequisite returns the unmet step (unfinished work) of a new cluster that keeps all machines
+// from starting: its infrastructure or its control plane. It is zero if machines can start. The caller
+// sets its Object to the Machine or pool that waits.
 func clusterPrerequisite(p *Pool) Unmet {
 	if p.Cluster == nil || p.EverInitialized() {
 		return Unmet{} // not known to be a new cluster
@@ -47,6 +48,8 @@ func clusterInfrastructureStep(p *Pool) (Unmet, bool) {
 	}
 
 	infrastructure := p.ClusterInfrastructure
+	// times collects when the infrastructure last made progress or failed, from which the time limits
+	// run.
 	times := newStepTimes(p.Cluster.CreatedAt)
 	times.observe(p.Cluster, conditions.List{c})
 	times.observeSubtree(infrastructure)
@@ -67,8 +70,9 @@ func clusterInfrastructureStep(p *Pool) (Unmet, bool) {
 	}, true
 }
 
-// infrastructureAwaitsControlPlane reports whether a hosted control plane provides the endpoint, or
-// manages the whole infrastructure object.
+// infrastructureAwaitsControlPlane reports whether the infrastructure cannot be ready before the
+// control plane. That is so if a control plane without Machines provides the endpoint, or manages the
+// whole infrastructure object.
 func infrastructureAwaitsControlPlane(p *Pool) bool {
 	controlPlane := p.ControlPlane
 	if controlPlane == nil || p.IsNodePool() {
@@ -98,6 +102,7 @@ func controlPlaneStep(p *Pool, began time.Time) Unmet {
 		return u
 	}
 
+	// The control plane is assessed as a pool of its own.
 	other := p.AssessOther(controlPlane.Object)
 	if other.State == OtherFailing {
 		u.Causes = other.Chain
@@ -125,7 +130,8 @@ func controlPlaneStep(p *Pool, began time.Time) Unmet {
 	return u
 }
 
-// awaitsCluster reports whether a machine's unmet step only follows from the cluster's.
+// awaitsCluster reports whether a machine's unmet step u is only a consequence of the cluster's
+// prerequisite.
 func awaitsCluster(u, prerequisite Unmet) bool {
 	if u.Object.HasJoined() {
 		return false

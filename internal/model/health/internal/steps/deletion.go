@@ -13,7 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// deletionStage is one step of a Machine's deletion, and how both API versions report it.
+// deletionStage is one stage of a Machine's deletion, and how both API versions report it. This file
+// finds the stage that a Machine is in, and returns it as an Unmet step with its causes and whether its
+// time limit has passed.
 type deletionStage struct {
 	step Step
 	// reason is the reason of the v1beta2 condition Deleting.
@@ -62,8 +64,9 @@ func currentDeletionStage(list conditions.List) (deletionStage, tree.Condition) 
 		}
 	}
 
-	// In v1beta1, a drain that timed out stays False, so the last stage that was reached counts.
-	// "Delet" matches the reasons Deleting, Deleted and DeletionFailed.
+	// In v1beta1, a drain that timed out stays False, so look for the last stage that was reached,
+	// starting with the deletion of the instance. "Delet" matches the reasons Deleting, Deleted and
+	// DeletionFailed.
 	instance := list.Get("InfrastructureReady")
 	if !instance.False() {
 		instance = tree.Condition{}
@@ -127,7 +130,6 @@ func failedCreation(p *Pool, m *tree.Object) List {
 	return nil
 }
 
-// machineDeletion evaluates the current step of one Machine's deletion.
 func machineDeletion(p *Pool, m *tree.Object) Unmet {
 	stage, c := currentDeletionStage(m.Conditions())
 
@@ -187,12 +189,12 @@ func evaluateHooks(p *Pool, u Unmet, times stepTimes, hooks []string) Unmet {
 
 	switch {
 	case !onlyProviderHooks(m, hooks):
-		times.hasFault = true // so that it is listed at once
+		times.hasFault = true // a third party's hook is treated as a failure, so that it is listed as a blocker at once
 	case p.Manager == tree.ControlPlane:
 		u.Situation = ControlPlaneHook
 	case p.IsBareMetal():
 		limit = limits.BareMetal
-		u.Situation = HostRelease
+		u.Situation = AwaitsBareMetalHostRelease
 		u.Causes = p.ChainReader().ChainOf(m.Infrastructure, times.startedAt)
 	}
 
@@ -203,7 +205,6 @@ func evaluateHooks(p *Pool, u Unmet, times stepTimes, hooks []string) Unmet {
 	return u
 }
 
-// hooksOf lists a Machine's hook annotations of one stage.
 func hooksOf(m *tree.Object, s deletionStage) []string {
 	var hooks []string
 	for key := range m.Find("metadata", "annotations").Fields() {
@@ -215,7 +216,6 @@ func hooksOf(m *tree.Object, s deletionStage) []string {
 	return hooks
 }
 
-// onlyProviderHooks reports whether there are hooks, and providers set all of them.
 func onlyProviderHooks(m *tree.Object, hooks []string) bool {
 	for _, key := range hooks {
 		_, name, hasName := strings.Cut(key, "/")
@@ -229,17 +229,16 @@ func onlyProviderHooks(m *tree.Object, hooks []string) bool {
 	return len(hooks) > 0
 }
 
-// evaluateInstanceDeletion evaluates a wait for the deletion of the provider's objects.
 func evaluateInstanceDeletion(p *Pool, u Unmet, times stepTimes) Unmet {
 	m := u.Object
 	if u.Condition.Type != "" {
 		times.observe(m, conditions.List{u.Condition})
 	}
 
-	if part := partBeingDeleted(u); part != nil {
-		times.observeSubtree(part)
+	if providerObject := providerObjectBeingDeleted(u); providerObject != nil {
+		times.observeSubtree(providerObject)
 		u.Step = DeleteInstance
-		u.Causes = p.ChainReader().ChainOf(part, times.lastSuccessAt)
+		u.Causes = p.ChainReader().ChainOf(providerObject, times.lastSuccessAt)
 	}
 
 	// A failure from before the deletion does not explain why the deletion hangs.
@@ -251,6 +250,7 @@ func evaluateInstanceDeletion(p *Pool, u Unmet, times stepTimes) Unmet {
 	if p.IsBareMetal() {
 		limit = limits.BareMetal
 	}
+	// If no condition reports the stage, describe the deletion by its age and finalizers.
 	if u.Condition.Type == "" {
 		u.Condition = p.ChainReader().PendingDeletion(m)
 		if !times.hasFault {
@@ -263,8 +263,8 @@ func evaluateInstanceDeletion(p *Pool, u Unmet, times stepTimes) Unmet {
 	return u
 }
 
-// partBeingDeleted returns the bootstrap config or infrastructure object that a deletion waits for, or nil.
-func partBeingDeleted(u Unmet) *tree.Object {
+// providerObjectBeingDeleted returns the bootstrap config or infrastructure object that a deletion waits for, or nil.
+func providerObjectBeingDeleted(u Unmet) *tree.Object {
 	part := u.Object.Infrastructure
 	if u.Condition.Reason == "WaitingForBootstrapDeletion" {
 		part = u.Object.BootstrapConfig

@@ -9,7 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// evaluateDrain applies the time limit to an unfinished drain of a Machine's Node, and notes a dead Node.
+// evaluateDrain decides whether the unfinished drain u of a Machine's Node is overdue. If the Node is
+// dead, it sets the Situation, which selects special advice.
 func evaluateDrain(p *Pool, u Unmet, times stepTimes) Unmet {
 	m := u.Object
 	obstacle := conditions.ParseDrainMessage(u.Condition.Message).Obstacle
@@ -30,8 +31,9 @@ func evaluateDrain(p *Pool, u Unmet, times stepTimes) Unmet {
 	return u
 }
 
-// drainInSummary evaluates a drain that only the message of a pool's summary condition shows. It
-// returns false for a drain of normal length, because the summary may be about other machines too.
+// drainInSummary evaluates a drain that is known only from the message of a pool's condition, because
+// the input has no Machines. It returns false for a drain of normal length, as the condition may be
+// about other machines too.
 func drainInSummary(p *Pool, u Unmet) (Unmet, bool) {
 	if len(p.Machines) > 0 || conditions.NamesInstanceFailure(u.Condition) {
 		return u, false

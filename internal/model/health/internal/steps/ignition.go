@@ -10,8 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// ignitionStep evaluates whether a NodePool's instances have fetched their configuration. The condition
-// alone is not enough: it is also False while a pool has no instance.
+// ignitionStep returns an unmet step if a NodePool's instances have booted, but not fetched their
+// Ignition configuration. The condition is also False while a pool has no instance, so it is not
+// enough. earlier is the steps found so far.
 func ignitionStep(p *Pool, earlier List) List {
 	c := p.Pool.Condition("ReachedIgnitionEndpoint")
 	switch {
@@ -23,7 +24,7 @@ func ignitionStep(p *Pool, earlier List) List {
 		return nil // there is nothing to fetch
 	}
 
-	booted, awaitsNode := firstBoot(p)
+	booted, awaitsNode := oldestBootWithoutNode(p)
 	if !awaitsNode {
 		return nil
 	}
@@ -34,9 +35,9 @@ func ignitionStep(p *Pool, earlier List) List {
 	return List{u}
 }
 
-// firstBoot reports whether an instance waits for its Node, and when the oldest of those
+// oldestBootWithoutNode reports whether an instance waits for its Node, and when the oldest of those
 // started. The time is zero if it is not recorded.
-func firstBoot(p *Pool) (started time.Time, awaitsNode bool) {
+func oldestBootWithoutNode(p *Pool) (started time.Time, awaitsNode bool) {
 	if len(p.Machines) == 0 {
 		return time.Time{}, !summaryLacksInstance(p) && !summaryHasNodes(p)
 	}
@@ -65,7 +66,8 @@ func bootTime(m *tree.Object) time.Time {
 	return tree.Latest(m.CreatedAt, reported.Add(-reportingDelay))
 }
 
-// summaryLacksInstance reports whether the NodePool's AllMachinesReady shows a machine without an instance.
+// summaryLacksInstance reports whether the message or reason of AllMachinesReady shows a machine
+// without an instance.
 func summaryLacksInstance(p *Pool) bool {
 	machines := p.Pool.Condition("AllMachinesReady")
 	if machines.Mirrors("InfrastructureReady") {
@@ -91,10 +93,11 @@ func ignitionFetched(p *Pool, m *tree.Object) time.Time {
 	return time.Time{}
 }
 
-// blameIgnition marks the ignition steps overdue as soon as a Node that has waited for them is overdue.
-// Their own limits are longer, so the missing Node would otherwise be reported as the cause.
+// blameIgnition makes Ignition the cause of a Node that is overdue for no known reason, by marking the
+// Ignition steps that were unmet at boot as overdue too. Their own time limits are longer than that of
+// the Node.
 func blameIgnition(found List) List {
-	i := slices.IndexFunc(found, isOverdueWithoutReason)
+	i := slices.IndexFunc(found, isNodeOverdueWithoutReason)
 	if i < 0 {
 		return found
 	}
@@ -110,7 +113,7 @@ func blameIgnition(found List) List {
 	return blamed
 }
 
-func isOverdueWithoutReason(u Unmet) bool {
+func isNodeOverdueWithoutReason(u Unmet) bool {
 	if u.Situation != NodeNeverJoined || u.Effect == BlocksNothing {
 		return false
 	}

@@ -11,9 +11,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// machineCondition evaluates the other conditions of a machine that has a healthy Node. It prefers the
-// most informative overdue one.
-func machineCondition(p *Pool, m *tree.Object) (Unmet, bool) {
+// abnormalConditionStep returns an unmet step if a Machine has a healthy Node, but another abnormal
+// condition. Of several conditions, it quotes the most informative one that is past its time limit
+// (overdue).
+func abnormalConditionStep(p *Pool, m *tree.Object) (Unmet, bool) {
 	var all List
 	for _, c := range m.AbnormalConditions() {
 		if limit, hasLimit := machineConditionLimit(p, m, c); hasLimit {
@@ -42,10 +43,11 @@ func evaluateMachineCondition(p *Pool, m *tree.Object, c tree.Condition, limit t
 	u := Unmet{Step: MachineConditions, Object: m, Condition: c, Kind: Unhealthy, Since: tree.Latest(c.Changed, m.CreatedAt)}
 	u.State = overdueOr(p.Clock.IsOverdue(u.Since, limit), WithinLimit)
 
-	// A control plane checks its outdated members too.
+	// A control plane's preflight checks cover all members, so the condition blocks it even if this
+	// Machine is outdated.
 	if c.Role() == conditions.Preflight {
 		u.Kind = Blocking
-		u.Situation = UnhealthyMember
+		u.Situation = UnhealthyControlPlaneMember
 		u.explainsPoolStatus = true
 		return u
 	}
@@ -76,8 +78,9 @@ func machineConditionLimit(p *Pool, m *tree.Object, c tree.Condition) (limit tim
 	return limits.MachineCondition.Duration(), true
 }
 
-// providerConditionLimit returns the limit for a condition type that only a provider defines. It counts
-// if it is a failure, has a message or severity, or is named like Ready (Goal) and False.
+// providerConditionLimit returns the time limit for a condition type that only a provider defines. It
+// has one if it is a failure (Fault), has a message or severity, or is named like Ready (Goal) and
+// False.
 func providerConditionLimit(c tree.Condition) (limit time.Duration, hasLimit bool) {
 	switch {
 	case c.Fault():
@@ -114,7 +117,6 @@ func blockedReplacement(p *Pool, m *tree.Object) List {
 	return List{u}
 }
 
-// anotherIsReplaced reports whether another machine is being created or deleted.
 func anotherIsReplaced(p *Pool, m *tree.Object) bool {
 	for _, other := range p.Machines {
 		isChanging := other.Deleting || !other.HasJoined()

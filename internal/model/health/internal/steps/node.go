@@ -8,7 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// explainMissingNode adds what the Node or the instance reports about a machine without a healthy Node.
+// explainMissingNode completes the unmet step u of a Machine without a healthy Node. It sets Causes
+// (what the Node or the instance reports since start, the root cause first) and Situation (a special
+// case with its own advice).
 func explainMissingNode(p *Pool, u Unmet, start time.Time) Unmet {
 	m := u.Object
 	if situation, link := unmatchedNode(m); situation != NoSituation {

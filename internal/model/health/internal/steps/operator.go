@@ -12,8 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// stoppedReconcile evaluates a condition at which HyperShift's operator stops reconciling a NodePool,
-// such as ValidReleaseImage being False.
+// stoppedReconcile applies the time limit to a condition at which HyperShift's operator stops
+// reconciling a NodePool, such as ValidReleaseImage being False. u is the unmet step (unfinished work)
+// for that condition.
 func stoppedReconcile(p *Pool, u Unmet) Unmet {
 	limit := limits.Blocked
 	u.Effect = ImpliesWork
@@ -30,30 +31,31 @@ func stoppedReconcile(p *Pool, u Unmet) Unmet {
 		return u
 	}
 
-	if since, overdue := stopBeforeRetries(p, u.Condition); overdue && since.Before(u.Since) {
+	if since, overdue := startOfRetriedFailure(p, u.Condition); overdue && since.Before(u.Since) {
 		u.Since = since
 		u.State = Overdue
 	}
 	return u
 }
 
-// stopBeforeRetries returns when the reconciles really began to fail. The operator sets some conditions
+// startOfRetriedFailure returns when the reconciles really began to fail. The operator sets some conditions
 // to True and then to False in one reconcile, so their time is always that of the last retry.
-func stopBeforeRetries(p *Pool, c tree.Condition) (since time.Time, overdue bool) {
+func startOfRetriedFailure(p *Pool, c tree.Condition) (since time.Time, overdue bool) {
 	if p.HasLasted(c, limits.RenewedFault) {
-		return time.Time{}, false // the operator retries sooner than that, so the time is not renewed
+		return time.Time{}, false // the condition is older than any retry, so retries do not reset its time
 	}
 
 	if since = firstRetry(p, c); !since.IsZero() && p.isOverdue(since, limits.ReconcileError) {
 		return since, true
 	}
-	since = unfinishedSince(p)
+	since = noCompleteReconcileSince(p)
 	return since, !since.IsZero() && p.isOverdue(since, limits.RenewedFault)
 }
 
 const (
-	// fewRetries is how many failures may be separate incidents. A lasting one has more within a minute.
-	fewRetries = 5
+	// maxSeparateFailures is how often an Event may repeat and still be separate incidents. A lasting
+	// failure repeats more.
+	maxSeparateFailures = 5
 	// longestBackoff is the longest time between two retries of a controller.
 	longestBackoff = 17 * time.Minute
 )
@@ -63,7 +65,7 @@ func firstRetry(p *Pool, c tree.Condition) time.Time {
 	var first time.Time
 	for _, event := range p.Pool.Warnings {
 		switch {
-		case event.Count > 0 && event.Count <= fewRetries:
+		case event.Count > 0 && event.Count <= maxSeparateFailures:
 			// It may have worked in between.
 		case c.Changed.Sub(event.LastSeen) > longestBackoff:
 			// That failure has ended.
@@ -74,8 +76,8 @@ func firstRetry(p *Pool, c tree.Condition) time.Time {
 	return first
 }
 
-// unfinishedSince returns a time after which no reconcile has completed, or zero if nothing shows that.
-func unfinishedSince(p *Pool) time.Time {
+// noCompleteReconcileSince returns a time after which no reconcile has completed, or zero if nothing shows that.
+func noCompleteReconcileSince(p *Pool) time.Time {
 	var updatingSince, since time.Time
 	for _, c := range p.Pool.Conditions() {
 		isUpdating := c.Work() && c.True() // such as UpdatingConfig
@@ -123,9 +125,9 @@ func incompleteReconcile(p *Pool) List {
 			limit = limits.ReconcileError
 		}
 	case since.IsZero(), p.AwaitedControllerAction != nil:
-		return List{u} // stalledWork applies the limit in this case
+		return List{u} // the caller or the lack of a start time leaves the time limit to stalledWork
 	default:
-		u.Situation = OperatorSilent
+		u.Situation = OperatorReportsNothing
 	}
 
 	u.State = overdueOr(p.isOverdue(u.Since, limit), WithinLimit)

@@ -14,9 +14,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// poolCauses returns a cause chain for a step that only a condition of the pool or a MachineSet shows,
-// if another object explains more. It searches the pool, its MachineSets, the provider's objects and
-// the Nodes.
+// poolCauses looks for the reason behind an unmet step (unfinished work) that only a condition of the
+// pool or a MachineSet shows. It returns a cause chain (what objects report, the root cause first) from
+// the pool-level objects (the pool, its MachineSets and its provider's object) or the Nodes, or nil if
+// none of them explains more.
 func poolCauses(p *Pool, u Unmet) []chain.Link {
 	c := u.Condition
 	if u.Step == BootstrapData || u.Step == CreateInstance {
@@ -41,7 +42,7 @@ func poolCauses(p *Pool, u Unmet) []chain.Link {
 		best = chain.MoreSignificant(best, p.ChainReader().ChainOf(node, u.Since))
 	}
 	if len(best) == 0 {
-		return append(silentProvider(p), countersDisagree(p)...)
+		return append(providerIgnoresResize(p), countersDisagree(p)...)
 	}
 
 	if best[0].Object.Kind == "Node" {
@@ -84,7 +85,7 @@ func poolObjectChain(p *Pool, o *tree.Object, since time.Time) []chain.Link {
 // merely repeat it.
 func canBeCause(p *Pool, o *tree.Object, c tree.Condition) bool {
 	switch role := c.Role(); {
-	case p.IsLeftToCaller(o, c), role == conditions.Progress:
+	case p.IsEvaluatedByCaller(o, c), role == conditions.Progress:
 		return false
 	case conditions.AwaitsInitialization(c) && len(p.Machines) == 0:
 		return true // the other summaries only say that the members are too few
@@ -96,14 +97,15 @@ func canBeCause(p *Pool, o *tree.Object, c tree.Condition) bool {
 	return !p.MachineJoinedSince(c.Changed) // a later join shows that the condition blocks nothing
 }
 
-// silentProvider names the provider's object of a MachinePool that has not followed a change of size.
-func silentProvider(p *Pool) []chain.Link {
+// providerIgnoresResize returns a link if a MachinePool's provider has not followed a change of size,
+// and gives no reason.
+func providerIgnoresResize(p *Pool) []chain.Link {
 	c := p.Counts
-	if p.Infrastructure == nil || !tree.Differ(c.Desired, c.Total) {
+	if p.Infrastructure == nil || !tree.KnownUnequal(c.Desired, c.Total) {
 		return nil
 	}
 	if n, known := p.Infrastructure.Find("status", "replicas").Int(); known && n == *c.Desired {
-		return nil // Cluster API has not counted them
+		return nil // the provider has the instances, and only Cluster API's count lags
 	}
 
 	message := fmt.Sprintf("it has %s instead of %d, and does not say why", plural.Count(*c.Total, "instance"), *c.Desired)
@@ -113,7 +115,7 @@ func silentProvider(p *Pool) []chain.Link {
 // countersDisagree returns a link if all Machines are ready, but the pool counts fewer as available.
 func countersDisagree(p *Pool) []chain.Link {
 	machines := len(p.Machines)
-	if !p.HasAllMachines || !tree.Exceeds(&machines, p.Counts.Available) {
+	if !p.HasAllMachines || !tree.KnownGreater(&machines, p.Counts.Available) {
 		return nil
 	}
 	for _, m := range p.Machines {

@@ -10,7 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// poolDeletion returns the pause or finalizer that blocks the deletion of a pool.
+// poolDeletion returns, as unmet steps, the pauses or the finalizer that have blocked a pool's deletion
+// for too long. It reports no finalizer while the steps of the deleting Machines (machineSteps) explain
+// the wait.
 func poolDeletion(p *Pool, machineSteps List) List {
 	if pauses := pausedDeletion(p); len(pauses) > 0 {
 		return pauses
@@ -44,9 +46,9 @@ func poolDeletion(p *Pool, machineSteps List) List {
 	}}
 }
 
-// machineHasOwnLimit reports whether the time limit of a deleting machine's step applies, which may be
-// longer than that of the pool's finalizers. A machine that reports nothing has none, except on bare
-// metal.
+// machineHasOwnLimit reports whether a deleting Machine is at a step with its own time limit, such as a
+// drain, which may be longer than the limit for the pool's finalizers. On bare metal, that is assumed
+// even if the Machine reports nothing.
 func machineHasOwnLimit(p *Pool) bool {
 	for _, m := range p.Machines {
 		if !m.Deleting {
@@ -87,6 +89,7 @@ func finalizerCauses(p *Pool, o *tree.Object, since time.Time) []chain.Link {
 		return []chain.Link{event}
 	}
 
+	// Faults are the problems that the caller has found.
 	for _, f := range p.Faults {
 		if f.Step == OperatorReconcile && o == p.Pool {
 			return []chain.Link{chain.ConditionLink(o.Object, f.Condition)}
@@ -112,7 +115,8 @@ func pausedDeletion(p *Pool) List {
 		found = append(found, u)
 	}
 
-	// machineDeletions reports the pause of a deleted machine.
+	// Find the objects with a pause annotation. Deleting Machines are left out, because
+	// machineDeletions reports those.
 	objects := append(tree.DistinctNonNil(p.Cluster), p.PoolLevelObjects...)
 	for _, m := range p.Machines {
 		if !m.Deleting {

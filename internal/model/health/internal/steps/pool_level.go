@@ -14,9 +14,10 @@ import (
 // slowDeletionThreshold is when Cluster API mentions a Machine's deletion in the pool's conditions.
 const slowDeletionThreshold = 15 * time.Minute
 
-// poolLevelSteps returns the unmet steps that the conditions of the pool, its MachineSets and its
-// provider's object show. Each check sees the steps found before it (earlier), so that one failure is
-// reported once.
+// poolLevelSteps returns the unmet steps (unfinished work of controllers) that the conditions of the
+// pool, its MachineSets and its provider's object show. earlier is the steps found so far, so that one
+// failure is reported once. A step is ListedAsBlocker while it is within its time limit, and then
+// Overdue. Its Situation selects special advice.
 func poolLevelSteps(p *Pool, earlier List) List {
 	found := slices.Clip(earlier)
 
@@ -49,7 +50,7 @@ func poolLevelSteps(p *Pool, earlier List) List {
 			u := Unmet{Object: o, Condition: c, Since: c.Changed}
 			blockers, isBlocker := blockingCondition(p, u, found)
 			found = append(found, blockers...)
-			if !isBlocker && !p.IsLeftToCaller(o, c) {
+			if !isBlocker && !p.IsEvaluatedByCaller(o, c) {
 				remaining = append(remaining, u)
 			}
 		}
@@ -125,8 +126,8 @@ func blockedScaling(p *Pool, u Unmet, earlier List) List {
 	if c.AwaitsMembers() {
 		return waitForMembers(p, u, earlier)
 	}
-	isCreationStepOfObject := func(other Unmet) bool { return other.Object == u.Object && other.Step <= CreateMachine }
-	if earlier.AnyReported(isCreationStepOfObject) {
+	isSameObjectsCreationStep := func(other Unmet) bool { return other.Object == u.Object && other.Step <= CreateMachine }
+	if earlier.AnyReported(isSameObjectsCreationStep) {
 		return nil // already reported by the condition of the other API version
 	}
 
@@ -149,8 +150,9 @@ func blockedScaling(p *Pool, u Unmet, earlier List) List {
 	return List{u}
 }
 
-// waitForMembers evaluates a control plane that changes one member at a time. Its condition stays True
-// throughout, so it counts only if no member has an unmet step.
+// waitForMembers evaluates a control plane that waits for its members before it scales. That condition
+// is normal during a rollout, so it is a step only if no earlier step and no failed preflight check
+// explains the wait.
 func waitForMembers(p *Pool, u Unmet, earlier List) List {
 	if earlier.explainsPoolStatus() || slices.ContainsFunc(u.Object.AbnormalConditions(), isPreflight) {
 		return nil

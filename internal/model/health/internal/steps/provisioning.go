@@ -19,8 +19,10 @@ const NoProgress = "NoProgress"
 // clockSkew is how much earlier than its step a status may be dated, and still belong to it.
 const clockSkew = 2 * time.Minute
 
-// machineProvisioning returns the first unmet step of each Machine that is not being deleted: its
-// bootstrap data, its instance, its Node, or a prerequisite of a new cluster such as the control plane.
+// machineProvisioning returns the first unmet step (unfinished work) of each Machine that is not being
+// deleted: its bootstrap data, its instance, its Node, or a prerequisite of a new cluster such as the
+// control plane. A step is Overdue after its time limit. Its Kind selects the finding that reports it,
+// and its Situation selects special advice.
 func machineProvisioning(p *Pool) List {
 	prerequisite := clusterPrerequisite(p)
 
@@ -60,7 +62,7 @@ func machineStep(p *Pool, m *tree.Object, prerequisite Unmet) (Unmet, bool) {
 
 	step, c := provisioningStep(m)
 	if step == NoStep {
-		return machineCondition(p, m)
+		return abnormalConditionStep(p, m)
 	}
 
 	u := Unmet{Step: step, Object: m, Condition: m.MostSpecific(c)}
@@ -79,7 +81,8 @@ func machineStep(p *Pool, m *tree.Object, prerequisite Unmet) (Unmet, bool) {
 	return withEffectOnPool(evaluateProvisioning(p, u)), true
 }
 
-// withEffectOnPool sets what a machine's step means for its pool. An outdated machine is replaced anyway.
+// withEffectOnPool sets whether a Machine's step blocks its pool. That of an outdated Machine, soon
+// replaced, does not.
 func withEffectOnPool(u Unmet) Unmet {
 	if !u.Object.UpToDate {
 		u.Kind = Unhealthy
@@ -105,7 +108,7 @@ func provisioningStep(m *tree.Object) (Step, tree.Condition) {
 	case bootstrap.False():
 		return BootstrapData, bootstrap
 	case m.HasJoined():
-		return stepOfJoined(instance, node)
+		return stepOfJoinedMachine(instance, node)
 	case bootstrap.Open() && !instance.True():
 		return BootstrapData, bootstrap
 	case instance.False(), instance.Open():
@@ -131,8 +134,8 @@ func provisioningStep(m *tree.Object) (Step, tree.Condition) {
 	return NoStep, tree.Condition{}
 }
 
-// stepOfJoined is provisioningStep for a machine that has had a Node. It ignores an Unknown instance.
-func stepOfJoined(instance, node tree.Condition) (Step, tree.Condition) {
+// stepOfJoinedMachine is provisioningStep for a machine that has had a Node. It ignores an Unknown instance.
+func stepOfJoinedMachine(instance, node tree.Condition) (Step, tree.Condition) {
 	switch {
 	case instance.False():
 		return CreateInstance, instance
@@ -165,8 +168,8 @@ func evaluateProvisioning(p *Pool, u Unmet) Unmet {
 	return explainProvisioning(p, u, times.lastSuccessAt)
 }
 
-// WithCauses adds the causes to a step that is within its limit. Find skips them, because a large
-// rollout has many such steps, and only one is shown.
+// WithCauses adds the causes to a step that is within its limit. Find does not compute those, because a
+// large rollout has many such steps, and only one is shown.
 func WithCauses(p *Pool, u Unmet) Unmet {
 	switch {
 	case len(u.Causes) > 0:
@@ -191,8 +194,8 @@ func explainProvisioning(p *Pool, u Unmet, start time.Time) Unmet {
 	return u
 }
 
-// provisioningTimes starts at the end of the previous step or, for a machine that has joined, at the
-// condition's last change.
+// provisioningTimes collects when a step began, last made progress and failed. It begins at the end of
+// the previous step or, for a machine that has joined, at the condition's last change.
 func provisioningTimes(p *Pool, u Unmet) stepTimes {
 	m := u.Object
 	// Both API versions may have the condition.
@@ -211,6 +214,7 @@ func provisioningTimes(p *Pool, u Unmet) stepTimes {
 	times := newStepTimes(began)
 	times.lastProgressAt = p.ClusterReadyAt()
 
+	// Some providers report errors during a normal boot. Those must not count as failures.
 	responsible := responsibleObject(m, u.Step)
 	for _, c := range responsible.AbnormalConditions() {
 		if provider.IsRoutineError(c.Type) {
@@ -239,7 +243,6 @@ func lastStepDoneAt(m *tree.Object) time.Time {
 	return last
 }
 
-// unpausedAt returns when a Machine's pause ended, or zero.
 func unpausedAt(m *tree.Object) time.Time {
 	if c := m.Condition("Paused"); c.False() {
 		return c.Changed
@@ -312,9 +315,9 @@ func terminalFailure(p *Pool, o *tree.Object) (Unmet, bool) {
 	case chain.CauseIsAtLeast(links, chain.ReportsDetails):
 		u.Causes = links
 	case o.Condition("NodeHealthy").True():
-		u.Situation = LeftoverFailure
+		u.Situation = HealthyMachineWithOldFailure
 	case o == p.Pool && providerHasRecovered(p):
-		u.Situation = LeftoverPoolFailure
+		u.Situation = HealthyPoolWithOldFailure
 	}
 	return u, true
 }
@@ -327,13 +330,14 @@ func providerHasRecovered(p *Pool) bool {
 	return p.Infrastructure.HasStatus() && len(p.ChainReader().ChainOf(p.Infrastructure, p.ChainReader().EventRetentionStart())) == 0
 }
 
-// neverReconciled reports whether no controller has written a Machine's status. A dump may
-// have been stripped of those, so the pool must also count that many as unavailable.
+// neverReconciled reports whether no controller has written a Machine's status. A dump may merely have
+// had its statuses removed, so the pool must also count as many unavailable machines as there are
+// Machines without a status.
 func neverReconciled(p *Pool, m *tree.Object) bool {
 	if m.HasStatus() || m.CreatedAt.IsZero() {
 		return false
 	}
-	if !tree.Exceeds(p.Counts.Total, p.Counts.Available) {
+	if !tree.KnownGreater(p.Counts.Total, p.Counts.Available) {
 		return false
 	}
 
@@ -351,6 +355,6 @@ func silentMachine(p *Pool, m *tree.Object) Unmet {
 		Since:     m.CreatedAt,
 		State:     overdueOr(p.isOverdue(m.CreatedAt, limits.SilentMachine), WithinLimit),
 		Kind:      Stalled,
-		Situation: ControllerSilent,
+		Situation: ControllerReportsNothing,
 	}
 }

@@ -18,12 +18,13 @@ const (
 	minRetriesForLoop = 2
 	// minUnhealthyEventsForLoop is the same for machines that were marked unhealthy in a row.
 	minUnhealthyEventsForLoop = 3
-	// shortestRound is the least time in which a machine is created and then marked unhealthy.
-	shortestRound = 3 * time.Minute
+	// shortestReplacementCycle is the least time in which a machine is created and then marked unhealthy.
+	shortestReplacementCycle = 3 * time.Minute
 )
 
-// remediationLoop finds a pool that keeps replacing a machine that gets no healthy Node. Every
-// replacement looks like a normal boot, but it was created long after the pool began to wait.
+// remediationLoop returns an unmet step if a pool keeps replacing a machine that gets no healthy Node.
+// Every replacement looks like a normal boot, but was created long after the pool began to wait.
+// earlier is the steps found so far.
 func remediationLoop(p *Pool, earlier List) List {
 	booting := oldestBooting(p)
 	if booting == nil || !p.HasAllMachines {
@@ -57,7 +58,6 @@ func remediationLoop(p *Pool, earlier List) List {
 }
 
 func oldestBooting(p *Pool) *tree.Object {
-	// oldestBooting returns the oldest machine that waits for a healthy Node, or nil.
 	var oldest *tree.Object
 	for _, m := range p.Machines {
 		if !isBooting(m) {
@@ -92,24 +92,24 @@ func loopInMachineAges(p *Pool, booting *tree.Object) (since time.Time, message 
 		return since, fmt.Sprintf("%s has no %s yet, and is retry %d of a remediation: its predecessors failed their health checks too", booting.Subject(), missing, n)
 	}
 
-	var lastJoined time.Time
+	var newestJoinedCreatedAt time.Time
 	for _, m := range p.Machines {
 		if m.UpToDate && !isBooting(m) {
-			lastJoined = tree.Latest(lastJoined, m.CreatedAt)
+			newestJoinedCreatedAt = tree.Latest(newestJoinedCreatedAt, m.CreatedAt)
 		}
 	}
 
-	waitingSince := lacksNodeSince(p, lastJoined.IsZero())
+	waitingSince := lacksNodeSince(p, newestJoinedCreatedAt.IsZero())
 	if waitingSince.IsZero() || !mayHaveRemediated(p, booting, waitingSince) {
 		return since, ""
 	}
 
 	// The gap between two machines is longer if it includes a drain, or imaging a host.
 	limit := limits.RemediationLoop
-	if !lastJoined.IsZero() || p.IsBareMetal() {
+	if !newestJoinedCreatedAt.IsZero() || p.IsBareMetal() {
 		limit = limits.SlowRemediationLoop
 	}
-	since = tree.Latest(waitingSince, lastJoined, lastResumedAt(p), remediationAllowedSince(p, booting))
+	since = tree.Latest(waitingSince, newestJoinedCreatedAt, lastResumedAt(p), remediationAllowedSince(p, booting))
 	if booting.CreatedAt.Sub(since) < p.Clock.EffectiveLimit(limit.Duration()) {
 		return since, ""
 	}
@@ -136,7 +136,7 @@ func loopInEvents(p *Pool, booting *tree.Object) (since time.Time, message strin
 		}
 
 		// Machines that fail together, as in an outage, did not replace each other.
-		if !slices.ContainsFunc(unhealthyEvents, func(earlier tree.Event) bool { return sameRound(earlier, event) }) {
+		if !slices.ContainsFunc(unhealthyEvents, func(earlier tree.Event) bool { return sameReplacementCycle(earlier, event) }) {
 			unhealthyEvents = append(unhealthyEvents, event)
 		}
 	}
@@ -149,9 +149,9 @@ func loopInEvents(p *Pool, booting *tree.Object) (since time.Time, message strin
 		len(unhealthyEvents), p.ChainReader().Age(since), tree.MarkedUnhealthy)
 }
 
-// sameRound reports whether two Events are about the same machine, or are too close for one to be a replacement.
-func sameRound(earlier, later tree.Event) bool {
-	return earlier.Name == later.Name || later.LastSeen.Sub(earlier.LastSeen) < shortestRound
+// sameReplacementCycle reports whether two Events are about the same machine, or are too close for one to be a replacement.
+func sameReplacementCycle(earlier, later tree.Event) bool {
+	return earlier.Name == later.Name || later.LastSeen.Sub(earlier.LastSeen) < shortestReplacementCycle
 }
 
 // mayHaveRemediated is false if the input shows that no health check has replaced a machine since the
@@ -215,7 +215,7 @@ func remediationRetries(m *tree.Object) int {
 // machine has joined (noneJoined), a rollout has lacked a Node from its start.
 func lacksNodeSince(p *Pool, noneJoined bool) time.Time {
 	replaces := p.Work == tree.Rollout && p.Strategy == tree.Replace
-	fromStart := replaces && noneJoined
+	lacksNodeFromStart := replaces && noneJoined
 
 	var first time.Time
 	for _, o := range p.PoolLevelObjects {
@@ -223,13 +223,13 @@ func lacksNodeSince(p *Pool, noneJoined bool) time.Time {
 			if !c.HasTime() || c.Type == "ReachedIgnitionEndpoint" {
 				continue
 			}
-			showsRolloutStart := fromStart && c.Role() == conditions.Progress
+			showsRolloutStart := lacksNodeFromStart && c.Role() == conditions.Progress
 			if showsRolloutStart || showsMissingNode(p, o, c) {
 				first = tree.Earliest(first, tree.Latest(c.Changed, o.CreatedAt))
 			}
 		}
 	}
-	if !fromStart || len(p.Sets) < 2 {
+	if !lacksNodeFromStart || len(p.Sets) < 2 {
 		return first
 	}
 
@@ -271,7 +271,8 @@ func lastResumedAt(p *Pool) time.Time {
 	return last
 }
 
-// canBlockNewMachines reports whether the condition may have blocked new machines until it last changed.
+// canBlockNewMachines reports whether the condition, such as Paused or ValidReleaseImage, can keep
+// machines from starting.
 func canBlockNewMachines(c tree.Condition) bool {
 	switch c.Role() {
 	case conditions.Setting, conditions.Validity, conditions.ClusterValidity:

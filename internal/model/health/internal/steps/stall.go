@@ -23,8 +23,9 @@ func explainsStandstill(u Unmet) bool {
 	return u.IsOverdue()
 }
 
-// stalledWork evaluates pending work that shows no progress, although no single step is overdue.
-// earlier is the steps found so far.
+// stalledWork returns a step for a pool that has work to do and shows no progress, although none of the
+// steps found so far (earlier) is past its time limit. It is the fallback for stalls that no controller
+// reports.
 func stalledWork(p *Pool, earlier List) List {
 	if !expectsProgress(p, earlier) {
 		return nil
@@ -53,8 +54,9 @@ func stalledWork(p *Pool, earlier List) List {
 	return List{u}
 }
 
-// workWithUnknownStart evaluates work whose start the input does not show. It is never overdue, but a
-// MachinePool whose instances may have lacked Nodes for a day is not known to be progressing either.
+// workWithUnknownStart evaluates work whose start the input does not show, and which so is never
+// overdue. After a long time without activity its state is StartUnknown, so that the pool does not
+// count as progressing either.
 func workWithUnknownStart(p *Pool, u Unmet) Unmet {
 	if !p.isOverdue(u.Since, limits.NoProgress) {
 		return u
@@ -62,7 +64,7 @@ func workWithUnknownStart(p *Pool, u Unmet) Unmet {
 	u.State = StartUnknown
 
 	c := p.Counts
-	lacksNodes := p.Manager == tree.Provider && tree.Exceeds(c.Total, c.Available)
+	lacksNodes := p.Manager == tree.Provider && tree.KnownGreater(c.Total, c.Available)
 	if !lacksNodes || u.Since.IsZero() {
 		return u
 	}
@@ -89,8 +91,8 @@ func expectsProgress(p *Pool, earlier List) bool {
 
 // lastProgress is the latest recorded time at which anything happened to the pool.
 func lastProgress(p *Pool) time.Time {
-	state, _ := updatingState(p.Infrastructure)
-	last := tree.Latest(tree.LastActivity(p.PoolLevelObjects...), tree.LastActivity(p.Machines...), p.WorkRequestedAt, p.ClusterReadyAt(), state.Since)
+	providerUpdate, _ := updatingState(p.Infrastructure)
+	last := tree.Latest(tree.LastActivity(p.PoolLevelObjects...), tree.LastActivity(p.Machines...), p.WorkRequestedAt, p.ClusterReadyAt(), providerUpdate.Since)
 	for _, set := range p.Sets {
 		last = tree.Latest(last, tree.LastActivity(set.Object))
 	}
@@ -113,9 +115,10 @@ func explainStall(p *Pool, u Unmet) Unmet {
 	u.State = Overdue
 	u.Condition = tree.Condition{Reason: NoProgress, Value: p.Pool.Get("status")}
 
+	// The caller knows of something that a controller should have done by now.
 	if expected := p.AwaitedControllerAction; expected != nil {
 		u.Step = expected.Step
-		u.Situation = ControllerSilent
+		u.Situation = ControllerReportsNothing
 		u.Remedy = expected.Remedy
 		u.Condition.Message = "for " + p.ChainReader().Age(u.Since) + ", " + expected.Condition.Message
 		return u
@@ -161,8 +164,8 @@ func WorkStartIsKnown(p *Pool, r Result) bool {
 // stallLimit returns how long the pool may show no progress, and whether the work's start is known. Old
 // timestamps alone prove no stall, because the pool may have been idle until an edit a moment ago.
 func stallLimit(p *Pool, earlier List) (limit time.Duration, startKnown bool) {
-	failing, working := timestampedConditions(p)
-	state, updating := updatingState(p.Infrastructure)
+	failing, working := hasDatedFailureOrWork(p)
+	providerState, updating := updatingState(p.Infrastructure)
 	workStartKnown := working || !p.Pool.EditedAt().IsZero()
 
 	switch {
@@ -180,7 +183,7 @@ func stallLimit(p *Pool, earlier List) (limit time.Duration, startKnown bool) {
 		// The rollout may be advancing unseen, so allow time for all of it.
 		return limits.InvisibleProgress.Duration(), workStartKnown
 	case working, updating:
-		return runningWorkLimit(p), working || !state.Since.IsZero()
+		return runningWorkLimit(p), working || !providerState.Since.IsZero()
 	case !p.SpecWrittenAt().IsZero(), p.NeverAvailable(), rolloutHasStarted(p):
 		// The edit, the pool's creation or a new MachineSet shows when the work began.
 		return limits.NoProgress.Duration(), true
@@ -191,12 +194,12 @@ func stallLimit(p *Pool, earlier List) (limit time.Duration, startKnown bool) {
 	return limits.InvisibleProgress.Duration(), createsMachines && p.Pool.ObservedGeneration() > 0
 }
 
-// timestampedConditions reports whether any condition with a time shows a failure, or running work.
-func timestampedConditions(p *Pool) (failing, working bool) {
+// hasDatedFailureOrWork reports whether any condition with a time shows a failure, or running work.
+func hasDatedFailureOrWork(p *Pool) (failing, working bool) {
 	for _, o := range slices.Concat(p.PoolLevelObjects, p.Machines) {
 		for _, c := range o.AbnormalConditions() {
 			switch role := c.Role(); {
-			case !c.HasTime(), c.Type == "UpToDate", p.IsLeftToCaller(o, c):
+			case !c.HasTime(), c.Type == "UpToDate", p.IsEvaluatedByCaller(o, c):
 				// These do not show when work began.
 			case c.Activity(), c.Severity() == "Info" && p.Manager != tree.MachineSets:
 				working = true
@@ -227,7 +230,7 @@ func runningWorkLimit(p *Pool) time.Duration {
 
 	// Only a provider that has all its instances, and no failure, may be updating one after the other.
 	c := p.Counts
-	if c.Desired == nil || tree.Exceeds(c.Desired, c.Total) {
+	if c.Desired == nil || tree.KnownGreater(c.Desired, c.Total) {
 		return defaultLimit
 	}
 	if _, fails := chain.FailureOf(p.Infrastructure); fails {
@@ -267,8 +270,9 @@ func rolloutHasStarted(p *Pool) bool {
 	return upToDate < len(p.Machines) || p.Manager == tree.Provider
 }
 
-// blameOutdatedMachines makes outdated machines that are down the cause, once the rollout that should
-// replace them is stuck and only the pool's summary conditions say why.
+// blameOutdatedMachines makes outdated machines that are down the cause of a stuck rollout. They
+// normally block nothing, as they are replaced anyway, so this applies only if the pool's summary
+// conditions are the only other explanation.
 func blameOutdatedMachines(p *Pool, found List) List {
 	if !found.AnyReported(isOutdatedAndDown) {
 		return found
@@ -284,7 +288,7 @@ func blameOutdatedMachines(p *Pool, found List) List {
 		case isOutdatedAndDown(u):
 			blamed[i].Effect = BlocksWork
 		case isSummary(p, u):
-			blamed[i].Step = CountMachines // whichever step it mirrors
+			blamed[i].Step = CountMachines // a late step, so that the machine's step comes first
 		}
 	}
 	return blamed

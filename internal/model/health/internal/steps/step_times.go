@@ -32,7 +32,6 @@ func newStepTimes(start time.Time) stepTimes {
 	return stepTimes{startedAt: start, lastSuccessAt: start, lastProgressAt: start}
 }
 
-// observe updates the times from conditions of an object that takes part in the step.
 func (times *stepTimes) observe(o *tree.Object, list conditions.List) {
 	times.startedAt = tree.Latest(times.startedAt, o.DeletedAt)
 	times.lastSuccessAt = tree.Latest(times.lastSuccessAt, o.CreatedAt, o.DeletedAt, o.ProgressSeenAt)
@@ -58,7 +57,6 @@ func (times *stepTimes) observe(o *tree.Object, list conditions.List) {
 	times.lastProgressAt = tree.Latest(times.lastProgressAt, times.lastSuccessAt)
 }
 
-// observeSubtree observes an object, which may be nil, and all its children.
 func (times *stepTimes) observeSubtree(o *tree.Object) {
 	for _, part := range o.Subtree() {
 		times.observe(part, part.Conditions())
@@ -76,11 +74,11 @@ func (times *stepTimes) evaluate(clock limits.Clock, limit time.Duration, faultL
 		return times.lastProgressAt, Overdue
 	}
 
-	// Providers renew the times of conditions as they retry, so longer limits apply that a retry does
-	// not restart.
-	hardLimit := max(limit, limits.ChangingWait.Duration())
+	// Providers reset the times of conditions as they retry, so also apply limits that retries do not
+	// reset.
+	limitDespiteRetries := max(limit, limits.ChangingWait.Duration())
 	if !times.oldestWaitAt.IsZero() {
-		if since := tree.Latest(times.startedAt, times.oldestWaitAt); clock.IsOverdue(since, hardLimit) {
+		if since := tree.Latest(times.startedAt, times.oldestWaitAt); clock.IsOverdue(since, limitDespiteRetries) {
 			return since, Overdue
 		}
 	}
@@ -88,7 +86,7 @@ func (times *stepTimes) evaluate(clock limits.Clock, limit time.Duration, faultL
 	if times.hasFault {
 		return times.lastSuccessAt, overdueOr(clock.IsOverdue(times.lastSuccessAt, max(limit, limits.RenewedFault.Duration())), ListedAsBlocker)
 	}
-	return times.lastSuccessAt, overdueOr(clock.IsOverdue(times.lastSuccessAt, hardLimit), WithinLimit)
+	return times.lastSuccessAt, overdueOr(clock.IsOverdue(times.lastSuccessAt, limitDespiteRetries), WithinLimit)
 }
 
 // lastSuccess returns when a condition of the objects last became healthy.

@@ -11,7 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Pool is a pool's objects, the clock, and the caller's facts.
+// Pool is a pool's objects, the clock, and the problems (Faults) and waits (Holds) that the caller
+// found.
 type Pool struct {
 	*tree.Tree
 	Clock limits.Clock
@@ -123,7 +124,6 @@ func findUnmet(p *Pool) List {
 	return blameOutdatedMachines(p, found)
 }
 
-// compareUnmet sorts by step, then the most significant cause first, then the oldest.
 func compareUnmet(a, b Unmet) int {
 	if a.Step != b.Step {
 		return cmp.Compare(a.Step, b.Step)
@@ -131,21 +131,19 @@ func compareUnmet(a, b Unmet) int {
 	return cmp.Or(cmp.Compare(b.Cause().Significance, a.Cause().Significance), a.Since.Compare(b.Since))
 }
 
-// stuckSteps picks the steps that make a pool with pending work Stuck.
 func stuckSteps(p *Pool, found List) List {
-	held := isHeld(p, found)
+	waitsByDesign := isHeld(p, found)
 
 	var out List
 	for _, u := range found {
-		if makesStuck(p, u, held) {
+		if makesStuck(p, u, waitsByDesign) {
 			out = append(out, u)
 		}
 	}
 	return out
 }
 
-// makesStuck reports whether a step makes the pool Stuck. held is true if the pool also waits by design.
-func makesStuck(p *Pool, u Unmet, held bool) bool {
+func makesStuck(p *Pool, u Unmet, waitsByDesign bool) bool {
 	switch {
 	case !u.IsOverdue(), u.Effect == BlocksNothing, u.Effect == WaitsByDesign:
 		return false
@@ -153,7 +151,7 @@ func makesStuck(p *Pool, u Unmet, held bool) bool {
 		return true
 	case p.ClusterPaused():
 		return false // no controller updates the conditions
-	case held:
+	case waitsByDesign:
 		return u.Kind == Blocking || u.Kind == ReportedByCaller // a hold excuses a lack of progress, but not an error
 	}
 	return true

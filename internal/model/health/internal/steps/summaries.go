@@ -11,12 +11,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// evaluatePoolCondition evaluates an abnormal condition of a pool or MachineSet that names no blocker.
-// If the input has no Machines, these conditions stand in for their steps. earlier is the steps found so far.
+// evaluatePoolCondition turns an abnormal condition of a pool or MachineSet that names no blocker into
+// an unmet step (unfinished work), with a time limit that depends on the condition's role. If the input
+// has no Machines, such summary conditions are all that shows their state. earlier is the steps found
+// so far.
 func evaluatePoolCondition(p *Pool, u Unmet, earlier List) List {
 	c := u.Condition
-	hasAge := c.HasTime() || c.Fault()
-	if !hasAge && !isPreflight(c) {
+	isDatedOrFailure := c.HasTime() || c.Fault()
+	if !isDatedOrFailure && !isPreflight(c) {
 		return nil
 	}
 	if isRunningWork := c.Work(); isRunningWork {
@@ -32,9 +34,9 @@ func evaluatePoolCondition(p *Pool, u Unmet, earlier List) List {
 	case conditions.Validity, conditions.ClusterValidity:
 		found = evaluateInvalidSetting(p, u)
 	case conditions.Preflight:
-		found = unhealthyMembers(p, u, earlier)
+		found = evaluateUnhealthyMembers(p, u, earlier)
 	default:
-		found = readinessCondition(p, u, earlier)
+		found = evaluateReadiness(p, u, earlier)
 	}
 
 	// Report only one pool-level blocker.
@@ -48,8 +50,8 @@ func evaluatePoolCondition(p *Pool, u Unmet, earlier List) List {
 	return found
 }
 
-// stepOfCondition returns the step that a pool-level condition is about. A summary condition mirrors
-// another one if its message has a line about it.
+// stepOfCondition returns the step that a pool-level condition is about. c.Mirrors(typ) is true if the
+// message of c has a line about the Machines' condition typ.
 func stepOfCondition(p *Pool, o *tree.Object, c tree.Condition) Step {
 	ofMachines := c.Role() == conditions.MachineSummary
 
@@ -94,8 +96,8 @@ func evaluateInvalidSetting(p *Pool, u Unmet) List {
 	return List{u}
 }
 
-// unhealthyMembers evaluates a control plane's etcd and component conditions, unless a Machine explains them.
-func unhealthyMembers(p *Pool, u Unmet, earlier List) List {
+// evaluateUnhealthyMembers evaluates a control plane's etcd and component conditions, unless a Machine explains them.
+func evaluateUnhealthyMembers(p *Pool, u Unmet, earlier List) List {
 	if earlier.explainsPoolStatus() {
 		return nil
 	}
@@ -107,20 +109,20 @@ func unhealthyMembers(p *Pool, u Unmet, earlier List) List {
 	return List{u}
 }
 
-// readinessCondition evaluates a condition that says whether the pool or its machines are ready.
-func readinessCondition(p *Pool, u Unmet, earlier List) List {
+// evaluateReadiness evaluates a condition that says whether the pool or its machines are ready.
+func evaluateReadiness(p *Pool, u Unmet, earlier List) List {
 	c := u.Condition
 	u.Since = readinessStart(p, u)
 
 	switch {
 	case isProviderError(p, u.Object, c) && !earlier.explainsPoolStatus():
-		return providerError(p, u)
+		return evaluateProviderError(p, u)
 	case p.WantsNoMachines && p.IsControlPlane() && merelyNotReady(c):
 		return nil // a hosted control plane without replicas is never ready
 	case c.Role() == conditions.ProviderDefined:
-		return providerCondition(p, u, earlier)
+		return evaluateProviderCondition(p, u, earlier)
 	}
-	return summaryCondition(p, u, earlier)
+	return evaluateSummaryCondition(p, u, earlier)
 }
 
 // merelyNotReady is true for a condition that is named like Ready, and reports no fault.
@@ -159,21 +161,21 @@ func isProviderError(p *Pool, o *tree.Object, c tree.Condition) bool {
 	return failed && o == p.Infrastructure
 }
 
-func providerError(p *Pool, u Unmet) List {
+func evaluateProviderError(p *Pool, u Unmet) List {
 	u.Kind = Blocking
 	u.State = ListedAsBlocker
 	u.Situation = ProviderFailure
 	u.blockedBy = ByInfrastructure
 
-	// No counter shows a change to a scaling group that the provider cannot apply.
+	// The provider cannot apply a change to its scaling group. That is pending work, although no
+	// counter shows it.
 	if u.Object == p.Infrastructure && p.HasLasted(u.Condition, limits.InfrastructureFault) {
 		u.Effect = ImpliesWork
 	}
 	return applyLimit(p, u, limits.InfrastructureFault.Duration())
 }
 
-// providerCondition evaluates a condition type that only a provider knows.
-func providerCondition(p *Pool, u Unmet, earlier List) List {
+func evaluateProviderCondition(p *Pool, u Unmet, earlier List) List {
 	c := u.Condition
 	available := p.Availability == tree.Available
 
@@ -198,9 +200,9 @@ func providerCondition(p *Pool, u Unmet, earlier List) List {
 	return applyLimit(p, u, limit)
 }
 
-// summaryCondition evaluates a condition that summarizes machines. It can be abnormal throughout a
+// evaluateSummaryCondition evaluates a condition that summarizes machines. It can be abnormal throughout a
 // healthy rollout, so it is overdue only if the machines have not changed either.
-func summaryCondition(p *Pool, u Unmet, earlier List) List {
+func evaluateSummaryCondition(p *Pool, u Unmet, earlier List) List {
 	c := u.Condition
 	if earlier.explainsPoolStatus() {
 		return nil
@@ -270,7 +272,8 @@ func summaryStart(p *Pool, changed time.Time) time.Time {
 	return start
 }
 
-// summaryLimit returns the limit for all steps of a machine together.
+// summaryLimit returns the time limit of a summary condition, which must cover all steps of a machine's
+// creation.
 func summaryLimit(p *Pool, earlier List) time.Duration {
 	hostsNotInInput := p.IsBareMetal() && !p.HasAllMachines
 	if hostsNotInInput && hasPendingWork(p, earlier) {

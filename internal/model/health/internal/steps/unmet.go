@@ -94,8 +94,8 @@ type Situation int
 // The situations.
 const (
 	NoSituation Situation = iota
-	ControllerSilent
-	OperatorSilent
+	ControllerReportsNothing
+	OperatorReportsNothing
 	AwaitsHostedCluster
 	HostedClusterPaused
 	ClusterPausedInDeletion
@@ -106,8 +106,8 @@ const (
 	ControlPlaneLooksStable
 	SelectorMismatch
 	ProviderFailure
-	LeftoverFailure
-	LeftoverPoolFailure
+	HealthyMachineWithOldFailure
+	HealthyPoolWithOldFailure
 	FirstControlPlaneMachine
 	NodeNeverJoined
 	NodeLacksProviderID
@@ -116,9 +116,9 @@ const (
 	InPlaceDrain
 	InstancesWithoutNodes
 	RemediationLoop
-	UnhealthyMember
+	UnhealthyControlPlaneMember
 	ControlPlaneHook
-	HostRelease
+	AwaitsBareMetalHostRelease
 	DrainOfDeadNode
 	OverdueDeletion
 )

@@ -17,8 +17,9 @@ const EditNotObserved = "EditNotObserved"
 // reconcileDelay is how soon after an edit a controller has looked at it.
 const reconcileDelay = 2 * time.Minute
 
-// isUnsettled reports whether machines are outdated, too few, too many or unavailable. The counters can
-// lag, so a blocked new machine counts too.
+// isUnsettled reports whether machines are outdated, too few, too many or unavailable. The pool's
+// counters can lag, so it also looks for a blocked new machine among found, the unmet steps (unfinished
+// work) found so far.
 func isUnsettled(p *Pool, found List) bool {
 	if p.Work != tree.NoWork || p.HasDeletingMachines() {
 		return true
@@ -37,8 +38,8 @@ func blocksChange(u Unmet) bool {
 	return u.Object.IsMachine() && !u.Object.HasNode()
 }
 
-// hasPendingWork reports whether machines have to be created, replaced or removed. A machine that has
-// joined and is now down does not count.
+// hasPendingWork reports whether machines have to be created, replaced or removed. Unlike isUnsettled,
+// it is false if a machine that has joined is merely down.
 func hasPendingWork(p *Pool, found List) bool {
 	_, unseen := p.UnseenEdit()
 	c := p.Counts
@@ -46,7 +47,7 @@ func hasPendingWork(p *Pool, found List) bool {
 	switch {
 	case p.Deleting(), unseen, p.Work == tree.Rollout:
 		return true
-	case tree.Differ(c.Desired, c.Total):
+	case tree.KnownUnequal(c.Desired, c.Total):
 		return true // too few or too many machines
 	case p.HasDeletingMachines(), len(p.RunningWork()) > 0:
 		return true
@@ -108,7 +109,8 @@ func (p *Pool) UnseenEdit() (chain.Link, bool) {
 		}
 	}
 
-	// A reconcile that changes nothing leaves no trace, so assume that an older edit has been seen.
+	// An edit outside the pool (InputEditedAt) changes no generation, and a reconcile may leave no
+	// trace. So assume that the controller has seen such an edit after reconcileDelay.
 	if p.Clock.Timer.Reached(p.InputEditedAt.Add(reconcileDelay)) {
 		return chain.Link{}, false
 	}
@@ -164,8 +166,8 @@ func providerUpdate(p *Pool) (chain.Link, bool) {
 	return chain.ConditionLink(o.Object, c), c.False() && c.Severity() == "Info"
 }
 
-// providerReadiness returns Ready or, if there is none, an abnormal condition with a similar name. A
-// pool without machines never meets the latter, so it is skipped there.
+// providerReadiness returns Ready or, if there is none, an abnormal condition with a similar name. Such
+// a condition is always abnormal in a pool that is scaled to zero, so it is ignored there.
 func providerReadiness(p *Pool, o *tree.Object) tree.Condition {
 	ready := o.Condition("Ready")
 	if ready.Type != "" || p.WantsNoMachines {

@@ -44,7 +44,6 @@ const (
 	failedBoot          = "the boot did not succeed: check the console and bootstrap logs on " + hostPlaceholder + " (/var/log/cloud-init-output.log, journalctl -u kubelet)"
 )
 
-// stepAdvice says what to do if a step is overdue.
 var stepAdvice = map[steps.Step]string{
 	steps.Unpause:           "remove the annotation " + wellknown.PausedAnnotation + " to let the controller continue",
 	steps.ApplyClass:        "fix the error in the Cluster's TopologyReconciled condition; the topology controller retries automatically",
@@ -78,19 +77,19 @@ var stepAdvice = map[steps.Step]string{
 
 // situationAdvice replaces the advice of the step.
 var situationAdvice = map[steps.Situation]string{
-	steps.ControllerSilent:    readLogs,
-	steps.OperatorSilent:      "read the operator's logs" + logsPlaceholder,
-	steps.HostedClusterPaused: "end the pause of the HostedCluster (spec.pausedUntil), or of its Cluster if that was paused directly",
-	steps.PreflightCheck:      "no machine is added or removed until the preflight check passes",
+	steps.ControllerReportsNothing: readLogs,
+	steps.OperatorReportsNothing:   "read the operator's logs" + logsPlaceholder,
+	steps.HostedClusterPaused:      "end the pause of the HostedCluster (spec.pausedUntil), or of its Cluster if that was paused directly",
+	steps.PreflightCheck:           "no machine is added or removed until the preflight check passes",
 	steps.VersionSkew: "no machine is added until the pool's version fits the control plane's: " +
 		"upgrade the control plane first, or give the pool a version that the check allows",
 	steps.UnhealthyControlPlane: "no member is added or removed until all are healthy: check the etcd and control plane pods, " +
 		"and that the management cluster reaches the API server; in the workload cluster: kubectl get pods -n kube-system",
 	steps.ControlPlaneLooksStable: "the control plane reports no problem: check that its status.version is set and equals its spec.version; " +
 		"annotation machineset.cluster.x-k8s.io/skip-preflight-checks: ControlPlaneIsStable skips the check",
-	steps.SelectorMismatch: "the MachineSet keeps creating replacements for Machines that it does not select: restore their labels, and stop whatever changes them",
-	steps.ProviderFailure:  "the provider reports a failure: check the conditions of this object and the provider's logs" + logsPlaceholder,
-	steps.LeftoverFailure:  "its Node is healthy, but the failure is terminal and is never cleared: delete the Machine so that it is replaced",
+	steps.SelectorMismatch:             "the MachineSet keeps creating replacements for Machines that it does not select: restore their labels, and stop whatever changes them",
+	steps.ProviderFailure:              "the provider reports a failure: check the conditions of this object and the provider's logs" + logsPlaceholder,
+	steps.HealthyMachineWithOldFailure: "its Node is healthy, but the failure is terminal and is never cleared: delete the Machine so that it is replaced",
 
 	steps.FirstControlPlaneMachine: "the control plane has never answered: check the console and bootstrap logs (cloud-init, kubeadm init) on " + hostPlaceholder +
 		", and that the control plane endpoint reaches it",
@@ -106,15 +105,17 @@ var situationAdvice = map[steps.Situation]string{
 		"compare spec.providerID of each with the pool's spec.providerIDList",
 	steps.RemediationLoop: "read the console and bootstrap logs on " + hostPlaceholder + " before it is deleted; " +
 		"if machines are merely slow, " + raiseStartupPlaceholder,
-	steps.UnhealthyMember: "check that component's pod and the kubelet on the machine's node, and that the management cluster reaches the API server",
+	steps.UnhealthyControlPlaneMember: "check that component's pod and the kubelet on the machine's node, and that the management cluster reaches the API server",
 
-	steps.ControlPlaneHook: "the control plane provider removes its own hook once the member has left the cluster: check etcd and the provider's logs" + logsPlaceholder,
-	steps.HostRelease:      stepAdvice[steps.DeleteInstance],
-	steps.DrainOfDeadNode:  "the Node is unhealthy or unreachable, so its pods may never terminate: check the kubelet on " + hostPlaceholder + timeoutHint,
-	steps.OverdueDeletion:  "add the pool's Machines to the input, or run explain against the cluster, to see what holds the deletion",
+	steps.ControlPlaneHook:           "the control plane provider removes its own hook once the member has left the cluster: check etcd and the provider's logs" + logsPlaceholder,
+	steps.AwaitsBareMetalHostRelease: stepAdvice[steps.DeleteInstance],
+	steps.DrainOfDeadNode:            "the Node is unhealthy or unreachable, so its pods may never terminate: check the kubelet on " + hostPlaceholder + timeoutHint,
+	steps.OverdueDeletion:            "add the pool's Machines to the input, or run explain against the cluster, to see what holds the deletion",
 }
 
-// Advice returns what the user should do about a pool's diagnosis.
+// Advice returns what the user should do about a pool's diagnosis. d.Unmet is the step (unfinished work
+// of a controller) that is blamed, and d.Chain lists what objects report about it, the root cause
+// first.
 func Advice(in cause.Input, d cause.Diagnosis) []string {
 	switch {
 	case d.Unmet != nil:
@@ -131,7 +132,8 @@ func Advice(in cause.Input, d cause.Diagnosis) []string {
 	return nil
 }
 
-// adviceForFailure puts the fix of a known error before the advice on where to look.
+// adviceForFailure returns the fix for the error, if its message is a known symptom, and then the
+// advice on where to look.
 func adviceForFailure(t *tree.Tree, d cause.Diagnosis) []string {
 	fix := expandPlaceholders(t, *d.Unmet, symptomOf(d).Fix)
 	if d.Chain[0].Reason == chain.PoolExhausted {
@@ -146,7 +148,8 @@ func adviceForFailure(t *tree.Tree, d cause.Diagnosis) []string {
 		fix = expandPlaceholders(t, *d.Unmet, repairNetwork(t))
 	}
 
-	// Skip the fix if the advice already contains it, as that of another pool or for a quota does.
+	// Skip the fix if the step's advice already contains its first clause, as the advice for an
+	// exceeded quota does.
 	action, _, _ := strings.Cut(fix, ";")
 	if fix == "" || strings.Contains(advice[0], action) {
 		return advice
@@ -171,7 +174,8 @@ func adviceForStep(t *tree.Tree, d cause.Diagnosis) []string {
 	causeAdvice := []string{adviceForCause(t, *d.Unmet, d.StepCause)}
 	infrastructureAdvice := adviceForMissingInfrastructure(t, d.OtherFailures)
 
-	// Deleting all of a cluster's manifests removes its infrastructure first. Otherwise a partial dump is likelier.
+	// If the cluster's infrastructure object is missing during a deletion, it was probably deleted too
+	// early, so that advice goes first. At other times the dump probably just lacks it.
 	if steps.IsDeletion(d.Unmet.Step) {
 		return slices.Concat(infrastructureAdvice, causeAdvice)
 	}
@@ -207,9 +211,8 @@ func restoreInfrastructure(t *tree.Tree) string {
 	return "restore " + ref.Kind + " " + ref.Name + "; to end a deletion without it, delete the instances at the provider, then remove the finalizers of their objects"
 }
 
-// adviceForCause returns a step's advice, adapted to the object that is its cause.
 func adviceForCause(t *tree.Tree, u steps.Unmet, link chain.Link) string {
-	u = stepOfCause(t, u, link)
+	u = refineStepByCause(t, u, link)
 	advice := AdviceTemplate(t, u)
 	isDefaultAdvice := advice == stepAdvice[u.Step]
 	causeIsOtherObject := link.Object != u.Object.Object && link.Object.Kind != "Node"
@@ -285,10 +288,10 @@ func remedyTemplate(t *tree.Tree, u steps.Unmet) string {
 		return u.Remedy
 	case u.Situation == steps.NoSituation && u.Step == steps.Drain:
 		return adviceForDrain(conditions.ParseDrainMessage(u.Condition.Message))
-	case u.Situation == steps.UnhealthyMember && staticPod(u) != "":
+	case u.Situation == steps.UnhealthyControlPlaneMember && staticPod(u) != "":
 		return "check the flags, files and mounts that the spec gives that component's pod, and read its log with crictl on the host " +
 			"or in the workload cluster: kubectl logs -n kube-system " + staticPod(u)
-	case u.Situation == steps.UnhealthyMember && u.Condition.Status == "Unknown":
+	case u.Situation == steps.UnhealthyControlPlaneMember && u.Condition.Status == "Unknown":
 		return "the controller cannot inspect that component: check its pod and the kubelet, and that the kubeconfig in Secret " + clusterPlaceholder +
 			"-kubeconfig reaches the API server; the error is in the controller's logs" + logsPlaceholder
 	case u.Situation == steps.RemediationLoop && u.Cause().Significance == chain.ReportsError:
@@ -301,7 +304,7 @@ func remedyTemplate(t *tree.Tree, u steps.Unmet) string {
 	case u.Situation == steps.ControlPlaneNotInInput:
 		return "the pool waits for its control plane, which the input lacks; add that with its Machines and the Cluster, or read the cluster: " +
 			"kubectl rollout-pin explain cluster/" + t.Pool.Find("spec", "clusterName").Text() + " -n " + t.Pool.Namespace
-	case u.Situation == steps.LeftoverPoolFailure:
+	case u.Situation == steps.HealthyPoolWithOldFailure:
 		return "its machines are available and " + kindAndName(t.Infrastructure.Object) + " reports no failure, but Cluster API never clears an old one; " +
 			"remove failureReason and failureMessage: kubectl edit machinepools.cluster.x-k8s.io " + t.Pool.Name + " -n " + t.Pool.Namespace + " --subresource=status"
 	case u.Situation == steps.ClusterPausedInDeletion:

@@ -41,7 +41,6 @@ func isScaling(in cause.Input, h cause.Health) bool {
 	return h == cause.Progressing && in.Work != tree.Rollout
 }
 
-// topologyEntry is the pool's entry in its Cluster. It is absent without one.
 func topologyEntry(t *tree.Tree) model.Value {
 	list := "machineDeployments"
 	label := wellknown.TopologyDeploymentNameLabel

@@ -18,7 +18,8 @@ type CauseSummary struct {
 	Brief string
 }
 
-// SummarizeCause says what is missing and, for a known error, why. It is zero without an unmet step.
+// SummarizeCause says what the blamed step (d.Unmet, unfinished work of a controller) lacks and, if the
+// error message is a known symptom, what that means. It is zero without such a step.
 func SummarizeCause(t *tree.Tree, d cause.Diagnosis) CauseSummary {
 	if d.Unmet == nil {
 		return CauseSummary{}
@@ -26,7 +27,7 @@ func SummarizeCause(t *tree.Tree, d cause.Diagnosis) CauseSummary {
 
 	summary := summarizeSituation(t, d)
 	if summary.Sentence == "" {
-		summary.Sentence = whatIsMissing(t, stepOfCause(t, *d.Unmet, d.StepCause))
+		summary.Sentence = whatIsMissing(t, refineStepByCause(t, *d.Unmet, d.StepCause))
 	}
 
 	switch meaning := symptomOf(d).Meaning; {
@@ -48,7 +49,7 @@ func SummarizeCause(t *tree.Tree, d cause.Diagnosis) CauseSummary {
 
 func blamesOtherObject(t *tree.Tree, d cause.Diagnosis) bool {
 	if d.Unmet.Situation == steps.AwaitsHostedCluster {
-		return false // its sentence says so
+		return false // the sentence for this situation already names the HostedCluster
 	}
 	return d.ExternalCause != nil && d.ExternalCause != t.Pool.Object
 }
@@ -59,9 +60,9 @@ func summarizeSituation(t *tree.Tree, d cause.Diagnosis) CauseSummary {
 		return CauseSummary{}
 	}
 
-	u := stepOfCause(t, *d.Unmet, d.StepCause)
+	u := refineStepByCause(t, *d.Unmet, d.StepCause)
 	if u.Remedy != "" {
-		return CauseSummary{} // the cause is the caller's, or another pool's
+		return CauseSummary{} // the step was found by the caller or in another pool, so the cases below do not apply
 	}
 
 	machine := "a machine"
@@ -113,12 +114,11 @@ func summarizeCreation(t *tree.Tree, u steps.Unmet, machine string) CauseSummary
 	return CauseSummary{}
 }
 
-// onlyAwaitsNode reports whether nothing gives a reason for the missing Node.
 func onlyAwaitsNode(u steps.Unmet) bool { return len(u.Causes) == 0 && u.Condition.Generic() }
 
 func summarizeInPlaceStall(c tree.Counts) CauseSummary {
 	sentence := "the in-place update does not advance"
-	if tree.Exceeds(c.Total, c.UpToDate) {
+	if tree.KnownGreater(c.Total, c.UpToDate) {
 		sentence = fmt.Sprintf("the in-place update has stopped after %d of %s", *c.UpToDate, plural.Count(*c.Total, "Node"))
 	}
 	return CauseSummary{sentence, "an in-place update has stopped"}

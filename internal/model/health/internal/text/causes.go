@@ -12,10 +12,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file recognizes causes that need more specific text and advice than their step has.
+// This file recognizes causes that need more specific text and advice than the default for their step.
+// An Unmet is a step that a controller has not finished, and its Cause is the condition or Event (a
+// chain.Link) that explains it best.
 
-// stepOfCause refines the step if its cause is a pool's summary that names a failed instance or a drain.
-func stepOfCause(t *tree.Tree, u steps.Unmet, link chain.Link) steps.Unmet {
+// refineStepByCause replaces a general step by CreateInstance or Drain if its cause, link, is a summary
+// condition of the pool whose reason names a failed instance or a drain.
+func refineStepByCause(t *tree.Tree, u steps.Unmet, link chain.Link) steps.Unmet {
 	switch {
 	case repeatsInstanceFailure(t, u, link):
 		u.Step = steps.CreateInstance
@@ -105,7 +108,7 @@ func apiServerNeverAnswered(t *tree.Tree, u steps.Unmet) bool {
 	if lacksNodesByPoolStatus(t, u) {
 		return slices.ContainsFunc(t.Pool.AbnormalConditions(), conditions.AwaitsInitialization)
 	}
-	return conditions.AwaitsInitialization(t.Pool.Condition(u.Cause().Type)) && tree.Exceeds(t.Counts.Total, new(0))
+	return conditions.AwaitsInitialization(t.Pool.Condition(u.Cause().Type)) && tree.KnownGreater(t.Counts.Total, new(0))
 }
 
 // lacksNodesByPoolStatus reports whether only the pool's own status shows that machines which exist are not ready.
@@ -114,7 +117,7 @@ func lacksNodesByPoolStatus(t *tree.Tree, u steps.Unmet) bool {
 		return false
 	}
 	if u.Step == steps.CountMachines {
-		return tree.Exceeds(t.Counts.Total, t.Counts.Available)
+		return tree.KnownGreater(t.Counts.Total, t.Counts.Available)
 	}
 	return u.Step == steps.JoinNode
 }

@@ -48,10 +48,9 @@ func rolloutSentence(plan Plan) string {
 	}
 }
 
-// progressClause ends a sentence about a rollout.
 func progressClause(c tree.Counts, plan Plan) string {
 	switch {
-	case tree.Exceeds(c.Total, c.UpToDate):
+	case tree.KnownGreater(c.Total, c.UpToDate):
 		return ": " + someMachinesAre(*c.UpToDate, *c.Total) + " up to date."
 	case plan.Version != "":
 		return ": the upgrade to " + plan.Version + " has not reached this pool yet."
@@ -62,9 +61,9 @@ func progressClause(c tree.Counts, plan Plan) string {
 // scalingSentence describes a pool whose machines are up to date, but too few, too many or unavailable.
 func scalingSentence(c tree.Counts) string {
 	switch {
-	case tree.Differ(c.Desired, c.Total):
+	case tree.KnownUnequal(c.Desired, c.Total):
 		return fmt.Sprintf("All machines are up to date; the pool has %d and should have %d.", *c.Total, *c.Desired)
-	case tree.Exceeds(c.Desired, c.Available):
+	case tree.KnownGreater(c.Desired, c.Available):
 		return fmt.Sprintf("All machines are up to date, and %d of %d are available.", *c.Available, *c.Desired)
 	}
 	return "All machines are up to date, but the pool is not complete yet."
@@ -73,7 +72,8 @@ func scalingSentence(c tree.Counts) string {
 // idleSentence says "nothing rolls" only if no fault may keep a change from reaching the pool.
 func idleSentence(in cause.Input) string {
 	topologyFails := slices.ContainsFunc(in.Faults, func(f steps.Fault) bool { return f.Step == steps.ApplyClass })
-	// An advisory fault may be over, but a lifecycle hook blocks the changes of the whole topology.
+	// An advisory fault (one that changes no health) may be over. A lifecycle hook blocks the whole
+	// topology.
 	mayHoldChange := slices.ContainsFunc(in.Faults, func(f steps.Fault) bool { return !f.Advisory || f.Step == steps.LifecycleHooks })
 
 	switch {

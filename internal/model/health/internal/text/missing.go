@@ -11,7 +11,8 @@ import (
 // machinePlaceholder becomes the Machine's name or, if only the pool reports the step, "a machine".
 const machinePlaceholder = "{machine}"
 
-// missingAtStep describes each unmet step, whether or not it is overdue.
+// missingAtStep says, for each step (work that a controller must finish), what is missing while it is
+// unmet.
 var missingAtStep = map[steps.Step]string{
 	steps.Unpause:           "a pause holds the pool",
 	steps.ApplyClass:        "the Cluster's topology is not applied",
@@ -43,23 +44,23 @@ var missingAtStep = map[steps.Step]string{
 	steps.RecordCompletion: "the rollout is not recorded as complete",
 }
 
-// missingInSituation replaces the sentence of the step.
+// missingInSituation has the sentences for special cases of a step, which replace that of the step.
 var missingInSituation = map[steps.Situation]string{
-	steps.AwaitsHostedCluster:      "the NodePool waits for its HostedCluster",
-	steps.PreflightCheck:           "a preflight check keeps the pool from adding or removing a machine",
-	steps.UnhealthyControlPlane:    "the control plane has a member that is not healthy",
-	steps.ControlPlaneNotInInput:   "the pool waits for its control plane",
-	steps.ControlPlaneLooksStable:  "the pool waits for a control plane that reports no problem",
-	steps.SelectorMismatch:         "a MachineSet does not select its own Machines",
-	steps.ProviderFailure:          "the provider reports a failure",
-	steps.LeftoverFailure:          machinePlaceholder + " works, but keeps an old failure",
-	steps.LeftoverPoolFailure:      "the pool works, but keeps an old failure",
-	steps.FirstControlPlaneMachine: machinePlaceholder + " runs, but the cluster's API server has not answered",
-	steps.NodeNeverJoined:          machinePlaceholder + " has an instance, but no Node",
-	steps.NodeLacksProviderID:      "the Node of " + machinePlaceholder + " has joined without a provider ID",
-	steps.NodeHasOtherProviderID:   "the Node of " + machinePlaceholder + " has joined with another provider ID",
-	steps.UnhealthyMember:          "a control plane component on " + machinePlaceholder + " is not healthy",
-	steps.OverdueDeletion:          machinePlaceholder + " is still being deleted",
+	steps.AwaitsHostedCluster:          "the NodePool waits for its HostedCluster",
+	steps.PreflightCheck:               "a preflight check keeps the pool from adding or removing a machine",
+	steps.UnhealthyControlPlane:        "the control plane has a member that is not healthy",
+	steps.ControlPlaneNotInInput:       "the pool waits for its control plane",
+	steps.ControlPlaneLooksStable:      "the pool waits for a control plane that reports no problem",
+	steps.SelectorMismatch:             "a MachineSet does not select its own Machines",
+	steps.ProviderFailure:              "the provider reports a failure",
+	steps.HealthyMachineWithOldFailure: machinePlaceholder + " works, but keeps an old failure",
+	steps.HealthyPoolWithOldFailure:    "the pool works, but keeps an old failure",
+	steps.FirstControlPlaneMachine:     machinePlaceholder + " runs, but the cluster's API server has not answered",
+	steps.NodeNeverJoined:              machinePlaceholder + " has an instance, but no Node",
+	steps.NodeLacksProviderID:          "the Node of " + machinePlaceholder + " has joined without a provider ID",
+	steps.NodeHasOtherProviderID:       "the Node of " + machinePlaceholder + " has joined with another provider ID",
+	steps.UnhealthyControlPlaneMember:  "a control plane component on " + machinePlaceholder + " is not healthy",
+	steps.OverdueDeletion:              machinePlaceholder + " is still being deleted",
 }
 
 func whatIsMissing(t *tree.Tree, u steps.Unmet) string {

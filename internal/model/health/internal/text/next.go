@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// Next says what the controllers do next, if nobody has to act.
+// Next says what the controllers do next, for a pool that needs no action. plan describes its rollout.
 func Next(in cause.Input, d cause.Diagnosis, plan Plan) []string {
 	switch d.Health {
 	case cause.Deleting:
@@ -23,7 +23,7 @@ func Next(in cause.Input, d cause.Diagnosis, plan Plan) []string {
 	default:
 	}
 
-	if next := restOfRollout(plan); len(next) > 0 && in.Work == tree.Rollout {
+	if next := describeRestOfRollout(plan); len(next) > 0 && in.Work == tree.Rollout {
 		return next
 	}
 	return []string{"it waits for " + WaitingFor(in, d)}
@@ -37,7 +37,7 @@ var routineWaits = map[steps.Step]string{
 	steps.Drain:         "is being drained, and waits until a disruption budget allows an eviction",
 }
 
-// RoutineWait says what an object waits for at a step that is routine.
+// RoutineWait describes a step at which normal rollouts wait too.
 func RoutineWait(u steps.Unmet) string {
 	return u.Object.Subject() + " " + routineWaits[u.Step] + "; that is normal for some minutes"
 }
@@ -49,7 +49,7 @@ func scheduledRollout(plan Plan) []string {
 	return []string{"all machines are replaced at " + plan.Scheduled.Format(time.RFC3339) + ", because " + plan.ScheduledBy + " requests it"}
 }
 
-func restOfRollout(plan Plan) []string {
+func describeRestOfRollout(plan Plan) []string {
 	switch plan.Stage {
 	case Held:
 		return lists.Map(plan.Waits, func(h steps.Hold) string { return h.Advice })
@@ -92,28 +92,28 @@ func machinesLeft(plan Plan) []string {
 // WaitingFor says what has to happen next for the pool to be Healthy, or gone. It completes "waiting for".
 func WaitingFor(in cause.Input, d cause.Diagnosis) string {
 	c := in.Counts
-	_, unseen := in.UnseenEdit()
+	_, hasUnobservedEdit := in.UnseenEdit()
 
 	switch {
 	case d.Health == cause.Healthy:
 		return ""
 	case d.Health == cause.Unknown && d.Chain[0].Reason != steps.NodesMissing:
 		return "a controller to report its status"
-	case in.Deleting() && tree.Exceeds(c.Total, new(0)):
+	case in.Deleting() && tree.KnownGreater(c.Total, new(0)):
 		return countMachines(*c.Total) + " to be deleted"
 	case in.Deleting():
 		return "its finalizers to be removed"
 	case d.Health == cause.Suspended:
 		return in.Holds[0].Until
-	case unseen:
+	case hasUnobservedEdit:
 		return "the controller to see the latest edit"
-	case tree.Exceeds(c.Total, c.UpToDate):
+	case tree.KnownGreater(c.Total, c.UpToDate):
 		return plural.Count(*c.Total-*c.UpToDate, "outdated machine") + " to be replaced or updated"
-	case tree.Exceeds(c.Desired, c.Total):
+	case tree.KnownGreater(c.Desired, c.Total):
 		return countMachines(*c.Desired-*c.Total) + " to be created"
-	case tree.Exceeds(c.Desired, c.Available):
+	case tree.KnownGreater(c.Desired, c.Available):
 		return countMachines(*c.Desired-*c.Available) + " to become available"
-	case tree.Exceeds(c.Total, c.Desired):
+	case tree.KnownGreater(c.Total, c.Desired):
 		return countMachines(*c.Total-*c.Desired) + " to be deleted"
 	case d.Health != cause.Progressing:
 		return d.Chain[0].Subject() + " to recover"

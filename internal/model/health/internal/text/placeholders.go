@@ -81,8 +81,8 @@ func staticPod(u steps.Unmet) string {
 func logsOfStep(t *tree.Tree, u steps.Unmet) string {
 	cause := u.Cause()
 	o := cause.Object
-	foreign := cause.Type != "" && tree.Condition{Type: cause.Type}.Role() == conditions.ProviderDefined
-	if !foreign || o.GroupKind() != tree.ClusterAPIKind(o.Kind) {
+	isNonStandardCondition := cause.Type != "" && tree.Condition{Type: cause.Type}.Role() == conditions.ProviderDefined
+	if !isNonStandardCondition || o.GroupKind() != tree.ClusterAPIKind(o.Kind) {
 		return logsOf(t, responsibleReference(t, u))
 	}
 
@@ -93,7 +93,7 @@ func logsOfStep(t *tree.Tree, u steps.Unmet) string {
 // responsibleReference names the object whose controller knows most about a step. The input may lack it.
 func responsibleReference(t *tree.Tree, u steps.Unmet) model.Reference {
 	cause := u.Cause().Object.Reference()
-	if u.Situation == steps.ControlPlaneHook || u.Situation == steps.UnhealthyMember {
+	if u.Situation == steps.ControlPlaneHook || u.Situation == steps.UnhealthyControlPlaneMember {
 		return t.Pool.Reference() // the control plane's controller writes these on its Machines
 	}
 	if len(u.Causes) > 0 && cause.GroupKind != tree.ClusterAPIKind("Cluster") {
@@ -109,7 +109,7 @@ func responsibleReference(t *tree.Tree, u steps.Unmet) model.Reference {
 		awaited = t.ControlPlaneReference()
 	case u.Step == steps.BootstrapData:
 		awaited = u.Object.BootstrapReference()
-	case u.Step == steps.CreateInstance, u.Step == steps.DeleteInstance, u.Situation == steps.HostRelease:
+	case u.Step == steps.CreateInstance, u.Step == steps.DeleteInstance, u.Situation == steps.AwaitsBareMetalHostRelease:
 		awaited = t.InstanceReference(u.Object)
 	}
 	return cmp.Or(awaited, cause)
@@ -129,7 +129,6 @@ func logsOf(t *tree.Tree, o model.Reference) string {
 	return ": kubectl logs -n NAMESPACE deployment/NAME, with the names from " + find
 }
 
-// hostOf says where to find the instance of a Machine.
 func hostOf(o *tree.Object) string {
 	var names []string
 	if id := o.Find("spec", "providerID").Text(); id != "" {
@@ -154,8 +153,8 @@ func timeoutField(t *tree.Tree, field string) string {
 		return "spec." + field
 	}
 
-	newer := t.Pool.Version() == "v1beta2"
-	if newer {
+	isV1beta2 := t.Pool.Version() == "v1beta2"
+	if isV1beta2 {
 		field = "deletion." + field + "Seconds"
 	}
 
@@ -167,7 +166,7 @@ func timeoutField(t *tree.Tree, field string) string {
 		return field + " in the Cluster's topology"
 	case t.Manager != tree.ControlPlane:
 		return "spec.template.spec." + field
-	case newer:
+	case isV1beta2:
 		return "spec.machineTemplate.spec." + field
 	}
 	return "spec.machineTemplate." + field

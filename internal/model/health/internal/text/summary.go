@@ -51,7 +51,7 @@ func emptySummary(c tree.Counts) string {
 
 // rolloutProgress continues the summary with the progress of a rollout.
 func rolloutProgress(c tree.Counts) string {
-	if !tree.Exceeds(c.Total, c.UpToDate) {
+	if !tree.KnownGreater(c.Total, c.UpToDate) {
 		return ""
 	}
 

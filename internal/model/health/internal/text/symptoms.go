@@ -73,7 +73,7 @@ func matchingSymptoms(message string) []Symptom {
 // symptomOf returns the symptom of the first link in the cause chain that has one.
 func symptomOf(d cause.Diagnosis) Symptom {
 	switch d.Unmet.Situation {
-	case steps.LeftoverFailure, steps.LeftoverPoolFailure:
+	case steps.HealthyMachineWithOldFailure, steps.HealthyPoolWithOldFailure:
 		return Symptom{} // the error is no longer current
 	default:
 	}

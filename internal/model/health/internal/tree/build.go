@@ -17,7 +17,8 @@ func ClusterAPIKind(kind string) model.GroupKind {
 	return model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: kind}
 }
 
-// Build reads the objects of a pool, and follows their references.
+// Build links a pool's objects (Machines, Cluster, providers' objects, Nodes) by following their
+// references.
 func Build(in Input) *Tree {
 	if in.Relations == nil {
 		in.Relations = &Relations{}
@@ -39,7 +40,8 @@ func Build(in Input) *Tree {
 		b.addRelatedObjects()
 	}
 
-	// Whether a wait is stale can depend on the Cluster, which is read last.
+	// Drop the conditions that wait for something that is done by now. That depends on the Cluster, so
+	// it is last.
 	for _, m := range t.Machines {
 		b.dropStaleWaits(m)
 	}
@@ -200,8 +202,8 @@ func referenceIfNamed(kind model.GroupKind, namespace, name string) model.Refere
 	return model.Reference{GroupKind: kind, Namespace: namespace, Name: name}
 }
 
-// linkReference returns the object that an entry of provider/links.yaml leads to. For owned objects,
-// the reference has no name.
+// linkReference follows a provider.Link, which says how one provider's kind refers to another. A
+// reference to owned objects has no name.
 func linkReference(from *Object, link provider.Link) model.Reference {
 	kind := targetOf(link)
 	field := from.Find(link.Ref...)
@@ -230,13 +232,13 @@ func classReference(cluster *Object) model.Reference {
 // poolLevelObjects returns the pool, the objects behind it, and its MachineSets except old, empty ones,
 // whose conditions are stale.
 func (t *Tree) poolLevelObjects() []*Object {
-	owners := []*Object{t.Pool, t.ClusterAPIPool, t.Infrastructure}
+	objects := []*Object{t.Pool, t.ClusterAPIPool, t.Infrastructure}
 	for _, set := range t.Sets {
 		if set.UpToDate || !set.isEmpty() {
-			owners = append(owners, set.Object)
+			objects = append(objects, set.Object)
 		}
 	}
-	return DistinctNonNil(owners...)
+	return DistinctNonNil(objects...)
 }
 
 func (s Set) isEmpty() bool {
@@ -284,8 +286,8 @@ func (in *Input) isFalseAlarm(o *model.Object, c Condition) bool {
 	return false
 }
 
-// abnormalConditions returns the abnormal conditions, each type once. If both API versions have a type,
-// the newer form wins, unless only the older one reports a failure or has a reason.
+// abnormalConditions returns the abnormal (Open) conditions, each type once. If both API versions have
+// a type, the newer one wins, unless only the older reports a failure (Fault) or has a reason.
 func abnormalConditions(all conditions.List) conditions.List {
 	var abnormal conditions.List
 	for i, c := range all {

@@ -35,9 +35,9 @@ func (t *Tree) ClusterInfrastructureProvisioned() bool {
 		return false
 	}
 
-	newer := poolspec.IsTrue(t.Cluster.Find("status", "initialization", "infrastructureProvisioned"))
-	older := poolspec.IsTrue(t.Cluster.Find("status", "infrastructureReady"))
-	return newer || older
+	inV1beta2 := poolspec.IsTrue(t.Cluster.Find("status", "initialization", "infrastructureProvisioned"))
+	inV1beta1 := poolspec.IsTrue(t.Cluster.Find("status", "infrastructureReady"))
+	return inV1beta2 || inV1beta1
 }
 
 // EverInitialized reports whether the cluster is known to have had an API server.

@@ -85,7 +85,6 @@ const (
 	randomLength  = 5
 )
 
-// generatedNamePrefix returns a name without its random suffix.
 func generatedNamePrefix(name string) string {
 	if len(name) == longestPrefix+randomLength {
 		return name[:longestPrefix]
@@ -124,15 +123,14 @@ func (t *Tree) hasObjectNamed(name string) bool {
 func (r *Relations) warningsOf(o *model.Object) []Event {
 	var warnings []Event
 	for _, event := range r.events[keyOf(o)] {
-		if !aboutPredecessor(event, o) {
+		if !isAboutEarlierObjectOfSameName(event, o) {
 			warnings = append(warnings, readEvent(event))
 		}
 	}
 	return warnings
 }
 
-// aboutPredecessor reports whether an Event is about an earlier object of the same name.
-func aboutPredecessor(event, o *model.Object) bool {
+func isAboutEarlierObjectOfSameName(event, o *model.Object) bool {
 	eventUID := regarding(event).Find("uid").Text()
 	objectUID := o.Find("metadata", "uid").Text()
 	if eventUID == "" || objectUID == "" {

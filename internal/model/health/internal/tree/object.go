@@ -74,7 +74,7 @@ func (o *Object) MostSpecific(c Condition) Condition {
 	return c
 }
 
-// isMoreSpecific reports whether c has a specific reason, while other has neither that nor a message.
+// isMoreSpecific reports whether c has a specific reason, while other has a generic one and no message.
 func isMoreSpecific(c, other Condition) bool {
 	if c.Generic() {
 		return false
@@ -177,7 +177,6 @@ func (o *Object) NeverHealthy() bool {
 	return node.Open() && o.unchangedSinceCreation(node)
 }
 
-// isProvisioned reports whether a Machine has its bootstrap data, instance and Node, and is not deleting.
 func (o *Object) isProvisioned() bool {
 	if o.Deleting || !o.HasNode() {
 		return false

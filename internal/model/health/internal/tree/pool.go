@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// IsNodePool reports whether the pool is HyperShift's.
+// IsNodePool reports whether the pool is a HyperShift NodePool.
 func (t *Tree) IsNodePool() bool { return t.Pool.Kind == "NodePool" }
 
 // IsControlPlane reports whether the pool is a control plane, with or without Machines.
@@ -45,14 +45,14 @@ func (t *Tree) HasDeletingMachines() bool {
 }
 
 // HasAvailableMachines reports whether the pool counts at least one machine as available.
-func (t *Tree) HasAvailableMachines() bool { return Exceeds(t.Counts.Available, new(0)) }
+func (t *Tree) HasAvailableMachines() bool { return KnownGreater(t.Counts.Available, new(0)) }
 
 func (t *Tree) wantsNoMachines() bool {
 	if t.Manager != NoMachines {
 		return t.Counts.Desired != nil && *t.Counts.Desired == 0
 	}
 	if t.IsNodePool() {
-		return true
+		return true // it has no machines to manage
 	}
 
 	replicas, hasReplicas := poolspec.SizeOf(t.Pool.Object).Replicas.Int()
@@ -72,9 +72,9 @@ func (t *Tree) MachineSpec() model.Value {
 
 // MinReady is how long a machine must be ready before the pool counts it.
 func (t *Tree) MinReady() time.Duration {
-	newer, _ := t.MachineSpec().Find("minReadySeconds").Int()
-	older, _ := t.Pool.Find("spec", "minReadySeconds").Int()
-	return time.Duration(max(newer, older)) * time.Second
+	inMachineSpec, _ := t.MachineSpec().Find("minReadySeconds").Int()
+	inPoolSpec, _ := t.Pool.Find("spec", "minReadySeconds").Int()
+	return time.Duration(max(inMachineSpec, inPoolSpec)) * time.Second
 }
 
 // IsBareMetal reports whether the pool's instances are physical hosts.
@@ -161,7 +161,7 @@ func (t *Tree) availability() Availability {
 	}
 
 	unavailable, _ := status.Find("unavailableReplicas").Int()
-	if unavailable > 0 || t.uninitialized() {
+	if unavailable > 0 || t.controlPlaneIsUninitialized() {
 		return Unavailable
 	}
 	return NotReported
@@ -176,7 +176,7 @@ func availableIf(ok bool) Availability {
 
 // NeverAvailable reports whether the pool has been unavailable since its creation.
 func (t *Tree) NeverAvailable() bool {
-	if t.uninitialized() {
+	if t.controlPlaneIsUninitialized() {
 		return true
 	}
 	if c := t.ReadinessCondition(); c.Type != "" {
@@ -185,7 +185,7 @@ func (t *Tree) NeverAvailable() bool {
 	return slices.ContainsFunc(t.Pool.abnormal, t.Pool.unchangedSinceCreation)
 }
 
-func (t *Tree) uninitialized() bool {
+func (t *Tree) controlPlaneIsUninitialized() bool {
 	initialized, known := t.controlPlaneInitialized()
 	return known && !initialized
 }

@@ -9,15 +9,15 @@ import (
 // dropStaleWaits removes conditions that wait for a prerequisite which is already met, from an object
 // and its provider objects. A controller that stops or fails leaves its last condition behind.
 func (b builder) dropStaleWaits(o *Object) {
-	stale := func(c Condition) bool { return b.hasPrerequisite(conditions.AwaitedPrerequisite(c), o) }
+	isStale := func(c Condition) bool { return b.hasPrerequisite(conditions.AwaitedPrerequisite(c), o) }
 
 	for _, part := range o.WithProviderObjects()[1:] { // all but o itself
-		part.setConditions(slices.DeleteFunc(part.conditions, stale))
+		part.setConditions(slices.DeleteFunc(part.conditions, isStale))
 	}
 
 	// The object's own condition still shows which step is unmet and since when, so only its text is removed.
 	for i, c := range o.conditions {
-		if stale(c) {
+		if isStale(c) {
 			o.conditions[i].Reason = ""
 			o.conditions[i].Message = ""
 			o.abnormal = abnormalConditions(o.conditions)

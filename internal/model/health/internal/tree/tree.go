@@ -143,8 +143,8 @@ func (t *Tree) ObjectFor(source *model.Object) *Object {
 // IsPoolLevel reports whether an object's status describes the pool as a whole.
 func (t *Tree) IsPoolLevel(o *Object) bool { return slices.Contains(t.PoolLevelObjects, o) }
 
-// IsLeftToCaller reports whether the caller evaluates the condition itself.
-func (t *Tree) IsLeftToCaller(o *Object, c Condition) bool {
+// IsEvaluatedByCaller reports whether the caller evaluates the condition itself.
+func (t *Tree) IsEvaluatedByCaller(o *Object, c Condition) bool {
 	return o == t.Pool && slices.Contains(t.CallerConditions, c.Type)
 }
 
@@ -159,13 +159,13 @@ func DistinctNonNil(objects ...*Object) []*Object {
 	return out
 }
 
-// Exceeds reports whether both counts are known, and the first is larger.
-func Exceeds(a, b *int) bool {
+// KnownGreater reports whether both counts are known, and the first is larger.
+func KnownGreater(a, b *int) bool {
 	if a == nil || b == nil {
 		return false
 	}
 	return *a > *b
 }
 
-// Differ reports whether both counts are known, and not the same.
-func Differ(a, b *int) bool { return Exceeds(a, b) || Exceeds(b, a) }
+// KnownUnequal reports whether both counts are known, and not the same.
+func KnownUnequal(a, b *int) bool { return KnownGreater(a, b) || KnownGreater(b, a) }

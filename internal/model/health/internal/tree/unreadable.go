@@ -36,7 +36,7 @@ func (t *Tree) UnreadableFields() []string {
 func (o *Object) unreadableFields() []string {
 	f := fieldCheck{object: o}
 	status := o.Find("status")
-	f.expect(status.IsMap(), status, "a map, and was ignored")
+	f.noteIfUnreadable(status.IsMap(), status, "a map, and was ignored")
 
 	if o.HasStatus() {
 		f.number(poolspec.SizeOf(o.Object).Replicas)
@@ -48,7 +48,7 @@ func (o *Object) unreadableFields() []string {
 	}
 
 	list := status.Find("conditions")
-	f.expect(list.IsList(), list, "a list, and was ignored")
+	f.noteIfUnreadable(list.IsList(), list, "a list, and was ignored")
 
 	if o.CreatedAt.IsZero() {
 		f.timestamp(o.Find("metadata", "creationTimestamp"))
@@ -66,14 +66,12 @@ func (o *Object) unreadableFields() []string {
 	return f.notes
 }
 
-// fieldCheck collects the notes about one object.
 type fieldCheck struct {
 	object *Object
 	notes  []string
 }
 
-// expect adds a note if the field is set, but is not readable.
-func (f *fieldCheck) expect(readable bool, v model.Value, wanted string) {
+func (f *fieldCheck) noteIfUnreadable(readable bool, v model.Value, wanted string) {
 	if !readable && v.Exists() {
 		f.notes = append(f.notes, fmt.Sprintf("%s %s: %s is not %s", f.object.Kind, f.object.Name, v.Path(), wanted))
 	}
@@ -81,11 +79,11 @@ func (f *fieldCheck) expect(readable bool, v model.Value, wanted string) {
 
 func (f *fieldCheck) number(v model.Value) {
 	_, readable := v.Int()
-	f.expect(readable, v, "a number, and was ignored")
+	f.noteIfUnreadable(readable, v, "a number, and was ignored")
 }
 
 func (f *fieldCheck) timestamp(v model.Value) {
-	f.expect(!v.Time().IsZero(), v, "an RFC 3339 time, so it cannot show that a step is in time")
+	f.noteIfUnreadable(!v.Time().IsZero(), v, "an RFC 3339 time, so it cannot show that a step is in time")
 }
 
 func (f *fieldCheck) condition(c Condition) {
@@ -96,6 +94,6 @@ func (f *fieldCheck) condition(c Condition) {
 	switch c.Status {
 	case "True", "False", "Unknown", "":
 	default:
-		f.expect(false, c.Value.Find("status"), "True, False or Unknown, and counts as Unknown")
+		f.noteIfUnreadable(false, c.Value.Find("status"), "True, False or Unknown, and counts as Unknown")
 	}
 }

@@ -102,7 +102,7 @@ func (t *Tree) ownsNode(n *workloadcluster.Node) bool {
 	return kind == t.Pool.Kind && owner == t.Pool.Name
 }
 
-// isGeneratedFrom reports whether Kubernetes' name generator can give a name for a prefix.
+// isGeneratedFrom reports whether a name is the prefix plus a random suffix, as generateName makes it.
 func isGeneratedFrom(name, prefix string) bool {
 	random, found := strings.CutPrefix(name, prefix[:min(len(prefix), longestPrefix)])
 	return found && len(random) == randomLength
