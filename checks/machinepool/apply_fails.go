@@ -117,12 +117,12 @@ func (s *scenario) failsAt(at hcl.Range) bool {
 }
 
 // isUnrelatedFailure reports whether f says nothing about the topic of the scenario.
-func (t *scenarioSet) isUnrelatedFailure(s *scenario, f trial.Failure) bool {
+func (set *scenarioSet) isUnrelatedFailure(s *scenario, f trial.Failure) bool {
 	switch {
 	case s.topic == otherDomainsTopic:
 		return f.DependsOnUserVariables() // A map by zone may lack the sample zones.
 	case s.topic == cloudChangedTopic && f.Cause == trial.ConditionFalse: // It may reject the inputs, not the cloud's state.
-		return slices.ContainsFunc(scenariosWithTopic(t.all, autoscaledTopic, zeroReplicasTopic), func(other *scenario) bool { return other.failsAt(f.At) })
+		return slices.ContainsFunc(scenariosWithTopic(set.all, autoscaledTopic, zeroReplicasTopic), func(other *scenario) bool { return other.failsAt(f.At) })
 	}
 	return false
 }

@@ -29,9 +29,9 @@ func (in *Input) cloudInitResult() *cloudinit.Result {
 
 // cloudConfigScenarios returns the scenarios with a cloud-config payload whose user data may differ
 // most.
-func (t *scenarioSet) cloudConfigScenarios() []*scenario {
-	scaled := scenariosWithTopic(t.all, autoscaledTopic)
-	return []*scenario{t.typicalPool, scenariosWithTopic(t.all, someLabelsTopic)[0], scaled[len(scaled)-1]}
+func (set *scenarioSet) cloudConfigScenarios() []*scenario {
+	scaled := scenariosWithTopic(set.all, autoscaledTopic)
+	return []*scenario{set.typicalPool, scenariosWithTopic(set.all, someLabelsTopic)[0], scaled[len(scaled)-1]}
 }
 
 func (in *Input) cloudInitModule(scenarios ...*scenario) cloudinit.Module {

@@ -55,12 +55,12 @@ func (d *userData) isFullyKnown() bool {
 	return len(d.values) > 0 && !strings.Contains(d.text, trial.UnknownMark)
 }
 
-func (t *scenarioSet) userData(s *scenario, pool *flow.Node) *userData {
+func (set *scenarioSet) userData(s *scenario, pool *flow.Node) *userData {
 	if s.userData == nil {
 		s.userData = map[*flow.Node]*userData{}
 	}
 	if s.userData[pool] == nil {
-		s.userData[pool] = t.findUserData(s, pool)
+		s.userData[pool] = set.findUserData(s, pool)
 	}
 	return s.userData[pool]
 }
@@ -68,7 +68,7 @@ func (t *scenarioSet) userData(s *scenario, pool *flow.Node) *userData {
 // findUserData joins the user data arguments of the pool and its launch templates with all stored
 // objects. It appends UnknownMark, the placeholder for unknown text, if any of them could not be
 // evaluated.
-func (t *scenarioSet) findUserData(s *scenario, pool *flow.Node) *userData {
+func (set *scenarioSet) findUserData(s *scenario, pool *flow.Node) *userData {
 	data := &userData{pool: pool}
 	launches, allKnown := pool.Launches()
 	for _, resource := range append(launches, pool) {
@@ -81,7 +81,7 @@ func (t *scenarioSet) findUserData(s *scenario, pool *flow.Node) *userData {
 			data.add(resource.Address(), instances[0].Find(p.Argument))
 		}
 	}
-	for _, n := range t.stores {
+	for _, n := range set.stores {
 		instances := s.instancesOf(n)
 		allKnown = allKnown && len(instances) > 0
 		for _, r := range instances {
@@ -93,17 +93,17 @@ func (t *scenarioSet) findUserData(s *scenario, pool *flow.Node) *userData {
 	if !allKnown {
 		written += trial.UnknownMark
 	}
-	data.decodedText = t.decode(written)
+	data.decodedText = set.decode(written)
 	return data
 }
 
-func (t *scenarioSet) decode(written string) *decodedText {
-	if t.decoded[written] == nil {
+func (set *scenarioSet) decode(written string) *decodedText {
+	if set.decoded[written] == nil {
 		text := userdata.Decode(written)
 		code := userdata.WithoutComments(text)
-		t.decoded[written] = &decodedText{text, code, userdata.KubeletLabelKeys(code)}
+		set.decoded[written] = &decodedText{text, code, userdata.KubeletLabelKeys(code)}
 	}
-	return t.decoded[written]
+	return set.decoded[written]
 }
 
 // canOnlyArriveInUserData reports whether the user data is fully known, and the input has no other way

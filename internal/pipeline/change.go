@@ -76,7 +76,7 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 		head, base := r.Head.Units(), r.Base.Units()
 		c.Units = target.Compare(withPairedVariants(head, base), withPairedVariants(base, head), singleCluster)
 		for _, u := range c.Units.Base {
-			u.InputsChanged = u.Peer == nil && slices.ContainsFunc(u.Inputs, c.fileChanged)
+			u.InputsChanged = u.OtherSide == nil && slices.ContainsFunc(u.Inputs, c.fileChanged)
 		}
 		for _, u := range c.Units.Head {
 			u.InputsChanged = target.HiddenBy(u) != nil && c.changesFilesBelowUnbuiltParent(u)

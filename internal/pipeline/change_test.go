@@ -107,7 +107,7 @@ func TestAUnitPrunesWhatItDeliveredToACluster(t *testing.T) {
 			scope := comparedSides(t, head, dump(t, deliveredPool+pool("foreign", "")), pipeline.Mode{Live: live}).Scopes[0]
 			delivered := scope.Outcome(ref(pipelinetest.Pool, "workers"))
 			assert.Equal(t, apply.Delete, delivered.Action)
-			assert.Len(t, delivered.Base, 1)
+			assert.Len(t, delivered.RenderedInBase, 1)
 			assert.Equal(t, apply.Absent, scope.Outcome(ref(pipelinetest.Pool, "foreign")).Action)
 		})
 	}

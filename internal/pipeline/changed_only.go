@@ -108,7 +108,7 @@ func isUnitGroup(group string) bool {
 // depends on what the pools of all other units refer to.
 func hasChangedGap(u *target.Unit) bool {
 	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool {
-		return !gap.Excluded && (u.Peer == nil || !slices.ContainsFunc(u.Peer.Gaps, gap.Equal))
+		return !gap.Excluded && (u.OtherSide == nil || !slices.ContainsFunc(u.OtherSide.Gaps, gap.Equal))
 	})
 }
 
@@ -119,7 +119,7 @@ func (c *Change) hasUnbuiltEdits() bool {
 		return u.Changed() && len(target.UnbuiltEdits(target.Counterpart(u), u)) > 0
 	}
 	inBase := func(u *target.Unit) bool {
-		return u.Peer == nil && len(target.UnbuiltEdits(u, target.Counterpart(u))) > 0
+		return u.OtherSide == nil && len(target.UnbuiltEdits(u, target.Counterpart(u))) > 0
 	}
 	return slices.ContainsFunc(c.Units.Head, inHead) || slices.ContainsFunc(c.Units.Base, inBase)
 }

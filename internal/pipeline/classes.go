@@ -34,7 +34,7 @@ func (c *Change) ClassEdits() []ClassEdit {
 		if !classesAndTemplates[o.Reference] || !o.Changes() || len(o.Old) == 0 || len(o.Desired) == 0 || c.Live {
 			return ClassEdit{}, false
 		}
-		digest := manifest.Hash(lists.Map(o.Head, func(m target.Member) string {
+		digest := manifest.Hash(lists.Map(o.RenderedInHead, func(m target.DeliveredObject) string {
 			if m.Unit.Chart != "" || o.WhyMayChange != "" {
 				return m.Unit.Approval
 			}

@@ -16,7 +16,7 @@ import (
 // any other object, ok is false. Most CRDs are parsed without their large spec, so those in changed
 // files are parsed again.
 func EditedDefinition(c *Change, o *apply.Outcome) (before, after *model.Object, ok bool) {
-	if len(o.Base) == 0 || len(o.Head) == 0 {
+	if len(o.RenderedInBase) == 0 || len(o.RenderedInHead) == 0 {
 		return nil, nil, false
 	}
 
@@ -24,14 +24,14 @@ func EditedDefinition(c *Change, o *apply.Outcome) (before, after *model.Object,
 	case manifest.XRD:
 		return o.Old[0], o.Desired[0], o.Action == apply.Update
 	case manifest.CRD:
-		before = c.crdWithSpec(o.Base[0], func(before, _ []byte) []byte { return before })
-		after = c.crdWithSpec(o.Head[0], func(_, after []byte) []byte { return after })
+		before = c.crdWithSpec(o.RenderedInBase[0], func(before, _ []byte) []byte { return before })
+		after = c.crdWithSpec(o.RenderedInHead[0], func(_, after []byte) []byte { return after })
 	}
 	return before, after, before != nil && after != nil
 }
 
 // crdWithSpec returns the CRD with its spec, or nil if it is in no changed file.
-func (c *Change) crdWithSpec(m target.Member, pickSide func(before, after []byte) []byte) *model.Object {
+func (c *Change) crdWithSpec(m target.DeliveredObject, pickSide func(before, after []byte) []byte) *model.Object {
 	for _, name := range m.Files() {
 		file, changed := c.Files[c.WithoutRevision(name)]
 		if !changed {

@@ -20,7 +20,7 @@ func DescribeGap(u *render.Unit, gap render.Gap) string {
 		return gap.Reason
 	case u.Idle:
 		return gap.Reason
-	case gap.Cause == render.Latent:
+	case gap.Cause == render.MattersIfChanged:
 		return u.String() + " was not fully evaluated: " + gap.Reason
 	}
 	return u.String() + " was not rendered: " + gap.Reason

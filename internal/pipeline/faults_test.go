@@ -50,7 +50,7 @@ func TestHowAGapIsDescribed(t *testing.T) {
 		"it says enough for a link":               {layout(discover.Link), render.Broken, "why"},
 		"a chart is named":                        {layout(discover.Chart), render.Broken, string(discover.Chart) + " pools was not rendered: why"},
 		"a unit of Flux is named":                 {defined, render.Unavailable, "Kustomization default/pools was not rendered: why"},
-		"a latent gap leaves the unit rendered":   {defined, render.Latent, "Kustomization default/pools was not fully evaluated: why"},
+		"a latent gap leaves the unit rendered":   {defined, render.MattersIfChanged, "Kustomization default/pools was not fully evaluated: why"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			assert.Equal(t, tc.want, pipeline.DescribeGap(tc.unit, render.Gap{Cause: tc.cause, Reason: "why"}))

@@ -77,7 +77,7 @@ func pendingUnits(units []*target.Unit, wanted func(*target.Unit) bool) []*rende
 // mustBeCompared reports whether a unit is selected by the user and differs, or is already rendered on the
 // other side, where its objects would otherwise look deleted or new.
 func mustBeCompared(u *target.Unit) bool {
-	if u.Peer != nil && !u.Peer.Pending {
+	if u.OtherSide != nil && !u.OtherSide.Pending {
 		return true
 	}
 	return u.SelectedOnEitherSide() && unitOrDeliveryChanges(u)
@@ -124,16 +124,16 @@ func unitOrDeliveryChanges(u *target.Unit) bool {
 	switch {
 	case u.Changed(), u.DeletionRisk != "":
 		return true
-	case u.Home != u.Peer.Home: // it moves to another folder
+	case u.Home != u.OtherSide.Home: // it moves to another folder
 		return true
-	case u.Incidental != u.Peer.Incidental: // the digest of files that it probably does not read, such as a README
+	case u.Incidental != u.OtherSide.Incidental: // the digest of files that it probably does not read, such as a README
 		return true
 	}
 	for ; u != nil && u.Definition != nil; u = u.ParentUnit {
 		switch {
-		case u.Peer == nil, !manifest.Equal(u.Definition.Object, u.Peer.Definition.Object):
+		case u.OtherSide == nil, !manifest.Equal(u.Definition.Object, u.OtherSide.Definition.Object):
 			return true
-		case u.ParentUnit != nil && u.ParentUnit.Peer != u.Peer.ParentUnit:
+		case u.ParentUnit != nil && u.ParentUnit.OtherSide != u.OtherSide.ParentUnit:
 			return true
 		}
 	}

@@ -341,14 +341,14 @@ func TestWhenAUnitCountsAsTouched(t *testing.T) {
 	}
 	pair := func() *target.Unit {
 		u := &target.Unit{Unit: &render.Unit{Definition: definition("prune: true")}}
-		u.Peer = &target.Unit{Unit: &render.Unit{Definition: definition("prune: true")}, Peer: u}
+		u.OtherSide = &target.Unit{Unit: &render.Unit{Definition: definition("prune: true")}, OtherSide: u}
 		return u
 	}
 	for name, tc := range map[string]struct {
 		change func(u *target.Unit)
 		want   bool
 	}{
-		"it is new":                          {func(u *target.Unit) { u.Peer = nil }, true},
+		"it is new":                          {func(u *target.Unit) { u.OtherSide = nil }, true},
 		"its inputs change":                  {func(u *target.Unit) { u.Digest = "other" }, true},
 		"a file beside its inputs changes":   {func(u *target.Unit) { u.Incidental = "other" }, true},
 		"it moves to another home":           {func(u *target.Unit) { u.Home = "other" }, true},
@@ -356,14 +356,14 @@ func TestWhenAUnitCountsAsTouched(t *testing.T) {
 		"its definition changes":             {func(u *target.Unit) { u.Definition = definition("prune: false") }, true},
 		"its parent's definition changes":    {func(u *target.Unit) { u.ParentUnit.Definition = definition("prune: false") }, true},
 		"it gets another parent":             {func(u *target.Unit) { u.ParentUnit = pair() }, true},
-		"it gets a new parent":               {func(u *target.Unit) { u.ParentUnit.Peer, u.Peer.ParentUnit = nil, nil }, true},
+		"it gets a new parent":               {func(u *target.Unit) { u.ParentUnit.OtherSide, u.OtherSide.ParentUnit = nil, nil }, true},
 		"not if all stays":                   {func(*target.Unit) {}, false},
 		"not for another file of its parent": {func(u *target.Unit) { u.ParentUnit.Digest = "other" }, false},
-		"not if it has no definition":        {func(u *target.Unit) { u.Definition, u.Peer.Definition = nil, nil }, false},
+		"not if it has no definition":        {func(u *target.Unit) { u.Definition, u.OtherSide.Definition = nil, nil }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			u, parent := pair(), pair()
-			u.ParentUnit, u.Peer.ParentUnit = parent, parent.Peer
+			u.ParentUnit, u.OtherSide.ParentUnit = parent, parent.OtherSide
 			tc.change(u)
 			assert.Equal(t, tc.want, pipeline.Touched(u))
 		})

@@ -47,7 +47,7 @@ func (c *Change) maySyncWithOldDefinition(baseUnit *target.Unit) bool {
 		return false
 	case !baseUnit.Definition.Find("spec").Exists():
 		return false
-	case baseUnit.Peer != nil && sameSpec(baseUnit, baseUnit.Peer):
+	case baseUnit.OtherSide != nil && sameSpec(baseUnit, baseUnit.OtherSide):
 		return false
 	case !apply.MaySyncWithOldDefinition(baseUnit):
 		return false
@@ -81,8 +81,8 @@ func ignoresChartEdits(baseUnit *target.Unit, withOldDefinition *render.Unit) bo
 // renderWithOldDefinition renders the files of the head with a definition of the base. It returns nil
 // if that does not build, or reads nothing of the head.
 func (c *Change) renderWithOldDefinition(baseUnit *target.Unit) (*render.Unit, error) {
-	if len(c.head.Graphs) == 0 && baseUnit.Peer != nil {
-		return baseUnit.Peer.Unit, nil // inside Flux or Argo CD, only the output of the new definition is available
+	if len(c.head.Graphs) == 0 && baseUnit.OtherSide != nil {
+		return baseUnit.OtherSide.Unit, nil // inside Flux or Argo CD, only the output of the new definition is available
 	}
 	key := baseUnit.Key() + baseUnit.Home + baseUnit.Digest
 	if u, known := c.oldDefinitionRenders[key]; known {
@@ -124,8 +124,8 @@ func (s *Side) renderDefinition(baseUnit *target.Unit) (*render.Unit, error) {
 // objectsReadBy lists the sources, ConfigMaps and Secrets of a unit.
 func objectsReadBy(baseUnit *target.Unit) []*model.Object {
 	u := baseUnit
-	if baseUnit.FromCluster && baseUnit.Peer != nil {
-		u = baseUnit.Peer
+	if baseUnit.FromCluster && baseUnit.OtherSide != nil {
+		u = baseUnit.OtherSide
 	}
 	var out []*model.Object
 	for _, provider := range lists.Distinct(u.Providers) {

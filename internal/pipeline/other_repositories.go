@@ -27,7 +27,7 @@ func (c *Change) mayReachOtherRepositories(units []*target.Unit) bool {
 		if u.LacksInput() {
 			return true
 		}
-		redefined := u.Peer == nil || !manifest.Equal(u.Definition.Object, u.Peer.Definition.Object)
+		redefined := u.OtherSide == nil || !manifest.Equal(u.Definition.Object, u.OtherSide.Definition.Object)
 		if redefined && u.Content.Has(machineContent) {
 			return true
 		}

@@ -139,7 +139,7 @@ func (s *Side) Snapshot() *model.Snapshot {
 			b.MarkComplete(list.GroupKind, list.Namespace)
 		}
 		for _, gap := range u.Gaps {
-			isProblem := !gap.Excluded && (gap.Cause != render.Latent || u.Idle)
+			isProblem := !gap.Excluded && (gap.Cause != render.MattersIfChanged || u.Idle)
 			if !isProblem || reported[gap.Position] {
 				continue
 			}

@@ -14,7 +14,7 @@ import (
 
 func TestWhichGapsAreProblemsOfASnapshot(t *testing.T) {
 	broken := []render.Gap{{Position: model.Position{File: "a.yaml", Line: 1}, Cause: render.Broken}}
-	latent := []render.Gap{{Cause: render.Latent}}
+	latent := []render.Gap{{Cause: render.MattersIfChanged}}
 	overlay := &render.Unit{Selected: true, Gaps: broken}
 	defined := &render.Unit{Selected: true, Gaps: broken, Definition: new(render.Object)}
 	for name, tc := range map[string]struct {

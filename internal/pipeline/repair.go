@@ -62,7 +62,7 @@ func (r *Revisions) isNewRepair(u *target.Unit) bool {
 		return false
 	case !render.FailsToBuild(u.Unit):
 		return false
-	case u.Peer != nil && render.FailsToBuild(u.Peer.Unit):
+	case u.OtherSide != nil && render.FailsToBuild(u.OtherSide.Unit):
 		return false // nothing is applied after the change either
 	}
 	return !slices.ContainsFunc(r.repairs, func(repair Repair) bool { return render.SameUnit(repair.Unit.Unit, u.Unit) })

@@ -69,10 +69,10 @@ func (s *Scope) Deleted() []*model.Object {
 // field whose value cannot be read, the map has a digest of its inputs. Both are nil for plain input.
 func (s *Scope) AsRendered(ref model.Reference) (*model.Object, map[string]string) {
 	o := s.outcomes[ref]
-	if o == nil || len(o.Head) == 0 {
+	if o == nil || len(o.RenderedInHead) == 0 {
 		return nil, nil
 	}
-	rendered := o.Head[0]
+	rendered := o.RenderedInHead[0]
 	inputDigests := map[string]string{}
 	for _, field := range rendered.Opaque {
 		coversWholeUnit := strings.HasPrefix(rendered.Unit.Digest, field.Token) // such a digest would also change with scaling
@@ -84,8 +84,8 @@ func (s *Scope) AsRendered(ref model.Reference) (*model.Object, map[string]strin
 }
 
 func isInSelectedUnit(o *apply.Outcome) bool {
-	inScope := func(m target.Member) bool { return m.Unit.SelectedOnEitherSide() }
-	return slices.ContainsFunc(o.Head, inScope) || slices.ContainsFunc(o.Base, inScope)
+	inScope := func(m target.DeliveredObject) bool { return m.Unit.SelectedOnEitherSide() }
+	return slices.ContainsFunc(o.RenderedInHead, inScope) || slices.ContainsFunc(o.RenderedInBase, inScope)
 }
 
 func (s *Scope) refsWhere(keep func(*apply.Outcome) bool) []model.Reference {

@@ -64,7 +64,7 @@ func mergeCopies(copies objectCopies) *apply.Outcome {
 }
 
 // isMerged recognizes a result of mergeCopies, which no unit delivers.
-func isMerged(o *apply.Outcome) bool { return o.Head == nil && o.Base == nil }
+func isMerged(o *apply.Outcome) bool { return o.RenderedInHead == nil && o.RenderedInBase == nil }
 
 // relevantObjects lists the objects that a scope needs. The outermost scope needs all. Any other needs
 // its own objects, their users unless the name is duplicated, whatever all these refer to, and

@@ -31,7 +31,7 @@ func overlaidKinds(text []byte) []string {
 func (c *Change) EffectThroughYtt(name string) string {
 	f := c.Files[name]
 	isTaken := func(ref model.Reference) bool { return c.providesValues(name, ref) }
-	return carvel.Edit{File: f.name, Base: f.base, Head: f.head, IsTaken: isTaken}.Reaches()
+	return carvel.Edit{File: f.name, Base: f.base, Head: f.head, IsReadByUnit: isTaken}.Reaches()
 }
 
 // providesValues reports whether a unit takes its values from the given object in the file.

@@ -152,7 +152,7 @@ func (g *Graph) exportUndelivered(n *node, u *Unit) bool {
 	file := n.candidate.File
 	claimants := g.claims.claimingFolderOf(file)
 	gap := Gap{
-		Position: model.Position{File: g.positionFile(file)}, Digest: n.digest, Cause: Latent, Excluded: u.Excluded,
+		Position: model.Position{File: g.positionFile(file)}, Digest: n.digest, Cause: MattersIfChanged, Excluded: u.Excluded,
 		Reason: "not applied: the kustomization beside it does not list it", How: "list it under resources, or delete it, or check it by itself with -f",
 	}
 	if len(claimants) > 0 {

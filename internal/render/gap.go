@@ -89,9 +89,9 @@ const (
 	// LacksValues means that a chart fails with the known values, but also gets values that cannot be read.
 	LacksValues
 	// NamelessObject is an object without a name, such as a patch or a test assertion.
-	Nameless
+	NamelessObject
 	// MattersIfChanged means that the output is usable, and the gap matters only if its digest changes.
-	Latent
+	MattersIfChanged
 )
 
 // FailsForReal reports whether the real tool would fail too.
@@ -180,7 +180,7 @@ func Malformed(o *model.Object) (gap Gap, bad bool) {
 	case strings.Contains(o.Namespace, "{{") || strings.Contains(o.Name, "{{"):
 		return Gap{Position: o.At(o.Value), Reason: "a template that is not rendered", How: "render it and pipe the result to -f -, or leave the file out with --ignore"}, true
 	case o.Name == "" && !o.Find("metadata", "generateName").Exists():
-		return Gap{Position: o.At(o.Value), Reason: "a " + o.Kind + " without metadata.name cannot be compared with anything", Cause: Nameless, How: "give it a name, or leave the file out with --ignore"}, true
+		return Gap{Position: o.At(o.Value), Reason: "a " + o.Kind + " without metadata.name cannot be compared with anything", Cause: NamelessObject, How: "give it a name, or leave the file out with --ignore"}, true
 	case o.GroupKind() != manifest.Cluster:
 		return Gap{}, false
 	}

@@ -22,8 +22,8 @@ func TestWhichCausesAreFailures(t *testing.T) {
 		"broken":         {render.Broken, true, true},
 		"rejects values": {render.RejectsValues, true, true},
 		"lacks values":   {render.LacksValues, true, false},
-		"nameless":       {render.Nameless, false, false},
-		"latent":         {render.Latent, false, false},
+		"nameless":       {render.NamelessObject, false, false},
+		"latent":         {render.MattersIfChanged, false, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			assert.Equal(t, tc.fails, tc.cause.Fails())

@@ -108,7 +108,7 @@ func TestAGapIsTheWorstUnlessItSaysOtherwise(t *testing.T) {
 	assert.Equal(t, render.Unavailable, gap.Cause)
 	assert.Equal(t, render.AnyObjects, gap.Extent)
 	assert.False(t, (&render.Unit{Gaps: []render.Gap{gap}}).Rendered())
-	assert.True(t, (&render.Unit{Gaps: []render.Gap{{Cause: render.Latent}}}).Rendered())
+	assert.True(t, (&render.Unit{Gaps: []render.Gap{{Cause: render.MattersIfChanged}}}).Rendered())
 }
 
 func TestWhichUnitsAreRenderedAtOnce(t *testing.T) {

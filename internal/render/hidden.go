@@ -44,7 +44,7 @@ func (r *Recipe) HiddenInput(reason, fingerprint string) {
 		if !r.Remote {
 			content |= r.Content
 		}
-		gap := Gap{Cause: Latent, Extent: OnlyFields, Reason: reason, Missing: r.Unreadable(), How: ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(fingerprint)}
+		gap := Gap{Cause: MattersIfChanged, Extent: OnlyFields, Reason: reason, Missing: r.Unreadable(), How: ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(fingerprint)}
 		mayMakeMachines := out.Unbounded || content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions)
 		if mayMakeMachines {
 			out.Gaps = append(out.Gaps, gap)

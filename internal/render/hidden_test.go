@@ -52,7 +52,7 @@ func TestWhatAHiddenInputMayReach(t *testing.T) {
 			r.HiddenInput("hidden", "token")
 			var got []render.Gap
 			for _, gap := range r.RunSteps().Gaps[len(tc.gaps):] {
-				assert.Equal(t, render.Latent, gap.Cause)
+				assert.Equal(t, render.MattersIfChanged, gap.Cause)
 				got = append(got, render.Gap{Extent: gap.Extent, Holds: gap.Holds, Assumption: gap.Assumption})
 			}
 			assert.Equal(t, tc.want, got)

@@ -163,7 +163,7 @@ func (g *Graph) IsApproval(t *revision.Tree, name string) bool {
 }
 
 // FluxSchedulingFields are the fields of Flux objects that say when and how to apply, and not what.
-var Scheduling = []string{
+var FluxSchedulingFields = []string{
 	"interval", "retryInterval", "refreshInterval", "timeout", "suspend", "dependsOn", "wait", "healthChecks", "healthCheckExprs", "serviceAccountName",
 	"prune", "force", "deletionPolicy", "ignore", "decryption", "secretRef", "waitStrategy",
 	"install", "upgrade", "rollback", "uninstall", "test", "maxHistory", "driftDetection", "persistentClient",

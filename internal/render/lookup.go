@@ -107,7 +107,7 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 	case ref.GroupKind == manifest.ConfigMap:
 		r.Record(InApprovalDigest, o.Public(o.Find("data"), unused...))
 	case manifest.MakesSecret(o.GroupKind()):
-		r.Record(InApprovalDigest, o.Public(o.Find("spec"), Scheduling...))
+		r.Record(InApprovalDigest, o.Public(o.Find("spec"), FluxSchedulingFields...))
 	}
 	for _, field := range o.Opaque {
 		switch {
@@ -119,7 +119,7 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 			r.Record(InApprovalDigest, field.Token)
 		}
 	}
-	return manifest.Hash(fmt.Sprintf("%q", data), manifest.Canonical(o.Find("spec"), Scheduling...)) + o.Tokens()
+	return manifest.Hash(fmt.Sprintf("%q", data), manifest.Canonical(o.Find("spec"), FluxSchedulingFields...)) + o.Tokens()
 }
 
 // Lookups gives each name that the unit looked up, with the objects found.

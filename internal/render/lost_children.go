@@ -25,7 +25,7 @@ func Omit(gap Gap) Gap {
 // StopsBuild reports whether a gap keeps the files of its unit from being rendered.
 func StopsBuild(gap Gap) bool {
 	switch {
-	case gap.Cause == Latent, gap.Cause == Nameless, gap.Extent != AnyObjects:
+	case gap.Cause == MattersIfChanged, gap.Cause == NamelessObject, gap.Extent != AnyObjects:
 		return false
 	case gap.omitted:
 		return gap.Cause == Broken

@@ -264,7 +264,7 @@ func (g *Graph) unchangedNearbyFiles(n *node) []string {
 // Unit.Inputs. A gap for an object without a name owns none. Nor does a gap beside usable output,
 // unless it asks to.
 func (g *Graph) setOwnedDigests(u *Unit, gap *Gap) {
-	if gap.Cause == Nameless || gap.Cause == Latent && !gap.OwnsFiles {
+	if gap.Cause == NamelessObject || gap.Cause == MattersIfChanged && !gap.OwnsFiles {
 		return
 	}
 	n := u.node

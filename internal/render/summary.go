@@ -149,7 +149,7 @@ func (out *Output) summary() *summary {
 	}
 	var objects []summaryEntry
 	for _, gap := range out.Gaps {
-		if gap.Cause != Latent {
+		if gap.Cause != MattersIfChanged {
 			return nil
 		}
 		for _, link := range gap.Holds {

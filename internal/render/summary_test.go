@@ -53,7 +53,7 @@ func TestWhichReleasesAreAddOns(t *testing.T) {
 		"one with workloads and values":      {outputOf(t, pipelinetest.Object(deployment, "name: a", "")+variable("1")), true},
 		"one with a SealedSecret":            {outputOf(t, pipelinetest.Object(sealedSecret, "name: a", "")), true},
 		"one with an unrelated CRD":          {crd("widgets.example.com"), true},
-		"one with a latent gap":              {&render.Output{Gaps: []render.Gap{{Cause: render.Latent}}}, true},
+		"one with a latent gap":              {&render.Output{Gaps: []render.Gap{{Cause: render.MattersIfChanged}}}, true},
 		"none with a CRD of Cluster API":     {crd("machines.cluster.x-k8s.io"), false},
 		"none with a pool":                   {outputOf(t, anyPool), false},
 		"none with a unit":                   {outputOf(t, fluxUnit("child", "path: ./absent")), false},
@@ -116,7 +116,7 @@ func TestWhatAnAddOnMayHold(t *testing.T) {
 		"any name, if a hidden value gives it":  {another("other", render.Opaque{Field: "metadata.name"}), true},
 		"no other name for hidden data":         {another("other", render.Opaque{Field: "data.a"}), false},
 		"no other name for a hidden condition":  {another("other", render.Opaque{Field: "spec", Guard: true}), false},
-		"what a gap lists":                      {&render.Output{Gaps: []render.Gap{{Cause: render.Latent, Holds: []kinds.Link{{Kind: "Secret"}}}}}, true},
+		"what a gap lists":                      {&render.Output{Gaps: []render.Gap{{Cause: render.MattersIfChanged, Holds: []kinds.Link{{Kind: "Secret"}}}}}, true},
 		"anything, if the release is no add-on": {outputOf(t, anyPool), true},
 	} {
 		t.Run(name, func(t *testing.T) {

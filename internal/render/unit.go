@@ -115,7 +115,7 @@ func Plain(objects []*model.Object) *Unit {
 
 // Rendered reports whether the unit has all its objects, as far as they can be known.
 func (u *Unit) Rendered() bool {
-	return !u.Pending && !slices.ContainsFunc(u.Gaps, func(g Gap) bool { return g.Cause != Latent })
+	return !u.Pending && !slices.ContainsFunc(u.Gaps, func(g Gap) bool { return g.Cause != MattersIfChanged })
 }
 
 // Delivers lists the inputs that the unit applies. They are not also checked as plain manifests.

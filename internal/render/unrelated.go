@@ -63,7 +63,7 @@ func (g *Gap) addUnrelatedAdvice() {
 	switch {
 	case g.unrelatedAdvice != "":
 		g.How += string(g.unrelatedAdvice)
-	case g.MayBeUnrelated && g.Cause == Latent:
+	case g.MayBeUnrelated && g.Cause == MattersIfChanged:
 		g.How += string(OrMarkUnitUnrelated)
 	case g.MayBeUnrelated:
 		g.How += string(OrMarkItUnrelated)

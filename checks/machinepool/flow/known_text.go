@@ -8,16 +8,16 @@ import (
 
 // knownText returns the known parts of an argument's text: its strings if it can be evaluated, or else
 // the literals and variable defaults in its expression.
-func (p argumentSite) knownText() string {
-	if v := p.likelyValue(); v.IsWhollyKnown() {
+func (site argumentSite) knownText() string {
+	if v := site.likelyValue(); v.IsWhollyKnown() {
 		return stringsIn(v)
 	}
-	canonical, _ := p.instance.canonicalText(p.expr)
+	canonical, _ := site.instance.canonicalText(site.expr)
 	var text strings.Builder
 	// Remove the operator of conditionals, which would be mistaken for a wildcard.
 	text.WriteString(strings.ReplaceAll(canonical, delimiter+"?", delimiter))
-	top := p.instance.run.root
-	for _, name := range p.instance.directSources(p.expr).Inputs {
+	top := site.instance.run.root
+	for _, name := range site.instance.directSources(site.expr).Inputs {
 		if v := top.module.Variable(name); v != nil && v.Default != nil {
 			value, _ := v.Default.Expr.Value(nil) // On an error, the value is unknown.
 			text.WriteString(delimiter + stringsIn(value))

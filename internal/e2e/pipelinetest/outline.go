@@ -38,7 +38,7 @@ func Outline(t testing.TB, options pipeline.Options, text string) []string {
 var (
 	causes = map[render.Cause]string{
 		render.Unavailable: "unavailable", render.Broken: "broken", render.RejectsValues: "rejects values",
-		render.LacksValues: "lacks values", render.Nameless: "nameless", render.Latent: "latent",
+		render.LacksValues: "lacks values", render.NamelessObject: "nameless", render.MattersIfChanged: "latent",
 	}
 	extents = map[render.Extent]string{
 		render.AnyObjects: "any objects", render.OnlyFields: "only fields", render.OnlyListed: "only listed", render.NothingApplied: "nothing applied",

@@ -74,8 +74,8 @@ type nameHistory struct {
 	advice                 string
 }
 
-func (r nameHistory) existsIn(minor int) bool {
-	return minor >= r.added && !hasHappenedBy(minor, r.removed)
+func (history nameHistory) existsIn(minor int) bool {
+	return minor >= history.added && !hasHappenedBy(minor, history.removed)
 }
 
 type table map[tableKey]nameHistory

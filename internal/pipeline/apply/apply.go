@@ -134,9 +134,9 @@ func DecideAll(c *target.Comparison, options Options) []*Outcome {
 }
 
 func (options Options) decide(o *Outcome) {
-	object := func(m target.Member) *model.Object { return m.Object.Object }
-	o.Desired = lists.Map(o.Head, object)
-	o.Old = lists.Map(o.Base, object)
+	object := func(m target.DeliveredObject) *model.Object { return m.Object.Object }
+	o.Desired = lists.Map(o.RenderedInHead, object)
+	o.Old = lists.Map(o.RenderedInBase, object)
 	if options.Stored != nil {
 		if stored, ok := options.Stored.Get(o.GroupKind, o.Namespace, o.Name); ok {
 			o.Old = []*model.Object{stored}
@@ -144,20 +144,20 @@ func (options Options) decide(o *Outcome) {
 	}
 
 	switch {
-	case len(o.Head) == 0:
+	case len(o.RenderedInHead) == 0:
 		options.decideRemoval(o)
 	case len(o.Old) == 0:
 		o.decideCreate()
 	default:
 		options.decideUpdate(o)
 	}
-	if len(o.Head) > 0 {
+	if len(o.RenderedInHead) > 0 {
 		o.findUnstableField()
 	}
 }
 
 func (o *Outcome) decideCreate() {
-	m := o.Head[0]
+	m := o.RenderedInHead[0]
 	neverApplied := settingThatSkipsUpdates(m) != "" && !hasFluxSetting(m.Object.Object, "ssa", "IfNotPresent") // that setting skips only updates
 	if neverApplied {
 		o.Desired = nil
@@ -171,7 +171,7 @@ func (o *Outcome) decideCreate() {
 }
 
 func (options Options) decideUpdate(o *Outcome) {
-	head := o.Head[0]
+	head := o.RenderedInHead[0]
 	old := o.Old[0]
 	switch {
 	case settingThatSkipsUpdates(head) != "":
@@ -182,7 +182,7 @@ func (options Options) decideUpdate(o *Outcome) {
 		o.WhyMayChange = "a component of " + head.Unit.String() + " is not available"
 	default:
 		o.Desired[0] = withOldValues(o.Desired[0], old, ignoredFields(head))
-		againstCluster := options.Live || len(o.Base) == 0
+		againstCluster := options.Live || len(o.RenderedInBase) == 0
 		o.compareOpaqueFields(againstCluster)
 	}
 
@@ -194,12 +194,12 @@ func (options Options) decideUpdate(o *Outcome) {
 		o.escalate(effect{Recreate, why})
 	}
 
-	for _, base := range o.Base {
+	for _, base := range o.RenderedInBase {
 		if !options.Live && !base.Unit.FromCluster {
 			o.WhyMayChange = cmp.Or(o.WhyMayChange, whyEarlierEditsApply(base, head))
 		}
-		o.escalate(effectOfLeavingBundle(base, o.Head))
-		o.escalate(options.effectOfHandover(base, o.Head))
+		o.escalate(effectOfLeavingBundle(base, o.RenderedInHead))
+		o.escalate(options.effectOfHandover(base, o.RenderedInHead))
 	}
 }
 

@@ -46,7 +46,7 @@ func TestChanges(t *testing.T) {
 
 func TestANewObjectMayExistAlready(t *testing.T) {
 	const exists = "it may exist already: Kustomization default/u could not be rendered in the base"
-	latent := hasGap(render.Gap{Reason: "a file is not listed", Cause: render.Latent})
+	latent := hasGap(render.Gap{Reason: "a file is not listed", Cause: render.MattersIfChanged})
 	otherPart := hasGap(render.Gap{Reason: "a plugin is not run"})
 	texts{
 		"the base rendered":                  {edit(pruning, pruning+old), ""},

@@ -38,8 +38,8 @@ func cascade(outcomes []*Outcome, base []*target.Unit) {
 
 	// A unit that is not rendered has no outcomes, so the risk is recorded on its version in the head.
 	for _, u := range base {
-		if u.Peer != nil && hasController(u) {
-			u.Peer.DeletionRisk = d.deletionRisk(u)
+		if u.OtherSide != nil && hasController(u) {
+			u.OtherSide.DeletionRisk = d.deletionRisk(u)
 		}
 	}
 }
@@ -57,7 +57,7 @@ func findDeletions(outcomes []*Outcome) deletions {
 		if !definesReferencedKind(o, outcomes) {
 			d.addContainer(o)
 		}
-		for _, m := range o.Base {
+		for _, m := range o.RenderedInBase {
 			d.definitions[definitionKey{o.Reference, m.Unit}] = o
 		}
 	}
@@ -83,7 +83,7 @@ func (d deletions) propagate(outcomes []*Outcome) (changed bool) {
 	for _, o := range outcomes {
 		before := o.Action
 		d.deleteWithContainer(o)
-		for _, m := range o.Base {
+		for _, m := range o.RenderedInBase {
 			d.deleteWithUnit(o, m.Unit)
 		}
 		changed = changed || o.Action != before
@@ -93,10 +93,10 @@ func (d deletions) propagate(outcomes []*Outcome) (changed bool) {
 
 // addContainer records a Namespace, CRD or Crossplane definition that a controller may delete.
 func (d deletions) addContainer(o *Outcome) {
-	if len(o.Base) == 0 {
+	if len(o.RenderedInBase) == 0 {
 		return
 	}
-	if !hasController(o.Base[0].Unit) {
+	if !hasController(o.RenderedInBase[0].Unit) {
 		return // kubectl does not prune one that merely left a folder
 	}
 
@@ -149,7 +149,7 @@ func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
 // deletionOfDefinition returns the outcome that deletes the Flux or Argo CD object of a unit although
 // the repository still defines it, as when its Namespace is deleted. It is nil if there is none.
 func (d deletions) deletionOfDefinition(u *target.Unit) *Outcome {
-	if u.Definition == nil || u.Peer == nil {
+	if u.Definition == nil || u.OtherSide == nil {
 		return nil
 	}
 

@@ -15,7 +15,7 @@ import (
 func hasGapOnlyOnThisSide(u *target.Unit) bool {
 	for _, gap := range u.Gaps {
 		sameReason := func(other render.Gap) bool { return other.Reason == gap.Reason }
-		if gap.Cause != render.Latent && !slices.ContainsFunc(u.Peer.Gaps, sameReason) {
+		if gap.Cause != render.MattersIfChanged && !slices.ContainsFunc(u.OtherSide.Gaps, sameReason) {
 			return true
 		}
 	}
@@ -25,8 +25,8 @@ func hasGapOnlyOnThisSide(u *target.Unit) bool {
 // unbuiltBaseUnit returns the unit that could not be rendered in the base and may already have
 // delivered the objects of the head unit u, or nil.
 func unbuiltBaseUnit(u *target.Unit) *target.Unit {
-	if u.Peer != nil && hasGapOnlyOnThisSide(u.Peer) {
-		return u.Peer
+	if u.OtherSide != nil && hasGapOnlyOnThisSide(u.OtherSide) {
+		return u.OtherSide
 	}
 
 	unbuilt := target.HiddenBy(u)
@@ -49,15 +49,15 @@ func unbuiltAncestor(baseUnit *target.Unit) *target.Unit {
 
 // stopsRendering reports whether a unit of the base has a new gap in the head.
 func stopsRendering(baseUnit *target.Unit) bool {
-	return baseUnit.Peer != nil && hasGapOnlyOnThisSide(baseUnit.Peer)
+	return baseUnit.OtherSide != nil && hasGapOnlyOnThisSide(baseUnit.OtherSide)
 }
 
 // lostComponent reports whether a unit lacks a kustomize component only on this side of the change.
 func lostComponent(u *target.Unit) bool {
-	if u.Peer == nil {
+	if u.OtherSide == nil {
 		return false
 	}
-	return slices.ContainsFunc(u.Gaps, omitsComponent) && !slices.ContainsFunc(u.Peer.Gaps, omitsComponent)
+	return slices.ContainsFunc(u.Gaps, omitsComponent) && !slices.ContainsFunc(u.OtherSide.Gaps, omitsComponent)
 }
 
 func omitsComponent(gap render.Gap) bool {

@@ -11,14 +11,14 @@ import (
 
 // effectOfHandover decides whether an object that is still delivered is deleted anyway, because it
 // moves to another unit (such as a Kustomization) or Helm release.
-func (options Options) effectOfHandover(base target.Member, head []target.Member) effect {
+func (options Options) effectOfHandover(base target.DeliveredObject, head []target.DeliveredObject) effect {
 	unit := base.Unit
 	o := base.Object.Object
 	if !hasController(unit) || unit.Undelivered {
 		return effect{}
 	}
 
-	staysInUnit := slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit == unit.Peer })
+	staysInUnit := slices.ContainsFunc(head, func(m target.DeliveredObject) bool { return m.Unit == unit.OtherSide })
 	if !staysInUnit {
 		return options.effectOfAdoption(base, head[0].Unit)
 	}
@@ -36,8 +36,8 @@ func (options Options) effectOfHandover(base target.Member, head []target.Member
 }
 
 // effectOfAdoption handles an object that moves to another unit. The old unit may delete it first.
-func (options Options) effectOfAdoption(base target.Member, adopter *target.Unit) effect {
-	keepsItsID := base.Unit.Peer == nil && adopter.ID == base.Unit.ID
+func (options Options) effectOfAdoption(base target.DeliveredObject, adopter *target.Unit) effect {
+	keepsItsID := base.Unit.OtherSide == nil && adopter.ID == base.Unit.ID
 	if keepsItsID {
 		return effect{}
 	}
@@ -50,11 +50,13 @@ func (options Options) effectOfAdoption(base target.Member, adopter *target.Unit
 }
 
 // becomesHelmHook reports whether an ordinary object of a HelmRelease is now one of its hooks.
-func becomesHelmHook(base target.Member, head []target.Member) bool {
+func becomesHelmHook(base target.DeliveredObject, head []target.DeliveredObject) bool {
 	if !byHelmController(base.Unit) || chart.IsHelmHook(base.Object.Object) {
 		return false
 	}
-	return slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit == base.Unit.Peer && chart.IsHelmHook(m.Object.Object) })
+	return slices.ContainsFunc(head, func(m target.DeliveredObject) bool {
+		return m.Unit == base.Unit.OtherSide && chart.IsHelmHook(m.Object.Object)
+	})
 }
 
 // whyReinstalled says why helm-controller uninstalls a release before installing it again, or returns "".
@@ -63,7 +65,7 @@ func whyReinstalled(base *target.Unit) string {
 		return ""
 	}
 
-	head := base.Peer
+	head := base.OtherSide
 	inPlace := head.Definition.Find("spec", "upgrade", "chartNameChangeStrategy").Text() == "InPlaceUpdate"
 	switch {
 	case releaseOf(base) != releaseOf(head):
@@ -86,12 +88,12 @@ func releaseOf(u *target.Unit) releaseID {
 
 // effectOfLeavingBundle handles an object that Rancher Fleet delivered. Each bundle is a Helm release,
 // which deletes what it no longer has, and is uninstalled when it is renamed.
-func effectOfLeavingBundle(base target.Member, head []target.Member) effect {
+func effectOfLeavingBundle(base target.DeliveredObject, head []target.DeliveredObject) effect {
 	bundle := base.Unit.Bundle
 	if bundle == "" || helmKeeps(base.Object.Object) {
 		return effect{}
 	}
-	if slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit.Bundle == bundle }) {
+	if slices.ContainsFunc(head, func(m target.DeliveredObject) bool { return m.Unit.Bundle == bundle }) {
 		return effect{}
 	}
 	return effect{MayDelete, "it leaves the Rancher Fleet bundle " + bundle + ", whose Helm release may delete it"}

@@ -22,13 +22,13 @@ func UnitsNeedingHelm3(head []*target.Unit) []*render.Unit {
 	candidates := lists.Filter(target.DeliveredUnits(head), mayDependOnHelmVersion)
 	parallel.Each(parallel.Processors, candidates, func(_ int, u *target.Unit) {
 		render.ObjectsOfHelm3(u.Unit) // fills the unit's cache
-		render.ObjectsOfHelm3(u.Peer.Unit)
+		render.ObjectsOfHelm3(u.OtherSide.Unit)
 	})
 
 	var units []*render.Unit
 	for _, u := range candidates {
 		if helm3, helm4 := editsByHelmVersion(u); !maps.Equal(helm3, helm4) && deliveringHelm(u) == render.Helm3 {
-			units = append(units, u.Unit, u.Peer.Unit)
+			units = append(units, u.Unit, u.OtherSide.Unit)
 		}
 	}
 	return units
@@ -51,7 +51,7 @@ func HelmGaps(u *target.Unit) []render.Gap {
 
 	onlyHelm3 = lists.SortedUnique(onlyHelm3)
 	return []render.Gap{{
-		Position: u.Position(), Cause: render.Latent, Extent: render.OnlyFields, Digest: manifest.Hash(onlyHelm3...),
+		Position: u.Position(), Cause: render.MattersIfChanged, Extent: render.OnlyFields, Digest: manifest.Hash(onlyHelm3...),
 		Reason: "Helm 3 would change " + lists.JoinAtMost(onlyHelm3, 2) + ", and Helm 4 would not",
 		How:    helmVersionAdvice(u) + ", or " + render.ReviewIt, Excluded: target.IsFullyExcluded(u),
 	}}
@@ -73,8 +73,8 @@ func markHelm4Only(outcomes []*Outcome, head []*target.Unit) {
 	}
 
 	for _, o := range outcomes {
-		if len(o.Head) == 1 {
-			o.Condition = conditions[o.Head[0].Unit]
+		if len(o.RenderedInHead) == 1 {
+			o.Condition = conditions[o.RenderedInHead[0].Unit]
 		}
 	}
 }
@@ -92,7 +92,7 @@ func helmVersionAdvice(u *target.Unit) string {
 // deliveringHelm returns the version of Helm that installs the unit. It is unknown if base and head
 // differ in it.
 func deliveringHelm(u *target.Unit) render.Helm {
-	if helm := render.HelmOf(u.Unit); helm == render.HelmOf(u.Peer.Unit) {
+	if helm := render.HelmOf(u.Unit); helm == render.HelmOf(u.OtherSide.Unit) {
 		return helm
 	}
 	return render.UnknownHelm
@@ -102,16 +102,16 @@ func deliveringHelm(u *target.Unit) render.Helm {
 // pools.
 func mayDependOnHelmVersion(u *target.Unit) bool {
 	switch {
-	case u.Peer == nil, u.Peer.FromCluster, !u.Changed():
+	case u.OtherSide == nil, u.OtherSide.FromCluster, !u.Changed():
 		return false
-	case u.Pending, u.Peer.Pending:
+	case u.Pending, u.OtherSide.Pending:
 		return false
-	case !render.MayDifferInHelm3(u.Unit) && !render.MayDifferInHelm3(u.Peer.Unit):
+	case !render.MayDifferInHelm3(u.Unit) && !render.MayDifferInHelm3(u.OtherSide.Unit):
 		return false
 	}
 
 	// Helm 4 may render nothing where Helm 3 renders a pool.
-	mayHoldPools := (u.Content | u.Peer.Content).Has(manifest.Clusters|manifest.Machines) && !u.Remote()
+	mayHoldPools := (u.Content | u.OtherSide.Content).Has(manifest.Clusters|manifest.Machines) && !u.Remote()
 	holdsNodeConfig := target.HoldsPools(u.Unit, kinds.IsNodeConfig)
 	return mayHoldPools || holdsNodeConfig || render.LeadsToPools(u.Unit)
 }
@@ -140,12 +140,12 @@ func editsByHelmVersion(u *target.Unit) (helm3, helm4 map[edit]bool) {
 		return nil, nil
 	}
 
-	before, rendersBefore := render.ObjectsOfHelm3(u.Peer.Unit)
+	before, rendersBefore := render.ObjectsOfHelm3(u.OtherSide.Unit)
 	after, rendersAfter := render.ObjectsOfHelm3(u.Unit)
 	if !rendersBefore || !rendersAfter {
 		return nil, nil
 	}
-	return editsOfPools(u, before, after), editsOfPools(u, u.Peer.Objects, u.Objects)
+	return editsOfPools(u, before, after), editsOfPools(u, u.OtherSide.Objects, u.Objects)
 }
 
 func editsOfPools(u *target.Unit, before, after []*render.Object) map[edit]bool {

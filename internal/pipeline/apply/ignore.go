@@ -20,7 +20,7 @@ import (
 var plainJQ = regexp.MustCompile(`^(\.\w+|\[\d+\])+$`)
 
 // ignoredFields lists the fields whose live values Flux or Argo CD keeps because of an ignore rule.
-func ignoredFields(m target.Member) [][]string {
+func ignoredFields(m target.DeliveredObject) [][]string {
 	var fields [][]string
 	switch {
 	case deliveredBy(m, manifest.Kustomization):

@@ -12,12 +12,12 @@ import (
 // DeletedLaterBy says what would later delete an object that left git but stays in the cluster. It asks
 // the nearest unit above the object that the head still has.
 func (o *Outcome) DeletedLaterBy() string {
-	for _, m := range o.Base {
+	for _, m := range o.RenderedInBase {
 		u := m.Unit
-		for u.Peer == nil && hasController(u.ParentUnit) {
+		for u.OtherSide == nil && hasController(u.ParentUnit) {
 			u = u.ParentUnit
 		}
-		if u.Peer != nil && byArgoCD(u) {
+		if u.OtherSide != nil && byArgoCD(u) {
 			return "switching pruning on for " + u.String() + ", or a manual sync that prunes"
 		}
 		if byArgoCD(m.Unit) {
@@ -36,16 +36,16 @@ func startsPruning(u *target.Unit) bool {
 	if !byArgoCD(u) {
 		return false
 	}
-	if manifest.Equal(u.Definition.Object, u.Peer.Definition.Object) {
+	if manifest.Equal(u.Definition.Object, u.OtherSide.Definition.Object) {
 		return false
 	}
 
-	startsForCertain := !prunesForCertain(u.Peer) && prunesForCertain(u)
-	mayStart := !mayPruneAutomatically(u.Peer) && mayPruneAutomatically(u)
+	startsForCertain := !prunesForCertain(u.OtherSide) && prunesForCertain(u)
+	mayStart := !mayPruneAutomatically(u.OtherSide) && mayPruneAutomatically(u)
 	if !startsForCertain && !mayStart {
 		return false
 	}
-	return target.MayDeliverPools(u, isPoolRelated) || target.MayDeliverPools(u.Peer, isPoolRelated)
+	return target.MayDeliverPools(u, isPoolRelated) || target.MayDeliverPools(u.OtherSide, isPoolRelated)
 }
 
 // isPoolRelated is true even for a MachineHealthCheck, whose pool may have left git earlier.

@@ -58,7 +58,7 @@ func actionOfOldDefinition(baseUnit *target.Unit, o *model.Object) Action {
 // For a removed unit, only certain pruning counts.
 func mayPruneEarly(baseUnit *target.Unit, o *model.Object) bool {
 	action := actionOfOldDefinition(baseUnit, o)
-	if baseUnit.Peer == nil {
+	if baseUnit.OtherSide == nil {
 		return action == Delete
 	}
 	return action >= MayDelete

@@ -71,10 +71,10 @@ func (o *Outcome) addHiddenReplicas(field render.Opaque) {
 // differingOpaqueFields lists the opaque fields whose Token (a digest of the real value) only one side
 // has.
 func (o *Outcome) differingOpaqueFields() []render.Opaque {
-	inHead := o.Head[0].Opaque
+	inHead := o.RenderedInHead[0].Opaque
 	var inBase []render.Opaque
-	if len(o.Base) > 0 {
-		inBase = o.Base[0].Opaque
+	if len(o.RenderedInBase) > 0 {
+		inBase = o.RenderedInBase[0].Opaque
 	}
 
 	// A guard is an unknown condition around the whole object. If the head has none, the pool is either
@@ -156,7 +156,7 @@ func (o *Outcome) findUnstableField() {
 	if !kinds.OwnsMachines(o.GroupKind) && o.GroupKind != manifest.ClusterClass {
 		return
 	}
-	for _, field := range o.Head[0].Opaque {
+	for _, field := range o.RenderedInHead[0].Opaque {
 		if field.Random && render.AffectsMachines(manifest.SplitPath(field.Field)) {
 			o.UnstableField = &field
 			return

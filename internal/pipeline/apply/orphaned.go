@@ -12,7 +12,7 @@ import (
 // cluster unchanged.
 func (options Options) markOrphaningUnits(outcomes []*Outcome, base []*target.Unit) {
 	for _, u := range base {
-		if u.Peer == nil && hasController(u) {
+		if u.OtherSide == nil && hasController(u) {
 			u.WhyObjectsStay = options.whyObjectsStay(u, outcomes)
 		}
 	}

@@ -38,11 +38,11 @@ func protectionOf(u *target.Unit, o *model.Object, option string) protection {
 // readsApplicationOptions reports whether Argo CD is known to be new enough on both sides. If the
 // change upgrades Argo CD, either version may sync it.
 func readsApplicationOptions(u *target.Unit) bool {
-	for u.Peer == nil && u.ParentUnit != nil {
+	for u.OtherSide == nil && u.ParentUnit != nil {
 		u = u.ParentUnit
 	}
 	var versions []version.Version
-	for _, side := range []*target.Unit{u, u.Peer} {
+	for _, side := range []*target.Unit{u, u.OtherSide} {
 		if side != nil && !side.FromCluster {
 			versions = append(versions, side.ArgoCDVersion())
 		}

@@ -230,7 +230,7 @@ func TestAnotherUnitAdoptsAnObject(t *testing.T) {
 	elsewhere := func(spec string) string {
 		return file("other/README.md") + unit(manifest.Kustomization, "name: u", "path: other, "+spec)
 	}
-	unpaired := inBase("u", func(u *target.Unit) { u.Peer.Peer, u.Peer = nil, nil })
+	unpaired := inBase("u", func(u *target.Unit) { u.OtherSide.OtherSide, u.OtherSide = nil, nil })
 	actions{
 		"from a removed unit that prunes":        {edit(pruning+old, adopter+old), apply.MayDelete, race},
 		"from a removed unit that does not":      {edit(notPruning+old, adopter+old), apply.Unchanged, ""},

@@ -31,10 +31,10 @@ func uninstallsOnFailure(u *target.Unit) bool {
 func markUninstallRemediation(outcomes []*Outcome) {
 	releases := map[*target.Unit][]*Outcome{}
 	for _, o := range outcomes {
-		if len(o.Head) == 0 {
+		if len(o.RenderedInHead) == 0 {
 			continue
 		}
-		if u := o.Head[0].Unit; uninstallsOnFailure(u) {
+		if u := o.RenderedInHead[0].Unit; uninstallsOnFailure(u) {
 			releases[u] = append(releases[u], o)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 
 // decideRemoval decides about an object that only the base delivers.
 func (options Options) decideRemoval(o *Outcome) {
-	for _, m := range o.Base {
+	for _, m := range o.RenderedInBase {
 		o.escalate(options.effectOfRemoval(m.Unit, o.Old[0]))
 	}
 	if o.Action == Keep {
@@ -52,7 +52,7 @@ func (options Options) effectOfRemoval(baseUnit *target.Unit, o *model.Object) e
 
 // effectOnceSynced is the effect on the object once every unit has its new definition.
 func (options Options) effectOnceSynced(baseUnit *target.Unit, o *model.Object) effect {
-	headUnit := baseUnit.Peer
+	headUnit := baseUnit.OtherSide
 	switch {
 	case stopsRendering(baseUnit) && isUntrackedCRD(baseUnit, o):
 		return effect{Keep, headUnit.String() + " no longer renders, and Argo CD does not track a CRD"}
@@ -142,11 +142,11 @@ func (options Options) possibleException(baseUnit *target.Unit, o *model.Object)
 	switch {
 	case options.KnownOnlyByName[o.Reference()]:
 		return "it opts out: the base has only its name"
-	case !baseUnit.FromCluster || baseUnit.Peer == nil:
+	case !baseUnit.FromCluster || baseUnit.OtherSide == nil:
 		return ""
-	case hidesName(baseUnit.Peer, o.GroupKind()):
+	case hidesName(baseUnit.OtherSide, o.GroupKind()):
 		return "it is the " + o.Kind + " whose name is not known"
-	case hasUnrenderedPart(baseUnit.Peer):
+	case hasUnrenderedPart(baseUnit.OtherSide):
 		return "the part that is not rendered has it"
 	}
 	return ""

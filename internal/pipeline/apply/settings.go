@@ -51,7 +51,7 @@ func helmKeepsOnUninstall(o *model.Object) bool {
 }
 
 // deliveredBy reports whether the unit that renders the object m is of a kind, such as Kustomization.
-func deliveredBy(m target.Member, gk model.GroupKind) bool {
+func deliveredBy(m target.DeliveredObject, gk model.GroupKind) bool {
 	return definedBy(m.Unit, gk)
 }
 
@@ -80,7 +80,7 @@ func optionIn(options []string, name string) string {
 }
 
 // settingThatSkipsUpdates returns the setting that keeps a controller from updating an object, or "".
-func settingThatSkipsUpdates(m target.Member) string {
+func settingThatSkipsUpdates(m target.DeliveredObject) string {
 	if deliveredBy(m, manifest.Application) && argocd.SyncRoleOf(m.Object.Object) == argocd.SyncSkips {
 		return "hook: Skip"
 	}
@@ -94,11 +94,11 @@ func settingThatSkipsUpdates(m target.Member) string {
 
 // UsesServerSideApply reports whether the controller is known to use server-side apply for the object.
 func (o *Outcome) UsesServerSideApply() bool {
-	if len(o.Head) == 0 || settingThatSkipsUpdates(o.Head[0]) != "" {
+	if len(o.RenderedInHead) == 0 || settingThatSkipsUpdates(o.RenderedInHead[0]) != "" {
 		return false
 	}
 
-	m := o.Head[0]
+	m := o.RenderedInHead[0]
 	switch {
 	case deliveredBy(m, manifest.Application):
 		return !syncsWith(m, "Replace") && syncsWith(m, "ServerSideApply")
@@ -109,14 +109,14 @@ func (o *Outcome) UsesServerSideApply() bool {
 }
 
 // whyForced says why a refused update deletes and recreates an object, or returns "".
-func whyForced(m target.Member) string {
+func whyForced(m target.DeliveredObject) string {
 	if !usesForce(m) {
 		return ""
 	}
 	return "the update is refused, so " + m.Unit.String() + " deletes and recreates it under force"
 }
 
-func usesForce(m target.Member) bool {
+func usesForce(m target.DeliveredObject) bool {
 	if deliveredBy(m, manifest.Kustomization) {
 		return manifest.IsTrue(m.Unit.Definition.Find("spec", "force")) || hasFluxSetting(m.Object.Object, "force", "enabled")
 	}
@@ -124,12 +124,12 @@ func usesForce(m target.Member) bool {
 }
 
 // syncsWith reports whether an option of Argo CD is true for an object of an Application.
-func syncsWith(m target.Member, option string) bool {
+func syncsWith(m target.DeliveredObject, option string) bool {
 	return syncOption(m.Unit, m.Object.Object, option) == "true"
 }
 
 // whyRecreated says why a sync deletes and recreates an object even if its update is accepted.
-func whyRecreated(m target.Member, updated bool) string {
+func whyRecreated(m target.DeliveredObject, updated bool) string {
 	syncs := updated || m.Unit.Changed()
 	switch {
 	case !syncs:
@@ -142,7 +142,7 @@ func whyRecreated(m target.Member, updated bool) string {
 	return ""
 }
 
-func whyHelmRecreates(m target.Member) string {
+func whyHelmRecreates(m target.DeliveredObject) string {
 	hook, _ := m.Annotation(wellknown.HelmHookAnnotation)
 	if strings.Contains(strings.ToLower(hook), "upgrade") {
 		return "it is a Helm hook, which every upgrade deletes and creates again"
@@ -150,7 +150,7 @@ func whyHelmRecreates(m target.Member) string {
 	return ""
 }
 
-func whyArgoCDRecreates(m target.Member, updated bool) string {
+func whyArgoCDRecreates(m target.DeliveredObject, updated bool) string {
 	switch {
 	case argocd.SyncRoleOf(m.Object.Object) == argocd.SyncRecreates:
 		return "it is an Argo CD hook, which every sync deletes and creates again"
@@ -163,7 +163,7 @@ func whyArgoCDRecreates(m target.Member, updated bool) string {
 }
 
 // whyEarlierEditsApply says why edits of earlier commits may reach the cluster only now, or returns "".
-func whyEarlierEditsApply(base, head target.Member) string {
+func whyEarlierEditsApply(base, head target.DeliveredObject) string {
 	if settingThatSkipsUpdates(head) != "" {
 		return ""
 	}
@@ -184,7 +184,7 @@ func IsSuspended(u *target.Unit) bool {
 	if setsSuspend(u) || u.SourceSuspended {
 		return true
 	}
-	return u.ParentUnit != nil && settingThatSkipsUpdates(target.Member{Object: u.Definition, Unit: u.ParentUnit}) != ""
+	return u.ParentUnit != nil && settingThatSkipsUpdates(target.DeliveredObject{Object: u.Definition, Unit: u.ParentUnit}) != ""
 }
 
 func setsSuspend(u *target.Unit) bool { return manifest.IsTrue(u.Definition.Find("spec", "suspend")) }

@@ -12,7 +12,7 @@ import (
 // IgnoresSize reports whether the delivery tool lets the replicas of an object drift from its
 // manifest, on either side.
 func (o *Outcome) IgnoresSize() bool {
-	for _, m := range slices.Concat(o.Head, o.Base) {
+	for _, m := range slices.Concat(o.RenderedInHead, o.RenderedInBase) {
 		if settingThatSkipsUpdates(m) != "" || slices.ContainsFunc(driftingFields(m), coversReplicas) {
 			return true
 		}
@@ -22,7 +22,7 @@ func (o *Outcome) IgnoresSize() bool {
 
 // driftingFields lists the JSON pointers and jq expressions of all ignore rules for an object. It
 // includes rules that a sync does not respect, since the field still drifts between syncs.
-func driftingFields(m target.Member) []string {
+func driftingFields(m target.DeliveredObject) []string {
 	var fields []string
 	switch {
 	case deliveredBy(m, manifest.Kustomization), deliveredBy(m, manifest.HelmRelease):

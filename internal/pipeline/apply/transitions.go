@@ -16,7 +16,7 @@ import (
 // that rendering cannot show: a field that is not modeled changes, held-back updates or deletions are
 // released, or the source changes to or from one that cannot be read.
 func TransitionGaps(u *target.Unit) []render.Gap {
-	hasRenderedBase := u.Peer != nil && !u.Peer.FromCluster
+	hasRenderedBase := u.OtherSide != nil && !u.OtherSide.FromCluster
 	if !hasRenderedBase || !hasController(u) {
 		return nil
 	}
@@ -32,7 +32,7 @@ func TransitionGaps(u *target.Unit) []render.Gap {
 	if startsPruning(u) {
 		gaps = append(gaps, transitionGap(u, "pruning is switched on, which deletes whatever left git earlier and is still in the cluster", useLiveBase))
 	}
-	if readsOtherRevision(u, u.Peer) || readsOtherRevision(u.Peer, u) {
+	if readsOtherRevision(u, u.OtherSide) || readsOtherRevision(u.OtherSide, u) {
 		gaps = append(gaps, transitionGap(u, "the URL or revision of its source changes to or from one that cannot be read",
 			"fetch that tag or commit into this clone, or run with --fetch or --source"))
 	}
@@ -41,17 +41,17 @@ func TransitionGaps(u *target.Unit) []render.Gap {
 
 // transitionGap returns a gap whose reason is also its digest, which approvals store.
 func transitionGap(u *target.Unit, reason, how string) render.Gap {
-	return render.Gap{Position: u.Position(), Reason: reason, How: how, Digest: reason, Cause: render.Latent, Excluded: target.IsFullyExcluded(u)}
+	return render.Gap{Position: u.Position(), Reason: reason, How: how, Digest: reason, Cause: render.MattersIfChanged, Excluded: target.IsFullyExcluded(u)}
 }
 
 // unmodeledChanges returns one gap for all changed fields that are not modeled, if there are any.
 func unmodeledChanges(u *target.Unit) []render.Gap {
 	fields := slices.Collect(maps.Keys(u.Unmodeled))
-	fields = slices.AppendSeq(fields, maps.Keys(u.Peer.Unmodeled))
+	fields = slices.AppendSeq(fields, maps.Keys(u.OtherSide.Unmodeled))
 
 	var changed, digests []string
 	for _, field := range lists.SortedUnique(fields) {
-		if u.Unmodeled[field] != u.Peer.Unmodeled[field] {
+		if u.Unmodeled[field] != u.OtherSide.Unmodeled[field] {
 			changed = append(changed, field)
 			digests = append(digests, field, u.Unmodeled[field])
 		}
@@ -69,7 +69,7 @@ func mayDeliverMachinesOrUnits(u *target.Unit) bool {
 	return u.Content&^manifest.Values != 0 || len(u.Gaps) > 0
 }
 
-func resumes(u *target.Unit) bool { return IsSuspended(u.Peer) && !IsSuspended(u) }
+func resumes(u *target.Unit) bool { return IsSuspended(u.OtherSide) && !IsSuspended(u) }
 
 // removedUpdateBlock names a setting of an ApplicationSet that kept a unit from being updated in the
 // base, and no longer does. If a set could not generate its Applications, the set itself is checked.
@@ -78,10 +78,10 @@ func removedUpdateBlock(u *target.Unit) string {
 	isApplicationSet := u.Kind == manifest.ApplicationSet.Kind
 	switch {
 	case isApplicationSet && len(u.Gaps) > 0:
-		blocksInBase = updateBlocks(u.Peer, u.Peer)
+		blocksInBase = updateBlocks(u.OtherSide, u.OtherSide)
 		blocksInHead = updateBlocks(u, u)
 	case !isApplicationSet && mayDeliverMachinesOrUnits(u):
-		blocksInBase = updateBlocks(u.Peer.ParentUnit, u.Peer)
+		blocksInBase = updateBlocks(u.OtherSide.ParentUnit, u.OtherSide)
 		blocksInHead = updateBlocks(u.ParentUnit, u)
 	}
 	if slices.Contains(blocksInHead, noUpdates) {

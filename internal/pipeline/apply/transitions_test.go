@@ -42,7 +42,7 @@ func TestATransitionIsALatentGapOfItsUnit(t *testing.T) {
 		return gaps[0]
 	}
 	gap := gapOf("a")
-	assert.Equal(t, render.Latent, gap.Cause)
+	assert.Equal(t, render.MattersIfChanged, gap.Cause)
 	assert.Equal(t, "units/u.yaml", gap.File)
 	assert.NotEqual(t, gap.Digest, gapOf("b").Digest, "an approval must not cover another value")
 	assert.False(t, gap.Excluded)

@@ -26,7 +26,7 @@ type Inventory struct {
 	// KnownOnlyByName are the objects that a unit's status lists and the cluster's state lacks.
 	KnownOnlyByName map[model.Reference]bool
 	// PoolsOfOtherUnits are the pools whose units are outside the input.
-	Foreign []*model.Object
+	PoolsOfOtherUnits []*model.Object
 
 	observed map[*render.Unit]bool
 }
@@ -116,7 +116,7 @@ func (f *finder) attributeToUnits(o *model.Object) {
 	}
 	hasUnit := f.addToOwners(o) != nil
 	if !hasUnit && kinds.OwnsMachines(o.GroupKind()) && len(f.renderedBy[o.Reference()]) == 0 {
-		f.Foreign = append(f.Foreign, o)
+		f.PoolsOfOtherUnits = append(f.PoolsOfOtherUnits, o)
 	}
 }
 

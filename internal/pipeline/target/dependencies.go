@@ -103,12 +103,12 @@ func (c *Comparison) findLostDependencies() {
 }
 
 func lostDependency(u *Unit, id render.ID, base, head dependencies) (stop render.Stop, lost bool) {
-	isNew := u.Peer == nil || !slices.Contains(dependsOn(u.Peer), id)
+	isNew := u.OtherSide == nil || !slices.Contains(dependsOn(u.OtherSide), id)
 	switch {
 	case isNew && head.closesCycle(u, id):
 		stop.Reason = "which closes a cycle"
 		stop.Unless = "a readyExpr ends the wait"
-	case head.defines(u, id), base.isExternal(cmp.Or(u.Peer, u), id):
+	case head.defines(u, id), base.isExternal(cmp.Or(u.OtherSide, u), id):
 		return render.Stop{}, false
 	default:
 		stop.Reason = "which the repository does not define"

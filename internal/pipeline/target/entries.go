@@ -14,7 +14,7 @@ type entryKey struct {
 	target Key
 }
 
-func (m Member) key() entryKey { return entryKey{m.Reference(), m.Unit.Target} }
+func (m DeliveredObject) key() entryKey { return entryKey{m.Reference(), m.Unit.Target} }
 
 // entryIndex collects the entries, one for each object name in each target (management cluster).
 type entryIndex struct {
@@ -32,14 +32,14 @@ func (c *Comparison) collectEntries() {
 	}
 	for m := range members(DeliveredUnits(c.Head)) {
 		e := index.entryFor(m)
-		e.Head = append(e.Head, m)
+		e.RenderedInHead = append(e.RenderedInHead, m)
 	}
 
 	// Match the objects that stay in their target first, so that none is mistaken for one that moved.
-	var departed []Member
+	var departed []DeliveredObject
 	for m := range members(c.Base) {
 		if e := index.byKey[m.key()]; e != nil && !m.Unit.Undelivered {
-			e.Base = append(e.Base, m)
+			e.RenderedInBase = append(e.RenderedInBase, m)
 		} else {
 			departed = append(departed, m)
 		}
@@ -57,7 +57,7 @@ func (c *Comparison) collectEntries() {
 	c.Entries = index.all
 }
 
-func (index *entryIndex) entryFor(m Member) *Entry {
+func (index *entryIndex) entryFor(m DeliveredObject) *Entry {
 	key := m.key()
 	if e := index.byKey[key]; e != nil {
 		return e
@@ -72,20 +72,20 @@ func (index *entryIndex) entryFor(m Member) *Entry {
 
 // addDeparted adds an object of the base that its target lacks in the head. It has moved if exactly one
 // new object can be its successor. Otherwise it gets an entry that only the base renders.
-func (index *entryIndex) addDeparted(m Member) {
-	successors := lists.Filter(index.byName[kindAndName(m)], func(e *Entry) bool { return len(e.Base) == 0 && isSuccessor(e.Head[0], m) })
+func (index *entryIndex) addDeparted(m DeliveredObject) {
+	successors := lists.Filter(index.byName[kindAndName(m)], func(e *Entry) bool { return len(e.RenderedInBase) == 0 && isSuccessor(e.RenderedInHead[0], m) })
 	switch {
 	case len(successors) == 1:
 		moved := *m.Object.Object
 		moved.Namespace = successors[0].Namespace
-		successors[0].Base = []Member{{&render.Object{Object: &moved, Opaque: m.Opaque}, m.Unit}}
+		successors[0].RenderedInBase = []DeliveredObject{{&render.Object{Object: &moved, Opaque: m.Opaque}, m.Unit}}
 	case !m.Unit.Undelivered:
 		e := index.entryFor(m)
-		e.Base = append(e.Base, m)
+		e.RenderedInBase = append(e.RenderedInBase, m)
 	}
 }
 
-func (index *entryIndex) addUndelivered(m Member) {
+func (index *entryIndex) addUndelivered(m DeliveredObject) {
 	for _, e := range index.byName[kindAndName(m)] {
 		if e.Namespace == m.Namespace {
 			e.UndeliveredManifest = m.Object
@@ -93,13 +93,13 @@ func (index *entryIndex) addUndelivered(m Member) {
 	}
 }
 
-func kindAndName(m Member) model.Reference {
+func kindAndName(m DeliveredObject) model.Reference {
 	return model.Reference{GroupKind: m.GroupKind(), Name: m.Name}
 }
 
 // isSuccessor reports whether an object that is new in its target is the base's object, moved. Targets
 // are guessed from folders, so that is assumed unless the old folder has a Flux installation.
-func isSuccessor(head, base Member) bool {
+func isSuccessor(head, base DeliveredObject) bool {
 	headUnit, baseUnit := head.Unit, base.Unit
 	if baseUnit.Undelivered {
 		// A file that a controller takes over may have been applied by hand, but a template cannot have been.
@@ -119,16 +119,16 @@ func isSuccessor(head, base Member) bool {
 // user's selection if a selected unit has the object, and those of the head if a controller delivered
 // the object in the base and none does now.
 func (e *Entry) dropIrrelevantMembers() {
-	selected := func(m Member) bool { return m.Unit.Selected }
-	isUnselectedPlain := func(m Member) bool { return m.Unit.Definition == nil && !m.Unit.Selected }
-	if slices.ContainsFunc(e.Base, selected) {
-		e.Base, e.Head = slices.DeleteFunc(e.Base, isUnselectedPlain), slices.DeleteFunc(e.Head, isUnselectedPlain)
-	} else if slices.ContainsFunc(e.Head, selected) {
-		e.Head = slices.DeleteFunc(e.Head, isUnselectedPlain)
+	selected := func(m DeliveredObject) bool { return m.Unit.Selected }
+	isUnselectedPlain := func(m DeliveredObject) bool { return m.Unit.Definition == nil && !m.Unit.Selected }
+	if slices.ContainsFunc(e.RenderedInBase, selected) {
+		e.RenderedInBase, e.RenderedInHead = slices.DeleteFunc(e.RenderedInBase, isUnselectedPlain), slices.DeleteFunc(e.RenderedInHead, isUnselectedPlain)
+	} else if slices.ContainsFunc(e.RenderedInHead, selected) {
+		e.RenderedInHead = slices.DeleteFunc(e.RenderedInHead, isUnselectedPlain)
 	}
-	delivered := func(m Member) bool { return m.Unit.Definition != nil }
-	if slices.ContainsFunc(e.Base, delivered) && len(e.Head) > 0 && !slices.ContainsFunc(e.Head, delivered) {
-		e.UndeliveredManifest = e.Head[0].Object
-		e.Head = nil
+	delivered := func(m DeliveredObject) bool { return m.Unit.Definition != nil }
+	if slices.ContainsFunc(e.RenderedInBase, delivered) && len(e.RenderedInHead) > 0 && !slices.ContainsFunc(e.RenderedInHead, delivered) {
+		e.UndeliveredManifest = e.RenderedInHead[0].Object
+		e.RenderedInHead = nil
 	}
 }

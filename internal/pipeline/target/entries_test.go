@@ -35,8 +35,8 @@ func TestTheBaseOfATakenOverFileGetsTheNewNamespace(t *testing.T) {
 	entries := compare(t, a, flux("hub", "u", "path: pools, targetNamespace: team")+a).Entries
 	entries = lists.Filter(entries, func(e *target.Entry) bool { return e.GroupKind == pipelinetest.Pool })
 	require.Len(t, entries, 1)
-	require.Len(t, entries[0].Base, 1)
-	assert.Equal(t, "team", entries[0].Base[0].Namespace)
+	require.Len(t, entries[0].RenderedInBase, 1)
+	assert.Equal(t, "team", entries[0].RenderedInBase[0].Namespace)
 }
 
 func TestAnObjectMovesToAnotherPlace(t *testing.T) {

@@ -68,13 +68,13 @@ func units(t *testing.T, files string) []*render.Unit {
 //	eu: [old] -> [new]
 //	[old] -> [] in team, dormant: new
 func outline(c *target.Comparison) []string {
-	image := func(m target.Member) string { return m.Get("spec", "image").Text() }
+	image := func(m target.DeliveredObject) string { return m.Get("spec", "image").Text() }
 	var lines []string
 	for _, e := range c.Entries {
 		if e.GroupKind != pipelinetest.Pool {
 			continue
 		}
-		line := fmt.Sprintf("%v -> %v", lists.Map(e.Base, image), lists.Map(e.Head, image))
+		line := fmt.Sprintf("%v -> %v", lists.Map(e.RenderedInBase, image), lists.Map(e.RenderedInHead, image))
 		if e.Target != (target.Key{}) {
 			line = e.Target.String() + ": " + line
 		}

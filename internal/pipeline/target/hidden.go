@@ -23,8 +23,8 @@ func HiddenBy(u *Unit) *Unit { return u.hiddenBy }
 // Counterpart is the same unit on the other side. A root unit that delivers itself is only a folder of the
 // layout where it is not built, so those two are counterparts as well.
 func Counterpart(u *Unit) *Unit {
-	if u.Peer != nil {
-		return u.Peer
+	if u.OtherSide != nil {
+		return u.OtherSide
 	}
 	return u.counterpart
 }
@@ -34,7 +34,7 @@ func findHidden(units, others []*Unit) {
 	folders := lists.Filter(others, func(u *Unit) bool { return u.Definition == nil && render.IsUnbuilt(u.Unit) })
 
 	for _, u := range DeliveredUnits(units) {
-		if u.Peer != nil || u.Definition == nil {
+		if u.OtherSide != nil || u.Definition == nil {
 			continue
 		}
 
@@ -52,10 +52,10 @@ func unbuiltParent(u *Unit) *Unit {
 	switch parent := u.ParentUnit; {
 	case parent == nil:
 		return nil
-	case parent.Peer == nil:
+	case parent.OtherSide == nil:
 		return parent.hiddenBy
-	case isUnbuiltOnOneSide(parent.Peer):
-		return parent.Peer
+	case isUnbuiltOnOneSide(parent.OtherSide):
+		return parent.OtherSide
 	}
 	return nil
 }
@@ -64,7 +64,7 @@ func unbuiltParent(u *Unit) *Unit {
 func isUnbuiltOnOneSide(u *Unit) bool {
 	for _, gap := range u.Gaps {
 		sameReason := func(other render.Gap) bool { return other.Reason == gap.Reason }
-		if render.StopsBuild(gap) && !slices.ContainsFunc(u.Peer.Gaps, sameReason) {
+		if render.StopsBuild(gap) && !slices.ContainsFunc(u.OtherSide.Gaps, sameReason) {
 			return true
 		}
 	}
@@ -73,7 +73,7 @@ func isUnbuiltOnOneSide(u *Unit) bool {
 
 func (u *Unit) hideByFolder(folders []*Unit) {
 	for _, folder := range folders {
-		if folder.Peer == nil && render.HidesDefinition(folder.Unit, u.Unit) {
+		if folder.OtherSide == nil && render.HidesDefinition(folder.Unit, u.Unit) {
 			u.hiddenBy = folder
 			u.counterpart = folder
 			folder.counterpart = u

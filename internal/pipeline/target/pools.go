@@ -38,7 +38,7 @@ func MayHidePools(u *render.Unit) bool {
 	for _, gap := range u.Gaps {
 		switch {
 		case gap.Excluded, gap.Extent == render.OnlyListed, gap.Extent == render.NothingApplied: // it cannot
-		case gap.Cause != render.Latent, gap.Extent == render.AnyObjects, u.Kind == manifest.ApplicationSet.Kind:
+		case gap.Cause != render.MattersIfChanged, gap.Extent == render.AnyObjects, u.Kind == manifest.ApplicationSet.Kind:
 			return true
 		}
 	}

@@ -125,7 +125,7 @@ func byRenameRules(a, b *rename) int {
 }
 
 // possibleRenames pairs each vanished environment with the folders in which one of its names is new.
-func possibleRenames(head, base []Member) []*rename {
+func possibleRenames(head, base []DeliveredObject) []*rename {
 	departures := inVanishedFolders(head, base)
 	if len(departures) == 0 {
 		return nil
@@ -134,7 +134,7 @@ func possibleRenames(head, base []Member) []*rename {
 	left := countByFolder(departures)
 	arrived := countByFolder(arrivals)
 
-	arrivalsByName := map[model.Reference][]Member{}
+	arrivalsByName := map[model.Reference][]DeliveredObject{}
 	for _, m := range arrivals {
 		arrivalsByName[m.Reference()] = append(arrivalsByName[m.Reference()], m)
 	}
@@ -159,34 +159,34 @@ func possibleRenames(head, base []Member) []*rename {
 }
 
 // inVanishedFolders lists the objects of the base whose environment has none in the head.
-func inVanishedFolders(head, base []Member) []Member {
+func inVanishedFolders(head, base []DeliveredObject) []DeliveredObject {
 	remaining := countByFolder(head)
-	return lists.Filter(base, func(m Member) bool {
+	return lists.Filter(base, func(m DeliveredObject) bool {
 		folder := m.Unit.Target.Folder
 		return folder != "" && remaining[folder] == 0
 	})
 }
 
 // newInTheirTargets lists the objects of the head whose name their target lacks in the base.
-func newInTheirTargets(head, base []Member) []Member {
+func newInTheirTargets(head, base []DeliveredObject) []DeliveredObject {
 	known := map[entryKey]bool{}
 	for _, m := range base {
 		known[m.key()] = true
 	}
-	return lists.Filter(head, func(m Member) bool { return !known[m.key()] })
+	return lists.Filter(head, func(m DeliveredObject) bool { return !known[m.key()] })
 }
 
-func identifyingMembers(units []*Unit) []Member {
-	var all []Member
+func identifyingMembers(units []*Unit) []DeliveredObject {
+	var all []DeliveredObject
 	for _, u := range units {
 		for _, o := range identifyingObjects(u) {
-			all = append(all, Member{o, u})
+			all = append(all, DeliveredObject{o, u})
 		}
 	}
 	return all
 }
 
-func countByFolder(all []Member) map[string]int {
+func countByFolder(all []DeliveredObject) map[string]int {
 	counts := map[string]int{}
 	for _, m := range all {
 		counts[m.Unit.Target.Folder]++

@@ -25,10 +25,10 @@ func NewStops(u *Unit) []render.Stop { return u.newStops }
 // something in the cluster prevents the fault.
 func stopsNotInBase(u *Unit) []render.Stop {
 	stops := slices.Concat(render.StopsOf(u.Unit), failuresOfUnrelatedUnit(u))
-	if u.Peer == nil || len(stops) == 0 {
+	if u.OtherSide == nil || len(stops) == 0 {
 		return stops
 	}
-	if slices.ContainsFunc(u.Peer.Gaps, func(gap render.Gap) bool { return gap.Cause.FailsForReal() }) {
+	if slices.ContainsFunc(u.OtherSide.Gaps, func(gap render.Gap) bool { return gap.Cause.FailsForReal() }) {
 		return nil // it did not build before either
 	}
 
@@ -37,7 +37,7 @@ func stopsNotInBase(u *Unit) []render.Stop {
 		subject string
 	}
 	old := map[fault][]render.Stop{}
-	for _, stop := range render.StopsOf(u.Peer.Unit) {
+	for _, stop := range render.StopsOf(u.OtherSide.Unit) {
 		key := fault{stop.Kind, stop.Subject}
 		old[key] = append(old[key], stop)
 	}
@@ -63,13 +63,13 @@ func failuresOfUnrelatedUnit(u *Unit) []render.Stop {
 	if !render.IsClaimedUnrelated(u.Unit) {
 		return nil
 	}
-	if u.Peer == nil || u.Peer.FromCluster {
+	if u.OtherSide == nil || u.OtherSide.FromCluster {
 		return nil
 	}
 
 	var stops []render.Stop
 	for _, gap := range u.Gaps {
-		if gap.Cause != render.Broken || slices.ContainsFunc(u.Peer.Gaps, gap.Equal) {
+		if gap.Cause != render.Broken || slices.ContainsFunc(u.OtherSide.Gaps, gap.Equal) {
 			continue
 		}
 		stops = append(stops, render.Stop{Position: gap.Position, Kind: render.FailedBuild, Reason: gap.Reason, How: "repair it, since pools depend on it"})

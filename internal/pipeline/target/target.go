@@ -36,7 +36,7 @@ type Unit struct {
 	Environment string
 	// OtherSide is the same unit on the other side of the change, and ParentUnit the unit that defines
 	// this one.
-	Peer, ParentUnit *Unit
+	OtherSide, ParentUnit *Unit
 	// Children are the units that it defines.
 	Children []*Unit
 	// Undelivered is true for files that are in the repository but reach no cluster, although a unit
@@ -62,13 +62,15 @@ type Unit struct {
 }
 
 // Changed reports whether the unit is added, removed, or has other inputs.
-func (u *Unit) Changed() bool { return u.Peer == nil || u.Peer.Digest != u.Digest }
+func (u *Unit) Changed() bool { return u.OtherSide == nil || u.OtherSide.Digest != u.Digest }
 
 // SelectedOnEitherSide reports whether the user selected the unit on either side.
-func (u *Unit) SelectedOnEitherSide() bool { return u.Selected || u.Peer != nil && u.Peer.Selected }
+func (u *Unit) SelectedOnEitherSide() bool {
+	return u.Selected || u.OtherSide != nil && u.OtherSide.Selected
+}
 
 // DeliveredObject is an object with the unit that renders it.
-type Member struct {
+type DeliveredObject struct {
 	*render.Object
 	Unit *Unit
 }
@@ -76,8 +78,8 @@ type Member struct {
 // Entry is one object name in one target. A side has several objects if it defines the name twice.
 type Entry struct {
 	model.Reference
-	Target     Key
-	Head, Base []Member
+	Target                         Key
+	RenderedInHead, RenderedInBase []DeliveredObject
 	// UndeliveredManifest is a manifest of this name that the head has but does not deliver.
 	UndeliveredManifest *render.Object
 }
@@ -152,7 +154,7 @@ func (c *Comparison) pairUnits() {
 		func(u *Unit) key { return key{ID: u.ID, target: u.Target} },
 		func(u *Unit) key { return key{ID: u.ID, detail: u.Target.Folder} }, // another destination
 	} {
-		needsPeer := func(u *Unit) bool { return u.Peer == nil && !u.Undelivered }
+		needsPeer := func(u *Unit) bool { return u.OtherSide == nil && !u.Undelivered }
 		unpaired := lists.Filter(c.Base, needsPeer)
 		waiting := make(map[key][]*Unit, len(unpaired))
 		for _, u := range unpaired {
@@ -161,21 +163,21 @@ func (c *Comparison) pairUnits() {
 		}
 		for _, u := range lists.Filter(c.Head, needsPeer) {
 			if k := keyOf(u); len(waiting[k]) > 0 {
-				u.Peer = waiting[k][0]
+				u.OtherSide = waiting[k][0]
 				waiting[k] = waiting[k][1:]
-				u.Peer.Peer = u
-				render.RefuteByPeer(u.Unit, u.Peer.Unit) // pools on either side refute --unrelated
-				render.RefuteByPeer(u.Peer.Unit, u.Unit)
+				u.OtherSide.OtherSide = u
+				render.RefuteByPeer(u.Unit, u.OtherSide.Unit) // pools on either side refute --unrelated
+				render.RefuteByPeer(u.OtherSide.Unit, u.Unit)
 			}
 		}
 	}
 }
 
-func members(units []*Unit) iter.Seq[Member] {
-	return func(yield func(Member) bool) {
+func members(units []*Unit) iter.Seq[DeliveredObject] {
+	return func(yield func(DeliveredObject) bool) {
 		for _, u := range units {
 			for _, o := range u.Objects {
-				if !yield(Member{o, u}) {
+				if !yield(DeliveredObject{o, u}) {
 					return
 				}
 			}

@@ -42,9 +42,9 @@ func TestMayHidePools(t *testing.T) {
 		"a part whose objects are listed":      {flux, []render.Gap{{Extent: render.OnlyListed}}, false},
 		"a part that reaches no cluster":       {flux, []render.Gap{{Extent: render.NothingApplied}}, false},
 		"a missing part that changes fields":   {flux, []render.Gap{{Extent: render.OnlyFields}}, true},
-		"a latent part that changes fields":    {flux, []render.Gap{{Cause: render.Latent, Extent: render.OnlyFields}}, false},
-		"the same in an ApplicationSet":        {set, []render.Gap{{Cause: render.Latent, Extent: render.OnlyFields}}, true},
-		"a latent part that may hold anything": {flux, []render.Gap{{Cause: render.Latent}}, true},
+		"a latent part that changes fields":    {flux, []render.Gap{{Cause: render.MattersIfChanged, Extent: render.OnlyFields}}, false},
+		"the same in an ApplicationSet":        {set, []render.Gap{{Cause: render.MattersIfChanged, Extent: render.OnlyFields}}, true},
+		"a latent part that may hold anything": {flux, []render.Gap{{Cause: render.MattersIfChanged}}, true},
 		"one harmful gap after a harmless one": {flux, []render.Gap{{Excluded: true}, {}}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -69,7 +69,7 @@ func TestAUnitIsChangedOrInScope(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			u := &target.Unit{Unit: c.unit}
 			if c.peer != nil {
-				u.Peer = &target.Unit{Unit: c.peer}
+				u.OtherSide = &target.Unit{Unit: c.peer}
 			}
 			assert.Equal(t, c.changed, u.Changed(), "changed")
 			assert.Equal(t, c.inScope, u.SelectedOnEitherSide(), "in scope")
@@ -112,12 +112,12 @@ func TestAUnitFindsItsPeer(t *testing.T) {
 			base := lists.Map(c.base, build)
 			u := target.Compare([]*render.Unit{build(head)}, base, false).Head[0]
 			if c.want == nil {
-				assert.Nil(t, u.Peer)
+				assert.Nil(t, u.OtherSide)
 				return
 			}
-			require.NotNil(t, u.Peer)
-			assert.Equal(t, build(*c.want), u.Peer.Unit)
-			assert.Same(t, u, u.Peer.Peer)
+			require.NotNil(t, u.OtherSide)
+			assert.Equal(t, build(*c.want), u.OtherSide.Unit)
+			assert.Same(t, u, u.OtherSide.OtherSide)
 		})
 	}
 }
@@ -127,9 +127,9 @@ func TestAUnitHasAtMostOnePeer(t *testing.T) {
 		return &render.Unit{ID: render.ID{Name: name}, Home: ".", Digest: "same"}
 	}
 	c := target.Compare([]*render.Unit{alike("a"), alike("b"), alike("c")}, []*render.Unit{alike("x"), alike("y")}, false)
-	assert.Same(t, c.Base[0], c.Head[0].Peer)
-	assert.Same(t, c.Base[1], c.Head[1].Peer)
-	assert.Nil(t, c.Head[2].Peer)
+	assert.Same(t, c.Base[0], c.Head[0].OtherSide)
+	assert.Same(t, c.Base[1], c.Head[1].OtherSide)
+	assert.Nil(t, c.Head[2].OtherSide)
 }
 
 func TestUnitsKnowTheirOwnerAndChildren(t *testing.T) {

@@ -118,7 +118,7 @@ func lostItsParent(u *Unit, head, base sideIndex) bool {
 // head has their names only in other targets. Nothing delivered them, so nothing is removed.
 func (c *Comparison) markUnpairedUndelivered() {
 	for _, u := range c.Base {
-		if u.Peer == nil && u.ParentUnit != nil && u.ParentUnit.Undelivered {
+		if u.OtherSide == nil && u.ParentUnit != nil && u.ParentUnit.Undelivered {
 			u.Undelivered = true
 		}
 	}

@@ -63,6 +63,6 @@ func TestADormantUnitHasNoPeer(t *testing.T) {
 	sides := compare(t, flux("hub", "root", "path: units")+u, u)
 	assert.Empty(t, target.DeliveredUnits(sides.Head))
 	for _, unit := range sides.Base {
-		assert.Nil(t, unit.Peer, unit.Name)
+		assert.Nil(t, unit.OtherSide, unit.Name)
 	}
 }

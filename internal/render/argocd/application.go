@@ -188,7 +188,7 @@ func (r *sourceBuild) planFolder(s *render.Source, source model.Value) {
 	r.noteVariables(source)
 	tools := lists.Filter([]string{"plugin", "helm", "kustomize", "directory"}, func(tool string) bool { return source.Find(tool).Exists() })
 	if len(tools) > 1 && tools[0] != "plugin" {
-		r.AddGap(render.Gap{Reason: "its source has " + strings.Join(tools, " and ") + " options, which Argo CD refuses", How: "keep the options of one tool", Cause: render.Latent, Extent: render.OnlyFields})
+		r.AddGap(render.Gap{Reason: "its source has " + strings.Join(tools, " and ") + " options, which Argo CD refuses", How: "keep the options of one tool", Cause: render.MattersIfChanged, Extent: render.OnlyFields})
 	}
 	tool := append(tools, detectTool(s.Tree, dir))[0] // explicit options win over detection
 	switch tool {

@@ -15,7 +15,7 @@ func (set *applicationSet) findClusters() {
 	var hidden []string
 	for _, o := range set.Find(render.ClusterSecrets) {
 		if manifest.MakesSecret(o.GroupKind()) && hasComputedMetadata(o.Object) {
-			hidden = append(hidden, o.Name, manifest.Canonical(o.Find("spec"), render.Scheduling...))
+			hidden = append(hidden, o.Name, manifest.Canonical(o.Find("spec"), render.FluxSchedulingFields...))
 			continue
 		}
 		set.clusters = append(set.clusters, clusterIn(o.Object))

@@ -53,7 +53,7 @@ func (set *applicationSet) recordUngenerated(generated []appset.Application, err
 		}
 		gap = render.WithUnrelatedAdvice(gap, ", or name the set with --unrelated if the input has the Secrets of all its clusters")
 		if len(generated) > 0 { // the generated Applications are assumed to resemble the others
-			gap.Cause, gap.Extent = render.Latent, render.OnlyFields // usable output, and no further objects
+			gap.Cause, gap.Extent = render.MattersIfChanged, render.OnlyFields // usable output, and no further objects
 		}
 	case needsData && external.Generator == "clusters":
 		gap = render.Gap{Reason: err.Error(), How: "add Argo CD's cluster Secrets to the input, without credentials"}
@@ -254,7 +254,7 @@ func (set *applicationSet) addMachinesGap(gap render.Gap, candidates []candidate
 					gap = render.WithUnrelatedAdvice(gap, render.OrMarkItUnrelated)
 				}
 			case len(part.Holds) > 0: // it makes only objects that a pool may refer to
-				part.Cause = render.Latent
+				part.Cause = render.MattersIfChanged
 				out.Gaps = append(out.Gaps, part)
 			}
 		}

@@ -17,7 +17,7 @@ type Edit struct {
 	File       string
 	Base, Head *render.Graph
 	// IsReadByUnit reports whether a Flux or Argo CD unit reads a ConfigMap or Secret, and so checks it.
-	IsTaken func(model.Reference) bool
+	IsReadByUnit func(model.Reference) bool
 }
 
 // Reaches says how the edit may affect machines through ytt. It is empty if it cannot.
@@ -56,7 +56,7 @@ func (e Edit) effectIn(p, other *Project) string {
 		if !hasTemplates && !s.isTemplate() {
 			continue
 		}
-		if effect := p.effectOfChange(s, cmp.Or(otherDataEntries[name], newSource(e.File, ""))); effect != "" && !e.IsTaken(name.object) {
+		if effect := p.effectOfChange(s, cmp.Or(otherDataEntries[name], newSource(e.File, ""))); effect != "" && !e.IsReadByUnit(name.object) {
 			return effect
 		}
 	}

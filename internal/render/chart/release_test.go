@@ -83,7 +83,7 @@ func TestRandomOutput(t *testing.T) {
 	}
 	require.NotEmpty(t, hidden, "whether the pool exists is random")
 	for _, gap := range hidden {
-		assert.Equal(t, render.Latent, gap.Cause, gap.Reason)
+		assert.Equal(t, render.MattersIfChanged, gap.Cause, gap.Reason)
 		assert.Equal(t, render.AnyObjects, gap.Extent, gap.Reason)
 	}
 }
@@ -116,7 +116,7 @@ func TestAChartThatNoUnitNames(t *testing.T) {
 		},
 		"other values may switch a template on": {
 			Files: sized + "-- pool/templates/more.yaml --\n{{ if .Values.more }}\n" + pool("size: a") + "{{ end }}",
-			Want:  []string{"default/workers {size:default}", "latent, any objects: " + chart.Unexercised},
+			Want:  []string{"default/workers {size:default}", "latent, any objects: " + chart.TemplateNotReached},
 		},
 		"unless that holds only an unrelated kind": {
 			Files: sized + "-- pool/templates/more.yaml --\n{{ if .Values.more }}\napiVersion: v1\nkind: Service\n{{ end }}",

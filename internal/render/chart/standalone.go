@@ -93,7 +93,7 @@ func (sc standalone) plan(r *render.Recipe, ciFile string) *Chart {
 
 // valuesGap returns a gap (a part that is not rendered) whose advice is to give --values.
 func valuesGap(file string, line int, reason, digest string) render.Gap {
-	gap := render.Gap{Position: model.Position{File: file, Line: line}, Reason: reason, How: giveValues, Digest: digest, Cause: render.Latent}
+	gap := render.Gap{Position: model.Position{File: file, Line: line}, Reason: reason, How: giveValues, Digest: digest, Cause: render.MattersIfChanged}
 	return render.WithUnrelatedAdvice(gap, render.OrMarkChartUnrelated)
 }
 
@@ -112,7 +112,7 @@ func unreachedTemplateGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output
 	templates, machines := c.Templates(), surveyOf(g, c).machineTemplates
 	for _, name := range lists.Filter(slices.Sorted(maps.Keys(templates)), g.Tree.IsFile) {
 		if slices.Contains(rendered.Empty, name) && !isUnrelatedTemplate(templates[name]) {
-			gaps = append(gaps, valuesGap(name, 1, Unexercised, g.Tree.ID(name)))
+			gaps = append(gaps, valuesGap(name, 1, TemplateNotReached, g.Tree.ID(name)))
 		}
 		mayBeMachineHelper := isPartial(name) && len(machines) > 0
 		switch {
@@ -130,7 +130,7 @@ func unreachedTemplateGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output
 		})
 		for i, line := range strings.Split(literal, "\n") {
 			if !strings.HasPrefix(strings.TrimSpace(line), "#") && slices.ContainsFunc(strings.Split(line, "\x00"), isNotInOutput) {
-				gaps = append(gaps, valuesGap(name, i+1, Unexercised, manifest.Hash(path.Base(name), strings.TrimSpace(source[i]))))
+				gaps = append(gaps, valuesGap(name, i+1, TemplateNotReached, manifest.Hash(path.Base(name), strings.TrimSpace(source[i]))))
 			}
 		}
 	}
@@ -164,8 +164,8 @@ func addUnusedValuesGaps(r *render.Recipe, c *Chart, dir string) {
 
 // Reasons of the gaps of a chart that no unit names.
 const (
-	Unexercised  = "the edited template text produces no output with the given values"
-	UnusedValues = "this file looks like values for it, but no HelmRelease or Application uses them"
+	TemplateNotReached = "the edited template text produces no output with the given values"
+	UnusedValues       = "this file looks like values for it, but no HelmRelease or Application uses them"
 )
 
 const giveValues = "give the values that you use with --values"

@@ -62,7 +62,7 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 		}
 	}
 	if u.rolloutCauses.Has(unpredictable) {
-		gap := render.Gap{Reason: "a field that can replace machines " + u.reason(u.rolloutCauses), Cause: render.Latent, Extent: render.OnlyFields}
+		gap := render.Gap{Reason: "a field that can replace machines " + u.reason(u.rolloutCauses), Cause: render.MattersIfChanged, Extent: render.OnlyFields}
 		u.setAdvice(&gap, u.rolloutCauses)
 		if !u.rolloutCauses.Has(partial.Lookup) && u.rolloutCauses.Has(partial.Encrypted|partial.Assumed) {
 			gap.Missing = r.Unreadable()
@@ -77,11 +77,11 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 		digest := manifest.Hash(lists.SortedUnique(ciphertext.FindAllString(fmt.Sprint(options.Values), -1))...)
 		out.Gaps = append(out.Gaps, render.Gap{
 			Reason: "a field that can replace machines takes encrypted values", How: render.ReviewIt, MayBeUnrelated: true,
-			Digest: digest, Effect: u.effectDigest("values"), Cause: render.Latent, Extent: render.OnlyFields,
+			Digest: digest, Effect: u.effectDigest("values"), Cause: render.MattersIfChanged, Extent: render.OnlyFields,
 		})
 	}
 	if rendered.Undetermined != "" { // the partial evaluation gave up, for this reason
-		gap := render.Gap{Reason: "it is unknown what depends on its hidden inputs: " + rendered.Undetermined, How: render.ReviewIt, MayBeUnrelated: true, Cause: render.Latent}
+		gap := render.Gap{Reason: "it is unknown what depends on its hidden inputs: " + rendered.Undetermined, How: render.ReviewIt, MayBeUnrelated: true, Cause: render.MattersIfChanged}
 		if rel.ReadOverrides != nil {
 			u.setAdvice(&gap, partial.Causes{Sources: partial.Assumed})
 		}
@@ -293,7 +293,7 @@ func (u *unknownMarker) impactOfUnknownType(d partial.Document) (r impact, assum
 
 // addUnrenderedGap adds a gap for a document that other values may produce, or produce with another kind.
 func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, content partial.Field) {
-	gap := render.Gap{Digest: content.Token, Cause: render.Latent}
+	gap := render.Gap{Digest: content.Token, Cause: render.MattersIfChanged}
 	u.setAdvice(&gap, content.Causes)
 	// Stored approvals of a standalone chart hold this digest without the layout, if only capabilities
 	// are unknown.

@@ -58,7 +58,7 @@ func planHelmRelease(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
 	// findChart records the chart. The scheduling fields, such as interval, do not affect the output.
-	r.RecordField(spec, append([]string{"chart", "chartRef"}, render.Scheduling...)...)
+	r.RecordField(spec, append([]string{"chart", "chartRef"}, render.FluxSchedulingFields...)...)
 	r.NoteUnmodeled(def, spec, knownReleaseFields(spec))
 	rel := &helmRelease{r: r, Release: chart.Release{CanLookUp: true, FollowsLock: true}}
 	rel.Name, rel.Namespace = ReleaseName(def.Object)

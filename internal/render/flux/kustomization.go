@@ -35,7 +35,7 @@ func planKustomization(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
 	// The spec is an input, except for its location and for fields such as interval that do not affect output.
-	r.RecordField(spec, append([]string{"path", "sourceRef"}, render.Scheduling...)...)
+	r.RecordField(spec, append([]string{"path", "sourceRef"}, render.FluxSchedulingFields...)...)
 	r.NoteUnmodeled(def, spec, kustomizationFields)
 	substitution := planPostBuild(r, spec.Find("postBuild"))
 	s, err := openSource(r, sourceRef(def, spec.Find("sourceRef")), spec.Find("path").Text())

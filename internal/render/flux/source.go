@@ -98,7 +98,7 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 	for _, include := range spec.Find("include").Items() {
 		token := r.LookUp(sourceRef(found.Object, include.Find("repository"))).Token + manifest.Canonical(include)
 		r.Record(render.InChangeDigest, token)
-		r.AddGap(render.Gap{Reason: "its source includes another repository", How: render.ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(token), Cause: render.Latent})
+		r.AddGap(render.Gap{Reason: "its source includes another repository", How: render.ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(token), Cause: render.MattersIfChanged})
 		s.Partial = true
 	}
 

@@ -111,7 +111,7 @@ func planGeneratorFiles(r *render.Recipe, s *render.Source, plan *kustomize.Plan
 		r.AddStep(func(out *render.Output) {
 			if err := supplyGeneratorFile(g, plan, f); err != nil && !errors.Is(err, fetch.ErrDisabled) {
 				gap := render.UnavailableGap(&render.RemoteError{What: kustomize.NotFetched(f.URL), Name: f.URL, Err: err})
-				gap.Cause, gap.Extent = render.Latent, render.OnlyListed
+				gap.Cause, gap.Extent = render.MattersIfChanged, render.OnlyListed
 				gap.Position, gap.Digest = f.Position, manifest.Hash(f.URL)
 				out.Merge(&render.Output{Gaps: []render.Gap{gap}}, s)
 			}

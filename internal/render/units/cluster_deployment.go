@@ -56,7 +56,7 @@ func planClusterDeployment(r *render.Recipe) {
 	chart.Plan(r, rel)
 	if origin.assumption != "" {
 		r.AddGap(render.Gap{
-			Cause: render.Latent, Extent: render.OnlyListed, Err: render.ErrChartAssumed, Assumption: origin.assumption,
+			Cause: render.MattersIfChanged, Extent: render.OnlyListed, Err: render.ErrChartAssumed, Assumption: origin.assumption,
 			Reason: "its ClusterTemplate is not in the repository",
 			How:    "add the ClusterTemplate of its namespace to the repository",
 		})
@@ -172,7 +172,7 @@ func otherFieldsGap(r *render.Recipe, unrendered render.Gap) render.Gap {
 	}
 
 	return render.Gap{
-		Cause: render.Latent, Extent: render.OnlyFields, Digest: manifest.Hash(lists.SortedUnique(parts)...), Uses: unrendered.Uses,
+		Cause: render.MattersIfChanged, Extent: render.OnlyFields, Digest: manifest.Hash(lists.SortedUnique(parts)...), Uses: unrendered.Uses,
 		Reason: "the effect of its fields other than template, config and services is unknown",
 		How:    "review the change and approve it",
 	}

@@ -43,7 +43,7 @@ func planSymlink(r *render.Recipe, file string) {
 
 func planTemplateFile(r *render.Recipe, file string) {
 	r.Read(r.Graph.WorkTree(), file)
-	r.AddGap(render.Gap{Cause: render.Latent, Reason: "another tool generates pools from it", How: render.RenderIt, MayBeUnrelated: true})
+	r.AddGap(render.Gap{Cause: render.MattersIfChanged, Reason: "another tool generates pools from it", How: render.RenderIt, MayBeUnrelated: true})
 }
 
 func planSubmodule(r *render.Recipe, file string) {

@@ -29,7 +29,7 @@ func planKappApp(r *render.Recipe) {
 	if content != carvel.Pools && readsEmbeddedPools(r) {
 		content = carvel.Pools
 	}
-	gap := render.Gap{Cause: render.Latent, Reason: "it is unknown what kapp-controller then does with the pools that it fetches", How: render.ReviewIt, MayBeUnrelated: true}
+	gap := render.Gap{Cause: render.MattersIfChanged, Reason: "it is unknown what kapp-controller then does with the pools that it fetches", How: render.ReviewIt, MayBeUnrelated: true}
 	if content == carvel.Pools {
 		gap.Named = valuesFilesOfApp(g, def.Object)
 		gap.OwnsFiles = len(gap.Named) > 0

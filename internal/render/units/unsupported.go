@@ -20,7 +20,7 @@ func planUnsupported(r *render.Recipe) {
 // recordUnsupported makes a unit depend on every ConfigMap and Secret that it may name, and returns its gap.
 func recordUnsupported(r *render.Recipe) render.Gap {
 	def := r.Definition()
-	r.RecordField(def.Find("spec"), render.Scheduling...)
+	r.RecordField(def.Find("spec"), render.FluxSchedulingFields...)
 	lookUp := r.LookUp
 	if slices.Contains(chartInstallingKinds, def.Kind) {
 		lookUp = r.LookUpValues

@@ -167,8 +167,8 @@ func pairInUnits(entries []*target.Entry) []objectChange {
 	removedFromUnit := map[*target.Unit][]*render.Object{}
 	removedFromTarget := map[target.Key][]*render.Object{}
 	for _, e := range entries {
-		for _, m := range e.Base {
-			staysInUnit := slices.ContainsFunc(e.Head, func(head target.Member) bool { return head.Unit.Peer == m.Unit })
+		for _, m := range e.RenderedInBase {
+			staysInUnit := slices.ContainsFunc(e.RenderedInHead, func(head target.DeliveredObject) bool { return head.Unit.OtherSide == m.Unit })
 			if !staysInUnit && hasVersionOrModule(m.Object.Object) {
 				removedFromUnit[m.Unit] = append(removedFromUnit[m.Unit], m.Object)
 				removedFromTarget[e.Target] = append(removedFromTarget[e.Target], m.Object)
@@ -178,13 +178,13 @@ func pairInUnits(entries []*target.Entry) []objectChange {
 
 	var out []objectChange
 	for _, e := range entries {
-		for _, m := range e.Head {
+		for _, m := range e.RenderedInHead {
 			if !m.Unit.SelectedOnEitherSide() {
 				continue
 			}
-			pair := objectChange{head: m.Object, base: baseVersionOf(m, e), removed: removedFromUnit[m.Unit.Peer]}
+			pair := objectChange{head: m.Object, base: baseVersionOf(m, e), removed: removedFromUnit[m.Unit.OtherSide]}
 			// A new unit may take over a renamed object from any unit of its cluster.
-			if m.Unit.Peer == nil {
+			if m.Unit.OtherSide == nil {
 				pair.removed = removedFromTarget[e.Target]
 			}
 			out = append(out, pair)
@@ -195,13 +195,13 @@ func pairInUnits(entries []*target.Entry) []objectChange {
 
 // baseVersionOf returns the object from the same unit in the base, or else from a unit that no longer
 // renders it. It returns nil for an additional copy of an object.
-func baseVersionOf(head target.Member, e *target.Entry) *render.Object {
+func baseVersionOf(head target.DeliveredObject, e *target.Entry) *render.Object {
 	var moved *render.Object
-	for _, base := range e.Base {
-		if base.Unit == head.Unit.Peer {
+	for _, base := range e.RenderedInBase {
+		if base.Unit == head.Unit.OtherSide {
 			return base.Object
 		}
-		staysInUnit := slices.ContainsFunc(e.Head, func(other target.Member) bool { return other.Unit.Peer == base.Unit })
+		staysInUnit := slices.ContainsFunc(e.RenderedInHead, func(other target.DeliveredObject) bool { return other.Unit.OtherSide == base.Unit })
 		if staysInUnit {
 			continue
 		}

@@ -18,7 +18,7 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 	}
 	options := evaluate.Options{
 		Settings: req.Policy.options.Topology, MachineKinds: req.Policy.machineKinds,
-		Groups: req.Groups, Selects: req.Selects, Affected: req.Affected,
+		Groups: req.Groups, Selects: req.Selects, IncludeAffectedClusters: req.Affected,
 		Now: req.Now, NowGiven: req.NowGiven, BaseUnknown: c.baseUnknown,
 		Store: func(change apiserver.Change) (apiserver.Outcome, error) { return server.simulateApply(ctx, change) },
 	}
@@ -36,7 +36,7 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 	}
 	options.Approvals = approvals
 	options.Limits = req.Policy.options.Limits
-	options.Missing = c.missingInput
+	options.MissingEvidence = c.missingInput
 	result, err := evaluate.Run(c.change, options)
 	if err != nil {
 		return nil, err

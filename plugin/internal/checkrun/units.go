@@ -25,9 +25,9 @@ func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap)
 	}
 
 	// List the proposed and removed units. Without a base, an unrendered unit is not marked changed.
-	removed := lists.Filter(change.Units.Base, func(u *targets.Unit) bool { return u.Peer == nil })
+	removed := lists.Filter(change.Units.Base, func(u *targets.Unit) bool { return u.OtherSide == nil })
 	units := lists.FilterMap(targets.DeliveredUnits(slices.Concat(change.Units.Head, removed)), func(u *targets.Unit) (report.Unit, bool) {
-		unitGaps := slices.Concat(gaps[u], gaps[u.Peer])
+		unitGaps := slices.Concat(gaps[u], gaps[u.OtherSide])
 		entry := unitEntry(u, unitGaps)
 		entry.Changed = entry.Changed && (entry.Rendered || change.HasBase())
 		if entry.Changed && !entry.Rendered && !slices.ContainsFunc(unitGaps, evaluate.Gap.Blocks) {

@@ -80,7 +80,7 @@ type Detail int
 
 // The levels of detail.
 const (
-	Pages Detail = iota
+	FullPages Detail = iota
 	Rows
 	RowsWithReasons
 )

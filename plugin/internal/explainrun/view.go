@@ -231,7 +231,7 @@ func (v *view) needsOnlyRows() bool {
 
 	filtered := len(v.Filter.States)+len(v.Filter.Rolls)+len(v.Filter.Healths)+len(v.Upgrades) > 0 || v.Filter.Issues
 	compared := len(v.Since) > 0 || v.History || v.Shard != nil
-	return !v.isLive() && !filtered && !compared && v.Detail != Pages
+	return !v.isLive() && !filtered && !compared && v.Detail != FullPages
 }
 
 // explainAsRows explains the pools but keeps only their table rows, to save memory in a large fleet.

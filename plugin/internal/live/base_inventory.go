@@ -72,7 +72,7 @@ func (conn *Connection) readPruneInventory(ctx context.Context, listings []sourc
 	}
 	// The listing has only metadata or names, so read the pruned objects in full.
 	pruned := lists.Filter(found.Undelivered(desired), func(o *model.Object) bool { return !slices.Contains(inventory.Kinds, o.GroupKind()) })
-	pruned = append(pruned, cascadeDeleted(pruned, found.Foreign)...)
+	pruned = append(pruned, cascadeDeleted(pruned, found.PoolsOfOtherUnits)...)
 	reading, err = c.FollowAll(ctx, lists.Map(pruned, (*model.Object).Reference), "")
 	if err != nil {
 		return pruneInventory{}, err
@@ -82,7 +82,7 @@ func (conn *Connection) readPruneInventory(ctx context.Context, listings []sourc
 	out := pruneInventory{liveUnits: listed.Every(inventory.Kinds...), pruned: full.All(), missing: slices.Clone(full.Problems())}
 	// A forbidden list counts as missing input only if it may hide a deletion.
 	for _, p := range listed.Problems() {
-		if mayHideDeletion(p.Kind, found.Foreign) {
+		if mayHideDeletion(p.Kind, found.PoolsOfOtherUnits) {
 			out.missing = append(out.missing, p)
 		} else if slices.Contains(inventory.Kinds, p.Kind) {
 			fmt.Fprintf(conn.log, "Pruning is judged by the labels of pools alone, because %s.\n", p.Message)

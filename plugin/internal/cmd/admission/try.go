@@ -90,10 +90,10 @@ func (o *admissionTestOptions) Complete(names []string) error {
 func (o *admissionTestOptions) runCheck(desired *model.Snapshot, b cli.Base) []model.Finding {
 	options := evaluate.Options{
 		Settings: topology.Settings{Profile: o.Profile, Gates: topology.Gates{topology.PinningGate: true}},
-		Limits:   o.limits, Selects: func(*model.Object) bool { return true }, Affected: true,
+		Limits:   o.limits, Selects: func(*model.Object) bool { return true }, IncludeAffectedClusters: true,
 		Now: o.input.Clock, NowGiven: o.input.Now != "",
 	}
-	return evaluate.EvaluateAsWritten(desired, b.Snapshot, pipeline.Mode{Live: b.Kind == cli.BaseLive, Prune: b.Kind != cli.BaseFiles}, options)
+	return evaluate.FindingsAsWritten(desired, b.Snapshot, pipeline.Mode{Live: b.Kind == cli.BaseLive, Prune: b.Kind != cli.BaseFiles}, options)
 }
 
 // objectResult is what the policies and `check` find in one object's change.

@@ -250,7 +250,7 @@ func (o *Options) neededDetail() explainrun.Detail {
 	detail := explainrun.Rows
 	for _, target := range o.Destinations {
 		if !target.Format.Rows {
-			return explainrun.Pages
+			return explainrun.FullPages
 		}
 		if target.Format.Reasons {
 			detail = explainrun.RowsWithReasons

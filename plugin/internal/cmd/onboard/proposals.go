@@ -55,7 +55,7 @@ var plainName = regexp.MustCompile(`^\w[\w.-]*$`)
 // unrelatedGlobs returns the entries that would exempt a gap (a part that was not rendered), narrowest
 // first. It returns none if the setting would not help, or the unit may make machines.
 func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
-	if gap.Cause == render.Latent || !gap.MayBeUnrelated { // A latent gap leaves the output usable.
+	if gap.Cause == render.MattersIfChanged || !gap.MayBeUnrelated { // A latent gap leaves the output usable.
 		return nil
 	}
 	if machineNamePattern.MatchString(u.Name + " " + kubernetesOrgURL.ReplaceAllString(gap.Name, "")) {

@@ -192,7 +192,7 @@ func actionableGaps(u *render.Unit) []render.Gap {
 	for _, gap := range u.Gaps {
 		switch {
 		case gap.Excluded: // The user has exempted it.
-		case gap.Cause == render.Latent && !u.Idle: // The unit is applied, and usable until that part changes.
+		case gap.Cause == render.MattersIfChanged && !u.Idle: // The unit is applied, and usable until that part changes.
 		case errors.Is(gap.Err, fetch.ErrDisabled):
 			downloads = append(downloads, gap)
 		default:

@@ -108,9 +108,9 @@ func (r *poller) checkCommit(ctx context.Context, now time.Time, observed *expla
 	in.Objects = slices.Concat(lists.Map(observed.Pools, func(p explainrun.Observed) *model.Object { return p.Object }), observed.FullySelected, inputs)
 	switch {
 	case !r.selectionMatched:
-		in.Scope = synced.Missing // Any Flux or Argo CD object may deliver the missing pool.
+		in.Scope = synced.WantedPoolMissing // Any Flux or Argo CD object may deliver the missing pool.
 	case observed.OpenEnded, r.observer.SelectsClusters():
-		in.Scope = synced.Open // A new pool would be selected too.
+		in.Scope = synced.MorePoolsMayAppear // A new pool would be selected too.
 	}
 
 	fluxNamespaces := lists.SortedUnique(synced.Namespaces(in.Objects))

@@ -60,14 +60,14 @@ func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
 	var fields []field
 	ignoresSize := o.IgnoresSize()
 	for _, f := range changedFields(old, changed) {
-		newIsHidden := isHiddenValue(o.Head, o.Desired[0], f.new)
-		if newIsHidden || isHiddenValue(o.Head, o.Desired[0], f.old) && isUnset(f.new) {
+		newIsHidden := isHiddenValue(o.RenderedInHead, o.Desired[0], f.new)
+		if newIsHidden || isHiddenValue(o.RenderedInHead, o.Desired[0], f.old) && isUnset(f.new) {
 			continue
 		}
 		if f.isReplicas() && (ignoresSize || f.isAutoscaledIn(changed)) {
 			continue
 		}
-		f.oldHidden = f.old.Exists() && isHiddenValue(o.Base, o.Old[0], f.old)
+		f.oldHidden = f.old.Exists() && isHiddenValue(o.RenderedInBase, o.Old[0], f.old)
 		fields = append(fields, f)
 	}
 	return fields
@@ -132,7 +132,7 @@ func toV1Beta2(o *model.Object) *model.Object {
 }
 
 // isHiddenValue reports whether v is, or contains, a placeholder for a value that cannot be read.
-func isHiddenValue(members []target.Member, o *model.Object, v model.Value) bool {
+func isHiddenValue(members []target.DeliveredObject, o *model.Object, v model.Value) bool {
 	if !v.Exists() {
 		return false
 	}

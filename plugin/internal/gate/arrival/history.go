@@ -208,15 +208,15 @@ func (f *Follower) manifestsAt(ctx context.Context, commit Commit) (commitObject
 func hiddenInBase(change *pipeline.Change, ref model.Reference) bool {
 	for _, scope := range change.Scopes {
 		outcome := scope.Outcome(ref)
-		if outcome != nil && slices.ContainsFunc(outcome.Head, baseMayHidePools) {
+		if outcome != nil && slices.ContainsFunc(outcome.RenderedInHead, baseMayHidePools) {
 			return true
 		}
 	}
 	return false
 }
 
-func baseMayHidePools(m target.Member) bool {
-	return m.Unit.Peer != nil && target.MayHidePools(m.Unit.Peer.Unit)
+func baseMayHidePools(m target.DeliveredObject) bool {
+	return m.Unit.OtherSide != nil && target.MayHidePools(m.Unit.OtherSide.Unit)
 }
 
 func (f *Follower) manifestsInBase(change *pipeline.Change, ref model.Reference) manifestsAtCommit {

@@ -239,7 +239,7 @@ func (p *planner) notEvaluated(at model.Position, what, how string) {
 func (p *planner) recordGaps(gaps []evaluate.Gap) {
 	for _, g := range gaps {
 		switch {
-		case !p.change.HasBase() && !g.Excluded && g.Extent == render.AnyObjects && g.Cause != render.Latent:
+		case !p.change.HasBase() && !g.Excluded && g.Extent == render.AnyObjects && g.Cause != render.MattersIfChanged:
 			p.Notes = append(p.Notes, g.Message+"; any pools in it are not waited for")
 		case !g.Blocks(): // it cannot affect machines
 		case g.Extent == render.OnlyFields && slices.ContainsFunc(g.Unit.Objects, isPool):
@@ -255,10 +255,10 @@ func (p *planner) recordGaps(gaps []evaluate.Gap) {
 
 // hiddenByGap reports whether an object may look deleted or edited only because its unit is not rendered.
 func (p *planner) hiddenByGap(o *apply.Outcome) bool {
-	if o == nil || len(o.Head) > 0 {
+	if o == nil || len(o.RenderedInHead) > 0 {
 		return false
 	}
-	return slices.ContainsFunc(o.Base, func(m target.Member) bool { return p.unrendered[m.Unit] || p.unrendered[m.Unit.Peer] })
+	return slices.ContainsFunc(o.RenderedInBase, func(m target.DeliveredObject) bool { return p.unrendered[m.Unit] || p.unrendered[m.Unit.OtherSide] })
 }
 
 func isPool(o *render.Object) bool { return kinds.HasVerdict(o.GroupKind()) }

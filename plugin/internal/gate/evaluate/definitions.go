@@ -27,10 +27,10 @@ import (
 // that did not render.
 func withDefinitionHazards(changed []*objectChange, sides scope.Sides, r *relations, lost delivered.LostUnits) []*objectChange {
 	for _, o := range sides.Delivery.Outcomes() {
-		if !manifest.DefinesKinds(o.GroupKind) || len(o.Base) == 0 {
+		if !manifest.DefinesKinds(o.GroupKind) || len(o.RenderedInBase) == 0 {
 			continue
 		}
-		if !o.Base[0].Unit.SelectedOnEitherSide() || lost.Hides(o) {
+		if !o.RenderedInBase[0].Unit.SelectedOnEitherSide() || lost.Hides(o) {
 			continue
 		}
 
@@ -65,7 +65,7 @@ func (d kindDefinition) hazardousChange() *objectChange {
 
 // deletionHazard reports a pruned definition from whose instances a Composition makes pools.
 func (d kindDefinition) deletionHazard() *objectChange {
-	if d.Base[0].Unit.Definition == nil {
+	if d.RenderedInBase[0].Unit.Definition == nil {
 		return nil // kubectl does not prune a definition that was only removed from a folder
 	}
 
@@ -80,7 +80,7 @@ func (d kindDefinition) deletionHazard() *objectChange {
 // defaultsHazard reports an edited definition with a changed default that reaches an instance with
 // pools.
 func (d kindDefinition) defaultsHazard() *objectChange {
-	if len(d.Head) == 0 || !d.Head[0].Unit.Changed() {
+	if len(d.RenderedInHead) == 0 || !d.RenderedInHead[0].Unit.Changed() {
 		return nil
 	}
 	instancesWithPools := lists.Filter(d.instances(), d.makesPools)
@@ -228,7 +228,7 @@ func (s schemaDefault) appliesTo(o *apply.Outcome) bool {
 	}
 	// Fields that only schedule the syncs of a unit, such as its interval, do not change what it
 	// delivers.
-	if manifest.DefinesUnit(o.GroupKind) && len(keys) > 1 && slices.Contains(render.Scheduling, keys[1]) {
+	if manifest.DefinesUnit(o.GroupKind) && len(keys) > 1 && slices.Contains(render.FluxSchedulingFields, keys[1]) {
 		return false
 	}
 	return s.wouldFill(instance.Value, keys)

@@ -26,7 +26,7 @@ type Options struct {
 	// Selects is the user's selection by namespace, label or field.
 	Selects func(*model.Object) bool
 	// IncludeAffectedClusters adds the Clusters outside the input whose class or templates change.
-	Affected bool
+	IncludeAffectedClusters bool
 	// MachineKinds are in-house kinds from which a controller makes pools.
 	MachineKinds []kinds.Link
 	// Now is the time that the controllers are assumed to see. NowGiven is true if the user chose it.
@@ -35,7 +35,7 @@ type Options struct {
 	// BaseUnknown is true if the user gave no base, not even an empty one.
 	BaseUnknown bool
 	// MissingEvidence is what the caller could not get, without which a gate must not pass.
-	Missing []model.Problem
+	MissingEvidence []model.Problem
 	// Store returns the change of one management cluster as its API server would store it.
 	Store func(apiserver.Change) (apiserver.Outcome, error)
 }
@@ -99,7 +99,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 
 	// The gate comes last, because an approval is for a final verdict or an unaccounted change.
 	first := change.Scopes[0]
-	missing := slices.Concat(options.Missing, forbiddenReads(first.Desired, first.Base, options.MachineKinds))
+	missing := slices.Concat(options.MissingEvidence, forbiddenReads(first.Desired, first.Base, options.MachineKinds))
 	gateOutput, err := newGatekeeper(change, changes, digests, options).run(scopeResults, missing)
 	if err != nil {
 		return nil, err
@@ -127,9 +127,9 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	return result, nil
 }
 
-// EvaluateAsWritten evaluates objects as an admission policy sees them: without Flux, Argo CD or the
+// FindingsAsWritten evaluates objects as an admission policy sees them: without Flux, Argo CD or the
 // API server's defaults. The mode says what the base is.
-func EvaluateAsWritten(desired, base *model.Snapshot, mode pipeline.Mode, options Options) []model.Finding {
+func FindingsAsWritten(desired, base *model.Snapshot, mode pipeline.Mode, options Options) []model.Finding {
 	sides := scope.Sides{
 		Desired:         desired,
 		Base:            base,
@@ -138,7 +138,7 @@ func EvaluateAsWritten(desired, base *model.Snapshot, mode pipeline.Mode, option
 		Delivery:        &pipeline.Scope{Desired: desired, Base: base},
 		Change:          &pipeline.Change{Mode: mode},
 		Selects:         options.Selects,
-		IncludeAffected: options.Affected,
+		IncludeAffected: options.IncludeAffectedClusters,
 	}
 	ruleResult := rules.Run(rules.Input{Sides: sides, Config: options.rulesConfig()})
 

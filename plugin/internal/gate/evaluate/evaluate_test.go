@@ -77,7 +77,7 @@ type option func(*evaluate.Options)
 
 func gateOptions(more ...option) evaluate.Options {
 	options := evaluate.Options{
-		Settings: topology.Settings{Profile: topology.CAEP}, Limits: noRollout, Affected: true, Now: today,
+		Settings: topology.Settings{Profile: topology.CAEP}, Limits: noRollout, IncludeAffectedClusters: true, Now: today,
 		Selects: func(*model.Object) bool { return true },
 		Store: func(c apiserver.Change) (apiserver.Outcome, error) {
 			return apiserver.Apply(c, crd.NewCatalog(c.Definitions())), nil
@@ -288,7 +288,7 @@ func TestWrittenJudgesObjectsAsTheyStand(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			read := func(text string) *model.Snapshot { return pipelinetest.Side(t, file("a.yaml", text)).Snapshot() }
 			var rules []string
-			for _, f := range evaluate.EvaluateAsWritten(read(c.change.after), read(c.change.before), c.mode, gateOptions()) {
+			for _, f := range evaluate.FindingsAsWritten(read(c.change.after), read(c.change.before), c.mode, gateOptions()) {
 				if f.Severity == model.Error {
 					rules = append(rules, f.Rule)
 				}

@@ -87,7 +87,7 @@ func withoutUnchangedEncrypted(sides scope.Sides, o *model.Object) *model.Object
 		return o
 	}
 	outcome := sides.Delivery.Outcome(o.Reference())
-	if outcome == nil || len(outcome.Head) == 0 {
+	if outcome == nil || len(outcome.RenderedInHead) == 0 {
 		return o
 	}
 
@@ -99,15 +99,15 @@ func withoutUnchangedEncrypted(sides scope.Sides, o *model.Object) *model.Object
 // isUnchangedEncrypted reports whether a placeholder stands for an encrypted variable whose object is
 // new, or whose digest (Token) is the same in the base. Opaque lists the fields with unreadable values.
 func isUnchangedEncrypted(p model.Placeholder, o *apply.Outcome) bool {
-	for _, field := range o.Head[0].Opaque {
+	for _, field := range o.RenderedInHead[0].Opaque {
 		isVariable := field.Field == p.Field && field.Variable == p.Name
 		if !isVariable || !field.Encrypted {
 			continue
 		}
-		if len(o.Base) == 0 {
+		if len(o.RenderedInBase) == 0 {
 			return true
 		}
-		if slices.ContainsFunc(o.Base[0].Opaque, func(old render.Opaque) bool { return old.Token == field.Token }) {
+		if slices.ContainsFunc(o.RenderedInBase[0].Opaque, func(old render.Opaque) bool { return old.Token == field.Token }) {
 			return true
 		}
 	}

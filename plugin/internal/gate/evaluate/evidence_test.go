@@ -53,7 +53,7 @@ func TestALiveReadThatIsRefused(t *testing.T) {
 func TestEvidenceThatTheCallerLacks(t *testing.T) {
 	missing := func(evidence string) option {
 		return func(o *evaluate.Options) {
-			o.Missing = []model.Problem{{Evidence: evidence, Message: "the dump is cut off"}}
+			o.MissingEvidence = []model.Problem{{Evidence: evidence, Message: "the dump is cut off"}}
 		}
 	}
 	same := sides{file("pool.yaml", nodePool), file("pool.yaml", nodePool)}

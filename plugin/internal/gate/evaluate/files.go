@@ -171,7 +171,7 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*reade
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
 		g, hasChangedGap := strictestGap[u]
 		if !hasChangedGap {
-			g, hasChangedGap = strictestGap[u.Peer]
+			g, hasChangedGap = strictestGap[u.OtherSide]
 		}
 		names := u.Inputs
 		if hasChangedGap && u.Definition != nil {

@@ -96,12 +96,12 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 		changed:           g.Changed,
 		classChanges:      slices.ContainsFunc(g.classEdits, classEditMayRoll),
 		firstApply:        !f.HasBase(),
-		hidesVisiblePools: g.Cause == render.Latent && target.HoldsPools(u.Unit, target.OwnsMachines),
+		hidesVisiblePools: g.Cause == render.MattersIfChanged && target.HoldsPools(u.Unit, target.OwnsMachines),
 		whyObjectsStay:    u.WhyObjectsStay,
 		newCluster:        f.isNewCluster(u),
 	}
 	switch {
-	case g.Extent == render.NothingApplied, u.Idle && u.Peer == nil:
+	case g.Extent == render.NothingApplied, u.Idle && u.OtherSide == nil:
 		c.content = undeliveredContent
 	case u.DeletionRisk != "":
 		c.content = anyContent // all its objects may be deleted, whatever they are
@@ -118,7 +118,7 @@ func (f *gapFinder) isNewCluster(u *target.Unit) bool {
 	if u.Definition == nil || kinds.RoleOf(u.Definition.GroupKind()) != kinds.Product {
 		return false
 	}
-	if u.Peer != nil || f.BaseIsPlain() {
+	if u.OtherSide != nil || f.BaseIsPlain() {
 		return false
 	}
 	baseWouldHaveIt := f.BaseIsComplete()
@@ -231,10 +231,10 @@ func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
 	if !g.Cause.FailsForReal() && !f.isMissingOnBothSides(g.Unit, g.Gap) { // it may build in Flux or Argo CD
 		return false
 	}
-	if g.Unit.Peer == nil && slices.Contains(f.Units.Head, g.Unit) {
+	if g.Unit.OtherSide == nil && slices.Contains(f.Units.Head, g.Unit) {
 		return false // the change adds something that does not build
 	}
-	for _, u := range []*target.Unit{g.Unit, g.Unit.Peer} {
+	for _, u := range []*target.Unit{g.Unit, g.Unit.OtherSide} {
 		if u != nil && !f.provablyHasNoMachines(u) {
 			return false
 		}
@@ -245,11 +245,11 @@ func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
 // losesAddOnFolder reports whether the change removes the folder of a unit that stays, and that
 // delivered nothing machine-related. Objects that pools or units refer to are accounted for one by one.
 func (f *gapFinder) losesAddOnFolder(g Gap) bool {
-	if !errors.Is(g.Err, render.ErrFolderRemoved) || g.Unit.Peer == nil {
+	if !errors.Is(g.Err, render.ErrFolderRemoved) || g.Unit.OtherSide == nil {
 		return false
 	}
 
-	for queue := []*target.Unit{g.Unit.Peer}; len(queue) > 0; queue = append(queue[1:], queue[0].Children...) {
+	for queue := []*target.Unit{g.Unit.OtherSide}; len(queue) > 0; queue = append(queue[1:], queue[0].Children...) {
 		old := queue[0]
 		if old.Pending || target.MayHidePools(old.Unit) {
 			return false

@@ -123,16 +123,16 @@ func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
 	if f.ComparesRevisions() || f.Prune {
 		return false
 	}
-	return u.Peer == nil && u.Definition == nil
+	return u.OtherSide == nil && u.Definition == nil
 }
 
 // addHeadGap adds a gap of the head, unless it is latent and cannot hide a change of machines.
 func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	g := Gap{Gap: gap, Unit: u, Message: pipeline.DescribeGap(u.Unit, gap), Changed: f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
-	if gap.Cause == render.Latent && !g.Changed {
+	if gap.Cause == render.MattersIfChanged && !g.Changed {
 		return
 	}
-	if gap.Cause == render.Latent && !f.hidesMachineChange(u, gap) {
+	if gap.Cause == render.MattersIfChanged && !f.hidesMachineChange(u, gap) {
 		return
 	}
 
@@ -167,21 +167,21 @@ func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
 	if f.IsAlreadyApplied != nil && f.IsAlreadyApplied(u.Unit) {
 		return false
 	}
-	return !hasGap(u.Peer, gap)
+	return !hasGap(u.OtherSide, gap)
 }
 
 // addBaseGaps adds the gaps that only the base has: their objects may be deleted or changed.
 func (f *gapFinder) addBaseGaps(u *target.Unit) {
 	for _, gap := range u.Gaps {
-		if hasGap(u.Peer, gap) {
+		if hasGap(u.OtherSide, gap) {
 			continue
 		}
-		if gap.Cause == render.Latent && !f.baseHidesMachineChange(u, gap) {
+		if gap.Cause == render.MattersIfChanged && !f.baseHidesMachineChange(u, gap) {
 			continue
 		}
 		message := pipeline.DescribeGap(u.Unit, gap) + " (in the base)"
 		switch {
-		case u.Peer == nil && u.Definition != nil && target.HiddenBy(u) == nil:
+		case u.OtherSide == nil && u.Definition != nil && target.HiddenBy(u) == nil:
 			message = u.String() + " is removed, and what it delivered was not rendered: " + gap.Reason
 		case f.removesTemplate(u, gap):
 			gap.Reason = "a template is removed, and it is unknown what it gave"
@@ -194,7 +194,7 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 
 // removesTemplate reports whether a gap of the base is an unrendered template file that the head lacks.
 func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
-	if gap.Reason != chart.Unexercised && u.Kind != string(discover.Template) {
+	if gap.Reason != chart.TemplateNotReached && u.Kind != string(discover.Template) {
 		return false
 	}
 	file, changed := f.Files[f.WithoutRevision(gap.File)]
@@ -251,10 +251,10 @@ func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
 // baseApprovalDigest returns the approval digest for a unit of the base. For a removal it omits the old
 // inputs, which a preflight inside the cluster does not have.
 func baseApprovalDigest(u *target.Unit) string {
-	if u.Peer == nil {
+	if u.OtherSide == nil {
 		return manifest.Hash("removed", u.Key())
 	}
-	return manifest.Hash(u.Approval, u.Peer.Approval)
+	return manifest.Hash(u.Approval, u.OtherSide.Approval)
 }
 
 // isFatal reports whether a gap ends the run with an error, because this change causes it, and not the
@@ -262,16 +262,16 @@ func baseApprovalDigest(u *target.Unit) string {
 func (f *gapFinder) isFatal(g Gap) bool {
 	u := g.Unit
 	switch {
-	case g.Excluded, g.Cause == render.Latent:
+	case g.Excluded, g.Cause == render.MattersIfChanged:
 		return false
 	case f.Strict && u.Kind == string(discover.Kustomize):
 		return true
-	case g.Cause == render.Nameless && f.userNamed(g.File): // a named file has an object without a name
+	case g.Cause == render.NamelessObject && f.userNamed(g.File): // a named file has an object without a name
 		return true
 	case !g.Changed:
 		return false
-	case u.Peer != nil && u.File+u.Name != "": // the base has the unit: fatal only if it built there
-		return g.Cause.FailsForReal() && !slices.ContainsFunc(u.Peer.Gaps, func(old render.Gap) bool { return old.Cause.Fails() })
+	case u.OtherSide != nil && u.File+u.Name != "": // the base has the unit: fatal only if it built there
+		return g.Cause.FailsForReal() && !slices.ContainsFunc(u.OtherSide.Gaps, func(old render.Gap) bool { return old.Cause.Fails() })
 	case g.Cause.FailsForReal() && f.hidesDefinition(u):
 		return true
 	}
@@ -289,7 +289,7 @@ func (f *gapFinder) hidesDefinition(u *target.Unit) bool {
 // errorFor returns the error for a fatal gap, and adds whether the change breaks an existing unit.
 func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
 	err := pipeline.Fault(u.Unit, gap)
-	existed := u.Peer != nil || f.hidesDefinition(u)
+	existed := u.OtherSide != nil || f.hidesDefinition(u)
 	if existed && gap.Cause.FailsForReal() {
 		err.Problem += "; the change does not build"
 	}
@@ -305,7 +305,7 @@ type unitSet map[*target.Unit]bool
 func findLostUnits(gaps []Gap) delivered.LostUnits {
 	out := delivered.LostUnits{}
 	for _, g := range gaps {
-		hasNoOutput := g.Cause != render.Latent && len(g.Unit.Objects) == 0
+		hasNoOutput := g.Cause != render.MattersIfChanged && len(g.Unit.Objects) == 0
 		if g.Blocks() && hasNoOutput {
 			out[g.Unit] = true
 		}

@@ -19,15 +19,15 @@ import (
 // since those of the fields may be digests of secrets.
 func hiddenBranchSupplements(sides scope.Sides, ref model.Reference) []approval.Supplement {
 	o := sides.Delivery.Outcome(ref)
-	if o == nil || len(o.Head) == 0 {
+	if o == nil || len(o.RenderedInHead) == 0 {
 		return nil
 	}
-	now := computedFieldDigests(o.Head)
-	before := computedFieldDigests(o.Base)
+	now := computedFieldDigests(o.RenderedInHead)
+	before := computedFieldDigests(o.RenderedInBase)
 	if len(now)+len(before) == 0 {
 		return nil
 	}
-	unit := o.Head[0].Unit
+	unit := o.RenderedInHead[0].Unit
 	inputs := []string{unit.Approval}
 	supplements := unit.Supplements()
 	for _, name := range slices.Sorted(maps.Keys(supplements)) {
@@ -42,7 +42,7 @@ func hiddenBranchSupplements(sides scope.Sides, ref model.Reference) []approval.
 }
 
 // computedFieldDigests identifies the fields that can roll machines, and that a chart computes from unreadable values.
-func computedFieldDigests(side []target.Member) []string {
+func computedFieldDigests(side []target.DeliveredObject) []string {
 	if len(side) == 0 {
 		return nil
 	}

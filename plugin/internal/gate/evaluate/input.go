@@ -42,7 +42,7 @@ func prepare(change *pipeline.Change, targetScope *pipeline.Scope, kapp *kapp, o
 		Delivery:        targetScope,
 		Change:          change,
 		Selects:         options.Selects,
-		IncludeAffected: options.Affected,
+		IncludeAffected: options.IncludeAffectedClusters,
 	}
 
 	missing := missingInput{blocking: opened.Unproven, Result: reportPlaceholders(sides)}

@@ -21,19 +21,19 @@ func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case u.Idle: // no unit delivers these manifests
 		return f.ComparesRevisions()
-	case u.Peer == nil && u.Kind == manifest.GitRepo.Kind:
+	case u.OtherSide == nil && u.Kind == manifest.GitRepo.Kind:
 		return false // a new GitRepo only adds bundles, and against a cluster nothing shows that it changes
-	case u.Peer == nil && u.Definition != nil && u.Definition.GroupKind() == manifest.KappApp:
+	case u.OtherSide == nil && u.Definition != nil && u.Definition.GroupKind() == manifest.KappApp:
 		return false // likewise, a new kapp App only adds what it fetches
-	case u.Peer == nil && f.mayContainDependency(u, gap.Holds):
+	case u.OtherSide == nil && f.mayContainDependency(u, gap.Holds):
 		return true
-	case u.Peer == nil && f.editsUnpairedCopy(u, gap):
+	case u.OtherSide == nil && f.editsUnpairedCopy(u, gap):
 		return true
-	case u.Peer == nil: // a new unit's machines exist only if the base is a cluster that has them
+	case u.OtherSide == nil: // a new unit's machines exist only if the base is a cluster that has them
 		return u.Definition != nil && f.BaseIsPlain()
 	case gap.Reason == chart.UnusedValues: // a values file with which no unit installs the chart
 		return f.fileMayBeEdited(gap.File) && !f.valuesAreEvaluated(f.Units.Head, u, gap.File)
-	case gap.Reason == chart.Unexercised: // a template that the known values do not render
+	case gap.Reason == chart.TemplateNotReached: // a template that the known values do not render
 		return f.fileMayDiffer(gap.File) && !f.templateIsAccountedFor(f.Units.Head, u, gap)
 	}
 	return true
@@ -48,7 +48,7 @@ func (f *gapFinder) editsUnpairedCopy(u *target.Unit, gap render.Gap) bool {
 	edited := false
 	for _, old := range f.Units.Base {
 		switch {
-		case old.Peer != nil, old.Kind != u.Kind: // already paired, or of another kind
+		case old.OtherSide != nil, old.Kind != u.Kind: // already paired, or of another kind
 		case cmp.Or(old.Chart, path.Base(old.Name)) != cmp.Or(u.Chart, path.Base(u.Name)): // another name
 		case hasGap(old, gap):
 			return false
@@ -66,7 +66,7 @@ func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool 
 	switch {
 	case f.mayContainDependency(u, gap.Holds):
 		return true
-	case u.Definition != nil && u.Peer == nil: // its visible pools get verdicts
+	case u.Definition != nil && u.OtherSide == nil: // its visible pools get verdicts
 		return gap.Extent == render.AnyObjects
 	case u.Definition != nil: // the unit stays, and what the gap hid is gone
 		return true
@@ -74,13 +74,13 @@ func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool 
 		return false
 	case gap.Reason == chart.UnusedValues:
 		return f.contentIsLost(u, file) && !f.valuesAreEvaluated(slices.Concat(f.Units.Base, f.Units.Head), u, file)
-	case gap.Reason == chart.Unexercised:
+	case gap.Reason == chart.TemplateNotReached:
 		if !f.contentIsLost(u, file) || f.alreadyFailsGate(file) {
 			return false
 		}
 		return !f.templateIsAccountedFor(f.Units.Base, u, gap)
 	}
-	return u.Peer == nil && slices.ContainsFunc(u.Inputs, func(name string) bool { return f.contentIsLost(u, name) })
+	return u.OtherSide == nil && slices.ContainsFunc(u.Inputs, func(name string) bool { return f.contentIsLost(u, name) })
 }
 
 // fileMayDiffer is true for every file unless two revisions are compared.

@@ -17,7 +17,7 @@ import (
 func (f *gapFinder) movedWithUnit(old *target.Unit, gap render.Gap) bool {
 	oldChartRemains := f.chartRemains(old)
 	for _, u := range f.Units.Head {
-		isNewWithGap := u.Peer == nil && hasGap(u, gap)
+		isNewWithGap := u.OtherSide == nil && hasGap(u, gap)
 		if isNewWithGap && (!oldChartRemains || u.File == old.File) {
 			return true
 		}
@@ -42,15 +42,15 @@ func (f *gapFinder) chartRemains(old *target.Unit) bool {
 	if old.Kind != string(discover.Chart) {
 		return false
 	}
-	return old.Peer != nil || slices.ContainsFunc(f.Units.Head, func(u *target.Unit) bool { return u.File == old.File })
+	return old.OtherSide != nil || slices.ContainsFunc(f.Units.Head, func(u *target.Unit) bool { return u.File == old.File })
 }
 
 // belongsTo reports whether a new file is inside the chart of old, or is a values file for it outside
 // of all charts.
 func (f *gapFinder) belongsTo(old *target.Unit, file string) bool {
 	current := old
-	if old.Peer != nil {
-		current = old.Peer
+	if old.OtherSide != nil {
+		current = old.OtherSide
 	}
 	if revision.Within(file, path.Dir(current.File)) {
 		return true

@@ -96,8 +96,8 @@ func (e objectReporter) digest(sides scope.Sides, c *objectChange) string {
 		return manifest.Hash("removed", ref.Group, ref.Kind, ref.Namespace, ref.Name)
 	}
 	written := &render.Object{Object: cmp.Or(scope.Find(ref, sides.Written), c.new)}
-	if o := sides.Delivery.Outcome(ref); o != nil && len(o.Head) > 0 {
-		written = o.Head[0].Object
+	if o := sides.Delivery.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
+		written = o.RenderedInHead[0].Object
 	}
 	parts := []string{ref.Group, ref.Kind, ref.Namespace, ref.Name, written.PublicContent()}
 	var metadata []string
@@ -123,7 +123,7 @@ func (e objectReporter) deliveringUnit(sides scope.Sides, object *model.Object) 
 	if o == nil {
 		return nil
 	}
-	members := slices.Concat(o.Head, o.Base)
+	members := slices.Concat(o.RenderedInHead, o.RenderedInBase)
 	if len(members) == 0 || members[0].Unit.Definition == nil {
 		return nil
 	}

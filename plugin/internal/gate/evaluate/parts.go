@@ -44,7 +44,7 @@ func definitionHazard(sides scope.Sides, c *objectChange) string {
 	}
 
 	crd := sides.Delivery.Outcome(c.old.Reference())
-	if len(crd.Base) == 0 || crd.Base[0].Unit.Definition == nil {
+	if len(crd.RenderedInBase) == 0 || crd.RenderedInBase[0].Unit.Definition == nil {
 		return "" // kubectl does not prune a CRD that was only removed from a folder
 	}
 

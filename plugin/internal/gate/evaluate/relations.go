@@ -77,10 +77,10 @@ func newRelations(change *pipeline.Change, scopeResults []scopeResult, machineKi
 			if gap.Excluded {
 				continue
 			}
-			if gap.Cause != render.Latent && gap.Extent != render.OnlyListed {
+			if gap.Cause != render.MattersIfChanged && gap.Extent != render.OnlyListed {
 				r.mayHidePools = true
 			}
-			if u.Peer != nil { // a new or removed unit fails the gate itself
+			if u.OtherSide != nil { // a new or removed unit fails the gate itself
 				r.unrenderedInputs = append(r.unrenderedInputs, linksOf(u, gap.Uses)...)
 			}
 		}

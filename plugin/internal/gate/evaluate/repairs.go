@@ -62,7 +62,7 @@ func (a approver) unbuiltParentApproval(folder string, ref model.Reference) gate
 			continue
 		}
 
-		u := o.Head[0].Unit
+		u := o.RenderedInHead[0].Unit
 		unbuilt := target.HiddenBy(u)
 		if unbuilt == nil || slices.ContainsFunc(u.Inputs, a.fileChanged) {
 			continue // the parent's approval covers only the child's definition, not its files
@@ -108,11 +108,11 @@ func unitsDeliveringChanges(change *pipeline.Change, folder string, ref model.Re
 
 func unitsInBase(o *apply.Outcome) []*target.Unit {
 	var units []*target.Unit
-	for _, m := range o.Base {
+	for _, m := range o.RenderedInBase {
 		units = append(units, m.Unit)
 	}
-	for _, m := range o.Head {
-		units = append(units, m.Unit.Peer)
+	for _, m := range o.RenderedInHead {
+		units = append(units, m.Unit.OtherSide)
 	}
 	return units
 }
@@ -148,8 +148,8 @@ func hasOwnEdits(change *pipeline.Change, u *target.Unit) bool {
 	}
 
 	inputs := u.Inputs
-	if u.Peer != nil {
-		inputs = slices.Concat(inputs, u.Peer.Inputs)
+	if u.OtherSide != nil {
+		inputs = slices.Concat(inputs, u.OtherSide.Inputs)
 	}
 	for _, name := range inputs {
 		if _, changed := change.Files[name]; changed {
@@ -167,10 +167,10 @@ func (f *gapFinder) isMissingOnBothSides(u *target.Unit, gap render.Gap) bool {
 		return false
 	case slices.Contains(f.Units.Base, u):
 		return true
-	case u.Peer == nil:
+	case u.OtherSide == nil:
 		return false
 	case u.Definition == nil:
 		return false // without a controller, a script may generate the file before the build
 	}
-	return slices.ContainsFunc(u.Peer.Gaps, func(old render.Gap) bool { return old.Name == gap.Name })
+	return slices.ContainsFunc(u.OtherSide.Gaps, func(old render.Gap) bool { return old.Name == gap.Name })
 }

@@ -23,7 +23,7 @@ func judge(t *testing.T, before, after string, limits gate.Limits) *evaluate.Res
 	change, err := pipeline.Compare(pipelinetest.Side(t, after), pipelinetest.Side(t, before), pipeline.Mode{Prune: true})
 	require.NoError(t, err)
 	result, err := evaluate.Run(change, evaluate.Options{
-		Settings: topology.Settings{Profile: topology.CAEP}, Limits: limits, Affected: true,
+		Settings: topology.Settings{Profile: topology.CAEP}, Limits: limits, IncludeAffectedClusters: true,
 		Selects: func(*model.Object) bool { return true },
 		Store: func(c apiserver.Change) (apiserver.Outcome, error) {
 			return apiserver.Apply(c, crd.NewCatalog(nil)), nil

@@ -113,7 +113,7 @@ func unrenderedSides(gaps []Gap) references.Unrendered {
 			out.Base = true
 		default:
 			out.Head = true
-			out.Base = out.Base || g.Unit.Peer != nil && !g.Unit.Peer.Rendered()
+			out.Base = out.Base || g.Unit.OtherSide != nil && !g.Unit.OtherSide.Rendered()
 		}
 	}
 	return out

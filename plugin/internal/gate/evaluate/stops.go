@@ -45,7 +45,7 @@ func (f *gapFinder) addStops(u *target.Unit) {
 	}
 	stop := stops[0]
 	gap := render.Gap{
-		Position: stop.Position, Cause: render.Latent, Extent: render.OnlyFields, Digest: digestOfStops(stops),
+		Position: stop.Position, Cause: render.MattersIfChanged, Extent: render.OnlyFields, Digest: digestOfStops(stops),
 		Reason: stop.Reason,
 		How:    stop.How + ", or approve the change if " + stop.Unless,
 	}
@@ -64,7 +64,7 @@ func (f *gapFinder) isKnownToDeliverPools(u *target.Unit) bool {
 	return slices.ContainsFunc(u.Children, f.isKnownToDeliverPools)
 }
 
-func hasRenderedBase(u *target.Unit) bool { return u.Peer != nil && !u.Peer.FromCluster }
+func hasRenderedBase(u *target.Unit) bool { return u.OtherSide != nil && !u.OtherSide.FromCluster }
 
 // digestOfStops keeps an approval from covering a different invalid file or dependency, which the
 // unit's digest omits.

@@ -45,17 +45,17 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 
 	inHead := u.Supplements()
 	inBase := map[string]string{}
-	if u.Peer != nil {
-		inBase = u.Peer.Supplements()
+	if u.OtherSide != nil {
+		inBase = u.OtherSide.Supplements()
 	}
 	var out []approval.Supplement
 	for _, name := range lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(inHead)), maps.Keys(inBase))) {
 		out = append(out, approval.Supplement{Name: name, Digest: inHead[name], Changed: d.change.ComparesRevisions() && inHead[name] != inBase[name]})
 	}
 	// Its owned files are those that it names or has in its folder, but that rendering did not read.
-	mayReadOtherFiles := u.Peer != nil && u.OwnedDigest()+u.Peer.OwnedDigest() != ""
+	mayReadOtherFiles := u.OtherSide != nil && u.OwnedDigest()+u.OtherSide.OwnedDigest() != ""
 	if mayReadOtherFiles {
-		changed := d.change.ComparesRevisions() && u.OwnedDigest() != u.Peer.OwnedDigest()
+		changed := d.change.ComparesRevisions() && u.OwnedDigest() != u.OtherSide.OwnedDigest()
 		out = append(out, approval.Supplement{Name: "the other files that it may read", Digest: u.OwnedDigest(), LegacyDigest: u.FormerOwnedDigest(), Changed: changed})
 	}
 	return slices.Concat(out, d.changedValuesFiles(u), replacements)
@@ -75,7 +75,7 @@ func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
 		for _, gap := range u.Gaps {
 			file, changed := d.change.Files[gap.File]
 			isNew := changed && !file.InBase()
-			unevaluated := u.Definition == nil && gap.Cause == render.Latent
+			unevaluated := u.Definition == nil && gap.Cause == render.MattersIfChanged
 			if unevaluated && isNew {
 				digests = append(digests, gap.Digest)
 			}
@@ -92,7 +92,7 @@ func (d *unitDigests) losesFile(old *target.Unit) bool {
 	for _, gap := range old.Gaps {
 		file, changed := d.change.Files[d.change.WithoutRevision(gap.File)]
 		removed := changed && !file.InHead()
-		if gap.Cause == render.Latent && removed {
+		if gap.Cause == render.MattersIfChanged && removed {
 			return true
 		}
 	}
@@ -102,11 +102,11 @@ func (d *unitDigests) losesFile(old *target.Unit) bool {
 // changedValuesFiles returns the edited and removed files with which a script may install a chart. The
 // digest of an approval covers only the first of them.
 func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
-	if u.Peer == nil || !d.change.ComparesRevisions() {
+	if u.OtherSide == nil || !d.change.ComparesRevisions() {
 		return nil
 	}
 	var out []approval.Supplement
-	for _, gap := range u.Peer.Gaps {
+	for _, gap := range u.OtherSide.Gaps {
 		if gap.Reason != chart.UnusedValues || hasGap(u, gap) {
 			continue
 		}
@@ -142,7 +142,7 @@ func findApprovable(change *pipeline.Change, folder string) map[string]approvabl
 		}
 	}
 	for _, u := range change.Units.Base {
-		removedBySync := change.Live && u.Peer == nil
+		removedBySync := change.Live && u.OtherSide == nil
 		if removedBySync && out[u.Key()].digest == "" {
 			out[u.Key()] = approvableUnit{digest: baseApprovalDigest(u)}
 		}

@@ -27,13 +27,13 @@ type valueSource struct {
 // mayComeFrom reports whether an object that u may produce can be this source.
 func (v valueSource) mayComeFrom(u *target.Unit, produced kinds.Link) bool {
 	switch {
-	case produced.Kind != v.kind, v.reader == u, v.reader == u.Peer: // a unit does not supply itself
+	case produced.Kind != v.kind, v.reader == u, v.reader == u.OtherSide: // a unit does not supply itself
 		return false
 	case produced.Name != "" && produced.Name != render.ComputedName:
 		return produced.Name == v.name
 	}
 	// The name is unknown. Helm does not take over an object that another unit delivers.
-	fromAnother := slices.ContainsFunc(v.producers, func(producer *target.Unit) bool { return producer != u && producer != u.Peer })
+	fromAnother := slices.ContainsFunc(v.producers, func(producer *target.Unit) bool { return producer != u && producer != u.OtherSide })
 	return v.readerHasMachines && !fromAnother
 }
 

@@ -21,7 +21,7 @@ func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 	relevant := lists.Filter(gaps, func(g Gap) bool { return g.Changed || g.Blocks() })
 	for _, unitGaps := range lists.GroupBy(relevant, func(g Gap) *target.Unit { return g.Unit }) {
 		g := slices.MinFunc(unitGaps, func(a, b Gap) int { return cmp.Compare(a.Disposition, b.Disposition) })
-		if u := g.Unit; !listed[u.Peer] || g.Blocks() {
+		if u := g.Unit; !listed[u.OtherSide] || g.Blocks() {
 			out = append(out, unitChange(g))
 			listed[u] = true
 		}
@@ -35,7 +35,7 @@ func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 		if u.Definition == nil {
 			continue
 		}
-		if listed[u] || listed[u.Peer] {
+		if listed[u] || listed[u.OtherSide] {
 			continue
 		}
 		if u.SelectedOnEitherSide() && u.Changed() {

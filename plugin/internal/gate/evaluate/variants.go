@@ -20,15 +20,15 @@ import (
 // its file.
 func variantShowsEdit(u *target.Unit) bool {
 	headVariant := render.VariantOf(u.Unit)
-	if headVariant == nil || u.Peer == nil {
+	if headVariant == nil || u.OtherSide == nil {
 		return false
 	}
-	baseVariant := render.VariantOf(u.Peer.Unit)
+	baseVariant := render.VariantOf(u.OtherSide.Unit)
 	if baseVariant == nil {
 		return false
 	}
 
-	for _, side := range []*target.Unit{u, u.Peer} {
+	for _, side := range []*target.Unit{u, u.OtherSide} {
 		if !side.Rendered() || !target.HoldsPools(side.Unit, target.OwnsMachines) {
 			return false
 		}
@@ -49,7 +49,7 @@ func (f *gapFinder) evaluatedByVariant(chartUnit *target.Unit, file string) bool
 		if !isVariantWith(u, file) || !variantShowsEdit(u) {
 			continue
 		}
-		if u.File == chartUnit.File || u.Peer.File == chartUnit.File {
+		if u.File == chartUnit.File || u.OtherSide.File == chartUnit.File {
 			return true
 		}
 	}
@@ -65,14 +65,14 @@ func chartDigestsCoveringPool(targetScope *pipeline.Scope, digests *unitDigests,
 		return nil
 	}
 	withDefaults := digests.find(targetScope.Folder, variant.Chart).unit
-	if withDefaults == nil || withDefaults.Peer == nil {
+	if withDefaults == nil || withDefaults.OtherSide == nil {
 		return nil
 	}
 
-	gaps := lists.Filter(withDefaults.Gaps, func(gap render.Gap) bool { return !hasGap(withDefaults.Peer, gap) })
+	gaps := lists.Filter(withDefaults.Gaps, func(gap render.Gap) bool { return !hasGap(withDefaults.OtherSide, gap) })
 	digestOf := func(gap render.Gap) string { return gapApprovalDigest(withDefaults, gap) }
 	if !variant.Edited { // its values file is unchanged
-		return append(lists.Map(gaps, digestOf), baseApprovalDigest(withDefaults.Peer))
+		return append(lists.Map(gaps, digestOf), baseApprovalDigest(withDefaults.OtherSide))
 	}
 
 	// The values file is edited too, so only an approval of the chart's unused values files counts.
@@ -89,7 +89,7 @@ func chartDigestsCoveringPool(targetScope *pipeline.Scope, digests *unitDigests,
 func digestsBeforeVariants(g Gap) []string {
 	head := g.Unit
 	if g.InBase {
-		head = g.Unit.Peer
+		head = g.Unit.OtherSide
 	}
 	isChart := head != nil && head.Kind == string(discover.Chart)
 	if !isChart || len(g.classEdits) > 0 {
@@ -101,8 +101,8 @@ func digestsBeforeVariants(g Gap) []string {
 		if gap.Equal(g.Gap) {
 			break
 		}
-		variantsMayShow := gap.Reason == chart.UnusedValues || gap.Reason == chart.Unexercised
-		if variantsMayShow && !hasGap(head.Peer, gap) {
+		variantsMayShow := gap.Reason == chart.UnusedValues || gap.Reason == chart.TemplateNotReached
+		if variantsMayShow && !hasGap(head.OtherSide, gap) {
 			digests = append(digests, gapApprovalDigest(head, gap))
 		}
 	}
@@ -115,7 +115,7 @@ func variantDelivering(targetScope *pipeline.Scope, ref model.Reference) *render
 	if o == nil {
 		return nil
 	}
-	members := slices.Concat(o.Head, o.Base)
+	members := slices.Concat(o.RenderedInHead, o.RenderedInBase)
 	if len(members) == 0 {
 		return nil
 	}

@@ -75,14 +75,14 @@ func syncUnitOf(targetScope *pipeline.Scope, ref model.Reference) *target.Unit {
 	}
 	var u *target.Unit
 	switch {
-	case len(o.Head) > 0:
-		u = o.Head[0].Unit
-	case len(o.Base) > 0:
-		u = o.Base[0].Unit
-		for u.Peer == nil && u.ParentUnit != nil {
+	case len(o.RenderedInHead) > 0:
+		u = o.RenderedInHead[0].Unit
+	case len(o.RenderedInBase) > 0:
+		u = o.RenderedInBase[0].Unit
+		for u.OtherSide == nil && u.ParentUnit != nil {
 			u = u.ParentUnit
 		}
-		u = u.Peer
+		u = u.OtherSide
 	}
 	for u != nil && u.Kind == manifest.HelmRelease.Kind {
 		u = u.ParentUnit

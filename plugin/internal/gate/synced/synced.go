@@ -57,15 +57,15 @@ const (
 )
 
 // PoolScope says which pools can still appear.
-type Scope int
+type PoolScope int
 
 const (
 	// AllPoolsExist means that every wanted pool exists.
-	AllPoolsExist Scope = iota
+	AllPoolsExist PoolScope = iota
 	// MorePoolsMayAppear means that a new pool would be wanted too.
-	Open
+	MorePoolsMayAppear
 	// WantedPoolMissing means that a wanted pool does not exist, so any unit may deliver it.
-	Missing
+	WantedPoolMissing
 )
 
 // State says what the status of Flux and Argo CD shows.
@@ -109,7 +109,7 @@ type Input struct {
 	Snapshot *model.Snapshot
 	// Objects are the pools and their inputs.
 	Objects []*model.Object
-	Scope   Scope
+	Scope   PoolScope
 	Now     time.Time
 }
 
@@ -126,12 +126,12 @@ func (f *Follower) Check(in Input) (Answer, error) {
 	g := newGraph(in.Snapshot)
 	f.recordLaterRevisions(g.units)
 	delivering := g.unitsDelivering(in.Objects...)
-	if len(delivering) == 0 && in.Scope != Missing || len(g.units) == 0 {
+	if len(delivering) == 0 && in.Scope != WantedPoolMissing || len(g.units) == 0 {
 		return Answer{}, ErrNotDelivered
 	}
 
 	c := &check{Follower: f, Input: in, graph: g}
-	if len(delivering) == 0 || in.Scope == Missing {
+	if len(delivering) == 0 || in.Scope == WantedPoolMissing {
 		c.findUnitsWithCommit(g.units)
 	} else {
 		c.findUnitsWithCommit(delivering)
@@ -286,7 +286,7 @@ func (c *check) checkOtherUnit(u *unit) Answer {
 		return Answer{}
 	case isNew && (behind || c.createdFromCommitBranch(u)):
 		return Answer{Pending, u.String() + " is new, may bring pools, and is not applied yet" + u.problemSuffix()}
-	case behind && c.Scope == Missing && !u.failed:
+	case behind && c.Scope == WantedPoolMissing && !u.failed:
 		return Answer{Pending, c.notAppliedMessage(u)}
 	case behind && !u.failed:
 		return Answer{Doubtful, c.notAppliedMessage(u) + ", and may get its first pool from it"}

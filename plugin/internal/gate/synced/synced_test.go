@@ -87,7 +87,7 @@ status: {observedGeneration: 1, observedSourceArtifactRevision: "main@sha1:`+com
 	}
 }
 
-func ask(t *testing.T, f *Follower, scope Scope, pools []string, units ...string) Answer {
+func ask(t *testing.T, f *Follower, scope PoolScope, pools []string, units ...string) Answer {
 	t.Helper()
 	got, err := f.Check(Input{Snapshot: model.NewBuilder().Snapshot().With(objects(t, units...)...), Objects: objects(t, pools...), Scope: scope})
 	require.NoError(t, err)
@@ -119,7 +119,7 @@ status: {observedGeneration: 1, lastAttemptedRevisionDigest: "sha256:`+digest+`"
 	}
 	for name, c := range map[string]struct {
 		tool  string
-		scope Scope
+		scope PoolScope
 		units []string
 		want  State
 	}{
@@ -137,8 +137,8 @@ status: {observedGeneration: 1, lastAttemptedRevisionDigest: "sha256:`+digest+`"
 		"values that are not":            {"helm", AllPoolsExist, withValues("ConfigMap", "foo: new"), Pending},
 		"values from a Secret":           {"helm", AllPoolsExist, withValues("Secret", "foo: bar"), Doubtful},
 		"values that cannot be read":     {"helm", AllPoolsExist, withValues("ConfigMap", "foo: bar")[:2], Doubtful},
-		"a unit without pools, so far":   {"kustomize", Open, []string{applied("clusters", "fleet", "NEW"), applied("apps", "fleet", "OLD")}, Doubtful},
-		"a new unit":                     {"kustomize", Open, []string{applied("clusters", "fleet", "NEW"), ofRoot(fluxObject("kustomize", "Kustomization", "gpu", "spec: {}"))}, Pending},
+		"a unit without pools, so far":   {"kustomize", MorePoolsMayAppear, []string{applied("clusters", "fleet", "NEW"), applied("apps", "fleet", "OLD")}, Doubtful},
+		"a new unit":                     {"kustomize", MorePoolsMayAppear, []string{applied("clusters", "fleet", "NEW"), ofRoot(fluxObject("kustomize", "Kustomization", "gpu", "spec: {}"))}, Pending},
 		"a new unit, and names of pools": {"kustomize", AllPoolsExist, []string{applied("clusters", "fleet", "NEW"), ofRoot(fluxObject("kustomize", "Kustomization", "gpu", "spec: {}"))}, Applied},
 	} {
 		got := ask(t, &Follower{Commit: "bbbbbbb"}, c.scope, []string{cluster(c.tool, "clusters")}, append(c.units, root...)...)

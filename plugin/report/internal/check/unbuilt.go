@@ -16,7 +16,7 @@ func breaksBuild(r *evaluate.Result) bool {
 		if g.InBase || !g.Blocks() || !render.FailsToBuild(g.Unit.Unit) {
 			continue
 		}
-		if g.Unit.Peer == nil || !render.FailsToBuild(g.Unit.Peer.Unit) {
+		if g.Unit.OtherSide == nil || !render.FailsToBuild(g.Unit.OtherSide.Unit) {
 			return true
 		}
 	}

@@ -121,11 +121,11 @@ var (
 // PoolResources returns NodePools and HostedClusters.
 func PoolResources() []Resource { return append([]Resource{}, hyperShiftPoolResources...) }
 
-// ClusterPoolResources returns Clusters, MachinePools and control planes.
-func ClusterPoolResources() []Resource { return append([]Resource{}, clusterPoolResources...) }
+// CAPIPoolResources returns Clusters, MachinePools and control planes.
+func CAPIPoolResources() []Resource { return append([]Resource{}, clusterPoolResources...) }
 
-// ClusterNames returns HostedClusters and Clusters as metadata, for dividing pools among shards.
-func ClusterNames() []Resource {
+// CAPIClusterNames returns HostedClusters and Clusters as metadata, for dividing pools among shards.
+func CAPIClusterNames() []Resource {
 	return readableIfInstalled(slices.Concat(hyperShiftPoolResources, clusterPoolResources), true, "HostedCluster", "Cluster")
 }
 

@@ -44,11 +44,11 @@ func (l *textList) itemTypeMeta() typeMeta {
 }
 
 // orDefault returns the list's default if apiVersion and kind are certainly absent.
-func (meta typeMeta) orDefault(list typeMeta) typeMeta {
-	if !meta.uncertain && meta.kind == nil && meta.apiVersion == nil {
+func (id typeMeta) orDefault(list typeMeta) typeMeta {
+	if !id.uncertain && id.kind == nil && id.apiVersion == nil {
 		return list
 	}
-	return meta
+	return id
 }
 
 // typeMeta scans the lines of an item that begin at the column of its first key.

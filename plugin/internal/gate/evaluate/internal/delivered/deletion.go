@@ -43,8 +43,8 @@ func newDeletions(targetScope *pipeline.Scope, pools []verdict.Pool, refused map
 
 	failingUnits := map[*target.Unit]bool{}
 	for _, ref := range refs {
-		if o := targetScope.Outcome(ref); o != nil && len(o.Head) > 0 {
-			failingUnits[o.Head[0].Unit] = true
+		if o := targetScope.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
+			failingUnits[o.RenderedInHead[0].Unit] = true
 		}
 	}
 	return deletions{targetScope: targetScope, refused: refused, failingUnits: failingUnits}
@@ -86,7 +86,7 @@ func (d deletions) deletionOf(o *apply.Outcome, refusedByVerdict bool) deletion 
 		return deletion{o, o.Action, o.Why}
 	case o.WhyDeletedIfRefused != "" && refused:
 		return deletion{o, apply.Delete, o.WhyDeletedIfRefused}
-	case o.WhyUninstalledIfRefused != "" && d.failingUnits[o.Head[0].Unit]:
+	case o.WhyUninstalledIfRefused != "" && d.failingUnits[o.RenderedInHead[0].Unit]:
 		return deletion{o, apply.Delete, o.WhyUninstalledIfRefused}
 	case o.Action == apply.MayDelete:
 		return deletion{o, o.Action, o.Why}
@@ -133,8 +133,8 @@ func possibleDeletionNote(cause deletion) model.NotEvaluated {
 func deletionCause(o *apply.Outcome, why string) []rollout.Cause {
 	last := scope.LastManifest(o)
 	at := last.At(last.Get("metadata", "name"))
-	if len(o.Head) == 0 && len(o.Base) > 0 {
-		if u := o.Base[0].Unit; u.Definition != nil && u.Peer == nil {
+	if len(o.RenderedInHead) == 0 && len(o.RenderedInBase) > 0 {
+		if u := o.RenderedInBase[0].Unit; u.Definition != nil && u.OtherSide == nil {
 			at = u.Position()
 		}
 	}

@@ -37,7 +37,7 @@ func hiddenValueNote(hiddenChange *apply.Outcome) model.NotEvaluated {
 	if hiddenChange.Remedy != "" {
 		how = hiddenChange.Remedy + ", or " + ReviewAdvice
 	}
-	return model.NotEvaluated{ID: "opaque-value", Object: hiddenChange.Head[0].Ref(), Because: hiddenChange.WhyMayChange, How: how}
+	return model.NotEvaluated{ID: "opaque-value", Object: hiddenChange.RenderedInHead[0].Ref(), Because: hiddenChange.WhyMayChange, How: how}
 }
 
 // unstableObjects reports the objects that differ on every render.
@@ -58,7 +58,7 @@ func hiddenSizes(sides scope.Sides) []model.Finding {
 	for _, o := range sides.Delivery.Outcomes() {
 		for _, field := range lists.Distinct(o.HiddenReplicaFields) {
 			object := scope.LastManifest(o)
-			if o.Head[0].Unit.SelectedOnEitherSide() && sides.Selects(object) {
+			if o.RenderedInHead[0].Unit.SelectedOnEitherSide() && sides.Selects(object) {
 				out = append(out, delivery.HiddenSize(object, field))
 			}
 		}

@@ -18,18 +18,18 @@ func (lost LostUnits) Hides(o *apply.Outcome) bool {
 	if o == nil || o.Action != apply.MayDelete {
 		return false
 	}
-	if len(o.Head) > 0 || len(o.Base) != 1 {
+	if len(o.RenderedInHead) > 0 || len(o.RenderedInBase) != 1 {
 		return false
 	}
 
-	u := o.Base[0].Unit
+	u := o.RenderedInBase[0].Unit
 	if lost[target.HiddenBy(u)] {
 		return true
 	}
-	for u.Peer == nil && u.ParentUnit != nil {
+	for u.OtherSide == nil && u.ParentUnit != nil {
 		u = u.ParentUnit
 	}
-	return lost[u.Peer]
+	return lost[u.OtherSide]
 }
 
 // withoutPools drops the pools of the lost units. Otherwise approving a unit would approve their deletion.

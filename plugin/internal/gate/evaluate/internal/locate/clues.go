@@ -29,15 +29,15 @@ func (l *Locator) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*a
 		c.after += r.Why
 	}
 	for _, o := range outcomes {
-		if r.How == rollout.Deleted && len(o.Base) > 0 {
-			c.deletedFiles = append(c.deletedFiles, l.sides.Change.WithoutRevision(o.Base[0].Origin.File))
-			for u := o.Base[0].Unit; u != nil && u.Definition != nil; u = u.ParentUnit {
+		if r.How == rollout.Deleted && len(o.RenderedInBase) > 0 {
+			c.deletedFiles = append(c.deletedFiles, l.sides.Change.WithoutRevision(o.RenderedInBase[0].Origin.File))
+			for u := o.RenderedInBase[0].Unit; u != nil && u.Definition != nil; u = u.ParentUnit {
 				c.deletedFiles = append(c.deletedFiles, l.sides.Change.WithoutRevision(u.Definition.Origin.File))
 			}
 		}
-		onBothSides := len(o.Head) > 0 && len(o.Base) > 0
-		if onBothSides && o.Head[0].Origin.File != l.sides.Change.WithoutRevision(o.Base[0].Origin.File) {
-			c.movedToFiles = append(c.movedToFiles, o.Head[0].Origin.File)
+		onBothSides := len(o.RenderedInHead) > 0 && len(o.RenderedInBase) > 0
+		if onBothSides && o.RenderedInHead[0].Origin.File != l.sides.Change.WithoutRevision(o.RenderedInBase[0].Origin.File) {
+			c.movedToFiles = append(c.movedToFiles, o.RenderedInHead[0].Origin.File)
 		}
 	}
 	return c

@@ -172,7 +172,7 @@ func (l *Locator) sourceFiles(outcomes []*apply.Outcome) []string {
 	var files []string
 	var units []*target.Unit
 	for _, o := range outcomes {
-		for _, m := range slices.Concat(o.Head, o.Base) {
+		for _, m := range slices.Concat(o.RenderedInHead, o.RenderedInBase) {
 			files = append(files, m.Files()...)
 			units = append(units, m.Unit)
 		}
@@ -182,7 +182,7 @@ func (l *Locator) sourceFiles(outcomes []*apply.Outcome) []string {
 		if u := units[i]; !seen[u] {
 			seen[u] = true
 			files = append(files, sourcesOf(u.Unit)...)
-			units = append(units, u.Peer, u.ParentUnit)
+			units = append(units, u.OtherSide, u.ParentUnit)
 		}
 	}
 	return lists.Distinct(lists.Map(files, l.sides.Change.WithoutRevision))

@@ -70,29 +70,29 @@ func (l *Locator) editInUnit(u *target.Unit, r *rollout.Rollout, cause rollout.C
 
 // describeChartUpgrade returns "" unless a release gets another version of its chart.
 func describeChartUpgrade(u *target.Unit) string {
-	hadVersion := u.Peer != nil && u.Peer.ChartVersion != ""
-	if !hadVersion || u.Peer.ChartVersion == u.ChartVersion {
+	hadVersion := u.OtherSide != nil && u.OtherSide.ChartVersion != ""
+	if !hadVersion || u.OtherSide.ChartVersion == u.ChartVersion {
 		return ""
 	}
-	return "chart " + u.Chart + " " + u.Peer.ChartVersion + " -> " + u.ChartVersion
+	return "chart " + u.Chart + " " + u.OtherSide.ChartVersion + " -> " + u.ChartVersion
 }
 
 // templatingUnit finds the unit whose chart, variables, pinned source or ApplicationSet produced a cause, or nil.
 func templatingUnit(cause rollout.Cause, pool *apply.Outcome, all []*apply.Outcome) *target.Unit {
-	isDelivered := pool != nil && len(pool.Head) > 0
-	if isDelivered && producedByUnitOf(pool.Head[0], cause) {
-		return pool.Head[0].Unit
+	isDelivered := pool != nil && len(pool.RenderedInHead) > 0
+	if isDelivered && producedByUnitOf(pool.RenderedInHead[0], cause) {
+		return pool.RenderedInHead[0].Unit
 	}
 	if !isFromChart(cause) {
 		return nil
 	}
 
 	for _, o := range all {
-		if !o.Changes() || len(o.Head) == 0 {
+		if !o.Changes() || len(o.RenderedInHead) == 0 {
 			continue
 		}
-		if o.Head[0].Origin.Template == cause.Template {
-			return o.Head[0].Unit
+		if o.RenderedInHead[0].Origin.Template == cause.Template {
+			return o.RenderedInHead[0].Unit
 		}
 	}
 	return nil
@@ -102,7 +102,7 @@ func isFromChart(cause rollout.Cause) bool { return cause.Template != "" && caus
 
 // producedByUnitOf reports whether a cause comes from the unit that delivers the pool: from its chart,
 // the ApplicationSet that generates it, a substituted variable, or a pinned revision.
-func producedByUnitOf(pool target.Member, cause rollout.Cause) bool {
+func producedByUnitOf(pool target.DeliveredObject, cause rollout.Cause) bool {
 	u := pool.Unit
 	isCause := func(p model.Placeholder) bool { return p.Position == cause.Position }
 	switch {

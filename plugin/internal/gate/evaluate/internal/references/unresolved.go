@@ -77,11 +77,11 @@ func (f *follower) hasUnknownName(from *model.Object, part kinds.Part) bool {
 	}
 
 	outcome := f.Sides.Delivery.Outcome(from.Reference())
-	if outcome == nil || len(outcome.Head) == 0 {
+	if outcome == nil || len(outcome.RenderedInHead) == 0 {
 		return false
 	}
 	name := part.At.Get("name").Path()
-	return slices.ContainsFunc(outcome.Head[0].Opaque, func(hidden render.Opaque) bool { return covers(hidden.Field, name) })
+	return slices.ContainsFunc(outcome.RenderedInHead[0].Opaque, func(hidden render.Opaque) bool { return covers(hidden.Field, name) })
 }
 
 // covers reports whether path is that of field, or of one of its parents.

@@ -46,7 +46,7 @@ func reportsInvalidObject(rule string) bool {
 // hasAmbiguousBase reports whether the base defines a HyperShift object in several ways. The rules of
 // Cluster API detect that themselves.
 func hasAmbiguousBase(o *apply.Outcome) bool {
-	if o.Group != wellknown.HyperShiftGroup || len(o.Head) == 0 {
+	if o.Group != wellknown.HyperShiftGroup || len(o.RenderedInHead) == 0 {
 		return false
 	}
 	return scope.DefinedDifferently(o.Old)
