@@ -154,6 +154,14 @@ func TestLongListsAreCounted(t *testing.T) {
 	assert.Equal(t, "a; b; c", (&Change{stability: stability{unpinnedReasons: []string{"a", "b", "c"}}}).whyNotStable(&Pool{}))
 }
 
+func TestReasonsForInstabilityAreCountedOnce(t *testing.T) {
+	c := &Change{stability: stability{
+		controlPlaneReason: "the control plane is upgrading",
+		unpinnedReasons:    []string{"a", "b", "c", "d", "e"},
+	}}
+	assert.Equal(t, "the control plane is upgrading; a; b; and 3 more", c.whyNotStable(&Pool{}))
+}
+
 // A class that changes alone concerns the Clusters of the base that use it.
 func TestClustersOfAChangedClass(t *testing.T) {
 	other := strings.Replace(cluster("v1.31.4").ofClass("other").stored(), "name: prod", "name: other", 1)

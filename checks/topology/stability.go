@@ -189,16 +189,11 @@ func (c *Change) whyNotStable(p *Pool) string {
 	if reason := c.stability.poolReasons[p]; reason != "" && p.wasPinned() {
 		out = append(out, p.String()+" "+reason)
 	}
-	out = append(out, c.stability.unpinnedReasons[:min(maxListed, len(c.stability.unpinnedReasons))]...)
+	out = append(out, c.stability.unpinnedReasons...)
 	if len(out) == 0 {
 		return c.stability.conditionReason
 	}
-
-	text := abbreviateReasons(out)
-	if more := len(c.stability.unpinnedReasons) - maxListed; more > 0 {
-		text += fmt.Sprintf("; and %d more pools", more)
-	}
-	return text
+	return abbreviateReasons(out)
 }
 
 func abbreviateNames(items []string) string { return abbreviate(", ", items) }
