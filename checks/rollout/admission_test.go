@@ -86,3 +86,23 @@ func TestClassesThatDropWhatIsUsed(t *testing.T) {
 		}
 	}
 }
+
+func TestClusterThatMustLeaveAClassFirstIsNamed(t *testing.T) {
+	usesDroppedWorkers := strings.ReplaceAll(sample.Cluster{}.YAML(), "class: worker", "class: another")
+	oldClass := strings.Replace(sample.Classes, "    - class: worker\n", sample.WorkerClass("another")+"    - class: worker\n", 1)
+	moved := strings.Replace(usesDroppedWorkers, "name: general", "name: successor", 1)
+	unaffected := strings.Replace(sample.Cluster{}.YAML(), "name: prod", "name: dev", 1)
+
+	for name, otherClusters := range map[string][]string{
+		"no Cluster remains":      nil,
+		"another Cluster remains": {unaffected},
+	} {
+		t.Run(name, func(t *testing.T) {
+			base := documents(append(otherClusters, usesDroppedWorkers, oldClass)...)
+			changed := documents(append(otherClusters, moved, sample.Classes)...)
+
+			_, text := messages(t, changed, base)
+			assert.Contains(t, text, "Cluster prod must be applied before ClusterClass general")
+		})
+	}
+}

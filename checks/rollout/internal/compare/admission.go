@@ -111,8 +111,21 @@ func (m *assessment) admitClasses() {
 		if len(refused) > 0 || slices.EqualFunc(newClusters, oldClusters, isIdentical) {
 			continue
 		}
-		if refused, _ = engine.AdmitClass(oldData, newData, readableData(oldClusters), mayUseExtensions); len(refused) > 0 {
-			m.applyOrders = append(m.applyOrders, ApplyOrder{First: newClusters[0], Then: class, Refusal: refused[0]})
+		if refused, _ = engine.AdmitClass(oldData, newData, readableData(oldClusters), mayUseExtensions); len(refused) == 0 {
+			continue
+		}
+
+		// The class is accepted only after some Cluster has changed. That Cluster may now use another class.
+		for _, oldCluster := range oldClusters {
+			edited, isInInput := m.New.Get(ClusterKind, oldCluster.Namespace, oldCluster.Name)
+			if !isInInput {
+				continue
+			}
+			refused, _ = engine.AdmitClass(oldData, newData, readableData([]*model.Object{oldCluster}), mayUseExtensions)
+			if len(refused) > 0 {
+				m.applyOrders = append(m.applyOrders, ApplyOrder{First: edited, Then: class, Refusal: refused[0]})
+				break
+			}
 		}
 	}
 }
