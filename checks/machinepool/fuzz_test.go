@@ -51,6 +51,19 @@ func FuzzModule(f *testing.F) {
 	})
 }
 
+func TestFunctionsWithFewerArgumentsThanUsual(t *testing.T) {
+	for _, call := range []string{"zipmap(local.pair...)", "zipmap(local.pair)"} {
+		t.Run(call, func(t *testing.T) {
+			loaded, internalErrors := judge("main.tf", []byte(`
+locals { pair = [["size"], [var.replicas]] }
+resource "aws_autoscaling_group" "pool" { desired_capacity = `+call+`["size"] }
+`))
+			assert.True(t, loaded)
+			assert.Empty(t, internalErrors)
+		})
+	}
+}
+
 // TestHostileModules: text that is made to exhaust a parser or an evaluator is
 // refused or left unknown.
 func TestHostileModules(t *testing.T) {

@@ -149,6 +149,10 @@ func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.F
 	case "values":
 		return args[0].asUnorderedList()
 	case "zipmap":
+		if len(args) < 2 {
+			// A call such as zipmap(pair...) has the keys and the values in one argument.
+			return valueWithTaint(totalTaintOf(args))
+		}
 		return &Value{taint: join(args[0].totalTaint(), args[1].taint), anyElement: args[1].element()}
 	case "base64encode", "base64gzip", "textencodebase64":
 		return i.evalBase64Encode(name, args)
