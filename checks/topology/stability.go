@@ -18,8 +18,8 @@ type stability struct {
 	controlPlaneReason string
 	// upgradeSigns lists signs of an unfinished upgrade on the Cluster itself.
 	upgradeSigns []string
-	// conditionReason comes from the TopologyReconciled condition. The webhook reads no conditions, so
-	// it blocks only edits of pins (a pool's own version), as this project's admission policy does.
+	// conditionReason comes from the TopologyReconciled condition. This project's admission policy
+	// reads that condition and the webhook does not, so it blocks only edits of pins (a pool's own version).
 	conditionReason string
 	// poolReasons says for each unstable pool what it waits for.
 	poolReasons map[*Pool]string

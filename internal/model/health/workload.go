@@ -71,8 +71,8 @@ func (r *Report) reassessWith(w *WorkloadCluster, find EvidenceFinder) *Report {
 	return assess(in, r.plan, w, find)
 }
 
-// addWorkloadEvidence lets the workload cluster's pods explain the cause or, failing that, the oldest
-// wait.
+// addWorkloadEvidence lets the workload cluster's pods explain oldestWait, a step that is still
+// within its time limit, if one is given. Otherwise they explain the cause d.
 func (r *Report) addWorkloadEvidence(analysis cause.Input, d, oldestWait cause.Diagnosis, find EvidenceFinder) {
 	a := &r.Assessment
 	if analysis.WorkloadCluster() == nil {

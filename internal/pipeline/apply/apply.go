@@ -158,7 +158,8 @@ func (options Options) decide(o *Outcome) {
 
 func (o *Outcome) decideCreate() {
 	m := o.RenderedInHead[0]
-	neverApplied := settingThatSkipsUpdates(m) != "" && !hasFluxSetting(m.Object.Object, "ssa", "IfNotPresent") // that setting skips only updates
+	// Of the settings that skip updates, only Flux's IfNotPresent still creates the object.
+	neverApplied := settingThatSkipsUpdates(m) != "" && !hasFluxSetting(m.Object.Object, "ssa", "IfNotPresent")
 	if neverApplied {
 		o.Desired = nil
 	} else {

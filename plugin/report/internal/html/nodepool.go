@@ -105,7 +105,7 @@ func (c nodePoolCard) ShowPayload() bool {
 	return c.Recomputed() || len(p.Difference)+len(p.Notes) > 0
 }
 
-// Recomputed reports whether the hash of a payload was verified.
+// Recomputed reports whether the hash of a payload was computed again, whether or not it matched.
 func (c nodePoolCard) Recomputed() bool {
 	return c.Payload.Verified == nodepool.Yes || c.Payload.Verified == nodepool.No
 }
