@@ -15,7 +15,7 @@ GOBIN ?= $(shell go env GOPATH)/bin
 MODULE := github.com/rollout-pin/kubectl-rollout-pin
 STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/internal/util/project.Commit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
-.PHONY: demo test test-unit test-integration test-race test-argocd twins hidden oracle controllers drains replay mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
+.PHONY: demo test test-compile test-unit test-integration test-race test-argocd twins hidden oracle controllers drains replay mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
 
 demo: build
 	@hack/demo.sh $(BIN)
@@ -45,6 +45,10 @@ image:
 PACKAGES ?= ./...
 test-unit:
 	go test -short -run '$(value RUN)' $(PACKAGES)
+
+# Finds compile errors in all tests, including those below hack.
+test-compile:
+	@hack/test.sh compile
 
 # Every test that needs only Go, all cases among them.
 test:

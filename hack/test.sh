@@ -1,18 +1,35 @@
 #!/usr/bin/env bash
-# Runs one of the two halves of the tests. Further arguments go to go test.
+# Compiles the tests, or runs one of the two halves. Further arguments go to go test.
 #
+#   hack/test.sh compile       compiles all tests, including those below hack, and runs none
 #   hack/test.sh go            the tests that need only Go
 #   hack/test.sh integration   the tests with real components, which it builds first
 #
 # A test of the second half is named TestIntegration..., or lies in a package of server_packages
 # or in a module below hack. It skips with a reason if a program of the system is missing.
-# ROLLOUT_PIN_REQUIRE=a,b turns those skips into failures.
+# ROLLOUT_PIN_REQUIRE=all turns those skips into failures.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . hack/env.sh
 
 # Every test of these packages runs on an API server.
 server_packages=(./plugin/e2e/livetest ./plugin/e2e/policytest)
+
+modules_with_tests() {
+  local module
+  for module in hack/*/go.mod; do
+    [ -z "$(find "${module%/go.mod}" -name '*_test.go')" ] || echo "${module%/go.mod}"
+  done
+}
+
+# go list -export compiles without linking, which would take most of the time.
+compile_tests() {
+  local status=0 module
+  for module in . $(modules_with_tests); do
+    go list -C "$module" -export -test ./... >/dev/null || status=$?
+  done
+  return $status
+}
 
 test_go() {
   echo "==> Tests that need only Go"
@@ -39,20 +56,20 @@ test_integration() {
   # One at a time: the tests of wait have steps that must end within its holds.
   go test -p 1 -timeout 30m "$@" "${server_packages[@]}" || status=$?
 
-  for module in hack/*/go.mod; do
-    module=${module%/go.mod}
-    [ -n "$(find "$module" -name '*_test.go')" ] || continue
+  for module in $(modules_with_tests); do
     echo "==> Tests of $module"
-    go test -C "$module" -timeout 30m "$@" ./... || status=$?
+    # make test-argocd runs the tests that need Argo CD.
+    go test -C "$module" -timeout 30m -skip '^TestArgoCD' "$@" ./... || status=$?
   done
   return $status
 }
 
 case ${1:-} in
+compile) compile_tests ;;
 go) test_go "${@:2}" ;;
 integration) test_integration "${@:2}" ;;
 *)
-  echo "usage: test.sh go|integration [FLAG...]" >&2
+  echo "usage: test.sh compile|go|integration [FLAG...]" >&2
   exit 2
   ;;
 esac

@@ -1,4 +1,4 @@
-# Runs the steps of .ci/run side by side, and the tests with a real Argo CD.
+# Runs the steps of .ci/run side by side, and the tests with a real Argo CD. The workflow docs builds the site.
 name: test
 on:
   pull_request:
@@ -24,7 +24,7 @@ jobs:
       with:
         path: ~/.cache/rollout-pin
         key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
-    - run: make lint
+    - run: .ci/run lint
   go:
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -34,10 +34,7 @@ jobs:
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
-    - run: make demo
-    - run: . hack/env.sh && go run ./internal/e2e/isolate/canary make test
-      env: {ROLLOUT_PIN_REQUIRE: history}
-    - run: make test-race
+    - run: .ci/run demo test test-race
   integration:
     runs-on: ubuntu-latest
     timeout-minutes: 90
@@ -52,8 +49,9 @@ jobs:
       with:
         path: ~/.cache/rollout-pin
         key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
-    - run: . hack/env.sh && go run ./internal/e2e/isolate/canary make test-integration
-      env: {ROLLOUT_PIN_REQUIRE: "history,kube,kustomize,krew,flux,helm"}
+    - name: Allow the namespaces in which the tests run Jobs and containers
+      run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+    - run: .ci/run programs test-compile test-integration
   argocd:
     runs-on: ubuntu-latest
     timeout-minutes: 120

@@ -19,7 +19,7 @@ ROLLOUT_PIN_ARGOCD=$(../tool.sh argocd)
 go -C ../argocd mod download github.com/argoproj/argo-cd/v3
 ROLLOUT_PIN_ARGOCD_SOURCE=$(go -C ../argocd list -m -f '{{.Dir}}' github.com/argoproj/argo-cd/v3)
 export KUBEBUILDER_ASSETS ROLLOUT_PIN_HELM ROLLOUT_PIN_KUSTOMIZE ROLLOUT_PIN_ARGOCD ROLLOUT_PIN_ARGOCD_SOURCE
-export ROLLOUT_PIN_REQUIRE=kube,helm,kustomize,argocd,redis-server
+export ROLLOUT_PIN_REQUIRE=all
 
 # The application controller's metrics listen on every interface, so the test runs in a
 # network namespace that has only loopback. Modules have to be downloaded before that.

@@ -72,13 +72,11 @@ func sharedRelease(t *testing.T) string {
 	return dir
 }
 
-// required skips, or fails where ROLLOUT_PIN_REQUIRE names the part.
+// required skips, or fails if ROLLOUT_PIN_REQUIRE is set.
 func required(t *testing.T, part, reason string) {
 	t.Helper()
-	for _, p := range strings.Split(os.Getenv("ROLLOUT_PIN_REQUIRE"), ",") {
-		if p == part {
-			t.Fatalf("%s is required: %s", part, reason)
-		}
+	if os.Getenv("ROLLOUT_PIN_REQUIRE") != "" {
+		t.Fatalf("%s is required: %s", part, reason)
 	}
 	t.Skipf("%s: %s", part, reason)
 }

@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 )
 
@@ -81,11 +80,11 @@ func Need(t testing.TB, part string) {
 	}
 }
 
-// Skip skips the test, or fails it where ROLLOUT_PIN_REQUIRE names the part: in
-// CI nothing may be left out in silence.
+// Skip skips the test, or fails it if ROLLOUT_PIN_REQUIRE is set, because CI must leave nothing out.
+// hack/programs.sh lists the programs that CI installs.
 func Skip(t testing.TB, part, reason string) {
 	t.Helper()
-	if slices.Contains(strings.Split(os.Getenv("ROLLOUT_PIN_REQUIRE"), ","), part) {
+	if os.Getenv("ROLLOUT_PIN_REQUIRE") != "" {
 		t.Fatalf("%s is required: %s", part, reason)
 	}
 	t.Skipf("%s: %s", part, reason)

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -12,27 +13,63 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// The linter runs in the background, where its exit code is easily lost.
-func TestCIFailsWithEachOfItsSteps(t *testing.T) {
+// runCI runs .ci/run with a stand-in for make, in which the given targets fail.
+func runCI(t *testing.T, failing ...string) (output string, err error) {
+	t.Helper()
 	standIns := map[string]string{
-		"make":   `[ "$1" != "$FAILING" ]`,
-		"go":     `shift 2 && exec "$@"`, // go run CANARY make TARGET
-		"mkdocs": "true",
-		"id":     "echo 1000", // only root installs packages
+		"make":       `case " $FAILING " in *" $1 "*) echo "$1.go:1:1: broken" >&2; exit 2; esac`,
+		"go":         `shift 2 && exec "$@"`, // go run CANARY make TARGET
+		"id":         "echo 0",
+		"sudo":       "true",
+		"apt-get":    "true",
+		"micromamba": "true",
 	}
 	dir := t.TempDir()
 	for name, script := range standIns {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o700))
 	}
-	for _, failing := range []string{"", "docs", "demo", "lint", "test", "test-integration", "test-race"} {
-		cmd := exec.CommandContext(t.Context(), "bash", "../../../.ci/run")
-		cmd.Env = append(cmd.Environ(), "FAILING="+failing, "PATH="+dir+string(os.PathListSeparator)+os.Getenv("PATH"))
-		out, err := cmd.CombinedOutput()
-		assert.Equal(t, failing != "", err != nil, "make %s fails: %s", failing, out)
+
+	cmd := exec.CommandContext(t.Context(), "bash", "../../../.ci/run")
+	cmd.Env = append(cmd.Environ(), "FAILING="+strings.Join(failing, " "), "XDG_CACHE_HOME="+dir,
+		"PATH="+dir+string(os.PathListSeparator)+os.Getenv("PATH"))
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+// finishedSteps returns the steps that passed or failed, in the order in which they ended.
+func finishedSteps(output string) (steps []string) {
+	for _, match := range regexp.MustCompile(`(?m)^==> (\S+) (?:passed|FAILED),`).FindAllStringSubmatch(output, -1) {
+		steps = append(steps, match[1])
+	}
+	return steps
+}
+
+func TestCIRunsEveryStepAfterAFailure(t *testing.T) {
+	targets := []string{"docs", "demo", "test-compile", "test", "test-integration", "test-race", "lint"}
+	for _, failing := range targets {
+		t.Run(failing, func(t *testing.T) {
+			output, err := runCI(t, failing)
+
+			require.Error(t, err, output)
+			assert.Equal(t, append([]string{"programs"}, targets...), finishedSteps(output))
+			assert.Contains(t, output, "==> Failed steps: "+failing+"\n")
+		})
 	}
 }
 
-func TestWorkflowHasAJobForEachStep(t *testing.T) {
+func TestCIEndsWithAllFailures(t *testing.T) {
+	output, err := runCI(t, "test", "lint")
+
+	require.Error(t, err)
+	assert.Contains(t, output, `==> Failures of test
+    test.go:1:1: broken
+==> Failures of lint
+    lint.go:1:1: broken
+==> Failed steps: test lint
+`)
+}
+
+func TestWorkflowRunsEveryStepOfCI(t *testing.T) {
 	text, err := os.ReadFile("../../../.github/workflows/test.yml")
 	require.NoError(t, err)
 
@@ -41,18 +78,17 @@ func TestWorkflowHasAJobForEachStep(t *testing.T) {
 	}
 	require.NoError(t, yaml.Unmarshal(text, &workflow))
 
-	targets := map[string][]string{}
-	for name, job := range workflow.Jobs {
+	steps := []string{"docs"} // The workflow docs builds the site.
+	for _, job := range workflow.Jobs {
 		for _, step := range job.Steps {
-			if _, target, found := strings.Cut(step.Run, "make "); found {
-				targets[name] = append(targets[name], target)
+			if arguments, found := strings.CutPrefix(step.Run, ".ci/run "); found {
+				steps = append(steps, strings.Fields(arguments)...)
 			}
 		}
 	}
-	assert.Equal(t, map[string][]string{
-		"lint":        {"lint"},
-		"go":          {"demo", "test", "test-race"},
-		"integration": {"test-integration"},
-		"argocd":      {"test-argocd"},
-	}, targets)
+
+	output, err := runCI(t)
+	require.NoError(t, err, output)
+	assert.ElementsMatch(t, finishedSteps(output), steps)
+	assert.Contains(t, string(text), "- run: make test-argocd\n")
 }
