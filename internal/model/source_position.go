@@ -165,6 +165,8 @@ func patchTarget(object, op Value) Value {
 	return followJSONPointer(object, pointer)
 }
 
+var jsonPointerUnescaper = strings.NewReplacer("~1", "/", "~0", "~")
+
 // followJSONPointer returns the value at the pointer. "-" means the last item of a list.
 func followJSONPointer(v Value, pointer string) Value {
 	for key := range strings.SplitSeq(strings.TrimPrefix(pointer, "/"), "/") {
@@ -172,7 +174,7 @@ func followJSONPointer(v Value, pointer string) Value {
 		i, err := strconv.Atoi(key)
 		switch {
 		case !v.IsList():
-			v = v.Get(strings.NewReplacer("~1", "/", "~0", "~").Replace(key))
+			v = v.Get(jsonPointerUnescaper.Replace(key))
 		case key == "-" && len(items) > 0:
 			v = items[len(items)-1]
 		case err == nil && 0 <= i && i < len(items):
