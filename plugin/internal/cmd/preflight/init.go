@@ -1,13 +1,11 @@
 package preflight
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -60,6 +58,8 @@ The Job runs in the namespace of the Kustomization or Application that it checks
 --namespace. Any flags after -- are added to the Job's command line, for example "-- --max-machines
 10".`,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			// This comes first, because the later steps fill looked-up values into the flags' variables.
+			o.hook.Command = commandToRegenerate(cmd, args)
 			jobCommand := newJobCommand(o.Shared)
 			if err := o.completeJob(jobCommand, args); err != nil {
 				return err
@@ -74,7 +74,7 @@ The Job runs in the namespace of the Kustomization or Application that it checks
 				return err
 			}
 			o.chooseChart()
-			return o.run()
+			return o.run(jobCommand.Flags())
 		},
 	}
 	flags := cmd.Flags()
@@ -225,35 +225,24 @@ func loadKind(ctx context.Context, kind model.GroupKind, variables *source.Varia
 	return lists.Filter(objects.Every(), func(o *model.Object) bool { return o.GroupKind() == kind }), nil
 }
 
-func (o *preflightInitOptions) run() error {
+// run prints or writes the files. jobFlags are the flags of the command that the Job runs.
+func (o *preflightInitOptions) run(jobFlags *pflag.FlagSet) error {
 	hook := o.hook
 	files, instructions, err := hook.Generate()
 	if err != nil {
 		return err
 	}
-	if !o.write && !o.overwrite {
+	switch {
+	case o.overwrite:
+		err = o.replaceFiles(files, jobFlags)
+	case o.write:
+		err = createFiles(files)
+	default:
 		return install.Print(o.Out, files, instructions)
 	}
-	if err := o.writeFiles(files); err != nil {
+	if err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(o.Out, "Wrote %s.\n%s", hook.Dir, instructions)
 	return err
-}
-
-func (o *preflightInitOptions) writeFiles(files []install.File) error {
-	for _, file := range files {
-		if old, err := os.ReadFile(file.Path); err == nil && !o.overwrite && !bytes.Equal(old, file.Content) {
-			return fmt.Errorf("%s exists with other content: pass --overwrite to replace it, or another --dir", file.Path)
-		}
-	}
-	for _, file := range files {
-		if err := os.MkdirAll(filepath.Dir(file.Path), 0o755); err != nil {
-			return err
-		}
-		if err := workdir.WriteFile(file.Path, file.Content); err != nil {
-			return err
-		}
-	}
-	return nil
 }

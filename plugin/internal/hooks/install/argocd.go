@@ -94,6 +94,12 @@ func (h Hook) roleObject() string {
 	return path.Join(h.Target.Namespace, object)
 }
 
+// RolePolicy returns the policy line that lets a role of an Argo CD project get the Applications that
+// object matches. It is the line that token.sh adds with `argocd proj role add-policy`.
+func RolePolicy(project, role, object string) string {
+	return fmt.Sprintf("p, proj:%[1]s:%[2]s, applications, get, %[1]s/%[3]s, allow", project, role, object)
+}
+
 // applicationFlagValue returns the value of --application that selects the gated Applications.
 func (h Hook) applicationFlagValue() string {
 	if h.isShared() && !h.ArgoCD.Set {

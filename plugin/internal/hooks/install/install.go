@@ -53,6 +53,8 @@ type Hook struct {
 	PullSecrets []string
 	// Dir is the folder of the generated files, relative to the repository's root.
 	Dir string
+	// Command generates the files again. It is one line, which a comment in kustomization.yaml records.
+	Command string
 	// Args are added to the Job's command line.
 	Args []string
 	// Providers lists, by API group, further resources that the Job may get.
@@ -140,16 +142,6 @@ const (
 	SystemCA CA = "system"
 )
 
-// File is a generated file. Its path is relative to the repository's root.
-type File struct {
-	Path    string
-	Content []byte
-	// Optional is true if the file is not applied with the others. The instructions say when to apply
-	// it.
-	Optional bool
-	template string
-}
-
 // JobName returns the name of the Job, and of its ServiceAccount, for a gated object.
 func JobName(target string) string { return shorten("rollout-pin-" + target) }
 
@@ -190,6 +182,7 @@ func (h Hook) Generate() (files []File, instructions string, err error) {
 		"gatedCondition":         h.gatedCondition,
 		"policyName":             func() string { return globalPrefix + h.Target.Namespace + "." + shorten(h.Target.Name) },
 		"roleObject":             h.roleObject,
+		"rolePolicy":             func() string { return RolePolicy(h.ArgoCD.Project, JobName(h.Target.Name), h.roleObject()) },
 		"selection":              h.applicationFlagValue,
 		"shell":                  quotePattern,
 		"sharedRelease":          func() string { return hooks.SharedHookRelease },
@@ -209,7 +202,7 @@ func (h Hook) Generate() (files []File, instructions string, err error) {
 	files = []File{
 		{Path: "kustomization.yaml", template: "kustomization.yaml"},
 		{Path: "install.yaml", template: "install.yaml"},
-		{Path: "hook/job.yaml", template: "job.yaml", Optional: h.isShared()},
+		{Path: "hook/job.yaml", template: jobTemplate, Optional: h.isShared()},
 	}
 	if h.ArgoCD != nil {
 		files = append(files, h.argoFiles()...)
