@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
 // expiryWarningPeriod is how long before its expiry a token or a self-signed certificate is reported.
@@ -73,9 +74,15 @@ func (a *argoChecker) checkRole(token tokenClaims, file mountedFile, fix string)
 		return
 	}
 
+	object := a.app.Name
+	if a.app.Namespace != a.argoNamespace() {
+		object = a.app.Namespace + "/" + object
+	}
+	policyLine := install.RolePolicy(project, name, object)
+
 	roles := lists.Filter(a.project.Get("spec", "roles").Items(), func(role model.Value) bool { return role.Get("name").Text() == name })
 	if len(roles) == 0 {
-		a.addProblem(fmt.Sprintf("project %s has no role %s, which the token in %s belongs to", project, name, file), fix)
+		a.addProblem(fmt.Sprintf("project %s has no role %s, which the token in %s belongs to", project, name, file), a.missingRoleAdvice(policyLine))
 		return
 	}
 
@@ -84,14 +91,21 @@ func (a *argoChecker) checkRole(token tokenClaims, file mountedFile, fix string)
 		a.addProblem("the token in "+file.String()+" was revoked", fix)
 	}
 
-	object := a.app.Name
-	if a.app.Namespace != a.argoNamespace() {
-		object = a.app.Namespace + "/" + object
-	}
 	if !slices.ContainsFunc(roles[0].Get("policies").Items(), func(policy model.Value) bool { return allowsGet(policy.Text(), project+"/"+object) }) {
 		a.addProblem(fmt.Sprintf("role %s of project %s may not get the Application", name, project),
-			fmt.Sprintf("run argocd proj role add-policy %s %s --action get --permission allow --object %s", project, name, object))
+			fmt.Sprintf("run argocd proj role add-policy %s %s --action get --permission allow --object %s. If git defines the project's spec.roles, add the policy %q to the role there instead", project, name, object, policyLine))
 	}
+}
+
+// missingRoleAdvice says how to restore the token's role. Running token.sh is not enough if the
+// project's manifest has spec.roles, because each sync of that manifest replaces the whole list.
+func (a *argoChecker) missingRoleAdvice(policyLine string) string {
+	policy := fmt.Sprintf("the policy %q", policyLine)
+	if isShared := a.pod.Labels[install.JobLabel] != install.JobName(a.app.Name); isShared {
+		// The role must cover all Applications that share the token, and the Job does not record their pattern.
+		policy = "the policy that preflight init prints"
+	}
+	return fmt.Sprintf("%s. If git defines the project's spec.roles, first add the role there with %s, or Argo CD will delete it again", runTokenScript, policy)
 }
 
 // allowsGet reports whether an Argo CD policy line allows getting an Application. The line has the

@@ -45,10 +45,9 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 	var matchingApps []*model.Object
 	if o.Target.Name != "" && o.Target.GroupKind == manifest.Application {
 		matchingApps, err = matchingApplications(ctx, cluster, o.Target)
-	}
-	// A single Application can be checked without the permission to list Applications.
-	if err != nil && (inspect.IsPattern(o.Target.Name) || slices.ContainsFunc(o.Jobs, install.IsShared)) {
-		return nil, err
+		if err != nil && needsApplicationList(o, live.Items) {
+			return nil, fmt.Errorf("%w; without that list, doctor can only check a single Application whose Job it finds, so name such an Application with --application", err)
+		}
 	}
 
 	// A Job that several Applications share is checked once for each of them.
@@ -63,6 +62,15 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 		return &Report{Sections: root.examineAll(ctx, o.Namespace)}, ctx.Err()
 	}
 	return &Report{Sections: root.examineNamed(ctx, o.Target, matchingApps)}, ctx.Err()
+}
+
+// needsApplicationList reports whether the target may stand for several Applications. Only a name that
+// a Job checks is known to be that of one Application. Any other may be an ApplicationSet or a pattern.
+func needsApplicationList(o Options, liveJobs []batchv1.Job) bool {
+	if slices.ContainsFunc(o.Jobs, install.IsShared) {
+		return true
+	}
+	return !slices.ContainsFunc(gatesOf(slices.Concat(liveJobs, o.Jobs)), func(g Gate) bool { return g.guards(o.Target) })
 }
 
 // examineAll checks every preflight. Without a namespace, it adds a section about the Kustomizations,

@@ -114,7 +114,8 @@ func (f *fluxChecker) checkRunner(runner *model.Object) {
 	for _, condition := range runner.Get("status", "conditions").Items() {
 		failed := condition.Get("type").Text() == "Ready" && condition.Get("status").Text() == "False"
 		reason := condition.Get("reason").Text()
-		// HealthCheckFailed is not listed: it means that the Job ran and blocked the revision.
+		// HealthCheckFailed is not listed: Flux has then applied the Job, which either blocked the
+		// revision or never started. Only the Job and its pod show which, and checkJobStarts reads them.
 		if failed && slices.Contains([]string{"ArtifactFailed", "BuildFailed", "ReconciliationFailed", "AccessDenied"}, reason) {
 			f.addProblem(name+" cannot apply the Job ("+reason+")",
 				fmt.Sprintf("see kubectl describe kustomization -n %s %s, and check that the artifact holds %s", f.runner.Namespace, f.runner.Name, spec.Get("path").Text()))

@@ -10,8 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
 // checkJob reports arguments that keep the preflight Job from blocking rollouts, and anything that
@@ -40,25 +38,7 @@ func (c *checker) checkJob(ctx context.Context) error {
 			return err
 		}
 	}
-	return c.checkImage(ctx)
-}
-
-func (c *checker) checkImage(ctx context.Context) error {
-	pods, err := c.Kube.CoreV1().Pods(c.Job.Namespace).List(ctx, metav1.ListOptions{LabelSelector: install.JobLabel + "=" + c.pod.Labels[install.JobLabel]})
-	if err != nil {
-		return err
-	}
-	for _, pod := range pods.Items {
-		for _, container := range pod.Status.ContainerStatuses {
-			waiting := container.State.Waiting
-			if waiting != nil && slices.Contains([]string{"ErrImagePull", "ImagePullBackOff", "InvalidImageName"}, waiting.Reason) {
-				c.addProblem(fmt.Sprintf("pod %s cannot pull %s (%s), which blocks every sync", pod.Name, container.Image, waiting.Reason),
-					"correct --image, or "+c.regenerateAdvice("--image-pull-secret NAME"))
-				return nil
-			}
-		}
-	}
-	return nil
+	return c.checkJobStarts(ctx)
 }
 
 // mountedFile is a key of a Secret or ConfigMap that the Job sees as a file.
