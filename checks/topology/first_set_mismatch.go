@@ -11,7 +11,7 @@ var pinFirstSet = Rule{Meta: model.Meta{
 	Why: aboutPins +
 		"Adding a pin must not replace any machines; it only excludes the pool from later upgrades of the Cluster. " +
 		"Cluster API therefore refuses a first pin unless it is exactly the version that the pool runs. Even another spelling or build suffix would change the pool's machine template.",
-	Fix:    "Pin the pool to the version that it runs, and raise the pin in a later change.",
+	Fix:    "Pin the pool to the version that it runs. You can raise the pin in a later change, but you cannot lower it.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior and Workflow",
 	Fails:  updateExample(cluster("v1.32.0", "md-0@v1.31.0"), cluster("v1.32.0", "md-0"), workerYAML("md-0", "v1.32.0")),
 	Passes: updateExample(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), workerYAML("md-0", "v1.32.0")),
@@ -39,9 +39,14 @@ func (c *Change) firstPinMismatchFinding(p *Pool, running version.Version) model
 	}
 
 	f := c.pinFinding(p, "%s runs %s, so its first pin must be that version, not %s", p, running, p.pin)
-	if version.Compare(p.pin, running, version.IgnoreBuild) == version.Equal {
+	switch {
+	case version.Compare(p.pin, running, version.IgnoreBuild) == version.Equal:
 		f.Message += ". Cluster API compares the versions as text, so even this difference would replace the pool's machines"
+		f = withAdvice(f, "pin the pool to exactly %s", running)
+	case version.Older(p.pin, running, version.IgnoreBuild):
+		f = withAdvice(f, "pin the pool to %s. A pin cannot be lowered, so if you need %s, add a new pool that is pinned to that version", running, p.pin)
+	default:
+		f = withAdvice(f, "pin the pool to %s first, and raise the pin in a later change", running)
 	}
-	f = withAdvice(f, "pin the pool to %s first, and raise the pin in a later change", running)
 	return withReplacement(f, p.New.pin.Value, running.String())
 }
