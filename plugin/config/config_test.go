@@ -122,6 +122,7 @@ func TestParseErrors(t *testing.T) {
 		"maxMinorSkew: two":                      "f.yaml:1:15: maxMinorSkew must be a whole number",
 		"maxMinorSkew: -1":                       "f.yaml:1:15: maxMinorSkew must not be negative",
 		"maxMachines: -3":                        "f.yaml:1:14: maxMachines must not be negative",
+		"base: base.yaml":                        "f.yaml:1:7: base must be a mapping: write `base: {files: [PATH]}` or `base: {objects: [MANIFEST]}`",
 		"- a":                                    "f.yaml:1:1: the document must be a mapping",
 		"ignore:\n- reason: x":                   "f.yaml:2:3: ignore[0] has no rule: give a rule id, or a pattern such as pin/*",
 		"ignore:\n- {rule: a/b, until: soon}":    "f.yaml:2:22: ignore[0].until must be a date such as 2026-12-31",

@@ -80,6 +80,11 @@ func (d *decoder) decodeValue(n *yaml.Node, v reflect.Value, path string) error 
 }
 
 func (d *decoder) decodeStruct(n *yaml.Node, v reflect.Value, path string) error {
+	if v.Type() == reflect.TypeFor[Base]() && n.Kind != yaml.MappingNode {
+		// A bare path is a likely mistake, because --base and a ConfigMap take one.
+		return d.errorf(n, "%s must be a mapping: write `base: {files: [PATH]}` or `base: {objects: [MANIFEST]}`", describePath(path))
+	}
+
 	fields := fieldsOf(v.Type())
 	return d.forEachEntry(n, path, func(key, value *yaml.Node) error {
 		index, ok := fields[key.Value]

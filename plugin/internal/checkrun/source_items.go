@@ -2,6 +2,7 @@ package checkrun
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 
@@ -48,7 +49,7 @@ func (s Items) compare(ctx context.Context, r reader) (*comparison, error) {
 	c := r.newComparison(w, change)
 	c.rereading = rereadable // the items are in memory, although they pose as standard input
 	c.baseUnknown = base == nil
-	c.approvals.DeliveredFrom = "."
+	c.approvals.DeliveredFrom = cmp.Or(r.Policy.OnlyApprovalsDir(), ".")
 	return c, nil
 }
 

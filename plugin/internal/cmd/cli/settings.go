@@ -43,6 +43,22 @@ func (sh *Shared) Settings() (*config.Loaded, error) {
 	return sh.Loaded, nil
 }
 
+// UseFunctionConfig makes the functionConfig of the KRM function the settings of this run, on top of the
+// file that --config names. It searches for no other file, so that a build gives the same result in a
+// container as in a checkout.
+func (sh *Shared) UseFunctionConfig(functionConfig *config.Loaded) error {
+	if sh.settingsFile == "" {
+		sh.Loaded = functionConfig
+		return nil
+	}
+	file, err := config.Load(sh.settingsFile, ".")
+	if err != nil {
+		return err
+	}
+	sh.Loaded = settings.Overlay(file, functionConfig)
+	return nil
+}
+
 // WarnOfUnusedSettings warns if an input has a settings file other than the one in use. Settings are
 // searched from the working directory, so a gate that the input's own file enables would silently be
 // off.

@@ -40,7 +40,7 @@ func (o *fnOptions) newRequest(ctx context.Context, call *invocation) (*checkrun
 
 	prune := settings.Enabled(call.settings.Prune)
 	if prune && !call.hasBase() {
-		return nil, errors.New("functionConfig: prune needs a base: " + checkrun.GiveBase)
+		return nil, errors.New(call.originOf("prune") + ": prune needs a base: " + checkrun.GiveBase)
 	}
 	baseFileNames, inlineBaseYAML, err := call.baseInput()
 	if err != nil {

@@ -60,6 +60,9 @@ To check a change, set spec.base in the functionConfig to the previous state of 
 Without spec.base, the function sees only the new objects, so it does not notice a downgrade of a
 Cluster or a lowered worker version pin.
 
+The function does not search for .rollout-pin.yaml. To apply a settings file, name it with --config.
+A key that is written in the functionConfig replaces the same key of that file.
+
 In kustomize, list the function under validators, and set "emit: none" in its spec. Without that
 setting, the function returns its input objects, and kustomize fails the build. Avoid listing the
 function under transformers, because kustomize silently skips a transformer if you omit

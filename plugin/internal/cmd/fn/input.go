@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -19,6 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -36,6 +36,7 @@ type invocation struct {
 	rw          *kio.ByteReadWriter
 	// builtItems are the objects as kustomize will print them: renamed, without local configuration.
 	builtItems        []builtItem
+	sourceFiles       sourceFiles
 	guessedReferences bool
 	// builtListYAML has builtItems as one List, without the annotations of kustomize and kpt.
 	builtListYAML []byte
@@ -45,10 +46,16 @@ type invocation struct {
 	poolStates []poolState
 }
 
+// maxInputBytes is the limit of any YAML document that is parsed in one piece, as a ResourceList is.
+const maxInputBytes = 32 << 20
+
 // readInvocation parses the input twice: with size limits for the rules, and with kyaml for the output,
 // which keeps comments and style.
 func (o *fnOptions) readInvocation() (*invocation, error) {
-	data, err := io.ReadAll(o.In)
+	data, err := workdir.ReadAtMost(o.In, maxInputBytes)
+	if len(data) > maxInputBytes {
+		return nil, fmt.Errorf("standard input is larger than %d MiB, the limit for a ResourceList: split the build, or pipe its output to `check -f -`", maxInputBytes>>20)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("read standard input: %w", err)
 	}
@@ -67,11 +74,15 @@ func (o *fnOptions) readInvocation() (*invocation, error) {
 		return nil, err
 	}
 
-	call := &invocation{inputItems: root.Get("items").Items()}
-	if call.settings, err = functionSettings(root.Get("functionConfig")); err != nil {
+	functionConfig, err := functionSettings(root.Get("functionConfig"))
+	if err != nil {
 		return nil, err
 	}
-	o.Loaded = call.settings
+	if err := o.UseFunctionConfig(functionConfig); err != nil {
+		return nil, err
+	}
+
+	call := &invocation{inputItems: root.Get("items").Items(), settings: o.Loaded}
 	call.emit = cmp.Or(o.emit, call.settings.Emit, emitItems)
 	if call.emit == emitNone && !o.force {
 		if err := call.refuseItemsWithPaths(); err != nil {
@@ -86,6 +97,7 @@ func (o *fnOptions) readInvocation() (*invocation, error) {
 	if data, err = call.finishBuild(data); err != nil {
 		return nil, err
 	}
+	call.sourceFiles = indexSourceFiles(call.builtItems)
 	call.builtListYAML, err = manifestList(data)
 	return call, err
 }
@@ -133,7 +145,7 @@ func dropOrchestratorAnnotations(item *kyaml.RNode) {
 	node.Content = kept
 }
 
-// hasBase reports whether the functionConfig gives the previous state.
+// hasBase reports whether the settings give the previous state.
 func (c *invocation) hasBase() bool {
 	base := c.settings.Base
 	return base != nil && len(base.Objects)+len(base.Files) > 0
@@ -150,7 +162,7 @@ func (c *invocation) baseInput() (names []string, stdin []byte, err error) {
 	}
 	stdin, err = yaml.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": base.Objects})
 	if err != nil {
-		return nil, nil, fmt.Errorf("functionConfig: base.objects: %w", err)
+		return nil, nil, fmt.Errorf("%s: base.objects: %w", c.originOf("base"), err)
 	}
 	return []string{"-"}, stdin, nil
 }

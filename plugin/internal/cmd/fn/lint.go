@@ -22,7 +22,7 @@ func (o *fnOptions) lintModules(_ context.Context, req *checkrun.Request, call *
 	})
 
 	linter := modulelint.Linter{Runtime: module.Terraform, Ignore: req.Policy.Options().Ignore, Log: o.ErrOut}
-	inFolders, err := lintFolders(linter, lists.Distinct(call.settings.Modules))
+	inFolders, err := lintFolders(linter, lists.Distinct(call.settings.Modules), call.originOf("modules"))
 	if err != nil {
 		return model.Result{}, err
 	}
@@ -47,10 +47,11 @@ func (o *fnOptions) lintModules(_ context.Context, req *checkrun.Request, call *
 	return doc.Result, err
 }
 
-func lintFolders(linter modulelint.Linter, dirs []string) ([]*modulelint.Module, error) {
+// lintFolders lints the modules in dirs. origin is the file that lists them.
+func lintFolders(linter modulelint.Linter, dirs []string, origin string) ([]*modulelint.Module, error) {
 	trees, err := modulelint.ReadTrees(dirs)
 	if err != nil {
-		return nil, fmt.Errorf("functionConfig: modules: %w", err)
+		return nil, fmt.Errorf("%s: modules: %w", origin, err)
 	}
 	var modules []*modulelint.Module
 	for _, tree := range trees {

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -28,13 +29,30 @@ func noteLines(doc *report.Check, notes []model.NotEvaluated) []string {
 	return append(lines, report.Clean(routineText(routine))+"; see `kubectl rollout-pin rules explain ID`")
 }
 
-// groupedNotes returns one line for each group of notes that differ only in their object.
+// groupedNotes returns the reason and the remedy for each group of notes that differ only in their object.
 func groupedNotes(notes []model.NotEvaluated) []string {
 	var lines []string
 	for _, same := range lists.GroupBy(notes, func(n model.NotEvaluated) [2]string { return [2]string{n.ID, n.Because} }) {
 		lines = append(lines, report.Clean("not evaluated "+same[0].ID+objectList(same)+": "+same[0].Because))
+		if remedy := remedyOf(same[0]); remedy != "" {
+			lines = append(lines, "  fix: "+report.Clean(remedy))
+		}
 	}
 	return lines
+}
+
+// remedyOf returns what the user of a function can do about a note, or "". The remedies of most notes
+// name flags of `check`, which a function lacks.
+func remedyOf(n model.NotEvaluated) string {
+	switch {
+	case checkrun.LacksBase(n), n.ID == noRenderPin.ID:
+		return n.How
+	case n.ID == "placeholder":
+		return giveValues
+	case n.ID == "reference":
+		return "add the missing object to the build, or to spec.base"
+	}
+	return ""
 }
 
 // routineText names the ids of notes, and the objects that each group of ids is about.

@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"io/fs"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -205,7 +208,7 @@ func (c *invocation) compareWithPin(ctx context.Context, pin *render.Pin, name s
 	if len(pin.Spec.Cases) != 1 {
 		return fmt.Errorf("%s: the items of a function are one render: the pin must have one case, not %d", name, len(pin.Spec.Cases))
 	}
-	version, err := rendercheck.Reader{}.Version(ctx, ".", name, pin.Spec.VersionFrom)
+	version, err := readVersion(ctx, pin, name)
 	items := lists.Map(c.builtItems, func(item builtItem) model.Value { return item.Value })
 	comparison := &render.Comparison{
 		Head: render.NewSide(version, err, pinnedOutput(pin, items)), Pinned: pin.Pinned, HasPin: true,
@@ -216,6 +219,17 @@ func (c *invocation) compareWithPin(ctx context.Context, pin *render.Pin, name s
 	}
 	out.Merge(model.Run(render.Rules(), comparison))
 	return nil
+}
+
+// readVersion reads the version from the file that a pin names, relative to the file that holds the pin.
+// Earlier releases looked in the working directory, so that remains the fallback.
+func readVersion(ctx context.Context, pin *render.Pin, pinFile string) (render.Version, error) {
+	var reader rendercheck.Reader
+	version, err := reader.Version(ctx, filepath.Dir(pinFile), pinFile, pin.Spec.VersionFrom)
+	if errors.Is(err, fs.ErrNotExist) {
+		return reader.Version(ctx, ".", pinFile, pin.Spec.VersionFrom)
+	}
+	return version, err
 }
 
 // baseMatchingPin returns the base if it matches the pin, or else nil. Unlike the pin's digests, the
@@ -252,7 +266,7 @@ func (o *fnOptions) findRenderPin(ctx context.Context, call *invocation) (pin *r
 		pin, err := rendercheck.ParsePin(node.Value, text)
 		return pin, node.Value, err
 	}
-	name = "functionConfig"
+	name = call.originOf("renderPin")
 	for _, item := range call.inputItems {
 		if node == nil && render.IsPin(item) {
 			node, name = item.Node(), "RenderPin "+item.Get("metadata", "name").Text()

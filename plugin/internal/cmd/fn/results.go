@@ -1,10 +1,8 @@
 package fn
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"sigs.k8s.io/kustomize/kyaml/fn/framework"
@@ -53,7 +51,7 @@ func (c *invocation) findingResult(f *model.Finding) *framework.Result {
 	if f.Field != "" {
 		r.Field = &framework.Field{Path: f.Field}
 	}
-	r.File = c.sourceFile(f.Object)
+	r.File = c.sourceFiles.of(f.Object)
 	return r
 }
 
@@ -103,33 +101,4 @@ func resourceRef(o *model.ObjectRef) *kyaml.ResourceIdentifier {
 		TypeMeta: kyaml.TypeMeta{APIVersion: o.APIVersion, Kind: o.Kind},
 		NameMeta: kyaml.NameMeta{Name: o.Name, Namespace: o.Namespace},
 	}
-}
-
-// sourceFile returns an object's file. kpt records it always, kustomize with originAnnotations.
-func (c *invocation) sourceFile(ref *model.ObjectRef) *framework.File {
-	for _, item := range c.builtItems {
-		o := model.NewObject(item.Node(), model.Origin{})
-		if o.Kind != ref.Kind || o.Name != ref.Name || o.APIVersion != ref.APIVersion || cmp.Or(o.Namespace, ref.Namespace) != ref.Namespace {
-			continue
-		}
-		return itemFile(model.NewObject(item.original.Node(), model.Origin{}))
-	}
-	return nil
-}
-
-func itemFile(o *model.Object) *framework.File {
-	for _, prefix := range []string{"internal.config.kubernetes.io/", "config.kubernetes.io/"} {
-		if path, _ := o.Annotation(prefix + "path"); path != "" {
-			index, _ := o.Annotation(prefix + "index")
-			n, _ := strconv.Atoi(index)
-			return &framework.File{Path: path, Index: n}
-		}
-	}
-	origin, _ := o.Annotation("config.kubernetes.io/origin")
-	for _, line := range strings.Split(origin, "\n") {
-		if path, ok := strings.CutPrefix(line, "path: "); ok {
-			return &framework.File{Path: strings.Trim(path, `"'`)}
-		}
-	}
-	return nil
 }

@@ -1,6 +1,7 @@
 package fn
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -11,9 +12,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
 
+// functionConfigName takes the place of a file name in messages about the functionConfig.
+const functionConfigName = "functionConfig"
+
+// originOf returns where a setting is written: in the file of --config, or in the functionConfig.
+func (c *invocation) originOf(key string) string {
+	return cmp.Or(c.settings.Positions[key].File, functionConfigName)
+}
+
 // functionSettings reads a functionConfig: a RolloutPin, a ConfigMap with flat keys, or a RenderPin.
 func functionSettings(v model.Value) (*config.Loaded, error) {
-	const name = "functionConfig"
+	const name = functionConfigName
 	switch kind := v.Get("kind").Text(); {
 	case !v.Exists():
 		return &config.Loaded{}, nil
@@ -30,7 +39,7 @@ func functionSettings(v model.Value) (*config.Loaded, error) {
 		}
 		return config.FromConfigMap(data.Node(), name)
 	case render.IsPin(v):
-		loaded := &config.Loaded{}
+		loaded := &config.Loaded{Positions: config.Positions{"renderPin": {File: name}}}
 		loaded.RenderPin = v.Node()
 		return loaded, nil
 	}

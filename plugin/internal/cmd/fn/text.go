@@ -1,6 +1,7 @@
 package fn
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -25,7 +26,7 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 			continue
 		}
 		lines = append(lines, report.Clean(c.findingLine(f)))
-		if fix := fixOf(f); fix != "" {
+		if fix := fixOf(f); fix != "" && !c.blocksForLackOfBase(f) {
 			lines = append(lines, "  fix: "+report.Clean(fix))
 		}
 	}
@@ -41,7 +42,7 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 			"renames a Cluster API or HyperShift object, it also updates the references to that object")
 	}
 	lines = append(lines, helpLines(doc)...)
-	if n := len(doc.Approve); n > 0 {
+	if n := len(doc.Approve); n > 0 && c.hasBase() {
 		lines = append(lines, report.Clean("to approve, run in the kustomization's folder: "+doc.Approve[n-1]))
 	}
 	return strings.Join(lists.Map(lines, func(line string) string { return line + "\n" }), "")
@@ -56,7 +57,11 @@ func (c *invocation) verdict(doc *report.Check, outcome coverage.Outcome) (strin
 		return doc.Verdict(), notes
 	}
 
-	// The missing base is not why a build fails, so only the notes mention it then.
+	if slices.ContainsFunc(doc.Findings(), c.blocksForLackOfBase) {
+		return withCaveat(failureText(doc, outcome), doc) + ". The gate has no previous state to compare the build with: set spec.base.", notes
+	}
+
+	// Without a gate, the missing base is not why a build fails, so only the notes mention it.
 	if failure := failureText(doc, outcome); failure != "" {
 		return withCaveat(failure, doc), notes
 	}
@@ -87,7 +92,7 @@ func (c *invocation) findingLine(f *model.Finding) string {
 	parts := []string{string(f.Severity), f.Rule}
 	if f.Object != nil {
 		parts = append(parts, f.Object.Kind, strings.TrimPrefix(f.Object.Namespace+"/"+f.Object.Name, "/"))
-		if file := c.sourceFile(f.Object); file != nil {
+		if file := c.sourceFiles.of(f.Object); file != nil {
 			parts = append(parts, "("+file.Path+")")
 		}
 	}
@@ -98,6 +103,9 @@ func (c *invocation) findingLine(f *model.Finding) string {
 	}
 	return strings.Join(parts, " ") + ": " + wording.QualifiedMessage(f)
 }
+
+// giveValues is the advice for a variable without a value.
+const giveValues = "give the values under set or setFrom in the functionConfig"
 
 // fixOf returns the finding's advice or, for an error or warning without any, its rule's.
 func fixOf(f *model.Finding) string {
@@ -111,7 +119,7 @@ func fixOf(f *model.Finding) string {
 	}
 
 	if f.Rule == "config/placeholder" && fix == rule.Fix { // The rule's advice names flags that a function lacks.
-		return "give the values under set or setFrom in the functionConfig"
+		return giveValues
 	}
 	return fix
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
@@ -24,6 +25,12 @@ func isSkewRule(id string) bool {
 // rulesNeedingBase returns the ids of the rules that do not run without a base.
 func rulesNeedingBase() []string {
 	return lists.FilterMap(catalog.Rules(), func(rule model.Meta) (string, bool) { return rule.ID, rule.NeedsBase })
+}
+
+// blocksForLackOfBase reports whether a finding asks for an approval although there is no base. The gate
+// then blocks every pool, changed or not, so the remedy is to set a base and not to approve them all.
+func (c *invocation) blocksForLackOfBase(f *model.Finding) bool {
+	return !c.hasBase() && f.Suppressed == nil && gate.Approvable(f.Rule)
 }
 
 // passesWithoutBase reports whether the rules that need no base ran, and found neither an error nor
