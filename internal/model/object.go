@@ -52,6 +52,9 @@ type Object struct {
 	// Sources are the manifests and patches that a rendered object was built from, the last applied
 	// first.
 	Sources []Source
+
+	// asRead is the original of an object whose status or metadata was dropped; see AsRead.
+	asRead *Object
 }
 
 // NewObject is like ObjectOf, but takes a yaml.Node.
@@ -129,6 +132,4 @@ func (o *Object) At(v Value) Position {
 
 // Rendered reports whether the object is a manifest that no API server has
 // seen: it has neither a status nor a resourceVersion.
-func (o *Object) Rendered() bool {
-	return !o.Get("status").Exists() && o.Get("metadata", "resourceVersion").Text() == ""
-}
+func (o *Object) Rendered() bool { return ProvenanceOf(o) == Manifest }

@@ -177,6 +177,32 @@ func (s *Snapshot) Without(drop func(*Object) bool) *Snapshot {
 	return &out
 }
 
+// MapObjects returns a snapshot in which every object is replaced by the result of convert, which must
+// keep its kind, namespace and name.
+func MapObjects(s *Snapshot, convert func(*Object) *Object) *Snapshot {
+	replacements := map[*Object]*Object{}
+	for _, o := range s.Every() {
+		if converted := convert(o); converted != o {
+			replacements[o] = converted
+		}
+	}
+	if len(replacements) == 0 {
+		return s
+	}
+	replace := func(o *Object) *Object { return cmp.Or(replacements[o], o) }
+
+	out := *s
+	out.byKind = make(map[GroupKind][]*Object, len(s.byKind))
+	for _, o := range s.All() {
+		out.byKind[o.GroupKind()] = append(out.byKind[o.GroupKind()], replace(o))
+	}
+	out.repeats = nil
+	for _, r := range s.repeats {
+		out.repeats = append(out.repeats, Repeat{Kept: replace(r.Kept), Dropped: replace(r.Dropped)})
+	}
+	return &out
+}
+
 // List returns the objects of a kind in a namespace ("" for all), sorted by
 // namespace and name. The slice must not be changed.
 func (s *Snapshot) List(gk GroupKind, namespace string) []*Object {

@@ -74,6 +74,8 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 	for {
 		const singleCluster = false
 		head, base := r.Head.Units(), r.Base.Units()
+		readAsManifests(head)
+		readAsManifests(base)
 		c.Units = target.Compare(withPairedVariants(head, base), withPairedVariants(base, head), singleCluster)
 		for _, u := range c.Units.Base {
 			u.InputsChanged = u.OtherSide == nil && slices.ContainsFunc(u.Inputs, c.fileChanged)
@@ -164,6 +166,11 @@ func (c *Change) fileChanged(name string) bool {
 // Compare compares the head with a cluster, a dump or other manifests. The base is nil if nothing
 // exists yet. A side is Plain if it is only a snapshot of objects, which needed no rendering.
 func Compare(head, base *Side, mode Mode) (*Change, error) {
+	head = head.withoutEmptyStatuses()
+	if !mode.Live {
+		base = base.withoutEmptyStatuses()
+	}
+
 	c := &Change{Mode: mode, head: head, base: base, Units: new(target.Comparison)}
 	options := apply.Options{ActionWithoutController: apply.Absent, Live: mode.Live}
 	if base != nil {
@@ -173,6 +180,11 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	if options.Stored != nil {
 		headUnits = head.UnitsForCluster(options.Stored)
 	}
+	readAsFiles(headUnits)
+	if !mode.Live {
+		readAsFiles(baseUnits)
+	}
+
 	c.DeletionsUnchecked = c.mayMissDeletions(headUnits)
 	headHasNoUnits := head.Plain != nil && len(headUnits) == 0
 	needsNoUnits := headHasNoUnits && len(baseUnits) == 0 && !mode.Prune && !mode.ChangedOnly
@@ -244,10 +256,8 @@ func unitOfUnattributedObjects(stored *model.Snapshot, observed *inventory.Inven
 // mayComeFromManifest is false for an object of a dump that a controller generated.
 func mayComeFromManifest(o *model.Object) bool {
 	_, owned := o.Label(wellknown.TopologyOwnedLabel)
-	_, ofPool := o.Annotation(wellknown.HyperShiftGroup + "/nodePool")
-	_, ofCluster := o.Annotation(wellknown.HyperShiftGroup + "/cluster")
 	_, malformed := render.Malformed(o)
-	return !owned && !ofPool && !ofCluster && !malformed && (o.Rendered() || kinds.HasVerdict(o.GroupKind()))
+	return !owned && !inventory.HasHyperShiftOwner(o) && !malformed && (o.Rendered() || kinds.HasVerdict(o.GroupKind()))
 }
 
 // BaseIsComplete reports whether an object that the base lacks is known not to exist.

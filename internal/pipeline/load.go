@@ -39,6 +39,17 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 	}
 
 	plainSide := &Side{Plain: streamed.Objects, trackedPipes: streamed.trackedPipes(sources.streams)}
+	if len(unitDefinitions(streamed.Objects)) > 0 {
+		plainSide.renderExports = func(exports exportSet) (*Side, error) {
+			side, err := discoverUnits(ctx, o, in, sources)
+			if err != nil {
+				return nil, err
+			}
+			side.renderedExports = exports
+			return side, side.renderWithPipes(ctx, o, streamed, sources.streams)
+		}
+	}
+
 	needsRendering := streamed.Unrendered || includesReleaseFile(sources.paths, in.Releases)
 	if in.Variables != nil && definesUnits(streamed.Objects) {
 		needsRendering = true
@@ -62,18 +73,23 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 	if !needsRendering && !slices.ContainsFunc(side.Selected(), needsBuild) {
 		return plainSide, nil // no such unit was found
 	}
-	if len(sources.streams) > 0 {
-		piped, err := fromObjects(ctx, o, streamed.objectsOf(sources.streams...))
-		if err != nil {
-			return nil, err
+	return side, side.renderWithPipes(ctx, o, streamed, sources.streams)
+}
+
+// renderWithPipes adds the objects of piped input to the units that were found in files, and renders
+// the selected units.
+func (s *Side) renderWithPipes(ctx context.Context, o Options, streamed Streamed, pipes []*Source) error {
+	if len(pipes) > 0 {
+		in := render.Input{Tree: revision.FromFiles(nil), Objects: streamed.objectsOf(pipes...), Roots: []string{}}
+		if err := s.addGraph(ctx, o.Renderer(), in); err != nil {
+			return err
 		}
-		if len(side.Graphs) == 0 {
-			piped.Graphs[0].Stats = streamed.Objects.Stats()
+		if len(s.Graphs) == 1 {
+			s.Graphs[0].Stats = streamed.Objects.Stats()
 		}
-		side.Graphs = append(side.Graphs, piped.Graphs...)
-		side.trackedPipes = plainSide.trackedPipes
+		s.trackedPipes = streamed.trackedPipes(pipes)
 	}
-	return side, side.Render(isSelected)
+	return s.Render(isSelected)
 }
 
 func isSelected(u *render.Unit) bool { return u.Selected }
@@ -85,11 +101,7 @@ func FromSnapshot(ctx context.Context, o Options, s *model.Snapshot) (*Side, err
 	if !definesUnits(s) {
 		return &Side{Plain: s}, nil
 	}
-	return fromObjects(ctx, o, s.Every())
-}
-
-func fromObjects(ctx context.Context, o Options, objects []*model.Object) (*Side, error) {
-	g, err := o.Renderer().Graph(ctx, render.Input{Tree: revision.FromFiles(nil), Objects: objects, Roots: []string{}})
+	g, err := o.Renderer().Graph(ctx, render.Input{Tree: revision.FromFiles(nil), Objects: s.Every(), Roots: []string{}})
 	if err != nil {
 		return nil, err
 	}
@@ -99,13 +111,21 @@ func fromObjects(ctx context.Context, o Options, objects []*model.Object) (*Side
 
 // definesUnits reports whether the manifests include a unit, such as a HelmRelease, that must be rendered.
 func definesUnits(s *model.Snapshot) bool {
-	kinds := lists.Filter(s.Kinds(), manifest.DefinesUnit)
-	return len(kinds) > 0 && slices.ContainsFunc(s.Every(kinds...), isUnitToRender)
+	return slices.ContainsFunc(unitDefinitions(s), isUnitToRender)
 }
 
-// isUnitToRender is false for a unit in a dump, because the dump already has the delivered objects.
+// isUnitToRender is false for a unit that was saved from a cluster. That one is rendered later, and only
+// if it was edited; see exports.go.
 func isUnitToRender(o *model.Object) bool {
 	return manifest.IsUnit(o) && !ownership.IsFromCluster(o)
+}
+
+func unitDefinitions(s *model.Snapshot) []*model.Object {
+	kinds := lists.Filter(s.Kinds(), manifest.DefinesUnit)
+	if len(kinds) == 0 {
+		return nil
+	}
+	return lists.Filter(s.Every(kinds...), manifest.IsUnit)
 }
 
 // isInLargerRepository reports whether a named folder is a tracked part of a git repository, whose

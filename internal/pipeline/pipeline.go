@@ -65,6 +65,10 @@ type Side struct {
 
 	// trackedPipes are the pipes whose manifests have tracking labels of Flux or Argo CD.
 	trackedPipes []string
+	// renderExports is set for a plain side with Flux or Argo CD objects that were saved from a cluster. It
+	// returns the same input as a side that renders some of them, which are its renderedExports.
+	renderExports   func(exportSet) (*Side, error)
+	renderedExports exportSet
 	// ctx is kept because the graphs render on demand.
 	ctx context.Context
 }
@@ -74,7 +78,11 @@ func (s *Side) Units() []*render.Unit {
 	if s == nil {
 		return nil
 	}
-	return append(lists.FlatMap(s.Graphs, (*render.Graph).Units), s.Extra...)
+	all := append(lists.FlatMap(s.Graphs, (*render.Graph).Units), s.Extra...)
+	if s.renderedExports != nil {
+		return s.renderedExports.withoutOtherExports(all)
+	}
+	return all
 }
 
 // Selected lists the units that the user asked for.
@@ -156,5 +164,5 @@ func (s *Side) Approvals() []*model.Object {
 	if s == nil {
 		return nil
 	}
-	return lists.FlatMap(s.Graphs, (*render.Graph).Approvals)
+	return lists.Map(lists.FlatMap(s.Graphs, (*render.Graph).Approvals), model.AsManifest)
 }

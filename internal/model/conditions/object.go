@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
-// HasStatus reports whether a controller has written a status. The empty values of `hypershift create
-// --render` do not count.
+// HasStatus reports whether a controller has reported anything from which health can be judged. A new
+// object in a cluster has no such status yet, so ask model.ProvenanceOf where an object comes from.
 func HasStatus(o *model.Object) bool {
 	for _, field := range o.Find("status").Fields() {
 		switch {

@@ -13,7 +13,8 @@ func Removes(old, manifest *model.Object, keys ...string) bool {
 	return owned.Certain && owned.Get(keys...).Owned()
 }
 
-// IsFromCluster reports whether an object was read from a cluster. The object may be nil.
+// IsFromCluster reports whether an object is as an API server returned it, and so has all its fields. A
+// status alone does not show that. The object may be nil.
 func IsFromCluster(o *model.Object) bool {
-	return o != nil && o.Find("metadata", "resourceVersion").Exists()
+	return o != nil && model.ProvenanceOf(o) == model.Stored
 }

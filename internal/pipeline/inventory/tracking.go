@@ -91,8 +91,7 @@ func generatingSet(o *model.Object) (model.Reference, bool) {
 
 // Controllers put these on the objects that they create.
 var (
-	generatedLabels      = []string{wellknown.TopologyOwnedLabel}
-	generatedAnnotations = []string{wellknown.ClusterAPIGroup + "/cloned-from-name", wellknown.HyperShiftGroup + "/nodePool", wellknown.HyperShiftGroup + "/cluster"}
+	generatedLabels = []string{wellknown.TopologyOwnedLabel}
 	// ofPoolLabels show that a Machine or MachineSet belongs to a pool or a control plane.
 	ofPoolLabels = []string{wellknown.ClusterAPIGroup + "/deployment-name", wellknown.ClusterAPIGroup + "/control-plane-name", wellknown.ClusterAPIGroup + "/pool-name"}
 )
@@ -100,12 +99,8 @@ var (
 // Generated reports whether a controller created an object. It may have copied the labels and
 // annotations of a delivered one.
 func Generated(o *model.Object) bool {
-	for _, key := range generatedAnnotations {
-		if _, found := o.Annotation(key); found {
-			return true
-		}
-	}
-	if hasLabel(o, generatedLabels) {
+	_, cloned := o.Annotation(wellknown.ClusterAPIGroup + "/cloned-from-name")
+	if cloned || HasHyperShiftOwner(o) || hasLabel(o, generatedLabels) {
 		return true
 	}
 	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
@@ -123,4 +118,11 @@ func hasLabel(o *model.Object, keys []string) bool {
 		}
 	}
 	return false
+}
+
+// HasHyperShiftOwner reports whether HyperShift has marked an object as made for a NodePool or HostedCluster.
+func HasHyperShiftOwner(o *model.Object) bool {
+	_, ofPool := o.Annotation(wellknown.HyperShiftGroup + "/nodePool")
+	_, ofCluster := o.Annotation(wellknown.HyperShiftGroup + "/cluster")
+	return ofPool || ofCluster
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	yamlv3 "go.yaml.in/yaml/v3"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
@@ -58,6 +59,9 @@ func (d *dump) read(f render.File) error {
 func (d *dump) add(o unstructured.Unstructured) (valid bool) {
 	kind, isList := strings.CutSuffix(o.GetKind(), "List")
 	if !isList || o.GetName() != "" {
+		if hasEmptyStatus(o) {
+			delete(o.Object, "status")
+		}
 		d.objects = append(d.objects, o)
 		return o.GetAPIVersion() != "" && o.GetKind() != "" && o.GetName() != ""
 	}
@@ -81,6 +85,15 @@ func (d *dump) add(o unstructured.Unstructured) (valid bool) {
 		d.listed = append(d.listed, partial.Call{APIVersion: member.GetAPIVersion(), Kind: member.GetKind(), Namespace: member.GetNamespace()})
 	}
 	return true
+}
+
+// hasEmptyStatus reports whether an object's status is only the zero values that a generator wrote.
+func hasEmptyStatus(o unstructured.Unstructured) bool {
+	var node yamlv3.Node
+	if o.Object["status"] == nil || node.Encode(map[string]any{"metadata": o.Object["metadata"], "status": o.Object["status"]}) != nil {
+		return false
+	}
+	return !model.IsExport(model.NewObject(&node, model.Origin{}))
 }
 
 // answer finds an object, or the objects of a kind. Only a list shows that a name is absent.

@@ -100,7 +100,7 @@ func (p Policy) addFolder(ctx context.Context, ledger *approval.Ledger, dir stri
 		if err != nil {
 			return err
 		}
-		ledger.AddBase(before.Every(approval.Kind))
+		ledger.AddBase(lists.Map(before.Every(approval.Kind), model.AsManifest))
 	}
 	return ledger.Add(current.Every(approval.Kind))
 }

@@ -174,10 +174,11 @@ func unrenderedChangedUnits(gaps []evaluate.Gap) []unreadPart {
 type Explainer func(ctx context.Context, now time.Time, manifests []*model.Object, dump *model.Snapshot) (model.Result, error)
 
 func (r reader) checkExplain(ctx context.Context, all *contents, entry *coverage.Entry) (model.Result, error) {
-	manifests := all.manifests()
+	// For this group, a file that was saved from a cluster is a dump even if it is committed.
+	manifests := lists.Map(all.manifests(), func(o *model.Object) *model.Object { return model.WithoutEmptyStatus(model.AsRead(o)) })
 	var dump *model.Snapshot
 	if !all.baseIsLive {
-		dump = cmp.Or(all.plainBase, model.NewBuilder().Snapshot()).With(lists.Filter(manifests, conditions.HasStatus)...)
+		dump = cmp.Or(all.plainBase, model.NewBuilder().Snapshot()).With(lists.Filter(manifests, model.IsExport)...)
 		if !slices.ContainsFunc(dump.All(), conditions.HasStatus) {
 			entry.Missed(model.NotEvaluated{
 				ID: "explain-check", Because: "the health of the pools is unknown, because neither the input nor the base comes from a cluster", How: "use --base live, or pass a dump of the cluster to --base",

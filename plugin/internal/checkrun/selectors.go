@@ -4,12 +4,16 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -33,8 +37,9 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		return nil
 	}
 
+	isGenerated := generatedByHyperShift(objectsOf(input.first.change))
 	for _, s := range req.Selectors {
-		found, others, err := input.search(s.Matches)
+		found, others, err := input.search(func(o *model.Object) bool { return s.Matches(o) && !isGenerated(o) })
 		if err != nil {
 			return err
 		}
@@ -43,7 +48,11 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		}
 
 		problem := fmt.Sprintf("%s %q matches no object", s.Flag, s.Value)
-		how := unknownNameAdvice(s.Value, lists.FlatMap(others, s.Choices))
+		if slices.ContainsFunc(others, s.Matches) {
+			problem += " except those that HyperShift generates"
+		}
+		choices := lists.FlatMap(slices.DeleteFunc(slices.Clone(others), isGenerated), s.Choices)
+		how := unknownNameAdvice(s.Value, choices)
 		hiddenChanges := slices.Concat(lists.Map(withoutAuxiliaryKinds(excluded, others), evaluate.Change.Title), controllers)
 		switch {
 		case len(hiddenChanges) == 0: // only auxiliary kinds change, so a note is enough
@@ -55,6 +64,31 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		rolloutCoverage.Missed(model.NotEvaluated{ID: "input", Because: problem, How: how})
 	}
 	return nil
+}
+
+// generatedByHyperShift returns a test for the objects that HyperShift makes from NodePools and
+// HostedClusters. Nobody edits those, so a selector that matches nothing else selects no team's changes.
+// Not all have an annotation, so the namespaces of the known hosted control planes count too.
+func generatedByHyperShift(known []*model.Object) func(*model.Object) bool {
+	isControlPlaneNamespace := map[string]bool{}
+	for _, o := range known {
+		switch o.GroupKind() {
+		case manifest.HostedCluster:
+			isControlPlaneNamespace[nodepool.ControlPlaneNamespace(o.Namespace, o.Name)] = true
+		case manifest.NodePool:
+			isControlPlaneNamespace[live.ControlPlaneNamespace(o)] = true
+		}
+	}
+
+	return func(o *model.Object) bool {
+		switch gk := o.GroupKind(); {
+		case gk == manifest.HostedCluster, gk == manifest.NodePool:
+			return false
+		case manifest.IsNamespace(gk):
+			return isControlPlaneNamespace[o.Name]
+		}
+		return isControlPlaneNamespace[o.Namespace] || inventory.HasHyperShiftOwner(o)
+	}
 }
 
 // withoutAuxiliaryKinds drops the changes of health checks, identities and similar kinds.

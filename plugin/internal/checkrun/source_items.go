@@ -41,6 +41,9 @@ func (s Items) compare(ctx context.Context, r reader) (*comparison, error) {
 		return nil, err
 	}
 
+	if head, base, err = pipeline.RenderEditedExports(head, base); err != nil {
+		return nil, err
+	}
 	change, err := pipeline.Compare(head, base, r.mode())
 	if err != nil {
 		return nil, err

@@ -189,6 +189,9 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 		}
 	}
 
+	if head, base, err = pipeline.RenderEditedExports(head, base); err != nil {
+		return nil, err
+	}
 	change, err := pipeline.Compare(head, base, r.mode())
 	if err != nil {
 		return nil, err
@@ -255,6 +258,13 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 	head, err := w.load(ctx)
 	if err != nil {
+		return nil, err
+	}
+	stored, err := r.Cluster.Counterparts(ctx, pipeline.UnrenderedExports(head))
+	if err != nil {
+		return nil, s.Hint(err)
+	}
+	if head, _, err = pipeline.RenderEditedExports(head, &pipeline.Side{Plain: stored}); err != nil {
 		return nil, err
 	}
 	state, err := r.Cluster.State(ctx, head.Snapshot(), head.UnitsForCluster, r.machineKinds())

@@ -10,9 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -77,7 +75,7 @@ func sourceOf(o *model.Object) string {
 func manifestCopies(s *model.Snapshot) [][]*model.Object {
 	var out [][]*model.Object
 	for _, list := range s.Copies() {
-		fromCluster := slices.ContainsFunc(list, func(o *model.Object) bool { return ownership.IsFromCluster(o) || conditions.HasStatus(o) })
+		fromCluster := slices.ContainsFunc(list, func(o *model.Object) bool { return !o.Rendered() })
 		if !fromCluster && len(lists.SortedUnique(lists.Map(list, sourceOf))) > 1 {
 			out = append(out, list)
 		}

@@ -2,9 +2,7 @@ package explainrun
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
 // onlyManifests reports whether an input has pools or clusters, and none of them came from an API server.
@@ -15,7 +13,7 @@ func onlyManifests(s *model.Snapshot) bool {
 			continue
 		}
 		for _, o := range s.List(gk, "") {
-			if ownership.IsFromCluster(o) || conditions.HasStatus(o) {
+			if !o.Rendered() {
 				return false
 			}
 			found = true

@@ -44,6 +44,7 @@ func readDump(ctx context.Context, opts source.Options) (*model.Snapshot, covera
 	if err != nil {
 		return nil, nil, err
 	}
+	s = model.MapObjects(s, model.WithoutEmptyStatus)
 
 	withoutObjects := inputs.Lost()
 	if s.Objects()+len(s.Problems()) > 0 || opts.Kustomize != "" {

@@ -8,8 +8,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -27,7 +25,7 @@ func withTopologyPools(s *model.Snapshot) *model.Snapshot {
 	for _, cluster := range s.List(pools.ClusterKind, "") {
 		topology := cluster.Find("spec", "topology")
 		hasPools := clustersWithPools[cluster.Reference()] || cluster.Find("spec", "controlPlaneRef").Exists()
-		isManifest := !ownership.IsFromCluster(cluster) && !conditions.HasStatus(cluster)
+		isManifest := cluster.Rendered()
 		if !topology.IsMap() || hasPools || !isManifest {
 			continue
 		}

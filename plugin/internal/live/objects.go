@@ -18,6 +18,27 @@ func GetObjects(ctx context.Context, c *source.Cluster, refs []model.Reference) 
 	return readEach(ctx, refs, c.Follow)
 }
 
+// Counterparts returns the live objects that have the kinds and namespaces of the given ones. It lists,
+// because our roles may not allow get, and leaves out what it may not list.
+func (conn *Connection) Counterparts(ctx context.Context, objects []*model.Object) (*model.Snapshot, error) {
+	found := model.NewBuilder().Snapshot()
+	kindAndNamespace := func(o *model.Object) model.Reference {
+		return model.Reference{GroupKind: o.GroupKind(), Namespace: o.Namespace}
+	}
+	for _, wanted := range lists.Distinct(lists.Map(objects, kindAndNamespace)) {
+		c, err := conn.Open()
+		if err != nil {
+			return nil, err
+		}
+		reading, err := ListKind(ctx, c, wanted.GroupKind, wanted.Namespace)
+		if err != nil {
+			return nil, err
+		}
+		found = found.With(reading.Objects(wanted.GroupKind)...)
+	}
+	return found, nil
+}
+
 // readEach calls get for each wanted item in parallel, and returns the objects found.
 func readEach[T any](ctx context.Context, wanted []T, get func(context.Context, T) (*model.Object, bool, error)) ([]*model.Object, error) {
 	found := make([]*model.Object, len(wanted))

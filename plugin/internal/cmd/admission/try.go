@@ -139,6 +139,15 @@ func (o *admissionTestOptions) Run(ctx context.Context) error {
 		o.input.WarnOfSkippedInputs(opts.Inputs.Lost())
 	}
 
+	read := model.WithoutEmptyStatus
+	if base.Kind == cli.BaseRef {
+		read = model.AsManifest
+	}
+	desired = model.MapObjects(desired, read)
+	if base.Snapshot != nil {
+		base.Snapshot = model.MapObjects(base.Snapshot, read)
+	}
+
 	findings := o.runCheck(desired, base)
 	var results []objectResult
 	for _, obj := range desired.All() {

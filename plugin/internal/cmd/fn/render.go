@@ -154,7 +154,7 @@ func alignNamespaces(base, head []*model.Object, namespace string) {
 func withoutLiveObjects(base []*model.Object, out *model.Result) []*model.Object {
 	var rendered []*model.Object
 	for _, o := range base {
-		if hasVersion(o) && !o.Rendered() {
+		if hasVersion(o) && model.IsExport(o) {
 			out.Merge(renderNotCompared(o.Ref(), "the object has a render version, but its base comes from a cluster and not from rendered manifests",
 				"give the previous build as the base, or list render under checks to compare anyway"))
 			continue

@@ -24,6 +24,7 @@ func (o *Options) lintManifests(ctx context.Context, doc *report.Lint, record *c
 	if err != nil {
 		return nil, err
 	}
+	snapshot = model.MapObjects(snapshot, model.WithoutEmptyStatus)
 	hasPools := slices.ContainsFunc(snapshot.Kinds(), checkrun.IsMachinePoolKind)
 	unlintedModules, err := o.unreadModules(hasPools)
 	if err != nil {

@@ -110,7 +110,8 @@ func (s *stateCollector) collect(r rollout.Rollout) []*excerpt {
 		s.includeStandalonePool(ref, r)
 	}
 	out := slices.DeleteFunc(s.excerpts, func(e *excerpt) bool {
-		return !e.object.Rendered() && getObject(s.desired, e.object.Reference()) == nil
+		// Stored digests leave out such an object if its file has any status, even an empty one.
+		return !model.AsRead(e.object).Rendered() && getObject(s.desired, e.object.Reference()) == nil
 	})
 	slices.SortFunc(out, func(a, b *excerpt) int { return strings.Compare(a.id(), b.id()) })
 	return out

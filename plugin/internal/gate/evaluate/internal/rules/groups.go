@@ -147,14 +147,29 @@ func evaluateNodePools(sides scope.Sides, rejected []model.Finding, now time.Tim
 // checkNodePoolManifests runs the rules of `explain` that need only manifests. They see the input as it
 // is written, without what the base or an API server adds.
 func checkNodePoolManifests(sides scope.Sides, now time.Time) (found model.Result) {
-	pools := lists.Filter(sides.Written.List(manifest.NodePool, ""), sides.Reports)
-	if len(pools) == 0 {
+	if len(sides.Written.List(manifest.NodePool, "")) == 0 {
 		return found
 	}
 
-	fleet := nodepool.NewFleet(sides.Written, nodepool.Parameters{Now: now})
+	// Advice about applying a manifest does not concern a dump that nobody applies.
+	written := model.MapObjects(sides.Written, func(o *model.Object) *model.Object {
+		if isArchived(sides, o) {
+			return model.AsRead(o)
+		}
+		return o
+	})
+	pools := lists.Filter(written.List(manifest.NodePool, ""), sides.Reports)
+
+	fleet := nodepool.NewFleet(written, nodepool.Parameters{Now: now})
 	for _, o := range pools {
 		found.Merge(model.Run(hazards.ManifestRules(), fleet.Pool(o)))
 	}
 	return found
+}
+
+// isArchived reports whether an object was saved from a cluster, and is only kept in git: it does not
+// change, and no Flux or Argo CD object applies it.
+func isArchived(sides scope.Sides, o *model.Object) bool {
+	outcome := sides.Delivery.Outcome(o.Reference())
+	return outcome != nil && !outcome.Changes() && o.Origin.Unit == "" && model.IsExport(o)
 }

@@ -1,0 +1,107 @@
+package pipeline
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// An export is an object that was saved from a cluster. Load does not render an exported HelmRelease or
+// Application, because a dump already has the objects that it delivers. But users also do this:
+//
+//	kubectl get helmrelease shop -o yaml > shop.yaml
+//	vi shop.yaml
+//	kubectl rollout-pin check -f shop.yaml --base live
+//
+// Only the base shows that the export was edited, so this file renders it once both sides are known.
+
+// UnrenderedExports lists the exported Flux and Argo CD objects that Load did not render.
+func UnrenderedExports(s *Side) []*model.Object {
+	if s.renderExports == nil {
+		return nil
+	}
+	return unitDefinitions(s.Plain)
+}
+
+// RenderEditedExports returns the two sides, with the exports that the head edits rendered like
+// manifests. The base may be nil.
+func RenderEditedExports(head, base *Side) (newHead, newBase *Side, err error) {
+	if base == nil {
+		return head, nil, nil
+	}
+	edited := editedExports(head, base)
+	if len(edited) == 0 {
+		return head, base, nil
+	}
+	if head, err = head.renderExports(edited); err != nil {
+		return nil, nil, err
+	}
+
+	// A dump shows what the old definitions delivered. If only those were saved, render them too.
+	if len(UnrenderedExports(base)) > 0 && !hasPoolsFromCluster(base.Plain) {
+		base, err = base.renderExports(edited)
+	}
+	return head, base, err
+}
+
+// exportSet has the names of exported Flux and Argo CD objects.
+type exportSet map[model.Reference]bool
+
+func editedExports(head, base *Side) exportSet {
+	exports := UnrenderedExports(head)
+	if len(exports) == 0 {
+		return nil
+	}
+
+	before := base.Snapshot()
+	isDump := hasPoolsFromCluster(head.Plain)
+	edited := exportSet{}
+	for _, o := range exports {
+		old, inBase := before.Get(o.GroupKind(), o.Namespace, o.Name)
+		specDiffers := inBase && manifest.Canonical(old.Find("spec")) != manifest.Canonical(o.Find("spec"))
+		// If the base lacks the object or has rendered it, only the delivered objects can be compared.
+		needsOutput := !inBase || base.Plain == nil
+		if specDiffers || needsOutput && !isDump {
+			edited[o.Reference()] = true
+		}
+	}
+	return edited
+}
+
+func hasPoolsFromCluster(s *model.Snapshot) bool {
+	return slices.ContainsFunc(s.All(), func(o *model.Object) bool { return kinds.OwnsMachines(o.GroupKind()) && model.IsExport(o) })
+}
+
+// withoutOtherExports drops the units of the exports that are not in the set. It also drops the saved
+// copy of each object that a remaining unit renders, which would look like a second definition.
+func (set exportSet) withoutOtherExports(units []*render.Unit) []*render.Unit {
+	units = slices.DeleteFunc(units, set.belongsToOtherExport)
+
+	rendered := map[model.Reference]bool{}
+	for _, u := range lists.Filter(units, func(u *render.Unit) bool { return u.Definition != nil && u.Selected }) {
+		for _, o := range u.Objects {
+			rendered[o.Reference()] = true
+		}
+	}
+	for _, u := range lists.Filter(units, func(u *render.Unit) bool { return u.Definition == nil }) {
+		u.Objects = slices.DeleteFunc(u.Objects, func(o *render.Object) bool {
+			return ownership.IsFromCluster(o.Object) && rendered[o.Reference()]
+		})
+	}
+	return units
+}
+
+// belongsToOtherExport reports whether the nearest export at or above a unit is outside the set.
+func (set exportSet) belongsToOtherExport(u *render.Unit) bool {
+	for ; u != nil; u = u.Parent {
+		if u.Definition != nil && ownership.IsFromCluster(u.Definition.Object) {
+			return !set[u.Definition.Reference()]
+		}
+	}
+	return false
+}

@@ -1,0 +1,22 @@
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata:
+  name: harbour
+  namespace: hosted
+  uid: e775f894-b368-513a-8457-2d2fac94ddba
+  resourceVersion: '4711'
+  generation: 1
+  creationTimestamp: '2024-03-01T09:00:00Z'
+spec:
+  interval: 10m
+  chart:
+    spec:
+      chart: hosted-cluster
+      version: 1.4.0
+      sourceRef:
+        kind: HelmRepository
+        name: platform
+  values:
+    instanceType: c6i.xlarge
+status:
+  observedGeneration: 1
