@@ -43,6 +43,7 @@ ignore:
 set: {VERSION: v1.32.1, WORKERS: 3}
 setFrom: [values.env]
 requireApproval: true
+gateScaleDown: true
 approvalsDir: approvals
 fetch: true
 fetchAllow: [charts.example.com]
@@ -111,7 +112,7 @@ func TestParseErrors(t *testing.T) {
 	for text, want := range map[string]string{
 		"failon: error":                          `f.yaml:1:1: unknown key "failon": did you mean "failOn"?`,
 		"ignore:\n- rule: a/b\n  raeson: x":      `f.yaml:3:3: unknown key "raeson" in ignore[0]: did you mean "reason"?`,
-		"zzzzzzzzzzzzzzzz: 1":                    `f.yaml:1:1: unknown key "zzzzzzzzzzzzzzzz": use approvalsDir, base, baseline, checks, crds, emit, failOn, featureGates, fetch, fetchAllow, ignore, ignorePaths, lookup, machineKinds, maxMachines, maxMinorSkew, modules, noRollout, profile, prune, releases, renderPin, requireApproval, requireComplete, set, setFrom, stamp, stuckAfter, unrelated`,
+		"zzzzzzzzzzzzzzzz: 1":                    `f.yaml:1:1: unknown key "zzzzzzzzzzzzzzzz": use approvalsDir, base, baseline, checks, crds, emit, failOn, featureGates, fetch, fetchAllow, gateScaleDown, ignore, ignorePaths, lookup, machineKinds, maxMachines, maxMinorSkew, modules, noRollout, profile, prune, releases, renderPin, requireApproval, requireComplete, set, setFrom, stamp, stuckAfter, unrelated`,
 		"failOn: eror":                           `f.yaml:1:9: failOn: use error, warning, info, never; did you mean "error"?`,
 		"checks: [topology, pins]":               `f.yaml:1:20: checks[1]: use topology, machinepool, nodepool, render`,
 		"checks: topology":                       "f.yaml:1:9: checks must be a list",

@@ -29,6 +29,7 @@ func (l *Loaded) Effective() []Row {
 		l.row("maxMinorSkew", l.MaxMinorSkew != nil, deref(l.MaxMinorSkew), nil),
 		l.row("noRollout", l.NoRollout != nil, deref(l.NoRollout), false),
 		l.row("requireApproval", l.RequireApproval != nil, deref(l.RequireApproval), false),
+		l.row("gateScaleDown", l.GateScaleDown != nil, deref(l.GateScaleDown), false),
 		l.row("approvalsDir", l.ApprovalsDir != "", l.ApprovalsDir, "rollout-approvals"),
 		l.row("fetch", l.Fetch != nil, deref(l.Fetch), false),
 		l.row("fetchAllow", len(l.FetchAllow) > 0, l.FetchAllow, []string{}),

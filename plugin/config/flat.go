@@ -36,7 +36,7 @@ func unflatten(key, value *yaml.Node) (k, v *yaml.Node) {
 			out.Content = append(out.Content, untaggedScalar(value, strings.TrimSpace(name)), untaggedScalar(value, strings.TrimSpace(text)))
 		}
 		return key, out
-	case "requireComplete", "stamp", "prune", "maxMinorSkew", "noRollout", "maxMachines", "requireApproval", "fetch":
+	case "requireComplete", "stamp", "prune", "maxMinorSkew", "noRollout", "maxMachines", "requireApproval", "gateScaleDown", "fetch":
 		return key, untaggedScalar(value, value.Value)
 	}
 	return key, value

@@ -48,6 +48,9 @@ type Settings struct {
 	// RequireApproval makes `check` fail if a change may replace or delete machines and has no approval. The
 	// annotation `rollout-pin.dev/allow-rollout` does not count as an approval.
 	RequireApproval *bool `json:"requireApproval,omitempty"`
+	// GateScaleDown makes a change that gets the warning `rollout/scale-down`, such as `replicas: 0`, count as
+	// a deletion of machines for `noRollout`, `requireApproval` and `maxMachines`.
+	GateScaleDown *bool `json:"gateScaleDown,omitempty"`
 	// ApprovalsDir names the folder that holds the files which the `approve` command writes.
 	ApprovalsDir string `json:"approvalsDir,omitempty"`
 	// Fetch lets the plugin download remote Helm charts, OCI artifacts, files and git repositories.

@@ -34,6 +34,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Input is what the rules look at. It must not be copied after its first use.
@@ -71,6 +72,8 @@ type Change struct {
 	Machines *int `json:"machines,omitempty"`
 	// ScaledDown is how many machines a smaller size removes. That does not count as a rollout.
 	ScaledDown int `json:"scaledDown,omitempty"`
+	// GatedScaleDown is set if the setting gateScaleDown makes the gate count a lower size as a deletion.
+	GatedScaleDown *poolspec.ScaleDown `json:"-"`
 	// Inputs are the other objects on which the verdict depends, before or after the change.
 	Inputs []model.Reference `json:"-"`
 	// Reasons says what makes nodes roll, and what does not although it changes.

@@ -125,6 +125,9 @@ func (in *Input) newFinding(r rollout.Rollout, message string) model.Finding {
 	if edits := r.Edits(); len(edits) > 0 && edits[0].File != "" {
 		f.Position = edits[0].Position
 	}
+	if r.GatedScaleDown != nil {
+		return aboutScaleDown(f, r.GatedScaleDown)
+	}
 	return f
 }
 
@@ -167,7 +170,8 @@ func (in *Input) classReason(c *model.Object, r rollout.Rollout) string {
 		return strings.HasPrefix(c.Path, "spec.topology.") || strings.HasPrefix(c.Path, "metadata.")
 	}
 	class, ok := rollout.Class(c, in.New)
-	if !ok || slices.ContainsFunc(r.Because, isClusterEdit) {
+	scalesClusterDown := r.GatedScaleDown != nil && r.GatedScaleDown.Holder == c.Reference()
+	if !ok || scalesClusterDown || slices.ContainsFunc(r.Because, isClusterEdit) {
 		return ""
 	}
 	text, _ := class.Annotation(AllowAnnotation)

@@ -37,10 +37,11 @@ var notAllowed = Rule{Meta: model.Meta{
 // read as the reason for the refusal. It returns "" if no cause is known.
 func causeSentence(r rollout.Rollout) string {
 	cause := r.Summary()
-	if cause == "" {
+	onlyScalesDown := r.GatedScaleDown != nil && !r.GatedScaleDown.WithRollout
+	if cause == "" || onlyScalesDown {
 		return ""
 	}
-	if r.How != rollout.Deleted {
+	if r.How != rollout.Deleted || r.GatedScaleDown != nil {
 		return ". Cause of the rollout: " + cause
 	}
 

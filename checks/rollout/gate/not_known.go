@@ -36,7 +36,11 @@ var notKnown = Rule{Meta: model.Meta{
 		case r.Rolls == rollout.Unknown && unknownFails:
 			out.Report(in.unknownVerdictFinding(r))
 		case rollsUncounted && mayExceed:
-			out.Report(in.refusalFinding(r, fmt.Sprintf("%s rolls, and the input does not show how many machines it has, so the change may exceed --max-machines %d", poolName(r), *in.MaxMachines), "run with --base live to count the machines in the cluster"))
+			outcome := " rolls"
+			if r.GatedScaleDown != nil {
+				outcome = scaleDownSuffix(r.GatedScaleDown)
+			}
+			out.Report(in.refusalFinding(r, fmt.Sprintf("%s, and the input does not show how many machines it has, so the change may exceed --max-machines %d", poolName(r)+outcome, *in.MaxMachines), "run with --base live to count the machines in the cluster"))
 		}
 	}
 
@@ -60,6 +64,10 @@ const supplyInputAdvice = `add the missing input, which the report names under "
 
 // unknownVerdictFinding returns the finding for a pool that the change may roll or delete.
 func (in *Input) unknownVerdictFinding(r rollout.Rollout) model.Finding {
+	if r.GatedScaleDown != nil {
+		return in.hiddenSizeFinding(r)
+	}
+
 	question := "this change replaces the machines of " + poolName(r)
 	remedy := supplyInputAdvice
 	if r.How == rollout.Deleted {

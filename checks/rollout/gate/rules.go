@@ -73,6 +73,8 @@ func poolName(r rollout.Rollout) string {
 // outcomeSuffix is the text that follows the pool's name, such as " rolls 3 machines".
 func outcomeSuffix(r rollout.Rollout) string {
 	switch {
+	case r.GatedScaleDown != nil:
+		return scaleDownSuffix(r.GatedScaleDown)
 	case r.How != rollout.Deleted:
 		return " rolls" + machineCountSuffix(r) + dueTimeSuffix(r)
 	case dropsReplicas(r) && r.Machines == nil:

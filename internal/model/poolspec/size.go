@@ -20,7 +20,11 @@ type Size struct {
 	ManagedBy model.Value
 }
 
-// SizeOf reads the size of a pool, a control plane or a MachineSet.
+// SizePaths are the integer fields with which a pool outside a topology sets its own size.
+var SizePaths = [][]string{{"spec", "replicas"}, {"spec", "autoScaling", "min"}, {"spec", "autoScaling", "max"}}
+
+// SizeOf reads the size that a pool, a control plane or a MachineSet itself declares. ScalingOf also
+// reads the objects that the pool refers to.
 func SizeOf(pool *model.Object) Size { return SizeIn(pool.Value) }
 
 // SizeIn is like SizeOf, but also accepts an entry of a topology.
@@ -38,6 +42,9 @@ func SizeIn(objectOrEntry model.Value) Size {
 	}
 
 	size.Replicas = objectOrEntry.Get("spec", "replicas")
+	if deprecated := objectOrEntry.Find("spec", "nodeCount"); deprecated.Exists() && !size.Replicas.Exists() {
+		size.Replicas = deprecated // Old NodePools have this name for the field.
+	}
 	if limits := objectOrEntry.Find("spec", "autoScaling"); limits.Exists() {
 		size.Min = limits.Get("min")
 		size.Max = limits.Get("max")
@@ -49,10 +56,9 @@ func SizeIn(objectOrEntry model.Value) Size {
 func (s Size) HasLimits() bool { return s.Min.Exists() || s.Max.Exists() }
 
 // Autoscaled reports whether a controller may set the replicas, so that the written ones are not the real ones.
-func (s Size) Autoscaled() bool {
-	managed := s.ManagedBy.Exists() && Text(s.ManagedBy) != "false"
-	return managed || s.HasLimits()
-}
+func (s Size) Autoscaled() bool { return s.isManagedExternally() || s.HasLimits() }
+
+func (s Size) isManagedExternally() bool { return s.ManagedBy.Exists() && Text(s.ManagedBy) != "false" }
 
 // AutoscalerMaximum returns the autoscaler's maximum, or 0 if none is known.
 func (s Size) AutoscalerMaximum() int {

@@ -2,6 +2,7 @@ package provider
 
 import (
 	"embed"
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -100,6 +101,9 @@ func (c *catalog) add(k *Kind) error {
 	k.contract = c.contracts[k.Role]
 	if k.contract == nil {
 		return fmt.Errorf("unknown role %q", k.Role)
+	}
+	if slices.ContainsFunc(k.Scaling, Scaling.isInvalid) {
+		return errors.New("scaling needs min, max, and a value of autoscales that fits its switch")
 	}
 	c.kinds[key] = k
 	for _, name := range k.aliases(templateRefField) {

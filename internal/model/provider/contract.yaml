@@ -39,6 +39,12 @@ kinds:
 - kind: Any machine pool
   role: machinePool
   note: The provider decides whether nodes are drained before they are replaced.
+  # The contract has no such fields. These are the usual names, which are tried for a kind without a description.
+  scaling:
+  - {section: scaling, min: minSize, max: maxSize, autoscales: unlessDisabled, switch: enableAutoscaling}
+  - {section: scaling, min: minCount, max: maxCount, autoscales: unlessDisabled, switch: enableAutoscaling}
+  - {section: autoscaling, min: minReplicas, max: maxReplicas, autoscales: unlessDisabled, switch: enableAutoscaling}
+  - {min: minSize, max: maxSize, autoscales: never}
   moved:
   - {from: MachinePool.template.spec.version, to: MachinePool.version}
   - {from: MachinePool.template.spec.bootstrap, to: MachinePool.bootstrap}

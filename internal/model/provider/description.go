@@ -92,6 +92,11 @@ type Kind struct {
 	ManualReplacementChecks []Check `json:"manual"`
 	// ImageField is the field of a pool that overrides the image lookup by version.
 	ImageField string `json:"image"`
+	// Scaling lists where a machine pool may keep the limits of its size.
+	Scaling []Scaling `json:"scaling"`
+	// IgnoresReplicasManagedBy is true if the provider applies a MachinePool's replicas even if the
+	// annotation cluster.x-k8s.io/replicas-managed-by hands them to an autoscaler.
+	IgnoresReplicasManagedBy bool `json:"ignoresReplicasManagedBy"`
 	// Harmless and ReachesPools classify the fields of a cluster or a hosted control plane. Harmless
 	// and immutable fields replace no machine. Pools inherit the fields in ReachesPools, which takes
 	// precedence, so their own Effects decide. Any other field is Unknown.

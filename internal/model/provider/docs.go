@@ -175,6 +175,9 @@ func (k *Kind) tableRows() []string {
 	for _, c := range k.ManualReplacementChecks {
 		addRow("Strategy", "`check` answers `unknown` for a rollout, because "+c.Message+".", c.Field)
 	}
+	for _, s := range k.Scaling {
+		addRow("Size limits", s.note(), s.field(s.Min), s.field(s.Max))
+	}
 	addRow("Inherited", "", slices.Sorted(maps.Keys(k.Inherits))...)
 	var defaults []string
 	for _, field := range slices.Sorted(maps.Keys(k.Defaults)) {

@@ -92,5 +92,8 @@ func (req *Request) approveCommands(a Approvals, pending []approval.Subject) []s
 	if a.NeedsFetch {
 		lastCommit = append(lastCommit, "--fetch")
 	}
+	if req.Policy.options.GateScaleDown {
+		lastCommit = append(lastCommit, "--gate-scale-down")
+	}
 	return []string{command(lastCommit...), command(digests...)}
 }

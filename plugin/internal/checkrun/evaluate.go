@@ -36,6 +36,7 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 	}
 	options.Approvals = approvals
 	options.Limits = req.Policy.options.Limits
+	options.GateScaleDown = req.Policy.options.GateScaleDown
 	options.MissingEvidence = c.missingInput
 	result, err := evaluate.Run(c.change, options)
 	if err != nil {

@@ -27,6 +27,8 @@ type Options struct {
 	Profile, FeatureGates string
 	Topology              topology.Settings
 	Limits                gate.Limits
+	// GateScaleDown makes a risky scale-down count as a deletion. It has no effect without a limit.
+	GateScaleDown bool
 
 	FailOn          string
 	RequireComplete bool
@@ -63,6 +65,9 @@ func (o Options) WithSettings(s *config.Loaded) (Options, error) {
 	}
 	if !o.Given["max-machines"] {
 		o.Limits.MaxMachines = s.MaxMachines
+	}
+	if !o.Given["gate-scale-down"] {
+		o.GateScaleDown = settings.Enabled(s.GateScaleDown)
 	}
 
 	var err error
@@ -117,6 +122,9 @@ func NewPolicy(ctx context.Context, options Options, revisions *settings.Revisio
 	requiresApproval := settings.Enabled(current.RequireApproval) || settings.Enabled(p.base.RequireApproval)
 	if requiresApproval && !options.Given["require-approval"] {
 		p.options.Limits.RequireApproval = true
+	}
+	if settings.Enabled(p.base.GateScaleDown) && !options.Given["gate-scale-down"] {
+		p.options.GateScaleDown = true
 	}
 
 	p.deferred = p.options.deferredSettings(p.base, current)

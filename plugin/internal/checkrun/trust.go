@@ -128,6 +128,7 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 	alreadyEnforced := func() {} // NewPolicy and readSetting take these from the base in any case
 	return []relaxation{
 		{"requireApproval", "require-approval", dropped(before.RequireApproval, current.RequireApproval), alreadyEnforced},
+		{"gateScaleDown", "gate-scale-down", dropped(before.GateScaleDown, current.GateScaleDown), alreadyEnforced},
 		{"noRollout", "no-rollout", dropped(before.NoRollout, current.NoRollout) && !o.Limits.RequireApproval, func() { o.Limits.NoRollout = true }},
 		{"requireComplete", "require-complete", dropped(before.RequireComplete, current.RequireComplete), func() { o.RequireComplete = true }},
 		{"maxMachines", "max-machines", raised(before.MaxMachines, current.MaxMachines), func() { o.Limits.MaxMachines = before.MaxMachines }},

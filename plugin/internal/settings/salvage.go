@@ -17,7 +17,7 @@ import (
 var (
 	// gateLine matches a setting that enables the gate, even in text that is not valid YAML. The blanks
 	// include the no-break space and the byte order mark.
-	gateLine = regexp.MustCompile(`(?m)(?:^|[{,])[\t\p{Zs}\x{feff}]*["']?(noRollout|requireApproval|requireComplete|maxMachines)["']?` +
+	gateLine = regexp.MustCompile(`(?m)(?:^|[{,])[\t\p{Zs}\x{feff}]*["']?(noRollout|requireApproval|requireComplete|maxMachines|gateScaleDown)["']?` +
 		`[\t\p{Zs}]*:[\t\p{Zs}]*["']?([^\s"',}#]+)`)
 	// mergeConflict matches both sides of a conflict that git has marked.
 	mergeConflict = regexp.MustCompile(`(?ms)^<{7}.*?^>{7}`)
@@ -27,7 +27,7 @@ var (
 
 // strictestValues replace an invalid value of a setting that makes `check` block rollouts (the gate).
 // Whoever wrote it wanted a gate, so a typo must not switch it off.
-var strictestValues = map[string]string{"noRollout": "true", "requireApproval": "true", "maxMachines": "0"}
+var strictestValues = map[string]string{"noRollout": "true", "requireApproval": "true", "gateScaleDown": "true", "maxMachines": "0"}
 
 // lenientSettings let changes pass or allow downloads, even if the change no longer has them. They are
 // not taken from a file that is no YAML.

@@ -118,7 +118,7 @@ func assessAndCheck(in Input, check func(*Change) model.Result) ([]Rollout, mode
 	}
 
 	for _, p := range m.pools {
-		p.applyDroppedReplicas()
+		m.applyDroppedReplicas(p)
 		result.NotEvaluated = append(result.NotEvaluated, p.notes...)
 	}
 	return m.sortedRollouts(), result

@@ -13,14 +13,11 @@ import (
 // surge.
 const placeholderSize = int64(3)
 
-// sizePaths leaves out the sizes in a topology, because a patch can copy those into a machine's
-// template.
-var sizePaths = [][]string{{"spec", "replicas"}, {"spec", "autoScaling", "min"}, {"spec", "autoScaling", "max"}}
-
 // fillHiddenSizes replaces encrypted sizes by a number, so that the object's other fields can be
-// admitted and compared.
+// admitted and compared. It leaves the sizes in a topology, because a patch can copy those into a
+// machine's template.
 func fillHiddenSizes(o *model.Object, data engine.Object) error {
-	for _, path := range sizePaths {
+	for _, path := range poolspec.SizePaths {
 		if !poolspec.Encrypted(o.Find(path...).Text()) {
 			continue
 		}

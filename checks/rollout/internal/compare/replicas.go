@@ -1,21 +1,19 @@
 package compare
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // applyDroppedReplicas changes the pool's verdict to "machines are deleted" if the change removes the
 // replicas field and the default is lower. Unlike a lower number, that scale-down is probably
 // unintended. If the old size is hidden, as in an encrypted manifest, the verdict becomes unknown.
-func (p *pool) applyDroppedReplicas() {
-	if p.dropsHiddenSize() {
+func (m *assessment) applyDroppedReplicas(p *pool) {
+	if p.dropsHiddenSize() && !m.providerIgnoresReplicas(p) {
 		p.Machines = nil
 		p.markUnknown(model.NotEvaluated{
 			ID:      "opaque-value",
@@ -30,7 +28,7 @@ func (p *pool) applyDroppedReplicas() {
 		return
 	}
 
-	newSize, _ := p.defaultReplicas(oldSize)
+	newSize, _ := m.defaultReplicas(p, oldSize)
 	if newSize >= oldSize {
 		return
 	}
@@ -96,27 +94,38 @@ func (p *pool) droppedReplicas() (int, model.Value) {
 	return oldSize, newSpec
 }
 
-// defaultReplicas returns the size that admission gives a pool of oldSize without replicas: 1, or
-// oldSize within the autoscaler's limits. The text names that default in a message about a scale-down.
-func (p *pool) defaultReplicas(oldSize int) (int, string) {
-	minSize, minErr := strconv.Atoi(p.annotation(wellknown.AutoscalerMinSizeAnnotation))
-	maxSize, maxErr := strconv.Atoi(p.annotation(wellknown.AutoscalerMaxSizeAnnotation))
-	hasLimits := minErr == nil && maxErr == nil
-	if p.Kind == KubeadmControlPlaneKind.Kind || !hasLimits {
+// defaultReplicas returns the size that a pool of oldSize gets without replicas: 1, or oldSize within
+// the cluster autoscaler's limits. The text names that default in a message about a scale-down.
+func (m *assessment) defaultReplicas(p *pool, oldSize int) (int, string) {
+	if m.providerIgnoresReplicas(p) {
+		return oldSize, "the size that the autoscaler has chosen"
+	}
+
+	declared := m.scalingAfter(p).Declared
+	minSize, maxSize := poolspec.Number(declared.Min), poolspec.Number(declared.Max)
+	if p.Kind == KubeadmControlPlaneKind.Kind || minSize == nil || maxSize == nil {
 		return 1, "1"
 	}
-	return max(minSize, min(oldSize, maxSize)), "the autoscaler's maximum"
+	return max(*minSize, min(oldSize, *maxSize)), "the autoscaler's maximum"
 }
 
-// annotation returns an annotation of the pool's object. For a generated pool, it reads the topology
-// entry, then the worker class.
-func (p *pool) annotation(key string) string {
-	path := []string{"metadata", "annotations", key}
+// providerIgnoresReplicas reports whether an existing pool keeps its size whatever replicas it gets.
+func (m *assessment) providerIgnoresReplicas(p *pool) bool {
+	before := p.scalingIn(m.oldStore, p.old, p.TopologyEntry(p.old))
+	return poolspec.IgnoresEditOfReplicas(before, m.scalingAfter(p))
+}
+
+func (m *assessment) scalingAfter(p *pool) poolspec.Scaling {
+	return p.scalingIn(m.newStore, p.new, p.entry)
+}
+
+// scalingIn reads one side of the pool: its own object, or else its Cluster and the entry in that.
+func (p *pool) scalingIn(side *objectStore, definition *model.Object, entry model.Value) poolspec.Scaling {
+	find := func(ref model.Reference) *model.Object { return side.find(ref.GroupKind, ref.Namespace, ref.Name) }
 	if p.topology == nil {
-		return p.new.Find(path...).Text()
+		return poolspec.ScalingOf(definition, find)
 	}
-	class := p.topology.after.workerClass(p.Kind, p.entry)
-	return cmp.Or(p.entry.Find(path...).Text(), class.Find(path...).Text(), class.Find("template").Find(path...).Text())
+	return poolspec.ScalingOfEntry(definition, p.Kind, entry, find)
 }
 
 // workerClass is the part of the ClusterClass that an entry names. It is absent for a control plane.

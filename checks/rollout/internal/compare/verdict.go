@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -57,6 +58,8 @@ type Rollout struct {
 	Most int `json:"-"`
 	// ScaledDown is how many machines a lower size removes. That is no rollout.
 	ScaledDown int `json:"scaledDown,omitempty"`
+	// GatedScaleDown is set if the setting gateScaleDown makes the gate count a lower size as a deletion.
+	GatedScaleDown *poolspec.ScaleDown `json:"-"`
 	// Inputs are the other objects, old or new, that the verdict depends on.
 	Inputs []model.Reference `json:"-"`
 	// Because lists the edits that cause the verdict. It is empty when nothing changes.

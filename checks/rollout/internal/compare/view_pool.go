@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
@@ -107,8 +108,8 @@ func (p Pool) VersionField() model.Value {
 	return VersionOf(p.Object)
 }
 
-// Annotation is one of the pool's own annotations, or of its entry or worker class.
-func (p Pool) Annotation(key string) string { return p.pool.annotation(key) }
+// Size has the pool's replicas and the limits of the cluster autoscaler, after the change.
+func (p Pool) Size() poolspec.Size { return p.assessment.scalingAfter(p.pool).Declared }
 
 // FixedImageField returns the field that keeps a MachinePool on one image although its version changes, or "".
 func (p Pool) FixedImageField() string { return p.pool.fixedImageField }
@@ -134,7 +135,7 @@ func (p Pool) DroppedReplicas() (oldSize int, at model.Value) { return p.pool.dr
 // DefaultReplicas returns the size that admission gives to a pool without replicas, and a text that
 // names this default in a message.
 func (p Pool) DefaultReplicas(oldSize int) (size int, origin string) {
-	return p.pool.defaultReplicas(oldSize)
+	return p.assessment.defaultReplicas(p.pool, oldSize)
 }
 
 // ControlPlane returns a standalone pool's control plane after the change, or nil. If its change is

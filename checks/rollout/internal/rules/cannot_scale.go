@@ -2,8 +2,8 @@ package rules
 
 import (
 	"fmt"
-	"strconv"
-	"strings"
+
+	"k8s.io/utils/ptr"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
@@ -65,17 +65,17 @@ func scaleUpField(p compare.Pool) (model.Value, bool) {
 		return replicas, true
 	}
 
-	for _, key := range []string{wellknown.AutoscalerMinSizeAnnotation, wellknown.AutoscalerMaxSizeAnnotation} {
-		limit := p.Object.Get("metadata", "annotations", key)
-		if annotatedSize(limit) > annotatedSize(p.Old.Get("metadata", "annotations", key)) {
-			return limit, true
-		}
+	old, size := poolspec.SizeOf(p.Old), p.Size()
+	switch {
+	case isRaised(old.Min, size.Min):
+		return size.Min, true
+	case isRaised(old.Max, size.Max):
+		return size.Max, true
 	}
 	return model.Value{}, false
 }
 
-// annotatedSize parses an autoscaler annotation. It returns 0 if the value is absent or not a number.
-func annotatedSize(v model.Value) int {
-	n, _ := strconv.Atoi(strings.TrimSpace(v.Text()))
-	return n
+// isRaised compares two limits of the autoscaler. One that is absent or not a number counts as 0.
+func isRaised(before, after model.Value) bool {
+	return ptr.Deref(poolspec.Number(after), 0) > ptr.Deref(poolspec.Number(before), 0)
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 var replicasReset = Rule{Meta: model.Meta{
@@ -16,7 +15,7 @@ var replicasReset = Rule{Meta: model.Meta{
 	Title: "Applying the change resets replicas and deletes machines",
 	Why: "If you remove replicas from a manifest, applying the manifest removes the field from the object, and Cluster API's webhook sets it to 1. Cluster API then deletes all machines but one, even in a control plane. " +
 		"The same happens if you remove replicas from a pool in a Cluster's spec.topology. " +
-		"A pool keeps its size only if it has the cluster autoscaler's min-size and max-size annotations, and its size is between those limits. " +
+		"A MachinePool keeps its size if the cloud's autoscaler or an external one manages it. Any other pool keeps its size only if it has the cluster autoscaler's min-size and max-size annotations, and its size is between those limits. " +
 		"The opposite mistake is a manifest with both replicas and these annotations: every apply then overrides the size that the autoscaler has chosen.",
 	Fix: "Keep replicas in the manifest, or add both autoscaler annotations in the same change, with limits that include the current size. " +
 		"If the autoscaler already manages the pool, leave replicas out of the manifest.",
@@ -60,7 +59,7 @@ func overriddenAutoscalerSize(p compare.Pool) (int, model.Value) {
 	if !standaloneDeployment || !live {
 		return 0, model.Value{}
 	}
-	if p.Rolls == compare.Refused || p.Annotation(wellknown.AutoscalerMaxSizeAnnotation) == "" {
+	if p.Rolls == compare.Refused || !p.Size().Max.Exists() {
 		return 0, model.Value{}
 	}
 

@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Use is what the new machines of one pool take from one stock.
@@ -84,12 +83,8 @@ func (s Stocks) UsedBy(p compare.Pool) []Use {
 
 // Size returns the minimum number of machines that a pool has after the change.
 func Size(p compare.Pool) int {
-	size := poolspec.SizeOf(p.Object)
-	if p.InTopology() {
-		size = poolspec.SizeIn(p.Entry())
-	}
-
-	minSize, err := strconv.Atoi(p.Annotation(wellknown.AutoscalerMinSizeAnnotation))
+	size := p.Size()
+	minSize, err := strconv.Atoi(size.Min.Text())
 	autoscaled := err == nil
 	if replicas, hasReplicas := size.Replicas.Int(); hasReplicas && !autoscaled {
 		return replicas

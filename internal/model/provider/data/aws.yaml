@@ -21,6 +21,7 @@ kinds:
   group: infrastructure
   role: machinePool
   versions: [v1beta1, v1beta2]
+  scaling: [{min: minSize, max: maxSize, autoscales: never}]
   note: AWS replaces the instances with an instance refresh of the Auto Scaling group.
   image: awsLaunchTemplate.ami.id
   inherits: &inherits
@@ -117,6 +118,7 @@ kinds:
   group: infrastructure
   role: machinePool
   versions: [v1beta1, v1beta2]
+  scaling: [{section: scaling, min: minSize, max: maxSize, autoscales: never}]
   image: awsLaunchTemplate.ami.id
   inherits: *inherits
   defaults:
@@ -187,6 +189,7 @@ kinds:
   group: infrastructure
   role: machinePool
   versions: [v1beta2]
+  scaling: [{section: autoscaling, min: minReplicas, max: maxReplicas, autoscales: always}]
   note: Edits of unlisted fields are sent to the ROSA service, and `check` does not know their effect.
   inherits: {Cluster.clusterRegistryConfig: clusterRegistryConfig}
   defaults: {autoRepair: true, nodeDrainGracePeriod: 0s, updateConfig.rollingUpdate.maxSurge: 1,

@@ -49,6 +49,8 @@ kinds:
   group: infrastructure
   role: machinePool
   versions: [v1beta1]
+  scaling: [{section: scaling, min: minSize, max: maxSize, autoscales: always}]
+  ignoresReplicasManagedBy: true
   note: AKS drains and reimages nodes, and `check` counts that as replacing the nodes.
   inherits: {Cluster.networkPluginMode: networkPluginMode}
   defaults: &poolDefaults {osType: Linux, osDiskType: Managed}
@@ -97,6 +99,7 @@ kinds:
   group: infrastructure
   role: machinePool
   versions: [v1alpha1, v1beta1]
+  scaling: [{section: resources.*.spec, min: minCount, max: maxCount, autoscales: ifEnabled, switch: enableAutoScaling}]
   note: The provider accepts every edit of this kind.
   effects:
   - effect: replace

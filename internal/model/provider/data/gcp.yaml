@@ -15,6 +15,7 @@ kinds:
   group: infrastructure
   role: machinePool
   versions: [v1beta1]
+  ignoresReplicasManagedBy: true
   image: image
   defaults: {ipForwarding: Enabled}
   effects:
@@ -30,6 +31,8 @@ kinds:
   group: infrastructure
   role: machinePool
   versions: [v1beta1]
+  scaling: [{section: scaling, min: minCount, max: maxCount, autoscales: unlessDisabled, switch: enableAutoscaling}]
+  ignoresReplicasManagedBy: true
   formats: {MachinePool.version: release, imageType: caseless}
   nullable: [linuxNodeConfig, kubernetesLabels.*, additionalLabels.*, management, preemptible, spot, localSsdCount]
   effects:

@@ -65,7 +65,9 @@ you can copy. That command names each pool as POOL@DIGEST, where DIGEST is a has
 the blocked change. If you name pools in this way, approve needs neither manifests nor --base-ref.
 
 An approval is valid for one specific change. If you make another edit that replaces the pool's
-machines, you must approve again. Scaling the pool does not invalidate the approval.
+machines, you must approve again. Scaling the pool does not invalidate the approval. However, with
+--gate-scale-down or the setting gateScaleDown, a risky scale-down such as one to zero needs an
+approval too, which is valid only for the new size.
 
 If a pool already has a valid approval, approve leaves that approval unchanged, unless you name the
 pool or set a maintenance window with --not-before or --until.`,
@@ -93,6 +95,7 @@ pool or set a maintenance window with --not-before or --until.`,
 	fs := cmd.Flags()
 	o.flags = checkflags.New(sh, fs)
 	o.flags.Expose(o.flags.ComparisonFlags()...)
+	o.flags.Expose("gate-scale-down")
 	fs.StringVar(&o.reason, "reason", "", "why the machines may be replaced; this text is stored in the approval (required)")
 	fs.StringVar(&o.notBefore, "not-before", "", "start of the maintenance window in which the approval is valid: an RFC 3339 time, a date, or a duration from now such as 4h or 7d")
 	fs.StringVar(&o.until, "until", "", "end of the maintenance window in which the approval is valid: an RFC 3339 time, the date of the window's last day, or the window's length such as 4h or 7d")

@@ -52,6 +52,9 @@ func describeSubject(e approval.Entry) string {
 	if e.Target != "" {
 		text += " in " + e.Target
 	}
+	if e.ScaleDownTo != nil {
+		text += " (new size: " + strconv.Itoa(*e.ScaleDownTo) + ")"
+	}
 	return text
 }
 

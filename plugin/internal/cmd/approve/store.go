@@ -233,7 +233,7 @@ func (s *approvalStore) dropObsolete(targets []*approval.Matcher) {
 					mayDrop := f.edited || !s.ledger.IsUsedUp(e) || coversRecreatedPool
 					isForPool := e.Subject == subject.ID && e.Target == subject.Target
 					// An entry without an action has a hook's digest, which only that hook can verify.
-					return mayDrop && isForPool && e.Action != "" && subject.Mismatch(e, false) != ""
+					return mayDrop && isForPool && e.Action != "" && approval.IsObsolete(e, subject)
 				})
 			}
 		}

@@ -18,7 +18,7 @@ var repeatedGlobalFlags = []string{"namespace", "kubeconfig", "context", "cluste
 // approveArgs returns the shell-quoted flags that make `approve` see the same change as this run.
 func (f *Flags) approveArgs() []string {
 	var args []string
-	for _, name := range slices.Concat(f.ComparisonFlags("now"), repeatedGlobalFlags) {
+	for _, name := range slices.Concat(f.ComparisonFlags("now"), []string{"gate-scale-down"}, repeatedGlobalFlags) {
 		if !f.commandFlags.Changed(name) {
 			continue
 		}

@@ -40,7 +40,7 @@ type Flags struct {
 var RemoteSourceFlags = []string{"fetch", "fetch-allow", "fetch-strict", "source", "unrelated"}
 
 // evaluationFlags decide how a change is evaluated, but not what is compared.
-var evaluationFlags = []string{"no-rollout", "require-approval", "max-machines", "max-minor-skew", "server-dry-run", "workload", "checks"}
+var evaluationFlags = []string{"no-rollout", "require-approval", "max-machines", "gate-scale-down", "max-minor-skew", "server-dry-run", "workload", "checks"}
 
 // New defines the flags for a command. Expose or ExposeAll then adds them to commandFlags.
 func New(sh *cli.Shared, commandFlags *pflag.FlagSet) *Flags {
@@ -122,6 +122,7 @@ func (f *Flags) defineEvaluation(fs *pflag.FlagSet) {
 	fs.BoolVar(&f.options.Limits.NoRollout, "no-rollout", false, "fail if the change may replace or delete machines, unless it is approved, or the pool or its Cluster has the annotation "+gate.AllowAnnotation+": REASON")
 	fs.BoolVar(&f.affected, "affected", true, "also report Clusters that are not in the input, if the change edits their ClusterClass or templates")
 	fs.IntVar(&f.maxMachines, "max-machines", 0, "fail if the change replaces or deletes more machines than this (default: no limit)")
+	fs.BoolVar(&f.options.GateScaleDown, "gate-scale-down", false, "count a risky scale-down, such as replicas: 0 or a smaller control plane, as a deletion of machines; by default it passes the gate with a warning. This flag does not turn on the gate")
 	fs.BoolVar(&f.options.Limits.RequireApproval, "require-approval", false, "fail if the change may replace or delete machines without an approval, which the approve command writes")
 	fs.StringArrayVar(&f.workloads, "workload", nil, "predict whether the old nodes will drain, by reading the workload cluster that they belong to; "+cli.WorkloadFormsUsage)
 }

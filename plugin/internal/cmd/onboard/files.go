@@ -183,7 +183,7 @@ func removeWritten(root *os.Root, files []File) (err error) {
 func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []string {
 	var steps []string
 	if settings := files[0]; !settings.Written {
-		steps = append(steps, "Check that "+settings.Path+" has noRollout: true and fetch: true, and the settings that you gave as flags.")
+		steps = append(steps, "Check that "+settings.Path+" has noRollout: true and fetch: true, and the settings that you gave as flags. With gateScaleDown: true, the gate also stops a scale to zero.")
 	} else if len(s.Proposals) > 0 {
 		steps = append(steps, "In "+settings.Path+", init proposed some charts or folders as comments under `unrelated:`. If you know that one of them creates no machines, uncomment its line, so that its changes pass the gate without an approval.")
 	}
@@ -225,6 +225,9 @@ func (s Setup) settings() string {
 
 # Fail a change that may replace or delete machines, until "kubectl rollout-pin approve" has recorded it.
 noRollout: true
+
+# Count a scale to zero, a smaller control plane and other risky scale-downs as deletions too.
+gateScaleDown: true
 
 # Download remote charts and sources, from the hosts that the base revision uses.
 fetch: true

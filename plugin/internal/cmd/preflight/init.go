@@ -22,6 +22,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -56,7 +57,7 @@ repository. It changes nothing in the cluster.
 
 The Job runs in the namespace of the Kustomization or Application that it checks, unless you pass
 --namespace. Any flags after -- are added to the Job's command line, for example "-- --max-machines
-10".`,
+10". If your settings have gateScaleDown: true, the Job also gets --gate-scale-down.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			// This comes first, because the later steps fill looked-up values into the flags' variables.
 			o.hook.Command = commandToRegenerate(cmd, args)
@@ -102,6 +103,15 @@ func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) er
 		return fmt.Errorf("flags after --: %w", err)
 	}
 	o.hook.Args = args
+
+	// The Job ignores the repository's settings, so it gets this one as a flag.
+	loaded, err := o.Settings()
+	if err != nil {
+		return err
+	}
+	if settings.Enabled(loaded.GateScaleDown) && !job.Flags().Changed("gate-scale-down") {
+		o.hook.Args = append(o.hook.Args, "--gate-scale-down")
+	}
 	if o.reportOnly {
 		o.hook.Args = append(o.hook.Args, "--report-only")
 	}

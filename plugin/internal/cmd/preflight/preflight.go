@@ -28,7 +28,7 @@ const defaultPreflightTimeout = 4 * time.Minute
 
 // preflightFlags are the flags of check that apply to a hook.
 var preflightFlags = []string{
-	"no-rollout", "require-approval", "max-machines", "max-minor-skew", "profile", "feature-gates", "checks", "now",
+	"no-rollout", "require-approval", "max-machines", "gate-scale-down", "max-minor-skew", "profile", "feature-gates", "checks", "now",
 	"output", "report", "fail-on", "require-complete", "baseline", "no-suppressions", "limit", "compact", "color",
 }
 

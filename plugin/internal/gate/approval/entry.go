@@ -41,6 +41,8 @@ type Action string
 const (
 	Replace Action = "replace"
 	Delete  Action = "delete"
+	// ScaleDown allows only the lower size in Entry.ScaleDownTo.
+	ScaleDown Action = "scale-down"
 	// Apply allows whatever a unit (such as a HelmRelease) that could not be rendered does.
 	Apply Action = "apply"
 )
@@ -61,6 +63,9 @@ type Entry struct {
 	Generation int `yaml:"generation,omitempty"`
 	// Digest covers the subject, the action and all sources.
 	Digest string `yaml:"digest"`
+	// ScaleDownTo is the size to which the pool may shrink under the setting gateScaleDown. It goes with
+	// any action, because a change can both shrink a pool and roll it.
+	ScaleDownTo *int `yaml:"scaleDownTo,omitempty"`
 	// Sources have a digest for each manifest, so that a preflight (the gate inside Flux or Argo CD)
 	// can match although it sees only some of them.
 	Sources []Source `yaml:"sources,omitempty"`
@@ -104,6 +109,8 @@ func (e Entry) Validate() error {
 		return errors.New("the digest is not 32 hexadecimal digits")
 	case e.Generation < 0 || e.Generation > maxGeneration:
 		return fmt.Errorf("the generation is not between 0 and %d", maxGeneration)
+	case e.ScaleDownTo != nil && *e.ScaleDownTo < 0:
+		return errors.New("scaleDownTo is negative")
 	case !e.Until.IsZero() && !e.Until.After(e.NotBefore):
 		return errors.New("the approval's time window ends before it opens")
 	}
@@ -113,6 +120,9 @@ func (e Entry) Validate() error {
 // allows reports whether the entry's action covers the given one. An approval to delete a pool that
 // stays in the repository also covers its rollout, which is all that the preflight of its new unit sees.
 func (e Entry) allows(action Action) bool {
+	if action == ScaleDown {
+		return true // The recorded size decides: see scaleDownMismatch.
+	}
 	if e.Action == Delete && action == Replace {
 		return len(e.Sources) > 0
 	}

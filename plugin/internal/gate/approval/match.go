@@ -189,6 +189,12 @@ func (m *Matcher) causedOutsideUnit(unit string, r rollout.Rollout, s Subject) b
 		if e.object.Origin.Unit == unit || old == e.object {
 			return false
 		}
+		if s.scaleDown != nil && s.scaleDown.Holder == e.object.Reference() {
+			return true
+		}
+		if s.Action == ScaleDown {
+			return false // The lower size is the only cause.
+		}
 		differs := func(path string) bool {
 			return old == nil || canonical(old.Follow(path)) != canonical(e.object.Follow(path))
 		}

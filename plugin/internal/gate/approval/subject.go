@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Subject is what an approval is for: a pool, or a unit (such as a HelmRelease) that could not be
@@ -26,6 +27,8 @@ type Subject struct {
 	supplements  []Supplement
 	// upgrade is the controller upgrade that rolls a pool, if there is one.
 	upgrade string
+	// scaleDown is the lower size that needs an approval, if there is one.
+	scaleDown *poolspec.ScaleDown
 	// excerpts returns the parts of the manifests that determine a pool's machines.
 	excerpts func() []*excerpt
 }
@@ -50,19 +53,32 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 		short = "control-plane"
 	}
 	s := Subject{
-		ID: poolID(r), Target: m.Change.Target, Action: Replace, Namespace: r.Namespace, Owner: cmp.Or(r.Cluster, r.Name),
-		names:    []string{short, r.Name, r.Cluster, r.Cluster + "/" + short, r.Kind + "/" + cmp.Or(r.Pool, r.Name)},
-		upgrade:  r.Upgrade,
-		excerpts: sync.OnceValue(func() []*excerpt { return manifests.collect(r) }),
-	}
-	if r.How == rollout.Deleted || m.MayDelete != nil && m.MayDelete(r) {
-		s.Action = Delete
+		ID: poolID(r), Target: m.Change.Target, Action: m.actionOf(r), Namespace: r.Namespace, Owner: cmp.Or(r.Cluster, r.Name),
+		names:     []string{short, r.Name, r.Cluster, r.Cluster + "/" + short, r.Kind + "/" + cmp.Or(r.Pool, r.Name)},
+		upgrade:   r.Upgrade,
+		scaleDown: r.GatedScaleDown,
+		excerpts:  sync.OnceValue(func() []*excerpt { return manifests.collect(r) }),
 	}
 	if manifests.isRemoved(r) {
 		s.Action = Delete
 		s.excerpts = noExcerpts
 	}
 	return s
+}
+
+// actionOf returns the action that an approval of the verdict needs.
+func (m *Matcher) actionOf(r rollout.Rollout) Action {
+	switch {
+	case m.MayDelete != nil && m.MayDelete(r):
+		return Delete
+	case r.GatedScaleDown != nil && r.GatedScaleDown.WithRollout:
+		return Replace
+	case r.GatedScaleDown != nil:
+		return ScaleDown
+	case r.How == rollout.Deleted:
+		return Delete
+	}
+	return Replace
 }
 
 // Supplement is an input that an entry lists among its sources, but that its main digest omits, so that
@@ -162,7 +178,7 @@ func (s Subject) Entry() Entry {
 		e.Sources = append(e.Sources, supplement.source())
 	}
 	e.Digest = hash(parts...)
-	return e
+	return s.withScaleDown(e)
 }
 
 func (s Subject) upgradeSource() Source {
@@ -190,6 +206,10 @@ func (e Entry) hasSource(want Source) bool {
 // may have been replaced by their values.
 func (s Subject) Mismatch(e Entry, resolved bool) string {
 	sameDigest := e.Digest == s.Entry().Digest
+	if mismatch := s.scaleDownMismatch(e, sameDigest); mismatch != "" {
+		return mismatch
+	}
+
 	switch {
 	case sameDigest: // only the sources outside of the main digest are left to compare
 	case e.Action == Replace && s.Action == Delete:

@@ -19,9 +19,9 @@ func scaledToExample(replicas string) model.Example {
 var scaleDown = model.Meta{
 	ID: "rollout/scale-down", Severity: model.Warning, NeedsBase: true,
 	Title: "A scale-down has a larger effect than you may expect",
-	Why: "Scaling a pool down is not a rollout, so the gate lets it pass. This rule warns about four risky cases. A pool with zero replicas runs no pods. A smaller control plane tolerates fewer failures. " +
+	Why: "Scaling a pool down is not a rollout, so the gate lets it pass by default. This rule warns about four risky cases. A pool with zero replicas runs no pods. A smaller control plane tolerates fewer failures. " +
 		"An autoscaling maximum below the current size shrinks the pool at once. A `replicas` field on an autoscaled pool overrides the autoscaler whenever the manifest is applied.",
-	Fix:    "Make sure that you want to delete these machines. To make such changes fail the check, use --fail-on warning.",
+	Fix:    "Make sure that you want to delete these machines. To make the gate count such changes as deletions, set `gateScaleDown: true` or pass --gate-scale-down.",
 	Source: "the MachineSet and KubeadmControlPlane controllers of Cluster API, and HyperShift's NodePool controller",
 	Fails:  scaledToExample("0"),
 	Passes: scaledToExample("3"),

@@ -21,6 +21,8 @@ type Options struct {
 	Settings  topology.Settings
 	Limits    gate.Limits
 	Approvals Approvals
+	// GateScaleDown makes the limits apply to the changes that get the warning rollout/scale-down.
+	GateScaleDown bool
 	// Groups limits the groups of rules that run; empty means all.
 	Groups []string
 	// Selects is the user's selection by namespace, label or field.

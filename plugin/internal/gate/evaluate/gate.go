@@ -162,7 +162,7 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 			sum.New = sum.New.With(lists.Filter(targetScope.Desired.All(), targetScope.Reports)...)
 		}
 	}
-	sum.Rollouts = joined.allPools(sum.New, sum.Base)
+	sum.Rollouts = withScaleDownsAsDeletions(joined.allPools(sum.New, sum.Base))
 	return gate.Evaluate(sum)
 }
 
@@ -175,7 +175,7 @@ func (g *gatekeeper) gateScope(sr scopeResult, in *gate.Input) (gatedVerdicts, e
 	in.Base = targetScope.Base
 	in.Target = targetScope.Folder
 	in.Removed = targetScope.Deleted()
-	in.Rollouts = sr.allPools(sides.Desired, sides.Base)
+	in.Rollouts = withScaleDownsAsDeletions(sr.allPools(sides.Desired, sides.Base))
 	in.UnitDigest = func(key string) string { return g.digests.digestOf(targetScope.Folder, key) }
 	in.Unseen = slices.Concat(in.Unseen, sr.missing.blocking)
 

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
@@ -15,7 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // scopeResult is the evaluation of one management cluster (a scope), before approvals and limits are applied.
@@ -77,7 +74,7 @@ func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered reference
 	result.Merge(upgraded.result)
 
 	// A pool that is deleted or refused is not scaled, so sizes are compared once the verdicts are final.
-	pools, warnings := withSizeChanges(sides, sizes, upgraded.pools)
+	pools, warnings := withSizeChanges(sides, sizes, locator, upgraded.pools, options)
 	result.Merge(warnings)
 
 	// All causes are known now. The rest only finds their positions in the files.
@@ -125,25 +122,4 @@ func markAmbiguous(objects []*apply.Outcome) {
 	for _, o := range objects {
 		o.WhyMayChange = cmp.Or(o.WhyMayChange, "the base defines it several times, and it is unknown which definition is applied")
 	}
-}
-
-// withSizeChanges marks the pools that are created, and counts the machines that a lower size removes.
-func withSizeChanges(sides scope.Sides, sizes *size.Reader, pools []verdict.Pool) ([]verdict.Pool, model.Result) {
-	if sets := shrinkingMachineSets(sides, sizes); len(sets) > 0 {
-		pools = append(pools, sets...)
-		verdict.Sort(pools)
-	}
-
-	var found model.Result
-	for _, p := range pools {
-		if sides.Base != nil {
-			machines, warnings := sizes.ScaleDown(p.Rollout)
-			p.ScaledDown = machines
-			found.Findings = append(found.Findings, warnings...)
-		}
-		if p.Rolls == rollout.No {
-			p.New = sizes.IsNew(p.Rollout)
-		}
-	}
-	return pools, found
 }

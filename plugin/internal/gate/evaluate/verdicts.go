@@ -47,10 +47,14 @@ func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(model.Ref
 		func(a, b upgrade.Judged) int { return a.New.Ref().Compare(b.New.Ref()) },
 		func(c upgrade.Judged) bool { return c.Kind == topology.Unchanged })
 	v.Rollouts = mergeSorted(v.Rollouts, other.Rollouts, compareIgnoringFolder,
-		func(r rollout.Rollout) bool { return r.Rolls == rollout.No && r.ScaledDown == 0 })
+		func(r rollout.Rollout) bool {
+			return r.Rolls == rollout.No && r.ScaledDown == 0 && r.GatedScaleDown == nil
+		})
 	slices.SortStableFunc(v.Rollouts, func(a, b rollout.Rollout) int { return a.Compare(&b) })
 	v.NodePools = mergeSorted(v.NodePools, other.NodePools, compareNodePools,
-		func(n predict.Change) bool { return n.Rolls == nodepool.No && n.ScaledDown == 0 })
+		func(n predict.Change) bool {
+			return n.Rolls == nodepool.No && n.ScaledDown == 0 && n.GatedScaleDown == nil
+		})
 }
 
 func (v *Verdicts) setFolderIfAmbiguous(folder string, ambiguous func(model.Reference) bool) {

@@ -32,7 +32,7 @@ func OfNodePool(n predict.Change, sides ...*model.Snapshot) Pool {
 	r := &rollout.Rollout{
 		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name,
 		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), Field: n.Field,
-		Machines: n.Machines, ScaledDown: n.ScaledDown, Inputs: n.Inputs, Upgrade: n.Upgrade, Allowed: n.Allowed,
+		Machines: n.Machines, ScaledDown: n.ScaledDown, GatedScaleDown: n.GatedScaleDown, Inputs: n.Inputs, Upgrade: n.Upgrade, Allowed: n.Allowed,
 	}
 	for _, side := range sides {
 		if side == nil {
@@ -123,6 +123,7 @@ func Split(pools []Pool) (rollouts []rollout.Rollout, nodePools []predict.Change
 		n.How = cmp.Or(p.How, "none")
 		n.Machines = p.Machines
 		n.ScaledDown = p.ScaledDown
+		n.GatedScaleDown = p.GatedScaleDown
 		n.Upgrade = p.Upgrade
 		n.Allowed = p.Allowed
 		nodePools = append(nodePools, n)

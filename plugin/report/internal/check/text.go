@@ -61,6 +61,7 @@ func writeVerdicts(p *display.Page, s ClusterSummary) {
 	if s.isRefused() && !s.anyPoolRolls() || s.isNewCluster() {
 		return
 	}
+	writeScaleDowns(p, s.Rollouts)
 	rolling, later, unknown := s.PoolsWithAnswer(rollout.Yes), s.PoolsWithAnswer(Later), s.PoolsWithAnswer(rollout.Unknown)
 	if noneAffected := OutcomeRank(s.Rollouts...) == len(Outcomes); noneAffected {
 		p.Line("  nothing rolls" + s.Proviso)

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // Verdict is the overall answer of `check`: what a change does to machines, and whether the run passes.
@@ -41,6 +42,8 @@ type Verdict struct {
 	newMachinesCannotStart bool
 	cannotDrain            bool
 
+	// gatedScaleDowns are the pools whose lower size counts as a deletion.
+	gatedScaleDowns []rollout.Rollout
 	// These are the pools with an unknown verdict, with and without machines.
 	unknownPools, unknownEmptyPools []rollout.Rollout
 	// unrenderedUnits are the changed units, such as HelmReleases, that could not be rendered.
@@ -124,11 +127,12 @@ func (d *Check) computeVerdict() *Verdict {
 	v.unknownPools = lists.Filter(v.Impact[rollout.Unknown], func(r rollout.Rollout) bool { return !r.Empty() })
 	v.unknownEmptyPools = lists.Filter(v.Impact[rollout.Unknown], rollout.Rollout.Empty)
 	v.firstMissingInput = d.findMissing(v.unknownPools, v.unevaluatedChanges)
-	for i := range d.Rollouts {
-		v.scaledDown += d.Rollouts[i].ScaledDown
-	}
-	for i := range d.NodePools {
-		v.scaledDown += d.NodePools[i].ScaledDown
+	for _, p := range verdict.Join(d.Rollouts, d.NodePools) {
+		if hasGatedScaleDown(*p.Rollout) {
+			v.gatedScaleDowns = append(v.gatedScaleDowns, *p.Rollout)
+		} else {
+			v.scaledDown += p.ScaledDown
+		}
 	}
 
 	switch {

@@ -113,6 +113,9 @@ func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
 	if list := v.Impact[Deleted]; len(list) > 0 {
 		rollsNow = append(rollsNow, "deletes "+describePools(list))
 	}
+	if len(v.gatedScaleDowns) > 0 {
+		rollsNow = append(rollsNow, scaleDownText(v.gatedScaleDowns))
+	}
 	if list := v.Impact[rollout.Yes]; len(list) > 0 {
 		rollsNow = append(rollsNow, "rolls "+describePools(list)+v.rolloutWarnings())
 	}

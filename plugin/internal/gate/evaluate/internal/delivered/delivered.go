@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -57,7 +58,7 @@ func Amend(in Input) Result {
 	result := in.RuleResult
 	result.NotEvaluated = slices.DeleteFunc(result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == removedID })
 	result.Findings = append(result.Findings, unstableObjects(sides)...)
-	result.Findings = append(result.Findings, hiddenSizes(sides)...)
+	result.Findings = append(result.Findings, lists.Map(HiddenSizes(sides), HiddenSize.Warning)...)
 
 	// Everything that may lose machines needs a verdict before it can be marked as deleted.
 	pools := slices.Concat(in.Pools, verdictsForDeletedObjects(sides))

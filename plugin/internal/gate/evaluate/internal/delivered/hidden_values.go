@@ -51,19 +51,29 @@ func unstableObjects(sides scope.Sides) []model.Finding {
 	return out
 }
 
-// hiddenSizes warns of replicas that may change invisibly. Their objects look unchanged, so isReported
+// HiddenSize is a replicas field that may change invisibly, as when its ciphertext changes.
+type HiddenSize struct {
+	Outcome *apply.Outcome
+	Field   string
+}
+
+// HiddenSizes lists such fields of the selected objects. Those objects look unchanged, so isReported
 // would drop them under --changed-only.
-func hiddenSizes(sides scope.Sides) []model.Finding {
-	var out []model.Finding
+func HiddenSizes(sides scope.Sides) []HiddenSize {
+	var out []HiddenSize
 	for _, o := range sides.Delivery.Outcomes() {
 		for _, field := range lists.Distinct(o.HiddenReplicaFields) {
-			object := scope.LastManifest(o)
-			if o.RenderedInHead[0].Unit.SelectedOnEitherSide() && sides.Selects(object) {
-				out = append(out, delivery.HiddenSize(object, field))
+			if o.RenderedInHead[0].Unit.SelectedOnEitherSide() && sides.Selects(scope.LastManifest(o)) {
+				out = append(out, HiddenSize{Outcome: o, Field: field})
 			}
 		}
 	}
 	return out
+}
+
+// Warning returns the finding that says that the pool may be scaled down.
+func (h HiddenSize) Warning() model.Finding {
+	return delivery.HiddenSize(scope.LastManifest(h.Outcome), h.Field)
 }
 
 // claimsMachinesStay reports whether a verdict says that existing machines stay, which an unreadable

@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -67,8 +66,8 @@ func newVerdict(o *apply.Outcome) verdict.Pool {
 	object := scope.LastManifest(o)
 	cluster := cmp.Or(object.Find("spec", "clusterName").Text(), o.Name)
 	r := &rollout.Rollout{Group: o.Group, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: cluster}
-	if o.Group == wellknown.ClusterAPIGroup && o.Kind == "MachineSet" {
-		r.Machines, r.Most = size.OfMachineSet(object, o)
+	if kinds.RoleOf(o.GroupKind) == kinds.Machine {
+		r.Machines, r.Most = size.OfMachineOrSet(object, o)
 	}
 	return verdict.Of(r)
 }

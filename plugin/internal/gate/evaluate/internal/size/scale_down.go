@@ -3,83 +3,179 @@ package size
 import (
 	"fmt"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// This file counts the machines that a lower size removes. Scaling down is no rollout, and passes
-// the gate. Removing the replicas field counts as a deletion, which the rules report.
+// This file counts the machines that a lower size removes. Removing the replicas field is another
+// matter: that counts as a deletion, which the rules report.
 
-// ScaleDown counts the machines that a pool loses, and warns if that may be a mistake.
-func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, warnings []model.Finding) {
-	if r.How == rollout.Deleted || r.Rolls == rollout.Refused {
+// Risk is a scale-down that may be a mistake, such as one to zero.
+type Risk struct {
+	Warning model.Finding
+	// ScaleDown is what the gate counts if the setting gateScaleDown is on.
+	ScaleDown poolspec.ScaleDown
+}
+
+// ScaleDown counts the machines that a pool is known to lose. The risk is nil for an ordinary scale-down.
+func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
+	if !IsScalable(r) || s.sides.IsUnaffected(verdict.DefinitionOf(r)) {
 		return 0, nil
 	}
-	if s.sides.IsUnaffected(verdict.DefinitionOf(r)) {
-		return 0, nil
-	}
 
-	before := s.sizeIn(r, s.sides.Base)
-	after := s.sizeIn(r, s.sides.Desired, s.sides.Base)
+	before, after := s.sizeIn(r, s.findBefore), s.sizeIn(r, s.findAfter)
 	if before.object == nil || after.object == nil {
 		return 0, nil
 	}
-	if isHosted(r) && after.replicas.Text() != "0" {
+	if isHosted(r) && !after.scaling.Declared.ScaledToZero() {
 		return 0, nil
 	}
 
 	change := compareSizes(before, after, isControlPlane(r))
-	if change.warning != "" {
-		warnings = append(warnings, delivery.ScaleDown(after.object, change.field, r, change.warning))
+	if change.warning == "" {
+		return change.machines, nil
 	}
-	return change.machines, warnings
+
+	warning := delivery.ScaleDown(after.object, change.field, r, change.warning)
+	warning.Position = change.holder.At(change.field)
+	scaleDown := poolspec.ScaleDown{To: &change.target, Holder: change.holder.Reference(), Position: warning.Position}
+	scaleDown.From, scaleDown.FromAtMost = s.Before(r)
+	return change.machines, &Risk{Warning: warning, ScaleDown: scaleDown}
 }
 
-// Shrinks reports whether a pool of workers loses machines, or may.
+// IsScalable reports whether a new size matters for a pool. It does not if the change is refused, or if
+// the verdict already counts the pool's machines as deleted.
+func IsScalable(r *rollout.Rollout) bool {
+	countsAsDeleted := r.How == rollout.Deleted && !r.Empty()
+	return !countsAsDeleted && r.Rolls != rollout.Refused
+}
+
+// Before returns the real size of a pool before the change, or else its autoscaling maximum, or else neither.
+func (s *Reader) Before(r *rollout.Rollout) (machines *int, maximum int) {
+	before := s.sizeIn(r, s.findBefore)
+	switch {
+	case r.Hosted, before.object == nil:
+		return new(0), 0
+	case before.current() != nil && (!before.object.Rendered() || !s.sizeMayDrift(r, before)):
+		return before.current(), 0
+	case before.maximum() != nil:
+		return nil, max(*before.maximum(), ptr.Deref(before.current(), 0))
+	}
+	return nil, 0
+}
+
+// Shrinks reports whether a pool of workers, which exists on both sides, loses machines or may.
 func (s *Reader) Shrinks(r *rollout.Rollout) bool {
 	const controlPlane = false
-	return compareSizes(s.sizeIn(r, s.sides.Base), s.sizeIn(r, s.sides.Desired), controlPlane) != scaleDown{}
+	return compareSizes(s.sizeIn(r, s.findBefore), s.sizeIn(r, s.findAfter), controlPlane).shrinks()
 }
 
-// scaleDown is a change of size that removes machines, or may.
-type scaleDown struct {
+// reduction is an edit that removes machines, or may. The zero value removes none.
+type reduction struct {
+	// target is the new size, which the field of the object holder sets.
+	target int
+	field  model.Value
+	holder *model.Object
 	// machines is 0 if the number is not known.
 	machines int
 	// warning, if set, says why the change may be a mistake.
 	warning string
-	field   model.Value
 }
 
-// compareSizes finds the machines that are removed. A lower autoscaling maximum takes effect at once.
-func compareSizes(before, after size, controlPlane bool) scaleDown {
-	current := before.current()
-	wanted := after.replicas.Count()
-	maximum := poolspec.Number(after.maximum)
-	addsReplicasToAutoscaled := wanted != nil && before.maximum.Exists()
-	setsMaximum := maximum != nil && after.maximum.Text() != before.maximum.Text()
+func (r reduction) shrinks() bool { return r.machines > 0 || r.warning != "" }
 
-	switch {
-	case current == nil && addsReplicasToAutoscaled:
-		return scaleDown{field: after.replicas, warning: fmt.Sprintf("the change sets replicas on an autoscaled pool, so applying the manifest deletes every machine above %d", *wanted)}
-	case current == nil:
-		return scaleDown{}
-	case wanted != nil && *wanted < *current:
-		change := scaleDown{machines: *current - *wanted, field: after.replicas}
-		switch {
-		case *wanted == 0:
-			change.warning = fmt.Sprintf("the pool is scaled from %d to zero, which deletes all its machines", *current)
-		case controlPlane:
-			change.warning = fmt.Sprintf("the control plane shrinks from %d machines to %d", *current, *wanted)
-		}
-		return change
-	case setsMaximum && *maximum < *current:
-		return scaleDown{
-			machines: *current - *maximum, field: after.maximum,
-			warning: fmt.Sprintf("the autoscaling maximum of %d is below the pool's current size of %d, so the pool may shrink to that maximum", *maximum, *current),
-		}
+// compareSizes returns the edit that leaves the fewest machines: that of the replicas, or of the maximum.
+func compareSizes(before, after size, controlPlane bool) reduction {
+	byReplicas, byMaximum := lowerReplicas(before, after, controlPlane), lowerMaximum(before, after)
+	if !byReplicas.shrinks() || byMaximum.shrinks() && byMaximum.target < byReplicas.target {
+		return byMaximum
 	}
-	return scaleDown{}
+	return byReplicas
+}
+
+func lowerReplicas(before, after size, controlPlane bool) reduction {
+	wanted := after.replicas().Count()
+	if wanted == nil || poolspec.IgnoresEditOfReplicas(before.scaling, after.scaling) {
+		return reduction{}
+	}
+
+	current := before.current()
+	if before.scaling.IgnoresReplicas() && before.object.Rendered() {
+		current = nil // The change turns the autoscaler off, and the manifest's replicas had no effect so far.
+	}
+	if atMost := before.upperBound(current); atMost != nil && *wanted >= *atMost {
+		return reduction{}
+	}
+
+	change := reduction{target: *wanted, field: after.replicas(), holder: after.object}
+	if current != nil {
+		change.machines = *current - *wanted
+	}
+	addsReplicas := before.replicas().Count() == nil
+	switch {
+	case current != nil && *wanted == 0:
+		change.warning = fmt.Sprintf("the pool is scaled from %d to zero, which deletes all its machines", *current)
+	case current != nil && controlPlane:
+		change.warning = fmt.Sprintf("the control plane shrinks from %d machines to %d", *current, *wanted)
+	case turnsOffAutoscaler(before, after):
+		change.warning = fmt.Sprintf("the change turns off the pool's autoscaler, so replicas takes effect and deletes every machine above %d", *wanted)
+	case addsReplicas && (before.scaling.Autoscaled() || before.scaling.Limits().Max.Exists()):
+		change.warning = fmt.Sprintf("the change sets replicas on an autoscaled pool, so applying the manifest deletes every machine above %d", *wanted)
+	case *wanted == 0:
+		change.warning = "the pool is scaled to zero, which deletes all its machines"
+	}
+	return change
+}
+
+// turnsOffAutoscaler reports whether a provider begins to apply the replicas that it ignored. An
+// annotation that only the live pool has does not show that, because applying the manifest leaves it.
+func turnsOffAutoscaler(before, after size) bool {
+	if !ownership.Removes(before.object, after.object, "metadata", "annotations", poolspec.ReplicasManagedBy) {
+		before.scaling.Declared.ManagedBy = model.Value{}
+	}
+	return before.scaling.IgnoresReplicas() && !after.scaling.IgnoresReplicas()
+}
+
+// upperBound returns the most machines that the pool can have, or nil. The current size may be nil too.
+func (s size) upperBound(current *int) *int {
+	declaresNoSize := !s.replicas().Exists() && !s.scaling.Autoscaled() && len(s.object.Placeholders) == 0
+	switch {
+	case current != nil:
+		return current
+	case declaresNoSize && s.object.Kind == manifest.NodePool.Kind:
+		return new(0) // That is the default of a NodePool.
+	}
+	return s.maximum()
+}
+
+// lowerMaximum finds a new autoscaling maximum that is known to be below the pool's size.
+func lowerMaximum(before, after size) reduction {
+	oldMaximum, maximum := before.maximum(), after.maximum()
+	if maximum == nil || oldMaximum != nil && *maximum >= *oldMaximum {
+		return reduction{}
+	}
+
+	limits := after.scaling.Limits()
+	change := reduction{target: *maximum, field: limits.Max, holder: limits.Holder}
+	current := before.current()
+	oldMinimum := ptr.Deref(poolspec.Number(before.scaling.Limits().Min), 0)
+	switch {
+	case current != nil && *maximum < *current:
+		change.machines = *current - *maximum
+		change.warning = fmt.Sprintf("the autoscaling maximum of %d is below the pool's current size of %d, so the pool may shrink to that maximum", *maximum, *current)
+	case current != nil && !before.object.Rendered(), !before.scaling.Autoscaled():
+		return reduction{} // The real size is within the maximum.
+	case *maximum < oldMinimum:
+		change.warning = fmt.Sprintf("the autoscaling maximum of %d is below the pool's previous minimum of %d, so the pool may shrink to that maximum", *maximum, oldMinimum)
+	case *maximum == 0:
+		change.warning = "the autoscaling maximum is zero, so the pool may lose all its machines"
+	}
+	return change
 }

@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 func TestScaleDowns(t *testing.T) {
@@ -15,7 +16,8 @@ func TestScaleDowns(t *testing.T) {
 		var document yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte("spec: {"+fields+"}"), &document))
 		o := model.NewObject(document.Content[0], model.Origin{})
-		return size{replicas: o.Get("spec", "replicas"), maximum: o.Get("spec", "max"), running: o.Get("spec", "running").Count()}
+		declared := poolspec.Size{Replicas: o.Get("spec", "replicas"), Min: o.Get("spec", "min"), Max: o.Get("spec", "max")}
+		return size{object: o, scaling: poolspec.Scaling{Declared: declared}, running: o.Get("spec", "running").Count()}
 	}
 	for name, c := range map[string]struct {
 		before, after string
@@ -32,6 +34,12 @@ func TestScaleDowns(t *testing.T) {
 		"maximum above size":     {before: "replicas: 2, max: 9", after: "replicas: 2, max: 3"},
 		"lower maximum, no size": {before: "max: 9", after: "max: 3"},
 		"replicas added":         {before: "max: 9", after: "max: 9, replicas: 3", warning: "autoscaled"},
+		"replicas at maximum":    {before: "max: 9", after: "replicas: 9"},
+		"replicas below running": {before: "max: 9, running: 6", after: "replicas: 2", machines: 4, warning: "autoscaled"},
+		"zero from no size":      {before: "", after: "replicas: 0", warning: "to zero"},
+		"maximum below minimum":  {before: "min: 5, max: 9", after: "min: 1, max: 2", warning: "minimum of 5"},
+		"maximum of zero":        {before: "min: 0, max: 9", after: "min: 0, max: 0", warning: "zero"},
+		"both lowered":           {before: "replicas: 9, max: 9", after: "replicas: 8, max: 2", machines: 7, warning: "maximum of 2"},
 	} {
 		got := compareSizes(read(c.before), read(c.after), c.controlPlane)
 		assert.Equal(t, c.machines, got.machines, name)

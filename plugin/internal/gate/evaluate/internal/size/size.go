@@ -1,9 +1,11 @@
-// Package size says how many machines a pool has, and how many a lower size removes.
+// Package size says how many machines a pool has, and how many a lower size removes. Package poolspec
+// reads the fields; this package compares the two sides of a change.
 //
 // Scaling down passes the gate, with these exceptions:
 //
 //   - Scaling to zero, shrinking a control plane, an autoscaling maximum below the size, or adding
-//     replicas to an autoscaled pool: warns rollout/scale-down.
+//     replicas to an autoscaled pool: warns rollout/scale-down. With the setting gateScaleDown, it also
+//     fails as a deletion.
 //   - Removing the size, so that its default (1; for a NodePool 0) shrinks the pool: fails as a
 //     deletion.
 //   - Deleting an infrastructure pool or cluster: fails as a deletion.
@@ -17,11 +19,9 @@ package size
 import (
 	"cmp"
 	"strings"
-	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
@@ -32,17 +32,10 @@ import (
 type Reader struct {
 	sides   scope.Sides
 	entries topologyEntries
-	// baseWithRemovedPools is the base plus the pools that the change deletes. It is built when first needed.
-	baseWithRemovedPools func() *model.Snapshot
 }
 
 // NewReader returns a Reader for the pools of one management cluster.
-func NewReader(sides scope.Sides) *Reader {
-	return &Reader{
-		sides:                sides,
-		baseWithRemovedPools: sync.OnceValue(func() *model.Snapshot { return sides.Base.With(sides.Delivery.RemovedPools...) }),
-	}
-}
+func NewReader(sides scope.Sides) *Reader { return &Reader{sides: sides} }
 
 // IsNew reports whether the base has neither the pool nor its entry in a topology.
 func (s *Reader) IsNew(r *rollout.Rollout) bool {
@@ -54,51 +47,60 @@ func (s *Reader) IsNew(r *rollout.Rollout) bool {
 	return isEntry && !s.entries.find(r, old).Present()
 }
 
-// size is what one version of a pool says about its number of machines.
+// size is what one side of a change says about a pool's number of machines.
 type size struct {
-	// replicas is the written number, and maximum that of an autoscaler.
-	replicas, maximum model.Value
-	// running is the number that a cluster shows.
-	running *int
+	// object is the pool, or the Cluster whose topology has it. It is nil if this side lacks the pool.
 	object  *model.Object
-	// pool is the object, or the pool's entry in its topology.
-	pool model.Value
+	scaling poolspec.Scaling
+	// running is the number that a cluster shows for a pool without replicas of its own.
+	running *int
 }
 
-func writtenSize(object *model.Object, pool model.Value) size {
-	written := poolspec.SizeIn(pool)
-	return size{object: object, pool: pool, replicas: written.Replicas, maximum: written.Max}
+func (s size) replicas() model.Value { return s.scaling.Declared.Replicas }
+
+func (s size) maximum() *int { return poolspec.Number(s.scaling.Limits().Max) }
+
+func (s size) current() *int { return cmp.Or(s.replicas().Count(), s.running) }
+
+// findBefore returns an object as it is before the change. The base omits those that the change deletes.
+func (s *Reader) findBefore(ref model.Reference) *model.Object {
+	if o := scope.Find(ref, s.sides.Base); o != nil {
+		return o
+	}
+	if outcome := s.sides.Delivery.Outcome(ref); outcome != nil && len(outcome.Old) > 0 {
+		return outcome.Old[0]
+	}
+	return nil
 }
 
-func (s size) current() *int { return cmp.Or(s.replicas.Count(), s.running) }
+// findAfter returns an object of the input, or else its last version.
+func (s *Reader) findAfter(ref model.Reference) *model.Object {
+	if o := scope.Find(ref, s.sides.Desired); o != nil {
+		return o
+	}
+	return s.findBefore(ref)
+}
 
-// poolMaximums are where providers keep the autoscaling maximum of a MachinePool.
-var poolMaximums = [][]string{{"maxSize"}, {"scaling", "maxSize"}, {"scaling", "maxCount"}, {"autoscaling", "maxReplicas"}}
-
-// sizeIn reads the size of a pool, taking each object from the first of the snapshots that has it.
-func (s *Reader) sizeIn(r *rollout.Rollout, sides ...*model.Snapshot) size {
-	o := scope.Find(verdict.DefinitionOf(r), sides...)
+func (s *Reader) sizeIn(r *rollout.Rollout, find poolspec.Finder) size {
+	o := find(verdict.DefinitionOf(r))
 	switch {
 	case o == nil:
 		return size{}
 	case r.Kind == manifest.NodePool.Kind:
-		out := writtenSize(o, o.Value)
-		out.running = o.Find("status", "replicas").Count()
-		return out
-	case r.Group == "": // the pool is an entry of a Cluster's topology
-		return writtenSize(o, s.entries.find(r, o))
+		return size{object: o, scaling: poolspec.ScalingOf(o, find), running: o.Find("status", "replicas").Count()}
+	case r.Group != "":
+		return size{object: o, scaling: poolspec.ScalingOf(o, find)}
 	}
-	out := writtenSize(o, o.Value)
-	for _, input := range r.Inputs {
-		infrastructure := scope.Find(input, sides...)
-		if infrastructure == nil || kinds.RoleOf(input.GroupKind) != kinds.InfrastructurePool {
-			continue
-		}
-		for _, path := range poolMaximums {
-			if v := infrastructure.Get("spec").Get(path...); v.Exists() && !out.maximum.Exists() {
-				out.maximum = v
-			}
-		}
+
+	// The pool is an entry of a Cluster's topology. Only a control plane exists without its entry.
+	entry := s.entries.find(r, o)
+	if r.Pool != "" && !entry.Present() {
+		return size{}
+	}
+	out := size{object: o, scaling: poolspec.ScalingOfEntry(o, r.Kind, entry, find)}
+	generated := model.Reference{GroupKind: model.GroupKind{Group: o.Group(), Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
+	if pool := find(generated); pool != nil {
+		out.running = poolspec.SizeOf(pool).Replicas.Count()
 	}
 	return out
 }

@@ -1,0 +1,147 @@
+package poolspec
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+// instanceGroup is what the infrastructure of a MachinePool, such as an AWSMachinePool, says about its
+// size. The provider's description (provider.Scaling) names the fields.
+type instanceGroup struct {
+	limits     Limits
+	autoscaler cloudAutoscaler
+	// honorsManagedBy is true if the annotation ReplicasManagedBy makes the provider disregard replicas.
+	honorsManagedBy bool
+}
+
+// cloudAutoscaler says whether the cloud's own autoscaler sizes an instance group.
+type cloudAutoscaler int
+
+const (
+	cloudAutoscalerOff cloudAutoscaler = iota
+	// The autoscaler may be on if the kind has no description, the switch cannot be read, or a patch writes it.
+	cloudAutoscalerMaybe
+	cloudAutoscalerOn
+)
+
+func groupOfPool(pool *model.Object, find Finder) instanceGroup {
+	ref := referenceAt(pool.Find("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
+	return readGroup(provider.MachinePool(ref.Group, ref.Kind), find(ref), "spec")
+}
+
+// groupOfWorkerClass reads the infrastructure template of a worker class. It does not run the patches
+// of the ClusterClass, so limits that a patch may overwrite are unknown.
+func groupOfWorkerClass(class *model.Object, worker model.Value, find Finder) instanceGroup {
+	ref := referenceAt(cmp.Or(worker.Find("infrastructure", "templateRef"), worker.Find("infrastructure", "ref")), class.Namespace)
+	kind := provider.MachinePool(ref.Group, strings.TrimSuffix(ref.Kind, "Template"))
+	group := readGroup(kind, find(ref), "spec", "template", "spec")
+
+	for _, operation := range patchOperations(class, ref.Kind) {
+		for _, fields := range kind.Scaling {
+			if !mayWriteScaling(operation, fields, group) {
+				continue
+			}
+			group.limits = Limits{}
+			if fields.Autoscales != provider.AutoscalesNever {
+				group.autoscaler = cloudAutoscalerMaybe
+			}
+		}
+	}
+	return group
+}
+
+func referenceAt(ref model.Value, namespace string) model.Reference {
+	return model.Reference{GroupKind: model.RefKind(ref), Namespace: namespace, Name: ref.Find("name").Text()}
+}
+
+// readGroup reads an object, which is nil if the input lacks it.
+func readGroup(kind *provider.Kind, o *model.Object, specPath ...string) instanceGroup {
+	group := instanceGroup{honorsManagedBy: !kind.IgnoresReplicasManagedBy}
+	if o == nil {
+		return group
+	}
+
+	for _, fields := range kind.Scaling {
+		for _, section := range valuesAt(o.Find(specPath...), fields.SectionPath()) {
+			autoscaler := autoscalerIn(section, fields)
+			group.autoscaler = max(group.autoscaler, autoscaler)
+
+			// The limits of an autoscaler that is switched off bound nothing.
+			limitsApply := autoscaler != cloudAutoscalerOff || fields.Autoscales == provider.AutoscalesNever
+			if limitsApply && !group.limits.Max.Exists() {
+				group.limits = Limits{Min: section.Find(fields.Min), Max: section.Find(fields.Max), Holder: o}
+			}
+		}
+	}
+	if !kind.Described() {
+		group.autoscaler = min(group.autoscaler, cloudAutoscalerMaybe)
+	}
+	return group
+}
+
+func autoscalerIn(section model.Value, fields provider.Scaling) cloudAutoscaler {
+	enabled := fields.Autoscales == provider.AutoscalesAlways || fields.Autoscales == provider.AutoscalesUnlessDisabled
+	if written := section.Find(fields.Switch); written.Exists() {
+		var readable bool
+		if enabled, readable = Bool(written); !readable {
+			return cloudAutoscalerMaybe
+		}
+	}
+	if enabled {
+		return cloudAutoscalerOn
+	}
+	return cloudAutoscalerOff
+}
+
+// valuesAt returns the values that exist at a path, in which "*" stands for each item of a list.
+func valuesAt(v model.Value, path []string) []model.Value {
+	switch {
+	case !v.Exists():
+		return nil
+	case len(path) == 0:
+		return []model.Value{v}
+	case path[0] != "*":
+		return valuesAt(v.Find(path[0]), path[1:])
+	}
+
+	var found []model.Value
+	for _, item := range v.Items() {
+		found = append(found, valuesAt(item, path[1:])...)
+	}
+	return found
+}
+
+// patchOperations lists the JSON patches that a ClusterClass has for the templates of one kind.
+func patchOperations(class *model.Object, templateKind string) []model.Value {
+	var operations []model.Value
+	for _, definition := range valuesAt(class.Value, []string{"spec", "patches", "*", "definitions", "*"}) {
+		if definition.Find("selector", "kind").Text() == templateKind {
+			operations = append(operations, definition.Find("jsonPatches").Items()...)
+		}
+	}
+	return operations
+}
+
+// mayWriteScaling reports whether a JSON patch may change the maximum or the autoscaler of a template.
+func mayWriteScaling(operation model.Value, fields provider.Scaling, template instanceGroup) bool {
+	path := strings.Split(strings.TrimPrefix(operation.Find("path").Text(), "/"), "/")
+	section := slices.Concat([]string{"spec", "template", "spec"}, fields.SectionPath())
+	for i := range min(len(path), len(section)) {
+		if section[i] != "*" && section[i] != path[i] {
+			return false
+		}
+	}
+	if len(path) > len(section) {
+		field := path[len(section)]
+		return field == fields.Max || field == fields.Switch
+	}
+
+	// The patch writes the whole section. That changes nothing if neither it nor the template has limits.
+	omitNothing := func(string, model.Value) bool { return false }
+	mayAddLimits := operation.Find("valueFrom", "variable").Exists() || strings.Contains(operation.Canonical(omitNothing), fields.Max)
+	return mayAddLimits || template.limits.Max.Exists()
+}

@@ -1,0 +1,20 @@
+package poolspec
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+// ScaleDown is a lower size that the gate treats as a deletion of machines.
+type ScaleDown struct {
+	// To is the new size. It is nil if the size cannot be read, as when it is encrypted. HiddenDigest
+	// then identifies the unreadable value.
+	To           *int
+	HiddenDigest string
+	// From is the size before the change. It is nil if the input does not show the real size. FromAtMost
+	// is then the autoscaler's maximum, or 0 if that is unknown too.
+	From       *int
+	FromAtMost int
+	// WithRollout is true if the change may also replace the machines that stay.
+	WithRollout bool
+	// Holder is the object that has the new size, and Position is the edit that sets it.
+	Holder   model.Reference
+	Position model.Position
+}

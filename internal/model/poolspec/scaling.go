@@ -1,0 +1,127 @@
+package poolspec
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
+
+const machinePool = "MachinePool"
+
+// Finder returns an object of one side of a change, or nil if that side lacks it.
+type Finder func(model.Reference) *model.Object
+
+// Scaling says how many machines a pool may have, and who sets that number. Up to three objects decide
+// this: the pool, the ClusterClass that generates it, and the infrastructure of a MachinePool. For
+// example, this pool has up to 40 machines, although its manifest asks for none:
+//
+//	kind: MachinePool                  kind: AzureManagedMachinePool
+//	spec: {replicas: 0}                spec: {scaling: {minSize: 0, maxSize: 40}}
+type Scaling struct {
+	// Declared has the pool's own fields, and the annotations that it inherits from its worker class.
+	Declared Size
+	// maximumHolder is the object that has Declared.Max.
+	maximumHolder *model.Object
+	// group is the zero value unless the pool is a MachinePool.
+	group instanceGroup
+}
+
+// Limits are the bounds of a pool's size. Either may be absent. Read them with Number.
+type Limits struct {
+	Min, Max model.Value
+	// Holder is the object that has Max.
+	Holder *model.Object
+}
+
+// ScalingOf reads a pool, control plane or MachineSet that is written as an object of its own.
+func ScalingOf(pool *model.Object, find Finder) Scaling {
+	scaling := Scaling{Declared: SizeOf(pool), maximumHolder: pool}
+	if pool.Kind == machinePool {
+		scaling.group = groupOfPool(pool, find)
+	}
+	return scaling
+}
+
+// ScalingOfEntry reads an entry of a Cluster's topology, from which a pool of the given kind is generated.
+func ScalingOfEntry(cluster *model.Object, kind string, entry model.Value, find Finder) Scaling {
+	scaling := Scaling{Declared: SizeIn(entry), maximumHolder: cluster}
+	scaling.group.honorsManagedBy = kind == machinePool // The contract applies until the class names the provider.
+
+	className := entry.Find("class").Text()
+	if className == "" { // A control plane has no worker class.
+		return scaling
+	}
+	class := find(model.ClassOf(cluster))
+	if class == nil {
+		return scaling
+	}
+
+	worker := workerClass(class, kind, className)
+	if !scaling.Declared.Min.Exists() {
+		scaling.Declared.Min = annotation(worker, wellknown.AutoscalerMinSizeAnnotation)
+	}
+	if !scaling.Declared.Max.Exists() {
+		scaling.Declared.Max = annotation(worker, wellknown.AutoscalerMaxSizeAnnotation)
+		scaling.maximumHolder = class
+	}
+	if !scaling.Declared.ManagedBy.Exists() {
+		scaling.Declared.ManagedBy = annotation(worker, ReplicasManagedBy)
+	}
+	if kind == machinePool {
+		scaling.group = groupOfWorkerClass(class, worker, find)
+	}
+	return scaling
+}
+
+// workerClass returns the part of a ClusterClass that has the metadata and templates of one worker class.
+func workerClass(class *model.Object, kind, name string) model.Value {
+	list := "machineDeployments"
+	if kind == machinePool {
+		list = "machinePools"
+	}
+	for _, worker := range class.Find("spec", "workers", list).Items() {
+		if worker.Find("class").Text() != name {
+			continue
+		}
+		if v1beta1 := worker.Find("template"); v1beta1.Exists() {
+			return v1beta1
+		}
+		return worker
+	}
+	return model.Value{}
+}
+
+// Autoscaled reports whether any autoscaler may set the size, so that a manifest does not show the real one.
+func (s Scaling) Autoscaled() bool {
+	return s.Declared.Autoscaled() || s.group.autoscaler != cloudAutoscalerOff
+}
+
+// IgnoresReplicas reports whether the provider is known to disregard a MachinePool's replicas. That is
+// not so with the limits of the cluster autoscaler, which scales a pool by writing its replicas.
+func (s Scaling) IgnoresReplicas() bool {
+	return s.isHandedOverByAnnotation() || s.group.autoscaler == cloudAutoscalerOn
+}
+
+func (s Scaling) isHandedOverByAnnotation() bool {
+	return s.group.honorsManagedBy && s.Declared.isManagedExternally()
+}
+
+// IgnoresEditOfReplicas reports whether the provider disregards the replicas that a change writes. An
+// annotation arrives together with them. The cloud's autoscaler is in another object, which may be
+// applied later, so it must already be on.
+func IgnoresEditOfReplicas(before, after Scaling) bool {
+	return after.isHandedOverByAnnotation() || before.IgnoresReplicas() && after.IgnoresReplicas()
+}
+
+// Limits returns the bounds that apply. If both the pool and its infrastructure have a maximum, that of
+// the cloud's autoscaler applies, or else the lower one.
+func (s Scaling) Limits() Limits {
+	declaredMax, groupMax := Number(s.Declared.Max), Number(s.group.limits.Max)
+	switch {
+	case !s.group.limits.Max.Exists():
+	case !s.Declared.Max.Exists(), s.group.autoscaler == cloudAutoscalerOn:
+		return s.group.limits
+	case declaredMax != nil && groupMax != nil && *groupMax < *declaredMax:
+		return s.group.limits
+	}
+	return Limits{Min: s.Declared.Min, Max: s.Declared.Max, Holder: s.maximumHolder}
+}

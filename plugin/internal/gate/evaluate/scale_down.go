@@ -1,0 +1,100 @@
+package evaluate
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/locate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// A lower size is no rollout, so it never changes whether a pool rolls. With the setting gateScaleDown,
+// a pool that gets the warning rollout/scale-down also gets a GatedScaleDown. Only the gate sees such a
+// pool as deleted; reports and drain forecasts still see a scale-down.
+
+// withSizeChanges marks the pools that are created, and counts the machines that a lower size removes.
+// The result has the warnings about risky scale-downs.
+func withSizeChanges(sides scope.Sides, sizes *size.Reader, locator *locate.Locator, pools []verdict.Pool, options Options) ([]verdict.Pool, model.Result) {
+	if sets := shrinkingMachineSets(sides, sizes); len(sets) > 0 {
+		pools = append(pools, sets...)
+		verdict.Sort(pools)
+	}
+	for _, p := range pools {
+		if p.Rolls == rollout.No {
+			p.New = sizes.IsNew(p.Rollout)
+		}
+	}
+	if sides.Base == nil {
+		return pools, model.Result{}
+	}
+
+	isGated := options.GateScaleDown && options.Limits.Active()
+	var warnings model.Result
+	for _, p := range pools {
+		machines, risk := sizes.ScaleDown(p.Rollout)
+		p.ScaledDown = machines
+		if risk == nil {
+			continue
+		}
+		warnings.Findings = append(warnings.Findings, risk.Warning)
+		if isGated {
+			risk.ScaleDown.Position = locator.FindingPosition(&risk.Warning)
+			gateScaleDown(p, risk.ScaleDown)
+		}
+	}
+	if isGated {
+		pools = withGatedHiddenSizes(sides, sizes, pools)
+	}
+	return pools, warnings
+}
+
+func gateScaleDown(p verdict.Pool, scaleDown poolspec.ScaleDown) {
+	scaleDown.WithRollout = gate.NeedsApproval(*p.Rollout)
+	p.GatedScaleDown = &scaleDown
+}
+
+// withScaleDownsAsDeletions returns the verdicts as the gate counts them, and leaves the argument as it is.
+func withScaleDownsAsDeletions(pools []rollout.Rollout) []rollout.Rollout {
+	if !slices.ContainsFunc(pools, func(r rollout.Rollout) bool { return r.GatedScaleDown != nil }) {
+		return pools // A fleet's list is too large to copy without need.
+	}
+
+	out := slices.Clone(pools)
+	for i := range out {
+		if out[i].GatedScaleDown != nil {
+			out[i] = asDeletion(out[i])
+		}
+	}
+	return out
+}
+
+// asDeletion turns a gated scale-down into the deletion of the machines that go. For five machines that
+// become three, these are two, or all five if the other three are replaced.
+func asDeletion(r rollout.Rollout) rollout.Rollout {
+	scaleDown := r.GatedScaleDown
+	certainlyRolls := scaleDown.WithRollout && r.Replaces()
+	r.Rolls = rollout.Yes
+	if scaleDown.To == nil && !certainlyRolls {
+		r.Rolls = rollout.Unknown
+	}
+	r.How = rollout.Deleted
+	r.UnderWay = false
+	r.Due = time.Time{}
+
+	untouched := 0
+	if scaleDown.To != nil && !scaleDown.WithRollout {
+		untouched = *scaleDown.To
+	}
+	r.Machines = nil
+	r.Most = max(0, scaleDown.FromAtMost-untouched)
+	if scaleDown.From != nil {
+		r.Machines = new(*scaleDown.From - untouched)
+	}
+	return r
+}

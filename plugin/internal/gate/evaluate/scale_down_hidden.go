@@ -1,0 +1,89 @@
+package evaluate
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// withGatedHiddenSizes applies the setting gateScaleDown to the pools whose replicas change to a value
+// that cannot be read. New ciphertext, for example, may mean zero.
+func withGatedHiddenSizes(sides scope.Sides, sizes *size.Reader, pools []verdict.Pool) []verdict.Pool {
+	for _, hidden := range delivered.HiddenSizes(sides) {
+		// The pool looks unchanged, so with --changed-only it has no verdict yet.
+		pool := unchangedPoolAt(sides, scope.LastManifest(hidden.Outcome), hidden.Field)
+		if i := slices.IndexFunc(pools, func(p verdict.Pool) bool { return isSamePool(p.Rollout, pool.Rollout) }); i >= 0 {
+			pool = pools[i]
+		} else {
+			pools = append(pools, pool)
+			verdict.Sort(pools)
+		}
+
+		if pool.GatedScaleDown != nil && pool.GatedScaleDown.To != nil && *pool.GatedScaleDown.To == 0 {
+			continue // The pool is known to lose every machine.
+		}
+
+		scaleDown := poolspec.ScaleDown{HiddenDigest: hiddenSizeDigest(hidden), Holder: hidden.Outcome.Reference, Position: hidden.Warning().Position}
+		scaleDown.From, scaleDown.FromAtMost = sizes.Before(pool.Rollout)
+		wasEmpty := scaleDown.From != nil && *scaleDown.From == 0 && !pool.Hosted
+		if size.IsScalable(pool.Rollout) && !wasEmpty {
+			gateScaleDown(pool, scaleDown)
+		}
+	}
+	return pools
+}
+
+// unchangedPoolAt returns the verdict "does not roll" for the pool whose replicas are in a field of o.
+func unchangedPoolAt(sides scope.Sides, o *model.Object, field string) verdict.Pool {
+	if o.GroupKind() == manifest.NodePool {
+		return verdict.OfNodePool(predict.Change{Namespace: o.Namespace, Name: o.Name, Change: "update", Rolls: nodepool.No, Reasons: []string{}}, sides.Desired)
+	}
+
+	r := &rollout.Rollout{Namespace: o.Namespace, Cluster: o.Name, Rolls: rollout.No, Because: []rollout.Cause{}}
+	entryName := o.Follow(strings.TrimSuffix(field, ".replicas")).Find("name").Text()
+	switch {
+	case strings.HasPrefix(field, "spec.topology.workers.machineDeployments"):
+		r.Kind, r.Pool = "MachineDeployment", entryName
+	case strings.HasPrefix(field, "spec.topology.workers.machinePools"):
+		r.Kind, r.Pool = "MachinePool", entryName
+	case strings.HasPrefix(field, "spec.topology.controlPlane"):
+		r.Kind = "ControlPlane"
+	default:
+		r.Group, r.Kind, r.Name = o.Group(), o.Kind, o.Name
+		r.Cluster = model.FindClusters(sides.Desired).Of(o)
+	}
+	return verdict.Of(r)
+}
+
+// isSamePool disregards the kind of a topology's control plane, which only the ClusterClass knows.
+func isSamePool(a, b *rollout.Rollout) bool {
+	if verdict.DefinitionOf(a) != verdict.DefinitionOf(b) || a.Pool != b.Pool {
+		return false
+	}
+	return a.Pool == "" || a.Kind == b.Kind
+}
+
+// hiddenSizeDigest identifies the new value without revealing it, so that an approval covers no other.
+func hiddenSizeDigest(hidden delivered.HiddenSize) string {
+	head := hidden.Outcome.RenderedInHead[0]
+	var tokens []string
+	for _, opaque := range head.Opaque {
+		if opaque.Field == hidden.Field {
+			tokens = append(tokens, opaque.Token)
+		}
+	}
+	if len(tokens) == 0 { // Only the old value was hidden.
+		return head.Follow(hidden.Field).Text()
+	}
+	return strings.Join(tokens, " ")
+}
