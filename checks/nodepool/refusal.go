@@ -2,7 +2,6 @@ package nodepool
 
 import (
 	"encoding/json"
-	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
@@ -27,12 +26,41 @@ const AnnotationSkipValidation = annotationPrefix + "skip-release-image-validati
 
 var oldestEverSupported = Version("4.8.0")
 
+// These say why the operator refuses a release. Baselines store a hash of each key, so edit only the texts.
+var (
+	belowCompleted = wording.Phrase{
+		Key:  "release %s is an older minor than %s, which the pool has completed",
+		Text: "release %s has a lower minor version than %s, which the pool has already rolled out",
+	}
+	aboveHostedCluster = wording.Phrase{
+		Key:  "release %s is a newer minor than the HostedCluster's %s",
+		Text: "release %s has a higher minor version than the HostedCluster's %s",
+	}
+	minorUpgradeWithSDN = wording.Phrase{
+		Key:  "release %s is a newer minor than the pool's %s, which OpenShiftSDN does not allow",
+		Text: "release %s has a higher minor version than the pool's %s, which OpenShiftSDN does not allow",
+	}
+	belowSupported = wording.Phrase{
+		Key:  "release %s is older than the operator supports",
+		Text: "release %s is older than the operator supports",
+	}
+	aboveSupported = wording.Phrase{
+		Key:  "release %s is newer than the operator supports (up to %s)",
+		Text: "release %s is newer than the operator supports (up to %s)",
+	}
+)
+
 // Refusal returns why the operator refuses the wanted release, or "" if no reason is known. Only minor
 // versions are compared.
-func (r Releases) Refusal() string {
+func (r Releases) Refusal() string { return r.refusal().String() }
+
+// RefusalKey identifies the Refusal in a baseline. Unlike that text, it is the same in every release.
+func (r Releases) RefusalKey() string { return r.refusal().Key() }
+
+func (r Releases) refusal() wording.Reason {
 	if r.HostedCluster != nil {
 		if _, skip := r.HostedCluster.Annotation(AnnotationSkipValidation); skip {
-			return ""
+			return wording.Reason{}
 		}
 		if r.HostedCluster.Find("spec", "platform", "type").Text() == "IBMCloud" {
 			r.Oldest = version.Version{}
@@ -42,17 +70,17 @@ func (r Releases) Refusal() string {
 	usesSDN := r.HostedCluster != nil && r.HostedCluster.Find("spec", "networking", "networkType").Text() == "OpenShiftSDN"
 	switch w := r.Wanted; {
 	case olderMinor(w, r.Completed):
-		return fmt.Sprint("release ", w, wording.LowerMinorThan, r.Completed, wording.LastRolledOut)
+		return belowCompleted.With(w, r.Completed)
 	case olderMinor(r.Cluster, w):
-		return fmt.Sprint("release ", w, wording.HigherMinorThan, "the HostedCluster's ", r.Cluster)
+		return aboveHostedCluster.With(w, r.Cluster)
 	case olderMinor(r.Completed, w) && usesSDN:
-		return fmt.Sprint("release ", w, wording.HigherMinorThan, "the pool's ", r.Completed, ", which OpenShiftSDN does not allow")
+		return minorUpgradeWithSDN.With(w, r.Completed)
 	case olderMinor(w, oldestEverSupported), olderMinor(w, r.Oldest):
-		return fmt.Sprintf("release %s is older than the operator supports", w)
+		return belowSupported.With(w)
 	case olderMinor(r.Newest, w):
-		return fmt.Sprintf("release %s is newer than the operator supports (up to %s)", w, r.Newest)
+		return aboveSupported.With(w, r.Newest)
 	}
-	return ""
+	return wording.Reason{}
 }
 
 // olderMinor reports whether a is known to be of an older minor than b.

@@ -65,9 +65,13 @@ type Finding struct {
 	// About distinguishes findings that differ only in the change that they report, so that accepting
 	// one change does not accept the next. It holds no secret.
 	About string `json:"-"`
-	// Cause is the part of Message that gives the cause of a rollout. A report that shows the cause
-	// elsewhere leaves it out.
+	// Cause is the part of Message that gives the cause of a rollout.
 	Cause string `json:"-"`
+	// Statement, if set, replaces Message in a report that shows the cause elsewhere.
+	Statement string `json:"-"`
+	// RepeatedNote is the Because of the "not evaluated" note that Message repeats, if there is one. A
+	// report shows only one of the two.
+	RepeatedNote string `json:"-"`
 	// Folder distinguishes objects that have the same name in different folders.
 	Folder string `json:"-"`
 	// Order is the index of the subject in its list; it only sorts findings.
@@ -86,6 +90,8 @@ type Related struct {
 type Fix struct {
 	Description string `json:"description"`
 	Edits       []Edit `json:"edits,omitempty"`
+	// Remedies are the parts of Description, if NewFix made it.
+	Remedies []Remedy `json:"-"`
 }
 
 // Edit replaces the text from Line:Column up to, but not including, EndLine:EndColumn.

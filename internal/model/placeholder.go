@@ -225,7 +225,7 @@ func WithoutPlaceholders(findings []Finding, objects []*Object) []Finding {
 			continue
 		}
 		if i >= 0 && f.Fix != nil {
-			f.Fix = &Fix{Description: f.Fix.Description}
+			f.Fix = &Fix{Description: f.Fix.Description, Remedies: f.Fix.Remedies}
 		}
 		out = append(out, f)
 	}

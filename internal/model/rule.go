@@ -71,6 +71,7 @@ func (s *Sink) Report(f Finding) {
 
 	// Many objects get the same message and field, so the strings are interned.
 	f.Message = shared.Make(truncateMessage(f.Message)).Value()
+	f.Statement = truncateMessage(f.Statement)
 	f.Field = shared.Make(f.Field).Value()
 	s.result.Findings = append(s.result.Findings, f)
 }

@@ -35,12 +35,12 @@ func (c *Change) ClassEdits() []ClassEdit {
 			return ClassEdit{}, false
 		}
 		digest := manifest.Hash(lists.Map(o.RenderedInHead, func(m target.DeliveredObject) string {
-			if m.Unit.Chart != "" || o.WhyMayChange != "" {
+			if m.Unit.Chart != "" || !o.WhyMayChange.IsZero() {
 				return m.Unit.Approval
 			}
 			return m.Name + m.PublicSpec()
 		})...)
-		edited := o.WhyMayChange != "" || manifest.Canonical(o.Old[0].Find("spec")) != manifest.Canonical(o.Desired[0].Find("spec"))
-		return ClassEdit{o.Target, o.Old[0], o.Desired[0], o.WhyMayChange, digest}, edited
+		edited := !o.WhyMayChange.IsZero() || manifest.Canonical(o.Old[0].Find("spec")) != manifest.Canonical(o.Desired[0].Find("spec"))
+		return ClassEdit{o.Target, o.Old[0], o.Desired[0], o.WhyMayChange.String(), digest}, edited
 	}))
 }

@@ -152,7 +152,7 @@ func needsControlPlaneRelease(o *apply.Outcome) bool {
 // ancestor differs between base and head.
 func unitOrDeliveryChanges(u *target.Unit) bool {
 	switch {
-	case u.Changed(), u.DeletionRisk != "":
+	case u.Changed(), !u.DeletionRisk.IsZero():
 		return true
 	case u.Home != u.OtherSide.Home: // it moves to another folder
 		return true

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -352,7 +353,7 @@ func TestWhenAUnitCountsAsTouched(t *testing.T) {
 		"its inputs change":                  {func(u *target.Unit) { u.Digest = "other" }, true},
 		"a file beside its inputs changes":   {func(u *target.Unit) { u.Incidental = "other" }, true},
 		"it moves to another home":           {func(u *target.Unit) { u.Home = "other" }, true},
-		"its objects may be deleted":         {func(u *target.Unit) { u.DeletionRisk = "its parent is removed" }, true},
+		"its objects may be deleted":         {func(u *target.Unit) { u.DeletionRisk = wording.Unstored("its parent is removed") }, true},
 		"its definition changes":             {func(u *target.Unit) { u.Definition = definition("prune: false") }, true},
 		"its parent's definition changes":    {func(u *target.Unit) { u.ParentUnit.Definition = definition("prune: false") }, true},
 		"it gets another parent":             {func(u *target.Unit) { u.ParentUnit = pair() }, true},

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // Stop is a fault at which Flux or Argo CD stops, although the unit can be rendered here. Unlike a Gap
@@ -13,8 +14,10 @@ type Stop struct {
 	model.Position
 	Kind StopKind
 	// Subject distinguishes faults of one kind, even if their files move. It may hold a secret.
-	Subject     string
-	Reason, How string
+	Subject string
+	// Reason is part of the approval of a stop that is not certain.
+	Reason wording.Reason
+	How    string
 	// Unless, if set, describes a state of the cluster in which the tool does not stop.
 	Unless string
 }

@@ -80,19 +80,20 @@ func annotationEffects(before, after *model.Object) []effect {
 			continue
 		}
 
-		what := after.Kind + " " + after.Name + ": annotation " + key + " changes"
+		what := annotationChanged.With(after.Kind, after.Name, key)
+		edits := editAt(after, newAnnotations.Get(key))
 		annotation, known := templateAnnotations[key]
 		platform := after.Find("spec", "platform", "type").Text()
 		mayBeItsPlatform := platform == annotation.platform || model.ContainsVariable(platform)
 		switch {
 		case after.Kind == nodepool.HostedClusterKind.Kind && slices.Contains(controlPlaneOnlyAnnotations, strings.TrimPrefix(key, annotationPrefix)):
-			out = append(out, effect{rolls: nodepool.No, reason: what + ", which affects only the control plane"})
+			out = append(out, effect{rolls: nodepool.No, reason: wording.Unstored(what.String() + ", which affects only the control plane")})
 		case !known:
-			out = append(out, effect{rolls: nodepool.Unknown, reason: what + ", with unknown effect on nodes"})
+			out = append(out, effect{rolls: nodepool.Unknown, edits: edits, reason: hasUnknownEffect.With(what)})
 		case annotation.kind != "" && annotation.kind != after.Kind:
-			out = append(out, effect{rolls: nodepool.No, reason: what + ", but the HyperShift operator reads this annotation only from the " + annotation.kind})
+			out = append(out, effect{rolls: nodepool.No, reason: wording.Unstored(what.String() + ", but the HyperShift operator reads this annotation only from the " + annotation.kind)})
 		case mayBeItsPlatform && annotation.normalize(oldAnnotations.Get(key)) != annotation.normalize(newAnnotations.Get(key)):
-			out = append(out, effect{rolls: nodepool.Yes, onlyTemplate: true, reason: what + wording.AnnotationChangesTemplate})
+			out = append(out, effect{rolls: nodepool.Yes, onlyTemplate: true, edits: edits, reason: alsoChangesTemplate.With(what)})
 		}
 	}
 	return out

@@ -1,7 +1,6 @@
 package predict
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // cluster is a HostedCluster before and after the change.
@@ -42,7 +42,7 @@ func (r *reader) clusterOf(nodePool *model.Object) *cluster {
 	c := &cluster{object: inManifests, old: inBase}
 	onBothSides := inManifests != nil && inBase != nil
 	if onBothSides && r.rejected[inManifests.Reference()] != "" {
-		c.effects = []effect{{rolls: nodepool.No, reason: "the API server rejects the change to HostedCluster " + inManifests.Name + ": " + r.rejected[inManifests.Reference()]}}
+		c.effects = []effect{{rolls: nodepool.No, reason: wording.Unstored("the API server rejects the change to HostedCluster " + inManifests.Name + ": " + r.rejected[inManifests.Reference()])}}
 		inManifests = inBase
 		c.object = inBase
 	}
@@ -56,7 +56,7 @@ func (r *reader) clusterOf(nodePool *model.Object) *cluster {
 		c.addSpecEffects()
 		c.effects = append(c.effects, annotationEffects(inBase, inManifests)...)
 	case inManifests != nil && r.Base != nil:
-		c.effects = []effect{{rolls: nodepool.Unknown, reason: "HostedCluster " + inManifests.Name + " is not in the base, so what changes in it is unknown"}}
+		c.effects = []effect{{rolls: nodepool.Unknown, reason: clusterNotInBase.With(inManifests.Name)}}
 	}
 
 	onlyInBase := inManifests == nil && inBase != nil
@@ -135,7 +135,7 @@ func (c *cluster) addSpecEffects() {
 
 	for _, key := range sortedKeyUnion(before, now) {
 		if !slices.Contains(knownClusterFields, key) && !equalValues(before.Get(key), now.Get(key)) {
-			c.effects = append(c.effects, effect{rolls: nodepool.Unknown, field: "spec." + key, reason: "HostedCluster " + c.object.Name + ": spec." + key + unknownEffectSuffix})
+			c.effects = append(c.effects, c.named(unknownFieldEffect(c.object, key)))
 		}
 	}
 
@@ -144,7 +144,7 @@ func (c *cluster) addSpecEffects() {
 		if hosted.HasAutoNode(c.old.Value) {
 			upgraded = "the control plane and Karpenter's nodes, but no NodePool"
 		}
-		c.effects = append(c.effects, effect{rolls: nodepool.No, reason: "HostedCluster " + c.object.Name + ": spec.release.image changes, which upgrades " + upgraded})
+		c.effects = append(c.effects, effect{rolls: nodepool.No, reason: wording.Unstored("HostedCluster " + c.object.Name + ": spec.release.image changes, which upgrades " + upgraded)})
 	}
 
 	if a, b := before.Get(tlsProfilePath...), now.Get(tlsProfilePath...); !equalValues(a, b) {
@@ -180,7 +180,7 @@ func (c *cluster) addNetworkEffects() {
 
 	sameProxy := equalValues(before.Follow("spec.configuration.proxy"), now.Follow("spec.configuration.proxy"))
 	if sameProxy && !slices.Equal(noProxyEntries(before), noProxyEntries(now)) {
-		c.effects = append(c.effects, effect{rolls: nodepool.Yes, reason: "HostedCluster " + c.object.Name + ": its networks or region change, and with them the no-proxy list of the nodes"})
+		c.effects = append(c.effects, effect{rolls: nodepool.Yes, edits: editAt(c.object, firstEdited(before, now, "spec.networking", "spec.platform.aws.region")), reason: noProxyListChanges.With(c.object.Name)})
 	}
 }
 
@@ -199,7 +199,13 @@ func (c *cluster) beforeAndAfter() (before, now model.Value) {
 func (c *cluster) supportsTuningConfig() bool { return reconcile.TunesNodes(c.object) }
 
 func (c *cluster) fieldEffect(rolls nodepool.Answer, before, after model.Value) effect {
-	return effect{rolls: rolls, field: after.Path(), reason: fmt.Sprintf("HostedCluster %s: %s", c.object.Name, describeChange(after.Path(), before, after))}
+	return c.named(effect{rolls: rolls, field: after.Path(), edits: listedEdits(c.object, fieldEdit{after.Path(), before, after})})
+}
+
+// named begins the sentence of an effect with the HostedCluster, since the edited fields are not the pool's.
+func (c *cluster) named(e effect) effect {
+	e.prefix = inObject.With(c.object.Kind, c.object.Name)
+	return e
 }
 
 // changesRelease reports whether the release image of the control plane changes.

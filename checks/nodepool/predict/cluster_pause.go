@@ -13,17 +13,18 @@ func (p *pool) clusterPauseEffects() []effect {
 		return nil
 	}
 
-	ends := "the pause of HostedCluster " + p.cluster.object.Name + " ends"
+	edits := editAt(p.cluster.object, p.cluster.object.Get("spec", "pausedUntil"))
+	ends := clusterPauseEnds.With(p.cluster.object.Name)
 	if p.oldWithChildren == nil || p.old.Rendered() {
-		return []effect{{rolls: nodepool.Unknown, reason: ends + wording.ChangeMayBePending}}
+		return []effect{{rolls: nodepool.Unknown, edits: edits, reason: changeMayBePending.With(ends)}}
 	}
 
 	for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig, nodepool.UpdatingTemplate} {
 		if c, _ := p.oldWithChildren.Conditions.Get(name); c.True() {
-			return []effect{{rolls: nodepool.Unknown, reason: ends + ", and condition " + name + " says that a change is pending"}}
+			return []effect{{rolls: nodepool.Unknown, edits: edits, reason: conditionShowsPending.With(ends, name)}}
 		}
 	}
-	return []effect{{rolls: nodepool.No, reason: ends + ", and no change is pending"}}
+	return []effect{{rolls: nodepool.No, reason: wording.Unstored(ends.String() + ", and no change is pending")}}
 }
 
 func (p *pool) clusterResumes() bool {

@@ -1,13 +1,11 @@
 package predict
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -37,14 +35,6 @@ func sortedKeyUnion(a, b model.Value) []string {
 	return lists.SortedUnique(out)
 }
 
-// describeChange says how a field changes. It shows only scalar values.
-func describeChange(path string, before, now model.Value) string {
-	if scalarText(before) == "" || scalarText(now) == "" {
-		return path + " changes"
-	}
-	return fmt.Sprintf("%s: %s becomes %s", path, scalarText(before), scalarText(now))
-}
-
 // fieldEdit is a field that differs between two sides.
 type fieldEdit struct {
 	path        string
@@ -64,16 +54,6 @@ func fieldEdits(path string, before, now model.Value) []fieldEdit {
 		}
 	}
 	return out
-}
-
-func scalarText(v model.Value) string {
-	switch {
-	case !v.Exists():
-		return wording.Unset
-	case v.IsScalar():
-		return v.Text()
-	}
-	return ""
 }
 
 func referenceNames(list model.Value) []string {

@@ -1,14 +1,13 @@
 package predict
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -29,50 +28,53 @@ func (p *pool) configListEffects(list configList, listRolls func() nodepool.Answ
 	field := "spec." + list.field
 	before := slices.Sorted(slices.Values(referenceNames(p.old.Follow(field))))
 	now := slices.Sorted(slices.Values(referenceNames(p.object.Follow(field))))
-	var edited, incomparable []string
+	var edited, incomparable []effect
 	if !slices.Equal(before, now) {
-		edited = append(edited, fmt.Sprintf("%s: %s becomes %s", field, joinOrNothing(before), joinOrNothing(now)))
+		edited = append(edited, effect{field: field, edits: listedNames(p.object, field, before, now)})
 	}
 
 	unreadable := false // whether the input lacks the content of an added or removed ConfigMap
 	for _, name := range lists.SortedUnique(slices.Concat(before, now)) {
 		oldContent, inBase := p.stateBefore().content(list, name)
 		newContent, found := p.stateAfter().content(list, name)
+		contentEffect := func(phrase wording.Phrase) effect {
+			return effect{rolls: nodepool.Unknown, field: field, edits: p.sides.editOfData(nodepool.ConfigMapKind, p.object.Namespace, name, list.key), reason: phrase.With(field, name)}
+		}
 		switch {
 		case !slices.Contains(before, name):
 			unreadable = unreadable || !found
 		case !slices.Contains(now, name):
 			unreadable = unreadable || !inBase
 		case found && !inBase:
-			incomparable = append(incomparable, fmt.Sprintf("%s: ConfigMap %s is not in the base, so whether its content changes is unknown", field, name))
+			incomparable = append(incomparable, contentEffect(configMapNotInBase))
 		case oldContent == newContent: // not edited
 		case poolspec.Encrypted(oldContent) || poolspec.Encrypted(newContent):
-			incomparable = append(incomparable, fmt.Sprintf("%s: ConfigMap %s is encrypted, so its content cannot be compared", field, name))
+			incomparable = append(incomparable, contentEffect(configMapEncrypted))
 		default:
-			edited = append(edited, fmt.Sprintf("%s: the content of ConfigMap %s changes", field, name))
+			edited = append(edited, contentEffect(configMapEdited))
 		}
 	}
 
 	var out []effect
 	if len(edited) > 0 {
 		rolls := listRolls()
-		note := ""
+		var note wording.Reason
 		switch {
 		case unreadable && list.field == machineConfigs.field:
 			rolls = nodepool.Yes // every manifest is hashed
 		case unreadable:
 			rolls = nodepool.Unknown
-			note = "; add the ConfigMaps to the input to see whether kernel arguments change"
+			note = tuningUnreadable
 		case rolls == nodepool.Unknown:
-			note = ", which may change kernel arguments"
+			note = mayChangeKernelArguments
 		case rolls == nodepool.No:
-			note = ", but " + whyNoRollout
+			note = wording.Unstored(", but " + whyNoRollout)
 		}
-		out = lists.Map(edited, func(what string) effect { return effect{rolls: rolls, field: field, reason: what + note} })
+		out = lists.Map(edited, func(e effect) effect { return e.revised(rolls, note) })
 	} else if !equalValues(p.old.Follow(field), p.object.Follow(field)) {
-		out = append(out, effect{rolls: nodepool.No, reason: field + " is only reordered"})
+		out = append(out, effect{rolls: nodepool.No, reason: wording.Unstored(field + " is only reordered")})
 	}
-	return append(out, lists.Map(incomparable, func(why string) effect { return effect{rolls: nodepool.Unknown, field: field, reason: why} })...)
+	return append(out, incomparable...)
 }
 
 func (p *pool) machineConfigsRoll() nodepool.Answer {
@@ -116,5 +118,3 @@ func (p *pool) noteMissingConfigMaps() {
 		}
 	}
 }
-
-func joinOrNothing(list []string) string { return cmp.Or(strings.Join(list, ", "), "nothing") }

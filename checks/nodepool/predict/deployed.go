@@ -170,7 +170,7 @@ func (p *pool) withCaveatIfNotCompared(effects []effect) []effect {
 	}
 
 	reason := "nodes still roll if " + edit + " also changed the " + strings.Join(notCompared, " or ") + "; the base does not show what is deployed"
-	return append(effects, effect{rolls: nodepool.No, reason: reason})
+	return append(effects, effect{rolls: nodepool.No, reason: wording.Unstored(reason)})
 }
 
 // withPendingPayload corrects the effects for an earlier change of the ignition payload that the
@@ -200,11 +200,11 @@ func (p *pool) withPendingPayload(effects []effect) []effect {
 		return effects // the change only ends a pause, and pauseEffect already reports the pending change
 	}
 
-	what := wording.ConfigMayBePending
+	phrase := configMayBeUndeployed
 	if pending == nodepool.Yes {
-		what = "the pending change reaches the nodes"
+		phrase = pendingChangeRolls
 	}
-	return append(effects, effect{rolls: pending, resumesPool: true, reason: "the operator reconciles the pool again, and " + what})
+	return append(effects, effect{rolls: pending, resumesPool: true, reason: phrase.With(reconcilesAgain)})
 }
 
 func mayEditPayload(e effect) bool {
@@ -219,8 +219,7 @@ func mayEditPayload(e effect) bool {
 func downgradeToUnknown(effects []effect, applies func(effect) bool) {
 	for i, e := range effects {
 		if e.rolls == nodepool.Yes && applies(e) {
-			effects[i].rolls = nodepool.Unknown
-			effects[i].reason += wording.MayOnlyRestore
+			effects[i] = e.revised(nodepool.Unknown, mayOnlyRestore)
 		}
 	}
 }

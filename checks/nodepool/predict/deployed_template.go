@@ -171,9 +171,9 @@ func (p *pool) withPendingTemplate(effects []effect) []effect {
 	}
 
 	downgradeToUnknown(effects, editsTemplate)
-	reason := field + " differs from the deployed machine template"
+	reason := templateDiffers.With(field)
 	if differs == nodepool.Unknown {
-		reason = "whether " + reason + " is unknown"
+		reason = templateMayDiffer.With(field)
 	}
 	return append(effects, effect{rolls: differs, onlyTemplate: true, field: field, reason: reason})
 }
@@ -191,7 +191,8 @@ func editsTemplate(e effect) bool { return e.onlyTemplate }
 func withTemplateRestored(effects []effect) []effect {
 	for i, e := range effects {
 		if e.onlyTemplate && e.rolls == nodepool.Yes {
-			effects[i] = effect{rolls: nodepool.No, reason: e.reason + ", but the result is the machine template that is already deployed"}
+			e.onlyTemplate = false
+			effects[i] = e.revised(nodepool.No, wording.Unstored(", but the result is the machine template that is already deployed"))
 		}
 	}
 	return effects
@@ -201,25 +202,25 @@ func withTemplateRestored(effects []effect) []effect {
 // template's name and on traces of edits. Dumps often lack templates, so for a dump it assumes that the
 // edit which stopped the pool changed nothing else.
 func (p *pool) withPendingTemplateIfUnreadable(effects []effect) []effect {
-	reason := ""
+	var reason wording.Reason
 	switch {
 	case p.deployedAgentTemplateNameMatches(p.old), !p.platformMayBeEdited():
 		return effects
 	case p.deployedAgentTemplateNameMatches(p.object):
 		return withTemplateRestored(effects)
 	case p.poolEditedWhileStopped():
-		reason = "the NodePool was edited while it was not reconciled, and whether that changed its machine template is unknown"
+		reason = editedWhileStopped
 	case p.baseIsFromCluster() && p.oldWithChildren.Workload != nil:
 		w := p.oldWithChildren.Workload
-		reason = wording.TemplateEditMayBePending + w.Infra + " " + w.Template + wording.TemplateUnreadable
+		reason = templateUnreadable.With(w.Infra, w.Template)
 	case p.baseIsFromCluster() && !p.oldWithChildren.Has.Workload:
-		reason = wording.TemplateEditMayBePending + "the pool's MachineDeployment or MachineSet could not be read"
+		reason = workloadUnreadable
 	}
 
-	if reason != "" || p.stoppedByPlatformSettings() {
+	if !reason.IsZero() || p.stoppedByPlatformSettings() {
 		downgradeToUnknown(effects, editsTemplate)
 	}
-	if reason == "" || mayRoll(effects) {
+	if reason.IsZero() || mayRoll(effects) {
 		return effects
 	}
 	return append(effects, effect{rolls: nodepool.Unknown, onlyTemplate: true, reason: reason})

@@ -35,6 +35,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // Input is what the rules look at. It must not be copied after its first use.
@@ -62,6 +63,8 @@ type Input struct {
 type Change struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
+	// Folder distinguishes NodePools with the same name in different folders.
+	Folder string `json:"folder,omitempty"`
 	// Change is "create", "update", "unchanged" or "removed" and is about the
 	// NodePool itself; an unchanged pool can roll because of its HostedCluster.
 	Change string          `json:"change"`
@@ -78,8 +81,12 @@ type Change struct {
 	Inputs []model.Reference `json:"-"`
 	// Reasons says what makes nodes roll, and what does not although it changes.
 	Reasons []string `json:"reasons"`
+	// Effects has the edits behind each of the Reasons, with their values and positions.
+	Effects []wording.Effect `json:"-"`
 	// Cause is the first reason that determines Rolls. It is empty if nothing rolls.
 	Cause string `json:"-"`
+	// CauseKey identifies the cause in a baseline: see rollout.Rollout.WhyKey.
+	CauseKey string `json:"-"`
 	// Field is the edited field behind Cause, empty where no single field is.
 	Field string `json:"-"`
 	// Allowed is the reason given in an approval of the rollout.

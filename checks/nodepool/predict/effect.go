@@ -1,12 +1,12 @@
 package predict
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -27,8 +27,26 @@ type effect struct {
 	editsSize        bool
 	// field is the edited field, if it may make nodes roll. Reports group pools by it.
 	field string
-	// reason is part of stored fingerprints if nodes roll or may roll, so reword it only as wording.Stored describes.
-	reason string
+
+	// The sentence about the effect consists of prefix, the edits if they are listed, and reason.
+	prefix wording.Reason
+	edits  editList
+	reason wording.Reason
+}
+
+// key identifies the effect in a baseline.
+func (e effect) key() string { return e.prefix.Key() + e.edits.key + e.reason.Key() }
+
+// shown returns the effect as reports show it.
+func (e effect) shown() wording.Effect {
+	return wording.Effect{Prefix: e.prefix.String(), Edits: e.edits.shown, ListsEdits: e.edits.listed, Text: e.reason.String()}
+}
+
+// revised returns the effect with another answer, and with the reason for that at the end of its sentence.
+func (e effect) revised(rolls nodepool.Answer, because wording.Reason) effect {
+	e.rolls = rolls
+	e.reason = wording.Join(e.reason, because)
+	return e
 }
 
 // changesPayload reports whether the edit is known to change the pool's ignition payload.
@@ -37,62 +55,6 @@ func (e effect) changesPayload() bool {
 		return false
 	}
 	return e.rolls == nodepool.Yes
-}
-
-const unknownEffectSuffix = " changes, with unknown effect on nodes"
-
-// The ways in which a change reaches the nodes.
-const (
-	howReplace      = "Replace"
-	howOnDelete     = "OnDelete"
-	howInPlace      = "InPlace"
-	howNewNodesOnly = "TemplateNewNodesOnly"
-	howNone         = "none"
-)
-
-// change combines the effects of the pool's edits into its verdict: whether nodes roll, how and why.
-// Yes takes precedence over Unknown, and Unknown over No.
-func (p *pool) change() Change {
-	out := Change{Namespace: p.object.Namespace, Name: p.object.Name, Machines: p.machineCount(), Change: p.kindOfChange(), Rolls: nodepool.No, How: howNone, Reasons: []string{}}
-	onlyTemplate := true
-	effects := p.effects()
-	scalesToZero := p.scalesToZeroByOmission()
-	for _, e := range effects {
-		if scalesToZero && e.editsSize {
-			continue // reported as a deletion below
-		}
-
-		out.Reasons = append(out.Reasons, e.reason)
-		if e.rolls != nodepool.No {
-			onlyTemplate = onlyTemplate && e.onlyTemplate
-		}
-
-		firstUnknown := e.rolls == nodepool.Unknown && out.Rolls == nodepool.No
-		if e.rolls == nodepool.Yes || firstUnknown {
-			if e.rolls != out.Rolls {
-				out.Cause = e.reason
-				out.Field = e.field
-			}
-			out.Rolls = e.rolls
-		}
-	}
-
-	if out.Rolls != nodepool.No {
-		out.How = p.rolloutMethod(onlyTemplate)
-		if p.paused() {
-			out.Reasons = append(out.Reasons, "the pool is paused: the rollout starts when the pause ends")
-		}
-		if b, ok := p.blockingCondition(); ok && !p.removesAllMistakes() {
-			out.Reasons = append(out.Reasons, b.String()+": the rollout waits until this is resolved")
-		}
-	}
-
-	out.Forecast = p.forecast(effects)
-	out.Inputs = p.inputs()
-	if scalesToZero {
-		p.markScaledToZero(&out)
-	}
-	return out
 }
 
 // machineCount returns the pool's requested size or, with an autoscaler, its current size. It returns
@@ -112,34 +74,6 @@ func (p *pool) machineCount() *int {
 	return nil
 }
 
-// forecast simulates the operator's reconciles. It returns nil unless the base (the existing state) has
-// the pool's status and every effect is known.
-func (p *pool) forecast(effects []effect) *nodepool.Forecast {
-	var edit nodepool.Edit
-	for _, e := range effects {
-		switch {
-		case e.rolls == nodepool.Unknown:
-			return nil
-		case e.isManagementSide:
-			edit.Management = true
-		case e.rolls == nodepool.No: // nothing to simulate
-		case e.editsRelease:
-			edit.Version = p.newVersion.Value
-		case e.onlyTemplate:
-			edit.Template = true
-		case e.resumesPool:
-			edit.Resume = true
-		default:
-			edit.Config = true
-		}
-	}
-
-	if edit == (nodepool.Edit{}) || p.oldWithChildren == nil {
-		return nil
-	}
-	return p.explainedBase().Forecast(edit)
-}
-
 // explainedBase returns the pool as the base shows it, and explains it on first use.
 func (p *pool) explainedBase() *nodepool.Pool {
 	if p.oldWithChildren.State == "" {
@@ -152,26 +86,27 @@ func (p *pool) explainedBase() *nodepool.Pool {
 // before, pending changes roll out.
 func (p *pool) pauseEffect() effect {
 	changed := nodepool.Pool{Object: p.object, Params: p.parameters}
-	ends := "the pause ends"
+	edits := editAt(p.object, p.object.Get("spec", "pausedUntil"))
+	ends := pauseEnds
 	if at := changed.Resumes(); !at.IsZero() {
-		ends += " at " + at.UTC().Format(time.RFC3339)
+		ends = pauseEndsAt.With(at.UTC().Format(time.RFC3339))
 	}
 	if p.oldWithChildren != nil && pauseEndsSooner(p.oldWithChildren, &changed) {
 		if p.explainedBase().WillWrite() == nodepool.Yes {
-			return effect{rolls: nodepool.Yes, resumesPool: true, reason: ends + ", and the pending change reaches the nodes"}
+			return effect{rolls: nodepool.Yes, resumesPool: true, edits: edits, reason: pendingChangeRolls.With(ends)}
 		}
 
 		for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig} {
 			if c, _ := p.oldWithChildren.Conditions.Get(name); c.True() {
-				return effect{rolls: nodepool.Unknown, reason: ends + ", and condition " + name + " says that a change is pending"}
+				return effect{rolls: nodepool.Unknown, edits: edits, reason: conditionShowsPending.With(ends, name)}
 			}
 		}
 
 		if p.old.Rendered() { // a manifest that no API server has seen
-			return effect{rolls: nodepool.Unknown, reason: ends + wording.ChangeMayBePending}
+			return effect{rolls: nodepool.Unknown, edits: edits, reason: changeMayBePending.With(ends)}
 		}
 	}
-	return effect{rolls: nodepool.No, reason: "spec.pausedUntil changes, which does not roll nodes"}
+	return effect{rolls: nodepool.No, reason: wording.Unstored("spec.pausedUntil changes, which does not roll nodes")}
 }
 
 // blockingCondition returns the condition that stops the operator in the base. It ignores a refused
@@ -183,29 +118,6 @@ func (p *pool) blockingCondition() (nodepool.Block, bool) {
 	b, ok := p.oldWithChildren.Blocked()
 	holds := ok && b.Holds()
 	return b, holds && b.Type != "ValidReleaseImage"
-}
-
-func (p *pool) kindOfChange() string {
-	switch {
-	case p.old == nil:
-		return "create"
-	case equalValues(p.old.Get("spec"), p.object.Get("spec")) && !annotationChanges(p.old, p.object, nodepool.AnnotationProxyImage):
-		return "unchanged"
-	}
-	return "update"
-}
-
-func (p *pool) rolloutMethod(onlyTemplate bool) string {
-	strategy := poolspec.OwnStrategy(p.object)
-	switch {
-	case strategy.InPlace() && onlyTemplate:
-		return howNewNodesOnly
-	case strategy.InPlace():
-		return howInPlace
-	case strategy.OnDelete():
-		return howOnDelete
-	}
-	return howReplace
 }
 
 func (p *pool) paused() bool {
@@ -223,17 +135,17 @@ func (p *pool) effects() []effect {
 	case p.rejection != "":
 		return p.rejectedEffects(p.rejection)
 	case refusal != "" && p.clusterUpgradeAllowsRelease():
-		return []effect{{rolls: nodepool.Unknown, reason: refusal + wording.AwaitsClusterUpgrade}}
+		return []effect{{rolls: nodepool.Unknown, reason: awaitsClusterUpgrade.With(wording.New(p.releases().RefusalKey(), refusal))}}
 	case refusal != "":
-		return []effect{{rolls: nodepool.No, reason: refusal + ", so the HyperShift operator stops reconciling the pool"}}
+		return []effect{{rolls: nodepool.No, reason: wording.Unstored(refusal + ", so the HyperShift operator stops reconciling the pool")}}
 	case len(p.configErrors) > 0:
-		return []effect{{rolls: nodepool.No, reason: p.configErrors[0].Message + ", so the HyperShift operator stops reconciling the pool"}}
+		return []effect{{rolls: nodepool.No, reason: wording.Unstored(p.configErrors[0].Message + ", so the HyperShift operator stops reconciling the pool")}}
 	case p.isUserProvisioned():
-		return []effect{{rolls: nodepool.No, reason: "the HyperShift operator manages no machines on this platform"}}
+		return []effect{{rolls: nodepool.No, reason: wording.Unstored("the HyperShift operator manages no machines on this platform")}}
 	case p.old == nil && p.existenceKnown:
-		return []effect{{rolls: nodepool.No, reason: "the pool is new: nodes are created, none are replaced"}}
+		return []effect{{rolls: nodepool.No, reason: wording.Unstored("the pool is new: nodes are created, none are replaced")}}
 	case p.old == nil:
-		return []effect{{rolls: nodepool.Unknown, reason: wording.PoolMayExist}}
+		return []effect{{rolls: nodepool.Unknown, reason: poolMayExist}}
 	}
 
 	var out []effect
@@ -248,7 +160,7 @@ func (p *pool) effects() []effect {
 // rejectedEffects returns the effects for a pool whose own change the API server rejects. Changes to
 // its HostedCluster and ConfigMaps still reach it.
 func (p *pool) rejectedEffects(why string) []effect {
-	out := []effect{{rolls: nodepool.No, reason: "the API server rejects the change: " + why}}
+	out := []effect{{rolls: nodepool.No, reason: wording.Unstored("the API server rejects the change: " + why)}}
 	if p.old == nil {
 		return out
 	}
@@ -271,22 +183,23 @@ func (p *pool) releaseEffects() []effect {
 	before, otherIsPending := p.deployedVersion()
 	known := before.Known && p.newVersion.Known
 	edited := releaseImage(p.old) != releaseImage(p.object)
+	edits := editAt(p.object, fieldAt(p.object.Value, field))
 
 	switch {
 	case !edited && !p.mayRepairPool():
 		return nil
 	case known && before.Value != p.newVersion.Value:
-		return []effect{{rolls: nodepool.Yes, editsRelease: true, field: field, reason: fmt.Sprintf("spec.release.image: version %s becomes %s", before.Value, p.newVersion.Value)}}
+		return []effect{{rolls: nodepool.Yes, editsRelease: true, field: field, edits: edits, reason: versionChanges.With(before.Value, p.newVersion.Value)}}
 	case !edited:
 		return nil
 	case !known:
-		return []effect{{rolls: nodepool.Unknown, field: field, reason: wording.VersionMayChange}}
+		return []effect{{rolls: nodepool.Unknown, field: field, edits: edits, reason: versionMayChange}}
 	case otherIsPending:
-		return []effect{{rolls: nodepool.No, editsRelease: true, reason: "spec.release.image returns to version " + before.Value + ", which is still deployed"}}
+		return []effect{{rolls: nodepool.No, editsRelease: true, reason: wording.Unstored("spec.release.image returns to version " + before.Value + ", which is still deployed")}}
 	case p.mayChangeHAProxy():
-		return []effect{{rolls: nodepool.Unknown, field: field, reason: "spec.release.image becomes another image of version " + before.Value + ", which rolls nodes if its HAProxy image differs"}}
+		return []effect{{rolls: nodepool.Unknown, field: field, edits: edits, reason: otherImageOfVersion.With(before.Value)}}
 	}
-	return []effect{{rolls: nodepool.No, reason: "spec.release.image changes, but the version stays " + p.newVersion.Value}}
+	return []effect{{rolls: nodepool.No, reason: wording.Unstored("spec.release.image changes, but the version stays " + p.newVersion.Value)}}
 }
 
 // mayChangeHAProxy reports whether another image of the same version can roll the pool.
@@ -327,47 +240,56 @@ func (p *pool) otherEffects() []effect {
 		case name == "pausedUntil":
 			out = append(out, p.pauseEffect())
 		case slices.Contains(fieldsAppliedOnJoin, name):
-			out = append(out, effect{rolls: nodepool.No, reason: "spec." + name + " changes, which does not roll nodes: only new Nodes get the new value"})
+			out = append(out, effect{rolls: nodepool.No, reason: wording.Unstored("spec." + name + " changes, which does not roll nodes: only new Nodes get the new value")})
 		case slices.Contains(fieldsThatNeverRoll, name):
-			out = append(out, effect{rolls: nodepool.No, editsSize: slices.Contains(sizeFields, name), reason: "spec." + name + " changes, which does not roll nodes"})
+			out = append(out, effect{rolls: nodepool.No, editsSize: slices.Contains(sizeFields, name), reason: wording.Unstored("spec." + name + " changes, which does not roll nodes")})
 		default:
-			out = append(out, effect{rolls: nodepool.Unknown, field: "spec." + name, reason: "spec." + name + unknownEffectSuffix})
+			out = append(out, unknownFieldEffect(p.object, name))
 		}
 	}
 	return out
 }
 
+// unknownFieldEffect returns the effect of editing an unrecognized field in the spec of o.
+func unknownFieldEffect(o *model.Object, name string) effect {
+	field := "spec." + name
+	return effect{rolls: nodepool.Unknown, field: field, edits: editAt(o, o.Get("spec", name)), reason: fieldHasUnknownEffect.With(field)}
+}
+
 // managementEffects returns the effects of images that the operator itself adds to the payload. Only
 // the oldest operator design (generation A) rolls nodes for them; B and C wait for the next rollout.
 func (p *pool) managementEffects() []effect {
-	var what []string
+	var out []effect
 	if annotationChanges(p.old, p.object, nodepool.AnnotationProxyImage) {
-		what = append(what, "annotation "+nodepool.AnnotationProxyImage+" changes")
+		edits := editAt(p.object, p.object.Get("metadata", "annotations", nodepool.AnnotationProxyImage))
+		out = append(out, p.managementEffect(proxyImageChanges.With(nodepool.AnnotationProxyImage), edits))
 	}
 
 	before, now := p.cluster.beforeAndAfter()
 	if usesSharedIngress(before) != usesSharedIngress(now) {
-		what = append(what, "HostedCluster "+p.cluster.object.Name+" joins or leaves the shared ingress, which changes the HAProxy image")
+		edits := editAt(p.cluster.object, firstEdited(before, now, "spec.platform.azure.topology", "spec.platform.azure"))
+		out = append(out, p.managementEffect(sharedIngressChanges.With(p.cluster.object.Name), edits))
 	}
 
 	behindProxy := hosted.ProxiesAPI(before) && hosted.ProxiesAPI(now)
 	if behindProxy && controlPlaneImage(before) != controlPlaneImage(now) {
-		what = append(what, "the release of HostedCluster "+p.cluster.object.Name+wording.ReleaseReachesPayload)
+		edits := editAt(p.cluster.object, firstEdited(before, now, "spec.controlPlaneRelease.image", "spec.release.image"))
+		out = append(out, p.managementEffect(releaseReachesPayload.With(p.cluster.object.Name), edits))
 	}
-	return lists.Map(what, p.managementEffect)
+	return out
 }
 
-func (p *pool) managementEffect(what string) effect {
+func (p *pool) managementEffect(what wording.Reason, edits editList) effect {
 	op := p.operator()
 	switch op.Value {
 	case nodepool.GenerationA:
-		return effect{rolls: nodepool.Yes, isManagementSide: true, reason: what + wording.OperatorRollsOnPayload}
+		return effect{rolls: nodepool.Yes, isManagementSide: true, edits: edits, reason: operatorRollsOnPayload.With(what)}
 	case nodepool.GenerationB, nodepool.GenerationC:
-		return effect{rolls: nodepool.No, isManagementSide: true, reason: what + "; this version of the HyperShift operator waits for the next rollout to update the nodes"}
+		return effect{rolls: nodepool.No, isManagementSide: true, reason: wording.Unstored(what.String() + "; this version of the HyperShift operator waits for the next rollout to update the nodes")}
 	case nodepool.GenerationBC:
-		return effect{rolls: nodepool.Unknown, reason: what + wording.RolloutHashMayBeStale}
+		return effect{rolls: nodepool.Unknown, edits: edits, reason: rolloutHashMayBeStale.With(what)}
 	}
-	return effect{rolls: nodepool.Unknown, reason: what + wording.OperatorMayDefer}
+	return effect{rolls: nodepool.Unknown, edits: edits, reason: operatorMayDefer.With(what)}
 }
 
 // clusterEffects returns the effects of the HostedCluster's changes on this pool.
@@ -378,11 +300,9 @@ func (p *pool) clusterEffects() []effect {
 		v := nodepool.Version(p.newVersion.Value)
 		switch {
 		case v.IsZero():
-			e.rolls = nodepool.Unknown
-			e.reason += wording.AppliesSince423
+			e = e.revised(nodepool.Unknown, appliesSince423)
 		case version.Older(v, first, version.CoreOnly):
-			e.rolls = nodepool.No
-			e.reason += ", which affects only nodes of release 4.23 or later"
+			e = e.revised(nodepool.No, wording.Unstored(", which affects only nodes of release 4.23 or later"))
 		}
 		out = append(out, e)
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 var contentOnly = model.Rule[*Input]{Meta: model.Meta{
@@ -72,7 +71,7 @@ func (p *pool) bundleEffects() []effect {
 	for _, name := range trustBundleNames(p.cluster.object) {
 		now, before := p.sides.object(nodepool.ConfigMapKind, p.object.Namespace, name)
 		if dataDiffers(now, before, "ca-bundle.crt") {
-			out = append(out, effect{rolls: nodepool.Yes, reason: "the content of ConfigMap " + name + wording.ContentIsHashed})
+			out = append(out, effect{rolls: nodepool.Yes, edits: editAt(now, now.Get("data", "ca-bundle.crt")), reason: trustBundleEdited.With(name)})
 		}
 	}
 	return out

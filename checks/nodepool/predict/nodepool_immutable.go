@@ -62,7 +62,7 @@ func (p *pool) immutableChangeText() string {
 	var out []string
 	for _, now := range p.changedImmutableFields() {
 		before := p.old.Get(strings.Split(now.Path(), ".")...)
-		out = append(out, describeChange(now.Path(), before, now))
+		out = append(out, fieldEdit{now.Path(), before, now}.shown(p.object).String())
 	}
 	return strings.Join(out, ", ") + " (immutable)"
 }

@@ -26,12 +26,12 @@ func (in *Input) removed(gk model.GroupKind) []*model.Object {
 func removedPool(o *model.Object) Change {
 	return Change{
 		Namespace: o.Namespace, Name: o.Name, Change: Removed, Rolls: nodepool.Unknown, How: howDeleted,
-		Reasons: []string{model.RemovalNote("it", "its machines").Because},
+		Reasons: []string{poolRemoved.String()}, CauseKey: poolRemoved.Key(),
 	}
 }
 
 func clusterRemovedEffect(cluster string) effect {
-	return effect{rolls: nodepool.Unknown, reason: model.RemovalNote("HostedCluster "+cluster, "the machines of its pools").Because}
+	return effect{rolls: nodepool.Unknown, reason: clusterRemoved.With(cluster)}
 }
 
 // pruningNotes returns a not-evaluated note for each removed object, since it may or may not be pruned.

@@ -33,15 +33,9 @@ func (p *pool) oldSize() *int {
 	return cmp.Or(poolspec.SizeOf(p.old).Replicas.Count(), p.old.Get("spec", "nodeCount").Count(), p.old.Get("status", "replicas").Count())
 }
 
-// markScaledToZero reports the loss of the pool's size as a deletion of its machines.
-func (p *pool) markScaledToZero(c *Change) {
-	c.Rolls = nodepool.Yes
-	c.How = "Deleted"
-	c.Machines = p.oldSize()
-	c.Forecast = nil
-	c.Field = "spec.replicas"
-	c.Cause = "neither spec.replicas nor spec.autoScaling is set any more, which scales the pool to zero"
-	c.Reasons = append([]string{c.Cause}, c.Reasons...)
+// scaleToZeroEffect is the effect of dropping the pool's size, which deletes its machines.
+func (p *pool) scaleToZeroEffect() effect {
+	return effect{rolls: nodepool.Yes, field: "spec.replicas", edits: editAt(p.object, p.object.Get("spec", "replicas")), reason: sizeDropped}
 }
 
 var sizeFields = []string{"replicas", "nodeCount", "autoScaling"}

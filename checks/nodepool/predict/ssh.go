@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 func sshSecretName(hc *model.Object) string { return hc.Get("spec", "sshKey", "name").Text() }
@@ -26,21 +27,21 @@ func (r *reader) sshEffects(c *cluster) []effect {
 		oldKey = r.deployedSSHKey(c.old)
 	}
 
-	cluster := "HostedCluster " + c.object.Name
 	if oldName != newName {
 		if oldKey != "" && oldKey == newKey {
-			return []effect{{rolls: nodepool.No, reason: cluster + ": spec.sshKey names another Secret with the same key"}}
+			return []effect{{rolls: nodepool.No, reason: wording.Unstored("HostedCluster " + c.object.Name + ": spec.sshKey names another Secret with the same key")}}
 		}
 		return []effect{c.fieldEffect(nodepool.Yes, c.old.Get("spec", "sshKey", "name"), c.object.Get("spec", "sshKey", "name"))}
 	}
 
+	edits := r.sides.editOfData(nodepool.SecretKind, c.old.Namespace, newName, hosted.SSHKeyEntry)
 	switch {
 	case newKey == "", newKey == oldKey:
 		return nil
 	case oldKey == "":
-		return []effect{{rolls: nodepool.Unknown, reason: cluster + ": the content of Secret " + newName + " is not in the base, so whether the SSH key changes is unknown"}}
+		return []effect{{rolls: nodepool.Unknown, edits: edits, reason: sshKeyNotInBase.With(c.object.Name, newName)}}
 	}
-	return []effect{{rolls: nodepool.Yes, reason: cluster + ": the SSH key in Secret " + newName + " changes"}}
+	return []effect{{rolls: nodepool.Yes, edits: edits, reason: sshKeyChanges.With(c.object.Name, newName)}}
 }
 
 // sshKeyIn is the key of a Secret in base64, or "". The Secret may be nil.

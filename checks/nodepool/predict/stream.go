@@ -24,7 +24,8 @@ func (p *pool) streamEffects() []effect {
 		return nil
 	}
 
-	out := effect{rolls: nodepool.Yes, field: "spec.osImageStream.name", reason: describeChange("spec.osImageStream.name", before, now)}
+	const field = "spec.osImageStream.name"
+	out := effect{rolls: nodepool.Yes, field: field, edits: listedEdits(p.object, fieldEdit{field, before, now})}
 	running := p.old.Find("status", "osImageStream", "name").Text()
 	usesDefault := before.Text() == "" || now.Text() == ""
 	nodesRunOtherStream := running != "" && running != now.Text()
@@ -33,14 +34,14 @@ func (p *pool) streamEffects() []effect {
 	switch defaultStream := p.defaultStream(); {
 	case defaultStream == "" && usesDefault:
 		out.rolls = nodepool.Unknown
-		out.reason += wording.DefaultStreamUnknown
+		out.reason = defaultStreamUnknown
 	case cmp.Or(before.Text(), defaultStream) != cmp.Or(now.Text(), defaultStream): // it rolls, as set above
 	case switchesFromDefault && p.bootsReleaseImage():
 		out.onlyTemplate = true
-		out.reason += ", which changes the boot image: the nodes run " + running
+		out.reason = changesBootImage.With(running)
 	default:
 		out.rolls = nodepool.No
-		out.reason += ", which is the default for this release and container runtime"
+		out.reason = wording.Unstored(", so the nodes keep the stream that is the default for this release and container runtime")
 	}
 	return []effect{out}
 }

@@ -137,7 +137,7 @@ func (p *pool) platformEffects() []effect {
 		case platformUnknown || strings.EqualFold(name, p.platformType()):
 			out = append(out, p.templateEffects(name, a, b)...)
 		case !equalValues(a, b):
-			out = append(out, effect{rolls: nodepool.No, reason: "spec.platform." + name + " changes, but the pool's platform is " + p.platformType()})
+			out = append(out, effect{rolls: nodepool.No, reason: wording.Unstored("spec.platform." + name + " changes, but the pool's platform is " + p.platformType())})
 		}
 	}
 	return out
@@ -158,13 +158,12 @@ func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 		afterClusterEdits := pl.hashedSettings(before, newCluster)
 		if changed := afterClusterEdits.differingPaths(newSettings); len(changed) > 0 {
 			paths := lists.Map(changed, func(path string) string { return root + "." + path })
-			field, cause := templateCause(root, before, now, paths)
-			out = append(out, effect{rolls: afterClusterEdits.differFrom(newSettings), onlyTemplate: true, field: field, reason: cause})
+			out = append(out, templateEffect(afterClusterEdits.differFrom(newSettings), p.object, fieldEdit{root, before, now}, paths))
 		}
 
 		if changed := oldSettings.differingPaths(afterClusterEdits); len(changed) > 0 {
-			field, cause := templateCause("spec", oldCluster.Get("spec"), newCluster.Get("spec"), changed)
-			out = append(out, effect{rolls: oldSettings.differFrom(afterClusterEdits), onlyTemplate: true, field: field, reason: "HostedCluster " + p.cluster.object.Name + ": " + cause})
+			spec := fieldEdit{"spec", oldCluster.Get("spec"), newCluster.Get("spec")}
+			out = append(out, p.cluster.named(templateEffect(oldSettings.differFrom(afterClusterEdits), p.cluster.object, spec, changed)))
 		}
 	}
 
@@ -174,50 +173,50 @@ func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 		if equalValues(oldCluster.Follow(path), newCluster.Follow(path)) {
 			continue
 		}
-		if operator := p.describeOperatorIfOlderThan(pl.ignoredSince); operator != "" {
-			reason := "HostedCluster " + p.cluster.object.Name + ": " + path + " changes, which " + operator + wording.MayChangeTemplate
-			out = append(out, effect{rolls: nodepool.Unknown, onlyTemplate: true, field: path, reason: reason})
+		if p.operatorIsOlderThan(pl.ignoredSince) {
+			out = append(out, p.cluster.named(mayChangeTemplate(p.cluster.object, path, olderOperatorMayRoll.With(path, pl.ignoredSince))))
 		}
 	}
 
 	for _, key := range sortedKeyUnion(before, now) {
+		path := root + "." + key
 		switch {
 		case equalValues(before.Get(key), now.Get(key)): // not edited
 		case !slices.Contains(pl.fields, key):
-			out = append(out, effect{rolls: nodepool.Unknown, onlyTemplate: true, field: root + "." + key, reason: root + "." + key + unknownEffectSuffix})
-		case slices.Contains(pl.ignored, key) && p.describeOperatorIfOlderThan(pl.ignoredSince) != "":
-			reason := root + "." + key + " changes, which " + p.describeOperatorIfOlderThan(pl.ignoredSince) + wording.MayChangeTemplate
-			out = append(out, effect{rolls: nodepool.Unknown, onlyTemplate: true, field: root + "." + key, reason: reason})
+			out = append(out, mayChangeTemplate(p.object, path, fieldHasUnknownEffect.With(path)))
+		case slices.Contains(pl.ignored, key) && p.operatorIsOlderThan(pl.ignoredSince):
+			out = append(out, mayChangeTemplate(p.object, path, olderOperatorMayRoll.With(path, pl.ignoredSince)))
 		case maps.Equal(oldSettings, newSettings):
-			out = append(out, effect{rolls: nodepool.No, reason: root + "." + key + " changes, but the hash of the machine template does not"})
+			out = append(out, effect{rolls: nodepool.No, reason: wording.Unstored(path + " changes, but the hash of the machine template does not")})
 		}
 	}
 	return out
 }
 
-// describeOperatorIfOlderThan returns "an operator before vRELEASE" if the input shows such an operator,
-// or else "".
-func (p *pool) describeOperatorIfOlderThan(release string) string {
+// mayChangeTemplate returns the effect of an edited field of o that the operator may or may not hash.
+func mayChangeTemplate(o *model.Object, path string, reason wording.Reason) effect {
+	return effect{rolls: nodepool.Unknown, onlyTemplate: true, field: path, edits: editAt(o, fieldAt(o.Value, path)), reason: reason}
+}
+
+// operatorIsOlderThan reports whether the input shows a HyperShift operator before a release, which may be "".
+func (p *pool) operatorIsOlderThan(release string) bool {
 	if release == "" {
-		return ""
+		return false
 	}
 
 	shown := lists.Filter([]*model.Snapshot{p.sides.base, p.sides.head}, func(s *model.Snapshot) bool { return s != nil })
 	running := install.ReleaseOf(install.HyperShift, shown...).Version
-	if running.IsZero() || !version.Older(running, version.ParseOrZero(release), version.CoreOnly) {
-		return ""
-	}
-	return wording.OperatorBefore + release
+	return !running.IsZero() && version.Older(running, version.ParseOrZero(release), version.CoreOnly)
 }
 
-// templateCause names the edited fields behind the changed settings, and returns the first of them.
-func templateCause(root string, before, now model.Value, changed []string) (field, cause string) {
-	responsible := lists.Filter(fieldEdits(root, before, now), func(e fieldEdit) bool {
+// templateEffect returns the effect of changed template settings, with the edited fields behind them.
+// block is the part of the object o that the settings come from.
+func templateEffect(rolls nodepool.Answer, o *model.Object, block fieldEdit, changed []string) effect {
+	responsible := lists.Filter(fieldEdits(block.path, block.before, block.now), func(e fieldEdit) bool {
 		return slices.ContainsFunc(changed, func(path string) bool { return isAtOrBelow(path, e.path) })
 	})
 	if len(responsible) == 0 {
-		return root, root + " changes" + wording.ChangesTemplate
+		return effect{rolls: rolls, onlyTemplate: true, field: block.path, edits: editAt(o, block.now), reason: blockChangesTemplate.With(block.path)}
 	}
-	causes := lists.Map(responsible, func(e fieldEdit) string { return describeChange(e.path, e.before, e.now) })
-	return responsible[0].path, strings.Join(causes, ", ") + wording.ChangesTemplate
+	return effect{rolls: rolls, onlyTemplate: true, field: responsible[0].path, edits: listedEdits(o, responsible...), reason: whichChangesTemplate}
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // AllowAnnotation lets the machines of its object roll; the value is the reason.
@@ -100,7 +99,7 @@ func (in *Input) Allowed(r rollout.Rollout) string {
 // newFinding returns a finding about a pool, or about its Cluster if the input lacks the pool's object.
 // It points at the edit that causes the rollout, if that is known.
 func (in *Input) newFinding(r rollout.Rollout, message string) model.Finding {
-	f := model.Finding{Message: message, About: fingerprintCause(r), Object: &model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}}
+	f := model.Finding{Message: message, About: r.CauseKey(), Object: &model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}}
 	if o := in.poolObject(r); o != nil {
 		f.Object = o.Ref()
 		f.Position = o.At(o.Value)
@@ -129,16 +128,6 @@ func (in *Input) newFinding(r rollout.Rollout, message string) model.Finding {
 		return aboutScaleDown(f, r.GatedScaleDown)
 	}
 	return f
-}
-
-// fingerprintCause returns the text that identifies a finding in a baseline (a file of accepted
-// findings). Stored baselines were made with "is not known", so that wording must stay.
-func fingerprintCause(r rollout.Rollout) string {
-	cause := wording.Stored(r.Cause())
-	if len(r.Because) > 0 {
-		return cause
-	}
-	return strings.ReplaceAll(cause, " is unknown", " is not known")
 }
 
 // annotatedReason returns the AllowAnnotation of the pool, its Cluster, its topology entry or its

@@ -22,8 +22,17 @@ func New(key, text string) Reason { return Reason{key: key, text: text} }
 // path of a field. Use New for words, so that an edit of them cannot change the key.
 func Name(name string) Reason { return Reason{key: name, text: name} }
 
-// Format is New with two format strings, which take the same arguments. An argument that is a Reason
-// adds its key to the key and its text to the text. Any other argument must be data, as for Name.
+// Unstored returns a reason that no baseline or approval stores, such as why a pool does not roll.
+func Unstored(text string) Reason { return Name(text) }
+
+// Phrase is the key and the text of a reason as format strings, which take the same arguments.
+type Phrase struct{ Key, Text string }
+
+// With fills in the phrase. An argument that is a Reason adds its key to the key and its text to the
+// text. Any other argument must be data, as for Name.
+func (p Phrase) With(args ...any) Reason { return Format(p.Key, p.Text, args...) }
+
+// Format is short for Phrase{keyFormat, textFormat}.With(args...).
 func Format(keyFormat, textFormat string, args ...any) Reason {
 	keyArgs := make([]any, len(args))
 	for i, arg := range args {

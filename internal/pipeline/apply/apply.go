@@ -18,6 +18,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -49,15 +50,14 @@ type Outcome struct {
 	Action Action
 	// Desired are the manifests as they are applied, and Old those of the base.
 	Desired, Old []*model.Object
-	// Why explains Keep, MayDelete, Delete and Recreate. The reasons of an Outcome reach baselines and
-	// approvals, so reword them only as wording.Stored describes.
-	Why string
+	// Why explains Keep, MayDelete, Delete and Recreate.
+	Why wording.Reason
 	// Container, if set, is the Namespace or CRD whose deletion deletes the object.
 	Container *Outcome
 	// DeletionRemedy, if set, replaces the usual advice for MayDelete.
 	DeletionRemedy string
 	// WhyMayChange, if set, says why the object may change although its manifests do not show it.
-	WhyMayChange string
+	WhyMayChange wording.Reason
 	// Remedy, if set, says how the user can make that change visible.
 	Remedy string
 	// Condition, if set, says why the visible change may not happen.
@@ -65,19 +65,22 @@ type Outcome struct {
 	// HiddenReplicaFields are the replicas fields that may change to a number that cannot be read.
 	HiddenReplicaFields []string
 	// WhyDeletedIfRefused, if set, says why the object is deleted if its own update is refused.
-	WhyDeletedIfRefused string
+	WhyDeletedIfRefused wording.Reason
 	// WhyUninstalledIfRefused, if set, says why it is deleted if any object of its unit is refused.
-	WhyUninstalledIfRefused string
+	WhyUninstalledIfRefused wording.Reason
 	// UnstableField, if set, is a field that changes on every sync.
 	UnstableField *render.Opaque
 }
 
 // Condition is an unknown fact on which a change depends, and the step that makes it known.
-type Condition struct{ Reason, Remedy string }
+type Condition struct {
+	Reason wording.Reason
+	Remedy string
+}
 
 // Changes reports whether the object may be different afterwards.
 func (o *Outcome) Changes() bool {
-	if o.WhyMayChange != "" {
+	if !o.WhyMayChange.IsZero() {
 		return true
 	}
 	return o.Action != Unchanged && o.Action != Absent
@@ -89,7 +92,7 @@ func (o *Outcome) DeletedWithContainer() bool { return o.Container != nil }
 // effect is an action with its reason. The zero value leaves an object alone.
 type effect struct {
 	action Action
-	why    string
+	why    wording.Reason
 }
 
 // escalate adopts e if it is more severe than the current action.
@@ -173,7 +176,7 @@ func (o *Outcome) decideCreate() {
 	}
 
 	if unbuilt := unbuiltBaseUnit(m.Unit); unbuilt != nil {
-		o.WhyMayChange = "it may exist already: " + unbuilt.String() + " could not be rendered in the base"
+		o.WhyMayChange = mayExistAlready.With(unbuilt.String())
 	}
 }
 
@@ -186,7 +189,7 @@ func (options Options) decideUpdate(o *Outcome) {
 	case lostComponent(head.Unit) && !manifest.Equal(o.Desired[0], old):
 		// The missing kustomize component may be the only cause of the difference.
 		o.Desired[0] = copyOf(old)
-		o.WhyMayChange = "a component of " + head.Unit.String() + " is not available"
+		o.WhyMayChange = componentUnavailable.With(head.Unit.String())
 	default:
 		o.Desired[0] = withOldValues(o.Desired[0], old, ignoredFields(head))
 		againstCluster := options.Live || len(o.RenderedInBase) == 0
@@ -197,7 +200,7 @@ func (options Options) decideUpdate(o *Outcome) {
 		o.Action = Update
 		o.WhyDeletedIfRefused = whyForced(head)
 	}
-	if why := whyRecreated(head, o.Action == Update); why != "" {
+	if why := whyRecreated(head, o.Action == Update); !why.IsZero() {
 		o.escalate(effect{Recreate, why})
 	}
 

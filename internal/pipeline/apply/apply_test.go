@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
@@ -38,7 +39,7 @@ func TestChanges(t *testing.T) {
 		"created":                     {apply.Outcome{Action: apply.Create}, true},
 		"kept":                        {apply.Outcome{Action: apply.Keep}, true},
 		"deleted":                     {apply.Outcome{Action: apply.Delete}, true},
-		"unchanged, but in doubt":     {apply.Outcome{WhyMayChange: "a value is hidden"}, true},
+		"unchanged, but in doubt":     {apply.Outcome{WhyMayChange: wording.Unstored("a value is hidden")}, true},
 	} {
 		t.Run(name, func(t *testing.T) { assert.Equal(t, c.want, c.outcome.Changes()) })
 	}
@@ -79,7 +80,7 @@ func TestAMissingComponentMayExplainADifference(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o := c.change.outcome(t)
 			assert.Equal(t, c.want, o.Action)
-			assert.Equal(t, c.doubt, o.WhyMayChange)
+			assert.Equal(t, c.doubt, o.WhyMayChange.String())
 		})
 	}
 }

@@ -121,7 +121,7 @@ func (d deletions) deleteWithContainer(o *Outcome) {
 	for _, container := range slices.Concat(d.namespaces[o.Namespace], ofKind) {
 		if container.Target == o.Target && container.Action > o.Action {
 			o.Action = container.Action
-			o.Why = describeContainer(container.Kind) + wording.ContainerRemovedBecause + container.Why
+			o.Why = containerRemoved.With(describeContainer(container.Kind), container.Why)
 			o.Container = container
 			o.DeletionRemedy = cmp.Or(container.DeletionRemedy, "restore its "+container.Kind+" "+container.Name+", or first switch pruning off for the "+container.Kind)
 		}
@@ -138,9 +138,9 @@ func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
 		return
 	}
 
-	inherited := effect{definitionDeletion.Action, "it is deleted with " + u.String() + wording.OwnerDeletedBecause + definitionDeletion.Why}
+	inherited := effect{definitionDeletion.Action, deletedWithUnit.With(u.String(), definitionDeletion.Why)}
 	if protectionOf(u, o.Old[0], "Delete") == maybeProtected {
-		inherited = effect{MayDelete, inherited.why + argoCDVersionAdvice("Delete")}
+		inherited = effect{MayDelete, wording.Join(inherited.why, argoCDVersionAdvice("Delete"))}
 	}
 	if inherited.action > o.Action {
 		o.escalate(inherited)
@@ -163,8 +163,8 @@ func (d deletions) deletionOfDefinition(u *target.Unit) *Outcome {
 	return d.definitions[definitionKey{ref, u.ParentUnit}]
 }
 
-// deletionRisk says why any object of a unit may be deleted, or returns "".
-func (d deletions) deletionRisk(u *target.Unit) string {
+// deletionRisk says why any object of a unit may be deleted, or returns no reason.
+func (d deletions) deletionRisk(u *target.Unit) wording.Reason {
 	if o := d.deletionOfDefinition(u); o != nil && isDeletedWithUnit(u, objectWithoutOverrides()) {
 		return o.Why
 	}
@@ -173,17 +173,17 @@ func (d deletions) deletionRisk(u *target.Unit) string {
 	namespace := cmp.Or(spec.Find("targetNamespace").Text(), spec.Find("destination", "namespace").Text())
 	for _, o := range d.namespaces[namespace] {
 		if o.Target == u.Target {
-			return o.Kind + " " + o.Name + " is removed"
+			return targetNamespaceRemoved.With(o.Kind, o.Name)
 		}
 	}
-	return ""
+	return wording.Reason{}
 }
 
 // describeContainer names a container from the point of view of an object inside it. A Project alone
 // could be mistaken for an AppProject of Argo CD.
-func describeContainer(kind string) string {
+func describeContainer(kind string) wording.Reason {
 	if kind == manifest.Project.Kind {
-		return wording.ItsProject
+		return itsProject
 	}
-	return "its " + kind
+	return itsContainer.With(kind)
 }

@@ -73,6 +73,6 @@ func TestARemainingUnitIsEndangered(t *testing.T) {
 		"it delivers to another cluster":   {lessNamespace("team", "prune: true", argo("destination: {name: east, namespace: team}")), ""},
 	}.run(t, func(t *testing.T, c change) string {
 		sides, _ := c.decide(t)
-		return named(t, sides.Head, "u").DeletionRisk
+		return named(t, sides.Head, "u").DeletionRisk.String()
 	})
 }

@@ -27,11 +27,11 @@ func (options Options) effectOfHandover(base target.DeliveredObject, head []targ
 	if actionOfOldDefinition(unit, o) == Delete {
 		return effect{MayDelete, earlyPruneReason(unit)}
 	}
-	if why := whyReinstalled(unit); why != "" && !helmKeepsOnUninstall(o) {
+	if why := whyReinstalled(unit); !why.IsZero() && !helmKeepsOnUninstall(o) {
 		return effect{Recreate, why}
 	}
 	if becomesHelmHook(base, head) && !helmKeeps(o) {
-		return effect{Delete, "it becomes a Helm hook, so the upgrade of " + unit.String() + " removes it from the release"}
+		return effect{Delete, becomesHook.With(unit.String())}
 	}
 	return effect{}
 }
@@ -47,7 +47,7 @@ func (options Options) effectOfAdoption(base target.DeliveredObject, adopter *ta
 	if withoutAdoption.action < MayDelete {
 		return effect{}
 	}
-	return effect{MayDelete, withoutAdoption.why + wording.BeforeAdoptionBy + adopter.String()}
+	return effect{MayDelete, deletedBeforeAdoption.With(withoutAdoption.why, adopter.String())}
 }
 
 // becomesHelmHook reports whether an ordinary object of a HelmRelease is now one of its hooks.
@@ -60,23 +60,23 @@ func becomesHelmHook(base target.DeliveredObject, head []target.DeliveredObject)
 	})
 }
 
-// whyReinstalled says why helm-controller uninstalls a release before installing it again, or returns "".
-func whyReinstalled(base *target.Unit) string {
+// whyReinstalled says why helm-controller uninstalls a release before installing it again, or returns no reason.
+func whyReinstalled(base *target.Unit) wording.Reason {
 	if !byHelmController(base) {
-		return ""
+		return wording.Reason{}
 	}
 
 	head := base.OtherSide
 	inPlace := head.Definition.Find("spec", "upgrade", "chartNameChangeStrategy").Text() == "InPlaceUpdate"
 	switch {
 	case releaseOf(base) != releaseOf(head):
-		return base.String() + " has another release name or namespace, so it is uninstalled first"
+		return releaseRenamed.With(base.String())
 	case base.Chart == "" || head.Chart == "":
-		return ""
+		return wording.Reason{}
 	case base.Chart != head.Chart && !inPlace:
-		return base.String() + " has a chart of another name, so it is uninstalled first"
+		return chartRenamed.With(base.String())
 	}
-	return ""
+	return wording.Reason{}
 }
 
 type releaseID struct{ name, namespace, storageNamespace string }
@@ -97,5 +97,5 @@ func effectOfLeavingBundle(base target.DeliveredObject, head []target.DeliveredO
 	if slices.ContainsFunc(head, func(m target.DeliveredObject) bool { return m.Unit.Bundle == bundle }) {
 		return effect{}
 	}
-	return effect{MayDelete, wording.LeavesBundle + bundle + wording.BundleMayDelete}
+	return effect{MayDelete, leavesBundle.With(bundle)}
 }

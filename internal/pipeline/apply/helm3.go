@@ -69,7 +69,7 @@ func markHelm4Only(outcomes []*Outcome, head []*target.Unit) {
 		}
 
 		edits := lists.SortedUnique(lists.Map(slices.Collect(maps.Keys(helm4)), edit.String))
-		conditions[u] = &Condition{Reason: "Helm 4 would change " + lists.JoinAtMost(edits, 2) + ", and Helm 3 would not", Remedy: helmVersionAdvice(u)}
+		conditions[u] = &Condition{Reason: onlyHelm4Changes.With(lists.JoinAtMost(edits, 2)), Remedy: helmVersionAdvice(u)}
 	}
 
 	for _, o := range outcomes {

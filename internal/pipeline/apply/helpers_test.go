@@ -190,7 +190,7 @@ func (rows actions) run(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o := row.change.outcome(t)
 			assert.Equal(t, actionNames[row.want], actionNames[o.Action])
-			assertSays(t, row.why, o.Why)
+			assertSays(t, row.why, o.Why.String())
 		})
 	}
 }
@@ -217,7 +217,7 @@ func assertSays(t *testing.T, part, text string) {
 	assert.Contains(t, text, part)
 }
 
-func doubt(t *testing.T, c change) string { return c.outcome(t).WhyMayChange }
+func doubt(t *testing.T, c change) string { return c.outcome(t).WhyMayChange.String() }
 
 // appliedSpec writes the spec that the object a has afterwards, as JSON without quotes.
 func appliedSpec(t *testing.T, c change) string {

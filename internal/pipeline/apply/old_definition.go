@@ -65,6 +65,6 @@ func mayPruneEarly(baseUnit *target.Unit, o *model.Object) bool {
 	return action >= MayDelete
 }
 
-func earlyPruneReason(baseUnit *target.Unit) string {
-	return baseUnit.String() + wording.MayPruneEarly
+func earlyPruneReason(baseUnit *target.Unit) wording.Reason {
+	return maySyncEarly.With(baseUnit.String())
 }

@@ -34,7 +34,7 @@ func (o *Outcome) compareOpaqueFields(againstCluster bool) {
 			placeholderFields = append(placeholderFields, keys)
 		}
 		if render.AffectsMachines(keys) {
-			o.WhyMayChange = cmp.Or(o.WhyMayChange, field.Field+" "+field.Reason+", and may have changed")
+			o.WhyMayChange = cmp.Or(o.WhyMayChange, opaqueFieldMayChange.With(field.Field, field.Reason))
 			o.Remedy = cmp.Or(o.Remedy, field.Remedy)
 		}
 		// Against a cluster every hidden value differs, edited or not.
@@ -62,7 +62,7 @@ func (o *Outcome) addHiddenReplicas(field render.Opaque) {
 	switch {
 	case !kinds.OwnsMachines(o.GroupKind): // not a pool
 	case render.IsConditional(field):
-		o.WhyMayChange = cmp.Or(o.WhyMayChange, field.Field+" "+field.Reason+", and may be dropped, which can delete machines")
+		o.WhyMayChange = cmp.Or(o.WhyMayChange, opaqueReplicasMayBeDropped.With(field.Field, field.Reason))
 	case field.Masked, field.Encrypted:
 		o.HiddenReplicaFields = append(o.HiddenReplicaFields, field.Field)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -22,7 +23,7 @@ func (options Options) markOrphaningUnits(outcomes []*Outcome, base []*target.Un
 func (options Options) whyObjectsStay(u *target.Unit, outcomes []*Outcome) string {
 	removal := options.effectOfRemoval(u, objectWithoutOverrides())
 	if removal.action != Keep && preservesResources(u) {
-		removal = effect{Keep, u.String() + " is removed, and has preserveResourcesOnDeletion"}
+		removal = effect{Keep, wording.Unstored(u.String() + " is removed, and has preserveResourcesOnDeletion")}
 	}
 	if removal.action != Keep {
 		return ""
@@ -36,7 +37,7 @@ func (options Options) whyObjectsStay(u *target.Unit, outcomes []*Outcome) strin
 			return ""
 		}
 	}
-	return removal.why
+	return removal.why.String()
 }
 
 // preservesResources reports whether an ApplicationSet's Applications are deleted without their objects.

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -54,7 +55,6 @@ func readsApplicationOptions(u *target.Unit) bool {
 }
 
 // argoCDVersionAdvice completes the reason for a deletion that an option of the Application may prevent.
-func argoCDVersionAdvice(option string) string {
-	return "; " + option + "=false in an Application needs Argo CD 3.4, which the input does not show: " +
-		"first annotate the object itself with " + wellknown.ArgoSyncOptionsAnnotation + ": " + option + "=false"
+func argoCDVersionAdvice(option string) wording.Reason {
+	return optionNeedsNewerArgoCD.With(option, wellknown.ArgoSyncOptionsAnnotation)
 }

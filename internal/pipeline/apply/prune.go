@@ -8,10 +8,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// The reasons in this file continue the phrase wording.NoLongerIncludes.
+// The reasons in this file complete the phrase noLongerIncluded.
 var (
-	pruned    = effect{Delete, ", and prunes it"}
-	notPruned = effect{Keep, ", and does not prune it"}
+	pruned    = effect{Delete, andPrunes}
+	notPruned = effect{Keep, wording.Unstored(", and does not prune it")}
 )
 
 // effectOfPruning decides what a unit that still exists does to an object that it no longer renders.
@@ -27,14 +27,14 @@ func effectOfPruning(u *target.Unit, o *model.Object) effect {
 	case manifest.Application:
 		result = pruneByApplication(u, o)
 	}
-	return effect{result.action, u.String() + wording.NoLongerIncludes + result.why}
+	return effect{result.action, noLongerIncluded.With(u.String(), result.why)}
 }
 
 func pruneByKustomization(u *target.Unit, o *model.Object) effect {
 	setting := u.Definition.Find("spec", "prune")
 	switch {
 	case !setting.Exists():
-		return effect{MayDelete, wording.PruneNotSet}
+		return effect{MayDelete, andPruneNotSet}
 	case !manifest.IsTrue(setting), fluxKeeps(o):
 		return notPruned
 	}
@@ -57,7 +57,7 @@ func pruneByApplicationSet(u *target.Unit) effect {
 	// A controller with its own policy ignores that of an ApplicationSet, and Argo CD's Helm chart set
 	// one until version 9.
 	if !u.OwnPolicy {
-		return effect{MayDelete, wording.SyncPolicyMayBeIgnored}
+		return effect{MayDelete, andSyncPolicyMayBeIgnored}
 	}
 	return notPruned
 }
@@ -75,7 +75,7 @@ func pruneByApplication(u *target.Unit, o *model.Object) effect {
 	case optOut == maybeProtected:
 		return effect{MayDelete, argoCDVersionAdvice("Prune")}
 	case manual:
-		return effect{MayDelete, ", and a manual sync may prune it"}
+		return effect{MayDelete, andManualSyncMayPrune}
 	}
 	return pruned
 }

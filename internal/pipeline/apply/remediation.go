@@ -6,7 +6,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -46,18 +45,18 @@ func markUninstallRemediation(outcomes []*Outcome) {
 }
 
 func markReleaseObjects(u *target.Unit, objects []*Outcome) {
-	uninstall := u.String() + " is uninstalled, because its remediation strategy is uninstall"
+	uninstall := uninstalledAsRemediation.With(u.String())
 
 	var risk effect
 	if i := slices.IndexFunc(objects, (*Outcome).mayBeRefused); i >= 0 {
-		risk = effect{MayDelete, "if the edit of " + objects[i].Kind + " " + objects[i].Name + " is refused, " + uninstall}
+		risk = effect{MayDelete, ifEditIsRefused.With(objects[i].Kind, objects[i].Name, uninstall)}
 	}
 
 	for _, o := range objects {
 		if len(o.Old) == 0 || helmKeepsOnUninstall(o.Old[0]) {
 			continue
 		}
-		o.WhyUninstalledIfRefused = wording.HelmUpgradeRefused + uninstall
+		o.WhyUninstalledIfRefused = helmUpgradeRefused.With(uninstall)
 		if o.Action == Update {
 			o.WhyDeletedIfRefused = o.WhyUninstalledIfRefused
 		}

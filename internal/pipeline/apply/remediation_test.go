@@ -30,14 +30,14 @@ func TestAFailedUpgradeUninstallsARelease(t *testing.T) {
 		"with its unchanged objects":      {edit(uninstalling+old, uninstalling+old+addOn), uninstalled},
 		"without an object that is kept":  {updated(uninstalling, helmKeep), ""},
 		"without one that does not exist": {edit(uninstalling, uninstalling+old), ""},
-	}.run(t, func(t *testing.T, c change) string { return c.outcome(t).WhyUninstalledIfRefused })
+	}.run(t, func(t *testing.T, c change) string { return c.outcome(t).WhyUninstalledIfRefused.String() })
 }
 
 func TestARefusedUpdateCountsAsForcedUnderUninstall(t *testing.T) {
 	texts{
 		"an edited object":    {updated(uninstalling, ""), uninstalled},
 		"an unchanged object": {edit(uninstalling+old, uninstalling+old+addOn), ""},
-	}.run(t, func(t *testing.T, c change) string { return c.outcome(t).WhyDeletedIfRefused })
+	}.run(t, func(t *testing.T, c change) string { return c.outcome(t).WhyDeletedIfRefused.String() })
 }
 
 func TestAnEditThatMayBeRefusedEndangersTheRelease(t *testing.T) {

@@ -48,8 +48,8 @@ func (options Options) effectOfRemoval(baseUnit *target.Unit, o *model.Object) e
 		return result
 	}
 
-	if exception := options.possibleException(baseUnit, o); exception != "" {
-		return effect{MayDelete, result.why + ", unless " + exception}
+	if exception := options.possibleException(baseUnit, o); !exception.IsZero() {
+		return effect{MayDelete, deletedUnless.With(result.why, exception)}
 	}
 	return result
 }
@@ -59,17 +59,17 @@ func (options Options) effectOnceSynced(baseUnit *target.Unit, o *model.Object) 
 	headUnit := baseUnit.OtherSide
 	switch {
 	case stopsRendering(baseUnit) && isUntrackedCRD(baseUnit, o):
-		return effect{Keep, headUnit.String() + " no longer renders, and Argo CD does not track a CRD"}
+		return effect{Keep, wording.Unstored(headUnit.String() + " no longer renders, and Argo CD does not track a CRD")}
 	case !baseUnit.FromCluster && stopsRendering(baseUnit):
-		return effect{MayDelete, headUnit.String() + wording.UnrenderedMayDropObject}
+		return effect{MayDelete, unrenderedMayDropObject.With(headUnit.String())}
 	case !hasController(baseUnit):
 		return options.effectWithoutController()
 	case unbuiltAncestor(baseUnit) != nil && render.LeadsToPools(baseUnit.Unit):
-		return effect{MayDelete, unbuiltAncestor(baseUnit).String() + wording.UnrenderedMayDropChild + baseUnit.String()}
+		return effect{MayDelete, unrenderedMayDropChild.With(unbuiltAncestor(baseUnit).String(), baseUnit.String())}
 	case headUnit == nil:
 		return options.effectInRemovedUnit(baseUnit, o)
 	case headUnit.Destination != baseUnit.Destination:
-		return effect{MayDelete, headUnit.String() + wording.DestinationChanges}
+		return effect{MayDelete, destinationChanges.With(headUnit.String())}
 	}
 	return effectOfPruning(headUnit, o)
 }
@@ -86,9 +86,9 @@ func isUntrackedCRD(baseUnit *target.Unit, o *model.Object) bool {
 
 func (options Options) effectWithoutController() effect {
 	if options.ActionWithoutController == Delete {
-		return effect{Delete, wording.RemovedWithPruneFlag}
+		return effect{Delete, removedWithPruneFlag}
 	}
-	return effect{options.ActionWithoutController, wording.RemovedWithoutController}
+	return effect{options.ActionWithoutController, removedWithoutController}
 }
 
 // effectInRemovedUnit decides about an object whose unit has left the repository. It is deleted if the
@@ -98,23 +98,23 @@ func (options Options) effectInRemovedUnit(baseUnit *target.Unit, o *model.Objec
 	onDefinition := options.effectOnDefinition(baseUnit)
 	if onDefinition.action == Keep {
 		if baseUnit.InputsChanged && mayPruneAutomatically(baseUnit) {
-			return effect{MayDelete, unit + " is removed from the repository but stays in the cluster, where it still prunes"}
+			return effect{MayDelete, removedUnitStillPrunes.With(unit)}
 		}
-		return effect{Keep, unit + " stays in the cluster: " + onDefinition.why}
+		return effect{Keep, wording.Unstored(unit + " stays in the cluster: " + onDefinition.why.String())}
 	}
 
 	optsOut := fluxKeeps(o) || helmKeeps(o)
 	switch {
 	case options.KnownOnlyByName[baseUnit.Definition.Reference()] && !optsOut:
-		return effect{MayDelete, unit + wording.RemovedWithUnknownSettings}
+		return effect{MayDelete, removedWithUnknownSettings.With(unit)}
 	case !isDeletedWithUnit(baseUnit, o):
-		return effect{Keep, unit + " is removed without its objects"}
+		return effect{Keep, wording.Unstored(unit + " is removed without its objects")}
 	case protectionOf(baseUnit, o, "Delete") == maybeProtected:
-		return effect{MayDelete, unit + " is removed" + argoCDVersionAdvice("Delete")}
-	case onDefinition.action == MayDelete && onDefinition.why != "":
-		return effect{MayDelete, unit + " may be removed, which deletes its objects: " + onDefinition.why}
+		return effect{MayDelete, removedWithCaveat.With(unit, argoCDVersionAdvice("Delete"))}
+	case onDefinition.action == MayDelete && !onDefinition.why.IsZero():
+		return effect{MayDelete, mayBeRemovedWithObjects.With(unit, onDefinition.why)}
 	}
-	return effect{onDefinition.action, unit + " is removed, which deletes its objects"}
+	return effect{onDefinition.action, removedWithObjects.With(unit)}
 }
 
 // effectOnDefinition decides about the Kustomization, HelmRelease or Application of a removed unit. If
@@ -141,17 +141,17 @@ func (options Options) removalIsUncertain(baseUnit *target.Unit) bool {
 	return baseUnit.ParentUnit.Idle || stopsRendering(baseUnit.ParentUnit)
 }
 
-// possibleException says what unknown fact may prevent a deletion, or returns "".
-func (options Options) possibleException(baseUnit *target.Unit, o *model.Object) string {
+// possibleException says what unknown fact may prevent a deletion, or returns no reason.
+func (options Options) possibleException(baseUnit *target.Unit, o *model.Object) wording.Reason {
 	switch {
 	case options.KnownOnlyByName[o.Reference()]:
-		return wording.MayBeProtected
+		return mayBeProtected
 	case !baseUnit.FromCluster || baseUnit.OtherSide == nil:
-		return ""
+		return wording.Reason{}
 	case hidesName(baseUnit.OtherSide, o.GroupKind()):
-		return "it is the " + o.Kind + " whose name is not known"
+		return mayHaveHiddenName.With(o.Kind)
 	case hasUnrenderedPart(baseUnit.OtherSide):
-		return wording.MayBeInUnrenderedPart
+		return mayBeInUnrenderedPart
 	}
-	return ""
+	return wording.Reason{}
 }

@@ -125,12 +125,12 @@ func (o *Outcome) UsesServerSideApply() bool {
 	return deliveredBy(m, manifest.Kustomization) || deliveredBy(m, manifest.FluxInstance)
 }
 
-// whyForced says why a refused update deletes and recreates an object, or returns "".
-func whyForced(m target.DeliveredObject) string {
+// whyForced says why a refused update deletes and recreates an object, or returns no reason.
+func whyForced(m target.DeliveredObject) wording.Reason {
 	if !usesForce(m) {
-		return ""
+		return wording.Reason{}
 	}
-	return "the update is refused, so " + m.Unit.String() + wording.RecreatesByForce
+	return recreatedByForce.With(m.Unit.String())
 }
 
 func usesForce(m target.DeliveredObject) bool {
@@ -146,53 +146,53 @@ func syncsWith(m target.DeliveredObject, option string) bool {
 }
 
 // whyRecreated says why a sync deletes and recreates an object even if its update is accepted.
-func whyRecreated(m target.DeliveredObject, updated bool) string {
+func whyRecreated(m target.DeliveredObject, updated bool) wording.Reason {
 	syncs := updated || m.Unit.Changed()
 	switch {
 	case !syncs:
-		return ""
+		return wording.Reason{}
 	case byHelmController(m.Unit):
 		return whyHelmRecreates(m)
 	case deliveredBy(m, manifest.Application):
 		return whyArgoCDRecreates(m, updated)
 	}
-	return ""
+	return wording.Reason{}
 }
 
-func whyHelmRecreates(m target.DeliveredObject) string {
+func whyHelmRecreates(m target.DeliveredObject) wording.Reason {
 	hook, _ := m.Annotation(wellknown.HelmHookAnnotation)
 	if strings.Contains(strings.ToLower(hook), "upgrade") {
-		return "it is a Helm hook, which every upgrade deletes and creates again"
+		return recreatedAsHelmHook
 	}
-	return ""
+	return wording.Reason{}
 }
 
-func whyArgoCDRecreates(m target.DeliveredObject, updated bool) string {
+func whyArgoCDRecreates(m target.DeliveredObject, updated bool) wording.Reason {
 	switch {
 	case argocd.SyncRoleOf(m.Object.Object) == argocd.SyncRecreates:
-		return "it is an Argo CD hook, which every sync deletes and creates again"
+		return recreatedAsArgoCDHook
 	case !updated && syncsWith(m, "ApplyOutOfSyncOnly"):
-		return ""
+		return wording.Reason{}
 	case syncsWith(m, "Force") && syncsWith(m, "Replace"):
-		return m.Unit.String() + " deletes and recreates it, because of Force=true and Replace=true"
+		return recreatedByReplace.With(m.Unit.String())
 	}
-	return ""
+	return wording.Reason{}
 }
 
-// whyEarlierEditsApply says why edits of earlier commits may reach the cluster only now, or returns "".
-func whyEarlierEditsApply(base, head target.DeliveredObject) string {
+// whyEarlierEditsApply says why edits of earlier commits may reach the cluster only now, or returns no reason.
+func whyEarlierEditsApply(base, head target.DeliveredObject) wording.Reason {
 	if settingThatSkipsUpdates(head) != "" {
-		return ""
+		return wording.Reason{}
 	}
 	if setting := settingThatSkipsUpdates(base); setting != "" {
-		return setting + " is removed, so earlier edits are applied now"
+		return updatesNoLongerSkipped.With(setting)
 	}
 	for _, field := range ignoredFields(base) {
 		if render.AffectsMachines(field) && !slices.ContainsFunc(ignoredFields(head), func(other []string) bool { return slices.Equal(field, other) }) {
-			return strings.Join(field, ".") + " is no longer ignored, so earlier edits of it are applied now"
+			return fieldNoLongerIgnored.With(strings.Join(field, "."))
 		}
 	}
-	return ""
+	return wording.Reason{}
 }
 
 // IsSuspended reports whether edits of a unit do not reach the cluster for now: it or its

@@ -51,7 +51,7 @@ func TestForceDeletesAnObjectWhoseUpdateIsRefused(t *testing.T) {
 		"Flux's setting under Argo CD":   {updated(argo(""), fluxKey+"force: enabled"), ""},
 		"Argo CD's setting under Flux":   {updated(pruning, syncOptions+"Force=true"), ""},
 		"a setting without a controller": {updated(folders, fluxKey+"force: enabled"), ""},
-	}.run(t, func(t *testing.T, c change) string { return c.outcome(t).WhyDeletedIfRefused })
+	}.run(t, func(t *testing.T, c change) string { return c.outcome(t).WhyDeletedIfRefused.String() })
 }
 
 func TestASyncRecreatesAnObject(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"path"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -102,24 +103,35 @@ func (c *Comparison) findLostDependencies() {
 	}
 }
 
-// lostDependency returns a stop if a unit would wait for ever. Approvals store the stop's reason, so
-// reword it only as wording.Stored describes.
+// These say why a unit would wait for ever. Approvals store a hash of the keys, so edit only the texts.
+var (
+	waitsInCycle = wording.Phrase{
+		Key:  "it waits for %s, which closes a cycle",
+		Text: "it waits for %s, which closes a cycle",
+	}
+	waitsForUndefined = wording.Phrase{
+		Key:  "it waits for %s, which the repository does not define",
+		Text: "it waits for %s, which the repository does not define",
+	}
+)
+
+// lostDependency returns a stop if a unit would wait for ever.
 func lostDependency(u *Unit, id render.ID, base, head dependencies) (stop render.Stop, lost bool) {
+	dependency := id.Kind + " " + path.Join(id.Namespace, id.Name)
 	isNew := u.OtherSide == nil || !slices.Contains(dependsOn(u.OtherSide), id)
 	switch {
 	case isNew && head.closesCycle(u, id):
-		stop.Reason = "which closes a cycle"
+		stop.Reason = waitsInCycle.With(dependency)
 		stop.Unless = "a readyExpr ends the wait"
 	case head.defines(u, id), base.isExternal(cmp.Or(u.OtherSide, u), id):
 		return render.Stop{}, false
 	default:
-		stop.Reason = "which the repository does not define"
+		stop.Reason = waitsForUndefined.With(dependency)
 		stop.Unless = "the cluster has that " + id.Kind
 	}
 
 	stop.Position = u.Position()
 	stop.Kind = render.LostDependency
-	stop.Reason = "it waits for " + id.Kind + " " + path.Join(id.Namespace, id.Name) + ", " + stop.Reason
 	stop.How = "correct spec.dependsOn"
 	return stop, true
 }

@@ -3,6 +3,7 @@ package target
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
@@ -72,7 +73,7 @@ func failuresOfUnrelatedUnit(u *Unit) []render.Stop {
 		if gap.Cause != render.Broken || slices.ContainsFunc(u.OtherSide.Gaps, gap.Equal) {
 			continue
 		}
-		stops = append(stops, render.Stop{Position: gap.Position, Kind: render.FailedBuild, Reason: gap.Reason, How: "fix this error, because pools depend on the build"})
+		stops = append(stops, render.Stop{Position: gap.Position, Kind: render.FailedBuild, Reason: wording.Unstored(gap.Reason), How: "fix this error, because pools depend on the build"})
 	}
 	return stops
 }

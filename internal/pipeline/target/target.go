@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -47,7 +48,7 @@ type Unit struct {
 	// InputsChanged is true if the unit exists on one side only, and its files may have changed too.
 	InputsChanged bool
 	// DeletionRisk, if set, says why the objects of a unit that remains may be deleted.
-	DeletionRisk string
+	DeletionRisk wording.Reason
 	// WhyObjectsStay, if set, says why the objects of a removed unit stay as they are.
 	WhyObjectsStay string
 	// FromCluster is true for a unit of the base that is made of a cluster's objects instead of rendered.

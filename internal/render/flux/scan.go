@@ -6,7 +6,6 @@ import (
 	"sigs.k8s.io/kustomize/api/provider"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -71,7 +70,7 @@ func (s folderScan) isEmpty(name string) (empty bool) {
 func (s folderScan) notAnObjectStop(name string) render.Stop {
 	stop := render.Stop{
 		Position: model.Position{File: name, Line: 1}, Kind: render.NotAnObject, Subject: path.Base(name),
-		Reason: wording.FileIsNoManifest,
+		Reason: fileIsNoManifest,
 		How:    "move the file, or list it in .sourceignore",
 	}
 	if !s.knowsIgnoreRules() {

@@ -41,7 +41,7 @@ func (p *postBuild) reportInvalidNames(r *render.Recipe, s *render.Source) {
 		render.PlanStop(r, s, render.Stop{
 			Kind:    render.BadSubstitution,
 			Subject: name,
-			Reason:  "Flux refuses " + strconv.Quote(name) + " as the name of a variable",
+			Reason:  wording.Unstored("Flux refuses " + strconv.Quote(name) + " as the name of a variable"),
 			How:     "use only letters, digits and underscores in the keys of postBuild and of its sources",
 		})
 	}
@@ -58,7 +58,7 @@ func (p *postBuild) findStops(o *model.Object) []render.Stop {
 			Position: o.At(o.Value),
 			Kind:     render.BadSubstitution,
 			Subject:  manifest.Hash(text), // any edit may add a fault
-			Reason:   o.Kind + " " + o.Name + " has too many variables to try their substitution",
+			Reason:   tooManyVariables.With(o.Kind, o.Name),
 			How:      "split the object into smaller objects",
 			Unless:   "you know that Flux can build the object",
 		}}
@@ -70,15 +70,13 @@ func (p *postBuild) findStops(o *model.Object) []render.Stop {
 
 	stops := p.unsetVariables(o, text)
 	if p.breaksYAML(text) {
-		stops = append(stops, p.newStop(o, o.Value, "the result is not valid YAML", "put quotes into the value of the variable"))
+		stops = append(stops, p.newStop(o, o.Value, resultIsInvalidYAML, "put quotes into the value of the variable"))
 	}
 	return stops
 }
 
 // syntaxErrors returns a stop for each line that does not parse, or else one for the whole object.
 func (p *postBuild) syntaxErrors(o *model.Object) []render.Stop {
-	const problem = wording.InvalidVariable
-
 	var stops []render.Stop
 	manifest.VisitScalars(o.Value, func(field model.Value) {
 		if parses(field.Text()) {
@@ -86,7 +84,7 @@ func (p *postBuild) syntaxErrors(o *model.Object) []render.Stop {
 		}
 		for line := range strings.Lines(field.Text()) {
 			if !parses(line) {
-				stop := p.newStop(o, field, problem, escapeAdvice)
+				stop := p.newStop(o, field, expressionIsInvalid, escapeAdvice)
 				stop.Subject = strings.TrimSpace(line) // the name of a generated object changes with any edit
 				stops = append(stops, stop)
 			}
@@ -94,15 +92,15 @@ func (p *postBuild) syntaxErrors(o *model.Object) []render.Stop {
 	})
 
 	if len(stops) == 0 {
-		return []render.Stop{p.newStop(o, o.Value, problem, escapeAdvice)}
+		return []render.Stop{p.newStop(o, o.Value, expressionIsInvalid, escapeAdvice)}
 	}
 	return stops
 }
 
-func (p *postBuild) newStop(o *model.Object, field model.Value, problem, how string) render.Stop {
+func (p *postBuild) newStop(o *model.Object, field model.Value, problem wording.Reason, how string) render.Stop {
 	stop := render.Stop{
 		Position: o.At(field), Kind: render.BadSubstitution, Subject: o.Kind + " " + o.Name, How: how,
-		Reason: "Flux cannot substitute variables in " + o.Kind + " " + o.Name + ": " + problem,
+		Reason: cannotSubstitute.With(o.Kind, o.Name, problem),
 	}
 	if p.willSubstitute == perhaps {
 		stop.Unless = "none of the optional substituteFrom sources exists in the cluster"
@@ -141,12 +139,11 @@ func (p *postBuild) unsetVariables(o *model.Object, text string) []render.Stop {
 
 	var stops []render.Stop
 	for _, name := range names {
-		// The advice names the variable, because approvals store the reason.
 		how := "define the variable " + name + ", or " + escapeAdvice
 		if o.GroupKind() == manifest.Secret { // the name may be a piece of a password
 			how = "define the variable, or " + escapeAdvice
 		}
-		stop := p.newStop(o, cmp.Or(firstUse[name], o.Value), "a variable has no value and no default", how)
+		stop := p.newStop(o, cmp.Or(firstUse[name], o.Value), variableIsUnset, how)
 		stop.Kind = render.UnsetVariable
 		stop.Subject = name
 		stop.Unless = "Flux is older than 2.9 or has StrictPostBuildSubstitutions off, and so substitutes an empty string"

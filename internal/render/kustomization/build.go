@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -111,7 +112,7 @@ func (b *folderBuild) reportPluginsFluxRefuses() {
 	for _, entry := range entries {
 		render.PlanStop(b.recipe, b.source, render.Stop{
 			Position: entry.Position, Kind: render.UsesPlugin, Subject: entry.Name,
-			Reason: "Flux runs no kustomize plugins, functions or helmCharts",
+			Reason: wording.Unstored("Flux runs no kustomize plugins, functions or helmCharts"),
 			How:    "remove the entry, or move it to an overlay that only CI builds",
 		})
 	}

@@ -17,7 +17,7 @@ import (
 
 // The baseline fingerprint of a gate finding covers the reason for a pool's rollout, or the digest
 // that an approval of a unit stores. If this test fails after you have reworded a reason, read
-// wording.Stored. Change a recorded fingerprint only if the case or its verdict has changed.
+// wording.Reason. Change a recorded fingerprint only if the case or its verdict has changed.
 func TestStoredKeys(t *testing.T) {
 	for _, line := range lines(t, "testdata/stored-keys.txt") {
 		if strings.HasPrefix(line, "#") {

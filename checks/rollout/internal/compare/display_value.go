@@ -5,10 +5,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // maskedValue stands for content that is not shown.
-const maskedValue = "(changed)"
+const maskedValue = wording.HiddenValue
 
 // displayValue returns a value for a report. It masks maps, lists, bootstrap content and possible
 // secrets. names are the variables or patches that the value belongs to, which may suggest a secret.

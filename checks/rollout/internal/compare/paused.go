@@ -5,11 +5,29 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
-const onDeleteEndedReason = "the strategy is no longer " + OnDelete
+// These say why a pool rolls although the change does not edit its machines. Baselines store a hash of
+// each key, so edit only the texts.
+var (
+	alreadyUnderWay = wording.New(
+		"a rollout is already under way or due: the change adds nothing",
+		"a rollout was already under way or due before this change, and the change does not add to it",
+	)
+	onDeleteEndedReason = wording.New(
+		"the strategy is no longer OnDelete",
+		"the strategy is no longer OnDelete",
+	)
+	noLongerPaused = wording.Phrase{
+		Key:  "%s is no longer paused",
+		Text: "%s is no longer paused",
+	}
+)
 
-func unpausedReason(o *model.Object) string { return o.Kind + " " + o.Name + " is no longer paused" }
+func unpausedReason(o *model.Object) wording.Reason {
+	return noLongerPaused.With(o.Kind + " " + o.Name)
+}
 
 func endsPause(before, after poolspec.Pause) bool { return before.Active() && !after.Active() }
 
@@ -18,10 +36,10 @@ func endsOnDelete(before, after poolspec.Strategy) bool {
 }
 
 // resumeReason says how the change resumes a pool of a topology, by ending a pause or OnDelete, or
-// returns "". Earlier edits may then replace machines, although this change edits no template.
-func (t *topology) resumeReason(p *pool) string {
+// returns no reason. Earlier edits may then replace machines, although this change edits no template.
+func (t *topology) resumeReason(p *pool) wording.Reason {
 	if t.old == nil || t.new == nil {
-		return ""
+		return wording.Reason{}
 	}
 
 	oldEntry := workerEntries(t.old)[p.key]
@@ -33,17 +51,17 @@ func (t *topology) resumeReason(p *pool) string {
 	case endsPause(poolspec.ClusterPause(t.old), poolspec.ClusterPause(t.new)):
 		return unpausedReason(t.new)
 	case poolspec.PauseAnnotation(oldEntry).Present() && !poolspec.PauseAnnotation(p.entry).Present():
-		return cmp.Or(p.Pool, "the control plane") + " is no longer paused"
+		return noLongerPaused.With(cmp.Or(p.Pool, "the control plane"))
 	case endsOnDelete(before, after):
 		return onDeleteEndedReason
 	}
-	return ""
+	return wording.Reason{}
 }
 
 // pendingChangesNote says that earlier changes may be pending on a resumed pool.
-func pendingChangesNote(reason string) model.NotEvaluated {
+func pendingChangesNote(reason wording.Reason) model.NotEvaluated {
 	return model.NotEvaluated{
-		ID: "machines", Because: reason + ", and the base does not show whether earlier changes are pending",
+		ID: "machines", Because: reason.String() + ", and the base does not show whether earlier changes are pending",
 		How: "run `kubectl rollout-pin explain` against the cluster to list outdated machines",
 	}
 }

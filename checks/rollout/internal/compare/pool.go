@@ -93,7 +93,7 @@ func (m *assessment) decideStandalone(p *pool) {
 	if targetsOlderClusterAPI(p.old, o) {
 		p.Rolls = No
 		keepsTemplate := p.old != nil && onlyReplicasDiffer(p.old, o)
-		if !keepsTemplate || m.standaloneResumeReason(p) != "" {
+		if !keepsTemplate || !m.standaloneResumeReason(p).IsZero() {
 			p.markUnknown(retiredVersionNote(o))
 		}
 		return
@@ -131,21 +131,22 @@ func (m *assessment) decideStandalone(p *pool) {
 
 	// Ending a pause or OnDelete lets earlier edits roll out, which only the existing machines can show.
 	resumeReason := m.standaloneResumeReason(p)
-	resumes := p.Rolls == No && resumeReason != ""
+	resumes := p.Rolls == No && !resumeReason.IsZero()
 	machinesUnseen := hasMachines(o) && len(change.observed.MachineSets)+len(change.observed.Machines) == 0
 	switch {
 	case resumes && machinesUnseen:
 		p.markUnknown(pendingChangesNote(resumeReason))
 	case p.Rolls == Yes && len(p.Because) == 0:
 		// No edit causes the rollout, so it was pending in the base.
-		p.Why = cmp.Or(resumeReason, wording.AlreadyUnderWay)
-		p.UnderWay = resumeReason == ""
+		why := cmp.Or(resumeReason, alreadyUnderWay)
+		p.Why, p.WhyKey = why.String(), why.Key()
+		p.UnderWay = resumeReason.IsZero()
 	}
 }
 
 // standaloneResumeReason says how the change lets a held rollout continue, by unpausing the pool or its
-// Cluster or by leaving the OnDelete strategy. It returns "" if the change does none of that.
-func (m *assessment) standaloneResumeReason(p *pool) string {
+// Cluster or by leaving the OnDelete strategy. It returns no reason if the change does none of that.
+func (m *assessment) standaloneResumeReason(p *pool) wording.Reason {
 	if endsPause(poolspec.OwnPause(p.old), poolspec.OwnPause(p.new)) {
 		return unpausedReason(p.new)
 	}
@@ -158,7 +159,7 @@ func (m *assessment) standaloneResumeReason(p *pool) string {
 	if newCluster != nil && endsPause(poolspec.ClusterPause(oldCluster), poolspec.ClusterPause(newCluster)) {
 		return unpausedReason(newCluster)
 	}
-	return ""
+	return wording.Reason{}
 }
 
 // admitUpdate reports whether the change is an accepted update of an existing pool. Otherwise it fills

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // providerChange is a change to a control plane other than kubeadm's, or to a MachinePool and its
@@ -48,14 +49,14 @@ func (m *assessment) compareControlPlane(p *pool) {
 	c.old.Object, c.new.Object = m.trackObject(c, p.old, p.new)
 	m.applyProviderVerdict(p, c)
 	resumeReason := m.standaloneResumeReason(p)
-	resumes := p.Rolls == No && resumeReason != ""
+	resumes := p.Rolls == No && !resumeReason.IsZero()
 	if resumes && c.HasMachines() {
 		m.checkOutdatedMachines(p, c, resumeReason)
 	}
 }
 
 // checkOutdatedMachines makes a control plane roll if the change unpauses it and it has outdated Machines.
-func (m *assessment) checkOutdatedMachines(p *pool, c *providerChange, resumeReason string) {
+func (m *assessment) checkOutdatedMachines(p *pool, c *providerChange, resumeReason wording.Reason) {
 	machines := m.childrenByOwner[p.new.Reference()]
 	allKnown := len(machines) > 0
 	outdated := 0

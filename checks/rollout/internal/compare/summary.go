@@ -10,8 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// This file describes causes for people. Its wording may change, unlike that of Rollout.Cause
-// and Cause.String, which stored fingerprints contain.
+// This file describes causes for people. What baselines store is in cause_key.go.
 
 var listIndex = regexp.MustCompile(`\[\d+\]`)
 

@@ -494,7 +494,7 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) {
 		p.markUnknown(model.NotEvaluated{ID: "machines", Because: "upgrades of " + p.title() + " were deferred before this change, and the base does not show whether an upgrade is waiting", How: "add the " + p.Kind + " to --base, or use --base live"})
 	default:
 		p.Rolls = No
-		if reason := t.resumeReason(p); reason != "" {
+		if reason := t.resumeReason(p); !reason.IsZero() {
 			p.markUnknown(pendingChangesNote(reason))
 		}
 		if reasons.Due.IsZero() {

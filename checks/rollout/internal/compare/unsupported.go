@@ -109,7 +109,7 @@ func (t *topology) isUntouched(p *pool) bool {
 	if !t.samePoolInputs(p) || t.editsMetadata() {
 		return false
 	}
-	return !t.deferralEnded[p.key] && t.resumeReason(p) == ""
+	return !t.deferralEnded[p.key] && t.resumeReason(p).IsZero()
 }
 
 // unknownFieldValues holds the values of fields that the compiled-in Cluster API does not have.

@@ -72,9 +72,11 @@ type Rollout struct {
 	Hosted bool `json:"-"`
 	// Group is the pool's API group. It is empty if a topology generates the pool.
 	Group string `json:"-"`
-	// Why explains a verdict that no edit in Because explains. Baselines store it, so reword it only as
-	// wording.Stored describes.
+	// Why explains a verdict that no edit in Because explains.
 	Why string `json:"-"`
+	// WhyKey is what baselines store in place of Why, which can therefore be reworded. If it is empty,
+	// they store Why.
+	WhyKey string `json:"-"`
 	// Field is the edited field that Why refers to, if any.
 	Field string `json:"-"`
 	// UnderWay is true if the rollout had already begun, and the change neither causes nor resumes it.

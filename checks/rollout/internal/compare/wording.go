@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // Label names the pool within its Cluster: "control plane", or the name of its topology entry or object.
@@ -31,16 +33,22 @@ func (r Rollout) Owner() string { return cmp.Or(r.Cluster, r.Namespace) }
 
 // Cause describes the first cause in a few words, and says whether there are more.
 func (r Rollout) Cause() string {
-	explainedDeletion := r.How == Deleted && r.Why != ""
-	if len(r.Because) == 0 || explainedDeletion {
+	if r.isExplainedByWhy() {
 		return r.Why
 	}
 	text := r.Because[0].String()
-	if len(r.Because)-len(r.Inside()) > 1 {
+	if r.hasSeveralCauses() {
 		text += ", and more"
 	}
 	return text
 }
+
+// isExplainedByWhy reports whether Why says more than the edits in Because do.
+func (r Rollout) isExplainedByWhy() bool {
+	return len(r.Because) == 0 || r.Why != "" && r.How == Deleted
+}
+
+func (r Rollout) hasSeveralCauses() bool { return len(r.Because)-len(r.Inside()) > 1 }
 
 // Inside returns the causes that are differences between an old template and its replacement.
 func (r Rollout) Inside() []Cause {
@@ -49,17 +57,5 @@ func (r Rollout) Inside() []Cause {
 
 // String is the change in a few words: "spec.version v1.31.4 -> v1.32.1".
 func (c Cause) String() string {
-	switch {
-	case c.From == "" && c.To == "":
-		return c.Path + " changed"
-	case c.From == "" && c.To == maskedValue:
-		return c.Path + " set"
-	case c.From == "":
-		return c.Path + " set to " + c.To
-	case c.To == "":
-		return c.Path + " removed"
-	case c.From == c.To: // contents that are not shown
-		return c.Path + " changed"
-	}
-	return c.Path + " " + c.From + " -> " + c.To
+	return wording.Edit{Path: c.Path, From: c.From, To: c.To}.String()
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -236,6 +237,8 @@ func (a Assessment) Verdicts() []rollout.Rollout {
 	return out
 }
 
+// cause presents the upgrade as an edited field. Baselines store its Path and Via, so set Field to show
+// other words.
 func (u upgrade) cause(a *provider.Advisory) rollout.Cause {
 	c := rollout.Cause{Path: "controller " + u.Controller.Name, Via: []string{"advisory " + a.ID}}
 	if a.Setting != "" {
@@ -264,7 +267,7 @@ func Amend(poolVerdict verdict.Pool, upgradeVerdict rollout.Rollout) {
 	revision := verdict.Revision{Rolls: poolVerdict.Rolls, How: poolVerdict.How, Reason: reasonOf(upgradeVerdict), Additional: true}
 	if poolVerdict.UnderWay { // the upgrade replaces the new machines, too
 		revision.Rolls, revision.How = rollout.No, ""
-		poolVerdict.Why, poolVerdict.UnderWay = "", false
+		poolVerdict.Why, poolVerdict.WhyKey, poolVerdict.UnderWay = "", "", false
 	}
 	switch {
 	case upgradeVerdict.Rolls == rollout.Yes:
@@ -280,9 +283,10 @@ func Amend(poolVerdict verdict.Pool, upgradeVerdict rollout.Rollout) {
 	poolVerdict.Upgrade += upgradeVerdict.Upgrade + ";"
 }
 
-func reasonOf(upgrade rollout.Rollout) string {
+func reasonOf(upgrade rollout.Rollout) wording.Reason {
+	cause := wording.New(upgrade.CauseKey(), upgrade.Cause())
 	if len(upgrade.Because) == 0 {
-		return upgrade.Cause()
+		return cause
 	}
-	return upgrade.Cause() + " (" + upgrade.Because[0].Via[0] + ")"
+	return wording.Format("%s (%s)", "%s (%s)", cause, upgrade.Because[0].Via[0])
 }

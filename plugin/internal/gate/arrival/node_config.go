@@ -39,7 +39,7 @@ func editsNodeConfig(o *apply.Outcome) bool {
 	if !kinds.IsNodeConfig(o.Old[0]) && !kinds.IsNodeConfig(o.Desired[0]) {
 		return false
 	}
-	return o.WhyMayChange != "" || manifest.Canonical(o.Old[0].Find("data")) != manifest.Canonical(o.Desired[0].Find("data"))
+	return !o.WhyMayChange.IsZero() || manifest.Canonical(o.Old[0].Find("data")) != manifest.Canonical(o.Desired[0].Find("data"))
 }
 
 // isNodeConfig reports whether p stands for all NodePools that use a ConfigMap.

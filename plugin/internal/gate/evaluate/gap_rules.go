@@ -103,7 +103,7 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 	switch {
 	case g.Extent == render.NothingApplied, u.Idle && u.OtherSide == nil:
 		c.content = undeliveredContent
-	case u.DeletionRisk != "":
+	case !u.DeletionRisk.IsZero():
 		c.content = anyContent // all its objects may be deleted, whatever they are
 	case g.Extent == render.OnlyListed && !f.mayContainDependency(u, g.Holds): // Holds lists all that it can produce
 		c.content = noMachineOutput

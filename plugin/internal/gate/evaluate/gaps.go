@@ -8,7 +8,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -141,9 +140,9 @@ func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	if f.isFatal(g) {
 		f.recordError(f.errorFor(u, gap))
 	}
-	if u.DeletionRisk != "" && !g.Changed {
+	if !u.DeletionRisk.IsZero() && !g.Changed {
 		g.Changed = true
-		g.Message = g.Message + "; its objects may be deleted: " + u.DeletionRisk
+		g.Message = g.Message + "; its objects may be deleted: " + u.DeletionRisk.String()
 	}
 
 	// The gap may contain Clusters of an edited ClusterClass.
@@ -243,8 +242,8 @@ func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
 		return manifest.Hash(u.Approval, u.Approval)
 	case u.Definition == nil:
 		return manifest.Hash(u.Approval, gap.Digest)
-	case u.DeletionRisk != "":
-		return manifest.Hash(u.Approval, wording.Stored(u.DeletionRisk))
+	case !u.DeletionRisk.IsZero():
+		return manifest.Hash(u.Approval, u.DeletionRisk.Key())
 	case !hasGap(u, gap): // the gap comes from the comparison, not from rendering
 		return manifest.Hash(u.Approval, gap.Digest, fmt.Sprint(u.Revisions))
 	}

@@ -37,7 +37,7 @@ func hiddenBranchSupplements(sides scope.Sides, ref model.Reference) []approval.
 		Name:                "the hidden branches of " + ref.Kind + "/" + ref.Namespace + "/" + ref.Name,
 		Digest:              manifest.Hash(inputs...),
 		Changed:             sides.Change.ComparesRevisions() && !slices.Equal(now, before),
-		VisiblePartInDigest: o.WhyMayChange == "",
+		VisiblePartInDigest: o.WhyMayChange.IsZero(),
 	}}
 }
 

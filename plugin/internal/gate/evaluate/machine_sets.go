@@ -156,4 +156,6 @@ func shrinkingMachineSets(sides scope.Sides, sizes *size.Reader) []verdict.Pool 
 	return out
 }
 
-func isVisibleUpdate(o *apply.Outcome) bool { return o.Action == apply.Update && o.WhyMayChange == "" }
+func isVisibleUpdate(o *apply.Outcome) bool {
+	return o.Action == apply.Update && o.WhyMayChange.IsZero()
+}

@@ -101,7 +101,7 @@ func changeOf(sides scope.Sides, o *apply.Outcome) *objectChange {
 	if o.Action == apply.Keep && len(changedFields(old, changed)) == 0 {
 		return &objectChange{action: kept, old: old, new: changed}
 	}
-	return compareObjects(old, changed, cmp.Or(o.WhyMayChange, whyAmbiguous(o)))
+	return compareObjects(old, changed, cmp.Or(o.WhyMayChange.String(), whyAmbiguous(o)))
 }
 
 // whyAmbiguous is set if an object has several differing definitions. The rules read only the first.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
@@ -116,10 +117,16 @@ func unrenderedSides(gaps []Gap) references.Unrendered {
 	return out
 }
 
+// definedSeveralTimes reaches the baselines of NodePools, so its key must never change.
+var definedSeveralTimes = wording.New(
+	"the base defines it several times, and it is not known which definition is applied",
+	"the base defines it several times, and it is unknown which definition is applied",
+)
+
 // markAmbiguous marks objects as changing invisibly, so that later stages treat them like those with
 // unreadable values. It is the only place where the evaluation modifies the pipeline's result.
 func markAmbiguous(objects []*apply.Outcome) {
 	for _, o := range objects {
-		o.WhyMayChange = cmp.Or(o.WhyMayChange, "the base defines it several times, and it is unknown which definition is applied")
+		o.WhyMayChange = cmp.Or(o.WhyMayChange, definedSeveralTimes)
 	}
 }

@@ -3,7 +3,6 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -47,10 +46,10 @@ func (f *gapFinder) addStops(u *target.Unit) {
 	stop := stops[0]
 	gap := render.Gap{
 		Position: stop.Position, Cause: render.MattersIfChanged, Extent: render.OnlyFields, Digest: digestOfStops(stops),
-		Reason: stop.Reason,
+		Reason: stop.Reason.String(),
 		How:    stop.How + ", or approve the change if " + stop.Unless,
 	}
-	f.add(Gap{Gap: gap, Unit: u, Message: u.String() + " may not build: " + stop.Reason, Changed: true, approvalDigest: gapApprovalDigest(u, gap)})
+	f.add(Gap{Gap: gap, Unit: u, Message: u.String() + " may not build: " + stop.Reason.String(), Changed: true, approvalDigest: gapApprovalDigest(u, gap)})
 }
 
 // stopsBuild is false for a unit that only waits for a missing dependency.
@@ -72,7 +71,7 @@ func hasRenderedBase(u *target.Unit) bool { return u.OtherSide != nil && !u.Othe
 func digestOfStops(stops []render.Stop) string {
 	var parts []string
 	for _, stop := range stops {
-		parts = append(parts, wording.Stored(stop.Reason))
+		parts = append(parts, stop.Reason.Key())
 		if stop.Kind == render.NotAnObject {
 			parts = append(parts, stop.Subject)
 		}

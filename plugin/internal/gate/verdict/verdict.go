@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -31,7 +32,7 @@ func Of(r *rollout.Rollout) Pool { return Pool{Rollout: r} }
 func OfNodePool(n predict.Change, sides ...*model.Snapshot) Pool {
 	r := &rollout.Rollout{
 		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name,
-		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), Field: n.Field,
+		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), WhyKey: n.CauseKey, Field: n.Field,
 		Machines: n.Machines, ScaledDown: n.ScaledDown, GatedScaleDown: n.GatedScaleDown, Inputs: n.Inputs, Upgrade: n.Upgrade, Allowed: n.Allowed,
 	}
 	for _, side := range sides {
@@ -55,7 +56,7 @@ type Revision struct {
 	Rolls rollout.Answer
 	// How is how machines are replaced. It is empty if they are not, or if that is unknown.
 	How    string
-	Reason string
+	Reason wording.Reason
 	// Additional is true if the reason adds to those of the rules, as that of a controller's upgrade
 	// does. Otherwise it overrides them.
 	Additional bool
@@ -73,7 +74,7 @@ func (p Pool) Revise(to Revision) {
 	p.Rolls = to.Rolls
 	p.How = to.How
 	if to.Rolls == rollout.Yes && to.How == rollout.Deleted {
-		p.Why = to.Reason
+		p.Why, p.WhyKey = to.Reason.String(), to.Reason.Key()
 		p.Field = ""
 		p.UnderWay = false
 		p.Due = time.Time{}
@@ -86,15 +87,15 @@ func (p Pool) Revise(to Revision) {
 func (p Pool) recordReason(to Revision) {
 	n := p.nodePool
 	if !to.Additional {
-		n.Cause = to.Reason
+		n.Cause, n.CauseKey = to.Reason.String(), to.Reason.Key()
 		n.Field = ""
-		n.Reasons = slices.Concat([]string{to.Reason}, n.Reasons)
+		n.Reasons = slices.Concat([]string{to.Reason.String()}, n.Reasons)
 		return
 	}
 	if p.Rolls == rollout.No {
-		n.Cause = to.Reason
+		n.Cause, n.CauseKey = to.Reason.String(), to.Reason.Key()
 	}
-	n.Reasons = append(slices.Clip(n.Reasons), to.Reason)
+	n.Reasons = append(slices.Clip(n.Reasons), to.Reason.String())
 	n.Forecast = nil // the forecast covers only the reasons of the rules
 }
 

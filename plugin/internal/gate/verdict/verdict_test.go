@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 func TestNodePoolSurvivesConversion(t *testing.T) {
@@ -25,7 +26,7 @@ func TestNodePoolSurvivesConversion(t *testing.T) {
 func TestOnlyUnknownBecomesNo(t *testing.T) {
 	for from, want := range map[rollout.Answer]rollout.Answer{rollout.Unknown: rollout.No, rollout.Yes: rollout.Yes, rollout.Refused: rollout.Refused} {
 		p := Of(&rollout.Rollout{Rolls: from})
-		p.Revise(Revision{Rolls: rollout.No, Reason: "nothing changed"})
+		p.Revise(Revision{Rolls: rollout.No, Reason: wording.Unstored("nothing changed")})
 		assert.Equal(t, want, p.Rolls, from)
 	}
 }
@@ -37,10 +38,10 @@ func TestReasonsOfNodePool(t *testing.T) {
 		cause    string
 		reasons  []string
 	}{
-		"a deletion leads":            {nodepool.Yes, Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: "new"}, "new", []string{"new", "own"}},
-		"an upgrade follows":          {nodepool.Yes, Revision{Rolls: rollout.Yes, Reason: "new", Additional: true}, "own", []string{"own", "new"}},
-		"an upgrade alone is cause":   {nodepool.No, Revision{Rolls: rollout.Yes, Reason: "new", Additional: true}, "new", []string{"own", "new"}},
-		"a lifted doubt adds nothing": {nodepool.Unknown, Revision{Rolls: rollout.No, Reason: "new"}, "own", []string{"own"}},
+		"a deletion leads":            {nodepool.Yes, Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: wording.Unstored("new")}, "new", []string{"new", "own"}},
+		"an upgrade follows":          {nodepool.Yes, Revision{Rolls: rollout.Yes, Reason: wording.Unstored("new"), Additional: true}, "own", []string{"own", "new"}},
+		"an upgrade alone is cause":   {nodepool.No, Revision{Rolls: rollout.Yes, Reason: wording.Unstored("new"), Additional: true}, "new", []string{"own", "new"}},
+		"a lifted doubt adds nothing": {nodepool.Unknown, Revision{Rolls: rollout.No, Reason: wording.Unstored("new")}, "own", []string{"own"}},
 	} {
 		p := OfNodePool(predict.Change{Rolls: test.from, Cause: "own", Reasons: []string{"own"}})
 		p.Revise(test.revision)

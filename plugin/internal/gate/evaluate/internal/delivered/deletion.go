@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -23,7 +24,7 @@ type deletion struct {
 	*apply.Outcome
 	// action is MayDelete, Delete or Recreate, and Unchanged if the object stays.
 	action apply.Action
-	why    string
+	why    wording.Reason
 }
 
 // deletions knows which objects of a management cluster are deleted.
@@ -85,9 +86,9 @@ func (d deletions) deletionOf(o *apply.Outcome, refusedByVerdict bool) deletion 
 	switch {
 	case o.Action >= apply.Delete:
 		return deletion{o, o.Action, o.Why}
-	case o.WhyDeletedIfRefused != "" && refused:
+	case !o.WhyDeletedIfRefused.IsZero() && refused:
 		return deletion{o, apply.Delete, o.WhyDeletedIfRefused}
-	case o.WhyUninstalledIfRefused != "" && d.failingUnits[o.RenderedInHead[0].Unit]:
+	case !o.WhyUninstalledIfRefused.IsZero() && d.failingUnits[o.RenderedInHead[0].Unit]:
 		return deletion{o, apply.Delete, o.WhyUninstalledIfRefused}
 	case o.Action == apply.MayDelete:
 		return deletion{o, o.Action, o.Why}
@@ -95,10 +96,17 @@ func (d deletions) deletionOf(o *apply.Outcome, refusedByVerdict bool) deletion 
 	return deletion{}
 }
 
+// ownerDeleted is for a pool that is deleted with another object, such as its Cluster. Baselines store
+// a hash of the key, so edit only the text.
+var ownerDeleted = wording.Phrase{
+	Key:  "%s %s is deleted: %s",
+	Text: "%s %s is deleted: %s",
+}
+
 func markDeleted(r verdict.Pool, cause deletion) {
 	why := cause.why
 	if cause.Kind != r.Kind && !cause.DeletedWithContainer() {
-		why = cause.Kind + " " + cause.Name + " is deleted: " + why
+		why = ownerDeleted.With(cause.Kind, cause.Name, why)
 	}
 	r.Revise(verdict.Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: why})
 	r.Because = deletionCause(cause.Outcome, why)
@@ -125,13 +133,13 @@ func markMayBeDeleted(r verdict.Pool, cause deletion) {
 
 func possibleDeletionNote(cause deletion) model.NotEvaluated {
 	return model.NotEvaluated{
-		ID: removedID, Object: cause.Old[0].Ref(), Because: "its machines may be deleted: " + cause.why,
+		ID: removedID, Object: cause.Old[0].Ref(), Because: "its machines may be deleted: " + cause.why.String(),
 		How: cmp.Or(cause.DeletionRemedy, "make sure that you want to delete these machines; to keep them, first switch off pruning for the object, and move or remove its manifest only after that commit has synced"),
 	}
 }
 
 // deletionCause points at the unit if that is removed, or else at the last place of the manifest.
-func deletionCause(o *apply.Outcome, why string) []rollout.Cause {
+func deletionCause(o *apply.Outcome, why wording.Reason) []rollout.Cause {
 	last := scope.LastManifest(o)
 	at := last.At(last.Get("metadata", "name"))
 	if len(o.RenderedInHead) == 0 && len(o.RenderedInBase) > 0 {
@@ -139,7 +147,7 @@ func deletionCause(o *apply.Outcome, why string) []rollout.Cause {
 			at = u.Position()
 		}
 	}
-	return []rollout.Cause{{Path: "metadata.name", From: o.Name, Position: at, Via: []string{why}}}
+	return []rollout.Cause{{Path: "metadata.name", From: o.Name, Position: at, Via: []string{why.String()}}}
 }
 
 // DeletedRequirements lists the Secrets, hosts and IP pools that are, or may be, deleted.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
@@ -106,7 +107,7 @@ func reviseVerdicts(sides scope.Sides, pools []verdict.Pool, refused map[model.R
 			remarks.Remedies[ref] = conditional.Condition.Remedy
 			notes = append(notes, conditionNote(conditional))
 		case p.Rolls == rollout.Unknown && cannotRoll(sides, p.Rollout, outcome):
-			p.Revise(verdict.Revision{Rolls: rollout.No, Reason: "it is new, or none of its inputs changed"})
+			p.Revise(verdict.Revision{Rolls: rollout.No, Reason: wording.Unstored("it is new, or none of its inputs changed")})
 		}
 	}
 	return remarks, notes

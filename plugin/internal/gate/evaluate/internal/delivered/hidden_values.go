@@ -22,7 +22,7 @@ const ReviewAdvice = "review the change and approve it with `kubectl rollout-pin
 func hiddenChangesByUser(targetScope *pipeline.Scope) map[model.Reference]*apply.Outcome {
 	byUser := map[model.Reference]*apply.Outcome{}
 	for _, o := range targetScope.Outcomes() {
-		if o.WhyMayChange == "" {
+		if o.WhyMayChange.IsZero() {
 			continue
 		}
 		for user := range targetScope.Dependencies().Users(o.Reference) {
@@ -37,7 +37,7 @@ func hiddenValueNote(hiddenChange *apply.Outcome) model.NotEvaluated {
 	if hiddenChange.Remedy != "" {
 		how = hiddenChange.Remedy + ", or " + ReviewAdvice
 	}
-	return model.NotEvaluated{ID: "opaque-value", Object: hiddenChange.RenderedInHead[0].Ref(), Because: hiddenChange.WhyMayChange, How: how}
+	return model.NotEvaluated{ID: "opaque-value", Object: hiddenChange.RenderedInHead[0].Ref(), Because: hiddenChange.WhyMayChange.String(), How: how}
 }
 
 // unstableObjects reports the objects that differ on every render.
@@ -89,7 +89,7 @@ func certainlyNew(o *apply.Outcome) bool {
 	if o == nil {
 		return false
 	}
-	return o.Action == apply.Create && o.WhyMayChange == ""
+	return o.Action == apply.Create && o.WhyMayChange.IsZero()
 }
 
 // cannotRoll reports whether an unknown verdict can safely become "no". Between two git revisions, that

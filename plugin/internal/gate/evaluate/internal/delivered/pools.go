@@ -100,7 +100,7 @@ func keptPoolNotes(sides scope.Sides, pools []verdict.Pool) []string {
 			continue
 		}
 		if kinds.HasVerdict(o.GroupKind) && isReported(sides, o) {
-			notes = append(notes, o.Kind+" "+o.Namespace+"/"+o.Name+" is kept: "+o.Why+". It would still be deleted by "+o.DeletedLaterBy()+".")
+			notes = append(notes, o.Kind+" "+o.Namespace+"/"+o.Name+" is kept: "+o.Why.String()+". It would still be deleted by "+o.DeletedLaterBy()+".")
 		}
 	}
 	return notes

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
@@ -19,6 +20,16 @@ import (
 type addedPart struct {
 	from *model.Object
 	part kinds.Part
+}
+
+// partAdded can reach a baseline, so edit only its text.
+var partAdded = wording.Phrase{
+	Key:  "the change adds %s %s, which %s %s already refers to, so a rollout that was waiting for this object may start",
+	Text: "the change adds %s %s, which %s %s already refers to, so a rollout that was waiting for this object may start",
+}
+
+func (s addedPart) reason() wording.Reason {
+	return partAdded.With(s.part.Kind, s.part.Name, s.from.Kind, s.from.Name)
 }
 
 // addsMissingPart reports whether the change adds a part that the pool or control plane `from` was
@@ -67,7 +78,7 @@ func (f *follower) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEv
 
 		if rolloutMayStart(p) {
 			note := f.addedPartNote(s)
-			p.Revise(verdict.Revision{Rolls: rollout.Unknown, Reason: note.Because})
+			p.Revise(verdict.Revision{Rolls: rollout.Unknown, Reason: s.reason()})
 			notes = append(notes, note)
 		}
 	}
@@ -99,6 +110,6 @@ func (f *follower) addedPartNote(s addedPart) model.NotEvaluated {
 	}
 	return model.NotEvaluated{
 		ID: "template-added", Object: s.from.Ref(), How: how,
-		Because: "the change adds " + s.part.Kind + " " + s.part.Name + ", which " + s.from.Kind + " " + s.from.Name + " already refers to, so a rollout that was waiting for this object may start",
+		Because: s.reason().String(),
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -97,7 +98,7 @@ func Run(in Input) Output {
 func markUnknown(pools []verdict.Pool) {
 	for _, p := range pools {
 		if p.Rolls == rollout.No && !p.IsNodePool() {
-			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: "nobody said what exists"})
+			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: wording.Unstored("nobody said what exists")})
 		}
 	}
 }

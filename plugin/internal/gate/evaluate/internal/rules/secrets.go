@@ -51,7 +51,7 @@ func mayStay(o *apply.Outcome, live bool) bool {
 // mayHideKeys reports whether an object may have keys that cannot be seen. Encrypted values do not
 // count, since SOPS leaves the keys readable.
 func mayHideKeys(o *apply.Outcome) bool {
-	if o.WhyMayChange == "" || len(o.RenderedInHead) == 0 {
+	if o.WhyMayChange.IsZero() || len(o.RenderedInHead) == 0 {
 		return false
 	}
 	return slices.ContainsFunc(o.RenderedInHead[0].Opaque, func(field render.Opaque) bool { return !field.Encrypted })

@@ -1,0 +1,76 @@
+package model
+
+import (
+	"slices"
+	"strings"
+)
+
+// Remedy is one part of the advice of a finding. A later stage that has better advice finds the part
+// to replace by its kind.
+type Remedy struct {
+	Kind RemedyKind
+	Text string
+}
+
+// RemedyKind says what a remedy asks the user to do.
+type RemedyKind int
+
+const (
+	// RemedyOther is any alternative that needs no kind of its own.
+	RemedyOther RemedyKind = iota
+	// RemedyApprove is to record an approval.
+	RemedyApprove
+	// RemedyKeepPool is to prevent the deletion of a pool.
+	RemedyKeepPool
+	// RemedyStep is one step of a sequence, and not an alternative to the remedy before it.
+	RemedyStep
+	// RemedyCaveat is a remark about the remedies before it.
+	RemedyCaveat
+)
+
+// NewFix joins remedies into advice, as in "revert the change, or record an approval".
+func NewFix(remedies ...Remedy) *Fix {
+	var description strings.Builder
+	for i, remedy := range remedies {
+		if i > 0 {
+			description.WriteString(remedy.Kind.conjunction())
+		}
+		description.WriteString(remedy.Text)
+	}
+	return &Fix{Description: description.String(), Remedies: remedies}
+}
+
+func (k RemedyKind) conjunction() string {
+	switch k {
+	case RemedyStep:
+		return "; then "
+	case RemedyCaveat:
+		return "; "
+	default:
+		return ", or "
+	}
+}
+
+// PrependRemedy returns advice that offers text as its first alternative.
+func PrependRemedy(fix *Fix, text string) *Fix {
+	return NewFix(slices.Concat([]Remedy{{Text: text}}, fix.remedies())...)
+}
+
+// ReplaceRemedy returns advice in which the remedies of a kind have another text.
+func ReplaceRemedy(fix *Fix, kind RemedyKind, text string) *Fix {
+	remedies := slices.Clone(fix.remedies())
+	for i := range remedies {
+		if remedies[i].Kind == kind {
+			remedies[i].Text = text
+		}
+	}
+	return NewFix(remedies...)
+}
+
+// remedies treats advice that has only a description as a single remedy.
+func (f *Fix) remedies() []Remedy {
+	if len(f.Remedies) == 0 {
+		return []Remedy{{Text: f.Description}}
+	}
+	return f.Remedies
+}
