@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/ci"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/conceal"
@@ -152,6 +153,11 @@ func Conceal(doc Document, secrets func() *mask.Secrets) {
 	texts.Replace(mask.Report)
 	if quotesValues || texts.ShowsChangedValues() {
 		texts.Redact(secrets())
+	}
+	if d, isCheck := doc.(*Check); isCheck {
+		for i := range d.NodePools {
+			verdict.RewriteReasons(&d.NodePools[i])
+		}
 	}
 }
 

@@ -45,7 +45,7 @@ func causeSentence(r rollout.Rollout) string {
 		return ". Cause of the rollout: " + cause
 	}
 
-	if dropsReplicas(r) && len(r.Because) == 1 {
+	if dropsReplicas(r) && len(r.Because) == 1 && r.Why == "" {
 		cause += ", so the pool shrinks to its default size"
 	}
 	return ". Cause of the deletion: " + cause

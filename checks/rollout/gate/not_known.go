@@ -90,6 +90,8 @@ func possibleCauseSentence(r rollout.Rollout) string {
 		return ". Possible cause of a rollout: " + r.Summary()
 	case len(r.Because[0].Via) > 0: // Via says why the object may be pruned
 		return ". Possible cause of a deletion: " + r.Because[0].Via[0]
+	case r.Why != "":
+		return ". Possible cause of a deletion: " + r.Why
 	}
 	return ""
 }

@@ -88,7 +88,7 @@ func outcomeSuffix(r rollout.Rollout) string {
 }
 
 // dropsReplicas reports whether a deletion comes from removing the pool's size, so that the pool itself
-// stays. A NodePool names the field in Field, and other pools name it in their first cause.
+// stays. A verdict without causes names the field in Field.
 func dropsReplicas(r rollout.Rollout) bool {
 	if len(r.Because) == 0 {
 		return r.Field == "spec.replicas"

@@ -102,13 +102,10 @@ func isVersion(c Cause) bool {
 }
 
 // Summary describes the first edit, and counts the others. It returns the explanation in Why instead if
-// there is no edit, or if Why explains a deletion.
+// there is no edit, or if Why explains a deletion or a NodePool's rollout.
 func (r Rollout) Summary() string {
 	edits := r.Edits()
-	if len(edits) == 0 {
-		return r.Why
-	}
-	if r.How == Deleted && r.Why != "" {
+	if len(edits) == 0 || r.isExplainedByWhy() {
 		return r.Why
 	}
 

@@ -72,7 +72,7 @@ type Rollout struct {
 	Hosted bool `json:"-"`
 	// Group is the pool's API group. It is empty if a topology generates the pool.
 	Group string `json:"-"`
-	// Why explains a verdict that no edit in Because explains.
+	// Why explains a deletion, the verdict of a NodePool, and any verdict without edits in Because.
 	Why string `json:"-"`
 	// WhyKey is what baselines store in place of Why, which can therefore be reworded. If it is empty,
 	// they store Why.

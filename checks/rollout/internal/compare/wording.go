@@ -43,9 +43,13 @@ func (r Rollout) Cause() string {
 	return text
 }
 
-// isExplainedByWhy reports whether Why says more than the edits in Because do.
+// isExplainedByWhy reports whether Why says more than the edits in Because do. It says why a pool is
+// deleted, and what the edits of a NodePool do to its nodes.
 func (r Rollout) isExplainedByWhy() bool {
-	return len(r.Because) == 0 || r.Why != "" && r.How == Deleted
+	if len(r.Because) == 0 {
+		return true
+	}
+	return r.Why != "" && (r.How == Deleted || r.Kind == "NodePool")
 }
 
 func (r Rollout) hasSeveralCauses() bool { return len(r.Because)-len(r.Inside()) > 1 }

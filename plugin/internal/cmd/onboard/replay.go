@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -13,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -91,10 +91,7 @@ func (r *replayer) checkCommit(ctx context.Context, commit Commit) CheckOutcome 
 }
 
 func rollsMachines(doc *report.Check) bool {
-	if slices.ContainsFunc(doc.Rollouts, func(r rollout.Rollout) bool { return r.Rolls == rollout.Yes }) {
-		return true
-	}
-	return slices.ContainsFunc(doc.NodePools, func(n predict.Change) bool { return rollout.Answer(n.Rolls) == rollout.Yes })
+	return slices.ContainsFunc(verdict.Join(doc.Rollouts, doc.NodePools), func(p verdict.Pool) bool { return p.Rolls == rollout.Yes })
 }
 
 func (r *replayer) survey(ctx context.Context) (Survey, error) {

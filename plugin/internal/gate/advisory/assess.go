@@ -264,7 +264,7 @@ func Amend(poolVerdict verdict.Pool, upgradeVerdict rollout.Rollout) {
 	if poolVerdict.Rolls == rollout.Refused || poolVerdict.How == rollout.Deleted {
 		return
 	}
-	revision := verdict.Revision{Rolls: poolVerdict.Rolls, How: poolVerdict.How, Reason: reasonOf(upgradeVerdict), Additional: true}
+	revision := verdict.Revision{Rolls: poolVerdict.Rolls, How: poolVerdict.How, Reason: reasonOf(upgradeVerdict), Edits: upgradeVerdict.Because, Additional: true}
 	if poolVerdict.UnderWay { // the upgrade replaces the new machines, too
 		revision.Rolls, revision.How = rollout.No, ""
 		poolVerdict.Why, poolVerdict.WhyKey, poolVerdict.UnderWay = "", "", false

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Matcher looks up the approvals for the change of one target (management cluster). A unit is a chart,
@@ -198,7 +199,8 @@ func (m *Matcher) causedOutsideUnit(unit string, r rollout.Rollout, s Subject) b
 		differs := func(path string) bool {
 			return old == nil || canonical(old.Follow(path)) != canonical(e.object.Follow(path))
 		}
-		if len(r.Because) == 0 {
+		// Because has only the first of the reasons for which a NodePool rolls.
+		if len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind {
 			return differs("spec") || differs("data")
 		}
 		// Only the causes are compared, since a live object has defaults that a manifest lacks.

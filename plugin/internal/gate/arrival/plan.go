@@ -19,7 +19,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // Effect is what a change does to a pool.
@@ -197,7 +196,7 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*mod
 	for _, s := range change.Scopes {
 		sides = append(sides, s.Desired, s.Base)
 	}
-	for _, v := range verdict.Join(result.Rollouts, result.NodePools, sides...) {
+	for _, v := range result.Pools(sides...) {
 		for _, s := range p.scopesOf(v.Rollout) {
 			if err := p.addIfConcerned(v.Rollout, s); err != nil {
 				return nil, err

@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -47,12 +45,9 @@ func mayBeSameCluster(s, other *pipeline.Scope) bool {
 // withoutDuplicatesOf drops the verdicts and findings of s that other has too. Each is compared by its
 // object, and by an array of the values that a report prints.
 func withoutDuplicatesOf(s, other scopeVerdicts) scopeVerdicts {
-	s.Rollouts = withoutDuplicates(s.Rollouts, other.Rollouts, func(r rollout.Rollout) (model.Reference, [6]string) {
-		return verdict.DefinitionOf(&r), [...]string{r.Kind, r.Pool, string(r.Rolls), r.How, r.Cause(), r.Allowed}
-	}, s.targetScope, other.targetScope)
-	s.NodePools = withoutDuplicates(s.NodePools, other.NodePools, func(n predict.Change) (model.Reference, [4]string) {
-		return verdict.NodePoolOf(n), [...]string{string(n.Rolls), n.How, n.Cause, n.Allowed}
-	}, s.targetScope, other.targetScope)
+	s.setPools(withoutDuplicates(s.Pools(), other.Pools(), func(p verdict.Pool) (model.Reference, [6]string) {
+		return verdict.DefinitionOf(p.Rollout), [...]string{p.Kind, p.Pool, string(p.Rolls), p.How, p.CauseKey(), p.Allowed}
+	}, s.targetScope, other.targetScope))
 	s.Clusters = withoutDuplicates(s.Clusters, other.Clusters, func(c upgrade.Judged) (model.Reference, bool) {
 		return c.New.Reference(), c.Outcome.Refused
 	}, s.targetScope, other.targetScope)

@@ -213,7 +213,7 @@ func (g *gatekeeper) newMatcher(in *gate.Input) *approval.Matcher {
 }
 
 // enforce applies the limits and approvals to in, and records in each verdict of v why its rollout is
-// allowed. If in has rollouts, they must be v.Rollouts followed by v.NodePools.
+// allowed. If in has rollouts, they must be those of v.Pools, in that order.
 func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Matcher) (gatedVerdicts, error) {
 	if !in.Active() {
 		return gatedVerdicts{Verdicts: v}, nil
@@ -227,18 +227,16 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	in.Approver = approver{matcher, g}
 
 	result := GateResult{Targets: []*approval.Matcher{matcher}}
+	pools := v.Pools()
 	for i, r := range in.Rollouts {
 		if !gate.NeedsApproval(r) {
 			continue
 		}
-		if i < len(v.Rollouts) {
-			v.Rollouts[i].Allowed = in.Allowed(r)
-		} else {
-			v.NodePools[i-len(v.Rollouts)].Allowed = in.Allowed(r)
-		}
+		pools[i].Allowed = in.Allowed(r)
 		permitted := onlyMaxMachinesApplies(in, r) || in.Permits(r)
 		g.recordWindowOrPending(&result, matcher.PoolSubject(r), in.Approval(r), permitted)
 	}
+	v.setPools(pools)
 	for _, u := range in.Units {
 		answer := in.UnitApproval(u)
 		approved := answer.Reason != ""

@@ -52,7 +52,7 @@ func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered reference
 		if p.IsNodePool() {
 			sizes.Resize(p.Rollout) // the rules of Cluster API call this themselves
 		}
-		p.Because = locator.Trace(p.Rollout)
+		p.Locate(locator.Trace)
 	}
 
 	// Deletions and unreadable values override the rules. They come second, since a refused update can
@@ -80,7 +80,7 @@ func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered reference
 
 	// All causes are known now. The rest only finds their positions in the files.
 	for _, p := range pools {
-		p.Because = locator.Causes(p.Rollout)
+		p.Locate(locator.Causes)
 	}
 	for i := range result.Findings {
 		if f := &result.Findings[i]; isAboutEdit(f) {

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
@@ -27,6 +26,17 @@ type Verdicts struct {
 	model.Result
 }
 
+// Pools lists the verdicts about all pools, NodePools last. Rollouts and NodePools are only the form in
+// which reports publish this list. The sides are those of verdict.OfNodePool.
+func (v *Verdicts) Pools(sides ...*model.Snapshot) []verdict.Pool {
+	return verdict.Join(v.Rollouts, v.NodePools, sides...)
+}
+
+func (v *Verdicts) setPools(pools []verdict.Pool) {
+	v.Rollouts, v.NodePools = verdict.Split(pools)
+	slices.SortStableFunc(v.NodePools, compareNodePools)
+}
+
 // Decide marks the Clusters whose change the findings refuse, and joins each upgrade plan
 // with the verdicts about templates, so that a pool has one verdict.
 func (v *Verdicts) Decide() {
@@ -46,15 +56,13 @@ func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(model.Ref
 	v.Clusters = mergeSorted(v.Clusters, other.Clusters,
 		func(a, b upgrade.Judged) int { return a.New.Ref().Compare(b.New.Ref()) },
 		func(c upgrade.Judged) bool { return c.Kind == topology.Unchanged })
-	v.Rollouts = mergeSorted(v.Rollouts, other.Rollouts, compareIgnoringFolder,
-		func(r rollout.Rollout) bool {
-			return r.Rolls == rollout.No && r.ScaledDown == 0 && r.GatedScaleDown == nil
-		})
-	slices.SortStableFunc(v.Rollouts, func(a, b rollout.Rollout) int { return a.Compare(&b) })
-	v.NodePools = mergeSorted(v.NodePools, other.NodePools, compareNodePools,
-		func(n predict.Change) bool {
-			return n.Rolls == nodepool.No && n.ScaledDown == 0 && n.GatedScaleDown == nil
-		})
+	pools := mergeSorted(v.Pools(), other.Pools(), compareIgnoringFolder, isUnaffected)
+	verdict.Sort(pools)
+	v.setPools(pools)
+}
+
+func isUnaffected(p verdict.Pool) bool {
+	return p.Rolls == rollout.No && p.ScaledDown == 0 && p.GatedScaleDown == nil
 }
 
 func (v *Verdicts) setFolderIfAmbiguous(folder string, ambiguous func(model.Reference) bool) {
@@ -63,11 +71,13 @@ func (v *Verdicts) setFolderIfAmbiguous(folder string, ambiguous func(model.Refe
 			c.Folder = folder
 		}
 	}
-	for i := range v.Rollouts {
-		if r := &v.Rollouts[i]; ambiguous(verdict.DefinitionOf(r)) || ambiguous(verdict.ClusterOf(r)) {
-			r.Folder = folder
+	pools := v.Pools()
+	for _, p := range pools {
+		if ambiguous(verdict.DefinitionOf(p.Rollout)) || ambiguous(verdict.ClusterOf(p.Rollout)) {
+			p.Folder = folder
 		}
 	}
+	v.setPools(pools)
 	for i := range v.Findings {
 		if f := &v.Findings[i]; f.Object != nil && ambiguous(f.Object.Reference()) {
 			f.Folder = folder
@@ -75,10 +85,10 @@ func (v *Verdicts) setFolderIfAmbiguous(folder string, ambiguous func(model.Refe
 	}
 }
 
-func compareIgnoringFolder(a, b rollout.Rollout) int {
-	a.Folder = ""
-	b.Folder = ""
-	return a.Compare(&b)
+func compareIgnoringFolder(a, b verdict.Pool) int {
+	inSameFolder := *a.Rollout
+	inSameFolder.Folder = b.Folder
+	return inSameFolder.Compare(b.Rollout)
 }
 
 func compareNodePools(a, b predict.Change) int {
@@ -98,7 +108,7 @@ func mergeSorted[T any](a, b []T, compare func(a, b T) int, unaffected func(T) b
 	return slices.CompactFunc(out, func(a, b T) bool { return compare(a, b) == 0 && rank(a)+rank(b) > 0 })
 }
 
-// allPools lists all verdicts in one form, NodePools last.
+// allPools is Pools in the form that the gate's rules take.
 func (v *Verdicts) allPools(sides ...*model.Snapshot) []rollout.Rollout {
 	out := slices.Clip(v.Rollouts)
 	for _, n := range v.NodePools {

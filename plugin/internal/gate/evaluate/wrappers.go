@@ -3,8 +3,6 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
@@ -206,13 +204,8 @@ func editsOnlyPoolValues(old, changed *model.Object) bool {
 }
 
 func (r *Result) keepsEveryMachine() bool {
-	for i := range r.Rollouts {
-		if pool := &r.Rollouts[i]; pool.Rolls != rollout.No || pool.ScaledDown > 0 {
-			return false
-		}
-	}
-	for i := range r.NodePools {
-		if pool := &r.NodePools[i]; pool.Rolls != nodepool.No || pool.ScaledDown > 0 {
+	for _, p := range r.Pools() {
+		if !isUnaffected(p) {
 			return false
 		}
 	}

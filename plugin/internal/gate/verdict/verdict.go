@@ -30,8 +30,9 @@ func Of(r *rollout.Rollout) Pool { return Pool{Rollout: r} }
 // OfNodePool converts the verdict about a NodePool. The first side that has the NodePool
 // supplies its HostedCluster and its autoscaling maximum; a side may be nil.
 func OfNodePool(n predict.Change, sides ...*model.Snapshot) Pool {
+	n.Effects = effectsOf(n)
 	r := &rollout.Rollout{
-		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name,
+		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name, Folder: n.Folder, Because: decidingEdits(n.Effects),
 		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), WhyKey: n.CauseKey, Field: n.Field,
 		Machines: n.Machines, ScaledDown: n.ScaledDown, GatedScaleDown: n.GatedScaleDown, Inputs: n.Inputs, Upgrade: n.Upgrade, Allowed: n.Allowed,
 	}
@@ -51,12 +52,28 @@ func OfNodePool(n predict.Change, sides ...*model.Snapshot) Pool {
 // IsNodePool reports whether the pool is HyperShift's.
 func (p Pool) IsNodePool() bool { return p.nodePool != nil }
 
+// NodePool returns a NodePool's verdict in the form that reports publish. p must be a NodePool.
+func (p Pool) NodePool() predict.Change {
+	n := *p.nodePool
+	n.Folder = p.Folder
+	n.Rolls = nodepool.Answer(p.Rolls)
+	n.How = cmp.Or(p.How, "none")
+	n.Machines = p.Machines
+	n.ScaledDown = p.ScaledDown
+	n.GatedScaleDown = p.GatedScaleDown
+	n.Upgrade = p.Upgrade
+	n.Allowed = p.Allowed
+	return n
+}
+
 // Revision is a new answer about a pool, with the reason for it.
 type Revision struct {
 	Rolls rollout.Answer
 	// How is how machines are replaced. It is empty if they are not, or if that is unknown.
 	How    string
 	Reason wording.Reason
+	// Edits are the edits behind the reason, if any are known.
+	Edits []rollout.Cause
 	// Additional is true if the reason adds to those of the rules, as that of a controller's upgrade
 	// does. Otherwise it overrides them.
 	Additional bool
@@ -82,23 +99,6 @@ func (p Pool) Revise(to Revision) {
 	}
 }
 
-// recordReason adds the revision's reason to a NodePool, which lists reasons where other pools list
-// edited fields.
-func (p Pool) recordReason(to Revision) {
-	n := p.nodePool
-	if !to.Additional {
-		n.Cause, n.CauseKey = to.Reason.String(), to.Reason.Key()
-		n.Field = ""
-		n.Reasons = slices.Concat([]string{to.Reason.String()}, n.Reasons)
-		return
-	}
-	if p.Rolls == rollout.No {
-		n.Cause, n.CauseKey = to.Reason.String(), to.Reason.Key()
-	}
-	n.Reasons = append(slices.Clip(n.Reasons), to.Reason.String())
-	n.Forecast = nil // the forecast covers only the reasons of the rules
-}
-
 // Join lists the verdicts of the rules in one form, NodePools last.
 func Join(rollouts []rollout.Rollout, nodePools []predict.Change, sides ...*model.Snapshot) []Pool {
 	out := make([]Pool, 0, len(rollouts)+len(nodePools))
@@ -119,15 +119,7 @@ func Split(pools []Pool) (rollouts []rollout.Rollout, nodePools []predict.Change
 			rollouts = append(rollouts, *p.Rollout)
 			continue
 		}
-		n := *p.nodePool
-		n.Rolls = nodepool.Answer(p.Rolls)
-		n.How = cmp.Or(p.How, "none")
-		n.Machines = p.Machines
-		n.ScaledDown = p.ScaledDown
-		n.GatedScaleDown = p.GatedScaleDown
-		n.Upgrade = p.Upgrade
-		n.Allowed = p.Allowed
-		nodePools = append(nodePools, n)
+		nodePools = append(nodePools, p.NodePool())
 	}
 	return rollouts, nodePools
 }

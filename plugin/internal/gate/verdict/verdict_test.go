@@ -15,8 +15,9 @@ import (
 func TestNodePoolSurvivesConversion(t *testing.T) {
 	machines := 3
 	n := predict.Change{
-		Namespace: "clusters", Name: "workers", Change: "update", Rolls: nodepool.Yes, How: "Replace", Machines: &machines, ScaledDown: 1,
+		Namespace: "clusters", Name: "workers", Folder: "prod", Change: "update", Rolls: nodepool.Yes, How: "Replace", Machines: &machines, ScaledDown: 1,
 		Inputs: []model.Reference{{Name: "config"}}, Reasons: []string{"a", "b"}, Cause: "b", Allowed: "planned", Upgrade: "u", Forecast: &nodepool.Forecast{},
+		Effects: []wording.Effect{{Text: "a"}, {Text: "b", IsCause: true}}, CauseKey: "key of b",
 	}
 	rollouts, nodePools := Split(Join([]rollout.Rollout{{Name: "md-0"}}, []predict.Change{n}, nil))
 	assert.Equal(t, []rollout.Rollout{{Name: "md-0"}}, rollouts)
@@ -50,4 +51,20 @@ func TestReasonsOfNodePool(t *testing.T) {
 		assert.Equal(t, test.cause, got[0].Cause, name)
 		assert.Equal(t, test.reasons, got[0].Reasons, name)
 	}
+}
+
+func TestNodePoolKeepsItsKeyWhenItsEditsAreLocated(t *testing.T) {
+	effect := wording.Effect{Edits: []wording.Edit{{Path: "spec.arch", From: "a", To: "b"}}, ListsEdits: true, IsCause: true}
+	p := OfNodePool(predict.Change{Rolls: nodepool.Yes, Effects: []wording.Effect{effect}, Reasons: []string{"text"}, Cause: "text", CauseKey: "key"})
+	inValues := model.Position{File: "values.yaml", Line: 7}
+
+	p.Locate(func(r *rollout.Rollout) []rollout.Cause {
+		r.Because[0].Position = inValues
+		return r.Because
+	})
+
+	published := OfNodePool(p.NodePool())
+	assert.Equal(t, []rollout.Cause{{Path: "spec.arch", From: "a", To: "b", Position: inValues}}, published.Because)
+	assert.Equal(t, "key", published.CauseKey())
+	assert.Zero(t, effect.Edits[0].Position, "the pools of a HostedCluster share its edits")
 }

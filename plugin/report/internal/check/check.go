@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/conceal"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -102,6 +103,9 @@ func Of(profile string, r *evaluate.Result) *Check {
 	}
 	return d
 }
+
+// pools lists the verdicts about all pools, which Rollouts and NodePools publish in two forms.
+func (d *Check) pools() []verdict.Pool { return verdict.Join(d.Rollouts, d.NodePools) }
 
 func (d *Check) verdictsSoFar() *evaluate.Verdicts {
 	clusters := lists.Map(d.Clusters, func(c CheckedCluster) upgrade.Judged { return upgrade.Judged(c) })

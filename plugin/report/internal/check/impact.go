@@ -37,9 +37,9 @@ func OutcomeHeading(r rollout.Rollout) string {
 	return Outcomes[OutcomeRank(r)].heading
 }
 
-func (d *Check) impact() Impact {
+func impactOf(all []verdict.Pool) Impact {
 	found := map[rollout.Answer][]*rollout.Rollout{}
-	for _, p := range verdict.Join(d.Rollouts, d.NodePools) {
+	for _, p := range all {
 		if answer := AnswerOf(*p.Rollout); answer != rollout.No {
 			found[answer] = append(found[answer], p.Rollout)
 		}
@@ -217,10 +217,13 @@ func (s Section) Facts(c document.Context) []Fact {
 		if len(r.Because) == 0 && r.Why != "" {
 			edits = append(edits, r.Why)
 		}
+		if r.Kind == document.NodePoolKind && len(r.Because) > 0 { // Why names the edits and their effect
+			edits = append(edits, r.Summary()+relativePlaceSuffix(c, r.Because[0].Position))
+			continue
+		}
 		for _, cause := range append(r.Edits(), templateDifferences(r)...) {
-			cause.File = document.Relative(c, cause.File)
 			text, via := describeCause(r, cause)
-			text += document.PlaceSuffix(cause.Position)
+			text += relativePlaceSuffix(c, cause.Position)
 			if cause.Inside { // a difference inside a template, rather than an edit
 				effects = append(effects, templateEffect{cause.Path, via + " " + text})
 				continue

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -148,10 +147,11 @@ func (d *Check) ownerParagraphs() []ownerParagraph {
 		paragraphs = append(paragraphs, ownerParagraph{r, isUnaffected, func(p *display.Page) { writeClusterSummary(p, s) }})
 	}
 	proviso := VerdictOf(d).Proviso()
-	for _, n := range d.NodePools {
-		r := OutcomeRank(*verdict.OfNodePool(n).Rollout)
+	for _, pool := range NodePools(d) {
+		n := pool.NodePool()
+		r := OutcomeRank(*pool.Rollout)
 		isUnaffected := r == len(Outcomes) && n.Change == "unchanged" && len(n.Reasons) == 0
-		paragraphs = append(paragraphs, ownerParagraph{r, isUnaffected, func(p *display.Page) { writeNodePool(p, n, proviso) }})
+		paragraphs = append(paragraphs, ownerParagraph{r, isUnaffected, func(p *display.Page) { writeNodePool(p, pool, proviso) }})
 	}
 	slices.SortStableFunc(paragraphs, func(a, b ownerParagraph) int { return a.rank - b.rank })
 	return paragraphs

@@ -6,14 +6,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -153,44 +150,6 @@ func PoolList(verdicts []rollout.Rollout, wide bool) string {
 		parts = append(parts, labelWithSize(r))
 	}
 	return strings.Join(parts, ", ")
-}
-
-// writeNodePool says whether a HyperShift pool rolls.
-func writeNodePool(p *display.Page, n predict.Change, proviso string) {
-	p.BlankLine()
-	p.Line(p.Bold(display.Clean("NodePool "+n.Namespace+"/"+n.Name)) + "  " + n.Change)
-	p.Line("  " + NodePoolVerdictText(n, proviso))
-	for _, reason := range reasonsWithApproval(n) {
-		p.Line(p.Wrap(display.Clean(reason), "  - ", "    "))
-	}
-	if AnswerOf(*verdict.OfNodePool(n).Rollout) != Deleted {
-		writeForecast(p, n.Forecast)
-	}
-}
-
-// writeForecast writes what the HyperShift operator will do in each reconcile (Passes), and how the
-// NodePool's state changes.
-func writeForecast(p *display.Page, f *nodepool.Forecast) {
-	if f == nil {
-		return
-	}
-	p.Line("  what the HyperShift operator will do:")
-	state := f.From
-	for i, reconcile := range f.Passes {
-		text := strings.Join(reconcile.Does, "; ")
-		switch {
-		case reconcile.State == state || reconcile.State == nodepool.Undetermined: // no new state to name
-		case state == nodepool.Undetermined:
-			text = string(reconcile.State) + ": " + text
-		default:
-			text = string(state) + " becomes " + string(reconcile.State) + ": " + text
-		}
-		state = reconcile.State
-		p.Line(p.Wrap(display.Clean(text), "    "+strconv.Itoa(i+1)+". ", "       "))
-	}
-	if f.NextEdit != "" {
-		p.Line(p.Wrap("the next edit of this NodePool is safe "+f.NextEdit, "  ", "    "))
-	}
 }
 
 // stepText describes a step of an upgrade plan. controlPlaneVersion is the version before the step; if

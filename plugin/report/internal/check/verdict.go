@@ -13,7 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // Verdict is the overall answer of `check`: what a change does to machines, and whether the run passes.
@@ -107,8 +106,9 @@ func VerdictOf(d *Check) *Verdict {
 
 func (d *Check) computeVerdict() *Verdict {
 	record := coverage.Of(d)
+	pools := d.pools()
 	v := &Verdict{
-		Impact:               d.impact(),
+		Impact:               impactOf(pools),
 		coverage:             record,
 		unrenderedUnits:      d.unrendered(changedUnits),
 		unevaluatedChanges:   d.unaccounted(),
@@ -127,7 +127,7 @@ func (d *Check) computeVerdict() *Verdict {
 	v.unknownPools = lists.Filter(v.Impact[rollout.Unknown], func(r rollout.Rollout) bool { return !r.Empty() })
 	v.unknownEmptyPools = lists.Filter(v.Impact[rollout.Unknown], rollout.Rollout.Empty)
 	v.firstMissingInput = d.findMissing(v.unknownPools, v.unevaluatedChanges)
-	for _, p := range verdict.Join(d.Rollouts, d.NodePools) {
+	for _, p := range pools {
 		if hasGatedScaleDown(*p.Rollout) {
 			v.gatedScaleDowns = append(v.gatedScaleDowns, *p.Rollout)
 		} else {
@@ -136,7 +136,7 @@ func (d *Check) computeVerdict() *Verdict {
 	}
 
 	switch {
-	case len(d.Rollouts)+len(d.NodePools) == 0 && d.Files == nil:
+	case len(pools) == 0 && d.Files == nil:
 		v.noRolloutReason = noPools
 	case record.ExaminedNothing(coverage.Rollouts):
 		v.noRolloutReason = noPools

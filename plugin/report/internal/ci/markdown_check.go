@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -73,7 +72,7 @@ func (m *markdown) writeCheck(d *check.Check) {
 	}
 	m.writeWithinBudget(commandBudget, commands)
 
-	m.writeCollapsedTable("Pools by Cluster", "| Where | Machines |\n|---|---|\n", clusterRows(d))
+	m.writeCollapsedTable("Pools by Cluster", "| Where | Machines |\n|---|---|\n", clusterRows(d, m.Context))
 	m.writeCollapsedTable("Not evaluated: "+notes.FoldedTitle(), notesHead, lists.Map(notes.Folded(), m.noteRow))
 	m.writeCollapsedTable(display.Count(d.Summary.Infos, "info"), findingsHead, infos)
 	m.writeCollapsedTable(display.Count(d.Summary.Suppressed, "finding")+" suppressed", findingsHead, suppressed)
@@ -110,7 +109,7 @@ func (m *markdown) findingRows(g check.RuleGroup) []string {
 
 // clusterRows returns a table row for each affected Cluster or NodePool: what happens, and in which
 // order.
-func clusterRows(d *check.Check) []string {
+func clusterRows(d *check.Check, c document.Context) []string {
 	var rows []string
 	for _, s := range check.ClusterSummaries(d) {
 		var parts []string
@@ -126,9 +125,9 @@ func clusterRows(d *check.Check) []string {
 			rows = append(rows, tableRow(escapeAndClip(s.Title()), strings.Join(parts, "<br>")))
 		}
 	}
-	for _, n := range d.NodePools {
-		if check.AnswerOf(*verdict.OfNodePool(n).Rollout) != rollout.No {
-			rows = append(rows, tableRow(escapeAndClip("NodePool "+n.Namespace+"/"+n.Name), escapeAndClip(display.JoinNonEmpty("; ", check.NodePoolVerdictText(n, ""), strings.Join(check.OtherReasons(n), "; ")))))
+	for _, n := range check.NodePools(d) {
+		if check.AnswerOf(*n.Rollout) != rollout.No {
+			rows = append(rows, tableRow(escapeAndClip("NodePool "+check.NodePoolName(n)), escapeAndClip(display.JoinNonEmpty("; ", check.NodePoolVerdictText(n, ""), strings.Join(check.OtherReasons(c, n), "; ")))))
 		}
 	}
 	return rows

@@ -21,7 +21,7 @@ var keyFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Finding]():      {"Field"},
 	reflect.TypeFor[model.NotEvaluated](): {"ID"},
 	reflect.TypeFor[rollout.Rollout]():    {"Cluster", "Folder", "Group", "How", "Pool"},
-	reflect.TypeFor[predict.Change]():     {"Change", "How"},
+	reflect.TypeFor[predict.Change]():     {"Change", "Folder", "How"},
 }
 
 // inputTypes hold the parsed input, which a document refers to but does not print.

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
@@ -20,7 +19,6 @@ import (
 // checkPage is the data for the template check.html.
 type checkPage struct {
 	*check.Check
-	proviso     string
 	Version     string
 	Style       template.CSS
 	VerdictLine string
@@ -29,9 +27,10 @@ type checkPage struct {
 	// Guide is the address of the help page, if the change is blocked.
 	Guide string
 	// Cards has up to maxCards Clusters, and More counts the others. Open expands the cards.
-	Cards []checkCard
-	More  int
-	Open  bool
+	Cards     []checkCard
+	More      int
+	Open      bool
+	NodePools []nodePoolEntry
 	// Causes and Affected summarize all Clusters, by cause and by pool. Remarks say what was left out.
 	Causes   []checkCause
 	Affected []affectedRow
@@ -68,11 +67,17 @@ type checkRow struct {
 	Name, Kind, Machines, Answer, Tone string
 }
 
+// nodePoolEntry is one NodePool. Reasons are those that the page does not show among its Causes.
+type nodePoolEntry struct {
+	Name, Change, Verdict string
+	Reasons               []string
+}
+
 func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	v := check.VerdictOf(d)
 	sections, omitted := v.Impact.LargestSections(c.Style.Limit)
 	p := &checkPage{
-		proviso: v.Proviso(), Next: v.NextStep(), Guide: v.Guide(),
+		Next: v.NextStep(), Guide: v.Guide(),
 		Check: d, Version: c.Version, Style: htmlStyle + checkStyle, VerdictLine: cmp.Or(v.String(), "the input has no pools"),
 		Causes:   lists.Map(sections, func(s check.Section) checkCause { return checkCause{s.Title(), s.Facts(c)} }),
 		Affected: affectedRows(v.Impact), Remarks: append(omitted, check.OmissionTexts(d, c.Style)...), Missing: check.BriefNotes(d, c.Style),
@@ -100,6 +105,13 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 		}
 	}
 
+	for _, pool := range check.NodePools(d) {
+		p.NodePools = append(p.NodePools, nodePoolEntry{
+			Name: check.NodePoolName(pool), Change: pool.NodePool().Change,
+			Verdict: check.NodePoolVerdictText(pool, v.Proviso()), Reasons: check.OtherReasons(c, pool),
+		})
+	}
+
 	all := check.ClusterSummaries(d)
 	slices.SortStableFunc(all, func(a, b check.ClusterSummary) int {
 		return check.OutcomeRank(a.Rollouts...) - check.OutcomeRank(b.Rollouts...)
@@ -111,14 +123,6 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	}
 	return p
 }
-
-// NodePoolVerdict says whether a NodePool rolls, and how. The template calls it.
-func (p *checkPage) NodePoolVerdict(n predict.Change) string {
-	return check.NodePoolVerdictText(n, p.proviso)
-}
-
-// Reasons returns the reasons for a NodePool's verdict that Causes does not show.
-func (p *checkPage) Reasons(n predict.Change) []string { return check.OtherReasons(n) }
 
 // answerStyles gives each answer a color class and a word, the worst first. The class "alert" is for trouble,
 // "move" for a change, and "rest" for no change.

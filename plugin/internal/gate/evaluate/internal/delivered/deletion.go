@@ -108,20 +108,20 @@ func markDeleted(r verdict.Pool, cause deletion) {
 	if cause.Kind != r.Kind && !cause.DeletedWithContainer() {
 		why = ownerDeleted.With(cause.Kind, cause.Name, why)
 	}
-	r.Revise(verdict.Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: why})
 	r.Because = deletionCause(cause.Outcome, why)
+	r.Revise(verdict.Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: why, Edits: r.Because})
 }
 
 // markMayBeDeleted makes a pool's verdict unknown. It keeps a certain verdict that fails the gate
 // anyway, unless that is about a rollout which began before this change (UnderWay).
 func markMayBeDeleted(r verdict.Pool, cause deletion) {
-	revision := verdict.Revision{Rolls: r.Rolls, How: r.How, Reason: cause.why}
+	revision := verdict.Revision{Rolls: r.Rolls, How: r.How, Reason: cause.why, Edits: deletionCause(cause.Outcome, cause.why)}
 	needsApproval := r.Rolls == rollout.Yes && gate.NeedsApproval(*r.Rollout)
 	failsGate := r.Rolls == rollout.Refused || needsApproval
 	if !failsGate || r.UnderWay {
 		revision.Rolls = rollout.Unknown
 		revision.How = rollout.Deleted
-		r.Because = deletionCause(cause.Outcome, cause.why)
+		r.Because = revision.Edits
 		r.UnderWay = false
 	}
 	r.Revise(revision)

@@ -89,7 +89,7 @@ func (l *Locator) editBehind(f *model.Finding, ref model.Reference) model.Positi
 }
 
 // GateFindings moves the gate's findings to an edited line, for the pools that have a reason as text
-// but no list of causes, as every NodePool does.
+// but no list of causes, such as one whose pause ends.
 func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout) []model.Finding {
 	if !l.sides.Change.ComparesRevisions() {
 		return findings
