@@ -24,7 +24,8 @@ type Verdict struct {
 	status runStatus
 	// failureWaived is true if the run passes only because of --fail-on never.
 	failureWaived bool
-	// failingCount counts the findings of the worst severity that fails the run.
+	// failingCount counts the findings of the worst severity that fails the run. It omits the
+	// refusals of the gate, which are no mistakes in the change.
 	failingCount int
 	severity     model.Severity
 	// failedChecks are the lint and render-version failures among those findings.
@@ -170,7 +171,7 @@ func (v *Verdict) setStatus(d *Check) {
 		worst := slices.MinFunc(outcome.Findings, func(a, b *model.Finding) int { return a.Severity.Rank() - b.Severity.Rank() })
 		v.status = statusFailed
 		v.severity = worst.Severity
-		v.failingCount = len(lists.Filter(outcome.Findings, func(f *model.Finding) bool { return f.Severity == worst.Severity }))
+		v.failingCount = len(lists.Filter(outcome.Findings, func(f *model.Finding) bool { return f.Severity == worst.Severity && !gate.Enforces(f.Rule) }))
 	case outcome.Status != coverage.Passed:
 		v.status = statusIncomplete
 	case d.gated:

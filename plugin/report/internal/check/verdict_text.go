@@ -137,6 +137,8 @@ func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
 		parts = slices.Concat(parts, rollsNow, []string{later, v.unknownText()})
 	case v.mayRoll():
 		parts = append(parts, v.mayRollText()+v.unknownText())
+	case later != "" && v.status == statusBlocked: // "not allowed" is followed by what is not allowed
+		parts = []string{cmp.Or(v.refusalText(), v.failureText()), later, v.unreadText()}
 	case later != "": // only scheduled rollouts
 		parts = []string{cmp.Or(v.refusalText(), v.failureText()), "nothing rolls now", later, v.unreadText()}
 	case v.noRolloutReason != noPools: // nothing rolls
