@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -59,10 +58,12 @@ func (c *Change) withOneOrderOfSteps(findings []model.Finding, nextEdits []strin
 		warnsOfOrder := f.Rule == withTopologyChangeID || f.Rule == firstPinRollsID
 		switch {
 		case hasSequence && (warnsOfOrder || isRefusal(f)):
-			return withAdvice(f, "%s", wording.InOrder(nextEdits))
+			f.Fix = model.NewFix(lists.Map(nextEdits, asStep)...)
 		case warnsOfOrder:
 			return withAdvice(f, "correct the reported errors, and edit the pool's pin and spec.topology.version in separate changes")
 		}
 		return f
 	})
 }
+
+func asStep(text string) model.Remedy { return model.Remedy{Kind: model.RemedyStep, Text: text} }

@@ -1,12 +1,12 @@
 package topology
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -51,7 +51,7 @@ func TestRefusedChangeHasOneOrderOfSteps(t *testing.T) {
 			assert.True(t, got.Refused)
 			for _, f := range got.Findings {
 				if f.Severity == model.Error || f.Rule == withTopologyChangeID {
-					assert.Equal(t, wording.InOrder(got.NextEdits), f.Fix.Description, f.Rule)
+					assert.Equal(t, strings.Join(got.NextEdits, "; then "), f.Fix.Description, f.Rule)
 				}
 			}
 		})

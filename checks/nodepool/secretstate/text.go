@@ -49,7 +49,12 @@ func (s Summary) Brief() string {
 
 // Footnote names the states that a marked one may also be.
 func Footnote(states []nodepool.State) string {
-	return string(states[0]) + Mark + " may also be " + joinWithOr(states[1:]) + ", with the same Secrets"
+	return string(states[0]) + Mark + " " + Alternatives(states)
+}
+
+// Alternatives is the Footnote without the marked state.
+func Alternatives(states []nodepool.State) string {
+	return "may also be " + joinWithOr(states[1:]) + ", with the same Secrets"
 }
 
 // Hazard warns of a state that harms new machines, and is "" if none of the states does.

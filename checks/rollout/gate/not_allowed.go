@@ -27,9 +27,8 @@ var notAllowed = Rule{Meta: model.Meta{
 		}
 		detail += causeSentence(r)
 
-		f := in.refusalFinding(r, poolName(r)+detail, "revert the change")
-		f.Cause = detail
-		out.Report(f)
+		text := refusalText{statement: poolName(r), cause: detail, withoutCause: " needs an approval"}
+		out.Report(in.refusalFinding(r, text, model.Remedy{Text: "revert the change"}))
 	}
 }}
 

@@ -7,7 +7,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 var notKnown = Rule{Meta: model.Meta{
@@ -40,7 +39,8 @@ var notKnown = Rule{Meta: model.Meta{
 			if r.GatedScaleDown != nil {
 				outcome = scaleDownSuffix(r.GatedScaleDown)
 			}
-			out.Report(in.refusalFinding(r, fmt.Sprintf("%s, and the input does not show how many machines it has, so the change may exceed --max-machines %d", poolName(r)+outcome, *in.MaxMachines), "run with --base live to count the machines in the cluster"))
+			statement := fmt.Sprintf("%s, and the input does not show how many machines it has, so the change may exceed --max-machines %d", poolName(r)+outcome, *in.MaxMachines)
+			out.Report(in.refusalFinding(r, refusalText{statement: statement}, model.Remedy{Text: "run with --base live to count the machines in the cluster"}))
 		}
 	}
 
@@ -54,13 +54,15 @@ var notKnown = Rule{Meta: model.Meta{
 	// Unseen lists the changes that could not be read.
 	for _, p := range in.Unseen {
 		out.Report(model.Finding{
-			Message: "it is unknown whether this change rolls machines: " + p.Message, Position: p.Position,
+			Message: "it is unknown whether this change rolls machines: " + p.Message, RepeatedNote: p.Message, Position: p.Position,
 			Fix: &model.Fix{Description: cmp.Or(p.How, "render the manifests yourself, and pipe them to `check -f -`")},
 		})
 	}
 }}
 
 const supplyInputAdvice = `add the missing input, which the report names under "next" or "not evaluated"`
+
+const keepPoolAdvice = "restore the manifest, or keep the pool with two commits (the first switches pruning off for the pool, and the second moves or removes its manifest)"
 
 // unknownVerdictFinding returns the finding for a pool that the change may roll or delete.
 func (in *Input) unknownVerdictFinding(r rollout.Rollout) model.Finding {
@@ -69,16 +71,13 @@ func (in *Input) unknownVerdictFinding(r rollout.Rollout) model.Finding {
 	}
 
 	question := "this change replaces the machines of " + poolName(r)
-	remedy := supplyInputAdvice
+	remedy := model.Remedy{Text: supplyInputAdvice}
 	if r.How == rollout.Deleted {
 		question = poolName(r) + outcomeSuffix(r)
-		remedy = wording.KeepDeletedPool
+		remedy = model.Remedy{Kind: model.RemedyKeepPool, Text: keepPoolAdvice}
 	}
 
-	cause := possibleCauseSentence(r)
-	f := in.refusalFinding(r, "it is unknown whether "+question+cause, remedy)
-	f.Cause = cause
-	return f
+	return in.refusalFinding(r, refusalText{statement: "it is unknown whether " + question, cause: possibleCauseSentence(r)}, remedy)
 }
 
 // possibleCauseSentence names the edit that may roll or delete a pool, or returns "".

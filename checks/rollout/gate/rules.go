@@ -1,6 +1,7 @@
 package gate
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -96,13 +97,21 @@ func dropsReplicas(r rollout.Rollout) bool {
 	return strings.HasSuffix(r.Because[0].Path, ".replicas")
 }
 
+// refusalText has the parts of a message, which is the statement followed by the cause. A report that
+// shows the cause elsewhere ends the statement with withoutCause instead.
+type refusalText struct{ statement, cause, withoutCause string }
+
 // refusalFinding returns a finding that advises either remedy or an approval.
-func (in *Input) refusalFinding(r rollout.Rollout, message, remedy string) model.Finding {
-	f := in.newFinding(r, message)
-	f.Fix = &model.Fix{Description: remedy + ", or " + wording.RecordApproval}
+func (in *Input) refusalFinding(r rollout.Rollout, text refusalText, remedy model.Remedy) model.Finding {
+	remedies := []model.Remedy{remedy, {Kind: model.RemedyApprove, Text: "record an approval with `kubectl rollout-pin approve`"}}
 	if in.RequireApproval && in.annotatedReason(r) != "" {
-		f.Fix.Description += "; --require-approval ignores the " + AllowAnnotation + " annotation"
+		remedies = append(remedies, model.Remedy{Kind: model.RemedyCaveat, Text: "--require-approval ignores the " + AllowAnnotation + " annotation"})
 	}
+
+	f := in.newFinding(r, text.statement+text.cause)
+	f.Statement = text.statement + text.withoutCause
+	f.Cause = text.cause
+	f.Fix = model.NewFix(remedies...)
 	return in.Approval(r).withProblem(f)
 }
 
@@ -110,6 +119,7 @@ func (in *Input) refusalFinding(r rollout.Rollout, message, remedy string) model
 // for a time window that has not begun.
 func (a Approval) withProblem(f model.Finding) model.Finding {
 	if a.Problem != "" {
+		f.Statement = cmp.Or(f.Statement, f.Message) + " (" + a.Problem + ")"
 		f.Message += " (" + a.Problem + ")"
 	}
 	if !a.Opens.IsZero() {

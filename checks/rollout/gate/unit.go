@@ -1,6 +1,10 @@
 package gate
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"cmp"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
 
 // Unit is a changed HelmRelease, Kustomization, Application or the like that could not be
 // rendered, so that nothing is known about its pools, or another change that no rule evaluated.
@@ -8,6 +12,8 @@ type Unit struct {
 	Kind, Namespace, Name, Target string
 	// Message names the unit and says why it was not rendered; How says what to do.
 	Message, How string
+	// Note is the Because of the "not evaluated" note about the change, if that is only a part of Message.
+	Note string
 	// Digest identifies the inputs of the unit.
 	Digest   string
 	Position model.Position
@@ -17,6 +23,7 @@ type Unit struct {
 
 func (u Unit) finding() model.Finding {
 	f := model.Finding{Message: u.Message, Position: u.Position, About: u.Digest, Fix: &model.Fix{Description: u.How}}
+	f.RepeatedNote = cmp.Or(u.Note, u.Message)
 	if u.Object != nil {
 		f.Object = u.Object.Ref()
 	} else {

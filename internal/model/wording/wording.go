@@ -3,10 +3,6 @@ package wording
 
 import "strings"
 
-// RecordApproval ends the advice of a finding that an approval resolves. A report that prints the whole
-// approve command refers to that instead.
-const RecordApproval = "record an approval with `kubectl rollout-pin approve`"
-
 // These replace the field path in the cause of a rollout, if the HyperShift operator and not an edit
 // rolls a NodePool.
 const (
@@ -20,10 +16,6 @@ func Pool(cluster, label string) string {
 	return cluster + "/" + strings.ReplaceAll(label, " ", "-")
 }
 
-// InOrder joins the steps of a sequence into the advice of a finding. A report that lists the steps
-// refers to that list instead.
-func InOrder(steps []string) string { return strings.Join(steps, "; then ") }
-
 // SecretFate words the JSON value for what the HyperShift operator does with a Secret. Some values
 // predict an action, and must not read as if it were done.
 func SecretFate(value string, exists bool) string {
@@ -35,6 +27,3 @@ func SecretFate(value string, exists bool) string {
 	}
 	return value
 }
-
-// KeepDeletedPool is the usual advice for a pool that a change may delete.
-const KeepDeletedPool = "restore the manifest, or keep the pool with two commits (the first switches pruning off for the pool, and the second moves or removes its manifest)"

@@ -2,7 +2,6 @@ package explainrun
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -96,7 +95,7 @@ func secretStateText(s secretstate.Summary) string {
 	hazard := secretstate.Hazard(s.States)
 	switch {
 	case s.Alike && len(s.States) > 1:
-		return s.Brief() + " (" + strings.TrimPrefix(secretstate.Footnote(s.States), s.Brief()+" ") + ")"
+		return s.Brief() + " (" + secretstate.Alternatives(s.States) + ")"
 	case hazard != "":
 		return s.Brief() + " (warning: " + hazard + ")"
 	}

@@ -96,6 +96,9 @@ type Rollout struct {
 // Replaces reports whether the change replaces machines, now or at a set time.
 func (r Rollout) Replaces() bool { return r.Rolls == Yes || !r.Due.IsZero() }
 
+// IsControlPlane reports whether the verdict is about a control plane.
+func (r Rollout) IsControlPlane() bool { return strings.HasSuffix(r.Kind, "ControlPlane") }
+
 // TopologyEntry is the part of a Cluster's topology that the verdict is about.
 func (r Rollout) TopologyEntry(cluster *model.Object) model.Value {
 	topology := cluster.Get("spec", "topology")
@@ -119,7 +122,7 @@ func (r Rollout) TopologyEntry(cluster *model.Object) model.Value {
 // Empty reports whether a pool has no machine that could be replaced. It is false if an autoscaler may
 // have added some.
 func (r Rollout) Empty() bool {
-	if r.Machines == nil || strings.HasSuffix(r.Kind, "ControlPlane") {
+	if r.Machines == nil || r.IsControlPlane() {
 		return false
 	}
 	return *r.Machines == 0 && r.Most == 0

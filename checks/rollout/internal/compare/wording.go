@@ -3,7 +3,6 @@ package compare
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
@@ -13,7 +12,7 @@ func (r Rollout) Label() string {
 	switch {
 	case r.Pool != "":
 		return r.Pool
-	case strings.HasSuffix(r.Kind, "ControlPlane"):
+	case r.IsControlPlane():
 		return "control plane"
 	}
 	return r.Name

@@ -1,6 +1,7 @@
 package onboard
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -158,10 +159,10 @@ func (a CheckOutcome) messageWithReason(f *model.Finding) string {
 	switch {
 	case len(notes) == 0:
 		return f.Message + " (" + a.Verdict + ")" // The note is about an object that the pool uses.
-	case slices.ContainsFunc(notes, func(n model.NotEvaluated) bool { return strings.Contains(f.Message, n.Because) }):
+	case f.RepeatedNote != "":
 		return f.Message
 	}
-	return strings.Replace(f.Message, f.Cause, "", 1) + ": " + notes[0].Because
+	return cmp.Or(f.Statement, f.Message) + ": " + notes[0].Because
 }
 
 func (a CheckOutcome) result() Result {

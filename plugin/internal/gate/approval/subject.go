@@ -49,7 +49,7 @@ func poolID(r rollout.Rollout) string {
 func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 	manifests := &stateCollector{desired: m.Change.New, base: m.Change.Base, mask: m.Mask, manifestAsWritten: m.WrittenManifest}
 	short := cmp.Or(r.Pool, r.Name)
-	if r.Label() == "control plane" {
+	if r.IsControlPlane() {
 		short = "control-plane"
 	}
 	s := Subject{

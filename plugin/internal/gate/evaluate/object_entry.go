@@ -55,7 +55,7 @@ func (e objectReporter) toChange(c *objectChange, sr scopeResult) Change {
 	}
 	out.subject = &approvalSubject{coveredBy: e.deliveringUnit(sides, o), Unit: gate.Unit{
 		Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: sides.Delivery.Folder, Object: o, Position: out.Position,
-		Message: out.Title() + ": " + out.Reason, How: how, Digest: e.digest(sides, c),
+		Message: out.Title() + ": " + out.Reason, Note: out.Reason, How: how, Digest: e.digest(sides, c),
 	}}
 	if c.new != nil {
 		out.subject.annotation, _ = c.new.Annotation(gate.AllowAnnotation)

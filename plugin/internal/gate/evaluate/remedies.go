@@ -3,11 +3,9 @@ package evaluate
 import (
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -15,7 +13,7 @@ import (
 )
 
 // The gate's rules see only that a pool is unknown. The renderer's remedy is added to their findings
-// afterwards. It cannot go into the pool's reason, which is part of the fingerprints in baselines.
+// afterwards.
 
 const notKnownRule = "rollout/not-known"
 
@@ -26,10 +24,10 @@ func withRemedies(findings []model.Finding, remarks delivered.Remarks) []model.F
 			continue
 		}
 		if remedy := remarks.Remedies[f.Object.Reference()]; remedy != "" {
-			f.Fix = &model.Fix{Description: remedy + ", or " + f.Fix.Description}
+			f.Fix = model.PrependRemedy(f.Fix, remedy)
 		}
 		if remedy := remarks.DeletionRemedies[f.Object.Reference()]; remedy != "" {
-			f.Fix = &model.Fix{Description: strings.Replace(f.Fix.Description, wording.KeepDeletedPool, remedy, 1)}
+			f.Fix = model.ReplaceRemedy(f.Fix, model.RemedyKeepPool, remedy)
 		}
 	}
 	return findings
@@ -47,7 +45,7 @@ func withTemplateRemedies(findings []model.Finding, change *pipeline.Change) []m
 		f := &findings[i]
 		file := change.WithoutRevision(f.File)
 		if templates[file] && gate.Approvable(f.Rule) && f.Fix != nil {
-			f.Fix = &model.Fix{Description: IgnoreTemplate(file) + ", or " + f.Fix.Description}
+			f.Fix = model.PrependRemedy(f.Fix, IgnoreTemplate(file))
 		}
 	}
 	return findings

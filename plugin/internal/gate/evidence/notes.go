@@ -6,8 +6,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Routine are the "not evaluated" notes that do not affect the verdict. A report counts them in one line.
@@ -61,31 +61,23 @@ func urgencyOf(n model.NotEvaluated) urgency {
 
 func diagnosesNodePool(rule string) bool { return strings.HasPrefix(rule, "nodepool/") }
 
-// NotInFindings drops the notes whose whole text is already in a finding of the gate. A note has no
-// position, so one about a file begins with the formatted position.
+// NotInFindings drops the notes that a finding of the gate repeats. A note has no position, so one about
+// a file begins with the formatted position.
 func NotInFindings(notes []model.NotEvaluated, findings []*model.Finding, formatPosition func(model.Position) string) []model.NotEvaluated {
-	exact := map[string]bool{} // avoids the substring search where thousands of files are unknown
-	messagesByObject := map[model.ObjectRef][]string{}
+	type noteKey struct {
+		object  model.ObjectRef
+		because string
+	}
+	repeated := map[noteKey]bool{}
 	for _, f := range findings {
-		if !gate.Approvable(f.Rule) || f.Suppressed != nil {
+		if f.RepeatedNote == "" || f.Suppressed != nil {
 			continue
 		}
-		withPosition := formatPosition(f.Position) + ": " + f.Message
-		exact[f.Message] = true
-		exact[withPosition] = true
-
-		object := objectKey(f.Object)
-		messagesByObject[object] = append(messagesByObject[object], withPosition)
+		repeated[noteKey{object: objectKey(f.Object), because: f.RepeatedNote}] = true
+		repeated[noteKey{because: f.RepeatedNote}] = true
+		repeated[noteKey{because: formatPosition(f.Position) + ": " + f.RepeatedNote}] = true
 	}
-
-	var rest []model.NotEvaluated
-	for _, n := range notes {
-		quotesNote := func(text string) bool { return strings.Contains(text, n.Because) }
-		if !exact[n.Because] && !slices.ContainsFunc(messagesByObject[objectKey(n.Object)], quotesNote) {
-			rest = append(rest, n)
-		}
-	}
-	return rest
+	return lists.Filter(notes, func(n model.NotEvaluated) bool { return !repeated[noteKey{objectKey(n.Object), n.Because}] })
 }
 
 func objectKey(o *model.ObjectRef) model.ObjectRef {

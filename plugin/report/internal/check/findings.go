@@ -7,7 +7,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -33,14 +32,12 @@ func (d *Check) shortenedFindings() []*model.Finding {
 		}
 
 		short := *f
+		short.Message = cmp.Or(f.Statement, f.Message)
 		if isUnknownRolloutFinding(f) {
 			short.Fix = v.withoutNextStep(f.Fix, hasOneUnknownRollout)
-			short.Message = strings.Replace(short.Message, f.Cause, "", 1)
-		} else if f.Cause != "" {
-			short.Message = strings.Replace(short.Message, f.Cause, " needs an approval", 1)
 		}
 		if short.Fix != nil && len(d.Approve) > 0 {
-			short.Fix = &model.Fix{Description: strings.Replace(short.Fix.Description, wording.RecordApproval, "approve it as shown below", 1)}
+			short.Fix = model.ReplaceRemedy(short.Fix, model.RemedyApprove, "approve it as shown below")
 		}
 		return &short
 	})

@@ -81,7 +81,7 @@ func PoolCountText(list []rollout.Rollout) string {
 			noun = document.NodePoolKind
 		case r.Kind == "Cluster":
 			noun = "whole Cluster"
-		case r.Label() == "control plane":
+		case r.IsControlPlane():
 			noun = "control plane"
 		}
 		counts[noun]++

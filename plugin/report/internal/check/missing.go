@@ -18,8 +18,10 @@ type missingInput struct {
 	scope missingFor
 	// description names the file, unit or object, and remedy says how to supply it.
 	description, remedy string
-	// noteID is the id of the "not evaluated" note, if the description is taken from one.
-	noteID string
+	// note is the "not evaluated" note that the description is taken from, if any. isShortened is true
+	// if the description lacks a part of it.
+	note        model.NotEvaluated
+	isShortened bool
 	// unit is set if the scope is forUnit.
 	unit Unit
 }
@@ -175,8 +177,14 @@ func isPoolOrItsCluster(o *model.ObjectRef, r rollout.Rollout) bool {
 const longestReason = 200
 
 func newMissingInput(part missingFor, n model.NotEvaluated) missingInput {
-	description := display.WithoutMiddle(display.Clean(n.Because), longestReason)
-	return missingInput{scope: part, description: description, remedy: display.Clean(n.How), noteID: n.ID}
+	whole := display.Clean(n.Because)
+	description := display.WithoutMiddle(whole, longestReason)
+	return missingInput{scope: part, description: description, remedy: display.Clean(n.How), note: n, isShortened: description != whole}
+}
+
+// quotes reports whether the description and the remedy are the whole text of a note.
+func (m missingInput) quotes(n model.NotEvaluated) bool {
+	return !m.isShortened && m.note.Because == n.Because && m.note.How == n.How
 }
 
 // descriptionFor returns the description if the input is missing for that part, or else "".

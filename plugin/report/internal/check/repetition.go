@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -25,7 +24,8 @@ func (v *Verdict) restatesNote(n model.NotEvaluated) bool {
 	default:
 		return false
 	}
-	return v.firstMissingInput.description == display.Clean(n.Because) && v.isNextStep(n.How)
+	showsAdvice := n.How == "" || v.nextRemedy() != ""
+	return showsAdvice && v.firstMissingInput.quotes(n)
 }
 
 func (v *Verdict) isNextStep(remedy string) bool { return v.nextRemedy() == display.Clean(remedy) }
@@ -67,16 +67,20 @@ func withoutRepeatedFixes(findings []*model.Finding) []*model.Finding {
 
 // withoutRepeatedSteps replaces advice that repeats the steps in the paragraph of a refused Cluster.
 func (d *Check) withoutRepeatedSteps(findings []*model.Finding) []*model.Finding {
-	listed := map[string]bool{}
+	type clusterKey struct {
+		model.Reference
+		folder string
+	}
+	listsSteps := map[clusterKey]bool{}
 	for _, c := range d.Clusters {
-		if steps := c.nextEdits(); len(steps) > 1 {
-			listed[wording.InOrder(steps)] = true
+		if len(c.nextEdits()) > 1 {
+			listsSteps[clusterKey{c.New.Reference(), c.Folder}] = true
 		}
 	}
 
 	short := slices.Clone(findings)
 	for i, f := range findings {
-		if f.Fix == nil || !listed[f.Fix.Description] {
+		if !isSequence(f.Fix) || f.Object == nil || !listsSteps[clusterKey{f.Object.Reference(), f.Folder}] {
 			continue
 		}
 		same := *f
@@ -84,4 +88,8 @@ func (d *Check) withoutRepeatedSteps(findings []*model.Finding) []*model.Finding
 		short[i] = &same
 	}
 	return short
+}
+
+func isSequence(fix *model.Fix) bool {
+	return fix != nil && slices.ContainsFunc(fix.Remedies, func(r model.Remedy) bool { return r.Kind == model.RemedyStep })
 }

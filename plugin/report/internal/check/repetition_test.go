@@ -29,7 +29,7 @@ func unrenderedCharts(gated bool, names ...string) *check.Check {
 		result.NotEvaluated = append(result.NotEvaluated, model.NotEvaluated{ID: "patched", Object: object, Because: reason, How: longStep + alternative})
 		if gated {
 			result.Findings = append(result.Findings, model.Finding{
-				Rule: "rollout/not-known", Severity: model.Error, Object: object, Message: reason,
+				Rule: "rollout/not-known", Severity: model.Error, Object: object, Message: reason, RepeatedNote: reason,
 				Fix: &model.Fix{Description: longStep + alternative},
 			})
 		}

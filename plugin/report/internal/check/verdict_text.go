@@ -247,7 +247,7 @@ func (v *Verdict) unknownText() string {
 // onlyControllerMakesPoolsUnknown reports whether the change of one controller is all that leaves pools
 // unknown. The verdict then names it as the reason, and not again as a caveat.
 func (v *Verdict) onlyControllerMakesPoolsUnknown() bool {
-	if len(v.changedControllers) != 1 || len(v.unknownPools) == 0 || v.firstMissingInput.noteID != "unaccounted" {
+	if len(v.changedControllers) != 1 || len(v.unknownPools) == 0 || v.firstMissingInput.note.ID != "unaccounted" {
 		return false
 	}
 	return !slices.ContainsFunc(v.unknownPools, func(r rollout.Rollout) bool { return r.Upgrade == "" || mayBeDeleted(r) })

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
@@ -150,7 +149,7 @@ func (c *Cluster) handleNotInstalled(r Resource, out *Reading) error {
 	case r.Primary:
 		return fmt.Errorf("the cluster has no %s: the API is not installed", r)
 	default:
-		out.addProblem(c.Context, r, r.String()+" are not installed in the cluster", "install the API, or give the objects as files")
+		out.addProblem(r, r.String()+" are not installed in "+c.title(), "install the API, or give the objects as files")
 	}
 	return nil
 }
@@ -188,11 +187,11 @@ func (c *Cluster) handleListError(r Resource, namespace string, err error, out *
 	if namespace != "" {
 		where, role = "in namespace "+namespace, "a Role"
 	}
-	message := fmt.Sprintf("the cluster refuses to list %s %s", r, where)
+	message := fmt.Sprintf("%s refuses to list %s %s", c.title(), r, where)
 	if gone {
-		message = fmt.Sprintf("the cluster no longer has %s", r)
+		message = fmt.Sprintf("%s no longer has %s", c.title(), r)
 	}
-	out.addProblem(c.Context, r, message, fmt.Sprintf("grant the verb list on %s, for example with %s as in gitops/rbac", r, role))
+	out.addProblem(r, message, fmt.Sprintf("grant the verb list on %s, for example with %s as in gitops/rbac", r, role))
 	return nil
 }
 
@@ -232,10 +231,15 @@ func (r *Reading) Snapshot() *model.Snapshot {
 	return b.Snapshot()
 }
 
-func (r *Reading) addProblem(contextName string, res Resource, message, how string) {
-	if contextName != "" {
-		message = strings.Replace(message, "the cluster", "cluster "+contextName, 1)
+// title names the cluster in a message, by its kubeconfig context if it has one.
+func (c *Cluster) title() string {
+	if c.Context == "" {
+		return "the cluster"
 	}
+	return "cluster " + c.Context
+}
+
+func (r *Reading) addProblem(res Resource, message, how string) {
 	r.problems = append(r.problems, model.Problem{
 		Kind: model.GroupKind{Group: res.Group, Kind: res.Kind}, Evidence: res.Evidence, Message: message, How: how,
 	})

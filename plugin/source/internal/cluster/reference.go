@@ -46,8 +46,8 @@ func (c *Cluster) FollowAll(ctx context.Context, refs []model.Reference, evidenc
 		}
 		if refused[i] != nil && !reported[ref.GroupKind] {
 			reported[ref.GroupKind] = true
-			out.addProblem(c.Context, Resource{Group: ref.Group, Kind: ref.Kind, Evidence: evidence},
-				fmt.Sprintf("the cluster refuses to get objects of the kind %s.%s", ref.Kind, ref.Group), "grant the verb get on them, for example with a ClusterRole as in gitops/rbac")
+			out.addProblem(Resource{Group: ref.Group, Kind: ref.Kind, Evidence: evidence},
+				fmt.Sprintf("%s refuses to get objects of the kind %s.%s", c.title(), ref.Kind, ref.Group), "grant the verb get on them, for example with a ClusterRole as in gitops/rbac")
 		}
 	}
 	return out, nil

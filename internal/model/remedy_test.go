@@ -1,0 +1,23 @@
+package model
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestRemediesAreReplacedByKindAndNotByText(t *testing.T) {
+	fix := NewFix(Remedy{Text: "revert approve.yaml"}, Remedy{Kind: RemedyApprove, Text: "approve"}, Remedy{Kind: RemedyCaveat, Text: "annotations are ignored"})
+
+	edited := ReplaceRemedy(PrependRemedy(fix, "use --fetch"), RemedyApprove, "see below")
+
+	assert.Equal(t, "use --fetch, or revert approve.yaml, or see below; annotations are ignored", edited.Description)
+	assert.Equal(t, "approve", fix.Remedies[1].Text, "other formats still read the original")
+}
+
+func TestAdviceWithoutRemediesKeepsItsDescription(t *testing.T) {
+	fix := &Fix{Description: "sync again"}
+
+	assert.Equal(t, "sync again", ReplaceRemedy(fix, RemedyApprove, "see below").Description)
+	assert.Equal(t, "use --fetch, or sync again", PrependRemedy(fix, "use --fetch").Description)
+}
