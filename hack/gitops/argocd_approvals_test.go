@@ -29,7 +29,7 @@ func testReleasedChart(t *testing.T, s *applicationSet, login string) {
 	require.Contains(t, s.approveAsLogged(t, log, fromGit), "sites/"+site+"/approval-")
 	s.push(t)
 	s.awaitPool(t, site, unapprovedVersion+" 1")
-	require.Contains(t, s.doctorOf(t, s.name), "Problems: 0.")
+	s.doctorOf(t, s.name).requireNoProblem(t)
 }
 
 // writeSiteChart writes a chart with one pool. The pools of all sites belong to one Cluster, so their
@@ -102,9 +102,8 @@ func (s *applicationSet) testApprovals(t *testing.T, login, checkFlags string, s
 		secondLog = s.awaitBlocked(t, second, commit)
 		require.Equal(t, approvedVersion+" 1", s.livePool(t, second))
 
-		report := s.shell(t, "kubectl rollout-pin check --require-approval --base-ref "+base+checkFlags+" || true")
-		require.Contains(t, report, second+" needs an approval")
-		require.NotContains(t, report, first+" needs an approval")
+		report := s.check(t, 1, "--require-approval --base-ref "+base+checkFlags)
+		require.Equal(t, []string{"MachineDeployment/" + second}, report.objectsOf("error", "rollout/not-allowed"))
 	})
 
 	step(t, "the approval of the second does not sync the first again", func(t *testing.T) {

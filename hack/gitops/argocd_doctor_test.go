@@ -64,7 +64,7 @@ type doctorTrial struct {
 	hookDir string
 }
 
-func (s *doctorTrial) doctor(t *testing.T) string {
+func (s *doctorTrial) doctor(t *testing.T) doctorResults {
 	return s.doctorOf(t, s.name+" -f "+filepath.Join(s.hookDir, "job.yaml"))
 }
 
@@ -111,9 +111,9 @@ func (s *doctorTrial) testIgnoredSize(t *testing.T) {
 	require.True(t, s.hasPool(t, approvedVersion, 1), "healing the ConfigMap resets the size")
 
 	s.scalePool(t)
-	require.Regexp(t, `problem +sizes: .* MachineDeployment clusters/`+s.name+`.*\n +fix: add `+respectOption, s.doctor(t))
+	s.doctor(t).require(t, "problem", "sizes", "MachineDeployment", s.name, respectOption)
 	s.setSyncOption(t, respectOption)
-	require.Regexp(t, `ok +sizes\n`, s.doctor(t))
+	s.doctor(t).require(t, "ok", "sizes")
 	s.healConfigMap(t)
 	require.True(t, s.hasPool(t, approvedVersion, 9))
 
@@ -129,7 +129,7 @@ func (s *doctorTrial) testIgnoredSize(t *testing.T) {
 func (s *doctorTrial) testOutOfSyncOnly(t *testing.T) {
 	s.setSyncOption(t, "ApplyOutOfSyncOnly=true")
 	s.scalePool(t)
-	require.Regexp(t, `warning +sizes: .* when another field of the same object changes`, s.doctor(t))
+	s.doctor(t).require(t, "warning", "sizes", "MachineDeployment", s.name)
 
 	s.healConfigMap(t)
 	require.True(t, s.hasPool(t, approvedVersion, 9))
@@ -179,7 +179,7 @@ func (s *doctorTrial) removeRule(t *testing.T) {
 	s.mergePatch(t, s.path(), `{"spec": {"ignoreDifferences": null}}`)
 	s.refresh(t)
 	s.settle(t)
-	require.Regexp(t, `ok +sizes\n`, s.doctor(t))
+	s.doctor(t).require(t, "ok", "sizes")
 }
 
 func (s *doctorTrial) testAutoscaledTopology(t *testing.T) {
@@ -189,7 +189,7 @@ func (s *doctorTrial) testAutoscaledTopology(t *testing.T) {
 	require.Equal(t, "1", s.topologyField(t, "replicas"), "healing the ConfigMap resets the size")
 
 	s.scaleTopology(t)
-	require.Regexp(t, `problem +sizes: .* Cluster clusters/`+s.name+`.*\n +fix: .*remove replicas from git.*node-group-min-size`, s.doctor(t))
+	s.doctor(t).require(t, "problem", "sizes", "Cluster", s.name, "node-group-min-size")
 
 	// Without the annotations, Cluster API would delete eight machines, so the Job blocks the sync.
 	s.commitCluster(t, topologyEntry{labels: "team: green"})
@@ -210,7 +210,7 @@ func (s *doctorTrial) testFrozenList(t *testing.T) {
 	s.syncCluster(t, topologyEntry{labels: "team: red", replicas: "replicas: 1"})
 	s.scaleTopology(t)
 	s.setSyncOption(t, respectOption)
-	require.Regexp(t, `warning +sizes: .* applies no edit of that list\n +fix: .*commit its live size`, s.doctor(t))
+	s.doctor(t).require(t, "warning", "sizes", "Cluster", s.name, respectOption)
 
 	s.commitCluster(t, topologyEntry{labels: "team: green", replicas: "replicas: 9"})
 	s.refresh(t)
@@ -224,13 +224,12 @@ func (s *doctorTrial) testFrozenList(t *testing.T) {
 }
 
 func (s *doctorTrial) testStoppedSelfHeal(t *testing.T) {
-	require.Regexp(t, `ok +self-heal\n`, s.doctor(t))
+	s.doctor(t).require(t, "ok", "self-heal")
 	s.drift(t, upgraded)
 	s.awaitFailure(t)
 	s.mergePatch(t, s.poolPath(), `{"spec": {"template": {"spec": {"version": "`+approvedVersion+`"}}}}`)
 	s.settle(t)
-	report := s.doctor(t)
-	require.Regexp(t, `warning +self-heal: self-heal has stopped`, report)
+	warning := s.doctor(t).require(t, "warning", "self-heal", "argocd app sync")
 
 	s.scalePool(t)
 	s.refresh(t)
@@ -245,10 +244,10 @@ func (s *doctorTrial) testStoppedSelfHeal(t *testing.T) {
 	})
 	require.True(t, s.hasPool(t, approvedVersion, 9))
 
-	advisedCommand := regexp.MustCompile(`argocd app sync \S+`).FindString(report)
+	advisedCommand := regexp.MustCompile(`argocd app sync \S+`).FindString(warning.Fix)
 	s.shell(t, s.env+"\n"+advisedCommand)
 	s.settle(t)
-	require.Regexp(t, `ok +self-heal\n`, s.doctor(t))
+	s.doctor(t).require(t, "ok", "self-heal")
 	require.Equal(t, checked, s.sizeDrift(t))
 }
 
@@ -263,13 +262,13 @@ func (s *doctorTrial) testNullInValuesObject(t *testing.T) {
 	inHistory := s.run(t, "", s.kubectl, "get", "application", s.name, "-o", "jsonpath={.status.history[-1].sources[1].helm.valuesObject}")
 	require.JSONEq(t, `{"kept": 1}`, inHistory)
 	require.Equal(t, refused, s.sizeDrift(t))
-	require.Contains(t, s.doctor(t), "move all of valuesObject into the text of helm.values")
+	s.doctor(t).require(t, "warning", "policies", "valuesObject")
 
 	text, err := json.Marshal(values)
 	require.NoError(t, err)
 	s.awaitWholeSync(t, func() {
 		editHelm(`{"op": "remove", "path": "/spec/sources/1/helm/valuesObject"}, {"op": "add", "path": "/spec/sources/1/helm/values", "value": ` + string(text) + `}`)
 	})
-	require.NotContains(t, s.doctor(t), "valuesObject")
+	require.Empty(t, s.doctor(t).mentioning("policies", "valuesObject"))
 	require.Equal(t, unchecked, s.sizeDrift(t))
 }

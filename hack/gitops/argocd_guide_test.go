@@ -11,18 +11,21 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// guideCommands returns the first shell block below a heading of the guide, for another name than its own.
+// guideCommands returns the commands in a section of the guide, for another name than its own.
 func guideCommands(t *testing.T, heading, name string) string {
-	return strings.ReplaceAll(shellBlockOf(t, "argocd.md", heading), "fleet", name)
-}
-
-func (r *repo) doctorOf(t *testing.T, application string) string {
-	return r.shell(t, "kubectl rollout-pin preflight doctor --application "+application+" || true")
+	return strings.ReplaceAll(strings.Join(shellBlocksOf(t, "argocd.md", heading), ""), "fleet", name)
 }
 
 // requireRemoved follows the guide, once the hook is out of the Applications.
-func (r *repo) requireRemoved(t *testing.T, login, name string) {
-	r.shell(t, login+guideCommands(t, "Remove the preflight", name))
+func (r *repo) requireRemoved(t *testing.T, login, name string, applications ...string) {
+	blocks := shellBlocksOf(t, "argocd.md", "Remove the preflight")
+	require.Len(t, blocks, 2)
+	endSync, deleteObjects := blocks[0], blocks[1]
+	for _, application := range applications {
+		r.shell(t, login+strings.ReplaceAll(endSync, "fleet", application))
+	}
+	r.shell(t, login+strings.ReplaceAll(deleteObjects, "fleet", name))
+
 	left := r.shell(t, `kubectl get -A -o name jobs,secrets,serviceaccounts,networkpolicies,clusterroles,clusterrolebindings,$(
 		kubectl api-resources --api-group admissionregistration.k8s.io -o name | paste -sd,)
 		kubectl get appproject default -o 'jsonpath={.spec.roles}'`)
@@ -74,7 +77,7 @@ func testReleasedHook(t *testing.T, a argoCD, login, recording string) {
 	g := gated{a.repo, a}
 	a.write(t, "clusters/web.yaml", pool("web", approvedVersion, "1"))
 	g.requireApplied(t)
-	require.Contains(t, a.doctorOf(t, "clusters"), "Problems: 0.")
+	a.doctorOf(t, "clusters").requireNoProblem(t)
 
 	a.write(t, "clusters/web.yaml", pool("web", unapprovedVersion, "1"))
 	require.False(t, g.push(t))
@@ -84,7 +87,7 @@ func testReleasedHook(t *testing.T, a argoCD, login, recording string) {
 	require.Equal(t, unapprovedVersion+" 1", a.livePool(t, "web"))
 
 	a.shell(t, `sed -i 's|, {[^{]*/hook}||' apps/app.yaml; kubectl apply -f apps/app.yaml`)
-	a.requireRemoved(t, login, "clusters")
+	a.requireRemoved(t, login, "clusters", a.name)
 	a.write(t, "clusters/web.yaml", pool("web", approvedVersion, "1"))
 	g.requireApplied(t)
 
@@ -189,7 +192,7 @@ func testApplicationSet(t *testing.T, s *applicationSet, login string) {
 		}
 
 		instructions := s.followInstructions(t, login, "fleet")
-		require.Equal(t, 3, strings.Count(s.doctorOf(t, "fleet"), "to the template of ApplicationSet fleet"))
+		require.Len(t, s.doctorOf(t, "fleet").mentioning("application", "ApplicationSet fleet"), 3)
 		s.addHook(t, instructions)
 	})
 	step(t, "one is blocked while the others sync, and its approval releases it", func(t *testing.T) {
@@ -200,7 +203,7 @@ func testApplicationSet(t *testing.T, s *applicationSet, login string) {
 		s.awaitPool(t, "b", approvedVersion+" 2")
 		s.awaitPool(t, longSite, approvedVersion+" 2")
 		log := s.awaitBlocked(t, "a", commit)
-		require.Contains(t, log, "BLOCKED: Application argocd/fleet-a")
+		require.Regexp(t, `^BLOCKED.*argocd/fleet-a`, log)
 		require.Equal(t, approvedVersion+" 1", s.livePool(t, "a"))
 
 		require.Contains(t, s.approveAsLogged(t, log, fromGit), "rollout-pin/fleet/hook/approvals/fleet-a/")
@@ -209,13 +212,15 @@ func testApplicationSet(t *testing.T, s *applicationSet, login string) {
 	})
 	step(t, "doctor checks each", func(t *testing.T) {
 		report := s.doctorOf(t, "fleet")
-		require.Contains(t, report, "Problems: 0.")
-		require.Len(t, regexp.MustCompile(`ok +(races|policies|application)`).FindAllString(report, -1), 9, report)
-		require.Equal(t, 3, strings.Count(report, "preserveResourcesOnDeletion: true"), report)
+		report.requireNoProblem(t)
+		for _, check := range []string{"races", "policies", "application"} {
+			require.Len(t, report.mentioning(check).withStatus("ok"), 3, report)
+		}
+		require.Len(t, report.mentioning("removal", "preserveResourcesOnDeletion"), 3, report)
 	})
 	step(t, "the emergency steps work, with a name of 63 characters", func(t *testing.T) {
 		s.writePool(t, longSite, unapprovedVersion, "2")
-		require.Contains(t, s.awaitBlocked(t, longSite, s.push(t)), "without a valid approval")
+		require.Contains(t, s.awaitBlocked(t, longSite, s.push(t)), "rollout/not-allowed")
 		s.shell(t, login+guideCommands(t, "In an emergency", s.app(longSite).name))
 		require.Equal(t, unapprovedVersion+" 2", s.livePool(t, longSite))
 	})
@@ -226,7 +231,7 @@ func testApplicationSet(t *testing.T, s *applicationSet, login string) {
 
 		s.preserve = true
 		s.deliver(t)
-		require.Regexp(t, `ok +removal`, s.doctorOf(t, "fleet"))
+		s.doctorOf(t, "fleet").require(t, "ok", "removal")
 		s.sites = []string{"a"}
 		s.deliver(t)
 		require.Equal(t, approvedVersion+" 2", s.livePool(t, "b"))
@@ -234,7 +239,7 @@ func testApplicationSet(t *testing.T, s *applicationSet, login string) {
 	step(t, "the printed steps remove it", func(t *testing.T) {
 		s.hook = ""
 		s.deliver(t)
-		s.requireRemoved(t, login, "fleet")
+		s.requireRemoved(t, login, "fleet", s.app("a").name)
 		s.writePool(t, "a", approvedVersion, "2")
 		s.push(t)
 		s.awaitPool(t, "a", approvedVersion+" 2")

@@ -50,7 +50,7 @@ func testFirstInstallation(t *testing.T, a argoCD, login string) {
 		commit := a.commit(t)
 		a.refresh(t)
 		require.False(t, a.await(t, commit))
-		require.Contains(t, a.kubelet.lastMessage(), "BLOCKED: Application argocd/"+a.name)
+		require.Regexp(t, `^BLOCKED.*argocd/`+a.name, a.kubelet.lastMessage())
 		require.Equal(t, approvedVersion+" 1", a.livePool(t, a.name))
 		user.requireAtMost(t, 13)
 	})

@@ -42,12 +42,12 @@ func TestArgoCDRaces(t *testing.T) {
 		released, err := os.ReadFile("testdata/hook-46caf007.yaml")
 		require.NoError(t, err)
 		r.settleWith(t, strings.ReplaceAll(string(released), "argocd-server.argocd.svc", argoServer))
-		require.Contains(t, r.doctor(t), "a second time after its two barrier Jobs")
+		r.doctor(t).require(t, "problem", "races", "hook/job.yaml")
 		require.True(t, r.pushWithStaleJobs(t))
 	})
 	step(t, "the barrier holds the sync until the cache is current", func(t *testing.T) {
 		r.settle(t)
-		require.Regexp(t, `ok +races`, r.doctor(t))
+		r.doctor(t).require(t, "ok", "races")
 		require.False(t, r.pushWithStaleJobs(t))
 	})
 	step(t, "a stale barrier does not pass", func(t *testing.T) {
@@ -65,7 +65,7 @@ func TestArgoCDRaces(t *testing.T) {
 	step(t, "after a termination one barrier is not enough", func(t *testing.T) {
 		hook := r.generatedHook(t)
 		r.settleWith(t, hook[:strings.LastIndex(hook, "---")])
-		require.Contains(t, r.doctor(t), "a second time after its two barrier Jobs")
+		r.doctor(t).require(t, "problem", "races", "hook/job.yaml")
 		require.True(t, r.pushAfterTermination(t, firstBarrier))
 	})
 	for _, barrier := range []string{firstBarrier, secondBarrier} {
@@ -90,7 +90,7 @@ func TestArgoCDRaces(t *testing.T) {
 		r.write(t, "clusters/early.yaml", template)
 		r.write(t, "clusters/early.yaml", r.shell(t, "kubectl annotate --local -o yaml -f clusters/early.yaml argocd.argoproj.io/sync-wave=-100"))
 		r.settle(t)
-		require.Contains(t, r.doctor(t), "Template clusters/early without waiting")
+		r.doctor(t).require(t, "problem", "races", "clusters/early")
 	})
 	step(t, "a commit during a sync is checked", func(t *testing.T) {
 		r.settle(t)
@@ -100,7 +100,7 @@ func TestArgoCDRaces(t *testing.T) {
 		r.settle(t)
 		r.shell(t, "sed -i 's/prune: true/prune: true, selfHeal: true/' apps/app.yaml")
 		require.True(t, r.pushDuringSync(t))
-		require.Contains(t, r.doctor(t), "the Application has selfHeal")
+		r.doctor(t).require(t, "problem", "policies", "selfHeal")
 	})
 }
 
@@ -136,7 +136,7 @@ func (r *race) rolled(t *testing.T) bool {
 	return strings.HasPrefix(r.livePool(t, "web"), unapprovedVersion)
 }
 
-func (r *race) doctor(t *testing.T) string { return r.doctorOf(t, r.name) }
+func (r *race) doctor(t *testing.T) doctorResults { return r.doctorOf(t, r.name) }
 
 // leaveBarriers creates completed barriers that belong to the Application.
 func (r *race) leaveBarriers(t *testing.T) {

@@ -3,7 +3,6 @@ package gitops
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"flag"
 	"fmt"
 	"os"
@@ -13,11 +12,11 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/watch"
 )
 
 var record = flag.Bool("record", false, "store the writes of Argo CD that livetest sends to the admission policies")
@@ -53,6 +52,8 @@ type trial struct {
 	env      string
 	policies string
 	head     string
+	// poolWrites has the writes to the pool that no outcome has judged yet.
+	poolWrites <-chan watch.Event
 }
 
 // liveApplication is what a trial reads of its Application.
@@ -120,6 +121,7 @@ spec:
 	t.Cleanup(func() { _ = s.client.CoreV1().RESTClient().Delete().AbsPath(s.path()).Do(context.Background()) })
 
 	s.settle(t)
+	s.poolWrites = s.watchWrites(t, machineDeployments, namespace, s.name)
 	if patch != "" {
 		s.mergePatch(t, s.path(), patch)
 		s.refresh(t)
@@ -187,28 +189,6 @@ func (s *trial) drift(t *testing.T, patch string) {
 	})
 }
 
-// hasPool reports whether the live pool has a version and a size. "" is a pool that is deleted.
-func (s *trial) hasPool(t *testing.T, version string, replicas int) bool {
-	body, err := s.client.CoreV1().RESTClient().Get().AbsPath(s.poolPath()).DoRaw(t.Context())
-	if apierrors.IsNotFound(err) {
-		return version == ""
-	}
-	require.NoError(t, err)
-
-	var live struct {
-		Metadata metav1.ObjectMeta
-		Spec     struct {
-			Replicas int
-			Template struct{ Spec struct{ Version string } }
-		}
-	}
-	require.NoError(t, json.Unmarshal(body, &live))
-	if live.Metadata.DeletionTimestamp != nil {
-		return version == ""
-	}
-	return live.Spec.Template.Spec.Version == version && live.Spec.Replicas == replicas
-}
-
 // command runs argocd, and reports whether the policy let it start its operation.
 func (s *trial) command(t *testing.T, args string) (admitted bool) {
 	out := s.shell(t, s.env+"\nargocd app "+strings.ReplaceAll(args, "APP", s.name)+" 2>&1 || echo failed")
@@ -228,10 +208,7 @@ func (s *trial) outcome(t *testing.T, version string, replicas int) outcome {
 		app := s.read(t)
 		switch {
 		case arrived && app.Operation == nil:
-			result = unchecked
-			if slices.Contains(app.Status.OperationState.SyncResult.Resources, resourceResult{"rollout-pin-" + s.name, "Succeeded"}) {
-				result = checked
-			}
+			result = s.outcomeOfArrival(t, version, replicas)
 		case arrived:
 		case s.isBlocked(app):
 			result = blocked

@@ -61,11 +61,14 @@ kubectl create rolebinding services -n clusters --role services --group system:s
 		g.requireApplied(t)
 		g.write(t, "clusters/web.yaml", pool("web", "v1.32.1", "2"))
 		g.requireApplied(t)
-		require.NotContains(t, g.kubelet.allLogs(), "the render version is not raised")
+		for _, note := range g.kubelet.lastReport(t).NotEvaluated {
+			require.NotContains(t, []string{"kubelet", "agent"}, note.Object.Name, "the object was not compared: %+v", note)
+		}
 	})
 	step(t, "a missing bump is blocked", func(t *testing.T) {
 		g.write(t, "clusters/node.yaml", versioned(first, `maxPods: "200", swap: none`, "81"))
-		g.requireBlocked(t, "render/missing-bump", "ConfigMap clusters/kubelet", "Service clusters/agent", "Deployment clusters/agent")
+		g.requireBlocked(t, "render/missing-bump")
+		require.ElementsMatch(t, []string{"ConfigMap/kubelet", "Service/agent", "Deployment/agent"}, g.kubelet.lastReport(t).objectsOf("error", "render/missing-bump"))
 		require.Equal(t, "110", maxPods(t))
 	})
 	step(t, "removing the version hides no removed key", func(t *testing.T) {
@@ -115,5 +118,5 @@ func TestArgoCDChecks(t *testing.T) {
 	a.shell(t, "mkdir clusters; mv rollout-pin/clusters/hook/job.yaml clusters")
 
 	gated{a.repo, a}.testMissingBump(t)
-	require.Contains(t, p.kubelet.allLogs(), "Argo CD does not give to a hook")
+	require.Contains(t, p.kubelet.lastReport(t).noteIDs(), "lint-check", "Argo CD gives a hook no files")
 }

@@ -64,7 +64,7 @@ func testFleet(t *testing.T, p *plane) {
 	var all struct{ Summary struct{ Pools int } }
 	require.NoError(t, json.Unmarshal([]byte(whole), &all))
 	require.Greater(t, all.Summary.Pools, pools)
-	require.Contains(t, p.kubelet.jobLog(t, "rollout-pin-fleet-merge"), fmt.Sprintf("%d pools: ", all.Summary.Pools))
+	require.Regexp(t, fmt.Sprintf(`\b%d\b`, all.Summary.Pools), p.kubelet.jobLog(t, "rollout-pin-fleet-merge"))
 
 	var reports struct{ Items []struct{ Kind string } }
 	require.NoError(t, json.Unmarshal([]byte(p.run(t, "", p.kubectl, "get", "policyreports", "-A", "-o", "json")), &reports))

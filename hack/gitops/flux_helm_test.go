@@ -64,7 +64,7 @@ spec: {interval: 1h, chart: pool, version: 1.0.0, sourceRef: {kind: HelmReposito
 		"chartVersion": "1.0.0", "configDigest": "a", "digest": "b", "firstDeployed": "2026-01-01T00:00:00Z", "lastDeployed": "2026-01-01T00:00:00Z",
 		"name": "gpu", "namespace": "clusters", "status": "deployed", "version": 1}]}}'`)
 	g.requireApplied(t)
-	require.Contains(t, f.kubelet.lastMessage(), "not checked, because this sync does not upgrade them: 1")
+	require.Regexp(t, `HelmReleases.*\b1\b`, f.kubelet.lastMessage())
 
 	release("1.0.0", "replicas: 2")
 	g.requireApplied(t)
@@ -81,6 +81,6 @@ spec: {interval: 1h, chart: pool, version: 1.0.0, sourceRef: {kind: HelmReposito
 	g.requireApplied(t)
 	require.Equal(t, "1.1.0", f.shell(t, pinnedVersion))
 	f.git(t, "rm", "-q", "clusters/gpu.yaml")
-	g.approveAsTold(t, g.requireBlocked(t, "gpu", "delete"), fromGit)
+	g.approveAsTold(t, g.requireDeletionBlocked(t, "clusters/gpu (1)"), fromGit)
 	g.requireApplied(t)
 }

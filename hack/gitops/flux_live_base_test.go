@@ -1,7 +1,6 @@
 package gitops
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -21,17 +20,13 @@ func TestDeletionsAgainstTheCluster(t *testing.T) {
 			eventually(t, name, func() bool { return f.ready(t, name, commit).Status == "True" })
 		}
 	}
-	// expect runs the gate against both bases. It passes if no text is given.
-	expect := func(t *testing.T, texts ...string) {
+	// expect runs the gate against both bases. It passes if no deleted pool is given.
+	expect := func(t *testing.T, deleted ...string) {
 		dump := t.TempDir() + "/dump.yaml"
 		f.shell(t, "kubectl get -A -o yaml machinedeployments,kubeadmconfigtemplates,dockermachinetemplates,kustomizations,helmreleases,namespaces >"+dump)
 		for _, base := range []string{"live", dump} {
-			report := f.shell(t, "kubectl rollout-pin check -f . --no-rollout --base "+base+" 2>&1 || echo exit $?")
-			require.Equal(t, len(texts) > 0, strings.Contains(report, "exit 1"), report)
-			require.NotContains(t, report, "exit 2")
-			for _, text := range texts {
-				require.Contains(t, report, text, base)
-			}
+			report := f.check(t, min(len(deleted), 1), "-f . --no-rollout --base "+base)
+			require.ElementsMatch(t, deleted, report.deletedPools(), base)
 		}
 	}
 	restore := func(t *testing.T) { f.shell(t, "git reset -q --hard; git clean -qfd") }
@@ -55,21 +50,24 @@ func TestDeletionsAgainstTheCluster(t *testing.T) {
 	f.run(t, pool("manual", "v1.32.1", "5"), f.kubectl, "apply", "-n", "team", "-f", "-")
 
 	step(t, "what is applied passes", func(t *testing.T) { expect(t) })
-	for title, c := range map[string]struct{ edit, deleted string }{
-		"a renamed pool":          {"sed -i 's/name: web$/name: www/' clusters/web.yaml", "deletes clusters/web (2)"},
-		"a removed HelmRelease":   {"rm clusters/release.yaml", "deletes clusters/charted (4)"},
-		"a removed Namespace":     {"rm root/team.yaml", "deletes team/manual (5)"},
-		"a removed Kustomization": {"rm -r root/clusters.yaml clusters chart", "Kustomization flux-system/clusters is removed"},
+	for title, c := range map[string]struct {
+		edit    string
+		deleted []string
+	}{
+		"a renamed pool":          {"sed -i 's/name: web$/name: www/' clusters/web.yaml", []string{"clusters/web (2)"}},
+		"a removed HelmRelease":   {"rm clusters/release.yaml", []string{"clusters/charted (4)"}},
+		"a removed Namespace":     {"rm root/team.yaml", []string{"team/manual (5)"}},
+		"a removed Kustomization": {"rm -r root/clusters.yaml clusters chart", []string{"clusters/web (2)", "clusters/batch (3)", "clusters/gpu (1)", "clusters/charted (4)"}},
 	} {
 		step(t, title+" is blocked", func(t *testing.T) {
 			f.shell(t, c.edit)
-			expect(t, c.deleted)
+			expect(t, c.deleted...)
 			restore(t)
 		})
 	}
 	step(t, "a removed file is blocked, and Flux prunes its pool", func(t *testing.T) {
 		f.shell(t, "rm clusters/batch.yaml")
-		expect(t, "deletes clusters/batch (3)")
+		expect(t, "clusters/batch (3)")
 		sync(t)
 		eventually(t, "pruning", func() bool { return f.livePool(t, "batch") == "" })
 		expect(t)
@@ -77,7 +75,7 @@ func TestDeletionsAgainstTheCluster(t *testing.T) {
 	step(t, "a pool is kept with two commits, and Flux forgets it", func(t *testing.T) {
 		clusters("false")
 		f.shell(t, "rm clusters/gpu.yaml")
-		expect(t, "gpu", "two commits")
+		expect(t, "clusters/gpu (1)")
 		f.git(t, "checkout", "clusters")
 		sync(t)
 		f.shell(t, "rm clusters/gpu.yaml")

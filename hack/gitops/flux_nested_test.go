@@ -7,6 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// preflightDependency is the entry of dependsOn that is advised for a Kustomization that does not wait.
+const preflightDependency = "{name: clusters-preflight, namespace: flux-system}"
+
 // testNestedDependency continues with the Kustomization clusters/nested and its pool inner.
 func (f *flux) testNestedDependency(t *testing.T) {
 	g := gated{f.repo, f}
@@ -18,18 +21,15 @@ func (f *flux) testNestedDependency(t *testing.T) {
 	version := func() string {
 		return f.shell(t, "kubectl get -n team machinedeployment/inner -o 'jsonpath={.spec.template.spec.version}'")
 	}
-	doctor := func() string {
-		return f.shell(t, "kubectl rollout-pin preflight doctor --kustomization clusters || true")
-	}
 
 	// A dependency on anything else does not count.
 	dependOn("root")
-	require.Contains(t, f.kubelet.lastMessage(), "Kustomization clusters/nested reads the checked source directly")
-	require.Contains(t, doctor(), "add {name: clusters-preflight, namespace: flux-system} to its spec.dependsOn")
+	require.Contains(t, f.kubelet.lastMessage(), preflightDependency)
+	f.runDoctor(t, "--kustomization clusters").require(t, "problem", "bypasses", "clusters/nested", preflightDependency)
 
 	dependOn("clusters-preflight")
-	require.NotContains(t, f.kubelet.lastMessage(), "reads the checked source directly")
-	require.Contains(t, doctor(), "Problems: 0.")
+	require.NotContains(t, f.kubelet.lastMessage(), preflightDependency)
+	f.runDoctor(t, "--kustomization clusters").requireNoProblem(t)
 
 	f.write(t, "nested/inner.yaml", pool("inner", "v1.32.9", "1"))
 	message := g.requireBlocked(t, "inner", "v1.32.9")

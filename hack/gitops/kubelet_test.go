@@ -193,7 +193,7 @@ func (k *kubelet) command(ctx context.Context, pod *corev1.Pod, c corev1.Contain
 		}
 		cmd.Env = append(cmd.Env, e.Name+"="+mounted(e.Value, mounts))
 	}
-	cmd.Args = append(cmd.Args, args...)
+	cmd.Args = append(cmd.Args, k.withJSONReport(pod.Name, args)...)
 	if account == "" {
 		return cmd, nil
 	}

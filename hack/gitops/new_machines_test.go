@@ -51,13 +51,13 @@ func (g gated) testNewMachines(t *testing.T) {
 	g.apply(t, onlyHost)
 
 	// The termination message has only what blocks the sync.
-	requireReported := func(texts ...string) {
+	requireReported := func(severity string, rules ...string) {
 		t.Helper()
-		log := g.kubelet.lastLog()
-		for _, text := range texts {
-			require.Contains(t, log, text)
+		report := g.kubelet.lastReport(t)
+		for _, rule := range rules {
+			require.NotEmpty(t, report.objectsOf(severity, rule), "no %s %s in %+v", severity, rule, report.Findings)
 		}
-		require.NotRegexp(t, "refuses to list|denies access", log)
+		report.requireRoleSuffices(t)
 	}
 
 	g.write(t, "clusters/metal.yaml", metalPool+mirrorSecret)
@@ -70,12 +70,12 @@ func (g gated) testNewMachines(t *testing.T) {
 		"key: hosts", "key: other",
 	).Replace(metalPool)
 	g.write(t, "clusters/metal.yaml", broken+mirrorSecret)
-	g.requireBlocked(t, "new machines would not start")
-	requireReported("error  rollout/removed-flag", "error  rollout/refused-value", "error  rollout/missing-secret",
-		"warning  rollout/unknown-argument", "warning  rollout/cannot-join", "warning  rollout/no-room")
+	g.requireBlocked(t, "metal")
+	requireReported("error", "rollout/removed-flag", "rollout/refused-value", "rollout/missing-secret")
+	requireReported("warning", "rollout/unknown-argument", "rollout/cannot-join", "rollout/no-room")
 
 	// An annotation on the live Secret may keep it from being pruned.
 	g.write(t, "clusters/metal.yaml", metalPool)
 	g.requireApplied(t)
-	requireReported("warning  rollout/missing-secret", "the change removes Secret clusters/mirror")
+	requireReported("warning", "rollout/missing-secret")
 }

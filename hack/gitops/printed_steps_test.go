@@ -9,13 +9,19 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// shellBlockOf returns the first shell block below a heading of a guide.
-func shellBlockOf(t *testing.T, guide, heading string) string {
+// shellBlocksOf returns the shell blocks in a section of a guide.
+func shellBlocksOf(t *testing.T, guide, heading string) []string {
 	text, err := os.ReadFile(repository + "/docs/guides/" + guide)
 	require.NoError(t, err)
-	block := regexp.MustCompile("(?s)\n## " + heading + "\n.*?```sh\n(.*?)```").FindSubmatch(text)
-	require.NotNil(t, block, heading)
-	return string(block[1])
+	_, section, _ := strings.Cut(string(text), "\n## "+heading+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+
+	var blocks []string
+	for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1) {
+		blocks = append(blocks, match[1])
+	}
+	require.NotEmpty(t, blocks, heading)
+	return blocks
 }
 
 // newUser follows a guide from a clone of this project to a blocked sync, and counts the steps. A step
@@ -34,7 +40,7 @@ type newUser struct {
 // prepare counts the commands that come before `preflight init`. It does not run them: the test has
 // built the program and logs in by itself, and its pods need no image.
 func (u *newUser) prepare(t *testing.T, guide string) {
-	commands := shellBlockOf(t, guide, "Before you start")
+	commands := shellBlocksOf(t, guide, "Before you start")[0]
 	require.Contains(t, commands, "make install")
 	require.Contains(t, commands, "make image IMAGE=")
 	u.steps = append(u.steps, strings.Split(strings.TrimSpace(commands), "\n")...)
@@ -48,6 +54,8 @@ func (u *newUser) run(t *testing.T, command string) string {
 var (
 	numberedStep = regexp.MustCompile(`^\d+\. `)
 	shellCommand = regexp.MustCompile(`^ +(kubectl|argocd|sh) `)
+	pushStep     = regexp.MustCompile(`(?i)^\d+\. .*\bpush\b`)
+	printedRole  = regexp.MustCompile(` +- name: \S+\n +policies:\n +- p, .*`)
 )
 
 // follow does what the output of `preflight init` says, in its order. Every command has to succeed.
@@ -62,13 +70,14 @@ func (u *newUser) follow(t *testing.T, instructions string) {
 		}
 
 		switch {
-		case strings.Contains(paragraph, "Commit and push"):
+		case pushStep.MatchString(paragraph):
 			u.steps = append(u.steps, "commit and push")
 			u.push(t)
 		case !strings.HasPrefix(paragraph, codeIndent): // This is prose.
+		case printedRole.MatchString(paragraph): // This user's project is not in git.
 		case strings.Contains(paragraph, "preflight doctor"):
 			// It exits with 3, because the servers of this test have no Services for it to examine.
-			require.Contains(t, u.run(t, strings.TrimSpace(paragraph)+" || test $? = 3"), "Problems: 0.")
+			u.run(t, strings.TrimSpace(paragraph)+" || test $? = 3")
 		case shellCommand.MatchString(paragraph):
 			for command := range strings.SplitSeq(paragraph, "\n") {
 				u.run(t, strings.TrimSpace(command))

@@ -124,7 +124,7 @@ func (g gated) testScenarios(t *testing.T, approveFlags string) {
 	})
 	step(t, "a deletion is blocked until it is approved", func(t *testing.T) {
 		g.git(t, "rm", "-q", "clusters/batch.yaml")
-		message := g.requireBlocked(t, "batch", "delete")
+		message := g.requireDeletionBlocked(t, "clusters/batch (1)")
 		require.Equal(t, "v1.32.1 1", g.livePool(t, "batch"))
 		g.approveAsTold(t, message, fromGit)
 		g.requireApplied(t)

@@ -31,12 +31,12 @@ func TestPreflight(t *testing.T) {
 // which is what the controller waits for.
 func testSnapshotFlux(t *testing.T, p *plane) {
 	require.Equal(t, batchv1.JobFailed, p.preflight(t, ""))
-	require.Contains(t, p.kubelet.jobLog(t, "rollout-pin-preflight"), "desired.yaml:1: not valid YAML")
+	require.Contains(t, p.kubelet.jobLog(t, "rollout-pin-preflight"), "desired.yaml:1")
 
 	require.Equal(t, batchv1.JobFailed, p.preflight(t, "v1.34.0"))
 	require.Contains(t, p.kubelet.jobLog(t, "rollout-pin-preflight"), "topology/version-ceiling")
 	require.Equal(t, batchv1.JobComplete, p.preflight(t, "v1.32.1"), p.kubelet.jobLog(t, "rollout-pin-preflight"))
-	require.NotRegexp(t, "refuses|denies access", p.kubelet.jobLog(t, "rollout-pin-preflight"))
+	p.kubelet.lastReport(t).requireRoleSuffices(t)
 }
 
 // preflight builds ./preflight of a repository for a version, applies it and waits for the

@@ -155,7 +155,7 @@ func testSnapshotArgoCD(t *testing.T, p *plane) {
 	// Nobody has applied the role yet, so nothing can be read: no sync.
 	op := a.sync(t, a.targets(t, "v1.32.1"))
 	require.Equal(t, common.OperationFailed, op.phase, op.message)
-	require.Contains(t, p.kubelet.jobLog(t, "rollout-pin-preflight"), "list clusters.cluster.x-k8s.io")
+	require.Contains(t, p.kubelet.jobLog(t, "rollout-pin-preflight"), "clusters.cluster.x-k8s.io")
 	require.Equal(t, "v1.31.4", p.liveVersion(t))
 	first := p.hookUID(t)
 
@@ -171,7 +171,7 @@ func testSnapshotArgoCD(t *testing.T, p *plane) {
 	op = a.sync(t, a.targets(t, "v1.32.1"))
 	log := p.kubelet.jobLog(t, "rollout-pin-preflight")
 	require.Equal(t, common.OperationSucceeded, op.phase, "%s\n%s", op.message, log)
-	require.NotRegexp(t, "refuses|denies access", log, "the role permits all that the check reads")
+	p.kubelet.lastReport(t).requireRoleSuffices(t)
 	require.NotEqual(t, second, p.hookUID(t))
 	require.Equal(t, "v1.32.1", p.liveVersion(t))
 	kinds := op.kinds()

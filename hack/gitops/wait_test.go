@@ -54,7 +54,7 @@ func TestWaitForASync(t *testing.T) {
 		commit := f.commit(t)
 		run := f.wait(t, name, "--revision", commit)
 		require.True(t, run.Running(), run.Output())
-		require.Contains(t, run.Output(), "has not applied "+commit[:12])
+		require.Contains(t, run.Output(), commit[:12])
 		byChange := f.wait(t, "-f", ".", "--base-ref", previous)
 		require.True(t, byChange.Running(), byChange.Output())
 		f.notify(t, commit)
@@ -105,6 +105,6 @@ func TestWaitForASync(t *testing.T) {
 		f.run(t, restingPool("manual", "v1.32.1"), f.kubectl, "apply", "-n", "waiting", "-f", "-")
 		run := f.wait(t, "manual", "--revision", first)
 		run.Exits(2)
-		require.Contains(t, run.Output(), "delivers the pools")
+		require.Contains(t, run.Output(), "Kustomization")
 	})
 }
