@@ -7,12 +7,15 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 )
 
 // pushImage builds the image for one platform and pushes it, with the credentials that
@@ -38,6 +41,11 @@ func (r *release) pushImage(ctx context.Context, reference string) (string, erro
 		return "", err
 	}
 	defer func() { _ = os.RemoveAll(work) }() // it lies in the temporary folder
+
+	// Without a tag, the Job must report the same version as the plugin that `make install` builds.
+	if strings.HasPrefix(r.version, snapshotPrefix) {
+		r.version = project.Development
+	}
 
 	image, err := r.buildImage(ctx, r.targets[0], work)
 	if err != nil {

@@ -90,6 +90,9 @@ func TestMakeImagePushesAndPrintsTheDigest(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "linux/amd64", config.Platform().String())
 	assert.Equal(t, []string{"/" + imageProgram}, config.Config.Entrypoint)
+	version := config.Config.Labels["org.opencontainers.image.version"]
+	assert.NotEmpty(t, version)
+	assert.NotContains(t, version, snapshotPrefix, "the plugin of the same commit reports no snapshot")
 }
 
 func TestMakeImageRefusesBeforeItBuilds(t *testing.T) {
