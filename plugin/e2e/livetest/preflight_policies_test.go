@@ -267,6 +267,16 @@ status:
 	require.Equal(t, 1, r.code, r.out)
 	require.Regexp(t, `(?s)site-b\n.*did not run the Job.*template of ApplicationSet sites.*Problems: 1\.`, r.out)
 
+	// Outside the repository, only the list of Applications shows that the name is that of a set.
+	t.Chdir(t.TempDir())
+	tenant := kubeconfig(t, o.plane, "set-tenant")
+	o.kubectl("", "create", "rolebinding", "-n", "sets-pools", "set-tenant", "--clusterrole=cluster-admin", "--user=set-tenant")
+	require.EventuallyWithT(t, func(c *assert.CollectT) {
+		refused := o.doctor(tenant)
+		require.Equal(c, 2, refused.code, refused.out)
+		require.Contains(c, refused.errOut, "applications.argoproj.io")
+	}, 20*time.Second, 100*time.Millisecond)
+
 	o.target = []string{"--application", "nothing-*"}
 	o.requireProblems("no Application matches this pattern")
 }
