@@ -5,11 +5,11 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/bmatcuk/doublestar/v4"
 	"go.yaml.in/yaml/v3"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/argoignore"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -30,10 +30,10 @@ func ignoredFields(m target.DeliveredObject) [][]string {
 			}
 		}
 	case deliveredBy(m, manifest.Application) && syncOption(m.Unit, objectWithoutOverrides(), "RespectIgnoreDifferences") == "true":
-		for _, rule := range m.Unit.Definition.Find("spec", "ignoreDifferences").Items() {
-			if argoSelects(rule, m.Object.Object) {
-				fields = append(fields, lists.Map(manifest.StringItems(rule.Find("jsonPointers")), splitJSONPointer)...)
-				fields = append(fields, lists.Map(lists.Filter(manifest.StringItems(rule.Find("jqPathExpressions")), plainJQ.MatchString), manifest.SplitPath)...)
+		for _, entry := range m.Unit.Definition.Find("spec", "ignoreDifferences").Items() {
+			if rule := argoignore.Read(entry); rule.Selects(m.Object.Reference()) {
+				fields = append(fields, lists.Map(rule.JSONPointers, splitJSONPointer)...)
+				fields = append(fields, lists.Map(lists.Filter(rule.JQPathExpressions, plainJQ.MatchString), manifest.SplitPath)...)
 			}
 		}
 	}
@@ -60,19 +60,6 @@ func fluxSelects(selector model.Value, o *model.Object) bool {
 		}
 	}
 	return true
-}
-
-func argoSelects(rule model.Value, o *model.Object) bool {
-	switch {
-	case !doublestar.MatchUnvalidated(rule.Find("group").Text(), o.Group()):
-		return false
-	case !doublestar.MatchUnvalidated(rule.Find("kind").Text(), o.Kind):
-		return false
-	}
-
-	name := cmp.Or(rule.Find("name").Text(), o.Name)
-	namespace := cmp.Or(rule.Find("namespace").Text(), o.Namespace)
-	return name == o.Name && namespace == o.Namespace
 }
 
 // withOldValues returns o with the given fields taken from old. Fields that old lacks stay as they are.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/argoignore"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -33,8 +33,8 @@ func driftingFields(m target.DeliveredObject) []string {
 			}
 		}
 	case deliveredBy(m, manifest.Application):
-		for _, rule := range m.Unit.Definition.Find("spec", "ignoreDifferences").Items() {
-			if argoSelects(rule, m.Object.Object) {
+		for _, entry := range m.Unit.Definition.Find("spec", "ignoreDifferences").Items() {
+			if rule := argoignore.Read(entry); rule.Selects(m.Object.Reference()) {
 				fields = append(fields, argoFields(rule)...)
 			}
 		}
@@ -42,9 +42,9 @@ func driftingFields(m target.DeliveredObject) []string {
 	return fields
 }
 
-func argoFields(rule model.Value) []string {
-	fields := slices.Concat(manifest.StringItems(rule.Find("jsonPointers")), manifest.StringItems(rule.Find("jqPathExpressions")))
-	for _, manager := range manifest.StringItems(rule.Find("managedFieldsManagers")) {
+func argoFields(rule argoignore.Rule) []string {
+	fields := slices.Concat(rule.JSONPointers, rule.JQPathExpressions)
+	for _, manager := range rule.ManagedFieldsManagers {
 		if strings.Contains(manager, "autoscaler") {
 			fields = append(fields, "/spec/replicas")
 		}

@@ -4,12 +4,13 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
 )
 
 // Reconciliation is what a gated Flux Kustomization will apply once its preflight passes. The preflight
@@ -195,16 +196,10 @@ func hasApplied(kustomization *model.Object, revision string) bool {
 	if kustomization.Get("status", "lastAttemptedRevision").Text() != revision {
 		return false
 	}
-	return slices.ContainsFunc(kustomization.Get("status", "conditions").Items(), func(c model.Value) bool {
-		if c.Get("observedGeneration").Text() != kustomization.Get("metadata", "generation").Text() {
-			return false
-		}
-		switch c.Get("type").Text() {
-		case "Ready":
-			return c.Get("status").Text() == "True" || c.Get("reason").Text() == "HealthCheckFailed"
-		case "Reconciling":
-			return strings.HasPrefix(c.Get("message").Text(), "Running health checks")
-		}
-		return false
-	})
+	generation, _ := kustomization.Get("metadata", "generation").Int()
+	if ready := conditions.Of(kustomization).Get("Ready"); ready.True() && ready.ObservedGeneration == generation {
+		return true
+	}
+	condition, reached := synced.ReachedHealthChecks(kustomization)
+	return reached && condition.ObservedGeneration == generation
 }

@@ -193,7 +193,7 @@ func newKustomizationUnit(s *model.Snapshot, o *model.Object) *unit {
 	var revisions []string
 	// Health checks run after the apply and before lastAppliedRevision is set. They may be waiting for
 	// the same pools as we are, so a revision that has reached them counts as applied.
-	if c, checking := healthCheck(o); checking {
+	if c, checking := ReachedHealthChecks(o); checking {
 		revisions = append(revisions, status.Get("lastAttemptedRevision").Text())
 		if generation, _ := o.Get("metadata", "generation").Int(); c.ObservedGeneration == generation {
 			u.whyBusy = ""
@@ -231,8 +231,9 @@ func newChartUnit(s *model.Snapshot, o *model.Object) *unit {
 	return u
 }
 
-// healthCheck returns the condition which shows that the last attempt got as far as its health checks.
-func healthCheck(o *model.Object) (conditions.Condition, bool) {
+// ReachedHealthChecks reports whether the last attempt of a Flux Kustomization got as far as its health
+// checks, and so has applied its objects. It also returns the condition that shows this.
+func ReachedHealthChecks(o *model.Object) (conditions.Condition, bool) {
 	if ready := conditions.Of(o).Get("Ready"); ready.Reason == "HealthCheckFailed" {
 		return ready, true
 	}

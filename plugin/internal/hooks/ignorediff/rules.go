@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gobwas/glob"
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/argoignore"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -25,16 +25,7 @@ const everyKind = "*/*"
 
 // Rule is an ignoreDifferences rule of an Application or of argocd-cm.
 type Rule struct {
-	// Group and Kind are glob patterns. An empty Name or Namespace matches any.
-	Group     string `json:"group"`
-	Kind      string `json:"kind"`
-	Name      string `json:"name"`
-	Namespace string `json:"namespace"`
-
-	JSONPointers          []string `json:"jsonPointers"`
-	JQPathExpressions     []string `json:"jqPathExpressions"`
-	ManagedFieldsManagers []string `json:"managedFieldsManagers"`
-
+	argoignore.Rule
 	// location tells the user where the rule is written.
 	location string
 }
@@ -43,8 +34,9 @@ type Rule struct {
 func ApplicationRules(spec model.Value) ([]Rule, error) {
 	var rules []Rule
 	for i, item := range spec.Get("ignoreDifferences").Items() {
-		rule := Rule{location: fmt.Sprintf("spec.ignoreDifferences[%d]", i)}
-		if err := manifest.Decode(item, &rule); err != nil {
+		rule := Rule{Rule: argoignore.Read(item), location: fmt.Sprintf("spec.ignoreDifferences[%d]", i)}
+		// Read accepts a field of the wrong type, which the user should hear about.
+		if err := manifest.Decode(item, new(argoignore.Rule)); err != nil {
 			return nil, fmt.Errorf("%s is not a valid rule", rule.location)
 		}
 		rules = append(rules, rule)
@@ -94,12 +86,12 @@ func SystemRules(data map[string]string) ([]Rule, error) {
 
 func parseSystemRule(groupKind, key, text string) (Rule, error) {
 	location := key + " in argocd-cm"
-	var written Rule
+	var written argoignore.Rule
 	if err := yaml.Unmarshal([]byte(text), &written); err != nil {
 		return Rule{}, fmt.Errorf("%s is not valid", location)
 	}
 
-	rule := Rule{Kind: groupKind, JSONPointers: written.JSONPointers, JQPathExpressions: written.JQPathExpressions, location: location}
+	rule := argoignore.Rule{Kind: groupKind, JSONPointers: written.JSONPointers, JQPathExpressions: written.JQPathExpressions}
 	if group, kind, hasGroup := strings.Cut(groupKind, "/"); hasGroup {
 		rule.Group = group
 		rule.Kind = kind
@@ -109,21 +101,5 @@ func parseSystemRule(groupKind, key, text string) (Rule, error) {
 	if groupKind == everyKind || !strings.Contains(groupKind, "*") {
 		rule.ManagedFieldsManagers = written.ManagedFieldsManagers
 	}
-	return rule, nil
-}
-
-// Selects reports whether the rule applies to an object.
-func (r Rule) Selects(ref model.Reference) bool {
-	if r.Name != "" && r.Name != ref.Name {
-		return false
-	}
-	if r.Namespace != "" && r.Namespace != ref.Namespace {
-		return false
-	}
-	return matchesGlob(r.Group, ref.Group) && matchesGlob(r.Kind, ref.Kind)
-}
-
-func matchesGlob(pattern, text string) bool {
-	compiled, err := glob.Compile(pattern)
-	return err == nil && compiled.Match(text)
+	return Rule{Rule: rule, location: location}, nil
 }
