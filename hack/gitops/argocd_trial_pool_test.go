@@ -15,8 +15,8 @@ import (
 
 var machineDeployments = schema.GroupVersionResource{Group: "cluster.x-k8s.io", Version: "v1beta2", Resource: "machinedeployments"}
 
-// poolState is what a trial reads of its MachineDeployment.
-type poolState struct {
+// trialPool is what a trial reads of its MachineDeployment.
+type trialPool struct {
 	Metadata metav1.ObjectMeta
 	Spec     struct {
 		Replicas int
@@ -26,7 +26,7 @@ type poolState struct {
 }
 
 // has reports whether the pool has a version and a size. The version "" stands for a deleted pool.
-func (p poolState) has(version string, replicas int) bool {
+func (p trialPool) has(version string, replicas int) bool {
 	if p.isGone || p.Metadata.DeletionTimestamp != nil {
 		return version == ""
 	}
@@ -37,10 +37,10 @@ func (s *trial) hasPool(t *testing.T, version string, replicas int) bool {
 	return s.readPool(t).has(version, replicas)
 }
 
-func (s *trial) readPool(t *testing.T) (state poolState) {
+func (s *trial) readPool(t *testing.T) (state trialPool) {
 	body, err := s.client.CoreV1().RESTClient().Get().AbsPath(s.poolPath()).DoRaw(t.Context())
 	if apierrors.IsNotFound(err) {
-		return poolState{isGone: true}
+		return trialPool{isGone: true}
 	}
 	require.NoError(t, err)
 	require.NoError(t, json.Unmarshal(body, &state))
@@ -75,7 +75,7 @@ func (s *trial) resourceVersionOfArrival(t *testing.T, version string, replicas 
 	}
 }
 
-func (s *trial) nextPoolWrite(t *testing.T) (state poolState) {
+func (s *trial) nextPoolWrite(t *testing.T) (state trialPool) {
 	select {
 	case event := <-s.poolWrites:
 		require.Contains(t, []watch.EventType{watch.Modified, watch.Deleted}, event.Type, "%v", event.Object)

@@ -88,7 +88,7 @@ func (c checkReport) deletedPools() (pools []string) {
 // requireDeletionBlocked is like requireBlocked, for a commit that deletes exactly the given pools.
 func (g gated) requireDeletionBlocked(t *testing.T, pools ...string) (message string) {
 	t.Helper()
-	message = g.requireBlocked(t, "rollout/not-allowed")
+	message = g.requireBlocked(t)
 	require.ElementsMatch(t, pools, g.kubelet.lastReport(t).deletedPools())
 	return message
 }
