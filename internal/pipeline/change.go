@@ -78,7 +78,7 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 		readAsManifests(base)
 		c.Units = target.Compare(withPairedVariants(head, base), withPairedVariants(base, head), singleCluster)
 		for _, u := range c.Units.Base {
-			u.InputsChanged = u.OtherSide == nil && slices.ContainsFunc(u.Inputs, c.fileChanged)
+			u.InputsChanged = u.OtherSide == nil && slices.ContainsFunc(u.InputFiles, c.fileChanged)
 		}
 		for _, u := range c.Units.Head {
 			u.InputsChanged = target.HiddenBy(u) != nil && c.changesFilesBelowUnbuiltParent(u)
@@ -148,11 +148,11 @@ func (r *Revisions) renderInitialUnits(mode Mode) error {
 func (c *Change) changesFilesBelowUnbuiltParent(u *target.Unit) bool {
 	files := u.Definition.Files()
 	if u.ParentUnit != nil {
-		files = slices.Concat(files, u.Inputs) // a root unit's inputs include the repair itself
+		files = slices.Concat(files, u.InputFiles) // a root unit's inputs include the repair itself
 	}
 	for _, provider := range u.Providers {
 		if provider != u.Parent {
-			files = append(files, provider.Inputs...)
+			files = append(files, provider.InputFiles...)
 		}
 	}
 	return slices.ContainsFunc(files, c.fileChanged) || u.ParentUnit != nil && u.ParentUnit.InputsChanged

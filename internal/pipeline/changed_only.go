@@ -33,7 +33,7 @@ func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 	}
 
 	readByUnits := map[model.Reference]bool{}
-	for _, ref := range lists.FlatMap(units, func(u *target.Unit) []model.Reference { return u.Reads }) {
+	for _, ref := range lists.FlatMap(units, func(u *target.Unit) []model.Reference { return u.LookedUpObjects }) {
 		readByUnits[ref] = true
 	}
 	affectingOtherUnits := lists.Filter(c.outcomes, func(o *apply.Outcome) bool { return o.Changes() && !affectsNoUnchangedUnit(o, readByUnits) })
@@ -52,10 +52,10 @@ func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 func (c *Change) accountsForEveryFile(units []*target.Unit) bool {
 	isUnitInput := map[string]bool{}
 	for _, u := range units {
-		if u.Idle || u.Kind == string(discover.Chart) { // an undelivered chart may belong to a pending unit
+		if u.NotApplied || u.Kind == string(discover.Chart) { // an undelivered chart may belong to a pending unit
 			continue
 		}
-		for _, name := range lists.Filter(u.Inputs, c.fileChanged) {
+		for _, name := range lists.Filter(u.InputFiles, c.fileChanged) {
 			isUnitInput[name] = true
 		}
 	}
@@ -111,7 +111,7 @@ func hasChangedGap(u *target.Unit) bool {
 		if u.OtherSide != nil && slices.ContainsFunc(u.OtherSide.Gaps, gap.Equal) {
 			continue
 		}
-		if !gap.Excluded || len(render.ObjectsAtStake(u.Unit, gap)) > 0 {
+		if !gap.Excluded || len(u.ObjectsAtStake(gap)) > 0 {
 			return true
 		}
 	}
@@ -150,7 +150,9 @@ func (c *Change) updatesOnlyClusters(affectingOtherUnits []*apply.Outcome, units
 	}
 	// If Clusters are delivered from several folders or to several destinations, all must be rendered:
 	// only a repeated Cluster name shows that two folders are separate management clusters.
-	homes := lists.Distinct(lists.FilterMap(units, func(u *target.Unit) (string, bool) { return u.Home + u.Destination, u.Content.Has(manifest.Clusters) }))
+	homes := lists.Distinct(lists.FilterMap(units, func(u *target.Unit) (string, bool) {
+		return u.ManagementClusterPath + u.Destination, u.Content.Has(manifest.Clusters)
+	}))
 	return len(homes) < 2
 }
 

@@ -36,7 +36,7 @@ func (c *Change) ClassEdits() []ClassEdit {
 		}
 		digest := manifest.Hash(lists.Map(o.RenderedInHead, func(m target.DeliveredObject) string {
 			if m.Unit.Chart != "" || !o.WhyMayChange.IsZero() {
-				return m.Unit.Approval
+				return m.Unit.ApprovalDigest
 			}
 			return m.Name + m.PublicSpec()
 		})...)

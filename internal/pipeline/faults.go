@@ -13,14 +13,14 @@ import (
 // DescribeGap says which part of a unit was not rendered, and why.
 func DescribeGap(u *render.Unit, gap render.Gap) string {
 	reasonNamesChart := errors.Is(gap.Err, fetch.ErrNotInCopy)
-	if gap.Missing != "" && !reasonNamesChart {
-		gap.Reason += " (" + gap.Missing + ")"
+	if gap.Detail != "" && !reasonNamesChart {
+		gap.Reason += " (" + gap.Detail + ")"
 	}
 
 	switch {
 	case u.Definition == nil && (u.Kind == string(discover.Manifests) || u.Kind == string(discover.Link)):
 		return gap.Reason
-	case u.Idle:
+	case u.NotApplied:
 		return gap.Reason
 	case gap.Cause == render.MattersIfChanged:
 		return u.String() + " was not fully evaluated: " + gap.Reason
@@ -42,7 +42,7 @@ func Fault(u *render.Unit, gap render.Gap) *manifest.Error {
 		problem += " (in " + u.String() + ")"
 	}
 	if !gap.Cause.FailsForReal() {
-		problem += "; " + gap.How
+		problem += "; " + gap.Advice.Text()
 	}
 	return &manifest.Error{Position: gap.Position, Problem: problem, Err: gap.Err}
 }

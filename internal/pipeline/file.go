@@ -92,7 +92,7 @@ func (f ChangedFile) IsDocumentation() bool {
 
 // IsSettings reports whether the file holds settings of this program.
 func (f ChangedFile) IsSettings() bool {
-	return render.IsSettings(f.head, f.name) || render.IsSettings(f.base, f.name)
+	return f.head.IsSettings(f.name) || f.base.IsSettings(f.name)
 }
 
 // Texts returns the content on both sides. It is empty where the file does not exist.

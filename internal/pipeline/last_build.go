@@ -73,7 +73,7 @@ func (h *buildHistory) graphAt(index int) (*render.Graph, error) {
 	if err != nil {
 		return nil, err
 	}
-	g, err := render.GraphOfEarlierCommit(h.base, files, commit)
+	g, err := h.base.AtEarlierCommit(files, commit)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func (h *buildHistory) restore(g *render.Graph, units []*render.Unit, startIndex
 		if err := h.restoreDependencies(earlier, failing, at); err != nil {
 			return nil, err
 		}
-		results, err := render.Restore(g, earlier, failing)
+		results, err := g.Restore(earlier, failing)
 		if err != nil {
 			return nil, err
 		}
@@ -131,7 +131,7 @@ func (h *buildHistory) restore(g *render.Graph, units []*render.Unit, startIndex
 // those fail in the earlier commit too. The cluster had their last build, not that commit.
 func (h *buildHistory) restoreDependencies(earlier *render.Graph, units []*render.Unit, at int) error {
 	for {
-		failing, err := render.FailingDependencies(earlier, units)
+		failing, err := earlier.FailingDependencies(units)
 		if err != nil {
 			return err
 		}
@@ -149,5 +149,5 @@ func (h *buildHistory) restoreDependencies(earlier *render.Graph, units []*rende
 }
 
 func (h *buildHistory) wasSearched(u *render.Unit) bool {
-	return slices.ContainsFunc(h.searched, func(other *render.Unit) bool { return render.SameUnit(other, u) })
+	return slices.ContainsFunc(h.searched, func(other *render.Unit) bool { return other.SameAs(u) })
 }

@@ -27,10 +27,10 @@ func (r *Revisions) initiallyNeeded() func(*render.Unit) bool {
 	headMinusBase := make(map[string]int, len(head))
 	for sign, units := range map[int][]*render.Unit{1: head, -1: r.Base.Units()} {
 		for _, u := range units {
-			headMinusBase[u.Digest] += sign
+			headMinusBase[u.ChangeDigest] += sign
 		}
 	}
-	changed := func(u *render.Unit) bool { return u.Selected && headMinusBase[u.Digest] != 0 }
+	changed := func(u *render.Unit) bool { return u.Selected && headMinusBase[u.ChangeDigest] != 0 }
 	changesClusters := slices.ContainsFunc(head, func(u *render.Unit) bool { return changed(u) && u.Content == manifest.Clusters })
 	return func(u *render.Unit) bool { return changed(u) || changesClusters && u.Content == manifest.Machines }
 }
@@ -154,9 +154,9 @@ func unitOrDeliveryChanges(u *target.Unit) bool {
 	switch {
 	case u.Changed(), !u.DeletionRisk.IsZero():
 		return true
-	case u.Home != u.OtherSide.Home: // it moves to another folder
+	case u.ManagementClusterPath != u.OtherSide.ManagementClusterPath: // it moves to another folder
 		return true
-	case u.Incidental != u.OtherSide.Incidental: // the digest of files that it probably does not read, such as a README
+	case u.PossibleInputsDigest != u.OtherSide.PossibleInputsDigest: // the digest of files that it probably does not read, such as a README
 		return true
 	}
 	for ; u != nil && u.Definition != nil; u = u.ParentUnit {

@@ -350,16 +350,16 @@ func TestWhenAUnitCountsAsTouched(t *testing.T) {
 		want   bool
 	}{
 		"it is new":                          {func(u *target.Unit) { u.OtherSide = nil }, true},
-		"its inputs change":                  {func(u *target.Unit) { u.Digest = "other" }, true},
-		"a file beside its inputs changes":   {func(u *target.Unit) { u.Incidental = "other" }, true},
-		"it moves to another home":           {func(u *target.Unit) { u.Home = "other" }, true},
+		"its inputs change":                  {func(u *target.Unit) { u.ChangeDigest = "other" }, true},
+		"a file beside its inputs changes":   {func(u *target.Unit) { u.PossibleInputsDigest = "other" }, true},
+		"it moves to another home":           {func(u *target.Unit) { u.ManagementClusterPath = "other" }, true},
 		"its objects may be deleted":         {func(u *target.Unit) { u.DeletionRisk = wording.Unstored("its parent is removed") }, true},
 		"its definition changes":             {func(u *target.Unit) { u.Definition = definition("prune: false") }, true},
 		"its parent's definition changes":    {func(u *target.Unit) { u.ParentUnit.Definition = definition("prune: false") }, true},
 		"it gets another parent":             {func(u *target.Unit) { u.ParentUnit = pair() }, true},
 		"it gets a new parent":               {func(u *target.Unit) { u.ParentUnit.OtherSide, u.OtherSide.ParentUnit = nil, nil }, true},
 		"not if all stays":                   {func(*target.Unit) {}, false},
-		"not for another file of its parent": {func(u *target.Unit) { u.ParentUnit.Digest = "other" }, false},
+		"not for another file of its parent": {func(u *target.Unit) { u.ParentUnit.ChangeDigest = "other" }, false},
 		"not if it has no definition":        {func(u *target.Unit) { u.Definition, u.OtherSide.Definition = nil, nil }, false},
 	} {
 		t.Run(name, func(t *testing.T) {

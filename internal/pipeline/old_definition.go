@@ -56,7 +56,7 @@ func (c *Change) maySyncWithOldDefinition(baseUnit *target.Unit) bool {
 	case baseUnit.Kind == manifest.ApplicationSet.Kind: // its generators may read the names of folders
 		return len(c.Files) > 0
 	}
-	return slices.ContainsFunc(baseUnit.Inputs, c.fileChanged)
+	return slices.ContainsFunc(baseUnit.InputFiles, c.fileChanged)
 }
 
 // sameSpec compares the specs of two definitions, except for fields that the API server has defaulted.
@@ -84,7 +84,7 @@ func (c *Change) renderWithOldDefinition(baseUnit *target.Unit) (*render.Unit, e
 	if len(c.head.Graphs) == 0 && baseUnit.OtherSide != nil {
 		return baseUnit.OtherSide.Unit, nil // inside Flux or Argo CD, only the output of the new definition is available
 	}
-	key := baseUnit.Key() + baseUnit.Home + baseUnit.Digest
+	key := baseUnit.Key() + baseUnit.ManagementClusterPath + baseUnit.ChangeDigest
 	if u, known := c.oldDefinitionRenders[key]; known {
 		return u, nil
 	}
@@ -109,7 +109,7 @@ func (s *Side) renderDefinition(baseUnit *target.Unit) (*render.Unit, error) {
 			return nil, err
 		}
 		side := &Side{Graphs: []*render.Graph{graph}}
-		if err := side.renderPending(func(u *render.Unit) bool { return isSameUnit(u) && len(u.Inputs) > 0 }); err != nil {
+		if err := side.renderPending(func(u *render.Unit) bool { return isSameUnit(u) && len(u.InputFiles) > 0 }); err != nil {
 			return nil, err
 		}
 		for _, u := range side.Units() {
@@ -130,7 +130,7 @@ func objectsReadBy(baseUnit *target.Unit) []*model.Object {
 	var out []*model.Object
 	for _, provider := range lists.Distinct(u.Providers) {
 		for _, o := range provider.Objects {
-			if slices.Contains(u.Reads, o.Reference()) || o.GroupKind() == manifest.ArtifactGenerator {
+			if slices.Contains(u.LookedUpObjects, o.Reference()) || o.GroupKind() == manifest.ArtifactGenerator {
 				out = append(out, o.Object)
 			}
 		}

@@ -147,13 +147,13 @@ func (s *Side) Snapshot() *model.Snapshot {
 			b.MarkComplete(list.GroupKind, list.Namespace)
 		}
 		for _, gap := range u.Gaps {
-			isProblem := !gap.Excluded && (gap.Cause != render.MattersIfChanged || u.Idle)
+			isProblem := !gap.Excluded && (gap.Cause != render.MattersIfChanged || u.NotApplied)
 			if !isProblem || reported[gap.Position] {
 				continue
 			}
 			reported[gap.Position] = u.Definition == nil // overlays share the gaps of their base
 			unrendered := gap.Cause == render.Unavailable || gap.Cause == render.LacksValues
-			b.Problem(model.Problem{Position: gap.Position, Message: DescribeGap(u, gap), How: gap.How, Idle: u.Idle, Unrendered: unrendered})
+			b.Problem(model.Problem{Position: gap.Position, Message: DescribeGap(u, gap), How: gap.Advice.Text(), Idle: u.NotApplied, Unrendered: unrendered})
 		}
 	}
 	return b.Snapshot()

@@ -22,7 +22,7 @@ func TestWhichGapsAreProblemsOfASnapshot(t *testing.T) {
 		want  int
 	}{
 		"a gap of a selected unit":             {[]*render.Unit{overlay}, 1},
-		"a file that nothing delivers":         {[]*render.Unit{{Selected: true, Idle: true, Gaps: latent}}, 1},
+		"a file that nothing delivers":         {[]*render.Unit{{Selected: true, NotApplied: true, Gaps: latent}}, 1},
 		"a gap that overlays share, once":      {[]*render.Unit{overlay, overlay}, 1},
 		"a gap that Flux units share, in each": {[]*render.Unit{defined, defined}, 2},
 		"not a gap outside of the selection":   {[]*render.Unit{{Gaps: broken}}, 0},

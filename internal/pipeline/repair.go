@@ -45,7 +45,7 @@ func (r *Revisions) restoreLastBuilds(units *target.Comparison) (bool, error) {
 	repaired := lists.Filter(units.Base, r.isNewRepair)
 	previousCount := len(r.repairs)
 	for i, base := range r.Base.Graphs {
-		inGraph := lists.Filter(repaired, func(u *target.Unit) bool { return render.GraphOf(u.Unit) == base })
+		inGraph := lists.Filter(repaired, func(u *target.Unit) bool { return u.Graph() == base })
 		if len(inGraph) == 0 || base.GitDir == "" {
 			continue
 		}
@@ -58,14 +58,14 @@ func (r *Revisions) restoreLastBuilds(units *target.Comparison) (bool, error) {
 
 func (r *Revisions) isNewRepair(u *target.Unit) bool {
 	switch {
-	case u.Undelivered, u.Idle, !u.Changed():
+	case u.Undelivered, u.NotApplied, !u.Changed():
 		return false
-	case !render.FailsToBuild(u.Unit):
+	case !u.FailsToBuild():
 		return false
-	case u.OtherSide != nil && render.FailsToBuild(u.OtherSide.Unit):
+	case u.OtherSide != nil && u.OtherSide.FailsToBuild():
 		return false // nothing is applied after the change either
 	}
-	return !slices.ContainsFunc(r.repairs, func(repair Repair) bool { return render.SameUnit(repair.Unit.Unit, u.Unit) })
+	return !slices.ContainsFunc(r.repairs, func(repair Repair) bool { return repair.Unit.SameAs(u.Unit) })
 }
 
 // searchLastBuilds records a repair for each unit.

@@ -75,7 +75,7 @@ func (s *Scope) AsRendered(ref model.Reference) (*model.Object, map[string]strin
 	rendered := o.RenderedInHead[0]
 	inputDigests := map[string]string{}
 	for _, field := range rendered.Opaque {
-		coversWholeUnit := strings.HasPrefix(rendered.Unit.Digest, field.Token) // such a digest would also change with scaling
+		coversWholeUnit := strings.HasPrefix(rendered.Unit.ChangeDigest, field.Token) // such a digest would also change with scaling
 		if !coversWholeUnit {
 			inputDigests[field.Field] += field.Token
 		}

@@ -221,7 +221,7 @@ func TestAnObjectAsItIsWritten(t *testing.T) {
 	workersRef := ref(pipelinetest.Pool, "workers")
 	written := func(t *testing.T, token string) map[string]string {
 		u := render.Plain(dump(t, workers).Plain.All())
-		u.Digest, u.Objects[0].Opaque = "inputs-and-variables", []render.Opaque{{Field: "spec.version", Token: token}}
+		u.ChangeDigest, u.Objects[0].Opaque = "inputs-and-variables", []render.Opaque{{Field: "spec.version", Token: token}}
 		object, tokens := comparedSides(t, &pipeline.Side{Extra: []*render.Unit{u}}, nil, pipeline.Mode{}).Scopes[0].AsRendered(workersRef)
 		require.Same(t, u.Objects[0].Object, object)
 		return tokens

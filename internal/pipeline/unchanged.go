@@ -45,7 +45,7 @@ func (c *Change) selectContextUnits(candidates []*render.Unit, changes []*apply.
 // readsConfigMapOrSecret reports whether a rendered unit asked for one. Local charts that may deliver
 // it are rendered on demand, but remote charts are not.
 func readsConfigMapOrSecret(u *target.Unit) bool {
-	return !u.Pending && slices.ContainsFunc(u.Reads, func(ref model.Reference) bool { return ref.Group == "" })
+	return !u.Pending && slices.ContainsFunc(u.LookedUpObjects, func(ref model.Reference) bool { return ref.Group == "" })
 }
 
 // writesOnlyClusterAPI reports whether the changes only create or update objects of Cluster API other
@@ -76,7 +76,7 @@ func (c *Change) withoutUnrelated(units []*render.Unit) []*render.Unit {
 	}
 
 	wanted := c.prerequisites().kinds()
-	return lists.Filter(units, func(u *render.Unit) bool { return u.IsAddOn() || render.MayDeliverKinds(u, wanted) })
+	return lists.Filter(units, func(u *render.Unit) bool { return u.IsAddOn() || u.MayDeliverKinds(wanted) })
 }
 
 // isUnrelatedByText reports whether a unit has no summary, and its text mentions no machines.
@@ -96,7 +96,7 @@ func (c *Change) withoutAddOns(units []*render.Unit) []*render.Unit {
 		refs = append(refs, references(o)...)
 	}
 	for _, u := range slices.Concat(c.Units.Head, c.Units.Base) {
-		refs = append(refs, u.Reads...)
+		refs = append(refs, u.LookedUpObjects...)
 	}
 	wanted := c.prerequisites()
 	names := render.NamesOf(append(refs, wanted.objects...), wanted.wholeKinds...)

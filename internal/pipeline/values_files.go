@@ -24,14 +24,14 @@ func (f ChangedFile) ChangedKeys() (before, after valuesfile.Keys) {
 	if !valuesfile.HasName(f.name) || f.IsSettings() || !f.changesData() {
 		return nil, nil
 	}
-	return render.KeysIn(f.base, f.base.Tree, f.name), render.KeysIn(f.head, f.head.Tree, f.name)
+	return f.base.KeysIn(f.base.Tree, f.name), f.head.KeysIn(f.head.Tree, f.name)
 }
 
 // IsUnusedValuesIn reports whether the file looks like extra values inside a chart, and the unit
 // installs that chart without them.
 func (f ChangedFile) IsUnusedValuesIn(u *render.Unit) bool {
 	inChart := discover.MayBeExtraValues(f.head.Tree, f.name) || discover.MayBeExtraValues(f.base.Tree, f.name)
-	return inChart && render.IsOnlyChartContent(u, f.name)
+	return inChart && u.IsOnlyChartContent(f.name)
 }
 
 func (f ChangedFile) changesData() bool {
@@ -78,7 +78,7 @@ func (c *Change) UnreadValues() []string { return c.head.UnreadValues() }
 // UnreadValues lists the values files of a side that no unit reads.
 func (s *Side) UnreadValues() []string {
 	read := map[string]bool{}
-	for _, name := range lists.FlatMap(s.Units(), func(u *render.Unit) []string { return u.Inputs }) {
+	for _, name := range lists.FlatMap(s.Units(), func(u *render.Unit) []string { return u.InputFiles }) {
 		read[name] = true
 	}
 	var out []string

@@ -10,7 +10,7 @@ import (
 func withPairedVariants(units, others []*render.Unit) []*render.Unit {
 	paired := map[string]bool{}
 	for _, u := range others {
-		if v := render.VariantOf(u); v != nil {
+		if v := u.Variant(); v != nil {
 			paired[v.File] = true
 		}
 	}
@@ -19,7 +19,7 @@ func withPairedVariants(units, others []*render.Unit) []*render.Unit {
 		for u.Parent != nil {
 			u = u.Parent
 		}
-		v := render.VariantOf(u)
+		v := u.Variant()
 		return v == nil || paired[v.File]
 	})
 }

@@ -37,9 +37,9 @@ func (c *Change) EffectThroughYtt(name string) string {
 // providesValues reports whether a unit takes its values from the given object in the file.
 func (c *Change) providesValues(file string, object model.Reference) bool {
 	isObject := func(ref model.Reference) bool { return ref.GroupKind == object.GroupKind && ref.Name == object.Name }
-	readsFile := func(provider *render.Unit) bool { return slices.Contains(provider.Inputs, file) }
+	readsFile := func(provider *render.Unit) bool { return slices.Contains(provider.InputFiles, file) }
 	for _, u := range slices.Concat(c.Units.Head, c.Units.Base) {
-		if slices.ContainsFunc(u.Reads, isObject) && slices.ContainsFunc(u.Providers, readsFile) {
+		if slices.ContainsFunc(u.LookedUpObjects, isObject) && slices.ContainsFunc(u.Providers, readsFile) {
 			return true
 		}
 	}

@@ -39,7 +39,7 @@ func (g *Graph) catalogOf(kind model.GroupKind) *Graph {
 			return nil
 		}
 		catalog.renderNodes(catalog.activeNodes(), func(n *node) bool {
-			mayDeliverKind := generated || slices.ContainsFunc(n.inputs, func(name string) bool { return filesWithKind[name] })
+			mayDeliverKind := generated || slices.ContainsFunc(n.inputFiles, func(name string) bool { return filesWithKind[name] })
 			return mayDeliverKind && !n.Remote
 		})
 		return catalog

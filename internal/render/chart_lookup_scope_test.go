@@ -21,7 +21,7 @@ func TestLookupSearchesOnlyTheInput(t *testing.T) {
 		in := render.Input{Tree: pipelinetest.Tree(chart + file), Paths: []string{"fleet"}, Roots: []string{"fleet"}}
 		g, err := pipelinetest.Options().Renderer().Graph(t.Context(), in)
 		require.NoError(t, err)
-		return g.Units()[0].Incidental
+		return g.Units()[0].PossibleInputsDigest
 	}
 	assert.Equal(t, dependsOn(""), dependsOn("-- elsewhere/a.yaml --\na: b\n"))
 	assert.NotEqual(t, dependsOn(""), dependsOn("-- fleet/a.yaml --\na: b\n"))

@@ -1,7 +1,6 @@
 package render
 
 import (
-	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -32,9 +31,9 @@ var (
 )
 
 // ControllersIn names the known machine controllers that a gap installs. The names hold no version.
-func ControllersIn(u *Unit, gap Gap) []string {
+func (u *Unit) ControllersIn(gap Gap) []string {
 	names := []string{gap.Name}
-	if errors.Is(gap.Err, errNotDownloaded) {
+	if gap.Kind == NotDownloaded {
 		names = u.node.Names
 	}
 
@@ -43,12 +42,12 @@ func ControllersIn(u *Unit, gap Gap) []string {
 	})
 }
 
-// LosesController reports whether a gap of the base installs a machine controller that no gap of the
+// LosesController reports whether a gap of u, a unit of the base, installs a machine controller that no gap of the
 // same unit in the head does. head is nil if the unit is removed.
-func LosesController(base *Unit, gap Gap, head *Unit) bool {
+func (u *Unit) LosesController(gap Gap, head *Unit) bool {
 	var kept []string
 	if head != nil {
-		kept = lists.FlatMap(head.Gaps, func(other Gap) []string { return ControllersIn(head, other) })
+		kept = lists.FlatMap(head.Gaps, func(other Gap) []string { return head.ControllersIn(other) })
 	}
-	return slices.ContainsFunc(ControllersIn(base, gap), func(name string) bool { return !slices.Contains(kept, name) })
+	return slices.ContainsFunc(u.ControllersIn(gap), func(name string) bool { return !slices.Contains(kept, name) })
 }

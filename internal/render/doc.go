@@ -12,10 +12,17 @@
 //   - A top unit is defined in a layout unit, and no other definition delivers it.
 //   - The real tool is what delivers a unit in production: Flux, Argo CD, kustomize or Helm.
 //
+// # From a definition to objects
+//
+//  1. A planner fills in a [Recipe]: it records the inputs, and adds the steps that will render them.
+//  2. [Recipe.Seal] makes a [Job], which has the unit's [Digests].
+//  3. [Job.Render] runs the steps if the unit is needed. They give an [Output] of objects and gaps.
+//  4. [Graph.Units] presents the result to other packages as a [Unit].
+//
 // # Design
 //
-//   - A unit is planned before it is built. Its recipe lists the inputs and has their digest. Equal
-//     recipes are built once for both revisions. For the changes that internal/pipeline/changed_only.go
+//   - A unit is planned before it is built. Its recipe lists the inputs. Units with equal
+//     inputs are built once for both revisions. For the changes that internal/pipeline/changed_only.go
 //     lists, --changed-only builds only those that it needs. Kustomize sees only the planned files, so
 //     no input can go unrecorded.
 //   - A unit that is not fully rendered owns files: those that its definition names, and those in

@@ -88,7 +88,7 @@ func (g *Graph) DownloadCommit(url, ref string) (*revision.Tree, error) {
 }
 
 // OfflineCommit is DownloadCommit with only local copies and the cache.
-func OfflineCommit(g *Graph, url, ref string) (*revision.Tree, error) {
+func (g *Graph) OfflineCommit(url, ref string) (*revision.Tree, error) {
 	return g.getCommit(fetch.Offline(g.ctx), url, ref)
 }
 
@@ -111,7 +111,7 @@ func (g *Graph) getCommit(ctx context.Context, url, ref string) (*revision.Tree,
 func (g *Graph) DownloadText(url string) ([]byte, error) { return g.getText(g.ctx, url) }
 
 // OfflineText is DownloadText with only local copies and the cache.
-func OfflineText(g *Graph, url string) ([]byte, error) { return g.getText(fetch.Offline(g.ctx), url) }
+func (g *Graph) OfflineText(url string) ([]byte, error) { return g.getText(fetch.Offline(g.ctx), url) }
 
 func (g *Graph) getText(ctx context.Context, url string) ([]byte, error) {
 	if g.Remote == nil || g.Remote.File == nil {

@@ -66,7 +66,7 @@ func TestRemoteFilesOfAKustomization(t *testing.T) {
 	require.NotEmpty(t, gaps)
 	for _, gap := range gaps {
 		assert.False(t, gap.Cause.FailsForReal(), "the patch is for the remote resource")
-		assert.Contains(t, gap.How, "--fetch")
+		assert.Contains(t, gap.Advice.Text(), "--fetch")
 	}
 }
 

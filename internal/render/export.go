@@ -57,13 +57,27 @@ func (g *Graph) Units() []*Unit {
 // newUnit converts an internal node of the graph to the Unit that other packages see, whose paths are
 // as the user would name them.
 func (g *Graph) newUnit(n *node, parent *Unit) *Unit {
+	digests := n.Digests()
 	u := &Unit{
-		ID: n.id, Parent: parent, Destination: n.destination, Home: g.Display(g.homePath(n)), Bootstrap: g.claims.isBootstrap(n.top),
-		Inputs: lists.Map(n.inputs, g.Display), Revisions: n.revisions, Digest: n.digest + g.variablesKey, Approval: n.approval,
-		Incidental: n.incidental, Content: n.Content, SourceSuspended: n.sourceSuspended, Unmodeled: n.unmodeled, OwnPolicy: n.OwnPolicy,
-		Pending: n.output == nil, Selected: g.isSelected(n), node: n,
+		ID:                    n.id,
+		Parent:                parent,
+		Destination:           n.destination,
+		ManagementClusterPath: g.Display(g.managementClusterPath(n)),
+		Bootstrap:             g.claims.isBootstrap(n.top),
+		InputFiles:            lists.Map(n.inputFiles, g.Display),
+		Revisions:             n.revisions,
+		ChangeDigest:          digests.Change + g.variablesKey,
+		ApprovalDigest:        digests.Approval,
+		PossibleInputsDigest:  digests.PossibleInputs,
+		Content:               n.Content,
+		SourceSuspended:       n.sourceSuspended,
+		Unmodeled:             n.unmodeled,
+		OwnPolicy:             n.OwnPolicy,
+		Pending:               n.output == nil,
+		Selected:              g.isSelected(n),
+		node:                  n,
 	}
-	u.Reads = lists.Map(n.lookups, func(l lookup) model.Reference { return l.ref })
+	u.LookedUpObjects = lists.Map(n.lookups, func(l lookup) model.Reference { return l.ref })
 	if n.definition != nil {
 		u.Definition = n.definition.Relabel(n.parent.outputGraph().positionFile)
 	} else if n.candidate.File != "" {
@@ -71,7 +85,7 @@ func (g *Graph) newUnit(n *node, parent *Unit) *Unit {
 	}
 
 	if n.candidate.Kind == discover.Chart {
-		u.Inputs = append(u.Inputs, lists.Map(g.Values, func(f File) string { return f.Name })...)
+		u.InputFiles = append(u.InputFiles, lists.Map(g.Values, func(f File) string { return f.Name })...)
 	}
 	u.Bundles = lists.Map(n.Bundles, func(b Bundle) Bundle { return Bundle{Folder: g.Display(b.Folder), Name: b.Name} })
 
@@ -88,7 +102,13 @@ func (g *Graph) newUnit(n *node, parent *Unit) *Unit {
 	// its objects.
 	if u.Excluded && u.Pending && n.Remote {
 		u.Pending = false
-		u.Gaps = []Gap{{Position: u.Position(), Reason: errNotDownloaded.Error(), Err: errNotDownloaded, Digest: n.digest, Excluded: true}}
+		u.Gaps = []Gap{{
+			Position: u.Position(),
+			Kind:     NotDownloaded,
+			Reason:   "it is excluded by --ignore or --unrelated",
+			Digests:  GapDigests{Inputs: n.Digests().Change},
+			Excluded: true,
+		}}
 	} else if n.output != nil {
 		g.exportOutput(n.output, u)
 	}
@@ -108,7 +128,7 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 		// Record which unit delivers the object. A chart that is rendered with an extra values file (a
 		// variant) shares the approvals of the chart itself.
 		if u.Definition != nil {
-			o.Origin.By, o.Origin.Unit = u.Home, u.Key()
+			o.Origin.By, o.Origin.Unit = u.ManagementClusterPath, u.Key()
 		} else if v := u.node.variant; v != nil {
 			o.Origin.Unit = g.approvalUnitKey(v)
 		}
@@ -142,7 +162,7 @@ func (g *Graph) isUndelivered(n *node) bool {
 	return true
 }
 
-// exportUndelivered marks a unit that nothing applies as Idle, and reports whether it did.
+// exportUndelivered marks a unit that nothing applies as NotApplied, and reports whether it did.
 // Machine-related content gets a gap: whoever edits the file may believe that it is applied, and beside
 // a kustomization that no controller builds, it may really be.
 func (g *Graph) exportUndelivered(n *node, u *Unit) bool {
@@ -151,17 +171,21 @@ func (g *Graph) exportUndelivered(n *node, u *Unit) bool {
 	}
 	file := n.candidate.File
 	claimants := g.claims.claimingFolderOf(file)
-	gap := Gap{
-		Position: model.Position{File: g.positionFile(file)}, Digest: n.digest, Cause: MattersIfChanged, Excluded: u.Excluded,
-		Reason: "this file is not applied, because the kustomization in its folder does not list the file", How: "list the file under resources, or delete it, or check it by itself with -f",
-	}
+	gap := NewGap(
+		"this file is not applied, because the kustomization in its folder does not list the file",
+		"list the file under resources, or delete it, or check it by itself with -f",
+	)
+	gap.Position = model.Position{File: g.positionFile(file)}
+	gap.Digests.Inputs = n.Digests().Change
+	gap.Cause = MattersIfChanged
+	gap.Excluded = u.Excluded
 	if len(claimants) > 0 {
 		gap.Extent = NothingApplied
 		gap.Reason = "this file is not applied, because the Flux or Argo CD object that applies its folder leaves the file out"
-		gap.How = "if you apply the file in another way, check it by itself with -f"
+		gap.Advice.Remedy = "if you apply the file in another way, check it by itself with -f"
 	}
-	gap.baseAdvice = gap.How
-	u.Idle, u.Pending = true, false
+
+	u.NotApplied, u.Pending = true, false
 	// A plugin that names the file may apply it.
 	if n.Content.Has(manifest.Clusters|manifest.Machines) && !g.fileUsage().named[file] {
 		u.Gaps = []Gap{gap}
@@ -169,9 +193,9 @@ func (g *Graph) exportUndelivered(n *node, u *Unit) bool {
 	return true
 }
 
-// homePath returns the path that identifies the unit's management cluster: the folder that Flux was
+// managementClusterPath returns the path that identifies the unit's management cluster: the folder that Flux was
 // bootstrapped from, or else the file or folder in which the unit's topmost ancestor was found.
-func (g *Graph) homePath(n *node) string {
+func (g *Graph) managementClusterPath(n *node) string {
 	file := n.layoutRoot.candidate.File
 	switch {
 	case n.definition == nil:
@@ -189,7 +213,7 @@ func (g *Graph) homePath(n *node) string {
 // isSelected reports whether a unit delivers a path that the user selected, or has its definition or
 // its values in such a path.
 func (g *Graph) isSelected(n *node) bool {
-	if n.definition != nil && g.anySelected(n.inputs) {
+	if n.definition != nil && g.anySelected(n.inputFiles) {
 		return true
 	}
 	if g.anySelected(n.owned.named) || g.anySelected(n.owned.namedByGaps) {
@@ -208,7 +232,7 @@ func (g *Graph) isSelected(n *node) bool {
 	if n.candidate.File == "" || g.Selected(n.candidate.File) {
 		return true
 	}
-	return n.candidate.Kind == discover.Chart && g.anySelected(n.inputs)
+	return n.candidate.Kind == discover.Chart && g.anySelected(n.inputFiles)
 }
 
 func (g *Graph) anySelected(names []string) bool { return slices.ContainsFunc(names, g.Selected) }
@@ -222,7 +246,7 @@ func (g *Graph) isFromSelectedFile(p providedObject) bool {
 	}
 	// The output of a template or generator may come from any input of its unit.
 	generated := p.Origin.Template != "" || g.Tree.IsDir(p.Origin.File)
-	return generated && g.anySelected(p.provider.inputs)
+	return generated && g.anySelected(p.provider.inputFiles)
 }
 
 // Approvals lists the approval ConfigMaps in charts, and in files that no unit delivers.

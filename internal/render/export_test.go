@@ -59,7 +59,7 @@ func TestHomeOfAUnit(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			assert.Equal(t, tc.want, named(t, repository{files: tc.files + file("pools/a.yaml", anyPool)}.rendered(t), tc.unit).Home)
+			assert.Equal(t, tc.want, named(t, repository{files: tc.files + file("pools/a.yaml", anyPool)}.rendered(t), tc.unit).ManagementClusterPath)
 		})
 	}
 }
@@ -79,7 +79,7 @@ func TestWhichFilesAreIdle(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			u := named(t, tc.repo.rendered(t), "pools/a.yaml")
-			assert.Equal(t, tc.idle, u.Idle)
+			assert.Equal(t, tc.idle, u.NotApplied)
 			assert.Equal(t, tc.warns, len(u.Gaps) > 0)
 			assert.Equal(t, tc.idle, len(u.Objects) == 0)
 		})

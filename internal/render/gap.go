@@ -1,84 +1,140 @@
 package render
 
 import (
-	"errors"
-	"strings"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Gap is a unit (a Kustomization, Helm release, Application or folder), or a part of one, that could
-// not be rendered. Its digests show whether the missing output may differ between two revisions. With
-// the zero Cause and Extent, such a change fails `check` unless it is approved.
+// Gap is a unit, or a part of one, that could not be rendered. For example, without --fetch this
+// kustomization gives the objects of pools.yaml, and a gap of the kind ResourceOmitted:
+//
+//	resources:
+//	- pools.yaml
+//	- https://git.example.com/team/addons//base?ref=v1
+//
+// The missing objects cannot be compared, so the gap's digests are compared instead. An edit of
+// pools.yaml leaves the gap equal, and ref=v2 changes it. With the zero Cause and Bounds, a changed gap
+// fails `check` unless it is approved.
 type Gap struct {
 	model.Position
-	Cause  Cause
-	Extent Extent
-	// Reason says why the part is missing. How lists what the user can do, the best remedy first.
-	Reason, How string
-	// Missing names the missing chart or values if Reason does not. Unlike Reason, it is not compared
-	// between revisions.
-	Missing string
-	// Name is the chart or URL, for --unrelated.
-	Name string
-	// MayBeUnrelated is true if --unrelated is a remedy. The graph, not the planner, adds it to How.
-	MayBeUnrelated bool
-	// Digest changes with everything that the missing part may depend on.
-	Digest string
-	// Effect, if set, is a digest of only what the inputs do to machines. The part then counts as
-	// changed only if both digests change. Digest cannot be narrowed instead, since approvals store it.
-	Effect string
-	// Owned is a digest of the files that the real tool may read for this part: those that the unit
-	// names, and those in its folder that no other unit reads. It only detects changes.
-	Owned string
-	// Unread is a digest of the owned files that are not inputs of the unit. The approval digest
-	// already covers the inputs, so an approval adds only these.
-	Unread string
-	// FormerUnread, if set, is Unread as earlier versions of this program computed it.
-	FormerUnread string
-	// Named are the files that this part refers to, and the rest of the unit does not.
-	Named []string
-	// OwnsFiles makes owned files count even if the cause is MattersIfChanged.
-	OwnsFiles bool
-	// Excluded is true if --ignore or --unrelated leaves the part out.
-	Excluded bool
-	// Holds lists what a part with the extent OnlyListed may contain: ConfigMaps, Secrets and
-	// Namespaces that a pool may refer to, and kinds that the setting machineKinds may name.
-	Holds []kinds.Link
-	// Assumption, if set, is what must be true of hidden inputs for the extent to hold.
-	Assumption string
-	// ToolNotRun is true if the assumption is about a tool that is not run, and not about hidden values.
-	ToolNotRun bool
-	// Uses are the objects that the part may read, beside those that Digest covers.
-	Uses []kinds.Link
+	Kind  GapKind
+	Cause Cause
 	// Err is the underlying error, for errors.Is.
 	Err error
 
-	// unrelatedAdvice, if set, replaces the default wording that proposes --unrelated.
-	unrelatedAdvice UnrelatedAdvice
-	// baseAdvice is How without that proposal.
-	baseAdvice string
-	// omitted is true if the rest of the unit is built without the part.
-	omitted bool
-	// failedBuild is true if kustomize fails on what is at hand.
-	failedBuild bool
-	// edits are those of a kustomization that may apply to the part. Their digest only detects changes.
-	edits       kustomize.PartEdits
-	editsDigest string
+	// Reason tells the user why the part is missing, as in "its chart is remote".
+	Reason string
+	// Detail names the missing chart or values, as in "cilium 1.16.0". It is kept out of Reason so that
+	// two revisions that lack different versions have the same reason.
+	Detail string
+	// Name is the chart or URL by which --unrelated can name the part.
+	Name   string
+	Advice Advice
+
+	Bounds
+	MayRead GapInputs
+	Digests GapDigests
+	// Excluded is true if --ignore or --unrelated leaves the part out.
+	Excluded bool
+
+	kustomize kustomizeDetails
 }
 
 // Equal reports whether two gaps stand for the same output.
-func (g Gap) Equal(other Gap) bool {
-	if g.Owned != other.Owned || g.editsDigest != other.editsDigest {
+func (gap Gap) Equal(other Gap) bool {
+	a, b := gap.Digests, other.Digests
+	if a.ownedFiles != b.ownedFiles || a.edits != b.edits {
 		return false
 	}
-	sameEffect := g.Effect != "" && g.Effect == other.Effect
-	return sameEffect || g.Digest == other.Digest
+	hasSameEffect := a.Effect != "" && a.Effect == b.Effect
+	return hasSameEffect || a.Inputs == b.Inputs
 }
+
+// Bounds say what a missing part may contain. The zero value allows anything.
+type Bounds struct {
+	Extent Extent
+	// Listed are the objects that a part with the extent OnlyListed may contain: ConfigMaps, Secrets and
+	// Namespaces that a pool may refer to, and kinds that the setting machineKinds may name.
+	Listed []kinds.Link
+	// Assumption, if set, is what must be true for the extent to hold. The report states it.
+	Assumption string
+}
+
+// GapInputs are what a missing part may read in addition to the recorded inputs of its unit. An edit
+// of one of them counts as a change of the part.
+type GapInputs struct {
+	Objects []kinds.Link
+	// Files are those that only this part refers to, such as the files in a kustomize plugin's configuration.
+	Files []string
+	// FilesAlwaysCount makes a gap with the cause MattersIfChanged depend on these files, and on those
+	// that its unit owns. By default it does not, because its unit was rendered and its inputs are known.
+	FilesAlwaysCount bool
+}
+
+// GapDigests show whether a missing part may differ between two revisions.
+type GapDigests struct {
+	// Inputs changes with everything that the part may depend on. If a planner leaves it empty, it
+	// becomes the unit's change digest. Approvals may store a hash of it, so its formula must not change.
+	Inputs string
+	// Effect, if set, covers only what the inputs do to machines. The part then counts as changed only
+	// if both digests change.
+	Effect string
+
+	// ownedFiles covers the files that the real tool may read for the part; see owned.go.
+	ownedFiles string
+	// unreadFiles covers those of them that are not inputs of the unit. Approvals store it.
+	unreadFiles string
+	// formerUnreadFiles, if set, is unreadFiles as earlier releases computed it.
+	formerUnreadFiles string
+	// edits covers the kustomize patches that may apply to the part.
+	edits string
+}
+
+// kustomizeDetails are set only for the gaps of a kustomize build.
+type kustomizeDetails struct {
+	// omitted is true if the rest of the unit is built without the part.
+	omitted bool
+	// failedBuild is true if kustomize fails on the available files.
+	failedBuild bool
+	// edits are the patches, replacements and merges that may apply to the part.
+	edits kustomize.PartEdits
+}
+
+// GapKind identifies the gaps that need special treatment, so that no code has to read their Reason.
+type GapKind int
+
+// The kinds of a gap.
+const (
+	// OrdinaryGap is any gap that has none of the kinds below.
+	OrdinaryGap GapKind = iota
+	// ResourceOmitted is a remote base or file of a kustomization, which may hold pools or their templates.
+	ResourceOmitted
+	// ComponentOmitted is a remote kustomize Component, which may change any object of its unit.
+	ComponentOmitted
+	// ComponentUnsupported is a remote Component with a URL that --fetch cannot download.
+	ComponentUnsupported
+	// TransformerOmitted is a kustomize plugin that may change any object of its unit.
+	TransformerOmitted
+	// FolderRemoved is a path that a Flux or Argo CD object names, and that only the base has.
+	FolderRemoved
+	// NotDownloaded is a unit whose remote chart was skipped because of --ignore or --unrelated.
+	NotDownloaded
+	// ChartAssumed is a chart that was chosen by a name alone. The Assumption says which chart that is.
+	ChartAssumed
+	// ToolNotRun has an Assumption about a tool that is not run, such as kapp-controller.
+	ToolNotRun
+	// TemplateNotReached is text of a chart's template that gives no output with the known values.
+	TemplateNotReached
+	// UnusedValues is a file that looks like values for a chart, and that no unit installs the chart with.
+	UnusedValues
+)
+
+// IsComponent reports whether the part is a remote kustomize Component.
+func (k GapKind) IsComponent() bool { return k == ComponentOmitted || k == ComponentUnsupported }
+
+// IsDownloadableEntry reports whether the part is an entry of a kustomization that --fetch can download.
+func (k GapKind) IsDownloadableEntry() bool { return k == ResourceOmitted || k == ComponentOmitted }
 
 // Cause says why a part is missing. "The real tool" is Flux, Argo CD, kustomize or Helm in production.
 type Cause int
@@ -116,94 +172,8 @@ const (
 	// OnlyFields means that the part may change fields of the rendered objects, but adds no object.
 	OnlyFields
 	// OnlyListed means that the part defines no unit, and can affect machines only through the objects
-	// in Gap.Holds.
+	// in Bounds.Listed.
 	OnlyListed
 	// NothingApplied means that the part reaches no cluster.
 	NothingApplied
 )
-
-// Advice that several gaps share.
-const (
-	ReviewIt = "review the change and approve it with `kubectl rollout-pin approve`"
-	RenderIt = "render the manifests yourself and pipe them to `check -f -`"
-	// DownloadIt is for a part that was not downloaded because --unrelated names it.
-	DownloadIt = "remove its entry from --unrelated or the setting unrelated, and run with --fetch"
-	repairIt   = "repair the file" + orIgnoreIt
-
-	orIgnoreIt = ", or leave it out with --ignore"
-)
-
-// BrokenGap describes input that the real tool would refuse too.
-func BrokenGap(err *manifest.Error) Gap {
-	return Gap{Position: err.Position, Reason: err.Problem, How: repairIt, Cause: Broken, Err: err.Err}
-}
-
-// RemoteError says that something from outside the repository is not available.
-type RemoteError struct {
-	// What becomes the Reason of the gap. Name is the chart or URL, for --unrelated.
-	What, Name string
-	// Missing becomes Gap.Missing.
-	Missing string
-	// How replaces the advice about downloads where none was tried.
-	How string
-	Err error
-}
-
-// ErrComponentOmitted marks the gap of a kustomize component, which may change any object of its unit.
-var ErrComponentOmitted = errors.New("a component is not applied")
-
-// ErrResourceOmitted marks the gap of a remote base or file, which may hold pools or their templates.
-var ErrResourceOmitted = errors.New("a remote resource is not read")
-
-// ErrTransformerOmitted marks the gap of a plugin that may change any object of its unit.
-var ErrTransformerOmitted = errors.New("a transformer is not run")
-
-// ErrChartAssumed marks a gap whose Assumption says which chart a unit has.
-var ErrChartAssumed = errors.New("the chart is known only by a name")
-
-// UnavailableGap describes a source or chart that could not be downloaded.
-func UnavailableGap(err error) Gap {
-	remote, ok := errors.AsType[*RemoteError](err)
-	if !ok {
-		return Gap{Reason: err.Error(), How: RenderIt, MayBeUnrelated: true}
-	}
-	how := "check the URL, version and credentials of the download, or give a local copy with --source"
-	dependency, lacksDependency := errors.AsType[*fetch.DependencyError](remote.Err)
-	switch {
-	case remote.How != "":
-		how = remote.How
-	case lacksDependency && errors.Is(remote.Err, fetch.ErrDisabled):
-		how = "give a copy of that dependency with --source " + dependency.Repository + "=PATH, or run with --fetch"
-	case errors.Is(remote.Err, fetch.ErrNotInCopy) && errors.Is(remote.Err, fetch.ErrDisabled):
-		how = "add that version to the folder that --source names (in a git clone, fetch the tags), or run with --fetch"
-	case errors.Is(remote.Err, fetch.ErrDisabled):
-		how = "run with --fetch to download what is missing, or give a local copy with --source"
-	case errors.Is(remote.Err, fetch.ErrHostNotAllowed):
-		how = "allow the host with --fetch-allow"
-	}
-	return Gap{Reason: remote.Error(), Missing: remote.Missing, Name: remote.Name, Err: remote.Err, How: how, MayBeUnrelated: true}
-}
-
-// Malformed returns a gap for an object that no rule can inspect, so that it does not pass unseen.
-func Malformed(o *model.Object) (gap Gap, bad bool) {
-	switch {
-	case strings.Contains(o.Namespace, "{{") || strings.Contains(o.Name, "{{"):
-		return Gap{Position: o.At(o.Value), Reason: "the file is a template that is not rendered", How: RenderIt + ", or leave the file out with --ignore"}, true
-	case o.Name == "" && !o.Find("metadata", "generateName").Exists():
-		return Gap{Position: o.At(o.Value), Reason: "a " + o.Kind + " without metadata.name cannot be compared with anything", Cause: NamelessObject, How: "give the object a name, or leave the file out with --ignore"}, true
-	case o.GroupKind() != manifest.Cluster:
-		return Gap{}, false
-	}
-	workers := o.Find("spec", "topology", "workers")
-	for _, v := range []model.Value{o.Find("spec"), o.Find("spec", "topology"), workers} {
-		if v.Exists() && !v.IsMap() {
-			return BrokenGap(manifest.Errorf(o.At(v), "%s must be a map", v.Path())), true
-		}
-	}
-	for _, v := range []model.Value{workers.Find("machineDeployments"), workers.Find("machinePools")} {
-		if v.Exists() && !v.IsList() {
-			return BrokenGap(manifest.Errorf(o.At(v), "%s must be a list", v.Path())), true
-		}
-	}
-	return Gap{}, false
-}

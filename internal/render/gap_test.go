@@ -49,7 +49,7 @@ func TestAdviceForWhatIsUnavailable(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			gap := render.UnavailableGap(tc.err)
 			assert.Equal(t, tc.reason, gap.Reason)
-			assert.Contains(t, gap.How, tc.how)
+			assert.Contains(t, gap.Advice.Text(), tc.how)
 		})
 	}
 }

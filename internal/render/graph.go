@@ -54,7 +54,8 @@ type Graph struct {
 
 // node is a unit in a graph.
 type node struct {
-	*Recipe
+	// Job is nil until the unit is planned.
+	*Job
 	id         ID
 	candidate  discover.Candidate
 	definition *Object
@@ -168,14 +169,14 @@ func (g *Graph) renderNodes(nodes []*node, wanted func(*node) bool) {
 
 	build := func(n *node) {
 		if g.ctx.Err() == nil {
-			n.Run()
+			n.Render()
 		}
 	}
 	g.prefetch(firstBatch)
 	parallel.Each(parallel.Processors, firstBatch, func(_ int, n *node) { build(n) })
 	parallel.Each(parallel.Processors, secondBatch, func(_ int, n *node) {
 		if gaps := lists.FilterMap(probes[n.lastChart()], (*node).exceededLimit); len(gaps) == trialReleases {
-			gaps[0].Digest = n.digest
+			gaps[0].Digests.Inputs = n.Digests().Change
 			n.output = &Output{Gaps: gaps[:1]}
 		} else {
 			build(n)

@@ -11,14 +11,11 @@ import (
 // Charts are rendered as Helm 4 does. This file renders a unit (such as a HelmRelease) once more as
 // Helm 3 would, for internal/pipeline/apply/helm3.go. The unit's digests do not change.
 
-// UsesHelm3 reports whether the steps of a recipe must render as Helm 3 would.
-func UsesHelm3(r *Recipe) bool { return r.node != nil && r.node.helm3 }
-
-// NoteHelmDifference lets a render step record that Helm 3 may give other objects.
-func NoteHelmDifference(r *Recipe) { r.mayDifferInHelm3 = true }
+// UsesHelm3 reports whether the steps of the unit must render as Helm 3 would.
+func (info *UnitInfo) UsesHelm3() bool { return info.node.helm3 }
 
 // MayDifferInHelm3 reports whether Helm 3 may give other objects than a unit got from Helm 4.
-func MayDifferInHelm3(u *Unit) bool {
+func (u *Unit) MayDifferInHelm3() bool {
 	n := u.node.outputNode()
 	if n == nil || n.output == nil {
 		return false
@@ -36,8 +33,8 @@ func (n *node) outputNode() *node {
 
 // ObjectsOfHelm3 returns the objects that Helm 3 renders for a unit. ok is false if only Helm 4 can
 // render it. It may be called for several units concurrently.
-func ObjectsOfHelm3(u *Unit) (objects []*Object, ok bool) {
-	if !MayDifferInHelm3(u) {
+func (u *Unit) ObjectsOfHelm3() (objects []*Object, ok bool) {
+	if !u.MayDifferInHelm3() {
 		return u.Objects, true
 	}
 
@@ -45,7 +42,7 @@ func ObjectsOfHelm3(u *Unit) (objects []*Object, ok bool) {
 	if n.helm3Output == nil {
 		n.helm3Output = n.renderWithHelm3()
 	}
-	fails := func(out *Output) bool { return slices.ContainsFunc(out.Gaps, StopsBuild) }
+	fails := func(out *Output) bool { return slices.ContainsFunc(out.Gaps, Gap.StopsBuild) }
 	return n.helm3Output.Objects, fails(n.output) || !fails(n.helm3Output)
 }
 
@@ -56,8 +53,7 @@ func (n *node) renderWithHelm3() *Output {
 		return n.output
 	}
 
-	copied.Run()
-	return copied.output
+	return copied.Render()
 }
 
 type layoutCopiesKey discover.Candidate
@@ -95,10 +91,10 @@ func SwitchToHelm3(units []*Unit) error {
 		n := u.node.outputNode()
 		n.helm3 = true
 		n.Graph.plan(n)
-		n.Run()
+		n.Render()
 	}
 
-	for _, g := range lists.Distinct(lists.Map(units, GraphOf)) {
+	for _, g := range lists.Distinct(lists.Map(units, (*Unit).Graph)) {
 		if err := g.expandUntilStable(); err != nil {
 			return err
 		}

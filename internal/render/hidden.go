@@ -30,7 +30,7 @@ func URLTitle(url string) string {
 	return name[strings.LastIndexByte(name, '@')+1:]
 }
 
-// Unreadable names the first few files or objects with unreadable values, for Gap.Missing.
+// Unreadable names the first few files or objects with unreadable values, for Gap.Detail.
 func (r *Recipe) Unreadable() string {
 	return lists.JoinAtMost(lists.Distinct(r.unreadable), 2)
 }
@@ -44,7 +44,10 @@ func (r *Recipe) HiddenInput(reason, fingerprint string) {
 		if !r.Remote {
 			content |= r.Content
 		}
-		gap := Gap{Cause: MattersIfChanged, Extent: OnlyFields, Reason: reason, Missing: r.Unreadable(), How: ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(fingerprint)}
+		gap := ReviewGap(reason)
+		gap.Extent = OnlyFields
+		gap.Detail = r.Unreadable()
+		gap.Digests.Inputs = manifest.Hash(fingerprint)
 		mayMakeMachines := out.Unbounded || content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions)
 		if mayMakeMachines {
 			out.Gaps = append(out.Gaps, gap)
@@ -52,11 +55,11 @@ func (r *Recipe) HiddenInput(reason, fingerprint string) {
 		}
 
 		// An add-on matters only through the objects that a pool may refer to.
-		gap.Extent, gap.Holds = OnlyListed, out.linksToTemplatedObjects()
+		gap.Extent, gap.Listed = OnlyListed, out.linksToTemplatedObjects()
 		for _, other := range out.Gaps {
 			gap.Assumption = cmp.Or(gap.Assumption, other.Assumption)
 		}
-		if len(gap.Holds) > 0 || gap.Assumption != "" {
+		if len(gap.Listed) > 0 || gap.Assumption != "" {
 			out.Gaps = append(out.Gaps, gap)
 		}
 	})
@@ -100,7 +103,7 @@ func (out *Output) linksToTemplatedObjects() []kinds.Link {
 		}
 	}
 	for _, unrendered := range out.Gaps {
-		links = append(links, lists.Filter(unrendered.Holds, func(l kinds.Link) bool { return l.Group != "" || l.Name == ComputedName })...)
+		links = append(links, lists.Filter(unrendered.Listed, func(l kinds.Link) bool { return l.Group != "" || l.Name == ComputedName })...)
 	}
 	return links
 }

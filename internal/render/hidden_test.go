@@ -9,12 +9,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func TestWhatAHiddenInputMayReach(t *testing.T) {
-	reachesFields := []render.Gap{{Extent: render.OnlyFields}}
-	holds := func(links ...kinds.Link) []render.Gap { return []render.Gap{{Extent: render.OnlyListed, Holds: links}} }
+	reachesFields := []render.Gap{{Bounds: render.Bounds{Extent: render.OnlyFields}}}
+	holds := func(links ...kinds.Link) []render.Gap {
+		return []render.Gap{{Bounds: render.Bounds{Extent: render.OnlyListed, Listed: links}}}
+	}
 	workload, widgets := pipelinetest.Object(deployment, "name: a", ""), kinds.Link{Group: widget.Group, Kind: widget.Kind, Name: "a"}
 	for name, tc := range map[string]struct {
 		objects                    string
@@ -36,11 +39,12 @@ func TestWhatAHiddenInputMayReach(t *testing.T) {
 			gaps: holds(widgets, kinds.Link{Kind: "ConfigMap"}, render.AnyCustomKind), want: holds(widgets, render.AnyCustomKind),
 		},
 		"what an assumption rules out": {
-			gaps: []render.Gap{{Assumption: "no pools"}}, want: []render.Gap{{Extent: render.OnlyListed, Assumption: "no pools"}},
+			gaps: []render.Gap{{Bounds: render.Bounds{Assumption: "no pools"}}}, want: []render.Gap{{Bounds: render.Bounds{Extent: render.OnlyListed, Assumption: "no pools"}}},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := &render.Recipe{Content: tc.content, Remote: tc.remote}
+			r := new(render.Graph).NewRecipe(discover.Candidate{})
+			r.Content, r.Remote = tc.content, tc.remote
 			r.AddStep(func(out *render.Output) {
 				*out = render.Output{Objects: outputOf(t, tc.objects).Objects, Gaps: tc.gaps, Unbounded: tc.unbounded}
 				for _, o := range out.Objects {
@@ -53,7 +57,7 @@ func TestWhatAHiddenInputMayReach(t *testing.T) {
 			var got []render.Gap
 			for _, gap := range r.RunSteps().Gaps[len(tc.gaps):] {
 				assert.Equal(t, render.MattersIfChanged, gap.Cause)
-				got = append(got, render.Gap{Extent: gap.Extent, Holds: gap.Holds, Assumption: gap.Assumption})
+				got = append(got, render.Gap{Bounds: render.Bounds{Extent: gap.Extent, Listed: gap.Listed, Assumption: gap.Assumption}})
 			}
 			assert.Equal(t, tc.want, got)
 		})

@@ -15,9 +15,9 @@ import (
 
 // recorder plans one unit that records a text and counts its renders.
 type recorder struct {
-	coverage render.Coverage
-	text     string
-	renders  int
+	record  func(*render.Recipe, ...string)
+	text    string
+	renders int
 }
 
 func (*recorder) Kind(model.GroupKind) render.Kind { return render.Kind{} }
@@ -25,24 +25,24 @@ func (*recorder) Kind(model.GroupKind) render.Kind { return render.Kind{} }
 func (p *recorder) Layout(g *render.Graph, c discover.Candidate) []*render.Recipe {
 	r := g.NewRecipe(c)
 	r.Immediate = true
-	r.Record(p.coverage, p.text)
+	p.record(r, p.text)
 	r.AddStep(func(*render.Output) { p.renders++ })
 	return []*render.Recipe{r}
 }
 
-func TestWhatEachCoverageCovers(t *testing.T) {
+func TestWhatEachWayOfRecordingCovers(t *testing.T) {
 	type changes struct{ approval, digest, incidental, output bool }
 	for name, tc := range map[string]struct {
-		coverage render.Coverage
-		want     changes
+		record func(*render.Recipe, ...string)
+		want   changes
 	}{
-		"InApproval": {render.InApprovalDigest, changes{approval: true, digest: true, output: true}},
-		"InDigest":   {render.InChangeDigest, changes{digest: true, output: true}},
-		"InCacheKey": {render.InCacheKey, changes{output: true}},
-		"Incidental": {render.Incidental, changes{incidental: true}},
+		"InApproval": {func(r *render.Recipe, texts ...string) { r.Approval().Add(texts...) }, changes{approval: true, digest: true, output: true}},
+		"InDigest":   {(*render.Recipe).RecordInput, changes{digest: true, output: true}},
+		"InCacheKey": {(*render.Recipe).RecordInCacheKey, changes{output: true}},
+		"Incidental": {(*render.Recipe).RecordPossibleInput, changes{incidental: true}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			planner, renderer := &recorder{coverage: tc.coverage}, pipelinetest.Options().Renderer()
+			planner, renderer := &recorder{record: tc.record}, pipelinetest.Options().Renderer()
 			renderer.Planner = planner
 			unitWith := func(text string) *render.Unit {
 				planner.text = text
@@ -51,7 +51,7 @@ func TestWhatEachCoverageCovers(t *testing.T) {
 				return g.Units()[0]
 			}
 			a, b := unitWith("a"), unitWith("b")
-			assert.Equal(t, tc.want, changes{a.Approval != b.Approval, a.Digest != b.Digest, a.Incidental != b.Incidental, planner.renders == 2})
+			assert.Equal(t, tc.want, changes{a.ApprovalDigest != b.ApprovalDigest, a.ChangeDigest != b.ChangeDigest, a.PossibleInputsDigest != b.PossibleInputsDigest, planner.renders == 2})
 		})
 	}
 }

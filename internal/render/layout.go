@@ -27,7 +27,7 @@ func (g *Graph) findLayout() {
 		g.Stats.Files = 1
 	}
 
-	candidates = slices.DeleteFunc(candidates, func(c discover.Candidate) bool { return c.Kind == discover.Helmfile && IsSettings(g, c.File) })
+	candidates = slices.DeleteFunc(candidates, func(c discover.Candidate) bool { return c.Kind == discover.Helmfile && g.IsSettings(c.File) })
 	g.looseValuesFiles = lists.FilterMap(candidates, func(c discover.Candidate) (string, bool) {
 		return c.File, c.Kind == discover.Values && !g.Tree.IsFile(path.Join(path.Dir(c.File), discover.ChartFile))
 	})
@@ -83,8 +83,9 @@ func (g *Graph) NewRecipe(c discover.Candidate) *Recipe {
 	if discover.IsMarker(c.File) && c.Kind != discover.Manifests {
 		n.id.Name = path.Dir(c.File)
 	}
-	r := &Recipe{Graph: g, node: n, Names: []string{n.id.Name}}
-	r.Record(InCacheKey, n.id.Kind, c.File)
+	r := g.recipeFor(n)
+	r.Names = []string{n.id.Name}
+	r.RecordInCacheKey(n.id.Kind, c.File)
 	return r
 }
 
@@ -100,7 +101,7 @@ func (g *Graph) LooseValues() []string { return g.looseValuesFiles }
 func (g *Graph) newGivenObjectsNode() *node {
 	r := g.NewRecipe(discover.Candidate{Kind: discover.Manifests})
 	r.Immediate = true
-	r.Record(InCacheKey, fmt.Sprintf("%p", r)) // a unique key: no other revision may share this output
+	r.RecordInCacheKey(fmt.Sprintf("%p", r.UnitInfo)) // a unique key: no other revision may share this output
 	r.AddStep(func(out *Output) {
 		for _, o := range g.Objects {
 			out.Objects = append(out.Objects, (&Object{Object: o}).Relabel(func(name string) string { return External + name }))
@@ -111,4 +112,4 @@ func (g *Graph) newGivenObjectsNode() *node {
 }
 
 // ParsedFiles lists the files that discovery read as manifests, whatever they hold.
-func ParsedFiles(g *Graph) []string { return g.parsedFiles }
+func (g *Graph) ParsedFiles() []string { return g.parsedFiles }

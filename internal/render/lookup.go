@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"iter"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -61,7 +60,7 @@ func (r *Recipe) lookUp(ref model.Reference, dataKeys []string, use entryUse) Fo
 		found.Token += r.recordObject(ref, o, dataKeys, use)
 	}
 	if ref.Group == "" || len(found.Delivered) > 1 {
-		r.Record(InChangeDigest, found.Token)
+		r.RecordInput(found.Token)
 	}
 	return found
 }
@@ -79,7 +78,7 @@ func (r *Recipe) lookUpInCluster(ref model.Reference, found *Found) {
 		found.Absent = found.Object == nil
 	}
 	if err != nil && ref.Group == "" {
-		r.AddGap(Gap{Reason: ref.Kind + " " + ref.Name + " cannot be read: " + err.Error(), How: "grant the preflight Job the verb get on this " + ref.Kind})
+		r.AddGap(NewGap(ref.Kind+" "+ref.Name+" cannot be read: "+err.Error(), "grant the preflight Job the verb get on this "+ref.Kind))
 	}
 }
 
@@ -99,33 +98,14 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 			data[key] = r.Graph.valuesDigest(data[key])
 		}
 	}
-	switch {
-	// Stored approvals hold the text of the values, although only their parsed content counts as a
-	// change.
-	case ref.GroupKind == manifest.ConfigMap && use == asValues: // the returned token covers the parsed values
-		r.Record(OnlyInApprovalDigest, o.Public(o.Find("data"), unused...))
-	case ref.GroupKind == manifest.ConfigMap:
-		r.Record(InApprovalDigest, o.Public(o.Find("data"), unused...))
-	case manifest.MakesSecret(o.GroupKind()):
-		r.Record(InApprovalDigest, o.Public(o.Find("spec"), FluxSchedulingFields...))
-	}
-	for _, field := range o.Opaque {
-		switch {
-		case !field.Masked: // only fields that hold a placeholder need a token
-		case ref.Group == "" && strings.HasPrefix(field.Field, "metadata."):
-			// No unit reads metadata. If data has the same token, the returned token covers it.
-			r.Record(OnlyInApprovalDigest, field.Token)
-		default: // ciphertext reveals nothing, and a preflight sees the same
-			r.Record(InApprovalDigest, field.Token)
-		}
-	}
+	r.addObjectToApproval(ref, o, unused, use)
 	return manifest.Hash(fmt.Sprintf("%q", data), manifest.Canonical(o.Find("spec"), FluxSchedulingFields...)) + o.Tokens()
 }
 
 // Lookups gives each name that the unit looked up, with the objects found.
-func (r *Recipe) Lookups() iter.Seq2[model.Reference, []*Object] {
+func (info *UnitInfo) Lookups() iter.Seq2[model.Reference, []*Object] {
 	return func(yield func(model.Reference, []*Object) bool) {
-		for _, l := range r.lookups {
+		for _, l := range info.lookups {
 			if !yield(l.ref, objectsIn(l.found)) {
 				return
 			}
@@ -138,7 +118,7 @@ func (r *Recipe) ProviderInputs() []string {
 	var names []string
 	for _, l := range r.lookups {
 		for _, p := range l.found {
-			names = append(names, p.provider.inputs...)
+			names = append(names, p.provider.inputFiles...)
 		}
 	}
 	return names

@@ -16,24 +16,24 @@ import (
 // The output of a unit that is not built lacks the units that it defines. This file follows the
 // definitions in its files instead, to find out whether pools are missing with them.
 
-// Omit marks the gap of a part without which the rest of its unit is built.
-func Omit(gap Gap) Gap {
-	gap.omitted = true
+// AsOmittedPart marks the gap of a part without which the rest of its unit is built.
+func (gap Gap) AsOmittedPart() Gap {
+	gap.kustomize.omitted = true
 	return gap
 }
 
-// FailBuild marks the gap of a kustomization that does not build from what is at hand.
-func FailBuild(gap Gap) Gap {
-	gap.failedBuild = true
+// AsFailedBuild marks the gap of a kustomization that does not build from what is at hand.
+func (gap Gap) AsFailedBuild() Gap {
+	gap.kustomize.failedBuild = true
 	return gap
 }
 
 // StopsBuild reports whether a gap keeps the files of its unit from being rendered.
-func StopsBuild(gap Gap) bool {
+func (gap Gap) StopsBuild() bool {
 	switch {
 	case gap.Cause == MattersIfChanged, gap.Cause == NamelessObject, gap.Extent != AnyObjects:
 		return false
-	case gap.omitted:
+	case gap.kustomize.omitted:
 		return gap.Cause == Broken
 	}
 	return true
@@ -41,7 +41,7 @@ func StopsBuild(gap Gap) bool {
 
 // IsUnbuilt reports whether the output of a unit lacks what its own files define, whether or not
 // the real tool would build it.
-func IsUnbuilt(u *Unit) bool { return slices.ContainsFunc(u.Gaps, StopsBuild) }
+func (u *Unit) IsUnbuilt() bool { return slices.ContainsFunc(u.Gaps, Gap.StopsBuild) }
 
 // lostPools is what the files of an unbuilt unit show of the pools below it.
 type lostPools struct {
@@ -64,7 +64,7 @@ func (u *Unit) lostPools() lostPools {
 
 // LostChildren lists the definitions in the files of an unbuilt unit that lead to pools. Their
 // namespaces are those of the files.
-func LostChildren(u *Unit) []ID { return u.lostPools().children }
+func (u *Unit) LostChildren() []ID { return u.lostPools().children }
 
 func (n *node) findLostPools() lostPools {
 	waitsForDownload := n.output == nil && n.Remote
@@ -84,7 +84,7 @@ func (n *node) findLostPools() lostPools {
 }
 
 func (n *node) isUnbuilt() bool {
-	return n.output != nil && slices.ContainsFunc(n.output.Gaps, StopsBuild)
+	return n.output != nil && slices.ContainsFunc(n.output.Gaps, Gap.StopsBuild)
 }
 
 type definitionsKey string
@@ -104,8 +104,8 @@ func (n *node) definitionsOnlyInFiles() []*Object {
 
 // possibleInputs adds the folder of a kustomization whose list of resources cannot be read.
 func (n *node) possibleInputs() []string {
-	files := slices.Clip(n.inputs)
-	for _, name := range lists.Filter(n.inputs, kustomize.IsFile) {
+	files := slices.Clip(n.inputFiles)
+	for _, name := range lists.Filter(n.inputFiles, kustomize.IsFile) {
 		if n.Graph.store.File(n.Graph.Tree, name).Err != nil {
 			files = append(files, n.Graph.Tree.Files(path.Dir(name))...)
 		}
@@ -144,7 +144,7 @@ func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) [
 		return nil
 	}
 	if child.rendersEagerly() && len(child.downloads) == 0 {
-		child.Run()
+		child.Render()
 	}
 
 	// The build of the parent may have completed a path that does not exist.
@@ -176,56 +176,73 @@ var (
 
 // hasUnreadableDefinitions searches the files that are no plain manifests, such as templates and broken YAML.
 func (n *node) hasUnreadableDefinitions() bool {
-	for _, name := range lists.Filter(n.inputs, MayAffectOutput) {
+	for _, name := range lists.Filter(n.inputFiles, MayAffectOutput) {
 		file := n.Graph.Manifests(name)
 		isPlain := file != nil && file.Err == nil && len(file.Other) == 0
 		if isPlain && !n.isOnlyChartContent(name) {
 			continue
 		}
 
-		data, _ := n.Graph.Tree.ReadFile(name) // a file that cannot be read shows nothing
-		text := lineComment.ReplaceAllString(string(data), "")
-		hasDefinition := manifest.ContentMentionedIn(text).Has(manifest.Definitions)
-		if hasDefinition && gitSourceField.MatchString(text) {
-			return true
-		}
-		if !n.isOnlyChartContent(name) && pathPatch.MatchString(text) {
+		signs := n.Graph.definitionSignsIn(name)
+		if signs.readsGit || signs.patchesPath && !n.isOnlyChartContent(name) {
 			return true
 		}
 	}
 	return false
 }
 
+// definitionSigns are what the text of a file shows of Flux and Argo CD objects.
+type definitionSigns struct {
+	// readsGit is true if the file may define one that reads a git repository.
+	readsGit bool
+	// patchesPath is true if the file may change the path that one reads.
+	patchesPath bool
+}
+
+type definitionSignsKey string
+
+// definitionSignsIn searches each file once, since all releases of a chart ask about its templates.
+func (g *Graph) definitionSignsIn(name string) definitionSigns {
+	return OncePerGraph(g, definitionSignsKey(name), func() definitionSigns {
+		data, _ := g.Tree.ReadFile(name) // a file that cannot be read shows nothing
+		text := lineComment.ReplaceAllString(string(data), "")
+		return definitionSigns{
+			readsGit:    manifest.ContentMentionedIn(text).Has(manifest.Definitions) && gitSourceField.MatchString(text),
+			patchesPath: pathPatch.MatchString(text),
+		}
+	})
+}
+
 // addLostInputs makes a gap depend on what only the pools below it read. Their other files are
 // units of the layout, and get verdicts there.
 func (g *Graph) addLostInputs(u *Unit, gap *Gap) {
-	if g.Other == nil || !StopsBuild(*gap) {
+	if g.Other == nil || !gap.StopsBuild() {
 		return
 	}
 
 	for _, n := range u.lostPools().units {
 		for _, l := range n.lookups {
 			if l.ref.Group == "" && l.ref.Name != "" {
-				gap.Uses = append(slices.Clip(gap.Uses), kinds.Link{Kind: l.ref.Kind, Name: l.ref.Name})
+				gap.MayRead.Objects = append(slices.Clip(gap.MayRead.Objects), kinds.Link{Kind: l.ref.Kind, Name: l.ref.Name})
 			}
 		}
-		for _, name := range n.inputs {
+		for _, name := range n.inputFiles {
 			// Stored approvals do not hold these files, so an unchanged one must not count.
 			if !g.fileUsage().read[name] && g.Tree.ID(name) != g.Other.ID(name) {
-				gap.Named = append(slices.Clip(gap.Named), name)
+				gap.MayRead.Files = append(slices.Clip(gap.MayRead.Files), name)
 			}
 		}
 	}
 }
 
 // LeadsToPools reports whether a unit or one below it shows pools.
-func LeadsToPools(u *Unit) bool {
-	return ShowsPools(u) || u.node != nil && u.node.childrenShowPools()
+func (u *Unit) LeadsToPools() bool {
+	return u.ShowsPools() || u.node != nil && u.node.childrenShowPools()
 }
 
 func (n *node) childrenShowPools() bool {
 	for _, child := range n.Graph.children([]*node{n}) {
-		if child.Recipe == nil || child.isIgnored { // without a recipe, another unit delivers it
+		if child.Job == nil || child.isIgnored { // without a job, another unit delivers it
 			continue
 		}
 		if child.findPoolEvidence() != noPools || child.findLostPools().any() || child.childrenShowPools() {

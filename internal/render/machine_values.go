@@ -30,10 +30,10 @@ func HasMachineValues(text string) bool {
 
 // ValuesShowMachines reports whether the definition of a unit, or the values that it gives a chart,
 // suggest machines.
-func ValuesShowMachines(u *Unit) bool { return u.node != nil && u.node.valuesShowMachines() }
+func (u *Unit) ValuesShowMachines() bool { return u.node != nil && u.node.valuesShowMachines() }
 
 // NoteMachineValues records that a kustomization gives such values to a chart that it includes.
-func NoteMachineValues(r *Recipe) { r.hasMachineValues = true }
+func (r *Recipe) NoteMachineValues() { r.hasMachineValues = true }
 
 func (n *node) valuesShowMachines() bool {
 	switch {
@@ -44,13 +44,13 @@ func (n *node) valuesShowMachines() bool {
 	case len(n.charts) == 0 && n.id.Kind != manifest.HelmRelease.Kind:
 		return false
 	}
-	return slices.ContainsFunc(n.lookups, lookup.findsMachineValues) || slices.ContainsFunc(n.inputs, n.isFileOfMachineValues)
+	return slices.ContainsFunc(n.lookups, lookup.findsMachineValues) || slices.ContainsFunc(n.inputFiles, n.isFileOfMachineValues)
 }
 
 // descendantValuesShowMachines reports whether the values of a unit below n suggest machines.
 func (n *node) descendantValuesShowMachines() bool {
 	for _, child := range n.Graph.children([]*node{n}) {
-		if child.Recipe == nil || child.isIgnored { // without a recipe, another unit delivers it
+		if child.Job == nil || child.isIgnored { // without a job, another unit delivers it
 			continue
 		}
 		if child.valuesShowMachines() || child.descendantValuesShowMachines() {

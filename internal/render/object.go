@@ -28,6 +28,8 @@ type Object struct {
 
 // Opaque describes a field of a rendered object whose real value is unknown or secret. Two revisions
 // are then compared by Token.
+//
+// Digests that approvals store hash fmt.Sprint of this type, so no field may be added, removed or moved.
 type Opaque struct {
 	Field string
 	// Token is a digest that is equal in two revisions if the real value is.
@@ -55,15 +57,9 @@ type Opaque struct {
 	// Guard is true if the token stands for the conditions under which the object exists.
 	Guard bool
 
-	// conditional is accessed through functions, since a method would extend the released API.
-	conditional bool
+	// Conditional is true if a branch on an encrypted value writes the field, so that it may be absent.
+	Conditional bool
 }
-
-// MarkConditional records that a branch on an encrypted value writes a field.
-func MarkConditional(field *Opaque) { field.conditional = true }
-
-// IsConditional reports whether a branch on an encrypted value writes a field, so it may be absent.
-func IsConditional(field Opaque) bool { return field.conditional }
 
 // Relabel returns a copy of the object with other file names in its positions.
 func (o *Object) Relabel(name func(string) string) *Object {

@@ -78,10 +78,10 @@ func UnbuiltKey(source model.Reference) model.Reference {
 // keeps what the unit delivered last, so other units can still use them.
 func (n *node) unbuiltSources() (sources []*Object) {
 	isBroken := func(gap Gap) bool { return gap.Cause == Broken }
-	if n.Recipe == nil || n.output == nil || len(n.output.Objects) > 0 || !slices.ContainsFunc(n.output.Gaps, isBroken) {
+	if n.Job == nil || n.output == nil || len(n.output.Objects) > 0 || !slices.ContainsFunc(n.output.Gaps, isBroken) {
 		return nil
 	}
-	for _, name := range lists.Filter(n.inputs, discover.IsManifest) {
+	for _, name := range lists.Filter(n.inputFiles, discover.IsManifest) {
 		for _, o := range n.Graph.store.File(n.Graph.Tree, name).Objects {
 			if o.Group() == wellknown.FluxSourceGroup && o.Find("spec", "url").Exists() {
 				sources = append(sources, &Object{Object: o})
@@ -104,7 +104,7 @@ func (n *node) looksUpValues() bool {
 
 // needsPlanning reports whether a unit has to be planned: it is new, or it would find other objects.
 func (g *Graph) needsPlanning(n *node) bool {
-	return n.Recipe == nil || slices.ContainsFunc(n.lookups, func(l lookup) bool {
+	return n.Job == nil || slices.ContainsFunc(n.lookups, func(l lookup) bool {
 		return !slices.EqualFunc(l.found, g.findNearest(n, l.ref), func(a, b providedObject) bool { return manifest.Equal(a.Object.Object, b.Object.Object) })
 	})
 }

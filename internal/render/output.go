@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Output is the result of rendering a Recipe. Revisions with equal recipes share one Output.
+// Output is the result of rendering a Job. Jobs with equal inputs share one Output.
 type Output struct {
 	Objects []*Object
 	Gaps    []Gap
@@ -67,7 +67,7 @@ func (out *Output) finish(namespace, digest string) {
 	out.Objects = slices.DeleteFunc(out.Objects, func(o *Object) bool {
 		gap, bad := Malformed(o.Object)
 		if bad && needsGap(o.GroupKind()) {
-			gap.Digest = manifest.Hash(manifest.Canonical(o.Value))
+			gap.Digests.Inputs = manifest.Hash(manifest.Canonical(o.Value))
 			out.Gaps = append(out.Gaps, gap)
 		}
 		return bad
@@ -76,7 +76,7 @@ func (out *Output) finish(namespace, digest string) {
 		o.markEncrypted()
 	}
 	for i := range out.Gaps {
-		out.Gaps[i].Digest = cmp.Or(out.Gaps[i].Digest, digest)
+		out.Gaps[i].Digests.Inputs = cmp.Or(out.Gaps[i].Digests.Inputs, digest)
 	}
 }
 
@@ -122,7 +122,7 @@ func (out *Output) MarkDifferences(others []*model.Object, mark Opaque) {
 		others = slices.Delete(others, i, i+1)
 	}
 	if i := slices.IndexFunc(others, func(o *model.Object) bool { return kinds.DescribesMachines(o.GroupKind()) }); i >= 0 {
-		out.Gaps = append(out.Gaps, Gap{Reason: "whether the output contains a " + others[i].Kind + " " + mark.Reason, How: ReviewIt, MayBeUnrelated: true, Cause: MattersIfChanged})
+		out.Gaps = append(out.Gaps, ReviewGap("whether the output contains a "+others[i].Kind+" "+mark.Reason))
 	}
 }
 

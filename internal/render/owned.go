@@ -21,7 +21,7 @@ import (
 // "owns" the files that the unit's configuration names, and the files in its folder that no other unit
 // reads.
 //
-// Gap.Owned is a digest of those files, by which the gap counts as changed. Gap.Unread covers only
+// GapDigests.ownedFiles is a digest of those files, by which the gap counts as changed. unreadFiles covers only
 // those that are not already inputs of the unit, and is what an approval of the gap adds to the unit's
 // digest.
 
@@ -60,7 +60,7 @@ func (r *Recipe) Own(folder string, named, searchPaths []string) {
 // OwnForPart records files that only one gap of the unit owns, such as those that one plugin names.
 func (r *Recipe) OwnForPart(named []string) {
 	r.owned.namedByGaps = append(r.owned.namedByGaps, named...)
-	r.Record(InCacheKey, named...)
+	r.RecordInCacheKey(named...)
 	r.recordOwned(named)
 }
 
@@ -74,7 +74,7 @@ func (r *Recipe) Identify(name string) { r.owned.unitName = name }
 // recordOwned makes an edit of one of the files force a render of the unit.
 func (r *Recipe) recordOwned(names []string) {
 	for _, name := range names {
-		r.Record(Incidental, r.Graph.Tree.ID(name))
+		r.RecordPossibleInput(r.Graph.Tree.ID(name))
 	}
 }
 
@@ -92,7 +92,7 @@ func (r *Recipe) ownNamedFiles() {
 			named = append(named, r.resolvePathWord(word)...)
 		}
 	}
-	named = lists.Filter(lists.Distinct(named), func(name string) bool { return !slices.Contains(r.inputs, name) })
+	named = lists.Filter(lists.Distinct(named), func(name string) bool { return !slices.Contains(r.inputFiles, name) })
 	r.Own(r.owned.folder, named, nil)
 }
 
@@ -214,7 +214,7 @@ func (g *Graph) fileUsage() *usedFiles {
 		if n.definition == nil && g.isUndelivered(n) {
 			continue
 		}
-		for _, name := range n.inputs {
+		for _, name := range n.inputFiles {
 			users.read[name] = true
 		}
 		for _, name := range slices.Concat(n.owned.named, n.owned.namedByGaps) {
@@ -234,7 +234,7 @@ func (g *Graph) filesOwnedBy(n *node, gap Gap) []string {
 		nearby = lists.Filter(nearby, g.holdsRelevantManifests)
 	}
 
-	files := slices.Concat(gap.Named, n.owned.named)
+	files := slices.Concat(gap.MayRead.Files, n.owned.named)
 	for _, name := range nearby {
 		used := g.fileUsage().read[name] || g.fileUsage().named[name]
 		if !used && MayAffectOutput(name) && !g.Ignored(name) {
@@ -249,7 +249,7 @@ func (g *Graph) holdsRelevantManifests(name string) bool {
 	return file != nil && file.Content != 0
 }
 
-// unchangedNearbyFiles lists the files under searchPaths that are equal in both revisions. Gap.Owned
+// unchangedNearbyFiles lists the files under searchPaths that are equal in both revisions. GapDigests.ownedFiles
 // includes them all, or it would change whenever another unit starts or stops reading one.
 func (g *Graph) unchangedNearbyFiles(n *node) []string {
 	if g.Other == nil {
@@ -261,10 +261,10 @@ func (g *Graph) unchangedNearbyFiles(n *node) []string {
 }
 
 // setOwnedDigests computes the digests of the files that a gap owns, and lists those files in
-// Unit.Inputs. A gap for an object without a name owns none. Nor does a gap beside usable output,
+// Unit.InputFiles. A gap for an object without a name owns none. Nor does a gap beside usable output,
 // unless it asks to.
 func (g *Graph) setOwnedDigests(u *Unit, gap *Gap) {
-	if gap.Cause == NamelessObject || gap.Cause == MattersIfChanged && !gap.OwnsFiles {
+	if gap.Cause == NamelessObject || gap.Cause == MattersIfChanged && !gap.MayRead.FilesAlwaysCount {
 		return
 	}
 	n := u.node
@@ -284,22 +284,22 @@ func (g *Graph) setOwnedDigests(u *Unit, gap *Gap) {
 		if _, isOwned := slices.BinarySearch(owned, name); !isOwned {
 			continue
 		}
-		if !slices.Contains(n.inputs, name) {
+		if !slices.Contains(n.inputFiles, name) {
 			unreadParts = append(unreadParts, relative, g.Tree.ID(name))
 		}
-		u.Inputs = append(u.Inputs, g.Display(name))
+		u.InputFiles = append(u.InputFiles, g.Display(name))
 		if file := g.Manifests(name); file != nil && gap.Cause.Fails() { // a repaired build may output these objects
 			u.Content |= file.Content
 		}
 	}
 
 	if len(ownedParts) > 0 {
-		gap.Owned = manifest.Hash(ownedParts...)
+		gap.Digests.ownedFiles = manifest.Hash(ownedParts...)
 	}
 	if len(unreadParts) > 0 {
-		gap.Unread = manifest.Hash(unreadParts...)
+		gap.Digests.unreadFiles = manifest.Hash(unreadParts...)
 	}
-	gap.FormerUnread = g.formerUnreadDigest(n)
+	gap.Digests.formerUnreadFiles = g.formerUnreadDigest(n)
 }
 
 // relativeName names a file so that moving the unit's folder does not change the name.
@@ -334,10 +334,10 @@ func (u *Unit) MayOwn(name string) bool {
 
 // OwnedDigest covers the files that the gaps of a unit own, beside its inputs. It is empty if there are none.
 func (u *Unit) OwnedDigest() string {
-	return strings.Join(lists.SortedUnique(lists.Map(u.Gaps, func(gap Gap) string { return gap.Unread })), "")
+	return strings.Join(lists.SortedUnique(lists.Map(u.Gaps, func(gap Gap) string { return gap.Digests.unreadFiles })), "")
 }
 
 // FormerOwnedDigest is the OwnedDigest of earlier releases, or empty if that is the same.
 func (u *Unit) FormerOwnedDigest() string {
-	return strings.Join(lists.SortedUnique(lists.Map(u.Gaps, func(gap Gap) string { return gap.FormerUnread })), "")
+	return strings.Join(lists.SortedUnique(lists.Map(u.Gaps, func(gap Gap) string { return gap.Digests.formerUnreadFiles })), "")
 }

@@ -1,7 +1,6 @@
 package render
 
 import (
-	"errors"
 	"slices"
 	"strings"
 
@@ -17,35 +16,37 @@ import (
 // what the part holds, which limits what --unrelated can excuse.
 
 // WithEdits gives the gap of an omitted part its edits. built are the other objects of the build.
-func WithEdits(gap Gap, edits kustomize.PartEdits, built []*model.Object) Gap {
-	gap.edits = edits
+func (gap Gap) WithEdits(edits kustomize.PartEdits, built []*model.Object) Gap {
+	gap.kustomize.edits = edits
 	if len(edits.Edits) == 0 {
 		return gap
 	}
-	gap.editsDigest = edits.Digest()
+	gap.Digests.edits = edits.Digest()
 
 	// The pools in the part may refer to the objects beside it, or share a cluster with them.
 	if slices.ContainsFunc(edits.Edits, func(e kustomize.Edit) bool { return e.LeftOut && editShowsPools(e) }) {
-		parts := []string{gap.editsDigest}
+		parts := []string{gap.Digests.edits}
 		for _, o := range built {
 			if manifest.ContentOf(o.GroupKind()) != 0 {
 				parts = append(parts, manifest.Canonical(o.Value))
 			}
 		}
-		gap.editsDigest = manifest.Hash(parts...)
+		gap.Digests.edits = manifest.Hash(parts...)
 	}
 	return gap
 }
 
 // LeavesOutEdits reports whether a unit was built without an edit of a missing part.
-func LeavesOutEdits(u *Unit) bool { return slices.ContainsFunc(u.Gaps, gapLeavesOutEdits) }
+func (u *Unit) LeavesOutEdits() bool { return slices.ContainsFunc(u.Gaps, Gap.leavesOutEdits) }
 
-func gapLeavesOutEdits(gap Gap) bool {
-	return slices.ContainsFunc(gap.edits.Edits, func(e kustomize.Edit) bool { return e.LeftOut })
+func (gap Gap) leavesOutEdits() bool {
+	return slices.ContainsFunc(gap.kustomize.edits.Edits, func(e kustomize.Edit) bool { return e.LeftOut })
 }
 
 // editsShowPools reports whether the edits of a gap show that it holds pools, or units that may.
-func editsShowPools(gap Gap) bool { return slices.ContainsFunc(gap.edits.Edits, editShowsPools) }
+func (gap Gap) editsShowPools() bool {
+	return slices.ContainsFunc(gap.kustomize.edits.Edits, editShowsPools)
+}
 
 func editShowsPools(edit kustomize.Edit) bool {
 	// A wider selector may be meant for the objects that were built.
@@ -68,11 +69,11 @@ func editShowsPools(edit kustomize.Edit) bool {
 
 // lostLocalTarget reports whether a gap leaves out an edit whose target peer (the same unit in the
 // other revision) has among its own objects. The real build probably fails then.
-func lostLocalTarget(gap Gap, peer *Unit) bool {
-	for _, edit := range gap.edits.Edits {
-		wasLocal := func(other Gap) bool { return slices.Contains(other.edits.AppliedLocally, edit.Target) }
+func (gap Gap) lostLocalTarget(peer *Unit) bool {
+	for _, edit := range gap.kustomize.edits.Edits {
+		wasLocal := func(other Gap) bool { return slices.Contains(other.kustomize.edits.AppliedLocally, edit.Target) }
 		wasLeftOut := func(other Gap) bool {
-			return slices.ContainsFunc(other.edits.Edits, func(e kustomize.Edit) bool { return e.LeftOut && e.Target == edit.Target })
+			return slices.ContainsFunc(other.kustomize.edits.Edits, func(e kustomize.Edit) bool { return e.LeftOut && e.Target == edit.Target })
 		}
 		if edit.LeftOut && slices.ContainsFunc(peer.Gaps, wasLocal) && !slices.ContainsFunc(peer.Gaps, wasLeftOut) {
 			return true
@@ -87,16 +88,16 @@ var ClusterSecretsLink = kinds.Link{Kind: "cluster Secret"}
 // ObjectsAtStake lists the objects that a gap is known to hold or may change: the targets of its edits,
 // the objects below a missing Component or transformer, and those in the files of a unit that is not
 // built. An Argo CD cluster Secret is also listed as ClusterSecretsLink.
-func ObjectsAtStake(u *Unit, gap Gap) []kinds.Link {
-	links := lists.FlatMap(gap.edits.Edits, targetsOf)
+func (u *Unit) ObjectsAtStake(gap Gap) []kinds.Link {
+	links := lists.FlatMap(gap.kustomize.edits.Edits, targetsOf)
 
 	var objects []*model.Object
 	switch n := u.node.outputNode(); {
 	case n == nil:
 		return links
-	case StopsBuild(gap):
+	case gap.StopsBuild():
 		objects = n.objectsOnlyInFiles()
-	case editsOtherObjects(gap):
+	case gap.editsOtherObjects():
 		objects = lists.Map(u.Objects, func(o *Object) *model.Object { return o.Object })
 	}
 
@@ -111,8 +112,8 @@ func ObjectsAtStake(u *Unit, gap Gap) []kinds.Link {
 
 // editsOtherObjects reports whether a gap is a Component or transformer, which may change any object
 // of its unit.
-func editsOtherObjects(gap Gap) bool {
-	return errors.Is(gap.Err, ErrComponentOmitted) || errors.Is(gap.Err, ErrTransformerOmitted)
+func (gap Gap) editsOtherObjects() bool {
+	return gap.Kind.IsComponent() || gap.Kind == TransformerOmitted
 }
 
 // targetsOf names the objects of the output that an edit may change.
@@ -162,7 +163,7 @@ func (n *node) objectsOnlyInFiles() []*model.Object {
 	}
 
 	var objects []*model.Object
-	for _, name := range n.inputs {
+	for _, name := range n.inputFiles {
 		file := n.Graph.Manifests(name)
 		if file == nil || n.isOnlyChartContent(name) {
 			continue
@@ -175,22 +176,22 @@ func (n *node) objectsOnlyInFiles() []*model.Object {
 // UnbuiltFolder is a kustomization that leaves out edits, as earlier versions of this program saw it.
 type UnbuiltFolder struct {
 	ID
-	// Approval is Unit.Approval. GapDigests are those of its missing parts, and of its failed build.
+	// Approval is Unit.ApprovalDigest. GapDigests are those of its missing parts, and of its failed build.
 	Approval   string
 	GapDigests []string
 }
 
-// UnbuiltFolderOf describes the folder of u, if u is that folder or a root unit that it defines.
-func UnbuiltFolderOf(u *Unit) (UnbuiltFolder, bool) {
+// UnbuiltFolder describes the folder of u, if u is that folder or a root unit that it defines.
+func (u *Unit) UnbuiltFolder() (UnbuiltFolder, bool) {
 	folder := u.node.layoutRoot
 	switch {
-	case folder.output == nil, !slices.ContainsFunc(folder.output.Gaps, gapLeavesOutEdits):
+	case folder.output == nil, !slices.ContainsFunc(folder.output.Gaps, Gap.leavesOutEdits):
 		return UnbuiltFolder{}, false
-	case folder != u.node && !slices.Contains(u.node.inputs, folder.candidate.File):
+	case folder != u.node && !slices.Contains(u.node.inputFiles, folder.candidate.File):
 		return UnbuiltFolder{}, false
 	}
 
-	digests := lists.Map(folder.output.Gaps, func(gap Gap) string { return gap.Digest })
+	digests := lists.Map(folder.output.Gaps, func(gap Gap) string { return gap.Digests.Inputs })
 	id := ID{Kind: folder.id.Kind, Name: folder.Graph.Display(folder.id.Name)}
-	return UnbuiltFolder{ID: id, Approval: folder.approval, GapDigests: append(digests, folder.digest)}, true
+	return UnbuiltFolder{ID: id, Approval: folder.Digests().Approval, GapDigests: append(digests, folder.Digests().Change)}, true
 }

@@ -25,7 +25,7 @@ type Kind struct {
 	// URL means this repository.
 	Paths func(g *Graph, def *Object) []SourcePath
 	// Supplement adds to the result of Unit.Supplements.
-	Supplement func(r *Recipe, supplements map[string]string)
+	Supplement func(info *UnitInfo, supplements map[string]string)
 }
 
 // SourcePath is a path in the repository at a URL.
@@ -35,16 +35,17 @@ func (g *Graph) planAll(nodes []*node) {
 	parallel.Each(parallel.Processors, nodes, func(_ int, n *node) { g.plan(n) })
 }
 
-// plan gives a node a new recipe, made from its definition (the Flux or Argo CD object).
+// plan gives a node a new job, planned from its definition (the Flux or Argo CD object).
 func (g *Graph) plan(n *node) {
-	r := &Recipe{Graph: g, node: n, isIgnored: g.Ignored(n.definition.Origin.File)}
+	r := g.recipeFor(n)
+	r.isIgnored = g.Ignored(n.definition.Origin.File)
 	n.sources.postponed = nil
-	r.Record(InApprovalDigest, n.id.Key(), DestinationOf(n.definition.Object))
-	r.Record(InCacheKey, n.definition.Origin.File)
+	r.addIdentityToApproval()
+	r.RecordInCacheKey(n.definition.Origin.File)
 	g.Planner.Kind(n.definition.GroupKind()).Plan(r)
 	r.ownNamedFiles()
 	if tokens := n.definition.Tokens(); tokens != "" { // a fingerprint of its encrypted or unknown fields
-		r.Record(InChangeDigest, tokens)
+		r.RecordInput(tokens)
 		if !r.Unwrapped {
 			r.HiddenInput("its manifest has a value that "+n.definition.Opaque[0].Reason, r.untracedTokens())
 		}

@@ -25,21 +25,21 @@ type referenceSearch struct {
 }
 
 // ReferencedFiles returns the files and all that they name, directly or indirectly.
-func ReferencedFiles(g *Graph, files []string) []string { return followReferences(g, files, nil) }
+func (g *Graph) ReferencedFiles(files []string) []string { return g.followReferences(files, nil) }
 
 // ReferencedByOwnReleases is ReferencedFiles for helmfiles, except that a path computed from a release
 // name matches only the releases that these helmfiles declare.
-func ReferencedByOwnReleases(g *Graph, helmfiles []string) []string {
+func (g *Graph) ReferencedByOwnReleases(helmfiles []string) []string {
 	r := referenceSearch{Graph: g}
 	// A first search finds the helmfiles' parts. Its dummy release keeps computed paths from matching.
 	var releases []helmfileRelease
-	for _, name := range lists.Filter(followReferences(g, helmfiles, []helmfileRelease{{"-", "-"}}), r.isPartOfHelmfile) {
+	for _, name := range lists.Filter(g.followReferences(helmfiles, []helmfileRelease{{"-", "-"}}), r.isPartOfHelmfile) {
 		releases = append(releases, g.releasesIn(r.readText(name))...)
 	}
-	return followReferences(g, helmfiles, lists.Distinct(releases))
+	return g.followReferences(helmfiles, lists.Distinct(releases))
 }
 
-func followReferences(g *Graph, files []string, releases []helmfileRelease) []string {
+func (g *Graph) followReferences(files []string, releases []helmfileRelease) []string {
 	r := referenceSearch{Graph: g, found: map[string]bool{}, visited: map[[2]string]bool{}, releases: releases}
 	for _, name := range files {
 		r.visit(name, path.Dir(name))

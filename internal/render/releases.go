@@ -84,10 +84,10 @@ func (g *Graph) newSettingsNode() *node {
 	r := g.NewRecipe(discover.Candidate{Kind: discover.Settings, File: g.Releases[0].File})
 	r.Immediate = true
 	r.Content = manifest.Definitions
-	r.Record(InCacheKey, fmt.Sprint(g.Releases))
+	r.RecordInCacheKey(fmt.Sprint(g.Releases))
 	for _, entry := range g.Releases {
 		definition := entry.definition()
-		r.Record(InChangeDigest, manifest.Canonical(definition.Value))
+		r.RecordInput(manifest.Canonical(definition.Value))
 		r.AddStep(func(out *Output) { out.Add([]*model.Object{definition}) })
 	}
 	r.Seal()
@@ -112,7 +112,7 @@ func (u *Unit) IsDeclared() bool {
 }
 
 // IsSettings reports whether a file holds settings of this program. With releases, they look like a helmfile.
-func IsSettings(g *Graph, name string) bool {
+func (g *Graph) IsSettings(name string) bool {
 	if len(g.Releases) > 0 && g.Releases[0].File == name {
 		return true
 	}

@@ -12,21 +12,21 @@ import (
 // a change is compared with) fails to build, this file substitutes its output from an earlier commit.
 // The units that it defines are still planned with the base's files, since they keep syncing.
 
-// GraphOf returns the graph of a unit, nil if it has none.
-func GraphOf(u *Unit) *Graph {
+// Graph returns the graph of a unit, nil if it has none.
+func (u *Unit) Graph() *Graph {
 	if u.node == nil {
 		return nil
 	}
 	return u.node.Graph
 }
 
-// GraphOfEarlierCommit finds the units of a commit before the base. Its positions name the commit.
-func GraphOfEarlierCommit(base *Graph, files *revision.Tree, commit string) (*Graph, error) {
-	in := base.Input
+// AtEarlierCommit finds the units of a commit before the base. Its positions name the commit.
+func (g *Graph) AtEarlierCommit(files *revision.Tree, commit string) (*Graph, error) {
+	in := g.Input
 	in.Tree = files
 	in.Prefix = commit + ":"
 	in.NoteURL = nil // a host that the base no longer names is not trusted
-	return base.Renderer.Graph(base.ctx, in)
+	return g.Renderer.Graph(g.ctx, in)
 }
 
 // Build says what became of a unit in a revision.
@@ -49,9 +49,9 @@ type Restoration struct {
 	Inputs []string
 }
 
-// Restore gives units of the base their output from an earlier graph, if they build there. It returns a
+// Restore gives units of g, the base, their output from an earlier graph, if they build there. It returns a
 // result for each unit.
-func Restore(base, earlier *Graph, units []*Unit) ([]Restoration, error) {
+func (g *Graph) Restore(earlier *Graph, units []*Unit) ([]Restoration, error) {
 	results := make([]Restoration, len(units))
 	restored := false
 	for i, u := range units {
@@ -64,8 +64,8 @@ func Restore(base, earlier *Graph, units []*Unit) ([]Restoration, error) {
 		case old.failsToBuild():
 			results[i].Build = Failed
 		default:
-			results[i] = Restoration{Build: Built, Inputs: slices.Concat(old.inputs, u.node.inputs)}
-			base.restore(u.node, old)
+			results[i] = Restoration{Build: Built, Inputs: slices.Concat(old.inputFiles, u.node.inputFiles)}
+			g.restore(u.node, old)
 			restored = true
 		}
 	}
@@ -73,19 +73,19 @@ func Restore(base, earlier *Graph, units []*Unit) ([]Restoration, error) {
 	if !restored {
 		return results, nil
 	}
-	return results, base.expandUntilStable()
+	return results, g.expandUntilStable()
 }
 
-// FailingDependencies lists the units that fail to build in an earlier graph, among those that
+// FailingDependencies lists the units that fail to build in g, the graph of an earlier commit, among those that
 // define or supply some units of a later one.
-func FailingDependencies(earlier *Graph, units []*Unit) ([]*Unit, error) {
+func (g *Graph) FailingDependencies(units []*Unit) ([]*Unit, error) {
 	var failing []*Unit
 	for _, n := range lists.Distinct(lists.FlatMap(units, func(u *Unit) []*node { return u.node.dependencies() })) {
-		old, err := earlier.renderCounterpart(n)
+		old, err := g.renderCounterpart(n)
 		if err != nil {
 			return nil, err
 		}
-		if u := (&Unit{node: old}); FailsToBuild(u) {
+		if u := (&Unit{node: old}); u.FailsToBuild() {
 			failing = append(failing, u)
 		}
 	}
@@ -198,7 +198,7 @@ func (u *Unit) exportRestored() {
 
 	u.Pending = false
 	u.Content |= old.Content
-	u.Inputs = lists.Distinct(append(u.Inputs, lists.Map(old.inputs, old.Graph.Display)...))
+	u.InputFiles = lists.Distinct(append(u.InputFiles, lists.Map(old.inputFiles, old.Graph.Display)...))
 
 	u.node = old // the gaps own the files of that revision
 	old.Graph.exportOutput(old.output, u)
@@ -213,11 +213,11 @@ func (n *node) outputGraph() *Graph {
 	return n.Graph
 }
 
-// SameUnit reports whether two results of Graph.Units are one unit, before and after Restore.
-func SameUnit(a, b *Unit) bool { return a.node != nil && a.node == b.node }
+// SameAs reports whether two results of Graph.Units are one unit, before and after Restore.
+func (u *Unit) SameAs(other *Unit) bool { return u.node != nil && u.node == other.node }
 
 // IsWithin reports whether u is other or one of its descendants.
-func IsWithin(u, other *Unit) bool {
+func (u *Unit) IsWithin(other *Unit) bool {
 	for n := u.node; n != nil; n = n.parent {
 		if n == other.node {
 			return true

@@ -23,7 +23,7 @@ const (
 )
 
 // ShowsPools reports whether anything available without a download shows that a unit makes machines.
-func ShowsPools(u *Unit) bool { return u.poolEvidence != nil && u.poolEvidence() != noPools }
+func (u *Unit) ShowsPools() bool { return u.poolEvidence != nil && u.poolEvidence() != noPools }
 
 // PoolChart is a chart that can be searched for pools.
 type PoolChart interface {
@@ -40,18 +40,18 @@ type kustomizeChart struct {
 }
 
 // UseResourceChart records a chart that a kustomization includes.
-func UseResourceChart(r *Recipe, name string, c PoolChart) {
+func (r *Recipe) UseResourceChart(name string, c PoolChart) {
 	r.resourceCharts = append(r.resourceCharts, kustomizeChart{c, name})
 }
 
 // NoteTargetedPools records that the patches of a unit select pools.
-func NoteTargetedPools(r *Recipe) { r.patchesPools = true }
+func (r *Recipe) NoteTargetedPools() { r.patchesPools = true }
 
 // findPoolEvidence searches the unit's output, then its charts, definition and files.
 func (n *node) findPoolEvidence() poolEvidence {
 	inCharts, chartIsMissing := n.searchCharts()
 	switch {
-	case chartIsMissing, n.output != nil && slices.ContainsFunc(n.output.Gaps, hidesPools):
+	case chartIsMissing, n.output != nil && slices.ContainsFunc(n.output.Gaps, Gap.hidesPools):
 		return unrenderedPools
 	case slices.ContainsFunc(n.objects(), func(o *Object) bool { return showsPool(o.Object) }):
 		return renderedPools
@@ -59,7 +59,7 @@ func (n *node) findPoolEvidence() poolEvidence {
 		return noPools // each generated Application is searched by itself
 	case inCharts, n.definition != nil && showsPool(n.definition.Object):
 		return unrenderedPools
-	case FilesShowPools(n.Recipe):
+	case n.FilesShowPools():
 		return unrenderedPools
 	}
 	return noPools
@@ -72,9 +72,9 @@ type UnbuiltPoolsError struct{ Err error }
 func (e UnbuiltPoolsError) Error() string { return e.Err.Error() }
 func (e UnbuiltPoolsError) Unwrap() error { return e.Err }
 
-func hidesPools(gap Gap) bool {
+func (gap Gap) hidesPools() bool {
 	_, found := errors.AsType[UnbuiltPoolsError](gap.Err)
-	return found || editsShowPools(gap)
+	return found || gap.editsShowPools()
 }
 
 // searchCharts reports whether a chart of the unit has pools, and whether such a chart is loaded only
@@ -108,27 +108,26 @@ func (n *node) searchCharts() (found, missing bool) {
 func showsPool(o *model.Object) bool { return kinds.ShapesMachines(o, nil) }
 
 // FilesShowPools reports whether a file that a unit reads or names has a pool, or patches one.
-func FilesShowPools(r *Recipe) bool {
-	if r.patchesPools {
+func (info *UnitInfo) FilesShowPools() bool {
+	if info.patchesPools {
 		return true
 	}
 
-	planned := node{Recipe: r, definition: r.Definition()} // the recipe may not be sealed
-	return slices.ContainsFunc(slices.Concat(r.inputs, r.owned.named, r.owned.namedByGaps), planned.fileShowsPools)
+	return slices.ContainsFunc(slices.Concat(info.inputFiles, info.owned.named, info.owned.namedByGaps), info.fileShowsPools)
 }
 
-func (n *node) fileShowsPools(name string) bool {
-	if !MayAffectOutput(name) || n.isOnlyChartContent(name) {
+func (info *UnitInfo) fileShowsPools(name string) bool {
+	if !MayAffectOutput(name) || info.isOnlyChartContent(name) {
 		return false // searchCharts covers a chart's own files, some of which are only examples
 	}
 
-	f := n.Graph.Manifests(name)
+	f := info.Graph.Manifests(name)
 	if f != nil && f.Err == nil && len(f.Other) == 0 {
 		return slices.ContainsFunc(f.Objects, showsPool)
 	}
 
 	// Values, templates and programs hold a pool as text.
-	text, _ := n.Graph.Tree.ReadFile(name) // a file that cannot be read shows nothing
+	text, _ := info.Graph.Tree.ReadFile(name) // a file that cannot be read shows nothing
 	if f != nil && f.Err == nil {
 		return len(kinds.ManifestsInText(string(text))) > 0
 	}

@@ -2,7 +2,6 @@ package render
 
 import (
 	"cmp"
-	"errors"
 	"path"
 	"regexp"
 	"slices"
@@ -32,15 +31,6 @@ func (g *Graph) WorkTree() *Source { return &Source{Tree: g.Tree, Root: ".", Own
 // Path resolves a path of the source. It never leads above the root.
 func (s *Source) Path(parts ...string) string {
 	return path.Join(s.Root, path.Join("/", path.Join(parts...)))
-}
-
-// Coverage says which digests include the source's files. An approval identifies another repository by
-// URL and revision alone, so that it is valid whether or not that can be downloaded.
-func (s *Source) Coverage() Coverage {
-	if s.Own {
-		return InApprovalDigest
-	}
-	return InChangeDigest
 }
 
 // Exact reports whether Tree is the requested commit, and not a work tree in its place.
@@ -83,11 +73,6 @@ func (src GitSource) withFullTag() GitSource {
 	return src
 }
 
-// RecordRemote records a path of another repository.
-func (r *Recipe) RecordRemote(src GitSource, name string) {
-	r.Record(InApprovalDigest, cmp.Or(fetch.NormalizeURL(src.URL), src.Name), src.Revision(), name)
-}
-
 var commitID = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
 
 // Open finds the files of a git source, and records the source as an input. neededPath is a path that
@@ -104,7 +89,7 @@ func (r *Recipe) Open(src GitSource, neededPath string) (*Source, error) {
 	}
 	if s != nil {
 		r.revisions = append(r.revisions, Revision{Name: src.Name, URL: url, Ref: src.Revision(), Exact: s.Exact(), Given: src.Branch && s.Label != "" && !s.Own})
-		r.Record(InCacheKey, s.Label)
+		r.RecordInCacheKey(s.Label)
 	}
 	return s, err
 }
@@ -193,9 +178,6 @@ func (g *Graph) RootOf(neededPath string) (root string, found bool) {
 
 func (g *Graph) otherRevisionHas(name string) bool { return g.Other != nil && g.Other.Exists(name) }
 
-// ErrFolderRemoved is the error of a gap for a path that only the base has.
-var ErrFolderRemoved = errors.New("the change removes the folder")
-
 // Folder resolves the folder that a definition names. If it does not exist, ok is false, and the unit
 // gets a gap (a part that is not rendered).
 func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
@@ -220,14 +202,14 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	// In the base revision, a folder that the change adds is not an error: it had no objects yet.
 	isBase := g.Prefix != "" && s.Label == ""
 	if !isBase || !g.otherRevisionHas(dir) {
-		r.Record(InApprovalDigest, dir)
+		r.addMissingFolderToApproval(dir)
 		how := "correct the path, or remove the " + kindName(r.node.id)
 		if s.Label != "" && !s.Exact() {
 			how = "check out that folder in the copy that --source names, or correct the path"
 		}
-		gap := Gap{Reason: "its path " + name + " does not exist", How: how}
+		gap := NewGap("its path "+name+" does not exist", how)
 		if s.Label == "" && g.otherRevisionHas(dir) {
-			gap.Err = ErrFolderRemoved
+			gap.Kind = FolderRemoved
 		}
 		r.AddGap(gap)
 	}
@@ -240,11 +222,4 @@ func (r *Recipe) ClaimFolder(s *Source, dir string) {
 	if s.Own && dir != s.Root {
 		r.claimedFolders = append(r.claimedFolders, dir)
 	}
-}
-
-func (e *RemoteError) Error() string {
-	if errors.Is(e.Err, fetch.ErrDisabled) && !errors.Is(e.Err, fetch.ErrNotInCopy) {
-		return e.What
-	}
-	return e.What + ": " + e.Err.Error()
 }

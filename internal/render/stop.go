@@ -40,28 +40,26 @@ func (s Stop) IsCertain() bool { return s.Unless == "" }
 
 // PlanStop records a stop that is found before rendering, and makes it an input of the unit. A certain
 // stop marks the unit as changed when it comes or goes. An uncertain one only forces a render.
-func PlanStop(r *Recipe, s *Source, stop Stop) {
-	coverage := Incidental
-	if stop.IsCertain() {
-		coverage = InChangeDigest // repairing the fault applies the changes that it blocked
+func (r *Recipe) PlanStop(s *Source, stop Stop) {
+	switch kind := string(stop.Kind); {
+	case !stop.IsCertain():
+		r.RecordPossibleInput(kind)
+	case !slices.Contains(r.inputs.change, kind):
+		r.RecordInput(kind) // repairing the fault applies the changes that it blocked
 	}
-	if !slices.Contains(r.Recorded(coverage), string(stop.Kind)) {
-		r.Record(coverage, string(stop.Kind))
-	}
-
-	r.Record(Incidental, stop.Subject)
-	r.Record(InCacheKey, fmt.Sprintf("%#v", stop))
-	r.AddStep(func(out *Output) { AddStop(out, s, stop) })
+	r.RecordPossibleInput(stop.Subject)
+	r.RecordInCacheKey(fmt.Sprintf("%#v", stop))
+	r.AddStep(func(out *Output) { out.AddStop(s, stop) })
 }
 
 // AddStop records a stop that a step finds in a source.
-func AddStop(out *Output, s *Source, stop Stop) {
+func (out *Output) AddStop(s *Source, stop Stop) {
 	stop.File = s.Show(stop.File)
 	out.stops = append(out.stops, stop)
 }
 
-// StopsOf lists the stops of a rendered unit.
-func StopsOf(u *Unit) []Stop { return u.stops }
+// Stops lists the stops of a rendered unit.
+func (u *Unit) Stops() []Stop { return u.stops }
 
 func (g *Graph) exportStops(out *Output, u *Unit) {
 	for _, stop := range out.stops {
@@ -74,10 +72,10 @@ func (g *Graph) exportStops(out *Output, u *Unit) {
 }
 
 // SetFileScan sets the function behind WouldPickUp, for a unit that scans its folder for manifests.
-func SetFileScan(r *Recipe, scansFile func(name string) bool) { r.scansFile = scansFile }
+func (r *Recipe) SetFileScan(scansFile func(name string) bool) { r.scansFile = scansFile }
 
 // WouldPickUp reports whether a unit would apply a new file of that name as a manifest.
-func WouldPickUp(u *Unit, name string) bool {
+func (u *Unit) WouldPickUp(name string) bool {
 	if u.node == nil || u.node.scansFile == nil {
 		return false
 	}

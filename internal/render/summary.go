@@ -85,52 +85,52 @@ func (u *Unit) IsAddOn() bool { return u.node != nil && u.node.summary != nil }
 func (u *Unit) MayHold(names Names) bool { return !u.IsAddOn() || u.node.summary.containsAny(names) }
 
 // loadSummary returns the summary of a unit that is not rendered yet, nil if there is none.
-func (r *Recipe) loadSummary() *summary {
-	if r.summaryLoaded || r.output != nil {
-		return r.summary
+func (j *Job) loadSummary() *summary {
+	if j.summaryLoaded || j.output != nil {
+		return j.summary
 	}
-	r.summaryLoaded = true
-	key, ok := r.summaryKey(r.cacheKey())
+	j.summaryLoaded = true
+	key, ok := j.summaryKey(j.cacheKey())
 	if !ok {
 		return nil
 	}
-	entry := r.Graph.Summaries.Load(key)
+	entry := j.Graph.Summaries.Load(key)
 	if s := new(summary); json.Unmarshal(entry, s) == nil {
-		r.summary = s
+		j.summary = s
 	}
-	return r.summary
+	return j.summary
 }
 
 type storedSummaryKey string
 
 // storeSummary stores the summary of a rendered unit, if it is an add-on.
-func (r *Recipe) storeSummary(cacheKey string) {
-	if r.Graph.Summaries == nil || len(r.charts) == 0 || r.summary != nil {
+func (j *Job) storeSummary(cacheKey string) {
+	if j.Graph.Summaries == nil || len(j.charts) == 0 || j.summary != nil {
 		return
 	}
-	OncePerRenderer(r.Graph, storedSummaryKey(cacheKey), func() bool {
-		s := r.output.summary()
+	OncePerRenderer(j.Graph, storedSummaryKey(cacheKey), func() bool {
+		s := j.output.summary()
 		if s == nil {
 			return false
 		}
-		key, ok := r.summaryKey(cacheKey)
+		key, ok := j.summaryKey(cacheKey)
 		if ok {
 			entry, _ := json.Marshal(s) // it has only strings
-			r.Graph.Summaries.Store(key, entry)
+			j.Graph.Summaries.Store(key, entry)
 		}
 		return ok
 	})
 }
 
-// summaryKey extends a recipe's cache key by the content of its downloads, which may change between
+// summaryKey extends a job's cache key by the content of its downloads, which may change between
 // runs. ok is false unless all downloads are charts whose content is known.
-func (r *Recipe) summaryKey(cacheKey string) (key string, ok bool) {
-	g := r.Graph
-	if g.Summaries == nil || len(r.charts) == 0 || len(r.downloads) > 0 {
+func (j *Job) summaryKey(cacheKey string) (key string, ok bool) {
+	g := j.Graph
+	if g.Summaries == nil || len(j.charts) == 0 || len(j.downloads) > 0 {
 		return "", false
 	}
 	parts := []string{g.Summaries.Setup, g.Namespace, cacheKey}
-	for _, c := range r.charts {
+	for _, c := range j.charts {
 		downloads, ok := c.Downloads()
 		if !ok {
 			return "", false
@@ -152,7 +152,7 @@ func (out *Output) summary() *summary {
 		if gap.Cause != MattersIfChanged {
 			return nil
 		}
-		for _, link := range gap.Holds {
+		for _, link := range gap.Listed {
 			objects = append(objects, newSummaryEntry(link.Kind, link.Name))
 		}
 	}

@@ -76,7 +76,7 @@ func TestWhenASummaryHolds(t *testing.T) {
 	addOn, missing := release(download("a"), new(render.Output)), release(download(""), new(render.Output))
 	withInput := func(r *render.Recipe) {
 		addOn(r)
-		r.Record(render.InChangeDigest, "value")
+		r.RecordInput("value")
 	}
 	withFile := func(r *render.Recipe) {
 		addOn(r)
@@ -116,7 +116,7 @@ func TestWhatAnAddOnMayHold(t *testing.T) {
 		"any name, if a hidden value gives it":  {another("other", render.Opaque{Field: "metadata.name"}), true},
 		"no other name for hidden data":         {another("other", render.Opaque{Field: "data.a"}), false},
 		"no other name for a hidden condition":  {another("other", render.Opaque{Field: "spec", Guard: true}), false},
-		"what a gap lists":                      {&render.Output{Gaps: []render.Gap{{Cause: render.MattersIfChanged, Holds: []kinds.Link{{Kind: "Secret"}}}}}, true},
+		"what a gap lists":                      {&render.Output{Gaps: []render.Gap{{Cause: render.MattersIfChanged, Bounds: render.Bounds{Listed: []kinds.Link{{Kind: "Secret"}}}}}}, true},
 		"anything, if the release is no add-on": {outputOf(t, anyPool), true},
 	} {
 		t.Run(name, func(t *testing.T) {

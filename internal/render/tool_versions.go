@@ -59,9 +59,9 @@ const (
 	Helm4
 )
 
-// HelmOf returns the Helm version that delivers a unit, if all installations of its Flux or Argo CD in
+// Helm returns the Helm version that delivers a unit, if all installations of its Flux or Argo CD in
 // the revision agree. It is as costly as ArgoCDVersion.
-func HelmOf(u *Unit) Helm {
+func (u *Unit) Helm() Helm {
 	var t tool
 	switch {
 	case u.Definition == nil:

@@ -26,13 +26,13 @@ func (e *MissingFileError) Error() string { return e.Name + " does not exist" }
 
 // FailsToBuild reports whether a unit fails in a way that stops the real tool too, so that nothing
 // of it was applied.
-func FailsToBuild(u *Unit) bool {
+func (u *Unit) FailsToBuild() bool {
 	return u.node != nil && u.node.lastBuilt == nil && u.node.failsToBuild()
 }
 
 // HidesDefinition reports whether u is a folder that fails to build, and that defines the unit other in
 // the other revision. other then only seems to be missing from u's revision.
-func HidesDefinition(u, other *Unit) bool {
+func (u *Unit) HidesDefinition(other *Unit) bool {
 	n := other.node
 	switch {
 	case n == nil, n.top != n:
@@ -42,11 +42,11 @@ func HidesDefinition(u, other *Unit) bool {
 	case n.layoutRoot.candidate.File != u.node.candidate.File:
 		return false
 	}
-	return FailsToBuild(u) || IsUnbuilt(u)
+	return u.FailsToBuild() || u.IsUnbuilt()
 }
 
 // LacksFile reports whether a gap of a unit stands for a file that the real tool lacks too.
-func LacksFile(u *Unit, gap Gap) bool {
+func (u *Unit) LacksFile(gap Gap) bool {
 	return u.node != nil && u.node.isMissingFileGap(gap)
 }
 

@@ -48,8 +48,8 @@ type Unit struct {
 	File string
 	// Destination names the cluster that gets the objects, "" for the controller's own.
 	Destination string
-	// Home is the path that says which management cluster the unit belongs to.
-	Home string
+	// ManagementClusterPath is the path that says which management cluster the unit belongs to.
+	ManagementClusterPath string
 	// Bootstrap is true below a Flux Kustomization that delivers itself, or a FluxInstance.
 	Bootstrap bool
 
@@ -61,19 +61,16 @@ type Unit struct {
 	// Complete lists the kinds and namespaces that a typed list, such as a MachineList, has in full.
 	Complete []model.Reference
 	Gaps     []Gap
-	// Inputs are the files that the unit reads, and Providers the units from whose
+	// InputFiles are the files that the unit reads, and Providers the units from whose
 	// ConfigMaps, Secrets and Flux sources it takes values.
-	Inputs    []string
-	Providers []*Unit
-	// Reads names those objects, whether or not they exist.
-	Reads []model.Reference
+	InputFiles []string
+	Providers  []*Unit
+	// LookedUpObjects names those objects, whether or not they exist.
+	LookedUpObjects []model.Reference
 	// Revisions are the git sources that the unit uses.
 	Revisions []Revision
-	// Digest covers the inputs but not their folder. Approval, which users store, also omits values of Secrets.
-	Digest, Approval string
-	// Incidental covers files that the unit is unlikely to read, such as a chart's README.
-	// If they change, the unit is rendered to be sure.
-	Incidental string
+	// ChangeDigest, ApprovalDigest and PossibleInputsDigest are explained at the type Digests.
+	ChangeDigest, ApprovalDigest, PossibleInputsDigest string
 	// Content says what the unit may contain. It is known before rendering.
 	Content manifest.Content
 	// Pending is true until the unit is rendered.
@@ -91,8 +88,8 @@ type Unit struct {
 	OwnPolicy bool
 	// Bundles are those of Rancher Fleet that the unit declares.
 	Bundles []Bundle
-	// Idle is true for manifests that the unit around them does not deliver.
-	Idle bool
+	// NotApplied is true for manifests that the unit around them does not deliver.
+	NotApplied bool
 
 	node      *node
 	stops     []Stop
@@ -125,7 +122,7 @@ func Plain(objects []*model.Object) *Unit {
 	out := new(Output)
 	out.Add(objects)
 	out.finish("", "")
-	return &Unit{ID: ID{Kind: string(discover.Manifests)}, Home: ".", Objects: out.Objects, Gaps: out.Gaps, Content: out.Content(), Selected: true}
+	return &Unit{ID: ID{Kind: string(discover.Manifests)}, ManagementClusterPath: ".", Objects: out.Objects, Gaps: out.Gaps, Content: out.Content(), Selected: true}
 }
 
 // Rendered reports whether the unit has all its objects, as far as they can be known.
@@ -161,14 +158,4 @@ func (u *Unit) IsUnrelated() bool {
 // InFullRun reports whether a comparison without --changed-only renders the unit, whatever changes.
 func (u *Unit) InFullRun() bool {
 	return u.Selected || u.Content.Has(manifest.Clusters|manifest.Machines)
-}
-
-// SharesChart reports whether two units name the same chart or folder, in whichever version.
-//
-// Deprecated: nothing in this module calls it. It remains for programs written against 4e98923c.
-func (u *Unit) SharesChart(other *Unit) bool {
-	if u.node == nil || other.node == nil {
-		return false
-	}
-	return slices.ContainsFunc(u.node.Names, func(name string) bool { return slices.Contains(other.node.Names, name) })
 }

@@ -46,5 +46,5 @@ func (r *Recipe) UnmodeledField(o *Object, field model.Value) {
 		r.unmodeled = map[string]string{}
 	}
 	r.unmodeled[name] = manifest.Hash(r.unmodeled[name], o.Public(field))
-	r.Record(Incidental, r.unmodeled[name])
+	r.RecordPossibleInput(r.unmodeled[name])
 }

@@ -1,7 +1,6 @@
 package render
 
 import (
-	"errors"
 	"slices"
 	"sync"
 
@@ -25,15 +24,6 @@ const (
 	claimRefuted
 )
 
-// UnrelatedAdvice proposes --unrelated. It is appended to the other advice of a gap.
-type UnrelatedAdvice string
-
-// The wordings of that advice.
-const (
-	OrMarkChartUnrelated UnrelatedAdvice = ", or name the chart with --unrelated if it creates no machines, which exempts it from the gate"
-	OrMarkSetUnrelated   UnrelatedAdvice = ", or name the ApplicationSet with --unrelated if it creates no machines, which exempts it from the gate"
-)
-
 // The notes for a claim that does not hold.
 const (
 	showsPoolsNote   = "; --unrelated has no effect here, because the files show that pools are involved"
@@ -43,40 +33,22 @@ const (
 	lostTargetNote   = "; --unrelated has no effect here, because the change removes the target of a patch from this repository"
 )
 
-// errNotDownloaded marks the gap of an excluded unit whose chart is remote.
-var errNotDownloaded = errors.New("it is excluded by --ignore or --unrelated")
-
-// WithUnrelatedAdvice sets how a gap proposes --unrelated. It is shown only if the claim would hold.
-func WithUnrelatedAdvice(gap Gap, advice UnrelatedAdvice) Gap {
-	gap.unrelatedAdvice = advice
-	return gap
-}
-
 // ReviewAdvice returns the advice for a gap that is found after rendering.
-func ReviewAdvice(u *Unit) string {
-	if LeadsToPools(u) || ValuesShowMachines(u) {
+func (u *Unit) ReviewAdvice() string {
+	if u.LeadsToPools() || u.ValuesShowMachines() {
 		return ReviewIt
 	}
 	return ReviewIt + orMarkUnrelated(kindName(u.ID))
 }
 
-func orMarkUnrelated(what string) string {
-	return ", or name the " + what + " with --unrelated if it creates no machines, which exempts it from the gate"
-}
-
-func (g *Gap) addUnrelatedAdvice(u *Unit) {
+func (gap *Gap) addUnrelatedAdvice(u *Unit) {
 	// The flag can name a part by itself, as it must if the rest of the unit has pools.
-	isNamedPart := g.Name != "" && g.Cause != MattersIfChanged && (g.omitted || len(u.Objects) > 0)
+	isNamedPart := gap.Name != "" && gap.Cause != MattersIfChanged && (gap.kustomize.omitted || len(u.Objects) > 0)
 
-	g.baseAdvice = g.How
-
-	switch {
-	case g.unrelatedAdvice != "":
-		g.How += string(g.unrelatedAdvice)
-	case g.MayBeUnrelated && isNamedPart:
-		g.How += orMarkUnrelated("unrendered part")
-	case g.MayBeUnrelated:
-		g.How += orMarkUnrelated(kindName(u.ID))
+	if isNamedPart {
+		gap.Advice.proposeUnrelated("unrendered part")
+	} else {
+		gap.Advice.proposeUnrelated(kindName(u.ID))
 	}
 }
 
@@ -105,9 +77,9 @@ func (g *Graph) exclusionOf(u *Unit) exclusion {
 		return byIgnore
 	case len(g.Unrelated) == 0:
 		return notExcluded
-	case !g.IsUnrelated(u.namesForUnrelated()...) && (inherited != byUnrelated || ValuesShowMachines(u)):
+	case !g.IsUnrelated(u.namesForUnrelated()...) && (inherited != byUnrelated || u.ValuesShowMachines()):
 		return notExcluded
-	case ShowsPools(u), u.node.hasFailedBuild():
+	case u.ShowsPools(), u.node.hasFailedBuild():
 		return claimRefuted
 	}
 	return byUnrelated
@@ -120,7 +92,7 @@ func (n *node) hasFailedBuild() bool {
 		return false
 	}
 	return slices.ContainsFunc(n.output.Gaps, func(gap Gap) bool {
-		return gap.failedBuild || gap.Cause == Broken && len(n.charts) == 0
+		return gap.kustomize.failedBuild || gap.Cause == Broken && len(n.charts) == 0
 	})
 }
 
@@ -136,8 +108,8 @@ func (g *Graph) setGapExclusion(u *Unit, gap *Gap) {
 		return
 	}
 
-	if gap.failedBuild {
-		gap.How += u.ignoreAdvice()
+	if gap.kustomize.failedBuild {
+		gap.Advice.Remedy += u.ignoreAdvice()
 	}
 	gap.addUnrelatedAdvice(u)
 
@@ -155,7 +127,7 @@ func (g *Graph) setGapExclusion(u *Unit, gap *Gap) {
 
 // ignoreAdvice proposes --ignore for a unit that does not build, unless that would hide pools.
 func (u *Unit) ignoreAdvice() string {
-	if LeadsToPools(u) {
+	if u.LeadsToPools() {
 		return ""
 	}
 	return orIgnoreIt
@@ -166,13 +138,13 @@ func (u *Unit) whyClaimFails(gap *Gap) string {
 	switch {
 	case u.isAddOnBesidePools(gap):
 		return ""
-	case ShowsPools(u):
+	case u.ShowsPools():
 		return u.refutationNote()
 	case u.node.hasFailedBuild():
 		return unbuiltNote
-	case editsOtherObjects(*gap) && (LeadsToPools(u) || u.node.descendantValuesShowMachines()):
+	case gap.editsOtherObjects() && (u.LeadsToPools() || u.node.descendantValuesShowMachines()):
 		return abovePoolsNote
-	case u.Kind == manifest.ApplicationSet.Kind && LeadsToPools(u): // it may generate more of them
+	case u.Kind == manifest.ApplicationSet.Kind && u.LeadsToPools(): // it may generate more of them
 		return leadsToPoolsNote
 	}
 	return ""
@@ -180,10 +152,10 @@ func (u *Unit) whyClaimFails(gap *Gap) string {
 
 // mayOfferUnrelated reports whether a report may propose the flag for a gap that it would excuse.
 func (u *Unit) mayOfferUnrelated(gap *Gap) bool {
-	if ValuesShowMachines(u) {
+	if u.ValuesShowMachines() {
 		return false
 	}
-	return u.isAddOnBesidePools(gap) || !LeadsToPools(u)
+	return u.isAddOnBesidePools(gap) || !u.LeadsToPools()
 }
 
 // isAddOnBesidePools reports whether a gap is a separate part of a unit whose pools are all compared.
@@ -204,39 +176,37 @@ func (n *node) isSeparatePart(gap *Gap) bool {
 	switch {
 	case gap.Name == "":
 		return false
-	case editsOtherObjects(*gap), errors.Is(gap.Err, ErrResourceOmitted):
+	case gap.editsOtherObjects(), gap.Kind == ResourceOmitted:
 		return false
 	}
-	return !slices.ContainsFunc(gap.Named, n.fileShowsPools)
+	return !slices.ContainsFunc(gap.MayRead.Files, n.fileShowsPools)
 }
 
 // IsClaimedUnrelated reports whether a unit is excluded by --unrelated, and not by --ignore.
-func IsClaimedUnrelated(u *Unit) bool { return u.exclusion == byUnrelated }
+func (u *Unit) IsClaimedUnrelated() bool { return u.exclusion == byUnrelated }
 
 // rejectUnrelated ends the exclusion of a gap, and replaces the proposal of --unrelated by note.
-func (g *Gap) rejectUnrelated(note string) {
-	g.Excluded = false
-	g.MayBeUnrelated = false
-	g.unrelatedAdvice = ""
-	g.How = g.baseAdvice + note
+func (gap *Gap) rejectUnrelated(note string) {
+	gap.Excluded = false
+	gap.Advice.withdrawUnrelated(note)
 }
 
 // RefuteByEdit ends the exclusion of a gap whose change may affect the pools of other units.
-func RefuteByEdit(u *Unit, gap Gap) Gap {
+func (u *Unit) RefuteByEdit(gap Gap) Gap {
 	if u.exclusion == byIgnore {
 		return gap
 	}
 
-	if errors.Is(gap.Err, errNotDownloaded) {
+	if gap.Kind == NotDownloaded {
 		gap.Reason = "its remote parts were not downloaded"
-		gap.baseAdvice = DownloadIt + ", or " + ReviewIt
+		gap.Advice.Remedy = DownloadIt + ", or " + ReviewIt
 	}
 	gap.rejectUnrelated("")
 	return gap
 }
 
 // RefuteByChild ends the exclusion of an unbuilt unit that has pools below it in its other revision.
-func RefuteByChild(u *Unit) {
+func (u *Unit) RefuteByChild() {
 	if u.exclusion == byIgnore {
 		return
 	}
@@ -250,33 +220,33 @@ func RefuteByChild(u *Unit) {
 		case gap.Excluded:
 			gap.explainMissingDownload()
 			gap.rejectUnrelated(leadsToPoolsNote)
-		case gap.MayBeUnrelated, gap.unrelatedAdvice != "":
+		case gap.Advice.MayBeUnrelated, gap.Advice.UnrelatedWording != "":
 			gap.rejectUnrelated("")
 		}
 	}
 }
 
-func (g *Gap) explainMissingDownload() {
-	if errors.Is(g.Err, errNotDownloaded) {
-		g.Reason = "its chart was not downloaded, but creates pools in the other of the two compared revisions"
-		g.baseAdvice = "give a local copy with --source, or " + DownloadIt
+func (gap *Gap) explainMissingDownload() {
+	if gap.Kind == NotDownloaded {
+		gap.Reason = "its chart was not downloaded, but creates pools in the other of the two compared revisions"
+		gap.Advice.Remedy = "give a local copy with --source, or " + DownloadIt
 	}
 }
 
 // RefuteByPeer ends the exclusion of a unit, or of its gaps, if peer (the same unit in the other
 // revision) shows pools. Those would look new or deleted, only because one revision is not downloaded.
-func RefuteByPeer(u, peer *Unit) {
+func (u *Unit) RefuteByPeer(peer *Unit) {
 	for i := range u.Gaps {
-		if gap := &u.Gaps[i]; gap.Excluded && u.exclusion != byIgnore && lostLocalTarget(*gap, peer) {
+		if gap := &u.Gaps[i]; gap.Excluded && u.exclusion != byIgnore && gap.lostLocalTarget(peer) {
 			gap.rejectUnrelated(lostTargetNote)
 		}
 	}
 
 	if !u.Excluded {
-		refutePartsByPeer(u, peer)
+		u.refutePartsByPeer(peer)
 		return
 	}
-	if u.exclusion != byUnrelated || !ShowsPools(peer) {
+	if u.exclusion != byUnrelated || !peer.ShowsPools() {
 		return
 	}
 
@@ -289,13 +259,13 @@ func RefuteByPeer(u, peer *Unit) {
 }
 
 // refutePartsByPeer ends the exclusion of each gap that may contain the pools that peer shows.
-func refutePartsByPeer(u, peer *Unit) {
+func (u *Unit) refutePartsByPeer(peer *Unit) {
 	for i := range u.Gaps {
 		gap := &u.Gaps[i]
 		if !gap.Excluded || gap.Name == "" {
 			continue
 		}
-		if !ShowsPools(peer) {
+		if !peer.ShowsPools() {
 			return
 		}
 		if !u.node.isSeparatePart(gap) || peer.includesChartWithPools(gap.Name) {

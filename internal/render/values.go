@@ -11,7 +11,7 @@ import (
 )
 
 // KeysIn returns the keys that a Helm values file sets. It returns nil for any other file.
-func KeysIn(g *Graph, t *revision.Tree, name string) valuesfile.Keys {
+func (g *Graph) KeysIn(t *revision.Tree, name string) valuesfile.Keys {
 	if !valuesfile.HasName(name) || !t.IsFile(name) {
 		return nil
 	}
@@ -32,16 +32,16 @@ func KeysIn(g *Graph, t *revision.Tree, name string) valuesfile.Keys {
 	return keys
 }
 
-// ChartsOf lists the charts of a unit, whether or not they can be loaded.
-func ChartsOf(u *Unit) []Chart {
+// Charts lists the charts of a unit, whether or not they can be loaded.
+func (u *Unit) Charts() []Chart {
 	if u.node == nil {
 		return nil
 	}
 	return u.node.charts
 }
 
-// ValuesOf returns the keys of each values file of a unit, including values that come in a ConfigMap.
-func ValuesOf(u *Unit) []valuesfile.Keys {
+// ValuesKeys returns the keys of each values file of a unit, including values that come in a ConfigMap.
+func (u *Unit) ValuesKeys() []valuesfile.Keys {
 	n := u.node
 	if n == nil {
 		return nil
@@ -49,11 +49,11 @@ func ValuesOf(u *Unit) []valuesfile.Keys {
 
 	g := n.Graph
 	var out []valuesfile.Keys
-	for _, name := range slices.Concat(n.inputs, n.owned.named) {
+	for _, name := range slices.Concat(n.inputFiles, n.owned.named) {
 		if n.isOnlyChartContent(name) || discover.IsMarker(name) || discover.IsHelmfile(g.Tree, g.store, name) {
 			continue
 		}
-		out = append(out, KeysIn(g, g.Tree, name))
+		out = append(out, g.KeysIn(g.Tree, name))
 	}
 
 	for ref, objects := range n.Lookups() {
@@ -69,18 +69,18 @@ func ValuesOf(u *Unit) []valuesfile.Keys {
 
 // IsOnlyChartContent reports whether a file lies in a chart of a unit, and is not also named as a
 // values file.
-func IsOnlyChartContent(u *Unit, name string) bool {
+func (u *Unit) IsOnlyChartContent(name string) bool {
 	return u.node != nil && u.node.isOnlyChartContent(name)
 }
 
-func (n *node) isOnlyChartContent(name string) bool {
-	if slices.Contains(n.deliveredFiles, name) {
+func (info *UnitInfo) isOnlyChartContent(name string) bool {
+	if slices.Contains(info.deliveredFiles, name) {
 		return false
 	}
-	for _, given := range n.Graph.Values {
-		if n.definition == nil && path.Clean(given.Name) == n.Graph.Display(name) {
+	for _, given := range info.Graph.Values {
+		if info.Definition() == nil && path.Clean(given.Name) == info.Graph.Display(name) {
 			return false
 		}
 	}
-	return slices.ContainsFunc(n.charts, func(c Chart) bool { return slices.Contains(c.Files(), name) })
+	return slices.ContainsFunc(info.charts, func(c Chart) bool { return slices.Contains(c.Files(), name) })
 }

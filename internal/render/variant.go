@@ -28,12 +28,12 @@ type variant struct {
 }
 
 // MakeVariant marks r as the chart of defaults, rendered with a values file of the revision.
-func MakeVariant(r, defaults *Recipe, file string, edited bool) {
+func (r *Recipe) MakeVariant(defaults *Recipe, file string, edited bool) {
 	r.variant = &variant{file: file, edited: edited, defaultsUnit: defaults.node.id}
 }
 
-// VariantOf describes a unit that is a variant. It returns nil for any other unit.
-func VariantOf(u *Unit) *Variant {
+// Variant describes a unit that is a variant. It returns nil for any other unit.
+func (u *Unit) Variant() *Variant {
 	n := u.node
 	if n == nil || n.variant == nil {
 		return nil
@@ -62,7 +62,7 @@ func withoutClaimedVariants(nodes []*node) []*node {
 		if n.layoutRoot.candidate.Kind == discover.Chart {
 			continue
 		}
-		for _, name := range slices.Concat(n.inputs, n.owned.named) {
+		for _, name := range slices.Concat(n.inputFiles, n.owned.named) {
 			usedByOtherUnits[name] = true
 		}
 	}

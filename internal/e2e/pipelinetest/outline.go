@@ -143,11 +143,11 @@ func RunEdits(t *testing.T, options pipeline.Options, text string, edits map[str
 
 func effect(before, after *render.Unit) Effect {
 	switch {
-	case before.Approval != after.Approval:
+	case before.ApprovalDigest != after.ApprovalDigest:
 		return ChangesBoth
 	case !maps.Equal(before.Supplements(), after.Supplements()):
 		return Unmodeled
-	case before.Digest != after.Digest:
+	case before.ChangeDigest != after.ChangeDigest:
 		return KeepsApproval
 	}
 	return KeepsBoth

@@ -61,8 +61,8 @@ func TestANewObjectMayExistAlready(t *testing.T) {
 }
 
 func TestAMissingComponentMayExplainADifference(t *testing.T) {
-	component := hasGap(render.Gap{Reason: "a component", Err: render.ErrComponentOmitted})
-	excluded := hasGap(render.Gap{Reason: "a component", Err: render.ErrComponentOmitted, Excluded: true})
+	component := hasGap(render.Gap{Reason: "a component", Kind: render.ComponentOmitted})
+	excluded := hasGap(render.Gap{Reason: "a component", Kind: render.ComponentOmitted, Excluded: true})
 	for name, c := range map[string]struct {
 		change change
 		want   apply.Action

@@ -1,7 +1,6 @@
 package apply
 
 import (
-	"errors"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -10,7 +9,8 @@ import (
 )
 
 // An object that is missing from a unit's output may be in a gap, a part that could not be rendered. A
-// Latent gap omits no object, and one that is OnlyListed can contain only some known kinds.
+// gap with the cause MattersIfChanged omits no object, and one that is OnlyListed can contain only some
+// known kinds.
 
 func hasGapOnlyOnThisSide(u *target.Unit) bool {
 	for _, gap := range u.Gaps {
@@ -33,7 +33,7 @@ func unbuiltBaseUnit(u *target.Unit) *target.Unit {
 	switch {
 	case unbuilt == nil, unbuilt.Excluded:
 		return nil
-	case render.FailsToBuild(unbuilt.Unit) && !u.InputsChanged:
+	case unbuilt.FailsToBuild() && !u.InputsChanged:
 		return nil // only its parent is repaired, so its objects are new or unchanged
 	}
 	return unbuilt
@@ -61,7 +61,7 @@ func remedyForNewGap(baseUnit *target.Unit) string {
 
 	for _, gap := range baseUnit.OtherSide.Gaps {
 		switch {
-		case !errors.Is(gap.Err, render.ErrResourceOmitted):
+		case !gap.Kind.IsDownloadableEntry():
 			continue
 		case gap.Excluded:
 			return "download the remote part of " + baseUnit.String() + ": remove it from --unrelated or from the setting unrelated, and run with --fetch or --source"
@@ -81,7 +81,7 @@ func lostComponent(u *target.Unit) bool {
 }
 
 func omitsComponent(gap render.Gap) bool {
-	return errors.Is(gap.Err, render.ErrComponentOmitted) && !gap.Excluded
+	return gap.Kind.IsComponent() && !gap.Excluded
 }
 
 func hasUnrenderedPart(u *target.Unit) bool {

@@ -21,8 +21,8 @@ import (
 func UnitsNeedingHelm3(head []*target.Unit) []*render.Unit {
 	candidates := lists.Filter(target.DeliveredUnits(head), mayDependOnHelmVersion)
 	parallel.Each(parallel.Processors, candidates, func(_ int, u *target.Unit) {
-		render.ObjectsOfHelm3(u.Unit) // fills the unit's cache
-		render.ObjectsOfHelm3(u.OtherSide.Unit)
+		u.ObjectsOfHelm3() // fills the unit's cache
+		u.OtherSide.ObjectsOfHelm3()
 	})
 
 	var units []*render.Unit
@@ -51,9 +51,13 @@ func HelmGaps(u *target.Unit) []render.Gap {
 
 	onlyHelm3 = lists.SortedUnique(onlyHelm3)
 	return []render.Gap{{
-		Position: u.Position(), Cause: render.MattersIfChanged, Extent: render.OnlyFields, Digest: manifest.Hash(onlyHelm3...),
-		Reason: "Helm 3 would change " + lists.JoinAtMost(onlyHelm3, 2) + ", and Helm 4 would not",
-		How:    helmVersionAdvice(u) + ", or " + render.ReviewIt, Excluded: target.IsFullyExcluded(u),
+		Position: u.Position(),
+		Cause:    render.MattersIfChanged,
+		Bounds:   render.Bounds{Extent: render.OnlyFields},
+		Digests:  render.GapDigests{Inputs: manifest.Hash(onlyHelm3...)},
+		Reason:   "Helm 3 would change " + lists.JoinAtMost(onlyHelm3, 2) + ", and Helm 4 would not",
+		Advice:   render.FinalAdvice(helmVersionAdvice(u) + ", or " + render.ReviewIt),
+		Excluded: target.IsFullyExcluded(u),
 	}}
 }
 
@@ -92,7 +96,7 @@ func helmVersionAdvice(u *target.Unit) string {
 // deliveringHelm returns the version of Helm that installs the unit. It is unknown if base and head
 // differ in it.
 func deliveringHelm(u *target.Unit) render.Helm {
-	if helm := render.HelmOf(u.Unit); helm == render.HelmOf(u.OtherSide.Unit) {
+	if helm := u.Helm(); helm == u.OtherSide.Helm() {
 		return helm
 	}
 	return render.UnknownHelm
@@ -106,14 +110,14 @@ func mayDependOnHelmVersion(u *target.Unit) bool {
 		return false
 	case u.Pending, u.OtherSide.Pending:
 		return false
-	case !render.MayDifferInHelm3(u.Unit) && !render.MayDifferInHelm3(u.OtherSide.Unit):
+	case !u.MayDifferInHelm3() && !u.OtherSide.MayDifferInHelm3():
 		return false
 	}
 
 	// Helm 4 may render nothing where Helm 3 renders a pool.
 	mayHoldPools := (u.Content | u.OtherSide.Content).Has(manifest.Clusters|manifest.Machines) && !u.Remote()
 	holdsNodeConfig := target.HoldsPools(u.Unit, kinds.IsNodeConfig)
-	return mayHoldPools || holdsNodeConfig || render.LeadsToPools(u.Unit)
+	return mayHoldPools || holdsNodeConfig || u.LeadsToPools()
 }
 
 // edit is a field that differs between the sides, or an object that only one has.
@@ -141,8 +145,8 @@ func editsByHelmVersion(u *target.Unit) (helm3, helm4 map[edit]bool) {
 		return nil, nil
 	}
 
-	before, rendersBefore := render.ObjectsOfHelm3(u.OtherSide.Unit)
-	after, rendersAfter := render.ObjectsOfHelm3(u.Unit)
+	before, rendersBefore := u.OtherSide.ObjectsOfHelm3()
+	after, rendersAfter := u.ObjectsOfHelm3()
 	if !rendersBefore || !rendersAfter {
 		return nil, nil
 	}
@@ -204,5 +208,5 @@ func definesChildWithPools(u *target.Unit, o *render.Object) bool {
 	}
 
 	id := render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
-	return slices.ContainsFunc(u.Children, func(child *target.Unit) bool { return child.ID == id && render.LeadsToPools(child.Unit) })
+	return slices.ContainsFunc(u.Children, func(child *target.Unit) bool { return child.ID == id && child.LeadsToPools() })
 }

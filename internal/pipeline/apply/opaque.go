@@ -61,7 +61,7 @@ func mayHoldPlaceholder(o *model.Object, keys []string) bool {
 func (o *Outcome) addHiddenReplicas(field render.Opaque) {
 	switch {
 	case !kinds.OwnsMachines(o.GroupKind): // not a pool
-	case render.IsConditional(field):
+	case field.Conditional:
 		o.WhyMayChange = cmp.Or(o.WhyMayChange, opaqueReplicasMayBeDropped.With(field.Field, field.Reason))
 	case field.Masked, field.Encrypted:
 		o.HiddenReplicaFields = append(o.HiddenReplicaFields, field.Field)

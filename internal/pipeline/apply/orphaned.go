@@ -62,7 +62,7 @@ func (options Options) affectsOrphans(o *Outcome, u *target.Unit) bool {
 		return false
 	case manifest.IsNamespace(o.GroupKind), manifest.DefinesKinds(o.GroupKind):
 		return o.Action >= MayDelete
-	case !slices.Contains(u.Reads, o.Reference) || !options.keepsRunning(u):
+	case !slices.Contains(u.LookedUpObjects, o.Reference) || !options.keepsRunning(u):
 		return false
 	case o.Action == Keep:
 		return !slices.EqualFunc(o.Desired, o.Old, manifest.Equal)

@@ -30,7 +30,7 @@ func TestTheObjectsOfARemovedUnitStay(t *testing.T) {
 	}
 	reads := func(gk model.GroupKind) fact {
 		return inBase("u", func(u *target.Unit) {
-			u.Reads = []model.Reference{{GroupKind: gk, Namespace: "default", Name: "other"}}
+			u.LookedUpObjects = []model.Reference{{GroupKind: gk, Namespace: "default", Name: "other"}}
 		})
 	}
 	git := model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "GitRepository"}

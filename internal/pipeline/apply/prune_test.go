@@ -149,7 +149,7 @@ func TestTheOwnerDecidesWhetherARemovedUnitIsDeleted(t *testing.T) {
 		"its file keeps other objects":  {sharedFile, apply.Delete, withObjects},
 		"its file no longer renders":    {with(sharedFile, inHead(layout, missingPart)), apply.MayDelete, withObjects},
 		"its file was perhaps never applied": {
-			with(sharedFile, inBase(layout, func(u *target.Unit) { u.Idle = true })), apply.MayDelete, withObjects,
+			with(sharedFile, inBase(layout, func(u *target.Unit) { u.NotApplied = true })), apply.MayDelete, withObjects,
 		},
 	}.run(t)
 }
@@ -161,8 +161,8 @@ func TestAnIncompleteSideMakesADeletionUncertain(t *testing.T) {
 		}
 	}
 	unseenPool, unseenUnit := unseen(pipelinetest.Pool, "team", "a"), unseen(manifest.Kustomization, "default", "u")
-	listed := inHead("u", hasGap(render.Gap{Extent: render.OnlyListed}))
-	excluded := inHead("u", hasGap(render.Gap{Extent: render.OnlyListed, Excluded: true}))
+	listed := inHead("u", hasGap(render.Gap{Bounds: render.Bounds{Extent: render.OnlyListed}}))
+	excluded := inHead("u", hasGap(render.Gap{Bounds: render.Bounds{Extent: render.OnlyListed}, Excluded: true}))
 	actions{
 		"the unit no longer renders":          {edit(notPruning+old, notPruning, inHead("u", missingPart)), apply.MayDelete, "can no longer be rendered"},
 		"it lacked the same part before":      {edit(pruning+old, pruning, inHead("u", missingPart), inBase("u", missingPart)), apply.Delete, prunes},
@@ -173,7 +173,7 @@ func TestAnIncompleteSideMakesADeletionUncertain(t *testing.T) {
 		"the same without pruning":            {edit(notPruning+old, notPruning, observed, listed), apply.Keep, doesNotPrune},
 		"the same with an unrelated add-on":   {edit(pruning+old, pruning, observed, excluded), apply.Delete, prunes},
 		"both revisions lack that add-on": {
-			edit(pruning+old, pruning, listed, inBase("u", hasGap(render.Gap{Extent: render.OnlyListed}))), apply.Delete, prunes,
+			edit(pruning+old, pruning, listed, inBase("u", hasGap(render.Gap{Bounds: render.Bounds{Extent: render.OnlyListed}}))), apply.Delete, prunes,
 		},
 
 		"only the object's name is known":     {edit(pruning+old, pruning, unseenPool), apply.MayDelete, "the base has only the object's name"},

@@ -5,7 +5,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -64,7 +63,7 @@ func (options Options) effectOnceSynced(baseUnit *target.Unit, o *model.Object) 
 		return effect{MayDelete, unrenderedMayDropObject.With(headUnit.String())}
 	case !hasController(baseUnit):
 		return options.effectWithoutController()
-	case unbuiltAncestor(baseUnit) != nil && render.LeadsToPools(baseUnit.Unit):
+	case unbuiltAncestor(baseUnit) != nil && baseUnit.LeadsToPools():
 		return effect{MayDelete, unrenderedMayDropChild.With(unbuiltAncestor(baseUnit).String(), baseUnit.String())}
 	case headUnit == nil:
 		return options.effectInRemovedUnit(baseUnit, o)
@@ -138,7 +137,7 @@ func (options Options) removalIsUncertain(baseUnit *target.Unit) bool {
 	case baseUnit.ParentUnit == nil:
 		return false
 	}
-	return baseUnit.ParentUnit.Idle || stopsRendering(baseUnit.ParentUnit)
+	return baseUnit.ParentUnit.NotApplied || stopsRendering(baseUnit.ParentUnit)
 }
 
 // possibleException says what unknown fact may prevent a deletion, or returns no reason.

@@ -68,7 +68,14 @@ func sourceAdvice(u *target.Unit) string {
 
 // transitionGap returns a gap that shows reason. Approvals identify the gap by digest.
 func transitionGap(u *target.Unit, digest, reason, how string) render.Gap {
-	return render.Gap{Position: u.Position(), Reason: reason, How: how, Digest: digest, Cause: render.MattersIfChanged, Excluded: target.IsFullyExcluded(u)}
+	return render.Gap{
+		Position: u.Position(),
+		Reason:   reason,
+		Advice:   render.FinalAdvice(how),
+		Digests:  render.GapDigests{Inputs: digest},
+		Cause:    render.MattersIfChanged,
+		Excluded: target.IsFullyExcluded(u),
+	}
 }
 
 // unmodeledChanges returns one gap for all changed fields that are not modeled, if there are any.
@@ -88,7 +95,7 @@ func unmodeledChanges(u *target.Unit) []render.Gap {
 	}
 
 	reason := "the effect of changing " + lists.JoinAtMost(changed, 3) + " is unknown"
-	return []render.Gap{transitionGap(u, manifest.Hash(digests...), reason, render.ReviewAdvice(u.Unit))}
+	return []render.Gap{transitionGap(u, manifest.Hash(digests...), reason, u.ReviewAdvice())}
 }
 
 func mayDeliverMachinesOrUnits(u *target.Unit) bool {

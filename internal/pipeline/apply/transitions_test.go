@@ -44,7 +44,7 @@ func TestATransitionIsALatentGapOfItsUnit(t *testing.T) {
 	gap := gapOf("a")
 	assert.Equal(t, render.MattersIfChanged, gap.Cause)
 	assert.Equal(t, "units/u.yaml", gap.File)
-	assert.NotEqual(t, gap.Digest, gapOf("b").Digest, "an approval must not cover another value")
+	assert.NotEqual(t, gap.Digests.Inputs, gapOf("b").Digests.Inputs, "an approval must not cover another value")
 	assert.False(t, gap.Excluded)
 	assert.True(t, gapOf("a", inHead("u", func(u *target.Unit) { u.Excluded = true })).Excluded)
 }
@@ -185,7 +185,7 @@ func TestDigestsOfTransitionsStay(t *testing.T) {
 
 			gaps := apply.TransitionGaps(named(t, sides.Head, test.unit))
 			require.Len(t, gaps, 1)
-			assert.Equal(t, test.wantDigest, gaps[0].Digest)
+			assert.Equal(t, test.wantDigest, gaps[0].Digests.Inputs)
 		})
 	}
 }

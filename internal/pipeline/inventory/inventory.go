@@ -164,13 +164,13 @@ func (f *finder) unitOf(o *owner) *render.Unit {
 		return nil // the input defines it, but the user did not select it
 	}
 
-	unit := &render.Unit{ID: render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}, Home: ".", Selected: true}
-	unit.Digest = "stored " + unit.Key()
+	unit := &render.Unit{ID: render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}, ManagementClusterPath: ".", Selected: true}
+	unit.ChangeDigest = "stored " + unit.Key()
 	definition := o.stored
 	switch {
 	case len(o.inputUnits) > 0:
 		peer := f.matchingInputUnit(o)
-		unit.Home, unit.Destination = peer.Home, peer.Destination
+		unit.ManagementClusterPath, unit.Destination = peer.ManagementClusterPath, peer.Destination
 		definition = cmp.Or(definition, peer.Definition.Object)
 	case definition == nil:
 		definition = f.newNameOnlyObject(o.Reference)

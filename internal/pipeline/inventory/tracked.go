@@ -34,7 +34,7 @@ func GroupByTrackingLabel(objects []*render.Object, cluster *model.Snapshot) (un
 		if u == nil {
 			u = &render.Unit{
 				ID:         render.ID{Kind: definition.Kind, Namespace: definition.Namespace, Name: definition.Name},
-				Definition: &render.Object{Object: definition}, Home: ".", Selected: true,
+				Definition: &render.Object{Object: definition}, ManagementClusterPath: ".", Selected: true,
 			}
 			byName[definition.Reference()] = u
 			units = append(units, u)

@@ -42,7 +42,7 @@ func (c *Comparison) assignTargets() {
 	}
 
 	for _, u := range slices.Concat(c.Head, c.Base) {
-		u.Target = Key{Destination: u.Destination, Folder: innermost(environments, u.Home)}
+		u.Target = Key{Destination: u.Destination, Folder: innermost(environments, u.ManagementClusterPath)}
 	}
 	if len(environments) == 0 {
 		return

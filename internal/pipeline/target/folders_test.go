@@ -144,7 +144,7 @@ func TestARenamedFolderKeepsItsTarget(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			folders := map[string]string{}
 			for _, u := range compare(t, c.before, c.after).Base {
-				folders[u.Home] = u.Target.Folder
+				folders[u.ManagementClusterPath] = u.Target.Folder
 			}
 			assert.Equal(t, c.want, folders)
 		})

@@ -28,7 +28,7 @@ func Counterpart(u *Unit) *Unit {
 
 // findHidden marks the units of one side. Parents come before their children.
 func findHidden(units, others []*Unit) {
-	folders := lists.Filter(others, func(u *Unit) bool { return u.Definition == nil && render.IsUnbuilt(u.Unit) })
+	folders := lists.Filter(others, func(u *Unit) bool { return u.Definition == nil && u.IsUnbuilt() })
 
 	for _, u := range DeliveredUnits(units) {
 		if u.OtherSide != nil || u.Definition == nil {
@@ -39,8 +39,8 @@ func findHidden(units, others []*Unit) {
 		if u.hiddenBy == nil {
 			u.hideByFolder(folders)
 		}
-		if u.hiddenBy != nil && render.ShowsPools(u.Unit) {
-			render.RefuteByChild(u.hiddenBy.Unit)
+		if u.hiddenBy != nil && u.ShowsPools() {
+			u.hiddenBy.RefuteByChild()
 		}
 	}
 }
@@ -61,7 +61,7 @@ func unbuiltParent(u *Unit) *Unit {
 func isUnbuiltOnOneSide(u *Unit) bool {
 	for _, gap := range u.Gaps {
 		sameReason := func(other render.Gap) bool { return other.Reason == gap.Reason }
-		if render.StopsBuild(gap) && !slices.ContainsFunc(u.OtherSide.Gaps, sameReason) {
+		if gap.StopsBuild() && !slices.ContainsFunc(u.OtherSide.Gaps, sameReason) {
 			return true
 		}
 	}
@@ -70,7 +70,7 @@ func isUnbuiltOnOneSide(u *Unit) bool {
 
 func (u *Unit) hideByFolder(folders []*Unit) {
 	for _, folder := range folders {
-		if folder.OtherSide == nil && render.HidesDefinition(folder.Unit, u.Unit) {
+		if folder.OtherSide == nil && folder.HidesDefinition(u.Unit) {
 			u.hiddenBy = folder
 			u.counterpart = folder
 			folder.counterpart = u
@@ -84,11 +84,11 @@ func DropsChild(u *Unit) bool {
 	var kept []render.ID
 	if other := Counterpart(u); other != nil {
 		kept = append(kept, other.ID)
-		kept = append(kept, render.LostChildren(other.Unit)...)
+		kept = append(kept, other.LostChildren()...)
 		kept = append(kept, lists.Map(other.Children, func(child *Unit) render.ID { return child.ID })...)
 	}
 
-	for _, id := range render.LostChildren(u.Unit) {
+	for _, id := range u.LostChildren() {
 		// A build may set the namespace.
 		if !slices.ContainsFunc(kept, func(other render.ID) bool { return other.Kind == id.Kind && other.Name == id.Name }) {
 			return true

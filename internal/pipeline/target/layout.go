@@ -41,7 +41,7 @@ func layoutOf(units []*Unit) *layout {
 }
 
 func (l *layout) fluxFolders() []string {
-	return lists.SortedUnique(lists.FilterMap(l.units, func(u *Unit) (string, bool) { return u.Home, u.Bootstrap }))
+	return lists.SortedUnique(lists.FilterMap(l.units, func(u *Unit) (string, bool) { return u.ManagementClusterPath, u.Bootstrap }))
 }
 
 // foldersWithPoolsAndController lists the folders with pools that install the same controller as another.
@@ -77,8 +77,8 @@ func (l *layout) foldersWithPoolsAndController() []string {
 func (l *layout) poolHomes() map[string]bool {
 	homes := map[string]bool{}
 	for m := range members(l.units) {
-		if !homes[m.Unit.Home] && kinds.HasVerdict(m.GroupKind()) {
-			homes[m.Unit.Home] = true
+		if !homes[m.Unit.ManagementClusterPath] && kinds.HasVerdict(m.GroupKind()) {
+			homes[m.Unit.ManagementClusterPath] = true
 		}
 	}
 	return homes
@@ -104,9 +104,9 @@ func (l *layout) unitHomes(environments map[string]bool) map[entryKey][]string {
 		}
 
 		// A definition is an object of its owner, wherever the unit itself delivers to.
-		definedIn := Key{Destination: u.ParentUnit.Destination, Folder: innermost(environments, u.Home)}
+		definedIn := Key{Destination: u.ParentUnit.Destination, Folder: innermost(environments, u.ManagementClusterPath)}
 		key := entryKey{u.Definition.Reference(), definedIn}
-		homes[key] = append(homes[key], u.Home)
+		homes[key] = append(homes[key], u.ManagementClusterPath)
 	}
 	return homes
 }
@@ -139,7 +139,7 @@ func distinguishingFolders(units []*Unit) []string {
 	}
 
 	// After sorting, each home is next to the one with which it shares the longest prefix.
-	homes := lists.Map(units, func(u *Unit) []string { return strings.Split(u.Home, "/") })
+	homes := lists.Map(units, func(u *Unit) []string { return strings.Split(u.ManagementClusterPath, "/") })
 	slices.SortFunc(homes, slices.Compare)
 
 	var folders []string

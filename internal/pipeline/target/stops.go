@@ -25,7 +25,7 @@ func NewStops(u *Unit) []render.Stop { return u.newStops }
 // stopsNotInBase omits each stop that the unit has in the base too: either the unit was already broken, or
 // something in the cluster prevents the fault.
 func stopsNotInBase(u *Unit) []render.Stop {
-	stops := slices.Concat(render.StopsOf(u.Unit), failuresOfUnrelatedUnit(u))
+	stops := slices.Concat(u.Stops(), failuresOfUnrelatedUnit(u))
 	if u.OtherSide == nil || len(stops) == 0 {
 		return stops
 	}
@@ -38,7 +38,7 @@ func stopsNotInBase(u *Unit) []render.Stop {
 		subject string
 	}
 	old := map[fault][]render.Stop{}
-	for _, stop := range render.StopsOf(u.OtherSide.Unit) {
+	for _, stop := range u.OtherSide.Stops() {
 		key := fault{stop.Kind, stop.Subject}
 		old[key] = append(old[key], stop)
 	}
@@ -61,7 +61,7 @@ func stopsNotInBase(u *Unit) []render.Stop {
 // failuresOfUnrelatedUnit returns the new build failures of a unit that --unrelated names. It has no
 // machines, but a unit with pools may wait for it.
 func failuresOfUnrelatedUnit(u *Unit) []render.Stop {
-	if !render.IsClaimedUnrelated(u.Unit) {
+	if !u.IsClaimedUnrelated() {
 		return nil
 	}
 	if u.OtherSide == nil || u.OtherSide.FromCluster {

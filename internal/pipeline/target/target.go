@@ -63,7 +63,9 @@ type Unit struct {
 }
 
 // Changed reports whether the unit is added, removed, or has other inputs.
-func (u *Unit) Changed() bool { return u.OtherSide == nil || u.OtherSide.Digest != u.Digest }
+func (u *Unit) Changed() bool {
+	return u.OtherSide == nil || u.OtherSide.ChangeDigest != u.ChangeDigest
+}
 
 // SelectedOnEitherSide reports whether the user selected the unit on either side.
 func (u *Unit) SelectedOnEitherSide() bool {
@@ -149,9 +151,9 @@ func (c *Comparison) pairUnits() {
 		detail string
 	}
 	for _, keyOf := range []func(*Unit) key{
-		func(u *Unit) key { return key{u.ID, u.Target, u.Home + u.Digest} },
-		func(u *Unit) key { return key{u.ID, u.Target, u.Home} },
-		func(u *Unit) key { return key{render.ID{Kind: u.Kind}, u.Target, u.Digest} }, // moved
+		func(u *Unit) key { return key{u.ID, u.Target, u.ManagementClusterPath + u.ChangeDigest} },
+		func(u *Unit) key { return key{u.ID, u.Target, u.ManagementClusterPath} },
+		func(u *Unit) key { return key{render.ID{Kind: u.Kind}, u.Target, u.ChangeDigest} }, // moved
 		func(u *Unit) key { return key{ID: u.ID, target: u.Target} },
 		func(u *Unit) key { return key{ID: u.ID, detail: u.Target.Folder} }, // another destination
 	} {
@@ -167,8 +169,8 @@ func (c *Comparison) pairUnits() {
 				u.OtherSide = waiting[k][0]
 				waiting[k] = waiting[k][1:]
 				u.OtherSide.OtherSide = u
-				render.RefuteByPeer(u.Unit, u.OtherSide.Unit) // pools on either side refute --unrelated
-				render.RefuteByPeer(u.OtherSide.Unit, u.Unit)
+				u.RefuteByPeer(u.OtherSide.Unit) // pools on either side refute --unrelated
+				u.OtherSide.RefuteByPeer(u.Unit)
 			}
 		}
 	}

@@ -39,11 +39,11 @@ func TestMayHidePools(t *testing.T) {
 		"a unit without gaps":                  {flux, nil, false},
 		"a part that may hold anything":        {flux, []render.Gap{{}}, true},
 		"a part that is declared unrelated":    {flux, []render.Gap{{Excluded: true}}, false},
-		"a part whose objects are listed":      {flux, []render.Gap{{Extent: render.OnlyListed}}, false},
-		"a part that reaches no cluster":       {flux, []render.Gap{{Extent: render.NothingApplied}}, false},
-		"a missing part that changes fields":   {flux, []render.Gap{{Extent: render.OnlyFields}}, true},
-		"a latent part that changes fields":    {flux, []render.Gap{{Cause: render.MattersIfChanged, Extent: render.OnlyFields}}, false},
-		"the same in an ApplicationSet":        {set, []render.Gap{{Cause: render.MattersIfChanged, Extent: render.OnlyFields}}, true},
+		"a part whose objects are listed":      {flux, []render.Gap{{Bounds: render.Bounds{Extent: render.OnlyListed}}}, false},
+		"a part that reaches no cluster":       {flux, []render.Gap{{Bounds: render.Bounds{Extent: render.NothingApplied}}}, false},
+		"a missing part that changes fields":   {flux, []render.Gap{{Bounds: render.Bounds{Extent: render.OnlyFields}}}, true},
+		"a latent part that changes fields":    {flux, []render.Gap{{Cause: render.MattersIfChanged, Bounds: render.Bounds{Extent: render.OnlyFields}}}, false},
+		"the same in an ApplicationSet":        {set, []render.Gap{{Cause: render.MattersIfChanged, Bounds: render.Bounds{Extent: render.OnlyFields}}}, true},
 		"a latent part that may hold anything": {flux, []render.Gap{{Cause: render.MattersIfChanged}}, true},
 		"one harmful gap after a harmless one": {flux, []render.Gap{{Excluded: true}, {}}, true},
 	} {
@@ -61,8 +61,8 @@ func TestAUnitIsChangedOrInScope(t *testing.T) {
 	}{
 		"without a peer":             {unit: &unit{}, changed: true},
 		"selected, without a peer":   {unit: &unit{Selected: true}, changed: true, inScope: true},
-		"with the same inputs":       {unit: &unit{Digest: "a"}, peer: &unit{Digest: "a"}},
-		"with other inputs":          {unit: &unit{Digest: "a"}, peer: &unit{Digest: "b"}, changed: true},
+		"with the same inputs":       {unit: &unit{ChangeDigest: "a"}, peer: &unit{ChangeDigest: "a"}},
+		"with other inputs":          {unit: &unit{ChangeDigest: "a"}, peer: &unit{ChangeDigest: "b"}, changed: true},
 		"selected on this side":      {unit: &unit{Selected: true}, peer: &unit{}, inScope: true},
 		"selected on the other side": {unit: &unit{}, peer: &unit{Selected: true}, inScope: true},
 	} {
@@ -83,7 +83,7 @@ func TestAUnitFindsItsPeer(t *testing.T) {
 		installation                          bool
 	}
 	build := func(u unit) *render.Unit {
-		return &render.Unit{ID: render.ID{Kind: u.kind, Name: u.name}, Home: u.home, Digest: u.digest, Destination: u.destination, Bootstrap: u.installation}
+		return &render.Unit{ID: render.ID{Kind: u.kind, Name: u.name}, ManagementClusterPath: u.home, ChangeDigest: u.digest, Destination: u.destination, Bootstrap: u.installation}
 	}
 	head := unit{name: "u", home: "eu", digest: "new"}
 	// Each of these says how a unit of the base differs from head.
@@ -124,7 +124,7 @@ func TestAUnitFindsItsPeer(t *testing.T) {
 
 func TestAUnitHasAtMostOnePeer(t *testing.T) {
 	alike := func(name string) *render.Unit {
-		return &render.Unit{ID: render.ID{Name: name}, Home: ".", Digest: "same"}
+		return &render.Unit{ID: render.ID{Name: name}, ManagementClusterPath: ".", ChangeDigest: "same"}
 	}
 	c := target.Compare([]*render.Unit{alike("a"), alike("b"), alike("c")}, []*render.Unit{alike("x"), alike("y")}, false)
 	assert.Same(t, c.Base[0], c.Head[0].OtherSide)
@@ -133,8 +133,8 @@ func TestAUnitHasAtMostOnePeer(t *testing.T) {
 }
 
 func TestUnitsKnowTheirOwnerAndChildren(t *testing.T) {
-	parent := &render.Unit{Home: "."}
-	c := target.Compare([]*render.Unit{parent, {Home: ".", Parent: parent}, {Home: ".", Parent: parent}}, nil, false)
+	parent := &render.Unit{ManagementClusterPath: "."}
+	c := target.Compare([]*render.Unit{parent, {ManagementClusterPath: ".", Parent: parent}, {ManagementClusterPath: ".", Parent: parent}}, nil, false)
 	assert.Nil(t, c.Head[0].ParentUnit)
 	assert.Same(t, c.Head[0], c.Head[1].ParentUnit)
 	assert.Equal(t, c.Head[1:], c.Head[0].Children)

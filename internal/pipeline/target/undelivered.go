@@ -66,7 +66,7 @@ func (s sideIndex) findReaders(units []*Unit, other sideIndex) {
 	}
 	for _, u := range units {
 		for _, name := range u.Delivers() {
-			if other.withoutDefinition[name] != nil && s.withoutDefinition[name] == nil && !u.Idle {
+			if other.withoutDefinition[name] != nil && s.withoutDefinition[name] == nil && !u.NotApplied {
 				s.readers[name] = append(s.readers[name], u)
 			}
 		}
@@ -82,7 +82,7 @@ func (c *Comparison) markUndelivered() {
 	base.findReaders(c.Base, head)
 	isDeliveredOnOtherSide := func(u *Unit, this, other sideIndex) bool {
 		return slices.ContainsFunc(other.readers[u.File], func(reader *Unit) bool {
-			if render.HidesDefinition(u.Unit, reader.Unit) {
+			if u.HidesDefinition(reader.Unit) {
 				return false // the reader is missing on this side only because its folder does not build
 			}
 			// Adding or deleting a plain kustomization only regroups the files.

@@ -56,18 +56,15 @@ func planApplication(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
 	namespace := spec.Find("destination", "namespace").Text()
-	r.Record(render.InApprovalDigest, namespace)
-	if options := manifest.StringItems(spec.Find("syncPolicy", "syncOptions")); slices.Contains(options, "Force=true") && slices.Contains(options, "Replace=true") {
-		r.Record(render.InApprovalDigest, "recreate") // switching this on affects objects that do not change
-	}
+	addSyncSettingsToApproval(r, spec)
 	r.NoteUnmodeled(def, spec, applicationFields)
 	build := &sourceBuild{Recipe: r, revision: someRevision}
 	build.planSources()
 	build.markUnstableFields()
 	r.Unrelated = sync.OnceValue(build.isUnrelated)
-	render.SetKindSearch(r, build.namesKind)
+	r.SetKindSearch(build.namesKind)
 	if def.Globbing != "" { // an ApplicationSet generated it under only one of Argo CD's two glob modes
-		r.Record(render.InChangeDigest, def.Globbing)
+		r.RecordInput(def.Globbing)
 		r.HiddenInput("the ApplicationSet generates this Application only if Argo CD uses its "+def.Globbing+" file globbing", def.Globbing)
 	}
 	r.FillVariables()
@@ -188,7 +185,13 @@ func (r *sourceBuild) planFolder(s *render.Source, source model.Value) {
 	r.noteVariables(source)
 	tools := lists.Filter([]string{"plugin", "helm", "kustomize", "directory"}, func(tool string) bool { return source.Find(tool).Exists() })
 	if len(tools) > 1 && tools[0] != "plugin" {
-		r.AddGap(render.Gap{Reason: "its source has " + strings.Join(tools, " and ") + " options, which Argo CD refuses", How: "remove the options of all tools but one from the source", Cause: render.MattersIfChanged, Extent: render.OnlyFields})
+		gap := render.NewGap(
+			"its source has "+strings.Join(tools, " and ")+" options, which Argo CD refuses",
+			"remove the options of all tools but one from the source",
+		)
+		gap.Cause = render.MattersIfChanged
+		gap.Extent = render.OnlyFields
+		r.AddGap(gap)
 	}
 	tool := append(tools, detectTool(s.Tree, dir))[0] // explicit options win over detection
 	switch tool {
@@ -227,7 +230,7 @@ func (r *sourceBuild) planPublishedChart(source model.Value) {
 		r.planHelm(source, &chart.Release{Chart: c}, "")
 		return
 	}
-	r.Record(render.InCacheKey, inside.Text())
+	r.RecordInCacheKey(inside.Text())
 	s, err := r.artifactFiles(src)
 	if err == nil {
 		r.planFolder(s, source)
@@ -249,7 +252,7 @@ func (r *sourceBuild) artifactFiles(src render.GitSource) (*render.Source, error
 		return nil, &render.RemoteError{What: "its source is a folder of an OCI artifact", Name: path.Base(src.URL), Err: err}
 	}
 	s := &render.Source{Tree: t, Root: ".", Label: src.URL + "@" + src.Ref + ":"}
-	r.Record(render.InCacheKey, s.Label)
+	r.RecordInCacheKey(s.Label)
 	return s, nil
 }
 
@@ -345,11 +348,11 @@ func planPlugin(r *render.Recipe, s *render.Source, dir string) {
 	})
 	// For a source in this repository, the gap also changes with the files that those inputs refer to.
 	if s.Label == "" {
-		inputs := lists.SortedUnique(r.Inputs())
-		r.Own(dir, lists.Filter(render.ReferencedFiles(r.Graph, inputs), func(name string) bool {
+		inputs := lists.SortedUnique(r.InputFiles())
+		r.Own(dir, lists.Filter(r.Graph.ReferencedFiles(inputs), func(name string) bool {
 			_, isInput := slices.BinarySearch(inputs, name)
 			return !isInput
 		}), nil)
 	}
-	r.AddGap(render.Gap{Reason: "it uses a config management plugin of Argo CD, which is not run", How: render.RenderIt, MayBeUnrelated: true})
+	r.AddGap(render.UnsupportedGap("it uses a config management plugin of Argo CD, which is not run"))
 }

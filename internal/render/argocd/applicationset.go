@@ -38,7 +38,7 @@ func planApplicationSet(r *render.Recipe) {
 	applications, globbing, err := set.generate()
 	set.recordUngenerated(applications, err)
 	for _, a := range applications {
-		r.Record(render.InChangeDigest, string(a.JSON), globbing[a.Name])
+		r.RecordInput(string(a.JSON), globbing[a.Name])
 	}
 	file := def.At(spec).File
 	r.AddStep(func(out *render.Output) {
@@ -100,9 +100,9 @@ func (set *applicationSet) generate() (applications []appset.Application, globbi
 		return applications, nil, err
 	}
 	// Generate again in the newer mode, with a scratch recipe whose file reads are added to the set's inputs.
-	reader := set.Trial(set.Definition())
+	reader := set.Scratch(set.Definition())
 	newer, _ := appset.Generate(set.json, set.env(reader, true)) // a set that fails changes nothing
-	set.Include(reader)
+	set.RecordInputsOf(reader)
 	globbing = map[string]string{}
 	for _, a := range applications {
 		globbing[a.Name] = "default"

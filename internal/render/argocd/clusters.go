@@ -24,7 +24,7 @@ func (set *applicationSet) findClusters() {
 
 	if len(hidden) > 0 {
 		fingerprint := manifest.Hash(hidden...)
-		set.Record(render.InChangeDigest, fingerprint)
+		set.RecordInput(fingerprint)
 		set.HiddenInput("an ExternalSecret computes the labels or annotations of an Argo CD cluster Secret that the ApplicationSet reads", fingerprint)
 	}
 }

@@ -41,7 +41,9 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 		// Imports may lead anywhere, so all Jsonnet of the repository counts.
 		r.Read(s, lists.Filter(s.Tree.Files(s.Root), func(name string) bool { return strings.HasSuffix(name, "sonnet") })...)
 		r.Read(s, jsonnetData(s, dir)...)
-		r.AddGap(render.Gap{Position: model.Position{File: s.Show(jsonnet), Line: 1}, Reason: "Jsonnet is not evaluated", How: render.RenderIt, MayBeUnrelated: true})
+		gap := render.UnsupportedGap("Jsonnet is not evaluated")
+		gap.Position = model.Position{File: s.Show(jsonnet), Line: 1}
+		r.AddGap(gap)
 	}
 	r.AddStep(func(out *render.Output) {
 		part := new(render.Output)
@@ -85,7 +87,7 @@ func checkSyntax(r *render.Recipe, s *render.Source, name string, f *manifest.Fi
 	if bytes.Contains(text, []byte("apiVersion:")) && bytes.Contains(text, []byte("kind:")) && bytes.Contains(text, []byte("metadata:")) {
 		gap := render.BrokenGap(f.Err)
 		gap.File = s.Show(gap.File)
-		gap.Digest = s.Tree.ID(name)
+		gap.Digests.Inputs = s.Tree.ID(name)
 		// Argo CD's failure is not claimed for a template, or if there is no other revision to compare with.
 		if isComparison := r.Graph.Other != nil; !isComparison || f.Template {
 			gap.Cause = render.Unavailable

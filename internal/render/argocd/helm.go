@@ -28,12 +28,7 @@ func (r *sourceBuild) planHelm(source model.Value, rel *chart.Release, dir strin
 	r.Content |= chart.ContentNamedInValues(options) // kinds that inline values name may end up in the output
 
 	files, unreadableFingerprint := r.readValuesFiles(source, rel, dir)
-	if options.Mentions("ARGOCD_APP_") {
-		// Build variables change the values, so the digest that users store as an approval covers the
-		// expanded options. Existing approvals used the variables of the first source, whichever source
-		// this is.
-		r.Record(render.InApprovalDigest, newBuildEnv(def, sourcesOf(def.Find("spec"))[0], "").expand(manifest.Canonical(options)))
-	}
+	addBuildVariablesToApproval(r.Recipe, options)
 	// Keep the text of all values, which isUnrelated searches for machine kinds.
 	r.helmOptions += manifest.Canonical(options)
 	for _, f := range files {

@@ -66,7 +66,7 @@ func TestWhatASetWithOutsideDataMayDeliver(t *testing.T) {
 				if gap.Extent != render.OnlyListed {
 					got = append(got, anything)
 				}
-				got = append(got, lists.Map(gap.Holds, func(l kinds.Link) string { return l.Kind + "/" + l.Name })...)
+				got = append(got, lists.Map(gap.Listed, func(l kinds.Link) string { return l.Kind + "/" + l.Name })...)
 			}
 			assert.Equal(t, tc.want, cmp.Or(strings.Join(lists.SortedUnique(got), " "), nothing))
 		})
@@ -95,7 +95,7 @@ func TestWhichEditsChangeTheGapOfASet(t *testing.T) {
 			before, after := unitOf(t, tc.files).Gaps, unitOf(t, strings.Replace(tc.files, tc.edited, tc.edited+"x", 1)).Gaps
 			require.Len(t, before, 1)
 			require.Len(t, after, 1)
-			assert.Equal(t, tc.want, before[0].Digest != after[0].Digest)
+			assert.Equal(t, tc.want, before[0].Digests.Inputs != after[0].Digests.Inputs)
 		})
 	}
 }
@@ -133,7 +133,7 @@ func TestAdviceForASetWithOutsideData(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			u := unitOf(t, tc.files)
 			require.Len(t, u.Gaps, 1)
-			assert.Contains(t, u.Gaps[0].How, tc.want)
+			assert.Contains(t, u.Gaps[0].Advice.Text(), tc.want)
 			assert.Equal(t, tc.remote, u.Remote())
 		})
 	}

@@ -42,7 +42,7 @@ func (env buildEnv) expand(text string) string {
 // noteVariables makes the values of the build variables that a source uses an input of the unit.
 func (r *sourceBuild) noteVariables(source model.Value) {
 	if source.Mentions("ARGOCD_APP_") {
-		r.Record(render.InChangeDigest, r.env.expand(manifest.Canonical(source)))
+		r.RecordInput(r.env.expand(manifest.Canonical(source)))
 	}
 	r.usesRevision = r.usesRevision || source.Mentions("ARGOCD_APP_REVISION")
 }
@@ -60,22 +60,22 @@ func (r *sourceBuild) markUnstableFields() {
 			mark.Token += revisionPrefix
 			mark.Random = true
 			mark.Reason += ", which changes with every commit"
-			r.Record(render.Incidental, revisionPrefix)
-			r.Record(render.InCacheKey, revisionPrefix)
+			r.RecordPossibleInput(revisionPrefix)
+			r.RecordInCacheKey(revisionPrefix)
 		}
-		r.Record(render.InCacheKey, mark.Token)
+		r.RecordInCacheKey(mark.Token)
 		r.markDifferencesFrom(&sourceBuild{revision: anotherRevision}, func() render.Opaque { return mark })
 	}
 	if r.hasRepeatedValuesFiles {
 		r.markDifferencesFrom(&sourceBuild{revision: r.revision, repeatValues: true}, func() render.Opaque {
-			return render.Opaque{Token: r.Digest(), Reason: "depends on a values file that is listed twice, which Argo CD applies once only since 3.5"}
+			return render.Opaque{Token: r.StepState.ChangeDigest(), Reason: "depends on a values file that is listed twice, which Argo CD applies once only since 3.5"}
 		})
 	}
 }
 
 // markDifferencesFrom adds a step that builds the sources in another way, and marks what differs.
 func (r *sourceBuild) markDifferencesFrom(variant *sourceBuild, mark func() render.Opaque) {
-	variant.Recipe = r.Trial(r.Definition())
+	variant.Recipe = r.Scratch(r.Definition())
 	variant.planSources()
 	r.AddStep(func(out *render.Output) {
 		other := variant.RunSteps()

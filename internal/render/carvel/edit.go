@@ -88,7 +88,7 @@ func (e Edit) mayBePlainValues(p *Project) bool {
 
 	s := p.sourceOf(e.File)
 	hasKindButNoAPIVersion := len(s.kindsInText()) > 0 && !strings.Contains(s.text, "apiVersion")
-	return hasKindButNoAPIVersion || len(render.KeysIn(p.g, p.g.Tree, e.File)) > 0
+	return hasKindButNoAPIVersion || len(p.g.KeysIn(p.g.Tree, e.File)) > 0
 }
 
 // effectOfChange describes how the change of a template or of data values may affect machines, or

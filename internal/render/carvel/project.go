@@ -46,7 +46,7 @@ func ProjectOf(g *render.Graph) *Project {
 
 func newProject(g *render.Graph) *Project {
 	p := &Project{g: g}
-	p.manifests = lists.Filter(render.ParsedFiles(g), func(name string) bool { return g.Manifests(name) != nil })
+	p.manifests = lists.Filter(g.ParsedFiles(), func(name string) bool { return g.Manifests(name) != nil })
 	for _, name := range p.manifests {
 		if g.Manifests(name).Ytt {
 			entries := p.dataEntriesOf(name)

@@ -36,7 +36,7 @@ func TestWhichTemplatesOfAnArchiveMayGiveOtherMachines(t *testing.T) {
 		all := renderInput(t, pipelinetest.Options(), render.Input{Tree: revision.FromFiles(map[string][]byte{"pool.tgz": pipelinetest.Archive(t, files)})})
 		require.Len(t, all, 1)
 		require.Len(t, all[0].Gaps, 1)
-		return all[0].Gaps[0].Digest
+		return all[0].Gaps[0].Digests.Inputs
 	}
 	before := digest(files)
 	for name, tc := range map[string]struct {

@@ -99,12 +99,12 @@ func Local(r *render.Recipe, s *render.Source, dir string) *Chart {
 func LocalWithoutExamples(r *render.Recipe, s *render.Source, dir string) *Chart {
 	g := r.Graph
 	c := render.OncePerGraph(g, folderKey{s.Tree, dir}, func() *Chart { return inspectFolder(g, s.Tree, dir) })
-	r.Record(s.Coverage(), c.Digest)
-	r.Record(render.InCacheKey, c.exactDigest)
+	r.RecordSourceContent(s, c.Digest)
+	r.RecordInCacheKey(c.exactDigest)
 	r.Names = append(r.Names, c.name)
 	r.Content |= c.content
 	if c.readsFiles { // with .Files even a README may reach the output, so an edit of one forces a render
-		r.Record(render.Incidental, c.exactDigest)
+		r.RecordPossibleInput(c.exactDigest)
 	}
 	r.Remote = r.Remote || c.remote
 	r.ListFiles(s, c.files, lists.Filter(c.files, func(name string) bool { return name == dir || path.Base(name) == discover.ChartFile }))

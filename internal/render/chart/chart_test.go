@@ -42,7 +42,7 @@ func TestWhichChartsMayReadOtherFiles(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			files := released(tc.template, "")
-			assert.Equal(t, tc.want, unitOf(t, files).Incidental != unitOf(t, files+file(tc.added, "a: b")).Incidental)
+			assert.Equal(t, tc.want, unitOf(t, files).PossibleInputsDigest != unitOf(t, files+file(tc.added, "a: b")).PossibleInputsDigest)
 		})
 	}
 }

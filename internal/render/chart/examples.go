@@ -18,12 +18,12 @@ const maxExamples = 20
 // ExampleRelease proposes an entry of this program's setting `releases` for a chart that nothing
 // installs. Its values are the first test or example file with which the chart gives pools, if any.
 func ExampleRelease(u *render.Unit) (entry render.Release, ok bool) {
-	charts := render.ChartsOf(u)
+	charts := u.Charts()
 	if u.Kind != string(discover.Chart) || len(charts) == 0 {
 		return render.Release{}, false
 	}
 
-	g := render.GraphOf(u)
+	g := u.Graph()
 	c, _ := charts[0].(*Chart)
 	i := slices.IndexFunc(c.files, func(name string) bool { return g.Display(name) == u.File })
 	if i < 0 || path.Base(u.File) != discover.ChartFile {

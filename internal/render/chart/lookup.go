@@ -60,7 +60,7 @@ func (a *lookupAnswers) record(calls []partial.Call) (answered string) {
 			answered = manifest.Hash(answered, fmt.Sprint(call), string(text))
 		}
 	}
-	a.recipe.RecordAnswers(answered)
+	a.recipe.StepState.RecordLookupResults(answered)
 	return answered
 }
 

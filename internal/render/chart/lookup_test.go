@@ -65,7 +65,7 @@ func TestWhatAnswersALookup(t *testing.T) {
 func TestAnAnswerIsAnInputOfTheUnit(t *testing.T) {
 	digest := func(answer partial.Answer) string {
 		options := withCluster(render.Cluster{Get: func(partial.Call) partial.Answer { return answer }})
-		return pipelinetest.Unit(t, options, released(lookup+service, ""), "u").Digest
+		return pipelinetest.Unit(t, options, released(lookup+service, ""), "u").ChangeDigest
 	}
 	absent := digest(partial.Answer{Known: true})
 	assert.Equal(t, absent, digest(partial.Answer{Known: true}))
@@ -87,7 +87,7 @@ func TestHowToAnswerALookup(t *testing.T) {
 			gaps := unitOf(t, released(pool("size: {{ if lookup "+tc.arguments+" }}a{{ else }}b{{ end }}"), "")).Gaps
 			require.Len(t, gaps, 1)
 			assert.Contains(t, gaps[0].Reason, tc.subject)
-			assert.Contains(t, gaps[0].How, tc.advice)
+			assert.Contains(t, gaps[0].Advice.Text(), tc.advice)
 		})
 	}
 }

@@ -26,23 +26,23 @@ var (
 	namespaceName  = regexp.MustCompile(`^[a-z0-9-]+$`)
 )
 
-// NarrowNamespaces replaces "any Namespace" in the Holds of a gap (an unrendered part) by the actual
+// NarrowNamespaces replaces "any Namespace" in the bounds of a gap by the actual
 // names, if they are known. files are the texts of all values files, and options the text of any other
 // values.
-func NarrowNamespaces(gap render.Gap, c *helm.Chart, options string, files []string) render.Gap {
+func NarrowNamespaces(bounds render.Bounds, c *helm.Chart, options string, files []string) render.Bounds {
 	anyName := kinds.Link{Kind: manifest.Namespace.Kind}
-	if !slices.Contains(gap.Holds, anyName) {
-		return gap
+	if !slices.Contains(bounds.Listed, anyName) {
+		return bounds
 	}
 	names, known := namespacesOf(c, options, files)
 	if !known {
-		return gap
+		return bounds
 	}
-	gap.Holds = lists.Filter(gap.Holds, func(link kinds.Link) bool { return link != anyName })
+	bounds.Listed = lists.Filter(bounds.Listed, func(link kinds.Link) bool { return link != anyName })
 	for _, name := range lists.SortedUnique(names) {
-		gap.Holds = append(gap.Holds, kinds.Link{Kind: anyName.Kind, Name: name})
+		bounds.Listed = append(bounds.Listed, kinds.Link{Kind: anyName.Kind, Name: name})
 	}
-	return gap
+	return bounds
 }
 
 func namespacesOf(c *helm.Chart, options string, files []string) (names []string, known bool) {

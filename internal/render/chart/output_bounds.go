@@ -196,37 +196,38 @@ func hiddenInputsOf(r *render.Recipe, rel *Release, options helm.Release) hidden
 	return hidesNothing
 }
 
-// narrowGap makes a gap list the only objects that it may contain (Gap.Holds), if the chart can produce
-// nothing machine-related. Hidden values may inject any object if the chart prints values as documents
-// or computes a type. The gap is then narrowed only for an add-on, with a stated assumption.
-func (bounds outputBounds) narrowGap(gap render.Gap, hidden hiddenInputs) render.Gap {
+// gapBounds lists the only objects that a gap may contain, if the chart can produce nothing
+// machine-related. Hidden values may inject any object if the chart prints values as documents or
+// computes a type. The objects are then listed only for an add-on, with a stated assumption.
+func (bounds outputBounds) gapBounds(hidden hiddenInputs) render.Bounds {
 	mayInjectObjects := hidden != hidesNothing && (bounds.emitsValuesAsDocuments || bounds.computesType)
+	assumption := ""
 	switch {
 	case bounds.unbounded:
-		return gap
+		return render.Bounds{Extent: render.AnyObjects}
 	case mayInjectObjects && hidden == hidesWholeSource && bounds.hasWorkloads:
-		gap.Assumption = noPoolInValues
+		assumption = noPoolInValues
 	case mayInjectObjects:
-		return gap
+		return render.Bounds{Extent: render.AnyObjects}
 	}
-	gap.Extent = render.OnlyListed
-	gap.Holds = lists.Filter(bounds.objects, bounds.mayReachNodes)
+
+	listed := lists.Filter(bounds.objects, bounds.mayReachNodes)
 	if slices.Contains(bounds.objects, kinds.Link{Kind: manifest.Secret.Kind}) {
-		gap.Holds = append(gap.Holds, kinds.Link{Kind: manifest.Secret.Kind, Name: render.ComputedName})
+		listed = append(listed, kinds.Link{Kind: manifest.Secret.Kind, Name: render.ComputedName})
 	}
 	if bounds.computesType {
-		gap.Holds = append(gap.Holds, render.AnyCustomKind)
+		listed = append(listed, render.AnyCustomKind)
 	}
-	slices.SortFunc(gap.Holds, func(a, b kinds.Link) int { return strings.Compare(a.Kind+"/"+a.Name, b.Kind+"/"+b.Name) })
-	return gap
+	slices.SortFunc(listed, func(a, b kinds.Link) int { return strings.Compare(a.Kind+"/"+a.Name, b.Kind+"/"+b.Name) })
+	return render.Bounds{Extent: render.OnlyListed, Listed: listed, Assumption: assumption}
 }
 
-// NarrowGap limits the gap of an unrendered chart to the objects that its templates and texts can
-// produce, if none of them is machine-related or a Flux or Argo CD object.
-func NarrowGap(r *render.Recipe, gap render.Gap, c *helm.Chart, hasHiddenValues bool, texts ...string) render.Gap {
+// GapBounds lists the objects that an unrendered chart can produce with the values in texts, if none of
+// them is machine-related or a Flux or Argo CD object. Otherwise the result allows any objects.
+func GapBounds(g *render.Graph, c *helm.Chart, hasHiddenValues bool, texts ...string) render.Bounds {
 	hidden := hidesNothing
 	if hasHiddenValues {
 		hidden = hidesSingleValues
 	}
-	return boundsOf(r.Graph, c, texts).narrowGap(gap, hidden)
+	return boundsOf(g, c, texts).gapBounds(hidden)
 }

@@ -30,18 +30,18 @@ func TestComputedAPIVersion(t *testing.T) {
 		var l outputBounds
 		l.addText(test.template)
 		l.addText(test.values)
-		assert.Equal(t, test.want, l.narrowGap(render.Gap{}, test.hides).Extent, name)
+		assert.Equal(t, test.want, l.gapBounds(test.hides).Extent, name)
 	}
 }
 
 func TestOnlyAnAddOnWithAHiddenSourcePassesOnTheAssumption(t *testing.T) {
 	addOn := outputBounds{emitsValuesAsDocuments: true, hasWorkloads: true}
-	gap := addOn.narrowGap(render.Gap{}, hidesWholeSource)
+	gap := addOn.gapBounds(hidesWholeSource)
 	assert.Equal(t, render.OnlyListed, gap.Extent)
 	assert.Equal(t, noPoolInValues, gap.Assumption)
 
-	assert.Equal(t, render.AnyObjects, addOn.narrowGap(render.Gap{}, hidesSingleValues).Extent, "single encrypted values")
-	assert.Equal(t, render.AnyObjects, outputBounds{emitsValuesAsDocuments: true}.narrowGap(render.Gap{}, hidesWholeSource).Extent, "no workloads")
+	assert.Equal(t, render.AnyObjects, addOn.gapBounds(hidesSingleValues).Extent, "single encrypted values")
+	assert.Equal(t, render.AnyObjects, outputBounds{emitsValuesAsDocuments: true}.gapBounds(hidesWholeSource).Extent, "no workloads")
 }
 
 func TestTemplatesThatPassDocuments(t *testing.T) {
@@ -96,7 +96,7 @@ func TestWhatABoundedGapHolds(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var l outputBounds
 			l.addText(tc.template)
-			assert.Equal(t, tc.want, l.narrowGap(render.Gap{}, hidesNothing).Holds)
+			assert.Equal(t, tc.want, l.gapBounds(hidesNothing).Listed)
 		})
 	}
 }

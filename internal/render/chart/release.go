@@ -64,10 +64,10 @@ func Plan(r *render.Recipe, rel *Release) {
 	rel.Sensitive = append(rel.Sensitive, rel.Substituted...)
 	if rel.CanLookUp { // the results of `lookup` become inputs of the unit
 		rel.answers = &lookupAnswers{recipe: r, found: map[partial.Call]partial.Answer{}}
-		r.Answer = rel.answers.record
+		r.LookupResults = rel.answers.record
 	}
 	if rel.CanLookUp && rel.Chart.usesLookup { // any file may deliver what it looks up
-		r.Record(render.Incidental, r.Graph.EveryManifest())
+		r.RecordPossibleInput(r.Graph.EveryManifest())
 	}
 	r.AddStep(func(out *render.Output) {
 		if !shouldRenderChart(r.Graph, rel.Chart) {
@@ -123,7 +123,8 @@ func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
 	}
 	gap := render.UnavailableGap(err)
 	if failed, ok := helm.AsFault(err); ok {
-		gap = render.Gap{Position: failed.Position, Reason: failed.Problem, How: "repair the chart or its values"}
+		gap = render.NewGap(failed.Problem, "repair the chart or its values")
+		gap.Position = failed.Position
 		switch {
 		case !errors.Is(failed, helm.ErrMissingValues):
 			gap.Cause = render.Broken
@@ -147,12 +148,12 @@ func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
 	}
 	needsValues := gap.Cause == render.LacksValues || gap.Cause == render.RejectsValues
 	if needsValues && r.Definition() == nil {
-		gap = render.WithUnrelatedAdvice(gap, render.OrMarkChartUnrelated)
-		gap.How = giveValues
-		gap.MayBeUnrelated = true
+		gap.Advice.UnrelatedWording = render.OrMarkChartUnrelated
+		gap.Advice.Remedy = giveValues
+		gap.Advice.MayBeUnrelated = true
 	}
 	if needsValues && rel.ValuesRemedy != "" {
-		gap.How += "; " + rel.ValuesRemedy
+		gap.Advice.Remedy += "; " + rel.ValuesRemedy
 	}
 	return gap
 }
@@ -168,11 +169,11 @@ func narrowReleaseGap(r *render.Recipe, rel *Release, out *render.Output) {
 	if setValues(r, rel, c, &options) != nil {
 		// A values file is missing or broken. r.Content already classifies the text of all values files.
 		if hasOnlyConfigMapsAndSecrets := r.Content&^manifest.Values == 0; hasOnlyConfigMapsAndSecrets {
-			out.Gaps[0] = NarrowGap(r, out.Gaps[0], c, rel.Incomplete)
+			out.Gaps[0].Bounds = GapBounds(r.Graph, c, rel.Incomplete)
 		}
 		return
 	}
-	out.Gaps[0] = boundsOf(r.Graph, c, visibleTexts(rel, options)).narrowGap(out.Gaps[0], hiddenInputsOf(r, rel, options))
+	out.Gaps[0].Bounds = boundsOf(r.Graph, c, visibleTexts(rel, options)).gapBounds(hiddenInputsOf(r, rel, options))
 	out.Unbounded = out.Gaps[0].Extent != render.OnlyListed // hidden values may affect machines
 }
 
@@ -194,7 +195,7 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	}
 
 	options := rel.Release
-	options.Helm3 = render.UsesHelm3(r)
+	options.Helm3 = r.UsesHelm3()
 	if err := setValues(r, rel, c, &options); err != nil {
 		return err
 	}
@@ -210,7 +211,7 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	rendered := result.rendered
 	options.OtherAPIs = result.otherAPIs
 	if rendered.MayDifferInHelm3 {
-		render.NoteHelmDifference(r)
+		r.StepState.NoteHelmDifference()
 	}
 	for _, value := range rendered.Credentials {
 		r.Graph.ConcealValue("", value)

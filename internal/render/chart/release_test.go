@@ -10,7 +10,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -112,11 +111,11 @@ func TestAChartThatNoUnitNames(t *testing.T) {
 		},
 		"a script may use a file with its keys": {
 			Files: sized + "-- prod/values.yaml --\nsize: large\n-- other/values.yaml --\nimage: web\n",
-			Want:  []string{"default/workers {size:default}", "latent, any objects: " + chart.UnusedValues},
+			Want:  []string{"default/workers {size:default}", "latent, any objects: this file looks like values..."},
 		},
 		"other values may switch a template on": {
 			Files: sized + "-- pool/templates/more.yaml --\n{{ if .Values.more }}\n" + pool("size: a") + "{{ end }}",
-			Want:  []string{"default/workers {size:default}", "latent, any objects: " + chart.TemplateNotReached},
+			Want:  []string{"default/workers {size:default}", "latent, any objects: the edited template text..."},
 		},
 		"unless that holds only an unrelated kind": {
 			Files: sized + "-- pool/templates/more.yaml --\n{{ if .Values.more }}\napiVersion: v1\nkind: Service\n{{ end }}",

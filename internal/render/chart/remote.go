@@ -22,13 +22,13 @@ import (
 // Remote returns a chart from a Helm repository or OCI registry. It adds the name and version to the
 // unit's approval digest, and allows --fetch to download from the host.
 func Remote(r *render.Recipe, url, name, version string) *Chart {
-	r.Record(render.InApprovalDigest, name, version)
+	addPublishedChartToApproval(r, name, version)
 	return publishedAndTrusted(r, url, name, version)
 }
 
 // RemoteByURL is Remote for a URL that names the chart itself. label takes the name's place in the digest.
 func RemoteByURL(r *render.Recipe, url, label, version string) *Chart {
-	r.Record(render.InApprovalDigest, label, version)
+	addPublishedChartToApproval(r, label, version)
 	return publishedAndTrusted(r, url, "", version)
 }
 
@@ -44,14 +44,14 @@ func publishedAndTrusted(r *render.Recipe, url, name, version string) *Chart {
 // PublishedUntrusted records a published chart without making its host trusted for downloads.
 func PublishedUntrusted(r *render.Recipe, url, name, version string) *Chart {
 	g := r.Graph
-	r.Record(render.InChangeDigest, url)
+	r.RecordInput(url)
 	r.Names = append(r.Names, cmp.Or(name, path.Base(url)))
 	r.Content = render.AnyContent // nothing is known until it is downloaded
 	r.Remote = true
 	return fromArchive(g, manifest.Hash(url, name, version), func(ctx context.Context) ([]byte, error) {
 		archive, err := download(ctx, g, "its chart is remote", url, name, version)
 		if remote, ok := errors.AsType[*render.RemoteError](err); ok {
-			remote.Missing = chartTitle(url, name, version)
+			remote.Detail = chartTitle(url, name, version)
 		}
 		return archive, err
 	})
@@ -62,11 +62,11 @@ func PublishedUntrusted(r *render.Recipe, url, name, version string) *Chart {
 func FromArtifact(r *render.Recipe, a fetch.Artifact) *Chart {
 	g := r.Graph
 	a.Chart = true
-	r.Record(render.InChangeDigest, manifest.Hash(cmp.Or(a.Version, "latest"), a.TagFilter, a.MediaType))
+	r.RecordInput(manifest.Hash(cmp.Or(a.Version, "latest"), a.TagFilter, a.MediaType))
 	return fromArchive(g, manifest.Hash("artifact", a.URL, a.Version, a.TagFilter, a.MediaType), func(ctx context.Context) ([]byte, error) {
 		archive, err := render.GetArtifact(ctx, g, a)
 		if err != nil {
-			return nil, &render.RemoteError{What: "its chart is remote", Missing: chartTitle(a.URL, "", a.Version), Err: err}
+			return nil, &render.RemoteError{What: "its chart is remote", Detail: chartTitle(a.URL, "", a.Version), Err: err}
 		}
 		return archive, nil
 	})

@@ -73,7 +73,7 @@ func everythingRendered(t *testing.T, files string) (lines []string) {
 			lines = append(lines, fmt.Sprint(u.ID, o.Reference(), o.Origin, o.Opaque, manifest.Canonical(o.Value)))
 		}
 		for _, gap := range u.Gaps {
-			lines = append(lines, fmt.Sprint(u.ID, gap.Position, gap.Cause, gap.Extent, gap.Reason, gap.Digest))
+			lines = append(lines, fmt.Sprint(u.ID, gap.Position, gap.Cause, gap.Extent, gap.Reason, gap.Digests.Inputs))
 		}
 	}
 	return lines

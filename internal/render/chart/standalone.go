@@ -64,15 +64,14 @@ func (sc standalone) plan(r *render.Recipe, ciFile string) *Chart {
 	if sc.packaged {
 		r.Distinguish(sc.file, archiveDestination(g, sc.file))
 	}
-	// The values go into the digest that approvals store. The chart's files only mark the unit as changed.
 	for _, f := range files {
-		r.Record(render.InApprovalDigest, strings.ReplaceAll(string(f.Text), "\r\n", "\n"))
+		addValuesTextToApproval(r, f)
 		r.Content |= manifest.ContentMentionedIn(string(f.Text))
 	}
-	r.Record(render.InCacheKey, ciFile)
+	r.RecordInCacheKey(ciFile)
 	for _, name := range c.files {
 		if !g.IsApproval(s.Tree, name) {
-			r.Record(render.InChangeDigest, s.Tree.ID(name))
+			r.RecordInput(s.Tree.ID(name))
 		}
 	}
 	rel.Namespace, rel.IncludeCRDs = g.Namespace, true
@@ -93,8 +92,24 @@ func (sc standalone) plan(r *render.Recipe, ciFile string) *Chart {
 
 // valuesGap returns a gap (a part that is not rendered) whose advice is to give --values.
 func valuesGap(file string, line int, reason, digest string) render.Gap {
-	gap := render.Gap{Position: model.Position{File: file, Line: line}, Reason: reason, How: giveValues, Digest: digest, Cause: render.MattersIfChanged}
-	return render.WithUnrelatedAdvice(gap, render.OrMarkChartUnrelated)
+	gap := render.NewGap(reason, giveValues)
+	gap.Position = model.Position{File: file, Line: line}
+	gap.Digests.Inputs = digest
+	gap.Cause = render.MattersIfChanged
+	gap.Advice.UnrelatedWording = render.OrMarkChartUnrelated
+	return gap
+}
+
+func unreachedTemplateGap(file string, line int, digest string) render.Gap {
+	gap := valuesGap(file, line, "the edited template text produces no output with the given values", digest)
+	gap.Kind = render.TemplateNotReached
+	return gap
+}
+
+func unusedValuesGap(file, digest string) render.Gap {
+	gap := valuesGap(file, 1, "this file looks like values for the chart, but no HelmRelease or Application uses the file", digest)
+	gap.Kind = render.UnusedValues
+	return gap
 }
 
 func isPartial(template string) bool { return strings.HasPrefix(path.Base(template), "_") }
@@ -112,7 +127,7 @@ func unreachedTemplateGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output
 	templates, machines := c.Templates(), surveyOf(g, c).machineTemplates
 	for _, name := range lists.Filter(slices.Sorted(maps.Keys(templates)), g.Tree.IsFile) {
 		if slices.Contains(rendered.Empty, name) && !isUnrelatedTemplate(templates[name]) {
-			gaps = append(gaps, valuesGap(name, 1, TemplateNotReached, g.Tree.ID(name)))
+			gaps = append(gaps, unreachedTemplateGap(name, 1, g.Tree.ID(name)))
 		}
 		mayBeMachineHelper := isPartial(name) && len(machines) > 0
 		switch {
@@ -130,7 +145,7 @@ func unreachedTemplateGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output
 		})
 		for i, line := range strings.Split(literal, "\n") {
 			if !strings.HasPrefix(strings.TrimSpace(line), "#") && slices.ContainsFunc(strings.Split(line, "\x00"), isNotInOutput) {
-				gaps = append(gaps, valuesGap(name, i+1, TemplateNotReached, manifest.Hash(path.Base(name), strings.TrimSpace(source[i]))))
+				gaps = append(gaps, unreachedTemplateGap(name, i+1, manifest.Hash(path.Base(name), strings.TrimSpace(source[i]))))
 			}
 		}
 	}
@@ -147,7 +162,7 @@ func addUnusedValuesGaps(r *render.Recipe, c *Chart, dir string) {
 	inside := lists.Filter(c.files, func(name string) bool { return isValuesFile(dir, name) && !revision.Within(name, path.Join(dir, "ci")) })
 	known := c.topLevelKeys()
 	outside := lists.Filter(g.LooseValues(), func(name string) bool {
-		if path.Ext(name) == ".json" || len(render.KeysIn(g, g.Tree, name)) == 0 {
+		if path.Ext(name) == ".json" || len(g.KeysIn(g.Tree, name)) == 0 {
 			return false // the gate treats it like any other file that no unit reads
 		}
 		keys := slices.Collect(maps.Keys(maps.Collect(g.Store().File(g.Tree, name).Document().Fields())))
@@ -156,16 +171,10 @@ func addUnusedValuesGaps(r *render.Recipe, c *Chart, dir string) {
 	})
 	for _, name := range lists.SortedUnique(append(inside, outside...)) {
 		digest := manifest.Hash(path.Base(name), manifest.Canonical(g.Store().File(g.Tree, name).Document()), path.Base(path.Dir(name)))
-		r.Record(render.Incidental, digest)
-		r.Record(render.InCacheKey, name)
-		r.AddGap(valuesGap(name, 1, UnusedValues, digest))
+		r.RecordPossibleInput(digest)
+		r.RecordInCacheKey(name)
+		r.AddGap(unusedValuesGap(name, digest))
 	}
 }
-
-// Reasons of the gaps of a chart that no unit names.
-const (
-	TemplateNotReached = "the edited template text produces no output with the given values"
-	UnusedValues       = "this file looks like values for the chart, but no HelmRelease or Application uses the file"
-)
 
 const giveValues = "pass the chart's real values files with --values"

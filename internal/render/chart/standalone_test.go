@@ -10,13 +10,12 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func TestValuesOfAChartThatNoUnitNames(t *testing.T) {
 	sized := pipelinetest.Chart("pool", pool("size: {{ .Values.size }}{{ .Values.suffix }}")) + file("pool/values.yaml", "size: default")
-	const defaults, unused = "default/workers {size:default}", "latent, any objects: " + chart.UnusedValues
+	const defaults, unused = "default/workers {size:default}", "latent, any objects: this file looks like values..."
 	pipelinetest.Run(t, pipelinetest.Options(), map[string]pipelinetest.Case{
 		"a values file inside it may be used": {Files: sized + file("pool/values-prod.yaml", "other: a"), Want: []string{defaults, unused}},
 		"so may one with mostly its keys":     {Files: sized + file("prod/values.yaml", "{size: a, suffix: b, other: c}"), Want: []string{defaults, unused}},

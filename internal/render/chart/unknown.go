@@ -62,30 +62,35 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 		}
 	}
 	if u.rolloutCauses.Has(unpredictable) {
-		gap := render.Gap{Reason: "a field that can replace machines " + u.reason(u.rolloutCauses), Cause: render.MattersIfChanged, Extent: render.OnlyFields}
-		u.setAdvice(&gap, u.rolloutCauses)
+		gap := render.Gap{
+			Reason: "a field that can replace machines " + u.reason(u.rolloutCauses),
+			Cause:  render.MattersIfChanged,
+			Bounds: render.Bounds{Extent: render.OnlyFields},
+		}
+		gap.Advice = u.advice(u.rolloutCauses)
 		if !u.rolloutCauses.Has(partial.Lookup) && u.rolloutCauses.Has(partial.Encrypted|partial.Assumed) {
-			gap.Missing = r.Unreadable()
+			gap.Detail = r.Unreadable()
 		}
 		if !u.rolloutCauses.Has(partial.Lookup) {
-			gap.Effect = u.effectDigest("branches")
+			gap.Digests.Effect = u.effectDigest("branches")
 		}
 		out.Gaps = append(out.Gaps, gap)
 	}
 	// A pool's approval covers only stand-ins, so new ciphertext needs a gap of its own.
 	if u.encryptedMayRoll {
 		digest := manifest.Hash(lists.SortedUnique(ciphertext.FindAllString(fmt.Sprint(options.Values), -1))...)
-		out.Gaps = append(out.Gaps, render.Gap{
-			Reason: "a field that can replace machines depends on encrypted values", How: render.ReviewIt, MayBeUnrelated: true,
-			Digest: digest, Effect: u.effectDigest("values"), Cause: render.MattersIfChanged, Extent: render.OnlyFields,
-		})
+		gap := render.ReviewGap("a field that can replace machines depends on encrypted values")
+		gap.Digests.Inputs = digest
+		gap.Digests.Effect = u.effectDigest("values")
+		gap.Extent = render.OnlyFields
+		out.Gaps = append(out.Gaps, gap)
 	}
 	if rendered.Undetermined != "" { // the partial evaluation gave up, for this reason
-		gap := render.Gap{Reason: "it is unknown which fields depend on the inputs that cannot be read: " + rendered.Undetermined, How: render.ReviewIt, MayBeUnrelated: true, Cause: render.MattersIfChanged}
+		gap := render.ReviewGap("it is unknown which fields depend on the inputs that cannot be read: " + rendered.Undetermined)
 		if rel.ReadOverrides != nil {
-			u.setAdvice(&gap, partial.Causes{Sources: partial.Assumed})
+			gap.Advice = u.advice(partial.Causes{Sources: partial.Assumed})
 		}
-		gap = u.bounds().narrowGap(gap, hiddenInputsOf(r, rel, options))
+		gap.Bounds = u.bounds().gapBounds(hiddenInputsOf(r, rel, options))
 		out.Gaps = append(out.Gaps, gap)
 		out.Unbounded = out.Unbounded || gap.Extent != render.OnlyListed
 	}
@@ -141,9 +146,7 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 		mark := render.Opaque{Field: fieldName(field.Path), Token: field.Token, Layout: field.Layout, Reason: u.reason(field.Causes), Computed: true, Guard: isGuard}
 		mark.Remedy = u.valuesRemedy(field.Causes)
 		mark.Unanswered = field.Causes.Has(partial.Lookup)
-		if field.Causes.Has(partial.EncryptedBranch) {
-			render.MarkConditional(&mark)
-		}
+		mark.Conditional = field.Causes.Has(partial.EncryptedBranch)
 
 		// A chart may keep a random value stable by looking it up, so the `lookup` is the real cause.
 		if field.Causes.Has(partial.Lookup) {
@@ -179,7 +182,7 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 		if field.Causes.Has(unpredictable) && render.AffectsMachines(field.Path) && render.IsUnknownCustomKind(o.GroupKind()) {
 			// The setting machineKinds may relate this kind to machines, so any edit of the release
 			// counts.
-			mark.Token = u.Digest()
+			mark.Token = u.StepState.ChangeDigest()
 		}
 		o.Opaque = append(o.Opaque, mark)
 	}
@@ -205,7 +208,7 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 // Secret, token is the unit's digest, so any edit of the release counts. Otherwise token is empty.
 func (u *unknownMarker) unpredictableToken(o *render.Object, field partial.Field) (token, layout string) {
 	if field.Causes.Has(partial.Lookup) || manifest.ContentOf(o.GroupKind()) == manifest.Values {
-		return u.Digest(), field.Layout
+		return u.StepState.ChangeDigest(), field.Layout
 	}
 	return "", field.Token + field.Layout
 }
@@ -293,12 +296,12 @@ func (u *unknownMarker) impactOfUnknownType(d partial.Document) (r impact, assum
 
 // addUnrenderedGap adds a gap for a document that other values may produce, or produce with another kind.
 func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, content partial.Field) {
-	gap := render.Gap{Digest: content.Token, Cause: render.MattersIfChanged}
-	u.setAdvice(&gap, content.Causes)
+	gap := render.Gap{Digests: render.GapDigests{Inputs: content.Token}, Cause: render.MattersIfChanged}
+	gap.Advice = u.advice(content.Causes)
 	// Stored approvals of a standalone chart hold this digest without the layout, if only capabilities
 	// are unknown.
 	if content.Layout != "" && (u.Definition() != nil || content.Causes.Has(^partial.Capability)) {
-		gap.Digest = manifest.Hash(content.Token, content.Layout)
+		gap.Digests.Inputs = manifest.Hash(content.Token, content.Layout)
 	}
 	if u.rel.Source != nil {
 		gap.Position = model.Position{File: template, Line: 1}
@@ -316,9 +319,9 @@ func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, co
 	case noImpact:
 		return
 	case impactByName:
-		gap.Extent, gap.Holds = render.OnlyListed, linksOf(d)
+		gap.Extent, gap.Listed = render.OnlyListed, linksOf(d)
 		if content.Causes.Has(unpredictable) && slices.ContainsFunc(kindsOf(d), render.IsUnknownCustomKind) {
-			gap.Digest = u.Digest()
+			gap.Digests.Inputs = u.StepState.ChangeDigest()
 		}
 	case impactOnMachines:
 		if content.Causes.Has(unpredictable) {
@@ -362,21 +365,18 @@ func (u *unknownMarker) reason(causes partial.Causes) string {
 	return "depends on a random value or the clock"
 }
 
-func (u *unknownMarker) setAdvice(gap *render.Gap, causes partial.Causes) {
-	gap.MayBeUnrelated = false
-
+// advice says how the user can supply the unknown inputs, or else asks for a review.
+func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
 	commands := lists.Distinct(lists.FilterMap(causes.CallsIn(u.rendered.Unanswered), kubectlCommandFor))
 	switch {
 	case len(commands) > 0:
-		gap.How = "save the output of `" + strings.Join(commands, "` and `") + "` to a file, and pass that file with --lookup"
+		return render.Advice{Remedy: "save the output of `" + strings.Join(commands, "` and `") + "` to a file, and pass that file with --lookup"}
 	case causes.Sources == partial.Capability:
-		gap.How = "describe the cluster with --kube-version and --api-versions, or use --base live"
+		return render.Advice{Remedy: "describe the cluster with --kube-version and --api-versions, or use --base live"}
 	case u.valuesRemedy(causes) != "":
-		gap.How = u.valuesRemedy(causes) + ", or review the change and approve it"
-	default:
-		gap.How = render.ReviewIt
-		gap.MayBeUnrelated = true
+		return render.Advice{Remedy: u.valuesRemedy(causes) + ", or review the change and approve it"}
 	}
+	return render.Advice{Remedy: render.ReviewIt, MayBeUnrelated: true}
 }
 
 // valuesRemedy is empty unless a source of values that cannot be read is among the causes.

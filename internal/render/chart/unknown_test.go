@@ -133,7 +133,7 @@ func TestAnyEditUnsettlesWhatDependsOnALookup(t *testing.T) {
 					return u.Objects[0].Tokens()
 				}
 				require.NotEmpty(t, u.Gaps)
-				return u.Gaps[0].Digest
+				return u.Gaps[0].Digests.Inputs
 			}
 			assert.Equal(t, tc.want, token("a") != token("b"))
 		})

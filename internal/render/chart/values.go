@@ -144,9 +144,9 @@ func TrimForHelmVersion(r *render.Recipe, files ...render.File) []render.File {
 	for i := range files {
 		first, hasMore := helm.FirstDocument(files[i].Text)
 		if hasMore {
-			render.NoteHelmDifference(r)
+			r.StepState.NoteHelmDifference()
 		}
-		if render.UsesHelm3(r) {
+		if r.UsesHelm3() {
 			files[i].Text = first
 		}
 	}

@@ -45,7 +45,7 @@ func (sc standalone) planVariants(defaults *render.Recipe, c *Chart) []*render.R
 	var recipes []*render.Recipe
 	for _, name := range lists.Filter(valuesFiles, differs) {
 		r := g.NewRecipe(discover.Candidate{Kind: discover.Chart, File: sc.file})
-		render.MakeVariant(r, defaults, name, valuesDiffer(g, name))
+		r.MakeVariant(defaults, name, valuesDiffer(g, name))
 		sc.planVariant(r, name, lists.Filter(valuesFiles, func(sibling string) bool { return sibling != name }))
 		recipes = append(recipes, r)
 	}
@@ -79,7 +79,7 @@ var examplePath = regexp.MustCompile(`(^|/)(examples?|samples?|docs?|tests|testd
 
 // isValuesFileOf reports whether a file looks like values for the chart, by its name or by its keys.
 func (sc standalone) isValuesFileOf(g *render.Graph, t *revision.Tree, c *Chart, name string) bool {
-	keys := render.KeysIn(g, t, name)
+	keys := g.KeysIn(t, name)
 	if len(keys) == 0 || g.Store().File(t, name).Err != nil {
 		return false
 	}
@@ -92,8 +92,8 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 	s := g.WorkTree()
 	c := Local(r, s, sc.dir)
 	r.Distinguish(name, c.name+" with "+g.Display(name))
-	r.Record(render.InApprovalDigest, valuesID(g, g.Tree, name))
-	r.Record(render.InCacheKey, name, g.Tree.ID(name))
+	addVariantValuesToApproval(r, name)
+	r.RecordInCacheKey(name, g.Tree.ID(name))
 	r.ListFiles(s, []string{name}, nil)
 	// A unit that may define Flux or Argo CD objects is rendered at once. A variant must wait until it
 	// is known that no other unit installs the chart.
@@ -115,13 +115,13 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 	if len(siblings) == 0 || !valuesDiffer(g, name) {
 		return
 	}
-	r.Record(render.InCacheKey, g.Other.ID(name))
-	r.Record(render.InCacheKey, lists.Map(siblings, g.Tree.ID)...)
+	r.RecordInCacheKey(g.Other.ID(name))
+	r.RecordInCacheKey(lists.Map(siblings, g.Tree.ID)...)
 	// Find the edited values whose effect this render misses, by rendering again with each edit undone.
 	r.AddStep(func(out *render.Output) {
 		renderedText := textOf(out)
 		out.UnevaluatedValues = unevaluatedValues(g, name, siblings, func(values Values) bool {
-			trial := r.Trial(nil)
+			trial := r.Scratch(nil)
 			Plan(trial, release(func() (Values, error) { return values, nil }))
 			return textOf(trial.RunSteps()) != renderedText
 		})

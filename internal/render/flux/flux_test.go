@@ -153,7 +153,7 @@ func TestDigestsOfAHelmRelease(t *testing.T) {
 func TestFluxInstanceDeliversItsSync(t *testing.T) {
 	instance := pipelinetest.Object(manifest.FluxInstance, "name: flux", "sync: {"+fleetURL+", ref: refs/heads/main, path: pools}")
 	u := pipelinetest.Unit(t, pipelinetest.Options(), "-- flux.yaml --\n"+instance+"-- pools/a.yaml --\n"+workers, "default")
-	assert.Equal(t, []string{"pools/a.yaml"}, u.Inputs)
+	assert.Equal(t, []string{"pools/a.yaml"}, u.InputFiles)
 	assert.True(t, u.Bootstrap)
 }
 

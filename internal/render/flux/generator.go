@@ -150,7 +150,7 @@ func commonRoot(copies []artifactCopy) (string, bool) {
 func filteredSource(r *render.Recipe, copies []artifactCopy, root, neededPath string) (*render.Source, error) {
 	s, err := openSource(r, copies[0].source, path.Join(root, neededPath))
 	if err != nil || !s.Own { // in this repository, the files themselves show what a changed operation does
-		r.Record(render.InChangeDigest, lists.Map(copies, func(c artifactCopy) string { return c.settings })...)
+		r.RecordInput(lists.Map(copies, func(c artifactCopy) string { return c.settings })...)
 	}
 	if err != nil {
 		return nil, err
@@ -168,10 +168,10 @@ func filteredSource(r *render.Recipe, copies []artifactCopy, root, neededPath st
 // files if those can make machines. Plain manifests among the files are still checked by themselves.
 func recordCopies(r *render.Recipe, copies []artifactCopy) {
 	// A scratch recipe collects the files, so that they count only if they can make machines.
-	fileReads := r.Trial(r.Definition())
+	fileReads := r.Scratch(r.Definition())
 	mayMakeMachines := false
 	for _, c := range copies {
-		r.Record(render.InChangeDigest, c.settings, r.LookUp(c.source).Token)
+		r.RecordInput(c.settings, r.LookUp(c.source).Token)
 		if c.source.Kind == externalArtifact {
 			continue
 		}
@@ -188,6 +188,6 @@ func recordCopies(r *render.Recipe, copies []artifactCopy) {
 		})
 	}
 	if mayMakeMachines {
-		r.Include(fileReads)
+		r.RecordInputsOf(fileReads)
 	}
 }

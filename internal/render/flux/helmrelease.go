@@ -51,9 +51,7 @@ type helmRelease struct {
 }
 
 // planHelmRelease fills in the recipe of a HelmRelease: it records the spec, values and chart as
-// inputs, and adds the steps that render the chart as helm-controller would. Recorded inputs mark the
-// unit as changed. Those recorded InApprovalDigest also enter the digest that users store to approve a
-// rollout.
+// inputs, and adds the steps that render the chart as helm-controller would.
 func planHelmRelease(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
@@ -64,7 +62,7 @@ func planHelmRelease(r *render.Recipe) {
 	rel.Name, rel.Namespace = ReleaseName(def.Object)
 	rel.Upgrade, rel.IncludeCRDs = true, true
 	rel.SkipSchema = manifest.IsTrue(spec.Find("upgrade", "disableSchemaValidation"))
-	r.Record(render.InCacheKey, fmt.Sprint(rel.SkipSchema))
+	r.RecordInCacheKey(fmt.Sprint(rel.SkipSchema))
 	// The values are incomplete if the HelmRelease itself has unknown fields or unsubstituted variables.
 	rel.Incomplete = len(def.Opaque) > 0 || slices.ContainsFunc(def.Placeholders, func(p model.Placeholder) bool { return p.Use >= model.Unsubstituted })
 	rel.VersionSuffix = rel.versionSuffix
@@ -82,7 +80,7 @@ func planHelmRelease(r *render.Recipe) {
 		markPreservedValues(r, &rel.Release)
 		addCommonMetadata(r, spec.Find("commonMetadata"))
 		r.Unrelated = sync.OnceValue(rel.isUnrelated)
-		render.SetKindSearch(r, rel.namesKind)
+		r.SetKindSearch(rel.namesKind)
 	}
 	if unreadableFingerprint != "" { // report a change of the values that cannot be read
 		r.HiddenInput("it uses Helm values that are encrypted or not in the repository", unreadableFingerprint)
@@ -161,9 +159,9 @@ func (rel *helmRelease) findChartOfSource(owner *render.Object, spec, chartSpec 
 	// The URL is unknown: tell the user where the source object should have come from.
 	what := "its chart is remote, and " + ref.Kind + " " + ref.Name
 	if unbuilt := unbuiltSources(r, ref, source); len(unbuilt) > 0 {
-		return &render.RemoteError{What: what + " (" + r.Graph.Display(unbuilt[0].Origin.File) + ") is in a kustomization that does not build", Name: name, How: "repair that kustomization", Err: errUnbuiltSource}
+		return &render.RemoteError{What: what + " (" + r.Graph.Display(unbuilt[0].Origin.File) + ") is in a kustomization that does not build", Name: name, Remedy: "repair that kustomization", Err: errUnbuiltSource}
 	}
-	return &render.RemoteError{What: what + " is not in the repository", Name: name, How: "add the " + ref.Kind + " to the input and run with --fetch", Err: errNoSource}
+	return &render.RemoteError{What: what + " is not in the repository", Name: name, Remedy: "add the " + ref.Kind + " to the input and run with --fetch", Err: errNoSource}
 }
 
 // ReleaseOfTemplate starts the release that another controller, such as k0rdent, makes from a chartSpec
@@ -199,13 +197,13 @@ func (rel *helmRelease) setDefaults(spec, chartSpec model.Value) {
 	if file := chartSpec.Find("valuesFile").Text(); file != "" {
 		rel.DefaultFiles = append([]string{file}, rel.DefaultFiles...)
 	}
-	rel.r.Record(render.InApprovalDigest, rel.DefaultFiles...)
+	addValuesFilesToApproval(rel.r, rel.DefaultFiles)
 	// With valuesFiles, any edit of the HelmChart changes the chart's version; see versionSuffix.
 	if len(rel.DefaultFiles) > 0 {
 		// A HelmChart that a release makes inherits its interval.
 		interval := cmp.Or(chartSpec.Find("interval").Text(), spec.Find("interval").Text())
 		rel.helmChartSpec = manifest.Hash(manifest.Canonical(chartSpec, "interval"), interval)
-		rel.r.Record(render.InChangeDigest, rel.helmChartSpec)
+		rel.r.RecordInput(rel.helmChartSpec)
 	}
 }
 
@@ -213,7 +211,7 @@ func (rel *helmRelease) setDefaults(spec, chartSpec model.Value) {
 func (rel *helmRelease) findChartInGit(ref model.Reference, chartSpec model.Value) error {
 	r, name := rel.r, chartSpec.Find("chart").Text()
 	rel.perRevision = chartSpec.Find("reconcileStrategy").Text() == "Revision"
-	r.Record(render.InApprovalDigest, fmt.Sprint(rel.perRevision))
+	addReconcileStrategyToApproval(r, rel.perRevision)
 	s, err := openSource(r, ref, path.Join(name, chartMarkerFile(name)))
 	if err != nil {
 		return err
@@ -235,7 +233,7 @@ func (rel *helmRelease) findPublishedChart(ref model.Reference, source render.Fo
 		spec := repository.Find("spec")
 		url = spec.Find("url").Text()
 		r.NoteUnmodeled(repository, spec, chartSourceFields)
-		r.Record(render.InChangeDigest, repository.Tokens())
+		r.RecordInput(repository.Tokens())
 		if ref.Kind == "OCIRepository" {
 			selected, _ := revisionOf(spec)
 			oci = new(layerSelectionOf(spec).Artifact(url, selected))
@@ -245,13 +243,9 @@ func (rel *helmRelease) findPublishedChart(ref model.Reference, source render.Fo
 	if unbuilt := unbuiltSources(r, ref, source); len(unbuilt) == 1 && ref.Kind == "HelmRepository" {
 		url = unbuilt[0].Find("spec", "url").Text()
 	}
-	// An approval identifies the chart by its source, so it is valid whether or not that can be
-	// downloaded.
-	r.Record(render.InApprovalDigest, ref.Kind, ref.Name)
+	addChartSourceToApproval(r, ref)
 	recordCopies(r, artifactCopies(r, ref))
-	for _, delivered := range source.Delivered {
-		r.Record(render.InApprovalDigest, delivered.Public(delivered.Find("spec", "url")))
-	}
+	addSourceURLsToApproval(r, source.Delivered)
 	rel.Chart = chart.Remote(r, url, chartSpec.Find("chart").Text(), version)
 	if oci != nil {
 		rel.Chart = chart.FromArtifact(r, *oci)
@@ -268,7 +262,7 @@ func (rel *helmRelease) versionSuffix(c *helm.Chart) (mark render.Opaque, change
 	case rel.Version != "":
 		return render.Opaque{}, false // the live cluster gave the exact version
 	case rel.perRevision:
-		return render.Opaque{Token: r.Digest(), Random: true, Reason: "depends on the chart version, which reconcileStrategy: Revision changes with every commit"}, true
+		return render.Opaque{Token: r.StepState.ChangeDigest(), Random: true, Reason: "depends on the chart version, which reconcileStrategy: Revision changes with every commit"}, true
 	case rel.fromOCI:
 		return render.Opaque{Token: manifest.Hash("digest", c.Digest()), Reason: "depends on the chart version, to which Flux adds the digest of the OCIRepository"}, true
 	case len(rel.DefaultFiles) == 0:

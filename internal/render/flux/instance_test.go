@@ -57,6 +57,6 @@ func TestWhatAFluxInstanceGenerates(t *testing.T) {
 
 func TestTheFolderOfItsSyncIsTheHomeOfAnInstance(t *testing.T) {
 	instance := file("flux/a.yaml", pipelinetest.Object(manifest.FluxInstance, "name: u", "sync: {"+fleetURL+", path: prod}"))
-	assert.Equal(t, "prod", unitOf(t, instance+file("prod/a.yaml", workers)).Home)
-	assert.Equal(t, "flux", unitOf(t, instance).Home, "the folder is in another repository")
+	assert.Equal(t, "prod", unitOf(t, instance+file("prod/a.yaml", workers)).ManagementClusterPath)
+	assert.Equal(t, "flux", unitOf(t, instance).ManagementClusterPath, "the folder is in another repository")
 }

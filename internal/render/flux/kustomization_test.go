@@ -21,7 +21,7 @@ func TestWhichFilesAScanTakes(t *testing.T) {
 		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, delivered(unitOf(t, kustomization("")+tc.files))) })
 	}
 	t.Run("YAML that is no object is no input", func(t *testing.T) {
-		assert.Equal(t, []string{"pools/a.yaml"}, unitOf(t, kustomization("")+file("pools/a.yaml", pool("a"))+file("pools/values.yaml", "size: a")).Inputs)
+		assert.Equal(t, []string{"pools/a.yaml"}, unitOf(t, kustomization("")+file("pools/a.yaml", pool("a"))+file("pools/values.yaml", "size: a")).InputFiles)
 	})
 	t.Run("a broken file fails the build", func(t *testing.T) {
 		assert.False(t, unitOf(t, kustomization("")+file("pools/a.yaml", pool("a"))+file("pools/b.yaml", "a: [")).Rendered())

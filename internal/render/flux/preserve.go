@@ -17,7 +17,7 @@ func markPreservedValues(r *render.Recipe, rel *chart.Release) {
 	if !manifest.IsTrue(r.Definition().Find("spec", "upgrade", "preserveValues")) || r.Graph.Other == nil {
 		return
 	}
-	r.Record(render.InChangeDigest, "preserveValues")
+	r.RecordInput("preserveValues")
 	r.AddStep(func(out *render.Output) {
 		c, err := rel.Chart.Load()
 		if err != nil {

@@ -21,7 +21,7 @@ type folderScan struct {
 func scanFolder(r *render.Recipe, s *render.Source, dir string) []string {
 	scan := folderScan{r: r, source: s, dir: dir}
 	if s.Own {
-		render.SetFileScan(r, scan.wouldPickUp)
+		r.SetFileScan(scan.wouldPickUp)
 	}
 	return scan.resources(".")
 }
@@ -47,7 +47,7 @@ func (s folderScan) resources(below string) []string {
 		case s.mayHoldObjects(name):
 			out = append(out, relative)
 		case !s.isEmpty(name):
-			render.PlanStop(s.r, s.source, s.notAnObjectStop(name))
+			s.r.PlanStop(s.source, s.notAnObjectStop(name))
 		}
 	}
 	return out

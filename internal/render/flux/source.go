@@ -63,7 +63,7 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 			return g.WorkTree(), err
 		}
 		r.RecordRemote(src, neededPath)
-		r.Record(render.InApprovalDigest, spec.Find("ignore").Text())
+		addIgnoreRulesToApproval(r, spec)
 		return &render.Source{Tree: t, Root: ".", Label: ref.Kind + "/" + ref.Name + ":"}, err
 	}
 
@@ -82,7 +82,7 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 		r.NoteUnmodeled(found.Object, spec, sourceFields)
 	}
 	if isOtherRepository := err != nil || !s.Own; isOtherRepository {
-		r.Record(render.InApprovalDigest, spec.Find("ignore").Text())
+		addIgnoreRulesToApproval(r, spec)
 	}
 	if len(copies) > 0 {
 		recordCopies(r, copies)
@@ -97,8 +97,10 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 	// Included repositories are not read. Each becomes a gap (an unrendered part) that matters if it changes.
 	for _, include := range spec.Find("include").Items() {
 		token := r.LookUp(sourceRef(found.Object, include.Find("repository"))).Token + manifest.Canonical(include)
-		r.Record(render.InChangeDigest, token)
-		r.AddGap(render.Gap{Reason: "its source includes another repository", How: render.ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(token), Cause: render.MattersIfChanged})
+		r.RecordInput(token)
+		gap := render.ReviewGap("its source includes another repository")
+		gap.Digests.Inputs = manifest.Hash(token)
+		r.AddGap(gap)
 		s.Partial = true
 	}
 
@@ -159,26 +161,6 @@ func ignoredByDefault(name string) bool {
 		}
 	}
 	return false
-}
-
-// supplementSources adds to supplements a digest of how each OCIRepository of a unit selects content.
-// The approval digests that users have stored omit that, so it is compared separately under these names.
-func supplementSources(r *render.Recipe, supplements map[string]string) {
-	for ref, sources := range r.Lookups() {
-		if ref.Kind != "OCIRepository" {
-			continue
-		}
-		// An artifact that is not downloaded has these entries instead. Replacing them gives the same
-		// result either way.
-		delete(supplements, "spec.ref.semverFilter of its OCIRepository")
-		delete(supplements, "spec.layerSelector of its OCIRepository")
-		for _, source := range sources {
-			filter, selector := source.Find("spec", "ref", "semverFilter"), source.Find("spec", "layerSelector")
-			if !filter.Blank() || !selector.Blank() {
-				supplements["the semverFilter or layerSelector of OCIRepository "+source.Name] += source.Public(filter) + source.Public(selector)
-			}
-		}
-	}
 }
 
 func layerSelectionOf(spec model.Value) render.LayerSelection {

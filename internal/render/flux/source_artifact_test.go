@@ -72,7 +72,7 @@ func TestOnlyADownloadModelsTheLayerOfAnArtifact(t *testing.T) {
 	assert.Empty(t, downloaded.Unmodeled)
 	assert.NotEmpty(t, missing.Unmodeled)
 	assert.NotEmpty(t, own.Unmodeled)
-	assert.Equal(t, missing.Approval, downloaded.Approval, "an approval holds with and without --fetch")
+	assert.Equal(t, missing.ApprovalDigest, downloaded.ApprovalDigest, "an approval holds with and without --fetch")
 	assert.Equal(t, missing.Supplements(), downloaded.Supplements())
 }
 

@@ -38,7 +38,7 @@ func (p *postBuild) reportInvalidNames(r *render.Recipe, s *render.Source) {
 		if variableName.MatchString(name) || strings.HasPrefix(name, kustomize.UnknownKeys) { // a marker, not a variable
 			continue
 		}
-		render.PlanStop(r, s, render.Stop{
+		r.PlanStop(s, render.Stop{
 			Kind:    render.BadSubstitution,
 			Subject: name,
 			Reason:  wording.Unstored("Flux refuses " + strconv.Quote(name) + " as the name of a variable"),

@@ -80,8 +80,8 @@ func (p *postBuild) step(g *render.Graph) func(*render.Output) {
 			p.markHiddenFields(g, o)
 		}
 		for i, gap := range out.Gaps {
-			if gap.Digest != "" && gap.Cause != render.MattersIfChanged { // an omitted part may use any variable
-				out.Gaps[i].Digest = manifest.Hash(gap.Digest, fmt.Sprint(p.values, p.defined, p.otherNames))
+			if gap.Digests.Inputs != "" && gap.Cause != render.MattersIfChanged { // an omitted part may use any variable
+				out.Gaps[i].Digests.Inputs = manifest.Hash(gap.Digests.Inputs, fmt.Sprint(p.values, p.defined, p.otherNames))
 			}
 		}
 	}

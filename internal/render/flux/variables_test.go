@@ -65,7 +65,7 @@ func TestAMissingBaseMayUseAnyVariable(t *testing.T) {
 	digest := func(size string) string {
 		gaps := unitOf(t, substituting("substitute: {size: "+size+"}")+file("pools/kustomization.yaml", "resources: ['https://git.example.com/shared//base?ref=v1']")).Gaps
 		require.Len(t, gaps, 1)
-		return gaps[0].Digest
+		return gaps[0].Digests.Inputs
 	}
 	assert.NotEqual(t, digest("small"), digest("large"))
 }

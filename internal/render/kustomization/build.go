@@ -45,19 +45,19 @@ type folderBuild struct {
 // Plan records the files of a kustomization as inputs of a unit, and adds the step that builds it.
 func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	plan := kustomize.Load(s.Tree, r.Graph.Store(), dir, options.Root)
-	b := &folderBuild{recipe: r, source: s, options: options, plan: plan, definitionInputs: r.Recorded(render.InApprovalDigest)}
+	b := &folderBuild{recipe: r, source: s, options: options, plan: plan, definitionInputs: r.Approval().Texts()}
 	r.BuildsFrom(s, dir)
 	r.Read(s, plan.Inputs...)
 	r.Content |= plan.Content // the classes of objects that the build may output
 	r.Cyclic = plan.Cyclic
 	if len(plan.Omitted) > 0 && plan.TargetsPools() {
-		render.NoteTargetedPools(r)
+		r.NoteTargetedPools()
 	}
 	// Each omitted part is an input of the unit, and so are the files that a plugin's configuration names.
 	for _, o := range plan.Omitted {
-		r.Record(render.InChangeDigest, o.Digest)
+		r.RecordInput(o.Digest)
 		if o.Wrapped != nil {
-			r.Record(render.InCacheKey, fmt.Sprint(*o.Wrapped))
+			r.RecordInCacheKey(fmt.Sprint(*o.Wrapped))
 		}
 		var named []string
 		if s.Label == "" {
@@ -81,8 +81,8 @@ func (b *folderBuild) run(out *render.Output) {
 	folderOutput := new(render.Output)
 	for i, o := range b.plan.Omitted {
 		if gap, missing := b.supplyOmittedPart(o, b.suppliers[i]); missing {
-			gap.Named = b.namedFiles[i]
-			folderOutput.Gaps = append(folderOutput.Gaps, render.Omit(gap))
+			gap.MayRead.Files = b.namedFiles[i]
+			folderOutput.Gaps = append(folderOutput.Gaps, gap.AsOmittedPart())
 		}
 	}
 	g := b.recipe.Graph
@@ -94,7 +94,7 @@ func (b *folderBuild) run(out *render.Output) {
 	built, err := b.plan.Build(patches)
 	folderOutput.Add(built.Objects)
 	for i, gap := range folderOutput.Gaps {
-		folderOutput.Gaps[i] = render.WithEdits(gap, built.Edits[gap.Position], built.Objects)
+		folderOutput.Gaps[i] = gap.WithEdits(built.Edits[gap.Position], built.Objects)
 	}
 	b.reportSubstitutionErrors(built, out)
 	if err != nil {
@@ -110,7 +110,7 @@ func (b *folderBuild) reportPluginsFluxRefuses() {
 	}
 
 	for _, entry := range entries {
-		render.PlanStop(b.recipe, b.source, render.Stop{
+		b.recipe.PlanStop(b.source, render.Stop{
 			Position: entry.Position, Kind: render.UsesPlugin, Subject: entry.Name,
 			Reason: wording.Unstored("Flux runs no kustomize plugins, functions or helmCharts"),
 			How:    "remove the entry, or move it to an overlay that only CI builds",
@@ -130,16 +130,17 @@ func (b *folderBuild) reportSubstitutionErrors(built kustomize.Result, out *rend
 		}
 	}
 	for _, stop := range lists.FlatMap(objects, b.options.FindSubstitutionErrors) {
-		render.AddStop(out, b.source, stop)
+		out.AddStop(b.source, stop)
 	}
 }
 
 // supplyOmittedPart downloads or renders an omitted part for the build. If it cannot, it returns the
-// part's gap, whose Err tells callers what sort of part is missing.
+// part's gap.
 func (b *folderBuild) supplyOmittedPart(o kustomize.Omission, supply supplier) (gap render.Gap, missing bool) {
-	gap = render.Gap{Reason: o.Reason, How: render.RenderIt, MayBeUnrelated: true, Name: o.Name}
+	gap = render.UnsupportedGap(o.Reason.String())
+	gap.Name = o.Name
 	if o.Missing {
-		gap.How = "commit that file, or remove its entry from the kustomization"
+		gap.Advice.Remedy = "commit that file, or remove its entry from the kustomization"
 	}
 	if supply != nil {
 		err := supply(b.plan)
@@ -147,7 +148,7 @@ func (b *folderBuild) supplyOmittedPart(o kustomize.Omission, supply supplier) (
 			return render.Gap{}, false
 		}
 		if errors.Is(err, errUnrelated) {
-			gap.How = render.DownloadIt
+			gap.Advice.Remedy = render.DownloadIt
 		} else {
 			gap = render.UnavailableGap(err)
 		}
@@ -155,24 +156,31 @@ func (b *folderBuild) supplyOmittedPart(o kustomize.Omission, supply supplier) (
 	if o.Missing && b.source.Label == "" {
 		gap.Err = &render.MissingFileError{Name: path.Join(path.Dir(o.File), o.Name)}
 	}
-	if o.Base != nil || o.URL != "" {
-		gap.Err = errors.Join(render.ErrResourceOmitted, gap.Err)
-	}
-	if o.Component {
-		gap.Err = errors.Join(render.ErrComponentOmitted, gap.Err)
-	}
-	if o.Transformer {
-		gap.Err = render.ErrTransformerOmitted
-	}
+	gap.Kind = gapKindOf(o)
 	if o.Wrapped != nil { // a PolicyGenerator, whose objects are known without running it
-		gap.Extent, gap.Holds = render.OnlyListed, o.Wrapped.Objects
+		gap.Extent, gap.Listed = render.OnlyListed, o.Wrapped.Objects
 	}
 	gap.Position = o.Position
-	gap.Digest = manifest.Hash(append(b.definitionInputs, o.Digest)...)
+	gap.Digests.Inputs = manifest.Hash(append(b.definitionInputs, o.Digest)...)
 	if b.isMissingForRealBuild(o) {
 		gap.Cause = render.Broken
 	}
 	return gap, true
+}
+
+func gapKindOf(o kustomize.Omission) render.GapKind {
+	canDownload := o.Base != nil || o.URL != ""
+	switch {
+	case o.Transformer:
+		return render.TransformerOmitted
+	case o.Component && canDownload:
+		return render.ComponentOmitted
+	case o.Component:
+		return render.ComponentUnsupported
+	case canDownload:
+		return render.ResourceOmitted
+	}
+	return render.OrdinaryGap
 }
 
 // isMissingForRealBuild reports whether the real build lacks a file too. Without a controller, or a
@@ -190,8 +198,8 @@ func (b *folderBuild) isMissingForRealBuild(o kustomize.Omission) bool {
 
 // failureGap is the gap of a build that fails, perhaps because of the omitted parts.
 func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) render.Gap {
-	gap := render.FailBuild(render.BrokenGap(err))
-	gap.How = "repair the file"
+	gap := render.BrokenGap(err).AsFailedBuild()
+	gap.Advice.Remedy = "repair the file"
 	switch {
 	case b.plan.Err == nil && len(b.plan.Omitted) > 0, b.plan.Remote:
 		gap.Cause = render.Unavailable // it may build together with what was omitted
@@ -200,10 +208,12 @@ func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) rend
 	}
 	if b.plan.Err == nil && len(omitted) > 0 && omitted[0].Cause != render.Broken {
 		gap.Reason = omitted[0].Reason + ", and without that part " + gap.Reason
-		gap.How, gap.Err = omitted[0].How, omitted[0].Err
+		gap.Advice.Remedy = omitted[0].Advice.Remedy
+		gap.Kind = omitted[0].Kind
+		gap.Err = omitted[0].Err
 	}
 	if b.plan.Remote {
-		gap.How = "run with --fetch to download what is missing, or give a local copy with --source"
+		gap.Advice.Remedy = "run with --fetch to download what is missing, or give a local copy with --source"
 	}
 	return gap
 }

@@ -1,7 +1,6 @@
 package kustomization_test
 
 import (
-	"errors"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -60,7 +59,7 @@ func TestOnlyAnOmittedComponentMayChangeOtherObjects(t *testing.T) {
 	for field, want := range map[string]bool{"components": true, "bases": false} {
 		gaps := pipelinetest.Unit(t, pipelinetest.Options(), folder("resources: [workers.yaml], "+field+": ['https://git.example.com/shared//part?ref=v1']"), ".").Gaps
 		require.Len(t, gaps, 1)
-		assert.Equal(t, want, errors.Is(gaps[0].Err, render.ErrComponentOmitted), field)
+		assert.Equal(t, want, gaps[0].Kind.IsComponent(), field)
 	}
 }
 

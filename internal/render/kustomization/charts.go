@@ -40,9 +40,9 @@ func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) sup
 	// that, so that --unrelated with the chart's name leaves out only the chart and not the whole
 	// kustomization.
 	r.Names, r.Remote = names, remote
-	render.UseResourceChart(r, o.Name, c)
+	r.UseResourceChart(o.Name, c)
 	if hasMachineValues(s.Tree, entry) {
-		render.NoteMachineValues(r)
+		r.NoteMachineValues()
 	}
 	options := helm.Release{
 		Name: spec.Find("releaseName").Text(), Namespace: entry.Namespace, KubeVersion: spec.Find("kubeVersion").Text(),
@@ -64,13 +64,13 @@ func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) sup
 		if len(options.APIVersions) == 0 {
 			options.APIVersions = chart.MachineAPIs(r.Graph, loaded)
 		}
-		options.Helm3 = render.UsesHelm3(r)
+		options.Helm3 = r.UsesHelm3()
 		rendered, err := loaded.Render(r.Graph.Context(), options)
 		if err != nil {
 			return err
 		}
 		if rendered.MayDifferInHelm3 {
-			render.NoteHelmDifference(r)
+			r.StepState.NoteHelmDifference()
 		}
 		text, err := joinChartOutput(r, rendered, manifest.IsTrue(spec.Find("skipHooks")))
 		if err == nil {

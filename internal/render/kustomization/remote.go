@@ -35,7 +35,7 @@ func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, option
 	// With --unrelated the user says that a part has no machines. That is accepted unless there is
 	// evidence of pools.
 	mayPatchPools := o.Component && r.Content.Has(manifest.Clusters|manifest.Machines)
-	isClaimedUnrelated := g.IsUnrelated(o.Name) && !mayPatchPools && !render.FilesShowPools(r)
+	isClaimedUnrelated := g.IsUnrelated(o.Name) && !mayPatchPools && !r.FilesShowPools()
 	return func(plan *kustomize.Plan) error {
 		if isClaimedUnrelated && !hasPoolsOffline(g, o, 0) {
 			return errUnrelated
@@ -53,7 +53,7 @@ func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, option
 func hasPoolsOffline(g *render.Graph, o kustomize.Omission, depth int) bool {
 	const pools = manifest.Clusters | manifest.Machines
 	if o.URL != "" {
-		if text, err := render.OfflineText(g, o.URL); err == nil {
+		if text, err := g.OfflineText(o.URL); err == nil {
 			return g.Parse("remote.yaml", text, 0).Content.Has(pools)
 		}
 	}
@@ -61,7 +61,7 @@ func hasPoolsOffline(g *render.Graph, o kustomize.Omission, depth int) bool {
 		return false
 	}
 
-	t, err := render.OfflineCommit(g, o.Base.URL, o.Base.Ref)
+	t, err := g.OfflineCommit(o.Base.URL, o.Base.Ref)
 	if err != nil {
 		return false
 	}
@@ -92,7 +92,7 @@ func supplyPatches(g *render.Graph, plan *kustomize.Plan) {
 	plan.SupplyPatches(func(url string) ([]byte, error) {
 		text, _, err := downloadFile(g, url)
 		if err != nil {
-			return nil, &render.RemoteError{What: kustomize.NotFetched(url), Name: url, Err: err}
+			return nil, &render.RemoteError{What: kustomize.NotFetched(url).String(), Name: url, Err: err}
 		}
 		return text, nil
 	})
@@ -110,9 +110,9 @@ func planGeneratorFiles(r *render.Recipe, s *render.Source, plan *kustomize.Plan
 		r.WillDownload(f.URL, func() { _, _ = g.DownloadText(f.URL) })
 		r.AddStep(func(out *render.Output) {
 			if err := supplyGeneratorFile(g, plan, f); err != nil && !errors.Is(err, fetch.ErrDisabled) {
-				gap := render.UnavailableGap(&render.RemoteError{What: kustomize.NotFetched(f.URL), Name: f.URL, Err: err})
+				gap := render.UnavailableGap(&render.RemoteError{What: kustomize.NotFetched(f.URL).String(), Name: f.URL, Err: err})
 				gap.Cause, gap.Extent = render.MattersIfChanged, render.OnlyListed
-				gap.Position, gap.Digest = f.Position, manifest.Hash(f.URL)
+				gap.Position, gap.Digests.Inputs = f.Position, manifest.Hash(f.URL)
 				out.Merge(&render.Output{Gaps: []render.Gap{gap}}, s)
 			}
 		})
@@ -173,7 +173,7 @@ func downloadManifests(g *render.Graph, o kustomize.Omission) ([]byte, error) {
 		err = errors.New("it contains no Kubernetes objects")
 	}
 	if err != nil {
-		return nil, &render.RemoteError{What: o.Reason, Name: o.Name, Err: err}
+		return nil, &render.RemoteError{What: o.Reason.String(), Name: o.Name, Err: err}
 	}
 	return text, nil
 }
@@ -209,7 +209,7 @@ func planRemoteFolder(g *render.Graph, t *revision.Tree, base kustomize.Omission
 	for _, o := range plan.Omitted {
 		isRemote := o.Base != nil || o.URL != ""
 		if !isRemote || depth == maxRemoteDepth {
-			return nil, remoteBaseError(base, errors.New(o.Reason))
+			return nil, remoteBaseError(base, errors.New(o.Reason.String()))
 		}
 		// The others are tried too, so that one run names every refused host.
 		failed = cmp.Or(failed, supplyRemote(g, plan, o, depth+1))

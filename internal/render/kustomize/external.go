@@ -45,7 +45,7 @@ func (p *Plan) addChart(l *layer, item model.Value) {
 	c.AdditionalValues = lists.Map(manifest.StringItems(item.Get("additionalValuesFiles")), func(file string) string { return p.locate(l, file) })
 	files := pathValues("", item)
 	o := Omission{
-		Reason: "its chart " + name + " cannot be rendered: a values file is remote or missing, or it uses helmChartInflationGenerator or nameTemplate", Name: name,
+		Reason: unsupportedChart(name), Name: name,
 		Digest: manifest.Canonical(item) + p.addOmittedInputs(l, append(files, model.NewValue(manifest.StringNode(path.Join(home, name))))),
 	}
 	if item.Get("name").Exists() && !item.Get("nameTemplate").Exists() && !slices.ContainsFunc(files, func(file model.Value) bool { return p.locate(l, file.Text()) == "" }) {

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/kustomize/api/konfig"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -65,7 +66,8 @@ type Plan struct {
 // Omission is a remote resource, a plugin, a chart or a missing file.
 type Omission struct {
 	model.Position
-	Reason string
+	// Reason says why the part is omitted. Its key is a part of Digest, which approvals store.
+	Reason wording.Reason
 	// Name is the URL, chart or path.
 	Name string
 	// Digest changes with anything that may change what the part contributes.
@@ -144,7 +146,7 @@ func Load(t *revision.Tree, store *manifest.Store, dir string, root model.Value)
 	}
 	p.root = p.addLayer(dir, nil, root)
 	if p.Err == nil && len(p.RemotePatches) > 0 {
-		p.fail(p.RemotePatches[0].Position, NotFetched(p.RemotePatches[0].URL))
+		p.fail(p.RemotePatches[0].Position, NotFetched(p.RemotePatches[0].URL).String())
 		p.Remote, p.awaitsPatches = true, true
 	}
 	for i := range p.Omitted {
@@ -214,7 +216,7 @@ func (p *Plan) addLayer(dir string, parent *layer, replacement model.Value) *lay
 // omissionDigest covers an omitted part and the transformations above it, but not the resources
 // beside it: scaling a pool does not change the remote base next to it.
 func (p *Plan) omissionDigest(o Omission) string {
-	return manifest.Hash(append([]string{o.Reason, o.Name, o.Digest}, p.transformationsFrom(o.layer)...)...)
+	return manifest.Hash(append([]string{o.Reason.Key(), o.Name, o.Digest}, p.transformationsFrom(o.layer)...)...)
 }
 
 // transformationsFrom describes what a kustomization, and those above it, do to its resources.

@@ -60,7 +60,7 @@ func TestRemoteBases(t *testing.T) {
 	} {
 		omitted := load(base + "resources: ['" + url + "']\n").Omitted[0]
 		require.Equal(t, want, omitted.Base, url)
-		require.NotContains(t, omitted.Reason, "hunter2")
+		require.NotContains(t, omitted.Reason.String(), "hunter2")
 	}
 }
 

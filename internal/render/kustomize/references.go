@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -120,12 +119,6 @@ func (p *Plan) omit(l *layer, item model.Value, o Omission) {
 	l.dropped = append(l.dropped, item)
 }
 
-// NotFetched describes a URL without its credentials and query.
-func NotFetched(url string) string {
-	url, _, _ = strings.Cut(url, "?")
-	return "the remote resource " + fetch.NormalizeURL(url) + " is not downloaded"
-}
-
 func (p *Plan) addResource(l *layer, item model.Value) {
 	switch name := p.locate(l, item.Text()); {
 	case isRemote(item.Text()):
@@ -137,11 +130,11 @@ func (p *Plan) addResource(l *layer, item model.Value) {
 		p.omit(l, item, o)
 	case name == "" && p.Err != nil: // the plan has already failed
 	case name == "" || !p.tree.Exists(name):
-		p.omit(l, item, Omission{Reason: "it names a file or directory that does not exist: " + item.Text(), Name: item.Text(), Missing: true})
+		p.omit(l, item, Omission{Reason: missingResource(item.Text()), Name: item.Text(), Missing: true})
 	case p.tree.IsDir(name):
 		p.addLayer(name, l, model.Value{})
 	case p.parse(name).Encrypted:
-		p.omit(l, item, Omission{Reason: "SOPS encrypted all of " + path.Base(name) + ", including its kind", Name: name, Digest: p.tree.ID(name)})
+		p.omit(l, item, Omission{Reason: encryptedResource(path.Base(name)), Name: name, Digest: p.tree.ID(name)})
 	default:
 		p.resources = append(p.resources, name)
 		l.resources = append(l.resources, name)
@@ -155,7 +148,7 @@ func (p *Plan) addFiles(l *layer, containingFile string, refs []model.Value) {
 		if containingFile == l.file && isFileURL(ref.Text()) && l.hasOwnPath(ref) {
 			p.RemotePatches = append(p.RemotePatches, RemotePatch{Position: manifest.At(containingFile, ref), URL: ref.Text(), layer: l, ref: ref})
 		} else if isRemote(file) || isRemote(ref.Text()) {
-			p.fail(manifest.At(containingFile, ref), NotFetched(file))
+			p.fail(manifest.At(containingFile, ref), NotFetched(file).String())
 			p.Remote = true
 		} else if name := p.locate(l, file); name != "" && p.tree.IsFile(name) {
 			p.parse(name)
@@ -247,7 +240,7 @@ func (p *Plan) addPlugin(l *layer, item model.Value) {
 			p.encrypted = append(p.encrypted, &secret)
 		}
 	default:
-		o := Omission{Reason: "it uses a kustomize plugin, which is not run", Name: name, Digest: item.Text() + p.addOmittedInputs(l, append(refs, item))}
+		o := Omission{Reason: pluginNotRun, Name: name, Digest: item.Text() + p.addOmittedInputs(l, append(refs, item))}
 		config, _ := p.tree.ReadFile(name) // an inline configuration has no file
 		o.Plugin = cmp.Or(string(config), item.Text())
 		o.Transformer = slices.Contains(l.field("transformers").Items(), item)

@@ -21,28 +21,25 @@ import (
 func planChartBundle(r *render.Recipe, file string) {
 	g, dir := r.Graph, path.Dir(file)
 	config := g.Store().File(g.Tree, file).Document()
-	r.Immediate = true // run even if unchanged: the Fleet objects that the bundle reads (gap.Uses) may change
+	r.Immediate = true // run even if unchanged: the Fleet objects that the bundle reads (Gap.MayRead) may change
 	files := nearbyFiles(g, file)
 	r.Consult(g.WorkTree(), files...)
 	r.Own(dir, lists.Filter(namedByBundle(g, file), func(name string) bool { return !slices.Contains(files, name) }), nil)
-	gap := render.Gap{
-		Reason: "Rancher Fleet bundles with charts are not supported", How: render.RenderIt, MayBeUnrelated: true,
-		Name: config.Find("helm", "chart").Text(), Uses: kinds.Links(config),
-	}
-	gap.Uses = append(gap.Uses, clusterInputs(valuesAndOverlays(g, files))...)
+	gap := render.UnsupportedGap("Rancher Fleet bundles with charts are not supported")
+	gap.Name = config.Find("helm", "chart").Text()
+	gap.MayRead.Objects = kinds.Links(config)
+	gap.MayRead.Objects = append(gap.MayRead.Objects, clusterInputs(valuesAndOverlays(g, files))...)
 	local := localChart(r, file, files)
 	if local == nil {
 		r.AddGap(gap)
 		return
 	}
 	r.AddStep(func(out *render.Output) {
-		loaded, err := local.Load()
-		if err != nil {
-			out.Gaps = append(out.Gaps, gap)
-			return
+		if loaded, err := local.Load(); err == nil {
+			texts := valuesAndOverlays(g, files)
+			gap.Bounds = chart.GapBounds(g, loaded, hasHiddenValues(config, texts), texts...)
 		}
-		texts := valuesAndOverlays(g, files)
-		out.Gaps = append(out.Gaps, chart.NarrowGap(r, gap, loaded, hasHiddenValues(config, texts), texts...))
+		out.Gaps = append(out.Gaps, gap)
 	})
 }
 
@@ -83,9 +80,9 @@ func localChart(r *render.Recipe, file string, files []string) *chart.Chart {
 		return nil // Fleet builds it on top of the chart's output
 	}
 	// Read the chart into a scratch recipe, so that the digest in stored approvals does not change.
-	trial := r.Trial(nil)
+	trial := r.Scratch(nil)
 	c := chart.Local(trial, g.WorkTree(), dir)
-	for _, name := range lists.Filter(trial.Inputs(), render.MayAffectOutput) {
+	for _, name := range lists.Filter(trial.InputFiles(), render.MayAffectOutput) {
 		if !slices.Contains(files, name) {
 			return nil
 		}

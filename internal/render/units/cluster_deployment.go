@@ -3,7 +3,6 @@ package units
 import (
 	"errors"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -41,9 +40,9 @@ func planClusterDeployment(r *render.Recipe) {
 	var origin chartOrigin
 	if isWorthRendering(r) {
 		// Without the chart, only the definition counts.
-		unrenderedGap.Digest = manifest.Hash(slices.Concat(r.Recorded(render.InApprovalDigest), r.Recorded(render.InChangeDigest), []string{r.Definition().Tokens()})...)
-		render.OutsideApproval(r, func() { origin = findTemplateChart(r, rel) }) // keeps stored approvals valid
-		unrenderedGap.How += origin.remedy
+		unrenderedGap.Digests.Inputs = manifest.Hash(append(r.RecordedInputs(), r.Definition().Tokens())...)
+		origin = findTemplateChartOutsideApproval(r, rel)
+		unrenderedGap.Advice.Remedy += origin.remedy
 	}
 	if rel.Chart == nil {
 		r.Immediate = true
@@ -55,11 +54,15 @@ func planClusterDeployment(r *render.Recipe) {
 	r.AddGap(otherFieldsGap(r, unrenderedGap))
 	chart.Plan(r, rel)
 	if origin.assumption != "" {
-		r.AddGap(render.Gap{
-			Cause: render.MattersIfChanged, Extent: render.OnlyListed, Err: render.ErrChartAssumed, Assumption: origin.assumption,
-			Reason: "its ClusterTemplate is not in the repository",
-			How:    "add the ClusterTemplate to the repository, in the namespace of the ClusterDeployment",
-		})
+		gap := render.NewGap(
+			"its ClusterTemplate is not in the repository",
+			"add the ClusterTemplate to the repository, in the namespace of the ClusterDeployment",
+		)
+		gap.Cause = render.MattersIfChanged
+		gap.Extent = render.OnlyListed
+		gap.Kind = render.ChartAssumed
+		gap.Assumption = origin.assumption
+		r.AddGap(gap)
 	}
 	r.AddStep(func(out *render.Output) {
 		_, err := rel.Chart.Load()
@@ -112,7 +115,7 @@ func findTemplateChart(r *render.Recipe, rel *chart.Release) (origin chartOrigin
 
 func setReleaseValues(r *render.Recipe, rel *chart.Release) {
 	def := r.Definition()
-	r.Record(render.InChangeDigest, manifest.Canonical(def.Find("metadata", "labels")))
+	r.RecordInput(manifest.Canonical(def.Find("metadata", "labels")))
 
 	rel.Name = def.Name
 	rel.Namespace = def.Namespace
@@ -171,9 +174,10 @@ func otherFieldsGap(r *render.Recipe, unrendered render.Gap) render.Gap {
 		}
 	}
 
-	return render.Gap{
-		Cause: render.MattersIfChanged, Extent: render.OnlyFields, Digest: manifest.Hash(lists.SortedUnique(parts)...), Uses: unrendered.Uses,
-		Reason: "the effect of its fields other than template, config and services is unknown",
-		How:    render.ReviewIt,
-	}
+	gap := render.NewGap("the effect of its fields other than template, config and services is unknown", render.ReviewIt)
+	gap.Cause = render.MattersIfChanged
+	gap.Extent = render.OnlyFields
+	gap.Digests.Inputs = manifest.Hash(lists.SortedUnique(parts)...)
+	gap.MayRead.Objects = unrendered.MayRead.Objects
+	return gap
 }

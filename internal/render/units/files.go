@@ -38,15 +38,22 @@ func planKustomizeFolder(r *render.Recipe, file string) {
 }
 
 func planSymlink(r *render.Recipe, file string) {
-	r.AddGap(render.Gap{Position: model.Position{File: file}, Reason: "a symlink that points outside the folder is not followed", How: "add the symlink's target with another -f"})
+	gap := render.NewGap("a symlink that points outside the folder is not followed", "add the symlink's target with another -f")
+	gap.Position = model.Position{File: file}
+	r.AddGap(gap)
 }
 
 func planTemplateFile(r *render.Recipe, file string) {
 	r.Read(r.Graph.WorkTree(), file)
-	r.AddGap(render.Gap{Cause: render.MattersIfChanged, Reason: "another tool generates pools from this file", How: render.RenderIt, MayBeUnrelated: true})
+	gap := render.UnsupportedGap("another tool generates pools from this file")
+	gap.Cause = render.MattersIfChanged
+	r.AddGap(gap)
 }
 
 func planSubmodule(r *render.Recipe, file string) {
 	r.Read(r.Graph.WorkTree(), file)
-	r.AddGap(render.Gap{Reason: "the commit of this submodule is not available", How: "run `git submodule update --init` with enough history, or leave the submodule out with --ignore"})
+	r.AddGap(render.NewGap(
+		"the commit of this submodule is not available",
+		"run `git submodule update --init` with enough history, or leave the submodule out with --ignore",
+	))
 }

@@ -19,7 +19,7 @@ import (
 
 // Rancher Fleet's delivery is not modeled. Whatever configures it becomes a gap (an unrendered part),
 // which needs a review if it changes. A gap with the extent OnlyListed matters only if a pool refers to
-// one of the objects in Holds. Uses lists the objects whose change also affects the gap.
+// one of the objects in Listed. MayRead lists the objects whose change also affects the gap.
 
 func isFleetFile(name string) bool {
 	return path.Base(name) == "fleet.yaml" || path.Base(name) == "fleet.yml"
@@ -37,7 +37,7 @@ func planFleetBundle(r *render.Recipe, file string) {
 		planChartBundle(r, file)
 		return
 	}
-	r.Immediate = true // run even if unchanged: the Fleet objects that the bundle reads (gap.Uses) may change
+	r.Immediate = true // run even if unchanged: the Fleet objects that the bundle reads (Gap.MayRead) may change
 	r.Read(g.WorkTree(), file)
 	named, otherYAML := ignoreFiles(g, dir), []string{}
 	for _, name := range lists.Filter(g.Tree.Files(dir), render.MayAffectOutput) {
@@ -49,16 +49,16 @@ func planFleetBundle(r *render.Recipe, file string) {
 		}
 	}
 	r.Own(dir, named, otherYAML) // an edit of these files counts as a change of the gap
-	gap := render.Gap{
-		Cause: render.MattersIfChanged, Extent: render.OnlyFields, OwnsFiles: true, Reason: "the plugin does not apply the options and overlays of Rancher Fleet", How: render.ReviewIt, MayBeUnrelated: true,
-		Digest: manifest.Hash(manifest.Canonical(config, "diff", "labels", "dependsOn", "ignore", "rolloutStrategy")),
-	}
+	gap := render.ReviewGap("the plugin does not apply the options and overlays of Rancher Fleet")
+	gap.Extent = render.OnlyFields
+	gap.MayRead.FilesAlwaysCount = true
+	gap.Digests.Inputs = manifest.Hash(manifest.Canonical(config, "diff", "labels", "dependsOn", "ignore", "rolloutStrategy"))
 	// The options matter only if the bundle has machines, or objects that a pool may refer to.
 	if content := contentOf(g, dir); content.machines {
-		gap.Uses = clusterInputs([]string{manifest.Canonical(config)})
+		gap.MayRead.Objects = clusterInputs([]string{manifest.Canonical(config)})
 		r.AddGap(gap)
 	} else if len(content.links) > 0 {
-		gap.Extent, gap.Holds = render.OnlyListed, content.links
+		gap.Extent, gap.Listed = render.OnlyListed, content.links
 		r.AddGap(gap)
 	}
 }
@@ -152,10 +152,9 @@ func planGitRepo(r *render.Recipe) {
 	}
 	for _, entry := range entries {
 		name := cmp.Or(entry.Find("base").Text(), entry.Text(), ".")
-		gap := render.Gap{
-			Cause: render.MattersIfChanged, Reason: "it is unknown how this change affects the Rancher Fleet bundles in " + name, How: render.ReviewIt, MayBeUnrelated: true,
-			Name: name, Digest: manifest.Hash(settings, manifest.Canonical(entry)),
-		}
+		gap := render.ReviewGap("it is unknown how this change affects the Rancher Fleet bundles in " + name)
+		gap.Name = name
+		gap.Digests.Inputs = manifest.Hash(settings, manifest.Canonical(entry))
 		// Search the folders that the path names for anything that can affect machines.
 		folders := g.FoldersOf(spec.Find("repo").Text(), name)
 		content := bundleContent{machines: len(folders) == 0} // another repository may hold anything
@@ -165,18 +164,18 @@ func planGitRepo(r *render.Recipe) {
 			content.machines = content.machines || inside.machines || mayInstallMachines(g, dir)
 			content.links = append(content.links, inside.links...)
 			if options := entry.Find("options").Text(); options != "" {
-				gap.Named = append(gap.Named, path.Join(dir, options))
+				gap.MayRead.Files = append(gap.MayRead.Files, path.Join(dir, options))
 			}
-			gap.Named = append(gap.Named, ignoreFilesWithoutBundle(g, dir)...)
+			gap.MayRead.Files = append(gap.MayRead.Files, ignoreFilesWithoutBundle(g, dir)...)
 		}
-		gap.OwnsFiles = len(gap.Named) > 0
+		gap.MayRead.FilesAlwaysCount = len(gap.MayRead.Files) > 0
 		if content.machines {
-			gap.Uses = clusterInputs([]string{settings})
+			gap.MayRead.Objects = clusterInputs([]string{settings})
 		} else {
-			gap.Extent, gap.Holds = render.OnlyListed, content.links
+			gap.Extent, gap.Listed = render.OnlyListed, content.links
 		}
-		r.OwnForPart(gap.Named)
-		r.Record(render.InCacheKey, fmt.Sprint(gap.Extent, gap.Holds))
+		r.OwnForPart(gap.MayRead.Files)
+		r.RecordInCacheKey(fmt.Sprint(gap.Extent, gap.Listed))
 		r.AddGap(gap)
 	}
 }
@@ -190,7 +189,7 @@ func mayInstallMachines(g *render.Graph, dir string) bool {
 		trial := g.NewRecipe(discover.Candidate{Kind: discover.Fleet, File: file})
 		planChartBundle(trial, file)
 		for _, gap := range trial.RunSteps().Gaps {
-			isClaimedUnrelated := g.IsUnrelated(gap.Name, path.Dir(file)) && !render.FilesShowPools(trial)
+			isClaimedUnrelated := g.IsUnrelated(gap.Name, path.Dir(file)) && !trial.FilesShowPools()
 			if gap.Extent != render.OnlyListed && !isClaimedUnrelated {
 				return true
 			}

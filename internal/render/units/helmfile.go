@@ -14,27 +14,22 @@ import (
 // unrendered part) that counts as changed when a file that the helmfile refers to changes.
 func planHelmfile(r *render.Recipe, file string) {
 	g, dir := r.Graph, path.Dir(file)
-	r.Immediate = true // run even if unchanged: the objects that the helmfile reads (Gap.Uses) may change
+	r.Immediate = true // run even if unchanged: the objects that the helmfile reads (Gap.MayRead) may change
 
 	roots := []string{file}
 	if discover.InHelmfileFolder(file) {
 		roots = lists.Filter(g.Tree.Files(dir), discover.InHelmfileFolder)
 	}
 	// Older versions of this program matched more files. Their approvals must stay valid (OwnedFormerly).
-	referencedInOlderVersions := render.ReferencedFiles(g, roots)
-	referenced := render.ReferencedByOwnReleases(g, roots)
+	referencedInOlderVersions := g.ReferencedFiles(roots)
+	referenced := g.ReferencedByOwnReleases(roots)
 
-	// The approval digest that users have stored covers all nearby files, so it still must. Only the
-	// referenced ones mark the unit as changed. Referenced files elsewhere get a separate digest (Own).
+	// Referenced files nearby are inputs of the unit. Those elsewhere get a separate digest (Own).
 	nearby := roots
 	if discover.IsMarker(file) {
 		nearby = nearbyFiles(g, file)
 	}
-	for _, name := range nearby {
-		if !g.IsApproval(g.Tree, name) {
-			r.Record(render.OnlyInApprovalDigest, path.Base(name), g.Tree.ID(name))
-		}
-	}
+	addNearbyFilesToApproval(r, nearby)
 
 	nearby = lists.SortedUnique(nearby)
 	var inputs, elsewhere []string
@@ -43,7 +38,7 @@ func planHelmfile(r *render.Recipe, file string) {
 			elsewhere = append(elsewhere, name)
 		} else if !g.IsApproval(g.Tree, name) {
 			inputs = append(inputs, name)
-			r.Record(render.InChangeDigest, path.Base(name), g.Tree.ID(name))
+			r.RecordInput(path.Base(name), g.Tree.ID(name))
 		}
 	}
 	r.ListFiles(g.WorkTree(), inputs, nestedHelmfiles(g, file, referenced))
@@ -54,7 +49,9 @@ func planHelmfile(r *render.Recipe, file string) {
 	}))
 
 	config := g.Store().File(g.Tree, file).Document()
-	r.AddGap(render.Gap{Reason: "helmfiles are not supported", How: render.RenderIt, MayBeUnrelated: true, Uses: kinds.Links(config)})
+	gap := render.UnsupportedGap("helmfiles are not supported")
+	gap.MayRead.Objects = kinds.Links(config)
+	r.AddGap(gap)
 }
 
 // nestedHelmfiles lists the included helmfiles that need no unit of their own. Only a helmfile with a

@@ -29,11 +29,11 @@ func planKappApp(r *render.Recipe) {
 	if content != carvel.Pools && readsEmbeddedPools(r) {
 		content = carvel.Pools
 	}
-	gap := render.Gap{Cause: render.MattersIfChanged, Reason: "the manifests that the App deploys contain pools, and the plugin does not run kapp-controller to see how they change", How: render.ReviewIt, MayBeUnrelated: true}
+	gap := render.ReviewGap("the manifests that the App deploys contain pools, and the plugin does not run kapp-controller to see how they change")
 	if content == carvel.Pools {
-		gap.Named = valuesFilesOfApp(g, def.Object)
-		gap.OwnsFiles = len(gap.Named) > 0
-		r.OwnForPart(gap.Named) // an edit of these files counts as a change of the gap
+		gap.MayRead.Files = valuesFilesOfApp(g, def.Object)
+		gap.MayRead.FilesAlwaysCount = len(gap.MayRead.Files) > 0
+		r.OwnForPart(gap.MayRead.Files) // an edit of these files counts as a change of the gap
 	} else {
 		gap.Reason = "kapp-controller is not run"
 		gap.Extent = render.OnlyListed // with an empty list: it cannot affect machines
@@ -42,9 +42,9 @@ func planKappApp(r *render.Recipe) {
 	// The add-ons of a workload cluster need no assumption.
 	if content == carvel.Unavailable && !spec.Find("cluster", "kubeconfigSecretRef").Exists() {
 		gap.Assumption = "the files that it fetches from outside this repository contain no pool"
-		gap.ToolNotRun = true
+		gap.Kind = render.ToolNotRun
 	}
-	r.Record(render.InCacheKey, fmt.Sprint(content))
+	r.RecordInCacheKey(fmt.Sprint(content))
 	r.AddGap(gap)
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -20,8 +19,11 @@ func planDeclaredRelease(r *render.Recipe) {
 		return
 	case entry.State == render.Removed:
 		r.Immediate = true
-		r.Record(render.InApprovalDigest, "removed")
-		r.AddGap(render.Gap{Reason: "its entry in the setting releases is removed, so it is unknown whether the Helm release is uninstalled", How: "restore the entry, or review the change and approve it"})
+		addRemovalToApproval(r)
+		r.AddGap(render.NewGap(
+			"its entry in the setting releases is removed, so it is unknown whether the Helm release is uninstalled",
+			"restore the entry, or review the change and approve it",
+		))
 		return
 	}
 	rel := &chart.Release{CanLookUp: true}
@@ -43,7 +45,7 @@ func planDeclaredRelease(r *render.Recipe) {
 func findChart(r *render.Recipe, rel *chart.Release, entry render.Release) (ok bool) {
 	g := r.Graph
 	if entry.Repository != "" {
-		r.Record(render.InApprovalDigest, fetch.NormalizeURL(entry.Repository))
+		addRepositoryToApproval(r, entry.Repository)
 		rel.Chart = chart.Remote(r, entry.Repository, entry.Chart, entry.Version)
 		return true
 	}
@@ -64,16 +66,18 @@ func findChart(r *render.Recipe, rel *chart.Release, entry render.Release) (ok b
 func restrictAdopted(r *render.Recipe, entry render.Release) {
 	g := r.Graph
 	edited := slices.ContainsFunc(entry.Values, func(name string) bool { return g.Tree.ID(name) != g.Other.ID(name) })
-	r.Record(render.InCacheKey, fmt.Sprint("adopted ", edited))
+	r.RecordInCacheKey(fmt.Sprint("adopted ", edited))
 	r.AddStep(func(out *render.Output) {
 		content := out.Content()
 		out.Objects = slices.DeleteFunc(out.Objects, func(o *render.Object) bool { return manifest.ContentOf(o.GroupKind()) == manifest.Definitions })
 		showsAllMachines := content.Has(manifest.Clusters|manifest.Machines) && !content.Has(manifest.Definitions)
 		if edited && !showsAllMachines {
-			out.Gaps = append(out.Gaps, render.Gap{
-				Reason: "the change both adds this release to the setting releases and edits its values", How: "merge the new entry first in a separate change, or review the change and approve it",
-				Digest: manifest.Hash("adopted"),
-			})
+			gap := render.NewGap(
+				"the change both adds this release to the setting releases and edits its values",
+				"merge the new entry first in a separate change, or review the change and approve it",
+			)
+			gap.Digests.Inputs = manifest.Hash("adopted")
+			out.Gaps = append(out.Gaps, gap)
 		}
 	})
 }

@@ -65,9 +65,9 @@ func limitHiddenKeys(r *render.Recipe, rel *chart.Release, entry render.Release,
 		rel.HiddenKeys = lists.Map(keys, splitKey)
 		rel.ValuesRemedy = fmt.Sprintf("%s cannot be read from git, and may set %s; if it sets only some nested keys, list those keys under hiddenValues in the setting releases, in an earlier change",
 			strings.Join(hidden, " and "), strings.Join(keys, ", "))
-		r.Record(render.InChangeDigest, slices.Concat([]string{"hidden keys"}, keys)...)
+		r.RecordInput(slices.Concat([]string{"hidden keys"}, keys)...)
 	}
-	r.Record(render.InCacheKey, rel.ValuesRemedy)
+	r.RecordInCacheKey(rel.ValuesRemedy)
 }
 
 // pathFromSettings is the path of a file from the folder of the settings.

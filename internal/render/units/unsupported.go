@@ -13,7 +13,7 @@ import (
 
 // planUnsupported plans an object of an unsupported delivery tool as a gap (an unrendered part).
 func planUnsupported(r *render.Recipe) {
-	r.Immediate = true // run even if unchanged: the objects that it reads (Gap.Uses) may change
+	r.Immediate = true // run even if unchanged: the objects that it reads (Gap.MayRead) may change
 	r.AddGap(recordUnsupported(r))
 }
 
@@ -29,10 +29,12 @@ func recordUnsupported(r *render.Recipe) render.Gap {
 		lookUpNames(def.Namespace, def.Find("spec"), lookUp)
 	}
 	name := cmp.Or(def.Find("spec", "name").Text(), def.Find("spec", "chart").Text())
-	gap := render.Gap{Reason: "the plugin cannot render objects of the API group " + def.Group(), How: render.RenderIt, MayBeUnrelated: true, Name: name, Uses: otherInputs(def)}
+	gap := render.UnsupportedGap("the plugin cannot render objects of the API group " + def.Group())
+	gap.Name = name
+	gap.MayRead.Objects = otherInputs(def)
 	if kinds.RoleOf(def.GroupKind()) == kinds.Product {
-		gap.How = kinds.Manager(def.GroupKind()) + " creates machines from this object, so " + render.ReviewIt
-		gap.MayBeUnrelated = false
+		gap.Advice.Remedy = kinds.Manager(def.GroupKind()) + " creates machines from this object, so " + render.ReviewIt
+		gap.Advice.MayBeUnrelated = false
 	}
 	return gap
 }

@@ -23,8 +23,8 @@ func planWrapper(r *render.Recipe) {
 		return // a preflight cannot read the sources and values of another cluster
 	}
 	for _, v := range embedded {
-		r.Record(render.InChangeDigest, manifest.Canonical(v))
-		r.Record(render.InCacheKey, fmt.Sprint(def.At(v)))
+		r.RecordInput(manifest.Canonical(v))
+		r.RecordInCacheKey(fmt.Sprint(def.At(v)))
 		r.AddStep(func(out *render.Output) { unwrap(r, v, out) })
 	}
 }

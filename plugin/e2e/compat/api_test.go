@@ -79,6 +79,10 @@ func apiChanges(t *testing.T, release string) []apidiff.Change {
 // the types of other packages by name alone: it would miss a change in an internal type that
 // programs can reach, and take a move behind an alias for a break.
 func flatten(public []*types.Package, all map[string]*types.Package) *types.Package {
+	if renderer := all[module+"/internal/render"]; renderer != nil {
+		eraseRendererSignatures(renderer)
+	}
+
 	flat := types.NewPackage("flat", "flat")
 	for _, pkg := range all {
 		for _, name := range pkg.Scope().Names() {
@@ -105,6 +109,34 @@ func flatten(public []*types.Package, all map[string]*types.Package) *types.Pack
 		}
 	}
 	return flat
+}
+
+// rendererInternals are the members behind source.Options.Pipeline whose signatures may change. A
+// working call of each needs a render.Graph, or the revision.Tree to make one, and no other module can
+// obtain either. The list must not grow. TestAnotherModuleCanUsePipeline covers the other members.
+var rendererInternals = []struct{ owner, member string }{
+	{"Renderer", "Graph"},
+	{"Planner", "Layout"},
+	{"Kind", "Plan"},
+	{"Kind", "Paths"},
+	{"Kind", "Supplement"},
+}
+
+// eraseRendererSignatures gives rendererInternals the type func(), so that only their names are compared.
+func eraseRendererSignatures(renderer *types.Package) {
+	for _, internal := range rendererInternals {
+		owner := renderer.Scope().Lookup(internal.owner)
+		if owner == nil {
+			continue // an early release lacks the type
+		}
+		member, _, _ := types.LookupFieldOrMethod(owner.Type(), true, renderer, internal.member)
+		switch m := member.(type) {
+		case *types.Func:
+			*m = *types.NewFunc(m.Pos(), renderer, m.Name(), types.NewSignatureType(m.Signature().Recv(), nil, nil, nil, nil, false))
+		case *types.Var:
+			*m = *types.NewField(m.Pos(), renderer, m.Name(), types.NewSignatureType(nil, nil, nil, nil, nil, false), false)
+		}
+	}
 }
 
 // declaredType resolves a generic alias to the generic type behind it. Apidiff would compare

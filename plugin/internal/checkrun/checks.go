@@ -156,7 +156,7 @@ func (o *extraChecks) hasLinted(file string) bool {
 func unrenderedChangedUnits(gaps []evaluate.Gap) []unreadPart {
 	var names []string
 	for _, g := range gaps {
-		if g.Excluded || g.Unit.Idle {
+		if g.Excluded || g.Unit.NotApplied {
 			continue
 		}
 		if g.Changed {

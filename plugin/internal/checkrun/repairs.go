@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -31,7 +30,7 @@ func needsRepairNote(r pipeline.Repair, gaps []evaluate.Gap) bool {
 	if r.Search != pipeline.NeverBuilt {
 		return true
 	}
-	return slices.ContainsFunc(gaps, func(g evaluate.Gap) bool { return g.Blocks() && render.SameUnit(g.Unit.Unit, r.Unit.Unit) })
+	return slices.ContainsFunc(gaps, func(g evaluate.Gap) bool { return g.Blocks() && g.Unit.SameAs(r.Unit.Unit) })
 }
 
 // repairNote describes repairs whose searches ended alike.

@@ -19,7 +19,7 @@ import (
 func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap) {
 	gaps := map[*targets.Unit][]evaluate.Gap{}
 	for _, g := range all {
-		if !g.Unit.Idle || g.Blocks() {
+		if !g.Unit.NotApplied || g.Blocks() {
 			gaps[g.Unit] = append(gaps[g.Unit], g)
 		}
 	}
@@ -35,7 +35,7 @@ func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap)
 		}
 
 		isRelevant := u.SelectedOnEitherSide() && u.Name != "" && u.Kind != string(discover.Settings)
-		isAppliedOrFails := !u.Idle || len(unitGaps) > 0
+		isAppliedOrFails := !u.NotApplied || len(unitGaps) > 0
 		return entry, isRelevant && isAppliedOrFails && (!change.ChangedOnly || entry.Changed)
 	})
 
@@ -57,7 +57,7 @@ func (req *Request) needsGapNote(g evaluate.Gap, change *pipeline.Change) bool {
 	case g.Blocks():
 		return true
 	case g.Changed: // an applied unit that was compared with a base, and does not block, cannot affect machines
-		return g.Unit.Idle || !change.HasBase()
+		return g.Unit.NotApplied || !change.HasBase()
 	}
 	hasFluxOrArgoObject := g.Unit.Definition != nil
 	return req.Policy.options.RequireComplete && !hasFluxOrArgoObject
@@ -65,9 +65,9 @@ func (req *Request) needsGapNote(g evaluate.Gap, change *pipeline.Change) bool {
 
 func gapNote(g evaluate.Gap) model.NotEvaluated {
 	if def := g.Unit.Definition; def != nil {
-		return model.NotEvaluated{ID: "patched", Object: def.Ref(), Because: g.Message, How: g.How}
+		return model.NotEvaluated{ID: "patched", Object: def.Ref(), Because: g.Message, How: g.Advice.Text()}
 	}
-	return UnreadFileNotes([]model.Problem{{Position: g.Position, Message: g.Message, How: g.How}})[0]
+	return UnreadFileNotes([]model.Problem{{Position: g.Position, Message: g.Message, How: g.Advice.Text()}})[0]
 }
 
 // unitEntry returns the report's entry for a unit. A Pending unit is one that was never rendered.

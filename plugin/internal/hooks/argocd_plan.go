@@ -29,7 +29,7 @@ func (s *Sync) Plan(ctx context.Context, read Reader, parse manifest.Parser) (*P
 	unit := render.Plain(objects)
 	unit.ID = unitID(app)
 	unit.Definition = &render.Object{Object: app}
-	unit.Digest = manifest.Hash(s.Manifests...)
+	unit.ChangeDigest = manifest.Hash(s.Manifests...)
 	plan := &Plan{units: []*render.Unit{unit}, unusedSecrets: unusedSecrets}
 
 	// Follow only the child Applications that this sync prunes. The others sync behind their own

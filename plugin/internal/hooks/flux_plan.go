@@ -47,7 +47,7 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, al
 	// ones.
 	desired := plan.Desired()
 	for _, u := range plan.units {
-		plan.unchangedUnits[u.ID] = len(u.Inputs) == 0 && sources.isUpToDate(u.Definition.Object, desired)
+		plan.unchangedUnits[u.ID] = len(u.InputFiles) == 0 && sources.isUpToDate(u.Definition.Object, desired)
 	}
 
 	plan.secrets = lists.FilterMap(secretRefs(owners), func(ref model.Reference) (*model.Object, bool) {

@@ -148,12 +148,12 @@ func mayDeleteMachines(gk model.GroupKind) bool {
 func (p *Plan) baseUnits(liveByRef map[model.Reference]*model.Object, desired *model.Snapshot) []*render.Unit {
 	units := map[*owner]*render.Unit{}
 	return lists.Map(p.owners, func(o *owner) *render.Unit {
-		u := &render.Unit{ID: unitID(o.Object), Definition: &render.Object{Object: o.Object}, Parent: units[o.parent], Home: ".", Selected: true}
+		u := &render.Unit{ID: unitID(o.Object), Definition: &render.Object{Object: o.Object}, Parent: units[o.parent], ManagementClusterPath: ".", Selected: true}
 		// The comparison treats a unit as changed if its digests differ, so only an unchanged one gets
 		// the same.
-		u.Digest = "live " + u.Key()
+		u.ChangeDigest = "live " + u.Key()
 		if i := slices.IndexFunc(p.units, func(head *render.Unit) bool { return head.ID == u.ID }); i >= 0 && p.unchangedUnits[u.ID] {
-			u.Digest = p.units[i].Digest
+			u.ChangeDigest = p.units[i].ChangeDigest
 		}
 		if history := o.Get("status", "history").Items(); len(history) > 0 {
 			u.Chart = history[0].Get("chartName").Text()

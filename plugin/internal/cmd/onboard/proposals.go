@@ -50,20 +50,20 @@ var plainName = regexp.MustCompile(`^\w[\w.-]*$`)
 // unrelatedGlobs returns the entries that would exempt a gap (a part that was not rendered), narrowest
 // first. It returns none if the setting would not help, or the unit may make machines.
 func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
-	if gap.Cause == render.MattersIfChanged || !gap.MayBeUnrelated { // A latent gap leaves the output usable.
+	if gap.Cause == render.MattersIfChanged || !gap.Advice.MayBeUnrelated { // A latent gap leaves the output usable.
 		return nil
 	}
 	if machineNamePattern.MatchString(u.Name + " " + kubernetesOrgURL.ReplaceAllString(gap.Name, "")) {
 		return nil
 	}
-	if render.ValuesShowMachines(u) {
+	if u.ValuesShowMachines() {
 		return nil
 	}
 	var globs []string
 	if plainName.MatchString(gap.Name) {
 		globs = append(globs, gap.Name)
 	}
-	if render.LeadsToPools(u) {
+	if u.LeadsToPools() {
 		return globs // The missing chart may be unrelated, but not the whole unit.
 	}
 	switch {
@@ -82,7 +82,7 @@ func proposedGlob(u *render.Unit, gap render.Gap, all []*render.Unit) string {
 		// Each management cluster may have its own copy of a unit.
 		isCopy := other.ID == u.ID && slices.Equal(unrelatedGlobs(other, gap), unrelatedGlobs(u, gap))
 		// A child inherits the entry, which excuses nothing of one that is rendered.
-		isRenderedChild := render.IsWithin(other, u) && len(other.Gaps) == 0 && !other.Pending
+		isRenderedChild := other.IsWithin(u) && len(other.Gaps) == 0 && !other.Pending
 		if isCopy || isRenderedChild {
 			continue
 		}

@@ -25,7 +25,7 @@ type Release struct {
 // proposeRelease proposes an entry for a chart (u) that has templates of pools, but needs values to
 // render them. mask hides secret values. A chart that the user has exempted (Excluded) gets none.
 func proposeRelease(u *render.Unit, mask func(string) string) (Release, bool) {
-	if u.Excluded || !needsValues(u) || !render.ShowsPools(u) {
+	if u.Excluded || !needsValues(u) || !u.ShowsPools() {
 		return Release{}, false
 	}
 	r, ok := chart.ExampleRelease(u)

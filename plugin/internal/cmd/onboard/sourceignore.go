@@ -28,11 +28,11 @@ func ignoreRules(units []*render.Unit, files []File, existing string) string {
 	var patterns, defaults []string
 	for _, f := range slices.Concat(files, []File{{Path: savedCRDs}}) {
 		for _, u := range units {
-			if !render.WouldPickUp(u, f.Path) {
+			if !u.WouldPickUp(f.Path) {
 				continue
 			}
 			patterns = append(patterns, "/"+f.Path)
-			if !render.WouldPickUp(u, omittedByDefault) {
+			if !u.WouldPickUp(omittedByDefault) {
 				defaults = fluxDefaults
 			}
 		}

@@ -126,7 +126,7 @@ func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string)
 		}
 		for _, gap := range actionableGaps(u.Unit) {
 			if proposed {
-				gap.How = declareReleaseAdvice
+				gap.Advice.SetText(declareReleaseAdvice)
 			}
 			s.Unreadable = append(s.Unreadable, newUnreadable(u, gap, proposedGlob(u.Unit, gap, rendered), mask))
 		}
@@ -192,7 +192,7 @@ func actionableGaps(u *render.Unit) []render.Gap {
 	for _, gap := range u.Gaps {
 		switch {
 		case gap.Excluded: // The user has exempted it.
-		case gap.Cause == render.MattersIfChanged && !u.Idle: // The unit is applied, and usable until that part changes.
+		case gap.Cause == render.MattersIfChanged && !u.NotApplied: // The unit is applied, and usable until that part changes.
 		case errors.Is(gap.Err, fetch.ErrDisabled):
 			downloads = append(downloads, gap)
 		default:
@@ -208,7 +208,7 @@ func actionableGaps(u *render.Unit) []render.Gap {
 func newUnreadable(u *target.Unit, gap render.Gap, glob string, mask func(string) string) Unreadable {
 	out := Unreadable{
 		Unit: mask(u.String()), ManagementCluster: mask(u.Target.String()),
-		Position: gap.Position, Reason: mask(gap.Reason), Remedy: mask(gap.How),
+		Position: gap.Position, Reason: mask(gap.Reason), Remedy: mask(gap.Advice.Text()),
 		NeedsDownload: errors.Is(gap.Err, fetch.ErrDisabled),
 	}
 	out.File = mask(out.File)

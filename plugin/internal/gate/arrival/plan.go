@@ -219,7 +219,7 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*mod
 	p.Unevaluated = lists.Distinct(p.Unevaluated)
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
 		if !u.Pending {
-			p.Inputs = append(p.Inputs, u.Inputs...)
+			p.Inputs = append(p.Inputs, u.InputFiles...)
 		}
 	}
 	return &p.Plan, nil

@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -60,7 +59,7 @@ func editMissingFromOutput(change *pipeline.Change, name string, machineKinds []
 func outputOfReaders(units []*target.Unit, file string) []*model.Object {
 	var out []*model.Object
 	for _, u := range units {
-		if !slices.Contains(u.Inputs, file) {
+		if !slices.Contains(u.InputFiles, file) {
 			continue
 		}
 		for _, o := range u.Objects {
@@ -141,7 +140,7 @@ func kindMissingFromOutput(text []byte, output []*model.Object) string {
 func isUnusedChartFile(change *pipeline.Change, name string) bool {
 	templatesMayReadIt := false
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
-		if !slices.Contains(u.Inputs, name) {
+		if !slices.Contains(u.InputFiles, name) {
 			continue
 		}
 		if isVariantWith(u, name) && variantShowsEdit(u) {
@@ -150,7 +149,7 @@ func isUnusedChartFile(change *pipeline.Change, name string) bool {
 		if !change.Files[name].IsUnusedValuesIn(u.Unit) {
 			return false
 		}
-		templatesMayReadIt = templatesMayReadIt || slices.ContainsFunc(render.ChartsOf(u.Unit), chart.MayReadFiles)
+		templatesMayReadIt = templatesMayReadIt || slices.ContainsFunc(u.Charts(), chart.MayReadFiles)
 	}
 
 	if !templatesMayReadIt {

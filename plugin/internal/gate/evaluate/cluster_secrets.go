@@ -32,5 +32,5 @@ func clusterSecretHazard(c *objectChange, head []*target.Unit, machineKinds []ki
 
 func isGeneratedForClusters(u *target.Unit) bool {
 	isGenerated := u.Definition != nil && u.Parent != nil
-	return isGenerated && slices.Contains(u.Parent.Reads, render.ClusterSecrets)
+	return isGenerated && slices.Contains(u.Parent.LookedUpObjects, render.ClusterSecrets)
 }

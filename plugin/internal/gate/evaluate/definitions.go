@@ -139,7 +139,7 @@ func (d kindDefinition) makesPools(o *apply.Outcome) bool {
 
 	if d.relations.isUnit(o.Desired[0]) {
 		id := render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
-		return slices.ContainsFunc(d.sides.Change.Units.Head, func(u *target.Unit) bool { return u.ID == id && render.LeadsToPools(u.Unit) })
+		return slices.ContainsFunc(d.sides.Change.Units.Head, func(u *target.Unit) bool { return u.ID == id && u.LeadsToPools() })
 	}
 
 	c := &objectChange{action: updated, old: o.Old[0], new: o.Desired[0]}

@@ -176,7 +176,7 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*reade
 		if !hasChangedGap {
 			g, hasChangedGap = strictestGap[u.OtherSide]
 		}
-		names := u.Inputs
+		names := u.InputFiles
 		if hasChangedGap && u.Definition != nil {
 			names = append(slices.Clip(names), u.Position().File)
 		}
@@ -194,12 +194,12 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*reade
 			if isVariantWith(u, name) && !variantShowsEdit(u) { // u only tries its chart with this file, and shows no effect
 				continue
 			}
-			delivered[name] = delivered[name] || !u.Idle
+			delivered[name] = delivered[name] || !u.NotApplied
 			onlyUndelivered[name] = !delivered[name]
 			switch {
 			case hasChangedGap:
 				readers[name] = stricterReader(readers[name], readerDisposition{g.Disposition, "it belongs to " + unitChange(g).Title()})
-			case u.Idle: // its manifests are not delivered
+			case u.NotApplied: // its manifests are not delivered
 			case u.Kind == string(discover.Template):
 				readers[name] = stricterReader(readers[name], readerDisposition{NoEffect, "the file is a template of another tool, and was only added or moved"})
 			default:

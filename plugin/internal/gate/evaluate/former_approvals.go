@@ -22,7 +22,7 @@ func changedUnitLeavesOutEdits(change *pipeline.Change) bool {
 		return false
 	}
 	return slices.ContainsFunc(slices.Concat(change.Units.Head, change.Units.Base), func(u *target.Unit) bool {
-		return u.Changed() && render.LeavesOutEdits(u.Unit)
+		return u.Changed() && u.LeavesOutEdits()
 	})
 }
 
@@ -147,18 +147,18 @@ func (a approver) wholeUnitSubjects(u *target.Unit) []gate.Unit {
 	add := func(id render.ID, digest string) {
 		subjects = append(subjects, gate.Unit{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Target: u.Environment, Digest: digest})
 	}
-	if base != nil && render.LeavesOutEdits(base.Unit) {
+	if base != nil && base.LeavesOutEdits() {
 		add(base.ID, baseApprovalDigest(base))
 	}
-	if head == nil || !render.LeavesOutEdits(head.Unit) {
+	if head == nil || !head.LeavesOutEdits() {
 		return subjects
 	}
 
 	if head.Definition != nil {
-		add(head.ID, head.Approval)
+		add(head.ID, head.ApprovalDigest)
 	}
 	// A root that delivers itself was only known as a folder.
-	if folder, found := render.UnbuiltFolderOf(head.Unit); found {
+	if folder, found := head.UnbuiltFolder(); found {
 		for _, gapDigest := range folder.GapDigests {
 			add(folder.ID, manifest.Hash(folder.Approval, gapDigest))
 		}

@@ -1,8 +1,6 @@
 package evaluate
 
 import (
-	"errors"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
@@ -28,12 +26,12 @@ func describeAssumptions(gaps []Gap) model.Result {
 }
 
 func assumptionNote(g Gap) model.NotEvaluated {
-	if errors.Is(g.Err, render.ErrChartAssumed) {
-		return model.NotEvaluated{ID: "opaque-value", Because: g.Unit.String() + " is rendered on the assumption that " + g.Assumption, How: g.How}
+	if g.Kind == render.ChartAssumed {
+		return model.NotEvaluated{ID: "opaque-value", Because: g.Unit.String() + " is rendered on the assumption that " + g.Assumption, How: g.Advice.Text()}
 	}
 
 	because := g.Unit.String() + " passes on the assumption that " + g.Assumption
-	if g.ToolNotRun {
+	if g.Kind == render.ToolNotRun {
 		return model.NotEvaluated{
 			ID: "tool-assumed", Because: because,
 			How: render.RenderIt + ", or name the " + g.Unit.Kind + " with --unrelated if it creates no machines",

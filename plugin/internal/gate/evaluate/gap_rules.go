@@ -2,7 +2,6 @@ package evaluate
 
 import (
 	"cmp"
-	"errors"
 	"maps"
 	"path"
 	"slices"
@@ -101,11 +100,11 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 		newCluster:        f.isNewCluster(u),
 	}
 	switch {
-	case g.Extent == render.NothingApplied, u.Idle && u.OtherSide == nil:
+	case g.Extent == render.NothingApplied, u.NotApplied && u.OtherSide == nil:
 		c.content = undeliveredContent
 	case !u.DeletionRisk.IsZero():
 		c.content = anyContent // all its objects may be deleted, whatever they are
-	case g.Extent == render.OnlyListed && !f.mayContainDependency(u, g.Holds): // Holds lists all that it can produce
+	case g.Extent == render.OnlyListed && !f.mayContainDependency(u, g.Listed): // Holds lists all that it can produce
 		c.content = noMachineOutput
 	case f.isBrokenWithoutMachines(g), f.losesAddOnFolder(g):
 		c.content = noMachineFiles
@@ -199,7 +198,7 @@ func (f *gapFinder) poolNamespaceIn(gap render.Gap) (name string, found bool) {
 		return "", false
 	}
 	var names []string
-	for _, link := range gap.Holds {
+	for _, link := range gap.Listed {
 		if link.Kind == manifest.Namespace.Kind {
 			names = append(names, lists.FilterMap(f.poolDependencies(), func(ref model.Reference) (string, bool) { return ref.Name, link.Names(ref) })...)
 		}
@@ -233,7 +232,7 @@ func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
 // losesAddOnFolder reports whether the change removes the folder of a unit that stays, and that
 // delivered nothing machine-related. Objects that pools or units refer to are accounted for one by one.
 func (f *gapFinder) losesAddOnFolder(g Gap) bool {
-	if !errors.Is(g.Err, render.ErrFolderRemoved) || g.Unit.OtherSide == nil {
+	if g.Kind != render.FolderRemoved || g.Unit.OtherSide == nil {
 		return false
 	}
 
@@ -263,7 +262,7 @@ func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
 			return false // some input is not available
 		}
 	}
-	for _, name := range u.Inputs {
+	for _, name := range u.InputFiles {
 		if path.Base(name) == discover.ChartFile {
 			return false // a chart's templates may compute any object
 		}
@@ -276,7 +275,7 @@ func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
 
 // isExcusedPart reports whether a gap is a remote part that --unrelated excuses on the side that builds.
 func isExcusedPart(u *target.Unit, gap render.Gap) bool {
-	if render.StopsBuild(gap) || gap.Name == "" || u.OtherSide == nil {
+	if gap.StopsBuild() || gap.Name == "" || u.OtherSide == nil {
 		return false
 	}
 	return gap.Excluded || slices.ContainsFunc(u.OtherSide.Gaps, func(other render.Gap) bool { return other.Excluded && other.Name == gap.Name })
@@ -287,8 +286,8 @@ func isExcusedPart(u *target.Unit, gap render.Gap) bool {
 // objects of that file.
 func (f *gapFinder) mayHaveLostFile(u *target.Unit) bool {
 	for _, repair := range f.Repairs {
-		if repair.Search == pipeline.CloneEnds && render.SameUnit(repair.Unit.Unit, u.Unit) {
-			return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return render.LacksFile(u.Unit, gap) })
+		if repair.Search == pipeline.CloneEnds && repair.Unit.SameAs(u.Unit) {
+			return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return u.LacksFile(gap) })
 		}
 	}
 	return false

@@ -12,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -82,7 +81,7 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 		if !u.SelectedOnEitherSide() {
 			continue
 		}
-		if u.Undelivered && !u.Idle { // only the base delivers these files
+		if u.Undelivered && !u.NotApplied { // only the base delivers these files
 			continue
 		}
 		gaps := u.Gaps
@@ -177,7 +176,7 @@ func isUnchangedBrokenFolder(u *target.Unit, gap render.Gap) bool {
 	if u.Definition != nil || u.Changed() {
 		return false
 	}
-	return u.OtherSide.Idle && gap.Cause.FailsForReal()
+	return u.OtherSide.NotApplied && gap.Cause.FailsForReal()
 }
 
 // addBaseGaps adds the gaps that only the base has: their objects may be deleted or changed.
@@ -194,8 +193,9 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 		case u.OtherSide == nil && u.Definition != nil && target.HiddenBy(u) == nil:
 			message = u.String() + " is removed, and the objects that it applied are unknown, because it was not rendered: " + gap.Reason
 		case f.removesTemplate(u, gap):
+			gap.Kind = render.OrdinaryGap // the rules for an edited template do not apply to a removed one
 			gap.Reason = "a template file is removed, and it is unknown which objects the file produced"
-			gap.How = render.ReviewAdvice(u.Unit)
+			gap.Advice.SetText(u.ReviewAdvice())
 			message = pipeline.DescribeGap(u.Unit, gap)
 		}
 		f.add(Gap{Gap: gap, Unit: u, Message: message, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)})
@@ -204,7 +204,7 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 
 // removesTemplate reports whether a gap of the base is an unrendered template file that the head lacks.
 func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
-	if gap.Reason != chart.TemplateNotReached && u.Kind != string(discover.Template) {
+	if gap.Kind != render.TemplateNotReached && u.Kind != string(discover.Template) {
 		return false
 	}
 	file, changed := f.Files[f.WithoutRevision(gap.File)]
@@ -214,7 +214,7 @@ func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 // add decides whether a gap passes, and records it.
 func (f *gapFinder) add(g Gap) {
 	if why := f.whyNotUnrelated(g); why != "" {
-		refuted := render.RefuteByEdit(g.Unit.Unit, g.Gap)
+		refuted := g.Unit.RefuteByEdit(g.Gap)
 		g.Message = strings.Replace(g.Message, g.Reason, refuted.Reason, 1) + "; " + why
 		g.Gap = refuted
 	}
@@ -234,20 +234,20 @@ func hasGap(u *target.Unit, gap render.Gap) bool {
 }
 
 // gapApprovalDigest returns the digest that an approval of the gap stores: the digest of the unit's
-// inputs (u.Approval), plus whatever else the gap depends on. It must not change, since users have
+// inputs (u.ApprovalDigest), plus whatever else the gap depends on. It must not change, since users have
 // stored it.
 func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
 	switch {
 	case u.Kind == string(discover.Helmfile): // stored approvals used the unit's digest as that of the gap
-		return manifest.Hash(u.Approval, u.Approval)
+		return manifest.Hash(u.ApprovalDigest, u.ApprovalDigest)
 	case u.Definition == nil:
-		return manifest.Hash(u.Approval, gap.Digest)
+		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs)
 	case !u.DeletionRisk.IsZero():
-		return manifest.Hash(u.Approval, u.DeletionRisk.Key())
+		return manifest.Hash(u.ApprovalDigest, u.DeletionRisk.Key())
 	case !hasGap(u, gap): // the gap comes from the comparison, not from rendering
-		return manifest.Hash(u.Approval, gap.Digest, fmt.Sprint(u.Revisions))
+		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs, fmt.Sprint(u.Revisions))
 	}
-	return u.Approval
+	return u.ApprovalDigest
 }
 
 // baseApprovalDigest returns the approval digest for a unit of the base. For a removal it omits the old
@@ -256,7 +256,7 @@ func baseApprovalDigest(u *target.Unit) string {
 	if u.OtherSide == nil {
 		return manifest.Hash("removed", u.Key())
 	}
-	return manifest.Hash(u.Approval, u.OtherSide.Approval)
+	return manifest.Hash(u.ApprovalDigest, u.OtherSide.ApprovalDigest)
 }
 
 // isFatal reports whether a gap ends the run with an error, because this change causes it, and not the
@@ -282,10 +282,10 @@ func (f *gapFinder) isFatal(g Gap) bool {
 
 // hidesDefinition reports whether a unit of the head is a broken folder that defined a unit of the base.
 func (f *gapFinder) hidesDefinition(u *target.Unit) bool {
-	if !render.FailsToBuild(u.Unit) {
+	if !u.FailsToBuild() {
 		return false
 	}
-	return slices.ContainsFunc(f.Units.Base, func(old *target.Unit) bool { return render.HidesDefinition(u.Unit, old.Unit) })
+	return slices.ContainsFunc(f.Units.Base, func(old *target.Unit) bool { return u.HidesDefinition(old.Unit) })
 }
 
 // errorFor returns the error for a fatal gap, and adds whether the change breaks an existing unit.

@@ -28,7 +28,7 @@ func hiddenBranchSupplements(sides scope.Sides, ref model.Reference) []approval.
 		return nil
 	}
 	unit := o.RenderedInHead[0].Unit
-	inputs := []string{unit.Approval}
+	inputs := []string{unit.ApprovalDigest}
 	supplements := unit.Supplements()
 	for _, name := range slices.Sorted(maps.Keys(supplements)) {
 		inputs = append(inputs, name, supplements[name])

@@ -7,7 +7,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -19,21 +18,21 @@ import (
 // hidesMachineChange reports whether a changed latent gap may hide a change of existing machines.
 func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
-	case u.Idle: // no unit delivers these manifests
+	case u.NotApplied: // no unit delivers these manifests
 		return f.ComparesRevisions()
 	case u.OtherSide == nil && u.Kind == manifest.GitRepo.Kind:
 		return false // a new GitRepo only adds bundles, and against a cluster nothing shows that it changes
 	case u.OtherSide == nil && u.Definition != nil && u.Definition.GroupKind() == manifest.KappApp:
 		return false // likewise, a new kapp App only adds what it fetches
-	case u.OtherSide == nil && f.mayContainDependency(u, gap.Holds):
+	case u.OtherSide == nil && f.mayContainDependency(u, gap.Listed):
 		return true
 	case u.OtherSide == nil && f.editsUnpairedCopy(u, gap):
 		return true
 	case u.OtherSide == nil: // a new unit's machines exist only if the base is a cluster that has them
 		return u.Definition != nil && f.BaseIsPlain()
-	case gap.Reason == chart.UnusedValues: // a values file with which no unit installs the chart
+	case gap.Kind == render.UnusedValues: // a values file with which no unit installs the chart
 		return f.fileMayBeEdited(gap.File) && !f.valuesAreEvaluated(f.Units.Head, u, gap.File)
-	case gap.Reason == chart.TemplateNotReached: // a template that the known values do not render
+	case gap.Kind == render.TemplateNotReached: // a template that the known values do not render
 		return f.fileMayDiffer(gap.File) && !f.templateIsAccountedFor(f.Units.Head, u, gap)
 	}
 	return true
@@ -64,23 +63,23 @@ func (f *gapFinder) editsUnpairedCopy(u *target.Unit, gap render.Gap) bool {
 func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	file := f.WithoutRevision(gap.File)
 	switch {
-	case f.mayContainDependency(u, gap.Holds):
+	case f.mayContainDependency(u, gap.Listed):
 		return true
 	case u.Definition != nil && u.OtherSide == nil: // its visible pools get verdicts
 		return gap.Extent == render.AnyObjects
 	case u.Definition != nil: // the unit stays, and what the gap hid is gone
 		return true
-	case u.Idle, f.movedWithUnit(u, gap): // it was not delivered, or only moves
+	case u.NotApplied, f.movedWithUnit(u, gap): // it was not delivered, or only moves
 		return false
-	case gap.Reason == chart.UnusedValues:
+	case gap.Kind == render.UnusedValues:
 		return f.contentIsLost(u, file) && !f.valuesAreEvaluated(slices.Concat(f.Units.Base, f.Units.Head), u, file)
-	case gap.Reason == chart.TemplateNotReached:
+	case gap.Kind == render.TemplateNotReached:
 		if !f.contentIsLost(u, file) || f.alreadyFailsGate(file) {
 			return false
 		}
 		return !f.templateIsAccountedFor(f.Units.Base, u, gap)
 	}
-	return u.OtherSide == nil && slices.ContainsFunc(u.Inputs, func(name string) bool { return f.contentIsLost(u, name) })
+	return u.OtherSide == nil && slices.ContainsFunc(u.InputFiles, func(name string) bool { return f.contentIsLost(u, name) })
 }
 
 // fileMayDiffer is true for every file unless two revisions are compared.
@@ -110,10 +109,10 @@ func (f *gapFinder) templateIsAccountedFor(side []*target.Unit, u *target.Unit, 
 
 func readByAnotherUnit(side []*target.Unit, u *target.Unit, file string) bool {
 	for _, other := range side {
-		if other.File == u.File || render.VariantOf(other.Unit) != nil {
+		if other.File == u.File || other.Variant() != nil {
 			continue
 		}
-		if slices.Contains(other.Inputs, file) {
+		if slices.Contains(other.InputFiles, file) {
 			return true
 		}
 	}

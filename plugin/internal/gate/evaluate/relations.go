@@ -81,7 +81,7 @@ func newRelations(change *pipeline.Change, scopeResults []scopeResult, machineKi
 				r.mayHidePools = true
 			}
 			if u.OtherSide != nil { // a new or removed unit fails the gate itself
-				r.unrenderedInputs = append(r.unrenderedInputs, linksOf(u, gap.Uses)...)
+				r.unrenderedInputs = append(r.unrenderedInputs, linksOf(u, gap.MayRead.Objects)...)
 			}
 		}
 	}
@@ -235,7 +235,7 @@ func UnreadKinds(change *pipeline.Change, wasRead func(model.GroupKind) bool) []
 			if gap.Excluded {
 				continue
 			}
-			for _, link := range gap.Uses {
+			for _, link := range gap.MayRead.Objects {
 				if link.Group != "" && !wasRead(model.GroupKind{Group: link.Group, Kind: link.Kind}) {
 					out = append(out, kinds.Link{Group: link.Group, Kind: link.Kind})
 				}

@@ -67,7 +67,7 @@ func (a approver) unbuiltParentApproval(folder string, ref model.Reference) gate
 
 		u := o.RenderedInHead[0].Unit
 		unbuilt := target.HiddenBy(u)
-		if unbuilt == nil || slices.ContainsFunc(u.Inputs, a.fileChanged) {
+		if unbuilt == nil || slices.ContainsFunc(u.InputFiles, a.fileChanged) {
 			continue // the parent's approval covers only the child's definition, not its files
 		}
 
@@ -129,7 +129,7 @@ func (a approver) approvalOfRepairAbove(u *target.Unit) gate.Approval {
 
 	for _, repair := range change.Repairs {
 		broken := repair.Unit
-		if repair.Search != pipeline.Found || !render.IsWithin(u.Unit, broken.Unit) {
+		if repair.Search != pipeline.Found || !u.IsWithin(broken.Unit) {
 			continue
 		}
 
@@ -145,14 +145,14 @@ func (a approver) approvalOfRepairAbove(u *target.Unit) gate.Approval {
 // an ancestor covers only its definition.
 func hasOwnEdits(change *pipeline.Change, u *target.Unit) bool {
 	for _, repair := range change.Repairs {
-		if render.SameUnit(repair.Unit.Unit, u.Unit) {
+		if repair.Unit.SameAs(u.Unit) {
 			return false
 		}
 	}
 
-	inputs := u.Inputs
+	inputs := u.InputFiles
 	if u.OtherSide != nil {
-		inputs = slices.Concat(inputs, u.OtherSide.Inputs)
+		inputs = slices.Concat(inputs, u.OtherSide.InputFiles)
 	}
 	for _, name := range inputs {
 		if _, changed := change.Files[name]; changed {
@@ -166,7 +166,7 @@ func hasOwnEdits(change *pipeline.Change, u *target.Unit) bool {
 // contains nothing. It is false for a file that the change itself names by mistake.
 func (f *gapFinder) isMissingOnBothSides(u *target.Unit, gap render.Gap) bool {
 	switch {
-	case !render.LacksFile(u.Unit, gap):
+	case !u.LacksFile(gap):
 		return false
 	case slices.Contains(f.Units.Base, u):
 		return true

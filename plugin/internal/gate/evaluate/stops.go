@@ -45,9 +45,12 @@ func (f *gapFinder) addStops(u *target.Unit) {
 	}
 	stop := stops[0]
 	gap := render.Gap{
-		Position: stop.Position, Cause: render.MattersIfChanged, Extent: render.OnlyFields, Digest: digestOfStops(stops),
-		Reason: stop.Reason.String(),
-		How:    stop.How + ", or approve the change if " + stop.Unless,
+		Position: stop.Position,
+		Cause:    render.MattersIfChanged,
+		Bounds:   render.Bounds{Extent: render.OnlyFields},
+		Digests:  render.GapDigests{Inputs: digestOfStops(stops)},
+		Reason:   stop.Reason.String(),
+		Advice:   render.FinalAdvice(stop.How + ", or approve the change if " + stop.Unless),
 	}
 	f.add(Gap{Gap: gap, Unit: u, Message: u.String() + " may not build: " + stop.Reason.String(), Changed: true, approvalDigest: gapApprovalDigest(u, gap)})
 }
@@ -58,7 +61,7 @@ func stopsBuild(stop render.Stop) bool { return stop.Kind != render.LostDependen
 // isKnownToDeliverPools is false for a chart that was not read. A waiting unit applies nothing, and a
 // change of such a chart fails the gate anyway.
 func (f *gapFinder) isKnownToDeliverPools(u *target.Unit) bool {
-	if target.HoldsPools(u.Unit, target.ShapesMachines(f.machineKinds)) || render.ShowsPools(u.Unit) {
+	if target.HoldsPools(u.Unit, target.ShapesMachines(f.machineKinds)) || u.ShowsPools() {
 		return true
 	}
 	return slices.ContainsFunc(u.Children, f.isKnownToDeliverPools)

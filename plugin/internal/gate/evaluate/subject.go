@@ -120,7 +120,7 @@ func findApplicationSets(change *pipeline.Change) map[string]*render.Unit {
 // digestCovers reports whether the digest of an ApplicationSet accounts for everything that changes in
 // one of its Applications. It covers the set's definition but no file contents, so no file may change.
 func digestCovers(set, application *render.Unit, change *pipeline.Change) bool {
-	for _, name := range slices.Concat(set.Inputs, application.Inputs) {
+	for _, name := range slices.Concat(set.InputFiles, application.InputFiles) {
 		if _, changed := change.Files[name]; changed {
 			return false
 		}

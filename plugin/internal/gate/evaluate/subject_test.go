@@ -18,7 +18,7 @@ func approvalOfUnit(t *testing.T, units []*target.Unit, name string) option {
 	var entries []approval.Entry
 	for _, u := range units {
 		if u.Name == name {
-			entry := approval.UnitSubject(gate.Unit{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.Folder, Digest: u.Approval}).Entry()
+			entry := approval.UnitSubject(gate.Unit{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.Folder, Digest: u.ApprovalDigest}).Entry()
 			entry.Reason, entry.Generation = "planned", 1
 			entries = append(entries, entry)
 		}

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
@@ -56,7 +55,7 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	mayReadOtherFiles := u.OtherSide != nil && u.OwnedDigest()+u.OtherSide.OwnedDigest() != ""
 	if mayReadOtherFiles {
 		changed := d.change.ComparesRevisions() && u.OwnedDigest() != u.OtherSide.OwnedDigest()
-		if render.LeavesOutEdits(u.OtherSide.Unit) && !render.LeavesOutEdits(u.Unit) {
+		if u.OtherSide.LeavesOutEdits() && !u.LeavesOutEdits() {
 			changed = false // earlier versions of this program did not build the base, and took a root for new
 		}
 		out = append(out, approval.Supplement{Name: "the other files that it may read", Digest: u.OwnedDigest(), LegacyDigest: u.FormerOwnedDigest(), Changed: changed})
@@ -80,7 +79,7 @@ func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
 			isNew := changed && !file.InBase()
 			unevaluated := u.Definition == nil && gap.Cause == render.MattersIfChanged
 			if unevaluated && isNew {
-				digests = append(digests, gap.Digest)
+				digests = append(digests, gap.Digests.Inputs)
 			}
 		}
 	}
@@ -110,7 +109,7 @@ func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
 	}
 	var out []approval.Supplement
 	for _, gap := range u.OtherSide.Gaps {
-		if gap.Reason != chart.UnusedValues || hasGap(u, gap) {
+		if gap.Kind != render.UnusedValues || hasGap(u, gap) {
 			continue
 		}
 		name := d.change.WithoutRevision(gap.File)
@@ -128,8 +127,8 @@ const removedValues = "removed"
 
 func valuesDigest(u *target.Unit, file string) string {
 	for _, gap := range u.Gaps {
-		if gap.Reason == chart.UnusedValues && gap.File == file {
-			return gap.Digest
+		if gap.Kind == render.UnusedValues && gap.File == file {
+			return gap.Digests.Inputs
 		}
 	}
 	return removedValues
@@ -141,7 +140,7 @@ func findApprovable(change *pipeline.Change, folder string) map[string]approvabl
 	out := map[string]approvableUnit{}
 	for _, u := range change.Units.Head {
 		if out[u.Key()].digest == "" || u.Environment == folder {
-			out[u.Key()] = approvableUnit{u, u.Approval}
+			out[u.Key()] = approvableUnit{u, u.ApprovalDigest}
 		}
 	}
 	for _, u := range change.Units.Base {

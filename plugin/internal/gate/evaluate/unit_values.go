@@ -68,11 +68,11 @@ func (f *gapFinder) findValueSources() []valueSource {
 				out = append(out, valueSource{kind: link.Kind, name: link.Name, reader: u, readerHasMachines: readerHasMachines, producers: producers[link]})
 			}
 		}
-		for _, ref := range u.Reads {
+		for _, ref := range u.LookedUpObjects {
 			add(kinds.Link{Kind: ref.Kind, Name: ref.Name}, hasMachines[u.Unit])
 		}
 		for _, gap := range u.Gaps {
-			for _, link := range gap.Uses {
+			for _, link := range gap.MayRead.Objects {
 				add(link, true) // the machines of an unrendered tool are never visible, so assume some
 			}
 		}

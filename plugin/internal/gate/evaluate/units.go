@@ -58,7 +58,7 @@ func unitChange(g Gap) Change {
 	}
 	c.subject = &approvalSubject{Unit: gate.Unit{
 		Kind: c.Kind, Namespace: c.Namespace, Name: c.Name, Target: c.Target,
-		Message: g.Message, How: g.How, Digest: g.approvalDigest, Position: g.Position,
+		Message: g.Message, How: g.Advice.Text(), Digest: g.approvalDigest, Position: g.Position,
 	}}
 	c.subject.formerDigests = digestsBeforeVariants(g)
 	if u.Definition != nil {
@@ -97,7 +97,7 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 
 	class := edits[0].Object
 	how := "run with --fetch, use --unrelated to name those that create no machines, or " + reviewAdvice
-	if !slices.ContainsFunc(gaps, func(g Gap) bool { return digestsOfUnchanged[g.approvalDigest] && g.MayBeUnrelated }) {
+	if !slices.ContainsFunc(gaps, func(g Gap) bool { return digestsOfUnchanged[g.approvalDigest] && g.Advice.MayBeUnrelated }) {
 		how = "run with --fetch, or " + reviewAdvice
 	}
 	names := lists.Map(affectedUnits, func(c *Change) string { return c.Title() })

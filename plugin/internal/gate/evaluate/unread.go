@@ -93,7 +93,7 @@ func (f unreadFiles) valuesSuspicion(name, evidence string) *suspicion {
 
 // suspicionInChart checks a file in the folder of a chart, which can be values only for that chart.
 func (f unreadFiles) suspicionInChart(name string) *suspicion {
-	return f.keySuspicion(name, func(u *target.Unit) bool { return slices.Contains(u.Inputs, name) })
+	return f.keySuspicion(name, func(u *target.Unit) bool { return slices.Contains(u.InputFiles, name) })
 }
 
 func anyUnit(*target.Unit) bool { return true }
@@ -132,7 +132,7 @@ func findValuesOfUninstalledCharts(change *pipeline.Change) map[string]bool {
 	names := map[string]bool{}
 	for _, u := range target.DeliveredUnits(slices.Concat(change.Units.Head, change.Units.Base)) {
 		for _, gap := range u.Gaps {
-			if gap.Reason == chart.UnusedValues {
+			if gap.Kind == render.UnusedValues {
 				names[change.WithoutRevision(gap.File)] = true
 			}
 		}
@@ -158,7 +158,7 @@ func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []mac
 			continue
 		}
 
-		charts := render.ChartsOf(u.Unit)
+		charts := u.Charts()
 		lacksChart := len(charts) == 0 && mayInstallChart(u)
 		for _, c := range charts {
 			keys, available := chart.KeysOf(c)
@@ -186,7 +186,7 @@ func mayInstallChart(u *target.Unit) bool {
 }
 
 func withValuesOf(u *target.Unit, keys *valuesfile.Chart) machineChart {
-	for _, file := range render.ValuesOf(u.Unit) {
+	for _, file := range u.ValuesKeys() {
 		keys.AddFile(file)
 	}
 	return machineChart{unit: u, keys: keys}

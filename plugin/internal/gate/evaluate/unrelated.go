@@ -24,7 +24,7 @@ func (f *gapFinder) whyNotUnrelated(g Gap) string {
 	if removesController(g) {
 		return "it installs a controller that manages machines, and pruning that controller's CRDs would delete the machines"
 	}
-	for _, link := range render.ObjectsAtStake(g.Unit.Unit, g.Gap) {
+	for _, link := range g.Unit.ObjectsAtStake(g.Gap) {
 		if f.poolsDependOn(g, link) {
 			return "it may change " + describeLink(link) + ", on which pools may depend"
 		}
@@ -41,7 +41,7 @@ func removesController(g Gap) bool {
 	if counterpart := target.Counterpart(g.Unit); counterpart != nil {
 		head = counterpart.Unit
 	}
-	return render.LosesController(g.Unit.Unit, g.Gap, head)
+	return g.Unit.LosesController(g.Gap, head)
 }
 
 // poolsDependOn reports whether pools need an object that a gap may change.
@@ -75,7 +75,7 @@ func (f *gapFinder) poolsDependOnUnrendered(g Gap, kind string) bool {
 		needed = append(needed, kinds.Link{Kind: v.kind, Name: v.name})
 	}
 	for _, u := range slices.Concat(f.Units.Head, f.Units.Base) {
-		for _, ref := range u.Reads {
+		for _, ref := range u.LookedUpObjects {
 			needed = append(needed, kinds.Link{Kind: ref.Kind, Name: ref.Name})
 		}
 	}
@@ -99,7 +99,7 @@ func (f *gapFinder) poolsDependOnUnrendered(g Gap, kind string) bool {
 // stands for any CRD of the gap.
 func (f *gapFinder) poolsNeedCRD(g Gap, name string) bool {
 	if name == "" {
-		return len(render.ControllersIn(g.Unit.Unit, g.Gap)) > 0
+		return len(g.Unit.ControllersIn(g.Gap)) > 0
 	}
 
 	_, group, _ := strings.Cut(name, ".")
@@ -115,7 +115,7 @@ func (f *gapFinder) poolsNeedCRD(g Gap, name string) bool {
 // its Flux source.
 func (f *gapFinder) isReadForPools(owner *target.Unit, matches func(model.Reference) bool) bool {
 	for _, u := range slices.Concat(f.Units.Head, f.Units.Base) {
-		if u == owner || u == owner.OtherSide || !slices.ContainsFunc(u.Reads, matches) {
+		if u == owner || u == owner.OtherSide || !slices.ContainsFunc(u.LookedUpObjects, matches) {
 			continue
 		}
 		if target.MayDeliverPools(u, target.ShapesMachines(f.machineKinds)) {

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -19,11 +18,11 @@ import (
 // variantShowsEdit reports whether a unit of the head is a variant whose output shows the whole edit of
 // its file.
 func variantShowsEdit(u *target.Unit) bool {
-	headVariant := render.VariantOf(u.Unit)
+	headVariant := u.Variant()
 	if headVariant == nil || u.OtherSide == nil {
 		return false
 	}
-	baseVariant := render.VariantOf(u.OtherSide.Unit)
+	baseVariant := u.OtherSide.Variant()
 	if baseVariant == nil {
 		return false
 	}
@@ -39,7 +38,7 @@ func variantShowsEdit(u *target.Unit) bool {
 }
 
 func isVariantWith(u *target.Unit, valuesFile string) bool {
-	v := render.VariantOf(u.Unit)
+	v := u.Variant()
 	return v != nil && v.File == valuesFile
 }
 
@@ -76,7 +75,7 @@ func chartDigestsCoveringPool(targetScope *pipeline.Scope, digests *unitDigests,
 	}
 
 	// The values file is edited too, so only an approval of the chart's unused values files counts.
-	gaps = lists.Filter(gaps, func(gap render.Gap) bool { return gap.Reason == chart.UnusedValues })
+	gaps = lists.Filter(gaps, func(gap render.Gap) bool { return gap.Kind == render.UnusedValues })
 	if !slices.ContainsFunc(gaps, func(gap render.Gap) bool { return gap.File == variant.File }) {
 		return nil
 	}
@@ -85,7 +84,7 @@ func chartDigestsCoveringPool(targetScope *pipeline.Scope, digests *unitDigests,
 
 // digestsBeforeVariants returns the digests that older versions of this program, which had no variants,
 // stored for a chart. They used its first blocking gap, which may be one before g that a variant now
-// resolves: a values file (UnusedValues) or a template (Unexercised) that the defaults do not render.
+// resolves: a values file (UnusedValues) or a template (TemplateNotReached) that the defaults do not render.
 func digestsBeforeVariants(g Gap) []string {
 	head := g.Unit
 	if g.InBase {
@@ -101,7 +100,7 @@ func digestsBeforeVariants(g Gap) []string {
 		if gap.Equal(g.Gap) {
 			break
 		}
-		variantsMayShow := gap.Reason == chart.UnusedValues || gap.Reason == chart.TemplateNotReached
+		variantsMayShow := gap.Kind == render.UnusedValues || gap.Kind == render.TemplateNotReached
 		if variantsMayShow && !hasGap(head.OtherSide, gap) {
 			digests = append(digests, gapApprovalDigest(head, gap))
 		}
@@ -119,5 +118,5 @@ func variantDelivering(targetScope *pipeline.Scope, ref model.Reference) *render
 	if len(members) == 0 {
 		return nil
 	}
-	return render.VariantOf(members[0].Unit.Unit)
+	return members[0].Unit.Variant()
 }

@@ -1,9 +1,6 @@
 package check
 
-import (
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-)
+import "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 
 // breaksBuild reports whether the change breaks a unit, such as a Kustomization: Flux or Argo CD cannot
 // build it either, it fails the gate, and it did not fail to build in the base revision.
@@ -13,10 +10,10 @@ func breaksBuild(r *evaluate.Result) bool {
 	}
 
 	for _, g := range r.Gaps {
-		if g.InBase || !g.Blocks() || !render.FailsToBuild(g.Unit.Unit) {
+		if g.InBase || !g.Blocks() || !g.Unit.FailsToBuild() {
 			continue
 		}
-		if g.Unit.OtherSide == nil || !render.FailsToBuild(g.Unit.OtherSide.Unit) {
+		if g.Unit.OtherSide == nil || !g.Unit.OtherSide.FailsToBuild() {
 			return true
 		}
 	}

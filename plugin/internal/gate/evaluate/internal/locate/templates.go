@@ -125,10 +125,10 @@ func inPinnedRevision(u *target.Unit, cause rollout.Cause) bool {
 
 // sourcesOf lists the files that may contain a unit's values, the likeliest first.
 func sourcesOf(u *render.Unit) []string {
-	files := slices.Clone(u.Inputs)
+	files := slices.Clone(u.InputFiles)
 	slices.Reverse(files) // values files are read after the chart
 	for _, provider := range u.Providers {
-		files = append(files, provider.Inputs...)
+		files = append(files, provider.InputFiles...)
 	}
 	if u.Definition != nil {
 		files = append(u.Definition.Files(), files...)

@@ -1,0 +1,156 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// This file has all that the package adds to approval digests. Users have committed those digests, so
+// neither the texts nor the order in which the planners call these functions may change. A new input
+// that must invalidate an approval becomes a supplement; see Digests.
+
+// ApprovalInputs are the texts that Digests.Approval hashes, in order. Only files named approvals.go
+// may change them, which a test enforces.
+type ApprovalInputs struct{ recorder *inputRecorder }
+
+// Approval returns the inputs of the unit's approval digest.
+func (r *Recipe) Approval() ApprovalInputs { return ApprovalInputs{&r.inputs} }
+
+// Add adds texts to the approval digest and to the change digest. They must not be secret.
+func (a ApprovalInputs) Add(texts ...string) {
+	a.recorder.approval = append(a.recorder.approval, texts...)
+}
+
+// AddIgnoringChanges adds texts to the approval digest alone. It is for what stored approvals cover
+// although it cannot change the output, such as the comments among Helm values.
+func (a ApprovalInputs) AddIgnoringChanges(texts ...string) {
+	a.Add(texts...)
+	a.recorder.ignoredChanges = append(a.recorder.ignoredChanges, texts...)
+}
+
+// Exclude runs plan, and moves what that adds to the approval digest into the change digest alone.
+func (a ApprovalInputs) Exclude(plan func()) {
+	in := a.recorder
+	countBefore := len(in.approval)
+	plan()
+	in.change = append(in.change, in.approval[countBefore:]...)
+	in.approval = in.approval[:countBefore]
+}
+
+// Texts returns the inputs so far.
+func (a ApprovalInputs) Texts() []string { return slices.Clip(a.recorder.approval) }
+
+// addIdentityToApproval keeps an approval from matching another unit, or this one in another cluster.
+func (r *Recipe) addIdentityToApproval() {
+	r.Approval().Add(r.node.id.Key(), DestinationOf(r.Definition().Object))
+}
+
+// RecordField records a part of the unit's Flux or Argo CD object, without some of its keys. The
+// approval digest gets it with secret values left out, while the digest that detects changes sees those too.
+func (r *Recipe) RecordField(v model.Value, except ...string) {
+	def := r.node.definition
+	// Inline values are compared by their parsed content, but stored approvals hold their original text.
+	if parts := r.Graph.digestPartsWithValues(v, except); parts != nil {
+		r.Approval().AddIgnoringChanges(def.Public(v, except...))
+		r.RecordInput(parts...)
+		return
+	}
+
+	r.Approval().Add(def.Public(v, except...))
+	if len(def.Placeholders) > 0 {
+		r.RecordInput(manifest.Canonical(v, except...))
+	}
+}
+
+// FluxSchedulingFields are the fields of Flux objects that say when and how to apply, and not what.
+var FluxSchedulingFields = []string{
+	"interval", "retryInterval", "refreshInterval", "timeout", "suspend", "dependsOn", "wait", "healthChecks", "healthCheckExprs", "serviceAccountName",
+	"prune", "force", "deletionPolicy", "ignore", "decryption", "secretRef", "waitStrategy",
+	"install", "upgrade", "rollback", "uninstall", "test", "maxHistory", "driftDetection", "persistentClient",
+}
+
+// RecordSourceContent records the digests of files in a source. An approval covers them only if the
+// source is this repository. It identifies another one by URL and revision (see RecordRemote), so that
+// it is valid whether or not that repository can be downloaded.
+func (r *Recipe) RecordSourceContent(s *Source, texts ...string) {
+	if s.Own {
+		r.Approval().Add(texts...)
+	} else {
+		r.RecordInput(texts...)
+	}
+}
+
+// RecordRemote records a path of another repository.
+func (r *Recipe) RecordRemote(src GitSource, name string) {
+	r.Approval().Add(cmp.Or(fetch.NormalizeURL(src.URL), src.Name), src.Revision(), name)
+}
+
+// addMissingFolderToApproval adds the path of a folder that has no files to identify it.
+func (r *Recipe) addMissingFolderToApproval(dir string) { r.Approval().Add(dir) }
+
+// addObjectToApproval adds the parts of a looked-up object that are not secret. The caller records a
+// fingerprint of the whole content, which detects the changes that are ignored here.
+func (r *Recipe) addObjectToApproval(ref model.Reference, o *Object, unusedKeys []string, use entryUse) {
+	switch {
+	case ref.GroupKind == manifest.ConfigMap && use == asValues:
+		r.Approval().AddIgnoringChanges(o.Public(o.Find("data"), unusedKeys...)) // only the parsed values count as a change
+	case ref.GroupKind == manifest.ConfigMap:
+		r.Approval().Add(o.Public(o.Find("data"), unusedKeys...))
+	case manifest.MakesSecret(o.GroupKind()):
+		r.Approval().Add(o.Public(o.Find("spec"), FluxSchedulingFields...))
+	}
+
+	// A masked field is identified by its token. For SOPS that is a hash of the ciphertext, which reveals
+	// nothing and is the same in a preflight.
+	for _, field := range o.Opaque {
+		switch {
+		case !field.Masked:
+			continue
+		case ref.Group == "" && strings.HasPrefix(field.Field, "metadata."):
+			r.Approval().AddIgnoringChanges(field.Token) // no unit reads the metadata of a ConfigMap or Secret
+		default:
+			r.Approval().Add(field.Token)
+		}
+	}
+}
+
+// Supplements returns a digest for each input that ApprovalDigest leaves out, keyed by a name for the user.
+// That digest cannot include them: users have stored it, and a preflight does not see them all.
+func (u *Unit) Supplements() map[string]string {
+	out := map[string]string{}
+	maps.Copy(out, u.Unmodeled)
+	n := u.node
+	if n == nil || n.definition == nil {
+		return out
+	}
+	if supplement := n.Graph.Planner.Kind(n.definition.GroupKind()).Supplement; supplement != nil {
+		supplement(n.UnitInfo, out)
+	}
+	return out
+}
+
+// IsApproval reports whether a file holds only approval ConfigMaps. Such files stay out of digests, or
+// an approval would change the digest that it approves.
+func (g *Graph) IsApproval(t *revision.Tree, name string) bool {
+	if !strings.Contains(name, "approval") {
+		return false
+	}
+	objects := g.store.File(t, name).Objects
+	return len(objects) > 0 && !slices.ContainsFunc(objects, func(o *model.Object) bool {
+		_, ok := o.Label(manifest.ApprovalLabel)
+		return !ok || o.GroupKind() != manifest.ConfigMap
+	})
+}
+
+// String enters the digests of stored approvals, so it must stay as it is, whatever fields are added.
+func (r Revision) String() string {
+	return fmt.Sprintf("{%s %s %s %t}", r.URL, r.Ref, r.Name, r.Exact)
+}

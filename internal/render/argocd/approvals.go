@@ -1,0 +1,110 @@
+package argocd
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// This file has all that the package adds to approval digests. Users have committed those digests, so
+// neither the texts nor the order in which the planners call these functions may change. A new input
+// that must invalidate an approval becomes a supplement; see render.Digests.
+
+// addSyncSettingsToApproval adds the fields of an Application that affect objects whose manifests do
+// not change: their default namespace, and whether a sync deletes and recreates them.
+func addSyncSettingsToApproval(r *render.Recipe, spec model.Value) {
+	r.Approval().Add(spec.Find("destination", "namespace").Text())
+
+	options := manifest.StringItems(spec.Find("syncPolicy", "syncOptions"))
+	if slices.Contains(options, "Force=true") && slices.Contains(options, "Replace=true") {
+		r.Approval().Add("recreate")
+	}
+}
+
+// addBuildVariablesToApproval adds Helm options with variables such as $ARGOCD_APP_NAME expanded. Stored
+// approvals use the variables of the first source, whichever source the options belong to.
+func addBuildVariablesToApproval(r *render.Recipe, helmOptions model.Value) {
+	if !helmOptions.Mentions("ARGOCD_APP_") {
+		return
+	}
+	app := r.Definition()
+	env := newBuildEnv(app, sourcesOf(app.Find("spec"))[0], "")
+	r.Approval().Add(env.expand(manifest.Canonical(helmOptions)))
+}
+
+// addCandidateIdentityToApproval adds the name and target namespace of a candidate's Application.
+func addCandidateIdentityToApproval(r *render.Recipe) {
+	app := r.Definition()
+	r.Approval().Add(app.Name, app.Find("spec", "destination", "namespace").Text())
+}
+
+// planCandidatesWithApproval calls planCandidates, and adds what the approval of an ApplicationSet
+// covers of their sources. If the generators ran with clusters from plain Secrets, that is every
+// candidate. Other stored approvals cover only a source that is the same for all Applications.
+func (set *applicationSet) planCandidatesWithApproval(result generationResult) (candidates []candidate, ok bool) {
+	coversCandidates := result == mayLackClusters && set.hasPlainSecrets
+	if !coversCandidates {
+		set.addFixedSourceToApproval()
+		return set.planCandidates()
+	}
+
+	candidates, ok = set.planCandidates()
+	for _, c := range candidates {
+		set.Approval().Add(c.job.Digests().Approval)
+	}
+	return candidates, ok
+}
+
+// addFixedSourceToApproval adds the source of the template, if all Applications read the same folder.
+func (set *applicationSet) addFixedSourceToApproval() {
+	spec := set.Definition().Find("spec")
+	sources := sourcesOf(spec.Find("template", "spec"))
+	text := manifest.Canonical(sources[0])
+
+	isOneFolder := len(sources) == 1 && sources[0].Find("path").Exists()
+	hasVariables := strings.Contains(text, "{{") || strings.Contains(text, "$")
+	mayBeOverridden := spec.Find("templatePatch").Exists() || strings.Contains(manifest.Canonical(spec.Find("generators")), "template")
+	if !isOneFolder || hasVariables || mayBeOverridden {
+		return
+	}
+
+	fixed := &sourceBuild{Recipe: set.Scratch(set.Definition())}
+	fixed.planSource(sources[0])
+	set.Approval().Add(fixed.Approval().Texts()...)
+}
+
+// supplementSet adds digests of what an ApplicationSet's generators read, which its approval digest
+// omits.
+func supplementSet(info *render.UnitInfo, supplements map[string]string) {
+	supplements["the content of its files"] = contentOfInputs(info)
+	for ref, secrets := range info.Lookups() {
+		if ref == render.ClusterSecrets {
+			supplements["the list of its clusters"] = metadataOfClusters(secrets)
+		}
+	}
+}
+
+func contentOfInputs(info *render.UnitInfo) string {
+	g := info.Graph
+	var parts []string
+	for _, name := range lists.SortedUnique(info.InputFiles()) {
+		if !g.IsApproval(g.Tree, name) {
+			parts = append(parts, name, g.Tree.ID(name))
+		}
+	}
+	return manifest.Hash(parts...)
+}
+
+// metadataOfClusters covers what generators take from cluster Secrets, but none of their data.
+func metadataOfClusters(secrets []*render.Object) string {
+	var parts []string
+	for _, secret := range secrets {
+		metadata := secret.Find("metadata")
+		parts = append(parts, secret.Name+secret.Public(metadata.Find("labels"))+secret.Public(metadata.Find("annotations"), model.LastApplied))
+	}
+	return manifest.Hash(lists.SortedUnique(parts)...)
+}

@@ -1,0 +1,118 @@
+package argocd
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// candidateOutput is what a candidate, a possible source of an ungenerated Application, may deliver.
+//
+// A folder with a MachineDeployment may make machines, so its bounds allow any objects. For a folder
+// with a Deployment and a ConfigMap, the bounds list only the ConfigMap, which a pool may refer to.
+type candidateOutput struct {
+	bounds render.Bounds
+	// digest changes if the objects that matter to pools may change.
+	digest string
+	// gaps say why the candidate could not be rendered, if that was tried and failed.
+	gaps []render.Gap
+}
+
+func (o candidateOutput) mayMakeMachines() bool { return o.bounds.Extent != render.OnlyListed }
+
+// output examines the candidate: first the text of its chart, if it has one, and then its rendered objects.
+func (c candidate) output() candidateOutput {
+	digests := c.job.Digests()
+	result := candidateOutput{digest: digests.Change + digests.PossibleInputs}
+
+	// The real release has another name, and perhaps other values. So one render without machines is
+	// trusted only if all options are known, and the text names no machine kind.
+	isChart := c.build.lastChart != nil
+	if isChart {
+		result.bounds = c.boundsOfChartText()
+		namesMachinesOrUnits := c.job.Content&^manifest.Values != 0
+		if !result.mayMakeMachines() || c.hasUnknownOption || namesMachinesOrUnits {
+			return result
+		}
+	}
+
+	rendered := c.job.Render()
+	if len(rendered.Gaps) > 0 {
+		result.gaps = rendered.Gaps
+		return result
+	}
+
+	relevant := lists.Filter(rendered.Objects, func(o *render.Object) bool { return mayMakeMachines(o) || mayBeUsedByPool(o) })
+	if !slices.ContainsFunc(relevant, mayMakeMachines) {
+		result.bounds = render.Bounds{Extent: render.OnlyListed, Listed: lists.Map(relevant, linkTo)}
+	}
+	if !isChart { // the objects are exact, so an edit of an unrelated one need not count
+		result.digest = manifest.Hash(lists.Map(relevant, func(o *render.Object) string { return manifest.Canonical(o.Value) })...)
+	}
+	return result
+}
+
+// boundsOfChartText returns what the text of the candidate's chart and values can produce.
+func (c candidate) boundsOfChartText() render.Bounds {
+	build := c.build
+	loaded, err := build.lastChart.Load()
+	if err != nil {
+		return render.Bounds{Extent: render.AnyObjects}
+	}
+
+	values := append([]string{build.helmOptions}, build.valuesFiles...)
+	bounds := chart.GapBounds(build.Graph, loaded, build.hasHiddenValues, values...)
+	if build.hasHiddenValues {
+		return bounds
+	}
+	return chart.NarrowNamespaces(bounds, loaded, build.helmOptions, build.valuesFiles)
+}
+
+// mayMakeMachines is true for machine-related objects, their CRDs, and Flux and Argo CD objects.
+func mayMakeMachines(o *render.Object) bool {
+	if kinds.MachineRelated(o.Object) || manifest.ContentOf(o.GroupKind()) == manifest.Definitions {
+		return true
+	}
+	return o.GroupKind() == manifest.CRD && kinds.IsMachineAPIGroup(o.Find("spec", "group").Text())
+}
+
+// mayBeUsedByPool is true for ConfigMaps, Secrets, hosts and Namespaces.
+func mayBeUsedByPool(o *render.Object) bool {
+	gk := o.GroupKind()
+	return manifest.ContentOf(gk) == manifest.Values || kinds.IsHost(gk) || manifest.IsNamespace(gk)
+}
+
+// linkTo names an object as a pool would refer to it. A name with a placeholder matches any name.
+func linkTo(o *render.Object) kinds.Link {
+	link := o.Link()
+	if manifest.IsNamespace(o.GroupKind()) {
+		link.Kind = manifest.Namespace.Kind
+	}
+	if appset.IsOpaque(link.Name) {
+		link.Name = ""
+	}
+	return link
+}
+
+// missingDownload returns the gap of a chart or source of the candidate that --fetch would download.
+func (c candidate) missingDownload(output candidateOutput) (render.Gap, bool) {
+	gaps := slices.Clip(output.gaps)
+	if c.build.lastChart != nil {
+		if _, err := c.build.lastChart.Load(); err != nil {
+			gaps = append(gaps, render.UnavailableGap(err))
+		}
+	}
+	for _, gap := range gaps {
+		if errors.Is(gap.Err, fetch.ErrDisabled) {
+			return gap, true
+		}
+	}
+	return render.Gap{}, false
+}

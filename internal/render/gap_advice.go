@@ -1,0 +1,72 @@
+package render
+
+import "cmp"
+
+// Advice says what the user can do about a gap.
+//
+// A planner sets the exported fields. It cannot know whether --unrelated would work, because that
+// depends on the pools of other units. The graph decides that later, and completes the sentence:
+//
+//	REMEDY, or name the HelmRelease with --unrelated if it creates no machines, ...
+//	REMEDY; --unrelated has no effect here, because the build fails
+//
+// Code that receives a Unit must therefore use Text and SetText, and not Remedy.
+type Advice struct {
+	// Remedy lists what the user can do apart from --unrelated, the best remedy first.
+	Remedy string
+	// MayBeUnrelated is true if --unrelated is another remedy.
+	MayBeUnrelated bool
+	// UnrelatedWording, if set, proposes --unrelated in these words instead of the default ones.
+	UnrelatedWording UnrelatedAdvice
+
+	// completed is the whole sentence, once the graph or SetText has written it.
+	completed string
+}
+
+// FinalAdvice returns advice that is shown as it is, for a gap that is found after rendering.
+func FinalAdvice(text string) Advice { return Advice{completed: text} }
+
+// Text returns the sentence that reports show.
+func (a *Advice) Text() string { return cmp.Or(a.completed, a.Remedy) }
+
+// SetText replaces the sentence that reports show.
+func (a *Advice) SetText(text string) { a.completed = text }
+
+// proposeUnrelated completes the sentence. noun is what the flag would name, such as "HelmRelease".
+func (a *Advice) proposeUnrelated(noun string) {
+	switch {
+	case a.UnrelatedWording != "":
+		a.completed = a.Remedy + string(a.UnrelatedWording)
+	case a.MayBeUnrelated:
+		a.completed = a.Remedy + orMarkUnrelated(noun)
+	}
+}
+
+// withdrawUnrelated replaces the proposal of --unrelated by a note, which may be empty.
+func (a *Advice) withdrawUnrelated(note string) {
+	*a = Advice{Remedy: a.Remedy, completed: a.Remedy + note}
+}
+
+// The remedies that several gaps share.
+const (
+	ReviewIt = "review the change and approve it with `kubectl rollout-pin approve`"
+	RenderIt = "render the manifests yourself and pipe them to `check -f -`"
+	// DownloadIt is for a part that was not downloaded because --unrelated names it.
+	DownloadIt = "remove its entry from --unrelated or the setting unrelated, and run with --fetch"
+	repairIt   = "repair the file" + orIgnoreIt
+
+	orIgnoreIt = ", or leave it out with --ignore"
+)
+
+// UnrelatedAdvice is a clause that proposes --unrelated.
+type UnrelatedAdvice string
+
+// The wordings of that advice.
+const (
+	OrMarkChartUnrelated UnrelatedAdvice = ", or name the chart with --unrelated if it creates no machines, which exempts it from the gate"
+	OrMarkSetUnrelated   UnrelatedAdvice = ", or name the ApplicationSet with --unrelated if it creates no machines, which exempts it from the gate"
+)
+
+func orMarkUnrelated(what string) string {
+	return ", or name the " + what + " with --unrelated if it creates no machines, which exempts it from the gate"
+}

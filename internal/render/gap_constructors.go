@@ -1,0 +1,119 @@
+package render
+
+import (
+	"errors"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// NewGap returns a gap that may contain anything, and whose advice does not propose --unrelated.
+func NewGap(reason, remedy string) Gap {
+	return Gap{Reason: reason, Advice: Advice{Remedy: remedy}}
+}
+
+// UnsupportedGap describes the output of a tool that is not run here, such as Jsonnet or helmfile.
+func UnsupportedGap(reason string) Gap {
+	return Gap{Reason: reason, Advice: Advice{Remedy: RenderIt, MayBeUnrelated: true}}
+}
+
+// ReviewGap describes an input whose effect the rendered output does not show, such as an encrypted
+// values file. The output stays usable, but a change of that input needs an approval.
+func ReviewGap(reason string) Gap {
+	return Gap{Reason: reason, Cause: MattersIfChanged, Advice: Advice{Remedy: ReviewIt, MayBeUnrelated: true}}
+}
+
+// BrokenGap describes input that the real tool would refuse too.
+func BrokenGap(err *manifest.Error) Gap {
+	gap := NewGap(err.Problem, repairIt)
+	gap.Position = err.Position
+	gap.Cause = Broken
+	gap.Err = err.Err
+	return gap
+}
+
+// RemoteError says that something from outside the repository is not available.
+type RemoteError struct {
+	// What becomes the Reason of the gap. Name is the chart or URL, for --unrelated.
+	What, Name string
+	// Detail becomes Gap.Detail.
+	Detail string
+	// Remedy replaces the advice about downloads where none was tried.
+	Remedy string
+	Err    error
+}
+
+func (e *RemoteError) Error() string {
+	if errors.Is(e.Err, fetch.ErrDisabled) && !errors.Is(e.Err, fetch.ErrNotInCopy) {
+		return e.What
+	}
+	return e.What + ": " + e.Err.Error()
+}
+
+// advice says how the user can make the missing source or chart available.
+func (e *RemoteError) advice() string {
+	dependency, lacksDependency := errors.AsType[*fetch.DependencyError](e.Err)
+	downloadsAreOff := errors.Is(e.Err, fetch.ErrDisabled)
+	switch {
+	case e.Remedy != "":
+		return e.Remedy
+	case downloadsAreOff && lacksDependency:
+		return "give a copy of that dependency with --source " + dependency.Repository + "=PATH, or run with --fetch"
+	case downloadsAreOff && errors.Is(e.Err, fetch.ErrNotInCopy):
+		return "add that version to the folder that --source names (in a git clone, fetch the tags), or run with --fetch"
+	case downloadsAreOff:
+		return "run with --fetch to download what is missing, or give a local copy with --source"
+	case errors.Is(e.Err, fetch.ErrHostNotAllowed):
+		return "allow the host with --fetch-allow"
+	}
+	return "check the URL, version and credentials of the download, or give a local copy with --source"
+}
+
+// UnavailableGap describes a source or chart that could not be downloaded.
+func UnavailableGap(err error) Gap {
+	remote, ok := errors.AsType[*RemoteError](err)
+	if !ok {
+		return UnsupportedGap(err.Error())
+	}
+
+	gap := NewGap(remote.Error(), remote.advice())
+	gap.Detail = remote.Detail
+	gap.Name = remote.Name
+	gap.Err = remote.Err
+	gap.Advice.MayBeUnrelated = true
+	return gap
+}
+
+// Malformed returns a gap for an object that no rule can inspect, so that it does not pass unseen.
+func Malformed(o *model.Object) (Gap, bool) {
+	switch {
+	case strings.Contains(o.Namespace, "{{") || strings.Contains(o.Name, "{{"):
+		gap := NewGap("the file is a template that is not rendered", RenderIt+", or leave the file out with --ignore")
+		gap.Position = o.At(o.Value)
+		return gap, true
+	case o.Name == "" && !o.Find("metadata", "generateName").Exists():
+		gap := NewGap(
+			"a "+o.Kind+" without metadata.name cannot be compared with anything",
+			"give the object a name, or leave the file out with --ignore",
+		)
+		gap.Position = o.At(o.Value)
+		gap.Cause = NamelessObject
+		return gap, true
+	case o.GroupKind() != manifest.Cluster:
+		return Gap{}, false
+	}
+	workers := o.Find("spec", "topology", "workers")
+	for _, v := range []model.Value{o.Find("spec"), o.Find("spec", "topology"), workers} {
+		if v.Exists() && !v.IsMap() {
+			return BrokenGap(manifest.Errorf(o.At(v), "%s must be a map", v.Path())), true
+		}
+	}
+	for _, v := range []model.Value{workers.Find("machineDeployments"), workers.Find("machinePools")} {
+		if v.Exists() && !v.IsList() {
+			return BrokenGap(manifest.Errorf(o.At(v), "%s must be a list", v.Path())), true
+		}
+	}
+	return Gap{}, false
+}
