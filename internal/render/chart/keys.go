@@ -14,9 +14,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/valuesfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file finds the keys that a chart reads, by which its values files are recognized.
+// A script may install a chart with a values file that no HelmRelease or Application names. Such a file
+// is recognized by its keys. If the template of a MachineDeployment has
+//
+//	replicas: {{ .Values.workers.count }}
+//
+// then a changed file that sets workers.count may be meant for this chart. This file collects the keys
+// that a chart reads, and package valuesfile compares them with those of a file.
 
 // KeysOf returns the value keys that the machine-related templates of a rendered unit's chart read.
 // keys is nil if there is no such template, and ok is false if the chart is not available.
@@ -34,13 +41,13 @@ func MayReadFiles(c render.Chart) bool {
 	return isHelm && helmChart.readsFiles
 }
 
-// keysInTree reads a chart in git without loading it, which may need a download.
+// keysInTree reads the files of a chart in git directly, because loading the chart may need a download.
 func keysInTree(g *render.Graph, t *revision.Tree, dir string, files []string) *valuesfile.Chart {
 	templates := map[string]string{}
 	for _, file := range files {
 		visitTexts(t, file, 0, func(name, text string) {
 			if strings.Contains("/"+name, "/templates/") {
-				templates[file+name] = text
+				templates[file+name] = text // file may be a packaged subchart with many templates
 			}
 		})
 	}
@@ -52,6 +59,7 @@ func keysInTree(g *render.Graph, t *revision.Tree, dir string, files []string) *
 	return findKeys(g, templates, read("values.yaml"), read(discover.ChartFile))
 }
 
+// keysInLoadedChart includes the dependencies. ok is false if one of them cannot be downloaded.
 func keysInLoadedChart(g *render.Graph, c *Chart) (keys *valuesfile.Chart, ok bool) {
 	loaded, err := c.Load()
 	if err != nil {
@@ -91,23 +99,30 @@ func machineTemplates(templates map[string]string) []string {
 		return nil
 	}
 
-	related := manifest.Definitions
-	if slices.ContainsFunc(all, func(text string) bool { return strings.Contains(text, wellknown.HyperShiftGroup) }) {
+	related := manifest.Definitions // a Flux or Argo CD object may pass values on to a chart with pools
+	mentionsHyperShift := func(text string) bool { return strings.Contains(text, wellknown.HyperShiftGroup) }
+	if slices.ContainsFunc(all, mentionsHyperShift) {
 		related |= manifest.Values // NodePools refer to ConfigMaps and Secrets
 	}
-	var texts []string
-	defined := namedTemplates{}
-	for _, text := range all {
-		defined.add(text)
-		if mayGiveMachines(text) || manifest.ContentMentionedIn(text).Has(related) {
-			texts = append(texts, text)
-		}
+
+	direct := lists.Filter(all, func(text string) bool {
+		return mayGiveMachines(text) || manifest.ContentMentionedIn(text).Has(related)
+	})
+	return withCalledTemplates(direct, all)
+}
+
+// withCalledTemplates adds to texts the `define` blocks of allFiles that they call, directly or indirectly.
+func withCalledTemplates(texts, allFiles []string) []string {
+	notYetCalled := namedTemplates{}
+	for _, text := range allFiles {
+		notYetCalled.add(text)
 	}
 
-	for i := 0; i < len(texts); i++ {
+	for i := 0; i < len(texts); i++ { // texts grows, so that the added blocks are searched too
 		for _, call := range calledTemplate.FindAllStringSubmatch(texts[i], -1) {
-			texts = append(texts, defined[call[1]]...)
-			delete(defined, call[1])
+			name := call[1]
+			texts = append(texts, notYetCalled[name]...)
+			delete(notYetCalled, name)
 		}
 	}
 	return texts
