@@ -36,6 +36,11 @@ func Pools(ctx context.Context, c *source.Cluster, requested []string, inShard f
 	if inShard != nil || wasRefused(owners, pools.ClusterKind) {
 		machineNamespaces = append(machineNamespaces, requested...)
 	}
+	withoutCluster, err := otherPoolNamespaces(ctx, c, r, requested, machineNamespaces)
+	if err != nil {
+		return nil, err
+	}
+	machineNamespaces = append(machineNamespaces, withoutCluster...)
 	machineNamespaces = lists.SortedUnique(machineNamespaces)
 	if len(machineNamespaces) == 0 {
 		return r.Snapshot(), nil
@@ -100,6 +105,30 @@ func ownerResources(ctx context.Context, c *source.Cluster) ([]source.Resource, 
 // clusterNamespaces returns the namespaces of Clusters, optionally with those that HyperShift created.
 func clusterNamespaces(r *source.Reading, includeHosted bool) []string {
 	return namespacesOf(lists.Filter(r.Objects(pools.ClusterKind), func(o *model.Object) bool { return includeHosted || !pools.Hosted(o) }))
+}
+
+// otherPoolNamespaces returns the requested namespaces, besides the known ones, that have Cluster API
+// pools although they have no Cluster. A forbidden list is no problem here, because a user of HyperShift
+// needs no access to MachineDeployments in the namespace of the NodePools.
+func otherPoolNamespaces(ctx context.Context, c *source.Cluster, owners *source.Reading, requested, known []string) ([]string, error) {
+	others := lists.Filter(requested, func(namespace string) bool { return !slices.Contains(known, namespace) })
+	if len(others) == 0 && len(known) > 0 {
+		return nil, nil
+	}
+
+	deployments, err := c.List(ctx, listingsIn(others, machineDeploymentResources()...))
+	if err != nil {
+		return nil, err
+	}
+	found := slices.Concat(deployments.Objects(pools.MachineDeploymentKind), owners.Objects(pools.MachinePoolKind), owners.Objects(pools.KubeadmPlaneKind))
+	return namespacesOf(slices.DeleteFunc(found, func(o *model.Object) bool {
+		_, ofNodePool := nodepool.Owner(o)
+		return ofNodePool
+	})), nil
+}
+
+func machineDeploymentResources() []source.Resource {
+	return lists.Filter(source.WorkerResources(), func(r source.Resource) bool { return r.GroupKind() == pools.MachineDeploymentKind })
 }
 
 func namespacesOf(list []*model.Object) []string {

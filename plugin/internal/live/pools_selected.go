@@ -27,11 +27,15 @@ func PoolsAndClusters(ctx context.Context, c *source.Cluster, requested []string
 	if wasRefused(owners, pools.ClusterKind) {
 		namespaces = append(namespaces, requested...)
 	}
+	withoutCluster, err := otherPoolNamespaces(ctx, c, r, requested, namespaces)
+	if err != nil {
+		return nil, err
+	}
+	namespaces = append(namespaces, withoutCluster...)
 	if len(namespaces) == 0 {
 		return r, nil
 	}
-	isDeployment := func(r source.Resource) bool { return r.GroupKind() == pools.MachineDeploymentKind }
-	deployments, err := c.List(ctx, listingsIn(namespaces, lists.Filter(source.WorkerResources(), isDeployment)...))
+	deployments, err := c.List(ctx, listingsIn(namespaces, machineDeploymentResources()...))
 	if err != nil {
 		return nil, err
 	}
