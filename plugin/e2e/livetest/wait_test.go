@@ -32,6 +32,7 @@ func TestWaitAndMetrics(t *testing.T) {
 	maps.Copy(scenes, rollbackScenes)
 	maps.Copy(scenes, stoppedScenes)
 	maps.Copy(scenes, editScenes)
+	maps.Copy(scenes, predictedScenes)
 	maps.Copy(scenes, revisionScenes)
 	// These mostly sleep, so all run at once, however few processors there are.
 	var all sync.WaitGroup

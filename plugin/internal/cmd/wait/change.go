@@ -211,8 +211,8 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 	}
 	// Where the change has arrived, trace how far the controllers have passed it on to the pool.
 	arrivedPools := lists.Filter(in.Pools, func(p propagation.Pool) bool {
-		delay, isAffected := arrivals.Pools[p.Reference()]
-		return isAffected && delay.Stage == propagation.Arrived
+		change, isAffected := arrivals.Pools[p.Reference()]
+		return isAffected && change.Delay.Stage == propagation.Arrived
 	})
 	delays, err := r.tracer.Trace(ctx, propagation.Input{Snapshot: observed.Snapshot, Now: now, Pools: arrivedPools, FullySelected: arrivals.ClustersLackingPools, Fetch: r.fetch})
 	if err != nil {
@@ -223,25 +223,26 @@ func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explai
 	out.differences = lists.Map(arrivals.Differences, observed.Redact)
 	out.rolledBack = lists.Map(arrivals.RolledBack, observed.Redact)
 	for _, p := range observed.Pools {
-		delay, isAffected := arrivals.Pools[p.Object.Reference()]
+		change, isAffected := arrivals.Pools[p.Object.Reference()]
 		if !isAffected {
 			continue
 		}
+		delay := change.Delay
 		changeArrived := delay.Stage == propagation.Arrived
 		if changeArrived {
-			delay = delays.Pools[p.Object.Reference()]
+			delay = cmp.Or(delays.Pools[p.Object.Reference()], change.RolloutDelay)
 		}
 
 		s := newPoolStatus(p, delay, observed.Redact)
 		// A failing pool may recover if the change is not in the cluster yet, or has just arrived and
 		// may unblock an earlier rollout of the pool.
-		unblockedAtStart := !r.change.hasPolled && arrivals.OnlyUnblocked[p.Object.Reference()]
+		unblockedAtStart := !r.change.hasPolled && change.OnlyUnblocked
 		s.awaitsRepair = p.Failing() && (!changeArrived || unblockedAtStart)
-		s.keptByChange = arrivals.ExistOnBothSides[p.Object.Reference()]
+		s.keptByChange = change.ExistsOnBothSides
 		// A pool that only a person can resume is not waited for, unless someone paused it outside git.
 		switch {
 		case !r.change.hasBase, !s.waitsForPeople(): // Keep the state.
-		case s.Hold == health.HoldPaused && !arrivals.PausedByDesign[p.Object.Reference()]:
+		case s.Hold == health.HoldPaused && !change.PausedByDesign:
 			out.notices = append(out.notices, s.ID.String()+" was paused before its machines received the change; the pause is not in git, so the wait continues")
 		default:
 			s.waitState = leftWaiting

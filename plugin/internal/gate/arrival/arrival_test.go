@@ -111,7 +111,7 @@ func TestAHiddenChangeToWhichNoPoolReacts(t *testing.T) {
 		var err error
 		got, err = f.Follow(t.Context(), in)
 		require.NoError(t, err)
-		assert.Equal(t, want, got.Pools[pool.Reference()].Stage)
+		assert.Equal(t, want, got.Pools[pool.Reference()].Delay.Stage)
 		in.Now = in.Now.Add(3 * time.Minute)
 	}
 	require.Len(t, got.Notes, 1)

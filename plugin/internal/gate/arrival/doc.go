@@ -46,4 +46,6 @@
 // no earlier releases may have applied a commit that the clone lacks, so Flux is asked for its revision
 // (revision.go). Values that a person set ahead of the sync, or that are older than the commit, may be
 // undone by the tool, and are then awaited again.
+//
+// A NodePool that must roll for an edit of another object is awaited until it does (rollout_start.go).
 package arrival

@@ -11,28 +11,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-// editStatus says whether the edit of one object has reached the cluster. Each poll updates it from an
-// observation, which says of each edited field whether it has the old, the new or another value.
-type editStatus int
-
-const (
-	awaited editStatus = iota
-	applied
-	// overtakenUnseen edits were never seen, because a later change had already been applied.
-	overtakenUnseen
-	// appliedThenChanged edits were applied, and have lost a new value since.
-	appliedThenChanged
-	// rolledBack edits were applied, and undone without a commit.
-	rolledBack
-)
-
 // needsComparing reports whether an edit is still compared with the cluster. An applied edit may yet be
 // undone. For a created object, that is checked only where it costs no extra request.
 func (p *poll) needsComparing(e *edit) bool {
+	progress := p.follower.progressOf(e)
 	if e.created {
-		return p.statuses[e] == awaited || isListedInSnapshot(e.ref.GroupKind) || p.differsFromFiles(e)
+		return progress.status == awaited || isListedInSnapshot(e.ref.GroupKind) || p.differsFromFiles(e)
 	}
-	return p.statuses[e] != overtakenUnseen
+	return progress.status != overtakenUnseen
 }
 
 // compareEdits fetches the edited objects, and updates the status and delay of each edit.
@@ -40,7 +26,7 @@ func (p *poll) compareEdits(ctx context.Context) error {
 	var toCompare []*edit
 	var refs []model.Reference
 	versions := map[model.GroupKind]string{}
-	for _, e := range p.plan.edits() {
+	for _, e := range p.follower.plan.edits() {
 		if !p.needsComparing(e) {
 			continue
 		}
@@ -50,14 +36,14 @@ func (p *poll) compareEdits(ctx context.Context) error {
 			versions[e.ref.GroupKind] = e.version
 		}
 	}
-	for _, pool := range p.plan.Pools {
-		if pool.isNodeConfig() && p.started.IsZero() {
+	for _, pool := range p.follower.plan.Pools {
+		if pool.isNodeConfig() && p.follower.started.IsZero() {
 			refs = append(refs, pool.Definition) // its presence shows that this is the right cluster
 		}
 	}
 
 	var err error
-	if p.fetched, err = p.Fetch(ctx, lists.Distinct(refs), versions); err != nil {
+	if p.fetched, err = p.input.Fetch(ctx, lists.Distinct(refs), versions); err != nil {
 		return err
 	}
 	if refused := p.fetched.Problems(); len(refused) > 0 {
@@ -75,12 +61,12 @@ func (p *poll) compareEdits(ctx context.Context) error {
 			return err
 		}
 
-		if p.statuses[e] == rolledBack {
+		if p.follower.progressOf(e).status == rolledBack {
 			p.delays[e] = notArrived(e.ref, "RolledBack", "the change was rolled back")
-			p.RolledBack = append(p.RolledBack, displayName(e.ref)+": "+p.rollbackReasons[e])
+			p.result.RolledBack = append(p.result.RolledBack, displayName(e.ref)+": "+p.follower.progressOf(e).rollbackReason)
 		}
 		if p.differsFromFiles(e) {
-			p.Differences = append(p.Differences, displayName(e.ref)+" differs from its manifest in "+p.lastSeen[e].describeFields(hasOldValue, hasOtherValue))
+			p.result.Differences = append(p.result.Differences, displayName(e.ref)+" differs from its manifest in "+p.follower.progressOf(e).lastSeen.describeFields(hasOldValue, hasOtherValue))
 		}
 	}
 	return nil
@@ -89,16 +75,17 @@ func (p *poll) compareEdits(ctx context.Context) error {
 // differsFromFiles reports whether an object lacks values of its manifest. That is reported only for a
 // plan without a base, in which an object has arrived once it exists.
 func (p *poll) differsFromFiles(e *edit) bool {
-	return p.plan.withoutBase && !p.lastSeen[e].allFields(hasNewValue)
+	return p.follower.plan.withoutBase && !p.follower.progressOf(e).lastSeen.allFields(hasNewValue)
 }
 
 func (p *poll) compareAbsent(ctx context.Context, e *edit) error {
-	if e.created && p.statuses[e] == applied {
+	progress := p.follower.progressOf(e)
+	if e.created && progress.status == applied {
 		if err := p.compareVanished(ctx, e); err != nil {
 			return err
 		}
 	}
-	if p.statuses[e] == awaited {
+	if progress.status == awaited {
 		p.delays[e] = notArrived(e.ref, "NotCreated", "it does not exist yet")
 	}
 	return nil
@@ -109,40 +96,30 @@ func (p *poll) compareEdit(ctx context.Context, e *edit) error {
 	if live == nil {
 		return p.compareAbsent(ctx, e)
 	}
-	if e.created && p.statuses[e] == applied && !p.plan.withoutBase {
+	if e.created && p.follower.progressOf(e).status == applied && !p.follower.plan.withoutBase {
 		return nil
 	}
 
-	if converted := normalized(live, p.schemas); converted != nil {
+	if converted := normalized(live, p.follower.schemas); converted != nil {
 		live = converted
 	}
-	current, err := p.resolveDefaults(ctx, e.observe(live))
+	current, err := p.follower.resolveDefaults(ctx, e.observe(live))
 	if err != nil {
 		return err
 	}
 
-	_, seenBefore := p.firstSeen[e]
-	if !seenBefore {
-		p.firstSeen[e] = current
-	}
-
-	// If the new values were set by hand or predate the commit, a later sync may still undo them, so
-	// wait again.
-	if p.statuses[e] == applied && p.lastSeen[e].arrivedWithoutSync(p.history.Head.Time) {
-		p.statuses[e] = awaited
-	}
+	progress := p.follower.progressOf(e)
+	seenBefore := progress.seen
+	progress.observe(current, p.follower.history.Head.Time)
 
 	switch {
 	case current.allFields(hasNewValue):
-		p.statuses[e] = applied
-		p.lastSeen[e] = current
-		delete(p.lostAt, e)
-		if !seenBefore && current.unchangedSince(p.history.Head.Time.Add(-clockSkew)) {
+		if !seenBefore && current.unchangedSince(p.follower.history.Head.Time.Add(-clockSkew)) {
 			p.note("%s already had the new value of %s before the commit, so wait cannot see the sync and waits only for healthy pools", displayName(e.ref), current.describeFields(hasNewValue))
 		}
 	case e.created:
 		p.compareCreated(current)
-	case p.statuses[e] != awaited:
+	case progress.status != awaited:
 		return p.compareLostValues(ctx, current)
 	case current.allFields(hasOldValue):
 		return p.compareWithOldValues(ctx, current)
@@ -153,23 +130,24 @@ func (p *poll) compareEdit(ctx context.Context, e *edit) error {
 }
 
 func (p *poll) note(format string, args ...any) {
-	p.Notes = append(p.Notes, fmt.Sprintf(format, args...))
+	p.result.Notes = append(p.result.Notes, fmt.Sprintf(format, args...))
 }
 
 // compareCreated handles a created object that lacks some of its values. Controllers and webhooks
 // rewrite fields of new objects, so it is awaited only if it existed before the commit.
 func (p *poll) compareCreated(current observation) {
 	e := current.edit
-	if current.predates(p.history.Head.Time) {
+	progress := p.follower.progressOf(e)
+	if current.predates(p.follower.history.Head.Time) {
 		p.delays[e] = notArrived(e.ref, "NotApplied", "the object existed before the commit that adds its manifest, and still lacks the new value of "+current.describeFields(hasOldValue, hasOtherValue))
 		return
 	}
-	p.statuses[e] = applied
-	p.lastSeen[e] = current
+	progress.status = applied
+	progress.lastSeen = current
 }
 
 func (p *poll) compareWithOldValues(ctx context.Context, current observation) error {
-	revert, found, err := p.revertOf(ctx, current)
+	revert, found, err := p.follower.revertOf(ctx, current)
 	if err != nil {
 		return err
 	}
@@ -185,12 +163,13 @@ func (p *poll) compareWithOldValues(ctx context.Context, current observation) er
 // compareMixedValues handles an object that has neither all old nor all new values.
 func (p *poll) compareMixedValues(ctx context.Context, current observation) error {
 	e := current.edit
-	position, err := p.locate(ctx, current, p.firstSeen[e])
+	progress := p.follower.progressOf(e)
+	position, err := p.follower.locate(ctx, current, progress.firstSeen)
 	switch {
 	case err != nil:
 		return err
 	case position.direction == ahead:
-		p.statuses[e] = overtakenUnseen
+		progress.status = overtakenUnseen
 		p.note("%s has %s, because a later change has overtaken this change (%s); wait now waits only for healthy pools", displayName(e.ref), current.describeDifference(), position.why)
 	case position.direction == undecided, slices.Contains(current.states, hasOtherValue):
 		p.delays[e] = notArrived(e.ref, "NotApplied", fmt.Sprintf("the change is not applied yet, as far as wait can tell: the object has %s, and %s", current.describeDifference(), position.why))

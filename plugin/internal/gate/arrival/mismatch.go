@@ -18,12 +18,12 @@ const chooseClusterAdvice = "check --context and --namespace; with several manag
 // which every deletion would look done.
 func (p *poll) verifyCluster(ctx context.Context, live map[*Pool][]propagation.Pool) error {
 	var deletedWithCluster []*Pool
-	for _, pool := range p.plan.Pools {
+	for _, pool := range p.follower.plan.Pools {
 		switch {
 		case len(live[pool]) > 0, pool.Effect == Created, p.find(pool.Definition) != nil:
 			// The pool exists, or is expected to be absent.
 		case pool.ofEarlierCommit: // its absence does not show that the cluster is wrong
-			p.notAwaited[pool] = true
+			p.follower.notAwaited[pool] = true
 		case pool.Effect != Deleted:
 			if err := p.verifyAbsent(ctx, pool); err != nil {
 				return err
@@ -45,13 +45,13 @@ func (p *poll) verifyCluster(ctx context.Context, live map[*Pool][]propagation.P
 // however old it is.
 func (p *poll) verifyAbsent(ctx context.Context, pool *Pool) error {
 	hasCluster := p.find(pool.Cluster) != nil
-	if hasCluster && (p.history.Truncated || p.history.Shallow) {
+	if hasCluster && (p.follower.history.Truncated || p.follower.history.Shallow) {
 		return nil
 	}
 
-	commit, addedInHistory, err := p.firstCommitWithout(ctx, p.history.Earlier, pool.Definition)
-	if !addedInHistory && p.history.BeforeInput.ID != "" {
-		commit = p.history.BeforeInput
+	commit, addedInHistory, err := p.follower.firstCommitWithout(ctx, p.follower.history.Earlier, pool.Definition)
+	if !addedInHistory && p.follower.history.BeforeInput.ID != "" {
+		commit = p.follower.history.BeforeInput
 		addedInHistory = true
 	}
 
@@ -67,7 +67,7 @@ func (p *poll) verifyAbsent(ctx context.Context, pool *Pool) error {
 		p.note("%s does not exist yet, perhaps because the cluster is still at commit %s; if this is the wrong cluster, %s", displayName(pool.Definition), shortID(commit), chooseClusterAdvice)
 		return nil
 	case pool.hasOnlyRefusedEdits():
-		p.notAwaited[pool] = true
+		p.follower.notAwaited[pool] = true
 		return nil
 	}
 	return wrongClusterError("%s is not in this cluster, although its manifest existed before the change", displayName(pool.Definition))
@@ -85,7 +85,7 @@ func (p *poll) verifyNamespaces(ctx context.Context, pools []*Pool) error {
 	namespaceOf := func(pool *Pool) model.Reference {
 		return model.Reference{GroupKind: manifest.Namespace, Name: pool.Definition.Namespace}
 	}
-	namespaces, err := p.Fetch(ctx, lists.Distinct(lists.Map(pools, namespaceOf)), nil)
+	namespaces, err := p.input.Fetch(ctx, lists.Distinct(lists.Map(pools, namespaceOf)), nil)
 	if err != nil {
 		return err
 	}
@@ -95,7 +95,7 @@ func (p *poll) verifyNamespaces(ctx context.Context, pools []*Pool) error {
 		if _, exists := namespaces.Get(manifest.Namespace, "", name); exists {
 			continue
 		}
-		if slices.ContainsFunc(p.Snapshot.All(), func(o *model.Object) bool { return o.Namespace == name }) {
+		if slices.ContainsFunc(p.input.Snapshot.All(), func(o *model.Object) bool { return o.Namespace == name }) {
 			continue
 		}
 		if len(namespaces.Problems()) > 0 {

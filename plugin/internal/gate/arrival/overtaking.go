@@ -160,7 +160,7 @@ func (f *Follower) resolveDefaults(ctx context.Context, current observation) (ob
 	}
 
 	candidates := slices.Concat(f.history.Earlier, f.history.SameFiles)
-	if first, seen := f.firstSeen[current.edit]; seen && first.allFields(hasOldValue) {
+	if progress := f.progressOf(current.edit); progress.seen && progress.firstSeen.allFields(hasOldValue) {
 		candidates = lists.Filter(candidates, func(c Commit) bool { return c.AfterBase })
 	}
 	_, inEarlier, err := f.firstCommitMatching(ctx, candidates, current)

@@ -16,23 +16,23 @@ import (
 // pausedByDesign finds the pools whose pause is intended: it is older than the first poll, or git
 // declares it. That omits pools that somebody paused during the wait, as to stop a bad rollout.
 func (p *poll) pausedByDesign(ctx context.Context, live map[*Pool][]propagation.Pool) map[model.Reference]bool {
-	latest := sync.OnceValue(func() commitObjects { return p.latestManifests(ctx) })
+	latest := sync.OnceValue(func() commitObjects { return p.follower.latestManifests(ctx) })
 	byDesign := map[model.Reference]bool{}
-	for _, pool := range p.plan.Pools {
+	for _, pool := range p.follower.plan.Pools {
 		for _, livePool := range live[pool] {
 			ref := livePool.Reference()
-			paused := pool.isPausedBy(p.Now, livePool.Object, p.find(clusterOf(livePool.Kind, livePool.Namespace, livePool.Cluster)))
-			if p.started.IsZero() || !paused {
-				p.pausedInEveryPoll[ref] = paused
+			paused := pool.isPausedBy(p.input.Now, livePool.Object, p.find(clusterOf(livePool.Kind, livePool.Namespace, livePool.Cluster)))
+			if p.follower.started.IsZero() || !paused {
+				p.follower.progressOfPool(livePool).pausedInEveryPoll = paused
 			}
 
 			switch {
 			case !paused, byDesign[ref]: // nothing to decide
-			case p.pausedInEveryPoll[ref], pool.isPausedBy(p.Now, pool.manifests...):
+			case p.follower.progressOfPool(livePool).pausedInEveryPoll, pool.isPausedBy(p.input.Now, pool.manifests...):
 				byDesign[ref] = true
 			default:
 				pushed := slices.Concat(latest()[pool.Definition].objects, latest()[pool.Cluster].objects)
-				byDesign[ref] = pool.isPausedBy(p.Now, pushed...)
+				byDesign[ref] = pool.isPausedBy(p.input.Now, pushed...)
 			}
 		}
 	}

@@ -49,6 +49,8 @@ type Pool struct {
 	Effect Effect
 
 	edits []*edit
+	// rolls is true if `check` is certain that the change starts a rollout.
+	rolls bool
 	// manifests are those of the definition and of the Cluster after the change.
 	manifests []*model.Object
 	// notComparable is true if nothing that changes the pool can be compared with the cluster, as for a Secret.
@@ -265,7 +267,7 @@ func isPool(o *render.Object) bool { return kinds.HasVerdict(o.GroupKind()) }
 // addIfConcerned adds the pool of a verdict to the plan if the change concerns it. The scope s is one
 // management cluster, and an outcome is what a sync does to one object in it.
 func (p *planner) addIfConcerned(r *rollout.Rollout, s *pipeline.Scope) error {
-	pool := &Pool{Definition: definitionOf(r), Kind: r.Kind, Entry: r.Pool}
+	pool := &Pool{Definition: definitionOf(r), Kind: r.Kind, Entry: r.Pool, rolls: r.Rolls == rollout.Yes && !r.UnderWay}
 	if kinds.RoleOf(pool.Definition.GroupKind) == kinds.Machine {
 		p.Notes = append(p.Notes, pool.String()+" is not waited for, because it is not a pool")
 		return nil

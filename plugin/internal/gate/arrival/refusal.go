@@ -35,16 +35,16 @@ func (p *planner) noteRefusals() {
 // confirmRefusals warns of the refusals that the first poll does not refute. For a pool that is not
 // awaited, the refusal is the reason.
 func (p *poll) confirmRefusals() {
-	for _, pool := range p.plan.Pools {
+	for _, pool := range p.follower.plan.Pools {
 		for _, e := range pool.edits {
-			if !slices.Contains(p.plan.refusals, e.ref) {
+			if !slices.Contains(p.follower.plan.refusals, e.ref) {
 				continue
 			}
-			updatePending := !p.wasAbsent(e) && p.statuses[e] == awaited
-			if updatePending || p.notAwaited[pool] {
-				p.Notes = append(p.Notes, refusalNote(e.ref))
+			updatePending := !p.follower.wasAbsent(e) && p.follower.progressOf(e).status == awaited
+			if updatePending || p.follower.notAwaited[pool] {
+				p.result.Notes = append(p.result.Notes, refusalNote(e.ref))
 			}
 		}
 	}
-	p.Notes = lists.Distinct(p.Notes)
+	p.result.Notes = lists.Distinct(p.result.Notes)
 }

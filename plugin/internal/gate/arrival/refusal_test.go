@@ -26,14 +26,14 @@ func TestWarningOfARefusal(t *testing.T) {
 		p := &planner{Plan: Plan{Pools: []*Pool{pool}, refusals: []model.Reference{ref, ref}}}
 		p.noteRefusals()
 
-		first := &poll{Follower: NewFollower(&p.Plan, History{})}
-		first.statuses[e] = c.outcome
-		first.notAwaited[pool] = c.dropped
+		first := &poll{follower: NewFollower(&p.Plan, History{})}
+		first.follower.progressOf(e).status = c.outcome
+		first.follower.notAwaited[pool] = c.dropped
 		if c.exists {
-			first.firstSeen[e] = observation{}
+			first.follower.progressOf(e).seen = true
 		}
 		first.confirmRefusals()
 
-		assert.Equal(t, c.want, len(p.Notes)+len(first.Notes), name)
+		assert.Equal(t, c.want, len(p.Notes)+len(first.result.Notes), name)
 	}
 }

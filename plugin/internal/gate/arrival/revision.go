@@ -18,23 +18,24 @@ var errStatusPending = errors.New("the object has its earlier values again, and 
 // toolRolledBack reports whether the delivery tool rolled back an object to which it has given earlier
 // values. It did unless it shows a later revision, such as a revert that the clone lacks.
 func (p *poll) toolRolledBack(ctx context.Context, e *edit, live *model.Object) (bool, error) {
+	progress := p.follower.progressOf(e)
 	namespaces := synced.Namespaces([]*model.Object{live})
-	if len(namespaces) == 0 || p.history.Precedes == nil {
+	if len(namespaces) == 0 || p.follower.history.Precedes == nil {
 		return true, nil // seeing a later revision needs Flux, and a clone to compare with
 	}
-	units, err := p.Units(ctx, namespaces)
+	units, err := p.input.Units(ctx, namespaces)
 	if err != nil {
 		return false, err
 	}
 
-	if id := synced.AttemptedID(units, live); id != "" && id != p.history.Head.ID {
-		return p.history.Precedes(ctx, id), nil
+	if id := synced.AttemptedID(units, live); id != "" && id != p.follower.history.Head.ID {
+		return p.follower.history.Precedes(ctx, id), nil
 	}
 
-	if p.lostAt[e].IsZero() {
-		p.lostAt[e] = p.Now
+	if progress.lostAt.IsZero() {
+		progress.lostAt = p.input.Now
 	}
-	if p.Now.Sub(p.lostAt[e]) < statusLag {
+	if p.input.Now.Sub(progress.lostAt) < statusLag {
 		return false, errStatusPending
 	}
 	return true, nil

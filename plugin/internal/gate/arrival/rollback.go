@@ -17,7 +17,8 @@ import (
 // compareLostValues handles an object that had all of its new values, and no longer has.
 func (p *poll) compareLostValues(ctx context.Context, current observation) error {
 	e := current.edit
-	last := p.lastSeen[e]
+	progress := p.follower.progressOf(e)
+	last := progress.lastSeen
 	if slices.Equal(current.values, last.values) {
 		return nil // an earlier poll has already classified these values
 	}
@@ -26,28 +27,29 @@ func (p *poll) compareLostValues(ctx context.Context, current observation) error
 	if err != nil {
 		return err
 	}
-	p.lastSeen[e] = current
+	progress.lastSeen = current
 
 	lost := current.describeFields(hasOldValue, hasOtherValue)
 	switch {
 	case wasRolledBack:
 		p.markRolledBack(e, fmt.Sprintf("the object no longer has the new value of %s, and its current values match no later commit in this clone", lost))
 	case current.scaledByAutoscaler():
-		p.statuses[e] = appliedThenChanged
+		progress.status = appliedThenChanged
 		p.note("%s no longer has the new value of %s, because it was scaled after the sync; wait now waits only for healthy pools", displayName(e.ref), lost)
 	case current.lostByHand():
-		p.statuses[e] = appliedThenChanged
+		progress.status = appliedThenChanged
 		p.note("%s no longer has the new value of %s, because it was edited by hand after the sync; wait now waits only for healthy pools", displayName(e.ref), lost)
 	default:
-		p.statuses[e] = appliedThenChanged
+		progress.status = appliedThenChanged
 		p.note("%s no longer has the new value of %s, because the change was applied and then overtaken by a later change; wait now waits only for healthy pools", displayName(e.ref), lost)
 	}
 	return nil
 }
 
 func (p *poll) markRolledBack(e *edit, why string) {
-	p.statuses[e] = rolledBack
-	p.rollbackReasons[e] = why
+	progress := p.follower.progressOf(e)
+	progress.status = rolledBack
+	progress.rollbackReason = why
 }
 
 // isRollback reports whether the object got earlier values back without a later commit that has them.
@@ -57,18 +59,18 @@ func (p *poll) isRollback(ctx context.Context, current observation) (bool, error
 		return false, err
 	}
 
-	later, err := p.laterCommits(ctx, current.edit)
+	later, err := p.follower.laterCommits(ctx, current.edit)
 	if err != nil {
 		return false, err
 	}
-	_, inLaterCommit, err := p.firstCommitMatching(ctx, later, current)
+	_, inLaterCommit, err := p.follower.firstCommitMatching(ctx, later, current)
 	if err != nil || inLaterCommit {
 		return false, err
 	}
 
 	// Helm or a person can undo a change without a commit. For other tools, their status must show the
 	// rollback.
-	if toolCanRollBack(current.live) || current.lostWithoutTool(p.lastSeen[current.edit]) {
+	if toolCanRollBack(current.live) || current.lostWithoutTool(p.follower.progressOf(current.edit).lastSeen) {
 		return true, nil
 	}
 	return p.toolRolledBack(ctx, current.edit, current.live)
@@ -84,35 +86,36 @@ func (p *poll) hasEarlierValues(ctx context.Context, current observation) (bool,
 		return true, nil
 	case current.lostOnlyReplicas(): // any pool may be scaled to an earlier size at any time
 		return false, nil
-	case current.restoredWithoutTool(p.lastSeen[current.edit]):
+	case current.restoredWithoutTool(p.follower.progressOf(current.edit).lastSeen):
 		return true, nil
 	}
-	_, inEarlier, err := p.firstCommitMatching(ctx, slices.Concat(p.history.Earlier, p.history.SameFiles), current)
+	_, inEarlier, err := p.follower.firstCommitMatching(ctx, slices.Concat(p.follower.history.Earlier, p.follower.history.SameFiles), current)
 	return inEarlier, err
 }
 
 // compareVanished handles a created object that had arrived, and is gone again.
 func (p *poll) compareVanished(ctx context.Context, e *edit) error {
-	last := p.lastSeen[e]
+	progress := p.follower.progressOf(e)
+	last := progress.lastSeen
 
 	// An object that existed before the commit may have been deleted by an earlier commit.
-	if last.predates(p.history.Head.Time) {
-		p.statuses[e] = awaited
+	if last.predates(p.follower.history.Head.Time) {
+		progress.status = awaited
 		return nil
 	}
 
 	// Without a base every object counts as created, so any later push that prunes one would look like
 	// a rollback.
-	if p.plan.withoutBase && !toolCanRollBack(last.live) {
-		p.statuses[e] = awaited
+	if p.follower.plan.withoutBase && !toolCanRollBack(last.live) {
+		progress.status = awaited
 		return nil
 	}
 
-	later, err := p.laterCommits(ctx, e)
+	later, err := p.follower.laterCommits(ctx, e)
 	if err != nil {
 		return err
 	}
-	_, deletedByLaterCommit, err := p.firstCommitWithout(ctx, later, e.ref)
+	_, deletedByLaterCommit, err := p.follower.firstCommitWithout(ctx, later, e.ref)
 	if err != nil {
 		return err
 	}
@@ -125,7 +128,7 @@ func (p *poll) compareVanished(ctx context.Context, e *edit) error {
 	case err != nil:
 		return err
 	case !undone:
-		p.statuses[e] = awaited
+		progress.status = awaited
 	default:
 		p.markRolledBack(e, "the object was created and then deleted, although no later commit in this clone deletes it")
 	}

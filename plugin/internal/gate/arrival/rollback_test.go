@@ -51,7 +51,7 @@ func TestRollbackOrLaterPush(t *testing.T) {
 			f.manifestsByCommit[id] = commitObjects{e.ref: {objects: []*model.Object{object(t, "spec: {"+spec+"}")}}}
 		}
 
-		got, err := (&poll{Follower: f}).isRollback(t.Context(), now)
+		got, err := (&poll{follower: f}).isRollback(t.Context(), now)
 		require.NoError(t, err)
 		assert.Equal(t, c.want, got, name)
 	}
@@ -64,7 +64,7 @@ func TestOldSizeIsNoRollbackIfAnAutoscalerSetIt(t *testing.T) {
 {manager: helm, operation: Update, apiVersion: v1, fieldsV1: {"f:spec": {"f:other": {}}}},
 {manager: %s, operation: Update, subresource: scale, apiVersion: v1, fieldsV1: {"f:spec": {"f:replicas": {}}}}]}}`, writer)))
 
-		got, err := (&poll{Follower: NewFollower(&Plan{}, History{})}).isRollback(t.Context(), now)
+		got, err := (&poll{follower: NewFollower(&Plan{}, History{})}).isRollback(t.Context(), now)
 		require.NoError(t, err)
 		assert.Equal(t, want, got, writer)
 	}

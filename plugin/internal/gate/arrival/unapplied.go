@@ -41,26 +41,25 @@ func (f *Follower) ClusterCommit(ctx context.Context) (at Commit, found bool) {
 // isBeforeBase reports whether, in the first poll, an object lacked what the base gives it. Manual
 // edits do not count.
 func (f *Follower) isBeforeBase(e *edit) bool {
-	if e.created || f.statuses[e] != awaited {
+	if e.created || f.progressOf(e).status != awaited {
 		return false
 	}
 	if f.wasAbsent(e) {
 		return true
 	}
-	first := f.firstSeen[e]
+	first := f.progressOf(e).firstSeen
 	return slices.Contains(first.states, hasOtherValue) && !first.lostByHand()
 }
 
 func (f *Follower) wasAbsent(e *edit) bool {
-	_, seen := f.firstSeen[e]
-	return !seen
+	return !f.progressOf(e).seen
 }
 
 func (f *Follower) firstPollMatches(e *edit, atCommit manifestsAtCommit) bool {
 	if f.wasAbsent(e) {
 		return atCommit.absent
 	}
-	return slices.ContainsFunc(atCommit.objects, f.firstSeen[e].matchesManifest)
+	return slices.ContainsFunc(atCommit.objects, f.progressOf(e).firstSeen.matchesManifest)
 }
 
 // Extend adds the pools that only the plan for an earlier base has, and reports whether there are any.

@@ -1,0 +1,151 @@
+package arrival
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
+)
+
+// A NodePool does not record which version of its ConfigMaps or HostedCluster it was reconciled with:
+//
+//	10:00  Flux applies a new kernel argument to a ConfigMap, while the HyperShift operator is down.
+//	10:05  The NodePool still looks Healthy, although no node has the argument.
+//
+// So if `check` says that the pool rolls, the pool is not done before it shows a sign of that rollout.
+
+// rolloutState says what the polls so far have shown of a predicted rollout.
+type rolloutState int
+
+const (
+	rolloutNotPolled rolloutState = iota
+	rolloutAwaited
+	rolloutSeen
+)
+
+// rolloutStart follows one NodePool until its predicted rollout has begun.
+type rolloutStart struct {
+	state rolloutState
+	// before is the pool's record from before the rollout.
+	before rolloutRecord
+}
+
+// rolloutRecord is what the operator has recorded in a NodePool about rollouts.
+type rolloutRecord struct {
+	completedPayload string
+	// changedAt is the time of the latest record, or zero if there is none.
+	changedAt time.Time
+}
+
+var updatingTypes = []string{nodepool.UpdatingConfig, nodepool.UpdatingVersion, nodepool.UpdatingTemplate}
+
+func rolloutRecordOf(pool *model.Object) rolloutRecord {
+	// Some rollouts, such as that for a new proxy, change this annotation but no condition.
+	record := rolloutRecord{changedAt: conditions.FieldEditedAt(pool, "metadata", "annotations", nodepool.AnnotationCompleted)}
+	record.completedPayload, _ = pool.Annotation(nodepool.AnnotationCompleted)
+
+	for _, c := range conditions.Of(pool) {
+		// Reverting an edit that the operator rejected rolls nothing, and only repairs a condition.
+		isPassedValidation := c.True() && slices.Contains(conditions.ReconcileStoppingTypes, c.Type)
+		if (isPassedValidation || slices.Contains(updatingTypes, c.Type)) && c.Changed.After(record.changedAt) {
+			record.changedAt = c.Changed
+		}
+	}
+	return record
+}
+
+func (r rolloutRecord) differsFrom(earlier rolloutRecord) bool {
+	return r.completedPayload != earlier.completedPayload || r.changedAt.After(earlier.changedAt)
+}
+
+func isUpdating(pool *model.Object) bool {
+	return slices.ContainsFunc(conditions.Of(pool), func(c conditions.Condition) bool {
+		return c.True() && slices.Contains(updatingTypes, c.Type)
+	})
+}
+
+// awaitRollout returns a delay for a NodePool that has received the change, and shows no sign of the
+// predicted rollout.
+func (p *poll) awaitRollout(pool *Pool, live propagation.Pool) propagation.Delay {
+	if !pool.rollsWithoutNewGeneration() {
+		return propagation.Delay{}
+	}
+
+	start := &p.follower.progressOfPool(live).rollout
+	record := rolloutRecordOf(live.Object)
+	switch {
+	case !p.hasEditWithStatus(pool, applied):
+		*start = rolloutStart{state: rolloutAwaited, before: record}
+		return propagation.Delay{}
+	case isUpdating(live.Object), start.state == rolloutAwaited && record.differsFrom(start.before):
+		start.state = rolloutSeen
+	case start.state == rolloutNotPolled:
+		// The command started after the sync, so only timestamps can show that the rollout is over.
+		*start = rolloutStart{state: rolloutAwaited, before: record}
+		if !record.changedAt.Before(p.earliestArrival(pool)) {
+			start.state = rolloutSeen
+		}
+	}
+
+	if start.state == rolloutSeen || !p.mustRoll(pool, live) {
+		return propagation.Delay{}
+	}
+	return propagation.Delay{
+		Stage: propagation.Underway, Object: live.Kind + "/" + live.Name, Reason: "RolloutNotStarted",
+		Message: "the change rolls this pool, but the rollout has not begun; if this lasts, check that the HyperShift operator is running",
+	}
+}
+
+// rollsWithoutNewGeneration reports whether a NodePool rolls for a change that edits another object.
+// For an edit of the NodePool alone, its observed generation shows when the operator has reacted.
+func (p *Pool) rollsWithoutNewGeneration() bool {
+	if p.Definition.GroupKind != manifest.NodePool || p.Effect != Changed || !p.rolls {
+		return false
+	}
+	return slices.ContainsFunc(p.edits, func(e *edit) bool { return e.ref != p.Definition && !e.created })
+}
+
+// mustRoll reports whether the prediction, which was made from the manifests, holds for the live pool.
+func (p *poll) mustRoll(pool *Pool, live propagation.Pool) bool {
+	nodes, _ := live.Find("status", "replicas").Int()
+	if nodes == 0 || isDeleting(live.Object) || poolspec.PauseOf(live.Object, nil, p.input.Now).Active() {
+		return false
+	}
+
+	for _, e := range pool.edits {
+		// A later change may have undone this one, or this one reverts a commit that was never applied.
+		progress := p.follower.progressOf(e)
+		if progress.status != applied || progress.lastSeen.unchangedSince(p.follower.history.Head.Time.Add(-clockSkew)) {
+			return false
+		}
+	}
+	return true
+}
+
+// earliestArrival returns when the first of a pool's edits was applied. managedFields dates only a tool's
+// latest write of an object, and no removal of a field, so the time of the commit stands in if a later
+// commit may have been applied, or if a field has no time.
+func (p *poll) earliestArrival(pool *Pool) time.Time {
+	times := []time.Time{p.input.Now}
+	for _, e := range pool.edits {
+		progress := p.follower.progressOf(e)
+		if progress.status != applied {
+			continue
+		}
+		for _, f := range e.fields {
+			written := f.lastWritten(progress.lastSeen.live)
+			if !written.IsZero() {
+				times = append(times, written)
+			}
+			if written.IsZero() || len(p.follower.history.Later) > 0 {
+				times = append(times, p.follower.history.Head.Time)
+			}
+		}
+	}
+	return slices.MinFunc(times, time.Time.Compare)
+}
