@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-const cannotDownload = ", so new machines cannot download their boot configuration (the ignition server answers HTTP 511)"
+const cannotDownload = ", so new machines cannot download their payload (the ignition server answers HTTP 511)"
 
 // bootFaults returns the faults that keep new machines from booting. A machine boots with a user-data
 // Secret, whose token the ignition server checks against a token Secret before it serves the payload.

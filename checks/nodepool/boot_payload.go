@@ -3,6 +3,7 @@ package nodepool
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
@@ -33,6 +34,11 @@ func payloadFaults(p *Pool) []health.Fault {
 		fault.Condition.Changed = condition.Changed
 	}
 
+	if failure.reason == "" {
+		fault.Remedy = "the ignition server has reported nothing about the payload, so read its log: kubectl logs deployment/ignition-server -n " + p.ControlPlaneNamespace
+		fault.Finding.Fix = &model.Fix{Description: fault.Remedy}
+	}
+
 	// Waiting does not repair an invalid configuration.
 	if failure.reason != "InvalidConfig" {
 		fault.Limit = health.PayloadLimit
@@ -50,7 +56,7 @@ type payloadFailure struct {
 }
 
 func (f *payloadFailure) message() string {
-	return fmt.Sprintf("the ignition server has not generated the boot configuration %s (%s: %s), so new machines cannot boot", f.hash, cmp.Or(f.reason, "no reason yet"), Quoted(f.detail))
+	return fmt.Sprintf("the ignition server has not generated the payload %s (%s: %s), so new machines cannot boot", f.hash, cmp.Or(f.reason, "no reason yet"), Quoted(f.detail))
 }
 
 // findPayloadFailure looks for a failure of the effective payload (whose Secrets the operator
@@ -85,9 +91,9 @@ func findPayloadFailure(p *Pool) (failure *payloadFailure, unknown bool) {
 
 	condition, isCurrent := p.Current(ValidPayload)
 	tokenNotFound := condition.Reason == "NotFound" || condition.Reason == "FailedToGet"
-	// Older ignition servers record no status, so a ready pool proves more than the condition.
+	// Older ignition servers record no status, so a node with the payload proves more than the condition.
 	noStatusRecorded := !condition.False() && condition.Reason == ""
-	servedToReadyNodes := noStatusRecorded && conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available)
+	servedToReadyNodes := noStatusRecorded && anyNodeHasEffectivePayload(p)
 	switch {
 	case !isCurrent:
 		_, isStale := p.Conditions.Get(ValidPayload)
@@ -96,6 +102,32 @@ func findPayloadFailure(p *Pool) (failure *payloadFailure, unknown bool) {
 		return nil, false
 	}
 	return &payloadFailure{p.Object, condition.Value, p.EffectiveHash, SecretName(TokenSecret, p.Name, p.EffectiveHash), condition.Reason, condition.Message}, false
+}
+
+// anyNodeHasEffectivePayload reports whether a node proves that the ignition server has served the
+// effective payload. During a rollout, the ready nodes may all have the previous one.
+func anyNodeHasEffectivePayload(p *Pool) bool {
+	rollout := p.Rollout
+	if completed := p.Hashes.Completed; !completed.Set() || completed.Is(p.EffectiveHash) {
+		return conditions.HasReadyNodes(p.Object, rollout.Desired, rollout.Available)
+	}
+
+	userData := SecretName(UserDataSecret, p.Name, p.EffectiveHash)
+	switch {
+	case slices.ContainsFunc(p.Machines, func(m *Machine) bool { return m.Node != "" && m.Reference == userData }):
+		return true
+	case p.Hashes.Deployed.Set() && !p.Hashes.Deployed.Is(p.EffectiveHash):
+		return false // the counters below describe the rollout of another payload
+	case rollout.Complete == Yes:
+		return true
+	case p.UpgradeType == "InPlace":
+		_, updated, _ := p.inPlaceProgress()
+		return updated > 0
+	case rollout.Available == nil || !bothCounted(rollout.Total, rollout.Updated):
+		return false
+	}
+	outdated := *rollout.Total - *rollout.Updated
+	return *rollout.Available > outdated
 }
 
 // invalidPayloadFailure returns the failure of a payload that was rejected as invalid and whose hash is

@@ -16,11 +16,6 @@ import (
 func missingUserDataFaults(p *Pool) []health.Fault {
 	const rule = "nodepool/user-data-missing"
 
-	remedy := fix.UserDataMissing
-	if p.isPausedOrBlocked() {
-		remedy = "end the pause, or fix the error that stops the HyperShift operator; the operator writes the Secrets again only when it can reconcile the NodePool"
-	}
-
 	var faults []health.Fault
 	for _, secret := range referencedBootstrapSecrets(p) {
 		if secret.exists(p) {
@@ -34,7 +29,7 @@ func missingUserDataFaults(p *Pool) []health.Fault {
 			continue
 		}
 
-		fault := p.bootFault(rule, "SecretMissing", remedy, secret.missingFinding(p))
+		fault := p.bootFault(rule, "SecretMissing", secret.remedy(p), secret.missingFinding(p))
 		// Machines that have joined go on running, and a rollout can replace them.
 		fault.Advisory = secret.allUsersHaveBooted()
 		faults = append(faults, fault)
@@ -52,9 +47,8 @@ type bootstrapSecret struct {
 type secretUser struct {
 	object *model.Object
 	at     model.Value
-	// finishedBooting is true for a Machine that has a node or is being deleted, and for a MachineSet
-	// that creates no more machines.
-	finishedBooting bool
+	// needsSecret is true if an instance has yet to be created from the Secret.
+	needsSecret bool
 }
 
 // referencedBootstrapSecrets returns the Secrets that the pool's workload (MachineDeployment or
@@ -68,16 +62,16 @@ func referencedBootstrapSecrets(p *Pool) []bootstrapSecret {
 	for _, set := range p.Revisions {
 		if n := poolspec.Text(poolspec.SizeOf(set.Object).Replicas); n != "0" {
 			u := workloadUser(set)
-			u.finishedBooting = hasEnoughMachines(set)
+			u.needsSecret = !hasEnoughMachines(set)
 			byName[set.Reference] = append(byName[set.Reference], u)
 		}
 	}
 
 	for _, m := range p.Machines {
 		u := secretUser{
-			object:          m.Object,
-			at:              m.Object.Get("spec", "bootstrap", "dataSecretName"),
-			finishedBooting: m.Node != "" || m.Deleting,
+			object:      m.Object,
+			at:          m.Object.Get("spec", "bootstrap", "dataSecretName"),
+			needsSecret: p.needsUserData(m),
 		}
 		byName[m.Reference] = append(byName[m.Reference], u)
 	}
@@ -86,13 +80,23 @@ func referencedBootstrapSecrets(p *Pool) []bootstrapSecret {
 	return lists.Map(slices.Sorted(maps.Keys(byName)), func(name string) bootstrapSecret { return bootstrapSecret{name, byName[name]} })
 }
 
+// needsUserData reports whether a Machine cannot join without its user-data Secret. A provider copies
+// the user data into the instance that it creates, so a booting instance survives the start of a
+// rollout, at which HyperShift deletes that Secret. Only KubeVirt's provider keeps reading it.
+func (p *Pool) needsUserData(m *Machine) bool {
+	if m.Node != "" || m.Deleting {
+		return false
+	}
+	return p.isKubeVirt() || !m.hasInstance()
+}
+
 func hasEnoughMachines(w *Workload) bool {
 	c := w.Counters
 	return bothCounted(c.Desired, c.Total) && *c.Desired <= *c.Total
 }
 
 func workloadUser(w *Workload) secretUser {
-	return secretUser{object: w.Object, at: w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName")}
+	return secretUser{object: w.Object, at: w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName"), needsSecret: true}
 }
 
 func (secret bootstrapSecret) exists(p *Pool) bool {
@@ -101,7 +105,7 @@ func (secret bootstrapSecret) exists(p *Pool) bool {
 }
 
 func (secret bootstrapSecret) allUsersHaveBooted() bool {
-	return !slices.ContainsFunc(secret.users, func(u secretUser) bool { return !u.finishedBooting })
+	return !slices.ContainsFunc(secret.users, func(u secretUser) bool { return u.needsSecret })
 }
 
 func (p *Pool) isKubeVirt() bool { return p.Platform == "KubeVirt" || p.ClusterPlatform == "KubeVirt" }
@@ -130,14 +134,45 @@ func (secret bootstrapSecret) isExpectedlyGone(p *Pool) bool {
 	return p.Outdated == Yes && p.Workload != nil
 }
 
+// reportedUser returns the user that a finding names: one that needs the Secret, if there is any.
+func (secret bootstrapSecret) reportedUser() secretUser {
+	for _, u := range secret.users {
+		if u.needsSecret {
+			return u
+		}
+	}
+	return secret.users[0]
+}
+
+// strandedMachine returns a Machine that needs the Secret although the pool now boots new machines from
+// another one. The operator never writes such a Secret again.
+func (secret bootstrapSecret) strandedMachine(p *Pool) (*model.Object, bool) {
+	u := secret.reportedUser()
+	poolUsesAnother := p.Workload != nil && p.Workload.Reference != secret.name
+	return u.object, poolUsesAnother && u.needsSecret && u.object.GroupKind() == machineKind
+}
+
+func (secret bootstrapSecret) remedy(p *Pool) string {
+	if m, stranded := secret.strandedMachine(p); stranded {
+		return "the pool now boots new machines from another Secret, so delete this Machine: kubectl delete machine.cluster.x-k8s.io " + m.Name + " -n " + m.Namespace
+	}
+	if p.isPausedOrBlocked() {
+		return "end the pause, or fix the error that stops the HyperShift operator; the operator writes the Secrets again only when it can reconcile the NodePool"
+	}
+	return fix.UserDataMissing
+}
+
 func (secret bootstrapSecret) missingFinding(p *Pool) model.Finding {
-	first := secret.users[0]
-	f := p.findingAt(first.object, first.at, secret.name, secret.missingMessage(p))
+	named := secret.reportedUser()
+	f := p.findingAt(named.object, named.at, secret.name, secret.missingMessage(p))
 	for _, u := range secret.users {
 		subject := u.object.Kind + "/" + u.object.Name
 		f.Related = append(f.Related, model.Related{Subject: subject, Position: u.object.At(u.at), Message: "references the Secret"})
 	}
 
+	if _, stranded := secret.strandedMachine(p); stranded {
+		f.Fix = &model.Fix{Description: secret.remedy(p)}
+	}
 	if !secret.allUsersHaveBooted() || !p.isKubeVirt() {
 		return f
 	}
@@ -156,8 +191,8 @@ func (secret bootstrapSecret) missingFinding(p *Pool) model.Finding {
 }
 
 func (secret bootstrapSecret) missingMessage(p *Pool) string {
-	first := secret.users[0].object
-	user := first.Kind + " " + first.Name
+	named := secret.reportedUser().object
+	user := named.Kind + " " + named.Name
 
 	if secret.allUsersHaveBooted() {
 		message := user + " refers to user data Secret " + secret.name + ", which no longer exists; the machines that use this Secret have already booted"
@@ -167,7 +202,11 @@ func (secret bootstrapSecret) missingMessage(p *Pool) string {
 		return message
 	}
 
-	message := user + " boots from Secret " + secret.name + ", which does not exist: new machines cannot start"
+	consequence := "new machines cannot start"
+	if _, stranded := secret.strandedMachine(p); stranded {
+		consequence = "this machine cannot start"
+	}
+	message := user + " boots from Secret " + secret.name + ", which does not exist: " + consequence
 	if p.isKubeVirt() {
 		message += ", and the KubeVirt provider cannot reconcile existing ones"
 	}

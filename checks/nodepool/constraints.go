@@ -26,7 +26,7 @@ func poolConstraints(p *Pool) []constraint {
 // completed release.
 func completedPayloadHasCompletedVersion() constraint {
 	return constraint{
-		source: "the MachineDeployment or MachineSet has the boot configuration of the last completed rollout, but another release",
+		source: "the MachineDeployment or MachineSet has the payload of the last completed rollout, but another release",
 		inputs: []string{"DV", "S"}, kind: byDesign,
 		allows: func(w *World) bool {
 			bothRecorded := w.DV != "" && w.S != ""
@@ -54,7 +54,7 @@ func currentPayloadHasRequestedVersion(p *Pool) constraint {
 	}
 
 	return constraint{
-		source: "the newest boot configuration belongs to a different release",
+		source: "the newest payload belongs to a different release",
 		inputs: []string{"H", "V"}, kind: byDesign,
 		allows: func(w *World) bool {
 			switch {
@@ -190,7 +190,7 @@ func updateNeedsNewPayloadConstraints(p *Pool) []constraint {
 		return nil
 	}
 	return []constraint{{
-		source: "an update was requested while the pool still uses the boot configuration of the last completed rollout",
+		source: "an update was requested while the pool still uses the payload of the last completed rollout",
 		inputs: []string{"H"}, kind: fromConditions,
 		allows: func(w *World) bool { return !w.deployedIsCompleted() || w.deployedDiffers() },
 	}}

@@ -51,14 +51,14 @@ func unknownInputs(p *Pool) []unknownInput {
 			p.HostedCluster == nil && p.ControlPlane == nil, "hosted-cluster", "the version of the HostedCluster",
 			lazyText("kubectl get hostedcluster -n %s %s -o yaml", p.Namespace, p.ClusterName), func(w *World) string { return string(AnswerOf(w.Janitor)) },
 		},
-		{!hashes.Deployed.Known, "workload", "the boot configuration and version in the pool's " + p.workloadKind().Kind, p.getWorkloadCommand, func(w *World) string { return w.D + "|" + w.DV + "|" + w.Target }},
+		{!hashes.Deployed.Known, "workload", "the payload and version in the pool's " + p.workloadKind().Kind, p.getWorkloadCommand, func(w *World) string { return w.D + "|" + w.DV + "|" + w.Target }},
 		{!hashes.Completed.Known, "conditions", "the hash of the last completed rollout", p.getPoolCommand, func(w *World) string { return w.C }},
 		{!hashes.RolloutBaseline.Known, "conditions", "the hash that the operator uses to detect edits", p.getPoolCommand, func(w *World) string { return w.Baseline }},
 		{!versions.Completed.Known, "conditions", "the version of the last completed rollout", p.getPoolCommand, func(w *World) string { return w.S }},
 		{!versions.Requested.Known, "release-version", "the version of the release image", func() string {
 			return "oc adm release info " + p.ReleaseImage() + " -o jsonpath={.metadata.version}, then pass " + assumeFlag(KeyVersion, "VERSION")
 		}, func(w *World) string { return w.V }},
-		{!hashes.Current.Known, currentHashID, "the hash of the newest boot configuration", howToGetHash, func(w *World) string { return w.H }},
+		{!hashes.Current.Known, currentHashID, "the hash of the newest payload", howToGetHash, func(w *World) string { return w.H }},
 		{!hashes.RolloutWithoutVersion.Known, rolloutHashID, "the hash of the pool's settings without the version", howToGetHash, func(w *World) string { return w.Rw }},
 		{!hashes.Rollout.Known, rolloutHashID, "the hash of the pool's settings with the version", howToGetHash, func(w *World) string { return w.R }},
 	}

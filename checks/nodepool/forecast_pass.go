@@ -106,7 +106,7 @@ func (sim *simulator) retireOldSecrets(d Decision) []string {
 	sim.describedRetirement = true
 	old := "the last completed rollout"
 	if isKnownValue(sim.C) {
-		old = "boot configuration " + sim.C
+		old = "payload " + sim.C
 	}
 
 	when := "two hours after that reconcile"
@@ -132,7 +132,7 @@ func (sim *simulator) updateWorkload(d Decision, writesPayloadOrVersion bool) st
 		abandoned := sim.deployedAhead() && sim.deployedHash() != d.Effective
 		secretsGetCleanedUp := abandoned && sim.Janitor
 		if secretsGetCleanedUp && isKnownValue(sim.deployedHash()) {
-			cleanupNote = "; the operator cleans up the Secrets of the abandoned boot configuration " + sim.D
+			cleanupNote = "; the operator cleans up the Secrets of the abandoned payload " + sim.D
 		}
 
 		sim.D = d.Effective
@@ -152,7 +152,7 @@ func (sim *simulator) updateWorkload(d Decision, writesPayloadOrVersion bool) st
 	sim.nodesRolled = true
 	text := sim.nodesText("roll") + sim.strategyText() + cleanupNote
 	if onlyTemplate {
-		return "the machine template changes: " + text + ", with the same boot configuration"
+		return "the machine template changes: " + text + ", with the same payload"
 	}
 	return text
 }
@@ -205,7 +205,7 @@ func (sim *simulator) nodesText(verb string) string {
 func idleText(s State) string {
 	switch s {
 	case ManagementDrift, CompletedDrift:
-		return "no node rolls: the operator postpones HyperShift's own change of the boot configuration until the next rollout"
+		return "no node rolls: the operator postpones HyperShift's own change of the payload until the next rollout"
 	}
 	return "nothing is left to do"
 }

@@ -20,16 +20,16 @@ const (
 func (g Generation) Meaning() string {
 	switch g {
 	case GenerationA:
-		return "The HyperShift operator rolls nodes on any change to their boot configuration (payload)."
+		return "The HyperShift operator rolls nodes on any change to their payload."
 	case GenerationB, GenerationC:
-		return "If HyperShift itself changes the nodes' boot configuration (payload), the operator postpones that change until the next rollout."
+		return "If HyperShift itself changes the nodes' payload, the operator postpones that change until the next rollout."
 	case GenerationBC:
-		return "If HyperShift itself changes the nodes' boot configuration (payload), the operator postpones that change. " +
+		return "If HyperShift itself changes the nodes' payload, the operator postpones that change. " +
 			"This is not true if the operator was downgraded, which the pool's objects would not show."
 	case GenerationUnsupported:
 		return "The HyperShift operator has a design that rollout-pin does not support."
 	}
-	return "It is unknown whether the operator rolls nodes when HyperShift itself changes their boot configuration (payload), or postpones such a change."
+	return "It is unknown whether the operator rolls nodes when HyperShift itself changes their payload, or postpones such a change."
 }
 
 // Operator is the detected operator generation. Basis describes the evidence for it.

@@ -46,7 +46,7 @@ func (p *Pool) stateSentence() string {
 	case Steady, Settled:
 		return p.steadySentence()
 	case ManagementDrift:
-		return fmt.Sprintf("No node rolls: only HyperShift itself changed the boot configuration, and the operator keeps the pool on boot configuration %s.", hashText(p.EffectiveHash))
+		return fmt.Sprintf("No node rolls: only HyperShift itself changed the payload, and the operator keeps the pool on payload %s.", hashText(p.EffectiveHash))
 	case CompletedDrift:
 		return p.completedDriftSentence()
 	case Undetermined:
@@ -63,20 +63,20 @@ func (p *Pool) steadySentence() string {
 	hash := hashText(p.EffectiveHash)
 	switch {
 	case p.Rollout.Active == Yes:
-		return fmt.Sprintf("Machines are rolling back to boot configuration %s of the last completed rollout, although no condition shows an update.", hash)
+		return fmt.Sprintf("Machines are rolling back to payload %s of the last completed rollout, although no condition shows an update.", hash)
 	case p.WorkloadExists == No && p.Automated:
-		return fmt.Sprintf("No change was requested, but %s is missing: the next reconcile recreates it with boot configuration %s.", p.WorkloadName(), hash)
+		return fmt.Sprintf("No change was requested, but %s is missing: the next reconcile recreates it with payload %s.", p.WorkloadName(), hash)
 	case p.Health().Headline() != "", p.hasWorkLeft():
-		return fmt.Sprintf("The nodes have the newest boot configuration, %s.", hash)
+		return fmt.Sprintf("The nodes have the newest payload, %s.", hash)
 	}
-	return fmt.Sprintf("Nothing is pending: the nodes have the newest boot configuration, %s.", hash)
+	return fmt.Sprintf("Nothing is pending: the nodes have the newest payload, %s.", hash)
 }
 
 func (p *Pool) completedDriftSentence() string {
 	if !p.Hashes.Deployed.Set() {
-		return fmt.Sprintf("No node rolls: the operator would now generate another boot configuration, but keeps %s of the last completed rollout, because none is deployed.", hashText(p.EffectiveHash))
+		return fmt.Sprintf("No node rolls: the operator would now generate another payload, but keeps %s of the last completed rollout, because none is deployed.", hashText(p.EffectiveHash))
 	}
-	return fmt.Sprintf("New machines get boot configuration %s, but the operator refreshes only the Secrets of %s, which the last completed rollout delivered.", p.Hashes.Deployed.Value, hashText(p.EffectiveHash))
+	return fmt.Sprintf("New machines get payload %s, but the operator refreshes only the Secrets of %s, which the last completed rollout delivered.", p.Hashes.Deployed.Value, hashText(p.EffectiveHash))
 }
 
 func (p *Pool) undeterminedSentence() string {
@@ -88,7 +88,7 @@ func (p *Pool) undeterminedSentence() string {
 	}
 
 	if p.EffectiveHash != "" {
-		text += " In each of them the operator maintains the Secrets of boot configuration " + p.EffectiveHash + "."
+		text += " In each of them the operator maintains the Secrets of payload " + p.EffectiveHash + "."
 	}
 	return text
 }
@@ -119,29 +119,29 @@ func (p *Pool) rolloutSentence() string {
 	case !p.Automated: // the operator manages no machines on this platform
 		return "A change was requested. HyperShift manages no machines on this platform, so the next reconcile only records the change."
 	case p.State == SupersededRollout:
-		return fmt.Sprintf("A newer change supersedes the rollout to %s: the next reconcile switches to boot configuration %s.", p.Hashes.Deployed.Value, targetPayload)
+		return fmt.Sprintf("A newer change supersedes the rollout to %s: the next reconcile switches to payload %s.", p.Hashes.Deployed.Value, targetPayload)
 	case p.WillWrite() == Yes && p.Hashes.Deployed.Is(p.EffectiveHash):
-		return fmt.Sprintf("The rollout to boot configuration %s continues; the next reconcile only writes the version to %s.", targetPayload, p.WorkloadName())
+		return fmt.Sprintf("The rollout to payload %s continues; the next reconcile only writes the version to %s.", targetPayload, p.WorkloadName())
 	case p.State == WillRoll && workloadLost:
-		return fmt.Sprintf("%s is missing: the next reconcile recreates it with boot configuration %s.", p.WorkloadName(), targetPayload)
+		return fmt.Sprintf("%s is missing: the next reconcile recreates it with payload %s.", p.WorkloadName(), targetPayload)
 	case backToCompleted && p.WillWrite() == Yes:
-		return fmt.Sprintf("A change was reverted: the next reconcile rolls the nodes back from boot configuration %s to %s, which the last completed rollout delivered.", hashText(p.Hashes.Deployed.Value), targetPayload)
+		return fmt.Sprintf("A change was reverted: the next reconcile rolls the nodes back from payload %s to %s, which the last completed rollout delivered.", hashText(p.Hashes.Deployed.Value), targetPayload)
 	case p.Gates.PlatformTemplate == Yes && p.WillWrite() != Yes:
-		return "The machine template changes: the next reconcile switches to the new template and the nodes roll; their boot configuration stays " + targetPayload + "."
+		return "The machine template changes: the next reconcile switches to the new template and the nodes roll; their payload stays " + targetPayload + "."
 	case p.WillWrite() == Yes:
-		return fmt.Sprintf("A change was requested%s: the next reconcile creates boot configuration %s, and the nodes roll to it.", p.changeText(), targetPayload)
+		return fmt.Sprintf("A change was requested%s: the next reconcile creates payload %s, and the nodes roll to it.", p.changeText(), targetPayload)
 	case p.WillWrite() == Unknown:
 		return "A change was requested, but the input does not show the rollout's progress."
 	case p.Rollout.Complete == Yes:
-		return fmt.Sprintf("The rollout to boot configuration %s is complete, but the NodePool does not record that yet.", targetPayload)
+		return fmt.Sprintf("The rollout to payload %s is complete, but the NodePool does not record that yet.", targetPayload)
 	case p.State == AdoptedRollout:
-		return fmt.Sprintf("The operator adopted a rollout that an older operator started: the nodes continue rolling to boot configuration %s.", targetPayload)
+		return fmt.Sprintf("The operator adopted a rollout that an older operator started: the nodes continue rolling to payload %s.", targetPayload)
 	case p.State == ContinuedRollout:
-		return fmt.Sprintf("The rollout to boot configuration %s continues; a newer change that HyperShift itself made waits for the next rollout.", targetPayload)
+		return fmt.Sprintf("The rollout to payload %s continues; a newer change that HyperShift itself made waits for the next rollout.", targetPayload)
 	}
 
 	if p.Outdated == No {
-		return fmt.Sprintf("The pool should keep boot configuration %s of the last completed rollout, so either a change was reverted, or the machine template changed.", targetPayload)
+		return fmt.Sprintf("The pool should keep payload %s of the last completed rollout, so either a change was reverted, or the machine template changed.", targetPayload)
 	}
 
 	requested := p.Versions.Requested
@@ -150,7 +150,7 @@ func (p *Pool) rolloutSentence() string {
 	if bothSet && requested.Value != completed.Value {
 		targetPayload += " of release " + requested.Value
 	}
-	return fmt.Sprintf("The nodes are rolling to boot configuration %s.", targetPayload)
+	return fmt.Sprintf("The nodes are rolling to payload %s.", targetPayload)
 }
 
 // changeText names the kind of the requested change in parentheses, or returns "" if that is unclear.

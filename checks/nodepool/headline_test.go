@@ -25,7 +25,7 @@ func TestRolloutSentence(t *testing.T) {
 		"workload never there":  {WillRoll, Yes, No, "", config, "A change was requested"},
 		"workload of two gone":  {NewRollout, Yes, No, "c", config, "A change was requested"},
 		"workload may be there": {WillRoll, Yes, Unknown, "c", config, "A change was requested"},
-		"another release":       {Rolling, Yes, Yes, "c", none, "rolling to boot configuration h of release 4.19.0."},
+		"another release":       {Rolling, Yes, Yes, "c", none, "rolling to payload h of release 4.19.0."},
 	} {
 		p := &Pool{Automated: true}
 		p.State, p.Outdated, p.WorkloadExists, p.Gates, p.EffectiveHash = c.state, c.outdated, c.exists, c.gates, "h"

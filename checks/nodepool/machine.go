@@ -27,6 +27,16 @@ func newMachine(o *model.Object) *Machine {
 	}
 }
 
+// hasInstance reports whether the infrastructure provider has created the Machine's instance.
+func (m *Machine) hasInstance() bool {
+	if m.Object.Find("spec", "providerID").Text() != "" {
+		return true
+	}
+	// A dump may have been stripped of the provider ID.
+	phase := m.Object.Find("status", "phase").Text()
+	return phase == "Provisioned" || phase == "Running"
+}
+
 func ownerName(o *model.Object, kind string) (name string, ok bool) {
 	for _, ref := range o.Get("metadata", "ownerReferences").Items() {
 		if ref.Find("kind").Text() == kind {

@@ -52,7 +52,7 @@ func stateActions(p *Pool) []string {
 func undeterminedActions(p *Pool) []string {
 	var out []string
 	if p.EffectiveHash != "" {
-		out = append(out, "In every possible state, the operator maintains the Secrets of boot configuration "+p.EffectiveHash+".")
+		out = append(out, "In every possible state, the operator maintains the Secrets of payload "+p.EffectiveHash+".")
 	}
 
 	switch p.WillWrite() {
@@ -82,15 +82,15 @@ func (p *Pool) describeCandidate(s State) string {
 	case Steady, Settled:
 		return "nothing is pending."
 	case ManagementDrift:
-		return "no node rolls, and new machines still get boot configuration " + deployed + "."
+		return "no node rolls, and new machines still get payload " + deployed + "."
 	case CompletedDrift:
-		return "no new rollout starts, but the operator refreshes only the Secrets of boot configuration " + hashText(p.Hashes.Completed.Value) + "."
+		return "no new rollout starts, but the operator refreshes only the Secrets of payload " + hashText(p.Hashes.Completed.Value) + "."
 	case AdoptedRollout, ContinuedRollout:
-		return "the rollout to boot configuration " + deployed + " continues."
+		return "the rollout to payload " + deployed + " continues."
 	case SupersededRollout:
-		return "the rollout to boot configuration " + deployed + " is superseded by a newer configuration."
+		return "the rollout to payload " + deployed + " is superseded by a newer payload."
 	}
-	return "the nodes roll to the newest boot configuration " + hashText(p.Hashes.Current.Value) + "."
+	return "the nodes roll to the newest payload " + hashText(p.Hashes.Current.Value) + "."
 }
 
 func deletingActions(p *Pool) []string {
@@ -106,18 +106,18 @@ func deletingActions(p *Pool) []string {
 func steadyActions(p *Pool) []string {
 	if p.Rollout.Active == Yes {
 		return []string{
-			"Machines are still being " + updateVerb(p) + " to return to the boot configuration of the last completed rollout, although the conditions show no update.",
+			"Machines are still being " + updateVerb(p) + " to return to the payload of the last completed rollout, although the conditions show no update.",
 			"When all machines are updated, the operator removes its record of the rollout in progress from the NodePool.",
 		}
 	}
 
 	if p.WorkloadExists == No && p.Automated {
-		return []string{"The next reconcile recreates " + p.WorkloadName() + " with boot configuration " + hashText(p.EffectiveHash) + "."}
+		return []string{"The next reconcile recreates " + p.WorkloadName() + " with payload " + hashText(p.EffectiveHash) + "."}
 	}
 	if p.hasWorkLeft() {
-		return []string{"The boot configuration stays as it is. The pool waits for " + p.Health().Assessment.WaitingFor + "."}
+		return []string{"The payload stays as it is. The pool waits for " + p.Health().Assessment.WaitingFor + "."}
 	}
-	return []string{"Nothing changes until someone edits the NodePool or its HostedCluster, or HyperShift itself changes the boot configuration. Tokens are rotated every 5.5 hours."}
+	return []string{"Nothing changes until someone edits the NodePool or its HostedCluster, or HyperShift itself changes the payload. Tokens are rotated every 5.5 hours."}
 }
 
 // hasWorkLeft reports whether machines are being created or deleted, whatever the state of the Secrets.
@@ -129,7 +129,7 @@ func (p *Pool) hasWorkLeft() bool {
 func driftActions(p *Pool) []string {
 	if p.State == CompletedDrift && p.Hashes.Deployed.Set() {
 		out := []string{
-			"The operator refreshes only the Secrets of boot configuration " + p.EffectiveHash + ", although new machines get " + p.Hashes.Deployed.Value + ".",
+			"The operator refreshes only the Secrets of payload " + p.EffectiveHash + ", although new machines get " + p.Hashes.Deployed.Value + ".",
 		}
 		if p.Rollout.Complete != Yes {
 			return append(out, "When all machines are updated, the operator records "+p.Hashes.Deployed.Value+" as completed, and refreshes its Secrets from then on.")
@@ -137,9 +137,9 @@ func driftActions(p *Pool) []string {
 		return append(out, "The operator next records "+p.Hashes.Deployed.Value+" as completed, and refreshes its Secrets from then on.")
 	}
 
-	out := []string{"No node is replaced, because only HyperShift itself changed the boot configuration. New machines still get boot configuration " + hashText(p.EffectiveHash) + "."}
+	out := []string{"No node is replaced, because only HyperShift itself changed the payload. New machines still get payload " + hashText(p.EffectiveHash) + "."}
 	if p.WorkloadExists == No && p.Automated {
-		out = append(out, "The next reconcile recreates "+p.WorkloadName()+" with that boot configuration.")
+		out = append(out, "The next reconcile recreates "+p.WorkloadName()+" with that payload.")
 	}
 	return append(out, "The postponed change rolls out with the next change to the pool's configuration or release.")
 }
@@ -154,16 +154,16 @@ func rolloutActions(p *Pool) []string {
 	case Yes:
 		return workloadUpdateActions(p)
 	case Unknown:
-		return []string{"The input does not show whether the next reconcile gives " + p.WorkloadName() + " another boot configuration."}
+		return []string{"The input does not show whether the next reconcile gives " + p.WorkloadName() + " another payload."}
 	}
 
 	if p.Rollout.Complete == Yes {
 		return []string{"All machines are updated: the next reconcile records the new version and hashes on the NodePool, which ends the rollout."}
 	}
 
-	out := []string{p.WorkloadName() + " already has boot configuration " + hashText(p.EffectiveHash) + "; machines are " + updateVerb(p) + " until all of them have that configuration."}
+	out := []string{p.WorkloadName() + " already has payload " + hashText(p.EffectiveHash) + "; machines are " + updateVerb(p) + " until all of them have that payload."}
 	if p.State == ContinuedRollout || p.State == AdoptedRollout {
-		out = append(out, "The rollout keeps its boot configuration; a newer change that HyperShift itself made waits for the next rollout.")
+		out = append(out, "The rollout keeps its payload; a newer change that HyperShift itself made waits for the next rollout.")
 	}
 	return append(out, "On completion, the version and hashes are recorded on the NodePool.")
 }
@@ -185,12 +185,12 @@ func workloadUpdateActions(p *Pool) []string {
 	target := hashText(p.EffectiveHash)
 	out := []string{}
 	if p.Hashes.Deployed.Is(p.EffectiveHash) && p.EffectiveHash != "" {
-		return append(out, "The next reconcile writes the version to "+p.WorkloadName()+", which keeps boot configuration "+target+".")
+		return append(out, "The next reconcile writes the version to "+p.WorkloadName()+", which keeps payload "+target+".")
 	}
 
-	prefix := "The next reconcile creates the Secrets of boot configuration "
+	prefix := "The next reconcile creates the Secrets of payload "
 	if _, exists := p.Secret(TokenSecret, p.EffectiveHash); exists {
-		prefix = "The next reconcile keeps the Secrets of boot configuration "
+		prefix = "The next reconcile keeps the Secrets of payload "
 	}
 	out = append(out, prefix+target+" and points "+p.WorkloadName()+" to them.")
 	if p.State == SupersededRollout {
@@ -212,5 +212,5 @@ func templateActions(p *Pool) []string {
 	if p.Gates.PlatformTemplate != Yes {
 		return nil
 	}
-	return []string{"The machine template changes too, which replaces every machine; the new machines get boot configuration " + hashText(p.EffectiveHash) + "."}
+	return []string{"The machine template changes too, which replaces every machine; the new machines get payload " + hashText(p.EffectiveHash) + "."}
 }

@@ -110,7 +110,7 @@ func (e *Examined) verify(hashInName, configHash payload.Hash, variants []payloa
 	switch {
 	case !ok:
 		e.Verified = No
-		e.Why = fmt.Sprintf("the boot configuration in Secret %s has the hash %s, which is not the hash in the Secret's name",
+		e.Why = fmt.Sprintf("the payload in Secret %s has the hash %s, which is not the hash in the Secret's name",
 			e.Secret.Name, variants[0].Suffix.Full(configHash))
 	case variant.Present(): // the latest formula, with the current values
 		e.Verified = Yes

@@ -22,14 +22,14 @@ func (sp secretPredictor) outcomeWithoutJanitor(s secretRef, w *possibleWorld) s
 	case sp.useOf(s).needed == Yes:
 		return secretOutcome{Kept, "", "a Machine or MachineSet references this Secret" + noCleanup}
 	case isKeptByJanitor(s, w):
-		return secretOutcome{Kept, "", "this Secret belongs to the pool's newest or last completed boot configuration" + noCleanup}
+		return secretOutcome{Kept, "", "this Secret belongs to the pool's newest or last completed payload" + noCleanup}
 	case s.role == UserDataSecret && s.hasHash(w.completedHash()):
 		return secretOutcome{Kept, "", "the machines that the rollout replaces have booted with this Secret" + noCleanup}
 	case sp.useOf(s).needed == Unknown:
 		return secretOutcome{UnknownFate, "", "the operator does not clean up old Secrets on this platform, and the input may lack a Machine or MachineSet that needs this Secret"}
 	}
 
-	reason := "this Secret belongs to an earlier boot configuration"
+	reason := "this Secret belongs to an earlier payload"
 	if referrers := sp.useOf(s).referrers; len(referrers) > 0 {
 		reason += ", which " + referrers[0].Kind + " " + referrers[0].Name + " still references"
 	}
@@ -43,11 +43,11 @@ func (sp secretPredictor) outcomeWithJanitor(s secretRef, w *possibleWorld) secr
 	case s.hasHash(w.deployedHash()) && isKeptByJanitor(s, w):
 		return sp.outcomeOfUnmaintainedDeployed(w)
 	case isKeptByJanitor(s, w):
-		return secretOutcome{Kept, "", "the operator keeps the Secrets of this boot configuration, because it is the pool's newest or last completed one"}
+		return secretOutcome{Kept, "", "the operator keeps the Secrets of this payload, because it is the pool's newest or last completed one"}
 	case s.role == TokenSecret:
-		return secretOutcome{Expiring, "", "the HyperShift operator will set this Secret to expire in 2 hours, because the pool has switched to a different boot configuration"}
+		return secretOutcome{Expiring, "", "the HyperShift operator will set this Secret to expire in 2 hours, because the pool has switched to a different payload"}
 	}
-	return secretOutcome{Deleted, "", "the HyperShift operator will delete this Secret, because the pool has switched to a different boot configuration"}
+	return secretOutcome{Deleted, "", "the HyperShift operator will delete this Secret, because the pool has switched to a different payload"}
 }
 
 // isKeptByJanitor reports whether the Secret has the current hash or, for newer operators (those with a

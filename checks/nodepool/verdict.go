@@ -170,7 +170,7 @@ func (sp secretPredictor) outcomeIfAbsent(s secretRef, w *possibleWorld) secretO
 
 	switch {
 	case sp.Has.Secrets && ofDeployedPayload:
-		return secretOutcome{Missing, "", sp.WorkloadName() + " needs this Secret, but the Secret does not exist, and the operator maintains only those of another boot configuration"}
+		return secretOutcome{Missing, "", sp.WorkloadName() + " needs this Secret, but the Secret does not exist, and the operator maintains only those of another payload"}
 	case sp.Has.Secrets && ofCompletedPayload:
 		return secretOutcome{Deleted, "", "this Secret belongs to the last completed rollout, and was already deleted"}
 	case sp.isRetiredByReconcile(s, w):
@@ -207,11 +207,11 @@ func (sp secretPredictor) outcomeOfRetired(s secretRef) (outcome secretOutcome, 
 	case s.role == TokenSecret && marked:
 		return sp.outcomeOfExpiringToken(s), true
 	case s.role == TokenSecret:
-		return secretOutcome{Expiring, "", "the next reconcile sets this Secret to expire in 2 hours, because a requested change replaces its boot configuration"}, true
+		return secretOutcome{Expiring, "", "the next reconcile sets this Secret to expire in 2 hours, because a requested change replaces its payload"}, true
 	case sp.retainsUserData():
 		return secretOutcome{}, false
 	}
-	return secretOutcome{Deleted, "", "the next reconcile deletes this Secret, because a requested change replaces its boot configuration"}, true
+	return secretOutcome{Deleted, "", "the next reconcile deletes this Secret, because a requested change replaces its payload"}, true
 }
 
 func (sp secretPredictor) outcomeOfExpiringToken(s secretRef) secretOutcome {

@@ -25,10 +25,22 @@ func reportFaults(p *nodepool.Pool, out *model.Sink, rule string, missingInputNo
 		if f.Rule != rule {
 			continue
 		}
-		if f.Finding == nil {
+		switch {
+		case f.Finding == nil:
 			out.Skip(missingInputNote(p))
-		} else {
+		case f.Limit > 0 && !health.IsOverdue(p.Health(), f.Step, f.Condition):
+			out.Report(asNormalWait(*f.Finding))
+		default:
 			out.Report(*f.Finding)
 		}
 	}
+}
+
+// asNormalWait makes a finding informational, because it describes a wait that healthy pools have too,
+// and that is not overdue.
+func asNormalWait(f model.Finding) model.Finding {
+	f.Severity = model.Info
+	f.Message += "; a short wait at this step is normal"
+	f.Fix = &model.Fix{Description: "no action is needed yet; this finding becomes an error if the wait exceeds its time limit"}
+	return f
 }

@@ -21,7 +21,7 @@ const (
 var bearerStale = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/bearer-stale", Severity: model.Error,
 	Title: "New machines boot with a token that the ignition server no longer accepts",
-	Why: "A new HyperShift machine downloads its boot configuration from the ignition server, and authenticates with the token in the pool's user data Secret. " +
+	Why: "A new HyperShift machine downloads its ignition payload from the ignition server, and authenticates with the token in the pool's user data Secret. " +
 		"The server replaces the token every 5.5 hours, and accepts only the current and the previous token. " +
 		"If the user data Secret holds an older token, the server answers with HTTP 511, and the machine never joins the cluster.",
 	Fix:    fix.BearerStale,

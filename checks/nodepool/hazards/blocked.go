@@ -11,7 +11,8 @@ var blocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Title: "A failing condition stops the HyperShift operator from reconciling a NodePool",
 	Why: "The HyperShift operator validates a NodePool step by step, and stops at the first condition that fails. " +
 		"Until the cause is fixed, no change reaches the nodes, the Secrets that new machines boot from are not refreshed, and the NodePool's other conditions may be out of date. " +
-		"The operator also stops if the NodePool's HostedCluster does not exist, which this rule reports as a warning.",
+		"The operator also stops if the NodePool's HostedCluster does not exist, which this rule reports as a warning. " +
+		"A new NodePool normally waits some minutes for its HostedCluster, so that wait is only informational until it exceeds its time limit.",
 	Fix:    "Fix the cause that the reason and the message of the condition describe. The operator then continues by itself.",
 	Source: "HyperShift NodePool conditions that end the reconcile",
 	Fails: example("", samplePool, "  conditions:\n", "  conditions:\n"+
@@ -24,6 +25,8 @@ var blocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		switch block, _ := p.Blocked(); {
 		case f.Subject == "":
 			f.Severity = model.Warning // the operator has not said so: it follows from what the input lacks
+		case stop.Condition.AwaitsHostedCluster() && !health.IsOverdue(p.Health(), stop.Step, stop.Condition):
+			f = asNormalWait(f)
 		case stop.Advisory:
 			f.Message += "; the NodePool has been edited since, so the next reconcile may succeed"
 		case block.Ahead: // predicted, and not yet reported by the operator

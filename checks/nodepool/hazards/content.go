@@ -51,7 +51,7 @@ func checkContent(p *nodepool.Pool, out *model.Sink, content hashedContent) {
 		if content.affectsPoolHash != nil && content.affectsPoolHash(p.Object) {
 			consequence = "For this NodePool, HyperShift compares the content too, so the next change of the content rolls the nodes"
 		}
-		f := newFinding(p, contentObject, contentObject.Get("metadata", "name"), "the content of "+content.description+" "+name+" has changed since the nodes' boot configuration "+p.EffectiveHash+" was generated. "+consequence)
+		f := newFinding(p, contentObject, contentObject.Get("metadata", "name"), "the content of "+content.description+" "+name+" has changed since the nodes' payload "+p.EffectiveHash+" was generated. "+consequence)
 		f.Subject = token.Name
 		out.Report(f)
 	}

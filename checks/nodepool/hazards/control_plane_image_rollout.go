@@ -13,7 +13,7 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/control-plane-image-rollout", Severity: model.Warning,
 	Title: "An update of the hosted control plane rolls the nodes of a NodePool whose release did not change",
 	Why: "If a HostedCluster uses an HTTPS proxy, every node runs a static pod with the image of the control plane operator. " +
-		"An update of the control plane changes that image, and so changes the boot configuration of the nodes. " +
+		"An update of the control plane changes that image, and so changes the ignition payload of the nodes. " +
 		"The HyperShift operator then rolls all nodes, even if the NodePool stays at its release.",
 	Fix:    "Whenever you update the control plane, plan for a rollout of the nodes. Only builds of the HyperShift operator that postpone such changes avoid the rollout.",
 	Source: "HyperShift, CNTRLPLANE-3952",
@@ -35,7 +35,7 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		out.Skip(missingCluster(p))
 	case keepsRelease && clusterUpdated(p, clusterVersion):
 		out.Report(markAssumed(p, newFinding(p, p.Object, p.Object.Get("spec", "release", "image"), fmt.Sprintf(
-			"the update of HostedCluster %s to %s rolls the nodes although the pool stays at %s, because it changes an image in the nodes' boot configuration: %s",
+			"the update of HostedCluster %s to %s rolls the nodes although the pool stays at %s, because it changes an image in the nodes' payload: %s",
 			p.ClusterName, clusterVersion, versions.Requested.Value, strings.Join(lists.Map(p.Payload.Difference, nodepool.ChangeText), "; ")))))
 	}
 }}

@@ -11,9 +11,9 @@ import (
 var downgradeLeftovers = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/downgrade-leftovers", Severity: model.Warning,
 	Title: "The HyperShift operator was downgraded, so changes that it had postponed now roll the nodes",
-	Why: "Some newer builds of the HyperShift operator postpone changes that HyperShift itself makes to the nodes' boot configuration, such as a new HAProxy image. " +
+	Why: "Some newer builds of the HyperShift operator postpone changes that HyperShift itself makes to the nodes' ignition payload, such as a new HAProxy image. " +
 		"The annotations of this NodePool show that such a build ran before. " +
-		"The operator that runs now ignores these annotations and rolls the nodes on every change of their boot configuration, so any postponed change starts a rollout.",
+		"The operator that runs now ignores these annotations and rolls the nodes on every change of their ignition payload, so any postponed change starts a rollout.",
 	Fix:    "Expect a rollout of every NodePool that has a postponed change. To avoid these rollouts, go back to the newer operator.",
 	Source: "NodePool Rollout State Machine, Annotations",
 	Fails:  example("--operator-generation A", samplePool),

@@ -15,7 +15,7 @@ const expiredTokenGracePeriod = 12 * time.Hour
 var expiredLingering = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/expired-lingering", Severity: model.Info,
 	Title: "An expired token Secret of a NodePool has not been deleted",
-	Why: "A token Secret lets new HyperShift machines download one version of their boot configuration from the ignition server. " +
+	Why: "A token Secret lets new HyperShift machines download one version of their ignition payload from the ignition server. " +
 		"The server deletes an expired token Secret when it next processes that Secret, which can take 5.5 hours. " +
 		"If the Secret still exists 12 hours after it expired, the server is not cleaning up, and this rule reports a warning.",
 	Fix:    "If the Secret is still there 12 hours after it expired, check the pods and the logs of the ignition server in the namespace of the hosted control plane.",

@@ -8,7 +8,7 @@ import (
 var expiryOnEffective = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/expiry-on-effective", Severity: model.Warning,
 	Title: "The token Secret that a NodePool uses is set to expire",
-	Why: "New HyperShift machines need the pool's token Secret to download their boot configuration from the ignition server. " +
+	Why: "New HyperShift machines need the pool's token Secret to download their ignition payload from the ignition server. " +
 		"The HyperShift operator normally removes an expiry annotation from this Secret at the next reconcile. " +
 		"If the operator is not reconciling the NodePool, the ignition server deletes the Secret when it expires, and new machines can no longer boot.",
 	Fix:    "You do not need to do anything if the annotation is only minutes old. Otherwise unpause the NodePool, or fix the condition that blocks the operator.",

@@ -11,7 +11,7 @@ import (
 var expiryPushed = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/expiry-pushed", Severity: model.Warning,
 	Title: "The HyperShift operator keeps postponing the expiry of old token Secrets",
-	Why: "After a rollout starts, the HyperShift operator sets the token Secret of the nodes' old boot configuration to expire in two hours. " +
+	Why: "After a rollout starts, the HyperShift operator sets the token Secret of the nodes' old ignition payload to expire in two hours. " +
 		"Some versions of the operator write this expiry annotation again on every reconcile. " +
 		"The expiry then always lies two hours ahead, so old token Secrets are never deleted and accumulate.",
 	Fix:    "Upgrade the HyperShift operator. Before you delete an old Secret by hand, check that this is safe: kubectl rollout-pin explain secret/NAME -n NAMESPACE.",

@@ -13,9 +13,9 @@ var formulaChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Title: "A new HyperShift operator computes a different hash, and concludes that you edited the NodePool",
 	Why: "Some builds of the HyperShift operator detect edits by comparing a hash of the NodePool's configuration with the hash in the annotation nodePoolCurrentRolloutConfig. " +
 		"A newer build adds the API server's endpoint to the hash, so the two hashes differ although nobody edited the NodePool. " +
-		"If the same upgrade also changes the nodes' boot configuration, for example the HAProxy image, the nodes are replaced. Otherwise the operator only updates the annotation.",
+		"If the same upgrade also changes the nodes' ignition payload, for example the HAProxy image, the nodes are replaced. Otherwise the operator only updates the annotation.",
 	Fix: "Pause the NodePools that must not roll yet. On your other management clusters, you can avoid the rollout by upgrading the HyperShift operator in two steps. " +
-		"First install a build that computes the new hash but leaves the boot configuration unchanged. When the annotation has changed on every NodePool, install the final build.",
+		"First install a build that computes the new hash but leaves the ignition payload unchanged. When the annotation has changed on every NodePool, install the final build.",
 	Source: "HyperShift pull requests 8698, 9797 and 9818",
 	Fails:  formulaExample("2862414f", "a9ac72f5"),
 	Passes: formulaExample("2862414f", "f907c476"),
@@ -35,7 +35,7 @@ var formulaChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		edited, p.Hashes.RolloutWithoutVersion.Value, p.Hashes.RolloutBaseline.Value, endpoint)
 	f := newFinding(p, p.Object, p.Object.Get("metadata", "annotations", hosted.RolloutKeysOf(p.Object).Baseline), message)
 	f.Fix = &model.Fix{Description: "pause the pools that must not roll yet; on other management clusters, " +
-		"first install an operator build that changes only the hash formula, and then the build that changes the nodes' boot configuration"}
+		"first install an operator build that changes only the hash formula, and then the build that changes the nodes' payload"}
 	out.Report(markAssumed(p, f))
 })}
 

@@ -10,8 +10,8 @@ import (
 
 var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/formula-only-drift", Severity: model.Info,
-	Title: "The hash of a NodePool's boot configuration changed, but the configuration did not",
-	Why: "HyperShift identifies each version of the nodes' boot configuration by a hash, and builds of the HyperShift operator differ in which inputs they hash. " +
+	Title: "The hash of a NodePool's ignition payload changed, but its content did not",
+	Why: "HyperShift identifies each version of the nodes' ignition payload by a hash, and builds of the HyperShift operator differ in which inputs they hash. " +
 		"After an upgrade of the operator, the same configuration can therefore have a new hash. " +
 		"The NodePool's condition ConfigUpdatePending then reports a pending update, although nothing has changed for the nodes.",
 	Fix:    "You do not need to do anything. The next rollout uses the new hash.",
@@ -53,7 +53,7 @@ var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	}
 	if olderFormula, ok := payload.FormulaOnly(older, newer, p.Formulas(versions.Requested.Value)); ok {
 		out.Report(markAssumed(p, newFinding(p, p.Object, p.Object.Get("status", "conditions"), fmt.Sprintf(
-			"the hash of the nodes' boot configuration changed from %s to %s, but the configuration appears to be the same. The HyperShift operator only computes the hash differently now (%s)",
+			"the hash of the nodes' payload changed from %s to %s, but its content appears to be the same. The HyperShift operator only computes the hash differently now (%s)",
 			hashes.Deployed.Value, hashes.Current.Value, formulaNote(olderFormula)))))
 	}
 }}

@@ -9,7 +9,7 @@ import (
 var ignitionNotReached = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/ignition-not-reached", Severity: model.Warning,
 	Title: "No machine of a NodePool has reached the ignition server",
-	Why: "A new HyperShift machine downloads its boot configuration from the ignition server, and cannot become a node without that configuration. " +
+	Why: "A new HyperShift machine downloads its ignition payload from the ignition server, and cannot become a node without that payload. " +
 		"HyperShift also leaves the pool's auto-repair off until one machine has reached the server.",
 	Fix: "Check that the instances have started. Then check DNS, routes, firewalls and proxies between the instances and the ignition server. " +
 		"The console log of an instance shows the failing request.",

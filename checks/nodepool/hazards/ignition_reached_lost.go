@@ -14,7 +14,7 @@ const autoRepairIsOff = ". The HyperShift operator therefore creates no MachineH
 var ignitionReachedLost = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/ignition-reached-lost", Severity: model.Warning,
 	Title: "Auto-repair is off, because a NodePool has lost the record that its machines booted",
-	Why: "When a machine first downloads its boot configuration, HyperShift records that in an annotation on the pool's token Secret. " +
+	Why: "When a machine first downloads its ignition payload, HyperShift records that in an annotation on the pool's token Secret. " +
 		"The annotation is lost if the Secret is created again, usually in a restore from a backup. " +
 		"Without the annotation, the HyperShift operator creates no MachineHealthCheck, so unhealthy nodes are not replaced.",
 	Fix:    "To turn auto-repair on again, add the annotation hypershift.openshift.io/ignition-reached: \"True\" to the pool's token Secret, or roll the pool.",

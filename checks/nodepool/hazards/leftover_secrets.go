@@ -14,7 +14,7 @@ var sampleWithOldUserData = samplePool + sampleWorkload + machineList + machineI
 var leftoverSecrets = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/leftover-secrets", Severity: model.Info,
 	Title: "The HyperShift operator does not clean up a NodePool's old Secrets on this platform",
-	Why: "HyperShift creates a token Secret and a user data Secret for each version of the nodes' boot configuration. " +
+	Why: "HyperShift creates a token Secret and a user data Secret for each version of the nodes' ignition payload. " +
 		"The operator's cleanup skips KubeVirt clusters, and AWS clusters with an OpenShift version before 4.16, so old Secrets accumulate there until you delete them. " +
 		"On KubeVirt, this affects the user data Secrets only from operator v0.1.80 on, because earlier operators delete the old user data Secret when a rollout starts.",
 	Fix:    "Before you delete one of these Secrets, check that this is safe: kubectl rollout-pin explain secret/NAME -n NAMESPACE.",
@@ -32,12 +32,12 @@ var leftoverSecrets = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		if first == nil {
 			first = s
 		}
-		leftovers = append(leftovers, relatedAt(s.Object, s.Object.Get("metadata", "name"), s.Name, "the Secret belongs to an earlier boot configuration"))
+		leftovers = append(leftovers, relatedAt(s.Object, s.Object.Get("metadata", "name"), s.Name, "the Secret belongs to an earlier payload"))
 	}
 
 	if first != nil {
 		f := newFinding(p, first.Object, first.Object.Get("metadata", "name"), plural.Are(len(leftovers), "Secret")+
-			" left over from earlier boot configurations of the nodes, because "+whyNotCleanedUp(p)+". Run `explain secret/NAME` to see whether a Secret is safe to delete")
+			" left over from earlier payloads, because "+whyNotCleanedUp(p)+". Run `explain secret/NAME` to see whether a Secret is safe to delete")
 		f.Related = leftovers
 		f.Fix = &model.Fix{Description: "before you delete a Secret, check that this is safe: kubectl rollout-pin explain secret/" + first.Name + " -n " + p.ControlPlaneNamespace}
 		out.Report(f)

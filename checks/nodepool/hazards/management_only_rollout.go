@@ -12,8 +12,8 @@ import (
 
 var managementOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/management-only-rollout", Severity: model.Warning,
-	Title: "All nodes of a NodePool roll because HyperShift itself changed their boot configuration",
-	Why: "All known releases of the HyperShift operator roll a pool's nodes whenever their boot configuration changes, even if nobody edited the NodePool. " +
+	Title: "All nodes of a NodePool roll because HyperShift itself changed their ignition payload",
+	Why: "All known releases of the HyperShift operator roll a pool's nodes whenever their ignition payload changes, even if nobody edited the NodePool. " +
 		"Here, the only change is in the API server proxy that HyperShift runs on each node, for example a new HAProxy image. " +
 		"Some newer builds of the operator postpone such a change until the next rollout that you cause.",
 	Fix:    "Plan for a rollout whenever the image of the proxy changes, or use a build of the HyperShift operator that postpones such changes.",
@@ -33,7 +33,7 @@ var managementOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return
 	}
 	if managementOnly(p) {
-		out.Report(markAssumed(p, newFinding(p, p.Object, model.Value{}, "the nodes roll only because HyperShift itself changed their boot configuration: "+
+		out.Report(markAssumed(p, newFinding(p, p.Object, model.Value{}, "the nodes roll only because HyperShift itself changed their payload: "+
 			strings.Join(lists.Map(p.Payload.Difference, managementChangeText), "; "))))
 	}
 }}

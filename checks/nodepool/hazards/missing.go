@@ -32,7 +32,7 @@ func missingSecrets(p *nodepool.Pool) model.NotEvaluated {
 }
 
 func missingPayloads(p *nodepool.Pool) model.NotEvaluated {
-	return missingInputNote(p, "payloads", "the nodes' boot configuration cannot be checked, because the input lacks the data of the pool's token and user data Secrets, or the objects to compare that data with",
+	return missingInputNote(p, "payloads", "the nodes' payload cannot be checked, because the input lacks the data of the pool's token and user data Secrets, or the objects to compare that data with",
 		"add the Secrets with their data, or run explain against the cluster with --payloads and permission to read Secrets")
 }
 

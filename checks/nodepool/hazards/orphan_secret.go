@@ -10,7 +10,7 @@ import (
 var orphanSecret = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/orphan-secret", Severity: model.Info,
 	Title: "The HyperShift operator will delete an old Secret of a NodePool, or let it expire",
-	Why: "HyperShift creates a token Secret and a user data Secret for each version of the nodes' boot configuration. " +
+	Why: "HyperShift creates a token Secret and a user data Secret for each version of the nodes' ignition payload. " +
 		"The operator's cleanup removes the Secrets of versions that the NodePool no longer uses. " +
 		"The cleanup looks at a Secret only when that Secret changes, so an old Secret can remain for hours.",
 	Fix:    "You do not need to do anything, unless a machine still has to boot with this Secret.",

@@ -8,7 +8,7 @@ import (
 var paused = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/paused", Severity: model.Warning,
 	Title: "A NodePool is paused, so the Secrets that its machines boot from are not refreshed",
-	Why: "A new HyperShift machine needs a token from the pool's user data Secret to download its boot configuration, and that token is replaced every 5.5 hours. " +
+	Why: "A new HyperShift machine needs a token from the pool's user data Secret to download its ignition payload, and that token is replaced every 5.5 hours. " +
 		"While the NodePool is paused, the HyperShift operator does not write the new token to the Secret, so after 5.5 to 11 hours new machines fail to boot. " +
 		"The operator's cleanup of old Secrets continues during a pause. " +
 		"If a change is pending, all known releases of the operator can therefore remove the Secrets that the pool still uses.",

@@ -8,8 +8,8 @@ import (
 
 var payloadHashMismatch = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/payload-hash-mismatch", Severity: model.Warning,
-	Title: "The boot configuration in a token Secret does not match the hash in the Secret's name",
-	Why: "HyperShift names a NodePool's token Secret after a hash of the nodes' boot configuration. " +
+	Title: "The ignition payload in a token Secret does not match the hash in the Secret's name",
+	Why: "HyperShift names a NodePool's token Secret after a hash of the nodes' ignition payload. " +
 		"The hash covers the machine configuration in the Secret, the OpenShift release, the names of the pull secret and the trust bundle, and the HostedCluster's configuration. " +
 		"The plugin could not reproduce this hash. " +
 		"Either one of these inputs changed after the Secret was created, or the plugin does not know your build of the HyperShift operator, or someone edited the Secret.",

@@ -8,9 +8,10 @@ import (
 
 var payloadNotGenerated = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/payload-not-generated", Severity: model.Error,
-	Title: "The ignition server cannot generate the boot configuration of a NodePool",
+	Title: "The ignition server cannot generate the ignition payload of a NodePool",
 	Why: "A new HyperShift machine downloads its boot configuration, called the payload, from the ignition server. " +
-		"While the server cannot generate the payload, no new machine can boot, so the pool can neither roll nor scale up.",
+		"While the server cannot generate the payload, no new machine can boot, so the pool can neither roll nor scale up. " +
+		"Generating a payload takes some minutes, so the finding is only informational until that time limit has passed, unless the configuration is invalid.",
 	Fix:    fix.PayloadNotGenerated,
 	Source: "HyperShift condition ValidGeneratedPayload; reason and message of the token secret",
 	Fails: example("", samplePool+sampleWorkload, "  conditions:\n", "  conditions:\n"+

@@ -8,8 +8,8 @@ import (
 
 var payloadOnReplace = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/payload-on-replace", Severity: model.Info,
-	Title: "The token Secrets of a NodePool hold a copy of the boot configuration that the pool does not need",
-	Why: "HyperShift can store the nodes' whole boot configuration under the key payload of a token Secret. Only NodePools that upgrade in place need this copy. " +
+	Title: "The token Secrets of a NodePool hold a copy of the ignition payload that the pool does not need",
+	Why: "HyperShift can store the nodes' whole ignition payload under the key payload of a token Secret. Only NodePools that upgrade in place need this copy. " +
 		"In a NodePool with the upgrade type Replace, the copy makes every token Secret some hundred kilobytes larger, which costs memory in the management cluster's API server.",
 	Fix:    "Upgrade the HyperShift operator. Newer operators do not write the key payload for NodePools with the upgrade type Replace.",
 	Source: "HyperShift, report 1843",
@@ -33,7 +33,7 @@ var payloadOnReplace = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	}
 
 	if n := len(f.Related); n > 0 {
-		f.Message = "the nodes' whole boot configuration is stored in " + plural.Count(n, "token Secret") +
+		f.Message = "the nodes' whole payload is stored in " + plural.Count(n, "token Secret") +
 			" (key payload), although only in-place upgrades need it and this pool has the upgrade type Replace. The copies waste memory in the API server"
 		out.Report(f)
 	} else if !p.Has.Secrets {

@@ -18,7 +18,7 @@ const (
 var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/rotation-hazard", Severity: model.Warning,
 	Title: "New machines boot from a Secret whose token the HyperShift operator does not refresh",
-	Why: "A new HyperShift machine downloads its boot configuration with a token from a user data Secret, and the ignition server replaces that token every 5.5 hours. " +
+	Why: "A new HyperShift machine downloads its ignition payload with a token from a user data Secret, and the ignition server replaces that token every 5.5 hours. " +
 		"The HyperShift operator copies the new token into only one user data Secret of each NodePool. " +
 		"This pool's machines boot from another Secret, whose token stops working within 11 hours. After that, new machines cannot join the cluster.",
 	Fix:    "If the pool's rollout is stuck or paused, fix the cause that explain reports before the token expires. When the rollout completes, the HyperShift operator again refreshes the token that new machines boot with.",
@@ -44,7 +44,7 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		w := p.Workload
 		out.Report(markAssumed(p, newFinding(p, w.Object, w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName"), fmt.Sprintf(
 			"new machines will fail to boot within 11 hours unless the pool's rollout completes first, so make sure that the rollout is not stuck or paused. "+
-				"New machines need a token to download their boot configuration (%s), but the HyperShift operator now renews only the token for %s",
+				"New machines boot with payload %s, but the HyperShift operator renews only the token for %s",
 			deployed.Value, effectiveName(p)))))
 	}
 }}
@@ -71,7 +71,7 @@ func stillBootsDeployedPayload(p *nodepool.Pool) nodepool.Answer {
 
 func effectiveName(p *nodepool.Pool) string {
 	if p.EffectiveHash == "" {
-		return "a newer configuration"
+		return "a newer payload"
 	}
-	return "configuration " + p.EffectiveHash
+	return "payload " + p.EffectiveHash
 }

@@ -10,7 +10,7 @@ import (
 var rotationOverdue = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/rotation-overdue", Severity: model.Warning,
 	Title: "The token that a NodePool's machines boot with has not been rotated for more than 11 hours",
-	Why: "A new HyperShift machine needs the token in the pool's token Secret to download its boot configuration. The ignition server replaces this token every 5.5 hours. " +
+	Why: "A new HyperShift machine needs the token in the pool's token Secret to download its ignition payload. The ignition server replaces this token every 5.5 hours. " +
 		"A token that is older than 11 hours shows that HyperShift has stopped maintaining the pool's Secrets, so new machines may fail to boot.",
 	Fix:    "Check that the ignition server and the HyperShift operator are running. Also check whether the NodePool is paused or has a failing condition.",
 	Source: "HyperShift token rotation: cache lifetime 11 h, rotation at half of it",

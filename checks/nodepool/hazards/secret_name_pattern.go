@@ -10,7 +10,7 @@ import (
 var secretNamePattern = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/secret-name-pattern", Severity: model.Warning,
 	Title: "A NodePool's machines boot from a Secret whose name the HyperShift operator did not choose",
-	Why: "The HyperShift operator names each user data Secret user-data-POOL-HASH, where HASH identifies a version of the nodes' boot configuration. " +
+	Why: "The HyperShift operator names each user data Secret user-data-POOL-HASH, where HASH identifies a version of the nodes' ignition payload. " +
 		"To learn which version a pool uses, the operator reads the hash from the field dataSecretName of the pool's MachineDeployment or MachineSet. " +
 		"If that field has a custom name, the operator reads a wrong hash or none, and cannot tell which configuration the machines have.",
 	Fix:    "Do not set dataSecretName by hand. The HyperShift operator sets the field back to user-data-POOL-HASH when it next updates the MachineDeployment or MachineSet.",
@@ -32,9 +32,9 @@ var secretNamePattern = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return
 	}
 
-	consequence := "cannot tell which boot configuration the machines use"
+	consequence := "cannot tell which payload the machines use"
 	if w.Hash != "" {
-		consequence = fmt.Sprintf("misreads %q as a hash, and cannot tell which boot configuration the machines use", w.Hash)
+		consequence = fmt.Sprintf("misreads %q as a hash, and cannot tell which payload the machines use", w.Hash)
 	}
 
 	f := newFinding(p, w.Object, w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName"),

@@ -9,7 +9,7 @@ import (
 var tokenMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/token-missing", Severity: model.Error,
 	Title: "The token Secret that a NodePool's new machines need does not exist",
-	Why: "A new HyperShift machine downloads its boot configuration from the ignition server, which looks up the machine's token in the pool's token Secret. " +
+	Why: "A new HyperShift machine downloads its ignition payload from the ignition server, which looks up the machine's token in the pool's token Secret. " +
 		"Without that Secret, the server answers every new machine with HTTP 511, and the machine never joins the cluster.",
 	Fix:    fix.TokenMissing,
 	Source: "NodePool Rollout State Machine, resolveEffectiveHash",

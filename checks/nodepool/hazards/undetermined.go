@@ -12,7 +12,7 @@ var undetermined = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: UndeterminedRule, Severity: model.Info,
 	Title: "The input does not show which of a NodePool's Secrets the HyperShift operator maintains, or why",
 	Why: "This finding reports missing information, not a fault of the pool. " +
-		"HyperShift creates Secrets for each version of the nodes' boot configuration, but keeps only the Secrets of one version up to date. " +
+		"HyperShift creates Secrets for each version of the nodes' ignition payload, but keeps only the Secrets of one version up to date. " +
 		"The HyperShift operator chooses that version by hashes that it does not record, so the objects that explain has read can fit several choices. " +
 		"The plugin then reports as certain only what is true for every possible choice.",
 	Fix:    "You need to act only if you want to know which Secrets are obsolete, or whether new machines boot from Secrets that are kept up to date. In that case, save the objects that the message asks for, and run explain again with these files added (-f). If the message asks you to wait, run explain again later.",
@@ -28,7 +28,7 @@ var undetermined = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 func undeterminedMessage(p *nodepool.Pool) string {
 	question := "which of the pool's boot Secrets (token and user data) the HyperShift operator still maintains and which are obsolete"
 	if p.EffectiveHash != "" {
-		question = "why the HyperShift operator chose " + p.EffectiveHash + " as the boot configuration whose Secrets it maintains"
+		question = "why the HyperShift operator chose " + p.EffectiveHash + " as the payload whose Secrets it maintains"
 	}
 	text := "the input does not show " + question + ". This is a gap in the input, not a fault of the pool"
 

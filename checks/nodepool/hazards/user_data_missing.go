@@ -11,7 +11,7 @@ var userDataMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Title: "A Machine, MachineSet or MachineDeployment references a user data Secret that does not exist",
 	Why: "A HyperShift machine boots from the user data Secret that its field dataSecretName names, so new machines cannot start without that Secret. " +
 		"The KubeVirt provider also needs the Secret to reconcile a running machine. " +
-		"If all machines that reference the Secret have already joined the cluster, the finding does not affect the pool's health. " +
+		"If all machines that reference the Secret already have an instance (on KubeVirt, a Node), the finding does not affect the pool's health. " +
 		"On KubeVirt, the finding is only a warning while a rollout replaces these machines.",
 	Fix:    fix.UserDataMissing,
 	Source: "NodePool Rollout State Machine, cleanupOutdated(); Secret Janitor",

@@ -35,6 +35,7 @@ func TestUserDataMissing(t *testing.T) {
 		{name: "a rollout that was given up is scaled down", manifest: machine(gone, joined) + "---\n" + scaledDown(gone), assume: editAssumed},
 		{name: "the old revision wants a machine", manifest: machine(here, joined) + "---\n" + strings.Replace(scaledDown(here), "status: {replicas: 2}", "status: {replicas: 1}", 1), edits: withoutOld, assume: editAssumed, want: []string{"error " + here}},
 		{name: "a machine that has not booted yet", manifest: machine(here, ""), edits: withoutOld, assume: editAssumed, want: []string{"error " + here}},
+		{name: "a booting instance has its user data", manifest: machine(here, "  status: {phase: Provisioned}\n"), edits: withoutOld, assume: editAssumed},
 		{
 			name:     "a machine that never booted is being deleted",
 			manifest: machine(here, "    deletionTimestamp: 2026-09-20T10:29:00Z\n"),
@@ -94,4 +95,15 @@ func TestUserDataMissingInPlaceOnKubeVirt(t *testing.T) {
 	require.NotEqual(t, -1, i)
 	assert.Equal(t, model.Error, p.Findings[i].Severity)
 	assert.Contains(t, p.Findings[i].Fix.Description, "an in-place upgrade replaces none")
+}
+
+func TestUserDataMissingNamesTheMachineWithoutInstance(t *testing.T) {
+	joined := machineItem("workers-1", "user-data-workers-7419af7f", "  status: {nodeRef: {name: workers-1}}\n")
+	stranded := machineItem("workers-2", "user-data-workers-7419af7f", "  status: {phase: Provisioning}\n")
+	p := hazardCase{manifest: samplePool + sampleWorkload + machineList + joined + stranded + "---\n" + sampleSecrets}.pool(t)
+
+	i := slices.IndexFunc(p.Findings, func(f model.Finding) bool { return f.Rule == userDataMissing.ID })
+	require.NotEqual(t, -1, i)
+	assert.Contains(t, p.Findings[i].Message, "Machine workers-2 ")
+	assert.Contains(t, p.Findings[i].Fix.Description, "kubectl delete machine.cluster.x-k8s.io workers-2 -n clusters-demo")
 }

@@ -20,26 +20,26 @@ type Description struct {
 const (
 	nothingToDo    = "You do not need to do anything."
 	letItFinish    = "Let the rollout finish. Another edit would restart the rollout."
-	keepsCurrent   = "The HyperShift operator keeps the Secrets of the newest boot configuration, and renews their token."
-	keepsDeployed  = "The HyperShift operator keeps the Secrets that machines now boot from, and renews their token. It creates no Secrets for the newest boot configuration yet."
-	retiresOld     = "The HyperShift operator creates and keeps the Secrets of the newest boot configuration. It retires the Secrets of the last completed rollout, whose token expires after two hours."
+	keepsCurrent   = "The HyperShift operator keeps the Secrets of the newest payload, and renews their token."
+	keepsDeployed  = "The HyperShift operator keeps the Secrets that machines now boot from, and renews their token. It creates no Secrets for the newest payload yet."
+	retiresOld     = "The HyperShift operator creates and keeps the Secrets of the newest payload. It retires the Secrets of the last completed rollout, whose token expires after two hours."
 	rollsNextEdit  = "You do not need to do anything. Nodes get the change with your next edit of the pool's configuration or release."
-	deployedIsSame = "the pool already uses its newest boot configuration (payload)"
+	deployedIsSame = "the pool already uses its newest payload"
 )
 
 var descriptions = []Description{
 	{nodepool.Steady, deployedIsSame, keepsCurrent, nothingToDo},
 	{
-		nodepool.ManagementDrift, "HyperShift itself changed the boot configuration (payload), and that change waits for the next rollout",
+		nodepool.ManagementDrift, "HyperShift itself changed the payload, and that change waits for the next rollout",
 		keepsDeployed + " The usual cause is an upgrade of the operator that brings another HAProxy image.", rollsNextEdit,
 	},
 	{
-		nodepool.CompletedDrift, "the pool uses its newest boot configuration (payload), but the last completed rollout delivered another one",
+		nodepool.CompletedDrift, "the pool uses its newest payload, but the last completed rollout delivered another one",
 		"The HyperShift operator renews only the token of the last completed rollout. New machines boot with another token, which stops working within 11 hours.",
 		"If the pool's rollout is stuck or paused, fix the cause that explain reports before the token expires. When the rollout completes, the HyperShift operator again refreshes the token that new machines boot with.",
 	},
 	{nodepool.NewRollout, "a requested change is starting or rolling out", retiresOld, letItFinish},
-	{nodepool.ContinuedRollout, "HyperShift itself changed the boot configuration (payload) during the rollout, which continues without that change", keepsDeployed, rollsNextEdit},
+	{nodepool.ContinuedRollout, "HyperShift itself changed the payload during the rollout, which continues without that change", keepsDeployed, rollsNextEdit},
 	{nodepool.AdoptedRollout, "the operator continues a rollout that an older version of the operator started", keepsDeployed, letItFinish},
 	{
 		nodepool.SupersededRollout, "another change was requested during the rollout",
@@ -47,7 +47,7 @@ var descriptions = []Description{
 		"Expect nodes that were already updated to be replaced again.",
 	},
 	{nodepool.Settled, deployedIsSame, keepsCurrent, nothingToDo},
-	{nodepool.Rolling, "nodes are getting the newest boot configuration (payload)", retiresOld, letItFinish},
+	{nodepool.Rolling, "nodes are getting the newest payload", retiresOld, letItFinish},
 	{
 		nodepool.WillRoll, "a change will start a rollout at the operator's next reconcile", retiresOld,
 		"Expect a rollout. If none begins, the pool is paused or the operator refuses the change; run explain with the pool's name to see the reason.",
@@ -59,7 +59,7 @@ var descriptions = []Description{
 	},
 	{
 		nodepool.Undetermined, "the input fits several states",
-		"No object records which boot configuration the HyperShift operator would generate now. " +
+		"No object records which payload the HyperShift operator would generate now. " +
 			"If the operator keeps the same Secrets in all possible states, the table of pools shows the most usual state with " +
 			Mark + ". Otherwise the table shows unknown.",
 		"Run explain with the pool's name. The report says which input would decide between the states.",

@@ -126,7 +126,7 @@ func PayloadOf(pool, name string) (role nodepool.SecretRole, hash string) {
 // decideDeletable returns No for any proof of use, and Yes only after every doubt is ruled out.
 func decideDeletable(p *nodepool.Pool, j Judgement, search references.Search) (deletable nodepool.Answer, reason, next string) {
 	if len(j.ReferencedBy) > 0 {
-		return nodepool.No, j.ReferencedBy[0] + " references the boot configuration that this Secret belongs to", ""
+		return nodepool.No, j.ReferencedBy[0] + " references the payload that this Secret belongs to", ""
 	}
 
 	_, observed := p.SecretNamed(j.Name)
@@ -141,7 +141,7 @@ func decideDeletable(p *nodepool.Pool, j Judgement, search references.Search) (d
 	isRetired := slices.Contains(retiredFates, j.Fate)
 	switch {
 	case j.Fate == nodepool.Kept, j.Fate == nodepool.Created, j.Fate == nodepool.Missing:
-		return nodepool.No, "the HyperShift operator still keeps the Secrets of this boot configuration", ""
+		return nodepool.No, "the HyperShift operator still keeps the Secrets of this payload", ""
 	case !observed:
 		return nodepool.Unknown, notInInput, "add the metadata of the Secrets: " + p.ListSecrets()
 	case !isRetired && Settle(p) != "":
@@ -155,7 +155,7 @@ func decideDeletable(p *nodepool.Pool, j Judgement, search references.Search) (d
 	case isNewerThanPool(p, j.Hash):
 		return nodepool.Unknown, "the Secret was created after the last recorded change of its pool, so a rollout that needs the Secret may have begun after the pool was read", readAgain
 	}
-	return nodepool.Yes, "the HyperShift operator no longer needs this Secret, and no Machine, MachineSet or MachineDeployment references its boot configuration", ""
+	return nodepool.Yes, "the HyperShift operator no longer needs this Secret, and no Machine, MachineSet or MachineDeployment references its payload", ""
 }
 
 const notInInput = "the input lacks the Secret, or its annotation " + nodepool.AnnotationNodePool
@@ -181,7 +181,7 @@ func whyPoolMayNeedItLater(p *nodepool.Pool) (reason, next string) {
 	case !p.Automated:
 		return "HyperShift manages no machines on this platform, so no object shows which nodes boot from this Secret", ""
 	case p.UpgradeType == "InPlace" && p.Rolls() != nodepool.No:
-		return "an in-place upgrade may be running, which also reads the old boot configuration", "ask again when the upgrade has completed"
+		return "an in-place upgrade may be running, which also reads the old payload", "ask again when the upgrade has completed"
 	}
 	return "", ""
 }

@@ -19,11 +19,6 @@ func (s Summary) String() string {
 		retiredText(s.Expiring, "expires", "expire"),
 		retiredText(s.Expired, "has expired", "have expired"))
 
-	// A long list of possible states would tell the reader nothing.
-	if s.Outcome == Unknown && len(retired) == 0 && len(s.States) > maxNamedStates {
-		return "unknown: the input does not show which ones the operator keeps"
-	}
-
 	parts := append([]string{s.outcomeText()}, retired...)
 	if s.Outcome == Unknown && len(retired) > 0 {
 		parts = slices.Concat(retired, []string{"the rest is unknown"})

@@ -95,6 +95,14 @@ func newReportedStep(u steps.Unmet) reportedStep {
 	return reportedStep{Problem: problemOf(u), causes: u.Causes, kind: u.Kind, effect: u.Effect, overdue: u.IsOverdue()}
 }
 
+// IsOverdue reports whether the assessment found that a condition has held up a step for longer than
+// its time limit.
+func IsOverdue(r *Report, step Step, c Condition) bool {
+	return slices.ContainsFunc(r.reported, func(s reportedStep) bool {
+		return s.overdue && s.Step == step && s.Condition.Type == c.Type && s.Condition.Reason == c.Reason
+	})
+}
+
 // Blocker is an unmet step as the output field blockedBy lists it.
 type Blocker struct {
 	Problem

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -63,10 +64,21 @@ func incompleteDumpHint(s *model.Snapshot) string {
 
 	for _, cluster := range s.List(pools.ClusterKind, "") {
 		if !cluster.Rendered() {
-			return fmt.Sprintf(" For the health of the Cluster itself, name cluster/%s. To add its pools, run: %s", cluster.Name, dumpCommand(cluster))
+			return clusterWithoutPoolsHint(s, cluster)
 		}
 	}
 	return ""
+}
+
+// clusterWithoutPoolsHint asks for a Cluster's pools, unless the dump shows that the Cluster has
+// standalone MachineSets or Machines instead.
+func clusterWithoutPoolsHint(s *model.Snapshot, cluster *model.Object) string {
+	hint := " For the health of the Cluster itself, name cluster/" + cluster.Name + "."
+	standalone := slices.Concat(s.List(nodepool.MachineSetKind, cluster.Namespace), s.List(machineKind, cluster.Namespace))
+	if slices.ContainsFunc(standalone, func(o *model.Object) bool { return clusterNameOf(o) == cluster.Name }) {
+		return hint
+	}
+	return hint + " To add its pools, run: " + dumpCommand(cluster)
 }
 
 // provablyHasNoPool reports whether no fuller dump could have a pool for a MachineSet or Machine. A Machine

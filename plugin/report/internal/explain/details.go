@@ -77,7 +77,7 @@ func NodePoolCauses(p *nodepool.Pool) []string {
 }
 
 const (
-	decisionIntro = "With these questions, the HyperShift operator decides which payload (boot configuration of the nodes) it keeps Secrets for. " +
+	decisionIntro = "With these questions, the HyperShift operator decides which payload it keeps Secrets for. " +
 		"A payload is \"current\" if the operator would generate it now, \"deployed\" if new machines boot with it, and \"completed\" if it was the last to reach all nodes."
 	severalPathsNote = "Some values are unknown, so several paths through the questions are possible. \"On this path\" marks a question that only some of these paths reach."
 )

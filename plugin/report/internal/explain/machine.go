@@ -21,7 +21,7 @@ func (p poolPage) machineSections(s display.Style) []pageSection {
 		}
 
 		title := s.Cyan("Machine " + display.Clean(m.Name))
-		sections = append(sections, pageSection{title: title, entries: plainParagraphs(3, texts...), priority: priorityHead})
+		sections = append(sections, pageSection{title: title, entries: quotingParagraphs(texts...), priority: priorityHead})
 	}
 	return sections
 }

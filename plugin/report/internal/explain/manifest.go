@@ -40,15 +40,15 @@ func (m *manifestFacts) spec() []string {
 	return []string{"Size: " + m.size, "Version: " + cmp.Or(m.version, "not set"), "Strategy: " + m.strategy}
 }
 
-// sections returns the page's sections. The numbers limit the lines of each paragraph.
+// sections returns the page's sections.
 func (m *manifestFacts) sections(s display.Style) []pageSection {
 	out := []pageSection{
-		{title: s.Cyan("Spec"), entries: plainParagraphs(2, m.spec()...), priority: priorityCause},
-		{title: s.Cyan("Changing any of these rolls the pool"), entries: plainParagraphs(9, m.triggers...), priority: priorityAdvice},
-		{title: s.Cyan("Not in the input"), entries: plainParagraphs(1, m.missingObjects...), priority: priorityEdits},
+		{title: s.Cyan("Spec"), entries: quotingParagraphs(m.spec()...), priority: priorityCause},
+		{title: s.Cyan("Changing any of these rolls the pool"), entries: plainParagraphs(m.triggers...), priority: priorityAdvice},
+		{title: s.Cyan("Not in the input"), entries: plainParagraphs(m.missingObjects...), priority: priorityEdits},
 	}
 	if m.secrets != "" {
-		out = append(out, pageSection{title: s.Cyan("Secrets") + "  unknown", entries: plainParagraphs(2, m.secrets)})
+		out = append(out, pageSection{title: s.Cyan("Secrets") + "  unknown", entries: plainParagraphs(m.secrets)})
 	}
 	return out
 }
@@ -109,7 +109,7 @@ func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
 		input:   p.Snapshot,
 		size:    sizeOf(p.Object).String(),
 		version: cmp.Or(p.Versions.Requested.Value, p.ReleaseImage()),
-		secrets: "For each version of the nodes' boot configuration, the HyperShift operator creates a token Secret and a user-data Secret in namespace " + p.ControlPlaneNamespace + ".",
+		secrets: "For each version of the nodes' payload, the HyperShift operator creates a token Secret and a user-data Secret in namespace " + p.ControlPlaneNamespace + ".",
 	}
 	strategy := poolspec.OwnStrategy(p.Object)
 	m.strategy = strategyText(strategy)

@@ -19,18 +19,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// A pool's page has at most pageLines lines, of which the findings may take findingLines.
-const (
-	pageLines    = 40
-	findingLines = 8
-)
-
 // The priorities of the sections of a page, lowest first. The lowest is shortened first.
 const (
 	priorityPayload = iota
 	priorityNext
 	priorityEdits
 	prioritySecrets
+	priorityFindings
 	priorityAdvice
 	priorityCause
 	priorityHead
@@ -82,23 +77,24 @@ func clusterPoolPage(p *pools.Pool) poolPage {
 	return page
 }
 
-// text returns the page without the findings. The number given to plainParagraphs limits the lines of
-// each paragraph. If the page is still too long, layOutPage shortens the sections by priority.
-func (p poolPage) text(s display.Style) string {
+// text returns the page without the findings.
+func (p poolPage) text(s display.Style) string { return layOutPage(s, p.sections(s)) }
+
+func (p poolPage) sections(s display.Style) []pageSection {
 	if p.manifest != nil {
-		return layOutPage(s, append([]pageSection{p.head(s)}, p.manifest.sections(s)...), pageLines-findingLines)
+		return append([]pageSection{p.head(s)}, p.manifest.sections(s)...)
 	}
 
-	wait := []pageSection{{title: s.Cyan("Waiting"), titleWidth: len("Waiting"), leadSentence: display.Sentence(p.wait.Sentence), entries: plainParagraphs(4, p.waitDetails()...), priority: priorityCause}}
+	wait := []pageSection{{title: s.Cyan("Waiting"), titleWidth: len("Waiting"), leadSentence: display.Sentence(p.wait.Sentence), entries: quotingParagraphs(p.waitDetails()...), priority: priorityCause}}
 	head := append([]pageSection{p.head(s)}, p.machineSections(s)...)
 	causeSections := []pageSection{
 		{title: s.Cyan("Cause"), titleWidth: len("Cause"), leadSentence: p.causeSummary(), entries: p.withShortChain(s).causeParagraphs(), priority: priorityCause},
-		{title: s.Cyan("What to do"), entries: plainParagraphs(3, p.whatToDo()...), priority: priorityAdvice},
-		{title: s.Cyan("What changed"), entries: plainParagraphs(2, p.editsBesidesCause()...), priority: priorityEdits},
+		{title: s.Cyan("What to do"), entries: plainParagraphs(p.whatToDo()...), priority: priorityAdvice},
+		{title: s.Cyan("What changed"), entries: quotingParagraphs(p.editsBesidesCause()...), priority: priorityEdits},
 	}
 	closing := []pageSection{
-		{title: s.Cyan("What happens next"), entries: plainParagraphs(2, p.whatNext()...), priority: priorityNext},
-		{title: s.Cyan("Notes"), entries: plainParagraphs(3, p.notes()...), priority: priorityAdvice},
+		{title: s.Cyan("What happens next"), entries: plainParagraphs(p.whatNext()...), priority: priorityNext},
+		{title: s.Cyan("Notes"), entries: quotingParagraphs(p.notes()...), priority: priorityAdvice},
 	}
 
 	// In a normal rollout, the user knows the edits, so the wait comes first. Any other cause comes
@@ -107,7 +103,7 @@ func (p poolPage) text(s display.Style) string {
 	if p.isNormalRollout() {
 		answer = slices.Concat(wait, causeSections)
 	}
-	return layOutPage(s, slices.Concat(head, answer, closing, p.kindSections(s)), pageLines-findingLines)
+	return slices.Concat(head, answer, closing, p.kindSections(s))
 }
 
 func (p poolPage) head(s display.Style) pageSection {
@@ -116,7 +112,7 @@ func (p poolPage) head(s display.Style) pageSection {
 	if text := age(p.Since, p.now); text != "" {
 		title += " for " + text
 	}
-	return pageSection{entries: []paragraph{{label: title, maxLines: 1}, {text: p.summary(), maxLines: 2}}, priority: priorityHead}
+	return pageSection{entries: []paragraph{{label: title}, {text: p.summary()}}, priority: priorityHead}
 }
 
 // age returns the time from since to now, such as "5m", or "" if that is not known.
@@ -204,24 +200,28 @@ func (p poolPage) notes() []string {
 // ..."). A message is quoted only once.
 func (p poolPage) causeParagraphs() []paragraph {
 	if p.isNormalRollout() {
-		return plainParagraphs(2, p.edits...)
+		return quotingParagraphs(p.edits...)
 	}
 	var out []paragraph
 	var shown shownMessages
-	add := func(prefix string, c pool.Cause, lines int) {
-		out = append(out, paragraph{text: prefix + shown.omit(p.causeLine(c)), maxLines: lines})
+	add := func(prefix string, c pool.Cause) {
+		length := quoteLength
+		if isRoot := prefix == ""; !isRoot && c.Condition != "" {
+			length = minorQuoteLength
+		}
+		out = append(out, paragraph{text: prefix + shown.omit(p.causeLine(c)), shortLength: length})
 		shown = shown.with(c)
 	}
 	if p.Cause != nil {
-		add("", *p.Cause, 4)
+		add("", *p.Cause)
 	}
 	for _, c := range p.Chain {
 		if c.Reason != health.SpecChanged {
-			add("so ", c, 2)
+			add("so ", c)
 		}
 	}
 	for _, c := range p.Also {
-		add("also ", c, 2)
+		add("also ", c)
 	}
 	return out
 }
@@ -274,10 +274,10 @@ var rulesRestatingCause = []string{
 	"nodepool/inplace-failed", "nodepool/ignition-not-reached",
 }
 
-// briefFindings returns the end of a pool's page: a line or two for each finding, without the messages
+// findingSections returns the end of a pool's page: a paragraph for each finding, without the messages
 // that the Cause section has already quoted, and then a line on what -o wide would add.
-func (l *Line) briefFindings(s display.Style) string {
-	list := pageSection{title: s.Cyan("Findings")}
+func (l *Line) findingSections(s display.Style) []pageSection {
+	list := pageSection{title: s.Cyan("Findings"), priority: priorityFindings}
 	failing := l.Failing()
 	suppressed := 0
 	for _, f := range l.findings {
@@ -285,7 +285,7 @@ func (l *Line) briefFindings(s display.Style) string {
 		case f.Suppressed != nil:
 			suppressed++
 		case f.Rule == hazards.UndeterminedRule: // the Secrets section says it
-		case failing && slices.Contains(rulesRestatingCause, f.Rule):
+		case failing && slices.Contains(rulesRestatingCause, f.Rule), l.Cause != nil && f.Message == l.Cause.Message:
 			list.entries = append(list.entries, findingParagraph(f, "", s))
 		case strings.HasPrefix(f.Rule, "config/"):
 			list.entries = append(list.entries, findingParagraph(f, display.JoinNonEmpty(": ", document.Place(f.Position), f.Message), s))
@@ -313,20 +313,20 @@ func (l *Line) briefFindings(s display.Style) string {
 		hint = strings.Join(more[:len(more)-1], ", ") + " and " + hint
 	}
 	footer := pageSection{entries: faintParagraph(s, "Add -o wide to see "+hint+".")}
-	return "\n" + layOutPage(s, []pageSection{list, footer}, findingLines-1)
+	return []pageSection{list, footer}
 }
 
 // faintParagraph paints a text line by line, because terminals end colours at line breaks.
 func faintParagraph(s display.Style, text string) []paragraph {
 	lines := strings.Split(s.Wrap(text, "", ""), "\n")
-	return []paragraph{{label: strings.Join(lists.Map(lines, s.Faint), "\n"), maxLines: len(lines)}}
+	return []paragraph{{label: strings.Join(lists.Map(lines, s.Faint), "\n")}}
 }
 
 func findingParagraph(f model.Finding, text string, s display.Style) paragraph {
 	rule := display.Clean(f.Rule)
 	return paragraph{
 		label: s.Severity(f.Severity) + "  " + s.Bold(rule) + "  ", labelWidth: len(f.Severity) + len(rule) + 4,
-		text: text, maxLines: 3,
+		text: text, shortLength: quoteLength,
 	}
 }
 
@@ -347,7 +347,7 @@ func payloadSection(s display.Style, pool *nodepool.Pool) pageSection {
 		}
 		texts = append(texts, p.Notes...)
 	}
-	return pageSection{title: s.Cyan("Payload"), entries: plainParagraphs(2, texts...), priority: priorityPayload}
+	return pageSection{title: s.Cyan("Payload"), entries: plainParagraphs(texts...), priority: priorityPayload}
 }
 
 // whyAndNext returns the sentences that say why a pool has its health, and what comes next.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -23,7 +24,7 @@ type pageSection struct {
 	omitted int
 }
 
-func (x pageSection) heading(s display.Style) string {
+func (x *pageSection) heading(s display.Style) string {
 	if x.leadSentence == "" {
 		return x.title
 	}
@@ -32,45 +33,100 @@ func (x pageSection) heading(s display.Style) string {
 	return x.title + "  " + strings.TrimPrefix(s.Wrap(display.Clean(x.leadSentence), indent, indent), indent)
 }
 
+func (x *pageSection) indent() string {
+	if x.title == "" {
+		return ""
+	}
+	return "  "
+}
+
 // paragraph is an entry of a section.
 type paragraph struct {
 	// label may contain color codes, so labelWidth gives its width on the screen.
 	label      string
 	labelWidth int
 	text       string
-	// maxLines limits the text, unless the style is wide.
-	maxLines int
+	// shortLength is the number of characters to which the text may be cut if the page is too long. It is
+	// zero for a text that quotes nothing, because the plugin's own sentences are never cut.
+	shortLength int
 }
 
-// plainParagraphs makes entries without labels.
-func plainParagraphs(maxLines int, texts ...string) []paragraph {
-	return lists.Map(texts, func(text string) paragraph { return paragraph{text: text, maxLines: maxLines} })
+// A controller's message can fill several screens. These are the lengths to which its paragraph is cut.
+const (
+	// quoteLength leaves whole what the plugin writes before and after the message.
+	quoteLength = 600
+	// minorQuoteLength is for a condition that is not the root cause.
+	minorQuoteLength = 240
+)
+
+// plainParagraphs makes entries of the plugin's own sentences.
+func plainParagraphs(texts ...string) []paragraph {
+	return lists.Map(texts, func(text string) paragraph { return paragraph{text: text} })
 }
 
-// layOutPage returns the sections as text. It drops entries until the text fits into maxLines, but
-// keeps one in each section. With -o wide, it drops nothing.
-func layOutPage(s display.Style, sections []pageSection, maxLines int) string {
-	sections = slices.DeleteFunc(sections, func(x pageSection) bool { return x.title != "" && len(x.entries) == 0 })
-	for !s.Wide && pageHeight(s, sections) > maxLines {
-		lowest := -1
-		for i, x := range sections {
-			if len(x.entries) > 1 && (lowest < 0 || x.priority < sections[lowest].priority) {
-				lowest = i
+// quotingParagraphs makes entries of texts that may quote a message or value of any length.
+func quotingParagraphs(texts ...string) []paragraph {
+	return lists.Map(texts, func(text string) paragraph { return paragraph{text: text, shortLength: quoteLength} })
+}
+
+// pageLines is the height that a pool's page should not exceed.
+const pageLines = 40
+
+// fitToPage shortens the sections until they fit into pageLines. It first cuts long quotes, and then
+// drops whole entries. Both begin at the section with the lowest priority.
+func fitToPage(s display.Style, sections []pageSection) {
+	tooLong := func() bool { return pageHeight(s, sections) > pageLines }
+	if !tooLong() {
+		return
+	}
+
+	var byPriority []*pageSection
+	for i := range sections {
+		if sections[i].title != "" { // the head and the footer stay whole
+			byPriority = append(byPriority, &sections[i])
+		}
+	}
+	slices.SortStableFunc(byPriority, func(a, b *pageSection) int { return cmp.Compare(a.priority, b.priority) })
+
+	for _, x := range byPriority {
+		x.keepFirst(pageLines) // more can never fit, and measuring them is slow
+		for i, e := range slices.Backward(x.entries) {
+			if e.shortLength > 0 && tooLong() {
+				// Secrets are masked first, because a part of one would not be recognized.
+				x.entries[i].text = display.WithoutMiddle(display.Clean(e.text), e.shortLength)
 			}
 		}
-		if lowest < 0 {
-			break
-		}
-		x := &sections[lowest]
-		x.entries = x.entries[:len(x.entries)-1]
-		x.omitted++
 	}
+
+	// Entries are dropped in rounds, so that one long list does not empty all sections of lower priority.
+	for _, minEntries := range []int{6, 3, 1} {
+		for _, x := range byPriority {
+			for len(x.entries) > minEntries && tooLong() {
+				x.keepFirst(len(x.entries) - 1)
+			}
+		}
+	}
+}
+
+func (x *pageSection) keepFirst(n int) {
+	if n < len(x.entries) {
+		x.omitted += len(x.entries) - n
+		x.entries = x.entries[:n]
+	}
+}
+
+// layOutPage returns the sections as text. With -o wide, it shortens nothing.
+func layOutPage(s display.Style, sections []pageSection) string {
+	sections = slices.DeleteFunc(sections, func(x pageSection) bool { return x.title != "" && len(x.entries) == 0 })
+	if !s.Wide {
+		fitToPage(s, sections)
+	}
+
 	p := &display.Page{Style: s}
 	for _, x := range sections {
 		p.BlankLine()
-		indent := ""
+		indent := x.indent()
 		if x.title != "" {
-			indent = "  "
 			p.Line(x.heading(s))
 		}
 		for _, e := range x.entries {
@@ -89,15 +145,19 @@ func withScreenWidth(s display.Style) display.Style {
 	return s
 }
 
+// pageHeight counts the lines that the sections take on a screen, which also breaks a word that is wider
+// than itself.
 func pageHeight(s display.Style, sections []pageSection) int {
+	s = withScreenWidth(s)
 	n := len(sections) - 1
 	for _, x := range sections {
 		if x.title != "" {
-			n += 1 + strings.Count(x.heading(withScreenWidth(s)), "\n")
+			n += 1 + strings.Count(x.heading(s), "\n")
 		}
 		n += min(x.omitted, 1)
 		for _, e := range x.entries {
-			n += 1 + strings.Count(paragraphText(withScreenWidth(s), e, "  "), "\n")
+			wrapped := 1 + strings.Count(paragraphText(s, e, x.indent()), "\n")
+			n += max(wrapped, utf8.RuneCountInString(e.text)/s.Width)
 		}
 	}
 	return n
@@ -105,16 +165,6 @@ func pageHeight(s display.Style, sections []pageSection) int {
 
 func paragraphText(s display.Style, e paragraph, indent string) string {
 	first := indent + strings.Repeat(" ", e.labelWidth)
-	text := display.Clean(e.text)
-	hanging := indent + indent
-	if !s.Wide {
-		// Shorten the text a few characters at a time, until it wraps to at most maxLines.
-		room := e.maxLines*withScreenWidth(s).Width - e.labelWidth
-		for room > 0 && strings.Count(withScreenWidth(s).Wrap(text, first, hanging), "\n") >= e.maxLines {
-			text = display.WithoutMiddle(display.Clean(e.text), room)
-			room -= 8
-		}
-		text = display.WithoutMiddle(text, e.maxLines*withScreenWidth(s).Width) // a long word is not wrapped
-	}
-	return strings.TrimRight(indent+e.label+strings.TrimPrefix(s.Wrap(text, first, hanging), first), " ")
+	wrapped := s.Wrap(display.Clean(e.text), first, indent+indent)
+	return strings.TrimRight(indent+e.label+strings.TrimPrefix(wrapped, first), " ")
 }

@@ -61,7 +61,7 @@ func ownerText(j secretstate.Judgement) string {
 	if j.Role == nodepool.UserDataSecret {
 		role = "user data"
 	}
-	return "NodePool " + j.NodePool + ", as the " + role + " for its boot configuration (payload) " + j.Hash
+	return "NodePool " + j.NodePool + ", as the " + role + " for its payload " + j.Hash
 }
 
 func usersText(j secretstate.Judgement, s display.Style) string {

@@ -29,7 +29,7 @@ func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 		title:        s.Cyan("Secrets"),
 		titleWidth:   len("Secrets"),
 		leadSentence: summary.String(),
-		entries:      plainParagraphs(4, stateSentences(p, summary, s.Wide)...),
+		entries:      plainParagraphs(stateSentences(p, summary, s.Wide)...),
 		priority:     prioritySecrets,
 	}
 
@@ -45,10 +45,10 @@ func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 		}
 		name := display.Clean(v.Name)
 		label := name + strings.Repeat(" ", width-len(name)+2) + fateColor[v.Fate](s, fate)
-		if !v.Observed {
-			label += s.Faint("  (not in the input)")
+		if remark := absenceRemark(p, v); remark != "" {
+			label += s.Faint("  (" + remark + ")")
 		}
-		out.entries = append(out.entries, paragraph{label: label, maxLines: 1})
+		out.entries = append(out.entries, paragraph{label: label})
 		nextHasSameReasons := i+1 < len(secrets) && slices.Equal(v.Because, secrets[i+1].Because)
 		if s.Wide && !nextHasSameReasons {
 			for _, because := range v.Because {
@@ -57,9 +57,23 @@ func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 		}
 	}
 	if len(secrets) == 0 && !p.HasNoSecretsYet() {
-		out.entries = append(out.entries, paragraph{text: "The input has no Secrets of this pool.", maxLines: 1})
+		out.entries = append(out.entries, paragraph{text: "The input has no Secrets of this pool."})
 	}
 	return out
+}
+
+// absenceRemark says that a Secret was not seen. It is "" if the Secret exists, or if its fate already
+// says that it does not.
+func absenceRemark(p *nodepool.Pool, v nodepool.Verdict) string {
+	switch {
+	case v.Observed:
+		return ""
+	case !p.Has.Secrets: // without a complete list of Secrets, it may exist
+		return "not read"
+	case v.Fate == nodepool.Deleted, v.Fate == nodepool.Missing, v.Fate == nodepool.Created:
+		return ""
+	}
+	return "does not exist"
 }
 
 // FateText says in a few words what the operator does with a Secret, in agreement with the summary.

@@ -43,7 +43,7 @@ func (d *Explain) footer(lines []*Line, style display.Style) []string {
 			"Releases: "+releaseCountsText(lines, style.Limit))
 	}
 	if style.Wide && slices.ContainsFunc(lines, func(l *Line) bool { return l.Kind == nodepool.NodePoolKind.Kind }) {
-		out = append(out, "OPERATOR: whether the HyperShift operator rolls nodes or defers the rollout when a change in the management cluster alters the nodes' boot configuration.")
+		out = append(out, "OPERATOR: whether the HyperShift operator rolls nodes or defers the rollout when a change in the management cluster alters the nodes' payload.")
 	}
 	if notes := lists.Distinct(lists.FlatMap(lines, func(l *Line) []string { return l.Notes })); len(notes) > 0 {
 		out = append(out, "Notes: "+display.Some(notes, style.Limit)+".")

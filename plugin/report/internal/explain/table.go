@@ -119,15 +119,17 @@ func (t table) manifestLayout() string {
 		column{"ISSUE", 0, hasIssues, display.Uncolored(func(l *Line) string { return cmp.Or(issueText(l), "-") })},
 		column{"LABELS", 0, t.ShowLabels, labelsCell},
 	)...)
-	return t.formatWithLastColumn(columns, "SOURCE", t.longest(sourceText), func(l *Line, room int) string {
-		return display.WithoutStart(display.Clean(sourceText(l)), room)
-	})
+	columns, room := t.makeRoom(columns, "SOURCE", t.longest(sourceText))
+	source := func(l *Line) string { return display.WithoutStart(display.Clean(sourceText(l)), room) }
+	columns = append(columns, t.columns(column{"SOURCE", 0, room > 0, display.Uncolored(source)})...)
+	return display.FormatTable(columns, t.style, true)
 }
 
 // widthWithSecrets is the terminal width from which the SECRETS column is never dropped.
-const widthWithSecrets = 80
+const widthWithSecrets = 60
 
-// briefLayout returns the terminal table, with a shortened cause for each pool.
+// briefLayout returns the terminal table. If the cause of a Stuck or Degraded pool does not fit into
+// its cell, it is shown below the row. Other causes are shortened.
 func (t table) briefLayout() string {
 	nodePools, _ := t.hasPoolKinds()
 	secretsDropOrder := 0
@@ -145,7 +147,24 @@ func (t table) briefLayout() string {
 	)...)
 
 	// The cause matters most, so other columns are dropped until it has a third of the line.
-	return t.formatWithLastColumn(columns, "CAUSE", min(t.longest(causeText), t.style.Width/3), shortenedCause)
+	columns, room := t.makeRoom(columns, "CAUSE", min(t.longest(causeText), t.style.Width/3))
+	isBelowRow := func(l *Line) bool { return l.Failing() && !l.plainCause().fits(room) }
+	cause := func(l *Line) string {
+		if isBelowRow(l) {
+			return ""
+		}
+		return shortenedCause(l, room)
+	}
+	columns = append(columns, t.columns(column{"CAUSE", 0, room > 0, display.Uncolored(cause)})...)
+
+	header, body, _ := strings.Cut(display.FormatTable(columns, t.style, true), "\n")
+	rows := strings.Split(body, "\n")
+	for i, l := range t.lines {
+		if isBelowRow(l) {
+			rows[i] += "\n" + t.style.Wrap(display.WithoutMiddle(display.Clean(causeText(l)), quoteLength), "  ", "  ")
+		}
+	}
+	return header + "\n" + strings.Join(rows, "\n")
 }
 
 func (t table) longest(text func(*Line) string) int {
@@ -155,22 +174,20 @@ func (t table) longest(text func(*Line) string) int {
 // minLastColumnWidth is the width below which a shortened text is useless.
 const minLastColumnWidth = 10
 
-// formatWithLastColumn drops columns until a last column has wantedWidth, and shortens its texts to the
-// width that remains.
-func (t table) formatWithLastColumn(columns []*display.Column, title string, wantedWidth int, text func(l *Line, room int) string) string {
+// makeRoom drops columns until a last column with the title has wantedWidth, and returns the width that
+// remains for it. If that column would be empty or too narrow, it drops none, and room is zero.
+func (t table) makeRoom(columns []*display.Column, title string, wantedWidth int) (kept []*display.Column, room int) {
 	if wantedWidth == 0 {
-		return display.FormatTable(columns, t.style, true)
+		return columns, 0
 	}
 	wantedWidth = max(wantedWidth, len(title))
 
-	fitted := display.Fit(columns, max(t.style.Width-wantedWidth-display.ColumnGap, 1))
-	room := t.style.Width - display.TableWidth(fitted) - display.ColumnGap
+	kept = display.Fit(columns, max(t.style.Width-wantedWidth-display.ColumnGap, 1))
+	room = t.style.Width - display.TableWidth(kept) - display.ColumnGap
 	if room < min(wantedWidth, minLastColumnWidth) {
-		return display.FormatTable(columns, t.style, true)
+		return columns, 0
 	}
-
-	cell := func(l *Line) display.Cell { return display.Cell{Text: text(l, room)} }
-	return display.FormatTable(append(fitted, t.columns(column{title, 0, true, cell})...), t.style, true)
+	return kept, room
 }
 
 // identityColumns returns the columns that name a pool on a terminal. The kind is shown only if pools

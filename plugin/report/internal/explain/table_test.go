@@ -1,6 +1,7 @@
 package explain_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,11 +13,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 )
 
-func TestTerminalHasOneLineForEachPool(t *testing.T) {
+func TestTerminalHasOneRowForEachPool(t *testing.T) {
 	for _, doc := range []*explain.Explain{demo(t), demo(t, "cluster/shop"), manifests(t)} {
 		for width := 60; width <= 220; width += 7 {
 			table, _, _ := strings.Cut(doc.Text(display.Style{Width: width}), "\n\n")
-			lines := strings.Split(table, "\n")
+			isCause := func(line string) bool { return strings.HasPrefix(line, "  ") }
+			lines := slices.DeleteFunc(strings.Split(table, "\n"), isCause)
 			require.Len(t, lines, 1+doc.Count(), table)
 
 			for i, pool := range explain.Views(doc) {
@@ -47,9 +49,14 @@ func TestTableSaysWhatTheSecretStatesAgreeOn(t *testing.T) {
 	assert.ElementsMatch(t, []string{"NewRollout or ContinuedRollout", "unknown"}, states)
 }
 
-func TestCauseIsCutOnlyToTheTerminal(t *testing.T) {
+func TestCauseOfAStuckPoolIsNotCut(t *testing.T) {
 	doc := demo(t, "drained", "signage")
-	assert.Contains(t, doc.Text(display.Style{Width: 80}), "...")
-	assert.NotContains(t, doc.Text(display.Style{Width: 400}), "...")
+	for _, width := range []int{60, 80, 100, 400} {
+		table := doc.Text(display.Style{Width: width})
+		assert.Contains(t, table, "SECRETS")
+		assert.Contains(t, strings.Join(strings.Fields(table), " "), "the disk is full")
+		assert.NotContains(t, table, "...")
+	}
 	assert.NotContains(t, doc.Text(display.Style{Width: 80, Wide: true}), "...")
+	assert.NotContains(t, doc.Text(display.Style{}), "\n ", "a pipe gets one line for each pool")
 }

@@ -39,7 +39,7 @@ func (d *Explain) Text(style display.Style) string {
 func (d *Explain) singlePoolText(style display.Style) string {
 	l := d.linesInReportOrder()[0]
 	if !style.Wide {
-		return l.pageText(style) + l.briefFindings(style) + d.runFindingsText(style)
+		return l.pageWithFindings(style) + d.runFindingsText(style)
 	}
 	var findings []*model.Finding
 	for _, f := range d.Findings() {
@@ -49,6 +49,15 @@ func (d *Explain) singlePoolText(style display.Style) string {
 	}
 	observations := observationsText(observationsTitle, l.otherObservations(), causeMessages(l.Status), l.now, style)
 	return l.pageText(style) + observations + d.observationsOutsidePools(style) + l.details(style) + findingsBelow(findings, d.NotEvaluated(), style)
+}
+
+// pageWithFindings lays out a pool's page together with its findings, so that they share its lines.
+func (l *Line) pageWithFindings(style display.Style) string {
+	page, known := l.page()
+	if !known { // a stored report has the page only as text
+		return l.pageText(style) + "\n" + layOutPage(style, l.findingSections(style))
+	}
+	return layOutPage(style, append(page.sections(style), l.findingSections(style)...))
 }
 
 // details returns what -o wide adds to the page. A pool without a status has none.

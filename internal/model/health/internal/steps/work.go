@@ -104,7 +104,7 @@ func (p *Pool) UnseenEdit() (chain.Link, bool) {
 				Object:  o.Object,
 				Reason:  EditNotObserved,
 				Message: fmt.Sprintf("its controller has not seen the latest edit: the spec is at generation %d, the status at %d", o.Generation(), observed),
-				Since:   tree.Latest(o.EditedAt(), o.ProgressSeenAt),
+				Since:   tree.Latest(o.LatestEditAt(), o.ProgressSeenAt),
 			}, true
 		}
 	}

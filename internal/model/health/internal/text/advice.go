@@ -332,6 +332,8 @@ func adviceForHolds(holds []steps.Hold, failingPool *model.Object) []string {
 
 func adviceForUnknown(t *tree.Tree, d cause.Diagnosis) []string {
 	switch link := d.Chain[0]; {
+	case link.Reason == steps.EditNotObserved && t.ObjectFor(link.Object).HasUndatedScaling():
+		return []string{"the pool may have just been scaled, for which Kubernetes records no time; if nothing changes within a minute, check that its controller is running" + logsOf(t, link.Object.Reference())}
 	case link.Reason == steps.EditNotObserved:
 		return []string{"the input does not say when the edit was made: add --show-managed-fields to kubectl get, or check that the pool's controller is running" + logsOf(t, link.Object.Reference())}
 	case link.Reason == steps.NodesMissing:

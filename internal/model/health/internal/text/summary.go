@@ -58,7 +58,7 @@ func rolloutProgress(c tree.Counts) string {
 	progress := fmt.Sprintf("%d up to date, %d outdated", *c.UpToDate, *c.Total-*c.UpToDate)
 	if *c.Total > max(*c.Desired, *c.Available) {
 		// During a surge, the parts add up to neither of the numbers before.
-		return fmt.Sprintf("; the pool has %s, %d more than desired: %s", countMachines(*c.Total), *c.Total-*c.Desired, progress)
+		return fmt.Sprintf("; %d exist (%d extra): %s", *c.Total, *c.Total-*c.Desired, progress)
 	}
 	return "; " + progress
 }

@@ -103,13 +103,29 @@ func (o *Object) ObservedGeneration() int {
 	return observed
 }
 
-// EditedAt is when the spec was last written, also by an autoscaler.
+// EditedAt is the last recorded write of the spec, also by an autoscaler.
 func (o *Object) EditedAt() time.Time {
 	// Reading managedFields is slow, and few healthy pools need it.
 	o.editedOnce.Do(func() {
 		o.editedAt = Latest(conditions.FieldEditedAt(o.Object, "spec"), conditions.SubresourceWrittenAt(o.Object, "scale"))
 	})
 	return o.editedAt
+}
+
+// HasUndatedScaling reports whether the object was scaled at an unknown time, which may be later than
+// EditedAt. The API server records no time for a write to the scale subresource, as by `kubectl scale`.
+func (o *Object) HasUndatedScaling() bool {
+	return slices.ContainsFunc(o.Find("metadata", "managedFields").Items(), func(entry model.Value) bool {
+		return entry.Find("subresource").Text() == "scale" && entry.Find("time").Time().IsZero()
+	})
+}
+
+// LatestEditAt is when the spec got its present generation, or zero if that is unknown.
+func (o *Object) LatestEditAt() time.Time {
+	if o.HasUndatedScaling() {
+		return time.Time{}
+	}
+	return o.EditedAt()
 }
 
 // HostState is where a physical host is in its provisioning, "" for other objects.
