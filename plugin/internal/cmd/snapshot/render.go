@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"path"
 	"slices"
 
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
@@ -51,10 +53,30 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 	rendered := side.Snapshot()
 	for _, problem := range rendered.Problems() {
 		if !problem.Idle { // An idle file is not applied to any cluster.
-			fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask("warning: not in the snapshot: "+problem.File+": "+problem.Message+"; "+problem.How)))
+			o.warnOfOmission(problem.File + ": " + problem.Message + "; " + problem.How)
 		}
 	}
-	return o.prepareForStorage(rendered.Every(), o.SecretsOf(rendered)), nil
+
+	stored := o.prepareForStorage(rendered.Every(), o.SecretsOf(rendered))
+	for _, in := range omittedInstallations(rendered, stored) {
+		o.warnOfOmission(fmt.Sprintf("%s %s installs or configures %s, so a check of the snapshot misses the rollouts that an edit of it causes; check the manifests themselves, or use the preflight command",
+			in.Object.Kind, path.Join(in.Object.Namespace, in.Object.Name), in.Controller.Name))
+	}
+	return stored, nil
+}
+
+func (o *snapshotOptions) warnOfOmission(text string) {
+	fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask("warning: not in the snapshot: "+text)))
+}
+
+// omittedInstallations returns the installations of controllers that the snapshot leaves out. Their
+// scripts and arguments may hold credentials.
+func omittedInstallations(rendered, stored *model.Snapshot) []*install.Installation {
+	kept := lists.Map(desired.Objects(stored), (*model.Object).Reference)
+	return lists.FilterMap(rendered.All(), func(object *model.Object) (*install.Installation, bool) {
+		in := install.Of(object)
+		return in, in != nil && !slices.Contains(kept, object.Reference())
+	})
 }
 
 // prepareForStorage keeps the objects that the hook reads, and removes secret values from them.

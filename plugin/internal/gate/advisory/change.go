@@ -36,6 +36,8 @@ type Change struct {
 	uncompared []string
 	// isBundled is true for a provider that changes with a distribution, which has a Change of its own.
 	isBundled bool
+	// assumesDefaults is true if the base shows no earlier settings, so that Object was compared with the defaults.
+	assumesDefaults bool
 }
 
 func (c Change) changesAnything() bool { return c.newBuild != "" || len(c.editedSettings) > 0 }

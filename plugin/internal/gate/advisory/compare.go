@@ -44,9 +44,29 @@ func Uncompared(base, desired []*model.Object) []model.NotEvaluated {
 	return out
 }
 
+// WithoutAssumedDefaults replaces by a note each change that rests only on a ConfigMap's absence from the
+// base. It is for a base that would lack the ConfigMap even if the cluster has had it for years, such as
+// the output of `kubectl get hostedclusters,nodepools`.
+func WithoutAssumedDefaults(changes []Change) (proven []Change, notes []model.NotEvaluated) {
+	for _, c := range changes {
+		if !c.assumesDefaults {
+			proven = append(proven, c)
+			continue
+		}
+		notes = append(notes, model.NotEvaluated{
+			ID:      install.ReleaseEvidence,
+			Object:  c.Object.Ref(),
+			Because: "the base shows neither ConfigMap " + c.Object.Name + " nor the Deployment of " + c.Controller.Name + ", so a change of the controller's settings may go unnoticed",
+			How:     "add the ConfigMap or the Deployment to --base, use --base live, or compare two git revisions with --base-ref",
+		})
+	}
+	return proven, notes
+}
+
 func (p pair) compare() Change {
 	c := Change{Controller: p.desired.Controller, From: p.old.Version, To: p.desired.Version, Object: p.desired.Object, settings: p.settings}
 	c.configMaps = p.configMaps
+	c.assumesDefaults = p.assumesDefaults
 	switch {
 	case p.old.Object.Kind == p.desired.Object.Kind:
 		p.compareSameKind(&c)

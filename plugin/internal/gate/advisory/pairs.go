@@ -16,6 +16,8 @@ type pair struct {
 	settings map[string]install.Setting
 	// configMaps are those from which both installations take variables.
 	configMaps []model.Reference
+	// assumesDefaults is true if old is not from the base, but has the installer's default settings.
+	assumesDefaults bool
 }
 
 // installationSides has the installations of the base (the old state) and of the desired objects.
@@ -29,6 +31,8 @@ func pairInstallations(base, desired, deleted []*model.Object) []pair {
 			p := pairWithConfigMaps(old, in, base, desired)
 			p.settings = sides.settingsAfter(p.desired)
 			out = append(out, p)
+		} else if sides.adjustsExistingController(in) {
+			out = append(out, pair{old: in.Defaults(), desired: in, settings: sides.settingsAfter(in), assumesDefaults: true})
 		}
 	}
 
@@ -88,7 +92,7 @@ func installations(objects []*model.Object) []*install.Installation {
 	})
 }
 
-// predecessor returns the installation of the base that another one changes, or nil for a first installation.
+// predecessor returns the installation of the base that another one changes, or nil if the base has none.
 func (s installationSides) predecessor(in *install.Installation) *install.Installation {
 	deployment := s.generatedDeployment(in)
 	if in.Form == install.InstallJob {
@@ -106,13 +110,7 @@ func (s installationSides) predecessor(in *install.Installation) *install.Instal
 	}
 
 	if in.IsAddOnSetting() {
-		switch {
-		case deployment != nil:
-			return deployment
-		case hasFullInstallation(s.after, in) && !hasFullInstallation(s.before, in):
-			return nil
-		}
-		return in.Defaults()
+		return deployment
 	}
 
 	// The controller may move to another kind of object, as a provider does to the Cluster API Operator.
@@ -122,6 +120,13 @@ func (s installationSides) predecessor(in *install.Installation) *install.Instal
 		}
 	}
 	return nil
+}
+
+// adjustsExistingController reports whether an installation is a ConfigMap with settings for a controller
+// that the same change does not install.
+func (s installationSides) adjustsExistingController(in *install.Installation) bool {
+	isFirstInstallation := hasFullInstallation(s.after, in) && !hasFullInstallation(s.before, in)
+	return in.IsAddOnSetting() && !isFirstInstallation
 }
 
 // earlierJob returns the Job of the base that another one succeeds. A Job cannot be edited, so its

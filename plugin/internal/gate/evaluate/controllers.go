@@ -1,16 +1,20 @@
 package evaluate
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -34,6 +38,11 @@ func withControllerChanges(sides scope.Sides, sizes *size.Reader, pools []verdic
 	}
 	out.result.Merge(model.Result{NotEvaluated: advisory.Uncompared(sides.Base.All(), sides.Desired.All())})
 	changes := advisory.Changes(sides.Base.All(), sides.Desired.All(), sides.Delivery.Deleted()...)
+	if len(changes) > 0 && baseIsSnapshotOrDump(sides) {
+		var notes []model.NotEvaluated
+		changes, notes = advisory.WithoutAssumedDefaults(changes)
+		out.result.Merge(model.Result{NotEvaluated: notes})
+	}
 	if len(changes) == 0 {
 		return out
 	}
@@ -51,6 +60,17 @@ func withControllerChanges(sides scope.Sides, sizes *size.Reader, pools []verdic
 	out.result.Merge(out.assessment.Result())
 	out.pools = withUpgrades(pools, out.assessment.Verdicts())
 	return out
+}
+
+// baseIsSnapshotOrDump reports whether the base has pools or clusters that were saved by the snapshot
+// command or from a cluster. Such files hold only selected kinds.
+func baseIsSnapshotOrDump(sides scope.Sides) bool {
+	if sides.Change.Live || sides.Change.ComparesRevisions() {
+		return false
+	}
+	return slices.ContainsFunc(sides.Base.All(), func(o *model.Object) bool {
+		return kinds.DescribesMachines(o.GroupKind()) && (snapshot.IsStored(o) || !o.Rendered())
+	})
 }
 
 func withUpgrades(pools []verdict.Pool, upgrades []rollout.Rollout) []verdict.Pool {

@@ -51,7 +51,7 @@ func Open(input, base *model.Snapshot) (*Opened, error) {
 			o = format.WithoutMarkers(o)
 			stripped = append(stripped, o)
 		}
-		if version == format.Unversioned || !hasVersionAnnotation && strings.Contains(o.Origin.File, "desired-") && snapshotFileName.MatchString(o.Origin.File) {
+		if version == format.Unversioned || !hasVersionAnnotation && isInSnapshotFile(o) {
 			unversioned = append(unversioned, o)
 		}
 	}
@@ -93,6 +93,13 @@ func (s *Opened) fillFormat1(objects []*model.Object, base *model.Snapshot) {
 	if filledFromBase || s.lacksFields {
 		s.Unproven = append(s.Unproven, model.Problem{Position: objects[0].Origin.At(1, 1), Evidence: note.ID, Message: note.Because, How: note.How})
 	}
+}
+
+// IsStored reports whether an object was read from a snapshot of any release.
+func IsStored(o *model.Object) bool { return hasFormatVersion(o) || isInSnapshotFile(o) }
+
+func isInSnapshotFile(o *model.Object) bool {
+	return strings.Contains(o.Origin.File, "desired-") && snapshotFileName.MatchString(o.Origin.File)
 }
 
 func hasFormatVersion(o *model.Object) bool {
