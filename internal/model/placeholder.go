@@ -27,6 +27,9 @@ const (
 	ReplacedByName
 	// FieldDropped means that the variable has no value, and its field was removed.
 	FieldDropped
+	// LeftToMachine means that the variable is plain text, which a script on the machine fills in at boot.
+	// Placeholder.Default then has the text by which approvals identify the field.
+	LeftToMachine
 )
 
 // Placeholder is a variable such as ${NAME} in a manifest, which a tool such as Flux or clusterctl
@@ -146,7 +149,7 @@ func PlaceholderFindings(objects []*Object) Result {
 			r.NotEvaluated = append(r.NotEvaluated, o.unsetVariablesNote())
 		}
 		for _, p := range o.Placeholders {
-			if p.Use == ValueGiven || p.Name == "" {
+			if p.Use == ValueGiven || p.Use == LeftToMachine || p.Name == "" {
 				continue
 			}
 			if _, seen := byFile[p.File]; !seen {

@@ -147,6 +147,7 @@ func (f *filler) fillScalar(n *yaml.Node, field, key string) {
 	if err != nil {
 		return // no placeholder that anybody could fill in
 	}
+	withUnsetKept := *n
 	switch {
 	case hasUnset && key == "replicas":
 		*n = yaml.Node{}
@@ -160,8 +161,25 @@ func (f *filler) fillScalar(n *yaml.Node, field, key string) {
 	for i := range used {
 		used[i].Default = n.Value
 	}
+	// This comes last, because stored approvals have a digest of the Default that is computed above.
+	if hasUnset && f.isFilledAtBoot(field) {
+		replace(&withUnsetKept, text, isPlainScalar)
+		*n = withUnsetKept
+		markUnset(used, model.LeftToMachine)
+	}
 	f.found = append(f.found, used...)
 	f.edited = true
+}
+
+// isFilledAtBoot reports whether an unset variable in a field is meant for the machine. Flatcar templates
+// run envsubst on kubeadm's configuration:
+//
+//	nodeRegistration:
+//	  name: ${COREOS_EC2_HOSTNAME}
+//
+// Flux's substitution would leave no such variable in place.
+func (f *filler) isFilledAtBoot(field string) bool {
+	return f.Flux == nil && strings.Contains(field, ".nodeRegistration.")
 }
 
 // eval substitutes the variables that have a value or a default, and leaves the others as they are.
@@ -187,7 +205,7 @@ func (f *filler) eval(template string, use model.Placeholder) (text string, used
 
 func markUnset(used []model.Placeholder, use model.Use) {
 	for i := range used {
-		if used[i].Use == model.Unsubstituted {
+		if used[i].Use == model.Unsubstituted || used[i].Use == model.ReplacedByName {
 			used[i].Use = use
 		}
 	}

@@ -113,6 +113,9 @@ func (e *excerpt) scalarField(v model.Value) field {
 		if p.Secret || p.Use == model.Unsubstituted || p.Use == model.ReplacedByName {
 			f.secretStandIn = masked
 		}
+		if p.Use == model.LeftToMachine {
+			f.secretStandIn = e.mask(p.Default)
+		}
 		// Masking misses values that are very short, or that the substitution transformed.
 		mayLeakSecret = mayLeakSecret || p.Secret && !strings.Contains(masked, p.String())
 	}
