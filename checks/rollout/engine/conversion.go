@@ -28,7 +28,7 @@ var conversions = map[string]kindConversion{
 	"MachineHealthCheck":          withoutConverters(conversion.ConvertMachineHealthCheckV1Beta1ToHub),
 	"KubeadmControlPlane":         newConversion(controlplaneconversion.ConvertKubeadmControlPlaneV1Beta1ToHub, nil),
 	"KubeadmControlPlaneTemplate": newConversion(controlplaneconversion.ConvertKubeadmControlPlaneTemplateV1Beta1ToHub, controlplaneconversion.ConvertKubeadmControlPlaneTemplateHubToV1Beta1),
-	"KubeadmConfig":               withoutConverters(bootstrapconversion.ConvertKubeadmConfigV1Beta1ToHub),
+	"KubeadmConfig":               newConversion(bootstrapconversion.ConvertKubeadmConfigV1Beta1ToHub, bootstrapconversion.ConvertKubeadmConfigHubToV1Beta1),
 	"KubeadmConfigTemplate":       newConversion(bootstrapconversion.ConvertKubeadmConfigTemplateV1Beta1ToHub, bootstrapconversion.ConvertKubeadmConfigTemplateHubToV1Beta1),
 }
 

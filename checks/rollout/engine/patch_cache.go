@@ -29,7 +29,7 @@ type cachedPatch struct {
 	templates           valueTemplates
 }
 
-func newCachedPatch(patch clusterv1.ClusterClassPatch) cachedPatch {
+func variablesReadBy(patch clusterv1.ClusterClassPatch) []patchvars.Read {
 	reads := patchvars.OfTemplate(patch.EnabledIf)
 	for _, d := range patch.Definitions {
 		for _, op := range d.JSONPatches {
@@ -42,8 +42,11 @@ func newCachedPatch(patch clusterv1.ClusterClassPatch) cachedPatch {
 			}
 		}
 	}
+	return reads
+}
 
-	p := cachedPatch{patch: &patch, reads: reads, definitionsByTarget: new(sync.Map), templates: newValueTemplates(patch)}
+func newCachedPatch(patch clusterv1.ClusterClassPatch) cachedPatch {
+	p := cachedPatch{patch: &patch, reads: variablesReadBy(patch), definitionsByTarget: new(sync.Map), templates: newValueTemplates(patch)}
 	if !p.mayRead(hooksv1.BuiltinsName) {
 		p.operationsByInput = lru.New(maxCachedResults)
 	}

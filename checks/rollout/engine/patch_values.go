@@ -112,6 +112,10 @@ func (p cachedPatch) evaluate(definitions []clusterv1.PatchDefinition, global []
 	if err != nil {
 		return nil, err
 	}
+	return decodeOperations(items)
+}
+
+func decodeOperations(items []hooksv1.GeneratePatchesResponseItem) (jsonpatch.Patch, error) {
 	var out jsonpatch.Patch
 	for _, generated := range items {
 		operations, err := jsonpatch.DecodePatch(generated.Patch)

@@ -179,6 +179,7 @@ func isIdentical(a, b *model.Object) bool {
 
 // copyVerdictsFrom gives t's pools the verdicts and notes of an equal Cluster.
 func (t *topology) copyVerdictsFrom(representative *topology) {
+	t.brokenPatch = representative.brokenPatch
 	t.addPools()
 	for i, p := range t.pools {
 		original := representative.pools[i]

@@ -65,5 +65,5 @@ func (t *topology) hasNothingToReport() bool {
 			return false
 		}
 	}
-	return len(t.refusals) == 0 && t.applyOrder == nil
+	return len(t.refusals) == 0 && t.brokenPatch == nil && t.applyOrder == nil
 }

@@ -179,9 +179,20 @@ func (m *assessment) admitUpdate(p *pool, change *standaloneChange) bool {
 	case m.Whole || m.baseHasAllOfKind(p.new, p.Cluster):
 		p.Rolls = No
 	default:
-		p.markUnknown(model.NotEvaluated{ID: "rollout-base", Because: p.Kind + " " + p.Name + " is not in the base", How: "add the existing object to --base, or use --base none if nothing exists yet"})
+		p.markUnknown(model.NotEvaluated{ID: "rollout-base", Because: p.Kind + " " + p.Name + " is not in the base", How: m.adviceForMissingPool(p.new.GroupKind())})
 	}
 	return false
+}
+
+// adviceForMissingPool says how to learn whether a pool that the base lacks exists. It does not offer
+// --base none, which would pass every change of the other pools too.
+func (m *assessment) adviceForMissingPool(kind model.GroupKind) string {
+	for _, refusal := range m.Base.Problems() {
+		if refusal.Kind == kind {
+			return refusal.How
+		}
+	}
+	return "add the existing object to --base; if the pool is new, use --base live or --base-ref, which can show that"
 }
 
 // compareWithController fills in the verdict from Cluster API's own rollout logic, which gives a reason

@@ -2,7 +2,6 @@ package compare
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -42,6 +41,8 @@ type topology struct {
 	applyOrder        *ApplyOrder
 	revertedEdits     []revertedEdit
 	revertedEditsDone bool
+	// brokenPatch is the error of a ClusterClass patch that is certain to fail because of the change.
+	brokenPatch error
 	// unknownFields caches the unknown fields of the Cluster on both sides.
 	unknownFields map[*model.Object]unknownFieldValues
 }
@@ -60,8 +61,10 @@ type topologySide struct {
 	unpatched bool
 
 	generated *engine.Desired
-	refusals  []engine.Refusal
-	err       error
+	// assumedFields are fields that patches need and templates omit, so that the provider must fill them in.
+	assumedFields []string
+	refusals      []engine.Refusal
+	err           error
 }
 
 func hasTopology(o *model.Object) bool { return o != nil && o.Get("spec", "topology").Exists() }
@@ -113,6 +116,7 @@ func (t *topology) evaluate() {
 		t.after.unpatched = true
 		t.generate()
 	}
+	t.brokenPatch = t.findBrokenPatch()
 
 	if t.isClusterInInput() {
 		t.refusals, t.applyOrder = t.admitCluster(t.new, t.oldCluster)
@@ -165,6 +169,7 @@ func (t *topology) generate() {
 	case t.before.sameGeneratorInput(&t.after):
 		t.before.generated = t.after.generated
 		t.before.refusals = t.after.refusals
+		t.before.assumedFields = t.after.assumedFields
 		t.before.err = t.after.err
 	case defaulted != nil && t.before.sameVariables(&t.after):
 		t.before.generateFrom(t.before.blueprint, defaulted)
@@ -266,7 +271,7 @@ func (side *topologySide) generateFrom(b *blueprint, cluster *engine.Defaulted) 
 		class = class.Unpatched()
 	}
 	side.refusals = nil
-	side.generated, side.err = class.Generate(cluster, side.versionOverrides)
+	side.generated, side.assumedFields, side.err = class.GenerateFromManifests(cluster, side.versionOverrides)
 }
 
 func workerEntries(c *model.Object) map[poolKey]model.Value {
@@ -389,13 +394,17 @@ func (t *topology) decidePool(p *pool) {
 		p.admitGenerated(before, after)
 	}
 
+	failure, failed := t.generationFailure()
 	switch {
 	case t.isRefused(), len(p.refusals) > 0, t.usesRefusedTemplate(after):
 		p.Rolls = Refused
 	case t.old == nil:
 		p.Rolls = No
-	case t.after.err != nil, t.before.err != nil, len(t.before.refusals) > 0:
-		p.markUnknown(t.generationFailureNote())
+		if failed && p.key.isControlPlane() { // one note covers the whole Cluster
+			p.notes = append(p.notes, failure)
+		}
+	case failed:
+		p.markUnknown(failure)
 	case !existed:
 		p.Rolls = No // a new pool has no machines to replace
 	case t.deferredAndBehind[p.key] == Yes:
@@ -436,7 +445,7 @@ func (t *topology) markUnknownIfUncertain(p *pool, before, after engine.Made) {
 
 // isRefused reports whether the change is refused as a whole.
 func (t *topology) isRefused() bool {
-	if len(t.refusals)+len(t.after.refusals) > 0 || t.isClassRefused(classOf(t.new)) {
+	if len(t.refusals)+len(t.after.refusals) > 0 || t.brokenPatch != nil || t.isClassRefused(classOf(t.new)) {
 		return true
 	}
 	return t.Refused != nil && t.Refused(t.new)
@@ -531,18 +540,4 @@ func (p *pool) title() string {
 		return "the control plane"
 	}
 	return p.Kind + "/" + p.Pool
-}
-
-func (t *topology) generationFailureNote() model.NotEvaluated {
-	note := model.NotEvaluated{ID: "topology", How: "correct the error, or add the ClusterClass and all its templates to both the input and the base", Object: t.new.Ref()}
-	switch {
-	case t.after.err != nil:
-		note.Because = "the topology cannot be computed: " + t.after.err.Error()
-	case t.before.err != nil:
-		note.Because = "the topology of the base cannot be computed: " + t.before.err.Error()
-	default:
-		out := lists.Map(t.before.refusals, func(r engine.Refusal) string { return r.Field + ": " + r.Message })
-		note.Because = "the Cluster in the base is not valid for its ClusterClass: " + strings.Join(out, "; ")
-	}
-	return note
 }
