@@ -1,6 +1,8 @@
 package delivery
 
 import (
+	"cmp"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
@@ -23,7 +25,8 @@ var missingTemplate = model.Meta{
 	ID: "rollout/missing-template", Severity: model.Warning,
 	Title: "A pool, control plane or ClusterClass names a template that does not exist",
 	Why: "The API server does not check that a referenced template exists, so it accepts the change. Running machines stay, but without the template the pool cannot roll, scale up or replace an unhealthy machine. " +
-		"If the checked manifests contain none of the templates that an object refers to, the rule assumes that you apply the templates separately, and does not report a new reference.",
+		"If the checked manifests contain none of the templates that an object refers to, the rule assumes that you apply the templates separately, and does not report a new reference. " +
+		"The finding is an error if the change deletes the template, if the cluster lacks it, or if a gate compares git revisions and the base revision had the template that the reference named before.",
 	Fix:    "Correct the reference, or add the template. Delete a template only when no object refers to it any more.",
 	Source: "the MachineDeployment, control plane and ClusterClass controllers of Cluster API",
 	Fails:  templateRefExample("prod-02"),
@@ -37,6 +40,9 @@ type Absence int
 const (
 	// NotInInput is for an object that may reach the cluster in another way.
 	NotInInput Absence = iota
+	// NotInRepository is for an object that a git revision lacks, although the base revision had the object
+	// that the reference named before.
+	NotInRepository
 	// NotInCluster is for an object that the input and the cluster both lack.
 	NotInCluster
 	// MayBePruned is for an object that leaves the input, and may stay in the cluster or come back.
@@ -58,9 +64,10 @@ type Unresolved struct {
 // MissingTemplate returns the finding for an unresolved reference.
 func MissingTemplate(u Unresolved) model.Finding {
 	f := missingTemplate.Finding(u.message())
-	if u.Absence == Pruned || u.Absence == NotInCluster {
+	if u.Absence == Pruned || u.Absence == NotInCluster || u.Absence == NotInRepository {
 		f.Severity = model.Error
 	}
+	f.Fix = cmp.Or(u.adviceForMove(), f.Fix)
 
 	name := u.Part.At.Get("name")
 	f.Object = u.From.Ref()
@@ -76,6 +83,22 @@ func MissingTemplate(u Unresolved) model.Finding {
 	return *f
 }
 
+// adviceForMove returns advice that also serves a team which moves its templates to another repository. It
+// is nil if the rule's general advice suffices.
+func (u Unresolved) adviceForMove() *model.Fix {
+	switch u.Absence {
+	case NotInRepository:
+		return &model.Fix{Description: "correct the name, or add the " + u.Part.Kind + " to git and to its kustomization.yaml, if there is one. " +
+			"If you now apply it from another repository, first merge a change that only gives " + u.From.Kind + " " + u.From.Name +
+			" the annotation rollout-pin.dev/ignore.rollout.missing-template with your reason, and remove the annotation after the move"}
+	case Pruned:
+		return &model.Fix{Description: "correct the reference, or restore the " + u.Part.Kind + ". " +
+			"To move it to another repository, first switch off pruning for it, and remove its manifest only after that commit has synced"}
+	default:
+		return nil
+	}
+}
+
 func (u Unresolved) message() string {
 	from := u.From.Kind + " " + u.From.Name
 	part := u.Part.Kind + " " + u.Part.Name
@@ -88,7 +111,7 @@ func (u Unresolved) message() string {
 		text = "the change removes " + part + ", which " + from + " still refers to; once the " + u.Part.Kind + " is deleted from the cluster, " + u.effect()
 	case NotInCluster:
 		text = from + " refers to " + part + ", which is in neither the input nor the cluster, so " + u.effect()
-	case NotInInput:
+	case NotInInput, NotInRepository:
 		text = from + " refers to " + part + ", which is not in the input; unless that object exists in the cluster, " + u.effect()
 	}
 

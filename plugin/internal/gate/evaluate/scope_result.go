@@ -67,7 +67,7 @@ func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered reference
 	result := amended.RuleResult
 
 	// Whether a reference resolves depends on what is deleted, and deleted pools need no template.
-	resolved := references.Follow(references.Input{Sides: sides, Pools: amended.Pools, Lost: lost, Unrendered: unrendered})
+	resolved := references.Follow(references.Input{Sides: sides, Pools: amended.Pools, Lost: lost, Unrendered: unrendered, IsGated: options.Limits.Active()})
 	result.Merge(resolved.Report)
 
 	// Pools whose inputs do not change are known not to roll by now. An upgraded controller may still roll them.

@@ -9,8 +9,9 @@
 //     deletion is not certain, the pool is unknown.
 //   - If you name a template that the cluster lacks, with "--base live" or in a preflight, the gate
 //     fails with the same rule.
-//   - If you name a template that the repository lacks, the gate warns, if the pool's other templates
-//     are there. Otherwise the template is taken to come from elsewhere.
+//   - If you name a template that the repository lacks, the gate fails if the repository had the previous
+//     one, and warns if it has the pool's other templates.
+//     Otherwise the template is taken to come from elsewhere.
 //   - If you add a template that a pool already names, the gate says unknown, because a rollout that
 //     waited for it may now start. Approve it, or use "--base live" if the cluster has it already.
 //
@@ -43,6 +44,8 @@ type Input struct {
 	Pools      []verdict.Pool
 	Lost       delivered.LostUnits
 	Unrendered Unrendered
+	// IsGated is true if the user has set a limit such as --require-approval.
+	IsGated bool
 }
 
 // Result has the revised verdicts, and the findings and notes about references.

@@ -60,6 +60,8 @@ func (f *follower) checkDangling(from *model.Object, part kinds.Part) (delivery.
 
 	u := delivery.Unresolved{From: from, Part: part, Absence: delivery.NotInInput, Similar: f.unused().findSimilar(part)}
 	switch {
+	case f.IsGated && !f.Unrendered.Head && f.resolvedInBaseRevision(from, part):
+		u.Absence = delivery.NotInRepository
 	case !f.clusterLacks(part.Reference):
 		return u, u.Similar != nil || f.inputHasOtherParts(from)
 	case f.Unrendered.Head: // a unit that is not rendered may deliver it
@@ -68,6 +70,22 @@ func (f *follower) checkDangling(from *model.Object, part kinds.Part) (delivery.
 		u.Absence = delivery.NotInCluster
 	}
 	return u, true
+}
+
+// resolvedInBaseRevision reports whether a reference named an object of the repository before it was edited.
+// The author has then probably forgotten to commit the new object.
+func (f *follower) resolvedInBaseRevision(from *model.Object, part kinds.Part) bool {
+	old := scope.Find(from.Reference(), f.Sides.Base)
+	if old == nil || !f.Sides.Change.ComparesRevisions() {
+		return false
+	}
+	return slices.ContainsFunc(kinds.Parts(old), func(earlier kinds.Part) bool {
+		isSameReference := earlier.At.Path() == part.At.Path()
+		if old.APIVersion != from.APIVersion { // references have other paths in another API version
+			isSameReference = earlier.GroupKind == part.GroupKind
+		}
+		return isSameReference && scope.Find(earlier.Reference, f.Sides.Base) != nil
+	})
 }
 
 // hasUnknownName reports whether the name in a reference is a placeholder for a value that cannot be read.
