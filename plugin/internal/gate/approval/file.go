@@ -19,15 +19,21 @@ var (
 // IsFileName reports whether a file is named as approve names its files.
 func IsFileName(name string) bool { return fileName.MatchString(filepath.Base(name)) }
 
+// restoreAdvice says how to replace a damaged file. Deleting it would also revoke the approvals that others
+// have merged for the same Cluster, which a later promotion or sync still needs.
+func restoreAdvice(file string) string {
+	return "take the file from the branch that you merge into with `git checkout BRANCH -- " + file + "`, which keeps the approvals of others, and run approve again"
+}
+
 // CheckFile reports why the approvals in a file cannot be read. Manifest parsers silently skip a
 // damaged file, and the gate would then ask for an approval that the user can see is there.
 func CheckFile(name string, text []byte, parse manifest.Parser) error {
 	fail := func(offset int, problem, remedy string) error {
 		line := 1 + bytes.Count(text[:offset], []byte("\n"))
-		return fmt.Errorf("%s:%d: the approval file %s: %s, or delete it and run approve again", name, line, problem, remedy)
+		return fmt.Errorf("%s:%d: the approval file %s: %s", name, line, problem, remedy)
 	}
 	if at := conflictMarker.FindIndex(text); at != nil {
-		return fail(at[0], "has merge conflict markers", "resolve the conflict")
+		return fail(at[0], "has merge conflict markers", restoreAdvice(name))
 	}
 	if at := bareCR.FindIndex(text); at != nil {
 		return fail(at[0], "has CR line ends", "convert the line ends to LF")
@@ -39,7 +45,7 @@ func CheckFile(name string, text []byte, parse manifest.Parser) error {
 	case file.Err != nil:
 		return file.Err
 	case IsFileName(name) && !slices.ContainsFunc(file.Objects, IsManifest):
-		return fail(0, "contains no ConfigMap with the label "+Label, "restore the file")
+		return fail(0, "contains no ConfigMap with the label "+Label, restoreAdvice(name))
 	}
 	return nil
 }

@@ -46,7 +46,7 @@ func Decode(o *model.Object) ([]Entry, error) {
 	if version, _ := o.Label(Label); version != formatVersion {
 		return fail(fmt.Errorf("format %q is not supported: upgrade rollout-pin", version))
 	}
-	const remedy = "correct it, or delete it and run approve again"
+	remedy := "correct it, or " + restoreAdvice("FILE")
 	var entries []Entry
 	decoder := yaml.NewDecoder(strings.NewReader(data.Text()))
 	decoder.KnownFields(true)
