@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
 // hashedContent describes an object that the HostedCluster references, such as its pull secret, and
@@ -14,6 +15,8 @@ type hashedContent struct {
 	// affectsPoolHash reports whether a NodePool's hashes cover the content. It may be nil.
 	affectsPoolHash func(*model.Object) bool
 	hash            func(name string) (hash string, o *model.Object, ok bool)
+	// mayBeSynced is true for a pull secret that HyperShift may copy to the existing nodes.
+	mayBeSynced bool
 }
 
 // checkContent reports a finding if the content has changed since the operator generated the effective
@@ -51,8 +54,14 @@ func checkContent(p *nodepool.Pool, out *model.Sink, content hashedContent) {
 		if content.affectsPoolHash != nil && content.affectsPoolHash(p.Object) {
 			consequence = "For this NodePool, HyperShift compares the content too, so the next change of the content rolls the nodes"
 		}
+		var fix *model.Fix // nil selects the rule's advice
+		if content.mayBeSynced {
+			consequence = "Existing nodes may already receive the new content, but with older releases they keep the old content"
+			fix = &model.Fix{Description: hosted.CheckPullSecretOnNode}
+		}
 		f := newFinding(p, contentObject, contentObject.Get("metadata", "name"), "the content of "+content.description+" "+name+" has changed since the nodes' payload "+p.EffectiveHash+" was generated. "+consequence)
 		f.Subject = token.Name
+		f.Fix = fix
 		out.Report(f)
 	}
 }

@@ -12,7 +12,7 @@ var trustBundleContentChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Why: "The HyperShift operator starts a rollout when the name of the trust bundle's ConfigMap changes, but not when its content changes. " +
 		"New certificates under the same name therefore do not reach existing nodes. " +
 		"The exception is a NodePool whose annotation nodePoolConfigHashVersion is v2: for such a pool, the operator compares the content too, so the next edit of the bundle rolls the nodes.",
-	Fix:    "To deliver the new certificates, copy them to a ConfigMap with a new name, and set that name in the HostedCluster's spec.additionalTrustBundle.name. This rolls the nodes.",
+	Fix:    "To deliver the new certificates, copy them to a ConfigMap with a new name, and set that name in the HostedCluster's spec.additionalTrustBundle.name. This rolls every NodePool of the cluster.",
 	Source: "HyperShift token secret key additional-trust-bundle-hash",
 	Fails:  contentExample(trustBundleHead + "data: {ca-bundle.crt: edited}\n"),
 	Passes: contentExample(trustBundleHead + "data: {ca-bundle.crt: test-ca-bundle}\n"),

@@ -6,13 +6,15 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
 var contentOnly = model.Rule[*Input]{Meta: model.Meta{
 	ID: "pin/nodepool-content-only", Severity: model.Info, NeedsBase: true,
-	Title:  "Editing a pull secret or trust bundle in place does not update existing nodes",
-	Why:    "The HyperShift operator starts a rollout when the name of the pull secret or the trust bundle changes, and does not look at their content. New content under the same name reaches only nodes that are created later.",
-	Fix:    "To update existing nodes, create the object under a new name and put the new name into the HostedCluster.",
+	Title: "Editing a pull secret or trust bundle in place does not update existing nodes",
+	Why: "The HyperShift operator starts a rollout when the name of the pull secret or the trust bundle changes, and does not look at their content. New content under the same name reaches only nodes that are created later. " +
+		"On AWS and Azure, HyperShift copies a pull secret to the existing nodes of pools with the upgrade type Replace, so the rule skips that case from release 4.22. Some older releases do the same.",
+	Fix:    "If existing nodes need the new content, create the object under a new name and put the new name into the HostedCluster. This rolls every NodePool of the cluster.",
 	Source: "NodePool Rollout State Machine, Dual-Hash System",
 	Fails:  example(samplePool+sampleCluster+sampleBundle, samplePool+sampleCluster+sampleBundle, "crt: first", "crt: second"),
 	Passes: example(samplePool, samplePool+sampleCluster),
@@ -37,10 +39,17 @@ func checkContentOnly(p *pool, out *model.Sink) {
 		return
 	}
 
+	sync := hosted.PullSecretSyncOf(p.object.Value, hc.Value, p.cluster.version)
 	var changed []string
+	keepsOldContent := false
 	for _, ref := range objectsHashedByName {
 		if ref.kind == nodepool.ConfigMapKind && nodepool.ContentCounts(p.old) { // the pool's hashes cover the content
 			continue // bundleEffects reports it as a rollout
+		}
+
+		isPullSecret := ref.kind == nodepool.SecretKind
+		if isPullSecret && sync == hosted.PullSecretSynced {
+			continue
 		}
 
 		name := hc.Get("spec", ref.field, "name").Text()
@@ -51,13 +60,22 @@ func checkContentOnly(p *pool, out *model.Sink) {
 		now, before := p.sides.object(ref.kind, hc.Namespace, name)
 		if dataDiffers(now, before, ref.key) {
 			changed = append(changed, ref.kind.Kind+" "+name)
+			keepsOldContent = keepsOldContent || !isPullSecret || sync == hosted.PullSecretNotSynced
 		}
 	}
 
-	if len(changed) > 0 {
-		out.Report(p.finding(model.Value{}, "the content of %s, used by HostedCluster %s, changes under the same name: existing nodes keep the old content",
-			strings.Join(changed, " and "), hc.Name))
+	if len(changed) == 0 {
+		return
 	}
+
+	f := p.finding(model.Value{}, "the content of %s, used by HostedCluster %s, changes under the same name: ", strings.Join(changed, " and "), hc.Name)
+	if keepsOldContent {
+		f.Message += "existing nodes keep the old content"
+	} else {
+		f.Message += "existing nodes may already receive the new content, but with older releases they keep the old content"
+		f.Fix = &model.Fix{Description: hosted.CheckPullSecretOnNode}
+	}
+	out.Report(f)
 }
 
 // bundleEffects returns the effects of new certificates in a ConfigMap of unchanged name. They roll

@@ -13,7 +13,7 @@ var notKnown = Rule{Meta: model.Meta{
 	ID: "rollout/not-known", Severity: model.Error,
 	Title:  "It is unknown whether machines would roll",
 	Why:    "A change that `check` could not evaluate may replace machines, so it must not pass unnoticed. An unknown result fails --no-rollout and --require-approval, and fails --max-machines when the limit could be exceeded.",
-	Fix:    "Give `check` the files or objects that the report lists as missing, or review the change and record an approval with `kubectl rollout-pin approve`.",
+	Fix:    "If the report lists files or objects as missing, give them to `check`. Otherwise, review the change and record an approval with `kubectl rollout-pin approve`.",
 	Source: ruleSource,
 	Fails:  withoutBaseObject(example("--no-rollout", "v1.32.4", "")),
 	Passes: withoutBaseObject(example("--no-rollout", "v1.32.4", AllowAnnotation+": reviewed by hand")),
@@ -60,7 +60,8 @@ var notKnown = Rule{Meta: model.Meta{
 	}
 }}
 
-const supplyInputAdvice = `add the missing input, which the report names under "next" or "not evaluated"`
+// followNoteAdvice promises no missing input, because for some unknown verdicts no input would help.
+const followNoteAdvice = `follow the advice under "next" or "not evaluated"`
 
 const keepPoolAdvice = "restore the manifest, or keep the pool with two commits (the first switches pruning off for the pool, and the second moves or removes its manifest)"
 
@@ -71,7 +72,7 @@ func (in *Input) unknownVerdictFinding(r rollout.Rollout) model.Finding {
 	}
 
 	question := "this change replaces the machines of " + poolName(r)
-	remedy := model.Remedy{Text: supplyInputAdvice}
+	remedy := model.Remedy{Text: followNoteAdvice}
 	if r.How == rollout.Deleted {
 		question = poolName(r) + outcomeSuffix(r)
 		remedy = model.Remedy{Kind: model.RemedyKeepPool, Text: keepPoolAdvice}

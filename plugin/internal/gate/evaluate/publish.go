@@ -17,7 +17,7 @@ import (
 func toVerdicts(sides scope.Sides, clusters []upgrade.Judged, pools []verdict.Pool, result model.Result) Verdicts {
 	rollouts, nodePools := verdict.Split(pools)
 	slices.SortStableFunc(nodePools, compareNodePools)
-	result.Merge(unknownNodePools(sides.Desired, nodePools, result.NotEvaluated))
+	result.Merge(unknownNodePools(sides, nodePools, result.NotEvaluated))
 
 	return Verdicts{Clusters: clusters, Rollouts: rollouts, NodePools: nodePools, Classes: classesOf(sides, rollouts), Result: result}
 }
@@ -41,7 +41,7 @@ func classesOf(sides scope.Sides, rollouts []rollout.Rollout) map[[2]string]stri
 
 // unknownNodePools adds a "not evaluated" note for each NodePool with an unknown verdict, so that
 // --require-complete sees it. The rules of Cluster API add theirs themselves.
-func unknownNodePools(desired *model.Snapshot, nodePools []predict.Change, listed []model.NotEvaluated) (out model.Result) {
+func unknownNodePools(sides scope.Sides, nodePools []predict.Change, listed []model.NotEvaluated) (out model.Result) {
 	explained := map[model.Reference]bool{}
 	for _, n := range listed {
 		if n.Object != nil {
@@ -54,9 +54,19 @@ func unknownNodePools(desired *model.Snapshot, nodePools []predict.Change, liste
 		if n.Rolls != nodepool.Unknown || explained[ref] {
 			continue
 		}
-		if o := scope.Find(ref, desired); o != nil {
-			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: o.Ref(), Because: n.Cause, How: reviewAdvice})
+		if o := scope.Find(ref, sides.Desired); o != nil {
+			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: o.Ref(), Because: n.Cause, How: adviceForUnknownNodePool(sides, n)})
 		}
 	}
 	return out
+}
+
+// adviceForUnknownNodePool offers the cluster as the base if that may give an answer. Only a live NodePool shows
+// which operator manages it and whether an edit is pending. It does not show what an unfamiliar field does.
+func adviceForUnknownNodePool(sides scope.Sides, n predict.Change) string {
+	old := scope.Find(verdict.NodePoolOf(n), sides.Base)
+	if old == nil || !old.Rendered() || n.Field != "" {
+		return reviewAdvice
+	}
+	return "use --base live, because the answer may depend on the NodePool's state in the cluster, or " + reviewAdvice
 }
