@@ -70,6 +70,9 @@ func (req *Request) newCoverageRecord() *coverage.Record {
 		record.Open(coverage.Rollouts, noPoolsNote)
 	}
 
+	if req.Schemas.ServerDryRun {
+		record.Open(coverage.DryRuns, model.NotEvaluated{}) // recordDryRunCoverage always fills the entry
+	}
 	if req.Workloads != nil {
 		record.Open(coverage.Drains, noForecastNote)
 	}
@@ -123,6 +126,16 @@ func (req *Request) recordRolloutCoverage(doc *report.Check, input *wholeInput, 
 			entry.AddGaps(coverage.Part, gapNote(g))
 		}
 	}
+}
+
+// recordDryRunCoverage records the objects for which the API server's dry run was inconclusive. The entry is
+// nil without --server-dry-run.
+func recordDryRunCoverage(evaluation *evaluate.Result, entry *coverage.Entry) {
+	if entry == nil {
+		return
+	}
+	entry.Examined(1) // unchanged objects need no dry run, so an input without changes is complete too
+	entry.Missed(lists.Filter(evaluation.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == "server-dry-run" })...)
 }
 
 // changesOtherFolders reports whether files change outside the named paths, which may roll pools.

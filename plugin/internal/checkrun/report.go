@@ -23,6 +23,7 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 	doc.Summary.Read = &c.change.Stats
 	doc.FailOn = options.FailOn
 	doc.RequireComplete = options.RequireComplete
+	doc.Merge(model.Result{NotEvaluated: c.absentAPIs})
 
 	// The log has this warning too, but a pull request shows only the report.
 	if problem := req.Policy.baseProblem; problem != "" {

@@ -124,6 +124,7 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	extra.addTo(doc)
 
 	req.recordRolloutCoverage(doc, input, evaluation, record.Entry(coverage.Rollouts))
+	recordDryRunCoverage(evaluation, record.Entry(coverage.DryRuns))
 	record.Close(doc, &doc.Result)
 
 	// Suppressions need all findings, and the approve commands need the suppressions.

@@ -31,6 +31,8 @@ type comparison struct {
 	missingInput []model.Problem
 	// emptyInputNotes are about named inputs that had no object. They do not fail the check.
 	emptyInputNotes []model.NotEvaluated
+	// absentAPIs say that the live cluster has no Cluster API or no HyperShift. They do not fail the check.
+	absentAPIs []model.NotEvaluated
 	// baseUnknown is true if no base was given. That differs from an empty base.
 	baseUnknown bool
 	// poolsElsewhere is true if the input affects pools that the comparison leaves out as unchanged.

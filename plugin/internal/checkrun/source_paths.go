@@ -280,6 +280,7 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 
 	c := r.newComparison(w, change)
+	c.absentAPIs = state.AbsentAPIs
 	c.missingInput = slices.Concat(state.Missing, c.missingInput, r.poolsInWrongNamespace(ctx, head.Snapshot(), state.Snapshot))
 	return c, nil
 }

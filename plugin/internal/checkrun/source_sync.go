@@ -61,8 +61,11 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	s.plan = plan
 	s.recordSecret = rendering.options.Conceal
 
+	var absentAPIs []model.NotEvaluated
 	change, err := plan.Compare(ctx, cluster, func(ctx context.Context, desired *model.Snapshot) (*model.Snapshot, error) {
-		return r.Cluster.Base(ctx, desired, r.machineKinds())
+		state, err := r.Cluster.Base(ctx, desired, r.machineKinds())
+		absentAPIs = state.AbsentAPIs
+		return state.Snapshot, err
 	})
 	if err != nil {
 		return nil, err
@@ -72,7 +75,7 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	approvals.enforceWindows = true
 	// The hook's RBAC role permits no second read with more kinds. A sync without pools is not an error
 	// if it skips unchanged HelmReleases (IdleReleases), or applies only what pools depend on.
-	c := &comparison{change: change, approvals: approvals, downloads: rendering.downloads, rereading: readOnce}
+	c := &comparison{change: change, approvals: approvals, downloads: rendering.downloads, rereading: readOnce, absentAPIs: absentAPIs}
 	c.poolsElsewhere = plan.IdleReleases > 0 || slices.ContainsFunc(change.Scopes, r.hasPoolDependencies)
 	return c, nil
 }

@@ -19,12 +19,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // Base reads the live objects that the desired ones are compared with. If there are none to compare,
 // the cluster is not contacted. machineKinds are further kinds that affect machines, and are read too.
-func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machineKinds []kinds.Link) (*model.Snapshot, error) {
+func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machineKinds []kinds.Link) (State, error) {
 	var needs baseNeeds
 	for _, obj := range desired.All() {
 		needs.add(obj)
@@ -32,12 +33,12 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	named := comparedByName(desired, machineKinds)
 	installers := lists.Filter(desired.All(), install.InstallsController)
 	if len(needs.listings())+len(named)+len(installers) == 0 {
-		return model.NewBuilder().Snapshot(), nil
+		return State{Snapshot: model.NewBuilder().Snapshot()}, nil
 	}
 
 	c, err := conn.Open()
 	if err != nil {
-		return nil, err
+		return State{}, err
 	}
 	progress := NewProgress(conn.log, "reading cluster "+cmp.Or(c.Context, "(no context)"))
 	defer progress.Stop()
@@ -50,21 +51,21 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	// Read the running Cluster API and HyperShift controllers, whose upgrade can roll any pool.
 	controllers, err := conn.readControllers(ctx, c, installers)
 	if err != nil {
-		return nil, err
+		return State{}, err
 	}
 	running := controllers.Snapshot().All()
 	needs.addControllerChanges(advisory.Changes(running, desired.All()))
 	running, err = appendLiveObjects(ctx, c, running, relevantControllerRefs(desired))
 	if err != nil {
-		return nil, err
+		return State{}, err
 	}
 
 	reading, err := c.List(ctx, needs.listings())
 	if err != nil {
-		return nil, err
+		return State{}, err
 	}
 	for _, kind := range reading.Absent() {
-		fmt.Fprintf(conn.log, "The cluster does not serve %s yet, so objects of that kind are treated as new, as with --base none. Is this the management cluster?\n", kind)
+		fmt.Fprintf(conn.log, "The cluster does not serve %s yet, so objects of that kind are treated as new. Is this the management cluster?\n", kind)
 	}
 
 	// Read the templates that pools refer to. After a controller change, that includes all live pools.
@@ -76,17 +77,34 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 		named = append(named, rollout.References(referring, reading.Snapshot())...)
 	}
 	if err := readByName(ctx, c, desired, named, reading); err != nil {
-		return nil, err
+		return State{}, err
 	}
 	if err := addCapacity(ctx, c, desired, reading); err != nil {
-		return nil, err
+		return State{}, err
 	}
 	deployed, err := readDeployedNodePoolConfig(ctx, c, desired, reading)
 	if err != nil {
-		return nil, err
+		return State{}, err
 	}
 	reading.Add(controllers) // for what could not be read
-	return reading.Snapshot().With(slices.Concat(running, deployed)...), nil
+	return State{
+		Snapshot:   reading.Snapshot().With(slices.Concat(running, deployed)...),
+		AbsentAPIs: lists.Map(reading.Absent(), absentAPINote),
+	}, nil
+}
+
+// absentAPINote describes a cluster that does not serve Clusters or NodePools. That is normal before the
+// first sync, but the wrong kubeconfig context looks the same.
+func absentAPINote(kind source.Resource) model.NotEvaluated {
+	project := "Cluster API"
+	if kind.Group == wellknown.HyperShiftGroup {
+		project = "HyperShift"
+	}
+	return model.NotEvaluated{
+		ID:      evidence.APINotInstalled,
+		Because: "the cluster does not serve " + project + ", so all " + project + " objects count as new",
+		How:     "unless this is the first sync of a new management cluster, choose the management cluster with --context",
+	}
 }
 
 // readByName reads the named objects into r. This project's RBAC roles cannot cover a provider's own

@@ -19,6 +19,8 @@ type State struct {
 	*model.Snapshot
 	// Missing are the refused reads that may hide a deletion.
 	Missing []model.Problem
+	// AbsentAPIs has a note for Cluster API and for HyperShift, if the input uses it and the cluster lacks it.
+	AbsentAPIs []model.NotEvaluated
 }
 
 // Units lists the units (Flux Kustomizations, HelmReleases and Argo CD Applications) of an input, given
@@ -44,7 +46,7 @@ func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, unit
 		_, found := live.Get(object.GroupKind(), object.Namespace, object.Name)
 		return !found
 	})
-	return State{live.With(unread...), pruning.missing}, nil
+	return State{Snapshot: live.With(unread...), Missing: pruning.missing, AbsentAPIs: live.AbsentAPIs}, nil
 }
 
 // pruneInventory is what the cluster shows about pruning by the input's units.

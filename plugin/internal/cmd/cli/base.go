@@ -106,7 +106,9 @@ func (o *BaseOptions) Load(ctx context.Context, in *InputOptions, opts source.Op
 			b.Snapshot, err = source.Load(ctx, opts)
 		}
 	case BaseLive:
-		b.Snapshot, err = in.Connection().Base(ctx, desired, nil)
+		var state live.State
+		state, err = in.Connection().Base(ctx, desired, nil)
+		b.Snapshot = state.Snapshot
 		err = o.SuggestOffline(ctx, in, err)
 	}
 	return b, err
@@ -142,13 +144,14 @@ func (o *BaseOptions) SuggestOffline(ctx context.Context, in *InputOptions, err 
 	if err == nil || len(o.Bases) > 0 {
 		return err
 	}
-	alternatives := "--base FILE, or --base none if nothing exists yet"
+	alternatives := "--base FILE"
 	if ref := defaultBaseRef(ctx, in); ref != "" {
-		alternatives = "--base-ref " + ref + ", " + alternatives
+		alternatives = "--base-ref " + ref + " or " + alternatives
 	}
 	if errors.Is(err, live.ErrNoCluster) {
-		return fmt.Errorf("there is no cluster to compare with: use %s", alternatives)
+		return fmt.Errorf("there is no cluster to compare with: use %s, or --base none if nothing exists yet", alternatives)
 	}
+	// A cluster that is down or refuses the user still has machines, and --base none would pass any change to them.
 	return fmt.Errorf("%w\nto compare without a cluster, use %s", err, alternatives)
 }
 

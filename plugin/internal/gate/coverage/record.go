@@ -19,6 +19,7 @@ type Check string
 const (
 	Rollouts       Check = "rollouts"
 	Drains         Check = "drains"
+	DryRuns        Check = "server dry runs"
 	RenderVersions Check = "render versions"
 	Modules        Check = "pool modules"
 	Manifests      Check = "manifests"

@@ -62,7 +62,8 @@ type Result struct {
 	Objects int
 	Gate    GateResult
 
-	schemaNotes []string
+	schemaNotes  []string
+	refusedReads []model.Problem
 }
 
 // AddSchemaNotes adds notes about objects that could not be validated for lack of a schema. It is no
@@ -71,6 +72,9 @@ func AddSchemaNotes(r *Result, notes []string) { r.schemaNotes = append(r.schema
 
 // SchemaNotes returns what AddSchemaNotes has added.
 func SchemaNotes(r *Result) []string { return r.schemaNotes }
+
+// RefusedReads lists the kinds that the live cluster refused to show.
+func RefusedReads(r *Result) []model.Problem { return r.refusedReads }
 
 // Run evaluates a change: it gives each pool a verdict (whether it rolls), accounts for every changed
 // object, unit and file, and applies the gate. An error means bad input, such as a unit (a chart,
@@ -124,6 +128,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		Gaps:               gaps,
 		MissingEvidence:    rules.NotEvaluated(missing),
 		Files:              counts,
+		refusedReads:       refusedReads(first.Base, options.MissingEvidence),
 		DeletionsUnchecked: change.DeletionsUnchecked,
 	}
 	for _, sr := range scopeResults {

@@ -47,6 +47,14 @@ func forbiddenReads(desired, live *model.Snapshot, machineKinds []kinds.Link) []
 	return lists.Distinct(out)
 }
 
+// refusedReads selects the problems that are about a kind in a cluster, and not about a file. base may be nil.
+func refusedReads(base *model.Snapshot, others []model.Problem) []model.Problem {
+	if base == nil {
+		return nil
+	}
+	return lists.Filter(slices.Concat(base.Problems(), others), func(p model.Problem) bool { return p.Kind.Kind != "" })
+}
+
 // verdictNeeds reports whether a verdict depends on the kind that could not be listed. A problem's
 // Evidence names the purpose of the read, such as counting hosts and IP addresses (capacity).
 func verdictNeeds(p model.Problem, desired, live *model.Snapshot) bool {

@@ -34,6 +34,9 @@ const (
 	routineNeedsInput
 )
 
+// APINotInstalled is the id of the note about a live base without Cluster API or HyperShift.
+const APINotInstalled = "api-not-installed"
+
 // Kinds lists all ids.
 func Kinds() []Kind { return slices.Clone(kinds) }
 
@@ -125,7 +128,7 @@ var kinds = []Kind{
 	{
 		ID:    "rollout-base",
 		Title: "The base has no pool to compare with",
-		Fix:   "Add the pool's current manifest to --base, or use --base none if nothing exists yet.",
+		Fix:   "Add the pool's current manifest to --base. If the pool is new, use --base live or --base-ref, which can show that.",
 	},
 	{
 		ID:    "cluster-class",
@@ -308,6 +311,12 @@ var kinds = []Kind{
 		ID:    "live-read",
 		Title: "The API server denied access to objects that the verdict depends on",
 		Fix:   "Apply the roles in gitops/rbac.",
+	},
+	{
+		ID:       APINotInstalled,
+		Title:    "The cluster has no Cluster API or no HyperShift, so nothing was compared and those objects count as new",
+		Fix:      "Unless this is the first sync of a new management cluster, choose the management cluster with --context.",
+		Optional: true,
 	},
 	{
 		ID:    "inventory",

@@ -60,6 +60,8 @@ type Check struct {
 	// deletionsUnchecked is true if the base is a cluster, and it is not known which of its objects
 	// came from the input.
 	deletionsUnchecked bool
+	// refusedReads is empty unless the base is a cluster.
+	refusedReads refusedReads
 	// onlyInBase counts the pools that the input lacks, and that are assumed to stay.
 	onlyInBase int
 	// nothingDiffers is true if the two git revisions have the same files.
@@ -94,6 +96,7 @@ func Of(profile string, r *evaluate.Result) *Check {
 	d.AddNotes(r.Notes)
 	d.addSchemaNotes(evaluate.SchemaNotes(r))
 	d.onlyInBase = len(r.OnlyInBase)
+	d.refusedReads = evaluate.RefusedReads(r)
 	d.breaksBuild = breaksBuild(r)
 	d.Summary.Objects = r.Objects
 	d.deletionsUnchecked = r.DeletionsUnchecked
@@ -216,7 +219,7 @@ func JSONView(d *Check) any {
 		Notes      []string          `json:"notes,omitempty"`
 		Approve    []string          `json:"approve,omitempty"`
 		document.Tail
-	}{document.HeadOf(&d.Base), d.Profile, rollout.ClusterAPI, document.NonNil(clusters), document.NonNil(d.Rollouts), d.NodePools, d.Units, d.Changes, d.Files, d.Notes, d.Approve, document.TailOf(&d.Base)}
+	}{document.HeadOf(&d.Base), d.Profile, rollout.ClusterAPI, document.NonNil(clusters), document.NonNil(d.Rollouts), d.NodePools, d.Units, d.Changes, d.Files, d.notesForJSON(), d.Approve, document.TailOf(&d.Base)}
 }
 
 // whyNotPlanned says why the change has no upgrade plan, or returns "". Stuck is set if admission

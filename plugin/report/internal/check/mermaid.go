@@ -15,6 +15,9 @@ import (
 func (d *Check) Mermaid() string {
 	g := &planGraph{}
 	g.WriteString("flowchart TD\n")
+	for _, reason := range d.absentAPIs() {
+		g.addNode(reason, nil, ":::held")
+	}
 	all, groups := d.groupByClass(ClusterSummaries(d))
 	for i, s := range all {
 		fmt.Fprintf(g, "  subgraph cluster%d[%s]\n", i, display.MermaidLabel(strings.TrimSpace(s.Title()+" "+s.changeText(" "))))

@@ -38,7 +38,8 @@ func notesOf(d *Check, style display.Style) Notes {
 	}
 
 	v := VerdictOf(d)
-	for _, n := range document.Notes(evidence.NotInFindings(important, d.Findings(), document.Place), style) {
+	important = evidence.NotInFindings(important, d.Findings(), document.Place)
+	for _, n := range document.Notes(d.refusedReads.joinNotes(important), style) {
 		if len(n.Places) == 0 && v.restatesNote(n.NotEvaluated) {
 			continue
 		}

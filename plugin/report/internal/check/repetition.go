@@ -10,6 +10,9 @@ import (
 // restatesNote reports whether the verdict and its next step already say everything that a "not
 // evaluated" note says, so that the report can omit the note.
 func (v *Verdict) restatesNote(n model.NotEvaluated) bool {
+	if isAboutAbsentAPI(n) {
+		return true
+	}
 	switch v.firstMissingInput.scope {
 	case forPool:
 		// The verdict or its next step quotes the note, but an approved change has no next step.
@@ -28,7 +31,9 @@ func (v *Verdict) restatesNote(n model.NotEvaluated) bool {
 	return showsAdvice && v.firstMissingInput.quotes(n)
 }
 
-func (v *Verdict) isNextStep(remedy string) bool { return v.nextRemedy() == display.Clean(remedy) }
+func (v *Verdict) isNextStep(remedy string) bool {
+	return v.nextRemedy() == display.Clean(remedy) || v.nextRemedy() != "" && v.refusedReads.hasRemedy(remedy)
+}
 
 func isUnknownRolloutFinding(f *model.Finding) bool { return f.Rule == "rollout/not-known" }
 

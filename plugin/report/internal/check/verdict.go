@@ -61,6 +61,8 @@ type Verdict struct {
 	unknownFields     []string
 	noRolloutReason   noRolloutReason
 	firstMissingInput missingInput
+	// refusedReads is set if the next step is to permit these reads.
+	refusedReads refusedReads
 
 	// The remaining fields become caveats in the text, even if the change passes the gate.
 	scaledDown           int // machines that a lower replica count removes
@@ -71,6 +73,7 @@ type Verdict struct {
 	onlyInBase           int               // existing pools that the input lacks
 	deletionsUnchecked   bool
 	breaksBuild          bool
+	absentAPIs           []string // why the objects of Cluster API or HyperShift all count as new
 
 	// assumesClusterMatchesBase is true if a finding takes a running version from the base's manifests.
 	assumesClusterMatchesBase bool
@@ -123,11 +126,17 @@ func (d *Check) computeVerdict() *Verdict {
 		deletionsUnchecked:   d.deletionsUnchecked,
 		onlyInBase:           d.onlyInBase,
 		breaksBuild:          d.breaksBuild,
+		absentAPIs:           d.absentAPIs(),
 	}
 	v.totalReplacements = d.countRepeatedReplacements(v.Impact[rollout.Yes])
 	v.unknownPools = lists.Filter(v.Impact[rollout.Unknown], func(r rollout.Rollout) bool { return !r.Empty() })
 	v.unknownEmptyPools = lists.Filter(v.Impact[rollout.Unknown], rollout.Rollout.Empty)
 	v.firstMissingInput = d.findMissing(v.unknownPools, v.unevaluatedChanges)
+	if d.refusedReads.causeAnyOf(record.Gaps(coverage.Rollouts, coverage.Whole)) && v.firstMissingInput.scope != forUnit {
+		// Any pool may be unknown only because of the refused reads, so the permissions come first.
+		v.refusedReads = d.refusedReads
+		v.firstMissingInput.remedy = d.refusedReads.remedy()
+	}
 	for _, p := range pools {
 		if hasGatedScaleDown(*p.Rollout) {
 			v.gatedScaleDowns = append(v.gatedScaleDowns, *p.Rollout)

@@ -333,7 +333,7 @@ func (v *Verdict) Proviso() string {
 
 // caveats returns the remarks that end the verdict, whether or not anything rolls.
 func (v *Verdict) caveats() []string {
-	parts := unknownPoolTexts(v.unknownEmptyPools, " without machines")
+	parts := slices.Concat(v.absentAPIs, unknownPoolTexts(v.unknownEmptyPools, " without machines"))
 	if len(v.unknownFields) > 0 && v.refusalText() == "" {
 		parts = append(parts, "the API server may refuse the unknown field "+display.Clean(lists.JoinAtMost(lists.Distinct(v.unknownFields), 2)))
 	}

@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"sync"
@@ -10,6 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/discovery"
+	"k8s.io/client-go/discovery/cached/memory"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -107,7 +109,7 @@ func newAPIGroup(g metav1.APIGroup) *apiGroup {
 	return &apiGroup{versions: versions, resources: map[string][]metav1.APIResource{}}
 }
 
-// resources returns the resources of one group version. A version that is listed but no longer served
+// resources returns the resources of one group version. A version that the cluster does not serve
 // has none.
 func (d *apiDiscovery) resources(name, version string, g *apiGroup) ([]metav1.APIResource, error) {
 	if list, ok := g.resources[version]; ok {
@@ -115,7 +117,7 @@ func (d *apiDiscovery) resources(name, version string, g *apiGroup) ([]metav1.AP
 	}
 	list, err := d.client.ServerResourcesForGroupVersion(strings.TrimPrefix(name+"/"+version, "/"))
 	switch {
-	case apierrors.IsNotFound(err):
+	case apierrors.IsNotFound(err), errors.Is(err, memory.ErrCacheNotFound):
 		list = &metav1.APIResourceList{}
 	case err != nil:
 		return nil, fmt.Errorf("discover the API %s/%s: %w", name, version, err)
