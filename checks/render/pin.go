@@ -152,7 +152,7 @@ func (p *Pin) validate(file string, requireRenders bool) error {
 	case len(p.Spec.Cases) == 0:
 		return fmt.Errorf("%s: spec.cases is empty: list at least one case with its renders", file)
 	case p.Pinned != nil && (p.location.version.Line == 0 || !digestPattern.MatchString(p.Pinned.Fingerprint)):
-		return fmt.Errorf("%s: the section pinned is damaged: it needs a version and a fingerprint (sha256: and 64 digits); restore the section, or remove it and run `render-version pin`", file)
+		return fmt.Errorf("%s: the section pinned is damaged: it needs a version and a fingerprint (sha256: and 64 digits); restore the section, or remove it and run `render-version pin`, which accepts the current output even if it needs a version bump", file)
 	}
 
 	seen := map[string]bool{}

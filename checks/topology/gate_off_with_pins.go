@@ -23,7 +23,7 @@ var gateOffWithPins = Rule{Meta: model.Meta{
 	if c.draftRequiresUnpin() {
 		if !c.editsCluster() {
 			f := c.newFinding(c.New.topology.Get("workers"), "the feature gate %s is off, but the Cluster has pinned pools (%s). The pools keep their versions, but Cluster API refuses any update of the Cluster that does not remove the pins", PinningGate, abbreviateNames(pinned))
-			out.Report(withAdvice(f, "enable the feature gate again, or remove the pins in the next update of the Cluster"))
+			out.Report(withAdvice(f, "enable the feature gate again, or remove the pins in the next update of the Cluster, which upgrades those pools to the Cluster's version"))
 		}
 		return
 	}
@@ -35,5 +35,5 @@ var gateOffWithPins = Rule{Meta: model.Meta{
 		})
 	}
 	f := c.newFinding(c.New.topology.Get("workers"), "the feature gate %s is off, but the Cluster has pinned pools (%s). Depending on your build of Cluster API, these pools may be upgraded with the Cluster", PinningGate, abbreviateNames(pinned))
-	out.Report(withAdvice(f, "enable the feature gate again, or remove the pins before you disable it"))
+	out.Report(withAdvice(f, "enable the feature gate again, or remove the pins before you disable it, which upgrades those pools to the Cluster's version"))
 }}

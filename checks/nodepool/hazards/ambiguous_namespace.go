@@ -13,7 +13,7 @@ var ambiguousNamespace = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Why: "HyperShift names the namespace of a hosted control plane after the HostedCluster's namespace and name, and replaces dots with dashes. " +
 		"For example, the HostedClusters a.b and a-b get the same namespace. " +
 		"The machines and Secrets of both clusters are then mixed there, and only an annotation shows which NodePool each belongs to.",
-	Fix: "Create one of the HostedClusters again under another name. " +
+	Fix: "Create a HostedCluster with another name, and move the workloads of one of the two clusters there. Deleting either old HostedCluster may delete the shared namespace, and so both control planes. " +
 		"Until then, read the annotation hypershift.openshift.io/nodePool of an object in the shared namespace before you edit or delete the object.",
 	Source: "HyperShift naming of control-plane namespaces",
 	Fails: example("", sampleCluster+samplePool, "  name: demo\n", "  name: a.b\n", "clusterName: demo", "clusterName: a.b",

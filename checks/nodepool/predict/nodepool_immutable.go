@@ -12,7 +12,7 @@ var immutable = model.Rule[*Input]{Meta: model.Meta{
 	ID: "pin/nodepool-immutable", Severity: model.Error, NeedsBase: true,
 	Title:  "Immutable field of a NodePool changes",
 	Why:    "The API server rejects changes to a NodePool's spec.clusterName, platform type, architecture and upgrade type.",
-	Fix:    "Create a NodePool with the new values and remove the old one.",
+	Fix:    "Create a NodePool with the new values. Remove the old one only when the new nodes are ready, because that deletes all its nodes at once.",
 	Source: "HyperShift NodePool API",
 	Fails:  example(samplePool, samplePool, "upgradeType: Replace", "upgradeType: InPlace"),
 	Passes: example(samplePool, samplePool),
@@ -24,7 +24,7 @@ func checkImmutable(p *pool, out *model.Sink) {
 		return
 	}
 	f := p.finding(changed[0], "the API server rejects the change: %s", p.immutableChangeText())
-	f.Fix = &model.Fix{Description: "create a NodePool with the new values and remove this one"}
+	f.Fix = &model.Fix{Description: "create a NodePool with the new values, and remove this one only when the new nodes are ready"}
 	out.Report(f)
 }
 

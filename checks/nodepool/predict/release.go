@@ -73,7 +73,7 @@ func (p *pool) newReleaseFinding(rule string, severity model.Severity, format st
 	byCluster.Completed = version.Version{}
 	refused := rule == releaseRefused
 	if refused {
-		f.Fix = &model.Fix{Description: "revert the release, or set annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster to skip the validation"}
+		f.Fix = &model.Fix{Description: "revert the release, or set annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster to skip the validation, which lets all its pools roll to unsupported releases"}
 	}
 
 	refusedByCompleted := refused && byCompleted.Refusal() != ""

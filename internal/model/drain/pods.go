@@ -141,7 +141,7 @@ func finalizerObstacles(p *pod) []Obstacle {
 			Outlook: AtRisk,
 			Subject: "Finalizer/" + name,
 			Reason:  fmt.Sprintf("pod %s is terminating and keeps the finalizer %s", p, name),
-			Fix:     "repair the controller that owns the finalizer, or remove the finalizer from the pod",
+			Fix:     "repair the controller that owns the finalizer, or remove the finalizer from the pod, which skips its cleanup",
 			Pods:    []*pod{p},
 		})
 	}
@@ -171,7 +171,7 @@ func overdueTerminationObstacle(p *pod) Obstacle {
 		Outlook: AtRisk,
 		Subject: workloadSubject(p),
 		Reason:  fmt.Sprintf("pod %s is still terminating, although its grace period ended at %s", p, p.GracePeriodEnd.UTC().Format(time.RFC3339)),
-		Fix:     "find out why the kubelet of Node " + p.NodeName + " cannot stop the pod or unmount its volumes, or force the deletion of the pod",
+		Fix:     "find out why the kubelet of Node " + p.NodeName + " cannot stop the pod or unmount its volumes; force its deletion only if it has stopped, because a second copy can corrupt its data",
 		Pods:    []*pod{p},
 	}
 }
@@ -270,7 +270,7 @@ func notReadyNodesObstacle(pods []*pod) Obstacle {
 		Cause:   NodeNotReady,
 		Outlook: AtRisk,
 		Subject: "Nodes",
-		Fix:     "repair the kubelet or container runtime, or force the deletion of the pods",
+		Fix:     "repair the kubelet or container runtime; force the deletion of the pods only if they have stopped, because a second copy can corrupt their data",
 		Pods:    pods,
 	}
 

@@ -111,7 +111,7 @@ func RequireBase(names []string, base *model.Snapshot) error {
 	if !isEmpty(base) {
 		return nil
 	}
-	return fmt.Errorf("--base %s contains no objects to compare with: pass the manifests as they are before your change, or use --base none if nothing exists yet", strings.Join(names, " "))
+	return fmt.Errorf("--base %s contains no objects to compare with: pass the manifests as they are before your change, or use --base none if nothing exists yet, which treats every pool as new and so blocks no rollout", strings.Join(names, " "))
 }
 
 func isEmpty(s *model.Snapshot) bool { return s.Objects() == 0 && len(s.Problems()) == 0 }

@@ -10,7 +10,7 @@ var definedTwice = Rule{Meta: model.Meta{
 	ID: "rollout/defined-twice", Severity: model.Error,
 	Title:  "An object is defined twice",
 	Why:    "Two manifests define the same object with different content. The manifest that is applied last wins, and the order depends on your deployment tool, so the effect on the machines is unknown.",
-	Fix:    "Remove one of the two manifests. If they belong to different environments, check one environment at a time.",
+	Fix:    "Remove one of the two manifests, and check that change too, because Flux or Argo CD may then prune the object. If they belong to different environments, check one environment at a time.",
 	Source: "this project",
 	Fails:  sample.Update([]string{sample.Workers{}.YAML(), sample.Workers{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{}.YAML()}, []string{sample.Workers{}.YAML()}),

@@ -16,7 +16,7 @@ var editIgnored = Rule{Meta: model.Meta{
 	Title: "The infrastructure provider accepts an edit, but does not apply it to the nodes",
 	Why: "The infrastructure provider reads some fields of a MachinePool's infrastructure object only when it creates the pool or an instance. " +
 		"If you edit such a field, no instance is replaced, so the manifest shows an instance type or a disk that the nodes do not have.",
-	Fix:    "Create a new pool with the new setting, and then remove the old pool. For some fields, the finding says that you can instead combine the edit with another edit that replaces the instances, such as a new image.",
+	Fix:    "Create a new pool with the new setting, and remove the old pool when the new nodes are ready. For some fields, the finding says that you can instead combine the edit with another edit that replaces the instances, such as a new image.",
 	Source: "the controllers of Cluster API's providers; see docs/providers.md",
 	Fails:  sample.Update([]string{exampleSizedNodeGroup("m6i.2xlarge", "6")}, []string{exampleSizedNodeGroup("m6i.large", "6")}),
 	Passes: sample.Update([]string{exampleSizedNodeGroup("m6i.large", "9")}, []string{exampleSizedNodeGroup("m6i.large", "6")}),
@@ -41,7 +41,7 @@ func ignoredEditFinding(p compare.Pool, infrastructure *model.Object, edits []pr
 		f.Position = infrastructure.At(infrastructure.Follow(first.Path))
 	}
 
-	f.Fix = &model.Fix{Description: "create a new pool with this setting, and then remove the old pool"}
+	f.Fix = &model.Fix{Description: "create a new pool with this setting, and remove the old pool when the new nodes are ready"}
 	if first.Until == provider.NextRollout {
 		f.Fix.Description = "combine this edit with another edit that replaces the instances, such as a new image"
 	}

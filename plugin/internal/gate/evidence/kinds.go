@@ -106,7 +106,7 @@ var kinds = []Kind{
 	{
 		ID:    "ambiguous",
 		Title: "An object is defined several times with different content",
-		Fix:   "Delete all definitions of the object but one.",
+		Fix:   "Delete all definitions of the object but one. Check that change too, because Flux or Argo CD may then prune the object.",
 	},
 	{
 		ID:    "reference",

@@ -161,7 +161,7 @@ func (a *argoChecker) warnOfSelfHeal(advice string) {
 			"move all of valuesObject into the text of helm.values"+orMutating)
 	}
 	if resource, found := a.resourceAwaitingPrune(); found && manifest.IsTrue(policy.Get("automated", "prune")) {
-		a.addWarning("while "+describe(resource)+" waits to be pruned, for example because of Prune=false, self-heal corrects no drift"+untilFullSync, "delete that object or put it back into git"+orMutating)
+		a.addWarning("while "+describe(resource)+" waits to be pruned, for example because of Prune=false, self-heal corrects no drift"+untilFullSync, "put that object back into git, or delete it only if no machine or workload depends on it"+orMutating)
 	}
 }
 
