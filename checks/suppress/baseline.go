@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // BaselineEntry suppresses findings that existed when the baseline file was written.
@@ -15,6 +17,9 @@ type BaselineEntry struct {
 	Object  *model.ObjectRef `json:"object,omitempty"`
 	Subject string           `json:"subject,omitempty"`
 	File    string           `json:"file,omitempty"`
+	// Folder names the management cluster, if the object's name occurs in several. It is no part of the
+	// fingerprint, and an entry without it matches in any cluster.
+	Folder string `json:"folder,omitempty"`
 	// Fingerprint identifies the finding and the value that it is about.
 	Fingerprint string `json:"fingerprint"`
 	// Count is how many findings have this fingerprint; 0 means one.
@@ -26,6 +31,11 @@ type BaselineEntry struct {
 	// Position of the entry in its file.
 	model.Position `json:"-"`
 }
+
+// baselineKey identifies the entries that accept the same findings.
+type baselineKey struct{ fingerprint, folder string }
+
+func (e BaselineEntry) key() baselineKey { return baselineKey{e.Fingerprint, e.Folder} }
 
 const defaultBaselineReason = "was there when the baseline was written"
 
@@ -48,29 +58,28 @@ func baselineFingerprint(f *model.Finding, o *model.Object) string {
 // NewBaseline returns sorted entries for the findings that nothing else suppresses. It keeps Reason and
 // Until of unexpired earlier entries. Findings about suppressions are never included.
 func (s Suppressor) NewBaseline(findings []*model.Finding) []BaselineEntry {
-	run := &suppressionRun{Suppressor: s}
-	entries := map[string]*BaselineEntry{}
+	earlier := s.unexpiredEntries()
+	entries := map[baselineKey]*BaselineEntry{}
 	for _, f := range findings {
 		suppressedOtherwise := f.Suppressed != nil && f.Suppressed.By != "baseline"
 		if suppressedOtherwise || aboutSuppressions(f.Rule) {
 			continue
 		}
 
-		ids := baselineFingerprints(*f, run.findObject(f.Object))
-		id := ids[0] // the others are for the former IDs of a renamed rule
+		about := s.locate(f)
+		id := baselineKey{baselineFingerprint(f, about.object), about.folder}
 		if e, ok := entries[id]; ok {
 			e.Count = max(e.Count, 1) + 1
 			continue
 		}
 
-		e := &BaselineEntry{Rule: f.Rule, Object: f.Object, Subject: f.Subject, Fingerprint: id}
+		e := &BaselineEntry{Rule: f.Rule, Object: f.Object, Subject: f.Subject, Folder: id.folder, Fingerprint: id.fingerprint}
 		if f.Object == nil {
 			e.File = f.File
 		}
-		i := slices.IndexFunc(s.Baseline, func(old BaselineEntry) bool { return slices.Contains(ids, old.Fingerprint) })
-		if i >= 0 && !expired(s.Baseline[i].Until, s.Clock) {
-			e.Reason = s.Baseline[i].Reason
-			e.Until = s.Baseline[i].Until
+		if old := s.matchingEntries(earlier, f, about); len(old) > 0 {
+			e.Reason = old[0].Reason
+			e.Until = old[0].Until
 		}
 		entries[id] = e
 	}
@@ -80,7 +89,7 @@ func (s Suppressor) NewBaseline(findings []*model.Finding) []BaselineEntry {
 		out = append(out, *e)
 	}
 	slices.SortFunc(out, func(a, b BaselineEntry) int {
-		return cmp.Or(cmp.Compare(a.Rule, b.Rule), a.Object.Compare(b.Object), cmp.Compare(a.File, b.File),
+		return cmp.Or(cmp.Compare(a.Rule, b.Rule), a.Object.Compare(b.Object), cmp.Compare(a.Folder, b.Folder), cmp.Compare(a.File, b.File),
 			cmp.Compare(a.Subject, b.Subject), cmp.Compare(a.Fingerprint, b.Fingerprint))
 	})
 	return out
@@ -90,33 +99,62 @@ func aboutSuppressions(rule string) bool {
 	return slices.ContainsFunc(Rules(), func(m model.Meta) bool { return m.ID == rule })
 }
 
+// entriesByFingerprint indexes a baseline.
+type entriesByFingerprint map[string][]*BaselineEntry
+
+func (s Suppressor) unexpiredEntries() entriesByFingerprint {
+	out := entriesByFingerprint{}
+	for i, e := range s.Baseline {
+		if !expired(e.Until, s.Clock) {
+			out[e.Fingerprint] = append(out[e.Fingerprint], &s.Baseline[i])
+		}
+	}
+	return out
+}
+
+// matchingEntries returns the entries that accept a finding, those for its own folder first.
+func (s Suppressor) matchingEntries(entries entriesByFingerprint, f *model.Finding, about located) []*BaselineEntry {
+	withValueOf := func(o *model.Object) []*BaselineEntry {
+		return lists.FlatMap(baselineFingerprints(*f, o), func(id string) []*BaselineEntry { return entries[id] })
+	}
+	own := withValueOf(about.object)
+	// Releases up to v0.11.0 wrote no folder, and hashed the value of the first object with the name.
+	older := withValueOf(s.firstWithName(f.Object))
+
+	return slices.Concat(
+		lists.Filter(own, func(e *BaselineEntry) bool { return e.Folder != "" && about.isIn(e.Folder) }),
+		lists.Filter(slices.Concat(older, own), func(e *BaselineEntry) bool { return e.Folder == "" }),
+	)
+}
+
 // suppressByBaseline suppresses up to Count findings for each entry.
 func (run *suppressionRun) suppressByBaseline(findings []*model.Finding) {
 	if len(run.Baseline) == 0 {
 		return
 	}
 
-	remaining := map[string]int{}
-	entry := map[string]BaselineEntry{}
-	for _, e := range run.Baseline {
-		if !expired(e.Until, run.Clock) {
-			remaining[e.Fingerprint] += max(e.Count, 1)
-			entry[e.Fingerprint] = e
-		}
+	type counter struct {
+		entry  *BaselineEntry
+		folder string
 	}
-
+	uses := map[counter]int{}
+	entries := run.unexpiredEntries()
 	for _, f := range findings {
-		ids := baselineFingerprints(*f, run.findObject(f.Object))
-		i := slices.IndexFunc(ids, func(id string) bool { return remaining[id] > 0 })
-		if i < 0 {
-			continue
-		}
-		id := ids[i]
-		remaining[id]--
-		run.usedBaseline[id] = true
-		if f.Suppressed == nil {
-			e := entry[id]
-			f.Suppressed = &model.Suppression{Reason: cmp.Or(e.Reason, defaultBaselineReason), Until: e.Until, By: "baseline"}
+		for _, e := range run.matchingEntries(entries, f, run.locate(f)) {
+			key := counter{entry: e}
+			if identity.CountsOnce(f) {
+				key.folder = f.Folder
+			}
+			if uses[key] >= max(e.Count, 1) {
+				continue
+			}
+
+			uses[key]++
+			run.usedBaseline[e.key()] = true
+			if f.Suppressed == nil {
+				f.Suppressed = &model.Suppression{Reason: cmp.Or(e.Reason, defaultBaselineReason), Until: e.Until, By: "baseline"}
+			}
+			break
 		}
 	}
 }
@@ -129,7 +167,7 @@ func (run *suppressionRun) baselineFindings() []model.Finding {
 		switch {
 		case expired(e.Until, run.Clock):
 			f = suppressionExpired.Finding(fmt.Sprintf("the baseline entry for %s expired on %s, so it no longer suppresses the finding", e.description(), e.Until))
-		case !run.usedBaseline[e.Fingerprint] && run.allEvaluated([]string{e.Rule}):
+		case !run.usedBaseline[e.key()] && run.allEvaluated([]string{e.Rule}):
 			f = baselineStale.Finding(fmt.Sprintf("the baseline file has an entry for %s, but that finding no longer occurs", e.description()))
 		default:
 			continue
@@ -148,6 +186,9 @@ func (e BaselineEntry) description() string {
 		out += " of " + e.Object.Kind + " " + e.Object.Namespace + "/" + e.Object.Name
 	} else if e.File != "" {
 		out += " in " + e.File
+	}
+	if e.Folder != "" {
+		out += " in " + e.Folder
 	}
 	if e.Subject != "" {
 		out += ", " + e.Subject

@@ -11,19 +11,28 @@ import (
 // annotationFindings reports problems with the ignore annotations on the report's objects.
 func (run *suppressionRun) annotationFindings() []model.Finding {
 	var out []model.Finding
-	for _, o := range run.objectsInReport {
+	seen := map[annotationID]bool{}
+	for _, covered := range run.objectsInReport {
+		o := covered.object
 		for key, v := range o.Get("metadata", "annotations").Fields() {
 			name, ok := strings.CutPrefix(key, IgnoreAnnotation)
 			if !ok {
 				continue
 			}
+			id := annotationOf(o, key)
+			if seen[id] {
+				continue
+			}
+			seen[id] = true
+
 			rule := strings.Replace(name, ".", "/", 1)
-			f := run.checkSuppression(rule, v.Text(), "", run.usedAnnotation[annotationID(o, key)])
+			f := run.checkSuppression(rule, v.Text(), "", run.usedAnnotation[id])
 			if f == nil {
 				continue
 			}
 
 			f.Object = o.Ref()
+			f.Folder = covered.folder
 			f.Subject = rule
 			f.Field = v.Path()
 			f.Position = o.At(v)
@@ -31,18 +40,6 @@ func (run *suppressionRun) annotationFindings() []model.Finding {
 		}
 	}
 	return out
-}
-
-// coveredObjects lists the objects that the report is about.
-func (s Suppressor) coveredObjects() []*model.Object {
-	if len(s.Snapshots) == 0 || s.Snapshots[0] == nil {
-		return nil
-	}
-	all := s.Snapshots[0].All()
-	if s.Covers == nil {
-		return all
-	}
-	return slices.DeleteFunc(all, func(o *model.Object) bool { return !s.Covers(o) })
 }
 
 // entryFindings reports problems with the ignore entries in the settings.
@@ -67,7 +64,7 @@ func (run *suppressionRun) appliesToThisRun(entry Ignore) bool {
 	if entry.File != "" {
 		return false
 	}
-	return entry.Object.isEmpty() || slices.ContainsFunc(run.objectsInReport, func(o *model.Object) bool { return entry.Object.matches(o.Ref(), o) })
+	return entry.Object.isEmpty() || slices.ContainsFunc(run.objectsInReport, func(l located) bool { return entry.Object.matches(l.object.Ref(), l.object) })
 }
 
 // checkSuppression returns the problem with one suppression, or nil.

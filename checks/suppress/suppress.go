@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -88,7 +89,10 @@ type Suppressor struct {
 	// Snapshots have the objects that findings name: first the checked ones, then those that they were
 	// compared with. An object's annotations come from the first snapshot that has it.
 	Snapshots []*model.Snapshot
-	// Covers limits which objects of the first snapshot the report is about;
+	// Identities tells apart the objects whose name occurs in several management clusters. It is for this
+	// module's commands, and may be empty.
+	Identities identity.Index
+	// Covers limits which of the checked objects the report is about;
 	// nil stands for all.
 	Covers func(*model.Object) bool
 	// Missing returns the notes about rules that lacked input. It may be nil.
@@ -128,7 +132,7 @@ func (s Suppressor) NextExpiry() time.Time {
 // stay as they are.
 func (s Suppressor) Apply(findings []*model.Finding) []model.Finding {
 	run := &suppressionRun{
-		Suppressor: s, usedEntry: map[int]bool{}, usedComment: map[int]bool{}, usedAnnotation: map[string]bool{}, usedBaseline: map[string]bool{},
+		Suppressor: s, usedEntry: map[int]bool{}, usedComment: map[int]bool{}, usedAnnotation: map[annotationID]bool{}, usedBaseline: map[baselineKey]bool{},
 		unevaluatedRules: sync.OnceValue(s.missingRules), objectsInReport: s.coveredObjects(),
 	}
 
@@ -139,7 +143,7 @@ func (s Suppressor) Apply(findings []*model.Finding) []model.Finding {
 		}
 	} else {
 		for _, f := range findings {
-			o := run.findObject(f.Object)
+			o := run.locate(f).object
 			run.suppressByComment(f)
 			run.suppressByAnnotation(f, o)
 			run.suppressByEntry(f, o)
@@ -169,26 +173,10 @@ type suppressionRun struct {
 	Suppressor
 	usedEntry        map[int]bool
 	usedComment      map[int]bool
-	usedAnnotation   map[string]bool
-	usedBaseline     map[string]bool
+	usedAnnotation   map[annotationID]bool
+	usedBaseline     map[baselineKey]bool
 	unevaluatedRules func() map[string]bool
-	objectsInReport  []*model.Object
-}
-
-func (run *suppressionRun) findObject(ref *model.ObjectRef) *model.Object {
-	if ref == nil {
-		return nil
-	}
-	group := model.GroupOf(ref.APIVersion)
-	for _, s := range run.Snapshots {
-		if s == nil {
-			continue
-		}
-		if o, ok := s.Get(model.GroupKind{Group: group, Kind: ref.Kind}, ref.Namespace, ref.Name); ok {
-			return o
-		}
-	}
-	return nil
+	objectsInReport  []located
 }
 
 func (run *suppressionRun) suppressByAnnotation(f *model.Finding, o *model.Object) {
@@ -201,15 +189,24 @@ func (run *suppressionRun) suppressByAnnotation(f *model.Finding, o *model.Objec
 		if !ok {
 			continue
 		}
-		run.usedAnnotation[annotationID(o, key)] = true
+		run.usedAnnotation[annotationOf(o, key)] = true
 		if f.Suppressed == nil && strings.TrimSpace(reason) != "" {
 			f.Suppressed = &model.Suppression{Reason: reason, By: "annotation"}
 		}
 	}
 }
 
-func annotationID(o *model.Object, key string) string {
-	return strings.Join([]string{o.Group(), o.Kind, o.Namespace, o.Name, key}, "\x00")
+// annotationID identifies an annotation by the place where it is written. So two folders each have their
+// own, while one in a file that several management clusters share is used if any of them needs it.
+type annotationID struct {
+	object      model.Reference
+	key, reason string
+	at          model.Position
+}
+
+func annotationOf(o *model.Object, key string) annotationID {
+	reason := o.Get("metadata", "annotations", key)
+	return annotationID{object: o.Reference(), key: key, reason: reason.Text(), at: o.At(reason)}
 }
 
 func (run *suppressionRun) suppressByEntry(f *model.Finding, o *model.Object) {

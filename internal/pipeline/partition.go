@@ -65,7 +65,22 @@ func (c *Change) scopes() []*Scope {
 		s.buildSnapshots(len(environments) > 1)
 		scopes = append(scopes, s)
 	}
+	p.markReportedTwice(scopes)
 	return scopes
+}
+
+// markReportedTwice makes a name ambiguous if several scopes report it although they are not selected, as
+// when the user selects only a ClusterClass that their Clusters share.
+func (p *partition) markReportedTwice(scopes []*Scope) {
+	reports := map[model.Reference]int{}
+	for _, s := range scopes {
+		for name := range s.outcomes {
+			if _, duplicated := p.ambiguous[name]; duplicated && !s.unreported[name] {
+				reports[name]++
+				p.ambiguous[name] = p.ambiguous[name] || reports[name] > 1
+			}
+		}
+	}
 }
 
 func newPartition(outcomes []*apply.Outcome, units *target.Comparison) *partition {

@@ -19,6 +19,8 @@ type Unit struct {
 	Position model.Position
 	// Object defines the unit. It is nil for a chart or a folder.
 	Object *model.Object
+	// Folder distinguishes Object from those of the same name in other management clusters.
+	Folder string
 }
 
 func (u Unit) finding() model.Finding {
@@ -26,6 +28,7 @@ func (u Unit) finding() model.Finding {
 	f.RepeatedNote = cmp.Or(u.Note, u.Message)
 	if u.Object != nil {
 		f.Object = u.Object.Ref()
+		f.Folder = u.Folder
 	} else {
 		f.Subject = u.Kind + "/" + u.Name
 	}

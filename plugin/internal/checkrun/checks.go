@@ -113,7 +113,7 @@ func (o *extraChecks) add(more extraChecks) {
 }
 
 // addTo adds the findings that the report does not have yet. Duplicates arise because explain shares
-// rules with check, and management clusters may share a manifest.
+// rules with check.
 func (o *extraChecks) addTo(doc *report.Check) {
 	type identity struct {
 		rule, message string
@@ -130,8 +130,7 @@ func (o *extraChecks) addTo(doc *report.Check) {
 	}
 	added := model.Result{NotEvaluated: o.NotEvaluated}
 	for _, f := range o.Findings {
-		if id := identify(&f); !reported[id] {
-			reported[id] = true
+		if !reported[identify(&f)] {
 			added.Findings = append(added.Findings, f)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	versions "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -39,6 +40,8 @@ type contents struct {
 // is new.
 type objectChange struct {
 	head, base *render.Object
+	// cluster is the zero value for plain manifests.
+	cluster identity.Cluster
 	// removed are the deleted objects of which head may be a renamed version.
 	removed []*render.Object
 }
@@ -182,7 +185,7 @@ func pairInUnits(entries []*target.Entry) []objectChange {
 			if !m.Unit.SelectedOnEitherSide() {
 				continue
 			}
-			pair := objectChange{head: m.Object, base: baseVersionOf(m, e), removed: removedFromUnit[m.Unit.OtherSide]}
+			pair := objectChange{head: m.Object, cluster: pipeline.ClusterOfOutput(m.Unit), base: baseVersionOf(m, e), removed: removedFromUnit[m.Unit.OtherSide]}
 			// A new unit may take over a renamed object from any unit of its cluster.
 			if m.Unit.OtherSide == nil {
 				pair.removed = removedFromTarget[e.Target]
@@ -229,7 +232,7 @@ func pairByName(objects []objectChange, state []*model.Object) []objectChange {
 		}
 	}
 	return lists.Map(objects, func(o objectChange) objectChange {
-		return objectChange{head: o.head, base: byName[o.head.Reference()], removed: removed}
+		return objectChange{head: o.head, cluster: o.cluster, base: byName[o.head.Reference()], removed: removed}
 	})
 }
 

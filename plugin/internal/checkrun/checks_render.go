@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -114,7 +115,6 @@ func checkVersions(objects []objectChange) (renderChecks, error) {
 		if err != nil {
 			return out, err
 		}
-		out.Merge(found)
 
 		// Findings use the new name, so the previous version gets that name too, for looking up
 		// suppressions.
@@ -122,6 +122,14 @@ func checkVersions(objects []objectChange) (renderChecks, error) {
 		before.Name = o.head.Name
 		heads.Add(o.head.Object)
 		bases.Add(&before)
+
+		if o.cluster != (identity.Cluster{}) {
+			out.head.Identities = append(out.head.Identities, identity.Object{Cluster: o.cluster, New: o.head.Object, Old: &before})
+			for i := range found.Findings {
+				found.Findings[i].Folder = o.cluster.Name()
+			}
+		}
+		out.Merge(found)
 	}
 
 	out.head.Snapshots = []*model.Snapshot{heads.Snapshot()}

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -18,10 +19,7 @@ import (
 // change cannot pass by suppressing its own findings.
 func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, gateResult evaluate.GateResult, extra extraChecks) error {
 	// Apply all suppressions, including the annotations of the proposed objects and of the base.
-	suppressible := suppression.RunInputs{Clock: req.Now}
-	suppressible.Covers = func(object *model.Object) bool {
-		return req.Selects(object) && slices.ContainsFunc(change.Scopes, func(s *pipeline.Scope) bool { return s.Reports(object) })
-	}
+	suppressible := suppression.RunInputs{Clock: req.Now, Identities: pipeline.Identities(change), Covers: req.Selects}
 	for _, s := range change.Scopes {
 		suppressible.Snapshots = append(suppressible.Snapshots, s.Desired)
 	}
@@ -36,7 +34,7 @@ func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change
 	}
 
 	// Check the suppressed findings again, with only the suppressions that existed before the change.
-	inBase := suppression.RunInputs{Clock: req.Now}
+	inBase := suppression.RunInputs{Clock: req.Now, Identities: suppressible.Identities}
 	for _, target := range gateResult.Targets {
 		if target.Change.Base != nil {
 			inBase.Snapshots = append(inBase.Snapshots, target.Change.Base)
@@ -50,7 +48,29 @@ func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change
 		warnings = slices.Concat(trust.warnings, warnings)
 	}
 	doc.Merge(model.Result{Findings: warnings})
+	doc.Result.Findings = withoutRepetitions(doc.Result.Findings)
 	return nil
+}
+
+// withoutRepetitions reports a finding once if several management clusters get it from one line, as from
+// a HelmRelease that they share. Until the suppressions are applied, each cluster needs its own.
+func withoutRepetitions(findings []model.Finding) []model.Finding {
+	type statement struct {
+		rule, subject, message string
+		object                 model.ObjectRef
+		at                     model.Position
+		suppressed             bool
+	}
+	seen := map[statement]bool{}
+	return slices.DeleteFunc(findings, func(f model.Finding) bool {
+		if !identity.CountsOnce(&f) {
+			return false
+		}
+		s := statement{f.Rule, f.Subject, f.Message, *f.Object, f.Position, f.Suppressed != nil}
+		repeated := seen[s]
+		seen[s] = true
+		return repeated
+	})
 }
 
 // auditSuppressions returns a warning for each failing finding whose suppression the base revision
@@ -80,6 +100,7 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.RunI
 		}
 		warning := weakenedGateFinding("the change suppresses "+f.Rule+" by "+f.Suppressed.By, f.Subject, f.Position, onlyBaseCounts)
 		warning.Object = f.Object
+		warning.Folder = f.Folder
 		warnings = append(warnings, warning)
 		if onlyBaseCounts {
 			f.Suppressed = nil
@@ -106,6 +127,7 @@ func (p Policy) needsAudit(f *model.Finding) bool {
 // trustedSuppressor returns a suppressor with only the suppressions that the change cannot have added.
 func (req *Request) trustedSuppressor(inBase suppression.RunInputs) (suppress.Suppressor, error) {
 	s, err := req.Suppressions.Suppressor("check", inBase)
+	s.Identities = s.Identities.BeforeChange()
 	if trust := req.Policy.baseTrust; trust != nil {
 		s.Ignores = trust.ignores
 		if !req.Policy.options.Given["baseline"] {

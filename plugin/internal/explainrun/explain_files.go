@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -81,6 +82,15 @@ func manifestCopies(s *model.Snapshot) [][]*model.Object {
 		}
 	}
 	return out
+}
+
+// identitiesOf lists the manifests whose name occurs in several sources, so that each gets its own suppressions.
+func identitiesOf(s *model.Snapshot) []identity.Object {
+	copies := slices.Concat(manifestCopies(s)...)
+	slices.SortStableFunc(copies, func(a, b *model.Object) int { return a.Ref().Compare(b.Ref()) })
+	return lists.Map(copies, func(o *model.Object) identity.Object {
+		return identity.Object{Cluster: identity.Cluster{Path: sourceOf(o)}, New: o, Reported: true}
+	})
 }
 
 // clusterKindByPoolKind has the kind that a pool's spec.clusterName refers to.

@@ -40,9 +40,10 @@ func finalReport(req *Request, explained explanation) (finishedReport, error) {
 
 	// Suppressions need all findings, and --issues needs the suppressions.
 	inputs := suppression.RunInputs{
-		Clock:     req.Now,
-		Snapshots: []*model.Snapshot{shown.scope.snapshot},
-		Covers:    shown.scope.covers,
+		Clock:      req.Now,
+		Snapshots:  []*model.Snapshot{shown.scope.snapshot},
+		Identities: identitiesOf(shown.scope.snapshot),
+		Covers:     shown.scope.covers,
 	}
 	if err := req.Suppressions.Apply(doc, inputs); err != nil {
 		return finishedReport{}, err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
@@ -40,7 +41,9 @@ type RunInputs struct {
 	// Snapshots hold the objects that findings name: first the evaluated state, then the state it was
 	// compared with.
 	Snapshots []*model.Snapshot
-	// Covers reports whether flags such as -n include an object of the first snapshot in the report.
+	// Identities has the management clusters of these objects. It may be empty if there is only one.
+	Identities []identity.Object
+	// Covers reports whether flags such as -n include an evaluated object in the report.
 	// Nil includes all.
 	Covers func(*model.Object) bool
 	// Comments are the suppression comments in the evaluated files.
@@ -49,9 +52,10 @@ type RunInputs struct {
 	Symptoms []symptom.Symptom
 }
 
-// With returns a copy that includes the snapshots, comments and symptoms of another part of the run.
+// With returns a copy that includes the objects, comments and symptoms of another part of the run.
 func (in RunInputs) With(more RunInputs) RunInputs {
 	in.Snapshots = slices.Concat(in.Snapshots, more.Snapshots)
+	in.Identities = slices.Concat(in.Identities, more.Identities)
 	in.Comments = slices.Concat(in.Comments, more.Comments)
 	in.Symptoms = slices.Concat(in.Symptoms, more.Symptoms)
 	return in
@@ -104,7 +108,7 @@ func (o Options) Suppressor(command string, in RunInputs) (suppress.Suppressor, 
 		in.Clock = time.Now()
 	}
 	suppressor := suppress.Suppressor{
-		Rules: catalog.Rules(), Groups: fullyEvaluatedGroups(command), Snapshots: in.Snapshots, Covers: in.Covers,
+		Rules: catalog.Rules(), Groups: fullyEvaluatedGroups(command), Snapshots: in.Snapshots, Identities: identity.NewIndex(in.Identities), Covers: in.Covers,
 		Ignores: o.Ignores, Comments: in.Comments, Clock: in.Clock, BaselineOnly: o.BaselineOnly,
 	}
 	var err error

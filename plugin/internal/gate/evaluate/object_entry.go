@@ -57,6 +57,9 @@ func (e objectReporter) toChange(c *objectChange, sr scopeResult) Change {
 		Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: sides.Delivery.Folder, Object: o, Position: out.Position,
 		Message: out.Title() + ": " + out.Reason, Note: out.Reason, How: how, Digest: e.digest(sides, c),
 	}}
+	if findingNeedsFolder(o.Reference(), sides.Delivery.Ambiguous) {
+		out.subject.Folder = sides.Delivery.Folder
+	}
 	if c.new != nil {
 		out.subject.annotation, _ = c.new.Annotation(gate.AllowAnnotation)
 	}

@@ -63,6 +63,7 @@ func unitChange(g Gap) Change {
 	c.subject.formerDigests = digestsBeforeVariants(g)
 	if u.Definition != nil {
 		c.subject.Object = u.Definition.Object
+		c.subject.Folder = pipeline.ClusterOfDefinition(u).Name()
 	} else {
 		c.Note = c.subject.note()
 	}

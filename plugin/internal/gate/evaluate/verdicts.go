@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -65,6 +66,13 @@ func isUnaffected(p verdict.Pool) bool {
 	return p.Rolls == rollout.No && p.ScaledDown == 0 && p.GatedScaleDown == nil
 }
 
+// findingNeedsFolder reports whether another management cluster may have an object of the same name.
+// The function ambiguous knows that only for clusters, pools and templates. It also misses a deleted pool,
+// whose finding has no API group.
+func findingNeedsFolder(ref model.Reference, ambiguous func(model.Reference) bool) bool {
+	return ambiguous(ref) || !kinds.DescribesMachines(ref.GroupKind)
+}
+
 func (v *Verdicts) setFolderIfAmbiguous(folder string, ambiguous func(model.Reference) bool) {
 	for i := range v.Clusters {
 		if c := &v.Clusters[i]; ambiguous(c.New.Reference()) {
@@ -79,7 +87,7 @@ func (v *Verdicts) setFolderIfAmbiguous(folder string, ambiguous func(model.Refe
 	}
 	v.setPools(pools)
 	for i := range v.Findings {
-		if f := &v.Findings[i]; f.Object != nil && ambiguous(f.Object.Reference()) {
+		if f := &v.Findings[i]; f.Object != nil && findingNeedsFolder(f.Object.Reference(), ambiguous) {
 			f.Folder = folder
 		}
 	}

@@ -18,7 +18,7 @@ func (d *Check) poolsDependingOnPins() []string {
 	refusals := d.pinRefusals()
 	for _, c := range d.Clusters {
 		if c.Refused {
-			out = append(out, refusedPinnedPools(c.Change, refusals[*c.New.Ref()])...)
+			out = append(out, refusedPinnedPools(c.Change, refusals[objectInFolder{*c.New.Ref(), c.Folder}])...)
 			continue
 		}
 
@@ -66,15 +66,22 @@ func poolsUpgradedByPin(c *topology.Change) (pools []string) {
 	return pools
 }
 
+// objectInFolder identifies an object. The folder is set if several management clusters have its name.
+type objectInFolder struct {
+	object model.ObjectRef
+	folder string
+}
+
 // pinRefusals names, by Cluster, the pools that an error about pins concerns.
-func (d *Check) pinRefusals() map[model.ObjectRef][]string {
-	out := map[model.ObjectRef][]string{}
+func (d *Check) pinRefusals() map[objectInFolder][]string {
+	out := map[objectInFolder][]string{}
 	for _, f := range d.Findings() {
 		if f.Severity != model.Error || f.Object == nil {
 			continue
 		}
 		if strings.HasPrefix(f.Rule, "pin/") || f.Rule == "topology/skew-pinned-worker" {
-			out[*f.Object] = append(out[*f.Object], f.Subject)
+			cluster := objectInFolder{*f.Object, f.Folder}
+			out[cluster] = append(out[cluster], f.Subject)
 		}
 	}
 	return out
