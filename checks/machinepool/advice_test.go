@@ -90,6 +90,8 @@ func adviceCases() map[string][]advised {
 			{clouds: "aws", fault: edit("name_prefix            =", "name ="), says: "use name_prefix instead of name"},
 			{clouds: "aws", fault: edit("[desired_capacity]", "[desired_capacity, launch_template]"), says: "take launch_template out of ignore_changes"},
 			{clouds: "google", fault: edit(`"PROACTIVE"`, `"OPPORTUNISTIC"`), says: `set update_policy.type = "PROACTIVE"`},
+			{clouds: "google", fault: edit(`"PROACTIVE"`, `"OPPORTUNISTIC"`, `"REFRESH"`, `"RESTART"`), says: `also set update_policy.minimal_action = "REFRESH"`},
+			{clouds: "aws", fault: edit(refresh, "", `"$Latest"`, "aws_launch_template.lt.latest_version"), says: `also set launch_template.version = "$Latest"`},
 			{clouds: "google", fault: edit(`-${replace(local.release, ".", "-")}`, ""), says: "make disk.source_image"},
 			{clouds: "azure", fault: edit("-${substr(sha256(jsonencode(var.kubernetes_version)), 0, 8)}", ""), says: "substr(sha256(jsonencode(var.kubernetes_version)), 0, 8)"},
 			{clouds: "oci hcloud", fault: edit(ownTrigger, ""), says: "to replace_triggered_by of"},
@@ -186,6 +188,12 @@ func adviceCases() map[string][]advised {
 		},
 		"pool/size-mismatch": {
 			{clouds: groups, fault: edit("var.autoscaling.max", "var.autoscaling.max + 1"), says: "to exactly var.autoscaling.max"},
+			{
+				clouds: "google", fault: edit("count  = var.autoscaling.enabled ? 1 : 0", "count = 1"),
+				says: "autoscaling_policy.min_replicas and autoscaling_policy.max_replicas",
+				remedy: edit("min_replicas = var.autoscaling.min", "min_replicas = var.autoscaling.enabled ? var.autoscaling.min : var.replicas",
+					"max_replicas = var.autoscaling.max", "max_replicas = var.autoscaling.enabled ? var.autoscaling.max : var.replicas"),
+			},
 			{clouds: singles, fault: edit("= var.replicas", "= min(var.replicas, 10)"), says: "set count to exactly var.replicas"},
 		},
 		"pool/zero-replicas": {

@@ -42,7 +42,7 @@ func checkPayloadArrives(in *Input, s *scenario, data *userData) *violation {
 	if isManagedNodePool(data.pool) || s.replicas() == 0 || in.Module.Variable(contract.BootstrapData) == nil {
 		return nil
 	}
-	if s.mayReject(contract.BootstrapData) && !s.topic.appliesToEveryPool() {
+	if in.mayReject(s, contract.BootstrapData) && !s.topic.appliesToEveryPool() {
 		return nil // A validation may reject this unusual payload on purpose.
 	}
 

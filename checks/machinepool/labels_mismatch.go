@@ -97,7 +97,7 @@ func labelsProblem(in *Input, s *scenario, data *userData) string {
 	if len(missing) > 0 {
 		// A condition whose value is unknown may reject the labels, or an unusual payload such as
 		// Ignition.
-		if s.mayReject(contract.NodeLabels) || s.mayReject(contract.BootstrapData) && !s.topic.appliesToEveryPool() {
+		if in.mayReject(s, contract.NodeLabels) || in.mayReject(s, contract.BootstrapData) && !s.topic.appliesToEveryPool() {
 			return ""
 		}
 		return fmt.Sprintf("does not contain the label %q, so the Nodes do not get that label", missing[0])

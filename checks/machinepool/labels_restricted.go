@@ -66,7 +66,7 @@ func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
 // back to the static analysis.
 func (in *Input) restrictedLabelReachesKubelet(s *scenario, pool *flow.Node) bool {
 	scenarios := in.scenarios()
-	if scenarios.rejectsScenario(s) || s.mayReject(contract.NodeLabels) {
+	if scenarios.rejectsScenario(s) || in.mayReject(s, contract.NodeLabels) {
 		return false
 	}
 

@@ -25,6 +25,14 @@ func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) strin
 			"store it in a bucket and fetch it with a script that never changes"
 	}
 
+	// The input may belong where it is, as in a stored object. The fault is that a data source waits for it.
+	for _, step := range r.Path {
+		if dataSource, found := strings.CutSuffix(step.Text, " (depends_on)"); found {
+			return "remove the entry of depends_on that makes " + dataSource + " wait for a change of var." + input +
+				", so that Terraform knows the result of that data source during the plan"
+		}
+	}
+
 	resource, argument := in.firstArgument(r.Path)
 	if resource == nil {
 		return "do not use var." + input + " in any argument or trigger that replaces " + pool.Address()

@@ -148,9 +148,13 @@ func (set *scenarioSet) rejectsScenario(s *scenario) bool {
 	return false
 }
 
-// mayReject reports whether a condition on the input has an unknown value.
-func (s *scenario) mayReject(input string) bool {
-	return slices.ContainsFunc(s.Failures(), func(f trial.Failure) bool { return f.Cause == trial.ConditionUnknown && s.DependsOn(f, input) })
+// mayReject reports whether a condition on the input has an unknown value in the scenario. The
+// evaluation records only which whole variables a condition read, so the static analysis must confirm
+// that the input reaches the attributes that it reads.
+func (in *Input) mayReject(s *scenario, input string) bool {
+	return slices.ContainsFunc(s.Failures(), func(f trial.Failure) bool {
+		return f.Cause == trial.ConditionUnknown && s.DependsOn(f, input) && in.allInputsFlow().ConditionMayRead(f.At, input)
+	})
 }
 
 // failuresForbiddenByContract returns the false validations and conditions of a scenario or, if there

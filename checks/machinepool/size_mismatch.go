@@ -20,15 +20,16 @@ func poolSizeMismatch() Rule {
 			ID: "pool/size-mismatch", Severity: model.Warning,
 			Title: "The pool gets a different size than var.replicas or var.autoscaling specifies",
 			Why: "The Cluster API Terraform provider (CAPTF) passes the size of a MachinePool to the module in var.replicas, and its autoscaling " +
-				"limits in var.autoscaling. While autoscaling is off, the pool must have exactly var.replicas instances. While autoscaling is on, " +
-				"its limits must be those in var.autoscaling. If the module rounds, caps or adds to these numbers, the pool runs a different " +
+				"limits in var.autoscaling. While autoscaling is off, the pool must have exactly var.replicas instances, so an autoscaler " +
+				"that stays enabled needs that number as both of its limits. While autoscaling is on, " +
+				"the pool's limits must be those in var.autoscaling. If the module rounds, caps or adds to these numbers, the pool runs a different " +
 				"number of Nodes than the MachinePool specifies.",
 			Fix: "Pass var.replicas, var.autoscaling.min and var.autoscaling.max to the scaling group unchanged. If the cloud does not support a " +
 				"value, reject that value with a precondition instead of adjusting it.",
 			Source: "CAPTF MachinePool role, replicas (input) and autoscaling (input)",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("? var.autoscaling.min :", "? max(1, var.autoscaling.min) :")},
 		},
-		Check: withNoteIfUncheckable(sizeAspect, reportFirstViolation(checkMachineCount, checkFixedSize, checkFixedMaximum, checkAutoscaledLimits, checkScheduledSize)),
+		Check: withNoteIfUncheckable(sizeAspect, reportFirstViolation(checkMachineCount, checkFixedSize, checkFixedLimits, checkAutoscaledLimits, checkScheduledSize)),
 	}
 }
 
@@ -211,7 +212,7 @@ func checkFixedSize(in *Input, s *scenario) *violation {
 	}
 
 	sizes := sumSizes(sizeSettings(s.instancesOf(pool), desiredArgument))
-	// A minimum matters only if it exceeds var.replicas.
+	// A lower minimum matters only to a scaler, which checkFixedLimits examines.
 	if least, known := in.smallestSize(s, pool); known && least.size > s.replicas() {
 		sizes = append(sizes, least)
 	}
@@ -224,9 +225,9 @@ func checkFixedSize(in *Input, s *scenario) *violation {
 	return nil
 }
 
-// checkFixedMaximum finds a maximum that is below var.replicas, or that lets a scaler exceed it, while
-// autoscaling is off.
-func checkFixedMaximum(in *Input, s *scenario) *violation {
+// checkFixedLimits finds a maximum below var.replicas while autoscaling is off. If a scaler stays
+// enabled, it finds any limit that lets the scaler resize the pool.
+func checkFixedLimits(in *Input, s *scenario) *violation {
 	pool := in.poolResourceWithTotalSize(s)
 	if _, _, isAutoscaled := s.sizeRange(); isAutoscaled || pool == nil {
 		return nil
@@ -239,14 +240,36 @@ func checkFixedMaximum(in *Input, s *scenario) *violation {
 	hasScaler := slices.ContainsFunc(s.Resources(), func(r *trial.Resource) bool {
 		return r.TypeFacts.Kind == provider.Scaler && slices.Contains(resources, r)
 	})
-	for _, high := range sizeSettings(resources, maxArgument) {
-		mayGrow := hasScaler && high.size > s.replicas()
-		if mayGrow || high.size < s.replicas() {
-			return newViolation(high.at, pool.Address(), "%s is %d although autoscaling is off, so the pool's size can differ from var.replicas", high.name, high.size).
-				withAdvice(fixedSizeAdvice, high.name)
+	minimums := sizeSettings(resources, minArgument)
+	maximums := sizeSettings(resources, maxArgument)
+	isBelow := func(limit sizeSetting) bool { return limit.size < s.replicas() }
+	isAbove := func(limit sizeSetting) bool { return limit.size > s.replicas() }
+
+	wrong := lists.Filter(maximums, isBelow)
+	toSet := wrong
+	if hasScaler {
+		wrong = slices.Concat(wrong, lists.Filter(maximums, isAbove))
+		if !slices.ContainsFunc(resources, onlyScalesOut) {
+			wrong = append(wrong, lists.Filter(minimums, isBelow)...)
 		}
+		// Correcting only one limit would leave the scaler free in the other direction.
+		toSet = slices.Concat(minimums, maximums)
 	}
-	return nil
+	if len(wrong) == 0 {
+		return nil
+	}
+
+	first := wrong[0]
+	names := lists.Distinct(lists.Map(toSet, func(limit sizeSetting) string { return limit.name }))
+	return newViolation(first.at, pool.Address(), "%s is %d although autoscaling is off, so the pool's size can differ from var.replicas", first.name, first.size).
+		withAdvice(fixedSizeAdvice, joinWithAnd(names))
+}
+
+// onlyScalesOut reports whether a resource is a Google Cloud autoscaler that never removes instances.
+func onlyScalesOut(r *trial.Resource) bool {
+	return slices.ContainsFunc(r.Find("autoscaling_policy.mode"), func(a trial.Argument) bool {
+		return slices.Contains([]string{"ONLY_SCALE_OUT", "ONLY_UP"}, trial.KnownText(a.Value))
+	})
 }
 
 func checkAutoscaledLimits(in *Input, s *scenario) *violation {

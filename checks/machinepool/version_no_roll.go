@@ -22,7 +22,8 @@ func poolVersionNoRoll() Rule {
 			Fix: "Make a new version replace the instances. On AWS, add an instance_refresh block to the Auto Scaling group. Then create a " +
 				"terraform_data resource with triggers_replace = var.kubernetes_version, and list it in replace_triggered_by of the launch " +
 				"template, so that a new version replaces the template and starts a refresh. On Google Cloud, select the image by the Kubernetes " +
-				"version, and give the instance group a PROACTIVE update policy. On Azure, put a hash of the version in the name of the scale " +
+				"version, and give the instance group a PROACTIVE update policy with minimal_action = \"REFRESH\". " +
+				"On Azure, put a hash of the version in the name of the scale " +
 				"set, and set create_before_destroy. On Oracle Cloud (OCI), and for individual machines, list such a terraform_data resource in " +
 				"replace_triggered_by of the instance pool or the machines.",
 			Source: "CAPTF MachinePool role, kubernetes_version (input)",
@@ -66,8 +67,8 @@ func (in *Input) upgradeAdvice(pool *flow.Node) string {
 	case isManagedNodePool(pool):
 		return "set the version argument of " + pool.Address() + " from var.kubernetes_version, and keep it out of ignore_changes"
 	case isScalingGroup(pool) && len(row.Launches) > 0 && len(row.Rolls) > 0:
-		if steps := in.missingForRollout(pool, launches); len(steps) > 0 {
-			return joinWithAnd(steps)
+		if advice := in.rolloutAdvice(pool, launches); advice != "" {
+			return advice
 		}
 	case isScalingGroup(pool) && uniqueNameArgument(row) != nil:
 		if name := uniqueNameArgument(row).Argument; pool.Ignores(name) {
@@ -85,9 +86,25 @@ func triggerAdvice(n *flow.Node) string {
 	return "create a terraform_data resource with triggers_replace = var.kubernetes_version, and add it to replace_triggered_by of " + n.Address()
 }
 
-// missingForRollout returns the missing steps for a group that can roll its instances when its launch
-// template changes.
-func (in *Input) missingForRollout(group *flow.Node, launches []*flow.Node) []string {
+// rolloutAdvice is the advice for a group that can roll its instances when its launch template changes.
+// It returns "" if no step is missing.
+func (in *Input) rolloutAdvice(group *flow.Node, launches []*flow.Node) string {
+	enable := stepsToEnableRollouts(group)
+	steps := slices.Concat(enable, in.stepsToChangeTemplate(group, launches))
+	if len(steps) == 0 {
+		return ""
+	}
+
+	// Once rollouts are on, each renewed join token may start one, which is worse than a missed upgrade.
+	advice := joinWithAnd(steps)
+	if safeguard := noRollSettingsAdvice(group); len(enable) > 0 && safeguard != "" {
+		advice += ". Because the bootstrap data changes with each join token, also " + safeguard
+	}
+	return advice
+}
+
+// stepsToEnableRollouts returns what the group lacks to roll its instances for a new launch template.
+func stepsToEnableRollouts(group *flow.Node) []string {
 	var steps []string
 	rollout := group.Row().Rolls[0]
 	for _, need := range rollout.Needs {
@@ -105,13 +122,18 @@ func (in *Input) missingForRollout(group *flow.Node, launches []*flow.Node) []st
 			steps = append(steps, "take "+argument+" out of ignore_changes")
 		}
 	}
+	return steps
+}
 
+// stepsToChangeTemplate returns what the launch template lacks to start a rollout for a new version.
+func (in *Input) stepsToChangeTemplate(group *flow.Node, launches []*flow.Node) []string {
+	var steps []string
 	if len(launches) == 0 {
 		return append(steps, "make the scaling group use a launch template that is declared in this module and is replaced when var.kubernetes_version changes")
 	}
 	view := in.versionChangeView(group)
 	launch := view.Node(launches[0].Address())
-	mayKeepInstances := rollout.Spares != nil // Running instances can adopt some changes of the template.
+	mayKeepInstances := group.Row().Rolls[0].Spares != nil // Running instances can adopt some changes of the template.
 	if mayKeepInstances && len(launch.Row().Images) > 0 {
 		// Only a new image is sure to replace them.
 		if image := launch.Row().Images[0]; !certainlyDependsOn(view, launch.Argument(image), contract.Version) {

@@ -18,7 +18,8 @@ func poolVersionNotDelivered() Rule {
 			Why: "The Cluster API Terraform provider (CAPTF) passes the MachinePool's Kubernetes version in var.kubernetes_version. An instance " +
 				"gets its kubelet from the machine image, or from user data that installs it. If neither depends on var.kubernetes_version, an " +
 				"upgrade replaces every instance and still never completes. The rule reports nothing if another variable selects the image, " +
-				"because you can then set that variable to a matching image whenever you change the version.",
+				"because you can then set that variable to a matching image whenever you change the version. If the module is only " +
+				"for RKE2 or K3s, the finding is an info, because their bootstrap data installs the version unless the cluster is air-gapped.",
 			Fix:    "Select the machine image by var.kubernetes_version, or make the user data install that version of the kubelet.",
 			Source: "CAPTF MachinePool role, Lifecycle",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("data.aws_ami.node.id", `"ami-0123456789abcdef0"`)},
@@ -43,10 +44,48 @@ func checkVersionDelivered(in *Input, pool *flow.Node, out *model.Sink) {
 		return
 	}
 
+	if in.isOnlyForRKE2OrK3s() {
+		f := newFinding(image.Attribute.NameRange, pool.Address(),
+			"the image of %s does not depend on var.%s. That works with RKE2 and K3s, whose bootstrap data installs the version, "+
+				"unless the cluster is air-gapped", pool.Address(), contract.Version)
+		out.Report(withSeverity(withAdvice(f, "if the module must support air-gapped clusters, look up the image by var.kubernetes_version"), model.Info))
+		return
+	}
+
 	f := newFinding(image.Attribute.NameRange, pool.Address(),
 		"a change to var.%s replaces the instances of %s, but neither their image nor their user data depends on that variable. "+
 			"The new instances therefore run the old kubelet version", contract.Version, pool.Address())
 	out.Report(withAdvice(f, "look up the image by var.kubernetes_version, or make the user data install that version of the kubelet"))
+}
+
+var (
+	// configuresRKE2OrK3s matches the folders and services of these distributions.
+	configuresRKE2OrK3s = regexp.MustCompile(`/etc/rancher/|/var/lib/rancher/(rke2|k3s)|\b(rke2|k3s)-agent\b`)
+	// configuresKubeadm matches the ways to configure a kubelet that kubeadm starts.
+	configuresKubeadm = regexp.MustCompile(`KUBELET_(EXTRA|KUBEADM)_ARGS|/etc/(default|sysconfig)/kubelet|kubelet\.service\.d|/run/kubeadm|kubeadm-flags`)
+	// commentOrDescription matches a line that only talks about the module.
+	commentOrDescription = regexp.MustCompile(`(?m)^[ \t]*(#|//|(description|error_message)[ \t]*=).*`)
+)
+
+// isOnlyForRKE2OrK3s reports whether the module accepts only the versions of these distributions, or
+// configures one of them and not kubeadm.
+func (in *Input) isOnlyForRKE2OrK3s() bool {
+	if suffix := in.scenarios().release.suffix; strings.HasPrefix(suffix, "+rke2") || strings.HasPrefix(suffix, "+k3s") {
+		return true
+	}
+
+	found := false
+	for name, content := range in.files() {
+		if strings.HasSuffix(name, ".md") {
+			continue
+		}
+		code := commentOrDescription.ReplaceAll(content, nil)
+		if configuresKubeadm.Match(code) {
+			return false
+		}
+		found = found || configuresRKE2OrK3s.Match(code)
+	}
+	return found
 }
 
 // fixedImage returns an image setting of the resources, or nil if any of them depends on an input.

@@ -34,12 +34,24 @@ func (n *Node) dependsOnTaint(i *moduleInstance, e hclsyntax.Expression) Taint {
 	}
 	t := i.evalReference(nil, ref).totalTaint()
 	if c := i.module.Call(stepName(ref, 1)); ref.RootName() == "module" && c != nil && c.Module != nil {
-		for _, r := range c.Module.Resources {
-			t = join(t, i.child(c).node(r).anyChangeTaint())
-		}
-		t = join(t, i.child(c).repetitionTaint)
+		t = join(t, i.child(c).anyChangeTaint())
 	}
 	return withoutPayloadEncodings(t).withStep(func() Step { return Step{Text: n.address + " (depends_on)", Range: e.Range()} })
+}
+
+// anyChangeTaint returns the inputs that change any managed resource of a module, or of the modules
+// that it calls, at any depth.
+func (i *moduleInstance) anyChangeTaint() Taint {
+	var t Taint
+	for _, r := range i.module.Resources {
+		t = join(t, i.node(r).anyChangeTaint())
+	}
+	for _, c := range i.module.Calls {
+		if c.Module != nil {
+			t = join(t, i.child(c).anyChangeTaint())
+		}
+	}
+	return join(t, i.repetitionTaint)
 }
 
 // dataSourceAttribute returns the taints of an attribute, and records n as the query behind the value.
