@@ -43,6 +43,9 @@ type Output struct {
 	Documents []Content
 	// Unequal names documents that only some of the renders have.
 	Unequal []string
+	// ChartFiles has a digest of each file that decides the output of a chart, by its path in the chart.
+	// It is nil for other renderers, and is no part of the fingerprint.
+	ChartFiles map[string]string `json:"-"`
 
 	// hasFiles is true if the renders were searched for other files.
 	hasFiles bool
@@ -66,6 +69,8 @@ type Content struct {
 	root     model.Value
 	// isFile is true for a file that is not a manifest.
 	isFile bool
+	// unequalFields are the paths that only some renders have.
+	unequalFields []string
 }
 
 // Merge combines the renders of a case into one Output. It matches documents by apiVersion, kind,
@@ -161,6 +166,9 @@ func mergeCopies(copies []Content) Content {
 	out := copies[0]
 	for _, other := range copies[1:] {
 		out.Entries = mergeEntries(out.Entries, other.Entries)
+	}
+	if out.hasVaryingEntry() {
+		out.unequalFields = fieldsOfSomeCopies(copies)
 	}
 	return out
 }

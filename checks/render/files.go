@@ -151,7 +151,7 @@ func noteIncomparableFiles(c *Comparison, out *model.Sink) {
 	var names []string
 	for _, o := range c.Head.Outputs {
 		for _, name := range o.incomparableFiles {
-			names = append(names, withCaseName(o.Case, name))
+			names = append(names, c.withCaseName(o.Case, name))
 		}
 	}
 	if len(names) > 0 {

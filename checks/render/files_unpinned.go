@@ -25,15 +25,7 @@ func checkFilesUnpinned(c *Comparison, out *model.Sink) {
 	if c.Pinned == nil || c.Pinned.coversAllFiles {
 		return
 	}
-	var names []string
-	for _, o := range c.Head.Outputs {
-		for _, doc := range o.Documents {
-			if doc.isFile {
-				names = append(names, withCaseName(o.Case, doc.Label))
-			}
-		}
-	}
-	if len(names) > 0 {
+	if names := c.documentNames(func(doc Content) bool { return doc.isFile }); len(names) > 0 {
 		out.Report(c.finding("the RenderPin covers only YAML and JSON files, not " + lists.JoinAtMost(names, maxNamed) + ": run " + c.PinCommand))
 	}
 }
@@ -42,7 +34,18 @@ func checkFirstLinesUnpinned(c *Comparison, out *model.Sink) {
 	if c.Pinned == nil || c.Pinned.coversFirstLines {
 		return
 	}
-	if names := c.Head.documentsWithFirstLine(); len(names) > 0 {
+	if names := c.documentNames(Content.hasFirstLine); len(names) > 0 {
 		out.Report(c.finding("the RenderPin does not cover the first line, such as #cloud-config, of " + lists.JoinAtMost(names, maxNamed) + ": run " + c.PinCommand))
 	}
+}
+
+// documentNames names the matching documents of the output that is compared with the pin.
+func (c *Comparison) documentNames(matches func(Content) bool) []string {
+	var names []string
+	for _, o := range c.headHashedLike(c.Pinned.Side()).Outputs {
+		for _, doc := range lists.Filter(o.Documents, matches) {
+			names = append(names, c.withCaseName(o.Case, doc.Label))
+		}
+	}
+	return names
 }

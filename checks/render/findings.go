@@ -29,6 +29,22 @@ func (c *Comparison) decidingSide() (base *Side, description string) {
 	return c.Pinned.Side(), "the record in the RenderPin file"
 }
 
+// withCaseName adds the name of its case to the label of a document, unless there is no other case.
+func (c *Comparison) withCaseName(name, label string) string {
+	sides := c.sides()
+	if c.Pinned != nil {
+		sides = append(sides, c.Pinned.Side())
+	}
+	for _, side := range sides {
+		for other := range side.Digests.Documents {
+			if other != name && name != "" {
+				return label + " for the set of inputs named " + name
+			}
+		}
+	}
+	return label
+}
+
 // maxNamed is how many documents a message names, and how many fields of each.
 const maxNamed = 3
 
@@ -45,7 +61,7 @@ func (c *Comparison) changesText(earlier *Side) string {
 			end = len(changes)
 		}
 
-		document := withCaseName(first.Case, cmp.Or(first.File, first.Document))
+		document := c.withCaseName(first.Case, cmp.Or(first.File, first.Document))
 		switch fields := lists.JoinAtMost(changedFields(changes[:end]), maxNamed); {
 		case fields == "":
 			documents = append(documents, document)

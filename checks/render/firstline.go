@@ -32,7 +32,7 @@ func firstLineAbove(lines [][]byte, contentLine int, isFirstDocument bool) strin
 // withoutFirstLines returns the side without first lines, for comparison with older pins, which do not
 // cover them.
 func (s *Side) withoutFirstLines() *Side {
-	if len(s.documentsWithFirstLine()) == 0 {
+	if !s.hasFirstLines() {
 		return s
 	}
 	outputs := slices.Clone(s.Outputs)
@@ -45,17 +45,11 @@ func (s *Side) withoutFirstLines() *Side {
 	return s.withOutputs(outputs)
 }
 
-func (s *Side) documentsWithFirstLine() []string {
-	var names []string
-	for _, o := range s.Outputs {
-		for _, doc := range o.Documents {
-			if slices.ContainsFunc(doc.Entries, Entry.isFirstLine) {
-				names = append(names, withCaseName(o.Case, doc.Label))
-			}
-		}
-	}
-	return names
+func (s *Side) hasFirstLines() bool {
+	return slices.ContainsFunc(s.Outputs, func(o Output) bool { return slices.ContainsFunc(o.Documents, Content.hasFirstLine) })
 }
+
+func (c Content) hasFirstLine() bool { return slices.ContainsFunc(c.Entries, Entry.isFirstLine) }
 
 // onlyFirstLinesDiffer reports whether base and head differ in nothing but first lines.
 func (c *Comparison) onlyFirstLinesDiffer() bool {

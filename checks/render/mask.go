@@ -74,6 +74,10 @@ func (o enclosingObject) hides(e *Entry, names []string) bool {
 	if e.Kind == String {
 		field.Text = e.Value
 	}
+	if isPlainArgument(e, names) {
+		// A bootstrap provider's whole spec is hidden because of its API group. Judge this field by its names alone.
+		field.Group = ""
+	}
 	return field.Hidden()
 }
 

@@ -25,6 +25,12 @@ func checkNeedlessBump(c *Comparison, out *model.Sink) {
 	}
 
 	base, what := c.decidingSide()
+	if len(c.unseenChartEdits()) > 0 {
+		f := c.finding(fmt.Sprintf("the render version was raised from %s to %s and the chart changed, but the checked cases render the same output as in %s", base.Version.Text(), c.Head.Version.Text(), what))
+		out.Report(withFix(f, "keep the new version if the change alters the output for other values, and add a case with such values to the RenderPin"))
+		return
+	}
+
 	f := c.finding(fmt.Sprintf("the render version was raised from %s to %s, but the rendered output is the same as in %s, so machines may be updated for nothing", base.Version.Text(), c.Head.Version.Text(), what))
 	out.Report(withFix(f, "revert the version bump, unless you need it for a change that the checked output does not show"))
 }

@@ -91,22 +91,50 @@ func (s *Side) withOutputs(outputs []Output) *Side { return NewSide(s.Version, s
 // HeadAgainst returns the head without the parts that base does not cover, as older pins lack files and
 // first lines such as #cloud-config.
 func (c *Comparison) HeadAgainst(base *Side) *Side {
-	head := c.headWithFilesOf(base)
+	return c.partCoveredBy(base, c.headHashedLike(base))
+}
+
+// headHashedLike returns the head with or without the flags that change its hashes. Earlier output is
+// read with the same flags, but stored digests cannot be computed again. They were made without flags,
+// unless an earlier release recorded them with a flag and did not store that flag.
+func (c *Comparison) headHashedLike(earlier *Side) *Side {
+	if c.HeadWithoutFlags == nil || earlier.Outputs != nil {
+		return c.Head
+	}
+	if c.partCoveredBy(earlier, c.Head.limitedToCasesOf(earlier)).sameFingerprint(earlier) {
+		return c.Head
+	}
+	return c.HeadWithoutFlags
+}
+
+// comparedHead returns the head as it is compared with the base, or else with the pin.
+func (c *Comparison) comparedHead() *Side {
+	switch {
+	case c.Base != nil:
+		return c.headHashedLike(c.Base)
+	case c.Pinned != nil:
+		return c.headHashedLike(c.Pinned.Side())
+	}
+	return c.Head
+}
+
+func (c *Comparison) partCoveredBy(base, head *Side) *Side {
+	head = c.withFilesOf(base, head)
 	if base.mayLackFirstLines && !head.sameFingerprint(base) {
 		return head.withoutFirstLines()
 	}
 	return head
 }
 
-// headWithFilesOf returns the head without the non-manifest files that base lacks, if the pin covers
+// withFilesOf returns the head without the non-manifest files that base lacks, if the pin covers
 // only manifests. Such files may have existed all along.
-func (c *Comparison) headWithFilesOf(base *Side) *Side {
+func (c *Comparison) withFilesOf(base, head *Side) *Side {
 	pinCoversFiles := c.Pinned == nil || c.Pinned.coversAllFiles
 	if pinCoversFiles && !base.withoutFiles {
-		return c.Head
+		return head
 	}
 
-	outputs := slices.Clone(c.Head.Outputs)
+	outputs := slices.Clone(head.Outputs)
 	dropped := 0
 	for i, o := range outputs {
 		outputs[i].Documents = lists.Filter(o.Documents, func(doc Content) bool {
@@ -117,7 +145,7 @@ func (c *Comparison) headWithFilesOf(base *Side) *Side {
 	}
 
 	if dropped == 0 {
-		return c.Head
+		return head
 	}
-	return c.Head.withOutputs(outputs)
+	return head.withOutputs(outputs)
 }

@@ -10,7 +10,7 @@ var unequalBundlesRule = model.Rule[*Comparison]{
 	Meta: model.Meta{
 		ID: "render/unequal-bundles", Severity: model.Error,
 		Title:  "Two renders of the same inputs contain different documents",
-		Why:    "To find the secret values, `render-version` compares renders that were made from the same inputs with different secrets. If a document is in only one render, the inputs were not the same.",
+		Why:    "To find the secret values, `render-version` compares renders that were made from the same inputs with different secrets. If a document is in only one render, the inputs were not the same. If the renders have the same documents but different fields, `render-version init` reports a warning.",
 		Fix:    "Render the output again each time with the same tool and the same inputs, and change only the secrets.",
 		Source: ruleSource,
 		Fails:  bundlesExample("kind: Other"),

@@ -1,7 +1,6 @@
 package render
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -42,6 +41,9 @@ func Worst(list ...Verdict) Verdict {
 // ones (Base), with a pin (the stored fingerprint of accepted output), or with both.
 type Comparison struct {
 	Head, Base *Side
+	// HeadWithoutFlags is set if flags such as --open-embedded changed how Head was hashed. It is the
+	// same output under the pin's own options, for comparing with stored digests.
+	HeadWithoutFlags *Side
 	// Chart is true if the sides are renders of a Helm chart.
 	Chart bool
 	// Pinned is the pin's accepted state. It is nil if the pin file has none yet.
@@ -147,7 +149,7 @@ func (c *Comparison) outputChangeSince(earlier *Side) outputChange {
 	switch {
 	case !compared.sameOutputAs(earlier):
 		return rendererChanged
-	case compared != c.Head:
+	case compared != c.Head && compared != c.HeadWithoutFlags:
 		return unchangedWhereCompared // HeadAgainst left something out
 	case c.HasPin && !compared.sameFingerprint(earlier):
 		return unchangedWhereCompared // only the chart's version label differs, which the pin covers
@@ -209,16 +211,9 @@ func (c *Comparison) Unequal() []string {
 	for _, side := range c.sides() {
 		for _, o := range side.Outputs {
 			for _, label := range o.Unequal {
-				out = append(out, withCaseName(o.Case, label))
+				out = append(out, c.withCaseName(o.Case, label))
 			}
 		}
 	}
 	return lists.SortedUnique(out)
-}
-
-func withCaseName(name, label string) string {
-	if name == "" {
-		return label
-	}
-	return fmt.Sprintf("%s for the set of inputs named %s", label, name)
 }

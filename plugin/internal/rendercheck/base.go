@@ -47,7 +47,11 @@ func ReadBase(ctx context.Context, head PinFile, pin *render.Pin, base PinFile, 
 		return headPin.baseForNewPin(ctx, base)
 	}
 
-	out := (&loadedPin{base, basePin}).renderAsBase(ctx)
+	earlierPin := &loadedPin{base, basePin}
+	out := earlierPin.renderAsBase(ctx)
+	if out.Side != nil && !hashAlike(pin, basePin) {
+		out.Side = rehashedIfUnchanged(ctx, out.Side, earlierPin, headPin)
+	}
 	if out.Unavailable == nil {
 		out.Side = WithNewCases(ctx, out.Side, head, pin, base, basePin)
 	}

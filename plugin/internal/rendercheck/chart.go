@@ -17,33 +17,35 @@ import (
 )
 
 // chartCases renders the Helm chart of a pin (a RenderPin file in dir) once for each of its cases (sets
-// of values files). unused lists the templates that no case renders.
-func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec) (cases []render.Case, unused []string, err error) {
+// of values files).
+func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec) (rendered, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // stops the git process
 
 	tree, err := r.chartTree(ctx, dir)
 	if err != nil {
-		return nil, nil, err
+		return rendered{}, err
 	}
 	chart, err := tree.load(ctx, spec.Chart.Path, r.fetchDependency)
 	if err != nil {
-		return nil, nil, tree.withDisplayPath(err)
+		return rendered{}, tree.withDisplayPath(err)
 	}
 
+	var cases []render.Case
+	var unused []string
 	for i, c := range spec.Cases {
 		release := helm.Release{KubeVersion: spec.Chart.KubeVersion, APIVersions: spec.Chart.APIVersions, IncludeCRDs: true}
 		release.Values, err = r.chartValues(ctx, dir, spec.Chart, c.Values)
 		if err != nil {
-			return nil, nil, fmt.Errorf("case %s: %w", c.Name, err)
+			return rendered{}, fmt.Errorf("case %s: %w", c.Name, err)
 		}
 		out, err := chart.Render(ctx, release)
 		if err != nil {
-			return nil, nil, fmt.Errorf("case %s: %w", c.Name, tree.withDisplayPath(err))
+			return rendered{}, fmt.Errorf("case %s: %w", c.Name, tree.withDisplayPath(err))
 		}
 		renders, err := tree.rendersWithTwoRandomSeeds(out)
 		if err != nil {
-			return nil, nil, fmt.Errorf("case %s: in the output of %w", c.Name, err)
+			return rendered{}, fmt.Errorf("case %s: in the output of %w", c.Name, err)
 		}
 
 		cases = append(cases, render.Case{Name: c.Name, Renders: renders, SameOrder: true})
@@ -56,7 +58,7 @@ func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec)
 	for i, name := range unused {
 		unused[i] = tree.displayPath(name)
 	}
-	return cases, unused, nil
+	return rendered{cases: cases, unusedTemplates: unused, chartFiles: chartFileDigests(chart, filepath.Join(tree.prefix, spec.Chart.Path))}, nil
 }
 
 // missingDependencyError is the failure to get a remote chart.

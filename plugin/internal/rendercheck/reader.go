@@ -47,6 +47,13 @@ func (r Reader) Options(o render.Options) render.Options {
 	return o
 }
 
+// WithoutFlags returns a reader that hashes output only as its pin says.
+func (r Reader) WithoutFlags() Reader {
+	r.Ignore = nil
+	r.OpenEmbedded = false
+	return r
+}
+
 // Render reads the documents of one render from a file or folder.
 func (r Reader) Render(ctx context.Context, name string) (render.Render, error) {
 	if name == "-" && r.Stdin == nil {
@@ -89,23 +96,35 @@ func (r Reader) Pin(ctx context.Context, name string) (*render.Pin, error) {
 // the side, while an unreadable render is an error.
 func (r Reader) PinnedSide(ctx context.Context, name string, pin *render.Pin) (*render.Side, error) {
 	dir := filepath.Dir(name)
-	cases, err := r.cases(ctx, dir, pin.Spec)
+	out, err := r.cases(ctx, dir, pin.Spec)
 	if err != nil {
 		return nil, err
 	}
+	if len(out.unusedTemplates) > 0 && r.UnusedTemplates != nil {
+		r.UnusedTemplates(out.unusedTemplates)
+	}
 
-	outputs := lists.Map(cases, func(c render.Case) render.Output { return c.Merge(r.Options(pin.Options())) })
+	outputs := lists.Map(out.cases, func(c render.Case) render.Output {
+		output := c.Merge(r.Options(pin.Options()))
+		output.ChartFiles = out.chartFiles
+		return output
+	})
 	version, err := r.Version(ctx, dir, name, pin.Spec.VersionFrom)
 	return render.NewSide(version, err, outputs), nil
 }
 
-func (r Reader) cases(ctx context.Context, dir string, spec render.PinSpec) ([]render.Case, error) {
+// rendered holds the renders of each case of a pin.
+type rendered struct {
+	cases []render.Case
+	// unusedTemplates are the templates of a chart that no case renders.
+	unusedTemplates []string
+	// chartFiles has the digests of a chart's files, by path.
+	chartFiles map[string]string
+}
+
+func (r Reader) cases(ctx context.Context, dir string, spec render.PinSpec) (rendered, error) {
 	if spec.Chart != nil {
-		cases, unused, err := r.chartCases(ctx, dir, spec)
-		if len(unused) > 0 && r.UnusedTemplates != nil {
-			r.UnusedTemplates(unused)
-		}
-		return cases, err
+		return r.chartCases(ctx, dir, spec)
 	}
 
 	var cases []render.Case
@@ -114,15 +133,15 @@ func (r Reader) cases(ctx context.Context, dir string, spec render.PinSpec) ([]r
 		for _, file := range c.Renders {
 			docs, err := r.Render(ctx, filepath.Join(dir, file))
 			if err != nil {
-				return nil, fmt.Errorf("case %s: %w", c.Name, err)
+				return rendered{}, fmt.Errorf("case %s: %w", c.Name, err)
 			}
 			if err := r.AddRender(ctx, &renderCase, filepath.Join(dir, file), docs); err != nil {
-				return nil, fmt.Errorf("case %s: %w", c.Name, err)
+				return rendered{}, fmt.Errorf("case %s: %w", c.Name, err)
 			}
 		}
 		cases = append(cases, renderCase)
 	}
-	return cases, nil
+	return rendered{cases: cases}, nil
 }
 
 // Version reads the version that a pin declares.

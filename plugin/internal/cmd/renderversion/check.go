@@ -124,7 +124,12 @@ func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *
 	if err != nil {
 		return nil, nil, err
 	}
-	return pin, rendercheck.AgainstPin(o.pinFile, pin, head), nil
+
+	c := rendercheck.AgainstPin(o.pinFile, pin, head)
+	if o.paths.openEmbedded || len(o.paths.ignorePaths) > 0 {
+		c.HeadWithoutFlags, err = reader.WithoutFlags().PinnedSide(ctx, o.pinFile, pin)
+	}
+	return pin, c, err
 }
 
 // reportComparison writes the report. whyIncomplete is set if the output of --base-ref was not read. If

@@ -11,15 +11,18 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -129,7 +132,30 @@ func (o *renderInitOptions) Run(ctx context.Context) error {
 	if unequal := c.Unequal(); len(unequal) > 0 {
 		return fmt.Errorf("only some renders have %s: the renders of a case must come from the same inputs; use --case for each set of inputs", lists.JoinAtMost(unequal, 3))
 	}
-	return o.savePin(text, c, head.Pinned())
+	doc, err := o.savePin(text, c, head.Pinned())
+	if err != nil {
+		return err
+	}
+	doc.Result = withUnequalFieldsAsWarning(doc.Result, c.Where)
+	return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
+}
+
+// withUnequalFieldsAsWarning turns the note about fields that only some renders have into a warning. The
+// user has probably mixed the renders of two roles, which is easiest to correct while the pin is new.
+func withUnequalFieldsAsWarning(result model.Result, pinFile model.Position) model.Result {
+	i := slices.IndexFunc(result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == "unequal-fields" })
+	if i < 0 {
+		return result
+	}
+
+	advice := "if the renders come from different inputs, such as a control plane and a worker, delete " + pinFile.File +
+		", and run this command again with one --case NAME=FILE,FILE for each set of inputs"
+	result.Findings = append(result.Findings, model.Finding{
+		Rule: "render/unequal-bundles", Severity: model.Warning, Position: pinFile,
+		Message: result.NotEvaluated[i].Because, Fix: &model.Fix{Description: advice},
+	})
+	result.NotEvaluated = slices.Delete(result.NotEvaluated, i, i+1)
+	return result
 }
 
 func (o *renderInitOptions) pinText() ([]byte, error) {

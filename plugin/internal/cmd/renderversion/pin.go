@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 type renderPinOptions struct {
@@ -28,7 +29,7 @@ func newRenderPinCommand(sh *cli.Shared) *cobra.Command {
 		Short: "Update the pin file after you have raised the version",
 		Long: `Record the current version and the digests of the rendered output in the pin file. Run this command
 after you have changed the output and raised the version. The comments and layout of the file are
-preserved.
+preserved. The flags --ignore-path, --secret-path and --open-embedded are stored in the file.
 
 If the output changed but the version did not, the command writes nothing and exits with 1. To
 record such a change anyway, give a reason with --allow-unbumped.`,
@@ -42,7 +43,7 @@ record such a change anyway, give a reason with --allow-unbumped.`,
 
 // Run stores the current version and digests in the pin file, or reports why it must not.
 func (o *renderPinOptions) Run(ctx context.Context) error {
-	_, c, err := o.compareWithPin(ctx)
+	pin, c, err := o.compareWithPin(ctx)
 	if err != nil {
 		return err
 	}
@@ -61,7 +62,14 @@ func (o *renderPinOptions) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return o.savePin(text, c, state)
+	if text, err = o.paths.reader("").StoreFlags(text, pin); err != nil {
+		return fmt.Errorf("%s: %w", o.pinFile, err)
+	}
+	doc, err := o.savePin(text, c, state)
+	if err != nil {
+		return err
+	}
+	return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
 }
 
 // unbumpedReason returns the reason to store for output that changed without a version bump. A stored
@@ -79,26 +87,26 @@ func (o *renderPinOptions) unbumpedReason(c *render.Comparison) string {
 	return o.allowUnbumped
 }
 
-// savePin writes a new pinned state into the text of the pin file, and reports that state.
-func (o *renderCheckOptions) savePin(text []byte, c *render.Comparison, state render.Pinned) error {
+// savePin writes the pin file as text with a new pinned state, and returns the report of that state.
+func (o *renderCheckOptions) savePin(text []byte, c *render.Comparison, state render.Pinned) (*report.Render, error) {
 	for _, output := range c.Head.Outputs {
 		if len(output.Documents) == 0 {
-			return fmt.Errorf("%s: case %s has no documents to pin: check its renders or values", o.pinFile, output.Case)
+			return nil, fmt.Errorf("%s: case %s has no documents to pin: check its renders or values", o.pinFile, output.Case)
 		}
 	}
 	updated, err := render.SetPinned(text, state)
 	if err != nil {
-		return fmt.Errorf("%s: %w", o.pinFile, err)
+		return nil, fmt.Errorf("%s: %w", o.pinFile, err)
 	}
-	if string(updated) != string(text) {
+	if current, err := workdir.ReadText(o.pinFile); err != nil || string(current) != string(updated) {
 		if err := workdir.WriteFile(o.pinFile, updated); err != nil {
-			return err
+			return nil, err
 		}
 	}
 	c.Pinned = &state
 	doc := renderDocument(o.Command, c)
 	doc.Pinned = o.pinFile
-	return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
+	return doc, nil
 }
 
 // refuse reports the verdict. It exits with 1 despite --fail-on, so that scripts notice.

@@ -492,4 +492,16 @@ var kinds = []Kind{
 		Title: "A document that is embedded in a field contains a secret, so changes to that document are not detected",
 		Fix:   "Set spec.openEmbedded in the RenderPin, or use --open-embedded.",
 	},
+	{
+		ID:       "unequal-fields",
+		Title:    "Only some renders of a case have a field, so changes of its value are not detected",
+		Fix:      "Give each set of inputs, such as a control plane and a worker, its own case in the RenderPin.",
+		Optional: true,
+	},
+	{
+		ID:       "chart-edit",
+		Title:    "A chart changed, but no case of its RenderPin renders differently",
+		Fix:      "If the change alters the output for other values, raise the version, and add a case with such values.",
+		Optional: true, // A refactoring could otherwise never pass --require-complete.
+	},
 }

@@ -115,7 +115,28 @@ func (r *Render) Text(style display.Style) string {
 	if len(r.Result.Findings)+len(r.Result.NotEvaluated) > 0 {
 		p.BlankLine()
 	}
-	return p.String() + document.BaseText(&r.Base, style)
+	return p.String() + r.findingsText(style)
+}
+
+// findingsText returns the findings and the notes. Below the verdict and the list of changes, the message
+// of a missing bump would only repeat both, so its advice takes its place.
+func (r *Render) findingsText(style display.Style) string {
+	if style.Wide || r.Verdict != rendering.MissingBump || len(r.Changes) == 0 {
+		return document.BaseText(&r.Base, style)
+	}
+
+	findings := document.Values(r.Findings())
+	for i, f := range findings {
+		if f.Rule == "render/missing-bump" && f.Fix != nil {
+			findings[i].Message = f.Fix.Description
+			findings[i].Fix = nil
+		}
+	}
+	return document.FindingsText(document.Pointers(findings), r.Result.NotEvaluated, style)
+}
+
+func (r *Render) hasNote(id string) bool {
+	return slices.ContainsFunc(r.Result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == id })
 }
 
 // machineEffectText says how the change reaches machines. They get new output only with a new version,
@@ -130,6 +151,9 @@ func (r *Render) machineEffectText() string {
 	sameVersion := head != "" && base == head
 	if r.Verdict == rendering.StalePin && sameVersion {
 		return "None that is known: the version is unchanged, and only the RenderPin is out of date."
+	}
+	if r.hasNote("chart-edit") && (r.Verdict == rendering.OK || r.Verdict == rendering.NeedlessBump) {
+		return "Unknown for Helm releases with other values than the checked cases, whose output is unchanged."
 	}
 	if r.Verdict != rendering.OK {
 		return describe(r.Verdict)
@@ -150,6 +174,8 @@ func (r *Render) machineEffectText() string {
 	case r.PinOnly && sameVersion:
 		// The pin is updated with each bump, so a match does not prove that nothing changed.
 		return r.recipients() + " get this output when they are created with version " + head + " or upgraded to that version. To see what changed since a revision, run `render-version check --base-ref REVISION`."
+	case r.BaseFingerprint != "" && sameVersion && len(r.Result.NotEvaluated) > 0:
+		return "None that is known: the version and the checked part of the output stay the same."
 	case r.BaseFingerprint != "" && (sameVersion || head == ""):
 		return "None: version and output stay the same."
 	}
@@ -194,7 +220,7 @@ func (o RenderObject) keepsVersion() bool {
 // lacksBase reports whether the only changes are added documents, and the base failed to render.
 func (r *Render) lacksBase() bool {
 	edits := slices.ContainsFunc(r.Changes, func(c rendering.Change) bool { return c.Path != "" || c.Kind != rendering.Added })
-	return !edits && slices.ContainsFunc(r.Result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == "base" })
+	return !edits && r.hasNote("base")
 }
 
 // chartEffect is rendering.Machines for a chart, whose output reaches machines through its releases.
@@ -203,7 +229,7 @@ func chartEffect(v rendering.Verdict) string {
 	case rendering.MissingBump, rendering.VersionLowered:
 		return "Helm releases that already have this chart version may keep the old output until a later upgrade."
 	case rendering.NeedlessBump:
-		return "Helm releases are upgraded, but get the same output."
+		return "Helm releases are upgraded. With the values of the checked cases, their output is unchanged."
 	case rendering.StalePin:
 		return "Helm releases get new output when they upgrade to a new chart version. `kubectl rollout-pin check` says which machines the upgrade replaces."
 	case rendering.OK:
@@ -226,7 +252,7 @@ func (r *Render) verdictText(s display.Style) string {
 // verdictTexts word the verdicts, whose JSON values are ids.
 var verdictTexts = map[rendering.Verdict]string{
 	rendering.MissingBump:       "the output changed without a version bump",
-	rendering.NeedlessBump:      "the version was raised, but the output is the same",
+	rendering.NeedlessBump:      "the version was raised, but the checked output is the same",
 	rendering.StalePin:          "the RenderPin is out of date",
 	rendering.Unpinned:          "the RenderPin records no output yet",
 	rendering.VersionLowered:    "the version is lower than before",
@@ -290,20 +316,10 @@ func (r *Render) writeChanges(p *display.Page) {
 			p.Line(p.Faint(fmt.Sprintf("  and %d more; -o json has all", more)))
 		}
 		if !hintWritten && slices.ContainsFunc(same, hidesDocument) {
-			p.Line(p.Wrap(r.openEmbeddedHint(), "  ", "  "))
+			p.Line(p.Wrap("To see which fields of an embedded file changed, add --open-embedded.", "  ", "  "))
 			hintWritten = true
 		}
 	}
-}
-
-func (r *Render) openEmbeddedHint() string {
-	const hint = "To see which fields of an embedded file changed, add --open-embedded."
-	if r.Name == "render-version diff" {
-		return hint
-	}
-
-	// The other commands also compare with the fingerprint in the RenderPin.
-	return hint + " That flag changes the fingerprint, so the output will then not match the RenderPin."
 }
 
 func hidesDocument(c rendering.Change) bool { return mask.HidesDocument(c) }
