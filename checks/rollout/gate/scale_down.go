@@ -2,6 +2,7 @@ package gate
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -11,6 +12,10 @@ import (
 
 // With the setting gateScaleDown, a risky scale-down reaches the rules as a deletion that has a
 // GatedScaleDown. They decide as for any deletion, and this file words their findings.
+
+func (in *Input) gatesScaleDown() bool {
+	return slices.ContainsFunc(in.Rollouts, func(r rollout.Rollout) bool { return r.GatedScaleDown != nil })
+}
 
 // scaleDownSuffix is the text that follows the pool's name, such as " is scaled down from 5 to 0".
 func scaleDownSuffix(s *poolspec.ScaleDown) string {

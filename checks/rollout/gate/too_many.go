@@ -37,7 +37,12 @@ var tooMany = Rule{Meta: model.Meta{
 			qualifier = "at least "
 		}
 
-		f := in.newFinding(r, fmt.Sprintf("the change rolls %s%d machines, but --max-machines allows %d", qualifier, n, *in.MaxMachines))
+		verb := "rolls"
+		if in.gatesScaleDown() {
+			verb = "replaces or deletes"
+		}
+
+		f := in.newFinding(r, fmt.Sprintf("the change %s %s%d machines, but --max-machines allows %d", verb, qualifier, n, *in.MaxMachines))
 		f.Subject = ""
 		f.Fix = &model.Fix{Description: "split the change into smaller changes, or raise --max-machines"}
 		if in.editsClass() {

@@ -38,8 +38,9 @@ kinds:
 
 - kind: Any machine pool
   role: machinePool
-  note: The provider decides whether nodes are drained before they are replaced.
-  # The contract has no such fields. These are the usual names, which are tried for a kind without a description.
+  note: >-
+    The provider decides whether nodes are drained before they are replaced. The size limits are not part of the
+    contract: they are the usual names, which `check` tries for a kind that has no description of its own.
   scaling:
   - {section: scaling, min: minSize, max: maxSize, autoscales: unlessDisabled, switch: enableAutoscaling}
   - {section: scaling, min: minCount, max: maxCount, autoscales: unlessDisabled, switch: enableAutoscaling}

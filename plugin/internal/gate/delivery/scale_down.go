@@ -21,7 +21,7 @@ var scaleDown = model.Meta{
 	Title: "A scale-down has a larger effect than you may expect",
 	Why: "Scaling a pool down is not a rollout, so the gate lets it pass by default. This rule warns about four risky cases. A pool with zero replicas runs no pods. A smaller control plane tolerates fewer failures. " +
 		"An autoscaling maximum below the current size shrinks the pool at once. A `replicas` field on an autoscaled pool overrides the autoscaler whenever the manifest is applied.",
-	Fix:    "Make sure that you want to delete these machines. To make the gate count such changes as deletions, set `gateScaleDown: true` or pass --gate-scale-down.",
+	Fix:    "Make sure that you want to delete these machines. The gate counts them as deleted only with the setting gateScaleDown or with --gate-scale-down.",
 	Source: "the MachineSet and KubeadmControlPlane controllers of Cluster API, and HyperShift's NodePool controller",
 	Fails:  scaledToExample("0"),
 	Passes: scaledToExample("3"),
