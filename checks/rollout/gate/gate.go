@@ -121,9 +121,7 @@ func (in *Input) newFinding(r rollout.Rollout, message string) model.Finding {
 		}
 	}
 
-	if edits := r.Edits(); len(edits) > 0 && edits[0].File != "" {
-		f.Position = edits[0].Position
-	}
+	f.Position = r.FindingPosition(f.Position)
 	if r.GatedScaleDown != nil {
 		return aboutScaleDown(f, r.GatedScaleDown)
 	}

@@ -84,6 +84,20 @@ func (r Rollout) Edits() []Cause {
 	return edits
 }
 
+// FindingPosition returns the position for a finding about the verdict: that of the first edit, or else
+// fallback. A finding about a NodePool stays in the file of fallback even if the edit is in another,
+// such as that of the HostedCluster, because users' settings suppress findings by their file.
+func (r Rollout) FindingPosition(fallback model.Position) model.Position {
+	edits := r.Edits()
+	switch {
+	case len(edits) == 0, edits[0].File == "":
+		return fallback
+	case r.Kind == "NodePool" && edits[0].File != fallback.File:
+		return fallback
+	}
+	return edits[0].Position
+}
+
 // hashSuffix matches a name that ends in a content hash, as Helm charts, kustomize and scripts write them.
 var hashSuffix = regexp.MustCompile(`^(.*[-.])([0-9a-f]{5,}|[2456789bcdfghkmt]{10})$`)
 

@@ -93,11 +93,8 @@ func (p *pool) position() model.Position {
 	if size := p.settingLayers()[0].Find("replicas"); size.Exists() && !p.losesAllMachines() {
 		return p.definition.At(size)
 	}
-	if edits := p.Edits(); len(edits) > 0 && edits[0].File != "" {
-		return edits[0].Position
-	}
 	if edited := p.definition.Find(strings.Split(p.Field, ".")...); edited.Exists() {
-		return p.definition.At(edited)
+		return p.FindingPosition(p.definition.At(edited))
 	}
-	return p.definition.At(p.definition.Value)
+	return p.FindingPosition(p.definition.At(p.definition.Value))
 }

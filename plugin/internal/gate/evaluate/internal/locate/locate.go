@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -88,18 +89,18 @@ func (l *Locator) editBehind(f *model.Finding, ref model.Reference) model.Positi
 	return l.likeliestEdit(&owner, cause)
 }
 
-// GateFindings moves the gate's findings to an edited line, for the pools that have a reason as text
-// but no list of causes, such as one whose pause ends.
+// GateFindings moves the gate's findings to an edited line, for the pools whose findings may still
+// point at their manifest: NodePools, and pools that have a reason as text but no list of causes.
 func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout) []model.Finding {
 	if !l.sides.Change.ComparesRevisions() {
 		return findings
 	}
-	withoutCauses := map[model.ObjectRef]*rollout.Rollout{}
+	toLocate := map[model.ObjectRef]*rollout.Rollout{}
 	for i := range pools {
 		r := &pools[i]
-		hasOnlyReason := len(r.Because) == 0 && r.Why != ""
-		if hasOnlyReason && !r.UnderWay {
-			withoutCauses[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r
+		pointsAtManifest := len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind
+		if pointsAtManifest && r.Why != "" && !r.UnderWay {
+			toLocate[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r
 		}
 	}
 	for i := range findings {
@@ -107,13 +108,15 @@ func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout
 		if !gate.Approvable(f.Rule) || f.Object == nil {
 			continue
 		}
-		r := withoutCauses[model.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}]
+		r := toLocate[model.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}]
 		if r == nil {
 			continue
 		}
 		// The finding points at the start of the manifest, which is the edit only if the manifest is removed.
 		if r.How != rollout.Deleted || !l.inDiff(f.Position) {
-			f.Position = l.likeliestEdit(r, rollout.Cause{Position: f.Position})
+			byReason := *r
+			byReason.Because = nil // the causes choose only the line, not the file
+			f.Position = r.FindingPosition(l.likeliestEdit(&byReason, rollout.Cause{Position: f.Position}))
 		}
 	}
 	return findings
