@@ -3,7 +3,6 @@ package evaluate
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -128,7 +127,7 @@ func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
 
 // addHeadGap adds a gap of the head, unless it is latent and cannot hide a change of machines.
 func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
-	g := Gap{Gap: gap, Unit: u, Message: pipeline.DescribeGap(u.Unit, gap), Changed: f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
+	g := Gap{Gap: gap, Unit: u, Changed: f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
 	if gap.Cause == render.MattersIfChanged && !g.Changed {
 		return
 	}
@@ -139,9 +138,10 @@ func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	if f.isFatal(g) {
 		f.recordError(f.errorFor(u, gap))
 	}
+	whyItMatters := "" // for a part that the change does not edit
 	if !u.DeletionRisk.IsZero() && !g.Changed {
 		g.Changed = true
-		g.Message = g.Message + "; its objects may be deleted: " + u.DeletionRisk.String()
+		whyItMatters = "; its objects may be deleted: " + u.DeletionRisk.String()
 	}
 
 	// The gap may contain Clusters of an edited ClusterClass.
@@ -154,9 +154,9 @@ func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 		g.approvalDigest = manifest.Hash(append(classDigests(g.classEdits), g.approvalDigest)...)
 	}
 	if len(g.classEdits) > 0 && !g.Changed {
-		g.Message += "; its output may contain Clusters that use a ClusterClass which this change edits"
+		whyItMatters = "; its output may contain Clusters that use a ClusterClass which this change edits"
 	}
-	f.add(g)
+	f.add(g, func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + whyItMatters })
 }
 
 func classDigests(edits []pipeline.ClassEdit) []string {
@@ -188,17 +188,19 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 		if gap.Cause == render.MattersIfChanged && !f.baseHidesMachineChange(u, gap) {
 			continue
 		}
-		message := pipeline.DescribeGap(u.Unit, gap) + " (in the base)"
+		describe := func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + " (in the base)" }
 		switch {
 		case u.OtherSide == nil && u.Definition != nil && target.HiddenBy(u) == nil:
-			message = u.String() + " is removed, and the objects that it applied are unknown, because it was not rendered: " + gap.Reason
+			describe = func(gap render.Gap) string {
+				return u.String() + " is removed, and the objects that it applied are unknown, because it was not rendered: " + gap.Reason
+			}
 		case f.removesTemplate(u, gap):
 			gap.Kind = render.OrdinaryGap // the rules for an edited template do not apply to a removed one
 			gap.Reason = "a template file is removed, and it is unknown which objects the file produced"
 			gap.Advice.SetText(u.ReviewAdvice())
-			message = pipeline.DescribeGap(u.Unit, gap)
+			describe = func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) }
 		}
-		f.add(Gap{Gap: gap, Unit: u, Message: message, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)})
+		f.add(Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}, describe)
 	}
 }
 
@@ -211,13 +213,15 @@ func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 	return changed && !file.InHead()
 }
 
-// add decides whether a gap passes, and records it.
-func (f *gapFinder) add(g Gap) {
+// add decides whether a gap passes, and records it. Its reason changes if the edit refutes --unrelated,
+// so describe writes its message only after that is decided.
+func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
+	refutation := ""
 	if why := f.whyNotUnrelated(g); why != "" {
-		refuted := g.Unit.RefuteByEdit(g.Gap)
-		g.Message = strings.Replace(g.Message, g.Reason, refuted.Reason, 1) + "; " + why
-		g.Gap = refuted
+		g.Gap = g.Unit.RefuteByEdit(g.Gap)
+		refutation = "; " + why
 	}
+	g.Message = describe(g.Gap) + refutation
 
 	facts := f.factsOf(g)
 	g.Disposition, g.Why = facts.disposition()

@@ -52,7 +52,8 @@ func (f *gapFinder) addStops(u *target.Unit) {
 		Reason:   stop.Reason.String(),
 		Advice:   render.FinalAdvice(stop.How + ", or approve the change if " + stop.Unless),
 	}
-	f.add(Gap{Gap: gap, Unit: u, Message: u.String() + " may not build: " + stop.Reason.String(), Changed: true, approvalDigest: gapApprovalDigest(u, gap)})
+	describe := func(gap render.Gap) string { return u.String() + " may not build: " + gap.Reason }
+	f.add(Gap{Gap: gap, Unit: u, Changed: true, approvalDigest: gapApprovalDigest(u, gap)}, describe)
 }
 
 // stopsBuild is false for a unit that only waits for a missing dependency.
