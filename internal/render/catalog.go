@@ -102,7 +102,7 @@ func (r *Recipe) DeliveredObject(ref model.Reference) *Object {
 	case 1:
 		return best[0]
 	default:
-		return &Object{Object: best[0].Object, Opaque: []Opaque{{Reason: "is defined twice"}}}
+		return &Object{Object: best[0].Object, Opaque: []Opaque{{Reason: definedTwice}}}
 	}
 }
 

@@ -48,7 +48,7 @@ func TestWhichDeliveredObjectALookupFinds(t *testing.T) {
 			if o := r.DeliveredObject(model.Reference{GroupKind: widget, Namespace: tc.namespace, Name: "w"}); o != nil {
 				got = o.Find("spec", "size").Text()
 				if len(o.Opaque) > 0 {
-					got = o.Opaque[0].Reason
+					got = o.Opaque[0].Reason.String()
 				}
 			}
 			assert.Equal(t, tc.want, got)

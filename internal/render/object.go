@@ -9,6 +9,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -38,7 +39,7 @@ type Opaque struct {
 	// does, but stored approvals do not include it.
 	Layout string
 	// Reason completes a sentence that begins with the field.
-	Reason string
+	Reason wording.Reason
 	// Remedy, if set, says how the user can make the field known.
 	Remedy string
 	// Encrypted is true if SOPS encrypted the value. Variable is the Flux variable that supplied it, if any.
@@ -96,7 +97,7 @@ func (o *Object) markEncrypted() {
 		return
 	}
 	manifest.VisitScalars(o.Value, func(v model.Value) {
-		if reason := WhyHidden(v.Text()); reason != "" {
+		if reason := WhyHidden(v.Text()); !reason.IsZero() {
 			o.Opaque = append(o.Opaque, Opaque{Field: v.Path(), Token: manifest.Hash(v.Text()), Reason: reason, Encrypted: IsEncrypted(v.Text()), Masked: true})
 		}
 	})
@@ -105,15 +106,18 @@ func (o *Object) markEncrypted() {
 // IsEncrypted reports whether a text holds ciphertext of SOPS.
 func IsEncrypted(text string) bool { return strings.Contains(text, manifest.CiphertextPrefix) }
 
-// WhyHidden says why a text is not the real value. It returns "" for a real value.
-func WhyHidden(text string) string {
+// IsHidden reports whether a text only stands for a value that cannot be read.
+func IsHidden(text string) bool { return !WhyHidden(text).IsZero() }
+
+// WhyHidden says why a text is not the real value. It returns no reason for a real value.
+func WhyHidden(text string) wording.Reason {
 	switch {
 	case IsEncrypted(text):
-		return "is encrypted with SOPS"
+		return valueIsEncrypted
 	case strings.HasPrefix(text, kustomize.Unavailable):
-		return "comes from a file that is not in the repository"
+		return valueFileIsMissing
 	}
-	return ""
+	return wording.Reason{}
 }
 
 // Tokens returns a fingerprint of the object's unknown values: the digests of its opaque fields outside

@@ -122,7 +122,7 @@ func (out *Output) MarkDifferences(others []*model.Object, mark Opaque) {
 		others = slices.Delete(others, i, i+1)
 	}
 	if i := slices.IndexFunc(others, func(o *model.Object) bool { return kinds.DescribesMachines(o.GroupKind()) }); i >= 0 {
-		out.Gaps = append(out.Gaps, ReviewGap("whether the output contains a "+others[i].Kind+" "+mark.Reason))
+		out.Gaps = append(out.Gaps, ReviewGap("whether the output contains a "+others[i].Kind+" "+mark.Reason.String()))
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
@@ -31,7 +32,7 @@ func TestWhereTwoRendersDiffer(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			out := outputOf(t, tc.first)
-			out.MarkDifferences(parse(t, tc.second), render.Opaque{Reason: "is random"})
+			out.MarkDifferences(parse(t, tc.second), render.Opaque{Reason: wording.Unstored("is random")})
 			var got []string
 			for _, o := range out.Objects {
 				for _, field := range o.Opaque {

@@ -47,7 +47,7 @@ func (g *Graph) plan(n *node) {
 	if tokens := n.definition.Tokens(); tokens != "" { // a fingerprint of its encrypted or unknown fields
 		r.RecordInput(tokens)
 		if !r.Unwrapped {
-			r.HiddenInput("its manifest has a value that "+n.definition.Opaque[0].Reason, r.untracedTokens())
+			r.HiddenInput("its manifest has a value that "+n.definition.Opaque[0].Reason.String(), r.untracedTokens())
 		}
 	}
 	if n.isPostponed() { // its source is not downloaded yet

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -14,7 +15,7 @@ import (
 // hidden gives the object a an opaque field with the token "old" in the base, and "new" in the head.
 func hidden(field render.Opaque) fact {
 	return func(t *testing.T, c *target.Comparison, options *apply.Options) {
-		field.Reason, field.Token = "is hidden", "old"
+		field.Reason, field.Token = wording.Unstored("is hidden"), "old"
 		inBase("u", hides(field))(t, c, options)
 		field.Token = "new"
 		inHead("u", hides(field))(t, c, options)
@@ -27,7 +28,7 @@ func poolEdit(before, after string, facts ...fact) change {
 
 func TestAnOpaqueFieldPutsAnObjectInDoubt(t *testing.T) {
 	const changed = "spec.image is hidden, and may have changed"
-	image := render.Opaque{Field: "spec.image", Reason: "is hidden", Token: "same"}
+	image := render.Opaque{Field: "spec.image", Reason: wording.Unstored("is hidden"), Token: "same"}
 	laidOut, guard, masked, assumed, unanswered := image, image, image, image, image
 	laidOut.Layout, guard.Guard, masked.Masked, assumed.Assumed, unanswered.Unanswered = "quoted", true, true, true, true
 	same := func(facts ...fact) change { return poolEdit("image: old", "image: old", facts...) }

@@ -65,7 +65,7 @@ func secretField(o *model.Object, key string) string {
 	fallback := manifest.SecretOf(o).Name
 	if o.GroupKind() == manifest.Secret {
 		value := manifest.DecodedData(o)[key]
-		if render.WhyHidden(value) != "" {
+		if render.IsHidden(value) {
 			return fallback
 		}
 		return value

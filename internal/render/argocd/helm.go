@@ -126,7 +126,7 @@ func (r *sourceBuild) readValuesFiles(source model.Value, rel *chart.Release, di
 		for _, name := range inGlobOrder(name, names) {
 			text, err := s.Tree.ReadFile(name)
 			r.Content |= manifest.ContentMentionedIn(string(text))
-			encrypted := render.WhyHidden(string(text)) != ""
+			encrypted := render.IsHidden(string(text))
 			rel.Incomplete = rel.Incomplete || encrypted
 			needsWholeText := parameter != "" || !chart.ReadableValues(string(text))
 			if encrypted && needsWholeText {

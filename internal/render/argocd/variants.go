@@ -50,7 +50,7 @@ func (r *sourceBuild) noteVariables(source model.Value) {
 // markUnstableFields marks as unknown the fields that depend on the commit or on Argo CD's version.
 func (r *sourceBuild) markUnstableFields() {
 	if r.usesRevision {
-		mark := render.Opaque{Reason: "depends on ARGOCD_APP_REVISION"}
+		mark := render.Opaque{Reason: dependsOnRevision}
 		for _, source := range sourcesOf(r.Definition().Find("spec")) {
 			mark.Token += manifest.Hash(source.Find("repoURL").Text(), gitSourceOf(source).Revision())
 		}
@@ -59,7 +59,7 @@ func (r *sourceBuild) markUnstableFields() {
 			revisionPrefix := r.Graph.Prefix // differs between base and head, so the marks never compare equal
 			mark.Token += revisionPrefix
 			mark.Random = true
-			mark.Reason += ", which changes with every commit"
+			mark.Reason = changesWithEveryCommit.With(mark.Reason)
 			r.RecordPossibleInput(revisionPrefix)
 			r.RecordInCacheKey(revisionPrefix)
 		}
@@ -68,7 +68,7 @@ func (r *sourceBuild) markUnstableFields() {
 	}
 	if r.hasRepeatedValuesFiles {
 		r.markDifferencesFrom(&sourceBuild{revision: r.revision, repeatValues: true}, func() render.Opaque {
-			return render.Opaque{Token: r.StepState.ChangeDigest(), Reason: "depends on a values file that is listed twice, which Argo CD applies once only since 3.5"}
+			return render.Opaque{Token: r.StepState.ChangeDigest(), Reason: dependsOnRepeatedValuesFile}
 		})
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
@@ -143,14 +144,21 @@ func shouldRenderChart(g *render.Graph, c *Chart) bool {
 	return c.files != nil && !c.remote && !c.usesLookup
 }
 
-func describeCall(call partial.Call) string {
+func describeCall(call partial.Call) wording.Reason {
 	switch {
 	case call.Indirect:
-		return "a " + call.Kind + " whose name is not known"
+		return lookupOfUnknownName.With(call.Kind)
 	case call.Name == "":
-		return "the list of " + call.Kind + " objects"
+		return lookupOfList.With(call.Kind)
 	}
-	return call.Kind + " " + strings.TrimPrefix(call.Namespace+"/", "/") + call.Name
+	return wording.Name(call.Kind + " " + strings.TrimPrefix(call.Namespace+"/", "/") + call.Name)
+}
+
+// describeCalls names the objects that the first few calls ask for.
+func describeCalls(calls []partial.Call) wording.Reason {
+	const limit = 3 // stored keys depend on it
+	named := lists.Distinct(lists.Map(calls, describeCall))
+	return wording.New(lists.JoinAtMost(lists.Map(named, wording.Reason.Key), limit), lists.JoinAtMost(lists.Map(named, wording.Reason.String), limit))
 }
 
 // kubectlCommandFor returns the command that prints the answer to a call, and whether it may be suggested.

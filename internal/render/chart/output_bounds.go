@@ -186,7 +186,7 @@ const noPoolInValues = "its encrypted or missing values add no pool through a li
 
 func hiddenInputsOf(r *render.Recipe, rel *Release, options helm.Release) hiddenInputs {
 	switch {
-	case render.WhyHidden(fmt.Sprint(options.Values, options.Defaults)) != "", len(options.Assumed) > 0:
+	case render.IsHidden(fmt.Sprint(options.Values, options.Defaults)), len(options.Assumed) > 0:
 		return hidesSingleValues
 	case rel.ReadOverrides != nil:
 		return hidesWholeSource

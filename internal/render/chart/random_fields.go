@@ -10,7 +10,7 @@ import (
 // markRandomFields marks the fields that depend on random functions or the clock as unknown. Their
 // token is the unit's digest, so they count as changed whenever its inputs do.
 func markRandomFields(r *render.Recipe, rel *Release, rendered *helm.Output, out *render.Output) {
-	mark := render.Opaque{Token: r.StepState.ChangeDigest(), Reason: "depends on a random value or the clock", Random: true}
+	mark := render.Opaque{Token: r.StepState.ChangeDigest(), Reason: dependsOnChance, Random: true}
 	if slices.ContainsFunc(rendered.Manifests, func(m helm.Manifest) bool { return m.RandomVariant != nil }) {
 		// If the variant does not parse, others is empty, and every object is marked.
 		others, _ := parseRelease(r, rel, rendered, func(m helm.Manifest) []byte {

@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
@@ -63,7 +64,7 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 	}
 	if u.rolloutCauses.Has(unpredictable) {
 		gap := render.Gap{
-			Reason: "a field that can replace machines " + u.reason(u.rolloutCauses),
+			Reason: "a field that can replace machines " + u.reason(u.rolloutCauses).String(),
 			Cause:  render.MattersIfChanged,
 			Bounds: render.Bounds{Extent: render.OnlyFields},
 		}
@@ -311,7 +312,7 @@ func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, co
 	if len(d.Kinds) > 0 && !d.Kinds[0].Computed {
 		what = "a " + d.Kinds[0].Text
 	}
-	gap.Reason = path.Base(template) + " may produce " + what + " that was not rendered, because the template " + u.reason(content.Causes)
+	gap.Reason = path.Base(template) + " may produce " + what + " that was not rendered, because the template " + u.reason(content.Causes).String()
 	if documentImpact == impactByType {
 		documentImpact, gap.Assumption = u.impactOfUnknownType(d)
 	}
@@ -351,18 +352,18 @@ func fieldName(keys []string) string {
 }
 
 // reason words the causes as the end of a sentence about a field.
-func (u *unknownMarker) reason(causes partial.Causes) string {
+func (u *unknownMarker) reason(causes partial.Causes) wording.Reason {
 	switch {
 	case causes.Has(partial.Lookup):
-		return "depends on a `lookup` of " + lists.JoinAtMost(lists.Distinct(lists.Map(causes.CallsIn(u.rendered.Unanswered), describeCall)), 3)
+		return dependsOnLookup.With(describeCalls(causes.CallsIn(u.rendered.Unanswered)))
 	case causes.Has(partial.Encrypted):
-		return "depends on a value that is encrypted or not in the repository"
+		return dependsOnHiddenValue
 	case causes.Has(partial.Assumed):
-		return "depends on values that an encrypted or missing source may override"
+		return dependsOnAssumedValues
 	case causes.Has(partial.Capability):
-		return "depends on the version or the APIs of the cluster"
+		return dependsOnCapabilities
 	}
-	return "depends on a random value or the clock"
+	return dependsOnChance
 }
 
 // advice says how the user can supply the unknown inputs, or else asks for a review.

@@ -19,7 +19,7 @@ const sopsKey = "sops"
 // ReadableValues reports whether the text of a values file shows its keys. SOPS leaves those
 // of YAML and JSON readable, but encrypts any other file as one value.
 func ReadableValues(text string) bool {
-	if render.WhyHidden(text) == "" {
+	if !render.IsHidden(text) {
 		return true
 	}
 	parsed, err := helm.ParseValues([]byte(text))
@@ -102,7 +102,7 @@ func assumeOpaqueValues(def *render.Object, options *helm.Release) {
 		value := manifest.ValueAt(def.Value, keys)
 		valuesIndex := slices.IndexFunc(keys, func(key string) bool { return key == "values" || key == "valuesObject" })
 		switch {
-		case valuesIndex < 0, render.WhyHidden(value.Text()) != "", model.ContainsVariable(value.Text()):
+		case valuesIndex < 0, render.IsHidden(value.Text()), model.ContainsVariable(value.Text()):
 			continue // not a Helm value, or one that is already treated as unknown
 		case valuesIndex+1 < len(keys) && value.Present() && !value.IsMap(): // a single value
 			options.Assumed = append(options.Assumed, keys[valuesIndex+1:])

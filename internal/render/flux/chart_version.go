@@ -70,17 +70,17 @@ func (v chartVersion) unknownSuffix(state *render.StepState, c *helm.Chart) (mar
 		return render.Opaque{
 			Token:  state.ChangeDigest(),
 			Random: true,
-			Reason: "depends on the chart version, which reconcileStrategy: Revision changes with every commit",
+			Reason: versionFollowsCommit,
 		}, true
 	case artifactSuffix:
 		return render.Opaque{
 			Token:  manifest.Hash("digest", c.Digest()),
-			Reason: "depends on the chart version, to which Flux adds the digest of the OCIRepository",
+			Reason: versionHasDigest,
 		}, true
 	case generationSuffix:
 		return render.Opaque{
 			Token:  manifest.Hash("generation", v.helmChartDigest, c.Version()),
-			Reason: "depends on the chart version, to which valuesFiles adds the generation of the HelmChart",
+			Reason: versionHasGeneration,
 		}, true
 	default:
 		return render.Opaque{}, false

@@ -101,7 +101,7 @@ func planRendering(r *render.Recipe, rel *chart.Release, spec model.Value) {
 func isUnrelatedRelease(g *render.Graph, rel *chart.Release, spec model.Value) bool {
 	values := manifest.Canonical(spec.Find("values"))
 	isChartInGit := rel.Source != nil
-	hasUnknownValues := rel.Incomplete || len(g.Variables) > 0 || render.WhyHidden(values) != ""
+	hasUnknownValues := rel.Incomplete || len(g.Variables) > 0 || render.IsHidden(values)
 	hasOtherValues := spec.Find("valuesFrom").Exists() || manifest.IsTrue(spec.Find("upgrade", "preserveValues"))
 	if isChartInGit || hasUnknownValues || hasOtherValues || chart.ReadsFiles(values) {
 		return false

@@ -130,7 +130,7 @@ func TestWhatFluxAddsToTheVersionOfAChart(t *testing.T) {
 			require.Len(t, u.Objects, 1, "%v", u.Gaps)
 			got := u.Objects[0].Find("spec", "size").Text()
 			for _, field := range u.Objects[0].Opaque {
-				got = field.Reason
+				got = field.Reason.String()
 			}
 			assert.Regexp(t, tc.want, got)
 		})

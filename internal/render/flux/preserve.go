@@ -26,7 +26,7 @@ func markPreservedValues(r *render.Recipe, rel *chart.Release) {
 		values, _ := rel.ReadValues(c) // rendering has reported an error
 		mark := render.Opaque{
 			Field: "spec", Masked: true, Token: manifest.Hash(append(valuePaths("", values), rel.Chart.Digest, chartIdentity(c))...),
-			Reason: "may depend on earlier values, which upgrade.preserveValues keeps",
+			Reason: mayUsePreservedValues,
 		}
 		for _, o := range out.Objects {
 			if kinds.DescribesMachines(o.GroupKind()) {

@@ -77,7 +77,7 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 	}
 	data := manifest.DecodedData(found.Object.Object)
 	text := data[key]
-	encrypted := render.WhyHidden(text) != ""
+	encrypted := render.IsHidden(text)
 	switch {
 	case encrypted && from.TargetPath != "", !chart.ReadableValues(text):
 		v.addHidden(from, text)
@@ -122,7 +122,7 @@ func (v *valuesFrom) addHidden(from meta.ValuesReference, fingerprint string) {
 func (v *valuesFrom) addSensitive(text string) {
 	v.rel.Sensitive = append(v.rel.Sensitive, strings.TrimSpace(text))
 	manifest.VisitScalars(v.r.Graph.Parse("values.yaml", []byte(text), 0).Document(), func(leaf model.Value) {
-		if render.WhyHidden(leaf.Text()) == "" && !chart.IsSOPSField(leaf.Path()) {
+		if !render.IsHidden(leaf.Text()) && !chart.IsSOPSField(leaf.Path()) {
 			v.rel.Sensitive = append(v.rel.Sensitive, leaf.Text())
 		}
 	})

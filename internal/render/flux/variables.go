@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/variables"
@@ -81,7 +82,7 @@ func (p *postBuild) step(g *render.Graph) func(*render.Output) {
 		}
 		for i, gap := range out.Gaps {
 			if gap.Digests.Inputs != "" && gap.Cause != render.MattersIfChanged { // an omitted part may use any variable
-				out.Gaps[i].Digests.Inputs = manifest.Hash(gap.Digests.Inputs, fmt.Sprint(p.values, p.defined, p.otherNames))
+				out.Gaps[i].Digests.Inputs = manifest.Hash(gap.Digests.Inputs, p.storedForm())
 			}
 		}
 	}
@@ -100,7 +101,7 @@ func (p *postBuild) readSource(ref model.Reference, found render.Found) bool {
 		return true
 	}
 	// The unreadable source may define any variable, and may override those of earlier sources.
-	reason := "may come from " + ref.Kind + " " + ref.Name + ", which is not in the repository"
+	reason := mayComeFromMissingSource.With(ref.Kind, ref.Name)
 	p.otherNames = render.Opaque{Token: p.otherNames.Token + found.Token, Reason: reason}
 	for name, old := range p.defined {
 		p.defined[name] = render.Opaque{Token: old.Token + found.Token, Reason: cmp.Or(old.Reason, reason), Encrypted: old.Encrypted}
@@ -114,7 +115,7 @@ func (p *postBuild) set(name, value string, from *render.Object, field string) {
 	p.values[name] = strings.ReplaceAll(value, "\n", "")
 	p.defined[name] = render.Opaque{}
 	p.secret[name] = from.Kind == manifest.Secret.Kind
-	if reason := render.WhyHidden(value); reason != "" {
+	if reason := render.WhyHidden(value); !reason.IsZero() {
 		p.defined[name] = render.Opaque{Token: value, Reason: reason, Encrypted: render.IsEncrypted(value)}
 		delete(p.values, name)
 	}
@@ -149,7 +150,7 @@ func (p *postBuild) markHiddenFields(g *render.Graph, o *render.Object) {
 			o.Opaque = append(o.Opaque, render.Opaque{
 				Field:     used.Field,
 				Token:     manifest.Hash(used.Name, text, hidden.Token),
-				Reason:    "uses " + used.String() + ", which " + hidden.Reason,
+				Reason:    usesHiddenVariable.With(used.String(), hidden.Reason),
 				Encrypted: hidden.Encrypted,
 				Variable:  used.Name,
 			})
@@ -159,4 +160,18 @@ func (p *postBuild) markHiddenFields(g *render.Graph, o *render.Object) {
 			o.Secrets = append(o.Secrets, value)
 		}
 	}
+}
+
+// storedForm returns the variables as users' approvals have hashed them, so its result must never change.
+func (p *postBuild) storedForm() string {
+	withKeyAsText := func(hidden render.Opaque) render.Opaque {
+		hidden.Reason = wording.Name(hidden.Reason.Key()) // fmt prints the text of a reason
+		return hidden
+	}
+
+	defined := map[string]render.Opaque{}
+	for name, hidden := range p.defined {
+		defined[name] = withKeyAsText(hidden)
+	}
+	return fmt.Sprint(p.values, defined, withKeyAsText(p.otherNames))
 }

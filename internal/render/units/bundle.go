@@ -110,5 +110,5 @@ func hasHiddenValues(config model.Value, texts []string) bool {
 	if strings.Contains(manifest.Canonical(config), `"valuesFrom":`) {
 		return true
 	}
-	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, "${") || render.WhyHidden(text) != "" })
+	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, "${") || render.IsHidden(text) })
 }

@@ -34,7 +34,7 @@ func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release)
 			continue
 		}
 		r.Content |= manifest.ContentMentionedIn(string(text))
-		rel.Incomplete = rel.Incomplete || render.WhyHidden(string(text)) != "" // single values are encrypted
+		rel.Incomplete = rel.Incomplete || render.IsHidden(string(text)) // single values are encrypted
 		files = append(files, render.File{Name: name, Text: text})
 	}
 	rel.ReadValues = func(*helm.Chart) (chart.Values, error) {

@@ -55,7 +55,7 @@ func unwrap(r *render.Recipe, v model.Value, out *render.Output) {
 		object := &render.Object{Object: o, Secrets: def.Secrets}
 		for _, opaque := range def.Opaque {
 			// Ciphertext is found again in the output.
-			if field, inside := strings.CutPrefix(opaque.Field, prefix); inside && render.WhyHidden(o.Follow(field).Text()) == "" {
+			if field, inside := strings.CutPrefix(opaque.Field, prefix); inside && !render.IsHidden(o.Follow(field).Text()) {
 				opaque.Field = field
 				object.Opaque = append(object.Opaque, opaque)
 			}

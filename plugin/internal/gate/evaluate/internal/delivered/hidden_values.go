@@ -45,7 +45,7 @@ func unstableObjects(sides scope.Sides) []model.Finding {
 	var out []model.Finding
 	for _, o := range sides.Delivery.Outcomes() {
 		if o.UnstableField != nil && isReported(sides, o) {
-			out = append(out, delivery.Unstable(scope.LastManifest(o), o.UnstableField.Field, o.UnstableField.Reason))
+			out = append(out, delivery.Unstable(scope.LastManifest(o), o.UnstableField.Field, o.UnstableField.Reason.String()))
 		}
 	}
 	return out

@@ -1,0 +1,18 @@
+package flux
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+)
+
+func TestStoredFormHasTheKeysOfReasons(t *testing.T) {
+	hidden := render.Opaque{Token: "token", Reason: wording.New("key", "reworded")}
+	p := postBuild{values: map[string]string{"zone": "a"}, defined: map[string]render.Opaque{"size": hidden}, otherNames: hidden}
+
+	const stored = "{ token  key  false  false false false false false false false}"
+	assert.Equal(t, "map[zone:a] map[size:"+stored+"] "+stored, p.storedForm())
+}
