@@ -65,20 +65,20 @@ func (in *Input) findUnmet(t *tree.Tree) (cause.Input, *otherPools) {
 		timer.Expect(hold.Ends)
 	}
 
-	return cause.Input{Pool: pool, Result: unmet, Holds: holds, Edits: in.Edits, HasKnownEdit: in.Attributed, IsKnownError: text.HasSymptom}, awaitedPools
+	return cause.Input{Tree: t, Pool: pool, Steps: unmet, Holds: holds, Edits: in.Edits, HasKnownEdit: in.Attributed, IsKnownError: text.HasSymptom}, awaitedPools
 }
 
 func newReport(in Input, analysis cause.Input, d cause.Diagnosis) *Report {
 	r := &Report{
 		Input:          in,
 		Assessment:     newAssessment(analysis, d),
-		callerProblems: callerProblems(in.Faults, analysis.ReportedSteps),
+		callerProblems: callerProblems(in.Faults, analysis.Steps.ReportedSteps),
 		otherEvidence:  d.Evidence,
 		chain:          d.Chain,
-		hasWorkLeft:    analysis.Unsettled,
+		hasWorkLeft:    analysis.Steps.Unsettled,
 	}
 
-	for _, u := range analysis.ReportedSteps {
+	for _, u := range analysis.Steps.ReportedSteps {
 		r.reported = append(r.reported, newReportedStep(u))
 	}
 	r.Blockers, r.Latent = findBlockers(analysis)
@@ -105,15 +105,15 @@ func (r *Report) nextSteps(analysis cause.Input, d cause.Diagnosis, plan Plan) [
 }
 
 func newAssessment(analysis cause.Input, d cause.Diagnosis) Assessment {
-	_, hasUnobservedEdit := analysis.UnseenEdit()
+	_, hasUnobservedEdit := analysis.Pool.UnseenEdit()
 	a := Assessment{
 		Health:       d.Health,
 		Since:        d.Since,
-		Counts:       analysis.Counts,
+		Counts:       analysis.Tree.Counts,
 		Summary:      text.Summary(analysis.Tree, d.Health),
 		WaitingFor:   text.WaitingFor(analysis, d),
-		Pending:      analysis.HasPendingWork,
-		Rolling:      analysis.Work == Rollout,
+		Pending:      analysis.Steps.HasPendingWork,
+		Rolling:      analysis.Tree.Work == Rollout,
 		Unseen:       hasUnobservedEdit,
 		Chain:        lists.Map(d.Chain, newLink),
 		Also:         lists.Map(d.OtherFailures, newLink),
@@ -128,7 +128,7 @@ func newAssessment(analysis cause.Input, d cause.Diagnosis) Assessment {
 	if d.Health == Suspended {
 		a.Hold = analysis.Holds[0].Kind
 	}
-	for _, u := range analysis.WaitingSteps {
+	for _, u := range analysis.Steps.WaitingSteps {
 		stopsOperator := u.Step == OperatorReconcile && u.Condition.EndsPass()
 		if stopsOperator {
 			a.Underway = new(newLink(chain.ConditionLink(u.Object.Object, u.Condition)))

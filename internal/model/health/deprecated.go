@@ -66,23 +66,23 @@ func (r *Report) fillDeprecated(in cause.Input) {
 
 	r.Stuck.Evidence = slices.Clone(r.Overdue)
 	for _, link := range r.otherEvidence {
-		c := in.ObjectFor(link.Object).Condition(link.Type)
+		c := in.Tree.ObjectFor(link.Object).Condition(link.Type)
 		r.Stuck.Evidence = append(r.Stuck.Evidence, Problem{Object: link.Object, At: link.At, Message: link.Text(), Condition: c})
 	}
 }
 
 func (r *Report) expectation(in cause.Input) expectation {
-	if !in.HasPendingWork || r.Deleting() {
+	if !in.Steps.HasPendingWork || r.Deleting() {
 		return expectNoProgress
 	}
 	if len(r.Holds) > 0 || len(r.Blockers) > 0 {
 		return expectNoProgress // these explain a lack of progress
 	}
 
-	if edit, unseen := in.UnseenEdit(); unseen && edit.Since.IsZero() {
+	if edit, unseen := in.Pool.UnseenEdit(); unseen && edit.Since.IsZero() {
 		return expectUnseenEdit
 	}
-	if steps.WorkStartIsKnown(in.Pool, in.Result) {
+	if steps.WorkStartIsKnown(in.Pool, in.Steps) {
 		return expectWorkWithStart
 	}
 	return expectWorkWithoutStart

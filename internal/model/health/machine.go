@@ -27,7 +27,7 @@ func AssessMachine(r *Report, machine *model.Object) {
 	t := r.fullTree()
 	analysis, _ := in.findUnmet(t)
 	m := t.ObjectFor(machine)
-	assessed := Machine{Name: m.Name, Summary: text.MachineSentence(m, analysis.ChainReader())}
+	assessed := Machine{Name: m.Name, Summary: text.MachineSentence(m, analysis.Pool.ChainReader())}
 
 	if d := cause.DiagnoseMachine(analysis, m); d.Unmet != nil {
 		assessed.Step = text.SummarizeCause(t, d).Sentence

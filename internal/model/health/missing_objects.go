@@ -16,27 +16,27 @@ const maxRequestsByName = 3
 // objectsToFetch lists the objects that the input lacks, and that could change the assessment. Each
 // costs a request, so a step within its time limit (WaitingSteps) asks for less than a failing one.
 func objectsToFetch(analysis cause.Input, d cause.Diagnosis, others *otherPools) []model.Reference {
-	refs := analysis.NotInInput(d.Controllers...)
-	for _, m := range analysis.Machines {
+	refs := analysis.Tree.NotInInput(d.Controllers...)
+	for _, m := range analysis.Tree.Machines {
 		refs = append(refs, tree.UnresolvedReferences(m.WithProviderObjects()...)...)
 	}
 
-	for _, u := range analysis.WaitingSteps {
+	for _, u := range analysis.Steps.WaitingSteps {
 		refs = append(refs, objectsForTimeLimit(analysis.Tree, u)...)
 	}
-	if len(analysis.ReportedSteps) > 0 {
+	if len(analysis.Steps.ReportedSteps) > 0 {
 		refs = append(refs, objectsForFailure(analysis)...)
 	}
 
 	for _, other := range others.assessed {
-		refs = append(refs, analysis.NotInInput(allInNamespace(tree.ClusterAPIKind("Machine"), other.Pool))...)
+		refs = append(refs, analysis.Tree.NotInInput(allInNamespace(tree.ClusterAPIKind("Machine"), other.Pool))...)
 		refs = append(refs, other.missingObjects...)
 	}
 
 	needsExplanation := d.Health != Healthy && d.Health != Unknown
-	lacksCluster := analysis.Cluster == nil && analysis.ClusterAPIPool != nil
+	lacksCluster := analysis.Tree.Cluster == nil && analysis.Tree.ClusterAPIPool != nil
 	if needsExplanation && lacksCluster {
-		refs = append(refs, analysis.NotInInput(allInNamespace(tree.ClusterAPIKind("Cluster"), analysis.ClusterAPIPool.Object))...)
+		refs = append(refs, analysis.Tree.NotInInput(allInNamespace(tree.ClusterAPIKind("Cluster"), analysis.Tree.ClusterAPIPool.Object))...)
 	}
 	return refs
 }
@@ -86,7 +86,7 @@ func objectsForFailure(analysis cause.Input) []model.Reference {
 
 	// Events are in the namespace of their object.
 	objects := slices.Clone(t.PoolLevelObjects)
-	for _, u := range analysis.ReportedSteps {
+	for _, u := range analysis.Steps.ReportedSteps {
 		objects = append(objects, u.Object.WithProviderObjects()...)
 		if u.Step == ObserveEdit {
 			refs = append(refs, t.NotInInput(t.ControllersNeededBy(u.Object.Object)...)...)

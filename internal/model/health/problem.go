@@ -125,13 +125,13 @@ func (b Blocker) WaitsForVolumes() bool { return b.Step == DetachVolumes }
 
 // findBlockers returns the steps that block the pool's work, and those that would block the next rollout.
 func findBlockers(analysis cause.Input) (current, latent []Blocker) {
-	for _, u := range analysis.ReportedSteps {
+	for _, u := range analysis.Steps.ReportedSteps {
 		if u.Kind != steps.Blocking {
 			continue // another finding reports it
 		}
 
 		switch {
-		case analysis.Unsettled && u.Effect != steps.BlocksNothing:
+		case analysis.Steps.Unsettled && u.Effect != steps.BlocksNothing:
 			current = append(current, newBlocker(analysis.Tree, u, u.BlockedBy()))
 		case u.IsOverdue(), u.Step == Unpause:
 			latent = append(latent, newBlocker(analysis.Tree, u, u.BlockedBy()))

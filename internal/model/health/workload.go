@@ -75,7 +75,7 @@ func (r *Report) reassessWith(w *WorkloadCluster, find EvidenceFinder) *Report {
 // within its time limit, if one is given. Otherwise they explain the cause d.
 func (r *Report) addWorkloadEvidence(analysis cause.Input, d, oldestWait cause.Diagnosis, find EvidenceFinder) {
 	a := &r.Assessment
-	if analysis.WorkloadCluster() == nil {
+	if analysis.Tree.WorkloadCluster() == nil {
 		a.needsWorkloadCluster = d.MayBeCausedInWorkloadCluster() || d.MayBeCausedByStorageDriver()
 		return
 	}

@@ -43,19 +43,19 @@ func drainEvidence(in cause.Input, d cause.Diagnosis, rules []*model.Object) hea
 	var e health.Evidence
 	reported := map[string]bool{}
 	for _, r := range running {
-		drainer := r.drainer(in.Cluster)
+		drainer := r.drainer(in.Tree.Cluster)
 		drainer.Rules = decoded
-		result := drain.CurrentObstacles(in.WorkloadCluster().Cluster, r.node, drainer)
+		result := drain.CurrentObstacles(in.Tree.WorkloadCluster().Cluster, r.node, drainer)
 		e.Unavailable = cmp.Or(e.Unavailable, result.Unavailable)
 
 		obstacles := lists.Filter(result.Obstacles, r.messageConfirms)
 		if len(obstacles) == 0 && r.isDiagnosedCause && takesTooLong(d.Unmet) {
-			e.Notes = append(e.Notes, r.notesWithoutObstacle(in.WorkloadCluster(), result)...)
+			e.Notes = append(e.Notes, r.notesWithoutObstacle(in.Tree.WorkloadCluster(), result)...)
 		}
 		for i := range obstacles {
 			if o := &obstacles[i]; !reported[o.Subject] {
 				reported[o.Subject] = true
-				addObstacle(&e, in.WorkloadCluster().Cluster, r, o)
+				addObstacle(&e, in.Tree.WorkloadCluster().Cluster, r, o)
 			}
 		}
 	}
@@ -96,21 +96,21 @@ func failureBehind(c *workloadcluster.Cluster, o *drain.Obstacle) (failure, bool
 
 // runningDrains returns the pool's drains, those that the diagnosis blames first.
 func runningDrains(in cause.Input, d cause.Diagnosis) []runningDrain {
-	c := in.WorkloadCluster()
+	c := in.Tree.WorkloadCluster()
 	var blamed steps.Unmet
 	if d.MayBeCausedInWorkloadCluster() {
 		blamed = *d.Unmet
 	}
 
 	var all []runningDrain
-	for _, m := range in.Machines {
+	for _, m := range in.Tree.Machines {
 		if condition, draining := steps.Draining(m.Object); draining && m.Node != nil {
 			all = append(all, runningDrain{node: c.Node(m.Node.Name), machine: m, message: condition.Message, isDiagnosedCause: blamed.Object == m})
 		}
 	}
 
-	drainWithoutMachines := blamed.Step == steps.Drain && len(in.Machines) == 0
-	for _, o := range in.Nodes {
+	drainWithoutMachines := blamed.Step == steps.Drain && len(in.Tree.Machines) == 0
+	for _, o := range in.Tree.Nodes {
 		switch node := c.Node(o.Name); {
 		case o.AwaitsInPlaceDrain():
 			all = append(all, runningDrain{node: node, inPlace: true, isDiagnosedCause: blamed.Situation == steps.InPlaceDrain})

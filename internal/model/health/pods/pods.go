@@ -20,12 +20,12 @@ const maxNotes = 2
 // Find returns what the workload cluster's pods and Nodes add to the diagnosis d of an unhealthy pool,
 // whose Unmet is the blamed step (unfinished work). It is a health.EvidenceFinder.
 func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
-	missingInput := drain.MissingInput(in.WorkloadCluster().Cluster, nil)
-	if !in.WorkloadCluster().HasRead(workloadcluster.NodeKind) {
+	missingInput := drain.MissingInput(in.Tree.WorkloadCluster().Cluster, nil)
+	if !in.Tree.WorkloadCluster().HasRead(workloadcluster.NodeKind) {
 		return health.Evidence{Unavailable: missingInput}
 	}
 
-	rules := slices.Concat(r.Snapshot.List(drain.RuleKind, health.MachineNamespace(r)), in.WorkloadCluster().DrainRules)
+	rules := slices.Concat(r.Snapshot.List(drain.RuleKind, health.MachineNamespace(r)), in.Tree.WorkloadCluster().DrainRules)
 	e := drainEvidence(in, d, rules)
 	if d.Unmet != nil && d.ExternalCause == nil {
 		addSystemPods(&e, in, d)
@@ -59,12 +59,12 @@ func lacksNode(in cause.Input, u *steps.Unmet) bool {
 	case u.Object.IsMachine():
 		return u.Object.Node == nil
 	}
-	return len(in.Nodes) == 0
+	return len(in.Tree.Nodes) == 0
 }
 
 // notesAboutNode says whether the workload cluster has a Node for the diagnosed Machine.
 func notesAboutNode(in cause.Input, d cause.Diagnosis) []string {
-	c := in.WorkloadCluster()
+	c := in.Tree.WorkloadCluster()
 	if d.StepCause.Object.Kind == "Node" {
 		return nil // the diagnosis already quotes the Node
 	}

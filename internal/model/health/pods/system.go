@@ -64,7 +64,7 @@ func awaitedComponent(u *steps.Unmet, n *workloadcluster.Node) component {
 // addSystemPods sets the cause in e to a failing pod of the awaited component. Other failing system
 // pods on the step's Node become notes.
 func addSystemPods(e *health.Evidence, in cause.Input, d cause.Diagnosis) {
-	c := in.WorkloadCluster().Cluster
+	c := in.Tree.WorkloadCluster().Cluster
 	n := nodeOfStep(c, d)
 	if n == nil || e.Cause != "" {
 		return

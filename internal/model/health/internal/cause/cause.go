@@ -13,8 +13,12 @@ import (
 
 // Input is a pool with its unmet steps: work that its controllers have not finished.
 type Input struct {
-	*steps.Pool
-	steps.Result
+	// Tree has the pool's objects.
+	Tree *tree.Tree
+	// Pool is the same tree with the clock and the caller's facts, for questions that need those.
+	Pool *steps.Pool
+	// Steps are the unmet steps that were found in Pool.
+	Steps steps.Result
 
 	// Holds are all waits by design: the caller's, and those among the steps.
 	Holds []steps.Hold
@@ -57,7 +61,7 @@ func Diagnose(in Input) Diagnosis {
 	health := decideHealth(in)
 
 	var evidence []chain.Link
-	if len(in.ReportedSteps) > 0 {
+	if len(in.Steps.ReportedSteps) > 0 {
 		evidence = collectEvidence(in)
 	}
 
@@ -66,8 +70,8 @@ func Diagnose(in Input) Diagnosis {
 	d.Evidence = evidence
 	d = withClues(in, d)
 	d.Chain = withoutRepeats(d.Chain)
-	if in.Deleting() {
-		d.Since = in.DeletionStart()
+	if in.Tree.Deleting() {
+		d.Since = in.Tree.DeletionStart()
 	}
 	return d
 }
@@ -75,7 +79,7 @@ func Diagnose(in Input) Diagnosis {
 func explain(in Input, health Health, evidence []chain.Link) Diagnosis {
 	switch health {
 	case Stuck:
-		return explainFailure(in, in.StuckSteps, evidence)
+		return explainFailure(in, in.Steps.StuckSteps, evidence)
 	case Degraded:
 		return explainFailure(in, degradingSteps(in), evidence)
 	case Suspended:
@@ -88,8 +92,8 @@ func explain(in Input, health Health, evidence []chain.Link) Diagnosis {
 		return Diagnosis{Since: healthySince(in.Tree.Pool)}
 	case Unknown:
 		// A controller may write no status while it waits for the cluster.
-		if len(in.StuckSteps) > 0 {
-			return explainFailure(in, in.StuckSteps, evidence)
+		if len(in.Steps.StuckSteps) > 0 {
+			return explainFailure(in, in.Steps.StuckSteps, evidence)
 		}
 		return explainUnknown(in)
 	default:

@@ -79,12 +79,12 @@ func (d Diagnosis) causeIsVague() bool {
 // evidenceAround returns the evidence of the step's object, the pool and the cluster, the nearest
 // first. It skips other machines, which fail for their own reasons.
 func evidenceAround(in Input, u steps.Unmet) []chain.Evidence {
-	near := slices.Concat(u.Object.WithProviderObjects(), []*tree.Object{u.Object.Node}, in.PoolLevelObjects, in.Infrastructure.Subtree())
+	near := slices.Concat(u.Object.WithProviderObjects(), []*tree.Object{u.Object.Node}, in.Tree.PoolLevelObjects, in.Tree.Infrastructure.Subtree())
 
 	var all []chain.Evidence
 	for _, o := range tree.DistinctNonNil(near...) {
 		for _, e := range chain.EvidenceOf(o) {
-			if !in.IsEvaluatedByCaller(o, e.Condition) {
+			if !in.Tree.IsEvaluatedByCaller(o, e.Condition) {
 				all = append(all, e)
 			}
 		}
@@ -94,7 +94,7 @@ func evidenceAround(in Input, u steps.Unmet) []chain.Evidence {
 		all = append(all, chain.EvidenceOfFormerMachines(in.Tree)...)
 	}
 
-	clusterLevel := append(in.ClusterInfrastructure.Subtree(), in.Cluster)
+	clusterLevel := append(in.Tree.ClusterInfrastructure.Subtree(), in.Tree.Cluster)
 	for _, o := range tree.DistinctNonNil(clusterLevel...) {
 		if !slices.Contains(near, o) {
 			all = append(all, chain.EvidenceOf(o)...)
@@ -106,7 +106,7 @@ func evidenceAround(in Input, u steps.Unmet) []chain.Evidence {
 // withoutMachineItems returns a condition's message without the items that repeat Machines of the
 // input. A v1beta2 message is a list whose items begin with "* ".
 func withoutMachineItems(in Input, c tree.Condition) string {
-	if len(in.Machines) == 0 {
+	if len(in.Tree.Machines) == 0 {
 		return c.Words()
 	}
 	if c.Role() == conditions.MachineSummary || conditions.QuotesMachine(c) {
@@ -156,13 +156,13 @@ func addsToCause(c clue, d Diagnosis) bool {
 // isRelevantNow rejects an expired Event, evidence older than the last machine's join, and a wait that
 // has just begun.
 func isRelevantNow(in Input, e chain.Evidence) bool {
-	if !in.ChainReader().IsCurrent(e) || in.MachineJoinedSince(e.Time()) {
+	if !in.Pool.ChainReader().IsCurrent(e) || in.Tree.MachineJoinedSince(e.Time()) {
 		return false
 	}
 	if e.Source != chain.FromCondition || e.Significance == chain.ReportsError {
 		return true
 	}
-	return in.Clock.Timer.Reached(e.Since.Add(minEvidenceAge))
+	return in.Pool.Clock.Timer.Reached(e.Since.Add(minEvidenceAge))
 }
 
 // withClues adds the best clue to the other failures. A known error goes first, and selects the advice

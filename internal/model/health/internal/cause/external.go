@@ -38,8 +38,8 @@ func findExternalCause(in Input, u steps.Unmet, ownCause chain.Link) ([]chain.Li
 		}
 	}
 
-	controllers := in.ControllersNeededBy(ownCause.Object)
-	if controller, down := in.UnavailableController(ownCause.Object); down {
+	controllers := in.Tree.ControllersNeededBy(ownCause.Object)
+	if controller, down := in.Pool.UnavailableController(ownCause.Object); down {
 		return []chain.Link{controller}, controllers
 	}
 	return nil, controllers
@@ -60,7 +60,7 @@ func awaitsHostedCluster(in Input, u steps.Unmet) bool {
 	if u.Step == steps.OperatorReconcile {
 		return u.Condition.AwaitsHostedCluster()
 	}
-	return u.Step == steps.InitializeControlPlane && in.IsNodePool()
+	return u.Step == steps.InitializeControlPlane && in.Tree.IsNodePool()
 }
 
 // awaitsNode reports whether a step waits for a Node to join or answer, with no known reason.
@@ -80,7 +80,7 @@ func awaitsNode(u steps.Unmet) bool {
 // machine has joined since, and it is not the step's own cause.
 func canExplain(in Input, failure []chain.Link, u steps.Unmet, ownCause chain.Link) bool {
 	failingSince := failure[len(failure)-1].Since
-	if in.MachineJoinedSince(failingSince) || failure[0].Object == ownCause.Object {
+	if in.Tree.MachineJoinedSince(failingSince) || failure[0].Object == ownCause.Object {
 		return false
 	}
 	return failingSince.Before(u.Since.Add(maxReportingDelay))
@@ -89,14 +89,14 @@ func canExplain(in Input, failure []chain.Link, u steps.Unmet, ownCause chain.Li
 // clusterFailures returns a cause chain for each lasting failure of the cluster, the earliest step first.
 func clusterFailures(in Input) [][]chain.Link {
 	var failures [][]chain.Link
-	if in.IsNodePool() {
-		for _, c := range conditions.HostedClusterFailures(in.ParentCluster.Conditions()) {
-			if in.HasLasted(c, limits.ClusterFailure) {
-				failures = append(failures, []chain.Link{conditionLink(in.ParentCluster, c)})
+	if in.Tree.IsNodePool() {
+		for _, c := range conditions.HostedClusterFailures(in.Tree.ParentCluster.Conditions()) {
+			if in.Pool.HasLasted(c, limits.ClusterFailure) {
+				failures = append(failures, []chain.Link{conditionLink(in.Tree.ParentCluster, c)})
 			}
 		}
 	}
-	if in.Cluster == nil || !in.EverInitialized() {
+	if in.Tree.Cluster == nil || !in.Tree.EverInitialized() {
 		return failures // until then, the cluster has steps of its own
 	}
 
@@ -109,30 +109,30 @@ func clusterFailures(in Input) [][]chain.Link {
 }
 
 func infrastructureFailure(in Input) []chain.Link {
-	links := in.ChainReader().ChainOf(in.ClusterInfrastructure, in.ChainReader().Now())
-	if c := in.Cluster.Condition("InfrastructureReady"); c.False() && in.HasLasted(c, limits.ClusterFailure) {
-		return append(links, conditionLink(in.Cluster, c))
+	links := in.Pool.ChainReader().ChainOf(in.Tree.ClusterInfrastructure, in.Pool.ChainReader().Now())
+	if c := in.Tree.Cluster.Condition("InfrastructureReady"); c.False() && in.Pool.HasLasted(c, limits.ClusterFailure) {
+		return append(links, conditionLink(in.Tree.Cluster, c))
 	}
 
-	if chain.CauseIsAtLeast(links, chain.ReportsError) && in.Clock.IsOverdue(links[0].Since, limits.ClusterFailure.Duration()) {
+	if chain.CauseIsAtLeast(links, chain.ReportsError) && in.Pool.Clock.IsOverdue(links[0].Since, limits.ClusterFailure.Duration()) {
 		return links
 	}
 	return nil
 }
 
 func controlPlaneFailure(in Input) []chain.Link {
-	c := in.Cluster.Condition("ControlPlaneAvailable", "ControlPlaneReady")
-	if !c.False() || in.IsControlPlane() {
+	c := in.Tree.Cluster.Condition("ControlPlaneAvailable", "ControlPlaneReady")
+	if !c.False() || in.Tree.IsControlPlane() {
 		return nil
 	}
-	if !in.HasLasted(c, limits.ClusterFailure) {
+	if !in.Pool.HasLasted(c, limits.ClusterFailure) {
 		return nil
 	}
 
 	// v1beta1's ControlPlaneReady is also False during a rollout, so assess the control plane itself.
-	if in.ControlPlane != nil && !in.IsNodePool() {
-		if other := in.AssessOther(in.ControlPlane.Object); other.State == steps.OtherFailing {
-			return append(other.Chain, conditionLink(in.Cluster, c))
+	if in.Tree.ControlPlane != nil && !in.Tree.IsNodePool() {
+		if other := in.Pool.AssessOther(in.Tree.ControlPlane.Object); other.State == steps.OtherFailing {
+			return append(other.Chain, conditionLink(in.Tree.Cluster, c))
 		}
 		return nil
 	}
@@ -140,12 +140,12 @@ func controlPlaneFailure(in Input) []chain.Link {
 	if c.Type == "ControlPlaneReady" && c.Generic() {
 		return nil
 	}
-	return []chain.Link{conditionLink(in.Cluster, c)}
+	return []chain.Link{conditionLink(in.Tree.Cluster, c)}
 }
 
 func connectionFailure(in Input) []chain.Link {
-	if c := in.Cluster.Condition("RemoteConnectionProbe"); c.False() && in.HasLasted(c, limits.ClusterFailure) {
-		return []chain.Link{conditionLink(in.Cluster, c)}
+	if c := in.Tree.Cluster.Condition("RemoteConnectionProbe"); c.False() && in.Pool.HasLasted(c, limits.ClusterFailure) {
+		return []chain.Link{conditionLink(in.Tree.Cluster, c)}
 	}
 	return nil
 }

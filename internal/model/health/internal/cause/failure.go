@@ -18,7 +18,7 @@ func explainFailure(in Input, overdue steps.List, evidence []chain.Link) Diagnos
 	links := blamed.Chain()
 	stepObjectLink := &links[len(links)-1]
 	if !chain.CauseIsAtLeast(blamed.Causes, chain.ReportsDetails) && blamed.Object.IsMachine() {
-		*stepObjectLink = in.ChainReader().WithWarning(blamed.Object, *stepObjectLink)
+		*stepObjectLink = in.Pool.ChainReader().WithWarning(blamed.Object, *stepObjectLink)
 	}
 	stepObjectLink.SimilarCount = objectCount - 1
 

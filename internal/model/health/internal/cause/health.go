@@ -34,23 +34,23 @@ func (h Health) Rank() int { return slices.Index(AllHealths(), h) }
 // decideHealth returns the first health that applies. No other code sets a pool's health.
 func decideHealth(in Input) Health {
 	switch {
-	case !in.HasStatus():
+	case !in.Tree.HasStatus():
 		return Unknown
-	case in.HasPendingWork && len(in.StuckSteps) > 0:
+	case in.Steps.HasPendingWork && len(in.Steps.StuckSteps) > 0:
 		return Stuck
-	case in.Deleting():
+	case in.Tree.Deleting():
 		return Deleting
 	case len(in.Holds) > 0:
 		return Suspended
 	case len(stepsWithUnknownStart(in)) > 0:
 		return Unknown
-	case in.HasPendingWork:
+	case in.Steps.HasPendingWork:
 		return Progressing
-	case in.ReportedSteps.AnyReported(steps.Unmet.Degrades):
+	case in.Steps.ReportedSteps.AnyReported(steps.Unmet.Degrades):
 		return Degraded
-	case in.Availability == tree.Available:
+	case in.Tree.Availability == tree.Available:
 		return Healthy
-	case in.Availability == tree.Unavailable:
+	case in.Tree.Availability == tree.Unavailable:
 		return Progressing // machines are down, but not yet past a limit
 	}
 	return Unknown
@@ -58,10 +58,12 @@ func decideHealth(in Input) Health {
 
 // stepsWithUnknownStart returns the steps whose start is unknown, so that they may be overdue or not.
 func stepsWithUnknownStart(in Input) steps.List {
-	return lists.Filter(in.WaitingSteps, func(u steps.Unmet) bool {
+	return lists.Filter(in.Steps.WaitingSteps, func(u steps.Unmet) bool {
 		// A pool that only shows no progress stays Progressing, with a note.
 		return u.State == steps.StartUnknown && u.Step != steps.CountMachines
 	})
 }
 
-func degradingSteps(in Input) steps.List { return lists.Filter(in.ReportedSteps, steps.Unmet.Degrades) }
+func degradingSteps(in Input) steps.List {
+	return lists.Filter(in.Steps.ReportedSteps, steps.Unmet.Degrades)
+}

@@ -31,27 +31,27 @@ func needsProvider(in Input, u steps.Unmet) bool {
 }
 
 func isInfrastructureOf(in Input, u steps.Unmet, o *model.Object) bool {
-	parts := cmp.Or(u.Object.Infrastructure, in.Infrastructure).Subtree()
+	parts := cmp.Or(u.Object.Infrastructure, in.Tree.Infrastructure).Subtree()
 	return slices.ContainsFunc(parts, func(part *tree.Object) bool { return part.Object == o })
 }
 
 // deletedInfrastructure returns a cause chain that blames the cluster's infrastructure object, such as
 // an AWSCluster, if the input proves its deletion.
 func deletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
-	ref := in.ClusterInfrastructureReference()
+	ref := in.Tree.ClusterInfrastructureReference()
 	if ref.Name == "" || !needsProvider(in, u) {
 		return nil
 	}
 
-	if o := in.ClusterInfrastructure; o != nil {
+	if o := in.Tree.ClusterInfrastructure; o != nil {
 		if !o.Deleting {
 			return nil
 		}
-		message := "it has been deleting for " + in.ChainReader().Age(o.DeletedAt) + ", although machines still need it"
+		message := "it has been deleting for " + in.Pool.ChainReader().Age(o.DeletedAt) + ", although machines still need it"
 		return []chain.Link{{Object: o.Object, Reason: InfrastructureDeleted, Message: message, Since: o.DeletedAt, Significance: chain.ReportsError}}
 	}
 
-	reason := in.Cluster.Condition("InfrastructureReady").Reason
+	reason := in.Tree.Cluster.Condition("InfrastructureReady").Reason
 	clusterReportsDeletion := reason == "Deleted" || reason == "DoesNotExist"
 	if !clusterReportsDeletion && mayExistOutsideInput(in, ref) {
 		return nil
@@ -65,17 +65,19 @@ func possiblyDeletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
 	if !needsProvider(in, u) || !providerIsSilent(in, u) {
 		return nil
 	}
-	if !mayExistOutsideInput(in, in.ClusterInfrastructureReference()) || deletedInfrastructure(in, u) != nil {
+	if !mayExistOutsideInput(in, in.Tree.ClusterInfrastructureReference()) || deletedInfrastructure(in, u) != nil {
 		return nil // the input shows whether it exists
 	}
 	return infrastructureLink(in, InfrastructureNotFound, "was not found, and the provider cannot create or delete an instance without it")
 }
 
-func mayExistOutsideInput(in Input, ref model.Reference) bool { return len(in.NotInInput(ref)) > 0 }
+func mayExistOutsideInput(in Input, ref model.Reference) bool {
+	return len(in.Tree.NotInInput(ref)) > 0
+}
 
 // providerIsSilent reports whether the provider's object exists, but gives no reason for the wait.
 func providerIsSilent(in Input, u steps.Unmet) bool {
-	o := cmp.Or(u.Object.Infrastructure, in.Infrastructure)
+	o := cmp.Or(u.Object.Infrastructure, in.Tree.Infrastructure)
 	link := u.Cause()
 
 	switch {
@@ -88,11 +90,11 @@ func providerIsSilent(in Input, u steps.Unmet) bool {
 }
 
 func infrastructureLink(in Input, reason, fact string) []chain.Link {
-	ref := in.ClusterInfrastructureReference()
+	ref := in.Tree.ClusterInfrastructureReference()
 	return []chain.Link{{
-		Object:  in.Cluster.Object,
+		Object:  in.Tree.Cluster.Object,
 		Reason:  reason,
 		Message: "its " + ref.Kind + " " + ref.Name + " " + fact,
-		At:      in.Cluster.Find("spec", "infrastructureRef"),
+		At:      in.Tree.Cluster.Find("spec", "infrastructureRef"),
 	}}
 }

@@ -44,7 +44,7 @@ func explainHold(in Input) Diagnosis {
 		if o == nil {
 			continue
 		}
-		if other := in.AssessOther(o); other.State == steps.OtherFailing {
+		if other := in.Pool.AssessOther(o); other.State == steps.OtherFailing {
 			d.Chain = slices.Concat(other.Chain, d.Chain)
 			d.FailingPool = o
 			break
@@ -55,9 +55,9 @@ func explainHold(in Input) Diagnosis {
 
 // explainProgress says why a Progressing pool has work: an edit, a provider's update or a controller upgrade.
 func explainProgress(in Input) Diagnosis {
-	running := in.RunningWork()
-	edit, unseen := in.UnseenEdit()
-	invisibleInCounters := in.ProviderManaged() && in.Work == tree.NoWork
+	running := in.Pool.RunningWork()
+	edit, unseen := in.Pool.UnseenEdit()
+	invisibleInCounters := in.Tree.ProviderManaged() && in.Tree.Work == tree.NoWork
 	d := Diagnosis{Since: workStart(in, running)}
 
 	switch {
@@ -70,11 +70,11 @@ func explainProgress(in Input) Diagnosis {
 		d.Chain = running[:1]
 	}
 
-	noEditExplainsIt := in.Work == tree.Rollout && !in.HasKnownEdit
+	noEditExplainsIt := in.Tree.Work == tree.Rollout && !in.HasKnownEdit
 	if noEditExplainsIt && !d.Since.IsZero() {
-		controller := in.ControllerOf(in.Tree.Pool.Reference())
+		controller := in.Tree.ControllerOf(in.Tree.Pool.Reference())
 		d.Controllers = []model.Reference{controller}
-		d.Chain = append(controllerUpgrade(in, in.Controller(controller), d.Since), d.Chain...)
+		d.Chain = append(controllerUpgrade(in, in.Tree.Controller(controller), d.Since), d.Chain...)
 	}
 	return d
 }
@@ -82,7 +82,7 @@ func explainProgress(in Input) Diagnosis {
 // withStepAwaitingTimeout makes a slow step, such as a drain, the cause if only the Machine's timeout
 // still allows it.
 func withStepAwaitingTimeout(in Input, d Diagnosis) Diagnosis {
-	for _, u := range slices.Concat(in.ReportedSteps, in.WaitingSteps) {
+	for _, u := range slices.Concat(in.Steps.ReportedSteps, in.Steps.WaitingSteps) {
 		if u.AwaitsTimeout() {
 			d.Unmet = &u
 			d.Chain = u.Chain()
@@ -104,15 +104,15 @@ func workStart(in Input, running []chain.Link) time.Time {
 		return start
 	}
 
-	for _, m := range in.Machines {
+	for _, m := range in.Tree.Machines {
 		switch {
 		case m.Deleting:
 			start = tree.Earliest(start, m.DeletedAt)
-		case !m.HasJoined(), in.Work == tree.Rollout && m.UpToDate:
+		case !m.HasJoined(), in.Tree.Work == tree.Rollout && m.UpToDate:
 			start = tree.Earliest(start, m.CreatedAt)
 		}
 	}
-	if c := in.ReadinessCondition(); c.False() {
+	if c := in.Tree.ReadinessCondition(); c.False() {
 		start = tree.Earliest(start, c.Changed)
 	}
 	return start
@@ -130,7 +130,7 @@ func controllerUpgrade(in Input, deployment *tree.Object, began time.Time) []cha
 	}
 
 	subject := "the controller"
-	if in.IsNodePool() {
+	if in.Tree.IsNodePool() {
 		subject = "the HyperShift operator"
 	}
 	message := subject + " was upgraded or reconfigured at " + changed.Format(time.RFC3339)
@@ -150,11 +150,11 @@ func explainUnknown(in Input) Diagnosis {
 	switch undated := stepsWithUnknownStart(in); {
 	case len(undated) > 0:
 		link = undated[0].Cause()
-	case in.HasStatus():
+	case in.Tree.HasStatus():
 		link.Reason = StatusIncomplete
 		link.Message = "its status does not say how many machines are available"
 	case !pool.CreatedAt.IsZero():
-		link.Message = "no controller has written a status since it was created " + in.ChainReader().Age(pool.CreatedAt) + " ago"
+		link.Message = "no controller has written a status since it was created " + in.Pool.ChainReader().Age(pool.CreatedAt) + " ago"
 		d.Since = pool.CreatedAt
 	case pool.Find("metadata", "resourceVersion").Exists():
 		link.Message = "no controller has written a status"

@@ -21,16 +21,16 @@ func DiagnoseOldestWait(in Input, d Diagnosis) Diagnosis {
 	var candidates steps.List
 	switch {
 	case d.Health == Progressing, d.Health == Deleting:
-		candidates = lists.Filter(slices.Concat(in.ReportedSteps, in.WaitingSteps), isWorthShowing)
+		candidates = lists.Filter(slices.Concat(in.Steps.ReportedSteps, in.Steps.WaitingSteps), isWorthShowing)
 	case d.Health == Healthy:
-		candidates = lists.Filter(in.WaitingSteps, isRecentProblem)
+		candidates = lists.Filter(in.Steps.WaitingSteps, isRecentProblem)
 	}
 	return explainOldest(in, candidates)
 }
 
 // DiagnoseMachine diagnoses the step that one Machine is at. Its Unmet is nil if the Machine is at none.
 func DiagnoseMachine(in Input, m *tree.Object) Diagnosis {
-	return explainOldest(in, lists.Filter(slices.Concat(in.ReportedSteps, in.WaitingSteps), func(u steps.Unmet) bool { return u.Object == m }))
+	return explainOldest(in, lists.Filter(slices.Concat(in.Steps.ReportedSteps, in.Steps.WaitingSteps), func(u steps.Unmet) bool { return u.Object == m }))
 }
 
 func explainOldest(in Input, candidates steps.List) Diagnosis {
@@ -40,7 +40,7 @@ func explainOldest(in Input, candidates steps.List) Diagnosis {
 
 	// Use a separate timer: watching commands do not show this, so its ages must not trigger a new evaluation.
 	pool := *in.Pool
-	pool.Clock.Timer = clock.Timer{}.At(in.ChainReader().Now())
+	pool.Clock.Timer = clock.Timer{}.At(in.Pool.ChainReader().Now())
 	in.Pool = &pool
 
 	oldest := steps.WithCauses(in.Pool, slices.MinFunc(candidates, compareWaits))
@@ -49,13 +49,13 @@ func explainOldest(in Input, candidates steps.List) Diagnosis {
 
 // isRecentProblem reports whether a controller reports a problem that is too new to change the health.
 func isRecentProblem(u steps.Unmet) bool {
-	return u.Effect != steps.WaitsByDesign && u.Condition.Type != "" && u.Condition.Words() != ""
+	return !u.IsIntended() && u.Condition.Type != "" && u.Condition.Words() != ""
 }
 
 // isWorthShowing reports whether a wait delays the pool, and says more than its machine counts.
 func isWorthShowing(u steps.Unmet) bool {
 	switch {
-	case u.Effect == steps.BlocksNothing, u.Effect == steps.WaitsByDesign:
+	case u.Effect == steps.BlocksNothing, u.IsIntended():
 		return false
 	case u.Object.IsMachine(), len(u.Causes) > 0:
 		return true

@@ -25,7 +25,7 @@ func collectEvidence(in Input) []chain.Link {
 	evidence := poolLevelEvidence(in)
 
 	// If a machine gives no reason for its step, a provider's condition on it may.
-	if blamed := in.ReportedSteps[0]; blamed.Kind == steps.Stalled && blamed.Object.IsMachine() {
+	if blamed := in.Steps.ReportedSteps[0]; blamed.Kind == steps.Stalled && blamed.Object.IsMachine() {
 		for _, c := range blamed.Object.AbnormalConditions() {
 			if c.Role() == conditions.ProviderDefined {
 				evidence = append(evidence, conditionLink(blamed.Object, c))
@@ -37,8 +37,8 @@ func collectEvidence(in Input) []chain.Link {
 		evidence = append(evidence, failure[0])
 	}
 
-	if len(in.Machines) > 0 {
-		for _, check := range in.HealthChecksOf(in.Machines[0]) {
+	if len(in.Tree.Machines) > 0 {
+		for _, check := range in.Tree.HealthChecksOf(in.Tree.Machines[0]) {
 			if c := check.Condition("RemediationAllowed"); c.False() {
 				evidence = append(evidence, conditionLink(check, c))
 			}
@@ -50,19 +50,19 @@ func collectEvidence(in Input) []chain.Link {
 // poolLevelEvidence lists the lasting abnormal conditions of the pool, its MachineSets and its
 // provider's object.
 func poolLevelEvidence(in Input) []chain.Link {
-	stalled := in.ReportedSteps.AnyReported(func(u steps.Unmet) bool { return u.Kind == steps.Stalled })
+	stalled := in.Steps.ReportedSteps.AnyReported(func(u steps.Unmet) bool { return u.Kind == steps.Stalled })
 
 	var evidence []chain.Link
-	for _, o := range in.PoolLevelObjects {
+	for _, o := range in.Tree.PoolLevelObjects {
 		for _, c := range o.AbnormalConditions() {
 			// Running work is worth quoting only when it does not advance.
 			isRunningWork := c.Role() == conditions.Progress && c.Type != "Deleting"
 			switch {
 			case isRunningWork && !stalled:
 				continue
-			case in.IsEvaluatedByCaller(o, c) && !c.EndsPass():
+			case in.Tree.IsEvaluatedByCaller(o, c) && !c.EndsPass():
 				continue // the caller's rules decide, unless it stops HyperShift's operator
-			case in.Clock.Timer.Reached(c.Changed.Add(minEvidenceAge)):
+			case in.Pool.Clock.Timer.Reached(c.Changed.Add(minEvidenceAge)):
 				evidence = append(evidence, conditionLink(o, c))
 			}
 		}
@@ -145,12 +145,12 @@ func isSeparateFailure(u, blamed steps.Unmet) bool {
 // addsInformation reports whether evidence from the pool's own conditions says more than its Machines
 // and causeChain do.
 func addsInformation(in Input, link chain.Link, causeChain []chain.Link) bool {
-	i := slices.IndexFunc(in.PoolLevelObjects, func(o *tree.Object) bool { return o.Object == link.Object })
+	i := slices.IndexFunc(in.Tree.PoolLevelObjects, func(o *tree.Object) bool { return o.Object == link.Object })
 	if i < 0 {
 		return true
 	}
 
-	c := in.PoolLevelObjects[i].Condition(link.Type)
+	c := in.Tree.PoolLevelObjects[i].Condition(link.Type)
 	switch {
 	case c.Activity(), c.Generic():
 		return false // it names no failure
@@ -171,6 +171,6 @@ func workOfUnexplainedStall(in Input, blamed steps.Unmet) []chain.Link {
 		return nil
 	}
 
-	running := in.RunningWork()
+	running := in.Pool.RunningWork()
 	return running[:min(len(running), 1)]
 }

@@ -16,10 +16,10 @@ import (
 // from starting: its infrastructure or its control plane. It is zero if machines can start. The caller
 // sets its Object to the Machine or pool that waits.
 func clusterPrerequisite(p *Pool) Unmet {
-	if p.Cluster == nil || p.EverInitialized() {
+	if p.Tree.Cluster == nil || p.Tree.EverInitialized() {
 		return Unmet{} // not known to be a new cluster
 	}
-	if p.Availability == tree.Available || p.WantsNoMachines {
+	if p.Tree.Availability == tree.Available || p.Tree.WantsNoMachines {
 		return Unmet{} // the pool lacks no machine
 	}
 
@@ -27,35 +27,35 @@ func clusterPrerequisite(p *Pool) Unmet {
 		return u
 	}
 
-	initialized := p.Cluster.Condition("ControlPlaneInitialized")
+	initialized := p.Tree.Cluster.Condition("ControlPlaneInitialized")
 	awaitsInitialization := initialized.Open()
-	if !awaitsInitialization || p.IsControlPlane() {
+	if !awaitsInitialization || p.Tree.IsControlPlane() {
 		return Unmet{}
 	}
 
-	u := controlPlaneStep(p, tree.Latest(initialized.Changed, p.ClusterReadyAt()))
+	u := controlPlaneStep(p, tree.Latest(initialized.Changed, p.Tree.ClusterReadyAt()))
 	if len(u.Causes) == 0 {
-		u.Causes = []chain.Link{chain.ConditionLink(p.Cluster.Object, initialized)}
+		u.Causes = []chain.Link{chain.ConditionLink(p.Tree.Cluster.Object, initialized)}
 	}
 	return u
 }
 
 // clusterInfrastructureStep evaluates a wait for the cluster's infrastructure, if that is not ready.
 func clusterInfrastructureStep(p *Pool) (Unmet, bool) {
-	c := p.Cluster.Condition("InfrastructureReady")
-	if !c.Open() || p.ClusterInfrastructureProvisioned() {
+	c := p.Tree.Cluster.Condition("InfrastructureReady")
+	if !c.Open() || p.Tree.ClusterInfrastructureProvisioned() {
 		return Unmet{}, false
 	}
 
-	infrastructure := p.ClusterInfrastructure
+	infrastructure := p.Tree.ClusterInfrastructure
 	// times collects when the infrastructure last made progress or failed, from which the time limits
 	// run.
-	times := newStepTimes(p.Cluster.CreatedAt)
-	times.observe(p.Cluster, conditions.List{c})
+	times := newStepTimes(p.Tree.Cluster.CreatedAt)
+	times.observe(p.Tree.Cluster, conditions.List{c})
 	times.observeSubtree(infrastructure)
 
 	// If the infrastructure only waits for the control plane, the control plane is the step to report.
-	hasOwnFault := times.hasFault && infrastructure != p.ControlPlane
+	hasOwnFault := times.hasFault && infrastructure != p.Tree.ControlPlane
 	if infrastructureAwaitsControlPlane(p) && !hasOwnFault {
 		return Unmet{}, false
 	}
@@ -64,18 +64,18 @@ func clusterInfrastructureStep(p *Pool) (Unmet, bool) {
 	causes := p.ChainReader().ChainOrNoReason(infrastructure, c, times.lastSuccessAt)
 	return Unmet{
 		Step:   ClusterInfrastructure,
-		Causes: append(causes, chain.ConditionLink(p.Cluster.Object, c)),
+		Causes: append(causes, chain.ConditionLink(p.Tree.Cluster.Object, c)),
 		Since:  since,
-		State:  overdueOr(state == Overdue, WithinLimit),
-	}, true
+		State:  state,
+	}.unlisted(), true
 }
 
 // infrastructureAwaitsControlPlane reports whether the infrastructure cannot be ready before the
 // control plane. That is so if a control plane without Machines provides the endpoint, or manages the
 // whole infrastructure object.
 func infrastructureAwaitsControlPlane(p *Pool) bool {
-	controlPlane := p.ControlPlane
-	if controlPlane == nil || p.IsNodePool() {
+	controlPlane := p.Tree.ControlPlane
+	if controlPlane == nil || p.Tree.IsNodePool() {
 		return false
 	}
 
@@ -84,22 +84,21 @@ func infrastructureAwaitsControlPlane(p *Pool) bool {
 		return false
 	}
 
-	noSeparateObject := p.ClusterInfrastructure == nil || p.ClusterInfrastructure == controlPlane
+	noSeparateObject := p.Tree.ClusterInfrastructure == nil || p.Tree.ClusterInfrastructure == controlPlane
 	if noSeparateObject || len(controlPlane.AbnormalConditions()) > 0 {
 		return true
 	}
 
-	_, managed := p.ClusterInfrastructure.Annotation("cluster.x-k8s.io/managed-by")
+	_, managed := p.Tree.ClusterInfrastructure.Annotation("cluster.x-k8s.io/managed-by")
 	return managed
 }
 
 // controlPlaneStep evaluates a wait for the control plane. If that is failing, the pool inherits its cause.
 func controlPlaneStep(p *Pool, began time.Time) Unmet {
 	u := Unmet{Step: InitializeControlPlane, Since: began}
-	controlPlane := p.ControlPlane
+	controlPlane := p.Tree.ControlPlane
 	if controlPlane == nil {
-		u.State = overdueOr(p.isOverdue(began, limits.ControlPlane), WithinLimit)
-		return u
+		return u.withLimit(p.Clock, limits.ControlPlane.Duration())
 	}
 
 	// The control plane is assessed as a pool of its own.
@@ -107,8 +106,8 @@ func controlPlaneStep(p *Pool, began time.Time) Unmet {
 	if other.State == OtherFailing {
 		u.Causes = other.Chain
 		u.Remedy = strings.Join(other.Advice, "; ")
+		u = u.withLimit(p.Clock, limits.Blocked.Duration()) // counted from the start of the wait
 		u.Since = tree.Latest(other.Since, began)
-		u.State = overdueOr(p.isOverdue(began, limits.Blocked), WithinLimit)
 		return u
 	}
 
@@ -117,11 +116,11 @@ func controlPlaneStep(p *Pool, began time.Time) Unmet {
 		limit = limits.AdvancingControlPlane
 	}
 	u.Since = tree.Latest(began, tree.LastActivity(controlPlane))
-	if !p.isOverdue(u.Since, limit) {
+	u = u.withLimit(p.Clock, limit.Duration())
+	if !u.IsOverdue() {
 		return u
 	}
 
-	u.State = Overdue
 	if controlPlane.HasStatus() {
 		u.Causes = p.ChainReader().ChainOf(controlPlane, began)
 	} else {
@@ -154,12 +153,12 @@ func withPrerequisite(u, prerequisite Unmet) Unmet {
 // poolAwaitsCluster attributes the cluster's unmet step to a pool that has no Machine to show it.
 func poolAwaitsCluster(p *Pool, prerequisite Unmet) Unmet {
 	message := "no machine can start"
-	if p.Manager == tree.NoMachines {
+	if p.Tree.Manager == tree.NoMachines {
 		message = "it cannot start"
 	}
 
-	prerequisite.Object = p.Pool
-	prerequisite.Condition = tree.Condition{Reason: NoProgress, Message: message, Value: p.Pool.Get("status")}
+	prerequisite.Object = p.Tree.Pool
+	prerequisite.Condition = tree.Condition{Reason: NoProgress, Message: message, Value: p.Tree.Pool.Get("status")}
 	prerequisite.Kind = Stalled
 	prerequisite.explainsPoolStatus = true
 	return prerequisite

@@ -97,7 +97,7 @@ func Draining(m *model.Object) (tree.Condition, bool) {
 // machineDeletions returns the current step of each Machine that is being deleted.
 func machineDeletions(p *Pool) List {
 	var found List
-	for _, m := range p.Machines {
+	for _, m := range p.Tree.Machines {
 		if !m.Deleting {
 			continue
 		}
@@ -115,7 +115,7 @@ func machineDeletions(p *Pool) List {
 // failedCreation reports the failure of a new machine that is deleted before it had a Node. It is never
 // overdue, because the replacement may succeed.
 func failedCreation(p *Pool, m *tree.Object) List {
-	if p.Deleting() || m.HasJoined() || !m.UpToDate {
+	if p.Tree.Deleting() || m.HasJoined() || !m.UpToDate {
 		return nil
 	}
 
@@ -190,9 +190,9 @@ func evaluateHooks(p *Pool, u Unmet, times stepTimes, hooks []string) Unmet {
 	switch {
 	case !onlyProviderHooks(m, hooks):
 		times.hasFault = true // a third party's hook is treated as a failure, so that it is listed as a blocker at once
-	case p.Manager == tree.ControlPlane:
+	case p.Tree.Manager == tree.ControlPlane:
 		u.Situation = ControlPlaneHook
-	case p.IsBareMetal():
+	case p.Tree.IsBareMetal():
 		limit = limits.BareMetal
 		u.Situation = AwaitsBareMetalHostRelease
 		u.Causes = p.ChainReader().ChainOf(m.Infrastructure, times.startedAt)
@@ -247,7 +247,7 @@ func evaluateInstanceDeletion(p *Pool, u Unmet, times stepTimes) Unmet {
 	}
 
 	limit := limits.Deletion
-	if p.IsBareMetal() {
+	if p.Tree.IsBareMetal() {
 		limit = limits.BareMetal
 	}
 	// If no condition reports the stage, describe the deletion by its age and finalizers.

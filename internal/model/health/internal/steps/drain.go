@@ -35,7 +35,7 @@ func evaluateDrain(p *Pool, u Unmet, times stepTimes) Unmet {
 // the input has no Machines. It returns false for a drain of normal length, as the condition may be
 // about other machines too.
 func drainInSummary(p *Pool, u Unmet) (Unmet, bool) {
-	if len(p.Machines) > 0 || conditions.NamesInstanceFailure(u.Condition) {
+	if len(p.Tree.Machines) > 0 || conditions.NamesInstanceFailure(u.Condition) {
 		return u, false
 	}
 	started := conditions.ParseDrainMessage(u.Condition.Message).Started
@@ -46,7 +46,7 @@ func drainInSummary(p *Pool, u Unmet) (Unmet, bool) {
 	u.Step = Drain
 	u.Kind = Unhealthy
 	u.Effect = ImpliesWork
-	u = evaluateWithTimeout(p, u, newStepTimes(tree.Latest(started, u.Object.ProgressSeenAt)), p.MachineSpec())
+	u = evaluateWithTimeout(p, u, newStepTimes(tree.Latest(started, u.Object.ProgressSeenAt)), p.Tree.MachineSpec())
 	return u, u.IsOverdue() || u.AwaitsTimeout()
 }
 

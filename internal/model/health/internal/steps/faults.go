@@ -28,7 +28,7 @@ func callerFaults(p *Pool) List {
 			continue
 		}
 
-		u := Unmet{Step: f.Step, Object: p.ObjectFor(f.Object), Condition: f.Condition, Since: f.Condition.Changed, Kind: ReportedByCaller, Remedy: f.Remedy}
+		u := Unmet{Step: f.Step, Object: p.Tree.ObjectFor(f.Object), Condition: f.Condition, Since: f.Condition.Changed, Kind: ReportedByCaller, Remedy: f.Remedy}
 		// EndsPass is true for a condition at which HyperShift's operator stops its reconcile.
 		if f.Condition.EndsPass() {
 			found = append(found, stoppedReconcile(p, u))
@@ -46,18 +46,15 @@ func evaluateFault(p *Pool, f Fault, u Unmet) Unmet {
 		u.State = ListedAsBlocker
 		u.blockedBy = f.BlockerReason
 	}
-	if p.Clock.IsOverdue(u.Since, max(f.Limit, limits.Blocked.Duration())) {
-		u.State = Overdue
-	}
+	u = u.withLimit(p.Clock, max(f.Limit, limits.Blocked.Duration()))
 
 	switch f.Step {
 	case Unpause:
-		u.Effect = WaitsByDesign
-		u.Hold = HoldPaused
+		u.Effect = PausesWork
 	case OperatorReconcile, UpdateMachines:
 		u.Effect = ImpliesWork
 	case ApplyClass:
-		u.Causes = p.ChainReader().ChainOf(p.Class, time.Time{})
+		u.Causes = p.ChainReader().ChainOf(p.Tree.Class, time.Time{})
 		if f.BlockerReason == "" {
 			u.Effect = BlocksNothing // a rollout that has already reached the pool continues
 		}

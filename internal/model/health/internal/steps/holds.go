@@ -38,21 +38,21 @@ type Hold struct {
 }
 
 func isHeld(p *Pool, found List) bool {
-	return len(p.Holds) > 0 || slices.ContainsFunc(found, func(u Unmet) bool { return u.Hold != NoHold })
+	return len(p.Holds) > 0 || slices.ContainsFunc(found, func(u Unmet) bool { return u.Hold() != NoHold })
 }
 
 // pauseOfObject returns the step (pending work) Unpause for a paused Machine, MachineSet or
 // MachineDeployment of an unpaused pool. skipOtherSteps is true if the pause explains its other steps.
 func pauseOfObject(p *Pool, o *tree.Object) (found List, skipOtherSteps bool) {
 	annotation := o.PauseAnnotation()
-	if !annotation.Present() || p.Paused {
+	if !annotation.Present() || p.Tree.Paused {
 		return nil, false
 	}
-	if o == p.Pool || o == p.Infrastructure {
+	if o == p.Tree.Pool || o == p.Tree.Infrastructure {
 		return nil, false
 	}
 
-	u := Unmet{Step: Unpause, Object: o, State: ListedAsBlocker, Effect: WaitsByDesign}
+	u := Unmet{Step: Unpause, Object: o, State: ListedAsBlocker, Effect: PausesIdleObject}
 	u.Condition = tree.Condition{
 		Reason:  "Paused",
 		Message: "annotation " + wellknown.PausedAnnotation + " stops the reconciliation of this " + o.Kind,
@@ -64,12 +64,12 @@ func pauseOfObject(p *Pool, o *tree.Object) (found List, skipOtherSteps bool) {
 	case o.Deleting: // the pause blocks its deletion
 		u.Effect = BlocksWork
 		u.Since = o.DeletedAt
-		u.State = overdueOr(p.isOverdue(u.Since, limits.Blocked), ListedAsBlocker)
+		u = u.withLimit(p.Clock, limits.Blocked.Duration())
 	case o.UpToDate && o.HasNode():
 		u.Effect = BlocksNothing // nothing has to happen to it yet
 		return List{u}, false
-	case p.Work != tree.NoWork, awaitsNode: // the pause suspends the pool's work
-		u.Hold = HoldPaused
+	case p.Tree.Work != tree.NoWork, awaitsNode: // the pause suspends the pool's work
+		u.Effect = PausesWork
 	}
 	return List{u}, true
 }
@@ -77,29 +77,29 @@ func pauseOfObject(p *Pool, o *tree.Object) (found List, skipOtherSteps bool) {
 // pausedCluster returns the Unpause step of a paused Cluster whose NodePool is not paused itself.
 // Pausing a HostedCluster pauses its Cluster, which blocks nothing while the pool is idle.
 func pausedCluster(p *Pool, earlier List) List {
-	if p.Paused || !isUnsettled(p, earlier) {
+	if p.Tree.Paused || !isUnsettled(p, earlier) {
 		return nil
 	}
-	u := Unmet{Step: Unpause, State: ListedAsBlocker, Effect: WaitsByDesign, Hold: HoldPaused, Situation: HostedClusterPaused}
+	u := Unmet{Step: Unpause, State: ListedAsBlocker, Effect: PausesWork, Situation: HostedClusterPaused}
 
-	if p.ClusterPaused() {
-		u.Object = p.Cluster
+	if p.Tree.ClusterPaused() {
+		u.Object = p.Tree.Cluster
 		u.Condition = tree.Condition{
 			Message: "spec.paused stops the reconciliation of all its machines",
-			Value:   p.Cluster.Get("spec", "paused"),
+			Value:   p.Tree.Cluster.Get("spec", "paused"),
 		}
 		return List{u}
 	}
 
 	// Without the Cluster in the input, use the Paused condition of the MachineDeployment.
-	paused := p.ClusterAPIPool.Condition("Paused")
-	if p.Cluster != nil || !paused.True() {
+	paused := p.Tree.ClusterAPIPool.Condition("Paused")
+	if p.Tree.Cluster != nil || !paused.True() {
 		return nil
 	}
-	if p.ClusterAPIPool.PauseAnnotation().Present() {
+	if p.Tree.ClusterAPIPool.PauseAnnotation().Present() {
 		return nil // pauseOfObject reports that
 	}
-	u.Object = p.ClusterAPIPool
+	u.Object = p.Tree.ClusterAPIPool
 	u.Condition = paused
 	return List{u}
 }

@@ -14,11 +14,11 @@ import (
 // Ignition configuration. The condition is also False while a pool has no instance, so it is not
 // enough. earlier is the steps found so far.
 func ignitionStep(p *Pool, earlier List) List {
-	c := p.Pool.Condition("ReachedIgnitionEndpoint")
+	c := p.Tree.Pool.Condition("ReachedIgnitionEndpoint")
 	switch {
 	case !c.False(), c.Reason != "ignitionNotReached", !c.HasTime():
 		return nil
-	case c.ObservedGeneration < p.Pool.Generation(), p.Paused, p.WantsNoMachines:
+	case c.ObservedGeneration < p.Tree.Pool.Generation(), p.Tree.Paused, p.Tree.WantsNoMachines:
 		return nil // the condition is outdated, or no machine should boot
 	case earlier.AnyReported(func(u Unmet) bool { return u.Step == OperatorReconcile || u.Step == ServePayload }):
 		return nil // there is nothing to fetch
@@ -30,19 +30,18 @@ func ignitionStep(p *Pool, earlier List) List {
 	}
 
 	c.Message = cmp.Or(c.Message, "no new machine has reached the ignition server")
-	u := Unmet{Step: FetchIgnition, Object: p.Pool, Condition: c, Since: tree.Latest(c.Changed, booted), Kind: ReportedByCaller}
-	u.State = overdueOr(p.isOverdue(u.Since, limits.Ignition), WithinLimit)
-	return List{u}
+	u := Unmet{Step: FetchIgnition, Object: p.Tree.Pool, Condition: c, Since: tree.Latest(c.Changed, booted), Kind: ReportedByCaller}
+	return List{u.withLimit(p.Clock, limits.Ignition.Duration())}
 }
 
 // oldestBootWithoutNode reports whether an instance waits for its Node, and when the oldest of those
 // started. The time is zero if it is not recorded.
 func oldestBootWithoutNode(p *Pool) (started time.Time, awaitsNode bool) {
-	if len(p.Machines) == 0 {
+	if len(p.Tree.Machines) == 0 {
 		return time.Time{}, !summaryLacksInstance(p) && !summaryHasNodes(p)
 	}
 
-	for _, m := range p.Machines {
+	for _, m := range p.Tree.Machines {
 		step, _ := provisioningStep(m)
 		lacksInstance := step == BootstrapData || step == CreateInstance
 		if m.HasNode() || m.Deleting || lacksInstance {
@@ -69,7 +68,7 @@ func bootTime(m *tree.Object) time.Time {
 // summaryLacksInstance reports whether the message or reason of AllMachinesReady shows a machine
 // without an instance.
 func summaryLacksInstance(p *Pool) bool {
-	machines := p.Pool.Condition("AllMachinesReady")
+	machines := p.Tree.Pool.Condition("AllMachinesReady")
 	if machines.Mirrors("InfrastructureReady") {
 		return true
 	}
@@ -79,15 +78,15 @@ func summaryLacksInstance(p *Pool) bool {
 }
 
 func summaryHasNodes(p *Pool) bool {
-	if p.HasAvailableMachines() {
+	if p.Tree.HasAvailableMachines() {
 		return true
 	}
-	return p.Pool.Condition("AllNodesHealthy").True() || p.ReadinessCondition().True()
+	return p.Tree.Pool.Condition("AllNodesHealthy").True() || p.Tree.ReadinessCondition().True()
 }
 
 // ignitionFetched returns when the first instance fetched the payload that a Machine boots, or zero.
 func ignitionFetched(p *Pool, m *tree.Object) time.Time {
-	if c := p.Pool.Condition("ReachedIgnitionEndpoint"); c.True() && m.UpToDate {
+	if c := p.Tree.Pool.Condition("ReachedIgnitionEndpoint"); c.True() && m.UpToDate {
 		return c.Changed
 	}
 	return time.Time{}

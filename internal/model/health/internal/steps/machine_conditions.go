@@ -53,7 +53,7 @@ func mostInformativeStep(found List) Unmet {
 
 func evaluateMachineCondition(p *Pool, m *tree.Object, c tree.Condition, limit time.Duration) Unmet {
 	u := Unmet{Step: MachineConditions, Object: m, Condition: c, Kind: Unhealthy, Since: tree.Latest(c.Changed, m.CreatedAt)}
-	u.State = overdueOr(p.Clock.IsOverdue(u.Since, limit), WithinLimit)
+	u = u.withLimit(p.Clock, limit)
 
 	// A control plane's preflight checks cover all members, so the condition blocks it even if this
 	// Machine is outdated.
@@ -83,7 +83,7 @@ func machineConditionLimit(p *Pool, m *tree.Object, c tree.Condition) (limit tim
 	case c.Role() == conditions.Progress:
 		return limits.MachineUpdate.Duration(), true
 	case c.Role() == conditions.Summary:
-		return limits.Summary.Duration() + p.MinReady(), true
+		return limits.Summary.Duration() + p.Tree.MinReady(), true
 	case updatesInPlace(p, m):
 		return limits.InPlaceUpdate.Duration(), true
 	}
@@ -122,7 +122,8 @@ func blockedReplacement(p *Pool, m *tree.Object) List {
 	}
 
 	u.Since = u.Condition.Changed
-	u.State = overdueOr(p.isOverdue(u.Since, limits.Blocked), ListedAsBlocker)
+	u.State = ListedAsBlocker
+	u = u.withLimit(p.Clock, limits.Blocked.Duration())
 	if u.Condition.Reason == "RemediationDeferred" && anotherIsReplaced(p, m) {
 		u.State = ListedAsBlocker // one machine is remediated after the other
 	}
@@ -130,7 +131,7 @@ func blockedReplacement(p *Pool, m *tree.Object) List {
 }
 
 func anotherIsReplaced(p *Pool, m *tree.Object) bool {
-	for _, other := range p.Machines {
+	for _, other := range p.Tree.Machines {
 		isChanging := other.Deleting || !other.HasJoined()
 		if other != m && isChanging {
 			return true

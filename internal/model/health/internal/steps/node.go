@@ -27,7 +27,7 @@ func explainMissingNode(p *Pool, u Unmet, start time.Time) Unmet {
 	switch {
 	case m.HasJoined():
 		// The Node went down after it joined, so the step's default advice applies.
-	case p.Manager == tree.ControlPlane && !p.EverInitialized():
+	case p.Tree.Manager == tree.ControlPlane && !p.Tree.EverInitialized():
 		u.Situation = FirstControlPlaneMachine
 	default:
 		u.Situation = NodeNeverJoined
@@ -88,7 +88,7 @@ func explainInPlaceStall(p *Pool, u Unmet) Unmet {
 		return u
 	}
 
-	for _, node := range p.Nodes {
+	for _, node := range p.Tree.Nodes {
 		current, _ := node.Annotation(tree.MachineConfigPrefix + "currentConfig")
 		desired, _ := node.Annotation(tree.MachineConfigPrefix + "desiredConfig")
 		state, _ := node.Annotation(tree.MachineConfigPrefix + "state")

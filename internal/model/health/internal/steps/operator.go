@@ -26,7 +26,7 @@ func stoppedReconcile(p *Pool, u Unmet) Unmet {
 		u.Situation = AwaitsHostedCluster
 	}
 
-	u.State = overdueOr(p.isOverdue(u.Since, limit), WithinLimit)
+	u = u.withLimit(p.Clock, limit.Duration())
 	if u.Situation == AwaitsHostedCluster {
 		return u
 	}
@@ -63,7 +63,7 @@ const (
 // firstRetry returns the start of the Events that repeat a condition's message, or zero.
 func firstRetry(p *Pool, c tree.Condition) time.Time {
 	var first time.Time
-	for _, event := range p.Pool.Warnings {
+	for _, event := range p.Tree.Pool.Warnings {
 		switch {
 		case event.Count > 0 && event.Count <= maxSeparateFailures:
 			// It may have worked in between.
@@ -79,7 +79,7 @@ func firstRetry(p *Pool, c tree.Condition) time.Time {
 // noCompleteReconcileSince returns a time after which no reconcile has completed, or zero if nothing shows that.
 func noCompleteReconcileSince(p *Pool) time.Time {
 	var updatingSince, since time.Time
-	for _, c := range p.Pool.Conditions() {
+	for _, c := range p.Tree.Pool.Conditions() {
 		isUpdating := c.Work() && c.True() // such as UpdatingConfig
 		if isUpdating {
 			updatingSince = tree.Latest(updatingSince, c.Changed)
@@ -87,12 +87,12 @@ func noCompleteReconcileSince(p *Pool) time.Time {
 
 		// A complete reconcile would have written this condition for the current spec.
 		if isForOldGeneration(p, c) && slices.Contains(conditions.AlwaysWrittenTypes, c.Type) {
-			since = p.Pool.EditedAt()
+			since = p.Tree.Pool.EditedAt()
 		}
 	}
 
 	// A complete reconcile would also have created the token Secret of an update.
-	if payload := p.Pool.Condition("ValidGeneratedPayload"); payload.Reason == "NotFound" && !updatingSince.IsZero() {
+	if payload := p.Tree.Pool.Condition("ValidGeneratedPayload"); payload.Reason == "NotFound" && !updatingSince.IsZero() {
 		since = tree.Earliest(since, tree.Latest(updatingSince, payload.Changed))
 	}
 	return since
@@ -101,10 +101,10 @@ func noCompleteReconcileSince(p *Pool) time.Time {
 // incompleteReconcile finds an error of the operator that sets no condition. The conditions show
 // where its reconcile ended, and the ReconcileError Event says why.
 func incompleteReconcile(p *Pool) List {
-	if !p.IsNodePool() || p.Paused {
+	if !p.Tree.IsNodePool() || p.Tree.Paused {
 		return nil
 	}
-	if stopsAtCondition := slices.ContainsFunc(p.Pool.Conditions(), tree.Condition.EndsPass); stopsAtCondition {
+	if stopsAtCondition := slices.ContainsFunc(p.Tree.Pool.Conditions(), tree.Condition.EndsPass); stopsAtCondition {
 		return nil // stoppedReconcile evaluates that
 	}
 	message, since := earlyReconcileEnd(p)
@@ -112,16 +112,16 @@ func incompleteReconcile(p *Pool) List {
 		return nil
 	}
 
-	u := Unmet{Step: OperatorReconcile, Object: p.Pool, Since: since, Kind: Stalled, Effect: ImpliesWork}
-	u.Condition = tree.Condition{Reason: "ReconcileIncomplete", Message: message, Value: p.Pool.Get("status", "conditions")}
+	u := Unmet{Step: OperatorReconcile, Object: p.Tree.Pool, Since: since, Kind: Stalled, Effect: ImpliesWork}
+	u.Condition = tree.Condition{Reason: "ReconcileIncomplete", Message: message, Value: p.Tree.Pool.Get("status", "conditions")}
 	limit := limits.SilentOperator
 
-	event, hasEvent := p.ChainReader().LatestWarning(p.Pool, tree.Latest(since, p.ChainReader().EventRetentionStart()))
+	event, hasEvent := p.ChainReader().LatestWarning(p.Tree.Pool, tree.Latest(since, p.ChainReader().EventRetentionStart()))
 	switch {
 	case hasEvent:
 		u.Causes = []chain.Link{event}
 		u.Since = tree.Latest(since, event.Since)
-		if !p.DuringClusterStartup(u.Since) {
+		if !p.Tree.DuringClusterStartup(u.Since) {
 			limit = limits.ReconcileError
 		}
 	case since.IsZero(), p.AwaitedControllerAction != nil:
@@ -130,14 +130,13 @@ func incompleteReconcile(p *Pool) List {
 		u.Situation = OperatorReportsNothing
 	}
 
-	u.State = overdueOr(p.isOverdue(u.Since, limit), WithinLimit)
-	return List{u}
+	return List{u.withLimit(p.Clock, limit.Duration())}
 }
 
 // earlyReconcileEnd describes where the operator's reconcile ends early, and since when. The message is
 // "" if nothing shows an early end.
 func earlyReconcileEnd(p *Pool) (message string, since time.Time) {
-	pool := p.Pool
+	pool := p.Tree.Pool
 	observed := pool.ObservedGeneration()
 	untouched := observed == 0 && len(pool.Conditions()) == 0
 	if untouched || observed < pool.Generation() {
@@ -157,10 +156,10 @@ func earlyReconcileEnd(p *Pool) (message string, since time.Time) {
 
 	// The caller has found something that the operator should have done by now.
 	if p.AwaitedControllerAction != nil && p.AwaitedControllerAction.Step == OperatorReconcile {
-		return p.AwaitedControllerAction.Condition.Message, tree.LastActivity(pool, p.ClusterAPIPool)
+		return p.AwaitedControllerAction.Condition.Message, tree.LastActivity(pool, p.Tree.ClusterAPIPool)
 	}
 
-	if clusterAPIPoolExists(p) || p.WantsNoMachines || p.Availability == tree.Available {
+	if clusterAPIPoolExists(p) || p.Tree.WantsNoMachines || p.Tree.Availability == tree.Available {
 		return "", time.Time{} // the operator got as far as it had to
 	}
 
@@ -176,14 +175,14 @@ func earlyReconcileEnd(p *Pool) (message string, since time.Time) {
 
 // isForOldGeneration reports whether the operator has yet to write a condition for the current spec.
 func isForOldGeneration(p *Pool, c tree.Condition) bool {
-	older := c.ObservedGeneration > 0 && c.ObservedGeneration < p.Pool.Generation()
-	return older && !conditions.IsNeverRewritten(c, p.Pool.Object)
+	older := c.ObservedGeneration > 0 && c.ObservedGeneration < p.Tree.Pool.Generation()
+	return older && !conditions.IsNeverRewritten(c, p.Tree.Pool.Object)
 }
 
 func clusterAPIPoolExists(p *Pool) bool {
-	if p.ClusterAPIPool != nil || len(p.Machines) > 0 {
+	if p.Tree.ClusterAPIPool != nil || len(p.Tree.Machines) > 0 {
 		return true
 	}
 	// The operator copies Ready from the MachineDeployment, and records a version when that is complete.
-	return p.Pool.Condition("Ready").Type != "" || p.Pool.Find("status", "version").Text() != ""
+	return p.Tree.Pool.Condition("Ready").Type != "" || p.Tree.Pool.Find("status", "version").Text() != ""
 }

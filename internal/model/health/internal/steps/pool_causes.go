@@ -21,7 +21,7 @@ import (
 func poolCauses(p *Pool, u Unmet) []chain.Link {
 	c := u.Condition
 	if u.Step == BootstrapData || u.Step == CreateInstance {
-		if u.Object == p.Infrastructure {
+		if u.Object == p.Tree.Infrastructure {
 			return p.ChainReader().ChainOf(u.Object, u.Since)
 		}
 		return p.ChainReader().ChainOrNoReason(responsibleObject(u.Object, u.Step), c, u.Since)
@@ -35,10 +35,10 @@ func poolCauses(p *Pool, u Unmet) []chain.Link {
 
 	// The innermost object comes first, and so wins a tie.
 	var best []chain.Link
-	for _, o := range slices.Backward(p.PoolLevelObjects) {
+	for _, o := range slices.Backward(p.Tree.PoolLevelObjects) {
 		best = chain.MoreSignificant(best, poolObjectChain(p, o, u.Since))
 	}
-	for _, node := range p.Nodes {
+	for _, node := range p.Tree.Nodes {
 		best = chain.MoreSignificant(best, p.ChainReader().ChainOf(node, u.Since))
 	}
 	if len(best) == 0 {
@@ -60,12 +60,12 @@ func poolCauses(p *Pool, u Unmet) []chain.Link {
 // poolObjectChain returns what a pool-level object reports, without summaries and progress.
 func poolObjectChain(p *Pool, o *tree.Object, since time.Time) []chain.Link {
 	chains := p.ChainReader()
-	if o == p.Infrastructure {
+	if o == p.Tree.Infrastructure {
 		return chains.ChainOf(o, since)
 	}
 
 	var links []chain.Link
-	if p.IsHostedControlPlane() {
+	if p.Tree.IsHostedControlPlane() {
 		links = chains.ChainOfChildren(o, since)
 	}
 
@@ -85,47 +85,47 @@ func poolObjectChain(p *Pool, o *tree.Object, since time.Time) []chain.Link {
 // merely repeat it.
 func canBeCause(p *Pool, o *tree.Object, c tree.Condition) bool {
 	switch role := c.Role(); {
-	case p.IsEvaluatedByCaller(o, c), role == conditions.Progress:
+	case p.Tree.IsEvaluatedByCaller(o, c), role == conditions.Progress:
 		return false
-	case conditions.AwaitsInitialization(c) && len(p.Machines) == 0:
+	case conditions.AwaitsInitialization(c) && len(p.Tree.Machines) == 0:
 		return true // the other summaries only say that the members are too few
 	case role == conditions.Summary && c.Generic():
 		return false // like Ready with the reason NotReady
-	case role == conditions.MachineSummary && p.HasAllMachines:
+	case role == conditions.MachineSummary && p.Tree.HasAllMachines:
 		return false // the Machines are examined directly
 	}
-	return !p.MachineJoinedSince(c.Changed) // a later join shows that the condition blocks nothing
+	return !p.Tree.MachineJoinedSince(c.Changed) // a later join shows that the condition blocks nothing
 }
 
 // providerIgnoresResize returns a link if a MachinePool's provider has not followed a change of size,
 // and gives no reason.
 func providerIgnoresResize(p *Pool) []chain.Link {
-	c := p.Counts
-	if p.Infrastructure == nil || !tree.KnownUnequal(c.Desired, c.Total) {
+	c := p.Tree.Counts
+	if p.Tree.Infrastructure == nil || !tree.KnownUnequal(c.Desired, c.Total) {
 		return nil
 	}
-	if n, known := p.Infrastructure.Find("status", "replicas").Int(); known && n == *c.Desired {
+	if n, known := p.Tree.Infrastructure.Find("status", "replicas").Int(); known && n == *c.Desired {
 		return nil // the provider has the instances, and only Cluster API's count lags
 	}
 
 	message := fmt.Sprintf("it has %s instead of %d, and does not say why", plural.Count(*c.Total, "instance"), *c.Desired)
-	return []chain.Link{{Object: p.Infrastructure.Object, Reason: "NoReasonGiven", Message: message}}
+	return []chain.Link{{Object: p.Tree.Infrastructure.Object, Reason: "NoReasonGiven", Message: message}}
 }
 
 // countersDisagree returns a link if all Machines are ready, but the pool counts fewer as available.
 func countersDisagree(p *Pool) []chain.Link {
-	machines := len(p.Machines)
-	if !p.HasAllMachines || !tree.KnownGreater(&machines, p.Counts.Available) {
+	machines := len(p.Tree.Machines)
+	if !p.Tree.HasAllMachines || !tree.KnownGreater(&machines, p.Tree.Counts.Available) {
 		return nil
 	}
-	for _, m := range p.Machines {
+	for _, m := range p.Tree.Machines {
 		if !isReady(m) {
 			return nil
 		}
 	}
 
-	message := fmt.Sprintf("its counters disagree with its Machines: it counts %d as available, but %d are ready", *p.Counts.Available, machines)
-	return []chain.Link{{Object: p.Pool.Object, Reason: "CountersDisagree", Message: message}}
+	message := fmt.Sprintf("its counters disagree with its Machines: it counts %d as available, but %d are ready", *p.Tree.Counts.Available, machines)
+	return []chain.Link{{Object: p.Tree.Pool.Object, Reason: "CountersDisagree", Message: message}}
 }
 
 func isReady(m *tree.Object) bool {
@@ -137,7 +137,7 @@ func isReady(m *tree.Object) bool {
 
 // kubeletVersionMismatch finds a new machine that stays outdated, because its image has another kubelet.
 func kubeletVersionMismatch(p *Pool) []chain.Link {
-	for _, m := range p.Machines {
+	for _, m := range p.Tree.Machines {
 		if c := m.Condition("UpToDate"); c.KubeletDiffers() {
 			return []chain.Link{chain.ConditionLink(m.Object, c)}
 		}
@@ -147,8 +147,8 @@ func kubeletVersionMismatch(p *Pool) []chain.Link {
 
 // UnavailableController finds a controller that an object needs, and that has long been down.
 func (p *Pool) UnavailableController(o *model.Object) (chain.Link, bool) {
-	for _, ref := range p.ControllersNeededBy(o) {
-		deployment := p.Controller(ref)
+	for _, ref := range p.Tree.ControllersNeededBy(o) {
+		deployment := p.Tree.Controller(ref)
 		if c := deployment.Condition("Available"); c.False() && p.HasLasted(c, limits.ClusterFailure) {
 			return p.ChainReader().WithWarning(deployment, chain.ConditionLink(deployment.Object, c)), true
 		}

@@ -21,13 +21,13 @@ func poolDeletion(p *Pool, machineSteps List) List {
 		return nil
 	}
 
-	since := tree.Latest(p.Pool.ProgressSeenAt, p.Pool.DeletedAt)
+	since := tree.Latest(p.Tree.Pool.ProgressSeenAt, p.Tree.Pool.DeletedAt)
 	limit := limits.Finalizers
-	if !p.Pool.Deleting { // only its Cluster or HostedCluster is
-		since = p.ParentCluster.DeletedAt
+	if !p.Tree.Pool.Deleting { // only its Cluster or HostedCluster is
+		since = p.Tree.ParentCluster.DeletedAt
 		limit = limits.ClusterDeletion
 	}
-	for _, m := range p.Machines {
+	for _, m := range p.Tree.Machines {
 		since = tree.Latest(since, m.DeletedAt)
 	}
 	if !p.isOverdue(since, limit) {
@@ -50,14 +50,14 @@ func poolDeletion(p *Pool, machineSteps List) List {
 // drain, which may be longer than the limit for the pool's finalizers. On bare metal, that is assumed
 // even if the Machine reports nothing.
 func machineHasOwnLimit(p *Pool) bool {
-	for _, m := range p.Machines {
+	for _, m := range p.Tree.Machines {
 		if !m.Deleting {
 			continue
 		}
 
 		_, c := currentDeletionStage(m.Conditions())
 		silent := c.Type == "" && m.ProgressSeenAt.IsZero()
-		if !silent || p.IsBareMetal() {
+		if !silent || p.Tree.IsBareMetal() {
 			return true
 		}
 	}
@@ -66,18 +66,18 @@ func machineHasOwnLimit(p *Pool) bool {
 
 // innermostDeleted returns the deleting object that the pool's other objects wait for.
 func innermostDeleted(p *Pool) *tree.Object {
-	objects := slices.Clone(p.Machines)
-	for _, set := range p.Sets {
+	objects := slices.Clone(p.Tree.Machines)
+	for _, set := range p.Tree.Sets {
 		objects = append(objects, set.Object)
 	}
-	objects = append(objects, tree.DistinctNonNil(p.Infrastructure, p.ClusterAPIPool, p.Pool)...)
+	objects = append(objects, tree.DistinctNonNil(p.Tree.Infrastructure, p.Tree.ClusterAPIPool, p.Tree.Pool)...)
 
 	for _, o := range objects {
 		if o.Deleting {
 			return o
 		}
 	}
-	return p.ParentCluster
+	return p.Tree.ParentCluster
 }
 
 // finalizerCauses returns why a finalizer stays: the provider's object, a Warning Event or a stopped operator.
@@ -91,7 +91,7 @@ func finalizerCauses(p *Pool, o *tree.Object, since time.Time) []chain.Link {
 
 	// Faults are the problems that the caller has found.
 	for _, f := range p.Faults {
-		if f.Step == OperatorReconcile && o == p.Pool {
+		if f.Step == OperatorReconcile && o == p.Tree.Pool {
 			return []chain.Link{chain.ConditionLink(o.Object, f.Condition)}
 		}
 	}
@@ -101,24 +101,24 @@ func finalizerCauses(p *Pool, o *tree.Object, since time.Time) []chain.Link {
 // pausedDeletion returns the pauses that have blocked a deletion for too long.
 func pausedDeletion(p *Pool) List {
 	var found List
-	template := Unmet{Step: Unpause, Since: p.DeletionStart(), State: Overdue, Kind: Stalled}
+	template := Unmet{Step: Unpause, Since: p.Tree.DeletionStart(), State: Overdue, Kind: Stalled}
 
-	if p.ClusterPaused() {
+	if p.Tree.ClusterPaused() {
 		u := template
-		u.Object = p.Cluster
+		u.Object = p.Tree.Cluster
 		u.Situation = ClusterPausedInDeletion
 		u.Condition = tree.Condition{
 			Reason:  "Paused",
 			Message: "it is paused (spec.paused), so none of its machines is deleted",
-			Value:   p.Cluster.Get("spec", "paused"),
+			Value:   p.Tree.Cluster.Get("spec", "paused"),
 		}
 		found = append(found, u)
 	}
 
 	// Find the objects with a pause annotation. Deleting Machines are left out, because
 	// machineDeletions reports those.
-	objects := append(tree.DistinctNonNil(p.Cluster), p.PoolLevelObjects...)
-	for _, m := range p.Machines {
+	objects := append(tree.DistinctNonNil(p.Tree.Cluster), p.Tree.PoolLevelObjects...)
+	for _, m := range p.Tree.Machines {
 		if !m.Deleting {
 			objects = append(objects, m)
 		}

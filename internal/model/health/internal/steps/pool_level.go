@@ -23,7 +23,7 @@ func poolLevelSteps(p *Pool, earlier List) List {
 
 	// Only objects that are neither paused nor terminally failed have meaningful conditions.
 	var active []*tree.Object
-	for _, o := range p.PoolLevelObjects {
+	for _, o := range p.Tree.PoolLevelObjects {
 		pause, skipOtherSteps := pauseOfObject(p, o)
 		found = append(found, pause...)
 		if skipOtherSteps {
@@ -37,7 +37,7 @@ func poolLevelSteps(p *Pool, earlier List) List {
 		}
 	}
 
-	for _, set := range p.Sets {
+	for _, set := range p.Tree.Sets {
 		if slices.Contains(active, set.Object) {
 			found = append(found, selectorMismatch(set)...)
 		}
@@ -50,7 +50,7 @@ func poolLevelSteps(p *Pool, earlier List) List {
 			u := Unmet{Object: o, Condition: c, Since: c.Changed}
 			blockers, isBlocker := blockingCondition(p, u, found)
 			found = append(found, blockers...)
-			if !isBlocker && !p.IsEvaluatedByCaller(o, c) {
+			if !isBlocker && !p.Tree.IsEvaluatedByCaller(o, c) {
 				remaining = append(remaining, u)
 			}
 		}
@@ -73,12 +73,12 @@ func blockingCondition(p *Pool, u Unmet, earlier List) (found List, isBlocker bo
 
 	switch {
 	case c.Type == "RollingOut" && c.Reason == "RolloutBlocked":
-		return List{blockedUpdate(u, p.HasLasted(c, limits.Blocked))}, true
+		return List{blockedUpdate(u).withLimit(p.Clock, limits.Blocked.Duration())}, true
 
 	case awaitsRolloutDecision(c) && p.HasLasted(c, limits.PoolCondition):
-		return List{blockedUpdate(u, true)}, true
+		return List{blockedUpdate(u).withLimit(p.Clock, limits.PoolCondition.Duration())}, true
 
-	case c.DeletionOverdue() && len(p.Machines) == 0: // no Machine shows the deletion itself
+	case c.DeletionOverdue() && len(p.Tree.Machines) == 0: // no Machine shows the deletion itself
 		if !slowDeletionIsOverdue(p, c) {
 			return nil, false
 		}
@@ -90,7 +90,7 @@ func blockingCondition(p *Pool, u Unmet, earlier List) (found List, isBlocker bo
 		}
 		return List{u}, true
 
-	case c.Type == "MachineSetReady" && len(p.Sets) > 0:
+	case c.Type == "MachineSetReady" && len(p.Tree.Sets) > 0:
 		return nil, false // the MachineSet reports it itself
 
 	case c.ScalingBlocked():
@@ -103,18 +103,18 @@ func awaitsRolloutDecision(c tree.Condition) bool {
 	return c.Type == "RollingOut" && c.Reason == "WaitingForRolloutDecision"
 }
 
-func blockedUpdate(u Unmet, overdue bool) Unmet {
+func blockedUpdate(u Unmet) Unmet {
 	u.Step = UpdateMachines
 	u.Effect = ImpliesWork
-	u.State = overdueOr(overdue, ListedAsBlocker)
+	u.State = ListedAsBlocker
 	return u
 }
 
 // slowDeletionIsOverdue evaluates a condition that says that a Machine has been deleting for over 15
 // minutes, but not for how long.
 func slowDeletionIsOverdue(p *Pool, c tree.Condition) bool {
-	limit := deletionLimit(p.MachineSpec(), Drain)
-	if p.IsBareMetal() {
+	limit := deletionLimit(p.Tree.MachineSpec(), Drain)
+	if p.Tree.IsBareMetal() {
 		limit = max(limit, limits.BareMetal.Duration())
 	}
 	return p.Clock.EffectiveLimit(limit) <= slowDeletionThreshold || p.Clock.IsOverdue(c.Changed, limit)
@@ -136,7 +136,8 @@ func blockedScaling(p *Pool, u Unmet, earlier List) List {
 		return List{waitForStableControlPlane(p, u)}
 	}
 
-	u.State = overdueOr(p.HasLasted(c, limits.Blocked), ListedAsBlocker)
+	u.State = ListedAsBlocker
+	u = u.withLimit(p.Clock, limits.Blocked.Duration())
 	switch {
 	case conditions.ReportsVersionSkew(c):
 		u.blockedBy = ByPreflight
@@ -160,8 +161,8 @@ func waitForMembers(p *Pool, u Unmet, earlier List) List {
 
 	u.Step = PoolConditions
 	u.Situation = UnhealthyControlPlane
-	u.Since = tree.Latest(u.Since, tree.LastActivity(p.Machines...))
-	u.State = overdueOr(p.Clock.IsOverdue(u.Since, membersLimit(p, earlier)), WithinLimit)
+	u.Since = tree.Latest(u.Since, tree.LastActivity(p.Tree.Machines...))
+	u = u.withLimit(p.Clock, membersLimit(p, earlier))
 	u.explainsPoolStatus = false
 	return List{u}
 }
@@ -171,7 +172,7 @@ func isPreflight(c tree.Condition) bool { return c.Role() == conditions.Prefligh
 // membersLimit returns the limit for a control plane's conditions about its members. Without the
 // Machines in the input, it must cover all steps of a member.
 func membersLimit(p *Pool, earlier List) time.Duration {
-	if len(p.Machines) > 0 || !hasPendingWork(p, earlier) {
+	if len(p.Tree.Machines) > 0 || !hasPendingWork(p, earlier) {
 		return limits.ControlPlaneHealth.Duration()
 	}
 	return summaryLimit(p, earlier)
@@ -189,15 +190,14 @@ func waitForStableControlPlane(p *Pool, u Unmet) Unmet {
 
 	if !wait.IsOverdue() {
 		u.State = ListedAsBlocker
-		u.Effect = WaitsByDesign
-		u.Hold = HoldOthersFirst
+		u.Effect = LetsOthersGoFirst
 		return u
 	}
 
 	u.State = Overdue
-	if p.ControlPlane == nil {
+	if p.Tree.ControlPlane == nil {
 		u.Situation = ControlPlaneNotInInput
-	} else if p.AssessOther(p.ControlPlane.Object).State == OtherHealthy {
+	} else if p.AssessOther(p.Tree.ControlPlane.Object).State == OtherHealthy {
 		u.Situation = ControlPlaneLooksStable
 	}
 	return u

@@ -27,7 +27,7 @@ func machineProvisioning(p *Pool) List {
 	prerequisite := clusterPrerequisite(p)
 
 	var found List
-	for _, m := range p.Machines {
+	for _, m := range p.Tree.Machines {
 		if m.Deleting {
 			continue
 		}
@@ -88,8 +88,8 @@ func withEffectOnPool(u Unmet) Unmet {
 		u.Kind = Unhealthy
 		u.Effect = BlocksNothing
 	}
-	if u.State == ListedAsBlocker && u.Kind != Blocking {
-		u.State = WithinLimit
+	if u.Kind != Blocking {
+		u = u.unlisted()
 	}
 
 	u.explainsPoolStatus = u.Effect != BlocksNothing
@@ -176,7 +176,7 @@ func WithCauses(p *Pool, u Unmet) Unmet {
 		return u // they were already needed to apply the limit
 	case u.Object.IsMachine() && slices.Contains([]Step{BootstrapData, CreateInstance, JoinNode}, u.Step):
 		return explainProvisioning(p, u, provisioningTimes(p, u).lastSuccessAt)
-	case p.IsPoolLevel(u.Object):
+	case p.Tree.IsPoolLevel(u.Object):
 		u.Causes = lists.Filter(poolCauses(p, u), func(l chain.Link) bool { return l.Significance > chain.ReportsNothing })
 	}
 	return u
@@ -212,7 +212,7 @@ func provisioningTimes(p *Pool, u Unmet) stepTimes {
 		began = tree.Latest(began, ignitionFetched(p, m))
 	}
 	times := newStepTimes(began)
-	times.lastProgressAt = p.ClusterReadyAt()
+	times.lastProgressAt = p.Tree.ClusterReadyAt()
 
 	// Some providers report errors during a normal boot. Those must not count as failures.
 	responsible := responsibleObject(m, u.Step)
@@ -257,7 +257,7 @@ func provisioningLimit(p *Pool, u Unmet) time.Duration {
 		return limit
 	}
 
-	for _, check := range p.HealthChecksOf(u.Object) {
+	for _, check := range p.Tree.HealthChecksOf(u.Object) {
 		limit = max(limit, tree.Timeout(check.Find("spec"), "checks", "nodeStartupTimeout"))
 	}
 	return limit
@@ -267,16 +267,16 @@ func defaultProvisioningLimit(p *Pool, u Unmet) limits.Limit {
 	m := u.Object
 	newInstance := u.Step == CreateInstance && !m.HasJoined()
 	// A NodePool's nodes also wait for their hosted control plane.
-	awaitsNetwork := u.Step == JoinNode && (m.HasNode() || p.IsNodePool())
+	awaitsNetwork := u.Step == JoinNode && (m.HasNode() || p.Tree.IsNodePool())
 
 	switch {
 	case u.Condition.Type == "":
 		return limits.SilentMachine
-	case newInstance && p.IsBareMetal():
+	case newInstance && p.Tree.IsBareMetal():
 		return limits.BareMetal
-	case newInstance && p.DuringClusterStartup(m.CreatedAt):
+	case newInstance && p.Tree.DuringClusterStartup(m.CreatedAt):
 		return limits.NewCluster
-	case awaitsNetwork && p.DuringClusterStartup(u.Condition.Changed):
+	case awaitsNetwork && p.Tree.DuringClusterStartup(u.Condition.Changed):
 		return limits.NewCluster
 	case updatesInPlace(p, m):
 		return limits.InPlaceUpdate
@@ -291,7 +291,7 @@ func defaultProvisioningLimit(p *Pool, u Unmet) limits.Limit {
 }
 
 func updatesInPlace(p *Pool, m *tree.Object) bool {
-	if p.Strategy == tree.InPlace && p.Work == tree.Rollout {
+	if p.Tree.Strategy == tree.InPlace && p.Tree.Work == tree.Rollout {
 		return true
 	}
 	return m.Condition("Updating").True()
@@ -316,7 +316,7 @@ func terminalFailure(p *Pool, o *tree.Object) (Unmet, bool) {
 		u.Causes = links
 	case o.Condition("NodeHealthy").True():
 		u.Situation = HealthyMachineWithOldFailure
-	case o == p.Pool && providerHasRecovered(p):
+	case o == p.Tree.Pool && providerHasRecovered(p):
 		u.Situation = HealthyPoolWithOldFailure
 	}
 	return u, true
@@ -324,10 +324,10 @@ func terminalFailure(p *Pool, o *tree.Object) (Unmet, bool) {
 
 // providerHasRecovered reports whether a MachinePool is available, and its provider reports no problem.
 func providerHasRecovered(p *Pool) bool {
-	if p.Infrastructure == nil || p.Availability != tree.Available {
+	if p.Tree.Infrastructure == nil || p.Tree.Availability != tree.Available {
 		return false
 	}
-	return p.Infrastructure.HasStatus() && len(p.ChainReader().ChainOf(p.Infrastructure, p.ChainReader().EventRetentionStart())) == 0
+	return p.Tree.Infrastructure.HasStatus() && len(p.ChainReader().ChainOf(p.Tree.Infrastructure, p.ChainReader().EventRetentionStart())) == 0
 }
 
 // neverReconciled reports whether no controller has written a Machine's status. A dump may merely have
@@ -337,12 +337,12 @@ func neverReconciled(p *Pool, m *tree.Object) bool {
 	if m.HasStatus() || m.CreatedAt.IsZero() {
 		return false
 	}
-	if !tree.KnownGreater(p.Counts.Total, p.Counts.Available) {
+	if !tree.KnownGreater(p.Tree.Counts.Total, p.Tree.Counts.Available) {
 		return false
 	}
 
-	withoutStatus := len(p.Machines) - len(lists.Filter(p.Machines, (*tree.Object).HasStatus))
-	return withoutStatus <= *p.Counts.Total-*p.Counts.Available
+	withoutStatus := len(p.Tree.Machines) - len(lists.Filter(p.Tree.Machines, (*tree.Object).HasStatus))
+	return withoutStatus <= *p.Tree.Counts.Total-*p.Tree.Counts.Available
 }
 
 // silentMachine returns the unmet step of a Machine that no controller has reconciled.
@@ -353,8 +353,7 @@ func silentMachine(p *Pool, m *tree.Object) Unmet {
 		Object:    m,
 		Condition: tree.Condition{Reason: silence.Reason, Message: silence.Message, Value: m.Get("metadata", "creationTimestamp")},
 		Since:     m.CreatedAt,
-		State:     overdueOr(p.isOverdue(m.CreatedAt, limits.SilentMachine), WithinLimit),
 		Kind:      Stalled,
 		Situation: ControllerReportsNothing,
-	}
+	}.withLimit(p.Clock, limits.SilentMachine.Duration())
 }

@@ -27,7 +27,7 @@ const (
 // earlier is the steps found so far.
 func remediationLoop(p *Pool, earlier List) List {
 	booting := oldestBooting(p)
-	if booting == nil || !p.HasAllMachines {
+	if booting == nil || !p.Tree.HasAllMachines {
 		return nil
 	}
 	if _, unseen := p.UnseenEdit(); unseen || !isUnsettled(p, earlier) {
@@ -59,7 +59,7 @@ func remediationLoop(p *Pool, earlier List) List {
 
 func oldestBooting(p *Pool) *tree.Object {
 	var oldest *tree.Object
-	for _, m := range p.Machines {
+	for _, m := range p.Tree.Machines {
 		if !isBooting(m) {
 			continue
 		}
@@ -93,7 +93,7 @@ func loopInMachineAges(p *Pool, booting *tree.Object) (since time.Time, message 
 	}
 
 	var newestJoinedCreatedAt time.Time
-	for _, m := range p.Machines {
+	for _, m := range p.Tree.Machines {
 		if m.UpToDate && !isBooting(m) {
 			newestJoinedCreatedAt = tree.Latest(newestJoinedCreatedAt, m.CreatedAt)
 		}
@@ -106,7 +106,7 @@ func loopInMachineAges(p *Pool, booting *tree.Object) (since time.Time, message 
 
 	// The gap between two machines is longer if it includes a drain, or imaging a host.
 	limit := limits.RemediationLoop
-	if !newestJoinedCreatedAt.IsZero() || p.IsBareMetal() {
+	if !newestJoinedCreatedAt.IsZero() || p.Tree.IsBareMetal() {
 		limit = limits.SlowRemediationLoop
 	}
 	since = tree.Latest(waitingSince, newestJoinedCreatedAt, lastResumedAt(p), remediationAllowedSince(p, booting))
@@ -122,14 +122,14 @@ func loopInMachineAges(p *Pool, booting *tree.Object) (since time.Time, message 
 // join between them. That shows long before the machines' ages do.
 func loopInEvents(p *Pool, booting *tree.Object) (since time.Time, message string) {
 	start := lastResumedAt(p)
-	for _, m := range p.Machines {
+	for _, m := range p.Tree.Machines {
 		if !isBooting(m) {
 			start = tree.Latest(start, m.CreatedAt)
 		}
 	}
 
 	var unhealthyEvents []tree.Event
-	for _, event := range p.EventsOfFormerMachines() {
+	for _, event := range p.Tree.EventsOfFormerMachines() {
 		precedes := event.LastSeen.After(start) && event.LastSeen.Before(booting.CreatedAt.Add(clockSkew))
 		if event.Reason != tree.MarkedUnhealthy || !precedes {
 			continue
@@ -157,19 +157,19 @@ func sameReplacementCycle(earlier, later tree.Event) bool {
 // mayHaveRemediated is false if the input shows that no health check has replaced a machine since the
 // pool began to wait. The young machine then replaces one that a person deleted.
 func mayHaveRemediated(p *Pool, booting *tree.Object, waitingSince time.Time) bool {
-	if p.Manager == tree.Provider {
+	if p.Tree.Manager == tree.Provider {
 		return true // a scaling group has health checks of its own
 	}
-	if c := p.ClusterAPIPool.Condition("Remediating"); c.False() && c.HasTime() {
+	if c := p.Tree.ClusterAPIPool.Condition("Remediating"); c.False() && c.HasTime() {
 		return !c.Changed.Before(waitingSince)
 	}
-	return !p.LacksHealthCheck(booting)
+	return !p.Tree.LacksHealthCheck(booting)
 }
 
 // remediationAllowedSince is when a health check could first have replaced a machine, zero if that is not known.
 func remediationAllowedSince(p *Pool, m *tree.Object) time.Time {
 	var first time.Time
-	for _, check := range p.HealthChecksOf(m) {
+	for _, check := range p.Tree.HealthChecksOf(m) {
 		first = tree.Earliest(first, check.CreatedAt)
 	}
 	return first
@@ -181,7 +181,7 @@ func loopCauses(p *Pool, booting *tree.Object, earlier List) []chain.Link {
 	if failures := lists.Filter(links, func(l chain.Link) bool { return l.Significance == chain.ReportsError }); len(failures) > 0 {
 		return failures
 	}
-	if ofScalingGroup := p.ChainReader().ChainOf(p.Infrastructure, booting.CreatedAt); len(ofScalingGroup) > 0 {
+	if ofScalingGroup := p.ChainReader().ChainOf(p.Tree.Infrastructure, booting.CreatedAt); len(ofScalingGroup) > 0 {
 		return ofScalingGroup
 	}
 
@@ -214,11 +214,11 @@ func remediationRetries(m *tree.Object) int {
 // lacksNodeSince returns the earliest recorded time at which the pool lacked a Node, or zero. If no new
 // machine has joined (noneJoined), a rollout has lacked a Node from its start.
 func lacksNodeSince(p *Pool, noneJoined bool) time.Time {
-	replaces := p.Work == tree.Rollout && p.Strategy == tree.Replace
+	replaces := p.Tree.Work == tree.Rollout && p.Tree.Strategy == tree.Replace
 	lacksNodeFromStart := replaces && noneJoined
 
 	var first time.Time
-	for _, o := range p.PoolLevelObjects {
+	for _, o := range p.Tree.PoolLevelObjects {
 		for _, c := range o.AbnormalConditions() {
 			if !c.HasTime() || c.Type == "ReachedIgnitionEndpoint" {
 				continue
@@ -229,12 +229,12 @@ func lacksNodeSince(p *Pool, noneJoined bool) time.Time {
 			}
 		}
 	}
-	if !lacksNodeFromStart || len(p.Sets) < 2 {
+	if !lacksNodeFromStart || len(p.Tree.Sets) < 2 {
 		return first
 	}
 
 	// A rollback reuses an older MachineSet, whose age says nothing.
-	newest := p.NewestSet()
+	newest := p.Tree.NewestSet()
 	if _, reused := newest.Annotation("machinedeployment.clusters.x-k8s.io/revision-history"); newest.UpToDate && !reused {
 		first = tree.Earliest(first, newest.CreatedAt)
 	}
@@ -248,8 +248,8 @@ func showsMissingNode(p *Pool, o *tree.Object, c tree.Condition) bool {
 		return true
 	case conditions.MachineSummary:
 		// A NodePool's summaries are also abnormal while it is scaled to zero.
-		ofNodePool := p.IsNodePool() && o == p.Pool
-		return !ofNodePool || p.HasAvailableMachines()
+		ofNodePool := p.Tree.IsNodePool() && o == p.Tree.Pool
+		return !ofNodePool || p.Tree.HasAvailableMachines()
 	default:
 		return c.Type == "Resized"
 	}
@@ -258,8 +258,8 @@ func showsMissingNode(p *Pool, o *tree.Object, c tree.Condition) bool {
 // lastResumedAt returns the last event that explains a young machine without a loop: an edit, the end
 // of a pause or of a failed check, a new MachineSet, or a step of the cluster or its control plane.
 func lastResumedAt(p *Pool) time.Time {
-	last := tree.Latest(p.ClusterReadyAt(), p.ControlPlaneStableAt())
-	for _, o := range p.PoolLevelObjects {
+	last := tree.Latest(p.Tree.ClusterReadyAt(), p.Tree.ControlPlaneStableAt())
+	for _, o := range p.Tree.PoolLevelObjects {
 		last = tree.Latest(last, o.CreatedAt, o.EditedAt())
 
 		for _, c := range o.Conditions() {

@@ -38,11 +38,11 @@ func stalledWork(p *Pool, earlier List) List {
 	if earlier.explainsPoolStatus() {
 		return nil // an earlier step has its own limit
 	}
-	if !p.NeverAvailable() {
+	if !p.Tree.NeverAvailable() {
 		since = tree.Latest(since, firstAbnormal(p)) // the work is no older than the first abnormal condition
 	}
 
-	u := Unmet{Step: CountMachines, Object: p.Pool, Since: since, Kind: Stalled}
+	u := Unmet{Step: CountMachines, Object: p.Tree.Pool, Since: since, Kind: Stalled}
 	limit, startKnown := stallLimit(p, earlier)
 	if !startKnown || since.IsZero() {
 		return List{workWithUnknownStart(p, u)}
@@ -63,8 +63,8 @@ func workWithUnknownStart(p *Pool, u Unmet) Unmet {
 	}
 	u.State = StartUnknown
 
-	c := p.Counts
-	lacksNodes := p.Manager == tree.Provider && tree.KnownGreater(c.Total, c.Available)
+	c := p.Tree.Counts
+	lacksNodes := p.Tree.Manager == tree.Provider && tree.KnownGreater(c.Total, c.Available)
 	if !lacksNodes || u.Since.IsZero() {
 		return u
 	}
@@ -72,7 +72,7 @@ func workWithUnknownStart(p *Pool, u Unmet) Unmet {
 	if p.isOverdue(u.Since, limits.UndatedEdit) {
 		message := "no Node is ready for " + plural.Count(*c.Total-*c.Available, "instance") + ", and the input does not show since when"
 		u.Step = JoinNode
-		u.Condition = tree.Condition{Reason: NodesMissing, Message: message, Value: p.Pool.Get("status")}
+		u.Condition = tree.Condition{Reason: NodesMissing, Message: message, Value: p.Tree.Pool.Get("status")}
 	}
 	return u
 }
@@ -80,20 +80,20 @@ func workWithUnknownStart(p *Pool, u Unmet) Unmet {
 // expectsProgress reports whether the pool should be changing, with no hold or overdue step to explain a wait.
 func expectsProgress(p *Pool, earlier List) bool {
 	switch {
-	case isHeld(p, earlier), earlier.AnyReported(explainsStandstill), !p.HasStatus():
+	case isHeld(p, earlier), earlier.AnyReported(explainsStandstill), !p.Tree.HasStatus():
 		return false
 	case hasPendingWork(p, earlier):
 		return true
 	}
 	// A pool that lacks machines must not stay Progressing for ever.
-	return p.Availability == tree.Unavailable && !earlier.AnyReported(Unmet.Degrades)
+	return p.Tree.Availability == tree.Unavailable && !earlier.AnyReported(Unmet.Degrades)
 }
 
 // lastProgress is the latest recorded time at which anything happened to the pool.
 func lastProgress(p *Pool) time.Time {
-	providerUpdate, _ := updatingState(p.Infrastructure)
-	last := tree.Latest(tree.LastActivity(p.PoolLevelObjects...), tree.LastActivity(p.Machines...), p.WorkRequestedAt, p.ClusterReadyAt(), providerUpdate.Since)
-	for _, set := range p.Sets {
+	providerUpdate, _ := updatingState(p.Tree.Infrastructure)
+	last := tree.Latest(tree.LastActivity(p.Tree.PoolLevelObjects...), tree.LastActivity(p.Tree.Machines...), p.WorkRequestedAt, p.Tree.ClusterReadyAt(), providerUpdate.Since)
+	for _, set := range p.Tree.Sets {
 		last = tree.Latest(last, tree.LastActivity(set.Object))
 	}
 	return last
@@ -102,7 +102,7 @@ func lastProgress(p *Pool) time.Time {
 // firstAbnormal returns the time of the oldest abnormal condition of the pool-level objects.
 func firstAbnormal(p *Pool) time.Time {
 	var first time.Time
-	for _, o := range p.PoolLevelObjects {
+	for _, o := range p.Tree.PoolLevelObjects {
 		for _, c := range o.AbnormalConditions() {
 			first = tree.Earliest(first, c.Changed)
 		}
@@ -113,7 +113,7 @@ func firstAbnormal(p *Pool) time.Time {
 // explainStall marks the step overdue, and finds the best explanation for the lack of progress.
 func explainStall(p *Pool, u Unmet) Unmet {
 	u.State = Overdue
-	u.Condition = tree.Condition{Reason: NoProgress, Value: p.Pool.Get("status")}
+	u.Condition = tree.Condition{Reason: NoProgress, Value: p.Tree.Pool.Get("status")}
 
 	// The caller knows of something that a controller should have done by now.
 	if expected := p.AwaitedControllerAction; expected != nil {
@@ -129,7 +129,7 @@ func explainStall(p *Pool, u Unmet) Unmet {
 	if len(u.Causes) == 0 {
 		u.Causes = kubeletVersionMismatch(p)
 	}
-	if p.Strategy == tree.InPlace && p.Work == tree.Rollout {
+	if p.Tree.Strategy == tree.InPlace && p.Tree.Work == tree.Rollout {
 		return explainInPlaceStall(p, u)
 	}
 	return u
@@ -138,12 +138,11 @@ func explainStall(p *Pool, u Unmet) Unmet {
 // evaluateUnseenEdit evaluates an edit that a controller has not observed. If the edit's time is
 // unknown, it is overdue only if the controller is down.
 func evaluateUnseenEdit(p *Pool, edit chain.Link, lastActivity time.Time) Unmet {
-	u := Unmet{Step: ObserveEdit, Object: p.ObjectFor(edit.Object), Since: tree.Latest(lastActivity, edit.Since), Kind: Stalled}
+	u := Unmet{Step: ObserveEdit, Object: p.Tree.ObjectFor(edit.Object), Since: tree.Latest(lastActivity, edit.Since), Kind: Stalled}
 	u.Condition = tree.Condition{Reason: edit.Reason, Message: edit.Message, Value: edit.Object.Get("status")}
 
 	if !edit.Since.IsZero() {
-		u.State = overdueOr(p.isOverdue(u.Since, limits.UnseenEdit), WithinLimit)
-		return u
+		return u.withLimit(p.Clock, limits.UnseenEdit.Duration())
 	}
 
 	if controller, down := p.UnavailableController(edit.Object); down {
@@ -165,8 +164,8 @@ func WorkStartIsKnown(p *Pool, r Result) bool {
 // timestamps alone prove no stall, because the pool may have been idle until an edit a moment ago.
 func stallLimit(p *Pool, earlier List) (limit time.Duration, startKnown bool) {
 	failing, working := hasDatedFailureOrWork(p)
-	providerState, updating := updatingState(p.Infrastructure)
-	workStartKnown := working || !p.Pool.EditedAt().IsZero()
+	providerState, updating := updatingState(p.Tree.Infrastructure)
+	workStartKnown := working || !p.Tree.Pool.EditedAt().IsZero()
 
 	switch {
 	case p.AwaitedControllerAction != nil && p.AwaitedControllerAction.Limit > 0:
@@ -174,38 +173,38 @@ func stallLimit(p *Pool, earlier List) (limit time.Duration, startKnown bool) {
 	case failing:
 		// The failing condition has a time, and makes a stall likelier.
 		return max(limits.NoProgressWhileFailing.Duration(), summaryLimit(p, earlier)), true
-	case p.Work != tree.Rollout && countersDisagree(p) != nil:
+	case p.Tree.Work != tree.Rollout && countersDisagree(p) != nil:
 		// All Machines are ready, so only the counters have to catch up.
-		return limits.Summary.Duration() + p.MinReady(), true
+		return limits.Summary.Duration() + p.Tree.MinReady(), true
 	case p.AwaitedControllerAction != nil:
 		return limits.NoProgress.Duration(), workStartKnown || !p.WorkRequestedAt.IsZero()
-	case p.Work == tree.Rollout && !progressIsVisible(p):
+	case p.Tree.Work == tree.Rollout && !progressIsVisible(p):
 		// The rollout may be advancing unseen, so allow time for all of it.
 		return limits.InvisibleProgress.Duration(), workStartKnown
 	case working, updating:
 		return runningWorkLimit(p), working || !providerState.Since.IsZero()
-	case !p.SpecWrittenAt().IsZero(), p.NeverAvailable(), rolloutHasStarted(p):
+	case !p.Tree.SpecWrittenAt().IsZero(), p.Tree.NeverAvailable(), rolloutHasStarted(p):
 		// The edit, the pool's creation or a new MachineSet shows when the work began.
 		return limits.NoProgress.Duration(), true
 	}
 
 	// A controller that has seen a request for machines makes them at once.
-	createsMachines := p.Work != tree.Rollout && p.Manager != tree.Provider
-	return limits.InvisibleProgress.Duration(), createsMachines && p.Pool.ObservedGeneration() > 0
+	createsMachines := p.Tree.Work != tree.Rollout && p.Tree.Manager != tree.Provider
+	return limits.InvisibleProgress.Duration(), createsMachines && p.Tree.Pool.ObservedGeneration() > 0
 }
 
 // hasDatedFailureOrWork reports whether any condition with a time shows a failure, or running work.
 func hasDatedFailureOrWork(p *Pool) (failing, working bool) {
-	for _, o := range slices.Concat(p.PoolLevelObjects, p.Machines) {
+	for _, o := range slices.Concat(p.Tree.PoolLevelObjects, p.Tree.Machines) {
 		for _, c := range o.AbnormalConditions() {
 			switch role := c.Role(); {
-			case !c.HasTime(), c.Type == "UpToDate", p.IsEvaluatedByCaller(o, c):
+			case !c.HasTime(), c.Type == "UpToDate", p.Tree.IsEvaluatedByCaller(o, c):
 				// These do not show when work began.
-			case c.Activity(), c.Severity() == "Info" && p.Manager != tree.MachineSets:
+			case c.Activity(), c.Severity() == "Info" && p.Tree.Manager != tree.MachineSets:
 				working = true
 			case role == conditions.Validity, role == conditions.ClusterValidity:
 				// evaluateInvalidSetting applies the limit for these.
-			case role == conditions.ProviderDefined && p.MachineJoinedSince(c.Changed):
+			case role == conditions.ProviderDefined && p.Tree.MachineJoinedSince(c.Changed):
 				// It keeps no machine from joining.
 			default:
 				failing = true
@@ -218,22 +217,22 @@ func hasDatedFailureOrWork(p *Pool) (failing, working bool) {
 // runningWorkLimit returns how long running work may show no progress.
 func runningWorkLimit(p *Pool) time.Duration {
 	// GKE's control plane is updating for as long as any of its pools is.
-	readyAndIdle := p.Work == tree.NoWork && p.ReadinessCondition().True()
-	if p.IsHostedControlPlane() && readyAndIdle {
+	readyAndIdle := p.Tree.Work == tree.NoWork && p.Tree.ReadinessCondition().True()
+	if p.Tree.IsHostedControlPlane() && readyAndIdle {
 		return limits.InvisibleProgress.Duration()
 	}
 
 	defaultLimit := limits.NoProgress.Duration()
-	if p.Manager != tree.Provider || p.HasAllMachines {
+	if p.Tree.Manager != tree.Provider || p.Tree.HasAllMachines {
 		return defaultLimit // Machines would show progress
 	}
 
 	// Only a provider that has all its instances, and no failure, may be updating one after the other.
-	c := p.Counts
+	c := p.Tree.Counts
 	if c.Desired == nil || tree.KnownGreater(c.Desired, c.Total) {
 		return defaultLimit
 	}
-	if _, fails := chain.FailureOf(p.Infrastructure); fails {
+	if _, fails := chain.FailureOf(p.Tree.Infrastructure); fails {
 		return defaultLimit
 	}
 
@@ -244,30 +243,30 @@ func runningWorkLimit(p *Pool) time.Duration {
 
 // progressIsVisible reports whether the input would show a machine that comes, goes or reboots.
 func progressIsVisible(p *Pool) bool {
-	for _, o := range p.PoolLevelObjects {
+	for _, o := range p.Tree.PoolLevelObjects {
 		for _, c := range o.Conditions() {
 			if c.Role() == conditions.MachineSummary && c.HasTime() {
 				return true
 			}
 		}
 	}
-	return p.HasAllMachines
+	return p.Tree.HasAllMachines
 }
 
 // rolloutHasStarted reports whether the rollout has created its MachineSet, or a machine.
 func rolloutHasStarted(p *Pool) bool {
-	if p.Work != tree.Rollout || !p.HasAllMachines {
+	if p.Tree.Work != tree.Rollout || !p.Tree.HasAllMachines {
 		return false
 	}
-	if len(p.Sets) > 0 {
-		return len(p.Sets) > 1 && p.NewestSet().UpToDate
+	if len(p.Tree.Sets) > 0 {
+		return len(p.Tree.Sets) > 1 && p.Tree.NewestSet().UpToDate
 	}
 
-	upToDate := len(lists.Filter(p.Machines, func(m *tree.Object) bool { return m.UpToDate }))
+	upToDate := len(lists.Filter(p.Tree.Machines, func(m *tree.Object) bool { return m.UpToDate }))
 	if upToDate == 0 {
 		return false
 	}
-	return upToDate < len(p.Machines) || p.Manager == tree.Provider
+	return upToDate < len(p.Tree.Machines) || p.Tree.Manager == tree.Provider
 }
 
 // blameOutdatedMachines makes outdated machines that are down the cause of a stuck rollout. They
@@ -303,7 +302,7 @@ func isOutdatedAndDown(u Unmet) bool {
 
 // isSummary reports whether a step comes only from the pool's counters or a summary condition such as Ready.
 func isSummary(p *Pool, u Unmet) bool {
-	if !p.IsPoolLevel(u.Object) {
+	if !p.Tree.IsPoolLevel(u.Object) {
 		return false
 	}
 	if u.Step == CountMachines {

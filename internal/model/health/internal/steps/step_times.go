@@ -97,3 +97,10 @@ func lastSuccess(objects []*tree.Object) time.Time {
 	}
 	return times.lastSuccessAt
 }
+
+func overdueOr(overdue bool, otherwise State) State {
+	if overdue {
+		return Overdue
+	}
+	return otherwise
+}

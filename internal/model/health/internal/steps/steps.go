@@ -14,7 +14,7 @@ import (
 // Pool is a pool's objects, the clock, and the problems (Faults) and waits (Holds) that the caller
 // found.
 type Pool struct {
-	*tree.Tree
+	Tree  *tree.Tree
 	Clock limits.Clock
 
 	Faults []Fault
@@ -86,7 +86,7 @@ func Find(p *Pool) Result {
 		} else {
 			result.WaitingSteps = append(result.WaitingSteps, u)
 		}
-		if u.Hold != NoHold {
+		if u.Hold() != NoHold {
 			result.HoldSteps = append(result.HoldSteps, u)
 		}
 	}
@@ -99,7 +99,7 @@ func Find(p *Pool) Result {
 func findUnmet(p *Pool) List {
 	// A machine is deleted in the same steps, whether or not its pool is deleted too.
 	found := machineDeletions(p)
-	if p.Deleting() {
+	if p.Tree.Deleting() {
 		return append(found, poolDeletion(p, found)...)
 	}
 
@@ -145,11 +145,11 @@ func stuckSteps(p *Pool, found List) List {
 
 func makesStuck(p *Pool, u Unmet, waitsByDesign bool) bool {
 	switch {
-	case !u.IsOverdue(), u.Effect == BlocksNothing, u.Effect == WaitsByDesign:
+	case !u.IsOverdue(), u.Effect == BlocksNothing, u.IsIntended():
 		return false
-	case p.Deleting():
+	case p.Tree.Deleting():
 		return true
-	case p.ClusterPaused():
+	case p.Tree.ClusterPaused():
 		return false // no controller updates the conditions
 	case waitsByDesign:
 		return u.Kind == Blocking || u.Kind == ReportedByCaller // a hold excuses a lack of progress, but not an error

@@ -40,11 +40,11 @@ func evaluatePoolCondition(p *Pool, u Unmet, earlier List) List {
 	}
 
 	// Report only one pool-level blocker.
-	hasBlocker := earlier.AnyReported(func(other Unmet) bool { return other.Kind == Blocking && p.IsPoolLevel(other.Object) })
+	hasBlocker := earlier.AnyReported(func(other Unmet) bool { return other.Kind == Blocking && p.Tree.IsPoolLevel(other.Object) })
 	for i := range found {
 		if hasBlocker && found[i].Kind == Blocking {
 			found[i].Kind = Unhealthy
-			found[i].State = overdueOr(found[i].IsOverdue(), WithinLimit)
+			found[i] = found[i].unlisted()
 		}
 	}
 	return found
@@ -64,7 +64,7 @@ func stepOfCondition(p *Pool, o *tree.Object, c tree.Condition) Step {
 		return CreateMachine
 	case c.Type == "BootstrapReady", c.Type == "BootstrapConfigReady", c.Mirrors("BootstrapConfigReady"):
 		return BootstrapData
-	case o == p.Infrastructure, c.Type == "InfrastructureReady", c.Mirrors("InfrastructureReady"):
+	case o == p.Tree.Infrastructure, c.Type == "InfrastructureReady", c.Mirrors("InfrastructureReady"):
 		return CreateInstance
 	case c.Type == "AllNodesHealthy", c.Type == "ReplicasReady", c.Mirrors("NodeHealthy"), ofMachines && c.LostNode():
 		return JoinNode
@@ -92,8 +92,7 @@ func evaluateInvalidSetting(p *Pool, u Unmet) List {
 	if c.Role() == conditions.ClusterValidity {
 		limit = limits.HostedCluster
 	}
-	u.State = overdueOr(p.isOverdue(u.Since, limit), WithinLimit)
-	return List{u}
+	return List{u.withLimit(p.Clock, limit.Duration())}
 }
 
 // evaluateUnhealthyMembers evaluates a control plane's etcd and component conditions, unless a Machine explains them.
@@ -105,9 +104,8 @@ func evaluateUnhealthyMembers(p *Pool, u Unmet, earlier List) List {
 	u.Kind = Blocking
 	u.Situation = UnhealthyControlPlane
 	u.Causes = failedPrerequisiteOf(u)
-	u.Since = tree.Latest(u.Since, tree.LastActivity(p.Machines...))
-	u.State = overdueOr(p.Clock.IsOverdue(u.Since, membersLimit(p, earlier)), WithinLimit)
-	return List{u}
+	u.Since = tree.Latest(u.Since, tree.LastActivity(p.Tree.Machines...))
+	return List{u.withLimit(p.Clock, membersLimit(p, earlier))}
 }
 
 // failedPrerequisiteOf returns the cause of a control plane's failing components if that is another of
@@ -132,7 +130,7 @@ func evaluateReadiness(p *Pool, u Unmet, earlier List) List {
 	switch {
 	case isProviderError(p, u.Object, c) && !earlier.explainsPoolStatus():
 		return evaluateProviderError(p, u)
-	case p.WantsNoMachines && p.IsControlPlane() && merelyNotReady(c):
+	case p.Tree.WantsNoMachines && p.Tree.IsControlPlane() && merelyNotReady(c):
 		return nil // a hosted control plane without replicas is never ready
 	case c.Role() == conditions.ProviderDefined:
 		return evaluateProviderCondition(p, u, earlier)
@@ -146,14 +144,14 @@ func merelyNotReady(c tree.Condition) bool { return c.Goal() && !c.Fault() }
 // readinessStart returns when the wait began, without the time in which the pool could not have been ready.
 func readinessStart(p *Pool, u Unmet) time.Time {
 	start := u.Since
-	if !u.Condition.Fault() && p.Availability != tree.Available {
-		start = tree.Latest(start, p.ClusterReadyAt())
+	if !u.Condition.Fault() && p.Tree.Availability != tree.Available {
+		start = tree.Latest(start, p.Tree.ClusterReadyAt())
 	}
 
 	// A hosted control plane that wakes up has not been ready since it was scaled to zero.
-	scalable := p.IsHostedControlPlane() && poolspec.SizeOf(p.Pool.Object).Replicas.Exists()
+	scalable := p.Tree.IsHostedControlPlane() && poolspec.SizeOf(p.Tree.Pool.Object).Replicas.Exists()
 	if scalable && merelyNotReady(u.Condition) {
-		start = tree.Latest(start, p.Pool.EditedAt())
+		start = tree.Latest(start, p.Tree.Pool.EditedAt())
 	}
 	return start
 }
@@ -161,19 +159,19 @@ func readinessStart(p *Pool, u Unmet) time.Time {
 // isProviderError reports whether a condition shows a failure of a provider-managed pool or control plane.
 func isProviderError(p *Pool, o *tree.Object, c tree.Condition) bool {
 	switch {
-	case !p.ProviderManaged():
+	case !p.Tree.ProviderManaged():
 		return false
 	case c.Fault() && c.Severity() == "Error":
 		return true
 	case !c.False() || !c.Goal():
 		return false
-	case p.Infrastructure == nil:
+	case p.Tree.Infrastructure == nil:
 		return provider.IsPoolFailure(c.Reason)
 	}
 
 	// Azure gives a failed scale set the severity Info, so only its state field shows the failure.
-	_, failed := chain.FailedState(p.Infrastructure)
-	return failed && o == p.Infrastructure
+	_, failed := chain.FailedState(p.Tree.Infrastructure)
+	return failed && o == p.Tree.Infrastructure
 }
 
 func evaluateProviderError(p *Pool, u Unmet) List {
@@ -184,19 +182,19 @@ func evaluateProviderError(p *Pool, u Unmet) List {
 
 	// The provider cannot apply a change to its scaling group. That is pending work, although no
 	// counter shows it.
-	if u.Object == p.Infrastructure && p.HasLasted(u.Condition, limits.InfrastructureFault) {
+	if u.Object == p.Tree.Infrastructure && p.HasLasted(u.Condition, limits.InfrastructureFault) {
 		u.Effect = ImpliesWork
 	}
-	return applyLimit(p, u, limits.InfrastructureFault.Duration())
+	return withLimitAndCauses(p, u, limits.InfrastructureFault.Duration())
 }
 
 func evaluateProviderCondition(p *Pool, u Unmet, earlier List) List {
 	c := u.Condition
-	available := p.Availability == tree.Available
+	available := p.Tree.Availability == tree.Available
 
 	if c.Severity() == "Info" {
 		_, updating := providerUpdate(p)
-		poolWorksMeanwhile := u.Object == p.Infrastructure && available
+		poolWorksMeanwhile := u.Object == p.Tree.Infrastructure && available
 		if updating || poolWorksMeanwhile {
 			return nil
 		}
@@ -212,7 +210,7 @@ func evaluateProviderCondition(p *Pool, u Unmet, earlier List) List {
 	if !hasLimit {
 		return nil
 	}
-	return applyLimit(p, u, limit)
+	return withLimitAndCauses(p, u, limit)
 }
 
 // evaluateSummaryCondition evaluates a condition that summarizes machines. It can be abnormal throughout a
@@ -224,10 +222,10 @@ func evaluateSummaryCondition(p *Pool, u Unmet, earlier List) List {
 	}
 	if c.Fault() {
 		u.Since = summaryStart(p, u.Since)
-		return applyLimit(p, u, limits.PoolCondition.Duration())
+		return withLimitAndCauses(p, u, limits.PoolCondition.Duration())
 	}
 
-	if p.WantsNoMachines && !c.NamesMachines() {
+	if p.Tree.WantsNoMachines && !c.NamesMachines() {
 		return nil
 	}
 	if _, updating := providerUpdate(p); updating {
@@ -237,23 +235,23 @@ func evaluateSummaryCondition(p *Pool, u Unmet, earlier List) List {
 	u.Since = summaryStart(p, u.Since)
 	hasWork := hasPendingWork(p, earlier)
 	if hasWork {
-		u.Since = tree.Latest(u.Since, lastSuccess(p.PoolLevelObjects))
+		u.Since = tree.Latest(u.Since, lastSuccess(p.Tree.PoolLevelObjects))
 	}
-	if p.Work == tree.Rollout {
-		return applyLimit(p, u, limits.RolloutSummary.Duration())
+	if p.Tree.Work == tree.Rollout {
+		return withLimitAndCauses(p, u, limits.RolloutSummary.Duration())
 	}
 
 	if awaitsFirstInstance(p, u) {
-		return applyLimit(p, u, limits.Instance.Duration())
+		return withLimitAndCauses(p, u, limits.Instance.Duration())
 	}
 
 	// The counters are fine, so this condition would only block the next rollout.
 	idle := !hasWork && !isUnsettled(p, earlier)
 	if idle && isClusterAPIPoolNotReady(p, u) {
 		u.Kind = Blocking
-		return applyLimit(p, u, limits.PoolCondition.Duration())
+		return withLimitAndCauses(p, u, limits.PoolCondition.Duration())
 	}
-	return applyLimit(p, u, summaryLimit(p, earlier))
+	return withLimitAndCauses(p, u, summaryLimit(p, earlier))
 }
 
 // awaitsFirstInstance reports whether a NodePool has no machine yet, and its provider says why the
@@ -262,14 +260,14 @@ func awaitsFirstInstance(p *Pool, u Unmet) bool {
 	switch {
 	case u.Condition.Type != "AllMachinesReady", u.Step != CreateInstance, u.Condition.Generic():
 		return false
-	case p.HasAvailableMachines(), p.IsBareMetal():
+	case p.Tree.HasAvailableMachines(), p.Tree.IsBareMetal():
 		return false
 	}
-	return p.ParentCluster != nil && !p.DuringClusterStartup(u.Since)
+	return p.Tree.ParentCluster != nil && !p.Tree.DuringClusterStartup(u.Since)
 }
 
 func isClusterAPIPoolNotReady(p *Pool, u Unmet) bool {
-	if u.Object != p.ClusterAPIPool {
+	if u.Object != p.Tree.ClusterAPIPool {
 		return false
 	}
 	return u.Condition.Role() == conditions.Summary && u.Condition.False()
@@ -277,11 +275,11 @@ func isClusterAPIPoolNotReady(p *Pool, u Unmet) bool {
 
 // summaryStart returns since when a summary condition has been abnormal with no change in the machines.
 func summaryStart(p *Pool, changed time.Time) time.Time {
-	start := tree.Latest(changed, tree.LastActivity(p.Machines...), p.Pool.ProgressSeenAt)
+	start := tree.Latest(changed, tree.LastActivity(p.Tree.Machines...), p.Tree.Pool.ProgressSeenAt)
 
 	// A NodePool's summaries stay False from the time it is scaled to zero until it has a node again.
-	mayHaveBeenEmpty := p.IsNodePool() && !p.HasAvailableMachines()
-	if ready := p.ReadinessCondition(); mayHaveBeenEmpty && ready.False() {
+	mayHaveBeenEmpty := p.Tree.IsNodePool() && !p.Tree.HasAvailableMachines()
+	if ready := p.Tree.ReadinessCondition(); mayHaveBeenEmpty && ready.False() {
 		start = tree.Latest(start, ready.Changed)
 	}
 	return start
@@ -290,20 +288,20 @@ func summaryStart(p *Pool, changed time.Time) time.Time {
 // summaryLimit returns the time limit of a summary condition, which must cover all steps of a machine's
 // creation.
 func summaryLimit(p *Pool, earlier List) time.Duration {
-	hostsNotInInput := p.IsBareMetal() && !p.HasAllMachines
+	hostsNotInInput := p.Tree.IsBareMetal() && !p.Tree.HasAllMachines
 	if hostsNotInInput && hasPendingWork(p, earlier) {
-		return limits.BareMetalSummary.Duration() + p.MinReady()
+		return limits.BareMetalSummary.Duration() + p.Tree.MinReady()
 	}
-	return limits.Summary.Duration() + p.MinReady()
+	return limits.Summary.Duration() + p.Tree.MinReady()
 }
 
-// applyLimit marks the step overdue, and finds its causes, if the limit has passed.
-func applyLimit(p *Pool, u Unmet, limit time.Duration) List {
-	if !p.Clock.IsOverdue(u.Since, limit) {
+// withLimitAndCauses marks the step overdue, and finds its causes, if the limit has passed.
+func withLimitAndCauses(p *Pool, u Unmet, limit time.Duration) List {
+	u = u.withLimit(p.Clock, limit)
+	if !u.IsOverdue() {
 		return List{u}
 	}
 
-	u.State = Overdue
 	u.Causes = poolCauses(p, u)
 	noReasonGiven := len(u.Causes) > 0 && u.Causes[0].Significance == chain.ReportsNothing
 	if u.Kind == Unhealthy && noReasonGiven {

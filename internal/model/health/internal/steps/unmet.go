@@ -6,10 +6,19 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
 // Unmet is a step that is not done, such as a drain or the creation of an instance.
+//
+// Four fields classify it, and each answers another question. For example, a Machine's Node died, and
+// its drain has not advanced for an hour:
+//
+//	State      Has it taken too long?            Overdue
+//	Kind       Which finding reports it?         Blocking
+//	Effect     What does it mean for the pool?   BlocksWork
+//	Situation  Does it need special advice?      DrainOfDeadNode
 type Unmet struct {
 	Step Step
 	// Object reports the step: a Machine, the pool, or one of its parts.
@@ -28,8 +37,6 @@ type Unmet struct {
 	Effect Effect
 	// IsTerminalFailure is true if no controller tries again.
 	IsTerminalFailure bool
-	// Hold is set if the pool waits by design for this step.
-	Hold HoldKind
 
 	// Situation selects more specific advice than the step's, and Remedy replaces both.
 	Situation Situation
@@ -84,8 +91,12 @@ const (
 	ImpliesWork
 	// BlocksNothing is harmless, like the dead Node of a machine that is replaced anyway.
 	BlocksNothing
-	// WaitsByDesign is intended, like a pause.
-	WaitsByDesign
+	// PausesIdleObject is a pause of an object that has nothing to do.
+	PausesIdleObject
+	// PausesWork is a pause that makes the pool Suspended.
+	PausesWork
+	// LetsOthersGoFirst is an intended wait for the control plane, which also makes the pool Suspended.
+	LetsOthersGoFirst
 )
 
 // Situation is a special case of a step that needs its own advice, which package text has.
@@ -150,8 +161,23 @@ func (u Unmet) IsRoutine() bool {
 	}
 }
 
+// IsIntended reports whether the step waits by design, however long it takes.
+func (u Unmet) IsIntended() bool { return u.Effect == PausesIdleObject || u.Hold() != NoHold }
+
+// Hold returns why the whole pool waits by design for this step, or NoHold.
+func (u Unmet) Hold() HoldKind {
+	switch u.Effect {
+	case PausesWork:
+		return HoldPaused
+	case LetsOthersGoFirst:
+		return HoldOthersFirst
+	default:
+		return NoHold
+	}
+}
+
 // Degrades reports whether the step makes a pool without pending work Degraded.
-func (u Unmet) Degrades() bool { return u.IsOverdue() && u.Effect != WaitsByDesign }
+func (u Unmet) Degrades() bool { return u.IsOverdue() && !u.IsIntended() }
 
 // BlockedBy is the reason under which the step is listed.
 func (u Unmet) BlockedBy() string { return cmp.Or(u.blockedBy, stepInfo[u.Step].blockedBy) }
@@ -211,9 +237,19 @@ func (l List) explainsPoolStatus() bool {
 	return false
 }
 
-func overdueOr(overdue bool, otherwise State) State {
-	if overdue {
-		return Overdue
+// withLimit returns the step as Overdue if the limit has passed since it began or last made progress.
+// Until then, it keeps its state. For a step whose retries reset its times, see stepTimes.
+func (u Unmet) withLimit(clock limits.Clock, limit time.Duration) Unmet {
+	if clock.IsOverdue(u.Since, limit) {
+		u.State = Overdue
 	}
-	return otherwise
+	return u
+}
+
+// unlisted returns a step that is reported only once it is overdue.
+func (u Unmet) unlisted() Unmet {
+	if u.State == ListedAsBlocker {
+		u.State = WithinLimit
+	}
+	return u
 }

@@ -21,7 +21,7 @@ const reconcileDelay = 2 * time.Minute
 // counters can lag, so it also looks for a blocked new machine among found, the unmet steps (unfinished
 // work) found so far.
 func isUnsettled(p *Pool, found List) bool {
-	if p.Work != tree.NoWork || p.HasDeletingMachines() {
+	if p.Tree.Work != tree.NoWork || p.Tree.HasDeletingMachines() {
 		return true
 	}
 	return found.AnyReported(blocksChange)
@@ -42,14 +42,14 @@ func blocksChange(u Unmet) bool {
 // it is false if a machine that has joined is merely down.
 func hasPendingWork(p *Pool, found List) bool {
 	_, unseen := p.UnseenEdit()
-	c := p.Counts
+	c := p.Tree.Counts
 
 	switch {
-	case p.Deleting(), unseen, p.Work == tree.Rollout:
+	case p.Tree.Deleting(), unseen, p.Tree.Work == tree.Rollout:
 		return true
 	case tree.KnownUnequal(c.Desired, c.Total):
 		return true // too few or too many machines
-	case p.HasDeletingMachines(), len(p.RunningWork()) > 0:
+	case p.Tree.HasDeletingMachines(), len(p.RunningWork()) > 0:
 		return true
 	case found.AnyReported(func(u Unmet) bool { return u.IsOverdue() && u.Effect == ImpliesWork }):
 		return true
@@ -60,19 +60,19 @@ func hasPendingWork(p *Pool, found List) bool {
 // awaitsFirstNode reports whether a machine that the pool lacks has never had a healthy node.
 func awaitsFirstNode(p *Pool) bool {
 	switch {
-	case p.Availability == tree.Available:
+	case p.Tree.Availability == tree.Available:
 		return false
-	case slices.ContainsFunc(p.Machines, (*tree.Object).NeverHealthy):
+	case slices.ContainsFunc(p.Tree.Machines, (*tree.Object).NeverHealthy):
 		return true
-	case p.Availability == tree.NotReported:
-		return p.IsHostedControlPlane() && p.NeverAvailable()
-	case p.HasAllMachines:
+	case p.Tree.Availability == tree.NotReported:
+		return p.Tree.IsHostedControlPlane() && p.Tree.NeverAvailable()
+	case p.Tree.HasAllMachines:
 		return false
 	}
 
 	// Without the Machines, use the pool's summary conditions.
 	lostNode := false
-	for _, o := range p.PoolLevelObjects {
+	for _, o := range p.Tree.PoolLevelObjects {
 		for _, c := range o.AbnormalConditions() {
 			if c.LostNode() {
 				lostNode = true
@@ -86,15 +86,15 @@ func awaitsFirstNode(p *Pool) bool {
 	}
 
 	// Without a total, the machines that are not available may not exist yet.
-	mayNotExist := p.Counts.Total == nil && p.Manager != tree.NoMachines
-	return mayNotExist || p.NeverAvailable()
+	mayNotExist := p.Tree.Counts.Total == nil && p.Tree.Manager != tree.NoMachines
+	return mayNotExist || p.Tree.NeverAvailable()
 }
 
 // UnseenEdit finds an edit that a controller has not observed.
 func (p *Pool) UnseenEdit() (chain.Link, bool) {
-	edited := []*tree.Object{p.Pool, p.ClusterAPIPool}
-	if p.IsNodePool() {
-		edited = append(edited, p.ParentCluster)
+	edited := []*tree.Object{p.Tree.Pool, p.Tree.ClusterAPIPool}
+	if p.Tree.IsNodePool() {
+		edited = append(edited, p.Tree.ParentCluster)
 	}
 
 	for _, o := range tree.DistinctNonNil(edited...) {
@@ -115,7 +115,7 @@ func (p *Pool) UnseenEdit() (chain.Link, bool) {
 		return chain.Link{}, false
 	}
 	return chain.Link{
-		Object:  p.Pool.Object,
+		Object:  p.Tree.Pool.Object,
 		Reason:  EditNotObserved,
 		Message: "its configuration was edited after the last recorded reconcile",
 		Since:   p.InputEditedAt,
@@ -125,7 +125,7 @@ func (p *Pool) UnseenEdit() (chain.Link, bool) {
 // RunningWork lists the conditions with which the pool says that work is running.
 func (p *Pool) RunningWork() []chain.Link {
 	var running []chain.Link
-	for _, o := range tree.DistinctNonNil(p.Pool, p.ClusterAPIPool, p.Infrastructure) {
+	for _, o := range tree.DistinctNonNil(p.Tree.Pool, p.Tree.ClusterAPIPool, p.Tree.Infrastructure) {
 		for _, c := range o.AbnormalConditions() {
 			// Resized is also False while a node is down.
 			if c.Work() && c.Type != "Resized" {
@@ -145,10 +145,10 @@ func (p *Pool) RunningWork() []chain.Link {
 func providerUpdate(p *Pool) (chain.Link, bool) {
 	var o *tree.Object
 	switch {
-	case p.Manager == tree.Provider && p.Availability == tree.Available:
-		o = p.Infrastructure
-	case p.IsHostedControlPlane() && !p.NeverAvailable():
-		o = p.Pool
+	case p.Tree.Manager == tree.Provider && p.Tree.Availability == tree.Available:
+		o = p.Tree.Infrastructure
+	case p.Tree.IsHostedControlPlane() && !p.Tree.NeverAvailable():
+		o = p.Tree.Pool
 	default:
 		return chain.Link{}, false
 	}
@@ -159,7 +159,7 @@ func providerUpdate(p *Pool) (chain.Link, bool) {
 
 	c := providerReadiness(p, o)
 	if c.Type == "" {
-		o = p.Pool
+		o = p.Tree.Pool
 		c = o.Condition("InfrastructureReady")
 	}
 	// Severity Info marks a routine update rather than a failure.
@@ -170,7 +170,7 @@ func providerUpdate(p *Pool) (chain.Link, bool) {
 // a condition is always abnormal in a pool that is scaled to zero, so it is ignored there.
 func providerReadiness(p *Pool, o *tree.Object) tree.Condition {
 	ready := o.Condition("Ready")
-	if ready.Type != "" || p.WantsNoMachines {
+	if ready.Type != "" || p.Tree.WantsNoMachines {
 		return ready
 	}
 

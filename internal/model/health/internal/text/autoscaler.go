@@ -38,7 +38,7 @@ func replicasConflict(t *tree.Tree) string {
 
 // isScaling reports whether a replicas conflict can explain the pool's work. Otherwise it is a note.
 func isScaling(in cause.Input, h cause.Health) bool {
-	return h == cause.Progressing && in.Work != tree.Rollout
+	return h == cause.Progressing && in.Tree.Work != tree.Rollout
 }
 
 func topologyEntry(t *tree.Tree) model.Value {

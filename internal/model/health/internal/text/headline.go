@@ -14,18 +14,18 @@ func WorkSentence(in cause.Input, plan Plan) string {
 	switch {
 	case in.Tree.Pool.Deleting:
 		return "The pool is being deleted."
-	case in.Deleting():
-		return kindAndName(in.ParentCluster.Object) + " is being deleted, and the pool with it."
-	case in.Paused && in.Work == tree.Rollout:
-		return "The pool is paused with a pending change" + progressClause(in.Counts, plan)
-	case in.Paused:
+	case in.Tree.Deleting():
+		return kindAndName(in.Tree.ParentCluster.Object) + " is being deleted, and the pool with it."
+	case in.Tree.Paused && in.Tree.Work == tree.Rollout:
+		return "The pool is paused with a pending change" + progressClause(in.Tree.Counts, plan)
+	case in.Tree.Paused:
 		return "The pool is paused, and the input shows no pending change."
-	case in.Work == tree.Rollout:
-		return rolloutSentence(plan) + progressClause(in.Counts, plan)
+	case in.Tree.Work == tree.Rollout:
+		return rolloutSentence(plan) + progressClause(in.Tree.Counts, plan)
 	case plan.Stage != NoRollout:
 		return "The input does not show whether a rollout is pending."
-	case in.Work == tree.Scaling:
-		return scalingSentence(in.Counts)
+	case in.Tree.Work == tree.Scaling:
+		return scalingSentence(in.Tree.Counts)
 	}
 	return idleSentence(in)
 }
@@ -71,18 +71,18 @@ func scalingSentence(c tree.Counts) string {
 
 // idleSentence says "nothing rolls" only if no fault may keep a change from reaching the pool.
 func idleSentence(in cause.Input) string {
-	topologyFails := slices.ContainsFunc(in.Faults, func(f steps.Fault) bool { return f.Step == steps.ApplyClass })
+	topologyFails := slices.ContainsFunc(in.Pool.Faults, func(f steps.Fault) bool { return f.Step == steps.ApplyClass })
 	// An advisory fault (one that changes no health) may be over. A lifecycle hook blocks the whole
 	// topology.
-	mayHoldChange := slices.ContainsFunc(in.Faults, func(f steps.Fault) bool { return !f.Advisory || f.Step == steps.LifecycleHooks })
+	mayHoldChange := slices.ContainsFunc(in.Pool.Faults, func(f steps.Fault) bool { return !f.Advisory || f.Step == steps.LifecycleHooks })
 
 	switch {
 	case topologyFails:
 		return "No rollout is in progress, but the Cluster's topology fails to reconcile, so changes may be pending."
-	case in.HasPendingWork:
+	case in.Steps.HasPendingWork:
 		return "No rollout is in progress, but a controller has work left."
-	case len(in.ReportedSteps) > 0, mayHoldChange, in.Counts.Available == nil:
+	case len(in.Steps.ReportedSteps) > 0, mayHoldChange, in.Tree.Counts.Available == nil:
 		return "No rollout is in progress."
 	}
-	return machinesAre(*in.Counts.Available) + " up to date and available: nothing rolls."
+	return machinesAre(*in.Tree.Counts.Available) + " up to date and available: nothing rolls."
 }

@@ -25,7 +25,7 @@ func Next(in cause.Input, d cause.Diagnosis, plan Plan) []string {
 	default:
 	}
 
-	if next := describeRestOfRollout(plan); len(next) > 0 && in.Work == tree.Rollout {
+	if next := describeRestOfRollout(plan); len(next) > 0 && in.Tree.Work == tree.Rollout {
 		return next
 	}
 	return []string{subjectOf(in.Tree) + " waits for " + WaitingFor(in, d)}
@@ -93,17 +93,17 @@ func machinesLeft(plan Plan) []string {
 
 // WaitingFor says what has to happen next for the pool to be Healthy, or gone. It completes "waiting for".
 func WaitingFor(in cause.Input, d cause.Diagnosis) string {
-	c := in.Counts
-	_, hasUnobservedEdit := in.UnseenEdit()
+	c := in.Tree.Counts
+	_, hasUnobservedEdit := in.Pool.UnseenEdit()
 
 	switch {
 	case d.Health == cause.Healthy:
 		return ""
 	case d.Health == cause.Unknown && d.Chain[0].Reason != steps.NodesMissing:
 		return "a controller to report its status"
-	case in.Deleting() && tree.KnownGreater(c.Total, new(0)):
+	case in.Tree.Deleting() && tree.KnownGreater(c.Total, new(0)):
 		return countMachines(*c.Total) + " to be deleted"
-	case in.Deleting():
+	case in.Tree.Deleting():
 		return "its finalizers to be removed"
 	case d.Health == cause.Suspended:
 		return in.Holds[0].Until
@@ -119,7 +119,7 @@ func WaitingFor(in cause.Input, d cause.Diagnosis) string {
 		return countMachines(*c.Total-*c.Desired) + " to be deleted"
 	case d.Health != cause.Progressing:
 		return d.Chain[0].Subject() + " to recover"
-	case in.Work == tree.Rollout:
+	case in.Tree.Work == tree.Rollout:
 		return "the rollout to finish"
 	}
 	return "the controller to report that the pool is ready"
@@ -128,7 +128,7 @@ func WaitingFor(in cause.Input, d cause.Diagnosis) string {
 // Notes name the status fields that cannot be read, failures that the health does not reflect, and times
 // that the input lacks.
 func Notes(in cause.Input, health cause.Health) []string {
-	notes := in.UnreadableFields()
+	notes := in.Tree.UnreadableFields()
 	if failure := instanceFailureNote(in.Tree); failure != "" {
 		notes = append(notes, failure)
 	}
@@ -136,7 +136,7 @@ func Notes(in cause.Input, health cause.Health) []string {
 		notes = append(notes, conflict)
 	}
 
-	undated := slices.ContainsFunc(in.WaitingSteps, func(u steps.Unmet) bool { return u.State == steps.StartUnknown })
+	undated := slices.ContainsFunc(in.Steps.WaitingSteps, func(u steps.Unmet) bool { return u.State == steps.StartUnknown })
 	if undated && health == cause.Progressing {
 		notes = append(notes, "the input does not show when this work began, so explain cannot tell whether the work has stalled: add --show-managed-fields to kubectl get")
 	}
@@ -166,9 +166,9 @@ func instanceFailureNote(t *tree.Tree) string {
 
 // Hold describes a step at which the pool waits by design.
 func Hold(t *tree.Tree, u steps.Unmet) steps.Hold {
-	hold := steps.Hold{Kind: u.Hold, Object: u.Object.Object, Condition: u.Condition}
+	hold := steps.Hold{Kind: u.Hold(), Object: u.Object.Object, Condition: u.Condition}
 
-	if u.Hold == steps.HoldOthersFirst {
+	if u.Hold() == steps.HoldOthersFirst {
 		hold.Until = "the control plane"
 		hold.Advice = "the pool continues when the control plane is stable"
 		return hold
