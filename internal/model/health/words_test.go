@@ -214,7 +214,7 @@ func TestWordsDoNotMatter(t *testing.T) {
 	assert.Greater(t, neutralized, 15)
 	expected := []string{
 		"form-archive", "dump-json-lines", "cluster-without-pools-a", "explain-no-dump-a", "dump-without-pools-says-what-to-add",
-		"cluster-page-speaks-of-the-cluster", "standalone-machines-are-named", "empty-array-dump-a", "bracketed-credential-a",
+		"cluster-page-speaks-of-the-cluster", "standalone-machines-are-named", "cluster-of-machinesets", "empty-array-dump-a", "bracketed-credential-a",
 	}
 	assert.ElementsMatch(t, expected, lists.Distinct(withoutPools), "only these are no YAML or have no pool")
 }
