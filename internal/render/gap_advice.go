@@ -55,7 +55,7 @@ const (
 	DownloadIt = "remove its entry from --unrelated or the setting unrelated, and run with --fetch"
 	repairIt   = "repair the file" + orIgnoreIt
 
-	orIgnoreIt = ", or leave it out with --ignore"
+	orIgnoreIt = ", or leave it out with --ignore if it affects no machines"
 )
 
 // UnrelatedAdvice is a clause that proposes --unrelated.

@@ -90,13 +90,13 @@ func UnavailableGap(err error) Gap {
 func Malformed(o *model.Object) (Gap, bool) {
 	switch {
 	case strings.Contains(o.Namespace, "{{") || strings.Contains(o.Name, "{{"):
-		gap := NewGap("the file is a template that is not rendered", RenderIt+", or leave the file out with --ignore")
+		gap := NewGap("the file is a template that is not rendered", RenderIt+", or leave the file out with --ignore if it affects no machines")
 		gap.Position = o.At(o.Value)
 		return gap, true
 	case o.Name == "" && !o.Find("metadata", "generateName").Exists():
 		gap := NewGap(
 			"a "+o.Kind+" without metadata.name cannot be compared with anything",
-			"give the object a name, or leave the file out with --ignore",
+			"give the object a name, or leave the file out with --ignore if it affects no machines",
 		)
 		gap.Position = o.At(o.Value)
 		gap.Cause = NamelessObject

@@ -203,7 +203,7 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	isBase := g.Prefix != "" && s.Label == ""
 	if !isBase || !g.otherRevisionHas(dir) {
 		r.addMissingFolderToApproval(dir)
-		how := "correct the path, or remove the " + kindName(r.node.id)
+		how := "correct the path, or remove the " + kindName(r.node.id) + ", which may delete everything that it has applied"
 		if s.Label != "" && !s.Exact() {
 			how = "check out that folder in the copy that --source names, or correct the path"
 		}

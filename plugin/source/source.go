@@ -152,7 +152,7 @@ func loadOnce(ctx context.Context, o Options) (pipeline.Streamed, error) {
 			return c.err
 		},
 		Problem: func(e *Error) {
-			b.Problem(model.Problem{Position: e.Position, Message: e.Problem, How: cmp.Or(e.How, "repair the file, or leave it out with --ignore"), Idle: e.Idle})
+			b.Problem(model.Problem{Position: e.Position, Message: e.Problem, How: cmp.Or(e.How, "repair the file, or leave it out with --ignore if it affects no machines"), Idle: e.Idle})
 		},
 	}
 	summary, err := read(ctx, o, m, asObjects)

@@ -54,6 +54,6 @@ func planSubmodule(r *render.Recipe, file string) {
 	r.Read(r.Graph.WorkTree(), file)
 	r.AddGap(render.NewGap(
 		"the commit of this submodule is not available",
-		"run `git submodule update --init` with enough history, or leave the submodule out with --ignore",
+		"run `git submodule update --init` with enough history, or leave the submodule out with --ignore if it affects no machines",
 	))
 }

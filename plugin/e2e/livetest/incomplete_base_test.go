@@ -160,7 +160,6 @@ func TestIncompleteLiveBase(t *testing.T) {
 	t.Run("the role may not read the control plane", func(t *testing.T) {
 		account := userNamed(t, p, "clusters-only", tempManifest(t, clustersOnlyRole))
 		got := runLiveGate(t, account, upgraded)
-		t.Log(got.out)
 		assert.Equal(t, 1, got.code, got.errOut)
 		assert.Contains(t, verdictParagraph(got), "kubeadmcontrolplanes.controlplane.cluster.x-k8s.io")
 		assert.Contains(t, verdictParagraph(got), "machinedeployments.cluster.x-k8s.io")

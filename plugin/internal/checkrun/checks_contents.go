@@ -157,7 +157,7 @@ func brokenFiles(change *pipeline.Change) []unreadPart {
 		wasChecked := before != nil && slices.ContainsFunc(before.Objects, hasVersionOrModule)
 		namesVersion := !after.Template && bytes.Contains(text, []byte(versions.DefaultVersionKey))
 		if wasChecked || namesVersion {
-			out = append(out, unreadPart{name + ", which does not parse", "fix the file, or exclude it with --ignore"})
+			out = append(out, unreadPart{name + ", which does not parse", "fix the file, or exclude it with --ignore if it affects no machines"})
 		}
 	}
 	return out

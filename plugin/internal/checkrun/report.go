@@ -48,7 +48,7 @@ func UnreadFileNotes(problems []model.Problem) []model.NotEvaluated {
 			n.Because = at + ": " + p.Message
 		}
 		if n.How == "" {
-			n.How = "fix the file, or exclude it with --ignore"
+			n.How = "fix the file, or exclude it with --ignore if it affects no machines"
 		}
 		out = append(out, n)
 	}

@@ -42,7 +42,7 @@ func (a CheckOutcome) needsRelease() bool {
 // advice returns the location of the first finding that blocks a commit, and what to do about it.
 func (a CheckOutcome) advice(findings []*model.Finding, parent string) (file, remedy string) {
 	if manifestErr, ok := errors.AsType[*manifest.Error](a.Err); ok {
-		return fileAndLine(manifestErr.Position), "correct the file, or leave it out with --ignore"
+		return fileAndLine(manifestErr.Position), "correct the file, or leave it out with --ignore if it affects no machines"
 	}
 	if len(findings) == 0 {
 		return "", "check out the commit, and run `kubectl rollout-pin check --no-rollout --base-ref " + parent + "` for details"

@@ -136,7 +136,7 @@ func (c fileChange) toChange(name string, file pipeline.ChangedFile) Change {
 		entry.PassesUnread = !file.IsDocumentation() && !file.IsSettings()
 	}
 
-	how := "name the file with --filename, or leave it out with --ignore, or " + reviewAdvice
+	how := "name the file with --filename, or leave it out with --ignore if it affects no machines, or " + reviewAdvice
 	if c.unrenderedObject == "" && c.suspicion != nil {
 		how = c.suspicion.how
 		entry.needsRelease = c.suspicion.needsRelease

@@ -61,7 +61,7 @@ func (f unreadFiles) findSuspicion(name string) *suspicion {
 	if embedded := file.EmbeddedManifests(); len(embedded) > 0 {
 		return &suspicion{
 			reason: "the text of this file contains the manifest of a " + cmp.Or(embedded[0].Kind, "pool") + ", but " + nothingReads + " the file",
-			how:    "pipe the generated manifests to check -f -, or leave the file out with --ignore, or " + reviewAdvice,
+			how:    "pipe the generated manifests to check -f -, or leave the file out with --ignore if it affects no machines, or " + reviewAdvice,
 		}
 	}
 	if found := f.keySuspicion(name, anyUnit); found != nil {
@@ -79,7 +79,7 @@ func (f unreadFiles) yttSuspicion(name string) *suspicion {
 	if reason == "" {
 		return nil
 	}
-	return &suspicion{reason: reason, how: "pipe the output of ytt to check -f -, or leave the file out with --ignore, or " + reviewAdvice}
+	return &suspicion{reason: reason, how: "pipe the output of ytt to check -f -, or leave the file out with --ignore if it affects no machines, or " + reviewAdvice}
 }
 
 // valuesSuspicion adds the consequence and the remedy to the evidence against a values file.
@@ -220,7 +220,7 @@ func DeclareRelease(file string, unread ...string) string {
 		candidates = " (the same folder also has " + lists.JoinAtMost(lists.Map(beside, path.Base), maxNamedValuesFiles) + ")"
 	}
 	return "if you pass this file to helm, add `releases: [{name: NAME, namespace: NAMESPACE, repository: URL, chart: CHART, version: VERSION, values: [" + values +
-		"]}]` to .rollout-pin.yaml, and list all values files in the order of helm's -f flags" + candidates + "; otherwise leave the file out with --ignore, or " + reviewAdvice
+		"]}]` to .rollout-pin.yaml, and list all values files in the order of helm's -f flags" + candidates + "; otherwise leave the file out with --ignore if it affects no machines, or " + reviewAdvice
 }
 
 const maxNamedValuesFiles = 5
