@@ -1,11 +1,13 @@
 package pipeline
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -60,17 +62,42 @@ func editedExports(head, base *Side) exportSet {
 
 	before := base.Snapshot()
 	isDump := hasPoolsFromCluster(head.Plain)
+	differs := func(ref model.Reference) bool {
+		old, inBase := before.Get(ref.GroupKind, ref.Namespace, ref.Name)
+		now, inHead := head.Plain.Get(ref.GroupKind, ref.Namespace, ref.Name)
+		return inBase && inHead && editableContent(old) != editableContent(now)
+	}
+
 	edited := exportSet{}
 	for _, o := range exports {
-		old, inBase := before.Get(o.GroupKind(), o.Namespace, o.Name)
-		specDiffers := inBase && manifest.Canonical(old.Find("spec")) != manifest.Canonical(o.Find("spec"))
+		_, inBase := before.Get(o.GroupKind(), o.Namespace, o.Name)
+		isEdited := differs(o.Reference()) || slices.ContainsFunc(sourcesAndValues(o), differs)
 		// If the base lacks the object or has rendered it, only the delivered objects can be compared.
 		needsOutput := !inBase || base.Plain == nil
-		if specDiffers || needsOutput && !isDump {
+		if isEdited || needsOutput && !isDump {
 			edited[o.Reference()] = true
 		}
 	}
 	return edited
+}
+
+func editableContent(o *model.Object) string {
+	return manifest.Canonical(o.Value, "apiVersion", "metadata", "status", "operation") // Argo CD sets operation during a sync.
+}
+
+// sourcesAndValues lists the objects from which a HelmRelease or Kustomization is rendered.
+func sourcesAndValues(o *model.Object) []model.Reference {
+	var out []model.Reference
+	add := func(group string, refs ...model.Value) {
+		for _, ref := range lists.Filter(refs, model.Value.Exists) {
+			kind := model.GroupKind{Group: group, Kind: ref.Find("kind").Text()}
+			out = append(out, model.Reference{GroupKind: kind, Namespace: cmp.Or(ref.Find("namespace").Text(), o.Namespace), Name: ref.Find("name").Text()})
+		}
+	}
+	spec := o.Find("spec")
+	add(wellknown.FluxSourceGroup, spec.Find("sourceRef"), spec.Find("chartRef"), spec.Find("chart", "spec", "sourceRef"))
+	add("", slices.Concat(spec.Find("valuesFrom").Items(), spec.Find("postBuild", "substituteFrom").Items())...)
+	return out
 }
 
 func hasPoolsFromCluster(s *model.Snapshot) bool {
