@@ -4,18 +4,12 @@
 package chart
 
 import (
-	"cmp"
-	"context"
-	"maps"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
-	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/valuesfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -109,100 +103,6 @@ func LocalWithoutExamples(r *render.Recipe, s *render.Source, dir string) *Chart
 	r.Remote = r.Remote || c.remote
 	r.ListFiles(s, c.files, lists.Filter(c.files, func(name string) bool { return name == dir || path.Base(name) == discover.ChartFile }))
 	return c
-}
-
-// inspectFolder finds the files of a chart and of its local dependencies, and computes their digests.
-// It then sets up the lazy functions of the Chart, which charts with equal files share.
-func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
-	c := &Chart{name: g.Store().File(t, path.Join(dir, discover.ChartFile)).Document().Find("name").Text()}
-	var digestParts, exactDigestParts []string
-	seen := map[string]bool{}
-	readsOutsideFolder, needsNoDownload := false, true
-	for queue := t.Files(dir); len(queue) > 0; queue = queue[1:] {
-		name := queue[0]
-		if seen[name] {
-			continue
-		}
-		seen[name] = true
-		resolved, _ := t.Resolve(name) // a broken link has no content
-		if resolved != name && resolved != "" {
-			queue = append(queue, t.Files(resolved)...)
-			readsOutsideFolder = true
-		}
-		exactDigestParts = append(exactDigestParts, name, resolved, t.ID(name))
-		readsOutsideFolder = readsOutsideFolder || !revision.Within(name, dir)
-		if !render.MayAffectOutput(name) {
-			continue
-		}
-		c.files = append(c.files, name)
-		// An additional values file is recorded by the units that use it.
-		if !isValuesFile(dir, name) && !g.IsApproval(t, name) {
-			digestParts = append(digestParts, strings.TrimPrefix(name, dir+"/"), contentID(g, t, name))
-		}
-		if base := path.Base(name); base != discover.ChartFile && base != "requirements.yaml" {
-			continue
-		}
-		for _, dependency := range g.Store().File(t, name).Document().Find("dependencies").Items() {
-			url := dependency.Find("repository").Text()
-			if local, ok := strings.CutPrefix(url, "file://"); ok {
-				queue = append(queue, t.Files(path.Join(path.Dir(name), local))...)
-				readsOutsideFolder = true
-			} else if url != "" && !t.IsDir(path.Join(path.Dir(name), "charts")) { // a download may hold anything
-				c.remote = true
-				c.content = render.AnyContent
-				needsNoDownload = false
-			} else if url != "" && path.Dir(name) == dir { // Helm downloads none for a subchart
-				needsNoDownload = needsNoDownload && isVendored(g, t, dir, dependency)
-			}
-			if t != g.Other { // a host that only the other revision names must not become trusted
-				g.NoteURL(url)
-			}
-		}
-	}
-
-	c.Digest, c.exactDigest = manifest.Hash(digestParts...), manifest.Hash(exactDigestParts...)
-	return render.OncePerRenderer(g, chartKey(c.exactDigest), func() *Chart {
-		c.topLevelKeys = sync.OnceValue(func() map[string]bool { return findTopLevelKeys(g, t, dir, c.files) })
-		// reachable are the files that can reach the output. The others are examples.
-		reachable := c.files
-		if !readsOutsideFolder {
-			reachable = reachableFiles(g, t, dir, c.files)
-		}
-		facts := scanFiles(g, t, c.files)
-		c.Examples = facts.content
-		facts.content &= scanFiles(g, t, reachable).content | ^manifest.Definitions // ignore Flux and Argo CD kinds in examples
-		c.add(facts)
-		if c.readsFiles { // .Files can read dotfiles too
-			reachable = lists.Filter(slices.Sorted(maps.Keys(seen)), func(name string) bool { return path.Ext(name) != ".md" })
-		}
-
-		c.anyTextMatches = func(matches func(string) bool) bool { return anyFileMatches(t, reachable, matches) }
-		c.isUnrelated = sync.OnceValue(func() bool {
-			return needsNoDownload && !slices.ContainsFunc(reachable, func(name string) bool { return fileNamesMachines(g, t, name) })
-		})
-		c.localMachineKeys = sync.OnceValue(func() *valuesfile.Chart { return keysInTree(g, t, dir, c.files) })
-		c.machineKeys = sync.OnceValues(func() (*valuesfile.Chart, bool) {
-			if needsNoDownload {
-				return c.localMachineKeys(), true
-			}
-			keys, ok := keysInLoadedChart(g, c)
-			return cmp.Or(keys, c.localMachineKeys()), ok || c.localMachineKeys() != nil
-		})
-
-		showsPools := func(ctx context.Context) bool {
-			return c.localMachineKeys() != nil || !needsNoDownload && dependenciesShowPools(ctx, g, t, dir)
-		}
-		c.hasPoolsOffline = sync.OnceValue(func() bool { return showsPools(fetch.Offline(g.Context())) })
-		c.hasPoolsInDependencies = sync.OnceValue(func() bool { return showsPools(g.Context()) })
-
-		declared := dependenciesOf(g, t, dir)
-		c.downloads = func() (string, bool) { return declared.digest(g) }
-		c.Load = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.Load, t, dir, declared) })
-		if t.IsFile(path.Join(dir, "Chart.lock")) || t.IsFile(path.Join(dir, "requirements.lock")) {
-			c.loadLocked = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.LoadLocked, t, dir, declared) })
-		}
-		return c
-	})
 }
 
 func findTopLevelKeys(g *render.Graph, t *revision.Tree, dir string, files []string) map[string]bool {

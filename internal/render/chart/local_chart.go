@@ -1,0 +1,145 @@
+package chart
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"slices"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/valuesfile"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// inspectFolder returns the chart in a folder of a git source. Revisions in which its files are equal
+// share one Chart, so that it is searched and loaded only once.
+func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
+	files := listChartFiles(g, t, dir)
+	if t != g.Other { // --fetch must not trust a host that only the other revision names
+		for _, url := range files.dependencyURLs {
+			g.NoteURL(url)
+		}
+	}
+
+	exactDigest := files.exactDigest(t)
+	return render.OncePerRenderer(g, chartKey(exactDigest), func() *Chart {
+		c := &Chart{
+			name:        g.Store().File(t, path.Join(dir, discover.ChartFile)).Document().Find("name").Text(),
+			files:       files.inputs(),
+			Digest:      files.digest(g, t, dir),
+			exactDigest: exactDigest,
+			remote:      files.dependencies == notVendored,
+		}
+		local := &localChart{graph: g, tree: t, dir: dir, files: files, declared: dependenciesOf(g, t, dir), chart: c}
+		local.scanTexts()
+		local.setFunctions()
+		return c
+	})
+}
+
+// localChart implements the lazy functions of a Chart for a folder in git.
+type localChart struct {
+	graph    *render.Graph
+	tree     *revision.Tree
+	dir      string
+	files    chartFiles
+	declared *declaredDependencies
+	chart    *Chart
+	// reachable are the files whose text can reach the output. The others, such as examples, cannot.
+	reachable []string
+}
+
+// scanTexts finds the reachable files, and the classes of objects that the chart may produce.
+func (l *localChart) scanTexts() {
+	c := l.chart
+	l.reachable = c.files
+	if !l.files.readsOutsideFolder {
+		l.reachable = reachableFiles(l.graph, l.tree, l.dir, c.files)
+	}
+
+	c.textFacts = scanFiles(l.graph, l.tree, c.files)
+	c.Examples = c.content
+	if !scanFiles(l.graph, l.tree, l.reachable).content.Has(manifest.Definitions) {
+		c.content &^= manifest.Definitions // a HelmRelease among the examples does not make the chart define units
+	}
+	if c.remote {
+		c.content |= render.AnyContent // a download may hold anything
+	}
+
+	if c.readsFiles { // .Files can read examples and dotfiles too
+		l.reachable = lists.Filter(lists.SortedUnique(l.files.all), func(name string) bool { return path.Ext(name) != ".md" })
+	}
+}
+
+func (l *localChart) setFunctions() {
+	c := l.chart
+	c.Load = sync.OnceValues(l.load)
+	if l.hasLockFile() {
+		c.loadLocked = sync.OnceValues(l.loadLocked)
+	}
+	c.downloads = l.downloads
+	c.anyTextMatches = l.anyTextMatches
+	c.isUnrelated = sync.OnceValue(l.isUnrelated)
+	c.topLevelKeys = sync.OnceValue(l.topLevelKeys)
+	c.localMachineKeys = sync.OnceValue(l.localMachineKeys)
+	c.machineKeys = sync.OnceValues(l.machineKeys)
+	c.hasPoolsOffline = sync.OnceValue(func() bool { return l.showsPools(fetch.Offline(l.graph.Context())) })
+	c.hasPoolsInDependencies = sync.OnceValue(func() bool { return l.showsPools(l.graph.Context()) })
+}
+
+func (l *localChart) needsDownload() bool { return l.files.dependencies != allInGit }
+
+func (l *localChart) hasLockFile() bool {
+	return l.tree.IsFile(path.Join(l.dir, "Chart.lock")) || l.tree.IsFile(path.Join(l.dir, "requirements.lock"))
+}
+
+func (l *localChart) load() (*helm.Chart, error) {
+	return loadFolder(l.graph, helm.Load, l.tree, l.dir, l.declared)
+}
+
+func (l *localChart) loadLocked() (*helm.Chart, error) {
+	return loadFolder(l.graph, helm.LoadLocked, l.tree, l.dir, l.declared)
+}
+
+func (l *localChart) downloads() (digest string, ok bool) { return l.declared.digest(l.graph) }
+
+func (l *localChart) anyTextMatches(matches func(text string) bool) bool {
+	return anyFileMatches(l.tree, l.reachable, matches)
+}
+
+func (l *localChart) isUnrelated() bool {
+	namesMachines := func(name string) bool { return fileNamesMachines(l.graph, l.tree, name) }
+	return !l.needsDownload() && !slices.ContainsFunc(l.reachable, namesMachines)
+}
+
+func (l *localChart) topLevelKeys() map[string]bool {
+	return findTopLevelKeys(l.graph, l.tree, l.dir, l.chart.files)
+}
+
+// localMachineKeys returns the values that the machine templates in git read, or nil without such templates.
+func (l *localChart) localMachineKeys() *valuesfile.Chart {
+	return keysInTree(l.graph, l.tree, l.dir, l.chart.files)
+}
+
+// machineKeys includes the remote dependencies, and falls back to the files in git if they are unavailable.
+func (l *localChart) machineKeys() (keys *valuesfile.Chart, ok bool) {
+	inGit := l.chart.localMachineKeys()
+	if !l.needsDownload() {
+		return inGit, true
+	}
+	withDependencies, isLoaded := keysInLoadedChart(l.graph, l.chart)
+	return cmp.Or(withDependencies, inGit), isLoaded || inGit != nil
+}
+
+func (l *localChart) showsPools(ctx context.Context) bool {
+	if l.chart.localMachineKeys() != nil {
+		return true
+	}
+	return l.needsDownload() && dependenciesShowPools(ctx, l.graph, l.tree, l.dir)
+}
