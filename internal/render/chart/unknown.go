@@ -140,61 +140,61 @@ func (u *unknownMarker) objectsOf(template string, d partial.Document) []*render
 // markObject adds an opaque field for each field of d that has an unknown cause, and masks the stand-ins.
 func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 	u.out.Unbounded = u.out.Unbounded || kinds.MachineRelated(o.Object)
+	object := objectFacts{
+		kind:               o.GroupKind(),
+		value:              o.Value,
+		changeDigest:       u.StepState.ChangeDigest(),
+		mayReplaceMachines: func() bool { return u.mayReplaceMachines(o) },
+	}
+
 	var maskedPaths [][]string
 	for i, field := range append([]partial.Field{d.Guard}, d.Fields...) {
-		value := manifest.ValueAt(o.Value, field.Path)
-		isGuard := i == 0 // the conditions under which the object exists
-		mark := render.Opaque{Field: fieldName(field.Path), Token: field.Token, Layout: field.Layout, Reason: u.reason(field.Causes), Computed: true, Guard: isGuard}
+		class, isUnknown := classifyField(field, object)
+		if !isUnknown {
+			continue
+		}
+
+		mark := class.mark
+		mark.Guard = i == 0 // d.Guard stands for the conditions under which the object exists
+		mark.Reason = u.reason(field.Causes)
 		mark.Remedy = u.valuesRemedy(field.Causes)
-		mark.Unanswered = field.Causes.Has(partial.Lookup)
-		mark.Conditional = field.Causes.Has(partial.EncryptedBranch)
-
-		// A chart may keep a random value stable by looking it up, so the `lookup` is the real cause.
-		if field.Causes.Has(partial.Lookup) {
+		if mark.Unanswered {
+			// A chart may keep a random value stable by looking it up, so the `lookup` is the real cause.
 			o.Opaque = slices.DeleteFunc(o.Opaque, func(old render.Opaque) bool { return old.Random && old.Field == mark.Field })
-		} else if field.Causes.Sources == partial.Random {
-			continue // markRandomFields has marked it
-		}
-		if field.Causes.Sources == 0 {
-			continue
-		}
-		// Pausing replaces no machine, so it may depend on overridable values.
-		if field.Causes.Sources == partial.Assumed && mark.Field == "spec.paused" {
-			continue
-		}
-
-		// A stand-in is masked so that no rule takes it for the real value. Names and kinds are not
-		// masked: if they differ between revisions, a known input made them differ.
-		mark.Masked = field.StandIn && value.Present() && !value.IsMap() && !value.IsList() && !isIdentifyingField(field.Path)
-		hasProbableValue := !field.Causes.Has(^(partial.Assumed | partial.Capability))
-		mark.Assumed = hasProbableValue && !mark.Masked
-		if mark.Masked && kinds.DescribesMachines(o.GroupKind()) {
-			maskedPaths = append(maskedPaths, field.Path)
-		}
-		// Collect the unknown fields that can replace machines, for the gaps that markUnknown adds.
-		if field.Causes.Has(unpredictable|partial.Encrypted) && render.AffectsMachines(field.Path) && u.mayReplaceMachines(o) {
-			u.encryptedMayRoll = u.encryptedMayRoll || field.Causes.Has(partial.Encrypted)
-			u.effectDigests = append(u.effectDigests, manifest.Hash(o.Kind, o.Namespace, o.Name, mark.Field, field.Token, field.Layout))
-			if field.Causes.Has(unpredictable) {
-				u.rolloutCauses = u.rolloutCauses.With(field.Causes)
-				mark.Token, mark.Layout = u.unpredictableToken(o, field)
-			}
-		}
-		if field.Causes.Has(unpredictable) && render.AffectsMachines(field.Path) && render.IsUnknownCustomKind(o.GroupKind()) {
-			// The setting machineKinds may relate this kind to machines, so any edit of the release
-			// counts.
-			mark.Token = u.StepState.ChangeDigest()
 		}
 		o.Opaque = append(o.Opaque, mark)
-	}
 
-	if len(maskedPaths) > 0 {
-		o.Object = manifest.EditedCopy(o.Object, func(root *yaml.Node) {
-			for _, keys := range maskedPaths {
-				manifest.SetAt(root, keys, manifest.StringNode(notKnown))
-			}
-		})
+		if class.mayRoll {
+			u.notePossibleRollout(o, field)
+		}
+		if class.needsMask {
+			maskedPaths = append(maskedPaths, field.Path)
+		}
 	}
+	maskStandIns(o, maskedPaths)
+}
+
+// notePossibleRollout collects an unknown field that can replace machines, for the gaps that markUnknown adds.
+func (u *unknownMarker) notePossibleRollout(o *render.Object, field partial.Field) {
+	u.effectDigests = append(u.effectDigests, manifest.Hash(o.Kind, o.Namespace, o.Name, fieldName(field.Path), field.Token, field.Layout))
+	if field.Causes.Has(partial.Encrypted) {
+		u.encryptedMayRoll = true
+	}
+	if field.Causes.Has(unpredictable) {
+		u.rolloutCauses = u.rolloutCauses.With(field.Causes)
+	}
+}
+
+// maskStandIns replaces the values at some paths of an object by notKnown.
+func maskStandIns(o *render.Object, maskedPaths [][]string) {
+	if len(maskedPaths) == 0 {
+		return
+	}
+	o.Object = manifest.EditedCopy(o.Object, func(root *yaml.Node) {
+		for _, keys := range maskedPaths {
+			manifest.SetAt(root, keys, manifest.StringNode(notKnown))
+		}
+	})
 
 	// The rules would parse the masked text as a version, unless it is marked as a variable.
 	for _, keys := range maskedPaths {
@@ -202,16 +202,6 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 			o.Placeholders = append(slices.Clip(o.Placeholders), model.Placeholder{Use: model.Unsubstituted, Text: notKnown, Field: v.Path(), Position: o.At(v)})
 		}
 	}
-}
-
-// unpredictableToken returns the two digests by which a field with an unpredictable cause is compared.
-// Both detect a change, but only token enters stored approvals. After a `lookup`, and in a ConfigMap or
-// Secret, token is the unit's digest, so any edit of the release counts. Otherwise token is empty.
-func (u *unknownMarker) unpredictableToken(o *render.Object, field partial.Field) (token, layout string) {
-	if field.Causes.Has(partial.Lookup) || manifest.ContentOf(o.GroupKind()) == manifest.Values {
-		return u.StepState.ChangeDigest(), field.Layout
-	}
-	return "", field.Token + field.Layout
 }
 
 // notKnown replaces a stand-in before the rules see it. It looks like ciphertext, which they do not

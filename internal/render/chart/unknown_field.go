@@ -1,0 +1,89 @@
+package chart
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// fieldClass says how to treat a field of a chart's output that depends on an unknown input. Take this
+// line of a MachineDeployment, whose value SOPS has encrypted:
+//
+//	version: {{ .Values.kubernetesVersion }}
+//
+// The chart was rendered with a stand-in for the value. The field gets a mark, whose token is compared
+// between revisions instead. It needs a mask, and new ciphertext may roll the pool.
+type fieldClass struct {
+	// mark lacks the reason and the remedy, which depend on the release.
+	mark render.Opaque
+	// needsMask is true if rules would otherwise take the stand-in for the real value.
+	needsMask bool
+	// mayRoll is true if the field has no probable value, and a change of it can replace machines.
+	mayRoll bool
+}
+
+// objectFacts are what classifyField needs to know about the object that has the field.
+type objectFacts struct {
+	kind  model.GroupKind
+	value model.Value
+	// changeDigest is that of the release. As a token, it makes any edit of the release change the field.
+	changeDigest string
+	// mayReplaceMachines may search the other objects of the release, so it is called only if needed.
+	mayReplaceMachines func() bool
+}
+
+// classifyField returns false for a field that needs no mark.
+func classifyField(field partial.Field, object objectFacts) (class fieldClass, isUnknown bool) {
+	causes, name := field.Causes, fieldName(field.Path)
+	switch {
+	case causes.Sources == 0:
+		return fieldClass{}, false
+	case causes.Sources == partial.Random:
+		return fieldClass{}, false // markRandomFields has marked it
+	case causes.Sources == partial.Assumed && name == "spec.paused":
+		return fieldClass{}, false // pausing replaces no machine, so a hidden values file may override it
+	}
+
+	// Names and kinds are not masked: if they differ between revisions, a known input made them differ.
+	value := manifest.ValueAt(object.value, field.Path)
+	isSingleValue := value.Present() && !value.IsMap() && !value.IsList()
+	isMasked := field.StandIn && isSingleValue && !isIdentifyingField(field.Path)
+	hasProbableValue := !causes.Has(^(partial.Assumed | partial.Capability))
+	mayRoll := causes.Has(unpredictable|partial.Encrypted) && render.AffectsMachines(field.Path) && object.mayReplaceMachines()
+
+	mark := render.Opaque{
+		Field:       name,
+		Computed:    true,
+		Masked:      isMasked,
+		Assumed:     hasProbableValue && !isMasked,
+		Unanswered:  causes.Has(partial.Lookup),
+		Conditional: causes.Has(partial.EncryptedBranch),
+	}
+	mark.Token, mark.Layout = comparedDigests(field, object, mayRoll)
+	return fieldClass{mark: mark, needsMask: isMasked && kinds.DescribesMachines(object.kind), mayRoll: mayRoll}, true
+}
+
+// comparedDigests returns the two digests by which a field is compared. Both detect a change, but only
+// token enters stored approvals.
+func comparedDigests(field partial.Field, object objectFacts, mayRoll bool) (token, layout string) {
+	token, layout = field.Token, field.Layout
+	if !field.Causes.Has(unpredictable) {
+		return token, layout
+	}
+
+	isConfigMapOrSecret := manifest.ContentOf(object.kind) == manifest.Values
+	switch {
+	case mayRoll && (field.Causes.Has(partial.Lookup) || isConfigMapOrSecret):
+		token = object.changeDigest
+	case mayRoll: // a branch on an encrypted value, for which stored approvals have no token
+		token, layout = "", field.Token+field.Layout
+	}
+
+	// The setting machineKinds may relate an unknown kind to machines.
+	if render.AffectsMachines(field.Path) && render.IsUnknownCustomKind(object.kind) {
+		token = object.changeDigest
+	}
+	return token, layout
+}
