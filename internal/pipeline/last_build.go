@@ -10,14 +10,23 @@ import (
 )
 
 // buildHistory searches the first-parent commits before a base, newest first, for the last commit at
-// which a broken unit (a chart, Kustomization or the like) still built.
+// which a broken unit (a chart, Kustomization or the like) still built:
+//
+//	Monday   The Kustomization builds, and Flux applies it.
+//	Tuesday  A commit edits a machine template, and also lists a file that does not exist.
+//	         Flux applies nothing. This commit is the base.
+//	Today    The change that is being checked adds the file. Flux applies Tuesday's edit too.
+//
+// The cluster still has Monday's objects, so the change must be compared with those.
 type buildHistory struct {
-	base             *render.Graph
-	commits          []string
+	base    *render.Graph
+	commits []string
+	// resultIfNotFound says why commits ends, for a unit that fails in all of them.
 	resultIfNotFound Search
 	isPartialClone   bool
 	trees            *revision.Commits
-	graphs           map[string]*render.Graph
+	// graphs caches the units of each commit that a search may still visit.
+	graphs map[string]*render.Graph
 	// searched are the dependencies whose own last build was already searched for.
 	searched []*render.Unit
 }
@@ -46,27 +55,36 @@ func openBuildHistory(base *render.Graph, ref string) (*buildHistory, error) {
 	}
 
 	return &buildHistory{
-		base: base, commits: commits, resultIfNotFound: end, isPartialClone: repository.Partial(ctx),
-		trees: revision.OpenCommits(ctx, base.GitDir), graphs: map[string]*render.Graph{},
+		base:             base,
+		commits:          commits,
+		resultIfNotFound: end,
+		isPartialClone:   repository.Partial(ctx),
+		trees:            revision.OpenCommits(ctx, base.GitDir),
+		graphs:           map[string]*render.Graph{},
 	}, nil
 }
 
-// graphAt returns the units of commits[index], or nil where the history ends.
-func (h *buildHistory) graphAt(index int) (*render.Graph, error) {
+// canRead reports whether commits[index] exists, and the clone has its files. In a partial clone, a file
+// that was not downloaded would look like one that is missing, so the history is cut at such a commit.
+func (h *buildHistory) canRead(index int) bool {
 	if index >= len(h.commits) {
-		return nil, nil
+		return false
 	}
 	commit := h.commits[index]
-	if g := h.graphs[commit]; g != nil {
-		return g, nil
+	repository := git.Repository{Dir: h.base.GitDir}
+	if !h.isPartialClone || h.graphs[commit] != nil || repository.HasFiles(h.base.Context(), commit) {
+		return true
 	}
 
-	// A file that the clone lacks would look like one that does not build.
-	repository := git.Repository{Dir: h.base.GitDir}
-	if h.isPartialClone && !repository.HasFiles(h.base.Context(), commit) {
-		h.commits = h.commits[:index]
-		h.resultIfNotFound = CloneEnds
-		return nil, nil
+	h.commits = h.commits[:index]
+	h.resultIfNotFound = CloneEnds
+	return false
+}
+
+// graphAt returns the units of a commit.
+func (h *buildHistory) graphAt(commit string) (*render.Graph, error) {
+	if g := h.graphs[commit]; g != nil {
+		return g, nil
 	}
 
 	files, err := h.trees.Tree(commit)
@@ -81,18 +99,16 @@ func (h *buildHistory) graphAt(index int) (*render.Graph, error) {
 	return g, nil
 }
 
-// restore replaces the output of each unit with that of its last build, searching from
+// restore replaces the output of each unit of g with that of its last build, searching from
 // commits[startIndex]. It returns a result for each unit.
 func (h *buildHistory) restore(g *render.Graph, units []*render.Unit, startIndex int) ([]lastBuild, error) {
 	builds := map[*render.Unit]lastBuild{}
 	failing := units
-	for at := startIndex; len(failing) > 0; at++ {
-		earlier, err := h.graphAt(at)
+	for at := startIndex; len(failing) > 0 && h.canRead(at); at++ {
+		commit := h.commits[at]
+		earlier, err := h.graphAt(commit)
 		if err != nil {
 			return nil, err
-		}
-		if earlier == nil {
-			break
 		}
 
 		if err := h.restoreDependencies(earlier, failing, at); err != nil {
@@ -111,13 +127,14 @@ func (h *buildHistory) restore(g *render.Graph, units []*render.Unit, startIndex
 			case render.Absent:
 				builds[failing[i]] = lastBuild{search: NeverBuilt}
 			case render.Built:
-				builds[failing[i]] = lastBuild{search: Found, commit: h.commits[at], graph: earlier, inputs: result.Inputs}
+				builds[failing[i]] = lastBuild{search: Found, commit: commit, graph: earlier, inputs: result.Inputs}
 			}
 		}
 		failing = stillFailing
 
-		if g == h.base {
-			delete(h.graphs, h.commits[at]) // no search comes back to it
+		// The searches for dependencies run ahead of the search for the base, which visits a commit last.
+		if isSearchForBase := g == h.base; isSearchForBase {
+			delete(h.graphs, commit)
 		}
 	}
 

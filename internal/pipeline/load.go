@@ -19,14 +19,15 @@ import (
 // Load reads and renders one side (base or head) of a change. It first streams the input as plain
 // manifests, so dumps of any size stay cheap. Only if that finds something to render, such as a chart
 // or a Kustomization, does it discover the units (what is rendered as a whole), in one graph for each
-// repository or archive.
+// repository or archive:
+//
+//	-f dump.yaml      The objects are used as they are.
+//	-f clusters/east  A folder with a kustomization.yaml is built.
+//	-f pools          A folder of plain manifests is used as it is, unless a Flux or Argo CD object
+//	                  elsewhere in the repository applies it, and so may patch it.
 func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 	if in.Kustomize != "" {
-		side, err := discoverUnits(ctx, o, in, sourcesByForm{paths: []string{in.Kustomize}})
-		if err != nil {
-			return nil, err
-		}
-		return side, side.Render(isSelected)
+		return loadKustomization(ctx, o, in)
 	}
 
 	streamed, err := in.Stream(ctx)
@@ -38,6 +39,55 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 		return nil, err
 	}
 
+	mustRender := in.needsRendering(streamed, sources)
+	if !mustRender {
+		if err := firstFault(sources.archives); err != nil {
+			return nil, err
+		}
+		mayBeAppliedByOtherUnit := in.readsWholeRepository() && isInLargerRepository(ctx, sources.paths)
+		if !mayBeAppliedByOtherUnit {
+			return newPlainSide(ctx, o, in, streamed, sources), nil
+		}
+	}
+
+	side, err := discoverUnits(ctx, o, in, sources)
+	if err != nil {
+		return nil, err
+	}
+	if mustRender || slices.ContainsFunc(side.Selected(), needsBuild) {
+		return side, side.renderWithPipes(ctx, o, streamed, sources.streams)
+	}
+	return newPlainSide(ctx, o, in, streamed, sources), nil
+}
+
+// loadKustomization builds the folder that --kustomize names.
+func loadKustomization(ctx context.Context, o Options, in Input) (*Side, error) {
+	side, err := discoverUnits(ctx, o, in, sourcesByForm{paths: []string{in.Kustomize}})
+	if err != nil {
+		return nil, err
+	}
+	return side, side.Render(isSelected)
+}
+
+// needsRendering reports whether the named input itself has a chart, a kustomization, a file of the
+// setting releases, or a Flux or Argo CD object.
+func (in Input) needsRendering(streamed Streamed, sources sourcesByForm) bool {
+	if streamed.Unrendered || includesReleaseFile(sources.paths, in.Releases) {
+		return true
+	}
+	return in.rendersDefinitions() && definesUnits(streamed.Objects)
+}
+
+// rendersDefinitions reports whether Flux and Argo CD objects among plain manifests are rendered. A caller
+// that wants the manifests as they are written, without any substitution, leaves Variables nil.
+func (in Input) rendersDefinitions() bool { return in.Variables != nil }
+
+// readsWholeRepository reports whether units are also searched for outside the named paths.
+func (in Input) readsWholeRepository() bool { return in.Context }
+
+// newPlainSide returns the streamed objects without rendering. If they include Flux or Argo CD objects that
+// were exported from a cluster, the side can still render those later.
+func newPlainSide(ctx context.Context, o Options, in Input, streamed Streamed, sources sourcesByForm) *Side {
 	plainSide := &Side{Plain: streamed.Objects, trackedPipes: streamed.trackedPipes(sources.streams)}
 	if len(unitDefinitions(streamed.Objects)) > 0 {
 		plainSide.renderExports = func(exports exportSet) (*Side, error) {
@@ -49,31 +99,7 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 			return side, side.renderWithPipes(ctx, o, streamed, sources.streams)
 		}
 	}
-
-	needsRendering := streamed.Unrendered || includesReleaseFile(sources.paths, in.Releases)
-	if in.Variables != nil && definesUnits(streamed.Objects) {
-		needsRendering = true
-	}
-
-	if !needsRendering {
-		if err := firstFault(sources.archives); err != nil {
-			return nil, err
-		}
-		// With in.Context the rest of the repository is read too, as a unit there may deliver the named
-		// folders.
-		if !in.Context || !isInLargerRepository(ctx, sources.paths) {
-			return plainSide, nil
-		}
-	}
-
-	side, err := discoverUnits(ctx, o, in, sources)
-	if err != nil {
-		return nil, err
-	}
-	if !needsRendering && !slices.ContainsFunc(side.Selected(), needsBuild) {
-		return plainSide, nil // no such unit was found
-	}
-	return side, side.renderWithPipes(ctx, o, streamed, sources.streams)
+	return plainSide
 }
 
 // renderWithPipes adds the objects of piped input to the units that were found in files, and renders
@@ -141,6 +167,7 @@ func isInLargerRepository(ctx context.Context, names []string) bool {
 	})
 }
 
+// discoverUnits makes a graph for each archive, and for each repository or folder that has a named path.
 func discoverUnits(ctx context.Context, o Options, in Input, sources sourcesByForm) (*Side, error) {
 	side := new(Side)
 	for _, archive := range sources.archives {
@@ -182,7 +209,7 @@ func (l *location) treeOnDisk(ctx context.Context, in Input) *revision.Tree {
 	if !l.isGit {
 		return revision.Directory(l.root, l.paths()...)
 	}
-	if in.Context && in.Kustomize == "" {
+	if in.readsWholeRepository() && in.Kustomize == "" {
 		if t, err := revision.WorkTree(ctx, l.root, l.paths()...); err == nil {
 			return t
 		}

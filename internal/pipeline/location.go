@@ -174,7 +174,7 @@ func (l *location) renderInput(in Input, t *revision.Tree) render.Input {
 	}
 	if in.Kustomize != "" {
 		out.Kustomization = l.named[0].fromRoot
-	} else if l.isGit && in.Context {
+	} else if l.isGit && in.readsWholeRepository() {
 		out.Paths = append(out.Paths, ".")
 	}
 	return out

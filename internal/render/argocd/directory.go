@@ -15,46 +15,47 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planDirectory records the files of an Application's directory source, and adds the step that outputs
-// their objects. Jsonnet is not evaluated, and becomes a gap (a part that is not rendered).
+// planDirectory plans a source of plain manifests, such as:
+//
+//	source:
+//	  path: clusters/east
+//	  directory: {recurse: true, exclude: "test/*"}
+//
+// It records the files that the options select, and adds the step that outputs their objects.
 func planDirectory(r *render.Recipe, s *render.Source, dir string, options model.Value) {
 	if resolved, err := s.Tree.Resolve(dir); err == nil {
 		dir = resolved
 	}
-	var files []*manifest.File
-	jsonnet := ""
+
+	var manifests []*manifest.File
+	lastJsonnetFile := ""
 	for _, name := range s.Tree.Files(dir) {
 		if !isIncluded(options, strings.TrimPrefix(name, dir+"/")) || !s.Tree.IsFile(name) {
 			continue
 		}
-		resolved, _ := s.Tree.Resolve(name) // it is a file
+		// A symbolic link and its target are both inputs.
+		resolved, _ := s.Tree.Resolve(name) // IsFile has resolved it before
 		r.Read(s, slices.Compact([]string{name, resolved})...)
-		if f := r.Graph.Store().File(s.Tree, resolved); path.Ext(name) == ".jsonnet" {
-			jsonnet = name
-		} else if !f.SkipRendering {
-			files = append(files, f)
-			r.Content |= f.Content
-			checkSyntax(r, s, resolved, f)
+
+		if path.Ext(name) == ".jsonnet" {
+			lastJsonnetFile = name
+			continue
+		}
+		f := r.Graph.Store().File(s.Tree, resolved)
+		if f.SkipRendering { // it has the marker +argocd:skip-file-rendering
+			continue
+		}
+		manifests = append(manifests, f)
+		r.Content |= f.Content
+		if f.Err != nil && !errorMayHideMachines(f) && looksLikeManifest(s, resolved) {
+			r.AddGap(brokenAddOnGap(r.Graph, s, resolved, f))
 		}
 	}
-	if jsonnet != "" {
-		// Imports may lead anywhere, so all Jsonnet of the repository counts.
-		r.Read(s, lists.Filter(s.Tree.Files(s.Root), func(name string) bool { return strings.HasSuffix(name, "sonnet") })...)
-		r.Read(s, jsonnetData(s, dir)...)
-		gap := render.UnsupportedGap("Jsonnet is not evaluated")
-		gap.Position = model.Position{File: s.Show(jsonnet), Line: 1}
-		r.AddGap(gap)
+
+	if lastJsonnetFile != "" {
+		planJsonnet(r, s, dir, lastJsonnetFile)
 	}
-	r.AddStep(func(out *render.Output) {
-		part := new(render.Output)
-		for _, f := range files {
-			part.Add(f.Objects)
-			if f.Relevant || f.Unsafe { // it does not parse, and may be machine-related or exceeds a limit
-				part.Gaps = append(part.Gaps, render.BrokenGap(f.Err))
-			}
-		}
-		out.Merge(part, s)
-	})
+	r.AddStep(func(out *render.Output) { out.Merge(outputOfManifests(manifests), s) })
 }
 
 // isIncluded applies the options of a directory source to a path inside it.
@@ -77,35 +78,69 @@ func matchesGlob(pattern, name string) bool {
 	return err == nil && compiled.Match(name)
 }
 
-// checkSyntax adds a gap for a manifest that does not parse and is not machine-related. Argo CD refuses
-// the whole Application for it, but skips broken files that do not look like manifests.
-func checkSyntax(r *render.Recipe, s *render.Source, name string, f *manifest.File) {
-	if f.Err == nil || f.Relevant || f.Unsafe {
-		return
-	}
-	text, _ := s.Tree.ReadFile(name) // it was just parsed
-	if bytes.Contains(text, []byte("apiVersion:")) && bytes.Contains(text, []byte("kind:")) && bytes.Contains(text, []byte("metadata:")) {
-		gap := render.BrokenGap(f.Err)
-		gap.File = s.Show(gap.File)
-		gap.Digests.Inputs = s.Tree.ID(name)
-		// Argo CD's failure is not claimed for a template, or if there is no other revision to compare with.
-		if isComparison := r.Graph.Other != nil; !isComparison || f.Template {
-			gap.Cause = render.Unavailable
+func outputOfManifests(files []*manifest.File) *render.Output {
+	out := new(render.Output)
+	for _, f := range files {
+		out.Add(f.Objects)
+		if errorMayHideMachines(f) {
+			out.Gaps = append(out.Gaps, render.BrokenGap(f.Err))
 		}
-		r.AddGap(gap)
 	}
+	return out
 }
+
+// errorMayHideMachines reports whether a file has a syntax error in a document that mentions a kind that
+// rules read, or exceeds a limit of the parser.
+func errorMayHideMachines(f *manifest.File) bool { return f.Relevant || f.Unsafe }
+
+// looksLikeManifest is Argo CD's test for a file that does not parse. If it is true, Argo CD refuses the
+// whole Application, and otherwise it skips the file.
+func looksLikeManifest(s *render.Source, name string) bool {
+	text, _ := s.Tree.ReadFile(name) // it was just parsed
+	return bytes.Contains(text, []byte("apiVersion:")) && bytes.Contains(text, []byte("kind:")) && bytes.Contains(text, []byte("metadata:"))
+}
+
+// brokenAddOnGap describes a manifest without machines that does not parse. It matters because Argo CD
+// then applies none of the pools beside it.
+func brokenAddOnGap(g *render.Graph, s *render.Source, name string, f *manifest.File) render.Gap {
+	gap := render.BrokenGap(f.Err)
+	gap.File = s.Show(gap.File)
+	gap.Digests.Inputs = s.Tree.ID(name)
+
+	// A broken unit can end the run. That is too strict if no base shows that the change broke the file,
+	// and for a template, which another tool may expand first.
+	isComparison := g.Other != nil
+	if !isComparison || f.Template {
+		gap.Cause = render.Unavailable
+	}
+	return gap
+}
+
+// planJsonnet adds a gap for the Jsonnet in dir, which is not evaluated. Imports may lead anywhere, so
+// the gap depends on all Jsonnet of the repository, and on the data files that dir imports.
+func planJsonnet(r *render.Recipe, s *render.Source, dir, reportedFile string) {
+	r.Read(s, lists.Filter(s.Tree.Files(s.Root), isJsonnet)...)
+	r.Read(s, jsonnetWithImports(s, dir)...)
+
+	gap := render.UnsupportedGap("Jsonnet is not evaluated")
+	gap.Position = model.Position{File: s.Show(reportedFile), Line: 1}
+	r.AddGap(gap)
+}
+
+// isJsonnet is true for .jsonnet and .libsonnet files.
+func isJsonnet(name string) bool { return strings.HasSuffix(name, "sonnet") }
 
 var jsonnetImport = regexp.MustCompile(`import(?:str|bin)?\s*['"]([^'"]+)['"]`)
 
-// jsonnetData lists the files that the Jsonnet of a folder imports, directly or not.
-func jsonnetData(s *render.Source, dir string) []string {
-	files := lists.Filter(s.Tree.Files(dir), func(name string) bool { return strings.HasSuffix(name, "sonnet") })
-	for i := 0; i < len(files); i++ {
+// jsonnetWithImports lists the Jsonnet files of a folder, and the files that they import, directly or not.
+func jsonnetWithImports(s *render.Source, dir string) []string {
+	files := lists.Filter(s.Tree.Files(dir), isJsonnet)
+	for i := 0; i < len(files); i++ { // files grows, so that imported files are searched too
 		text, _ := s.Tree.ReadFile(files[i]) // a missing file imports nothing
-		for _, m := range jsonnetImport.FindAllSubmatch(text, -1) {
-			if name := path.Join(path.Dir(files[i]), string(m[1])); s.Tree.IsFile(name) && !slices.Contains(files, name) {
-				files = append(files, name)
+		for _, match := range jsonnetImport.FindAllSubmatch(text, -1) {
+			imported := path.Join(path.Dir(files[i]), string(match[1]))
+			if s.Tree.IsFile(imported) && !slices.Contains(files, imported) {
+				files = append(files, imported)
 			}
 		}
 	}

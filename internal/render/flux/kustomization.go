@@ -59,8 +59,9 @@ func planKustomization(r *render.Recipe) {
 	addPatches(&k, spec, s.Tree, dir)
 	options := kustomization.Options{Root: k.Value(), Patches: spec.Find("patches").Items(), ByFlux: true}
 	if substitution != nil && substitution.willSubstitute != never { // report errors that would make Flux fail
-		options.FindSubstitutionErrors = substitution.findStops
-		substitution.reportInvalidNames(r, s)
+		check := substitution.newCheck()
+		options.FindSubstitutionErrors = check.findStops
+		check.reportInvalidNames(r, s)
 	}
 	kustomization.Plan(r, s, dir, options)
 	if substitution != nil {

@@ -2,7 +2,6 @@ package flux
 
 import (
 	"cmp"
-	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -21,10 +20,42 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file finds the errors at which Flux's postBuild substitution would fail. Rendering here does not
-// hit them: it substitutes value by value, and leaves what it cannot fill in, while Flux substitutes in
-// the text of a whole object. Each error becomes a render.Stop, whose Subject identifies it across
-// revisions, and whose Unless names a state of the cluster in which Flux would not fail after all.
+// substitutionCheck finds the errors at which Flux's postBuild substitution would fail. A typical cause
+// is a shell script in a ConfigMap or a bootstrap template:
+//
+//	echo ${disks[@]}  # Flux cannot parse this, and applies nothing of the Kustomization.
+//	echo ${HOSTNAME}  # Flux fails if it is strict about variables without a value.
+//
+// Rendering here does not hit these errors, because it substitutes value by value and leaves what it
+// cannot fill in. So this check substitutes as Flux does, in the text of a whole object.
+//
+// Each error becomes a render.Stop. Its Subject identifies it across revisions, and its Unless names a
+// state of the cluster in which Flux would not fail after all.
+type substitutionCheck struct {
+	// definedNames are the sorted keys of postBuild.substitute and of its readable sources.
+	definedNames []string
+	// knownValues has the variables whose value in the cluster is certain.
+	knownValues map[string]string
+	// hasUnknownValue has those that are encrypted, may be overridden, or were only given by the user.
+	hasUnknownValue map[string]bool
+	// hasUnreadableSource is true if a ConfigMap or Secret of substituteFrom is not in the repository.
+	hasUnreadableSource bool
+	// mayBeSkipped is true if all sources are optional and may be absent. Flux then substitutes nothing.
+	mayBeSkipped bool
+}
+
+func (c substitutionCheck) hasVariable(name string) bool {
+	_, isKnown := c.knownValues[name]
+	return isKnown || c.hasUnknownValue[name]
+}
+
+// isPredictable reports whether a variable has a known value, or is known to be unset.
+func (c substitutionCheck) isPredictable(name string) bool {
+	if _, isKnown := c.knownValues[name]; isKnown {
+		return true
+	}
+	return !c.hasUnknownValue[name] && !c.hasUnreadableSource
+}
 
 const escapeAdvice = "write $${ for a literal ${, or annotate the object with kustomize.toolkit.fluxcd.io/substitute: disabled"
 
@@ -33,9 +64,10 @@ const maxPlaceholders = 10_000
 
 var variableName = regexp.MustCompile(`^[A-Za-z_]\w*$`)
 
-func (p *postBuild) reportInvalidNames(r *render.Recipe, s *render.Source) {
-	for _, name := range slices.Sorted(maps.Keys(p.defined)) {
-		if variableName.MatchString(name) || strings.HasPrefix(name, kustomize.UnknownKeys) { // a marker, not a variable
+// reportInvalidNames adds a stop for each key, such as node-count, that is not a valid variable name.
+func (c substitutionCheck) reportInvalidNames(r *render.Recipe, s *render.Source) {
+	for _, name := range c.definedNames {
+		if variableName.MatchString(name) || strings.HasPrefix(name, kustomize.UnknownKeys) { // the placeholder for a missing env file
 			continue
 		}
 		r.PlanStop(s, render.Stop{
@@ -48,7 +80,7 @@ func (p *postBuild) reportInvalidNames(r *render.Recipe, s *render.Source) {
 }
 
 // findStops returns the substitution errors in one object. It quotes no text, which may hold a secret.
-func (p *postBuild) findStops(o *model.Object) []render.Stop {
+func (c substitutionCheck) findStops(o *model.Object) []render.Stop {
 	if !o.Mentions("${") || variables.Disabled(o) {
 		return nil
 	}
@@ -65,18 +97,18 @@ func (p *postBuild) findStops(o *model.Object) []render.Stop {
 	}
 
 	if !parses(text) {
-		return p.syntaxErrors(o)
+		return c.syntaxErrors(o)
 	}
 
-	stops := p.unsetVariables(o, text)
-	if p.breaksYAML(text) {
-		stops = append(stops, p.newStop(o, o.Value, resultIsInvalidYAML, "put quotes into the value of the variable"))
+	stops := c.unsetVariables(o, text)
+	if c.breaksYAML(text) {
+		stops = append(stops, c.newStop(o, o.Value, resultIsInvalidYAML, "put quotes into the value of the variable"))
 	}
 	return stops
 }
 
 // syntaxErrors returns a stop for each line that does not parse, or else one for the whole object.
-func (p *postBuild) syntaxErrors(o *model.Object) []render.Stop {
+func (c substitutionCheck) syntaxErrors(o *model.Object) []render.Stop {
 	var stops []render.Stop
 	manifest.VisitScalars(o.Value, func(field model.Value) {
 		if parses(field.Text()) {
@@ -84,7 +116,7 @@ func (p *postBuild) syntaxErrors(o *model.Object) []render.Stop {
 		}
 		for line := range strings.Lines(field.Text()) {
 			if !parses(line) {
-				stop := p.newStop(o, field, expressionIsInvalid, escapeAdvice)
+				stop := c.newStop(o, field, expressionIsInvalid, escapeAdvice)
 				stop.Subject = strings.TrimSpace(line) // the name of a generated object changes with any edit
 				stops = append(stops, stop)
 			}
@@ -92,17 +124,17 @@ func (p *postBuild) syntaxErrors(o *model.Object) []render.Stop {
 	})
 
 	if len(stops) == 0 {
-		return []render.Stop{p.newStop(o, o.Value, expressionIsInvalid, escapeAdvice)}
+		return []render.Stop{c.newStop(o, o.Value, expressionIsInvalid, escapeAdvice)}
 	}
 	return stops
 }
 
-func (p *postBuild) newStop(o *model.Object, field model.Value, problem wording.Reason, how string) render.Stop {
+func (c substitutionCheck) newStop(o *model.Object, field model.Value, problem wording.Reason, how string) render.Stop {
 	stop := render.Stop{
 		Position: o.At(field), Kind: render.BadSubstitution, Subject: o.Kind + " " + o.Name, How: how,
 		Reason: cannotSubstitute.With(o.Kind, o.Name, problem),
 	}
-	if p.willSubstitute == perhaps {
+	if c.mayBeSkipped {
 		stop.Unless = "none of the optional substituteFrom sources exists in the cluster"
 	}
 	return stop
@@ -121,11 +153,11 @@ func parses(text string) bool {
 }
 
 // unsetVariables returns a stop for each variable that has neither a value nor a default.
-func (p *postBuild) unsetVariables(o *model.Object, text string) []render.Stop {
-	if p.otherNames.Token != "" {
-		return nil // a source of variables cannot be read, and may define any name
+func (c substitutionCheck) unsetVariables(o *model.Object, text string) []render.Stop {
+	if c.hasUnreadableSource {
+		return nil // that source may define any variable
 	}
-	names := slices.DeleteFunc(requiredVariables(text), p.hasVariable)
+	names := slices.DeleteFunc(requiredVariables(text), c.hasVariable)
 	if len(names) == 0 {
 		return nil
 	}
@@ -143,19 +175,13 @@ func (p *postBuild) unsetVariables(o *model.Object, text string) []render.Stop {
 		if o.GroupKind() == manifest.Secret { // the name may be a piece of a password
 			how = "define the variable, or " + escapeAdvice
 		}
-		stop := p.newStop(o, cmp.Or(firstUse[name], o.Value), variableIsUnset, how)
+		stop := c.newStop(o, cmp.Or(firstUse[name], o.Value), variableIsUnset, how)
 		stop.Kind = render.UnsetVariable
 		stop.Subject = name
 		stop.Unless = "Flux is older than 2.9 or has StrictPostBuildSubstitutions off, and so substitutes an empty string"
 		stops = append(stops, stop)
 	}
 	return stops
-}
-
-func (p *postBuild) hasVariable(name string) bool {
-	_, isDefined := p.defined[name]
-	_, isFromUser := p.userVariables[name]
-	return isDefined || isFromUser
 }
 
 // defaultOperators are those with which envsubst accepts an unset variable.
@@ -184,26 +210,16 @@ func requiredVariables(text string) []string {
 }
 
 // breaksYAML reports whether substitution gives invalid YAML. It is false if a variable's value is unknown.
-func (p *postBuild) breaksYAML(text string) bool {
-	allVisible := true
+func (c substitutionCheck) breaksYAML(text string) bool {
+	allPredictable := true
 	result, err := envsubst.Eval(text, func(name string) (string, bool) {
-		allVisible = allVisible && p.isVisible(name)
-		return p.values[name], true
+		allPredictable = allPredictable && c.isPredictable(name)
+		return c.knownValues[name], true
 	})
-	if err != nil || !allVisible {
+	if err != nil || !allPredictable {
 		return false
 	}
 
 	_, err = yaml.YAMLToJSON([]byte(result))
 	return err != nil
-}
-
-// isVisible reports whether the value that Flux would use for a variable is known, or is known to be unset.
-func (p *postBuild) isVisible(name string) bool {
-	if hidden, defined := p.defined[name]; defined {
-		_, hasValue := p.values[name]
-		return hasValue && hidden.Token == ""
-	}
-	_, given := p.userVariables[name]
-	return !given && p.otherNames.Token == ""
 }

@@ -3,6 +3,8 @@ package flux
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -61,8 +63,32 @@ func planPostBuild(r *render.Recipe, spec model.Value) *postBuild {
 	return p
 }
 
+// newCheck returns the check for the errors at which Flux would stop with these variables.
+func (p *postBuild) newCheck() substitutionCheck {
+	check := substitutionCheck{
+		definedNames:        slices.Sorted(maps.Keys(p.defined)),
+		knownValues:         map[string]string{},
+		hasUnknownValue:     map[string]bool{},
+		hasUnreadableSource: p.otherNames.Token != "",
+		mayBeSkipped:        p.willSubstitute == perhaps,
+	}
+	for name, hidden := range p.defined {
+		if value, hasValue := p.values[name]; hasValue && hidden.Token == "" {
+			check.knownValues[name] = value
+		} else {
+			check.hasUnknownValue[name] = true
+		}
+	}
+	for name := range p.userVariables {
+		if _, isDefined := p.defined[name]; !isDefined {
+			check.hasUnknownValue[name] = true
+		}
+	}
+	return check
+}
+
 // step returns the render step that substitutes the variables, and marks the fields that stay unknown.
-func (p *postBuild) step(g *render.Graph) func(*render.Output) {
+func (p *postBuild) step(g *render.Graph) render.Step {
 	if p.willSubstitute == never && len(p.userVariables) == 0 {
 		return func(*render.Output) {}
 	}
