@@ -16,7 +16,7 @@ import (
 // layout is the folder structure of one revision. It shows which folders are environments, that is,
 // separate management clusters.
 type layout struct {
-	// units omits the undelivered ones. The Home of a unit is the folder that it belongs to.
+	// units omits the undelivered ones. Each unit belongs to the folder in its ManagementClusterPath.
 	units []*Unit
 	// definers maps the name of each identifying object to the units that define it.
 	definers map[nameAtDestination][]*Unit

@@ -15,7 +15,7 @@ import (
 //	MayHidePools     a part that was not rendered may have some
 //	MayDeliverPools  either of those, for the unit or one below it
 //
-// render.ShowsPools comes before them: it decides whether --unrelated holds.
+// Unit.ShowsPools comes before them: it decides whether --unrelated holds.
 
 // PoolTest selects the objects that count as pools for a caller.
 type PoolTest func(*model.Object) bool

@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 )
 
-// This file has all that the package adds to approval digests. Users have committed those digests, so
+// This file has the direct writes to approval digests. Users have committed those digests, so
 // neither the texts nor the order in which the planners call these functions may change. A new input
 // that must invalidate an approval becomes a supplement; see render.Digests.
 

@@ -152,7 +152,7 @@ func (c fileChange) toChange(name string, file pipeline.ChangedFile) Change {
 }
 
 // fileReaders finds the strictest reader of each changed file, and the files that only undelivered
-// (Idle) units read. If a unit has a changed gap (a part that could not be rendered), its files get
+// (NotApplied) units read. If a unit has a changed gap (a part that could not be rendered), its files get
 // that gap's disposition.
 func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*readerDisposition, onlyUndelivered map[string]bool) {
 	if len(change.Files) == 0 {

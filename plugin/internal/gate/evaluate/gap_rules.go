@@ -85,7 +85,7 @@ func (c gapChange) passesOnlyByOutput() bool {
 	return otherwise == Unaccounted
 }
 
-// factsOf collects the facts about a gap. An Idle unit is not delivered. The gap's Extent bounds what it
+// factsOf collects the facts about a gap. The gap's Extent bounds what it
 // may contain; a Latent gap hides only the effect of an input, such as an encrypted value.
 func (f *gapFinder) factsOf(g Gap) gapChange {
 	u := g.Unit
