@@ -15,6 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admission/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 // admit stands in for a provider's webhook. It denies one instance type, quoting the whole
@@ -53,7 +55,7 @@ webhooks:
 func (s *server) testDryRun(t *testing.T) {
 	const account = "system:serviceaccount:ci:rollout-pin-dry-run"
 	_, pool, _ := strings.Cut(hosted("AWS"), "---\n")
-	edited := func(pairs ...string) string { return write(t, strings.NewReplacer(pairs...).Replace(pool)) }
+	edited := func(pairs ...string) string { return write(t, textedit.All(pool, pairs...)) }
 	retired, bigger := edited("m6i.large", "m1.retired, instanceProfile: hunter2"), edited("m6i.large", "m6i.xlarge")
 	s.installWebhook(t)
 	s.kubectl(t, "apply", "-f", "../../gitops/rbac/check.yaml", "-f", "../../gitops/rbac/dry-run.yaml")
@@ -63,7 +65,7 @@ func (s *server) testDryRun(t *testing.T) {
 	require.Eventually(t, func() bool {
 		policy, _ := kubectlAs(t, runner, "patch", "nodepool", "aws", "-n", "created", "--type=merge", "-p", `{"spec": {"replicas": 4}}`)
 		webhook, _ := kubectlAs(t, s.admin, "apply", "-n", "created", "-f", retired, "--dry-run=server")
-		return strings.Contains(policy, "may only send dry runs") && strings.Contains(webhook, "no longer offered")
+		return strings.Contains(policy, "ValidatingAdmissionPolicy 'rollout-pin-dry-run") && strings.Contains(webhook, "no longer offered")
 	}, patience, 200*time.Millisecond)
 
 	state := func() string { return s.kubectl(t, "get", "nodepools", "-A", "-o", "yaml", "--show-managed-fields") }
@@ -76,11 +78,11 @@ func (s *server) testDryRun(t *testing.T) {
 		{"denied", retired, "client-side", runner, 1, "no longer offered"},
 		{"denied", retired, "server-side", runner, 1, "no longer offered"},
 		{"invalid", edited("size: 120", "size: 1"), "client-side", runner, 1, `"field": "spec.platform.aws.rootVolume.size"`},
-		{"unknown field", edited("replicas", "replica"), "client-side", runner, 1, "server dry run"},
-		{"unknown field", edited("replicas", "replica"), "server-side", runner, 1, "server dry run"},
+		{"unknown field", edited("replicas", "replica"), "client-side", runner, 1, `"rule": "admission/refused"`},
+		{"unknown field", edited("replicas", "replica"), "server-side", runner, 1, `"rule": "admission/refused"`},
 		{"mutated", edited("m6i.large", "size-alias"), "server-side", runner, 0, `"rolls": "no"`},
-		{"placeholder", edited("subnet-1", `"${SUBNET}"`), "server-side", runner, 0, "inconclusive"},
-		{"new namespace", bigger, "absent", runner, 0, "inconclusive"},
+		{"placeholder", edited("subnet-1", `"${SUBNET}"`), "server-side", runner, 0, `"id": "server-dry-run"`},
+		{"new namespace", bigger, "absent", runner, 0, `"id": "server-dry-run"`},
 		{"read-only role", bigger, "server-side", reader, 2, "gitops/rbac/dry-run.yaml"},
 		// No policy would stop the administrator from storing these.
 		{"accepted", bigger, "client-side", s.admin, 0, `"rolls": "yes"`},

@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 // appliers record ownership in different ways, by namespace.
@@ -37,8 +39,8 @@ func (s *server) testOwnership(t *testing.T) {
 	_, pool, _ := strings.Cut(hosted("AWS"), "---\n")
 	plain := write(t, pool)
 	for _, field := range []struct{ marker, manifest, patch string }{
-		{"http-tokens", strings.Replace(pool, "name: aws", "name: aws, "+annotation, 1), `{"metadata": {` + annotation + `}}`},
-		{"ami-1", strings.Replace(pool, "aws: {", "aws: {ami: ami-1, ", 1), `{"spec": {"platform": {"aws": {"ami": "ami-1"}}}}`},
+		{"http-tokens", textedit.First(pool, "name: aws", "name: aws, "+annotation), `{"metadata": {` + annotation + `}}`},
+		{"ami-1", textedit.First(pool, "aws: {", "aws: {ami: ami-1, "), `{"spec": {"platform": {"aws": {"ami": "ami-1"}}}}`},
 	} {
 		for _, namespace := range []string{"client-side", "server-side"} {
 			apply := func(file string) string {

@@ -250,7 +250,7 @@ func (p *plane) testBlockedDrain(t *testing.T) {
 	w.settle(t)
 	w.age(t)
 	run.Exits(1)
-	require.Regexp(t, `(?s)Result: 1 pool is Stuck.*Pods? default/shop-shop-md-0-`, run.Output())
+	require.Regexp(t, `shop-md-0 Stuck(?s:.*)Pods? default/shop-shop-md-0-`, run.Output())
 }
 
 // testRepair edits a Stuck pool. Its old failure must not count.

@@ -77,7 +77,7 @@ func (p *plane) testWaves(t *testing.T) {
 	f.settle(t)
 
 	refused := f.shell(t, change+"general.yaml; ! kubectl rollout-pin check -f . --base-ref main -o json; git checkout -q .")
-	require.Contains(t, refused, "the change rolls 30 machines, but --max-machines allows 10")
+	require.Regexp(t, `"rule": "rollout/too-many",[^}]*"message": "[^"]*\b30\b`, refused)
 	require.Contains(t, refused, "docs/waves.md")
 
 	f.shell(t, copyClass+merge)

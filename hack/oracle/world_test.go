@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 // world is a Cluster with a topology, what is observed of it, and a change.
@@ -160,7 +162,7 @@ spec:
     machineDeployments: %s
     machinePools: %s
 `, name, template("infrastructure", "DockerClusterTemplate"), template("controlplane", "KubeadmControlPlaneTemplate"),
-		template("infrastructure", "DockerMachineTemplate"), worker, strings.Replace(worker, "DockerMachineTemplate", "DockerMachinePoolTemplate", 1))
+		template("infrastructure", "DockerMachineTemplate"), worker, textedit.First(worker, "DockerMachineTemplate", "DockerMachinePoolTemplate"))
 	if w.rarely(3) {
 		text += "  kubernetesVersions: [" + strings.Join(ladder[w.IntN(3):4+w.IntN(4)], ", ") + "]\n"
 	}

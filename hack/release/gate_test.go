@@ -31,7 +31,7 @@ func newUser(t *testing.T) *user {
 	u.Env = append(os.Environ(), "TMPDIR="+temp, "GITHUB_BASE_REF=main", "GITHUB_STEP_SUMMARY="+temp+"/summary", "GOPROXY=off", "no_proxy=127.0.0.1")
 	require.NoError(t, os.WriteFile(filepath.Join(u.Dir, "pool.yaml"), []byte(pool("v1.32.1")), 0o644))
 	out := u.must("curl -fsSL " + fork() + "/releases/latest/download/install.sh | VERSION=22.04 bash -s " + u.bin)
-	require.Contains(t, out, "Installed in "+u.bin+": rollout-pin v0.1.0")
+	require.Contains(t, out, u.bin+": rollout-pin v0.1.0")
 	u.must("git init -q -b main; git add .; git commit -qm pool")
 	return u
 }
@@ -62,14 +62,17 @@ func TestGeneratedJobs(t *testing.T) {
 			t.Run(system+"/"+from, func(t *testing.T) {
 				t.Parallel()
 				u := newUser(t)
-				flags, want := "", "installs the release v0.1.0 of "+fork()
+				flags, want := "", []string{"v0.1.0", fork()}
 				origin := filepath.Join(t.TempDir(), "origin")
 				if from == "source" {
 					u.must("git clone -q --bare --shared " + root + " " + origin)
 					commit := strings.TrimSpace(u.must("git -C " + origin + " rev-parse HEAD"))
-					flags, want = " --plugin-repository file://"+origin+" --plugin-version "+commit, "builds the plugin from "+commit
+					flags, want = " --plugin-repository file://"+origin+" --plugin-version "+commit, []string{commit, origin}
 				}
-				assert.Contains(t, u.must("kubectl-rollout_pin init --write --ci "+system+flags), want)
+				printed := u.must("kubectl-rollout_pin init --write --ci " + system + flags)
+				for _, name := range want {
+					assert.Contains(t, printed, name)
+				}
 				u.must("git add .; git commit -qm gate; git update-ref refs/remotes/origin/main HEAD; git checkout -qb upgrade")
 				// More machines than the limit that jobs once had of their own.
 				u.must("sed -i.old 's/v1.32.1/v1.32.2/; s/replicas: 2/replicas: 80/' pool.yaml; rm pool.yaml.old; git commit -qam upgrade")

@@ -55,5 +55,5 @@ func TestKrewInstallSaysHowToGetKrew(t *testing.T) {
 
 	require.Error(t, err)
 	assert.Contains(t, string(out), "https://krew.sigs.k8s.io/")
-	assert.NotContains(t, string(out), "Building")
+	assert.NotContains(t, string(out), "bin/kubectl-rollout_pin", "a build announces its binary")
 }

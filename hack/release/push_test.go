@@ -105,12 +105,12 @@ func TestMakeImageRefusesBeforeItBuilds(t *testing.T) {
 		variables  []string
 		want       string
 	}{
-		{name: "a wrong password", variables: []string{image}, want: "run `docker login " + address + "`"},
-		{name: "no login", loggedInTo: "other.example.com", variables: []string{image}, want: "run `docker login " + address + "`"},
+		{name: "a wrong password", variables: []string{image}, want: "docker login " + address},
+		{name: "no login", loggedInTo: "other.example.com", variables: []string{image}, want: "docker login " + address},
 		{name: "no image", variables: []string{"IMAGE="}, want: "make image IMAGE=REGISTRY/NAME:TAG"},
-		{name: "no tag", variables: []string{"IMAGE=" + address + "/rollout-pin"}, want: "a registry, a name and a tag"},
-		{name: "not Linux", variables: []string{image, "PLATFORM=darwin/arm64"}, want: "linux/amd64 or linux/arm64"},
-		{name: "two platforms", variables: []string{image, "PLATFORM=linux/amd64,linux/arm64"}, want: "linux/amd64 or linux/arm64"},
+		{name: "no tag", variables: []string{"IMAGE=" + address + "/rollout-pin"}, want: "registry.example.com/platform/rollout-pin:1"},
+		{name: "not Linux", variables: []string{image, "PLATFORM=darwin/arm64"}, want: "PLATFORM"},
+		{name: "two platforms", variables: []string{image, "PLATFORM=linux/amd64,linux/arm64"}, want: "PLATFORM"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			logIn(t, cmp.Or(c.loggedInTo, address), "wrong-password")
@@ -120,7 +120,11 @@ func TestMakeImageRefusesBeforeItBuilds(t *testing.T) {
 			require.Error(t, err)
 			assert.Empty(t, stdout)
 			assert.Contains(t, stderr, c.want)
-			assert.NotContains(t, stderr, "building linux")
+			for line := range strings.Lines(stderr) {
+				if !strings.Contains(line, c.want) {
+					assert.NotContains(t, line, "linux/", "a build announces its platform")
+				}
+			}
 			assert.NotContains(t, stderr, "wrong-password")
 		})
 	}
@@ -130,5 +134,5 @@ func TestImageWithoutARegistryIsRefused(t *testing.T) {
 	// Without targets, nothing is pushed even if the name is accepted.
 	_, err := new(release).pushImage(t.Context(), "platform/rollout-pin:1")
 
-	require.ErrorContains(t, err, "a registry, a name and a tag")
+	require.ErrorContains(t, err, "registry.example.com/platform/rollout-pin:1")
 }

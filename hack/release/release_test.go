@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 // built makes a release of one platform.
@@ -182,7 +183,7 @@ func TestKrewInstall(t *testing.T) {
 	addToIndex := func(version string) {
 		text, err := os.ReadFile(filepath.Join(dir, "rollout-pin.yaml"))
 		require.NoError(t, err)
-		local := strings.Replace(string(text), "version: v0.1.0", "version: "+version, 1)
+		local := textedit.First(string(text), "version: v0.1.0", "version: "+version)
 		require.NoError(t, os.WriteFile(filepath.Join(index, "plugins", "rollout-pin.yaml"), []byte(local), 0o644))
 		git("add", ".")
 		git("commit", "-q", "-m", version)
@@ -274,10 +275,10 @@ func TestImageRuns(t *testing.T) {
 	require.NoError(t, err, out)
 	require.Contains(t, out, "v0.1.0")
 	list := "apiVersion: config.kubernetes.io/v1\nkind: ResourceList\nitems:\n- {apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: a, namespace: b}, spec: {topology: {classRef: {name: c}, version: VERSION}}}\n"
-	out, err = run(strings.Replace(list, "VERSION", "v1.32.1", 1), podman, "run", "--rm", "-i", "--network", "none", "--user", "nobody", imageTag)
+	out, err = run(textedit.First(list, "VERSION", "v1.32.1"), podman, "run", "--rm", "-i", "--network", "none", "--user", "nobody", imageTag)
 	require.NoError(t, err, out)
 	require.Contains(t, out, "kind: ResourceList")
-	out, err = run(strings.Replace(list, "VERSION", "1.32", 1), podman, "run", "--rm", "-i", "--network", "none", "--user", "nobody", imageTag)
+	out, err = run(textedit.First(list, "VERSION", "1.32"), podman, "run", "--rm", "-i", "--network", "none", "--user", "nobody", imageTag)
 	require.Error(t, err)
 	require.Contains(t, out, "topology/version-syntax")
 
@@ -289,8 +290,7 @@ func TestImageRuns(t *testing.T) {
 	fn := filepath.Join(app, "validator", "rollout-pin.yaml")
 	text, err := os.ReadFile(fn)
 	require.NoError(t, err)
-	container := strings.Replace(string(text), "      exec:\n        path: kubectl-rollout_pin\n        args: [fn]\n", "      container:\n        image: "+imageTag+"\n", 1)
-	require.NotEqual(t, string(text), container)
+	container := textedit.First(string(text), "      exec:\n        path: kubectl-rollout_pin\n        args: [fn]\n", "      container:\n        image: "+imageTag+"\n")
 	require.NoError(t, os.WriteFile(fn, []byte(container), 0o644))
 	out, err = run("", kustomize, "build", "--enable-alpha-plugins", filepath.Join(app, "validator"))
 	require.NoError(t, err, out)

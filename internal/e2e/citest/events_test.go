@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 func (j *job) revision(name string) string {
@@ -66,7 +67,7 @@ func TestIntegrationGitLabIgnoresForeignVariables(t *testing.T) {
 	maps.Copy(variables, file["rollout-pin"].Variables)
 	out, err := j.gitlabWith(variables)
 	require.Error(t, err)
-	require.Contains(t, out, "Ignoring the variable ARGS")
+	require.Regexp(t, `\bARGS\b.*ROLLOUT_PIN_ARGS`, out, "the job names the variable that it reads instead")
 	require.Contains(t, out, "rollout/not-allowed")
 }
 
@@ -84,7 +85,7 @@ func TestIntegrationActionInstallsItsOwnRelease(t *testing.T) {
 	}
 	j := newJob(t, files)
 	workflow := filepath.Join(j.temp, "workflow.yml")
-	text := strings.Replace(ci.GitHubWorkflow("clusters"), "OWNER/kubectl-rollout-pin/gitops/ci@VERSION", "acme/gate/gitops/ci@v1.2.3", 1)
+	text := textedit.First(ci.GitHubWorkflow("clusters"), "OWNER/kubectl-rollout-pin/gitops/ci@VERSION", "acme/gate/gitops/ci@v1.2.3")
 	require.NoError(t, os.WriteFile(workflow, []byte(text), 0o600))
 	j.edit("failureDomain: a", "failureDomain: b")
 	out, err := j.runner().GitHub(t, workflow)

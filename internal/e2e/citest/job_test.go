@@ -12,13 +12,13 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"strings"
 	"testing"
 	"testing/fstest"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
@@ -114,8 +114,7 @@ func (j *job) must(script string) string {
 func (j *job) edit(from, to string) {
 	j.t.Helper()
 	text := j.must("cat clusters/shop.yaml")
-	require.Contains(j.t, text, from)
-	require.NoError(j.t, os.WriteFile(filepath.Join(j.dir, "clusters", "shop.yaml"), []byte(strings.Replace(text, from, to, 1)), 0o600))
+	require.NoError(j.t, os.WriteFile(filepath.Join(j.dir, "clusters", "shop.yaml"), []byte(textedit.First(text, from, to)), 0o600))
 }
 
 func load[T any](t *testing.T, file string) T {

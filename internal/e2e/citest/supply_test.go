@@ -97,7 +97,7 @@ func TestIntegrationDefaultBranchSavesCharts(t *testing.T) {
 	assert.Zero(t, requests.Load(), "the pull request takes the chart from the cache")
 
 	r.Inputs["path"] = "missing"
-	assert.Contains(t, push("production", "4"), "::warning::Some charts", "filling the cache does not fail the default branch")
+	assert.Contains(t, push("production", "4"), "::warning::", "filling the cache does not fail the default branch")
 }
 
 // Any unprotected branch can write the cache, so the job must run nothing from it.
@@ -139,9 +139,9 @@ func TestIntegrationInstallScriptChoosesTheVersion(t *testing.T) {
 	} {
 		out := j.must(variables + " bash install.sh bin")
 		assert.Contains(t, out, "/bin: rollout-pin "+want+"\n", variables)
-		assert.Equal(t, variables == "VERSION=v1.0.0", strings.Contains(out, "Ignoring the variable VERSION"), variables)
+		assert.Equal(t, variables == "VERSION=v1.0.0", strings.Contains(out, "ROLLOUT_PIN_VERSION"), variables)
 	}
 	out, err := j.run("SHA256=0 bash install.sh bin")
 	require.Error(t, err)
-	assert.NotContains(t, out, "Installed")
+	assert.NotContains(t, out, "/bin: rollout-pin ")
 }

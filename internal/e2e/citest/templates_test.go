@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 )
 
@@ -124,11 +125,11 @@ func TestIntegrationCommentIsUpdatedInPlace(t *testing.T) {
 	j := newJob(t, release(t))
 	j.context = values{"github.token": "made-up", "github.event.pull_request.number": "7", "github.event.pull_request.head.repo.full_name": "org/fleet"}
 	j.env = append(j.env, "GITHUB_API_URL="+serve(t, api))
-	for _, c := range [][3]string{{"failureDomain: a", "failureDomain: b", "shop-md-0"}, {"replicas: 4", "replicas: [", "could not check"}} {
+	for _, c := range [][3]string{{"failureDomain: a", "failureDomain: b", "shop-md-0"}, {"replicas: 4", "replicas: [", phrase.CommitUnchecked}} {
 		j.edit(c[0], c[1])
 		out, err := j.github("")
 		require.Error(t, err, out)
-		require.NotContains(t, out, "was not updated")
+		require.NotContains(t, out, "pull-requests: write")
 		require.Len(t, comments, 101)
 		assert.Contains(t, comments[100].Body, c[2])
 	}
@@ -137,5 +138,5 @@ func TestIntegrationCommentIsUpdatedInPlace(t *testing.T) {
 	j.must("git checkout -q .")
 	out, err := j.github("")
 	require.NoError(t, err, "the comment does not decide the job")
-	assert.Contains(t, out, "::warning::The pull request comment")
+	assert.Regexp(t, "::warning::.*pull-requests: write", out)
 }

@@ -5,6 +5,7 @@ package waittest
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"io"
 	"log"
 	"math"
@@ -14,6 +15,7 @@ import (
 	"net/url"
 	"os"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -21,6 +23,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 )
 
 // Main runs the program, as plugin.Main does.
@@ -129,7 +133,7 @@ func (r *Run) Output() string {
 func (r *Run) Warnings() []string {
 	var out []string
 	for line := range strings.Lines(r.Output()) {
-		if strings.HasPrefix(line, "warning:") && !strings.Contains(line, "refuses to watch") {
+		if strings.HasPrefix(line, "warning:") && !strings.Contains(line, phrase.WatchRefused) {
 			out = append(out, line)
 		}
 	}
@@ -164,9 +168,35 @@ func (r *Run) Running() bool {
 // Prints waits for a text in the output.
 func (r *Run) Prints(text string) {
 	r.t.Helper()
+	r.Until(text, func() bool { return strings.Contains(r.Output(), text) })
+}
+
+// PrintsLine waits for a line that has all the parts, in any order.
+func (r *Run) PrintsLine(parts ...string) {
+	r.t.Helper()
+	r.Until(fmt.Sprintf("a line with %q", parts), func() bool { return len(LinesWith(r.Output(), parts...)) > 0 })
+}
+
+// LinesWith returns the lines of a text that have all the parts.
+func LinesWith(text string, parts ...string) []string {
+	var lines []string
+	for line := range strings.Lines(text) {
+		isMissing := func(part string) bool { return !strings.Contains(line, part) }
+		if !slices.ContainsFunc(parts, isMissing) {
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+// Until waits for a condition, and fails if the command ends without it.
+func (r *Run) Until(what string, holds func() bool) {
+	r.t.Helper()
 	r.allowed.Store(math.MaxInt64)
-	r.await(text, func() bool { return bytes.Contains([]byte(r.Output()), []byte(text)) })
-	require.Contains(r.t, r.Output(), text)
+	r.await(what, holds)
+	if r.Ended() {
+		require.True(r.t, holds(), "the command ended without %s:\n%s", what, r.Output())
+	}
 }
 
 // Exits waits for the end of the command, and requires its exit code.

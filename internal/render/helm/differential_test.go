@@ -189,7 +189,7 @@ func TestIntegrationLockWrittenByHelmPinsTheVersion(t *testing.T) {
 
 	f["c/Chart.lock"], f["sub/Chart.yaml"] = string(lock), "name: sub\nversion: 2.0.0"
 	_, err = Load(context.Background(), f.in(""), "c", nil)
-	assert.ErrorContains(t, err, "requires sub 1.0.0")
+	assert.ErrorContains(t, err, "sub 1.0.0")
 	f["c/Chart.yaml"] = strings.Replace(f["c/Chart.yaml"], ">=1", ">=2", 1)
 	_, err = Load(context.Background(), f.in(""), "c", nil)
 	assert.NoError(t, err)

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
@@ -170,8 +171,8 @@ func TestIntegrationCompletionThroughKubectl(t *testing.T) {
 	t.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH"))
 	t.Setenv("KUBECONFIG", filepath.Join(dir, "none"))
 
-	require.Contains(t, complete(t, "kubectl-rollout_pin", "completion", "install"), "wrote "+filepath.Join(dir, completionProgram))
-	require.Contains(t, complete(t, "kubectl-rollout_pin", "completion", "install"), "is up to date")
+	require.Contains(t, complete(t, "kubectl-rollout_pin", "completion", "install"), filepath.Join(dir, completionProgram))
+	require.Contains(t, complete(t, "kubectl-rollout_pin", "completion", "install"), phrase.CompletionCurrent)
 	for line, want := range map[string][]string{
 		"kubectl rollout-":                        {"rollout-pin"},
 		"kubectl rollout-pin ren":                 {"render-version"},

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -136,7 +137,7 @@ validators: [rollout-pin.yaml]
 		require.NoError(t, os.Rename(filepath.Join(dir, "validator", "rollout-pin.yaml"), filepath.Join(dir, "component", "rollout-pin.yaml")))
 	}, withExec...)
 	require.False(t, component.failed, component.stderr)
-	require.Contains(t, component.stderr, "Verdict:", "the function ran")
+	require.Contains(t, component.stderr, phrase.Verdict, "the function ran")
 	require.Contains(t, component.stdout, `version: "`+badVersion+`"`)
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -88,7 +89,7 @@ func TestIntegrationFunctionEqualsCheckOfTheBuild(t *testing.T) {
 				assert.ElementsMatch(t, want, got, stderr)
 				assert.Equal(t, page.Code != 0, err != nil, stderr)
 				verdict, _, _ := strings.Cut(stderr, "\n")
-				assert.Contains(t, verdict, "Verdict: ")
+				assert.Contains(t, verdict, phrase.Verdict)
 				assert.Contains(t, strings.Join(strings.Fields(page.Stdout), " "), verdict)
 				if strings.Contains(overlay, references) {
 					assert.Equal(t, edit.rule != "", err != nil, stderr)

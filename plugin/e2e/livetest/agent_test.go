@@ -24,10 +24,10 @@ func testAgentMachine(t *testing.T, h *hosted) {
 	h.setStatus(version, "AgentMachine", "east-0",
 		"{conditions: [{type: AgentValidated, status: 'False', reason: ValidationsFailing, message: not downloadable, lastTransitionTime: '2020-01-01T00:00:00Z'}]}")
 
-	const explain = "explain md/east-md -n agent --fail-on never"
+	const explain = "explain md/east-md -n agent --fail-on never -o json"
 	current := newGateway(t, h.account).start(explain)
 	current.Exits(0)
-	assert.Contains(t, current.Output(), "AgentMachine east-0")
+	assert.Contains(t, current.Output(), "AgentMachine/east-0")
 	assert.Contains(t, current.Output(), "not downloadable")
 
 	// A role of an earlier release lacks the group. It gives the Machine's cause, and says what it could not read.
@@ -35,6 +35,6 @@ func testAgentMachine(t *testing.T, h *hosted) {
 	released := newGateway(t, holder).start(explain)
 	released.Exits(0)
 	assert.Contains(t, released.Output(), "no host")
-	assert.Contains(t, released.Output(), "refuses to get objects of the kind AgentMachine")
+	assert.Regexp(t, `"notes": \[[^]]*AgentMachine.`+kinds.AgentProvider, released.Output())
 	assert.NotContains(t, released.Output(), "not downloadable")
 }

@@ -98,33 +98,43 @@ func TestApprovalOfAChartBump(t *testing.T) {
 		out, err := exec.CommandContext(t.Context(), "git", strings.Fields(args)...).CombinedOutput()
 		require.NoError(t, err, "%s", out)
 	}
-	expect := func(code int, text string, args ...string) {
+	expect := func(code int, args ...string) string {
 		t.Helper()
 		r := run(t, append(args, "-f", ".")...)
 		require.Equal(t, code, r.code, "%v\n%s%s", args, r.out, r.errOut)
-		assert.Contains(t, r.out, text, args)
+		return r.out
 	}
-	inCIAndLive := func(code int, text string) {
+	check := func(code int, flags ...string) string {
 		t.Helper()
-		expect(code, text, "check", "--require-approval", "--fetch", "--base-ref", "main")
-		expect(code, text, "check", "--require-approval", "--fetch", "--fetch-allow", strings.TrimPrefix(url, "http://"), "--kubeconfig", p.admin)
+		return expect(code, append([]string{"check", "--require-approval", "-o", "json"}, flags...)...)
+	}
+	// inCIAndLive returns the pool's verdict, which must be the same for both bases.
+	inCIAndLive := func(code int, rules ...string) poolVerdict {
+		t.Helper()
+		ci := decodeReport(t, check(code, "--fetch", "--base-ref", "main"))
+		live := decodeReport(t, check(code, "--fetch", "--fetch-allow", strings.TrimPrefix(url, "http://"), "--kubeconfig", p.admin))
+		assert.Subset(t, ci.rules(), rules)
+		assert.Subset(t, live.rules(), rules)
+		assert.Equal(t, ci.Rollouts, live.Rollouts)
+		require.Len(t, live.Rollouts, 1)
+		return live.Rollouts[0]
 	}
 
 	release(1, 3)
-	inCIAndLive(1, "spec.template.spec.version v1.32.0 -> v1.32.1")
-	expect(0, "replace MachineDeployment/story/shop-md-0", "approve", "--fetch", "--base-ref", "main", "--reason", "patch release")
-	inCIAndLive(0, "allowed, with the reason: patch release")
+	assert.Equal(t, []fieldEdit{{Path: "spec.template.spec.version", From: "v1.32.0", To: "v1.32.1"}}, inCIAndLive(1, "rollout/not-allowed").Because)
+	assert.Contains(t, expect(0, "approve", "--fetch", "--base-ref", "main", "--reason", "patch release"), "replace MachineDeployment/story/shop-md-0")
+	assert.Contains(t, inCIAndLive(0).Allowed, "patch release")
 	release(1, 7)
-	inCIAndLive(0, "rolls 7 machines")
+	assert.Equal(t, 7, inCIAndLive(0).Machines)
 	release(2, 7)
-	inCIAndLive(1, "changed after the approval")
+	assert.Empty(t, inCIAndLive(1, "rollout/not-allowed").Allowed, "the approval is for another chart version")
 
 	// Where CI cannot download the chart, the approval is for the unit and covers its pools.
 	t.Setenv("ROLLOUT_PIN_CACHE", t.TempDir())
-	expect(1, "unknown whether anything rolls", "check", "--require-approval", "--base-ref", "main")
-	expect(0, "apply HelmRelease/story/shop", "approve", "--base-ref", "main", "--reason", "read the changelog")
-	expect(0, "read the changelog", "check", "--require-approval", "--base-ref", "main")
-	inCIAndLive(0, "allowed, with the reason: read the changelog")
+	assert.Contains(t, decodeReport(t, check(1, "--base-ref", "main")).rules(), "rollout/not-known")
+	assert.Contains(t, expect(0, "approve", "--base-ref", "main", "--reason", "read the changelog"), "apply HelmRelease/story/shop")
+	assert.Contains(t, expect(0, "check", "--require-approval", "--base-ref", "main"), "read the changelog")
+	assert.Contains(t, inCIAndLive(0).Allowed, "read the changelog")
 	release(2, 8)
 	inCIAndLive(1, "rollout/not-allowed")
 }

@@ -15,6 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 const metalPool = `apiVersion: cluster.x-k8s.io/v1beta2
@@ -83,27 +85,29 @@ func TestCheckFindsNoRoom(t *testing.T) {
 		require.NoError(t, p.client.Delete(context.Background(), pool))
 	})
 
-	check := func(t *testing.T, account, manifest string, flags ...string) string {
+	check := func(t *testing.T, account, manifest string, flags ...string) jsonReport {
 		file := filepath.Join(t.TempDir(), "new.yaml")
 		require.NoError(t, os.WriteFile(file, []byte(manifest), 0o600))
 		got := run(t, append([]string{"check", "-f", file, "-o", "json", "--kubeconfig", account}, flags...)...)
 		require.Zero(t, got.code, got.out+got.errOut)
-		return got.out
+		return decodeReport(t, got.out)
 	}
-	upgraded := strings.Replace(metalPool, "v1.33.4", "v1.33.5", 1)
+	upgraded := textedit.First(metalPool, "v1.33.4", "v1.33.5")
 
 	t.Run("role", func(t *testing.T) {
-		out := check(t, userNamed(t, p, "no-room", "../../../gitops/rbac/check.yaml"), upgraded)
-		assert.Contains(t, out, "needs 2 matching BareMetalHosts to replace its machines, but there are only 2, and other machines use 1")
-		assert.Contains(t, out, "needs 2 addresses of InClusterIPPool nodes")
-		assert.NotRegexp(t, "refuses|denies access", out)
+		report := check(t, userNamed(t, p, "no-room", "../../../gitops/rbac/check.yaml"), upgraded)
+		require.Equal(t, []string{"rollout/no-room", "rollout/no-room"}, report.rules())
+		subjects := report.Findings[0].Subject + " " + report.Findings[1].Subject
+		assert.Contains(t, subjects, "BareMetalHost")
+		assert.Contains(t, subjects, "nodes")
+		assert.Empty(t, report.deniedReads())
 	})
 
 	t.Run("released role", func(t *testing.T) {
 		account := userNamed(t, p, "no-room-released", "testdata/roles-aba6c137/check.yaml")
-		out := check(t, account, upgraded, "--max-machines", "1")
-		assert.Contains(t, out, "refuses to list baremetalhosts")
-		assert.NotContains(t, out, "to replace its machines, but")
-		assert.NotRegexp(t, "refuses|denies access", check(t, account, metalPool, "--no-rollout"), "a pool that does not roll needs no spare")
+		report := check(t, account, upgraded, "--max-machines", "1")
+		assert.Contains(t, report.deniedReads()["capacity"], "baremetalhosts", report)
+		assert.NotContains(t, report.rules(), "rollout/no-room")
+		assert.Empty(t, check(t, account, metalPool, "--no-rollout").deniedReads(), "a pool that does not roll needs no spare")
 	})
 }

@@ -4,12 +4,13 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 const installedOperator = `apiVersion: apps/v1
@@ -76,7 +77,7 @@ func TestInstallersAgainstACluster(t *testing.T) {
 	require.NoError(t, err)
 	// The roles of the first releases could not get Deployments.
 	oldestRole := filepath.Join(t.TempDir(), "role.yaml")
-	require.NoError(t, os.WriteFile(oldestRole, []byte(strings.Replace(string(role), "  - deployments\n", "  - controllerrevisions\n", 1)), 0o600))
+	require.NoError(t, os.WriteFile(oldestRole, []byte(textedit.First(string(role), "  - deployments\n", "  - controllerrevisions\n")), 0o600))
 
 	current := userNamed(t, p, "current", "../../../gitops/rbac/check.yaml")
 	released := userNamed(t, p, "released", releasedRole)
@@ -85,24 +86,42 @@ func TestInstallersAgainstACluster(t *testing.T) {
 	for _, test := range []struct {
 		name, account, manifest, value string
 		wantCode                       int
-		wantText                       string
+		// wantAtRisk is the number of machines that may roll.
+		wantAtRisk     int
+		wantDeniedKind string
+		wantVersions   []string
 	}{
-		{name: "an unchanged Job", account: released, manifest: installerJob, value: "old", wantText: "Verdict: rollouts were not evaluated; deletions"},
-		{name: "a changed Job", account: released, manifest: installerJob, value: "new", wantCode: 1, wantText: "may roll 1 pool with 2 machines"},
-		{name: "a changed Job with the current role", account: current, manifest: installerJob, value: "new", wantCode: 1, wantText: "may roll 1 pool"},
-		{name: "an unreadable Deployment", account: oldest, manifest: installerJob, value: "new", wantText: "refuses to get objects of the kind Deployment.apps"},
-		{name: "unchanged flags", account: released, manifest: installerFlags, value: "old", wantText: "Verdict: rollouts were not evaluated; deletions"},
-		{name: "changed flags", account: released, manifest: installerFlags, value: "new", wantCode: 1, wantText: "may roll 1 pool with 2 machines"},
-		{name: "a new release", account: current, manifest: k0rdentManagement, value: "kcm-1-5-0", wantText: "k0rdent goes from v1.4.0 to v1.5.0"},
-		{name: "an unreadable Management", account: released, manifest: k0rdentManagement, value: "kcm-1-5-0", wantText: "refuses to get objects of the kind Management"},
+		{name: "an unchanged Job", account: released, manifest: installerJob, value: "old"},
+		{name: "a changed Job", account: released, manifest: installerJob, value: "new", wantCode: 1, wantAtRisk: 2},
+		{name: "a changed Job with the current role", account: current, manifest: installerJob, value: "new", wantCode: 1, wantAtRisk: 2},
+		{name: "an unreadable Deployment", account: oldest, manifest: installerJob, value: "new", wantDeniedKind: "Deployment.apps"},
+		{name: "unchanged flags", account: released, manifest: installerFlags, value: "old"},
+		{name: "changed flags", account: released, manifest: installerFlags, value: "new", wantCode: 1, wantAtRisk: 2},
+		{name: "a new release", account: current, manifest: k0rdentManagement, value: "kcm-1-5-0", wantVersions: []string{"v1.4.0", "v1.5.0"}},
+		{name: "an unreadable Management", account: released, manifest: k0rdentManagement, value: "kcm-1-5-0", wantDeniedKind: "Management"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "new.yaml")
 			require.NoError(t, os.WriteFile(file, fmt.Appendf(nil, test.manifest, test.value), 0o600))
 
-			got := run(t, "check", "-f", file, "--no-rollout", "--kubeconfig", test.account)
+			got := run(t, "check", "-f", file, "--no-rollout", "-o", "json", "--kubeconfig", test.account)
 			assert.Equal(t, test.wantCode, got.code, got.out+got.errOut)
-			assert.Contains(t, strings.Join(strings.Fields(got.out), " "), test.wantText)
+			for _, version := range test.wantVersions {
+				assert.Contains(t, got.out, version)
+			}
+
+			report := decodeReport(t, got.out)
+			atRisk := 0
+			for _, pool := range report.NodePools {
+				assert.Equal(t, "unknown", pool.Rolls)
+				atRisk += pool.Machines
+			}
+			assert.Equal(t, test.wantAtRisk, atRisk, got.out)
+			if test.wantDeniedKind == "" {
+				assert.Empty(t, report.deniedReads())
+			} else {
+				assert.Contains(t, report.deniedReads()["controller-release"], test.wantDeniedKind, got.out)
+			}
 		})
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"crypto/x509/pkix"
 	"encoding/pem"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -101,24 +102,28 @@ func TestPreflightOnStockArgoCD(t *testing.T) {
 	o := newOperator(t, "--application", "stock", "-n", "stock-pools")
 	o.deploy(argoInstance{namespace: "stock", service: "argocd-server", selector: "app.kubernetes.io/name: argocd-server", account: "argocd-application-controller", clusterAdmin: true})
 	o.put(selfSigned(t, "stock", year))
-	o.requireProblems("no preflight Job checks this Application")
+	o.requireProblems(ofCheck("job", "preflight init argocd"))
 
 	o.generate("argocd")
 	require.Contains(t, o.tokenScript(), "argocd proj role create infra ")
 	require.Contains(t, o.files(), "--argocd-server=https://argocd-server.stock.svc\n")
 	require.NotRegexp(t, "server-name|kind: Role\n|ingress:", o.files())
-	o.requireProblems("ServiceAccount stock-pools/rollout-pin-stock does not exist", "key token of Secret", "key ca.crt of Secret")
+	o.requireProblems(
+		ofCheck("rbac", "stock-pools/rollout-pin-stock", "kubectl apply -k"),
+		ofCheck("token", "stock-pools/rollout-pin-stock"),
+		ofCheck("certificate", "ca.crt"),
+	)
 	o.install("argocd")
 	o.storeToken()
 	o.requireProblems()
 
 	// Each of these lets Argo CD apply a commit that the Job has not passed.
-	for edit, problem := range map[string]string{
-		"/Replace=true/d":                    "lacks the sync option Replace=true",
-		"s/Replace=true/&,Force=true/":       "has the sync option Force=true",
-		"s/HookFailed/&,BeforeHookCreation/": "has a delete policy other than",
-		"s/-98/-99/":                         "is not in a later sync wave than barrier-",
-		"s/PreSync$/PostSync/":               "is not a hook of the PreSync phase",
+	for edit, problem := range map[string]wantedResult{
+		"/Replace=true/d":                    ofCheck("races", "Replace=true"),
+		"s/Replace=true/&,Force=true/":       ofCheck("races", "Force=true"),
+		"s/HookFailed/&,BeforeHookCreation/": ofCheck("races", "HookSucceeded,HookFailed"),
+		"s/-98/-99/":                         ofCheck("races", "second-barrier-rollout-pin-stock", " barrier-rollout-pin-stock"),
+		"s/PreSync$/PostSync/":               ofCheck("races", "PreSync"),
 	} {
 		o.shell("", "sed -i.old '"+edit+"' rollout-pin/stock/hook/job.yaml")
 		o.requireProblems(problem)
@@ -128,27 +133,27 @@ func TestPreflightOnStockArgoCD(t *testing.T) {
 		{"group": "infrastructure.cluster.x-k8s.io", "kind": "AzureClusterIdentity", "name": "a", "syncWave": -200},
 		{"group": "hypershift.openshift.io", "kind": "NodePool", "name": "late", "syncWave": -99},
 		{"group": "hypershift.openshift.io", "kind": "NodePool", "name": "early", "syncWave": -100}]}}`)
-	o.requireProblems("the Application syncs NodePool early without waiting")
+	o.requireProblems(ofCheck("races", "NodePool early"))
 	o.patch("stock", "application/stock", `{"status": {"resources": null}}`)
 	o.shell("", "sed -i.old s/PreSync,Sync/PreSync/ rollout-pin/stock/hook/job.yaml")
 	o.patch("stock", "application/stock", `{"spec": {"syncPolicy": {"automated": {"selfHeal": true}}}}`)
-	o.requireProblems("a second time after its two barrier Jobs", "the Application has selfHeal")
+	o.requireProblems(ofCheck("races", "hook/job.yaml"), ofCheck("policies", "selfHeal"))
 	o.generate("argocd")
 	o.patch("stock", "application/stock", `{"spec": {"syncPolicy": {"automated": {"enabled": false}}}}`)
 	o.requireProblems()
 	o.patch("stock", "application/stock", `{"status": {"operationState": {"syncResult": {"resources": [{"kind": "Job", "name": "rollout-pin-stock"}]}}}}`)
-	o.requireProblems("a second time after its two barrier Jobs")
+	o.requireProblems(ofCheck("races", "hook/job.yaml"))
 
 	// Without a complete sync, nothing shows that the hook was added to the Application.
 	o.patch("stock", "application/stock", `{"status": {"operationState": null}}`)
-	unproven := run(t, append([]string{"preflight", "doctor", "--kubeconfig", o.admin}, o.target...)...)
+	unproven := o.doctor(o.admin)
 	require.Equal(t, 3, unproven.code, unproven.out)
-	require.Contains(t, unproven.out, "no sync has run the Job yet")
+	unproven.requireResults(t, "not checked", ofCheck("application", "spec.sources"))
 
 	// The certificate is never renewed, and a new one is not the one that the Job trusts.
 	o.put(selfSigned(t, "stock", -time.Hour))
-	o.requireProblems("Argo CD never renews this certificate", "does not verify the certificate")
-	require.Contains(t, o.generate("argocd"), "Warning: Argo CD's certificate expired")
+	o.requireProblems(ofCheck("certificate", "kubectl rollout restart"), ofCheck("certificate", "ca.crt", "--overwrite"))
+	require.Len(t, initWarnings(o.generate("argocd"), "stock/argocd-secret", "kubectl rollout restart"), 1)
 	o.put(selfSigned(t, "stock", year))
 	o.storeToken()
 
@@ -160,11 +165,19 @@ metadata: {namespace: stock, name: child}
 status: {resources: [{group: hypershift.openshift.io, kind: NodePool, namespace: stock-pools, name: a}]}`)
 	o.patch("stock", "appproject/infra", `{"spec": {"destinations": [{"namespace": "other"}], "roles": [{"name": "gate"}]}}`)
 	o.generate("argocd", "--report-only", "--image-pull-secret", "pull")
-	o.requireProblems("did not run the Job", "the child Application stock/child", "is not a destination", "was revoked", "may not get the Application", "--report-only", "pull Secret stock-pools/pull")
+	o.requireProblems(
+		ofCheck("application", "spec.sources"),
+		ofCheck("bypasses", "stock/child"),
+		ofCheck("application", "stock-pools", "AppProject stock/infra"),
+		ofCheck("token", "token.sh"),
+		ofCheck("token", "argocd proj role add-policy"),
+		ofCheck("job", "--report-only"),
+		ofCheck("job", "stock-pools/pull"),
+	)
 
-	r := run(t, "preflight", "doctor", "--kubeconfig", o.admin)
+	r := runDoctor(t, o.admin)
 	require.Equal(t, 1, r.code, r.errOut)
-	require.Contains(t, r.out, "Application stock/child applies clusters or pools, and no preflight checks it")
+	r.requireResults(t, "problem", ofCheck("coverage", "Application stock/child"))
 }
 
 func TestPreflightOnTheHelmChartOfArgoCD(t *testing.T) {
@@ -180,7 +193,7 @@ func TestPreflightOnTheHelmChartOfArgoCD(t *testing.T) {
 	require.Contains(t, o.files(), "--argocd-server-name=argocd-server\n")
 	o.requireProblems()
 	o.shell("", "sed -i.old /server-name/d rollout-pin/chart/hook/job.yaml")
-	o.requireProblems("is not valid for argo-cd-argocd-server.chart.svc")
+	o.requireProblems(ofCheck("certificate", "argo-cd-argocd-server.chart.svc", "--argocd-server-name"))
 
 	// A certificate from cert-manager takes precedence, and its CA outlives a renewal.
 	ca := issue(t, nil, year)
@@ -195,15 +208,15 @@ func TestPreflightOnTheHelmChartOfArgoCD(t *testing.T) {
 	o.requireProblems()
 
 	o.put(ownNamespaceOnly("chart"))
-	o.requireProblems("do not let the Job connect to port 8080")
+	o.requireProblems(ofCheck("network", "allow-egress", "8080"))
 	o.install("argocd")
 	o.requireProblems()
 
 	o.kubectl("", "create", "configmap", "-n", "chart", "argocd-cmd-params-cm", "--from-literal=server.insecure=true")
-	o.requireProblems("runs with --insecure")
+	o.requireProblems(ofCheck("server", "--insecure"))
 	r := run(t, "preflight", "init", "argocd", "--kubeconfig", o.admin, "--image", "rp:1", "--application", "chart")
 	require.Equal(t, 2, r.code)
-	require.Contains(t, r.errOut, "pass the HTTPS address of its ingress")
+	require.Contains(t, r.errOut, "--insecure")
 	o.kubectl("", "create", "configmap", "-n", "chart", "argocd-cm", "--from-literal=url=https://argocd.example.com")
 	o.generate("argocd")
 	require.Contains(t, o.files(), "--argocd-server=https://argocd.example.com\n")
@@ -223,9 +236,14 @@ func TestPreflightOnOpenShiftGitOps(t *testing.T) {
 	// What a stock installation needs does not work here.
 	o.install("argocd", "--offline", "--argocd-namespace", "gitops")
 	o.storeToken()
-	o.requireProblems("Service gitops/argocd-server, which does not exist", "may not create and replace Job")
+	o.requireProblems(ofCheck("server", "gitops/argocd-server"), ofCheck("application", "--argocd-account"))
 	o.shell("", "sed -i.old s/argocd-server.gitops/team-server.gitops/ rollout-pin/gitops/hook/job.yaml")
-	o.requireProblems("do not cover port 8080 of the pods of Service gitops/team-server", "does not verify the certificate", "may not create and replace Job", "the API server on port")
+	o.requireProblems(
+		ofCheck("network", "8080", "gitops/team-server"),
+		ofCheck("certificate", "ca.crt", "--overwrite"),
+		ofCheck("application", "--argocd-account"),
+		ofCheck("network", o.env.ControlPlane.GetAPIServer().Port),
+	)
 
 	o.install("argocd")
 	require.NotContains(t, o.tokenScript(), "ca.crt")
@@ -243,7 +261,7 @@ func TestPreflightOnOpenShiftGitOps(t *testing.T) {
 	reader := kubeconfig(t, o.plane, "job-reader")
 	o.kubectl("", "create", "rolebinding", "-n", "gitops-pools", "job-reader", "--clusterrole=cluster-admin", "--user=job-reader")
 	require.Eventually(t, func() bool {
-		r := run(t, append([]string{"preflight", "doctor", "--kubeconfig", reader}, o.target...)...)
-		return r.code == 3 && strings.Contains(r.out, "not checked  rbac")
+		r := o.doctor(reader)
+		return r.code == 3 && slices.ContainsFunc(r.results["not checked"], ofCheck("rbac").matches)
 	}, 20*time.Second, 100*time.Millisecond)
 }

@@ -67,47 +67,54 @@ func TestPreflightOnShardedFlux(t *testing.T) {
 	}
 
 	// Without Flux's policies, one of ours would cut off the other clients.
-	require.Contains(t, o.install("flux"), "Flux applies the Job as ServiceAccount tenant/tenant")
+	require.Len(t, initWarnings(o.install("flux"), "ServiceAccount tenant/tenant"), 1)
 	require.Contains(t, o.files(), "example.com/shard: blue")
 	require.Empty(t, o.kubectl("", "get", "networkpolicy", "-n", "flux", "-o", "name"))
-	o.requireProblems("ServiceAccount tenant/tenant may not create and replace Job")
+	o.requireProblems(ofCheck("kustomization", "ServiceAccount tenant/tenant"))
 	o.kubectl("", "create", "rolebinding", "-n", "tenant", "tenant", "--clusterrole=cluster-admin", "--serviceaccount=tenant:tenant")
 	o.shell("", "kubectl apply -f rollout-pin/sharded/hook")
 	o.requireProblems()
 
 	o.put(ownNamespaceOnly("flux"))
-	o.requireProblems("the NetworkPolicies for the pods of Service flux/source-controller-blue (allow-egress) do not let the Job connect")
+	o.requireProblems(ofCheck("network", "flux/source-controller-blue", "allow-egress"))
 	o.install("flux")
 	o.requireProblems()
 	first := o.files()
 	o.generate("flux")
 	require.Equal(t, first, o.files(), "what the first run applied does not change the second")
 	o.kubectl("", "delete", "networkpolicy", "-n", "flux", "allow-egress")
-	o.requireProblems("blocks all other clients of the Service")
+	o.requireProblems(ofCheck("network", "kubectl delete networkpolicy"))
 	o.put(ownNamespaceOnly("flux"))
 
 	// A provider that is installed later, in a group of its own.
 	o.define("cluster.x-k8s.io/v1beta1: v1", "AgentMachineTemplate.agents.example.com/v1")
-	o.requireProblems("may not get agentmachinetemplates.agents.example.com")
+	o.requireProblems(ofCheck("rbac", "get agentmachinetemplates.agents.example.com"))
 	o.install("flux")
 	o.requireProblems()
 
 	o.put(nestedUnits)
-	o.requireProblems("Kustomization tenant/nested reads the checked source directly", `HelmRelease tenant/pool has the chart version range "1.x"`)
+	o.requireProblems(ofCheck("bypasses", "Kustomization tenant/nested", "spec.dependsOn"), ofCheck("bypasses", "HelmRelease tenant/pool", "1.x"))
 	o.patch("tenant", "helmrelease/pool", `{"spec": {"chart": {"spec": {"version": "1.2.3"}}}}`)
 	o.patch("tenant", "kustomization/nested", `{"spec": {"dependsOn": [{"name": "sharded"}]}}`)
 	o.requireProblems()
 
 	o.patch("tenant", "gitrepository/fleet", `{"spec": {"sparseCheckout": ["clusters", "./rollout-approvals/"]}}`)
-	require.Contains(t, o.generate("flux"), "spec.sparseCheckout leaves rollout-pin/sharded/hook out")
+	require.Len(t, initWarnings(o.generate("flux"), "spec.sparseCheckout", "rollout-pin/sharded/hook"), 1)
 	o.patch("tenant", "gitrepository/fleet", fmt.Sprintf(`{"spec": {"sparseCheckout": null, "ignore": %q}}`, "/*\n!/rollout-pin"))
 	o.patch("tenant", "kustomization/sharded", `{"spec": {"dependsOn": [{"name": "sharded-preflight", "readyExpr": "true"}], "postBuild": {"substituteFrom": [{"kind": "Secret", "name": "new"}]}}}`)
 	o.patch("tenant", "kustomization/sharded-preflight", `{"metadata": {"labels": null}, "spec": {"wait": false}}`)
-	o.requireProblems("leaves rollout-approvals out of the artifact", "tenant/sharded does not wait for the preflight", "--secret tenant/new", "is not in the same Flux shard", "does not wait for the Job")
+	o.requireProblems(
+		ofCheck("kustomization", "rollout-approvals"),
+		ofCheck("bypasses", "tenant/sharded", "readyExpr"),
+		ofCheck("secrets", "--secret tenant/new"),
+		ofCheck("kustomization", "example.com/shard=blue"),
+		ofCheck("kustomization", "spec.wait"),
+	)
 
 	// A gate must not depend on what it blocks.
-	require.NotRegexp(t, "inside the path|applies itself", o.generate("flux"))
-	require.Contains(t, o.generate("flux", "--dir", "clusters/gate"), "clusters/gate is inside the path")
+	const gated = "Kustomization tenant/sharded"
+	require.Empty(t, initWarnings(o.generate("flux"), gated))
+	require.Len(t, initWarnings(o.generate("flux", "--dir", "clusters/gate"), gated, "clusters/gate", "--dir"), 1)
 	o.kubectl("", "label", "-n", "tenant", "kustomization/sharded", "kustomize.toolkit.fluxcd.io/name=sharded", "kustomize.toolkit.fluxcd.io/namespace=tenant")
-	require.Contains(t, o.generate("flux"), "applies itself")
+	require.Len(t, initWarnings(o.generate("flux"), gated), 1, "it applies itself")
 }

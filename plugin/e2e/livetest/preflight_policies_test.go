@@ -14,22 +14,24 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 )
 
 // refusals has, for each recording, the validating policy's answer to the write that starts the sync. "" admits it.
 var refusals = map[string]string{
-	"race":                "self-heal would skip the preflight of this revision",
-	"dry-run":             "self-heal would skip the preflight of this revision",
-	"late-drift":          "self-heal would skip the preflight of this revision",
-	"retry-refresh-drift": "with retry.refresh",
-	"no-prune":            "self-heal may prune",
-	"destination":         "self-heal may prune",
+	"race":                phrase.SelfHealSkips,
+	"dry-run":             phrase.SelfHealSkips,
+	"late-drift":          phrase.SelfHealSkips,
+	"retry-refresh-drift": "retry.refresh",
+	"no-prune":            "--prune",
+	"destination":         "--prune",
 	"drift":               "",
 	"sources-drift":       "",
 	"ignore-rule":         "",
-	"manual-selective":    "a sync of selected resources",
-	"manual-apply":        "the apply strategy",
-	"rollback":            "a rollback",
+	"manual-selective":    phrase.SelectiveSync,
+	"manual-apply":        phrase.SyncWithoutHooks,
+	"rollback":            phrase.SyncWithoutHooks,
 	"manual-meant":        "",
 }
 
@@ -137,13 +139,13 @@ func TestPoliciesOnRecordedWrites(t *testing.T) {
 func testOtherRequests(t *testing.T, o operator) {
 	const selective = `"sync": {"resources": [{"kind": "A", "name": "a"}]`
 	for _, c := range []struct{ name, operation, refusal string }{
-		{"pools-new", selective + "}", "selected resources"},
+		{"pools-new", selective + "}", phrase.SelectiveSync},
 		{"other-pools-new", selective + "}", ""},
 		{"pools-new", selective + `, "dryRun": true}`, ""},
-		{"pools-new", selective + `}, "info": [{"name": "rollout-pin.dev/allow-rollout", "value": ""}]`, "selected resources"},
-		{"pools-new", selective + `}, "initiatedBy": {"automated": true}`, "self-heal would skip"},
-		{"pools-new", `"sync": {"manifests": ["{}"]}`, "local manifests"},
-		{"pools-new", `"sync": {"syncStrategy": {"hook": {"force": true}}}`, "a forced sync"},
+		{"pools-new", selective + `}, "info": [{"name": "rollout-pin.dev/allow-rollout", "value": ""}]`, phrase.SelectiveSync},
+		{"pools-new", selective + `}, "initiatedBy": {"automated": true}`, phrase.SelfHealSkips},
+		{"pools-new", `"sync": {"manifests": ["{}"]}`, phrase.LocalManifests},
+		{"pools-new", `"sync": {"syncStrategy": {"hook": {"force": true}}}`, "--force"},
 		{"pools-new", `"sync": {}`, ""},
 		{"pools-new", "", ""},
 	} {
@@ -159,21 +161,6 @@ func testOtherRequests(t *testing.T, o operator) {
 	}
 }
 
-func (o operator) doctor(kubeconfig string) ran {
-	return run(o.t, append([]string{"preflight", "doctor", "--kubeconfig", kubeconfig}, o.target...)...)
-}
-
-// requireWarnings requires a pass, with one warning for each text.
-func (o operator) requireWarnings(texts ...string) {
-	o.t.Helper()
-	r := o.doctor(o.admin)
-	require.Equal(o.t, 0, r.code, r.out+r.errOut)
-	require.Equal(o.t, len(texts), strings.Count(r.out, "\n  warning "), r.out)
-	for _, text := range texts {
-		require.Contains(o.t, r.out, text)
-	}
-}
-
 func (o operator) deployStock(namespace string) {
 	o.deploy(argoInstance{namespace: namespace, service: "argocd-server", selector: "app.kubernetes.io/name: argocd-server", account: "argocd-application-controller", clusterAdmin: true})
 	o.put(selfSigned(o.t, namespace, year))
@@ -185,7 +172,7 @@ func TestDoctorOnSelfHeal(t *testing.T) {
 	o.install("argocd")
 	o.storeToken()
 	o.requireProblems()
-	o.requireWarnings("a rollback, a selective sync and the apply strategy skip the Job")
+	o.requireWarnings(ofCheck("policies", "kubectl apply -k"))
 
 	// The rights that v0.9.0 needed suffice until the policies matter.
 	reader := kubeconfig(t, o.plane, "no-policies")
@@ -198,38 +185,45 @@ func TestDoctorOnSelfHeal(t *testing.T) {
 	}, time.Minute, 200*time.Millisecond)
 
 	o.patch("healing", "application/healing", `{"spec": {"syncPolicy": {"automated": {"selfHeal": true, "prune": true}}}}`)
-	o.requireProblems("the Application has selfHeal, and no validating admission policy matches the Application")
+	o.requireProblems(ofCheck("policies", "selfHeal"))
 
 	const policies = "rollout-pin/healing/policies"
-	for edit, problem := range map[string]string{
-		`s/\[Deny\]/[Warn]/`:                                            "has no binding with the action Deny",
-		"s/name == 'healing'/name == 'x'/":                              "no validating admission policy matches the Application",
-		"s/CREATE, UPDATE/CREATE/":                                      "no validating admission policy matches the Application",
-		"s/variables.repeatsLastSync$/true/":                            "no validating admission policy matches the Application",
-		"s/!variables.mayPrune$/true/":                                  "no validating admission policy matches the Application",
-		"s/!variables.statusIsCurrent/false/":                           "no validating admission policy matches the Application",
-		"s/!object.operation..retry.*/true/":                            "no validating admission policy matches the Application",
-		"s/^  policyName: .*/&-other/":                                  "no binding of ValidatingAdmissionPolicy",
-		`$ a\  matchResources: {objectSelector: {matchLabels: {a: b}}}`: "no binding of ValidatingAdmissionPolicy",
+	for edit, problem := range map[string]wantedResult{
+		`s/\[Deny\]/[Warn]/`:                                            ofCheck("policies", "Deny"),
+		"s/name == 'healing'/name == 'x'/":                              ofCheck("policies", "selfHeal"),
+		"s/CREATE, UPDATE/CREATE/":                                      ofCheck("policies", "selfHeal"),
+		"s/variables.repeatsLastSync$/true/":                            ofCheck("policies", "selfHeal"),
+		"s/!variables.mayPrune$/true/":                                  ofCheck("policies", "selfHeal"),
+		"s/!variables.statusIsCurrent/false/":                           ofCheck("policies", "selfHeal"),
+		"s/!object.operation..retry.*/true/":                            ofCheck("policies", "selfHeal"),
+		"s/^  policyName: .*/&-other/":                                  ofCheck("policies", "ValidatingAdmissionPolicy"),
+		`$ a\  matchResources: {objectSelector: {matchLabels: {a: b}}}`: ofCheck("policies", "ValidatingAdmissionPolicy"),
 	} {
 		o.shell("", `sed "$1" `+policies+"/validating.yaml | kubectl apply -f -", edit)
 		o.requireProblems(problem)
 	}
 
 	o.kubectl("", "apply", "-f", policies+"/validating.yaml")
-	o.requireWarnings("after you remove an ignoreDifferences rule", "waits for Argo CD's next poll")
+	o.requireWarnings(ofCheck("policies", "ignoreDifferences"), ofCheck("policies", "--dry-run"))
 	unread := o.doctor(reader)
 	require.Equal(t, 3, unread.code, unread.out)
-	require.Contains(t, unread.out, "not checked  policies: the Application has selfHeal")
+	unread.requireResults(t, "not checked", ofCheck("policies", "selfHeal"))
 
 	o.patch("healing", "application/healing", `{"metadata": {"annotations": {"argocd.argoproj.io/manifest-generate-paths": "."}},
 		"spec": {"revisionHistoryLimit": 0, "syncPolicy": {"retry": {"limit": -1, "refresh": true}}},
 		"status": {"resources": [{"kind": "ConfigMap", "name": "kept", "requiresPruning": true}]}}`)
-	o.requireWarnings("ignoreDifferences", "next poll", "with retry.refresh", "with the annotation manifest-generate-paths", "revisionHistoryLimit: 0", "ConfigMap kept")
+	o.requireWarnings(
+		ofCheck("policies", "ignoreDifferences"),
+		ofCheck("policies", "--dry-run"),
+		ofCheck("policies", "retry.refresh"),
+		ofCheck("policies", "manifest-generate-paths"),
+		ofCheck("policies", "revisionHistoryLimit"),
+		ofCheck("policies", "ConfigMap kept"),
+	)
 	o.kubectl("", "apply", "-k", policies)
 	o.requireWarnings()
 	o.patch("healing", "application/healing", `{"spec": {"syncPolicy": {"retry": {"refresh": false}}}}`)
-	o.requireWarnings("retries a blocked commit for ever")
+	o.requireWarnings(ofCheck("policies", "spec.syncPolicy.retry"))
 }
 
 func TestDoctorOnAnApplicationSet(t *testing.T) {
@@ -254,18 +248,19 @@ status:
     {kind: Job, name: rollout-pin-NAME, syncPhase: PreSync}, {kind: Job, name: barrier-rollout-pin-NAME, syncPhase: PreSync},
     {kind: Job, name: second-barrier-rollout-pin-NAME, syncPhase: PreSync}, {kind: Job, name: rollout-pin-NAME, syncPhase: Sync}]}}`, "NAME", name))
 	}
-	require.Equal(t, 2, strings.Count(o.doctor(o.admin).out, "preflight init argocd --application sets/sites."))
+	noJob := ofCheck("job", "preflight init argocd --application sets/sites")
+	o.requireProblems(noJob, noJob)
 
 	o.install("argocd")
 	require.Contains(t, o.tokenScript(), "add-policy infra rollout-pin-sites --action get --permission allow --object 'site-*'")
 	o.storeToken()
 	o.kubectl("", "apply", "-k", "rollout-pin/sites/policies")
-	o.requireWarnings("removing this Application from ApplicationSet sets/sites", "preserveResourcesOnDeletion: true")
+	removal := ofCheck("removal", "ApplicationSet sets/sites", "preserveResourcesOnDeletion: true")
+	o.requireWarnings(removal, removal)
 
 	o.patch("sets", "application/site-b", `{"status": {"operationState": {"syncResult": null}}}`)
-	r := o.doctor(o.admin)
-	require.Equal(t, 1, r.code, r.out)
-	require.Regexp(t, `(?s)site-b\n.*did not run the Job.*template of ApplicationSet sites.*Problems: 1\.`, r.out)
+	o.requireProblems(ofCheck("application", "ApplicationSet sites"))
+	require.Contains(t, o.doctor(o.admin).results["problem"][0].subject, "site-b")
 
 	// Outside the repository, only the list of Applications shows that the name is that of a set.
 	t.Chdir(t.TempDir())
@@ -278,5 +273,5 @@ status:
 	}, 20*time.Second, 100*time.Millisecond)
 
 	o.target = []string{"--application", "nothing-*"}
-	o.requireProblems("no Application matches this pattern")
+	o.requireProblems(ofCheck("job"))
 }

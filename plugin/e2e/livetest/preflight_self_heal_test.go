@@ -1,6 +1,7 @@
 package livetest
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -11,7 +12,8 @@ import (
 func TestDoctorOnIgnoredSizes(t *testing.T) {
 	const (
 		policies = "rollout-pin/sized/policies"
-		finding  = "spec.ignoreDifferences[0] covers the size of NodePool sized-pools/web"
+		rule     = "spec.ignoreDifferences[0]"
+		pool     = "NodePool sized-pools/web"
 	)
 	o := newOperator(t, "--application", "sized", "-n", "sized-pools")
 	o.deployStock("sized")
@@ -23,18 +25,18 @@ func TestDoctorOnIgnoredSizes(t *testing.T) {
 		"status": {"resources": [{"group": "hypershift.openshift.io", "kind": "NodePool", "namespace": "sized-pools", "name": "web"}]}}`)
 
 	printed := o.install("argocd")
-	require.Contains(t, printed, "Warning: in Application sized, "+finding)
+	require.Len(t, initWarnings(printed, "Application sized", rule, pool), 1, printed)
 	o.storeToken()
 	o.kubectl("", "apply", "-f", policies+"/validating.yaml")
-	o.requireWarnings("before you apply the mutating policy, add RespectIgnoreDifferences=true", "without running the Job", "waits for Argo CD's next poll")
+	o.requireWarnings(ofCheck("sizes", "RespectIgnoreDifferences=true"), ofCheck("policies", "ignoreDifferences"), ofCheck("policies", "--dry-run"))
 	o.kubectl("", "apply", "-k", policies)
-	o.requireProblems(finding)
+	o.requireProblems(ofCheck("sizes", rule, pool))
 
 	o.patch("sized", "application/sized", `{"spec": {"ignoreDifferences": null}}`)
 	o.requireWarnings()
 	o.put(`{apiVersion: v1, kind: ConfigMap, metadata: {namespace: sized, name: argocd-cm},
 		data: {resource.customizations.ignoreDifferences.all: "jqPathExpressions: [.spec.replicas]"}}`)
-	o.requireProblems("resource.customizations.ignoreDifferences.all in argocd-cm covers the size of NodePool sized-pools/web")
+	o.requireProblems(ofCheck("sizes", "resource.customizations.ignoreDifferences.all", "argocd-cm", pool))
 
 	// A role that cannot read argocd-cm still passes, and is told what was left out.
 	reader := kubeconfig(t, o.plane, "no-settings")
@@ -47,7 +49,7 @@ func TestDoctorOnIgnoredSizes(t *testing.T) {
 	require.EventuallyWithT(t, func(c *assert.CollectT) {
 		r := o.doctor(reader)
 		require.Equal(c, 0, r.code, r.out+r.errOut)
-		require.Regexp(c, `warning +sizes: doctor could not check whether .* \(read the rules of ConfigMap sized/argocd-cm: .*forbidden`, r.out)
+		r.requireResults(c, "warning", ofCheck("sizes", "sized/argocd-cm", "forbidden"))
 	}, 2*time.Minute, 200*time.Millisecond)
 
 	o.patch("sized", "application/sized", `{"spec": {"syncPolicy": {"syncOptions": ["RespectIgnoreDifferences=true"]}}}`)
@@ -63,13 +65,19 @@ func TestDoctorOnTheVersionOfArgoCD(t *testing.T) {
 	o.storeToken()
 	o.kubectl("", "apply", "-k", "rollout-pin/aged/policies")
 	o.requireProblems()
-	require.Contains(t, o.doctor(o.admin).out, "version: the version of Argo CD could not be read")
+	caveat := func() string {
+		passed := o.doctor(o.admin).results["ok"]
+		i := slices.IndexFunc(passed, ofCheck("version").matches)
+		require.NotEqual(t, -1, i, passed)
+		return passed[i].Message
+	}
+	require.NotEmpty(t, caveat(), "the image has no tag")
 
 	o.kubectl("", "set", "image", "-n", "aged", "statefulset/controller", "main=example.com/argocd:v3.1.9")
-	o.requireWarnings("Argo CD 3.1.9 applies an edit")
+	o.requireWarnings(ofCheck("version", "3.1.9"))
 	for _, tag := range []string{"v3.2.0-rc1", "v3.10.0"} {
 		o.kubectl("", "set", "image", "-n", "aged", "statefulset/controller", "main=example.com/argocd:"+tag)
 		o.requireWarnings()
-		require.Regexp(t, `ok +version\n`, o.doctor(o.admin).out)
+		require.Empty(t, caveat())
 	}
 }

@@ -1,19 +1,18 @@
 package livetest
 
 import (
-	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 )
 
 // operator installs a preflight from an empty repository. No controller runs, so the
@@ -98,31 +97,9 @@ func (o operator) files() string {
 	return o.shell("", "cat rollout-pin/*/install.yaml rollout-pin/*/hook/job.yaml")
 }
 
-// requireProblems requires one problem for each text, and no other. The text may be part of the fix.
-func (o operator) requireProblems(texts ...string) {
-	o.t.Helper()
-	// The API server learns of new roles a moment after they are stored.
-	require.EventuallyWithT(o.t, func(t *assert.CollectT) {
-		r := run(o.t, append([]string{"preflight", "doctor", "--kubeconfig", o.admin, "-o", "json"}, o.target...)...)
-		require.Equal(t, min(len(texts), 1), r.code, r.out+r.errOut)
-		var report struct {
-			Sections []struct {
-				Results []struct{ Status, Message, Fix string }
-			}
-		}
-		require.NoError(t, json.Unmarshal([]byte(r.out), &report))
-		require.Equal(t, len(texts), strings.Count(r.out, `"status": "problem"`), r.out)
-		var problems string
-		for _, result := range report.Sections[0].Results {
-			if result.Status == "problem" {
-				require.NotEmpty(t, result.Fix)
-				problems += result.Message + "\n" + result.Fix + "\n"
-			}
-		}
-		for _, text := range texts {
-			require.Contains(t, problems, text)
-		}
-	}, 20*time.Second, 100*time.Millisecond)
+// initWarnings returns the warnings in the output of preflight init that have all the names.
+func initWarnings(printed string, names ...string) []string {
+	return waittest.LinesWith(printed, append(names, phrase.InitWarning)...)
 }
 
 // server is a Service with a Deployment behind it.

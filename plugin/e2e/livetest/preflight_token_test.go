@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 )
 
 // projectToken returns a token of the role that deploy creates.
@@ -91,11 +93,11 @@ func TestPreflightTokenScript(t *testing.T) {
 		want string
 	}{
 		{name: "Argo CD refuses", run: tokenRun{argocd: "echo partial; echo permission denied >&2; exit 20"}, want: "permission denied"},
-		{name: "Argo CD returns nothing", run: tokenRun{argocd: "true"}, want: "returned no token"},
-		{name: "the certificate cannot be read", run: tokenRun{argocd: newToken, kubectl: `[ "$1" != get ] || exit 1`}, want: "found no certificate"},
+		{name: "Argo CD returns nothing", run: tokenRun{argocd: "true"}, want: phrase.NoToken},
+		{name: "the certificate cannot be read", run: tokenRun{argocd: newToken, kubectl: `[ "$1" != get ] || exit 1`}, want: phrase.NoCertificate},
 		{name: "the Secret cannot be built", run: tokenRun{argocd: newToken, kubectl: `[ "$1" != create ] || exit 1`}, want: "no objects passed"},
 		{name: "the CA file is missing", run: tokenRun{argocd: newToken, arguments: "missing.pem"}, want: "missing.pem"},
-		{name: "the CA file has a key", run: tokenRun{argocd: newToken, arguments: "with-key.pem"}, want: "private key"},
+		{name: "the CA file has a key", run: tokenRun{argocd: newToken, arguments: "with-key.pem"}, want: phrase.PrivateKey},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			result := o.runTokenScript(c.run)

@@ -11,6 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 )
 
@@ -39,7 +41,7 @@ func (h *hosted) scaleWeb(replicas int) {
 // staysBehind requires that the command takes a field for one that has yet to get the change.
 func staysBehind(t *testing.T, run *waittest.Run, field string) {
 	t.Helper()
-	run.Prints("the change is not applied yet, as far as wait can tell: the object has neither the old nor the new value of " + field)
+	run.PrintsLine(phrase.ProbablyNotApplied, phrase.NeitherValue, field)
 	throughout(t, run)
 }
 
@@ -78,7 +80,7 @@ func testTwoQuickReleases(t *testing.T, h *hosted) {
 
 func testCorrectedTemplateName(t *testing.T, h *hosted) {
 	cluster, pool := h.runningPool("web", "")
-	from := func(template string) string { return strings.Replace(pool, "name: workers", "name: "+template, 1) }
+	from := func(template string) string { return textedit.First(pool, "name: workers", "name: "+template) }
 	run := h.wait(h.repository(cluster+from("lagre"), cluster+from("large"))...)
 	staysBehind(t, run, "spec.template.spec.infrastructureRef.name")
 	throughout(t, run, func() { h.deliver(from("large")) })
@@ -120,7 +122,7 @@ func testRefusedTopologyVersion(t *testing.T, h *hosted) {
 	throughout(t, run, func() { h.deliver(cluster("v1.34.0")) })
 	reconcile("v1.34.0")
 	run.Exits(0)
-	require.NotContains(t, run.Output(), "overtaken")
+	require.Empty(t, warningsWith(run, "spec.topology.version"), "the change counts as overtaken")
 }
 
 // testPoolScaledByHand has a manual edit that is dated after the commit.
@@ -139,7 +141,7 @@ func testPoolScaledByHand(t *testing.T, h *hosted) {
 func testToolThatLags(t *testing.T, h *hosted) {
 	h.runningPool("web", "")
 	run := h.wait(newClone(t).commit(time.Now().Add(-time.Hour), h.web(2), h.web(3), h.web(4), h.web(5)).lastChange()...)
-	run.Prints("the earlier commit")
+	run.PrintsLine(phrase.AtEarlierCommit, phrase.CommitHasValues)
 	throughout(t, run, func() { h.scaleWeb(3) })
 	h.scaleWeb(5)
 	succeedsWithoutWarning(t, run)
@@ -151,27 +153,27 @@ func testPartTakenBack(t *testing.T, h *hosted) {
 	throughout(t, run, func() { h.deliver(h.deployment("web", "", 2, "v1.32.2")) })
 	h.counts("web", 2, 2, 2)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "the new value of spec.template.spec.version, but the old value of spec.replicas, because a later change has overtaken")
+	requireWarning(t, run, phrase.Overtaken, "spec.template.spec.version", "spec.replicas")
 }
 
 func testOvertakenBeforeTheStart(t *testing.T, h *hosted) {
 	h.runningPool("web", "")
 	run := h.wait(newClone(t).commit(time.Now().Add(-time.Hour), h.web(3), h.web(4)).lastChange()...)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "has overtaken this change (the object was applied after the commit)")
+	requireWarning(t, run, phrase.Overtaken, phrase.AppliedAfterCommit)
 
 	fetched := newClone(t).commit(time.Now().Add(time.Hour), h.web(3), h.web(4), h.web(2))
 	fetched.git(time.Now(), "checkout", "--detach", "HEAD^")
 	run = h.wait(fetched.lastChange()...)
 	run.Exits(0)
-	require.Regexp(t, `has overtaken this change \(commit \w+ has these values\)`, run.Output())
+	requireWarning(t, run, phrase.Overtaken, phrase.CommitHasValues)
 }
 
 // testRemovalOfAnUnappliedValue has two quick merges: one edits a field, and the next removes it.
 func testRemovalOfAnUnappliedValue(t *testing.T, h *hosted) {
 	cluster, _ := h.runningPool("web", "")
 	pool := func(replicas int, field string) string {
-		return strings.Replace(h.deployment("web", "", replicas, "v1.32.1"), "bootstrap: {", "bootstrap: {"+field, 1)
+		return textedit.First(h.deployment("web", "", replicas, "v1.32.1"), "bootstrap: {", "bootstrap: {"+field)
 	}
 	// Nothing shows who owns a field in the entry of an atomic list.
 	for _, format := range []string{"level: %d, ", "files: [{path: /etc/a, level: %d}], "} {
@@ -203,7 +205,7 @@ func testClusterFarBehind(t *testing.T, h *hosted) {
 	}
 
 	run := h.wait(c.commit(time.Now().Add(-time.Hour), h.web(4)).lastChange()...)
-	run.Prints("the earlier commit")
+	run.PrintsLine(phrase.AtEarlierCommit, phrase.CommitHasValues)
 	h.scaleWeb(4)
 	succeedsWithoutWarning(t, run)
 }
@@ -212,7 +214,7 @@ func testClusterFarBehind(t *testing.T, h *hosted) {
 func testPoolAddedAgain(t *testing.T, h *hosted) {
 	cluster, _ := h.runningPool("web", "")
 	run := h.wait(newClone(t).commit(time.Now().Add(10*time.Second), h.web(2), cluster, h.web(3)).lastChange()...)
-	run.Prints("the object existed before the commit that adds its manifest, and still lacks the new value of spec.replicas")
+	run.PrintsLine(phrase.OlderThanManifest, "spec.replicas")
 	throughout(t, run)
 	h.scaleWeb(3)
 	succeedsWithoutWarning(t, run)
@@ -224,7 +226,7 @@ func testPoolJustAdded(t *testing.T, h *hosted) {
 	h.wait(h.repository(h.web(2), h.web(3))...).Exits(2) // every commit has the pool
 
 	run := h.wait(h.repository(cluster, h.web(2), h.web(3))...)
-	run.Prints("MachineDeployment/web: it does not exist yet")
+	run.PrintsLine("MachineDeployment/web", phrase.NotCreated)
 	h.scaleWeb(3)
 	succeedsWithoutWarning(t, run)
 }
@@ -252,11 +254,11 @@ func testValueThatALaterCommitRestores(t *testing.T, h *hosted) {
 
 	run := h.wait(changeOf(written.Add(-10 * time.Minute))...)
 	run.Exits(0)
-	require.Regexp(t, `has overtaken this change \(commit \w+ has these values\)`, run.Output())
+	requireWarning(t, run, phrase.Overtaken, phrase.CommitHasValues)
 
 	// So soon after the merges, the tool may still be applying the first.
 	run = h.wait(changeOf(written.Add(-time.Second))...)
-	run.Prints("both the earlier commit")
+	run.Prints(phrase.AtEitherCommit)
 	throughout(t, run, func() { h.scaleWeb(3) })
 	h.scaleWeb(4)
 	succeedsWithoutWarning(t, run)
@@ -268,7 +270,7 @@ func testTimeoutDuringTheSearch(t *testing.T, h *hosted) {
 	change := newClone(t).commit(time.Now().Add(-time.Hour), h.web(3), h.web(4)).lastChange()
 	run := h.wait(append(change, "--timeout", "1ms")...)
 	run.Exits(3)
-	require.Regexp(t, `timed out after 1ms\n  MachineDeployment search-timeout/web .*the time ran out during the search of the git history`, run.Output())
+	run.PrintsLine("search-timeout/web", phrase.SearchTimedOut)
 }
 
 func testOvertakenInAShallowDirtyClone(t *testing.T, h *hosted) {
@@ -283,10 +285,10 @@ func testOvertakenInAShallowDirtyClone(t *testing.T, h *hosted) {
 
 	run := h.wait(shallowClone(time.Now().Add(-24 * time.Hour)).lastChange()...)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "has overtaken this change (the object was applied after the commit)")
+	requireWarning(t, run, phrase.Overtaken, phrase.AppliedAfterCommit)
 
 	run = h.wait(shallowClone(time.Now().Add(-11 * time.Minute)).lastChange()...)
-	run.Prints("the clone is too shallow")
+	run.Prints(phrase.ShallowClone)
 	throughout(t, run)
 }
 
@@ -296,8 +298,7 @@ func testRevertAfterTheSync(t *testing.T, h *hosted) {
 	run := h.wait(h.repository(h.web(2), h.web(3))...)
 	throughout(t, run, func() { h.deliver(h.deployment("web", "", 3, "v1.32.1")) })
 	h.scaleWeb(2)
-	run.Exits(1)
-	require.Contains(t, run.Output(), "no longer has the new value of spec.replicas, and its current values match no later commit in this clone")
+	requireRolledBack(t, run, "spec.replicas")
 }
 
 // testRevertBeforeTheStart waits for a change that never shows, and for the commit that takes it back.
@@ -306,11 +307,11 @@ func testRevertBeforeTheStart(t *testing.T, h *hosted) {
 	fetched := newClone(t).commit(time.Now().Add(time.Hour), h.web(2), h.web(3), h.web(2))
 	run := h.wait(fetched.lastChange()...)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "had the new value of spec.replicas before the commit, so wait cannot see the sync")
+	run.PrintsLine(phrase.SyncInvisible, "spec.replicas")
 
 	fetched.git(time.Now(), "checkout", "--detach", "HEAD^")
 	run = h.wait(fetched.lastChange()...)
-	run.Prints("has reverted the change; run wait for the later push")
+	run.Prints(phrase.RevertedLater)
 	throughout(t, run)
 }
 
@@ -320,20 +321,21 @@ func testNodeConfigWithoutItsPool(t *testing.T, h *hosted) {
 data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: MachineConfig, spec: {kernelArguments: [%s]}}"}}`, h.namespace, argument)
 	}
 	change := h.repository(config("nosmt"), config("quiet"))
-	run := h.wait(change...)
+	run := h.waitJSON(change...)
 	run.Exits(2)
-	require.Contains(t, run.Output(), "ConfigMap node-config/kernel is not in this cluster")
+	run.PrintsLine("ConfigMap node-config/kernel", "--context")
 
 	h.deliver(config("nosmt"))
-	run = h.wait(change...)
+	run = h.waitJSON(change...)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "no NodePool of this cluster uses ConfigMap node-config/kernel")
+	run.Prints("ConfigMap node-config/kernel")
+	requireStates(t, run, poolStates{})
 
 	h.edit("NodePool", "spec: {config: [{name: kernel}]}")
 	h.observePool("")
 	h.watch = true // the operator gets 30 seconds
-	run = h.wait(append(change, "--interval", "1s")...)
-	run.Prints("ConfigMap/kernel: the change of data.config is not applied yet")
+	run = h.waitJSON(append(change, "--interval", "1s")...)
+	run.PrintsLine("ConfigMap/kernel", "data.config", phrase.NotApplied)
 	h.deliver(config("quiet"))
 	h.observePool("UpdatingConfig")
 	h.deploy("bbbb2222", "4.18.5")
@@ -341,7 +343,7 @@ data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: Machine
 	h.count(2, 2, 2)
 	h.complete("bbbb2222", "4.18.5")
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 1 pool is Healthy")
+	requireStates(t, run, poolStates{"workers": "Healthy"})
 }
 
 func testPoolBesideARemoteChart(t *testing.T, h *hosted) {
@@ -349,9 +351,10 @@ func testPoolBesideARemoteChart(t *testing.T, h *hosted) {
 	chart := func(version string) string {
 		return h.manifest("HelmRelease", "cert-manager", "", "chart: {spec: {chart: cert-manager, version: "+version+", sourceRef: {kind: HelmRepository, name: charts}}}")
 	}
-	run := h.wait(h.repository(h.web(2)+chart("1.17.0"), h.web(3)+chart("1.18.0"))...)
+	run := h.waitJSON(h.repository(h.web(2)+chart("1.17.0"), h.web(3)+chart("1.18.0"))...)
 	throughout(t, run)
 	h.scaleWeb(3)
 	run.Exits(2)
-	require.Contains(t, run.Output(), "Result: 1 pool is Healthy, but a part of the change cannot be evaluated\n  not evaluated: HelmRelease unevaluated/cert-manager")
+	requireStates(t, run, poolStates{"web": "Healthy"})
+	run.PrintsLine(`"type":"result"`, "HelmRelease unevaluated/cert-manager")
 }

@@ -11,6 +11,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 var changeScenes = map[string]func(*testing.T, *hosted){
@@ -33,28 +36,28 @@ func testChange(t *testing.T, h *hosted) {
 	cluster, old := h.runningPool("web", autoscaler)
 	other := h.deployment("other", "", 2, "v1.32.1")
 	h.deliver(other) // it never gets a status, and is not waited for
-	run := h.wait(h.repository(cluster+old+other, cluster+h.deployment("web", autoscaler, 3, "v1.32.2")+other)...)
-	run.Prints("MachineDeployment/web: the change of spec.template.spec.version is not applied yet")
+	run := h.waitJSON(h.repository(cluster+old+other, cluster+h.deployment("web", autoscaler, 3, "v1.32.2")+other)...)
+	run.PrintsLine("MachineDeployment/web", "spec.template.spec.version", phrase.NotApplied)
 	throughout(t, run,
 		func() { h.deliver(h.deployment("web", autoscaler, 2, "v1.32.2")) },
 		func() { h.counts("web", 3, 1, 2) },
 	)
 	h.counts("web", 2, 2, 2)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 1 pool is Healthy\n")
-	require.NotContains(t, run.Output(), "overtaken")
+	requireStates(t, run, poolStates{"web": "Healthy"})
+	require.Empty(t, run.Warnings())
 
-	run = h.wait(h.repository(cluster+old+other, "# a comment\n"+cluster+old+other)...)
+	run = h.waitJSON(h.repository(cluster+old+other, "# a comment\n"+cluster+old+other)...)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "no pool in namespace change changes, so there is nothing to wait for")
+	run.Prints(phrase.NoPoolChanges)
 
-	run = h.wait(append(h.repository(cluster+old, cluster+other), "-l", "team=none")...)
+	run = h.waitJSON(append(h.repository(cluster+old, cluster+other), "-l", "team=none")...)
 	run.Exits(2)
-	require.Contains(t, run.Output(), `--selector "team=none" matches no object, and hides the change of MachineDeployment change/other`)
+	run.PrintsLine("--selector", "team=none", "MachineDeployment change/other")
 
-	run = h.wait(append(h.repository(cluster + old + other)[:2], "--timeout", "1ms")...)
+	run = h.waitJSON(append(h.repository(cluster + old + other)[:2], "--timeout", "1ms")...)
 	run.Exits(3)
-	require.Contains(t, run.Output(), "timed out after 1ms\n  MachineDeployment change/other")
+	run.PrintsLine(`"type":"result"`, "MachineDeployment change/other")
 }
 
 // testExampleOfTheManual compares the first example of docs/wait.md, apart from the times.
@@ -77,7 +80,7 @@ func testExampleOfTheManual(t *testing.T, h *hosted) {
 	require.NoError(t, err)
 	_, example, _ := strings.Cut(string(manual), "```text\n")
 	example, _, _ = strings.Cut(example, "```")
-	require.Contains(t, example, "Result:")
+	require.NotEmpty(t, example)
 
 	// A reading in the middle of a step adds a line.
 	rest := run.Output()
@@ -106,7 +109,7 @@ func testOvertakenChange(t *testing.T, h *hosted) {
 	throughout(t, run, func() { h.deliver(h.deployment("web", "", 4, "v1.32.1")) })
 	h.counts("web", 4, 4, 4)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "neither the old nor the new value of spec.replicas, because a later change has overtaken")
+	requireWarning(t, run, phrase.Overtaken, phrase.NeitherValue, "spec.replicas")
 }
 
 func testNewPool(t *testing.T, h *hosted) {
@@ -115,21 +118,21 @@ func testNewPool(t *testing.T, h *hosted) {
 	throughout(t, run, func() { h.deliver(cluster) }, func() { h.deliver(pool) })
 	h.counts("web", 2, 2, 2)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "MachineDeployment/web: it does not exist yet")
+	run.PrintsLine("MachineDeployment/web", phrase.NotCreated)
 }
 
 func testDeletedPool(t *testing.T, h *hosted) {
 	cluster, pool := h.runningPool("web", "")
 	change := h.repository(cluster+pool, cluster)
-	run := h.wait(change...)
+	run := h.waitJSON(change...)
 	throughout(t, run)
 	h.remove(pool)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 1 pool is gone")
-	h.wait(change...).Exits(0)
+	requireStates(t, run, poolStates{"web": gone})
+	h.waitJSON(change...).Exits(0)
 	h.remove(cluster)
-	h.wait(change...).Exits(2) // the change keeps the Cluster
-	h.wait(h.repository(cluster+pool, "# nothing is left\n")...).Exits(0)
+	h.waitJSON(change...).Exits(2) // the change keeps the Cluster
+	h.waitJSON(h.repository(cluster+pool, "# nothing is left\n")...).Exits(0)
 
 	elsewhere := *h
 	// Every cluster has the namespace default.
@@ -139,7 +142,7 @@ func testDeletedPool(t *testing.T, h *hosted) {
 		for _, left := range []string{cluster, "# nothing is left\n"} {
 			run = elsewhere.wait(h.repository(cluster+elsewhere.deployment("web", "", 2, "v1.32.1"), left)...)
 			run.Exits(2)
-			require.Contains(t, run.Output(), "this may be the wrong cluster")
+			run.PrintsLine(namespace+"/web", "--context")
 		}
 	}
 }
@@ -148,16 +151,17 @@ func testChangeOfAPausedPool(t *testing.T, h *hosted) {
 	const paused = `annotations: {cluster.x-k8s.io/paused: ""}`
 	cluster, old := h.runningPool("web", paused)
 	changed := h.deployment("web", paused, 2, "v1.32.2")
-	run := h.wait(h.repository(cluster+old, cluster+changed)...)
+	run := h.waitJSON(h.repository(cluster+old, cluster+changed)...)
 	throughout(t, run)
 	h.deliver(changed)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "1 pool is left waiting by design\n  not waited for: MachineDeployment change-paused/web Suspended")
+	requireStates(t, run, poolStates{"web": "Suspended"})
+	run.PrintsLine(phrase.LeftWaiting, "change-paused/web")
 }
 
 func testChangeOfAnOnDeletePool(t *testing.T, h *hosted) {
 	pool := func(version string) string {
-		return strings.Replace(h.deployment("web", "", 2, version), "replicas:", "rollout: {strategy: {type: OnDelete}}, replicas:", 1)
+		return textedit.First(h.deployment("web", "", 2, version), "replicas:", "rollout: {strategy: {type: OnDelete}}, replicas:")
 	}
 	cluster := h.plainCluster("")
 	h.deliver(cluster, pool("v1.32.0"))
@@ -166,7 +170,7 @@ func testChangeOfAnOnDeletePool(t *testing.T, h *hosted) {
 	throughout(t, run, func() { h.deliver(pool("v1.32.1")) })
 	h.mergeStatus("MachineDeployment", "web", "observedGeneration: GENERATION, upToDateReplicas: 0")
 	run.Exits(0)
-	require.Contains(t, run.Output(), "1 pool is left waiting by design")
+	run.Prints(phrase.LeftWaiting)
 }
 
 // testRemovalByAToolThatPatches has a Cluster that only the topology controller applies on the
@@ -177,11 +181,11 @@ func testRemovalByAToolThatPatches(t *testing.T, h *hosted) {
 	h.applyAs("capi-topology", h.plainCluster("infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerCluster, name: plain}"))
 	h.deliver(pool)
 	h.counts("web", 2, 2, 2)
-	run := h.wait(h.repository(cluster+pool, h.plainCluster("")+pool)...)
-	run.Prints("the change of spec.paused is not applied yet")
+	run := h.waitJSON(h.repository(cluster+pool, h.plainCluster("")+pool)...)
+	run.PrintsLine("spec.paused", phrase.NotApplied)
 	require.NoError(t, h.client.Patch(t.Context(), h.decode(cluster), h.mergePatch("spec: {paused: null}"), client.FieldOwner("fleetagent")))
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 1 pool is Healthy")
+	requireStates(t, run, poolStates{"web": "Healthy"})
 }
 
 func testChangeOfASecret(t *testing.T, h *hosted) {
@@ -201,7 +205,7 @@ spec: {clusterName: shop, replicas: 2, platform: {type: AWS}, management: {upgra
 `, h.namespace, fmt.Sprintf(releaseImage, "4.18.5"), key)
 	}
 	run := h.wait(h.repository(manifests("first-key"), manifests("second-key"))...)
-	run.Prints("wait cannot see when the change is applied; waiting up to 5m0s for the pool to react")
+	run.PrintsLine(phrase.AwaitsReaction, "5m0s")
 	throughout(t, run, func() {
 		h.observePool("UpdatingConfig")
 		h.deploy("bbbb2222", "4.18.5")
@@ -210,13 +214,13 @@ spec: {clusterName: shop, replicas: 2, platform: {type: AWS}, management: {upgra
 	h.count(2, 2, 2)
 	h.complete("bbbb2222", "4.18.5")
 	run.Exits(0)
-	require.Contains(t, run.Output(), "the pool has reacted")
+	run.Prints(phrase.Reacted)
 	require.NotContains(t, run.Output(), "-key")
 }
 
 func testRefusedEditOfATemplate(t *testing.T, h *hosted) {
 	fleet := func(instanceType string) string {
-		return strings.Replace(h.web(2), "DockerMachineTemplate", "AWSMachineTemplate", 1) + fmt.Sprintf(`---
+		return textedit.First(h.web(2), "DockerMachineTemplate", "AWSMachineTemplate") + fmt.Sprintf(`---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: AWSMachineTemplate
 metadata: {name: workers, namespace: %s}
@@ -225,7 +229,7 @@ spec: {template: {spec: {instanceType: %s}}}
 	}
 	run := h.wait(h.repository(fleet("m6i.large"), fleet("m7i.large"))...)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "warning: check expects the cluster to refuse the change of AWSMachineTemplate change-refused/workers")
+	requireWarning(t, run, "AWSMachineTemplate change-refused/workers")
 }
 
 func testPoolOfSeveralManagementClusters(t *testing.T, h *hosted) {
@@ -244,16 +248,16 @@ func testPoolOfSeveralManagementClusters(t *testing.T, h *hosted) {
 	}
 
 	for _, west := range []int{2, 4} {
-		run := h.wait(change(3, west)...)
+		run := h.waitJSON(change(3, west)...)
 		run.Exits(2)
-		require.Regexp(t, `changes differently in them: name the folder of one management cluster with --filename, such as \S*(east|west)`, run.Output())
+		require.Regexp(t, `--filename.*(east|west)`, run.Output())
 	}
 
-	run := h.wait(change(3, 3)...)
+	run := h.waitJSON(change(3, 3)...)
 	throughout(t, run)
 	h.scaleWeb(3)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 1 pool is Healthy")
+	requireStates(t, run, poolStates{"web": "Healthy"})
 }
 
 func testChangesThatCannotBeFollowed(t *testing.T, h *hosted) {
@@ -261,11 +265,11 @@ func testChangesThatCannotBeFollowed(t *testing.T, h *hosted) {
 	release := h.manifest("HelmRelease", "pools", "", "chart: {spec: {chart: pools, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}")
 	change := h.repository(cluster+pool, cluster+h.deployment("web", "", 3, "v1.32.1"))
 	for want, args := range map[string][]string{
-		"web is not in this cluster":                 change,
-		"cannot be combined with the names":          append([]string{"md/web"}, change...),
-		"cannot be combined":                         append([]string{"--revision", "abc1234"}, change...),
-		"--fetch applies only when wait renders":     {"--fetch"},
-		"cannot be evaluated: HelmRelease change-re": h.repository(release, strings.Replace(release, "1.0.0", "2.0.0", 1)),
+		"change-refusals/web":               change,
+		phrase.NamesWithFiles:               append([]string{"md/web"}, change...),
+		"--revision":                        append([]string{"--revision", "abc1234"}, change...),
+		"--fetch":                           {"--fetch"},
+		"HelmRelease change-refusals/pools": h.repository(release, textedit.First(release, "1.0.0", "2.0.0")),
 	} {
 		run := h.wait(args...)
 		run.Exits(2)

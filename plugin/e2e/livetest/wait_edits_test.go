@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 )
 
 var editScenes = map[string]func(*testing.T, *hosted){
@@ -42,7 +44,7 @@ func testInstanceGroupEdit(t *testing.T, h *hosted) {
 	throughout(t, run, h.instances("b, c"))
 	h.instances("c, d")()
 	run.Exits(0)
-	require.Contains(t, run.Output(), "waited up to 2m0s after an edit of AWSMachinePool/spot")
+	run.PrintsLine(phrase.GracePeriodEnded, "2m0s", "AWSMachinePool/spot")
 }
 
 // testRefreshJoinedAfter starts the command when the first instance is new already.
@@ -58,8 +60,8 @@ func testRefreshJoinedAfter(age time.Duration) func(*testing.T, *hosted) {
 		throughout(t, run, h.instances("i4, i5, i3"))
 		h.instances("i4, i5, i6")()
 		run.Exits(0)
-		require.Contains(t, run.Output(), "it is unknown which instances are older than the edit")
-		require.NotContains(t, run.Output(), "are from before the edit")
+		run.Prints(phrase.InstanceAgesUnknown)
+		run.Prints(phrase.InstancesMayRemain)
 	}
 }
 
@@ -91,25 +93,25 @@ func testHostedClusterJustBegun(t *testing.T, h *hosted) {
 	h.edit("HostedCluster", "spec: {release: {image: %q}}", fmt.Sprintf(releaseImage, "4.19.1"))
 	h.report("HostedCluster", `{conditions: [%s, {type: ReconciliationSucceeded, status: "True", observedGeneration: 1}]}`, condition("ValidReleaseImage", "True", "AsExpected", ""))
 	run := h.wait("hc/shop")
-	run.Prints("HostedCluster/shop: the HyperShift operator has not finished reconciling generation 2")
+	run.PrintsLine("HostedCluster/shop", phrase.OperatorReconciling)
 	h.report("HostedCluster", "{conditions: [%s]}", finished)
-	run.Prints("its control plane is being upgraded")
+	run.Prints(phrase.ControlPlaneUpgrading)
 	throughout(t, run)
 }
 
 func testClustersWithoutPools(t *testing.T, h *hosted) {
 	h.deliver(h.plainCluster(""))
-	run := h.wait("cluster/plain", "--timeout", "1ms")
+	run := h.waitJSON("cluster/plain", "--timeout", "1ms")
 	run.Exits(3)
-	require.Contains(t, run.Output(), "it has no pool yet")
-	h.wait().Exits(0) // it is not named, and the NodePool is Healthy
+	requireStates(t, run, poolStates{"plain": "Progressing"})
+	h.waitJSON().Exits(0) // it is not named, and the NodePool is Healthy
 
 	h.runningPool("web", "")
-	h.wait("cluster/plain").Exits(0)
+	h.waitJSON("cluster/plain").Exits(0)
 	h.deliver(h.plainCluster("controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: TalosControlPlane, name: plain}"))
-	run = h.wait("cluster/plain", "--timeout", "1ms")
+	run = h.waitJSON("cluster/plain", "--timeout", "1ms")
 	run.Exits(3)
-	require.Contains(t, run.Output(), "TalosControlPlane, a kind that is not served")
+	run.Prints("TalosControlPlane")
 }
 
 func testBusyAutoscaler(t *testing.T, h *hosted) {
@@ -123,7 +125,7 @@ func testBusyAutoscaler(t *testing.T, h *hosted) {
 	})
 	h.counts("batch", 2, 2, 2)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "was Healthy after the edit: MachineDeployment autoscaler/web Progressing")
+	run.PrintsLine(phrase.HealthyEarlier, "autoscaler/web", "Progressing")
 }
 
 func testPausedPools(t *testing.T, h *hosted) {
@@ -131,15 +133,16 @@ func testPausedPools(t *testing.T, h *hosted) {
 	h.deliver(h.plainCluster("paused: true"))
 	h.edit("NodePool", "spec: {pausedUntil: %q}", time.Now().Add(time.Hour).UTC().Format(time.RFC3339))
 	h.observePool("")
-	run := h.wait()
+	run := h.waitJSON()
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 2 pools are paused with nothing pending")
+	requireStates(t, run, poolStates{"web": "Suspended", "workers": "Suspended"})
+	run.Prints(phrase.PausedAndIdle)
 
 	h.deliver(h.deployment("web", "", 2, "v1.32.2"))
-	h.wait("md/web", "--timeout", "1ms").Exits(3)
+	h.waitJSON("md/web", "--timeout", "1ms").Exits(3)
 	h.edit("NodePool", "spec: {release: {image: %q}}", fmt.Sprintf(releaseImage, "4.18.9"))
 	h.observePool("UpdatingVersion")
-	h.wait("np/workers", "--timeout", "1ms").Exits(3)
+	h.waitJSON("np/workers", "--timeout", "1ms").Exits(3)
 }
 
 // testSlowDrain finds a drain an hour old. Only the fewer pods show that it advances.

@@ -4,12 +4,13 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 )
 
@@ -32,7 +33,7 @@ func finishesRollout(t *testing.T, h *hosted, run *waittest.Run) {
 	throughout(t, run, func() { h.counts("web", 3, 1, 2) })
 	h.counts("web", 2, 2, 2)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 1 pool is Healthy\n")
+	requireStates(t, run, poolStates{"web": "Healthy"})
 }
 
 func testForgottenTemplate(t *testing.T, h *hosted) {
@@ -40,8 +41,8 @@ func testForgottenTemplate(t *testing.T, h *hosted) {
 	h.counts("web", 3, 1, 2)
 	template := h.machineTemplate("Docker", "customImage: node")
 
-	run := h.wait(h.repository(h.web(2), h.web(2)+template)...)
-	run.Prints("DockerMachineTemplate/workers: it does not exist yet")
+	run := h.waitJSON(h.repository(h.web(2), h.web(2)+template)...)
+	run.PrintsLine("DockerMachineTemplate/workers", phrase.NotCreated)
 	h.deliver(template)
 	finishesRollout(t, h, run)
 }
@@ -49,14 +50,14 @@ func testForgottenTemplate(t *testing.T, h *hosted) {
 func testPoolThatWasRefused(t *testing.T, h *hosted) {
 	cluster := h.plainCluster("")
 	h.deliver(cluster)
-	refused := strings.Replace(h.web(2), "clusterName: plain, replicas", "replicas", 1)
+	refused := textedit.First(h.web(2), "clusterName: plain, replicas", "replicas")
 
 	run := h.wait(h.repository(cluster, refused, h.web(2))...)
-	run.Prints("MachineDeployment/web: it does not exist yet")
+	run.PrintsLine("MachineDeployment/web", phrase.NotCreated)
 	throughout(t, run, func() { h.deliver(h.deployment("web", "", 2, "v1.32.1")) })
 	h.counts("web", 2, 2, 2)
 	run.Exits(0)
-	require.NotContains(t, run.Output(), "expects the cluster to refuse")
+	require.Empty(t, warningsWith(run, "repair-field/web"), "the repair counts as refused")
 }
 
 // testPoolBesideARefusedOne has a base that also upgrades web, and that was refused as a whole.
@@ -64,17 +65,17 @@ func testPoolBesideARefusedOne(t *testing.T, h *hosted) {
 	cluster, old := h.runningPool("web", "")
 	changed := h.deployment("web", "", 2, "v1.32.2")
 	gpu := h.deployment("gpu", "", 1, "v1.32.2")
-	refused := strings.Replace(gpu, "clusterName: plain, replicas", "replicas", 1)
+	refused := textedit.First(gpu, "clusterName: plain, replicas", "replicas")
 
-	run := h.wait(h.repository(cluster+old, cluster+changed+refused, cluster+changed+gpu)...)
-	run.Prints("so wait includes the pools that any later commit affects")
+	run := h.waitJSON(h.repository(cluster+old, cluster+changed+refused, cluster+changed+gpu)...)
+	run.Prints(phrase.IncludesLaterCommits)
 	throughout(t, run,
 		func() { h.deliver(changed, gpu) },
 		func() { h.counts("gpu", 1, 1, 1) },
 	)
 	h.counts("web", 2, 2, 2)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 2 pools are Healthy")
+	requireStates(t, run, poolStates{"web": "Healthy", "gpu": "Healthy"})
 }
 
 // testTemplateThatWasRefused has an edit that check takes for one of an immutable template.
@@ -82,25 +83,25 @@ func testTemplateThatWasRefused(t *testing.T, h *hosted) {
 	h.runningPool("web", "")
 	h.counts("web", 3, 1, 2)
 	fleet := func(spec string) string {
-		return strings.Replace(h.web(2), "DockerMachineTemplate", "AWSMachineTemplate", 1) + h.machineTemplate("AWS", spec)
+		return textedit.First(h.web(2), "DockerMachineTemplate", "AWSMachineTemplate") + h.machineTemplate("AWS", spec)
 	}
 
-	run := h.wait(h.repository(fleet("sshKeyName: a"), fleet("sshKeyName: a, instanceType: m7i.large"))...)
-	run.Prints("AWSMachineTemplate/workers: it does not exist yet")
+	run := h.waitJSON(h.repository(fleet("sshKeyName: a"), fleet("sshKeyName: a, instanceType: m7i.large"))...)
+	run.PrintsLine("AWSMachineTemplate/workers", phrase.NotCreated)
 	h.deliver(h.machineTemplate("AWS", "sshKeyName: a, instanceType: m7i.large"))
 	finishesRollout(t, h, run)
 
 	// The template exists, so this edit never arrives.
-	h.wait(h.repository(fleet("instanceType: m7i.large"), fleet("instanceType: m8i.large"))...).Exits(0)
+	h.waitJSON(h.repository(fleet("instanceType: m7i.large"), fleet("instanceType: m8i.large"))...).Exits(0)
 }
 
 func testRolloutWithoutRoom(t *testing.T, h *hosted) {
 	cluster, old := h.runningPool("web", "")
 	h.counts("web", 3, 1, 2)
 	const deleteFirst = "rollout: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}, "
-	changed := strings.Replace(old, "replicas:", deleteFirst+"replicas:", 1)
+	changed := textedit.First(old, "replicas:", deleteFirst+"replicas:")
 
-	run := h.wait(h.repository(cluster+old, cluster+changed)...)
+	run := h.waitJSON(h.repository(cluster+old, cluster+changed)...)
 	run.Prints("maxSurge")
 	h.deliver(changed)
 	finishesRollout(t, h, run)
@@ -124,8 +125,8 @@ func testBaseThatDoesNotBuild(t *testing.T, h *hosted) {
 		commit(broken.kustomization, cluster+changed+broken.suffix)
 		commit(builds, cluster+changed)
 
-		run := h.wait(c.lastChange()...)
-		run.Prints("the change of spec.template.spec.version is not applied yet")
+		run := h.waitJSON(c.lastChange()...)
+		run.PrintsLine("spec.template.spec.version", phrase.NotApplied)
 		h.deliver(changed)
 		finishesRollout(t, h, run)
 	}
@@ -134,7 +135,7 @@ func testBaseThatDoesNotBuild(t *testing.T, h *hosted) {
 func testClusterJustAdded(t *testing.T, h *hosted) {
 	c := newClone(t).commit(time.Now().Add(-time.Minute), "# nothing yet\n", h.web(2)).commit(time.Now(), h.web(3))
 	run := h.wait(c.lastChange()...)
-	run.Prints("if this is the wrong cluster, check --context")
+	run.Prints("--context")
 	throughout(t, run,
 		func() { h.deliver(h.plainCluster("")) },
 		func() { h.scaleWeb(2) },
@@ -149,7 +150,7 @@ func testPoolAddedHoursAgo(t *testing.T, h *hosted) {
 	c := newClone(t).commit(time.Now().Add(-2*time.Hour), cluster, cluster+h.deployment("web", "", 2, "v1.99.0"))
 
 	run := h.wait(c.commit(time.Now(), h.web(2)).lastChange()...)
-	run.Prints("MachineDeployment/web: it does not exist yet")
+	run.PrintsLine("MachineDeployment/web", phrase.NotCreated)
 	throughout(t, run)
 	h.scaleWeb(2)
 	succeedsWithoutWarning(t, run)

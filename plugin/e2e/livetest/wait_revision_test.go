@@ -12,6 +12,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/client-go/rest"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 )
 
@@ -60,8 +61,11 @@ func (h *hosted) child(spec string) {
 	h.applied("pools", "old@sha1:"+h.commit("old"))
 }
 
+// revisionEvent marks a line that says what Flux or Argo CD has yet to do.
+const revisionEvent = `"type":"revision"`
+
 func (h *hosted) waitForCommit(args ...string) *waittest.Run {
-	return h.wait(append(args, "--revision", h.commit("new"))...)
+	return h.waitJSON(append(args, "--revision", h.commit("new"))...)
 }
 
 func testRaisedGitTag(t *testing.T, h *hosted) {
@@ -100,7 +104,7 @@ func testBrokenChartBuild(t *testing.T, h *hosted) {
 		h.commit("new"), condition("Ready", "False", "DependencyBuildError", "dependency build error"))
 	run := h.waitForCommit("md/web", "--timeout", "1ms")
 	run.Exits(3)
-	require.Regexp(t, `(?s)is not built: dependency build error.*wait -f`, run.Output())
+	run.PrintsLine(`"type":"result"`, "dependency build error", "wait -f")
 }
 
 func testNewKustomization(t *testing.T, h *hosted) {
@@ -119,20 +123,20 @@ func testNewKustomization(t *testing.T, h *hosted) {
 	)
 	h.counts("gpu", 2, 2, 2)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 2 pools are Healthy")
+	requireStates(t, run, poolStates{"web": "Healthy", "gpu": "Healthy"})
 }
 
 func testChildOnAnotherBranch(t *testing.T, h *hosted) {
 	h.child("url: 'https://example.com/" + h.namespace + "', ref: {branch: prod}")
 	run := h.waitForCommit("md/web", "--interval", "2s")
 	run.Exits(2)
-	require.Regexp(t, `--revision: cannot prove that the commit has arrived: Kustomization other-branch/pools follows prod .*wait -f`, run.Output())
+	run.PrintsLine("Kustomization other-branch/pools", "prod", "wait -f")
 }
 
 func testURLWithAPort(t *testing.T, h *hosted) {
 	h.child("url: 'ssh://git@example.com:22/" + h.namespace + ".git', ref: {branch: main}")
 	run := h.waitForCommit("md/web")
-	run.Prints("Kustomization port/pools has not applied")
+	run.PrintsLine(revisionEvent, "Kustomization port/pools", h.commit("new")[:12])
 	h.applied("pools", "main@sha1:"+h.commit("new"))
 	run.Exits(0)
 }
@@ -153,7 +157,7 @@ func testCommitAfterTheAwaitedOne(t *testing.T, h *hosted) {
 
 	run = h.waitForCommit("md/web", "--timeout", "1ms")
 	run.Exits(3)
-	require.Contains(t, run.Output(), "went straight to a later commit")
+	run.Prints(phrase.CommitSkipped)
 }
 
 func (h *hosted) values(unit, data string) string {
@@ -171,10 +175,10 @@ func testValuesFromAConfigMap(t *testing.T, h *hosted) {
 	h.applied("config", "main@sha1:"+h.commit("old"))
 	h.installed(digestOf("size: 2\nzone: a\n"))
 	run := h.waitForCommit("md/web")
-	run.Prints("Kustomization values/config has not applied")
+	run.PrintsLine(revisionEvent, "Kustomization values/config", h.commit("new")[:12])
 	h.deliver(h.values("config", "values.yaml: 'size: 3'"))
 	h.applied("config", "main@sha1:"+h.commit("new"))
-	run.Prints("has not installed the latest values")
+	run.PrintsLine(revisionEvent, "HelmRelease values/pools", "valuesFrom")
 	throughout(t, run)
 	h.installed(digestOf("size: 3\nzone: a\n"))
 	run.Exits(0)
@@ -184,8 +188,9 @@ func testValuesFromAConfigMap(t *testing.T, h *hosted) {
 // assumesTheCommit requires a success that says in its result what is not proven.
 func assumesTheCommit(t *testing.T, run *waittest.Run, reason string) {
 	run.Exits(0)
-	require.NotContains(t, run.Output(), "the commit is applied")
-	require.Regexp(t, `Result: 1 pool is Healthy\n  --revision waited for 30s, and cannot prove .*`+reason+`.*wait -f`, run.Output())
+	run.PrintsLine(revisionEvent, phrase.CommitAssumed)
+	requireStates(t, run, poolStates{"web": "Healthy"})
+	run.PrintsLine(`"type":"result"`, "30s", reason, "wait -f")
 }
 
 func testSubstitutedValues(t *testing.T, h *hosted) {
@@ -195,7 +200,7 @@ func testSubstitutedValues(t *testing.T, h *hosted) {
 	h.applied("config", "main@sha1:"+h.commit("old"))
 	h.applied("pools", "main@sha1:"+h.commit("new"))
 	run := h.waitForCommit("md/web", "--interval", "2s")
-	run.Prints("Kustomization substitute/config has not applied")
+	run.PrintsLine(revisionEvent, "Kustomization substitute/config", h.commit("new")[:12])
 	h.applied("config", "main@sha1:"+h.commit("new"))
 	assumesTheCommit(t, run, "substituteFrom")
 }
@@ -238,7 +243,7 @@ func testListsFromDifferentMoments(t *testing.T, h *hosted) {
 	})
 	run := h.waitForCommit("md/web", "--timeout", "1ms")
 	run.Exits(3)
-	require.Contains(t, run.Output(), "GitRepository torn/child has not fetched its latest spec")
+	run.PrintsLine(revisionEvent, "GitRepository torn/child")
 }
 
 // testChangeAndCommitWithReleasedRoles has roles without watch, namespaces and OCIRepositories.
@@ -248,15 +253,15 @@ func testChangeAndCommitWithReleasedRoles(t *testing.T, h *hosted) {
 	h.child("url: 'https://example.com/" + h.namespace + "', ref: {branch: main}")
 	pool := func(size int) string { return h.deployment("web", h.by("kustomize", "pools"), size, "v1.32.1") }
 	byCommit := h.waitForCommit("md/web")
-	byChange := h.wait(h.repository(h.plainCluster("")+pool(2), h.plainCluster("")+pool(3))...)
-	byCommit.Prints("has not applied")
-	byChange.Prints("is not applied yet")
+	byChange := h.waitJSON(h.repository(h.plainCluster("")+pool(2), h.plainCluster("")+pool(3))...)
+	byCommit.PrintsLine(revisionEvent, "Kustomization old-roles/pools")
+	byChange.PrintsLine("spec.replicas", phrase.NotApplied)
 	h.deliver(pool(3))
 	h.applied("pools", "main@sha1:"+h.commit("new"))
 	h.counts("web", 3, 3, 3)
 	for _, run := range []*waittest.Run{byCommit, byChange} {
 		run.Exits(0)
-		require.Contains(t, run.Output(), "3 available, 3 desired")
+		run.PrintsLine(`"available":3`, `"desired":3`)
 		require.Empty(t, run.Warnings())
 	}
 }

@@ -11,7 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 )
 
 // rollbackScenes have writes that no push caused: edits by hand, and rollbacks.
@@ -96,6 +98,14 @@ func testNewValueSetByHand(t *testing.T, h *hosted) {
 	succeedsWithoutWarning(t, run)
 }
 
+// requireRolledBack requires that the command fails because of a rollback, and that its result has the names.
+func requireRolledBack(t *testing.T, run *waittest.Run, names ...string) {
+	t.Helper()
+	run.Exits(1)
+	_, details, _ := strings.Cut(run.Output(), phrase.RolledBack)
+	require.NotEmpty(t, waittest.LinesWith(details, names...), run.Output())
+}
+
 func testHelmRollback(t *testing.T, h *hosted) {
 	helm := realtest.Helm(t)
 	chart := t.TempDir()
@@ -125,9 +135,7 @@ func testHelmRollback(t *testing.T, h *hosted) {
 
 	h.asAdmin(helm, "", "rollback", "pools", "1")
 	h.counts("web", 2, 2, 2)
-	run.Exits(1)
-	require.Contains(t, run.Output(), "Result: the change was applied and then rolled back\n"+
-		"  MachineDeployment rollback/web: the object no longer has the new value of spec.template.spec.version")
+	requireRolledBack(t, run, "rollback/web", "spec.template.spec.version")
 
 	throughout(t, patient)
 	upgrade(changed)
@@ -148,7 +156,7 @@ func testRevertThatHelmApplies(t *testing.T, h *hosted) {
 	c.git(time.Now(), "branch", "--force", "main", "revert")
 	h.poolOf("helm")
 	run.Exits(0)
-	require.Contains(t, run.Output(), "the change was applied and then overtaken")
+	run.Prints(phrase.AppliedThenOvertaken)
 }
 
 func testRollbackOfANewPool(t *testing.T, h *hosted) {
@@ -160,5 +168,5 @@ func testRollbackOfANewPool(t *testing.T, h *hosted) {
 	throughout(t, run, func() { h.applyAs("helm", pool) })
 	h.remove(pool)
 	run.Exits(1)
-	require.Contains(t, run.Output(), "the object was created and then deleted")
+	run.Prints(phrase.CreatedThenDeleted)
 }

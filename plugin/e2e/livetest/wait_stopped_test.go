@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 )
 
@@ -47,7 +48,7 @@ func (h *hosted) halfwayUnderFlux() (clone, *waittest.Run) {
 	h.patchAs("labeller", "MachineDeployment", "web", "metadata: {"+h.by("kustomize", "pools")+"}")
 	c := newClone(h.t).commit(time.Now(), cluster+h.webAt("v1.32.1"), cluster+h.webAt("v1.32.2"))
 
-	run := h.wait(c.lastChange()...)
+	run := h.waitJSON(c.lastChange()...)
 	throughout(h.t, run,
 		func() { h.fluxApplies(c.id("HEAD"), "v1.32.2") },
 		func() { h.counts("web", 3, 1, 2) },
@@ -63,11 +64,11 @@ func testPauseByHand(t *testing.T, h *hosted) {
 		func() { h.patchAs("kubectl-annotate", "MachineDeployment", "web", "metadata: {annotations: null}") },
 		func() { h.patchAs("kubectl-patch", "Cluster", "plain", "spec: {paused: null}") },
 	)
-	run.Prints("the pause is not in git, so the wait continues")
+	run.Prints(phrase.PauseNotInGit)
 
 	h.counts("web", 2, 2, 2)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 1 pool is Healthy")
+	requireStates(t, run, poolStates{"web": "Healthy"})
 }
 
 // The annotation of a Cluster pauses no plain pool, so the pool's own pause is a new one.
@@ -82,7 +83,7 @@ func testPauseBelowAnAnnotatedCluster(t *testing.T, h *hosted) {
 		func() { h.counts("web", 3, 1, 2) },
 		func() { h.patchAs("kubectl-annotate", "MachineDeployment", "web", "metadata: {"+pauseAnnotation+"}") },
 	)
-	run.Prints("the pause is not in git, so the wait continues")
+	run.Prints(phrase.PauseNotInGit)
 }
 
 func testPauseOfTheChange(t *testing.T, h *hosted) {
@@ -93,7 +94,7 @@ func testPauseOfTheChange(t *testing.T, h *hosted) {
 
 	h.deliver(changed)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "left waiting by design")
+	run.Prints(phrase.LeftWaiting)
 }
 
 func testPauseOfALaterPush(t *testing.T, h *hosted) {
@@ -107,14 +108,13 @@ func testPauseOfALaterPush(t *testing.T, h *hosted) {
 
 	h.deliver(paused)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "left waiting by design")
+	run.Prints(phrase.LeftWaiting)
 }
 
 func (h *hosted) requireRollback(run *waittest.Run) {
 	h.t.Helper()
 	h.counts("web", 2, 2, 2)
-	run.Exits(1)
-	require.Contains(h.t, run.Output(), "Result: the change was applied and then rolled back")
+	requireRolledBack(h.t, run, "spec.template.spec.version")
 }
 
 func testUndoInAConsole(_ *testing.T, h *hosted) {
@@ -141,26 +141,26 @@ func testFluxAtAnUnfetchedRevert(t *testing.T, h *hosted) {
 	h.fluxApplies(h.commit("revert"), "v1.32.1")
 	h.counts("web", 2, 2, 2)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "the change was applied and then overtaken")
+	run.Prints(phrase.AppliedThenOvertaken)
 }
 
 func testDeletionByHand(t *testing.T, h *hosted) {
 	_, run := h.halfwayUnderFlux()
 	h.remove(h.webAt("v1.32.2"))
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 1 pool is gone and never got the change\n  deleted, although the change does not delete this pool: MachineDeployment stopped-deleted/web")
+	run.PrintsLine(phrase.GoneWithoutChange, "stopped-deleted/web")
 }
 
 func testFilesThatDiffer(t *testing.T, h *hosted) {
 	cluster, old := h.runningPool("web", "")
-	run := h.wait(h.repository(cluster + h.webAt("v1.32.2"))[:2]...)
+	run := h.waitJSON(h.repository(cluster + h.webAt("v1.32.2"))[:2]...)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: the cluster differs from the files (pass --base-ref")
-	require.Contains(t, run.Output(), "web differs from its manifest in spec.template.spec.version")
+	run.PrintsLine(`"type":"result"`, "--base-ref", "web", "spec.template.spec.version")
 
-	run = h.wait(h.repository(cluster + old)[:2]...)
+	run = h.waitJSON(h.repository(cluster + old)[:2]...)
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 1 pool is Healthy\n")
+	requireStates(t, run, poolStates{"web": "Healthy"})
+	require.NotContains(t, run.Output(), "--base-ref")
 }
 
 func testPruningWithoutABase(t *testing.T, h *hosted) {
@@ -170,6 +170,6 @@ func testPruningWithoutABase(t *testing.T, h *hosted) {
 	throughout(t, run)
 
 	h.remove(pool)
-	run.Prints("it does not exist yet")
-	require.NotContains(t, run.Output(), "rolled back")
+	run.Prints(phrase.NotCreated)
+	throughout(t, run) // A rollback would end the command.
 }

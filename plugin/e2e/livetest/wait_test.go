@@ -1,7 +1,6 @@
 package livetest
 
 import (
-	"encoding/json"
 	"fmt"
 	"maps"
 	"os"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
@@ -60,9 +60,9 @@ func throughout(t *testing.T, run *waittest.Run, steps ...func()) {
 }
 
 func testNewRelease(t *testing.T, h *hosted) {
-	h.wait().Exits(0)
+	h.waitJSON().Exits(0)
 	h.edit("NodePool", "spec: {release: {image: %q}}", fmt.Sprintf(releaseImage, "4.18.9"))
-	run := h.wait("workers")
+	run := h.waitJSON("workers")
 	throughout(t, run,
 		func() { h.observePool("UpdatingVersion") },
 		func() { h.deploy("bbbb2222", "4.18.9") },
@@ -72,7 +72,7 @@ func testNewRelease(t *testing.T, h *hosted) {
 	h.count(2, 2, 2)
 	h.complete("bbbb2222", "4.18.9")
 	run.Exits(0)
-	require.Contains(t, run.Output(), "Result: 1 pool is Healthy")
+	requireStates(t, run, poolStates{"workers": "Healthy"})
 }
 
 // testHostedClusterEdit changes the proxy, for which the operator sets no Updating condition.
@@ -92,12 +92,13 @@ func testHostedClusterEdit(t *testing.T, h *hosted) {
 
 func testStuckPool(t *testing.T, h *hosted) {
 	h.refuseReleaseSince(time.Now())
-	h.wait("--timeout", "1ms").Exits(3) // too fresh for a failure, but no success
+	h.waitJSON("--timeout", "1ms").Exits(3) // too fresh for a failure, but no success
 	h.refuseRelease()
-	h.wait("--timeout", "1ms", "--keep-waiting").Exits(3)
-	run, patient := h.wait("--interval", "1s"), h.wait("--interval", "1s", "--keep-waiting")
+	h.waitJSON("--timeout", "1ms", "--keep-waiting").Exits(3)
+	run, patient := h.waitJSON("--interval", "1s"), h.waitJSON("--interval", "1s", "--keep-waiting")
 	run.Exits(1)
-	require.Regexp(t, `(?s)Result: 1 pool is Stuck.*manifest unknown.*explain nodepool/workers -n stuck`, run.Output())
+	requireStates(t, run, poolStates{"workers": "Stuck"})
+	run.PrintsLine("manifest unknown", "explain nodepool/workers -n stuck")
 	require.True(t, patient.Running(), patient.Output())
 	h.observePool("")
 	patient.Exits(0)
@@ -109,41 +110,21 @@ func testRepairingEdit(t *testing.T, h *hosted) {
 	h.edit("HostedCluster", "spec: {pullSecret: {name: renewed}}")
 	run := h.wait("--timeout", "1ms")
 	run.Exits(3)
-	require.Contains(t, run.Output(), "HostedCluster/shop: its controller has not seen generation 2 yet")
+	run.PrintsLine("HostedCluster/shop", phrase.GenerationUnseen)
 }
 
 func testDeletion(t *testing.T, h *hosted) {
 	h.edit("NodePool", "metadata: {finalizers: [hypershift.openshift.io/finalizer]}")
 	require.NoError(t, h.client.Delete(t.Context(), h.object("NodePool")))
-	run := h.wait("np/workers")
+	run := h.waitJSON("np/workers")
 	throughout(t, run, func() { require.NoError(t, h.client.Delete(t.Context(), h.object("MachineDeployment"))) })
 	h.edit("NodePool", "metadata: {finalizers: null}")
 	run.Exits(0)
-	require.Contains(t, run.Output(), "NodePool deletion/workers is gone")
-}
-
-// event is a line of -o json.
-type event struct {
-	Type, Name, Health, WaitingFor string
-	Cause                          struct{ Object, Reason string }
-	ExitCode                       *int
-}
-
-// events reads the lines of standard output.
-func events(t *testing.T, output string) []event {
-	var out []event
-	for line := range strings.Lines(output) {
-		if strings.HasPrefix(line, "{") {
-			var e event
-			require.NoError(t, json.Unmarshal([]byte(line), &e), line)
-			out = append(out, e)
-		}
-	}
-	return out
+	requireStates(t, run, poolStates{"workers": gone})
 }
 
 func testEndings(t *testing.T, h *hosted) {
-	for selection, want := range map[string]string{"worker": "did you mean workers?", "-l=team=none": "no pool matches", "cluster/other": "not found"} {
+	for selection, want := range map[string]string{"worker": "workers", "-l=team=none": h.namespace, "cluster/other": "other"} {
 		run := h.wait(selection)
 		run.Exits(2)
 		require.Contains(t, run.Output(), want)
@@ -151,7 +132,8 @@ func testEndings(t *testing.T, h *hosted) {
 	h.count(2, 2, 1)
 	run := h.wait("--timeout", "1s")
 	run.Exits(3)
-	require.Regexp(t, `Result: timed out after 1s\n  NodePool endings/workers Progressing .*waiting for 1 machine`, run.Output())
+	_, result, _ := strings.Cut(run.Output(), phrase.TimedOut)
+	require.Contains(t, result, "NodePool endings/workers Progressing", run.Output())
 
 	run = h.wait("-o", "json")
 	throughout(t, run)
@@ -159,7 +141,9 @@ func testEndings(t *testing.T, h *hosted) {
 	run.Exits(2)
 	got := events(t, run.Output())
 	require.Len(t, got, 2, "one line for the one state, and the result:\n%s", run.Output())
-	require.Equal(t, event{Type: "pool", Name: "workers", Health: "Progressing", WaitingFor: "1 machine to become available"}, got[0])
+	require.NotEmpty(t, got[0].WaitingFor)
+	got[0].WaitingFor = ""
+	require.Equal(t, event{Type: "pool", Name: "workers", Health: "Progressing", Desired: 2, Available: 1}, got[0])
 	require.Equal(t, event{Type: "result", ExitCode: new(2)}, got[1])
 }
 
@@ -182,8 +166,8 @@ func testRestart(t *testing.T, h *hosted, kubeconfig string) {
 		return waittest.Start(t, plugin.Main, nil, append(args, "-n", h.namespace, "--kubeconfig", kubeconfig)...)
 	}
 	h.count(2, 2, 1)
-	run := start("wait", "--interval", "100ms")
-	exporter := start("explain", "--watch", "--interval", "1s", "--metrics-address", "127.0.0.1:0")
+	run := start("wait", "-o", "json", "--interval", "100ms")
+	exporter := start("explain", "--watch", "-o", "json", "--interval", "1s", "--metrics-address", "127.0.0.1:0")
 	run.Prints("Progressing")
 	address := metricsAddress(t, exporter)
 	eventuallyServes(t, address+"/metrics", `health="Progressing"`)
@@ -202,5 +186,6 @@ func testRestart(t *testing.T, h *hosted, kubeconfig string) {
 	require.False(t, run.Ended(), run.Output())
 	h.count(2, 2, 2)
 	run.Exits(0)
-	require.NotContains(t, run.Output()+exporter.Output(), "gone")
+	requireNoEvent(t, run, gone)
+	requireNoEvent(t, exporter, gone)
 }

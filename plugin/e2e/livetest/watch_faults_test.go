@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 )
 
 // timeOut answers a watch as kube-apiserver does when its cache cannot catch up with etcd.
@@ -59,7 +61,7 @@ func testFailingWatch(t *testing.T, h *hosted) {
 		return true
 	})
 	run := g.start("explain md/east-md --watch -n failing --interval 1s")
-	run.Prints("loftmachines.infrastructure.cluster.x-k8s.io, or keeps ending the watch")
+	run.PrintsLine(phrase.WatchRefused, "loftmachines.infrastructure.cluster.x-k8s.io")
 	g.idle()
 	assert.Equal(t, 1, strings.Count(run.Output(), "warning:"), run.Output())
 }
@@ -83,10 +85,10 @@ func testThrottledRenewal(t *testing.T, h *hosted) {
 		}
 		return true
 	})
-	run := g.start("explain --watch -n throttled --interval 1s")
-	run.Prints("workers Healthy")
+	run := g.start("explain --watch -o json -n throttled --interval 1s")
+	awaitState(t, run, "workers", "Healthy")
 	require.NoError(t, h.client.Delete(t.Context(), h.object("NodePool")))
-	run.Prints("workers is gone")
+	awaitState(t, run, "workers", gone)
 
 	requests := g.asked(ofPools)
 	require.Len(t, requests, 5, "one list and four watches")
@@ -113,7 +115,7 @@ func testWaitWhileThrottled(t *testing.T, h *hosted) {
 
 	h.edit("NodePool", "spec: {replicas: 3}")
 	run := g.start("wait -n throttled-wait --interval 1s")
-	run.Prints("warning: the cluster answers the watch of nodepools.hypershift.openshift.io with 429")
+	run.PrintsLine("warning:", "nodepools.hypershift.openshift.io", "429")
 	assert.Len(t, g.asked(isListOfPools), 3, "it backs off, and does not list again")
 	assert.False(t, run.Ended(), run.Output())
 }
@@ -134,9 +136,9 @@ func testStoppedServer(t *testing.T, h *hosted) {
 		return false
 	})
 	assert.NotContains(t, eventuallyServes(t, address, "rollout_pin_read_success 0"), "rollout_pin_pool_")
-	run.Prints("the API server has not answered for 5s")
+	run.PrintsLine(phrase.ServerSilent, "5s")
 
 	close(resumed)
 	eventuallyServes(t, address, "rollout_pin_read_success 1")
-	run.Prints("the cluster can be read again")
+	run.Prints(phrase.ServerBack)
 }

@@ -21,6 +21,8 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 )
 
 const (
@@ -77,15 +79,15 @@ stringData: {value: hunter2}`, name, firstHash, h.namespace)))
 
 func testAtRest(t *testing.T, h *hosted) {
 	g := newGateway(t, h.account)
-	run := g.start("explain --watch --interval 1s --request-timeout 1h -n at-rest")
-	run.Prints("workers Healthy")
+	run := g.start("explain --watch -o json --interval 1s --request-timeout 1h -n at-rest")
+	awaitState(t, run, "workers", "Healthy")
 	g.idle()
 	h.count(2, 2, 1)
-	run.Prints("Healthy becomes Progressing")
+	awaitState(t, run, "workers", "Progressing")
 	h.count(2, 2, 2)
-	run.Prints("Progressing becomes Healthy")
+	awaitState(t, run, "workers", "Healthy")
 	require.NoError(t, h.client.Delete(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "at-rest-shop", Name: "user-data-workers-" + firstHash}}))
-	run.Prints("Healthy becomes Degraded")
+	awaitState(t, run, "workers", "Degraded")
 
 	asked := map[string]int{}
 	for _, r := range g.asked(func(r *http.Request) bool { return isList(r) || isWatch(r) }) {
@@ -180,10 +182,10 @@ func testNamedMachineDeployment(t *testing.T, h *hosted) {
 	h.addCluster("east")
 	h.addCluster("west")
 	g := newGateway(t, h.account)
-	run := g.start("explain md/east-md -n selector --watch --interval 1h")
-	run.Prints("MachineDeployment selector/east-md Progressing")
+	run := g.start("explain md/east-md -n selector --watch -o json --interval 1h")
+	awaitState(t, run, "east-md", "Progressing")
 	require.NoError(t, h.client.Delete(t.Context(), h.named("cluster.x-k8s.io/v1beta2", "MachineDeployment", "east-md")))
-	run.Prints("east-md is gone")
+	awaitState(t, run, "east-md", gone)
 	machines := g.asked(func(r *http.Request) bool { return path.Base(r.URL.Path) == "machines" })
 	require.Len(t, machines, 2, "a list and a watch")
 	for _, r := range machines {
@@ -195,12 +197,12 @@ func testNamedMachineDeployment(t *testing.T, h *hosted) {
 
 func testWatchWithFilter(t *testing.T, h *hosted) {
 	h.count(2, 2, 1)
-	run := newGateway(t, h.account).start("explain --watch -n filter --health Progressing --metrics-address 127.0.0.1:0")
+	run := newGateway(t, h.account).start("explain --watch -o json -n filter --health Progressing --metrics-address 127.0.0.1:0")
 	address := metricsAddress(t, run) + "/metrics"
 	eventuallyServes(t, address, `health="Progressing"`)
 	h.count(2, 2, 2)
-	run.Prints("Progressing becomes Healthy")
-	assert.NotContains(t, run.Output(), "gone")
+	awaitState(t, run, "workers", "Healthy")
+	requireNoEvent(t, run, gone)
 	assert.NotContains(t, eventuallyServes(t, address, "rollout_pin_read_success 1"), "rollout_pin_pool_health")
 }
 
@@ -237,14 +239,14 @@ var addingUser sync.Mutex
 func testReleasedRoles(t *testing.T, h *hosted) {
 	g := newGateway(t, h.holder(func(*rbacv1.PolicyRule) {}, "testdata/roles-4e98923c/explain-no-secrets.yaml", "testdata/roles-4e98923c/wait.yaml"))
 	h.count(2, 2, 1)
-	wait, watch := g.start("wait -n released-roles --interval 200ms"), g.start("explain --watch -n released-roles --interval 1s")
+	wait, watch := g.start("wait -n released-roles --interval 200ms"), g.start("explain --watch -o json -n released-roles --interval 1s")
 	wait.Prints("Progressing")
 	watch.Prints("Progressing")
 	h.count(2, 2, 2)
 	wait.Exits(0)
-	watch.Prints("Progressing becomes Healthy")
+	awaitState(t, watch, "workers", "Healthy")
 	for _, output := range []string{wait.Output(), watch.Output()} {
-		assert.Equal(t, 1, strings.Count(output, "refuses to watch"), output)
+		assert.Equal(t, 1, strings.Count(output, phrase.WatchRefused), output)
 		assert.NotContains(t, output, "error")
 	}
 }
@@ -260,7 +262,7 @@ func testUnreadableKind(t *testing.T, h *hosted) {
 	page := eventuallyServes(t, address, `rollout_pin_unreadable_kind{kind="MachineDeployment"} 1`)
 	assert.Contains(t, page, "rollout_pin_read_success 0")
 	assert.Contains(t, page, `pool="workers"`)
-	run.Prints("refuses to list machinedeployments")
+	run.PrintsLine("machinedeployments", "gitops/rbac")
 
 	require.NoError(t, h.apply(`
 apiVersion: rbac.authorization.k8s.io/v1
@@ -275,7 +277,7 @@ func testKindInstalledLater(t *testing.T, h *hosted) {
 	run := newGateway(t, h.account).start("explain --watch -n later --interval 1s")
 	run.Prints("workers Healthy")
 	h.install("controlplane", "ShedControlPlane", "shed")
-	run.Prints("ShedControlPlane later/shed is new")
+	run.Prints("ShedControlPlane later/shed")
 }
 
 func testObjectBehindAMachine(t *testing.T, h *hosted) {
@@ -291,43 +293,43 @@ func testObjectBehindAMachine(t *testing.T, h *hosted) {
 	fail("CreationFailed")
 	g := newGateway(t, h.account)
 	run := g.start("explain md/east-md --watch -n behind --interval 1s")
-	run.Prints("cause: ShedMachine/east-0: InstanceReady is False (CreationFailed)")
+	run.PrintsLine("ShedMachine/east-0", "InstanceReady", "CreationFailed")
 	gets := func(r *http.Request) bool { return strings.HasSuffix(r.URL.Path, "/shedmachines/east-0") }
 	before := len(g.asked(gets))
 	h.setStatus("cluster.x-k8s.io/v1beta2", "MachineDeployment", "east-md", "{replicas: 2, upToDateReplicas: 2}")
 	g.idle()
 	assert.Len(t, g.asked(gets), before, "it has not changed")
 	fail("StartFailed")
-	run.Prints("(StartFailed)")
+	run.Prints("StartFailed")
 }
 
 func testExpiredVersion(t *testing.T, h *hosted) {
 	g := newGateway(t, h.account)
-	run := g.start("explain --watch -n expired --interval 1s")
-	run.Prints("workers Healthy")
+	run := g.start("explain --watch -o json -n expired --interval 1s")
+	awaitState(t, run, "workers", "Healthy")
 	g.disturb(faults{token: "first", expired: true})
 	h.count(2, 2, 1)
-	run.Prints("Healthy becomes Progressing")
+	awaitState(t, run, "workers", "Progressing")
 	g.disturb(faults{token: "first"})
 	g.idle()
 	lists := len(g.asked(isList))
 	h.count(2, 2, 2)
-	run.Prints("Progressing becomes Healthy")
+	awaitState(t, run, "workers", "Healthy")
 	assert.Len(t, g.asked(isList), lists, "it watches again")
-	assert.NotRegexp(t, "error|gone", run.Output())
+	requireNoEvent(t, run, "error", gone)
 }
 
 func testPartialDiscovery(t *testing.T, h *hosted) {
 	h.addCluster("east")
 	g := newGateway(t, h.account)
 	g.disturb(faults{token: "first", hiddenGroup: "cluster.x-k8s.io"})
-	run := g.start("explain --watch -n partial --interval 1s")
-	run.Prints("partial/workers")
+	run := g.start("explain --watch -o json -n partial --interval 1s")
+	run.Prints(`"name":"workers"`)
 	g.disturb(faults{token: "first"})
-	run.Prints("MachineDeployment partial/east-md")
+	run.Prints(`"name":"east-md"`)
 	g.disturb(faults{token: "first", hiddenGroup: "cluster.x-k8s.io"})
 	g.idle()
-	assert.NotContains(t, run.Output(), "gone")
+	requireNoEvent(t, run, gone)
 }
 
 func testRenewedKubeconfig(t *testing.T, h *hosted) {

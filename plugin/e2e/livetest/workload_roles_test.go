@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 )
@@ -63,7 +64,7 @@ func startSelfManaged(t *testing.T) *plane {
 }
 
 func TestWorkloadRoles(t *testing.T) {
-	const hangs = "will hang while draining: PodDisruptionBudget billing/ledger"
+	hangs := []string{`"rule": "rollout/drain-blocked"`, `"subject": "PodDisruptionBudget/billing/ledger"`}
 	p := startSelfManaged(t)
 	dir := t.TempDir()
 	fixture.Unpack(t, dir, "-- new.yaml --\n"+drainSample(t, "new.yaml")+"-- base.yaml --\n"+drainSample(t, "base.yaml"))
@@ -78,37 +79,39 @@ func TestWorkloadRoles(t *testing.T) {
 		require.NoError(t, err, string(out))
 	}
 	// The server learns of a new role a moment after it is there.
-	expect := func(text, account, base, workload string) {
+	expect := func(account, base, workload string, texts ...string) {
 		require.EventuallyWithT(t, func(c *assert.CollectT) {
 			got := run(t, "check", "-f", filepath.Join(dir, "new.yaml"), "--base", base, "--workload", workload, "--kubeconfig", account, "-o", "json")
-			assert.Contains(c, got.out+got.errOut, text)
+			for _, text := range texts {
+				assert.Contains(c, got.out+got.errOut, text)
+			}
 		}, time.Minute, 500*time.Millisecond)
 	}
 
 	reader := kubeconfig(t, p, "reader")
-	expect("gitops/rbac/workload.yaml", reader, base, "my-cluster=context:envtest")
+	expect(reader, base, "my-cluster=context:envtest", "gitops/rbac/workload.yaml")
 	asAdmin("apply -f ../../../gitops/rbac/workload.yaml")
 	asAdmin("create clusterrolebinding reader --clusterrole rollout-pin-workload --user reader")
-	expect(hangs, reader, base, "my-cluster=context:envtest")
+	expect(reader, base, "my-cluster=context:envtest", hangs...)
 
 	for _, format := range []string{"yaml", "json"} {
 		text, err := kubectl(reader, "get nodes,namespaces,pods,pdb,daemonsets,pv,pvc,events -A -o "+format)
 		require.NoError(t, err, string(text))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "dump"), text, 0o600))
-		expect("my-cluster-cache can drain", reader, base, "my-cluster="+filepath.Join(dir, "dump"))
+		expect(reader, base, "my-cluster="+filepath.Join(dir, "dump"), "my-cluster-cache "+phrase.CanDrain)
 	}
 
 	gate := user(t, p, "check.yaml")
 	asAdmin("-n prod create secret generic my-cluster-kubeconfig --from-file value=" + p.admin)
-	expect("403 Forbidden", gate, "live", "from-secrets")
+	expect(gate, "live", "from-secrets", "403 Forbidden")
 	asAdmin("-n prod apply -f ../../../gitops/rbac/workload-secrets.yaml")
 	asAdmin("-n prod create rolebinding gate --role rollout-pin-workload-secrets --user " + strings.ToLower(t.Name()))
-	expect(hangs, gate, "live", "from-secrets")
+	expect(gate, "live", "from-secrets", hangs...)
 
 	out, err := kubectl(gate, "-n prod get secret other-kubeconfig")
 	require.Error(t, err)
 	assert.Contains(t, string(out), "Forbidden")
 
 	require.NoError(t, p.apply("{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDrainRule, metadata: {name: skip, namespace: prod}, spec: {drain: {behavior: Skip}}}"))
-	expect("my-cluster-web can drain", gate, "live", "from-secrets")
+	expect(gate, "live", "from-secrets", "my-cluster-web "+phrase.CanDrain)
 }

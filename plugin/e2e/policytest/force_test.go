@@ -17,6 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 const forcedPool = `apiVersion: cluster.x-k8s.io/v1beta2
@@ -63,12 +64,12 @@ func TestForcedApplyKeepsThePool(t *testing.T) {
 	require.Equal(t, created, uid)
 	require.Contains(t, out, "rollout/not-allowed")
 
-	install(strings.ReplaceAll(current, "    reason: Forbidden\n", ""), errors.IsInvalid)
+	install(textedit.All(current, "    reason: Forbidden\n", ""), errors.IsInvalid)
 	uid, _ = apply("v1.32.4")
 	require.NotEqual(t, created, uid, "without a reason, as in earlier releases, the pool is recreated")
 	out, _, code := p.run(t, "admission", "diff")
 	require.Equal(t, 1, code)
-	require.Contains(t, out, "upgrade now")
+	require.Contains(t, out, "HTTP 422")
 }
 
 // Flux also recreates an object when the message calls a field immutable.

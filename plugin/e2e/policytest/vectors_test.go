@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -153,8 +154,8 @@ func TestVectors(t *testing.T) {
 	out, errOut, code := p.run(t, "admission", "print", "--warn-headroom", "--exempt-group", exempt)
 	require.Zero(t, code, errOut)
 	// Of several refusals the API server tells the first one; a binding that warns tells all.
-	second := strings.NewReplacer("name: rollout-pin-pins\nspec:\n  policyName", "name: all\nspec:\n  policyName",
-		"name: rollout-pin-headroom\nspec:\n  policyName", "name: all-too\nspec:\n  policyName", "- Deny", "- Warn").Replace(out)
+	second := textedit.All(out, "name: rollout-pin-pins\nspec:\n  policyName", "name: all\nspec:\n  policyName",
+		"name: rollout-pin-headroom\nspec:\n  policyName", "name: all-too\nspec:\n  policyName", "- Deny", "- Warn")
 	p.install(t, out)
 	for _, doc := range strings.Split(second, "---\n") {
 		if strings.Contains(doc, "name: all\n") {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 // wrong is a Cluster that the policies would refuse, stored before they came.
@@ -61,7 +61,8 @@ func TestUnrelatedUpdatesPass(t *testing.T) {
 	_, err = user.Patch(t.Context(), "wrong", types.MergePatchType, []byte(`{"status": {"phase": "Provisioned"}}`), metav1.PatchOptions{}, "status")
 	require.NoError(t, err, "status")
 	_, err = user.Patch(t.Context(), "wrong", types.JSONPatchType, []byte(`[{"op": "replace", "path": "/spec/topology/workers/machineDeployments/0/version", "value": "v1.19.0"}]`), metav1.PatchOptions{})
-	require.ErrorContains(t, err, "pin/downgrade: MachineDeployment/md-0: the pin goes down from v1.20.0 to v1.19.0")
+	require.Error(t, err)
+	require.Regexp(t, `pin/downgrade: MachineDeployment/md-0: .*v1\.20\.0.*v1\.19\.0`, err.Error())
 }
 
 // older is a policy of the same name as an earlier version would have left it.
@@ -91,7 +92,7 @@ func TestUpgradeInPlace(t *testing.T) {
 	p.await(t, object(t, probe), clusters, "the old rule")
 	p.install(t, p.print(t))
 	p.await(t, object(t, probe), clusters, "pin/syntax")
-	fine := object(t, strings.Replace(probe, "broken", "v1.32.0", 1))
+	fine := object(t, textedit.First(probe, "broken", "v1.32.0"))
 	_, err := p.user.Resource(clusters).Namespace("default").Create(t.Context(), fine, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	require.NoError(t, err)
 }
@@ -102,7 +103,7 @@ func TestManyPools(t *testing.T) {
 	p.install(t, p.print(t))
 	p.await(t, object(t, probe), clusters, "pin/syntax")
 	create := func(pools int) error {
-		o := object(t, strings.Replace(probe, "broken", "v1.32.0", 1))
+		o := object(t, textedit.First(probe, "broken", "v1.32.0"))
 		entries := make([]any, pools)
 		for i := range entries {
 			entries[i] = map[string]any{"class": "workers", "name": fmt.Sprintf("md-%d", i), "version": "v1.31.0"}
@@ -113,7 +114,7 @@ func TestManyPools(t *testing.T) {
 	}
 	require.NoError(t, create(200))
 	require.NoError(t, create(topology.MostPinned))
-	require.ErrorContains(t, create(topology.MostPinned+1), "more than 500 pools are pinned")
+	require.ErrorContains(t, create(topology.MostPinned+1), fmt.Sprint(topology.MostPinned))
 }
 
 // BenchmarkUpdate measures updates of a Cluster of 20 pinned pools with and without the
@@ -123,7 +124,7 @@ func BenchmarkUpdate(b *testing.B) {
 	p := start(b)
 	p.install(b, p.print(b, "--warn-headroom", "--namespace-selector", "kubernetes.io/metadata.name=default"))
 	p.await(b, object(b, probe), clusters, "pin/syntax")
-	cluster := object(b, strings.NewReplacer("probe", "timed", "broken", "v1.32.0").Replace(probe))
+	cluster := object(b, textedit.All(probe, "probe", "timed", "broken", "v1.32.0"))
 	entries := make([]any, 20)
 	for i := range entries {
 		entries[i] = map[string]any{"class": "workers", "name": fmt.Sprintf("md-%d", i), "version": "v1.32.0"}

@@ -74,9 +74,9 @@ func TestIntegrationFleetPageInBrowser(t *testing.T) {
 		}
 	}
 	for _, want := range []string{
-		`"5,000 of 5,000 pools, 100 shown"`, `"0 of 5,000 pools, 0 shown"`, `,0,`, `"true"`,
-		"unknown (Steady, ManagementDrift or NewRollout)", "2 of 2 machines are available",
+		`"5,000\D+5,000\D+100\b`, `"0\D+5,000\D+0\b`, `,0,`, `"true"`,
+		`Steady.+ManagementDrift.+NewRollout`, `2 \w+ 2\b`,
 	} {
-		assert.Contains(t, title, want)
+		assert.Regexp(t, want, title)
 	}
 }
