@@ -286,7 +286,7 @@ func namesWithSizes(list []rollout.Rollout) string {
 // nameAmong names a pool, with its namespace if among has a Cluster of the same name in another one.
 func nameAmong(r rollout.Rollout, among []rollout.Rollout) string {
 	if r.Kind == document.NodePoolKind || r.Kind == "Cluster" {
-		return r.Kind + " " + r.Namespace + "/" + r.Label()
+		return display.JoinNonEmpty(" in ", r.Kind+" "+r.Namespace+"/"+r.Label(), r.Folder)
 	}
 
 	name := verdict.ShortName(&r)

@@ -27,6 +27,10 @@ func NodePoolName(pool verdict.Pool) string {
 // NodePoolVerdictText says whether a NodePool rolls, and how. The proviso, such as " as far as is
 // known", is appended to "does not roll".
 func NodePoolVerdictText(pool verdict.Pool, proviso string) string {
+	return display.JoinNonEmpty("; ", nodePoolScaleDownText(*pool.Rollout), nodePoolRolloutText(pool, proviso))
+}
+
+func nodePoolRolloutText(pool verdict.Pool, proviso string) string {
 	n := pool.NodePool()
 	switch {
 	case AnswerOf(*pool.Rollout) == Deleted:

@@ -14,17 +14,36 @@ import (
 
 func hasGatedScaleDown(r rollout.Rollout) bool { return r.GatedScaleDown != nil }
 
+// hasUnreadableSize reports whether a gated scale-down is only possible, as when the size is encrypted.
+func hasUnreadableSize(r rollout.Rollout) bool {
+	return hasGatedScaleDown(r) && r.GatedScaleDown.To == nil
+}
+
 // scaleDownText returns a part of the verdict, such as "scales down prod/web to 0".
 func scaleDownText(pools []rollout.Rollout) string {
 	if len(pools) > 1 {
+		if unreadable := len(lists.Filter(pools, hasUnreadableSize)); unreadable > 0 {
+			return "may scale down " + display.Count(len(pools), "pool") + "; " + display.Count(unreadable, "new size") + " cannot be read"
+		}
 		return "scales down " + display.Count(len(pools), "pool")
 	}
 
-	name := display.Clean(verdict.ShortName(&pools[0]))
+	name := display.Clean(display.JoinNonEmpty(" in ", verdict.ShortName(&pools[0]), pools[0].Folder))
 	if to := pools[0].GatedScaleDown.To; to != nil {
 		return "scales down " + name + " to " + strconv.Itoa(*to)
 	}
-	return "may scale down " + name
+	return "may scale down " + name + ", whose new size cannot be read"
+}
+
+// nodePoolScaleDownText returns the start of a NodePool's verdict, or "" without a gated scale-down.
+func nodePoolScaleDownText(r rollout.Rollout) string {
+	switch {
+	case !hasGatedScaleDown(r):
+		return ""
+	case hasUnreadableSize(r):
+		return "may be scaled down"
+	}
+	return "is scaled down to " + strconv.Itoa(*r.GatedScaleDown.To)
 }
 
 // writeScaleDowns writes a line for each gated scale-down, and the reasons for which they are allowed.

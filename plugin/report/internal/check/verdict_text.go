@@ -239,6 +239,9 @@ func (v *Verdict) unknownText() string {
 	}
 
 	if !v.hasUnknownParts() && v.mayRoll() {
+		if !v.lacksEssentialInput && slices.ContainsFunc(v.gatedScaleDowns, hasUnreadableSize) {
+			return v.firstMissingInput.descriptionFor(forInput) // scaleDownText already says what is unknown.
+		}
 		return cmp.Or(v.firstMissingInput.descriptionFor(forInput), "input is missing")
 	}
 	return strings.Join(parts, ", ")

@@ -40,7 +40,7 @@ func sarifResult(c document.Context, f *model.Finding) jsonObject {
 	related := lists.Map(f.Related[min(len(f.Path), len(f.Related)):], func(r model.Related) jsonObject { return relatedLocation(c, r) })
 	r := jsonObject{
 		"ruleId": f.Rule, "kind": "fail", "level": sarifLevel(f.Severity), "message": message(text),
-		"partialFingerprints": jsonObject{"rolloutPin/v1": f.Fingerprint()},
+		"partialFingerprints": partialFingerprints(f),
 		"relatedLocations":    lists.Filter(related, func(l jsonObject) bool { return len(l) > 0 }),
 		"codeFlows":           codeFlows(c, f),
 		"properties":          jsonObject{"field": display.Clean(f.Field), "assumed": f.Assumed}.withoutEmpty(),
@@ -54,6 +54,12 @@ func sarifResult(c document.Context, f *model.Finding) jsonObject {
 		r["suppressions"] = []jsonObject{suppression(f.Suppressed)}
 	}
 	return r
+}
+
+// partialFingerprints identifies a result across runs. The folder is a separate part, because consumers
+// have stored the fingerprint without it.
+func partialFingerprints(f *model.Finding) jsonObject {
+	return jsonObject{"rolloutPin/v1": f.Fingerprint(), "rolloutPinFolder/v1": document.Folder(f)}.withoutEmpty()
 }
 
 // locations returns a list with the SARIF location of a file position and an object, or nil.

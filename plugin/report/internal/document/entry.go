@@ -28,6 +28,8 @@ type place struct {
 	Object  *model.ObjectRef `json:"object,omitempty"`
 	Subject string           `json:"subject,omitempty"`
 	model.Position
+	// folderSuffix tells apart objects that have the same name and position.
+	folderSuffix string
 }
 
 // Places are the objects that share a text.
@@ -43,7 +45,7 @@ func joinedEntry(same []*model.Finding) Entry {
 	if len(same) > 1 {
 		e.Places = make(Places, len(same))
 		for i, f := range same {
-			e.Places[i] = place{f.Object, f.Subject, f.Position}
+			e.Places[i] = place{f.Object, f.Subject, f.Position, folderSuffix(f)}
 		}
 		e.standForAll(same)
 	}
@@ -100,6 +102,7 @@ func (p Places) othersSuffix() string {
 // standForAll turns the entry for the first finding into one that stands for all.
 func (e *Entry) standForAll(same []*model.Finding) {
 	e.Object, e.Subject, e.Field, e.Position, e.Related = nil, "", "", model.Position{}, nil
+	e.Folder = ""
 	if slices.ContainsFunc(same, func(f *model.Finding) bool { return f.Message != e.Message }) {
 		e.Message += e.Places.othersSuffix()
 	}

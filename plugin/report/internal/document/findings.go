@@ -156,7 +156,9 @@ func About(o *model.ObjectRef, subject string) string {
 }
 
 // Message returns the finding's message for printing. It spells the name of the object as About does.
-func Message(f *model.Finding) string { return display.Clean(wording.QualifiedMessage(f)) }
+func Message(f *model.Finding) string {
+	return display.Clean(wording.QualifiedMessage(f)) + folderSuffix(f)
+}
 
 // SubjectUnlessInMessage names what the finding is about, or returns "" if its message does so.
 func SubjectUnlessInMessage(f *model.Finding) string {

@@ -129,7 +129,7 @@ func (p Places) Named(limit int) []string {
 	if limit > 0 {
 		shown = p[:min(limit, len(p))]
 	}
-	out := lists.Map(shown, func(q place) string { return About(q.Object, q.Subject) + PlaceSuffix(q.Position) })
+	out := lists.Map(shown, func(q place) string { return About(q.Object, q.Subject) + q.folderSuffix + PlaceSuffix(q.Position) })
 	if more := len(p) - len(out); more > 0 {
 		out = append(out, "and "+display.Thousands(more)+" more (--limit 0 lists all)")
 	}
