@@ -16,12 +16,16 @@ import (
 
 // noteLines lists the checks that were not evaluated. Routine notes share one line with only their ids,
 // and notes that a finding repeats are left out. The KRM results have all notes in full.
-func noteLines(doc *report.Check, notes []model.NotEvaluated) []string {
+func (c *invocation) noteLines(doc *report.Check, notes []model.NotEvaluated) []string {
 	if doc.RequireComplete {
 		return groupedNotes(notes)
 	}
 
-	important, routine := evidence.Fold(notes, doc.NodePools) // Routine notes do not affect the verdict.
+	nodePools := doc.NodePools
+	if !c.hasBase() {
+		nodePools = nil // Their verdicts are unknown for lack of a base, and not because of these notes.
+	}
+	important, routine := evidence.Fold(notes, nodePools) // Routine notes do not affect the verdict.
 	lines := groupedNotes(evidence.NotInFindings(important, doc.Findings(), report.Place))
 	if len(routine) == 0 {
 		return lines

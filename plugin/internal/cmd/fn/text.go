@@ -36,7 +36,7 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 	if assumption := doc.Assumption(); assumption != "" {
 		lines = append(lines, "assumes: "+report.Clean(assumption))
 	}
-	lines = append(lines, noteLines(doc, notes)...)
+	lines = append(lines, c.noteLines(doc, notes)...)
 	if c.guessedReferences {
 		lines = append(lines, "note: some kustomizations of the build cannot be read, so the function assumes that when kustomize "+
 			"renames a Cluster API or HyperShift object, it also updates the references to that object")

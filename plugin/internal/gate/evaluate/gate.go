@@ -72,6 +72,8 @@ type gatekeeper struct {
 	approvals Approvals
 	now       time.Time
 	digests   *unitDigests
+	// baseUnknown is true if the user gave no base, which only the KRM function allows.
+	baseUnknown bool
 	// unaccounted are the changes with an unknown effect, which need an approval.
 	unaccounted    []gate.Unit
 	subjectDetails map[gate.Unit]*approvalSubject
@@ -88,6 +90,7 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 		approvals:       options.Approvals,
 		now:             options.Now,
 		digests:         digests,
+		baseUnknown:     options.BaseUnknown,
 		subjectDetails:  map[gate.Unit]*approvalSubject{},
 		applicationSets: sync.OnceValue(func() map[string]*render.Unit { return findApplicationSets(change) }),
 	}
@@ -113,6 +116,8 @@ func (g *gatekeeper) run(scopeResults []scopeResult, missing []model.Problem) (g
 	wholeChange := &gate.Input{Limits: g.limits, New: first.Desired, Base: first.Base, Units: g.unaccounted, Unseen: missing}
 	if g.change.HasBase() {
 		wholeChange.Unseen = slices.Concat(missing, g.change.Problems())
+	} else if g.baseUnknown {
+		wholeChange.Unseen = slices.Concat(missing, problemsWithoutBase(scopeResults))
 	}
 	if len(scopeResults) == 1 {
 		return g.gateScope(scopeResults[0], wholeChange)

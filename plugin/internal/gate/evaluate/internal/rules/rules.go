@@ -97,8 +97,8 @@ func Run(in Input) Output {
 // markUnknown makes the verdicts unknown of pools that look new only because there is no base.
 func markUnknown(pools []verdict.Pool) {
 	for _, p := range pools {
-		if p.Rolls == rollout.No && !p.IsNodePool() {
-			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: wording.Unstored("nobody said what exists")})
+		if p.Rolls == rollout.No {
+			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: wording.Unstored("there is no base to compare with")})
 		}
 	}
 }

@@ -1,0 +1,17 @@
+apiVersion: config.kubernetes.io/v1
+kind: ResourceList
+functionConfig:
+  apiVersion: rollout-pin.dev/v1alpha1
+  kind: RolloutPin
+  metadata: {name: checks}
+  spec: {emit: none, maxMachines: 2}
+items:
+- apiVersion: hypershift.openshift.io/v1beta1
+  kind: NodePool
+  metadata: {name: web, namespace: clusters}
+  spec:
+    clusterName: shop
+    replicas: 4
+    management: {upgradeType: Replace}
+    platform: {type: AWS, aws: {instanceType: m5.large}}
+    release: {image: "quay.io/openshift-release-dev/ocp-release:4.18.5-x86_64"}
