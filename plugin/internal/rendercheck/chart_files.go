@@ -7,16 +7,19 @@ import (
 	"encoding/json"
 	"path"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 )
 
 // chartFileDigests returns a digest of each file that decides what a chart renders: its templates and
-// those of its dependencies, its default values, and the files in the conventional folder for .Files.
+// those of its dependencies, its default values, and the files that templates may read with .Files.
 // The keys are relative to dir, the chart's folder, so that they are the same in another checkout.
 func chartFileDigests(chart *helm.Chart, dir string) map[string]string {
 	digests := map[string]string{}
+	filePatterns := []string{"files"} // the conventional folder, for paths that a template computes
 	for name, text := range chart.Templates() {
 		if path.Base(name) == "NOTES.txt" {
 			continue // Helm only prints it.
@@ -25,17 +28,43 @@ func chartFileDigests(chart *helm.Chart, dir string) map[string]string {
 			name = filepath.ToSlash(relative)
 		}
 		digests[name] = textDigest([]byte(text))
+		for _, match := range filesCall.FindAllStringSubmatch(text, -1) {
+			filePatterns = append(filePatterns, match[1])
+		}
 	}
 
 	for _, name := range chart.FileNames() {
 		switch data, _ := chart.File(name); {
 		case path.Base(name) == "values.yaml" && (name == "values.yaml" || strings.HasPrefix(name, "charts/")):
 			digests[name] = textDigest(canonicalValues(data))
-		case strings.HasPrefix(name, "files/"):
+		case startsWithAny(name, filePatterns):
 			digests[name] = textDigest(data)
 		}
 	}
 	return digests
+}
+
+var (
+	// filesCall captures the first element of the path in calls such as these:
+	//
+	//	.Files.Get "scripts/gpu.sh"
+	//	.Files.Get (printf "scripts/%s.sh" .name)
+	//	.Files.Glob "*.conf"
+	filesCall = regexp.MustCompile(`\.Files\.\w+\s+(?:\(\s*printf?\s+)?"([^"/]+)`)
+	// dependencyFolder matches the folder of a dependency, to which the paths in its templates are relative.
+	dependencyFolder = regexp.MustCompile(`^(charts/[^/]+/)+`)
+)
+
+// startsWithAny reports whether a pattern matches the first element of a file's path within its chart.
+func startsWithAny(name string, patterns []string) bool {
+	first, _, _ := strings.Cut(dependencyFolder.ReplaceAllString(name, ""), "/")
+	if first == "Chart.yaml" || first == "templates" {
+		return false // .Files does not have these.
+	}
+	return slices.ContainsFunc(patterns, func(pattern string) bool {
+		matches, err := path.Match(pattern, first)
+		return err == nil && matches
+	})
 }
 
 // canonicalValues drops the comments and the layout of a values file, if it is valid.

@@ -1,0 +1,1 @@
+install-driver 550
