@@ -100,8 +100,11 @@ type Cause struct {
 
 // String is the change in a few words.
 func (c Cause) String() string {
-	if c.title != "" {
+	switch {
+	case c.title != "":
 		c.Path = c.title
+	case c.Path == payloadPath:
+		c.Path = "payload" // as in the rest of a pool's page
 	}
 	return c.Cause.String()
 }

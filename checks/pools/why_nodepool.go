@@ -158,10 +158,13 @@ func configCauses(p *nodepool.Pool, updatingConfig nodepool.Condition, updating 
 	return causesWithoutRecordedEdit(p, updatingConfig)
 }
 
+// payloadPath is the Path of a Cause that is a new payload, and no field. Scripts match it in JSON reports.
+const payloadPath = "ignition payload"
+
 // causesWithoutRecordedEdit names the new payload itself as the cause, preceded by an upgrade of the
 // operator if the health assessment found one.
 func causesWithoutRecordedEdit(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cause {
-	c := Cause{Cause: rollout.Cause{Path: "ignition payload", Position: p.Object.At(updatingConfig.Value)}}
+	c := Cause{Cause: rollout.Cause{Path: payloadPath, Position: p.Object.At(updatingConfig.Value)}}
 	deployed := p.Hashes.Deployed
 	completed := p.Hashes.Completed
 	if deployed.Set() && deployed.Value != completed.Value {

@@ -209,7 +209,11 @@ func (p poolPage) causeParagraphs() []paragraph {
 		if isRoot := prefix == ""; !isRoot && c.Condition != "" {
 			length = minorQuoteLength
 		}
-		out = append(out, paragraph{text: prefix + shown.omit(p.causeLine(c)), shortLength: length})
+		entry := paragraph{text: prefix + shown.omit(p.causeLine(c)), shortLength: length, quote: shown.omit(c.Message)}
+		if c.Condition == "" { // the message is the plugin's own
+			entry.quote = quotedPart(entry.text)
+		}
+		out = append(out, entry)
 		shown = shown.with(c)
 	}
 	if p.Cause != nil {
@@ -326,7 +330,7 @@ func findingParagraph(f model.Finding, text string, s display.Style) paragraph {
 	rule := display.Clean(f.Rule)
 	return paragraph{
 		label: s.Severity(f.Severity) + "  " + s.Bold(rule) + "  ", labelWidth: len(f.Severity) + len(rule) + 4,
-		text: text, shortLength: quoteLength,
+		text: text, shortLength: quoteLength, quote: quotedPart(text),
 	}
 }
 

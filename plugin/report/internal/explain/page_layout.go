@@ -2,6 +2,7 @@ package explain
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -49,6 +50,33 @@ type paragraph struct {
 	// shortLength is the number of characters to which the text may be cut if the page is too long. It is
 	// zero for a text that quotes nothing, because the plugin's own sentences are never cut.
 	shortLength int
+	// quote is the controller's message within text, if that is known. Only this part is then cut.
+	quote string
+}
+
+// shortText returns the text cut to about shortLength.
+func (e paragraph) shortText() string {
+	// Secrets are masked first, because a part of one would not be recognized.
+	text, quote := display.Clean(e.text), display.Clean(e.quote)
+	before, after, found := strings.Cut(text, quote)
+	if quote == "" || !found {
+		return display.WithoutMiddle(text, e.shortLength)
+	}
+	room := max(e.shortLength-utf8.RuneCountInString(before+after), minQuoteLength)
+	return before + display.WithoutMiddle(quote, room) + after
+}
+
+// separatorLine matches the rows of dashes in an error of the Azure SDK. Each would fill a line of the
+// page, and push the error code further down.
+var separatorLine = regexp.MustCompile(`-{20,}`)
+
+func (e paragraph) withShortSeparators() paragraph {
+	if !separatorLine.MatchString(e.text) {
+		return e
+	}
+	e.text = separatorLine.ReplaceAllString(display.Clean(e.text), "--")
+	e.quote = separatorLine.ReplaceAllString(display.Clean(e.quote), "--")
+	return e
 }
 
 // A controller's message can fill several screens. These are the lengths to which its paragraph is cut.
@@ -57,6 +85,8 @@ const (
 	quoteLength = 600
 	// minorQuoteLength is for a condition that is not the root cause.
 	minorQuoteLength = 240
+	// minQuoteLength is what remains of a message, however long the plugin's words around it are.
+	minQuoteLength = 120
 )
 
 // plainParagraphs makes entries of the plugin's own sentences.
@@ -67,6 +97,16 @@ func plainParagraphs(texts ...string) []paragraph {
 // quotingParagraphs makes entries of texts that may quote a message or value of any length.
 func quotingParagraphs(texts ...string) []paragraph {
 	return lists.Map(texts, func(text string) paragraph { return paragraph{text: text, shortLength: quoteLength} })
+}
+
+// quotedPart returns the message that one of the plugin's sentences has in quotation marks. It returns
+// "" if the rest is so long that it must hold a message or value too.
+func quotedPart(text string) string {
+	first, last := strings.Index(text, `"`), strings.LastIndex(text, `"`)
+	if first == last || len(text)-(last-first) > 2*quoteLength {
+		return ""
+	}
+	return text[first+1 : last]
 }
 
 // pageLines is the height that a pool's page should not exceed.
@@ -92,8 +132,7 @@ func fitToPage(s display.Style, sections []pageSection) {
 		x.keepFirst(pageLines) // more can never fit, and measuring them is slow
 		for i, e := range slices.Backward(x.entries) {
 			if e.shortLength > 0 && tooLong() {
-				// Secrets are masked first, because a part of one would not be recognized.
-				x.entries[i].text = display.WithoutMiddle(display.Clean(e.text), e.shortLength)
+				x.entries[i].text = e.shortText()
 			}
 		}
 	}
@@ -119,6 +158,9 @@ func (x *pageSection) keepFirst(n int) {
 func layOutPage(s display.Style, sections []pageSection) string {
 	sections = slices.DeleteFunc(sections, func(x pageSection) bool { return x.title != "" && len(x.entries) == 0 })
 	if !s.Wide {
+		for i, x := range sections {
+			sections[i].entries = lists.Map(x.entries, paragraph.withShortSeparators)
+		}
 		fitToPage(s, sections)
 	}
 

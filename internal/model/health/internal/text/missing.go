@@ -26,7 +26,7 @@ var missingAtStep = map[steps.Step]string{
 	steps.CreateMachine:          subjectPlaceholder + " cannot add a machine",
 	steps.BootstrapData:          machinePlaceholder + " has no bootstrap data",
 	steps.CreateInstance:         machinePlaceholder + " has no ready instance",
-	steps.ServePayload:           "new machines have no ignition payload to boot from",
+	steps.ServePayload:           "new machines have no payload to boot from",
 	steps.FetchIgnition:          "new machines have not fetched their configuration",
 	steps.JoinNode:               machinePlaceholder + " has no healthy Node",
 	steps.MachineConditions:      machinePlaceholder + " has joined, but one of its conditions is failing",
