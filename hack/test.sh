@@ -45,7 +45,7 @@ test_integration() {
   ROLLOUT_PIN_FLUX=$(hack/tool.sh flux)
   ROLLOUT_PIN_HELM=$(hack/tool.sh helm)
   export KUBEBUILDER_ASSETS ROLLOUT_PIN_KUSTOMIZE ROLLOUT_PIN_KREW ROLLOUT_PIN_FLUX ROLLOUT_PIN_HELM
-  local status=0 mixed module
+  local status=0 mixed module launcher
 
   echo "==> Tests with real programs"
   mixed=$(grep -rl --include='*_test.go' '^func TestIntegration' checks cmd internal plugin | sed 's|^|./|; s|/[^/]*$||' | sort -u |
@@ -58,8 +58,13 @@ test_integration() {
 
   for module in $(modules_with_tests); do
     echo "==> Tests of $module"
+    launcher=
+    # The tests of the image need podman as root, and GitHub's runner is an ordinary user.
+    if [ "$module" = hack/release ] && [ -n "${GITHUB_ACTIONS:-}" ]; then
+      launcher="sudo -E env 'PATH=$PATH'"
+    fi
     # make test-argocd runs the tests that need Argo CD.
-    go test -C "$module" -timeout 30m -skip '^TestArgoCD' "$@" ./... || status=$?
+    go test -C "$module" ${launcher:+-exec "$launcher"} -timeout 30m -skip '^TestArgoCD' "$@" ./... || status=$?
   done
   return $status
 }
