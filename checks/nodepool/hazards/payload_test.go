@@ -27,7 +27,15 @@ func TestContentRules(t *testing.T) {
 	body := func(files string) string { return strings.TrimPrefix(files, "-- pool.yaml --\n") }
 	const same = `{"auths":{"example.com":{}}}`
 	want := []string{"warning token-workers-c3481e6f"}
+	release := func(version string, moreEdits ...string) []string {
+		return append(moreEdits, "  pullSecret:", "  release: {image: registry.example.com/ocp-release:"+version+"-multi}\n  pullSecret:")
+	}
+	edited := body(pull(same + " "))
 	testRule(t, pullSecretContentChanged, []hazardCase{
+		{name: "4.22 copies it to the nodes", manifest: edited, edits: release("4.22.0")},
+		{name: "4.21 may not copy it", manifest: edited, edits: release("4.21.9"), want: want},
+		{name: "4.22 on another platform", manifest: edited, edits: release("4.22.0", "{type: Azure}", "{type: Agent}"), want: want},
+		{name: "4.22 with an InPlace pool", manifest: edited, edits: release("4.22.0", inPlace...), want: want},
 		{name: "same", manifest: body(pull(same))},
 		{name: "edited", manifest: body(pull(same + " ")), want: want},
 		{name: "elided", manifest: body(pull("42 bytes long"))},

@@ -122,7 +122,8 @@ func TestClusterWithoutTheAPI(t *testing.T) {
 			assert.Contains(t, reason, project)
 			assert.Contains(t, strings.Join(report.Notes, " "), reason)
 			assert.Contains(t, verdictParagraph(runLiveGate(t, admin, manifests)), reason)
-			for _, format := range []string{"wide", "yaml", "sarif", "junit", "github", "markdown", "policyreport", "openreports", "configmap", "mermaid", "html"} {
+			// The format configmap holds the JSON report in compressed form.
+			for _, format := range []string{"wide", "yaml", "sarif", "junit", "github", "markdown", "policyreport", "openreports", "mermaid", "html"} {
 				out := runLiveGate(t, admin, manifests, "-o", format).out
 				assert.Contains(t, strings.Join(strings.Fields(out), " "), reason, format)
 			}
