@@ -25,8 +25,7 @@ var missingTemplate = model.Meta{
 	ID: "rollout/missing-template", Severity: model.Warning,
 	Title: "A pool, control plane or ClusterClass names a template that does not exist",
 	Why: "The API server does not check that a referenced template exists, so it accepts the change. Running machines stay, but without the template the pool cannot roll, scale up or replace an unhealthy machine. " +
-		"If the checked manifests contain none of the templates that an object refers to, the rule assumes that you apply the templates separately, and does not report a new reference. " +
-		"The finding is an error if the change deletes the template, if the cluster lacks it, or if a gate compares git revisions and the base revision had the template that the reference named before.",
+		"If the checked manifests contain none of the templates that an object refers to, the rule assumes that you apply the templates separately, and does not report a new reference.",
 	Fix:    "Correct the reference, or add the template. Delete a template only when no object refers to it any more.",
 	Source: "the MachineDeployment, control plane and ClusterClass controllers of Cluster API",
 	Fails:  templateRefExample("prod-02"),

@@ -79,8 +79,11 @@ func (f *follower) resolvedInBaseRevision(from *model.Object, part kinds.Part) b
 	if old == nil || !f.Sides.Change.ComparesRevisions() {
 		return false
 	}
+
+	// Parts lists a shared template only once, so the earlier reference is read from its own field.
+	field := old.Follow(part.At.Path())
 	return slices.ContainsFunc(kinds.Parts(old), func(earlier kinds.Part) bool {
-		isSameReference := earlier.At.Path() == part.At.Path()
+		isSameReference := earlier.GroupKind == model.RefKind(field) && earlier.Name == field.Find("name").Text()
 		if old.APIVersion != from.APIVersion { // references have other paths in another API version
 			isSameReference = earlier.GroupKind == part.GroupKind
 		}
