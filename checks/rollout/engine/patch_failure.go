@@ -26,12 +26,30 @@ import (
 //   - A patch replaces a field that the manifest of a provider's template omits. It works in the management
 //     cluster if the provider's webhook or CRD has filled in that field.
 
-// ErrPatchValue marks the error of a patch that cannot calculate its value or its enabledIf condition.
-var ErrPatchValue = errors.New("cannot calculate a value")
+// patchValueError is the error of a patch that cannot calculate its value or its enabledIf condition.
+type patchValueError struct {
+	patch clusterv1.ClusterClassPatch
+	cause error
+}
+
+func (e *patchValueError) Error() string {
+	return fmt.Sprintf("patch %s cannot calculate a value: %v", e.patch.Name, e.cause)
+}
+
+// IsPatchValueError reports whether a patch cannot calculate its value. It is false if the patch reads one of
+// unknownVariables, because it may work with the real value.
+func IsPatchValueError(err error, unknownVariables ...string) bool {
+	failure, ok := errors.AsType[*patchValueError](err)
+	return ok && !readsAnyOf(failure.patch, unknownVariables)
+}
+
+func readsAnyOf(patch clusterv1.ClusterClassPatch, variables []string) bool {
+	return slices.ContainsFunc(variablesReadBy(patch), func(r patchvars.Read) bool { return slices.ContainsFunc(variables, r.Touches) })
+}
 
 // GenerateFromManifests is like Generate, for templates that may lack their provider's defaults. It creates
 // the fields that patches need, and lists them as "AWSClusterTemplate spec.template.spec.bastion.enabled".
-// The error wraps ErrPatchValue if no default can make the patches work.
+// IsPatchValueError is true of the error if no default can make the patches work.
 func (b *Blueprint) GenerateFromManifests(cluster *Defaulted, versions map[string]string) (_ *Desired, assumedFields []string, _ error) {
 	desired, failure := b.Generate(cluster, versions)
 	hasPatches := b.unpatched != nil
@@ -47,7 +65,7 @@ func (b *Blueprint) GenerateFromManifests(cluster *Defaulted, versions map[strin
 		return b.runPatchEngine(blueprint, state)
 	})
 	switch {
-	case errors.Is(err, ErrPatchValue):
+	case IsPatchValueError(err):
 		return nil, nil, err
 	case err != nil:
 		return nil, nil, failure
@@ -97,10 +115,9 @@ func calculateOperations(patch clusterv1.ClusterClassPatch, global []hooksv1.Var
 // serverBuiltins are the builtin variables that a Cluster's manifest may lack, although the stored Cluster has them.
 var serverBuiltins = []string{"builtin.cluster.uid", "builtin.cluster.metadata"}
 
-// describeValueError wraps ErrPatchValue, unless the patch may have more to read in the management cluster.
+// describeValueError returns a patchValueError, unless the patch may have more to read in the management cluster.
 func describeValueError(patch clusterv1.ClusterClassPatch, err error, cluster Object) error {
-	readsServerBuiltin := func(r patchvars.Read) bool { return slices.ContainsFunc(serverBuiltins, r.Touches) }
-	if slices.ContainsFunc(variablesReadBy(patch), readsServerBuiltin) {
+	if readsAnyOf(patch, serverBuiltins) {
 		return err
 	}
 
@@ -111,7 +128,7 @@ func describeValueError(patch clusterv1.ClusterClassPatch, err error, cluster Ob
 	for errors.Unwrap(err) != nil {
 		err = errors.Unwrap(err)
 	}
-	return fmt.Errorf("patch %s %w: %w", patch.Name, ErrPatchValue, redactError(err, cluster))
+	return &patchValueError{patch: patch, cause: redactError(err, cluster)}
 }
 
 // templateOf returns the template from which Cluster API's patch engine computes a generated object.

@@ -1,7 +1,6 @@
 package compare
 
 import (
-	"errors"
 	"slices"
 	"strings"
 
@@ -18,9 +17,9 @@ func BrokenPatch(t Topology) error { return t.topology.brokenPatch }
 
 func (t *topology) findBrokenPatch() error {
 	switch {
-	case !errors.Is(t.after.err, engine.ErrPatchValue):
+	case t.after.err == nil, !engine.IsPatchValueError(t.after.err, t.unknownVariables()...):
 		return nil
-	case errors.Is(t.before.err, engine.ErrPatchValue):
+	case engine.IsPatchValueError(t.before.err):
 		return nil // the stored Cluster may have a variable that its manifest has always lacked
 	case t.worksWithStoredDefaults():
 		return nil
