@@ -57,13 +57,16 @@ type Change struct {
 	prerequisites func() prerequisites
 	// oldDefinitionRenders caches renderWithOldDefinition between the rounds of a comparison.
 	oldDefinitionRenders map[string]*render.Unit
+	mixedStates          []MixedState
+	// baseRef is the git revision of the base, if revisions are compared.
+	baseRef string
 }
 
 // Compare compares both revisions. It works in rounds: each round pairs the units (charts, Kustomizations
 // and the like) rendered so far, decides what a sync does to each object (its outcome), and then renders
 // the units that the result depends on.
 func (r *Revisions) Compare(mode Mode) (*Change, error) {
-	c := &Change{Mode: mode, head: r.Head, base: r.Base, Files: r.Files, comparesRevisions: true}
+	c := &Change{Mode: mode, head: r.Head, base: r.Base, Files: r.Files, comparesRevisions: true, baseRef: r.ref}
 	options := apply.Options{ActionWithoutController: apply.MayDelete}
 	if mode.Prune {
 		options.ActionWithoutController = apply.Delete
@@ -93,10 +96,19 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 		if err != nil {
 			return nil, err
 		}
-		if !renderedMore {
+		if renderedMore {
+			continue
+		}
+
+		c.mixedStates = c.findMixedStates(options, singleCluster)
+		needed := c.unitsNeededByMixedStates()
+		if len(needed) == 0 {
 			c.Repairs = r.repairs
 			c.finish()
 			return c, nil
+		}
+		if err := cmp.Or(r.Base.renderUnits(needed), r.Head.renderUnits(needed)); err != nil {
+			return nil, err
 		}
 	}
 }
@@ -232,6 +244,7 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	}
 	target.FindStops(c.Units, !mode.Live)
 	c.setOutcomes(apply.DecideAll(c.Units, options))
+	c.mixedStates = c.findMixedStates(options, singleCluster)
 	c.finish()
 	return c, nil
 }
@@ -284,6 +297,9 @@ func (c *Change) Problems() []model.Problem {
 }
 
 func (c *Change) finish() {
+	for _, state := range c.mixedStates {
+		state.Change.finish()
+	}
 	c.Stats = c.head.Stats()
 	c.Scopes = c.scopes()
 }

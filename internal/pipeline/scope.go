@@ -134,7 +134,8 @@ func (s *Scope) markUnreported() {
 		usesSelected := users[o.Reference] && !s.change.OnlySelected
 		isChangedDependency := used[o.Reference] && o.Changes()
 		wanted := isInSelectedUnit(o) || usesSelected || isChangedDependency
-		if !wanted || s.change.ChangedOnly && !s.affected[o.Reference] {
+		isAffected := s.affected[o.Reference] || s.change.isAffectedInMixedState(o.Reference)
+		if !wanted || s.change.ChangedOnly && !isAffected {
 			s.unreported[o.Reference] = true
 		}
 	}

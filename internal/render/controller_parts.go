@@ -6,11 +6,13 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // The manifests of Cluster API make no machines, so --unrelated may name them. But pruning their CRDs
-// deletes all machines. This file recognizes such manifests by their URL or chart.
+// deletes all machines. This file recognizes such manifests by their URL or chart, and likewise those
+// of Flux and Argo CD, whose objects can take pools with them.
 
 // controllerNames are the repositories, charts and release files of machine controllers.
 var controllerNames = []string{
@@ -30,14 +32,17 @@ var (
 	versionInURL = regexp.MustCompile(`\?.*|v?\d+\.\d+[\w.+-]*?(/|\.yaml$|$)|\b[0-9a-f]{7,40}/|\b(latest|main|master|release-|refs/(heads|tags))/?`)
 )
 
+// namesOf lists the URLs and charts that a gap stands for.
+func (u *Unit) namesOf(gap Gap) []string {
+	if gap.Kind == NotDownloaded {
+		return u.node.Names
+	}
+	return []string{gap.Name}
+}
+
 // ControllersIn names the known machine controllers that a gap installs. The names hold no version.
 func (u *Unit) ControllersIn(gap Gap) []string {
-	names := []string{gap.Name}
-	if gap.Kind == NotDownloaded {
-		names = u.node.Names
-	}
-
-	return lists.FilterMap(names, func(name string) (string, bool) {
+	return lists.FilterMap(u.namesOf(gap), func(name string) (string, bool) {
 		return versionInURL.ReplaceAllString(fetch.NormalizeURL(name), ""), controllerName.MatchString(name)
 	})
 }
@@ -50,4 +55,38 @@ func (u *Unit) LosesController(gap Gap, head *Unit) bool {
 		kept = lists.FlatMap(head.Gaps, func(other Gap) []string { return head.ControllersIn(other) })
 	}
 	return slices.ContainsFunc(u.ControllersIn(gap), func(name string) bool { return !slices.Contains(kept, name) })
+}
+
+// fluxInstaller matches the manifests and charts that install all of Flux.
+const fluxInstaller = `fluxcd/flux2(\.git)?/+(releases|manifests)/|fluxcd/flux2$|fluxcd/flux-manifests|/flux-operator/releases/|^flux(2|-operator|-instance)$`
+
+// gitOpsInstallers match the URLs and charts that install the CRDs of an API group.
+var gitOpsInstallers = []struct {
+	group string
+	name  *regexp.Regexp
+}{
+	{manifest.Kustomization.Group, regexp.MustCompile(fluxInstaller + `|fluxcd/kustomize-controller\b`)},
+	{manifest.HelmRelease.Group, regexp.MustCompile(fluxInstaller + `|fluxcd/helm-controller\b`)},
+	{manifest.Application.Group, regexp.MustCompile(`argoproj/argo-cd(\.git)?($|/(.*/)?manifests/)|^argo-?cd$`)},
+}
+
+// LostGitOpsGroups lists the API groups of Flux and Argo CD that a gap of u, a unit of the base,
+// installs, and that the same unit in the head does not. head is nil if the unit is removed.
+func (u *Unit) LostGitOpsGroups(gap Gap, head *Unit) []string {
+	var lost []string
+	for _, installer := range gitOpsInstallers {
+		if !slices.ContainsFunc(u.namesOf(gap), installer.name.MatchString) {
+			continue
+		}
+		if head == nil || !head.installsGroup(installer.group, installer.name) {
+			lost = append(lost, installer.group)
+		}
+	}
+	return lost
+}
+
+func (u *Unit) installsGroup(group string, installer *regexp.Regexp) bool {
+	isCRD := func(o *Object) bool { return o.GroupKind() == manifest.CRD && strings.HasSuffix(o.Name, "."+group) }
+	names := append(lists.FlatMap(u.Gaps, u.namesOf), u.Chart)
+	return slices.ContainsFunc(u.Objects, isCRD) || slices.ContainsFunc(names, installer.MatchString)
 }

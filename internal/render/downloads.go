@@ -35,7 +35,7 @@ func downloadInParallel(downloads []func()) {
 // IsExcluded reports whether the user has declared that the unit need not be downloaded.
 func (r *Recipe) IsExcluded() bool {
 	id := r.node.id
-	return r.isIgnored || r.node.offline || r.Graph.IsUnrelated(id.Name, id.Namespace+"/"+id.Name, id.Kind+"/"+id.Name, id.Key())
+	return r.isIgnored || r.node.offline || r.SkipsDownload(id.Name, id.Namespace+"/"+id.Name, id.Kind+"/"+id.Name, id.Key())
 }
 
 // IsOCI reports whether a URL names an OCI artifact.
@@ -121,9 +121,9 @@ func (g *Graph) getText(ctx context.Context, url string) ([]byte, error) {
 }
 
 // WillDownload registers a download that the render steps need, so that it can be prefetched. It does
-// nothing if --unrelated matches the name.
+// nothing if the part is skipped because of --unrelated.
 func (r *Recipe) WillDownload(name string, download func()) {
-	if !r.Graph.IsUnrelated(name) {
+	if !r.SkipsDownload(name) {
 		r.downloads = append(r.downloads, download)
 	}
 }

@@ -100,7 +100,8 @@ func (g *Graph) newUnit(n *node, parent *Unit) *Unit {
 
 	// A unit that the user excluded is not downloaded. A gap (an unrendered part) takes the place of
 	// its objects.
-	if u.Excluded && u.Pending && n.Remote {
+	skipsChart := u.exclusion == byIgnore || u.exclusion == byUnrelated && !n.downloadsUnrelated()
+	if skipsChart && u.Pending && n.Remote {
 		u.Pending = false
 		u.Gaps = []Gap{{
 			Position: u.Position(),

@@ -74,6 +74,8 @@ type node struct {
 	offline bool
 	// helm3 is true if its charts are rendered as Helm 3 would.
 	helm3 bool
+	// mixed is set for a release whose chart and values are from different revisions; see chart_order.go.
+	mixed *lookupOrigins
 }
 
 type nodeKey struct {

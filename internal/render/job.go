@@ -65,6 +65,9 @@ func (j *Job) cacheKey() string {
 	if j.UsesHelm3() {
 		parts = append(parts, "Helm 3")
 	}
+	if j.downloadsUnrelated() {
+		parts = append(parts, "with unrelated parts")
+	}
 	return manifest.Hash(parts...)
 }
 

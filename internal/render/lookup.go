@@ -25,7 +25,8 @@ type Found struct {
 // Find returns the objects that a unit may mean by a name. The unit is planned again if they
 // change; the caller records what it uses of them.
 func (r *Recipe) Find(ref model.Reference) []*Object {
-	found := r.Graph.findNearest(r.node, ref)
+	g, origin := r.lookupOrigin(ref)
+	found := g.findNearest(origin, ref)
 	r.lookups = append(r.lookups, lookup{ref, found})
 	return objectsIn(found)
 }

@@ -2,6 +2,7 @@ package render
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"sync"
 
@@ -101,6 +102,9 @@ type Input struct {
 	NoteURL func(string)
 	// Live, if set, is the cluster in which a preflight runs.
 	Live *Live
+
+	// unrelatedToDownload are the units that were passed to Graph.WithDownloads.
+	unrelatedToDownload map[ID]bool
 }
 
 // File is a named text.
@@ -139,11 +143,23 @@ func (r *Renderer) ConcealValue(name, value string) {
 	}
 }
 
-// IsUnrelated reports whether a glob matches one of the names, or a folder above it.
+// IsUnrelated reports whether a glob matches one of the names, or a folder above it. A URL
+// matches as it is written, and as reports print it, without scheme and query.
 func (r *Renderer) IsUnrelated(names ...string) bool {
+	if len(r.Unrelated) == 0 {
+		return false
+	}
+	spellings := slices.Clone(names)
+	for _, name := range names {
+		if strings.ContainsAny(name, ":?") {
+			address, _, _ := strings.Cut(name, "?")
+			spellings = append(spellings, fetch.NormalizeURL(address))
+		}
+	}
+
 	for _, glob := range r.Unrelated {
 		glob = strings.TrimPrefix(strings.TrimSuffix(glob, "/"), "./")
-		for _, name := range names {
+		for _, name := range spellings {
 			switch {
 			case name == "":
 				continue

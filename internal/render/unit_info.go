@@ -33,11 +33,16 @@ type unitTraits struct {
 	Unwrapped bool
 	// Bundles are the Rancher Fleet bundles that the unit declares. Their folders are paths of the revision.
 	Bundles []Bundle
+	// VersionedHelmChart is a digest of the spec of a release's HelmChart, if that takes a chart from git
+	// with reconcileStrategy: ChartVersion.
+	VersionedHelmChart string
 
 	// variant is set for a chart that is rendered with a values file that no unit names.
 	variant *variant
 	// isIgnored is true if --ignore names the unit's definition or folder.
 	isIgnored bool
+	// skipsDownload is true if a source or a part is left out because --unrelated names it.
+	skipsDownload bool
 }
 
 // expectedContent is what the text of the inputs shows about the output. It lets a comparison skip an

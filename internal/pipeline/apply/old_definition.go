@@ -21,6 +21,13 @@ func MaySyncWithOldDefinition(baseUnit *target.Unit) bool {
 	return false
 }
 
+// UpgradesWithOldValues reports whether a HelmRelease or Application of the base applies a new chart by
+// itself, and so may do that before its values are updated.
+func UpgradesWithOldValues(baseUnit *target.Unit) bool {
+	isAutomated := definedBy(baseUnit, manifest.HelmRelease) || definedBy(baseUnit, manifest.Application) && !syncsManually(baseUnit)
+	return isAutomated && !IsSuspended(baseUnit)
+}
+
 // waitsForParent reports whether a Kustomization depends on the one that delivers it. Flux
 // compares their revisions only if they have the same source.
 func waitsForParent(u *target.Unit) bool {
@@ -67,4 +74,13 @@ func mayPruneEarly(baseUnit *target.Unit, o *model.Object) bool {
 
 func earlyPruneReason(baseUnit *target.Unit) wording.Reason {
 	return maySyncEarly.With(baseUnit.String())
+}
+
+// MayBePrunedEarly reports whether an object that the head still delivers may be deleted only because
+// its unit can sync with the old definition.
+func MayBePrunedEarly(o *Outcome) bool {
+	if o.Action != MayDelete || len(o.RenderedInHead) == 0 || len(o.RenderedInBase) == 0 {
+		return false
+	}
+	return o.Why == earlyPruneReason(o.RenderedInBase[0].Unit)
 }

@@ -53,6 +53,8 @@ type Chart struct {
 	topLevelKeys func() map[string]bool
 	// localMachineKeys is machineKeys without the dependencies that have to be downloaded.
 	localMachineKeys func() *valuesfile.Chart
+	// controllerKeys returns the value keys of a chart that installs a controller of machines, or else nil.
+	controllerKeys func() *valuesfile.Chart
 }
 
 // IsUnrelated reports whether all of the chart is available, and none of its texts names a machine kind.

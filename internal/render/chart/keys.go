@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
@@ -41,8 +42,11 @@ func MayReadFiles(c render.Chart) bool {
 	return isHelm && helmChart.readsFiles
 }
 
+// templatePicker returns the texts of the templates whose keys matter.
+type templatePicker func(templatesByName map[string]string) []string
+
 // keysInTree reads the files of a chart in git directly, because loading the chart may need a download.
-func keysInTree(g *render.Graph, t *revision.Tree, dir string, files []string) *valuesfile.Chart {
+func keysInTree(g *render.Graph, t *revision.Tree, dir string, files []string, pick templatePicker) *valuesfile.Chart {
 	templates := map[string]string{}
 	for _, file := range files {
 		visitTexts(t, file, 0, func(name, text string) {
@@ -56,7 +60,7 @@ func keysInTree(g *render.Graph, t *revision.Tree, dir string, files []string) *
 		text, _ := t.ReadFile(path.Join(dir, name)) // loading the chart reports it
 		return text
 	}
-	return findKeys(g, templates, read("values.yaml"), read(discover.ChartFile))
+	return findKeys(g, pick(templates), read("values.yaml"), read(discover.ChartFile))
 }
 
 // keysInLoadedChart includes the dependencies. ok is false if one of them cannot be downloaded.
@@ -68,12 +72,11 @@ func keysInLoadedChart(g *render.Graph, c *Chart) (keys *valuesfile.Chart, ok bo
 
 	defaults, _ := loaded.File("values.yaml")
 	metadata, _ := loaded.File(discover.ChartFile)
-	return findKeys(g, loaded.Templates(), defaults, metadata), true
+	return findKeys(g, machineTemplates(loaded.Templates()), defaults, metadata), true
 }
 
-// findKeys collects the value keys of the defaults, the subcharts and the machine-related templates.
-func findKeys(g *render.Graph, templates map[string]string, defaults, metadata []byte) *valuesfile.Chart {
-	texts := machineTemplates(templates)
+// findKeys collects the value keys of the defaults, the subcharts and the texts of some templates.
+func findKeys(g *render.Graph, texts []string, defaults, metadata []byte) *valuesfile.Chart {
 	if len(texts) == 0 {
 		return nil
 	}
@@ -108,6 +111,19 @@ func machineTemplates(templates map[string]string) []string {
 	direct := lists.Filter(all, func(text string) bool {
 		return mayGiveMachines(text) || manifest.ContentMentionedIn(text).Has(related)
 	})
+	return withCalledTemplates(direct, all)
+}
+
+func namesController(text string) bool {
+	return install.MentionsInstaller(text) || install.MayInstallController(text)
+}
+
+var workloadKind = regexp.MustCompile(`\bkind: *["']?(Deployment|Job)\b`)
+
+// installerTemplates lists the templates that may install a controller, with the named templates that they call.
+func installerTemplates(templates map[string]string) []string {
+	all := slices.Collect(maps.Values(templates))
+	direct := lists.Filter(all, func(text string) bool { return namesController(text) || workloadKind.MatchString(text) })
 	return withCalledTemplates(direct, all)
 }
 

@@ -88,6 +88,7 @@ func (l *localChart) setFunctions() {
 	c.isUnrelated = sync.OnceValue(l.isUnrelated)
 	c.topLevelKeys = sync.OnceValue(l.topLevelKeys)
 	c.localMachineKeys = sync.OnceValue(l.localMachineKeys)
+	c.controllerKeys = sync.OnceValue(l.controllerKeys)
 	c.machineKeys = sync.OnceValues(l.machineKeys)
 	c.hasPoolsOffline = sync.OnceValue(func() bool { return l.showsPools(fetch.Offline(l.graph.Context())) })
 	c.hasPoolsInDependencies = sync.OnceValue(func() bool { return l.showsPools(l.graph.Context()) })
@@ -124,7 +125,15 @@ func (l *localChart) topLevelKeys() map[string]bool {
 
 // localMachineKeys returns the values that the machine templates in git read, or nil without such templates.
 func (l *localChart) localMachineKeys() *valuesfile.Chart {
-	return keysInTree(l.graph, l.tree, l.dir, l.chart.files)
+	return keysInTree(l.graph, l.tree, l.dir, l.chart.files, machineTemplates)
+}
+
+// controllerKeys searches the values too, since the image of a controller is often named only there.
+func (l *localChart) controllerKeys() *valuesfile.Chart {
+	if !l.anyTextMatches(namesController) {
+		return nil
+	}
+	return keysInTree(l.graph, l.tree, l.dir, l.chart.files, installerTemplates)
 }
 
 // machineKeys includes the remote dependencies, and falls back to the files in git if they are unavailable.

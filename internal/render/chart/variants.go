@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/valuesfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -19,12 +20,16 @@ import (
 // A script may install a chart with values files that no Flux or Argo CD object names. An edit of the
 // chart can be harmless with its defaults and still replace those machines. So the chart is also
 // rendered with each such file (a "variant"), if the chart or the file differs between the revisions.
+// The same goes for a chart that installs a controller, whose settings can roll every pool.
 
 // planVariants returns one recipe (inputs and render steps) for each variant. defaults is the recipe of
 // the chart with its default values. g.Other is the revision that this one is compared with.
 func (sc standalone) planVariants(defaults *render.Recipe, c *Chart) []*render.Recipe {
 	g := defaults.Graph
-	if g.Other == nil || !c.content.Has(manifest.Clusters|manifest.Machines) {
+	if g.Other == nil {
+		return nil
+	}
+	if !c.content.Has(manifest.Clusters|manifest.Machines) && c.controllerKeys() == nil {
 		return nil
 	}
 	candidates := sc.candidateFiles(g, c)
@@ -83,7 +88,8 @@ func (sc standalone) isValuesFileOf(g *render.Graph, t *revision.Tree, c *Chart,
 	if len(keys) == 0 || g.Store().File(t, name).Err != nil {
 		return false
 	}
-	return isValuesFile(sc.dir, name) || c.localMachineKeys() != nil && c.localMachineKeys().Owns(keys)
+	ownsKeys := func(known *valuesfile.Chart) bool { return known != nil && known.Owns(keys) }
+	return isValuesFile(sc.dir, name) || ownsKeys(c.localMachineKeys()) || ownsKeys(c.controllerKeys())
 }
 
 // planVariant plans the chart with the values file name. siblings are the chart's other values files.
@@ -111,6 +117,16 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 		out.Gaps = append(out.Gaps, unreachedTemplateGaps(g, loaded, rendered)...)
 	}
 	Plan(r, rel)
+	if !c.content.Has(manifest.Clusters | manifest.Machines) {
+		// The chart only seems to install a controller, and the file may be one of several layers. So
+		// only what renders counts, and the chart with its defaults reports what does not.
+		r.AddStep(func(out *render.Output) {
+			for i := range out.Gaps {
+				out.Gaps[i].Bounds = render.Bounds{Extent: render.OnlyListed}
+			}
+		})
+		return
+	}
 
 	if len(siblings) == 0 || !valuesDiffer(g, name) {
 		return

@@ -123,6 +123,9 @@ func (s chartSource) packaged(g *render.Graph, c *chart.Chart) foundChart {
 
 func (s chartSource) findChartInGit(r *render.Recipe) (foundChart, error) {
 	addReconcileStrategyToApproval(r, s.isPackagedPerRevision())
+	if !s.isPackagedPerRevision() {
+		r.VersionedHelmChart = s.helmChartDigest()
+	}
 	name := s.chartName()
 	gitSource, err := openSource(r, s.ref, path.Join(name, chartMarkerFile(name)))
 	if err != nil {

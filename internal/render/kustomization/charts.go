@@ -48,8 +48,9 @@ func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) sup
 		Name: spec.Find("releaseName").Text(), Namespace: entry.Namespace, KubeVersion: spec.Find("kubeVersion").Text(),
 		APIVersions: manifest.StringItems(spec.Find("apiVersions")), IncludeCRDs: manifest.IsTrue(spec.Find("includeCRDs")),
 	}
+	isSkipped := r.SkipsDownload(o.Name)
 	return func(plan *kustomize.Plan) error {
-		if r.Graph.IsUnrelated(o.Name) && !c.HasPoolsOffline() {
+		if isSkipped && !c.HasPoolsOffline() {
 			return errUnrelated
 		}
 

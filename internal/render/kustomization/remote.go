@@ -36,12 +36,16 @@ func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, option
 	// evidence of pools.
 	mayPatchPools := o.Component && r.Content.Has(manifest.Clusters|manifest.Machines)
 	isClaimedUnrelated := g.IsUnrelated(o.Name) && !mayPatchPools && !r.FilesShowPools()
+	isSkipped := isClaimedUnrelated && r.SkipsDownload(o.Name)
 	return func(plan *kustomize.Plan) error {
-		if isClaimedUnrelated && !hasPoolsOffline(g, o, 0) {
+		if isSkipped && !hasPoolsOffline(g, o, 0) {
 			return errUnrelated
 		}
 
 		err := supplyRemote(g, plan, o, 0)
+		if err != nil && isClaimedUnrelated && !hasPoolsOffline(g, o, 0) {
+			return errUnrelated
+		}
 		if remote, missing := errors.AsType[*render.RemoteError](err); missing && hasPoolsOffline(g, o, 0) {
 			remote.Err = render.UnbuiltPoolsError{Err: remote.Err}
 		}
@@ -104,7 +108,7 @@ func planGeneratorFiles(r *render.Recipe, s *render.Source, plan *kustomize.Plan
 	g := r.Graph
 	for _, f := range plan.GeneratorFiles {
 		g.NoteURL(f.URL)
-		if g.IsUnrelated(f.URL) {
+		if r.SkipsDownload(f.URL) {
 			continue
 		}
 		r.WillDownload(f.URL, func() { _, _ = g.DownloadText(f.URL) })

@@ -92,7 +92,7 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	}
 
 	// Decide whether each pool rolls, and check that against the limits of the policy.
-	evaluation, err := req.evaluate(ctx, compared)
+	compared, evaluation, err := req.evaluateTryingUnrelated(ctx, compared)
 	if err != nil {
 		return Result{}, err
 	}

@@ -40,6 +40,8 @@ type comparison struct {
 	rereading      rereading
 	// downloads has fetched the remote sources.
 	downloads *fetch.Client
+	// compareWithCluster is set for a live base. It reads the objects that another head needs, and compares.
+	compareWithCluster func(head *pipeline.Side) (*comparison, error)
 }
 
 // rereading says whether a source can be compared a second time, with more kinds.

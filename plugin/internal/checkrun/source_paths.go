@@ -267,6 +267,11 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 	if head, _, err = pipeline.RenderEditedExports(head, &pipeline.Side{Plain: stored}); err != nil {
 		return nil, err
 	}
+	return s.compareHead(ctx, r, w, head)
+}
+
+// compareHead reads the live counterparts of a rendered head, and compares the two.
+func (s Cluster) compareHead(ctx context.Context, r reader, w *workTree, head *pipeline.Side) (*comparison, error) {
 	state, err := r.Cluster.State(ctx, head.Snapshot(), head.UnitsForCluster, r.machineKinds())
 	if err != nil {
 		return nil, s.Hint(err)
@@ -280,6 +285,7 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 
 	c := r.newComparison(w, change)
+	c.compareWithCluster = func(other *pipeline.Side) (*comparison, error) { return s.compareHead(ctx, r, w, other) }
 	c.absentAPIs = state.AbsentAPIs
 	c.missingInput = slices.Concat(state.Missing, c.missingInput, r.poolsInWrongNamespace(ctx, head.Snapshot(), state.Snapshot))
 	return c, nil

@@ -16,8 +16,9 @@
 // cluster. It compares the result with the live objects and inventories, within four minutes. Without
 // the Cluster API CRDs everything is new, so the first sync passes.
 //
-// The Job assumes the worse case: an edit of a chart in git applies at once, even under
-// "reconcileStrategy: ChartVersion", and a HelmRelease upgrade reverts manual edits of its pools.
+// The Job assumes that a HelmRelease upgrade reverts manual edits of its pools, and that an edit of a
+// chart in git applies at once. Under "reconcileStrategy: ChartVersion" Flux may instead apply the old
+// chart with the new values, which only a comparison of two revisions evaluates.
 package hooks
 
 import (

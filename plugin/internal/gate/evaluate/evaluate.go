@@ -88,6 +88,12 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	lost := findLostUnits(gaps)
 	unrendered := unrenderedSides(gaps)
 
+	// A chart and its values arrive separately, so the cluster may get a state that neither side has.
+	mixed, err := evaluateMixedStates(change, unrendered, options)
+	if err != nil {
+		return nil, cmp.Or(buildErr, err)
+	}
+
 	// Evaluate each management cluster separately, since it has its own names and controllers.
 	kapp := newKapp(change) // Carvel kapp renames versioned objects instead of updating them
 	var scopeResults []scopeResult
@@ -96,6 +102,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		if err != nil {
 			return nil, cmp.Or(buildErr, err)
 		}
+		in.mixed = mixed
 		scopeResults = append(scopeResults, evaluateScope(in, lost, unrendered, kapp, options))
 	}
 

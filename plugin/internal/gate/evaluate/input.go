@@ -16,6 +16,8 @@ type scopeInput struct {
 	sides     scope.Sides
 	admission rules.Admission
 	missing   missingInput
+	// mixed are the pools, of any management cluster, that suffer if a chart and its values arrive separately.
+	mixed []mixedVerdict
 }
 
 // missingInput is what the input of a management cluster does not show.

@@ -24,6 +24,9 @@ func (f *gapFinder) whyNotUnrelated(g Gap) string {
 	if removesController(g) {
 		return "it installs a controller that manages machines, and pruning that controller's CRDs would delete the machines"
 	}
+	if f.removesGitOpsToolOfPools(g) {
+		return "it installs the Flux or Argo CD that applies pools, and pruning that tool's CRDs can delete the pools"
+	}
 	for _, link := range g.Unit.ObjectsAtStake(g.Gap) {
 		if f.poolsDependOn(g, link) {
 			return "it may change " + describeLink(link) + ", on which pools may depend"
@@ -33,15 +36,36 @@ func (f *gapFinder) whyNotUnrelated(g Gap) string {
 }
 
 func removesController(g Gap) bool {
+	return g.InBase && g.Unit.LosesController(g.Gap, headOf(g.Unit))
+}
+
+// removesGitOpsToolOfPools reports whether a gap that only the base has installs Flux or Argo CD in a
+// cluster where that tool applies pools.
+func (f *gapFinder) removesGitOpsToolOfPools(g Gap) bool {
 	if !g.InBase {
 		return false
 	}
 
-	var head *render.Unit
-	if counterpart := target.Counterpart(g.Unit); counterpart != nil {
-		head = counterpart.Unit
+	groups := g.Unit.LostGitOpsGroups(g.Gap, headOf(g.Unit))
+	return slices.ContainsFunc(f.Units.Base, func(u *target.Unit) bool {
+		if u.Definition == nil || !slices.Contains(groups, u.Definition.Group()) {
+			return false
+		}
+		definedIn := target.Key{Folder: u.Target.Folder}
+		if u.ParentUnit != nil && u.ParentUnit.Definition != nil {
+			definedIn.Destination = u.ParentUnit.Target.Destination
+		}
+		mayBeSameCluster := definedIn.Contains(g.Unit.Target) || g.Unit.Target.Contains(definedIn)
+		return mayBeSameCluster && f.isKnownToDeliverPools(u)
+	})
+}
+
+// headOf returns what a unit of the base becomes, or nil if it is removed.
+func headOf(baseUnit *target.Unit) *render.Unit {
+	if counterpart := target.Counterpart(baseUnit); counterpart != nil {
+		return counterpart.Unit
 	}
-	return g.Unit.LosesController(g.Gap, head)
+	return nil
 }
 
 // poolsDependOn reports whether pools need an object that a gap may change.

@@ -25,8 +25,8 @@ var released = strings.Fields(`
 // required are the newer ids that fail it. Each is the gap of a verdict, or of a check that the
 // user asked for. Any other would break scripts that passed before.
 var required = []string{
-	"kubernetes-version",                          // it failed in a849c227
-	"template-added",                              // a verdict
+	"kubernetes-version",                 // it failed in a849c227
+	"template-added", "chart-and-values", // a verdict
 	"workload-cluster",                            // --workload
 	"explain-check", "lint-check", "render-check", // --checks
 }

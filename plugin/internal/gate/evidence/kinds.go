@@ -99,6 +99,11 @@ var kinds = []Kind{
 		Fix:   "Supply the object that contains the value with --lookup, or pipe the rendered manifests to `check -f -`.",
 	},
 	{
+		ID:    "chart-and-values",
+		Title: "A chart and its values change together, and either one without the other may replace or delete machines",
+		Fix:   "Raise the chart's version if the report says that this is enough. Otherwise, change the chart and the values in separate commits.",
+	},
+	{
 		ID:    "removed",
 		Title: "An object was removed from the manifests, and pruning may delete its machines",
 		Fix:   "To keep the machines, restore the manifest, or switch off pruning for the object in an earlier change.",

@@ -42,7 +42,7 @@ const (
 var (
 	unitNoteIDs = []string{"patched"}
 	poolNoteIDs = []string{
-		"cluster-class", "class-missing", "template-missing", "template-added", "external-patches", "rollout-base", "ambiguous",
+		"chart-and-values", "cluster-class", "class-missing", "template-missing", "template-added", "external-patches", "rollout-base", "ambiguous",
 		"placeholder", "opaque-value", "cluster-api-version", "topology", "provider", "machines", "release-version", "unaccounted",
 	}
 	changeNoteIDs = []string{"unaccounted", "input"}

@@ -138,6 +138,13 @@ func possibleDeletionNote(cause deletion) model.NotEvaluated {
 	}
 }
 
+// WithoutDeletionNote drops the note that an object may be deleted, for a caller that has better advice.
+func WithoutDeletionNote(notes []model.NotEvaluated, ref model.Reference) []model.NotEvaluated {
+	return slices.DeleteFunc(notes, func(n model.NotEvaluated) bool {
+		return n.ID == removedID && n.Object != nil && n.Object.Reference() == ref
+	})
+}
+
 // deletionCause points at the unit if that is removed, or else at the last place of the manifest.
 func deletionCause(o *apply.Outcome, why wording.Reason) []rollout.Cause {
 	last := scope.LastManifest(o)
