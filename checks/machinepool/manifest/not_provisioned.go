@@ -63,4 +63,5 @@ func formatCondition(c model.Value) string {
 const notProvisionedExample = groupExample + `status:
   initialization:
     provisioned: false
+  observedGeneration: 1
 `
