@@ -5,6 +5,9 @@
 // A pin is a pool's own version. A pool without a pin follows the topology version, unless an
 // annotation defers its upgrade.
 //
+// Compute says what the topology controller does with an accepted change. NextEdits says how a user
+// can divide a refused change into edits that admission accepts one after another.
+//
 // This package is kept for compatibility. New programs should use package plugin.
 package plan
 
@@ -87,12 +90,17 @@ func (p Pool) String() string { return p.Lane.String() + "/" + p.Name }
 
 func (p *Pool) isPinned() bool { return !p.Pin.IsZero() }
 
+func (p *Pool) wasPinned() bool { return !p.OldPin.IsZero() }
+
 // followsTopology reports whether the pool exists on both sides and has no pin.
 func (p *Pool) followsTopology() bool { return p.Presence == Kept && !p.isPinned() }
 
 // isDeferred reports whether an annotation keeps the pool at its version. It has no effect on pinned or
 // new pools.
 func (p *Pool) isDeferred() bool { return p.Back && p.followsTopology() }
+
+// wasDeferred reports whether an annotation kept the pool at its version before the change.
+func (p *Pool) wasDeferred() bool { return p.WasBack && p.Presence == Kept && !p.wasPinned() }
 
 // Mark holds the upgrade annotations of an entry.
 type Mark struct {

@@ -7,29 +7,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// editSearch is the state of NextEdits' search for a sequence of edits that admission accepts. The
-// edits raise the topology version from in.From to in.To, and move each pin (a pool's own version)
-// along. A first pin is one on a pool that had none. Admission accepts it only at the version that the
-// pool runs, so the topology must stop at that version. A Choice is an exact version, or any patch of a minor.
+// editSearch divides a refused change into edits that admission accepts. The edits raise the topology
+// version from in.From to in.To, and move the pinned pools along. Admission requires that:
+//
+//   - a pin is never above the topology version, nor more than three minors below it;
+//   - a pin is added or removed only while it equals the topology version.
+//
+// For example, from v1.32.0 to v1.38.0, with a pool pinned at v1.31.0 and a class that lists every minor:
+//
+//  1. Raise the pin to v1.32.0.
+//  2. Set the topology version to v1.35.0.
+//  3. Raise the pin to v1.35.0.
+//  4. Set the topology version to v1.38.0.
 type editSearch struct {
 	in Input
 	// stops are the topology versions that an edit may set, from the current one to the final one.
 	stops  []Choice
 	groups []pinGroup
-}
-
-// pinGroup is a set of existing pools with the same old and new pin.
-type pinGroup struct {
-	names []string
-	// currentPin is the current pin, or zero if the pools follow the topology.
-	currentPin version.Version
-	// finalPin is the pin to reach. If unpinAtEnd is true, the pin is then removed.
-	finalPin   Choice
-	unpinAtEnd bool
-	// pinAtEnd is true for a first pin that equals the final topology version.
-	pinAtEnd bool
-	// firstPinStop is the index of the stop whose version equals a first pin, or 0.
-	firstPinStop int
 }
 
 // maxMinors limits the search. Real upgrades cross a few minors, but a typo can ask for millions.
@@ -50,41 +44,18 @@ func newEditSearch(in Input) (*editSearch, bool) {
 		return nil, false
 	}
 
-	s := &editSearch{in: in}
-	if !s.groupPools() {
+	groups, reachable := groupByPins(in)
+	if !reachable {
 		return nil, false
 	}
-	s.stops = possibleStops(in)
+	s := &editSearch{in: in, stops: possibleStops(in), groups: groups}
 	s.assignFirstPinStops()
 	return s, true
 }
 
-// groupPools builds the groups, and reports whether every pool's new pin can be reached.
-func (s *editSearch) groupPools() bool {
-	indexByPins := map[[2]string]int{}
-	for i := range s.in.Pools {
-		p := &s.in.Pools[i]
-		if p.Presence != Kept || (!p.isPinned() && p.OldPin.IsZero()) { // the pool is added or removed, or never has a pin
-			continue
-		}
-		key := [2]string{p.OldPin.String(), p.Pin.String()}
-		k, seen := indexByPins[key]
-		if !seen {
-			group, ok := newPinGroup(s.in, p)
-			if !ok {
-				return false
-			}
-			k = len(s.groups)
-			indexByPins[key] = k
-			s.groups = append(s.groups, group)
-		}
-		s.groups[k].names = append(s.groups[k].names, p.String())
-	}
-	return true
-}
-
-// raiseTargetToPins raises the target version to the highest pin above it. The unpinned pools are then
-// pinned to the requested version, so that they do not upgrade further.
+// raiseTargetToPins handles a pin above the topology version. If a Cluster at v1.32.0 pins md-0 to
+// v1.33.0, the user wants to upgrade only md-0. That needs the topology version v1.33.0, so the
+// unpinned pools get a pin at v1.32.0 to stay where they are.
 func raiseTargetToPins(in Input) Input {
 	to := highestRequestedVersion(in)
 	if version.SameText(to, in.To) {
@@ -120,27 +91,6 @@ func allowSkippingMinors(in Input) Input {
 	return in
 }
 
-// newPinGroup returns the group for a pool, and whether its new pin can be reached without a downgrade.
-func newPinGroup(in Input, p *Pool) (pinGroup, bool) {
-	group := pinGroup{currentPin: p.OldPin}
-	if !p.isPinned() {
-		group.finalPin = Choice{Version: in.To}
-		group.unpinAtEnd = true
-		return group, !version.Newer(p.OldPin, in.From, version.BuildTags)
-	}
-
-	group.finalPin = nearestAllowedPin(in, p.Pin)
-	if len(in.ClassVersions) > 0 && !slices.ContainsFunc(in.ClassVersions, func(v version.Version) bool { return version.SameText(v, group.finalPin.Version) }) {
-		return group, false
-	}
-
-	if p.OldPin.IsZero() {
-		group.pinAtEnd = version.SameText(group.finalPin.Version, in.To)
-		return group, group.pinAtEnd || !version.Older(p.Pin, in.From, version.BuildTags)
-	}
-	return group, !version.Older(group.finalPin.Version, p.OldPin, version.BuildTags)
-}
-
 // possibleStops returns the current version, one version of each minor in between, and the final
 // version. It skips minors that the class does not list.
 func possibleStops(in Input) []Choice {
@@ -171,13 +121,14 @@ func stopForMinor(in Input, minor int) (Choice, bool) {
 	return Choice{Version: newest}, !newest.IsZero()
 }
 
-// assignFirstPinStops finds the stop at which each first pin can be set. The stop of the pin's minor
-// takes the pin's exact version, unless another pin has claimed it.
+// assignFirstPinStops makes the topology pass through the version of each added pin, so that the pin
+// can be set there. For a new pin v1.33.2, the stop v1.33.x becomes v1.33.2. A minor has only one stop,
+// so the first group decides its patch.
 func (s *editSearch) assignFirstPinStops() {
 	taken := map[int]bool{}
 	for i := range s.groups {
 		group := &s.groups[i]
-		if !group.currentPin.IsZero() || group.unpinAtEnd || group.pinAtEnd {
+		if group.goal != addPinBehind {
 			continue
 		}
 		for j := 1; j < len(s.stops)-1; j++ {
@@ -192,13 +143,13 @@ func (s *editSearch) assignFirstPinStops() {
 	}
 }
 
-// poolsToUndefer names the pools whose defer or hold annotations must be removed first: those that are
-// behind, which keep the cluster from being stable, and those that get a pin, which excludes them.
+// poolsToUndefer names the pools whose defer or hold annotations must be removed first. A deferred pool
+// that is behind keeps the cluster from being stable, and admission refuses a pin beside such an annotation.
 func (s *editSearch) poolsToUndefer() []string {
 	var out []string
 	for i := range s.in.Pools {
 		p := &s.in.Pools[i]
-		if p.Presence != Kept || !p.OldPin.IsZero() || !p.WasBack { // WasBack: it was deferred before the change
+		if !p.wasDeferred() {
 			continue
 		}
 		if p.isPinned() || !version.SameNormalForm(p.Running, s.in.From) {
@@ -215,15 +166,4 @@ func (s *editSearch) canUpgradeDirectly(from, to int) bool {
 		return true
 	}
 	return s.stops[to].Minor() <= s.stops[from].Minor()+1
-}
-
-// pinRaisedTo returns the group's pin after raising it as far as a stop allows.
-func (group *pinGroup) pinRaisedTo(stop Choice) Choice {
-	switch {
-	case group.currentPin.IsZero():
-		return Choice{Version: group.currentPin}
-	case version.Newer(group.finalPin.Version, stop.Version, version.BuildTags):
-		return stop
-	}
-	return group.finalPin
 }

@@ -41,24 +41,24 @@ func Compute(in Input) (Plan, error) {
 // Bumps reports whether the topology version changes.
 func (in Input) Bumps() bool { return !in.Create && !version.SameNormalForm(in.From, in.To) }
 
-// noLongerHeldPools lists the pools that an annotation or a pin (a pool's own version) no longer holds back.
+// noLongerHeldPools lists the pools from which the change removes the defer annotation or the pin that
+// kept them behind the topology version.
 func noLongerHeldPools(in Input) []Pool {
 	return lists.Filter(in.Pools, func(p Pool) bool {
-		if !p.followsTopology() || p.Back { // Back and WasBack: an annotation defers the pool after and before the change
-			return false
-		}
-		wasPinnedBehind := !p.OldPin.IsZero() && !version.SameNormalForm(p.OldPin, in.To)
-		return p.WasBack || wasPinnedBehind
+		hadAnnotation := p.WasBack
+		wasPinnedBehind := p.wasPinned() && !version.SameNormalForm(p.OldPin, in.To)
+		return p.followsTopology() && !p.isDeferred() && (hadAnnotation || wasPinnedBehind)
 	})
 }
 
 // topologyUpgradeSteps plans the upgrade of the control plane and the unpinned pools. If the topology
-// version stays (Bumps is false), only pools that are no longer held catch up, or the chained upgrade
+// version stays, only pools that are no longer held catch up, or the chained upgrade
 // that they were blocking continues.
 func topologyUpgradeSteps(in Input) ([]Step, *Stall, error) {
 	released := noLongerHeldPools(in)
+	resumesStalledUpgrade := len(released) > 0 && !version.SameNormalForm(in.ControlPlane, in.To)
 	switch {
-	case in.Bumps(), len(released) > 0 && !version.SameNormalForm(in.ControlPlane, in.To):
+	case in.Bumps(), resumesStalledUpgrade:
 		return chainedUpgradeSteps(in)
 	case len(released) > 0:
 		step, stall := workerUpgradeStep(in, released, in.To)
@@ -67,9 +67,12 @@ func topologyUpgradeSteps(in Input) ([]Step, *Stall, error) {
 	return nil, nil, nil
 }
 
-// chainedUpgradeSteps takes the control plane from its current version (in.ControlPlane) to the new
-// topology version (in.To), and upgrades the workers in between. Like the topology controller, it plans
-// again after each step, because deferred pools affect the remaining steps.
+// chainedUpgradeSteps simulates the topology controller, which plans again after each step. The control
+// plane rises one minor at a time, and the workers follow when they are three minors behind, and at the end:
+//
+//	from v1.30 to v1.34:  control plane v1.31, v1.32, v1.33; workers v1.33; control plane v1.34; workers v1.34
+//
+// in.ControlPlane and in.Pools hold the simulated state.
 func chainedUpgradeSteps(in Input) ([]Step, *Stall, error) {
 	var out []Step
 	if isControlPlaneUpgrading(in) {
@@ -77,11 +80,12 @@ func chainedUpgradeSteps(in Input) ([]Step, *Stall, error) {
 	}
 	lowest := lowestUnpinnedVersion(in)
 	for {
-		nextVersion, workersFirst, err := nextMove(in, lowest)
-		switch {
-		case err != nil:
+		next, nextVersion, err := nextMove(in, lowest)
+		if err != nil {
 			return nil, nil, err
-		case workersFirst:
+		}
+		switch next {
+		case upgradeWorkers:
 			step, stall := workerUpgradeStep(in, in.Pools, in.ControlPlane)
 			out = appendStep(out, step)
 			if stall != nil {
@@ -92,31 +96,42 @@ func chainedUpgradeSteps(in Input) ([]Step, *Stall, error) {
 			if stall := stallByDeferredPools(in); stall != nil {
 				return out, stall, nil
 			}
-		case nextVersion.IsZero():
-			return out, nil, nil
-		default:
+		case upgradeControlPlane:
 			in.ControlPlane = nextVersion
 			out = append(out, controlPlaneStep(nextVersion))
+		case finish:
+			return out, nil, nil
 		}
 	}
 }
 
-// nextMove returns the control plane's next version, or zero if it is done. workersFirst is true if the
-// workers must first reach its current version.
-func nextMove(in Input, lowest version.Version) (nextVersion version.Version, workersFirst bool, err error) {
-	steps, err := controlPlaneSteps(in)
+// move is what the topology controller does next.
+type move int
+
+const (
+	finish move = iota
+	upgradeControlPlane
+	upgradeWorkers // to the control plane's current version
+)
+
+// nextMove returns the next move and, for upgradeControlPlane, its version.
+func nextMove(in Input, lowestWorker version.Version) (move, version.Version, error) {
+	controlPlaneVersions, err := controlPlaneSteps(in)
 	if err != nil {
-		return nextVersion, false, err
+		return finish, version.Version{}, err
 	}
-	remaining, err := workerSteps(in, steps, lowest)
+	workerVersions, err := workerSteps(in, controlPlaneVersions, lowestWorker)
 	if err != nil {
-		return nextVersion, false, err
+		return finish, version.Version{}, err
 	}
-	if len(steps) > 0 {
-		nextVersion = steps[0]
+	workersDue := len(workerVersions) > 0 && version.SameNormalForm(workerVersions[0], in.ControlPlane)
+	switch {
+	case workersDue && hasPoolsToWaitFor(in):
+		return upgradeWorkers, version.Version{}, nil
+	case len(controlPlaneVersions) > 0:
+		return upgradeControlPlane, controlPlaneVersions[0], nil
 	}
-	workersDue := len(remaining) > 0 && version.SameNormalForm(remaining[0], in.ControlPlane)
-	return nextVersion, workersDue && hasPoolsToWaitFor(in), nil
+	return finish, version.Version{}, nil
 }
 
 // hasPoolsToWaitFor reports whether an unpinned pool is behind the control plane. At the final version,
