@@ -5,8 +5,18 @@
 // plane, workers, Machines, Nodes, class and CRD. Rules read only the Change. If input is missing,
 // a rule adds a note, and marks its findings as assumed.
 //
+// The base is the state before the change: either manifests, or objects read from a cluster. The
+// input is the state after it.
+//
 // A pin is a worker pool's own version. A pool is held if a pin or the annotation defer-upgrade
-// or hold-upgrade-sequence keeps it from the topology version. The base is the old state.
+// or hold-upgrade-sequence keeps it from the topology version:
+//
+//	topology:
+//	  version: v1.32.1      # Change.To
+//	  workers:
+//	    machineDeployments: # Pool.Lane
+//	    - name: md-0        # an Entry; a Pool pairs it with the old Entry and the existing Worker
+//	      version: v1.31.4  # the pin, which holds md-0
 //
 // To see why a pin is refused, begin with Rules, which lists the webhook's rules in the terms of
 // the pinning proposal. Pool.pinEdit says which step of its workflow a change takes, and draft.go

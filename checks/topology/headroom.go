@@ -17,7 +17,7 @@ var headroom = Rule{Meta: model.Meta{
 	Source: "Cluster API proposal 20260706 (worker version pinning), Risks and Mitigations",
 	Fails:  updateExample(cluster("v1.34.0", "md-0@v1.31.0"), cluster("v1.33.0", "md-0@v1.31.0")),
 	Passes: updateExample(cluster("v1.33.1", "md-0@v1.32.0"), cluster("v1.33.0", "md-0@v1.32.0")),
-	CEL: celForEachPinnedPool("p.pin != '' && variables.toMinor - p.minor == 3 && !"+celLeftBehind+" && !"+celSkewed,
+	CEL: celForEachPinnedPool("p.pin != '' && variables.toMinor - p.minor == 3 && !"+celLeftBehind+" && !"+celSkewed(),
 		"'the pin ' + p.pin + ' is 3 minor versions behind ' + variables.to + ': the next minor upgrade is refused until the pin is raised'"),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if p.isHeldByAnnotation() && c.isHeldBehind(p) {

@@ -18,7 +18,7 @@ var pinSkew = Rule{Meta: model.Meta{
 	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior",
 	Fails:  updateExample(cluster("v1.32.0", "md-0@v1.28.0"), cluster("v1.32.0", "md-0@v1.32.0")),
 	Passes: updateExample(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0@v1.32.0")),
-	CEL: celForEachPinnedPool(celSkewed+" && !"+celLeftBehind, // the rule as an admission policy: condition and message
+	CEL: celForEachPinnedPool(celSkewed()+" && !"+celLeftBehind, // the rule as an admission policy: condition and message
 		"'the pin ' + (p.old == '' || p.old == p.pin ? '' : p.old + ' -> ') + p.pin + ' and the topology version ' + variables.change + ' must have the same major version and stay at most 3 minors apart'"),
 }, Check: func(c *Change, out *model.Sink) {
 	if c.Kind == Update && c.hasPins() {
