@@ -35,8 +35,7 @@ var pinAboveControlPlane = Rule{Meta: model.Meta{
 	}
 }}
 
-// exceededControlPlaneVersion returns the lowest control plane version that a pool's pin (its own
-// version) is above.
+// exceededControlPlaneVersion returns the lowest control plane version that a pool's pin is above.
 func (c *Change) exceededControlPlaneVersion(p *Pool) (limit version.Version, ok bool) {
 	for _, v := range c.workerVersionLimits() {
 		if version.Newer(p.pin, v, c.pinComparisonMode()) {

@@ -35,7 +35,9 @@ type Change struct {
 	// onlyClassChanges is true if the input has the Cluster's class, but not the Cluster.
 	onlyClassChanges bool
 	// baseIsManifest is true if no API server has stored the old Cluster, so that it has no status.
-	baseIsManifest, baseIsLive bool
+	baseIsManifest bool
+	// baseIsLive is true if the base was read from a cluster. Objects saved to a file are neither.
+	baseIsLive bool
 	// baseUnknown is true when the Cluster looks new only because there is no base.
 	baseUnknown bool
 
@@ -85,7 +87,7 @@ func (c *Change) changesVersion() bool {
 // isCreate reports whether there is no old topology to compare with.
 func (c *Change) isCreate() bool { return c.Old == nil }
 
-// involvesPins reports whether any pool has a pin (a version of its own) before or after the change.
+// involvesPins reports whether any pool has a pinned version before or after the change.
 func (c *Change) involvesPins() bool {
 	return slices.ContainsFunc(c.Pools, func(p *Pool) bool { return !p.isClusterManaged() })
 }

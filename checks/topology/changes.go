@@ -40,6 +40,19 @@ func Changes(in Input) []*Change {
 	return append(out, builder.classOnlyChanges()...)
 }
 
+// changeBuilder holds what the Changes of one Input share.
+type changeBuilder struct {
+	Input
+	inventory *inventory
+	// oldestRelease and newestRelease are those of the Cluster API controllers in the input and the base.
+	oldestRelease, newestRelease install.Release
+	// classes caches the parsed ClusterClasses.
+	classes map[*model.Object]*Class
+	// representatives holds the first Change with each fingerprint, so that equal Clusters can reuse it.
+	representatives   map[string]*Change
+	fingerprintBuffer []byte
+}
+
 func baseCluster(in Input, o *model.Object) *model.Object {
 	if in.Base == nil {
 		return nil
@@ -69,21 +82,26 @@ func (builder *changeBuilder) classOnlyChanges() []*Change {
 // Reported reports whether the input has the Cluster itself.
 func (c *Change) Reported() bool { return !c.onlyClassChanges }
 
-// newChange builds the Change of one Cluster. old is nil for a new Cluster.
+// newChange builds the Change of one Cluster. old is nil for a new Cluster. It returns nil if there is
+// no topology before or after the change, or if duplicate YAML keys make the Cluster ambiguous.
 func (builder *changeBuilder) newChange(o, old *model.Object) *Change {
 	if len(o.Duplicates) > 0 || (old != nil && len(old.Duplicates) > 0) {
 		return nil
 	}
 
-	c := &Change{Settings: builder.Settings, Kind: Create, New: newCluster(o), baseIsLive: builder.Live, inventory: builder.inventory, oldestCAPIRelease: builder.oldestRelease, newestCAPIRelease: builder.newestRelease}
-	c.baseUnknown = builder.BaseUnknown
-	if old != nil && !c.setOldCluster(c.New.parseOldVersion(old)) {
-		return nil
+	c := &Change{
+		Settings: builder.Settings, Kind: Create, New: newCluster(o),
+		baseIsLive: builder.Live, baseUnknown: builder.BaseUnknown, inventory: builder.inventory,
+		oldestCAPIRelease: builder.oldestRelease, newestCAPIRelease: builder.newestRelease,
 	}
-	if old == nil && !c.New.hasTopology() {
+	if old != nil {
+		c.setOldCluster(c.New.parseOldCluster(old))
+	}
+	if c.Old == nil && !c.New.hasTopology() {
 		return nil
 	}
 
+	// The CRD decides whether the pools can have pins, and the pins decide which versions they should run.
 	c.findRelatedObjects(builder)
 	c.disablePinsIfUnsupported()
 	c.matchPools()
@@ -93,34 +111,28 @@ func (builder *changeBuilder) newChange(o, old *model.Object) *Change {
 	return c
 }
 
-// parseOldVersion parses old, the base's version of c. If both are one document, it reuses c's fields.
-func (c *Cluster) parseOldVersion(old *model.Object) *Cluster {
+// parseOldCluster parses old, the base's version of c. If both are one document, it reuses c's fields.
+func (c *Cluster) parseOldCluster(old *model.Object) *Cluster {
 	if old.Value != c.Value || old.Namespace != c.Namespace {
 		return newCluster(old)
 	}
 	return &Cluster{Object: old, ref: old.Ref(), topology: c.topology, version: c.version, class: c.class, entries: c.entries}
 }
 
-// setOldCluster records the old Cluster and the kind of change. It returns false if neither Cluster has
-// a topology.
-func (c *Change) setOldCluster(old *Cluster) bool {
+// setOldCluster records the old Cluster and the kind of change. If the old Cluster has no topology,
+// c.Old stays nil, so that the topology counts as new.
+func (c *Change) setOldCluster(old *Cluster) {
 	c.New.inheritControllerAnnotations(old)
 	c.Kind = Unchanged
 	if !sameTopology(c.New, old) {
 		c.Kind = Update
 	}
 	c.baseIsManifest = old.Rendered() // as opposed to an object from a cluster
-	switch {
-	case !old.hasTopology() && !c.New.hasTopology():
-		return false
-	case !old.hasTopology():
-		c.topologyAdded = true
-		return true // c.Old stays nil, so the topology counts as new
-	case !c.New.hasTopology():
-		c.topologyRemoved = true
+	c.topologyAdded = !old.hasTopology() && c.New.hasTopology()
+	c.topologyRemoved = old.hasTopology() && !c.New.hasTopology()
+	if old.hasTopology() {
+		c.Old = old
 	}
-	c.Old = old
-	return true
 }
 
 // findRelatedObjects looks up the control plane, the class, the CRD and in-place update extensions.
@@ -128,8 +140,10 @@ func (c *Change) findRelatedObjects(builder *changeBuilder) {
 	if c.Old != nil {
 		c.controlPlane = c.inventory.controlPlane(c.Old)
 	}
-	c.class, c.classInInput = builder.findClass(c.New.class, builder.New, builder.Base)
-	c.oldClass, _ = builder.findClass(c.New.class, nil, builder.Base) // the same class, as the base has it
+	inputClass := builder.findClass(builder.New, c.New.class)
+	c.oldClass = builder.findClass(builder.Base, c.New.class)
+	c.class = cmp.Or(inputClass, c.oldClass) // the class of the input is applied with the change
+	c.classInInput = inputClass != nil
 	for _, s := range []*model.Snapshot{builder.New, builder.Base} {
 		if s == nil {
 			continue
@@ -141,20 +155,19 @@ func (c *Change) findRelatedObjects(builder *changeBuilder) {
 	}
 }
 
-// findClass prefers the class of the input, which is applied with the change.
-func (builder *changeBuilder) findClass(name className, input, base *model.Snapshot) (class *Class, fromInput bool) {
-	for _, s := range []*model.Snapshot{input, base} {
-		if s == nil {
-			continue
-		}
-		if o, ok := s.Get(classKind, name.namespace, name.name); ok && len(o.Duplicates) == 0 {
-			if builder.classes[o] == nil {
-				builder.classes[o] = newClass(o)
-			}
-			return builder.classes[o], s == input
-		}
+// findClass returns a ClusterClass of s, or nil if it is missing or has duplicate YAML keys.
+func (builder *changeBuilder) findClass(s *model.Snapshot, name className) *Class {
+	if s == nil {
+		return nil
 	}
-	return nil, false
+	o, ok := s.Get(classKind, name.namespace, name.name)
+	if !ok || len(o.Duplicates) > 0 {
+		return nil
+	}
+	if builder.classes[o] == nil {
+		builder.classes[o] = newClass(o)
+	}
+	return builder.classes[o]
 }
 
 // updatesInPlace reports whether a registered extension can update Machines in place.
@@ -199,7 +212,7 @@ func (c *Change) addPool(e *Entry) *Pool {
 	return p
 }
 
-// addPinsAndWorker fills in a pool's pins (its own old and new version), and its object from the base.
+// addPinsAndWorker fills in a pool's old and new pinned version, and its object from the base.
 // With the profile Released, the rules of released Cluster API apply, which has no pins.
 func (c *Change) addPinsAndWorker(p *Pool) {
 	if c.Profile != Released {

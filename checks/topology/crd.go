@@ -15,7 +15,7 @@ const (
 	fieldPresent
 )
 
-func (c *Change) pinSupport(kind plan.Lane) fieldSupport {
+func (c *Change) pinFieldInCRD(kind plan.Lane) fieldSupport {
 	return pinSupportInCRD(c.crd, c.New.Version(), workerKinds[kind].listField)
 }
 

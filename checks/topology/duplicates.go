@@ -5,34 +5,24 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Fleets often have one manifest under many names. Only one representative of such duplicate
-// Clusters is evaluated, and its results are copied to the others.
-
-// changeBuilder pairs new Clusters with their old versions.
-type changeBuilder struct {
-	Input
-	*inventory
-	oldestRelease, newestRelease install.Release // of the Cluster API controllers in the input and the base
-	// representatives holds the first change with each fingerprint.
-	representatives map[string]*Change
-	fingerprint     []byte
-	// classes caches the ClusterClasses, which Clusters share.
-	classes map[*model.Object]*Class
-}
+// Fleets often have one manifest under many names. If edge-1 to edge-500 differ only in their names and
+// networks, and get the same edit, the rules run only for edge-1. It is the representative of the other
+// Clusters, its duplicates, which get copies of its findings with their own names and positions.
 
 // changeFor returns the Change of a Cluster, or nil if it has no topology.
 func (builder *changeBuilder) changeFor(o, old *model.Object) *Change {
-	if !builder.computeFingerprint(o, old) {
+	fingerprint, shareable := builder.appendFingerprint(builder.fingerprintBuffer[:0], o, old)
+	builder.fingerprintBuffer = fingerprint
+	if !shareable {
 		return builder.newChange(o, old)
 	}
-	representative, seen := builder.representatives[string(builder.fingerprint)]
+	representative, seen := builder.representatives[string(fingerprint)]
 	if !seen {
 		representative = builder.newChange(o, old)
-		builder.representatives[string(builder.fingerprint)] = representative
+		builder.representatives[string(fingerprint)] = representative
 		return representative
 	}
 	if representative == nil {
@@ -41,25 +31,23 @@ func (builder *changeBuilder) changeFor(o, old *model.Object) *Change {
 	return representative.duplicateFor(o, old)
 }
 
-// computeFingerprint sets builder.fingerprint from the class and both manifests, without their names.
-// It returns false if more than the manifests is known about the Cluster, which then must be evaluated
-// by itself.
-func (builder *changeBuilder) computeFingerprint(o, old *model.Object) (ok bool) {
-	class := readClass(o, o.Get("spec", "topology")).String()
-	builder.fingerprint = append(append(builder.fingerprint[:0], class...), 0)
-	// Mark appends the manifest without its name and the given values.
-	builder.fingerprint, ok = o.Mark(builder.fingerprint, o.Get("spec", "clusterNetwork"))
-	if !ok || old == nil {
-		return ok
+// appendFingerprint appends all that the findings about a Cluster depend on: its class, and its new and
+// old manifest without their names. shareable is false if they may depend on more, such as its Machines.
+func (builder *changeBuilder) appendFingerprint(buffer []byte, o, old *model.Object) (fingerprint []byte, shareable bool) {
+	buffer = append(buffer, readClass(o, o.Get("spec", "topology")).String()...)
+	buffer = append(buffer, 0)
+	ignored := o.Get("spec", "clusterNetwork")
+	buffer, shareable = o.Mark(buffer, ignored) // Mark appends the fingerprint of one manifest.
+	if !shareable || old == nil {
+		return buffer, shareable
 	}
-	if builder.live || builder.hasRelatedObjects(o) || builder.base.Proves() { // Proves: the base shows that some objects do not exist
-		return false
+	if builder.inventory.knowsMoreThanManifest(o) {
+		return buffer, false
 	}
-
 	// Positions in findings can only be translated if both manifests have the same relative location.
-	builder.fingerprint = binary.AppendVarint(strconv.AppendBool(builder.fingerprint, old.Origin.File == o.Origin.File), int64(old.Line()-o.Line()))
-	builder.fingerprint, ok = old.Mark(builder.fingerprint)
-	return ok
+	buffer = strconv.AppendBool(buffer, old.Origin.File == o.Origin.File)
+	buffer = binary.AppendVarint(buffer, int64(old.Line()-o.Line()))
+	return old.Mark(buffer)
 }
 
 // duplicateFor returns a copy of the change for another Cluster with the same fingerprint.
@@ -71,8 +59,9 @@ func (c *Change) duplicateFor(o, old *model.Object) *Change {
 	out := *c
 	out.New = &cluster
 	out.representative = c
-	out.representativeManifests = model.Twins{{From: c.New.Object, To: o}} // to move findings to o's file and lines
-	if c.Old != nil {                                                      // a Cluster that had no topology is not compared
+	// A Twin translates a position in the representative's manifest to one in the duplicate's.
+	out.representativeManifests = model.Twins{{From: c.New.Object, To: o}}
+	if c.Old != nil {
 		out.representativeManifests = append(out.representativeManifests, model.Twin{From: c.Old.Object, To: old})
 	}
 	return &out
@@ -95,41 +84,48 @@ func (c *Change) copyResult(representative model.Result, to *model.Result) {
 // EvaluateAll evaluates changes in parallel, once for each representative. It returns an outcome for
 // each change, without findings and notes. Those are merged, in the order of changes, in the second result.
 func EvaluateAll(changes []*Change) ([]Outcome, model.Result) {
-	e := NewEvaluator()
-	out := make([]Outcome, len(changes))
+	outcomes := evaluateRepresentatives(changes)
+	merged := resultWithRoomFor(outcomes)
+	for i, c := range changes {
+		if c.representative == nil {
+			merged.Merge(outcomes[i].Result)
+		} else {
+			c.copyResult(outcomes[i].Result, &merged)
+		}
+		outcomes[i].Result = model.Result{}
+	}
+	return outcomes, merged
+}
+
+// evaluateRepresentatives returns an outcome for each change. That of a duplicate is still about its
+// representative.
+func evaluateRepresentatives(changes []*Change) []Outcome {
 	firstIndex := map[*Change]int{}
 	for i, c := range changes {
 		if _, seen := firstIndex[c.Judged()]; !seen {
 			firstIndex[c.Judged()] = i
 		}
 	}
-
+	evaluator := NewEvaluator()
+	outcomes := make([]Outcome, len(changes))
 	parallel.Each(parallel.Processors, changes, func(i int, c *Change) {
 		if firstIndex[c.Judged()] == i {
-			out[i] = e.Evaluate(c.Judged())
+			outcomes[i] = evaluator.Evaluate(c.Judged())
 		}
 	})
-
-	findings, notes := 0, 0
-	for _, c := range changes {
-		representative := &out[firstIndex[c.Judged()]]
-		findings += len(representative.Findings)
-		notes += len(representative.NotEvaluated)
-	}
-	all := model.Result{Findings: make([]model.Finding, 0, findings), NotEvaluated: make([]model.NotEvaluated, 0, notes)}
 	for i, c := range changes {
-		out[i] = out[firstIndex[c.Judged()]]
-		if c.representative == nil {
-			all.Merge(out[i].Result)
-		} else {
-			c.copyResult(out[i].Result, &all)
-		}
+		outcomes[i] = outcomes[firstIndex[c.Judged()]]
 	}
+	return outcomes
+}
 
-	for i := range out {
-		out[i].Result = model.Result{}
+func resultWithRoomFor(outcomes []Outcome) model.Result {
+	findings, notes := 0, 0
+	for i := range outcomes {
+		findings += len(outcomes[i].Findings)
+		notes += len(outcomes[i].NotEvaluated)
 	}
-	return out, all
+	return model.Result{Findings: make([]model.Finding, 0, findings), NotEvaluated: make([]model.NotEvaluated, 0, notes)}
 }
 
 // Judged returns the change that is evaluated for c: its representative, or c itself.

@@ -82,7 +82,7 @@ func (e *Entry) holdingAnnotation() (v model.Value, key string) {
 }
 
 // markHeldEntries marks the entries that an annotation keeps at their version. A hold-upgrade-sequence
-// also affects the later entries of its own kind (Lane).
+// also affects the later entries of its own kind.
 func markHeldEntries(entries []*Entry) {
 	for _, kind := range workerKinds {
 		var list []*Entry

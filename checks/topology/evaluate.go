@@ -13,7 +13,7 @@ type Outcome struct {
 	model.Result
 	// Plan lists the upgrade steps in order. It is set even for a refused change; Steps is not.
 	Plan []plan.Step
-	// Held names the pools that a pin (their own version) or an annotation keeps from the new version.
+	// Held names the pools that a pinned version or an annotation keeps from the new version.
 	Held []string
 	// Stalled says where a chained upgrade stops, "" when it does not.
 	Stalled string
@@ -46,23 +46,10 @@ func NewEvaluator() *Evaluator {
 
 // Evaluate runs the rules on one change, and adds its upgrade plan.
 func (e *Evaluator) Evaluate(c *Change) Outcome {
-	if c.representative != nil { // an equal Cluster, whose result is reused
-		out := e.Evaluate(c.representative)
-		shared := out.Result
-		out.Result = model.Result{}
-		c.copyResult(shared, &out.Result)
-		return out
+	if c.representative != nil {
+		return e.evaluateDuplicate(c)
 	}
-
-	rules := e.allRules
-	switch {
-	case c.topologyRemoved:
-		rules = e.topologyRemovedRules
-	case c.onlyClassChanges:
-		rules = e.classOnlyRules
-	}
-
-	out := Outcome{Result: dropSuperseded(model.Run(rules, c))} // without findings that others make redundant
+	out := Outcome{Result: dropSuperseded(model.Run(e.rulesFor(c), c))}
 	out.Held = c.plan.Held
 	out.Headroom = c.plan.Headroom
 	out.Stays = c.heldPools()
@@ -76,13 +63,32 @@ func (e *Evaluator) Evaluate(c *Change) Outcome {
 	out.Judge(out.Findings)
 	if out.Refused {
 		out.NextEdits = c.nextEdits(out.Findings)
-		out.Findings = c.withOneOrderOfSteps(out.Findings, out.NextEdits)
+		out.Findings = c.withConsistentAdvice(out.Findings, out.NextEdits)
 	}
 	out.Conditional = c.notesAffectPlan(out.NotEvaluated)
-	if c.Reported() { // the input has the Cluster itself, not only its class
+	if !c.onlyClassChanges {
 		out.Findings = append(out.Findings, model.AmbiguousScalarFindings(c.New.Object, c.New.stringFields()...)...)
 	}
 	return out
+}
+
+// evaluateDuplicate evaluates a Cluster that differs only in its name from another, its representative.
+func (e *Evaluator) evaluateDuplicate(c *Change) Outcome {
+	out := e.Evaluate(c.representative)
+	var renamed model.Result
+	c.copyResult(out.Result, &renamed)
+	out.Result = renamed
+	return out
+}
+
+func (e *Evaluator) rulesFor(c *Change) []Rule {
+	switch {
+	case c.topologyRemoved:
+		return e.topologyRemovedRules
+	case c.onlyClassChanges:
+		return e.classOnlyRules
+	}
+	return e.allRules
 }
 
 // Steps returns the plan, or nil if the change is refused.
@@ -94,10 +100,11 @@ func (o Outcome) Steps() []plan.Step {
 }
 
 // Judge sets Refused from all findings about the Cluster, which may include those of other packages. It
-// clears Stuck if admission refuses the change.
+// clears Stuck if admission refuses the change, because the controller then never sees it.
 func (o *Outcome) Judge(findings []model.Finding) {
 	o.Refused = Refused(findings)
-	if slices.ContainsFunc(findings, func(f model.Finding) bool { return f.Rule != unplannableID && isRefusal(f) }) {
+	refusedByAdmission := func(f model.Finding) bool { return f.Rule != unplannableID && isRefusal(f) }
+	if slices.ContainsFunc(findings, refusedByAdmission) {
 		o.Stuck = ""
 	}
 }

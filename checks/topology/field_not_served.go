@@ -25,7 +25,7 @@ var fieldNotServed = Rule{Meta: model.Meta{
 			out.Report(withAdvice(f, "%s", c.pinAlternativeAdvice(p)))
 		}
 	}
-	supportIsUnknown := func(p *Pool) bool { return p.isPinned() && c.pinSupport(p.Lane) == supportUnknown }
+	supportIsUnknown := func(p *Pool) bool { return p.isPinned() && c.pinFieldInCRD(p.Lane) == supportUnknown }
 	if c.Kind != Unchanged && slices.ContainsFunc(c.Pools, supportIsUnknown) {
 		out.Skip(c.newNote(crdSchemaNoteID, "add the CRD "+wellknown.ClusterCRD+" to --base, or use --base live",
 			"it is unknown whether the Cluster CRD (%s) has the field for a pool's pinned version, spec.topology.workers.*.version", c.New.APIVersion))

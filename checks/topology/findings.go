@@ -2,6 +2,7 @@ package topology
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -14,7 +15,7 @@ func (c *Change) newFinding(v model.Value, format string, args ...any) model.Fin
 	}
 }
 
-// pinFinding returns a finding at a pool's pin (its own version), or at its entry if it has no pin. For
+// pinFinding returns a finding at a pool's pin, or at its entry if it has no pin. For
 // a removed pool, it points at the old manifest.
 func (c *Change) pinFinding(p *Pool, format string, args ...any) model.Finding {
 	e := p.entry()
@@ -87,3 +88,19 @@ func (c *Change) pointAtClass(f model.Finding) model.Finding {
 	f.Field = c.class.versionsField.Path()
 	return f
 }
+
+// maxListed is how many items a message lists before it counts the rest.
+const maxListed = 3
+
+func abbreviateNames(items []string) string { return abbreviate(", ", items) }
+
+func abbreviateReasons(items []string) string { return abbreviate("; ", items) }
+
+func abbreviate(separator string, items []string) string {
+	if len(items) <= maxListed {
+		return strings.Join(items, separator)
+	}
+	return fmt.Sprintf("%s%sand %d more", strings.Join(items[:maxListed], separator), separator, len(items)-maxListed)
+}
+
+func joinAll(items []string) string { return strings.Join(items, ", ") }

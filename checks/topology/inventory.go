@@ -137,7 +137,13 @@ func (inv *inventory) mayBelongTo(node *model.Object, c clusterKey) bool {
 	return name == c.name && (!ok || namespace == c.namespace)
 }
 
-// hasRelatedObjects reports whether more than its manifest is known about a Cluster.
+// knowsMoreThanManifest reports whether the base has objects that belong to a Cluster, or can prove
+// that they do not exist.
+func (inv *inventory) knowsMoreThanManifest(cluster *model.Object) bool {
+	return inv.live || inv.hasRelatedObjects(cluster) || inv.base.Proves()
+}
+
+// hasRelatedObjects reports whether a Cluster is known to have a control plane, workers or Machines.
 func (inv *inventory) hasRelatedObjects(o *model.Object) bool {
 	key := clusterKey{o.Namespace, o.Name}
 	hasObjects := func(gk model.GroupKind) bool { return inv.hasKind[clusterAndKind{key, gk}] }

@@ -23,7 +23,7 @@ var kubeadmJoin = Rule{Meta: model.Meta{
 }, Check: func(c *Change, out *model.Sink) {
 	bootstrapUnknown := false
 	for _, p := range c.Pools {
-		if !c.isHeldBehind(p) || c.heldVersion(p).Minor() == c.To().Minor() { // held: by a pin (its own version) or an annotation
+		if !c.isHeldBehind(p) || c.heldVersion(p).Minor() == c.To().Minor() {
 			continue
 		}
 		kind := c.bootstrapKind(p)

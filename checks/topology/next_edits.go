@@ -45,10 +45,10 @@ func fixErrorStep(f model.Finding) string {
 	return text
 }
 
-// withOneOrderOfSteps rewrites the advice for a refused change that edits both the topology version and
-// a pin (a pool's own version). Each rule sees only its own fault, so one could say to raise the pin
+// withConsistentAdvice rewrites the advice for a refused change that edits both the topology version and
+// a pool's pinned version. Each rule sees only its own fault, so one could say to raise the pin
 // first, and another to upgrade first. nextEdits is the sequence that avoids all faults.
-func (c *Change) withOneOrderOfSteps(findings []model.Finding, nextEdits []string) []model.Finding {
+func (c *Change) withConsistentAdvice(findings []model.Finding, nextEdits []string) []model.Finding {
 	if !c.changesVersion() || !c.editsPins() {
 		return findings
 	}

@@ -83,8 +83,8 @@ func (c *Change) unknownGateNote() model.NotEvaluated {
 	}
 }
 
-// noteInvalidOldVersions adds a note if the base (the old state) has an invalid topology version or pin
-// (a pool's own version). Unresolved variables are reported elsewhere.
+// noteInvalidOldVersions adds a note if the old Cluster has an invalid topology version or pinned
+// version. Unresolved variables are reported elsewhere.
 func (c *Change) noteInvalidOldVersions(out *model.Sink) {
 	invalid := lists.Map(c.poolNames(func(p *Pool) bool { return p.Old != nil && p.Old.pin.isMalformed() }),
 		func(pool string) string { return "the pinned version of " + pool })
@@ -115,8 +115,6 @@ func (c *Change) noteMissingWorkersIfNeeded(out *model.Sink, concerns func(*Pool
 func (c *Change) isWorkerUnknown(p *Pool) bool {
 	return p.Old != nil && !c.baseHasAll(workerGroupKinds[p.Lane])
 }
-
-func joinAll(items []string) string { return strings.Join(items, ", ") }
 
 func (c *Change) noteMissingWorkers(out *model.Sink) {
 	if pools := c.poolNames(c.isWorkerUnknown); len(pools) > 0 {

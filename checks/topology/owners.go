@@ -134,8 +134,7 @@ func (c *Change) poolOwner(p *Pool, rolls bool) Owner {
 
 func (c *Change) addUpgradeDetails(p *Pool, o *Owner) {
 	running, _ := c.runningVersion(p)
-	_, manualReason := c.manualReplacement(p)
-	o.Manual = manualReason != ""
+	o.Manual = c.needsManualReplacement(p)
 	o.From = running.String()
 	o.To = c.To().String()
 

@@ -8,9 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// disablePinsIfUnsupported switches to the rules of released Cluster API (the profile Released) if the
-// controller or the CRD does not support pins, which are per-pool versions. The plan then upgrades
-// pinned pools like any other. pinSupport says whether the CRD has the field for a kind of pool (a Lane).
+// disablePinsIfUnsupported switches to the profile Released, which ignores the pinned versions of
+// pools, if the controller or the CRD does not support them. The plan then upgrades pinned pools like
+// any other. The user can also choose that profile with --profile released.
 func (c *Change) disablePinsIfUnsupported() {
 	if c.oldestCAPIRelease.IgnoresPins() || c.crdLacksPins() {
 		c.Profile = Released
@@ -19,7 +19,7 @@ func (c *Change) disablePinsIfUnsupported() {
 
 // crdLacksPins reports whether the CRD has no pin field at all, or lacks it for a pool that sets one.
 func (c *Change) crdLacksPins() bool {
-	lacks := func(kind plan.Lane) bool { return c.pinSupport(kind) == fieldAbsent }
+	lacks := func(kind plan.Lane) bool { return c.pinFieldInCRD(kind) == fieldAbsent }
 	if lacks(MachineDeployment) && lacks(MachinePool) {
 		return true
 	}
@@ -40,10 +40,12 @@ const (
 
 // effectOfPin returns what happens to a pool's pin and, unless it is honored, the reason.
 func (c *Change) effectOfPin(p *Pool) (effect pinEffect, reason string) {
-	support := c.pinSupport(p.Lane)
-	switch {
-	case c.Profile != Released, p.New == nil, !p.New.pin.isSet(): // pins are supported, or the pool has none
+	setsPin := p.New != nil && p.New.pin.isSet()
+	if c.Profile != Released || !setsPin {
 		return pinHonored, ""
+	}
+	support := c.pinFieldInCRD(p.Lane)
+	switch {
 	case support == fieldAbsent:
 		return pinDropped, "the Cluster CRD (" + c.New.APIVersion + ") has no field for a pool's pinned version"
 	case support == supportUnknown && c.oldestCAPIRelease.LacksPinField():
@@ -52,8 +54,12 @@ func (c *Change) effectOfPin(p *Pool) (effect pinEffect, reason string) {
 		return pinIgnored, c.oldestCAPIRelease.String() + " ignores the pinned versions of pools"
 	case c.crdLacksPins():
 		return pinIgnored, "the Cluster CRD lacks the version field for other pools, so all pinned versions are assumed to be ignored"
-	// Neither the CRD nor the release rules pins out, so the user has chosen the profile.
-	case support == fieldPresent, !c.oldestCAPIRelease.Version.IsZero():
+	}
+
+	// Neither the CRD nor the release rules pins out, so the user has chosen the profile. A known release
+	// has the field, or it would have matched above.
+	releaseKnown := !c.oldestCAPIRelease.Version.IsZero()
+	if support == fieldPresent || releaseKnown {
 		return pinIgnored, "--profile released assumes that Cluster API ignores the pinned versions of pools"
 	}
 	return pinDropped, "--profile released assumes that Cluster API has no field for a pool's pinned version"

@@ -7,6 +7,8 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -52,8 +54,8 @@ func (c *Change) planInput() plan.Input {
 		Concurrency: c.concurrency(),
 	}
 	in.ControlPlane, in.ControlPlaneAssumed = c.currentControlPlaneVersion()
-	if c.newestCAPIRelease.LacksChainedUpgrades() { // no chained upgrades before Cluster API v1.12
-		in.ClassKnown = true // that release ignores the class's kubernetesVersions, so the class does not matter
+	if c.newestCAPIRelease.LacksChainedUpgrades() {
+		in.ClassKnown = true // before v1.12, Cluster API ignores kubernetesVersions, so the class does not matter
 	} else if c.class != nil {
 		in.ClassKnown = true
 		in.ClassVersions = c.class.parsedVersions()
@@ -66,9 +68,14 @@ func (c *Change) planInput() plan.Input {
 	return in
 }
 
-// planPool converts a pool for the planner. A pin is the pool's own version, and Lane is its kind.
+// planPool converts a pool for the planner.
 func (c *Change) planPool(p *Pool) plan.Pool {
-	out := plan.Pool{Lane: p.Lane, Name: p.Name, OldPin: p.oldPin, Pin: p.pin}
+	wasDeferred := p.Old != nil && p.Old.upgradeHeld
+	isDeferred := p.New != nil && p.New.upgradeHeld
+	out := plan.Pool{
+		Lane: p.Lane, Name: p.Name, OldPin: p.oldPin, Pin: p.pin,
+		WasBack: wasDeferred, Back: isDeferred, Manual: c.needsManualReplacement(p),
+	}
 	out.Running, out.Assumed = c.runningVersion(p)
 	switch {
 	case p.Old == nil:
@@ -76,10 +83,6 @@ func (c *Change) planPool(p *Pool) plan.Pool {
 	case p.New == nil:
 		out.Presence = plan.Removed
 	}
-	out.Back = p.New != nil && p.New.upgradeHeld // an annotation defers the upgrade; WasBack is the same before the change
-	_, manualReason := c.manualReplacement(p)
-	out.Manual = manualReason != ""
-	out.WasBack = p.Old != nil && p.Old.upgradeHeld
 	return out
 }
 
@@ -126,4 +129,35 @@ func (c *Change) describeIntermediateMinors() string {
 		return fmt.Sprintf("the control plane would be upgraded to %s and then to %s", version.MinorOf(to.Major(), first), to)
 	}
 	return fmt.Sprintf("the control plane would be upgraded through every minor version from %s to %s, and then to %s", version.MinorOf(to.Major(), first), version.MinorOf(to.Major(), last), to)
+}
+
+// manualReplacement says why a pool's machines must be replaced by hand (paused or OnDelete), and where
+// that is set. The reason is empty if a controller replaces them. The entry takes precedence over the
+// class, and the class over the existing object.
+func (c *Change) manualReplacement(p *Pool) (at model.Value, reason string) {
+	if p.New == nil || poolspec.SizeIn(p.New.Value).ScaledToZero() {
+		return model.Value{}, ""
+	}
+	if v := poolspec.PauseAnnotation(p.New.Value); v.Present() {
+		return v, "paused"
+	}
+	sources := []model.Value{p.New.Value}
+	if c.class != nil {
+		sources = append(sources, c.class.workerClasses[entryKey{p.Lane, p.New.class}])
+	}
+	if p.worker != nil {
+		if poolspec.OwnPause(p.worker.Object).Active() {
+			return model.Value{}, "paused"
+		}
+		sources = append(sources, p.worker.Get("spec"))
+	}
+	if strategy := poolspec.StrategyOf("MachineDeployment", sources...); strategy.OnDelete() {
+		return strategy.Type.At, "set to the strategy " + poolspec.OnDelete
+	}
+	return model.Value{}, ""
+}
+
+func (c *Change) needsManualReplacement(p *Pool) bool {
+	_, reason := c.manualReplacement(p)
+	return reason != ""
 }

@@ -1,6 +1,9 @@
 package topology
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
 
 // The rules about a new topology version, in the order of the webhook.
 const (
@@ -15,12 +18,14 @@ const (
 	versionSyntaxID               = "topology/version-syntax"
 )
 
-// refusal is one reason for which the webhook refuses a new topology version.
+// refusal is one reason for which the webhook refuses a new topology version. The webhook's checks
+// depend on each other, so they run once for a change, and each rule then reports its own refusals.
 type refusal struct {
-	rule    string
-	pool    *Pool  // set if the refusal is about one pool
-	subject string // set for a worker object that has no topology entry
-	text    string
+	rule string
+	text string
+	// subject names the pool that is at fault, if any, and order sorts its finding among those of other pools.
+	subject string
+	order   int
 }
 
 // findVersionRefusals returns why Cluster API's webhook refuses the new topology version. Of the first
@@ -46,17 +51,19 @@ func (c *Change) stabilityRefusals() []refusal {
 	}
 	for _, p := range c.Pools {
 		if reason := c.stability.poolReasons[p]; reason != "" {
-			out = append(out, refusal{rule: notSettledRuleID(p.Lane.String()), pool: p, text: prefix + p.String() + " " + reason})
+			out = append(out, refusal{rule: notSettledRuleID(p.Lane), subject: p.String(), order: p.order, text: prefix + p.String() + " " + reason})
 		}
 	}
-	for _, s := range c.stability.orphans {
-		out = append(out, refusal{rule: notSettledRuleID(s.kind.String()), subject: s.String(), text: prefix + s.String() + ", which has been removed from spec.topology, " + s.reason})
+	afterAllPools := len(c.Pools) + 1
+	for _, orphan := range c.stability.orphans {
+		text := prefix + orphan.String() + ", which has been removed from spec.topology, " + orphan.reason
+		out = append(out, refusal{rule: notSettledRuleID(orphan.kind), subject: orphan.String(), order: afterAllPools, text: text})
 	}
 	return out
 }
 
-func notSettledRuleID(kind string) string {
-	if kind == MachinePool.String() {
+func notSettledRuleID(kind plan.Lane) string {
+	if kind == MachinePool {
 		return machinePoolNotSettledID
 	}
 	return machineDeploymentNotSettledID
@@ -85,14 +92,7 @@ func reportRefusals(id, advice string, noteMissingInput ...func(*Change, *model.
 				continue
 			}
 			f := c.newFinding(c.New.version.Value, "%s", r.text)
-			if r.pool != nil {
-				f.Subject = r.pool.String()
-				f.Order = r.pool.order
-			}
-			if r.subject != "" {
-				f.Subject = r.subject
-				f.Order = len(c.Pools) + 1
-			}
+			f.Subject, f.Order = r.subject, r.order
 			f.Fix = &model.Fix{Description: advice}
 			out.Report(f)
 		}

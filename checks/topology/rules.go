@@ -20,7 +20,7 @@ func Rules() []Rule {
 		onUpdate(versionUnplannable), onUpdate(unsafeAnnotation), kubeletSuffix,
 		// What a change does that a reader may not expect.
 		onUpdate(versionOrderUnknown), onUpdate(orderChanged), onUpdate(deferred), onUpdate(deferStalls), onUpdate(stallsBehind), onUpdate(notReconciling),
-		// Whether pins (a worker pool's own version) can be used at all.
+		// Whether pins can be used at all.
 		featureGate, gateOffWithPins, fieldNotServed, pinNotImplemented, pinSyntax, pinNull,
 
 		// Why the validating webhook refuses a pin. One error refuses the whole Cluster: see Refused.

@@ -54,8 +54,7 @@ func (p versionPair) workerIsNewer() bool {
 	return version.SameMajor(p.controlPlane, p.worker) && version.Skew(p.controlPlane, p.worker) < 0
 }
 
-// widestSkew returns the pair that is furthest outside the skew policy, for a pool with a pin (a
-// version of its own).
+// widestSkew returns the pair that is furthest outside the skew policy, for a pinned pool.
 func (c *Change) widestSkew(p *Pool) (worst versionPair) {
 	_, above := c.exceededControlPlaneVersion(p)
 	for _, candidate := range c.coexistingVersions(p) {

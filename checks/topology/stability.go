@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -18,8 +17,8 @@ type stability struct {
 	controlPlaneReason string
 	// upgradeSigns lists signs of an unfinished upgrade on the Cluster itself.
 	upgradeSigns []string
-	// conditionReason comes from the TopologyReconciled condition. This project's admission policy
-	// reads that condition and the webhook does not, so it blocks only edits of pins (a pool's own version).
+	// conditionReason comes from the TopologyReconciled condition. Cluster API's webhook ignores it, but
+	// our admission policy for pinned versions reads it. So it blocks edits of pins, and nothing else.
 	conditionReason string
 	// poolReasons says for each unstable pool what it waits for.
 	poolReasons map[*Pool]string
@@ -27,8 +26,10 @@ type stability struct {
 	orphans []orphanedWorker
 	// unpinnedReasons and pinnedReasons describe the unstable pools without and with a pin.
 	unpinnedReasons, pinnedReasons []string
-	// missingInput names what the base (the old state) lacks for this check.
-	missingInput, poolsWithUnknownNodes []string
+	// missingInput names the objects that the check needs and was not given, such as "Machines".
+	missingInput []string
+	// poolsWithUnknownNodes names the MachinePools that look stable, but whose kubelets could not be checked.
+	poolsWithUnknownNodes []string
 }
 
 type orphanedWorker struct {
@@ -38,41 +39,62 @@ type orphanedWorker struct {
 
 func (s orphanedWorker) String() string { return s.kind.String() + "/" + s.name }
 
+// checkStability compares the existing objects with the versions that the old Cluster asks for.
 func (c *Change) checkStability() stability {
 	s := stability{poolReasons: map[*Pool]string{}}
 	if c.isCreate() {
 		return s
 	}
-	c.checkControlPlaneStability(&s)
-	c.findUpgradeSigns(&s)
-	for _, p := range c.Pools {
-		if p.Old != nil {
-			c.checkPoolStability(&s, p)
-		}
-	}
-	c.checkOrphanedWorkers(&s)
-	c.findMissingInput(&s)
-	c.checkReconciledCondition(&s)
-	return s
-}
-
-func (c *Change) checkControlPlaneStability(s *stability) {
+	s.upgradeSigns = c.upgradeSigns()
+	s.missingInput = c.missingStabilityInput()
+	s.orphans = c.unstableOrphans()
 	if c.controlPlane.canCheckStability() {
 		s.controlPlaneReason = c.controlPlane.whyNotRunning(c.From())
 	}
+
+	for _, p := range c.Pools {
+		if p.Old == nil || p.worker == nil {
+			continue
+		}
+		if reason := p.worker.whyNotRunning(c.oldDesiredVersion(p)); reason != "" {
+			s.addUnstablePool(p, reason)
+		} else if len(p.worker.missingNodes) > 0 {
+			s.poolsWithUnknownNodes = append(s.poolsWithUnknownNodes, p.String())
+		}
+	}
+	for _, orphan := range s.orphans {
+		s.unpinnedReasons = append(s.unpinnedReasons, orphan.String()+" "+orphan.reason)
+	}
+
+	// The condition cannot tell a pinned pool, which may roll, from the others, so the objects take precedence.
+	upgradingPoolsKnown := len(s.missingInput) == 0 && len(s.poolReasons) > 0
+	if !upgradingPoolsKnown {
+		s.conditionReason = c.Old.upgradeInCondition()
+	}
+	return s
 }
 
-// findUpgradeSigns reads the annotations and status that controllers write on the Cluster.
-func (c *Change) findUpgradeSigns(s *stability) {
+func (s *stability) addUnstablePool(p *Pool, reason string) {
+	s.poolReasons[p] = reason
+	if p.wasPinned() {
+		s.pinnedReasons = append(s.pinnedReasons, p.String()+" "+reason)
+	} else {
+		s.unpinnedReasons = append(s.unpinnedReasons, p.String()+" "+reason)
+	}
+}
+
+// upgradeSigns reads the annotations and status that controllers write on the Cluster.
+func (c *Change) upgradeSigns() []string {
+	var signs []string
 	if c.New.isHookPending(afterClusterUpgrade) {
-		s.upgradeSigns = append(s.upgradeSigns, "the lifecycle hook "+afterClusterUpgrade+" of the previous upgrade is pending")
+		signs = append(signs, "the lifecycle hook "+afterClusterUpgrade+" of the previous upgrade is pending")
 	}
 	if step, ok := c.New.annotation(stepAnnotation); ok {
-		s.upgradeSigns = append(s.upgradeSigns, fmt.Sprintf("an upgrade is in progress, at step %s", step))
+		signs = append(signs, fmt.Sprintf("an upgrade is in progress, at step %s", step))
 	}
 	for _, part := range []string{"controlPlane", "workers"} {
 		if steps := c.Old.Get("status", part, "upgradePlan").Items(); len(steps) > 0 {
-			s.upgradeSigns = append(s.upgradeSigns, fmt.Sprintf("the Cluster's status.%s.upgradePlan still has %d steps", part, len(steps)))
+			signs = append(signs, fmt.Sprintf("the Cluster's status.%s.upgradePlan still has %d steps", part, len(steps)))
 		}
 		// The status includes pinned workers, which may be older without any upgrade in progress.
 		if part == "workers" && slices.ContainsFunc(c.Pools, (*Pool).wasPinned) {
@@ -80,61 +102,31 @@ func (c *Change) findUpgradeSigns(s *stability) {
 		}
 		for _, v := range c.statusVersions(part) {
 			if !v.IsZero() && version.Older(v, c.From(), version.IgnoreBuild) {
-				s.upgradeSigns = append(s.upgradeSigns, fmt.Sprintf("the Cluster's status.%s.versions still lists %s", part, v))
+				signs = append(signs, fmt.Sprintf("the Cluster's status.%s.versions still lists %s", part, v))
 			}
 		}
 	}
+	return signs
 }
 
 // unsettledReasons matches the reasons of TopologyReconciled during an upgrade.
 var unsettledReasons = regexp.MustCompile(`Pending$|Deferred$|^ClusterUpgrading$|^LifecycleHookBlocking$`)
 
-// checkReconciledCondition reads TopologyReconciled, unless the objects already show which pools are
-// upgrading. The condition cannot tell a pinned pool, which may roll, from the others.
-func (c *Change) checkReconciledCondition(s *stability) {
-	if len(s.missingInput) == 0 && len(s.poolReasons) > 0 {
-		return
-	}
-
-	for _, condition := range c.Old.topologyConditions() {
+// upgradeInCondition describes TopologyReconciled if it reports an unfinished upgrade, or returns "".
+func (c *Cluster) upgradeInCondition() string {
+	description := ""
+	for _, condition := range c.topologyConditions() {
 		if condition.False() && unsettledReasons.MatchString(condition.Reason) {
-			s.conditionReason = "the Cluster's condition TopologyReconciled is False (" + condition.Reason + ")"
+			description = "the Cluster's condition TopologyReconciled is False (" + condition.Reason + ")"
 		}
 	}
+	return description
 }
 
-func (c *Change) checkPoolStability(s *stability, p *Pool) {
-	if p.worker == nil {
-		return
-	}
-	if reason := p.worker.whyNotRunning(c.oldDesiredVersion(p)); reason != "" {
-		s.poolReasons[p] = reason
-		if p.wasPinned() {
-			s.pinnedReasons = append(s.pinnedReasons, p.String()+" "+reason)
-		} else {
-			s.unpinnedReasons = append(s.unpinnedReasons, p.String()+" "+reason)
-		}
-		return
-	}
-	if len(p.worker.missingNodes) > 0 {
-		s.poolsWithUnknownNodes = append(s.poolsWithUnknownNodes, p.String())
-	}
-}
-
-// whyNotRunning says why a worker pool or one of its machines is not at a version, or returns "".
-func (w *Worker) whyNotRunning(want version.Version) string {
-	if !version.SameNormalForm(w.version, want) {
-		return fmt.Sprintf("is at %s and has not reached %s yet", orNone(w.versionText()), want)
-	}
-	if rolling := w.firstOutdatedMachine(); rolling != "" {
-		return fmt.Sprintf("is still upgrading to %s (%s)", w.version, rolling)
-	}
-	return ""
-}
-
-// checkOrphanedWorkers checks worker objects whose entry was removed, because the webhook lists
+// unstableOrphans checks worker objects whose entry was removed, because the webhook lists
 // objects, not entries.
-func (c *Change) checkOrphanedWorkers(s *stability) {
+func (c *Change) unstableOrphans() []orphanedWorker {
+	var orphans []orphanedWorker
 	entries := map[entryKey]bool{}
 	for _, e := range c.Old.entries {
 		entries[e.key()] = true
@@ -144,30 +136,32 @@ func (c *Change) checkOrphanedWorkers(s *stability) {
 			continue
 		}
 		if reason := c.inventory.workers[key].whyNotRunning(c.From()); reason != "" {
-			s.orphans = append(s.orphans, orphanedWorker{key.kind, key.name, reason})
-			s.unpinnedReasons = append(s.unpinnedReasons, s.orphans[len(s.orphans)-1].String()+" "+reason)
+			orphans = append(orphans, orphanedWorker{kind: key.kind, name: key.name, reason: reason})
 		}
 	}
+	return orphans
 }
 
-func (c *Change) findMissingInput(s *stability) {
+func (c *Change) missingStabilityInput() []string {
+	var missing []string
 	switch {
 	case !c.controlPlane.canCheckStability():
-		s.missingInput = append(s.missingInput, "the control plane object")
+		missing = append(missing, "the control plane object")
 	case !c.controlPlane.hasStatus && c.controlPlane.versionProblem == "":
-		s.missingInput = append(s.missingInput, "the status of the control plane")
+		missing = append(missing, "the status of the control plane")
 	}
 	for _, kind := range workerKinds {
 		if c.hadPoolOfKind(kind.Lane) && !c.baseHasAll(workerGroupKinds[kind.Lane]) {
-			s.missingInput = append(s.missingInput, kind.String()+"s")
+			missing = append(missing, kind.String()+"s")
 		}
 	}
 	if c.hadPoolOfKind(MachineDeployment) && !c.baseHasAll(machineKind) {
-		s.missingInput = append(s.missingInput, "Machines")
+		missing = append(missing, "Machines")
 	}
 	if c.baseIsManifest {
-		s.missingInput = append(s.missingInput, "the status and the pending hooks of the Cluster")
+		missing = append(missing, "the status and the pending hooks of the Cluster")
 	}
+	return missing
 }
 
 func (c *Change) hadPoolOfKind(kind plan.Lane) bool {
@@ -196,16 +190,7 @@ func (c *Change) whyNotStable(p *Pool) string {
 	return abbreviateReasons(out)
 }
 
-func abbreviateNames(items []string) string { return abbreviate(", ", items) }
-
-// maxListed is how many items a message lists before it counts the rest.
-const maxListed = 3
-
-func abbreviateReasons(items []string) string { return abbreviate("; ", items) }
-
-func abbreviate(separator string, items []string) string {
-	if len(items) <= maxListed {
-		return strings.Join(items, separator)
-	}
-	return fmt.Sprintf("%s%sand %d more", strings.Join(items[:maxListed], separator), separator, len(items)-maxListed)
+// isStable reports whether no upgrade is known to be in progress.
+func (s stability) isStable() bool {
+	return s.controlPlaneReason == "" && len(s.upgradeSigns) == 0 && len(s.poolReasons) == 0 && len(s.orphans) == 0
 }

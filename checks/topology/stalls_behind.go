@@ -2,7 +2,6 @@ package topology
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -18,40 +17,16 @@ var stallsBehind = Rule{Meta: model.Meta{
 	Fails:  updateExample(cluster("v1.32.1", "md-0+"+wellknown.PausedAnnotation, "md-1"), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
 	Passes: updateExample(cluster("v1.32.1", "md-1", "md-0+"+wellknown.PausedAnnotation), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if c.plan.Stall == nil || !c.plan.Stall.Manual { // Stall is where the upgrade stops; Manual, that such a pool is why
+	stall := c.plan.Stall
+	if stall == nil || !stall.Manual {
 		return
 	}
-	if v, reason := c.manualReplacement(p); p.String() == c.plan.Stall.Pools[0].String() { // report only the first blocking pool
-		f := c.newFinding(v, "%s is %s, so its upgrade would not finish until you replace its machines yourself. That would block the upgrade of %s", p, reason, abbreviateNames(c.plan.Stall.Waiting))
+	if firstBlocker := stall.Pools[0]; p.String() == firstBlocker.String() {
+		v, reason := c.manualReplacement(p)
+		f := c.newFinding(v, "%s is %s, so its upgrade would not finish until you replace its machines yourself. That would block the upgrade of %s", p, reason, abbreviateNames(stall.Waiting))
 		if !v.Present() || c.New.At(v).File == "" {
 			f.Position = c.New.At(p.New.Value)
 		}
 		out.Report(withAdvice(f, "to let the other pools upgrade, move the pool to the end of its list in the Cluster, raise the Cluster's annotation %s, or annotate the pool's entry with %s", wellknown.UpgradeConcurrencyAnnotation, wellknown.DeferUpgradeAnnotation))
 	}
 })}
-
-// manualReplacement says why a pool's machines must be replaced by hand (paused or OnDelete), and where
-// that is set. The reason is empty if a controller replaces them. The entry takes precedence over the
-// class, and the class over the existing object.
-func (c *Change) manualReplacement(p *Pool) (at model.Value, reason string) {
-	if p.New == nil || poolspec.SizeIn(p.New.Value).ScaledToZero() {
-		return model.Value{}, ""
-	}
-	if v := poolspec.PauseAnnotation(p.New.Value); v.Present() {
-		return v, "paused"
-	}
-	sources := []model.Value{p.New.Value}
-	if c.class != nil {
-		sources = append(sources, c.class.workerClasses[entryKey{p.Lane, p.New.class}])
-	}
-	if p.worker != nil {
-		if poolspec.OwnPause(p.worker.Object).Active() {
-			return model.Value{}, "paused"
-		}
-		sources = append(sources, p.worker.Get("spec"))
-	}
-	if strategy := poolspec.StrategyOf("MachineDeployment", sources...); strategy.OnDelete() {
-		return strategy.Type.At, "set to the strategy " + poolspec.OnDelete
-	}
-	return model.Value{}, ""
-}

@@ -41,11 +41,6 @@ func (c *Change) heldPools() []Stay {
 	return out
 }
 
-// isStable reports whether no upgrade is known to be in progress.
-func (s stability) isStable() bool {
-	return s.controlPlaneReason == "" && len(s.upgradeSigns) == 0 && len(s.poolReasons) == 0 && len(s.orphans) == 0
-}
-
 // Headline returns the topology version for a title: "v1.31.4 -> v1.32.1", or one if it is unchanged.
 func (c *Change) Headline() string {
 	from, to := c.From(), c.To()

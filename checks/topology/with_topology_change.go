@@ -24,7 +24,7 @@ var withTopologyChange = Rule{Meta: model.Meta{
 		return
 	}
 
-	// This advice is for a change that is accepted. See withOneOrderOfSteps for one that is refused.
+	// This advice is for a change that is accepted. See withConsistentAdvice for one that is refused.
 	f := c.pinFinding(p, "the pinned version of %s and the Cluster's version are edited in the same change, which makes a mistake hard to revert", p)
 	switch {
 	case p.isFirstPin():

@@ -82,3 +82,14 @@ func kubeletVersion(o *model.Object) string {
 }
 
 func orNone(text string) string { return cmp.Or(text, "no version") }
+
+// whyNotRunning says why a worker pool or one of its machines is not at a version, or returns "".
+func (w *Worker) whyNotRunning(want version.Version) string {
+	if !version.SameNormalForm(w.version, want) {
+		return fmt.Sprintf("is at %s and has not reached %s yet", orNone(w.versionText()), want)
+	}
+	if rolling := w.firstOutdatedMachine(); rolling != "" {
+		return fmt.Sprintf("is still upgrading to %s (%s)", w.version, rolling)
+	}
+	return ""
+}
