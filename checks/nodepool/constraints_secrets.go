@@ -5,10 +5,16 @@ import (
 	"time"
 )
 
-// secretConstraints returns what the pool's Secrets imply during an update about the payload hash that
-// the operator wants now (World.H), which no object records. Each constraint rules out some Worlds
-// (guesses at the operator's unknown inputs). The Secrets reflect the last reconcile, so they count
-// only if that reconcile ran to its end and no input of the payload was edited since.
+// secretConstraints infers from a NodePool's token Secrets which payload the HyperShift operator wants
+// during an update. No object records that, but the operator creates a token for each payload that it
+// selects, and sets an expiry on those that it retires:
+//
+//	token-workers-aaaa  created 08:00, has an expiry  the old nodes run this payload
+//	token-workers-bbbb  created 09:00                 the MachineDeployment references it: it is deployed
+//	token-workers-cccc  created 09:30                 so the operator has moved on to cccc
+//
+// Each constraint rules out some Worlds, which are guesses at the operator's hashes. The Secrets count
+// only if the last reconcile ran to its end, and nothing was edited since.
 func secretConstraints(p *Pool) []constraint {
 	if !conditionsShowAnyUpdate(p) || !p.lastReconcileIsCurrent() {
 		return nil
@@ -21,21 +27,20 @@ func secretConstraints(p *Pool) []constraint {
 	return []constraint{newestTokenBelongsToEffectivePayload(newest, JanitorWorks(p) == Yes)}
 }
 
-// newestTokenBelongsToEffectivePayload requires the newest unexpiring token to belong to the effective
-// payload (whose Secrets the operator maintains). That must be the deployed one (on the workload) or the
-// current one (which the operator would generate now). Without a janitor (secret cleanup), the token of
-// an abandoned payload may stay the newest forever.
-func newestTokenBelongsToEffectivePayload(newest *Secret, janitorWorks bool) constraint {
+// newestTokenBelongsToEffectivePayload allows the worlds in which the operator would select the payload
+// of the newest token. The selected payload is called the effective one.
+func newestTokenBelongsToEffectivePayload(newest *Secret, cleansUpSecrets bool) constraint {
 	return constraint{
-		source: "token secret " + newest.Name + " is the newest one without an expiry annotation",
-		inputs: []string{"H"}, kind: circumstantial,
+		source:     "token secret " + newest.Name + " is the newest one without an expiry annotation",
+		determines: []operatorInput{inputCurrentHash}, kind: circumstantial,
 		allows: func(w *World) bool {
 			if !w.hasRolloutHash() || !w.deployedAhead() {
 				return true // it applies only during a rollout, to operators with a rollout hash
 			}
 
 			effective := decideWithoutPath(w).Effective
-			if !janitorWorks && effective == w.deployedHash() {
+			if !cleansUpSecrets && effective == w.deployedHash() {
+				// Nothing expires the token of an abandoned payload, so it may stay the newest forever.
 				return true
 			}
 

@@ -8,14 +8,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// currentHashConstraints narrows down the current hash (World.H): that of the ignition payload which
-// the operator wanted in its last reconcile. No object records it. The constraints apply only to the
-// oldest operator design, generation A, which has no separate rollout hash. Two hashes are recorded:
-// Deployed, which the pool's workload references, and Completed, which last reached all nodes.
+// currentHashConstraints works out the current hash: that of the ignition payload which the HyperShift
+// operator wanted in its last reconcile. The objects record only the deployed hash (on the
+// MachineDeployment) and the completed one (on the NodePool). But an operator without a separate rollout
+// hash leaves these traces, best first:
 //
-// A condition that names a missing token Secret gives the current hash. Otherwise the candidates come
-// from UpdatingConfig and from the token Secrets. If those differ, both are possible: the reconcile may
-// have stopped between writing them, or the operator may use another formula.
+//  1. ValidGeneratedPayload says that the Secret "token-workers-c3481e6f" is missing.
+//  2. UpdatingConfig names a related hash, and the token Secrets show which payloads are not retired.
+//     If the two disagree, both are possible: the reconcile may have stopped between writing them.
+//  3. The conditions report no update, so the deployed hash is still the current one.
 func currentHashConstraints(p *Pool) []constraint {
 	if _, current := p.Current(UpdatingConfig); !current {
 		return nil
@@ -58,9 +59,13 @@ func (p *Pool) isIdleWithoutSecrets() bool {
 
 	// Some Secrets can still contradict that: the deployed token expires, or another token does not.
 	contradicts := func(s *Secret) bool {
-		expires := s.Marked
-		isDeployed := s.Hash == p.Hashes.Deployed.Value
-		return s.Role == TokenSecret && expires == isDeployed
+		if s.Role != TokenSecret {
+			return false
+		}
+		if s.Hash == p.Hashes.Deployed.Value {
+			return s.hasExpiry()
+		}
+		return !s.hasExpiry()
 	}
 	return !slices.ContainsFunc(p.Secrets, contradicts)
 }
@@ -70,7 +75,7 @@ func currentHashIsOneOf(source string, hashes ...string) []constraint {
 		return nil
 	}
 	return []constraint{{
-		source: source, inputs: []string{"H"}, kind: circumstantial,
+		source: source, determines: []operatorInput{inputCurrentHash}, kind: circumstantial,
 		allows: func(w *World) bool { return w.hasRolloutHash() || slices.Contains(hashes, w.currentHash()) },
 	}}
 }
@@ -122,9 +127,9 @@ func (p *Pool) currentHashesFromTokens() []string {
 }
 
 // currentHashFromUpdatingConfig computes the full hash from the hash without version, which UpdatingConfig
-// reveals. Both hash the machine configuration and then a known suffix, so one suffix can be swapped
-// for the other. The operator may use another formula, so a result counts only if some object has that
-// hash.
+// reveals. Both are FNV hashes of the machine configuration followed by a known suffix. FNV can be run
+// backwards, so one suffix can be swapped for the other. The operator may use another formula, so a
+// result counts only if some object has that hash.
 func (p *Pool) currentHashFromUpdatingConfig() []string {
 	withoutVersion, ok := payload.ParseHash(p.currentHashWithoutVersion())
 	version := p.RequestedVersion()
@@ -134,9 +139,10 @@ func (p *Pool) currentHashFromUpdatingConfig() []string {
 	}
 
 	observedHashes := append(lists.Map(p.Secrets, func(s *Secret) string { return s.Hash }), p.Hashes.Deployed.Value, p.Hashes.Completed.Value)
-	for _, v := range p.Formulas(version.Value) { // one for each known way to build the suffix
-		if h := v.Suffix.Full(v.Suffix.ConfigOfWithoutVersion(withoutVersion)).String(); slices.Contains(observedHashes, h) {
-			return []string{h}
+	for _, formula := range p.Formulas(version.Value) {
+		machineConfigHash := formula.Suffix.ConfigOfWithoutVersion(withoutVersion)
+		if fullHash := formula.Suffix.Full(machineConfigHash).String(); slices.Contains(observedHashes, fullHash) {
+			return []string{fullHash}
 		}
 	}
 	return nil

@@ -6,15 +6,15 @@ type Question string
 
 // The questions, in an order in which every path asks them.
 const (
-	AskTargetDeployed    Question = "targetDeployed"
-	AskOutdated          Question = "outdated"
-	AskDeployedDiffers   Question = "deployedDiffers"
-	AskCompletedDiffers  Question = "completedDiffers"
-	AskVersionDiffers    Question = "deployedVersionDiffers"
-	AskRolloutInProgress Question = "rolloutInProgress"
-	AskRequestRecorded   Question = "requestRecorded"
-	AskRequestMatches    Question = "requestMatches"
-	AskDeployedAhead     Question = "deployedAhead"
+	AskTargetDeployed    Question = "targetDeployed"         // Does the MachineDeployment or MachineSet need no write?
+	AskOutdated          Question = "outdated"               // Has a requested change yet to complete?
+	AskDeployedDiffers   Question = "deployedDiffers"        // Would the operator generate another payload than the deployed one?
+	AskCompletedDiffers  Question = "completedDiffers"       // Would it generate another one than that of the last completed rollout?
+	AskVersionDiffers    Question = "deployedVersionDiffers" // Is another release deployed than the requested one?
+	AskRolloutInProgress Question = "rolloutInProgress"      // Is a rollout unfinished?
+	AskRequestRecorded   Question = "requestRecorded"        // Does an annotation say which spec the rollout was started for?
+	AskRequestMatches    Question = "requestMatches"         // Is that still the pool's spec?
+	AskDeployedAhead     Question = "deployedAhead"          // Has the deployed payload yet to complete?
 )
 
 // Questions returns all questions, in the order in which they are asked.

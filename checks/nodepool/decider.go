@@ -6,64 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
-
-// unknownInput is an input of the operator's rollout decision that the objects may not show, with a way
-// for the user to get it. valueIn reads it from a World, which is one guess at all such inputs.
-type unknownInput struct {
-	missing bool
-	// id is the ID of the not-evaluated note about the input.
-	id          string
-	description string
-	// howToGet returns the command or flag. It is a function because few of these texts are ever shown.
-	howToGet func() string
-	valueIn  func(*World) string
-}
-
-// The ids of the facts that no object records.
-const (
-	currentHashID = "current-hash"
-	rolloutHashID = "rollout-hash"
-)
-
-// unknownInputs returns the inputs that the objects do not show, those that are easiest to get first.
-// In World, H, D and C are the current, deployed and completed payload hash; V, DV and S are the
-// requested, deployed and completed version; R and Rw are the rollout hash with and without version.
-func unknownInputs(p *Pool) []unknownInput {
-	hashes := p.Hashes
-	versions := p.Versions
-	lazyText := func(format string, args ...any) func() string {
-		return func() string { return fmt.Sprintf(format, args...) }
-	}
-	assumeFlag := func(k Key, value string) string { return "--assume " + p.Name + ":" + string(k) + "=" + value }
-	// No object records the hashes that the operator wants now, so ask for what shows their effect.
-	howToGetHash := func() string {
-		d := askForHashEvidence(p)
-		return "add " + d.Fact + ": " + d.How
-	}
-	all := []unknownInput{
-		{
-			len(p.Operator.possibleGenerations()) > 1, "conditions", "the design of the HyperShift operator",
-			lazyText("kubectl get deployment operator -n hypershift -o yaml, then pass --operator-generation"), func(w *World) string { return string(w.Generation) },
-		},
-		{
-			p.HostedCluster == nil && p.ControlPlane == nil, "hosted-cluster", "the version of the HostedCluster",
-			lazyText("kubectl get hostedcluster -n %s %s -o yaml", p.Namespace, p.ClusterName), func(w *World) string { return string(AnswerOf(w.Janitor)) },
-		},
-		{!hashes.Deployed.Known, "workload", "the payload and version in the pool's " + p.workloadKind().Kind, p.getWorkloadCommand, func(w *World) string { return w.D + "|" + w.DV + "|" + w.Target }},
-		{!hashes.Completed.Known, "conditions", "the hash of the last completed rollout", p.getPoolCommand, func(w *World) string { return w.C }},
-		{!hashes.RolloutBaseline.Known, "conditions", "the hash that the operator uses to detect edits", p.getPoolCommand, func(w *World) string { return w.Baseline }},
-		{!versions.Completed.Known, "conditions", "the version of the last completed rollout", p.getPoolCommand, func(w *World) string { return w.S }},
-		{!versions.Requested.Known, "release-version", "the version of the release image", func() string {
-			return "oc adm release info " + p.ReleaseImage() + " -o jsonpath={.metadata.version}, then pass " + assumeFlag(KeyVersion, "VERSION")
-		}, func(w *World) string { return w.V }},
-		{!hashes.Current.Known, currentHashID, "the hash of the newest payload", howToGetHash, func(w *World) string { return w.H }},
-		{!hashes.RolloutWithoutVersion.Known, rolloutHashID, "the hash of the pool's settings without the version", howToGetHash, func(w *World) string { return w.Rw }},
-		{!hashes.Rollout.Known, rolloutHashID, "the hash of the pool's settings with the version", howToGetHash, func(w *World) string { return w.R }},
-	}
-	return lists.Filter(all, func(f unknownInput) bool { return f.missing })
-}
 
 func (p *Pool) getPoolCommand() string {
 	return fmt.Sprintf("kubectl get nodepool -n %s %s -o yaml", p.Namespace, p.Name)
@@ -73,9 +16,12 @@ func (p *Pool) getWorkloadCommand() string {
 	return fmt.Sprintf("kubectl get %s.%s -n %s %s -o yaml", strings.ToLower(p.workloadKind().Kind), wellknown.ClusterAPIGroup, p.ControlPlaneNamespace, p.Name)
 }
 
-// findDecider is for a pool whose objects fit several rollout states (p.Candidates). It returns the
-// missing information that would rule out the most of them (Decider.Fact), and how to get it. It
-// prefers missing objects, and then the input that leaves the fewest states.
+// findDecider tells the user what to fetch if a pool's objects fit several rollout states
+// (p.Candidates). For example, a NodePool that reports an update may be Rolling or WillRoll, and the
+// Decider is then "the MachineDeployment", with its kubectl command.
+//
+// It prefers missing objects, and then the unknown input that would leave the fewest states. possible
+// has one entry for each combination of values that the unknown inputs can have.
 func findDecider(p *Pool, unknowns func() []unknownInput, possible []*possibleWorld) *Decider {
 	if d := askForMissingObjects(p); d != nil {
 		return d
@@ -85,7 +31,7 @@ func findDecider(p *Pool, unknowns func() []unknownInput, possible []*possibleWo
 	fewest := len(p.Candidates)
 	for _, input := range unknowns() {
 		if input.id == currentHashID || input.id == rolloutHashID {
-			continue
+			continue // the user cannot look these up
 		}
 		if remaining := maxRemainingStates(input, possible); remaining < fewest {
 			fewest = remaining
@@ -139,10 +85,7 @@ func askForHashEvidence(p *Pool) *Decider {
 
 	// Token Secrets show which payload the operator chose during an update, and always if it has a
 	// single hash.
-	tokensRevealHash := false
-	if p.EffectiveHash == "" {
-		tokensRevealHash = conditionsShowAnyUpdate(p) || !p.Operator.DualHash()
-	}
+	tokensRevealHash := p.EffectiveHash == "" && (conditionsShowAnyUpdate(p) || !p.Operator.DualHash())
 
 	switch {
 	case tokensRevealHash && !p.hasAllTokens():

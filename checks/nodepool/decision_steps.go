@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // decisionSteps explains for the report how the operator decides the pool's rollout state. That
@@ -29,7 +31,7 @@ func decisionSteps(p *Pool, possible []*possibleWorld) []Step {
 		if timesAsked[q] < len(p.Routes) {
 			because = "on this path, " + because
 		}
-		out = append(out, Step{string(q), answer, because})
+		out = append(out, Step{Question: string(q), Answer: answer, Because: because})
 	}
 	return out
 }
@@ -59,8 +61,8 @@ func (p *Pool) explainAnswer(q Question, answer Answer, possible []*possibleWorl
 		}
 		return describeComparison("deployed version", versions.Deployed, "requested version", versions.Requested, answer)
 	case AskRolloutInProgress:
-		text := describeComparison("deployed", hashes.Deployed, "completed", hashes.Completed, "") + "; " +
-			describeComparison("requested version", versions.Requested, "completed version", versions.Completed, "")
+		text := describeComparison("deployed", hashes.Deployed, "completed", hashes.Completed, Unknown) + "; " +
+			describeComparison("requested version", versions.Requested, "completed version", versions.Completed, Unknown)
 		if p.Operator.Value == GenerationA {
 			text += "; machines are being " + updateVerb(p) + ": " + string(p.Rollout.Active)
 		}
@@ -90,14 +92,11 @@ func negate(answer Answer) Answer {
 	return answer
 }
 
-// describeComparison returns text such as "deployed X differs from current Y". If differs is empty or
+// describeComparison returns text such as "deployed X differs from current Y". If differs is
 // Unknown, it compares the values itself, provided that both are known.
 func describeComparison(leftName string, left Fact, rightName string, right Fact, differs Answer) string {
-	if differs == "" || differs == Unknown {
-		differs = Unknown
-		if left.Known && right.Known {
-			differs = AnswerOf(left.Value != right.Value)
-		}
+	if differs == Unknown && left.Known && right.Known {
+		differs = AnswerOf(left.Value != right.Value)
 	}
 	verb := map[Answer]string{Yes: "differs from", No: "equals", Unknown: "may differ from"}[differs]
 	return fmt.Sprintf("%s %s %s %s %s", leftName, factText(left), verb, rightName, factText(right))
@@ -138,25 +137,15 @@ func describeRecordedRequest(p *Pool) string {
 // explainOutdated describes the comparisons that make the pool outdated (in need of new Secrets). It
 // prefers those that are true for all possible values of the unknown inputs.
 func (p *Pool) explainOutdated(answer Answer, possible []*possibleWorld) string {
-	certain, uncertain := outdatedCauses(possible)
-	names := certain
-	if len(certain) == 0 {
-		names = uncertain
-	}
-
-	var texts []string
-	for _, name := range names {
-		differs := Unknown
-		if slices.Contains(certain, name) {
-			differs = Yes
-		}
-		texts = append(texts, p.describeCause(name, differs))
-	}
-
 	if answer == No {
 		return p.notOutdatedText()
 	}
-	return strings.Join(texts, "; ")
+	certain, uncertain := outdatedCauses(possible)
+	causes, differs := certain, Yes
+	if len(certain) == 0 {
+		causes, differs = uncertain, Unknown
+	}
+	return strings.Join(lists.Map(causes, func(cause string) string { return p.describeCause(cause, differs) }), "; ")
 }
 
 // outdatedCauses returns the names of the causes that apply in all possible worlds (guesses at the

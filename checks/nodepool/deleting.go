@@ -31,7 +31,7 @@ func deletingVerdict(p *Pool, s *Secret) Verdict {
 	case !p.PoolDeleting():
 		outcome = orphanedSecretOutcome(p, s, "the HostedCluster is being deleted")
 	}
-	return Verdict{Name: s.Name, Role: s.Role, Hash: s.Hash, Observed: true, Fate: outcome.Fate, At: outcome.expiresAt, Because: []string{outcome.because}}
+	return outcome.verdictOn(s)
 }
 
 // orphanedSecretOutcome predicts what secret cleanup does to a Secret whose HostedCluster is being

@@ -5,48 +5,39 @@ import (
 	"strings"
 )
 
-// derivableInput is an input of the operator's rollout decision whose value can follow from the others.
-// name is its field in World, which is one guess at all unknown inputs.
-type derivableInput struct {
-	name string
-	fact *Fact
-	get  func(*World) string
-}
-
-func (e *Evidence) derivableInputs() []derivableInput {
-	return []derivableInput{
-		{"H", &e.Hashes.Current, func(w *World) string { return w.H }},
-		{"V", &e.Versions.Requested, func(w *World) string { return w.V }},
-		{"R", &e.Hashes.Rollout, func(w *World) string { return w.R }},
-		{"Rw", &e.Hashes.RolloutWithoutVersion, func(w *World) string { return w.Rw }},
-		{"D", &e.Hashes.Deployed, func(w *World) string { return w.D }},
-		{"C", &e.Hashes.Completed, func(w *World) string { return w.C }},
-		{"DV", &e.Versions.Deployed, func(w *World) string { return w.DV }},
-		{"S", &e.Versions.Completed, func(w *World) string { return w.S }},
-	}
-}
-
-// fillInDerivedFacts marks an unknown input as known if it has the same value in every possible world,
-// so that the report shows it.
+// fillInDerivedFacts marks an unknown input of the operator as known if the constraints leave only one
+// value for it, so that the report shows it. For example, an image digest hides the requested version,
+// but while UpdatingVersion is False, it can only be status.version.
 func (e *Evidence) fillInDerivedFacts(n narrowing) {
-	for _, d := range e.derivableInputs() {
-		if d.fact.Known || len(n.possible) == 0 {
-			continue
-		}
-		value := d.get(&n.possible[0].World)
-		same := !slices.ContainsFunc(n.possible, func(w *possibleWorld) bool { return d.get(&w.World) != value })
-		if same && isKnownValue(value) {
-			*d.fact = knownFact(value, "follows from: "+strings.Join(constraintSources(n.used, d.name), "; "))
-		}
+	e.Hashes.Current = n.derive(inputCurrentHash, e.Hashes.Current)
+	e.Hashes.Deployed = n.derive(inputDeployedHash, e.Hashes.Deployed)
+	e.Hashes.Completed = n.derive(inputCompletedHash, e.Hashes.Completed)
+	e.Hashes.Rollout = n.derive(inputRolloutHash, e.Hashes.Rollout)
+	e.Hashes.RolloutWithoutVersion = n.derive(inputRolloutConfig, e.Hashes.RolloutWithoutVersion)
+	e.Versions.Requested = n.derive(inputRequestedVersion, e.Versions.Requested)
+	e.Versions.Deployed = n.derive(inputDeployedVersion, e.Versions.Deployed)
+	e.Versions.Completed = n.derive(inputCompletedVersion, e.Versions.Completed)
+}
+
+// derive returns the value on which all possible worlds agree, or else the observed fact.
+func (n narrowing) derive(input operatorInput, observed Fact) Fact {
+	if observed.Known || len(n.possible) == 0 {
+		return observed
 	}
+	value := n.possible[0].get(input)
+	disagrees := func(w *possibleWorld) bool { return w.get(input) != value }
+	if !isKnownValue(value) || slices.ContainsFunc(n.possible, disagrees) {
+		return observed
+	}
+	return knownFact(value, "follows from: "+strings.Join(constraintSources(n.used, input), "; "))
 }
 
 // constraintSources returns the evidence of the constraints on the named input or, if there are none,
 // of all constraints.
-func constraintSources(used []constraint, inputName string) []string {
+func constraintSources(used []constraint, input operatorInput) []string {
 	var relevant, all []string
 	for _, c := range used {
-		if slices.Contains(c.inputs, inputName) {
+		if slices.Contains(c.determines, input) {
 			relevant = append(relevant, c.source)
 		}
 		all = append(all, c.source)

@@ -3,7 +3,7 @@
 // for, what the next reconcile would write and what becomes of every Secret.
 //
 // Start with states.go, which has the state machine of the operator's document "NodePool
-// Rollout State Machine". Its inputs are in world.go, and its comparisons in signals.go.
+// Rollout State Machine". Its inputs are in world.go and inputs.go, and its comparisons in signals.go.
 //
 // The operator computes some inputs that no object records, such as its current hash. So
 // Pool.Explain runs the state machine for every value that they can have:
@@ -25,6 +25,17 @@
 // if the workload references it, completed once all nodes have it, and effective if the operator maintains
 // its Secrets. The workload is the pool's MachineDeployment, or the MachineSet of an InPlace pool.
 // The janitor is the operator's controller that removes unused Secrets. A pass is one reconcile.
+//
+// An edit of spec.config moves a pool from payload P to payload Q like this:
+//
+//	                             current  deployed  completed  effective
+//	before the edit              P        P         P          P
+//	after the edit               Q        P         P          Q
+//	while machines are replaced  Q        Q         P          Q
+//	after the rollout            Q        Q         Q          Q
+//
+// If only management-side content changes, generations B and C stay in the second row, and P stays
+// effective. The baseline is the rollout hash, without the version, of the last completed rollout.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 //

@@ -2,49 +2,52 @@ package nodepool
 
 import "slices"
 
-// unknownChoice is an input of the operator's rollout decision that no object shows, with the values to
-// try for it. A World is one guess at all such inputs.
-type unknownChoice struct {
-	values []string
-	set    func(*World, string)
-}
+// The objects do not show every hash and version that the HyperShift operator compares. This file lists
+// the Worlds: all ways to fill in the unknown ones. The operator only tests for equality, so few values
+// need to be tried. If the deployed hash is aaaa and the completed hash is bbbb, the unknown current
+// hash is aaaa, bbbb, or a placeholder that stands for any other value.
 
-// worldInput is a known or unknown input with the setter of its field in World. If it is unknown, name
-// labels its placeholder: a value such as "?H" that differs from all real ones.
-type worldInput struct {
-	name        string
-	fact        Fact
+// observedInput is what the objects show about one input.
+type observedInput struct {
+	input operatorInput
+	fact  Fact
+	// mayBeAbsent adds "" to the values that are tried if the fact is unknown.
 	mayBeAbsent bool
-	set         func(*World, string)
 }
 
-// assignKnownAndListUnknown sets the known inputs of a group of comparable values in w, and returns the
-// unknown ones. The operator only tests inputs for equality, so an unknown one needs few values: each
-// known value of the group, the placeholder of each earlier unknown one, and a placeholder of its own.
-func assignKnownAndListUnknown(w *World, extraValues []string, inputs ...worldInput) []unknownChoice {
+// unknownChoice is an unknown input with the values to try for it.
+type unknownChoice struct {
+	input  operatorInput
+	values []string
+}
+
+// assignKnownAndListUnknown takes inputs that the operator compares with each other. It sets the known
+// ones in w, and returns the others. An unknown input may equal a known one, one of extraValues, an
+// earlier unknown one, or none of these.
+func assignKnownAndListUnknown(w *World, extraValues []string, inputs ...observedInput) []unknownChoice {
 	var knownChoices, placeholders []string
-	if slices.ContainsFunc(inputs, func(in worldInput) bool { return !in.fact.Known }) {
+	if slices.ContainsFunc(inputs, func(in observedInput) bool { return !in.fact.Known }) {
 		knownChoices = knownValues(extraValues, inputs)
 	}
 
 	var out []unknownChoice
 	for _, in := range inputs {
 		if in.fact.Known {
-			in.set(w, in.fact.Value)
+			w.set(in.input, in.fact.Value)
 			continue
 		}
 
-		placeholders = append(placeholders, placeholder(in.name))
+		placeholders = append(placeholders, placeholder(string(in.input)))
 		values := slices.Concat(knownChoices, placeholders)
 		if in.mayBeAbsent {
 			values = append(values, "")
 		}
-		out = append(out, unknownChoice{values, in.set})
+		out = append(out, unknownChoice{input: in.input, values: values})
 	}
 	return out
 }
 
-func knownValues(extra []string, inputs []worldInput) []string {
+func knownValues(extra []string, inputs []observedInput) []string {
 	constants := slices.Clone(extra)
 	for _, in := range inputs {
 		if in.fact.Set() {
@@ -61,9 +64,10 @@ func forEachWorld(e *Evidence, secretCleanupRuns Answer, secretHashes []string, 
 	for _, g := range e.Operator.possibleGenerations() {
 		for _, exists := range e.WorkloadExists.possibleValues() {
 			w := World{Generation: g, Workload: exists}
-			vars := e.unknownChoices(&w, secretHashes)
-			for _, w.Janitor = range secretCleanupRuns.possibleValues() {
-				e.forEachCombination(&w, vars, visit)
+			choices := e.unknownChoices(&w, secretHashes)
+			for _, runs := range secretCleanupRuns.possibleValues() {
+				w.Janitor = runs
+				e.forEachCombination(&w, choices, visit)
 			}
 		}
 	}
@@ -94,48 +98,44 @@ func (e *Evidence) unknownChoices(w *World, secretHashes []string) []unknownChoi
 		target = gone
 	}
 
-	const neverAbsent, mayBeAbsent = false, true
-
-	// Each call is one group of values that the operator compares: payload hashes, versions, rollout
-	// hashes (which cover only what users request), and rollout hashes without the version.
-	vars := assignKnownAndListUnknown(w, secretHashes,
-		worldInput{"H", hashes.Current, neverAbsent, func(w *World, s string) { w.H = s }},
-		worldInput{"D", deployed, neverAbsent, func(w *World, s string) { w.D = s }},
-		worldInput{"C", hashes.Completed, mayBeAbsent, func(w *World, s string) { w.C = s }})
-	vars = append(vars, assignKnownAndListUnknown(w, nil,
-		worldInput{"V", versions.Requested, neverAbsent, func(w *World, s string) { w.V = s }},
-		worldInput{"S", versions.Completed, mayBeAbsent, func(w *World, s string) { w.S = s }},
-		worldInput{"DV", deployedVersion, neverAbsent, func(w *World, s string) { w.DV = s }})...)
-	if w.Generation == GenerationA { // the oldest operator design has no rollout hashes
-		return vars
+	payloadHashes := assignKnownAndListUnknown(w, secretHashes,
+		observedInput{input: inputCurrentHash, fact: hashes.Current},
+		observedInput{input: inputDeployedHash, fact: deployed},
+		observedInput{input: inputCompletedHash, fact: hashes.Completed, mayBeAbsent: true})
+	releases := assignKnownAndListUnknown(w, nil,
+		observedInput{input: inputRequestedVersion, fact: versions.Requested},
+		observedInput{input: inputCompletedVersion, fact: versions.Completed, mayBeAbsent: true},
+		observedInput{input: inputDeployedVersion, fact: deployedVersion})
+	if !w.hasRolloutHash() {
+		return append(payloadHashes, releases...)
 	}
+
 	if w.Generation == GenerationB {
 		target = knownFact("", "this operator records no target")
 	}
-
-	vars = append(vars, assignKnownAndListUnknown(w, nil,
-		worldInput{"R", hashes.Rollout, neverAbsent, func(w *World, s string) { w.R = s }},
-		worldInput{"WT", target, mayBeAbsent, func(w *World, s string) { w.Target = s }},
-		worldInput{"ip", hashes.InProgress, mayBeAbsent, func(w *World, s string) { w.InProgress = s }})...)
-	return append(vars, assignKnownAndListUnknown(w, nil,
-		worldInput{"Rw", hashes.RolloutWithoutVersion, neverAbsent, func(w *World, s string) { w.Rw = s }},
-		worldInput{"crc", hashes.RolloutBaseline, mayBeAbsent, func(w *World, s string) { w.Baseline = s }})...)
+	rolloutHashes := assignKnownAndListUnknown(w, nil,
+		observedInput{input: inputRolloutHash, fact: hashes.Rollout},
+		observedInput{input: inputWorkloadTarget, fact: target, mayBeAbsent: true},
+		observedInput{input: inputInProgress, fact: hashes.InProgress, mayBeAbsent: true})
+	rolloutConfigs := assignKnownAndListUnknown(w, nil,
+		observedInput{input: inputRolloutConfig, fact: hashes.RolloutWithoutVersion},
+		observedInput{input: inputBaseline, fact: hashes.RolloutBaseline, mayBeAbsent: true})
+	return slices.Concat(payloadHashes, releases, rolloutHashes, rolloutConfigs)
 }
 
-// forEachCombination calls visit for every combination of the variables' values. The operator writes
-// the completed hash (C) and version (S) together, so if both are unknown, both are present or both are
-// absent.
-func (e *Evidence) forEachCombination(w *World, vars []unknownChoice, visit func(*World)) {
-	if len(vars) > 0 {
-		for _, value := range vars[0].values {
-			vars[0].set(w, value)
-			e.forEachCombination(w, vars[1:], visit)
+// forEachCombination calls visit for every combination of the choices' values.
+func (e *Evidence) forEachCombination(w *World, choices []unknownChoice, visit func(*World)) {
+	if len(choices) > 0 {
+		for _, value := range choices[0].values {
+			w.set(choices[0].input, value)
+			e.forEachCombination(w, choices[1:], visit)
 		}
 		return
 	}
 
+	// The operator writes the completed hash and version together.
 	bothUnknown := !e.Hashes.Completed.Known && !e.Versions.Completed.Known
-	onlyOnePresent := (w.C == "") != (w.S == "")
+	onlyOnePresent := (w.completedHash() == "") != (w.completedVersion() == "")
 	if bothUnknown && onlyOnePresent {
 		return
 	}
@@ -146,7 +146,7 @@ func (e *Evidence) forEachCombination(w *World, vars []unknownChoice, visit func
 	case No:
 		w.CompletedKey = false
 	default:
-		w.CompletedKey = w.C != ""
+		w.CompletedKey = w.completedHash() != ""
 	}
 	visit(w)
 }

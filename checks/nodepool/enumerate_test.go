@@ -56,17 +56,17 @@ func wideDomain(f Fact, prefix string, optional bool) []string {
 func bruteForce(e Evidence, constraints []constraint) map[State]bool {
 	h, v := e.Hashes, e.Versions
 	vars := []unknownChoice{
-		{wideDomain(h.Current, "h", false), func(w *World, s string) { w.H = s }},
-		{wideDomain(h.Deployed, "h", false), func(w *World, s string) { w.D = s }},
-		{wideDomain(h.Completed, "h", true), func(w *World, s string) { w.C = s }},
-		{wideDomain(v.Requested, "v", false), func(w *World, s string) { w.V = s }},
-		{wideDomain(v.Completed, "v", true), func(w *World, s string) { w.S = s }},
-		{wideDomain(v.Deployed, "v", false), func(w *World, s string) { w.DV = s }},
-		{wideDomain(h.Rollout, "r", false), func(w *World, s string) { w.R = s }},
-		{wideDomain(h.WorkloadTarget, "r", true), func(w *World, s string) { w.Target = s }},
-		{wideDomain(h.InProgress, "r", true), func(w *World, s string) { w.InProgress = s }},
-		{wideDomain(h.RolloutWithoutVersion, "w", false), func(w *World, s string) { w.Rw = s }},
-		{wideDomain(h.RolloutBaseline, "w", true), func(w *World, s string) { w.Baseline = s }},
+		{inputCurrentHash, wideDomain(h.Current, "h", false)},
+		{inputDeployedHash, wideDomain(h.Deployed, "h", false)},
+		{inputCompletedHash, wideDomain(h.Completed, "h", true)},
+		{inputRequestedVersion, wideDomain(v.Requested, "v", false)},
+		{inputCompletedVersion, wideDomain(v.Completed, "v", true)},
+		{inputDeployedVersion, wideDomain(v.Deployed, "v", false)},
+		{inputRolloutHash, wideDomain(h.Rollout, "r", false)},
+		{inputWorkloadTarget, wideDomain(h.WorkloadTarget, "r", true)},
+		{inputInProgress, wideDomain(h.InProgress, "r", true)},
+		{inputRolloutConfig, wideDomain(h.RolloutWithoutVersion, "w", false)},
+		{inputBaseline, wideDomain(h.RolloutBaseline, "w", true)},
 	}
 	states := map[State]bool{}
 	for _, g := range e.Operator.possibleGenerations() {

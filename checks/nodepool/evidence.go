@@ -15,22 +15,26 @@ type Evidence struct {
 	WorkloadExists Answer
 }
 
-// Hashes are the hashes of a pool's ignition payload. Three cover the whole payload: Current (what the
-// operator would generate now), Deployed (what the workload references) and Completed (what all nodes
-// have). CompletedConfig is Completed without the version.
-//
-// The others are rollout hashes, which cover only what users request. Rollout and RolloutWithoutVersion
-// are the current ones, InProgress and WorkloadTarget that of the last rollout started, and
-// RolloutBaseline that of the last completion, without the version.
+// Hashes are the hashes of a pool's ignition payload. The first three cover the whole payload. A
+// rollout hash, which only newer operators have, covers just the part that users request.
 type Hashes struct {
-	Current               Fact `json:"current"`
-	Deployed              Fact `json:"deployed"`
-	Completed             Fact `json:"completed"`
-	CompletedConfig       Fact `json:"completedConfig"`
-	RolloutBaseline       Fact `json:"rolloutBaseline"`
-	InProgress            Fact `json:"inProgress"`
-	WorkloadTarget        Fact `json:"workloadTarget"`
-	Rollout               Fact `json:"rollout"`
+	// Current is what the operator would generate now.
+	Current Fact `json:"current"`
+	// Deployed is what the workload, the pool's MachineDeployment or MachineSet, references.
+	Deployed Fact `json:"deployed"`
+	// Completed is what last reached all nodes.
+	Completed Fact `json:"completed"`
+	// CompletedConfig is Completed without the version.
+	CompletedConfig Fact `json:"completedConfig"`
+	// RolloutBaseline is what RolloutWithoutVersion was at the last completion.
+	RolloutBaseline Fact `json:"rolloutBaseline"`
+	// InProgress is the rollout hash for which the running rollout was started.
+	InProgress Fact `json:"inProgress"`
+	// WorkloadTarget is the workload's copy of InProgress, which stays after completion.
+	WorkloadTarget Fact `json:"workloadTarget"`
+	// Rollout is the rollout hash of the present spec.
+	Rollout Fact `json:"rollout"`
+	// RolloutWithoutVersion is Rollout without the release version.
 	RolloutWithoutVersion Fact `json:"rolloutWithoutVersion"`
 }
 

@@ -43,8 +43,10 @@ func (p *Pool) ExplainWith(amendInput func(*Pool, *health.Input)) {
 	p.Findings = append(p.Findings, yamlFindings(p)...)
 }
 
-// explainState runs the operator's state machine in every possible world (combination of values for its
-// unknown inputs), and keeps the results on which all worlds agree.
+// explainState finds the pool's rollout state. The operator decides it from hashes that it does not
+// all record. So its state machine runs in every possible world, which is a combination of values for
+// the unknown hashes that fits the objects. A result is certain if all worlds agree on it. If some say
+// Rolling and others WillRoll, both are Candidates, and Decider says what would tell them apart.
 func (p *Pool) explainState() {
 	narrowed := p.narrowWorlds(p.Evidence)
 	p.Contradictions = findContradictions(p, narrowed)
@@ -109,9 +111,10 @@ func (p *Pool) withMachineStates(visit func(*World)) func(*World) {
 			visit(w)
 			return
 		}
-		w.None = !p.Automated
+		w.None = !p.Automated // the platform has no machines
 		w.Rewrite = rewrites
-		for _, w.Moving = range moving {
+		for _, isMoving := range moving {
+			w.Moving = isMoving
 			visit(w)
 		}
 	}
@@ -133,15 +136,19 @@ func (p *Pool) rewritesWorkload() bool {
 // override conditions, so they are reported only if no operator could produce their values.
 func findContradictions(p *Pool, n narrowing) []string {
 	conflicts := n.conflicts
-	// Repeat the narrowing without assumptions, to find the conflicts among observations alone.
 	if len(p.Params.Assume) > 0 {
-		observed := *p
-		observed.Params.Assume = nil
-		observed.Evidence = readEvidence(&observed)
-		impossible := slices.DeleteFunc(slices.Clone(conflicts), func(c constraint) bool { return c.kind != byDesign })
-		conflicts = slices.Concat(observed.narrowWorlds(observed.Evidence).conflicts, impossible)
+		impossible := lists.Filter(conflicts, func(c constraint) bool { return c.kind == byDesign })
+		conflicts = slices.Concat(p.conflictsWithoutAssumptions(), impossible)
 	}
 	return lists.Distinct(lists.Map(conflicts, func(c constraint) string { return c.source }))
+}
+
+// conflictsWithoutAssumptions repeats the narrowing on a copy of the pool, as if --assume were not given.
+func (p *Pool) conflictsWithoutAssumptions() []constraint {
+	observed := *p
+	observed.Params.Assume = nil
+	observed.Evidence = readEvidence(&observed)
+	return observed.narrowWorlds(observed.Evidence).conflicts
 }
 
 // commonEffectiveHash returns the hash of the payload whose Secrets the operator maintains, if it is
@@ -163,7 +170,7 @@ func secretVerdicts(p *Pool, possible []*possibleWorld) []Verdict {
 	out := []Verdict{}
 	for _, s := range p.Secrets {
 		outcome := orphanedSecretOutcome(p, s, "the HostedCluster does not exist")
-		out = append(out, Verdict{s.Name, s.Role, s.Hash, true, outcome.Fate, outcome.expiresAt, []string{outcome.because}})
+		out = append(out, outcome.verdictOn(s))
 	}
 	return out
 }

@@ -1,6 +1,9 @@
 package nodepool
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Edit describes a change to a NodePool by its effect on the operator's hashes.
 type Edit struct {
@@ -51,42 +54,41 @@ func (p *Pool) Forecast(e Edit) *Forecast {
 	return commonForecast(all)
 }
 
-// afterEdit returns the worlds that can result from an edit. The new payload hash (H) and rollout
-// hashes (R, and Rw without the version) are unknown, so placeholders stand for them. During a rollout,
-// the edit may also revert the earlier change, with or without a change of content that the operator
-// adds.
+// afterEdit returns the worlds that can result from an edit. The hashes after the edit are unknown, so
+// a placeholder stands for them. During a rollout from configuration X to Y, there are three results:
+//
+//   - The edit asks for a third configuration.
+//   - It returns to X, but the operator's own content has changed since, so the payload is still new.
+//   - It returns to X, and to the payload that the nodes had.
 func (w World) afterEdit(e Edit) []World {
-	rolloutUnderWay := w.rolloutInProgress() || w.rolloutConfigChanged()
+	newHash := placeholder("new")
 	userRequested := e.Version != "" || e.Config
-
+	edited := w
 	if e.Version != "" {
-		w.V = e.Version
+		edited.set(inputRequestedVersion, e.Version)
 	}
 	if userRequested || e.Management {
-		w.H = placeholder("new")
+		edited.set(inputCurrentHash, newHash)
 	}
 	if userRequested {
-		w.R = placeholder("new")
+		edited.set(inputRolloutHash, newHash)
 	}
-
-	reverted := w
 	if e.Config {
-		w.Rw = placeholder("new")
+		edited.set(inputRolloutConfig, newHash)
 	}
 
-	supersedes := rolloutUnderWay && userRequested
-	hasCompletedRelease := w.completedHash() != "" && !w.versionNotCompleted()
-	if !supersedes || !hasCompletedRelease {
-		return []World{w}
+	rolloutUnderWay := w.rolloutInProgress() || w.rolloutConfigChanged()
+	asksForCompletedRelease := edited.completedHash() != "" && !edited.versionNotCompleted()
+	if mayRevert := rolloutUnderWay && userRequested && asksForCompletedRelease; !mayRevert {
+		return []World{edited}
 	}
-
-	if e.Config && w.Baseline != "" {
-		reverted.Rw = w.Baseline
+	reverted := edited
+	if e.Config {
+		reverted.set(inputRolloutConfig, cmp.Or(w.Baseline, w.rolloutConfig()))
 	}
-
 	revertedToCompletedPayload := reverted
-	revertedToCompletedPayload.H = w.completedHash()
-	return []World{w, reverted, revertedToCompletedPayload}
+	revertedToCompletedPayload.set(inputCurrentHash, w.completedHash())
+	return []World{edited, reverted, revertedToCompletedPayload}
 }
 
 // commonForecast returns the reconciles and actions that all forecasts share. At the first disagreement
@@ -96,17 +98,8 @@ func commonForecast(all []*Forecast) *Forecast {
 	out := &Forecast{From: all[0].From, NextEdit: all[0].NextEdit}
 	for i := range all[0].Passes {
 		common := all[0].Passes[i]
-		states := []State{}
-		for _, f := range all {
-			if i >= len(f.Passes) {
-				continue
-			}
-			if s := f.Passes[i].State; !slices.Contains(states, s) {
-				states = append(states, s)
-			}
-			common.Does = slices.DeleteFunc(slices.Clone(common.Does), func(text string) bool { return !slices.Contains(f.Passes[i].Does, text) })
-		}
-
+		var states []State
+		states, common.Does = comparePasses(all, i)
 		if len(states) > 1 || len(common.Does) == 0 {
 			slices.Sort(states)
 			common = ForecastPass{State: Undetermined, Does: []string{"the objects before the change do not show what happens; the possible states of the pool's Secrets are " + JoinStates(states)}}
@@ -123,4 +116,20 @@ func commonForecast(all []*Forecast) *Forecast {
 		return nil
 	}
 	return out
+}
+
+// comparePasses returns the states that the forecasts have in pass i, and the actions that they all take.
+func comparePasses(all []*Forecast, i int) (states []State, sharedActions []string) {
+	sharedActions = slices.Clone(all[0].Passes[i].Does)
+	for _, f := range all {
+		if i >= len(f.Passes) {
+			continue
+		}
+		pass := f.Passes[i]
+		if !slices.Contains(states, pass.State) {
+			states = append(states, pass.State)
+		}
+		sharedActions = slices.DeleteFunc(sharedActions, func(action string) bool { return !slices.Contains(pass.Does, action) })
+	}
+	return states, sharedActions
 }

@@ -6,27 +6,33 @@ import (
 	"time"
 )
 
-// simulator steps through the operator's reconciles in one World (a guess at its unknown inputs), to
-// forecast what an edit does. The workload is the pool's MachineDeployment or MachineSet. Each
-// reconcile picks an effective payload (Decision.Effective), whose Secrets it maintains.
+// simulator plays the HyperShift operator's reconciles after an edit of a NodePool. For a new
+// spec.config, it gives three passes:
 //
-// In World, H, D and C are the payload hash that the operator would generate now (current), that the
-// workload references (deployed), and that last reached all nodes (completed). V, DV and S are the
-// requested, deployed and completed version. R and Rw are the rollout hash, which covers only what
-// users request, with and without the version. Baseline is Rw at the last completion.
+//	NewRollout  the operator creates a new token Secret and user data Secret; 12 nodes roll ...
+//	NewRollout  when all 12 nodes have the change, the operator records the rollout as complete
+//	Steady      nothing is left to do
+//
+// Each reconcile picks an effective payload (Decision.Effective), whose Secrets it maintains. That
+// payload is deployed once the MachineDeployment or MachineSet (the workload) references it, and
+// completed once all nodes have it.
 type simulator struct {
-	*Pool
-	World
+	// pool is the state before the edit, and is only read.
+	pool *Pool
+	// world has the operator's hashes and versions, which each reconcile changes.
+	world World
 	// templatePending is true until the machine template is switched.
-	templatePending                                       bool
-	describedNewSecrets, describedRetirement, nodesRolled bool
+	templatePending bool
+	nodesRolled     bool
+	// The operator repeats these actions in every reconcile, but a forecast mentions them once.
+	describedNewSecrets, describedRetirement bool
 }
 
 // maxReconciles is more than any change takes.
 const maxReconciles = 6
 
 func (p *Pool) simulate(w World, e Edit) *Forecast {
-	sim := &simulator{Pool: p, World: w, templatePending: e.Template}
+	sim := &simulator{pool: p, world: w, templatePending: e.Template}
 	out := &Forecast{From: p.State}
 	for range maxReconciles {
 		pass, done := sim.reconcile()
@@ -43,15 +49,15 @@ func (p *Pool) simulate(w World, e Edit) *Forecast {
 // reconcile simulates one reconcile, or the wait for the nodes to be updated. done is true if nothing
 // follows.
 func (sim *simulator) reconcile() (out ForecastPass, done bool) {
-	sim.Rewrite = sim.templatePending // a new template makes the operator write the workload
-	d := Decide(sim.World)
+	sim.world.Rewrite = sim.templatePending // a new template makes the operator write the workload
+	d := Decide(sim.world)
 	out = ForecastPass{State: d.State, Does: sim.createSecrets(d)}
 	retirements := sim.retireOldSecrets(d)
 	writesPayloadOrVersion := sim.updatesWorkload(d)
 	switch {
 	case writesPayloadOrVersion || sim.templatePending:
 		out.Does = append(out.Does, sim.updateWorkload(d, writesPayloadOrVersion))
-	case sim.Moving || sim.awaitsCompletion(): // Moving means that machines are being replaced
+	case sim.world.Moving || sim.awaitsCompletion(): // Moving means that machines are being replaced
 		out.Does = append(out.Does, sim.recordCompletion())
 	default:
 		out.Does = append(out.Does, idleText(d.State))
@@ -59,8 +65,8 @@ func (sim *simulator) reconcile() (out ForecastPass, done bool) {
 	}
 
 	out.Does = append(out.Does, retirements...)
-	if sim.awaitsFirstBaseline() {
-		sim.Baseline = sim.Rw
+	if sim.world.awaitsFirstBaseline() {
+		sim.world.Baseline = sim.world.rolloutConfig()
 	}
 	return out, done
 }
@@ -68,27 +74,27 @@ func (sim *simulator) reconcile() (out ForecastPass, done bool) {
 // updatesWorkload reports whether the reconcile writes another payload or version to the workload.
 func (sim *simulator) updatesWorkload(d Decision) bool {
 	reference := ""
-	if sim.D != "" {
-		reference = SecretName(UserDataSecret, sim.Name, sim.D)
+	if sim.world.deployedHash() != "" {
+		reference = SecretName(UserDataSecret, sim.pool.Name, sim.world.deployedHash())
 	}
-	writes := (&possibleWorld{sim.World, d}).workloadWrites(reference, sim.Name)
+	writes := (&possibleWorld{World: sim.world, Decision: d}).workloadWrites(reference, sim.pool.Name)
 	return slices.Contains([]Answer{writes.Version, writes.Config, writes.Revert}, Yes)
 }
 
 // awaitsCompletion reports whether the pool has yet to record the deployed payload as completed.
 func (sim *simulator) awaitsCompletion() bool {
 	switch {
-	case sim.versionNotCompleted():
+	case sim.world.versionNotCompleted():
 		return true
-	case sim.deployedHash() != "" && sim.deployedAhead():
+	case sim.world.deployedHash() != "" && sim.world.deployedAhead():
 		return true
 	}
-	return sim.hasRolloutHash() && sim.InProgress != ""
+	return sim.world.hasRolloutHash() && sim.world.InProgress != ""
 }
 
 // createSecrets describes the creation of a new payload's Secrets, at most once.
 func (sim *simulator) createSecrets(d Decision) []string {
-	isNewPayload := !isKnownValue(d.Effective) && d.Effective == sim.H // the edit's hash is only a placeholder
+	isNewPayload := !isKnownValue(d.Effective) && d.Effective == sim.world.currentHash() // the edit's hash is only a placeholder
 	if !isNewPayload || sim.describedNewSecrets {
 		return nil
 	}
@@ -98,26 +104,26 @@ func (sim *simulator) createSecrets(d Decision) []string {
 
 // retireOldSecrets describes what happens to the Secrets of the completed payload, at most once.
 func (sim *simulator) retireOldSecrets(d Decision) []string {
-	retires := sim.retiresCompletedSecrets(d.Outdated) && sim.completedHash() != d.Effective
+	retires := sim.world.retiresCompletedSecrets(d.Outdated) && sim.world.completedHash() != d.Effective
 	if !retires || sim.describedRetirement {
 		return nil
 	}
 
 	sim.describedRetirement = true
 	old := "the last completed rollout"
-	if isKnownValue(sim.C) {
-		old = "payload " + sim.C
+	if isKnownValue(sim.world.completedHash()) {
+		old = "payload " + sim.world.completedHash()
 	}
 
 	when := "two hours after that reconcile"
-	s, ok := sim.Secret(TokenSecret, sim.C)
+	s, ok := sim.pool.Secret(TokenSecret, sim.world.completedHash())
 	hasExpiry := ok && s.Marked
 	if hasExpiry && !s.Expires.IsZero() {
 		when = "at " + s.Expires.UTC().Format(time.RFC3339)
 	}
 
 	text := "the old token Secret, of " + old + ", expires " + when
-	if sim.retainsUserData() {
+	if sim.pool.retainsUserData() {
 		return []string{text}
 	}
 	return []string{text + ", and the old user data Secret is deleted"}
@@ -129,28 +135,23 @@ func (sim *simulator) updateWorkload(d Decision, writesPayloadOrVersion bool) st
 	onlyTemplate := sim.templatePending && !writesPayloadOrVersion
 	cleanupNote := ""
 	if writesPayloadOrVersion {
-		abandoned := sim.deployedAhead() && sim.deployedHash() != d.Effective
-		secretsGetCleanedUp := abandoned && sim.Janitor
-		if secretsGetCleanedUp && isKnownValue(sim.deployedHash()) {
-			cleanupNote = "; the operator cleans up the Secrets of the abandoned payload " + sim.D
+		abandoned := sim.world.deployedAhead() && sim.world.deployedHash() != d.Effective
+		secretsGetCleanedUp := abandoned && sim.world.Janitor
+		if secretsGetCleanedUp && isKnownValue(sim.world.deployedHash()) {
+			cleanupNote = "; the operator cleans up the Secrets of the abandoned payload " + sim.world.deployedHash()
 		}
 
-		sim.D = d.Effective
-		sim.DV = sim.V
-		sim.InProgress = sim.R
-		if sim.Generation == GenerationC { // only the newest operator design records it on the workload
-			sim.Target = sim.R
-		}
+		sim.world.deploy(d.Effective)
 	}
 
 	sim.templatePending = false
-	if onlyTemplate && sim.UpgradeType == "InPlace" {
+	if onlyTemplate && sim.pool.UpgradeType == "InPlace" {
 		return "the machine template changes: new nodes use it, and existing nodes do not roll"
 	}
 
-	sim.Moving = true
+	sim.world.Moving = true
 	sim.nodesRolled = true
-	text := sim.nodesText("roll") + sim.strategyText() + cleanupNote
+	text := sim.nodesRollText() + sim.strategyText() + cleanupNote
 	if onlyTemplate {
 		return "the machine template changes: " + text + ", with the same payload"
 	}
@@ -160,45 +161,47 @@ func (sim *simulator) updateWorkload(d Decision, writesPayloadOrVersion bool) st
 // recordCompletion records the deployed payload and version as completed, as the operator does once all
 // nodes have them.
 func (sim *simulator) recordCompletion() string {
-	sim.S = sim.V
-	sim.InProgress = ""
-	sim.Moving = false
-	sim.CompletedKey = true
-
-	sim.C = sim.D
-	if sim.Generation == GenerationA { // the oldest operator design, which has no rollout hash
-		sim.C = sim.H
-	} else {
-		sim.Baseline = sim.Rw
-	}
-	return "when " + sim.nodesText("have the change") + ", the operator records the rollout as complete"
+	sim.world.completeRollout()
+	return "when " + sim.nodesHaveChangeText() + ", the operator records the rollout as complete"
 }
 
 func (sim *simulator) strategyText() string {
 	switch {
-	case sim.UpgradeType == "InPlace":
+	case sim.pool.UpgradeType == "InPlace":
 		return ", in place"
-	case sim.Pool.Workload != nil && sim.Pool.Workload.OnDelete:
+	case sim.pool.Workload != nil && sim.pool.Workload.OnDelete:
 		return " as you delete each Machine (strategy OnDelete)"
 	}
 	return " (upgrade type Replace)"
 }
 
-// nodesText returns a phrase such as "3 nodes roll". verb is "roll" or "have the change".
-func (sim *simulator) nodesText(verb string) string {
-	if sim.Pool.Workload == nil || sim.Pool.Workload.Counters.Desired == nil {
-		return "all nodes " + verb
+// desiredNodes returns the size of the pool, or nil if it is unknown.
+func (sim *simulator) desiredNodes() *int {
+	if sim.pool.Workload == nil {
+		return nil
 	}
+	return sim.pool.Workload.Counters.Desired
+}
 
-	switch n := *sim.Pool.Workload.Counters.Desired; {
-	case n == 1 && verb == "roll":
+func (sim *simulator) nodesRollText() string {
+	switch n := sim.desiredNodes(); {
+	case n == nil:
+		return "all nodes roll"
+	case *n == 1:
 		return "1 node rolls"
-	case n == 1:
-		return "the node has the change"
-	case verb == "roll":
-		return fmt.Sprintf("%d nodes roll", n)
 	default:
-		return fmt.Sprintf("all %d nodes %s", n, verb)
+		return fmt.Sprintf("%d nodes roll", *n)
+	}
+}
+
+func (sim *simulator) nodesHaveChangeText() string {
+	switch n := sim.desiredNodes(); {
+	case n == nil:
+		return "all nodes have the change"
+	case *n == 1:
+		return "the node has the change"
+	default:
+		return fmt.Sprintf("all %d nodes have the change", *n)
 	}
 }
 

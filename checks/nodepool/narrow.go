@@ -9,14 +9,15 @@ type possibleWorld struct {
 	Decision
 }
 
-// constraint is a conclusion from the evidence that rules out some worlds.
+// constraint is a conclusion from the evidence that rules out some worlds. For example, the condition
+// UpdatingVersion=False allows only the worlds in which the requested version is the completed one.
 type constraint struct {
 	// source names the evidence in a sentence, for example "condition
 	// UpdatingVersion is False".
 	source string
-	// inputs names the fields of World that the constraint can determine.
-	inputs []string
-	allows func(*World) bool
+	// determines lists the inputs for whose derived values the report cites source.
+	determines []operatorInput
+	allows     func(*World) bool
 	// kind determines what happens if the constraint conflicts with other evidence.
 	kind constraintKind
 }
@@ -46,18 +47,19 @@ type narrowing struct {
 // worldIterator calls visit for every world. It reuses the World between calls, because few are kept.
 type worldIterator func(visit func(*World))
 
-// narrow keeps the worlds that satisfy the constraints. It ignores a constraint that contradicts the
-// facts. If conditions contradict each other, it ignores them all.
+// narrow keeps the worlds that satisfy the constraints, which are ordered from strongest to weakest.
+// Objects are not read at the same instant, so they can disagree. A constraint that would leave no
+// world is ignored. If that is a condition which is possible by itself, no condition is trusted.
 func narrow(all worldIterator, constraints []constraint) narrowing {
-	n := applyDroppingConflicts(all, constraints)
-	conditionsContradictEachOther := slices.ContainsFunc(n.conflicts, func(c constraint) bool { return c.kind == fromConditions && satisfiable(all, c) })
-	if !conditionsContradictEachOther {
-		return n
+	first := applyDroppingConflicts(all, constraints)
+	isFromConditions := func(c constraint) bool { return c.kind == fromConditions }
+	contradictsOthers := func(c constraint) bool { return isFromConditions(c) && satisfiable(all, c) }
+	if !slices.ContainsFunc(first.conflicts, contradictsOthers) {
+		return first
 	}
-	withoutConditions := slices.DeleteFunc(slices.Clone(constraints), func(c constraint) bool { return c.kind == fromConditions })
-	again := applyDroppingConflicts(all, withoutConditions)
-	again.conflicts = append(n.conflicts, again.conflicts...)
-	return again
+	second := applyDroppingConflicts(all, slices.DeleteFunc(slices.Clone(constraints), isFromConditions))
+	second.conflicts = slices.Concat(first.conflicts, second.conflicts)
+	return second
 }
 
 // applyDroppingConflicts filters the worlds, and drops conflicting constraints until at least one world
@@ -65,11 +67,12 @@ func narrow(all worldIterator, constraints []constraint) narrowing {
 func applyDroppingConflicts(all worldIterator, constraints []constraint) narrowing {
 	var n narrowing
 	for {
-		possible, excluded, conflict := filterWorlds(all, constraints)
-		if conflict < 0 {
-			n.possible = possible
+		filtered := filterWorlds(all, constraints)
+		conflict, found := filtered.conflict()
+		if !found {
+			n.possible = filtered.possible
 			for i, c := range constraints {
-				if excluded[i] > 0 {
+				if filtered.excludedAny[i] {
 					n.used = append(n.used, c)
 				}
 			}
@@ -83,36 +86,41 @@ func applyDroppingConflicts(all worldIterator, constraints []constraint) narrowi
 	}
 }
 
-// filterWorlds returns the worlds that satisfy all constraints. excluded[i] counts the worlds for which
-// constraint i is the first to fail. If no world remains, conflict is the index of the constraint that
-// excluded the last ones; otherwise it is -1.
-func filterWorlds(all worldIterator, constraints []constraint) (possible []*possibleWorld, excluded []int, conflict int) {
-	excluded = make([]int, len(constraints))
-	remaining := 0
+// filteredWorlds is the result of applying constraints in order.
+type filteredWorlds struct {
+	possible []*possibleWorld
+	// excludedAny says for each constraint whether it ruled out a world that the earlier ones allow.
+	excludedAny []bool
+}
+
+func filterWorlds(all worldIterator, constraints []constraint) filteredWorlds {
+	out := filteredWorlds{excludedAny: make([]bool, len(constraints))}
 	all(func(w *World) {
-		remaining++
 		for i := range constraints {
 			if !constraints[i].allows(w) {
-				excluded[i]++
+				out.excludedAny[i] = true
 				return
 			}
 		}
-		possible = append(possible, &possibleWorld{*w, decideWithoutPath(w)})
+		out.possible = append(out.possible, &possibleWorld{World: *w, Decision: decideWithoutPath(w)})
 	})
-	if len(possible) > 0 {
-		return possible, excluded, -1
-	}
+	return out
+}
 
-	for i := 0; remaining > 0; i++ {
-		remaining -= excluded[i]
-		if remaining == 0 {
-			return nil, excluded, i
+// conflict returns the index of the constraint that ruled out the last worlds, if none remains.
+func (f filteredWorlds) conflict() (index int, found bool) {
+	if len(f.possible) > 0 {
+		return 0, false
+	}
+	for i, excluded := range slices.Backward(f.excludedAny) {
+		if excluded {
+			return i, true
 		}
 	}
-	return nil, excluded, -1
+	return 0, false
 }
 
 func satisfiable(all worldIterator, c constraint) bool {
-	_, _, conflict := filterWorlds(all, []constraint{c})
-	return conflict < 0
+	_, found := filterWorlds(all, []constraint{c}).conflict()
+	return !found
 }

@@ -19,7 +19,7 @@ func TestPassOfANewRelease(t *testing.T) {
 		World
 		retires bool
 	}{"with a baseline": {w, true}, "migrated": {migrated, false}, "migrated while nodes roll": {moving, true}} {
-		pl, d := &simulator{Pool: &Pool{}, World: v.World}, Decide(v.World)
+		pl, d := &simulator{pool: &Pool{}, world: v.World}, Decide(v.World)
 		assert.True(t, pl.updatesWorkload(d), name)
 		assert.Equal(t, v.retires, pl.retireOldSecrets(d) != nil, name)
 	}

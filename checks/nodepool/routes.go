@@ -21,21 +21,29 @@ func distinctRoutes(possible []*possibleWorld) []Route {
 	found := map[uint32]Route{}
 	questions := Questions()
 	for _, w := range possible {
-		// The key has two bits for each question: 0 if it is not asked, 1 for no and 2 for yes.
-		var key uint32
-		secretState(&w.World, w.Decision.Outdated, func(q Question, yes bool) bool {
-			bit := uint32(1)
-			if yes {
-				bit = 2
-			}
-			key |= bit << (2 * slices.Index(questions, q))
-			return yes
-		})
+		key := routeKey(w, questions)
 		if _, seen := found[key]; !seen {
-			found[key] = Route{decide(&w.World, w.Decision.Outdated).Path, w.State}
+			found[key] = Route{Path: decide(&w.World, w.Decision.Outdated).Path, State: w.State}
 		}
 	}
 	return lists.Map(slices.Sorted(maps.Keys(found)), func(key uint32) Route { return found[key] })
+}
+
+// routeKey runs the state machine, and packs its answers into a number, with two bits for each question.
+// Many worlds share a route, and this identifies it without allocating its path.
+func routeKey(w *possibleWorld, questions []Question) uint32 {
+	const answeredNo, answeredYes uint32 = 1, 2 // 0 is a question that is not asked
+	var key uint32
+	record := func(q Question, yes bool) bool {
+		answer := answeredNo
+		if yes {
+			answer = answeredYes
+		}
+		key |= answer << (2 * slices.Index(questions, q))
+		return yes
+	}
+	secretState(&w.World, w.Decision.Outdated, record)
+	return key
 }
 
 // statesByLikelihood returns all states, the most likely first. A pool whose deployed payload has

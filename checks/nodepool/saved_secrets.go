@@ -51,11 +51,13 @@ func unrelatedToPools(secret *model.Object) bool {
 // hasAllTokens reports whether the input is taken to have all token Secrets of the pool.
 func (p *Pool) hasAllTokens() bool { return p.Has.Secrets || p.savedWithWholeNamespace() }
 
-// partialSecretConstraints returns what an incomplete set of Secrets proves during an update about the
-// effective payload, which is the one whose Secrets the operator maintains.
+// partialSecretConstraints returns what an incomplete set of Secrets proves during an update. The
+// operator maintains the Secrets of one payload, the effective one. A selection cannot show which that
+// is, but it can rule out the payload of the old nodes (completed) and that of the MachineDeployment
+// (deployed). Each constraint rejects the Worlds, or guesses at the operator's hashes, that disagree.
 func partialSecretConstraints(p *Pool) []constraint {
 	var out []constraint
-	if token, ok := p.Secret(TokenSecret, p.Hashes.Completed.Value); ok && token.Marked { // it has an expiry
+	if token, ok := p.Secret(TokenSecret, p.Hashes.Completed.Value); ok && token.hasExpiry() {
 		out = append(out, completedIsRetired(token))
 	}
 	if token, ok := p.successorOfDeployed(); ok {
@@ -68,8 +70,8 @@ func partialSecretConstraints(p *Pool) []constraint {
 // one. A return to that payload would have removed the expiry.
 func completedIsRetired(token *Secret) constraint {
 	return constraint{
-		source: "token secret " + token.Name + " has an expiry annotation",
-		inputs: []string{"H"}, kind: circumstantial,
+		source:     "token secret " + token.Name + " has an expiry annotation",
+		determines: []operatorInput{inputCurrentHash}, kind: circumstantial,
 		allows: func(w *World) bool {
 			return !w.deployedAhead() || decideWithoutPath(w).Effective != token.Hash
 		},
@@ -94,8 +96,8 @@ func (p *Pool) successorOfDeployed() (*Secret, bool) {
 // deployedIsSuperseded concludes from a newer token that the deployed payload is not the effective one.
 func deployedIsSuperseded(successor *Secret) constraint {
 	return constraint{
-		source: "token secret " + successor.Name + " is newer than the deployed one",
-		inputs: []string{"H"}, kind: circumstantial,
+		source:     "token secret " + successor.Name + " is newer than the deployed one",
+		determines: []operatorInput{inputCurrentHash}, kind: circumstantial,
 		allows: func(w *World) bool {
 			if !w.hasRolloutHash() || !w.deployedAhead() {
 				return true

@@ -82,6 +82,8 @@ func newSecret(o *model.Object, pool string) (*Secret, bool) {
 
 func (s *Secret) isToken() bool { return s.Role == TokenSecret && s.Hash != "" }
 
+func (s *Secret) hasExpiry() bool { return s.Marked }
+
 func (s *Secret) isUnexpiringToken() bool { return s.isToken() && !s.Marked }
 
 // Expired reports whether the token's expiry time has been reached.

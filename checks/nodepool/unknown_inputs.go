@@ -1,9 +1,11 @@
 package nodepool
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // unknownInputNotes returns not-evaluated notes for the unknown inputs that could change the pool's
@@ -46,4 +48,114 @@ func (p *Pool) isCertain() bool {
 func variesAcrossWorlds(input unknownInput, possible []*possibleWorld) bool {
 	first := input.valueIn(&possible[0].World)
 	return slices.ContainsFunc(possible, func(w *possibleWorld) bool { return input.valueIn(&w.World) != first })
+}
+
+// unknownInput is an input of the operator's rollout decision that the objects may not show, with a way
+// for the user to get it. valueIn reads it from a World, which is one guess at all such inputs.
+type unknownInput struct {
+	missing bool
+	// id is the ID of the not-evaluated note about the input.
+	id          string
+	description string
+	// howToGet returns the command or flag. It is a function because few of these texts are ever shown.
+	howToGet func() string
+	valueIn  func(*World) string
+}
+
+// The ids of the notes about hashes that no object records.
+const (
+	currentHashID = "current-hash"
+	rolloutHashID = "rollout-hash"
+)
+
+// unknownInputs returns the inputs that the objects do not show, those that are easiest to get first.
+func unknownInputs(p *Pool) []unknownInput {
+	hashes := p.Hashes
+	versions := p.Versions
+
+	// No object records the hashes that the operator wants now, so ask for what shows their effect.
+	howToGetHash := func() string {
+		d := askForHashEvidence(p)
+		return "add " + d.Fact + ": " + d.How
+	}
+	all := []unknownInput{
+		{
+			description: "the design of the HyperShift operator",
+			id:          "conditions",
+			missing:     len(p.Operator.possibleGenerations()) > 1,
+			valueIn:     func(w *World) string { return string(w.Generation) },
+			howToGet: func() string {
+				return "kubectl get deployment operator -n hypershift -o yaml, then pass --operator-generation"
+			},
+		},
+		{
+			description: "the version of the HostedCluster",
+			id:          "hosted-cluster",
+			missing:     p.HostedCluster == nil && p.ControlPlane == nil,
+			// The version matters only because it decides whether old Secrets are cleaned up.
+			valueIn: func(w *World) string { return string(AnswerOf(w.Janitor)) },
+			howToGet: func() string {
+				return fmt.Sprintf("kubectl get hostedcluster -n %s %s -o yaml", p.Namespace, p.ClusterName)
+			},
+		},
+		{
+			description: "the payload and version in the pool's " + p.workloadKind().Kind,
+			id:          "workload",
+			missing:     !hashes.Deployed.Known,
+			valueIn:     func(w *World) string { return w.deployedHash() + "|" + w.deployedVersion() + "|" + w.Target },
+			howToGet:    p.getWorkloadCommand,
+		},
+		{
+			description: "the hash of the last completed rollout",
+			id:          "conditions",
+			missing:     !hashes.Completed.Known,
+			valueIn:     (*World).completedHash,
+			howToGet:    p.getPoolCommand,
+		},
+		{
+			description: "the hash that the operator uses to detect edits",
+			id:          "conditions",
+			missing:     !hashes.RolloutBaseline.Known,
+			valueIn:     func(w *World) string { return w.Baseline },
+			howToGet:    p.getPoolCommand,
+		},
+		{
+			description: "the version of the last completed rollout",
+			id:          "conditions",
+			missing:     !versions.Completed.Known,
+			valueIn:     (*World).completedVersion,
+			howToGet:    p.getPoolCommand,
+		},
+		{
+			description: "the version of the release image",
+			id:          "release-version",
+			missing:     !versions.Requested.Known,
+			valueIn:     (*World).requestedVersion,
+			howToGet: func() string {
+				return fmt.Sprintf("oc adm release info %s -o jsonpath={.metadata.version}, then pass --assume %s:%s=VERSION", p.ReleaseImage(), p.Name, KeyVersion)
+			},
+		},
+		{
+			description: "the hash of the newest payload",
+			id:          currentHashID,
+			missing:     !hashes.Current.Known,
+			valueIn:     (*World).currentHash,
+			howToGet:    howToGetHash,
+		},
+		{
+			description: "the hash of the pool's settings without the version",
+			id:          rolloutHashID,
+			missing:     !hashes.RolloutWithoutVersion.Known,
+			valueIn:     (*World).rolloutConfig,
+			howToGet:    howToGetHash,
+		},
+		{
+			description: "the hash of the pool's settings with the version",
+			id:          rolloutHashID,
+			missing:     !hashes.Rollout.Known,
+			valueIn:     (*World).rolloutHash,
+			howToGet:    howToGetHash,
+		},
+	}
+	return lists.Filter(all, func(f unknownInput) bool { return f.missing })
 }

@@ -14,6 +14,11 @@ type secretOutcome struct {
 	expiresAt, because string
 }
 
+// verdictOn returns the verdict on a Secret of the input that has only this outcome.
+func (o secretOutcome) verdictOn(s *Secret) Verdict {
+	return Verdict{Name: s.Name, Role: s.Role, Hash: s.Hash, Observed: true, Fate: o.Fate, At: o.expiresAt, Because: []string{o.because}}
+}
+
 // predictSecrets predicts what happens to each token and user-data Secret of a pool.
 func predictSecrets(p *Pool, possible []*possibleWorld) []Verdict {
 	sp := newSecretPredictor(p)

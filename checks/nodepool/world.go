@@ -6,6 +6,8 @@ import "strings"
 // possible value for each unknown one. "" means absent. The decision only compares values for equality,
 // so a placeholder stands for any value that differs from all known ones.
 type World struct {
+	// Generation is the operator's design. A has only the full hashes, B adds the rollout hashes, and
+	// C adds Target.
 	Generation Generation
 
 	// Full hashes cover the whole ignition payload, and name its Secrets.
@@ -55,6 +57,31 @@ func (w *World) workloadNeedsNoWrite() bool {
 	return w.currentIsDeployed() && !w.Rewrite
 }
 
+// deploy does what the operator does to start a rollout: it points the workload to a payload, and
+// records which request that payload serves.
+func (w *World) deploy(hash string) {
+	w.D = hash
+	w.DV = w.requestedVersion()
+	w.InProgress = w.rolloutHash()
+	if w.Generation == GenerationC {
+		w.Target = w.rolloutHash()
+	}
+}
+
+// completeRollout does what the operator does once all nodes have the deployed payload.
+func (w *World) completeRollout() {
+	w.S = w.requestedVersion()
+	w.InProgress = ""
+	w.Moving = false
+	w.CompletedKey = true
+	if w.hasRolloutHash() {
+		w.C = w.deployedHash()
+		w.Baseline = w.rolloutConfig()
+	} else {
+		w.C = w.currentHash()
+	}
+}
+
 // placeholder returns a stand-in for an unknown value. No hash or version starts with "?".
 func placeholder(variable string) string { return "?" + variable }
 
@@ -88,9 +115,11 @@ const (
 	causeDeployed = "deployed"
 )
 
-// outdatedChecks returns the comparisons of the operator's isOutdated in order. Unused elements are
-// zero. While a pool has no baseline, configuration changes are ignored and only the version counts,
-// unless the pool has never completed.
+// outdatedChecks returns the comparisons of the operator's isOutdated in order. It runs for every
+// World, so it returns an array, which needs no allocation; unused elements are zero.
+//
+// A pool that an older operator managed has no baseline at first. Configuration changes are then
+// ignored and only the version counts, unless the pool has never completed.
 func (w *World) outdatedChecks() [5]outdatedCause {
 	if !w.hasRolloutHash() {
 		return [5]outdatedCause{{causeHash, !w.currentIsCompleted()}}

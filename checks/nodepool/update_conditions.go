@@ -1,0 +1,59 @@
+package nodepool
+
+import "slices"
+
+// This file reads the NodePool conditions UpdatingConfig and UpdatingVersion. While one is True, its
+// message ends with the target of the update: a hash or a version. Pool.Current returns a condition only
+// if the operator has written it since the last edit.
+
+// conditionShowsUpdate returns whether a current Updating* condition shows an update. A failed in-place
+// upgrade counts, although its status is False. True proves nothing if the condition's target is
+// already recorded as completed, because a reconcile writes the conditions first.
+func conditionShowsUpdate(p *Pool, typ string) Answer {
+	c, ok := p.Current(typ)
+	switch {
+	case !ok:
+		return Unknown
+	case c.True() && p.isRecordedAsCompleted(lastWord(c.Message)):
+		return Unknown
+	case c.True(), c.Reason == InPlaceFailed:
+		return Yes
+	case c.False():
+		return No
+	}
+	return Unknown
+}
+
+func (p *Pool) isRecordedAsCompleted(target string) bool {
+	return target != "" && slices.ContainsFunc([]Fact{
+		p.Versions.Completed, p.Hashes.RolloutBaseline, p.Hashes.CompletedConfig,
+	}, func(f Fact) bool { return f.Is(target) })
+}
+
+func conditionsShowAnyUpdate(p *Pool) bool {
+	return conditionShowsUpdate(p, UpdatingConfig) == Yes || conditionsShowVersionUpdate(p)
+}
+
+func conditionsRuleOutUpdate(p *Pool) bool {
+	return conditionShowsUpdate(p, UpdatingConfig) == No && conditionShowsUpdate(p, UpdatingVersion) == No
+}
+
+// conditionsShowVersionUpdate reports whether UpdatingVersion shows an update. If the input lacks that
+// condition, a requested release that differs from the completed one counts, once the operator has seen
+// the spec. Equal releases do not rule out an upgrade: the other conditions may be from the reconcile
+// that completed it.
+func conditionsShowVersionUpdate(p *Pool) bool {
+	if _, present := p.Conditions.Get(UpdatingVersion); present {
+		return conditionShowsUpdate(p, UpdatingVersion) == Yes
+	}
+	if _, seen := p.Current(UpdatingConfig); !seen || p.assumption(KeyVersion).Known {
+		return false
+	}
+
+	requested := requestedVersion(p)
+	completed := p.completedVersion()
+	if !requested.Set() || !completed.Set() {
+		return false
+	}
+	return requested.Value != completed.Value
+}
