@@ -33,6 +33,12 @@ func (p *Pool) Blocked() (Block, bool) {
 	return Block{Condition: list[0], Over: !p.Fresh(list[0])}, true
 }
 
+// activeBlock returns the condition at which the next reconcile is expected to stop.
+func (p *Pool) activeBlock() (Block, bool) {
+	block, _ := p.Blocked()
+	return block, block.Holds()
+}
+
 // Holds reports whether the block is expected to stop the next reconcile too.
 func (b Block) Holds() bool { return b.Type != "" && !b.Over }
 

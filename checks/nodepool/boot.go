@@ -58,7 +58,7 @@ func missingTokenFaults(p *Pool) []health.Fault {
 			continue
 		}
 		// Without a complete list of Secrets, the token may exist although the input lacks it.
-		if !p.Has.Secrets {
+		if !p.inputHasAllSecrets() {
 			return []health.Fault{p.unverifiableFault(rule)}
 		}
 

@@ -18,11 +18,11 @@ import (
 func payloadFaults(p *Pool) []health.Fault {
 	const rule = "nodepool/payload-not-generated"
 
-	failure, unknown := findPayloadFailure(p)
-	if unknown {
+	status, failure := checkPayloadGeneration(p)
+	if status == payloadUnverifiable {
 		return []health.Fault{p.unverifiableFault(rule)}
 	}
-	if failure == nil {
+	if status == noPayloadFailure {
 		return nil
 	}
 
@@ -46,6 +46,15 @@ func payloadFaults(p *Pool) []health.Fault {
 	return []health.Fault{fault}
 }
 
+// payloadStatus is what the objects show of the ignition server's attempt to generate a payload.
+type payloadStatus int
+
+const (
+	noPayloadFailure    payloadStatus = iota
+	payloadFailed                     // comes with a payloadFailure
+	payloadUnverifiable               // the pool's conditions are stale or missing
+)
+
 // payloadFailure says why the ignition server has not generated a payload.
 type payloadFailure struct {
 	object *model.Object
@@ -55,53 +64,80 @@ type payloadFailure struct {
 	reason, detail   string
 }
 
-func (f *payloadFailure) message() string {
+func (f payloadFailure) message() string {
 	return fmt.Sprintf("the ignition server has not generated the payload %s (%s: %s), so new machines cannot boot", f.hash, cmp.Or(f.reason, "no reason yet"), Quoted(f.detail))
 }
 
-// findPayloadFailure looks for a failure of the effective payload (whose Secrets the operator
-// maintains): first in the status that the ignition server writes to the token Secret, and then in the
-// pool's ValidGeneratedPayload condition. unknown is true if the pool's conditions are stale or
-// missing.
-func findPayloadFailure(p *Pool) (failure *payloadFailure, unknown bool) {
+// checkPayloadGeneration checks the effective payload, whose Secrets the operator maintains. The ignition
+// server writes its result to that payload's token Secret, which is therefore the best source.
+//
+// The NodePool's condition ValidGeneratedPayload is about the newest payload, which can be another one.
+// After an upgrade that changes only the HAProxy image, an operator may keep the old payload. It never
+// creates a token for the new one, so the condition says NotFound although machines boot normally.
+func checkPayloadGeneration(p *Pool) (payloadStatus, payloadFailure) {
 	if p.EffectiveHash == "" { // it is unknown which payload the operator maintains
-		return invalidPayloadFailure(p), false
+		return checkOnlyForInvalidConfig(p)
 	}
-
 	token, tokenExists := p.Secret(TokenSecret, p.EffectiveHash)
 	if tokenExists {
 		switch reason, _ := payload.Text(token.Object, "reason"); reason {
 		case "InvalidConfig", "CloudConfigPending":
 			detail, _ := payload.Text(token.Object, "message")
-			return &payloadFailure{token.Object, token.Object.Get("data", "reason"), p.EffectiveHash, token.Name, reason, mask.Message(detail)}, false
+			return payloadFailed, payloadFailure{
+				object: token.Object, at: token.Object.Get("data", "reason"),
+				hash: p.EffectiveHash, secretName: token.Name,
+				reason: reason, detail: mask.Message(detail),
+			}
 		case "AsExpected":
-			return nil, false
+			return noPayloadFailure, payloadFailure{}
 		}
 	}
 
-	// In these states the operator may maintain an older payload than it would generate now. The
-	// condition may then refer to a payload that is never generated, or whose token Secret does not
-	// exist yet.
 	switch p.State {
-	case ManagementDrift, CompletedDrift: // no rollout is requested, so no machine needs the newer payload
-		return nil, false
-	case ContinuedRollout, AdoptedRollout, Undetermined: // only an invalid configuration is a certain failure
-		return invalidPayloadFailure(p), false
+	case ManagementDrift, CompletedDrift: // no rollout is requested, so no machine needs the newest payload
+		return noPayloadFailure, payloadFailure{}
+	case ContinuedRollout, AdoptedRollout, Undetermined: // the rollout may be to an older payload
+		return checkOnlyForInvalidConfig(p)
+	}
+	return checkPayloadCondition(p, tokenExists)
+}
+
+// checkPayloadCondition reads ValidGeneratedPayload, once that is known to be about the effective payload.
+func checkPayloadCondition(p *Pool, tokenExists bool) (payloadStatus, payloadFailure) {
+	condition, isCurrent := p.Current(ValidPayload)
+	if !isCurrent {
+		if _, isStale := p.Conditions.Get(ValidPayload); isStale || len(p.Conditions) == 0 {
+			return payloadUnverifiable, payloadFailure{}
+		}
+		return noPayloadFailure, payloadFailure{}
 	}
 
-	condition, isCurrent := p.Current(ValidPayload)
-	tokenNotFound := condition.Reason == "NotFound" || condition.Reason == "FailedToGet"
+	// Another rule reports a missing token.
+	onlyLacksToken := !tokenExists && (condition.Reason == "NotFound" || condition.Reason == "FailedToGet")
 	// Older ignition servers record no status, so a node with the payload proves more than the condition.
 	noStatusRecorded := !condition.False() && condition.Reason == ""
 	servedToReadyNodes := noStatusRecorded && anyNodeHasEffectivePayload(p)
-	switch {
-	case !isCurrent:
-		_, isStale := p.Conditions.Get(ValidPayload)
-		return nil, isStale || len(p.Conditions) == 0
-	case condition.True(), tokenNotFound && !tokenExists, servedToReadyNodes:
-		return nil, false
+	if condition.True() || onlyLacksToken || servedToReadyNodes {
+		return noPayloadFailure, payloadFailure{}
 	}
-	return &payloadFailure{p.Object, condition.Value, p.EffectiveHash, SecretName(TokenSecret, p.Name, p.EffectiveHash), condition.Reason, condition.Message}, false
+	return payloadFailed, payloadFailure{
+		object: p.Object, at: condition.Value,
+		hash: p.EffectiveHash, secretName: SecretName(TokenSecret, p.Name, p.EffectiveHash),
+		reason: condition.Reason, detail: condition.Message,
+	}
+}
+
+// checkOnlyForInvalidConfig finds the one failure that matters whichever payload the condition is about.
+func checkOnlyForInvalidConfig(p *Pool) (payloadStatus, payloadFailure) {
+	condition, invalid := p.InvalidPayload()
+	if !invalid {
+		return noPayloadFailure, payloadFailure{}
+	}
+	return payloadFailed, payloadFailure{
+		object: p.Object, at: condition.Value,
+		hash:   "for the NodePool's current spec",
+		reason: condition.Reason, detail: condition.Message,
+	}
 }
 
 // anyNodeHasEffectivePayload reports whether a node proves that the ignition server has served the
@@ -126,15 +162,7 @@ func anyNodeHasEffectivePayload(p *Pool) bool {
 	case rollout.Available == nil || !bothCounted(rollout.Total, rollout.Updated):
 		return false
 	}
+	// If 3 machines are available and only 2 are outdated, an updated one has booted.
 	outdated := *rollout.Total - *rollout.Updated
 	return *rollout.Available > outdated
-}
-
-// invalidPayloadFailure returns the failure of a payload that was rejected as invalid and whose hash is
-// not certain, or nil.
-func invalidPayloadFailure(p *Pool) *payloadFailure {
-	if condition, invalid := p.InvalidPayload(); invalid {
-		return &payloadFailure{p.Object, condition.Value, "for the NodePool's current spec", "", condition.Reason, condition.Message}
-	}
-	return nil
 }

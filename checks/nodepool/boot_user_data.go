@@ -22,7 +22,7 @@ func missingUserDataFaults(p *Pool) []health.Fault {
 			continue
 		}
 		// Without a complete list of Secrets, this one may exist although the input lacks it.
-		if !p.Has.Secrets {
+		if !p.inputHasAllSecrets() {
 			return []health.Fault{p.unverifiableFault(rule)}
 		}
 		if secret.isExpectedlyGone(p) {

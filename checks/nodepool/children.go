@@ -17,7 +17,7 @@ func (l *linker) linkWorkload(p *Pool) {
 		p.Workload = newWorkload(o, p.Object)
 	}
 
-	for _, ms := range l.machineSetsByOwner[[2]string{p.ControlPlaneNamespace, p.Name}] {
+	for _, ms := range l.machineSetsByOwner[ownerKey{namespace: p.ControlPlaneNamespace, name: p.Name}] {
 		if mayBelongTo(ms, p) && p.UpgradeType == "Replace" {
 			p.Revisions = append(p.Revisions, newWorkload(ms, p.Object))
 		}
@@ -38,7 +38,7 @@ func (l *linker) poolMachines(p *Pool) []*Machine {
 		if set.Object.Kind != "MachineSet" {
 			continue
 		}
-		for _, m := range l.machinesByOwner[[2]string{p.ControlPlaneNamespace, set.Object.Name}] {
+		for _, m := range l.machinesByOwner[ownerKey{namespace: p.ControlPlaneNamespace, name: set.Object.Name}] {
 			if mayBelongTo(m, p) && !slices.Contains(list, m) {
 				list = append(list, m)
 			}

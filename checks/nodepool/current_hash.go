@@ -47,7 +47,7 @@ func currentHashConstraints(p *Pool) []constraint {
 // isIdleWithoutSecrets reports whether an input without all Secrets, such as that of `hypershift dump
 // cluster`, shows a last reconcile that ran to its end and found nothing to update.
 func (p *Pool) isIdleWithoutSecrets() bool {
-	if p.Has.Secrets || !p.lastReconcileIsCurrent() {
+	if p.inputHasAllSecrets() || !p.lastReconcileIsCurrent() {
 		return false
 	}
 	if !p.Hashes.deployedIsCompleted() || !conditionsRuleOutUpdate(p) {

@@ -22,12 +22,12 @@ func (p *Pool) setFixedState(s State) {
 // deletingVerdict predicts what happens to a Secret. A deleted pool's Secrets are deleted after its
 // last machine. If only the cluster is deleted, secret cleanup removes them all.
 func deletingVerdict(p *Pool, s *Secret) Verdict {
-	outcome := secretOutcome{Deleted, "", "the operator will delete this Secret, because the pool is being deleted and no machine is left"}
+	outcome := secretOutcome{Fate: Deleted, because: "the operator will delete this Secret, because the pool is being deleted and no machine is left"}
 	switch {
 	case p.PoolDeleting() && len(p.Machines) > 0:
-		outcome = secretOutcome{Kept, "", "the operator will delete this Secret when the pool's last machine is gone"}
+		outcome = secretOutcome{Fate: Kept, because: "the operator will delete this Secret when the pool's last machine is gone"}
 	case p.PoolDeleting() && !p.Has.Machines:
-		outcome = secretOutcome{Deleted, "", "the operator will delete this Secret when the pool's last machine is gone; the Machines are not in the input"}
+		outcome = secretOutcome{Fate: Deleted, because: "the operator will delete this Secret when the pool's last machine is gone; the Machines are not in the input"}
 	case !p.PoolDeleting():
 		outcome = orphanedSecretOutcome(p, s, "the HostedCluster is being deleted")
 	}
@@ -39,9 +39,9 @@ func deletingVerdict(p *Pool, s *Secret) Verdict {
 func orphanedSecretOutcome(p *Pool, s *Secret, reason string) secretOutcome {
 	switch {
 	case s.Role == UserDataSecret:
-		return secretOutcome{Deleted, "", reason + ", so the operator's next cleanup will delete this Secret"}
+		return secretOutcome{Fate: Deleted, because: reason + ", so the operator's next cleanup will delete this Secret"}
 	case s.Marked:
 		return newSecretPredictor(p).outcomeOfExpiringToken(secretRef{s.Name, s.Role, s.Hash, s})
 	}
-	return secretOutcome{Expiring, "", reason + ", so the operator's next cleanup will set this Secret to expire in 2 hours"}
+	return secretOutcome{Fate: Expiring, because: reason + ", so the operator's next cleanup will set this Secret to expire in 2 hours"}
 }

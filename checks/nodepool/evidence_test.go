@@ -78,14 +78,14 @@ func TestPayloadThatAnswers(t *testing.T) {
 	p := &Pool{}
 	p.EffectiveHash, p.Payload.Examined = "e", []Examined{lost, read}
 	p.Hashes.Deployed.Value, p.Hashes.Deployed.Known = "d", true
-	p.summarizeVerification()
+	p.Payload.Verified, p.Payload.Basis = p.summarizeVerification(p.Payload.Examined)
 	assert.Equal(t, Yes, p.Payload.Verified)
 	assert.Equal(t, "same", p.Payload.Basis)
 
 	p = &Pool{}
 	p.Payload.Examined = []Examined{read}
-	p.summarizeVerification()
-	assert.Empty(t, p.Payload.Basis)
+	p.Payload.Verified, p.Payload.Basis = p.summarizeVerification(p.Payload.Examined)
+	assert.Equal(t, "no payload is readable", p.Payload.Basis)
 }
 
 // TestGenerationNeedsAPoolThatWasReconciled: what is missing proves generation A only

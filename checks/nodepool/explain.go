@@ -16,7 +16,11 @@ func (p *Pool) Explain() { p.ExplainWith(func(*Pool, *health.Input) {}) }
 // hazards uses it to add the edits that caused a rollout.
 func (p *Pool) ExplainWith(amendInput func(*Pool, *health.Input)) {
 	p.Evidence = readEvidence(p)
-	computeRolloutHash(p)
+	if !p.Hashes.Rollout.Known {
+		if hash, ok := computeRolloutHash(p); ok {
+			p.Hashes.Rollout = hash
+		}
+	}
 	p.Rollout = readRollout(p)
 	switch {
 	case p.Operator.Value == GenerationUnsupported:
@@ -29,7 +33,7 @@ func (p *Pool) ExplainWith(amendInput func(*Pool, *health.Input)) {
 		p.explainState()
 	}
 
-	examinePayload(p)
+	p.Payload = examinePayloads(p)
 	if !hasDuplicateKeys(p.Object) {
 		in := p.healthInput()
 		amendInput(p, &in)

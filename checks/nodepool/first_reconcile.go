@@ -24,10 +24,15 @@ func (p *Pool) recordIfNoSecretsYet() {
 }
 
 // conditionsShowEarlyStop reports whether the last reconcile stopped before it wrote Secrets, and the
-// conditions, which the operator never removes, do not show that an earlier one got further.
+// conditions, which the operator never removes, do not show that an earlier one got further. A reconcile:
+//
+//  1. validates the pool, and stops at a failing condition such as ValidReleaseImage;
+//  2. sets UpdatingConfig, and sets ValidGeneratedPayload to NotFound if there is no token Secret;
+//  3. stops if the pool is paused;
+//  4. writes the Secrets.
 func (p *Pool) conditionsShowEarlyStop() bool {
 	failedStep := p.stepOfLastFailure()
-	if len(p.Conditions.Blocking()) > 0 && !failedStep.ReportsUpdates() {
+	if failedValidation := len(p.Conditions.Blocking()) > 0 && !failedStep.ReportsUpdates(); failedValidation {
 		_, gotFurther := p.Conditions.Get(UpdatingConfig)
 		return !gotFurther
 	}

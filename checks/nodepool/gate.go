@@ -1,9 +1,14 @@
 package nodepool
 
-// workloadWrites returns the Gates: for each kind of change, whether it makes the operator write the
-// workload (the MachineDeployment or MachineSet) in this world, which is one guess at its unknown
-// inputs. reference is the workload's bootstrap.dataSecretName. Like the operator's
-// propagateVersionAndTemplate, it skips a write that would change nothing: all gates are then No.
+// workloadWrites says for which reasons the next reconcile writes the pool's MachineDeployment or
+// MachineSet (its workload), given one guess w at the operator's hashes. Each reason is called a gate:
+//
+//	Version  spec.release.image has another version than the workload
+//	Config   the requested configuration is not that of the last completed rollout
+//	Revert   the spec is no longer the one for which the last rollout was started
+//
+// reference is the workload's bootstrap.dataSecretName. Like the operator's propagateVersionAndTemplate,
+// it skips a write that would change nothing: all gates are then No.
 func (w *possibleWorld) workloadWrites(reference, pool string) Gates {
 	if !w.hasRolloutHash() {
 		return w.singleHashWorkloadWrites(reference, pool)
@@ -21,7 +26,7 @@ func (w *possibleWorld) workloadWrites(reference, pool string) Gates {
 	}
 }
 
-// singleHashWorkloadWrites returns the gates of operator generation A, which writes the workload exactly
+// singleHashWorkloadWrites returns the gates of an older operator, which writes the workload exactly
 // when it does not reference the current payload. The payload's hash includes the version.
 func (w *possibleWorld) singleHashWorkloadWrites(reference, pool string) Gates {
 	writes := reference != SecretName(UserDataSecret, pool, w.currentHash())

@@ -14,28 +14,39 @@ func (p *Pool) Headline() string {
 	if block, ok := p.Blocked(); ok && block.Holds() { // it will stop the next reconcile too
 		text = "Blocked: " + block.describe(explainedOperator) + ", and nothing rolls until the cause is fixed. After that: " + text
 	} else if ok {
-		text = "T" + block.describe(explainedOperator)[1:] + "; the pool has been edited since, so the next reconcile may succeed. " + text // capitalized
+		text = capitalize(block.describe(explainedOperator)) + "; the pool has been edited since, so the next reconcile may succeed. " + text
 	}
 
 	text = strings.TrimSpace(text + " " + health.Headline(p.Health().Assessment))
 
-	if p.Paused() && !p.Deleting() {
-		if p.Outdated == No && p.Rollout.Active == No {
-			text += " A change to the machine template would not show until the pool is unpaused."
-		} else {
-			text += " None of this happens until the pool is unpaused."
-		}
-	}
-
-	switch {
-	case p.Ended(): // a deleted or unsupported pool has no rollout state that could be stale
-	case p.Pass.laterEdit() != "":
-		text += " " + strings.ToUpper(p.Pass.laterEdit()[:1]) + p.Pass.laterEdit()[1:] + "."
-	case p.usesLastReconcile:
-		text += " This is the state as of the operator's last reconcile" + p.Pass.timeSuffix() + "."
-	}
-	return text
+	return text + p.pauseSuffix() + p.freshnessSuffix()
 }
+
+func (p *Pool) pauseSuffix() string {
+	switch {
+	case !p.Paused() || p.Deleting():
+		return ""
+	case p.Outdated == No && p.Rollout.Active == No:
+		return " A change to the machine template would not show until the pool is unpaused."
+	}
+	return " None of this happens until the pool is unpaused."
+}
+
+// freshnessSuffix warns that the state may be out of date.
+func (p *Pool) freshnessSuffix() string {
+	lastReconcile := p.Pass
+	switch {
+	case p.Ended():
+		return "" // a deleted or unsupported pool has no rollout state that could be stale
+	case lastReconcile.laterEdit() != "":
+		return " " + capitalize(lastReconcile.laterEdit()) + "."
+	case p.usesLastReconcile:
+		return " This is the state as of the operator's last reconcile" + lastReconcile.timeSuffix() + "."
+	}
+	return ""
+}
+
+func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
 
 func (p *Pool) stateSentence() string {
 	if p.hasNoSecretsYet && !p.Ended() {
@@ -107,12 +118,11 @@ func (p *Pool) upgradeText() string {
 	return fmt.Sprintf("Release %s was requested to replace %s. ", to.Value, from.Value)
 }
 
-// rolloutSentence describes a requested change. WillWrite is whether the next reconcile updates the
-// workload (the pool's MachineDeployment or MachineSet), and Gates says which of its fields. Outdated
-// is whether the change has yet to complete. EffectiveHash names the payload that the operator
-// maintains.
+// rolloutSentence describes a requested change, starting with what the next reconcile writes to the
+// workload (the pool's MachineDeployment or MachineSet).
 func (p *Pool) rolloutSentence() string {
 	targetPayload := hashText(p.EffectiveHash)
+	writesWorkload := p.WillWrite()
 	workloadLost := p.Hashes.Completed.Set() && p.WorkloadExists == No
 	backToCompleted := p.State == WillRoll && p.Outdated == No
 	switch {
@@ -120,18 +130,25 @@ func (p *Pool) rolloutSentence() string {
 		return "A change was requested. HyperShift manages no machines on this platform, so the next reconcile only records the change."
 	case p.State == SupersededRollout:
 		return fmt.Sprintf("A newer change supersedes the rollout to %s: the next reconcile switches to payload %s.", p.Hashes.Deployed.Value, targetPayload)
-	case p.WillWrite() == Yes && p.Hashes.Deployed.Is(p.EffectiveHash):
+	case writesWorkload == Yes && p.Hashes.Deployed.Is(p.EffectiveHash):
 		return fmt.Sprintf("The rollout to payload %s continues; the next reconcile only writes the version to %s.", targetPayload, p.WorkloadName())
 	case p.State == WillRoll && workloadLost:
 		return fmt.Sprintf("%s is missing: the next reconcile recreates it with payload %s.", p.WorkloadName(), targetPayload)
-	case backToCompleted && p.WillWrite() == Yes:
+	case backToCompleted && writesWorkload == Yes:
 		return fmt.Sprintf("A change was reverted: the next reconcile rolls the nodes back from payload %s to %s, which the last completed rollout delivered.", hashText(p.Hashes.Deployed.Value), targetPayload)
-	case p.Gates.PlatformTemplate == Yes && p.WillWrite() != Yes:
+	case p.Gates.PlatformTemplate == Yes && writesWorkload != Yes:
 		return "The machine template changes: the next reconcile switches to the new template and the nodes roll; their payload stays " + targetPayload + "."
-	case p.WillWrite() == Yes:
+	case writesWorkload == Yes:
 		return fmt.Sprintf("A change was requested%s: the next reconcile creates payload %s, and the nodes roll to it.", p.changeText(), targetPayload)
-	case p.WillWrite() == Unknown:
+	case writesWorkload == Unknown:
 		return "A change was requested, but the input does not show the rollout's progress."
+	}
+	return p.runningRolloutSentence(targetPayload)
+}
+
+// runningRolloutSentence describes a rollout whose payload the workload already has.
+func (p *Pool) runningRolloutSentence(targetPayload string) string {
+	switch {
 	case p.Rollout.Complete == Yes:
 		return fmt.Sprintf("The rollout to payload %s is complete, but the NodePool does not record that yet.", targetPayload)
 	case p.State == AdoptedRollout:

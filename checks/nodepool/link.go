@@ -17,9 +17,8 @@ type linker struct {
 	snapshot *model.Snapshot
 	params   Parameters
 	// childrenByPool has the annotated objects by kind and then by the pool's "namespace/name".
-	childrenByPool map[model.GroupKind]map[string][]*model.Object
-	// The keys are the namespace and name of the owner.
-	machineSetsByOwner, machinesByOwner map[[2]string][]*model.Object
+	childrenByPool                      map[model.GroupKind]map[string][]*model.Object
+	machineSetsByOwner, machinesByOwner map[ownerKey][]*model.Object
 	// payloadKinds are the kinds named IgnitionPayload, in any API group.
 	payloadKinds []model.GroupKind
 	formulaCache *sync.Map
@@ -29,6 +28,8 @@ type linker struct {
 	relations           *health.Relations
 }
 
+type ownerKey struct{ namespace, name string }
+
 // hasDuplicateKeys reports whether an object's YAML repeats a key. Such an object is ignored, because
 // parsers disagree about its content.
 func hasDuplicateKeys(o *model.Object) bool { return len(o.Duplicates) > 0 }
@@ -37,7 +38,7 @@ func newLinker(s *model.Snapshot, params Parameters) linker {
 	l := linker{
 		snapshot: s, params: params,
 		childrenByPool:     map[model.GroupKind]map[string][]*model.Object{},
-		machineSetsByOwner: map[[2]string][]*model.Object{}, machinesByOwner: map[[2]string][]*model.Object{},
+		machineSetsByOwner: map[ownerKey][]*model.Object{}, machinesByOwner: map[ownerKey][]*model.Object{},
 		clustersByNamespace: map[string][]string{}, formulaCache: new(sync.Map), releases: releasesByCluster(s), relations: new(health.Relations),
 		payloadKinds: lists.Filter(s.Kinds(), func(gk model.GroupKind) bool { return gk.Kind == payloadKind }),
 	}
@@ -64,10 +65,10 @@ func groupByPool(list []*model.Object) map[string][]*model.Object {
 	return out
 }
 
-func indexByOwner(into map[[2]string][]*model.Object, list []*model.Object, ownerKind string) {
+func indexByOwner(into map[ownerKey][]*model.Object, list []*model.Object, ownerKind string) {
 	for _, o := range list {
 		if name, ok := ownerName(o, ownerKind); ok {
-			key := [2]string{o.Namespace, name}
+			key := ownerKey{namespace: o.Namespace, name: name}
 			into[key] = append(into[key], o)
 		}
 	}

@@ -8,9 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// nextActions describes in sentences what the operator does next with an explained pool, in order. The
-// workload is the pool's MachineDeployment or MachineSet, and EffectiveHash names the ignition payload
-// whose Secrets the operator maintains. Management-side content is what the operator adds to a payload.
+// nextActions describes in sentences what the HyperShift operator does next with an explained pool,
+// in order. It begins with whatever must end before the operator acts.
 func nextActions(p *Pool) []string {
 	out := []string{}
 	if p.Paused() && !p.Deleting() {
@@ -19,7 +18,7 @@ func nextActions(p *Pool) []string {
 	if p.ClusterMissing() {
 		out = append(out, fmt.Sprintf("Every reconcile fails until HostedCluster %s/%s exists; then:", p.Namespace, p.ClusterName))
 	}
-	if b, ok := p.Blocked(); ok && b.Holds() { // the failing condition will stop the next reconcile too
+	if b, ok := p.activeBlock(); ok {
 		out = append(out, fmt.Sprintf("Every reconcile stops at condition %s (%s) until the cause is fixed; then:", b.Type, b.Reason))
 	}
 	out = append(out, p.Health().Advice()...)

@@ -20,26 +20,55 @@ type Examined struct {
 	ClusterMissing bool
 }
 
-// examinePayload fills in p.Payload. It checks each readable payload against the hash in its Secret's
-// name, and compares the payloads with each other.
-func examinePayload(p *Pool) {
-	p.Payload = Payload{Verified: Unknown, Basis: "no payload is readable", Difference: []payload.Change{}}
-	payloadsByHash := map[string]*payload.Payload{}
+// examinePayloads checks the pool's readable ignition payloads, and compares the old with the new one.
+// The Secret token-workers-c3481e6f should hold a machine configuration that hashes to c3481e6f, together
+// with a suffix of values from the HostedCluster.
+func examinePayloads(p *Pool) Payload {
+	out := Payload{Difference: []payload.Change{}}
+	readable := map[string]*payload.Payload{}
 	for _, hash := range p.payloadHashes() {
 		s, ok := p.Secret(TokenSecret, hash)
 		if !ok {
 			continue
 		}
 		examined, content := p.checkPayloadHash(s)
-		p.Payload.Examined = append(p.Payload.Examined, examined)
+		out.Examined = append(out.Examined, examined)
 		if content != nil {
-			payloadsByHash[hash] = content
+			readable[hash] = content
 		}
 	}
+	out.Verified, out.Basis = p.summarizeVerification(out.Examined)
 
-	p.summarizeVerification()
-	p.comparePayloads(payloadsByHash)
-	p.Payload.Notes = append(hashNotes(p), userDataNotes(p)...)
+	if from, to := p.oldAndNewPayload(); from != to && readable[from] != nil && readable[to] != nil {
+		out.From, out.To = from, to
+		out.Difference = append(out.Difference, payload.Difference(readable[from], readable[to])...)
+	}
+	out.Notes = append(hashNotes(p), userDataNotes(p)...)
+	return out
+}
+
+// oldAndNewPayload returns the hashes of the payload that nodes run, and of the one that they will get.
+func (p *Pool) oldAndNewPayload() (from, to string) {
+	if rolloutStarted := p.Hashes.Deployed.Value == p.EffectiveHash; rolloutStarted {
+		return p.Hashes.Completed.Value, p.EffectiveHash
+	}
+	return p.Hashes.Deployed.Value, p.EffectiveHash
+}
+
+// summarizeVerification returns the result for the first readable payload that is in use. Without one,
+// it says why a payload could not be read.
+func (p *Pool) summarizeVerification(all []Examined) (verified Answer, reason string) {
+	for _, examined := range all {
+		if examined.State == payload.Readable && p.InUse(examined.Secret) {
+			return examined.Verified, examined.Why
+		}
+	}
+	for _, examined := range all {
+		if examined.State != payload.Absent && examined.State != payload.Readable {
+			return Unknown, fmt.Sprintf("the payload of %s is %s", examined.Secret.Name, examined.State)
+		}
+	}
+	return Unknown, "no payload is readable"
 }
 
 // payloadHashes returns the hashes of the payloads that the workload references, that the operator
@@ -50,26 +79,6 @@ func (p *Pool) payloadHashes() []string {
 
 func distinctNonEmpty(list ...string) []string {
 	return lists.Distinct(lists.Filter(list, func(text string) bool { return text != "" }))
-}
-
-// summarizeVerification copies to p.Payload the result for the first readable payload that is in use.
-// Without one, it records why a payload could not be read.
-func (p *Pool) summarizeVerification() {
-	result := &p.Payload
-	for _, examined := range result.Examined {
-		if examined.State == payload.Readable && p.InUse(examined.Secret) {
-			result.Verified = examined.Verified
-			result.Basis = examined.Why
-			return
-		}
-	}
-
-	for _, examined := range result.Examined {
-		if examined.State != payload.Absent && examined.State != payload.Readable {
-			result.Basis = fmt.Sprintf("the payload of %s is %s", examined.Secret.Name, examined.State)
-			return
-		}
-	}
 }
 
 // checkPayloadHash recomputes the hash of a token Secret's payload, and compares it with the hash in
@@ -178,27 +187,6 @@ func (p *Pool) otherNames(gk model.GroupKind, currentName func(payload.Cluster) 
 	current := currentName(payload.NewCluster(p.HostedCluster))
 	out := lists.FilterMap(p.Snapshot.List(gk, p.Namespace), func(o *model.Object) (string, bool) { return o.Name, o.Name != current && isCandidate(o) })
 	return out[:min(len(out), maxNames)]
-}
-
-// comparePayloads compares the payload that nodes run with the one that they will get (EffectiveHash).
-// They run the one that the workload references or, once the rollout has started, the completed one.
-func (p *Pool) comparePayloads(payloadsByHash map[string]*payload.Payload) {
-	from := p.Hashes.Deployed.Value
-	to := p.EffectiveHash
-	if from == to {
-		from = p.Hashes.Completed.Value
-	}
-
-	hasBoth := payloadsByHash[from] != nil && payloadsByHash[to] != nil
-	if from == to || !hasBoth {
-		return
-	}
-
-	p.Payload.From = from
-	p.Payload.To = to
-	if list := payload.Difference(payloadsByHash[from], payloadsByHash[to]); list != nil {
-		p.Payload.Difference = list
-	}
 }
 
 // InUse reports whether a Secret belongs to the payload that the workload references or that the

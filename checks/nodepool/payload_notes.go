@@ -3,18 +3,19 @@ package nodepool
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// hashNotes returns remarks for the report on what the pool's hashes show without any Secret. A payload
-// hash covers the machine configuration, followed by a suffix of values from the HostedCluster. The
-// hash function is reversible, so Suffix.Config can strip the suffix to get the hash of the
-// configuration alone. Operator builds differ in that suffix: each payload.Variant is one known formula
-// for it.
+// hashNotes returns remarks for the report on what the pool's hashes show without any Secret:
+//
+//	payload hash = FNV(machine configuration + suffix)
+//
+// The suffix has the release and values from the HostedCluster, so it is known. FNV can be run backwards,
+// so Suffix.Config strips it, and leaves the hash of the machine configuration. If that is the same for
+// the old nodes' payload (completed) and the MachineDeployment's (deployed), only the release changes.
+// Operator builds differ in the suffix: each payload.Variant is one known formula for it, the latest first.
 func hashNotes(p *Pool) []string {
 	if p.HostedCluster == nil || p.Ended() {
 		return nil
@@ -37,23 +38,6 @@ func hashNotes(p *Pool) []string {
 	}
 	out = append(out, p.deployedNote(completed, variants, formulaConfirmed)...)
 	return append(out, p.otherReleaseNotes(completed, variants[0].Suffix)...)
-}
-
-// userDataNotes describes user-data Secrets whose content names another payload or pool than their own.
-func userDataNotes(p *Pool) []string {
-	var out []string
-	for _, u := range p.UserData() {
-		if u.State != payload.Readable {
-			continue
-		}
-		if u.TargetHash != "" && u.TargetHash != u.Secret.Hash {
-			out = append(out, u.Secret.Name+" asks the ignition server for payload "+u.TargetHash+", not for the one in its name")
-		}
-		if !u.Pool { // its content does not name this pool
-			out = append(out, u.Secret.Name+" does not name "+p.ID()+" as its pool")
-		}
-	}
-	return out
 }
 
 // Formulas returns the possible hash suffixes for a release and the HostedCluster's current
@@ -133,62 +117,6 @@ func (p *Pool) otherReleaseNotes(completed payload.Hash, completedSuffix payload
 		if version, ok := releaseByHash[s.Hash]; ok {
 			out = append(out, fmt.Sprintf("%s fits the completed machine configuration in release %s", s.Name, version))
 		}
-	}
-	return out
-}
-
-// payloadActions says what a rollout changes on the nodes.
-func payloadActions(p *Pool) []string {
-	result := p.Payload
-	if result.From == "" || p.Ended() {
-		return nil
-	}
-	parts := lists.Map(result.Difference, ChangeText)
-	if len(parts) == 0 {
-		return []string{fmt.Sprintf("The machine configuration of %s and %s is the same; the hashes differ because of the release, the name of the pull secret or trust bundle, or the cluster configuration.", result.From, result.To)}
-	}
-	return []string{fmt.Sprintf("On the nodes the change from %s to %s is: %s.", result.From, result.To, strings.Join(parts, "; "))}
-}
-
-// ChangeText summarizes a change of the payload, including changed container images.
-func ChangeText(c payload.Change) string {
-	images := lists.FilterMap(c.Files, func(f payload.FileChange) (string, bool) {
-		return fmt.Sprintf("image of container %s from %s to %s", f.Container, f.From, f.To), f.From != ""
-	})
-	text := fmt.Sprintf("%s %s (%s)", c.Document, c.Change, c.Class)
-	if len(images) > 0 {
-		text += ", " + strings.Join(images, ", ")
-	}
-	return text
-}
-
-// Inspected is a user-data Secret with what its content asks of the ignition server.
-type Inspected struct {
-	Secret *Secret
-	State  payload.State
-	payload.UserData
-}
-
-// UserData inspects the user-data Secrets of the payloads that the workload references and that the
-// operator maintains.
-func (p *Pool) UserData() []Inspected {
-	var out []Inspected
-	for _, h := range []string{p.Hashes.Deployed.Value, p.EffectiveHash} {
-		s, ok := p.Secret(UserDataSecret, h)
-		if h == "" || !ok {
-			continue
-		}
-		if slices.ContainsFunc(out, func(i Inspected) bool { return i.Secret == s }) {
-			continue
-		}
-
-		var token *model.Object
-		if t, ok := p.Secret(TokenSecret, h); ok {
-			token = t.Object
-		}
-
-		u, state := payload.InspectUserData(s.Object, token, p.ID())
-		out = append(out, Inspected{s, state, u})
 	}
 	return out
 }

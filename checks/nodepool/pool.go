@@ -89,6 +89,9 @@ type Completeness struct {
 	HostedCluster, Workload, Revisions, Machines, Secrets bool
 }
 
+// inputHasAllSecrets reports whether a Secret that the input lacks is known not to exist.
+func (p *Pool) inputHasAllSecrets() bool { return p.Has.Secrets }
+
 // ID returns "namespace/name", the value of AnnotationNodePool on the pool's objects.
 func (p *Pool) ID() string { return p.Namespace + "/" + p.Name }
 

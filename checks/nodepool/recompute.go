@@ -8,85 +8,85 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-// computeRolloutHash computes the current rollout hash (the hash of what users request) from readable
-// ignition payloads, if possible. Operator builds differ in their formula, so it first calibrates: it
-// looks for the formula that turns the payload of the last completed rollout into the rollout hash that
-// the pool recorded then (the baseline). It then applies that formula to the requested payload. The API
-// server proxy's manifest, which the operator adds, is left out of both (HashWithoutProxy).
-func computeRolloutHash(p *Pool) {
-	if p.Hashes.Rollout.Known || !p.Versions.Requested.Set() {
-		return
-	}
-	if p.HostedCluster == nil || ContentCounts(p.Object) { // no formula is known that hashes trust bundles
-		return
-	}
-
-	baseline, ok := payload.ParseHash(p.Hashes.RolloutBaseline.Value)
-	completedToken, completedPayload, found := p.readPayload(p.Hashes.Completed.Value)
-	if !ok || !found {
-		return
-	}
-
-	in, err := p.rolloutInputs(p.Versions.Completed.Value, completedPayload)
-	if err != nil {
-		return
-	}
-
-	calibration := payload.Calibrate(completedPayload.HashWithoutProxy(), in, baseline, nil)
-	requestedToken, requestedPayload := p.findRequestedPayload(calibration, in, completedToken, completedPayload)
-	if requestedPayload == nil {
-		return
-	}
-
-	in, err = p.rolloutInputs(p.Versions.Requested.Value, requestedPayload)
-	if err != nil {
-		return
-	}
-	if h, ok := calibration.Hash(requestedPayload.HashWithoutProxy(), in); ok {
-		p.Hashes.Rollout = knownFact(h.String(), fmt.Sprintf(
-			"computed from the payload of %s with the formula that turns %s into the recorded baseline", requestedToken.Name, completedToken.Name))
-	}
+// tokenPayload is a readable ignition payload with the name of the token Secret that holds it.
+type tokenPayload struct {
+	secretName string
+	content    *payload.Payload
 }
 
-func (p *Pool) rolloutInputs(version string, content *payload.Payload) (payload.RolloutInputs, error) {
-	stream := payload.Stream(p.Object.Get("spec", "osImageStream", "name").Text(), version, content.Runc())
-	return payload.NewCluster(p.HostedCluster).Rollout(version, stream)
+// computeRolloutHash computes the rollout hash of the NodePool's present spec, which no object records.
+// That hash covers the payload without the API server proxy, which the operator adds by itself.
+//
+// Builds of the HyperShift operator differ in their formula, so it is found from a known pair:
+//
+//	payload of the last completed rollout  -- which formula? -->  the hash recorded then (the baseline)
+//	payload of the present spec            -- that formula   -->  the result
+func computeRolloutHash(p *Pool) (Fact, bool) {
+	hashesTrustBundles := ContentCounts(p.Object) // no formula is known for such a pool
+	if !p.Versions.Requested.Set() || p.HostedCluster == nil || hashesTrustBundles {
+		return Fact{}, false
+	}
+	baseline, hasBaseline := payload.ParseHash(p.Hashes.RolloutBaseline.Value)
+	completed, readable := p.readPayload(p.Hashes.Completed.Value)
+	if !hasBaseline || !readable {
+		return Fact{}, false
+	}
+	completedInputs, err := p.rolloutInputs(p.Versions.Completed.Value, completed.content)
+	if err != nil {
+		return Fact{}, false
+	}
+	formulas := payload.Calibrate(completed.content.HashWithoutProxy(), completedInputs, baseline, nil)
+
+	requested, found := p.findRequestedPayload(formulas, completedInputs, completed)
+	if !found {
+		return Fact{}, false
+	}
+	requestedInputs, err := p.rolloutInputs(p.Versions.Requested.Value, requested.content)
+	if err != nil {
+		return Fact{}, false
+	}
+	hash, formulasAgree := formulas.Hash(requested.content.HashWithoutProxy(), requestedInputs)
+	if !formulasAgree {
+		return Fact{}, false
+	}
+	basis := fmt.Sprintf("computed from the payload of %s with the formula that turns %s into the recorded baseline", requested.secretName, completed.secretName)
+	return knownFact(hash.String(), basis), true
 }
 
-func (p *Pool) readPayload(hash string) (*Secret, *payload.Payload, bool) {
+func (p *Pool) readPayload(hash string) (tokenPayload, bool) {
 	s, ok := p.Secret(TokenSecret, hash)
 	if !ok {
-		return nil, nil, false
+		return tokenPayload{}, false
 	}
-	text, state := payload.Read(s.Object)
-	return s, text, state == payload.Readable
+	content, state := payload.Read(s.Object)
+	return tokenPayload{secretName: s.Name, content: content}, state == payload.Readable
 }
 
-// findRequestedPayload returns a token Secret and its payload that have the currently requested
-// configuration. That is the completed payload while UpdatingConfig is False, or else one whose hash is
-// in the condition's message.
-func (p *Pool) findRequestedPayload(calibration payload.Calibration, in payload.RolloutInputs, completedToken *Secret, completedPayload *payload.Payload) (*Secret, *payload.Payload) {
+// findRequestedPayload returns a payload that has the currently requested configuration. That is the
+// completed payload while UpdatingConfig is False, or else one whose hash ends the condition's message.
+func (p *Pool) findRequestedPayload(formulas payload.Calibration, in payload.RolloutInputs, completed tokenPayload) (tokenPayload, bool) {
 	updating, ok := p.Current(UpdatingConfig)
 	switch {
-	case !ok:
-		return nil, nil
+	case !ok, updating.False() && updating.Reason == InPlaceFailed:
+		return tokenPayload{}, false
 	case updating.False():
-		if updating.Reason == InPlaceFailed {
-			return nil, nil
-		}
-		return completedToken, completedPayload
+		return completed, true
 	}
-
 	for _, s := range p.Secrets {
 		candidate, state := payload.Read(s.Object)
 		if s.Role != TokenSecret || state != payload.Readable {
 			continue
 		}
-		if h, ok := calibration.HashWithoutVersion(candidate.HashWithoutProxy(), in); ok && h.String() == lastWord(updating.Message) {
-			return s, candidate
+		if h, ok := formulas.HashWithoutVersion(candidate.HashWithoutProxy(), in); ok && h.String() == lastWord(updating.Message) {
+			return tokenPayload{secretName: s.Name, content: candidate}, true
 		}
 	}
-	return nil, nil
+	return tokenPayload{}, false
+}
+
+func (p *Pool) rolloutInputs(version string, content *payload.Payload) (payload.RolloutInputs, error) {
+	stream := payload.Stream(p.Object.Get("spec", "osImageStream", "name").Text(), version, content.Runc())
+	return payload.NewCluster(p.HostedCluster).Rollout(version, stream)
 }
 
 // AppendedEndpoint detects an operator upgrade that added the API endpoint to the hash formula, without

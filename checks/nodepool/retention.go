@@ -20,20 +20,20 @@ func (sp secretPredictor) outcomeWithoutJanitor(s secretRef, w *possibleWorld) s
 	case s.hasHash(w.deployedHash()):
 		return sp.outcomeOfUnmaintainedDeployed(w)
 	case sp.useOf(s).needed == Yes:
-		return secretOutcome{Kept, "", "a Machine or MachineSet references this Secret" + noCleanup}
+		return secretOutcome{Fate: Kept, because: "a Machine or MachineSet references this Secret" + noCleanup}
 	case isKeptByJanitor(s, w):
-		return secretOutcome{Kept, "", "this Secret belongs to the pool's newest or last completed payload" + noCleanup}
+		return secretOutcome{Fate: Kept, because: "this Secret belongs to the pool's newest or last completed payload" + noCleanup}
 	case s.role == UserDataSecret && s.hasHash(w.completedHash()):
-		return secretOutcome{Kept, "", "the machines that the rollout replaces have booted with this Secret" + noCleanup}
+		return secretOutcome{Fate: Kept, because: "the machines that the rollout replaces have booted with this Secret" + noCleanup}
 	case sp.useOf(s).needed == Unknown:
-		return secretOutcome{UnknownFate, "", "the operator does not clean up old Secrets on this platform, and the input may lack a Machine or MachineSet that needs this Secret"}
+		return secretOutcome{Fate: UnknownFate, because: "the operator does not clean up old Secrets on this platform, and the input may lack a Machine or MachineSet that needs this Secret"}
 	}
 
 	reason := "this Secret belongs to an earlier payload"
 	if referrers := sp.useOf(s).referrers; len(referrers) > 0 {
 		reason += ", which " + referrers[0].Kind + " " + referrers[0].Name + " still references"
 	}
-	return secretOutcome{Leftover, "", reason + noCleanup}
+	return secretOutcome{Fate: Leftover, because: reason + noCleanup}
 }
 
 // outcomeWithJanitor predicts what secret cleanup does: it keeps the Secrets of the hashes that the
@@ -43,11 +43,11 @@ func (sp secretPredictor) outcomeWithJanitor(s secretRef, w *possibleWorld) secr
 	case s.hasHash(w.deployedHash()) && isKeptByJanitor(s, w):
 		return sp.outcomeOfUnmaintainedDeployed(w)
 	case isKeptByJanitor(s, w):
-		return secretOutcome{Kept, "", "the operator keeps the Secrets of this payload, because it is the pool's newest or last completed one"}
+		return secretOutcome{Fate: Kept, because: "the operator keeps the Secrets of this payload, because it is the pool's newest or last completed one"}
 	case s.role == TokenSecret:
-		return secretOutcome{Expiring, "", "the HyperShift operator will set this Secret to expire in 2 hours, because the pool has switched to a different payload"}
+		return secretOutcome{Fate: Expiring, because: "the HyperShift operator will set this Secret to expire in 2 hours, because the pool has switched to a different payload"}
 	}
-	return secretOutcome{Deleted, "", "the HyperShift operator will delete this Secret, because the pool has switched to a different payload"}
+	return secretOutcome{Fate: Deleted, because: "the HyperShift operator will delete this Secret, because the pool has switched to a different payload"}
 }
 
 // isKeptByJanitor reports whether the Secret has the current hash or, for newer operators (those with a
@@ -77,14 +77,14 @@ func (sp secretPredictor) useOf(s secretRef) secretUse {
 	}
 
 	// A machine names the user data, which holds the token.
-	search := references.Find(sp.Snapshot, sp.ControlPlaneNamespace, s.name, SecretName(UserDataSecret, sp.Name, s.hash))
+	search := references.Find(sp.pool.Snapshot, sp.pool.ControlPlaneNamespace, s.name, SecretName(UserDataSecret, sp.pool.Name, s.hash))
 	needsSecret := func(referrer *model.Object) bool { return sp.referrerNeeds(referrer, s.role) }
 
 	use := secretUse{needed: No, referrers: search.Referrers}
 	switch {
 	case slices.ContainsFunc(search.Referrers, needsSecret):
 		use.needed = Yes
-	case search.HasDuplicateKeys, !sp.showsAllMachines():
+	case search.HasDuplicateKeys, !sp.pool.showsAllMachines():
 		use.needed = Unknown
 	}
 	sp.useByName[s.name] = use
@@ -97,7 +97,7 @@ func (sp secretPredictor) referrerNeeds(referrer *model.Object, role SecretRole)
 	if referrer.GroupKind() == machineKind {
 		return role == UserDataSecret || newMachine(referrer).Node == ""
 	}
-	return newWorkload(referrer, sp.Object).hasReplicas()
+	return newWorkload(referrer, sp.pool.Object).hasReplicas()
 }
 
 // showsAllMachines reports whether the input has every Machine of the pool, and every MachineSet that

@@ -49,7 +49,7 @@ func unrelatedToPools(secret *model.Object) bool {
 }
 
 // hasAllTokens reports whether the input is taken to have all token Secrets of the pool.
-func (p *Pool) hasAllTokens() bool { return p.Has.Secrets || p.savedWithWholeNamespace() }
+func (p *Pool) hasAllTokens() bool { return p.inputHasAllSecrets() || p.savedWithWholeNamespace() }
 
 // partialSecretConstraints returns what an incomplete set of Secrets proves during an update. The
 // operator maintains the Secrets of one payload, the effective one. A selection cannot show which that

@@ -15,6 +15,10 @@ type secretRef struct {
 	observed *Secret
 }
 
+func (s secretRef) isInInput() bool { return s.observed != nil }
+
+func (s secretRef) hasExpiry() bool { return s.isInInput() && s.observed.hasExpiry() }
+
 func (s secretRef) hasHash(hash string) bool { return hash != "" && s.hash == hash }
 
 // secretsToPredict returns the pool's Secrets in the input, and those that its effective, deployed and

@@ -37,7 +37,7 @@ func (p *Pool) stepOfLastFailure() reconcile.Step {
 // that sets no condition (silentStop), a failing condition, or a pause.
 func (p *Pool) whereNextReconcileStops() reconcile.Stop {
 	stops := []reconcile.Stop{p.silentStop}
-	if block, _ := p.Blocked(); block.Holds() { // it is not corrected yet
+	if block, ok := p.activeBlock(); ok {
 		stops = append(stops, reconcile.Stop{Step: reconcile.StepOf(block.Type, block.Message), Message: "condition " + block.Type + " stops the operator"})
 	}
 	if p.Paused() {
@@ -46,7 +46,7 @@ func (p *Pool) whereNextReconcileStops() reconcile.Stop {
 
 	var first reconcile.Stop
 	for _, stop := range stops {
-		if reconcile.First(first.Step, stop.Step) != first.Step {
+		if isEarlier := reconcile.First(first.Step, stop.Step) != first.Step; isEarlier {
 			first = stop
 		}
 	}

@@ -29,13 +29,16 @@ func predictSecrets(p *Pool, possible []*possibleWorld) []Verdict {
 	return out
 }
 
-// secretPredictor predicts what happens to a pool's Secrets, which is their Fate. Three payload hashes
-// matter: the effective one (whose Secrets the operator maintains), the deployed one (which the
-// workload references) and the completed one (which last reached all nodes). A secretRef names a
-// Secret; its field observed is nil if the input lacks it. Has.Secrets is true if the input has all
-// Secrets.
+// secretPredictor predicts what happens to a NodePool's Secrets. Each ignition payload has a token and
+// a user-data Secret, and the HyperShift operator treats them by the payload's role. After a new spec.config:
+//
+//	the new payload  effective  each reconcile creates or refreshes its Secrets
+//	the old payload  completed  the reconcile retires it: the token gets an expiry, the user data is deleted
+//	any older one               the janitor, a separate controller, removes its Secrets
+//
+// The deployed payload is the one that the MachineDeployment references: first the old, then the new.
 type secretPredictor struct {
-	*Pool
+	pool *Pool
 	// stop is the step at which the next reconcile ends.
 	stop reconcile.Stop
 	// useByName caches the results of useOf.
@@ -43,13 +46,13 @@ type secretPredictor struct {
 }
 
 func newSecretPredictor(p *Pool) secretPredictor {
-	return secretPredictor{Pool: p, stop: p.whereNextReconcileStops(), useByName: map[string]secretUse{}}
+	return secretPredictor{pool: p, stop: p.whereNextReconcileStops(), useByName: map[string]secretUse{}}
 }
 
 // verdict merges a Secret's outcomes in all possible worlds. If they differ, it lists each as a
 // possibility.
 func (sp secretPredictor) verdict(s secretRef, possible []*possibleWorld) Verdict {
-	v := Verdict{Name: s.name, Role: s.role, Hash: s.hash, Observed: s.observed != nil}
+	v := Verdict{Name: s.name, Role: s.role, Hash: s.hash, Observed: s.isInInput()}
 	var outcomes []secretOutcome
 	for _, w := range possible {
 		if outcome := sp.outcome(s, w); !slices.Contains(outcomes, outcome) {
@@ -81,10 +84,10 @@ func (sp secretPredictor) verdict(s secretRef, possible []*possibleWorld) Verdic
 // reasonsInEveryWorld returns the reasons that apply in every world.
 func (sp secretPredictor) reasonsInEveryWorld(s secretRef) []string {
 	var out []string
-	if s.observed == nil && !sp.Has.Secrets {
-		out = append(out, "this Secret is expected but was not seen, because the input does not have all Secrets of namespace "+sp.ControlPlaneNamespace)
+	if !s.isInInput() && !sp.pool.inputHasAllSecrets() {
+		out = append(out, "this Secret is expected but was not seen, because the input does not have all Secrets of namespace "+sp.pool.ControlPlaneNamespace)
 	}
-	if sp.Paused() {
+	if sp.pool.Paused() {
 		out = append(out, "while the pool is paused, the operator only cleans up old Secrets")
 	}
 	return out
@@ -96,20 +99,15 @@ func (sp secretPredictor) outcome(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
 	case !sp.stop.Step.WritesSecrets():
 		return sp.outcomeWhileStopped(s, w)
-	case s.name == SecretName(s.role, sp.Name, w.Effective):
+	case s.name == SecretName(s.role, sp.pool.Name, w.Effective):
 		return sp.outcomeOfEffective(s, w)
-	case s.observed == nil:
+	case !s.isInInput():
 		return sp.outcomeIfAbsent(s, w)
-	case sp.isRetiredByReconcile(s, w):
-		if outcome, removed := sp.outcomeOfRetired(s); removed {
-			return outcome
-		}
-	}
-
-	if s.observed.Marked { // it has an expiry annotation, which only the effective token loses
+	case sp.isRetiredByReconcile(s, w) && !sp.isRetainedByPlatform(s):
+		return sp.outcomeOfRetired(s)
+	case s.hasExpiry():
 		return sp.outcomeOfExpiringToken(s)
-	}
-	if !w.Janitor {
+	case !w.Janitor:
 		return sp.outcomeWithoutJanitor(s, w)
 	}
 	return sp.outcomeWithJanitor(s, w)
@@ -118,53 +116,44 @@ func (sp secretPredictor) outcome(s secretRef, w *possibleWorld) secretOutcome {
 // outcomeWhileStopped applies while reconciles stop before they write Secrets. Only the janitor and the
 // ignition server still act.
 func (sp secretPredictor) outcomeWhileStopped(s secretRef, w *possibleWorld) secretOutcome {
+	assumedToExist := s.hasHash(w.deployedHash()) && !sp.pool.inputHasAllSecrets()
 	switch {
-	case s.observed == nil:
-		if outcome, known := sp.outcomeIfAbsentWhileStopped(s, w); known {
-			return outcome
-		}
-	case s.observed.Marked:
+	case !s.isInInput() && !assumedToExist:
+		return sp.outcomeIfAbsentWhileStopped(s, w)
+	case s.hasExpiry():
 		return sp.outcomeOfExpiringToken(s)
-	}
-
-	switch {
 	case sp.stop.Step.StopsJanitor():
-		return secretOutcome{Kept, "", "this Secret is neither refreshed nor cleaned up while " + sp.stop.Message}
-	case sp.silentStop.Step.StopsJanitor(): // a later mistake, which only the janitor reaches
-		return secretOutcome{Kept, "", "this Secret is neither refreshed nor cleaned up while " + sp.silentStop.Message}
+		return secretOutcome{Fate: Kept, because: "this Secret is neither refreshed nor cleaned up while " + sp.stop.Message}
+	case sp.pool.silentStop.Step.StopsJanitor(): // a mistake in the spec that the reconcile does not reach, but the janitor does
+		return secretOutcome{Fate: Kept, because: "this Secret is neither refreshed nor cleaned up while " + sp.pool.silentStop.Message}
 	case !w.Janitor:
 		return sp.outcomeWithoutJanitor(s, w)
 	}
 	return sp.outcomeWithJanitor(s, w)
 }
 
-// outcomeIfAbsentWhileStopped handles a Secret that the input lacks. It returns false if the Secret is
-// expected to exist all the same.
-func (sp secretPredictor) outcomeIfAbsentWhileStopped(s secretRef, w *possibleWorld) (outcome secretOutcome, known bool) {
-	deployed := s.hasHash(w.deployedHash())
-	switch {
-	case deployed && !sp.Has.Secrets: // the input's Secrets may be incomplete
-		return secretOutcome{}, false
-	case s.hasHash(w.completedHash()) && !sp.Has.Secrets:
-		return sp.outcomeIfAbsent(s, w), true
-	case deployed, s.hasHash(w.Effective):
-		return secretOutcome{Missing, "", "this Secret is needed, but is not created while " + sp.stop.Message}, true
+// outcomeIfAbsentWhileStopped handles a Secret that the input lacks, and that no reconcile will create.
+func (sp secretPredictor) outcomeIfAbsentWhileStopped(s secretRef, w *possibleWorld) secretOutcome {
+	needed := s.hasHash(w.deployedHash()) || s.hasHash(w.Effective)
+	mayExistUnseen := s.hasHash(w.completedHash()) && !sp.pool.inputHasAllSecrets()
+	if needed && !mayExistUnseen {
+		return secretOutcome{Fate: Missing, because: "this Secret is needed, but is not created while " + sp.stop.Message}
 	}
-	return sp.outcomeIfAbsent(s, w), true
+	return sp.outcomeIfAbsent(s, w)
 }
 
 func (sp secretPredictor) outcomeOfEffective(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
-	case s.observed != nil && s.observed.Marked:
-		return secretOutcome{Kept, "", "the operator maintains this Secret, and removes its expiry annotation at the next reconcile"}
-	case s.observed != nil:
-		return secretOutcome{Kept, "", "the operator keeps this Secret up to date on every reconcile"}
-	case sp.Has.Secrets:
-		return secretOutcome{Created, "", "this Secret does not exist yet, and the operator creates it at the next reconcile"}
+	case s.hasExpiry():
+		return secretOutcome{Fate: Kept, because: "the operator maintains this Secret, and removes its expiry annotation at the next reconcile"}
+	case s.isInInput():
+		return secretOutcome{Fate: Kept, because: "the operator keeps this Secret up to date on every reconcile"}
+	case sp.pool.inputHasAllSecrets():
+		return secretOutcome{Fate: Created, because: "this Secret does not exist yet, and the operator creates it at the next reconcile"}
 	case w.Effective == w.deployedHash(), w.Effective == w.completedHash():
-		return secretOutcome{Kept, "", "the operator keeps this Secret up to date on every reconcile"}
+		return secretOutcome{Fate: Kept, because: "the operator keeps this Secret up to date on every reconcile"}
 	}
-	return secretOutcome{Created, "", "the operator creates this Secret at the next reconcile if it is missing"}
+	return secretOutcome{Fate: Created, because: "the operator creates this Secret at the next reconcile if it is missing"}
 }
 
 // outcomeIfAbsent handles a Secret of the deployed or completed hash that the input lacks. Unless the
@@ -174,29 +163,29 @@ func (sp secretPredictor) outcomeIfAbsent(s secretRef, w *possibleWorld) secretO
 	ofCompletedPayload := s.hasHash(w.completedHash())
 
 	switch {
-	case sp.Has.Secrets && ofDeployedPayload:
-		return secretOutcome{Missing, "", sp.WorkloadName() + " needs this Secret, but the Secret does not exist, and the operator maintains only those of another payload"}
-	case sp.Has.Secrets && ofCompletedPayload:
-		return secretOutcome{Deleted, "", "this Secret belongs to the last completed rollout, and was already deleted"}
+	case sp.pool.inputHasAllSecrets() && ofDeployedPayload:
+		return secretOutcome{Fate: Missing, because: sp.pool.WorkloadName() + " needs this Secret, but the Secret does not exist, and the operator maintains only those of another payload"}
+	case sp.pool.inputHasAllSecrets() && ofCompletedPayload:
+		return secretOutcome{Fate: Deleted, because: "this Secret belongs to the last completed rollout, and was already deleted"}
 	case sp.isRetiredByReconcile(s, w):
-		if outcome, removed := sp.outcomeOfRetired(s); removed {
-			return outcome
+		if !sp.isRetainedByPlatform(s) {
+			return sp.outcomeOfRetired(s)
 		}
-		return secretOutcome{Kept, "", "on this platform, the operator keeps the user data of the last completed rollout while machines may use it"}
+		return secretOutcome{Fate: Kept, because: "on this platform, the operator keeps the user data of the last completed rollout while machines may use it"}
 	case ofDeployedPayload:
 		return sp.outcomeOfUnmaintainedDeployed(w)
 	case ofCompletedPayload && w.hasRolloutHash():
-		return secretOutcome{Kept, "", "the operator keeps the Secrets of the last completed rollout"}
+		return secretOutcome{Fate: Kept, because: "the operator keeps the Secrets of the last completed rollout"}
 	}
-	return secretOutcome{UnknownFate, "", "this Secret is not in the input, and the operator does not maintain it"}
+	return secretOutcome{Fate: UnknownFate, because: "this Secret is not in the input, and the operator does not maintain it"}
 }
 
 // outcomeOfUnmaintainedDeployed handles the workload's Secrets when another hash is the effective one.
 func (sp secretPredictor) outcomeOfUnmaintainedDeployed(w *possibleWorld) secretOutcome {
 	if w.State == SupersededRollout {
-		return secretOutcome{Kept, "", "the operator cleans up this Secret once " + sp.WorkloadName() + " no longer references it"}
+		return secretOutcome{Fate: Kept, because: "the operator cleans up this Secret once " + sp.pool.WorkloadName() + " no longer references it"}
 	}
-	return secretOutcome{Kept, "", "the operator keeps this Secret because " + sp.WorkloadName() + " references it, but does not refresh it"}
+	return secretOutcome{Fate: Kept, because: "the operator keeps this Secret because " + sp.pool.WorkloadName() + " references it, but does not refresh it"}
 }
 
 // isRetiredByReconcile reports whether a requested change makes the operator expire or delete s.
@@ -204,19 +193,19 @@ func (sp secretPredictor) isRetiredByReconcile(s secretRef, w *possibleWorld) bo
 	return s.hasHash(w.completedHash()) && w.retiresCompletedSecrets(w.Outdated)
 }
 
-// outcomeOfRetired returns what a reconcile does to a Secret of the completed hash. removed is false
-// for user-data that the platform keeps.
-func (sp secretPredictor) outcomeOfRetired(s secretRef) (outcome secretOutcome, removed bool) {
-	marked := s.observed != nil && s.observed.Marked
+func (sp secretPredictor) isRetainedByPlatform(s secretRef) bool {
+	return s.role != TokenSecret && sp.pool.retainsUserData()
+}
+
+// outcomeOfRetired returns what a reconcile does to a Secret of the completed payload.
+func (sp secretPredictor) outcomeOfRetired(s secretRef) secretOutcome {
 	switch {
-	case s.role == TokenSecret && marked:
-		return sp.outcomeOfExpiringToken(s), true
+	case s.role == TokenSecret && s.hasExpiry():
+		return sp.outcomeOfExpiringToken(s)
 	case s.role == TokenSecret:
-		return secretOutcome{Expiring, "", "the next reconcile sets this Secret to expire in 2 hours, because a requested change replaces its payload"}, true
-	case sp.retainsUserData():
-		return secretOutcome{}, false
+		return secretOutcome{Fate: Expiring, because: "the next reconcile sets this Secret to expire in 2 hours, because a requested change replaces its payload"}
 	}
-	return secretOutcome{Deleted, "", "the next reconcile deletes this Secret, because a requested change replaces its payload"}, true
+	return secretOutcome{Fate: Deleted, because: "the next reconcile deletes this Secret, because a requested change replaces its payload"}
 }
 
 func (sp secretPredictor) outcomeOfExpiringToken(s secretRef) secretOutcome {
@@ -227,10 +216,10 @@ func (sp secretPredictor) outcomeOfExpiringToken(s secretRef) secretOutcome {
 	}
 
 	switch {
-	case !s.observed.Expired(sp.Timer().NowFor(expires)):
-		return secretOutcome{Expiring, at, "the ignition server deletes this Secret after the time in its expiry annotation"}
+	case !s.observed.Expired(sp.pool.Timer().NowFor(expires)):
+		return secretOutcome{Fate: Expiring, expiresAt: at, because: "the ignition server deletes this Secret after the time in its expiry annotation"}
 	case expires.IsZero():
-		return secretOutcome{ExpiredFate, "", "the expiry annotation is not a valid time, so the ignition server treats this Secret as expired and deletes it on its next check"}
+		return secretOutcome{Fate: ExpiredFate, because: "the expiry annotation is not a valid time, so the ignition server treats this Secret as expired and deletes it on its next check"}
 	}
-	return secretOutcome{ExpiredFate, at, "this Secret has expired, and the ignition server deletes it on its next check, which can take hours"}
+	return secretOutcome{Fate: ExpiredFate, expiresAt: at, because: "this Secret has expired, and the ignition server deletes it on its next check, which can take hours"}
 }
