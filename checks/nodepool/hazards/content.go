@@ -7,14 +7,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-// hashedContent describes an object that the HostedCluster references, such as its pull secret, and
-// whose content hash the token Secret records under key.
+// hashedContent describes the HostedCluster's pull secret or trust bundle. HyperShift normally rolls
+// nodes only if the name of such an object changes, so a user who rotates a certificate in place leaves
+// them with the old one. That can be detected, because the pool's token Secret has a hash of the content.
 type hashedContent struct {
-	key, description string
-	nameIn           func(payload.Cluster) string
-	// affectsPoolHash reports whether a NodePool's hashes cover the content. It may be nil.
+	// key is where the token Secret has the hash, such as "pull-secret-hash".
+	key string
+	// description names the object in messages.
+	description string
+	// nameIn returns the object's name in the HostedCluster, or "".
+	nameIn func(payload.Cluster) string
+	// hash finds the object in the input, and hashes its present content.
+	hash func(name string) (hash string, o *model.Object, ok bool)
+	// affectsPoolHash reports whether a new content does roll the nodes of a NodePool. Nil means never.
 	affectsPoolHash func(*model.Object) bool
-	hash            func(name string) (hash string, o *model.Object, ok bool)
 	// mayBeSynced is true for a pull secret that HyperShift may copy to the existing nodes.
 	mayBeSynced bool
 }
@@ -64,17 +70,4 @@ func checkContent(p *nodepool.Pool, out *model.Sink, content hashedContent) {
 		f.Fix = fix
 		out.Report(f)
 	}
-}
-
-const (
-	pullSecretHead  = "apiVersion: v1\nkind: Secret\nmetadata: {name: demo-pull-secret, namespace: clusters}\n"
-	trustBundleHead = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: user-ca, namespace: clusters}\n"
-)
-
-// contentExample returns an example of an idle pool with the given pull secret or trust bundle. Its
-// token Secret records the hashes of {"auths":{"example.com":{}}} and test-ca-bundle.
-func contentExample(content string) model.Example {
-	return example("", sampleCluster+sampleSettled+"---\n"+content,
-		"  platform: {type: Azure}\n---\n", "  additionalTrustBundle: {name: user-ca}\n  platform: {type: Azure}\n---\n",
-		userDataItemStart, "  stringData: {pull-secret-hash: \"b6059933\", additional-trust-bundle-hash: \"196fecff\"}\n"+userDataItemStart)
 }

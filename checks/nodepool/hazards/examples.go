@@ -151,3 +151,16 @@ var updatedCluster = strings.Replace(sampleCluster, "---\n", `status:
     - {state: Completed, version: 4.18.5}
 ---
 `, 1)
+
+const (
+	pullSecretHead  = "apiVersion: v1\nkind: Secret\nmetadata: {name: demo-pull-secret, namespace: clusters}\n"
+	trustBundleHead = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: user-ca, namespace: clusters}\n"
+)
+
+// contentExample returns an example of an idle pool with the given pull secret or trust bundle. Its
+// token Secret records the hashes of {"auths":{"example.com":{}}} and test-ca-bundle.
+func contentExample(content string) model.Example {
+	return example("", sampleCluster+sampleSettled+"---\n"+content,
+		"  platform: {type: Azure}\n---\n", "  additionalTrustBundle: {name: user-ca}\n  platform: {type: Azure}\n---\n",
+		userDataItemStart, "  stringData: {pull-secret-hash: \"b6059933\", additional-trust-bundle-hash: \"196fecff\"}\n"+userDataItemStart)
+}

@@ -21,8 +21,8 @@ var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("--assume hash=8d3fc104", sampleCluster+samplePool+sampleWorkload, "4.18.5", "4.23.1",
 		"ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	// Report a pool whose deployed hash differs from the one that the operator computes now (Current),
-	// only because the formula (the list of inputs that an operator build hashes) has changed.
+	// Deployed is the hash that an earlier operator wrote to the MachineDeployment, and Current is the one
+	// that the operator computes now. No object records Current while its rollout is postponed.
 	hashes := p.Hashes
 	versions := p.Versions
 	defersPayloadOfUnknownHash := p.State == nodepool.ManagementDrift && !hashes.Current.Known
@@ -51,6 +51,7 @@ var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if !sameRelease || len(p.Payload.Difference) > 0 {
 		return
 	}
+	// A formula is the list of inputs that one build of the operator hashes.
 	if olderFormula, ok := payload.FormulaOnly(older, newer, p.Formulas(versions.Requested.Value)); ok {
 		out.Report(markAssumed(p, newFinding(p, p.Object, p.Object.Get("status", "conditions"), fmt.Sprintf(
 			"the hash of the nodes' payload changed from %s to %s, but its content appears to be the same. The HyperShift operator only computes the hash differently now (%s)",

@@ -28,8 +28,8 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleSettled),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	deployed := p.Evidence.Hashes.Deployed
-	noOtherPayload := deployed.Absent() || deployed.Is(p.EffectiveHash)
-	if p.Ended() || noOtherPayload {
+	deployedIsRefreshed := deployed.Is(p.EffectiveHash)
+	if p.Ended() || deployed.Absent() || deployedIsRefreshed {
 		return
 	}
 	if !deployed.Known {
@@ -49,9 +49,12 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	}
 }}
 
-// stillBootsDeployedPayload returns whether machines may still be created with the deployed payload
-// (the one that the pool's workload references), although the operator refreshes the Secrets of another
-// one (EffectiveHash). In state CompletedDrift, it refreshes the one that last reached all nodes.
+// stillBootsDeployedPayload returns whether machines may still be created with the payload that the
+// MachineDeployment references, although the operator refreshes the token of another one. That is so
+// during an unfinished rollout, and in the state CompletedDrift:
+//
+//	MachineDeployment       user-data-workers-8d3fc104  new machines boot from this Secret
+//	last completed rollout  user-data-workers-c3481e6f  the operator refreshes only this one
 func stillBootsDeployedPayload(p *nodepool.Pool) nodepool.Answer {
 	hashes := p.Evidence.Hashes
 	completedIsNotDeployed := hashes.Completed.Known && hashes.Completed.Value != hashes.Deployed.Value

@@ -48,8 +48,8 @@ type RolloutFormula struct {
 	endpoint func(RolloutInputs) string
 }
 
-// RolloutFormulas lists the candidates. The first is that of openshift/hypershift f5e967b312.
-// The others are that of 1a91907c4a, which appends the endpoint, in each of its forms.
+// RolloutFormulas lists the candidates. The first hashes no API server endpoint (openshift/hypershift
+// f5e967b312). The others append it (1a91907c4a), each in one of the forms that it can be written in.
 func RolloutFormulas() []RolloutFormula {
 	out := []RolloutFormula{{ID: "1-none", endpoint: func(RolloutInputs) string { return "" }}}
 

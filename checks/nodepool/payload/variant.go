@@ -22,8 +22,9 @@ type Inputs struct {
 	OtherPullSecrets, OtherTrustBundles []string
 }
 
-// Variant is a candidate hash suffix, with how it differs from the suffix that the latest operator
-// builds from the current values. A formula is the way in which one operator build hashes.
+// Variant is a guess at the suffix with which a payload was hashed. A Secret can be months old, so its
+// hash may not follow from today's values: the pull secret may have been renamed since (Inputs), or an
+// older build of the operator may have left out the TLS profile (Formula).
 type Variant struct {
 	Suffix Suffix
 	// Formula says what another operator build would do differently.
@@ -113,7 +114,10 @@ func globalConfigForms(c Cluster, version string) ([]globalConfigForm, error) {
 	return list, nil
 }
 
-// withEmptyImportMode adds an empty imageStreamImportMode, which operators of early 2025 hashed.
+// withEmptyImportMode adds an empty imageStreamImportMode, which operators of early 2025 hashed:
+//
+//	..."registrySources":{}},"status":{}}
+//	..."registrySources":{},"imageStreamImportMode":""},"status":{}}
 func withEmptyImportMode(global string) string {
 	const field = `"imageStreamImportMode"`
 	end := `},"status":{}}` + "\n"
@@ -133,12 +137,12 @@ func withEmptyImportMode(global string) string {
 func withGlobalConfigs(v Variant, forms []globalConfigForm) []Variant {
 	var out []Variant
 	for _, form := range forms {
-		next := v.withSuffix(func(s *Suffix) { s.GlobalConfig = form.text })
-		next.addFormulaAndInputNotes(form.formulaNote, form.inputNote)
+		next := v.withFormulaNote(form.formulaNote).withInputNote(form.inputNote)
+		next.Suffix.GlobalConfig = form.text
 		out = append(out, next)
 		if next.Suffix.Stream != "" {
-			older := next.withSuffix(func(s *Suffix) { s.Stream = "" })
-			older.addFormulaAndInputNotes("no RHEL stream in the hash", "")
+			older := next.withFormulaNote("no RHEL stream in the hash")
+			older.Suffix.Stream = ""
 			out = append(out, older)
 		}
 	}
@@ -157,15 +161,14 @@ func withNames(v Variant, in Inputs) []Variant {
 	var out []Variant
 	for _, pullSecret := range slices.Concat([]string{pull}, in.OtherPullSecrets) {
 		for _, bundle := range bundles {
-			next := v.withSuffix(func(s *Suffix) {
-				s.PullSecret = pullSecret
-				s.TrustBundle = bundle
-			})
+			next := v
+			next.Formula, next.Inputs = slices.Clone(v.Formula), slices.Clone(v.Inputs)
+			next.Suffix.PullSecret, next.Suffix.TrustBundle = pullSecret, bundle
 			if pullSecret != pull {
-				next.addFormulaAndInputNotes("", "pull secret "+pullSecret)
+				next.Inputs = append(next.Inputs, "pull secret "+pullSecret)
 			}
 			if bundle != trust {
-				next.addFormulaAndInputNotes("", "trust bundle "+cmp.Or(bundle, "(none)"))
+				next.Inputs = append(next.Inputs, "trust bundle "+cmp.Or(bundle, "(none)"))
 			}
 			out = append(out, next)
 		}
@@ -173,20 +176,23 @@ func withNames(v Variant, in Inputs) []Variant {
 	return out
 }
 
-func (v Variant) withSuffix(edit func(*Suffix)) Variant {
-	edit(&v.Suffix)
-	v.Formula = slices.Clone(v.Formula)
-	v.Inputs = slices.Clone(v.Inputs)
+// withFormulaNote returns a copy of v with another difference in its formula. It ignores an empty note.
+func (v Variant) withFormulaNote(note string) Variant {
+	v.Formula = cloneWithNote(v.Formula, note)
 	return v
 }
 
-func (v *Variant) addFormulaAndInputNotes(formula, input string) {
-	if formula != "" {
-		v.Formula = append(v.Formula, formula)
+// withInputNote returns a copy of v with another difference in its inputs. It ignores an empty note.
+func (v Variant) withInputNote(note string) Variant {
+	v.Inputs = cloneWithNote(v.Inputs, note)
+	return v
+}
+
+func cloneWithNote(notes []string, note string) []string {
+	if note == "" {
+		return notes
 	}
-	if input != "" {
-		v.Inputs = append(v.Inputs, input)
-	}
+	return append(slices.Clone(notes), note)
 }
 
 // Fit returns the first variant that turns the hash of the MachineConfig text into the full hash.

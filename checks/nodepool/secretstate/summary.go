@@ -75,8 +75,7 @@ func allStatesMaintainSameSecrets(p *nodepool.Pool) bool {
 	return allAmong(p.Candidates, nodepool.NewRollout, nodepool.SupersededRollout)
 }
 
-// outcomeOf decides the Outcome from p.Candidates, the pool's possible states. p.EffectiveHash is set
-// only if all of them have the same effective payload.
+// outcomeOf returns the strongest statement that is true in all of the pool's possible states.
 func outcomeOf(p *nodepool.Pool) (outcome Outcome, payload string) {
 	deployed := p.Hashes.Deployed.Value
 	switch {
@@ -87,10 +86,13 @@ func outcomeOf(p *nodepool.Pool) (outcome Outcome, payload string) {
 	case p.HasNoSecretsYet():
 		return Created, ""
 	case p.EffectiveHash != "":
+		// All states maintain the same payload.
 		return effectiveOutcome(p), p.EffectiveHash
 	case allAmong(p.Candidates, replacingStates...):
+		// The operator wants the payload of the present spec, but no object shows its hash.
 		return Requested, ""
 	case allAmong(secretFatesOfPayload(p, deployed), nodepool.Kept), rollsToUnexpiringPayload(p):
+		// Machines boot from the deployed payload, but an edit that the input does not show may replace it.
 		return KeptForNow, deployed
 	case allAmong(p.Candidates, nodepool.Rolling, nodepool.WillRoll):
 		return Requested, ""
