@@ -3,14 +3,11 @@ package pools
 import (
 	"cmp"
 	"fmt"
-	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // comparedMachine is a control plane Machine with the result of comparing it with the desired spec. The
@@ -18,10 +15,10 @@ import (
 // controllers that run in the cluster.
 type comparedMachine struct {
 	object *model.Object
-	// upToDate is empty while it is undecided.
+	// upToDate is Unknown while it is undecided.
 	upToDate    nodepool.Answer
 	differences []engine.Difference
-	// reportedUpToDate is the Machine's own UpToDate condition, or empty if it has none.
+	// reportedUpToDate is the Machine's own UpToDate condition, or Unknown if it has none.
 	reportedUpToDate nodepool.Answer
 }
 
@@ -46,44 +43,16 @@ func (p *Pool) compareControlPlane() {
 	p.recordMachineStates(len(p.machines))
 	compared := p.compareControlPlaneMachines()
 	p.correctWithStatusCounters(compared)
-	p.totalMachines = len(compared)
+	p.recordControlPlaneMachines(compared)
 
-	upToDate := 0
-	outdated := 0
-	running := map[string]int{}
-	var newestOutdated *comparedMachine
-	for i, m := range compared {
-		running[m.object.Get("spec", "version").Text()]++
-		p.History = append(p.History, Revision{
-			At: m.object.Get("metadata", "creationTimestamp").Text(), Object: "Machine/" + m.object.Name,
-			Version: m.object.Get("spec", "version").Text(), Replicas: 1,
-		})
-		switch m.upToDate {
-		case nodepool.Yes:
-			upToDate++
-			p.markUpToDate(m.object)
-		case nodepool.No:
-			outdated++
-			if !p.rolloutStarted {
-				p.rolloutStarted = isDeleting(m.object) || isUpdatingInPlace(m.object)
-			}
-			if newestOutdated == nil || createdAt(m.object).After(createdAt(newestOutdated.object)) {
-				newestOutdated = &compared[i]
-			}
+	counts := countComparisons(compared)
+	if newest := newestOutdatedMachine(compared); newest != nil {
+		p.addCauses(newest.differences) // its differences explain the rollout
+		if counts.upToDate == 0 && newest.object == newestObject(p.machines) {
+			p.outdatedNewestObject = newest.object // a sign of an endless rollout
 		}
 	}
-
-	sortHistory(p.History)
-	p.Versions.Running = sortedVersionCounts(running)
-	p.Rollout.Available = availableCount(p.Object, p.machines, p.totalMachines)
-	if newestOutdated != nil {
-		p.addCauses(newestOutdated.differences) // its differences explain the rollout
-		if upToDate == 0 && newestOutdated.object == newestObject(p.machines) {
-			p.outdatedNewestObject = newestOutdated.object // a sign of an endless rollout
-		}
-	}
-
-	if upToDate+outdated < p.totalMachines {
+	if counts.undecided > 0 {
 		config := cmp.Or(p.machines[0].Get("spec", "bootstrap", "configRef", "kind").Text(), "bootstrap config")
 		p.noteMissing("pool-machines", "the input lacks the objects that the Machines were created from, and the control plane's status does not say which Machines are up to date",
 			"add the "+config+"s and infrastructure machines of namespace "+p.Namespace+" to the input")
@@ -91,23 +60,67 @@ func (p *Pool) compareControlPlane() {
 	}
 
 	p.comparedAllMachines = true
-	p.rolloutStarted = p.rolloutStarted || upToDate > 0
-	p.Rollout.UpToDate = &upToDate
-	p.Rollout.Old = &outdated
+	p.rolloutStarted = p.rolloutStarted || counts.upToDate > 0
+	p.Rollout.UpToDate = &counts.upToDate
+	p.Rollout.Old = &counts.outdated
 }
+
+// recordControlPlaneMachines records what is known even if some Machines are undecided.
+func (p *Pool) recordControlPlaneMachines(compared []comparedMachine) {
+	running := map[string]int{}
+	for _, m := range compared {
+		version := m.object.Get("spec", "version").Text()
+		running[version]++
+		p.History = append(p.History, Revision{
+			At: m.object.Get("metadata", "creationTimestamp").Text(), Object: "Machine/" + m.object.Name,
+			Version: version, Replicas: 1,
+		})
+		switch m.upToDate {
+		case nodepool.Yes:
+			p.markUpToDate(m.object)
+		case nodepool.No:
+			p.rolloutStarted = p.rolloutStarted || isDeleting(m.object) || isUpdatingInPlace(m.object)
+		}
+	}
+	sortHistory(p.History)
+	p.totalMachines = len(compared)
+	p.Versions.Running = sortedVersionCounts(running)
+	p.Rollout.Available = availableCount(p.Object, p.machines, p.totalMachines)
+}
+
+func newestOutdatedMachine(compared []comparedMachine) *comparedMachine {
+	var newest *comparedMachine
+	for i, m := range compared {
+		if m.upToDate == nodepool.No && (newest == nil || createdAt(m.object).After(createdAt(newest.object))) {
+			newest = &compared[i]
+		}
+	}
+	return newest
+}
+
+// machineInput says whether a comparison had the Machine's bootstrap config and infrastructure machine.
+type machineInput int
+
+const (
+	// inputIncomplete means that a difference may have been missed.
+	inputIncomplete machineInput = iota
+	// inputDeleted means that one of them does not exist, as just before a Machine is gone. Controllers
+	// treat it as equal.
+	inputDeleted
+	inputComplete
+)
 
 // compareControlPlaneMachines compares each Machine with the control plane's spec. If it finds no
 // difference, the Machine's own condition can still mark it as outdated.
 func (p *Pool) compareControlPlaneMachines() []comparedMachine {
 	out := make([]comparedMachine, len(p.machines))
 	for i, o := range p.machines {
-		m := comparedMachine{object: o}
-		var conclusive, configAndInfraExist bool
+		m := comparedMachine{object: o, upToDate: nodepool.Unknown, reportedUpToDate: nodepool.Unknown}
+		var input machineInput
 		if p.Object.GroupKind() == KubeadmPlaneKind {
-			m.differences, conclusive, configAndInfraExist = p.compareKubeadmMachine(o)
+			m.differences, input = p.compareKubeadmMachine(o)
 		} else {
-			m.differences, conclusive = p.compareNonKubeadmMachine(o)
-			configAndInfraExist = conclusive
+			m.differences, input = p.compareNonKubeadmMachine(o)
 		}
 
 		condition := conditions.Of(o).Get("UpToDate")
@@ -121,10 +134,10 @@ func (p *Pool) compareControlPlaneMachines() []comparedMachine {
 		switch {
 		case len(m.differences) > 0, isUpdatingInPlace(o):
 			m.upToDate = nodepool.No
-		case m.reportedUpToDate == nodepool.No && p.trustsOutdatedCondition(conclusive, configAndInfraExist):
+		case m.reportedUpToDate == nodepool.No && p.trustsOutdatedCondition(input):
 			m.upToDate = nodepool.No
 			m.differences = differenceFromCondition(condition)
-		case conclusive, m.reportedUpToDate == nodepool.Yes:
+		case input != inputIncomplete, m.reportedUpToDate == nodepool.Yes:
 			m.upToDate = nodepool.Yes
 		}
 		out[i] = m
@@ -135,18 +148,13 @@ func (p *Pool) compareControlPlaneMachines() []comparedMachine {
 // trustsOutdatedCondition reports whether a Machine's own condition overrides a comparison that found no
 // difference. It does if the comparison lacked input, or if controllers of another release have seen
 // the current spec.
-func (p *Pool) trustsOutdatedCondition(conclusive, configAndInfraExist bool) bool {
-	if !conclusive {
-		return true
-	}
-	if !configAndInfraExist {
-		return false
-	}
-	return isStatusCurrent(p.Object) && !p.Controllers.hasAge(Same)
+func (p *Pool) trustsOutdatedCondition(input machineInput) bool {
+	mayBeOtherRelease := !p.Controllers.hasAge(Same)
+	return input == inputIncomplete || (input == inputComplete && mayBeOtherRelease && isStatusCurrent(p.Object))
 }
 
-// differenceFromCondition returns the field that an UpToDate condition names as outdated. The path may
-// be empty.
+// differenceFromCondition returns the field that an UpToDate condition names as outdated, or else
+// the whole spec.
 func differenceFromCondition(upToDate conditions.Condition) []engine.Difference {
 	return []engine.Difference{{Path: upToDate.OutdatedField()}}
 }
@@ -156,124 +164,23 @@ func (p *Pool) kubeadmConfigOf(machine *model.Object) *model.Object {
 	return config
 }
 
-// compareKubeadmMachine returns a Machine's differences from the spec. The result is conclusive if its
-// KubeadmConfig and infrastructure machine are in the input or known not to exist. Controllers treat a
-// missing one as equal, which happens just before a Machine is gone.
-func (p *Pool) compareKubeadmMachine(o *model.Object) (differences []engine.Difference, conclusive, configAndInfraExist bool) {
+// compareKubeadmMachine returns a Machine's differences from the spec of a KubeadmControlPlane.
+func (p *Pool) compareKubeadmMachine(o *model.Object) ([]engine.Difference, machineInput) {
 	config := p.kubeadmConfigOf(o)
 	ref := o.Get("spec", "infrastructureRef")
 	infra := p.resolveRef(ref)
 	controlPlane, err := comparisonData(p.Object)
 	if err != nil {
-		return nil, false, false
+		return nil, inputIncomplete
 	}
 
-	differences, err = engine.MatchMember(controlPlane, engine.Member{Machine: objectData(o), Config: objectData(config), Infra: objectData(infra)}, p.comparisonTime(o))
+	differences, err := engine.MatchMember(controlPlane, engine.Member{Machine: objectData(o), Config: objectData(config), Infra: objectData(infra)}, p.comparisonTime(o))
 	known := func(o *model.Object, gk model.GroupKind) bool { return o != nil || p.fleet.Complete(gk, p.Namespace) }
-	if err == nil {
-		conclusive = known(config, kubeadmConfigKind) && known(infra, model.RefKind(ref))
+	switch {
+	case err != nil, !known(config, kubeadmConfigKind), !known(infra, model.RefKind(ref)):
+		return differences, inputIncomplete
+	case config == nil, infra == nil:
+		return differences, inputDeleted
 	}
-	return differences, conclusive, config != nil && infra != nil
-}
-
-// objectData returns a whole object as plain data, or nil if it is nil or unreadable.
-func objectData(o *model.Object) engine.Object {
-	if o == nil {
-		return nil
-	}
-	out, _ := poolspec.Decode(o.Value)
-	object, _ := out.(engine.Object)
-	return object
-}
-
-// correctWithStatusCounters corrects the comparison with the control plane's status, if that is current.
-// The status decides the undecided Machines. The running controllers also have the last word about
-// KubeadmConfigs, because releases compare those differently.
-func (p *Pool) correctWithStatusCounters(compared []comparedMachine) {
-	if !isStatusCurrent(p.Object) {
-		return
-	}
-
-	statusUpToDate := -1 // stays -1 unless the status counts the same number of Machines
-	if n := statusCounter(p.Object, "upToDateReplicas"); n != nil && valueOrZero(statusCounter(p.Object, "replicas")) == len(compared) {
-		statusUpToDate = *n
-	}
-
-	upToDate := 0
-	undecided := 0
-	onlyConfigDiffers := 0
-	for _, m := range compared {
-		switch {
-		case m.upToDate == nodepool.Yes:
-			upToDate++
-		case m.upToDate == "":
-			undecided++
-		case onlyKubeadmConfigDiffers(m.differences):
-			onlyConfigDiffers++
-		}
-	}
-
-	controllersMayDifferFromEngine := !p.Controllers.hasAge(Same)
-	statusAcceptsConfigs := statusUpToDate >= upToDate+undecided+onlyConfigDiffers
-	for i := range compared {
-		m := &compared[i]
-		switch {
-		case m.upToDate == "" && statusUpToDate == upToDate+undecided: // the status counts all undecided ones
-			m.upToDate = nodepool.Yes
-		case m.upToDate == "" && statusUpToDate == upToDate: // the status counts none of them
-			m.upToDate = nodepool.No
-			m.differences = differenceFromCondition(conditions.Condition{})
-		case controllersMayDifferFromEngine && onlyKubeadmConfigDiffers(m.differences):
-			if m.reportedUpToDate == nodepool.Yes || (m.reportedUpToDate == "" && statusAcceptsConfigs) {
-				p.markUpToDateDespiteEngine(m)
-			}
-		}
-	}
-
-	noneDiffers := upToDate+undecided == len(compared)
-	if !controllersMayDifferFromEngine || !noneDiffers {
-		return
-	}
-	if statusUpToDate >= 0 && statusUpToDate < len(compared) {
-		markOldestAsOutdated(compared, statusUpToDate)
-	}
-}
-
-// markOldestAsOutdated leaves only the newest upToDate Machines up to date. It is for a controller that
-// finds a difference where the engine finds none, and that is too old to say on which Machines.
-func markOldestAsOutdated(compared []comparedMachine, upToDate int) {
-	for _, m := range compared {
-		supportsCondition := m.reportedUpToDate != "" || m.object.Version() == "v1beta2"
-		if supportsCondition || isDeleting(m.object) {
-			return
-		}
-	}
-
-	slices.SortStableFunc(compared, func(a, b comparedMachine) int { return createdAt(b.object).Compare(createdAt(a.object)) })
-	for i := range compared {
-		compared[i].upToDate = nodepool.AnswerOf(i < upToDate)
-		if i >= upToDate {
-			compared[i].differences = differenceFromCondition(conditions.Condition{})
-		}
-	}
-}
-
-// markUpToDateDespiteEngine marks a Machine as up to date that only the engine would replace, and records
-// the fields that differ.
-func (p *Pool) markUpToDateDespiteEngine(m *comparedMachine) {
-	p.machinesOutdatedOnlyForEngine++
-	for _, d := range m.differences {
-		p.fieldsOutdatedOnlyForEngine = append(p.fieldsOutdatedOnlyForEngine, d.Path)
-	}
-	m.upToDate = nodepool.Yes
-	m.differences = nil
-}
-
-func onlyKubeadmConfigDiffers(list []engine.Difference) bool {
-	for _, d := range list {
-		if !strings.HasPrefix(d.Path, "spec.kubeadmConfigSpec") {
-			return false
-		}
-	}
-	return len(list) > 0
+	return differences, inputComplete
 }

@@ -4,6 +4,18 @@
 // Cluster API's own code, which package engine wraps, decides what is up to date. If evidence is
 // missing, the state is Undetermined and all possible states are listed.
 //
+// Find links each Pool with its objects, and Pool.Explain then works in stages:
+//
+//  1. It compares the machines with the spec (deployment.go, machinepool.go, controlplane.go). That
+//     fills in the pool's comparison, its counts (Rollout) and the causes of its rollout (Why).
+//  2. It looks for an upgrade that the Cluster's topology has yet to write to the pool, and for what
+//     that upgrade waits (topology.go, wait_reasons.go).
+//  3. Package health finds what is overdue or blocked (health.go).
+//  4. It derives the State from all three (explain.go), and runs the rules.
+//
+// The engine may be of another release than the controllers in the cluster, and may disagree with them.
+// A managed control plane, such as that of EKS, has no Machines.
+//
 // This package is kept for compatibility. New programs should use package plugin.
 package pools
 

@@ -104,8 +104,7 @@ func (p *Pool) Origins() []model.Reference {
 	if p.Object.GroupKind() == MachinePoolKind {
 		add(p.infrastructureRef(), p.infrastructureRef().Get("name").Text())
 	}
-	isControlPlane := p.topologyListField() == ""
-	if isControlPlane || p.infrastructureRef().Get("kind").Text() == "AzureMachinePool" {
+	if p.isControlPlane() || p.infrastructureRef().Get("kind").Text() == "AzureMachinePool" {
 		for _, m := range p.machines {
 			for _, ref := range []model.Value{m.Get("spec", "bootstrap", "configRef"), m.Get("spec", "infrastructureRef")} {
 				add(ref, ref.Get("name").Text())

@@ -55,7 +55,7 @@ func (p *Pool) nextSteps() []string {
 // Headline says what the pool is doing, and names its worst problem if it has one.
 func (p *Pool) Headline() string {
 	headline := health.Headline(p.Health().Assessment)
-	if p.managedPlaneVersion != "" {
+	if p.comparesOnlyVersion() {
 		headline += " " + p.providerVersionText()
 	}
 	return headline
@@ -86,9 +86,12 @@ func (p *Pool) compareMachines() {
 		p.compareControlPlane()
 	}
 
-	p.findPendingVersion()
-	p.addWaitReasons()
-	p.addTopologyWaitReasons()
+	if upgrade := p.findPendingVersion(); upgrade != nil {
+		p.pendingVersion = upgrade
+		p.Versions.Wanted = upgrade.To
+		p.Why = append(p.Why, *upgrade)
+	}
+	p.WaitingFor = append(p.WaitingFor, p.waitReasons()...)
 }
 
 func (p *Pool) assessHealth() {
@@ -151,8 +154,8 @@ func (p *Pool) outdatedCount() int { return valueOrZero(p.Rollout.Old) }
 // candidateStates returns the states that fit the evidence, the most likely first.
 func (p *Pool) candidateStates() []State {
 	_, paused := p.findPause()
-	hasWork := p.health.Moves()                                                      // machines have to be created, replaced or deleted
-	availabilityUnknown := p.Rollout.Available == nil && p.managedPlaneVersion == "" // a managed control plane has no count
+	hasWork := p.health.Moves() // machines have to be created, replaced or deleted
+	availabilityUnknown := p.Rollout.Available == nil && !p.comparesOnlyVersion()
 	switch {
 	case p.isPoolOrClusterDeleting():
 		return []State{Deleting}
@@ -226,7 +229,7 @@ func (p *Pool) isRolloutComplete() nodepool.Answer {
 	switch {
 	case p.isInState(Blocked):
 		return nodepool.No
-	case p.comparedAllMachines && p.managedPlaneVersion != "": // a managed control plane
+	case p.comparedAllMachines && p.comparesOnlyVersion():
 		if p.providerIsUpdating {
 			return nodepool.No
 		}

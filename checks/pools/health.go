@@ -41,7 +41,7 @@ func (p *Pool) healthInput() health.Input {
 		Manager:    p.machineManager(),
 		Work:       p.pendingWork(),
 		Paused:     paused,
-		Converged:  p.managedPlaneVersion != "" && !p.providerIsUpdating, // only for a managed control plane
+		Converged:  p.comparesOnlyVersion() && !p.providerIsUpdating,
 		Holds:      p.waitsByDesign(),
 		Faults:     append(p.topologyFaults(), p.endlessFaults()...),
 		Edits:      lists.Map(p.Why, Cause.String),
@@ -72,8 +72,9 @@ func (p *Pool) healthInput() health.Input {
 	return in
 }
 
-// healthOfAwaitedPool returns the cached health of a pool that other pools wait for, without following
-// its own waits. It links the pool again, because that pool's Explain may run concurrently, or never.
+// healthOfAwaitedPool returns the cached health of a pool that other pools wait for. If md-1 waits for
+// the upgrade of md-0, its health depends on whether md-0 is stuck. md-0's own waits are not followed.
+// It builds its own Pool for md-0, because the Explain of that pool may run concurrently, or never.
 func (f *fleet) healthOfAwaitedPool(o *model.Object) *health.Report {
 	report, _ := f.healthReports.LoadOrStore(o, sync.OnceValue(func() *health.Report {
 		p := f.newPool(o)
@@ -145,16 +146,17 @@ func (p *Pool) machineCounts() health.Counts {
 	return c
 }
 
-// isCausedByEdit reports whether a cause of the rollout comes from an edit, and not from a new
-// controller release that sees a difference in an unchanged spec. If the field's last write (c.By) is
-// known, an outdated machine must predate it. Otherwise only the bootstrap configuration is suspect.
+// isCausedByEdit reports whether a cause of the rollout comes from an edit. The alternative is an upgrade
+// of the controllers, after which they see a difference in an unchanged spec.
 func (p *Pool) isCausedByEdit(c Cause) bool {
-	if c.By == nil {
+	lastWrite := c.By
+	if lastWrite == nil {
+		// Releases disagree only about the bootstrap configuration, such as spec.kubeadmConfigSpec.
 		return !strings.Contains(c.Path, "ConfigSpec")
 	}
-	return len(p.machines) == 0 || slices.ContainsFunc(p.machines, func(m *model.Object) bool {
-		return !p.upToDate[m] && createdAt(m).Before(parseTime(c.By.At))
-	})
+	// A machine that was created after the write already has that edit.
+	outdatedByWrite := func(m *model.Object) bool { return !p.upToDate[m] && createdAt(m).Before(parseTime(lastWrite.At)) }
+	return len(p.machines) == 0 || slices.ContainsFunc(p.machines, outdatedByWrite)
 }
 
 // healthRules are the rules that pools share with NodePools.

@@ -51,7 +51,7 @@ func (p *Pool) isReplacingOrScaling() bool {
 		return true
 	}
 
-	countsMachines := p.comparedAllMachines && p.managedPlaneVersion == ""
+	countsMachines := p.comparedAllMachines && !p.comparesOnlyVersion()
 	return countsMachines && p.totalMachines < valueOrZero(p.Rollout.Desired)
 }
 

@@ -2,11 +2,9 @@ package pools
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
@@ -62,34 +60,6 @@ func (p *Pool) compareMachinePool() {
 	}
 }
 
-// capAtReadyNodes caps a MachinePool's available replicas at its number of ready Nodes. Without
-// Machines, v1beta2 reports all instances as available, whereas the v1beta1 counters count Nodes.
-func capAtReadyNodes(pool *model.Object, available int) int {
-	status := pool.Find("status")
-	v1beta1Status := status.Find("deprecated", "v1beta1")
-	if pool.Version() != "v1beta2" {
-		if !status.Find("v1beta2").Exists() {
-			return available // it is already the v1beta1 counter
-		}
-		v1beta1Status = status
-	}
-
-	// The v1beta1 counters omit a zero. Their availableReplicas is not updated once all Nodes are
-	// ready.
-	unavailable, _ := v1beta1Status.Find("unavailableReplicas").Int()
-	if ready := cmp.Or(v1beta1Status.Find("readyReplicas").Count(), v1beta1Status.Find("availableReplicas").Count()); ready != nil {
-		available = min(available, *ready)
-	} else if unavailable > 0 {
-		available = 0
-	}
-
-	nodes := status.Find("nodeRefs")
-	if nodes.Exists() || pool.Find("spec", "providerIDList").Exists() {
-		available = min(available, len(nodes.Items()))
-	}
-	return available
-}
-
 // countMachinesByVersion uses the first available source: the Machines, status.versions, or the Nodes.
 func (p *Pool) countMachinesByVersion() map[string]int {
 	out := map[string]int{}
@@ -140,46 +110,4 @@ func sameCoreVersion(a, b string) bool {
 // updated before the machine is.
 func runningVersionOf(m *model.Object) string {
 	return cmp.Or(m.Get("status", "nodeInfo", "kubeletVersion").Text(), m.Get("spec", "version").Text())
-}
-
-// compareManagedControlPlane compares the running and the desired version of a control plane that has
-// no Machines.
-func (p *Pool) compareManagedControlPlane() {
-	p.Rollout.Desired = nil // any replicas are pods
-	p.managedPlaneVersion = p.Object.Get("status", "version").Text()
-	if p.managedPlaneVersion == "" {
-		p.noteMissingMachines("the control plane has no Machines, and its status does not say which version it runs")
-		return
-	}
-
-	p.comparedAllMachines = true
-	p.rolloutStarted = true
-	p.hasAllMachines = true
-	running := version.ParseOrZero(p.managedPlaneVersion)
-	wanted := version.ParseOrZero(p.Versions.Wanted)
-	unreadable := running.IsZero() || wanted.IsZero()
-	if unreadable || p.runsWantedVersion() {
-		return
-	}
-	// A cloud may upgrade beyond the spec by itself. A control plane that runs as pods (it has
-	// replicas) is newer only if the spec was lowered.
-	if version.Older(running, wanted, version.CoreOnly) || poolspec.SizeOf(p.Object).Replicas.Exists() {
-		p.providerIsUpdating = true
-		p.addCauses(engine.Differences("spec.version", p.managedPlaneVersion, p.Versions.Wanted))
-	}
-}
-
-// runsWantedVersion also accepts any patch release of a spec that names only the minor version.
-func (p *Pool) runsWantedVersion() bool {
-	return sameCoreVersion(p.managedPlaneVersion, p.Versions.Wanted) || strings.HasPrefix(withVPrefix(p.managedPlaneVersion), withVPrefix(p.Versions.Wanted)+".")
-}
-
-func (p *Pool) providerVersionText() string {
-	switch {
-	case p.Versions.Wanted == "":
-		return "The provider runs " + p.managedPlaneVersion + "."
-	case p.runsWantedVersion():
-		return "The provider runs " + p.managedPlaneVersion + ", as the spec requests."
-	}
-	return "The provider runs " + p.managedPlaneVersion + " and the spec requests " + p.Versions.Wanted + "."
 }

@@ -2,7 +2,6 @@ package pools
 
 import (
 	"fmt"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
@@ -43,11 +42,6 @@ var mixedContent = model.Rule[*Pool]{Meta: model.Meta{
 		}
 	}
 }}
-
-func parseTime(text string) time.Time {
-	t, _ := time.Parse(time.RFC3339, text)
-	return t
-}
 
 const sampleTemplate = `---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta2

@@ -8,23 +8,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // providerInfo returns this tool's rules for the control plane's kind: which edits replace its
 // machines.
 func (p *Pool) providerInfo() *provider.Kind { return provider.ControlPlane(p.Object.Group(), p.Kind) }
-
-// isManaged reports whether a control plane runs without Machines.
-func (p *Pool) isManaged() bool {
-	if len(p.machines) > 0 || p.Object.GroupKind() == KubeadmPlaneKind {
-		return false
-	}
-	kind := p.providerInfo()
-	if !kind.HasMachines() {
-		return true
-	}
-	return !kind.Described() && p.Rollout.Desired == nil // a provider that this tool has no rules for, without replicas
-}
 
 // comparisonTime returns the time at which to compare a control plane's Machine, which matters only for
 // scheduled rollouts and expiring certificates. It registers those deadlines with the timer.
@@ -38,8 +27,9 @@ func (p *Pool) comparisonTime(m *model.Object) time.Time {
 }
 
 // compareNonKubeadmMachine compares a Machine with its control plane by the rules of that provider.
-// complete is false if the input lacks something that the provider compares.
-func (p *Pool) compareNonKubeadmMachine(m *model.Object) (differences []engine.Difference, complete bool) {
+// Some providers apply a difference without a new Machine, and set no condition for that. Such a Machine
+// is added to the pool's count of in-place updates.
+func (p *Pool) compareNonKubeadmMachine(m *model.Object) ([]engine.Difference, machineInput) {
 	changes, complete := p.providerInfo().Outdated(objectData(p.Object), provider.Machine{
 		Machine: objectData(m),
 		Config:  objectData(p.resolveRef(m.Get("spec", "bootstrap", "configRef"))),
@@ -51,26 +41,27 @@ func (p *Pool) compareNonKubeadmMachine(m *model.Object) (differences []engine.D
 		changes = slices.DeleteFunc(changes, func(c provider.Change) bool { return c.Topic == provider.Bootstrap })
 	}
 
-	// Convert the changes to differences. Values of the bootstrap configuration are hidden, as they may
-	// be secret.
-	needsReplacement := false
-	for _, c := range changes {
-		needsReplacement = needsReplacement || c.Effect == provider.Replace
-		if c.Topic == provider.Bootstrap {
-			differences = append(differences, engine.Difference{Path: c.Path, From: engine.Hidden, To: engine.Hidden})
-			continue
-		}
-		from, _ := c.From.(string)
-		to, _ := c.To.(string)
-		differences = append(differences, engine.Difference{Path: c.Path, From: from, To: to})
-	}
-
+	needsReplacement := slices.ContainsFunc(changes, func(c provider.Change) bool { return c.Effect == provider.Replace })
 	withoutReplacement := len(changes) > 0 && !needsReplacement
 	if withoutReplacement && !isUpdatingInPlace(m) {
 		p.updatingInPlace++
 		p.rolloutStarted = p.rolloutStarted || isStatusCurrent(p.Object)
 	}
-	return differences, complete
+	differences := lists.Map(changes, differenceOf)
+	if !complete {
+		return differences, inputIncomplete
+	}
+	return differences, inputComplete
+}
+
+// differenceOf hides the values of the bootstrap configuration, as they may be secret.
+func differenceOf(c provider.Change) engine.Difference {
+	if c.Topic == provider.Bootstrap {
+		return engine.Difference{Path: c.Path, From: engine.Hidden, To: engine.Hidden}
+	}
+	from, _ := c.From.(string)
+	to, _ := c.To.(string)
+	return engine.Difference{Path: c.Path, From: from, To: to}
 }
 
 // reportedUpToDate reports whether the controller has seen the current spec and found a

@@ -45,12 +45,14 @@ type Event struct {
 
 // machineGroup is the machines of one rollout. object is their MachineSet or the first of them.
 type machineGroup struct {
-	object          *model.Object
-	revision        int
-	machines        []*model.Object
-	count           int
-	differencesFrom func(before machineGroup) ([]engine.Difference, error)
+	object   *model.Object
+	revision int
+	machines []*model.Object
+	count    int
 }
+
+// compareFunc returns what changed between the objects of two consecutive machineGroups.
+type compareFunc func(before, after *model.Object) ([]engine.Difference, error)
 
 // Past reads the rollouts of an explained pool.
 func (p *Pool) Past() Past {
@@ -61,7 +63,10 @@ func (p *Pool) Past() Past {
 	case len(p.machines) == 0:
 		return Past{Rollouts: []Event{}, Gaps: []string{"the pool's rollouts, because the input has no Machines"}}
 	default:
-		out = pastFromGroups(p.Object, p.groupMachinesByRollout())
+		compareMachines := func(before, after *model.Object) ([]engine.Difference, error) {
+			return p.originDifferences(before, after), nil
+		}
+		out = pastFromGroups(p.Object, p.groupMachinesByRollout(), compareMachines)
 	}
 
 	if len(out.Rollouts) == 0 || p.outdatedCount() == 0 {
@@ -92,17 +97,6 @@ func PastOf(owner *model.Object, sets, machines []*model.Object) Past {
 	var groups []machineGroup
 	for _, set := range sets {
 		g := machineGroup{object: set, revision: revisionOf(set), count: reportedReplicas(set)}
-		g.differencesFrom = func(before machineGroup) ([]engine.Difference, error) {
-			from, err := comparisonData(before.object)
-			if err != nil {
-				return nil, err
-			}
-			to, err := comparisonData(set)
-			if err != nil {
-				return nil, err
-			}
-			return engine.SetDifferences(from, to)
-		}
 		for _, m := range machines {
 			if _, name := ownerOf(m); name == set.Name {
 				g.machines = append(g.machines, m)
@@ -114,11 +108,23 @@ func PastOf(owner *model.Object, sets, machines []*model.Object) Past {
 	slices.SortStableFunc(groups, func(a, b machineGroup) int {
 		return cmp.Or(cmp.Compare(a.revision, b.revision), createdAt(a.object).Compare(createdAt(b.object)))
 	})
-	return pastFromGroups(owner, groups)
+	return pastFromGroups(owner, groups, compareMachineSets)
+}
+
+func compareMachineSets(before, after *model.Object) ([]engine.Difference, error) {
+	from, err := comparisonData(before)
+	if err != nil {
+		return nil, err
+	}
+	to, err := comparisonData(after)
+	if err != nil {
+		return nil, err
+	}
+	return engine.SetDifferences(from, to)
 }
 
 // pastFromGroups turns each group, oldest first, into an Event.
-func pastFromGroups(owner *model.Object, groups []machineGroup) Past {
+func pastFromGroups(owner *model.Object, groups []machineGroup, compare compareFunc) Past {
 	out := Past{Rollouts: []Event{}, Gaps: []string{}}
 	for i, g := range groups {
 		e := Event{Object: g.object.Kind + "/" + g.object.Name, Machines: g.count, Why: []Cause{}, LastMachine: formatTime(newestCreationTime(g.machines))}
@@ -135,7 +141,7 @@ func pastFromGroups(owner *model.Object, groups []machineGroup) Past {
 				began = time.Time{}
 			}
 			if isKnownToFollow(g, previous) {
-				e.Why = rolloutCauses(owner, previous, g)
+				e.Why = rolloutCauses(owner, previous, g, compare)
 			} else {
 				out.Gaps = append(out.Gaps, "whether "+e.Object+" or "+previous.object.Kind+"/"+previous.object.Name+" was created first")
 			}
@@ -170,8 +176,8 @@ func gapsBefore(first machineGroup) []string {
 
 // rolloutCauses returns the differences between two groups. It names a field's editor only if the edit
 // was made between their creation.
-func rolloutCauses(owner *model.Object, previous, g machineGroup) []Cause {
-	differences, err := g.differencesFrom(previous)
+func rolloutCauses(owner *model.Object, previous, g machineGroup, compare compareFunc) []Cause {
+	differences, err := compare(previous.object, g.object)
 	if err != nil {
 		return []Cause{}
 	}
@@ -228,9 +234,7 @@ func (p *Pool) groupMachinesByRollout() []machineGroup {
 			out[n].count++
 			continue
 		}
-		out = append(out, machineGroup{object: m, machines: []*model.Object{m}, count: 1, differencesFrom: func(before machineGroup) ([]engine.Difference, error) {
-			return p.originDifferences(before.object, m), nil
-		}})
+		out = append(out, machineGroup{object: m, machines: []*model.Object{m}, count: 1})
 	}
 	return out
 }
@@ -267,14 +271,6 @@ func newestCreationTime(machines []*model.Object) time.Time {
 		return createdAt(m)
 	}
 	return time.Time{}
-}
-
-// formatTime returns RFC 3339, or "" for the zero time.
-func formatTime(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return t.UTC().Format(time.RFC3339)
 }
 
 // PastOfNodePool reads the rollouts of a NodePool from the MachineSets below its

@@ -1,24 +1,20 @@
 package pools
 
 import (
-	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// findPendingVersion records an upgrade that the Cluster's topology requests and that has not reached
-// the pool. It adds the upgrade to p.Why, the causes of the pool's rollout.
-func (p *Pool) findPendingVersion() {
+// findPendingVersion returns an upgrade that the Cluster's topology requests, and that the topology
+// controller has not written to the pool's spec yet. It returns nil if there is none.
+func (p *Pool) findPendingVersion() *Cause {
 	if !p.inTopology() {
-		return
+		return nil
 	}
 
 	wanted := p.cluster.Get("spec", "topology", "version")
@@ -29,15 +25,13 @@ func (p *Pool) findPendingVersion() {
 	from := version.ParseOrZero(p.Versions.Wanted)
 	to := version.ParseOrZero(wanted.Text())
 	if !version.Older(from, to, version.BuildTags) || from.IsZero() {
-		return
+		return nil
 	}
 
-	p.pendingVersion = &Cause{
+	return &Cause{
 		Cause: rollout.Cause{Path: wanted.Path(), From: p.Versions.Wanted, To: withVPrefix(wanted.Text()), Position: p.cluster.At(wanted)},
 		By:    lastEditor(p.cluster, wanted.Path()),
 	}
-	p.Versions.Wanted = p.pendingVersion.To
-	p.Why = append(p.Why, *p.pendingVersion)
 }
 
 // versionPin returns the pool's own version in the Cluster's topology. It is absent if the controllers
@@ -64,7 +58,7 @@ func (p *Pool) inTopology() bool {
 	if p.cluster == nil || !p.cluster.Get("spec", "topology").Exists() {
 		return false
 	}
-	if p.topologyListField() == "" {
+	if p.isControlPlane() {
 		return true
 	}
 
@@ -86,6 +80,8 @@ func (p *Pool) topologyListField() string {
 	return ""
 }
 
+func (p *Pool) isControlPlane() bool { return p.topologyListField() == "" }
+
 func (p *Pool) topologyEntry() model.Value {
 	for _, e := range p.cluster.Get("spec", "topology", "workers", p.topologyListField()).Items() {
 		if p.Entry != "" && e.Get("name").Text() == p.Entry {
@@ -95,81 +91,6 @@ func (p *Pool) topologyEntry() model.Value {
 	return model.Value{}
 }
 
-// addWaitReasons adds to WaitingFor why the controllers wait by design. ForChain means that the upgrade
-// goes one minor version at a time, and that another pool must finish a step first.
-func (p *Pool) addWaitReasons() {
-	if p.Rollout.How == rollout.OnDelete && p.outdatedCount() > 0 {
-		p.WaitingFor = append(p.WaitingFor, ForDeletion)
-	}
-	if p.pendingVersion == nil {
-		return
-	}
-	if isControlPlane := p.topologyListField() == ""; isControlPlane {
-		if p.workersLagControlPlane() {
-			p.WaitingFor = append(p.WaitingFor, ForChain)
-		}
-		return
-	}
-
-	byAnnotations := p.annotationWaitReasons()
-	p.WaitingFor = append(p.WaitingFor, byAnnotations...)
-	p.WaitingFor = append(p.WaitingFor, p.controlPlaneWaitReasons()...)
-	if len(p.WaitingFor) == 0 && p.atUpgradeConcurrencyLimit() {
-		p.WaitingFor = append(p.WaitingFor, ForConcurrency)
-	}
-}
-
-// annotationWaitReasons returns ForHold if this or an earlier entry of the topology has the hold
-// annotation, and ForDefer if this entry has the defer annotation.
-func (p *Pool) annotationWaitReasons() []string {
-	var entryAnnotations []plan.Mark
-	for _, e := range p.cluster.Get("spec", "topology", "workers", p.topologyListField()).Items() {
-		annotation := func(key string) bool { return e.Get("metadata", "annotations", key).Present() }
-		entryAnnotations = append(entryAnnotations, plan.Mark{Defer: annotation(wellknown.DeferUpgradeAnnotation), Hold: annotation(wellknown.HoldUpgradeSequenceAnnotation)})
-		if e.Get("name").Text() != p.Entry {
-			continue
-		}
-
-		ownAnnotations := entryAnnotations[len(entryAnnotations)-1]
-		// KeepBack returns for each entry whether it must wait. Clear the pool's own defer annotation,
-		// so that only holds count.
-		entryAnnotations[len(entryAnnotations)-1].Defer = false
-		var out []string
-		if heldEntries := plan.KeepBack(entryAnnotations); heldEntries[len(entryAnnotations)-1] {
-			out = append(out, ForHold)
-		}
-		if ownAnnotations.Defer {
-			out = append(out, ForDefer)
-		}
-		return out
-	}
-	return nil
-}
-
-// controlPlaneWaitReasons returns ForControlPlane if the control plane must upgrade first, and also
-// ForChain if that takes several minor versions.
-func (p *Pool) controlPlaneWaitReasons() []string {
-	controlPlane := p.controlPlane()
-	if controlPlane == nil {
-		return nil
-	}
-
-	wanted := version.ParseOrZero(p.pendingVersion.To)
-	specVersion := version.ParseOrZero(controlPlane.Get("spec", "version").Text())
-	runningVersion := version.ParseOrZero(controlPlane.Get("status", "version").Text())
-	switch {
-	case version.Older(specVersion, wanted, version.IgnoreBuild):
-		out := []string{ForControlPlane}
-		if wanted.Minor()-version.ParseOrZero(p.pendingVersion.From).Minor() > 1 {
-			out = append(out, ForChain)
-		}
-		return out
-	case !runningVersion.IsZero() && version.Older(runningVersion, wanted, version.IgnoreBuild):
-		return []string{ForControlPlane}
-	}
-	return nil
-}
-
 func (p *Pool) controlPlane() *model.Object {
 	return p.resolveRef(p.cluster.Get("spec", "controlPlaneRef"))
 }
@@ -177,34 +98,4 @@ func (p *Pool) controlPlane() *model.Object {
 // workers are the MachineDeployments of the Cluster.
 func (p *Pool) workers() []*model.Object {
 	return p.fleet.deploymentsByCluster[model.Reference{GroupKind: ClusterKind, Namespace: p.Namespace, Name: p.Cluster}]
-}
-
-// workersLagControlPlane reports whether workers have to follow before the control plane
-// takes its next step.
-func (p *Pool) workersLagControlPlane() bool {
-	controlPlaneVersion := version.ParseOrZero(p.Object.Get("spec", "version").Text())
-	return slices.ContainsFunc(p.workers(), func(o *model.Object) bool {
-		return version.Older(version.ParseOrZero(o.Get("spec", "template", "spec", "version").Text()), controlPlaneVersion, version.IgnoreBuild) || p.fleet.isUpgrading(o)
-	})
-}
-
-func (p *Pool) atUpgradeConcurrencyLimit() bool {
-	text, _ := p.cluster.Annotation(wellknown.UpgradeConcurrencyAnnotation)
-	limit, err := strconv.Atoi(text)
-	if err != nil || limit < 1 {
-		limit = 1
-	}
-	return len(p.otherUpgradingWorkers()) >= limit
-}
-
-func (p *Pool) otherUpgradingWorkers() []*model.Object {
-	return lists.Filter(p.workers(), func(o *model.Object) bool { return o != p.Object && p.fleet.isUpgrading(o) })
-}
-
-// isUpgrading reports whether a MachineDeployment has machines of another version than its spec.
-func (f *fleet) isUpgrading(md *model.Object) bool {
-	wanted := md.Get("spec", "template", "spec", "version").Text()
-	return slices.ContainsFunc(f.children(machineSetKind, md), func(set *model.Object) bool {
-		return reportedReplicas(set) > 0 && set.Get("spec", "template", "spec", "version").Text() != wanted
-	})
 }

@@ -23,19 +23,6 @@ func (p *Pool) topologyCondition() (health.Condition, conditions.TopologyState) 
 	return c, state
 }
 
-// addTopologyWaitReasons adds the waits that only the Cluster's condition shows.
-func (p *Pool) addTopologyWaitReasons() {
-	if !p.upgradeIsOnlyInTopology() || len(p.WaitingFor) > 0 {
-		return
-	}
-	switch c, status := p.topologyCondition(); {
-	case status == conditions.TopologyHookBlocks && !p.isOlderThanTopologyLimit(c):
-		p.WaitingFor = append(p.WaitingFor, ForHook)
-	case status == conditions.TopologyUpgradePending, status == conditions.TopologyAwaitsClass:
-		p.WaitingFor = append(p.WaitingFor, ForTopology)
-	}
-}
-
 // topologyFaults returns why edits of the Cluster do not reach the pool. A fault blocks the pool at
 // once (Blocks) only if its upgrade is waiting: a rollout that has already reached the pool continues
 // without the topology controller. Other faults count after a time (Limit), or are only reported
@@ -86,3 +73,9 @@ var topologyNotReconciled = model.Rule[*Pool]{Meta: model.Meta{
 		out.Report(p.health.Finding(problem, "changes to Cluster "+p.Cluster+" may not have reached this pool: "+problem.Message))
 	}
 }}
+
+// isOlderThanTopologyLimit reports whether a condition has had its status for longer than a normal
+// step of a rollout takes.
+func (p *Pool) isOlderThanTopologyLimit(c health.Condition) bool {
+	return p.timer.Reached(c.Changed.Add(p.fleet.Clock.Limit(health.TopologyLimit)))
+}

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -145,5 +144,3 @@ func sortedVersionCounts(count map[string]int) []Running {
 	})
 	return out
 }
-
-func createdAt(o *model.Object) time.Time { return o.Get("metadata", "creationTimestamp").Time() }

@@ -15,7 +15,10 @@ import (
 
 // WhyOfNodePool returns the edits for which an explained NodePool rolls or is about to, with their
 // authors from managedFields. Those show who owns a field, not that it changed. So a cause names a
-// field only if a hash or an earlier value proves the change, and otherwise names the edited object.
+// field only if a hash or an earlier value proves the change, and otherwise names the edited object:
+//
+//	spec.release.image  its version is not the one in status.version
+//	ConfigMap NAME      its data was written within a minute of the rollout's start
 func WhyOfNodePool(p *nodepool.Pool) []Cause {
 	out := []Cause{}
 	if p.Ended() || !p.Hashes.Completed.Set() {
@@ -32,14 +35,22 @@ func WhyOfNodePool(p *nodepool.Pool) []Cause {
 	out = append(out, templateCauses(p)...)
 
 	updatingConfig, _ := p.Conditions.Get(nodepool.UpdatingConfig)
-	updating := updatingConfig.True() || updatingConfig.Reason == nodepool.InPlaceFailed
-	// Without a rollout hash, the operator's conditions miss changes to the HostedCluster's configuration.
+	// An older operator's conditions miss changes to the HostedCluster's configuration.
 	changeWithoutCondition := !changesRelease(p) && p.Outdated == nodepool.Yes
-	if updating || changeWithoutCondition {
-		out = append(out, configCauses(p, updatingConfig, updating)...)
+	if showsUpdate(updatingConfig) || changeWithoutCondition {
+		out = append(out, configCauses(p, updatingConfig)...)
 	}
 	return withoutRepeats(out)
 }
+
+// showsUpdate reports whether an update is unfinished. After a failed in-place upgrade, the status is False.
+func showsUpdate(updatingConfig nodepool.Condition) bool {
+	return updatingConfig.True() || updatingConfig.Reason == nodepool.InPlaceFailed
+}
+
+// rollsOnAnyPayloadChange is true for an operator that may also roll nodes for content that it adds
+// by itself, such as the image of their API server proxy. Newer operators postpone such changes.
+func rollsOnAnyPayloadChange(p *nodepool.Pool) bool { return !p.Operator.DualHash() }
 
 func changesRelease(p *nodepool.Pool) bool {
 	from := p.Versions.Completed
@@ -92,7 +103,7 @@ func templateCauses(p *nodepool.Pool) []Cause {
 	if changesRelease(p) {
 		return []Cause{c}
 	}
-	return append([]Cause{c}, editsNear(lastWrites(p.Object, "spec.platform"), []time.Time{condition.Changed}, nodepool.Startup)...)
+	return append([]Cause{c}, editsNear(lastWrites(p.Object, "spec.platform"), []time.Time{condition.Changed}, slowOperatorReactionTime)...)
 }
 
 func templateDifferences(p *nodepool.Pool, completed, wanted string) []string {
@@ -122,7 +133,7 @@ func setsTemplateField(p *nodepool.Pool, paths []string) bool {
 
 // configCauses returns the edits that probably changed the nodes' configuration. It prefers those that
 // hashes prove, and then those made when the rollout started.
-func configCauses(p *nodepool.Pool, updatingConfig nodepool.Condition, updating bool) []Cause {
+func configCauses(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cause {
 	if _, changed := p.AppendedEndpoint(); changed { // only the operator's hash formula has changed
 		return []Cause{{Cause: rollout.Cause{
 			Path: wording.OperatorFormula, From: p.Hashes.RolloutBaseline.Value, To: p.Hashes.RolloutWithoutVersion.Value,
@@ -131,22 +142,22 @@ func configCauses(p *nodepool.Pool, updatingConfig nodepool.Condition, updating 
 	}
 
 	provenClusterEdits := changedClusterFields(p)
-	if !updating && len(provenClusterEdits) > 0 {
+	if !showsUpdate(updatingConfig) && len(provenClusterEdits) > 0 {
 		return provenClusterEdits
 	}
 
-	// For an operator with a single payload hash (not DualHash), a new release alone changes the
-	// configuration, through the nodes' proxy image.
-	explainedByRelease := changesRelease(p) && !p.Operator.DualHash()
+	explainedByRelease := changesRelease(p) && rollsOnAnyPayloadChange(p) // the release brings a new proxy image
 	explained := len(provenClusterEdits) > 0 || explainedByRelease
 
-	edits := configEdits(p, updating, provenClusterEdits)
-	starts := rolloutStarts(p, updatingConfig, updating)
+	edits := poolConfigWrites(p, updatingConfig)
+	if len(provenClusterEdits) == 0 {
+		edits = append(edits, clusterConfigWrites(p)...)
+	}
+	starts := rolloutStarts(p, updatingConfig)
 	if atStart := editsNear(edits, starts, operatorReactionTime); explained || len(atStart) > 0 {
 		return append(provenClusterEdits, atStart...)
 	}
-	// Try a wider window (nodepool.Startup), in case the operator reacted late.
-	if near := editsNear(edits, starts, nodepool.Startup); len(near) > 0 {
+	if near := editsNear(edits, starts, slowOperatorReactionTime); len(near) > 0 {
 		return near
 	}
 
@@ -182,9 +193,9 @@ func causesWithoutRecordedEdit(p *nodepool.Pool, updatingConfig nodepool.Conditi
 
 // rolloutStarts returns the times at which the operator reacted to a change, the earliest first.
 // Without any, it uses the operator's last recorded activity, after which an unseen change was made.
-func rolloutStarts(p *nodepool.Pool, updatingConfig nodepool.Condition, updating bool) []time.Time {
+func rolloutStarts(p *nodepool.Pool, updatingConfig nodepool.Condition) []time.Time {
 	var out []time.Time
-	if updating {
+	if showsUpdate(updatingConfig) {
 		out = append(out, updatingConfig.Changed)
 	}
 	if deployed := p.Hashes.Deployed; deployed.Set() && !p.Hashes.Completed.Is(deployed.Value) {

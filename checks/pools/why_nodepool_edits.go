@@ -14,37 +14,39 @@ import (
 // operatorReactionTime is how soon after an edit HyperShift's operator normally begins a rollout.
 const operatorReactionTime = time.Minute
 
-// configEdits returns the last writes of the objects from which the nodes' configuration is built, as
-// possible causes of a NodePool's rollout. updating is true if condition UpdatingConfig shows an
-// update. It omits the HostedCluster if clusterFields already names its changed fields.
-func configEdits(p *nodepool.Pool, updating bool, clusterFields []Cause) []Cause {
+// slowOperatorReactionTime is the wider window, for an operator that reacted late.
+const slowOperatorReactionTime = nodepool.Startup
+
+// poolConfigWrites returns the last writes of a NodePool and of its ConfigMaps, as possible causes of
+// its rollout.
+func poolConfigWrites(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cause {
+	olderOperator := rollsOnAnyPayloadChange(p)
+	if olderOperator && !showsUpdate(updatingConfig) {
+		return nil // such an operator reports every edit of these objects in UpdatingConfig
+	}
 	var out []Cause
-
-	// An older operator has a single payload hash (not DualHash). There, an edit of the pool's own
-	// configuration always shows in UpdatingConfig, and a release change explains the pool's last
-	// write.
-	if updating || p.Operator.DualHash() {
-		if !changesRelease(p) || p.Operator.DualHash() {
-			out = lastWrites(p.Object, "spec.config", "spec.tuningConfig", "spec.osImageStream", "spec.release.image")
-		}
-
-		refs := slices.Concat(p.Object.Get("spec", "config").Items(), p.Object.Get("spec", "tuningConfig").Items())
-		for _, ref := range refs {
-			if o, ok := p.Snapshot.Get(nodepool.ConfigMapKind, p.Namespace, ref.Get("name").Text()); ok {
-				out = append(out, lastWrites(o, "data")...)
-			}
+	if releaseExplainsWrite := olderOperator && changesRelease(p); !releaseExplainsWrite {
+		out = lastWrites(p.Object, "spec.config", "spec.tuningConfig", "spec.osImageStream", "spec.release.image")
+	}
+	refs := slices.Concat(p.Object.Get("spec", "config").Items(), p.Object.Get("spec", "tuningConfig").Items())
+	for _, ref := range refs {
+		if o, ok := p.Snapshot.Get(nodepool.ConfigMapKind, p.Namespace, ref.Get("name").Text()); ok {
+			out = append(out, lastWrites(o, "data")...)
 		}
 	}
+	return out
+}
 
-	if p.HostedCluster == nil || len(clusterFields) > 0 {
-		return out
+// clusterConfigWrites returns the last writes of the HostedCluster's fields that can roll the pool.
+func clusterConfigWrites(p *nodepool.Pool) []Cause {
+	if p.HostedCluster == nil {
+		return nil
 	}
-
 	paths := nodepool.PayloadFields()
-	if !p.Operator.DualHash() {
+	if rollsOnAnyPayloadChange(p) {
 		paths = append(paths, "spec.release.image") // it holds the image of the nodes' API server proxy
 	}
-	return append(out, lastWrites(p.HostedCluster, paths...)...)
+	return lastWrites(p.HostedCluster, paths...)
 }
 
 // lastWrites returns a cause that names o for each manager of the given fields, the latest write first.
@@ -113,10 +115,14 @@ func clusterField(p *nodepool.Pool, path, from, to string) Cause {
 	return c
 }
 
-// completedInputs guesses the HostedCluster's values at the last completed rollout. The operator hashes
-// them as a suffix after the machine configuration, and the pool records that hash with and without the
-// version. The hash function is reversible, so each possible suffix can be stripped from both hashes.
-// Only the right one leaves the same hash of the configuration.
+// completedInputs finds the HostedCluster's values at the last completed rollout, such as the name that
+// its pull secret had. The NodePool records two hashes of that rollout:
+//
+//	full             FNV(machine configuration + version + pull secret name + ...)
+//	without version  FNV(machine configuration + pull secret name + ...)
+//
+// FNV can be run backwards, so a guess at the suffix can be stripped from both. Only the right guess
+// leaves the same hash of the machine configuration. The guesses are the names in the pool's namespace.
 func completedInputs(p *nodepool.Pool) (payload.Suffix, bool) {
 	full, hasFull := payload.ParseHash(p.Hashes.Completed.Value)
 	withoutVersion, hasWithoutVersion := payload.ParseHash(p.Hashes.CompletedConfig.Value)

@@ -1,0 +1,63 @@
+package pools
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+)
+
+// isManaged reports whether a control plane runs without Machines: in a cloud service, or as pods.
+func (p *Pool) isManaged() bool {
+	if len(p.machines) > 0 || p.Object.GroupKind() == KubeadmPlaneKind {
+		return false
+	}
+	kind := p.providerInfo()
+	if !kind.HasMachines() {
+		return true
+	}
+	return !kind.Described() && p.Rollout.Desired == nil // a provider that this tool has no rules for, without replicas
+}
+
+// compareManagedControlPlane compares the running and the desired version of a control plane that has
+// no Machines.
+func (p *Pool) compareManagedControlPlane() {
+	p.Rollout.Desired = nil // any replicas are pods
+	p.managedPlaneVersion = p.Object.Get("status", "version").Text()
+	if p.managedPlaneVersion == "" {
+		p.noteMissingMachines("the control plane has no Machines, and its status does not say which version it runs")
+		return
+	}
+
+	p.comparedAllMachines = true
+	p.rolloutStarted = true
+	p.hasAllMachines = true
+	running := version.ParseOrZero(p.managedPlaneVersion)
+	wanted := version.ParseOrZero(p.Versions.Wanted)
+	unreadable := running.IsZero() || wanted.IsZero()
+	if unreadable || p.runsWantedVersion() {
+		return
+	}
+	// A cloud may upgrade beyond the spec by itself. A control plane that runs as pods (it has
+	// replicas) is newer only if the spec was lowered.
+	if version.Older(running, wanted, version.CoreOnly) || poolspec.SizeOf(p.Object).Replicas.Exists() {
+		p.providerIsUpdating = true
+		p.addCauses(engine.Differences("spec.version", p.managedPlaneVersion, p.Versions.Wanted))
+	}
+}
+
+// runsWantedVersion also accepts any patch release of a spec that names only the minor version.
+func (p *Pool) runsWantedVersion() bool {
+	return sameCoreVersion(p.managedPlaneVersion, p.Versions.Wanted) || strings.HasPrefix(withVPrefix(p.managedPlaneVersion), withVPrefix(p.Versions.Wanted)+".")
+}
+
+func (p *Pool) providerVersionText() string {
+	switch {
+	case p.Versions.Wanted == "":
+		return "The provider runs " + p.managedPlaneVersion + "."
+	case p.runsWantedVersion():
+		return "The provider runs " + p.managedPlaneVersion + ", as the spec requests."
+	}
+	return "The provider runs " + p.managedPlaneVersion + " and the spec requests " + p.Versions.Wanted + "."
+}

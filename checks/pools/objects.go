@@ -1,0 +1,70 @@
+package pools
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// resolveRef returns the referenced object, or nil if the input lacks it.
+func (p *Pool) resolveRef(ref model.Value) *model.Object {
+	o, _ := p.fleet.Get(model.RefKind(ref), p.Namespace, ref.Get("name").Text())
+	return o
+}
+
+// isStatusCurrent reports whether the controller has seen the object's latest generation.
+func isStatusCurrent(o *model.Object) bool {
+	seen, ok := o.Get("status", "observedGeneration").Int()
+	generation, _ := o.Get("metadata", "generation").Int()
+	return ok && seen >= generation
+}
+
+func isDeleting(o *model.Object) bool { return conditions.IsDeleting(o) }
+
+func isUpdatingInPlace(m *model.Object) bool {
+	c := conditions.Of(m).Get("UpToDate")
+	inPlace := c.False() && c.Reason == "Updating"
+	return inPlace && !isDeleting(m)
+}
+
+func hasNode(m *model.Object) bool { return m.Get("status", "nodeRef", "name").Exists() }
+
+// newestObject is the object that was created last, nil when there is none.
+func newestObject(objects []*model.Object) *model.Object {
+	if len(objects) == 0 {
+		return nil
+	}
+	return slices.MaxFunc(objects, func(a, b *model.Object) int { return createdAt(a).Compare(createdAt(b)) })
+}
+
+func countWhere[E any](list []E, matches func(E) bool) int { return len(lists.Filter(list, matches)) }
+
+func createdAt(o *model.Object) time.Time { return o.Get("metadata", "creationTimestamp").Time() }
+
+// objectData returns a whole object as plain data, or nil if it is nil or unreadable.
+func objectData(o *model.Object) engine.Object {
+	if o == nil {
+		return nil
+	}
+	out, _ := poolspec.Decode(o.Value)
+	object, _ := out.(engine.Object)
+	return object
+}
+
+func parseTime(text string) time.Time {
+	t, _ := time.Parse(time.RFC3339, text)
+	return t
+}
+
+// formatTime returns RFC 3339, or "" for the zero time.
+func formatTime(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return t.UTC().Format(time.RFC3339)
+}

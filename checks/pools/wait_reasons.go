@@ -1,0 +1,131 @@
+package pools
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// waitReasons returns why the controllers wait by design before they replace the pool's machines. Most
+// reasons are about p.pendingVersion: a version that the Cluster's topology requests, and that the
+// topology controller has not written to the pool yet. That controller upgrades the control plane
+// first, and then a few worker pools at a time. ForChain is an upgrade over several minor versions, in
+// which the two take turns.
+func (p *Pool) waitReasons() []string {
+	var reasons []string
+	if p.Rollout.How == rollout.OnDelete && p.outdatedCount() > 0 {
+		reasons = append(reasons, ForDeletion)
+	}
+	switch {
+	case p.pendingVersion == nil:
+		return reasons
+	case p.isControlPlane():
+		if p.workersLagControlPlane() {
+			reasons = append(reasons, ForChain)
+		}
+	default:
+		reasons = slices.Concat(reasons, p.annotationWaitReasons(), p.controlPlaneWaitReasons())
+		if len(reasons) == 0 && p.atUpgradeConcurrencyLimit() {
+			reasons = append(reasons, ForConcurrency)
+		}
+	}
+	if len(reasons) == 0 && p.upgradeIsOnlyInTopology() {
+		return p.conditionWaitReasons()
+	}
+	return reasons
+}
+
+// conditionWaitReasons returns the waits that only the Cluster's TopologyReconciled condition shows.
+func (p *Pool) conditionWaitReasons() []string {
+	switch c, status := p.topologyCondition(); {
+	case status == conditions.TopologyHookBlocks && !p.isOlderThanTopologyLimit(c):
+		return []string{ForHook}
+	case status == conditions.TopologyUpgradePending, status == conditions.TopologyAwaitsClass:
+		return []string{ForTopology}
+	}
+	return nil
+}
+
+// annotationWaitReasons returns ForHold if this or an earlier entry of the topology has the hold
+// annotation, and ForDefer if this entry has the defer annotation.
+func (p *Pool) annotationWaitReasons() []string {
+	entries := p.cluster.Get("spec", "topology", "workers", p.topologyListField()).Items()
+	own := slices.IndexFunc(entries, func(e model.Value) bool { return e.Get("name").Text() == p.Entry })
+	if own < 0 {
+		return nil
+	}
+	annotated := func(e model.Value, key string) bool { return e.Get("metadata", "annotations", key).Present() }
+	holds := lists.Map(entries[:own+1], func(e model.Value) plan.Mark {
+		return plan.Mark{Hold: annotated(e, wellknown.HoldUpgradeSequenceAnnotation)}
+	})
+
+	var out []string
+	if isHeld := plan.KeepBack(holds); isHeld[own] {
+		out = append(out, ForHold)
+	}
+	if annotated(entries[own], wellknown.DeferUpgradeAnnotation) {
+		out = append(out, ForDefer)
+	}
+	return out
+}
+
+// controlPlaneWaitReasons returns ForControlPlane if the control plane must upgrade first, and also
+// ForChain if that takes several minor versions.
+func (p *Pool) controlPlaneWaitReasons() []string {
+	controlPlane := p.controlPlane()
+	if controlPlane == nil {
+		return nil
+	}
+
+	wanted := version.ParseOrZero(p.pendingVersion.To)
+	specVersion := version.ParseOrZero(controlPlane.Get("spec", "version").Text())
+	runningVersion := version.ParseOrZero(controlPlane.Get("status", "version").Text())
+	switch {
+	case version.Older(specVersion, wanted, version.IgnoreBuild):
+		out := []string{ForControlPlane}
+		if wanted.Minor()-version.ParseOrZero(p.pendingVersion.From).Minor() > 1 {
+			out = append(out, ForChain)
+		}
+		return out
+	case !runningVersion.IsZero() && version.Older(runningVersion, wanted, version.IgnoreBuild):
+		return []string{ForControlPlane}
+	}
+	return nil
+}
+
+// workersLagControlPlane reports whether workers have to follow before the control plane
+// takes its next step.
+func (p *Pool) workersLagControlPlane() bool {
+	controlPlaneVersion := version.ParseOrZero(p.Object.Get("spec", "version").Text())
+	return slices.ContainsFunc(p.workers(), func(o *model.Object) bool {
+		return version.Older(version.ParseOrZero(o.Get("spec", "template", "spec", "version").Text()), controlPlaneVersion, version.IgnoreBuild) || p.fleet.isUpgrading(o)
+	})
+}
+
+func (p *Pool) atUpgradeConcurrencyLimit() bool {
+	text, _ := p.cluster.Annotation(wellknown.UpgradeConcurrencyAnnotation)
+	limit, err := strconv.Atoi(text)
+	if err != nil || limit < 1 {
+		limit = 1
+	}
+	return len(p.otherUpgradingWorkers()) >= limit
+}
+
+func (p *Pool) otherUpgradingWorkers() []*model.Object {
+	return lists.Filter(p.workers(), func(o *model.Object) bool { return o != p.Object && p.fleet.isUpgrading(o) })
+}
+
+// isUpgrading reports whether a MachineDeployment has machines of another version than its spec.
+func (f *fleet) isUpgrading(md *model.Object) bool {
+	wanted := md.Get("spec", "template", "spec", "version").Text()
+	return slices.ContainsFunc(f.children(machineSetKind, md), func(set *model.Object) bool {
+		return reportedReplicas(set) > 0 && set.Get("spec", "template", "spec", "version").Text() != wanted
+	})
+}
