@@ -3,8 +3,9 @@ package nodepool
 import "slices"
 
 // This file reads the NodePool conditions UpdatingConfig and UpdatingVersion. While one is True, its
-// message ends with the target of the update: a hash or a version. Pool.Current returns a condition only
-// if the operator has written it since the last edit.
+// message ends with the target of the update: a hash or a version. An in-place upgrade may report
+// its progress instead. Pool.Current returns a condition only if the operator has written it since the
+// last edit.
 
 // conditionShowsUpdate returns whether a current Updating* condition shows an update. A failed in-place
 // upgrade counts, although its status is False. True proves nothing if the condition's target is

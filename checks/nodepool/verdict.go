@@ -37,6 +37,7 @@ func predictSecrets(p *Pool, possible []*possibleWorld) []Verdict {
 //	any older one               the janitor, a separate controller, removes its Secrets
 //
 // The deployed payload is the one that the MachineDeployment references: first the old, then the new.
+// Some platforms keep the old user data, and the janitor does not run on all; see retention.go.
 type secretPredictor struct {
 	pool *Pool
 	// stop is the step at which the next reconcile ends.

@@ -19,7 +19,8 @@ import (
 //	3 KubeadmConfigs differ    3                  all are up to date, as releases compare those differently
 //	3 up to date               1                  the 2 oldest are outdated
 //
-// The last two rows do not apply if the controllers are known to be of the engine's release.
+// The last two rows do not apply if the controllers are known to be of the engine's release. The last
+// one applies only to Machines that are too old to have an UpToDate condition.
 func (p *Pool) correctWithStatusCounters(compared []comparedMachine) {
 	if !isStatusCurrent(p.Object) {
 		return

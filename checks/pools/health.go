@@ -151,7 +151,7 @@ func (p *Pool) machineCounts() health.Counts {
 func (p *Pool) isCausedByEdit(c Cause) bool {
 	lastWrite := c.By
 	if lastWrite == nil {
-		// Releases disagree only about the bootstrap configuration, such as spec.kubeadmConfigSpec.
+		// Without a recorded write, only the bootstrap configuration, such as spec.kubeadmConfigSpec, is suspect.
 		return !strings.Contains(c.Path, "ConfigSpec")
 	}
 	// A machine that was created after the write already has that edit.

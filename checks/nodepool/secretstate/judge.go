@@ -199,11 +199,7 @@ func isBlocked(p *nodepool.Pool) bool {
 }
 
 // isNewerThanPool reports whether the payload's Secrets were created after everything that the pool
-// records. They may then look unused only because the input was saved in parts:
-//
-//	10:00  The user saves the NodePool and its MachineDeployment.
-//	10:01  An edit starts a rollout, and the operator creates new Secrets.
-//	10:02  The user saves the Secrets. No saved object references the new ones.
+// records. The pool's objects may then have been saved before a rollout to that payload began.
 func isNewerThanPool(p *nodepool.Pool, hash string) bool {
 	var recorded []time.Time
 	for _, c := range p.Conditions {
