@@ -49,12 +49,12 @@ func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Appl
 
 	oldData := m.oldStore.data(old)
 	newData := m.newStore.data(c)
-	refused, err := engine.AdmitCluster(oldData, newData, m.newStore.findClass)
+	refusals, err := engine.AdmitCluster(oldData, newData, m.newStore.findClass)
 	if err != nil && old == nil {
-		refused = []engine.Refusal{{Message: err.Error()}}
+		refusals = []engine.Refusal{{Message: err.Error()}}
 	}
-	if err != nil || len(refused) > 0 {
-		return refused, nil
+	if err != nil || len(refusals) > 0 {
+		return refusals, nil
 	}
 
 	// The Cluster is accepted. If the input also has its class, check whether the old class accepts it too.
@@ -103,12 +103,12 @@ func (m *assessment) admitClasses() {
 		oldData := m.oldStore.data(old)
 		newData := m.newStore.data(class)
 		newClusters, oldClusters := m.clustersUsing(class)
-		refused, _ := engine.AdmitClass(oldData, newData, readableData(newClusters), mayUseExtensions)
-		for _, r := range refused {
+		refusals, _ := engine.AdmitClass(oldData, newData, readableData(newClusters), mayUseExtensions)
+		for _, r := range refusals {
 			m.refusals = append(m.refusals, Refusal{class, r})
 		}
 
-		if len(refused) == 0 && !slices.EqualFunc(newClusters, oldClusters, isIdentical) {
+		if len(refusals) == 0 && !slices.EqualFunc(newClusters, oldClusters, isIdentical) {
 			m.findClusterToApplyFirst(old, class, oldClusters, mayUseExtensions)
 		}
 	}
@@ -121,8 +121,8 @@ func (m *assessment) findClusterToApplyFirst(oldClass, class *model.Object, oldC
 	newData := m.newStore.data(class)
 
 	// Usually no Cluster is refused, which one call for all of them shows.
-	refused, _ := engine.AdmitClass(oldData, newData, readableData(oldClusters), mayUseExtensions)
-	if len(refused) == 0 {
+	refusals, _ := engine.AdmitClass(oldData, newData, readableData(oldClusters), mayUseExtensions)
+	if len(refusals) == 0 {
 		return
 	}
 
@@ -132,9 +132,9 @@ func (m *assessment) findClusterToApplyFirst(oldClass, class *model.Object, oldC
 			continue
 		}
 
-		refused, _ = engine.AdmitClass(oldData, newData, readableData([]*model.Object{oldCluster}), mayUseExtensions)
-		if len(refused) > 0 {
-			m.applyOrders = append(m.applyOrders, ApplyOrder{First: edited, Then: class, Refusal: refused[0]})
+		refusals, _ = engine.AdmitClass(oldData, newData, readableData([]*model.Object{oldCluster}), mayUseExtensions)
+		if len(refusals) > 0 {
+			m.applyOrders = append(m.applyOrders, ApplyOrder{First: edited, Then: class, Refusal: refusals[0]})
 			return
 		}
 	}
@@ -180,12 +180,12 @@ func (m *assessment) admitOthers() {
 				continue
 			}
 
-			refused, err := newRefusals(hook, m.oldStore.data(m.oldForAdmission(old, o)), m.newStore.data(o))
+			refusals, err := newRefusals(hook, m.oldStore.data(m.oldForAdmission(old, o)), m.newStore.data(o))
 			if err != nil {
-				refused = []engine.Refusal{{Message: err.Error()}}
+				refusals = []engine.Refusal{{Message: err.Error()}}
 			}
 
-			for _, r := range refused {
+			for _, r := range refusals {
 				m.refusals = append(m.refusals, Refusal{o, r})
 			}
 		}

@@ -36,9 +36,9 @@ func findOrderRemedy[T any](old, changed T, sortArguments func(T) (T, bool), equ
 
 // orderRemedy returns the remedy for a KubeadmControlPlane without a topology. A MachineDeployment
 // needs none, because editing its bootstrap template in place replaces no machine.
-func (change *standaloneChange) orderRemedy(p *pool) OrderRemedy {
-	rollsByEdit := p.Rolls == Yes && len(p.Because) > 0
-	if !rollsByEdit || p.Kind != KubeadmControlPlaneKind.Kind {
+func (change *standaloneChange) orderRemedy(result outcome) OrderRemedy {
+	rollsByEdit := result.rolls == Yes && len(result.causes) > 0
+	if !rollsByEdit || change.new.Kind != KubeadmControlPlaneKind.Kind {
 		return ""
 	}
 	old, _ := objectData(change.old) // the comparison has already decoded it
@@ -64,8 +64,8 @@ func (m *assessment) refusedOrderRemedy(o *model.Object) OrderRemedy {
 		return ""
 	}
 	return findOrderRemedy(m.oldStore.data(old), m.newStore.data(o), withSortedArguments, func(old, changed engine.Object) bool {
-		refused, err := engine.Hooks()[o.Kind](old, changed)
-		return err == nil && len(refused) == 0
+		refusals, err := engine.Hooks()[o.Kind](old, changed)
+		return err == nil && len(refusals) == 0
 	})
 }
 

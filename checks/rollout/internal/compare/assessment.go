@@ -3,7 +3,6 @@ package compare
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
@@ -102,10 +101,7 @@ func newAssessment(in Input) *assessment {
 		m.addInputsAndSize(p)
 		// A pool without machines has nothing to replace.
 		if p.Empty() && p.Replaces() {
-			p.Rolls = No
-			p.How = ""
-			p.Due = time.Time{}
-			p.Because = []Cause{}
+			p.setOutcome(unchanged())
 		}
 		p.Stuck = m.isStuck(p) // the rollout begins, but can never create a machine
 	}
@@ -151,8 +147,8 @@ func (m *assessment) addTopologies() {
 			continue
 		}
 
-		refused, _ := m.admitCluster(c, old)
-		for _, r := range refused {
+		refusals, _ := m.admitCluster(c, old)
+		for _, r := range refusals {
 			m.refusals = append(m.refusals, Refusal{c, r})
 		}
 	}
@@ -286,7 +282,7 @@ func (m *assessment) addStandalonePools() {
 			// The Cluster's topology was not evaluated, so list its generated pool here.
 			if !evaluatedClusters[model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusterIndex.Of(o)}] {
 				p := m.newStandalonePool(o)
-				p.Rolls = No
+				p.setOutcome(unchanged())
 				m.addPool(p)
 			}
 		}

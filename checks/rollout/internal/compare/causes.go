@@ -195,7 +195,7 @@ func withContent(o *model.Object, data engine.Object) (*model.Object, error) {
 
 // findCauses returns the edits whose undoing changes the pool in a way that replaces machines. If there
 // is none, because several edits have the same effect, it returns all edits.
-func (t *topology) findCauses(p *pool) []Cause {
+func (t *topology) findCauses(p *pool, answer Answer) []Cause {
 	after, _ := t.after.generatedPool(p.key)
 	out := []Cause{}
 	all := []Cause{}
@@ -214,7 +214,7 @@ func (t *topology) findCauses(p *pool) []Cause {
 		// Replace, Unsure and Due give the reason for a certain, a possible and a scheduled rollout.
 		replaces := reasons.Replace != "" || !reasons.Due.IsZero()
 		endsDeferral := t.deferralEnded[p.key] && reverted.deferredPools[p.key]
-		leavesUnknown := p.Rolls == Unknown && reasons.Unsure != ""
+		leavesUnknown := answer == Unknown && reasons.Unsure != ""
 		rolls := replaces || endsDeferral
 		if rolls || leavesUnknown {
 			out = append(out, reverted.cause)

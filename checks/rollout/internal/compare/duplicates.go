@@ -198,13 +198,9 @@ func (t *topology) copyVerdictsFrom(representative *topology) {
 
 func (p *pool) copyVerdict(from *pool) {
 	p.Kind = from.Kind
-	p.Rolls = from.Rolls
-	p.How = from.How
-	p.Because = from.Because
-	p.refusals = from.refusals
+	p.setOutcome(from.currentOutcome())
 	p.fixedImageField = from.fixedImageField
 	p.ByImage = from.ByImage
-	p.Due = from.Due
 	p.TemplateChanges = from.TemplateChanges
 	p.Hosted = from.Hosted
 	p.orderRemedy = from.orderRemedy

@@ -9,46 +9,61 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 )
 
-// admitGenerated runs admission on the objects that a topology generates for the pool before and after
-// the change, and records the refusals in p.
-func (p *pool) admitGenerated(before, after engine.Made) {
-	var old engine.Object
-	desired := after.Object
-	if p.isControlPlaneEntry() && !p.topology.hasControlPlaneTemplate() {
-		// The template is unknown, so only the new replicas can be checked, on the observed control plane.
+// admitGenerated returns why admission would refuse the topology controller's write of a pool. The
+// Cluster itself may be accepted: it can ask for four control plane replicas, for example, which only the
+// webhook of the generated KubeadmControlPlane refuses.
+func (p *pool) admitGenerated(before, after engine.Made) []engine.Refusal {
+	var old, desired engine.Object
+	switch {
+	case p.isControlPlaneEntry() && !p.topology.hasControlPlaneTemplate():
+		// The template is unknown, so only the new replicas can be checked, on the existing control plane.
 		if p.observed == nil {
-			return
+			return nil
 		}
 		old = p.topology.assessment.oldStore.data(p.observed)
-		desired = runtime.DeepCopyJSON(old)
-		if replicas, found, _ := unstructured.NestedFieldNoCopy(after.Object, "spec", "replicas"); found {
-			_ = unstructured.SetNestedField(desired, replicas, "spec", "replicas")
-		}
-	} else if before.Object != nil {
-		// Align the names of both objects, and give the old one the new version. The controller
-		// upgrades in valid steps, so the webhook must not refuse a jump over several minors.
+		desired = withReplicasOf(old, after.Object)
+	case before.Object == nil: // the pool is created
+		desired = after.Object
+	default:
+		// Generated names are random, and must not look like edits.
 		old, desired, _ = engine.AlignedView(before, after)
-		for _, path := range [][]string{{"spec", "version"}, {"spec", "template", "spec", "version"}} {
-			oldVersion, hadVersion, _ := unstructured.NestedString(old, path...)
-			version, found, _ := unstructured.NestedString(desired, path...)
-			unchanged := hadVersion && version == oldVersion
-			if found && !unchanged {
-				old = runtime.DeepCopyJSON(old)
-				_ = unstructured.SetNestedField(old, version, path...)
-			}
-		}
+		// The controller upgrades in valid steps, so the webhook must not refuse a jump over several minors.
+		old = withVersionOf(old, desired)
 	}
 
-	refused, err := newRefusals(webhookOf(p.Kind), old, desired)
+	refusals, err := newRefusals(webhookOf(p.Kind), old, desired)
 	if err != nil {
-		return // the comparison reports this error
+		return nil // the comparison reports this error
 	}
 
 	// The webhook treats a kubeadmConfigSpec with only empty maps as removed, and refuses that. API
 	// servers reject such empty maps, so the real object must have more, and the refusal is dropped.
 	_, hasConfig, _ := unstructured.NestedFieldNoCopy(after.Object, "spec", "kubeadmConfigSpec")
-	p.refusals = slices.DeleteFunc(refused, func(r engine.Refusal) bool { return hasConfig && r.Field == "spec.kubeadmConfigSpec" })
-	p.refusals = append(p.refusals, p.providerRefusals(before, after)...)
+	refusals = slices.DeleteFunc(refusals, func(r engine.Refusal) bool { return hasConfig && r.Field == "spec.kubeadmConfigSpec" })
+	return append(refusals, p.providerRefusals(before, after)...)
+}
+
+// withReplicasOf returns a copy of o with the replicas of source, if source has that field.
+func withReplicasOf(o, source engine.Object) engine.Object {
+	o = runtime.DeepCopyJSON(o)
+	if replicas, found, _ := unstructured.NestedFieldNoCopy(source, "spec", "replicas"); found {
+		_ = unstructured.SetNestedField(o, replicas, "spec", "replicas")
+	}
+	return o
+}
+
+// withVersionOf returns o with the Kubernetes version of source. It copies o if the versions differ.
+func withVersionOf(o, source engine.Object) engine.Object {
+	for _, path := range [][]string{{"spec", "version"}, {"spec", "template", "spec", "version"}} {
+		oldVersion, hadVersion, _ := unstructured.NestedString(o, path...)
+		version, found, _ := unstructured.NestedString(source, path...)
+		same := hadVersion && version == oldVersion
+		if found && !same {
+			o = runtime.DeepCopyJSON(o)
+			_ = unstructured.SetNestedField(o, version, path...)
+		}
+	}
+	return o
 }
 
 // hasControlPlaneTemplate reports whether the old and the new class both have their control plane's template.

@@ -78,9 +78,8 @@ func (t *topology) addRemovedPools() {
 				continue
 			}
 			p := t.addEntryPool(key, e, t.observedPools[clusterPoolKey{t.new.Namespace, t.new.Name, key}])
-			p.Rolls = Yes
-			p.How = Deleted
-			p.Because = []Cause{{Path: e.Path(), From: key.pool, Position: t.new.At(t.workerListOrParent(workerKind.listField))}}
+			removal := Cause{Path: e.Path(), From: key.pool, Position: t.new.At(t.workerListOrParent(workerKind.listField))}
+			p.setOutcome(replaces(Deleted, []Cause{removal}))
 		}
 	}
 }

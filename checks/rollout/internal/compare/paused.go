@@ -65,3 +65,21 @@ func pendingChangesNote(reason wording.Reason) model.NotEvaluated {
 		How: "run `kubectl rollout-pin explain` against the cluster to list outdated machines",
 	}
 }
+
+// standaloneResumeReason says how the change lets a held rollout continue, by unpausing the pool or its
+// Cluster or by leaving the OnDelete strategy. It returns no reason if the change does none of that.
+func (m *assessment) standaloneResumeReason(p *pool) wording.Reason {
+	if endsPause(poolspec.OwnPause(p.old), poolspec.OwnPause(p.new)) {
+		return unpausedReason(p.new)
+	}
+	if endsOnDelete(poolspec.OwnStrategy(p.old), poolspec.OwnStrategy(p.new)) {
+		return onDeleteEndedReason
+	}
+
+	oldCluster := m.oldStore.find(ClusterKind, p.Namespace, p.Cluster)
+	newCluster := m.newStore.find(ClusterKind, p.Namespace, p.Cluster)
+	if newCluster != nil && endsPause(poolspec.ClusterPause(oldCluster), poolspec.ClusterPause(newCluster)) {
+		return unpausedReason(newCluster)
+	}
+	return wording.Reason{}
+}

@@ -7,16 +7,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
-// providerChange is a change to a control plane other than kubeadm's, or to a MachinePool and its
-// related objects. The provider's controller is not compiled in, so the embedded Kind, which describes
-// that controller as data, gives the verdict: whether machines are replaced.
+// providerChange is a change to a pool whose controller is not compiled in, such as an RKE2ControlPlane,
+// or a MachinePool with its AWSMachinePool.
 type providerChange struct {
-	*provider.Kind
-	old, new provider.State
-	tracked  []trackedObject
+	// description says which fields make that controller replace machines.
+	description *provider.Kind
+	old, new    provider.State
+	// tracked are the objects of new in which providerCauses looks for edits.
+	tracked []trackedObject
 }
 
 // trackedObject is an edited object whose edits may cause the verdict, with its new content.
@@ -42,102 +42,108 @@ func (m *assessment) trackObject(c *providerChange, old, changed *model.Object) 
 	return m.oldStore.data(old), after
 }
 
-// compareControlPlane fills in the verdict of a control plane other than kubeadm's. If the change only
-// ends a pause or OnDelete (resumeReason), the existing Machines decide whether it rolls.
-func (m *assessment) compareControlPlane(p *pool) {
-	c := &providerChange{Kind: provider.ControlPlane(p.Group, p.Kind)}
+// compareControlPlane returns the outcome for a control plane other than kubeadm's.
+func (m *assessment) compareControlPlane(p *pool) outcome {
+	c := &providerChange{description: provider.ControlPlane(p.Group, p.Kind)}
 	c.old.Object, c.new.Object = m.trackObject(c, p.old, p.new)
-	m.applyProviderVerdict(p, c)
+	result := m.compareWithProvider(p, c)
+
 	resumeReason := m.standaloneResumeReason(p)
-	resumes := p.Rolls == No && !resumeReason.IsZero()
-	if resumes && c.HasMachines() {
-		m.checkOutdatedMachines(p, c, resumeReason)
+	onlyResumes := result.rolls == No && !resumeReason.IsZero()
+	if !onlyResumes || !c.description.HasMachines() {
+		return result
 	}
+
+	// The change ends a pause or OnDelete, so the Machines that earlier edits have outdated roll now.
+	outdated := m.findOutdatedMachines(p, c)
+	switch {
+	case outdated.count > 0:
+		result = replaces(outdated.how, result.causes).scheduled(result.due, outdated.how)
+		if outdated.allKnown {
+			result = result.affecting(outdated.count)
+		}
+	case !outdated.allKnown:
+		result = result.inDoubt(pendingChangesNote(resumeReason))
+	}
+	return result
 }
 
-// checkOutdatedMachines makes a control plane roll if the change unpauses it and it has outdated Machines.
-func (m *assessment) checkOutdatedMachines(p *pool, c *providerChange, resumeReason wording.Reason) {
+// outdatedMachines describes the Machines in the base that do not match their control plane's new spec.
+type outdatedMachines struct {
+	count int
+	how   string
+	// allKnown is false if the base lacks the Machines, or objects that they refer to.
+	allKnown bool
+}
+
+func (m *assessment) findOutdatedMachines(p *pool, c *providerChange) outdatedMachines {
 	machines := m.childrenByOwner[p.new.Reference()]
-	allKnown := len(machines) > 0
-	outdated := 0
-	how := InPlace
+	outdated := outdatedMachines{how: InPlace, allKnown: len(machines) > 0}
 	for _, o := range machines {
-		changes, complete := c.Outdated(c.new.Object, provider.Machine{
+		changes, complete := c.description.Outdated(c.new.Object, provider.Machine{
 			Machine: m.oldStore.data(o),
 			Config:  m.oldStore.data(m.oldStore.resolve(o, "spec", "bootstrap", "configRef")),
 			Infra:   m.oldStore.data(m.oldStore.resolve(o, "spec", "infrastructureRef")),
 		}, m.Now)
-		allKnown = allKnown && complete
-		outdated += min(1, len(changes))
+		outdated.allKnown = outdated.allKnown && complete
+		if len(changes) > 0 {
+			outdated.count++
+		}
 		if slices.ContainsFunc(changes, func(c provider.Change) bool { return c.Effect == provider.Replace }) {
-			how = strategyOf(provider.Verdict{OnDelete: c.OnDelete(c.new.Object)})
+			outdated.how = strategyOf(provider.Verdict{OnDelete: c.description.OnDelete(c.new.Object)})
 		}
 	}
-
-	switch {
-	case outdated > 0 && allKnown:
-		p.Rolls = Yes
-		p.How = how
-		p.Machines = &outdated
-	case outdated > 0:
-		p.Rolls = Yes
-		p.How = how
-	case !allKnown:
-		p.markUnknown(pendingChangesNote(resumeReason))
-	}
+	return outdated
 }
 
-// applyProviderVerdict fills in the pool's verdict and its causes.
-func (m *assessment) applyProviderVerdict(p *pool, c *providerChange) {
-	verdict := c.Compare(c.old, c.new, m.Now)
-	p.Rolls = No
-	p.Due = verdict.Due
+// compareWithProvider returns the outcome that the provider's description predicts. It records in p
+// the edits that the provider ignores.
+func (m *assessment) compareWithProvider(p *pool, c *providerChange) outcome {
+	verdict := c.description.Compare(c.old, c.new, m.Now)
 	p.ignoredEdits = verdict.Ignored
 	if len(verdict.Changes) == 0 {
-		return
+		return unchanged().scheduled(verdict.Due, "")
 	}
 
-	p.Because = append(p.Because, m.providerCauses(p, c, verdict)...)
+	causes := append([]Cause{}, m.providerCauses(p, c, verdict)...)
+	result := unchanged().because(causes)
 	switch {
 	case verdict.ManualReason != "":
-		p.markUnknown(manualRolloutNote(p.title(), verdict.ManualReason))
+		result = result.inDoubt(manualRolloutNote(p.title(), verdict.ManualReason))
 	case verdict.Effect == provider.Unknown:
 		field := verdict.Changes[0].Path
-		if len(p.Because) > 0 {
-			field = p.Because[0].Path
+		if len(causes) > 0 {
+			field = causes[0].Path
 		}
-		p.markUnknown(unknownEffectNote(p.title(), field))
+		result = result.inDoubt(unknownEffectNote(p.title(), field))
 	case verdict.Rolls():
-		p.Rolls = Yes
+		result = replaces(strategyOf(verdict), causes)
 	}
-
-	if p.Replaces() {
-		p.How = strategyOf(verdict)
-	}
+	return result.scheduled(verdict.Due, strategyOf(verdict))
 }
 
 // providerCauses returns the edits that cause the verdict. It undoes each edit in turn, and keeps those
 // without which the verdict loses one of its changes. If there is none, it returns all edits.
 func (m *assessment) providerCauses(p *pool, c *providerChange, verdict provider.Verdict) []Cause {
 	var decisive, all []Cause
-	for _, in := range c.tracked {
-		from := in.old.Get("spec")
-		to := in.new.Get("spec")
-		spec := in.content["spec"]
+	for _, object := range c.tracked {
+		from := object.old.Get("spec")
+		to := object.new.Get("spec")
+		spec := object.content["spec"]
 		list, _ := findEdits(from, to) // both sides were read before
 		for i, e := range list {
-			cause := in.cause(e)
-			if in.new != p.new {
-				cause.Via = []string{in.new.Kind + " " + in.new.Namespace + "/" + in.new.Name}
+			cause := object.cause(e)
+			if object.new != p.new {
+				cause.Via = []string{object.new.Kind + " " + object.new.Namespace + "/" + object.new.Name}
 			}
 			all = append(all, cause)
-			// in.content is part of c.new, so this reverts the edit for Compare.
-			in.content["spec"], _ = withoutEdit(from, to, i)
-			if !c.Compare(c.old, c.new, m.Now).Covers(verdict) {
+			// object.content is part of c.new, so this reverts the edit for Compare.
+			object.content["spec"], _ = withoutEdit(from, to, i)
+			if !c.description.Compare(c.old, c.new, m.Now).Covers(verdict) {
 				decisive = append(decisive, cause)
 			}
 		}
-		in.content["spec"] = spec
+		object.content["spec"] = spec
 	}
 
 	if len(decisive) == 0 {

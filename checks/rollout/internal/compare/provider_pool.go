@@ -26,53 +26,66 @@ func providerOf(machinePool *model.Object) *provider.Kind {
 // genericMachinePool returns the rules of Cluster API's contract, which hold for any provider.
 func genericMachinePool() *provider.Kind { return provider.MachinePool("", "") }
 
-// compareMachinePool fills in whether a MachinePool without a topology replaces its machines. It
-// gathers the old and new content (trackObject) of the pool, its infrastructure, its bootstrap
-// configuration and the cluster settings that it inherits. The provider's rules (c.Kind) then compare them.
-func (m *assessment) compareMachinePool(p *pool) {
-	c := &providerChange{Kind: providerOf(p.new)}
-	oldInfra := m.oldStore.resolve(p.new, InfrastructurePath...)
-	infra := m.newStore.resolve(p.new, InfrastructurePath...)
+// compareMachinePool returns the outcome for a MachinePool without a topology. Its provider replaces
+// the instances, and may react to an edit of any of four objects: the MachinePool, its infrastructure
+// (such as an AWSMachinePool), its bootstrap configuration, and the cluster settings that it inherits.
+func (m *assessment) compareMachinePool(p *pool) outcome {
+	c := &providerChange{description: providerOf(p.new)}
 	c.old.MachinePool, c.new.MachinePool = m.trackObject(c, p.old, p.new)
 	oldRef := p.old.Get(InfrastructurePath...)
 	newRef := p.new.Get(InfrastructurePath...)
 	if model.RefKind(oldRef) != model.RefKind(newRef) || oldRef.Get("name").Text() != newRef.Get("name").Text() {
-		c.Kind = genericMachinePool() // the pool gets a new instance group, whatever the provider
-		m.applyProviderVerdict(p, c)
-		return
+		c.description = genericMachinePool() // the pool gets a new instance group, whatever the provider
+		return m.compareWithProvider(p, c)
 	}
 
+	oldInfra := m.oldStore.resolve(p.new, InfrastructurePath...)
+	infra := m.newStore.resolve(p.new, InfrastructurePath...)
 	c.old.Cluster, c.new.Cluster = m.trackObject(c, m.clusterSettings(m.oldStore, p.new), m.clusterSettings(m.newStore, p.new))
 	c.old.BootstrapConfig, c.new.BootstrapConfig = m.trackObject(c, m.oldStore.resolve(p.new, bootstrapPath...), m.newStore.resolve(p.new, bootstrapPath...))
 	c.old.Object, c.new.Object = m.trackObject(c, oldInfra, infra)
-	if infra == nil && c.ImageField != "" { // the provider reads an image from that object
-		c.Kind = genericMachinePool() // the provider's rules would treat the missing object as empty
+
+	imageUnknown := infra == nil && c.description.ImageField != ""
+	if imageUnknown {
+		c.description = genericMachinePool() // the provider's rules would treat the missing object as empty
 	}
-	m.applyProviderVerdict(p, c)
+	result := m.compareWithProvider(p, c)
+
 	p.infrastructure = infra
-	if versionsDiffer(c.old.MachinePool, c.new.MachinePool) {
-		p.fixedImageField = c.FixedImage(c.old.Object, c.new.Object)
+	changesVersion := versionsDiffer(c.old.MachinePool, c.new.MachinePool)
+	if changesVersion {
+		p.fixedImageField = c.description.FixedImage(c.old.Object, c.new.Object)
 	}
 
-	// Correct the verdict if the infrastructure object is ambiguous, missing, refused or unresolved.
-	name := newRef.Get("kind").Text() + " " + newRef.Get("name").Text()
+	// The result may be wrong if the infrastructure object is ambiguous, missing, refused or unresolved.
 	inputInfra, _ := m.New.Get(model.RefKind(newRef), p.Namespace, newRef.Get("name").Text())
-	lacksImage := infra == nil && providerOf(p.new).ImageField != ""
-	switch note, ambiguous := m.ambiguityNote(inputInfra); {
-	case ambiguous:
-		p.markUnknown(note)
-	case lacksImage && p.Rolls == Yes:
-		p.markUnknown(model.NotEvaluated{ID: "provider", Because: "whether the pool rolls depends on the image in " + name + ", which is in neither the input nor the base", How: "add " + name + " to --base"})
-	case infra == nil: // nothing more to check
-	case m.isObjectRefused(infra) && p.Rolls == No:
-		p.Rolls = Refused
+	if note, ambiguous := m.ambiguityNote(inputInfra); ambiguous {
+		return result.inDoubt(note)
+	}
+	name := newRef.Get("kind").Text() + " " + newRef.Get("name").Text()
+	switch {
+	case imageUnknown && result.rolls == Yes:
+		return result.inDoubt(model.NotEvaluated{
+			ID:      "provider",
+			Because: "whether the pool rolls depends on the image in " + name + ", which is in neither the input nor the base",
+			How:     "add " + name + " to --base",
+		})
+	case infra == nil:
+		return result
+	case m.isObjectRefused(infra) && result.rolls == No:
+		return refused(nil).because(result.causes).scheduled(result.due, result.how)
 	case oldInfra == nil:
-		p.markUnknown(model.NotEvaluated{ID: "provider", Because: name + " is not in the base", How: "add " + name + " to --base"})
-	case p.Rolls == Yes && !versionsDiffer(c.old.MachinePool, c.new.MachinePool): // the infrastructure alone causes the rollout
+		return result.inDoubt(model.NotEvaluated{
+			ID:      "provider",
+			Because: name + " is not in the base",
+			How:     "add " + name + " to --base",
+		})
+	case result.rolls == Yes && !changesVersion: // the infrastructure alone causes the rollout
 		if note, incomparable := model.WhyIncomparable(withPlaceholderVersions(oldInfra, infra)); incomparable {
-			p.markUnknown(note)
+			return result.inDoubt(note)
 		}
 	}
+	return result
 }
 
 // clusterSettings returns the object that a pool inherits settings from: the managed control plane, or

@@ -33,7 +33,7 @@ func (m *assessment) removedPool(o *model.Object) *pool {
 	if o.Kind == ClusterKind.Kind {
 		p.Machines = totalReplicas(o)
 	}
-	p.markUnknown(model.RemovalNote("it", "its machines"))
+	p.setOutcome(unknown(model.RemovalNote("it", "its machines")))
 	return p
 }
 

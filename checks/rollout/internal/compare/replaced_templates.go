@@ -39,27 +39,27 @@ func (t *topology) replacedTemplates(class editedObject) []editedObject {
 	return out
 }
 
-// addTemplateCauses adds, after each cause that refers to a new template, how that template differs
-// from the old one.
-func (m *assessment) addTemplateCauses(p *pool) {
+// withTemplateEdits inserts, after each cause that refers to a new template, how that template differs
+// from the old one. It also counts the templates that only get a new name.
+func (m *assessment) withTemplateEdits(p *pool, causes []Cause) (expanded []Cause, onlyRenamed int) {
 	old := InVersionOf(p.old, p.new)
-	causes := p.Because
-	p.Because = causes[:0:0] // empty, and not sharing memory with causes
+	expanded = causes[:0:0] // empty, and not sharing memory with causes
 	for _, c := range causes {
-		p.Because = append(p.Because, c)
-		s, ok := compareReferencedTemplates(m.oldStore, m.newStore, old, p.new, c.Path)
+		expanded = append(expanded, c)
+		template, ok := compareReferencedTemplates(m.oldStore, m.newStore, old, p.new, c.Path)
 		if !ok {
 			continue
 		}
-		if len(s.edits) == 0 {
-			p.renamedTemplates++
+		if len(template.edits) == 0 {
+			onlyRenamed++
 		}
 
-		for _, e := range s.edits {
-			cause := s.cause(e)
+		for _, e := range template.edits {
+			cause := template.cause(e)
 			cause.Inside = true // the field is in the template, not in the pool
-			cause.Via = []string{s.new.Kind + " " + s.new.Name}
-			p.Because = append(p.Because, cause)
+			cause.Via = []string{template.new.Kind + " " + template.new.Name}
+			expanded = append(expanded, cause)
 		}
 	}
+	return expanded, onlyRenamed
 }

@@ -15,11 +15,11 @@ import (
 func (m *assessment) applyDroppedReplicas(p *pool) {
 	if p.dropsHiddenSize() && !m.providerIgnoresReplicas(p) {
 		p.Machines = nil
-		p.markUnknown(model.NotEvaluated{
+		p.setOutcome(p.currentOutcome().inDoubt(model.NotEvaluated{
 			ID:      "opaque-value",
 			Because: "spec.replicas of " + p.Kind + " " + p.Name + " is removed and its old value cannot be read, so falling back to the default size can delete machines",
 			How:     "keep spec.replicas, or review the change and approve it",
-		})
+		}))
 		return
 	}
 
@@ -39,11 +39,9 @@ func (m *assessment) applyDroppedReplicas(p *pool) {
 	}
 
 	cause := Cause{Path: at.Path() + ".replicas", From: strconv.Itoa(oldSize), Position: p.new.At(at)}
-	p.Rolls = Yes
-	p.How = Deleted
-	p.Machines = &deleted
+	causes := append([]Cause{cause}, p.Because...)
+	p.setOutcome(replaces(Deleted, causes).scheduled(p.Due, Deleted).affecting(deleted))
 	p.UnderWay = false
-	p.Because = append([]Cause{cause}, p.Because...)
 }
 
 // sizeIsPlaceholder reports whether replicas may be missing only because a variable is unresolved.

@@ -13,6 +13,7 @@ import (
 // standaloneChange is the change of a pool that no topology generates, for evaluation by Cluster API's
 // own code.
 type standaloneChange struct {
+	// rolloutLogic is nil for a kind whose controller is not compiled in.
 	rolloutLogic engine.Judge
 	new, old     *model.Object
 	observed     engine.Observed
@@ -158,4 +159,8 @@ func (change *standaloneChange) jointCauses(old engine.Object, list []edit) ([]C
 
 func (change *standaloneChange) cause(e edit) Cause {
 	return editedObject{old: change.old, new: change.new}.cause(e)
+}
+
+func (change *standaloneChange) isUnchanged() bool {
+	return change.old.APIVersion == change.new.APIVersion && Same(change.old, change.new)
 }

@@ -1,12 +1,6 @@
 package compare
 
 import (
-	"slices"
-	"time"
-
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -130,7 +124,7 @@ func (t *topology) evaluate() {
 			p.copyVerdict(decided[key])
 			continue
 		}
-		t.decidePool(p)
+		p.setOutcome(t.poolOutcome(p))
 		decided[p.key] = p
 	}
 
@@ -218,9 +212,10 @@ func (t *topology) incomparableNote() (model.NotEvaluated, bool) {
 func (t *topology) markAllUnknown(note model.NotEvaluated) {
 	t.addPools()
 	for _, p := range t.pools {
-		p.Rolls = No
-		if t.old != nil {
-			p.markUnknown(note)
+		if t.old == nil {
+			p.setOutcome(unchanged())
+		} else {
+			p.setOutcome(unknown(note))
 		}
 	}
 }
@@ -253,10 +248,10 @@ func (side *topologySide) generate() *engine.Defaulted {
 		return nil
 	}
 
-	defaulted, refused, err := b.Default(cluster)
+	defaulted, refusals, err := b.Default(cluster)
 	if defaulted == nil {
 		side.generated = nil
-		side.refusals = refused
+		side.refusals = refusals
 		side.err = err
 		return nil
 	}
@@ -380,164 +375,10 @@ func (t *topology) observedControlPlane() *model.Object {
 	return nil
 }
 
-// decidePool fills in the verdict of one pool.
-func (t *topology) decidePool(p *pool) {
-	before, existed := t.before.generatedPool(p.key)
-	// The control plane may still run another version than the old topology asks for.
-	if running := p.observedControlPlaneVersion(); running != "" && existed {
-		before.Object = runtime.DeepCopyJSON(before.Object)
-		_ = unstructured.SetNestedField(before.Object, running, "spec", "version")
-	}
-
-	after, isGenerated := t.after.generatedPool(p.key)
-	if isGenerated && !t.isRefused() {
-		p.admitGenerated(before, after)
-	}
-
-	failure, failed := t.generationFailure()
-	switch {
-	case t.isRefused(), len(p.refusals) > 0, t.usesRefusedTemplate(after):
-		p.Rolls = Refused
-	case t.old == nil:
-		p.Rolls = No
-		if failed && p.key.isControlPlane() { // one note covers the whole Cluster
-			p.notes = append(p.notes, failure)
-		}
-	case failed:
-		p.markUnknown(failure)
-	case !existed:
-		p.Rolls = No // a new pool has no machines to replace
-	case t.deferredAndBehind[p.key] == Yes:
-		p.Rolls = No // the controller does not touch a deferred pool that is behind
-	default:
-		t.comparePool(p, before, after)
-		t.markUnknownIfUncertain(p, before, after)
-	}
-}
-
-// markUnknownIfUncertain handles what the comparison cannot see: unknown fields, health checks,
-// templates that may be refused, and deferred upgrades.
-func (t *topology) markUnknownIfUncertain(p *pool, before, after engine.Made) {
-	if p.Rolls == No {
-		if note, edited := t.unknownFieldNote(p, before, after); edited {
-			p.markUnknown(note)
-		}
-	}
-
-	keepsMachines := p.Rolls == No && !p.Hosted
-	if reason := generatedRemediationReason(before, after); reason != "" && keepsMachines {
-		p.markUnknown(remediationNote(p.title(), reason))
-	}
-
-	// The provider may refuse an in-place edit of a template, so a rollout that needs the edit is uncertain.
-	i := slices.IndexFunc(t.maybeRefusedTemplates, func(o *model.Object) bool { return t.usesClassTemplate(after, o) })
-	rollsByMaybeRefusedEdit := i >= 0 && p.Replaces()
-	if rollsByMaybeRefusedEdit && !versionsDiffer(before.Object, after.Object) {
-		o := t.maybeRefusedTemplates[i]
-		p.markUnknown(model.NotEvaluated{ID: "provider", Because: "the content of " + o.Kind + " " + o.Name + " is edited in place: " + RefusalRisk(o.GroupKind()), How: "create a template with a new name; if you did not edit the template, use --base live, or save the base with `kubectl get --show-managed-fields`, so that defaults do not look like edits"})
-	}
-
-	if t.deferredAndBehind[p.key] == Unknown && p.Replaces() {
-		p.Due = time.Time{}
-		p.markUnknown(model.NotEvaluated{ID: "machines", Because: "the upgrade of " + p.title() + " is deferred, so Cluster API applies no change to the pool while its version is behind the Cluster's, and the base does not show the pool's version", How: "add the " + p.Kind + " to --base, or use --base live"})
-	}
-}
-
 // isRefused reports whether the change is refused as a whole.
 func (t *topology) isRefused() bool {
 	if len(t.refusals)+len(t.after.refusals) > 0 || t.brokenPatch != nil || t.isClassRefused(classOf(t.new)) {
 		return true
 	}
 	return t.Refused != nil && t.Refused(t.new)
-}
-
-// comparePool fills in the verdict from the old and new generated objects. If parts of the class are
-// missing, the verdict is unknown unless it is certain without them.
-func (t *topology) comparePool(p *pool, before, after engine.Made) {
-	reasons, err := p.compareGenerated(before, after)
-	if err != nil {
-		p.markUnknown(model.NotEvaluated{ID: "topology", Because: "the objects generated for " + p.title() + " cannot be compared: " + err.Error(), How: "correct the template"})
-		return
-	}
-
-	// First decide whether a missing class, a missing template or an external patch could change the verdict.
-	classNote, unknownForMissingParts := t.missingClassNote()
-	description := p.providerDescription(after)
-	// fixedImageField is set if a MachinePool names a fixed image, which a new version does not replace.
-	fixedImageField := description.FixedImage(infrastructureOf(before), infrastructureOf(after))
-	switch {
-	case !description.HasMachines():
-		p.Rolls = No
-		return
-	case p.isWorkerEntry() && description.Described(): // a MachinePool of a known provider
-		changesVersion := versionsDiffer(before.Object, after.Object)
-		if unknownForMissingParts {
-			needsImage := changesVersion && description.ImageField != ""
-			lacksImage := needsImage && len(specOf(infrastructureOf(after))) == 0
-			unknownForMissingParts = !t.canRuleOutRollout(p) || lacksImage
-		}
-		p.ignoredEdits = reasons.ignored
-		p.ByImage = unknownForMissingParts || fixedImageField != ""
-		if changesVersion {
-			p.fixedImageField = fixedImageField
-		}
-	case unknownForMissingParts && reasons.Replace != "": // the pool rolls, but perhaps only because of an unknown template
-		unknownForMissingParts = !t.rollsRegardlessOfTemplates(p, before, after)
-	case unknownForMissingParts: // no rollout is visible, but an unknown template may cause one
-		unsureOfWorkers := p.isWorkerEntry() && reasons.Unsure != ""
-		unknownForMissingParts = unsureOfWorkers || !t.canRuleOutRollout(p)
-	}
-
-	// Then give the verdict. Replace and Unsure hold the reason for a certain and for a possible rollout.
-	switch {
-	case unknownForMissingParts:
-		p.markUnknown(classNote)
-	case reasons.manualReason != "":
-		p.markUnknown(manualRolloutNote(p.title(), reasons.manualReason))
-	case reasons.Replace != "":
-		p.Rolls = Yes
-		p.How = reasons.strategy
-	case reasons.Unsure != "":
-		p.markUnknown(unknownEffectNote(p.title(), "these settings"))
-	case t.deferralEnded[p.key] && fixedImageField == "":
-		p.markUnknown(model.NotEvaluated{ID: "machines", Because: "upgrades of " + p.title() + " were deferred before this change, and the base does not show whether an upgrade is waiting", How: "add the " + p.Kind + " to --base, or use --base live"})
-	default:
-		p.Rolls = No
-		if reason := t.resumeReason(p); !reason.IsZero() {
-			p.markUnknown(pendingChangesNote(reason))
-		}
-		if reasons.Due.IsZero() {
-			return
-		}
-	}
-
-	p.Due = reasons.Due
-	if !p.Due.IsZero() {
-		p.How = reasons.strategy
-	}
-	p.Because = t.findCauses(p)
-	if p.Rolls == Yes {
-		p.TemplateChanges = t.templateChanges(before, after)
-		p.orderRemedy = p.generatedOrderRemedy(before, after)
-	}
-}
-
-// rollsRegardlessOfTemplates reports whether the generated object itself replaces the machines, so
-// that the content of its templates does not matter.
-func (t *topology) rollsRegardlessOfTemplates(p *pool, before, after engine.Made) bool {
-	withOldTemplates, err := p.compareGenerated(before, engine.Made{Object: after.Object, Templates: before.Templates})
-	if err != nil || withOldTemplates.Replace == "" {
-		return false
-	}
-	return !t.hasClassOnOneSideOnly() || versionsDiffer(before.Object, after.Object)
-}
-
-func (p *pool) title() string {
-	if p.topology == nil {
-		return p.Kind + " " + p.Name
-	}
-	if p.isControlPlaneEntry() {
-		return "the control plane"
-	}
-	return p.Kind + "/" + p.Pool
 }

@@ -91,13 +91,13 @@ func (t *topology) decideWithoutGenerating(note model.NotEvaluated) {
 	for _, p := range t.pools {
 		switch {
 		case t.isRefused():
-			p.Rolls = Refused
+			p.setOutcome(refused(nil))
 		case t.old == nil, p.isWorkerEntry() && !workerEntries(t.old)[p.key].Present():
-			p.Rolls = No
+			p.setOutcome(unchanged())
 		case t.isUntouched(p):
-			p.Rolls = No
+			p.setOutcome(unchanged())
 		default:
-			p.markUnknown(note)
+			p.setOutcome(unknown(note))
 		}
 	}
 	t.addRemovedPools()

@@ -1,0 +1,177 @@
+package compare
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+// evaluateStandalone returns a pool that no topology generates, with its verdict.
+func (m *assessment) evaluateStandalone(o *model.Object) *pool {
+	p := m.newStandalonePool(o)
+	if note, ambiguous := m.ambiguityNote(o); ambiguous {
+		p.setOutcome(unknown(note))
+		return p
+	}
+
+	// Cluster API's code cannot parse a version such as ${KUBERNETES_VERSION}, so it gets a placeholder.
+	// The rules must see the objects as they are written.
+	old := p.old
+	p.old, p.new = withPlaceholderVersions(old, o)
+	p.setOutcome(m.standaloneOutcome(p))
+	p.old, p.new = old, o
+
+	// If no edit causes the rollout, it was already pending in the base.
+	if p.Rolls == Yes && len(p.Because) == 0 {
+		resumeReason := m.standaloneResumeReason(p)
+		why := cmp.Or(resumeReason, alreadyUnderWay)
+		p.Why, p.WhyKey = why.String(), why.Key()
+		p.UnderWay = resumeReason.IsZero()
+	}
+	return p
+}
+
+func (m *assessment) standaloneOutcome(p *pool) outcome {
+	if note, incomparable := model.WhyIncomparable(p.old, p.new); incomparable {
+		return unknown(note)
+	}
+	// The compiled-in code cannot read a retired API version, so only scaling is known not to roll.
+	if targetsOlderClusterAPI(p.old, p.new) {
+		onlyScales := p.old != nil && onlyReplicasDiffer(p.old, p.new)
+		if onlyScales && m.standaloneResumeReason(p).IsZero() {
+			return unchanged()
+		}
+		return unknown(retiredVersionNote(p.new))
+	}
+
+	change := standaloneChange{new: p.new, old: p.old, observed: m.observedMachines(p.new), now: m.Now}
+	change.rolloutLogic, _ = rolloutLogicOf(p.Kind)
+	refusals, err := change.admit()
+	switch {
+	case err != nil:
+		return refused([]engine.Refusal{{Message: err.Error()}})
+	case len(refusals) > 0 || m.isObjectRefused(p.new):
+		return refused(refusals)
+	case p.old != nil:
+		return m.compareUpdate(p, &change)
+	case m.Whole || m.baseHasAllOfKind(p.new, p.Cluster):
+		return unchanged() // the base would have the pool if it existed, so it is new
+	}
+	return unknown(model.NotEvaluated{
+		ID:      "rollout-base",
+		Because: p.Kind + " " + p.Name + " is not in the base",
+		How:     m.adviceForMissingPool(p.new.GroupKind()),
+	})
+}
+
+// compareUpdate returns the outcome of an update that admission accepts.
+func (m *assessment) compareUpdate(p *pool, change *standaloneChange) outcome {
+	var result outcome
+	switch {
+	case change.rolloutLogic != nil: // a MachineDeployment or KubeadmControlPlane
+		result = p.compareWithController(change)
+		p.orderRemedy = change.orderRemedy(result)
+	case p.new.GroupKind() == MachinePoolKind:
+		result = m.compareMachinePool(p)
+	default:
+		result = m.compareControlPlane(p)
+	}
+	result.causes, p.renamedTemplates = m.withTemplateEdits(p, result.causes)
+
+	if result.rolls == No {
+		if note, found := m.hiddenRiskNote(p, change.observed); found {
+			return result.inDoubt(note)
+		}
+	}
+	return result
+}
+
+// hiddenRiskNote says why a pool may lose its machines although comparing its specs shows no rollout.
+func (m *assessment) hiddenRiskNote(p *pool, observed engine.Observed) (model.NotEvaluated, bool) {
+	if note, edited := m.unknownFieldNote(p); edited {
+		return note, true
+	}
+	if note, gone := m.removedTemplateNote(p.new); gone {
+		return note, true
+	}
+	if reason := m.remediationReason(p); reason != "" {
+		return remediationNote(p.title(), reason), true
+	}
+
+	// Ending a pause or OnDelete lets earlier edits roll out, which only the existing machines can show.
+	machinesUnseen := hasMachines(p.new) && len(observed.MachineSets)+len(observed.Machines) == 0
+	if reason := m.standaloneResumeReason(p); !reason.IsZero() && machinesUnseen {
+		return pendingChangesNote(reason), true
+	}
+	return model.NotEvaluated{}, false
+}
+
+// compareWithController asks Cluster API's own rollout logic, which gives a reason for a certain
+// (Replace), a possible (Unsure) or a scheduled (Due) rollout.
+func (p *pool) compareWithController(change *standaloneChange) outcome {
+	reasons, causes, err := change.reasonsAndCauses()
+	result := unchanged()
+	switch {
+	case err != nil && change.isUnchanged(): // unreadable, but not edited
+	case err != nil:
+		result = unknown(model.NotEvaluated{
+			ID:      "rollout-base",
+			Because: p.Kind + " " + p.Name + " cannot be compared: " + err.Error(),
+			How:     "correct the object in --base",
+		})
+	case reasons.Replace != "":
+		result = replaces(rolloutStrategy(change.newData()), causes)
+		if reasons.Machines > 0 {
+			result = result.affecting(reasons.Machines)
+		}
+	case reasons.Unsure != "":
+		result = unknown(model.NotEvaluated{
+			ID:      "machines",
+			Because: "it is unknown " + reasons.Unsure,
+			How:     "add the Machines and KubeadmConfigs of the control plane to --base",
+		}).because(causes)
+	}
+
+	if reasons.Due.IsZero() {
+		return result
+	}
+	return result.scheduled(reasons.Due, rolloutStrategy(change.newData())).because(causes)
+}
+
+// adviceForMissingPool says how to learn whether a pool that the base lacks exists. It does not offer
+// --base none, which would pass every change of the other pools too.
+func (m *assessment) adviceForMissingPool(kind model.GroupKind) string {
+	for _, refusal := range m.Base.Problems() {
+		if refusal.Kind == kind {
+			return refusal.How
+		}
+	}
+	return "add the existing object to --base; if the pool is new, use --base live or --base-ref, which can show that"
+}
+
+// baseHasAllOfKind reports whether the base lists all objects of o's kind for a cluster. That is
+// assumed if it has at least one.
+func (m *assessment) baseHasAllOfKind(o *model.Object, cluster string) bool {
+	if m.Base.Complete(o.GroupKind(), o.Namespace) {
+		return true
+	}
+	return slices.ContainsFunc(m.Base.List(o.GroupKind(), o.Namespace), func(other *model.Object) bool { return m.clusterIndex.Of(other) == cluster })
+}
+
+// observedMachines returns the pool's existing MachineSets, or its Machines with the objects that they
+// refer to.
+func (m *assessment) observedMachines(o *model.Object) engine.Observed {
+	owned := m.childrenByOwner[o.Reference()]
+	if o.GroupKind() == MachineDeploymentKind {
+		return engine.Observed{MachineSets: readableData(owned)}
+	}
+
+	var configs, infras []*model.Object
+	for _, machine := range owned {
+		configs = append(configs, m.oldStore.findReferenced(machine.Get("spec", "bootstrap", "configRef"), o.Namespace)...)
+		infras = append(infras, m.oldStore.findReferenced(machine.Get("spec", "infrastructureRef"), o.Namespace)...)
+	}
+	return engine.Observed{Machines: readableData(owned), KubeadmConfigs: readableData(configs), InfraMachines: readableData(infras)}
+}
