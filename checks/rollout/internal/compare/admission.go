@@ -20,7 +20,8 @@ type Refusal struct {
 	engine.Refusal
 }
 
-// ApplyOrder says that admission accepts a change only if First is applied before Then.
+// ApplyOrder says that admission accepts a change only if First is applied before Then. For example, a
+// ClusterClass must get a new worker class before a Cluster uses it. Refusal is the answer to the wrong order.
 type ApplyOrder struct {
 	First, Then *model.Object
 	engine.Refusal

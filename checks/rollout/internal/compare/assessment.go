@@ -6,53 +6,42 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// assessment compares the base (the old state) with the input (the new state). It holds the verdict for
-// each pool (control plane or group of workers): whether its machines are replaced ("it rolls"). An
-// object is "observed" if the base has it, and "generated" if a Cluster's topology produces it.
+// assessment compares the base (the old state) with the input (the new state), and holds the results.
+// newAssessment fills it in, and rules read it through Change.
 type assessment struct {
 	Input
-	oldStore, newStore *objectStore
-	topologies         []*topology
-	// duplicateClusters are new Clusters that reuse the verdicts of an equal Cluster.
-	duplicateClusters   []duplicateCluster
-	classUnchangedCache map[className]bool
-	// pools are all pools with a verdict. standalonePools are those that no topology generates.
-	pools, standalonePools []*pool
-	// poolsWithoutVerdict are pools that the input lacks, but whose future machines the change affects.
-	poolsWithoutVerdict []*pool
 	// noBase is true if no base was given. Base is then empty.
-	noBase           bool
-	refusals         []Refusal
-	refusedDeletions []Refusal
-	applyOrders      []ApplyOrder
-	// maybeRefusedTemplates have edits that only some releases or defaults of their provider accept.
-	maybeRefusedTemplates []*model.Object
-	// generatedInInput are objects of the input that already exist and that a topology owns.
-	generatedInInput []*model.Object
-	clusterIndex     model.Clusters
-	// childrenByOwner indexes the observed MachineSets and Machines.
-	childrenByOwner map[model.Reference][]*model.Object
-	// otherDefinitions maps an object that is defined several times to its other definitions.
-	otherDefinitions map[*model.Object][]*model.Object
-	// observedPools are the worker pools in the base that topologies generated.
-	observedPools map[clusterPoolKey]*model.Object
-	// classInputsCache holds the results of classInputs, by the new and the old class.
-	classInputsCache map[[2]className][]model.Reference
-	// sharedSettings stores equal specs of generated objects only once.
-	sharedSettings    settingsStore
-	fingerprintBuffer []byte
-	// fieldNames caches the known fields of API types. Topologies run concurrently and must not use it.
-	fieldNames FieldNames
-}
+	noBase bool
 
-// duplicateCluster is a new Cluster, with the sorted pools of the equal Cluster that was evaluated in
-// its place.
-type duplicateCluster struct {
-	*model.Object
-	pools []*pool
+	// Indexes of the two states.
+	oldStore, newStore *objectStore
+	clusterIndex       model.Clusters
+	childrenByOwner    map[model.Reference][]*model.Object // the MachineSets and Machines of the base
+	observedPools      map[clusterPoolKey]*model.Object    // the worker pools of the base that topologies generated
+	otherDefinitions   map[*model.Object][]*model.Object   // of each object that is defined several times
+
+	// The results of admission.
+	refusals              []Refusal
+	refusedDeletions      []Refusal
+	applyOrders           []ApplyOrder
+	maybeRefusedTemplates []*model.Object // only some releases or defaults of the provider accept their edits
+
+	// The results of the comparison.
+	topologies          []*topology
+	pools               []*pool // all that have a verdict
+	standalonePools     []*pool // those of pools that are written as objects
+	poolsWithoutVerdict []*pool // not in the input, but the change affects their future machines
+	duplicateClusters   []duplicateCluster
+	generatedInInput    []*model.Object // objects of the input that exist, and that a topology owns
+
+	// Caches and buffers.
+	classUnchangedCache map[className]bool
+	classInputsCache    map[classChange][]model.Reference
+	sharedSettings      settingsStore
+	fingerprintBuffer   []byte
+	fieldNames          FieldNames // only for standalone pools, because topologies run concurrently
 }
 
 type clusterPoolKey struct {
@@ -89,7 +78,8 @@ func newAssessment(in Input) *assessment {
 	m.admitNames()
 	m.admitOthers()
 	m.admitProviderObjects()
-	m.admitNodePools()
+	rejected := m.addRejections()
+	m.admitNodePools(rejected)
 
 	m.addTopologies()
 	m.addStandalonePools()
@@ -160,7 +150,7 @@ func (m *assessment) addTopologies() {
 		if !hasTopology(c) || !m.shouldCheck(c) {
 			continue
 		}
-		if t := m.newTopology(c, c); !m.isClassUnchanged(t) { // the same Cluster on both sides
+		if t := m.uneditedTopology(c); !m.isClassUnchanged(t) {
 			m.topologies = append(m.topologies, t)
 		}
 	}
@@ -177,18 +167,20 @@ func (m *assessment) addTopologies() {
 	}
 }
 
-// effectiveTopology returns the topology whose verdicts are reported, normally t. If admission refuses
-// the edit of the Cluster but not that of its class, it evaluates the old Cluster with the new class.
+// effectiveTopology returns the topology whose verdicts are reported, which is normally t.
+//
+// One change may edit both a ClusterClass and a Cluster, and admission may refuse only the Cluster. The
+// new class then still reaches the stored Cluster and can roll it, so that combination is evaluated.
 func (t *topology) effectiveTopology() *topology {
 	if !t.isUpdate() || !t.isRefused() {
 		return t
 	}
-	if t.isClassRefused(classOf(t.old)) {
+	if t.assessment.isClassRefused(classOf(t.old)) {
 		return t
 	}
 
-	unedited := t.newTopology(t.old, t.old)
-	if t.isClassUnchanged(unedited) {
+	unedited := t.assessment.uneditedTopology(t.old)
+	if t.assessment.isClassUnchanged(unedited) {
 		return t
 	}
 
@@ -198,61 +190,6 @@ func (t *topology) effectiveTopology() *topology {
 		p.Beside = true // marks a verdict that is reported beside the refusal of the Cluster
 	}
 	return unedited
-}
-
-// isUpdate reports whether the input has a Cluster that the base has too.
-func (t *topology) isUpdate() bool { return t.old != nil && t.isClusterInInput() }
-
-// evaluateTopologies groups the Clusters that differ only in their names, which have equal
-// fingerprints. It evaluates one representative of each group, and the others reuse its verdicts where
-// possible.
-func (m *assessment) evaluateTopologies() {
-	var representatives, notShareable []*topology
-	byFingerprint := map[string]*topology{}
-	for _, t := range m.topologies {
-		// A new Cluster resolves its versions later, in evaluate.
-		if !t.isNewCluster() {
-			t.resolveVersions()
-		}
-
-		fingerprint := t.fingerprint()
-		t.representative = byFingerprint[string(fingerprint)]
-		if t.representative != nil {
-			if !t.isNewCluster() {
-				t.shareVersions(t.representative)
-			}
-			continue
-		}
-
-		representatives = append(representatives, t)
-		if len(fingerprint) > 0 {
-			byFingerprint[string(fingerprint)] = t
-		}
-	}
-
-	evaluateInParallel(representatives)
-	sorted := map[*topology][]*pool{}
-	for _, t := range m.topologies {
-		switch {
-		case t.representative == nil: // already evaluated
-		case t.isClusterInInput() && !t.representative.hasNothingToReport():
-			notShareable = append(notShareable, t) // refusals and notes name the Cluster, so it needs its own
-		case !t.isNewCluster():
-			t.copyVerdictsFrom(t.representative)
-		default:
-			// A new Cluster only points at the pools of its representative, which saves memory in large fleets.
-			if sorted[t.representative] == nil {
-				sorted[t.representative] = slices.Clone(t.representative.pools)
-				sortPools(sorted[t.representative])
-			}
-			m.duplicateClusters = append(m.duplicateClusters, duplicateCluster{t.new, sorted[t.representative]})
-		}
-	}
-	evaluateInParallel(notShareable)
-}
-
-func evaluateInParallel(topologies []*topology) {
-	parallel.Each(parallel.Processors, topologies, func(_ int, t *topology) { t.evaluate() })
 }
 
 // addStandalonePools evaluates the pools that no topology generates. An edit of a generated pool rolls

@@ -3,7 +3,6 @@ package compare
 import (
 	"reflect"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/patchvars"
@@ -11,9 +10,13 @@ import (
 )
 
 // Pools and Clusters that differ only in their names (duplicates) are evaluated once, and share the
-// verdict whether their machines are replaced. That is wrong if ClusterClass patches treat them
-// differently, so this file classifies the builtin variables that patches read. A builtin that is in
-// none of the following lists turns the sharing off.
+// verdict. Whether that is right depends on what ClusterClass patches do with builtin variables:
+//
+//	{{ .builtin.controlPlane.version }}        is equal in duplicates, so they can share
+//	{{ .builtin.cluster.name }}                copies a name that no change alters, so they can share
+//	{{ if eq .builtin.cluster.name "prod" }}   branches on a name, so each is evaluated by itself
+
+// A builtin that is in none of these lists turns the sharing off.
 var (
 	// topologyBuiltins only repeat fields of spec.topology, which is equal in duplicates.
 	topologyBuiltins = []string{
@@ -46,7 +49,12 @@ type builtinUsage struct {
 }
 
 func (u builtinUsage) union(other builtinUsage) builtinUsage {
-	return builtinUsage{u.branchesOnName || other.branchesOnName, u.writesName || other.writesName, u.readsReplicas || other.readsReplicas, u.readsNamespace || other.readsNamespace}
+	return builtinUsage{
+		branchesOnName: u.branchesOnName || other.branchesOnName,
+		writesName:     u.writesName || other.writesName,
+		readsReplicas:  u.readsReplicas || other.readsReplicas,
+		readsNamespace: u.readsNamespace || other.readsNamespace,
+	}
 }
 
 // variableReads lists the variables that a list of patches, or any part of one, reads.
@@ -158,56 +166,4 @@ func (t *topology) builtinUsage() builtinUsage {
 		out.branchesOnName = out.branchesOnName || !reflect.DeepEqual(oldClass.namingInputs, newClass.namingInputs)
 	}
 	return out
-}
-
-// patchLiterals are the fixed texts that patches can put into a Cluster's templates. If a patch changes
-// from {{ .builtin.cluster.name }} to "prod", all Clusters roll except the one named prod. So a pool or
-// Cluster whose name is among these texts cannot share a verdict.
-type patchLiterals []string
-
-func (t *topology) patchLiterals(usage builtinUsage) patchLiterals {
-	if !usage.writesName {
-		return nil
-	}
-	var out patchLiterals
-	var clusterValues strings.Builder
-	for _, v := range []*topologySide{&t.before, &t.after} {
-		if v.blueprint != nil {
-			out = append(out, v.blueprint.literals())
-			collectLiterals(&clusterValues, v.cluster.Get("spec", "topology"), false)
-		}
-	}
-	return append(out, clusterValues.String())
-}
-
-func (l patchLiterals) contain(name string) bool {
-	return slices.ContainsFunc(l, func(text string) bool { return strings.Contains(text, name) })
-}
-
-func (b *blueprint) classLiterals() string {
-	var out strings.Builder
-	for _, other := range b.classAndTemplates {
-		collectLiterals(&out, other.Get("spec"), false)
-	}
-	return out.String()
-}
-
-// valueFields are the fields whose content can reach a generated template.
-var valueFields = []string{"value", "default", "template"}
-
-// collectLiterals writes the keys and scalars below any of the valueFields. inValue is true if v is already
-// below one.
-func collectLiterals(out *strings.Builder, v model.Value, inValue bool) {
-	if inValue && v.IsScalar() {
-		out.WriteString(v.Text() + "\n")
-	}
-	for key, field := range v.Fields() {
-		if inValue {
-			out.WriteString(key + "\n")
-		}
-		collectLiterals(out, field, inValue || slices.Contains(valueFields, key))
-	}
-	for _, item := range v.Items() {
-		collectLiterals(out, item, inValue)
-	}
 }

@@ -1,7 +1,6 @@
 package compare
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -10,13 +9,15 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file finds the edits that make a pool of a ClusterClass topology roll (replace its machines). It
-// reverts each edit of the Cluster or its class in turn, generates the pool again, and checks whether
-// that makes a difference.
+// Generated objects show that a pool rolls, but not which line of the change is responsible. So this
+// file undoes each edit of the Cluster or its class in turn, and generates the pool again.
+//
+// Suppose that a change raises a pool's replicas, and edits a variable that a patch writes into the image.
+// With the old replicas, the machines are the same as with the whole change, so that edit is no cause.
+// With the old variable they differ, so the variable is reported.
 
 // maxEdits limits how many edits are reverted.
 const maxEdits = 40
@@ -55,7 +56,10 @@ func (t *topology) candidateEdits(sources []editedObject) []candidateEdit {
 	for _, source := range sources {
 		for i, e := range source.edits {
 			if !e.isTemplateRename && len(out) < maxEdits {
-				out = append(out, candidateEdit{t.causeWithPatches(source, e), sync.OnceValue(func() *objectStore { return source.revert(after, i) })})
+				out = append(out, candidateEdit{
+					cause:    t.causeWithPatches(source, e),
+					reverted: sync.OnceValue(func() *objectStore { return source.revert(after, i) }),
+				})
 			}
 		}
 	}
@@ -83,7 +87,7 @@ func (t *topology) classCandidates() []candidateEdit {
 
 	b.candidateEditsOnce.Do(func() {
 		sources := computeEdits(lists.Map(b.classAndTemplates, func(o *model.Object) editedObject {
-			return editedObject{old: t.before.find(o.GroupKind(), o.Namespace, o.Name), new: o, path: []string{"spec"}}
+			return editedObject{old: t.before.store.find(o.GroupKind(), o.Namespace, o.Name), new: o, path: []string{"spec"}}
 		})...)
 		// If the class now refers to another template, compare the contents of the old and the new template.
 		if len(sources) > 0 && sources[0].new == b.class {
@@ -137,15 +141,21 @@ func (t *topology) revertEachEdit() []revertedEdit {
 
 // revertEdit generates the topology without one edit. If that fails, the result has only the cause.
 func (t *topology) revertEdit(candidate candidateEdit) revertedEdit {
-	side := topologySide{objectStore: candidate.reverted(), cluster: t.new, versionOverrides: t.after.versionOverrides, representatives: t.after.representatives, unpatched: t.after.unpatched}
+	side := topologySide{
+		store:            candidate.reverted(),
+		cluster:          t.new,
+		versionOverrides: t.after.versionOverrides,
+		representatives:  t.after.representatives,
+		unpatched:        t.after.unpatched,
+	}
 	out := revertedEdit{cause: candidate.cause}
-	if side.objectStore == nil {
+	if side.store == nil {
 		return out
 	}
 
 	// If the undone edit is in the Cluster, it may also change the class, pool versions and deferrals.
 	class := classOf(t.new)
-	if data, edited := side.overrides[t.new]; edited {
+	if data, edited := side.store.overrides[t.new]; edited {
 		c, err := withContent(t.new, data)
 		if err != nil {
 			return out
@@ -155,7 +165,7 @@ func (t *topology) revertEdit(candidate candidateEdit) revertedEdit {
 		out.deferredPools = deferredPools(c)
 	}
 
-	side.blueprint = side.objectStore.blueprint(class)
+	side.blueprint = side.store.blueprint(class)
 	side.generate()
 	out.side = side
 	return out
@@ -194,7 +204,8 @@ func withContent(o *model.Object, data engine.Object) (*model.Object, error) {
 }
 
 // findCauses returns the edits whose undoing changes the pool in a way that replaces machines. If there
-// is none, because several edits have the same effect, it returns all edits.
+// is none, because several edits have the same effect, it returns all edits. If the pool's answer is
+// Unknown, edits of unknown effect count too.
 func (t *topology) findCauses(p *pool, answer Answer) []Cause {
 	after, _ := t.after.generatedPool(p.key)
 	out := []Cause{}
@@ -213,7 +224,7 @@ func (t *topology) findCauses(p *pool, answer Answer) []Cause {
 
 		// Replace, Unsure and Due give the reason for a certain, a possible and a scheduled rollout.
 		replaces := reasons.Replace != "" || !reasons.Due.IsZero()
-		endsDeferral := t.deferralEnded[p.key] && reverted.deferredPools[p.key]
+		endsDeferral := t.deferrals[p.key] == resumedMaybeBehind && reverted.deferredPools[p.key]
 		leavesUnknown := answer == Unknown && reasons.Unsure != ""
 		rolls := replaces || endsDeferral
 		if rolls || leavesUnknown {
@@ -229,105 +240,4 @@ func (t *topology) findCauses(p *pool, answer Answer) []Cause {
 	// seems to make a difference.
 	isAPIVersion := func(c Cause) bool { return strings.HasSuffix(c.Path, ".apiVersion") }
 	return slices.Concat(lists.Filter(out, func(c Cause) bool { return !isAPIVersion(c) }), lists.Filter(out, isAPIVersion))
-}
-
-// objectWith returns the object that has the edited field: the new one, or the old one for a removal.
-func (source editedObject) objectWith(e edit) *model.Object {
-	if e.new.Present() {
-		return source.new
-	}
-	return source.old
-}
-
-// cause describes an edit by its most precise path, and masks values that may be secret.
-func (source editedObject) cause(e edit) Cause {
-	e = e.narrowed()
-	c := Cause{Path: e.value().Path(), Position: source.new.At(e.at)}
-	object := source.objectWith(e)
-	c.Field = keyedPath(object, c.Path)
-	if mask.IsSensitiveField(source.new.Group(), source.new.Kind, c.Path) || mayWriteBootstrap(enclosingItem(object, "patches", c.Path)) {
-		c.From = maskIfPresent(e.old)
-		c.To = maskIfPresent(e.new)
-		return c
-	}
-
-	variable := enclosingItem(object, "variables", c.Path).Get("name").Text()
-	c.From = displayValue(e.old, variable)
-	c.To = displayValue(e.new, variable)
-	return c
-}
-
-// causeWithPatches describes an edit with the variable and patches that carry it to the machines.
-func (t *topology) causeWithPatches(source editedObject, e edit) Cause {
-	c := source.cause(e)
-	object := source.objectWith(e.narrowed())
-	if t.after.blueprint == nil {
-		return c
-	}
-
-	class := t.after.blueprint.class
-	title := "ClusterClass " + class.Namespace + "/" + class.Name
-	if patch := enclosingItem(object, "patches", c.Path); patch.Present() {
-		c.Via = []string{title + " patch " + quote(patch.Get("name").Text())}
-	} else if name := enclosingItem(object, "variables", c.Path).Get("name").Text(); name != "" {
-		c.Via = append([]string{"variable " + name}, patchesUsingVariable(class, title, name)...)
-	}
-	return c
-}
-
-// mayWriteBootstrap reports whether a patch selects a bootstrap or control plane template.
-func mayWriteBootstrap(patch model.Value) bool {
-	for _, d := range patch.Get("definitions").Items() {
-		group := model.GroupOf(d.Get("selector", "apiVersion").Text())
-		if strings.HasPrefix(group, "bootstrap.") || strings.HasPrefix(group, "controlplane.") {
-			return true
-		}
-	}
-	return false
-}
-
-func quote(text string) string { return `"` + text + `"` }
-
-// enclosingItem returns the innermost item of the named list that contains path, if any. Variable
-// overrides count as variables.
-func enclosingItem(o *model.Object, list, path string) model.Value {
-	i := strings.LastIndex(path, list+"[")
-	if i < 0 {
-		i = strings.LastIndex(path, "overrides[")
-		if i < 0 || list != "variables" {
-			return model.Value{}
-		}
-	}
-	end := strings.IndexByte(path[i:], ']')
-	return o.Follow(path[:i+end+1])
-}
-
-func patchesUsingVariable(class *model.Object, title, name string) []string {
-	templateUse := regexp.MustCompile(`\.` + regexp.QuoteMeta(name) + `\b`)
-	return lists.FilterMap(class.Get("spec", "patches").Items(), func(patch model.Value) (string, bool) {
-		return title + " patch " + quote(patch.Get("name").Text()), usesVariable(patch, name, templateUse)
-	})
-}
-
-func usesVariable(v model.Value, name string, templateUse *regexp.Regexp) bool {
-	for key, field := range v.Fields() {
-		refersToIt := key == "variable" && strings.HasPrefix(field.Text()+".", name+".")
-		if refersToIt || templateUse.MatchString(field.Text()) {
-			return true
-		}
-		if usesVariable(field, name, templateUse) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return usesVariable(item, name, templateUse) })
-}
-
-// NamedItem returns the list item with the given name, class or index.
-func NamedItem(list model.Value, name string) model.Value {
-	for _, item := range list.Items() {
-		if item.Get("name").Text() == name || item.Get("class").Text() == name {
-			return item
-		}
-	}
-	return list.Follow("[" + name + "]")
 }

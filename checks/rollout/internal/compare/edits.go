@@ -26,61 +26,69 @@ func (e edit) value() model.Value {
 	return e.old
 }
 
-// narrowed descends into an added or removed value as long as it has a single child, to get a more
-// precise path. The name of a list item does not count as a child.
+// narrowed gives an added or removed value a more precise path, by descending while there is only one
+// child. Adding the item {name: registry, value: mirror} becomes an edit of that item's value.
 func (e edit) narrowed() edit {
 	for e.old.Present() != e.new.Present() {
-		var onlyChild model.Value
-		children := 0
-		if items := e.value().Items(); len(items) == 1 && items[0].IsMap() {
-			onlyChild = items[0]
-			children = 1
-		}
-
-		for key, v := range e.value().Fields() {
-			if key != "name" || !strings.HasSuffix(e.value().Path(), "]") {
-				onlyChild = v
-				children++
-			}
-		}
-
-		if children != 1 {
+		child, ok := onlyChild(e.value())
+		if !ok {
 			break
 		}
 		if e.new.Present() {
-			e.new = onlyChild
-			e.at = onlyChild
+			e.new, e.at = child, child
 		} else {
-			e.old = onlyChild
+			e.old = child
 		}
 	}
 	return e
+}
+
+// onlyChild returns the single map in a list, or the single field of a map. The name of a list item
+// does not count as a field.
+func onlyChild(v model.Value) (child model.Value, ok bool) {
+	if items := v.Items(); len(items) == 1 && items[0].IsMap() {
+		return items[0], true
+	}
+
+	fields := 0
+	for key, field := range v.Fields() {
+		namesListItem := key == "name" && strings.HasSuffix(v.Path(), "]")
+		if !namesListItem {
+			child = field
+			fields++
+		}
+	}
+	return child, fields == 1
 }
 
 // treeDiffer walks an old and a new YAML tree together. It records their edits and builds the merged
 // tree: a copy of the new one, optionally with one edit undone, to test whether that edit causes a rollout.
 type treeDiffer struct {
 	edits []edit
-	// undo is the index of the edit that the merged tree leaves out, -1 for none.
+	// undo is the index of the edit that the merged tree leaves out, or undoNothing.
 	undo int
 	err  error
 }
 
+const undoNothing = -1
+
 // findEdits lists where two values differ.
 func findEdits(old, changed model.Value) ([]edit, error) {
-	differ := treeDiffer{undo: -1}
+	differ := treeDiffer{undo: undoNothing}
 	differ.merge(old, changed, changed)
 	return differ.edits, differ.err
 }
 
-// withoutEdit returns the changed value with the edit at index undo reverted.
+// withoutEdit returns the changed value with one edit reverted. undo is its index in the result of
+// findEdits, which walks the trees in the same order.
 func withoutEdit(old, changed model.Value, undo int) (any, error) {
 	differ := treeDiffer{undo: undo}
 	out, _ := differ.merge(old, changed, changed)
 	return out, differ.err
 }
 
-// merge returns the merged value, and whether it is present.
+// merge returns the merged value, and whether it is present. parent is the new map or list around the
+// value, at which the edit of a removed field points.
 func (m *treeDiffer) merge(old, changed, parent model.Value) (any, bool) {
 	switch {
 	case old.IsMap() && changed.IsMap():
@@ -144,19 +152,22 @@ func (m *treeDiffer) mergeMaps(old, changed model.Value) map[string]any {
 	return out
 }
 
-func (m *treeDiffer) mergeList(items [][2]model.Value, changed model.Value) []any {
+func (m *treeDiffer) mergeList(items []itemPair, changed model.Value) []any {
 	out := []any{}
 	for _, item := range items {
-		if value, ok := m.merge(item[0], item[1], changed); ok {
+		if value, ok := m.merge(item.old, item.new, changed); ok {
 			out = append(out, value)
 		}
 	}
 	return out
 }
 
+// itemPair is one item of a list on both sides. It is absent on one side if it is added or removed.
+type itemPair struct{ old, new model.Value }
+
 // pairItems matches the items of two lists of maps: by a unique key such as name, or else by position
 // if the lengths are equal. It fails for other lists and for reordered ones, which then count as one edit.
-func pairItems(old, changed []model.Value) ([][2]model.Value, bool) {
+func pairItems(old, changed []model.Value) ([]itemPair, bool) {
 	for _, key := range []string{"name", "class", "topologyName", "path"} {
 		before, inOld := indexByKey(old, key)
 		after, inNew := indexByKey(changed, key)
@@ -169,12 +180,12 @@ func pairItems(old, changed []model.Value) ([][2]model.Value, bool) {
 		return nil, false
 	}
 
-	out := make([][2]model.Value, len(old))
+	out := make([]itemPair, len(old))
 	for i := range old {
 		if !old[i].IsMap() || !changed[i].IsMap() {
 			return nil, false
 		}
-		out[i] = [2]model.Value{old[i], changed[i]}
+		out[i] = itemPair{old: old[i], new: changed[i]}
 	}
 	return out, true
 }
@@ -194,13 +205,13 @@ func indexByKey(items []model.Value, key string) (map[string]int, bool) {
 
 // pairByKey pairs old and new items, with an absent value for added and removed ones. It fails if the
 // order changed.
-func pairByKey(old, changed []model.Value, key string, before, after map[string]int) ([][2]model.Value, bool) {
-	var out [][2]model.Value
+func pairByKey(old, changed []model.Value, key string, before, after map[string]int) ([]itemPair, bool) {
+	var out []itemPair
 	last := -1
 	for _, item := range changed {
 		i, inOld := before[item.Get(key).Text()]
 		if !inOld {
-			out = append(out, [2]model.Value{{}, item})
+			out = append(out, itemPair{new: item})
 			continue
 		}
 		if i < last {
@@ -208,12 +219,12 @@ func pairByKey(old, changed []model.Value, key string, before, after map[string]
 		}
 
 		last = i
-		out = append(out, [2]model.Value{old[i], item})
+		out = append(out, itemPair{old: old[i], new: item})
 	}
 
 	for _, item := range old {
 		if _, inNew := after[item.Get(key).Text()]; !inNew {
-			out = append(out, [2]model.Value{item, {}})
+			out = append(out, itemPair{old: item})
 		}
 	}
 	return out, true

@@ -15,6 +15,7 @@ import (
 // BrokenPatch returns the error of a ClusterClass patch that the change makes fail for a Cluster, or nil.
 func BrokenPatch(t Topology) error { return t.topology.brokenPatch }
 
+// findBrokenPatch returns the error of a patch that fails only after the change, and certainly so, or nil.
 func (t *topology) findBrokenPatch() error {
 	switch {
 	case t.after.err == nil, !engine.IsPatchValueError(t.after.err, t.unknownVariables()...):
@@ -33,7 +34,7 @@ func (t *topology) worksWithStoredDefaults() bool {
 	if !t.before.blueprint.isReadable() {
 		return false
 	}
-	stored, _, _ := t.before.blueprint.Default(t.after.data(t.new))
+	stored, _, _ := t.before.blueprint.Default(t.after.store.data(t.new))
 	if stored == nil {
 		return false
 	}
@@ -68,9 +69,14 @@ func (t *topology) generationFailure() (note model.NotEvaluated, failed bool) {
 	return note, true
 }
 
-// doubtfulFields lists the fields that the provider is assumed to fill in on one side only. If it does not,
-// the change breaks the topology, or repairs it and so releases earlier edits. An assumption that both sides
-// share is safe: if it is wrong, the controller changes no pool before or after the change.
+// doubtfulFields lists the fields that the provider is assumed to fill in on one side only.
+//
+// A patch may replace bastion.enabled in an AWSClusterTemplate whose manifest omits that field. It works
+// only if the provider has defaulted the field, which is assumed. If that is wrong, and the patch exists:
+//
+//   - only after the change, then the change breaks the topology;
+//   - only before it, then the change repairs the topology, and earlier edits roll out;
+//   - on both sides, then the controller changes no pool before or after, so the assumption is safe.
 func (t *topology) doubtfulFields() []string {
 	before, after := t.before.assumedFields, t.after.assumedFields
 	return lists.Filter(slices.Concat(after, before), func(field string) bool {

@@ -77,7 +77,7 @@ func (t *topology) addRemovedPools() {
 			if _, ok := remaining[key]; ok {
 				continue
 			}
-			p := t.addEntryPool(key, e, t.observedPools[clusterPoolKey{t.new.Namespace, t.new.Name, key}])
+			p := t.addEntryPool(key, e, t.observedPool(key))
 			removal := Cause{Path: e.Path(), From: key.pool, Position: t.new.At(t.workerListOrParent(workerKind.listField))}
 			p.setOutcome(replaces(Deleted, []Cause{removal}))
 		}

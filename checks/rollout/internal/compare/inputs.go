@@ -40,26 +40,31 @@ func (m *assessment) verdictInputs(p *pool) []model.Reference {
 	return lists.Distinct(out)
 }
 
+// classChange names the ClusterClass of a Cluster before and after the change.
+type classChange struct{ old, new className }
+
 // classInputs returns the old and new class of a Cluster with their templates. Clusters share the result.
 func (m *assessment) classInputs(t *topology) []model.Reference {
-	names := [2]className{classOf(t.new), classOf(cmp.Or(t.old, t.new))}
-	if known, ok := m.classInputsCache[names]; ok {
+	classes := classChange{old: classOf(cmp.Or(t.old, t.new)), new: classOf(t.new)}
+	if known, ok := m.classInputsCache[classes]; ok {
 		return known
 	}
 
-	var out []model.Reference
-	for i, side := range []*objectStore{m.newStore, m.oldStore} {
-		out = append(out, model.Reference{GroupKind: ClassKind, Namespace: names[i].namespace, Name: names[i].name})
-		if b := side.blueprint(names[i]); b != nil {
-			out = append(out, lists.Map(b.classAndTemplates, (*model.Object).Reference)...)
-		}
-	}
-
+	inputs := lists.Distinct(append(m.newStore.classReferences(classes.new), m.oldStore.classReferences(classes.old)...))
 	if m.classInputsCache == nil {
-		m.classInputsCache = map[[2]className][]model.Reference{}
+		m.classInputsCache = map[classChange][]model.Reference{}
 	}
-	m.classInputsCache[names] = lists.Distinct(out)
-	return m.classInputsCache[names]
+	m.classInputsCache[classes] = inputs
+	return inputs
+}
+
+// classReferences names a class, even if it is missing, and the templates that were found for it.
+func (store *objectStore) classReferences(name className) []model.Reference {
+	refs := []model.Reference{{GroupKind: ClassKind, Namespace: name.namespace, Name: name.name}}
+	if b := store.blueprint(name); b != nil {
+		refs = append(refs, lists.Map(b.classAndTemplates, (*model.Object).Reference)...)
+	}
+	return refs
 }
 
 // sameContent reports whether a class and its templates are the same on both sides.

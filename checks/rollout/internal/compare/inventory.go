@@ -39,7 +39,7 @@ func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
 	generate := func() {
 		for _, c := range s.List(ClusterKind, "") {
 			if hasTopology(c) {
-				out = append(out, m.newTopology(c, c).members()...)
+				out = append(out, m.uneditedTopology(c).members()...)
 			}
 		}
 	}
@@ -106,7 +106,7 @@ func (t *topology) members() []Member {
 		}
 		member := t.generatedMember(p)
 		if p.observed != nil {
-			member = t.member(p.Rollout, p.observed)
+			member = t.assessment.member(p.Rollout, p.observed)
 		}
 		member.Kinds = append(member.Kinds, ClassKind.Kind)
 		out = append(out, member)

@@ -17,23 +17,24 @@ func (t *topology) newClusterFingerprint() []byte {
 	cluster := t.new
 	class := t.after.blueprint
 	// Only a check against an empty old state takes this shortcut.
-	if t.Base.Objects() > 0 || len(cluster.Placeholders) > 0 || !dnsLabel.MatchString(cluster.Name) {
+	if t.assessment.Base.Objects() > 0 || len(cluster.Placeholders) > 0 || !dnsLabel.MatchString(cluster.Name) {
 		return nil
 	}
-	if class != nil && class.variesByCluster || t.Refused != nil && t.Refused(cluster) {
+	if class != nil && class.variesByCluster || t.isRefusedByOtherRules() {
 		return nil
 	}
 
-	t.fingerprintBuffer = t.fingerprintBuffer[:0]
+	// Equal manifests in two namespaces may refer to different classes of the same name.
+	prefix := t.assessment.fingerprintBuffer[:0]
 	if class != nil {
-		t.fingerprintBuffer = append(t.fingerprintBuffer, classOf(cluster).namespace...)
+		prefix = append(prefix, classOf(cluster).namespace...)
 	}
-	t.fingerprintBuffer = append(t.fingerprintBuffer, 0)
+	prefix = append(prefix, 0)
 
 	ignored := appendCIDRs(cluster.Get("spec", "clusterNetwork"), nil)
-	// Mark serializes the manifest without its name and the ignored values.
-	fingerprint, ok := cluster.Mark(t.fingerprintBuffer, ignored...)
-	t.fingerprintBuffer = fingerprint
+	// Mark appends the manifest without its name and the ignored values.
+	fingerprint, ok := cluster.Mark(prefix, ignored...)
+	t.assessment.fingerprintBuffer = fingerprint // reused for the next Cluster
 	if !ok {
 		return nil
 	}
@@ -56,14 +57,4 @@ func appendCIDRs(v model.Value, out []model.Value) []model.Value {
 func isCIDR(text string) bool {
 	_, err := netip.ParsePrefix(text)
 	return err == nil
-}
-
-// hasNothingToReport reports whether a topology and its pools have no refusals, notes or required apply order.
-func (t *topology) hasNothingToReport() bool {
-	for _, p := range t.pools {
-		if len(p.refusals)+len(p.notes) > 0 {
-			return false
-		}
-	}
-	return len(t.refusals) == 0 && t.brokenPatch == nil && t.applyOrder == nil
 }

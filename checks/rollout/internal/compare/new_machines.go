@@ -8,15 +8,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// This file finds the objects that a pool's new machines would be created from, for the rules that
-// check whether they start. The input is the new state, the base is the old one, and each is a side. A
-// standalone pool is one that no ClusterClass topology generates.
+// This file finds the objects that a pool's new machines would be created from, for the rules that check
+// whether they start. A standalone pool refers to those objects, and a topology generates them.
 
 // newMachines describes the machines that a pool would create before the change, and at each version of
 // its upgrade.
@@ -70,7 +68,7 @@ func (m *assessment) machineSpec(side *objectStore, o *model.Object) *MachineSpe
 	return s
 }
 
-// readNewMachines fills in p.machines for a standalone pool.
+// readNewMachines fills in p.newMachines for a standalone pool.
 func (m *assessment) readNewMachines(p *pool) {
 	if _, ambiguous := m.ambiguityNote(p.new, m.newStore.bootstrapConfigOf(p.new)); ambiguous || p.Rolls == Refused {
 		return
@@ -84,7 +82,7 @@ func (m *assessment) readNewMachines(p *pool) {
 // specReader builds the machine specs of the pools that one side of a topology generates. Pools that
 // differ only in their names (duplicates) share the spec of one of them, their representative.
 type specReader struct {
-	*topologySide
+	side           *topologySide
 	sharedSettings *settingsStore
 	// copiesNames is true if patches write the name of the Cluster or of a pool.
 	copiesNames bool
@@ -92,14 +90,14 @@ type specReader struct {
 	specs map[poolKey]*MachineSpec
 }
 
-func (t *topology) specReader(v *topologySide) *specReader {
-	copiesNames := v.blueprint != nil && v.blueprint.builtinUsage.writesName
-	return &specReader{topologySide: v, sharedSettings: &t.sharedSettings, copiesNames: copiesNames, specs: map[poolKey]*MachineSpec{}}
+func (t *topology) specReader(side *topologySide) *specReader {
+	copiesNames := side.blueprint != nil && side.blueprint.builtinUsage.writesName
+	return &specReader{side: side, sharedSettings: &t.assessment.sharedSettings, copiesNames: copiesNames, specs: map[poolKey]*MachineSpec{}}
 }
 
 // machineSpec returns an empty spec if this side does not generate the pool.
 func (r *specReader) machineSpec(key poolKey) *MachineSpec {
-	if representative, ok := r.representatives[key]; ok {
+	if representative, ok := r.side.representatives[key]; ok {
 		key = representative
 	}
 	if r.specs[key] == nil {
@@ -109,17 +107,17 @@ func (r *specReader) machineSpec(key poolKey) *MachineSpec {
 }
 
 func (r *specReader) read(key poolKey) *MachineSpec {
-	generated, ok := r.generatedPool(key)
+	generated, ok := r.side.generatedPool(key)
 	if !ok {
 		return &noMachine
 	}
 
-	s := &MachineSpec{Version: version.ParseOrZero(r.version(key)), IncompleteClass: !r.isFullyGenerated()}
-	if r.blueprint == nil { // the class is unknown, so the generated objects are placeholders
+	s := &MachineSpec{Version: version.ParseOrZero(r.side.version(key)), IncompleteClass: !r.side.isFullyGenerated()}
+	if r.side.blueprint == nil { // the class is unknown, so the generated objects are placeholders
 		return s
 	}
 	if r.copiesNames {
-		s.names = &poolNames{cluster: r.cluster.Name, pool: key.pool}
+		s.names = &poolNames{cluster: r.side.cluster.Name, pool: key.pool}
 	}
 
 	s.Owner = r.part(generated.Object, perPoolFields...)
@@ -137,7 +135,7 @@ func (r *specReader) read(key poolKey) *MachineSpec {
 
 // clusterSettings is the managed control plane, or else the infrastructure of the Cluster.
 func (r *specReader) clusterSettings() Part {
-	controlPlane := r.generated.ControlPlane
+	controlPlane := r.side.generated.ControlPlane
 	if _, kind := provider.GroupKind(controlPlane.Object); provider.IsManaged(kind) {
 		return r.part(controlPlane.Object)
 	}
@@ -147,7 +145,7 @@ func (r *specReader) clusterSettings() Part {
 // part wraps a generated object for a MachineSpec, without some fields. Equal settings are stored once.
 func (r *specReader) part(o engine.Object, without ...string) Part {
 	p := r.sharedSettings.part(o, without...)
-	if r.unpatched { // without the patches, the settings would be wrong
+	if r.side.unpatched { // without the patches, the settings would be wrong
 		p.settings = nil
 	}
 	return p
@@ -166,22 +164,23 @@ func (t *topology) readNewMachines() {
 	before := t.specReader(&t.before)
 	after := t.specReader(&t.after)
 	for _, p := range t.pools {
-		if p.Rolls == Refused || t.deferredAndBehind[p.key] == Yes { // the change does not reach the pool
+		if p.Rolls == Refused || t.deferrals[p.key] == deferredAndBehind { // the change does not reach the pool
 			continue
 		}
 		p.newMachines = newMachines{before: before.machineSpec(p.key), after: append(intermediate[p.key], after.machineSpec(p.key))}
 	}
 }
 
-// intermediateMachines returns the machines of the intermediate versions of a chained upgrade. Patches
-// then see the final version in the Cluster, and the step's version in the control plane or pool.
+// intermediateMachines returns the machines that exist only during a chained upgrade. On its way from
+// v1.31 to v1.33, a control plane creates machines at v1.32, which must start too. Patches then see the
+// final version in the Cluster, and the step's version in the control plane or pool.
 func (t *topology) intermediateMachines() map[poolKey][]*MachineSpec {
-	if t.Steps == nil || !t.isUpdate() {
+	if t.assessment.Steps == nil || !t.isUpdate() {
 		return nil
 	}
 
 	out := map[poolKey][]*MachineSpec{}
-	for _, step := range t.Steps(t.new) {
+	for _, step := range t.assessment.Steps(t.new) {
 		// Skip the pools that reach their final version in this step: the caller adds that version.
 		keys := slices.DeleteFunc(upgradedPools(step), func(key poolKey) bool { return t.after.version(key) == engine.WithV(step.To) })
 		if len(keys) == 0 {
@@ -209,7 +208,7 @@ func upgradedPools(step plan.Step) []poolKey {
 	case step.Create, step.Target == plan.Delete:
 		return nil
 	case step.Target == plan.ControlPlane:
-		return []poolKey{{}} // the zero key is the control plane
+		return []poolKey{controlPlaneKey}
 	}
 
 	var out []poolKey
@@ -221,112 +220,4 @@ func upgradedPools(step plan.Step) []poolKey {
 		out = append(out, poolKey{MachinePoolKind.Kind, name})
 	}
 	return out
-}
-
-// addPoolsWithoutVerdict adds the pools that are only in the base, if the input changes their templates
-// or installs a controller that affects all pools. Only their future machines are checked.
-func (m *assessment) addPoolsWithoutVerdict() {
-	affectsAllPools := m.dropsKubernetesVersions()
-	evaluated := map[*model.Object]bool{}
-	for _, p := range m.pools {
-		evaluated[p.new] = true
-	}
-
-	inInput := func(o *model.Object) bool {
-		if o == nil {
-			return false
-		}
-		_, exists := m.New.Get(o.GroupKind(), o.Namespace, o.Name)
-		return exists
-	}
-	for _, gk := range []model.GroupKind{KubeadmControlPlaneKind, MachineDeploymentKind, MachinePoolKind} {
-		for _, o := range m.Base.List(gk, "") {
-			if evaluated[o] || inInput(o) {
-				continue
-			}
-			if m.isGenerated(o) || !m.Selects(o) {
-				continue
-			}
-
-			partInInput := inInput(m.newStore.bootstrapConfigOf(o)) || inInput(m.newStore.infrastructureOf(o))
-			if affectsAllPools || partInInput {
-				p := m.newStandalonePool(o)
-				m.readNewMachines(p)
-				m.poolsWithoutVerdict = append(m.poolsWithoutVerdict, p)
-			}
-		}
-	}
-
-	// A controller that drops Kubernetes versions also affects the topologies that the input lacks.
-	if !affectsAllPools {
-		return
-	}
-
-	for _, c := range m.Base.List(ClusterKind, "") {
-		if evaluated[c] || inInput(c) {
-			continue
-		}
-		if hasTopology(c) && m.Selects(c) {
-			t := m.newTopology(c, c)
-			t.resolveVersions()
-			t.evaluate()
-			m.poolsWithoutVerdict = append(m.poolsWithoutVerdict, t.pools...)
-		}
-	}
-}
-
-// isCreated reports whether the change is known to create the pool. It is false if there is no base.
-func (m *assessment) isCreated(p *pool) bool {
-	switch {
-	case m.noBase:
-		return false
-	case p.topology == nil && p.old != nil:
-		return false
-	case p.topology == nil: // a standalone pool that the base lacks, so the base must be complete
-		return m.Whole || m.baseHasAllOfKind(p.new, p.Cluster)
-	case p.topology.old == nil: // new, unless an existing Cluster only gains a topology
-		return p.topology.oldCluster == nil
-	}
-
-	_, existed := workerEntries(p.topology.old)[p.key]
-	return p.isWorkerEntry() && !existed
-}
-
-// bootstrapTemplate returns the ClusterClass's template with the pool's bootstrap configuration, or nil.
-func (p *pool) bootstrapTemplate() *model.Object {
-	class := p.topology.after.blueprint.class
-	refs := []model.Value{class.Find("spec", "controlPlane", "templateRef"), class.Find("spec", "controlPlane", "ref")}
-	for _, workerKind := range workerKinds {
-		for _, worker := range class.Find("spec", "workers", workerKind.listField).Items() {
-			if workerKind.kind.Kind == p.key.kind && worker.Find("class").Text() == p.entry.Find("class").Text() {
-				refs = []model.Value{worker.Find("bootstrap", "templateRef"), worker.Find("template", "bootstrap", "ref")}
-			}
-		}
-	}
-
-	for _, ref := range refs {
-		if ref.Exists() {
-			return p.topology.after.find(model.RefKind(ref), class.Namespace, ref.Get("name").Text())
-		}
-	}
-	return nil
-}
-
-func (m *assessment) controllerRelease(name string) (before, after install.ProviderRelease) {
-	return install.ReleaseOf(name, m.Base), install.ReleaseOf(name, m.New, m.Base)
-}
-
-// dropsKubernetesVersions reports whether the change installs a controller release that no longer
-// supports some Kubernetes versions.
-func (m *assessment) dropsKubernetesVersions() bool {
-	for _, row := range provider.Incompatibilities() {
-		if row.Controller == "" || row.FailingStage != provider.EveryMachine {
-			continue
-		}
-		before, after := m.controllerRelease(row.Controller)
-		if row.CoversRelease(after.Version) && !row.CoversRelease(before.Version) {
-			return true
-		}
-	}
-	return false
 }

@@ -37,9 +37,9 @@ type nodePool struct {
 	} `json:"spec"`
 }
 
-// admitNodePools records as refusals what the caller's schema validation or dry run rejected, of any
-// kind. It then checks the field types of the other NodePools, in case the caller did not validate them.
-func (m *assessment) admitNodePools() {
+// addRejections records as refusals what the caller's schema validation or dry run rejected. It returns
+// the rejected objects.
+func (m *assessment) addRejections() map[*model.Object]bool {
 	rejected := map[*model.Object]bool{}
 	for _, f := range m.Rejected {
 		ref := f.Object.Reference()
@@ -48,7 +48,12 @@ func (m *assessment) admitNodePools() {
 			m.refusals = append(m.refusals, Refusal{o, engine.Refusal{Field: f.Field, Message: f.Message}})
 		}
 	}
+	return rejected
+}
 
+// admitNodePools checks the field types of the NodePools that are not rejected yet, in case the caller
+// did not validate them.
+func (m *assessment) admitNodePools(rejected map[*model.Object]bool) {
 	for _, o := range m.New.List(NodePoolKind, "") {
 		if rejected[o] || !m.shouldCheck(o) {
 			continue

@@ -157,3 +157,20 @@ func (store *objectStore) loadBlueprint(name className) *blueprint {
 	b.err = cmp.Or(b.err, decodeErr) // an undecodable template must not count as missing
 	return b
 }
+
+// isReadable reports whether the class exists and could be decoded.
+func (b *blueprint) isReadable() bool { return b != nil && b.Blueprint != nil }
+
+func (b *blueprint) hasExtensions() bool { return b.isReadable() && b.External }
+
+type classComparison struct{ sameContent, sameVariables bool }
+
+// compare compares two classes once, however many Clusters use them.
+func (b *blueprint) compare(other *blueprint) classComparison {
+	found, known := b.comparisons.Load(other)
+	if !known {
+		found = classComparison{sameContent: b.Equal(other.Blueprint), sameVariables: b.SameVariables(other.Blueprint)}
+		b.comparisons.Store(other, found)
+	}
+	return found.(classComparison)
+}

@@ -35,7 +35,7 @@ func (m *assessment) otherPools(inNamespace func(string) bool) []*pool {
 				m.readNewMachines(p)
 				out = append(out, p)
 			case !isPool && hasTopology(o):
-				t := m.newTopology(o, o)
+				t := m.uneditedTopology(o)
 				t.resolveVersions()
 				topologies = append(topologies, t)
 			}

@@ -150,3 +150,20 @@ func (p *pool) title() string {
 	}
 	return p.Kind + "/" + p.Pool
 }
+
+// isCreated reports whether the change is known to create the pool. It is false if there is no base.
+func (m *assessment) isCreated(p *pool) bool {
+	switch {
+	case m.noBase:
+		return false
+	case p.topology == nil && p.old != nil:
+		return false
+	case p.topology == nil: // a standalone pool that the base lacks, so the base must be complete
+		return m.Whole || m.baseHasAllOfKind(p.new, p.Cluster)
+	case p.topology.old == nil: // new, unless an existing Cluster only gains a topology
+		return p.topology.oldCluster == nil
+	}
+
+	_, existed := workerEntries(p.topology.old)[p.key]
+	return p.isWorkerEntry() && !existed
+}

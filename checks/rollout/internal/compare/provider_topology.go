@@ -30,12 +30,12 @@ func (p *pool) compareGenerated(before, after engine.Made) (generatedComparison,
 		if engine.Equal(old, changed) {
 			return generatedComparison{}, nil
 		}
-		reasons, err := judge.Replaces(old, changed, engine.Observed{}, p.topology.Now)
+		reasons, err := judge.Replaces(old, changed, engine.Observed{}, p.topology.assessment.Now)
 		return generatedComparison{Reasons: reasons, strategy: rolloutStrategy(after.Object)}, err
 	}
 
 	description := p.providerDescription(after)
-	verdict := description.Compare(p.providerState(before, old), p.providerState(after, changed), p.topology.Now)
+	verdict := description.Compare(p.providerState(before, old), p.providerState(after, changed), p.topology.assessment.Now)
 	out := generatedComparison{Reasons: engine.Reasons{Due: verdict.Due}, strategy: strategyOf(verdict), manualReason: verdict.ManualReason}
 	out.ignored = verdict.Ignored
 	switch {
@@ -93,20 +93,6 @@ func generatedRefusals(old, changed engine.Object) []engine.Refusal {
 	return lists.Map(k.AdmitGenerated(old, changed).Refusals, func(r provider.Refusal) engine.Refusal {
 		return engine.Refusal{Field: r.Field, Message: fmt.Sprintf("%s (%s)", r.Message, k.Name)}
 	})
-}
-
-// isFullyGenerated reports whether the old or new side of a topology was generated with all templates
-// and patches of its class (the blueprint). It is true for a side without a Cluster.
-func (side *topologySide) isFullyGenerated() bool {
-	if side.cluster == nil {
-		return true
-	}
-
-	b := side.blueprint
-	if !b.isReadable() || len(b.Missing) > 0 {
-		return false
-	}
-	return !b.External && !side.unpatched
 }
 
 // versionsDiffer compares the versions of two worker pools.

@@ -31,7 +31,7 @@ func compareReferencedTemplates(before, after *objectStore, old, changed *model.
 func (t *topology) replacedTemplates(class editedObject) []editedObject {
 	var out []editedObject
 	for i, e := range class.edits {
-		if s, ok := compareReferencedTemplates(t.before.objectStore, t.after.objectStore, class.old, class.new, e.value().Path()); ok {
+		if s, ok := compareReferencedTemplates(t.before.store, t.after.store, class.old, class.new, e.value().Path()); ok {
 			class.edits[i].isTemplateRename = true
 			out = append(out, s)
 		}

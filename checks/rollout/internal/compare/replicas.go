@@ -58,38 +58,48 @@ func (p *pool) droppedReplicas() (int, model.Value) {
 		return 0, model.Value{}
 	}
 
-	oldSpec := p.old.Get("spec")
-	newSpec := p.new.Get("spec")
-	observed := model.Value{}
-	switch t := p.topology; {
-	case t == nil && !ownership.Removes(p.old, p.new, "spec", "replicas"):
+	if p.topology != nil {
+		return p.droppedEntryReplicas()
+	}
+
+	if !ownership.Removes(p.old, p.new, "spec", "replicas") {
 		return 0, model.Value{} // the live object's replicas may never have been in the manifest
-	case t != nil: // p.old and p.new are Clusters, so the field is in the pool's entry of spec.topology
-		oldSpec = p.old.Get("spec", "topology", "controlPlane")
-		newSpec = p.new.Get("spec", "topology", "controlPlane")
-		if p.isWorkerEntry() {
-			newSpec = p.entry
-			if newSpec.Find("replicas").Exists() {
-				return 0, model.Value{}
-			}
-			oldSpec = workerEntries(p.old)[p.key]
-		}
-		if p.observed != nil {
-			observed = poolspec.SizeOf(p.observed).Replicas
+	}
+	oldSize, hadReplicas := p.old.Get("spec", "replicas").Int()
+	if !hadReplicas || p.new.Get("spec", "replicas").Exists() {
+		return 0, model.Value{}
+	}
+	return oldSize, p.new.Get("spec")
+}
+
+// droppedEntryReplicas is droppedReplicas for an entry of spec.topology. p.old and p.new are Clusters.
+func (p *pool) droppedEntryReplicas() (int, model.Value) {
+	newEntry := p.entry
+	if p.isControlPlaneEntry() {
+		newEntry = p.new.Get("spec", "topology", "controlPlane")
+	}
+	if newEntry.Find("replicas").Exists() {
+		return 0, model.Value{}
+	}
+
+	oldEntry := p.old.Get("spec", "topology", "controlPlane")
+	if p.isWorkerEntry() {
+		oldEntry = workerEntries(p.old)[p.key]
+	}
+	oldSize, hadReplicas := oldEntry.Get("replicas").Int()
+	if !hadReplicas {
+		return 0, model.Value{}
+	}
+	if p.observed != nil {
+		if observedSize, ok := poolspec.SizeOf(p.observed).Replicas.Int(); ok {
+			oldSize = observedSize
 		}
 	}
 
-	oldSize, hadReplicas := oldSpec.Get("replicas").Int()
-	if !hadReplicas || newSpec.Get("replicas").Exists() {
-		return 0, model.Value{}
+	if !newEntry.Present() { // the change removes all of spec.topology.controlPlane
+		return oldSize, p.new.Get("spec", "topology")
 	}
-	if n, ok := observed.Int(); ok {
-		oldSize = n
-	}
-	if !newSpec.Present() {
-		newSpec = p.new.Get("spec", "topology")
-	}
-	return oldSize, newSpec
+	return oldSize, newEntry
 }
 
 // defaultReplicas returns the size that a pool of oldSize gets without replicas: 1, or oldSize within
@@ -124,17 +134,4 @@ func (p *pool) scalingIn(side *objectStore, definition *model.Object, entry mode
 		return poolspec.ScalingOf(definition, find)
 	}
 	return poolspec.ScalingOfEntry(definition, p.Kind, entry, find)
-}
-
-// workerClass is the part of the ClusterClass that an entry names. It is absent for a control plane.
-func (side *topologySide) workerClass(kind string, entry model.Value) model.Value {
-	if side.blueprint == nil {
-		return model.Value{}
-	}
-	for _, workerKind := range workerKinds {
-		if workerKind.kind.Kind == kind {
-			return NamedItem(side.blueprint.class.Find("spec", "workers", workerKind.listField), entry.Find("class").Text())
-		}
-	}
-	return model.Value{}
 }

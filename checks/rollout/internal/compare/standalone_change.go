@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"time"
@@ -163,4 +164,17 @@ func (change *standaloneChange) cause(e edit) Cause {
 
 func (change *standaloneChange) isUnchanged() bool {
 	return change.old.APIVersion == change.new.APIVersion && Same(change.old, change.new)
+}
+
+// isIdentical is a quick test for two copies of one manifest. It may return false for equal ones.
+func isIdentical(a, b *model.Object) bool {
+	if a.Reference() != b.Reference() {
+		return false
+	}
+	if a.Value == b.Value { // both share one parsed document
+		return true
+	}
+	fingerprintA, okA := a.Mark(nil) // Mark serializes a manifest without its name
+	fingerprintB, okB := b.Mark(nil)
+	return okA && okB && bytes.Equal(fingerprintA, fingerprintB)
 }

@@ -53,10 +53,15 @@ func (c Cause) Describe() string {
 	return c.String()
 }
 
-// Edits returns the causes of a rollout (r.Because) as the user made them. Because has both the new
-// name of a template and the differences inside it. If the name ends in a content hash, the user edited
-// the content, so only that is listed; otherwise only the name is. A Kubernetes version comes first,
-// unless the pool is deleted.
+// Edits returns the causes of a rollout as the user made them. If a pool refers to a new template,
+// r.Because has both the new name and the differences inside the template:
+//
+//	infrastructureRef.name  md-1a2b3 -> md-4c5d6
+//	instanceType            m5.large -> m5.xlarge   (Inside)
+//
+// If the name ends in a content hash, as here, a tool wrote it and the user edited the content, so only
+// the content is listed. Otherwise only the name is. A Kubernetes version comes first, unless the pool
+// is deleted.
 func (r Rollout) Edits() []Cause {
 	var edits []Cause
 	underHashedName := false

@@ -46,7 +46,7 @@ func (t *topology) poolOutcome(p *pool) outcome {
 		return unknown(failure)
 	case !existed:
 		return unchanged() // a new pool has no machines to replace
-	case t.deferredAndBehind[p.key] == Yes:
+	case t.deferrals[p.key] == deferredAndBehind:
 		return unchanged() // the controller does not touch a deferred pool that is behind
 	}
 	return t.withDoubts(t.comparePool(p, before, after), p, before, after)
@@ -93,7 +93,7 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) outcome {
 		return replaces(comparison.strategy, t.findCauses(p, Yes)).scheduled(comparison.Due, comparison.strategy)
 	case comparison.Unsure != "":
 		result = unknown(unknownEffectNote(p.title(), "these settings"))
-	case t.deferralEnded[p.key] && fixedImageField == "":
+	case t.deferrals[p.key] == resumedMaybeBehind && fixedImageField == "":
 		result = unknown(model.NotEvaluated{
 			ID:      "machines",
 			Because: "upgrades of " + p.title() + " were deferred before this change, and the base does not show whether an upgrade is waiting",
@@ -146,9 +146,9 @@ func (t *topology) withDoubts(result outcome, p *pool, before, after engine.Made
 	}
 
 	// The provider may refuse an in-place edit of a template, so a rollout that needs the edit is uncertain.
-	i := slices.IndexFunc(t.maybeRefusedTemplates, func(o *model.Object) bool { return t.usesClassTemplate(after, o) })
+	i := slices.IndexFunc(t.assessment.maybeRefusedTemplates, func(o *model.Object) bool { return t.usesClassTemplate(after, o) })
 	if i >= 0 && result.replacesNowOrLater() && !versionsDiffer(before.Object, after.Object) {
-		o := t.maybeRefusedTemplates[i]
+		o := t.assessment.maybeRefusedTemplates[i]
 		result = result.inDoubt(model.NotEvaluated{
 			ID:      "provider",
 			Because: "the content of " + o.Kind + " " + o.Name + " is edited in place: " + RefusalRisk(o.GroupKind()),
@@ -156,7 +156,7 @@ func (t *topology) withDoubts(result outcome, p *pool, before, after engine.Made
 		})
 	}
 
-	if t.deferredAndBehind[p.key] == Unknown && result.replacesNowOrLater() {
+	if t.deferrals[p.key] == deferredMaybeBehind && result.replacesNowOrLater() {
 		result.due = time.Time{} // a scheduled rollout may not reach the pool either
 		result = result.inDoubt(model.NotEvaluated{
 			ID:      "machines",

@@ -82,15 +82,10 @@ func (t *topology) keepsMachinesWithExtensions(p *pool) bool {
 	return true
 }
 
-func (b *blueprint) hasExtensions() bool { return b.isReadable() && b.External }
-
-// isReadable reports whether the class exists and could be decoded.
-func (b *blueprint) isReadable() bool { return b != nil && b.Blueprint != nil }
-
 // sameInputsWithout reports whether the old and the new Cluster agree in everything that p is generated
 // from, apart from the fields that drop removes from the pool's entry.
 func (t *topology) sameInputsWithout(p *pool, drop func(entry engine.Object)) bool {
-	return reflect.DeepEqual(inputsWithout(t.before.data(t.old), p.key, drop), inputsWithout(t.after.data(t.new), p.key, drop))
+	return reflect.DeepEqual(inputsWithout(t.before.store.data(t.old), p.key, drop), inputsWithout(t.after.store.data(t.new), p.key, drop))
 }
 
 // deliveryDomains are those of the labels and annotations of Flux, Argo CD and Helm.
@@ -113,7 +108,7 @@ func (t *topology) onlyRoutineMetadata() bool {
 // inputsWithout returns the parts of a Cluster that a pool is generated from, after drop has removed
 // fields from the pool's entry.
 func inputsWithout(cluster engine.Object, key poolKey, drop func(entry engine.Object)) any {
-	all, _ := poolInputs(cluster, key, includeReplicas).(engine.Object)
+	all := poolInputs(cluster, key, includeReplicas)
 	field := "workers"
 	if key.isControlPlane() {
 		field = "controlPlane"

@@ -20,45 +20,54 @@ func VersionOf(o *model.Object) model.Value {
 // ParseVersion is zero for a value that is no version.
 func ParseVersion(v model.Value) version.Version { return version.ParseOrZero(v.Text()) }
 
-// resolveVersions finds the pools whose version differs from the topology's: those with a version of
-// their own (a pin), those whose upgrade an annotation defers, and those that the base (the old state)
-// shows at an older version.
+// deferral says how the annotations defer-upgrade and hold-upgrade-sequence affect a worker pool. While
+// a deferred pool runs an older version than its Cluster, Cluster API applies no change to it at all.
+// Manifests do not show that version: a pool that was deferred long ago may have missed an upgrade.
+// The zero value stands for a pool that they do not affect.
+type deferral int
+
+const (
+	deferredAndCurrent  deferral = iota + 1 // it runs the Cluster's new version, so edits reach it
+	deferredAndBehind                       // it runs another version, so no edit reaches it
+	deferredMaybeBehind                     // it stays deferred, and the base does not show its version
+	resumedMaybeBehind                      // its deferral ends, and the base does not show its version
+)
+
+// resolveVersions finds the version of each worker pool before and after the change. It differs from
+// the topology's if the entry has a version of its own (a pin), if an annotation defers the upgrade, or
+// if the base shows the pool at an older version.
 func (t *topology) resolveVersions() {
 	t.runningVersions = map[poolKey]string{}
-	t.deferralEnded = map[poolKey]bool{}
-	t.deferredAndBehind = map[poolKey]Answer{}
+	t.deferrals = map[poolKey]deferral{}
 	if t.old != nil {
-		deferredAfter := deferredPools(t.new)
-		deferredBefore := deferredPools(t.old)
-		for key, e := range workerEntries(t.old) {
-			knownVersion := cmp.Or(t.observedVersion(key), t.pinnedVersion(e))
-			// A pool that was deferred, and whose version the base does not show, may run any older version.
-			mayLag := knownVersion == "" && deferredBefore[key]
-			if mayLag && !deferredAfter[key] {
-				t.deferralEnded[key] = true
-			}
-			t.runningVersions[key] = cmp.Or(knownVersion, topologyVersion(t.old))
-			if t.runningVersions[key] != topologyVersion(t.old) {
-				t.before.versionOverrides[key.String()] = t.runningVersions[key]
-			}
-			if deferredAfter[key] && t.pinnedVersion(e) == "" {
-				t.deferredAndBehind[key] = t.isBehind(key, mayLag)
-			}
-		}
+		t.resolveExistingPools()
 	}
 	t.after.versionOverrides = t.versionOverrides(t.new)
 }
 
-// isBehind says whether a deferred pool still has to be upgraded. mayLag is true if the pool was
-// already deferred and the base does not show its version, which may then be any older one.
-func (t *topology) isBehind(key poolKey, mayLag bool) Answer {
-	switch {
-	case t.runningVersions[key] != topologyVersion(t.new):
-		return Yes
-	case mayLag:
-		return Unknown
+func (t *topology) resolveExistingPools() {
+	deferredBefore, deferredAfter := deferredPools(t.old), deferredPools(t.new)
+	for key, entry := range workerEntries(t.old) {
+		knownVersion := cmp.Or(t.observedVersion(key), t.pinnedVersion(entry))
+		running := cmp.Or(knownVersion, topologyVersion(t.old))
+		t.runningVersions[key] = running
+		if running != topologyVersion(t.old) {
+			t.before.versionOverrides[key.String()] = running
+		}
+
+		deferred := deferredAfter[key] && t.pinnedVersion(entry) == ""
+		mayBeBehind := deferredBefore[key] && knownVersion == ""
+		switch {
+		case deferred && running != topologyVersion(t.new):
+			t.deferrals[key] = deferredAndBehind
+		case deferred && mayBeBehind:
+			t.deferrals[key] = deferredMaybeBehind
+		case deferred:
+			t.deferrals[key] = deferredAndCurrent
+		case mayBeBehind:
+			t.deferrals[key] = resumedMaybeBehind
+		}
 	}
-	return No
 }
 
 // versionOverrides returns the versions of the pinned and deferred pools of c, a Cluster after the
@@ -87,17 +96,9 @@ func (side *topologySide) version(key poolKey) string {
 	return cmp.Or(side.versionOverrides[key.String()], topologyVersion(side.cluster))
 }
 
-// String returns the pool's key in the versions map of package engine.
-func (k poolKey) String() string {
-	if k.isControlPlane() {
-		return "ControlPlane"
-	}
-	return k.kind + "/" + k.pool
-}
-
 // observedVersion returns the version of the pool's object in the base, or "".
 func (t *topology) observedVersion(key poolKey) string {
-	o := t.observedPools[clusterPoolKey{t.new.Namespace, t.new.Name, key}]
+	o := t.observedPool(key)
 	if o == nil {
 		return ""
 	}
@@ -114,7 +115,7 @@ func (p *pool) observedControlPlaneVersion() string {
 
 // pinnedVersion returns the entry's own version, if pins are supported.
 func (t *topology) pinnedVersion(entry model.Value) string {
-	if !t.Pins {
+	if !t.assessment.Pins {
 		return ""
 	}
 	return engine.WithV(entry.Get("version").Text())

@@ -75,8 +75,9 @@ func (p Pool) After() *MachineSpec {
 // unreadable. For a hosted control plane it describes the pods.
 func (p Pool) Steps() []*MachineSpec { return p.pool.newMachines.after }
 
-// WithOwnNames returns a name from spec, such as that of a Secret, as this pool would have it. Equal
-// pools share one spec, into which a patch may have copied the name of another Cluster or pool.
+// WithOwnNames returns a name from spec as this pool would have it. Equal pools share one spec, into
+// which a patch may have copied the name of another Cluster or pool. If the spec was generated for the
+// Cluster dev and reads the Secret dev-mirror, then the pool of the Cluster prod reads prod-mirror.
 func (p Pool) WithOwnNames(spec *MachineSpec, name string) string {
 	generatedFor := spec.names
 	if generatedFor == nil || *generatedFor == (poolNames{p.Cluster, p.Pool}) {
@@ -201,7 +202,7 @@ func (p Pool) ChangesVersion() bool {
 
 // EndsUpgradeDeferral reports whether the change ends the deferral of a pool whose version the base does not show.
 func (p Pool) EndsUpgradeDeferral() bool {
-	return p.InTopology() && p.pool.topology.deferralEnded[p.pool.key]
+	return p.InTopology() && p.pool.topology.deferrals[p.pool.key] == resumedMaybeBehind
 }
 
 // Refusals lists why admission refuses the pool's written or generated object.

@@ -1,0 +1,181 @@
+package compare
+
+import (
+	"encoding/json"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
+)
+
+// duplicateCluster is a new Cluster, with the sorted pools of the equal Cluster that was evaluated in
+// its place.
+type duplicateCluster struct {
+	*model.Object
+	pools []*pool
+}
+
+// evaluateTopologies gives every topology its verdicts. Generating a topology is slow, and one edit of
+// a ClusterClass may reach hundreds of Clusters that differ only in their names. So only one
+// representative of each such group is evaluated, and the others reuse its verdicts where they can.
+func (m *assessment) evaluateTopologies() {
+	evaluateInParallel(chooseRepresentatives(m.topologies))
+
+	var notShareable []*topology
+	sortedPools := map[*topology][]*pool{}
+	for _, t := range m.topologies {
+		switch {
+		case t.representative == nil: // it is a representative, and has been evaluated
+		case t.isClusterInInput() && !t.representative.hasNothingToReport():
+			notShareable = append(notShareable, t) // refusals and notes name the Cluster, so it needs its own
+		case !t.isNewCluster():
+			t.copyVerdictsFrom(t.representative)
+		default:
+			// A new Cluster only points at the pools of its representative, which saves memory in large fleets.
+			if sortedPools[t.representative] == nil {
+				sortedPools[t.representative] = slices.Clone(t.representative.pools)
+				sortPools(sortedPools[t.representative])
+			}
+			m.duplicateClusters = append(m.duplicateClusters, duplicateCluster{t.new, sortedPools[t.representative]})
+		}
+	}
+	evaluateInParallel(notShareable)
+}
+
+// chooseRepresentatives returns the first topology with each fingerprint, and all that have none. It
+// points each other topology at its representative.
+func chooseRepresentatives(topologies []*topology) []*topology {
+	var representatives []*topology
+	byFingerprint := map[string]*topology{}
+	for _, t := range topologies {
+		// The fingerprint of an existing Cluster includes the versions that its pools run.
+		if !t.isNewCluster() {
+			t.resolveVersions()
+		}
+
+		fingerprint := t.fingerprint()
+		t.representative = byFingerprint[string(fingerprint)]
+		if t.representative != nil {
+			if !t.isNewCluster() {
+				t.shareVersions(t.representative)
+			}
+			continue
+		}
+
+		representatives = append(representatives, t)
+		if len(fingerprint) > 0 {
+			byFingerprint[string(fingerprint)] = t
+		}
+	}
+	return representatives
+}
+
+func evaluateInParallel(topologies []*topology) {
+	parallel.Each(parallel.Processors, topologies, func(_ int, t *topology) { t.evaluate() })
+}
+
+// fingerprint is equal for Clusters that get the same verdicts: equal new Clusters, or unedited
+// Clusters that a change of their class affects alike. It is nil if the Cluster must be evaluated by itself.
+func (t *topology) fingerprint() []byte {
+	if !shortcut.Allowed() {
+		return nil
+	}
+	if t.isNewCluster() {
+		return t.newClusterFingerprint()
+	}
+	usage := t.builtinUsage()
+
+	// An edited Cluster, or one whose name may be invalid or may affect the patches, has no duplicates.
+	edited := t.isClusterInInput() && !t.isClusterUnchanged()
+	if edited || usage.branchesOnName || !dnsLabel.MatchString(t.new.Name) {
+		return nil
+	}
+	if t.patchLiterals(usage).contain(t.new.Name) {
+		return nil
+	}
+	return t.uneditedClusterFingerprint(usage)
+}
+
+// uneditedClusterFingerprint serializes everything that the Cluster's objects are generated from,
+// except its name. It is nil if the Cluster cannot be decoded.
+func (t *topology) uneditedClusterFingerprint(usage builtinUsage) []byte {
+	topology, err := poolspec.Decode(t.new.Get("spec", "topology"))
+	fields, ok := topology.(engine.Object)
+	if err != nil || !ok {
+		return nil
+	}
+	delete(fields, "workers") // poolSignature describes them below
+	parts := []any{classOf(t.new).namespace, classOf(t.new).name, !t.isClusterInInput(), fields}
+	if usage.readsNamespace {
+		parts = append(parts, t.new.Namespace)
+	}
+	if controlPlane := t.observedControlPlane(); controlPlane != nil {
+		parts = append(parts, controlPlane.Get("spec", "version").Text())
+	}
+
+	values := []model.Value{t.new.Get("metadata", "labels"), t.new.Get("metadata", "annotations")}
+	// The topology is covered separately, and the other fields differ for every Cluster.
+	skipped := []string{"topology", "controlPlaneRef", "infrastructureRef", "controlPlaneEndpoint"}
+	for key, field := range t.new.Get("spec").Fields() {
+		if !field.IsMap() || !slices.Contains(skipped, key) {
+			parts = append(parts, key)
+			values = append(values, field)
+		}
+	}
+	for _, v := range values {
+		part, err := poolspec.Decode(v)
+		if err != nil {
+			return nil
+		}
+		parts = append(parts, part)
+	}
+
+	for _, workerKind := range workerKinds {
+		for _, e := range t.new.Get("spec", "topology", "workers", workerKind.listField).Items() {
+			key := poolKey{workerKind.kind.Kind, e.Get("name").Text()}
+			parts = append(parts, key.String(), t.poolSignature(key, e, usage))
+		}
+	}
+	text, _ := json.Marshal(parts)
+	return text
+}
+
+// copyVerdictsFrom gives t's pools the verdicts and notes of an equal Cluster.
+func (t *topology) copyVerdictsFrom(representative *topology) {
+	t.brokenPatch = representative.brokenPatch
+	t.addPools()
+	for i, p := range t.pools {
+		original := representative.pools[i]
+		p.copyVerdict(original)
+		if p.isControlPlaneEntry() && original.Machines != nil && *original.Machines == 0 {
+			p.Machines = original.Machines // a hosted control plane
+		}
+		for _, n := range original.notes {
+			if n.Object != nil && *n.Object == *representative.new.Ref() {
+				n.Object = t.new.Ref()
+			}
+			p.notes = append(p.notes, n)
+		}
+	}
+}
+
+// shareVersions saves memory: Clusters with equal fingerprints have equal results of resolveVersions.
+func (t *topology) shareVersions(representative *topology) {
+	t.runningVersions = representative.runningVersions
+	t.deferrals = representative.deferrals
+	t.before.versionOverrides = representative.before.versionOverrides
+	t.after.versionOverrides = representative.after.versionOverrides
+}
+
+// hasNothingToReport reports whether a topology and its pools have no refusals, notes or required apply order.
+func (t *topology) hasNothingToReport() bool {
+	for _, p := range t.pools {
+		if len(p.refusals)+len(p.notes) > 0 {
+			return false
+		}
+	}
+	return len(t.refusals) == 0 && t.brokenPatch == nil && t.applyOrder == nil
+}

@@ -1,0 +1,128 @@
+package compare
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
+
+// poolKey identifies an entry of a topology. The zero value is the control plane.
+type poolKey struct{ kind, pool string }
+
+var controlPlaneKey poolKey
+
+func (k poolKey) isControlPlane() bool { return k.pool == "" }
+
+// String returns the pool's key in the versions map of package engine.
+func (k poolKey) String() string {
+	if k.isControlPlane() {
+		return "ControlPlane"
+	}
+	return k.kind + "/" + k.pool
+}
+
+// workerKinds are the kinds of worker pools, with their field in spec.topology.workers and the label
+// that holds an entry's name.
+var workerKinds = []struct {
+	kind                 model.GroupKind
+	listField, nameLabel string
+}{
+	{MachineDeploymentKind, "machineDeployments", wellknown.TopologyDeploymentNameLabel},
+	{MachinePoolKind, "machinePools", wellknown.TopologyPoolNameLabel},
+}
+
+func workerEntries(c *model.Object) map[poolKey]model.Value {
+	out := map[poolKey]model.Value{}
+	for _, workerKind := range workerKinds {
+		for _, e := range c.Get("spec", "topology", "workers", workerKind.listField).Items() {
+			out[poolKey{workerKind.kind.Kind, e.Get("name").Text()}] = e
+		}
+	}
+	return out
+}
+
+// addPools adds the pools of the new Cluster without verdicts, the control plane first.
+func (t *topology) addPools() {
+	spec := t.new.Get("spec", "topology")
+	controlPlane := t.addEntryPool(controlPlaneKey, spec.Get("controlPlane"), t.observedControlPlane())
+	controlPlane.Kind = KubeadmControlPlaneKind.Kind
+	if generated, ok := t.after.generatedPool(controlPlaneKey); ok && t.after.blueprint != nil {
+		controlPlane.Kind, _ = generated.Object["kind"].(string)
+		if !controlPlane.providerDescription(generated).HasMachines() {
+			controlPlane.Machines = new(int)
+			controlPlane.Hosted = true
+		}
+	} else if controlPlane.observed != nil {
+		controlPlane.Kind = controlPlane.observed.Kind
+		controlPlane.Hosted = !hasMachines(controlPlane.observed)
+	}
+
+	for _, workerKind := range workerKinds {
+		for _, e := range spec.Get("workers", workerKind.listField).Items() {
+			key := poolKey{workerKind.kind.Kind, e.Get("name").Text()}
+			t.addEntryPool(key, e, t.observedPool(key))
+		}
+	}
+}
+
+func (t *topology) addEntryPool(key poolKey, entry model.Value, observed *model.Object) *pool {
+	p := &pool{new: t.new, old: t.old, topology: t, key: key, entry: entry, observed: observed, Rollout: Rollout{
+		Kind: key.kind, Namespace: t.new.Namespace, Cluster: t.new.Name, Pool: key.pool, Because: []Cause{},
+	}}
+	if observed != nil {
+		p.Name = observed.Name
+	}
+	p.Machines = entryReplicas(entry, observed)
+	p.Most = poolspec.SizeIn(entry).AutoscalerMaximum()
+	p.index = len(t.pools)
+	t.pools = append(t.pools, p)
+	return p
+}
+
+// entryReplicas returns the replicas of an entry, or else those of the observed pool, which an
+// autoscaler manages.
+func entryReplicas(entry model.Value, observed *model.Object) *int {
+	if replicas := poolspec.SizeIn(entry).Replicas.Count(); replicas != nil || observed == nil {
+		return replicas
+	}
+	return poolspec.SizeOf(observed).Replicas.Count()
+}
+
+// observedControlPlane returns the Cluster's control plane object in the base, or nil.
+func (t *topology) observedControlPlane() *model.Object {
+	for _, c := range []*model.Object{t.old, t.new} {
+		if c == nil {
+			continue
+		}
+		ref := c.Get("spec", "controlPlaneRef")
+		if o, ok := t.assessment.Base.Get(model.RefKind(ref), c.Namespace, ref.Get("name").Text()); ok {
+			return o
+		}
+	}
+	return nil
+}
+
+// observedPool returns the object in the base that was generated for a worker entry, or nil.
+func (t *topology) observedPool(key poolKey) *model.Object {
+	return t.assessment.observedPools[clusterPoolKey{t.new.Namespace, t.new.Name, key}]
+}
+
+// bootstrapTemplate returns the ClusterClass's template with the pool's bootstrap configuration, or nil.
+func (p *pool) bootstrapTemplate() *model.Object {
+	class := p.topology.after.blueprint.class
+	refs := []model.Value{class.Find("spec", "controlPlane", "templateRef"), class.Find("spec", "controlPlane", "ref")}
+	for _, workerKind := range workerKinds {
+		for _, worker := range class.Find("spec", "workers", workerKind.listField).Items() {
+			if workerKind.kind.Kind == p.key.kind && worker.Find("class").Text() == p.entry.Find("class").Text() {
+				refs = []model.Value{worker.Find("bootstrap", "templateRef"), worker.Find("template", "bootstrap", "ref")}
+			}
+		}
+	}
+
+	for _, ref := range refs {
+		if ref.Exists() {
+			return p.topology.after.store.find(model.RefKind(ref), class.Namespace, ref.Get("name").Text())
+		}
+	}
+	return nil
+}
