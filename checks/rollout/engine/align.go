@@ -13,9 +13,12 @@ import (
 )
 
 // Aligned makes the old and the new generated object of a pool comparable, despite their random names.
-// It gives both the same name, and lets their template references differ only where the templates'
-// content does, as the topology controller would. edited is true if a referenced object that is not a
-// template, as in a MachinePool, changes under the same name.
+// It gives both the same name, and names their template references as the topology controller would:
+//
+//   - If a template's content is the same, so are the two references.
+//   - If the content changes, the controller creates a new template, so the references differ.
+//   - A MachinePool refers to objects that are not templates, which the controller edits in place. The
+//     references are then the same, and edited is true.
 func Aligned(old, changed Made) (before, after Object, edited bool) {
 	before, after, edited = AlignedView(old, changed)
 	return runtime.DeepCopyJSON(before), runtime.DeepCopyJSON(after), edited
@@ -40,7 +43,7 @@ func AlignedView(old, changed Made) (before, after Object, edited bool) {
 		oldFields := append(strings.Split(path, "."), "name")
 		name, _, _ := unstructured.NestedString(before, oldFields...)
 		if name == "" || name == rotatedName {
-			name = "made"
+			name = originalName
 			before = withName(before, name, oldFields...)
 		}
 
@@ -56,8 +59,11 @@ func AlignedView(old, changed Made) (before, after Object, edited bool) {
 	return before, after, edited
 }
 
-// rotatedName is the name that the new reference gets if the content of its template changes.
-const rotatedName = "rotated"
+// These names replace the random ones. Only whether two references are equal matters.
+const (
+	originalName = "made"
+	rotatedName  = "rotated"
+)
 
 // sameContent reports whether two templates are equivalent, so that the controller keeps the old one.
 // The cheapest test comes first.

@@ -260,3 +260,5 @@ func (b *Blueprint) Unpatched() *Blueprint {
 	out.fastPatches = nil
 	return &out
 }
+
+func (b *Blueprint) hasPatches() bool { return b.unpatched != nil }

@@ -32,6 +32,7 @@ var conversions = map[string]kindConversion{
 	"KubeadmConfigTemplate":       newConversion(bootstrapconversion.ConvertKubeadmConfigTemplateV1Beta1ToHub, bootstrapconversion.ConvertKubeadmConfigTemplateHubToV1Beta1),
 }
 
+// withoutConverters records only the two Go types, which it infers from a conversion function.
 func withoutConverters[Old, Hub any](func(context.Context, *Old, *Hub) error) kindConversion {
 	return kindConversion{hub: reflect.TypeFor[Hub](), v1beta1: reflect.TypeFor[Old]()}
 }

@@ -128,14 +128,16 @@ func outdatedReasons(controlPlane *controlplanev1.KubeadmControlPlane, members [
 	return Reasons{Replace: strings.Join(reasons, "\n"), Machines: outdated}, nil
 }
 
-// The values of simulateMember's join parameter.
+// kubeadmCommand is how a Machine entered the cluster: the first one runs init, and all others join.
+type kubeadmCommand int
+
 const (
-	kubeadmInit = false
-	kubeadmJoin = true
+	kubeadmInit kubeadmCommand = iota
+	kubeadmJoin
 )
 
 // simulateMember returns a Machine as the controller creates it for a control plane.
-func simulateMember(controlPlane *controlplanev1.KubeadmControlPlane, join bool, now time.Time) (member, error) {
+func simulateMember(controlPlane *controlplanev1.KubeadmControlPlane, command kubeadmCommand, now time.Time) (member, error) {
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace}}
 	machine, err := desiredstate.ComputeDesiredMachine(controlPlane, cluster, "", nil)
 	if err != nil {
@@ -148,7 +150,7 @@ func simulateMember(controlPlane *controlplanev1.KubeadmControlPlane, join bool,
 		machine.CreationTimestamp = after
 	}
 
-	config, err := desiredstate.ComputeDesiredKubeadmConfig(controlPlane, cluster, join, machine.Name, nil)
+	config, err := desiredstate.ComputeDesiredKubeadmConfig(controlPlane, cluster, command == kubeadmJoin, machine.Name, nil)
 	if err != nil {
 		return member{}, err
 	}

@@ -61,9 +61,16 @@ func (b *Blueprint) canPatchSpecsDirectly() bool {
 // patchTarget is a generated object, with the request item that patch selectors and templates see.
 type patchTarget struct {
 	item     hooksv1.GeneratePatchesRequestItem
-	class    string // the worker class, or "" for the control plane and the infrastructure cluster
+	key      targetKey
 	object   *unstructured.Unstructured
 	specPath []string // where object has what its template has at spec.template.spec
+}
+
+// targetKey holds everything that a patch's selector can match among the targets of one ClusterClass.
+type targetKey struct {
+	holder string // the kind that refers to the target
+	field  string // the path of that reference
+	class  string // the worker class, or "" for the control plane and the infrastructure cluster
 }
 
 // patchRequest is everything that the patches of one Cluster work on.
@@ -119,37 +126,48 @@ func newPatchRequest(b *scope.ClusterBlueprint, state *scope.ClusterState) (_ *p
 	}
 
 	r := &patchRequest{globalVariables: collectErr(variables.Global(b.Topology, state.Cluster, inlineVariables))}
-	r.add("Cluster", "", "spec.infrastructureRef", nil, b.InfrastructureClusterTemplate, state.InfrastructureCluster, objectSpec)
+	r.addObject(targetKey{holder: "Cluster", field: "spec.infrastructureRef"}, nil, b.InfrastructureClusterTemplate, state.InfrastructureCluster)
 
 	controlPlane, machineTemplate := state.ControlPlane.Object, state.ControlPlane.InfrastructureMachineTemplate
 	vars := collectErr(variables.ControlPlane(&b.Topology.ControlPlane, controlPlane, machineTemplate, inlineVariables))
-	r.add("Cluster", "", "spec.controlPlaneRef", vars, b.ControlPlane.Template, controlPlane, objectSpec)
+	r.addObject(targetKey{holder: "Cluster", field: "spec.controlPlaneRef"}, vars, b.ControlPlane.Template, controlPlane)
 	if machineTemplate != nil {
-		r.add(controlPlane.GetKind(), "", controlPlaneInfrastructureRef, vars, machineTemplate, machineTemplate, templateSpec)
+		r.addTemplate(targetKey{holder: controlPlane.GetKind(), field: controlPlaneInfrastructureRef}, vars, machineTemplate)
 	}
 
 	for _, entry := range b.Topology.Workers.MachineDeployments {
 		md := state.MachineDeployments[entry.Name]
 		vars := collectErr(variables.MachineDeployment(&entry, md.Object, md.BootstrapTemplate, md.InfrastructureMachineTemplate, inlineVariables))
-		r.add("MachineDeployment", entry.Class, bootstrapRef, vars, md.BootstrapTemplate, md.BootstrapTemplate, templateSpec)
-		r.add("MachineDeployment", entry.Class, infrastructureRef, vars, md.InfrastructureMachineTemplate, md.InfrastructureMachineTemplate, templateSpec)
+		r.addTemplate(targetKey{holder: "MachineDeployment", field: bootstrapRef, class: entry.Class}, vars, md.BootstrapTemplate)
+		r.addTemplate(targetKey{holder: "MachineDeployment", field: infrastructureRef, class: entry.Class}, vars, md.InfrastructureMachineTemplate)
 	}
 
 	for _, entry := range b.Topology.Workers.MachinePools {
 		mp, class := state.MachinePools[entry.Name], b.MachinePools[entry.Class]
 		vars := collectErr(variables.MachinePool(&entry, mp.Object, mp.BootstrapObject, mp.InfrastructureMachinePoolObject, inlineVariables))
-		r.add("MachinePool", entry.Class, bootstrapRef, vars, class.BootstrapTemplate, mp.BootstrapObject, objectSpec)
-		r.add("MachinePool", entry.Class, infrastructureRef, vars, class.InfrastructureMachinePoolTemplate, mp.InfrastructureMachinePoolObject, objectSpec)
+		r.addObject(targetKey{holder: "MachinePool", field: bootstrapRef, class: entry.Class}, vars, class.BootstrapTemplate, mp.BootstrapObject)
+		r.addObject(targetKey{holder: "MachinePool", field: infrastructureRef, class: entry.Class}, vars, class.InfrastructureMachinePoolTemplate, mp.InfrastructureMachinePoolObject)
 	}
 	return r, variablesErr
 }
 
-// add registers a generated object as a target. Patch selectors match its template, its worker class,
-// the kind that refers to it (holder) and the path of that reference (field).
-func (r *patchRequest) add(holder, class, field string, vars []hooksv1.Variable, template, object *unstructured.Unstructured, specPath []string) {
-	r.targets = append(r.targets, &patchTarget{class: class, object: object, specPath: specPath, item: hooksv1.GeneratePatchesRequestItem{
-		HolderReference: hooksv1.HolderReference{Kind: holder, FieldPath: field}, Object: runtime.RawExtension{Object: template}, Variables: vars,
-	}})
+// addObject adds an object that is made from a template, as an AWSCluster is from an AWSClusterTemplate.
+// Selectors match the template, and the patches change the object's spec.
+func (r *patchRequest) addObject(key targetKey, vars []hooksv1.Variable, template, object *unstructured.Unstructured) {
+	r.targets = append(r.targets, &patchTarget{key: key, item: requestItem(key, vars, template), object: object, specPath: objectSpec})
+}
+
+// addTemplate adds a generated copy of a template, such as a pool's AWSMachineTemplate.
+func (r *patchRequest) addTemplate(key targetKey, vars []hooksv1.Variable, template *unstructured.Unstructured) {
+	r.targets = append(r.targets, &patchTarget{key: key, item: requestItem(key, vars, template), object: template, specPath: templateSpec})
+}
+
+func requestItem(key targetKey, vars []hooksv1.Variable, template *unstructured.Unstructured) hooksv1.GeneratePatchesRequestItem {
+	return hooksv1.GeneratePatchesRequestItem{
+		HolderReference: hooksv1.HolderReference{Kind: key.holder, FieldPath: key.field},
+		Object:          runtime.RawExtension{Object: template},
+		Variables:       vars,
+	}
 }
 
 func (t *patchTarget) apply(operations jsonpatch.Patch) error {

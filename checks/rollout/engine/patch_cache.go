@@ -65,7 +65,7 @@ func (p cachedPatch) generate(global []hooksv1.Variable, t *patchTarget) (jsonpa
 	}
 
 	global = p.filterVariables(global)
-	parts := []string{t.item.HolderReference.Kind, t.item.HolderReference.FieldPath, t.class}
+	parts := []string{t.key.holder, t.key.field, t.key.class}
 	for _, v := range slices.Concat(global, p.filterVariables(t.item.Variables)) {
 		parts = append(parts, v.Name, string(v.Value.Raw))
 	}
@@ -81,12 +81,8 @@ func (p cachedPatch) generate(global []hooksv1.Variable, t *patchTarget) (jsonpa
 	return operations, err
 }
 
-// targetKey holds everything that a selector can match among the targets of one class.
-type targetKey struct{ holder, field, class string }
-
 func (p cachedPatch) matchingDefinitions(t *patchTarget) ([]clusterv1.PatchDefinition, error) {
-	key := targetKey{t.item.HolderReference.Kind, t.item.HolderReference.FieldPath, t.class}
-	if definitions, ok := p.definitionsByTarget.Load(key); ok {
+	if definitions, ok := p.definitionsByTarget.Load(t.key); ok {
 		return definitions.([]clusterv1.PatchDefinition), nil
 	}
 
@@ -102,7 +98,7 @@ func (p cachedPatch) matchingDefinitions(t *patchTarget) ([]clusterv1.PatchDefin
 			definitions = append(definitions, d)
 		}
 	}
-	p.definitionsByTarget.Store(key, definitions)
+	p.definitionsByTarget.Store(t.key, definitions)
 	return definitions, nil
 }
 

@@ -52,12 +52,12 @@ func readsAnyOf(patch clusterv1.ClusterClassPatch, variables []string) bool {
 // IsPatchValueError is true of the error if no default can make the patches work.
 func (b *Blueprint) GenerateFromManifests(cluster *Defaulted, versions map[string]string) (_ *Desired, assumedFields []string, _ error) {
 	desired, failure := b.Generate(cluster, versions)
-	hasPatches := b.unpatched != nil
 	isComplete := len(b.Missing) == 0 && !b.External && !b.hasUnknownVariables
-	if failure == nil || !hasPatches || !isComplete {
+	if failure == nil || !b.hasPatches() || !isComplete {
 		return desired, nil, failure
 	}
 
+	// Try again with the omitted fields. If that fails too, the first error describes the real templates.
 	state, err := b.generatePatched(cluster.decoded.DeepCopy(), versions, func(blueprint *scope.ClusterBlueprint, state *scope.ClusterState) (err error) {
 		if assumedFields, err = b.addOmittedFields(blueprint, state, cluster.manifest); err != nil {
 			return err
@@ -137,9 +137,9 @@ func templateOf(target *patchTarget, blueprint *scope.ClusterBlueprint) *unstruc
 	case holder.FieldPath == controlPlaneInfrastructureRef:
 		return blueprint.ControlPlane.InfrastructureMachineTemplate
 	case holder.Kind == "MachineDeployment" && holder.FieldPath == bootstrapRef:
-		return blueprint.MachineDeployments[target.class].BootstrapTemplate
+		return blueprint.MachineDeployments[target.key.class].BootstrapTemplate
 	case holder.Kind == "MachineDeployment":
-		return blueprint.MachineDeployments[target.class].InfrastructureMachineTemplate
+		return blueprint.MachineDeployments[target.key.class].InfrastructureMachineTemplate
 	}
 	return target.item.Object.Object.(*unstructured.Unstructured) // the other items hold the blueprint's own template
 }
