@@ -80,12 +80,3 @@ func (in *Input) Permits(r rollout.Rollout) bool {
 	}
 	return !in.RequireApproval && in.annotatedReason(r) != ""
 }
-
-// baseHasSameReason reports whether the old state already has the allow annotation with the same text.
-func (in *Input) baseHasSameReason(r rollout.Rollout) bool {
-	text := in.annotatedReason(r)
-	if text == "" || in.Base == nil {
-		return false
-	}
-	return (&Input{New: in.Base}).annotatedReason(r) == text
-}

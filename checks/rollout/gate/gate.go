@@ -5,9 +5,6 @@
 package gate
 
 import (
-	"slices"
-	"strings"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
@@ -100,7 +97,7 @@ func (in *Input) Allowed(r rollout.Rollout) string {
 // It points at the edit that causes the rollout, if that is known.
 func (in *Input) newFinding(r rollout.Rollout, message string) model.Finding {
 	f := model.Finding{Message: message, About: r.CauseKey(), Object: &model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}}
-	if o := in.poolObject(r); o != nil {
+	if o := poolIn(in.New, r); o != nil {
 		f.Object = o.Ref()
 		f.Position = o.At(o.Value)
 	} else if c := in.clusterObject(r); c != nil {
@@ -108,7 +105,7 @@ func (in *Input) newFinding(r rollout.Rollout, message string) model.Finding {
 		f.Subject = r.Subject()
 		f.Position = c.At(c.Value)
 	} else if in.Base != nil {
-		if o := (&Input{New: in.Base}).poolObject(r); o != nil {
+		if o := poolIn(in.Base, r); o != nil {
 			f.Position = o.At(o.Value)
 		}
 	}
@@ -128,55 +125,17 @@ func (in *Input) newFinding(r rollout.Rollout, message string) model.Finding {
 	return f
 }
 
-// annotatedReason returns the AllowAnnotation of the pool, its Cluster, its topology entry or its
-// ClusterClass, whichever comes first.
-func (in *Input) annotatedReason(r rollout.Rollout) string {
-	if o := in.poolObject(r); o != nil {
-		if text, _ := o.Annotation(AllowAnnotation); text != "" {
-			return text
-		}
-	}
-
-	c := in.clusterObject(r)
-	if c == nil {
-		return ""
-	}
-	if text, _ := c.Annotation(AllowAnnotation); text != "" {
-		return text
-	}
-	if text := r.TopologyEntry(c).Get("metadata", "annotations", AllowAnnotation).Text(); text != "" {
-		return text
-	}
-	return in.classReason(c, r)
-}
-
-// classReason returns the AllowAnnotation of the ClusterClass. That annotation covers only edits of the
-// class, so the result is "" if an edit of the Cluster c is among the causes of the rollout.
-func (in *Input) classReason(c *model.Object, r rollout.Rollout) string {
-	isClusterEdit := func(c rollout.Cause) bool {
-		return strings.HasPrefix(c.Path, "spec.topology.") || strings.HasPrefix(c.Path, "metadata.")
-	}
-	class, ok := rollout.Class(c, in.New)
-	scalesClusterDown := r.GatedScaleDown != nil && r.GatedScaleDown.Holder == c.Reference()
-	if !ok || scalesClusterDown || slices.ContainsFunc(r.Because, isClusterEdit) {
-		return ""
-	}
-	text, _ := class.Annotation(AllowAnnotation)
-	return text
-}
-
-// poolObject returns the pool's object from the input. Live objects are not used, because they may
-// still carry the annotations of earlier changes.
-func (in *Input) poolObject(r rollout.Rollout) *model.Object {
+// poolIn returns the object of a pool, or nil if the snapshot lacks it.
+func poolIn(s *model.Snapshot, r rollout.Rollout) *model.Object {
 	if r.Name == "" {
 		return nil
 	}
 
-	for _, gk := range in.New.Kinds() {
+	for _, gk := range s.Kinds() {
 		if gk.Kind != r.Kind {
 			continue
 		}
-		if o, ok := in.New.Get(gk, r.Namespace, r.Name); ok {
+		if o, ok := s.Get(gk, r.Namespace, r.Name); ok {
 			return o
 		}
 	}

@@ -3,7 +3,6 @@ package gate
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -20,12 +19,7 @@ var notKnown = Rule{Meta: model.Meta{
 }, Check: func(in *Input, out *model.Sink) {
 	// An unknown verdict fails if rollouts need permission, or if the worst case exceeds
 	// --max-machines.
-	maxCount, hasUnknownSize := in.countMachines(includeUnknown)
-	mayExceed := false
-	if in.MaxMachines != nil {
-		mayExceed = hasUnknownSize || maxCount > *in.MaxMachines
-	}
-
+	mayExceed := in.MaxMachines != nil && in.worstCaseCount().mayExceed(*in.MaxMachines)
 	unknownFails := in.requiresPermission() || mayExceed
 
 	for r := range in.causedRollouts {
@@ -94,11 +88,4 @@ func possibleCauseSentence(r rollout.Rollout) string {
 		return ". Possible cause of a deletion: " + r.Why
 	}
 	return ""
-}
-
-// withoutBaseObject renames the example's old object, so that the new one has nothing to compare with.
-func withoutBaseObject(e model.Example) model.Example {
-	desired, base, _ := strings.Cut(e.Files, "-- base.yaml --\n")
-	e.Files = desired + "-- base.yaml --\n" + strings.ReplaceAll(base, "prod", "other")
-	return e
 }

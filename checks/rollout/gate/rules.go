@@ -8,38 +8,12 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
+// This file words the findings that the rules of the gate share.
+
 const ruleSource = "rollout-pin: a limit that you set"
-
-// The values of countMachines' parameter.
-const (
-	onlyCertain    = false
-	includeUnknown = true
-)
-
-// countMachines counts the machines that roll (are replaced). With includeUnknown, it adds those that
-// may roll, and counts a pool of unknown size as its autoscaler's maximum (Most).
-func (in *Input) countMachines(withUnknown bool) (n int, hasUnknownSize bool) {
-	for r := range in.causedRollouts {
-		mayRoll := withUnknown && r.Rolls == rollout.Unknown
-		if !r.Replaces() && !mayRoll {
-			continue
-		}
-
-		switch {
-		case r.Machines != nil:
-			n += *r.Machines
-		case withUnknown && r.Most > 0:
-			n += r.Most
-		default:
-			hasUnknownSize = true
-		}
-	}
-	return n, hasUnknownSize
-}
 
 func machineCountSuffix(r rollout.Rollout) string {
 	switch {
@@ -51,6 +25,7 @@ func machineCountSuffix(r rollout.Rollout) string {
 	return fmt.Sprintf(" %d machines", *r.Machines)
 }
 
+// dueTimeSuffix names the time of a rollout that is only scheduled, which is why Rolls is still No.
 func dueTimeSuffix(r rollout.Rollout) string {
 	if r.Rolls != rollout.No {
 		return ""
@@ -65,7 +40,7 @@ func poolName(r rollout.Rollout) string {
 		return wording.Object(r.Kind, r.Namespace, r.Owner())
 	case r.Kind == "Namespace":
 		return wording.Object(r.Kind, "", r.Name)
-	case r.Group == "" && r.Kind != "NodePool":
+	case r.Group == "" && r.Kind != "NodePool": // a pool that a topology generates has no Group
 		return wording.TopologyPool(r.Subject(), r.Namespace, r.Cluster)
 	}
 	return wording.Object(r.Kind, r.Namespace, r.Name)
@@ -97,9 +72,13 @@ func dropsReplicas(r rollout.Rollout) bool {
 	return strings.HasSuffix(r.Because[0].Path, ".replicas")
 }
 
-// refusalText has the parts of a message, which is the statement followed by the cause. A report that
-// shows the cause elsewhere ends the statement with withoutCause instead.
-type refusalText struct{ statement, cause, withoutCause string }
+// refusalText has the parts of a finding's message, which is the statement followed by the cause.
+type refusalText struct {
+	statement string // what happens to the pool
+	cause     string // the edit that is responsible, or ""
+	// withoutCause ends the statement in a report that shows the cause elsewhere.
+	withoutCause string
+}
 
 // refusalFinding returns a finding that advises either remedy or an approval.
 func (in *Input) refusalFinding(r rollout.Rollout, text refusalText, remedy model.Remedy) model.Finding {
@@ -126,35 +105,4 @@ func (a Approval) withProblem(f model.Finding) model.Finding {
 		f.Fix = &model.Fix{Description: "sync again when the approval's time window has opened"}
 	}
 	return f
-}
-
-// example returns files and arguments for a rule's documentation: check, with flag, upgrades a
-// MachineDeployment of four machines to the version to. annotation is a line of YAML, or "".
-func example(flag, to, annotation string) model.Example {
-	return annotatedExample(flag, to, annotation, "")
-}
-
-func annotatedExample(flag, to, annotation, baseAnnotation string) model.Example {
-	md := func(version, annotation string) string {
-		if annotation != "" {
-			annotation = "  annotations:\n    " + annotation + "\n"
-		}
-
-		return model.ExampleObject(wellknown.ClusterAPIV1Beta2, "MachineDeployment", "prod-md-0", annotation+fmt.Sprintf(`spec:
-  clusterName: prod
-  replicas: 4
-  selector: {}
-  template:
-    spec:
-      clusterName: prod
-      version: %s
-      bootstrap:
-        configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: prod-md-0}
-      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: prod-md-0}
-`, version))
-	}
-	return model.Example{
-		Args:  "check -f new.yaml --base base.yaml " + flag,
-		Files: "-- new.yaml --\n" + md(to, annotation) + "-- base.yaml --\n" + md("v1.32.1", baseAnnotation),
-	}
 }

@@ -27,7 +27,7 @@ var staleApproval = Rule{Meta: model.Meta{
 		}
 		// Only a rendered base counts: a live cluster may have the reason because an earlier sync
 		// applied part of the change.
-		if o := cmp.Or(base.poolObject(r), base.clusterObject(r)); o != nil && o.Rendered() {
+		if o := cmp.Or(poolIn(base.New, r), base.clusterObject(r)); o != nil && o.Rendered() {
 			f := in.newFinding(r, fmt.Sprintf("%s is allowed to roll only because of a %s annotation that was there before this change: %q", poolName(r), AllowAnnotation, in.annotatedReason(r)))
 			f.Fix = &model.Fix{Description: "remove the " + AllowAnnotation + " annotation and run `kubectl rollout-pin approve`, or put the reason for this rollout into the annotation"}
 			out.Report(f)

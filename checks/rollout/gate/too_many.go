@@ -21,8 +21,8 @@ var tooMany = Rule{Meta: model.Meta{
 	}
 
 	// First count the pools that certainly roll. If they are within the limit, uncertain ones may exceed it.
-	n, hasUnknownSize := in.countMachines(onlyCertain)
-	if n <= *in.MaxMachines {
+	certain := in.certainCount()
+	if certain.machines <= *in.MaxMachines {
 		in.reportPossibleExcess(out)
 		return
 	}
@@ -33,7 +33,7 @@ var tooMany = Rule{Meta: model.Meta{
 		}
 
 		qualifier := ""
-		if hasUnknownSize {
+		if certain.hasUnknownSize {
 			qualifier = "at least "
 		}
 
@@ -42,7 +42,7 @@ var tooMany = Rule{Meta: model.Meta{
 			verb = "replaces or deletes"
 		}
 
-		f := in.newFinding(r, fmt.Sprintf("the change %s %s%d machines, but --max-machines allows %d", verb, qualifier, n, *in.MaxMachines))
+		f := in.newFinding(r, fmt.Sprintf("the change %s %s%d machines, but --max-machines allows %d", verb, qualifier, certain.machines, *in.MaxMachines))
 		f.Subject = ""
 		f.Fix = &model.Fix{Description: "split the change into smaller changes, or raise --max-machines"}
 		if in.editsClass() {
@@ -83,8 +83,8 @@ func (in *Input) isSpecEdited(ref model.Reference) bool {
 // reportPossibleExcess reports a change that may exceed the limit through approved or annotated pools
 // whose verdict or size is unknown. The rule rollout/not-known reports such pools without permission.
 func (in *Input) reportPossibleExcess(out *model.Sink) {
-	maxCount, hasUnknownSize := in.countMachines(includeUnknown)
-	if !hasUnknownSize && maxCount <= *in.MaxMachines {
+	worstCase := in.worstCaseCount()
+	if !worstCase.mayExceed(*in.MaxMachines) {
 		return
 	}
 
@@ -94,9 +94,9 @@ func (in *Input) reportPossibleExcess(out *model.Sink) {
 			continue
 		}
 
-		f := in.newFinding(r, fmt.Sprintf("the change may roll up to %d machines, but --max-machines allows %d", maxCount, *in.MaxMachines))
+		f := in.newFinding(r, fmt.Sprintf("the change may roll up to %d machines, but --max-machines allows %d", worstCase.machines, *in.MaxMachines))
 		f.Fix = &model.Fix{Description: "split the change into smaller changes, run with --base live to compare with the cluster, or raise --max-machines"}
-		if hasUnknownSize {
+		if worstCase.hasUnknownSize {
 			f.Message = fmt.Sprintf("the change may exceed --max-machines %d, because the input does not show the size of a pool that may roll", *in.MaxMachines)
 			f.Fix.Description = "run with --base live to count the machines in the cluster, or set replicas or the autoscaler's maximum on each pool"
 		}
