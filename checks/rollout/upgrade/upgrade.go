@@ -1,5 +1,7 @@
 // Package upgrade merges the upgrade plan of a Cluster's topology with the verdicts about its
-// templates, so that each pool has one verdict.
+// templates, so that each pool has one verdict. A change that raises spec.topology.version and edits a
+// variable gets both: the plan says which pools the version reaches, and the comparison of the generated
+// templates says which pools the variable reaches.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package upgrade
@@ -28,12 +30,17 @@ type Judged struct {
 // changes, and is otherwise unknown.
 func Join(changes []Judged, verdicts []rollout.Rollout) []rollout.Rollout {
 	slices.SortFunc(verdicts, compare)
-	sortedCount := len(verdicts)
+	sortedCount := len(verdicts) // added verdicts come after these, and are not searched
 	for _, c := range changes {
 		from, _ := slices.BinarySearchFunc(verdicts[:sortedCount], c, func(r rollout.Rollout, c Judged) int {
 			return cmp.Or(cmp.Compare(r.Namespace, c.New.Namespace), cmp.Compare(r.Cluster, c.New.Name), cmp.Compare(r.Folder, c.Folder))
 		})
-		verdicts = c.applyPlan(verdicts, from, sortedCount)
+		to := from
+		for to < sortedCount && c.isSubjectOf(&verdicts[to]) {
+			to++
+		}
+		added := c.applyPlan(verdicts[from:to])
+		verdicts = append(verdicts, added...)
 	}
 
 	if len(verdicts) > sortedCount {
@@ -44,26 +51,27 @@ func Join(changes []Judged, verdicts []rollout.Rollout) []rollout.Rollout {
 
 func compare(a, b rollout.Rollout) int { return a.Compare(&b) }
 
-// applyPlan updates the verdict of each of the Cluster's pools (Owners). The existing verdicts begin at
-// index from, within the first sortedCount, which are sorted. Missing verdicts are appended.
-func (c Judged) applyPlan(verdicts []rollout.Rollout, from, sortedCount int) []rollout.Rollout {
-	to := from
-	for to < sortedCount && c.isSubjectOf(&verdicts[to]) {
-		to++
+// applyPlan updates the existing verdicts of the Cluster's pools in place, and returns new verdicts for
+// the pools that have none.
+func (c Judged) applyPlan(existing []rollout.Rollout) (added []rollout.Rollout) {
+	for _, pool := range c.Owners() {
+		verdict := findVerdict(existing, pool)
+		if verdict == nil {
+			added = append(added, c.newVerdict(pool))
+			verdict = &added[len(added)-1]
+		}
+		applyOutcome(verdict, pool, c.Outcome)
 	}
+	return added
+}
 
-	for _, owner := range c.Owners() {
-		i := from
-		for i < to && !isVerdictFor(owner, &verdicts[i]) {
-			i++
+func findVerdict(verdicts []rollout.Rollout, pool topology.Owner) *rollout.Rollout {
+	for i := range verdicts {
+		if isVerdictFor(pool, &verdicts[i]) {
+			return &verdicts[i]
 		}
-		if i == to {
-			i = len(verdicts)
-			verdicts = append(verdicts, c.newVerdict(owner))
-		}
-		applyOutcome(&verdicts[i], owner, c.Outcome)
 	}
-	return verdicts
+	return nil
 }
 
 // isSubjectOf reports whether a verdict is about a pool of the Cluster.
