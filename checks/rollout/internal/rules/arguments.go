@@ -2,7 +2,6 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -14,7 +13,9 @@ import (
 )
 
 // This file is shared by the rules that check the flags and feature gates of Kubernetes' components
-// against the pool's version. Package kubeflags finds the conflicts, and this file locates and reports them.
+// against the pool's version. For example, a control plane that gives --cloud-provider to kube-apiserver
+// works at v1.32, but its first machine at v1.33 does not start. Package kubeflags finds such conflicts.
+// This file drops those that may not be real, and decides between an error and a warning.
 
 var knownFlagVersions = version.MinorOf(1, kubeflags.Oldest) + " to " + version.MinorOf(1, kubeflags.Newest)
 
@@ -164,9 +165,10 @@ func introducesConflict(p compare.Pool, c argumentConflict) bool {
 	case p.EndsUpgradeDeferral():
 		// The old version of the deferred pool is unknown, but its machines did start.
 		return true
-	case c.process.Component.OnlyForInit, before.Version.Major() != 1:
-		// Existing clusters do not run `kubeadm init` again, and an unknown old version proves nothing.
-		return false
+	case c.process.Component.OnlyForInit:
+		return false // an existing cluster does not run `kubeadm init` again
+	case before.Version.Major() != 1:
+		return false // the old version is unknown, and may have had the conflict too
 	}
 
 	old := before.Arguments()
@@ -187,72 +189,4 @@ func introducesConflict(p compare.Pool, c argumentConflict) bool {
 // knowsBootstrap reports whether a machine's bootstrap configuration is fully known.
 func knowsBootstrap(spec *compare.MachineSpec) bool {
 	return spec.Bootstrap.Known() && !spec.IncompleteClass
-}
-
-// locateArgument finds the object and value that set a flag or feature gate. The object is nil if a
-// patch builds the name.
-func locateArgument(p compare.Pool, c argumentConflict) (*model.Object, model.Value) {
-	name := regexp.MustCompile(`(^|[^\w-])-{0,2}` + strings.ReplaceAll(regexp.QuoteMeta(c.Name), "-", "[-_]") + `($|[^\w-])`)
-	if !p.InTopology() {
-		o := p.After().Bootstrap.Manifest
-		field := o.Follow(provider.SpecOf(o.Kind) + "." + c.Field)
-		if at := findMention(field, name); at.Present() {
-			return o, at
-		}
-		return o, field // the field implies the flag, or is encoded
-	}
-
-	// For a generated pool, search the class's template, then its patches, then the Cluster's topology.
-	// Ignore list indexes, because patches may have moved the items.
-	list, _, _ := strings.Cut(c.Field, "[")
-	if template := p.BootstrapTemplate(); template != nil {
-		if at := findMention(template.Follow("spec.template.spec."+list), name); at.Present() {
-			return template, at
-		}
-	}
-
-	for _, patch := range p.Class().Get("spec", "patches").Items() {
-		for _, definition := range patch.Get("definitions").Items() {
-			for _, op := range definition.Get("jsonPatches").Items() {
-				if at := findMention(op, name); at.Present() && mayWrite(op, list) {
-					return p.Class(), at
-				}
-			}
-		}
-	}
-
-	if at := findMention(p.Object.Get("spec", "topology"), name); at.Present() {
-		return p.Object, at
-	}
-	return nil, model.Value{}
-}
-
-// mayWrite reports whether a JSON patch reaches a field of a template.
-func mayWrite(op model.Value, field string) bool {
-	path := op.Get("path").Text()
-	target := "/spec/template/spec/" + strings.ReplaceAll(field, ".", "/")
-	overlaps := strings.HasPrefix(path, target) || strings.HasPrefix(target, path)
-	return overlaps && op.Get("op").Text() != "remove"
-}
-
-// findMention returns the first field whose key or text matches name.
-func findMention(v model.Value, name *regexp.Regexp) model.Value {
-	if v.IsScalar() && name.MatchString(v.Text()) {
-		return v
-	}
-
-	children := v.Items()
-	for key, field := range v.Fields() {
-		if name.MatchString(key) {
-			return field
-		}
-		children = append(children, field)
-	}
-
-	for _, child := range children {
-		if found := findMention(child, name); found.Present() {
-			return found
-		}
-	}
-	return model.Value{}
 }

@@ -21,36 +21,46 @@ type controllerConflict struct {
 	oldRelease, release install.ProviderRelease
 }
 
-// eachControllerConflict returns a rule body that calls check for each pool that matches one of the
-// rule's rows in the table of known incompatibilities.
+// eachControllerConflict returns a rule body that calls check for each conflict of the rule.
 func eachControllerConflict(rule string, check func(controllerConflict, *model.Sink)) func(*compare.Change, *model.Sink) {
 	return func(change *compare.Change, out *model.Sink) {
-		for _, row := range provider.Incompatibilities() {
-			if row.Rule != rule {
-				continue
-			}
+		for _, c := range controllerConflicts(change, rule) {
+			check(c, out)
+		}
+	}
+}
 
-			c := controllerConflict{Incompatibility: row}
-			c.oldRelease, c.release = change.ControllerRelease(row.Controller)
-			if c.releaseKnown() && !row.CoversRelease(c.release.Version) {
-				continue
-			}
-			// If the release is unknown, check only the rows about upgrades that hang. The rule then
-			// says that it could not evaluate them.
-			if !c.releaseKnown() && row.FailingStage != provider.Upgrade {
-				continue
-			}
+// controllerConflicts lists the pools that match one of a rule's rows in the table of known
+// incompatibilities. One row says, for example, that an upgrade to Kubernetes v1.35.5 hangs under
+// Cluster API v1.13.1.
+func controllerConflicts(change *compare.Change, rule string) []controllerConflict {
+	var conflicts []controllerConflict
+	for _, row := range provider.Incompatibilities() {
+		if row.Rule != rule {
+			continue
+		}
+		oldRelease, release := change.ControllerRelease(row.Controller)
+		if !mayApplyTo(row, release) {
+			continue
+		}
 
-			covers := oncePerSpec(func(spec *compare.MachineSpec) bool { return coversMachine(row, spec) })
-			for p := range change.AffectedPools() {
-				c.pool = p
-				c.step = slices.IndexFunc(p.Steps(), covers)
-				if c.step >= 0 {
-					check(c, out)
-				}
+		covers := oncePerSpec(func(spec *compare.MachineSpec) bool { return coversMachine(row, spec) })
+		for p := range change.AffectedPools() {
+			if step := slices.IndexFunc(p.Steps(), covers); step >= 0 {
+				conflicts = append(conflicts, controllerConflict{Incompatibility: row, pool: p, step: step, oldRelease: oldRelease, release: release})
 			}
 		}
 	}
+	return conflicts
+}
+
+// mayApplyTo reports whether a row is checked for a release. If the release is unknown, only the rows
+// about upgrades that hang are, and the rule then says that it could not evaluate them.
+func mayApplyTo(row *provider.Incompatibility, release install.ProviderRelease) bool {
+	if release.Version.IsZero() {
+		return row.FailingStage == provider.Upgrade
+	}
+	return row.CoversRelease(release.Version)
 }
 
 func coversMachine(row *provider.Incompatibility, spec *compare.MachineSpec) bool {

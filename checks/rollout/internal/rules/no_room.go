@@ -67,9 +67,9 @@ var noRoom = Rule{Meta: model.Meta{
 
 func replacesMachines(p compare.Pool) bool { return p.Replaces() && p.How == compare.Replace }
 
-// machineDemand says why a pool needs new machines. Its surgeStrategy is zero unless they replace old ones.
+// machineDemand says why a pool needs new machines. Its strategy is zero unless they replace old ones.
 type machineDemand struct {
-	surgeStrategy
+	strategy surgeStrategy
 	// purpose is a part of the message, such as "to replace its machines".
 	purpose string
 }
@@ -79,7 +79,7 @@ func demandOf(p compare.Pool, size int) (_ machineDemand, known bool) {
 		return machineDemand{purpose: "to be created"}, true
 	}
 	if s, known := strategyOf(p, size); known && replacesMachines(p) {
-		return machineDemand{surgeStrategy: s, purpose: "to replace its machines"}, true
+		return machineDemand{strategy: s, purpose: "to replace its machines"}, true
 	}
 	return machineDemand{purpose: "to scale up"}, stock.Grows(p)
 }
@@ -126,12 +126,13 @@ func strategyOf(p compare.Pool, size int) (_ surgeStrategy, known bool) {
 	return surgeStrategy{createsFirst: createsFirst, alternative: "if you set " + surge.Setting() + ", the rollout would delete an old machine first and need no spare"}, true
 }
 
-// shortageFinding reports a pool whose peak need for hosts or addresses exceeds what other pools leave.
+// shortageFinding reports a pool whose peak need for hosts or addresses exceeds what other pools leave. A
+// control plane of three machines that creates a machine first needs four hosts.
 func shortageFinding(p compare.Pool, size int, demand machineDemand, use stock.Use) (_ model.Finding, short bool) {
 	available := use.Total - use.ByOthers
 	afterRollout := size * use.PerNewMachine
 	peak := afterRollout
-	if demand.createsFirst {
+	if demand.strategy.createsFirst {
 		peak += use.PerOldMachine // the last old machine stays until the last new one is ready
 	}
 	if peak <= available {
@@ -148,7 +149,7 @@ func shortageFinding(p compare.Pool, size int, demand machineDemand, use stock.U
 
 	message := fmt.Sprintf("%s needs %d %s %s, but %s", p.Title(), peak, use.Description, demand.purpose, have)
 	if afterRollout <= available {
-		message += "; " + demand.alternative
+		message += "; " + demand.strategy.alternative
 	}
 
 	at := poolspec.SizeOf(p.Object).Replicas

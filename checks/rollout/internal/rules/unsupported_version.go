@@ -83,17 +83,15 @@ func clusterAPIRelease(r install.Release) productRelease {
 // Kubernetes version report a finding.
 func objectsWithControllerConflict(change *compare.Change) map[*model.Object]bool {
 	objects := map[*model.Object]bool{}
-	record := func(c controllerConflict, _ *model.Sink) {
-		unaffected := false
-		if c.FailingStage == provider.Upgrade { // only an upgrade hangs, so new and upgraded pools are fine
-			unaffected = c.pool.IsCreated() || c.alreadyUpgraded()
-		}
-		if c.releaseKnown() && !unaffected {
-			objects[c.pool.Object] = true
+	for _, rule := range []string{provider.ControllerTooOld, provider.KubernetesTooOld} {
+		for _, c := range controllerConflicts(change, rule) {
+			// If only an upgrade hangs, then new and already upgraded pools are fine.
+			unaffected := c.FailingStage == provider.Upgrade && (c.pool.IsCreated() || c.alreadyUpgraded())
+			if c.releaseKnown() && !unaffected {
+				objects[c.pool.Object] = true
+			}
 		}
 	}
-	eachControllerConflict(provider.ControllerTooOld, record)(change, nil)
-	eachControllerConflict(provider.KubernetesTooOld, record)(change, nil)
 	return objects
 }
 
