@@ -8,12 +8,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// addressStock counts the addresses that machines take from IP pools. In this file, p is a pool of
-// machines, and pool is an IP pool.
+// addressStock counts the addresses that machines take from IP pools. Every pool of machines is
+// added first, and usedBy then says what the others leave for one of them.
 type addressStock struct {
 	change *compare.Change
-	// pools caches the IP pools. One that is missing, or whose size is unknown, is cached as nil.
-	pools map[model.Reference]*ipPool
+	// ipPools caches the IP pools. One that is missing, or whose size is unknown, is cached as nil.
+	ipPools map[model.Reference]*ipPool
 }
 
 // ipPool is one range of addresses. name and description become Use.Name and Use.Description.
@@ -21,17 +21,19 @@ type ipPool struct {
 	name, description string
 	definition        *model.Object
 	size              int
-	// Both count addresses: those that all pools need after the change, and those in use before it.
-	neededByMachines, usedInStatus int
+	// neededByMachines counts the addresses that all machines need after the change.
+	neededByMachines int
+	// usedInStatus counts those that the IP pool's status shows in use before it.
+	usedInStatus int
 }
 
 func newAddressStock(change *compare.Change) *addressStock {
-	return &addressStock{change: change, pools: map[model.Reference]*ipPool{}}
+	return &addressStock{change: change, ipPools: map[model.Reference]*ipPool{}}
 }
 
-func (s *addressStock) add(p compare.Pool) {
-	for _, pool := range s.claimsOf(p, p.After(), s.change.After) {
-		pool.neededByMachines += Size(p)
+func (s *addressStock) addDemand(p compare.Pool) {
+	for _, ips := range s.claimsOf(p, p.After(), s.change.After) {
+		ips.neededByMachines += Size(p)
 	}
 }
 
@@ -44,19 +46,20 @@ func (s *addressStock) usedBy(p compare.Pool) []Use {
 	oldClaims := s.claimsOf(p, oldSpec(p), s.change.Before)
 
 	var out []Use
-	for _, pool := range lists.Distinct(claims) {
-		use := Use{Name: pool.name, Description: pool.description, Definition: pool.definition, Total: pool.size}
-		use.PerNewMachine = occurrences(claims, pool)
-		use.PerOldMachine = occurrences(oldClaims, pool)
-		// Other pools take the larger of what they need and what the IP pool's status shows.
-		use.ByOthers = max(0, pool.neededByMachines-Size(p)*use.PerNewMachine, pool.usedInStatus-oldSize(p)*use.PerOldMachine)
+	for _, ips := range lists.Distinct(claims) {
+		use := Use{Name: ips.name, Description: ips.description, Definition: ips.definition, Total: ips.size}
+		use.PerNewMachine = occurrences(claims, ips)
+		use.PerOldMachine = occurrences(oldClaims, ips)
+		neededByOthers := ips.neededByMachines - Size(p)*use.PerNewMachine
+		heldByOthers := ips.usedInStatus - oldSize(p)*use.PerOldMachine
+		use.ByOthers = max(0, neededByOthers, heldByOthers)
 		out = append(out, use)
 	}
 	return out
 }
 
-func occurrences(claims []*ipPool, pool *ipPool) int {
-	return len(lists.Filter(claims, func(other *ipPool) bool { return other == pool }))
+func occurrences(claims []*ipPool, ips *ipPool) int {
+	return len(lists.Filter(claims, func(other *ipPool) bool { return other == ips }))
 }
 
 // claimsOf returns the known IP pool of each address that a machine takes, in the old or the new state.
@@ -75,17 +78,17 @@ func (s *addressStock) claimsOf(p compare.Pool, spec *compare.MachineSpec, side 
 
 	var out []*ipPool
 	for _, ref := range claims.PoolReferences(template.Field) {
-		out = append(out, s.poolByName(ref.Kind, p.Namespace, p.WithOwnNames(spec, ref.Name)))
+		out = append(out, s.ipPoolByName(ref.Kind, p.Namespace, p.WithOwnNames(spec, ref.Name)))
 	}
 
 	for _, addresses := range claims.ClusterPools {
-		out = append(out, s.poolFromClusterSpec(p, addresses))
+		out = append(out, s.ipPoolFromClusterSpec(p, addresses))
 	}
-	return lists.Filter(out, func(pool *ipPool) bool { return pool != nil })
+	return lists.Filter(out, func(ips *ipPool) bool { return ips != nil })
 }
 
-// poolByName finds an IP pool object. An empty kind means an IPPool of Metal3.
-func (s *addressStock) poolByName(kind, namespace, name string) *ipPool {
+// ipPoolByName finds an IP pool object. An empty kind means an IPPool of Metal3.
+func (s *addressStock) ipPoolByName(kind, namespace, name string) *ipPool {
 	ref := model.Reference{Namespace: namespace, Name: name}
 	sizeOf := capacity.InClusterSize
 	switch kind {
@@ -101,20 +104,20 @@ func (s *addressStock) poolByName(kind, namespace, name string) *ipPool {
 		return nil // its addresses are managed outside of the cluster
 	}
 
-	pool, cached := s.pools[ref]
+	ips, cached := s.ipPools[ref]
 	if cached {
-		return pool
+		return ips
 	}
 
 	if o := find(s.change.After, ref); o != nil {
 		if size, known := sizeOf(compare.PartOf(o).Field("spec")); known {
-			pool = &ipPool{name: o.Kind + "/" + name, description: "addresses of " + o.Kind + " " + name, definition: o, size: size}
-			pool.usedInStatus = capacity.Used(find(s.change.Before, ref))
+			ips = &ipPool{name: o.Kind + "/" + name, description: "addresses of " + o.Kind + " " + name, definition: o, size: size}
+			ips.usedInStatus = capacity.Used(find(s.change.Before, ref))
 		}
 	}
 
-	s.pools[ref] = pool
-	return pool
+	s.ipPools[ref] = ips
+	return ips
 }
 
 // find looks in all namespaces if ref has none, because manifests of a cluster-scoped kind get the
@@ -131,8 +134,8 @@ func find(side compare.State, ref model.Reference) *model.Object {
 	return nil
 }
 
-// poolFromClusterSpec finds an IP pool that the provider makes from the infrastructure of the pool's Cluster.
-func (s *addressStock) poolFromClusterSpec(p compare.Pool, addresses provider.ClusterAddresses) *ipPool {
+// ipPoolFromClusterSpec finds an IP pool that the provider makes from the infrastructure of the pool's Cluster.
+func (s *addressStock) ipPoolFromClusterSpec(p compare.Pool, addresses provider.ClusterAddresses) *ipPool {
 	cluster := p.After().Cluster
 	if cluster.Kind != addresses.Kind || cluster.Field("spec", addresses.Unless) != nil { // the field Unless turns the IP pool off
 		return nil
@@ -144,8 +147,8 @@ func (s *addressStock) poolFromClusterSpec(p compare.Pool, addresses provider.Cl
 	}
 
 	ref := model.Reference{GroupKind: capacity.PoolKind, Namespace: p.Namespace, Name: owner + addresses.Suffix}
-	if pool := s.pools[ref]; pool != nil {
-		return pool
+	if ips := s.ipPools[ref]; ips != nil {
+		return ips
 	}
 
 	size, known := capacity.InClusterSize(cluster.Field("spec", addresses.Field))
@@ -153,9 +156,9 @@ func (s *addressStock) poolFromClusterSpec(p compare.Pool, addresses provider.Cl
 		return nil
 	}
 
-	s.pools[ref] = &ipPool{
+	s.ipPools[ref] = &ipPool{
 		name: addresses.Field, description: "addresses from " + addresses.Field + " of its " + addresses.Kind,
 		definition: cluster.Manifest, size: size, usedInStatus: capacity.Used(find(s.change.Before, ref)),
 	}
-	return s.pools[ref]
+	return s.ipPools[ref]
 }

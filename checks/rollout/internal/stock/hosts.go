@@ -33,7 +33,8 @@ func (k hostKind) scope(namespace string) string {
 type hostStock struct {
 	kind  hostKind
 	hosts map[string][]*capacity.Host
-	// selectionsBySelector caches the matching hosts by scope, then by the text of the selector.
+	// selectionsBySelector caches the matching hosts by scope, then by the text of the selector. A scope
+	// has an entry only if it has a host, usable or not.
 	selectionsBySelector map[string]map[string]*hostSelection
 	// unlistable is true if the hosts could not be listed in the cluster.
 	unlistable bool
@@ -69,9 +70,9 @@ func newHostStock(change *compare.Change, kind hostKind) *hostStock {
 // kind, or none is known in its scope.
 func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *hostSelection {
 	scope := s.kind.scope(p.Namespace)
-	known := s.selectionsBySelector[scope]
+	selections := s.selectionsBySelector[scope]
 	claims, _ := provider.ClaimsOf(spec.Infrastructure.Kind)
-	if known == nil || claims.HostKind != s.kind.Kind {
+	if selections == nil || claims.HostKind != s.kind.Kind {
 		return nil
 	}
 	if !spec.Infrastructure.Known() || spec.IncompleteClass {
@@ -84,15 +85,15 @@ func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *host
 	}
 
 	text := selector.String()
-	if known[text] == nil {
-		known[text] = &hostSelection{hosts: map[*capacity.Host]bool{}}
+	if selections[text] == nil {
+		selections[text] = &hostSelection{hosts: map[*capacity.Host]bool{}}
 		for _, host := range s.hosts[scope] {
 			if selector.Matches(host) {
-				known[text].hosts[host] = true
+				selections[text].hosts[host] = true
 			}
 		}
 	}
-	return known[text]
+	return selections[text]
 }
 
 // withOwnNames applies Pool.WithOwnNames to every string in v, because spec may have been generated for an
@@ -117,7 +118,7 @@ func withOwnNames(p compare.Pool, spec *compare.MachineSpec, v any) any {
 	return v
 }
 
-func (s *hostStock) add(p compare.Pool) {
+func (s *hostStock) addDemand(p compare.Pool) {
 	if selected := s.selectionOf(p, p.After()); selected != nil {
 		selected.machines += Size(p)
 	}
@@ -143,6 +144,7 @@ func (s *hostStock) usedBy(p compare.Pool) (_ Use, known bool) {
 	if inside, outside := old.overlap(selected); inside > 0 && outside == 0 {
 		use.PerOldMachine = 1
 	}
+	// The manifests show what other pools will need, and the hosts' status shows what they hold now.
 	use.ByOthers = max(s.wantedByOthers(p, selected), heldByOthers(selected, old, oldSize(p)))
 	return use, true
 }
@@ -157,7 +159,9 @@ func (s *hostSelection) overlap(other *hostSelection) (inside, outside int) {
 	return inside, len(s.hosts) - inside
 }
 
-// wantedByOthers counts the selected hosts that other pools need even if they use all their other hosts first.
+// wantedByOthers counts the selected hosts that other pools need even if they use all their other hosts
+// first. If another pool has five machines, and its selector matches four of the selected hosts and three
+// others, then it needs at least two of the selected ones.
 func (s *hostStock) wantedByOthers(p compare.Pool, selected *hostSelection) int {
 	sum := 0
 	for _, other := range s.selectionsBySelector[s.kind.scope(p.Namespace)] {

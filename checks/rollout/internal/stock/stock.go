@@ -62,9 +62,9 @@ func Count(change *compare.Change, pools []compare.Pool) Stocks {
 	for _, p := range slices.AppendSeq(slices.Collect(change.AffectedPools()), change.OtherPools(competes)) {
 		if competes(p.Namespace) && MayClaim(p) {
 			for _, hosts := range s.hosts {
-				hosts.add(p)
+				hosts.addDemand(p)
 			}
-			s.addresses.add(p)
+			s.addresses.addDemand(p)
 		}
 	}
 	return s
