@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 const annotationPrefix = "hypershift.openshift.io/"
@@ -87,13 +86,13 @@ func annotationEffects(before, after *model.Object) []effect {
 		mayBeItsPlatform := platform == annotation.platform || model.ContainsVariable(platform)
 		switch {
 		case after.Kind == nodepool.HostedClusterKind.Kind && slices.Contains(controlPlaneOnlyAnnotations, strings.TrimPrefix(key, annotationPrefix)):
-			out = append(out, effect{rolls: nodepool.No, reason: wording.Unstored(what.String() + ", which affects only the control plane")})
+			out = append(out, noRollout(what.String()+", which affects only the control plane"))
 		case !known:
 			out = append(out, effect{rolls: nodepool.Unknown, edits: edits, reason: hasUnknownEffect.With(what)})
 		case annotation.kind != "" && annotation.kind != after.Kind:
-			out = append(out, effect{rolls: nodepool.No, reason: wording.Unstored(what.String() + ", but the HyperShift operator reads this annotation only from the " + annotation.kind)})
+			out = append(out, noRollout(what.String()+", but the HyperShift operator reads this annotation only from the "+annotation.kind))
 		case mayBeItsPlatform && annotation.normalize(oldAnnotations.Get(key)) != annotation.normalize(newAnnotations.Get(key)):
-			out = append(out, effect{rolls: nodepool.Yes, onlyTemplate: true, edits: edits, reason: alsoChangesTemplate.With(what)})
+			out = append(out, effect{rolls: nodepool.Yes, kind: templateEdit, edits: edits, reason: alsoChangesTemplate.With(what)})
 		}
 	}
 	return out

@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -27,12 +26,13 @@ func (p *pool) change() Change {
 	}
 
 	if mayRoll(effects) {
-		reachesPayload := slices.ContainsFunc(effects, func(e effect) bool { return e.rolls != nodepool.No && !e.onlyTemplate })
+		reachesPayload := slices.ContainsFunc(effects, func(e effect) bool { return e.rolls != nodepool.No && e.kind != templateEdit })
 		out.How = p.rolloutMethod(!reachesPayload)
 		effects = append(effects, p.delays()...)
 	}
 	if p.scalesToZeroByOmission() {
-		others := lists.Filter(effects, func(e effect) bool { return !e.editsSize })
+		// The deletion outweighs all other effects, and replaces those that call the new size harmless.
+		others := lists.Filter(effects, func(e effect) bool { return e.kind != sizeEdit })
 		effects = append([]effect{p.scaleToZeroEffect()}, others...)
 		out.How = howDeleted
 		out.Machines = p.oldSize()
@@ -67,10 +67,10 @@ func decidingEffect(effects []effect) (index int, found bool) {
 func (p *pool) delays() []effect {
 	var out []effect
 	if p.paused() {
-		out = append(out, effect{rolls: nodepool.No, reason: wording.Unstored("the pool is paused: the rollout starts when the pause ends")})
+		out = append(out, noRollout("the pool is paused: the rollout starts when the pause ends"))
 	}
 	if b, ok := p.blockingCondition(); ok && !p.removesAllMistakes() {
-		out = append(out, effect{rolls: nodepool.No, reason: wording.Unstored(b.String() + ": the rollout waits until this is resolved")})
+		out = append(out, noRollout(b.String()+": the rollout waits until this is resolved"))
 	}
 	return out
 }
@@ -106,22 +106,50 @@ func (p *pool) forecast(effects []effect) *nodepool.Forecast {
 		switch {
 		case e.rolls == nodepool.Unknown:
 			return nil
-		case e.isManagementSide:
+		case e.kind == operatorImageEdit:
 			edit.Management = true
 		case e.rolls == nodepool.No: // nothing to simulate
-		case e.editsRelease:
+		case e.kind == releaseEdit:
 			edit.Version = p.newVersion.Value
-		case e.onlyTemplate:
+		case e.kind == templateEdit:
 			edit.Template = true
-		case e.resumesPool:
+		case e.kind == resumingEdit:
 			edit.Resume = true
 		default:
 			edit.Config = true
 		}
 	}
 
-	if edit == (nodepool.Edit{}) || p.oldWithChildren == nil {
+	if edit == (nodepool.Edit{}) || p.existing == nil {
 		return nil
 	}
 	return p.explainedBase().Forecast(edit)
+}
+
+// machineCount returns the pool's requested size or, with an autoscaler, its current size. It returns
+// nil if neither is known.
+func (p *pool) machineCount() *int {
+	n, known := poolspec.SizeOf(p.object).Replicas.Int()
+	if !known && p.old != nil {
+		n, known = p.old.Get("status", "replicas").Int()
+	}
+
+	switch {
+	case known:
+		return &n
+	case p.existing != nil && p.existing.Workload != nil:
+		return p.existing.Workload.Counters.Desired
+	}
+	return nil
+}
+
+// blockingCondition returns the condition that stops the operator in the base. It ignores a refused
+// release, which is evaluated again for the change.
+func (p *pool) blockingCondition() (nodepool.Block, bool) {
+	if p.existing == nil {
+		return nodepool.Block{}, false
+	}
+	b, ok := p.existing.Blocked()
+	holds := ok && b.Holds()
+	return b, holds && b.Type != "ValidReleaseImage"
 }

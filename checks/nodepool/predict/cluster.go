@@ -1,6 +1,7 @@
 package predict
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -11,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // cluster is a HostedCluster before and after the change.
@@ -33,40 +33,35 @@ type cluster struct {
 // clusterOf returns the HostedCluster of a NodePool, with the effects of its changes on the pool's
 // nodes. Results are cached.
 func (r *reader) clusterOf(nodePool *model.Object) *cluster {
-	key := [2]string{nodePool.Namespace, clusterName(nodePool)}
-	if c, ok := r.clusters[key]; ok {
-		return c
+	key := namespacedName{nodePool.Namespace, clusterName(nodePool)}
+	if r.clusters[key] == nil {
+		r.clusters[key] = r.readCluster(key)
 	}
+	return r.clusters[key]
+}
 
-	inManifests, inBase := r.sides.object(nodepool.HostedClusterKind, key[0], key[1])
-	c := &cluster{object: inManifests, old: inBase}
-	onBothSides := inManifests != nil && inBase != nil
-	if onBothSides && r.rejected[inManifests.Reference()] != "" {
-		c.effects = []effect{{rolls: nodepool.No, reason: wording.Unstored("the API server rejects the change to HostedCluster " + inManifests.Name + ": " + r.rejected[inManifests.Reference()])}}
-		inManifests = inBase
-		c.object = inBase
-	}
-
-	if inManifests == nil {
-		c.object = inBase
-	}
-	c.readVersion()
+func (r *reader) readCluster(key namespacedName) *cluster {
+	inManifests, inBase := r.sides.object(nodepool.HostedClusterKind, key.namespace, key.name)
+	c := &cluster{object: cmp.Or(inManifests, inBase), old: inBase}
 	switch {
-	case onBothSides:
-		c.addSpecEffects()
-		c.effects = append(c.effects, annotationEffects(inBase, inManifests)...)
+	case inManifests != nil && inBase != nil:
+		if why := r.rejected[inManifests.Reference()]; why != "" {
+			c.object = inBase // the stored object stays
+			c.effects = []effect{noRollout("the API server rejects the change to HostedCluster " + inManifests.Name + ": " + why)}
+		}
+		c.effects = slices.Concat(c.effects, c.specEffects(), annotationEffects(c.old, c.object))
+		c.effectsSince423 = c.tlsProfileEffects()
 	case inManifests != nil && r.Base != nil:
 		c.effects = []effect{{rolls: nodepool.Unknown, reason: clusterNotInBase.With(inManifests.Name)}}
-	}
-
-	onlyInBase := inManifests == nil && inBase != nil
-	if onlyInBase && r.SameFiles { // the base was read from the same files, so the change removes it
+	case inBase != nil && r.SameFiles: // the base was read from the same files, so the change removes it
 		c.effects = []effect{clusterRemovedEffect(inBase.Name)}
 	}
+
+	// The Secret with the SSH key can change while the HostedCluster does not.
 	if inBase != nil {
 		c.effects = append(c.effects, r.sshEffects(c)...)
 	}
-	r.clusters[key] = c
+	c.readVersion()
 	return c
 }
 
@@ -117,25 +112,26 @@ var fieldsThatRollAllPools = [][]string{
 // tlsProfilePath rolls nodes only from release 4.23 on.
 var tlsProfilePath = []string{"configuration", "apiServer", "tlsSecurityProfile"}
 
-// addSpecEffects records what the changes of the spec do to the nodes.
-func (c *cluster) addSpecEffects() {
+// specEffects returns what the changes of the spec do to the nodes.
+func (c *cluster) specEffects() []effect {
+	var out []effect
 	before := c.old.Get("spec")
 	now := c.object.Get("spec")
 	for _, path := range fieldsThatRollAllPools {
 		if a, b := before.Get(path...), now.Get(path...); !maps.Equal(flatten(a), flatten(b)) {
-			c.effects = append(c.effects, c.fieldEffect(flatten(a).differFrom(flatten(b)), a, b))
+			out = append(out, c.fieldEffect(flatten(a).differFrom(flatten(b)), a, b))
 		}
 	}
 
-	c.addNetworkEffects()
+	out = append(out, c.networkEffects()...)
 	// FIPS is immutable only once it is set.
 	if a, b := before.Get("fips"), now.Get("fips"); (poolspec.Text(a) == "true") != (poolspec.Text(b) == "true") {
-		c.effects = append(c.effects, c.fieldEffect(nodepool.Yes, a, b))
+		out = append(out, c.fieldEffect(nodepool.Yes, a, b))
 	}
 
 	for _, key := range sortedKeyUnion(before, now) {
 		if !slices.Contains(knownClusterFields, key) && !equalValues(before.Get(key), now.Get(key)) {
-			c.effects = append(c.effects, c.named(unknownFieldEffect(c.object, key)))
+			out = append(out, c.withClusterPrefix(unknownFieldEffect(c.object, key)))
 		}
 	}
 
@@ -144,12 +140,17 @@ func (c *cluster) addSpecEffects() {
 		if hosted.HasAutoNode(c.old.Value) {
 			upgraded = "the control plane and Karpenter's nodes, but no NodePool"
 		}
-		c.effects = append(c.effects, effect{rolls: nodepool.No, reason: wording.Unstored("HostedCluster " + c.object.Name + ": spec.release.image changes, which upgrades " + upgraded)})
+		out = append(out, noRollout("HostedCluster "+c.object.Name+": spec.release.image changes, which upgrades "+upgraded))
 	}
+	return out
+}
 
-	if a, b := before.Get(tlsProfilePath...), now.Get(tlsProfilePath...); !equalValues(a, b) {
-		c.effectsSince423 = append(c.effectsSince423, c.fieldEffect(nodepool.Yes, a, b))
+func (c *cluster) tlsProfileEffects() []effect {
+	before, now := c.old.Get("spec").Get(tlsProfilePath...), c.object.Get("spec").Get(tlsProfilePath...)
+	if equalValues(before, now) {
+		return nil
 	}
+	return []effect{c.fieldEffect(nodepool.Yes, before, now)}
 }
 
 // knownClusterFields are the fields of a HostedCluster's spec whose effect on nodes is known.
@@ -164,12 +165,13 @@ var (
 	apiAddressPath = []string{"networking", "apiServer", "advertiseAddress"}
 )
 
-// addNetworkEffects records changes in how nodes reach the API server and the proxy.
-func (c *cluster) addNetworkEffects() {
+// networkEffects returns the effects of changes in how nodes reach the API server and the proxy.
+func (c *cluster) networkEffects() []effect {
+	var out []effect
 	before, now := c.beforeAndAfter()
 	rollsIf := func(changed bool, path ...string) {
 		if changed {
-			c.effects = append(c.effects, c.fieldEffect(nodepool.Yes, before.Get("spec").Get(path...), now.Get("spec").Get(path...)))
+			out = append(out, c.fieldEffect(nodepool.Yes, before.Get("spec").Get(path...), now.Get("spec").Get(path...)))
 		}
 	}
 	rollsIf(hosted.APIPort(before) != hosted.APIPort(now), apiPortPath...)
@@ -180,8 +182,9 @@ func (c *cluster) addNetworkEffects() {
 
 	sameProxy := equalValues(before.Follow("spec.configuration.proxy"), now.Follow("spec.configuration.proxy"))
 	if sameProxy && !slices.Equal(noProxyEntries(before), noProxyEntries(now)) {
-		c.effects = append(c.effects, effect{rolls: nodepool.Yes, edits: editAt(c.object, firstEdited(before, now, "spec.networking", "spec.platform.aws.region")), reason: noProxyListChanges.With(c.object.Name)})
+		out = append(out, effect{rolls: nodepool.Yes, edits: editAt(c.object, firstEdited(before, now, "spec.networking", "spec.platform.aws.region")), reason: noProxyListChanges.With(c.object.Name)})
 	}
+	return out
 }
 
 // beforeAndAfter returns the same value twice if only one side has the HostedCluster.
@@ -199,11 +202,11 @@ func (c *cluster) beforeAndAfter() (before, now model.Value) {
 func (c *cluster) supportsTuningConfig() bool { return reconcile.TunesNodes(c.object) }
 
 func (c *cluster) fieldEffect(rolls nodepool.Answer, before, after model.Value) effect {
-	return c.named(effect{rolls: rolls, field: after.Path(), edits: listedEdits(c.object, fieldEdit{after.Path(), before, after})})
+	return c.withClusterPrefix(effect{rolls: rolls, field: after.Path(), edits: listedEdits(c.object, fieldEdit{after.Path(), before, after})})
 }
 
-// named begins the sentence of an effect with the HostedCluster, since the edited fields are not the pool's.
-func (c *cluster) named(e effect) effect {
+// withClusterPrefix begins the sentence of an effect with the HostedCluster, since the edited fields are not the pool's.
+func (c *cluster) withClusterPrefix(e effect) effect {
 	e.prefix = inObject.With(c.object.Kind, c.object.Name)
 	return e
 }

@@ -21,19 +21,54 @@ func (p *pool) configEffects() []effect {
 	return out
 }
 
-// configListEffects returns an effect (what an edit does to the nodes) for each edit of spec.config or
-// spec.tuningConfig. The operator hashes the list as a whole, so listRolls decides for all of its
-// edits.
+// configListEffects returns an effect for each edit of spec.config or spec.tuningConfig. The operator
+// hashes the list as a whole, so listRolls decides for all of its edits: moving a MachineConfig from one
+// ConfigMap to another is two edits, and neither rolls the nodes.
 func (p *pool) configListEffects(list configList, listRolls func() nodepool.Answer, whyNoRollout string) []effect {
+	edits := p.findConfigEdits(list)
+	if len(edits.edited) == 0 {
+		if field := "spec." + list.field; !equalValues(p.old.Follow(field), p.object.Follow(field)) {
+			return append([]effect{noRollout(field + " is only reordered")}, edits.incomparable...)
+		}
+		return edits.incomparable
+	}
+
+	rolls := listRolls()
+	var note wording.Reason
+	switch {
+	case edits.unreadable && list.field == machineConfigs.field:
+		rolls = nodepool.Yes // every manifest is hashed, whatever it contains
+	case edits.unreadable:
+		rolls = nodepool.Unknown
+		note = tuningUnreadable
+	case rolls == nodepool.Unknown:
+		note = mayChangeKernelArguments
+	case rolls == nodepool.No:
+		note = wording.Unstored(", but " + whyNoRollout)
+	}
+	decided := lists.Map(edits.edited, func(e effect) effect { return e.revised(rolls, note) })
+	return append(decided, edits.incomparable...)
+}
+
+// configEdits is how a list of ConfigMaps changes.
+type configEdits struct {
+	// edited describes the new names and the new contents. Whether they roll nodes is not decided yet.
+	edited []effect
+	// incomparable describes the ConfigMaps that are encrypted, or whose old content is missing.
+	incomparable []effect
+	// unreadable is true if the input lacks the content of an added or removed ConfigMap.
+	unreadable bool
+}
+
+func (p *pool) findConfigEdits(list configList) configEdits {
 	field := "spec." + list.field
 	before := slices.Sorted(slices.Values(referenceNames(p.old.Follow(field))))
 	now := slices.Sorted(slices.Values(referenceNames(p.object.Follow(field))))
-	var edited, incomparable []effect
+	var edits configEdits
 	if !slices.Equal(before, now) {
-		edited = append(edited, effect{field: field, edits: listedNames(p.object, field, before, now)})
+		edits.edited = []effect{{field: field, edits: listedNames(p.object, field, before, now)}}
 	}
 
-	unreadable := false // whether the input lacks the content of an added or removed ConfigMap
 	for _, name := range lists.SortedUnique(slices.Concat(before, now)) {
 		oldContent, inBase := p.stateBefore().content(list, name)
 		newContent, found := p.stateAfter().content(list, name)
@@ -41,40 +76,20 @@ func (p *pool) configListEffects(list configList, listRolls func() nodepool.Answ
 			return effect{rolls: nodepool.Unknown, field: field, edits: p.sides.editOfData(nodepool.ConfigMapKind, p.object.Namespace, name, list.key), reason: phrase.With(field, name)}
 		}
 		switch {
-		case !slices.Contains(before, name):
-			unreadable = unreadable || !found
-		case !slices.Contains(now, name):
-			unreadable = unreadable || !inBase
+		case !slices.Contains(before, name): // added
+			edits.unreadable = edits.unreadable || !found
+		case !slices.Contains(now, name): // removed
+			edits.unreadable = edits.unreadable || !inBase
 		case found && !inBase:
-			incomparable = append(incomparable, contentEffect(configMapNotInBase))
+			edits.incomparable = append(edits.incomparable, contentEffect(configMapNotInBase))
 		case oldContent == newContent: // not edited
 		case poolspec.Encrypted(oldContent) || poolspec.Encrypted(newContent):
-			incomparable = append(incomparable, contentEffect(configMapEncrypted))
+			edits.incomparable = append(edits.incomparable, contentEffect(configMapEncrypted))
 		default:
-			edited = append(edited, contentEffect(configMapEdited))
+			edits.edited = append(edits.edited, contentEffect(configMapEdited))
 		}
 	}
-
-	var out []effect
-	if len(edited) > 0 {
-		rolls := listRolls()
-		var note wording.Reason
-		switch {
-		case unreadable && list.field == machineConfigs.field:
-			rolls = nodepool.Yes // every manifest is hashed
-		case unreadable:
-			rolls = nodepool.Unknown
-			note = tuningUnreadable
-		case rolls == nodepool.Unknown:
-			note = mayChangeKernelArguments
-		case rolls == nodepool.No:
-			note = wording.Unstored(", but " + whyNoRollout)
-		}
-		out = lists.Map(edited, func(e effect) effect { return e.revised(rolls, note) })
-	} else if !equalValues(p.old.Follow(field), p.object.Follow(field)) {
-		out = append(out, effect{rolls: nodepool.No, reason: wording.Unstored(field + " is only reordered")})
-	}
-	return append(out, incomparable...)
+	return edits
 }
 
 func (p *pool) machineConfigsRoll() nodepool.Answer {

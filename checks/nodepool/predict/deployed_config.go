@@ -11,10 +11,15 @@ import (
 // operatorManifests are the names of the MachineConfigs that the operator adds to a payload.
 var operatorManifests = []string{"20-apiserver-haproxy", "30-fips", "99-worker-ssh"}
 
-// configMayBePending reports whether the edit that stopped the operator from reconciling the pool may
-// also have changed its machine configuration. It compares the base (the existing objects) with the
-// deployed payload.
-func (p *pool) configMayBePending() bool {
+// mayHaveUndeployedConfig reports whether repairing the pool may also deploy an earlier edit:
+//
+//	Monday   One edit adds a ConfigMap to spec.config, and mistypes spec.release.image.
+//	         The operator stops at the invalid image, and deploys nothing.
+//	Tuesday  The change that is being checked restores the image.
+//	         The operator resumes, deploys Monday's ConfigMap, and so replaces every node.
+//
+// It compares the base, which has Monday's edit, with the ignition payload that the nodes were given.
+func (p *pool) mayHaveUndeployedConfig() bool {
 	stream := p.old.Find("spec", "osImageStream", "name").Text()
 	if stream != "" && stream != p.old.Find("status", "osImageStream", "name").Text() {
 		return true
@@ -40,12 +45,12 @@ func (p *pool) configMayBePending() bool {
 
 // deployedConfig returns the manifests of the deployed payload, from its token Secret.
 func (p *pool) deployedConfig() (docs []document, readable bool) {
-	w := p.oldWithChildren.Workload
+	w := p.existing.Workload
 	if w == nil {
 		return nil, false
 	}
 
-	for _, s := range p.oldWithChildren.Secrets {
+	for _, s := range p.existing.Secrets {
 		if s.Role != nodepool.TokenSecret || s.Hash != w.Hash {
 			continue
 		}
@@ -77,7 +82,7 @@ func userManifests(docs []document) []string {
 // namesNewerConfigMap reports whether the base names a ConfigMap that was created after the
 // pool's last update of its configuration.
 func (p *pool) namesNewerConfigMap() bool {
-	updated, _ := p.oldWithChildren.Conditions.Get(nodepool.UpdatingConfig)
+	updated, _ := p.existing.Conditions.Get(nodepool.UpdatingConfig)
 	if updated.Changed.IsZero() {
 		return false
 	}

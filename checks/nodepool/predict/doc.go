@@ -1,8 +1,19 @@
 // Package predict evaluates changes of HyperShift NodePool and HostedCluster manifests: whether
 // nodes roll, how and why, what the API refuses, and how far a pool is behind its HostedCluster.
 //
-// An effect is what one edit does to a pool's nodes. A stop is a mistake that fails the operator's
-// reconcile. Package nodepool defines the other terms, such as payload and workload.
+// The base is the existing state, with which the manifests are compared. reader.go pairs each NodePool
+// and HostedCluster with its object in the base. Each edit then gets an effect, which says whether it rolls
+// the pool's nodes and why, and change.go combines the effects into the pool's verdict.
+//
+// The HyperShift operator rolls nodes when one of two things changes:
+//
+//   - The ignition payload: the release, the machine configuration, and some fields of the HostedCluster.
+//   - The machine template: mostly spec.platform. The existing nodes of an in-place pool ignore it.
+//
+// It writes both into the pool's workload, which is a MachineDeployment or MachineSet.
+//
+// A mistake (reconcile.Stop) is something that the API server accepts, but that fails the operator's
+// reconcile. While a pool has one or is paused, the base is not what its nodes run: see deployed.go.
 //
 // The operator validates in these steps, and stops at the first mistake:
 //
@@ -111,7 +122,7 @@ func Rules() []model.Rule[*Input] {
 func Evaluate(in *Input) ([]Change, model.Result) {
 	changes := []Change{}
 	result := model.Run(Rules(), in)
-	for _, p := range in.linkedPools() {
+	for _, p := range in.affectedPools() {
 		changes = append(changes, p.change())
 		result.NotEvaluated = append(result.NotEvaluated, p.notEvaluated...)
 		if p.object != p.old { // Only pools in the manifests are for the user to correct.
@@ -138,7 +149,7 @@ func Reads(gk model.GroupKind) bool { return nodepool.Relevant(gk) }
 // eachPool turns a check of one pool into a check of the whole input.
 func eachPool(check func(p *pool, out *model.Sink)) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
-		for _, p := range in.linkedPools() {
+		for _, p := range in.affectedPools() {
 			check(p, out)
 		}
 	}

@@ -48,9 +48,15 @@ func (l configList) manifests(text string) []document {
 }
 
 var (
-	machineConfigs = configList{"config", "config", strings.Fields("MachineConfig KubeletConfig ContainerRuntimeConfig ImageContentSourcePolicy ImageDigestMirrorSet ClusterImagePolicy"), reconcile.Config}
-	tuningConfigs  = configList{"tuningConfig", "tuning", []string{"Tuned", "PerformanceProfile"}, reconcile.Tuning}
-	configLists    = []configList{machineConfigs, tuningConfigs}
+	machineConfigs = configList{
+		field: "config", key: "config", step: reconcile.Config,
+		kinds: strings.Fields("MachineConfig KubeletConfig ContainerRuntimeConfig ImageContentSourcePolicy ImageDigestMirrorSet ClusterImagePolicy"),
+	}
+	tuningConfigs = configList{
+		field: "tuningConfig", key: "tuning", step: reconcile.Tuning,
+		kinds: []string{"Tuned", "PerformanceProfile"},
+	}
+	configLists = []configList{machineConfigs, tuningConfigs}
 )
 
 // poolState is a NodePool before or after the change, with the objects that it references.
@@ -65,11 +71,23 @@ type poolState struct {
 }
 
 func (p *pool) stateAfter() poolState {
-	return poolState{p.object, p.newVersion.Value, []*model.Snapshot{p.sides.head, p.sides.base}, p.cluster.object, p.cluster.architecture(p.cluster.object)}
+	return poolState{
+		Object:      p.object,
+		version:     p.newVersion.Value,
+		snapshots:   []*model.Snapshot{p.sides.manifests, p.sides.base},
+		cluster:     p.cluster.object,
+		clusterArch: p.cluster.architecture(p.cluster.object),
+	}
 }
 
 func (p *pool) stateBefore() poolState {
-	return poolState{p.old, p.oldVersion.Value, []*model.Snapshot{p.sides.base}, p.cluster.old, p.cluster.architecture(p.cluster.old)}
+	return poolState{
+		Object:      p.old,
+		version:     p.oldVersion.Value,
+		snapshots:   []*model.Snapshot{p.sides.base},
+		cluster:     p.cluster.old,
+		clusterArch: p.cluster.architecture(p.cluster.old),
+	}
 }
 
 // content returns the entry of a ConfigMap, or false if the input lacks it.

@@ -10,13 +10,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// editList has the edited fields behind an effect.
+// editList has the edited fields behind an effect. A report uses them in one of two ways:
+//
+//   - It lists them with their values, as in "spec.osImageStream.name rhel-9 -> rhel-10".
+//   - The effect has its own words, as in "the pause ends", and the edit only gives the file and line.
 type editList struct {
-	shown []wording.Edit
-	// listed is true if the effect's sentence begins with the edits and their values. key then stands for
-	// them in the key that baselines store.
+	shown  []wording.Edit
 	listed bool
-	key    string
+	// key stands for the listed edits in a baseline, the file in which users accept known findings.
+	key string
 }
 
 // editAt returns the edit of a field of o, for a sentence that describes the edit in its own words.
@@ -26,7 +28,7 @@ func editAt(o *model.Object, field model.Value) editList {
 
 // editOfData returns the edit of one entry of a ConfigMap or Secret, if the manifests have that object.
 func (s sides) editOfData(gk model.GroupKind, namespace, name, key string) editList {
-	o := getObject(s.head, gk, namespace, name)
+	o := getObject(s.manifests, gk, namespace, name)
 	switch {
 	case o == nil:
 		return editList{}

@@ -21,14 +21,14 @@ var invalidConfig = model.Rule[*Input]{Meta: model.Meta{
 	Fails:  example(samplePool+"  osImageStream:\n    name: rhel-10\n", samplePool),
 	Passes: example(samplePool+"  osImageStream:\n    name: rhel-9\n", samplePool),
 }, Check: eachPool(func(p *pool, out *model.Sink) {
-	for _, e := range p.configErrors {
+	for _, e := range p.newMistakes {
 		out.Report(p.finding(e.At, "%s, so the HyperShift operator stops reconciling the pool", e.Message))
 	}
 })}
 
-// newConfigErrors returns the mistakes that the change introduces. A mistake (reconcile.Stop) is
+// findNewMistakes returns the mistakes that the change introduces. A mistake (reconcile.Stop) is
 // something that the API server accepts, but that fails the operator's reconcile at some step.
-func (p *pool) newConfigErrors() []reconcile.Stop {
+func (p *pool) findNewMistakes() []reconcile.Stop {
 	if p.old == nil {
 		return p.stateAfter().allMistakes()
 	}

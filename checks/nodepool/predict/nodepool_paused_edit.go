@@ -21,10 +21,10 @@ var pausedEdit = model.Rule[*Input]{Meta: model.Meta{
 }, Check: eachPool(checkPausedEdit)}
 
 func checkPausedEdit(p *pool, out *model.Sink) {
-	if p.oldWithChildren == nil || !p.paused() {
+	if p.existing == nil || !p.paused() {
 		return
 	}
-	if p.operator().DualHash() || nodepool.JanitorWorks(p.oldWithChildren) == nodepool.No {
+	if p.operator().DualHash() || nodepool.JanitorWorks(p.existing) == nodepool.No {
 		return
 	}
 

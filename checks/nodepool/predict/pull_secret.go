@@ -35,7 +35,7 @@ func (p *pool) notePullSecret() {
 
 	hc := p.cluster.object
 	name := pullSecretName(hc)
-	if name == pullSecretName(p.cluster.old) || getObject(p.sides.head, nodepool.SecretKind, hc.Namespace, name) != nil {
+	if name == pullSecretName(p.cluster.old) || getObject(p.sides.manifests, nodepool.SecretKind, hc.Namespace, name) != nil {
 		return
 	}
 

@@ -66,18 +66,17 @@ func (p *pool) newReleaseFinding(rule string, severity model.Severity, format st
 	f := p.finding(p.object.Get("spec", "release", "image"), format, args...)
 	f.Rule = rule
 	f.Severity = severity
-	// Validate against each version alone, to see which of them causes a refusal.
-	byCompleted := p.releases()
-	byCluster := p.releases()
-	byCompleted.Cluster = version.Version{}
-	byCluster.Completed = version.Version{}
 	refused := rule == releaseRefused
 	if refused {
 		f.Fix = &model.Fix{Description: "revert the release, or set annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster to skip the validation, which lets all its pools roll to unsupported releases"}
 	}
 
-	refusedByCompleted := refused && byCompleted.Refusal() != ""
-	dependsOnCluster := !refused || byCluster.Refusal() != ""
+	// Leave out each version in turn, to see whether the other one is enough for the refusal.
+	withoutCluster, withoutCompleted := p.releases(), p.releases()
+	withoutCluster.Cluster = version.Version{}
+	withoutCompleted.Completed = version.Version{}
+	refusedByCompleted := refused && withoutCluster.Refusal() != ""
+	dependsOnCluster := !refused || withoutCompleted.Refusal() != ""
 	switch {
 	case p.completedVersionAssumed && refusedByCompleted:
 		f.Assumed = true

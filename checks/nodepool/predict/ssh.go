@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 func sshSecretName(hc *model.Object) string { return hc.Get("spec", "sshKey", "name").Text() }
@@ -29,7 +28,7 @@ func (r *reader) sshEffects(c *cluster) []effect {
 
 	if oldName != newName {
 		if oldKey != "" && oldKey == newKey {
-			return []effect{{rolls: nodepool.No, reason: wording.Unstored("HostedCluster " + c.object.Name + ": spec.sshKey names another Secret with the same key")}}
+			return []effect{noRollout("HostedCluster " + c.object.Name + ": spec.sshKey names another Secret with the same key")}
 		}
 		return []effect{c.fieldEffect(nodepool.Yes, c.old.Get("spec", "sshKey", "name"), c.object.Get("spec", "sshKey", "name"))}
 	}

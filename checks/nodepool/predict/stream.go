@@ -25,19 +25,22 @@ func (p *pool) streamEffects() []effect {
 	}
 
 	const field = "spec.osImageStream.name"
-	out := effect{rolls: nodepool.Yes, field: field, edits: listedEdits(p.object, fieldEdit{field, before, now})}
+	out := effect{field: field, edits: listedEdits(p.object, fieldEdit{field, before, now})}
 	running := p.old.Find("status", "osImageStream", "name").Text()
 	usesDefault := before.Text() == "" || now.Text() == ""
-	nodesRunOtherStream := running != "" && running != now.Text()
-	switchesFromDefault := before.Text() == "" && nodesRunOtherStream
+	// A pool that names no stream may still run rhel-9 when the default has become rhel-10. Naming the
+	// default then leaves the hash alone, but changes the boot image in the machine template.
+	switchesFromDefault := before.Text() == "" && running != "" && running != now.Text()
 
 	switch defaultStream := p.defaultStream(); {
 	case defaultStream == "" && usesDefault:
 		out.rolls = nodepool.Unknown
 		out.reason = defaultStreamUnknown
-	case cmp.Or(before.Text(), defaultStream) != cmp.Or(now.Text(), defaultStream): // it rolls, as set above
+	case cmp.Or(before.Text(), defaultStream) != cmp.Or(now.Text(), defaultStream):
+		out.rolls = nodepool.Yes
 	case switchesFromDefault && p.bootsReleaseImage():
-		out.onlyTemplate = true
+		out.rolls = nodepool.Yes
+		out.kind = templateEdit
 		out.reason = changesBootImage.With(running)
 	default:
 		out.rolls = nodepool.No

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -14,7 +15,7 @@ import (
 // those objects. It uses the same tables as Evaluate. hostedCluster may be nil.
 func Triggers(nodePool, hostedCluster *model.Object) (changes []string, objects []model.Reference) {
 	t := triggers{pool: &pool{object: nodePool, cluster: &cluster{object: hostedCluster}}}
-	if t.isUserProvisioned() {
+	if t.pool.isUserProvisioned() {
 		return []string{"nothing: the HyperShift operator manages no machines on this platform"}, nil
 	}
 
@@ -27,8 +28,9 @@ func Triggers(nodePool, hostedCluster *model.Object) (changes []string, objects 
 	return t.changes, t.objects
 }
 
+// triggers collects the results of Triggers. Its pool has only a NodePool and a HostedCluster, and no base.
 type triggers struct {
-	*pool
+	pool    *pool
 	changes []string
 	objects []model.Reference
 }
@@ -38,20 +40,19 @@ type triggers struct {
 func (t *triggers) addObject(textBefore string, gk model.GroupKind, name, textAfter string) {
 	if name != "" {
 		t.changes = append(t.changes, textBefore+" "+gk.Kind+" "+name+textAfter)
-		t.objects = append(t.objects, model.Reference{GroupKind: gk, Namespace: t.object.Namespace, Name: name})
+		t.objects = append(t.objects, model.Reference{GroupKind: gk, Namespace: t.pool.object.Namespace, Name: name})
 	}
 }
 
 // replacesMachines is false for an in-place pool, whose machine template applies only to new nodes.
 func (t *triggers) replacesMachines() bool {
-	const onlyTemplate = true
-	return t.rolloutMethod(onlyTemplate) != howNewNodesOnly
+	return !poolspec.OwnStrategy(t.pool.object).InPlace()
 }
 
 func (t *triggers) addPoolFields() {
 	fields := lists.Map(payloadFields, func(name string) string { return "spec." + name })
 	t.changes = append(t.changes, strings.Join(append(fields, t.annotations(nodepool.NodePoolKind)...), ", "))
-	name := strings.ToLower(t.platformType())
+	name := strings.ToLower(t.pool.platformType())
 	pl, known := platforms[name]
 	switch {
 	case !t.replacesMachines(): // no platform field rolls it
@@ -76,7 +77,7 @@ func (t *triggers) annotations(gk model.GroupKind) []string {
 		if !isReadFromThisKind || key == enableSpotAnnotation {
 			continue
 		}
-		if a.platform == t.platformType() {
+		if a.platform == t.pool.platformType() {
 			out = append(out, "annotation "+key)
 		}
 	}
@@ -84,29 +85,29 @@ func (t *triggers) annotations(gk model.GroupKind) []string {
 }
 
 func (t *triggers) addConfigMaps() {
-	for _, name := range referenceNames(t.object.Get("spec", machineConfigs.field)) {
+	for _, name := range referenceNames(t.pool.object.Get("spec", machineConfigs.field)) {
 		t.addObject("the content of", nodepool.ConfigMapKind, name, "")
 	}
-	if !t.cluster.supportsTuningConfig() {
+	if !t.pool.cluster.supportsTuningConfig() {
 		return
 	}
-	for _, name := range referenceNames(t.object.Get("spec", tuningConfigs.field)) {
+	for _, name := range referenceNames(t.pool.object.Get("spec", tuningConfigs.field)) {
 		t.addObject("kernel arguments and PerformanceProfiles in", nodepool.ConfigMapKind, name, "")
 	}
 }
 
 func (t *triggers) addClusterFields() {
-	access := lists.Filter(accessFields, func(path []string) bool { return strings.EqualFold(path[1], t.platformType()) })
+	access := lists.Filter(accessFields, func(path []string) bool { return strings.EqualFold(path[1], t.pool.platformType()) })
 	paths := slices.Concat([][]string{{"sshKey"}}, access, fieldsThatRollAllPools, [][]string{apiPortPath, apiAddressPath, {"fips"}})
 	fields := lists.Map(paths, func(path []string) string { return "spec." + strings.Join(path, ".") })
 	fields = append(fields, "spec."+strings.Join(tlsProfilePath, ".")+" (from release 4.23)")
 	fields = append(fields, t.annotations(nodepool.HostedClusterKind)...)
-	t.changes = append(t.changes, "HostedCluster "+clusterName(t.object)+": "+strings.Join(fields, ", "))
+	t.changes = append(t.changes, "HostedCluster "+clusterName(t.pool.object)+": "+strings.Join(fields, ", "))
 }
 
 func (t *triggers) addClusterObjects(hc *model.Object) {
 	t.addObject("the SSH key in", nodepool.SecretKind, sshSecretName(hc), "")
-	hashesTrustBundleContent := nodepool.ContentCounts(t.object)
+	hashesTrustBundleContent := nodepool.ContentCounts(t.pool.object)
 	for _, ref := range objectsHashedByName {
 		if ref.kind != nodepool.ConfigMapKind || !hashesTrustBundleContent {
 			t.addObject("the name of", ref.kind, hc.Get("spec", ref.field, "name").Text(), ", not its content")

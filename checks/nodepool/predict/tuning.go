@@ -23,7 +23,9 @@ type tuning struct {
 // profilesWithoutKernelArguments ship with the operator and set no kernel arguments.
 var profilesWithoutKernelArguments = []string{"openshift", "openshift-node", "openshift-control-plane"}
 
-// tuningConfigsRoll returns whether the change of spec.tuningConfig rolls the nodes.
+// tuningConfigsRoll returns whether the change of spec.tuningConfig rolls the nodes. A new line in a
+// profile's [bootloader] section does, and one in [sysctl] does not. If only the choice of profiles changes,
+// other kernel arguments may apply, which cannot be decided without TuneD.
 func (p *pool) tuningConfigsRoll() nodepool.Answer {
 	before := readTuning(p.stateBefore())
 	now := readTuning(p.stateAfter())

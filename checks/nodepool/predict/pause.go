@@ -1,0 +1,56 @@
+package predict
+
+import (
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+)
+
+func (p *pool) paused() bool {
+	changed := nodepool.Pool{Object: p.object, Params: p.parameters}
+	return changed.Paused()
+}
+
+func (p *pool) endsPause() bool {
+	return p.baseHasStatus() && pauseEndsSooner(p.existing, &nodepool.Pool{Object: p.object, Params: p.parameters})
+}
+
+// pauseEffect returns the effect of an edit of spec.pausedUntil. If the pause ends, now or earlier than
+// before, pending changes roll out.
+func (p *pool) pauseEffect() effect {
+	changed := nodepool.Pool{Object: p.object, Params: p.parameters}
+	edits := editAt(p.object, p.object.Get("spec", "pausedUntil"))
+	ends := pauseEnds
+	if at := changed.Resumes(); !at.IsZero() {
+		ends = pauseEndsAt.With(at.UTC().Format(time.RFC3339))
+	}
+	if p.existing != nil && pauseEndsSooner(p.existing, &changed) {
+		if p.explainedBase().WillWrite() == nodepool.Yes {
+			return effect{rolls: nodepool.Yes, kind: resumingEdit, edits: edits, reason: pendingChangeRolls.With(ends)}
+		}
+
+		for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig} {
+			if c, _ := p.existing.Conditions.Get(name); c.True() {
+				return effect{rolls: nodepool.Unknown, edits: edits, reason: conditionShowsPending.With(ends, name)}
+			}
+		}
+
+		if p.old.Rendered() { // a manifest that no API server has seen
+			return effect{rolls: nodepool.Unknown, edits: edits, reason: changeMayBePending.With(ends)}
+		}
+	}
+	return noRollout("spec.pausedUntil changes, which does not roll nodes")
+}
+
+// pauseEndsSooner reports whether a change ends a pause, or gives it an earlier end than it had.
+func pauseEndsSooner(was, is *nodepool.Pool) bool {
+	switch {
+	case !was.Paused():
+		return false
+	case !is.Paused():
+		return true
+	case is.Resumes().IsZero():
+		return false
+	}
+	return was.Resumes().IsZero() || is.Resumes().Before(was.Resumes())
+}

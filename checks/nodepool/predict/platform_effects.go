@@ -1,0 +1,123 @@
+package predict
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// The operator builds a machine template from the NodePool's spec.platform and a few fields of the
+// HostedCluster, and replaces the machines when its hash changes. A field of spec.platform.aws, say, is:
+//
+//   - hashed, like instanceType, so that an edit rolls the pool;
+//   - ignored, like resourceTags, although an older operator may still hash it;
+//   - or not in the table of platforms, so that the effect of an edit is unknown.
+
+func (p *pool) platformType() string { return p.object.Find("spec", "platform", "type").Text() }
+
+// platformEffects returns what the edits of spec.platform do to the pool's nodes.
+func (p *pool) platformEffects() []effect {
+	before := p.old.Get("spec", "platform")
+	now := p.object.Get("spec", "platform")
+	platformUnknown := p.platformType() == "" || model.ContainsVariable(p.platformType())
+
+	var out []effect
+	for _, name := range sortedKeyUnion(before, now) {
+		a := before.Get(name)
+		b := now.Get(name)
+		switch {
+		case name == "type": // immutable, and checked elsewhere
+		case platformUnknown || strings.EqualFold(name, p.platformType()):
+			out = append(out, p.templateEffects(name, a, b)...)
+		case !equalValues(a, b):
+			out = append(out, noRollout("spec.platform."+name+" changes, but the pool's platform is "+p.platformType()))
+		}
+	}
+	return out
+}
+
+// templateEffects returns what the edits of spec.platform.NAME and of the HostedCluster do to the
+// pool's nodes through its machine template.
+func (p *pool) templateEffects(name string, before, now model.Value) []effect {
+	pl := platforms[name]
+	root := "spec.platform." + name
+	oldCluster, newCluster := p.cluster.beforeAndAfter()
+	oldSettings := pl.hashedSettings(before, oldCluster)
+	newSettings := pl.hashedSettings(now, newCluster)
+	var out []effect
+	if !maps.Equal(oldSettings, newSettings) {
+		// Apply the HostedCluster's edits alone, to attribute each difference to the cluster or to the
+		// pool.
+		afterClusterEdits := pl.hashedSettings(before, newCluster)
+		if changed := afterClusterEdits.differingPaths(newSettings); len(changed) > 0 {
+			paths := lists.Map(changed, func(path string) string { return root + "." + path })
+			out = append(out, templateEffect(afterClusterEdits.differFrom(newSettings), p.object, fieldEdit{root, before, now}, paths))
+		}
+
+		if changed := oldSettings.differingPaths(afterClusterEdits); len(changed) > 0 {
+			spec := fieldEdit{"spec", oldCluster.Get("spec"), newCluster.Get("spec")}
+			out = append(out, p.cluster.withClusterPrefix(templateEffect(oldSettings.differFrom(afterClusterEdits), p.cluster.object, spec, changed)))
+		}
+	}
+
+	// The HostedCluster has some of the ignored fields too, and an older operator hashes them there as well.
+	for _, key := range pl.ignored {
+		path := root + "." + key
+		if equalValues(oldCluster.Follow(path), newCluster.Follow(path)) {
+			continue
+		}
+		if p.operatorIsOlderThan(pl.ignoredSince) {
+			out = append(out, p.cluster.withClusterPrefix(mayChangeTemplate(p.cluster.object, path, olderOperatorMayRoll.With(path, pl.ignoredSince))))
+		}
+	}
+
+	// Explain the pool's edits that the hashed settings do not show.
+	for _, key := range sortedKeyUnion(before, now) {
+		path := root + "." + key
+		switch {
+		case equalValues(before.Get(key), now.Get(key)): // not edited
+		case !slices.Contains(pl.fields, key):
+			out = append(out, mayChangeTemplate(p.object, path, fieldHasUnknownEffect.With(path)))
+		case slices.Contains(pl.ignored, key) && p.operatorIsOlderThan(pl.ignoredSince):
+			out = append(out, mayChangeTemplate(p.object, path, olderOperatorMayRoll.With(path, pl.ignoredSince)))
+		case maps.Equal(oldSettings, newSettings):
+			out = append(out, noRollout(path+" changes, but the hash of the machine template does not"))
+		}
+	}
+	return out
+}
+
+// mayChangeTemplate returns the effect of an edited field of o that the operator may or may not hash.
+func mayChangeTemplate(o *model.Object, path string, reason wording.Reason) effect {
+	return effect{rolls: nodepool.Unknown, kind: templateEdit, field: path, edits: editAt(o, fieldAt(o.Value, path)), reason: reason}
+}
+
+// operatorIsOlderThan reports whether the input shows a HyperShift operator before a release, which may be "".
+func (p *pool) operatorIsOlderThan(release string) bool {
+	if release == "" {
+		return false
+	}
+
+	shown := lists.Filter([]*model.Snapshot{p.sides.base, p.sides.manifests}, func(s *model.Snapshot) bool { return s != nil })
+	running := install.ReleaseOf(install.HyperShift, shown...).Version
+	return !running.IsZero() && version.Older(running, version.ParseOrZero(release), version.CoreOnly)
+}
+
+// templateEffect returns the effect of changed template settings, with the edited fields behind them.
+// block is the part of the object o that the settings come from.
+func templateEffect(rolls nodepool.Answer, o *model.Object, block fieldEdit, changed []string) effect {
+	responsible := lists.Filter(fieldEdits(block.path, block.before, block.now), func(e fieldEdit) bool {
+		return slices.ContainsFunc(changed, func(path string) bool { return isAtOrBelow(path, e.path) })
+	})
+	if len(responsible) == 0 {
+		return effect{rolls: rolls, kind: templateEdit, field: block.path, edits: editAt(o, block.now), reason: blockChangesTemplate.With(block.path)}
+	}
+	return effect{rolls: rolls, kind: templateEdit, field: responsible[0].path, edits: listedEdits(o, responsible...), reason: whichChangesTemplate}
+}

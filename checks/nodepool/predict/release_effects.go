@@ -1,0 +1,91 @@
+package predict
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+)
+
+// This file finds what new images do to a pool's nodes. A new OpenShift version always rolls them. The
+// ignition payload also names images that the operator chooses, such as that of the HAProxy through which
+// a node reaches the API server. Whether those roll nodes depends on the operator's generation: A, the
+// oldest design, rolls them for any change of the payload, and B and C wait for the next rollout.
+
+// releaseEffects compares the version with the one that the nodes were given.
+func (p *pool) releaseEffects() []effect {
+	const field = "spec.release.image"
+
+	before, otherIsPending := p.deployedVersion()
+	known := before.Known && p.newVersion.Known
+	edited := releaseImage(p.old) != releaseImage(p.object)
+	edits := editAt(p.object, fieldAt(p.object.Value, field))
+
+	switch {
+	case !edited && !p.mayRepairPool():
+		return nil
+	case known && before.Value != p.newVersion.Value:
+		return []effect{{rolls: nodepool.Yes, kind: releaseEdit, field: field, edits: edits, reason: versionChanges.With(before.Value, p.newVersion.Value)}}
+	case !edited:
+		return nil
+	case !known:
+		return []effect{{rolls: nodepool.Unknown, field: field, edits: edits, reason: versionMayChange}}
+	case otherIsPending:
+		return []effect{{rolls: nodepool.No, kind: releaseEdit, reason: wording.Unstored("spec.release.image returns to version " + before.Value + ", which is still deployed")}}
+	case p.mayChangeHAProxy():
+		return []effect{{rolls: nodepool.Unknown, field: field, edits: edits, reason: otherImageOfVersion.With(before.Value)}}
+	}
+	return []effect{noRollout("spec.release.image changes, but the version stays " + p.newVersion.Value)}
+}
+
+// mayChangeHAProxy reports whether another image of the same version can roll the pool.
+// The same tag or digest in another repository is a mirror, with the same content.
+func (p *pool) mayChangeHAProxy() bool {
+	if tagOrDigest(releaseImage(p.old)) == tagOrDigest(releaseImage(p.object)) {
+		return false
+	}
+	if g := p.operator().Value; g == nodepool.GenerationB || g == nodepool.GenerationC {
+		return false
+	}
+
+	source := HAProxySource(p.object, p.cluster.object)
+	return source == "release" || source == ""
+}
+
+// operatorImageEffects returns the effects of edits that make the operator choose another image.
+func (p *pool) operatorImageEffects() []effect {
+	var out []effect
+	if annotationChanges(p.old, p.object, nodepool.AnnotationProxyImage) {
+		edits := editAt(p.object, p.object.Get("metadata", "annotations", nodepool.AnnotationProxyImage))
+		out = append(out, p.operatorImageEffect(proxyImageChanges.With(nodepool.AnnotationProxyImage), edits))
+	}
+
+	before, now := p.cluster.beforeAndAfter()
+	if usesSharedIngress(before) != usesSharedIngress(now) {
+		edits := editAt(p.cluster.object, firstEdited(before, now, "spec.platform.azure.topology", "spec.platform.azure"))
+		out = append(out, p.operatorImageEffect(sharedIngressChanges.With(p.cluster.object.Name), edits))
+	}
+
+	behindProxy := hosted.ProxiesAPI(before) && hosted.ProxiesAPI(now)
+	if behindProxy && controlPlaneImage(before) != controlPlaneImage(now) {
+		edits := editAt(p.cluster.object, firstEdited(before, now, "spec.controlPlaneRelease.image", "spec.release.image"))
+		out = append(out, p.operatorImageEffect(releaseReachesPayload.With(p.cluster.object.Name), edits))
+	}
+	return out
+}
+
+func (p *pool) operatorImageEffect(what wording.Reason, edits editList) effect {
+	op := p.operator()
+	switch op.Value {
+	case nodepool.GenerationA:
+		return effect{rolls: nodepool.Yes, kind: operatorImageEdit, edits: edits, reason: operatorRollsOnPayload.With(what)}
+	case nodepool.GenerationB, nodepool.GenerationC:
+		return effect{rolls: nodepool.No, kind: operatorImageEdit, reason: wording.Unstored(what.String() + "; this version of the HyperShift operator waits for the next rollout to update the nodes")}
+	case nodepool.GenerationBC: // the pool has traces of generation B or C, which an earlier operator may have left
+		return effect{rolls: nodepool.Unknown, edits: edits, reason: rolloutHashMayBeStale.With(what)}
+	}
+	return effect{rolls: nodepool.Unknown, edits: edits, reason: operatorMayDefer.With(what)}
+}
+
+func tagOrDigest(image string) string { return image[strings.LastIndexByte(image, ':')+1:] }
