@@ -49,7 +49,7 @@ type Output struct {
 
 	// hasFiles is true if the renders were searched for other files.
 	hasFiles bool
-	// mayHaveFirstLines is true if a first line would count in one of the documents.
+	// mayHaveFirstLines is true if a leading comment such as #cloud-config would count in one of the documents.
 	mayHaveFirstLines bool
 	// incomparableFiles names the files that are not fully compared, each with the reason.
 	incomparableFiles []string
@@ -65,6 +65,7 @@ type Content struct {
 	Object *model.ObjectRef
 	model.Position
 
+	// identity matches the document across renders, and is hashed: the API version and Label, or the position.
 	identity string
 	root     model.Value
 	// isFile is true for a file that is not a manifest.
@@ -72,6 +73,9 @@ type Content struct {
 	// unequalFields are the paths that only some renders have.
 	unequalFields []string
 }
+
+// isUnnamed reports whether the document is not a Kubernetes object, so that only its position identifies it.
+func (c Content) isUnnamed() bool { return c.Object == nil && !c.isFile }
 
 // Merge combines the renders of a case into one Output. It matches documents by apiVersion, kind,
 // namespace and name, or else by position, and keeps a value only if all renders agree on it.
@@ -157,83 +161,5 @@ func (c *Content) identify(index int, seen map[string]int) {
 	if n := seen[c.identity]; n > 1 {
 		c.Label += "#" + strconv.Itoa(n)
 		c.identity += "#" + strconv.Itoa(n)
-	}
-}
-
-// mergeCopies merges one document of several renders. A path whose value differs, or that only some
-// have, is kept and marked as secret.
-func mergeCopies(copies []Content) Content {
-	out := copies[0]
-	for _, other := range copies[1:] {
-		out.Entries = mergeEntries(out.Entries, other.Entries)
-	}
-	if out.hasVaryingEntry() {
-		out.unequalFields = fieldsOfSomeCopies(copies)
-	}
-	return out
-}
-
-func mergeEntries(a, b []Entry) []Entry {
-	out := make([]Entry, 0, max(len(a), len(b)))
-	walkPairs(a, b, Entry.key, func(x, y *Entry) {
-		switch {
-		case x == nil:
-			out = append(out, varyingEntry(*y))
-		case y == nil || x.Kind != y.Kind:
-			out = append(out, varyingEntry(*x))
-		case x.Secret || !x.equals(*y):
-			out = append(out, x.asSecret())
-		default:
-			out = append(out, *x)
-		}
-	})
-	return out
-}
-
-// asSecret returns the entry without its value.
-func (e Entry) asSecret() Entry {
-	out := Entry{Path: e.Path, Kind: e.Kind, Secret: true, Document: e.Document}
-	if e.Kind == String && !e.Secret {
-		out.Document = decodeEmbedded(e.Value) != nil
-	}
-	return out
-}
-
-// equals compares the parts of two entries that a fingerprint covers, other than the path.
-func (e Entry) equals(other Entry) bool {
-	if e.Kind != other.Kind || e.Secret != other.Secret {
-		return false
-	}
-	return e.Value == other.Value
-}
-
-func varyingEntry(e Entry) Entry { return Entry{Path: e.Path, Kind: Varying, Secret: true} }
-
-func (e Entry) key() string   { return e.Path }
-func (c Content) key() string { return c.identity }
-
-// walkPairs visits the union of two lists that are sorted by key. x or y is nil if only one list has
-// the key.
-func walkPairs[T any](a, b []T, key func(T) string, visit func(x, y *T)) {
-	for len(a) > 0 && len(b) > 0 {
-		switch order := strings.Compare(key(a[0]), key(b[0])); {
-		case order < 0:
-			visit(&a[0], nil)
-			a = a[1:]
-		case order > 0:
-			visit(nil, &b[0])
-			b = b[1:]
-		default:
-			visit(&a[0], &b[0])
-			a = a[1:]
-			b = b[1:]
-		}
-	}
-
-	for i := range a {
-		visit(&a[i], nil)
-	}
-	for i := range b {
-		visit(nil, &b[i])
 	}
 }

@@ -20,30 +20,37 @@ func (c *Comparison) Moved() []Change {
 func (s *Side) ChangesSince(base *Side) []Change { return s.changesSince(base, withValues) }
 
 func (s *Side) changesSince(base *Side, level detailLevel) []Change {
-	before := base.Digests.Documents
-	after := s.Digests.Documents
-	if before == nil {
-		return nil
+	if base.Digests.Documents == nil {
+		return nil // the pin has one fingerprint for everything, which does not show what changed
 	}
 
 	var out []Change
-	for _, caseName := range sortedKeyUnion(before, after) {
-		var changes []Change
-		if documents := documentsOfCase(s.Outputs, caseName); base.Outputs != nil {
-			changes = diffDocuments(caseName, documentsOfCase(base.Outputs, caseName), documents, level)
-		} else {
-			pinned, head := realign(before[caseName], after[caseName], documents)
-			changes = diffDigests(caseName, pinned, head)
-		}
-
-		if len(changes) == 0 {
-			// Reordering documents without metadata changes the fingerprint, but no path.
-			changes = diffDigests(caseName, before[caseName], after[caseName])
-		}
-		setChangeFiles(changes, documentsOfCase(base.Outputs, caseName), documentsOfCase(s.Outputs, caseName))
-		out = append(out, changes...)
+	for _, caseName := range sortedKeyUnion(base.Digests.Documents, s.Digests.Documents) {
+		out = append(out, s.changesOfCase(caseName, base, level)...)
 	}
 	return out
+}
+
+// changesOfCase compares what the two sides render for one set of inputs.
+func (s *Side) changesOfCase(caseName string, base *Side, level detailLevel) []Change {
+	oldDigests, newDigests := base.Digests.Documents[caseName], s.Digests.Documents[caseName]
+	oldDocuments, newDocuments := documentsOfCase(base.Outputs, caseName), documentsOfCase(s.Outputs, caseName)
+
+	var changes []Change
+	if base.hasOnlyDigests() {
+		// Documents without a name are pinned by position, so leave out those that only moved.
+		before, after := realign(oldDigests, newDigests, newDocuments)
+		changes = diffDigests(caseName, before, after)
+	} else {
+		changes = diffDocuments(caseName, oldDocuments, newDocuments, level)
+	}
+
+	// If documents without a name were only reordered, that is still a change of the fingerprint.
+	if len(changes) == 0 {
+		changes = diffDigests(caseName, oldDigests, newDigests)
+	}
+	setChangeFiles(changes, oldDocuments, newDocuments)
+	return changes
 }
 
 // setChangeFiles sets File in the changes of documents that have no name.
@@ -67,8 +74,7 @@ func unnamedDocumentLocations(documents []Content) map[string]string {
 
 	places := map[string]string{}
 	for _, doc := range documents {
-		unnamed := doc.Object == nil && !doc.isFile
-		if !unnamed || doc.File == "" {
+		if !doc.isUnnamed() || doc.File == "" {
 			continue
 		}
 		places[doc.Label] = doc.File

@@ -9,6 +9,10 @@
 // values on which those renders disagree are taken to be secrets. Case.Merge leaves them out,
 // Digest computes the fingerprint, and Comparison.Verdict decides.
 //
+// A Comparison has up to three sides, each with a version and a fingerprint: the head is the new
+// output, the base is the output before the change, and the pin is what a RenderPin file recorded. A pin
+// has only digests, so it shows which documents changed, but not which fields.
+//
 // A renderer written in Go can use it in a unit test of its own: see Fingerprint
 // and Verify.
 //

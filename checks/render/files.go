@@ -51,8 +51,9 @@ func (out *Output) addFiles(renders [][]File, o Options) {
 // is false if more than single values or words had to be left out.
 func mergeFile(copies []File, o Options) (doc Content, fullyCompared bool) {
 	contents := lists.Map(copies, func(f File) []byte { return unpacked(f.Data) })
-	doc, fullyCompared = mergeJSON(contents, o)
-	if !fullyCompared {
+	doc, isJSON := mergeJSON(contents, o)
+	fullyCompared = true
+	if !isJSON {
 		var text string
 		text, fullyCompared = mergeText(contents)
 		// The secrets of a script cannot be identified, so its text is never shown.
@@ -91,7 +92,9 @@ func mergeJSON(contents [][]byte, o Options) (doc Content, ok bool) {
 	return mergeCopies(copies), true
 }
 
-// mergeText returns the text with a mark for each word in which the renders differ.
+// mergeText returns the text with a mark for each word in which the renders differ. So "join --token abc"
+// and "join --token xyz" keep "join --token", and a later edit of that part is noticed. Binary data is
+// kept only if all renders agree on all of it.
 func mergeText(contents [][]byte) (text string, fullyCompared bool) {
 	if slices.ContainsFunc(contents, func(data []byte) bool { return !utf8.Valid(data) }) {
 		if slices.ContainsFunc(contents, func(data []byte) bool { return !bytes.Equal(data, contents[0]) }) {

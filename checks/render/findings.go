@@ -31,18 +31,25 @@ func (c *Comparison) decidingSide() (base *Side, description string) {
 
 // withCaseName adds the name of its case to the label of a document, unless there is no other case.
 func (c *Comparison) withCaseName(name, label string) string {
+	if name != "" && c.hasCaseOtherThan(name) {
+		return label + " for the set of inputs named " + name
+	}
+	return label
+}
+
+func (c *Comparison) hasCaseOtherThan(name string) bool {
 	sides := c.sides()
 	if c.Pinned != nil {
 		sides = append(sides, c.Pinned.Side())
 	}
 	for _, side := range sides {
 		for other := range side.Digests.Documents {
-			if other != name && name != "" {
-				return label + " for the set of inputs named " + name
+			if other != name {
+				return true
 			}
 		}
 	}
-	return label
+	return false
 }
 
 // maxNamed is how many documents a message names, and how many fields of each.
@@ -55,14 +62,11 @@ func (c *Comparison) changesText(earlier *Side) string {
 
 	var documents []string
 	for len(changes) > 0 {
-		first := changes[0]
-		end := slices.IndexFunc(changes, func(ch Change) bool { return ch.Document != first.Document || ch.Case != first.Case })
-		if end < 0 {
-			end = len(changes)
-		}
-
+		var ofDocument []Change
+		ofDocument, changes = cutFirstDocument(changes)
+		first := ofDocument[0]
 		document := c.withCaseName(first.Case, cmp.Or(first.File, first.Document))
-		switch fields := lists.JoinAtMost(changedFields(changes[:end]), maxNamed); {
+		switch fields := lists.JoinAtMost(changedFields(ofDocument), maxNamed); {
 		case fields == "":
 			documents = append(documents, document)
 		case c.Object != nil: // the finding already names the object
@@ -70,13 +74,22 @@ func (c *Comparison) changesText(earlier *Side) string {
 		default:
 			documents = append(documents, fields+" in "+document)
 		}
-		changes = changes[end:]
 	}
 
 	if len(documents) == 0 {
 		return ""
 	}
 	return ". What changed: " + lists.JoinAtMost(documents, maxNamed)
+}
+
+// cutFirstDocument splits the changes of the first document from those that follow.
+func cutFirstDocument(changes []Change) (ofDocument, rest []Change) {
+	first := changes[0]
+	end := slices.IndexFunc(changes, func(ch Change) bool { return ch.Document != first.Document || ch.Case != first.Case })
+	if end < 0 {
+		return changes, nil
+	}
+	return changes[:end], changes[end:]
 }
 
 // changedFields returns the changed paths, without those below an added or removed map or list.

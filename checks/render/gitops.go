@@ -6,6 +6,12 @@ import (
 	"slices"
 )
 
+// This file compares manifests that carry their own render version, so that each object is checked by itself:
+//
+//	metadata:
+//	  annotations:
+//	    rollout-pin.dev/render-version: "3"   # must be raised whenever the rest of the object changes
+
 // DefaultVersionKey is the annotation that carries an object's render version.
 const DefaultVersionKey = "rollout-pin.dev/render-version"
 
@@ -89,13 +95,13 @@ func compareObject(base, head Content, key VersionKey) *Comparison {
 
 	beginsVersioning := c.Head.VersionErr == nil && !key.path.In(base.root).Exists()
 	if beginsVersioning {
-		c.Base = nil
+		c.Base = nil // the object gets its first version, so there is no earlier one to compare with
 		return c
 	}
 
 	// An unchanged object needs no version, so a change that only removes the version passes.
-	neverReadable := c.Base.VersionErr != nil && c.Head.VersionErr != nil
-	unversioned := neverReadable || !key.path.In(head.root).Present()
+	unreadableOnBothSides := c.Base.VersionErr != nil && c.Head.VersionErr != nil
+	unversioned := unreadableOnBothSides || !key.path.In(head.root).Present()
 	if unversioned && c.Head.sameFingerprint(c.Base) {
 		for _, side := range c.sides() {
 			side.Version = Version{}

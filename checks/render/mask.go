@@ -20,7 +20,8 @@ func mask(entries []Entry, root model.Value, paths Globs) {
 		if e.Kind == Map || e.Kind == List || e.Kind == Null || e.Kind == Bool {
 			continue
 		}
-		e.Masked = paths.Match(e.Path) || slices.ContainsFunc(objects.enclosing(e.Path), func(o enclosingObject) bool { return o.hides(e, names[e.Path]) })
+		hidesEntry := func(o enclosingObject) bool { return o.hides(e, names[e.Path]) }
+		e.Masked = paths.Match(e.Path) || slices.ContainsFunc(objects.enclosing(e.Path), hidesEntry)
 	}
 }
 
@@ -75,7 +76,8 @@ func (o enclosingObject) hides(e *Entry, names []string) bool {
 		field.Text = e.Value
 	}
 	if isPlainArgument(e, names) {
-		// A bootstrap provider's whole spec is hidden because of its API group. Judge this field by its names alone.
+		// A bootstrap provider's whole spec is hidden because of its API group. An argument such as
+		// max-pods: "110" is harmless, so judge it by its names alone.
 		field.Group = ""
 	}
 	return field.Hidden()

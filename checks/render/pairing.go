@@ -2,15 +2,11 @@ package render
 
 import (
 	"cmp"
-	"crypto/sha256"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file matches the documents of two outputs with each other. Fingerprints do not use it:
@@ -33,7 +29,7 @@ func byKindAndName(documents []Content) []Content {
 	seen := map[string]int{}
 	for i := range documents {
 		doc := &documents[i]
-		if doc.Object != nil || doc.isFile {
+		if !doc.isUnnamed() {
 			continue
 		}
 		name := doc.kindAndName()
@@ -72,16 +68,19 @@ var nameHash = regexp.MustCompile(`[-.]([0-9a-f]{5,}|[0-9bcdfghjklmnpqrstvwxz]{5
 // pairHashedNames joins a removed and an added object whose names differ only in a hash.
 // The last hash is tried alone first, since a cluster's name can look like one too.
 func pairHashedNames(pairs []pair) []pair {
-	pairs = pairRenamed(pairs, func(name string) string {
-		hashes := nameHash.FindAllStringIndex(name, -1)
-		if len(hashes) == 0 {
-			return name
-		}
-		last := hashes[len(hashes)-1]
-		return name[:last[0]] + name[last[1]:]
-	})
-	return pairRenamed(pairs, func(name string) string { return nameHash.ReplaceAllString(name, "") })
+	return pairRenamed(pairRenamed(pairs, withoutLastHash), withoutHashes)
 }
+
+func withoutLastHash(name string) string {
+	hashes := nameHash.FindAllStringIndex(name, -1)
+	if len(hashes) == 0 {
+		return name
+	}
+	last := hashes[len(hashes)-1]
+	return name[:last[0]] + name[last[1]:]
+}
+
+func withoutHashes(name string) string { return nameHash.ReplaceAllString(name, "") }
 
 // pairRenamed joins a removed and an added object whose names have the same stem, unless there are
 // further candidates.
@@ -99,75 +98,11 @@ func pairRenamed(pairs []pair, stem func(name string) string) []pair {
 			continue
 		}
 		first, second := candidates[0], candidates[1]
-		if (first.base == nil) != (second.base == nil) {
+		oneAddedOneRemoved := (first.base == nil) != (second.base == nil)
+		if oneAddedOneRemoved {
 			*first = pair{cmp.Or(first.base, second.base), cmp.Or(first.head, second.head)}
 			*second = pair{} // deleted below
 		}
 	}
 	return slices.DeleteFunc(pairs, func(p pair) bool { return p == pair{} })
 }
-
-// maxShift bounds how far from its expected position a document is looked for in a pin.
-const maxShift = 20
-
-// realign keeps an inserted or removed document from making those after it look changed. pinned (from
-// the stored pin) and head (from the new output) map labels such as "#3" to digests. It returns both
-// maps without the documents that only moved, and with the same label for both versions of a changed
-// document.
-func realign(pinned, head map[string]string, documents []Content) (map[string]string, map[string]string) {
-	unmatched := maps.Clone(pinned)
-	after := maps.Clone(head)
-
-	// Drop the documents that the pin has at a nearby position, and track how far positions have shifted.
-	var changedDocuments []Content
-	shift := 0
-	for _, doc := range lists.Filter(documents, func(doc Content) bool { return doc.Object == nil && !doc.isFile }) {
-		index, _ := strconv.Atoi(strings.TrimPrefix(doc.Label, "#"))
-		if pinnedIndex, found := findPinned(unmatched, doc, index+shift); found {
-			shift = pinnedIndex - index
-			delete(unmatched, positionLabel(pinnedIndex))
-			delete(after, doc.Label)
-			continue
-		}
-		doc.identity = positionLabel(index + shift)
-		changedDocuments = append(changedDocuments, doc)
-	}
-
-	// Give each changed document a readable label, and pair it with the pin's digest at its expected
-	// position.
-	before := map[string]string{}
-	for _, doc := range changedDocuments {
-		label := cmp.Or(doc.kindAndName(), doc.Label)
-		if _, taken := after[label]; taken {
-			label = doc.Label
-		}
-		delete(after, doc.Label)
-		after[label] = head[doc.Label]
-		if digest, ok := unmatched[doc.identity]; ok {
-			before[label] = digest
-			delete(unmatched, doc.identity)
-		}
-	}
-	maps.Copy(before, unmatched)
-	return before, after
-}
-
-// findPinned returns the position at which the pin has the same content.
-func findPinned(pinned map[string]string, doc Content, expected int) (int, bool) {
-	for distance := range maxShift {
-		for _, index := range slices.Compact([]int{expected - distance, expected + distance}) {
-			if want, ok := pinned[positionLabel(index)]; ok {
-				digest := sha256.New()
-				doc.identity = positionIdentity(index)
-				doc.writeCanonical(digest)
-				if formatDigest(digest) == want {
-					return index, true
-				}
-			}
-		}
-	}
-	return 0, false
-}
-
-func positionLabel(index int) string    { return "#" + strconv.Itoa(index) }
-func positionIdentity(index int) string { return fmt.Sprintf("#%08d", index) }

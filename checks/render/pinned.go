@@ -28,7 +28,7 @@ type Pinned struct {
 func (p Pinned) Side() *Side {
 	return &Side{
 		Version: Version{Number: p.Version, Semantic: p.SemanticVersion},
-		Digests: Digests{p.Fingerprint, p.Documents}, withoutFiles: !p.coversAllFiles, mayLackFirstLines: !p.coversFirstLines,
+		Digests: Digests{p.Fingerprint, p.Documents}, coversOnlyManifests: !p.coversAllFiles, mayLackFirstLines: !p.coversFirstLines,
 	}
 }
 
@@ -53,7 +53,14 @@ type storedPinned struct {
 
 // MarshalYAML implements yaml.Marshaler.
 func (p Pinned) MarshalYAML() (any, error) {
-	return storedPinned{yaml.Node{Kind: yaml.ScalarNode, Value: p.Side().Version.Text()}, p.Fingerprint, p.coversAllFiles, p.coversFirstLines, p.Documents, p.Unbumped}, nil
+	return storedPinned{
+		Version:     yaml.Node{Kind: yaml.ScalarNode, Value: p.Side().Version.Text()},
+		Fingerprint: p.Fingerprint,
+		AllFiles:    p.coversAllFiles,
+		FirstLines:  p.coversFirstLines,
+		Documents:   p.Documents,
+		Unbumped:    p.Unbumped,
+	}, nil
 }
 
 // UnmarshalYAML uses the older callback signature, because only that one keeps unknown keys an error.

@@ -19,11 +19,14 @@ type Side struct {
 
 	// fingerprintWithoutChartLabel is empty unless the output has the helm.sh/chart label.
 	fingerprintWithoutChartLabel string
-	// withoutFiles is set for a pin that covers only manifests.
-	withoutFiles bool
+	// coversOnlyManifests is set for a pin that covers only manifests.
+	coversOnlyManifests bool
 	// mayLackFirstLines is set for a pin that does not say that it covers first lines.
 	mayLackFirstLines bool
 }
+
+// hasOnlyDigests reports whether the side was read from a pin, so that its output is not available.
+func (s *Side) hasOnlyDigests() bool { return s.Outputs == nil }
 
 // NewSide returns a Side with the digests of outputs.
 func NewSide(v Version, versionErr error, outputs []Output) *Side {
@@ -56,7 +59,7 @@ func (s *Side) sameOutputAs(earlier *Side) bool {
 	if s.sameFingerprint(earlier) {
 		return true
 	}
-	if earlier.Outputs == nil {
+	if earlier.hasOnlyDigests() {
 		return false
 	}
 	return cmp.Or(s.fingerprintWithoutChartLabel, s.Digests.Fingerprint) == cmp.Or(earlier.fingerprintWithoutChartLabel, earlier.Digests.Fingerprint)
@@ -87,65 +90,3 @@ func (s *Side) sameFingerprint(other *Side) bool {
 
 // withOutputs returns a side with the same version and other outputs.
 func (s *Side) withOutputs(outputs []Output) *Side { return NewSide(s.Version, s.VersionErr, outputs) }
-
-// HeadAgainst returns the head without the parts that base does not cover, as older pins lack files and
-// first lines such as #cloud-config.
-func (c *Comparison) HeadAgainst(base *Side) *Side {
-	return c.partCoveredBy(base, c.headHashedLike(base))
-}
-
-// headHashedLike returns the head with or without the flags that change its hashes. Earlier output is
-// read with the same flags, but stored digests cannot be computed again. They were made without flags,
-// unless an earlier release recorded them with a flag and did not store that flag.
-func (c *Comparison) headHashedLike(earlier *Side) *Side {
-	if c.HeadWithoutFlags == nil || earlier.Outputs != nil {
-		return c.Head
-	}
-	if c.partCoveredBy(earlier, c.Head.limitedToCasesOf(earlier)).sameFingerprint(earlier) {
-		return c.Head
-	}
-	return c.HeadWithoutFlags
-}
-
-// comparedHead returns the head as it is compared with the base, or else with the pin.
-func (c *Comparison) comparedHead() *Side {
-	switch {
-	case c.Base != nil:
-		return c.headHashedLike(c.Base)
-	case c.Pinned != nil:
-		return c.headHashedLike(c.Pinned.Side())
-	}
-	return c.Head
-}
-
-func (c *Comparison) partCoveredBy(base, head *Side) *Side {
-	head = c.withFilesOf(base, head)
-	if base.mayLackFirstLines && !head.sameFingerprint(base) {
-		return head.withoutFirstLines()
-	}
-	return head
-}
-
-// withFilesOf returns the head without the non-manifest files that base lacks, if the pin covers
-// only manifests. Such files may have existed all along.
-func (c *Comparison) withFilesOf(base, head *Side) *Side {
-	pinCoversFiles := c.Pinned == nil || c.Pinned.coversAllFiles
-	if pinCoversFiles && !base.withoutFiles {
-		return head
-	}
-
-	outputs := slices.Clone(head.Outputs)
-	dropped := 0
-	for i, o := range outputs {
-		outputs[i].Documents = lists.Filter(o.Documents, func(doc Content) bool {
-			_, inBase := base.Digests.Documents[o.Case][doc.Label]
-			return !doc.isFile || inBase
-		})
-		dropped += len(o.Documents) - len(outputs[i].Documents)
-	}
-
-	if dropped == 0 {
-		return head
-	}
-	return head.withOutputs(outputs)
-}

@@ -48,6 +48,7 @@ type Comparison struct {
 	Chart bool
 	// Pinned is the pin's accepted state. It is nil if the pin file has none yet.
 	Pinned *Pinned
+	// HasPin is true if there is a pin file.
 	HasPin bool
 	// Object is set if a single object is compared by its own version.
 	Object *model.ObjectRef
@@ -69,8 +70,8 @@ func (c *Comparison) Verdict() Verdict {
 	return Worst(c.againstBase(), c.againstPin())
 }
 
-// againstBase requires the version to change exactly when the output does. Machines tell a desired
-// change from drift by the version in their input hash.
+// againstBase requires the version to change exactly when the output does. Machines are updated when
+// the version changes, and only then.
 func (c *Comparison) againstBase() Verdict {
 	if c.Base == nil {
 		return OK
@@ -82,11 +83,11 @@ func (c *Comparison) againstBase() Verdict {
 		return VersionLowered
 	case unbumped:
 		if output == rendererChanged && !c.pinAcceptsWithoutBump() {
-			return MissingBump // every node would look drifted, and none be corrected
+			return MissingBump // running machines would never get the new output
 		}
 	case bumped:
 		if output == unchangedRendering {
-			return NeedlessBump // a rebuild with unchanged rendering must not touch nodes
+			return NeedlessBump // machines would be updated for nothing
 		}
 	}
 	return OK
@@ -146,11 +147,12 @@ func (c *Comparison) outputChangeSince(earlier *Side) outputChange {
 		return rendererChanged
 	}
 
+	isWholeHead := compared == c.Head || compared == c.HeadWithoutFlags
 	switch {
 	case !compared.sameOutputAs(earlier):
 		return rendererChanged
-	case compared != c.Head && compared != c.HeadWithoutFlags:
-		return unchangedWhereCompared // HeadAgainst left something out
+	case !isWholeHead:
+		return unchangedWhereCompared
 	case c.HasPin && !compared.sameFingerprint(earlier):
 		return unchangedWhereCompared // only the chart's version label differs, which the pin covers
 	}

@@ -1,0 +1,78 @@
+package render
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// A pin stores digests of the output as it was hashed when the pin was written. The head (the new
+// output) must be hashed in the same way, or unchanged output would seem to need a new version:
+//
+//   - A pin without "allFiles: true" does not cover files that are not manifests, such as user-data.sh.
+//   - A pin without "firstLines: true" may not cover a first line such as #cloud-config.
+//   - A flag such as --open-embedded changes the head's digests, but cannot change the stored ones.
+
+// HeadAgainst returns the head without the parts that base does not cover, as older pins lack files and
+// first lines such as #cloud-config.
+func (c *Comparison) HeadAgainst(base *Side) *Side {
+	return c.partCoveredBy(base, c.headHashedLike(base))
+}
+
+// headHashedLike chooses between the head as it is hashed with the command's flags, and without them.
+func (c *Comparison) headHashedLike(earlier *Side) *Side {
+	switch {
+	case c.HeadWithoutFlags == nil:
+		return c.Head // no flag changes the hashes
+	case !earlier.hasOnlyDigests():
+		return c.Head // the earlier output was read with the same flags
+	case c.partCoveredBy(earlier, c.Head.limitedToCasesOf(earlier)).sameFingerprint(earlier):
+		return c.Head // an earlier release wrote the pin with these flags, and did not store them
+	}
+	return c.HeadWithoutFlags
+}
+
+// comparedHead returns the head as it is compared with the base, or else with the pin.
+func (c *Comparison) comparedHead() *Side {
+	switch {
+	case c.Base != nil:
+		return c.headHashedLike(c.Base)
+	case c.Pinned != nil:
+		return c.headHashedLike(c.Pinned.Side())
+	}
+	return c.Head
+}
+
+// partCoveredBy removes from head the files and first lines that base does not cover. It returns head
+// itself if there are none. A fingerprint that matches with the first lines shows that base covers them.
+func (c *Comparison) partCoveredBy(base, head *Side) *Side {
+	head = c.withoutUncoveredFiles(base, head)
+	if base.mayLackFirstLines && !head.sameFingerprint(base) {
+		return head.withoutFirstLines()
+	}
+	return head
+}
+
+// withoutUncoveredFiles returns the head without the non-manifest files that base lacks, if the pin covers
+// only manifests. Such files may have existed all along.
+func (c *Comparison) withoutUncoveredFiles(base, head *Side) *Side {
+	pinCoversFiles := c.Pinned == nil || c.Pinned.coversAllFiles
+	if pinCoversFiles && !base.coversOnlyManifests {
+		return head
+	}
+
+	outputs := slices.Clone(head.Outputs)
+	dropped := 0
+	for i, o := range outputs {
+		outputs[i].Documents = lists.Filter(o.Documents, func(doc Content) bool {
+			_, inBase := base.Digests.Documents[o.Case][doc.Label]
+			return !doc.isFile || inBase
+		})
+		dropped += len(o.Documents) - len(outputs[i].Documents)
+	}
+
+	if dropped == 0 {
+		return head
+	}
+	return head.withOutputs(outputs)
+}
