@@ -7,50 +7,32 @@ import (
 	"github.com/agext/levenshtein"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
-
-// knownKinds lists kinds with all the versions that they have had since v1alpha3. It is used to detect
-// typos, so other providers are not checked.
-var knownKinds = []struct{ group, versions, kinds string }{
-	{wellknown.ClusterAPIGroup, "v1alpha3 v1alpha4 v1beta1 v1beta2", "Cluster ClusterClass Machine MachineDeployment MachineDrainRule MachineHealthCheck MachinePool MachineSet"},
-	{wellknown.BootstrapGroup, "v1alpha3 v1alpha4 v1beta1 v1beta2", "KubeadmConfig KubeadmConfigTemplate EKSConfig EKSConfigTemplate NodeadmConfig NodeadmConfigTemplate"},
-	{wellknown.BootstrapGroup, "v1alpha1 v1beta1 v1beta2", "RKE2Config RKE2ConfigTemplate"},
-	{wellknown.BootstrapGroup, "v1alpha3 v1beta1", "TalosConfig TalosConfigTemplate"},
-	{wellknown.ControlPlaneGroup, "v1alpha3 v1alpha4 v1beta1 v1beta2", "KubeadmControlPlane KubeadmControlPlaneTemplate AWSManagedControlPlane AWSManagedControlPlaneTemplate ROSAControlPlane"},
-	{wellknown.ControlPlaneGroup, "v1alpha1 v1beta1 v1beta2", "RKE2ControlPlane RKE2ControlPlaneTemplate"},
-	{wellknown.InfrastructureGroup, "v1alpha3 v1alpha4 v1beta1 v1beta2", "AWSCluster AWSClusterTemplate AWSMachine AWSMachineTemplate AWSMachinePool AWSManagedCluster AWSManagedClusterTemplate AWSManagedMachinePool ROSACluster ROSAMachinePool " +
-		"DockerCluster DockerClusterTemplate DockerMachine DockerMachineTemplate DockerMachinePool DockerMachinePoolTemplate DevCluster DevClusterTemplate DevMachine DevMachineTemplate DevMachinePool DevMachinePoolTemplate " +
-		"VSphereCluster VSphereClusterTemplate VSphereMachine VSphereMachineTemplate HetznerCluster HetznerClusterTemplate HCloudMachine HCloudMachineTemplate HetznerBareMetalMachine HetznerBareMetalMachineTemplate"},
-	{wellknown.InfrastructureGroup, "v1alpha3 v1alpha4 v1beta1", "AzureCluster AzureClusterTemplate AzureMachine AzureMachineTemplate AzureMachinePool AzureManagedCluster AzureManagedControlPlane AzureManagedMachinePool " +
-		"GCPCluster GCPClusterTemplate GCPMachine GCPMachineTemplate GCPMachinePool GCPManagedCluster GCPManagedControlPlane GCPManagedMachinePool NutanixCluster NutanixClusterTemplate NutanixMachine NutanixMachineTemplate"},
-	{wellknown.InfrastructureGroup, "v1alpha3 v1alpha4 v1alpha5 v1alpha6 v1alpha7 v1alpha8 v1beta1 v1beta2", "OpenStackCluster OpenStackClusterTemplate OpenStackMachine OpenStackMachineTemplate Metal3Cluster Metal3ClusterTemplate Metal3Machine Metal3MachineTemplate Metal3DataTemplate"},
-	{"vmware.infrastructure." + wellknown.ClusterAPIGroup, "v1beta1 v1beta2", "VSphereCluster VSphereClusterTemplate VSphereMachine VSphereMachineTemplate"},
-	{wellknown.HyperShiftGroup, "v1alpha1 v1beta1", "HostedCluster NodePool HostedControlPlane"},
-}
 
 var providerKindSuffixes = []string{"Cluster", "ClusterTemplate", "Machine", "MachineTemplate", "MachinePool", "MachinePoolTemplate", "ControlPlane", "ControlPlaneTemplate", "Config", "ConfigTemplate"}
 
 // ClosestKnownKind returns gk if it is a known kind, or else the known kind that it probably misspells,
 // with that kind's API versions.
-func ClosestKnownKind(gk model.GroupKind) (closest model.GroupKind, versions string, known bool) {
+func ClosestKnownKind(gk model.GroupKind) (closest model.GroupKind, versions []string, known bool) {
 	lowestDistance := 3 // a match must have a lower edit distance
-	for _, s := range knownKinds {
-		for _, kind := range strings.Fields(s.kinds) {
+	for _, s := range provider.Spellings() {
+		for _, kind := range s.Kinds {
 			distance := lowestDistance
 			switch {
-			case kind == gk.Kind && s.group == gk.Group:
-				return gk, s.versions, true
-			case kind == gk.Kind && isMistakenGroup(gk.Group, s.group):
+			case kind == gk.Kind && s.Group == gk.Group:
+				return gk, s.Versions, true
+			case kind == gk.Kind && isMistakenGroup(gk.Group, s.Group):
 				distance = 0
-			case s.group == gk.Group && !looksLikeProviderKind(gk):
+			case s.Group == gk.Group && !looksLikeProviderKind(gk):
 				distance = levenshtein.Distance(strings.ToLower(kind), strings.ToLower(gk.Kind), nil)
 			}
 
 			if distance < lowestDistance {
 				lowestDistance = distance
-				closest = model.GroupKind{Group: s.group, Kind: kind}
-				versions = s.versions
+				closest = model.GroupKind{Group: s.Group, Kind: kind}
+				versions = s.Versions
 				known = true
 			}
 		}
@@ -64,6 +46,8 @@ func HasWrongGroup(gk model.GroupKind) bool {
 	return known && closest.Group != gk.Group
 }
 
+// looksLikeProviderKind reports whether a kind may belong to a provider that is not listed. OCICluster
+// is only two letters away from GCPCluster, but is no typo.
 func looksLikeProviderKind(gk model.GroupKind) bool {
 	hasSuffix := func(suffix string) bool { return strings.HasSuffix(gk.Kind, suffix) }
 	return strings.HasSuffix(gk.Group, "."+wellknown.ClusterAPIGroup) && slices.ContainsFunc(providerKindSuffixes, hasSuffix)

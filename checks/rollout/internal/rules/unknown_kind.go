@@ -39,26 +39,26 @@ var unknownKind = Rule{Meta: model.Meta{
 
 // typeProblem says what is wrong with an object's apiVersion or kind, or returns "".
 func typeProblem(o *model.Object) string {
-	switch intended, versions, known := compare.ClosestKnownKind(o.GroupKind()); { // versions is separated by spaces
+	switch intended, versions, known := compare.ClosestKnownKind(o.GroupKind()); {
 	case !known:
 		return ""
 	case intended.Group != o.Group():
 		return o.Kind + " is not a kind of " + o.APIVersion + " (" + intended.Group + " is probably meant)"
 	case intended.Kind != o.Kind:
 		return intended.Group + " has no kind " + o.Kind + " (" + intended.Kind + " is probably meant)"
-	case !slices.Contains(strings.Fields(versions), o.Version()) && !mayBeNewerVersion(o, versions):
-		return intended.Group + " has no version " + o.Version() + " of " + o.Kind + " (only " + strings.ReplaceAll(versions, " ", ", ") + ")"
+	case !slices.Contains(versions, o.Version()) && !mayBeNewerVersion(o, versions):
+		return intended.Group + " has no version " + o.Version() + " of " + o.Kind + " (only " + strings.Join(versions, ", ") + ")"
 	}
 	return ""
 }
 
 // mayBeNewerVersion reports whether an object's API version is newer than all known ones, so that a
 // provider may now serve it. The versions of Cluster API's own kinds are all known.
-func mayBeNewerVersion(o *model.Object, versions string) bool {
+func mayBeNewerVersion(o *model.Object, versions []string) bool {
 	if o.Group() == wellknown.ClusterAPIGroup || strings.HasPrefix(o.Kind, "Kubeadm") {
 		return false
 	}
-	return !slices.ContainsFunc(strings.Fields(versions), func(known string) bool {
+	return !slices.ContainsFunc(versions, func(known string) bool {
 		return apiversion.CompareKubeAwareVersionStrings(o.Version(), known) <= 0
 	})
 }
