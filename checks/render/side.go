@@ -19,7 +19,7 @@ type Side struct {
 
 	// fingerprintWithoutChartLabel is empty unless the output has the helm.sh/chart label.
 	fingerprintWithoutChartLabel string
-	// coversOnlyManifests is set for a pin that covers only manifests.
+	// coversOnlyManifests is set for a pin without "allFiles: true".
 	coversOnlyManifests bool
 	// mayLackFirstLines is set for a pin that does not say that it covers first lines.
 	mayLackFirstLines bool

@@ -13,7 +13,7 @@ import (
 // wrong while the operator is paused or stopped by a mistake, because the base is not what the nodes have:
 //
 //	deployed   base                 manifests   the nodes
-//	4.18.5     4.17.9, refused      4.18.5      stay, although the release is edited
+//	release A  release B, refused   release A   stay, although the release is edited
 //	config A   config B, paused     config B    roll if the pause ends, although the config is not edited
 //
 // This file corrects the effects of a change that lets the operator continue. An edit is pending if the

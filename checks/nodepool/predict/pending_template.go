@@ -8,9 +8,8 @@ import (
 // withPendingTemplate corrects the effects of a change that resumes a pool, for edits of the machine
 // template that the stopped or paused operator has not applied. No condition reports such edits.
 //
-// Suppose that the nodes are m5.large, and that instanceType became m5.xlarge during a pause. A change that
-// only ends the pause replaces the nodes. One that also goes back to m5.large replaces none, although it
-// differs from the base (the existing objects).
+// Suppose that one edit set a refused release, and changed instanceType from m6i.xlarge to m6i.4xlarge.
+// A change that only restores the release replaces the nodes, although it does not edit instanceType.
 func (p *pool) withPendingTemplate(effects []effect) []effect {
 	template := p.deployedTemplate()
 	if !template.Exists() {

@@ -28,8 +28,8 @@ func (p *pool) streamEffects() []effect {
 	out := effect{field: field, edits: listedEdits(p.object, fieldEdit{field, before, now})}
 	running := p.old.Find("status", "osImageStream", "name").Text()
 	usesDefault := before.Text() == "" || now.Text() == ""
-	// A pool that names no stream may still run rhel-9 when the default has become rhel-10. Naming the
-	// default then leaves the hash alone, but changes the boot image in the machine template.
+	// A pool that names no stream may run another one than the default. Naming the default then leaves
+	// the hash alone, but changes the boot image in the machine template.
 	switchesFromDefault := before.Text() == "" && running != "" && running != now.Text()
 
 	switch defaultStream := p.defaultStream(); {

@@ -76,8 +76,7 @@ func (p Pool) After() *MachineSpec {
 func (p Pool) Steps() []*MachineSpec { return p.pool.newMachines.after }
 
 // WithOwnNames returns a name from spec as this pool would have it. Equal pools share one spec, into
-// which a patch may have copied the name of another Cluster or pool. If the spec was generated for the
-// Cluster dev and reads the Secret dev-mirror, then the pool of the Cluster prod reads prod-mirror.
+// which a patch may have copied the name of another Cluster or pool, as in {{ .builtin.cluster.name }}-nodes.
 func (p Pool) WithOwnNames(spec *MachineSpec, name string) string {
 	generatedFor := spec.names
 	if generatedFor == nil || *generatedFor == (poolNames{p.Cluster, p.Pool}) {
