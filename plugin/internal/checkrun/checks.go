@@ -42,17 +42,27 @@ func (req *Request) runsExtraChecks() bool {
 	return slices.ContainsFunc([]string{RenderGroup, LintGroup, ExplainGroup}, req.runsGroup)
 }
 
-// extraChecks holds the findings of the groups of --checks.
-type extraChecks struct {
+// groupResult is what one group of --checks found, and what it examined.
+type groupResult struct {
 	model.Result
+	coverage coverage.Result
 	// These hold the suppressions after and before the change. Only the earlier ones are trusted.
 	headSuppressions, baseSuppressions suppression.RunInputs
 	lintedDirs                         []string
 }
 
-// runExtraChecks runs the groups of --checks, and records in record what each group examined. The input
-// is read again with every kind, so that requesting a group changes no verdict about machines.
-func (r reader) runExtraChecks(ctx context.Context, input *wholeInput, evaluation *evaluate.Result, record *coverage.Record) (extraChecks, error) {
+// extraChecks joins the results of the groups of --checks.
+type extraChecks struct {
+	model.Result
+	// coverage is keyed by the name of the group.
+	coverage                           map[string]coverage.Result
+	headSuppressions, baseSuppressions suppression.RunInputs
+	lintedDirs                         []string
+}
+
+// runExtraChecks runs the groups of --checks. The input is read again with every kind, so that
+// requesting a group changes no verdict about machines.
+func (r reader) runExtraChecks(ctx context.Context, input *wholeInput, evaluation *evaluate.Result) (extraChecks, error) {
 	from, ok := r.Source.(contentSource)
 	if !ok || !r.runsExtraChecks() {
 		return extraChecks{}, nil
@@ -64,48 +74,47 @@ func (r reader) runExtraChecks(ctx context.Context, input *wholeInput, evaluatio
 	}
 	all.unreadParts = append(all.unreadParts, unrenderedChangedUnits(evaluation.Gaps)...)
 
-	var out extraChecks
+	out := extraChecks{coverage: map[string]coverage.Result{}}
 	if r.runsGroup(RenderGroup) {
-		found, err := r.checkRenderWithCoverage(ctx, all, input, record.Entry(coverage.RenderVersions))
+		found, err := r.checkRenderWithCoverage(ctx, all, input)
 		if err != nil {
 			return out, fmt.Errorf("--checks render: %w", err)
 		}
-		out.add(found)
+		out.add(RenderGroup, found)
 	}
 	if r.runsGroup(LintGroup) {
-		found, err := r.checkLint(ctx, all, record.Entry(coverage.Modules))
+		found, err := r.checkLint(ctx, all)
 		if err != nil {
 			return out, fmt.Errorf("--checks lint: %w", err)
 		}
-		out.add(found)
+		out.add(LintGroup, found)
 	}
 	if r.runsGroup(ExplainGroup) {
-		found, err := r.checkExplain(ctx, all, record.Entry(coverage.PoolStates))
+		found, err := r.checkExplain(ctx, all)
 		if err != nil {
 			return out, fmt.Errorf("--checks explain: %w", err)
 		}
-		out.Merge(found)
+		out.add(ExplainGroup, found)
 	}
 	return out, nil
 }
 
-// checkRenderWithCoverage runs the render group. A group whose coverage entry stays empty is reported
-// as not evaluated, so the entry is marked as not needed if all versioned objects are just unchanged.
-func (r reader) checkRenderWithCoverage(ctx context.Context, all *contents, input *wholeInput, entry *coverage.Entry) (extraChecks, error) {
-	found, err := r.checkRender(ctx, all, entry)
-	if err != nil || !entry.HasNoReport() {
+// checkRenderWithCoverage runs the render group. If that examines nothing only because all versioned
+// objects are unchanged, it counts as not needed instead of not evaluated.
+func (r reader) checkRenderWithCoverage(ctx context.Context, all *contents, input *wholeInput) (groupResult, error) {
+	found, err := r.checkRender(ctx, all)
+	if err != nil || !found.coverage.FoundNoSubject() {
 		return found, err
 	}
 
 	// The group reads only the changed units, such as Kustomizations, so search the others.
 	inUnchangedUnits, _, err := input.search(func(o *model.Object) bool { return rendercheck.HasVersion(o.Value) && r.Selects(o) })
-	if inUnchangedUnits {
-		entry.NotNeeded()
-	}
+	found.coverage.NotNeeded = inUnchangedUnits
 	return found, err
 }
 
-func (o *extraChecks) add(more extraChecks) {
+func (o *extraChecks) add(group string, more groupResult) {
+	o.coverage[group] = more.coverage
 	o.Merge(more.Result)
 	o.headSuppressions = o.headSuppressions.With(more.headSuppressions)
 	o.baseSuppressions = o.baseSuppressions.With(more.baseSuppressions)
@@ -172,22 +181,23 @@ func unrenderedChangedUnits(gaps []evaluate.Gap) []unreadPart {
 // from dump (saved cluster objects) or, if that is nil, from the live cluster.
 type Explainer func(ctx context.Context, now time.Time, manifests []*model.Object, dump *model.Snapshot) (model.Result, error)
 
-func (r reader) checkExplain(ctx context.Context, all *contents, entry *coverage.Entry) (model.Result, error) {
+func (r reader) checkExplain(ctx context.Context, all *contents) (groupResult, error) {
 	// For this group, a file that was saved from a cluster is a dump even if it is committed.
 	manifests := lists.Map(all.manifests(), func(o *model.Object) *model.Object { return model.WithoutEmptyStatus(model.AsRead(o)) })
 	var dump *model.Snapshot
 	if !all.baseIsLive {
 		dump = cmp.Or(all.plainBase, model.NewBuilder().Snapshot()).With(lists.Filter(manifests, model.IsExport)...)
 		if !slices.ContainsFunc(dump.All(), conditions.HasStatus) {
-			entry.Missed(model.NotEvaluated{
+			missed := coverage.Missed(model.NotEvaluated{
 				ID: "explain-check", Because: "the health of the pools is unknown, because neither the input nor the base comes from a cluster", How: "use --base live, or pass a dump of the cluster to --base",
 			})
-			return model.Result{}, nil
+			return groupResult{coverage: missed}, nil
 		}
 	}
 
-	entry.Examined(len(lists.Filter(manifests, func(o *model.Object) bool { return kinds.OwnsMachines(o.GroupKind()) })))
-	return r.Explain(ctx, r.Now, manifests, dump)
+	pools := lists.Filter(manifests, func(o *model.Object) bool { return kinds.OwnsMachines(o.GroupKind()) })
+	found, err := r.Explain(ctx, r.Now, manifests, dump)
+	return groupResult{Result: found, coverage: coverage.Result{Examined: len(pools)}}, err
 }
 
 // UsefulChecks names the groups for which the repository of a request has a RenderPin or a pool module.

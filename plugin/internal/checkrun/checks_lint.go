@@ -20,18 +20,18 @@ import (
 )
 
 // checkLint lints the Terraform pool modules in folders and in ConfigMaps.
-func (r reader) checkLint(ctx context.Context, all *contents, entry *coverage.Entry) (extraChecks, error) {
+func (r reader) checkLint(ctx context.Context, all *contents) (groupResult, error) {
 	inFolders, err := r.lintFolders(ctx, all.folders)
 	if err != nil {
-		return extraChecks{}, err
+		return groupResult{}, err
 	}
 	inConfigMaps, _, err := r.linter().ConfigMaps(all.manifests())
 	if err != nil {
-		return extraChecks{}, err
+		return groupResult{}, err
 	}
 
 	modules := slices.Concat(inFolders, inConfigMaps)
-	out := extraChecks{Result: modulelint.Report(modules).Result}
+	out := groupResult{Result: modulelint.Report(modules).Result}
 	out.lintedDirs = lists.Map(inFolders, func(m *modulelint.Module) string { return workdir.RelativePath(m.Name()) })
 	// A change must not suppress its own findings, so collect the suppression comments from both before
 	// and after it. Symptoms are findings that lint withholds because others explain them.
@@ -41,10 +41,11 @@ func (r reader) checkLint(ctx context.Context, all *contents, entry *coverage.En
 		out.baseSuppressions.Comments = append(out.baseSuppressions.Comments, m.CommentsIn(func(file string) string { return all.baseText(m, file) })...)
 	}
 
-	entry.Examined(len(modules))
+	var missed []model.NotEvaluated
 	for _, part := range all.unreadParts {
-		entry.Missed(model.NotEvaluated{ID: "lint-check", Because: "Terraform modules are not linted in " + part.what, How: part.how})
+		missed = append(missed, model.NotEvaluated{ID: "lint-check", Because: "Terraform modules are not linted in " + part.what, How: part.how})
 	}
+	out.coverage = coverage.Result{Examined: len(modules), Gaps: coverage.NewGaps(coverage.Subject, missed...)}
 	return out, nil
 }
 

@@ -24,15 +24,15 @@ type renderChecks struct {
 
 // checkRender checks that rendered output changes only with a version bump. It covers the objects that
 // have a render version (a marker of that version) before or after the change, and the RenderPins
-// (files with fingerprints of output). entry records what was and was not examined.
-func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.Entry) (extraChecks, error) {
+// (files with fingerprints of output).
+func (r reader) checkRender(ctx context.Context, all *contents) (groupResult, error) {
 	objects := all.objects
 	var unread model.Result
 	// If the base is the live cluster, read the previous version of each object from it.
 	if all.baseIsLive {
 		stored, err := r.Cluster.Stored(ctx, all.manifests(), render.DefaultVersionKey)
 		if err != nil {
-			return extraChecks{}, err
+			return groupResult{}, err
 		}
 		objects = pairByName(objects, stored.Objects)
 		unread = notesForUnreadObjects(all.manifests(), stored.Refused)
@@ -40,18 +40,18 @@ func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.
 
 	out, err := checkVersions(objects)
 	if err != nil {
-		return extraChecks{}, err
+		return groupResult{}, err
 	}
 	out.Merge(unread)
 
 	charts, err := r.newRenderer(ctx, nil)
 	if err != nil {
-		return extraChecks{}, err
+		return groupResult{}, err
 	}
 	for _, f := range all.folders {
 		found, err := r.checkPins(ctx, f, charts)
 		if err != nil {
-			return extraChecks{}, err
+			return groupResult{}, err
 		}
 		out.Add(found)
 	}
@@ -59,9 +59,11 @@ func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.
 		out.Merge(rendercheck.NotCompared(nil, "render versions are not checked in "+part.what, part.how))
 	}
 
-	entry.Examined(out.Subjects + len(out.Findings)) // a finding may be about a removed pin
-	entry.Missed(out.NotEvaluated...)
-	return extraChecks{Result: model.Result{Findings: out.Findings}, headSuppressions: out.head, baseSuppressions: out.base}, nil
+	examined := coverage.Result{
+		Examined: out.Subjects + len(out.Findings), // a finding may be about a removed pin
+		Gaps:     coverage.NewGaps(coverage.Subject, out.NotEvaluated...),
+	}
+	return groupResult{Result: model.Result{Findings: out.Findings}, coverage: examined, headSuppressions: out.head, baseSuppressions: out.base}, nil
 }
 
 // checkPins checks the RenderPins of a folder before (base) and after (head) the change. Their charts

@@ -56,86 +56,85 @@ var (
 	}
 )
 
-// newCoverageRecord opens an entry for each requested check, so that no check can pass by examining
-// nothing. The check must then call Examined, NotNeeded (the change does not concern it) or Missed
-// (input is lacking) on its entry. If it calls none, the report shows the note that was given to Open.
-func (req *Request) newCoverageRecord() *coverage.Record {
-	record := new(coverage.Record)
-	switch req.Source.(type) {
-	case Items:
-		record.Open(coverage.Rollouts, noPoolsInItemsNote)
-	case *Sync:
-		record.Open(coverage.Rollouts, noPoolsInSyncNote)
-	default:
-		record.Open(coverage.Rollouts, noPoolsNote)
-	}
-
+// coverageRecord has an entry for each requested check, also for one that did not run. groups has the
+// results of --checks, by the name of the group.
+func (req *Request) coverageRecord(rollouts, dryRuns, drains coverage.Result, groups map[string]coverage.Result) coverage.Record {
+	record := coverage.Record{{Check: coverage.Rollouts, Result: rollouts, IfNoSubject: noPoolsNoteFor(req.Source)}}
 	if req.Schemas.ServerDryRun {
-		record.Open(coverage.DryRuns, model.NotEvaluated{}) // recordDryRunCoverage always fills the entry
+		record = append(record, coverage.Entry{Check: coverage.DryRuns, Result: dryRuns})
 	}
 	if req.Workloads != nil {
-		record.Open(coverage.Drains, noForecastNote)
+		record = append(record, coverage.Entry{Check: coverage.Drains, Result: drains, IfNoSubject: noForecastNote})
 	}
 	if req.runsGroup(RenderGroup) {
-		record.Open(coverage.RenderVersions, noVersionsNote)
+		record = append(record, coverage.Entry{Check: coverage.RenderVersions, Result: groups[RenderGroup], IfNoSubject: noVersionsNote})
 	}
 	if req.runsGroup(LintGroup) {
-		record.Open(coverage.Modules, noModulesNote)
+		record = append(record, coverage.Entry{Check: coverage.Modules, Result: groups[LintGroup], IfNoSubject: noModulesNote})
 	}
 	if req.runsGroup(ExplainGroup) {
-		record.Open(coverage.PoolStates, noPoolStatesNote)
+		record = append(record, coverage.Entry{Check: coverage.PoolStates, Result: groups[ExplainGroup], IfNoSubject: noPoolStatesNote})
 	}
 	return record
 }
 
-// recordRolloutCoverage records whether the rollout check examined pools, was not needed or lacked
-// input. It also records the gaps (parts that could not be read or rendered).
-func (req *Request) recordRolloutCoverage(doc *report.Check, input *wholeInput, evaluation *evaluate.Result, entry *coverage.Entry) {
-	c := input.first
-	switch {
-	case !entry.HasNoReport(): // checkSelectors has recorded that a selector matches nothing
-	case req.PoolsOptional && doc.Empty():
-		entry.NotNeeded()
-	case c.baseUnknown:
-		entry.Missed(noBaseNote)
-	case !doc.Empty(): // even an unknown verdict counts, since it names what it lacks
-		entry.Examined(1)
-	case c.poolsElsewhere: // another Kustomization or Application applies the pools
-		entry.NotNeeded()
-	case changesOtherFolders(c.change) && !input.isKnownToHavePools(req.Policy.options.Fetch):
-		// Probably the wrong folder was named, even if an unrendered add-on might hide pools.
-		req.recordCoverageByObjects(c.change, entry)
-	case slices.ContainsFunc(evaluation.Gaps, mayHidePools), input.maySkipPools():
-		entry.NotNeeded() // the input may have pools, in parts that were not rendered
-	default:
-		req.recordCoverageByObjects(c.change, entry)
+func noPoolsNoteFor(from Source) model.NotEvaluated {
+	switch from.(type) {
+	case Items:
+		return noPoolsInItemsNote
+	case *Sync:
+		return noPoolsInSyncNote
 	}
-
-	// Whole means that any pool may be affected, and Part that only a part of the input is missing.
-	entry.AddGaps(coverage.Whole, evaluation.MissingEvidence...)
-	entry.AddGaps(coverage.Part, c.emptyInputNotes...)
-
-	unreadScope := coverage.Part
-	if req.Policy.IsGated() && c.change.HasBase() {
-		unreadScope = coverage.Whole // a gate assumes that an unreadable file may hold any pool
-	}
-	entry.AddGaps(unreadScope, UnreadFileNotes(c.change.Problems())...)
-
-	for _, g := range evaluation.Gaps {
-		if req.needsGapNote(g, c.change) {
-			entry.AddGaps(coverage.Part, gapNote(g))
-		}
-	}
+	return noPoolsNote
 }
 
-// recordDryRunCoverage records the objects for which the API server's dry run was inconclusive. The entry is
-// nil without --server-dry-run.
-func recordDryRunCoverage(evaluation *evaluate.Result, entry *coverage.Entry) {
-	if entry == nil {
-		return
+// rolloutCoverage says whether the rollout check examined pools. A report without verdicts may mean that
+// the change concerns no pool, which is a pass, or that the user named the wrong folder, which is not.
+// selectorNotes are about the selectors that match nothing.
+func (req *Request) rolloutCoverage(doc *report.Check, input *wholeInput, evaluation *evaluate.Result, selectorNotes []model.NotEvaluated) coverage.Result {
+	c := input.first
+	switch {
+	case len(selectorNotes) > 0:
+		return coverage.Missed(selectorNotes...)
+	case req.PoolsOptional && doc.Empty():
+		return coverage.Result{NotNeeded: true}
+	case c.baseUnknown:
+		return coverage.Missed(noBaseNote)
+	case !doc.Empty(): // even an unknown verdict counts, since it names what it lacks
+		return coverage.Result{Examined: 1}
+	case c.poolsElsewhere: // another Kustomization or Application applies the pools
+		return coverage.Result{NotNeeded: true}
+	case changesOtherFolders(c.change) && !input.isKnownToHavePools(req.Policy.options.Fetch):
+		// Probably the wrong folder was named, even if an unrendered add-on might hide pools.
+		return req.coverageByKinds(c.change)
+	case slices.ContainsFunc(evaluation.Gaps, mayHidePools), input.maySkipPools():
+		return coverage.Result{NotNeeded: true} // the input may have pools, in parts that were not rendered
 	}
-	entry.Examined(1) // unchanged objects need no dry run, so an input without changes is complete too
-	entry.Missed(lists.Filter(evaluation.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == "server-dry-run" })...)
+	return req.coverageByKinds(c.change)
+}
+
+// unreadInput lists what the rollout check could not read or render. The extent is Whole if the verdict
+// of any pool may depend on it.
+func (req *Request) unreadInput(c *comparison, evaluation *evaluate.Result) []coverage.Gap {
+	unreadFileExtent := coverage.Part
+	if req.Policy.IsGated() && c.change.HasBase() {
+		unreadFileExtent = coverage.Whole // a gate assumes that an unreadable file may hold any pool
+	}
+	unrendered := lists.Filter(evaluation.Gaps, func(g evaluate.Gap) bool { return req.needsGapNote(g, c.change) })
+
+	return slices.Concat(
+		coverage.NewGaps(coverage.Whole, evaluation.MissingEvidence...),
+		coverage.NewGaps(coverage.Part, c.emptyInputNotes...),
+		coverage.NewGaps(unreadFileExtent, UnreadFileNotes(c.change.Problems())...),
+		coverage.NewGaps(coverage.Part, lists.Map(unrendered, gapNote)...),
+	)
+}
+
+// dryRunCoverage names the objects for which the API server's dry run was inconclusive. Unchanged
+// objects need no dry run, so an input without changes counts as examined too.
+func dryRunCoverage(evaluation *evaluate.Result) coverage.Result {
+	inconclusive := lists.Filter(evaluation.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == "server-dry-run" })
+	return coverage.Result{Examined: 1, Gaps: coverage.NewGaps(coverage.Subject, inconclusive...)}
 }
 
 // changesOtherFolders reports whether files change outside the named paths, which may roll pools.
@@ -154,17 +153,18 @@ func changesOtherFolders(change *pipeline.Change) bool {
 // mayHidePools reports whether an unrendered part is changed, or belongs to a Flux or Argo CD object.
 func mayHidePools(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil }
 
-// recordCoverageByObjects fills the entry by the kinds in the input, for a report without verdicts. It
-// leaves the entry empty if there is no pool, class or template.
-func (req *Request) recordCoverageByObjects(change *pipeline.Change, entry *coverage.Entry) {
+// coverageByKinds decides by the kinds in the input, for a report without verdicts. The result is empty
+// if there is no pool, class or template.
+func (req *Request) coverageByKinds(change *pipeline.Change) coverage.Result {
 	objects := reportedObjects(change)
 	selected := lists.Map(lists.Filter(objects, req.Selects), (*model.Object).GroupKind)
 	switch {
 	case len(objects) > 0 && len(selected) == 0:
-		entry.Missed(nothingSelectedNote)
+		return coverage.Missed(nothingSelectedNote)
 	case slices.ContainsFunc(selected, IsMachinePoolKind):
-		entry.Examined(1)
+		return coverage.Result{Examined: 1}
 	case slices.Contains(selected, manifest.ClusterClass), slices.ContainsFunc(selected, kinds.IsTemplate):
-		entry.Missed(unusedTemplatesNote)
+		return coverage.Missed(unusedTemplatesNote)
 	}
+	return coverage.Result{}
 }

@@ -20,10 +20,10 @@ import (
 )
 
 // forecastDrains reads the workload clusters of --workload, and adds to doc whether the nodes that a
-// rollout removes can be drained. entry records which drains were examined.
-func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input *wholeInput, evaluation *evaluate.Result, entry *coverage.Entry) error {
+// rollout removes can be drained. It returns which drains were examined.
+func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input *wholeInput, evaluation *evaluate.Result) (coverage.Result, error) {
 	if req.Workloads == nil {
-		return nil
+		return coverage.Result{}, nil
 	}
 
 	change := input.first.change
@@ -49,25 +49,23 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 
 	result, err := drain.Evaluate(in)
 	if err != nil {
-		return err
+		return coverage.Result{}, err
 	}
 	if err := req.checkWorkloadNames(input.withCluster(ctx, req.Cluster), result.Clusters); err != nil {
-		return err
+		return coverage.Result{}, err
 	}
 	if err := req.Workloads.ProbeUnread(ctx); err != nil {
-		return err
+		return coverage.Result{}, err
 	}
-
-	if len(result.Clusters) == 0 {
-		entry.NotNeeded()
-	}
-	entry.Examined(len(result.Findings) + len(result.Drainable))
-	entry.Missed(result.NotEvaluated...)
 
 	doc.Merge(model.Result{Findings: result.Findings})
 	doc.AddNotes(result.Drainable)
 	doc.AddNotes(result.Undrained)
-	return nil
+	return coverage.Result{
+		Examined:  len(result.Findings) + len(result.Drainable),
+		NotNeeded: len(result.Clusters) == 0,
+		Gaps:      coverage.NewGaps(coverage.Subject, result.NotEvaluated...),
+	}, nil
 }
 
 // checkWorkloadNames catches typos in --workload. If a cluster with drains has no --workload, each

@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live/workload"
@@ -98,10 +97,9 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	}
 	result := Result{Change: compared.change, Evaluation: evaluation, Series: Series{reader: inputReader}}
 
-	// From here on, a requested check that reports nothing counts as not evaluated.
-	record := req.newCoverageRecord()
 	input := newWholeInput(ctx, inputReader, compared)
-	if err := req.checkSelectors(input.withCluster(ctx, req.Cluster), evaluation, record.Entry(coverage.Rollouts)); err != nil {
+	selectorNotes, err := req.checkSelectors(input.withCluster(ctx, req.Cluster), evaluation)
+	if err != nil {
 		return Result{}, err
 	}
 	if req.VerdictsOnly {
@@ -112,20 +110,22 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	doc := req.newReport(compared, evaluation)
 
 	// Drains come after the gate, so that no approval covers them.
-	if err := req.forecastDrains(ctx, doc, input, evaluation, record.Entry(coverage.Drains)); err != nil {
+	drains, err := req.forecastDrains(ctx, doc, input, evaluation)
+	if err != nil {
 		return Result{}, err
 	}
 
 	// The groups of --checks join the same report, so that there is one verdict and one exit code.
-	extra, err := inputReader.runExtraChecks(ctx, input, evaluation, record)
+	extra, err := inputReader.runExtraChecks(ctx, input, evaluation)
 	if err != nil {
 		return Result{}, err
 	}
 	extra.addTo(doc)
 
-	req.recordRolloutCoverage(doc, input, evaluation, record.Entry(coverage.Rollouts))
-	recordDryRunCoverage(evaluation, record.Entry(coverage.DryRuns))
-	record.Close(doc, &doc.Result)
+	// A requested check that examined nothing counts as not evaluated.
+	rollouts := req.rolloutCoverage(doc, input, evaluation, selectorNotes)
+	rollouts.Gaps = append(rollouts.Gaps, req.unreadInput(compared, evaluation)...)
+	req.coverageRecord(rollouts, dryRunCoverage(evaluation), drains, extra.coverage).AddTo(doc, &doc.Result)
 
 	// Suppressions need all findings, and the approve commands need the suppressions.
 	if err := req.applySuppressions(doc, compared.change, evaluation.Gate, extra); err != nil {

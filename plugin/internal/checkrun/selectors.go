@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -27,21 +26,23 @@ type Selector struct {
 
 // checkSelectors catches a typo in a selector: one that matches no object while it excludes changes. A
 // selector that matches any object is trusted, since one team's job must pass when another team's pools
-// change.
-func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Result, rolloutCoverage *coverage.Entry) error {
+// change. A typo is an error if it hides a change from a gate or from a command that acts on the verdicts.
+// Otherwise it gets a note.
+func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Result) ([]model.NotEvaluated, error) {
 	excluded := lists.Filter(evaluation.Changes, func(c evaluate.Change) bool {
 		return c.Type == evaluate.Object && c.Disposition == evaluate.Excluded
 	})
 	controllers := advisory.Changed(evaluation.Findings) // these may roll pools that do not change
 	if len(excluded)+len(controllers) == 0 {
-		return nil
+		return nil, nil
 	}
 
+	var notes []model.NotEvaluated
 	isGenerated := generatedByHyperShift(objectsOf(input.first.change))
 	for _, s := range req.Selectors {
 		found, others, err := input.search(func(o *model.Object) bool { return s.Matches(o) && !isGenerated(o) })
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if found {
 			continue
@@ -57,13 +58,13 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		switch {
 		case len(hiddenChanges) == 0: // only auxiliary kinds change, so a note is enough
 		case req.VerdictsOnly:
-			return fmt.Errorf("%s, and hides the change of %s: %s", problem, report.Clean(hiddenChanges[0]), how)
+			return nil, fmt.Errorf("%s, and hides the change of %s: %s", problem, report.Clean(hiddenChanges[0]), how)
 		case req.Policy.IsGated():
-			return fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hiddenChanges[0]), how)
+			return nil, fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hiddenChanges[0]), how)
 		}
-		rolloutCoverage.Missed(model.NotEvaluated{ID: "input", Because: problem, How: how})
+		notes = append(notes, model.NotEvaluated{ID: "input", Because: problem, How: how})
 	}
-	return nil
+	return notes, nil
 }
 
 // generatedByHyperShift returns a test for the objects that HyperShift makes from NodePools and

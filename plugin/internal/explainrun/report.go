@@ -74,7 +74,7 @@ func buildReport(req *Request, explained explanation) *report.Explain {
 
 	result := &doc.Result
 	result.Findings = lists.FlatMap(explained.emptyClusters, clusterFindings)
-	addCoverageNotes(req, explained, result)
+	result.NotEvaluated = append(result.NotEvaluated, coverageNotes(req, explained)...)
 	result.NotEvaluated = append(result.NotEvaluated, explained.gaps.workloadClusters...)
 	result.NotEvaluated = append(result.NotEvaluated, explained.gaps.trustBundles...)
 	result.Merge(upgradeResult(req, explained.scope))

@@ -2,28 +2,21 @@ package explainrun
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 )
 
-// addCoverageNotes records how many pools were examined, so that unread input becomes a "not evaluated"
-// note in the report, and never looks like a pass.
-func addCoverageNotes(req *Request, explained explanation, result *model.Result) {
-	// The record has a single entry, for the states of the pools. Unread files leave that partly examined.
-	record := new(coverage.Record)
-	entry := record.Open(coverage.PoolStates, model.NotEvaluated{})
-	entry.AddGaps(coverage.Part, explained.gaps.emptyFiles.Notes()...)
-	entry.AddGaps(coverage.Part, unreadableFiles(explained.scope.snapshot)...)
-
+// coverageNotes returns a "not evaluated" note for each part of the input that was not examined, so
+// that unread input never looks like a pass.
+func coverageNotes(req *Request, explained explanation) []model.NotEvaluated {
+	notes := slices.Concat(explained.gaps.emptyFiles.Notes(), unreadableFiles(explained.scope.snapshot))
 	if note, misspelt := unknownNamespace(req, explained.scope); misspelt {
-		entry.Missed(note)
-	} else {
-		entry.Examined(max(1, explained.scope.totalPools)) // An input without pools was examined too.
+		notes = append(notes, note)
 	}
-	record.Close(new(coverage.Holder), result)
+	return notes
 }
 
 // unknownNamespace returns a note if --namespace matches no object of the files, and so hides their

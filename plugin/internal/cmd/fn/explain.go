@@ -22,24 +22,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
+var noPoolToExplain = model.NotEvaluated{
+	ID: "input", Because: "the items and the base have no pool to explain", How: "give a dump of the management cluster as spec.base.files",
+}
+
 // explainPools runs `explain` on the items (the function's input) and the base (the previous state),
 // and adds the state of each pool to call.poolStates. If both have an object, the copy from a cluster is
 // used, because only that has a status.
-func (o *fnOptions) explainPools(ctx context.Context, _ *checkrun.Request, call *invocation) (model.Result, error) {
-	// The entry reports this note unless Examined counts at least one pool.
-	coverageEntry := call.coverage.Open(coverage.PoolStates, model.NotEvaluated{
-		ID: "input", Because: "the items and the base have no pool to explain", How: "give a dump of the management cluster as spec.base.files",
-	})
-
+func (o *fnOptions) explainPools(ctx context.Context, _ *checkrun.Request, call *invocation) (groupResult, error) {
 	doc, err := o.explainReport(ctx, call)
 	if err != nil {
-		return model.Result{}, err
+		return groupResult{}, err
 	}
 	result := model.Result{NotEvaluated: doc.NotEvaluated()}
 	for _, f := range doc.Findings() {
 		result.Findings = append(result.Findings, *f)
 	}
-	coverageEntry.Examined(doc.Count())
+	entry := coverage.Entry{Check: coverage.PoolStates, Result: coverage.Result{Examined: doc.Count()}, IfNoSubject: noPoolToExplain}
 	for _, p := range doc.Pools { // These are HyperShift NodePools.
 		state := newPoolState(p.Object, pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment), p.Candidates)
 		// kustomize shows only the message, not the tags.
@@ -53,7 +52,7 @@ func (o *fnOptions) explainPools(ctx context.Context, _ *checkrun.Request, call 
 	for _, p := range doc.ClusterPools { // These are Cluster API pools.
 		call.poolStates = append(call.poolStates, newPoolState(p.Object, pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment), p.Candidates))
 	}
-	return result, nil
+	return groupResult{found: result, coverage: entry}, nil
 }
 
 // explainReport runs `explain -f - -f BASE`.

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -116,6 +117,12 @@ func (o *fnOptions) Run(ctx context.Context) error {
 	return nil
 }
 
+// groupResult is what one group of checks found, and what it examined.
+type groupResult struct {
+	found    model.Result
+	coverage coverage.Entry
+}
+
 // runChecks runs the selected groups of checks, and returns the report and the exit code.
 func (o *fnOptions) runChecks(ctx context.Context, call *invocation) (*report.Check, int, error) {
 	req, err := o.newRequest(ctx, call)
@@ -127,9 +134,10 @@ func (o *fnOptions) runChecks(ctx context.Context, call *invocation) (*report.Ch
 		return nil, 0, err
 	}
 	// Run the groups that stand for other commands. Each applies suppressions as its command does.
+	var record coverage.Record
 	for _, group := range []struct {
 		name string
-		run  func(context.Context, *checkrun.Request, *invocation) (model.Result, error)
+		run  func(context.Context, *checkrun.Request, *invocation) (groupResult, error)
 	}{{"render", o.checkRenderVersions}, {"explain", o.explainPools}, {"lint", o.lintModules}} {
 		if !call.settings.Evaluates(group.name) {
 			continue
@@ -138,9 +146,10 @@ func (o *fnOptions) runChecks(ctx context.Context, call *invocation) (*report.Ch
 		if err != nil {
 			return nil, 0, req.MaskError(err)
 		}
-		doc.Merge(result)
+		doc.Merge(result.found)
+		record = append(record, result.coverage)
 	}
-	call.coverage.Close(doc, &doc.Result) // Add a note for each thing that a group could not check.
+	record.AddTo(doc, &doc.Result) // Add a note for each thing that a group could not check.
 	doc.Seal()
 	return doc, o.output.ExitCode(doc), nil
 }

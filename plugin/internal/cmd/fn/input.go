@@ -17,7 +17,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -25,9 +24,6 @@ import (
 
 // invocation holds the input and the state of one call of the function.
 type invocation struct {
-	// coverage records what the groups render, explain and lint examined, and what they left out.
-	coverage coverage.Record
-
 	settings *config.Loaded
 	emit     string
 	// inputItems are the input objects for the rules. outputNodes are the same objects, to write back.

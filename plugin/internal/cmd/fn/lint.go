@@ -14,23 +14,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 )
 
-// lintModules lints the Terraform modules in the functionConfig's folders and in ConfigMap items.
-func (o *fnOptions) lintModules(_ context.Context, req *checkrun.Request, call *invocation) (model.Result, error) {
-	// The entry reports this note unless Examined counts at least one module.
-	coverageEntry := call.coverage.Open(coverage.Modules, model.NotEvaluated{
-		ID: "input", Because: "no Terraform module for a MachinePool was found to lint", How: "list the module's folder under spec.modules, or add a ConfigMap of its .tf files to the items",
-	})
+var noModuleToLint = model.NotEvaluated{
+	ID: "input", Because: "no Terraform module for a MachinePool was found to lint", How: "list the module's folder under spec.modules, or add a ConfigMap of its .tf files to the items",
+}
 
+// lintModules lints the Terraform modules in the functionConfig's folders and in ConfigMap items.
+func (o *fnOptions) lintModules(_ context.Context, req *checkrun.Request, call *invocation) (groupResult, error) {
 	linter := modulelint.Linter{Runtime: module.Terraform, Ignore: req.Policy.Options().Ignore, Log: o.ErrOut}
 	inFolders, err := lintFolders(linter, lists.Distinct(call.settings.Modules), call.originOf("modules"))
 	if err != nil {
-		return model.Result{}, err
+		return groupResult{}, err
 	}
 
 	items := lists.Map(call.inputItems, func(item model.Value) *model.Object { return model.NewObject(item.Node(), model.Origin{}) })
 	inItems, nonPoolModules, err := linter.ConfigMaps(items)
 	if err != nil {
-		return model.Result{}, err
+		return groupResult{}, err
 	}
 	call.modules = map[string]*model.Object{}
 	for _, m := range inItems {
@@ -39,12 +38,17 @@ func (o *fnOptions) lintModules(_ context.Context, req *checkrun.Request, call *
 
 	modules := slices.Concat(inFolders, inItems)
 	doc := modulelint.Report(modules)
-	coverageEntry.Examined(len(modules))
+	var missed []model.NotEvaluated
 	for _, m := range nonPoolModules {
-		coverageEntry.Missed(model.NotEvaluated{ID: "input", Object: m.ConfigMap.Ref(), Because: m.Err.Error(), How: "if the ConfigMap is meant to hold a MachinePool module, declare the input variables that the Terraform provider's contract requires"})
+		missed = append(missed, model.NotEvaluated{ID: "input", Object: m.ConfigMap.Ref(), Because: m.Err.Error(), How: "if the ConfigMap is meant to hold a MachinePool module, declare the input variables that the Terraform provider's contract requires"})
+	}
+	entry := coverage.Entry{
+		Check:       coverage.Modules,
+		Result:      coverage.Result{Examined: len(modules), Gaps: coverage.NewGaps(coverage.Subject, missed...)},
+		IfNoSubject: noModuleToLint,
 	}
 	err = req.Suppressions.Apply(doc, suppression.RunInputs{Clock: req.Now, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
-	return doc.Result, err
+	return groupResult{found: doc.Result, coverage: entry}, err
 }
 
 // lintFolders lints the modules in dirs. origin is the file that lists them.

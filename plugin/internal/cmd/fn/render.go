@@ -40,45 +40,43 @@ var noRenderPin = model.NotEvaluated{
 // checkRenderVersions reports rendered output that changed without a bump of its version, in two ways.
 // It compares all items with a RenderPin (a stored version and fingerprint), and each item that has a
 // version annotation with its counterpart in the base (the previous build).
-func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Request, call *invocation) (model.Result, error) {
+func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Request, call *invocation) (groupResult, error) {
 	pin, name, err := o.findRenderPin(ctx, call)
 	if err != nil {
-		return model.Result{}, err
+		return groupResult{}, err
 	}
 	readBaseOnce := sync.OnceValues(func() ([]*model.Object, error) { return call.baseObjects(ctx) })
 	versions, err := call.compareVersions(ctx, readBaseOnce, req.Input.Files.Namespace)
 	if err != nil {
-		return model.Result{}, err
+		return groupResult{}, err
 	}
 
-	// The coverage entry keeps a run that compared nothing from looking like a pass: it reports
-	// noRenderPin unless something was Examined or the check is NotNeeded.
-	coverageEntry := call.coverage.Open(coverage.RenderVersions, noRenderPin)
+	entry := coverage.Entry{Check: coverage.RenderVersions, IfNoSubject: noRenderPin}
 	switch {
 	case pin != nil:
 		versions.Subjects++       // Subjects counts the pins and the versioned items.
 		base, _ := readBaseOnce() // After an error the base is empty, so it will not match the pin.
 		if err := call.compareWithPin(ctx, pin, name, base, &versions.Result); err != nil {
-			return model.Result{}, err
+			return groupResult{}, err
 		}
 	case versions.Subjects > 0 && !call.hasBase():
 		versions.Merge(renderNotCompared(nil, "the function has no base to compare the annotation "+render.DefaultVersionKey+" with", checkrun.GiveBase))
 		versions.Subjects = 0
 	case !call.isGroupListed("render"):
-		coverageEntry.NotNeeded() // The user did not ask for this group, so it may have nothing to check.
+		entry.Result.NotNeeded = true // The user did not ask for this group, so it may have nothing to check.
 	}
-	coverageEntry.Examined(versions.Subjects)
-	coverageEntry.Missed(versions.NotEvaluated...)
+	entry.Result.Examined = versions.Subjects
+	entry.Result.Gaps = coverage.NewGaps(coverage.Subject, versions.NotEvaluated...)
 
 	doc := &report.Render{}
 	doc.Name = "fn"
 	doc.Result.Findings = versions.Findings
 	if len(doc.Result.Findings) == 0 {
-		return doc.Result, nil
+		return groupResult{found: doc.Result, coverage: entry}, nil
 	}
 	items := source.Memory(lists.Map(call.builtItems, builtItem.Node), req.Input.Files.Namespace, nil)
 	err = req.Suppressions.Apply(doc, suppression.RunInputs{Clock: req.Now, Snapshots: []*model.Snapshot{items}})
-	return doc.Result, err
+	return groupResult{found: doc.Result, coverage: entry}, err
 }
 
 // isGroupListed reports whether the functionConfig names a group of checks explicitly.

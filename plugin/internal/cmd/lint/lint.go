@@ -199,25 +199,24 @@ func (o *Options) Run(ctx context.Context) error {
 
 	doc := &report.Lint{ShowUnknown: o.showUnknown, Contract: o.contract, Role: o.role}
 	doc.Name = "lint"
-	record := new(coverage.Record) // It tracks what was checked, so that checking nothing is not a pass.
-	if len(o.Dirs) > 0 {
-		recordModuleCoverage(record, trees, modules)
-	}
 	reported := map[string]bool{} // Modules that share a file report its findings once.
 	for _, m := range modules {
 		m.AddTo(doc, reported)
 	}
 
-	if err := o.lintPlans(doc, modules, record); err != nil {
+	planCoverage, err := o.lintPlans(doc, modules)
+	if err != nil {
 		return errors.Join(failures, err)
 	}
-	snapshot, err := o.lintManifests(ctx, doc, record)
+	snapshot, manifestCoverage, err := o.lintManifests(ctx, doc)
 	failures = errors.Join(failures, err)
 	if failures != nil && len(doc.Modules) == 0 && snapshot == nil {
 		return failures
 	}
 
-	record.Close(doc, &doc.Result)
+	// The report says what was checked, so that checking nothing is not a pass.
+	record := slices.Concat(o.moduleCoverage(trees, modules), planCoverage, manifestCoverage)
+	record.AddTo(doc, &doc.Result)
 	err = o.SuppressAndWrite(doc, suppression.RunInputs{Clock: o.Clock, Snapshots: []*model.Snapshot{snapshot}, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
 	if failures == nil {
 		return err
@@ -230,16 +229,25 @@ func (o *Options) Run(ctx context.Context) error {
 	return failures
 }
 
-// recordModuleCoverage notes each named folder in which no pool module was checked.
-func recordModuleCoverage(record *coverage.Record, trees []*module.Tree, modules []*modulelint.Module) {
+// moduleCoverage notes each named folder in which no pool module was checked. It returns nil if the
+// user named no folder.
+func (o *Options) moduleCoverage(trees []*module.Tree, modules []*modulelint.Module) coverage.Record {
+	if len(o.Dirs) == 0 {
+		return nil
+	}
+
 	const how = "name a module's own folder, without --recursive"
-	entry := record.Open(coverage.Modules, model.NotEvaluated{ID: "input", Because: "no pool module was read", How: how})
-	entry.Examined(len(modules))
+	var missed []model.NotEvaluated
 	for _, tree := range trees {
 		if !slices.ContainsFunc(modules, func(m *modulelint.Module) bool { return m.Tree.Name == tree.Name }) {
-			entry.Missed(model.NotEvaluated{ID: "input", Because: "no pool module was checked in " + tree.Name, How: how})
+			missed = append(missed, model.NotEvaluated{ID: "input", Because: "no pool module was checked in " + tree.Name, How: how})
 		}
 	}
+	return coverage.Record{{
+		Check:       coverage.Modules,
+		Result:      coverage.Result{Examined: len(modules), Gaps: coverage.NewGaps(coverage.Subject, missed...)},
+		IfNoSubject: model.NotEvaluated{ID: "input", Because: "no pool module was read", How: how},
+	}}
 }
 
 // warnOfUnknownRules only warns, because the command line may have been written for another linter.

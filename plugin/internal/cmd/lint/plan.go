@@ -27,26 +27,26 @@ func (o *Options) validatePlans() error {
 }
 
 // lintPlans evaluates the Terraform plans of --plan, and locates their findings in the modules.
-func (o *Options) lintPlans(doc *report.Lint, modules []*modulelint.Module, record *coverage.Record) error {
+func (o *Options) lintPlans(doc *report.Lint, modules []*modulelint.Module) (coverage.Record, error) {
 	if len(o.plans) == 0 {
-		return nil
+		return nil, nil
 	}
 	sources := lists.Map(modules, func(m *modulelint.Module) *module.Module { return m.Loaded })
 	in := planned.Input{Table: provider.Known(), Locate: planned.Locate(sources)}
 	for _, name := range o.plans {
 		data, err := workdir.ReadText(name)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		p, err := planned.Read(report.Clean(name), data)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		in.Plans = append(in.Plans, p)
 	}
 	answer, result, err := planned.Evaluate(in)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	doc.Planned = answer
 	// Drop the findings that linting the module's source has already reported.
@@ -57,8 +57,9 @@ func (o *Options) lintPlans(doc *report.Lint, modules []*modulelint.Module, reco
 	})
 	doc.Result.Merge(model.Result{Findings: result.Findings})
 
-	entry := record.Open(coverage.Plans, model.NotEvaluated{ID: "plan", Because: "no plan was read", How: "name it with --plan"})
-	entry.Examined(len(in.Plans))
-	entry.Missed(result.NotEvaluated...)
-	return nil
+	return coverage.Record{{
+		Check:       coverage.Plans,
+		Result:      coverage.Result{Examined: len(in.Plans), Gaps: coverage.NewGaps(coverage.Subject, result.NotEvaluated...)},
+		IfNoSubject: model.NotEvaluated{ID: "plan", Because: "no plan was read", How: "name it with --plan"},
+	}}, nil
 }

@@ -158,16 +158,18 @@ func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplet
 
 // recordCoverage records what was compared, so that comparing nothing does not count as a pass.
 func recordCoverage(doc *report.Render, notCompared ...model.NotEvaluated) {
-	var record coverage.Record
-	entry := record.Open(coverage.RenderVersions, model.NotEvaluated{
+	nothingCompared := model.NotEvaluated{
 		ID: "input", Because: "no document is on both sides", How: "check the paths, and that the command that renders them succeeded",
-	})
-	entry.Examined(doc.Summary.Objects)
-	if doc.Verdict != render.OK {
-		entry.Examined(1) // A verdict counts even if all output has disappeared.
 	}
-	entry.Missed(slices.Concat(doc.Result.NotEvaluated, notCompared)...)
-	record.Close(doc, &doc.Result)
+	compared := coverage.Result{
+		Examined: doc.Summary.Objects,
+		Gaps:     coverage.NewGaps(coverage.Subject, slices.Concat(doc.Result.NotEvaluated, notCompared)...),
+	}
+	if doc.Verdict != render.OK {
+		compared.Examined++ // A verdict counts even if all output has disappeared.
+	}
+	record := coverage.Record{{Check: coverage.RenderVersions, Result: compared, IfNoSubject: nothingCompared}}
+	record.AddTo(doc, &doc.Result)
 }
 
 // renderDocument builds the report that compares the new output with the base, or else with the pin.

@@ -13,19 +13,21 @@ func TestOnlyACheckThatReportsIsComplete(t *testing.T) {
 	refused := model.NotEvaluated{ID: "workload-cluster", Because: "refused"}
 	unreadable := model.NotEvaluated{ID: "render-check", Because: "unreadable"}
 
-	var record Record
-	record.Open(Rollouts, none).Examined(2)
-	record.Open(PoolStates, none).NotNeeded()
+	record := Record{
+		{Check: Rollouts, IfNoSubject: none, Result: Result{Examined: 2}},
+		{Check: PoolStates, IfNoSubject: none, Result: Result{NotNeeded: true}},
+	}
 	assert.Empty(t, record.Caveat())
 
-	record.Open(Modules, none)
-	record.Open(Drains, none).Missed(refused)
-	record.Open(RenderVersions, none).Missed(unreadable)
-	record.Entry(RenderVersions).Examined(1)
+	record = append(record,
+		Entry{Check: Modules, IfNoSubject: none},
+		Entry{Check: Drains, IfNoSubject: none, Result: Missed(refused)},
+		Entry{Check: RenderVersions, IfNoSubject: none, Result: Result{Examined: 1, Gaps: NewGaps(Subject, unreadable)}},
+	)
 
 	var report Holder
 	var result model.Result
-	record.Close(&report, &result)
+	record.AddTo(&report, &result)
 	assert.Equal(t, []model.NotEvaluated{none, refused, unreadable}, result.NotEvaluated)
 	assert.Equal(t, "pool modules and drains were not evaluated; some render versions were not evaluated", Of(&report).Caveat())
 }

@@ -44,7 +44,7 @@ func (p Policy) Fails(f *model.Finding) bool {
 	return f.Severity.Rank() <= model.Severity(p.FailOn).Rank()
 }
 
-// Decide returns the outcome for the findings and notes of a report, after its Record was closed.
+// Decide returns the outcome for the findings and notes of a report, after its Record was added.
 func (p Policy) Decide(findings []*model.Finding, notes []model.NotEvaluated) Outcome {
 	failing := lists.Filter(findings, p.Fails)
 	switch {

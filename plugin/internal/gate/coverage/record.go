@@ -1,7 +1,9 @@
 // Package coverage records what each requested check examined, and decides whether a run passes.
 //
-// A command opens an entry for each check before it runs any. A check that reports nothing to its
-// entry is not evaluated, so silence cannot pass for a clean result.
+// A check without findings has not necessarily passed: `check --checks lint` also finds nothing in a
+// repository that has no Terraform module. So each check returns a Result, which says what it examined.
+// The command lists the results in a Record, with one Entry for each requested check. An empty Result
+// counts as not evaluated, so silence cannot pass for a clean result.
 package coverage
 
 import (
@@ -27,31 +29,22 @@ const (
 	PoolStates     Check = "pool states"
 )
 
-// State says how much a check examined.
-type State int
-
-// The states.
-const (
-	// NotExamined is for a check that had no subject, could see none, or never ran.
-	NotExamined State = iota
-	// Partial is for a check that could not see some of its subjects.
-	Partial
-	// Complete is for a check that examined all that it should, or was not needed.
-	Complete
-)
-
-// Entry is what one check examined, and what it could not.
-type Entry struct {
-	check Check
-	// noSubject is the note to add if the check finds nothing to examine.
-	noSubject model.NotEvaluated
-
-	examined  int
-	notNeeded bool
-	gaps      []gap
+// Result is what one check examined, and what it could not.
+type Result struct {
+	// Examined is the number of examined subjects, such as RenderPins or modules.
+	Examined int
+	// NotNeeded is true if the change concerns none of the check's subjects.
+	NotNeeded bool
+	Gaps      []Gap
 }
 
-// GapExtent says how much of a check's answer a gap (missing input) leaves open.
+// Gap is missing input that keeps a check from being complete.
+type Gap struct {
+	extent GapExtent
+	note   model.NotEvaluated
+}
+
+// GapExtent says how much of a check's answer a gap leaves open.
 type GapExtent int
 
 // The extents.
@@ -64,118 +57,120 @@ const (
 	Whole
 )
 
-type gap struct {
-	extent GapExtent
-	note   model.NotEvaluated
+// NewGaps returns a gap for each note.
+func NewGaps(extent GapExtent, notes ...model.NotEvaluated) []Gap {
+	return lists.Map(notes, func(note model.NotEvaluated) Gap { return Gap{extent: extent, note: note} })
 }
 
-// Examined adds to the number of examined subjects, such as pins or modules.
-func (e *Entry) Examined(subjects int) { e.examined += subjects }
+// Missed returns the result of a check that could see none of its subjects. The notes say why.
+func Missed(notes ...model.NotEvaluated) Result { return Result{Gaps: NewGaps(Subject, notes...)} }
 
-// NotNeeded says that the change concerns none of the check's subjects.
-func (e *Entry) NotNeeded() { e.notNeeded = true }
-
-// Missed adds the subjects that the check could not see.
-func (e *Entry) Missed(notes ...model.NotEvaluated) { e.AddGaps(Subject, notes...) }
-
-// AddGaps adds what keeps the check from being complete.
-func (e *Entry) AddGaps(extent GapExtent, notes ...model.NotEvaluated) {
-	for _, n := range notes {
-		e.gaps = append(e.gaps, gap{extent, n})
-	}
+// FoundNoSubject reports whether the check has neither examined a subject nor said why it could not.
+func (r Result) FoundNoSubject() bool {
+	saysWhy := func(g Gap) bool { return g.extent != Part }
+	return r.state() == notExamined && !slices.ContainsFunc(r.Gaps, saysWhy)
 }
 
-// HasNoReport reports whether the check has neither examined a subject nor said why it could not.
-func (e *Entry) HasNoReport() bool {
-	explains := func(g gap) bool { return g.extent != Part }
-	return e.State() == NotExamined && !slices.ContainsFunc(e.gaps, explains)
-}
+// state says how much a check examined.
+type state int
 
-// State returns how much the check has examined so far.
-func (e *Entry) State() State {
+const (
+	// notExamined is for a check that had no subject, could see none, or never ran.
+	notExamined state = iota
+	// partial is for a check that could not see some of its subjects.
+	partial
+	// complete is for a check that examined all that it should, or was not needed.
+	complete
+)
+
+func (r Result) state() state {
 	switch {
-	case e.examined == 0 && !e.notNeeded:
-		return NotExamined
-	case len(e.gaps) > 0:
-		return Partial
+	case r.Examined == 0 && !r.NotNeeded:
+		return notExamined
+	case len(r.Gaps) > 0:
+		return partial
 	}
-	return Complete
+	return complete
 }
 
-// Record has an entry for each requested check.
-type Record struct{ entries []*Entry }
-
-// Open adds the entry of a check, with the note for the case that it finds no subject.
-func (r *Record) Open(check Check, noSubject model.NotEvaluated) *Entry {
-	e := &Entry{check: check, noSubject: noSubject}
-	r.entries = append(r.entries, e)
-	return e
+// Entry is a requested check with its result.
+type Entry struct {
+	Check  Check
+	Result Result
+	// IfNoSubject is the note to report if the check found nothing to examine.
+	IfNoSubject model.NotEvaluated
 }
 
-// Entry returns the entry of a check, or nil if it was not requested.
-func (r *Record) Entry(check Check) *Entry {
-	for _, e := range r.entries {
-		if e.check == check {
-			return e
+func (e Entry) gaps() []Gap {
+	if e.Result.FoundNoSubject() {
+		return slices.Concat(e.Result.Gaps, NewGaps(Subject, e.IfNoSubject))
+	}
+	return e.Result.Gaps
+}
+
+// Record has an entry for each requested check, in the order in which a verdict names them.
+type Record []Entry
+
+// Notes returns a "not evaluated" note for everything that the checks did not examine.
+func (r Record) Notes() []model.NotEvaluated {
+	return lists.Map(lists.FlatMap(r, Entry.gaps), func(g Gap) model.NotEvaluated { return g.note })
+}
+
+// AddTo stores the record in a report, and adds its notes to result, which belongs to that report. The
+// exit code and a stored report then reflect everything that the verdict does.
+func (r Record) AddTo(report Report, result *model.Result) {
+	result.NotEvaluated = append(result.NotEvaluated, r.Notes()...)
+	stored := report.record()
+	*stored = append(*stored, r...)
+}
+
+func (r Record) find(check Check) (entry Entry, requested bool) {
+	for _, e := range r {
+		if e.Check == check {
+			return e, true
 		}
 	}
-	return nil
+	return Entry{}, false
 }
 
 // ExaminedNothing reports whether a requested check examined nothing.
-func (r *Record) ExaminedNothing(check Check) bool {
-	e := r.Entry(check)
-	return e != nil && e.State() == NotExamined
+func (r Record) ExaminedNothing(check Check) bool {
+	e, requested := r.find(check)
+	return requested && e.Result.state() == notExamined
 }
 
 // Gaps lists the notes of a check's gaps of one extent. Secrets in them are not masked, so take any
 // text that quotes input from the report's notes.
-func (r *Record) Gaps(check Check, extent GapExtent) []model.NotEvaluated {
-	e := r.Entry(check)
-	if e == nil {
+func (r Record) Gaps(check Check, extent GapExtent) []model.NotEvaluated {
+	e, requested := r.find(check)
+	if !requested {
 		return nil
 	}
-	return model.JoinNotEvaluated(lists.FilterMap(e.gaps, func(g gap) (model.NotEvaluated, bool) { return g.note, g.extent == extent }))
-}
-
-// Close attaches the record to a report. Every gap becomes a note of the result, so the exit code and a
-// stored report reflect everything that the verdict does.
-func (r *Record) Close(report Report, result *model.Result) {
-	for _, e := range r.entries {
-		if e.HasNoReport() {
-			e.Missed(e.noSubject)
-		}
-		for _, g := range e.gaps {
-			result.NotEvaluated = append(result.NotEvaluated, g.note)
-		}
-	}
-
-	attached := Of(report)
-	attached.entries = append(attached.entries, r.entries...)
+	return model.JoinNotEvaluated(lists.FilterMap(e.gaps(), func(g Gap) (model.NotEvaluated, bool) { return g.note, g.extent == extent }))
 }
 
 // Without returns the record of the other checks, for a verdict that describes this one itself.
-func (r *Record) Without(check Check) *Record {
-	return &Record{entries: lists.Filter(r.entries, func(e *Entry) bool { return e.check != check })}
+func (r Record) Without(check Check) Record {
+	return lists.Filter(r, func(e Entry) bool { return e.Check != check })
 }
 
 // Caveat is the part of a verdict that names the checks which are not complete. It quotes no input.
-func (r *Record) Caveat() string {
+func (r Record) Caveat() string {
 	var parts []string
-	if names := r.names(NotExamined); names != "" {
+	if names := r.names(notExamined); names != "" {
 		parts = append(parts, names+" were not evaluated")
 	}
-	if names := r.names(Partial); names != "" {
+	if names := r.names(partial); names != "" {
 		parts = append(parts, "some "+names+" were not evaluated")
 	}
 	return strings.Join(parts, "; ")
 }
 
-func (r *Record) names(state State) string {
+func (r Record) names(wanted state) string {
 	var names []string
-	for _, e := range r.entries {
-		if e.State() == state {
-			names = append(names, string(e.check))
+	for _, e := range r {
+		if e.Result.state() == wanted {
+			names = append(names, string(e.Check))
 		}
 	}
 
@@ -194,5 +189,5 @@ func (h *Holder) record() *Record { return &h.held }
 // Report is a document that embeds a Holder.
 type Report interface{ record() *Record }
 
-// Of returns the closed entries of a report.
-func Of(report Report) *Record { return report.record() }
+// Of returns the entries that were added to a report.
+func Of(report Report) Record { return *report.record() }

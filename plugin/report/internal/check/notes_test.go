@@ -86,9 +86,8 @@ func TestNoteInTheVerdictIsNotRepeated(t *testing.T) {
 			n.Object = nil
 			d = withNotes(rolls)
 
-			var record coverage.Record
-			record.Open(coverage.Rollouts, n).AddGaps(coverage.Whole, n)
-			record.Close(d, &d.Result)
+			record := coverage.Record{{Check: coverage.Rollouts, Result: coverage.Result{Gaps: coverage.NewGaps(coverage.Whole, n)}}}
+			record.AddTo(d, &d.Result)
 		}
 		text := d.Text(display.Style{})
 

@@ -31,7 +31,7 @@ type Verdict struct {
 	// failedChecks are the lint and render-version failures among those findings.
 	failedChecks failedChecks
 	// coverage says what each requested check could and could not examine.
-	coverage *coverage.Record
+	coverage coverage.Record
 
 	// refusedClusters counts the Clusters whose change admission rejects.
 	refusedClusters int
