@@ -10,8 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
-// clues are the evidence by which an edited line is matched to the cause of a rollout, besides the
-// values that the cause shows.
+// clues help to find the edited line behind a rollout when the old and new value of its cause do not. A
+// report does not show the text of a script, for example. And a pool that is deleted has no new value: the
+// edit may be the removal of its file from the resources of a kustomization.
 type clues struct {
 	// before and after are the complete values of the changed field, even if reports never show them.
 	before, after string
@@ -25,7 +26,7 @@ type clues struct {
 
 func (l *Locator) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*apply.Outcome) clues {
 	c := valueClues(cause.Path, outcomes)
-	if cause.Path == "" {
+	if cause.Path == "" { // No field is known, but the text of the reason may quote the edited value.
 		c.after += r.Why
 	}
 	for _, o := range outcomes {
@@ -96,11 +97,13 @@ func (c clues) score(e edit) int {
 	key, _ := keyValue(e.added + e.removed)
 	switch {
 	case namesAnyFile(c.deletedFiles, e.File, e.removed), namesAnyFile(c.movedToFiles, e.File, e.added):
-		return 5 * valueMatch
-	case len(c.deletedFiles) > 0 && slices.Contains(identityKeys, key), c.isLineOfValue(e):
-		return 3 * valueMatch
+		return namesAffectedFile
+	case len(c.deletedFiles) > 0 && slices.Contains(identityKeys, key):
+		return changesIdentity
+	case c.isLineOfValue(e):
+		return wholeLineOfValue
 	case onlyIn(e.added, c.after, c.before), onlyIn(e.removed, c.before, c.after):
-		return 2 * valueMatch
+		return partOfValue
 	}
 	return 0
 }

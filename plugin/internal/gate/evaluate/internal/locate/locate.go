@@ -1,6 +1,14 @@
 // Package locate points causes and findings at the line that the user edited. A field can change
 // although its file does not: a chart gets other values, a kustomization drops an entry or sets a
 // namespace, a patch is switched on, a unit moves. Positions are not part of fingerprints or approvals.
+//
+// A rollout.Cause names a rendered field with its old and new value. If a chart renders
+//
+//	name: '{{ .Values.image }}'
+//
+// the cause is "image-7 -> image-8" in the template, but the user edited envs/prod.yaml. Helm does not
+// record where a value came from. So the Locator diffs the files from which the pool is rendered, gives each
+// edited line a score, and takes the best: here "image: image-8". A wrong guess changes no verdict.
 package locate
 
 import (
@@ -133,19 +141,19 @@ func (l *Locator) inDiff(at model.Position) bool {
 func (l *Locator) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) model.Position {
 	outcomes := l.changedInputs(r)
 	clues := l.cluesOf(r, cause, outcomes)
-	best := cause.Position
-	bestScore := -1
 	files := lists.Filter(l.sourceFiles(outcomes), func(file string) bool { return l.inDiff(model.Position{File: file}) })
 	if len(files) == 0 {
 		files = l.ignoreFilesAbove(l.sides.Change.WithoutRevision(cause.File))
 	}
+
+	best := cause.Position
+	if len(files) > 0 {
+		best = model.Position{File: files[0]} // This stays if there is no edited line, as in an archive.
+	}
+	bestScore := cannotBeCause
 	for _, file := range files {
-		if bestScore < 0 { // an archive has no lines
-			best = model.Position{File: file}
-			bestScore = 0
-		}
 		for _, e := range l.diffs.editsOf(file) {
-			if score := 1 + e.score(cause, r, clues); score > bestScore {
+			if score := e.score(cause, r, clues); score > bestScore {
 				best = e.Position
 				bestScore = score
 			}

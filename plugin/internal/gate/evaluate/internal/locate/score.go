@@ -10,34 +10,51 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// valueMatch is the score for a line that contains a changed value. Other scores are relative to it.
-const valueMatch = 8
+// The score of an edited line is the sum of the evidence that it caused a rollout.
+const (
+	cannotBeCause = -1
 
-// score rates how likely an edited line is to be the cause of a rollout. It is negative if it cannot be.
+	// The line contains the old or new value of this cause, or of another cause of the same rollout.
+	showsOwnValue   = 16
+	showsOtherValue = 8
+
+	// The best of these clues counts; see clues.score.
+	namesAffectedFile = 40
+	changesIdentity   = 24
+	wholeLineOfValue  = 24
+	partOfValue       = 16
+
+	// These break ties.
+	maxCloseness     = 4
+	belowNameOfPool  = 2
+	inFileOfCause    = 1
+	outsideChartFile = 1
+)
+
+// score rates how likely an edited line is to be the cause of a rollout.
 func (e edit) score(cause rollout.Cause, r *rollout.Rollout, clues clues) int {
 	if e.comment && !clues.isLineOfValue(e) {
-		return -1
+		return cannotBeCause
 	}
 	score := clues.score(e)
 	showsValueOf := func(c rollout.Cause) bool { return mentions(e.added, c.To) || mentions(e.removed, c.From) }
 	if showsValueOf(cause) {
-		score += 2*valueMatch + e.closeness(cause)
+		score += showsOwnValue + e.closeness(cause)
 	} else if otherCauses := lists.Filter(r.Because, showsValueOf); len(otherCauses) > 0 {
 		// A template's hashed name changes because of a value inside the template.
 		insideTemplate := lists.Filter(otherCauses, func(c rollout.Cause) bool { return c.Inside })
-		score += valueMatch + slices.Max(append(lists.Map(insideTemplate, e.closeness), 0))
+		score += showsOtherValue + slices.Max(append(lists.Map(insideTemplate, e.closeness), 0))
 	}
-	// Break ties in favor of a line under the pool's name, in the cause's file, and outside Chart.yaml.
 	for _, word := range e.context {
 		if strings.Contains("-"+r.Name+"-"+r.Pool+"-"+r.Cluster+"-", "-"+word+"-") {
-			score += 2
+			score += belowNameOfPool
 		}
 	}
 	if e.File == cause.File {
-		score++
+		score += inFileOfCause
 	}
 	if path.Base(e.File) != discover.ChartFile {
-		score++
+		score += outsideChartFile
 	}
 	return score
 }
@@ -53,7 +70,7 @@ func (e edit) closeness(cause rollout.Cause) int {
 	}
 
 	value := lineValue(line)
-	return valueMatch / 2 * min(len(value), len(rendered)) / max(len(value), len(rendered), 1)
+	return maxCloseness * min(len(value), len(rendered)) / max(len(value), len(rendered), 1)
 }
 
 // mentions reports whether a line contains a rendered value, or the line's value is a part of that.

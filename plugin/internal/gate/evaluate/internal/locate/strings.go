@@ -13,10 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// refineInString moves the position of a rollout's cause from the start of a multi-line string to its
-// first edited line. Between git revisions, the file diff shows that line for any YAML style. Otherwise
-// it compares the string in both versions of the given objects, which works only for literal blocks
-// (|).
+// refineInString moves the position of a cause from the start of a multi-line string, such as the line
+// "content: |" of a script, to the first edited line of that string. Between git revisions, the file diff
+// shows that line for any YAML style.
 func (l *Locator) refineInString(cause rollout.Cause, objects ...model.Reference) model.Position {
 	at := cause.Position
 	if at.Line == 0 {
@@ -25,6 +24,13 @@ func (l *Locator) refineInString(cause rollout.Cause, objects ...model.Reference
 	if file, changed := l.sides.Change.Files[at.File]; changed && l.sides.Change.ComparesRevisions() {
 		return l.diffs.firstEditInText(at, file)
 	}
+	return l.firstEditInLiteralBlock(cause, objects)
+}
+
+// firstEditInLiteralBlock works without a file diff, by comparing the string in both versions of the
+// objects. Only in a literal block (|) is each line of the string also a line of the file.
+func (l *Locator) firstEditInLiteralBlock(cause rollout.Cause, objects []model.Reference) model.Position {
+	at := cause.Position
 	for _, ref := range objects {
 		old := scope.Find(ref, l.sides.Base)
 		now := scope.Find(ref, l.sides.Written)
@@ -109,6 +115,7 @@ type textBlock struct {
 	depth, last int
 }
 
+// textAt finds the extent of the scalar that begins at a position, from the indentation of the next lines.
 func textAt(lines []string, at model.Position) (text textBlock, found bool) {
 	if at.Line > len(lines) {
 		return text, false

@@ -43,14 +43,14 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 	return causes
 }
 
-// editInUnit finds the likeliest edit among the source files of a unit (a chart, Kustomization or the
-// like). A cause that already has a line moves only to an edit that shows its value.
+// editInUnit finds the likeliest edit among the source files of a unit. A cause that already has a line
+// moves only to an edit that shows its value.
 func (l *Locator) editInUnit(u *target.Unit, r *rollout.Rollout, cause rollout.Cause) model.Position {
 	best := u.Position()
-	bestScore := -1
+	bestScore := cannotBeCause
 	if cause.Line > 0 && !inPinnedRevision(u, cause) {
 		best = cause.Position
-		bestScore = valueMatch - 1 // only a line that contains the value scores higher
+		bestScore = showsOtherValue - 1 // only a line that contains the value scores higher
 	}
 
 	clues := valueClues(cause.Path, l.changedInputs(r))
@@ -87,6 +87,7 @@ func templatingUnit(cause rollout.Cause, pool *apply.Outcome, all []*apply.Outco
 		return nil
 	}
 
+	// The cause is in another object, such as a machine template that a different chart renders.
 	for _, o := range all {
 		if !o.Changes() || len(o.RenderedInHead) == 0 {
 			continue
@@ -98,6 +99,7 @@ func templatingUnit(cause rollout.Cause, pool *apply.Outcome, all []*apply.Outco
 	return nil
 }
 
+// isFromChart recognizes the position of Helm output, which names a template but no line.
 func isFromChart(cause rollout.Cause) bool { return cause.Template != "" && cause.Line == 0 }
 
 // producedByUnitOf reports whether a cause comes from the unit that delivers the pool: from its chart,
