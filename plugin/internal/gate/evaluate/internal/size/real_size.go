@@ -13,8 +13,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// The replicas in a manifest are not the real size if an autoscaler owns them, or Flux or Argo CD
-// ignores them. Such a pool is never empty, and counts as its maximum, unless a cluster shows its size.
+// The replicas in a manifest are not the real size if an autoscaler owns them, or Flux or Argo CD ignores
+// them. A verdict has an exact number (Machines), or else an upper bound (Most). For a manifest with
+// replicas: 0 and an autoscaling maximum of 10:
+//
+//	The base is a cluster in which the pool has 4  Machines is 4.
+//	The base is a manifest                         Machines is nil, and Most is 10.
+//
+// So such a pool never passes as empty on the word of its manifest.
 
 // OfMachineOrSet returns the size of a Machine or MachineSet, or else its autoscaling maximum.
 func OfMachineOrSet(o *model.Object, outcome *apply.Outcome) (machines *int, maximum int) {
@@ -50,9 +56,7 @@ func (s *Reader) Resize(r *rollout.Rollout) {
 		return
 	}
 
-	// A pool that was read from a cluster shows its real size. For a manifest only the maximum (Most)
-	// is known.
-	if !before.object.Rendered() {
+	if before.isFromCluster() {
 		r.Machines = cmp.Or(before.running, before.replicas().Count(), r.Machines)
 		return
 	}
@@ -75,7 +79,7 @@ func countsWrittenSize(r *rollout.Rollout, before, after size) bool {
 		}
 	}
 	// A pool outside a topology gets a default if it omits replicas.
-	omitsReplicas := before.object.Rendered() && !before.replicas().Exists()
+	omitsReplicas := !before.isFromCluster() && !before.replicas().Exists()
 	return r.Group != "" && omitsReplicas
 }
 

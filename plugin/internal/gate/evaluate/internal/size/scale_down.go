@@ -63,7 +63,7 @@ func (s *Reader) Before(r *rollout.Rollout) (machines *int, maximum int) {
 	switch {
 	case r.Hosted, before.object == nil:
 		return new(0), 0
-	case before.current() != nil && (!before.object.Rendered() || !s.sizeMayDrift(r, before)):
+	case before.current() != nil && (before.isFromCluster() || !s.sizeMayDrift(r, before)):
 		return before.current(), 0
 	case before.maximum() != nil:
 		return nil, max(*before.maximum(), ptr.Deref(before.current(), 0))
@@ -107,7 +107,7 @@ func lowerReplicas(before, after size, controlPlane bool) reduction {
 	}
 
 	current := before.current()
-	if before.scaling.IgnoresReplicas() && before.object.Rendered() {
+	if before.scaling.IgnoresReplicas() && !before.isFromCluster() {
 		current = nil // The change turns the autoscaler off, and the manifest's replicas had no effect so far.
 	}
 	if atMost := before.upperBound(current); atMost != nil && *wanted >= *atMost {
@@ -170,7 +170,7 @@ func lowerMaximum(before, after size) reduction {
 	case current != nil && *maximum < *current:
 		change.machines = *current - *maximum
 		change.warning = fmt.Sprintf("the autoscaling maximum of %d is below the pool's current size of %d, so the pool may shrink to that maximum", *maximum, *current)
-	case current != nil && !before.object.Rendered(), !before.scaling.Autoscaled():
+	case current != nil && before.isFromCluster(), !before.scaling.Autoscaled():
 		return reduction{} // The real size is within the maximum.
 	case *maximum < oldMinimum:
 		change.warning = fmt.Sprintf("the autoscaling maximum of %d is below the pool's previous minimum of %d, so the pool may shrink to that maximum", *maximum, oldMinimum)

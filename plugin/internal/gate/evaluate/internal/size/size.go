@@ -88,7 +88,7 @@ func (s *Reader) sizeIn(r *rollout.Rollout, find poolspec.Finder) size {
 		return size{}
 	case r.Kind == manifest.NodePool.Kind:
 		return size{object: o, scaling: poolspec.ScalingOf(o, find), running: o.Find("status", "replicas").Count()}
-	case r.Group != "":
+	case r.Group != "": // The pool is an object of its own.
 		return size{object: o, scaling: poolspec.ScalingOf(o, find)}
 	}
 
@@ -104,6 +104,9 @@ func (s *Reader) sizeIn(r *rollout.Rollout, find poolspec.Finder) size {
 	}
 	return out
 }
+
+// isFromCluster reports whether the pool was read from a cluster or a dump, and so shows its real size.
+func (s size) isFromCluster() bool { return !s.object.Rendered() }
 
 func isControlPlane(r *rollout.Rollout) bool {
 	return r.Pool == "" && strings.HasSuffix(r.Kind, "ControlPlane")
