@@ -48,7 +48,7 @@ func (f *follower) addsMissingPart(from *model.Object, part kinds.Part) bool {
 	case part.HasForeignGroup() && !sides.Change.Live && !sides.Change.ComparesRevisions():
 		return false // a snapshot leaves out such kinds
 	}
-	return !f.before().mayContain(from, ref) && !f.before().embeds(ref)
+	return !f.baseIndex().mayContain(from, ref) && !f.baseIndex().embeds(ref)
 }
 
 // markUnknown makes the verdict unknown for each pool that gets a missing part, unless it already rolls

@@ -57,18 +57,18 @@ type Result struct {
 type follower struct {
 	Input
 	// These are computed when first needed, since most changes leave all references alone.
-	before, after func() *objectIndex
-	unused        func() unusedObjects
-	deleted       func() map[model.Reference]bool
-	clusters      func() model.Clusters
+	baseIndex, headIndex func() *objectIndex
+	unused               func() unusedObjects
+	deleted              func() map[model.Reference]bool
+	clusters             func() model.Clusters
 }
 
 // Follow looks at each reference that exists after the change.
 func Follow(in Input) Result {
 	sides := in.Sides
 	f := &follower{Input: in}
-	f.before = sync.OnceValue(func() *objectIndex { return newObjectIndex(sides.Base) })
-	f.after = sync.OnceValue(func() *objectIndex { return newObjectIndex(sides.Desired) })
+	f.baseIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(sides.Base) })
+	f.headIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(sides.Desired) })
 	f.unused = sync.OnceValue(func() unusedObjects { return findUnused(sides) })
 	f.deleted = sync.OnceValue(func() map[model.Reference]bool { return deletedPools(in.Pools) })
 	f.clusters = sync.OnceValue(func() model.Clusters { return findClusters(sides) })

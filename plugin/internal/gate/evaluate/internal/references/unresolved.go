@@ -13,9 +13,7 @@ import (
 )
 
 // unresolved checks the reference of the object `from` to a part, such as its template. It returns true
-// for a reference that the change breaks, or adds broken. before() and after() index the objects of
-// both sides, and find those whose name cannot be read (mayContain) or that another object has as text
-// (embeds).
+// if the change deletes the part, or adds a reference (isNew) to a part that does not exist.
 func (f *follower) unresolved(from *model.Object, part kinds.Part, isNew bool) (delivery.Unresolved, bool) {
 	outcome := f.Sides.Delivery.Outcome(part.Reference)
 	switch {
@@ -32,29 +30,46 @@ func (f *follower) checkPruned(from *model.Object, part kinds.Part, outcome *app
 	switch {
 	case part.Role != kinds.Template && part.Role != kinds.BootstrapConfig:
 		return delivery.Unresolved{}, false // the machines are deleted with it, which the verdict reports
-	case f.Lost.Hides(outcome), f.isBeingDeleted(from), f.after().embeds(part.Reference): // Lost units did not render
+	case f.Lost.Hides(outcome):
+		return delivery.Unresolved{}, false // it only looks removed, because its unit does not render
+	case f.isBeingDeleted(from), f.headIndex().embeds(part.Reference):
 		return delivery.Unresolved{}, false
 	}
 
 	u := delivery.Unresolved{From: from, Part: part, Absence: delivery.Pruned, Removed: scope.First(outcome.Old), Similar: f.unused().findSimilar(part)}
-	switch {
-	case outcome.Action == apply.MayDelete, f.hasUnknownName(from, part):
-		u.Absence = delivery.MayBePruned
-	case outcome.DeletedWithContainer(): // with its Namespace or CRD, so nothing can bring it back
-	case f.Unrendered.Head, f.after().mayContain(from, part.Reference): // another unit or name may still deliver it
+	if f.mayOutlivePruning(from, part, outcome) {
 		u.Absence = delivery.MayBePruned
 	}
 	return u, true
 }
 
-// checkDangling handles a new reference to an object that neither side has.
-func (f *follower) checkDangling(from *model.Object, part kinds.Part) (delivery.Unresolved, bool) {
+// mayOutlivePruning reports whether a reference to a removed object may still resolve after the sync.
+func (f *follower) mayOutlivePruning(from *model.Object, part kinds.Part, outcome *apply.Outcome) bool {
+	switch {
+	case outcome.Action == apply.MayDelete, f.hasUnknownName(from, part):
+		return true
+	case outcome.DeletedWithContainer():
+		return false // it goes with its Namespace or CRD, so nothing can bring it back
+	}
+	// A unit that was not rendered, or a manifest with an unknown name, may still deliver it.
+	return f.Unrendered.Head || f.headIndex().mayContain(from, part.Reference)
+}
+
+// mayExistUnseen reports whether a part that neither side has may exist all the same: a name is not
+// known, its kind was not read, or another object has its manifest as text.
+func (f *follower) mayExistUnseen(from *model.Object, part kinds.Part) bool {
 	switch {
 	case f.hasUnknownName(from, part), f.baseReadWasRefused(part.GroupKind), f.kindMayBeUnread(part.GroupKind):
-		return delivery.Unresolved{}, false
-	case f.after().mayContain(from, part.Reference), f.before().mayContain(from, part.Reference):
-		return delivery.Unresolved{}, false
-	case f.after().embeds(part.Reference), f.isBeingDeleted(from):
+		return true
+	case f.headIndex().mayContain(from, part.Reference), f.baseIndex().mayContain(from, part.Reference):
+		return true
+	}
+	return f.headIndex().embeds(part.Reference)
+}
+
+// checkDangling handles a new reference to an object that neither side has.
+func (f *follower) checkDangling(from *model.Object, part kinds.Part) (delivery.Unresolved, bool) {
+	if f.mayExistUnseen(from, part) || f.isBeingDeleted(from) {
 		return delivery.Unresolved{}, false
 	}
 
@@ -63,6 +78,7 @@ func (f *follower) checkDangling(from *model.Object, part kinds.Part) (delivery.
 	case f.IsGated && !f.Unrendered.Head && f.resolvedInBaseRevision(from, part):
 		u.Absence = delivery.NotInRepository
 	case !f.clusterLacks(part.Reference):
+		// The part may be applied from elsewhere, so report it only with a sign of a typo or an omission.
 		return u, u.Similar != nil || f.inputHasOtherParts(from)
 	case f.Unrendered.Head: // a unit that is not rendered may deliver it
 	case kinds.RoleOf(from.GroupKind()) == kinds.Cluster: // a Cluster waits for its parts, which may be applied next
