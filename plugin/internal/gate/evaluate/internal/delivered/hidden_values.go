@@ -16,9 +16,10 @@ import (
 // ReviewAdvice is the last remedy for whatever cannot be evaluated.
 const ReviewAdvice = "review the change and approve it with `kubectl rollout-pin approve`"
 
-// hiddenChangesByUser maps each object to one of its dependencies that may change invisibly, as through
-// an encrypted value. An outcome is what a sync does to one object, and its WhyMayChange is set in that
-// case.
+// hiddenChangesByUser finds the objects that may change although their rendered manifests do not. If a
+// template takes its image from an encrypted value whose ciphertext changes, both sides show the same
+// placeholder, and the template's Outcome has a WhyMayChange. The result maps each object that depends on
+// the template, such as its pool, to that Outcome.
 func hiddenChangesByUser(targetScope *pipeline.Scope) map[model.Reference]*apply.Outcome {
 	byUser := map[model.Reference]*apply.Outcome{}
 	for _, o := range targetScope.Outcomes() {

@@ -17,9 +17,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// This file decides which pools get a verdict (whether they roll) when Flux, Argo CD or Helm deletes or
-// keeps objects. sides.Delivery has an outcome for each object, whose Action says what a sync does to
-// it.
+// The rules give a verdict to the pools that they can compare. But a sync also deletes machines when it
+// prunes a NodePool, a HostedCluster, a MachineSet or a single Machine. This file adds blank verdicts for
+// those, which reviseVerdicts then marks as deleted, and notes the pools that are not pruned.
+//
+// An Outcome says what the sync does to one object. Its actions from MayDelete on may delete the object.
 
 func isReported(sides scope.Sides, o *apply.Outcome) bool {
 	object := scope.LastManifest(o)
