@@ -13,8 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// A chart reads all its files, but its templates choose which of them to output. Something else
-// may apply the others, so a changed file is not evaluated just because a chart reads it.
+// Helm loads all files of a chart, but the templates choose which of them to output. Suppose that a change
+// gives the MachineDeployment in shop/files/pool.yaml another image:
+//
+//   - If a template outputs the file with .Files.Get, the pool gets a verdict like any other.
+//   - If none does, something else may apply the file, so the edit needs an approval.
+//
+// This file tells the two apart by looking for the same edit in the chart's output.
 
 // editMissingFromOutput names a machine-related object that a chart's file changes, if the output of
 // the units that read the file does not change likewise. Otherwise it returns "".

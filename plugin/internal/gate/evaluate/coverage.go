@@ -25,8 +25,11 @@ func objectKeyOf(sides scope.Sides, ref model.Reference) objectKey {
 	return objectKey{Reference: ref}
 }
 
-// findCoverage finds the objects that have a verdict, or that a verdict was computed from. A fleet has
-// many, so it keeps only those with the name of a changed object.
+// findCoverage finds the objects whose change the verdicts account for. A MachineDeployment has its
+// ownVerdict, and its templates and Cluster are each a verdictInput. A changed object that is neither
+// needs another reason to pass the gate.
+//
+// A fleet has many such objects, so only those with the name of a changed object are kept.
 func findCoverage(scopeResults []scopeResult, changed []*objectChange) map[objectKey]verdictCoverage {
 	names := map[string]bool{}
 	for _, c := range changed {
@@ -38,7 +41,7 @@ func findCoverage(scopeResults []scopeResult, changed []*objectChange) map[objec
 		visitCovered(sr.sides, sr.Verdicts, func(ref model.Reference, how verdictCoverage) {
 			if names[ref.Name] {
 				key := objectKeyOf(sr.sides, ref)
-				out[key] = max(out[key], how)
+				out[key] = max(out[key], how) // ownVerdict outranks verdictInput
 			}
 		})
 	}

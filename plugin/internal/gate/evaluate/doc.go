@@ -9,10 +9,6 @@
 //	accountFor...  give each changed object, unit and file a disposition (objects.go, units.go, files.go)
 //	gatekeeper     checks verdicts and dispositions against the user's limits and approvals (gate.go)
 //
-// A scope is one management cluster. A disposition says whether and why one change passes. A subject
-// is a change that an approval must name. A wrapper is an object that embeds manifests. A part is a
-// template or other object that a pool or Cluster refers to.
-//
 // The packages below this one are the steps of evaluateScope:
 //
 //	scope      holds the two sides, which every stage reads
@@ -24,6 +20,32 @@
 //
 // A fleet has many verdicts, so a stage that returns a list of pools or findings reuses the one
 // that it was given.
+//
+// # Terms
+//
+// A change has two sides: the base, and the head that replaces it. A scope is one management cluster
+// on both sides. Reports and approvals name it by its folder in the repository, and call it a target.
+//
+// A unit is what is rendered as a whole: a Kustomization, HelmRelease or Application, or else a chart
+// or folder that none of those applies. Its Definition is its Flux or Argo CD object, if it has one.
+// Its OtherSide is the same unit on the other side, and is nil if the change adds or removes the unit.
+// An Outcome says what a sync does to one rendered object, such as updating or pruning it.
+//
+// A verdict says whether a pool rolls. Verdicts alone cannot show that a change is safe, because they
+// cover only what was rendered and compared. So every changed object, unit and file also gets a
+// Disposition. For example:
+//
+//	The change edits                             Disposition
+//	the image of a MachineDeployment             Evaluated: the pool's verdict decides
+//	a MachineHealthCheck                         NoEffect
+//	README.md                                    Outside
+//	a HelmRelease whose chart was not fetched    Unaccounted: it needs an approval
+//
+// That HelmRelease has a gap, a part that could not be rendered. It becomes a subject: a name and a
+// digest, which an approval must match.
+//
+// A wrapper is an object that embeds manifests. The parts of a pool or Cluster are the templates and
+// other objects that it refers to.
 //
 // # Design
 //

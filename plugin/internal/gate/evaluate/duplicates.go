@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
@@ -13,8 +14,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// Two scopes (groups of targets that are evaluated together) can be one management cluster. This
-// file drops the verdicts and findings that both give, so that a report prints and counts them once.
+// Each scope is evaluated as a separate management cluster, but two can be the same real one:
+//
+//   - A folder with the Cluster shop is applied locally, and also through the Secret shop-kubeconfig.
+//     That cluster manages itself.
+//   - A Kustomization outside of clusters/east and clusters/west applies the same pools as they do. It is
+//     not known where it runs, but it is no evidence of a third management cluster.
+//
+// This file drops the verdicts and findings that both give, so that a report prints and counts them once.
 
 type scopeVerdicts struct {
 	Verdicts
@@ -42,42 +49,50 @@ func mayBeSameCluster(s, other *pipeline.Scope) bool {
 	return strings.Contains(s.Folder, kubeConfigPrefix)
 }
 
-// withoutDuplicatesOf drops the verdicts and findings of s that other has too. Each is compared by its
-// object, and by an array of the values that a report prints.
+// withoutDuplicatesOf drops the verdicts and findings of s that other has too.
 func withoutDuplicatesOf(s, other scopeVerdicts) scopeVerdicts {
-	s.setPools(withoutDuplicates(s.Pools(), other.Pools(), func(p verdict.Pool) (model.Reference, [6]string) {
-		return verdict.DefinitionOf(p.Rollout), [...]string{p.Kind, p.Pool, string(p.Rolls), p.How, p.CauseKey(), p.Allowed}
-	}, s.targetScope, other.targetScope))
-	s.Clusters = withoutDuplicates(s.Clusters, other.Clusters, func(c upgrade.Judged) (model.Reference, bool) {
-		return c.New.Reference(), c.Outcome.Refused
-	}, s.targetScope, other.targetScope)
-	s.Findings = withoutDuplicates(s.Findings, other.Findings, func(f model.Finding) (model.Reference, [4]string) {
-		if f.Object == nil {
-			return model.Reference{}, [4]string{}
-		}
-		return f.Object.Reference(), [...]string{f.Rule, string(f.Severity), f.Subject, f.Message}
-	}, s.targetScope, other.targetScope)
+	isShared := func(ref model.Reference) bool { return isSameObject(s.targetScope, other.targetScope, ref) }
+	s.setPools(withoutDuplicates(s.Pools(), other.Pools(), poolStatement, isShared))
+	s.Clusters = withoutDuplicates(s.Clusters, other.Clusters, clusterStatement, isShared)
+	s.Findings = withoutDuplicates(s.Findings, other.Findings, findingStatement, isShared)
 	return s
 }
 
-// withoutDuplicates drops the items of own that the other scope reports too, about the same real
-// object. The function describe returns an item's object and its comparable content.
-func withoutDuplicates[T any, A comparable](own, others []T, describe func(T) (model.Reference, A), s, other *pipeline.Scope) []T {
-	type statement struct {
-		about   model.Reference
-		content A
+// statement is what a report says about an object, in a form that can be a map key.
+type statement struct {
+	about   model.Reference
+	printed [6]string
+}
+
+func poolStatement(p verdict.Pool) statement {
+	return statement{about: verdict.DefinitionOf(p.Rollout), printed: [6]string{p.Kind, p.Pool, string(p.Rolls), p.How, p.CauseKey(), p.Allowed}}
+}
+
+func clusterStatement(c upgrade.Judged) statement {
+	return statement{about: c.New.Reference(), printed: [6]string{strconv.FormatBool(c.Outcome.Refused)}}
+}
+
+func findingStatement(f model.Finding) statement {
+	if f.Object == nil {
+		return statement{}
 	}
+	return statement{about: f.Object.Reference(), printed: [6]string{f.Rule, string(f.Severity), f.Subject, f.Message}}
+}
+
+// withoutDuplicates drops the items of own that repeat a statement of others about a shared object.
+func withoutDuplicates[T any](own, others []T, statementOf func(T) statement, isShared func(model.Reference) bool) []T {
 	inOther := map[statement]bool{}
 	for _, item := range others {
-		about, answer := describe(item)
-		inOther[statement{about, answer}] = true
+		inOther[statementOf(item)] = true
 	}
 	return slices.DeleteFunc(own, func(item T) bool {
-		about, answer := describe(item)
-		return inOther[statement{about, answer}] && isSameObject(s, other, about)
+		s := statementOf(item)
+		return inOther[s] && isShared(s.about)
 	})
 }
 
+// isSameObject reports whether an object of s is the same real object as that of other, in one of the two
+// situations above. s must be the scope that uses the kubeconfig, or the one without a folder.
 func isSameObject(s, other *pipeline.Scope, ref model.Reference) bool {
 	own := s.Outcome(ref)
 	theirs := other.Outcome(ref)

@@ -9,8 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
@@ -23,13 +21,6 @@ type FileCounts struct {
 	Changed, Unread, Excluded int
 	// NoneDiffers is true if no file changes, in the input or beside it.
 	NoneDiffers bool
-}
-
-// readerDisposition is the disposition that a changed file gets from a unit (a chart, Kustomization or
-// the like) that reads it.
-type readerDisposition struct {
-	disposition Disposition
-	reason      string
 }
 
 // fileChange has the facts that decide a file's disposition, that is, whether and why its change passes.
@@ -82,7 +73,7 @@ func (c fileChange) disposition() (Disposition, string) {
 // and fails the gate, if it may affect machines in a way that no output shows. The counts are nil
 // unless two revisions are compared.
 func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.Link) ([]Change, *FileCounts) {
-	readers, onlyUndelivered := fileReaders(change, gaps)
+	uses := findFileUses(change, gaps)
 	var out []Change
 	counts := &FileCounts{NoneDiffers: len(change.Files) == 0}
 	unread := newUnreadFiles(change, machineKinds)
@@ -92,23 +83,7 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.L
 			continue
 		}
 
-		c := fileChange{reader: readers[name], ignored: file.Ignored(), hasObjects: file.HasObjects()}
-		switch {
-		case c.ignored: // nothing more is needed
-		case onlyUndelivered[name]:
-			c.undelivered = file.Content().Has(manifest.Clusters | manifest.Machines)
-		case c.reader == nil:
-			c.unrenderedObject = changedMachineObject(change, file, machineKinds)
-			c.suspicion = unread.findSuspicion(name)
-		case c.reader.disposition == Evaluated && file.IsChartData():
-			c.unrenderedObject = editMissingFromOutput(change, name, machineKinds)
-		case c.reader.disposition == Evaluated && isUnusedChartFile(change, name):
-			c.suspicion = unread.suspicionInChart(name)
-		}
-
-		if !c.isExcludedOrFails() {
-			c.suspicion = cmp.Or(unread.yttSuspicion(name), c.suspicion)
-		}
+		c := examineFile(change, name, uses[name], unread, machineKinds)
 		entry := c.toChange(name, file)
 		out = append(out, entry)
 
@@ -117,7 +92,7 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.L
 		case entry.Disposition == Excluded:
 			counts.Excluded++
 		case file.IsSettings(): // settings are read, and may define releases
-		case onlyUndelivered[name], c.isSuspect(), c.reader == nil && !c.hasObjects:
+		case uses[name].onlyByUnappliedUnits(), c.isSuspect(), c.reader == nil && !c.hasObjects:
 			counts.Unread++
 		}
 	}
@@ -125,6 +100,30 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.L
 		return out, nil
 	}
 	return out, counts
+}
+
+// examineFile collects the facts about a changed file. If no unit reads it, or it only lies in the folder
+// of a chart, a script may still apply it. Its content is then searched for signs of machines.
+func examineFile(change *pipeline.Change, name string, use fileUse, unread unreadFiles, machineKinds []kinds.Link) fileChange {
+	file := change.Files[name]
+	c := fileChange{reader: use.reader, ignored: file.Ignored(), hasObjects: file.HasObjects()}
+	switch {
+	case c.ignored: // nothing more is needed
+	case use.onlyByUnappliedUnits():
+		c.undelivered = file.Content().Has(manifest.Clusters | manifest.Machines)
+	case c.reader == nil:
+		c.unrenderedObject = changedMachineObject(change, file, machineKinds)
+		c.suspicion = unread.findSuspicion(name)
+	case c.reader.disposition == Evaluated && file.IsChartData():
+		c.unrenderedObject = editMissingFromOutput(change, name, machineKinds)
+	case c.reader.disposition == Evaluated && isUnusedChartFile(change, name):
+		c.suspicion = unread.suspicionInChart(name)
+	}
+
+	if !c.isExcludedOrFails() {
+		c.suspicion = cmp.Or(unread.yttSuspicion(name), c.suspicion)
+	}
+	return c
 }
 
 // toChange returns the file's entry in the result. A suspect file gets a subject, which an approval
@@ -149,75 +148,6 @@ func (c fileChange) toChange(name string, file pipeline.ChangedFile) Change {
 		entry.Note = entry.subject.note()
 	}
 	return entry
-}
-
-// fileReaders finds the strictest reader of each changed file, and the files that only undelivered
-// (NotApplied) units read. If a unit has a changed gap (a part that could not be rendered), its files get
-// that gap's disposition.
-func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*readerDisposition, onlyUndelivered map[string]bool) {
-	if len(change.Files) == 0 {
-		return nil, nil
-	}
-	strictestGap := map[*target.Unit]Gap{}
-	for _, g := range gaps {
-		if !g.Changed {
-			continue
-		}
-		if known, seen := strictestGap[g.Unit]; !seen || g.Disposition < known.Disposition {
-			strictestGap[g.Unit] = g
-		}
-	}
-
-	readers = map[string]*readerDisposition{}
-	onlyUndelivered = map[string]bool{}
-	delivered := map[string]bool{}
-	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
-		g, hasChangedGap := strictestGap[u]
-		if !hasChangedGap {
-			g, hasChangedGap = strictestGap[u.OtherSide]
-		}
-		names := u.InputFiles
-		if hasChangedGap && u.Definition != nil {
-			names = append(slices.Clip(names), u.Position().File)
-		}
-		for _, name := range names {
-			file, changed := change.Files[name]
-			if !changed {
-				continue
-			}
-			// A script may still install a values file that the change removes from the user's list of
-			// Helm releases.
-			wasDeclared := u.IsDeclared() && slices.Contains(change.Units.Base, u)
-			if wasDeclared && file.InHead() {
-				continue
-			}
-			if isVariantWith(u, name) && !variantShowsEdit(u) { // u only tries its chart with this file, and shows no effect
-				continue
-			}
-			delivered[name] = delivered[name] || !u.NotApplied
-			onlyUndelivered[name] = !delivered[name]
-			switch {
-			case hasChangedGap:
-				readers[name] = stricterReader(readers[name], readerDisposition{g.Disposition, "it belongs to " + unitChange(g).Title()})
-			case u.NotApplied: // its manifests are not delivered
-			case u.Kind == string(discover.Template):
-				readers[name] = stricterReader(readers[name], readerDisposition{NoEffect, "the file is a template of another tool, and was only added or moved"})
-			default:
-				readers[name] = stricterReader(readers[name], readerDisposition{Evaluated, "its objects are compared"})
-			}
-		}
-	}
-	return readers, onlyUndelivered
-}
-
-// readerOrder puts first what a user most needs to know about a file that several units read.
-var readerOrder = []Disposition{Unaccounted, Excluded, Evaluated, NoEffect}
-
-func stricterReader(known *readerDisposition, other readerDisposition) *readerDisposition {
-	if known != nil && slices.Index(readerOrder, known.disposition) <= slices.Index(readerOrder, other.disposition) {
-		return known
-	}
-	return &other
 }
 
 // changedMachineObject names a machine-related object that a file which no unit reads adds, edits or

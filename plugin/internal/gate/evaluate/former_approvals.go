@@ -12,11 +12,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Earlier versions of this program did not build a kustomization that patches a missing remote part.
-// They asked for one approval of the whole unit, and saw neither its objects nor the units that it
-// defines. This file lets such an approval cover what the build now shows.
+// This file keeps one kind of stored approval valid. It concerns a kustomization that patches a remote
+// base which was not downloaded:
+//
+//	Earlier releases  did not build it at all, and asked for one approval of the whole unit.
+//	This release      builds it without the base and its patches (the unit LeavesOutEdits). It sees the
+//	                  local pools and the units that the kustomization defines, and gates each.
+//
+// A stored approval of the whole unit must cover all that the build now shows.
 
-// changedUnitLeavesOutEdits reports whether the change concerns any such kustomization.
+// changedUnitLeavesOutEdits reports whether any changed unit may have a whole-unit approval.
 func changedUnitLeavesOutEdits(change *pipeline.Change) bool {
 	if change.Units == nil {
 		return false
@@ -26,24 +31,19 @@ func changedUnitLeavesOutEdits(change *pipeline.Change) bool {
 	})
 }
 
-// wholeUnitApprovalOfObject finds such approvals for all changes of an object, and of what it uses.
+// wholeUnitApprovalOfObject approves an object if every unit that changes it, or one of its
+// dependencies, has a whole-unit approval. folder names the management cluster.
 func (a approver) wholeUnitApprovalOfObject(folder string, ref model.Reference) gate.Approval {
-	var answer gate.Approval
 	if !a.gate.mayHaveWholeUnitApprovals {
-		return answer
+		return gate.Approval{}
 	}
-
-	for _, u := range unitsCausingChanges(a.gate.change, folder, ref) {
-		answer = a.wholeUnitApproval(u, unitSet{})
-		if answer.Reason == "" {
-			break
-		}
-	}
-	return answer
+	return approvalOfAll(unitsCausingChanges(a.gate.change, folder, ref), func(u *target.Unit) gate.Approval {
+		return a.wholeUnitApproval(u, unitSet{})
+	})
 }
 
-// unitsCausingChanges is like unitsDeliveringChanges. But for an object that is deleted with its
-// Namespace or CRD, it lists the units that delivered those.
+// unitsCausingChanges lists the units of the base that change an object or its dependencies. For an
+// object that is deleted with its Namespace or CRD, these are the units that delivered that container.
 func unitsCausingChanges(change *pipeline.Change, folder string, ref model.Reference) []*target.Unit {
 	var units []*target.Unit
 	for _, s := range change.Scopes {
@@ -70,7 +70,7 @@ func isContainerOf(container *apply.Outcome, ref model.Reference) bool {
 	return container.GroupKind == manifest.CRD && len(container.Old) > 0 && manifest.Defines(container.Old[0], ref.GroupKind)
 }
 
-// wholeUnitApprovalOfSubject finds such an approval for a unit or an object with an unknown effect.
+// wholeUnitApprovalOfSubject finds a whole-unit approval for a unit or an object with an unknown effect.
 func (a approver) wholeUnitApprovalOfSubject(subject gate.Unit) gate.Approval {
 	if !a.gate.mayHaveWholeUnitApprovals {
 		return gate.Approval{}
@@ -88,8 +88,9 @@ func (a approver) wholeUnitApprovalOfSubject(subject gate.Unit) gate.Approval {
 	return a.wholeUnitApprovalOfObject(subject.Target, subject.Object.Reference())
 }
 
-// wholeUnitApproval finds such an approval of u, a unit of either side. If the files of u are
-// unchanged, those of the changed units that define it and supply its values count too.
+// wholeUnitApproval finds the whole-unit approval of u, a unit of either side. If the files of u are
+// unchanged, it changes only through the units that define it or supply its values, so their approvals
+// count too. visiting breaks cycles among those units.
 func (a approver) wholeUnitApproval(u *target.Unit, visiting unitSet) gate.Approval {
 	if u == nil || visiting[u] {
 		return gate.Approval{}
@@ -98,22 +99,16 @@ func (a approver) wholeUnitApproval(u *target.Unit, visiting unitSet) gate.Appro
 	defer delete(visiting, u)
 
 	for _, subject := range a.wholeUnitSubjects(u) {
-		if answer := a.Matcher.Unit(subject); answer.Reason != "" {
+		if answer := a.matcher.Unit(subject); isApproved(answer) {
 			return answer
 		}
 	}
 	if hasOwnEdits(a.gate.change, u) {
 		return gate.Approval{}
 	}
-
-	var answer gate.Approval
-	for _, supplier := range a.changedSuppliers(u) {
-		answer = a.wholeUnitApproval(supplier, visiting)
-		if answer.Reason == "" {
-			break
-		}
-	}
-	return answer
+	return approvalOfAll(a.changedSuppliers(u), func(supplier *target.Unit) gate.Approval {
+		return a.wholeUnitApproval(supplier, visiting)
+	})
 }
 
 // changedSuppliers lists the changed units that deliver the definition, the values or the source of u.
@@ -157,7 +152,8 @@ func (a approver) wholeUnitSubjects(u *target.Unit) []gate.Unit {
 	if head.Definition != nil {
 		add(head.ID, head.ApprovalDigest)
 	}
-	// A root that delivers itself was only known as a folder.
+	// A Kustomization such as flux-system is defined in its own folder. Without building that folder,
+	// earlier releases did not see the Kustomization, and so named the folder in the approval.
 	if folder, found := head.UnbuiltFolder(); found {
 		for _, gapDigest := range folder.GapDigests {
 			add(folder.ID, manifest.Hash(folder.Approval, gapDigest))

@@ -3,7 +3,6 @@ package evaluate
 import (
 	"cmp"
 	"maps"
-	"path"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -11,13 +10,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file decides the disposition of a gap: whether a part of a unit (a chart, Kustomization or the
-// like) that could not be rendered passes the gate, and why.
+// This file decides whether a gap, a part of a unit that could not be rendered, passes the gate. An
+// unchanged gap normally passes. A changed one fails, unless something shows that it cannot reach
+// existing machines. factsOf collects that evidence, and disposition draws the conclusion.
 
 // gapContent says what a gap may contain.
 type gapContent int
@@ -85,8 +84,7 @@ func (c gapChange) passesOnlyByOutput() bool {
 	return otherwise == Unaccounted
 }
 
-// factsOf collects the facts about a gap. The gap's Extent bounds what it
-// may contain; a Latent gap hides only the effect of an input, such as an encrypted value.
+// factsOf collects the facts that decide the disposition of a gap.
 func (f *gapFinder) factsOf(g Gap) gapChange {
 	u := g.Unit
 	c := gapChange{
@@ -104,7 +102,7 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 		c.content = undeliveredContent
 	case !u.DeletionRisk.IsZero():
 		c.content = anyContent // all its objects may be deleted, whatever they are
-	case g.Extent == render.OnlyListed && !f.mayContainDependency(u, g.Listed): // Holds lists all that it can produce
+	case g.Extent == render.OnlyListed && !f.mayContainDependency(u, g.Listed):
 		c.content = noMachineOutput
 	case f.isBrokenWithoutMachines(g), f.losesAddOnFolder(g):
 		c.content = noMachineFiles
@@ -112,7 +110,8 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 	return c
 }
 
-// isNewCluster reports whether a unit is the cluster of a product, and the base would have it if it existed.
+// isNewCluster reports whether a unit is a new cluster of a product such as EKS Anywhere. Its absence
+// from the base proves that only if the base is complete, or has other clusters of its kind.
 func (f *gapFinder) isNewCluster(u *target.Unit) bool {
 	if u.Definition == nil || kinds.RoleOf(u.Definition.GroupKind()) != kinds.Product {
 		return false
@@ -207,88 +206,4 @@ func (f *gapFinder) poolNamespaceIn(gap render.Gap) (name string, found bool) {
 		return "", false
 	}
 	return slices.Min(names), true
-}
-
-// isBrokenWithoutMachines reports whether a kustomization or folder does not build, but all its files
-// are available on both sides, and contain nothing machine-related and no changed unit.
-func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
-	if !f.ComparesRevisions() {
-		return false
-	}
-	if !g.Cause.FailsForReal() && !f.isMissingOnBothSides(g.Unit, g.Gap) { // it may build in Flux or Argo CD
-		return false
-	}
-	if g.Unit.OtherSide == nil && slices.Contains(f.Units.Head, g.Unit) {
-		return false // the change adds something that does not build
-	}
-	for _, u := range []*target.Unit{g.Unit, g.Unit.OtherSide} {
-		if u != nil && !f.provablyHasNoMachines(u) {
-			return false
-		}
-	}
-	return true
-}
-
-// losesAddOnFolder reports whether the change removes the folder of a unit that stays, and that
-// delivered nothing machine-related. Objects that pools or units refer to are accounted for one by one.
-func (f *gapFinder) losesAddOnFolder(g Gap) bool {
-	if g.Kind != render.FolderRemoved || g.Unit.OtherSide == nil {
-		return false
-	}
-
-	for queue := []*target.Unit{g.Unit.OtherSide}; len(queue) > 0; queue = append(queue[1:], queue[0].Children...) {
-		old := queue[0]
-		if old.Pending || target.MayHidePools(old.Unit) {
-			return false
-		}
-		for _, o := range old.Objects {
-			if f.affectsMachines(o.Object) {
-				return false
-			}
-		}
-	}
-	return true
-}
-
-func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
-	if u.Pending || u.Content.Has(manifest.Clusters|manifest.Machines) {
-		return false
-	}
-	if f.mayHaveLostFile(u) || target.DropsChild(u) {
-		return false
-	}
-	for _, gap := range u.Gaps {
-		if !gap.Cause.FailsForReal() && !f.isMissingOnBothSides(u, gap) && !isExcusedPart(u, gap) {
-			return false // some input is not available
-		}
-	}
-	for _, name := range u.InputFiles {
-		if path.Base(name) == discover.ChartFile {
-			return false // a chart's templates may compute any object
-		}
-		if file, changed := f.Files[name]; changed && file.Content().Has(manifest.Definitions) {
-			return false
-		}
-	}
-	return true
-}
-
-// isExcusedPart reports whether a gap is a remote part that --unrelated excuses on the side that builds.
-func isExcusedPart(u *target.Unit, gap render.Gap) bool {
-	if gap.StopsBuild() || gap.Name == "" || u.OtherSide == nil {
-		return false
-	}
-	return gap.Excluded || slices.ContainsFunc(u.OtherSide.Gaps, func(other render.Gap) bool { return other.Excluded && other.Name == gap.Name })
-}
-
-// mayHaveLostFile reports whether a unit that the change repairs lacks a file in the base, and the
-// shallow clone ends before the last commit at which it built. The repair may then prune or replace the
-// objects of that file.
-func (f *gapFinder) mayHaveLostFile(u *target.Unit) bool {
-	for _, repair := range f.Repairs {
-		if repair.Search == pipeline.CloneEnds && repair.Unit.SameAs(u.Unit) {
-			return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return u.LacksFile(gap) })
-		}
-	}
-	return false
 }

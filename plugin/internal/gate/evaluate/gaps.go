@@ -17,10 +17,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 )
 
-// This file finds the gaps: the parts of units (charts, Kustomizations and the like) that could not be
-// rendered. gap_rules.go decides whether they pass. A latent gap is in a unit that renders, but whose
-// output may not show the effect of a change, as with an encrypted value. A unit's Definition is its Flux
-// or Argo CD object. A cause FailsForReal if Flux or Argo CD would fail to build too.
+// This file finds the gaps: the parts of units that could not be rendered, such as a remote base without
+// --fetch. It compares the gaps of each unit with those of its OtherSide, the same unit in the base or head:
+//
+//	In the base  In the head   Result
+//	?ref=v1      ?ref=v1       an unchanged gap, which matters only if a ClusterClass changes or
+//	                           its objects may be deleted
+//	?ref=v1      ?ref=v2       a changed gap of the head
+//	?ref=v1      no such entry a changed gap of the base, whose objects may be pruned
+//	it builds    it is broken  an error, because Flux or Argo CD would fail too (FailsForReal)
+//
+// gap_rules.go decides whether a gap passes. Latent gaps, which have the cause MattersIfChanged, are in
+// units that do render; latent.go decides whether they count at all.
 
 // Gap is a part of the input that was not rendered.
 type Gap struct {

@@ -108,25 +108,26 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 	return g
 }
 
-// run gates each management cluster (a scope), then the change as a whole, and joins the verdicts. The
-// whole change has what belongs to no scope: unaccounted changes, and the input that could not be read
-// (Unseen).
+// run applies the limits and approvals. Pools are gated in their own management cluster. Unaccounted
+// changes and unreadable input belong to the change as a whole, and --max-machines limits the sum over
+// all management clusters. With only one, a single pass does all three.
 func (g *gatekeeper) run(scopeResults []scopeResult, missing []model.Problem) (gatedVerdicts, error) {
-	first := g.change.Scopes[0]
-	wholeChange := &gate.Input{Limits: g.limits, New: first.Desired, Base: first.Base, Units: g.unaccounted, Unseen: missing}
+	unseen := missing
 	if g.change.HasBase() {
-		wholeChange.Unseen = slices.Concat(missing, g.change.Problems())
+		unseen = slices.Concat(missing, g.change.Problems())
 	} else if g.baseUnknown {
-		wholeChange.Unseen = slices.Concat(missing, problemsWithoutBase(scopeResults))
+		unseen = slices.Concat(missing, problemsWithoutBase(scopeResults))
 	}
 	if len(scopeResults) == 1 {
-		return g.gateScope(scopeResults[0], wholeChange)
+		return g.gateScope(scopeResults[0], g.limits, g.unaccounted, unseen)
 	}
 
 	perCluster, err := g.gateEachScope(scopeResults)
 	if err != nil {
 		return gatedVerdicts{}, err
 	}
+	first := g.change.Scopes[0]
+	wholeChange := &gate.Input{Limits: g.limits, New: first.Desired, Base: first.Base, Units: g.unaccounted, Unseen: unseen}
 	all, err := g.enforce(perCluster.Verdicts, wholeChange, g.newMatcher(wholeChange))
 	if err != nil {
 		return gatedVerdicts{}, err
@@ -145,7 +146,7 @@ func (g *gatekeeper) gateEachScope(scopeResults []scopeResult) (gatedVerdicts, e
 	var joined gatedVerdicts
 	var parts []scopeVerdicts
 	for _, sr := range scopeResults {
-		gated, err := g.gateScope(sr, &gate.Input{Limits: limits})
+		gated, err := g.gateScope(sr, limits, nil, nil)
 		if err != nil {
 			return gatedVerdicts{}, err
 		}
@@ -159,6 +160,7 @@ func (g *gatekeeper) gateEachScope(scopeResults []scopeResult) (gatedVerdicts, e
 	return joined, nil
 }
 
+// limitMachines applies --max-machines to the pools of all management clusters together.
 func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 	first := g.change.Scopes[0]
 	sum := &gate.Input{Limits: gate.Limits{MaxMachines: g.limits.MaxMachines}, New: first.Desired, Base: first.Base}
@@ -171,18 +173,22 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 	return gate.Evaluate(sum)
 }
 
-// gateScope gates one management cluster. Approvals are compared with its manifests, without what a
-// server adds to them.
-func (g *gatekeeper) gateScope(sr scopeResult, in *gate.Input) (gatedVerdicts, error) {
+// gateScope gates the pools of one management cluster, together with the given unaccounted changes and
+// unreadable input. Approvals are compared with the manifests, without what a server adds to them.
+func (g *gatekeeper) gateScope(sr scopeResult, limits gate.Limits, unaccounted []gate.Unit, unseen []model.Problem) (gatedVerdicts, error) {
 	sides := sr.sides
 	targetScope := sides.Delivery
-	in.New = sides.Written
-	in.Base = targetScope.Base
-	in.Target = targetScope.Folder
-	in.Removed = targetScope.Deleted()
-	in.Rollouts = withScaleDownsAsDeletions(sr.allPools(sides.Desired, sides.Base))
-	in.UnitDigest = func(key string) string { return g.digests.digestOf(targetScope.Folder, key) }
-	in.Unseen = slices.Concat(in.Unseen, sr.missing.blocking)
+	in := &gate.Input{
+		Limits:     limits,
+		New:        sides.Written,
+		Base:       targetScope.Base,
+		Target:     targetScope.Folder,
+		Removed:    targetScope.Deleted(),
+		Rollouts:   withScaleDownsAsDeletions(sr.allPools(sides.Desired, sides.Base)),
+		Units:      unaccounted,
+		UnitDigest: func(key string) string { return g.digests.digestOf(targetScope.Folder, key) },
+		Unseen:     slices.Concat(unseen, sr.missing.blocking),
+	}
 
 	matcher := g.newMatcher(in)
 	matcher.WrittenManifest = func(ref model.Reference) approval.Written { return writtenManifest(sides, ref) }
@@ -195,7 +201,7 @@ func (g *gatekeeper) gateScope(sr scopeResult, in *gate.Input) (gatedVerdicts, e
 
 	out.Findings = sr.locator.GateFindings(out.Findings, in.Rollouts)
 	out.Findings = withRemedies(out.Findings, sr.remarks)
-	out.Findings = append(out.Findings, disjointWindows(windowsOf(targetScope, in))...)
+	out.Findings = append(out.Findings, disjointWindows(windowsOf(targetScope, in, matcher))...)
 	return out, nil
 }
 
@@ -229,7 +235,7 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	if in.Base != nil && in.Base.Proves() { // it has complete lists of objects, so it is a cluster or a dump
 		matcher.Live = true
 	}
-	in.Approver = approver{matcher, g}
+	in.Approver = approver{matcher: matcher, gate: g}
 
 	result := GateResult{Targets: []*approval.Matcher{matcher}}
 	pools := v.Pools()
@@ -244,7 +250,7 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	v.setPools(pools)
 	for _, u := range in.Units {
 		answer := in.UnitApproval(u)
-		approved := answer.Reason != ""
+		approved := isApproved(answer)
 		g.recordWindowOrPending(&result, matcher.UnitSubject(u), answer, approved)
 		if approved {
 			result.ApprovedUnits = append(result.ApprovedUnits, u.Kind+" "+u.Name+" ("+answer.Reason+")")

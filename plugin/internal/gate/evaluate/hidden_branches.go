@@ -13,10 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
-// hiddenBranchSupplements returns an extra input for the approval of a pool, so that the approval
-// lapses when something changes that the manifests do not show: template branches that depend on
-// unreadable values, and the text around a placeholder. It stores the digest of the chart's inputs,
-// since those of the fields may be digests of secrets.
+// hiddenBranchSupplements returns an extra input for the approval of a pool whose chart computes fields
+// from unreadable values, such as encrypted ones.
+//
+// An approval normally stores a digest of the pool's rendered manifests. Here those show only one branch
+// of an `if` on such a value, or only a placeholder without the text around it. An edit of the rest would
+// leave the approval valid. So the approval also stores a digest of all inputs of the chart. It cannot
+// store the digests of the computed fields, which may be digests of secrets.
 func hiddenBranchSupplements(sides scope.Sides, ref model.Reference) []approval.Supplement {
 	o := sides.Delivery.Outcome(ref)
 	if o == nil || len(o.RenderedInHead) == 0 {
@@ -27,18 +30,21 @@ func hiddenBranchSupplements(sides scope.Sides, ref model.Reference) []approval.
 	if len(now)+len(before) == 0 {
 		return nil
 	}
-	unit := o.RenderedInHead[0].Unit
+	return []approval.Supplement{{
+		Name:                "the hidden branches of " + ref.Kind + "/" + ref.Namespace + "/" + ref.Name,
+		Digest:              digestOfAllInputs(o.RenderedInHead[0].Unit),
+		Changed:             sides.Change.ComparesRevisions() && !slices.Equal(now, before),
+		VisiblePartInDigest: o.WhyMayChange.IsZero(),
+	}}
+}
+
+func digestOfAllInputs(unit *target.Unit) string {
 	inputs := []string{unit.ApprovalDigest}
 	supplements := unit.Supplements()
 	for _, name := range slices.Sorted(maps.Keys(supplements)) {
 		inputs = append(inputs, name, supplements[name])
 	}
-	return []approval.Supplement{{
-		Name:                "the hidden branches of " + ref.Kind + "/" + ref.Namespace + "/" + ref.Name,
-		Digest:              manifest.Hash(inputs...),
-		Changed:             sides.Change.ComparesRevisions() && !slices.Equal(now, before),
-		VisiblePartInDigest: o.WhyMayChange.IsZero(),
-	}}
+	return manifest.Hash(inputs...)
 }
 
 // computedFieldDigests identifies the fields that can roll machines, and that a chart computes from unreadable values.

@@ -8,28 +8,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A gap is a part of a unit (a chart, Kustomization or the like) whose effect is unknown. A latent gap
-// leaves nothing out of the rendered output, but may hide the effect of a change: an encrypted value, a
-// template that the values do not use, a unit that is resumed. Holds lists the objects that it may
-// contain.
+// A latent gap is in a unit that renders, but whose output may not show the effect of a change. Take a
+// chart that no HelmRelease installs, with the default value gpu: false and this template:
+//
+//	{{ if .Values.gpu }}
+//	kind: MachineDeployment
+//	...
+//	{{ end }}
+//
+// An edit of that pool changes no output here, but a script may install the chart with gpu: true. Other
+// latent gaps are encrypted values, and values files with which no unit installs the chart. This file
+// decides which of them may hide a change of existing machines. The others are not reported.
 
 // hidesMachineChange reports whether a changed latent gap may hide a change of existing machines.
 func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case u.NotApplied: // no unit delivers these manifests
 		return f.ComparesRevisions()
-	case u.OtherSide == nil && u.Kind == manifest.GitRepo.Kind:
-		return false // a new GitRepo only adds bundles, and against a cluster nothing shows that it changes
-	case u.OtherSide == nil && u.Definition != nil && u.Definition.GroupKind() == manifest.KappApp:
-		return false // likewise, a new kapp App only adds what it fetches
-	case u.OtherSide == nil && f.mayContainDependency(u, gap.Listed):
-		return true
-	case u.OtherSide == nil && f.editsUnpairedCopy(u, gap):
-		return true
-	case u.OtherSide == nil: // a new unit's machines exist only if the base is a cluster that has them
-		return u.Definition != nil && f.BaseIsPlain()
+	case u.OtherSide == nil:
+		return f.newUnitHidesMachineChange(u, gap)
 	case gap.Kind == render.UnusedValues: // a values file with which no unit installs the chart
 		return f.fileMayBeEdited(gap.File) && !f.valuesAreEvaluated(f.Units.Head, u, gap.File)
 	case gap.Kind == render.TemplateNotReached: // a template that the known values do not render
@@ -38,24 +38,31 @@ func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	return true
 }
 
-// editsUnpairedCopy reports whether a gap is new in a chart or template that the base, given as a
-// folder, has under the same name. Their paths differ, so the two are not paired once one is edited.
+// newUnitHidesMachineChange handles a unit that the base lacks, which usually only creates machines.
+func (f *gapFinder) newUnitHidesMachineChange(u *target.Unit, gap render.Gap) bool {
+	switch {
+	case u.Kind == manifest.GitRepo.Kind:
+		return false // a new GitRepo only adds bundles, and against a cluster nothing shows that it changes
+	case u.Definition != nil && u.Definition.GroupKind() == manifest.KappApp:
+		return false // likewise, a new kapp App only adds what it fetches
+	case f.mayContainDependency(u, gap.Listed), f.editsUnpairedCopy(u, gap):
+		return true
+	}
+	// Against a cluster or a dump, a Flux or Argo CD object looks new even if its machines exist.
+	return u.Definition != nil && f.BaseIsPlain()
+}
+
+// editsUnpairedCopy recognizes an edited chart or template that only looks new. With `-f after --base
+// before`, before/shop and after/shop have different paths, so they are not paired once one is edited.
 func (f *gapFinder) editsUnpairedCopy(u *target.Unit, gap render.Gap) bool {
 	if f.ComparesRevisions() || u.Definition != nil {
 		return false
 	}
-	edited := false
-	for _, old := range f.Units.Base {
-		switch {
-		case old.OtherSide != nil, old.Kind != u.Kind: // already paired, or of another kind
-		case cmp.Or(old.Chart, path.Base(old.Name)) != cmp.Or(u.Chart, path.Base(u.Name)): // another name
-		case hasGap(old, gap):
-			return false
-		default:
-			edited = true
-		}
-	}
-	return edited
+	nameOf := func(u *target.Unit) string { return cmp.Or(u.Chart, path.Base(u.Name)) }
+	copies := lists.Filter(f.Units.Base, func(old *target.Unit) bool {
+		return old.OtherSide == nil && old.Kind == u.Kind && nameOf(old) == nameOf(u)
+	})
+	return len(copies) > 0 && !slices.ContainsFunc(copies, func(old *target.Unit) bool { return hasGap(old, gap) })
 }
 
 // baseHidesMachineChange is hidesMachineChange for a latent gap that only the base has. Removing
@@ -65,7 +72,7 @@ func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool 
 	switch {
 	case f.mayContainDependency(u, gap.Listed):
 		return true
-	case u.Definition != nil && u.OtherSide == nil: // its visible pools get verdicts
+	case u.Definition != nil && u.OtherSide == nil: // the unit is removed; its visible pools get verdicts, but it may have had more
 		return gap.Extent == render.AnyObjects
 	case u.Definition != nil: // the unit stays, and what the gap hid is gone
 		return true
@@ -107,6 +114,7 @@ func (f *gapFinder) templateIsAccountedFor(side []*target.Unit, u *target.Unit, 
 	return renderedByAnother(side, u, gap) || f.alreadyFailsGate(gap.File)
 }
 
+// readByAnotherUnit reports whether a unit really uses the file. Trial renders (variants) do not count.
 func readByAnotherUnit(side []*target.Unit, u *target.Unit, file string) bool {
 	for _, other := range side {
 		if other.File == u.File || other.Variant() != nil {

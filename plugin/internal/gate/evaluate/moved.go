@@ -10,8 +10,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// This file tells whether a file that could not be rendered (a gap) was moved or removed. A copy in
-// another chart is no move while the old chart remains, because that chart has lost the file.
+// The removal of a file that was never rendered, such as an unused values file of the chart shop, may
+// affect machines. A move without an edit does not. This file tells the two apart:
+//
+//	shop/values-prod.yaml -> shop/values-live.yaml  moved
+//	shop/values-prod.yaml -> envs/prod.yaml         moved: it can still be values for shop
+//	shop/values-prod.yaml -> blog/values-prod.yaml  lost: shop remains, and blog is another chart
+//	shop/                 -> charts/shop/           moved with its unit
+//
+// The File of a chart's unit is its Chart.yaml, and its Gaps name the files that were not rendered.
 
 // movedWithUnit reports whether a gap of the base reappears unchanged in a new unit of the head.
 func (f *gapFinder) movedWithUnit(old *target.Unit, gap render.Gap) bool {

@@ -12,8 +12,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file decides the disposition of a changed object. Unaccounted needs an approval, Evaluated
-// depends on the pools' verdicts (whether they roll), and the others pass. objects.go finds the facts.
+// This file decides whether a changed object passes the gate, from the facts that objects.go has found.
+// An edited ClusterClass, for example, is:
+//
+//	Evaluated    if a Cluster that uses it has verdicts, which then decide whether the change passes
+//	NoEffect     otherwise, if only harmless fields change, or the live cluster has no user of the class
+//	Unaccounted  if no user was found in files, since one may exist elsewhere; this needs an approval
+//
+// The users of an object are the pools and clusters that refer to it. In each switch below, the first
+// case that matches decides.
 
 // action is what happens to an object.
 type action int

@@ -87,6 +87,8 @@ func changedObjects(sides scope.Sides, relations *relations, lost delivered.Lost
 	return out
 }
 
+// changeOf turns what a sync does to an object into its change, or nil. The actions from MayDelete on are
+// those that may delete the object, even if it is created again.
 func changeOf(sides scope.Sides, o *apply.Outcome) *objectChange {
 	old := cmp.Or(scope.Find(o.Reference, sides.Base), scope.First(o.Old))
 	changed := scope.Find(o.Reference, sides.Desired)
@@ -158,10 +160,7 @@ func (f *objectFacts) addTo(c *objectChange, sr scopeResult) {
 	)
 
 	// The other facts are costly, and no rule reads them for these objects.
-	if c.coverage == ownVerdict || c.role == kinds.Auxiliary {
-		return
-	}
-	if c.isUnrelated() {
+	if c.coverage == ownVerdict || c.role == kinds.Auxiliary || c.isUnrelated() {
 		return
 	}
 

@@ -33,8 +33,11 @@ const (
 	definesParts
 )
 
-// relations finds out why an object is machine-related although its kind does not say so. A unit is a
-// chart, Kustomization or the like.
+// relations finds out why an object is machine-related although its kind does not say so. A ConfigMap,
+// for example, is usually of no interest. But a NodePool may list it in spec.config, a HelmRelease that
+// was not rendered may take values from it, or its data may be the manifest of a pool.
+//
+// The function fields compute their results when first needed.
 type relations struct {
 	machineKinds []kinds.Link
 	// nodeContent are the ConfigMaps and Secrets that HyperShift puts on nodes.
@@ -147,27 +150,27 @@ func (r *relations) classify(c *objectChange) {
 		c.role = kinds.Product
 		c.relation = makesMachines
 		c.whyRelated = "the setting machineKinds lists this kind as one that creates machines"
-		return
 	case c.role == kinds.Product:
 		c.relation = makesMachines
 		c.whyRelated = kinds.Manager(ref.GroupKind) + " creates machines from this object"
-		return
-	case c.role != kinds.Unrelated:
-		return
+	case c.role != kinds.Unrelated: // its kind says enough
 	case r.nodeContent[ref], r.mayHidePools && kinds.IsNodeConfig(o):
 		c.relation = configuresNodes
 		c.whyRelated = "its content reaches the nodes of a NodePool"
-		return
 	case r.isPart(ref):
 		c.role = r.referencedParts().RoleOf(ref)
 		c.whyRelated = "a pool or Cluster refers to this object"
-		return
 	case r.definesProviderPart(ref):
 		c.relation = definesParts
-		return
+	default:
+		r.classifyByReaders(c)
 	}
+}
 
-	// The object's kind does not affect machines, so look at who reads it.
+// classifyByReaders handles an object whose kind does not affect machines, and that no pool names.
+func (r *relations) classifyByReaders(c *objectChange) {
+	o := c.object()
+	ref := o.Reference()
 	c.relation, c.whyRelated = r.indirectRelation(c)
 	if c.relation != noRelation {
 		return

@@ -3,61 +3,39 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// A repair makes a unit (a chart, Kustomization or the like) build that did not build in the base. In a
-// shallow clone, and with earlier versions of this program, it is approved as a whole, because the last
-// build is unknown. This file lets such an approval cover what the git history shows to change in that
-// unit.
+// A repair makes a unit build that does not build in the base:
+//
+//	Monday   A commit misspells a file name in kustomization.yaml, so Flux stops applying the unit.
+//	Tuesday  The change that is being checked corrects the name.
+//
+// With the git history, the change is compared with the last commit that built, and its pools get
+// verdicts. A shallow clone lacks that commit, so there the user approves the unit as a whole, as with
+// earlier releases. This file lets that approval also count in a run that sees the individual pools.
 
-// Pool implements gate.Approver. It falls back to the approval of a repair that causes the rollout.
-func (a approver) Pool(r rollout.Rollout) gate.Approval {
-	poolApproval := a.Matcher.Pool(r)
-	// The approval of a unit does not cover a controller upgrade.
-	if poolApproval.Reason != "" || r.Upgrade != "" {
-		return poolApproval
-	}
-	if covering := a.repairApproval(a.Change.Target, verdict.DefinitionOf(&r)); covering.Reason != "" {
-		return covering
-	}
-	if covering := a.wholeUnitApprovalOfObject(a.Change.Target, verdict.DefinitionOf(&r)); covering.Reason != "" {
-		return covering
-	}
-	return poolApproval
-}
-
-// repairApproval finds the approval of a repair that causes all changes of an object, and of what it uses.
+// repairApproval finds the approval of a repair that causes all changes of an object and of its
+// dependencies. folder names the management cluster.
 func (a approver) repairApproval(folder string, ref model.Reference) gate.Approval {
 	change := a.gate.change
-	if covering := a.unbuiltParentApproval(folder, ref); covering.Reason != "" {
+	if covering := a.unbuiltParentApproval(folder, ref); isApproved(covering) {
 		return covering
 	}
 	if len(change.Repairs) == 0 {
 		return gate.Approval{}
 	}
-
-	// Every unit needs an approval. One that has a Reason is valid.
-	var answer gate.Approval
-	for _, u := range unitsDeliveringChanges(change, folder, ref) {
-		answer = a.approvalOfRepairAbove(u)
-		if answer.Reason == "" {
-			break
-		}
-	}
-	return answer
+	return approvalOfAll(unitsDeliveringChanges(change, folder, ref), a.approvalOfRepairAbove)
 }
 
-// unbuiltParentApproval finds the approval of a unit that does not build in the base, for an object of
-// its child that may be new. Earlier versions of this program treated the object as new, and asked only
-// for that approval.
+// unbuiltParentApproval handles a broken unit that defines another, as a Kustomization defines a
+// HelmRelease. The base then lacks the child's objects, so they look new although they may exist. Earlier
+// releases took them for new, and asked only for an approval of the parent.
 func (a approver) unbuiltParentApproval(folder string, ref model.Reference) gate.Approval {
 	for _, s := range a.gate.change.Scopes {
 		o := s.Outcome(ref)
@@ -73,7 +51,7 @@ func (a approver) unbuiltParentApproval(folder string, ref model.Reference) gate
 
 		for _, subject := range a.gate.unaccounted {
 			if isSubjectOf(subject, unbuilt) || isSubjectOf(subject, target.Counterpart(unbuilt)) {
-				return a.Matcher.Unit(subject)
+				return a.matcher.Unit(subject)
 			}
 		}
 	}
@@ -134,7 +112,7 @@ func (a approver) approvalOfRepairAbove(u *target.Unit) gate.Approval {
 		}
 
 		subject := gate.Unit{Kind: broken.Kind, Namespace: broken.Namespace, Name: broken.Name, Target: broken.Environment, Digest: baseApprovalDigest(broken)}
-		if answer := a.Matcher.Unit(subject); answer.Reason != "" {
+		if answer := a.matcher.Unit(subject); isApproved(answer) {
 			return answer
 		}
 	}
@@ -160,20 +138,4 @@ func hasOwnEdits(change *pipeline.Change, u *target.Unit) bool {
 		}
 	}
 	return false
-}
-
-// isMissingOnBothSides reports whether a gap is a file that neither revision has, and that therefore
-// contains nothing. It is false for a file that the change itself names by mistake.
-func (f *gapFinder) isMissingOnBothSides(u *target.Unit, gap render.Gap) bool {
-	switch {
-	case !u.LacksFile(gap):
-		return false
-	case slices.Contains(f.Units.Base, u):
-		return true
-	case u.OtherSide == nil:
-		return false
-	case u.Definition == nil:
-		return false // without a controller, a script may generate the file before the build
-	}
-	return slices.ContainsFunc(u.OtherSide.Gaps, func(old render.Gap) bool { return old.Name == gap.Name })
 }

@@ -9,11 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file fails a change that renders here, but keeps Flux from applying a unit (a Kustomization or
-// HelmRelease) that pools depend on. Such a fault, as a broken dependsOn, is called a stop.
+// A stop is a fault that does not show in the rendered output, but keeps Flux from applying a
+// Kustomization or HelmRelease. For example, the change removes a Kustomization that another still names
+// in dependsOn. That one then waits forever, and so do all that depend on it. This file fails the change
+// if any of them delivers pools.
 
-// addStops handles the new stops of a unit. A certain one is an error. One that the cluster may avert
-// becomes a gap, which can be approved.
+// addStops handles the stops that the change adds to a unit. A certain one is an error. One that depends
+// on the state of the cluster is recorded as a changed gap, so that the user can approve it.
 func (f *gapFinder) addStops(u *target.Unit) {
 	stops := target.NewStops(u)
 	if len(stops) == 0 {
@@ -23,12 +25,7 @@ func (f *gapFinder) addStops(u *target.Unit) {
 		return
 	}
 
-	// A failing build blocks all that waits for the unit. If it only lacks a dependency, fewer units
-	// are blocked.
-	blockedUnits := lists.Filter(f.poolUnitsBlockedBy(u, waitsForUpdate), f.isKnownToDeliverPools)
-	if slices.ContainsFunc(stops, stopsBuild) {
-		blockedUnits = f.poolUnitsBlockedBy(u, waitsFor)
-	}
+	blockedUnits := f.poolUnitsStoppedBy(u, stops)
 	if len(blockedUnits) == 0 {
 		return
 	}
@@ -54,6 +51,16 @@ func (f *gapFinder) addStops(u *target.Unit) {
 	}
 	describe := func(gap render.Gap) string { return u.String() + " may not build: " + gap.Reason }
 	f.add(Gap{Gap: gap, Unit: u, Changed: true, approvalDigest: gapApprovalDigest(u, gap)}, describe)
+}
+
+// poolUnitsStoppedBy lists the units with pools that Flux no longer applies because of the stops of u.
+// A failing build counts against every unit that waits for u and may have pools. A broken
+// dependsOn only makes u wait, and counts only against the units that are known to have pools.
+func (f *gapFinder) poolUnitsStoppedBy(u *target.Unit, stops []render.Stop) []*target.Unit {
+	if slices.ContainsFunc(stops, stopsBuild) {
+		return f.poolUnitsBlockedBy(u, waitsFor)
+	}
+	return lists.Filter(f.poolUnitsBlockedBy(u, waitsForUpdate), f.isKnownToDeliverPools)
 }
 
 // stopsBuild is false for a unit that only waits for a missing dependency.

@@ -27,59 +27,6 @@ func (s *approvalSubject) note() *model.NotEvaluated {
 	return &model.NotEvaluated{ID: unaccountedID, Because: s.Message, How: s.How}
 }
 
-// approver adds to the recorded approvals the other ways in which a subject is allowed. An approval is
-// valid if it has a Reason.
-type approver struct {
-	*approval.Matcher
-	gate *gatekeeper
-}
-
-// Unit implements gate.Approver. Without an approval of u itself, it tries its former digests, the
-// approvals of the units and ApplicationSets that cover u or of the fix of a broken build, and the
-// allow annotation.
-func (a approver) Unit(u gate.Unit) gate.Approval {
-	direct := a.Matcher.Unit(u)
-	s := a.gate.subjectDetails[u]
-	if direct.Reason != "" || s == nil {
-		return direct
-	}
-	for _, digest := range s.formerDigests {
-		former := u
-		former.Digest = digest
-		if answer := a.Matcher.Unit(former); answer.Reason != "" {
-			return answer
-		}
-	}
-	if covering := a.approvalOfAll(s.coveredBy); covering.Reason != "" {
-		return covering
-	}
-	if covering := a.approvalOfAll(a.gate.generatingSets(s.coveredBy)); covering.Reason != "" {
-		return covering
-	}
-	if u.Object != nil && !manifest.IsUnit(u.Object) {
-		if covering := a.repairApproval(u.Target, u.Object.Reference()); covering.Reason != "" {
-			return covering
-		}
-	}
-	if covering := a.wholeUnitApprovalOfSubject(u); covering.Reason != "" {
-		return covering
-	}
-	if s.annotation != "" && !a.Change.RequireApproval {
-		return gate.Approval{Reason: s.annotation}
-	}
-	return direct
-}
-
-// approvalOfAll returns an approval only if every unit has one.
-func (a approver) approvalOfAll(units []gate.Unit) (last gate.Approval) {
-	for _, u := range units {
-		if last = a.Matcher.Unit(u); last.Reason == "" {
-			break
-		}
-	}
-	return last
-}
-
 // applicationSetKey returns the key of the ApplicationSet whose approval covers an Application, or "".
 func (g *gatekeeper) applicationSetKey(application string) string {
 	if set := g.applicationSets()[application]; set != nil {
@@ -103,7 +50,8 @@ func (g *gatekeeper) generatingSets(units []gate.Unit) []gate.Unit {
 }
 
 // findApplicationSets maps the key of an Application to the ApplicationSet whose approval covers it.
-// The set may not have been expanded where the approval was recorded.
+// Where a set cannot be expanded, the gate asks for an approval of the set. That approval must still
+// count in a run that sees the Applications.
 func findApplicationSets(change *pipeline.Change) map[string]*render.Unit {
 	sets := map[string]*render.Unit{}
 	for _, u := range slices.Concat(change.Units.Base, change.Units.Head) {

@@ -12,8 +12,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 )
 
-// unitDigests returns the digests under which units (charts, Kustomizations and the like) are approved.
-// It caches them for the folder of each management cluster.
+// unitDigests computes what the approval of a unit stores, so that the approval lapses with the next edit.
+//
+// An approval has one main digest of the unit's inputs. Users have stored those, so the formula cannot
+// change. An input that it omits is stored beside it as a named supplement, such as "the values file
+// shop/values-gpu.yaml".
+//
+// A unit is looked up by the folder of its management cluster, and by its key, "Kind/namespace/name".
 type unitDigests struct {
 	change   *pipeline.Change
 	byFolder manifest.Memo[string, map[string]approvableUnit]
@@ -41,7 +46,11 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	if u == nil {
 		return replacements
 	}
+	return slices.Concat(d.recordedInputs(u), d.filesThatMayBeRead(u), d.changedValuesFiles(u), replacements)
+}
 
+// recordedInputs returns the supplements that the renderer recorded for the unit, on either side.
+func (d *unitDigests) recordedInputs(u *target.Unit) []approval.Supplement {
 	inHead := u.Supplements()
 	inBase := map[string]string{}
 	if u.OtherSide != nil {
@@ -51,20 +60,29 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	for _, name := range lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(inHead)), maps.Keys(inBase))) {
 		out = append(out, approval.Supplement{Name: name, Digest: inHead[name], Changed: d.change.ComparesRevisions() && inHead[name] != inBase[name]})
 	}
-	// Its owned files are those that it names or has in its folder, but that rendering did not read.
-	mayReadOtherFiles := u.OtherSide != nil && u.OwnedDigest()+u.OtherSide.OwnedDigest() != ""
-	if mayReadOtherFiles {
-		changed := d.change.ComparesRevisions() && u.OwnedDigest() != u.OtherSide.OwnedDigest()
-		if u.OtherSide.LeavesOutEdits() && !u.LeavesOutEdits() {
-			changed = false // earlier versions of this program did not build the base, and took a root for new
-		}
-		out = append(out, approval.Supplement{Name: "the other files that it may read", Digest: u.OwnedDigest(), LegacyDigest: u.FormerOwnedDigest(), Changed: changed})
-	}
-	return slices.Concat(out, d.changedValuesFiles(u), replacements)
+	return out
 }
 
-// possibleReplacements ties the approval of a removed template or values file to the new files that are not
-// evaluated either, since it may have been moved and edited.
+// filesThatMayBeRead covers the files that a unit owns: it names them or has them in its folder, but
+// rendering did not read them. The real tool may.
+func (d *unitDigests) filesThatMayBeRead(u *target.Unit) []approval.Supplement {
+	base := u.OtherSide
+	if base == nil || u.OwnedDigest() == "" && base.OwnedDigest() == "" {
+		return nil
+	}
+
+	changed := d.change.ComparesRevisions() && u.OwnedDigest() != base.OwnedDigest()
+	if base.LeavesOutEdits() && !u.LeavesOutEdits() {
+		// Earlier releases could not build this base, and may have taken the unit for new. Their
+		// approvals then lack this supplement, which must not be required; see former_approvals.go.
+		changed = false
+	}
+	return []approval.Supplement{{Name: "the other files that it may read", Digest: u.OwnedDigest(), LegacyDigest: u.FormerOwnedDigest(), Changed: changed}}
+}
+
+// possibleReplacements handles a file that is not rendered, and is moved and edited in one change, say
+// from ansible/pool.yaml.j2 to roles/pool.yaml.j2. The gate sees a removal, which needs an approval, and
+// a new file, which needs none. So that approval must also cover the content of all such new files.
 func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
 	if !d.change.ComparesRevisions() {
 		return nil

@@ -11,10 +11,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Something that could not be rendered affects machines if it may produce the ConfigMap or Secret from
-// which a unit with machines (such as a HelmRelease) takes its values.
+// An add-on that cannot be rendered passes the gate if its templates have no pools. But it may still
+// produce a Secret that the HelmRelease of a cluster reads:
+//
+//	valuesFrom:
+//	- {kind: Secret, name: values}
+//
+// An edit of the add-on may then roll that cluster. This file lists such ConfigMaps and Secrets.
 
-// valueSource is such a ConfigMap or Secret.
+// valueSource is a ConfigMap or Secret from which a unit with machines, its reader, takes values.
 type valueSource struct {
 	kind, name string
 	reader     *target.Unit
@@ -37,25 +42,44 @@ func (v valueSource) mayComeFrom(u *target.Unit, produced kinds.Link) bool {
 	return v.readerHasMachines && !fromAnother
 }
 
-func (f *gapFinder) findValueSources() []valueSource {
-	units := slices.Concat(f.Units.Head, f.Units.Base)
+// valueProducers maps each rendered ConfigMap and Secret to the units that deliver it.
+func valueProducers(units []*target.Unit) map[kinds.Link][]*target.Unit {
 	producers := map[kinds.Link][]*target.Unit{}
-	hasMachines := map[*render.Unit]bool{}
-	mayHaveMachines := map[*render.Unit]bool{}
 	for _, u := range units {
+		if u.Kind == string(discover.Chart) {
+			continue // A chart that no unit installs is not applied itself, so it produces nothing.
+		}
 		for _, o := range u.Objects {
-			// A chart that no unit installs is not applied itself, so it produces nothing.
-			if manifest.ContentOf(o.GroupKind()) == manifest.Values && u.Kind != string(discover.Chart) {
+			if manifest.ContentOf(o.GroupKind()) == manifest.Values {
 				producers[o.Link()] = append(producers[o.Link()], u)
 			}
-			if !hasMachines[u.Unit] && f.affectsMachines(o.Object) {
-				markWithSuppliers(hasMachines, u.Unit)
+		}
+	}
+	return producers
+}
+
+// unitsWithMachines finds the units whose output affects machines, and those that may hide pools in a
+// part that was not rendered. Both sets include the units that supply them.
+func (f *gapFinder) unitsWithMachines(units []*target.Unit) (certain, possible map[*render.Unit]bool) {
+	certain = map[*render.Unit]bool{}
+	possible = map[*render.Unit]bool{}
+	for _, u := range units {
+		for _, o := range u.Objects {
+			if !certain[u.Unit] && f.affectsMachines(o.Object) {
+				markWithSuppliers(certain, u.Unit)
 			}
 		}
 		if target.MayHidePools(u.Unit) {
-			markWithSuppliers(mayHaveMachines, u.Unit)
+			markWithSuppliers(possible, u.Unit)
 		}
 	}
+	return certain, possible
+}
+
+func (f *gapFinder) findValueSources() []valueSource {
+	units := slices.Concat(f.Units.Head, f.Units.Base)
+	producers := valueProducers(units)
+	hasMachines, mayHaveMachines := f.unitsWithMachines(units)
 
 	var out []valueSource
 	for _, u := range units {

@@ -13,14 +13,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// accountForUnits returns an entry for each changed unit (a chart, Kustomization or the like). Its
-// disposition, whether and why it passes, is the strictest of those of its gaps (unrendered parts).
+// accountForUnits returns an entry for each changed unit. A unit with parts that could not be rendered
+// gets the strictest disposition of those gaps. Any other is Evaluated, since its objects are compared.
 func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 	var out []Change
 	listed := unitSet{}
 	relevant := lists.Filter(gaps, func(g Gap) bool { return g.Changed || g.Blocks() })
 	for _, unitGaps := range lists.GroupBy(relevant, func(g Gap) *target.Unit { return g.Unit }) {
-		g := slices.MinFunc(unitGaps, func(a, b Gap) int { return cmp.Compare(a.Disposition, b.Disposition) })
+		g := strictest(unitGaps)
+		// A unit is listed once for both sides, unless the second side needs an approval.
 		if u := g.Unit; !listed[u.OtherSide] || g.Blocks() {
 			out = append(out, unitChange(g))
 			listed[u] = true
@@ -43,6 +44,11 @@ func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 		}
 	}
 	return joinClassEdits(out, gaps, change.Units)
+}
+
+// strictest returns the first of the gaps with the lowest disposition. Unaccounted is the lowest of all.
+func strictest(gaps []Gap) Gap {
+	return slices.MinFunc(gaps, func(a, b Gap) int { return cmp.Compare(a.Disposition, b.Disposition) })
 }
 
 // unitChange returns the entry of a unit for one of its gaps. If that fails the gate, the entry gets a
@@ -73,9 +79,10 @@ func unitChange(g Gap) Change {
 	return c
 }
 
-// joinClassEdits handles unchanged units that fail the gate only because a ClusterClass changes. It
-// lets one approval of the class replace one for each unit. Approvals of all those units, as earlier
-// versions of this program wrote them, also count.
+// joinClassEdits handles the edit of a ClusterClass in a repository with several unchanged HelmReleases
+// whose charts were not fetched. Each may contain Clusters of that class, and so fails the gate. The user
+// should not have to approve them one by one, so their subjects become a single one that names the class.
+// Approvals of all the units, as earlier releases wrote them, also count.
 func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Change {
 	var edits []pipeline.ClassEdit
 	digestsOfUnchanged := map[string]bool{}
@@ -108,6 +115,8 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 		Message: fmt.Sprintf("%s %s changes, and Clusters that use it may be defined in %s, which were not rendered", class.Kind, class.Name, lists.JoinAtMost(names, 3)),
 		How:     how,
 	}}
+
+	// Every unit keeps its entry in the report, but only the first has a subject: the joined one.
 	for _, c := range affectedUnits {
 		joined.coveredBy = append(joined.coveredBy, c.subject.Unit)
 		c.subject = nil

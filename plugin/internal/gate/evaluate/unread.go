@@ -18,10 +18,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A script may install machines from a file that no unit (a chart, Kustomization or the like) reads.
-// Failing on every such file would make the gate unusable, so only those with some evidence fail. Users
-// can declare the Helm releases that a script installs in the setting `releases`; each then is a unit
-// (IsDeclared).
+// A script may run `helm install -f envs/prod.yaml`, with a file that no Kustomization, HelmRelease or
+// Application reads. Failing on every unread file would make the gate unusable, so a changed one fails only
+// with one of these signs:
+//
+//   - Its text contains the manifest of a pool or cluster.
+//   - It sets a key that identifies it as values for a chart with machines.
+//   - It has Helm values, and no unit of the repository delivers machines.
+//   - It may reach machines through ytt.
+//
+// The remedy for values is to list the release in the setting `releases`. It then is a unit for which
+// IsDeclared is true, and is rendered like any other.
 
 // suspicion says why a file that no unit reads may reach a machine, and what the user can do.
 type suspicion struct {
@@ -30,7 +37,7 @@ type suspicion struct {
 	needsRelease bool
 }
 
-// unreadFiles looks for that evidence. Its function fields compute their results when first needed.
+// unreadFiles looks for those signs. Its function fields compute their results when first needed.
 type unreadFiles struct {
 	change *pipeline.Change
 	// baseHasMachines and headHasMachines say whether a unit is known to deliver some.
@@ -146,7 +153,8 @@ type machineChart struct {
 	keys *valuesfile.Chart
 }
 
-// findMachineCharts lists the available charts first, since they give the best explanation.
+// findMachineCharts lists the keys of each chart that may produce machines. For a chart that is not
+// available, the keys of the unit's values files stand in. Those come last, as they explain less.
 func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []machineChart {
 	var known, unknown []machineChart
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {

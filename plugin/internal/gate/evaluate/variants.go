@@ -11,9 +11,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A chart that no unit (such as a HelmRelease) installs is rendered with its defaults, and again with
-// each file that looks like its values. Each of the latter renderings is a variant, and a unit of its
-// own.
+// A chart that no HelmRelease or Application installs is probably installed by a script. So it is
+// rendered with its defaults, and again with each file that looks like its values:
+//
+//	shop/                   the chart's unit, with a gap of the kind UnusedValues for envs/prod.yaml
+//	shop/ + envs/prod.yaml  a variant, which is a unit of its own
+//
+// If the variant's output shows an edit of envs/prod.yaml, its pools get verdicts, and the gap does not
+// count. Earlier releases had no variants, and asked for an approval of the gap. This file also keeps
+// those approvals valid.
 
 // variantShowsEdit reports whether a unit of the head is a variant whose output shows the whole edit of
 // its file.

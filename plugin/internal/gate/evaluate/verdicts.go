@@ -44,8 +44,9 @@ func (v *Verdicts) Decide() {
 	v.Rollouts = verdict.Decide(v.Clusters, v.Rollouts, v.Findings)
 }
 
-// Join adds the verdicts of another management cluster. Those about an ambiguous name get its folder,
-// and of several with one name only the affected ones are kept.
+// Join adds the verdicts of another management cluster, which is named by its folder. If clusters/east and
+// clusters/west both have a pool web, that name is ambiguous, so its verdicts get their folder. If only one
+// of the two pools is affected, the verdict of the other is dropped.
 func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(model.Reference) bool) {
 	other.setFolderIfAmbiguous(folder, ambiguous)
 	v.Merge(other.Result)
@@ -105,15 +106,15 @@ func compareNodePools(a, b predict.Change) int {
 
 // mergeSorted merges two lists. An unaffected item is dropped if another item compares as equal.
 func mergeSorted[T any](a, b []T, compare func(a, b T) int, unaffected func(T) bool) []T {
-	rank := func(t T) int {
+	affectedFirst := func(t T) int {
 		if unaffected(t) {
 			return 1
 		}
 		return 0
 	}
 	out := slices.Concat(a, b)
-	slices.SortStableFunc(out, func(a, b T) int { return cmp.Or(compare(a, b), rank(a)-rank(b)) })
-	return slices.CompactFunc(out, func(a, b T) bool { return compare(a, b) == 0 && rank(a)+rank(b) > 0 })
+	slices.SortStableFunc(out, func(a, b T) int { return cmp.Or(compare(a, b), affectedFirst(a)-affectedFirst(b)) })
+	return slices.CompactFunc(out, func(a, b T) bool { return compare(a, b) == 0 && (unaffected(a) || unaffected(b)) })
 }
 
 // allPools is Pools in the form that the gate's rules take.

@@ -13,7 +13,8 @@ import (
 )
 
 // A preflight (the gate inside Flux or Argo CD) blocks a whole sync until the time window of every
-// approval in it is open. This file finds the approvals for which that never happens.
+// approval in it is open. This file finds the approvals for which that never happens, as when one pool is
+// approved from March 1 until March 2, and another of the same Kustomization from March 2 until March 3.
 
 // window is a valid approval, with the unit whose sync applies its subject.
 type window struct {
@@ -44,9 +45,8 @@ func disjointWindows(windows []window) []model.Finding {
 }
 
 // windowsOf lists the approvals that let the pools and units of a scope pass.
-func windowsOf(targetScope *pipeline.Scope, in *gate.Input) []window {
-	matcher, isApprover := in.Approver.(approver)
-	if !isApprover {
+func windowsOf(targetScope *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) []window {
+	if !in.Active() {
 		return nil
 	}
 	var out []window
@@ -78,6 +78,7 @@ func syncUnitOf(targetScope *pipeline.Scope, ref model.Reference) *target.Unit {
 	case len(o.RenderedInHead) > 0:
 		u = o.RenderedInHead[0].Unit
 	case len(o.RenderedInBase) > 0:
+		// The object is pruned by the nearest unit that the head still has.
 		u = o.RenderedInBase[0].Unit
 		for u.OtherSide == nil && u.ParentUnit != nil {
 			u = u.ParentUnit

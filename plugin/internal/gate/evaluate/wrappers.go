@@ -13,7 +13,8 @@ import (
 
 // A wrapper is an object that embeds manifests, such as an ExternalSecret or a Job's script.
 // Where and when they are applied is not known, so they never get a verdict. This file finds
-// the changes that are harmless even if they are applied.
+// the changes that are harmless even if they are applied, such as more replicas for an embedded
+// MachineDeployment.
 
 // wrapperContents says what a change does to the manifests in a wrapper.
 type wrapperContents int
@@ -40,7 +41,8 @@ func classifyContents(c *objectChange, current scopeResult, all []scopeResult, o
 }
 
 // embedsOnlyPoolTemplates reports whether a wrapper embeds only templates that no ClusterClass may use.
-// Pools roll only if the name of such a template changes.
+// A pool rolls only if the name of its template changes, so an edit of the content is harmless. For a
+// ClusterClass it is not, because the topology controller copies the content into its Clusters.
 func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []scopeResult) bool {
 	for _, wrapper := range []*model.Object{c.old, c.new} {
 		if wrapper == nil {
@@ -98,18 +100,25 @@ func findTemplateUse(sides scope.Sides) *templateUse {
 			}
 		}
 	}
-	for _, o := range sides.Delivery.Outcomes() { // the snapshots lack the Clusters that are not reported
+	u.hasUnknownClass = u.hasUnknownClass || mayHaveClassOutsideSnapshots(sides)
+	return u
+}
+
+// mayHaveClassOutsideSnapshots looks at what the snapshots lack: the Clusters that are not reported, and
+// the units that were not rendered.
+func mayHaveClassOutsideSnapshots(sides scope.Sides) bool {
+	for _, o := range sides.Delivery.Outcomes() {
 		if slices.ContainsFunc(o.Desired, func(object *model.Object) bool { return lacksClassOf(sides, object) }) {
-			u.hasUnknownClass = true
+			return true
 		}
 	}
 	for _, unit := range sides.Change.Units.Head {
 		unseen := unit.Pending && !unit.IsAddOn()
 		if unseen && unit.Content.Has(manifest.Clusters|manifest.Machines) {
-			u.hasUnknownClass = true
+			return true
 		}
 	}
-	return u
+	return false
 }
 
 func lacksClassOf(sides scope.Sides, o *model.Object) bool {
@@ -152,7 +161,7 @@ func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 	if !oldIsPlainYAML || !newIsPlainYAML {
 		return false
 	}
-	// Anything but the embedded manifests must be unchanged.
+	// Anything but the embedded manifests must be unchanged. Both then have the same objects in the same order.
 	if old.restDigest != changed.restDigest {
 		return false
 	}
@@ -173,7 +182,12 @@ func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 		after.Add(o)
 	}
 
-	change, err := pipeline.Compare(&pipeline.Side{Plain: after.Snapshot()}, &pipeline.Side{Plain: before.Snapshot()}, pipeline.Mode{})
+	return plainChangeKeepsMachines(before.Snapshot(), after.Snapshot(), options)
+}
+
+// plainChangeKeepsMachines runs a separate evaluation, without limits, of two sets of plain manifests.
+func plainChangeKeepsMachines(before, after *model.Snapshot, options Options) bool {
+	change, err := pipeline.Compare(&pipeline.Side{Plain: after}, &pipeline.Side{Plain: before}, pipeline.Mode{})
 	if err != nil {
 		return false
 	}
