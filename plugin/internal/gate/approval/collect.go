@@ -49,10 +49,10 @@ func withPrefix(prefix string, paths []string) []string {
 	return out
 }
 
-// stateCollector gathers the excerpts (the fields that can roll a pool) of the manifests that a pool's
+// excerptCollector gathers the excerpts (the fields that can roll a pool) of the manifests that a pool's
 // machines are made from. An approval stores their digest, so that it lapses when one of those fields
 // changes.
-type stateCollector struct {
+type excerptCollector struct {
 	desired, base     *model.Snapshot
 	mask              func(string) string
 	manifestAsWritten func(model.Reference) Written
@@ -60,14 +60,14 @@ type stateCollector struct {
 }
 
 // find returns an object as it will be after the change.
-func (s *stateCollector) find(ref model.Reference) *model.Object {
+func (s *excerptCollector) find(ref model.Reference) *model.Object {
 	if o := getObject(s.desired, ref); o != nil {
 		return cmp.Or(s.beforeDefaults(ref).Object, o)
 	}
 	return getObject(s.base, ref)
 }
 
-func (s *stateCollector) beforeDefaults(ref model.Reference) Written {
+func (s *excerptCollector) beforeDefaults(ref model.Reference) Written {
 	if s.manifestAsWritten == nil {
 		return Written{}
 	}
@@ -84,7 +84,7 @@ func getObject(s *model.Snapshot, ref model.Reference) *model.Object {
 
 // include adds an excerpt with the fields that pick selects, and then those of the templates that these
 // fields name.
-func (s *stateCollector) include(ref model.Reference, pick func(*excerpt)) {
+func (s *excerptCollector) include(ref model.Reference, pick func(*excerpt)) {
 	o := s.find(ref)
 	if o == nil || slices.ContainsFunc(s.excerpts, func(e *excerpt) bool { return e.object.Reference() == ref }) {
 		return
@@ -100,7 +100,7 @@ func (s *stateCollector) include(ref model.Reference, pick func(*excerpt)) {
 
 // collect returns the excerpts of a pool's manifests, sorted. An object that exists only in the cluster
 // has defaults that git lacks, so it is left out, but its templates are not.
-func (s *stateCollector) collect(r rollout.Rollout) []*excerpt {
+func (s *excerptCollector) collect(r rollout.Rollout) []*excerpt {
 	switch ref := definitionOf(r); {
 	case ref.GroupKind == nodepool.NodePoolKind:
 		s.includeNodePool(ref)
@@ -139,7 +139,7 @@ func clusterOf(r rollout.Rollout) model.Reference {
 }
 
 // isRemoved reports whether the desired state no longer has the pool.
-func (s *stateCollector) isRemoved(r rollout.Rollout) bool {
+func (s *excerptCollector) isRemoved(r rollout.Rollout) bool {
 	ref := definitionOf(r)
 	o := getObject(s.desired, ref)
 	if o == nil {
@@ -148,7 +148,7 @@ func (s *stateCollector) isRemoved(r rollout.Rollout) bool {
 	return inTopology(r) && r.Pool != "" && !r.TopologyEntry(o).Exists()
 }
 
-func (s *stateCollector) includeStandalonePool(ref model.Reference, r rollout.Rollout) {
+func (s *excerptCollector) includeStandalonePool(ref model.Reference, r rollout.Rollout) {
 	s.include(ref, func(e *excerpt) {
 		e.addExcept("spec", e.object.Get("spec"), standaloneInPlace...)
 		e.addMetadata("metadata", e.object.Value, isHoldAnnotation)
@@ -168,7 +168,7 @@ func (s *stateCollector) includeStandalonePool(ref model.Reference, r rollout.Ro
 
 // includeHostedControlPlane adds a hosted control plane whose kind does not end in
 // "ManagedControlPlane". Its settings may roll the pools too.
-func (s *stateCollector) includeHostedControlPlane(r rollout.Rollout) {
+func (s *excerptCollector) includeHostedControlPlane(r rollout.Rollout) {
 	cluster := s.find(clusterOf(r))
 	if cluster == nil {
 		return
@@ -196,7 +196,7 @@ func (e *excerpt) addMetadata(path string, owner model.Value, keep func(key stri
 	}
 }
 
-func (s *stateCollector) includeNodePool(ref model.Reference) {
+func (s *excerptCollector) includeNodePool(ref model.Reference) {
 	pool := s.find(ref)
 	if pool == nil {
 		return

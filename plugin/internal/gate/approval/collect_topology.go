@@ -11,7 +11,7 @@ import (
 
 // includeTopologyPool adds to an approval's digest the parts of the Cluster and its ClusterClass that
 // apply to one pool. Other pools are left out, so they can be added, edited and reordered.
-func (s *stateCollector) includeTopologyPool(ref model.Reference, r rollout.Rollout) {
+func (s *excerptCollector) includeTopologyPool(ref model.Reference, r rollout.Rollout) {
 	cluster := s.find(ref)
 	if cluster == nil {
 		return

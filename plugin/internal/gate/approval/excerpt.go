@@ -42,6 +42,13 @@ type excerpt struct {
 }
 
 // field is one scalar, or an empty map.
+//
+// An approval is committed to git, so it must not hold the digest of a secret. It must also match both in
+// CI and in the cluster, where the same field has different values:
+//
+//	                       In CI       In the cluster  Stored as a digest of
+//	encrypted with SOPS    ciphertext  plain text      the ciphertext
+//	${TOKEN} of a Secret   no value    the value       the text with the variable's name
 type field struct {
 	value string
 	// secretStandIn, if set, replaces a secret value in stored digests: it is the ciphertext, or the
@@ -163,22 +170,29 @@ func (r Reference) covers(path string) bool {
 	return found && (rest == "" || rest[0] == '.' || rest[0] == '[')
 }
 
-// matches compares the excerpt with a stored one. Inside the cluster, secrets are decrypted and
-// variables substituted. With secretsMayBeResolved, such a field matches if the text before
-// substitution does.
+// matches compares the excerpt with a stored one. secretsMayBeResolved is true inside the cluster, where
+// secrets are decrypted and variables substituted.
 func (e *excerpt) matches(s Source, secretsMayBeResolved bool) bool {
 	for _, r := range s.References {
-		f := e.fields[r.Field]
-		switch {
-		case hash(f.secretStandIn) == r.Digest: // unchanged
-		case !secretsMayBeResolved:
-			return false
-		case r.Template == "" && f.secretStandIn == "": // the value has been decrypted
-		case hash(f.template) != r.Template && !e.expandsToCollection(r):
+		if !e.matchesSecretField(r, secretsMayBeResolved) {
 			return false
 		}
 	}
 	return e.digest(s.References) == s.Digest
+}
+
+func (e *excerpt) matchesSecretField(stored Reference, secretsMayBeResolved bool) bool {
+	f := e.fields[stored.Field]
+	if hash(f.secretStandIn) == stored.Digest {
+		return true
+	}
+	if !secretsMayBeResolved {
+		return false
+	}
+
+	isDecrypted := stored.Template == "" && f.secretStandIn == ""
+	sameBeforeSubstitution := hash(f.template) == stored.Template
+	return isDecrypted || sameBeforeSubstitution || e.expandsToCollection(stored)
 }
 
 // expandsToCollection reports whether the variable of a reference expanded to a list or a map.

@@ -103,9 +103,13 @@ func (m *Matcher) Unit(u gate.Unit) gate.Approval {
 	return answer
 }
 
-// match finds the ledger entry that approves a subject (a pool or unit in its new state), or else says
-// why the last entry does not. matched is true if any entry is for this state, whatever its time
-// window.
+// match looks up a subject in the ledger. It has these results:
+//
+//	                                            matched  answer
+//	A valid entry is for this state.            true     has the user's Reason
+//	One is for this state, but not valid now.   true     has a Problem that names its time window
+//	All are used up, or for another state.      false    has a Problem that says so of the last
+//	There is no entry.                          false    is empty
 func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 	if s.Action == Apply && s.inputsDigest == "" {
 		return answer, false
@@ -186,26 +190,31 @@ func (m *Matcher) deliveringUnits(r rollout.Rollout, s Subject) []string {
 // the approval of a chart does not cover an edit of the ClusterClass that its Clusters use.
 func (m *Matcher) causedOutsideUnit(unit string, r rollout.Rollout, s Subject) bool {
 	return slices.ContainsFunc(s.excerpts(), func(e *excerpt) bool {
-		old := getObject(m.Change.Base, e.object.Reference())
-		if e.object.Origin.Unit == unit || old == e.object {
-			return false
-		}
-		if s.scaleDown != nil && s.scaleDown.Holder == e.object.Reference() {
-			return true
-		}
-		if s.Action == ScaleDown {
-			return false // The lower size is the only cause.
-		}
-		differs := func(path string) bool {
-			return old == nil || canonical(old.Follow(path)) != canonical(e.object.Follow(path))
-		}
-		// Because has only the first of the reasons for which a NodePool rolls.
-		if len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind {
-			return differs("spec") || differs("data")
-		}
-		// Only the causes are compared, since a live object has defaults that a manifest lacks.
-		return slices.ContainsFunc(r.Because, func(c rollout.Cause) bool { return differs(c.Path) })
+		return e.object.Origin.Unit != unit && m.contributesToRollout(e.object, r, s)
 	})
+}
+
+// contributesToRollout reports whether the edit of one manifest is a reason why a pool needs an approval.
+func (m *Matcher) contributesToRollout(o *model.Object, r rollout.Rollout, s Subject) bool {
+	old := getObject(m.Change.Base, o.Reference())
+	switch {
+	case old == o:
+		return false
+	case s.scaleDown != nil && s.scaleDown.Holder == o.Reference():
+		return true // It sets the lower size.
+	case s.Action == ScaleDown:
+		return false // The lower size is the only cause.
+	}
+
+	differs := func(path string) bool {
+		return old == nil || canonical(old.Follow(path)) != canonical(o.Follow(path))
+	}
+	// The list of causes has only the first of the reasons for which a NodePool rolls.
+	if len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind {
+		return differs("spec") || differs("data")
+	}
+	// Only the causes are compared, since a live object has defaults that a manifest lacks.
+	return slices.ContainsFunc(r.Because, func(c rollout.Cause) bool { return differs(c.Path) })
 }
 
 func canonical(v model.Value) string {

@@ -47,7 +47,7 @@ func poolID(r rollout.Rollout) string {
 
 // PoolSubject describes the pool of a verdict. Digests are computed when first needed.
 func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
-	manifests := &stateCollector{desired: m.Change.New, base: m.Change.Base, mask: m.Mask, manifestAsWritten: m.WrittenManifest}
+	manifests := &excerptCollector{desired: m.Change.New, base: m.Change.Base, mask: m.Mask, manifestAsWritten: m.WrittenManifest}
 	short := cmp.Or(r.Pool, r.Name)
 	if r.IsControlPlane() {
 		short = "control-plane"
@@ -81,8 +81,9 @@ func (m *Matcher) actionOf(r rollout.Rollout) Action {
 	return Replace
 }
 
-// Supplement is an input that an entry lists among its sources, but that its main digest omits, so that
-// the entries of earlier releases stay valid.
+// Supplement is an input that an entry lists among its sources, but that its main digest omits. Adding an
+// input to that digest would void every stored approval. With a supplement such as "the values file
+// shop/values-gpu.yaml", an entry that lacks it is refused at most for a change that edits that file.
 type Supplement struct {
 	Name, Digest string
 	// LegacyDigest, if set, is the digest that earlier releases recorded for this input. It also matches.
@@ -102,7 +103,7 @@ func (s Supplement) isRequiredIn(e Entry) bool {
 	if s.OnlyIfRecorded {
 		return slices.ContainsFunc(e.Sources, func(source Source) bool { return source.Object == s.Name })
 	}
-	if s.VisiblePartInDigest && e.Generation == 0 {
+	if s.VisiblePartInDigest && e.isFromEarlierRelease() {
 		return false
 	}
 	return s.Changed
@@ -186,25 +187,30 @@ func (s Subject) upgradeSource() Source {
 }
 
 // coversUpgrade reports whether an entry is about the controller upgrade of this change.
-func (s Subject) coversUpgrade(e Entry, resolved bool) bool {
+func (s Subject) coversUpgrade(e Entry, baseIsCluster bool) bool {
 	switch {
 	case s.upgrade == "":
 		return true
-	case e.Generation == 0 && !resolved:
+	case e.isFromEarlierRelease() && !baseIsCluster:
 		// Earlier releases recorded no upgrade, but the base revision shows that the entry came with this change.
 		return true
 	}
 	return e.hasSource(s.upgradeSource())
 }
 
+// isFromEarlierRelease recognizes the entries that were written before entries were numbered.
+func (e Entry) isFromEarlierRelease() bool { return e.Generation == 0 }
+
 func (e Entry) hasSource(want Source) bool {
 	return slices.ContainsFunc(e.Sources, func(source Source) bool { return source.Object == want.Object && source.Digest == want.Digest })
 }
 
-// Mismatch says why an entry is not for this state of the subject, or returns "". Every manifest that
-// is visible here must be as approved; the entry may list more. If resolved is true, secret references
-// may have been replaced by their values.
-func (s Subject) Mismatch(e Entry, resolved bool) string {
+// Mismatch says why an entry is not for this state of the subject, or returns "".
+//
+// A run that sees what the approve command saw computes the same main digest. A preflight may not: it sees
+// only the manifests of one sync, and with baseIsCluster, secret references may have been replaced by
+// their values. So if the digests differ, the manifests are compared one by one.
+func (s Subject) Mismatch(e Entry, baseIsCluster bool) string {
 	sameDigest := e.Digest == s.Entry().Digest
 	if mismatch := s.scaleDownMismatch(e, sameDigest); mismatch != "" {
 		return mismatch
@@ -216,7 +222,7 @@ func (s Subject) Mismatch(e Entry, resolved bool) string {
 		return "the recorded approval covers only a rollout, but the change also has an edit that may delete or shrink the pool"
 	case !e.allows(s.Action):
 		return "the approval is for the action " + string(e.Action) + ", but this change needs the action " + string(s.Action)
-	case !s.coversUpgrade(e, resolved):
+	case !s.coversUpgrade(e, baseIsCluster):
 		return "the approval does not include the upgrade of " + s.upgrade
 	case len(e.Sources) == 0 || len(s.excerpts()) == 0:
 		return "the input changed after the approval"
@@ -228,16 +234,22 @@ func (s Subject) Mismatch(e Entry, resolved bool) string {
 		}
 	}
 
+	return s.manifestMismatch(e, sameDigest, baseIsCluster)
+}
+
+// manifestMismatch requires every manifest that is visible here to be as approved. The entry may list more.
+func (s Subject) manifestMismatch(e Entry, sameDigest, baseIsCluster bool) string {
 	for _, excerpt := range s.excerpts() {
 		i := slices.IndexFunc(e.Sources, func(source Source) bool { return source.Object == excerpt.id() })
+		isRecorded := i >= 0
 		switch {
 		case sameDigest && !excerpt.omittedFromMainDigest:
 			// The main digest covers this manifest.
-		case i < 0 && excerpt.omittedFromMainDigest && (sameDigest || len(s.excerpts()) > 1):
+		case !isRecorded && excerpt.omittedFromMainDigest && (sameDigest || len(s.excerpts()) > 1):
 			// The entry has only a digest, or is from an earlier release.
-		case i < 0:
+		case !isRecorded:
 			return "the approval does not include " + excerpt.id()
-		case !excerpt.matches(e.Sources[i], resolved):
+		case !excerpt.matches(e.Sources[i], baseIsCluster):
 			return excerpt.id() + " changed after the approval"
 		}
 	}
