@@ -12,9 +12,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// A snapshot (the desired objects, stored in ConfigMaps) has only the checksum of a patch, from which
-// no rule can read the flags of Kubernetes components. So an annotation carries an excerpt with those
-// flags, which takes the place of a patch that the base cannot supply.
+// The snapshot command stores the desired objects in ConfigMaps. A patch may hold credentials, so only
+// its checksum is stored. But some rules read the flags of Kubernetes components from patches:
+//
+//	When writing  WithArguments copies just those flags, an excerpt, into an annotation.
+//	When reading  An unchanged patch has the checksum of the base's, and is restored from there.
+//	              For a new or edited one, restoreArguments puts the excerpt in its place.
+//	              Without an excerpt, the report says that the flags were not checked.
 
 // WithArguments annotates an object with the excerpts of its patches, unless they hold a secret.
 func WithArguments(o *model.Object, isSecret func(text string) bool) *model.Object {
