@@ -63,7 +63,10 @@ func TestFieldStates(t *testing.T) {
 		live := object(t, `{apiVersion: v1, metadata: {managedFields: [{manager: flux, operation: Apply, apiVersion: v1, fieldsV1: {f:spec: {`+c.applied+`}}}]}, spec: {`+c.live+`}}`)
 		fields := changedFields(object(t, "spec: {"+c.old+"}"), object(t, "spec: {"+c.new+"}"))
 		require.NotEmpty(t, fields, name)
-		states := (&edit{fields: fields}).observe(live).states
+		var states []fieldState
+		for _, f := range (&edit{fields: fields}).observe(live).fields {
+			states = append(states, f.state)
+		}
 		assert.Contains(t, states, c.want, name)
 		assert.Subset(t, []fieldState{c.want, hasNewValue}, states, name)
 	}

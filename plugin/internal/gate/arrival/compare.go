@@ -102,19 +102,33 @@ func (f field) stateIn(live *model.Object) fieldState {
 		return hasNewValue // the field is removed, and its present value is a default
 	case isOld, f.oldHidden:
 		return hasOldValue
-	case isUnset(f.new):
+	}
+	return f.stateOfThirdValue(stored, live)
+}
+
+// stateOfThirdValue handles a stored value that is in neither manifest. It need not come from another
+// commit or a person, because the API server and controllers write fields too.
+func (f field) stateOfThirdValue(stored model.Value, live *model.Object) fieldState {
+	removesField, addsField := isUnset(f.new), isUnset(f.old)
+	switch {
+	case removesField:
 		if !f.appliedOwnership(live).Certain {
 			return maybeDefault
 		}
-	case isUnset(f.old):
-		// The value may be the default that the field had all along.
+	case addsField:
+		// Unless an apply is known to have set it, this is the default that the field had all along.
 		if owner := f.appliedOwnership(live); !owner.Certain || !owner.Owned() {
 			return hasOldValue
 		}
-	case stored.IsList() && len(stored.Items()) > len(f.old.Items()) && hasEntries(stored, f.old) && !hasEntries(stored, f.new):
+	case f.isOldListWithMoreEntries(stored):
 		return hasOldValue // a controller has added entries of its own
 	}
 	return hasOtherValue
+}
+
+func (f field) isOldListWithMoreEntries(stored model.Value) bool {
+	isLonger := stored.IsList() && len(stored.Items()) > len(f.old.Items())
+	return isLonger && hasEntries(stored, f.old) && !hasEntries(stored, f.new)
 }
 
 func hasEntries(stored, want model.Value) bool {

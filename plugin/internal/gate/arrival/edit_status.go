@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -171,7 +170,7 @@ func (p *poll) compareMixedValues(ctx context.Context, current observation) erro
 	case position.direction == ahead:
 		progress.status = overtakenUnseen
 		p.note("%s has %s, because a later change has overtaken this change (%s); wait now waits only for healthy pools", displayName(e.ref), current.describeDifference(), position.why)
-	case position.direction == undecided, slices.Contains(current.states, hasOtherValue):
+	case position.direction == undecided, current.anyField(hasOtherValue):
 		p.delays[e] = notArrived(e.ref, "NotApplied", fmt.Sprintf("the change is not applied yet, as far as wait can tell: the object has %s, and %s", current.describeDifference(), position.why))
 	default:
 		p.delays[e] = notApplied(current)

@@ -105,7 +105,13 @@ func (f *Follower) firstCommitMatching(ctx context.Context, commits []Commit, ob
 }
 
 // backlog has the earlier commits that a lagging delivery tool may have applied after the change was
-// committed, or since the first poll.
+// committed, or since the first poll:
+//
+//	10:00  Commit A is pushed, and Flux fetches it.
+//	10:01  The awaited commit B is pushed.
+//	10:03  Flux applies A.
+//
+// That write is newer than B, and has other values. Without the backlog, it would look like a later push.
 type backlog struct {
 	commits []Commit
 	// whyIncomplete is set if there may be more such commits, or one cannot be rendered.

@@ -10,16 +10,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
-// An edit that has arrived in the cluster can be lost again: to a later push, or to a rollback, which
-// leaves the cluster different from git. This file tells them apart. An observation is the state of the
-// edited fields in one poll, and "the tool" is what delivers the object, such as Flux, Argo CD or Helm.
+// An edit that has arrived in the cluster can be lost again:
+//
+//	10:00  Helm gives a pool the new image, and a poll sees it.
+//	10:05  The pool has the old image again.
+//
+// If a later commit restores that image, the change was overtaken, and wait goes on. If none does, Helm has
+// rolled the release back. The cluster then differs from git, so a healthy pool is no success. This file
+// tells the two apart. "The tool" is what delivers the object, such as Flux, Argo CD or Helm.
 
 // compareLostValues handles an object that had all of its new values, and no longer has.
 func (p *poll) compareLostValues(ctx context.Context, current observation) error {
 	e := current.edit
 	progress := p.follower.progressOf(e)
 	last := progress.lastSeen
-	if slices.Equal(current.values, last.values) {
+	if current.hasSameValuesAs(last) {
 		return nil // an earlier poll has already classified these values
 	}
 
@@ -157,8 +162,8 @@ func toolCanRollBack(live *model.Object) bool {
 
 // lostByHand reports whether a person wrote a field that lacks its new value.
 func (obs observation) lostByHand() bool {
-	for i, f := range obs.edit.fields {
-		if obs.states[i] != hasNewValue && f.setByHand(obs.live) {
+	for _, f := range obs.fields {
+		if f.state != hasNewValue && f.setByHand(obs.live) {
 			return true
 		}
 	}
@@ -168,8 +173,8 @@ func (obs observation) lostByHand() bool {
 // lostWithoutTool reports whether somebody other than the delivery tool has removed a new value since
 // the last observation.
 func (obs observation) lostWithoutTool(last observation) bool {
-	for i, f := range obs.edit.fields {
-		if obs.states[i] != hasNewValue && !f.writtenByDelivery(obs.live, last.live) {
+	for _, f := range obs.fields {
+		if f.state != hasNewValue && !f.writtenByDelivery(obs.live, last.live) {
 			return true
 		}
 	}
@@ -179,8 +184,8 @@ func (obs observation) lostWithoutTool(last observation) bool {
 // restoredWithoutTool reports whether somebody other than the delivery tool gave a field its old value.
 // Replicas do not count.
 func (obs observation) restoredWithoutTool(last observation) bool {
-	for i, f := range obs.edit.fields {
-		if obs.states[i] == hasOldValue && !f.isReplicas() && !f.writtenByDelivery(obs.live, last.live) {
+	for _, f := range obs.fields {
+		if f.state == hasOldValue && !f.isReplicas() && !f.writtenByDelivery(obs.live, last.live) {
 			return true
 		}
 	}
@@ -198,9 +203,9 @@ func (obs observation) scaledByAutoscaler() bool {
 		if manager.Role == ownership.Applier || manager.CanRollBack() {
 			continue
 		}
-		for i, f := range obs.edit.fields {
+		for _, f := range obs.fields {
 			owned, _ := f.ownershipIn(manager.Fields, obs.live)
-			if obs.states[i] != hasNewValue && owned.Owned() {
+			if f.state != hasNewValue && owned.Owned() {
 				return true
 			}
 		}
@@ -209,8 +214,8 @@ func (obs observation) scaledByAutoscaler() bool {
 }
 
 func (obs observation) lostOnlyReplicas() bool {
-	for i, f := range obs.edit.fields {
-		if obs.states[i] != hasNewValue && !f.isReplicas() {
+	for _, f := range obs.fields {
+		if f.state != hasNewValue && !f.isReplicas() {
 			return false
 		}
 	}

@@ -7,8 +7,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// One refused object can keep a whole sync from happening. The change that repairs it then also
-// delivers what the commits before it did to other pools.
+// One refused object can keep a whole sync from happening:
+//
+//	Commit A  is applied.
+//	Commit B  edits the pools web and gpu. The edit of web is refused, so neither is applied.
+//	Commit C  repairs web, and is the awaited change. Its base is B.
+//
+// The sync of C also rolls gpu. That web still has the values of A shows where the cluster is, so the
+// caller makes a second plan with A as the base, and extends the first by it.
 
 // ClusterCommit finds the commit before the base that the first poll shows the cluster to be at. It
 // goes back through the history until every edited object has matched a commit. It finds none if the
@@ -48,7 +54,7 @@ func (f *Follower) isBeforeBase(e *edit) bool {
 		return true
 	}
 	first := f.progressOf(e).firstSeen
-	return slices.Contains(first.states, hasOtherValue) && !first.lostByHand()
+	return first.anyField(hasOtherValue) && !first.lostByHand()
 }
 
 func (f *Follower) wasAbsent(e *edit) bool {

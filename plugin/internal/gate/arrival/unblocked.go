@@ -15,7 +15,12 @@ import (
 )
 
 // A verdict assumes that the base is applied and rolled out. If the base was refused, or its rollout
-// hangs, an edit that rolls nothing can start or unblock a rollout. This file finds those pools.
+// hangs, an edit that rolls nothing can start or unblock a rollout:
+//
+//	Monday   A pool gets a new template, whose machines need a Secret that does not exist.
+//	Tuesday  The awaited change adds only that Secret. The verdict is that the pool does not roll.
+//
+// The user expects wait to follow the rollout that now goes on. This file finds those pools.
 
 // nonRollingPool is a pool that, by its verdict, the change does not roll.
 type nonRollingPool struct {
