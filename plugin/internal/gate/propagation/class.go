@@ -38,8 +38,8 @@ type class struct {
 func (c *class) unobservedDelay() Delay { return unobservedDelay(c.object) }
 
 // readClasses fetches the ClusterClasses of the pools' Clusters, and their templates.
-func (t *trace) readClasses(ctx context.Context, members []topologyPool) (map[model.Reference]*class, error) {
-	refs := lists.Distinct(lists.Map(members, func(m topologyPool) model.Reference { return model.ClassOf(m.cluster) }))
+func (t *trace) readClasses(ctx context.Context, topologyPools []topologyPool) (map[model.Reference]*class, error) {
+	refs := lists.Distinct(lists.Map(topologyPools, func(m topologyPool) model.Reference { return model.ClassOf(m.cluster) }))
 	if err := t.fetch(ctx, refs); err != nil {
 		return nil, err
 	}
@@ -89,22 +89,22 @@ func (t *trace) newClass(name model.Reference, templates []model.Reference) *cla
 			editedAt = t.editedAt(o)
 		} else if c.whyNotComputable == "" {
 			c.whyNotComputable = fmt.Sprintf("%s %s cannot be read", ref.Kind, ref.Name)
-			t.Notes = append(t.Notes, fmt.Sprintf("%s, so wait allows %s for an edit of that object to reach the pools; if the object exists, grant the role in gitops/rbac/wait.yaml", c.whyNotComputable, topologyGracePeriod))
+			t.result.Notes = append(t.result.Notes, fmt.Sprintf("%s, so wait allows %s for an edit of that object to reach the pools; if the object exists, grant the role in gitops/rbac/wait.yaml", c.whyNotComputable, topologyGracePeriod))
 		}
 		if editedAt.After(c.editedAt) {
 			c.editedAt = editedAt
 		}
-		c.version += t.firstSeen[ref].version + " "
+		c.version += t.tracer.firstSeen[ref].version + " "
 	}
 	return c
 }
 
 // unreadSince returns when an unreadable object was first requested. It may have been edited just before.
 func (t *trace) unreadSince(ref model.Reference) time.Time {
-	if _, known := t.firstSeen[ref]; !known {
-		t.firstSeen[ref] = firstRead{at: t.Now}
+	if _, known := t.tracer.firstSeen[ref]; !known {
+		t.tracer.firstSeen[ref] = firstRead{at: t.input.Now}
 	}
-	return t.firstSeen[ref].at
+	return t.tracer.firstSeen[ref].at
 }
 
 // generate computes the objects that the topology controller generates for a Cluster, or says why

@@ -54,7 +54,7 @@ func (t *trace) traceClusterPools(ctx context.Context, list []Pool) error {
 	}
 	var topologyPools []topologyPool
 	for _, p := range list {
-		t.hadPools[clusterOf(p)] = true
+		t.tracer.hadPools[clusterOf(p)] = true
 		if isDeleting(p.Object) {
 			continue
 		}
@@ -106,7 +106,7 @@ func (t *trace) ownEditDelay(p Pool) Delay {
 		unfinished = newDelay(Underway, p.Object, "NotReconciled", "its controller has not finished reconciling generation %d", generation(p.Object))
 	}
 	d := firstDelay(unobservedDelay(p.Object), unfinished, t.instanceGroupDelay(p))
-	if poolspec.PauseOf(p.Object, t.find(clusterOf(p)), t.Now).Active() {
+	if poolspec.PauseOf(p.Object, t.find(clusterOf(p)), t.input.Now).Active() {
 		return whilePaused(d)
 	}
 	return d
@@ -181,22 +181,22 @@ type entryKey struct{ kind, namespace, cluster, entry string }
 
 // traceMissingPools records a delay for each Cluster that may still create a pool.
 func (t *trace) traceMissingPools(ctx context.Context) error {
-	if err := t.fetchMissing(ctx, lists.Map(t.FullySelected, controlPlaneOf)); err != nil {
+	if err := t.fetchMissing(ctx, lists.Map(t.input.FullySelected, controlPlaneOf)); err != nil {
 		return err
 	}
 	exists := map[entryKey]bool{}
 	for _, l := range workerLists {
-		for _, o := range t.Snapshot.List(l.kind, "") {
+		for _, o := range t.input.Snapshot.List(l.kind, "") {
 			entry, _ := o.Label(l.label)
 			exists[entryKey{o.Kind, o.Namespace, o.Get("spec", "clusterName").Text(), entry}] = true
 		}
 	}
-	for _, cluster := range t.PartlySelected {
+	for _, cluster := range t.input.PartlySelected {
 		if d := topologyDelay(cluster); hasTopology(cluster) && d.Stage == Unseen {
-			t.Clusters[cluster.Reference()] = d
+			t.result.Clusters[cluster.Reference()] = d
 		}
 	}
-	for _, cluster := range t.FullySelected {
+	for _, cluster := range t.input.FullySelected {
 		d := t.missingPoolDelay(cluster, exists)
 		if d.Stage == Arrived {
 			continue
@@ -204,7 +204,7 @@ func (t *trace) traceMissingPools(ctx context.Context) error {
 		if hasTopology(cluster) {
 			d = firstDelay(topologyDelay(cluster), d)
 		}
-		t.Clusters[cluster.Reference()] = d
+		t.result.Clusters[cluster.Reference()] = d
 	}
 	return nil
 }
@@ -215,7 +215,7 @@ func controlPlaneOf(cluster *model.Object) model.Reference {
 
 // missingPoolDelay names the first pool that a Cluster asks for and does not have.
 func (t *trace) missingPoolDelay(cluster *model.Object, exists map[entryKey]bool) Delay {
-	awaitsFirstPool := t.NeedsPool && !t.hadPools[cluster.Reference()]
+	awaitsFirstPool := t.input.NeedsPool && !t.tracer.hadPools[cluster.Reference()]
 	controlPlane := controlPlaneOf(cluster)
 	controlPlaneAbsent := controlPlane.Name != "" && t.find(controlPlane) == nil
 	switch {
@@ -223,7 +223,7 @@ func (t *trace) missingPoolDelay(cluster *model.Object, exists map[entryKey]bool
 		return newDelay(Underway, cluster, "NotDeleted", "it has no pools, and is being deleted")
 	case isDeleting(cluster):
 		return Delay{}
-	case controlPlaneAbsent && !t.Snapshot.Complete(controlPlane.GroupKind, controlPlane.Namespace):
+	case controlPlaneAbsent && !t.input.Snapshot.Complete(controlPlane.GroupKind, controlPlane.Namespace):
 		return newDelay(Underway, cluster, "NotServed", "its control plane is a %s, a kind that is not served or cannot be read", controlPlane.Kind)
 	case controlPlaneAbsent, controlPlane.Name == "" && hasTopology(cluster):
 		return newDelay(Underway, cluster, "NotCreated", "its control plane is not created yet")

@@ -16,6 +16,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// The topology controller does not record which version of a ClusterClass it has applied to a pool:
+//
+//	10:00:00  A ClusterClass gets another machine template.
+//	10:00:05  A MachineDeployment of that class is unchanged, and looks healthy and up to date.
+//	10:00:40  The controller gets to its Cluster, and the rollout begins.
+//
+// So after a recent edit, this file computes what the controller will write, and waits until the pool has it.
+
 // comparison is the result of comparing a live pool with what its ClusterClass and Cluster generate.
 type comparison struct {
 	// inputsVersion changes with every edit of the class, its templates or the Cluster.
@@ -36,8 +44,8 @@ type candidate struct {
 
 // compareWithClasses finds the pools that the topology controller has yet to write. It generates their
 // objects with Cluster API's own code (package engine), and compares those with the live ones.
-func (t *trace) compareWithClasses(ctx context.Context, members []topologyPool, classes map[model.Reference]*class) (map[model.Reference]Delay, error) {
-	candidates := t.candidates(members, classes)
+func (t *trace) compareWithClasses(ctx context.Context, topologyPools []topologyPool, classes map[model.Reference]*class) (map[model.Reference]Delay, error) {
+	candidates := t.candidates(topologyPools, classes)
 	if err := t.fetch(ctx, lists.FlatMap(candidates, func(c candidate) []model.Reference { return templatesOf(c.Object) })); err != nil {
 		return nil, err
 	}
@@ -51,7 +59,7 @@ func (t *trace) compareWithClasses(ctx context.Context, members []topologyPool, 
 					result = t.comparePool(c.topologyPool, desired)
 				}
 				result.inputsVersion = c.inputsVersion
-				t.compared[c.Reference()] = result
+				t.tracer.compared[c.Reference()] = result
 				out[c.Reference()] = t.delayOf(c, result)
 			}
 		}
@@ -61,9 +69,9 @@ func (t *trace) compareWithClasses(ctx context.Context, members []topologyPool, 
 
 // candidates selects the pools to compare: those whose inputs were edited recently or whose topology is
 // paused, unless they already compared as equal.
-func (t *trace) candidates(members []topologyPool, classes map[model.Reference]*class) []candidate {
+func (t *trace) candidates(topologyPools []topologyPool, classes map[model.Reference]*class) []candidate {
 	var out []candidate
-	for _, m := range members {
+	for _, m := range topologyPools {
 		c := candidate{topologyPool: m, class: classes[model.ClassOf(m.cluster)]}
 		c.editedAt = c.class.editedAt
 		c.inputsVersion = fmt.Sprint(c.class.version, generation(m.cluster))
@@ -71,25 +79,25 @@ func (t *trace) candidates(members []topologyPool, classes map[model.Reference]*
 		if condition, _ := topologyCondition(m.cluster); condition.ObservedGeneration == 0 {
 			c.editedAt = slices.MaxFunc([]time.Time{c.editedAt, t.editedAt(m.cluster)}, time.Time.Compare)
 		}
-		lastComparison := t.compared[m.Reference()]
+		lastComparison := t.tracer.compared[m.Reference()]
 		switch {
 		case lastComparison.inputsVersion == c.inputsVersion && lastComparison.equal(): // already equal
-		case t.Now.Sub(c.editedAt) < backlogTimeout, poolspec.TopologyPause(m.cluster).Active():
+		case t.input.Now.Sub(c.editedAt) < backlogTimeout, poolspec.TopologyPause(m.cluster).Active():
 			out = append(out, c)
 		case lastComparison.differingField != "":
-			t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s still differs from its ClusterClass in %s, but wait has stopped waiting for that field", c.Kind, c.Namespace, c.Name, lastComparison.differingField))
+			t.result.Notes = append(t.result.Notes, fmt.Sprintf("%s %s/%s still differs from its ClusterClass in %s, but wait has stopped waiting for that field", c.Kind, c.Namespace, c.Name, lastComparison.differingField))
 		}
 	}
 	return out
 }
 
 func (t *trace) delayOf(c candidate, result comparison) Delay {
-	justEdited := t.Now.Sub(c.editedAt) < topologyGracePeriod
+	justEdited := t.input.Now.Sub(c.editedAt) < topologyGracePeriod
 	switch {
 	case poolspec.TopologyPause(c.cluster).Active() && result.differingField != "":
 		return newDelay(Paused, c.cluster, "Paused", "the Cluster is paused, so the topology controller has not written %s yet", result.differingField)
 	case poolspec.TopologyPause(c.cluster).Active() && result.whyIncomplete != "":
-		t.Notes = append(t.Notes, fmt.Sprintf("Cluster %s/%s is paused and %s, so a pending edit of its topology may be missed", c.Namespace, c.cluster.Name, result.whyIncomplete))
+		t.result.Notes = append(t.result.Notes, fmt.Sprintf("Cluster %s/%s is paused and %s, so a pending edit of its topology may be missed", c.Namespace, c.cluster.Name, result.whyIncomplete))
 	case result.differingField != "":
 		return newDelay(Unseen, c.cluster, "ClassNotApplied", "the topology controller has not written %s yet", result.differingField)
 	case result.whyIncomplete != "" && justEdited:

@@ -19,13 +19,13 @@ var validationConditions = []string{"ValidConfiguration", "SupportedHostedCluste
 // hostedClusterDelay says why an edit of a NodePool's HostedCluster has not reached the pool. The edit
 // also passes through the HostedControlPlane, whose operator writes part of the nodes' configuration.
 func (t *trace) hostedClusterDelay(p Pool) Delay {
-	hc, ok := t.Snapshot.Get(nodepool.HostedClusterKind, p.Namespace, p.Cluster)
+	hc, ok := t.input.Snapshot.Get(nodepool.HostedClusterKind, p.Namespace, p.Cluster)
 	if !ok || isDeleting(hc) {
 		return Delay{}
 	}
-	controlPlane, _ := t.Snapshot.Get(hostedControlPlaneKind, nodepool.ControlPlaneNamespace(p.Namespace, p.Cluster), p.Cluster)
+	controlPlane, _ := t.input.Snapshot.Get(hostedControlPlaneKind, nodepool.ControlPlaneNamespace(p.Namespace, p.Cluster), p.Cluster)
 	if d := firstDelay(unobservedDelay(hc), refusalDelay(hc), hostedReconcileDelay(hc), unobservedDelay(controlPlane), upgradeDelay(hc)); d.Stage != Arrived {
-		t.lastBusy[hc.Reference()] = t.Now
+		t.tracer.lastBusy[hc.Reference()] = t.input.Now
 		return d
 	}
 	if generation(hc) <= 1 {
@@ -33,7 +33,7 @@ func (t *trace) hostedClusterDelay(p Pool) Delay {
 	}
 	// The grace period starts only when the operator has finished with the HostedCluster, however long that took.
 	since := t.editedAt(hc)
-	if busy := t.lastBusy[hc.Reference()]; busy.After(since) {
+	if busy := t.tracer.lastBusy[hc.Reference()]; busy.After(since) {
 		since = busy
 	}
 	return t.operatorGraceDelay(hc, since)

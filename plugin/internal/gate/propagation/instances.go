@@ -13,7 +13,12 @@ import (
 
 // The cloud replaces the instances of the group behind a MachinePool, such as an AWSMachinePool.
 // Most providers record neither the observed generation nor the progress, and the pool looks
-// healthy between two replacements. Only the list of instances shows what happens.
+// healthy between two replacements. Only the list of instances shows what happens:
+//
+//	spec.providerIDList  Conclusion
+//	a, b                 The group was just edited. The provider gets providerGracePeriod to begin.
+//	b, c                 It is replacing instances, and gets instanceTimeout for the next one.
+//	c, d                 No original instance is left, so the edit has arrived.
 const (
 	// providerGracePeriod is how long a provider gets to begin after an edit.
 	providerGracePeriod = 2 * time.Minute
@@ -47,20 +52,20 @@ func newRefresh(group *model.Object, instances []string, now time.Time) *instanc
 
 // joinRefresh starts to track a group whose last edit was before the first poll.
 func (t *trace) joinRefresh(group *model.Object, instances []string) *instanceRefresh {
-	r := newRefresh(group, instances, t.Now)
+	r := newRefresh(group, instances, t.input.Now)
 
 	// A change after the longest possible refresh comes from an autoscaler or a repair.
 	listed := instancesListedAt(group)
 	longest := providerGracePeriod + time.Duration(len(instances))*instanceTimeout
 	if !listed.IsZero() && !listed.Before(r.serverEditTime) && listed.Sub(r.serverEditTime) < longest {
 		r.joinedLate = true
-		r.changedAt = earlier(listed, t.Now)
+		r.changedAt = earlier(listed, t.input.Now)
 		return r
 	}
 
 	// The grace period is already over, so no delay will mention this assumption.
-	if age := t.Now.Sub(r.editedAt); age >= providerGracePeriod && age < instanceTimeout {
-		t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s: no instance was replaced within %s of its edit, so it is assumed that none will be",
+	if age := t.input.Now.Sub(r.editedAt); age >= providerGracePeriod && age < instanceTimeout {
+		t.result.Notes = append(t.result.Notes, fmt.Sprintf("%s %s/%s: no instance was replaced within %s of its edit, so it is assumed that none will be",
 			group.Kind, group.Namespace, group.Name, providerGracePeriod))
 	}
 	return r
@@ -84,7 +89,7 @@ func (r *instanceRefresh) observe(instances []string, now time.Time) {
 	r.changedAt = now
 
 	if countIn(instances, previous) == len(instances) {
-		return
+		return // Instances were only removed.
 	}
 	if !r.addedAt.IsZero() {
 		r.longestInterval = max(r.longestInterval, now.Sub(r.addedAt))
@@ -125,36 +130,39 @@ func (t *trace) instanceGroupDelay(p Pool) Delay {
 		return Delay{}
 	}
 	instances := lists.SortedUnique(lists.Map(group.Get("spec", "providerIDList").Items(), model.Value.Text))
-	r := t.refreshes[group.Reference()]
+	r := t.tracer.refreshes[group.Reference()]
 	switch {
 	case r == nil:
 		r = t.joinRefresh(group, instances)
 	case !r.serverEditTime.Equal(groupEditedAt(group)):
-		r = newRefresh(group, r.latest, t.Now)
+		r = newRefresh(group, r.latest, t.input.Now)
 	}
-	t.refreshes[group.Reference()] = r
-	r.observe(instances, t.Now)
+	t.tracer.refreshes[group.Reference()] = r
+	r.observe(instances, t.input.Now)
 	return t.refreshDelay(group, r)
 }
 
 func (t *trace) refreshDelay(group *model.Object, r *instanceRefresh) Delay {
 	remaining := countIn(r.latest, r.original)
-	replacing := remaining < len(r.original) && remaining < len(r.latest)
+	lostOriginal, gainedNew := remaining < len(r.original), remaining < len(r.latest)
+	replacing := lostOriginal && gainedNew // One without the other is only scaling.
 	if replacing && remaining == 0 {
 		return Delay{}
 	}
-	if !replacing && t.Now.Sub(r.editedAt) < providerGracePeriod {
+	if !replacing && t.input.Now.Sub(r.editedAt) < providerGracePeriod {
 		return timedDelay(providerGracePeriod, group, "it was just edited; waiting up to %s for the provider to start replacing instances", providerGracePeriod)
 	}
 
 	timeout := r.nextInstanceTimeout(remaining)
-	if !replacing && !r.joinedLate || t.Now.Sub(r.changedAt) >= timeout {
+	neverBegan := !replacing && !r.joinedLate
+	hasStopped := t.input.Now.Sub(r.changedAt) >= timeout
+	if neverBegan || hasStopped {
 		return Delay{}
 	}
 	d := timedDelay(timeout, group, "%d of %d instances are from before the edit; waiting up to %s for the provider to replace the next instance", remaining, len(r.latest), timeout)
 	if r.joinedLate {
 		d.Message = fmt.Sprintf("up to %d of %d instances may still be replaced; waiting up to %s for the provider to replace the next instance", remaining, len(r.latest), timeout)
-		t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s: it is unknown which instances are older than the edit, because the instances changed between the edit and the start of this command",
+		t.result.Notes = append(t.result.Notes, fmt.Sprintf("%s %s/%s: it is unknown which instances are older than the edit, because the instances changed between the edit and the start of this command",
 			group.Kind, group.Namespace, group.Name))
 	}
 	d.Stage = Underway

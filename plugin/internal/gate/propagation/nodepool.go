@@ -23,7 +23,7 @@ func (t *trace) traceNodePools(ctx context.Context, list []Pool) error {
 	for _, p := range list {
 		switch {
 		case isDeleting(p.Object):
-		case poolspec.PauseOf(p.Object, nil, t.Now).Active(): // the reconcile of a paused pool never finishes
+		case poolspec.PauseOf(p.Object, nil, t.input.Now).Active(): // the reconcile of a paused pool never finishes
 			t.record(p, whilePaused(firstDelay(unobservedDelay(p.Object), updateDelay(p), t.hostedClusterDelay(p), t.configMapDelay(p))))
 		default:
 			t.record(p, unobservedDelay(p.Object), t.hostedClusterDelay(p), t.configMapDelay(p), reconcileDelay(p))
@@ -55,7 +55,7 @@ func (t *trace) configMapDelay(p Pool) Delay {
 
 // operatorGraceDelay returns a delay until operatorGracePeriod has passed since the edit of an object.
 func (t *trace) operatorGraceDelay(o *model.Object, editedAt time.Time) Delay {
-	if t.Now.Sub(editedAt) >= operatorGracePeriod {
+	if t.input.Now.Sub(editedAt) >= operatorGracePeriod {
 		return Delay{}
 	}
 	return timedDelay(operatorGracePeriod, o, "it was just edited; waiting up to %s for the HyperShift operator to start a rollout", operatorGracePeriod)

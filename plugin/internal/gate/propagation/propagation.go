@@ -103,9 +103,11 @@ type firstRead struct {
 
 // trace is the state of one call of Trace.
 type trace struct {
-	*Tracer
-	Input
-	Result
+	// tracer has what earlier polls showed.
+	tracer *Tracer
+	input  Input
+	result Result
+	// fetched has the objects that were requested by name. It has nil for one that is absent or forbidden.
 	fetched  map[model.Reference]*model.Object
 	versions map[model.GroupKind]string
 }
@@ -119,8 +121,8 @@ func (t *Tracer) Trace(ctx context.Context, in Input) (Result, error) {
 		t.refreshes = map[model.Reference]*instanceRefresh{}
 		t.hadPools = map[model.Reference]bool{}
 	}
-	tr := &trace{Tracer: t, Input: in, fetched: map[model.Reference]*model.Object{}, versions: map[model.GroupKind]string{}}
-	tr.Result = Result{Pools: map[model.Reference]Delay{}, Clusters: map[model.Reference]Delay{}}
+	tr := &trace{tracer: t, input: in, fetched: map[model.Reference]*model.Object{}, versions: map[model.GroupKind]string{}}
+	tr.result = Result{Pools: map[model.Reference]Delay{}, Clusters: map[model.Reference]Delay{}}
 
 	var nodePools, clusterAPIPools []Pool
 	for _, p := range in.Pools {
@@ -140,8 +142,8 @@ func (t *Tracer) Trace(ctx context.Context, in Input) (Result, error) {
 	if err := tr.traceMissingPools(ctx); err != nil {
 		return Result{}, err
 	}
-	tr.Inputs = tr.inputs()
-	return tr.Result, nil
+	tr.result.Inputs = tr.inputs()
+	return tr.result, nil
 }
 
 // inputs are the pools' Clusters and HostedClusters, and what was fetched.
@@ -150,12 +152,12 @@ func (t *trace) inputs() []*model.Object {
 	for _, o := range t.fetched {
 		found[o] = true
 	}
-	for _, p := range t.Input.Pools {
+	for _, p := range t.input.Pools {
 		kind := pools.ClusterKind
 		if p.GroupKind() == nodepool.NodePoolKind {
 			kind = nodepool.HostedClusterKind
 		}
-		owner, _ := t.Snapshot.Get(kind, p.Namespace, p.Cluster)
+		owner, _ := t.input.Snapshot.Get(kind, p.Namespace, p.Cluster)
 		found[owner] = true
 	}
 	delete(found, nil)
@@ -167,7 +169,7 @@ func (t *trace) inputs() []*model.Object {
 // record stores the first non-zero delay. Pass them in the order in which an edit travels.
 func (t *trace) record(p Pool, delays ...Delay) {
 	if d := firstDelay(delays...); d.Stage != Arrived {
-		t.Result.Pools[p.Reference()] = d
+		t.result.Pools[p.Reference()] = d
 	}
 }
 
@@ -192,7 +194,7 @@ func (t *trace) fetch(ctx context.Context, refs []model.Reference) error {
 	if len(wanted) == 0 {
 		return nil
 	}
-	found, err := t.Fetch(ctx, wanted, t.versions)
+	found, err := t.input.Fetch(ctx, wanted, t.versions)
 	if err != nil {
 		return err
 	}
@@ -204,7 +206,7 @@ func (t *trace) fetch(ctx context.Context, refs []model.Reference) error {
 
 // find returns an object from the snapshot or from those fetched, or nil.
 func (t *trace) find(ref model.Reference) *model.Object {
-	if o, ok := t.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
+	if o, ok := t.input.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
 		return o
 	}
 	return t.fetched[ref]
@@ -260,15 +262,16 @@ func (t *trace) editedAt(o *model.Object) time.Time {
 	if generation(o) == 0 {
 		version += o.Get("metadata", "resourceVersion").Text()
 	}
-	seen := t.firstSeen[o.Reference()]
+	seen := t.tracer.firstSeen[o.Reference()]
 	if seen.version != version {
-		seen = firstRead{version, t.Now}
-		t.firstSeen[o.Reference()] = seen
+		seen = firstRead{version, t.input.Now}
+		t.tracer.firstSeen[o.Reference()] = seen
 	}
 	at := o.Get("metadata", "creationTimestamp").Time()
 	if generation(o) != 1 {
 		at = lastWrite(o, at)
 	}
+	// An edit cannot be later than the poll that first showed it, whatever the server's timestamps say.
 	if at.After(seen.at) {
 		return seen.at
 	}
