@@ -15,20 +15,20 @@ var (
 	kustomizationKind = model.GroupKind{Group: wellknown.FluxKustomizeGroup, Kind: "Kustomization"}
 	releaseKind       = model.GroupKind{Group: wellknown.FluxHelmGroup, Kind: "HelmRelease"}
 	chartKind         = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "HelmChart"}
-	repositoryKind    = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "GitRepository"}
-	artifactKind      = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "OCIRepository"}
+	gitRepositoryKind = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "GitRepository"}
+	ociRepositoryKind = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: "OCIRepository"}
 )
 
 // Kinds returns the kinds that Check reads, by the name of their resource.
 func Kinds() map[string]model.GroupKind {
 	return map[string]model.GroupKind{
 		"kustomizations": kustomizationKind, "helmreleases": releaseKind, "helmcharts": chartKind,
-		"gitrepositories": repositoryKind, "ocirepositories": artifactKind, "applications": applicationKind,
+		"gitrepositories": gitRepositoryKind, "ocirepositories": ociRepositoryKind, "applications": applicationKind,
 	}
 }
 
 // IsOptionalKind reports whether Check can do without a kind. The RBAC role of earlier releases cannot read it.
-func IsOptionalKind(kind model.GroupKind) bool { return kind == artifactKind }
+func IsOptionalKind(kind model.GroupKind) bool { return kind == ociRepositoryKind }
 
 // fluxOwners reads the labels that Flux puts on what it applies.
 func fluxOwners(o *model.Object) []model.Reference {
@@ -76,7 +76,7 @@ func AttemptedID(units *model.Snapshot, o *model.Object) string {
 
 // originOf is the commit from which an OCI artifact was built, "" if none is known.
 func originOf(units *model.Snapshot, revision string) string {
-	for _, repository := range units.List(artifactKind, "") {
+	for _, repository := range units.List(ociRepositoryKind, "") {
 		if artifact := repository.Get("status", "artifact"); artifact.Get("revision").Text() == revision {
 			return idOf(artifact.Get("metadata", originRevision).Text())
 		}
@@ -153,12 +153,11 @@ func (s *source) readSourceObject(o *model.Object) {
 	for _, field := range []string{"commit", "digest", "name", "semver", "tag", "branch"} { // in Flux's order of precedence
 		if text := ref.Get(field).Text(); text != "" {
 			s.ref = refOf(text)
-			s.pinned = field == "commit" || field == "digest" || field != "branch" && fixedRef.MatchString(text)
-			s.pinned = s.pinned || field == "tag" && o.GroupKind() == repositoryKind // unlike an OCI tag, a git tag does not move
+			s.pinned = isPinnedRef(o.GroupKind(), field, text)
 			break
 		}
 	}
-	if o.GroupKind() == artifactKind {
+	if o.GroupKind() == ociRepositoryKind {
 		s.lacksCommitID = !artifact.Get("metadata", originRevision).Exists() && artifact.Exists()
 		if origin := artifact.Get("metadata", "org.opencontainers.image.source").Text(); origin != "" {
 			s.repository, s.ref = repositoryOf(origin), "the artifact "+s.repository+":"+cmp.Or(s.ref, "latest")
@@ -175,6 +174,19 @@ func (s *source) readSourceObject(o *model.Object) {
 	case ready.False():
 		s.whyBusy = displayName(s.object) + " is not ready: " + ready.Summary()
 	}
+}
+
+// isPinnedRef reports whether a field of a source's spec.ref always gives the same content.
+func isPinnedRef(kind model.GroupKind, field, value string) bool {
+	switch {
+	case field == "commit", field == "digest":
+		return true
+	case field == "branch":
+		return false
+	case field == "tag" && kind == gitRepositoryKind:
+		return true // unlike an OCI tag, a git tag does not move
+	}
+	return fixedRef.MatchString(value)
 }
 
 func failureSummary(c conditions.Condition) string {
@@ -248,14 +260,10 @@ func newReleaseUnit(s *model.Snapshot, o *model.Object) *unit {
 	status := o.Get("status")
 	ready := conditions.Of(o).Get("Ready")
 	var outdated bool
-	if ref := o.Get("spec", "chartRef"); ref.Get("kind").Text() == artifactKind.Kind {
+	if ref := o.Get("spec", "chartRef"); ref.Get("kind").Text() == ociRepositoryKind.Kind {
 		outdated = u.addArtifact(s, ref)
 	} else {
-		name := model.Reference{GroupKind: chartKind}
-		name.Namespace, name.Name, _ = strings.Cut(status.Get("helmChart").Text(), "/")
-		if ref.Get("kind").Text() == chartKind.Kind {
-			name.Namespace, name.Name = cmp.Or(ref.Get("namespace").Text(), o.Namespace), ref.Get("name").Text()
-		}
+		name := helmChartOf(o)
 		built, found := s.Get(chartKind, name.Namespace, name.Name)
 		outdated = found && built.Get("status", "artifact", "revision").Text() != status.Get("lastAttemptedRevision").Text()
 		u.upstreamObjects = append(u.upstreamObjects, name)
@@ -272,6 +280,24 @@ func newReleaseUnit(s *model.Snapshot, o *model.Object) *unit {
 	return u
 }
 
+// helmChartOf names the HelmChart that a release refers to, or else the one that Flux generated for it.
+func helmChartOf(release *model.Object) model.Reference {
+	if ref := release.Get("spec", "chartRef"); ref.Get("kind").Text() == chartKind.Kind {
+		return model.Reference{GroupKind: chartKind, Namespace: cmp.Or(ref.Get("namespace").Text(), release.Namespace), Name: ref.Get("name").Text()}
+	}
+	namespace, name, _ := strings.Cut(release.Get("status", "helmChart").Text(), "/")
+	return model.Reference{GroupKind: chartKind, Namespace: namespace, Name: name}
+}
+
+// hasAttemptedDigest reports whether the last attempt of a release used an OCI digest. If the status has
+// no digest, its revision is the chart's version plus the first 12 digits of one.
+func hasAttemptedDigest(status model.Value, id string) bool {
+	if idOf(status.Get("lastAttemptedRevisionDigest").Text()) == id {
+		return true
+	}
+	return strings.HasSuffix(status.Get("lastAttemptedRevision").Text(), "+"+id[:min(len(id), 12)])
+}
+
 // addArtifact gives a release its OCIRepository, and reports whether it has installed another digest.
 func (u *unit) addArtifact(all *model.Snapshot, ref model.Value) (outdated bool) {
 	s := u.addSource(all, ref)
@@ -279,9 +305,7 @@ func (u *unit) addArtifact(all *model.Snapshot, ref model.Value) (outdated bool)
 	if s.latestRevision == "" {
 		return false
 	}
-	// If the status has no digest, its revision is the chart's version plus the first 12 digits of one.
-	id, status := idOf(s.latestRevision), u.Get("status")
-	if idOf(status.Get("lastAttemptedRevisionDigest").Text()) != id && !strings.HasSuffix(status.Get("lastAttemptedRevision").Text(), "+"+id[:min(len(id), 12)]) {
+	if !hasAttemptedDigest(u.Get("status"), idOf(s.latestRevision)) {
 		return true
 	}
 	o, _ := all.Get(s.object.GroupKind, s.object.Namespace, s.object.Name)

@@ -1,10 +1,7 @@
-// Package synced tells whether Flux or Argo CD has applied a commit to some objects, or that
-// their status cannot prove it. A unit is a Kustomization, HelmRelease, HelmChart or Application.
 package synced
 
 import (
 	"errors"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -130,12 +127,12 @@ func (f *Follower) Check(in Input) (Answer, error) {
 		return Answer{}, ErrNotDelivered
 	}
 
-	c := &check{Follower: f, Input: in, graph: g}
-	if len(delivering) == 0 || in.Scope == WantedPoolMissing {
-		c.findUnitsWithCommit(g.units)
-	} else {
-		c.findUnitsWithCommit(delivering)
+	// If a wanted pool does not exist yet, it is unknown which unit will bring it.
+	searched := delivering
+	if in.Scope == WantedPoolMissing {
+		searched = g.units
 	}
+	c := newCheck(f, in, g, searched)
 	if len(c.unitsWithCommit) == 0 {
 		if len(delivering) == 0 {
 			delivering = g.units
@@ -143,6 +140,7 @@ func (f *Follower) Check(in Input) (Answer, error) {
 		return c.answerWithoutCommit(delivering), nil
 	}
 
+	// The delivering units come first, so that one of them gives the reason if states are equal.
 	var worst Answer
 	for _, u := range slices.Concat(delivering, g.units) {
 		var a Answer
@@ -201,139 +199,4 @@ func (f *Follower) hasApplied(s source) bool {
 		return true
 	}
 	return slices.ContainsFunc(s.applied, func(revision string) bool { return f.Commit.matches(revision) || f.laterIDs[idOf(revision)] })
-}
-
-// check is the state of one call of Check.
-type check struct {
-	*Follower
-	Input
-	*graph
-	// unitsWithCommit have applied the commit, from sourcesWithCommit.
-	unitsWithCommit   []*unit
-	sourcesWithCommit []source
-}
-
-func (c *check) findUnitsWithCommit(units []*unit) {
-	for _, u := range units {
-		for _, s := range u.sources {
-			if c.hasApplied(s) {
-				c.unitsWithCommit = append(c.unitsWithCommit, u)
-				c.sourcesWithCommit = append(c.sourcesWithCommit, s)
-			}
-		}
-	}
-}
-
-// answerWithoutCommit is the answer while no unit has applied the commit.
-func (c *check) answerWithoutCommit(delivering []*unit) Answer {
-	var unfetched, withoutCommitID *unit
-	for _, u := range delivering {
-		for _, s := range u.sources {
-			switch {
-			case s.lacksCommitID:
-				withoutCommitID = u
-			case len(s.applied) > 0 && c.relate(s.applied[0]) == Unfetched:
-				unfetched = u
-			default:
-				return Answer{Pending, c.notAppliedMessage(u)}
-			}
-		}
-	}
-	switch {
-	case unfetched != nil:
-		return Answer{Unprovable, c.notAppliedMessage(unfetched) + "; the applied commit may include your commit, but is missing from this clone: run git fetch"}
-	case withoutCommitID != nil:
-		return Answer{Unprovable, withoutCommitID.String() + " applies an artifact that names no commit"}
-	}
-	return Answer{Pending, c.notAppliedMessage(delivering[0])}
-}
-
-// checkDeliveringUnit returns the state of a unit that lies between some source and the objects.
-func (c *check) checkDeliveringUnit(u *unit) Answer {
-	var out Answer
-	for _, s := range u.sources {
-		switch {
-		case c.tracksCommit(s) && !c.hasApplied(s):
-			return Answer{Pending, c.notAppliedMessage(u)}
-		case s.specIsNew:
-			return Answer{Pending, s.whyBusy}
-		case c.hasApplied(s): // nothing to wait for
-		case s.whyBusy != "" && c.commitMayEdit(s):
-			return Answer{Pending, s.whyBusy}
-		case s.unitIsBehind && c.commitMayEdit(s):
-			return Answer{Pending, u.String() + " has not applied " + s.latestRevision + " of " + displayName(s.object) + u.problemSuffix()}
-		case s.unreadable:
-			out = Answer{Unprovable, "the commit may edit " + displayName(s.object) + ", which cannot be read: grant the role in gitops/rbac/wait.yaml"}
-		case c.inCommitRepository(s) && !s.pinned && !c.deliversUnitWithCommit(u):
-			out = Answer{Unprovable, fmt.Sprintf("%s follows %s of the same repository, and it is unknown whether that revision includes %.12s", u, s.refName(), c.Commit)}
-		}
-	}
-	switch {
-	case u.whyBusy != "":
-		return Answer{Pending, u.String() + " " + u.whyBusy}
-	case out.State == Applied && u.whyUnverifiable != "":
-		return Answer{Doubtful, u.String() + " " + u.whyUnverifiable}
-	}
-	return out
-}
-
-// checkOtherUnit returns the state of a unit that has none of the objects yet, and may bring a new pool.
-func (c *check) checkOtherUnit(u *unit) Answer {
-	behind := slices.ContainsFunc(u.sources, func(s source) bool { return c.tracksCommit(s) && !c.hasApplied(s) })
-	isNew := u.awaitsFirstAttempt || u.neverApplied && c.Now.Sub(u.Get("metadata", "creationTimestamp").Time()) < newUnitAge
-	switch {
-	case u.suspended:
-		return Answer{}
-	case isNew && (behind || c.createdFromCommitBranch(u)):
-		return Answer{Pending, u.String() + " is new and not applied yet, and may contain pools" + u.problemSuffix()}
-	case behind && c.Scope == WantedPoolMissing && !u.failed:
-		return Answer{Pending, c.notAppliedMessage(u)}
-	case behind && !u.failed:
-		return Answer{Doubtful, c.notAppliedMessage(u) + "; that commit may add its first pool"}
-	}
-	return Answer{}
-}
-
-// commitMayEdit reports whether the commit can have changed what a source points at.
-func (c *check) commitMayEdit(s source) bool {
-	o, _ := c.snapshot.Get(s.object.GroupKind, s.object.Namespace, s.object.Name)
-	return s.pinned || len(c.appliers(s.object, o)) > 0
-}
-
-// tracksCommit reports whether a source is a branch or tag that is known to have the commit.
-func (c *check) tracksCommit(s source) bool {
-	return slices.ContainsFunc(c.sourcesWithCommit, func(other source) bool { return other.repository == s.repository && other.ref == s.ref })
-}
-
-func (c *check) inCommitRepository(s source) bool {
-	return slices.ContainsFunc(c.sourcesWithCommit, func(other source) bool { return other.repository == s.repository })
-}
-
-// deliversUnitWithCommit reports whether u defines a unit that has the commit. It is then upstream of
-// the commit, and not between it and the objects.
-func (c *check) deliversUnitWithCommit(u *unit) bool {
-	return slices.ContainsFunc(c.unitsWithCommit, func(withCommit *unit) bool { return slices.Contains(c.unitsDelivering(withCommit.Object), u) })
-}
-
-func (c *check) createdFromCommitBranch(u *unit) bool {
-	for _, parent := range c.unitsDelivering(u.Object) {
-		if slices.ContainsFunc(parent.sources, c.tracksCommit) {
-			return true
-		}
-	}
-	return false
-}
-
-func (c *check) notAppliedMessage(u *unit) string {
-	text := fmt.Sprintf("%s has not applied %.12s", u, c.Commit)
-	var latest []string
-	for _, s := range u.sources {
-		if len(s.applied) > 0 {
-			latest = append(latest, s.applied[0])
-		}
-	}
-	if len(latest) > 0 {
-		text += "; it is at " + strings.Join(latest, ", ")
-	}
-	return text + u.problemSuffix()
 }
