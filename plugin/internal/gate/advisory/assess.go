@@ -30,8 +30,9 @@ type Input struct {
 	Parameters nodepool.Parameters
 }
 
-// Assessment is what the changes of controllers do to the pools, according to the advisories (known
-// cases in which an upgrade replaces machines).
+// Assessment is what the changes of controllers do to the pools. An advisory is a known case in which an
+// upgrade replaces machines. For example, upgrading the kubeadm control plane provider from v1.10.8 to
+// v1.11.3 matches one for a control plane that sets timeoutForControlPlane, and upgrading to v1.11.4 does not.
 type Assessment struct{ upgrades []upgrade }
 
 // upgrade is a change with the pools of its controller.
@@ -130,24 +131,26 @@ func (u *upgrade) matchAdvisory(a *provider.Advisory, p *pool) (match, bool) {
 	mayHashRollouts := subject.Unreviewed
 	subject.LeftoverBaseline = mayHashRollouts && p.baseline == unprovenBaseline
 	applies, err := a.AppliesTo(subject)
-	if err == nil && !applies {
+	lacksObjects := err != nil
+	if !lacksObjects && !applies {
 		return match{}, false
 	}
 
 	m := match{Advisory: a, pool: p, rolls: rollout.Unknown}
 	mayDefer := a.ManagementSide && mayHashRollouts
+	neverDefers := p.operator.Value == nodepool.GenerationA
 	m.needsTwoSteps = a.ManagementSide && subject.LeftoverBaseline
 	switch {
 	case mayDefer && p.baseline == currentBaseline:
 		m.rolls = rollout.No
-	case m.needsTwoSteps && p.operator.Value != nodepool.GenerationA:
+	case m.needsTwoSteps && !neverDefers:
 		m.missing = missingHashFormula
-	case err != nil:
+	case lacksObjects:
 		m.missing = missingPoolObjects
 	case u.relevance(a) == ifRunningIsOld:
 		m.missing = missingRunningVersion
 	case a.Effect == provider.Unknown: // the advisory itself does not know
-	case a.ManagementSide && p.operator.Value != nodepool.GenerationA:
+	case a.ManagementSide && !neverDefers:
 		m.missing = missingOperatorGeneration
 	default:
 		m.rolls = rollout.Yes
@@ -166,14 +169,17 @@ func (u *upgrade) effectiveSettings() []string {
 	return names
 }
 
-// advisoriesForUnseenPools returns the advisories that matter although they cannot be matched with a
-// pool. A hosted service keeps none of its pools in git, so that holds for every changed setting. A new
-// release counts only if a later one fixes it, and if the user can choose that one.
+// advisoriesForUnseenPools returns the advisories that must fail the gate although no pool matches them.
+// A hosted service, for example, has its operator in git, but none of its customers' NodePools. A changed
+// setting with an advisory then always counts. A new release counts only if the user can avoid the problem:
+// a later release fixes it, and no distribution dictates the version.
 func (u *upgrade) advisoriesForUnseenPools(inputHasPools bool) []*provider.Advisory {
 	var out []*provider.Advisory
 	for _, a := range u.advisories {
 		isAvoidableRelease := len(a.Fixed) > 0 && !u.isBundled
-		if a.Setting != "" && len(u.pools) == 0 || isAvoidableRelease && !inputHasPools {
+		settingWithoutPools := a.Setting != "" && len(u.pools) == 0
+		releaseWithoutPools := isAvoidableRelease && !inputHasPools
+		if settingWithoutPools || releaseWithoutPools {
 			out = append(out, a)
 		}
 	}

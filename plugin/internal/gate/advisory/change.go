@@ -132,14 +132,16 @@ const (
 
 func (c Change) relevance(a *provider.Advisory) relevance {
 	switch {
+	case a.Setting != "" && slices.Contains(c.editedSettings, a.Setting):
+		return relevant
 	case a.Setting != "":
-		if slices.Contains(c.editedSettings, a.Setting) {
-			return relevant
-		}
-	case c.newBuild == "": // only other settings change
+		return irrelevant
+	case c.newBuild == "": // the advisory is about a build, and only settings change
+		return irrelevant
 	case len(a.To) == 0: // it is about every new build
 		return relevant
-	case !a.Affects(c.To): // it is about other releases
+	case !a.Affects(c.To):
+		return irrelevant
 	case c.From.IsZero():
 		return ifRunningIsOld
 	case a.From.Contains(c.From):

@@ -85,6 +85,8 @@ func (p pair) compare() Change {
 	return c
 }
 
+// compareSameKind compares field by field. Build has the fields that choose the image or version. The
+// Text of a setting is as it is written, and its Value is the same for all spellings.
 func (p pair) compareSameKind(c *Change) {
 	// Operators fill in the version and defaults, so omitting those from a manifest changes nothing.
 	filledIn := !p.old.Object.Rendered() && p.old.Form == install.ProviderObject

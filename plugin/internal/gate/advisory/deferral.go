@@ -6,9 +6,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-// baselineState says whether the HyperShift operator defers a management-side change of a NodePool. It
-// does so only while the baseline, a hash in the pool's annotation, equals the rollout hash that it
-// computes. An operator keeps a baseline that it finds, even if an earlier build used another formula.
+// baselineState says whether the HyperShift operator postpones the rollout that its own upgrade would cause.
+//
+// Newer operators hash the inputs that should roll a NodePool, and store that baseline in an annotation.
+// While the hash that they compute equals the baseline, they postpone other changes of the boot
+// configuration. But an operator keeps a baseline that it finds, even if an earlier build computed it with
+// another formula. The two hashes then differ although the user has edited nothing.
 type baselineState int
 
 const (
@@ -34,9 +37,14 @@ func baselineOf(p *nodepool.Pool, operator nodepool.Operator) baselineState {
 	return noBaseline
 }
 
-// usesNewestFormula reports whether the baseline and the pool's target hash come from the formula that
-// ends with the API endpoint. Both hashes begin with the same machine configuration, and FNV-1a can be
-// reversed over a known suffix, so comparing them needs no Secret.
+// usesNewestFormula reports whether the pool's two hashes were computed as the newest operator does:
+//
+//	baseline = FNV-1a(machine configuration + suffix)
+//	target   = FNV-1a(machine configuration + release + suffix)
+//
+// Only its suffix ends with the API endpoint. The machine configuration is not known here, but FNV-1a can
+// be reversed over a known suffix. If that leaves the same value of both hashes, the suffix was right. The
+// container runtime and the form of the endpoint are not known either, so each is tried.
 func usesNewestFormula(p *nodepool.Pool, recorded string) bool {
 	if p.Workload == nil || p.HostedCluster == nil {
 		return false

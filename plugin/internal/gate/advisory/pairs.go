@@ -9,6 +9,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// An installation is an object that decides how a controller runs. The object before a change need not
+// have the name or kind of the one after it. The HyperShift operator, for example, may be:
+//
+//   - a Deployment;
+//   - a Job that runs the installer, and so generates that Deployment (InstallJob);
+//   - installed by an add-on, which ConfigMaps give flags (InstallFlags) or images (ImageOverrides). For
+//     these two, IsAddOnSetting is true.
+//
+// So the input may have a Job where the live base has only the Deployment. This file finds what to compare.
+
 // pair is the installation of one controller before and after a change.
 type pair struct {
 	old, desired *install.Installation
