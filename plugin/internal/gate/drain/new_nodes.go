@@ -61,8 +61,12 @@ func (p *pool) beforeChange() *pool {
 	return &old
 }
 
-// nodePredictor predicts the labels, taints and zones of new Nodes. It learns from the existing Nodes
-// what effect their manifests had.
+// nodePredictor predicts the labels, taints and zones of new Nodes. If a change removes a label from a
+// pool, for example, an evicted pod that selects the label may fit on no new Node, and its
+// PodDisruptionBudget then blocks the next eviction.
+//
+// Manifests do not fully describe a Node, so the predictor compares the existing Nodes with the manifests
+// that they were made from.
 type nodePredictor struct {
 	nodes map[*pool][]*node
 	// declaredLabels are the keys that come from manifests, so the Nodes of a new pool that does not
@@ -134,14 +138,35 @@ func (np *nodePredictor) zoneOf(domain string) string {
 func (np *nodePredictor) nodeEdit(p *pool) forecast.NodeEdit {
 	after := p.nodeTemplate()
 	var before nodeTemplate
-	labelsToCheck := sets.List(np.declaredLabels)
+	formerKeys := sets.List(np.declaredLabels)
 	if len(np.nodes[p]) > 0 {
 		before = p.beforeChange().nodeTemplate()
-		labelsToCheck = slices.Collect(maps.Keys(before.labels))
+		formerKeys = slices.Collect(maps.Keys(before.labels))
 	}
 
-	edit := forecast.NodeEdit{Labels: map[string]string{}, Partial: before.unmodeledInputs != after.unmodeledInputs, RemovedTaints: before.taints}
-	for _, key := range labelsToCheck {
+	edit := labelEdit(after, formerKeys)
+	edit.Partial = before.unmodeledInputs != after.unmodeledInputs
+	edit.RemovedTaints = before.taints
+	if p.IsNodePool() {
+		edit.Labels[wellknown.NodePoolAnnotation] = p.Name
+	}
+
+	for _, taint := range after.taints {
+		if !hasTaint(np.startupTaints, taint) {
+			edit.Taints = append(edit.Taints, taint)
+		}
+	}
+	if !slices.Equal(before.failureDomains, after.failureDomains) {
+		edit.Zones = np.zonesOf(after.failureDomains)
+	}
+	return edit
+}
+
+// labelEdit predicts the labels of new Nodes. formerKeys are the labels that existing Nodes have from
+// their manifests, and that the new Nodes therefore cannot be assumed to keep.
+func labelEdit(after nodeTemplate, formerKeys []string) forecast.NodeEdit {
+	edit := forecast.NodeEdit{Labels: map[string]string{}}
+	for _, key := range formerKeys {
 		if after.maySetLabel(key) {
 			edit.UnknownLabels = append(edit.UnknownLabels, key)
 		} else {
@@ -154,18 +179,6 @@ func (np *nodePredictor) nodeEdit(p *pool) forecast.NodeEdit {
 		} else {
 			edit.UnknownLabels = append(edit.UnknownLabels, key)
 		}
-	}
-	if p.IsNodePool() {
-		edit.Labels[wellknown.NodePoolAnnotation] = p.Name
-	}
-
-	for _, taint := range after.taints {
-		if !hasTaint(np.startupTaints, taint) {
-			edit.Taints = append(edit.Taints, taint)
-		}
-	}
-	if !slices.Equal(before.failureDomains, after.failureDomains) {
-		edit.Zones = np.zonesOf(after.failureDomains)
 	}
 	return edit
 }

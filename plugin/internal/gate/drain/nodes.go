@@ -30,8 +30,13 @@ const (
 
 var templateField = regexp.MustCompile(`\{\{-?\s*([.\w]+)\s*-?\}\}`)
 
-// findNodes returns the Nodes of the pool. Without proof of ownership, it matches the generated owner
-// name on a Node against the name patterns of this pool and its siblings, and the most specific wins.
+// findNodes returns the Nodes of the pool. A Node does not name its MachineDeployment. Unless the base has
+// its Machine, the only link is the generated name of the MachineSet:
+//
+//	cluster.x-k8s.io/owner-name: prod-md-0-x7k2p
+//
+// That matches the pattern prod-md-0-????? of the pool prod-md-0. If the pattern of a sibling pool matches
+// too, the one with more literal characters wins.
 func (p *pool) findNodes(c *workloadcluster.Cluster) ([]*node, *unavailableError) {
 	ownPattern := p.ownerPattern(p.namePattern())
 	siblings := p.siblingPatterns()

@@ -11,12 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// pool is a pool's verdict (whether it rolls), with the objects that describe the pool. The verdict
-// supplies How (the way its machines go), ScaledDown (the machines that a lower size removes) and Most
-// (its maximum size).
+// pool is the verdict about a pool, with the objects that say how its Nodes are drained.
 type pool struct {
 	verdict.Pool
 	objects scopeObjects
@@ -24,7 +23,8 @@ type pool struct {
 	// deleted, it is the version after the change, whose timeout and labels reach the old Machines.
 	definition *model.Object
 	// cluster is the Cluster or HostedCluster, and nil if the input lacks it.
-	cluster      *model.Object
+	cluster *model.Object
+	// clusterPools are all pools of that cluster, also those that lose no machine. Evicted pods may move there.
 	clusterPools []*pool
 }
 
@@ -148,17 +148,7 @@ func (p *pool) clusterID() workloadcluster.ID {
 }
 
 func groupByCluster(pools []*pool) [][]*pool {
-	var groups [][]*pool
-	groupIndex := map[model.Reference]int{}
-	for _, p := range pools {
-		cluster := verdict.ClusterOf(p.Rollout)
-		if _, seen := groupIndex[cluster]; !seen {
-			groupIndex[cluster] = len(groups)
-			groups = append(groups, nil)
-		}
-		groups[groupIndex[cluster]] = append(groups[groupIndex[cluster]], p)
-	}
-	return groups
+	return lists.GroupBy(pools, func(p *pool) model.Reference { return verdict.ClusterOf(p.Rollout) })
 }
 
 // spansManagementClusters reports whether pools with one cluster name belong to several management clusters.
