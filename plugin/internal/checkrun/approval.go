@@ -38,8 +38,8 @@ type Approvals struct {
 	enforceWindows bool
 }
 
-// gateApprovals returns the approvals by which the gate (the check that fails on unapproved rollouts)
-// allows a rollout. It first adds the approvals from other folders to the ledger.
+// gateApprovals returns the approvals that count in this run. It first adds those from other folders to
+// the ledger.
 func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 	out := evaluate.Approvals{
 		Ledger: a.Ledger, OnlyLedger: a.OnlyLedger, EnforceWindows: a.enforceWindows,

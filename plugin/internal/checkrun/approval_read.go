@@ -21,8 +21,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// ReadApprovals reads the approvals folders of the work tree into a ledger (the set of known
-// approvals). The ledger stays empty unless the run is gated, that is, fails on unapproved rollouts.
+// ReadApprovals reads the approvals folders of the work tree. It reads none unless rollouts are limited
+// or need approval.
 func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 	p := req.Policy
 	a := Approvals{Ledger: approval.NewLedger(), OnlyLedger: p.OnlyApprovalsDir() != ""}
@@ -45,10 +45,16 @@ func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 		return a, nil
 	}
 
-	// The input's repository may have its own approvals folder, if it is not the working directory's.
+	return a, p.addFoldersOfOtherRepository(ctx, a.Ledger)
+}
+
+// addFoldersOfOtherRepository handles an input outside the repository of the working directory, as in
+// `check -f ../fleet`.
+func (p Policy) addFoldersOfOtherRepository(ctx context.Context, ledger *approval.Ledger) error {
+	// The input's repository may have its own approvals folder.
 	if p.inputApprovalsDir != "" {
-		if err := p.addFolder(ctx, a.Ledger, p.inputApprovalsDir); err != nil {
-			return a, err
+		if err := p.addFolder(ctx, ledger, p.inputApprovalsDir); err != nil {
+			return err
 		}
 	}
 
@@ -56,9 +62,9 @@ func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 	// wherever the input was, so read those too.
 	workingRepository, _ := workdir.RepositoryRoot()
 	if workingRepository == p.Repository() {
-		return a, nil
+		return nil
 	}
-	return a, p.addFolder(ctx, a.Ledger, filepath.Join(workingRepository, DefaultApprovalsDir))
+	return p.addFolder(ctx, ledger, filepath.Join(workingRepository, DefaultApprovalsDir))
 }
 
 // fillLedger adds the approvals folder to the ledger. Approval files among the inputs are added later,
@@ -163,17 +169,16 @@ func filesBelow(dir string, wanted func(name string) bool) []string {
 	return files
 }
 
-// ApprovalHistory returns a function for Ledger.History, which finds earlier approvals in the git log
-// of the base revision. It searches dirs and the folders that hold approvals now. A shallow clone has
-// fewer, which is not an error.
+// ApprovalHistory returns a function for Ledger.History, which finds the approvals that were removed before
+// the base revision. Otherwise `git revert` could bring one back, and use it a second time. It searches dirs
+// and the folders that hold approvals now. A shallow clone has fewer commits, which is not an error.
 func (p Policy) ApprovalHistory(ctx context.Context, ledger *approval.Ledger, dirs ...string) func() []*model.Object {
 	if p.baseRef == "" {
 		return nil
 	}
-	// Take the old text of each approval file that a commit modified or deleted. With the whole file as
-	// context, each patch contains that text in full.
 	return func() []*model.Object {
-		// With the whole file as context, each patch contains the previous version of the file.
+		// List the commits that modify or delete an approval file. With the whole file as context, each
+		// patch contains its previous version. The other options override the user's git configuration.
 		args := []string{
 			"-c", "log.follow=false", "-c", "diff.suppressBlankEmpty=false", "log", "--format=", "--patch", "--unified=1000000", "--diff-filter=DM", "-Gsubject: ",
 			"--no-renames", "--no-color", "--no-ext-diff", "--no-textconv", "--no-show-signature", "--no-relative", "--end-of-options", p.baseRef, "--",

@@ -163,34 +163,56 @@ func brokenFiles(change *pipeline.Change) []unreadPart {
 	return out
 }
 
-// pairInUnits pairs the objects that units (such as Kustomizations) render. An entry has every copy of
-// one object in one cluster (Target), before (Base) and after (Head) the change. A unit's Peer is the
-// same unit on the other side, or nil. The first loop collects the candidates for renames.
-func pairInUnits(entries []*target.Entry) []objectChange {
-	removedFromUnit := map[*target.Unit][]*render.Object{}
-	removedFromTarget := map[target.Key][]*render.Object{}
+// removedObjects are the objects that their unit no longer renders. A ConfigMap with a hash in its name,
+// for example, is removed with every edit, and must still be compared with its successor.
+type removedObjects struct {
+	byUnit    map[*target.Unit][]*render.Object
+	byCluster map[target.Key][]*render.Object
+}
+
+func findRemovedObjects(entries []*target.Entry) removedObjects {
+	removed := removedObjects{byUnit: map[*target.Unit][]*render.Object{}, byCluster: map[target.Key][]*render.Object{}}
 	for _, e := range entries {
-		for _, m := range e.RenderedInBase {
-			staysInUnit := slices.ContainsFunc(e.RenderedInHead, func(head target.DeliveredObject) bool { return head.Unit.OtherSide == m.Unit })
-			if !staysInUnit && hasVersionOrModule(m.Object.Object) {
-				removedFromUnit[m.Unit] = append(removedFromUnit[m.Unit], m.Object)
-				removedFromTarget[e.Target] = append(removedFromTarget[e.Target], m.Object)
+		for _, old := range e.RenderedInBase {
+			if !staysInUnit(old, e) && hasVersionOrModule(old.Object.Object) {
+				removed.byUnit[old.Unit] = append(removed.byUnit[old.Unit], old.Object)
+				removed.byCluster[e.Target] = append(removed.byCluster[e.Target], old.Object)
 			}
 		}
 	}
+	return removed
+}
 
+// renameCandidates returns the objects that a unit of the head may have renamed: its own or, if the unit
+// is new, those of any unit of its cluster.
+func (r removedObjects) renameCandidates(u *target.Unit, cluster target.Key) []*render.Object {
+	if u.OtherSide == nil {
+		return r.byCluster[cluster]
+	}
+	return r.byUnit[u.OtherSide]
+}
+
+// staysInUnit reports whether the unit that rendered an object in the base still does in the head.
+func staysInUnit(old target.DeliveredObject, e *target.Entry) bool {
+	return slices.ContainsFunc(e.RenderedInHead, func(head target.DeliveredObject) bool { return head.Unit.OtherSide == old.Unit })
+}
+
+// pairInUnits pairs the objects that Kustomizations, charts and other units render. An entry has every
+// copy of one object in one cluster, before and after the change.
+func pairInUnits(entries []*target.Entry) []objectChange {
+	removed := findRemovedObjects(entries)
 	var out []objectChange
 	for _, e := range entries {
 		for _, m := range e.RenderedInHead {
 			if !m.Unit.SelectedOnEitherSide() {
 				continue
 			}
-			pair := objectChange{head: m.Object, cluster: pipeline.ClusterOfOutput(m.Unit), base: baseVersionOf(m, e), removed: removedFromUnit[m.Unit.OtherSide]}
-			// A new unit may take over a renamed object from any unit of its cluster.
-			if m.Unit.OtherSide == nil {
-				pair.removed = removedFromTarget[e.Target]
-			}
-			out = append(out, pair)
+			out = append(out, objectChange{
+				head:    m.Object,
+				cluster: pipeline.ClusterOfOutput(m.Unit),
+				base:    baseVersionOf(m, e),
+				removed: removed.renameCandidates(m.Unit, e.Target),
+			})
 		}
 	}
 	return out
@@ -204,8 +226,7 @@ func baseVersionOf(head target.DeliveredObject, e *target.Entry) *render.Object 
 		if base.Unit == head.Unit.OtherSide {
 			return base.Object
 		}
-		staysInUnit := slices.ContainsFunc(e.RenderedInHead, func(other target.DeliveredObject) bool { return other.Unit.OtherSide == base.Unit })
-		if staysInUnit {
+		if staysInUnit(base, e) {
 			continue
 		}
 		if moved == nil || manifest.Equal(base.Object.Object, head.Object.Object) {

@@ -10,6 +10,17 @@
 //  4. gate/evaluate gives each pool its verdict (deletions: internal/delivered), and applies the limits.
 //  5. report/internal/check words the verdict line.
 //
+// # Reading the input
+//
+// Package gate/evaluate explains the terms unit, gap, scope and verdict.
+//
+// A fleet is large, so the first read keeps only the kinds that can affect machines, and with
+// --changed-only it skips unchanged units. The input is read again only to answer a question:
+//
+//   - A pool refers to a kind that was dropped (source.go).
+//   - A selector matches nothing, or there is no verdict, which may be the user's mistake (whole_input.go).
+//   - --checks needs every kind (checks_contents.go).
+//
 // # Where approvals are
 //
 // The default folder is at the top of the repository that holds the input. For a pipe, a file outside

@@ -223,25 +223,30 @@ func valuesAt(ctx context.Context, ref string, names []string) ([]render.File, e
 	return files, nil
 }
 
-// filesAt reads files at a revision ("" for the work tree). An untracked file is read from disk for
-// both sides, and a tracked one that the revision lacks is empty.
+// filesAt reads files at a revision ("" for the work tree). flag names them in errors.
 func filesAt(ctx context.Context, ref, flag string, names []string) ([]render.File, error) {
 	var files []render.File
 	for _, name := range names {
-		text, err := source.ReadFile(ctx, ref, name)
-		if ref != "" && err != nil {
-			err = nil
-			if !source.Tracked(ctx, name) {
-				text, err = workdir.ReadWorkTree(name)
-			}
-		}
-		if err == nil && ref == "" {
-			_, err = inputfile.Text(name, text) // only validates: the bytes are part of a unit's digest
-		}
+		text, err := fileAt(ctx, ref, name)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", flag, err)
 		}
 		files = append(files, render.File{Name: filepath.ToSlash(filepath.Clean(name)), Text: text})
 	}
 	return files, nil
+}
+
+func fileAt(ctx context.Context, ref, name string) ([]byte, error) {
+	text, err := source.ReadFile(ctx, ref, name)
+	inWorkTree := ref == ""
+	switch {
+	case inWorkTree && err == nil:
+		_, err = inputfile.Text(name, text) // only validates: the bytes are part of a unit's digest
+		return text, err
+	case inWorkTree, err == nil:
+		return text, err
+	case source.Tracked(ctx, name):
+		return text, nil // The change adds the file, so it counts as empty in the base.
+	}
+	return workdir.ReadWorkTree(name) // An untracked file is the same for both sides.
 }

@@ -30,7 +30,7 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 		doc.Notes = append(doc.Notes, problem)
 	}
 
-	reportUnits(doc, c.change, evaluation.Gaps)
+	doc.Units = reportedUnits(c.change, evaluation.Gaps)
 	doc.AddNotes(repairNotes(c.change.Repairs, evaluation.Gaps))
 	noteDownloads(doc, c.downloads)
 	return doc

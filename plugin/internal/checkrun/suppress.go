@@ -18,17 +18,7 @@ import (
 // masks secrets. It then compares these suppressions with those before the change (the base), so that a
 // change cannot pass by suppressing its own findings.
 func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, gateResult evaluate.GateResult, extra extraChecks) error {
-	// Apply all suppressions, including the annotations of the proposed objects and of the base.
-	suppressible := suppression.RunInputs{Clock: req.Now, Identities: pipeline.Identities(change), Covers: req.Selects}
-	for _, s := range change.Scopes {
-		suppressible.Snapshots = append(suppressible.Snapshots, s.Desired)
-	}
-	suppressible = suppressible.With(extra.headSuppressions)
-	for _, s := range change.Scopes {
-		if s.Base != nil {
-			suppressible.Snapshots = append(suppressible.Snapshots, s.Base)
-		}
-	}
+	suppressible := req.allSuppressions(change, extra)
 	if err := req.Suppressions.Apply(doc, suppressible); err != nil {
 		return err
 	}
@@ -50,6 +40,21 @@ func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change
 	doc.Merge(model.Result{Findings: warnings})
 	doc.Result.Findings = withoutRepetitions(doc.Result.Findings)
 	return nil
+}
+
+// allSuppressions collects the objects and comments that may suppress a finding, those of the head first.
+func (req *Request) allSuppressions(change *pipeline.Change, extra extraChecks) suppression.RunInputs {
+	suppressible := suppression.RunInputs{Clock: req.Now, Identities: pipeline.Identities(change), Covers: req.Selects}
+	for _, s := range change.Scopes {
+		suppressible.Snapshots = append(suppressible.Snapshots, s.Desired)
+	}
+	suppressible = suppressible.With(extra.headSuppressions)
+	for _, s := range change.Scopes {
+		if s.Base != nil {
+			suppressible.Snapshots = append(suppressible.Snapshots, s.Base)
+		}
+	}
+	return suppressible
 }
 
 // withoutRepetitions reports a finding once if several management clusters get it from one line, as from

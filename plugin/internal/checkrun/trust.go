@@ -18,9 +18,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// baseTrust holds the suppressions of the base revision, and says whether its settings prevail. A pull
-// request brings its own settings, so it could otherwise switch off the gate (the rollout limits) that
-// checks it.
+// baseTrust keeps a pull request from switching off the gate that checks it. If one both rolls a pool and
+// removes `noRollout: true` from .rollout-pin.yaml, the base's value still applies, and the report warns of
+// the edit. The same holds for a suppression that the change adds.
 type baseTrust struct {
 	ignores  []suppress.Ignore
 	baseline []suppress.BaselineEntry
@@ -79,7 +79,7 @@ func (o Options) enforceBaseSettings(before, current *config.Loaded) (Options, *
 		at := cmp.Or(current.Positions[r.setting], model.Position{File: cmp.Or(current.File, before.File), Line: 1})
 		trust.warnings = append(trust.warnings, weakenedGateFinding("the change relaxes the setting "+r.setting, r.setting, at, trust.baseWins))
 		if trust.baseWins {
-			r.restore()
+			r.restore(&o)
 		}
 	}
 	return o, trust
@@ -112,11 +112,11 @@ func (p Policy) baseOverridesChange() bool {
 type relaxation struct {
 	setting, flag string
 	relaxed       bool
-	restore       func()
+	restore       func(*Options)
 }
 
-// relaxations has an entry for each setting that can weaken the gate. Its restore modifies o.
-func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
+// relaxations has an entry for each setting that can weaken the gate.
+func (o Options) relaxations(before, current *config.Loaded) []relaxation {
 	dropped := func(was, is *bool) bool { return settings.Enabled(was) && !settings.Enabled(is) }
 	raised := func(was, is *int) bool { return was != nil && (is == nil || *is > *was) }
 	strictness := func(s *config.Loaded) int {
@@ -125,32 +125,76 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 	profile := func(s *config.Loaded) string { return cmp.Or(s.Profile, string(topology.CAEP)) }
 	newPaths := lists.Filter(current.IgnorePaths, func(glob string) bool { return !slices.Contains(before.IgnorePaths, glob) })
 	dropsCRDs := slices.ContainsFunc(before.CRDs, func(path string) bool { return !slices.Contains(current.CRDs, path) })
-	alreadyEnforced := func() {} // NewPolicy and readSetting take these from the base in any case
+	alreadyEnforced := func(*Options) {} // NewPolicy and readSetting take these from the base in any case
 	return []relaxation{
-		{"requireApproval", "require-approval", dropped(before.RequireApproval, current.RequireApproval), alreadyEnforced},
-		{"gateScaleDown", "gate-scale-down", dropped(before.GateScaleDown, current.GateScaleDown), alreadyEnforced},
-		{"noRollout", "no-rollout", dropped(before.NoRollout, current.NoRollout) && !o.Limits.RequireApproval, func() { o.Limits.NoRollout = true }},
-		{"requireComplete", "require-complete", dropped(before.RequireComplete, current.RequireComplete), func() { o.RequireComplete = true }},
-		{"maxMachines", "max-machines", raised(before.MaxMachines, current.MaxMachines), func() { o.Limits.MaxMachines = before.MaxMachines }},
-		{"maxMinorSkew", "max-minor-skew", raised(before.MaxMinorSkew, current.MaxMinorSkew), func() { o.Topology.MaxMinorSkew = before.MaxMinorSkew }},
-		{"failOn", "fail-on", strictness(current) < strictness(before), func() { o.FailOn = cmp.Or(before.FailOn, "error") }},
+		{
+			setting: "requireApproval", flag: "require-approval",
+			relaxed: dropped(before.RequireApproval, current.RequireApproval),
+			restore: alreadyEnforced,
+		},
+		{
+			setting: "gateScaleDown", flag: "gate-scale-down",
+			relaxed: dropped(before.GateScaleDown, current.GateScaleDown),
+			restore: alreadyEnforced,
+		},
+		{
+			setting: "noRollout", flag: "no-rollout",
+			relaxed: dropped(before.NoRollout, current.NoRollout) && !o.Limits.RequireApproval,
+			restore: func(o *Options) { o.Limits.NoRollout = true },
+		},
+		{
+			setting: "requireComplete", flag: "require-complete",
+			relaxed: dropped(before.RequireComplete, current.RequireComplete),
+			restore: func(o *Options) { o.RequireComplete = true },
+		},
+		{
+			setting: "maxMachines", flag: "max-machines",
+			relaxed: raised(before.MaxMachines, current.MaxMachines),
+			restore: func(o *Options) { o.Limits.MaxMachines = before.MaxMachines },
+		},
+		{
+			setting: "maxMinorSkew", flag: "max-minor-skew",
+			relaxed: raised(before.MaxMinorSkew, current.MaxMinorSkew),
+			restore: func(o *Options) { o.Topology.MaxMinorSkew = before.MaxMinorSkew },
+		},
+		{
+			setting: "failOn", flag: "fail-on",
+			relaxed: strictness(current) < strictness(before),
+			restore: func(o *Options) { o.FailOn = cmp.Or(before.FailOn, "error") },
+		},
 		// Any change of the profile or the feature gates counts as relaxing. Ignoring per-pool versions
 		// hides the rollouts that they cause, and honoring them hides those that they prevent.
-		{"profile", "profile", profile(current) != profile(before), func() {
-			o.Profile = profile(before)
-			o.Topology.Profile = topology.Profile(o.Profile)
-		}},
-		{"featureGates", "feature-gates", current.Gates() != before.Gates(), func() {
-			o.Topology.Gates, _ = topology.ParseGates(before.Gates()) // The base's invalid gates were skipped.
-		}},
-		{"crds", "", dropsCRDs, alreadyEnforced},
-		{"ignorePaths", "", len(newPaths) > 0, func() {
-			for _, glob := range newPaths { // once each: --ignore may give the same glob
-				if i := slices.Index(o.Ignore, glob); i >= 0 {
-					o.Ignore = slices.Delete(o.Ignore, i, i+1)
+		{
+			setting: "profile", flag: "profile",
+			relaxed: profile(current) != profile(before),
+			restore: func(o *Options) {
+				o.Profile = profile(before)
+				o.Topology.Profile = topology.Profile(o.Profile)
+			},
+		},
+		{
+			setting: "featureGates", flag: "feature-gates",
+			relaxed: current.Gates() != before.Gates(),
+			restore: func(o *Options) {
+				o.Topology.Gates, _ = topology.ParseGates(before.Gates()) // The base's invalid gates were skipped.
+			},
+		},
+		{
+			setting: "crds",
+			relaxed: dropsCRDs,
+			restore: alreadyEnforced,
+		},
+		{
+			setting: "ignorePaths",
+			relaxed: len(newPaths) > 0,
+			restore: func(o *Options) {
+				for _, glob := range newPaths { // once each: --ignore may give the same glob
+					if i := slices.Index(o.Ignore, glob); i >= 0 {
+						o.Ignore = slices.Delete(o.Ignore, i, i+1)
+					}
 				}
-			}
-		}},
+			},
+		},
 	}
 }
 

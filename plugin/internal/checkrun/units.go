@@ -13,48 +13,69 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// reportUnits lists the units of a change in the report. A unit is rendered as a whole, such as a
-// HelmRelease. Its Peer is the same unit on the other side of the change, and it is Idle if nothing
-// applies it. A gap is a part that could not be rendered, and Blocks if that fails the check.
-func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap) {
-	gaps := map[*targets.Unit][]evaluate.Gap{}
-	for _, g := range all {
+// reportedUnits lists the units of a change, such as its HelmReleases and Kustomizations, and says which
+// of them change and which could not be rendered.
+func reportedUnits(change *pipeline.Change, gaps []evaluate.Gap) []report.Unit {
+	gapsByUnit := map[*targets.Unit][]evaluate.Gap{}
+	for _, g := range gaps {
 		if !g.Unit.NotApplied || g.Blocks() {
-			gaps[g.Unit] = append(gaps[g.Unit], g)
+			gapsByUnit[g.Unit] = append(gapsByUnit[g.Unit], g)
 		}
 	}
 
-	// List the proposed and removed units. Without a base, an unrendered unit is not marked changed.
+	var entries []report.Unit
 	removed := lists.Filter(change.Units.Base, func(u *targets.Unit) bool { return u.OtherSide == nil })
-	units := lists.FilterMap(targets.DeliveredUnits(slices.Concat(change.Units.Head, removed)), func(u *targets.Unit) (report.Unit, bool) {
-		unitGaps := slices.Concat(gaps[u], gaps[u.OtherSide])
-		entry := unitEntry(u, unitGaps)
-		entry.Changed = entry.Changed && (entry.Rendered || change.HasBase())
-		if entry.Changed && !entry.Rendered && !slices.ContainsFunc(unitGaps, evaluate.Gap.Blocks) {
-			entry.Skipped = true // it cannot affect machines
+	for _, u := range targets.DeliveredUnits(slices.Concat(change.Units.Head, removed)) {
+		gapsOfBothSides := slices.Concat(gapsByUnit[u], gapsByUnit[u.OtherSide])
+		if !isListed(u, gapsOfBothSides) {
+			continue
 		}
 
-		isRelevant := u.SelectedOnEitherSide() && u.Name != "" && u.Kind != string(discover.Settings)
-		isAppliedOrFails := !u.NotApplied || len(unitGaps) > 0
-		return entry, isRelevant && isAppliedOrFails && (!change.ChangedOnly || entry.Changed)
-	})
-
-	// The plain manifests of one folder are listed as one unit, which is changed if any of them is.
-	doc.Units = lists.Map(lists.GroupBy(units, func(u report.Unit) report.Unit {
-		u.Changed = false
-		return u
-	}), func(group []report.Unit) report.Unit {
-		group[0].Changed = slices.ContainsFunc(group, func(u report.Unit) bool { return u.Changed })
-		return group[0]
-	})
+		entry := unitEntry(u, gapsOfBothSides)
+		switch {
+		case entry.Rendered, !entry.Changed:
+		case !change.HasBase():
+			entry.Changed = false // there is nothing that it could differ from
+		case !slices.ContainsFunc(gapsOfBothSides, evaluate.Gap.Blocks):
+			entry.Skipped = true // it cannot affect machines
+		}
+		if entry.Changed || !change.ChangedOnly {
+			entries = append(entries, entry)
+		}
+	}
+	return joinEqualEntries(entries)
 }
 
-// needsGapNote reports whether a gap gets a "not evaluated" note in the report.
+// isListed is true for the units that the user selected. One that nothing applies is listed only with a gap.
+func isListed(u *targets.Unit, gaps []evaluate.Gap) bool {
+	if !u.SelectedOnEitherSide() || u.Name == "" || u.Kind == string(discover.Settings) {
+		return false
+	}
+	return !u.NotApplied || len(gaps) > 0
+}
+
+// joinEqualEntries lists the plain manifests of one folder as one unit, which is changed if any of them is.
+func joinEqualEntries(entries []report.Unit) []report.Unit {
+	ignoringChanged := func(u report.Unit) report.Unit {
+		u.Changed = false
+		return u
+	}
+
+	var out []report.Unit
+	for _, group := range lists.GroupBy(entries, ignoringChanged) {
+		joined := group[0]
+		joined.Changed = slices.ContainsFunc(group, func(u report.Unit) bool { return u.Changed })
+		out = append(out, joined)
+	}
+	return out
+}
+
+// needsGapNote reports whether a part that could not be rendered gets a "not evaluated" note.
 func (req *Request) needsGapNote(g evaluate.Gap, change *pipeline.Change) bool {
 	switch {
 	case g.Excluded: // by the user
 		return false
-	case g.Blocks():
+	case g.Blocks(): // it fails the gate
 		return true
 	case g.Changed: // an applied unit that was compared with a base, and does not block, cannot affect machines
 		return g.Unit.NotApplied || !change.HasBase()

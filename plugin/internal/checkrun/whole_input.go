@@ -16,9 +16,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// wholeInput searches the states before and after a change, including the objects that the first
-// comparison skipped as unchanged or of another kind. That distinguishes "no pool changed" from "the
-// input has no pools".
+// wholeInput answers questions that the first comparison cannot, because that skipped the unchanged units
+// and the kinds that do not affect machines. For example, with --changed-only:
+//
+//   - There is no verdict. Does no pool change, or has the user named a folder without pools?
+//   - --namespace matches nothing. Are that team's pools unchanged, or is the name misspelt?
+//
+// Reading everything is slow, so it is done only if such a question comes up.
 type wholeInput struct {
 	first *comparison
 	// compareAllOffline repeats the comparison without --changed-only and without downloads. It is nil
@@ -31,21 +35,20 @@ type wholeInput struct {
 func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput {
 	in := &wholeInput{first: first}
 	in.add(func() ([]*model.Object, error) { return objectsOf(first.change), nil })
-	if first.rereading == readOnce {
+	if first.rereading == readOnce || !r.canReadAgain() {
 		return in
 	}
 
-	if r.canReadAgain() {
-		if first.change.ChangedOnly {
-			offlineReader := r
-			offlineReader.offline = true
-			in.compareAllOffline = func() (*pipeline.Change, error) { return offlineReader.compareAll(ctx) }
-			in.addChange(func() (*pipeline.Change, error) { return r.compareAll(ctx) })
-		}
-		allKindsReader := r
-		allKindsReader.readsEveryKind = true
-		in.addChange(func() (*pipeline.Change, error) { return allKindsReader.compareAll(ctx) })
+	// The second read adds the unchanged units, and the third all other kinds.
+	if first.change.ChangedOnly {
+		offlineReader := r
+		offlineReader.offline = true
+		in.compareAllOffline = func() (*pipeline.Change, error) { return offlineReader.compareAll(ctx) }
+		in.addReadOfAllUnits(ctx, r)
 	}
+	allKindsReader := r
+	allKindsReader.readsEveryKind = true
+	in.addReadOfAllUnits(ctx, allKindsReader)
 	return in
 }
 
@@ -53,9 +56,9 @@ func (in *wholeInput) add(read func() ([]*model.Object, error)) {
 	in.readsByCost = append(in.readsByCost, sync.OnceValues(read))
 }
 
-func (in *wholeInput) addChange(read func() (*pipeline.Change, error)) {
+func (in *wholeInput) addReadOfAllUnits(ctx context.Context, r reader) {
 	in.add(func() ([]*model.Object, error) {
-		change, err := read()
+		change, err := r.compareAll(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -145,6 +148,7 @@ func (in *wholeInput) withCluster(ctx context.Context, cluster *live.Connection)
 	return wider
 }
 
+// compareAll repeats the comparison without --changed-only. It does not read a live base again.
 func (r reader) compareAll(ctx context.Context) (*pipeline.Change, error) {
 	from := r.Source
 	if _, isLive := from.(Cluster); isLive {
