@@ -17,8 +17,8 @@ import (
 // A verdict assumes that the base is applied and rolled out. If the base was refused, or its rollout
 // hangs, an edit that rolls nothing can start or unblock a rollout:
 //
-//	Monday   A pool gets a new template, whose machines need a Secret that does not exist.
-//	Tuesday  The awaited change adds only that Secret. The verdict is that the pool does not roll.
+//	Monday   A pool refers to a new machine template, which was not committed.
+//	Tuesday  The awaited change adds only that template. The verdict is that the pool does not roll.
 //
 // The user expects wait to follow the rollout that now goes on. This file finds those pools.
 

@@ -81,7 +81,7 @@ func (d *unitDigests) filesThatMayBeRead(u *target.Unit) []approval.Supplement {
 }
 
 // possibleReplacements handles a file that is not rendered, and is moved and edited in one change, say
-// from ansible/pool.yaml.j2 to roles/pool.yaml.j2. The gate sees a removal, which needs an approval, and
+// from pool.yaml.j2 to workers.yaml.j2. The gate sees a removal, which needs an approval, and
 // a new file, which needs none. So that approval must also cover the content of all such new files.
 func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
 	if !d.change.ComparesRevisions() {
