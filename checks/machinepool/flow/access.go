@@ -5,8 +5,14 @@ import (
 	"slices"
 )
 
-// child returns the taints (dependencies on tracked inputs) of the attribute or element with this name
-// or index.
+// child returns the taints of the attribute or element with this name or index. Parts are kept apart
+// where they are known:
+//
+//	{ a = var.s, b = "x" }.b   does not depend on var.s
+//	[var.s, "x"][1]            does not either
+//
+// Otherwise the result is that of an arbitrary element. It always includes v.taint, which applies to
+// all parts.
 func (v *Value) child(name string) *Value {
 	if len(v.resources) > 0 {
 		return v.resourceAttribute(name).withTaint(v.taint)
@@ -64,7 +70,7 @@ func (v *Value) element() *Value {
 // unionOfAttributes merges the taints of an object's attributes. It marks the inputs that only some of
 // them depend on, which later count as Maybe for any single attribute.
 func unionOfAttributes(attributes []*Value) *Value {
-	certainInAll := ^uint64(0)
+	certainInAll := ^inputSet(0)
 	for _, a := range attributes {
 		certainInAll &= a.taint.yes
 	}
@@ -80,8 +86,8 @@ func sortedKeys(m map[string]*Value) []string {
 
 func (v *Value) isCollection() bool { return v.isList || v.anyElement != nil }
 
-// atPath returns the taints at a path of names. The path has no indexes, and covers all elements of a
-// list.
+// atPath returns the taints at a path of names without indexes. For example, disk.labels covers the
+// labels of all disk blocks.
 func (v *Value) atPath(path ...string) *Value {
 	for _, name := range path {
 		// Look through lists to their elements.

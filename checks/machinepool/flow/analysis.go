@@ -40,8 +40,8 @@ type Analysis struct {
 
 // scopes evaluate expressions in one mode. userDefaultsScope also assumes the defaults of user variables.
 type scopes struct {
-	givenScope, defaultsScope *module.Scope
-	canonicalCache            map[exprInInstance]canonicalResult
+	fixedInputsScope, userDefaultsScope *module.Scope
+	canonicalCache                      map[exprInInstance]canonicalResult
 }
 
 // Analyse returns the analysis of a module.
@@ -55,7 +55,9 @@ func Analyse(m *module.Module, o Options) *Analysis {
 // Free returns the view that tracks all sources, with no input value known.
 func (a *Analysis) Free() *View { return a.In("") }
 
-// Among returns a view with several sources in which the named one is distinguished from the others.
+// Among returns a view with several sources in which the named one is distinguished from the others. A
+// view has only maxDistinctSources bits for that, so further sources are analyzed in batches of this
+// size.
 func (a *Analysis) Among(name string) *View {
 	i := slices.IndexFunc(a.options.Sources, func(s Source) bool { return s.Name == name })
 	if i < maxDistinctSources {
@@ -118,7 +120,7 @@ func (a *Analysis) scopesForMode(mode string) scopes {
 	}
 	given := module.NewScope(a.module, nil)
 	if known := a.options.Modes[mode]; known != nil {
-		given = a.scopesForMode("").givenScope.Derive(known)
+		given = a.scopesForMode("").fixedInputsScope.Derive(known)
 	}
 	s := scopes{given, given.Derive(a.defaults), map[exprInInstance]canonicalResult{}}
 	a.scopes[mode] = s

@@ -15,6 +15,11 @@ import (
 
 // argumentSite is one place where a resource's argument is written. An argument in a repeated block has
 // several. env binds the iterators of the enclosing blocks.
+//
+// The argument launch_template.version may be written in a block or in a value:
+//
+//	launch_template { version = "3" }       expr is "3"
+//	launch_template = [{ version = "3" }]   expr is the list, and subpath is ["version"]
 type argumentSite struct {
 	instance *moduleInstance
 	env      *env
@@ -25,6 +30,11 @@ type argumentSite struct {
 	attribute *hclsyntax.Attribute
 	// blockExists is how certain it is that the enclosing block is generated.
 	blockExists Certainty
+}
+
+// taints returns what the argument depends on, even if ignore_changes covers it.
+func (site argumentSite) taints() *Value {
+	return site.instance.eval(site.env, site.expr).atPath(site.subpath...)
 }
 
 // valueWithFixedInputs evaluates the argument with only the inputs whose values the analysis fixes.
@@ -133,8 +143,8 @@ func splitPath(path string) []string { return strings.Split(path, ".") }
 
 func indexKey(n int) string { return strconv.Itoa(n) }
 
-// Argument returns the taint of an argument (the inputs that it depends on), without the parts in
-// ignore_changes. "*" means all arguments.
+// Argument returns the taint of an argument, without the parts in ignore_changes. "*" means all
+// arguments.
 func (n *Node) Argument(path string) Taint { return taintAtPath(n.effectiveArguments(), path) }
 
 func taintAtPath(v *Value, path string) Taint {

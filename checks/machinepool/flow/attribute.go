@@ -21,7 +21,8 @@ func (n *Node) attribute(name string) *Value {
 	}
 
 	n.attributes[name] = nil
-	value := *n.computeAttribute(name).withTaint(n.selfChangeTaint(name)).withStep(n.instance.recordsDependencyPaths(), func() Step {
+	taints := n.computeAttribute(name).withTaint(n.selfChangeTaint(name))
+	value := *taints.withStep(n.instance.recordsDependencyPaths(), func() Step {
 		return Step{Text: n.address + "." + name, Range: n.resource.Block.DefRange()}
 	})
 	// Record where the value comes from, unless a data source only repeats a resource of this module.
@@ -34,6 +35,12 @@ func (n *Node) attribute(name string) *Value {
 
 // computeAttribute returns the taints of the argument that an attribute repeats, or else those of a
 // value that the provider computes.
+//
+// For a resource with input = var.s or user_data = var.s:
+//
+//	output of terraform_data                repeats the argument input, so s changes it
+//	latest_version of aws_launch_template   is computed at each update, so s changes it
+//	id of either                            is computed at creation, so s does not change it
 func (n *Node) computeAttribute(name string) *Value {
 	if n.resource.Mode == module.DataRead {
 		return n.dataSourceAttribute(name)
@@ -67,29 +74,36 @@ func (n *Node) computeAttribute(name string) *Value {
 func (n *Node) computedAttributeTaint(name string) Taint {
 	t := n.Replacement()
 	if n.typeFacts == nil {
-		return join(t, n.updateTaint(nil).atMost(Maybe))
+		return join(t, n.updateTaint().atMost(Maybe))
 	}
 	for _, u := range n.typeFacts.Updates {
 		if slices.Contains(u.Attributes, name) {
-			t = join(t, n.updateTaint(u.Except).atMost(min(n.factsCertainty, n.meetsAllConditions(u.Needs))))
+			t = join(t, n.updateTaintExcept(u.Except).atMost(min(n.factsCertainty, n.meetsAllConditions(u.Needs))))
 		}
 	}
 	return t
 }
 
 // mirroredArgument returns the taints of an attribute that repeats an argument. An argument in
-// ignore_changes keeps its value until the resource is replaced.
+// ignore_changes keeps its value until the resource is replaced. So the output of this terraform_data
+// follows var.s only because of the second line:
+//
+//	input            = var.s
+//	triggers_replace = var.s
+//	lifecycle { ignore_changes = [input] }
 func (n *Node) mirroredArgument(name string, written *Value) *Value {
 	effective := n.effectiveArguments().fields[name]
 	if effective == nil {
 		effective = untainted
 	}
-	if effective == written {
+	if nothingIgnored := effective == written; nothingIgnored {
 		return written
 	}
 	return effective.withTaint(intersect(n.Replacement(), written.totalTaint()))
 }
 
+// hasValue returns how certain it is that a written argument is not null. A nested block always has a
+// value.
 func (n *Node) hasValue(argument string) Certainty {
 	sites := n.argumentSites(argument)
 	switch {

@@ -22,7 +22,14 @@ const iterationLimit = 20
 
 // blockInstances returns one instance for a static block (dynamic is nil), and one for each element of
 // a dynamic block. If their number is unknown or too large, one instance stands for all. Each iterator
-// is bound to its taints (the inputs that it depends on) and, if possible, to its actual value.
+// is bound to its taints and, if possible, to its actual value.
+//
+// This block has one instance, in which made.value depends on var.s and made.key does not:
+//
+//	dynamic "made" {
+//	  for_each = { k = var.s }
+//	  content { ... }
+//	}
 func (i *moduleInstance) blockInstances(e *env, dynamic *hclsyntax.Block) []blockInstance {
 	if dynamic == nil {
 		return []blockInstance{{e, Yes}}
@@ -113,15 +120,11 @@ func (i *moduleInstance) hasElements(e *env, forEach hclsyntax.Expression) Certa
 
 // Exists returns how certain it is that the resource and all module calls around it have instances.
 func (n *Node) Exists() Certainty {
-	out := Yes
-	for i, r := n.instance, n.resource.Repetition; ; {
-		out = min(out, i.hasInstances(r))
-		if i.parent == nil {
-			return out
-		}
-		r = i.call.Repetition
-		i = i.parent
+	exists := n.instance.hasInstances(n.resource.Repetition)
+	for i := n.instance; i.parent != nil; i = i.parent {
+		exists = min(exists, i.parent.hasInstances(i.call.Repetition))
 	}
+	return exists
 }
 
 func (i *moduleInstance) hasInstances(r module.Repetition) Certainty {

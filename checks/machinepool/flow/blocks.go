@@ -11,8 +11,8 @@ import (
 // metaArguments are handled by Terraform itself, not by the provider.
 var metaArguments = []string{"count", "for_each", "provider", "depends_on", "lifecycle", "provisioner", "connection"}
 
-// evalBody returns the taints (dependencies on inputs) of a block's arguments and nested blocks, except
-// those in skip. The nested blocks of each type become a list.
+// evalBody returns the taints of a block's arguments and nested blocks, except those in skip. The
+// nested blocks of each type become a list.
 func (i *moduleInstance) evalBody(e *env, b *hclsyntax.Body, path string, skip []string) *Value {
 	out := &Value{fields: map[string]*Value{}, hasOnlyKnownFields: true}
 	for name, a := range b.Attributes {

@@ -53,7 +53,7 @@ func (i *moduleInstance) evalModuleReference(t hcl.Traversal) *Value {
 // collection if it has count or for_each.
 func (i *moduleInstance) selectFromOutputs(c *module.Call, object *Value, repetitionTaint Taint, t hcl.Traversal) *Value {
 	if c.Repeated() {
-		object = &Value{taint: repetitionTaint, anyElement: object, isList: c.Count != nil, queriesAndFilters: i.repetitionQueriesAndFilters(c.Repetition)}
+		object = &Value{taint: repetitionTaint, anyElement: object, isList: c.Count != nil, listings: i.repetitionListings(c.Repetition)}
 	}
 	return i.applyStepsFrom(object, t, 2)
 }

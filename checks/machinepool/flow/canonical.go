@@ -13,6 +13,13 @@ import (
 // canonicalWriter writes the canonical text of an expression, in which references are replaced by their
 // definitions. Two expressions with the same value then have the same text, and a string that is
 // embedded in another can be found in it.
+//
+// For example, these are equal if t.tpl has the line Hello ${a}:
+//
+//	templatefile("t.tpl", { a = var.other })
+//	"Hello ${var.other}\n"
+//
+// The text is only compared and searched. It is never parsed as HCL or shown.
 type canonicalWriter struct {
 	strings.Builder
 	stepsLeft int
@@ -105,6 +112,8 @@ func (s *canonicalWriter) writeOperands(i *moduleInstance, x hclsyntax.Expressio
 	s.WriteString(")" + delimiter)
 }
 
+// operandWriter writes the direct operands of parent. HCL cannot list the children of a node, so it
+// walks all descendants and skips the deeper ones.
 type operandWriter struct {
 	*canonicalWriter
 	instance     *moduleInstance
@@ -137,6 +146,7 @@ func (w *operandWriter) Exit(n hclsyntax.Node) hcl.Diagnostics {
 	return nil
 }
 
+// operatorCode returns an arbitrary character for each operator, so that a + b differs from a - b.
 func operatorCode(x hclsyntax.Node) string {
 	var op *hclsyntax.Operation
 	switch x := x.(type) {

@@ -18,9 +18,13 @@ const (
 	lessSeparator   = delimiter + "below" + delimiter
 )
 
-// isTrue evaluates a condition in q's case: a set of assumed outcomes for conditions that the inputs do
-// not decide. It splits the condition into basic parts, and looks each up by its canonical text (with
-// references expanded).
+// isTrue evaluates a condition whose inputs may be unknown. It splits the condition into basic parts,
+// and looks up the outcome that q assumes for each. For example,
+//
+//	!var.on || var.other == "x"
+//
+// has the parts var.on and var.other == "x". A part is identified by its text with references expanded,
+// so it has the same outcome wherever the module repeats it.
 func (q *caseEvaluator) isTrue(i *moduleInstance, x hclsyntax.Expression) bool {
 	if v, known := asBool(i.fixedInputsScope.Value(x, nil)); known {
 		return v
@@ -99,12 +103,12 @@ func (q *caseEvaluator) isBinaryTrue(i *moduleInstance, x *hclsyntax.BinaryOpExp
 
 func (q *caseEvaluator) isEqual(i *moduleInstance, a, b hclsyntax.Expression) bool {
 	// Try each operand as the constant one.
-	for _, side := range [][2]hclsyntax.Expression{{a, b}, {b, a}} {
-		if v := i.fixedInputsScope.Value(side[1], nil); v.IsWhollyKnown() {
+	for _, operands := range []struct{ subject, constant hclsyntax.Expression }{{a, b}, {b, a}} {
+		if v := i.fixedInputsScope.Value(operands.constant, nil); v.IsWhollyKnown() {
 			if want, isBool := asBool(v); isBool {
-				return q.isTrue(i, side[0]) == want
+				return q.isTrue(i, operands.subject) == want
 			}
-			text, _ := i.canonicalText(side[0])
+			text, _ := i.canonicalText(operands.subject)
 			return q.assumedOutcome(text + equalsSeparator + textOf(v))
 		}
 	}
@@ -148,6 +152,9 @@ func (q *caseEvaluator) hasInstances(i *moduleInstance, r module.Repetition) boo
 	return r.Enabled == nil || q.isTrue(i, r.Enabled)
 }
 
+// nonEmptyPrefix turns the text of a value into that of the condition that it is not empty.
+const nonEmptyPrefix = "some"
+
 // isNonEmpty reports whether a number is positive, or a collection has elements, in q's case.
 func (q *caseEvaluator) isNonEmpty(i *moduleInstance, x hclsyntax.Expression) bool {
 	v := i.fixedInputsScope.Value(x, nil)
@@ -180,7 +187,7 @@ func (q *caseEvaluator) isNonEmpty(i *moduleInstance, x hclsyntax.Expression) bo
 	}
 
 	text, _ := i.canonicalText(x)
-	return q.assumedOutcome("some" + text)
+	return q.assumedOutcome(nonEmptyPrefix + text)
 }
 
 // keepsEmptiness reports a function whose result is empty or 0 exactly if its argument is.

@@ -10,6 +10,11 @@ import (
 
 // Case is an assumed outcome for conditions that the inputs do not decide. Its keys are the conditions'
 // canonical texts, so equal conditions have the same outcome.
+//
+// That shows that these resources never exist together, although var.on is unknown:
+//
+//	for_each = toset([for x in var.other : x if var.on])
+//	for_each = toset([for x in var.other : x if !var.on])
 type Case map[string]bool
 
 // caseEvaluator evaluates conditions in one Case.
@@ -44,8 +49,12 @@ func (q *caseEvaluator) assumedOutcome(condition string) bool {
 
 const caseLimit = 256
 
-// findCase searches for a case in which statement is true, by trying both outcomes of each undecided
-// condition. It returns Maybe if there are too many cases.
+// findCase searches for a case in which statement is true. It returns Maybe if there are too many
+// cases.
+//
+// The search starts without assumptions. Whenever statement asks for a condition that the case lacks,
+// its answer is discarded, and two cases are queued: one in which that condition is true, and one in
+// which it is false.
 func findCase(statement func(*caseEvaluator) bool) (Case, Certainty) {
 	cases := []Case{{}}
 	for n := 0; n < len(cases); n++ {
@@ -82,7 +91,8 @@ func (n *Node) Contested(argument string, computed bool, scalers []*Node) []Sett
 			if !scaled || !q.exists(n) {
 				return false
 			}
-			nullCounts := !computed || len(site.subpath) > 0
+			isInsideObject := len(site.subpath) > 0 // isNull can examine only a whole expression.
+			nullCounts := !computed || isInsideObject
 			return nullCounts || !q.isNull(site.instance, site.expr)
 		})
 		if competes == Yes {

@@ -83,7 +83,10 @@ func isModuleCall(x hclsyntax.Expression) bool {
 }
 
 // isInstanceKey reports whether key is count.index or each.key. With that key, an instance always
-// selects the same instance of another resource, however many there are.
+// selects the same instance of another resource, however many there are. If both have count = var.s:
+//
+//	terraform_data.counted[count.index].output   does not depend on var.s
+//	terraform_data.counted[0].output             does
 func isInstanceKey(key hclsyntax.Expression) bool {
 	t, ok := stripParentheses(key).(*hclsyntax.ScopeTraversalExpr)
 	if !ok || len(t.Traversal) != 2 {
@@ -102,7 +105,7 @@ func (i *moduleInstance) evalSplat(e *env, x *hclsyntax.SplatExpr) *Value {
 			items[n] = i.eval(&env{splatItem: x.Item, value: v.child(strconv.Itoa(n)), outer: e}, x.Each)
 		}
 		out := listOf(items)
-		out.taint, out.queriesAndFilters = v.taint, v.queriesAndFilters
+		out.taint, out.listings = v.taint, v.listings
 		return out
 	}
 	item := v
@@ -110,7 +113,7 @@ func (i *moduleInstance) evalSplat(e *env, x *hclsyntax.SplatExpr) *Value {
 		item = v.element()
 	}
 	each := i.eval(&env{splatItem: x.Item, value: item, outer: e}, x.Each)
-	return &Value{taint: v.taint, anyElement: each, isList: true, queriesAndFilters: v.queriesAndFilters}
+	return &Value{taint: v.taint, anyElement: each, isList: true, listings: v.listings}
 }
 
 // evalFor returns the taints of a for expression. Unless it can be unrolled, the body is analyzed once,
@@ -142,14 +145,14 @@ func (i *moduleInstance) evalFor(e *env, x *hclsyntax.ForExpr) *Value {
 
 	out := &Value{
 		taint: collection.taint, anyElement: each, isList: x.KeyExpr == nil,
-		queriesAndFilters: collection.queriesAndFilters, elementsSurviveResize: collection.elementsSurviveResize && x.CondExpr == nil,
+		listings: collection.listings, elementsSurviveResize: collection.elementsSurviveResize && x.CondExpr == nil,
 	}
 	if x.KeyExpr != nil {
 		out.taint = join(out.taint, i.eval(inner, x.KeyExpr).totalTaint())
 	}
 	if x.CondExpr != nil {
 		out.taint = join(out.taint, withoutPayloadEncodings(i.eval(inner, x.CondExpr).totalTaint()))
-		out.queriesAndFilters = addFilter(collection.queriesAndFilters, &filter{instance: i, env: inner, loop: x, cond: x.CondExpr})
+		out.listings = addFilter(collection.listings, &filter{instance: i, env: inner, loop: x, cond: x.CondExpr})
 	}
 	return out.collapsedIfTooLarge()
 }

@@ -6,10 +6,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/ternary"
 )
 
-// Refuses returns how certain it is that the module rejects the view's mode (its known inputs) whenever
-// n exists: a validation, precondition or postcondition that depends on those inputs always fails. It
-// returns Maybe if the condition fails only with the defaults of user variables, or calls an unknown
-// function.
+// Refuses returns how certain it is that the module rejects the view's known inputs whenever n exists,
+// by a validation, precondition or postcondition. If var.on is known to be true:
+//
+//	!var.on                                   Yes
+//	var.s == "x" || !var.on                   No, because some value of s passes
+//	!var.on || var.flag                       Maybe, if flag is a user variable that is false by default
+//	!var.on || provider::acme::valid(var.s)   Maybe, because the function is unknown
 func (v *View) Refuses(n *Node) Certainty {
 	if c, known := v.refusesCache[n]; known {
 		return c

@@ -67,7 +67,7 @@ func (n *Node) dataSourceAttribute(name string) *Value {
 		t.payloadEncodings = n.renderedForms(t.payloadEncodings)
 	}
 	out := *valueWithTaint(t)
-	out.queriesAndFilters = []queryAndFilters{{dataSources: []*Node{n}}}
+	out.listings = []listing{{dataSources: []*Node{n}}}
 	return &out
 }
 

@@ -6,8 +6,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// delivery says whether new members of a scaling group get the current value of a source: an input that
-// the analysis tracks as one bit in the taint (set of dependencies) of each value.
+// delivery says whether new members of a scaling group get the current value of a tracked input in
+// their user data. No has two meanings:
+//
+//	whyStale is empty   The input is not in the user data at all.
+//	whyStale is set     It is, but members keep getting an old value, as with ignore_changes = [user_data]
+//	                    or with a group that stays at version = "3" of its launch template.
 type delivery struct {
 	Certainty
 	// whyStale explains why members keep getting an old value, and at is its position.
@@ -26,7 +30,7 @@ func betterDelivery(a, b delivery) delivery {
 }
 
 // deliveryToMembers looks for the source in the user data of a group and of its launch templates.
-func (n *Node) deliveryToMembers(inputBit uint64) delivery {
+func (n *Node) deliveryToMembers(inputBit inputSet) delivery {
 	if n.factsCertainty != Yes {
 		return delivery{Certainty: Maybe}
 	}
@@ -41,7 +45,7 @@ func (n *Node) deliveryToMembers(inputBit uint64) delivery {
 
 // deliveryByUserData looks for the source in the user data of one resource. The written argument is as
 // in the module, and the effective one lacks what ignore_changes hides.
-func (n *Node) deliveryByUserData(inputBit uint64) delivery {
+func (n *Node) deliveryByUserData(inputBit inputSet) delivery {
 	var out delivery
 	for _, payload := range n.typeFacts.Payloads {
 		written := taintAtPath(n.writtenArguments(), payload.Argument)
@@ -52,13 +56,13 @@ func (n *Node) deliveryByUserData(inputBit uint64) delivery {
 		if effective.payloadEncodings == Hashed {
 			continue // A machine cannot use a digest of the value.
 		}
-		found := delivery{Certainty: effective.certainty(inputBit), dependencyPath: effective.proof}
+		found := delivery{Certainty: effective.certainty(inputBit), dependencyPath: effective.dependencyPath}
 		// If only the written argument has the source, ignore_changes keeps the old value, unless the
 		// same change also replaces the resource.
 		if written.certainty(inputBit) > found.Certainty && found.Certainty == No {
-			found = delivery{whyStale: n.address + "." + payload.Argument + " is listed in ignore_changes", at: n.ignoreChangesRange(), dependencyPath: written.proof}
+			found = delivery{whyStale: n.address + "." + payload.Argument + " is listed in ignore_changes", at: n.ignoreChangesRange(), dependencyPath: written.dependencyPath}
 			if c := intersect(n.Replacement(), written).certainty(inputBit); c != No {
-				found = delivery{Certainty: c, dependencyPath: written.proof}
+				found = delivery{Certainty: c, dependencyPath: written.dependencyPath}
 			}
 		}
 		out = betterDelivery(out, found)
@@ -81,10 +85,10 @@ func (n *Node) ignoreChangesRange() hcl.Range {
 
 // deliveryByLaunchTemplate looks for the source in the launch templates that the argument at path
 // refers to.
-func (n *Node) deliveryByLaunchTemplate(launchRef provider.LaunchReference, path string, inputBit uint64) delivery {
+func (n *Node) deliveryByLaunchTemplate(launchRef provider.LaunchReference, path string, inputBit inputSet) delivery {
 	var out delivery
 	for _, site := range n.nonNullSites(path) {
-		v := site.instance.eval(site.env, site.expr).atPath(site.subpath...)
+		v := site.taints()
 		targets := launchTargets(v)
 		if len(targets) == 0 {
 			// The template is not managed by this module, or is of an unknown type.
@@ -126,10 +130,10 @@ func (n *Node) limitByTemplateVersion(launchRef provider.LaunchReference, path s
 		}
 		return inTemplate
 	}
-	c, why, at := n.usesNewestVersion(launchRef, target)
-	if c == No {
-		return delivery{whyStale: why, at: at, dependencyPath: inTemplate.dependencyPath}
+	version := templateUse{group: n, template: target, syntax: launchRef}.selectedVersion()
+	if version.isNewest == No {
+		return delivery{whyStale: version.whyStale, at: version.at, dependencyPath: inTemplate.dependencyPath}
 	}
-	inTemplate.Certainty = min(inTemplate.Certainty, c)
+	inTemplate.Certainty = min(inTemplate.Certainty, version.isNewest)
 	return inTemplate
 }

@@ -2,7 +2,24 @@
 // change of an input does: which arguments change, which resources are updated in
 // place or replaced, and whether the instances of a scaling group roll.
 //
-// Its terms are:
+// For example, a change of var.s updates this template in place:
+//
+//	resource "aws_launch_template" "mutable" {
+//	  name_prefix = "x"
+//	  user_data   = var.s
+//	}
+//
+// The expression shows that user_data depends on s. The facts about the type add that an update changes
+// latest_version, but not id or default_version. So s reaches a group that reads latest_version, and not
+// one that reads only the other two.
+//
+// An [Analysis] hands out a [View] for each choice of tracked and known inputs. A view has a [Node] for
+// each resource. The eval methods interpret an expression, but return a [Value], which holds a [Taint]
+// for each part in place of data. Where the data matters, as in a condition, a module.Scope computes it:
+// fixedInputsScope knows only the inputs of the mode, and userDefaultsScope also assumes the defaults of
+// user variables.
+//
+// The terms of the package are:
 //
 //   - source: an input whose changes are tracked;
 //   - taint: the sources that a value depends on, each with no, maybe or yes;
@@ -11,6 +28,7 @@
 //   - payload: the bootstrap data;
 //   - user variable: an input that is not part of the contract;
 //   - mode: a set of inputs with known values, such as autoscaling enabled;
+//   - case: an assumed outcome for each condition that the known inputs do not decide;
 //   - table, row: the facts about resource types in package provider.
 //
 // Taints are tracked per field and element, through locals, module calls, templates,

@@ -57,9 +57,10 @@ func triggerTaint(v *Value) Taint {
 	return resources[0].instanceChangeTaint()
 }
 
-// effectTaint returns the inputs that cause an effect of the resource's type, such as a replacement or
-// an instance refresh. They are at most as certain as the effect's conditions (Needs). e.Listed is an
-// argument that names further arguments with this effect.
+// effectTaint returns the inputs that cause an effect of the resource's type. For example, an Auto
+// Scaling group starts an instance refresh if it has an instance_refresh block (e.Needs), and either
+// its launch template changes (e.Arguments) or an argument that instance_refresh.triggers names
+// (e.Listed).
 func (n *Node) effectTaint(e provider.Effect) Taint {
 	enabled := n.meetsAllConditions(e.Needs)
 	if enabled == No {
@@ -69,19 +70,21 @@ func (n *Node) effectTaint(e provider.Effect) Taint {
 		enabled = Maybe
 	}
 	var t Taint
-	extraArguments, complete := n.stringList(e.Listed) // such as instance_refresh.triggers
+	extraArguments, complete := n.stringList(e.Listed)
 	for _, path := range slices.Concat(e.Arguments, extraArguments) {
 		t = join(t, join(n.versionAliasTaint(path), n.Argument(path)))
 	}
-	if !complete {
-		t = join(t, n.updateTaint(nil).atMost(Maybe))
+	if !complete { // The list may name any argument.
+		t = join(t, n.updateTaint().atMost(Maybe))
 	}
 	return t.atMost(enabled)
 }
 
-// updateTaint returns the inputs that update the resource in place, through any argument that is not in
-// except.
-func (n *Node) updateTaint(except []string) Taint {
+// updateTaint returns the inputs that update the resource in place.
+func (n *Node) updateTaint() Taint { return n.updateTaintExcept(nil) }
+
+// updateTaintExcept is like updateTaint, but disregards some arguments.
+func (n *Node) updateTaintExcept(except []string) Taint {
 	if len(except) == 0 && n.cachedUpdate != nil {
 		return *n.cachedUpdate
 	}
@@ -117,5 +120,5 @@ func (n *Node) instanceChangeTaint() Taint {
 	if n.resource.Mode == module.DataRead {
 		return n.dataSourceTaint()
 	}
-	return join(n.updateTaint(nil), n.Replacement())
+	return join(n.updateTaint(), n.Replacement())
 }

@@ -30,7 +30,7 @@ func (n *Node) Kind() provider.Kind {
 func (n *Node) Written(path string) Taint { return taintAtPath(n.writtenArguments(), path) }
 
 // Steps returns the dependency path, source first. It is empty in a view of several sources.
-func (t Taint) Steps() []Step { return t.proof.steps() }
+func (t Taint) Steps() []Step { return t.dependencyPath.steps() }
 
 // Forms returns the encodings in which the value holds the bootstrap payload.
 func (t Taint) Forms() Form { return t.payloadEncodings }

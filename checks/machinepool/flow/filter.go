@@ -9,9 +9,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// genericStates are state names that modules commonly define themselves. A filter (the condition of a
-// for expression) that accepts Running and rejects all other Live states (of existing instances)
-// selects by state on any cloud.
+// filter is the condition of a for expression. In a list of a group's instances, it may drop some that
+// still exist, whose Nodes Cluster API then deletes:
+//
+//	[for o in local.objs : o.id if o.state == "running"]      drops starting and stopped instances
+//	[for o in local.objs : o.id if o.state != "terminated"]   drops none that exists
+//
+// Which attribute holds the state is unknown. So each attribute that the condition reads is set to each
+// state name in turn, to see which names pass.
+type filter struct {
+	instance *moduleInstance
+	env      *env
+	loop     *hclsyntax.ForExpr
+	cond     hclsyntax.Expression
+	// negated is true if the filter keeps the elements for which cond is false.
+	negated bool
+	// evaluating prevents endless recursion, as a list may be filtered by itself.
+	evaluating bool
+}
+
+// genericStates are state names that modules commonly define themselves. A filter that accepts Running
+// and rejects all the others selects by state on any cloud.
 var genericStates = provider.States{
 	Running: "running", Live: []string{"pending", "provisioning", "staging", "starting", "stopping", "stopped", "unknown"},
 }
@@ -130,18 +148,6 @@ func stripParentheses(x hclsyntax.Expression) hclsyntax.Expression {
 		}
 		x = p.Expression
 	}
-}
-
-// filter is the condition of a for expression.
-type filter struct {
-	instance *moduleInstance
-	env      *env
-	loop     *hclsyntax.ForExpr
-	cond     hclsyntax.Expression
-	// negated is true if the filter keeps the elements for which cond is false.
-	negated bool
-	// evaluating prevents endless recursion, as a list may be filtered by itself.
-	evaluating bool
 }
 
 // compactFilter returns the filter that is implied by compact([for ... : cond ? value : ""]), given

@@ -20,6 +20,9 @@ var letterCases = []func(string) string{
 
 // rejectedStates returns the states of existing instances that the filter drops when it reads them at
 // path. The result is empty unless the filter keeps the running state in the same capitalization.
+//
+// For the condition o.state != "stopped" and the path o.state, it returns STOPPED on a cloud that
+// spells it so.
 func (f *filter) rejectedStates(path []string, s provider.States) []string {
 	for _, toCase := range letterCases {
 		passes := func(state string) (bool, bool) { return f.keepsElementWith(path, cty.StringVal(toCase(state))) }
@@ -54,20 +57,24 @@ func (f *filter) dropsUnhealthy(path []string) bool {
 	return known && !kept
 }
 
-// statesMissingFromContainsList handles the condition contains(list, ...). It returns the states that
-// every data source or filter behind that list omits.
+// statesMissingFromContainsList handles a filter that keeps the instances of another list:
+//
+//	[for id in data.aws_instances.all.ids : id if contains(local.up, id)]
+//
+// It returns the states that this other list lacks. If the list joins several listings, those are the
+// states that all of them omit.
 func (f *filter) statesMissingFromContainsList() []string {
 	call, ok := stripParentheses(f.cond).(*hclsyntax.FunctionCallExpr)
 	if !ok || call.Name != "contains" || len(call.Args) != 2 {
 		return nil
 	}
-	origins := f.instance.eval(f.env, call.Args[0]).queriesAndFilters
-	if len(origins) == 0 {
+	listings := f.instance.eval(f.env, call.Args[0]).listings
+	if len(listings) == 0 {
 		return nil
 	}
 	var out []string
-	for n, origin := range origins {
-		omitted, _ := origin.excludedStates()
+	for n, listed := range listings {
+		omitted, _ := listed.excludedStates()
 		if n == 0 {
 			out = omitted
 			continue

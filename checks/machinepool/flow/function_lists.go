@@ -58,15 +58,16 @@ func evalFlatten(v *Value) *Value {
 	if !v.isCollection() {
 		return v
 	}
-	out := &Value{taint: v.taint, isList: true, queriesAndFilters: v.queriesAndFilters}
+	out := &Value{taint: v.taint, isList: true, listings: v.listings}
+	const maxDepth = 8
 	el := v.element()
-	for depth := 0; el.isList && depth < 8; depth++ {
+	for depth := 0; el.isList && depth < maxDepth; depth++ {
 		out.taint = join(out.taint, el.taint)
-		out.queriesAndFilters = combineQueriesAndFilters(out.queriesAndFilters, el.queriesAndFilters)
+		out.listings = intersectListings(out.listings, el.listings)
 		el = el.element()
 	}
 	if !el.isList {
-		out.queriesAndFilters = combineQueriesAndFilters(out.queriesAndFilters, el.queriesAndFilters)
+		out.listings = intersectListings(out.listings, el.listings)
 	}
 	out.anyElement = el
 	return out
@@ -95,7 +96,7 @@ func (i *moduleInstance) combineSets(name string, args []*Value) *Value {
 	for _, a := range args[1:] {
 		out = out.withTaint(withoutPayloadEncodings(a.totalTaint()))
 		if name != "setsubtract" {
-			out.queriesAndFilters = combineQueriesAndFilters(out.queriesAndFilters, a.queriesAndFilters)
+			out.listings = intersectListings(out.listings, a.listings)
 		}
 	}
 	return out

@@ -7,7 +7,7 @@ import (
 // The functions in this file compute the taint of a function call: the tracked inputs that its result
 // depends on. A taint also records how the value encodes the bootstrap payload (as base64, decoded,
 // hashed, and so on), and the dependency path that findings show.
-//
+
 // impureTaint marks the result of a call such as timestamp() as depending on the pseudo-input Impure.
 func (i *moduleInstance) impureTaint(x *hclsyntax.FunctionCallExpr) Taint {
 	bit := i.run.trackedInputBits[Impure]
@@ -16,7 +16,7 @@ func (i *moduleInstance) impureTaint(x *hclsyntax.FunctionCallExpr) Taint {
 	}
 	t := Taint{yes: bit}
 	if i.recordsDependencyPaths() {
-		t.proof = &stepChain{Step: Step{Text: x.Name + "()", Range: x.NameRange}}
+		t.dependencyPath = &stepChain{Step: Step{Text: x.Name + "()", Range: x.NameRange}}
 	}
 	return t
 }
@@ -58,7 +58,7 @@ func (i *moduleInstance) evalSubstr(e *env, name string, x *hclsyntax.FunctionCa
 	return v.atMost(Maybe)
 }
 
-func (i *moduleInstance) evalBase64Encode(name string, args []*Value) *Value {
+func (i *moduleInstance) evalBase64Encode(args []*Value) *Value {
 	t := totalTaintOf(args)
 	t.payloadEncodings = encodingAfterBase64.apply(t.payloadEncodings)
 	return valueWithTaint(t)

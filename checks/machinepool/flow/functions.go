@@ -36,21 +36,21 @@ func (i *moduleInstance) evalCall(e *env, x *hclsyntax.FunctionCallExpr) *Value 
 
 	out := i.applyFunction(e, name, functionClasses[name], x, args)
 	// Unless the function says otherwise, a result list is filtered like its arguments.
-	if len(out.queriesAndFilters) == 0 {
-		out = out.withQueriesAndFilters(queriesAndFiltersOf(args))
+	if len(out.listings) == 0 {
+		out = out.withListings(listingsOf(args))
 	}
 	if name == "compact" {
 		if f := i.compactFilter(e, x.Args[0]); f != nil {
-			out = out.withQueriesAndFilters(addFilter(out.queriesAndFilters, f))
+			out = out.withListings(addFilter(out.listings, f))
 		}
 	}
 	return out
 }
 
-func queriesAndFiltersOf(args []*Value) []queryAndFilters {
-	var out []queryAndFilters
+func listingsOf(args []*Value) []listing {
+	var out []listing
 	for _, a := range args {
-		out = append(out, a.queriesAndFilters...)
+		out = append(out, a.listings...)
 	}
 	return out
 }
@@ -134,14 +134,7 @@ func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.F
 	case "flatten":
 		return evalFlatten(args[0])
 	case "one", "element":
-		out := args[0].element()
-		if !args[0].isCollection() {
-			out = args[0]
-		}
-		for _, a := range args[1:] {
-			out = out.withTaint(withoutPayloadEncodings(a.totalTaint()))
-		}
-		return out
+		return evalElement(args)
 	case "lookup":
 		return i.evalLookup(e, x, args)
 	case "keys":
@@ -155,21 +148,38 @@ func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.F
 		}
 		return &Value{taint: join(args[0].totalTaint(), args[1].taint), anyElement: args[1].element()}
 	case "base64encode", "base64gzip", "textencodebase64":
-		return i.evalBase64Encode(name, args)
+		return i.evalBase64Encode(args)
 	case "base64decode", "textdecodebase64":
 		return i.evalBase64Decode(x, args[0])
 	case "range":
-		// The elements of range(n) stay the same when n changes, unless there is a step or the start
-		// varies.
-		t := withoutPayloadEncodings(totalTaintOf(args))
-		hasStep := len(args) > 2
-		startVaries := len(args) == 2 && !args[0].totalTaint().None()
-		if hasStep || startVaries {
-			return valueWithTaint(t)
-		}
-		return &Value{taint: t, anyElement: untainted, isList: true, elementsSurviveResize: true}
+		return evalRange(args)
 	case "setintersection", "setproduct", "setsubtract", "matchkeys":
 		return i.combineSets(name, args)
 	}
+	// The others, such as join, format and jsonencode, build a text from their arguments.
 	return i.embeddedInText(totalTaintOf(args))
+}
+
+// evalRange handles range. When n changes, range(n) gains or loses elements, but the others stay the
+// same. That is not assumed if there is a step or the start varies.
+func evalRange(args []*Value) *Value {
+	t := withoutPayloadEncodings(totalTaintOf(args))
+	hasStep := len(args) > 2
+	startVaries := len(args) == 2 && !args[0].totalTaint().None()
+	if hasStep || startVaries {
+		return valueWithTaint(t)
+	}
+	return &Value{taint: t, anyElement: untainted, isList: true, elementsSurviveResize: true}
+}
+
+// evalElement handles one(list) and element(list, index), which may return any element.
+func evalElement(args []*Value) *Value {
+	out := args[0].element()
+	if !args[0].isCollection() {
+		out = args[0]
+	}
+	for _, a := range args[1:] {
+		out = out.withTaint(withoutPayloadEncodings(a.totalTaint()))
+	}
+	return out
 }

@@ -70,7 +70,7 @@ func (i *moduleInstance) evalVariable(name string) *Value {
 		}
 		t := Taint{yes: bit}
 		if s := i.run.soleTrackedInput; s != nil { // Encodings and paths are recorded only for a single input.
-			t.payloadEncodings, t.proof = s.Form, &stepChain{Step: step()}
+			t.payloadEncodings, t.dependencyPath = s.Form, &stepChain{Step: step()}
 		}
 		return valueWithTaint(t)
 	}

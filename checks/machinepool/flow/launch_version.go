@@ -8,70 +8,103 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// usesNewestVersion returns how certain it is that the group n starts instances from the newest version
-// of the launch template target. If it does not, why and at explain that. launchRef says how n's type
-// refers to a template.
-func (n *Node) usesNewestVersion(launchRef provider.LaunchReference, target *Node) (certainty Certainty, why string, at hcl.Range) {
-	sites := n.nonNullSites(launchRef.Version)
+// templateUse is a scaling group's reference to a launch template that has versions:
+//
+//	launch_template {
+//	  id      = aws_launch_template.l.id
+//	  version = "$Latest"
+//	}
+//
+// Each update of the template adds a version. New instances get the new user data only if the group
+// selects that version.
+type templateUse struct {
+	group, template *Node
+	// syntax holds the names of the arguments, attributes and aliases for the group's resource type.
+	syntax provider.LaunchReference
+}
+
+// versionChoice says whether a group selects the newest version of its launch template.
+type versionChoice struct {
+	isNewest Certainty
+	// whyStale and at are the reason and its position, if isNewest is No.
+	whyStale string
+	at       hcl.Range
+}
+
+func (u templateUse) selectedVersion() versionChoice {
+	versionArgument := u.syntax.Version
+	sites := u.group.nonNullSites(versionArgument)
 	if len(sites) == 0 {
-		return n.usesNewestByDefault(launchRef, target, "the default version", n.RangeOf(splitPath(launchRef.Version)[0]))
+		return u.defaultVersion("the default version", u.group.RangeOf(splitPath(versionArgument)[0]))
 	}
 	site := sites[0]
-	at = site.attribute.NameRange
 	if v := site.likelyValue(); v.IsWhollyKnown() {
-		text := textOf(v)
-		switch {
-		case launchRef.Resolved && n.newMembersIgnore(launchRef.Version): // The cloud stores an alias as a number.
-			return No, n.address + "." + launchRef.Version + " is listed in ignore_changes", n.ignoreChangesRange()
-		case slices.Contains(launchRef.Latest, text):
-			return Yes, "", at
-		case slices.Contains(launchRef.Moving, text): // such as "$Default"
-			return n.usesNewestByDefault(launchRef, target, "version "+text, at)
-		}
-		return No, n.address + " stays at version " + text + " of " + target.address, at
+		return u.constantVersion(textOf(v), site.attribute.NameRange)
 	}
-	return n.usesNewestByAttribute(launchRef, site, target)
+	return u.versionFromAttribute(site)
 }
 
-// usesNewestByAttribute handles a version that refers to an attribute of the launch template, such as
-// latest_version.
-func (n *Node) usesNewestByAttribute(launchRef provider.LaunchReference, site argumentSite, target *Node) (Certainty, string, hcl.Range) {
-	at := site.attribute.NameRange
-	for _, o := range site.instance.eval(site.env, site.expr).atPath(site.subpath...).copiedFrom {
-		switch {
-		case o.node != target:
+// constantVersion handles an alias such as "$Latest" or "$Default", or a number.
+func (u templateUse) constantVersion(version string, at hcl.Range) versionChoice {
+	cloudStoresAliasAsNumber := u.syntax.Resolved
+	newestAliases, defaultAliases := u.syntax.Latest, u.syntax.Moving
+	switch {
+	case cloudStoresAliasAsNumber && u.group.newMembersIgnore(u.syntax.Version):
+		return u.ignoredVersion()
+	case slices.Contains(newestAliases, version):
+		return versionChoice{isNewest: Yes}
+	case slices.Contains(defaultAliases, version):
+		return u.defaultVersion("version "+version, at)
+	}
+	return versionChoice{isNewest: No, whyStale: u.group.address + " stays at version " + version + " of " + u.template.address, at: at}
+}
+
+func (u templateUse) ignoredVersion() versionChoice {
+	why := u.group.address + "." + u.syntax.Version + " is listed in ignore_changes"
+	return versionChoice{isNewest: No, whyStale: why, at: u.group.ignoreChangesRange()}
+}
+
+// versionFromAttribute handles a reference to the template's latest_version or default_version.
+func (u templateUse) versionFromAttribute(site argumentSite) versionChoice {
+	newestAttribute, defaultAttribute := u.syntax.LatestAttribute, u.syntax.MovingAttribute
+	for _, read := range site.taints().copiedFrom {
+		if read.node != u.template {
 			continue
-		case n.newMembersIgnore(launchRef.Version) && o.Attribute == launchRef.LatestAttribute:
-			return No, n.address + "." + launchRef.Version + " is listed in ignore_changes", n.ignoreChangesRange()
-		case o.Attribute == launchRef.LatestAttribute:
-			return Yes, "", at
-		case o.Attribute == launchRef.MovingAttribute: // such as default_version
-			return n.usesNewestByDefault(launchRef, target, "the default version", at)
+		}
+		switch read.Attribute {
+		case newestAttribute:
+			if u.group.newMembersIgnore(u.syntax.Version) {
+				return u.ignoredVersion()
+			}
+			return versionChoice{isNewest: Yes}
+		case defaultAttribute:
+			return u.defaultVersion("the default version", site.attribute.NameRange)
 		}
 	}
-	return Maybe, "", at
+	return versionChoice{isNewest: Maybe}
 }
 
-// usesNewestByDefault handles a group that uses the template's default version, which is the newest
-// only if the template updates its default.
-func (n *Node) usesNewestByDefault(launchRef provider.LaunchReference, target *Node, versionText string, at hcl.Range) (Certainty, string, hcl.Range) {
-	certainty := No
-	// launchRef.Moves is an argument such as update_default_version.
-	for _, site := range target.nonNullSites(launchRef.Moves) {
+// defaultVersion handles a group that uses the template's default version. That is the newest one if
+// the template has update_default_version = true, and may be if it sets default_version to an unknown
+// value.
+func (u templateUse) defaultVersion(versionText string, at hcl.Range) versionChoice {
+	updateDefaultArgument, defaultArgument := u.syntax.Moves, u.syntax.MovingAttribute
+	isNewest := No
+	for _, site := range u.template.nonNullSites(updateDefaultArgument) {
 		if v := site.likelyValue(); !v.IsWhollyKnown() {
-			certainty = max(certainty, Maybe)
+			isNewest = max(isNewest, Maybe)
 		} else if textOf(v) == "true" {
-			certainty = Yes
+			isNewest = Yes
 		}
 	}
-	// A default version that is set to an unknown value may be the newest.
-	for _, site := range target.nonNullSites(launchRef.MovingAttribute) {
-		if v := site.likelyValue(); !v.IsWhollyKnown() {
-			certainty = max(certainty, Maybe)
+	for _, site := range u.template.nonNullSites(defaultArgument) {
+		if !site.likelyValue().IsWhollyKnown() {
+			isNewest = max(isNewest, Maybe)
 		}
 	}
-	if certainty != No {
-		return certainty, "", at
+	if isNewest != No {
+		return versionChoice{isNewest: isNewest}
 	}
-	return No, n.address + " uses " + versionText + " of " + target.address + ", and that version is never updated (" + launchRef.Moves + " is not true)", at
+	why := u.group.address + " uses " + versionText + " of " + u.template.address + ", and that version is never updated (" + updateDefaultArgument + " is not true)"
+	return versionChoice{isNewest: No, whyStale: why, at: at}
 }

@@ -43,19 +43,19 @@ func (n *Node) newMovingTaint(origin Step) Taint {
 	if bit == 0 {
 		return Taint{}
 	}
-	return Taint{yes: bit, proof: &stepChain{Step: origin}}
+	return Taint{yes: bit, dependencyPath: &stepChain{Step: origin}}
 }
 
-// meetsMoveConditions returns how certain it is that the attributes in m change by themselves. The
-// argument m.With must be set, the argument m.Without must not be, and no filter may select a single
-// result.
+// meetsMoveConditions returns how certain it is that a lookup can find something else tomorrow, in the
+// way that m describes. It cannot if an argument or a filter pins it to one result.
 func (n *Node) meetsMoveConditions(m provider.Move) Certainty {
+	pinningArgument, requiredArgument := m.Without, m.With
 	switch {
-	case m.Without != "" && len(n.nonNullSites(m.Without)) > 0:
+	case pinningArgument != "" && len(n.nonNullSites(pinningArgument)) > 0:
 		return No
-	case m.With != "" && len(n.nonNullSites(m.With)) == 0:
+	case requiredArgument != "" && len(n.nonNullSites(requiredArgument)) == 0:
 		return No
-	case len(m.Containing) > 0 && !anyContains(n.nonNullSites(m.With), m.Containing):
+	case len(m.Containing) > 0 && !anyContains(n.nonNullSites(requiredArgument), m.Containing):
 		return No
 	case n.hasExactFilter(m.ExactFilters):
 		return No

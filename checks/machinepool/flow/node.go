@@ -120,10 +120,10 @@ func (i *moduleInstance) nodeOrNil(r *module.Resource) *Node {
 	return i.node(r)
 }
 
-// repetitionQueriesAndFilters returns the data sources and filters that select what for_each or count
+// repetitionListings returns the data sources and filters that select what for_each or count
 // iterates over.
-func (i *moduleInstance) repetitionQueriesAndFilters(r module.Repetition) []queryAndFilters {
-	return i.eval(nil, cmp.Or(r.ForEach, r.Count)).queriesAndFilters
+func (i *moduleInstance) repetitionListings(r module.Repetition) []listing {
+	return i.eval(nil, cmp.Or(r.ForEach, r.Count)).listings
 }
 
 // resourceValue returns the value of a reference to a resource: an object, or a collection if it has
@@ -137,5 +137,5 @@ func (i *moduleInstance) resourceValue(r *module.Resource) *Value {
 	if !r.Repeated() {
 		return object
 	}
-	return &Value{taint: n.presenceInModule(), anyElement: object, isList: r.Count != nil, queriesAndFilters: i.repetitionQueriesAndFilters(r.Repetition)}
+	return &Value{taint: n.presenceInModule(), anyElement: object, isList: r.Count != nil, listings: i.repetitionListings(r.Repetition)}
 }

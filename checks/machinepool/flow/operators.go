@@ -5,9 +5,8 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// evalConditional returns the taints (dependencies on tracked inputs) of the branches that the
-// condition can select. If the condition is unknown, a branch that the defaults of user variables do
-// not take is at most Maybe.
+// evalConditional returns the taints of the branches that the condition can select. If the condition is
+// unknown, a branch that the defaults of user variables do not take is at most Maybe.
 func (i *moduleInstance) evalConditional(e *env, x *hclsyntax.ConditionalExpr) *Value {
 	if c, ok := asBool(e.evaluate(i.fixedInputsScope, x.Condition)); ok {
 		return i.eval(e, ifElse(c, x.TrueResult, x.FalseResult))

@@ -13,8 +13,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// splitsRegardlessOfContent reports whether a call only splits text or changes its white space,
-// whatever the text contains, as when wrapping lines. The bootstrap payload can survive such a call.
+// splitsRegardlessOfContent reports whether a call only splits text or changes its white space, as when
+// wrapping lines. The bootstrap payload, here var.s, can survive such a call:
+//
+//	regexall(".{1,2}", var.s)            true
+//	replace(var.s, "/(.{2})/", "$1\n")   true
+//	replace(var.s, "one", "1")           false
 func (i *moduleInstance) splitsRegardlessOfContent(e *env, name string, x *hclsyntax.FunctionCallExpr) bool {
 	argumentCounts := map[string]int{"regexall": 2, "split": 2, "trim": 2, "trimprefix": 2, "trimsuffix": 2, "substr": 3, "replace": 3}
 	if len(x.Args) != argumentCounts[name] {

@@ -12,46 +12,70 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// refine corrects v, the taint (dependency on the tracked input) that was derived from the syntax of
-// expr, by evaluating expr with pairs of sample values of that input. Different results prove a
-// dependency, and equal results disprove it. If the results needed the defaults of user variables,
-// equality only lowers the taint to Maybe.
+// sampleOutcome is what happens to an expression when the tracked input changes from one sample value to
+// another.
+type sampleOutcome int8
+
+const (
+	// resultStays means that no pair of samples changes the result.
+	resultStays sampleOutcome = iota
+	// resultStaysByDefault is like resultStays, but users may set variables so that it changes.
+	resultStaysByDefault
+	// resultUnknown means that the expression cannot be evaluated for some pair.
+	resultUnknown
+	// resultChanges means that at least one pair changes the result.
+	resultChanges
+)
+
+// refine corrects v, the taint that the syntax of expr suggests, by evaluating expr with sample values
+// of the tracked input. If var.s changes from "H4sI-one+1" to "H4sI-two+1":
+//
+//	                       by syntax   refined
+//	split("+", var.s)[1]   Yes         No
+//	substr(var.s, 0, 4)    Maybe       No
+//	substr(var.s, 5, 3)    Maybe       Yes
 func (i *moduleInstance) refine(e *env, expr hclsyntax.Expression, v *Value) *Value {
 	if len(i.sampleInputScopes) == 0 || !isWorthRefining(expr) {
 		return v
 	}
-	if i.run.soleTrackedInput.Form != 0 { // The input is the bootstrap payload.
+	input := i.run.soleTrackedInput
+	if isBootstrapPayload := input.Form != 0; isBootstrapPayload {
 		v = i.refinePayloadForm(e, expr, v)
 	}
-
-	bit := i.run.trackedInputBits[i.run.soleTrackedInput.Name]
+	bit := i.run.trackedInputBits[input.Name]
 	bySyntax := v.totalTaint().certainty(bit)
 	if bySyntax == No {
 		return v
 	}
-	// Mark is a substring of the sample, such as a label's key. If it is set, only a text that contains
-	// it counts.
-	if mark := i.run.soleTrackedInput.Mark; mark != "" {
-		if _, text := i.evalWithSample(e, expr); text != "" && !hasMark(text, mark) {
-			return &Value{queriesAndFilters: v.queriesAndFilters}
+
+	// Some rules ask whether one substring of the input arrives, such as the key of a label.
+	followsSubstring := input.Mark != ""
+	if followsSubstring {
+		if _, text := i.evalWithSample(e, expr); text != "" && !hasMark(text, input.Mark) {
+			return &Value{listings: v.listings} // untainted
 		}
 	}
 
-	switch bySamples, withoutDefaults := i.compareSamples(e, expr); {
-	case bySamples == No && withoutDefaults:
-		return &Value{queriesAndFilters: v.queriesAndFilters, isDigest: v.isDigest, isList: v.isList} // untainted
-	case bySamples == No && bySyntax == Yes:
+	switch outcome := i.compareSamples(e, expr); {
+	case outcome == resultStays:
+		return &Value{listings: v.listings, isDigest: v.isDigest, isList: v.isList} // untainted
+	case outcome == resultStaysByDefault && bySyntax == Yes:
 		return v.atMost(Maybe)
-	case bySamples == Maybe && i.run.soleTrackedInput.Mark != "" && i.mayDropElements(e, expr):
-		return v.atMost(Maybe) // The dropped element may be the marked one.
-	case bySamples == Yes && bySyntax == Maybe && v.isScalar(): // Raise Maybe to Yes.
-		return v.mapTaints(func(t Taint) Taint {
-			t.yes |= t.maybe & bit
-			t.maybe &^= bit
-			return t
-		})
+	case outcome == resultUnknown && followsSubstring && i.mayDropElements(e, expr):
+		return v.atMost(Maybe) // The dropped element may be the one with the substring.
+	case outcome == resultChanges && bySyntax == Maybe && v.isScalar():
+		// For a collection, the samples do not tell which of its parts changed.
+		return v.raisedToYes(bit)
 	}
 	return v
+}
+
+func (v *Value) raisedToYes(bit inputSet) *Value {
+	return v.mapTaints(func(t Taint) Taint {
+		t.yes |= t.maybe & bit
+		t.maybe = t.maybe.without(bit)
+		return t
+	})
 }
 
 func (v *Value) isScalar() bool {
@@ -85,6 +109,8 @@ func (i *moduleInstance) mayDropElements(e *env, expr hclsyntax.Expression) bool
 	return false
 }
 
+// isWorthRefining reports whether expr computes or selects something, and so may lose a change. A plain
+// reference such as var.s, or a constructor, passes on every change.
 func isWorthRefining(expr hclsyntax.Expression) bool {
 	switch x := expr.(type) {
 	case *hclsyntax.FunctionCallExpr, *hclsyntax.ConditionalExpr, *hclsyntax.BinaryOpExpr, *hclsyntax.IndexExpr,
@@ -96,24 +122,28 @@ func isWorthRefining(expr hclsyntax.Expression) bool {
 	return false
 }
 
-// compareSamples returns whether expr differs for any pair of sample values, or Maybe if it cannot be
-// evaluated. withoutDefaults is false if that needed the defaults of user variables.
-func (i *moduleInstance) compareSamples(e *env, expr hclsyntax.Expression) (result Certainty, withoutDefaults bool) {
-	result, withoutDefaults = No, true
-	for _, p := range i.sampleInputScopes {
-		changed, known := differsBetween(p.fixedInputsScopes, e, expr)
+// compareSamples evaluates expr with each pair of sample values. It assumes the defaults of user
+// variables only where the result is otherwise unknown.
+func (i *moduleInstance) compareSamples(e *env, expr hclsyntax.Expression) sampleOutcome {
+	var neededDefaults, anyUnknown bool
+	for _, pair := range i.sampleInputScopes {
+		changed, known := differsBetween(pair.fixedInputsScopes, e, expr)
 		if !known {
-			withoutDefaults = false
-			if changed, known = differsBetween(p.userDefaultsScopes, e, expr); !known {
-				result = max(result, Maybe)
-				continue
-			}
+			neededDefaults = true
+			changed, known = differsBetween(pair.userDefaultsScopes, e, expr)
 		}
 		if changed {
-			return Yes, withoutDefaults
+			return resultChanges
 		}
+		anyUnknown = anyUnknown || !known
 	}
-	return result, withoutDefaults
+	switch {
+	case anyUnknown:
+		return resultUnknown
+	case neededDefaults:
+		return resultStaysByDefault
+	}
+	return resultStays
 }
 
 func differsBetween(scopes [2]*module.Scope, e *env, expr hclsyntax.Expression) (changed, known bool) {

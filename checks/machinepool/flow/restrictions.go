@@ -22,28 +22,37 @@ type Restriction struct {
 	At hcl.Range
 }
 
-// Restrictions returns what omits existing instances from an output that lists members. Each origin is
-// one way for an element to get into that list. unknown is true if the state argument of a data source
-// is unknown.
+// listing is one way for an instance to get into a list: it must pass all of these data sources and
+// filters. If the data source up lists the running instances, down the others, and all both:
+//
+//	concat(up.ids, down.ids)           has two listings, which together omit nothing
+//	setintersection(all.ids, up.ids)   has one listing with two data sources, which omits what up omits
+type listing struct {
+	dataSources []*Node
+	filters     []*filter
+}
+
+// Restrictions returns what omits existing instances from an output that lists members. unknown is true
+// if the state argument of a data source is unknown.
 func (v *View) Restrictions(output string) (list []Restriction, unknown bool) {
-	origins := v.run.root.output(output).queriesAndFilters
-	if len(origins) == 0 {
+	listings := v.run.root.output(output).listings
+	if len(listings) == 0 {
 		return nil, false
 	}
-	omittedByOrigins := map[string]int{}
-	for _, origin := range origins {
-		omitted, originUnknown := origin.excludedStates()
-		unknown = unknown || originUnknown
+	omissionCounts := map[string]int{}
+	for _, listed := range listings {
+		omitted, statesUnknown := listed.excludedStates()
+		unknown = unknown || statesUnknown
 		for _, state := range omitted {
-			omittedByOrigins[state]++
+			omissionCounts[state]++
 		}
 	}
-	// A state is lost only if every origin omits it.
+	// A state is lost only if every listing omits it.
 	lost := func(states []string) []string {
-		return slices.DeleteFunc(slices.Clone(states), func(state string) bool { return omittedByOrigins[state] < len(origins) })
+		return slices.DeleteFunc(slices.Clone(states), func(state string) bool { return omissionCounts[state] < len(listings) })
 	}
-	for _, origin := range origins {
-		for _, r := range origin.restrictions() {
+	for _, listed := range listings {
+		for _, r := range listed.restrictions() {
 			r.Missing = lost(r.Missing)
 			if len(r.Missing) > 0 && !slices.ContainsFunc(list, func(o Restriction) bool { return o.At == r.At }) {
 				list = append(list, r)
@@ -53,15 +62,15 @@ func (v *View) Restrictions(output string) (list []Restriction, unknown bool) {
 	return list, unknown
 }
 
-func (origin queryAndFilters) restrictions() []Restriction {
+func (listed listing) restrictions() []Restriction {
 	var out []Restriction
-	for _, s := range origin.dataSources {
+	for _, s := range listed.dataSources {
 		if r, _ := s.stateRestriction(); r != nil {
 			out = append(out, *r)
 		}
 	}
-	states := origin.cloudStates()
-	for _, f := range origin.filters {
+	states := listed.cloudStates()
+	for _, f := range listed.filters {
 		if omitted := f.excludedStates(states); len(omitted) > 0 {
 			out = append(out, Restriction{Missing: omitted, At: f.cond.Range()})
 		}
@@ -69,26 +78,26 @@ func (origin queryAndFilters) restrictions() []Restriction {
 	return out
 }
 
-// excludedStates returns the states that any data source or filter of the origin omits.
-func (origin queryAndFilters) excludedStates() (missing []string, unknown bool) {
-	for _, s := range origin.dataSources {
+// excludedStates returns the states that any data source or filter of the listing omits.
+func (listed listing) excludedStates() (missing []string, unknown bool) {
+	for _, s := range listed.dataSources {
 		r, known := s.stateRestriction()
 		unknown = unknown || !known
 		if r != nil {
 			missing = appendNew(missing, r.Missing...)
 		}
 	}
-	states := origin.cloudStates()
-	for _, f := range origin.filters {
+	states := listed.cloudStates()
+	for _, f := range listed.filters {
 		missing = appendNew(missing, f.excludedStates(states)...)
 	}
 	return missing, unknown
 }
 
-// cloudStates returns the state names of the clouds that the origin's data sources belong to.
-func (origin queryAndFilters) cloudStates() []provider.States {
+// cloudStates returns the state names of the clouds that the listing's data sources belong to.
+func (listed listing) cloudStates() []provider.States {
 	var out []provider.States
-	for _, s := range origin.dataSources {
+	for _, s := range listed.dataSources {
 		if _, file := s.instance.run.table.DataSource(s.resource.Type); file != nil {
 			out = append(out, file.States...)
 		}
@@ -96,49 +105,42 @@ func (origin queryAndFilters) cloudStates() []provider.States {
 	return out
 }
 
-// queryAndFilters is one origin of a list's elements: they must pass all of these data sources and
-// filters. A concatenation has several origins.
-type queryAndFilters struct {
-	dataSources []*Node
-	filters     []*filter
-}
-
-// originLimit limits the number of combined origins. Beyond it the inner restrictions are dropped,
+// listingLimit limits the number of combined listings. Beyond it the inner restrictions are dropped,
 // which can only suppress findings.
-const originLimit = 64
+const listingLimit = 64
 
-func (v *Value) withQueriesAndFilters(origins []queryAndFilters) *Value {
-	if len(origins) == 0 {
+func (v *Value) withListings(listings []listing) *Value {
+	if len(listings) == 0 {
 		return v
 	}
 	out := *v
-	out.queriesAndFilters = origins
+	out.listings = listings
 	return &out
 }
 
-func addFilter(origins []queryAndFilters, f *filter) []queryAndFilters {
-	if len(origins) == 0 {
-		return []queryAndFilters{{filters: []*filter{f}}}
+func addFilter(listings []listing, f *filter) []listing {
+	if len(listings) == 0 {
+		return []listing{{filters: []*filter{f}}}
 	}
-	out := make([]queryAndFilters, len(origins))
-	for n, origin := range origins {
-		out[n] = queryAndFilters{dataSources: origin.dataSources, filters: append(origin.filters[:len(origin.filters):len(origin.filters)], f)}
+	out := make([]listing, len(listings))
+	for n, listed := range listings {
+		out[n] = listing{dataSources: listed.dataSources, filters: append(slices.Clip(listed.filters), f)}
 	}
 	return out
 }
 
-// combineQueriesAndFilters returns the origins of elements that must pass both an outer and an inner origin.
-func combineQueriesAndFilters(outer, inner []queryAndFilters) []queryAndFilters {
+// intersectListings returns the listings of elements that must pass both an outer and an inner listing.
+func intersectListings(outer, inner []listing) []listing {
 	switch {
 	case len(outer) == 0:
 		return inner
-	case len(inner) == 0 || len(outer)*len(inner) > originLimit:
+	case len(inner) == 0 || len(outer)*len(inner) > listingLimit:
 		return outer
 	}
-	var out []queryAndFilters
+	var out []listing
 	for _, a := range outer {
 		for _, b := range inner {
-			out = append(out, queryAndFilters{dataSources: appendNew(a.dataSources, b.dataSources...), filters: appendNew(a.filters, b.filters...)})
+			out = append(out, listing{dataSources: appendNew(a.dataSources, b.dataSources...), filters: appendNew(a.filters, b.filters...)})
 		}
 	}
 	return out

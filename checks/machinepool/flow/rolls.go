@@ -50,10 +50,10 @@ func (n *Node) findRollTriggers() []rollTrigger {
 	return out
 }
 
-// keepsMembers returns how certain it is that the effect e only restarts members or updates them in
-// place when the input with this bit changes. e.Spares lists the launch template's arguments that
-// running members can adopt, so the input must reach no other argument.
-func (n *Node) keepsMembers(e provider.Effect, bit uint64) Certainty {
+// keepsMembers returns how certain it is that the rollout e only restarts members or updates them in
+// place when the input with this bit changes. Some clouds apply certain arguments of a new launch
+// template to the running members. e.Spares lists those, and is nil on other clouds.
+func (n *Node) keepsMembers(e provider.Effect, bit inputSet) Certainty {
 	if e.Restart {
 		return Yes
 	}
@@ -62,7 +62,8 @@ func (n *Node) keepsMembers(e provider.Effect, bit uint64) Certainty {
 	if e.Spares == nil || !oneLaunch {
 		return No
 	}
-	if launches[0].updateTaint(e.Spares.Arguments).certainty(bit) != No {
+	changesOtherArguments := launches[0].updateTaintExcept(e.Spares.Arguments).certainty(bit)
+	if changesOtherArguments != No {
 		return No
 	}
 	return n.meetsAllConditions(e.Spares.Needs)
@@ -70,7 +71,7 @@ func (n *Node) keepsMembers(e provider.Effect, bit uint64) Certainty {
 
 // updatesLive returns how certain it is that members adopt a change of the input without even a
 // restart. e.Spares.Live holds the conditions for that.
-func (n *Node) updatesLive(e provider.Effect, bit uint64) Certainty {
+func (n *Node) updatesLive(e provider.Effect, bit inputSet) Certainty {
 	if e.Spares == nil || len(e.Spares.Live) == 0 {
 		return No
 	}
@@ -83,7 +84,7 @@ func (n *Node) updatesLive(e provider.Effect, bit uint64) Certainty {
 		out = min(out, Maybe)
 	}
 	for _, l := range launches {
-		needsRestart := l.updateTaint(e.Spares.Arguments).certainty(bit)
+		needsRestart := l.updateTaintExcept(e.Spares.Arguments).certainty(bit)
 		out = min(out, ternary.Not(needsRestart))
 	}
 	return out

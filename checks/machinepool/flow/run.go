@@ -17,8 +17,8 @@ type Source struct {
 	Pairs [][2]cty.Value
 	// Form is the encoding of the bootstrap payload. It is zero for other sources.
 	Form Form
-	// Mark is a substring of the sample value. If it is set, a text that lacks it does not count as
-	// depending on the source.
+	// Mark is a substring of the sample value, such as the key of one label. If it is set, a text that
+	// lacks it does not count as depending on the source.
 	Mark string
 }
 
@@ -29,7 +29,7 @@ const Impure = "a function that never gives the same result"
 type analysisRun struct {
 	table *provider.Table
 	// trackedInputBits maps each source's name to its bit in a Taint.
-	trackedInputBits map[string]uint64
+	trackedInputBits map[string]inputSet
 	// soleTrackedInput is set if the run has exactly one source. Only such a run records dependency paths.
 	soleTrackedInput *Source
 	root             *moduleInstance
@@ -47,14 +47,14 @@ type analysisRun struct {
 const maxDistinctSources = 62
 
 func newRun(s runConfig, sources []Source) *analysisRun {
-	r := &analysisRun{table: s.table, assumedCase: s.assumed, trackedInputBits: map[string]uint64{}, templates: s.templates, canonicalCache: s.canonicalCache}
+	r := &analysisRun{table: s.table, assumedCase: s.assumed, trackedInputBits: map[string]inputSet{}, templates: s.templates, canonicalCache: s.canonicalCache}
 	for i, src := range sources {
 		r.trackedInputBits[src.Name] = 1 << min(i, maxDistinctSources)
 	}
 	if len(sources) > 1 {
 		r.trackedInputBits[Impure] = 1 << 63
 	}
-	r.root = &moduleInstance{run: r, module: s.root, fixedInputsScope: s.givenScope, userDefaultsScope: s.defaultsScope}
+	r.root = &moduleInstance{run: r, module: s.root, fixedInputsScope: s.fixedInputsScope, userDefaultsScope: s.userDefaultsScope}
 	r.root.init()
 	if len(sources) == 1 {
 		r.soleTrackedInput = &sources[0]

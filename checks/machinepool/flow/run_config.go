@@ -49,7 +49,7 @@ func (s runConfig) newSampleScopes(name string, values [2]cty.Value) sampleScope
 	for i, v := range values {
 		defaults := maps.Clone(s.defaults)
 		delete(defaults, name)
-		p.fixedInputsScopes[i] = s.givenScope.Derive(map[string]cty.Value{name: v})
+		p.fixedInputsScopes[i] = s.fixedInputsScope.Derive(map[string]cty.Value{name: v})
 		p.userDefaultsScopes[i] = p.fixedInputsScopes[i].Derive(defaults)
 	}
 	return p

@@ -29,7 +29,7 @@ func (n *Node) Settings(path string) []Setting {
 	var out []Setting
 	for _, p := range n.argumentSites(path) {
 		s := Setting{Value: p.valueWithFixedInputs(), Usual: p.valueWithDefaults(), Unset: p.isUnset(), Attribute: p.attribute, Root: p.instance.parent == nil}
-		s.Taint = p.instance.eval(p.env, p.expr).atPath(p.subpath...).totalTaint()
+		s.Taint = p.taints().totalTaint()
 		if len(p.subpath) == 0 {
 			s.Expr = p.expr
 		}

@@ -11,9 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// stateRestriction returns the instance states that a data source omits from its list of members, or
-// nil. A complete list includes all states in Members.Live. known is false if the result depends on an
-// unknown value.
+// stateRestriction returns the states of existing instances that a data source omits, or nil. known is
+// false if the result depends on an unknown value. For aws_instances:
+//
+//	instance_state_names = ["pending", "running", "stopping", "stopped"]   omits none
+//	without that argument                                                  omits all but running
 func (n *Node) stateRestriction() (r *Restriction, known bool) {
 	if n.typeFacts == nil || n.typeFacts.Members == nil {
 		return nil, true
@@ -48,14 +50,14 @@ type stateSelector struct {
 	byDefault, known bool
 }
 
-// stateSelectors returns the state argument (members.States) or its default, and the filter blocks that
-// select by state (those with a name in members.Named). A filter block does not replace the default.
+// stateSelectors returns the state argument or its default, and the filter blocks that select by state.
+// A filter block does not replace the default.
 func (n *Node) stateSelectors(members *provider.Members) []stateSelector {
 	var out []stateSelector
 	if members.States != "" {
-		for _, p := range n.nonNullSites(members.States) {
-			states, known := stringsOf(p.likelyValue())
-			out = append(out, stateSelector{states: states, at: p.attribute.NameRange, known: known})
+		for _, site := range n.nonNullSites(members.States) {
+			states, known := stringsOf(site.likelyValue())
+			out = append(out, stateSelector{states: states, at: site.attribute.NameRange, known: known})
 		}
 	}
 
@@ -64,13 +66,19 @@ func (n *Node) stateSelectors(members *provider.Members) []stateSelector {
 	if len(members.Default) > 0 && selectsNothing {
 		out = []stateSelector{{states: members.Default, at: n.resource.Block.DefRange(), byDefault: true, known: true}}
 	}
+	return append(out, n.stateFilterBlocks(members)...)
+}
+
+// stateFilterBlocks returns the filter blocks whose name says that they select by state.
+func (n *Node) stateFilterBlocks(members *provider.Members) []stateSelector {
 	if members.Filter == "" {
-		return out
+		return nil
 	}
+	var out []stateSelector
 	for _, b := range module.Blocks(n.resource.Block.Body, members.Filter) {
-		for _, t := range n.instance.blockInstances(n.iteratorEnv(), b.Dynamic) {
-			if name := textOf(t.evaluate(n.instance.userDefaultsScope, argumentExpr(b.Body, "name"))); slices.Contains(members.Named, name) {
-				states, known := stringsOf(t.evaluate(n.instance.userDefaultsScope, argumentExpr(b.Body, "values")))
+		for _, generated := range n.instance.blockInstances(n.iteratorEnv(), b.Dynamic) {
+			if name := textOf(generated.evaluate(n.instance.userDefaultsScope, argumentExpr(b.Body, "name"))); slices.Contains(members.Named, name) {
+				states, known := stringsOf(generated.evaluate(n.instance.userDefaultsScope, argumentExpr(b.Body, "values")))
 				out = append(out, stateSelector{states: states, at: b.Range, known: known})
 			}
 		}

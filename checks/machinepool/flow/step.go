@@ -59,13 +59,13 @@ func (t *stepChain) steps() []Step {
 // two equally certain dependency paths it keeps the shorter, or else the first by text and position.
 func joinDeterministically(a, b Taint) Taint {
 	out := join(a, b)
-	if a.proof == nil || b.proof == nil {
+	if a.dependencyPath == nil || b.dependencyPath == nil {
 		return out
 	}
 
 	equallyCertain := (a.yes != 0) == (b.yes != 0)
-	if equallyCertain && b.proof.precedes(a.proof) {
-		out.proof = b.proof
+	if equallyCertain && b.dependencyPath.precedes(a.dependencyPath) {
+		out.dependencyPath = b.dependencyPath
 	}
 	return out
 }

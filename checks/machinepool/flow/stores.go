@@ -41,14 +41,14 @@ func (v *View) Fetches(group *Node, source string) Delivery {
 
 // storesCurrentValue reports whether the object is updated when the source with this bit changes. The
 // effective arguments are the written ones without those whose change an apply ignores.
-func (n *Node) storesCurrentValue(bit uint64) delivery {
+func (n *Node) storesCurrentValue(bit inputSet) delivery {
 	written := n.writtenArguments().totalTaint()
 	effective := join(n.effectiveArguments().totalTaint(), n.Replacement())
 	if c := effective.certainty(bit); c != No {
-		return delivery{Certainty: c, dependencyPath: effective.proof}
+		return delivery{Certainty: c, dependencyPath: effective.dependencyPath}
 	}
 	why, at := n.whyArgumentIsStale(bit)
-	return delivery{whyStale: why, at: at, dependencyPath: written.proof}
+	return delivery{whyStale: why, at: at, dependencyPath: written.dependencyPath}
 }
 
 // startupText returns the canonical text (with references expanded) of the user data and metadata of a

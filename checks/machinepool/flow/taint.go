@@ -1,23 +1,38 @@
 package flow
 
-// Taint records which sources (tracked inputs) a value depends on, certainly (yes) or possibly (maybe).
-// Each source is one bit, which is never set in both.
+// inputSet is a set of tracked inputs. Each has a bit, which analysisRun.trackedInputBits assigns.
+type inputSet uint64
+
+func (s inputSet) without(other inputSet) inputSet { return s &^ other }
+
+// Taint records the tracked inputs whose change changes a value. For the input s:
+//
+//	"a-${var.s}"            yes
+//	provider::x::y(var.s)   maybe, because the function is unknown
+//	true ? "x" : var.s      neither
 type Taint struct {
-	yes, maybe uint64
-	// yesForSomeAttributes holds the bits of yes that apply to only some of an object's merged
-	// attributes.
-	yesForSomeAttributes uint64
-	// These are kept only if a single input is tracked. payloadEncodings is 0 unless the value contains
-	// the payload.
+	// No input is in both sets.
+	yes, maybe inputSet
+	// yesForSomeAttributes matters if one taint stands for all attributes of an object, as in a loop
+	// over it. It holds the inputs of yes that change only some of them. Those certainly change the
+	// object, but only maybe the attribute that is read from it later.
+	yesForSomeAttributes inputSet
+
+	// The other fields are kept only if a single input is tracked.
+
+	// payloadEncodings is 0 unless the value contains the bootstrap payload.
 	payloadEncodings Form
-	proof            *stepChain
+	// dependencyPath is the chain of references from the input to the value, which findings show.
+	dependencyPath *stepChain
 }
+
+func (t Taint) yesForAllAttributes() inputSet { return t.yes.without(t.yesForSomeAttributes) }
 
 // None reports whether the value depends on no source.
 func (t Taint) None() bool { return t.yes|t.maybe == 0 }
 
 // certainty returns how certainly the value depends on the source with this bit.
-func (t Taint) certainty(bit uint64) Certainty {
+func (t Taint) certainty(bit inputSet) Certainty {
 	switch {
 	case t.yes&bit != 0:
 		return Yes
@@ -29,22 +44,23 @@ func (t Taint) certainty(bit uint64) Certainty {
 
 // join returns the taint of a value that changes when either a or b does.
 func join(a, b Taint) Taint {
-	out := Taint{yes: a.yes | b.yes, payloadEncodings: a.payloadEncodings | b.payloadEncodings, proof: a.proof}
-	out.maybe = (a.maybe | b.maybe) &^ out.yes
-	// An input stays partial unless it affects all attributes of a or of b.
-	out.yesForSomeAttributes = out.yes &^ (a.yes &^ a.yesForSomeAttributes) &^ (b.yes &^ b.yesForSomeAttributes)
+	out := Taint{yes: a.yes | b.yes, payloadEncodings: a.payloadEncodings | b.payloadEncodings, dependencyPath: a.dependencyPath}
+	out.maybe = (a.maybe | b.maybe).without(out.yes)
+	out.yesForSomeAttributes = out.yes.without(a.yesForAllAttributes() | b.yesForAllAttributes())
 
+	// A finding shows one path, so keep the more certain one.
 	onlySecondIsCertain := a.yes == 0 && b.yes != 0
-	prefersSecond := a.proof == nil || onlySecondIsCertain
-	if prefersSecond && b.proof != nil {
-		out.proof = b.proof
+	prefersSecond := a.dependencyPath == nil || onlySecondIsCertain
+	if prefersSecond && b.dependencyPath != nil {
+		out.dependencyPath = b.dependencyPath
 	}
 	return out
 }
 
-// intersect returns the taint of a value that changes only when both a and b do.
+// intersect returns the taint of a value that changes only when both a and b do. b is the content
+// and a only decides when it is sent, so the encodings and the path are those of b.
 func intersect(a, b Taint) Taint {
-	out := Taint{yes: a.yes & b.yes, payloadEncodings: b.payloadEncodings, proof: b.proof}
+	out := Taint{yes: a.yes & b.yes, payloadEncodings: b.payloadEncodings, dependencyPath: b.dependencyPath}
 	out.maybe = (a.yes | a.maybe) & (b.yes | b.maybe) &^ out.yes
 	if out.None() {
 		return Taint{}
@@ -73,60 +89,10 @@ func (t Taint) ofOneAttribute() Taint {
 
 // withStep adds a step to the dependency path. It calls step only if the taint has one.
 func (t Taint) withStep(step func() Step) Taint {
-	if t.proof != nil {
-		t.proof = t.proof.withStep(step())
+	if t.dependencyPath != nil {
+		t.dependencyPath = t.dependencyPath.withStep(step())
 	}
 	return t
-}
-
-// Form is the encoding in which a value holds the bootstrap payload (var.bootstrap_data). It is a bit
-// set, because the branches of a conditional may differ.
-type Form uint8
-
-// The forms.
-const (
-	// AsGiven is the input itself: base64 of the payload.
-	AsGiven Form = 1 << iota
-	// Text is the decoded payload.
-	Text
-	// Twice is base64 of base64.
-	Twice
-	// Mixed is a larger text that contains the payload. MixedBase64 is base64 of such a text.
-	Mixed
-	MixedBase64
-	// Hashed is a digest.
-	Hashed
-	// Edited marks text that was parsed or changed on the way.
-	Edited
-	// Cut marks pieces of the payload that may still be put together again.
-	Cut
-)
-
-// formTransition maps each form to the form after an operation. Forms that are not listed stay.
-type formTransition map[Form]Form
-
-var (
-	encodingAfterBase64    = formTransition{Text: AsGiven, AsGiven: Twice, Mixed: MixedBase64, MixedBase64: Twice}
-	encodingAfterDecoding  = formTransition{AsGiven: Text, Twice: AsGiven, MixedBase64: Mixed}
-	encodingAfterHashing   = formTransition{Text: Hashed, AsGiven: Hashed, Twice: Hashed, Mixed: Hashed, MixedBase64: Hashed, Edited: Hashed}
-	encodingAfterEmbedding = formTransition{Text: Mixed, AsGiven: Mixed, Twice: Mixed, MixedBase64: Mixed}
-	encodingAfterEditing   = formTransition{Cut: Edited, Text: Mixed | Edited, AsGiven: Mixed | Edited, Twice: Mixed | Edited, Mixed: Mixed | Edited, MixedBase64: Mixed | Edited}
-	encodingAfterSplitting = formTransition{Text: Text | Cut, AsGiven: AsGiven | Cut, Twice: Twice | Cut, Mixed: Mixed | Cut, MixedBase64: MixedBase64 | Cut}
-)
-
-func (m formTransition) apply(forms Form) Form {
-	var out Form
-	for bit := AsGiven; bit != 0; bit <<= 1 {
-		if forms&bit == 0 {
-			continue
-		}
-		if to, ok := m[bit]; ok {
-			out |= to
-		} else {
-			out |= bit
-		}
-	}
-	return out
 }
 
 // Certainty is No, Maybe or Yes.

@@ -43,7 +43,7 @@ func union(list ...*Value) *Value {
 		out.isDigest = out.isDigest && v.isDigest
 		out.resources = appendNew(out.resources, v.resources...)
 		out.copiedFrom = appendNew(out.copiedFrom, v.copiedFrom...)
-		out.queriesAndFilters = append(out.queriesAndFilters, v.queriesAndFilters...)
+		out.listings = append(out.listings, v.listings...)
 		for k, f := range v.fields {
 			if out.fields == nil {
 				out.fields = map[string]*Value{}
@@ -76,6 +76,6 @@ func listOf(items []*Value) *Value {
 
 // asUnorderedList returns a list of v's elements in which positions are no longer tracked.
 func (v *Value) asUnorderedList() *Value {
-	out := &Value{taint: v.taint, anyElement: v.element(), isList: true, queriesAndFilters: v.queriesAndFilters}
+	out := &Value{taint: v.taint, anyElement: v.element(), isList: true, listings: v.listings}
 	return out.collapsedIfTooLarge()
 }

@@ -18,8 +18,7 @@ const (
 )
 
 // unrollFor analyzes a for expression one element at a time, so that each element of the result has
-// only its own taint (dependencies on tracked inputs). It returns nil unless the collection's keys are
-// known.
+// only its own taint. It returns nil unless the collection's keys are known.
 func (i *moduleInstance) unrollFor(e *env, x *hclsyntax.ForExpr, collection *Value) *Value {
 	evaluated := e.evaluate(i.fixedInputsScope, x.CollExpr)
 	count, _ := lengthOf(evaluated)
@@ -66,7 +65,7 @@ func canUnroll(x *hclsyntax.ForExpr, collection *Value, evaluated cty.Value) boo
 		return false
 	case evaluated.IsWhollyKnown() && collection.totalTaint().None():
 		return true
-	case evaluated.Type().IsSetType(), len(collection.queriesAndFilters) > 0:
+	case evaluated.Type().IsSetType(), len(collection.listings) > 0:
 		return false
 	}
 	return makesObject && collection.taint.None()

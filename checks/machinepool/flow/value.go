@@ -1,7 +1,13 @@
 package flow
 
-// Value describes which sources (tracked inputs) an expression depends on, field by field where its
-// structure is known. Values are immutable.
+// Value has the structure of a Terraform value, but holds taints in place of data: the tracked inputs
+// that change each part. Values are immutable. The taint of the input s is kept in these places:
+//
+//	"a-${var.s}"             in taint
+//	{ a = var.s, b = "x" }   in fields["a"], so that reading b does not depend on s
+//	concat(["x"], [var.s])   in anyElement, because positions are no longer tracked
+//
+// A reference to a whole resource has no parts, and only names it in resources.
 type Value struct {
 	// taint applies to the whole value and everything in it. For a collection, it is the taint of its
 	// keys and length.
@@ -11,7 +17,8 @@ type Value struct {
 	isList bool
 	// hasOnlyKnownFields is true for blocks, which contain only what is written in them.
 	hasOnlyKnownFields bool
-	mayLackFields      bool
+	// mayLackFields is true if an unknown condition of a for expression may have dropped some fields.
+	mayLackFields bool
 	// anyElement stands for all elements or attributes that are not in fields.
 	anyElement *Value
 	// resources are those that the value may be. Their attributes are computed on demand.
@@ -20,8 +27,8 @@ type Value struct {
 	resourcesUncertain bool
 	// copiedFrom are the resource attributes that the value is a copy of.
 	copiedFrom []Origin
-	// queriesAndFilters records which data sources and filters decide what a list contains.
-	queriesAndFilters []queryAndFilters
+	// listings record which data sources and filters decide what a list contains.
+	listings []listing
 	// isDigest is true for a hash, of which every part changes with the input.
 	isDigest bool
 	// elementsSurviveResize is true if the elements stay the same when their number changes, as in range(n).
@@ -45,6 +52,7 @@ func valueWithTaint(t Taint) *Value {
 	return &Value{taint: t}
 }
 
+// totalTaint returns the inputs that change any part of the value.
 func (v *Value) totalTaint() Taint {
 	t := v.taint
 	for _, f := range v.fields {

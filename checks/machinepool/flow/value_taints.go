@@ -21,7 +21,7 @@ func (v *Value) atMost(c Certainty) *Value {
 		return v
 	}
 	if c == No {
-		return &Value{queriesAndFilters: v.queriesAndFilters, isDigest: v.isDigest}
+		return &Value{listings: v.listings, isDigest: v.isDigest}
 	}
 	out := v.mapTaints(func(t Taint) Taint { return t.atMost(c) })
 	return out.markUncertain()
@@ -43,8 +43,8 @@ func (v *Value) markUncertain() *Value {
 }
 
 // withStep adds a step to every dependency path in the value.
-func (v *Value) withStep(keepProofs bool, step func() Step) *Value {
-	if !keepProofs || v == untainted {
+func (v *Value) withStep(recordsPaths bool, step func() Step) *Value {
+	if !recordsPaths || v == untainted {
 		return v
 	}
 	return v.mapTaints(func(t Taint) Taint { return t.withStep(step) })

@@ -64,7 +64,7 @@ func (v *View) Rolls(n *Node, source string) []Roll {
 	var out []Roll
 	for _, r := range n.rollTriggers() {
 		if c := r.taint.certainty(bit); c != No {
-			out = append(out, Roll{Certainty: c, Cause: r.cause, Effect: r.effect, Kept: n.keepsMembers(r.effect, bit), Live: n.updatesLive(r.effect, bit), Path: append(r.taint.proof.steps(), r.lastStep)})
+			out = append(out, Roll{Certainty: c, Cause: r.cause, Effect: r.effect, Kept: n.keepsMembers(r.effect, bit), Live: n.updatesLive(r.effect, bit), Path: append(r.taint.dependencyPath.steps(), r.lastStep)})
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Roll) int { return int(b.Certainty) - int(a.Certainty) })
@@ -131,7 +131,7 @@ func (n *Node) Launches() (list []*Node, complete bool) {
 	for _, l := range n.typeFacts.Launches {
 		for _, path := range l.Arguments {
 			for _, p := range n.nonNullSites(path) {
-				targets := launchTargets(p.instance.eval(p.env, p.expr).atPath(p.subpath...))
+				targets := launchTargets(p.taints())
 				complete = complete && len(targets) > 0
 				list = appendNew(list, targets...)
 			}
@@ -147,7 +147,7 @@ func (n *Node) Targets(group *Node) Certainty {
 	}
 	out := No
 	for _, p := range n.nonNullSites(n.typeFacts.Target) {
-		origins := p.instance.eval(p.env, p.expr).atPath(p.subpath...).copiedFrom
+		origins := p.taints().copiedFrom
 		if len(origins) == 0 {
 			out = max(out, Maybe)
 		}

@@ -58,7 +58,7 @@ func (n *Node) limitWriteOnlyTaints(v *Value) *Value {
 }
 
 // whyArgumentIsStale explains why a change of the source with this bit does not update the resource.
-func (n *Node) whyArgumentIsStale(bit uint64) (why string, at hcl.Range) {
+func (n *Node) whyArgumentIsStale(bit inputSet) (why string, at hcl.Range) {
 	for _, name := range sortedKeys(n.writtenArguments().fields) {
 		if n.writtenArguments().fields[name].totalTaint().certainty(bit) == No {
 			continue
