@@ -24,6 +24,10 @@ type assumptions struct {
 	asked          []question
 }
 
+// exploresBranches reports whether the run assumes an outcome for each open condition. An ordinary run
+// uses the defaults of variables, and leaves the result of an unknown condition unknown.
+func (r *Run) exploresBranches() bool { return r.assumedOutcomes != nil }
+
 // question is a choice between options that came up in a run, such as a condition (0 is true, 1 is
 // false).
 type question struct {
@@ -37,12 +41,22 @@ func (a *assumptions) choose(key string, options, defaultOption int) int {
 	if !given {
 		answer = defaultOption
 		if a.invertDefaults {
-			answer += options - 1
+			answer += options - 1 // the previous option, wrapping around
 		}
 	}
 	answer %= options
 	a.asked = append(a.asked, question{key, options, answer})
 	return answer
+}
+
+// chooseBool is like choose for a question with the answers true and false.
+func (a *assumptions) chooseBool(key string, byDefault bool) bool {
+	const optionTrue, optionFalse, options = 0, 1, 2
+	defaultOption := optionFalse
+	if byDefault {
+		defaultOption = optionTrue
+	}
+	return a.choose(key, options, defaultOption) == optionTrue
 }
 
 // variations returns a copy of a for each other answer to each question that is not yet in varied.
@@ -67,11 +81,9 @@ func (a *assumptions) variations(varied map[string]bool) []*assumptions {
 
 // decideCondition returns the value of a condition, taking its open parts from the run's assumptions.
 func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalContext) bool {
-	outer := s.run.beginTrackingDependencies()
-	v, _ := s.evaluate(condition, names) // a failure is unknown
-	read := s.run.endTrackingDependencies(outer)
+	v, read, _ := s.evaluateTracked(condition, names) // a failure is unknown
 	trueByDefault := PartialToUnknown(v).RawEquals(cty.True)
-	isClosed := FullyKnown(v) && read&readsUserVariables == 0
+	isClosed := FullyKnown(v) && !read.has(readsUserVariables)
 	if isClosed || !s.run.spendSteps(stepsPerBlock) {
 		return trueByDefault
 	}
@@ -94,15 +106,10 @@ func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalC
 		}
 	}
 
-	const optionTrue, optionFalse = 0, 1
-
-	// The question is about the condition without its negation.
+	// a != b is asked as a == b. An unknown question is true by default.
 	key, negated := questionKey(condition)
-	defaultOption := optionTrue
-	if questionIsFalse := trueByDefault == negated; FullyKnown(v) && questionIsFalse {
-		defaultOption = optionFalse
-	}
-	holds := s.run.assumedOutcomes.choose(s.instancePath+key, 2, defaultOption) == optionTrue
+	holdsByDefault := !FullyKnown(v) || trueByDefault != negated
+	holds := s.run.assumedOutcomes.chooseBool(s.instancePath+key, holdsByDefault)
 	return holds != negated
 }
 
@@ -146,7 +153,7 @@ func expressionKey(expr hclsyntax.Expression) string {
 // back to the other branch if that one fails, or is a tested reference without a value, as var.x is by
 // default in `var.x != null ? var.x : fallback`.
 func (s *scope) evalAssumedBranch(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	s.run.currentDeclaration.dependencies |= readsOpenCondition
+	s.run.recordDependency(readsOpenCondition)
 	taken, other := x.TrueResult, x.FalseResult
 	if !s.decideCondition(x.Condition, names) {
 		taken, other = other, taken
@@ -167,8 +174,8 @@ func (s *scope) assumedElement(collection cty.Value, key hclsyntax.Expression) c
 	if !iterable(collection) || collection.LengthInt() == 0 {
 		return cty.DynamicVal
 	}
-	s.run.currentDeclaration.dependencies |= readsOpenCondition
-	if s.run.assumedOutcomes == nil {
+	s.run.recordDependency(readsOpenCondition)
+	if !s.run.exploresBranches() {
 		return cty.DynamicVal
 	}
 
@@ -184,7 +191,7 @@ const userSettablePrefix = "\ue005"
 // them stay open inside the template.
 func (s *scope) markUserSettable(variables map[string]cty.Value, variablesExpr hclsyntax.Expression, names *hcl.EvalContext) {
 	object, isObject := variablesExpr.(*hclsyntax.ObjectConsExpr)
-	if !isObject || s.run.assumedOutcomes == nil {
+	if !isObject || !s.run.exploresBranches() {
 		return
 	}
 
@@ -192,7 +199,7 @@ func (s *scope) markUserSettable(variables map[string]cty.Value, variablesExpr h
 	for _, item := range object.Items {
 		outer := s.run.beginTrackingDependencies()
 		s.value(item.ValueExpr, names)
-		if s.run.endTrackingDependencies(outer)&readsUserVariables != 0 {
+		if s.run.endTrackingDependencies(outer).has(readsUserVariables) {
 			variables[userSettablePrefix+module.KeyText(item.KeyExpr)] = cty.True
 		}
 	}

@@ -128,7 +128,7 @@ func (r *Run) groupAttributes(resource *Resource) map[string]cty.Value {
 		return nil
 	}
 
-	r.currentDeclaration.dependencies |= readsDesiredCount
+	r.recordDependency(readsDesiredCount)
 	desired := cty.NumberIntVal(int64(r.Cloud.Desired))
 	fields := placeholders{resource: resource}.attributes(p.GroupAttributes)
 	size := resource.TypeFacts.Size.Argument
@@ -226,7 +226,7 @@ func (s *scope) machineAttributes(resource *Resource, n int) map[string]cty.Valu
 
 // readMembers returns the members, and records that the current declaration depends on them.
 func (r *Run) readMembers() []Member {
-	r.currentDeclaration.dependencies |= readsMembers
+	r.recordDependency(readsMembers)
 	return r.Cloud.Members
 }
 
@@ -295,7 +295,7 @@ func (p placeholders) valueOf(name string) string {
 		return p.state
 	case name == "address":
 		return p.member.address()
-	case p.resource == nil:
+	case p.resource == nil: // The only other placeholder of a group's member is {zone}.
 		return p.member.Zone
 	}
 	return cmp.Or(KnownText(p.resource.Value(name)), UnknownMark)

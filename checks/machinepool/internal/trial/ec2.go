@@ -43,7 +43,7 @@ func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.V
 		if !r.isAssumedToListMembers(source.Declared) && !r.isOnlyQuery(source.Declared) {
 			return nil
 		}
-		r.currentDeclaration.dependencies |= readsGuessedMembers
+		r.recordDependency(readsGuessedMembers)
 	}
 
 	id := func(m Member) string { return r.placeholders(p, m).fill(p.IDName) }
@@ -102,18 +102,16 @@ func ec2Filters(source *Resource) (filters []ec2Filter, known bool) {
 func (r *Run) memberPredicate(p *table.Platform, f ec2Filter) func(Member) bool {
 	text := KnownText(f.values)
 	values := strings.Split(text, "\n")
-	all := func(Member) bool { return true }
-	upToDate := func(m Member) bool { return !m.Outdated }
 	if strings.ContainsAny(text, "*?") {
 		return nil
 	}
 
 	switch f.name {
 	case "tag:aws:autoscaling:groupName", "tag:eks:nodegroup-name", "tag:eks:cluster-name", "vpc-id":
-		return all
+		return anyMember
 	case "image-id", "tag:aws:ec2launchtemplate:version":
 		if items, _ := AsList(f.values); len(items) == 1 {
-			return upToDate
+			return isUpToDate
 		}
 	case "instance-state-name":
 		if !isPartlyKnown(text) {
@@ -129,11 +127,21 @@ func (r *Run) memberPredicate(p *table.Platform, f ec2Filter) func(Member) bool 
 	if !strings.HasPrefix(f.name, "tag:") {
 		return nil
 	}
+	return r.ownTagPredicate(f.name, text)
+}
+
+// ownTagPredicate guesses what a filter on one of the module's own tags selects, or returns nil. A tag
+// with the Kubernetes version misses older instances. One that identifies the pool is on all of them.
+func (r *Run) ownTagPredicate(name, text string) func(Member) bool {
 	if version, _ := AsString(r.readInput(contract.Version)); version != "" && strings.Contains(text, version[1:]) { // a tag with the version, without its "v"
-		return upToDate
+		return isUpToDate
 	}
-	if strings.HasPrefix(f.name, "tag:captf.io/") || strings.Contains(text, KnownText(r.readInput("machinepool_name"))) {
-		return all
+	if strings.HasPrefix(name, "tag:captf.io/") || strings.Contains(text, KnownText(r.readInput("machinepool_name"))) {
+		return anyMember
 	}
 	return nil
 }
+
+func anyMember(Member) bool { return true }
+
+func isUpToDate(m Member) bool { return !m.Outdated }

@@ -19,7 +19,12 @@ import (
 
 // The input captf_cluster_outputs holds the exports of the cluster's own module, whose content is
 // unknown. It is therefore simulated as the pool's module reads it: every attribute exists, a
-// collection has an entry for each zone, and any other value is unknown but not null.
+// collection has an entry for each zone, and any other value is unknown but not null. All of these
+// yield the cluster's zones:
+//
+//	keys(var.captf_cluster_outputs.subnets)
+//	toset(var.captf_cluster_outputs.network.availability_zones)
+//	[for s in var.captf_cluster_outputs.private : s.availability_zone]
 
 // export is a part of the exports. It becomes a list, map or string depending on how it is used.
 type export struct {

@@ -121,6 +121,13 @@ func (s *scope) evaluate(expr hclsyntax.Expression, names *hcl.EvalContext) (cty
 	return v, nil
 }
 
+// evaluateTracked is like evaluate, and also returns what expr read.
+func (s *scope) evaluateTracked(expr hclsyntax.Expression, names *hcl.EvalContext) (cty.Value, dependencySet, hcl.Diagnostics) {
+	outer := s.run.beginTrackingDependencies()
+	v, diags := s.evaluate(expr, names)
+	return v, s.run.endTrackingDependencies(outer), diags
+}
+
 func (s *scope) evalNode(expr hclsyntax.Expression, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	switch x := expr.(type) {
 	case *hclsyntax.LiteralValueExpr:
@@ -281,7 +288,7 @@ func keyOf(step hcl.Traverser) cty.Value {
 // evalConditional evaluates a conditional. It records a condition as open if it is unknown or users can
 // change it, so that later runs, which have assumedOutcomes, can try each branch.
 func (s *scope) evalConditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	if s.run.assumedOutcomes != nil {
+	if s.run.exploresBranches() {
 		return s.evalAssumedBranch(x, names)
 	}
 
@@ -292,8 +299,8 @@ func (s *scope) evalConditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalCon
 	choice.FalseResult = constant(cty.False, x.SrcRange)
 	outer := s.run.beginTrackingDependencies()
 	condition, diags := choice.Value(names)
-	if s.run.endTrackingDependencies(outer)&readsUserVariables != 0 || !condition.IsKnown() {
-		s.run.currentDeclaration.dependencies |= readsOpenCondition
+	if s.run.endTrackingDependencies(outer).has(readsUserVariables) || !condition.IsKnown() {
+		s.run.recordDependency(readsOpenCondition)
 	}
 	if diags.HasErrors() || !condition.IsKnown() {
 		return cty.DynamicVal, diags
@@ -311,18 +318,22 @@ func (s *scope) evalConditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalCon
 		return v, nil // The other branch cannot change this type.
 	}
 
-	// The other branch affects the result's type. A conflict is not an error, as the types of a
-	// provider's attributes are only guessed.
 	unused, _ := s.evaluate(other, names)
-	unused = withoutExports(unused)
-	if v.Type().Equals(unused.Type()) || !unused.IsWhollyKnown() {
-		return v, nil
+	return unifyWithOtherBranch(x, v, withoutExports(unused)), nil
+}
+
+// unifyWithOtherBranch converts the result of a conditional to a type that fits its unused branch too,
+// as Terraform does. A conflict is not an error, as the types of a provider's attributes are only guessed.
+func unifyWithOtherBranch(x *hclsyntax.ConditionalExpr, taken, unused cty.Value) cty.Value {
+	if taken.Type().Equals(unused.Type()) || !unused.IsWhollyKnown() {
+		return taken
 	}
+	choice := *x
 	choice.Condition = constant(cty.True, x.SrcRange)
-	choice.TrueResult = constant(v, x.SrcRange)
+	choice.TrueResult = constant(taken, x.SrcRange)
 	choice.FalseResult = constant(unused, x.SrcRange)
-	if unified, conflict := choice.Value(names); !conflict.HasErrors() {
-		return unified, nil
+	if unified, conflict := choice.Value(nil); !conflict.HasErrors() {
+		return unified
 	}
-	return v, nil
+	return taken
 }

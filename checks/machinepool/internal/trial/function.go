@@ -91,9 +91,7 @@ func (s *scope) specialFunction(name string, call *hclsyntax.FunctionCallExpr, a
 func (s *scope) evalTryOrCan(name string, call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	var lastError hcl.Diagnostics
 	for n, expr := range call.Args {
-		outer := s.run.beginTrackingDependencies()
-		v, diags := s.evaluate(expr, names)
-		read := s.run.endTrackingDependencies(outer)
+		v, read, diags := s.evaluateTracked(expr, names)
 		if diags.HasErrors() {
 			lastError = diags
 			continue
@@ -103,7 +101,7 @@ func (s *scope) evalTryOrCan(name string, call *hclsyntax.FunctionCallExpr, name
 		}
 
 		_, isReference := expr.(*hclsyntax.ScopeTraversalExpr)
-		triesExports := name == "try" && read&s.run.evaluator.inputBit(contract.ClusterOutputs) != 0
+		triesExports := name == "try" && read.has(s.run.evaluator.inputBit(contract.ClusterOutputs))
 		succeeds := FullyKnown(v) || v.IsKnown() && (isReference || triesExports)
 		if name == "can" {
 			if succeeds {
@@ -116,13 +114,13 @@ func (s *scope) evalTryOrCan(name string, call *hclsyntax.FunctionCallExpr, name
 		}
 
 		// The argument may still fail. Only a run that explores both outcomes can go on.
-		s.run.currentDeclaration.dependencies |= readsOpenCondition
-		if s.run.assumedOutcomes == nil {
+		s.run.recordDependency(readsOpenCondition)
+		if !s.run.exploresBranches() {
 			return cty.DynamicVal, nil
 		}
-		const assumeSuccess, outcomes = 0, 2
+		const succeedsByDefault = true
 		isLast := n == len(call.Args)-1
-		if isLast || v.IsKnown() || s.run.assumedOutcomes.choose(s.instancePath+expressionKey(expr), outcomes, assumeSuccess) == assumeSuccess {
+		if isLast || v.IsKnown() || s.run.assumedOutcomes.chooseBool(s.instancePath+expressionKey(expr), succeedsByDefault) {
 			return v, nil
 		}
 	}

@@ -10,6 +10,9 @@ import (
 
 // dependencySet is a bit set of the things that a value was computed from. A later run (evaluation of
 // the module with other sample inputs) can reuse the value if it has the same state of all of them.
+//
+// For example, user data that reads only var.bootstrap_data is computed once for all runs that vary the
+// number of replicas or the state of an instance.
 type dependencySet uint64
 
 const (
@@ -24,6 +27,11 @@ const (
 	// readsFirstInput is the bit of the first contract input. The others follow.
 	readsFirstInput
 )
+
+func (d dependencySet) has(dependency dependencySet) bool { return d&dependency != 0 }
+
+// recordDependency notes that the declaration which is being evaluated has read something.
+func (r *Run) recordDependency(read dependencySet) { r.currentDeclaration.dependencies |= read }
 
 // inputBit returns the bit of a contract input, or 0 for any other name.
 func (e *Evaluator) inputBit(input string) dependencySet {
@@ -95,7 +103,7 @@ func (s *scope) evaluateCached(node hclsyntax.Node, address string, kind resultK
 		h.results = append(h.results, out)
 	}
 
-	r.currentDeclaration.dependencies |= out.dependencies
+	r.recordDependency(out.dependencies)
 	return out
 }
 
@@ -119,17 +127,17 @@ func (r *Run) reusableResult(h *history) *result {
 
 func (r *Run) differsIn(read dependencySet, other *Run) bool {
 	for n := range r.inputValueIDs {
-		if read&(readsFirstInput<<n) != 0 && r.inputValueID(n) != other.inputValueID(n) {
+		if read.has(readsFirstInput<<n) && r.inputValueID(n) != other.inputValueID(n) {
 			return true
 		}
 	}
 	switch {
-	case read&readsDesiredCount != 0 && r.Cloud.Desired != other.Cloud.Desired:
+	case read.has(readsDesiredCount) && r.Cloud.Desired != other.Cloud.Desired:
 		return true
-	case read&readsOpenCondition != 0 && r.assumedOutcomes != other.assumedOutcomes:
+	case read.has(readsOpenCondition) && r.assumedOutcomes != other.assumedOutcomes:
 		return true
 	}
-	return read&readsMembers != 0 && !slices.Equal(r.Cloud.Members, other.Cloud.Members)
+	return read.has(readsMembers) && !slices.Equal(r.Cloud.Members, other.Cloud.Members)
 }
 
 // inputValueID returns a number above 0 that identifies the value of the nth input. It is computed on
@@ -153,19 +161,19 @@ func (e *Evaluator) internValue(input string, v cty.Value) int {
 }
 
 // valuesEqual is a faster RawEquals, which formats numbers to compare them.
-func valuesEqual(kind, b cty.Value) bool {
-	if !isKnownNonNull(kind) || !isKnownNonNull(b) || !kind.Type().Equals(b.Type()) {
-		return kind.RawEquals(b)
+func valuesEqual(a, b cty.Value) bool {
+	if !isKnownNonNull(a) || !isKnownNonNull(b) || !a.Type().Equals(b.Type()) {
+		return a.RawEquals(b)
 	}
-	if kind.Type() == cty.Number {
-		return kind.AsBigFloat().Cmp(b.AsBigFloat()) == 0
+	if a.Type() == cty.Number {
+		return a.AsBigFloat().Cmp(b.AsBigFloat()) == 0
 	}
-	if !kind.Type().IsObjectType() {
-		return kind.RawEquals(b)
+	if !a.Type().IsObjectType() {
+		return a.RawEquals(b)
 	}
 
-	for name := range kind.Type().AttributeTypes() {
-		if !valuesEqual(kind.GetAttr(name), b.GetAttr(name)) {
+	for name := range a.Type().AttributeTypes() {
+		if !valuesEqual(a.GetAttr(name), b.GetAttr(name)) {
 			return false
 		}
 	}
@@ -181,7 +189,7 @@ func (r *Run) input(name string) cty.Value {
 
 // readInput returns an input, and records that the current declaration depends on it.
 func (r *Run) readInput(name string) cty.Value {
-	r.currentDeclaration.dependencies |= r.evaluator.inputBit(name)
+	r.recordDependency(r.evaluator.inputBit(name))
 	return r.input(name)
 }
 
@@ -195,6 +203,6 @@ func (r *Run) beginTrackingDependencies() (outer dependencySet) {
 // endTrackingDependencies returns the dependencies since tracking began, which the declaration keeps too.
 func (r *Run) endTrackingDependencies(outer dependencySet) dependencySet {
 	inner := r.currentDeclaration.dependencies
-	r.currentDeclaration.dependencies |= outer
+	r.recordDependency(outer)
 	return inner
 }

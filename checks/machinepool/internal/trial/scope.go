@@ -67,9 +67,7 @@ func (s *scope) evaluateAll() {
 // value evaluates a whole argument. If that fails, it records the failure and returns an unknown value,
 // so that its users do not fail too.
 func (s *scope) value(expr hclsyntax.Expression, names *hcl.EvalContext) cty.Value {
-	outer := s.run.beginTrackingDependencies()
-	v, diags := s.evaluate(expr, names)
-	read := s.run.endTrackingDependencies(outer)
+	v, read, diags := s.evaluateTracked(expr, names)
 	if !diags.HasErrors() {
 		return v
 	}
@@ -154,7 +152,7 @@ func (s *scope) rawVariableValue(v *module.Variable) cty.Value {
 	case s.call == nil && s.run.evaluator.userVariablesUnknown:
 		return cty.DynamicVal
 	case s.call == nil:
-		s.run.currentDeclaration.dependencies |= readsUserVariables
+		s.run.recordDependency(readsUserVariables)
 	case s.call.Arguments[v.Name] != nil:
 		// each.value has the dependencies of for_each, so record them.
 		s.parent.repetition("module."+s.call.Name, s.call.Repetition)
@@ -235,8 +233,8 @@ func (s *scope) resolve(t hcl.Traversal, names *hcl.EvalContext) (cty.Value, hcl
 		if v, bound := names.Variables[root]; bound {
 			// A template variable that was computed from a user variable is marked by an entry with
 			// this prefix.
-			if s.run.assumedOutcomes != nil && names.Variables[userSettablePrefix+root] != cty.NilVal {
-				s.run.currentDeclaration.dependencies |= readsUserVariables
+			if s.run.exploresBranches() && names.Variables[userSettablePrefix+root] != cty.NilVal {
+				s.run.recordDependency(readsUserVariables)
 			}
 			return v, t[1:]
 		}

@@ -136,7 +136,7 @@ const maxBranches = 200
 // that users can change). Instead of all combinations it tries the default outcomes, their opposites,
 // and each single deviation from these two. That covers all outcomes of any two conditions.
 func (f SiteValue) Branches() (values []SiteValue, complete bool) {
-	if f.result.dependencies&readsOpenCondition == 0 {
+	if !f.result.dependencies.has(readsOpenCondition) {
 		return []SiteValue{f}, true
 	}
 
@@ -157,7 +157,7 @@ func (f SiteValue) Branches() (values []SiteValue, complete bool) {
 
 // Reads reports whether the value depends on an input of the contract.
 func (f SiteValue) Reads(input string) bool {
-	return f.result.dependencies&f.result.run.evaluator.inputBit(input) != 0
+	return f.result.dependencies.has(f.result.run.evaluator.inputBit(input))
 }
 
 // Texts yields the strings in the value, each with its nearest key. An unknown value is UnknownMark.

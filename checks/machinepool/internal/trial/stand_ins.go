@@ -63,7 +63,7 @@ func (s *scope) standInCount(expr hclsyntax.Expression) cty.Value {
 	}
 
 	// An unknown number of machines is assumed to be the desired one.
-	s.run.currentDeclaration.dependencies |= readsDesiredCount
+	s.run.recordDependency(readsDesiredCount)
 	return cty.NumberIntVal(int64(s.run.Cloud.Desired))
 }
 

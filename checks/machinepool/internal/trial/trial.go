@@ -1,11 +1,3 @@
-// Package trial evaluates a module with concrete inputs and a simulated cloud, as an apply and a
-// refresh would, without running Terraform. HCL and cty do the arithmetic. This package resolves
-// references, and keeps unknown whatever only a provider could know. A known result or a failure is
-// therefore what Terraform and OpenTofu give too, for a cluster whose exports (captf_cluster_outputs)
-// are like the simulated ones.
-//
-// A run is one such evaluation. A member is an instance of the pool. A user variable is one that is not
-// part of the contract.
 package trial
 
 import (
@@ -158,7 +150,7 @@ type Failure struct {
 }
 
 // DependsOnUserVariables reports whether other values of user variables may avoid the failure.
-func (f Failure) DependsOnUserVariables() bool { return f.dependencies&readsUserVariables != 0 }
+func (f Failure) DependsOnUserVariables() bool { return f.dependencies.has(readsUserVariables) }
 
 // FailsForAnyUserVariables reports whether f occurs whatever the values of user variables are.
 func (r *Run) FailsForAnyUserVariables(f Failure) bool {
@@ -173,13 +165,13 @@ func (r *Run) FailsForAnyUserVariables(f Failure) bool {
 
 // ReadsClusterOutputs reports whether the failing expression read the simulated captf_cluster_outputs.
 func (r *Run) ReadsClusterOutputs(f Failure) bool {
-	return f.exprDependencies&r.evaluator.inputBit(contract.ClusterOutputs) != 0
+	return f.exprDependencies.has(r.evaluator.inputBit(contract.ClusterOutputs))
 }
 
 // MayBeDueToClusterOutputs reports whether real exports may avoid f. That is not so if f depends on the
 // members, which the exports only serve to find.
 func (r *Run) MayBeDueToClusterOutputs(f Failure) bool {
-	if !r.ReadsClusterOutputs(f) || f.exprDependencies&readsMembers != 0 {
+	if !r.ReadsClusterOutputs(f) || f.exprDependencies.has(readsMembers) {
 		return false
 	}
 	return !r.With(map[string]cty.Value{contract.ClusterOutputs: cty.DynamicVal}, r.Cloud).hasFailure(f)
@@ -205,7 +197,7 @@ func (r *Run) DependsOnlyOn(f Failure, inputs ...string) bool {
 
 // DependsOn reports whether the expression of a failure read an input.
 func (r *Run) DependsOn(f Failure, input string) bool {
-	return f.dependencies&r.evaluator.inputBit(input) != 0
+	return f.dependencies.has(r.evaluator.inputBit(input))
 }
 
 // Failures lists what fails anywhere in the module and in the local modules that it calls.
@@ -237,13 +229,13 @@ func (r *Run) HasSameOutputAs(name string, other *Run) bool {
 // ObservesMembers reports whether an output depends on the instances that the cloud reports.
 func (r *Run) ObservesMembers(name string) bool {
 	o := r.root.module.Output(name)
-	return o != nil && r.root.output(o).dependencies&readsMembers != 0
+	return o != nil && r.root.output(o).dependencies.has(readsMembers)
 }
 
 // DependsOnGuessedMembers reports whether an output is made from a query whose filters are not understood.
 func (r *Run) DependsOnGuessedMembers(name string) bool {
 	o := r.root.module.Output(name)
-	return o != nil && r.root.output(o).dependencies&readsGuessedMembers != 0
+	return o != nil && r.root.output(o).dependencies.has(readsGuessedMembers)
 }
 
 func (r *Run) evaluateAll() {

@@ -67,7 +67,7 @@ func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled b
 		return cty.StringVal(encodeBase64(text)), true
 	case name == "base64decode" && strings.HasPrefix(text, inexactMark):
 		return cty.StringVal(DecodeText(text) + inexactMark), true
-	case name == "length" && strings.Count(text, "\n")+len(text)/100 > 2:
+	case name == "length" && isLongerThanAName(text):
 		// Modules check the length of user data against their cloud's limit. An upper bound decides
 		// such conditions.
 		const roomForUnknownParts = 4096
@@ -76,6 +76,9 @@ func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled b
 	}
 	return cty.NilVal, false
 }
+
+// isLongerThanAName tells user data from names and IDs. A hundred bytes count as one line break.
+func isLongerThanAName(text string) bool { return strings.Count(text, "\n")+len(text)/100 > 2 }
 
 // fileContent evaluates file or filebase64. It records the text as a literal, so that findings can
 // point into it.
@@ -147,8 +150,8 @@ func (s *scope) templateCall(function string, call *hclsyntax.FunctionCallExpr, 
 	}
 	// If users can change the variables, the template's conditions are open: later runs try each of
 	// their outcomes.
-	if s.run.currentDeclaration.dependencies&readsUserVariables != 0 {
-		s.run.currentDeclaration.dependencies |= readsOpenCondition
+	if s.run.currentDeclaration.dependencies.has(readsUserVariables) {
+		s.run.recordDependency(readsOpenCondition)
 	}
 	s.markUserSettable(variables, call.Args[len(call.Args)-1], names)
 	return s.evaluate(template, &hcl.EvalContext{Variables: variables})
@@ -193,75 +196,4 @@ func (s *scope) parseTemplate(name string, content []byte) hclsyntax.Expression 
 	}
 	s.run.evaluator.templates[key] = template
 	return template
-}
-
-func isCloudInitConfig(r *module.Resource) bool {
-	return r.Type == "cloudinit_config" || r.Type == "template_cloudinit_config"
-}
-
-// cloudInitConfig renders a cloudinit_config as a MIME message, with only the headers that the rules
-// need.
-func (s *scope) cloudInitConfig(r *module.Resource, names *hcl.EvalContext) cty.Value {
-	body := r.Block.Body
-	boundary := "=" + r.Name
-	message := "Content-Type: multipart/mixed; boundary=\"" + boundary + "\"\nMIME-Version: 1.0\n"
-	s.run.recordLiteral(cty.StringVal(message), r.Block.TypeRange)
-
-	for _, part := range module.Blocks(body, "part") {
-		contexts := []*hcl.EvalContext{names}
-		if part.Dynamic != nil {
-			var known bool
-			if contexts, known = s.dynamicBlockContexts(part.Dynamic, names); !known {
-				contexts = []*hcl.EvalContext{names}
-			}
-		}
-		for _, context := range contexts {
-			message += s.configPart(blockOfPart(body, part), boundary, context)
-		}
-	}
-	message += "\n--" + boundary + "--\n" + inexactMark
-
-	gzip := s.argumentText(body, "gzip", names)
-	encode := s.argumentText(body, "base64_encode", names)
-	switch {
-	case gzip != "false" && encode != "false":
-		message = encodeGzip(message)
-	case encode != "false":
-		message = encodeBase64(message)
-	}
-	return cty.StringVal(message)
-}
-
-// blockOfPart returns the part's block or, for a dynamic one, a substitute without a type.
-func blockOfPart(parent *hclsyntax.Body, part module.Nested) *hclsyntax.Block {
-	for _, block := range parent.Blocks {
-		if block.Body == part.Body {
-			return block
-		}
-	}
-	return &hclsyntax.Block{Body: part.Body, TypeRange: part.Range}
-}
-
-func (s *scope) configPart(block *hclsyntax.Block, boundary string, names *hcl.EvalContext) string {
-	text := "\n--" + boundary + "\nContent-Type: "
-	if s.run.recordsLiterals {
-		at := block.TypeRange
-		at.End = at.Start
-		s.run.literals = append(s.run.literals, Literal{Text: text, At: at, Block: block})
-	}
-
-	text += s.argumentText(block.Body, "content_type", names)
-	if mergeType := s.argumentText(block.Body, "merge_type", names); mergeType != "" {
-		text += "\nX-Merge-Type: " + strings.Join(strings.Fields(mergeType), " ")
-	}
-	return text + "\n\n" + s.argumentText(block.Body, "content", names)
-}
-
-// argumentText is empty for an argument that is absent or null.
-func (s *scope) argumentText(body *hclsyntax.Body, name string, names *hcl.EvalContext) string {
-	a := body.Attributes[name]
-	if a == nil {
-		return ""
-	}
-	return KnownText(withoutExports(s.value(a.Expr, names)))
 }
