@@ -125,7 +125,7 @@ func (a *analysis) markAllUnknown() {
 func (a *analysis) checkText(t text, inResource bool) {
 	chars := t.String()
 	lines := t.lines()
-	lines = lines[slices.IndexFunc(lines, func(l line) bool { return !l.isBlank() }):]
+	lines = fromFirstVisible(lines)
 	message := parseMessage(lines)
 	switch {
 	case formatByFirstLine(lines) == archiveFormat:

@@ -11,6 +11,9 @@ var payloadKeys = []string{"write_files", "runcmd"}
 
 // Conflict is a list that both the payload and one of the module's MIME parts define, and of which
 // cloud-init keeps only one.
+//
+// By default, a later part replaces the lists of an earlier one. So a part with its own runcmd after
+// the payload drops the command that joins the node.
 type Conflict struct {
 	Key string
 	// At is the key in the module's part.
@@ -72,11 +75,7 @@ func (a *analysis) checkPair(parts []Part, modulePart, payloadIndex int) {
 	if outcome == bothKept {
 		return
 	}
-	// The payload's list is lost if its part is the losing one. An unknown outcome is treated as the
-	// worse one.
-	moduleIsLater := modulePart > payloadIndex
-	payloadLost := outcome == unknownOutcome || moduleIsLater == (outcome == earlierLost)
-	c := Conflict{Later: later, PayloadLost: payloadLost}
+	c := Conflict{Later: later, PayloadLost: losesPayload(outcome, payloadIndex < modulePart), Remedy: AddMergeType}
 	switch {
 	case len(mergers) > 0:
 		c.Remedy = ChangeMergeType
@@ -85,6 +84,19 @@ func (a *analysis) checkPair(parts []Part, modulePart, payloadIndex int) {
 	}
 	certain := outcome != unknownOutcome && parts[modulePart].format() != unknownFormat && parts[payloadIndex].isPayload()
 	a.recordConflicts(parts[modulePart].keys(), c, certain)
+}
+
+// losesPayload reports whether a merge drops the payload's list. An unknown outcome counts as that, the
+// worse case.
+func losesPayload(outcome mergeOutcome, payloadIsEarlier bool) bool {
+	switch outcome {
+	case earlierLost:
+		return payloadIsEarlier
+	case laterLost:
+		return !payloadIsEarlier
+	default:
+		return outcome == unknownOutcome
+	}
 }
 
 // recordConflicts records c for each of keys that is in payloadKeys. If the key or the conflict is
@@ -100,7 +112,7 @@ func (a *analysis) recordConflicts(keys []key, c Conflict, certain bool) {
 			a.MergeUnknown = a.MergeUnknown || c.PayloadLost
 		case existing < 0:
 			a.Conflicts = append(a.Conflicts, c)
-		case c.PayloadLost && !a.Conflicts[existing].PayloadLost:
+		case c.PayloadLost && !a.Conflicts[existing].PayloadLost: // Of several branches, keep the worst.
 			a.Conflicts[existing] = c
 		}
 	}

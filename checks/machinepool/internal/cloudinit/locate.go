@@ -13,13 +13,17 @@ import (
 // maxLocated is the length of the largest text for which source positions are looked up.
 const maxLocated = 256 << 10
 
-// literalSuffix is a string literal of the module, from the start of one of its lines to its end.
+// literalSuffix is a string literal of the module, from the start of one of its lines to its end. Each
+// line has one, so that matching can resume there if a function such as indent() changed the text.
 type literalSuffix struct {
 	piece
 	// minMatch is the number of bytes that a text must have in common with it.
 	minMatch int
-	used     bool
-	next     *literalSuffix
+	// used is true once a part of the text was traced to it. Equal lines, such as the headers of two
+	// parts, so get the positions of their literals in turn.
+	used bool
+	// next begins at the next visible line of the same literal.
+	next *literalSuffix
 }
 
 // locate finds the source positions of an evaluated text, by splitting it into the literals that it was

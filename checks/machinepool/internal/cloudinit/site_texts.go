@@ -57,10 +57,10 @@ func (m Module) texts(site *trial.Site, wanted func(name, text string) bool) (te
 
 		branches, all := taken.Branches()
 		complete = complete && all
-		for _, spelling := range branches {
-			for name, raw := range spelling.Texts() {
+		for _, branch := range branches {
+			for name, raw := range branch.Texts() {
 				if !slices.ContainsFunc(texts, func(t siteText) bool { return t.name == name && t.raw == raw }) {
-					texts = append(texts, siteText{site, spelling, name, raw, run.Inputs[contract.BootstrapData].AsString()})
+					texts = append(texts, siteText{site: site, value: branch, name: name, raw: raw, payload: run.Inputs[contract.BootstrapData].AsString()})
 				}
 			}
 		}
@@ -68,8 +68,8 @@ func (m Module) texts(site *trial.Site, wanted func(name, text string) bool) (te
 	return texts, complete
 }
 
-func hasWantedText(spelling trial.SiteValue, wanted func(name, text string) bool) bool {
-	for name, text := range spelling.Texts() {
+func hasWantedText(value trial.SiteValue, wanted func(name, text string) bool) bool {
+	for name, text := range value.Texts() {
 		if wanted(name, text) {
 			return true
 		}

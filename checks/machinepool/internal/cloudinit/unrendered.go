@@ -24,8 +24,12 @@ type Cause int
 
 // The causes.
 const (
+	// WrongType is a Content-Type, such as text/cloud-config, under which no template is rendered.
 	WrongType Cause = iota
+	// CloudConfigBefore is a line such as #cloud-config above the payload, whose own first line marks it
+	// as a template.
 	CloudConfigBefore
+	// SpaceBefore is a blank line or an indentation before that first line.
 	SpaceBefore
 )
 
@@ -41,7 +45,7 @@ func (a *analysis) checkType(parts []Part, payloadIndex int) {
 	case hasMark(p.mediaType()), format == cloudConfigFormat && !p.isPayload():
 		a.TypeUnknown = true
 	case format == cloudConfigFormat && p.mediaType() != CloudConfigType:
-		first := p.body[slices.IndexFunc(p.body, func(l line) bool { return !l.isBlank() })]
+		first := fromFirstVisible(p.body)[0]
 		a.recordUnrendered(Unrendered{Part: p, At: first.start(), Cause: CloudConfigBefore})
 	case format == cloudConfigFormat, format == otherFormat && p.hasWrongType():
 		u := Unrendered{Part: p, At: p.contentTypeLine.positionOf(p.mediaType()), Cause: WrongType, Type: p.mediaType()}
