@@ -48,10 +48,10 @@ func jsonChild(v, step any) any {
 // apply. Paths have no indexes: "launch_template.version". A known value differs from an unknown one. A
 // sensitive value is compared as a whole.
 func differences(a, b plannedValue) (differing, bothUnknown []string) {
-	differsAt := map[string]bool{}
-	collectDifferences(nil, a, b, differsAt)
-	for _, path := range slices.Sorted(maps.Keys(differsAt)) {
-		if differsAt[path] {
+	byPath := map[string]comparison{}
+	collectDifferences(nil, a, b, byPath)
+	for _, path := range slices.Sorted(maps.Keys(byPath)) {
+		if byPath[path] == valuesDiffer {
 			differing = append(differing, path)
 		} else {
 			bothUnknown = append(bothUnknown, path)
@@ -60,22 +60,31 @@ func differences(a, b plannedValue) (differing, bothUnknown []string) {
 	return differing, bothUnknown
 }
 
-// collectDifferences sets differsAt to true for each path that differs, and to false for each that is
-// unknown on both sides.
-func collectDifferences(path []string, a, b plannedValue, differsAt map[string]bool) {
+// comparison says why two values are not known to be equal.
+type comparison int
+
+const (
+	valuesBothUnknown comparison = iota
+	valuesDiffer
+)
+
+// collectDifferences adds the paths at which a and b are not known to be equal. The elements of a list
+// share one path, which differs if any of them does.
+func collectDifferences(path []string, a, b plannedValue, byPath map[string]comparison) {
 	switch {
 	case a.unknown == true && b.unknown == true:
-		// Add the path, but keep a true that another list element has set.
-		differsAt[strings.Join(path, ".")] = differsAt[strings.Join(path, ".")]
+		if key := strings.Join(path, "."); byPath[key] != valuesDiffer {
+			byPath[key] = valuesBothUnknown
+		}
 		return
 	case a.unknown == true, b.unknown == true:
-		differsAt[strings.Join(path, ".")] = true
+		byPath[strings.Join(path, ".")] = valuesDiffer
 		return
 	}
 	steps := childKeys(a, b)
 	if len(steps) == 0 || a.sensitive == true || b.sensitive == true {
 		if !equivalent(a, b) {
-			differsAt[strings.Join(path, ".")] = true
+			byPath[strings.Join(path, ".")] = valuesDiffer
 		}
 		return
 	}
@@ -84,7 +93,7 @@ func collectDifferences(path []string, a, b plannedValue, differsAt map[string]b
 		if name, ok := step.(string); ok {
 			next = append(slices.Clone(path), name)
 		}
-		collectDifferences(next, a.child(step), b.child(step), differsAt)
+		collectDifferences(next, a.child(step), b.child(step), byPath)
 	}
 }
 

@@ -60,7 +60,7 @@ func expressionsAt(blocks map[string]*tfjson.Expression, path []string) []*tfjso
 // every update of another resource.
 func (e *evaluation) changeCertainty(r *Resource, path string) flow.Certainty {
 	planned := valueAfter(r.change.Change)
-	planned.sensitive = nil
+	planned.sensitive = nil // valuesAt would report a sensitive value as unknown.
 	if !slices.Contains(valuesAt(planned, path), any(unknownValue{})) {
 		return flow.Yes
 	}
@@ -81,9 +81,10 @@ func (e *evaluation) changesOnApply(module, reference string) bool {
 	if len(parts) != 3 {
 		return false
 	}
+	resourceType, attribute := parts[0], parts[2]
 	name, _, _ := strings.Cut(parts[1], "[")
 	for _, r := range e.resources {
-		if r.Type != parts[0] || r.change.Name != name || r.change.ModuleAddress != module {
+		if r.Type != resourceType || r.change.Name != name || r.change.ModuleAddress != module {
 			continue
 		}
 		row, _ := e.Table.Resource(r.Type)
@@ -93,7 +94,7 @@ func (e *evaluation) changesOnApply(module, reference string) bool {
 		// Each of row.Updates names attributes that change with an update in place.
 		for _, u := range row.Updates {
 			triggered := slices.ContainsFunc(r.Changes, func(c string) bool { return !slices.Contains(u.Except, c) && !slices.Contains(u.Attributes, c) })
-			if slices.Contains(u.Attributes, parts[2]) && triggered {
+			if slices.Contains(u.Attributes, attribute) && triggered {
 				return true
 			}
 		}

@@ -45,11 +45,15 @@ type evaluation struct {
 	result               model.Result
 }
 
+// comparesTwoTokens reports whether there are two plans, made with different join tokens. Only what the
+// second does in addition to the first then counts.
+func (e *evaluation) comparesTwoTokens() bool { return len(e.Plans) == 2 }
+
 // Evaluate determines whether the plans roll the pool. It fails if two plans were made with the same
 // bootstrap data.
 func Evaluate(in Input) (*Answer, model.Result, error) {
 	e := &evaluation{Input: in, plan: in.Plans[len(in.Plans)-1]}
-	if len(in.Plans) == 2 {
+	if e.comparesTwoTokens() {
 		if err := e.compareVariables(); err != nil {
 			return nil, model.Result{}, err
 		}
@@ -87,7 +91,7 @@ func (e *evaluation) collectResources() {
 	for _, address := range slices.Sorted(maps.Keys(e.plan.changes)) {
 		c := e.plan.changes[address]
 		r := plannedChange(c)
-		if len(e.Plans) == 2 {
+		if e.comparesTwoTokens() {
 			r = additionalChange(e.Plans[0].changes[address], c)
 		}
 		// Plans from terraform test may use a mock provider. Only a replacement proves that it was not
@@ -157,7 +161,7 @@ func describeReplacePaths(paths []string) string {
 }
 
 func (e *evaluation) changeDescription() string {
-	if len(e.Plans) == 2 {
+	if e.comparesTwoTokens() {
 		return "a new join token"
 	}
 	return "the plan"
