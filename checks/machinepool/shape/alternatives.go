@@ -12,8 +12,12 @@ const (
 	depthLimit = 200
 )
 
-// Alternatives returns the expressions that n may evaluate to, such as both branches of a conditional,
-// after following references to locals and modules.
+// Alternatives returns the expressions that n may evaluate to, after following references to locals and
+// modules. With states = { up = "running", down = "stopped" }:
+//
+//	local.states[var.word]                  "running" or "stopped"
+//	lookup(local.states, "up", "unknown")   "running" or "unknown"
+//	module.remote.x                         one unknown alternative, if that module is remote
 func Alternatives(n Node) []Alternative {
 	w := &walker{stepsLeft: stepLimit}
 	return w.expand(Alternative{Node: n})

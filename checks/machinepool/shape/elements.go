@@ -10,8 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// elements returns the alternatives (possible expressions) for the elements of a collection. expand
-// follows references and branches, and a.At(x) is the alternative a with the expression x.
+// elements returns the expressions that an element of the collection a may be, without evaluating it:
+//
+//	concat(["a"], ["b"])         "a" or "b"
+//	data.cloud_members.all.ids   data.cloud_members.all.ids[*]
+//	setproduct(["a"], ["b"])     unknown
 func (w *walker) elements(a Alternative) []Alternative {
 	if !w.enter() {
 		return a.asUnknown()
@@ -63,19 +66,21 @@ func (w *walker) isAlwaysEmpty(a Alternative) bool {
 	}
 	defer w.leave()
 	alternatives := w.expand(a)
-	return len(alternatives) > 0 && !slices.ContainsFunc(alternatives, func(c Alternative) bool {
-		switch e := c.Expr.(type) {
-		case *hclsyntax.TupleConsExpr:
-			return len(e.Exprs) > 0
-		case *hclsyntax.ObjectConsExpr:
-			return len(e.Items) > 0
-		case *hclsyntax.ForExpr:
-			return !w.isAlwaysEmpty(c.At(e.CollExpr))
-		case *hclsyntax.FunctionCallExpr:
-			return len(e.Args) == 0 || !keepsElements(e.Name) || !w.isAlwaysEmpty(c.At(e.Args[0]))
-		}
-		return true
-	})
+	return len(alternatives) > 0 && !slices.ContainsFunc(alternatives, w.mayHaveElements)
+}
+
+func (w *walker) mayHaveElements(a Alternative) bool {
+	switch e := a.Expr.(type) {
+	case *hclsyntax.TupleConsExpr:
+		return len(e.Exprs) > 0
+	case *hclsyntax.ObjectConsExpr:
+		return len(e.Items) > 0
+	case *hclsyntax.ForExpr:
+		return !w.isAlwaysEmpty(a.At(e.CollExpr))
+	case *hclsyntax.FunctionCallExpr:
+		return len(e.Args) == 0 || !keepsElements(e.Name) || !w.isAlwaysEmpty(a.At(e.Args[0]))
+	}
+	return true
 }
 
 func forBodyFrame(f *Frame, e *hclsyntax.ForExpr) *Frame {

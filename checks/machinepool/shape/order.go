@@ -33,7 +33,11 @@ type Ordering struct {
 }
 
 // OrderOf determines whether the order of a list is stable. Sorting it, or iterating over a map or set,
-// makes it so (the zero Ordering). Lists from resources and data sources have no guaranteed order.
+// makes it so. Lists that a cloud returns have no guaranteed order:
+//
+//	data.cloud_members.all.ids   Unstable
+//	sort(local.ids)              Stable
+//	cloud_vm.counted[*].id       Stable, because Terraform orders the instances of a resource
 func OrderOf(n Node) Ordering {
 	w := &orderWalker{walker: &walker{stepsLeft: stepLimit}}
 	return w.order(n)
@@ -64,10 +68,10 @@ func (w *orderWalker) order(n Node) Ordering {
 	case *hclsyntax.ConditionalExpr:
 		return leastStable(w.order(Node{n.Frame, e.TrueResult}), w.order(Node{n.Frame, e.FalseResult}))
 	case *hclsyntax.LiteralValueExpr, *hclsyntax.TupleConsExpr, *hclsyntax.ObjectConsExpr:
-		return Ordering{}
+		return Ordering{Order: Stable}
 	case *hclsyntax.ForExpr:
 		if e.KeyExpr != nil {
-			return Ordering{}
+			return Ordering{Order: Stable}
 		}
 		return w.iterationOrder(Node{n.Frame, e.CollExpr})
 	case *hclsyntax.SplatExpr:
@@ -81,7 +85,7 @@ func (w *orderWalker) order(n Node) Ordering {
 // iterationOrder returns the order in which a for expression visits a collection.
 func (w *orderWalker) iterationOrder(n Node) Ordering {
 	if w.isMapOrSet(n) {
-		return Ordering{}
+		return Ordering{Order: Stable}
 	}
 	o := w.order(n)
 	o.Distinct = false
@@ -91,7 +95,7 @@ func (w *orderWalker) iterationOrder(n Node) Ordering {
 func (w *orderWalker) callOrder(n Node, e *hclsyntax.FunctionCallExpr) Ordering {
 	switch e.Name {
 	case "sort", "keys", "values", "toset", "range", "setunion", "setintersection", "setsubtract", "setproduct", "merge", "zipmap", "tomap":
-		return Ordering{}
+		return Ordering{Order: Stable}
 	case "distinct":
 		o := w.argumentsOrder(n, e, 1)
 		o.Distinct, o.Named = true, false

@@ -10,8 +10,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// applyTraversal applies the steps of a traversal, such as .a[0], to each alternative (possible
-// expression) of a value.
+// applyTraversal applies the steps of a traversal to each expression that a value may be:
+//
+//	[{ a = "x" }, { a = "y" }][1].a   "y"
+//	merge({ a = "x" }, var.tags).a    var.tags.a or "x"
 func (w *walker) applyTraversal(list []Alternative, t hcl.Traversal) []Alternative {
 	for _, s := range t {
 		list = w.applyStepToAll(list, s)
