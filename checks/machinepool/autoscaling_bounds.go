@@ -2,6 +2,7 @@ package machinepool
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
@@ -32,7 +33,8 @@ type sizeLimit struct {
 	// field is the attribute of var.autoscaling that it must follow.
 	field    string
 	argument func(*provider.Bounds) string
-	// oppositeValue is the other limit's sample value, which reveals swapped limits.
+	// The module is analyzed with a sample range. oppositeValue is the other end of that range, which
+	// reveals swapped limits.
 	oppositeValue int
 }
 
@@ -67,37 +69,67 @@ func checkAutoscalingBounds(in *Input, pool *flow.Node, out *model.Sink) {
 	out.Report(f)
 }
 
+// limitState says how one setting of a limit relates to var.autoscaling while autoscaling is on.
+type limitState int
+
+const (
+	limitFollowsInput   limitState = iota // max_size = var.autoscaling.max
+	limitIndependent                      // max_size = 10
+	limitSwapped                          // max_size = var.autoscaling.min
+	limitChangesIgnored                   // lifecycle { ignore_changes = [max_size] }
+)
+
+// limitSetting is one place where a scaling group or its autoscaler sets a limit.
+type limitSetting struct {
+	resource *flow.Node
+	argument string
+	written  flow.Setting
+}
+
 // wrongLimitFinding returns a finding if a limit is set, but never from var.autoscaling. One correct
 // setting is enough, because a scaler may have further profiles, such as for nights.
 func (in *Input) wrongLimitFinding(group *flow.Node, groupAndScalers []*flow.Node, l sizeLimit) (f model.Finding, wrong bool) {
-	view := in.dataFlow().In(autoscaledMode)
-	for _, n := range groupAndScalers {
+	settings := l.settingsIn(groupAndScalers)
+	followsInput := func(s limitSetting) bool { return in.stateOfLimit(l, s) == limitFollowsInput }
+	if len(settings) == 0 || slices.ContainsFunc(settings, followsInput) {
+		return model.Finding{}, false
+	}
+	first := settings[0]
+	problem := "does not follow"
+	advice := fmt.Sprintf(autoscaledSizeAdvice, first.argument, "var.autoscaling."+l.field)
+	if in.stateOfLimit(l, first) == limitChangesIgnored {
+		problem = "is listed in ignore_changes and does not follow"
+		advice = "take " + first.argument + " out of ignore_changes"
+	}
+	f = newFinding(first.written.Attribute.NameRange, group.Address(), "while autoscaling is on, %s of %s %s var.autoscaling.%s, "+
+		"so the pool can scale outside the range in the MachinePool's autoscaler annotations", first.argument, first.resource.Address(), problem, l.field)
+	return withAdvice(f, advice), true
+}
+
+func (l sizeLimit) settingsIn(resources []*flow.Node) []limitSetting {
+	var out []limitSetting
+	for _, n := range resources {
 		arguments := boundArguments(n)
 		if arguments == nil || n.Exists() == flow.No {
 			continue
 		}
 		argument := l.argument(arguments)
-		for _, s := range n.Settings(argument) {
-			problem := "does not follow"
-			advice := fmt.Sprintf(autoscaledSizeAdvice, argument, "var.autoscaling."+l.field)
-			value, _ := settingText(s)
-			switch {
-			case n.Ignores(argument):
-				problem = "is listed in ignore_changes and does not follow"
-				advice = "take " + argument + " out of ignore_changes"
-			case !mayDependOn(view, s.Taint, contract.Autoscaling):
-				// The limit does not depend on var.autoscaling, so the default problem and advice
-				// apply.
-			case value != strconv.Itoa(l.oppositeValue):
-				return model.Finding{}, false // It follows var.autoscaling, and is not swapped.
-			}
-			if !wrong {
-				f = newFinding(s.Attribute.NameRange, group.Address(), "while autoscaling is on, %s of %s %s var.autoscaling.%s, "+
-					"so the pool can scale outside the range in the MachinePool's autoscaler annotations", argument, n.Address(), problem, l.field)
-				f = withAdvice(f, advice)
-				wrong = true
-			}
+		for _, written := range n.Settings(argument) {
+			out = append(out, limitSetting{resource: n, argument: argument, written: written})
 		}
 	}
-	return f, wrong
+	return out
+}
+
+func (in *Input) stateOfLimit(l sizeLimit, s limitSetting) limitState {
+	value, _ := settingText(s.written)
+	switch {
+	case s.resource.Ignores(s.argument):
+		return limitChangesIgnored
+	case !mayDependOn(in.dataFlow().In(autoscaledMode), s.written.Taint, contract.Autoscaling):
+		return limitIndependent
+	case value == strconv.Itoa(l.oppositeValue):
+		return limitSwapped
+	}
+	return limitFollowsInput
 }
