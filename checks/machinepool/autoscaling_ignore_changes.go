@@ -40,10 +40,12 @@ func (in *Input) supportsAutoscaling(n *flow.Node) bool {
 	return in.usesAutoscaling() && in.rejectsMode(autoscaledMode, n) != flow.Yes
 }
 
-// checkDesiredCountIgnored reports a group whose desired count Terraform sets while a scaler (an
-// autoscaler resource) changes it too. The module is analyzed in three modes (sets of known inputs), as
-// its conditions may depend on the autoscaling range. Row().Size names the argument for the desired
-// count.
+// checkDesiredCountIgnored reports a group whose desired count Terraform sets while an autoscaler
+// resource changes it too. It tries three autoscaling ranges, because the two may compete in only one
+// of them, here that with a maximum of 0:
+//
+//	size of the group:         var.autoscaling.enabled && var.autoscaling.max > 0 ? null : var.replicas
+//	count of the autoscaler:   var.autoscaling.enabled ? 1 : 0
 func (in *Input) checkDesiredCountIgnored(address string, out *model.Sink) {
 	for _, mode := range []string{autoscaledMode, zeroMinMode, zeroMaxMode} {
 		view := in.dataFlow().In(mode)
@@ -93,17 +95,16 @@ func (in *Input) reportCompetingCounts(group *flow.Node, scalers []*flow.Node, o
 func (in *Input) withDesiredCountFix(f model.Finding, group *flow.Node, count flow.Setting) model.Finding {
 	size := group.Row().Size
 	withoutAutoscaling := in.dataFlow().In(fixedSampleSizeMode).Node(group.Address())
-	var b sizeBounds
-	in.addGroupAndScalerBounds(&b, withoutAutoscaling)
+	limits := in.limitsOfGroupAndScalers(withoutAutoscaling)
 
 	advice := "add " + size.Argument + " to ignore_changes"
 	edits := in.ignoreEdits(group, size.Argument)
 	switch {
-	case withoutAutoscaling.Exists() == flow.No, b.hasLimits && b.pinned != flow.No:
+	case withoutAutoscaling.Exists() == flow.No, limits.areSet && limits.pinned != flow.No:
 		// The group is always autoscaled, or its limits already follow var.replicas.
 		return withFix(f, advice, edits)
-	case b.hasLimits:
-		return withFix(f, advice+", and "+b.advice(), append(edits, lists.FlatMap(b.wrongLimits, in.pinEdits)...))
+	case limits.areSet:
+		return withFix(f, advice+", and "+limits.advice(), append(edits, lists.FlatMap(limits.wrong, in.pinEdits)...))
 	}
 
 	// If null leaves the count to the cloud (Computed), a plain var.replicas in the root module can be

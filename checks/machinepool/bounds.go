@@ -15,26 +15,35 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// sizeBounds describes the minimum and maximum size of a scaling group while autoscaling is off. If the
-// group does not set its desired count, both must be pinned (set) to var.replicas. The names of these
-// arguments come from Node.Row, the table of facts about a resource type.
+// sizeBounds describes what sets the size of a scaling group while autoscaling is off. A group that
+// supports autoscaling often ignores changes to its desired count. Only its limits can then make it
+// follow var.replicas, so both must be pinned to that value:
+//
+//	min_size = var.autoscaling.enabled ? var.autoscaling.min : var.replicas
+//	max_size = var.autoscaling.enabled ? var.autoscaling.max : var.replicas
+//	lifecycle { ignore_changes = [desired_capacity] }
+//
+// It is the zero value if the limits do not matter, as when Terraform updates the desired count.
 type sizeBounds struct {
-	// mustBePinned is true if the desired count is unset or ignored.
-	mustBePinned bool
 	countIgnored bool
-	// hasLimits is true if the group or its scaler sets a minimum and a maximum.
-	hasLimits bool
+	limits       fixedLimits
+}
+
+// fixedLimits are the minimum and maximum size of a group while autoscaling is off.
+type fixedLimits struct {
+	// areSet is true if the group or its scaler sets a minimum and a maximum.
+	areSet bool
 	// pinned is how certain it is that both equal var.replicas.
 	pinned flow.Certainty
-	// wrongLimits certainly differ from var.replicas.
-	wrongLimits []flow.Setting
-	// ignoredLimits are in ignore_changes.
-	ignoredLimits []string
+	// wrong are the settings that certainly differ from var.replicas.
+	wrong []flow.Setting
+	// ignored are the arguments in ignore_changes.
+	ignored []string
 }
 
 // lacksRequiredPin reports whether the limits must equal var.replicas, and do not.
 func (b sizeBounds) lacksRequiredPin() bool {
-	return b.mustBePinned && b.hasLimits && b.pinned == flow.No
+	return b.limits.areSet && b.limits.pinned == flow.No
 }
 
 // boundsOf analyzes the pool with autoscaling off and with var.replicas set to sampleSize.
@@ -44,20 +53,29 @@ func (in *Input) boundsOf(pool *flow.Node) sizeBounds {
 	if !hasDesiredCount(group) || group.Exists() == flow.No {
 		return sizeBounds{}
 	}
-	b := sizeBounds{countIgnored: group.Ignores(group.Row().Size.Argument)}
-	b.mustBePinned = b.countIgnored || allUnset(group.Settings(group.Row().Size.Argument))
-	if b.mustBePinned {
-		in.addGroupAndScalerBounds(&b, group)
+	desiredCount := group.Row().Size.Argument
+	countIgnored := group.Ignores(desiredCount)
+	if !countIgnored && !allUnset(group.Settings(desiredCount)) {
+		return sizeBounds{}
 	}
-	return b
+	return sizeBounds{countIgnored: countIgnored, limits: in.limitsOfGroupAndScalers(group)}
 }
 
-func (in *Input) addGroupAndScalerBounds(b *sizeBounds, group *flow.Node) {
+func (in *Input) limitsOfGroupAndScalers(group *flow.Node) fixedLimits {
+	var all fixedLimits
 	for _, n := range in.dataFlow().In(fixedSampleSizeMode).Nodes() {
-		if n == group || isScalerOf(n, group) {
-			in.addBounds(b, n)
+		if n != group && !isScalerOf(n, group) {
+			continue
+		}
+		own := in.limitsOfResource(n)
+		all.areSet = all.areSet || own.areSet
+		all.pinned = max(all.pinned, own.pinned) // One pinned pair of limits is enough.
+		all.wrong = append(all.wrong, own.wrong...)
+		if len(own.ignored) > 0 {
+			all.ignored = own.ignored
 		}
 	}
+	return all
 }
 
 func allUnset(settings []flow.Setting) bool {
@@ -77,29 +95,27 @@ func boundArguments(n *flow.Node) *provider.Bounds {
 	return limits
 }
 
-func (in *Input) addBounds(b *sizeBounds, n *flow.Node) {
-	limits := boundArguments(n)
-	if limits == nil {
-		return
+func (in *Input) limitsOfResource(n *flow.Node) fixedLimits {
+	arguments := boundArguments(n)
+	if arguments == nil {
+		return fixedLimits{}
 	}
-	low, high := n.Settings(limits.Min), n.Settings(limits.Max)
+	low, high := n.Settings(arguments.Min), n.Settings(arguments.Max)
 	if len(low) == 0 || len(high) == 0 {
-		return
+		return fixedLimits{}
 	}
-	b.hasLimits = true
-	pinned := flow.Yes
-	if ignored := lists.Filter([]string{limits.Min, limits.Max}, n.Ignores); len(ignored) > 0 {
-		b.ignoredLimits = ignored
-		pinned = flow.No
+	limits := fixedLimits{areSet: true, pinned: flow.Yes, ignored: lists.Filter([]string{arguments.Min, arguments.Max}, n.Ignores)}
+	if len(limits.ignored) > 0 {
+		limits.pinned = flow.No
 	}
 	for _, s := range append(low, high...) {
-		c := in.limitEqualsReplicas(n, s)
-		if c == flow.No {
-			b.wrongLimits = append(b.wrongLimits, s)
+		equal := in.limitEqualsReplicas(n, s)
+		if equal == flow.No {
+			limits.wrong = append(limits.wrong, s)
 		}
-		pinned = min(pinned, c)
+		limits.pinned = min(limits.pinned, equal)
 	}
-	b.pinned = max(b.pinned, pinned) // One pinned pair of limits, in the group or a scaler, is enough.
+	return limits
 }
 
 // limitEqualsReplicas returns how certain it is that a limit equals var.replicas while autoscaling is off.
@@ -127,26 +143,26 @@ func (in *Input) limitEqualsReplicas(n *flow.Node, s flow.Setting) flow.Certaint
 	return flow.Maybe
 }
 
-func (in *Input) boundsFinding(pool *flow.Node, b sizeBounds) model.Finding {
+func (in *Input) boundsFinding(pool *flow.Node, limits fixedLimits) model.Finding {
 	at := pool.Resource().Block.DefRange()
 	problem := "are listed in ignore_changes"
-	if len(b.wrongLimits) > 0 {
-		at = b.wrongLimits[0].Attribute.NameRange
+	if len(limits.wrong) > 0 {
+		at = limits.wrong[0].Attribute.NameRange
 		problem = "do not equal var.replicas"
 	}
 	f := newFinding(at, pool.Address(),
 		"while autoscaling is off, the minimum and maximum size of %s %s, and Terraform does not update the group's desired number of instances. "+
 			"The pool therefore does not follow spec.replicas of the MachinePool", pool.Address(), problem)
-	return withFix(f, b.advice(), lists.FlatMap(b.wrongLimits, in.pinEdits))
+	return withFix(f, limits.advice(), lists.FlatMap(limits.wrong, in.pinEdits))
 }
 
-func (b sizeBounds) advice() string {
+func (limits fixedLimits) advice() string {
 	var steps []string
-	if len(b.ignoredLimits) > 0 {
-		steps = append(steps, "take "+joinWithAnd(b.ignoredLimits)+" out of ignore_changes")
+	if len(limits.ignored) > 0 {
+		steps = append(steps, "take "+joinWithAnd(limits.ignored)+" out of ignore_changes")
 	}
-	if len(b.wrongLimits) > 0 {
-		names := lists.Map(b.wrongLimits, func(s flow.Setting) string { return s.Attribute.Name })
+	if len(limits.wrong) > 0 {
+		names := lists.Map(limits.wrong, func(s flow.Setting) string { return s.Attribute.Name })
 		steps = append(steps, "set "+joinWithAnd(lists.Distinct(names))+" to var.replicas while autoscaling is off")
 	}
 	return strings.Join(steps, ", and ")
@@ -184,7 +200,7 @@ func (in *Input) pinEdits(s flow.Setting) []model.Edit {
 	return []model.Edit{fix.Replace(s.Expr.Range(), "var.autoscaling.enabled ? "+text+" : var.replicas")}
 }
 
-func (b sizeBounds) nothingSetsSize() bool { return b.countIgnored && !b.hasLimits }
+func (b sizeBounds) nothingSetsSize() bool { return b.countIgnored && !b.limits.areSet }
 
 func hasDesiredCount(n *flow.Node) bool { return isScalingGroup(n) && n.Row().Size != nil }
 

@@ -24,7 +24,7 @@ func poolMinMaxPin() Rule {
 		Check: eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
 			b := in.boundsOf(pool)
 			if b.lacksRequiredPin() {
-				out.Report(in.boundsFinding(pool, b))
+				out.Report(in.boundsFinding(pool, b.limits))
 			}
 		}),
 	}
