@@ -61,13 +61,21 @@ func checkApplyFails(in *Input, out *model.Sink) {
 
 	in.checkValidVersion(out)
 
-	// The typical pool has no labels. An error that goes away with labels is caused by the empty map.
-	if labelled := scenariosWithTopic(scenarios.succeeding, someLabelsTopic); len(labelled) > 0 {
-		for _, f := range scenarios.typicalPool.Failures() {
-			if f.Cause == trial.EvaluationError && !labelled[0].failsAt(f.At) {
-				unlabelled := scenario{description: "node_labels = {}"}
-				out.Report(withAdvice(unlabelled.failureFinding(f), scenarios.failureAdvice(someLabelsTopic, f)))
-			}
+	in.checkEmptyLabels(out)
+}
+
+// checkEmptyLabels reports an expression that needs a label. The typical pool has none, so an error of
+// that pool which goes away with labels is caused by the empty map.
+func (in *Input) checkEmptyLabels(out *model.Sink) {
+	scenarios := in.scenarios()
+	labelled := scenariosWithTopic(scenarios.succeeding, someLabelsTopic)
+	if len(labelled) == 0 {
+		return
+	}
+	for _, f := range scenarios.typicalPool.Failures() {
+		if f.Cause == trial.EvaluationError && !labelled[0].failsAt(f.At) {
+			unlabelled := scenario{description: "node_labels = {}"}
+			out.Report(withAdvice(unlabelled.failureFinding(f), scenarios.failureAdvice(someLabelsTopic, f)))
 		}
 	}
 }

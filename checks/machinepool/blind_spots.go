@@ -31,9 +31,16 @@ const (
 
 var aspects = []contractAspect{membersAspect, providerIDsAspect, sizeAspect, labelsAspect, payloadAspect}
 
-// blindSpot says why an aspect cannot be checked, and what the user can do. The zero value means that
-// it can.
+// blindSpot says why an aspect cannot be checked, and what the user can do. For example, if a module
+// builds its provider IDs from var.captf_cluster_outputs.zone, only a real cluster shows whether they
+// are right. The rule then finds no fault, and lint must say that it did not check them.
 type blindSpot struct{ cause, remedy string }
+
+// checkable is the result for an aspect that needs no note.
+var checkable blindSpot
+
+// noResourceAddress is the address for an expression that belongs to no resource, such as an output.
+const noResourceAddress = ""
 
 // withNoteIfUncheckable wraps a rule's Check function, and adds a not-evaluated note if its aspect
 // cannot be checked. Aspects with the same cause share one note.
@@ -43,7 +50,7 @@ func withNoteIfUncheckable(a contractAspect, check func(*Input, *model.Sink)) fu
 
 		spots := in.blindSpots()
 		spot := spots[a]
-		if spot.cause == "" {
+		if spot == checkable {
 			return
 		}
 		hidden := lists.FilterMap(aspects, func(other contractAspect) (string, bool) { return string(other), spots[other] == spot })
@@ -73,14 +80,7 @@ func (in *Input) findBlindSpots() map[contractAspect]blindSpot {
 		return spots // Other rules add the notes for these cases.
 	}
 
-	// If even the typical pool cannot be evaluated, no aspect can be checked.
-	var forAll blindSpot
-	if f := scenarios.blockingFailure(scenarios.typicalPool); f != nil {
-		forAll = blindSpot{"the condition at " + fileAndLine(f.At) + " rejects the sample inputs with which lint evaluates the module", testManuallyAdvice}
-	} else if pool := in.poolWithUnknownCount(scenarios.typicalPool); pool != nil {
-		forAll = scenarios.typicalPool.unknownCountBlindSpot(pool)
-	}
-	if forAll.cause != "" {
+	if forAll := in.typicalPoolBlindSpot(); forAll != checkable {
 		for _, a := range aspects {
 			spots[a] = forAll
 		}
@@ -94,6 +94,19 @@ func (in *Input) findBlindSpots() map[contractAspect]blindSpot {
 	spots[labelsAspect] = in.userDataBlindSpot(withLabels, contract.NodeLabels)
 	spots[payloadAspect] = in.userDataBlindSpot(scenarios.typicalPool, contract.BootstrapData)
 	return spots
+}
+
+// typicalPoolBlindSpot explains why not even the basic scenario can be evaluated, which hides every
+// aspect.
+func (in *Input) typicalPoolBlindSpot() blindSpot {
+	scenarios := in.scenarios()
+	if f := scenarios.blockingFailure(scenarios.typicalPool); f != nil {
+		return blindSpot{"the condition at " + fileAndLine(f.At) + " rejects the sample inputs with which lint evaluates the module", testManuallyAdvice}
+	}
+	if pool := in.poolWithUnknownCount(scenarios.typicalPool); pool != nil {
+		return scenarios.typicalPool.unknownCountBlindSpot(pool)
+	}
+	return checkable
 }
 
 const testManuallyAdvice = "check this part of the module yourself, with terraform test or on a running pool"
@@ -120,15 +133,15 @@ func (in *Input) membersBlindSpot() blindSpot {
 	scenarios := in.scenarios()
 	list, declared := in.outputExpr(contract.ProviderIDList)
 	if !declared {
-		return blindSpot{}
+		return checkable
 	}
-	if spot := in.listBlindSpot(list.Expr); spot.cause != "" {
+	if spot := in.listBlindSpot(list.Expr); spot != checkable {
 		return spot
 	}
 
 	for _, s := range scenariosWithTopic(scenarios.succeeding, cloudChangedTopic) {
 		if !s.Output(contract.ProviderIDList).IsKnown() {
-			return s.unknownValueBlindSpot("", list.Expr)
+			return s.unknownValueBlindSpot(noResourceAddress, list.Expr)
 		}
 	}
 	if query := in.memberQuery(list); query != nil && scenarios.typicalPool.DependsOnGuessedMembers(contract.ProviderIDList) {
@@ -137,13 +150,13 @@ func (in *Input) membersBlindSpot() blindSpot {
 			"make the data source select the instances by the tag aws:autoscaling:groupName",
 		}
 	}
-	return blindSpot{}
+	return checkable
 }
 
 // listBlindSpot explains why provider_id_list cannot be compared with the simulated instances.
 func (in *Input) listBlindSpot(list hclsyntax.Expression) blindSpot {
 	s := in.scenarios().typicalPool
-	if spot := in.dividedPoolBlindSpot(s); spot.cause != "" {
+	if spot := in.dividedPoolBlindSpot(s); spot != checkable {
 		return spot
 	}
 	if _, known := in.simulatedNodes(s); !known {
@@ -154,9 +167,9 @@ func (in *Input) listBlindSpot(list hclsyntax.Expression) blindSpot {
 		return severalGroupsBlindSpot(pool)
 	}
 	if !s.Output(contract.ProviderIDList).IsKnown() {
-		return s.unknownValueBlindSpot("", list)
+		return s.unknownValueBlindSpot(noResourceAddress, list)
 	}
-	return blindSpot{}
+	return checkable
 }
 
 // dividedPoolBlindSpot finds a scaling group that shares the pool with another resource.
@@ -168,21 +181,21 @@ func (in *Input) dividedPoolBlindSpot(s *scenario) blindSpot {
 	case len(groups) > 1:
 		return severalGroupsBlindSpot(groups[0])
 	}
-	return blindSpot{}
+	return checkable
 }
 
 func severalGroupsBlindSpot(first *flow.Node) blindSpot {
 	return blindSpot{"it is unknown how the instances are divided among several scaling groups, such as " + first.Address(), testManuallyAdvice}
 }
 
-// idsBlindSpot finds a provider ID that is too unknown to check. UnknownMark stands for an unknown
-// part.
+// idsBlindSpot finds a provider ID that is too unknown to check. An unknown part in the middle is
+// harmless if the ID begins with known text, and ends like that of a simulated Node.
 func (in *Input) idsBlindSpot() blindSpot {
 	list, declared := in.outputExpr(contract.ProviderIDList)
 	if !declared {
-		return blindSpot{}
+		return checkable
 	}
-	if spot := in.listBlindSpot(list.Expr); spot.cause != "" {
+	if spot := in.listBlindSpot(list.Expr); spot != checkable {
 		return spot
 	}
 
@@ -197,10 +210,10 @@ func (in *Input) idsBlindSpot() blindSpot {
 		}
 		hasKnownSuffix := slices.ContainsFunc(nodes, func(n trial.Node) bool { return strings.HasSuffix(id, in.expectedIDSuffix(s, n)) })
 		if strings.HasPrefix(id, trial.UnknownMark) || strings.Contains(id, trial.UnknownMark) && !hasKnownSuffix {
-			return s.unknownValueBlindSpot("", list.Expr)
+			return s.unknownValueBlindSpot(noResourceAddress, list.Expr)
 		}
 	}
-	return blindSpot{}
+	return checkable
 }
 
 // sizeBlindSpot finds an unknown number of machines in the typical pool. There and in the first
@@ -213,22 +226,33 @@ func (in *Input) sizeBlindSpot() blindSpot {
 		}
 	}
 
-	scaled := scenariosWithTopic(scenarios.succeeding, autoscaledTopic)
-	for _, s := range append([]*scenario{scenarios.typicalPool}, scaled[:min(1, len(scaled))]...) {
-		if spot := in.dividedPoolBlindSpot(s); spot.cause != "" {
+	examined := []*scenario{scenarios.typicalPool}
+	if autoscaled := scenariosWithTopic(scenarios.succeeding, autoscaledTopic); len(autoscaled) > 0 {
+		examined = append(examined, autoscaled[0])
+	}
+	for _, s := range examined {
+		if spot := in.dividedPoolBlindSpot(s); spot != checkable {
 			return spot
 		}
-		for _, group := range lists.Filter(in.poolResources(), hasDesiredCount) {
-			for _, r := range in.groupAndEnabledScalers(s, group) {
-				for _, a := range r.Find(desiredArgument(r.TypeFacts), minArgument(r.TypeFacts), maxArgument(r.TypeFacts)) {
-					if !a.Value.IsKnown() {
-						return s.unknownValueBlindSpot(r.Address, a.Expr)
-					}
+		if spot := in.sizeArgumentBlindSpot(s); spot != checkable {
+			return spot
+		}
+	}
+	return checkable
+}
+
+// sizeArgumentBlindSpot finds a desired count, minimum or maximum whose value is unknown.
+func (in *Input) sizeArgumentBlindSpot(s *scenario) blindSpot {
+	for _, group := range lists.Filter(in.poolResources(), hasDesiredCount) {
+		for _, r := range in.groupAndEnabledScalers(s, group) {
+			for _, a := range r.Find(desiredArgument(r.TypeFacts), minArgument(r.TypeFacts), maxArgument(r.TypeFacts)) {
+				if !a.Value.IsKnown() {
+					return s.unknownValueBlindSpot(r.Address, a.Expr)
 				}
 			}
 		}
 	}
-	return blindSpot{}
+	return checkable
 }
 
 // userDataBlindSpot names the unknown part of the user data through which an input may reach the
@@ -236,7 +260,7 @@ func (in *Input) sizeBlindSpot() blindSpot {
 func (in *Input) userDataBlindSpot(s *scenario, input string) blindSpot {
 	scenarios := in.scenarios()
 	if in.Module.Variable(input) == nil || !scenarios.applySucceeds(s) {
-		return blindSpot{}
+		return checkable
 	}
 
 	for _, pool := range in.poolResources() {
@@ -259,5 +283,5 @@ func (in *Input) userDataBlindSpot(s *scenario, input string) blindSpot {
 			}
 		}
 	}
-	return blindSpot{}
+	return checkable
 }

@@ -64,8 +64,7 @@ func (in *Input) poolEmptiedBy(s *scenario) *flow.Node {
 	return pool
 }
 
-// emptyPlacement returns the argument that leaves the pool without any zone in a scenario (a set of
-// sample inputs), or nil.
+// emptyPlacement returns the argument that leaves the pool without any zone in a scenario, or nil.
 func (in *Input) emptyPlacement(s *scenario, pool *flow.Node) *trial.Argument {
 	usual := in.scenarios().typicalPool
 	if s.HasUnknownCount(pool.Address()) {

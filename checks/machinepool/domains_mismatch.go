@@ -24,8 +24,7 @@ func poolDomainsMismatch() Rule {
 	}
 }
 
-// checkPlacement compares the pool's zones or subnets with failure_domains in one scenario (a set of
-// sample inputs).
+// checkPlacement compares the pool's zones or subnets with failure_domains in one scenario.
 func checkPlacement(in *Input, s *scenario) *violation {
 	if s.topic != typicalPoolTopic && s.topic != otherDomainsTopic {
 		return nil

@@ -53,7 +53,7 @@ func (s *scenario) health() reportedHealth {
 // isStable reports whether the simulated group has exactly its desired number of running, up-to-date
 // instances, within its limits.
 func (s *scenario) isStable() bool {
-	if low, high, _ := s.sizeRange(); s.Cloud.Desired < low || s.Cloud.Desired > high {
+	if s.Cloud.Desired < s.size.low || s.Cloud.Desired > s.size.high {
 		return false
 	}
 	for _, m := range s.Cloud.Members {

@@ -62,12 +62,11 @@ func healthProblems(in *Input) []model.Finding {
 
 var healthKeys = []string{"state", "healthy", "message", "reasons"}
 
-// checkReasons reports literals that make reasons other than a list of strings, without advice or
-// edits.
+// checkReasons reports literals that make reasons other than a list of strings.
 func (c *shapeChecker) checkReasons(alternative shape.Alternative) {
 	for _, a := range shape.Attribute(alternative.Node, "reasons") {
 		if isScalarLiteral(a.Expr) {
-			c.report(a, "health.reasons must be a list of strings", "", "")
+			c.report(a, "health.reasons must be a list of strings")
 			continue
 		}
 		if !shape.IsCollection(a.Expr) {
@@ -81,7 +80,7 @@ func (c *shapeChecker) checkReasons(alternative shape.Alternative) {
 			}
 			// A filter or compact() may remove a null; output/invalid-value sees whether it does.
 			if isListLiteral || !v.IsNull() {
-				c.report(e, "an entry of health.reasons must be a string", "", "")
+				c.report(e, "an entry of health.reasons must be a string")
 			}
 		}
 	}
@@ -98,7 +97,7 @@ func (c *shapeChecker) checkMisspeltKeys(alternative shape.Alternative) {
 			continue
 		}
 		if written, expr := similarKey(o, key, healthKeys); expr != nil {
-			c.report(alternative.At(expr), "the Cluster API Terraform provider ignores the key "+written+" in the health output; you probably meant "+key, "rename the key to "+key, "")
+			c.reportWithFix(alternative.At(expr), "the Cluster API Terraform provider ignores the key "+written+" in the health output; you probably meant "+key, "rename the key to "+key, "")
 		}
 	}
 }

@@ -47,7 +47,7 @@ func checkInstancesShape(in *Input, out *model.Sink) {
 	c := &shapeChecker{in: in, subject: "output." + contract.Instances, fallback: value.Expr.Range()}
 	for _, alternative := range shape.Alternatives(value) {
 		if isMap(alternative.Expr) {
-			c.report(alternative, "the instances output must be a list of objects, not a map", "", "")
+			c.report(alternative, "the instances output must be a list of objects, not a map")
 			continue
 		}
 		for _, e := range shape.Elements(alternative.Node) {
@@ -81,7 +81,7 @@ func (c *shapeChecker) checkInstance(a shape.Alternative) {
 	}
 	for _, list := range shape.Attribute(a.Node, "addresses") {
 		if isScalarLiteral(list.Expr) {
-			c.report(list, "the addresses of an instance must be a list of objects", "", "")
+			c.report(list, "the addresses of an instance must be a list of objects")
 			continue
 		}
 		for _, e := range shape.Elements(list.Node) {

@@ -64,8 +64,7 @@ func outputSchemas(c contract.Contract) map[string]valueSchema {
 	}
 }
 
-// checkOutputValues validates the outputs that the module computes in one scenario (a set of sample
-// inputs).
+// checkOutputValues validates the outputs that the module computes in one scenario.
 func checkOutputValues(in *Input, s *scenario) *violation {
 	scenarios := in.scenarios()
 	for _, o := range in.Contract.Outputs {

@@ -33,7 +33,7 @@ func poolLabelsMismatch() Rule {
 }
 
 // checkNoRestrictedLabelAdded finds a restricted label that the module itself adds to the user data of
-// a scenario (a set of sample inputs).
+// a scenario.
 func checkNoRestrictedLabelAdded(_ *Input, s *scenario, data *userData) *violation {
 	if s.topic == restrictedLabelTopic {
 		return nil // pool/labels-restricted covers restricted labels in the input.
@@ -95,9 +95,7 @@ func labelsProblem(in *Input, s *scenario, data *userData) string {
 		return ""
 	}
 	if len(missing) > 0 {
-		// A condition whose value is unknown may reject the labels, or an unusual payload such as
-		// Ignition.
-		if in.mayReject(s, contract.NodeLabels) || in.mayReject(s, contract.BootstrapData) && !s.topic.appliesToEveryPool() {
+		if in.mayRejectLabelledPool(s) {
 			return ""
 		}
 		return fmt.Sprintf("does not contain the label %q, so the Nodes do not get that label", missing[0])
@@ -106,6 +104,15 @@ func labelsProblem(in *Input, s *scenario, data *userData) string {
 		return "writes the labels to a file, but does not pass them to the kubelet, so the Nodes do not get the labels"
 	}
 	return labelFlagsProblem(data.withoutComments, pairs)
+}
+
+// mayRejectLabelledPool reports whether a condition of unknown value may reject the scenario's labels,
+// or its unusual payload, such as Ignition. The module then need not pass the labels on.
+func (in *Input) mayRejectLabelledPool(s *scenario) bool {
+	if in.mayReject(s, contract.NodeLabels) {
+		return true
+	}
+	return in.mayReject(s, contract.BootstrapData) && !s.topic.appliesToEveryPool()
 }
 
 // quotedValue matches a sample label in quotes, which a shell may remove.

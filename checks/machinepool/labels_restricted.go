@@ -50,7 +50,7 @@ func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
 			continue
 		}
 		if in.anyFileMatches(shellFilter) {
-			return
+			return // A script may remove the label at boot.
 		}
 
 		steps := labelDelivery(in.dataFlow().Of(contract.NodeLabels), pool).Path
@@ -61,9 +61,8 @@ func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
 	}
 }
 
-// restrictedLabelReachesKubelet reports whether the restricted label of a scenario (a set of sample
-// inputs) reaches the kubelet. If unknown values hide the labels in the evaluated user data, it falls
-// back to the static analysis.
+// restrictedLabelReachesKubelet reports whether the restricted label of a scenario reaches the kubelet.
+// If unknown values hide the labels in the evaluated user data, it falls back to the static analysis.
 func (in *Input) restrictedLabelReachesKubelet(s *scenario, pool *flow.Node) bool {
 	scenarios := in.scenarios()
 	if scenarios.rejectsScenario(s) || in.mayReject(s, contract.NodeLabels) {
@@ -72,6 +71,7 @@ func (in *Input) restrictedLabelReachesKubelet(s *scenario, pool *flow.Node) boo
 
 	key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
 	data := scenarios.userData(s, pool)
+	// A scenario with allowed labels shows where in the user data lint can see labels at all.
 	labelsScenario := scenariosWithTopic(scenarios.all, someLabelsTopic)[0]
 	withAllowedLabels := scenarios.userData(labelsScenario, pool)
 	switch {

@@ -62,8 +62,7 @@ func (in *Input) mayScaleOtherResources() bool {
 	})
 }
 
-// sourcesOfNodes returns the scaling groups and the single machines that provide Nodes in a scenario (a
-// set of sample inputs).
+// sourcesOfNodes returns the scaling groups and the single machines that provide Nodes in a scenario.
 func (in *Input) sourcesOfNodes(s *scenario) (groups, machines []*flow.Node) {
 	hasInstances := func(n *flow.Node) bool { return len(s.instancesOf(n)) > 0 }
 	groups = lists.Filter(in.poolResources(), isScalingGroup)
@@ -77,8 +76,8 @@ func (in *Input) mixesGroupAndMachines(s *scenario) bool {
 	return len(groups) > 0 && len(machines) > 0
 }
 
-// machineCount returns the number of single machines that become Nodes in a scenario (a set of sample
-// inputs). known is false if a count is unknown, or if something else provides the pool's instances.
+// machineCount returns the number of single machines that become Nodes in a scenario. known is false if
+// a count is unknown, or if something else provides the pool's instances.
 func (in *Input) machineCount(s *scenario) (count int, known bool) {
 	machines := in.nodeMachines()
 	if len(machines) == 0 {

@@ -77,6 +77,9 @@ func (in *Input) usesFewerZones(s *scenario) bool {
 // hardcodedZones returns the zones in which a module that ignores failure_domains looks for its
 // instances. It returns nil for any other module, or if the group also uses zones where the module does
 // not look.
+//
+// The simulated instances are moved into these zones. Otherwise the module would seem to omit instances
+// that its group can never have.
 func (in *Input) hardcodedZones(scenarios *scenarioSet) []string {
 	if in.usesInput(failureDomains) || scenarios.baseRun.Platform() == nil {
 		return nil

@@ -38,21 +38,11 @@ func checkLiveInstancesListed(in *Input, s *scenario) *violation {
 		return nil
 	}
 
-	live := len(s.liveMembers())
-	uncertain := s.DependsOnGuessedMembers(contract.ProviderIDList)
-	if s.Platform() == nil {
-		// There is no group to simulate. Count the single machines instead.
-		pools := in.poolResources()
-		if len(pools) == 0 || slices.ContainsFunc(pools, isScalingGroup) {
-			return nil
-		}
-		if live != len(s.Cloud.Members) || in.poolWithUnknownCount(s) != nil {
-			return nil
-		}
-		live = len(s.instancesOf(pools...))
-		uncertain = len(pools) > 1 // Some of the machines may not be Nodes.
+	expected, countable := in.expectedMembers(s)
+	if !countable {
+		return nil
 	}
-
+	live := expected.count
 	ids, known := trial.AsList(s.Output(contract.ProviderIDList))
 	if !known {
 		return nil
@@ -64,13 +54,39 @@ func checkLiveInstancesListed(in *Input, s *scenario) *violation {
 		return in.outputViolation(contract.ProviderIDList, "the provider_id_list output has only %d of the %d instances that are not terminated. "+
 			"Cluster API deletes the Nodes of the missing instances", n, live).
 			withAdvice("list every instance that is not terminated, whatever its state, zone or age, " +
-				"and even if there are more instances than desired").asWarningIf(uncertain || in.usesFewerZones(s))
+				"and even if there are more instances than desired").asWarningIf(expected.uncertain || in.usesFewerZones(s))
 	}
 	if n := len(lists.SortedUnique(listed)); n > live && !in.mixesGroupAndMachines(s) {
 		return in.outputViolation(contract.ProviderIDList, "the provider_id_list output has %d entries, but the number of instances that are not terminated is %d", n, live).
 			withAdvice("list only the instances of the pool, and leave out terminated ones").asWarningIf(true)
 	}
 	return nil
+}
+
+// memberCount is the number of entries that provider_id_list should have.
+type memberCount struct {
+	count int
+	// uncertain is true if a shorter list may be right too.
+	uncertain bool
+}
+
+// expectedMembers counts the live instances of the simulated scaling group or, if the module has no
+// group, its single machines.
+func (in *Input) expectedMembers(s *scenario) (expected memberCount, countable bool) {
+	live := len(s.liveMembers())
+	filtersAreGuessed := s.DependsOnGuessedMembers(contract.ProviderIDList)
+	if groupIsSimulated := s.Platform() != nil; groupIsSimulated {
+		return memberCount{count: live, uncertain: filtersAreGuessed}, true
+	}
+	pools := in.poolResources()
+	if len(pools) == 0 || slices.ContainsFunc(pools, isScalingGroup) {
+		return memberCount{}, false
+	}
+	if anyTerminated := live != len(s.Cloud.Members); anyTerminated || in.poolWithUnknownCount(s) != nil {
+		return memberCount{}, false
+	}
+	// Of several resources, some may not be Nodes.
+	return memberCount{count: len(s.instancesOf(pools...)), uncertain: len(pools) > 1}, true
 }
 
 var mayTruncateList = regexp.MustCompile(`slice\(|chunklist\(| if \w+ <`)

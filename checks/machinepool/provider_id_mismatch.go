@@ -30,9 +30,9 @@ func outputProviderIDMismatch() Rule {
 	}
 }
 
-// checkIDsMatchNodes compares provider_id_list with the IDs of the simulated Nodes in the scenario
-// (evaluation with sample inputs) of a typical pool. A platform describes the IDs of one kind of group
-// or machine.
+// checkIDsMatchNodes compares provider_id_list with the IDs of the simulated Nodes of a typical pool.
+// Those are spread over two zones, so a module that puts the first zone into every ID gets some of them
+// wrong. A platform describes the IDs of one kind of group or machine.
 func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 	if s.topic != typicalPoolTopic {
 		return nil
@@ -74,7 +74,10 @@ func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 // zones, and the module is not known to spread its group over the simulated ones.
 func (in *Input) matchesInAnotherZone(s *scenario, id string, nodes []trial.Node) bool {
 	pool := in.onlyPoolResource(s)
-	if pool == nil || s.placementOf(pool) != nil && !in.usesFewerZones(s) {
+	if pool == nil {
+		return false
+	}
+	if usesSimulatedZones := s.placementOf(pool) != nil && !in.usesFewerZones(s); usesSimulatedZones {
 		return false
 	}
 	for _, zone := range in.scenarios().zones {
@@ -100,7 +103,7 @@ func (in *Input) expectedIDSuffix(s *scenario, n trial.Node) string {
 func mayMatchID(id, ending string, p *table.Platform) bool {
 	idTail := knownSuffix(id)
 	endingTail := knownSuffix(ending)
-	if idTail == id {
+	if isFullyKnown := idTail == id; isFullyKnown {
 		return strings.HasSuffix(id, endingTail) && p.Pattern.MatchString(id)
 	}
 	return strings.HasSuffix(idTail, endingTail) || strings.HasSuffix(endingTail, idTail)

@@ -11,8 +11,11 @@ import (
 )
 
 // possibleRolls returns the ways in which a change of an input may replace or restart the pool's
-// instances. It starts with the cheap analysis of many inputs (Among), and confirms the result with
-// that of this input alone (Of).
+// instances.
+//
+// Most inputs roll nothing, which one shared analysis of many inputs shows. An analysis of this input
+// alone follows only if it adds something: the chain of references for a finding, or sample values that
+// may decide an uncertain result.
 func (in *Input) possibleRolls(pool *flow.Node, input string) []flow.Roll {
 	shared := in.dataFlow().Among(input)
 	out := shared.Rolls(shared.Node(pool.Address()), input)

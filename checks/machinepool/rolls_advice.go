@@ -15,6 +15,9 @@ import (
 
 // inPlaceAdvice says how to keep a change of an input from rolling the pool. r.Path is the chain of
 // references from the input to the rollout, and Row holds the built-in facts about a resource type.
+//
+// If the input does not belong in the argument that it reaches, the advice is to remove it. In the user
+// data it does belong, so the advice is to keep new user data from starting a rollout.
 func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) string {
 	isStartupInput := input == contract.BootstrapData || input == contract.NodeLabels
 	if isManagedNodePool(pool) && isStartupInput {
@@ -94,6 +97,17 @@ func noRollSettingsAdvice(group *flow.Node) string {
 		}
 	}
 
+	missing = slices.Concat(missing, missingGroupSettings(group), missingProviderFeatures(group))
+	if len(missing) == 0 {
+		return ""
+	}
+	return "set " + joinWithAnd(lists.Distinct(missing)) + ", so that running instances are left alone"
+}
+
+// missingGroupSettings returns the assignments that keep a group of this cloud from rolling, for the
+// arguments that the group may set to another value.
+func missingGroupSettings(group *flow.Node) []string {
+	var missing []string
 	if cloud := table.CloudOf(group.Resource().Type); cloud != nil {
 		for _, argument := range sortedKeys(cloud.SettingsAgainstRolls) {
 			value := cloud.SettingsAgainstRolls[argument]
@@ -102,7 +116,13 @@ func noRollSettingsAdvice(group *flow.Node) string {
 			}
 		}
 	}
+	return missing
+}
 
+// missingProviderFeatures returns the assignments that turn off the provider's own rollouts, such as
+// roll_instances_when_required of azurerm.
+func missingProviderFeatures(group *flow.Node) []string {
+	var missing []string
 	for _, effect := range group.Row().Rolls {
 		for _, need := range effect.Needs {
 			if need.Feature != "" && group.Meets(need) != flow.No {
@@ -110,9 +130,5 @@ func noRollSettingsAdvice(group *flow.Node) string {
 			}
 		}
 	}
-
-	if len(missing) == 0 {
-		return ""
-	}
-	return "set " + joinWithAnd(lists.Distinct(missing)) + ", so that running instances are left alone"
+	return missing
 }

@@ -47,6 +47,10 @@ func (t topic) appliesToEveryPool() bool {
 
 // scenario is a set of sample inputs that the contract allows, with a simulated cloud. The module is
 // evaluated in each scenario.
+//
+// The typical pool has three running instances in two zones, no labels and no autoscaling. Every other
+// scenario changes little, such as replicas = 0 or one stopped instance, so that a different result can
+// be put down to that change.
 type scenario struct {
 	topic topic
 	// description follows "in a simulated pool with" in a finding.

@@ -13,8 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// shapeChecker collects what is wrong with the structure of an output. It checks each alternative
-// (possible expression) of the value that is a constructor or a literal, and ignores the others.
+// shapeChecker collects what is wrong with the structure of an output, without evaluating it. It checks
+// each alternative: an expression that may give the value, such as a branch of a conditional. In
+//
+//	value = { state = "Running", healthy = true }
+//
+// it finds that the state should be "running". It ignores an alternative that is neither a constructor
+// nor a literal.
 type shapeChecker struct {
 	in       *Input
 	subject  string
@@ -22,9 +27,9 @@ type shapeChecker struct {
 	findings []model.Finding
 }
 
-// report adds a finding at an alternative, unless it is a duplicate. advice and replacement may be
-// empty.
-func (c *shapeChecker) report(a shape.Alternative, message, advice, replacement string) {
+// reportWithFix adds a finding at an alternative, unless it is a duplicate. replacement is the correct
+// text of the expression. It and advice may be empty.
+func (c *shapeChecker) reportWithFix(a shape.Alternative, message, advice, replacement string) {
 	f := newExprFinding(a.Node, c.fallback, c.subject, "%s", message)
 	if advice != "" {
 		var edits []model.Edit
@@ -38,6 +43,10 @@ func (c *shapeChecker) report(a shape.Alternative, message, advice, replacement 
 	}
 }
 
+func (c *shapeChecker) report(a shape.Alternative, message string) {
+	c.reportWithFix(a, message, "", "")
+}
+
 // checkIsObject reports whether a is an object whose attributes can be checked. It adds a finding if a
 // certainly is not an object.
 func (c *shapeChecker) checkIsObject(a shape.Alternative, name string) bool {
@@ -47,12 +56,12 @@ func (c *shapeChecker) checkIsObject(a shape.Alternative, name string) bool {
 	case *hclsyntax.FunctionCallExpr:
 		return e.Name == "merge"
 	case *hclsyntax.TupleConsExpr:
-		c.report(a, name+" must be an object, not a list", "", "")
+		c.report(a, name+" must be an object, not a list")
 	case *hclsyntax.TemplateExpr:
-		c.report(a, name+" must be an object, not a string", "", "")
+		c.report(a, name+" must be an object, not a string")
 	case *hclsyntax.LiteralValueExpr:
 		if !e.Val.IsNull() {
-			c.report(a, name+" must be an object, not a "+e.Val.Type().FriendlyName(), "", "")
+			c.report(a, name+" must be an object, not a "+e.Val.Type().FriendlyName())
 		}
 	}
 	return false
@@ -68,7 +77,7 @@ func (c *shapeChecker) checkRequiredKey(a shape.Alternative, key string, known [
 			message, advice = message+", and the Cluster API Terraform provider does not read the key "+written, "rename the key "+written+" to "+key
 		}
 	}
-	c.report(a, message, advice, "")
+	c.reportWithFix(a, message, advice, "")
 }
 
 func (c *shapeChecker) checkState(a shape.Alternative, name string) {
@@ -82,7 +91,7 @@ func (c *shapeChecker) checkAllowedValues(a shape.Alternative, key, name string,
 		case !ok:
 			continue
 		case v.Type() != cty.String:
-			c.report(alternative, name+" must be a string", "", "")
+			c.report(alternative, name+" must be a string")
 			continue
 		}
 		word := v.AsString()
@@ -95,7 +104,7 @@ func (c *shapeChecker) checkAllowedValues(a shape.Alternative, key, name string,
 			replacement = strconv.Quote(meant)
 			advice = "use " + replacement
 		}
-		c.report(alternative, name+" is "+strconv.Quote(word)+", which the Cluster API Terraform provider does not accept", advice, replacement)
+		c.reportWithFix(alternative, name+" is "+strconv.Quote(word)+", which the Cluster API Terraform provider does not accept", advice, replacement)
 	}
 }
 
@@ -109,9 +118,9 @@ func (c *shapeChecker) checkAttributeType(a shape.Alternative, key, name, typeNa
 			if t == cty.Bool && v.Type() == cty.String && (v.AsString() == "true" || v.AsString() == "false") {
 				advice, replacement = "write the value without quotes", v.AsString()
 			}
-			c.report(alternative, name+" must be "+typeName, advice, replacement)
+			c.reportWithFix(alternative, name+" must be "+typeName, advice, replacement)
 		case alternative.Expr != nil && shape.IsCollection(alternative.Expr):
-			c.report(alternative, name+" must be "+typeName+", not a list", "", "")
+			c.report(alternative, name+" must be "+typeName+", not a list")
 		}
 	}
 }
@@ -127,7 +136,7 @@ func (c *shapeChecker) nonNullAlternatives(a shape.Alternative, key, name string
 		}
 	}
 	if len(out) == 0 && len(alternatives) > 0 && !nullable {
-		c.report(alternatives[0], name+" is always null", "", "")
+		c.report(alternatives[0], name+" is always null")
 	}
 	return out
 }

@@ -1,12 +1,8 @@
 package machinepool
 
 import (
-	"cmp"
 	"slices"
 
-	"github.com/hashicorp/hcl/v2"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
@@ -38,141 +34,6 @@ const (
 	machineCountAdvice   = "create exactly var.replicas machines in total"
 	autoscaledSizeAdvice = "set %s to exactly %s while autoscaling is on"
 )
-
-// sizeSetting is an argument with a number of instances.
-type sizeSetting struct {
-	name string
-	at   hcl.Range
-	size int
-}
-
-func bySize(a, b sizeSetting) int { return a.size - b.size }
-
-// sizeSettings lists the values of one argument of each resource. It is empty if any is unknown.
-func sizeSettings(resources []*trial.Resource, argument func(*provider.Row) string) []sizeSetting {
-	var out []sizeSetting
-	for _, r := range resources {
-		for _, a := range r.Find(argument(r.TypeFacts)) {
-			n, known := trial.AsInt(a.Value)
-			if !known {
-				return nil
-			}
-			out = append(out, sizeSetting{a.Path, a.At, n})
-		}
-	}
-	return out
-}
-
-func desiredArgument(row *provider.Row) string { return cmp.Or(row.Size, &provider.Size{}).Argument }
-
-func minArgument(row *provider.Row) string { return cmp.Or(row.Bounds, &provider.Bounds{}).Min }
-
-func maxArgument(row *provider.Row) string { return cmp.Or(row.Bounds, &provider.Bounds{}).Max }
-
-// groupAndEnabledScalers returns the group and its enabled scalers (autoscaler resources), as evaluated
-// in a scenario (a set of sample inputs).
-func (in *Input) groupAndEnabledScalers(s *scenario, group *flow.Node) []*trial.Resource {
-	all := s.instancesOf(append(in.scalersOf(in.allInputsFlow(), group), group)...)
-	return lists.Filter(all, func(r *trial.Resource) bool {
-		for _, a := range r.Find("enabled", "is_enabled", "autoscaling_policy.mode") {
-			if slices.Contains([]string{"false", "OFF", trial.UnknownMark}, trial.KnownText(a.Value)) {
-				return false
-			}
-		}
-		return true
-	})
-}
-
-// smallestSize returns the setting that keeps the pool from getting any smaller: its count, desired
-// count or minimum.
-func (in *Input) smallestSize(s *scenario, pool *flow.Node) (least sizeSetting, known bool) {
-	instances := s.instancesOf(pool)
-	if len(instances) == 0 {
-		return least, false
-	}
-	if !isScalingGroup(pool) {
-		return in.machineCountSetting(pool, len(instances)), true
-	}
-	if !hasDesiredCount(pool) {
-		return least, false
-	}
-
-	var candidates []sizeSetting
-	if !pool.Ignores(pool.Row().Size.Argument) {
-		candidates = sumSizes(sizeSettings(instances, desiredArgument))
-	}
-	minimums := sizeSettings(in.groupAndEnabledScalers(s, pool), minArgument)
-	// With one minimum for each instance of the group resource, the minimums add up.
-	if len(minimums) == len(instances) {
-		minimums = sumSizes(minimums)
-	}
-	if len(minimums) > 0 {
-		candidates = append(candidates, slices.MinFunc(minimums, bySize))
-	}
-	if len(candidates) == 0 {
-		return least, false
-	}
-	return slices.MaxFunc(candidates, bySize), true
-}
-
-// sumSizes returns the first setting with the sum of all sizes, or nothing for an empty list.
-func sumSizes(settings []sizeSetting) []sizeSetting {
-	if len(settings) == 0 {
-		return nil
-	}
-	sum := settings[0]
-	for _, other := range settings[1:] {
-		sum.size += other.size
-	}
-	return []sizeSetting{sum}
-}
-
-// poolSize is the size that the inputs ask for. low and high equal replicas unless autoscaling is on.
-type poolSize struct {
-	replicas, low, high int
-	autoscaled          bool
-}
-
-func requestedSize(changes inputs) *poolSize {
-	replicas := typicalReplicas
-	if changed, found := changes[contract.Replicas]; found {
-		replicas, _ = trial.AsInt(changed)
-	}
-
-	size := &poolSize{replicas: replicas, low: replicas, high: replicas}
-	if a, found := changes[contract.Autoscaling]; found && a.GetAttr("enabled").True() {
-		size.autoscaled = true
-		size.low, _ = trial.AsInt(a.GetAttr("min"))
-		size.high, _ = trial.AsInt(a.GetAttr("max"))
-	}
-	return size
-}
-
-func (s *scenario) replicas() int { return s.size.replicas }
-
-func (s *scenario) sizeRange() (low, high int, isAutoscaled bool) {
-	return s.size.low, s.size.high, s.size.autoscaled
-}
-
-// onlyPoolResource returns the one resource that provides all instances in the scenario, or nil.
-func (in *Input) onlyPoolResource(s *scenario) *flow.Node {
-	pools := lists.Filter(in.poolResources(), func(n *flow.Node) bool { return len(s.instancesOf(n)) > 0 })
-	if len(pools) != 1 {
-		return nil
-	}
-	return pools[0]
-}
-
-// poolResourceWithTotalSize is like onlyPoolResource, but ignores machines that are not Nodes, and
-// excludes GKE node pools, whose sizes are per zone.
-func (in *Input) poolResourceWithTotalSize(s *scenario) *flow.Node {
-	groups, machines := in.sourcesOfNodes(s)
-	sources := slices.Concat(groups, machines)
-	if len(sources) != 1 || sources[0].Resource().Type == "google_container_node_pool" {
-		return nil
-	}
-	return sources[0]
-}
 
 // checkMachineCount finds a number of single machines other than var.replicas while autoscaling is off,
 // whatever repeats them.
@@ -229,10 +90,10 @@ func checkFixedSize(in *Input, s *scenario) *violation {
 // enabled, it finds any limit that lets the scaler resize the pool.
 func checkFixedLimits(in *Input, s *scenario) *violation {
 	pool := in.poolResourceWithTotalSize(s)
-	if _, _, isAutoscaled := s.sizeRange(); isAutoscaled || pool == nil {
+	if s.size.autoscaled || pool == nil {
 		return nil
 	}
-	if s.GroupType() == "" || s.replicas() == 0 { // The type is empty unless there is exactly one group.
+	if !s.hasExactlyOneGroup() || s.replicas() == 0 {
 		return nil
 	}
 
@@ -272,10 +133,12 @@ func onlyScalesOut(r *trial.Resource) bool {
 	})
 }
 
+// checkAutoscaledLimits finds limits that differ from var.autoscaling while autoscaling is on. For
+// example, max(1, var.autoscaling.min) shows in a scenario whose range begins at 0.
 func checkAutoscaledLimits(in *Input, s *scenario) *violation {
 	pool := in.poolResourceWithTotalSize(s)
-	low, high, isAutoscaled := s.sizeRange()
-	if !isAutoscaled || pool == nil {
+	low, high := s.size.low, s.size.high
+	if !s.size.autoscaled || pool == nil {
 		return nil
 	}
 	if high == 0 {
@@ -289,7 +152,7 @@ func checkAutoscaledLimits(in *Input, s *scenario) *violation {
 		return nil
 	}
 	// There are several groups, which share the range.
-	if s.GroupType() == "" {
+	if !s.hasExactlyOneGroup() {
 		minimums = sumSizes(minimums)
 		maximums = sumSizes(maximums)
 	}
@@ -316,9 +179,9 @@ func checkAutoscaledLimits(in *Input, s *scenario) *violation {
 func checkScheduledSize(_ *Input, s *scenario) *violation {
 	const leftAsItIs = -1
 
-	low, high, _ := s.sizeRange()
+	low, high := s.size.low, s.size.high
 	for _, r := range s.Resources() {
-		if r.Declared.Type != "aws_autoscaling_schedule" || s.GroupType() == "" {
+		if r.Declared.Type != "aws_autoscaling_schedule" || !s.hasExactlyOneGroup() {
 			continue
 		}
 		for _, a := range r.Find("min_size", "max_size") {

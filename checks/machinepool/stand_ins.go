@@ -10,10 +10,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// assumingUnknownBlocksExist repeats a scenario (sample inputs with a simulated cloud) whose groups or
-// instances are unknown, with a stand-in instance for each block of unknown count. The result shows
-// sizes, ID prefixes and health, but not which instances are listed. Any other scenario is returned
-// unchanged.
+// assumingUnknownBlocksExist repeats a scenario in which the groups or their instances are unknown, as
+// for a scaling group with
+//
+//	for_each = var.captf_cluster_outputs.groups
+//
+// Only a real cluster has that value, so nothing in the group can be evaluated. The repeated scenario
+// gives each such block one stand-in instance. It shows sizes, ID prefixes and health, but not which
+// instances are listed. Any other scenario is returned unchanged.
 func (in *Input) assumingUnknownBlocksExist(s *scenario) *scenario {
 	if len(in.poolResources()) == 0 || in.instancesAreKnown(s) || in.mayLackGroup(s) {
 		return s
@@ -26,7 +30,7 @@ func (in *Input) assumingUnknownBlocksExist(s *scenario) *scenario {
 
 	repeated := &scenario{topic: s.topic, description: s.description, changes: s.changes, size: s.size, assumesUnknownBlocksExist: true}
 	cloud := s.Cloud
-	if s.GroupType() == "" && s.topic != noDomainsTopic {
+	if !s.hasExactlyOneGroup() && s.topic != noDomainsTopic {
 		// There is no single group. Try a cluster of one zone, where a module with a group per zone has
 		// just one.
 		zone := trial.StringList(scenarios.zones[0])
@@ -61,10 +65,10 @@ func (in *Input) providerIDDataSources() []*module.Resource {
 }
 
 // mayLackGroup reports whether a group or scaler with an unknown count may be absent because of the
-// scenario's inputs.
+// scenario's inputs, such as replicas = 0. Assuming that it exists could then cause a false finding.
 func (in *Input) mayLackGroup(s *scenario) bool {
 	mode := fixedSizeMode
-	if _, _, isAutoscaled := s.sizeRange(); isAutoscaled {
+	if s.size.autoscaled {
 		mode = autoscaledMode
 	}
 

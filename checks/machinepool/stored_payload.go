@@ -24,27 +24,27 @@ func checkStoredPayloadIsDecoded(in *Input, s *scenario, data *userData) *violat
 	}
 
 	payload := s.Inputs[contract.BootstrapData].AsString()
-	var found *violation
-	var instructions []resourceArgument
+	var storedEncoded *violation
+	var otherArguments []resourceArgument
 	for _, a := range data.arguments {
 		if !containsPayload(in.scenarios().decode(trial.KnownText(a.Value)).text, payload) {
-			instructions = append(instructions, a)
+			otherArguments = append(otherArguments, a)
 			continue
 		}
 		if a.store == nil || !isUndeclaredBase64(storedText(a), payload) {
 			return nil // The payload is in the user data itself, or is stored in a usable form.
 		}
-		found = newViolation(a.At, a.address,
+		storedEncoded = newViolation(a.At, a.address,
 			"%s of %s stores the bootstrap data as base64 text, and lint finds nothing in the user data of %s that decodes it. "+
 				"An instance cannot join the cluster with data that is still encoded", a.Path, a.address, data.pool.Address())
-		found.withAdvice("%s", storedPayloadAdvice(a, s.Inputs[contract.BootstrapFormat].AsString()))
+		storedEncoded.withAdvice("%s", storedPayloadAdvice(a, s.Inputs[contract.BootstrapFormat].AsString()))
 	}
 
 	hasUserData := slices.ContainsFunc(data.arguments, func(a resourceArgument) bool { return a.store == nil })
-	if found == nil || !hasUserData || slices.ContainsFunc(instructions, mayDecodeBase64) {
+	if storedEncoded == nil || !hasUserData || slices.ContainsFunc(otherArguments, mayDecodeBase64) {
 		return nil
 	}
-	return found.asWarningIf(true)
+	return storedEncoded.asWarningIf(true)
 }
 
 // storedText returns the text that an argument puts into the object. Providers decode some arguments.

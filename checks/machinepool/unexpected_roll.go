@@ -87,19 +87,17 @@ type rollMechanism struct{ effect, argument string }
 
 // mechanismOf reads the mechanism from r.Path, the chain of references that ends in the effect.
 func mechanismOf(pool *flow.Node, r flow.Roll) rollMechanism {
-	w := rollMechanism{effect: r.Path[len(r.Path)-1].Text}
-	for _, s := range r.Path {
-		rest, ok := strings.CutPrefix(s.Text, pool.Address())
-		if !ok {
-			continue
+	effect := r.Path[len(r.Path)-1].Text
+	for _, step := range r.Path {
+		if argument, isArgument := strings.CutPrefix(step.Text, pool.Address()+"."); isArgument {
+			return rollMechanism{effect: effect, argument: argument}
 		}
-		if w.argument, ok = strings.CutPrefix(rest, "."); !ok {
+		if strings.HasPrefix(step.Text, pool.Address()) {
 			// The step is an entry of replace_triggered_by, which its position identifies.
-			w.argument = s.Range.String()
+			return rollMechanism{effect: effect, argument: step.Range.String()}
 		}
-		return w
 	}
-	return w
+	return rollMechanism{effect: effect}
 }
 
 // mechanismsReportedElsewhere returns those by which the payload or the labels roll the pool. Their own

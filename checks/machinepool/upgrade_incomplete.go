@@ -30,10 +30,13 @@ func poolUpgradeIncomplete() Rule {
 }
 
 // easilyMissedUpgrades do not change a trigger that uses only a part of the version.
-var easilyMissedUpgrades = [][2]string{{"v1.31.4", "v1.32.4"}, {"v1.31.10", "v1.31.11"}}
+var easilyMissedUpgrades = []struct{ from, to string }{
+	{from: "v1.31.4", to: "v1.32.4"},   // The patch number stays.
+	{from: "v1.31.10", to: "v1.31.11"}, // The first seven characters stay.
+}
 
-// poolThatRollsOnUpgrade returns the only pool resource in a scenario (a set of sample inputs). It is
-// nil for a managed node pool, and if upgrades never roll it, which pool/version-no-roll reports.
+// poolThatRollsOnUpgrade returns the only pool resource in a scenario. It is nil for a managed node
+// pool, and if upgrades never roll it, which pool/version-no-roll reports.
 func (in *Input) poolThatRollsOnUpgrade(s *scenario) *flow.Node {
 	pool := in.onlyPoolResource(s)
 	if pool == nil || isManagedNodePool(pool) {
@@ -56,11 +59,11 @@ func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
 		return nil
 	}
 
-	for _, pair := range easilyMissedUpgrades {
-		change := flow.Source{Name: contract.Version, Pairs: [][2]cty.Value{{cty.StringVal(pair[0]), cty.StringVal(pair[1])}}}
-		if in.versionReplacesInstances(in.dataFlow().Following(pair[1], change), pool) == flow.No {
+	for _, upgrade := range easilyMissedUpgrades {
+		change := flow.Source{Name: contract.Version, Pairs: [][2]cty.Value{{cty.StringVal(upgrade.from), cty.StringVal(upgrade.to)}}}
+		if in.versionReplacesInstances(in.dataFlow().Following(upgrade.to, change), pool) == flow.No {
 			v := newViolation(pool.Resource().Block.DefRange(), pool.Address(), "no instance of %s is replaced, so the Nodes keep the old Kubernetes version", pool.Address())
-			v.inputDescription = "an upgrade from " + pair[0] + " to " + pair[1]
+			v.inputDescription = "an upgrade from " + upgrade.from + " to " + upgrade.to
 			return v.withAdvice("use all of var.kubernetes_version, not just a part of it, in the trigger or name that replaces the instances")
 		}
 	}
@@ -68,8 +71,13 @@ func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
 }
 
 func checkRollsWithAndWithoutAutoscaling(in *Input, s *scenario) *violation {
-	mode := map[topic]string{typicalPoolTopic: fixedSizeMode, autoscaledTopic: autoscaledMode}[s.topic]
-	if mode == "" {
+	var mode string
+	switch s.topic {
+	case typicalPoolTopic:
+		mode = fixedSizeMode
+	case autoscaledTopic:
+		mode = autoscaledMode
+	default:
 		return nil
 	}
 	pool := in.poolThatRollsOnUpgrade(s)
@@ -124,6 +132,7 @@ func checkImageFollowsPatch(in *Input, s *scenario) *violation {
 		return nil // the user data may install it
 	}
 
+	nextMinor := upgrades[1]
 	var out *violation
 	for _, r := range s.Resources() {
 		images := r.Find(r.TypeFacts.Images...)
@@ -131,7 +140,7 @@ func checkImageFollowsPatch(in *Input, s *scenario) *violation {
 		switch {
 		case s.argumentText(r.Address, r.TypeFacts.Images...) != before:
 			return nil // A patch release changes this image.
-		case len(images) > 0 && upgrades[1].argumentText(r.Address, r.TypeFacts.Images...) != before:
+		case len(images) > 0 && nextMinor.argumentText(r.Address, r.TypeFacts.Images...) != before:
 			out = newViolation(images[0].At, r.Address, "%s selects the same image as for %s, so a patch upgrade does not change the "+
 				"version of the kubelet", r.Address, scenarios.typicalPool.Inputs[contract.Version].AsString()).
 				withAdvice("make %s depend on the patch number of the Kubernetes version too", images[0].Path)

@@ -14,8 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// userData is what a pool's instances start with in one scenario (a set of sample inputs), including
-// the stored objects that they may fetch.
+// userData is what a pool's instances start with in one scenario, including the stored objects that
+// they may fetch.
 type userData struct {
 	pool *flow.Node
 	at   hcl.Range

@@ -30,8 +30,8 @@ func poolVersionSuffix() Rule {
 	}
 }
 
-// checkVersionSuffix looks for failures in the scenarios (sets of sample inputs) with a suffixed
-// version, then for image lookups in the data flow, and last for wrong values.
+// checkVersionSuffix looks for failures in the scenarios with a suffixed version, then for image
+// lookups in the data flow, and last for wrong values.
 func checkVersionSuffix(in *Input, out *model.Sink) {
 	var findings []model.Finding
 	scenarios := in.scenarios()

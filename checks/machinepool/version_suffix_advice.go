@@ -24,6 +24,12 @@ const (
 
 // stripAdvice says how to strip the suffix from the version that the argument at a position uses. It
 // names the value that already has the module's fallback for a null version, so that the fallback stays.
+//
+// For an image named "node-${local.release}-*", with
+//
+//	release = coalesce(var.kubernetes_version, "v1.33.0")
+//
+// it advises split("+", local.release)[0]. Splitting the variable itself would fail for null.
 func (in *Input) stripAdvice(at hcl.Range) string {
 	if values := in.versionsWithFallback(at); len(values) > 0 {
 		source := values[0].Range().SliceBytes(in.fileOf(values[0].Range()).Source)
