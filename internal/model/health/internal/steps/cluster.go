@@ -12,9 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// clusterPrerequisite returns the unmet step (unfinished work) of a new cluster that keeps all machines
-// from starting: its infrastructure or its control plane. It is zero if machines can start. The caller
-// sets its Object to the Machine or pool that waits.
+// clusterPrerequisite returns the unmet step of a new cluster that keeps all machines from starting:
+// its infrastructure or its control plane. It is zero if machines can start. The caller sets its Object
+// to the Machine or pool that waits.
 func clusterPrerequisite(p *Pool) Unmet {
 	if p.Tree.Cluster == nil || p.Tree.EverInitialized() {
 		return Unmet{} // not known to be a new cluster
@@ -67,7 +67,7 @@ func clusterInfrastructureStep(p *Pool) (Unmet, bool) {
 		Causes: append(causes, chain.ConditionLink(p.Tree.Cluster.Object, c)),
 		Since:  since,
 		State:  state,
-	}.unlisted(), true
+	}.hiddenUntilOverdue(), true
 }
 
 // infrastructureAwaitsControlPlane reports whether the infrastructure cannot be ready before the

@@ -13,9 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// deletionStage is one stage of a Machine's deletion, and how both API versions report it. This file
-// finds the stage that a Machine is in, and returns it as an Unmet step with its causes and whether its
-// time limit has passed.
+// deletionStage is one stage of a Machine's deletion, and how both API versions report it.
 type deletionStage struct {
 	step Step
 	// reason is the reason of the v1beta2 condition Deleting.
@@ -36,6 +34,7 @@ var preDrainHooks = deletionStage{
 	hookPrefix:  "pre-drain.delete.hook.machine.cluster.x-k8s.io",
 }
 
+// deletionStages are in the order in which Cluster API goes through them.
 var deletionStages = []deletionStage{
 	preDrainHooks,
 	{step: Drain, reason: "DrainingNode", v1beta1Type: "DrainingSucceeded", startField: "nodeDrainStartTime"},
@@ -130,6 +129,8 @@ func failedCreation(p *Pool, m *tree.Object) List {
 	return nil
 }
 
+// machineDeletion finds the stage that a deleting Machine is in, and applies the time limit of that
+// stage.
 func machineDeletion(p *Pool, m *tree.Object) Unmet {
 	stage, c := currentDeletionStage(m.Conditions())
 
@@ -229,6 +230,8 @@ func onlyProviderHooks(m *tree.Object, hooks []string) bool {
 	return len(hooks) > 0
 }
 
+// evaluateInstanceDeletion evaluates a wait for the provider to delete its objects. It also handles a
+// Machine that reports no stage, for which only the finalizers show what remains.
 func evaluateInstanceDeletion(p *Pool, u Unmet, times stepTimes) Unmet {
 	m := u.Object
 	if u.Condition.Type != "" {

@@ -4,6 +4,13 @@
 // Pool-level objects are the pool, its MachineSets and, if it has one, the provider's object or
 // MachineDeployment behind it. A summary is a condition, such as Ready, that repeats others.
 //
+// # How steps are found
+//
+// findUnmet calls one detector after the other, from the Machines up to the pool. Each returns Unmet
+// values, whose type explains their fields. One failed instance shows on its Machine, its MachineSet
+// and its pool, so a detector gets the steps found before it as earlier, and leaves out what those
+// already explain. The Causes of a step are a cause chain, which package chain describes.
+//
 // # When a step is done
 //
 // A step is done when its result exists, whatever a summary says.
@@ -21,6 +28,16 @@
 //     plane has replicas again, its clock starts at the edit, if managedFields dates it.
 //
 // # Conditions and faults
+//
+// The detectors ask a condition these questions:
+//
+//	Open      Does it differ from that of a healthy, idle object?
+//	Fault     Does it report a failure rather than a wait?
+//	Generic   Does its reason only say that something is missing?
+//	Goal      Is its type named like Ready or Healthy?
+//	Activity  Is its type named like Updating or Progressing?
+//	Work      Is it abnormal only during a rollout, scaling or a provider's update?
+//	EndsPass  Does it end the HyperShift operator's reconcile early?
 //
 // Conditions are evaluated by type, status, severity, age, and the reasons that Cluster API and
 // HyperShift define. A provider's message only breaks ties and selects the advice. A summary ranks

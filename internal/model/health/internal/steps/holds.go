@@ -37,12 +37,12 @@ type Hold struct {
 	Ends time.Time
 }
 
-func isHeld(p *Pool, found List) bool {
+func waitsByDesign(p *Pool, found List) bool {
 	return len(p.Holds) > 0 || slices.ContainsFunc(found, func(u Unmet) bool { return u.Hold() != NoHold })
 }
 
-// pauseOfObject returns the step (pending work) Unpause for a paused Machine, MachineSet or
-// MachineDeployment of an unpaused pool. skipOtherSteps is true if the pause explains its other steps.
+// pauseOfObject returns the step Unpause for a paused Machine, MachineSet or MachineDeployment of an
+// unpaused pool. skipOtherSteps is true if the pause explains its other steps.
 func pauseOfObject(p *Pool, o *tree.Object) (found List, skipOtherSteps bool) {
 	annotation := o.PauseAnnotation()
 	if !annotation.Present() || p.Tree.Paused {

@@ -103,8 +103,8 @@ func providerConditionLimit(c tree.Condition) (limit time.Duration, hasLimit boo
 	return 0, false
 }
 
-// blockedReplacement returns the step of a remediation or an in-place update that does not proceed.
-func blockedReplacement(p *Pool, m *tree.Object) List {
+// blockedRemediationOrUpdate returns the step of a remediation or an in-place update that does not proceed.
+func blockedRemediationOrUpdate(p *Pool, m *tree.Object) List {
 	u := Unmet{Object: m, explainsPoolStatus: true}
 	remediated := m.Condition("OwnerRemediated")
 	updating := m.Condition("Updating")

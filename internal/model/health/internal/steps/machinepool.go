@@ -9,9 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// poolBootstrapData returns an unmet step (unfinished work) if a MachinePool has no bootstrap data,
-// unless a condition or one of the steps found so far (earlier) reports that. The step is overdue after
-// a time limit.
+// poolBootstrapData returns an unmet step if a MachinePool has no bootstrap data, unless a condition or
+// one of the steps found so far (earlier) reports that. The step is overdue after a time limit.
 func poolBootstrapData(p *Pool, earlier List) List {
 	created := p.Tree.Pool.Find("status", "initialization", "bootstrapDataSecretCreated")
 	if !poolspec.IsFalse(created) || p.Tree.WantsNoMachines {

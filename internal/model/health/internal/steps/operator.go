@@ -13,24 +13,18 @@ import (
 )
 
 // stoppedReconcile applies the time limit to a condition at which HyperShift's operator stops
-// reconciling a NodePool, such as ValidReleaseImage being False. u is the unmet step (unfinished work)
-// for that condition.
+// reconciling a NodePool, such as ValidReleaseImage being False. u is the unmet step for that
+// condition.
 func stoppedReconcile(p *Pool, u Unmet) Unmet {
-	limit := limits.Blocked
-	u.Effect = ImpliesWork
 	u.explainsPoolStatus = true
-
 	if u.Condition.AwaitsHostedCluster() {
-		limit = limits.HostedCluster
 		u.Effect = BlocksWork
 		u.Situation = AwaitsHostedCluster
+		return u.withLimit(p.Clock, limits.HostedCluster.Duration())
 	}
 
-	u = u.withLimit(p.Clock, limit.Duration())
-	if u.Situation == AwaitsHostedCluster {
-		return u
-	}
-
+	u.Effect = ImpliesWork
+	u = u.withLimit(p.Clock, limits.Blocked.Duration())
 	if since, overdue := startOfRetriedFailure(p, u.Condition); overdue && since.Before(u.Since) {
 		u.Since = since
 		u.State = Overdue

@@ -14,10 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// poolCauses looks for the reason behind an unmet step (unfinished work) that only a condition of the
-// pool or a MachineSet shows. It returns a cause chain (what objects report, the root cause first) from
-// the pool-level objects (the pool, its MachineSets and its provider's object) or the Nodes, or nil if
-// none of them explains more.
+// poolCauses looks for the reason behind a step that only a condition of the pool or a MachineSet
+// shows. It returns nil if no other object or condition explains more.
 func poolCauses(p *Pool, u Unmet) []chain.Link {
 	c := u.Condition
 	if u.Step == BootstrapData || u.Step == CreateInstance {
@@ -33,14 +31,7 @@ func poolCauses(p *Pool, u Unmet) []chain.Link {
 		return nil
 	}
 
-	// The innermost object comes first, and so wins a tie.
-	var best []chain.Link
-	for _, o := range slices.Backward(p.Tree.PoolLevelObjects) {
-		best = chain.MoreSignificant(best, poolObjectChain(p, o, u.Since))
-	}
-	for _, node := range p.Tree.Nodes {
-		best = chain.MoreSignificant(best, p.ChainReader().ChainOf(node, u.Since))
-	}
+	best := mostSignificantChain(p, u.Since)
 	if len(best) == 0 {
 		return append(providerIgnoresResize(p), countersDisagree(p)...)
 	}
@@ -53,6 +44,19 @@ func poolCauses(p *Pool, u Unmet) []chain.Link {
 	onlyWaits := best[0].Type != "" && best[0].Significance < chain.ReportsError
 	if c.Role() == conditions.MachineSummary && onlyWaits {
 		return nil
+	}
+	return best
+}
+
+// mostSignificantChain returns the cause chain of the pool-level object or Node that explains most.
+func mostSignificantChain(p *Pool, since time.Time) []chain.Link {
+	// The innermost object comes first, and so wins a tie.
+	var best []chain.Link
+	for _, o := range slices.Backward(p.Tree.PoolLevelObjects) {
+		best = chain.MoreSignificant(best, poolObjectChain(p, o, since))
+	}
+	for _, node := range p.Tree.Nodes {
+		best = chain.MoreSignificant(best, p.ChainReader().ChainOf(node, since))
 	}
 	return best
 }

@@ -14,15 +14,21 @@ import (
 // slowDeletionThreshold is when Cluster API mentions a Machine's deletion in the pool's conditions.
 const slowDeletionThreshold = 15 * time.Minute
 
-// poolLevelSteps returns the unmet steps (unfinished work of controllers) that the conditions of the
-// pool, its MachineSets and its provider's object show. earlier is the steps found so far, so that one
-// failure is reported once. A step is ListedAsBlocker while it is within its time limit, and then
-// Overdue. Its Situation selects special advice.
+// poolLevelSteps returns the unmet steps of the pool, its MachineSets and its provider's object. It
+// leaves out the failures that the earlier steps already report.
 func poolLevelSteps(p *Pool, earlier List) List {
-	found := slices.Clip(earlier)
+	found, active := pausedOrFailedObjects(p)
+	for _, set := range p.Tree.Sets {
+		if slices.Contains(active, set.Object) {
+			found = append(found, selectorMismatch(set)...)
+		}
+	}
+	return append(found, conditionSteps(p, active, append(slices.Clip(earlier), found...))...)
+}
 
-	// Only objects that are neither paused nor terminally failed have meaningful conditions.
-	var active []*tree.Object
+// pausedOrFailedObjects returns the steps of the pool-level objects that are paused or have failed for
+// good. active are the other objects, whose controllers still keep their conditions up to date.
+func pausedOrFailedObjects(p *Pool) (found List, active []*tree.Object) {
 	for _, o := range p.Tree.PoolLevelObjects {
 		pause, skipOtherSteps := pauseOfObject(p, o)
 		found = append(found, pause...)
@@ -36,12 +42,13 @@ func poolLevelSteps(p *Pool, earlier List) List {
 			active = append(active, o)
 		}
 	}
+	return found, active
+}
 
-	for _, set := range p.Tree.Sets {
-		if slices.Contains(active, set.Object) {
-			found = append(found, selectorMismatch(set)...)
-		}
-	}
+// conditionSteps evaluates the abnormal conditions of the active objects. Each is compared with all
+// steps before it, but only the new steps are returned.
+func conditionSteps(p *Pool, active []*tree.Object, earlier List) List {
+	found := slices.Clip(earlier)
 
 	// Conditions that name a blocker go first, because the others may only summarize them.
 	var remaining List

@@ -19,10 +19,10 @@ const NoProgress = "NoProgress"
 // clockSkew is how much earlier than its step a status may be dated, and still belong to it.
 const clockSkew = 2 * time.Minute
 
-// machineProvisioning returns the first unmet step (unfinished work) of each Machine that is not being
-// deleted: its bootstrap data, its instance, its Node, or a prerequisite of a new cluster such as the
-// control plane. A step is Overdue after its time limit. Its Kind selects the finding that reports it,
-// and its Situation selects special advice.
+// machineProvisioning returns the first unmet step of each Machine that is not being deleted: its
+// bootstrap data, its instance, its Node, or a prerequisite of a new cluster such as the control plane.
+// A step is Overdue after its time limit. Its Kind selects the finding that reports it, and its
+// Situation selects special advice.
 func machineProvisioning(p *Pool) List {
 	prerequisite := clusterPrerequisite(p)
 
@@ -38,7 +38,7 @@ func machineProvisioning(p *Pool) List {
 			continue
 		}
 
-		found = append(found, blockedReplacement(p, m)...)
+		found = append(found, blockedRemediationOrUpdate(p, m)...)
 		if u, unmet := machineStep(p, m, prerequisite); unmet {
 			found = append(found, u)
 		}
@@ -89,7 +89,7 @@ func withEffectOnPool(u Unmet) Unmet {
 		u.Effect = BlocksNothing
 	}
 	if u.Kind != Blocking {
-		u = u.unlisted()
+		u = u.hiddenUntilOverdue()
 	}
 
 	u.explainsPoolStatus = u.Effect != BlocksNothing

@@ -22,6 +22,13 @@ const (
 	shortestReplacementCycle = 3 * time.Minute
 )
 
+// loopEvidence is what shows that machines are replaced again and again.
+type loopEvidence struct {
+	message string
+	// since is when the loop began. It is zero for a retry count, which has no time.
+	since time.Time
+}
+
 // remediationLoop returns an unmet step if a pool keeps replacing a machine that gets no healthy Node.
 // Every replacement looks like a normal boot, but was created long after the pool began to wait.
 // earlier is the steps found so far.
@@ -33,28 +40,36 @@ func remediationLoop(p *Pool, earlier List) List {
 	if _, unseen := p.UnseenEdit(); unseen || !isUnsettled(p, earlier) {
 		return nil // no controller is replacing machines for the present spec
 	}
-	if isHeld(p, earlier) || earlier.AnyReported(explainsStandstill) {
+	if waitsByDesign(p, earlier) || earlier.AnyReported(explainsStandstill) {
 		return nil // something else explains the long wait
 	}
 
-	since, message := loopInMachineAges(p, booting)
-	if message == "" {
-		since, message = loopInEvents(p, booting)
-	}
-	if message == "" {
+	loop, found := findLoop(p, booting)
+	if !found {
 		return nil
 	}
 
 	return List{{
 		Step:      JoinNode,
 		Object:    booting,
-		Condition: tree.Condition{Reason: "RemediationLoop", Message: message, Value: booting.Get("metadata", "creationTimestamp")},
+		Condition: tree.Condition{Reason: "RemediationLoop", Message: loop.message, Value: booting.Get("metadata", "creationTimestamp")},
 		Causes:    loopCauses(p, booting, earlier),
-		Since:     since,
+		Since:     loop.since,
 		State:     Overdue,
 		Kind:      Looping,
 		Situation: RemediationLoop,
 	}}
+}
+
+// findLoop returns the first of three signs of a loop that the input has.
+func findLoop(p *Pool, booting *tree.Object) (loopEvidence, bool) {
+	if loop, found := loopInRetryCount(booting); found {
+		return loop, true
+	}
+	if loop, found := loopInMachineAges(p, booting); found {
+		return loop, true
+	}
+	return loopInEvents(p, booting)
 }
 
 func oldestBooting(p *Pool) *tree.Object {
@@ -78,20 +93,24 @@ func isBooting(m *tree.Object) bool {
 	return m.UpToDate && m.NeverHealthy()
 }
 
-// loopInMachineAges detects a loop from the retry count, or from a machine that is much younger than
-// the pool's wait for a Node. The message is "" if there is no loop.
-func loopInMachineAges(p *Pool, booting *tree.Object) (since time.Time, message string) {
+// loopInRetryCount detects a loop from the count that a control plane keeps on each replacement.
+func loopInRetryCount(booting *tree.Object) (loopEvidence, bool) {
+	retries := remediationRetries(booting)
+	if retries < minRetriesForLoop {
+		return loopEvidence{}, false
+	}
+
 	missing := "node"
-	goal := "join"
 	if booting.HasNode() {
 		missing = "healthy node"
-		goal = "become healthy"
 	}
+	message := fmt.Sprintf("%s has no %s yet, and is retry %d of a remediation: its predecessors failed their health checks too", booting.Subject(), missing, retries)
+	return loopEvidence{message: message}, true
+}
 
-	if n := remediationRetries(booting); n >= minRetriesForLoop {
-		return since, fmt.Sprintf("%s has no %s yet, and is retry %d of a remediation: its predecessors failed their health checks too", booting.Subject(), missing, n)
-	}
-
+// loopInMachineAges detects a loop from a machine that is much younger than the pool's wait for a Node.
+// Other machines were probably created and deleted in between.
+func loopInMachineAges(p *Pool, booting *tree.Object) (loopEvidence, bool) {
 	var newestJoinedCreatedAt time.Time
 	for _, m := range p.Tree.Machines {
 		if m.UpToDate && !isBooting(m) {
@@ -101,7 +120,7 @@ func loopInMachineAges(p *Pool, booting *tree.Object) (since time.Time, message 
 
 	waitingSince := lacksNodeSince(p, newestJoinedCreatedAt.IsZero())
 	if waitingSince.IsZero() || !mayHaveRemediated(p, booting, waitingSince) {
-		return since, ""
+		return loopEvidence{}, false
 	}
 
 	// The gap between two machines is longer if it includes a drain, or imaging a host.
@@ -109,18 +128,23 @@ func loopInMachineAges(p *Pool, booting *tree.Object) (since time.Time, message 
 	if !newestJoinedCreatedAt.IsZero() || p.Tree.IsBareMetal() {
 		limit = limits.SlowRemediationLoop
 	}
-	since = tree.Latest(waitingSince, newestJoinedCreatedAt, lastResumedAt(p), remediationAllowedSince(p, booting))
+	since := tree.Latest(waitingSince, newestJoinedCreatedAt, lastResumedAt(p), remediationAllowedSince(p, booting))
 	if booting.CreatedAt.Sub(since) < p.Clock.EffectiveLimit(limit.Duration()) {
-		return since, ""
+		return loopEvidence{}, false
 	}
 
-	return since, fmt.Sprintf("the pool has waited for a new node for %s, but %s is only %s old: machines that do not %s are probably replaced again and again",
+	goal := "join"
+	if booting.HasNode() {
+		goal = "become healthy"
+	}
+	message := fmt.Sprintf("the pool has waited for a new node for %s, but %s is only %s old: machines that do not %s are probably replaced again and again",
 		p.ChainReader().AgeAndTime(since), booting.Subject(), p.ChainReader().Age(booting.CreatedAt), goal)
+	return loopEvidence{message: message, since: since}, true
 }
 
 // loopInEvents detects a loop from machines that were marked unhealthy one after the other, with no
 // join between them. That shows long before the machines' ages do.
-func loopInEvents(p *Pool, booting *tree.Object) (since time.Time, message string) {
+func loopInEvents(p *Pool, booting *tree.Object) (loopEvidence, bool) {
 	start := lastResumedAt(p)
 	for _, m := range p.Tree.Machines {
 		if !isBooting(m) {
@@ -142,11 +166,12 @@ func loopInEvents(p *Pool, booting *tree.Object) (since time.Time, message strin
 	}
 
 	if len(unhealthyEvents) < minUnhealthyEventsForLoop || !p.isOverdue(unhealthyEvents[0].LastSeen, limits.Blocked) {
-		return since, ""
+		return loopEvidence{}, false
 	}
-	since = unhealthyEvents[0].LastSeen
-	return since, fmt.Sprintf("a health check has replaced %d machines in a row in the last %s, and none has joined since (Events %s)",
+	since := unhealthyEvents[0].LastSeen
+	message := fmt.Sprintf("a health check has replaced %d machines in a row in the last %s, and none has joined since (Events %s)",
 		len(unhealthyEvents), p.ChainReader().Age(since), tree.MarkedUnhealthy)
+	return loopEvidence{message: message, since: since}, true
 }
 
 // sameReplacementCycle reports whether two Events are about the same machine, or are too close for one to be a replacement.

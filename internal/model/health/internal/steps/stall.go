@@ -80,7 +80,7 @@ func workWithUnknownStart(p *Pool, u Unmet) Unmet {
 // expectsProgress reports whether the pool should be changing, with no hold or overdue step to explain a wait.
 func expectsProgress(p *Pool, earlier List) bool {
 	switch {
-	case isHeld(p, earlier), earlier.AnyReported(explainsStandstill), !p.Tree.HasStatus():
+	case waitsByDesign(p, earlier), earlier.AnyReported(explainsStandstill), !p.Tree.HasStatus():
 		return false
 	case hasPendingWork(p, earlier):
 		return true

@@ -32,6 +32,8 @@ func newStepTimes(start time.Time) stepTimes {
 	return stepTimes{startedAt: start, lastSuccessAt: start, lastProgressAt: start}
 }
 
+// observe adds the times of an object, and of the given conditions of it. Each condition is a failure,
+// a wait or a success.
 func (times *stepTimes) observe(o *tree.Object, list conditions.List) {
 	times.startedAt = tree.Latest(times.startedAt, o.DeletedAt)
 	times.lastSuccessAt = tree.Latest(times.lastSuccessAt, o.CreatedAt, o.DeletedAt, o.ProgressSeenAt)
@@ -65,28 +67,53 @@ func (times *stepTimes) observeSubtree(o *tree.Object) {
 
 // evaluate returns since when the step has waited, and whether it is overdue: after limit without
 // progress, or after faultLimit with a failure.
+//
+// Providers reset the times of conditions as they retry, which looks like progress or like a new
+// failure. So longer limits also run from the oldest wait and from the last success.
 func (times *stepTimes) evaluate(clock limits.Clock, limit time.Duration, faultLimit limits.Limit) (time.Time, State) {
 	if times.hasFault {
-		if since := tree.Latest(times.startedAt, times.faultedAt); clock.IsOverdue(since, faultLimit.Duration()) {
-			return since, Overdue
-		}
-	} else if clock.IsOverdue(times.lastProgressAt, limit) {
+		return times.evaluateFailing(clock, limit, faultLimit)
+	}
+	return times.evaluateWaiting(clock, limit)
+}
+
+func (times *stepTimes) evaluateFailing(clock limits.Clock, limit time.Duration, faultLimit limits.Limit) (time.Time, State) {
+	if since := tree.Latest(times.startedAt, times.faultedAt); clock.IsOverdue(since, faultLimit.Duration()) {
+		return since, Overdue
+	}
+	if since, overdue := times.oldestWait(clock, limit); overdue {
+		return since, Overdue
+	}
+	if clock.IsOverdue(times.lastSuccessAt, max(limit, limits.RenewedFault.Duration())) {
+		return times.lastSuccessAt, Overdue
+	}
+	return times.lastSuccessAt, ListedAsBlocker
+}
+
+func (times *stepTimes) evaluateWaiting(clock limits.Clock, limit time.Duration) (time.Time, State) {
+	if clock.IsOverdue(times.lastProgressAt, limit) {
 		return times.lastProgressAt, Overdue
 	}
-
-	// Providers reset the times of conditions as they retry, so also apply limits that retries do not
-	// reset.
-	limitDespiteRetries := max(limit, limits.ChangingWait.Duration())
-	if !times.oldestWaitAt.IsZero() {
-		if since := tree.Latest(times.startedAt, times.oldestWaitAt); clock.IsOverdue(since, limitDespiteRetries) {
-			return since, Overdue
-		}
+	if since, overdue := times.oldestWait(clock, limit); overdue {
+		return since, Overdue
 	}
-
-	if times.hasFault {
-		return times.lastSuccessAt, overdueOr(clock.IsOverdue(times.lastSuccessAt, max(limit, limits.RenewedFault.Duration())), ListedAsBlocker)
+	if clock.IsOverdue(times.lastSuccessAt, limitDespiteRetries(limit)) {
+		return times.lastSuccessAt, Overdue
 	}
-	return times.lastSuccessAt, overdueOr(clock.IsOverdue(times.lastSuccessAt, limitDespiteRetries), WithinLimit)
+	return times.lastSuccessAt, WithinLimit
+}
+
+// oldestWait evaluates the provider's condition that has waited longest during this step.
+func (times *stepTimes) oldestWait(clock limits.Clock, limit time.Duration) (since time.Time, overdue bool) {
+	if times.oldestWaitAt.IsZero() {
+		return time.Time{}, false
+	}
+	since = tree.Latest(times.startedAt, times.oldestWaitAt)
+	return since, clock.IsOverdue(since, limitDespiteRetries(limit))
+}
+
+func limitDespiteRetries(limit time.Duration) time.Duration {
+	return max(limit, limits.ChangingWait.Duration())
 }
 
 // lastSuccess returns when a condition of the objects last became healthy.
@@ -96,11 +123,4 @@ func lastSuccess(objects []*tree.Object) time.Time {
 		times.observe(o, o.Conditions())
 	}
 	return times.lastSuccessAt
-}
-
-func overdueOr(overdue bool, otherwise State) State {
-	if overdue {
-		return Overdue
-	}
-	return otherwise
 }

@@ -132,18 +132,18 @@ func compareUnmet(a, b Unmet) int {
 }
 
 func stuckSteps(p *Pool, found List) List {
-	waitsByDesign := isHeld(p, found)
+	isHeld := waitsByDesign(p, found)
 
 	var out List
 	for _, u := range found {
-		if makesStuck(p, u, waitsByDesign) {
+		if makesStuck(p, u, isHeld) {
 			out = append(out, u)
 		}
 	}
 	return out
 }
 
-func makesStuck(p *Pool, u Unmet, waitsByDesign bool) bool {
+func makesStuck(p *Pool, u Unmet, isHeld bool) bool {
 	switch {
 	case !u.IsOverdue(), u.Effect == BlocksNothing, u.IsIntended():
 		return false
@@ -151,7 +151,7 @@ func makesStuck(p *Pool, u Unmet, waitsByDesign bool) bool {
 		return true
 	case p.Tree.ClusterPaused():
 		return false // no controller updates the conditions
-	case waitsByDesign:
+	case isHeld:
 		return u.Kind == Blocking || u.Kind == ReportedByCaller // a hold excuses a lack of progress, but not an error
 	}
 	return true

@@ -12,9 +12,8 @@ import (
 )
 
 // evaluatePoolCondition turns an abnormal condition of a pool or MachineSet that names no blocker into
-// an unmet step (unfinished work), with a time limit that depends on the condition's role. If the input
-// has no Machines, such summary conditions are all that shows their state. earlier is the steps found
-// so far.
+// an unmet step, with a time limit that depends on the condition's role. If the input has no Machines,
+// such summary conditions are all that shows their state. earlier is the steps found so far.
 func evaluatePoolCondition(p *Pool, u Unmet, earlier List) List {
 	c := u.Condition
 	isDatedOrFailure := c.HasTime() || c.Fault()
@@ -44,7 +43,7 @@ func evaluatePoolCondition(p *Pool, u Unmet, earlier List) List {
 	for i := range found {
 		if hasBlocker && found[i].Kind == Blocking {
 			found[i].Kind = Unhealthy
-			found[i] = found[i].unlisted()
+			found[i] = found[i].hiddenUntilOverdue()
 		}
 	}
 	return found

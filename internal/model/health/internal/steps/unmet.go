@@ -246,8 +246,8 @@ func (u Unmet) withLimit(clock limits.Clock, limit time.Duration) Unmet {
 	return u
 }
 
-// unlisted returns a step that is reported only once it is overdue.
-func (u Unmet) unlisted() Unmet {
+// hiddenUntilOverdue returns a step that is reported only once it is overdue.
+func (u Unmet) hiddenUntilOverdue() Unmet {
 	if u.State == ListedAsBlocker {
 		u.State = WithinLimit
 	}

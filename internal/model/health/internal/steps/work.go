@@ -18,8 +18,8 @@ const EditNotObserved = "EditNotObserved"
 const reconcileDelay = 2 * time.Minute
 
 // isUnsettled reports whether machines are outdated, too few, too many or unavailable. The pool's
-// counters can lag, so it also looks for a blocked new machine among found, the unmet steps (unfinished
-// work) found so far.
+// counters can lag, so it also looks for a blocked new machine among found, the unmet steps found so
+// far.
 func isUnsettled(p *Pool, found List) bool {
 	if p.Tree.Work != tree.NoWork || p.Tree.HasDeletingMachines() {
 		return true
