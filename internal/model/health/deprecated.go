@@ -41,8 +41,7 @@ type diagnosis struct {
 	Evidence []Problem
 }
 
-// fillDeprecated derives Expect, Overdue and Stuck from the reported steps (unfinished work of
-// controllers).
+// fillDeprecated derives Expect, Overdue and Stuck from the reported steps.
 func (r *Report) fillDeprecated(in cause.Input) {
 	r.Expect = r.expectation(in)
 	for _, step := range r.reported {

@@ -27,8 +27,7 @@ func (r *Report) Finding(p Problem, message string) model.Finding {
 	return f
 }
 
-// stepsOfKind returns the reported steps (unfinished work of controllers) of one kind. Each kind has
-// its own finding.
+// stepsOfKind returns the reported steps of one kind. Each kind has its own finding.
 func (r *Report) stepsOfKind(kind steps.Kind) []reportedStep {
 	return lists.Filter(r.reported, func(s reportedStep) bool { return s.kind == kind })
 }
@@ -60,23 +59,7 @@ func (r *Report) Symptoms() []model.Related {
 // report has and the finding does not quote already. Objects of one kind that report the same text
 // share an entry.
 func (r *Report) relatedDetails(alreadyQuoted ...Problem) []model.Related {
-	type place struct {
-		object    *model.Object
-		condition string
-	}
-	seen := map[place]bool{}
-	for _, p := range alreadyQuoted {
-		seen[place{p.Object, cmp.Or(p.Condition.Type, p.Condition.Reason)}] = true
-	}
-
-	var unquoted []chain.Link
-	for _, link := range append(r.stepLinks(), r.otherEvidence...) {
-		at := place{link.Object, cmp.Or(link.Type, link.Reason)}
-		if !seen[at] {
-			seen[at] = true
-			unquoted = append(unquoted, link)
-		}
-	}
+	unquoted := withoutQuoted(append(r.stepLinks(), r.otherEvidence...), alreadyQuoted)
 
 	var related []model.Related
 	for _, group := range lists.GroupBy(unquoted, func(l chain.Link) string { return l.Object.Kind + l.Text() }) {
@@ -87,6 +70,29 @@ func (r *Report) relatedDetails(alreadyQuoted ...Problem) []model.Related {
 		}
 	}
 	return related
+}
+
+// withoutQuoted returns one link for each condition of an object, except the quoted conditions. A
+// report without a condition type is identified by its reason.
+func withoutQuoted(links []chain.Link, alreadyQuoted []Problem) []chain.Link {
+	type conditionKey struct {
+		object    *model.Object
+		condition string
+	}
+	seen := map[conditionKey]bool{}
+	for _, p := range alreadyQuoted {
+		seen[conditionKey{p.Object, cmp.Or(p.Condition.Type, p.Condition.Reason)}] = true
+	}
+
+	var unquoted []chain.Link
+	for _, link := range links {
+		at := conditionKey{link.Object, cmp.Or(link.Type, link.Reason)}
+		if !seen[at] {
+			seen[at] = true
+			unquoted = append(unquoted, link)
+		}
+	}
+	return unquoted
 }
 
 // stepLinks returns the causes of all reported steps, and the overdue steps without a finding of their own.

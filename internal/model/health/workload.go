@@ -93,15 +93,15 @@ func (r *Report) addWorkloadEvidence(analysis cause.Input, d, oldestWait cause.D
 		return
 	}
 
-	switch {
-	case withinLimit:
+	if withinLimit {
 		a.wait = Wait{Sentence: e.Cause, Report: *cmp.Or(e.Report, &a.wait.Report), Fix: e.Fix}
 		a.Notes = slices.Insert(a.Notes, 0, e.Cause)
-	default:
-		a.causeSummary = CauseSummary{Sentence: e.Cause, Brief: cmp.Or(a.causeSummary.Brief, e.Cause)}
-		a.Advice = []string{text.DrainFix(analysis.Tree, *d.Unmet, e.Fix)}
-		if e.Report != nil {
-			a.Chain = slices.Insert(a.Chain, 0, *e.Report)
-		}
+		return
+	}
+
+	a.causeSummary = CauseSummary{Sentence: e.Cause, Brief: cmp.Or(a.causeSummary.Brief, e.Cause)}
+	a.Advice = []string{text.DrainFix(analysis.Tree, *d.Unmet, e.Fix)}
+	if e.Report != nil {
+		a.Chain = slices.Insert(a.Chain, 0, *e.Report)
 	}
 }

@@ -18,7 +18,7 @@ import (
 const maxNotes = 2
 
 // Find returns what the workload cluster's pods and Nodes add to the diagnosis d of an unhealthy pool,
-// whose Unmet is the blamed step (unfinished work). It is a health.EvidenceFinder.
+// whose Unmet is the blamed step. It is a health.EvidenceFinder.
 func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
 	missingInput := drain.MissingInput(in.Tree.WorkloadCluster().Cluster, nil)
 	if !in.Tree.WorkloadCluster().HasRead(workloadcluster.NodeKind) {

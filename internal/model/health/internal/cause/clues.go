@@ -12,9 +12,8 @@ import (
 )
 
 // clue is a condition, failure field or Event outside the cause chain that may explain an overdue step.
-// A step (such as creating an instance) often reports only that it waits, while another object says
-// why. Clues change neither the health nor the cause. Their Significance rises from ReportsNothing
-// through ReportsWait and ReportsDetails to ReportsError.
+// The step often reports only that it waits, while another object says why. Clues change neither the
+// health nor the cause.
 type clue struct {
 	chain.Evidence
 	isKnownError bool
@@ -175,7 +174,8 @@ func withClues(in Input, d Diagnosis) Diagnosis {
 
 	if best := clues[0]; best.isKnownError {
 		others := slices.DeleteFunc(d.OtherFailures, func(link chain.Link) bool { return saySameThing(link, best.Link) })
-		d.OtherFailures = slices.Insert(others[:min(len(others), maxOtherFailures-1)], 0, best.Link)
+		others = others[:min(len(others), maxOtherFailures-1)]
+		d.OtherFailures = slices.Insert(others, 0, best.Link)
 		if d.causeIsVague() {
 			d.LikelyReason = &best.Link
 		}

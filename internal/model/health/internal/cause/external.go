@@ -13,10 +13,9 @@ import (
 // maxReportingDelay is how long after a step's start a failure may be reported, and still explain it.
 const maxReportingDelay = 30 * time.Minute
 
-// findExternalCause explains an unmet step (unfinished work of a controller) by a failure outside the
-// pool's machines, such as a controller that is down. ownCause is the best explanation so far. It
-// returns a cause chain (what objects report, the root cause first) or nil, and the controllers that it
-// looked up, so that the caller can fetch them.
+// findExternalCause explains an unmet step by a failure outside the pool's machines, such as a
+// controller that is down. ownCause is the best explanation so far. It returns a cause chain or nil,
+// and the controllers that it looked up, so that the caller can fetch them.
 func findExternalCause(in Input, u steps.Unmet, ownCause chain.Link) ([]chain.Link, []model.Reference) {
 	pool := in.Tree.Pool
 	if conflict := pool.Condition("ClusterNetworkCIDRConflict"); u.Step == steps.JoinNode && conflict.True() {
@@ -79,8 +78,9 @@ func awaitsNode(u steps.Unmet) bool {
 // canExplain reports whether a failure of the cluster can explain a step: it began early enough, no
 // machine has joined since, and it is not the step's own cause.
 func canExplain(in Input, failure []chain.Link, u steps.Unmet, ownCause chain.Link) bool {
+	rootCause := failure[0]
 	failingSince := failure[len(failure)-1].Since
-	if in.Tree.MachineJoinedSince(failingSince) || failure[0].Object == ownCause.Object {
+	if in.Tree.MachineJoinedSince(failingSince) || rootCause.Object == ownCause.Object {
 		return false
 	}
 	return failingSince.Before(u.Since.Add(maxReportingDelay))

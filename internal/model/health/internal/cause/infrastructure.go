@@ -19,7 +19,7 @@ const (
 	InfrastructureNotFound = "InfrastructureNotFound"
 )
 
-// needsProvider reports whether an unmet step (unfinished work) waits for the infrastructure provider.
+// needsProvider reports whether an unmet step waits for the infrastructure provider.
 func needsProvider(in Input, u steps.Unmet) bool {
 	switch {
 	case u.IsTerminalFailure:

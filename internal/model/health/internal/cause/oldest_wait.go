@@ -10,9 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// DiagnoseOldestWait diagnoses the oldest step (unfinished work of a controller) that is within its
-// time limit, as if it were overdue. The result is zero if there is none, or if d already blames a
-// step.
+// DiagnoseOldestWait diagnoses the oldest step that is within its time limit, as if it were overdue.
+// The result is zero if there is none, or if d already blames a step.
 func DiagnoseOldestWait(in Input, d Diagnosis) Diagnosis {
 	if d.Unmet != nil {
 		return Diagnosis{}

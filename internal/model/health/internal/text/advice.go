@@ -115,9 +115,8 @@ var situationAdvice = map[steps.Situation]string{
 	steps.OverdueDeletion:            "add the pool's Machines to the input, or run explain against the cluster, to see what blocks the deletion",
 }
 
-// Advice returns what the user should do about a pool's diagnosis. d.Unmet is the step (unfinished work
-// of a controller) that is blamed, and d.Chain lists what objects report about it, the root cause
-// first.
+// Advice returns what the user should do about a pool's diagnosis. d.Unmet is the step that is blamed,
+// and d.Chain lists what objects report about it, the root cause first.
 func Advice(in cause.Input, d cause.Diagnosis) []string {
 	switch {
 	case d.Unmet != nil:
