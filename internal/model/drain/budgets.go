@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// budgetObstacles returns, for each plan (the drains of one pool), the worst obstacle that one
-// PodDisruptionBudget causes. groups has that budget's evicted pods, one entry per plan.
+// budgetObstacles returns the worst obstacle that one PodDisruptionBudget causes for each plan.
+// podsByPlan has that budget's evicted pods.
 func (f *forecast) budgetObstacles(podsByPlan []budgetPods) map[*Plan]*Obstacle {
 	if len(podsByPlan) == 0 {
 		return nil
@@ -22,9 +22,9 @@ func (f *forecast) budgetObstacles(podsByPlan []budgetPods) map[*Plan]*Obstacle 
 
 	refusals := map[*Plan]*Obstacle{}
 	allMayRecover := true
-	for _, g := range podsByPlan {
-		if refused := f.evictionRefusal(g); refused != nil {
-			refusals[f.evictedBy[g.pods[0]]] = refused
+	for _, evicted := range podsByPlan {
+		if refused := f.evictionRefusal(evicted); refused != nil {
+			refusals[f.evictedBy[evicted.pods[0]]] = refused
 			allMayRecover = allMayRecover && refused.Cause == BudgetUsedUp
 		}
 	}
@@ -51,34 +51,34 @@ func (f *forecast) budgetObstacles(podsByPlan []budgetPods) map[*Plan]*Obstacle 
 
 // evictionRefusal returns why the eviction API refuses the pods now, or nil. Like Kubernetes'
 // pkg/registry/core/pod/storage/eviction.go, it trusts the budget's status.
-func (f *forecast) evictionRefusal(g budgetPods) *Obstacle {
-	b := g.budget
+func (f *forecast) evictionRefusal(evicted budgetPods) *Obstacle {
+	b := evicted.budget
 	if allowsUnhealthyEviction(b) {
-		g.pods = healthyPods(g.pods)
+		evicted.pods = healthyPods(evicted.pods)
 	}
-	if len(g.pods) == 0 {
+	if len(evicted.pods) == 0 {
 		return nil
 	}
 
 	// Several operators keep a budget that looks permanently blocked.
-	if held := f.operatorObstacle(g); held != nil {
+	if held := f.operatorObstacle(evicted); held != nil {
 		return held
 	}
 
 	condition := meta.FindStatusCondition(b.Status.Conditions, policyv1.DisruptionAllowedCondition)
 	switch {
 	case condition != nil && condition.Reason == policyv1.SyncFailedReason:
-		return syncFailedObstacle(g, condition.Message)
+		return syncFailedObstacle(evicted, condition.Message)
 	case b.Status.ObservedGeneration < b.Generation:
-		return staleStatusObstacle(g)
+		return staleStatusObstacle(evicted)
 	case b.Status.DisruptionsAllowed > 0:
 		return nil
 	case b.Status.ExpectedPods == 0:
-		return noExpectedPodsObstacle(g)
-	case maxDisruptions(b) <= 0 && len(healthyPods(g.pods)) > 0:
-		return needsAllPodsObstacle(g)
+		return noExpectedPodsObstacle(evicted)
+	case maxDisruptions(b) <= 0 && len(healthyPods(evicted.pods)) > 0:
+		return needsAllPodsObstacle(evicted)
 	}
-	return f.usedUpObstacle(g)
+	return f.usedUpObstacle(evicted)
 }
 
 // allowsUnhealthyEviction reports whether the eviction API evicts the budget's unhealthy pods without
@@ -129,58 +129,58 @@ func maxDisruptions(b *budget) int { return maxHealthyPods(b) - int(b.Status.Des
 
 // newObstacle builds an obstacle for this budget. Its outlook is Blocked (the drain never ends) or
 // AtRisk (it may end).
-func (g budgetPods) newObstacle(cause Cause, outlook Outlook, problem, fix string) *Obstacle {
+func (evicted budgetPods) newObstacle(cause Cause, outlook Outlook, problem, fix string) *Obstacle {
 	return &Obstacle{
 		Cause:   cause,
 		Outlook: outlook,
-		Subject: "PodDisruptionBudget/" + g.budget.String(),
-		Reason:  "PodDisruptionBudget " + g.budget.String() + " " + problem,
+		Subject: "PodDisruptionBudget/" + evicted.budget.String(),
+		Reason:  "PodDisruptionBudget " + evicted.budget.String() + " " + problem,
 		Fix:     fix,
-		Pods:    g.pods,
-		Budgets: []*budget{g.budget},
+		Pods:    evicted.pods,
+		Budgets: []*budget{evicted.budget},
 	}
 }
 
-func syncFailedObstacle(g budgetPods, message string) *Obstacle {
+func syncFailedObstacle(evicted budgetPods, message string) *Obstacle {
 	problem := "refuses every eviction, because its status reports SyncFailed"
 	if message != "" {
 		problem += " (" + message + ")"
 	}
 
 	culprit := "pods whose controller has no replicas"
-	for _, p := range g.budget.Pods {
+	for _, p := range evicted.budget.Pods {
 		if p.Controller.Kind == "Job" || p.Controller.Kind == "DaemonSet" {
 			culprit = "the pods of " + workloadName(p)
 			break
 		}
 	}
-	return g.newObstacle(BudgetNotSynced, AtRisk, problem, "keep "+culprit+" out of the budget's selector, or set minAvailable to a whole number")
+	return evicted.newObstacle(BudgetNotSynced, AtRisk, problem, "keep "+culprit+" out of the budget's selector, or set minAvailable to a whole number")
 }
 
-func staleStatusObstacle(g budgetPods) *Obstacle {
-	return g.newObstacle(BudgetNotSynced, AtRisk, "has an outdated status, and refuses every eviction until the status is updated",
+func staleStatusObstacle(evicted budgetPods) *Obstacle {
+	return evicted.newObstacle(BudgetNotSynced, AtRisk, "has an outdated status, and refuses every eviction until the status is updated",
 		"run the command again; if the status is still outdated, check kube-controller-manager in the workload cluster")
 }
 
-func noExpectedPodsObstacle(g budgetPods) *Obstacle {
-	b := g.budget
+func noExpectedPodsObstacle(evicted budgetPods) *Obstacle {
+	b := evicted.budget
 	if b.Spec.MinAvailable == nil && b.Spec.MaxUnavailable == nil {
-		return g.newObstacle(BudgetCountsNone, blockedUnlessBatchPods(g.pods),
+		return evicted.newObstacle(BudgetCountsNone, blockedUnlessBatchPods(evicted.pods),
 			"sets neither minAvailable nor maxUnavailable, so it never allows an eviction", "set maxUnavailable: 1 in the budget")
 	}
 
-	ownerless := slices.IndexFunc(g.pods, func(p *pod) bool { return !isRecreated(p) })
+	ownerless := slices.IndexFunc(evicted.pods, func(p *pod) bool { return !isRecreated(p) })
 	if ownerless < 0 || hasIntegerMinAvailable(b) {
-		return staleStatusObstacle(g)
+		return staleStatusObstacle(evicted)
 	}
-	return g.newObstacle(BudgetCountsNone, Blocked,
-		"never allows an eviction, because it cannot count pods without a controller, such as "+g.pods[ownerless].Name,
+	return evicted.newObstacle(BudgetCountsNone, Blocked,
+		"never allows an eviction, because it cannot count pods without a controller, such as "+evicted.pods[ownerless].Name,
 		"run the pods in a Deployment or StatefulSet, or delete the budget")
 }
 
-func needsAllPodsObstacle(g budgetPods) *Obstacle {
-	b := g.budget
-	g.pods = healthyPods(g.pods)
+func needsAllPodsObstacle(evicted budgetPods) *Obstacle {
+	b := evicted.budget
+	evicted.pods = healthyPods(evicted.pods)
 	desired := int(b.Status.DesiredHealthy)
 	needs := fmt.Sprintf("allows no eviction, because it requires %s, and %s only %d", plural.Count(desired, "available pod"), podCountSubject(b), maxHealthyPods(b))
 
@@ -192,16 +192,16 @@ func needsAllPodsObstacle(g budgetPods) *Obstacle {
 	case !hasIntegerMinAvailable(b):
 		needs = "has minAvailable: " + b.Spec.MinAvailable.String() + " and " + needs
 		fix = "replace minAvailable with maxUnavailable: 1 in the budget"
-	case !isRecreated(g.pods[0]):
+	case !isRecreated(evicted.pods[0]):
 		fix = "delete the budget, or move the pods yourself"
-	case isBatch(g.pods[0]):
-		fix = "let " + workloadName(g.pods[0]) + " complete first, or delete the budget"
+	case isBatch(evicted.pods[0]):
+		fix = "let " + workloadName(evicted.pods[0]) + " complete first, or delete the budget"
 	case desired == 1:
 		fix = "run a second replica, or replace minAvailable with maxUnavailable: 1 in the budget"
 	default:
 		fix = fmt.Sprintf("run %d replicas, or replace minAvailable with maxUnavailable: 1 in the budget", desired+1)
 	}
-	return g.newObstacle(BudgetNeedsAll, blockedUnlessBatchPods(g.pods), needs, fix)
+	return evicted.newObstacle(BudgetNeedsAll, blockedUnlessBatchPods(evicted.pods), needs, fix)
 }
 
 // podCountSubject returns "Deployment ledger has" if the budget covers one workload, and else "it selects".
@@ -215,8 +215,8 @@ func podCountSubject(b *budget) string {
 	return workload.Kind + " " + workload.Name + " has"
 }
 
-func (f *forecast) usedUpObstacle(g budgetPods) *Obstacle {
-	b := g.budget
+func (f *forecast) usedUpObstacle(evicted budgetPods) *Obstacle {
+	b := evicted.budget
 	var unhealthy []*pod
 	var states []string
 	for _, p := range b.Pods {
@@ -228,7 +228,7 @@ func (f *forecast) usedUpObstacle(g budgetPods) *Obstacle {
 
 	if len(unhealthy) == 0 {
 		problem := fmt.Sprintf("allows no more evictions, because it counts only %d of %s as healthy", b.Status.CurrentHealthy, plural.Count(maxHealthyPods(b), "pod"))
-		return g.newObstacle(BudgetUsedUp, AtRisk, problem, "find out why "+workloadName(g.pods[0])+" has fewer pods than it should")
+		return evicted.newObstacle(BudgetUsedUp, AtRisk, problem, "find out why "+workloadName(evicted.pods[0])+" has fewer pods than it should")
 	}
 
 	first := unhealthy[0]
@@ -236,13 +236,13 @@ func (f *forecast) usedUpObstacle(g budgetPods) *Obstacle {
 	switch {
 	case f.orphanedVolume(first) != nil:
 		fix = "if the data can be rebuilt, delete pod " + first.String() + " and its PersistentVolumeClaim, so that the pod gets a new volume"
-	case len(healthyPods(g.pods)) == 0:
+	case len(healthyPods(evicted.pods)) == 0:
 		fix += ", or set unhealthyPodEvictionPolicy: AlwaysAllow in the budget"
 	default:
 		fix += ", or relax the budget"
 	}
 
-	o := g.newObstacle(BudgetUsedUp, AtRisk, "allows no more evictions, because pod "+enumerate(states), fix)
+	o := evicted.newObstacle(BudgetUsedUp, AtRisk, "allows no more evictions, because pod "+enumerate(states), fix)
 	o.Unhealthy = unhealthy
 	return o
 }

@@ -2,6 +2,13 @@
 // contacts nothing. It places pods by their hard constraints, and does not add up CPU and memory.
 // A budget is a PodDisruptionBudget, and an obstacle is one reason why a drain does not finish.
 //
+// A Plan is the drains of one pool. Forecast selects the pods that each plan evicts, and finds the
+// obstacles of single pods. It then asks three questions about each budget:
+//
+//  1. Does it refuse an eviction now? See evictionRefusal.
+//  2. Would it refuse one later, because an evicted pod finds no Node? See simulation.
+//  3. If so, does that happen in every order of Nodes? See finalState.
+//
 // A budget that allows no disruption does not block Pending or finished pods. It also lets unready
 // pods go under AlwaysAllow, or while it has the healthy pods that it needs.
 //

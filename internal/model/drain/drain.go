@@ -160,9 +160,8 @@ func CurrentObstacles(c *workloadcluster.Cluster, n *workloadcluster.Node, drain
 	return Result{Obstacles: f.finalizeObstacles(plan, obstacles)}
 }
 
-// finalizeObstacles merges the obstacles of one cause. It softens the outlook Blocked (the drain never
-// ends) if the plan may avoid the block: the drain is tentative, its Node may be kept, or a timeout
-// ends it.
+// finalizeObstacles merges the obstacles of one cause, adjusts their outlook to the plan, and sorts the
+// worst first.
 func (f *forecast) finalizeObstacles(plan *Plan, obstacles []Obstacle) []Obstacle {
 	obstacles = mergeByCause(obstacles)
 	for i := range obstacles {
@@ -171,28 +170,37 @@ func (f *forecast) finalizeObstacles(plan *Plan, obstacles []Obstacle) []Obstacl
 		if len(podsWithVolumes) > 0 {
 			o.KeepsVolume = podsWithVolumes[0]
 		}
-		if o.Outlook != Blocked {
-			continue
-		}
-
-		switch {
-		case plan.Tentative:
-			o.Outlook = AtRisk
-		case len(o.NodeNames()) <= plan.KeptNodes:
-			o.Outlook = DependsOnMachine
-		case plan.Timeout == 0:
-			// Nothing ends the wait, so it stays Blocked.
-		case len(podsWithVolumes) == 0: // no attached volume outlasts the timeout
-			o.Outlook = TimesOut
-		case maxPodsOnNodes(podsWithVolumes, plan.KeptNodes) == len(podsWithVolumes): // all may be on Nodes that stay
-			o.Outlook = DependsOnMachine
-		case o.Cause == PodsLost && len(podsWithVolumes) < len(o.Pods):
-			o.Outlook = AtRisk // the budget may allow the eviction of exactly those pods
+		if o.Outlook == Blocked {
+			o.Outlook = plan.outlookOfBlock(o, podsWithVolumes)
 		}
 	}
 
 	slices.SortStableFunc(obstacles, func(a, b Obstacle) int { return cmp.Compare(a.Outlook, b.Outlook) })
 	return obstacles
+}
+
+// outlookOfBlock returns the outlook of an obstacle that would block its Nodes for ever. The plan may
+// avoid the block: its drains may not happen, those Nodes may stay, or a timeout may end the wait.
+func (p *Plan) outlookOfBlock(o *Obstacle, podsWithVolumes []*pod) Outlook {
+	switch {
+	case p.Tentative:
+		return AtRisk
+	case len(o.NodeNames()) <= p.KeptNodes:
+		return DependsOnMachine
+	case p.Timeout == 0:
+		return Blocked
+	}
+
+	// The timeout ends the drain, but the Machine then waits for the volumes of the pods that remain.
+	switch {
+	case len(podsWithVolumes) == 0:
+		return TimesOut
+	case maxPodsOnNodes(podsWithVolumes, p.KeptNodes) == len(podsWithVolumes):
+		return DependsOnMachine // all of them may be on Nodes that stay
+	case o.Cause == PodsLost && len(podsWithVolumes) < len(o.Pods):
+		return AtRisk // the budget may allow the eviction of exactly those pods
+	}
+	return Blocked
 }
 
 // podsWithAttachedVolumes returns the obstacle's pods whose volumes block the Machine's deletion even

@@ -7,17 +7,24 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// finalState is the most optimistic state of the cluster after the completed plans (each the drains of
-// one pool). If even then too few pods of a PodDisruptionBudget can run, no order of drains can finish.
+// finalState is the most optimistic state of the cluster after some pools have been drained. If even
+// then too few pods of a PodDisruptionBudget can run, no order of drains can finish.
+//
+// For example, three replicas select one pool, and avoid each other's Nodes. Their budget has
+// minAvailable: 2, so it can lose one.
+//
+//	The pool shrinks to two Nodes   One replica is lost, and the drain finishes.
+//	The pool shrinks to one Node    Two would be lost, whichever Node stays, so the drain is blocked.
 type finalState struct {
-	*workingSet
+	*budgetWorkload
+	// completed has the plans that are assumed to have drained their Nodes.
 	completed map[*Plan]bool
 }
 
 // minPodsLostWith returns the minimum number of the budget's pods that never run again after the change.
 // It is 0 if the plan adds nothing to that number.
-func (w *workingSet) minPodsLostWith(plan *Plan) int {
-	state := finalState{w, map[*Plan]bool{}}
+func (w *budgetWorkload) minPodsLostWith(plan *Plan) int {
+	state := finalState{budgetWorkload: w, completed: map[*Plan]bool{}}
 	for i := range w.forecast.Plans {
 		other := &w.forecast.Plans[i]
 		// A plan with a timeout, or a tentative one, need not complete under the budget.
@@ -33,7 +40,7 @@ func (w *workingSet) minPodsLostWith(plan *Plan) int {
 	return 0
 }
 
-func (s *simNode) hostMayRejoin() bool { return s.successor != nil && s.mayRejoin }
+func (s *simNode) hostMayRejoin() bool { return s.successor != nil && s.namedAfterReusableHost }
 
 // mayRemain reports whether the Node may still be there in the final state.
 func (state finalState) mayRemain(s *simNode) bool {
@@ -123,13 +130,21 @@ func (state finalState) maxRunning(replicas []*replica, topologyKey string) int 
 		}
 	}
 
-	// Each replica needs a domain of its own, and a Node that its pool keeps.
+	if capacity, limited := state.capacity(candidates, topologyKey); limited {
+		return capacity
+	}
+	return len(replicas)
+}
+
+// capacity returns how many replicas the Nodes can hold in the end. Each needs a domain of its own, and
+// a Node that its pool keeps. There is no limit if a Node is in no domain, or an autoscaler can add more.
+func (state finalState) capacity(candidates sets.Set[*simNode], topologyKey string) (replicas int, limited bool) {
 	domains := sets.New[string]()
 	perPlan := map[*Plan]int{}
 	for s := range candidates {
 		domain, found := s.object.Labels[topologyKey]
 		if !found || s.origin == onDemandNode {
-			return len(replicas)
+			return 0, false
 		}
 		if state.mayRemain(s) {
 			domains.Insert(domain)
@@ -144,7 +159,7 @@ func (state finalState) maxRunning(replicas []*replica, topologyKey string) int 
 		}
 		nodes += count
 	}
-	return min(len(domains), nodes)
+	return min(len(domains), nodes), true
 }
 
 // maxPodsOnNodes returns the most of these pods that so many Nodes hold together.

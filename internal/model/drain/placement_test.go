@@ -104,7 +104,7 @@ func TestShortcutHidesNoStall(t *testing.T) {
 	taken := 0
 	for seed := range 1500 {
 		f := randomChange(seed)
-		if b := f.cluster.Budgets[0]; f.newWorkingSet(b).cannotStall() {
+		if b := f.cluster.Budgets[0]; f.newBudgetWorkload(b).cannotStall() {
 			taken++
 			shortcut.Without(func() { require.Empty(t, f.simulatePlacement(b).stalls, "seed %d", seed) })
 		}
@@ -116,7 +116,7 @@ func TestNoOrderFinishesAfterAnError(t *testing.T) {
 	proven := 0
 	for seed := range 1500 {
 		f := randomChange(seed)
-		w := f.newWorkingSet(f.cluster.Budgets[0])
+		w := f.newBudgetWorkload(f.cluster.Budgets[0])
 		if max(w.minPodsLostWith(&f.Plans[0]), w.minPodsLostWith(&f.Plans[1])) <= maxDisruptions(w.budget) {
 			continue
 		}

@@ -46,8 +46,8 @@ type counterKey struct {
 // A constraint that would bring in more is left out.
 const maxRelatedPods = 500
 
-// workingSet is the pods of one PodDisruptionBudget, and the pods on which their placement depends.
-type workingSet struct {
+// budgetWorkload is the pods of one PodDisruptionBudget, and the pods on which their placement depends.
+type budgetWorkload struct {
 	forecast       *forecast
 	budget         *budget
 	replicas       []*replica
@@ -56,8 +56,8 @@ type workingSet struct {
 	spreadCounters []*domainCounter
 }
 
-func (f *forecast) newWorkingSet(b *budget) *workingSet {
-	w := &workingSet{forecast: f, budget: b, byPod: map[*pod]*replica{}, counters: map[counterKey]*domainCounter{}}
+func (f *forecast) newBudgetWorkload(b *budget) *budgetWorkload {
+	w := &budgetWorkload{forecast: f, budget: b, byPod: map[*pod]*replica{}, counters: map[counterKey]*domainCounter{}}
 	for _, p := range b.Pods {
 		if isLive(p) {
 			w.replicaOf(p).countsInBudget = f.countsInBudget(p)
@@ -89,7 +89,7 @@ func (f *forecast) countsInBudget(p *pod) bool {
 
 func isDaemonOrStatic(p *pod) bool { return p.Mirror || p.Controller.Kind == "DaemonSet" }
 
-func (w *workingSet) replicaOf(p *pod) *replica {
+func (w *budgetWorkload) replicaOf(p *pod) *replica {
 	if r, found := w.byPod[p]; found {
 		return r
 	}
@@ -103,7 +103,9 @@ func (w *workingSet) replicaOf(p *pod) *replica {
 	return r
 }
 
-func (w *workingSet) addConstraints(r *replica) {
+// addConstraints gives the replica a counter for each of its affinity terms and spread constraints. The
+// pods that these select become replicas too, since their moves change where this one fits.
+func (w *budgetWorkload) addConstraints(r *replica) {
 	resolver := w.forecast.resolver()
 	for _, group := range resolver.antiAffinity[r.pod] {
 		if counter := w.counterFor(counterKey{group: group}); counter != nil {
@@ -126,7 +128,7 @@ func (w *workingSet) addConstraints(r *replica) {
 	}
 }
 
-func (w *workingSet) addSpreadConstraints(r *replica) {
+func (w *budgetWorkload) addSpreadConstraints(r *replica) {
 	var keys []string
 	for i := range r.pod.Spread {
 		keys = append(keys, r.pod.Spread[i].TopologyKey)
@@ -149,12 +151,12 @@ func (w *workingSet) addSpreadConstraints(r *replica) {
 		if counter == nil {
 			continue
 		}
-		r.spreads = append(r.spreads, spread{counter, int(constraint.MaxSkew), int(ptr.Deref(constraint.MinDomains, 1))})
+		r.spreads = append(r.spreads, spread{domainCounter: counter, maxSkew: int(constraint.MaxSkew), minDomains: int(ptr.Deref(constraint.MinDomains, 1))})
 	}
 }
 
 // counterFor returns the counter for a key, and adds its pods to the set. It is nil if they are too many.
-func (w *workingSet) counterFor(key counterKey) *domainCounter {
+func (w *budgetWorkload) counterFor(key counterKey) *domainCounter {
 	if counter, found := w.counters[key]; found {
 		return counter
 	}

@@ -10,9 +10,9 @@ import (
 type domainCounter struct {
 	counterKey
 	podsByDomain map[string]int
-	// total is the sum over all domains. unlocated counts the further pods whose domain is unknown.
-	total     int
-	unlocated int
+	// total is the sum over all known domains.
+	total               int
+	podsInUnknownDomain int
 
 	// nodesByDomain counts the eligible Nodes, for a spread constraint.
 	nodesByDomain map[string]int
@@ -41,7 +41,7 @@ func (dc *domainCounter) countPod(s *simNode, state nodeState, delta int) {
 		dc.podsByDomain[domain] += delta
 		dc.total += delta
 	} else if s.isLabelUnknown(dc.group.topologyKey) {
-		dc.unlocated += delta
+		dc.podsInUnknownDomain += delta
 	}
 }
 
@@ -69,7 +69,7 @@ func (dc *domainCounter) satisfiesAffinity(p *pod, s *simNode) bool {
 	if dc.total == 0 && dc.group.members[p] {
 		return true // the first pod of a group with affinity to itself may run anywhere
 	}
-	return dc.unlocated > 0 || dc.hasPodInDomainOf(s)
+	return dc.podsInUnknownDomain > 0 || dc.hasPodInDomainOf(s)
 }
 
 // maxPodsInDomain returns how many pods a domain may already have and still take p.

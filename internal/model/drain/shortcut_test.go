@@ -89,7 +89,7 @@ func TestShortcutHidesNoStallOfASpread(t *testing.T) {
 		shortcut.Without(func() { slow = f.simulatePlacement(b) })
 		stalled += min(1, len(slow.stalls))
 
-		if f.newWorkingSet(b).cannotStall() {
+		if f.newBudgetWorkload(b).cannotStall() {
 			taken++
 			require.Equal(t, slow, f.simulatePlacement(b), "seed %d", seed)
 		}

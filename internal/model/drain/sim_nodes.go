@@ -46,6 +46,15 @@ const (
 	onDemandNode // joins only if an autoscaler needs it
 )
 
+// labelState is what is known about a label for which a new Node has no value.
+type labelState uint8
+
+const (
+	labelNotMentioned labelState = iota // the Node's mayHaveOtherLabels decides
+	labelAbsent
+	labelUnknown // it may have any value, and so meets every selector
+)
+
 // simNode is a simulated Node, which exists before, during or after the change.
 type simNode struct {
 	// index is the position in simNodes.all.
@@ -55,22 +64,22 @@ type simNode struct {
 	plan *Plan
 	// object has the name, the known labels and the taints.
 	object *corev1.Node
-	// unknownLabels is true for a label that may have any value, and false for one that is absent.
-	unknownLabels      map[string]bool
+	// labelStates describes the labels that object lacks.
+	labelStates        map[string]labelState
 	mayHaveOtherLabels bool
 
 	// successor is the new Node that replaces this one, or nil.
 	successor *simNode
-	// mayRejoin is true if the Node is named after a host that a new Machine can take.
-	mayRejoin bool
+	// namedAfterReusableHost is true if the Node is named after a host that a new Machine can take.
+	namedAfterReusableHost bool
 }
 
 func (s *simNode) isLabelUnknown(key string) bool {
 	if _, found := s.object.Labels[key]; found {
 		return false
 	}
-	if unknown, listed := s.unknownLabels[key]; listed {
-		return unknown
+	if state := s.labelStates[key]; state != labelNotMentioned {
+		return state == labelUnknown
 	}
 	return s.mayHaveOtherLabels
 }
@@ -135,9 +144,13 @@ func (ss *simNodes) addExisting(n *node) {
 	}
 
 	scheme, _, _ := strings.Cut(n.ProviderID, "://")
-	s.mayRejoin = slices.Contains(hostProviders, scheme) && n.Name != n.Annotations[clusterv1.MachineAnnotation]
+	s.namedAfterReusableHost = slices.Contains(hostProviders, scheme) && n.Name != n.Annotations[clusterv1.MachineAnnotation]
+	ss.learnTopologyKeys(n)
+}
 
-	// Learn which label keys hold a Node's name or zone.
+// learnTopologyKeys finds the labels that repeat a Node's name or zone. They must change with that name
+// or zone, or a new Node would seem to reach the volumes of the one that it replaces.
+func (ss *simNodes) learnTopologyKeys(n *node) {
 	for key, value := range n.Labels {
 		switch value {
 		case "":
@@ -189,10 +202,10 @@ func (ss *simNodes) finalSize(plan *Plan) int {
 
 // addNewNodes adds Nodes that copy those in a.Like, with a.Edit applied.
 func (ss *simNodes) addNewNodes(from origin, a Addition) []*simNode {
-	var grown []*simNode
+	var added []*simNode
 	for i := range min(a.Count, len(a.Like)+len(ss.byName)+growthMargin) {
 		s := ss.add(from, fmt.Sprint("new Node ", len(ss.all)), map[string]string{})
-		s.unknownLabels = map[string]bool{}
+		s.labelStates = map[string]labelState{}
 		s.mayHaveOtherLabels = a.Edit.Partial || len(a.Like) == 0
 		if len(a.Like) > 0 {
 			s.inherit(a.Like[i%len(a.Like)])
@@ -203,9 +216,9 @@ func (ss *simNodes) addNewNodes(from origin, a Addition) []*simNode {
 		}
 		s.apply(a.Edit)
 		s.relabel(ss.hostKeys, s.object.Name)
-		grown = append(grown, s)
+		added = append(added, s)
 	}
-	return grown
+	return added
 }
 
 func (s *simNode) inherit(old *node) {
@@ -244,13 +257,13 @@ func (s *simNode) relabel(keys sets.Set[string], value string) {
 
 func (s *simNode) markLabelUnknown(key string) {
 	delete(s.object.Labels, key)
-	s.unknownLabels[key] = true
+	s.labelStates[key] = labelUnknown
 }
 
 func (s *simNode) apply(edit NodeEdit) {
 	for _, key := range edit.AbsentLabels {
 		delete(s.object.Labels, key)
-		s.unknownLabels[key] = false
+		s.labelStates[key] = labelAbsent
 	}
 	for _, key := range edit.UnknownLabels {
 		s.markLabelUnknown(key)

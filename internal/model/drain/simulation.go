@@ -21,25 +21,27 @@ const (
 	scarceNodesLast
 )
 
-// simulation plays through all drains of a change in one order of Nodes, to see whether one
-// PodDisruptionBudget blocks them. The workingSet has that budget, the pods that affect it (replicas),
-// and counters of pods per topology domain, for affinity and spread rules. A Plan is the drains of one
-// pool, and all pools proceed together.
+// simulation plays through the drains of all pools in one order of Nodes, to see whether one
+// PodDisruptionBudget blocks them.
+//
+// For example, two replicas with minAvailable: 1 select a zone, and run on its only Node. The pool has
+// no surge. The first eviction uses up the budget, and that pod stays Pending, because the new Node
+// joins only after the drain. The second pod is never evicted, so the pool stalls.
 type simulation struct {
-	*workingSet
+	*budgetWorkload
 	random *rand.Rand
-	// states and residents (the replicas on each Node) are indexed by simNode.index.
-	states    []nodeState
-	residents [][]*replica
-	pools     []*poolRun
+	// states and replicasByNode are indexed by simNode.index.
+	states         []nodeState
+	replicasByNode [][]*replica
+	pools          []*poolProgress
 
 	pending []*replica
 	// disruptionsAllowed is negative while the budget has too few healthy pods.
 	disruptionsAllowed int
 }
 
-// poolRun is the progress of one pool's drains.
-type poolRun struct {
+// poolProgress is the progress of one pool's drains.
+type poolProgress struct {
 	plan      *Plan
 	finalSize int
 	// notCordoned and draining are old Nodes, and notJoined are new ones.
@@ -49,15 +51,20 @@ type poolRun struct {
 	joined      int
 }
 
+func (pool *poolProgress) schedulableNodes() int { return len(pool.notCordoned) + pool.joined }
+
+// machines returns the pool's present size. An old Machine counts until it is drained.
+func (pool *poolProgress) machines() int { return pool.schedulableNodes() + len(pool.draining) }
+
 // newSimulation sets up the moment before the first cordon.
-func (w *workingSet) newSimulation(order int) *simulation {
+func (w *budgetWorkload) newSimulation(order int) *simulation {
 	nodes := w.forecast.nodes
 	status := w.budget.Status
 	sim := &simulation{
-		workingSet: w,
-		random:     rand.New(rand.NewPCG(uint64(order), 0)),
-		states:     make([]nodeState, len(nodes.all)),
-		residents:  make([][]*replica, len(nodes.all)),
+		budgetWorkload: w,
+		random:         rand.New(rand.NewPCG(uint64(order), 0)),
+		states:         make([]nodeState, len(nodes.all)),
+		replicasByNode: make([][]*replica, len(nodes.all)),
 		// The status never goes below zero, so compute the shortfall of a budget that is used up.
 		disruptionsAllowed: int(cmp.Or(status.DisruptionsAllowed, min(0, status.CurrentHealthy-status.DesiredHealthy))),
 	}
@@ -96,26 +103,28 @@ func (sim *simulation) makeSchedulable(from origin) {
 	}
 }
 
+// startPools decides in which order the old Nodes of each pool go and the new ones come, and adds the
+// first new ones.
 func (sim *simulation) startPools(order int) {
 	nodes := sim.forecast.nodes
 	rank := sim.drainRanks(order)
 	for _, i := range sim.random.Perm(len(sim.forecast.Plans)) {
 		plan := &sim.forecast.Plans[i]
-		run := &poolRun{plan: plan, finalSize: nodes.finalSize(plan)}
+		pool := &poolProgress{plan: plan, finalSize: nodes.finalSize(plan)}
 		for _, n := range plan.Nodes {
-			run.notCordoned = append(run.notCordoned, nodes.byName[n.Name])
+			pool.notCordoned = append(pool.notCordoned, nodes.byName[n.Name])
 		}
-		slices.SortStableFunc(run.notCordoned, func(a, b *simNode) int { return cmp.Compare(rank[a.index], rank[b.index]) })
+		slices.SortStableFunc(pool.notCordoned, func(a, b *simNode) int { return cmp.Compare(rank[a.index], rank[b.index]) })
 
 		if plan.Outcome == Replaced {
-			run.notJoined = slices.Clone(nodes.scaleUpNodesByPlan[plan])
-			for _, s := range run.notCordoned {
-				run.notJoined = append(run.notJoined, s.successor)
+			pool.notJoined = slices.Clone(nodes.scaleUpNodesByPlan[plan])
+			for _, s := range pool.notCordoned {
+				pool.notJoined = append(pool.notJoined, s.successor)
 			}
-			run.notJoined = run.notJoined[:run.finalSize]
+			pool.notJoined = pool.notJoined[:pool.finalSize]
 		}
-		sim.joinNewNodes(run)
-		sim.pools = append(sim.pools, run)
+		sim.joinNewNodes(pool)
+		sim.pools = append(sim.pools, pool)
 	}
 }
 
@@ -153,41 +162,42 @@ func (sim *simulation) drainRanks(order int) []float64 {
 }
 
 // runUntilStalled drains as far as possible, and returns the pools that the budget still blocks.
-func (sim *simulation) runUntilStalled() []*poolRun {
+func (sim *simulation) runUntilStalled() []*poolProgress {
 	for moved := true; moved; {
 		moved = false
-		for _, run := range sim.pools {
-			sim.cordonOldNodes(run)
+		for _, pool := range sim.pools {
+			sim.cordonOldNodes(pool)
 		}
-		for _, run := range sim.pools {
-			moved = sim.evictPods(run) || moved
+		for _, pool := range sim.pools {
+			moved = sim.evictPods(pool) || moved
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(sim.pools), func(run *poolRun) bool { return len(run.draining) == 0 })
+	return slices.DeleteFunc(slices.Clone(sim.pools), func(pool *poolProgress) bool { return len(pool.draining) == 0 })
 }
 
-// joinNewNodes adds as many Nodes as maxSurge allows. An old Machine counts until it is drained.
-func (sim *simulation) joinNewNodes(run *poolRun) {
-	for len(run.notJoined) > 0 && len(run.notCordoned)+len(run.draining)+run.joined < run.finalSize+run.plan.Surge {
-		sim.setState(run.notJoined[0], nodeSchedulable)
-		run.notJoined = run.notJoined[1:]
-		run.joined++
+// joinNewNodes adds as many Nodes as maxSurge allows.
+func (sim *simulation) joinNewNodes(pool *poolProgress) {
+	for len(pool.notJoined) > 0 && pool.machines() < pool.finalSize+pool.plan.Surge {
+		sim.setState(pool.notJoined[0], nodeSchedulable)
+		pool.notJoined = pool.notJoined[1:]
+		pool.joined++
 	}
 }
 
-func (sim *simulation) cordonOldNodes(run *poolRun) {
-	for len(run.notCordoned) > 0 && len(run.notCordoned)+run.joined > run.finalSize-run.plan.effectiveUnavailable() {
-		sim.setState(run.notCordoned[0], nodeCordoned)
-		run.draining = append(run.draining, run.notCordoned[0])
-		run.notCordoned = run.notCordoned[1:]
+// cordonOldNodes begins as many drains as maxUnavailable allows.
+func (sim *simulation) cordonOldNodes(pool *poolProgress) {
+	for len(pool.notCordoned) > 0 && pool.schedulableNodes() > pool.finalSize-pool.plan.effectiveUnavailable() {
+		sim.setState(pool.notCordoned[0], nodeCordoned)
+		pool.draining = append(pool.draining, pool.notCordoned[0])
+		pool.notCordoned = pool.notCordoned[1:]
 	}
 }
 
 // evictPods goes once over the cordoned Nodes, and reports whether anything happened.
-func (sim *simulation) evictPods(run *poolRun) (moved bool) {
-	for _, s := range slices.Clone(run.draining) {
+func (sim *simulation) evictPods(pool *poolProgress) (moved bool) {
+	for _, s := range slices.Clone(pool.draining) {
 		blockedByBudget := false
-		for _, r := range slices.Clone(sim.residents[s.index]) {
+		for _, r := range slices.Clone(sim.replicasByNode[s.index]) {
 			switch {
 			case r.countsInBudget && sim.disruptionsAllowed <= 0:
 				blockedByBudget = true
@@ -199,7 +209,7 @@ func (sim *simulation) evictPods(run *poolRun) (moved bool) {
 
 		if !blockedByBudget {
 			sim.schedule()
-			sim.finishDrain(run, s)
+			sim.finishDrain(pool, s)
 			moved = true
 		}
 	}
@@ -207,25 +217,25 @@ func (sim *simulation) evictPods(run *poolRun) (moved bool) {
 }
 
 // finishDrain ends the drain of a Node, whatever still runs there.
-func (sim *simulation) finishDrain(run *poolRun, s *simNode) {
-	run.draining = slices.DeleteFunc(run.draining, func(other *simNode) bool { return other == s })
-	if run.plan.Outcome == Updated { // in place, so the same Node returns
+func (sim *simulation) finishDrain(pool *poolProgress, s *simNode) {
+	pool.draining = slices.DeleteFunc(pool.draining, func(other *simNode) bool { return other == s })
+	if pool.plan.Outcome == Updated { // in place, so the same Node returns
 		sim.setState(s, nodeSchedulable)
-		run.joined++
+		pool.joined++
 		return
 	}
 
-	for _, r := range slices.Clone(sim.residents[s.index]) {
+	for _, r := range slices.Clone(sim.replicasByNode[s.index]) {
 		sim.evict(r)
 	}
 	sim.setState(s, nodeAbsent)
-	sim.joinNewNodes(run)
+	sim.joinNewNodes(pool)
 }
 
 func (sim *simulation) evict(r *replica) {
 	s := r.node
 	sim.countReplica(r, -1)
-	sim.residents[s.index] = slices.DeleteFunc(sim.residents[s.index], func(other *replica) bool { return other == r })
+	sim.replicasByNode[s.index] = slices.DeleteFunc(sim.replicasByNode[s.index], func(other *replica) bool { return other == r })
 	r.node = nil
 
 	sim.pending = append(sim.pending, r)
@@ -278,7 +288,7 @@ func (sim *simulation) chooseNode(r *replica) *simNode {
 
 func (sim *simulation) bind(r *replica, s *simNode) {
 	r.node = s
-	sim.residents[s.index] = append(sim.residents[s.index], r)
+	sim.replicasByNode[s.index] = append(sim.replicasByNode[s.index], r)
 	sim.countReplica(r, 1)
 }
 
@@ -300,7 +310,7 @@ func (sim *simulation) countNodeAndPods(s *simNode, delta int) {
 	for _, counter := range sim.spreadCounters {
 		counter.countNode(s, sim.states[s.index], delta)
 	}
-	for _, r := range sim.residents[s.index] {
+	for _, r := range sim.replicasByNode[s.index] {
 		sim.countReplica(r, delta)
 	}
 }

@@ -47,7 +47,7 @@ func (f *forecast) layoutOf(key layoutKey, p *pod) *spreadLayout {
 			fitting = append(fitting, s)
 			fittingInDomain = append(fittingInDomain, s)
 		}
-		inDomain[domain] = fittingInDomain
+		inDomain[domain] = fittingInDomain // a domain counts even if none of its Nodes fits
 	}
 
 	l.domains = len(inDomain)
