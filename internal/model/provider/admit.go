@@ -29,9 +29,7 @@ func (k *Kind) admit(old, changed Object, checks []Check) Admission {
 	oldSelf := self
 	if old != nil {
 		oldSelf = k.normalize(State{Object: old})
-		convertible := apiVersion(old) == apiVersion(changed) || k.Role != RoleTemplate && k.canConvert(old, changed) // the fields can be matched
-		enforced := convertible && !slices.Contains(k.Immutable.MutableVersions, apiVersion(changed))                 // some API versions accept edits
-		out = k.admitUpdate(oldSelf, self, enforced)
+		out = k.admitUpdate(oldSelf, self, k.enforcesImmutability(old, changed))
 	}
 
 	// Nothing is refused for an API version that the description does not cover.
@@ -51,6 +49,18 @@ func (k *Kind) admit(old, changed Object, checks []Check) Admission {
 	return out
 }
 
+// enforcesImmutability reports whether a difference in an immutable field is sure to be refused. Between
+// API versions it may come from the conversion, and some API versions accept edits.
+func (k *Kind) enforcesImmutability(old, changed Object) bool {
+	if slices.Contains(k.Immutable.MutableVersions, apiVersion(changed)) {
+		return false
+	}
+	if apiVersion(old) == apiVersion(changed) {
+		return true
+	}
+	return k.Role != RoleTemplate && k.canConvert(old, changed)
+}
+
 // admitUpdate refuses edits of immutable fields. If enforced is false, such edits only make the result
 // uncertain.
 func (k *Kind) admitUpdate(oldSelf, self Object, enforced bool) (out Admission) {
@@ -58,7 +68,7 @@ func (k *Kind) admitUpdate(oldSelf, self Object, enforced bool) (out Admission) 
 		maybeDefault := (d.from == nil || d.to == nil) && d.path.within(k.Immutable.Defaulted...)
 		switch {
 		case !k.Immutable.forbidsEdit(d): // the field is mutable
-		case !enforced || d.onlyEmptiness || maybeDefault || d.path.within(k.Immutable.MutableFields...): // some releases or defaults accept it
+		case !enforced || d.absentVersusEmpty || maybeDefault || d.path.within(k.Immutable.MutableFields...): // some releases or defaults accept it
 			out.Uncertain = true
 		case k.Role == RoleTemplate:
 			return Admission{Refusals: []Refusal{{d.path.format(k.root()), "field is immutable: create a template with a new name and refer to it"}}}
@@ -71,7 +81,15 @@ func (k *Kind) admitUpdate(oldSelf, self Object, enforced bool) (out Admission) 
 
 func (i Immutable) forbidsEdit(d difference) bool {
 	wasSet, isSet := d.from != nil && d.from != "", d.to != nil && d.to != ""
-	return d.path.within(i.Always...) || wasSet && (d.path.within(i.OnceSet...) || isSet && d.path.within(i.WhileSet...))
+	switch {
+	case d.path.within(i.Always...):
+		return true
+	case !wasSet:
+		return false
+	case d.path.within(i.OnceSet...):
+		return true
+	}
+	return isSet && d.path.within(i.WhileSet...)
 }
 
 func (i Immutable) fields() []string { return slices.Concat(i.Always, i.OnceSet, i.WhileSet) }

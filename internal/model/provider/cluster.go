@@ -45,7 +45,7 @@ func CompareCluster(old, changed Object) ClusterChange {
 	}
 	for _, d := range k.diff(nil, k.normalize(State{Object: old}), k.normalize(State{Object: changed})) {
 		switch {
-		case d.onlyEmptiness: // absent and empty are the same
+		case d.absentVersusEmpty: // no real edit
 		case d.path.within(k.ReachesPools...):
 			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
 		case k.replacesNoMachine(d.path): // not reported

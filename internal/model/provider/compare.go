@@ -75,59 +75,78 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 	}
 	vars := variables{self: k.normalize(changed), oldSelf: k.normalize(old), cluster: old.Cluster, name: stringAt(changed.Object, "metadata.name")}
 	vars.poolAnnotations, _ = valueAt(changed.MachinePool, "metadata.annotations").(Object)
-	verdict := Verdict{Effect: None, OnDelete: k.OnDelete(changed.Object)}
 
+	verdict := k.compareFields(old.Object, changed.Object, vars, now)
+	verdict.Changes = append(verdict.Changes, k.unknownClusterChanges(old, changed)...)
+	verdict.Effect = strongestEffect(verdict.Changes)
+	verdict.OnDelete = k.OnDelete(changed.Object)
+
+	// Once a rollout is certain, doubtful fields no longer matter, and the edits that waited for one are applied.
+	if verdict.Rolls() {
+		verdict.Changes = slices.DeleteFunc(verdict.Changes, func(c Change) bool { return c.Effect == Unknown })
+		verdict.Ignored = slices.DeleteFunc(verdict.Ignored, func(e IgnoredEdit) bool { return e.Until == NextRollout })
+	}
+	if verdict.Effect != None {
+		verdict.ManualReason = k.manualReplacementReason(vars)
+	}
+	return verdict
+}
+
+// compareFields classifies each field that differs between the normalized specs in vars. The result has
+// only Changes, Ignored and Due.
+func (k *Kind) compareFields(old, changed Object, vars variables, now time.Time) Verdict {
+	var verdict Verdict
 	for _, d := range k.diff(nil, vars.oldSelf, vars.self) {
 		rule := k.ruleFor(d, vars)
 		c := Change{Path: d.path.format(k.root()), From: d.from, To: d.to, Effect: rule.Effect, Topic: topicOf(d.path)}
 		// A webhook may have filled in a field that only the cluster's object has.
-		mayBeDefault := d.to == nil && valueAt(old.Object, "metadata.resourceVersion") != nil
+		mayBeDefault := d.to == nil && valueAt(old, "metadata.resourceVersion") != nil
 		switch {
 		case rule.IgnoredUntil != "" && !mayBeDefault:
 			verdict.Ignored = append(verdict.Ignored, IgnoredEdit{Path: c.Path, Until: rule.IgnoredUntil, Note: rule.Note})
 		case c.Effect == None: // dropped below
 		case c.Effect == Scheduled:
 			c.Topic = Schedule
-			c.Effect, verdict.Due = effectOfRolloutTime(d, parseTime(valueAt(old.Object, "metadata.creationTimestamp")), now)
-		case (d.from == nil || d.to == nil) && !k.canConvert(old.Object, changed.Object):
+			c.Effect, verdict.Due = effectOfRolloutTime(d, parseTime(valueAt(old, "metadata.creationTimestamp")), now)
+		case (d.from == nil || d.to == nil) && !k.canConvert(old, changed):
 			c.Effect = Unknown // the field may only have been renamed
 		}
 		if c.Effect != None {
 			verdict.Changes = append(verdict.Changes, c)
 		}
 	}
-	verdict.Changes = append(verdict.Changes, k.unknownClusterChanges(old, changed)...) // edits of State.Cluster whose effect is unknown
-
-	// The strongest effect comes last, so it wins.
-	for _, effect := range []Effect{Unknown, InPlace, Replace} {
-		if slices.ContainsFunc(verdict.Changes, func(c Change) bool { return c.Effect == effect }) {
-			verdict.Effect = effect
-		}
-	}
-	if verdict.Rolls() {
-		verdict.Changes = slices.DeleteFunc(verdict.Changes, func(c Change) bool { return c.Effect == Unknown })
-		verdict.Ignored = slices.DeleteFunc(verdict.Ignored, func(e IgnoredEdit) bool { return e.Until == NextRollout })
-	}
-
-	// Under some conditions, the provider leaves the replacement to the user.
-	if verdict.Effect != None {
-		if i := slices.IndexFunc(k.ManualReplacementChecks, func(c Check) bool { return c.applies(vars) }); i >= 0 {
-			verdict.ManualReason = k.ManualReplacementChecks[i].Message
-		}
-	}
 	return verdict
+}
+
+func strongestEffect(changes []Change) Effect {
+	for _, effect := range []Effect{Replace, InPlace, Unknown} {
+		if slices.ContainsFunc(changes, func(c Change) bool { return c.Effect == effect }) {
+			return effect
+		}
+	}
+	return None
+}
+
+// manualReplacementReason returns why the provider leaves the replacement to the user, or "" if it does not.
+func (k *Kind) manualReplacementReason(vars variables) string {
+	for _, check := range k.ManualReplacementChecks {
+		if check.applies(vars) {
+			return check.Message
+		}
+	}
+	return ""
 }
 
 // ruleFor returns the first rule that covers a changed field, or one with the effect Unknown.
 // The kind's own rules come before those of the generic Cluster API contract. A known field that only
-// goes between absent and empty (onlyEmptiness) has no effect.
+// goes between absent and empty has no effect.
 func (k *Kind) ruleFor(d difference, vars variables) Rule {
 	for _, layer := range k.ownAndContract() {
 		for _, rule := range layer.Effects {
 			if !d.path.within(rule.Fields...) {
 				continue
 			}
-			if d.onlyEmptiness {
+			if d.absentVersusEmpty {
 				return Rule{Effect: None}
 			}
 			matches, err := rule.When.evaluate(vars)
@@ -139,7 +158,7 @@ func (k *Kind) ruleFor(d difference, vars variables) Rule {
 			}
 		}
 	}
-	if d.onlyEmptiness && d.path.within(k.Immutable.fields()...) {
+	if d.absentVersusEmpty && d.path.within(k.Immutable.fields()...) {
 		return Rule{Effect: None}
 	}
 	return Rule{Effect: Unknown}
@@ -181,12 +200,13 @@ func topicOf(p path) Topic {
 // future rollout. Machines are assumed to date from created, or from the old rollout time if that has passed.
 func effectOfRolloutTime(d difference, created, now time.Time) (Effect, time.Time) {
 	from, to := parseTime(d.from), parseTime(d.to)
+	machinesAreOlder := to.After(created) && (to.After(from) || from.After(now))
 	switch {
-	case to.IsZero() && !isZero(d.to):
+	case to.IsZero() && !isZero(d.to): // not a timestamp
 		return Unknown, time.Time{}
 	case to.After(now) && !to.Equal(from): // a new time in the future
 		return Scheduled, to.UTC()
-	case !to.After(now) && to.After(created) && (to.After(from) || from.After(now)): // a time that has passed, with older machines
+	case !to.After(now) && machinesAreOlder:
 		return Replace, time.Time{}
 	}
 	return None, time.Time{}

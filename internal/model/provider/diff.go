@@ -12,8 +12,8 @@ import (
 type difference struct {
 	path     path
 	from, to any
-	// onlyEmptiness is true if the field goes between absent and empty, and is not nullable.
-	onlyEmptiness bool
+	// absentVersusEmpty is true if the field goes between absent and empty, and is not nullable.
+	absentVersusEmpty bool
 }
 
 // diff lists the differences below a path, in path order. Lists of different lengths count as one difference.
@@ -39,7 +39,7 @@ func (k *Kind) diff(at path, from, to any) []difference {
 		}
 		return out
 	}
-	return []difference{{path: at, from: from, to: to, onlyEmptiness: isZero(from) && isZero(to)}}
+	return []difference{{path: at, from: from, to: to, absentVersusEmpty: isZero(from) && isZero(to)}}
 }
 
 // bothAs converts both values to T. It succeeds if each is a T or absent.
@@ -56,7 +56,7 @@ func (k *Kind) Equivalent(a, b Object) bool {
 		return reflect.DeepEqual(from, to)
 	}
 	// Conversion drops empty values, so a manifest of the new API version may drop them too.
-	return !slices.ContainsFunc(k.diff(nil, from, to), func(d difference) bool { return !d.onlyEmptiness || d.to != nil })
+	return !slices.ContainsFunc(k.diff(nil, from, to), func(d difference) bool { return !d.absentVersusEmpty || d.to != nil })
 }
 
 // SameTemplate reports whether two templates of any provider give the same machines.

@@ -1,6 +1,7 @@
 package provider
 
 import (
+	"iter"
 	"regexp"
 	"strconv"
 	"strings"
@@ -15,49 +16,64 @@ func OtherImageVersion(kind string, read func(path ...string) any, wanted versio
 	if wanted.Major() != 1 {
 		return "", ""
 	}
-	root := SpecOf(kind) + "."
-	minorMatches, patchDiffers := false, false
-	for _, f := range builtinCatalog().imageNames[kind] {
-		nameField, itemField, _ := strings.Cut(root+f, ".*")
-		for _, name := range stringsIn(read(splitField(nameField)...), itemField) {
-			for _, v := range versionsIn(name, wanted.Minor()) {
-				switch {
-				case v.minor != wanted.Minor(): // keep the first, unless a name has the minor with another patch
-					if imageVersion == "" {
-						field = nameField
-						imageVersion = v.String()
-					}
-				case v.patch == wanted.Patch():
-					return "", ""
-				case v.patch == noPatch:
-					minorMatches = true
-				default:
-					field = nameField
-					imageVersion = v.String()
-					patchDiffers = true
-				}
+
+	var otherMinor, otherPatch []versionInField
+	minorMatches := false
+	for nameField, name := range imageNamesOf(kind, read) {
+		for _, v := range versionsIn(name, wanted.Minor()) {
+			switch {
+			case v.minor != wanted.Minor():
+				otherMinor = append(otherMinor, versionInField{field: nameField, version: v})
+			case v.patch == wanted.Patch():
+				return "", ""
+			case v.patch == noPatch:
+				minorMatches = true
+			default:
+				otherPatch = append(otherPatch, versionInField{field: nameField, version: v})
 			}
 		}
 	}
+
 	// A matching minor is not enough if a patch differs, as in kube-v1.33/kube-v1.33.4.qcow2.
-	if minorMatches && !patchDiffers {
+	if len(otherPatch) > 0 {
+		last := otherPatch[len(otherPatch)-1]
+		return last.field, last.version.String()
+	}
+	if minorMatches || len(otherMinor) == 0 {
 		return "", ""
 	}
-	return field, imageVersion
+	return otherMinor[0].field, otherMinor[0].version.String()
+}
+
+type versionInField struct {
+	field   string
+	version namedVersion
 }
 
 // ImageNameHas reports whether the name of an object's image has a lower-case word, in any case.
 // read returns a part of the object.
 func ImageNameHas(kind string, read func(path ...string) any, word string) bool {
-	for _, f := range builtinCatalog().imageNames[kind] {
-		nameField, itemField, _ := strings.Cut(SpecOf(kind)+"."+f, ".*")
-		for _, name := range stringsIn(read(splitField(nameField)...), itemField) {
-			if strings.Contains(urlNoise.ReplaceAllString(strings.ToLower(name), ""), word) {
-				return true
-			}
+	for _, name := range imageNamesOf(kind, read) {
+		if strings.Contains(urlNoise.ReplaceAllString(strings.ToLower(name), ""), word) {
+			return true
 		}
 	}
 	return false
+}
+
+// imageNamesOf yields each field that names an object's image, with that name. In the provider's
+// description of such a field, ".*" stands for the items of a list.
+func imageNamesOf(kind string, read Reader) iter.Seq2[string, string] {
+	return func(yield func(field, name string) bool) {
+		for _, described := range builtinCatalog().imageNames[kind] {
+			nameField, itemField, _ := strings.Cut(SpecOf(kind)+"."+described, ".*")
+			for _, name := range stringsIn(read(splitField(nameField)...), itemField) {
+				if !yield(nameField, name) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // stringsIn returns v if it is a string. For a list, it returns the string at itemField of each item.
@@ -122,8 +138,8 @@ func versionsIn(name string, poolMinor int) []namedVersion {
 
 		v := namedVersion{patch: noPatch}
 		v.minor, _ = strconv.Atoi(minor)
-		if n, err := strconv.Atoi(patch); err == nil && group(4) == separator && n < 100 && strconv.Itoa(n) == patch { // not a date or a build number
-			v.patch = n
+		if patchSeparator := group(4); patchSeparator == separator {
+			v.patch = parsePatchNumber(patch)
 		}
 
 		switch {
@@ -139,6 +155,15 @@ func versionsIn(name string, poolMinor int) []namedVersion {
 		return afterPrefix
 	}
 	return others
+}
+
+// parsePatchNumber returns noPatch for digits that look like a date or a build number.
+func parsePatchNumber(digits string) int {
+	n, err := strconv.Atoi(digits)
+	if err != nil || n >= 100 || strconv.Itoa(n) != digits {
+		return noPatch
+	}
+	return n
 }
 
 // endsInsideWord reports whether a number after the text would be part of a longer word or number.

@@ -41,14 +41,11 @@ func (k *Kind) specAtCreation(controlPlane Object, m Machine) (spec Object, comp
 		return nil, false
 	}
 
-	version := stringAt(m.Machine, "spec.version")
-	if _, suffix, found := strings.Cut(stringAt(spec, "version"), "+"); found && k.VersionSuffix != "" && !strings.Contains(version, "+") {
-		version += "+" + suffix // the Machine's version lacks the provider's suffix, such as +k0s.0
-	}
-	if stringAt(spec, "version") != "" {
-		spec["version"] = version
+	if current := stringAt(spec, "version"); current != "" {
+		spec["version"] = k.machineVersion(m, current)
 	}
 
+	// The infrastructure machine records the template that it was cloned from.
 	name, hasName := annotation(m.Infra, wellknown.ClonedFromNameAnnotation)
 	groupKind, hasKind := annotation(m.Infra, "cluster.x-k8s.io/cloned-from-groupkind")
 	if hasName && hasKind && valueAt(k.normalize(State{Object: controlPlane}), templateRefField) != nil {
@@ -65,6 +62,17 @@ func (k *Kind) specAtCreation(controlPlane Object, m Machine) (spec Object, comp
 		complete = r.restore(spec, m) && complete
 	}
 	return spec, complete
+}
+
+// machineVersion returns a Machine's version as its control plane writes it. The Machine may lack the
+// provider's suffix, such as +k0s.0.
+func (k *Kind) machineVersion(m Machine, controlPlaneVersion string) string {
+	version := stringAt(m.Machine, "spec.version")
+	_, suffix, hasSuffix := strings.Cut(controlPlaneVersion, "+")
+	if hasSuffix && k.VersionSuffix != "" && !strings.Contains(version, "+") {
+		return version + "+" + suffix
+	}
+	return version
 }
 
 // restore writes into spec the bootstrap configuration that a Machine was created with: from an

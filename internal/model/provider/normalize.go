@@ -45,8 +45,7 @@ func (k *Kind) predates(o Object) bool {
 	return o != nil && k.since != "" && apiversion.CompareKubeAwareVersionStrings(apiVersion(o), k.since) < 0
 }
 
-// normalize returns the fields of a state in the form that the controller compares: it renames moved
-// fields, inherits values from the cluster, fills in defaults, and unifies spellings.
+// normalize returns a copy of a state's spec in the form that the controller compares.
 func (k *Kind) normalize(s State) Object {
 	spec, ok := clone(valueAt(s.Object, k.root())).(Object)
 	if !ok {
@@ -55,16 +54,28 @@ func (k *Kind) normalize(s State) Object {
 	setField(spec, "MachinePool", s.MachinePool["spec"]) // so that a description can name fields of the related objects
 	setField(spec, "BootstrapConfig", s.BootstrapConfig["spec"])
 
+	k.renameMovedFields(spec, s.Object)
+	k.inheritFromCluster(spec, s.Cluster)
+	k.fillDefaults(spec)
+	k.unifyFormats(spec)
+	return spec
+}
+
+func (k *Kind) renameMovedFields(spec, original Object) {
 	for _, layer := range k.ownAndContract() {
 		for _, m := range layer.Moved {
-			m.apply(spec, apiVersion(s.Object))
+			m.apply(spec, apiVersion(original))
 		}
 	}
+}
 
+func (k *Kind) inheritFromCluster(spec, cluster Object) {
 	for field, clusterField := range k.Inherits {
-		updateField(spec, splitField(field), func(current any) any { return inherit(current, clone(valueAt(s.Cluster, "spec."+clusterField))) })
+		updateField(spec, splitField(field), func(current any) any { return inherit(current, clone(valueAt(cluster, "spec."+clusterField))) })
 	}
+}
 
+func (k *Kind) fillDefaults(spec Object) {
 	for _, field := range slices.Sorted(maps.Keys(k.Defaults)) {
 		updateField(spec, splitField(field), func(current any) any {
 			if current == nil || current == "" && !slices.Contains(k.Nullable, field) { // in a Nullable field, "" is a value
@@ -73,7 +84,9 @@ func (k *Kind) normalize(s State) Object {
 			return current
 		})
 	}
+}
 
+func (k *Kind) unifyFormats(spec Object) {
 	for _, layer := range k.ownAndContract() {
 		for field, format := range layer.Formats {
 			updateField(spec, splitField(field), normalizers[format])
@@ -82,7 +95,6 @@ func (k *Kind) normalize(s State) Object {
 	if version := stringAt(spec, "version"); version != "" && !strings.Contains(version, "+") {
 		spec["version"] = version + k.VersionSuffix
 	}
-	return spec
 }
 
 // apply moves the field in a spec of the given API version. An empty version matches every move.

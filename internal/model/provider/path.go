@@ -64,21 +64,17 @@ func stringAt(v any, field string) string {
 
 // updateField replaces each value at a field path with the result of change. Nil means absent, as the
 // argument and as the result. Parents are created as needed, unless their name ends in "?".
+// It edits v in place and returns it, or returns a new map if v was absent.
 func updateField(v any, field []string, change func(any) any) any {
 	if len(field) == 0 {
 		return change(v)
 	}
-	parent, isMap := v.(Object)
 	if field[0] == "*" {
-		items, _ := v.([]any)
-		for i := range items {
-			items[i] = updateField(items[i], field[1:], change)
-		}
-		for key := range parent {
-			parent[key] = updateField(parent[key], field[1:], change)
-		}
+		updateChildren(v, field[1:], change)
 		return v
 	}
+
+	parent, isMap := v.(Object)
 	name, optional := strings.CutSuffix(field[0], "?")
 	if v != nil && !isMap || optional && parent[name] == nil {
 		return v
@@ -92,6 +88,18 @@ func updateField(v any, field []string, change func(any) any) any {
 		parent[name] = child
 	}
 	return v
+}
+
+// updateChildren calls updateField for each item of a list, or each value of a map.
+func updateChildren(v any, field []string, change func(any) any) {
+	items, _ := v.([]any)
+	for i := range items {
+		items[i] = updateField(items[i], field, change)
+	}
+	parent, _ := v.(Object)
+	for key := range parent {
+		parent[key] = updateField(parent[key], field, change)
+	}
 }
 
 func setField(o Object, field string, value any) {
