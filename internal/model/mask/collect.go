@@ -40,6 +40,13 @@ type variableUse struct {
 	inSecretField, inOrdinaryField bool
 }
 
+func (u variableUse) union(other variableUse) variableUse {
+	return variableUse{
+		inSecretField:   u.inSecretField || other.inSecretField,
+		inOrdinaryField: u.inOrdinaryField || other.inOrdinaryField,
+	}
+}
+
 func (c *collector) collectDocument(root model.Value) {
 	kind := root.Find("kind").Text()
 	c.secrets.addObjectNames(root.Find("metadata", "name").Text(), root.Find("metadata", "namespace").Text())
@@ -165,28 +172,40 @@ func (c *collector) readPatches(patches model.Value) {
 	}
 }
 
-// readPatch records whether a JSON patch puts its variables into a secret field, going by its path and
-// by the field names in its template.
+// readPatch records whether a JSON patch puts its variables into a secret field or an ordinary one.
 func (c *collector) readPatch(op model.Value) {
-	template := op.Find("valueFrom", "template").Text()
+	isSecret := patchesSecretField(op)
+	use := variableUse{inSecretField: isSecret, inOrdinaryField: !isSecret}
+	for _, variable := range variablesOfPatch(op) {
+		withoutIndex, _, _ := strings.Cut(variable, "[")
+		c.variableUses[withoutIndex] = c.variableUses[withoutIndex].union(use)
+	}
+}
+
+// patchesSecretField reports whether a JSON patch sets a script or a credential, going by its path and
+// by the field names in its template.
+func patchesSecretField(op model.Value) bool {
 	target := fieldRole{}.withName(op.Find("path").Text())
-	isSecretTarget := target.inScript || target.holdsCredential()
-	for _, name := range templateName.FindAllString(templateAction.ReplaceAllString(template, " "), -1) {
-		isSecretTarget = isSecretTarget || roleOf(name).inScript || roleOf(name).holdsCredential()
+	if target.inScript || target.holdsCredential() {
+		return true
 	}
 
+	literalText := templateAction.ReplaceAllString(op.Find("valueFrom", "template").Text(), " ")
+	return slices.ContainsFunc(templateName.FindAllString(literalText, -1), func(name string) bool {
+		return roleOf(name).inScript || roleOf(name).holdsCredential()
+	})
+}
+
+// variablesOfPatch returns the paths of the variables that a JSON patch reads, directly or in its template.
+func variablesOfPatch(op model.Value) []string {
+	template := op.Find("valueFrom", "template").Text()
 	variables := []string{op.Find("valueFrom", "variable").Text()}
 	for _, action := range templateAction.FindAllString(template, -1) {
 		for _, match := range templateVariable.FindAllStringSubmatch(action, -1) {
-			variables = append(variables, match[1]+match[2])
+			variables = append(variables, match[1]+match[2]) // .name, or index . "name"
 		}
 	}
-
-	for _, variable := range variables {
-		variable, _, _ = strings.Cut(variable, "[")
-		use := c.variableUses[variable]
-		c.variableUses[variable] = variableUse{inSecretField: use.inSecretField || isSecretTarget, inOrdinaryField: use.inOrdinaryField || !isSecretTarget}
-	}
+	return variables
 }
 
 func (c *collector) collectTopology(topology model.Value) {
@@ -218,8 +237,7 @@ func (c *collector) collectDefaults(path string, schema model.Value) {
 // collectVariable adds the parts of a variable that a patch puts into a script or credential. One that
 // also sets an ordinary field, as an instance type may, stays visible unless it looks generated.
 func (c *collector) collectVariable(path string, v model.Value, use variableUse) {
-	direct := c.variableUses[path]
-	use = variableUse{inSecretField: use.inSecretField || direct.inSecretField, inOrdinaryField: use.inOrdinaryField || direct.inOrdinaryField}
+	use = use.union(c.variableUses[path]) // a patch that uses an object uses all its fields
 	for key, field := range v.Fields() {
 		c.collectVariable(path+"."+key, field, use)
 	}

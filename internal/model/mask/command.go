@@ -8,21 +8,21 @@ import (
 // Providers that provision over SSH or through a VM extension quote the command that failed, and others
 // quote their requests. This file finds the credentials there that no name identifies.
 
-// argument is one word of a command line. Its quotes may be escaped or cut off.
-const argument = `(\\+"(?:[^"\\]|\\+[^"\\])*|"[^"\n]*|'[^'\n]*|(?:[;|&]*[^\s"'\\;|&])+)`
+// capturedArgument is one word of a command line. Its quotes may be escaped or cut off.
+const capturedArgument = `(\\+"(?:[^"\\]|\\+[^"\\])*|"[^"\n]*|'[^'\n]*|(?:[;|&]*[^\s"'\\;|&])+)`
 
-// anyArgument is an argument to skip, with its closing quote.
-const anyArgument = `(?:"[^"\n]*"|'[^'\n]*'|[^\s;|&]+?)`
+// skippedArgument is an argument to skip, with its closing quote.
+const skippedArgument = `(?:"[^"\n]*"|'[^'\n]*'|[^\s;|&]+?)`
 
 // wordGap separates two words. Python and JSON print a command as a list of quoted ones.
 const wordGap = `(?:\\*["'],\s*\\*["']|\s+)`
 
-// inCommand is a character of a command. A separator of the shell ends it, unless it is inside a word,
+// commandCharacter is a character of a command. A separator of the shell ends it, unless it is inside a word,
 // is an escaped line end, or begins a parameter of a header such as "; charset=".
-const inCommand = `(?:\\\n|; [\w-]+=|[^\n;|&]|[;|&][^\s;|&])`
+const commandCharacter = `(?:\\\n|; [\w-]+=|[^\n;|&]|[;|&][^\s;|&])`
 
-// sameCommand is the text between a program and one of its options.
-const sameCommand = wordGap + `(?:` + inCommand + `*?` + wordGap + `)?`
+// otherArguments is the text between a program and one of its options.
+const otherArguments = wordGap + `(?:` + commandCharacter + `*?` + wordGap + `)?`
 
 // readsCredential is a word of a command or a file that gets a credential as its input.
 const readsCredential = `(?:passw|passphrase|token|secret|\blogin\b|\bkinit\b|\bcryptsetup\b|\brealm join\b|\bsudo -S\b)`
@@ -42,12 +42,12 @@ type credentialPattern struct {
 
 // optionPattern matches the argument of a short option, for the programs that begin with these names.
 func optionPattern(letters string, programs ...string) credentialPattern {
-	pattern := `\b(?i:` + strings.Join(programs, "|") + `)\w*` + sameCommand + `-[` + letters + `]` + wordGap + `?` + argument
-	return credentialPattern{programs, regexp.MustCompile(pattern), wholeArgument}
+	pattern := `\b(?i:` + strings.Join(programs, "|") + `)\w*` + otherArguments + `-[` + letters + `]` + wordGap + `?` + capturedArgument
+	return newPattern(pattern, wholeArgument, programs...)
 }
 
 func newPattern(pattern string, secret func(string) span, hints ...string) credentialPattern {
-	return credentialPattern{hints, regexp.MustCompile(pattern), secret}
+	return credentialPattern{hints: hints, pattern: regexp.MustCompile(pattern), locateSecret: secret}
 }
 
 // passwordOptions are the hints of -p and -w, before a space or an escaped quote.
@@ -70,22 +70,22 @@ var hostedWebhook = newPattern(`://[^\s/]+/hooks/([a-z0-9]{26}|[A-Za-z0-9]{17,24
 
 var credentialPatterns = []credentialPattern{
 	// For any program, -p or -w next to a user option is the password.
-	newPattern(wordGap+`(?:-[uUD]|--user(?:name)?)(?:=|`+wordGap+`)`+anyArgument+wordGap+`-[pPw]`+wordGap+argument, argumentUnlessPortOrPath, passwordOptions...),
-	newPattern(wordGap+`-[pPw]`+wordGap+argument+`\\*["']?`+wordGap+`(?:-[uU]|--user(?:name)?)\b`, argumentUnlessPortOrPath, passwordOptions...),
-	newPattern(`(?:^|`+wordGap+`)-[uU]`+wordGap+argument, passwordAfterUser, " -u ", ` -u\`),
+	newPattern(wordGap+`(?:-[uUD]|--user(?:name)?)(?:=|`+wordGap+`)`+skippedArgument+wordGap+`-[pPw]`+wordGap+capturedArgument, argumentUnlessPortOrPath, passwordOptions...),
+	newPattern(wordGap+`-[pPw]`+wordGap+capturedArgument+`\\*["']?`+wordGap+`(?:-[uU]|--user(?:name)?)\b`, argumentUnlessPortOrPath, passwordOptions...),
+	newPattern(`(?:^|`+wordGap+`)-[uU]`+wordGap+capturedArgument, passwordAfterUser, " -u ", ` -u\`),
 	// A word that ends in a colon shows a sentence: "login failed: ssh -p 22".
-	newPattern(`\blogin`+wordGap+`(?:[^\s;|&]*[^\s;|&:]`+wordGap+`)*?-p(?:=|`+wordGap+`)?`+argument, wholeArgument, "login"),
+	newPattern(`\blogin`+wordGap+`(?:[^\s;|&]*[^\s;|&:]`+wordGap+`)*?-p(?:=|`+wordGap+`)?`+capturedArgument, wholeArgument, "login"),
 
 	// Standard input.
-	newPattern(`\b(?:echo(?: -\w+)?|printf(?: ["']?%s(?:\\+n)?["']?)?) `+argument+`\\*["']? ?(?:\||>>?) ?`+inCommand+`*?`+readsCredential, wholeArgument, "echo", "printf"),
-	newPattern(readsCredential+inCommand+`*?<<< ?`+argument, wholeArgument, "<<<"),
+	newPattern(`\b(?:echo(?: -\w+)?|printf(?: ["']?%s(?:\\+n)?["']?)?) `+capturedArgument+`\\*["']? ?(?:\||>>?) ?`+commandCharacter+`*?`+readsCredential, wholeArgument, "echo", "printf"),
+	newPattern(readsCredential+commandCharacter+`*?<<< ?`+capturedArgument, wholeArgument, "<<<"),
 
 	// Programs with a syntax of their own.
-	newPattern(`\b(?:curl|etcdctl)`+sameCommand+`(?:-[a-zA-Z]*[uU]`+wordGap+`?|--user(?:=|`+wordGap+`))`+argument, passwordOrToken, "curl", "etcdctl"),
-	newPattern(`\bsshpass`+wordGap+`-p`+wordGap+`?`+argument, wholeArgument, "sshpass"),
-	newPattern(`\brhc`+wordGap+`connect`+sameCommand+`-[ap]`+wordGap+argument, wholeArgument, "rhc"),
-	newPattern(`\bmysql\w*`+sameCommand+`-p`+argument, wholeArgument, "mysql"),
-	newPattern(`\b(?:net ads|smbclient)`+sameCommand+`-U`+wordGap+`?[^\s%]+%`+argument, wholeArgument, "net ads", "smbclient"),
+	newPattern(`\b(?:curl|etcdctl)`+otherArguments+`(?:-[a-zA-Z]*[uU]`+wordGap+`?|--user(?:=|`+wordGap+`))`+capturedArgument, passwordOrToken, "curl", "etcdctl"),
+	newPattern(`\bsshpass`+wordGap+`-p`+wordGap+`?`+capturedArgument, wholeArgument, "sshpass"),
+	newPattern(`\brhc`+wordGap+`connect`+otherArguments+`-[ap]`+wordGap+capturedArgument, wholeArgument, "rhc"),
+	newPattern(`\bmysql\w*`+otherArguments+`-p`+capturedArgument, wholeArgument, "mysql"),
+	newPattern(`\b(?:net ads|smbclient)`+otherArguments+`-U`+wordGap+`?[^\s%]+%`+capturedArgument, wholeArgument, "net ads", "smbclient"),
 	optionPattern("P", "ipmitool", "sqlcmd", "unzip"),
 	optionPattern("p", "useradd", "usermod"),
 	optionPattern("t", "k3s agent", "k3s server", "rke2 agent", "rke2 server"),
@@ -93,16 +93,16 @@ var credentialPatterns = []credentialPattern{
 	optionPattern("w", "ldap", "ipa-client-install"),
 	optionPattern("r", "suseconnect"),
 	optionPattern("cAX", "snmpget", "snmpwalk"),
-	newPattern(`\b(?:vault (?:login|operator unseal)|(?:pro|ua) attach)(?: -\S+)* `+argument, argumentUnlessPlainWord, "vault", "attach"),
-	newPattern(`\b(?:htpasswd -[^\Wn]*b[^\Wn]* [^\s;|&-][^\s;|&]*|htpasswd -\w*b\w*(?: \S*/\S*)?|wpa_passphrase|user set password) `+anyArgument+` `+argument, wholeArgument, "pass"),
+	newPattern(`\b(?:vault (?:login|operator unseal)|(?:pro|ua) attach)(?: -\S+)* `+capturedArgument, argumentUnlessPlainWord, "vault", "attach"),
+	newPattern(`\b(?:htpasswd -[^\Wn]*b[^\Wn]* [^\s;|&-][^\s;|&]*|htpasswd -\w*b\w*(?: \S*/\S*)?|wpa_passphrase|user set password) `+skippedArgument+` `+capturedArgument, wholeArgument, "pass"),
 	newPattern(`(?i)\b(?:identified by|ConvertTo-SecureString(?: -String)?) (\\*["'][^"'\\\n]*)`, wholeArgument, "identified by", "securestring"),
-	newPattern(`\bopenssl`+wordGap+opensslCipher+sameCommand+`--?[kK](?:=|`+wordGap+`)`+argument, wholeArgument, "openssl"),
-	newPattern(`\bopenssl`+sameCommand+`-(?:hmac|srppass)`+wordGap+argument, wholeArgument, "openssl"),
-	newPattern(`-(?:mac|kdf|pkey)opt`+wordGap+`["']?(?:hex)?(?:key|pass|secret):`+argument, wholeArgument, "-macopt", "-kdfopt", "-pkeyopt"),
-	newPattern(`\bopenssl`+wordGap+`passwd(?:`+wordGap+`(?:-salt`+wordGap+anyArgument+`|-(?:[156]|apr1|aixmd5|crypt)))+`+wordGap+argument, argumentUnlessOption, "openssl"),
+	newPattern(`\bopenssl`+wordGap+opensslCipher+otherArguments+`--?[kK](?:=|`+wordGap+`)`+capturedArgument, wholeArgument, "openssl"),
+	newPattern(`\bopenssl`+otherArguments+`-(?:hmac|srppass)`+wordGap+capturedArgument, wholeArgument, "openssl"),
+	newPattern(`-(?:mac|kdf|pkey)opt`+wordGap+`["']?(?:hex)?(?:key|pass|secret):`+capturedArgument, wholeArgument, "-macopt", "-kdfopt", "-pkeyopt"),
+	newPattern(`\bopenssl`+wordGap+`passwd(?:`+wordGap+`(?:-salt`+wordGap+skippedArgument+`|-(?:[156]|apr1|aixmd5|crypt)))+`+wordGap+capturedArgument, argumentUnlessOption, "openssl"),
 
 	// Files: .netrc, and the list of cloud-init's chpasswd.
-	newPattern(`\bmachine \S+\s+login \S+\s+password `+argument, wholeArgument, "login"),
+	newPattern(`\bmachine \S+\s+login \S+\s+password `+capturedArgument, wholeArgument, "login"),
 	newPattern(`\bchpasswd:(?:\s|\\+n|expire: \w+)+list: ?[|>]?-?((?:(?:\s|\\+n)+(?:- )?[\w.-]+:[^\s\\][^\n\\]*)+)`, afterColon, "chpasswd"),
 
 	// user:password@host, without a scheme.

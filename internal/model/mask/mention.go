@@ -7,9 +7,11 @@ import (
 
 // mention is a name such as "password" in free text, with the value that follows it.
 type mention struct {
-	text, name string
-	class      nameClass
-	syntax     joinSyntax
+	// text is the whole message, into which value points.
+	text   string
+	name   string
+	class  nameClass
+	syntax joinSyntax
 	// value is without its quotes.
 	value  span
 	quoted bool
@@ -66,7 +68,8 @@ func mayBeginWithSeparator(rest string) bool {
 // lookBehind is how many bytes before a name are examined.
 const lookBehind = 64
 
-// mentionAt parses the value after a word, if the word may name a credential.
+// mentionAt parses the value after a word, if the word may name a credential. It tries an assignment, a
+// colon, a flag and a sentence, in that order. isCredential then decides whether to hide the value.
 func mentionAt(text string, word span) (m mention, found bool) {
 	rest := text[word.end:]
 	if !mayBeginWithSeparator(rest) {
@@ -81,14 +84,7 @@ func mentionAt(text string, word span) (m mention, found bool) {
 	}
 	before = strings.ReplaceAll(before, `\n`, "\n")
 
-	m.class = classOf(m.name)
-	if singular, isPlural := strings.CutSuffix(m.name, "s"); isPlural && m.class == ordinaryName {
-		// In prose a plural seldom precedes a credential, but a refused list or map holds several.
-		if classOf(singular) != ordinaryName && fieldErrorSeparator.MatchString(rest) {
-			m.class = classOf(singular)
-		}
-	}
-
+	m.class = classInText(m.name, rest)
 	isUserInProse := m.class == userName && !m.isFlag() && !isEnvironmentName(m.name)
 	if m.class == ordinaryName || isUserInProse {
 		return m, false
@@ -116,11 +112,27 @@ func mentionAt(text string, word span) (m mention, found bool) {
 	return m, separator != ""
 }
 
+// classInText classifies a name that rest follows. In prose a plural seldom precedes a credential, so
+// it counts only where the API server quotes a list or map that it refuses.
+func classInText(name, rest string) nameClass {
+	class := classOf(name)
+	singular, isPlural := strings.CutSuffix(name, "s")
+	if !isPlural || class != ordinaryName {
+		return class
+	}
+	if ofSingular := classOf(singular); ofSingular != ordinaryName && fieldErrorSeparator.MatchString(rest) {
+		return ofSingular
+	}
+	return ordinaryName
+}
+
+func (m mention) valueText() string { return m.text[m.value.start:m.value.end] }
+
 func (m mention) isFlag() bool { return strings.HasPrefix(m.name, "-") }
 
 // isArgument reports whether what follows a flag belongs to it.
 func (m mention) isArgument() bool {
-	word := m.text[m.value.start:m.value.end]
+	word := m.valueText()
 	if switchPrefix.MatchString(m.name) || flagWithoutValue.MatchString(word) {
 		return false
 	}
@@ -162,7 +174,7 @@ func (m *mention) readValue(syntax joinSyntax, at int) {
 // a Go field) or only a label in a sentence.
 func (m *mention) readAfterColon(before, separator string, at int) {
 	m.readValue(joinedByColon, at)
-	word := m.text[m.value.start:m.value.end]
+	word := m.valueText()
 	switch {
 	case m.quoted, strings.HasSuffix(separator, ":"): // token: "x", or Token:x as Go prints a struct
 		m.syntax = joinedByAssignment

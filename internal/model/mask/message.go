@@ -135,7 +135,7 @@ func (m mention) passwordOfUser() (password span, found bool) {
 		return span{}, false
 	}
 
-	value := m.text[m.value.start:m.value.end]
+	value := m.valueText()
 	user := userBeforeColon.FindString(value)
 	if user == "" || userWithColons.MatchString(value) {
 		return span{}, false
@@ -164,7 +164,7 @@ var (
 // the syntax are, the less the value's appearance matters. So `password=x` is one, but `failed to get
 // token: context canceled` and `secret "pull-secret" not found` are not.
 func (m mention) isCredential() bool {
-	value := m.text[m.value.start:m.value.end]
+	value := m.valueText()
 	word := strings.TrimRight(value, ".)")
 	switch {
 	case word == "", strings.TrimSuffix(word, ":") == Redacted, isVariable(word):

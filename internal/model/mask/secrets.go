@@ -110,7 +110,7 @@ func (s *Secrets) Contains(value string) bool {
 // IsOneOf reports whether the whole value is a secret, even a plain word, and not part of an object's name.
 func IsOneOf(s *Secrets, value string) bool { return s.values[value] && !s.isPartOfObjectName(value) }
 
-// shownValues matches the ways in which a message shows values.
+// shownValues matches the ways in which a message shows values: OLD -> NEW, set to VALUE, and "VALUE".
 var shownValues = regexp.MustCompile(`([^\s"(]+) -> ([^\s",;)]+)|set to ([^\s",;)]+)|"([^"\s]+)"`)
 
 // Redact replaces the secrets in a message.
@@ -118,21 +118,26 @@ func (s *Secrets) Redact(text string) string {
 	if _, length := s.find(text, func(string) bool { return true }); length == 0 {
 		return text
 	}
+	return s.redactUnambiguous(shownValues.ReplaceAllStringFunc(text, s.redactShownValue))
+}
 
-	// First hide the secrets that are shown as values, and then the unambiguous ones anywhere.
-	text = shownValues.ReplaceAllStringFunc(text, func(match string) string {
-		m := shownValues.FindStringSubmatch(match)
-		switch {
-		case s.Hides(m[1]) || s.Hides(m[2]): // OLD -> NEW; either may be a password
-			return Redacted + " -> " + Redacted
-		case s.Hides(m[3]): // set to VALUE
-			return "set to " + Redacted
-		case s.Hides(m[4]) && !s.isPartOfObjectName(m[4]): // "VALUE"
-			return `"` + Redacted + `"`
-		}
-		return match
-	})
+// redactShownValue hides the secret in a match of shownValues, even if it is a plain word.
+func (s *Secrets) redactShownValue(match string) string {
+	groups := shownValues.FindStringSubmatch(match)
+	oldValue, newValue, setTo, quoted := groups[1], groups[2], groups[3], groups[4]
+	switch {
+	case s.Hides(oldValue) || s.Hides(newValue): // if one is a password, the other may be too
+		return Redacted + " -> " + Redacted
+	case s.Hides(setTo):
+		return "set to " + Redacted
+	case s.Hides(quoted) && !s.isPartOfObjectName(quoted):
+		return `"` + Redacted + `"`
+	}
+	return match
+}
 
+// redactUnambiguous hides the secrets that cannot be ordinary text, wherever they are.
+func (s *Secrets) redactUnambiguous(text string) string {
 	var out strings.Builder
 	for {
 		start, length := s.find(text, s.cannotBeOrdinaryText)
