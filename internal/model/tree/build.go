@@ -109,9 +109,12 @@ func (t *Tree) copyTextWithout(cuts []cut, buffer []byte) {
 	from, nextNode := 0, 0
 	// A final empty cut copies the rest of the text.
 	for _, c := range append(cuts, cut{from: len(data), to: len(data)}) {
+		// The text up to this cut moves left by all earlier cuts, and so do the jumps and nodes in it.
 		removedBytes := uint32(from - len(buffer))
 		for ; len(earlierJumps) > 0 && int(earlierJumps[0].at) <= c.from; earlierJumps = earlierJumps[1:] {
-			jumps = append(jumps, jump{earlierJumps[0].at - removedBytes, earlierJumps[0].lines, earlierJumps[0].columns})
+			moved := earlierJumps[0]
+			moved.at -= removedBytes
+			jumps = append(jumps, moved)
 		}
 		for ; nextNode < len(t.nodes) && int(t.nodes[nextNode].at) <= c.from; nextNode++ {
 			t.nodes[nextNode].at -= removedBytes
@@ -128,17 +131,19 @@ func (t *Tree) copyTextWithout(cuts []cut, buffer []byte) {
 
 // newJump returns the correction of line and column for the nodes after a cut.
 func newJump(data string, c cut, at int) jump {
-	part := data[c.from:c.to]
-	last := strings.LastIndexByte(part, '\n')
-	if last < 0 && c.ignoresColumns {
+	removed := data[c.from:c.to]
+	lastNewline := strings.LastIndexByte(removed, '\n')
+	if lastNewline < 0 && c.ignoresColumns {
 		return jump{}
 	}
-	if last < 0 {
-		return jump{at: uint32(at), columns: int32(utf8.RuneCountInString(part))}
+	if lastNewline < 0 {
+		return jump{at: uint32(at), columns: int32(utf8.RuneCountInString(removed))}
 	}
+
+	// The cut joins two lines, so the start of the first takes the place of the start of the last.
 	before := data[strings.LastIndexByte(data[:c.from], '\n')+1 : c.from]
 	return jump{
-		at: uint32(at), lines: uint32(strings.Count(part, "\n")),
-		columns: int32(utf8.RuneCountInString(part[last+1:]) - utf8.RuneCountInString(before)),
+		at: uint32(at), lines: uint32(strings.Count(removed, "\n")),
+		columns: int32(utf8.RuneCountInString(removed[lastNewline+1:]) - utf8.RuneCountInString(before)),
 	}
 }

@@ -9,16 +9,22 @@ func (s *Scanner) endOfBlock(keyEnd, keyColumn int) (to int, ok bool) {
 	if keyEnd >= len(s.data) || s.data[keyEnd] != '\n' {
 		return 0, false
 	}
-	for to, ok = keyEnd+1, true; ok; {
-		lineStart, contentStart := to, s.skipSpaces(to)
+
+	firstLine := keyEnd + 1
+	for lineStart := firstLine; ; lineStart = to {
+		contentStart := s.skipSpaces(lineStart)
 		if s.isOutsideBlock(lineStart, contentStart, keyColumn) {
-			break
+			return lineStart, lineStart > firstLine
 		}
-		if to, ok = s.skipBalancedLine(contentStart); ok && string(s.data[contentStart:to]) == fieldsV1Key+"\n" {
+
+		to, ok = s.skipBalancedLine(contentStart)
+		if ok && string(s.data[contentStart:to]) == fieldsV1Key+"\n" {
 			to, ok = s.endOfFieldsV1(to-1, contentStart-lineStart)
 		}
+		if !ok {
+			return to, false
+		}
 	}
-	return to, ok && to > keyEnd+1
 }
 
 const fieldsV1Key = "fieldsV1:"
@@ -42,8 +48,15 @@ func (s *Scanner) endOfFieldsV1(keyEnd, keyColumn int) (to int, ok bool) {
 
 // isOutsideBlock reports whether a line no longer belongs to the key at keyColumn.
 func (s *Scanner) isOutsideBlock(lineStart, contentStart, keyColumn int) bool {
-	isListItemOfKey := contentStart < len(s.data) && contentStart-lineStart == keyColumn && s.isDash(contentStart)
-	return contentStart == len(s.data) || contentStart-lineStart <= keyColumn && s.data[contentStart] != '\n' && !isListItemOfKey
+	if contentStart == len(s.data) {
+		return true
+	}
+	column := contentStart - lineStart
+	if column > keyColumn || s.data[contentStart] == '\n' {
+		return false
+	}
+	isListItemOfKey := column == keyColumn && s.isDash(contentStart)
+	return !isListItemOfKey
 }
 
 // skipBalancedLine returns the start of the next line, and whether every quote and bracket of this line

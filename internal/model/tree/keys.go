@@ -11,12 +11,11 @@ const maxKeyLength = 1000
 // scanKey reads a key and its colon, and returns the offset after them.
 func (s *Scanner) scanKey(start int) (after int, ok bool) {
 	if b := s.data[start]; b == '"' || b == '\'' {
-		end, ok := s.scanQuoted(start)
-		if !ok || end >= len(s.data) || s.data[end] != ':' || !s.isSpaceOrEnd(end+1) || end-start > maxKeyLength {
-			return 0, false
-		}
-		return end + 1, true
+		return s.scanQuotedKey(start)
 	}
+
+	// An unquoted key ends at the first colon before a space or a line end. The merge key "<<",
+	// comments, tabs and non-ASCII characters are left to the YAML parser.
 	if b := s.data[start]; byteClass[b] != ordinaryByte && (b != '-' || s.isSpaceOrEnd(start+1)) {
 		return 0, false
 	}
@@ -36,12 +35,24 @@ func (s *Scanner) scanKey(start int) (after int, ok bool) {
 	return 0, false
 }
 
+func (s *Scanner) scanQuotedKey(start int) (after int, ok bool) {
+	end, ok := s.scanQuoted(start)
+	if !ok || end-start > maxKeyLength {
+		return 0, false
+	}
+	if colonFollows := end < len(s.data) && s.data[end] == ':' && s.isSpaceOrEnd(end+1); !colonFollows {
+		return 0, false
+	}
+	return end + 1, true
+}
+
 // Fresh reports whether the key that was added last is unique in its map. It also returns false if the
 // map has more than maxKeys.
 func (b *Builder) Fresh(mapNode int, data []byte) bool {
 	last := len(b.nodes) - 1
 	text := b.keyText(last, data)
 	n := 0
+	// Node k is a key, and k+1 its value. The next key follows the subtree of that value.
 	for k := mapNode + 1; k < last; k += 1 + int(b.nodes[k+1].size) {
 		n++
 		if n > maxKeys || bytes.Equal(b.keyText(k, data), text) {
@@ -55,7 +66,7 @@ func (b *Builder) keyText(index int, data []byte) []byte {
 	n := &b.nodes[index]
 	from := n.at
 	switch {
-	case n.style&decoded != 0:
+	case n.isDecoded():
 		return []byte(b.decodedTexts[n.length])
 	case n.style&(Single|Double) != 0:
 		from++

@@ -36,7 +36,7 @@ type cursor struct {
 func (c *cursor) position(i int) Place {
 	t, at := c.tree, int(c.tree.nodes[i].at)
 	switch {
-	case t.extra != nil && t.extra.positions != nil: // a tree without source text stores its positions
+	case t.lacksSourceText():
 		return t.extra.positions[at]
 	case t.line == 0: // the text is in no file
 		return Place{}
@@ -45,7 +45,7 @@ func (c *cursor) position(i int) Place {
 	}
 	c.advanceTo(at)
 	p := c.current
-	if t.extra != nil && t.extra.parent != nil { // a shared map counts lines from its place in the document
+	if t.isSharedMap() { // a shared map counts lines from its place in the document
 		p.Line += t.extra.parent.Position(t.extra.nodeInParent).Line - 1
 	}
 	return p
@@ -62,7 +62,7 @@ func (c *cursor) advanceTo(at int) {
 	for ; c.jumpsApplied < len(c.tree.jumps) && int(c.tree.jumps[c.jumpsApplied].at) <= at; c.jumpsApplied++ {
 		j := c.tree.jumps[c.jumpsApplied]
 		c.current.Line += int(j.lines)
-		if int(j.at) >= start {
+		if onSameLine := int(j.at) >= start; onSameLine {
 			c.current.Column += int(j.columns)
 		}
 	}

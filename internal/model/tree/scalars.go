@@ -187,7 +187,7 @@ func (s *Scanner) scanLiteral(start, parentColumn int) bool {
 		if stop == len(s.data) || !isPrintable(line) {
 			return false // A last line without a line break is left to the parser.
 		}
-		s.cuts = append(s.cuts, cut{i, i + min(spaces, indent), true})
+		s.cuts = append(s.cuts, cut{from: i, to: i + min(spaces, indent), ignoresColumns: true})
 		length += len(line) - min(spaces, indent) + 1
 		if len(line) > indent {
 			end = length

@@ -27,7 +27,7 @@ type Options struct {
 type Scanner struct {
 	data    []byte
 	options Options
-	// pos is the offset of the next content, and col is its column, or -1 at the end of the text.
+	// pos is the offset of the next content, and col is its column, or endOfText.
 	pos, col int
 
 	Builder
@@ -41,6 +41,9 @@ type Scanner struct {
 	// withoutCR is the reused buffer for a text whose line ends are CR LF.
 	withoutCR []byte
 }
+
+// endOfText is the column after the last content. It is left of every block, and so ends them all.
+const endOfText = -1
 
 // NewScanner returns a scanner that is tuned for many short texts.
 func NewScanner() *Scanner { return &Scanner{Builder: Builder{arena: new(arena)}} }
@@ -73,7 +76,7 @@ func (s *Scanner) scanRoot(data []byte, o Options, kind Kind) (*Tree, bool) {
 		return nil, false
 	}
 
-	if s.col < 0 || s.isDash(s.pos) != (kind == List) {
+	if s.col == endOfText || s.isDash(s.pos) != (kind == List) {
 		return nil, false
 	}
 
@@ -81,7 +84,7 @@ func (s *Scanner) scanRoot(data []byte, o Options, kind Kind) (*Tree, bool) {
 	if kind == List {
 		at = elsewhere // Only the root map of an object has the managedFields that may be dropped.
 	}
-	if !s.scanBlock(at) || s.col >= 0 {
+	if !s.scanBlock(at) || s.col != endOfText {
 		return nil, false
 	}
 	return s.Tree(data, o.Line, o.Excess), true
@@ -111,9 +114,7 @@ func (s *Scanner) withLFLineEnds(data []byte) (text []byte, ok bool) {
 func (s *Scanner) nextContentLine() bool {
 	for i := s.pos; i < len(s.data); {
 		start := i
-		for i < len(s.data) && s.data[i] == ' ' {
-			i++
-		}
+		i = s.skipSpaces(i)
 		switch {
 		case i == len(s.data): // only spaces were left
 		case s.data[i] == '\n':
@@ -128,7 +129,7 @@ func (s *Scanner) nextContentLine() bool {
 			return byteClass[s.data[i]] != controlByte && s.data[i] != '\t' && (s.col > 0 || !isDocumentMarker(s.data[i:]))
 		}
 	}
-	s.pos, s.col = len(s.data), -1
+	s.pos, s.col = len(s.data), endOfText
 	return true
 }
 
@@ -183,6 +184,7 @@ func (s *Scanner) scanBlock(at location) bool {
 	return ok
 }
 
+// scanMap reads the entries whose keys are at column col. The content after them must be further left.
 func (s *Scanner) scanMap(col int, at location) bool {
 	mapNode := s.Open(Map, s.pos, 0)
 	for s.col == col {
@@ -238,16 +240,15 @@ func locationBelow(at location, key []byte) location {
 	return elsewhere
 }
 
+// scanList reads the items whose dashes are at column col. The next key of the enclosing map may follow
+// in the same column.
 func (s *Scanner) scanList(col int, at location) bool {
 	if at == inMetadata {
 		at = elsewhere // An object's metadata is never a list.
 	}
 	listNode := s.Open(List, s.pos, 0)
 	for s.col == col && s.isDash(s.pos) {
-		i := s.pos + 1
-		for i < len(s.data) && s.data[i] == ' ' {
-			i++
-		}
+		i := s.skipSpaces(s.pos + 1)
 		if !s.isSpaceOrEnd(i) && s.startsCollection(i) {
 			s.col += i - s.pos
 			s.pos = i
@@ -271,16 +272,13 @@ func (s *Scanner) startsCollection(i int) bool {
 	}
 	n := len(s.nodes)
 	_, ok := s.scanKey(i)
-	s.nodes = s.nodes[:n]
+	s.nodes = s.nodes[:n] // this only looks ahead, so discard the key
 	return ok
 }
 
 // scanValue reads what follows a key or dash: a value on the same line, a block below, or null.
 func (s *Scanner) scanValue(after, col int, at location) bool {
-	i := after
-	for i < len(s.data) && s.data[i] == ' ' {
-		i++
-	}
+	i := s.skipSpaces(after)
 	if i < len(s.data) && s.data[i] != '\n' && s.data[i] != '#' {
 		return s.scanInlineValue(i, col)
 	}
@@ -288,8 +286,9 @@ func (s *Scanner) scanValue(after, col int, at location) bool {
 	if !s.endLine(i) {
 		return false
 	}
-	switch {
-	case s.col > col, s.col == col && !followsDash && s.isDash(s.pos):
+	// The dashes of a list may be in the same column as its key.
+	isUnindentedList := s.col == col && !followsDash && s.isDash(s.pos)
+	if s.col > col || isUnindentedList {
 		return s.scanBlock(at)
 	}
 	s.Scalar(after, 0, 0) // an empty scalar, which is null
@@ -299,9 +298,7 @@ func (s *Scanner) scanValue(after, col int, at location) bool {
 // endLine accepts spaces and a comment after a value and goes to the next line.
 func (s *Scanner) endLine(i int) bool {
 	start := i
-	for i < len(s.data) && s.data[i] == ' ' {
-		i++
-	}
+	i = s.skipSpaces(i)
 	switch {
 	case i == len(s.data): // the text ends here
 	case s.data[i] == '\n':
@@ -326,7 +323,7 @@ func (s *Scanner) scanInlineValue(i, col int) bool {
 	case b == '|':
 		return s.scanLiteral(i, col)
 	case b == '"' || b == '\'':
-		if end, ok = s.scanQuoted(i); ok && s.nodes[len(s.nodes)-1].style&decoded != 0 {
+		if end, ok = s.scanQuoted(i); ok && s.nodes[len(s.nodes)-1].isDecoded() {
 			s.cuts = append(s.cuts, cut{from: i + 1, to: end - 1, ignoresColumns: true}) // the decoded text replaces it
 		}
 	case b == '{' || b == '[':

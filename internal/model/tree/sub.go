@@ -12,7 +12,7 @@ func (t *Tree) Sub(i int) *Tree {
 	end := t.Next(i)
 	sub := &Tree{line: t.line, nodes: append([]node(nil), t.nodes[i:end]...), extra: t.extra.forNodeRange(i, end)}
 	sub.dropUnusedTexts()
-	if t.extra != nil && t.extra.positions != nil { // the tree has no source text
+	if t.lacksSourceText() {
 		return sub
 	}
 
@@ -51,7 +51,7 @@ func (t *Tree) dropUnusedTexts() {
 	}
 	var used []string
 	for i := range t.nodes {
-		if n := &t.nodes[i]; n.kind == Scalar && n.style&decoded != 0 { // length is an index in decodedTexts
+		if n := &t.nodes[i]; n.kind == Scalar && n.isDecoded() { // length is an index in decodedTexts
 			used = append(used, t.extra.decodedTexts[n.length])
 			n.length = uint32(len(used) - 1)
 		}
@@ -63,7 +63,7 @@ func (t *Tree) dropUnusedTexts() {
 func (t *Tree) textEnd(n node) int {
 	from := int(n.at)
 	switch {
-	case n.kind != Scalar || n.style&decoded != 0:
+	case n.kind != Scalar || n.isDecoded():
 		return from
 	case n.style&Literal != 0:
 		from += strings.IndexByte(t.text[from:], '\n') + 1

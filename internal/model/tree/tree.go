@@ -1,6 +1,3 @@
-// Package tree stores YAML and JSON documents compactly, as a flat list of nodes that point into the
-// source text. Nodes hold no pointers, so a hundred thousand documents cost little more than their
-// text.
 package tree
 
 import (
@@ -43,15 +40,28 @@ type extra struct {
 	nodeInParent int
 }
 
-// node is a map, list or scalar. at is its byte offset in the text, including an opening quote. length
-// is that of a scalar without its quotes.
+// lacksSourceText reports whether the tree came from the YAML parser, and so stores its positions.
+func (t *Tree) lacksSourceText() bool { return t.extra != nil && t.extra.positions != nil }
+
+// isSharedMap reports whether the tree is a part of a document, as Unfold returns it.
+func (t *Tree) isSharedMap() bool { return t.extra != nil && t.extra.parent != nil }
+
+// node is a map, list or scalar. To keep it small, at and length have several meanings.
 type node struct {
-	at, length uint32
+	// at is the byte offset in the text, including an opening quote. In a tree without source text, it
+	// is an index into positions.
+	at uint32
+	// length is that of a scalar without its quotes. For a decoded scalar it is an index into
+	// decodedTexts, and for a shared map an index into sharedMaps.
+	length uint32
 	// size counts the nodes of the subtree, including this one.
 	size  uint32
 	kind  Kind
 	style Style
 }
+
+// isDecoded reports whether a scalar's value is stored in decodedTexts, and not in the source text.
+func (n *node) isDecoded() bool { return n.style&decoded != 0 }
 
 // jump keeps positions right where source text was cut out to save memory. Nodes from offset at on are
 // lines further down in the file, and those on the same line are columns further right.
@@ -129,7 +139,7 @@ func (t *Tree) Empty(i int) bool { return t.nodes[i].size == 1 && t.nodes[i].kin
 
 // Root returns the path of a shared map's tree (see Unfold) in its document, or "" for another tree.
 func (t *Tree) Root() string {
-	if t.extra == nil || t.extra.parent == nil {
+	if !t.isSharedMap() {
 		return ""
 	}
 	return t.extra.parent.Path(t.extra.nodeInParent)
@@ -145,7 +155,7 @@ func (t *Tree) Child(i int, key string) (value int, ok bool) {
 		return value, ok
 	}
 	for k, end := i+1, t.Next(i); k < end; k = t.Next(k + 1) {
-		if n := &t.nodes[k]; (int(n.length) == len(key) || n.style&decoded != 0) && t.Text(k) == key { // the length is cheaper
+		if n := &t.nodes[k]; (int(n.length) == len(key) || n.isDecoded()) && t.Text(k) == key { // the length is cheaper
 			return k + 1, true
 		}
 	}
@@ -159,7 +169,7 @@ func (t *Tree) Text(i int) string {
 	switch {
 	case n.kind != Scalar:
 		return ""
-	case n.style&decoded != 0:
+	case n.isDecoded():
 		return t.extra.decodedTexts[n.length]
 	case n.style&(Single|Double) != 0:
 		from++

@@ -56,7 +56,7 @@ func (t *Tree) endsLine(at int) bool {
 // replaceScalar gives a scalar another value, which is stored outside the text unless it is empty.
 func (t *Tree) replaceScalar(n *node, text string) {
 	switch {
-	case n.style&decoded != 0: // it is already stored outside the text, at index n.length
+	case n.isDecoded(): // it is already stored outside the text, at index n.length
 		t.extra.decodedTexts[n.length] = text
 	case text == "":
 		n.length = 0
