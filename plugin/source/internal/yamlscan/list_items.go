@@ -17,29 +17,37 @@ func (l *textList) wantedItems(drop input.DropFunc) []lineRange {
 	if drop == nil {
 		return l.items
 	}
-	list := l.itemTypeMeta()
+	listDefault := l.itemTypeMeta()
 	var kept []lineRange
 	for _, item := range l.items {
-		meta := item.typeMeta(l.indent)
-		if !meta.orDefault(list).isUnwanted(drop, item.data) || !item.hasClosedQuotes() {
+		meta := item.typeMeta(l.dashColumn).orDefault(listDefault)
+		if !canSkipItem(item, meta, drop) {
 			kept = append(kept, item)
 		}
 	}
 	return kept
 }
 
+// canSkipItem reports whether an item is certainly of an unwanted kind, and really ends where it seems to.
+// That is in doubt if a quoted string continues past a line end. Here, "- kind: x" begins no item:
+//
+//	    text2: "
+//	- kind: x
+//	  "
+func canSkipItem(item lineRange, meta typeMeta, drop input.DropFunc) bool {
+	return meta.isUnwanted(drop, item.data) && tree.QuotesCloseOnTheirLines(item.data)
+}
+
 // itemTypeMeta returns the default for the list's items, such as Pod for a PodList. It is uncertain
 // unless the document is certainly a list.
 func (l *textList) itemTypeMeta() typeMeta {
 	var meta typeMeta
-	for _, runs := range [][]lineRange{l.head, l.tail} {
-		for _, run := range runs {
-			meta.scanLines(run.data)
-		}
+	for _, lines := range l.headAndTail() {
+		meta.scanLines(lines.data)
 	}
-	kind, typed := strings.CutSuffix(string(meta.kind), "List")
+	kind, isList := strings.CutSuffix(string(meta.kind), "List")
 	meta.kind = []byte(kind)
-	meta.uncertain = meta.uncertain || !typed
+	meta.uncertain = meta.uncertain || !isList
 	return meta
 }
 
@@ -51,9 +59,10 @@ func (id typeMeta) orDefault(list typeMeta) typeMeta {
 	return id
 }
 
-// typeMeta scans the lines of an item that begin at the column of its first key.
-func (t lineRange) typeMeta(indent int) typeMeta {
-	column := t.keyColumn(indent)
+// typeMeta finds an item's apiVersion and kind. Only lines at the column of its first key count, since a
+// deeper "kind:" belongs to a nested value.
+func (t lineRange) typeMeta(dashColumn int) typeMeta {
+	column := t.keyColumn(dashColumn)
 	if column == 0 {
 		return typeMeta{uncertain: true}
 	}
@@ -76,35 +85,33 @@ func (t lineRange) typeMeta(indent int) typeMeta {
 }
 
 // keyColumn returns the column of the text after the dash, or 0 if there is none.
-func (t lineRange) keyColumn(indent int) int {
-	first := bytes.TrimLeft(t.data[indent+1:], " ")
+func (t lineRange) keyColumn(dashColumn int) int {
+	first := bytes.TrimLeft(t.data[dashColumn+1:], " ")
 	if len(first) == 0 || first[0] == '\n' || first[0] == '\r' || first[0] == '#' {
 		return 0
 	}
 	return len(t.data) - len(first)
 }
 
-// hasClosedQuotes reports whether no quoted string continues past a line end, so that the item really
-// ends where it seems to. A stray quote in a comment also gives false.
-func (t lineRange) hasClosedQuotes() bool { return tree.QuotesCloseOnTheirLines(t.data) }
+func (l *textList) headAndTail() []lineRange { return append([]lineRange{l.head}, l.tail...) }
 
-// withoutItems returns the text of the list around its items, with jumps that keep the line numbers.
-func (l *textList) withoutItems(c chunk) chunk {
-	frame := chunk{line: c.line, rendered: c.rendered}
-	n := 0
-	for _, runs := range [][]lineRange{l.head, l.tail} {
-		for _, run := range runs {
-			frame.jumps = append(frame.jumps, jump{line: n + 1, skipped: run.line - n})
-			frame.data = append(frame.data, run.data...)
-			n += run.lineCount
-			if !endsWithNewline(run.data) {
-				frame.data = append(frame.data, '\n')
-			}
+// withoutItems joins the head and the tail of a list that was cut from source. The jumps of the result
+// let the parser report their original line numbers.
+func (l *textList) withoutItems(source chunk) chunk {
+	frame := chunk{line: source.line, rendered: source.rendered}
+	linesWritten := 0
+	for _, lines := range l.headAndTail() {
+		frame.jumps = append(frame.jumps, jump{line: linesWritten + 1, skipped: lines.line - linesWritten})
+		frame.data = append(frame.data, lines.data...)
+		linesWritten += lines.lineCount
+		if !endsWithNewline(lines.data) {
+			frame.data = append(frame.data, '\n')
 		}
 	}
 	return frame
 }
 
+// parseItems parses items that were cut from c, each on its own.
 func (p parser) parseItems(items []lineRange, c chunk, file string) (out []model.Value, err error) {
 	for _, t := range items {
 		v, err := p.parseItem(t, chunk{data: t.data, line: c.line + t.line, rendered: c.rendered}, file)
@@ -116,6 +123,8 @@ func (p parser) parseItems(items []lineRange, c chunk, file string) (out []model
 	return out, nil
 }
 
+// parseItem tries the fast scanner on the text after the dash. Otherwise the full parser reads the text
+// with its dash, as a list of one item.
 func (p parser) parseItem(t lineRange, c chunk, file string) (v model.Value, err error) {
 	if err := checkUTF8(c, file); err != nil {
 		return v, err

@@ -9,12 +9,22 @@ import (
 // itemBatchSize is how many bytes of a long list are parsed at once.
 const itemBatchSize = 256 << 10
 
-// textList is a Kubernetes List whose text was split into items without parsing it.
+// textList is a Kubernetes List whose text was split by indentation, without parsing it:
+//
+//	apiVersion: v1       head
+//	items:               head
+//	- apiVersion: v1     items[0]
+//	  kind: ConfigMap    items[0]
+//	- apiVersion: v1     items[1]
+//	  kind: ConfigMap    items[1]
+//	kind: List           tail
 type textList struct {
-	// head and tail are the lines before and after the items.
-	head, tail []lineRange
-	items      []lineRange
-	indent     int
+	head  lineRange
+	items []lineRange
+	// tail is empty if the text ends with an item. It has several ranges only if "items:" is repeated.
+	tail []lineRange
+	// dashColumn is the indentation of the "-" that begins each item.
+	dashColumn int
 }
 
 // lineRange is a run of consecutive lines, such as one list item. offset and line, both from 0, say
@@ -51,24 +61,50 @@ func cutList(data []byte, drop input.DropFunc) (l textList, cut bool) {
 // findItems splits a document at its "items:" line and at each item. It gives up on any line that it
 // might misread.
 func findItems(data []byte) (l textList, ok bool) {
-	f := itemFinder{data: data}
-	f.startRange(&f.list.head)
+	f := newItemFinder(data)
 	ok = f.scanLines()
 	return f.list, ok && len(f.list.items) > 0
 }
 
+// listSection says how far into a List an itemFinder has read.
+type listSection int
+
+const (
+	beforeItemsKey listSection = iota
+	beforeFirstItem
+	withinItems
+	afterItems
+)
+
 // itemFinder assigns each line of a document to the head, an item or the tail of a list.
 type itemFinder struct {
-	list               textList
-	data               []byte
+	list textList
+	data []byte
+	// offset and lineNumber are the position of the next line in data.
 	offset, lineNumber int
-	// current is the range that the line belongs to.
+	section            listSection
+	// current is the range of list to which lines are added.
 	current *lineRange
-	// inItems is true from the "items:" line to the end of the items.
-	inItems, sawItem bool
-	itemIndent       int
 }
 
+// newItemFinder returns a finder for a text that begins at the start of a document.
+func newItemFinder(data []byte) *itemFinder {
+	f := &itemFinder{data: data, section: beforeItemsKey, list: textList{head: lineRange{data: data[:0]}}}
+	f.current = &f.list.head
+	return f
+}
+
+// resumeItemFinder returns a finder for a text that follows the items of earlier.
+func resumeItemFinder(data []byte, earlier textList) *itemFinder {
+	return &itemFinder{
+		data:    data,
+		section: withinItems,
+		list:    textList{head: earlier.head, dashColumn: earlier.dashColumn},
+		current: new(lineRange), // The first line begins an item or the tail, and so replaces this.
+	}
+}
+
+// scanLines fills f.list, and reports whether every line fits a plain list.
 func (f *itemFinder) scanLines() bool {
 	for line := range bytes.Lines(f.data) {
 		if !f.scanLine(line) {
@@ -91,25 +127,55 @@ func (f *itemFinder) startRange(ranges *[]lineRange) {
 func (f *itemFinder) scanLine(line []byte) bool {
 	indent := indentation(line)
 	switch {
-	case indent >= 0 && !f.inItems && bytes.Count(line, []byte(`"`))%2+bytes.Count(line, []byte("'"))%2 > 0:
-		return false // a multi-line string may begin here, whose content only looks like a list
-	case indent < 0, indent > f.itemIndent && f.sawItem, indent > 0 && !f.inItems:
-		// A blank line, a comment, or a continuation of the current range.
-	case f.inItems && isDash(line[indent:]) && (!f.sawItem || indent == f.itemIndent):
-		f.list.indent, f.itemIndent, f.sawItem = indent, indent, true
-		f.startRange(&f.list.items)
-	case indent > 0 || !isLetter(line[0]):
-		return false
-	case isItemsKey(line):
-		if f.inItems || f.sawItem {
-			return false
-		}
-		f.inItems = true
-	case f.inItems:
-		f.inItems, f.itemIndent = false, 0
-		f.startRange(&f.list.tail)
+	case indent < 0: // A blank line or a comment stays in the current range.
+		return true
+	case f.section == withinItems && indent > f.list.dashColumn: // The current item continues.
+		return true
+	case f.section == beforeFirstItem, f.section == withinItems:
+		return f.startItemOrTail(line, indent)
 	}
+	return f.scanHeadOrTailLine(line, indent)
+}
+
+// startItemOrTail accepts the dash of the next item, or a top-level key that ends the items.
+func (f *itemFinder) startItemOrTail(line []byte, indent int) bool {
+	if isDash(line[indent:]) && (f.section == beforeFirstItem || indent == f.list.dashColumn) {
+		f.section = withinItems
+		f.list.dashColumn = indent
+		f.startRange(&f.list.items)
+		return true
+	}
+	if indent > 0 || !isLetter(line[0]) || isItemsKey(line) {
+		return false
+	}
+
+	if f.section == withinItems {
+		f.section = afterItems
+	} else {
+		f.section = beforeItemsKey // This "items:" was empty.
+	}
+	f.startRange(&f.list.tail)
 	return true
+}
+
+// scanHeadOrTailLine accepts a plain top-level key, or an indented line of its value.
+func (f *itemFinder) scanHeadOrTailLine(line []byte, indent int) bool {
+	switch {
+	case hasUnpairedQuote(line):
+		return false // A multi-line string may begin here, whose content only looks like a list.
+	case indent > 0:
+		return true
+	case !isItemsKey(line):
+		return isLetter(line[0])
+	case f.section == afterItems:
+		return false // "items:" is repeated.
+	}
+	f.section = beforeFirstItem
+	return true
+}
+
+func hasUnpairedQuote(line []byte) bool {
+	return bytes.Count(line, []byte(`"`))%2 == 1 || bytes.Count(line, []byte("'"))%2 == 1
 }
 
 func isItemsKey(line []byte) bool {

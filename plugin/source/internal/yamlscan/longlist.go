@@ -12,67 +12,105 @@ import (
 // portionSize is how much of a longList is read at once.
 const portionSize = 1 << 20
 
-// longList is a Kubernetes List that is too long to parse at once. It is split into items portion by
-// portion while it is read, and its text is not kept.
+// longListState says whether the current document is read as a longList.
+type longListState int
+
+const (
+	// listUndetected means that the document is short so far, or does not look like a List.
+	listUndetected longListState = iota
+	// listInPortions means that at least one portion was cut off.
+	listInPortions
+	// listMalformed means that the text after a portion did not fit a List, so no more are cut off.
+	listMalformed
+)
+
+// longList reads a Kubernetes List that is too long to parse at once, without keeping its text.
+//
+// Whenever the splitter has buffered enough of a document, it calls cutPortion, and Stream.sendPortion
+// then sends the wantedItems of that portion. The text that is left at the end goes to finish.
 type longList struct {
-	drop input.DropFunc
-	// list has the items of the latest portion, and the head of the whole list.
-	list textList
-	// begun is set from the first portion on. broken is set if a later portion does not fit a list.
-	begun, broken bool
-	// line is where the document begins. splitList collects its items.
-	line      int
-	splitList *splitList
+	drop  input.DropFunc
+	state longListState
+	// portion has the items of the latest portion, and the head of the whole List.
+	portion textList
+	// startLine is the line of the file at which the List begins.
+	startLine int
+	// parsed is where the Merger collects the items of all portions.
+	parsed *splitList
 }
 
-// completeItemBytes returns how many leading bytes of data hold complete items, or 0 if data is not
-// known to be a list. The last item may be incomplete, so it is left for the next portion.
-func (l *longList) completeItemBytes(data []byte) int {
-	if l.broken || !l.begun && looksLikeJSON(data) || !l.splitPortion(data) {
+func (l *longList) isDetected() bool { return l.state != listUndetected }
+
+// cutPortion makes the complete items at the start of data the latest portion, and returns the offset at
+// which they end. It returns 0 if there are none, or if data does not fit a List.
+func (l *longList) cutPortion(data []byte) int {
+	if l.state == listMalformed || l.state == listUndetected && looksLikeJSON(data) {
 		return 0
 	}
-	end := len(data)
-	if len(l.list.tail) > 0 {
-		end = l.list.tail[0].offset
-		l.list.tail = nil
-	} else if n := len(l.list.items); n > 0 {
-		end = l.list.items[n-1].offset
-		l.list.items = l.list.items[:n-1]
-	}
-	if len(l.list.items) == 0 {
+	list, ok := l.split(data)
+	if !ok {
+		if l.state == listInPortions {
+			l.state = listMalformed
+		}
 		return 0
 	}
-	l.begun = true
+
+	items, end := completeItems(list)
+	if len(items) == 0 {
+		return 0
+	}
+	l.state = listInPortions
+	l.portion = textList{head: list.head, items: items, dashColumn: list.dashColumn}
 	return end
 }
 
-// splitPortion splits data into items, and reports whether it fits a list.
-func (l *longList) splitPortion(data []byte) bool {
-	f := itemFinder{data: data}
-	// Continue within the items, with the head and indentation of the first portion.
-	if l.begun {
-		f.inItems, f.sawItem, f.itemIndent = true, true, l.list.indent
-		f.list.indent, f.list.head = l.list.indent, l.list.head
-		f.current = new(lineRange) // until the first item begins
-	} else {
-		f.startRange(&f.list.head)
+// completeItems returns the items that cannot continue in unread text, and the offset at which they end.
+// The last item is complete only if the tail follows it.
+func completeItems(list textList) (items []lineRange, end int) {
+	switch {
+	case len(list.items) == 0:
+		return nil, 0
+	case len(list.tail) > 0:
+		return list.items, list.tail[0].offset
 	}
-	if !f.scanLines() || hasRareBreak(data) {
-		l.broken = l.begun
-		return false
-	}
-	if !l.begun {
-		f.list.head[0].data = slices.Clone(f.list.head[0].data)
-	}
-	l.list = f.list
-	return true
+	last := len(list.items) - 1
+	return list.items[:last], list.items[last].offset
 }
 
-// wantedItems returns the items that have to be parsed. Items without a kind are kept, since the list's
-// kind may follow them.
-func (l *longList) wantedItems() []lineRange {
-	return slices.DeleteFunc(l.list.items, func(t lineRange) bool {
-		return l.drop != nil && t.typeMeta(l.list.indent).isUnwanted(l.drop, t.data) && t.hasClosedQuotes()
+// finish returns the wanted items of the List's last chunk, with the head and the tail. ok is false if the
+// document turns out to be no plain List, which may show only now because kubectl prints the kind last.
+func (l *longList) finish(last chunk) (list textList, ok bool) {
+	list, ok = l.split(last.data)
+	if !ok || list.itemTypeMeta().uncertain {
+		return textList{}, false
+	}
+	list.items = l.wantedItems(list)
+	// Lines count from the start of the chunk. The head came before it, so its line is negative.
+	list.head.line = l.startLine - last.line
+	return list, true
+}
+
+// split finds the items in the text after the latest portion. ok is false if it does not fit a List.
+func (l *longList) split(data []byte) (list textList, ok bool) {
+	f := newItemFinder(data)
+	if l.isDetected() {
+		f = resumeItemFinder(data, l.portion)
+	}
+	if !f.scanLines() || hasRareBreak(data) {
+		return textList{}, false
+	}
+	if !l.isDetected() {
+		// The head is needed until the end, and must not keep the first portion in memory.
+		f.list.head.data = slices.Clone(f.list.head.data)
+	}
+	return f.list, true
+}
+
+// wantedItems filters a portion's items in place, and returns those that have to be parsed. Items without
+// a kind are kept, since the List's kind may follow them.
+func (l *longList) wantedItems(portion textList) []lineRange {
+	return slices.DeleteFunc(portion.items, func(item lineRange) bool {
+		return l.drop != nil && canSkipItem(item, item.typeMeta(portion.dashColumn), l.drop)
 	})
 }
 

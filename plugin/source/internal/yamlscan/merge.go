@@ -26,8 +26,7 @@ type Merger struct {
 	documents int
 }
 
-// add handles one task: a read error, a part of a list, or a chunk of text. Its dropped documents are
-// those of unwanted kinds before it, which are only counted. An error ends the run.
+// add merges the result of one task. An error ends the run.
 func (m *Merger) add(task *task) (err error) {
 	f := task.file
 	f.documents += task.dropped
@@ -35,13 +34,18 @@ func (m *Merger) add(task *task) (err error) {
 	if task.dropped > 0 {
 		f.recordContent(coverage.Objects)
 	}
-	switch {
-	case task.readErr != nil:
+	switch task.kind {
+	case noText:
+	case readFailure:
 		err = m.handleError(f, task.readErr)
-	case task.splitList != nil:
-		err = m.addListPart(task)
-	case task.chunk.line > 0:
+	case wholeDocument:
 		err = m.addDocuments(task)
+	case listItems:
+		list := task.splitList
+		list.items = append(list.items, task.items...)
+		list.err = cmp.Or(list.err, task.err)
+	case listFrame:
+		err = m.finishList(task)
 	}
 	if err != nil || !task.endOfFile {
 		return err
@@ -93,15 +97,10 @@ func (m *Merger) countDocuments(f *File, documents int, err error) error {
 	return nil
 }
 
-// addListPart collects the items of a split list. The frame (the list without its items) comes last,
-// and completes the document. If a part failed, the list is parsed again as a whole.
-func (m *Merger) addListPart(task *task) error {
+// finishList joins the collected items of a List with the text around them, and passes on the document.
+// If a part failed to parse, the List may have been cut in the wrong place, so it is parsed as a whole.
+func (m *Merger) finishList(task *task) error {
 	list := task.splitList
-	if !task.isFrame {
-		list.items = append(list.items, task.result.items...)
-		list.err = cmp.Or(list.err, task.err)
-		return nil
-	}
 	switch err := cmp.Or(list.err, task.err); {
 	case err == nil && len(task.docs) == 1:
 		task.docs[0].SplitItems, task.docs[0].HasSplitItems = list.items, true

@@ -1,6 +1,3 @@
-// Package yamlscan parses YAML and, with jsonscan, JSON into documents with positions. It skips
-// unwanted kinds, and reads long lists item by item. A splitter cuts the text into chunks, workers
-// parse them, and a Merger receives the results in order.
 package yamlscan
 
 import (
@@ -43,19 +40,31 @@ type File struct {
 	hasError  bool
 }
 
-// request is one message from the reader: text to parse, or the failure or end of a file.
+// requestKind says what a request carries. A List that was cut into items is sent as any number of
+// listItems, followed by one listFrame.
+type requestKind int
+
+const (
+	noText        requestKind = iota // The request only ends the file.
+	readFailure                      // readErr has stopped the reading of the file.
+	wholeDocument                    // chunk is a document.
+	listItems                        // itemTexts are a batch of a List's items, and chunk has only their position.
+	listFrame                        // chunk is the List without its items.
+)
+
+// request is one message from the reader to the workers and the Merger.
 type request struct {
-	file  *File
-	chunk chunk
-	// dropped counts the documents before this one that are left out.
-	dropped int
-	// splitList is set for the parts of a list: batches of items, and last the frame (the list without
-	// its items).
-	splitList *splitList
-	items     []lineRange
-	isFrame   bool
-	readErr   error
+	kind requestKind
+	file *File
+	// dropped counts the documents of unwanted kinds since the previous request.
+	dropped   int
 	endOfFile bool
+
+	chunk     chunk
+	itemTexts []lineRange
+	// splitList is shared by all requests for one List.
+	splitList *splitList
+	readErr   error
 }
 
 // splitList collects the items of a list that are parsed one by one. If one fails, whole is parsed
@@ -76,6 +85,7 @@ type result struct {
 	isErrIgnorable bool
 }
 
+// task is a request with the result that a worker fills in.
 type task struct {
 	request
 	result
@@ -181,7 +191,7 @@ func (s *Stream) Run(ctx context.Context, read func(context.Context) error, m *M
 func (s *Stream) send(ctx context.Context, p request) error {
 	s.next.tasks = append(s.next.tasks, task{request: p})
 	s.next.bytes += len(p.chunk.data)
-	for _, item := range p.items {
+	for _, item := range p.itemTexts {
 		s.next.bytes += len(item.data)
 	}
 	if s.next.weight() < jobSize {
@@ -214,9 +224,9 @@ func (s *Stream) flush(ctx context.Context) error {
 
 func (s *Stream) parse(p parser, t *task) {
 	switch {
-	case t.request.items != nil:
-		t.result.items, t.err = p.parseItems(t.request.items, t.chunk, t.file.Name)
-		t.request.items = nil
+	case t.kind == listItems:
+		t.items, t.err = p.parseItems(t.itemTexts, t.chunk, t.file.Name)
+		t.itemTexts = nil
 	case len(t.chunk.data) > 0:
 		t.docs, t.documents, t.err = p.parse(t.chunk, t.file.Name)
 		t.isErrIgnorable = t.err != nil && t.file.InFolder && !errors.Is(t.err, tree.ErrLimit) && !input.Mentions(t.chunk.data, p.drop)

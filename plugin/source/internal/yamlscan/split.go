@@ -50,8 +50,9 @@ type splitter struct {
 	// preamble is the start of the comments above the content.
 	preamble []byte
 
-	// portionLength, if set, is called once a document exceeds portionThreshold. It returns how many
-	// leading bytes can be handed out before the rest is read.
+	// A List from kubectl can be too long to keep in memory, so next may return it in portions. Whenever
+	// buf exceeds portionThreshold, portionLength returns how many of its leading bytes are complete
+	// items, or 0. If portionLength is nil, documents stay whole.
 	portionLength    func([]byte) int
 	portionThreshold int
 	// resumesDocument is set if the previous chunk was a portion, so that next keeps buf.
@@ -128,18 +129,23 @@ func (s *splitter) next() (chunk, error) {
 		if err := s.checkSize(); err != nil {
 			return chunk{}, err
 		}
-		if err == nil {
-			if c := s.takePortion(); c.continues {
-				return c, nil
-			}
-			continue
+		if err != nil {
+			return s.endInput(err)
 		}
-		s.err = err
-		if (s.hasContent || s.hasDirective) && errors.Is(err, io.EOF) {
-			return s.takeDocument(), nil
+		if portion, ok := s.takePortion(); ok {
+			return portion, nil
 		}
-		return chunk{}, err
 	}
+}
+
+// endInput handles an error of the reader. At io.EOF it returns the last document first, and the error
+// is left for the following call of next.
+func (s *splitter) endInput(err error) (chunk, error) {
+	s.err = err
+	if (s.hasContent || s.hasDirective) && errors.Is(err, io.EOF) {
+		return s.takeDocument(), nil
+	}
+	return chunk{}, err
 }
 
 // atEOF reports whether the end of the input was read with the last document.
@@ -235,16 +241,15 @@ func (s *splitter) checkSize() error {
 	return nil
 }
 
-// takePortion hands out the beginning of a long document. If that is not possible, it returns the zero
-// chunk.
-func (s *splitter) takePortion() (c chunk) {
+// takePortion hands out the beginning of a long document, and keeps the rest in buf.
+func (s *splitter) takePortion() (c chunk, ok bool) {
 	if s.portionLength == nil || len(s.buf) <= s.portionThreshold {
-		return c
+		return chunk{}, false
 	}
 	n := s.portionLength(s.buf)
 	if n == 0 {
-		s.portionThreshold *= 2
-		return c
+		s.portionThreshold *= 2 // Each attempt scans all of buf, so do not try again at every line.
+		return chunk{}, false
 	}
 	c = chunk{data: s.buf[:n:n], line: s.startLine, continues: true}
 	s.buf = append(make([]byte, 0, 2*portionSize), s.buf[n:]...)
@@ -252,7 +257,7 @@ func (s *splitter) takePortion() (c chunk) {
 	s.portionThreshold = portionSize
 	s.resumesDocument = true
 	s.isPortioned = true
-	return c
+	return c, true
 }
 
 // addLine handles the start of a line, and reports whether that ends the current document.
@@ -292,7 +297,8 @@ func (s *splitter) collect(text []byte) {
 	s.buf = append(s.buf, text...)
 }
 
-// addLeadingLine handles a line before the content of a document.
+// addLeadingLine handles a line before the content of a document. Comments and blank lines are left out,
+// while YAML directives such as %TAG are kept for the parser.
 func (s *splitter) addLeadingLine(line []byte) {
 	if len(s.preamble) < maxPreambleSize {
 		s.preamble = append(s.preamble, line[:min(len(line), maxPreambleSize)]...)
@@ -308,10 +314,9 @@ func (s *splitter) addLeadingLine(line []byte) {
 			s.template = string(bytes.TrimSpace(name))
 		}
 		if !s.hasDirective {
-			s.reset()
-			s.startLine++
+			s.startAtNextLine()
 		} else {
-			s.buf = append(s.buf, '\n')
+			s.buf = append(s.buf, '\n') // The directive above must stay, so keep the line numbers.
 		}
 	case bytes.HasPrefix(line, []byte("%YAML")):
 		// The version changes nothing here, and the parser refuses 1.2.
@@ -330,8 +335,7 @@ func (s *splitter) addLeadingLine(line []byte) {
 func (s *splitter) addStartMarker(line []byte) {
 	s.template = ""
 	if rest := line[3:]; !s.hasDirective && (len(rest) == 0 || isBlank(rest)) {
-		s.reset()
-		s.startLine++
+		s.startAtNextLine()
 		return
 	}
 	if !s.hasDirective {
@@ -341,6 +345,13 @@ func (s *splitter) addStartMarker(line []byte) {
 	s.buf = append(s.buf, line...)
 }
 
+// startAtNextLine leaves the current line out of the document.
+func (s *splitter) startAtNextLine() {
+	s.reset()
+	s.startLine++
+}
+
+// reset begins an empty document at the current line.
 func (s *splitter) reset() {
 	if s.buf == nil && s.newBuffer != nil {
 		s.buf = s.newBuffer()

@@ -20,43 +20,48 @@ func (s *Stream) Send(ctx context.Context, f *File, in io.Reader) error {
 	splitter.messages = f.Messages
 	long := &longList{drop: s.parser.drop}
 	if s.splitsLists {
-		splitter.portionLength, splitter.portionThreshold = long.completeItemBytes, int(s.parser.limits.ParseBytes)
+		splitter.portionLength, splitter.portionThreshold = long.cutPortion, int(s.parser.limits.ParseBytes)
 	}
 
+	// dropped counts the unwanted documents since the last request. The next request reports them.
 	dropped := 0
 	for {
 		c, err := splitter.next()
 		if errors.Is(err, io.EOF) {
 			s.putBuffer(splitter.buf)
-			return s.send(ctx, request{file: f, dropped: dropped, endOfFile: true})
+			return s.send(ctx, request{kind: noText, file: f, dropped: dropped, endOfFile: true})
 		}
 		if err != nil {
 			return splitter.wrapError(f.Name, err)
 		}
 
 		meta, drop := scanTypeMeta(c.data, s.parser.drop)
-		if drop && !long.begun {
+		if drop && !long.isDetected() {
 			dropped++
 			s.putBuffer(c.data)
 			continue
 		}
 
 		c.rendered = f.Rendered
-		req := request{file: f, chunk: c, dropped: dropped, endOfFile: splitter.atEOF()}
-		dropped = 0
-		if long.begun {
+		req := request{kind: wholeDocument, file: f, chunk: c, dropped: dropped, endOfFile: splitter.atEOF()}
+		sent := true
+		if long.isDetected() {
 			err = s.sendPortion(ctx, req, long)
-		} else if sent, sendErr := s.sendDocument(ctx, req, meta); sendErr != nil || !sent {
-			// A list without wanted items counts as dropped, and the end of the file is sent later.
-			dropped = req.dropped + 1
-			req.endOfFile = false
-			err = sendErr
+		} else {
+			sent, err = s.sendDocument(ctx, req, meta)
 		}
-		if err != nil || req.endOfFile {
+		switch {
+		case err != nil:
 			return err
+		case !sent:
+			dropped++ // The document is a List without wanted items.
+		case req.endOfFile:
+			return nil
+		default:
+			dropped = 0
 		}
 
-		if !c.continues {
+		if !c.continues { // The next chunk begins a new document.
 			*long = longList{drop: long.drop}
 			splitter.portionThreshold = int(s.parser.limits.ParseBytes)
 		}
@@ -80,22 +85,25 @@ func (s *Stream) sendDocument(ctx context.Context, req request, meta typeMeta) (
 	return true, s.sendList(ctx, req, list)
 }
 
-// sendList sends the items of a list in batches, and then its frame (the list without its items).
+// sendList sends the items of a list, and then the text around them, which completes the document.
 func (s *Stream) sendList(ctx context.Context, req request, list textList) error {
-	frame, end := list.withoutItems(req.chunk), req.endOfFile
-	req.endOfFile = false
-	if err := s.sendItems(ctx, &req, list.items); err != nil {
+	frame := req
+	frame.kind = listFrame
+	frame.chunk = list.withoutItems(req.chunk)
+	if len(list.items) > 0 {
+		frame.dropped = 0 // The first batch of items reports them.
+	}
+
+	req.endOfFile = false // The frame follows.
+	if err := s.sendItems(ctx, req, list.items); err != nil {
 		return err
 	}
-	req.chunk = frame
-	req.items = nil
-	req.isFrame = true
-	req.endOfFile = end
-	return s.send(ctx, req)
+	return s.send(ctx, frame)
 }
 
 // sendItems sends list items in batches. Their positions are relative to the request's chunk.
-func (s *Stream) sendItems(ctx context.Context, req *request, items []lineRange) error {
+func (s *Stream) sendItems(ctx context.Context, req request, items []lineRange) error {
+	req.kind = listItems
 	req.chunk.data = nil
 	for len(items) > 0 {
 		n, size := 0, 0
@@ -103,37 +111,35 @@ func (s *Stream) sendItems(ctx context.Context, req *request, items []lineRange)
 			size += len(items[n].data)
 			n++
 		}
-		req.items = items[:n]
-		if err := s.send(ctx, *req); err != nil {
+		req.itemTexts = items[:n]
+		if err := s.send(ctx, req); err != nil {
 			return err
 		}
 		items = items[n:]
-		req.dropped = 0 // counted with the first batch
+		req.dropped = 0 // The first batch has reported them.
 	}
 	return nil
 }
 
-// sendPortion sends the items of one portion of a long list and, after the last portion, the frame.
+// sendPortion sends the items of one portion of a long list. The last portion completes the document.
 func (s *Stream) sendPortion(ctx context.Context, req request, long *longList) error {
-	if long.splitList == nil {
-		long.splitList, long.line = new(splitList), req.chunk.line
+	if isFirst := long.parsed == nil; isFirst {
+		long.parsed, long.startLine = new(splitList), req.chunk.line
 	}
-	req.splitList = long.splitList
+	req.splitList = long.parsed
 	if req.chunk.continues {
-		return s.sendItems(ctx, &req, long.wantedItems())
+		return s.sendItems(ctx, req, long.wantedItems(long.portion))
 	}
-	if !long.splitPortion(req.chunk.data) || long.list.itemTypeMeta().uncertain {
+
+	list, ok := long.finish(req.chunk)
+	if !ok {
 		err := tooLongToParseError(s.parser.limits.ParseBytes)
-		return &input.Error{Position: model.Position{File: req.file.Name, Line: long.line}, Problem: err.Error(), Err: err}
+		return &input.Error{Position: model.Position{File: req.file.Name, Line: long.startLine}, Problem: err.Error(), Err: err}
 	}
-	long.list.items = long.wantedItems()
-	// The head (the text before the items) came with the first portion, so its relative line is
-	// negative.
-	long.list.head[0].line = long.line - req.chunk.line
-	return s.sendList(ctx, req, long.list)
+	return s.sendList(ctx, req, list)
 }
 
 // Fail sends the error that stopped the reading of a file.
 func (s *Stream) Fail(ctx context.Context, f *File, err error) error {
-	return s.send(ctx, request{file: f, readErr: err, endOfFile: true})
+	return s.send(ctx, request{kind: readFailure, file: f, readErr: err, endOfFile: true})
 }
