@@ -7,10 +7,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Watch serves a command that reads one cluster repeatedly, in rounds. What a round lists or gets is
-// cached and watched, so later rounds send no requests. What cannot be watched is read again in a poll,
-// a round that is due after pollInterval. One goroutine calls Begin, Wait and Reset, between the
-// rounds.
+// Watch serves a command that reads one cluster repeatedly. One goroutine repeats these steps, which are
+// called a round:
+//
+//  1. Begin applies the watch events that have arrived, and returns a Cluster.
+//  2. The command lists and gets objects from that Cluster. Each result is cached and watched, so later
+//     rounds send no request for it.
+//  3. Wait blocks until an event arrives, or pollInterval has passed.
+//
+// Some results cannot be watched, as when a role grants list but not watch. So after each pollInterval,
+// Begin also polls: it drops those results from the cache, and step 2 reads them from the server again.
 type Watch struct {
 	name           string
 	loadKubeconfig func() Getter
@@ -61,27 +67,38 @@ func (w *Watch) Begin(ctx context.Context) (*Cluster, []Change, error) {
 	if w.cache == nil {
 		return w.connect()
 	}
-	// A poll is due at its time, or at once if a watch broke. It drops the unwatched entries, so that
-	// the round reads them again.
-	changes, broken := w.cache.applyEvents()
-	if broken || !w.roundStart.Before(w.nextPoll) {
-		w.lastPoll, w.nextPoll = w.roundStart, time.Time{}
-		if err := w.cache.probe(ctx, w.roundStart); err != nil {
+
+	changes, interrupted := w.cache.applyEvents()
+	if pollIsDue := !w.roundStart.Before(w.nextPoll); pollIsDue || interrupted {
+		possibleChanges, err := w.poll(ctx)
+		if err != nil {
 			return nil, nil, err
 		}
-		changes = append(changes, w.cache.expire(ctx, w.roundStart)...)
-		w.polls++
-		if w.polls%pollsPerDiscovery == 0 {
-			apisChanged, err := w.apis.refresh(w.cache.cluster, w.roundStart)
-			if err != nil {
-				return nil, nil, err
-			}
-			if apisChanged {
-				changes = append(changes, Change{}) // anything may have changed
-			}
-		}
+		changes = append(changes, possibleChanges...)
 	}
 	return w.cache.cluster, changes, nil
+}
+
+// poll checks the connection, and returns what may have changed without a watch event.
+func (w *Watch) poll(ctx context.Context) ([]Change, error) {
+	w.lastPoll, w.nextPoll = w.roundStart, time.Time{}
+	if err := w.cache.probe(ctx, w.roundStart); err != nil {
+		return nil, err
+	}
+	changes := w.cache.expire(ctx, w.roundStart)
+
+	w.polls++
+	if w.polls%pollsPerDiscovery != 0 {
+		return changes, nil
+	}
+	apisChanged, err := w.apis.refresh(w.cache.cluster, w.roundStart)
+	if err != nil {
+		return nil, err
+	}
+	if apisChanged {
+		changes = append(changes, Change{}) // anything may have changed
+	}
+	return changes, nil
 }
 
 func (w *Watch) connect() (*Cluster, []Change, error) {

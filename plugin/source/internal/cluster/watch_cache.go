@@ -8,17 +8,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const (
-	// longestRetry limits the pause before a forbidden request is retried. The pause grows with the age
-	// of the connection, because a starting server refuses everything.
-	longestRetry = 5 * time.Minute
 	// maxEvents bounds the memory while the reader is blocked, for example on its output.
 	maxEvents = 50_000
 	// maxNamespaceWatches limits the watches for single objects of one kind. Beyond it, one
@@ -28,9 +23,15 @@ const (
 	maxFailures = 3
 )
 
-// watchCache holds the lists (streams) and the objects read by name (singles) of one connection, and
-// keeps them current with watches. The caller reads the cache in rounds. Events are queued during a
-// round and applied between rounds; wake signals that one is waiting.
+// watchCache caches the reads of one connection, and keeps them current with watches. It has two kinds of
+// entries:
+//
+//   - A watchStream is the result of a list. Each event of its watch updates its objects.
+//   - A singleObject is the result of a get. The objects of one kind share a metadata-only watch, whose
+//     events drop them from the cache, so that the next get fetches them again.
+//
+// Events are queued, and applied only when Watch.Begin starts a round of reads. A value on wake signals
+// that one is waiting.
 type watchCache struct {
 	cluster *Cluster
 	// watcher is a client without a timeout. requestTimeout is that of other requests, or 0.
@@ -117,8 +118,10 @@ func (w *watchCache) close() {
 	w.running.Wait()
 }
 
+func (s *watchStream) isWatched() bool { return s.stop != nil }
+
 func (s *watchStream) end() {
-	if s.stop != nil {
+	if s.isWatched() {
 		s.stop()
 		s.stop = nil
 	}
@@ -219,14 +222,14 @@ func (w *watchCache) overflowed() bool {
 	return len(w.events) == maxEvents
 }
 
-// applyEvents brings the objects up to date. Broken is true if a watch that worked has ended.
-func (w *watchCache) applyEvents() (changes []Change, broken bool) {
+// applyEvents brings the objects up to date. interrupted is true if a watch that worked has ended.
+func (w *watchCache) applyEvents() (changes []Change, interrupted bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, e := range w.events {
 		switch {
 		case e.kind == watchInterrupted:
-			broken = broken || e.stream.stop != nil
+			interrupted = interrupted || e.stream.isWatched()
 			e.stream.end()
 		case e.kind == watchFailed:
 			e.stream.end()
@@ -237,9 +240,10 @@ func (w *watchCache) applyEvents() (changes []Change, broken bool) {
 		}
 	}
 	w.events = nil
-	return changes, broken
+	return changes, interrupted
 }
 
+// apply updates the list, and returns a change for the new version of the object and one for the old.
 func (s *watchStream) apply(e streamEvent) []Change {
 	changes := []Change{{e.object.Reference(), e.object}}
 	i, found := slices.BinarySearchFunc(s.objects, e.object, byName)
@@ -273,119 +277,3 @@ func (w *watchCache) invalidateSingle(e streamEvent) []Change {
 }
 
 func resourceVersion(o *model.Object) string { return o.Get("metadata", "resourceVersion").Text() }
-
-func isRefusal(err error) bool { return apierrors.IsForbidden(err) || apierrors.IsNotFound(err) }
-
-// expire drops the entries that no watch keeps current or that were unused for leaseTime, and returns
-// them as changes, so that they are read again if needed. A refusal stays cached until the next retry.
-func (w *watchCache) expire(ctx context.Context, now time.Time) []Change {
-	retry := !now.Before(w.nextRetry)
-	if retry {
-		w.nextRetry = now.Add(min(now.Sub(w.openedAt), longestRetry))
-		clear(w.forbidden)
-	}
-	var changes []Change
-	for key, s := range w.streams {
-		isWatched := s.stop != nil
-		keep := isWatched || key.forSingles && w.forbidden[key]
-		if isRefusal(s.err) {
-			keep = !retry || w.stillRefused(ctx, s)
-		}
-		if keep && now.Sub(s.lastUsed) < leaseTime {
-			continue
-		}
-		s.end()
-		delete(w.streams, key)
-		if !key.forSingles {
-			changes = append(changes, Change{Reference: model.Reference{GroupKind: s.resource.GroupKind(), Namespace: key.namespace}})
-		}
-	}
-
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for key, single := range w.singles {
-		keep := single.err == nil && key.stream.stop != nil
-		if isRefusal(single.err) {
-			keep = !retry && w.streams[key.stream.key] == key.stream
-		}
-		if !keep || now.Sub(single.lastUsed) >= leaseTime {
-			delete(w.singles, key)
-			changes = append(changes, Change{model.Reference{GroupKind: key.stream.resource.GroupKind(), Namespace: key.namespace, Name: key.name}, single.object})
-		}
-	}
-	return changes
-}
-
-// stillRefused repeats a refused list with limit 1. That avoids reporting a change at each retry for a
-// kind that the role omits on purpose.
-func (w *watchCache) stillRefused(ctx context.Context, s *watchStream) bool {
-	c := w.cluster
-	_, err := c.read(ctx, s.resource, withSelectors(c.request(s.resource, s.key.namespace), s.resource).Param("limit", "1"))
-	return isRefusal(err)
-}
-
-func (w *watchCache) unwatchedResources() []string {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return resourceNames(w.unwatchedKeys())
-}
-
-// watchError returns why a watch is impossible. Any other error takes precedence over Forbidden.
-func (w *watchCache) watchError() error {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-
-	keys := w.unwatchedKeys()
-	slices.SortFunc(keys, func(a, b streamKey) int { return cmp.Compare(a.resource, b.resource) })
-
-	var refusal error
-	for _, key := range keys {
-		switch err := w.lastErrors[key]; {
-		case apierrors.IsForbidden(err):
-			refusal = err
-		case err != nil:
-			return err
-		}
-	}
-	return refusal
-}
-
-// unwatchedKeys returns the watches that are forbidden or keep failing. The caller holds the lock.
-func (w *watchCache) unwatchedKeys() []streamKey {
-	var keys []streamKey
-	for key := range w.forbidden {
-		if !key.forSingles {
-			keys = append(keys, key)
-		}
-	}
-	for key, single := range w.singles {
-		// A forbidden object is not polled. Core kinds do not count, since our roles omit that watch on
-		// purpose.
-		if stream := key.stream.key; w.forbidden[stream] && single.err == nil && stream.group != "" {
-			keys = append(keys, stream)
-		}
-	}
-	for key, failures := range w.failures {
-		if failures >= maxFailures {
-			keys = append(keys, key)
-		}
-	}
-	return keys
-}
-
-func (w *watchCache) resourcesThrottledBefore(at time.Time) []string {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-
-	var keys []streamKey
-	for key, s := range w.streams {
-		if since := s.throttledSince.Load(); since != nil && since.Before(at) {
-			keys = append(keys, key)
-		}
-	}
-	return resourceNames(keys)
-}
-
-func resourceNames(keys []streamKey) []string {
-	return lists.SortedUnique(lists.Map(keys, func(key streamKey) string { return Resource{Group: key.group, Name: key.resource}.String() }))
-}
