@@ -63,7 +63,7 @@ func (c *collector) addDocument(d yamlscan.Document) {
 	switch kind := d.Get("kind").Text(); {
 	case d.IsList() && startsWithObject(d.Items()): // a bare array of objects
 		for _, v := range d.Items() {
-			c.addValue(v, model.GroupKind{}, "")
+			c.addValue(v, itemDefaults{})
 		}
 	case hasAPIVersion && kind == "" && startsWithObject(items.Items()):
 		c.failMalformed(items, "the file is cut off: the list has items, but lacks the field kind that follows them")
@@ -74,7 +74,7 @@ func (c *collector) addDocument(d yamlscan.Document) {
 	case d.HasSplitItems: // a long list, whose items were parsed separately
 		c.addListItems(model.ObjectOf(d.Value, c.origin), d.SplitItems)
 	default:
-		c.addValue(d.Value, model.GroupKind{}, "")
+		c.addValue(d.Value, itemDefaults{})
 	}
 	c.out.stats.Documents++
 }
@@ -83,16 +83,27 @@ func startsWithObject(list []model.Value) bool {
 	return len(list) > 0 && list[0].Get("apiVersion").Text() != "" && list[0].Get("kind").Text() != ""
 }
 
-// addValue adds an object or a list. gk and apiVersion are defaults for the items of a typed list, in
-// which the API server omits them.
-func (c *collector) addValue(v model.Value, gk model.GroupKind, apiVersion string) {
+// itemDefaults are the apiVersion and kind of the items of a typed list such as NodePoolList, in which the
+// API server may omit them. They are empty for a generic List, and outside a list.
+type itemDefaults struct{ apiVersion, kind string }
+
+func itemDefaultsOf(list *model.Object) itemDefaults {
+	kind := strings.TrimSuffix(list.Kind, "List")
+	if kind == "" {
+		return itemDefaults{}
+	}
+	return itemDefaults{apiVersion: list.APIVersion, kind: kind}
+}
+
+// addValue adds an object or a list.
+func (c *collector) addValue(v model.Value, defaults itemDefaults) {
 	o := model.ObjectOf(v, c.origin)
 	useLastTypeMeta(o)
 	if o.APIVersion == "" {
-		o.APIVersion = apiVersion
+		o.APIVersion = defaults.apiVersion
 	}
 	if o.Kind == "" {
-		o.Kind = gk.Kind
+		o.Kind = defaults.kind
 	}
 	switch items := v.Get("items"); {
 	case o.APIVersion == "" || o.Kind == "":
@@ -148,36 +159,37 @@ func (c *collector) addInlineList(l *model.Object, items model.Value) {
 	c.addListItems(l, items.Items())
 }
 
-// addListItems adds the items of the list l. A typed list such as NodePoolList is the API server's full
-// answer, unless it is one page of several. So its kind is marked as complete in the namespaces of its
-// items.
+// addListItems adds the items of the list l.
 func (c *collector) addListItems(l *model.Object, items []model.Value) {
-	itemKind := model.GroupKind{Group: l.Group(), Kind: strings.TrimSuffix(l.Kind, "List")}
-	apiVersion := l.APIVersion
-	if itemKind.Kind == "" {
-		apiVersion = ""
-	}
 	if repeats := l.Repeats(); len(repeats) > 0 {
 		c.err = cmp.Or(c.err, repeatedListKeyError(repeats[0], c.origin))
 		return
 	}
 
+	defaults := itemDefaultsOf(l)
 	from := len(c.out.objects)
 	for _, v := range items {
 		if !v.IsMap() {
 			c.failMalformed(v, "an item of a list must be an object")
 			continue
 		}
-		c.addValue(v, itemKind, apiVersion)
+		c.addValue(v, defaults)
 	}
-	snapshotformat.MarkItems(l, c.out.objects[from:])
+	added := c.out.objects[from:]
+	snapshotformat.MarkItems(l, added)
 
-	if itemKind.Kind == "" || hasMorePages(l) {
-		return
+	// A typed list is the API server's full answer, unless it is one page of several.
+	if defaults.kind != "" && !hasMorePages(l) {
+		c.markComplete(model.GroupKind{Group: l.Group(), Kind: defaults.kind}, added)
 	}
-	for _, o := range c.out.objects[from:] {
-		if s := (scope{o.GroupKind(), o.Namespace}); s.GroupKind == itemKind && (s.namespace != "" || manifest.ClusterScoped(itemKind)) {
-			c.out.complete = append(c.out.complete, s)
+}
+
+// markComplete records that the items are all objects of a kind in their namespaces. A rule may then
+// conclude that another object does not exist, rather than that it was not read.
+func (c *collector) markComplete(kind model.GroupKind, items []*model.Object) {
+	for _, o := range items {
+		if o.GroupKind() == kind && (o.Namespace != "" || manifest.ClusterScoped(kind)) {
+			c.out.complete = append(c.out.complete, scope{kind, o.Namespace})
 		}
 	}
 }
