@@ -20,9 +20,17 @@ const globalFindingsDelay = 5 * time.Minute
 // Pause is how long to wait after a poll that began at some time.
 type Pause func(begun time.Time) time.Duration
 
-// tracker keeps the status of the selected pools current, for wait, --watch and the exporter. It
-// evaluates a cluster again only if an object has changed, or a pool is due (a time limit has ended). To
-// evaluate is to run the stages of explain on the watched objects. A watch ends unless its lease is renewed.
+// tracker keeps the status of the selected pools current, for wait, --watch and the exporter. Each update
+// evaluates as few clusters as possible, by running the stages of explain on the watched objects:
+//
+//	Since the last update                             Evaluated again
+//	nothing has happened                              nothing
+//	a pool is due, because a time limit has ended     the cluster of that pool
+//	an object has changed                             the clusters that it can affect
+//	the baseline or the readable kinds have changed   all clusters
+//
+// The cache stops watching objects that nobody reads. A result that is kept therefore holds a lease on
+// the objects that it came from, which each update renews.
 type tracker struct {
 	// req is the tracker's own copy, whose Now is the time of the latest update.
 	req *Request
