@@ -14,21 +14,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Base is the rendered output before a change, with which the output after the change (the head) is
-// compared. A pin is a RenderPin file: it names the renders of each case (set of inputs), and stores
-// their accepted fingerprint. A render.Side is the version and output on one side of the change.
+// Base is the rendered output before a change, with which the output after the change is compared:
+//
+//	Situation                                      Side                   Unavailable
+//	the base renders                               version and output     nil
+//	it fails, but its RenderPin stores digests     version and digests    the failure
+//	it fails, and no digests are stored            nil                    the failure
+//	the pin is new, and the base has no version    nil                    nil
 type Base struct {
-	// Side is nil if there is nothing to compare with.
-	Side *render.Side
-	// Unavailable says why the base was not rendered. Side then has the digests that its pin stores, if
-	// any.
+	Side        *render.Side
 	Unavailable error
 
-	// neededNoDownload is true if the base was rendered from its committed files alone.
-	neededNoDownload bool
-	// versionUnreadable is true if the base renders, and only its version is Unavailable.
-	versionUnreadable bool
+	origin baseOrigin
 }
+
+// baseOrigin says how rendering the base's own pin went.
+type baseOrigin int
+
+const (
+	notRendered            baseOrigin = iota // The base has no pin, or rendering failed.
+	renderedWithoutVersion                   // The output renders, but its version cannot be read.
+	renderedWithDownloads                    // The chart has dependencies that are not vendored.
+	renderedFromCommit                       // The committed files were enough.
+)
 
 // Damaged reports whether the base has a version or a file that cannot be read, as opposed
 // to output that is not committed or a chart that does not render.
@@ -36,7 +44,7 @@ func (b Base) Damaged() bool {
 	if b.Unavailable == nil {
 		return false
 	}
-	return b.versionUnreadable || !isAny(b.Unavailable, helm.ErrChart, helm.ErrNotVendored, errNotCommitted, source.ErrAbsent)
+	return b.origin == renderedWithoutVersion || !isAny(b.Unavailable, helm.ErrChart, helm.ErrNotVendored, errNotCommitted, source.ErrAbsent)
 }
 
 // ReadBase renders the base for a pin. If the change adds the pin, basePin is nil and base is where the
@@ -89,11 +97,13 @@ func (p *loadedPin) renderAsBase(ctx context.Context) Base {
 	var out Base
 	switch {
 	case err != nil:
-		out = Base{Unavailable: err}
+		out = Base{Unavailable: err, origin: notRendered}
 	case side.VersionErr != nil:
-		out = Base{Unavailable: side.VersionErr, versionUnreadable: true}
+		out = Base{Unavailable: side.VersionErr, origin: renderedWithoutVersion}
+	case downloaded.Load():
+		return Base{Side: side, origin: renderedWithDownloads}
 	default:
-		return Base{Side: side, neededNoDownload: !downloaded.Load()}
+		return Base{Side: side, origin: renderedFromCommit}
 	}
 
 	if p.Pinned != nil {

@@ -16,8 +16,7 @@ import (
 	repofs "github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// chartCases renders the Helm chart of a pin (a RenderPin file in dir) once for each of its cases (sets
-// of values files).
+// chartCases renders the Helm chart of the pin in dir once for each case.
 func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec) (rendered, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // stops the git process

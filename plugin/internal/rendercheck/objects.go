@@ -70,30 +70,15 @@ func outputWithIdentityOnly(o *rendering.Object) render.Output {
 // base to head, as render-version diff does. If base comes from a cluster, only applied fields count.
 func Object(head, base *rendering.Object) (model.Result, error) {
 	hiddenFields, uncertainFields := findHiddenFields(head, base)
-	now := head.Object
-	before := base.Object
-	var ignored render.Globs
-
-	againstCluster := ownership.IsFromCluster(before) && !ownership.IsFromCluster(now)
-	// Against a cluster, compare the new manifest as it would be sent with the last applied manifest.
-	if againstCluster && now.APIVersion == before.APIVersion {
-		sent, err := asSent(now, before)
-		if err != nil {
-			return model.Result{}, err
-		}
-		if now, err = withContent(now, sent.content); err != nil {
-			return model.Result{}, err
-		}
-
-		applied := ownership.AppliedTo(before, render.DefaultVersionKey, now.Value)
-		uncertainFields = append(uncertainFields, sent.allUncertainFields(applied)...)
-		ignored = deliveryFields
-		if before, err = withContent(before, applied.Manifest); err != nil {
-			return model.Result{}, err
-		}
+	sides, err := comparableSides(head.Object, base.Object)
+	if err != nil {
+		return model.Result{}, err
 	}
+	uncertainFields = append(uncertainFields, sides.uncertainFields...)
 
-	pairs, out := Pairs(outputOf(blankFields(before, hiddenFields), ignored), outputOf(blankFields(now, hiddenFields), ignored), versionKey)
+	baseOutput := outputOf(blankFields(sides.base, hiddenFields), sides.ignored)
+	headOutput := outputOf(blankFields(sides.head, hiddenFields), sides.ignored)
+	pairs, out := Pairs(baseOutput, headOutput, versionKey)
 	for _, c := range pairs {
 		c.Object = head.Ref()
 		c.Where = head.Origin.At(head.Line(), head.Column())
@@ -106,6 +91,40 @@ func Object(head, base *rendering.Object) (model.Result, error) {
 		out.Merge(runObjectRules(c, uncertainFields))
 	}
 	return out, nil
+}
+
+// objectSides is an object before and after a change, in forms that can be compared field by field.
+type objectSides struct {
+	head, base *model.Object
+	ignored    render.Globs
+	// uncertainFields may have changed, although the two sides do not show it.
+	uncertainFields []string
+}
+
+// comparableSides prepares a manifest for comparison with an object from a cluster, which also has the API
+// server's defaults and the fields of other managers. The head becomes the manifest as it would be sent,
+// and the base the manifest that was last applied. Any other pair is returned as it is.
+func comparableSides(head, base *model.Object) (objectSides, error) {
+	againstCluster := ownership.IsFromCluster(base) && !ownership.IsFromCluster(head)
+	if !againstCluster || head.APIVersion != base.APIVersion {
+		return objectSides{head: head, base: base}, nil
+	}
+
+	sent, err := asSent(head, base)
+	if err != nil {
+		return objectSides{}, err
+	}
+	sentHead, err := withContent(head, sent.content)
+	if err != nil {
+		return objectSides{}, err
+	}
+
+	applied := ownership.AppliedTo(base, render.DefaultVersionKey, sentHead.Value)
+	appliedBase, err := withContent(base, applied.Manifest)
+	if err != nil {
+		return objectSides{}, err
+	}
+	return objectSides{head: sentHead, base: appliedBase, ignored: deliveryFields, uncertainFields: sent.allUncertainFields(applied)}, nil
 }
 
 // runObjectRules runs the rules on one object. If the content looks unchanged but some fields are
@@ -129,13 +148,13 @@ func runObjectRules(c *render.Comparison, uncertain []string) model.Result {
 
 // findHiddenFields returns the fields whose real value is hidden on either side, such as encrypted ones,
 // and those among them that may have changed.
-func findHiddenFields(head, base *rendering.Object) (unknown, uncertain []string) {
+func findHiddenFields(head, base *rendering.Object) (hidden, uncertain []string) {
 	for _, field := range slices.Concat(head.Opaque, base.Opaque) {
 		if field.Guard || field.Assumed {
 			continue // it is a condition for the whole object, or its probable value is compared
 		}
 		if field.Field != "" {
-			unknown = append(unknown, field.Field)
+			hidden = append(hidden, field.Field)
 		}
 
 		// Token and Layout are digests that stay the same if the real value does.
@@ -147,7 +166,7 @@ func findHiddenFields(head, base *rendering.Object) (unknown, uncertain []string
 			uncertain = append(uncertain, cmp.Or(field.Field, "the object"))
 		}
 	}
-	return unknown, uncertain
+	return hidden, uncertain
 }
 
 func blankFields(o *model.Object, paths []string) *model.Object {

@@ -1,6 +1,3 @@
-// Package rendercheck reads rendered output and its render version from files, git revisions and
-// artifacts, and compares them, for `render-version` and for the gates. Package render defines the
-// terms.
 package rendercheck
 
 import (
@@ -17,8 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Reader reads renders (rendered output) and pins (RenderPin files) from the working tree, or from
-// Revision if that is set.
+// Reader reads rendered output and RenderPin files from the working tree, or from Revision if that is set.
 type Reader struct {
 	Revision string
 	// Artifact, if set, is read instead. No path can lead out of it.
@@ -35,7 +31,7 @@ type Reader struct {
 
 	// removedPin, if set, is a pin that the change removes. Deleted values files are read beside it.
 	removedPin *PinFile
-	// headPin, if set, has cases that the base lacks. Their values files are read beside it.
+	// pinWithNewCases, if set, has cases that the base lacks. Their values files are read beside it.
 	pinWithNewCases *PinFile
 }
 

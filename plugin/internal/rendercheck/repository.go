@@ -71,16 +71,7 @@ type Checkout struct {
 // Pins checks, for each pin, that its output changes only together with its render version. A pin that
 // the change removes, or points at another chart, is still checked.
 func Pins(ctx context.Context, head, base Checkout) (Result, error) {
-	var basePinsWithoutSuccessor []*loadedPin
-	damaged := map[string]error{}
-	for _, file := range base.Pins {
-		pin, err := file.Reader.Pin(ctx, file.Name)
-		if err != nil {
-			damaged[file.Path] = err // a change that repairs a pin must be able to pass
-			continue
-		}
-		basePinsWithoutSuccessor = append(basePinsWithoutSuccessor, &loadedPin{file, pin})
-	}
+	basePinsWithoutSuccessor, damaged := loadBasePins(ctx, base.Pins)
 
 	var out Result
 	var chartChanged []*loadedPin
@@ -100,12 +91,7 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 			chartChanged = append(chartChanged, basePin)
 		}
 
-		var baseOutput Base
-		if basePin != nil {
-			baseOutput = ReadBase(ctx, file, pin, basePin.PinFile, basePin.Pin)
-		} else if base.Place != nil {
-			baseOutput = ReadBase(ctx, file, pin, base.Place(file.Path), nil)
-		}
+		baseOutput := base.outputFor(ctx, headPin, basePin)
 		if fault := damaged[file.Path]; fault != nil && baseOutput.Side == nil {
 			baseOutput.Unavailable = fault
 		}
@@ -126,6 +112,32 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 		out.Merge(result)
 	}
 	return out, ctx.Err()
+}
+
+// loadBasePins returns the readable pins, and the errors of the others by path. Those do not end the run,
+// because a change that repairs a pin must be able to pass.
+func loadBasePins(ctx context.Context, files []PinFile) (pins []*loadedPin, damaged map[string]error) {
+	damaged = map[string]error{}
+	for _, file := range files {
+		pin, err := file.Reader.Pin(ctx, file.Name)
+		if err != nil {
+			damaged[file.Path] = err
+			continue
+		}
+		pins = append(pins, &loadedPin{file, pin})
+	}
+	return pins, damaged
+}
+
+// outputFor renders the output of the base, c, with which headPin is compared. basePin is nil for a new pin.
+func (c Checkout) outputFor(ctx context.Context, headPin, basePin *loadedPin) Base {
+	switch {
+	case basePin != nil:
+		return ReadBase(ctx, headPin.PinFile, headPin.Pin, basePin.PinFile, basePin.Pin)
+	case c.Place != nil:
+		return ReadBase(ctx, headPin.PinFile, headPin.Pin, c.Place(headPin.Path), nil)
+	}
+	return Base{}
 }
 
 // isForKRMFunction reports whether a pin is meant for the KRM function: it names no renders, or shares its
@@ -164,7 +176,7 @@ func checkPin(ctx context.Context, headPin *loadedPin, base Base) (model.Result,
 	// Output that a build generates is missing from every checkout. That is an error only if the base
 	// had the output.
 	notBuilt := isAny(err, fs.ErrNotExist, helm.ErrNotVendored, errNotPlain)
-	if notBuilt && !base.neededNoDownload {
+	if notBuilt && base.origin != renderedFromCommit {
 		return NotCompared(nil, fmt.Sprintf("the output that %s pins is unavailable (%v)", headPin.Name, err), "commit the rendered output, or render it before this check runs"), nil
 	}
 	if err != nil {
@@ -197,7 +209,8 @@ func checkRemovedPin(ctx context.Context, headPin, basePin *loadedPin) (model.Re
 	head, err := reader.PinnedSide(ctx, headPin.Name, headPin.Pin)
 	if err != nil {
 		err = fmt.Errorf("the change removes the pin in %s, whose output cannot be compared (%w)", headPin.Name, err)
-		if baseOutput.neededNoDownload && !headPin.versionDiffersFrom(ctx, base) {
+		// A change must not hide new output by removing the pin and making its cases unreadable.
+		if baseOutput.origin == renderedFromCommit && !headPin.versionDiffersFrom(ctx, base) {
 			return model.Result{}, fmt.Errorf("%w: %s", err, removeSeparately)
 		}
 		return NotCompared(nil, err.Error(), removeSeparately), nil
