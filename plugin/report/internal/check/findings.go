@@ -64,14 +64,9 @@ func (g RuleGroup) Examples(limit int) []*model.Finding {
 	if limit == 0 || len(g) <= min(limit, 2) { // "and 1 more" would save nothing
 		return g
 	}
-	// Group by field path (or About, if there is no field). Paths that differ only in a number, such as
-	// a list index, have the same cause.
-	byField := lists.GroupBy(g, func(f *model.Finding) string { return cmp.Or(f.Field, f.About) })
-	causes := lists.GroupBy(byField, func(same RuleGroup) string {
-		path, _, _ := strings.Cut(cmp.Or(same[0].Field, same[0].About), " ")
-		return strings.Map(withoutDigits, path)
-	})
-	out := lists.Map(causes[:min(len(causes), limit)], func(same []RuleGroup) *model.Finding { return same[0][0] })
+	out := g.firstOfEachCause()
+	out = out[:min(len(out), limit)]
+
 	// Fill up with further findings, unless they would only repeat listed rollouts.
 	for _, f := range g {
 		if len(out) >= limit || g.repeatsListedRollouts() && f.Object != nil {
@@ -82,6 +77,22 @@ func (g RuleGroup) Examples(limit int) []*model.Finding {
 		}
 	}
 	return out
+}
+
+// firstOfEachCause takes the first word of a finding's Field, or else of its About, as its cause. Paths that
+// differ only in a number, such as a list index, are the same cause.
+func (g RuleGroup) firstOfEachCause() []*model.Finding {
+	fieldOf := func(f *model.Finding) string { return cmp.Or(f.Field, f.About) }
+	causeOf := func(f *model.Finding) string {
+		path, _, _ := strings.Cut(fieldOf(f), " ")
+		return strings.Map(withoutDigits, path)
+	}
+	// A fleet repeats the same few fields, so causeOf is called only once for each.
+	return g.firstOfEach(fieldOf).firstOfEach(causeOf)
+}
+
+func (g RuleGroup) firstOfEach(keyOf func(*model.Finding) string) RuleGroup {
+	return lists.Map(lists.GroupBy(g, keyOf), func(same RuleGroup) *model.Finding { return same[0] })
 }
 
 func withoutDigits(r rune) rune {

@@ -135,15 +135,7 @@ var listIndex = regexp.MustCompile(`\[\d+\]`)
 // groupByCause groups pools by their first cause (Because[0]). A line that affects several Clusters, as
 // in a ClusterClass, is one cause. Other edits are grouped by their field path without list indexes.
 func groupByCause(list []rollout.Rollout) [][]rollout.Rollout {
-	firstOwner := map[model.Position]string{}
-	affectsSeveralClusters := map[model.Position]bool{}
-	for _, r := range list {
-		if len(r.Because) > 0 && r.Because[0].File != "" {
-			at := r.Because[0].Position
-			firstOwner[at] = cmp.Or(firstOwner[at], OwnerName(r))
-			affectsSeveralClusters[at] = affectsSeveralClusters[at] || firstOwner[at] != OwnerName(r)
-		}
-	}
+	affectsSeveralClusters := sharedCausePositions(list)
 	return groupPools(list, func(r rollout.Rollout) string {
 		if len(r.Because) == 0 {
 			return listIndex.ReplaceAllString(r.Field, "")
@@ -157,6 +149,20 @@ func groupByCause(list []rollout.Rollout) [][]rollout.Rollout {
 		}
 		return listIndex.ReplaceAllString(c.Path, "") + strings.Join(c.Via, "\n")
 	})
+}
+
+// sharedCausePositions is true for each position that is the first cause of pools in several Clusters.
+func sharedCausePositions(list []rollout.Rollout) map[model.Position]bool {
+	firstOwner := map[model.Position]string{}
+	affectsSeveralClusters := map[model.Position]bool{}
+	for _, r := range list {
+		if len(r.Because) > 0 && r.Because[0].File != "" {
+			at := r.Because[0].Position
+			firstOwner[at] = cmp.Or(firstOwner[at], OwnerName(r))
+			affectsSeveralClusters[at] = affectsSeveralClusters[at] || firstOwner[at] != OwnerName(r)
+		}
+	}
+	return affectsSeveralClusters
 }
 
 // isRemoval reports whether a cause is the deletion of a whole object. Via, which usually names the
@@ -211,8 +217,24 @@ const shownExamples = 3
 // Facts returns the lines of a section: the edits, their effect on the machine templates, the
 // approvals, and the pools.
 func (s Section) Facts(c document.Context) []Fact {
-	var edits, intermediates []string
-	var effects []templateEffect
+	edits, intermediates, effects := s.causeTexts(c)
+
+	var out []Fact
+	add := func(label string, texts []string) {
+		for _, text := range display.FirstFew(lists.Distinct(texts), min(c.Style.Limit, shownExamples)) {
+			out = append(out, Fact{label, text})
+		}
+	}
+	add("cause", edits)
+	add("through", intermediates)
+	add("template", effectTexts(effects))
+	add("allowed", s.approvalReasons())
+	return append(out, Fact{"where", s.poolNamesText(c.Style.Limit)})
+}
+
+// causeTexts traces why the pools roll: what the user edited, the objects through which the edits reach
+// the machines, and what then differs in the machine templates. The lists have duplicates.
+func (s Section) causeTexts(c document.Context) (edits, intermediates []string, effects []templateEffect) {
 	for _, r := range s.Pools {
 		if len(r.Because) == 0 && r.Why != "" {
 			edits = append(edits, r.Why)
@@ -236,18 +258,7 @@ func (s Section) Facts(c document.Context) []Fact {
 		}
 		effects = append(effects, templateEffects(r)...)
 	}
-
-	var out []Fact
-	add := func(label string, texts []string) {
-		for _, text := range display.FirstFew(lists.Distinct(texts), min(c.Style.Limit, shownExamples)) {
-			out = append(out, Fact{label, text})
-		}
-	}
-	add("cause", edits)
-	add("through", intermediates)
-	add("template", effectTexts(effects))
-	add("allowed", s.approvalReasons())
-	return append(out, Fact{"where", s.poolNamesText(c.Style.Limit)})
+	return edits, intermediates, effects
 }
 
 // templateEffect is a changed field of a machine template.
@@ -280,7 +291,7 @@ func (s Section) approvalReasons() []string {
 
 // poolNamesText names the pools by Cluster. If there are many, it names only the Clusters.
 func (s Section) poolNamesText(limit int) string {
-	return strings.Join(display.FirstFew(lists.Map(groupPools(s.Pools, OwnerName), func(pools []rollout.Rollout) string {
+	byCluster := lists.Map(groupPools(s.Pools, OwnerName), func(pools []rollout.Rollout) string {
 		switch r := pools[0]; {
 		case len(pools) == 1 && (r.Cluster == "" || r.Kind == "Cluster"):
 			return r.Kind + " " + display.JoinNonEmpty(" in ", r.Namespace+"/"+labelWithSize(r), r.Folder)
@@ -289,5 +300,6 @@ func (s Section) poolNamesText(limit int) string {
 		default:
 			return OwnerName(r) + ": " + strings.Join(lists.Map(pools, labelWithSize), ", ")
 		}
-	}), limit), "; ")
+	})
+	return strings.Join(display.FirstFew(byCluster, limit), "; ")
 }

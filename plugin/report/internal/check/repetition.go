@@ -13,24 +13,28 @@ func (v *Verdict) restatesNote(n model.NotEvaluated) bool {
 	if isAboutAbsentAPI(n) {
 		return true
 	}
+	if !v.firstMissingInput.quotes(n) || !v.showsMissingInput(n) {
+		return false
+	}
+	return n.How == "" || v.nextRemedy() != "" // The note's advice must not be lost.
+}
+
+// showsMissingInput reports whether the top of the report prints the reason of n, which is the note about
+// the first missing input.
+func (v *Verdict) showsMissingInput(n model.NotEvaluated) bool {
 	switch v.firstMissingInput.scope {
 	case forPool:
-		// The verdict or its next step quotes the note, but an approved change has no next step.
-		if v.status == statusAllowed && !v.quotesPoolReason() {
-			return false
-		}
+		// The reason is in the verdict or else in its next step, but an approved change has no next step.
+		return v.status != statusAllowed || v.quotesPoolReason()
 	case forInput:
-		// The verdict quotes this note only if no specific part is unknown, and without its object.
-		if v.hasUnknownParts() || n.Object != nil {
-			return false
-		}
+		// The verdict prefers to name specific unknown parts, and never names the note's object.
+		return !v.hasUnknownParts() && n.Object == nil
 	default:
 		return false
 	}
-	showsAdvice := n.How == "" || v.nextRemedy() != ""
-	return showsAdvice && v.firstMissingInput.quotes(n)
 }
 
+// isNextStep reports whether the "next" line at the top of the report already gives this advice.
 func (v *Verdict) isNextStep(remedy string) bool {
 	return v.nextRemedy() == display.Clean(remedy) || v.nextRemedy() != "" && v.refusedReads.hasRemedy(remedy)
 }

@@ -106,54 +106,40 @@ func (v *Verdict) Guide() string {
 	return project.FileURL("docs/guides/blocked.md")
 }
 
+// headline is the main statement of a verdict.
+type headline int
+
+const (
+	headlineRolls        headline = iota // Some pools are known to roll, and others may be unknown.
+	headlineMayRoll                      // No pool is known to roll, but something could not be evaluated.
+	headlineRollsLater                   // Pools roll only later, and nothing is unknown.
+	headlineNothingRolls                 // No pool rolls, now or later.
+	headlineNoPools                      // There are no pools to make a statement about.
+)
+
+func (v *Verdict) headline() headline {
+	rollsLater := len(v.Impact[Later]) > 0
+	switch {
+	case v.knowsOfRollouts(), len(v.gatedScaleDowns) > 0, rollsLater && v.mayRoll():
+		return headlineRolls
+	case v.mayRoll():
+		return headlineMayRoll
+	case rollsLater:
+		return headlineRollsLater
+	case v.noRolloutReason != noPools:
+		return headlineNothingRolls
+	}
+	return headlineNoPools
+}
+
 // summary joins the parts of the verdict, as in "rolls 6 machines in 2 pools; 1 change excluded".
 // Failed checks and refusals by admission come first, because no approval overrides them.
 func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
-	var rollsNow []string
-	if list := v.Impact[Deleted]; len(list) > 0 {
-		rollsNow = append(rollsNow, "deletes "+describePools(list))
-	}
-	if len(v.gatedScaleDowns) > 0 {
-		rollsNow = append(rollsNow, scaleDownText(v.gatedScaleDowns))
-	}
-	if list := v.Impact[rollout.Yes]; len(list) > 0 {
-		rollsNow = append(rollsNow, "rolls "+describePools(list)+v.rolloutWarnings())
-	}
-	later := ""
-	if list := v.Impact[Later]; len(list) > 0 {
-		later = "rolls later " + describePools(list)
-	}
-
-	// The verdict also names each check that could not examine all of its input (Caveat). Leave out the
-	// rollout check if unknownText or nothingRollsText already says what it is missing.
-	caveatCoverage := v.coverage
-	if v.mayRoll() {
-		caveatCoverage = v.coverage.Without(coverage.Rollouts)
-	}
-
-	parts := []string{v.refusalText()}
-	switch {
-	case len(rollsNow) > 0, later != "" && v.mayRoll(): // pools are known to roll
-		parts = slices.Concat(parts, rollsNow, []string{later, v.unknownText()})
-	case v.mayRoll():
-		parts = append(parts, v.mayRollText()+v.unknownText())
-	case later != "" && v.status == statusBlocked: // "not allowed" is followed by what is not allowed
-		parts = []string{cmp.Or(v.refusalText(), v.failureText()), later, v.unreadText()}
-	case later != "": // only scheduled rollouts
-		parts = []string{cmp.Or(v.refusalText(), v.failureText()), "nothing rolls now", later, v.unreadText()}
-	case v.noRolloutReason != noPools: // nothing rolls
-		parts = []string{cmp.Or(v.refusalText(), v.failureText()), v.nothingRollsText(), v.unreadText()}
-		if v.unreadParts > 0 && v.status != statusIncomplete {
-			caveatCoverage = v.coverage.Without(coverage.Rollouts)
-		}
-	case v.coverage.Caveat() != "": // no pools, and an incomplete check
-		parts = []string{cmp.Or(v.refusalText(), v.failureText())}
-	}
-
+	parts := v.headlineTexts(describePools)
 	if v.status == statusIncomplete {
-		parts = slices.Insert(parts, 0, caveatCoverage.Caveat())
+		parts = slices.Insert(parts, 0, v.incompleteChecksText())
 	} else {
-		parts = append(parts, caveatCoverage.Caveat())
+		parts = append(parts, v.incompleteChecksText())
 	}
 
 	parts = slices.Concat(v.failedChecks.texts, parts, v.caveats())
@@ -161,6 +147,59 @@ func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
 		parts = append(parts, "a drain cannot finish")
 	}
 	return display.JoinNonEmpty("; ", parts...)
+}
+
+// headlineTexts returns the parts that say whether anything rolls. Some may be empty.
+func (v *Verdict) headlineTexts(describePools func([]rollout.Rollout) string) []string {
+	later := ""
+	if list := v.Impact[Later]; len(list) > 0 {
+		later = "rolls later " + describePools(list)
+	}
+	refusal := v.refusalText()
+	refusalOrFailure := cmp.Or(refusal, v.failureText())
+
+	switch v.headline() {
+	case headlineRolls:
+		return slices.Concat([]string{refusal}, v.rollsNowTexts(describePools), []string{later, v.unknownText()})
+	case headlineMayRoll:
+		return []string{refusal, v.mayRollText() + v.unknownText()}
+	case headlineRollsLater:
+		if v.status == statusBlocked { // "not allowed" must be followed by what is not allowed.
+			return []string{refusalOrFailure, later, v.unreadText()}
+		}
+		return []string{refusalOrFailure, "nothing rolls now", later, v.unreadText()}
+	case headlineNothingRolls:
+		return []string{refusalOrFailure, v.nothingRollsText(), v.unreadText()}
+	case headlineNoPools:
+		if v.coverage.Caveat() != "" {
+			return []string{refusalOrFailure}
+		}
+	}
+	return []string{refusal}
+}
+
+func (v *Verdict) rollsNowTexts(describePools func([]rollout.Rollout) string) []string {
+	var texts []string
+	if list := v.Impact[Deleted]; len(list) > 0 {
+		texts = append(texts, "deletes "+describePools(list))
+	}
+	if len(v.gatedScaleDowns) > 0 {
+		texts = append(texts, scaleDownText(v.gatedScaleDowns))
+	}
+	if list := v.Impact[rollout.Yes]; len(list) > 0 {
+		texts = append(texts, "rolls "+describePools(list)+v.rolloutWarnings())
+	}
+	return texts
+}
+
+// incompleteChecksText names the checks that could not examine all of their input. It leaves out the
+// rollout check if the headline already says what that is missing.
+func (v *Verdict) incompleteChecksText() string {
+	countsUnreadParts := v.headline() == headlineNothingRolls && v.unreadParts > 0
+	if v.mayRoll() || countsUnreadParts && v.status != statusIncomplete {
+		return v.coverage.Without(coverage.Rollouts).Caveat()
+	}
+	return v.coverage.Caveat()
 }
 
 // mayRollText returns the words that introduce an unknown verdict. They warn if the run passes anyway.
