@@ -110,7 +110,10 @@ func (l *Line) plainCause() causeCell {
 
 func causeText(l *Line) string { return l.plainCause().String() }
 
-// shortenedCause shortens the cause to width characters.
+// shortenedCause shortens the cause to width characters. With a width of 30:
+//
+//	before  AWSMachine: Failed: reconciling the instance: launching the instance: no quota
+//	after   Failed: ... no quota
 func shortenedCause(l *Line, width int) string {
 	cell := l.plainCause()
 	if !cell.fits(width) {

@@ -41,15 +41,33 @@ type table struct {
 	style display.Style
 }
 
-// column describes a column that is used if shown is true. If space is short, the column with the
-// highest dropOrder is dropped first, and one with 0 never.
+// column describes a column that a layout may show.
 type column struct {
 	title     string
-	dropOrder int
-	shown     bool
 	cell      func(*Line) display.Cell
+	shown     bool
+	dropOrder int
 }
 
+const neverDropped = 0
+
+// newColumn returns a column that is always shown.
+func newColumn(title string, cell func(*Line) display.Cell) column {
+	return column{title: title, cell: cell, shown: true, dropOrder: neverDropped}
+}
+
+func (c column) onlyIf(shown bool) column {
+	c.shown = shown
+	return c
+}
+
+// withDropOrder lets a narrow terminal drop the column. The highest order is dropped first.
+func (c column) withDropOrder(order int) column {
+	c.dropOrder = order
+	return c
+}
+
+// columns fills the shown columns with the cells of all pools.
 func (t table) columns(all ...column) []*display.Column {
 	var out []*display.Column
 	for _, c := range all {
@@ -78,33 +96,33 @@ func (t table) fullLayout() string {
 		return display.WithoutEnd(display.Clean(l.briefCause()), causeWidth)
 	}
 	columns := t.columns(
-		column{"CONTEXT", 0, t.Contexts, contextCell},
-		column{"NAMESPACE", 0, true, namespaceCell},
-		column{"KIND", 0, nodePools && clusterPools, display.Uncolored(func(l *Line) string { return l.Kind })},
-		column{"NAME", 0, true, t.nameCell},
-		column{"CLUSTER", 0, true, clusterCell},
-		column{"HEALTH", 0, headers, t.healthCell},
-		column{"STATE", 0, true, display.Uncolored(t.stateText)},
-		column{"PAYLOAD", 0, nodePools, display.Uncolored(func(l *Line) string { return l.Payload })},
-		column{"VERSION", 0, !nodePools, versionCell},
-		column{"ROLLOUT", 0, true, display.Uncolored(func(l *Line) string { return l.Rollout })},
-		column{"ON-UPGRADE", 0, headers && t.anyRollsOnUpgrade(), display.Uncolored(upgradeText)},
-		column{"ISSUES", 0, true, func(l *Line) display.Cell { return issuesCell(t.style, l) }},
-		column{"WORST", 0, true, func(l *Line) display.Cell { return display.Cell{Text: worstRule(l.findings), Paint: t.style.Faint} }},
-		column{"VERSION", 0, wide && nodePools, versionCell},
-		column{"OPERATOR", 0, wide && nodePools, display.Uncolored(func(l *Line) string { return operatorText(l.operatorGeneration) })},
-		column{"PLATFORM", 0, wide && nodePools, display.Uncolored(func(l *Line) string { return l.platform })},
-		column{"UPGRADE", 0, wide, display.Uncolored(func(l *Line) string { return l.upgradeType })},
-		column{"CANDIDATES", 0, wide, display.Uncolored(func(l *Line) string { return candidatesText(l.candidates) })},
-		column{"READY", 0, onTerminal, display.Uncolored(readyText)},
-		column{"AGE", 0, onTerminal, ageCell},
-		column{"LABELS", 0, !headers && t.ShowLabels, labelsCell},
-		column{"ON-UPGRADE", 0, !headers && t.anyRollsOnUpgrade(), display.Uncolored(upgradeText)},
-		column{"HEALTH", 0, !headers, t.healthCell},
-		column{"CAUSE", 0, true, display.Uncolored(cause)},
-		column{"LABELS", 0, headers && t.ShowLabels, labelsCell},
-		column{"SIZE", 0, ofManifests, display.Uncolored(sizeText)},
-		column{"SOURCE", 0, ofManifests, display.Uncolored(sourceText)},
+		newColumn("CONTEXT", contextCell).onlyIf(t.Contexts),
+		newColumn("NAMESPACE", namespaceCell),
+		newColumn("KIND", display.Uncolored(func(l *Line) string { return l.Kind })).onlyIf(nodePools && clusterPools),
+		newColumn("NAME", t.nameCell),
+		newColumn("CLUSTER", clusterCell),
+		newColumn("HEALTH", t.healthCell).onlyIf(headers),
+		newColumn("STATE", display.Uncolored(t.stateText)),
+		newColumn("PAYLOAD", display.Uncolored(func(l *Line) string { return l.Payload })).onlyIf(nodePools),
+		newColumn("VERSION", versionCell).onlyIf(!nodePools),
+		newColumn("ROLLOUT", display.Uncolored(func(l *Line) string { return l.Rollout })),
+		newColumn("ON-UPGRADE", display.Uncolored(upgradeText)).onlyIf(headers && t.anyRollsOnUpgrade()),
+		newColumn("ISSUES", func(l *Line) display.Cell { return issuesCell(t.style, l) }),
+		newColumn("WORST", func(l *Line) display.Cell { return display.Cell{Text: worstRule(l.findings), Paint: t.style.Faint} }),
+		newColumn("VERSION", versionCell).onlyIf(wide && nodePools),
+		newColumn("OPERATOR", display.Uncolored(func(l *Line) string { return operatorText(l.operatorGeneration) })).onlyIf(wide && nodePools),
+		newColumn("PLATFORM", display.Uncolored(func(l *Line) string { return l.platform })).onlyIf(wide && nodePools),
+		newColumn("UPGRADE", display.Uncolored(func(l *Line) string { return l.upgradeType })).onlyIf(wide),
+		newColumn("CANDIDATES", display.Uncolored(func(l *Line) string { return candidatesText(l.candidates) })).onlyIf(wide),
+		newColumn("READY", display.Uncolored(readyText)).onlyIf(onTerminal),
+		newColumn("AGE", ageCell).onlyIf(onTerminal),
+		newColumn("LABELS", labelsCell).onlyIf(!headers && t.ShowLabels),
+		newColumn("ON-UPGRADE", display.Uncolored(upgradeText)).onlyIf(!headers && t.anyRollsOnUpgrade()),
+		newColumn("HEALTH", t.healthCell).onlyIf(!headers),
+		newColumn("CAUSE", display.Uncolored(cause)),
+		newColumn("LABELS", labelsCell).onlyIf(headers && t.ShowLabels),
+		newColumn("SIZE", display.Uncolored(sizeText)).onlyIf(ofManifests),
+		newColumn("SOURCE", display.Uncolored(sourceText)).onlyIf(ofManifests),
 	)
 	return display.FormatTable(columns, t.style, headers)
 }
@@ -113,15 +131,15 @@ func (t table) fullLayout() string {
 func (t table) manifestLayout() string {
 	hasIssues := slices.ContainsFunc(t.lines, func(l *Line) bool { return issueText(l) != "" })
 	columns := t.columns(append(t.identityColumns(),
-		column{"SIZE", 0, true, display.Uncolored(sizeText)},
-		column{"VERSION", 1, true, versionCell},
-		column{"ON-UPGRADE", 0, t.anyRollsOnUpgrade(), display.Uncolored(upgradeText)},
-		column{"ISSUE", 0, hasIssues, display.Uncolored(func(l *Line) string { return cmp.Or(issueText(l), "-") })},
-		column{"LABELS", 0, t.ShowLabels, labelsCell},
+		newColumn("SIZE", display.Uncolored(sizeText)),
+		newColumn("VERSION", versionCell).withDropOrder(1),
+		newColumn("ON-UPGRADE", display.Uncolored(upgradeText)).onlyIf(t.anyRollsOnUpgrade()),
+		newColumn("ISSUE", display.Uncolored(func(l *Line) string { return cmp.Or(issueText(l), "-") })).onlyIf(hasIssues),
+		newColumn("LABELS", labelsCell).onlyIf(t.ShowLabels),
 	)...)
 	columns, room := t.makeRoom(columns, "SOURCE", t.longest(sourceText))
 	source := func(l *Line) string { return display.WithoutStart(display.Clean(sourceText(l)), room) }
-	columns = append(columns, t.columns(column{"SOURCE", 0, room > 0, display.Uncolored(source)})...)
+	columns = append(columns, t.columns(newColumn("SOURCE", display.Uncolored(source)).onlyIf(room > 0))...)
 	return display.FormatTable(columns, t.style, true)
 }
 
@@ -132,18 +150,18 @@ const widthWithSecrets = 60
 // its cell, it is shown below the row. Other causes are shortened.
 func (t table) briefLayout() string {
 	nodePools, _ := t.hasPoolKinds()
-	secretsDropOrder := 0
+	secretsDropOrder := neverDropped
 	if t.style.Width < widthWithSecrets {
 		secretsDropOrder = 5
 	}
 
 	columns := t.columns(append(t.identityColumns(),
-		column{"HEALTH", 0, true, t.healthCell},
-		column{"READY", 2, true, display.Uncolored(readyText)},
-		column{"AGE", 3, true, ageCell},
-		column{"SECRETS", secretsDropOrder, nodePools, display.Uncolored(secretsText)},
-		column{"ON-UPGRADE", 0, t.anyRollsOnUpgrade(), display.Uncolored(upgradeText)},
-		column{"LABELS", 0, t.ShowLabels, labelsCell},
+		newColumn("HEALTH", t.healthCell),
+		newColumn("READY", display.Uncolored(readyText)).withDropOrder(2),
+		newColumn("AGE", ageCell).withDropOrder(3),
+		newColumn("SECRETS", display.Uncolored(secretsText)).onlyIf(nodePools).withDropOrder(secretsDropOrder),
+		newColumn("ON-UPGRADE", display.Uncolored(upgradeText)).onlyIf(t.anyRollsOnUpgrade()),
+		newColumn("LABELS", labelsCell).onlyIf(t.ShowLabels),
 	)...)
 
 	// The cause matters most, so other columns are dropped until it has a third of the line.
@@ -155,7 +173,7 @@ func (t table) briefLayout() string {
 		}
 		return shortenedCause(l, room)
 	}
-	columns = append(columns, t.columns(column{"CAUSE", 0, room > 0, display.Uncolored(cause)})...)
+	columns = append(columns, t.columns(newColumn("CAUSE", display.Uncolored(cause)).onlyIf(room > 0))...)
 
 	header, body, _ := strings.Cut(display.FormatTable(columns, t.style, true), "\n")
 	rows := strings.Split(body, "\n")
@@ -201,15 +219,15 @@ func (t table) identityColumns() []column {
 	}
 
 	// If all pools are in one namespace, that column may be dropped, last, to make room for SECRETS.
-	namespaceDropOrder := 0
+	namespaceDropOrder := neverDropped
 	if t.showsSecrets() && !t.poolsDifferIn(func(l *Line) string { return l.Namespace }) {
 		namespaceDropOrder = 1
 	}
 	return []column{
-		{"CONTEXT", 0, t.Contexts, contextCell},
-		{"NAMESPACE", namespaceDropOrder, true, namespaceCell},
-		{"NAME", 0, true, name},
-		{"CLUSTER", 4, true, clusterCell},
+		newColumn("CONTEXT", contextCell).onlyIf(t.Contexts),
+		newColumn("NAMESPACE", namespaceCell).withDropOrder(namespaceDropOrder),
+		newColumn("NAME", name),
+		newColumn("CLUSTER", clusterCell).withDropOrder(4),
 	}
 }
 
