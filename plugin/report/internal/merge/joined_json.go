@@ -33,47 +33,73 @@ func (j *Joined) WriteJSON(w io.Writer) (err error) {
 	head, rest, _ := strings.Cut(frame.String(), `"items": []`)
 	between, tail, _ := strings.Cut(rest, `"pools": []`)
 
-	readers := make([]*shardReader, len(j.shards))
-	defer func() {
-		for _, r := range readers {
-			err = errors.Join(err, r.close())
-		}
-	}()
-	out := bufio.NewWriterSize(w, 1<<16)
-	write := func(text string) { _, _ = out.WriteString(text) } // Flush returns the first error
-
 	nodePoolCount := slices.IndexFunc(j.Rows, func(r *explain.Row) bool { return r.Kind != document.NodePoolKind })
 	if nodePoolCount < 0 {
 		nodePoolCount = len(j.Rows)
 	}
-	for _, list := range []struct {
-		before, name string
-		shardOfRow   []int
-	}{{head, "items", j.shardOfRow[:nodePoolCount]}, {between, "pools", j.shardOfRow[nodePoolCount:]}} {
-		write(list.before + `"` + list.name + `": [`)
-		for i, shard := range list.shardOfRow {
-			if readers[shard] == nil {
-				if readers[shard], err = j.shards[shard].reader(); err != nil {
-					return err
-				}
-			}
-			pool, err := readers[shard].next(list.name)
-			if err != nil {
-				return fmt.Errorf("%s: %w", j.shards[shard].name, err)
-			}
-			if i > 0 {
-				write(",")
-			}
-			write("\n    ")
-			write(string(pool))
+
+	c := &poolCopier{out: bufio.NewWriterSize(w, 1<<16), shards: j.shards, readers: make([]*shardReader, len(j.shards))}
+	defer func() {
+		for _, r := range c.readers {
+			err = errors.Join(err, r.close())
 		}
-		if len(list.shardOfRow) > 0 {
-			write("\n  ")
-		}
-		write("]")
+	}()
+
+	// A report has its NodePools under "items", and the pools of Cluster API under "pools".
+	c.write(head)
+	if err := c.copyList("items", j.shardOfRow[:nodePoolCount]); err != nil {
+		return err
 	}
-	write(tail)
-	return out.Flush()
+	c.write(between)
+	if err := c.copyList("pools", j.shardOfRow[nodePoolCount:]); err != nil {
+		return err
+	}
+	c.write(tail)
+	return c.out.Flush()
+}
+
+// poolCopier copies pools from the reports of shards into the joined report.
+type poolCopier struct {
+	out    *bufio.Writer
+	shards []shardReport
+	// readers has an entry for each shard, which is nil until its first pool is needed.
+	readers []*shardReader
+}
+
+func (c *poolCopier) write(text string) { _, _ = c.out.WriteString(text) } // Flush returns the first error.
+
+// copyList writes a JSON key with its array of pools. Each element of shardOfRow says which shard supplies
+// the next pool. That is enough, because a shard's report has its pools in the order of the joined one.
+func (c *poolCopier) copyList(key string, shardOfRow []int) error {
+	c.write(`"` + key + `": [`)
+	for i, shard := range shardOfRow {
+		pool, err := c.nextPool(shard, key)
+		if err != nil {
+			return err
+		}
+		if i > 0 {
+			c.write(",")
+		}
+		c.write("\n    ")
+		c.write(string(pool))
+	}
+	if len(shardOfRow) > 0 {
+		c.write("\n  ")
+	}
+	c.write("]")
+	return nil
+}
+
+func (c *poolCopier) nextPool(shard int, key string) (pool []byte, err error) {
+	if c.readers[shard] == nil {
+		if c.readers[shard], err = c.shards[shard].reader(); err != nil {
+			return nil, err
+		}
+	}
+	if pool, err = c.readers[shard].next(key); err != nil {
+		return nil, fmt.Errorf("%s: %w", c.shards[shard].name, err)
+	}
+	return pool, nil
 }
 
 // shardReader reads the pools of a shard's report one by one.
@@ -104,29 +130,37 @@ func (r *shardReader) close() error {
 
 // next returns the next pool of a list, indented as in a report.
 func (r *shardReader) next(list string) ([]byte, error) {
-	var raw json.RawMessage
-	for r.list != list {
-		key, err := r.Token()
-		if err != nil {
-			return nil, err
-		}
-		switch key {
-		case json.Delim(']'): // the end of another list
-		case list:
-			r.list = list
-			if _, err := r.Token(); err != nil {
-				return nil, err
-			}
-		default:
-			if err := r.Decode(&raw); err != nil {
-				return nil, err
-			}
-		}
+	if err := r.skipTo(list); err != nil {
+		return nil, err
 	}
+	var raw json.RawMessage
 	if err := r.Decode(&raw); err != nil {
 		return nil, err
 	}
 	r.text.Reset()
 	err := json.Indent(&r.text, raw, "    ", "  ")
 	return r.text.Bytes(), err
+}
+
+// skipTo advances to the first element of the array with the given key, unless it is already being read.
+func (r *shardReader) skipTo(list string) error {
+	var skipped json.RawMessage
+	for r.list != list {
+		key, err := r.Token()
+		if err != nil {
+			return err
+		}
+		switch key {
+		case json.Delim(']'): // the end of the previous list
+		case list:
+			r.list = list
+			_, err = r.Token() // the opening bracket
+		default:
+			err = r.Decode(&skipped)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
