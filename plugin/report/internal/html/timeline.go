@@ -71,21 +71,35 @@ type timelineRow struct {
 	Description string
 }
 
+// secretTimes are the events in the life of a Secret. An unknown time is zero.
+type secretTimes struct{ created, rotated, expires time.Time }
+
+// describe lists the known times, each after a comma.
+func (t secretTimes) describe(now time.Time) string {
+	event := func(what string, at time.Time) string {
+		if at.IsZero() {
+			return ""
+		}
+		return ", " + what + " " + relativeTimeText(now, at)
+	}
+	return event("created", t.created) + event("rotated", t.rotated) + event("expires", t.expires)
+}
+
 // newSecretTimeline draws the Secrets whose times are known. It returns nil if there are none.
 func newSecretTimeline(id string, p *nodepool.Pool) *timeline {
 	l := &timeline{ID: id, Title: "Secrets of " + p.Name + " over time"}
 	var secrets []nodepool.Verdict
-	var times [][3]time.Time
+	var times []secretTimes
 	var all []time.Time
 	for _, v := range explain.SortedVerdicts(p) {
 		o := observedSecret(p, v.Name)
-		t := [3]time.Time{o.Created, o.Rotated, expiry(v)}
-		if t[0].IsZero() && t[1].IsZero() && t[2].IsZero() {
+		t := secretTimes{created: o.Created, rotated: o.Rotated, expires: expiry(v)}
+		if t.created.IsZero() && t.rotated.IsZero() && t.expires.IsZero() {
 			continue
 		}
 		secrets = append(secrets, v)
 		times = append(times, t)
-		all = append(all, t[:]...)
+		all = append(all, t.created, t.rotated, t.expires)
 	}
 	if len(secrets) == 0 {
 		return nil
@@ -114,6 +128,7 @@ type axis struct {
 	first, last int
 }
 
+// newAxis starts with one tick on each side of now, and adds ticks until they cover all times.
 func newAxis(now time.Time, times []time.Time) axis {
 	a := axis{now: now}
 	for i, t := range ticks {
@@ -159,12 +174,11 @@ func (a axis) xOf(t time.Time) int {
 
 func (a axis) tickX(i int) int { return axisMargin + (i-a.first)*axisWidth/(a.last-a.first) }
 
-// row returns the bar of a Secret, from its first known time to now or to an earlier expiry. t holds
-// the times of creation, rotation and expiry.
-func (a axis) row(i int, v nodepool.Verdict, t [3]time.Time) timelineRow {
+// row returns the bar of a Secret, from its first known time to now or to an earlier expiry.
+func (a axis) row(i int, v nodepool.Verdict, t secretTimes) timelineRow {
 	r := timelineRow{
 		Name: display.Clean(v.Name), Tone: fateTone(v.Fate), Y: headerHeight + i*rowHeight + 20, Text: headerHeight + i*rowHeight + 14,
-		Created: a.xOf(t[0]), Rotated: a.xOf(t[1]), Expires: a.xOf(t[2]),
+		Created: a.xOf(t.created), Rotated: a.xOf(t.rotated), Expires: a.xOf(t.expires),
 	}
 	now := a.xOf(a.now)
 	start, end := now, now
@@ -180,11 +194,6 @@ func (a axis) row(i int, v nodepool.Verdict, t [3]time.Time) timelineRow {
 	if r.Expires > now {
 		r.Future = r.Expires - now
 	}
-	r.Description = r.Name + ", " + wording.SecretFate(string(v.Fate), v.Observed)
-	for k, what := range []string{"created", "rotated", "expires"} {
-		if !t[k].IsZero() {
-			r.Description += ", " + what + " " + relativeTimeText(a.now, t[k])
-		}
-	}
+	r.Description = r.Name + ", " + wording.SecretFate(string(v.Fate), v.Observed) + t.describe(a.now)
 	return r
 }
