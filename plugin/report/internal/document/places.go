@@ -10,25 +10,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// withPlaceholders replaces the names of the place's object in a text by NAME, NAMESPACE and PART, so
-// that texts about different objects can be compared.
+// withPlaceholders replaces the names of the place's object in a text by NAME and NAMESPACE, and that of
+// its subject by PART. Findings that differ only in their object then have the same text, and are reported
+// once: "c1 has 3 machines" and "c2 has 3 machines" both become "NAME has 3 machines".
 func (p place) withPlaceholders(text string) string {
 	var object model.ObjectRef
 	if p.Object != nil {
 		object = *p.Object
 	}
 	if p.isNodePool() {
-		text = replaceControlPlaneNamespace(text, p.Object.Namespace)
+		text = replaceControlPlaneNamespace(text, object.Namespace)
 	}
-	if name := cmp.Or(object.Name, object.Namespace); name != "" {
-		// If an object has the same name as its namespace, only the position in "a/a" shows which is
-		// meant.
-		if qualified := name + "/" + name; strings.Contains(text, qualified) && cmp.Or(object.Namespace, name) == name {
-			parts := strings.Split(replaceName(text, qualified, "\x00"), "\x00")
-			return strings.Join(lists.Map(parts, p.replaceNames), placeholderOrLiteral(object.Namespace, "NAMESPACE", name)+"/"+placeholderOrLiteral(object.Name, "NAME", name))
-		}
+
+	name := cmp.Or(object.Name, object.Namespace)
+	hasOnlyOneName := name != "" && cmp.Or(object.Namespace, name) == name
+	if !hasOnlyOneName || !strings.Contains(text, name+"/"+name) {
+		return p.replaceNames(text)
 	}
-	return p.replaceNames(text)
+
+	// In "vault/vault has no class", only the position shows which word is the namespace. So such pairs
+	// are replaced as a whole, and the text around them as usual.
+	const pairMarker = "\x00"
+	aroundPairs := strings.Split(replaceName(text, name+"/"+name, pairMarker), pairMarker)
+	pair := placeholderOrLiteral(object.Namespace, "NAMESPACE", name) + "/" + placeholderOrLiteral(object.Name, "NAME", name)
+	return strings.Join(lists.Map(aroundPairs, p.replaceNames), pair)
 }
 
 // placeholderOrLiteral returns the placeholder for one half of NAMESPACE/NAME. If the object lacks that field,
