@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -19,7 +20,7 @@ func talosTemplates(t *testing.T, prefix string, patches ...string) (whole, stor
 	for i, list := range patches {
 		text := manifest("bootstrap.cluster.x-k8s.io/v1alpha3", "TalosConfigTemplate", "{template: {spec: {strategicPatches: ["+list+"]}}}")
 		var node yaml.Node
-		require.NoError(t, yaml.Unmarshal([]byte(strings.Replace(text, "shop", fmt.Sprintf("%s-%04d", prefix, i), 1)), &node))
+		require.NoError(t, yaml.Unmarshal([]byte(textedit.First(text, "shop", fmt.Sprintf("%s-%04d", prefix, i))), &node))
 		o := model.NewObject(&node, model.Origin{})
 		wholes.Add(o)
 		reduceds.Add(model.NewObject(Reduce(o), model.Origin{}))

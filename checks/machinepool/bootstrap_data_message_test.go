@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -33,7 +34,7 @@ func verdictOf(rule Rule, in *Input) string {
 		out = append(out, string(f.Severity))
 	}
 	for _, n := range result.NotEvaluated {
-		out = append(out, strings.Replace(n.ID, "unknown-value", "not evaluated", 1))
+		out = append(out, textedit.First(n.ID, "unknown-value", "not evaluated"))
 	}
 	return strings.Join(out, ", ")
 }

@@ -1,18 +1,18 @@
 package machinepool
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // singleMachinePool is a sound module of counted machines.
 func singleMachinePool(pairs ...string) string {
-	return contractExample + strings.NewReplacer(pairs...).Replace(`-- module/main.tf --
+	return contractExample + textedit.All(`-- module/main.tf --
 terraform {
   required_version = ">= 1.5"
   required_providers {
@@ -52,7 +52,7 @@ output "health" {
     healthy = length([for m in TYPE.member : m if RUNS]) == local.desired
   }
 }
-`)
+`, pairs...)
 }
 
 func hetznerPool() string {

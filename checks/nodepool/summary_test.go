@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 // What a report leads with holds in every remaining state, and for what the simulated operator really does.
@@ -151,7 +152,7 @@ func TestSummaryOfARollout(t *testing.T) {
 		"no condition":         {edits: []string{"UpdatingConfig", "Other"}, want: " for now", hint: "the condition UpdatingConfig"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, err := manifests.Read(strings.NewReplacer(c.edits...).Replace(string(data)))
+			s, err := manifests.Read(textedit.All(string(data), c.edits...))
 			require.NoError(t, err)
 			p := nodepool.NewFleet(s, nodepool.Parameters{Now: time.Date(2026, 12, 1, 10, 4, 0, 0, time.UTC)}).Pools()[0]
 			p.Explain()

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -78,7 +79,7 @@ func TestRollouts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			old := fmt.Sprintf(test.object, "", "", "")
-			next := strings.Replace(old, test.from, test.to, 1)
+			next := textedit.First(old, test.from, test.to)
 			write := Write{Old: parse(t, old), New: parse(t, next), Resource: schema.GroupVersionResource(deployments)}
 			got := judge(t, p, write)
 			base := snapshot(t, write.Old.Object)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -68,7 +69,7 @@ const (
 
 // with gives a Machine of the sample a condition.
 func with(spec, condition string) []string {
-	return []string{spec, strings.Replace(spec, "conditions: []", "conditions: ["+condition+"]", 1)}
+	return []string{spec, textedit.First(spec, "conditions: []", "conditions: ["+condition+"]")}
 }
 
 func TestMachineDeployments(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 // hostedDump is a NodePool without Secrets or a workload. Its configuration has been
@@ -68,7 +69,7 @@ func TestWhyOfNodePool(t *testing.T) {
 		"an unedited platform": {template, "machine template t1 -> t2"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, err := manifests.Read(strings.NewReplacer(test.edits...).Replace(hostedDump))
+			s, err := manifests.Read(textedit.All(hostedDump, test.edits...))
 			require.NoError(t, err)
 			p := nodepool.NewFleet(s, nodepool.Parameters{Now: now}).Pools()[0]
 			p.Explain()

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 func TestArgumentOrderInAMoveToV1beta2(t *testing.T) {
@@ -18,7 +19,7 @@ func TestArgumentOrderInAMoveToV1beta2(t *testing.T) {
 	)
 	class := func(version, config string) []string {
 		template := strings.Replace(sample.MinimalTemplate("bootstrap", "KubeadmConfigTemplate", " "+config), "v1beta2", version, 1)
-		return documents(sample.Cluster{}.YAML() + "---\n" + strings.Replace(sample.Classes, sample.MinimalTemplate("bootstrap", "KubeadmConfigTemplate", " {}"), template, 1))
+		return documents(sample.Cluster{}.YAML() + "---\n" + textedit.First(sample.Classes, sample.MinimalTemplate("bootstrap", "KubeadmConfigTemplate", " {}"), template))
 	}
 	list, said := messages(t, class("v1beta2", unsorted), class("v1beta1", asMap))
 	require.Equal(t, []Answer{No, Yes, Yes}, answersOf(list))

@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -28,11 +29,11 @@ func BenchmarkClass(b *testing.B) {
 		}
 	}
 	for i := range 1000 {
-		add(base, strings.Replace(sample.Cluster{}.YAML(), "name: prod", fmt.Sprintf("name: c%d", i), 1)+pools.String())
+		add(base, textedit.First(sample.Cluster{}.YAML(), "name: prod", fmt.Sprintf("name: c%d", i))+pools.String())
 	}
 	add(base, documents(sample.Classes)...)
 	changed := model.NewBuilder()
-	add(changed, documents(strings.Replace(sample.Classes, "/node:1", "/node:2", 1))...)
+	add(changed, documents(textedit.First(sample.Classes, "/node:1", "/node:2"))...)
 	in := Input{New: changed.Snapshot(), Base: base.Snapshot(), Now: now, Selects: func(*model.Object) bool { return true }}
 	b.ReportAllocs()
 	for b.Loop() {

@@ -7,13 +7,14 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // workersOn is a MachineDeployment with both of its templates.
 func workersOn(machineKind, machine, configKind, config string) []string {
 	objects := workersOf(configKind, "v1.32.1", config)
-	objects[0] = strings.Replace(objects[0], "DockerMachineTemplate", machineKind, 1)
+	objects[0] = textedit.First(objects[0], "DockerMachineTemplate", machineKind)
 	return append(objects, model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", machineKind, "prod-md-0", "spec:\n  template:\n    spec: "+machine+"\n"))
 }
 
@@ -91,7 +92,7 @@ func obstacleTrials() []obstacleTrial {
 	}
 	planeOn := func(kind, machine string) []string {
 		return []string{
-			strings.Replace(sample.ControlPlane{}.YAML(), "DockerMachineTemplate", kind, 1),
+			textedit.First(sample.ControlPlane{}.YAML(), "DockerMachineTemplate", kind),
 			model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", kind, "prod-1", "spec:\n  template:\n    spec: "+machine+"\n"),
 		}
 	}
@@ -112,8 +113,8 @@ func obstacleTrials() []obstacleTrial {
 	}
 	azure := func(template, secret string) []string {
 		objects := on("AzureMachineTemplate", "{}", "{files: [{path: /azure.json, contentFrom: {secret: {key: a, name: "+secret+"-azure-json}}}]}")
-		objects[0] = strings.Replace(sample.Workers{Infra: template}.YAML(), "DockerMachineTemplate", "AzureMachineTemplate", 1)
-		objects[2] = strings.Replace(objects[2], "prod-md-0", template, 1)
+		objects[0] = textedit.First(sample.Workers{Infra: template}.YAML(), "DockerMachineTemplate", "AzureMachineTemplate")
+		objects[2] = textedit.First(objects[2], "prod-md-0", template)
 		return objects
 	}
 	rke2 := func(release, profile string) []string {
@@ -191,7 +192,7 @@ func obstacleTrials() []obstacleTrial {
 		{rke2("v1.30.1", "cis-1.23"), rke2("v1.29.1", "cis-1.23"), "^error .*cis-1.23"},
 		{talos("talosVersion: v1.12" + jsonPatch), talos("talosVersion: v1.11.5" + jsonPatch), "^warning .*no JSON patch"},
 		{talos(installer), talos("talosVersion: v1.11, " + installer), "^warning .*Talos before v1.12"},
-		{talos("talosVersion: v1.12, " + installer), talos(strings.Replace(installer, "v1.11", "v1.12", 1)), "^warning .*Talos before v1.12"},
+		{talos("talosVersion: v1.12, " + installer), talos(textedit.First(installer, "v1.11", "v1.12")), "^warning .*Talos before v1.12"},
 		{talos(`strategicPatches: ["machine: {kubelet: {extraArgs: {cert-dir: /a}}}"]`), talos(""), "^warning .*Talos reserves --cert-dir"},
 		{talosPlane("etcd-servers"), talosPlane("api-audiences"), "^warning .*Talos reserves --etcd-servers"},
 	}

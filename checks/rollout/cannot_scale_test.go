@@ -1,19 +1,19 @@
 package rollout
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestCannotScale(t *testing.T) {
 	const behind = "v1.31.9"
 	annotated := func(w sample.Workers, annotations string) string {
-		return strings.Replace(w.YAML(), "  namespace: default\n", "  namespace: default\n  annotations: {"+annotations+"}\n", 1)
+		return textedit.First(w.YAML(), "  namespace: default\n", "  namespace: default\n  annotations: {"+annotations+"}\n")
 	}
 	scaled := func(most string) string {
 		return annotated(sample.Workers{Version: behind}, wellknown.AutoscalerMinSizeAnnotation+": '1', "+wellknown.AutoscalerMaxSizeAnnotation+": '"+most+"'")

@@ -1,19 +1,19 @@
 package rollout
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestReferencesToWhatNobodyHasSeenAreTold(t *testing.T) {
 	template := sample.MachineTemplate("prod-md-1", "node:1")
 	made := func(text string) string {
-		return strings.Replace(text, "metadata:\n", "metadata:\n  labels: {"+wellknown.TopologyOwnedLabel+": ''}\n", 1)
+		return textedit.First(text, "metadata:\n", "metadata:\n  labels: {"+wellknown.TopologyOwnedLabel+": ''}\n")
 	}
 	topology := documents(sample.Cluster{}.YAML(), sample.Classes)
 	for name, v := range map[string]struct {

@@ -1,17 +1,17 @@
 package rollout
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 func TestMinorSkipped(t *testing.T) {
 	kind := func(name, release string) string {
-		return strings.Replace(sample.HostedControlPlane(release), "Kamaji", name, 1)
+		return textedit.First(sample.HostedControlPlane(release), "Kamaji", name)
 	}
 	for name, test := range map[string]struct{ changed, base, want string }{
 		"the next minor":            {sample.HostedControlPlane("v1.31.9"), sample.HostedControlPlane("v1.30.1"), "^$"},

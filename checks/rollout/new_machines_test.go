@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -34,7 +35,7 @@ func TestAVersionBeyondTheTablesIsNotEvaluated(t *testing.T) {
 
 // classWithFlag gives the API server --cloud-provider while a condition holds.
 func classWithFlag(condition string) string {
-	return strings.Replace(sample.Classes, "  patches:\n", `  patches:
+	return textedit.First(sample.Classes, "  patches:\n", `  patches:
   - name: cloud provider
     enabledIf: '{{ `+condition+` }}'
     definitions:
@@ -44,17 +45,17 @@ func classWithFlag(condition string) string {
         matchResources: {controlPlane: true}
       jsonPatches:
       - {op: add, path: /spec/template/spec/kubeadmConfigSpec, value: `+sample.CloudProviderFlag+`}
-`, 1)
+`)
 }
 
 // classPatchingWorkers is the sample class with a patch that sets the bootstrap configuration of
 // all workers. Both arguments are entries of a flow map: those of the patch, and its value or valueFrom.
 func classPatchingWorkers(patch, value string) string {
-	return strings.Replace(sample.Classes, "  patches:\n", `  patches:
+	return textedit.First(sample.Classes, "  patches:\n", `  patches:
   - {`+patch+`, definitions: [{
       selector: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kind: KubeadmConfigTemplate, matchResources: {machineDeploymentClass: {names: ["*"]}}},
       jsonPatches: [{op: add, path: /spec/template/spec, `+value+`}]}]}
-`, 1)
+`)
 }
 
 func TestClustersThatShareAVerdictShareItsFindings(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
@@ -36,7 +37,7 @@ func upgrade(t *testing.T, kind, pool string, others ...string) string {
 		base[i] = strings.ReplaceAll(base[i], "DockerMachineTemplate", kind)
 	}
 	changed := slices.Clone(base)
-	changed[0] = strings.Replace(changed[0], "v1.32.1", "v1.32.4", 1)
+	changed[0] = textedit.First(changed[0], "v1.32.1", "v1.32.4")
 	return findingsOf(t, noRoom, changed, base)
 }
 

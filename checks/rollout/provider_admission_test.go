@@ -9,13 +9,14 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 // provided is a Cluster with a class whose pools have templates of a provider.
 func provided(kind, spec string) []string {
 	text := strings.ReplaceAll(strings.Join([]string{sample.Cluster{}.YAML(), sample.Classes}, "---\n"), "DockerMachineTemplate", kind)
 	i := strings.LastIndex(text, "kind: "+kind)
-	return documents(text[:i] + strings.Replace(text[i:], "spec: {}", "spec: "+spec, 1))
+	return documents(text[:i] + textedit.First(text[i:], "spec: {}", "spec: "+spec))
 }
 
 func TestTemplatesThatProvidersSeal(t *testing.T) {

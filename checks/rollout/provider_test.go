@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 func TestProvidersOfMachinePools(t *testing.T) {
@@ -114,7 +115,7 @@ func TestNewBootstrapDataOfNodeGroups(t *testing.T) {
 // The same providers are asked where a topology makes the MachinePool.
 func TestProvidersInTopologies(t *testing.T) {
 	owner := func(version string) string {
-		return strings.Replace(strings.NewReplacer("machineDeployments:", "machinePools:", "v1.32.1", version).Replace(sample.Cluster{}.YAML()), "      - class: worker\n        name: md-1\n        replicas: 3\n", "", 1)
+		return textedit.First(strings.NewReplacer("machineDeployments:", "machinePools:", "v1.32.1", version).Replace(sample.Cluster{}.YAML()), "      - class: worker\n        name: md-1\n        replicas: 3\n", "")
 	}
 	class := func(kind, spec string) string {
 		head, patches, _ := strings.Cut(sample.Classes, "  patches:")
@@ -183,7 +184,7 @@ func TestTagsOfTheCluster(t *testing.T) {
 			}
 		}
 	}
-	lookup := func(spec string) string { return strings.Replace(owner("a"), "region: a", "region: a, "+spec, 1) }
+	lookup := func(spec string) string { return textedit.First(owner("a"), "region: a", "region: a, "+spec) }
 	for spec, want := range map[string]Answer{"{awsLaunchTemplate: {}}": Yes, "{awsLaunchTemplate: {ami: {id: ami-1}}}": No, "{awsLaunchTemplate: {imageLookupOrg: \"3\"}}": No} {
 		pool := documents(instancesOn("AWSMachinePool", spec))
 		got, result := evaluate(t, []string{lookup(`imageLookupOrg: "2"`)}, append([]string{lookup(`imageLookupOrg: "1"`), cluster}, pool...))

@@ -7,12 +7,13 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 func TestReplicasBesideAnAutoscaler(t *testing.T) {
 	scaled := func(o string) string {
-		return strings.Replace(o, "  namespace: default\n", "  namespace: default\n  annotations: {"+wellknown.AutoscalerMinSizeAnnotation+": \"1\", "+wellknown.AutoscalerMaxSizeAnnotation+": \"9\"}\n", 1)
+		return textedit.First(o, "  namespace: default\n", "  namespace: default\n  annotations: {"+wellknown.AutoscalerMinSizeAnnotation+": \"1\", "+wellknown.AutoscalerMaxSizeAnnotation+": \"9\"}\n")
 	}
 	live := scaled(sample.Workers{Replicas: 5}.YAML()) + "status: {replicas: 5}\n"
 	for name, v := range map[string]struct {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -180,18 +181,18 @@ func (e edited) try(t *testing.T, base []string) {
 // instancesOn is a MachinePool with the infrastructure of a provider.
 func instancesOn(kind, spec string) string {
 	pool, _, _ := strings.Cut(sample.ScaleSet("v1.32.1", ""), "---\n")
-	return strings.Replace(pool, "AzureMachinePool", kind, 1) + "---\napiVersion: infrastructure.cluster.x-k8s.io/v1beta1\nkind: " + kind + "\nmetadata: {name: prod-mp-0, namespace: default}\nspec: " + spec + "\n"
+	return textedit.First(pool, "AzureMachinePool", kind) + "---\napiVersion: infrastructure.cluster.x-k8s.io/v1beta1\nkind: " + kind + "\nmetadata: {name: prod-mp-0, namespace: default}\nspec: " + spec + "\n"
 }
 
 // topologyOn is a Cluster whose class makes MachinePools of a provider.
 func topologyOn(kind, spec string) []string {
-	class := strings.Replace(sample.Classes, "machineDeployments:", "machinePools:", 1)
+	class := textedit.First(sample.Classes, "machineDeployments:", "machinePools:")
 	head, templates, _ := strings.Cut(class, "  patches:")
 	i := strings.LastIndex(head, "DockerMachineTemplate")
 	head = head[:i] + kind + "Template" + head[i+len("DockerMachineTemplate"):]
 	_, templates, _ = strings.Cut(templates, "---\n")
 	templates = strings.TrimSuffix(templates, "spec: {}\n") + "spec: {preKubeadmCommands: [a]}\n"
-	return documents(strings.Replace(sample.Cluster{}.YAML(), "machineDeployments:", "machinePools:", 1), head, templates,
+	return documents(textedit.First(sample.Cluster{}.YAML(), "machineDeployments:", "machinePools:"), head, templates,
 		"apiVersion: infrastructure.cluster.x-k8s.io/v1beta2\nkind: "+kind+"Template\nmetadata: {name: general, namespace: default}\nspec: {template: {spec: "+spec+"}}\n")
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
@@ -33,7 +34,7 @@ func randomImage(random *rand.Rand) (before, after string) {
 	if random.IntN(5) == 0 {
 		return "{{ " + pick(".builtin.machineDeployment.topologyName", ".builtin.cluster.name") + " }}", "gpu"
 	}
-	return before, strings.Replace(before, pick("special:1", "special:1", "node:1"), "edited:1", 1)
+	return before, textedit.First(before, pick("special:1", "special:1", "node:1"), "edited:1")
 }
 
 func randomFleet(random *rand.Rand) []string {
@@ -44,7 +45,7 @@ func randomFleet(random *rand.Rand) []string {
 			pools += fmt.Sprintf("      - {class: worker, name: %s, replicas: %d}\n", name, 6+len(name)%3)
 		}
 		head, _, _ := strings.Cut(sample.Cluster{}.YAML(), "      - class: worker\n")
-		out = append(out, strings.Replace(head, "name: prod", "name: "+[]string{"alpha", "gpu", "omega"}[i], 1)+pools)
+		out = append(out, textedit.First(head, "name: prod", "name: "+[]string{"alpha", "gpu", "omega"}[i])+pools)
 	}
 	return out
 }

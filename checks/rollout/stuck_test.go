@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -14,7 +15,7 @@ import (
 func TestStuck(t *testing.T) {
 	const older, newer = "v1.31.9", "v1.32.1"
 	annotated := func(text, value string) string {
-		return strings.Replace(text, "  namespace: default\n", "  namespace: default\n  annotations: {"+wellknown.SkipPreflightChecksAnnotation+": '"+value+"'}\n", 1)
+		return textedit.First(text, "  namespace: default\n", "  namespace: default\n  annotations: {"+wellknown.SkipPreflightChecksAnnotation+": '"+value+"'}\n")
 	}
 	for name, v := range map[string]struct {
 		changed, base []string

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -144,7 +145,7 @@ func TestReleasedPools(t *testing.T) {
 func TestChangesOfDeferredPools(t *testing.T) {
 	held := "metadata: {annotations: {" + deferAnnotation + ": ''}}"
 	running := func(version string) string {
-		return strings.Replace(sample.Workers{Version: version}.YAML(), "metadata:\n", "metadata:\n  labels: {cluster.x-k8s.io/cluster-name: prod, topology.cluster.x-k8s.io/deployment-name: md-0}\n", 1)
+		return textedit.First(sample.Workers{Version: version}.YAML(), "metadata:\n", "metadata:\n  labels: {cluster.x-k8s.io/cluster-name: prod, topology.cluster.x-k8s.io/deployment-name: md-0}\n")
 	}
 	for name, v := range map[string]struct {
 		changed, base sample.Cluster
@@ -268,13 +269,13 @@ func TestEmptyEntry(t *testing.T) {
 // The configuration of a control plane cannot be taken away as a whole.
 func TestConfigurationTakenAway(t *testing.T) {
 	const written = "      kubeadmConfigSpec: {}"
-	full := strings.Replace(sample.Classes, written, "      kubeadmConfigSpec: {preKubeadmCommands: [a]}", 1)
+	full := textedit.First(sample.Classes, written, "      kubeadmConfigSpec: {preKubeadmCommands: [a]}")
 	// The content of a template cannot be edited: the class has to name another one.
 	renamed := strings.NewReplacer("kind: KubeadmControlPlaneTemplate\n      name: general", "kind: KubeadmControlPlaneTemplate\n      name: next",
 		"kind: KubeadmControlPlaneTemplate\nmetadata:\n  name: general", "kind: KubeadmControlPlaneTemplate\nmetadata:\n  name: next")
 	for name, v := range map[string]struct{ class, want string }{
 		"shortened": {sample.Classes, "plane=yes md-0=no md-1=no"},
-		"gone":      {strings.Replace(sample.Classes, "    spec:\n"+written, "    spec: {}", 1), "plane=refused md-0=no md-1=no"},
+		"gone":      {textedit.First(sample.Classes, "    spec:\n"+written, "    spec: {}"), "plane=refused md-0=no md-1=no"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, _ := evaluate(t, documents(sample.Cluster{}.YAML(), renamed.Replace(v.class)), documents(sample.Cluster{}.YAML(), full))
@@ -295,7 +296,7 @@ func TestReferencesInANewVersion(t *testing.T) {
 	old = strings.ReplaceAll(sample.Classes, "controlplane.cluster.x-k8s.io/v1beta2", "controlplane.cluster.x-k8s.io/v1beta1")
 	got, _ = evaluate(t, documents(sample.Cluster{}.YAML(), sample.Classes), documents(sample.Cluster{}.YAML(), old))
 	assert.Equal(t, "plane=no md-0=no md-1=no", verdicts(got), "the reference to the machines has another place")
-	edited := strings.Replace(sample.Classes, "    machineInfrastructure:\n"+sample.TemplateRef("      ", "infrastructure", "DockerMachineTemplate"), "    machineInfrastructure:\n"+strings.Replace(sample.TemplateRef("      ", "infrastructure", "DockerMachineTemplate"), "name: general", "name: plane", 1), 1) + "---\n" + sample.MachineTemplate("plane", "node:2")
+	edited := textedit.First(sample.Classes, "    machineInfrastructure:\n"+sample.TemplateRef("      ", "infrastructure", "DockerMachineTemplate"), "    machineInfrastructure:\n"+strings.Replace(sample.TemplateRef("      ", "infrastructure", "DockerMachineTemplate"), "name: general", "name: plane", 1)) + "---\n" + sample.MachineTemplate("plane", "node:2")
 	got, _ = evaluate(t, documents(sample.Cluster{}.YAML(), edited), documents(sample.Cluster{}.YAML(), old))
 	assert.Equal(t, "plane=yes md-0=no md-1=no", verdicts(got))
 	assert.Equal(t, "spec.template.spec.customImage", got[0].Because[0].Path)
@@ -392,7 +393,7 @@ spec: {controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: OtherCon
 		"plane other fields": {plane, "address", "internal-first", Unknown},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, result := evaluate(t, []string{strings.Replace(test.object, test.from, test.to, 1), owner}, []string{test.object, owner})
+			got, result := evaluate(t, []string{textedit.First(test.object, test.from, test.to), owner}, []string{test.object, owner})
 			require.Len(t, got, 1)
 			assert.Equal(t, test.want, got[0].Rolls)
 			if test.want == Unknown {
@@ -418,7 +419,7 @@ func TestControlPlaneWithoutCluster(t *testing.T) {
 // A patch that wrote the name of each pool writes that of one into all.
 func TestNameBecomesText(t *testing.T) {
 	const text = "'{{ .registry }}/node:1'"
-	named, fixed := strings.Replace(sample.Classes, text, "'{{ .builtin.machineDeployment.topologyName }}'", 1), strings.Replace(sample.Classes, text, "md-0", 1)
+	named, fixed := textedit.First(sample.Classes, text, "'{{ .builtin.machineDeployment.topologyName }}'"), textedit.First(sample.Classes, text, "md-0")
 	list, _ := evaluate(t, strings.Split(fixed, "---\n"), append(strings.Split(named, "---\n"), sample.Cluster{}.YAML()))
 	require.Len(t, list, 3)
 	assert.Equal(t, []Answer{No, No, Yes}, []Answer{list[0].Rolls, list[1].Rolls, list[2].Rolls})
@@ -427,7 +428,7 @@ func TestNameBecomesText(t *testing.T) {
 // A class may do something else to each of the Clusters that differ in their names alone.
 func TestChangedClassOfSeveral(t *testing.T) {
 	const text = "'{{ .registry }}/node:1'"
-	before := strings.Replace(sample.Classes, text, "a", 1)
+	before := textedit.First(sample.Classes, text, "a")
 	var base []string
 	for _, name := range []string{"one", "two", "zwei"} {
 		base = append(base, strings.Replace(sample.Cluster{}.YAML(), "name: prod", "name: "+name, 1))
@@ -435,7 +436,7 @@ func TestChangedClassOfSeveral(t *testing.T) {
 	for name, want := range map[string][]Answer{"one": {No, Yes, Yes}, "two": {Yes, No, Yes}, "none": {Yes, Yes, Yes}} {
 		for _, is := range []string{`{{ if eq .builtin.cluster.name "NAME" }}`, `{{ $c := .builtin.cluster }}\n{{- if eq $c.name "NAME" }}`, `{{ if contains "NAME" (toJson .builtin.cluster) }}`, `{{ if contains "NAME" (toJson .) }}`} {
 			is = strings.ReplaceAll(strings.Replace(is, "NAME", name, 1), `"`, `\"`)
-			after := strings.Replace(sample.Classes, text, `"`+is+`a{{ else }}b{{ end }}"`, 1)
+			after := textedit.First(sample.Classes, text, `"`+is+`a{{ else }}b{{ end }}"`)
 			got, _ := evaluate(t, documents(after), append(documents(before), base...))
 			require.Len(t, got, 9)
 			assert.Equal(t, want, []Answer{got[1].Rolls, got[4].Rolls, got[7].Rolls}, is)
@@ -459,7 +460,7 @@ func TestChangedClassOfUnreadable(t *testing.T) {
 func TestNamesThatStay(t *testing.T) {
 	const text = "'{{ .registry }}/node:1'"
 	for _, test := range []struct{ text, naming string }{{"'{{ .builtin.machineDeployment.name }}'", ""}, {"'{{ .builtin.machineDeployment.name }}'", "{{ .cluster.name }}-{{ .random }}"}} {
-		class := strings.Replace(sample.Classes, text, test.text, 1)
+		class := textedit.First(sample.Classes, text, test.text)
 		if test.naming != "" {
 			class = strings.Replace(class, "    - class: worker\n", "    - class: worker\n      naming: {template: '"+test.naming+"'}\n", 1)
 		}
@@ -487,7 +488,7 @@ func TestNewClusterOfExistingControlPlane(t *testing.T) {
 
 func TestLabelsThatAnUnknownClassMayRead(t *testing.T) {
 	labelled := func(label string) string {
-		return strings.Replace(sample.Cluster{}.YAML(), "  namespace: default\n", "  namespace: default\n  labels: {"+label+"}\n", 1)
+		return textedit.First(sample.Cluster{}.YAML(), "  namespace: default\n", "  namespace: default\n  labels: {"+label+"}\n")
 	}
 	for label, want := range map[string]Answer{"example.com/tier: gold": Unknown, "example.com/tier: silver": No, "example.com/tier: silver, topology.cluster.x-k8s.io/a: b": No, "example.com/other: a": Unknown} {
 		list, _ := evaluate(t, []string{labelled(label)}, []string{labelled("example.com/tier: silver")})

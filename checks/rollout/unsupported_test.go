@@ -8,13 +8,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestInputForOtherReleases(t *testing.T) {
 	topology := sample.Cluster{}.YAML() + "---\n" + sample.Classes
-	inline := strings.Replace(topology, sample.TemplateRef("        ", "bootstrap", "KubeadmConfigTemplate"),
-		"        template: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kind: KubeadmConfigTemplate, spec: {format: a}}\n", 1)
+	inline := textedit.First(topology, sample.TemplateRef("        ", "bootstrap", "KubeadmConfigTemplate"),
+		"        template: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kind: KubeadmConfigTemplate, spec: {format: a}}\n")
 	const file = "{files: [{path: /a, content: b, defer: false}]}"
 	patched := strings.Replace(topology, "  patches:\n", `  patches:
   - name: files

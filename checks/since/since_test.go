@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -49,7 +50,7 @@ metadata: {name: workers-0, namespace: clusters-demo, annotations: {hypershift.o
 func moment(t *testing.T, complete bool, changes ...string) since.Moment {
 	t.Helper()
 	b := model.NewBuilder()
-	for i, doc := range strings.Split(strings.NewReplacer(changes...).Replace(fleet), "---\n") {
+	for i, doc := range strings.Split(textedit.All(fleet, changes...), "---\n") {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(doc), &node))
 		b.Add(model.NewObject(&node, model.Origin{Document: i}))

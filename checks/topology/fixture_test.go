@@ -13,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -80,7 +81,7 @@ func (s scene) plane(old exampleCluster) string {
 	}
 	doc := controlPlaneYAML(spec, status)
 	if s.status == "none" {
-		doc = strings.Replace(doc, "  version: none\n", "  replicas: 1\n", 1)
+		doc = textedit.First(doc, "  version: none\n", "  replicas: 1\n")
 	}
 	return doc
 }

@@ -1,11 +1,11 @@
 package topology
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -13,7 +13,7 @@ func TestDeferredPoolsGetTheWarningsOfPins(t *testing.T) {
 	const deferring = "md-0+" + wellknown.DeferUpgradeAnnotation
 	all := []string{"pin/headroom", "pin/kubeadm-join", "pin/preflight-blocks-scale"}
 	skipping := func(s exampleCluster) string {
-		return strings.Replace(s.manifest(), wellknown.DeferUpgradeAnnotation+`: ""`, wellknown.DeferUpgradeAnnotation+": \"\"\n            "+wellknown.SkipPreflightChecksAnnotation+": All", 1)
+		return textedit.First(s.manifest(), wellknown.DeferUpgradeAnnotation+`: ""`, wellknown.DeferUpgradeAnnotation+": \"\"\n            "+wellknown.SkipPreflightChecksAnnotation+": All")
 	}
 	before := scene{}.documents(cluster("v1.31.4", "md-0"))
 	for name, v := range map[string]struct {
@@ -51,7 +51,7 @@ func TestDeferredPoolsGetTheWarningsOfPins(t *testing.T) {
 func TestFixesGiveTheWholePreflightAnnotation(t *testing.T) {
 	annotated := func(version string) string {
 		text := cluster(version, "md-0@v1.31.4+"+wellknown.SkipPreflightChecksAnnotation).manifest()
-		return strings.Replace(text, wellknown.SkipPreflightChecksAnnotation+`: ""`, wellknown.SkipPreflightChecksAnnotation+": ControlPlaneIsStable", 1)
+		return textedit.First(text, wellknown.SkipPreflightChecksAnnotation+`: ""`, wellknown.SkipPreflightChecksAnnotation+": ControlPlaneIsStable")
 	}
 	_, got := evaluate(t, Settings{Profile: CAEP}, []string{annotated("v1.32.1")}, annotated("v1.31.4"), classYAML(sampleClass))
 	fixes := map[string]string{}

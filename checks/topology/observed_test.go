@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -61,7 +62,7 @@ func TestObservedStateAsTheWebhookReadsIt(t *testing.T) {
 
 func TestWhatPeopleReplace(t *testing.T) {
 	entry := func(lines string) string {
-		return strings.Replace(cluster("v1.32.1", "md-0", "md-1").manifest(), "        name: md-0\n", "        name: md-0\n"+lines, 1)
+		return textedit.First(cluster("v1.32.1", "md-0", "md-1").manifest(), "        name: md-0\n", "        name: md-0\n"+lines)
 	}
 	class := strings.Replace(classYAML(sampleClass), "    - class: workers\n", "    - class: workers\n      rollout: {strategy: {type: OnDelete}}\n", 1)
 	stalls := []string{"w rollout/stalls-behind"}

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -120,7 +121,7 @@ func TestWhichChartsMaySupplyAPool(t *testing.T) {
 		"that of a pool whose template rolls":  {reading, lacksKey, editImage, true, true},
 		"that of a pool whose Cluster changes": {reading, lacksKey, [2]string{"name: prod}", "name: prod, labels: {a: b}}"}, true, true},
 		"that of a template which it takes up": {poolBootedBy("dataSecretName: boot") + readsMirror + template, lacksKey, [2]string{"dataSecretName: boot", "configRef: " + toConfig}, true, true},
-		"that of a class's template":           {classCluster + strings.Replace(class, toTemplate, toConfig, 1) + readsMirror, lacksKey, addReplica, true, true},
+		"that of a class's template":           {classCluster + textedit.First(class, toTemplate, toConfig) + readsMirror, lacksKey, addReplica, true, true},
 		"one that a patch may name":            {classCluster + patching + template, lacksKey, addReplica, true, true},
 		"one that a variable may name":         {withVariable + class + template, lacksKey, addReplica, true, true},
 		"one in a text with escapes":           {reading, `{{ print "apiVersion: v1\nkind:\tSecret\nmetadata: {name: mirror}" }}`, addReplica, true, true},

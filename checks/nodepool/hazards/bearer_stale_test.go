@@ -1,13 +1,14 @@
 package hazards
 
 import (
-	"strings"
 	"testing"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 func TestBearerStale(t *testing.T) {
 	manifest := func(userData, token string) string {
-		return strings.Replace(sampleSettled, userDataItemStart, token+userDataItemStart, 1) + userData
+		return textedit.First(sampleSettled, userDataItemStart, token+userDataItemStart) + userData
 	}
 	rotated := "  data: {token: bmV3ZXN0, old_token: ZXhhbXBsZS10b2tlbg==}\n"
 	stale := []string{"error user-data-workers-c3481e6f"}

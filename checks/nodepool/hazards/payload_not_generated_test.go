@@ -1,13 +1,14 @@
 package hazards
 
 import (
-	"strings"
 	"testing"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 func TestPayloadNotGenerated(t *testing.T) {
 	token := func(reason string) string {
-		return strings.Replace(sampleSettled, userDataItemStart, "  stringData: {reason: "+reason+", message: why}\n"+userDataItemStart, 1)
+		return textedit.First(sampleSettled, userDataItemStart, "  stringData: {reason: "+reason+", message: why}\n"+userDataItemStart)
 	}
 	want := []string{"error token-workers-c3481e6f"}
 	testRule(t, payloadNotGenerated, []hazardCase{

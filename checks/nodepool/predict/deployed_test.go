@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 )
 
@@ -100,7 +101,7 @@ func TestUncomparablePlatformFieldGoesByItsLastWrite(t *testing.T) {
 		managers := "\n  managedFields: [{manager: flux, time: '2026-12-29T" + written + "Z', fieldsV1: {'f:spec': {'f:platform': {}}}}]"
 		base = strings.Replace(base, "  generation: 9", "  generation: 9"+managers, 1)
 
-		got := onlyChange(t, strings.Replace(base, size, withField, 1), strings.Replace(manifests, size, withField, 1))
+		got := onlyChange(t, textedit.First(base, size, withField), textedit.First(manifests, size, withField))
 		require.Equal(t, want, got.Rolls, got.Reasons)
 	}
 }
@@ -130,6 +131,6 @@ func TestUncomparableTemplateGoesByItsAnnotationsToo(t *testing.T) {
 	base, manifests := refusedRelease(t)
 	base = strings.Replace(base, "  generation: 9", "  generation: 9"+managers, 1)
 
-	got := onlyChange(t, strings.Replace(base, size, withField, 1), strings.Replace(manifests, size, withField, 1))
+	got := onlyChange(t, textedit.First(base, size, withField), textedit.First(manifests, size, withField))
 	require.Equal(t, nodepool.Unknown, got.Rolls, got.Reasons)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -69,7 +70,7 @@ func TestTriggersAreWhatRolls(t *testing.T) {
 	for _, base := range []string{triggerInput, strings.Replace(triggerInput, "Replace", "InPlace", 1)} {
 		listed, _ := triggersOf(t, base)
 		for word, edit := range edits {
-			edited := strings.Replace(base, edit[0], edit[1], 1)
+			edited := textedit.First(base, edit[0], edit[1])
 			changes, _ := Evaluate(&Input{New: snapshot(t, "new.yaml", []byte(edited)), Base: snapshot(t, "base.yaml", []byte(base))})
 			require.Len(t, changes, 1)
 			rolls := changes[0].Rolls == nodepool.Yes && changes[0].How != howNewNodesOnly

@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 func readerOf(t *testing.T, kind, spec string) func(path ...string) any {
@@ -41,7 +43,7 @@ func TestAnExcerptIsJudgedLikeItsPatch(t *testing.T) {
 			withPatch := func(patch string) string {
 				quoted, err := json.Marshal(patch)
 				require.NoError(t, err)
-				return strings.Replace(test.spec, "PATCH", string(quoted), 1)
+				return textedit.First(test.spec, "PATCH", string(quoted))
 			}
 
 			var excerpt string

@@ -1,9 +1,9 @@
 package apply_test
 
 import (
-	"strings"
 	"testing"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
@@ -44,7 +44,7 @@ func TestAnEditThatMayBeRefusedEndangersTheRelease(t *testing.T) {
 	const infrastructure = "infrastructure.cluster.x-k8s.io"
 	object := func(group, kind, metadata, spec string) string {
 		text := delivered(model.GroupKind{Group: group, Kind: kind}, "name: b, "+metadata, spec)
-		return strings.Replace(text, "/v1\n", "/v1beta2\n", 1)
+		return textedit.First(text, "/v1\n", "/v1beta2\n")
 	}
 	edits := func(rest, group, kind, field string) change {
 		return edit(rest+object(group, kind, "", field+": old"), rest+object(group, kind, "", field+": new"))

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -92,7 +93,7 @@ func TestWhichEditsChangeTheGapOfASet(t *testing.T) {
 		"and no file outside its path":             {unlisted, "elsewhere", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			before, after := unitOf(t, tc.files).Gaps, unitOf(t, strings.Replace(tc.files, tc.edited, tc.edited+"x", 1)).Gaps
+			before, after := unitOf(t, tc.files).Gaps, unitOf(t, textedit.First(tc.files, tc.edited, tc.edited+"x")).Gaps
 			require.Len(t, before, 1)
 			require.Len(t, after, 1)
 			assert.Equal(t, tc.want, before[0].Digests.Inputs != after[0].Digests.Inputs)
@@ -118,7 +119,7 @@ func TestWhichFilesTheApprovalOfASetCovers(t *testing.T) {
 
 func TestAdviceForASetWithOutsideData(t *testing.T) {
 	published := func(generator string) string {
-		return strings.Replace(applicationSet(generator, "'', chart: web, targetRevision: 1.0.0"), fleetURL, chartsURL, 1)
+		return textedit.First(applicationSet(generator, "'', chart: web, targetRevision: 1.0.0"), fleetURL, chartsURL)
 	}
 	pools := file("pools/a.yaml", pool("a"))
 	for name, tc := range map[string]struct {

@@ -2,13 +2,13 @@ package chart_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -64,7 +64,7 @@ func TestWhichLinesTheDefaultsDoNotExercise(t *testing.T) {
 		"none if the user gives the values":   {edited: "north", values: []render.File{{Name: "own.yaml"}}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			in := render.Input{Tree: pipelinetest.Tree(files), Other: pipelinetest.Tree(strings.Replace(files, tc.edited, "other", 1)), Values: tc.values}
+			in := render.Input{Tree: pipelinetest.Tree(files), Other: pipelinetest.Tree(textedit.First(files, tc.edited, "other")), Values: tc.values}
 			gaps := renderInput(t, pipelinetest.Options(), in)[0].Gaps
 			assert.ElementsMatch(t, tc.want, lists.Map(gaps, func(gap render.Gap) string { return fmt.Sprint(gap.File, ":", gap.Line) }))
 		})

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -101,7 +102,7 @@ func TestWhichLookupsAndCiphertextsCanReplaceMachines(t *testing.T) {
 	} {
 		for input, action := range map[string]string{"lookup": lookedUp, "encrypted": "{{ .Values.size }}"} {
 			t.Run(name+"/"+input, func(t *testing.T) {
-				u := unitOf(t, released(strings.Replace(tc.template, value, action, 1), encryptedValue))
+				u := unitOf(t, released(textedit.First(tc.template, value, action), encryptedValue))
 				require.NotEmpty(t, u.Objects)
 				reaches := func(gap render.Gap) bool {
 					return strings.HasPrefix(gap.Reason, "a field that can replace machines") && strings.Contains(gap.Reason, input)

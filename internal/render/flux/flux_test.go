@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -101,7 +102,7 @@ var repository = source("HelmRepository", "charts", "url: 'https://charts.exampl
 
 func withPoolChart(t *testing.T) pipeline.Options {
 	options := pipelinetest.Options()
-	options.Remote = pipelinetest.Published(t, map[string]string{"pool": strings.Replace(workers, "{replicas: 1}", "\n  size: {{ .Values.size | default \"none\" }}", 1)})
+	options.Remote = pipelinetest.Published(t, map[string]string{"pool": textedit.First(workers, "{replicas: 1}", "\n  size: {{ .Values.size | default \"none\" }}")})
 	return options
 }
 

@@ -1,10 +1,10 @@
 package flux_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -16,7 +16,7 @@ func pool(name string) string { return pipelinetest.Object(pipelinetest.Pool, "n
 
 // sized is the pool "workers" with a size, which may be a variable or an action.
 func sized(size string) string {
-	return strings.Replace(workers, "{replicas: 1}", "\n  size: "+size, 1)
+	return textedit.First(workers, "{replicas: 1}", "\n  size: "+size)
 }
 
 func unitOf(t *testing.T, files string) *render.Unit {

@@ -1,13 +1,13 @@
 package flux_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
@@ -32,7 +32,7 @@ func TestWhenPreservedValuesMayChangeAPool(t *testing.T) {
 		"if the setting ends":    {"preserveValues: true", "preserveValues: false", true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			assert.Equal(t, tc.want, before[0].Tokens() != compared(strings.Replace(files, tc.from, tc.to, 1))[0].Tokens())
+			assert.Equal(t, tc.want, before[0].Tokens() != compared(textedit.First(files, tc.from, tc.to))[0].Tokens())
 		})
 	}
 }

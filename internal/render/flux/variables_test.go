@@ -2,13 +2,13 @@ package flux_test
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -54,7 +54,7 @@ func TestWhenAHiddenVariableCountsAsChanged(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			files := substituting(fromA) + tc.objects + file("pools/a.yaml", sized("x-${size}"))
-			before, after := unitOf(t, files).Objects[0].Tokens(), unitOf(t, strings.Replace(files, tc.from, tc.to, 1)).Objects[0].Tokens()
+			before, after := unitOf(t, files).Objects[0].Tokens(), unitOf(t, textedit.First(files, tc.from, tc.to)).Objects[0].Tokens()
 			require.NotEmpty(t, before)
 			assert.Equal(t, tc.want, before != after)
 		})

@@ -2,12 +2,12 @@ package kustomize_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -44,7 +44,7 @@ k=v
 
 func TestDigestOfAnOmittedPart(t *testing.T) {
 	text := base + "resources: [../base, 'https://git.example.com/a/b?ref=v1']\nnamePrefix: x-\n"
-	digest := func(from, to string) string { return load(strings.Replace(text, from, to, 1)).Omitted[0].Digest }
+	digest := func(from, to string) string { return load(textedit.First(text, from, to)).Omitted[0].Digest }
 	require.Equal(t, digest("", ""), digest("replicas: 1", "replicas: 2"), "a resource beside it")
 	require.NotEqual(t, digest("", ""), digest("ref=v1", "ref=v2"))
 	require.NotEqual(t, digest("", ""), digest("namePrefix: x-", "namePrefix: y-"))

@@ -150,6 +150,7 @@ func TestReportPointsAtTheEdit(t *testing.T) {
 			for file, text := range before {
 				after[file] = strings.NewReplacer(test.edit...).Replace(text)
 			}
+			require.NotEqual(t, before, after)
 			a, err := pool.run(request{commitAndEdit(t, before, after), []string{"check", "-f", ".", "--base-ref", "HEAD", "--no-rollout"}, nil})
 			require.NoError(t, err)
 			for _, text := range test.want {

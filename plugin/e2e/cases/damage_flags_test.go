@@ -17,6 +17,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
@@ -310,9 +311,9 @@ func fileFixture(t *testing.T) string {
 
 	files := map[string]string{
 		"old.yaml":  old,
-		"new.yaml":  strings.Replace(old, "v1.33.2", "v1.33.3", 1),
-		"pool.yaml": strings.Replace(old, "MachineDeployment", "MachinePool", 1),
-		"app.yaml":  strings.Replace(old, "name: web", "name: app", 1),
+		"new.yaml":  textedit.First(old, "v1.33.2", "v1.33.3"),
+		"pool.yaml": textedit.First(old, "MachineDeployment", "MachinePool"),
+		"app.yaml":  textedit.First(old, "name: web", "name: app"),
 		"list.yaml": "apiVersion: v1\nitems: []\nkind: List\n",
 		"crds.yaml": "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: dockermachinetemplates.infrastructure.cluster.x-k8s.io},\n" +
 			"  spec: {group: infrastructure.cluster.x-k8s.io, scope: Namespaced, names: {kind: DockerMachineTemplate, plural: dockermachinetemplates},\n" +

@@ -9,6 +9,8 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 // deliveryEdit is one commit. It replaces from by to in a file, and removes the file if both are empty.
@@ -248,7 +250,7 @@ func TestArgoVariants(t *testing.T) {
 
 func TestHookAnnotations(t *testing.T) {
 	annotated := func(annotations string) string {
-		return strings.Replace(deliveredPool("a", "old"), "  namespace: fleet\n", "  namespace: fleet\n  annotations: {"+annotations+"}\n", 1)
+		return textedit.First(deliveredPool("a", "old"), "  namespace: fleet\n", "  namespace: fleet\n  annotations: {"+annotations+"}\n")
 	}
 	const plain, template, deleted = "pools/a.yaml", "charts/pools/templates/all.yaml", `"how": "Deleted"`
 	testEdits(t, argoApp("path: pools")+"-- "+plain+" --\n"+annotated("a: b"),

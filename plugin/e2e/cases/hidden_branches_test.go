@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 // hiddenRelease has one template, and takes its values from a wholly encrypted Secret.
@@ -31,7 +33,7 @@ func poolWithBranches(hidden, shown string) string {
 
 // poolWithForms is a MachineDeployment unless hidden values make it a MachinePool.
 func poolWithForms(hidden, shown string) string {
-	other := strings.Replace(fmt.Sprintf(randomPool, "web", hidden), "MachineDeployment", "MachinePool", 1)
+	other := textedit.First(fmt.Sprintf(randomPool, "web", hidden), "MachineDeployment", "MachinePool")
 	return "{{ if .Values.big }}\n" + other + "{{ else }}\n" + fmt.Sprintf(randomPool, "web", shown) + "{{ end }}\n"
 }
 

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 const (
@@ -62,7 +64,7 @@ spec:
 `
 )
 
-func edit(text string, pairs ...string) string { return strings.NewReplacer(pairs...).Replace(text) }
+func edit(text string, pairs ...string) string { return textedit.All(text, pairs...) }
 
 func second(text string) string { return edit(text, "first", "second") }
 

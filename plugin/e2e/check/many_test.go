@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/htmlpage"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -42,7 +43,7 @@ spec:
 `, i, i+1)
 	}
 	file := filepath.Join(t.TempDir(), "fleet.yaml")
-	require.NoError(t, os.WriteFile(file, []byte(strings.NewReplacer(edits...).Replace(text)), 0o600))
+	require.NoError(t, os.WriteFile(file, []byte(textedit.All(text, edits...)), 0o600))
 	return file
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
@@ -128,7 +129,7 @@ func (tree unitTree) files(state treeState) edits {
 	}
 
 	for _, dir := range tree.Parents {
-		files[dir+"/account.yaml"] = strings.Replace(account, "viewer", dir, 1)
+		files[dir+"/account.yaml"] = textedit.First(account, "viewer", dir)
 		files[dir+"/copy.yaml"] = files[dir+"/account.yaml"]
 		fault := ""
 		if state.broken && dir == tree.Faulty {
@@ -326,7 +327,7 @@ func TestAPathWithAVariableMayLeadToPools(t *testing.T) {
 }
 
 func inNamespaceShop(pool string) string {
-	return strings.Replace(pool, "namespace: default", "namespace: shop", 1)
+	return textedit.First(pool, "namespace: default", "namespace: shop")
 }
 
 func TestUnrelatedHidesNoEditThatPoolsDependOn(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
@@ -36,7 +37,7 @@ func TestAFixThatWorsensIsNotWritten(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			dir := t.TempDir()
-			fixture.Unpack(t, dir, strings.Replace(files, c.old, c.new, 1))
+			fixture.Unpack(t, dir, textedit.First(files, c.old, c.new))
 			before, err := os.ReadFile(filepath.Join(dir, "module", "main.tf"))
 			require.NoError(t, err)
 			t.Chdir(dir)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -52,7 +53,7 @@ spec: {bootstrap: {dataSecretName: user-data-workers-e83f09a1}}
 		"another Secret":           {"secret/user-data-workers-e83f09a1-userdata", []string{oldest, "    name: user-data-workers-e83f09a1-userdata\n"}, "unknown"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			code, output := program.Explain(t, strings.NewReplacer(c.edits...).Replace(fixture.Read(t, leftovers)), c.secret)
+			code, output := program.Explain(t, textedit.All(fixture.Read(t, leftovers), c.edits...), c.secret)
 			assert.Equal(t, program.ExitOK, code)
 			assert.Contains(t, output, "Safe to delete: "+c.want+"\n")
 		})

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
@@ -30,7 +31,7 @@ const fnCluster = `  # kept
 `
 
 func resourceList(version, config string) string {
-	return "apiVersion: config.kubernetes.io/v1\nkind: ResourceList\n" + config + "items:\n" + strings.Replace(fnCluster, "VERSION", version, 1)
+	return "apiVersion: config.kubernetes.io/v1\nkind: ResourceList\n" + config + "items:\n" + textedit.First(fnCluster, "VERSION", version)
 }
 
 const (

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -36,7 +37,7 @@ func machinePool(kind, spec string) string {
 	return withTimeout(poolOf("MachinePool", kind)) + object(infrastructure, kind, "web", spec)
 }
 
-func replace(text string, pairs ...string) string { return strings.NewReplacer(pairs...).Replace(text) }
+func replace(text string, pairs ...string) string { return textedit.All(text, pairs...) }
 
 func upgraded(text string) string { return replace(text, "v1.33.1", "v1.34.1", "4.18.1", "4.18.2") }
 

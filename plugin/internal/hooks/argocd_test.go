@@ -15,6 +15,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 func TestMain(m *testing.M) {
@@ -102,7 +104,7 @@ func TestApprovalsDir(t *testing.T) {
 }
 
 func TestRunningSyncFailsClosed(t *testing.T) {
-	edited := func(from, to string) string { return strings.Replace(runningApp, from, to, 1) }
+	edited := func(from, to string) string { return textedit.First(runningApp, from, to) }
 	status := func(code int) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Location", "/login")

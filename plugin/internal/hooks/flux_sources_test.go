@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -63,7 +64,7 @@ func TestChartVersionOfAnOCIRepository(t *testing.T) {
 		{title: "not installed", from: "history", to: "other"},
 	} {
 		t.Run(c.title, func(t *testing.T) {
-			read := readerOf(t, strings.Replace(live, c.from, c.to, 1))
+			read := readerOf(t, textedit.First(live, c.from, c.to))
 			kustomization, err := read.Require(t.Context(), KustomizationRef("ns", "clusters"))
 			require.NoError(t, err)
 			r := &Reconciliation{read: read, kustomization: kustomization, source: SourceOf(kustomization), Files: pipelinetest.Tree("-- release.yaml --\n" + ociRelease)}

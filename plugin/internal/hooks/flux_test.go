@@ -16,6 +16,7 @@ import (
 	"github.com/zeebo/blake3"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -123,7 +124,7 @@ func TestNextReconciliation(t *testing.T) {
 		{title: "missing", from: "name: clusters", to: "name: other", err: "ns/clusters not found"},
 	} {
 		t.Run(c.title, func(t *testing.T) {
-			read := readerOf(t, strings.NewReplacer("URL", server.URL, "DIGEST", digest.FromString(archive.String()).String()).Replace(strings.Replace(liveFlux, c.from, c.to, 1)))
+			read := readerOf(t, strings.NewReplacer("URL", server.URL, "DIGEST", digest.FromString(archive.String()).String()).Replace(textedit.First(liveFlux, c.from, c.to)))
 			own, _ := read(t.Context(), KustomizationRef("ns", "preflight"))
 			r, err := NextReconciliation(t.Context(), read, KustomizationRef("ns", "clusters"), own)
 			if c.err != "" {

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
@@ -85,20 +86,20 @@ func hostedPool(platform, annotations string) string {
 }
 
 func onPlatform(platform string) string {
-	return strings.Replace(hostedPool(platform, ""), "replicas: 2", "replicas: 2, platform: {"+platform+"}", 1)
+	return textedit.First(hostedPool(platform, ""), "replicas: 2", "replicas: 2, platform: {"+platform+"}")
 }
 
 // kubeVirtPool belongs to a cluster whose second service network has the CIDR.
 func kubeVirtPool(attachDefaultNetwork, cidr string) string {
 	pool := onPlatform("type: KubeVirt, kubevirt: {attachDefaultNetwork: " + attachDefaultNetwork + "}")
-	return strings.Replace(pool, "spec: {", "spec: {networking: {serviceNetwork: [{cidr: 172.31.0.0/16}, {cidr: '"+cidr+"'}]}, ", 1)
+	return textedit.First(pool, "spec: {", "spec: {networking: {serviceNetwork: [{cidr: 172.31.0.0/16}, {cidr: '"+cidr+"'}]}, ")
 }
 
 // noProxy upgrades the operator of a cluster behind a proxy.
 func noProxy(entries, host string, want rollout.Answer) trial {
 	spec := "spec: {configuration: {proxy: {httpsProxy: 'http://proxy', noProxy: '" + entries + "'}}, " +
 		"services: [{service: APIServer, servicePublishingStrategy: {route: {hostname: '" + host + "'}}}], "
-	return trial{hypershift(":v0.1.75", ""), hypershift(":v0.1.76", ""), strings.Replace(hostedPool("type: AWS", ""), "spec: {", spec, 1), want}
+	return trial{hypershift(":v0.1.75", ""), hypershift(":v0.1.76", ""), textedit.First(hostedPool("type: AWS", ""), "spec: {", spec), want}
 }
 
 func assess(t *testing.T, from, to, pools string, generation nodepool.Generation) Assessment {
@@ -126,7 +127,7 @@ func trials() map[string][]trial {
 	kubeadm, k0s, rke2, talos := upgrading("ControlPlane", "kubeadm"), upgrading("ControlPlane", "k0sproject-k0smotron"), upgrading("ControlPlane", "rke2"), upgrading("ControlPlane", "talos")
 	aws, azure := upgrading("Infrastructure", "aws"), upgrading("Infrastructure", "azure")
 	image := func(name string) string { return "env: [{name: IMAGE_SHARED_INGRESS_HAPROXY, value: " + name + "}]" }
-	selfManaged := strings.Replace(storedPool("2862414f", ""), sharedIngress, "type: AWS", 1)
+	selfManaged := textedit.First(storedPool("2862414f", ""), sharedIngress, "type: AWS")
 	talosPlane := plane("Talos", "controlPlaneConfig: {controlplane: {talosVersion: v1.3}}")
 	return map[string][]trial{
 		"kubeadm-format": {kubeadm("v1.0.4", "v1.1.0", plane("Kubeadm", ""), yes), kubeadm("v1.0.4", "v1.1.1", plane("Kubeadm", ""), no)},
@@ -177,7 +178,7 @@ func trials() map[string][]trial {
 		"hypershift-kubevirt-ipv6": {
 			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), kubeVirtPool("false", "fd02::/112"), unknown},
 			{hypershift("@sha256:a", ""), hypershift("@sha256:b", ""), kubeVirtPool("false", "fd02::/112"), unknown},
-			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), strings.Replace(kubeVirtPool("false", "10.0.0.0/16"), "name: shop", "name: other", 1), unknown},
+			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), textedit.First(kubeVirtPool("false", "10.0.0.0/16"), "name: shop", "name: other"), unknown},
 			{hypershift(":v0.1.80", ""), hypershift(":v0.1.81", ""), kubeVirtPool("false", "fd02::/112"), no},
 			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), kubeVirtPool("false", "10.0.0.0/16"), no},
 			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), kubeVirtPool("true", "fd02::/112"), no},

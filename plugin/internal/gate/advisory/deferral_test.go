@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
 // storedPool has a baseline, and a workload with a target unless that is empty.
@@ -23,7 +24,7 @@ func storedPool(baseline, target string) string {
 		"annotations: {"+nodepool.AnnotationNodePool+": default/pool, "+annotation+"}| spec: {template: {spec: {version: 4.20.8}}}")
 	pool := hostedPool(sharedIngress, nodepool.AnnotationBaseline+": '"+baseline+"'")
 	return strings.ReplaceAll(pool, "namespace: default,", "namespace: default, resourceVersion: '1',") +
-		strings.Replace(workload, "namespace: default", "namespace: default-shop", 1)
+		textedit.First(workload, "namespace: default", "namespace: default-shop")
 }
 
 func TestDeferralNeedsTheDesignAndTheFormula(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -43,7 +44,7 @@ func flagsConfigMap(flags string) string {
 }
 
 func operatorDeployment(container string) string {
-	return strings.Replace(hypershift(":v0.1.80", container), "namespace: default", "namespace: hypershift", 1)
+	return textedit.First(hypershift(":v0.1.80", container), "namespace: default", "namespace: hypershift")
 }
 
 // installerForms returns, by name, each way of passing flags to `hypershift install`.
@@ -144,7 +145,7 @@ func TestInstallers(t *testing.T) {
 	fromSecret := func(key string) string {
 		return installJob("install", "env: [{name: A, valueFrom: {secretKeyRef: {name: s, key: "+key+"}}}], args: [install, --registry-overrides, $(A)]")
 	}
-	renamed := func(job string) string { return strings.Replace(job, "name: install,", "name: install-2,", 1) }
+	renamed := func(job string) string { return textedit.First(job, "name: install,", "name: install-2,") }
 	subscription := object("operators.coreos.com/v1alpha1", "Subscription", "mce", "spec: {name: multicluster-engine}")
 	running := operatorDeployment("args: [--registry-overrides=a=b]")
 
@@ -225,7 +226,7 @@ func TestSettingIsFoundWhereverItIsWritten(t *testing.T) {
 		"a very long value":         scriptJob(t, "O=a=VALUE"+strings.Repeat("x", 20000)+"\n"+command+"$O"),
 		"after a value with spaces": scriptJob(t, `hypershift install --additional-operator-env-vars "A=b c;d,`+haproxy+`=VALUE"`),
 		"a variable as the program": scriptJob(t, `"$HYPERSHIFT_BIN" install --registry-overrides a=VALUE`),
-		"an image of another name":  strings.Replace(mirrored, operatorImage, "example.com/mirror:1", 1),
+		"an image of another name":  textedit.First(mirrored, operatorImage, "example.com/mirror:1"),
 		"beside a Deployment":       scriptJob(t, command+"a=VALUE") + operatorDeployment("args: [--registry-overrides=a=two]"),
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -29,15 +30,7 @@ func replacing(files string, pairs ...string) sides { return sides{files, with(f
 func adding(files, more string) sides   { return sides{files, files + more} }
 func removing(files, more string) sides { return sides{files + more, files} }
 
-func with(text string, pairs ...string) string {
-	for i := 0; i < len(pairs); i += 2 {
-		if !strings.Contains(text, pairs[i]) {
-			panic("the files lack " + pairs[i])
-		}
-		text = strings.Replace(text, pairs[i], pairs[i+1], 1)
-	}
-	return text
-}
+func with(text string, pairs ...string) string { return textedit.First(text, pairs...) }
 
 // comparison is one of the ways in which check gets its two sides.
 type comparison func(*testing.T, sides) *pipeline.Change

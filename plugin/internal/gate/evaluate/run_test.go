@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -216,7 +217,7 @@ func TestATopologyWhoseClassIsNotInGit(t *testing.T) {
 		"a label, which patches read": {"replicas: 2", "replicas: 4, metadata: {labels: {gpu: 'yes'}}", false, "ClusterClass fleet/vendor is not in"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			result := judge(t, cluster, strings.Replace(cluster, c.from, c.to, 1), noRollout)
+			result := judge(t, cluster, textedit.First(cluster, c.from, c.to), noRollout)
 			assert.Equal(t, c.passes, errorsOf(result) == "", errorsOf(result))
 			notes := ""
 			for _, n := range result.NotEvaluated {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -46,7 +47,7 @@ spec: {providerIDList: [` + instances + `]}, status: {}}`
 }
 
 func upgraded(condition string) string {
-	return strings.Replace(hosted, "status: {}", `spec: {release: {image: "ocp:4.19"}}, status: {version: {desired: {image: "ocp@sha256:0"}}, conditions: [`+condition+`]}`, 1)
+	return textedit.First(hosted, "status: {}", `spec: {release: {image: "ocp:4.19"}}, status: {version: {desired: {image: "ocp@sha256:0"}}, conditions: [`+condition+`]}`)
 }
 
 // stageAt traces the first of the objects, some time after noon.
@@ -67,7 +68,7 @@ func stageAt(t *testing.T, tracer *Tracer, after time.Duration, texts ...string)
 
 func TestTheOperatorsTimeBeginsWhenItHasSeenTheEdit(t *testing.T) {
 	observed := func(generation string) string {
-		return strings.Replace(hosted, "status: {}", "status: {conditions: [{type: ReconciliationSucceeded, observedGeneration: "+generation+"}]}", 1)
+		return textedit.First(hosted, "status: {}", "status: {conditions: [{type: ReconciliationSucceeded, observedGeneration: "+generation+"}]}")
 	}
 	var tracer Tracer
 	assert.Equal(t, Unseen, stageAt(t, &tracer, 0, nodePool, observed("1")))
@@ -87,7 +88,7 @@ func TestARefreshThatStopsHalfway(t *testing.T) {
 func TestARefreshThatBeganBeforeTheFirstReading(t *testing.T) {
 	listedAt := func(clock, instances string) string {
 		provider := `managedFields: [{manager: provider, fieldsV1: {"f:spec": {"f:providerIDList": {}}}, time: "2026-09-20T` + clock + `:00Z"}, `
-		return strings.Replace(group(instances), "managedFields: [", provider, 1)
+		return textedit.First(group(instances), "managedFields: [", provider)
 	}
 	var tracer Tracer
 	assert.Equal(t, Underway, stageAt(t, &tracer, 3*time.Minute, machinePool, listedAt("12:01", "d, b, c")))
@@ -145,7 +146,7 @@ spec: {image: one, files: [{path: /web-x7f2k, mode: "0600"}], tags: {a: a, b: b}
 		{"disk: {size: 10}, ", "", "spec.disk.size"},
 		{"unset: {}", "unset: {spot: false}", "spec.unset.spot"},
 	} {
-		desired := toEngineObject(object(t, "spec: "+strings.Replace(same, c.from, c.to, 1)))
+		desired := toEngineObject(object(t, "spec: "+textedit.First(same, c.from, c.to)))
 		assert.Equal(t, c.want, objectPair{live, desired}.firstDifference(nameReplacer(map[string]string{"web-x7f2k": "web"})), "%+v", c)
 	}
 }

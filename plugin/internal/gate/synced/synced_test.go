@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -96,7 +97,7 @@ func ask(t *testing.T, f *Follower, scope PoolScope, pools []string, units ...st
 
 // ofRoot labels an object as applied by the Kustomization root.
 func ofRoot(text string) string {
-	return strings.Replace(text, "generation:", "labels: {kustomize.toolkit.fluxcd.io/name: root, kustomize.toolkit.fluxcd.io/namespace: flux}, generation:", 1)
+	return textedit.First(text, "generation:", "labels: {kustomize.toolkit.fluxcd.io/name: root, kustomize.toolkit.fluxcd.io/namespace: flux}, generation:")
 }
 
 func TestStates(t *testing.T) {
