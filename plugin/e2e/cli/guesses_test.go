@@ -47,7 +47,7 @@ func TestGuessesLeadToTheCommand(t *testing.T) {
 		{"explain --stuck", 2, "--health Stuck"},
 		{"explain --demo --state Stuck", 2, "--health Stuck"},
 		{"approve list", 2, "rollout-approvals/"},
-		{"approve --revoke", 2, "delete one"},
+		{"approve --revoke", 2, "delete only its entry"},
 		{"approve -m why", 2, "--reason"},
 		{"config set a b", 2, ".rollout-pin.yaml"},
 		{"preflight install", 2, "preflight init"},

@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
@@ -54,7 +53,7 @@ func inUse(objects []recorded, at moment, secret recorded) bool {
 		return false
 	}
 
-	userData := textedit.First(secret.Metadata.Name, "token-", "user-data-")
+	userData := strings.Replace(secret.Metadata.Name, "token-", "user-data-", 1)
 	return slices.ContainsFunc(at.Objects, func(i int) bool {
 		spec := objects[i].Spec
 		return spec.Bootstrap.DataSecretName == userData || spec.Template.Spec.Bootstrap.DataSecretName == userData
