@@ -62,7 +62,8 @@ func (f *filter) dropsUnhealthy(path []string) bool {
 //	[for id in data.aws_instances.all.ids : id if contains(local.up, id)]
 //
 // It returns the states that this other list lacks. If the list joins several listings, those are the
-// states that all of them omit.
+// states that all of them omit. A negated filter drops the other list's instances instead, so the result
+// is the states that this list selects.
 func (f *filter) statesMissingFromContainsList() []string {
 	call, ok := stripParentheses(f.cond).(*hclsyntax.FunctionCallExpr)
 	if !ok || call.Name != "contains" || len(call.Args) != 2 {
@@ -73,6 +74,12 @@ func (f *filter) statesMissingFromContainsList() []string {
 		return nil
 	}
 	var out []string
+	if f.negated {
+		for _, listed := range listings {
+			out = appendNew(out, listed.selectedStates()...)
+		}
+		return out
+	}
 	for n, listed := range listings {
 		omitted, _ := listed.excludedStates()
 		if n == 0 {
@@ -82,4 +89,20 @@ func (f *filter) statesMissingFromContainsList() []string {
 		out = slices.DeleteFunc(out, func(w string) bool { return !slices.Contains(omitted, w) })
 	}
 	return out
+}
+
+// selectedStates returns the states of existing instances that the listing keeps. It returns nil unless
+// the listing is known to select by state.
+func (listed listing) selectedStates() []string {
+	omitted, unknown := listed.excludedStates()
+	if unknown || len(omitted) == 0 {
+		return nil
+	}
+	var live []string
+	for _, source := range listed.dataSources {
+		if source.typeFacts != nil && source.typeFacts.Members != nil {
+			live = appendNew(live, source.typeFacts.Members.Live...)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(live), func(state string) bool { return slices.Contains(omitted, state) })
 }

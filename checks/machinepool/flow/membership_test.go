@@ -34,6 +34,12 @@ data "aws_instances" "up" {}
 data "aws_instances" "down" {
   instance_state_names = ["pending", "stopping", "stopped"]
 }
+data "aws_instances" "stopped" {
+  instance_state_names = ["stopped"]
+}
+data "aws_instances" "gone" {
+  instance_state_names = ["shutting-down"]
+}
 data "aws_instance" "each" {
   for_each    = toset(data.aws_instances.up.ids)
   instance_id = each.key
@@ -88,6 +94,10 @@ locals {
 		"two conditions":           {`[for o in local.objs : o.id if o.id != "" && (o.ok || true) && o.state == "running"]`, []string{"filter: PROVISIONING STARTING STOPPING STOPPED"}},
 		"compact":                  {`compact([for o in local.objs : o.state == "running" ? o.id : ""])`, []string{"filter: PROVISIONING STARTING STOPPING STOPPED"}},
 		"compact the other way":    {`compact([for o in local.objs : o.state == "terminated" ? null : o.id])`, nil},
+		"drops dying ones":         {`compact([for id in data.aws_instances.all.ids : contains(data.aws_instances.gone.ids, id) ? "" : id])`, nil},
+		"drops stopped ones":       {`compact([for id in data.aws_instances.all.ids : contains(data.aws_instances.stopped.ids, id) ? "" : id])`, []string{"filter: stopped"}},
+		"drops two listings":       {`compact([for id in data.aws_instances.all.ids : contains(concat(data.aws_instances.gone.ids, data.aws_instances.down.ids), id) ? "" : id])`, []string{"filter: pending stopping stopped"}},
+		"drops unknown states":     {`compact([for id in data.aws_instances.all.ids : contains(data.aws_instances.open.ids, id) ? "" : id])`, nil},
 		"keys of a filtered map":   {`keys({ for o in local.objs : o.id => o if o.state == "running" })`, []string{"filter: PROVISIONING STARTING STOPPING STOPPED"}},
 		"nested and flattened":     {`flatten([for z in ["a"] : [for o in local.objs : o.id if o.state == "running"]])`, []string{"filter: PROVISIONING STARTING STOPPING STOPPED"}},
 		"words of no cloud":        {`[for m in data.acme_machines.m.list : m.id if m.status == "running"]`, []string{"filter: pending provisioning staging starting stopping stopped unknown"}},
