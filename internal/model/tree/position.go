@@ -45,7 +45,7 @@ func (c *cursor) position(i int) Place {
 	}
 	c.advanceTo(at)
 	p := c.current
-	if t.isSharedMap() { // a shared map counts lines from its place in the document
+	if t.isSharedMap() { // it counts lines from its place in the document
 		p.Line += t.extra.parent.Position(t.extra.nodeInParent).Line - 1
 	}
 	return p

@@ -28,6 +28,7 @@ type Pause func(begun time.Time) time.Duration
 //	a pool is due, because a time limit has ended     the cluster of that pool
 //	an object has changed                             the clusters that it can affect
 //	the baseline or the readable kinds have changed   all clusters
+//	a suppression or a global finding is due          all clusters
 //
 // The cache stops watching objects that nobody reads. A result that is kept therefore holds a lease on
 // the objects that it came from, which each update renews.
