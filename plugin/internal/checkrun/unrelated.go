@@ -1,11 +1,13 @@
 package checkrun
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -14,55 +16,128 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
+// attempt is a comparison in which some units are rendered although --unrelated names them.
+type attempt struct {
+	*comparison
+	tried map[render.ID]bool
+	// result is the evaluation, unless that failed with evaluationErr.
+	result        *evaluate.Result
+	evaluationErr error
+}
+
 // evaluateTryingUnrelated evaluates a comparison, and tests the claims of --unrelated that it relied on.
 // It returns the comparison that counts, with its evaluation.
 //
 // With --unrelated platform, an edit of that HelmRelease's values is first excused without its chart.
 // Then the change is evaluated again with the chart, from --source, the cache or --fetch. That second
-// result counts only if it shows pools in the chart, or another rollout or deletion. So a failed
-// download, an unknown effect or a finding about the add-on itself stays excused.
-func (req *Request) evaluateTryingUnrelated(ctx context.Context, first *comparison) (*comparison, *evaluate.Result, error) {
-	excused, err := req.evaluate(ctx, first)
+// result counts only if it shows more (see showsMoreThan). So a failed download, an unknown effect or a
+// finding about the add-on itself stays excused.
+func (req *Request) evaluateTryingUnrelated(ctx context.Context, c *comparison) (*comparison, *evaluate.Result, error) {
+	excused, err := req.evaluate(ctx, c)
 	if err != nil {
 		return nil, nil, err
 	}
 
-	second, tried, err := withExcusedUnitsRendered(first, excused.Gaps)
-	if err != nil || len(tried) == 0 {
-		return first, excused, err
+	chosen, err := req.chooseAttempt(ctx, attempt{comparison: c, result: excused})
+	if err != nil {
+		return nil, nil, err
 	}
-
-	rendered, err := req.evaluate(ctx, second)
-	switch {
-	case revealsPools(first.change, second.change, tried):
-		return second, rendered, err
-	case err == nil && replacesMoreMachines(excused, rendered):
-		return second, rendered, nil
-	}
-	return first, excused, ctx.Err() // any other error is about the add-on, since the rest has been evaluated
+	return chosen.comparison, chosen.result, cmp.Or(chosen.evaluationErr, ctx.Err())
 }
 
-// withExcusedUnitsRendered repeats a comparison until no changed unit is skipped, since a downloaded
-// unit may define others. A unit that fails the gate anyway stays as it is, so that its approval matches.
-func withExcusedUnitsRendered(c *comparison, gaps []evaluate.Gap) (last *comparison, tried map[render.ID]bool, err error) {
-	blocked := map[render.ID]bool{}
-	for _, g := range lists.Filter(gaps, evaluate.Gap.Blocks) {
-		blocked[g.Unit.ID] = true
+// chooseAttempt renders only the skipped units that matter, so that the other add-ons stay excused.
+func (req *Request) chooseAttempt(ctx context.Context, first attempt) (attempt, error) {
+	candidates := first.unitsToTry()
+	all, err := req.tryUnits(ctx, first, candidates)
+	if err != nil || len(candidates) == 0 {
+		return first, err
+	}
+	if all.evaluationErr == nil && !all.showsMoreThan(first) {
+		return first, nil
 	}
 
-	tried = map[render.ID]bool{}
-	for {
-		units := lists.Filter(pipeline.ChangedSkippedUnits(c.change), func(u *render.Unit) bool { return !blocked[u.ID] && !tried[u.ID] })
-		if len(units) == 0 {
-			return c, tried, nil
-		}
-		for _, u := range units {
-			tried[u.ID] = true
-		}
-		if c, err = c.withDownloads(units); err != nil {
-			return nil, nil, err
+	// Each unit is tried alone, since the error of one add-on must not hide a deletion by another.
+	var decisive []render.ID
+	if len(candidates) > 1 {
+		for _, id := range candidates {
+			alone, err := req.tryUnits(ctx, first, []render.ID{id})
+			if err != nil {
+				return first, err
+			}
+			if alone.showsMoreThan(first) {
+				decisive = append(decisive, id)
+			}
 		}
 	}
+
+	fewer, err := req.tryUnits(ctx, first, decisive)
+	if err == nil && all.showsMoreThan(fewer) {
+		return all, nil // there is only one unit, or the effect needs several together
+	}
+	return fewer, err
+}
+
+// unitsToTry lists the changed units that were skipped. It omits one that was not excused but passes
+// the gate, because its approval is for the unrendered unit.
+func (a attempt) unitsToTry() []render.ID {
+	approved := map[render.ID]bool{}
+	for _, g := range a.result.Gaps {
+		if g.Blocks() && !a.refuses(g) {
+			approved[g.Unit.ID] = true
+		}
+	}
+	return lists.Distinct(lists.FilterMap(pipeline.ChangedSkippedUnits(a.change), func(u *render.Unit) (render.ID, bool) {
+		return u.ID, !approved[u.ID]
+	}))
+}
+
+func (a attempt) refuses(g evaluate.Gap) bool {
+	return slices.ContainsFunc(a.result.Findings, func(f model.Finding) bool { return g.Causes(&f) })
+}
+
+// tryUnits repeats the first attempt with some of its skipped units, and with the units that those define.
+func (req *Request) tryUnits(ctx context.Context, first attempt, ids []render.ID) (attempt, error) {
+	if len(ids) == 0 {
+		return first, nil
+	}
+	staysSkipped := map[render.ID]bool{}
+	for _, u := range pipeline.ChangedSkippedUnits(first.change) {
+		staysSkipped[u.ID] = !slices.Contains(ids, u.ID)
+	}
+
+	next := attempt{comparison: first.comparison, tried: map[render.ID]bool{}}
+	for {
+		units := lists.Filter(pipeline.ChangedSkippedUnits(next.change), func(u *render.Unit) bool { return !staysSkipped[u.ID] && !next.tried[u.ID] })
+		if len(units) == 0 {
+			next.result, next.evaluationErr = req.evaluate(ctx, next.comparison)
+			return next, nil
+		}
+		for _, u := range units {
+			next.tried[u.ID] = true
+		}
+
+		var err error
+		if next.comparison, err = next.withDownloads(units); err != nil {
+			return attempt{}, err
+		}
+	}
+}
+
+// showsMoreThan reports whether an attempt has pools, a rollout or a deletion that the other lacks, or
+// renders a unit for whose absence the other fails the gate.
+func (a attempt) showsMoreThan(other attempt) bool {
+	if revealsPools(other.change, a.change, a.tried) {
+		return true
+	}
+	if a.evaluationErr != nil || other.evaluationErr != nil {
+		return false
+	}
+	isResolved := func(g evaluate.Gap) bool { return g.Blocks() && a.rendersCompletely(g.Unit.ID) }
+	return replacesMoreMachines(other.result, a.result) || slices.ContainsFunc(other.result.Gaps, isResolved)
+}
+
+func (a attempt) rendersCompletely(id render.ID) bool {
+	return a.tried[id] && !slices.ContainsFunc(a.result.Gaps, func(g evaluate.Gap) bool { return g.Unit.ID == id })
 }
 
 func (c *comparison) withDownloads(units []*render.Unit) (*comparison, error) {

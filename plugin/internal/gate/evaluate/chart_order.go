@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/references"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -69,6 +70,9 @@ type mixedVerdict struct {
 	target  target.Key
 	order   pipeline.ChartOrder
 	release string
+	// scaleDown is nil unless the pool gets a size that deserves the warning rollout/scale-down.
+	scaleDown *size.Risk
+	advice    string
 }
 
 // evaluateMixedStates lists the pools that may lose machines through a release with mixed output.
@@ -83,10 +87,12 @@ func evaluateMixedStates(change *pipeline.Change, unrendered references.Unrender
 			}
 
 			result := evaluateScope(in, nil, unrendered, kapp, options)
+			sizes := size.NewReader(in.sides)
 			for _, p := range result.Pools(in.sides.Desired, in.sides.Base) {
 				definition := targetScope.Outcome(verdict.DefinitionOf(p.Rollout))
-				if definition != nil && harmOf(p.Rollout) != machinesStay {
-					out = append(out, mixedVerdict{pool: p, target: definition.Target, order: state.Order, release: releaseBehind(p, targetScope, state)})
+				_, scaleDown := sizes.ScaleDown(p.Rollout)
+				if definition != nil && (harmOf(p.Rollout) != machinesStay || scaleDown != nil) {
+					out = append(out, mixedVerdict{pool: p, target: definition.Target, order: state.Order, release: releaseBehind(p, targetScope, state), scaleDown: scaleDown})
 				}
 			}
 		}
@@ -106,23 +112,48 @@ func releaseBehind(p verdict.Pool, targetScope *pipeline.Scope, state pipeline.M
 	return lists.JoinAtMost(lists.Map(state.Releases, render.ID.String), 2)
 }
 
-// withMixedVerdicts makes each pool unknown that fares worse in a mixed state. It adds the advice to
-// remarks, and returns the notes with one more for each such pool.
-func withMixedVerdicts(in scopeInput, pools []verdict.Pool, remarks delivered.Remarks, notes []model.NotEvaluated) ([]verdict.Pool, []model.NotEvaluated) {
+// worseThanHead selects the mixed verdicts that do more to a pool than the head does, and gives them
+// their advice. A verdict can be in both lists.
+func worseThanHead(in scopeInput, sizes *size.Reader, pools []verdict.Pool) (rollouts, scaleDowns []mixedVerdict) {
 	if len(in.mixed) == 0 {
-		return pools, notes
+		return nil, nil
 	}
-	inHead := map[verdict.Key]verdict.Pool{}
-	for _, p := range pools {
-		inHead[verdict.KeyOf(p.Rollout)] = p
-	}
-	worse := lists.Filter(in.mixed, func(m mixedVerdict) bool { return m.isWorseThanHead(in.sides, inHead) })
+	inHead := indexPools(pools)
+	rollouts = lists.Filter(in.mixed, func(m mixedVerdict) bool { return m.isWorseThanHead(in.sides, inHead) })
+	scaleDowns = lists.Filter(in.mixed, func(m mixedVerdict) bool { return m.isSmallerThanHead(in.sides, sizes, inHead) })
+
 	isHypothetical := func(m mixedVerdict) bool { return m.order == pipeline.NewChartFirstIfBumped }
 	// A bump reaches the other management clusters too, whose intended rollouts are not known here.
 	elsewhere := lists.Filter(in.mixed, func(m mixedVerdict) bool { return !m.existsIn(in.sides) })
-	bumpIsSafe := !slices.ContainsFunc(slices.Concat(worse, elsewhere), isHypothetical)
+	bumpIsSafe := !slices.ContainsFunc(slices.Concat(rollouts, scaleDowns, elsewhere), isHypothetical)
 
-	for _, m := range slices.DeleteFunc(worse, isHypothetical) {
+	withAdvice := func(m mixedVerdict) (mixedVerdict, bool) {
+		m.advice = splitAdvice
+		if m.order == pipeline.OldChartStays && bumpIsSafe {
+			m.advice = bumpAdvice
+		}
+		return m, !isHypothetical(m)
+	}
+	return lists.FilterMap(rollouts, withAdvice), lists.FilterMap(scaleDowns, withAdvice)
+}
+
+func indexPools(pools []verdict.Pool) map[verdict.Key]verdict.Pool {
+	byKey := map[verdict.Key]verdict.Pool{}
+	for _, p := range pools {
+		byKey[verdict.KeyOf(p.Rollout)] = p
+	}
+	return byKey
+}
+
+// withMixedVerdicts makes each pool unknown that fares worse in a mixed state. It records possible
+// deletions in remarks, and returns the notes with one more for each such pool, which has the advice.
+func withMixedVerdicts(in scopeInput, worse []mixedVerdict, pools []verdict.Pool, remarks delivered.Remarks, notes []model.NotEvaluated) ([]verdict.Pool, []model.NotEvaluated) {
+	if len(worse) == 0 {
+		return pools, notes
+	}
+
+	inHead := indexPools(pools)
+	for _, m := range worse {
 		key, ref := verdict.KeyOf(m.pool.Rollout), verdict.DefinitionOf(m.pool.Rollout)
 		if _, hasVerdict := inHead[key]; !hasVerdict {
 			inHead[key] = unchangedPool(*m.pool.Rollout)
@@ -130,19 +161,13 @@ func withMixedVerdicts(in scopeInput, pools []verdict.Pool, remarks delivered.Re
 		}
 		m.amend(inHead[key])
 
-		advice := splitAdvice
-		if m.order == pipeline.OldChartStays && bumpIsSafe {
-			advice = bumpAdvice
-		}
 		if m.pool.How == rollout.Deleted {
 			remarks.MayBeDeleted[key] = true
-			remarks.DeletionRemedies[ref] = advice
+			remarks.DeletionRemedies[ref] = `follow the advice under "next" or "not evaluated"`
 			notes = delivered.WithoutDeletionNote(notes, ref)
-		} else {
-			remarks.Remedies[ref] = advice
 		}
 		object := scope.LastManifest(in.sides.Delivery.Outcome(ref))
-		notes = append(notes, model.NotEvaluated{ID: chartOrderID, Object: object.Ref(), Because: m.reason().String(), How: advice})
+		notes = append(notes, model.NotEvaluated{ID: chartOrderID, Object: object.Ref(), Because: m.reason().String(), How: m.advice})
 	}
 	verdict.Sort(pools)
 	return pools, notes
@@ -159,7 +184,7 @@ func (m mixedVerdict) existsIn(sides scope.Sides) bool {
 // isWorseThanHead reports whether the pool exists in the management cluster of sides, and the mixed
 // state does more to it than the head intends.
 func (m mixedVerdict) isWorseThanHead(sides scope.Sides, inHead map[verdict.Key]verdict.Pool) bool {
-	if !m.existsIn(sides) {
+	if harmOf(m.pool.Rollout) == machinesStay || !m.existsIn(sides) {
 		return false
 	}
 

@@ -75,11 +75,14 @@ func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered reference
 	result.Merge(upgraded.result)
 
 	// The verdicts about the head are complete, so they can be compared with those of the mixed states.
-	pools, notes := withMixedVerdicts(in, upgraded.pools, amended.Remarks, result.NotEvaluated)
+	mixedRollouts, mixedScaleDowns := worseThanHead(in, sizes, upgraded.pools)
+	pools, notes := withMixedVerdicts(in, mixedRollouts, upgraded.pools, amended.Remarks, result.NotEvaluated)
 	result.NotEvaluated = notes
 
 	// A pool that is deleted or refused is not scaled, so sizes are compared once the verdicts are final.
 	pools, warnings := withSizeChanges(sides, sizes, locator, pools, options)
+	result.Merge(warnings)
+	pools, warnings = withMixedScaleDowns(mixedScaleDowns, pools)
 	result.Merge(warnings)
 
 	// All causes are known now. The rest only finds their positions in the files.
