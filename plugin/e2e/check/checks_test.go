@@ -218,8 +218,8 @@ func TestChecksExplainThePoolsOfACluster(t *testing.T) {
 	dump := casetest.Copy(t, "user-data-missing") + "/input.yaml"
 	const rule = "nodepool/user-data-missing"
 	server := fakekube.New(t)
-	// The server does not convert the status, so the pool seems to roll. Then only a Machine without a Node needs its Secret.
-	server.Add(t, strings.Replace(fixture.Read(t, dump), "    nodeRef:\n      name: workers-3\n", "", 1))
+	// The server does not convert the status, so the pool seems to roll. Then only a Machine without an instance needs its Secret.
+	server.Add(t, strings.Replace(fixture.Read(t, dump), "    phase: Running\n    nodeRef:\n      name: workers-3\n", "", 1))
 
 	args := "-f " + dump + " --base live --now 2026-09-20T10:30:00Z --kubeconfig " + server.Kubeconfig(t, "", "hub")
 	assert.NotContains(t, failingRules(t, "", args), rule)

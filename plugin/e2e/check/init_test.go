@@ -56,7 +56,7 @@ func TestInitAgreesWithCheck(t *testing.T) {
 	for _, c := range replayed.Commits {
 		results[c.Result] = true
 		run("checkout", "-q", c.ID)
-		alone := program.RunPiped(t, "", "check -f . --require-approval --changed-only -o json --base-ref "+c.Parent)
+		alone := program.RunPiped(t, "", "check -f . --require-approval --gate-scale-down --changed-only -o json --base-ref "+c.Parent)
 		assert.Equal(t, alone.Code == program.ExitOK, c.Result == "passes", c.Subject)
 		assert.Equal(t, c.Result != "passes", c.File != "" && c.Next != "", c.Subject)
 		if alone.Code == program.ExitFailed {

@@ -77,6 +77,9 @@ func asFunction(args []string) (*fnInvocation, error) {
 		if err := yaml.Unmarshal(text, &call.spec); err != nil || call.spec["kind"] != nil {
 			return nil, errors.New("the settings are not plain keys")
 		}
+		if bytes.Contains(text, []byte(" file: ")) {
+			return nil, errors.New("a suppression names a file, which these items do not have")
+		}
 	}
 	flags.Visit(call.take)
 	if *gates != "" {
@@ -100,6 +103,9 @@ func asFunction(args []string) (*fnInvocation, error) {
 	case slices.Equal(command, []string{"check"}):
 		call.spec["checks"] = []string{"topology", "machinepool", "nodepool"}
 	case slices.Equal(command, []string{"explain"}):
+		if len(*files) > 1 && !slices.ContainsFunc(*files, func(name string) bool { return filepath.Ext(name) != "" }) {
+			return nil, errors.New("several folders may be several management clusters, but items belong to one")
+		}
 		call.spec["checks"] = []string{"explain"}
 	case len(command) > 1 && command[0] == "lint" && len(*files) == 0:
 		call.spec["checks"], call.spec["modules"] = []string{"lint"}, command[1:]

@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 )
 
 const (
@@ -186,8 +187,8 @@ spec: {template: {spec: {size: large}}}
 `
 		got := runLiveGate(t, admin, manifests, "--server-dry-run")
 		assert.Zero(t, got.code, got.out+got.errOut)
-		assert.Contains(t, verdictParagraph(got), "dry run")
-		assert.NotContains(t, verdictParagraph(runLiveGate(t, admin, running, "--server-dry-run")), "dry run")
+		assert.Contains(t, verdictParagraph(got), string(coverage.DryRuns))
+		assert.NotContains(t, verdictParagraph(runLiveGate(t, admin, running, "--server-dry-run")), string(coverage.DryRuns))
 
 		got = runLiveGate(t, admin, manifests, "--server-dry-run", "--require-complete", "-o", "json")
 		assert.Equal(t, 3, got.code)
