@@ -119,7 +119,7 @@ func TestLabelsAndTaintsOfEachProvider(t *testing.T) {
 			for want, pool := range map[string]string{
 				finishes:                       next,
 				hangs + ".*selects none":       replace(next, "front", "back"),
-				hangs + ".*gpu=yes:NoSchedule": replace(next, "Prefer", "", "prefer-", ""),
+				hangs + ".*gpu=yes:NoSchedule": replaceAny(next, "Prefer", "", "prefer-", ""),
 			} {
 				inFolder(t, web, empty(web)+pool, selectiveDump("shop-web-x7k2p"))
 				assert.Regexp(t, want, answers(t, check(t, "--workload", "prod/shop=dump.yaml", "-o", "json")))

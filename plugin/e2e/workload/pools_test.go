@@ -39,7 +39,16 @@ func machinePool(kind, spec string) string {
 
 func replace(text string, pairs ...string) string { return textedit.All(text, pairs...) }
 
-func upgraded(text string) string { return replace(text, "v1.33.1", "v1.34.1", "4.18.1", "4.18.2") }
+// replaceAny takes pairs for several kinds of pool, and panics unless one of them matches.
+func replaceAny(text string, pairs ...string) string {
+	edited := strings.NewReplacer(pairs...).Replace(text)
+	if edited == text {
+		panic("no replacement matches this text:\n" + text)
+	}
+	return edited
+}
+
+func upgraded(text string) string { return replaceAny(text, "v1.33.1", "v1.34.1", "4.18.1", "4.18.2") }
 
 func withTimeout(text string) string {
 	return replace(text, "bootstrap:", "deletion: {nodeDrainTimeoutSeconds: 600}, bootstrap:")
