@@ -122,17 +122,26 @@ func (ws workers) run(r request) (answer, error) {
 		}
 	}
 	a, err := w.run(r)
-	if err == nil {
-		ws <- w
+	if err != nil {
+		return a, err
 	}
-	return a, err
+	select {
+	case ws <- w:
+	default: // The pool is full if -parallel exceeds the number of cores.
+		w.stop()
+	}
+	return a, nil
+}
+
+func (w *worker) stop() {
+	_ = w.stdin.Close()
+	_ = w.cmd.Wait() // Each of its answers has been judged.
 }
 
 // stop ends the workers and waits for them, so that their CPU time counts as the test's.
 func (ws workers) stop() {
 	close(ws)
 	for w := range ws {
-		_ = w.stdin.Close()
-		_ = w.cmd.Wait() // each of its answers has been judged
+		w.stop()
 	}
 }
