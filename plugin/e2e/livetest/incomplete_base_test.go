@@ -168,7 +168,7 @@ func TestIncompleteLiveBase(t *testing.T) {
 		assert.Equal(t, 1, strings.Count(got.out, "gitops/rbac"))
 
 		asJSON := runLiveGate(t, account, upgraded, "-o", "json")
-		assert.Len(t, decodeGateReport(t, asJSON).notesWithID("control-planes"), 1)
+		assert.Len(t, decodeGateReport(t, asJSON).notesWithID("control-plane-version"), 1)
 		assert.NotContains(t, got.out+asJSON.out, "--base none")
 	})
 
