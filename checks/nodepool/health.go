@@ -6,10 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
-
-var clusterKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
 
 // Health returns the health assessment that NodePools share with Cluster API pools. It is Unknown
 // before Explain, and for a NodePool with duplicate YAML keys.
@@ -50,7 +47,7 @@ func (p *Pool) healthInput() health.Input {
 
 	if w := p.Workload; w != nil {
 		in.Workload = w.Object
-		in.Cluster, _ = p.Snapshot.Get(clusterKind, w.Object.Namespace, w.Object.Find("spec", "clusterName").Text())
+		in.Cluster, _ = p.Snapshot.Get(model.ClusterKind, w.Object.Namespace, w.Object.Find("spec", "clusterName").Text())
 		if w.OnDelete {
 			in.Strategy = health.OnDelete
 		}

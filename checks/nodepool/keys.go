@@ -11,10 +11,10 @@ import (
 
 // Kinds that take part in an explanation.
 var (
-	NodePoolKind          = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "NodePool"}
+	NodePoolKind          = model.NodePoolKind
 	HostedClusterKind     = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedCluster"}
 	hostedControlKind     = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedControlPlane"}
-	MachineDeploymentKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"}
+	MachineDeploymentKind = model.MachineDeploymentKind
 	MachineSetKind        = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
 	machineKind           = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}
 	SecretKind            = model.GroupKind{Kind: "Secret"}

@@ -8,8 +8,8 @@ import (
 
 // Kinds that explanations describe or read.
 var (
-	ClusterKind           = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
-	MachineDeploymentKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"}
+	ClusterKind           = model.ClusterKind
+	MachineDeploymentKind = model.MachineDeploymentKind
 	MachinePoolKind       = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachinePool"}
 	KubeadmPlaneKind      = model.GroupKind{Group: wellknown.ControlPlaneGroup, Kind: "KubeadmControlPlane"}
 

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+
+	"github.com/go-openapi/jsonpointer"
 )
 
 // ConfigMapKey names one key of one ConfigMap.
@@ -36,7 +38,7 @@ func (k ConfigMapKey) Take(outputs []Output) (Version, []Output, error) {
 		for _, doc := range out.Documents {
 			if k.matches(doc) {
 				version, err = k.versionIn(doc)
-				doc.Entries = dropIgnored(doc.Entries, Globs{"/data/" + escapeGlob(escape(k.Key))})
+				doc.Entries = dropIgnored(doc.Entries, Globs{"/data/" + escapeGlob(jsonpointer.Escape(k.Key))})
 			}
 			clone.Documents = append(clone.Documents, doc)
 		}

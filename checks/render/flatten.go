@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/go-openapi/jsonpointer"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -66,7 +68,7 @@ func (f *flattener) walk(path string, v model.Value, depth int) {
 	case v.IsMap():
 		f.add(path, Map, "")
 		for key, field := range v.Fields() {
-			f.walk(path+"/"+escape(key), field, depth)
+			f.walk(path+"/"+jsonpointer.Escape(key), field, depth)
 		}
 	case v.IsList():
 		f.add(path, List, "")
@@ -108,14 +110,4 @@ func (f *flattener) add(path string, kind Kind, value string) {
 		f.entries = slices.Grow(f.entries, len(f.entries))
 	}
 	f.entries = append(f.entries, Entry{Path: path, Kind: kind, Value: value})
-}
-
-// escape writes a key as a JSON pointer token.
-func escape(key string) string {
-	return strings.ReplaceAll(strings.ReplaceAll(key, "~", "~0"), "/", "~1")
-}
-
-// unescape reads a JSON pointer token.
-func unescape(token string) string {
-	return strings.ReplaceAll(strings.ReplaceAll(token, "~1", "/"), "~0", "~")
 }

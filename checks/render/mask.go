@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/go-openapi/jsonpointer"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	masking "github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -160,7 +162,9 @@ func isIdentityPath(path string) bool {
 	return strings.HasPrefix(path, "/metadata/labels/")
 }
 
-func pathKeys(path string) []string { return lists.Map(strings.Split(path, "/")[1:], unescape) }
+func pathKeys(path string) []string {
+	return lists.Map(strings.Split(path, "/")[1:], jsonpointer.Unescape)
+}
 
 // Secret reports whether a value under a key must not be shown: the key looks like
 // that of a secret, or the text holds one.

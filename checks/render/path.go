@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/go-openapi/jsonpointer"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -20,7 +22,7 @@ func ParseFieldPath(text string) (FieldPath, error) {
 		body = body[1 : len(body)-1]
 	}
 	if strings.HasPrefix(body, "/") {
-		return lists.Map(strings.Split(body[1:], "/"), unescape), nil
+		return lists.Map(strings.Split(body[1:], "/"), jsonpointer.Unescape), nil
 	}
 
 	path, err := splitKeys(strings.TrimPrefix(strings.TrimPrefix(body, "$"), "."))
@@ -87,7 +89,7 @@ func (p FieldPath) In(v model.Value) model.Value {
 func (p FieldPath) Pointer() string {
 	var b strings.Builder
 	for _, key := range p {
-		b.WriteString("/" + escape(key))
+		b.WriteString("/" + jsonpointer.Escape(key))
 	}
 	return b.String()
 }

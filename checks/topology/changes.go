@@ -32,7 +32,7 @@ func Changes(in Input) []*Change {
 	builder := &changeBuilder{Input: in, inventory: newInventory(in.Base, in.Live), representatives: map[string]*Change{}, classes: map[*model.Object]*Class{}}
 	builder.oldestRelease, builder.newestRelease = install.CoreReleases(in.Base, in.New)
 	var out []*Change
-	for _, o := range in.New.List(clusterKind, "") {
+	for _, o := range in.New.List(model.ClusterKind, "") {
 		if c := builder.changeFor(o, baseCluster(in, o)); c != nil {
 			out = append(out, c)
 		}
@@ -57,7 +57,7 @@ func baseCluster(in Input, o *model.Object) *model.Object {
 	if in.Base == nil {
 		return nil
 	}
-	old, _ := in.Base.Get(clusterKind, o.Namespace, o.Name)
+	old, _ := in.Base.Get(model.ClusterKind, o.Namespace, o.Name)
 	return old
 }
 
@@ -67,8 +67,8 @@ func (builder *changeBuilder) classOnlyChanges() []*Change {
 		return nil
 	}
 	var out []*Change
-	for _, o := range builder.Base.List(clusterKind, "") {
-		if _, inInput := builder.New.Get(clusterKind, o.Namespace, o.Name); inInput {
+	for _, o := range builder.Base.List(model.ClusterKind, "") {
+		if _, inInput := builder.New.Get(model.ClusterKind, o.Namespace, o.Name); inInput {
 			continue
 		}
 		if c := builder.newChange(o, o); c != nil && c.classInInput {

@@ -9,7 +9,6 @@ import (
 
 // The kinds that a Change is built from. Control planes can have any kind, and are found by reference.
 var (
-	clusterKind   = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
 	classKind     = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}
 	machineKind   = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}
 	nodeKind      = model.GroupKind{Kind: "Node"}
@@ -37,7 +36,7 @@ const (
 // it accepts kinds named like one, the control plane groups, and infrastructure clusters.
 func Needs(gk model.GroupKind) bool {
 	switch gk {
-	case clusterKind, classKind, machineKind, nodeKind, crdKind, extensionKind, clusterctlProviderKind, workerGroupKinds[MachineDeployment], workerGroupKinds[MachinePool]:
+	case model.ClusterKind, classKind, machineKind, nodeKind, crdKind, extensionKind, clusterctlProviderKind, workerGroupKinds[MachineDeployment], workerGroupKinds[MachinePool]:
 		return true
 	}
 	isInfraCluster := strings.HasPrefix(gk.Group, "infrastructure.") && strings.HasSuffix(gk.Kind, "Cluster")

@@ -39,8 +39,6 @@ func RefKind(ref Value) GroupKind {
 	return GroupKind{Group: cmp.Or(ref.Get("apiGroup").Text(), GroupOf(ref.Get("apiVersion").Text())), Kind: ref.Get("kind").Text()}
 }
 
-var clusterKind = GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
-
 // Clusters finds the Cluster API Cluster that an object belongs to.
 type Clusters struct {
 	clusterByControlPlane map[Reference]string
@@ -51,7 +49,7 @@ type Clusters struct {
 func FindClusters(snapshots ...*Snapshot) Clusters {
 	c := Clusters{clusterByControlPlane: map[Reference]string{}, controlPlaneKinds: map[GroupKind]bool{}}
 	for _, s := range snapshots {
-		for _, o := range s.List(clusterKind, "") {
+		for _, o := range s.List(ClusterKind, "") {
 			ref := o.Get("spec", "controlPlaneRef")
 			c.clusterByControlPlane[Reference{RefKind(ref), o.Namespace, ref.Get("name").Text()}] = o.Name
 			c.controlPlaneKinds[RefKind(ref)] = true
@@ -63,7 +61,7 @@ func FindClusters(snapshots ...*Snapshot) Clusters {
 // Of returns the name of the object's Cluster, or "". That is the Cluster whose control plane the
 // object is, or else the Cluster in its spec.clusterName or its label.
 func (c Clusters) Of(o *Object) string {
-	if o.GroupKind() == clusterKind {
+	if o.GroupKind() == ClusterKind {
 		return o.Name
 	}
 	label, _ := o.Label(wellknown.ClusterNameLabel)

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/go-openapi/jsonpointer"
 )
 
 // Source is a document from which kustomize built an object: the original manifest, a strategic merge
@@ -165,8 +167,6 @@ func patchTarget(object, op Value) Value {
 	return followJSONPointer(object, pointer)
 }
 
-var jsonPointerUnescaper = strings.NewReplacer("~1", "/", "~0", "~")
-
 // followJSONPointer returns the value at the pointer. "-" means the last item of a list.
 func followJSONPointer(v Value, pointer string) Value {
 	for key := range strings.SplitSeq(strings.TrimPrefix(pointer, "/"), "/") {
@@ -174,7 +174,7 @@ func followJSONPointer(v Value, pointer string) Value {
 		i, err := strconv.Atoi(key)
 		switch {
 		case !v.IsList():
-			v = v.Get(jsonPointerUnescaper.Replace(key))
+			v = v.Get(jsonpointer.Unescape(key))
 		case key == "-" && len(items) > 0:
 			v = items[len(items)-1]
 		case err == nil && 0 <= i && i < len(items):

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
+	"github.com/go-openapi/jsonpointer"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	kerrors "k8s.io/apimachinery/pkg/util/errors"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -178,13 +179,11 @@ func applyOperation(template *unstructured.Unstructured, operation jsonpatch.Ope
 	return template.UnmarshalJSON(text)
 }
 
-var unescapePointer = strings.NewReplacer("~1", "/", "~0", "~")
-
 // fieldNeededBy returns the field that must exist for an operation, and an empty value for it. "replace" and
 // "remove" need the field that they name, and "add" needs its parent.
 func fieldNeededBy(operation jsonpatch.Operation) (path []string, empty any) {
 	pointer, _ := operation.Path() // the generator always writes a path
-	path = lists.Map(strings.Split(strings.TrimPrefix(pointer, "/"), "/"), unescapePointer.Replace)
+	path = lists.Map(strings.Split(strings.TrimPrefix(pointer, "/"), "/"), jsonpointer.Unescape)
 	last := len(path) - 1
 	switch {
 	case operation.Kind() != "add":

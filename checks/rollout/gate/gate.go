@@ -7,7 +7,6 @@ package gate
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // AllowAnnotation lets the machines of its object roll; the value is the reason.
@@ -143,12 +142,11 @@ func poolIn(s *model.Snapshot, r rollout.Rollout) *model.Object {
 }
 
 func (in *Input) clusterObject(r rollout.Rollout) *model.Object {
-	kind := model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
 	for _, s := range []*model.Snapshot{in.New, in.Base} {
 		if s == nil {
 			continue
 		}
-		if c, ok := s.Get(kind, r.Namespace, r.Cluster); ok {
+		if c, ok := s.Get(model.ClusterKind, r.Namespace, r.Cluster); ok {
 			return c
 		}
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -89,4 +88,4 @@ func Object(gk model.GroupKind, metadata, spec string) string {
 }
 
 // Pool is the kind of the objects that tests deliver.
-var Pool = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"}
+var Pool = model.MachineDeploymentKind

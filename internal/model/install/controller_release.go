@@ -74,7 +74,7 @@ func controlPlaneVersion(o *model.Object) version.Version {
 	switch o.GroupKind() {
 	case model.GroupKind{Group: wellknown.ControlPlaneGroup, Kind: "KubeadmControlPlane"}:
 		return version.ParseOrZero(o.Find("spec", "version").Text())
-	case model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}:
+	case model.ClusterKind:
 		return version.ParseOrZero(o.Find("spec", "topology", "version").Text())
 	}
 	return version.Version{}

@@ -138,7 +138,7 @@ func labelledVersion(o *model.Object) version.Version {
 // HasPins reports whether an object is a Cluster with a worker version pin. What happens
 // to it depends on the release of the core controller.
 func HasPins(o *model.Object) bool {
-	if o.GroupKind() != (model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}) {
+	if o.GroupKind() != model.ClusterKind {
 		return false
 	}
 	for _, list := range []string{"machineDeployments", "machinePools"} {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/go-openapi/jsonpointer"
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
@@ -264,8 +265,6 @@ func mergeInto(target, patch Object) {
 	}
 }
 
-var pointerEscapes = strings.NewReplacer("~1", "/", "~0", "~")
-
 // applyOperation applies one operation of a JSON patch. It leaves the items of lists alone.
 func applyOperation(target Object, operation any) {
 	op := stringAt(operation, "op")
@@ -275,7 +274,7 @@ func applyOperation(target Object, operation any) {
 
 	steps := strings.Split(strings.TrimPrefix(stringAt(operation, "path"), "/"), "/")
 	for _, step := range steps[:len(steps)-1] {
-		key := pointerEscapes.Replace(step)
+		key := jsonpointer.Unescape(step)
 		if target[key] == nil {
 			target[key] = Object{}
 		}
@@ -286,7 +285,7 @@ func applyOperation(target Object, operation any) {
 		target = child
 	}
 
-	key := pointerEscapes.Replace(steps[len(steps)-1])
+	key := jsonpointer.Unescape(steps[len(steps)-1])
 	if op == "remove" {
 		delete(target, key)
 		return

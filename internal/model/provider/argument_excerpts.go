@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/go-openapi/jsonpointer"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -207,7 +209,7 @@ func (d documentPlaces) reduceOperations(operations []any) []any {
 	for _, operation := range operations {
 		op := stringAt(operation, "op")
 		pointer := stringAt(operation, "path")
-		keys := lists.Map(strings.Split(strings.TrimPrefix(pointer, "/"), "/"), pointerEscapes.Replace)
+		keys := lists.Map(strings.Split(strings.TrimPrefix(pointer, "/"), "/"), jsonpointer.Unescape)
 		if slices.Contains([]string{"add", "replace", "remove"}, op) && d.isRelevant(keys) {
 			kept = append(kept, Object{"op": op, "path": pointer, "value": d.reduce(keys, valueAt(operation, "value"))})
 		}

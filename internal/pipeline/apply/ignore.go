@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/go-openapi/jsonpointer"
 	"go.yaml.in/yaml/v3"
 	"k8s.io/apimachinery/pkg/labels"
 
@@ -41,7 +42,7 @@ func ignoredFields(m target.DeliveredObject) [][]string {
 }
 
 func splitJSONPointer(text string) []string {
-	return lists.Map(strings.Split(strings.TrimPrefix(text, "/"), "/"), strings.NewReplacer("~1", "/", "~0", "~").Replace)
+	return lists.Map(strings.Split(strings.TrimPrefix(text, "/"), "/"), jsonpointer.Unescape)
 }
 
 func fluxSelects(selector model.Value, o *model.Object) bool {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/go-openapi/jsonpointer"
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"github.com/santhosh-tekuri/jsonschema/v6/kind"
 	"golang.org/x/text/language"
@@ -86,7 +87,10 @@ func (s *valuesSchema) compile() error {
 	return err
 }
 
-var pointerEscaper = strings.NewReplacer("~", "~0", "/", "~1", "%", "%25")
+// fragmentToken escapes a key for a JSON pointer that is the fragment of a URL, as in a $ref.
+func fragmentToken(key string) string {
+	return strings.ReplaceAll(jsonpointer.Escape(key), "%", "%25")
+}
 
 // findReferences appends to local the JSON pointers of the subschemas with a local reference, and
 // removes remote references. It returns false if a removal could make the schema reject valid values,
@@ -103,7 +107,7 @@ func findReferences(node any, pointer string, local *[]string) bool {
 			target, isString := child.(string)
 			switch {
 			case !isString || key != "$ref" && key != "$dynamicRef" && key != "$recursiveRef":
-				ok = findReferences(child, pointer+"/"+pointerEscaper.Replace(key), local) && ok
+				ok = findReferences(child, pointer+"/"+fragmentToken(key), local) && ok
 			case strings.HasPrefix(target, "#"):
 				*local = append(*local, pointer)
 			default:

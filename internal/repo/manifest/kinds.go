@@ -30,10 +30,10 @@ var (
 	Namespace         = model.GroupKind{Kind: "Namespace"}
 	Project           = model.GroupKind{Group: wellknown.OpenShiftProjectGroup, Kind: "Project"}
 	CRD               = model.GroupKind{Group: wellknown.APIExtensionsGroup, Kind: "CustomResourceDefinition"}
-	Cluster           = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
+	Cluster           = model.ClusterKind
 	ClusterClass      = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}
 	HostedCluster     = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedCluster"}
-	NodePool          = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "NodePool"}
+	NodePool          = model.NodePoolKind
 )
 
 // Release is the synthetic kind of a Helm release that the setting "releases" declares. No file has

@@ -54,10 +54,10 @@ type Input struct {
 
 // The kinds of Cluster API that are evaluated.
 var (
-	ClusterKind             = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
+	ClusterKind             = model.ClusterKind
 	ClassKind               = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}
 	MachinePoolKind         = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachinePool"}
-	MachineDeploymentKind   = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"}
+	MachineDeploymentKind   = model.MachineDeploymentKind
 	machineSetKind          = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
 	machineKind             = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}
 	KubeadmControlPlaneKind = model.GroupKind{Group: wellknown.ControlPlaneGroup, Kind: "KubeadmControlPlane"}

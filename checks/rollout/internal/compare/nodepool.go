@@ -3,11 +3,10 @@ package compare
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // NodePoolKind is the kind of HyperShift's NodePools.
-var NodePoolKind = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "NodePool"}
+var NodePoolKind = model.NodePoolKind
 
 // nodePool has the commonly written fields of a NodePool, for checking their types.
 type nodePool struct {

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/go-openapi/jsonpointer"
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
@@ -27,7 +28,7 @@ import (
 
 // orchestratorFields match the annotations of kustomize, kpt and this function, which are ignored.
 var orchestratorFields = render.Globs(append(lists.Map(orchestratorPrefixes, func(prefix string) string {
-	return "/metadata/annotations/" + strings.ReplaceAll(prefix, "/", "~1") + "*"
+	return "/metadata/annotations/" + jsonpointer.Escape(prefix) + "*"
 }), "/metadata/annotations/rollout-pin.dev~1checked"))
 
 var noRenderPin = model.NotEvaluated{

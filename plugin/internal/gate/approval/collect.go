@@ -14,8 +14,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-var clusterKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
-
 // These lists name the fields that are updated in place, and so are left out of an approval's digest.
 // Every other field counts, so that an unknown field invalidates an approval instead of slipping
 // through. Stored digests depend on these lists: changing one needs a new format version.
@@ -120,7 +118,7 @@ func (s *excerptCollector) collect(r rollout.Rollout) []*excerpt {
 // inTopology reports whether a pool is an entry of a Cluster's topology. The verdict r of such a pool
 // has no API group, but neither has that of a NodePool, Cluster or Namespace.
 func inTopology(r rollout.Rollout) bool {
-	return r.Group == "" && r.Kind != nodepool.NodePoolKind.Kind && r.Kind != clusterKind.Kind && r.Kind != "Namespace"
+	return r.Group == "" && r.Kind != nodepool.NodePoolKind.Kind && r.Kind != model.ClusterKind.Kind && r.Kind != "Namespace"
 }
 
 // definitionOf names the object in which a pool is written.
@@ -135,7 +133,7 @@ func definitionOf(r rollout.Rollout) model.Reference {
 }
 
 func clusterOf(r rollout.Rollout) model.Reference {
-	return model.Reference{GroupKind: clusterKind, Namespace: r.Namespace, Name: r.Cluster}
+	return model.Reference{GroupKind: model.ClusterKind, Namespace: r.Namespace, Name: r.Cluster}
 }
 
 // isRemoved reports whether the desired state no longer has the pool.

@@ -92,7 +92,7 @@ func (e *excerpt) addExcept(path string, v model.Value, without ...string) {
 
 func (e *excerpt) addTemplateRef(ref model.Value) {
 	name := ref.Get("name").Text()
-	if kind := model.RefKind(ref); name != "" && strings.HasSuffix(kind.Group, "."+clusterKind.Group) {
+	if kind := model.RefKind(ref); name != "" && strings.HasSuffix(kind.Group, "."+model.ClusterKind.Group) {
 		e.templates = append(e.templates, model.Reference{GroupKind: kind, Namespace: e.object.Namespace, Name: name})
 	}
 }

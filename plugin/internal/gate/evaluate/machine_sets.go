@@ -22,8 +22,7 @@ import (
 // A MachineSet without a MachineDeployment only adds and removes machines. Its template is for new ones.
 
 var (
-	machineSet        = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
-	machineDeployment = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"}
+	machineSet = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
 )
 
 var harmlessInMachineSet = patterns("spec.template.spec", "spec.machineNaming", "spec.machineNamingStrategy")
@@ -60,7 +59,7 @@ func adoptionHazard(sides scope.Sides, c *objectChange) string {
 		return ""
 	}
 	switch c.new.GroupKind() {
-	case machineDeployment:
+	case model.MachineDeploymentKind:
 		for _, set := range objectsAfterChange(sides, machineSet, c.new.Namespace) {
 			if sides.IsNew(set.Reference()) {
 				continue
@@ -73,7 +72,7 @@ func adoptionHazard(sides scope.Sides, c *objectChange) string {
 		if c.old == nil {
 			return ""
 		}
-		for _, pool := range objectsAfterChange(sides, machineDeployment, c.new.Namespace) {
+		for _, pool := range objectsAfterChange(sides, model.MachineDeploymentKind, c.new.Namespace) {
 			if wouldAdoptAndReplace(pool, c.new) && !selectsSet(pool, c.old) {
 				return "the selector of MachineDeployment " + pool.Name + " now matches this MachineSet, so the MachineDeployment may adopt the MachineSet and replace its machines"
 			}

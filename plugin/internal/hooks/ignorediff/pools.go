@@ -14,9 +14,7 @@ import (
 )
 
 var (
-	clusterKind    = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}
 	machineSetKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
-	nodePoolKind   = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "NodePool"}
 )
 
 // commonKinds are assumed for an Application whose objects are not known.
@@ -24,14 +22,14 @@ var commonKinds = []model.GroupKind{
 	{Group: wellknown.ClusterAPIGroup, Kind: "MachineDeployment"},
 	{Group: wellknown.ClusterAPIGroup, Kind: "MachinePool"},
 	{Group: "controlplane." + wellknown.ClusterAPIGroup, Kind: "KubeadmControlPlane"},
-	nodePoolKind,
-	clusterKind,
+	model.NodePoolKind,
+	model.ClusterKind,
 }
 
 // HasSize reports whether objects of a kind set the number of machines of a pool.
 func HasSize(kind model.GroupKind) bool {
 	role := kinds.RoleOf(kind)
-	return role == kinds.Pool || role == kinds.ControlPlane || kind == machineSetKind || kind == clusterKind
+	return role == kinds.Pool || role == kinds.ControlPlane || kind == machineSetKind || kind == model.ClusterKind
 }
 
 // Pool is an object that sets the size of one pool or, for a Cluster with a topology, of several.
@@ -52,9 +50,9 @@ func SamplePool(ref model.Reference) Pool {
 	type fields = map[string]any
 	spec := fields{"replicas": 1}
 	switch ref.GroupKind {
-	case nodePoolKind:
+	case model.NodePoolKind:
 		spec["autoScaling"] = fields{"min": 1, "max": 1}
-	case clusterKind:
+	case model.ClusterKind:
 		entries := []fields{{"name": "sample", "replicas": 1}}
 		spec = fields{"topology": fields{
 			"controlPlane": fields{"replicas": 1},

@@ -48,7 +48,7 @@ func AliasBomb() string {
 
 // OnlyNodePools wants one kind.
 func OnlyNodePools(gk model.GroupKind) bool {
-	return gk == model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "NodePool"}
+	return gk == model.NodePoolKind
 }
 
 // ListWithFalseItem has 2,500 items, and a text across lines that looks like one more.
