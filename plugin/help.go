@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 )
 
@@ -101,6 +102,7 @@ func writeHelp(w io.Writer, cmd *cobra.Command) {
 		fmt.Fprint(w, "\n", descriptionText(`Use "`+cmd.CommandPath()+` [command] --help" for details.`))
 	}
 	fmt.Fprint(w, descriptionText(`Use "`+cmd.Root().CommandPath()+` options" for shared flags, such as --context.`))
+	fmt.Fprintf(w, "The reference has the details of each flag:\n%s\n", project.FileURL("docs/reference.md"))
 }
 
 func commandsNamed(parent *cobra.Command, name string) []*cobra.Command {

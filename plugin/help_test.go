@@ -104,3 +104,17 @@ func TestHelpOfCheck(t *testing.T) {
 	require.Regexp(t, `(?s)^Check a change .*\nExamples:\n.*\nCommon options:\n.*\nGate options:\n +--no-rollout .*\n +--max-machines .*\nUsage:\n`, help)
 	require.Contains(t, help, "  kubectl rollout-pin check -f clusters/ --base dump/ \\\n    --feature-gates ")
 }
+
+func TestHelpLeavesDetailsToTheReference(t *testing.T) {
+	for _, cmd := range everyCommand()[1:] {
+		for _, f := range visibleFlags(cmd.LocalNonPersistentFlags()) {
+			summary, _, _ := strings.Cut(f.Usage, "\n")
+			assert.LessOrEqual(t, len(summary), 110, "%s --%s: move the details to a second line", cmd.CommandPath(), f.Name)
+		}
+	}
+
+	help := printed(t, "explain", "--help")
+	assert.Contains(t, help, "explain only shard I of N")
+	assert.NotContains(t, help, "Indexed Job")
+	assert.Contains(t, help, "reference.md")
+}

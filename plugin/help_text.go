@@ -103,11 +103,13 @@ func flagsText(flags []*pflag.Flag) string {
 	return out.String()
 }
 
-// flagUsage returns the name and the description of a flag. It splits pflag's own usage line, which
-// includes the type and the default.
+// flagUsage returns the name of a flag and the first line of its description. It splits pflag's own
+// usage line, which includes the type and the default.
 func flagUsage(f *pflag.Flag) (name, text string) {
+	brief := *f
+	brief.Usage, _, _ = strings.Cut(f.Usage, "\n")
 	set := pflag.NewFlagSet("", pflag.ContinueOnError)
-	set.AddFlag(f)
+	set.AddFlag(&brief)
 	line := set.FlagUsages()
 	indent := strings.Index(line, "-")
 	name, text, _ = strings.Cut(line[indent:], "   ")

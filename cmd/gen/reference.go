@@ -18,7 +18,7 @@ func referencePage(outputs []jsonOutput) []byte {
 	var b bytes.Buffer
 	b.WriteString("# Reference\n\nThis page lists every command with its flags, and the fields of the JSON output. `make generate` writes it from the help of the commands.\n\n## Commands\n")
 	root := plugin.NewRootCommand("kubectl rollout-pin", genericiooptions.IOStreams{})
-	fmt.Fprintf(&b, "\nEvery command has these flags:\n\n%s", flagTable(root.PersistentFlags(), nil))
+	fmt.Fprintf(&b, "\nYou can repeat a flag of the type `stringArray` or `strings`. The latter also takes several values separated by commas.\n\nEvery command has these flags:\n\n%s", flagTable(root.PersistentFlags(), nil))
 	check, _, _ := root.Find([]string{"check"})
 	for _, cmd := range root.Commands() {
 		writeCommandSections(&b, cmd, check)
@@ -93,10 +93,13 @@ func flagTable(flags, checkFlags *pflag.FlagSet) string {
 
 func flagRow(f *pflag.Flag) string {
 	kind, usage := pflag.UnquoteUsage(f)
-	usage = escapeAngleBrackets(usage)
+	usage, details, hasDetails := strings.Cut(escapeAngleBrackets(usage), "\n")
 	// Like the help, the page shows no zero value.
 	if !slices.Contains([]string{"", "false", "0", "0s", "[]"}, f.DefValue) {
 		usage += " (default `" + strings.Trim(f.DefValue, "[]") + "`)"
+	}
+	if hasDetails {
+		usage += ". " + details
 	}
 	name := "--" + f.Name
 	if f.Shorthand != "" {

@@ -44,7 +44,8 @@ func (o *admissionOptions) addFlags(fs *pflag.FlagSet) {
 	cli.SetCompletions(fs, "profile", topology.Profiles()...)
 	fs.BoolVar(&o.warnHeadroom, "warn-headroom", false, "also include the policy headroom, which warns if a worker version pin blocks the Cluster's next minor upgrade")
 	fs.StringVar(&o.ExemptGroup, "exempt-group", "", "Kubernetes user group whose members bypass the policies, for use in emergencies (default: none)")
-	fs.StringVar(&o.Operator, "operator", "", "user name of the HyperShift operator, whose changes the policies for rollouts and NodePools allow (default: "+policy.Operator+")")
+	fs.StringVar(&o.Operator, "operator", "", "user name of the HyperShift operator\n"+
+		"The policies for rollouts and NodePools allow its changes. The default is "+policy.Operator+".")
 	fs.StringVar(&o.NamespaceSelector, "namespace-selector", "", "enforce the policies only in namespaces that match this label selector (default: all namespaces)")
 }
 

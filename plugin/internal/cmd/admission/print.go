@@ -42,7 +42,8 @@ func newAdmissionPrintCommand(sh *cli.Shared) *cobra.Command {
 		},
 	}
 	o.addFlags(cmd.Flags())
-	cmd.Flags().BoolVar(&o.cost, "cost", false, "instead of the manifests, print the cost of each CEL expression for a large sample request, and the API server's cost limit")
+	cmd.Flags().BoolVar(&o.cost, "cost", false, "print the cost of each CEL expression instead of the manifests\n"+
+		"The cost is that of a large sample request, beside the API server's limit.")
 	return cmd
 }
 

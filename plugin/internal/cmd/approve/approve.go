@@ -97,9 +97,12 @@ pool or set a maintenance window with --not-before or --until.`,
 	o.flags.Expose(o.flags.ComparisonFlags()...)
 	o.flags.Expose("gate-scale-down")
 	fs.StringVar(&o.reason, "reason", "", "why the machines may be replaced; this text is stored in the approval (required)")
-	fs.StringVar(&o.notBefore, "not-before", "", "start of the maintenance window in which the approval is valid: an RFC 3339 time, a date, or a duration from now such as 4h or 7d")
-	fs.StringVar(&o.until, "until", "", "end of the maintenance window in which the approval is valid: an RFC 3339 time, the date of the window's last day, or the window's length such as 4h or 7d")
-	fs.StringVar(&o.dir, "dir", "", "folder to write the approval files to. Without this flag, approve uses the Application's own folder if the preflight of an ApplicationSet provides one, otherwise the folder of the pool's previous approval, and otherwise "+checkrun.DefaultApprovalsDir+" in the repository")
+	fs.StringVar(&o.notBefore, "not-before", "", "start of the approval's maintenance window\n"+
+		"Give an RFC 3339 time, a date, or a duration from now such as 4h or 7d.")
+	fs.StringVar(&o.until, "until", "", "end of the approval's maintenance window, such as 2026-10-01 or 7d\n"+
+		"Give an RFC 3339 time, the date of the window's last day, or the window's length.")
+	fs.StringVar(&o.dir, "dir", "", "folder to write the approval files to\n"+
+		"The default is the folder that an ApplicationSet's preflight provides, else that of the pool's previous approval, else "+checkrun.DefaultApprovalsDir+".")
 	fs.BoolVar(&o.dryRun, "dry-run", false, "print what would be approved, without writing any file")
 	fs.BoolVar(&o.removeExpired, "remove-expired", false, "remove the approvals whose maintenance window has ended, instead of approving a change")
 	return cmd

@@ -90,39 +90,51 @@ func (f *Flags) define(fs *pflag.FlagSet) {
 	f.Input.SelectionOptions.AddFlags(fs)
 	f.Input.AddVariableFlags(fs)
 	f.Base.AddFlags(fs)
-	fs.StringArrayVar(&f.schemas.CRDs, "crds", nil, "file, directory, glob or archive with CRDs, whose schemas are used to validate the manifests and to fill in their default values; repeatable")
-	fs.BoolVar(&f.schemas.ServerDryRun, "server-dry-run", false, "send the changed objects to the API server as a dry run, to find out whether its webhooks accept them; works only when comparing with the live cluster")
+	fs.StringArrayVar(&f.schemas.CRDs, "crds", nil, "CRDs whose schemas validate and default the manifests\n"+
+		"Give a file, directory, glob or archive.")
+	fs.BoolVar(&f.schemas.ServerDryRun, "server-dry-run", false, "ask the API server's webhooks whether they accept the change\n"+
+		"This works only when comparing with the live cluster.")
 	f.defineRendering(fs)
 	f.Output.AddFlags(fs)
 	f.defineEvaluation(fs)
 }
 
 func (f *Flags) defineRendering(fs *pflag.FlagSet) {
-	fs.BoolVar(&f.options.Fetch, "fetch", false, "download remote charts, artifacts, files and git sources, from the hosts that your manifests already used before the change")
-	fs.StringArrayVar(&f.options.FetchAllow, "fetch-allow", nil, "allow --fetch to contact this host too, such as charts.example.com or *.example.com; repeatable")
-	fs.BoolVar(&f.rendering.FetchStrict, "fetch-strict", false, "when a download is referred to another host by a redirect, a token service or a chart index, follow it only if your manifests already used that host or --fetch-allow names it")
-	fs.StringArrayVar(&f.rendering.Sources, "source", nil, "read a git or chart repository from a local copy instead of downloading it, as URL=PATH; repeatable")
-	fs.StringArrayVar(&f.options.Unrelated, "unrelated", nil, "declare that the charts, HelmReleases, Kustomizations or Applications that match this glob create no machines, and so need not be rendered; comma-separated or repeatable")
-	fs.StringArrayVar(&f.rendering.Values, "values", nil, "Helm values file for charts that no HelmRelease or Application installs; repeatable")
-	fs.StringArrayVar(&f.rendering.Lookup, "lookup", nil, "file with the objects that Helm's lookup function should find, in the format of kubectl get -o yaml; repeatable")
+	fs.BoolVar(&f.options.Fetch, "fetch", false, "download remote charts and other sources\n"+
+		"Only hosts that your manifests used before the change are contacted.")
+	fs.StringArrayVar(&f.options.FetchAllow, "fetch-allow", nil, "allow --fetch to contact this host too\n"+
+		"For example, give charts.example.com or *.example.com.")
+	fs.BoolVar(&f.rendering.FetchStrict, "fetch-strict", false, "follow referrals only to hosts that are allowed\n"+
+		"This covers redirects, token services and chart indexes. A host is allowed if your manifests already used it, or --fetch-allow names it.")
+	fs.StringArrayVar(&f.rendering.Sources, "source", nil, "read a git or chart repository from a local copy, as URL=PATH")
+	fs.StringArrayVar(&f.options.Unrelated, "unrelated", nil, "declare that the add-ons that match this glob create no machines\n"+
+		"The glob matches charts, HelmReleases, Kustomizations and Applications, which then need not be rendered. Separate several globs with commas.")
+	fs.StringArrayVar(&f.rendering.Values, "values", nil, "Helm values file for charts that no HelmRelease or Application installs")
+	fs.StringArrayVar(&f.rendering.Lookup, "lookup", nil, "file with the objects for Helm's lookup function\n"+
+		"Its format is that of kubectl get -o yaml.")
 	fs.StringVar(&f.rendering.Capabilities.KubeVersion, "kube-version", "", "Kubernetes version of the management cluster, which Helm charts see in .Capabilities")
-	fs.StringSliceVar(&f.rendering.Capabilities.APIVersions, "api-versions", nil, "API versions that the management cluster serves in addition to the built-in ones, which Helm charts see in .Capabilities; repeatable")
-	fs.BoolVar(&f.rendering.Prune, "prune", false, "treat a pool as deleted if it existed before the change but is missing from the input; use this flag if the input is the complete desired state")
+	fs.StringSliceVar(&f.rendering.Capabilities.APIVersions, "api-versions", nil, "additional API versions that Helm charts see in .Capabilities")
+	fs.BoolVar(&f.rendering.Prune, "prune", false, "treat a pool that the input lacks as deleted\n"+
+		"Use this flag if the input is the complete desired state.")
 	fs.BoolVar(&f.rendering.ChangedOnly, "changed-only", false, "save time by rendering and reporting only the manifests that the change can affect")
 }
 
 func (f *Flags) defineEvaluation(fs *pflag.FlagSet) {
-	fs.StringSliceVar(&f.checkGroups, "checks", nil, "additional checks to run, separated by commas: render (output that changed without a version bump), lint (Terraform modules for MachinePools) or explain (the health of running pools); the checks topology, machinepool and nodepool always run")
+	fs.StringSliceVar(&f.checkGroups, "checks", nil, "additional checks to run: render, lint or explain\n"+
+		"They check version bumps, Terraform modules and the health of running pools. The checks topology, machinepool and nodepool always run.")
 	cli.SetCompletions(fs, "checks", checkrun.GroupNames...)
-	fs.StringVar(&f.options.Profile, "profile", string(topology.CAEP), cli.ProfileUsage+"; with any profile, a pin counts as having no effect if your Cluster API controller or CRD is known to lack pins")
-	fs.StringVar(&f.options.FeatureGates, "feature-gates", "", "feature gates that the Cluster API controllers run with, as NAME=true or NAME=false, separated by commas")
+	fs.StringVar(&f.options.Profile, "profile", string(topology.CAEP), cli.ProfileUsage+" A pin has no effect if your controller or CRD is known to lack pins.")
+	fs.StringVar(&f.options.FeatureGates, "feature-gates", "", "feature gates of the Cluster API controllers, as NAME=true,NAME=false")
 	cli.SetCompletions(fs, "profile", topology.Profiles()...)
 	cli.SetCompletions(fs, "feature-gates", cli.KeyPrefixes([]string{topology.PinningGate, topology.TopologyGate, topology.PreflightGate})...)
-	fs.IntVar(&f.maxMinorSkew, "max-minor-skew", 0, "maximum number of minor versions by which a worker pool that is pinned, or whose upgrade is deferred, may lag behind its Cluster's spec.topology.version (default: only the Kubernetes version skew policy applies)")
-	fs.BoolVar(&f.options.Limits.NoRollout, "no-rollout", false, "fail if the change may replace or delete machines, unless it is approved, or the pool or its Cluster has the annotation "+gate.AllowAnnotation+": REASON")
-	fs.BoolVar(&f.affected, "affected", true, "also report Clusters that are not in the input, if the change edits their ClusterClass or templates")
+	fs.IntVar(&f.maxMinorSkew, "max-minor-skew", 0, "how many minor versions a pinned or deferred pool may lag behind its Cluster\n"+
+		"By default, only the Kubernetes version skew policy applies.")
+	fs.BoolVar(&f.options.Limits.NoRollout, "no-rollout", false, "like --require-approval, but an annotation can allow the rollout too\n"+
+		"Annotate the pool or its Cluster with "+gate.AllowAnnotation+": REASON.")
+	fs.BoolVar(&f.affected, "affected", true, "also report other Clusters whose ClusterClass or templates change")
 	fs.IntVar(&f.maxMachines, "max-machines", 0, "fail if the change replaces or deletes more machines than this (default: no limit)")
-	fs.BoolVar(&f.options.GateScaleDown, "gate-scale-down", false, "count a risky scale-down, such as replicas: 0 or a smaller control plane, as a deletion of machines; by default it passes the gate with a warning. This flag does not turn on the gate")
-	fs.BoolVar(&f.options.Limits.RequireApproval, "require-approval", false, "fail if the change may replace or delete machines without an approval, which the approve command writes")
-	fs.StringArrayVar(&f.workloads, "workload", nil, "predict whether the old nodes will drain, by reading the workload cluster that they belong to; "+cli.WorkloadFormsUsage)
+	fs.BoolVar(&f.options.GateScaleDown, "gate-scale-down", false, "make the gate stop a risky scale-down, such as replicas: 0\n"+
+		"A smaller control plane is risky too. This flag does not turn on the gate.")
+	fs.BoolVar(&f.options.Limits.RequireApproval, "require-approval", false, "fail if the change may replace or delete machines without an approval")
+	fs.StringArrayVar(&f.workloads, "workload", nil, "predict whether old nodes will drain, given "+cli.WorkloadFormsUsage)
 }

@@ -46,8 +46,10 @@ type BaseOptions struct {
 // AddFlags adds --base and --base-ref.
 func (o *BaseOptions) AddFlags(fs *pflag.FlagSet) {
 	o.Flags = fs
-	fs.StringArrayVar(&o.Bases, "base", nil, "the state before the change: a file, directory, glob or archive to read, live to read the cluster, or none if nothing exists yet; repeat the flag for several files")
-	fs.StringVar(&o.Ref, "base-ref", "", "git revision to compare with, such as origin/main; write main...HEAD to compare with the commit at which your branch forked from main")
+	fs.StringArrayVar(&o.Bases, "base", nil, "the state before the change: a path, live or none\n"+
+		"A path is a file, directory, glob or archive. Use live to read the cluster, and none if nothing exists yet.")
+	fs.StringVar(&o.Ref, "base-ref", "", "git revision to compare with, such as origin/main\n"+
+		"Write main...HEAD to compare with the commit at which your branch forked from main.")
 }
 
 // Kind returns the kind of base that the flags ask for. The default is the live cluster.

@@ -32,17 +32,18 @@ type InputOptions struct {
 
 // AddFlags adds the flags that name the input.
 func (o *InputOptions) AddFlags(fs *pflag.FlagSet) {
-	fs.StringArrayVarP(&o.Filenames, "filename", "f", nil, "read objects from this file, directory, glob or archive, or from standard input if the value is -; repeatable")
-	fs.StringVarP(&o.Kustomize, "kustomize", "k", "", "build this kustomization directory, and read the resulting objects")
+	fs.StringArrayVarP(&o.Filenames, "filename", "f", nil, "file, directory, glob or archive to read, or - for standard input")
+	fs.StringVarP(&o.Kustomize, "kustomize", "k", "", "build and read this kustomization directory")
 	fs.BoolVarP(&o.Recursive, "recursive", "R", true, "read directories recursively")
-	fs.StringArrayVar(&o.Ignore, "ignore", nil, "skip the paths that match this glob when reading a directory; repeatable")
-	fs.StringVar(&o.Now, "now", "", NowUsage+"; for objects saved from a cluster, give the time at which they were saved (default: the current time)")
+	fs.StringArrayVar(&o.Ignore, "ignore", nil, "skip the paths in a directory that match this glob")
+	fs.StringVar(&o.Now, "now", "", NowUsage+"\nFor objects saved from a cluster, give the time at which they were saved.")
 }
 
 // AddVariableFlags adds the flags that give values to variables such as ${NAME}.
 func (o *InputOptions) AddVariableFlags(fs *pflag.FlagSet) {
-	fs.StringArrayVar(&o.Placeholders.Set, "set", nil, "value for a ${NAME} placeholder in the manifests, as NAME=VALUE; repeatable")
-	fs.StringArrayVar(&o.Placeholders.SetFrom, "set-from", nil, "file with values for the ${NAME} placeholders in the manifests; the file can hold NAME=VALUE lines, a ConfigMap, a Secret or a Flux Kustomization; repeatable")
+	fs.StringArrayVar(&o.Placeholders.Set, "set", nil, "value for a ${NAME} placeholder in the manifests, as NAME=VALUE")
+	fs.StringArrayVar(&o.Placeholders.SetFrom, "set-from", nil, "file with values for ${NAME} placeholders\n"+
+		"It can hold NAME=VALUE lines, a ConfigMap, a Secret or a Flux Kustomization.")
 }
 
 // Complete validates the flags, adds the ignored paths of the settings, and sets Clock.

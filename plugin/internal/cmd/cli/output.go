@@ -53,10 +53,11 @@ func (o *OutputOptions) AddFlags(fs *pflag.FlagSet) {
 func (o *OutputOptions) AddReportFlags(fs *pflag.FlagSet) {
 	o.Flags = fs
 	AddOutputFlag(fs, &o.Format, "table", FormatNames(o.Command)...)
-	fs.StringArrayVar(&o.Reports, "report", nil, "also write the report to a file, as FORMAT=FILE, for example sarif=report.sarif; use - as FILE for standard output; repeatable")
-	fs.StringVar(&o.FailOn, "fail-on", "error", "exit with 1 if a finding has this severity or a higher one: error, warning or info; use never to let all findings pass")
+	fs.StringArrayVar(&o.Reports, "report", nil, "also write the report to a file, as FORMAT=FILE\n"+
+		"For example, give sarif=report.sarif. The file - is standard output.")
+	fs.StringVar(&o.FailOn, "fail-on", "error", "lowest severity that gives exit code 1: error, warning, info or never")
 	fs.BoolVar(&o.RequireComplete, "require-complete", false, "exit with 3 if a check was not evaluated because it lacked input")
-	fs.IntVar(&o.Limit, "limit", DefaultLimit, "when several objects have the same finding or note, list at most this many of them; 0 lists all")
+	fs.IntVar(&o.Limit, "limit", DefaultLimit, "maximum number of objects to list for one finding or note, or 0 for all")
 	fs.BoolVar(&o.compact, "compact", false, "in JSON and YAML output, merge findings and notes that differ only in the object that they refer to")
 	fs.StringVar(&o.Color, "color", "auto", "when to use colour in tables: auto, always or never")
 	SetCompletions(fs, "report", KeyPrefixes(FormatNames(o.Command))...)
@@ -161,11 +162,10 @@ func (o *OutputOptions) parseOutputFlag() (report.Format, error) {
 	return report.Lookup(o.Format, o.Command)
 }
 
-// AddOutputFlag adds --output, which accepts the given formats and the template formats. Its help is
-// worded like kubectl's.
+// AddOutputFlag adds --output, which accepts the given formats and the template formats.
 func AddOutputFlag(fs *pflag.FlagSet, format *string, defaultFormat string, formats ...string) {
 	templates := report.TemplateFormats()
-	fs.StringVarP(format, "output", "o", defaultFormat, "Output format. One of: ("+strings.Join(slices.Concat(formats, templates), ", ")+").")
+	fs.StringVarP(format, "output", "o", defaultFormat, outputUsage(formats, templates))
 	SetCompletions(fs, "output", slices.Concat(formats, KeyPrefixes(templates))...)
 }
 

@@ -22,9 +22,11 @@ type SelectionOptions struct {
 
 // AddFlags adds the selectors.
 func (o *SelectionOptions) AddFlags(fs *pflag.FlagSet) {
-	fs.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "report objects in all namespaces; this is the default when the objects are read from files")
-	fs.StringVarP(&o.labelSelector, "selector", "l", "", "report only objects whose labels match this selector")
-	fs.StringVar(&o.fieldSelector, "field-selector", "", "report only objects that match this field selector, such as metadata.name=web; the supported fields are "+strings.Join(selectableFields, " and "))
+	fs.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "report objects in all namespaces\n"+
+		"This is the default when the objects are read from files.")
+	fs.StringVarP(&o.labelSelector, "selector", "l", "", "report only objects that match this label selector")
+	fs.StringVar(&o.fieldSelector, "field-selector", "", "report only objects that match this field selector\n"+
+		"The supported fields are "+strings.Join(selectableFields, " and ")+".")
 }
 
 // selectableFields are the fields by which an API server can select custom resources.

@@ -16,7 +16,8 @@ import (
 
 // AddSettingsFlag adds --config.
 func (sh *Shared) AddSettingsFlag(fs *pflag.FlagSet) {
-	fs.StringVar(&sh.settingsFile, "config", "", "settings file to use (default: the nearest "+config.FileName+" in the working directory or its parents, up to the root of the repository)")
+	fs.StringVar(&sh.settingsFile, "config", "", "settings file to use instead of the nearest "+config.FileName+"\n"+
+		"The search goes from the working directory up to the root of the repository.")
 }
 
 // Settings loads the settings file on the first call. Without a file, all settings are unset.

@@ -18,8 +18,8 @@ type SuppressOptions struct {
 }
 
 func (o *SuppressOptions) addFlags(fs *pflag.FlagSet) {
-	fs.StringVar(&o.baseline, "baseline", "", "baseline file, which lists findings that you have accepted; only other findings affect the exit code")
-	fs.StringVar(&o.WriteBaseline, "write-baseline", "", "accept all findings of this run by writing them to this file, which you can then pass to --baseline")
+	fs.StringVar(&o.baseline, "baseline", "", "file of accepted findings, which do not affect the exit code")
+	fs.StringVar(&o.WriteBaseline, "write-baseline", "", "accept all findings of this run by writing them to this baseline file")
 	fs.BoolVar(&o.noSuppressions, "no-suppressions", false, "report findings even if an annotation, a comment or the settings file suppresses them")
 }
 

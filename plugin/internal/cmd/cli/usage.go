@@ -1,29 +1,41 @@
 package cli
 
-// The parts of flag descriptions that several commands share.
+import (
+	"slices"
+	"strings"
+)
+
+// Several commands share these descriptions of flags. In the description of any flag, the first line is
+// what --help shows. A second line has details, which only the reference in the manual shows.
 const (
 	// ProfileUsage describes --profile.
-	ProfileUsage = "which rules apply to worker version pins: caep (the Cluster API proposal for pins), " +
-		"draft-impl (the proposal's draft implementation) or released (Cluster API as released, which has no pins)"
+	ProfileUsage = "rules for worker version pins: caep, draft-impl or released\n" +
+		"These are the Cluster API proposal, its draft implementation, and Cluster API as released, without pins."
 
 	// WorkloadFormsUsage describes the values of --workload.
-	WorkloadFormsUsage = "give [NAMESPACE/]CLUSTER=PATH to read objects saved from that cluster, " +
-		"[NAMESPACE/]CLUSTER=context:NAME to use a kubeconfig context, " +
-		"or from-secrets to use the kubeconfig Secrets in the management cluster; repeatable"
+	WorkloadFormsUsage = "CLUSTER=PATH, CLUSTER=context:NAME or from-secrets\n" +
+		"These read saved objects, a kubeconfig context, or the management cluster's kubeconfig Secrets. CLUSTER can be NAMESPACE/NAME."
 
 	// GenerationUsage describes --operator-generation.
-	GenerationUsage = "which design of the HyperShift operator to assume: auto (detect the design), " +
-		"A (every change of the boot configuration replaces nodes, as in all known releases), " +
-		"B (a change that comes from HyperShift itself waits for the next rollout) " +
-		"or C (such a change also waits, and the MachineDeployment records which configuration is being rolled out)"
+	GenerationUsage = "design of the HyperShift operator: auto, A, B or C\n" +
+		"In A, which all known releases have, every change of the payload replaces nodes. " +
+		"In B and C, HyperShift's own changes wait for the next rollout. In C, the MachineDeployment records its configuration."
 
 	// AssumeUsage describes --assume.
-	AssumeUsage = "supply a value that the HyperShift operator computes for a NodePool but stores in no object, as [POOL:]KEY=VALUE; " +
-		"KEY is hash, rolloutHash, rolloutHashWithoutVersion or version; repeatable"
+	AssumeUsage = "supply a NodePool's hash or version that no object stores, as [POOL:]KEY=VALUE\n" +
+		"KEY is hash, rolloutHash, rolloutHashWithoutVersion or version."
 
 	// PayloadsUsage describes --payloads.
-	PayloadsUsage = "read the boot configurations (ignition payloads) in a NodePool's Secrets, and compare them with each other; secret values are never shown"
+	PayloadsUsage = "compare the payloads in a NodePool's Secrets\nSecret values are never shown."
 
 	// NowUsage describes --now.
-	NowUsage = "time to treat as the present when calculating ages and expiry, in RFC 3339 format"
+	NowUsage = "RFC 3339 time to treat as the present"
 )
+
+// outputUsage describes --output. The help names only the first few formats.
+func outputUsage(formats, templates []string) string {
+	const namedInHelp = 4
+	split := min(namedInHelp, len(formats))
+	return "output format, such as " + strings.Join(formats[:split], ", ") +
+		"\nThe others are " + strings.Join(slices.Concat(formats[split:], templates), ", ") + "."
+}

@@ -69,7 +69,8 @@ get completions. An existing file is replaced only if this command wrote it.`,
 		Args: cli.NoArgs("dir"),
 		RunE: func(*cobra.Command, []string) error { return o.Run() },
 	}
-	cmd.Flags().StringVar(&o.dir, "dir", "", "folder to write the completion program to; the folder must be in PATH (default: the folder of the plugin)")
+	cmd.Flags().StringVar(&o.dir, "dir", "", "folder in PATH to write the completion program to\n"+
+		"The default is the folder of the plugin.")
 	return cmd
 }
 

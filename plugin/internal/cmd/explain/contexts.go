@@ -22,7 +22,8 @@ type liveOptions struct {
 }
 
 func (o *liveOptions) addFlags(fs *pflag.FlagSet) {
-	fs.StringSliceVar(&o.contexts, "contexts", nil, "read the management clusters of these kubeconfig contexts, separated by commas, and show all their pools in one table")
+	fs.StringSliceVar(&o.contexts, "contexts", nil, "read the clusters of these kubeconfig contexts\n"+
+		"All their pools appear in one table.")
 	o.watchOptions.addFlags(fs)
 }
 

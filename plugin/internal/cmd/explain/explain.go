@@ -40,66 +40,34 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "explain [[KIND/]NAME...]",
 		Short: "Show why a pool is rolling or stuck, and which of a NodePool's Secrets are safe to delete",
-		Long: `Show the health of pools of machines, and why a pool is rolling or stuck. The health is Healthy,
-Progressing, Suspended, Degraded, Stuck, Deleting or Unknown. To find the cause of a problem,
-explain examines the pool's Machines, their infrastructure objects and the pool's cluster. Add -o
-wide to see the evidence.
+		Long: `Show the health of pools of machines, and why a pool is rolling or stuck. For a NodePool, explain
+also shows which token and user-data Secrets HyperShift keeps or removes. Add -o wide to see the evidence.
 
-You can copy a pool's name from the output of check or approve, or use one of these forms:
+Copy a pool's name from a report, or use one of these forms:
   md/NAME       a MachineDeployment
   mp/NAME       a MachinePool
   kcp/NAME      a KubeadmControlPlane
   np/NAME       a HyperShift NodePool
   cluster/NAME  all pools of a Cluster
-  machine/NAME  the pool that a Machine belongs to, with that Machine listed first
-  secret/NAME   a NodePool's Secret: which pool owns it, which machines boot from it, and whether it is safe to delete
-
-For a NodePool, explain also shows which boot configuration (ignition payload) the pool's
-MachineDeployment or MachineSet uses, and which token and user-data Secrets the HyperShift operator
-keeps or removes.
+  machine/NAME  the pool that a Machine belongs to
+  secret/NAME   a NodePool's Secret, and whether it is safe to delete
 
 explain reads the management cluster, or saved objects that you pass with -f. Manifests from git
 have no status, so for them explain shows only which edits would replace each pool's machines.`,
-		Example: `  # show the details of one pool in a live cluster
-  kubectl rollout-pin explain workers -n clusters
+		Example: `  # list the pools that need attention
+  kubectl rollout-pin explain -A --health Stuck,Degraded
 
-  # explain one MachineDeployment, or all pools of a Cluster
-  kubectl rollout-pin explain md/shop-md-0
-  kubectl rollout-pin explain cluster/shop
+  # show the details of one pool
+  kubectl rollout-pin explain workers -n clusters
 
   # is this Secret of a NodePool safe to delete?
   kubectl rollout-pin explain secret/token-workers-a4541b5f -n clusters-shop
-
-  # list the pools that need attention
-  kubectl rollout-pin explain -A --health Stuck,Degraded
 
   # explain saved objects, as of the time at which they were saved
   kubectl rollout-pin explain -f must-gather.tar.gz --now 2026-09-20T10:30:00Z
 
   # find the pod, PodDisruptionBudget or Node that blocks a machine
-  kubectl rollout-pin explain md/shop-md-0 --workload shop=context:shop-admin
-
-  # supply a NodePool's current payload hash, which no object records
-  kubectl rollout-pin explain workers -f dump --assume workers:hash=c3481e6f
-
-  # list the pools of several management clusters in one table
-  kubectl rollout-pin explain -A --contexts east,west
-
-  # print a line whenever something changes
-  kubectl rollout-pin explain workers -n clusters --watch
-
-  # serve the health of all pools to Prometheus
-  kubectl rollout-pin explain -A --watch --metrics-address :9464
-
-  # show what changed since objects were saved yesterday, or list past rollouts
-  kubectl rollout-pin explain -A --since yesterday.tar.gz
-  kubectl rollout-pin explain md/shop-md-0 --history
-
-  # which pools would an upgrade of Cluster API roll?
-  kubectl rollout-pin explain -A --upgrade cluster-api=v1.11.4
-
-  # try explain on built-in sample data, without a cluster
-  kubectl rollout-pin explain --demo`,
+  kubectl rollout-pin explain md/shop-md-0 --workload shop=context:shop-admin`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := o.Complete(args); err != nil {
 				return err
@@ -116,18 +84,23 @@ have no status, so for them explain shows only which edits would replace each po
 	o.OutputOptions.AddFlags(fs)
 	addFilterFlags(&o.filter, fs)
 	fs.StringVar(&o.Generation, "operator-generation", "auto", cli.GenerationUsage)
-	fs.StringVar(&o.controllers, "controllers", "", "version of the running Cluster API controllers, for example v1.11.2 (default: detected from the input)")
+	fs.StringVar(&o.controllers, "controllers", "", "version of the running Cluster API controllers\n"+
+		"For example, give v1.11.2. By default, the version is detected from the input.")
 	fs.StringArrayVar(&o.Assume, "assume", nil, cli.AssumeUsage)
 	fs.BoolVar(&o.Payloads, "payloads", false, cli.PayloadsUsage)
-	fs.StringArrayVar(&o.since, "since", nil, "show what has changed since the objects in this file, archive or folder were saved; repeat the flag for several files")
-	fs.StringArrayVar(&o.workload, "workload", nil, "read the workload cluster, to find the pod, PodDisruptionBudget or Node that blocks a stuck machine; "+cli.WorkloadFormsUsage)
-	fs.BoolVar(&o.history, "history", false, "show past rollouts, reconstructed from the MachineSets and Machines that still exist")
-	fs.BoolVar(&o.Demo, "demo", false, "explain built-in sample pools instead of reading a cluster; the sample includes NodePool hashes that a real cluster does not record")
+	fs.StringArrayVar(&o.since, "since", nil, "show what changed since these objects were saved\n"+
+		"Give a file, archive or folder.")
+	fs.StringArrayVar(&o.workload, "workload", nil, "find the pod or Node that blocks a machine, given "+cli.WorkloadFormsUsage)
+	fs.BoolVar(&o.history, "history", false, "show past rollouts\nThey are reconstructed from the MachineSets and Machines that still exist.")
+	fs.BoolVar(&o.Demo, "demo", false, "explain built-in sample pools\n"+
+		"The sample includes NodePool hashes that a real cluster does not record.")
 	o.liveOptions.addFlags(fs)
 	o.shardOptions.addFlags(fs)
 	o.upgradeOptions.addFlags(fs)
-	fs.StringVar(&o.table.SortBy, "sort-by", "worst", "order of the table: one of "+strings.Join(report.SortKeys(), ", ")+", or a field such as .metadata.name; worst puts the pools with the most serious problems first")
-	fs.BoolVar(&o.table.NoHeaders, "no-headers", false, "print the table for scripts, without headers or footnotes; the columns are in a different order than with headers: HEALTH moves to the end, just before CAUSE")
+	fs.StringVar(&o.table.SortBy, "sort-by", "worst", "order of the table: "+strings.Join(report.SortKeys(), ", ")+" or a field\n"+
+		"A field is a path such as .metadata.name.")
+	fs.BoolVar(&o.table.NoHeaders, "no-headers", false, "print the table for scripts\n"+
+		"It has no headers or footnotes, and HEALTH moves to the end, just before CAUSE.")
 	fs.BoolVar(&o.table.ShowLabels, "show-labels", false, "add a column with each pool's labels")
 	cli.SetCompletions(fs, "operator-generation", explainflags.Generations()...)
 	cli.SetCompletions(fs, "sort-by", report.SortKeys()...)

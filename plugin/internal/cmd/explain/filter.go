@@ -17,10 +17,12 @@ import (
 var rollAnswers = []string{"yes", "no", "unknown"}
 
 func addFilterFlags(f *explainrun.Filter, fs *pflag.FlagSet) {
-	fs.StringSliceVar(&f.States, "state", nil, "show only pools whose STATE is one of these, separated by commas; a pool whose state is Undetermined matches only if you list all of its possible states")
-	fs.StringSliceVar(&f.Healths, "health", nil, "show only pools whose health is one of these, separated by commas: "+strings.Join(healthNames(), ", "))
-	fs.BoolVar(&f.Issues, "issues", false, "show only pools that have errors or warnings, not counting suppressed findings")
-	fs.StringSliceVar(&f.Rolls, "rolls", nil, "show only pools whose machines are being or will be replaced (yes), will not be replaced (no), or may be replaced (unknown); separate several values with commas")
+	fs.StringSliceVar(&f.States, "state", nil, "show only pools with this STATE\n"+
+		"A pool whose state is Undetermined matches only if you list all of its possible states.")
+	fs.StringSliceVar(&f.Healths, "health", nil, "show only pools with this health, such as Stuck\n"+
+		"The values are "+strings.Join(healthNames(), ", ")+".")
+	fs.BoolVar(&f.Issues, "issues", false, "show only pools with errors or warnings\nSuppressed findings do not count.")
+	fs.StringSliceVar(&f.Rolls, "rolls", nil, "show only pools that roll (yes), do not (no) or may (unknown)")
 	cli.SetCompletions(fs, "state", report.States()...)
 	cli.SetCompletions(fs, "health", healthNames()...)
 	cli.SetCompletions(fs, "rolls", rollAnswers...)

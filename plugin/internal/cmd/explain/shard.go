@@ -22,7 +22,8 @@ type shardOptions struct {
 }
 
 func (o *shardOptions) addFlags(fs *pflag.FlagSet) {
-	fs.StringVar(&o.text, "shard", "", "split the pools into N shards and explain only shard I, given as I/N; in an Indexed Job, N alone is enough. Combine the reports of the shards with \"report merge\"")
+	fs.StringVar(&o.text, "shard", "", "explain only shard I of N, given as I/N\n"+
+		"In an Indexed Job, N alone is enough. Combine the reports with \"report merge\".")
 }
 
 func (o *shardOptions) complete(hasPoolNames bool) error {

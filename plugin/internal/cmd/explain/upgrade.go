@@ -21,7 +21,7 @@ type upgradeOptions struct {
 }
 
 func (o *upgradeOptions) addFlags(fs *pflag.FlagSet) {
-	fs.StringArrayVar(&o.upgradeFlags, "upgrade", nil, "predict what upgrading a controller would do to the pools, as COMPONENT=VERSION, for example cluster-api=v1.11.4; repeatable")
+	fs.StringArrayVar(&o.upgradeFlags, "upgrade", nil, "predict what a controller upgrade rolls, such as cluster-api=v1.11.4")
 }
 
 func (o *upgradeOptions) complete() error {

@@ -28,8 +28,9 @@ type watchOptions struct {
 }
 
 func (o *watchOptions) addFlags(fs *pflag.FlagSet) {
-	fs.BoolVarP(&o.watch, "watch", "w", false, "keep running, and print a line whenever a pool changes; with -o wide, also report changes of a NodePool's boot configuration and Secrets; with -o json, print one object per line")
-	o.interval.AddFlag(fs, 10*time.Second, "with --watch, how often to retry after an error, and to poll the resources that you are not permitted to watch")
+	fs.BoolVarP(&o.watch, "watch", "w", false, "print a line whenever a pool changes\n"+
+		"With -o wide, changes of a NodePool's payload and Secrets count too. With -o json, each line is one object.")
+	o.interval.AddFlag(fs, 10*time.Second, "with --watch, how often to retry, and to poll what you may not watch")
 	fs.StringVar(&o.metricsAddress, "metrics-address", "", "with --watch, serve Prometheus metrics at /metrics on this address, for example :9464")
 }
 

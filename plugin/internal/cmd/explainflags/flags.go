@@ -45,9 +45,11 @@ func (o *Options) AddSelectionFlags(cmd *cobra.Command) {
 
 	fs := cmd.Flags()
 	o.SelectionOptions.AddFlags(fs)
-	fs.StringVar(&o.selection.HostedCluster, "hosted-cluster", "", "select only the pools of this HostedCluster, given as NAME or NAMESPACE/NAME")
-	fs.StringVar(&o.selection.Cluster, "cluster", "", "select only the pools of this Cluster API Cluster, given as NAME or NAMESPACE/NAME; to choose a cluster from your kubeconfig, use --context")
-	fs.StringVar(&o.stuckAfter, "stuck-after", "", "allow each step of a rollout, such as draining a node, at least this much time before the pool counts as Stuck or Degraded, for example 45m")
+	fs.StringVar(&o.selection.HostedCluster, "hosted-cluster", "", "select the pools of this HostedCluster\nGive NAME or NAMESPACE/NAME.")
+	fs.StringVar(&o.selection.Cluster, "cluster", "", "select the pools of this Cluster API Cluster\n"+
+		"Give NAME or NAMESPACE/NAME. To choose a cluster from your kubeconfig, use --context.")
+	fs.StringVar(&o.stuckAfter, "stuck-after", "", "give each step of a rollout at least this much time, such as 45m\n"+
+		"After that time, the pool counts as Stuck or Degraded.")
 }
 
 // CompleteSelection resolves the input, the arguments and the selectors.

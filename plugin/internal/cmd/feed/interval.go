@@ -14,7 +14,7 @@ type Interval struct {
 
 // AddFlag adds --interval.
 func (i *Interval) AddFlag(fs *pflag.FlagSet, defaultValue time.Duration, usage string) {
-	fs.DurationVar(&i.Duration, "interval", defaultValue, usage+"; without this flag, the interval grows if polls are slow")
+	fs.DurationVar(&i.Duration, "interval", defaultValue, usage+"\nWithout this flag, the interval grows if polls are slow.")
 	i.flag = fs.Lookup("interval")
 }
 

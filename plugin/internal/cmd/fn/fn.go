@@ -25,7 +25,7 @@ const (
 )
 
 // onlyForExplain begins the description of each flag that only the explain group reads.
-const onlyForExplain = "if spec.checks includes explain: "
+const onlyForExplain = "for the check explain: "
 
 // fnOptions are the flags of `fn`. Most configuration comes from the functionConfig instead.
 type fnOptions struct {
@@ -71,9 +71,10 @@ function under transformers, because kustomize silently skips a transformer if y
 		Args: cli.NoArgs(""),
 		RunE: cli.ValidateAndRun(o),
 	}
-	cmd.Flags().StringVar(&o.emit, "emit", "", "whether to return the input objects in the ResourceList: items returns them, and none omits them (default: spec.emit of the functionConfig, or else items)")
+	cmd.Flags().StringVar(&o.emit, "emit", "", "whether to return the input objects: items or none\n"+
+		"The default is spec.emit of the functionConfig, or else items.")
 	cmd.Flags().BoolVar(&o.force, "force", false, "allow --emit none even if the input objects have file paths; kpt then deletes those files")
-	cmd.Flags().StringVar(&o.now, "now", "", cli.NowUsage+" (default: the current time)")
+	cmd.Flags().StringVar(&o.now, "now", "", cli.NowUsage)
 	cmd.Flags().StringArrayVar(&o.explain.Assume, "assume", nil, onlyForExplain+cli.AssumeUsage)
 	cmd.Flags().StringVar(&o.explain.Generation, "operator-generation", "auto", onlyForExplain+cli.GenerationUsage)
 	cli.SetCompletions(cmd.Flags(), "emit", "items", "none")

@@ -94,18 +94,22 @@ checks that lint could not evaluate. lint does not run Terraform, and downloads 
 
 func (o *Options) addFlags(fs *pflag.FlagSet) {
 	o.OutputOptions.AddFlags(fs)
-	fs.StringArrayVarP(&o.Filenames, "filename", "f", nil, "Kubernetes manifests of MachinePools to check: a file, directory, glob or archive, or - for standard input; repeatable")
+	fs.StringArrayVarP(&o.Filenames, "filename", "f", nil, "manifests of MachinePools to check\n"+
+		"Give a file, directory, glob or archive, or - for standard input.")
 	fs.StringVarP(&o.Kustomize, "kustomize", "k", "", "build this kustomization directory, and check the resulting manifests")
-	fs.StringArrayVar(&o.Ignore, "ignore", nil, "skip the paths that match this glob when reading a directory; repeatable")
+	fs.StringArrayVar(&o.Ignore, "ignore", nil, "skip the paths in a directory that match this glob")
 	o.AddVariableFlags(fs)
-	fs.StringVar(&o.Now, "now", "", cli.NowUsage+" (default: the current time)")
+	fs.StringVar(&o.Now, "now", "", cli.NowUsage)
 	fs.StringVar(&o.role, "role", "machinepool", "role that the modules have in CAPTF's module contract; only machinepool is supported")
 	fs.StringVar(&o.contract, "contract", contract.V1Alpha1().Version, "version of CAPTF's module contract to check against")
 	fs.StringVar(&o.Runtime, "runtime", string(module.Terraform), "read the files of a module as this tool would: terraform or opentofu")
-	fs.BoolVar(&o.Recursive, "recursive", false, "check every module in or below the given directories, except modules that another module calls")
-	fs.StringArrayVar(&o.plans, "plan", nil, "Terraform plan to check, as printed by terraform show -json; if you pass two plans, lint reports the changes that only the second plan makes")
+	fs.BoolVar(&o.Recursive, "recursive", false, "check every module below the given directories\n"+
+		"Modules that another module calls are not checked on their own.")
+	fs.StringArrayVar(&o.plans, "plan", nil, "Terraform plan to check, from terraform show -json\n"+
+		"With two plans, lint reports the changes that only the second plan makes.")
 	fs.BoolVar(&o.strict, "strict", false, "exit with 1 on warnings as well as errors")
-	fs.StringSliceVar(&o.allowWarnings, "allow-warning", nil, "report the warnings of these rules with the severity info; this also applies to errors that were warnings in an earlier release of the plugin; repeatable")
+	fs.StringSliceVar(&o.allowWarnings, "allow-warning", nil, "report the warnings of these rules as info\n"+
+		"This also applies to errors that were warnings in an earlier release.")
 	fs.BoolVar(&o.showUnknown, "show-unknown", false, "list the rules that could not be evaluated")
 	fs.BoolVar(&o.compatibleJSON, "json", false, "print JSON in the format of CAPTF's linter tfcapi-lint; works for one module only")
 	fs.BoolVar(&o.fix, "fix", false, "edit the module's files to fix the findings that have an automatic fix")

@@ -81,10 +81,13 @@ init never overwrites a file, and does not stage files in git. It downloads noth
 	fs.StringVarP(&o.folder, "filename", "f", "", "folder with the manifests (default: the root of the repository)")
 	fs.IntVar(&o.history, "history", 30, "number of recent commits to check")
 	fs.BoolVar(&o.write, "write", false, "create the settings file and the CI job")
-	fs.StringVar(&o.ci, "ci", "", "CI system to write a job for: github, gitlab or none (default: the system that the repository uses)")
+	fs.StringVar(&o.ci, "ci", "", "CI system to write a job for: github, gitlab or none\n"+
+		"The default is the system that the repository uses.")
 	cli.SetCompletions(fs, "ci", GitHub, GitLab, NoCI)
-	fs.StringVar(&o.setup.Plugin.Repository, "plugin-repository", "", "git URL from which the CI job installs the plugin (default: the repository that this binary was built from)")
-	fs.StringVar(&o.setup.Plugin.Version, "plugin-version", "", "release tag of the plugin that the CI job downloads, or commit that the job builds (default: the version of this binary)")
+	fs.StringVar(&o.setup.Plugin.Repository, "plugin-repository", "", "git URL from which the CI job installs the plugin\n"+
+		"The default is the repository that this binary was built from.")
+	fs.StringVar(&o.setup.Plugin.Version, "plugin-version", "", "release tag that the CI job downloads, or commit that it builds\n"+
+		"The default is the version of this binary.")
 	cli.AddOutputFlag(fs, &o.output, "table", "table", "wide", "json", "yaml")
 	return cmd
 }

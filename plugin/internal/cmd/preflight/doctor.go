@@ -61,8 +61,10 @@ all of its checks. Warnings do not change the exit code.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.kustomization, "kustomization", "", "check only the preflight of this Kustomization, as [NAMESPACE/]NAME")
-	flags.StringVar(&o.application, "application", "", "check only the preflight of this Application or ApplicationSet, as [NAMESPACE/]NAME; a * in NAME matches several Applications")
-	flags.StringArrayVarP(&o.filenames, "filename", "f", nil, "read the preflight Job from this manifest, if the Job is not in the cluster yet; repeatable (default: rollout-pin/NAME/hook/job.yaml, where NAME is the Kustomization or Application that you name)")
+	flags.StringVar(&o.application, "application", "", "check only this Application or ApplicationSet, as [NAMESPACE/]NAME\n"+
+		"A * in NAME matches several Applications.")
+	flags.StringArrayVarP(&o.filenames, "filename", "f", nil, "manifest of a preflight Job that is not in the cluster yet\n"+
+		"The default is rollout-pin/NAME/hook/job.yaml, where NAME is the Kustomization or Application.")
 	cli.AddOutputFlag(flags, &o.output, "", "json", "yaml")
 	return cmd
 }

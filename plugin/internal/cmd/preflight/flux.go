@@ -47,7 +47,8 @@ The command exits with 1 if it blocks the revision, and with 2 if it could not c
 	o.bind(sh, cmd, o)
 	flags := cmd.Flags()
 	flags.StringVar(&o.kustomization, "kustomization", "", "Kustomization to check, as NAMESPACE/NAME")
-	flags.StringVar(&o.preflight, "preflight", "", "the Kustomization that runs this Job, which must be at the same revision as the source (default: the name of the checked Kustomization followed by -preflight, if that Kustomization exists)")
+	flags.StringVar(&o.preflight, "preflight", "", "the Kustomization that runs this Job\n"+
+		"It must be at the source's revision. The default is the checked Kustomization's name followed by -preflight, if that exists.")
 	o.flags.Expose(checkflags.RemoteSourceFlags...)
 	return cmd
 }

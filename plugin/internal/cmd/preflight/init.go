@@ -79,12 +79,15 @@ The Job runs in the namespace of the Kustomization or Application that it checks
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.hook.Image, "image", o.Build.Image, "container image of rollout-pin that the Job runs; required unless this binary is a release that has a published image")
-	flags.StringArrayVar(&o.hook.PullSecrets, "image-pull-secret", nil, "Secret in the Job's namespace with the credentials to pull the image; repeatable")
-	flags.StringArrayVar(&o.apiGroups, "api-group", nil, "allow the Job to get the objects of this additional API group, such as the group of your infrastructure provider; repeatable")
-	flags.IntSliceVar(&o.hook.Ports, "egress-port", nil, "allow the Job to connect to this additional TCP port, such as the port of the API server; repeatable")
-	flags.BoolVar(&o.offline, "offline", false, "do not read the cluster, and assume that Flux or Argo CD is installed with its default settings")
-	flags.StringVar(&o.hook.Dir, "dir", "", "folder for the generated files, relative to the root of the repository (default: rollout-pin/NAME, where NAME is the Kustomization or Application)")
+	flags.StringVar(&o.hook.Image, "image", o.Build.Image, "container image that the Job runs\n"+
+		"It is required unless this binary is a release that has a published image.")
+	flags.StringArrayVar(&o.hook.PullSecrets, "image-pull-secret", nil, "Secret in the Job's namespace with the credentials to pull the image")
+	flags.StringArrayVar(&o.apiGroups, "api-group", nil, "additional API group whose objects the Job may get\n"+
+		"For example, give the group of your infrastructure provider.")
+	flags.IntSliceVar(&o.hook.Ports, "egress-port", nil, "allow the Job to connect to this additional TCP port, such as the port of the API server")
+	flags.BoolVar(&o.offline, "offline", false, "assume a default installation instead of reading the cluster")
+	flags.StringVar(&o.hook.Dir, "dir", "", "folder for the generated files (default: rollout-pin/NAME)\n"+
+		"The path is relative to the root of the repository.")
 	flags.BoolVar(&o.write, "write", false, "write the generated files to the folder that --dir names, instead of printing them")
 	flags.BoolVar(&o.overwrite, "overwrite", false, "write the generated files, and replace existing files that have different content")
 	flags.BoolVar(&o.reportOnly, "report-only", false, "generate a preflight that reports problems but never blocks a sync")

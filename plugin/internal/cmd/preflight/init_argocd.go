@@ -32,15 +32,21 @@ func newInitArgoCDCommand(sh *cli.Shared) *cobra.Command {
 	cmd.Example = `  # run this in the root of your repository
   kubectl rollout-pin preflight init argocd --application clusters -n clusters --image "$IMAGE" --write`
 	flags := cmd.Flags()
-	flags.StringVar(&o.target, "application", "", "Application or ApplicationSet whose syncs the Job checks, as [NAMESPACE/]NAME; a * in NAME matches several Applications")
-	flags.StringVar(&argo.Project, "project", "", "Argo CD project of the Application (default: looked up in the cluster or the repository, or else the project named default)")
+	flags.StringVar(&o.target, "application", "", "Application or ApplicationSet to check, as [NAMESPACE/]NAME\n"+
+		"A * in NAME matches several Applications.")
+	flags.StringVar(&argo.Project, "project", "", "Argo CD project of the Application\n"+
+		"Without this flag, it is looked up in the cluster or the repository, and is otherwise the project named default.")
 	flags.StringVar(&argo.Namespace, "argocd-namespace", "", "namespace in which Argo CD runs (default: looked up in the cluster, or else argocd)")
-	flags.StringVar(&argo.Service, "argocd-service", "", "name of the Service of Argo CD's API server (default: looked up in the cluster, or else argocd-server)")
-	flags.StringVar(&o.server, "argocd-server", "", "HTTPS address at which the Job reaches Argo CD (default: the Service of Argo CD's API server)")
-	flags.StringVar(&argo.ServerName, "argocd-server-name", "", "host name that Argo CD's certificate is valid for, if that name differs from the host that the Job connects to")
-	flags.StringVar(&argo.Account, "argocd-account", "", "ServiceAccount of Argo CD's application controller; set this flag if the controller needs a Role to create the Job")
-	flags.BoolVar(&o.systemCA, "system-ca", false, "verify Argo CD's certificate with the public certificate authorities, instead of with ca.crt in the Job's Secret")
-	flags.BoolVar(&o.serviceCA, "service-ca", false, "verify Argo CD's certificate with OpenShift's service CA, instead of with ca.crt in the Job's Secret")
+	flags.StringVar(&argo.Service, "argocd-service", "", "name of the Service of Argo CD's API server\n"+
+		"Without this flag, it is looked up in the cluster, and is otherwise argocd-server.")
+	flags.StringVar(&o.server, "argocd-server", "", "HTTPS address at which the Job reaches Argo CD\n"+
+		"The default is the Service of Argo CD's API server.")
+	flags.StringVar(&argo.ServerName, "argocd-server-name", "", "host name in Argo CD's certificate, if it differs from the address")
+	flags.StringVar(&argo.Account, "argocd-account", "", "ServiceAccount of Argo CD's application controller\n"+
+		"Set this flag if the controller needs a Role to create the Job.")
+	flags.BoolVar(&o.systemCA, "system-ca", false, "verify Argo CD's certificate with the public certificate authorities\n"+
+		"By default, the Job uses ca.crt in its Secret.")
+	flags.BoolVar(&o.serviceCA, "service-ca", false, "verify Argo CD's certificate with OpenShift's service CA")
 	return cmd
 }
 

@@ -35,12 +35,18 @@ func newInitFluxCommand(sh *cli.Shared) *cobra.Command {
   kubectl rollout-pin preflight init flux --kustomization flux-system/clusters --image "$IMAGE" --write`
 	flags := cmd.Flags()
 	flags.StringVar(&o.target, "kustomization", "", "Flux Kustomization whose revisions the Job checks, as NAMESPACE/NAME")
-	flags.StringVar(&o.source, "source", "", "the Kustomization's source, as KIND/[NAMESPACE/]NAME, for example GitRepository/flux-system; with this flag, the cluster is not read")
-	flags.StringArrayVar(&o.secrets, "secret", nil, "allow the Job to read this Secret, which a substituteFrom or valuesFrom field refers to; give it as [NAMESPACE/]NAME; repeatable")
-	flags.StringVar(&flux.Namespace, "flux-namespace", "", "namespace in which Flux's source-controller runs (default: looked up in the cluster, or else flux-system)")
-	flags.StringVar(&o.shard, "shard", "", "Flux shard that handles the Kustomization and its source, which is the value of their label "+inspect.ShardLabel)
-	flags.StringVar(&flux.ServiceAccount, "service-account", "", "ServiceAccount that Flux impersonates to create the Job (default: the ServiceAccount of the checked Kustomization)")
-	flags.StringVar(&flux.ChartCredentials, "chart-credentials", "", "Secret in the Job's namespace with credentials for downloading charts, under the key .dockerconfigjson or repositories.yaml; this flag also adds --fetch to the Job's command")
+	flags.StringVar(&o.source, "source", "", "the Kustomization's source, as KIND/[NAMESPACE/]NAME\n"+
+		"With this flag, the cluster is not read.")
+	flags.StringArrayVar(&o.secrets, "secret", nil, "Secret that the Job may read, as [NAMESPACE/]NAME\n"+
+		"Name the Secrets that substituteFrom or valuesFrom refers to.")
+	flags.StringVar(&flux.Namespace, "flux-namespace", "", "namespace of Flux's source-controller\n"+
+		"Without this flag, it is looked up in the cluster, and is otherwise flux-system.")
+	flags.StringVar(&o.shard, "shard", "", "Flux shard of the Kustomization and its source\n"+
+		"It is the value of their label "+inspect.ShardLabel+".")
+	flags.StringVar(&flux.ServiceAccount, "service-account", "", "ServiceAccount that Flux impersonates to create the Job\n"+
+		"The default is that of the checked Kustomization.")
+	flags.StringVar(&flux.ChartCredentials, "chart-credentials", "", "Secret with credentials for downloading charts\n"+
+		"It is in the Job's namespace, with the key .dockerconfigjson or repositories.yaml. This flag also adds --fetch to the Job.")
 	return cmd
 }
 

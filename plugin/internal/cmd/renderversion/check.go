@@ -39,9 +39,10 @@ type renderPathOptions struct {
 
 func (o *renderPathOptions) addFlags(cmd *cobra.Command) {
 	fs := cmd.Flags()
-	fs.StringArrayVar(&o.ignorePaths, "ignore-path", nil, "leave the fields that match this glob out of the comparison; the glob matches JSON pointers, for example /data/host*; repeatable")
-	fs.StringArrayVar(&o.secretPaths, "secret-path", nil, "never print the values of the fields that match this glob; the glob matches JSON pointers, for example /data/token*; repeatable")
-	fs.BoolVar(&o.openEmbedded, "open-embedded", false, "parse documents that are embedded in strings, including base64, gzip and data: URLs, and compare them field by field")
+	fs.StringArrayVar(&o.ignorePaths, "ignore-path", nil, "do not compare the JSON pointers that match this glob, such as /data/host*")
+	fs.StringArrayVar(&o.secretPaths, "secret-path", nil, "never print the values at the JSON pointers that match this glob")
+	fs.BoolVar(&o.openEmbedded, "open-embedded", false, "compare documents inside strings field by field\n"+
+		"This includes base64, gzip and data: URLs.")
 }
 
 func (o *renderPathOptions) validate() error {
@@ -75,13 +76,15 @@ state of the repository, using --base-ref or --base.`,
 		RunE: cli.ValidateAndRun(o),
 	}
 	o.addPinFlags(cmd)
-	cmd.Flags().StringArrayVar(&o.bases, "base", nil, "also compare with another checkout of the repository; give the path of its pin file, or of the folder with that file")
-	cmd.Flags().StringVar(&o.baseRef, "base-ref", "", "also compare with the output at this git revision; if that output is not available, for example because it is not committed, compare with the pin file of that revision")
+	cmd.Flags().StringArrayVar(&o.bases, "base", nil, "also compare with the pin file of another checkout\n"+
+		"Give the path of the file or of its folder.")
+	cmd.Flags().StringVar(&o.baseRef, "base-ref", "", "also compare with the output at this git revision\n"+
+		"If that output is not committed and cannot be rendered, the pin file of that revision is used.")
 	return cmd
 }
 
 func (o *renderCheckOptions) addPinFlags(cmd *cobra.Command) {
-	cmd.Flags().StringVarP(&o.pinFile, "pin-file", "c", defaultPinFile, "path of the pin file, a RenderPin object that records the version and the digests of the rendered output")
+	cmd.Flags().StringVarP(&o.pinFile, "pin-file", "c", defaultPinFile, "path of the file that records the version and the digests")
 	o.paths.addFlags(cmd)
 	o.OutputOptions.AddFlags(cmd.Flags())
 }

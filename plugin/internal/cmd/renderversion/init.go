@@ -71,11 +71,14 @@ a new token does not count as changed output.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.chart.Path, "chart", "", "folder of the Helm chart whose output to record")
-	flags.StringArrayVarP(&o.values, "values", "f", nil, "render the chart with this values file, as one case; to combine several files in one case, separate them with commas; repeat the flag for more cases")
+	flags.StringArrayVarP(&o.values, "values", "f", nil, "values file to render the chart with, as one case\n"+
+		"To combine several files in one case, separate them with commas.")
 	flags.StringVar(&o.chart.KubeVersion, "kube-version", "", "Kubernetes version to render the chart for (default: Helm's default version)")
 	flags.StringSliceVar(&o.chart.APIVersions, "api-versions", nil, "additional API versions that the chart sees in .Capabilities")
-	flags.StringArrayVar(&o.cases, "case", nil, "define a named case (one set of inputs), as NAME=FILE,FILE...; with --chart, the files are values files, and otherwise they are the output rendered from those inputs; repeatable")
-	flags.StringVar(&o.versionFrom, "version-from", "", "where to read the version: FILE.go:CONSTANT or FILE.yaml:FIELD (default: the chart's Chart.yaml; without a chart, a number in the pin file that starts at 1)")
+	flags.StringArrayVar(&o.cases, "case", nil, "a named set of inputs, as NAME=FILE,FILE...\n"+
+		"With --chart, the files are values files. Otherwise they are the rendered output.")
+	flags.StringVar(&o.versionFrom, "version-from", "", "where to read the version: FILE.go:CONSTANT or FILE.yaml:FIELD\n"+
+		"The default is Chart.yaml. Without a chart, it is a number in the pin file that starts at 1.")
 	o.addPinFlags(cmd)
 	return cmd
 }

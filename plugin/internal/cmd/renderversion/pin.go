@@ -37,7 +37,8 @@ record such a change anyway, give a reason with --allow-unbumped.`,
 		RunE: cli.ValidateAndRun(o),
 	}
 	o.addPinFlags(cmd)
-	cmd.Flags().StringVar(&o.allowUnbumped, "allow-unbumped", "", "update the pin file even though the version was not raised; the value is your reason, which is stored in the file")
+	cmd.Flags().StringVar(&o.allowUnbumped, "allow-unbumped", "", "reason for updating the pin file without a version bump\n"+
+		"The reason is stored in the file.")
 	return cmd
 }
 

@@ -75,11 +75,14 @@ drawbacks.`,
 	o.flags.Expose("filename", "kustomize", "recursive", "ignore", "now", "set", "set-from")
 	o.flags.Expose(checkflags.RemoteSourceFlags...)
 	cli.AddOutputFlag(fs, &o.output, "configmap", "configmap", "json", "yaml")
-	fs.StringVar(&o.name, "name", "rollout-pin-desired", "name of the ConfigMap; if the manifests need several ConfigMaps, the others get the suffixes -2, -3 and so on")
-	fs.StringToStringVar(&o.annotations, "annotation", nil, "annotation to add to the ConfigMaps, as KEY=VALUE, for example argocd.argoproj.io/hook=PreSync; repeatable")
+	fs.StringVar(&o.name, "name", "rollout-pin-desired", "name of the ConfigMap\n"+
+		"Further ConfigMaps get the suffixes -2, -3 and so on.")
+	fs.StringToStringVar(&o.annotations, "annotation", nil, "annotation to add to the ConfigMaps, as KEY=VALUE, for example argocd.argoproj.io/hook=PreSync")
 	fs.StringVar(&o.configMapNamespace, "configmap-namespace", "", "namespace of the ConfigMaps (default: the ConfigMaps have no namespace field)")
-	fs.StringVar(&o.revision, "revision", "HEAD", "git revision to record in an annotation of the snapshot, or \"\" to record none; HEAD stands for the current commit if you run the command in a git repository")
-	fs.IntVar(&o.maxSize, "max-size", clientSideApplyLimit, "maximum size of the manifests in one ConfigMap, in bytes; ConfigMaps larger than the default need server-side apply")
+	fs.StringVar(&o.revision, "revision", "HEAD", "git revision to record in the snapshot, or \"\" for none\n"+
+		"In a git repository, HEAD stands for the current commit.")
+	fs.IntVar(&o.maxSize, "max-size", clientSideApplyLimit, "maximum bytes of manifests in one ConfigMap\n"+
+		"ConfigMaps larger than the default need server-side apply.")
 	return cmd
 }
 

@@ -81,8 +81,9 @@ The exit code tells you the result:
 	fs := cmd.Flags()
 	fs.DurationVar(&o.timeout, "timeout", 30*time.Minute, "how long to wait before giving up; 0 means no limit")
 	o.interval.AddFlag(fs, 5*time.Second, "how often to check the pools")
-	fs.BoolVar(&o.keepWaiting, "keep-waiting", false, "keep waiting until the timeout, instead of failing, if a pool is Stuck or Degraded or the change was rolled back")
-	fs.StringVar(&o.revision, "revision", "", "before waiting for the pools, wait until Flux or Argo CD has applied the git commit with this SHA")
+	fs.BoolVar(&o.keepWaiting, "keep-waiting", false, "wait until the timeout even if a pool is Stuck or Degraded\n"+
+		"This also applies if the change was rolled back.")
+	fs.StringVar(&o.revision, "revision", "", "first wait until Flux or Argo CD has applied the commit with this SHA")
 	fs.StringVarP(&o.format, "output", "o", "text", "Output format. One of: (text, json). json prints one object per line.")
 	cli.SetCompletions(fs, "output", "text", "json")
 	o.change.addFlags(sh, fs)
