@@ -52,7 +52,7 @@ func run(s suite, runs int, only, out string) (err error) {
 	}
 	works := slices.DeleteFunc(s.works(), func(w work) bool { return !isSelected(w.id) })
 	if len(works) == 0 {
-		return fmt.Errorf("no row matches %q: see \"More benchmarks\" in CONTRIBUTING.md", only)
+		return fmt.Errorf("no row matches %q: see hack/bench/README.md", only)
 	}
 	idle, err := s.plugin("version").measure()
 	if err != nil {

@@ -20,6 +20,9 @@ const (
 	plain layout = "plain" // one file each
 	flux  layout = "flux"  // one overlay and Flux Kustomization each
 	helm  layout = "helm"  // one HelmRelease each, from a local chart
+
+	// fluxAddOn is like flux, but each overlay also has the HelmRelease of an add-on.
+	fluxAddOn layout = "flux-addon"
 )
 
 const classFile = "classes/general.yaml"
@@ -83,9 +86,15 @@ func (l layout) files(clusters int) map[string]string {
 	}
 	switch l {
 	case plain:
-	case flux:
+	case flux, fluxAddOn:
 		files["base/cluster.yaml"] = classCluster("c", "version: v1.31.0\n")
 		files["base/kustomization.yaml"] = "resources:\n- cluster.yaml\n"
+		if l == fluxAddOn {
+			files["base/kustomization.yaml"] += "- addon.yaml\n"
+			files["base/addon.yaml"] = overlayAddOn
+			files["addon/Chart.yaml"] = "apiVersion: v2\nname: addon\nversion: 1.0.0\n"
+			files["addon/templates/app.yaml"] = fmt.Sprintf(application, 0)
+		}
 		deliver("classes")
 	case helm:
 		files["chart/Chart.yaml"] = "apiVersion: v2\nname: cluster\nversion: 1.0.0\n"
@@ -99,7 +108,7 @@ func (l layout) files(clusters int) map[string]string {
 		switch l {
 		case plain:
 			files[dir+"/cluster.yaml"] = classCluster(fmt.Sprintf("c-%d", i), topology)
-		case flux:
+		case flux, fluxAddOn:
 			files[dir+"/cluster.yaml"] = classCluster("c", topology)
 			files[dir+"/kustomization.yaml"] = fmt.Sprintf("resources:\n- ../../base\nnameSuffix: \"-%d\"\npatches:\n- path: cluster.yaml\n", i)
 			files[app+"/kustomization.yaml"] = "resources:\n- app.yaml\n"
@@ -160,6 +169,26 @@ spec:
   sourceRef:
     kind: GitRepository
     name: flux-system
+`
+
+// overlayAddOn installs a local chart in a workload cluster.
+const overlayAddOn = `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata:
+  name: addon
+  namespace: default
+spec:
+  interval: 10m
+  kubeConfig:
+    secretRef:
+      name: workload-kubeconfig
+  chart:
+    spec:
+      chart: ./addon
+      sourceRef:
+        kind: GitRepository
+        name: flux-system
+        namespace: flux-system
 `
 
 const helmRelease = `apiVersion: helm.toolkit.fluxcd.io/v2

@@ -26,9 +26,10 @@ type headline struct {
 }
 
 // headlines are the rows of the page, which are measured unless -rows selects others.
-// The README quotes the first two.
+// The README quotes the first three.
 var headlines = []headline{
 	{"flux/one", "`check --changed-only` checks an edit of one Cluster in the Flux repository.", "kubeconform"},
+	{"flux/addon", "`check --changed-only` checks the same edit when each overlay also has an add-on.", "kubeconform"},
 	{"flux/class", "`check` checks a ClusterClass edit that replaces the workers of every Cluster in the Flux repository.", "kubeconform"},
 	{"helm/one", "`check --changed-only` checks an edit of one Cluster in the Helm repository.", "kubeconform"},
 	{"explain/folder", "`explain` diagnoses every pool of a large must-gather.", "`cat` and `grep`"},

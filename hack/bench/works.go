@@ -75,7 +75,11 @@ func (s suite) repositoryWorks() []work {
 		add("full", "edit of one Cluster, full run", 6, "one")
 		add("class", "ClusterClass edit that rolls every worker, full run", 4, "class")
 	}
+	withAddOns := s.gate(fluxAddOn, s.clusters, "one", "--changed-only")
 	return append(out, work{
+		id: "flux/addon", name: "`flux/one` with an add-on in each overlay; kubeconform",
+		ours: withAddOns, peer: s.kubeconform(withAddOns.dir),
+	}, work{
 		id: "scale", name: "`plain/class` with ten times the Clusters; `plain/class`",
 		ours: s.gate(plain, 10*s.clusters, "class"), peer: s.gate(plain, s.clusters, "class"), ratio: 12, resident: 400,
 	})
