@@ -49,16 +49,16 @@ trap 'rm -f "$log"' EXIT
 echo "The samples contain deliberate mistakes, so every command except the first exits with code 1."
 echo "Reports are shortened at \"...\". Run a command yourself to see its whole report."
 
-heading "1. Which Secrets does HyperShift keep while a NodePool replaces its machines?"
+heading "1. Which Secrets does a NodePool keep while it replaces its machines?"
 run 0 1,2,4 explain -f examples/nodepool/recorded.yaml --now 2026-09-20T09:45:00Z
 
-heading "2. Would Cluster API accept the Kubernetes versions of a Cluster and its worker pools?"
+heading "2. Do the worker version pins and the version skew of a Cluster hold?"
 run 1 1,2 check -f examples/pins/new.yaml --base examples/pins/base.yaml
 
-heading "3. Does a MachinePool module meet the requirements of the Cluster API Terraform provider?"
+heading "3. Does a Terraform MachinePool module keep its contract?"
 run 1 1 lint examples/pool-module
 
-heading "4. Did rendered output change without a version bump?"
+heading "4. Did node configuration change without a version bump?"
 run 1 2,4 render-version diff --base examples/render/old.yaml --head examples/render/new.yaml
 
 # The function's standard output is for kustomize, and repeats as YAML what it tells the user.

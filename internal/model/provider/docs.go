@@ -11,7 +11,7 @@ import (
 const introduction = `# Providers
 
 This page lists, for each Cluster API provider that the plugin knows, which edits replace machines and which edits the provider refuses. ~check~ and ~explain~ base their answers on these tables.
-For MachineDeployments and KubeadmControlPlanes, see [What rolls](rollouts.md). If your provider is missing, see [how to add a provider](../CONTRIBUTING.md#add-a-provider).
+For MachineDeployments and KubeadmControlPlanes, see [What rolls](rollouts.md). If your provider is missing, see [how to add a provider](../internal/model/provider/README.md#add-a-provider).
 
 <!-- ~make generate~ writes this page from internal/model/provider. -->
 

@@ -1,5 +1,5 @@
 // Package cases runs the conformance cases of testdata/cases: command lines
-// with their input files and what has to be in the answer. CONTRIBUTING.md
+// with their input files and what has to be in the answer. README.md
 // tells how to write one.
 package cases
 

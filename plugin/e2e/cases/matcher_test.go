@@ -13,7 +13,7 @@ import (
 )
 
 // match says where got, a decoded JSON value, is not what want describes; nil
-// when it is. Numbers are json.Number. The language is told in CONTRIBUTING.md.
+// when it is. Numbers are json.Number. The language is told in README.md.
 func match(want, got any, where string) error {
 	switch want := want.(type) {
 	case map[string]any:

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,7 +33,8 @@ var (
 
 // TestLinksOfDocs checks that linked files and headings exist.
 func TestLinksOfDocs(t *testing.T) {
-	for _, page := range append(manualPages(t), "CONTRIBUTING.md") {
+	besideCode := contributorPages(t)
+	for _, page := range append(manualPages(t), besideCode...) {
 		file := filepath.Join(top, page)
 		for _, link := range relativeLink.FindAllStringSubmatch(fixture.Read(t, file), -1) {
 			target := file
@@ -55,4 +57,19 @@ func headingAnchors(text string) []string {
 		anchors = append(anchors, strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-"))
 	}
 	return anchors
+}
+
+// contributorPages lists CONTRIBUTING.md and the READMEs beside the code to which it leads.
+func contributorPages(t *testing.T) []string {
+	t.Helper()
+	pages := []string{"CONTRIBUTING.md"}
+	for i := 0; i < len(pages); i++ {
+		for _, link := range relativeLink.FindAllStringSubmatch(fixture.Read(t, filepath.Join(top, pages[i])), -1) {
+			page := filepath.Join(filepath.Dir(pages[i]), link[1])
+			if filepath.Base(page) == "README.md" && !slices.Contains(pages, page) {
+				pages = append(pages, page)
+			}
+		}
+	}
+	return pages
 }

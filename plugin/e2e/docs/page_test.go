@@ -35,7 +35,7 @@ func pagesWithExamples(t *testing.T) []string {
 	return slices.DeleteFunc(manualPages(t), func(page string) bool { return page == "docs/reference.md" })
 }
 
-// exampleKind says what a part of a page is to the tests. CONTRIBUTING.md shows how each is written.
+// exampleKind says what a part of a page is to the tests. README.md shows how each is written.
 type exampleKind string
 
 const (
