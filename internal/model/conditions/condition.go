@@ -1,8 +1,8 @@
 // Package conditions reads the status of Kubernetes objects in both API versions of Cluster API. Its
 // tables of types and reasons are taken from Cluster API and HyperShift.
 //
-// A condition is open, or abnormal, if it differs from that of a healthy, idle object. A fault is an
-// open condition that reports a failure rather than a wait. A summary, such as Ready, repeats other conditions.
+// A condition is abnormal if it differs from that of a healthy, idle object. It then reports either a
+// failure or a wait. A summary, such as Ready, repeats other conditions.
 package conditions
 
 import (

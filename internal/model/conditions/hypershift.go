@@ -28,9 +28,9 @@ func IsNeverRewritten(c Condition, pool *model.Object) bool {
 	return reached && poolspec.OwnStrategy(pool).InPlace()
 }
 
-// EndsPass reports whether this condition ends the operator's reconcile of a NodePool early.
-func (c Condition) EndsPass() bool {
-	return slices.Contains(ReconcileStoppingTypes, c.Type) && c.Open()
+// StopsNodePoolReconcile reports whether this condition ends the operator's reconcile of a NodePool early.
+func StopsNodePoolReconcile(c Condition) bool {
+	return slices.Contains(ReconcileStoppingTypes, c.Type) && IsAbnormal(c)
 }
 
 // isArchWarningOnly reports whether the operator does not know the architecture for the platform, but
@@ -91,12 +91,12 @@ func HostedClusterFailures(all List) List {
 
 func (c Condition) affectsMachines() bool {
 	// The operator leaves conditions Unknown that do not apply.
-	if !c.Open() || c.Status == "Unknown" {
+	if !IsAbnormal(c) || c.Status == "Unknown" {
 		return false
 	}
 
 	irrelevant := slices.ContainsFunc(irrelevantTypePrefixes, func(prefix string) bool { return strings.HasPrefix(c.Type, prefix) })
-	if irrelevant || c.Activity() {
+	if irrelevant || IsActivityType(c) {
 		return false
 	}
 	return c.Type != "Degraded" || c.namesHostedComponent()
@@ -117,7 +117,8 @@ func (c Condition) namesHostedComponent() bool {
 	return slices.ContainsFunc(HostedComponents, func(name string) bool { return strings.Contains(c.Message, name+" deployment has ") })
 }
 
-// HasReadyNodes looks for any sign of a ready node of a NodePool. The counts are those of its workload, or nil.
+// HasReadyNodes looks for any sign of a ready node of a NodePool. The counts are those of its
+// MachineDeployment or MachineSet, or nil if unknown.
 func HasReadyNodes(pool *model.Object, desired, available *int) bool {
 	scaledToZero := desired != nil && *desired == 0
 	if scaledToZero || poolspec.SizeOf(pool).ScaledToZero() {

@@ -13,8 +13,8 @@ import (
 // Cluster API and HyperShift put some facts only into messages. This file reads those formats.
 // Each phrase has a space, which the name of an object cannot have.
 
-// Words returns the message, or "" if it is only the "1 of 2 completed" of a v1beta1 summary.
-func (c Condition) Words() string {
+// UsefulMessage returns the message, or "" if it is only the "1 of 2 completed" of a v1beta1 summary.
+func UsefulMessage(c Condition) string {
 	if !strings.Contains(c.Message, "completed") {
 		return c.Message
 	}
@@ -65,7 +65,8 @@ func (c Condition) LacksBootstrapTemplate() bool {
 	return c.Reason == "BootstrapTemplateCloningFailed" || strings.Contains(c.Message, "ConfigTemplate does not exist")
 }
 
-// PodsLeft counts the pods that a drain waits for. Lists end in "... (3 more)".
+// PodsLeft counts the pods that a drain waits for. The message lists each as NAMESPACE/NAME, so slashes
+// are counted. A long list ends in "... (3 more)".
 func (c Condition) PodsLeft() int {
 	n := 0
 	for line := range strings.Lines(c.Message) {
@@ -87,8 +88,8 @@ func (c Condition) DeletionOverdue() bool {
 	return strings.Contains(c.Message, "in deletion since more than ") || strings.Contains(c.Message, "deletion in progress since more than ")
 }
 
-// Mirrors reports whether the message of a summary condition has a line about the given condition type.
-func (c Condition) Mirrors(typ string) bool { return strings.Contains(c.Message, "* "+typ+":") }
+// MessageQuotes reports whether the message of a summary condition has a line about the given condition type.
+func MessageQuotes(c Condition, typ string) bool { return strings.Contains(c.Message, "* "+typ+":") }
 
 var awaitsNodeReasons = []string{
 	"WaitingForDataSecret", "WaitingForInfrastructure", "WaitingForNodeRef", "NodeProvisioning", "NodeDoesNotExist",

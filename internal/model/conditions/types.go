@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// Role classifies condition types. Below, "open" means abnormal, as Condition.Open decides.
+// Role classifies condition types. It decides which status is abnormal, and for how long that is harmless.
 type Role int
 
 // The roles.
@@ -22,13 +22,13 @@ const (
 	Summary
 	// MachineSummary repeats conditions of the pool's Machines.
 	MachineSummary
-	// Validity is open only when a configuration or a controller's action is wrong.
+	// Validity is abnormal only when a configuration or a controller's action is wrong.
 	Validity
-	// ClusterValidity is like Validity, but is also open while a new cluster starts.
+	// ClusterValidity is like Validity, but is also abnormal while a new cluster starts.
 	ClusterValidity
-	// Progress is open for as long as a rollout, scaling or deletion runs.
+	// Progress is abnormal for as long as a rollout, scaling or deletion runs.
 	Progress
-	// Setting only reflects configuration, and is never open.
+	// Setting only reflects configuration, and is never abnormal.
 	Setting
 )
 
@@ -106,15 +106,15 @@ func (c Condition) Role() Role {
 	role, listed := roleByType[c.Type]
 	switch {
 	case role == Setting && c.Reason == "ValidationFailed":
-		return Validity
+		return Validity // the setting was rejected
 	case !listed && provider.IsHarmlessCondition(c.Type, c.Reason):
 		return Setting
 	}
 	return role
 }
 
-// Work reports whether the type is abnormal only while a rollout, scaling or a provider's update runs.
-func (c Condition) Work() bool {
+// TracksRolloutOrScaling reports whether the type is abnormal only while a rollout, scaling or a provider's update runs.
+func TracksRolloutOrScaling(c Condition) bool {
 	if c.Role() == ProviderDefined {
 		return c.typeEndsIn(finiteWorkSuffixes) && !c.isRefusedActivity()
 	}
@@ -127,19 +127,21 @@ func (c Condition) isRefusedActivity() bool {
 	return saysWhyNot && provider.IsRefusableActivity(c.Type)
 }
 
-// Activity reports whether the type names an ongoing activity, such as Updating or Progressing.
-func (c Condition) Activity() bool {
+// IsActivityType reports whether the type names an ongoing activity, such as Updating or Progressing.
+func IsActivityType(c Condition) bool {
 	if c.Role() == Progress {
 		return true
 	}
 	return c.typeEndsIn(activitySuffixes) && !c.isRefusedActivity()
 }
 
-// Goal reports whether the type ends in Ready, Healthy or a similar word, and so should be True.
-func (c Condition) Goal() bool { return c.typeEndsIn(readinessSuffixes) }
+// IsReadinessType reports whether the type ends in Ready, Healthy or a similar word, and so should be True.
+func IsReadinessType(c Condition) bool { return c.typeEndsIn(readinessSuffixes) }
 
-// Open reports whether a condition is abnormal: it differs from that of a healthy, idle object.
-func (c Condition) Open() bool {
+// IsAbnormal reports whether a condition differs from that of a healthy, idle object. The type decides which
+// status that is: Ready is abnormal unless it is True, ScalingUp and DiskPressure when they are True, and
+// a setting such as Paused never.
+func IsAbnormal(c Condition) bool {
 	role := c.Role()
 	switch {
 	case c.Type == "", role == Setting, c.isArchWarningOnly():
@@ -148,13 +150,13 @@ func (c Condition) Open() bool {
 		return true
 	case c.typeEndsIn(activitySuffixes), c.typeEndsIn(faultSuffixes):
 		return c.True()
-	case role == Progress:
+	case role == Progress: // named after its goal, like UpToDate
 		return c.False()
 	case role == Validity, role == ClusterValidity:
 		// HyperShift passes on the reason of its ignition server without a status.
-		onlyReason := c.Status == "" && !c.Generic()
+		onlyReason := c.Status == "" && !HasGenericReason(c)
 		return c.False() || onlyReason
-	case role == ProviderDefined && c.Reason == "AsExpected":
+	case role == ProviderDefined && c.Reason == "AsExpected": // OpenShift's reason for the good status
 		return false
 	}
 	return !c.True()
@@ -167,9 +169,9 @@ var failureReasons = []string{
 	"InPlaceUpdateFailed", "InplaceUpgradeFailed", "InvalidConfig",
 }
 
-// Fault reports whether an abnormal condition means a failure rather than a wait.
-func (c Condition) Fault() bool {
-	if !c.Open() || provider.IsRoutineError(c.Type) {
+// IsFailure reports whether an abnormal condition means a failure rather than a wait.
+func IsFailure(c Condition) bool {
+	if !IsAbnormal(c) || provider.IsRoutineError(c.Type) {
 		return false
 	}
 	if c.Severity() == "Error" || c.typeEndsIn(faultSuffixes) {
@@ -193,5 +195,5 @@ var genericReasons = []string{
 	"NodeProvisioning", "NodeDoesNotExist", "NodeNotHealthy", "NodeNotReady", "NodeConditionsFailed",
 }
 
-// Generic reports whether the reason says only that something is missing.
-func (c Condition) Generic() bool { return slices.Contains(genericReasons, c.Reason) }
+// HasGenericReason reports whether the reason says only that something is missing.
+func HasGenericReason(c Condition) bool { return slices.Contains(genericReasons, c.Reason) }

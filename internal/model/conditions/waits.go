@@ -22,7 +22,7 @@ var prerequisites = map[string]Prerequisite{
 
 // AwaitedPrerequisite returns the step that an abnormal condition waits for. A fault is never a mere wait.
 func AwaitedPrerequisite(c Condition) Prerequisite {
-	if !c.Open() || c.Fault() {
+	if !IsAbnormal(c) || IsFailure(c) {
 		return NoPrerequisite
 	}
 	return prerequisites[c.Reason]

@@ -116,9 +116,9 @@ const (
 
 // The managers, strategies and kinds of work.
 const (
-	MachineSets  = tree.MachineSets
-	ControlPlane = tree.ControlPlane
-	Provider     = tree.Provider
+	MachineSets  = tree.ManagedByMachineSets
+	ControlPlane = tree.ManagedByControlPlane
+	Provider     = tree.ManagedByProvider
 	NoMachines   = tree.NoMachines
 	Replace      = tree.Replace
 	OnDelete     = tree.OnDelete

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
@@ -25,7 +26,8 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence Evidenc
 	t := tree.Build(in.forTree(workload))
 	analysis, awaitedPools := in.findUnmet(t)
 
-	// The report keeps a copy of the input, completed with what the analysis found.
+	// The report's copy of the input also lists the waits by design that the analysis found. A second
+	// assessment of the pool must start from the caller's alone.
 	in.Empty = t.WantsNoMachines
 	callerHolds := in.Holds
 	in.Holds = analysis.Holds
@@ -48,38 +50,47 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence Evidenc
 }
 
 // findUnmet finds the unmet steps of a pool. It also returns the other pools that were assessed for that.
-func (in *Input) findUnmet(t *tree.Tree) (cause.Input, *otherPools) {
+func (in *Input) findUnmet(t *tree.Tree) (cause.Analysis, *otherPools) {
 	// The timer sees every comparison with the time, and so learns when the result can next change.
 	timer := clock.New(in.Now)
 	awaitedPools := &otherPools{reportOf: in.ReportOf, timer: timer}
 
-	pool := in.forSteps(t, timer, awaitedPools)
-	unmet := steps.Find(pool)
+	stepsInput := in.forSteps(t, timer, awaitedPools)
+	found := steps.Find(stepsInput)
 
 	// Some unmet steps are waits by design, and join the holds that the caller knows.
 	holds := slices.Clone(in.Holds)
-	for _, u := range unmet.HoldSteps {
-		holds = append(holds, text.Hold(t, u))
+	for _, unmet := range found.HoldSteps {
+		holds = append(holds, text.Hold(t, unmet))
 	}
 	for _, hold := range holds {
 		timer.Expect(hold.Ends)
 	}
 
-	return cause.Input{Tree: t, Pool: pool, Steps: unmet, Holds: holds, Edits: in.Edits, HasKnownEdit: in.Attributed, IsKnownError: text.HasSymptom}, awaitedPools
+	analysis := cause.Analysis{
+		Tree:         t,
+		Input:        stepsInput,
+		Steps:        found,
+		Holds:        holds,
+		Edits:        in.Edits,
+		HasKnownEdit: in.Attributed,
+		IsKnownError: text.IsKnownError,
+	}
+	return analysis, awaitedPools
 }
 
-func newReport(in Input, analysis cause.Input, d cause.Diagnosis) *Report {
+func newReport(in Input, analysis cause.Analysis, diagnosis cause.Diagnosis) *Report {
 	r := &Report{
 		Input:          in,
-		Assessment:     newAssessment(analysis, d),
+		Assessment:     newAssessment(analysis, diagnosis),
 		callerProblems: callerProblems(in.Faults, analysis.Steps.ReportedSteps),
-		otherEvidence:  d.Evidence,
-		chain:          d.Chain,
+		otherEvidence:  diagnosis.Evidence,
+		chain:          diagnosis.Chain,
 		hasWorkLeft:    analysis.Steps.Unsettled,
 	}
 
-	for _, u := range analysis.Steps.ReportedSteps {
-		r.reported = append(r.reported, newReportedStep(u))
+	for _, unmet := range analysis.Steps.ReportedSteps {
+		r.reported = append(r.reported, newReportedStep(unmet))
 	}
 	r.Blockers, r.Latent = findBlockers(analysis)
 	r.fillDeprecated(analysis)
@@ -87,7 +98,7 @@ func newReport(in Input, analysis cause.Input, d cause.Diagnosis) *Report {
 }
 
 // nextSteps says what the controllers do next. It is empty if the user must act.
-func (r *Report) nextSteps(analysis cause.Input, d cause.Diagnosis, plan Plan) []string {
+func (r *Report) nextSteps(analysis cause.Analysis, diagnosis cause.Diagnosis, plan Plan) []string {
 	if len(r.Assessment.Advice) > 0 {
 		return nil
 	}
@@ -101,43 +112,44 @@ func (r *Report) nextSteps(analysis cause.Input, d cause.Diagnosis, plan Plan) [
 	if len(r.actionableBlockers()) > 0 && !r.Deleting() {
 		return r.Advice()
 	}
-	return append(r.routineWaits(), text.Next(analysis, d, plan)...)
+	return append(r.routineWaits(), text.Next(analysis, diagnosis, plan)...)
 }
 
-func newAssessment(analysis cause.Input, d cause.Diagnosis) Assessment {
-	_, hasUnobservedEdit := analysis.Pool.UnseenEdit()
+func newAssessment(analysis cause.Analysis, diagnosis cause.Diagnosis) Assessment {
+	_, hasUnobservedEdit := analysis.Input.UnobservedEdit()
 	a := Assessment{
-		Health:       d.Health,
-		Since:        d.Since,
+		Health:       diagnosis.Health,
+		Since:        diagnosis.Since,
 		Counts:       analysis.Tree.Counts,
-		Summary:      text.Summary(analysis.Tree, d.Health),
-		WaitingFor:   text.WaitingFor(analysis, d),
+		Summary:      text.Summary(analysis.Tree, diagnosis.Health),
+		WaitingFor:   text.WaitingFor(analysis, diagnosis),
 		Pending:      analysis.Steps.HasPendingWork,
 		Rolling:      analysis.Tree.Work == Rollout,
 		Unseen:       hasUnobservedEdit,
-		Chain:        lists.Map(d.Chain, newLink),
-		Also:         lists.Map(d.OtherFailures, newLink),
-		Advice:       text.Advice(analysis, d),
-		Notes:        text.Notes(analysis, d.Health),
-		causeSummary: text.SummarizeCause(analysis.Tree, d),
+		Chain:        lists.Map(diagnosis.Chain, newLink),
+		Also:         lists.Map(diagnosis.OtherFailures, newLink),
+		Advice:       text.Advice(analysis, diagnosis),
+		Notes:        text.Notes(analysis, diagnosis.Health),
+		causeSummary: text.SummarizeCause(analysis.Tree, diagnosis),
 	}
 
-	if d.Unmet != nil && d.Unmet.IsOverdue() {
-		a.Step = d.Unmet.Step
+	if diagnosis.Blamed != nil && diagnosis.Blamed.IsOverdue() {
+		a.Step = diagnosis.Blamed.Step
 	}
-	if d.Health == Suspended {
+	if diagnosis.Health == Suspended {
 		a.Hold = analysis.Holds[0].Kind
 	}
-	for _, u := range analysis.Steps.WaitingSteps {
-		stopsOperator := u.Step == OperatorReconcile && u.Condition.EndsPass()
+	for _, unmet := range analysis.Steps.WaitingSteps {
+		stopsOperator := unmet.Step == OperatorReconcile && conditions.StopsNodePoolReconcile(unmet.Condition)
 		if stopsOperator {
-			a.Underway = new(newLink(chain.ConditionLink(u.Object.Object, u.Condition)))
+			a.Underway = new(newLink(chain.ConditionLink(unmet.Object.Object, unmet.Condition)))
 		}
 	}
 	return a
 }
 
-// otherPools assesses the pools that this pool waits for, and records what their results depend on.
+// otherPools assesses the pools that this pool waits for, such as the control plane of a worker pool. It
+// remembers them, because their time limits and their missing objects affect this pool's result too.
 type otherPools struct {
 	reportOf func(*model.Object) *Report
 	timer    clock.Timer

@@ -34,7 +34,7 @@ func ProgressFingerprint(o *model.Object) string {
 	}
 
 	for _, c := range conditions.Of(o) {
-		isWaiting := c.Open() && !c.Fault()
+		isWaiting := conditions.IsAbnormal(c) && !conditions.IsFailure(c)
 		isSummary := c.Role() == conditions.Summary || c.Role() == conditions.MachineSummary
 		if isWaiting && !isSummary {
 			parts = append(parts, c.Type, c.Reason, strconv.Itoa(c.PodsLeft()))

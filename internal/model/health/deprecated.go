@@ -19,10 +19,10 @@ import (
 type expectation int
 
 const (
-	expectNoProgress expectation = iota
-	expectUnseenEdit
-	expectWorkWithoutStart
-	expectWorkWithStart
+	expectNoProgress       expectation = iota // it is idle, deleting, paused or blocked
+	expectUnseenEdit                          // its controller has not observed an edit of unknown age
+	expectWorkWithoutStart                    // it has work, but nothing shows since when
+	expectWorkWithStart                       // it has work since a known time, and so can stall
 )
 
 // stuckKind is zero for a pool that is not stuck in one of these ways.
@@ -42,8 +42,8 @@ type diagnosis struct {
 }
 
 // fillDeprecated derives Expect, Overdue and Stuck from the reported steps.
-func (r *Report) fillDeprecated(in cause.Input) {
-	r.Expect = r.expectation(in)
+func (r *Report) fillDeprecated(analysis cause.Analysis) {
+	r.Expect = r.expectation(analysis)
 	for _, step := range r.reported {
 		if step.overdue && step.Condition.Type != "" {
 			r.Overdue = append(r.Overdue, step.Problem)
@@ -65,23 +65,23 @@ func (r *Report) fillDeprecated(in cause.Input) {
 
 	r.Stuck.Evidence = slices.Clone(r.Overdue)
 	for _, link := range r.otherEvidence {
-		c := in.Tree.ObjectFor(link.Object).Condition(link.Type)
+		c := analysis.Tree.ObjectFor(link.Object).Condition(link.Type)
 		r.Stuck.Evidence = append(r.Stuck.Evidence, Problem{Object: link.Object, At: link.At, Message: link.Text(), Condition: c})
 	}
 }
 
-func (r *Report) expectation(in cause.Input) expectation {
-	if !in.Steps.HasPendingWork || r.Deleting() {
+func (r *Report) expectation(analysis cause.Analysis) expectation {
+	if !analysis.Steps.HasPendingWork || r.Deleting() {
 		return expectNoProgress
 	}
 	if len(r.Holds) > 0 || len(r.Blockers) > 0 {
 		return expectNoProgress // these explain a lack of progress
 	}
 
-	if edit, unseen := in.Pool.UnseenEdit(); unseen && edit.Since.IsZero() {
+	if edit, unseen := analysis.Input.UnobservedEdit(); unseen && edit.Since.IsZero() {
 		return expectUnseenEdit
 	}
-	if steps.WorkStartIsKnown(in.Pool, in.Steps) {
+	if steps.WorkStartIsKnown(analysis.Input, analysis.Steps) {
 		return expectWorkWithStart
 	}
 	return expectWorkWithoutStart
@@ -112,6 +112,7 @@ func (*Report) Activity(o *model.Object) time.Time {
 //
 // Deprecated: A Report is complete.
 func (r *Report) Block(o *model.Object, c Condition, reason string) *Blocker {
+	// A blocker needs a tree for its advice, so build one of this object alone.
 	t := tree.Build(tree.Input{Snapshot: model.NewBuilder().Snapshot(), Pool: o})
 	blocker := newBlocker(t, steps.Unmet{Step: PoolConditions, Object: t.Pool, Condition: c}, cmp.Or(reason, ByPreflight))
 	r.Blockers = append(r.Blockers, blocker)

@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Input is a pool with its objects, and the facts about it that only the caller knows.
+// Input is a pool with its objects. Assess treats all kinds of pool alike, so the caller, which knows the
+// kind, also passes what it has found: which machines are outdated, and what pauses or blocks the pool.
 type Input struct {
 	Now   time.Time
 	Clock Clock
@@ -55,11 +56,12 @@ type Input struct {
 	Owed *Fault
 	// Requested is when work was asked for outside the pool's own spec, zero if not recorded.
 	Requested time.Time
-	// InputEdited is when an input outside the pool was edited that the controller has not
+	// InputEdited is when referenced configuration got an edit that the controller has not
 	// acted on yet, zero otherwise.
 	InputEdited time.Time
-	Holds       []Hold
-	Faults      []Fault
+	// Holds are waits by design, such as a pause or the strategy OnDelete.
+	Holds  []Hold
+	Faults []Fault
 	// Ignore lists condition types of Pool that the caller turns into Faults.
 	Ignore []string
 	// Edits are the changes for which the pool rolls, one line each. Attributed is true if
@@ -68,7 +70,12 @@ type Input struct {
 	Attributed bool
 }
 
-// Fault is an unmet step (work that a controller must finish) that the caller found, such as a missing Secret.
+// Fault is a problem that the caller found, such as a missing Secret. Assess gives it a time limit, and may
+// name it as the cause. A finding reports it in one of three ways:
+//
+//   - With Blocks, it is listed among the pool's blockers.
+//   - With Rule, that lint rule reports the prepared Finding.
+//   - Otherwise a lint rule of the caller gets it from Report.Ruled, and writes the finding.
 type Fault struct {
 	Step   Step
 	Object *model.Object
@@ -102,32 +109,32 @@ func (in *Input) Deleting() bool {
 func (in *Input) forTree(workload *WorkloadCluster) tree.Input {
 	return tree.Input{
 		Facts: tree.Facts{
-			Manager:          in.Manager,
-			Strategy:         in.Strategy,
-			Counts:           in.Counts,
-			Work:             in.Work,
-			Paused:           in.Paused,
-			HasAllMachines:   in.AllMachines,
-			Converged:        in.Converged,
-			CallerConditions: in.Ignore,
+			Manager:             in.Manager,
+			Strategy:            in.Strategy,
+			Counts:              in.Counts,
+			Work:                in.Work,
+			Paused:              in.Paused,
+			InputHasAllMachines: in.AllMachines,
+			Converged:           in.Converged,
+			ConditionsWithRules: in.Ignore,
 		},
-		Snapshot:        in.Snapshot,
-		Relations:       in.Relations,
-		WorkloadCluster: workload,
-		Pool:            in.Pool,
-		ClusterAPIPool:  in.Workload,
-		Cluster:         in.Cluster,
-		Infrastructure:  in.Infrastructure,
-		Parent:          in.Parent,
-		Sets:            in.Sets,
-		Machines:        in.Machines,
-		UpToDate:        in.Current,
-		ProgressSeenAt:  in.Clock.Advanced,
+		Snapshot:           in.Snapshot,
+		Relations:          in.Relations,
+		WorkloadCluster:    workload,
+		Pool:               in.Pool,
+		ClusterAPIPool:     in.Workload,
+		Cluster:            in.Cluster,
+		Infrastructure:     in.Infrastructure,
+		Parent:             in.Parent,
+		Sets:               in.Sets,
+		Machines:           in.Machines,
+		UpToDate:           in.Current,
+		WatchSawProgressAt: in.Clock.Advanced,
 	}
 }
 
-func (in *Input) forSteps(t *tree.Tree, timer clock.Timer, others *otherPools) *steps.Pool {
-	p := &steps.Pool{
+func (in *Input) forSteps(t *tree.Tree, timer clock.Timer, others *otherPools) *steps.Input {
+	p := &steps.Input{
 		Tree:            t,
 		Clock:           limits.Clock{Timer: timer, StuckAfter: in.Clock.StuckAfter},
 		Faults:          lists.Map(in.Faults, Fault.forSteps),

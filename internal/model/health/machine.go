@@ -27,13 +27,13 @@ func AssessMachine(r *Report, machine *model.Object) {
 	t := r.fullTree()
 	analysis, _ := in.findUnmet(t)
 	m := t.ObjectFor(machine)
-	assessed := Machine{Name: m.Name, Summary: text.MachineSentence(m, analysis.Pool.ChainReader())}
+	assessed := Machine{Name: m.Name, Summary: text.MachineSentence(m, analysis.Input.ChainReader())}
 
-	if d := cause.DiagnoseMachine(analysis, m); d.Unmet != nil {
-		assessed.Step = text.SummarizeCause(t, d).Sentence
-		assessed.Chain = lists.Map(d.Chain, newLink)
-		if d.Unmet.IsOverdue() {
-			assessed.Advice = text.Advice(analysis, d)
+	if diagnosis := cause.DiagnoseMachine(analysis, m); diagnosis.Blamed != nil {
+		assessed.Step = text.SummarizeCause(t, diagnosis).Sentence
+		assessed.Chain = lists.Map(diagnosis.Chain, newLink)
+		if diagnosis.Blamed.IsOverdue() {
+			assessed.Advice = text.Advice(analysis, diagnosis)
 		}
 	}
 	r.Assessment.machines = append(r.Assessment.machines, assessed)

@@ -13,27 +13,29 @@ import (
 // maxRequestsByName is how many objects of a kind are asked for by name. For more, one list is cheaper.
 const maxRequestsByName = 3
 
-// objectsToFetch lists the objects that the input lacks, and that could change the assessment. Each
-// costs a request, so a step within its time limit (WaitingSteps) asks for less than a failing one.
-func objectsToFetch(analysis cause.Input, d cause.Diagnosis, others *otherPools) []model.Reference {
-	refs := analysis.Tree.NotInInput(d.Controllers...)
+// objectsToFetch lists the objects that the input lacks, and that could change the assessment. A run
+// against a cluster starts with a few kinds, then fetches these, and assesses again. Each
+// costs a request, so a step that is within its time limit asks for less than a failing one.
+func objectsToFetch(analysis cause.Analysis, diagnosis cause.Diagnosis, others *otherPools) []model.Reference {
+	refs := analysis.Tree.NotInInput(diagnosis.Controllers...)
 	for _, m := range analysis.Tree.Machines {
 		refs = append(refs, tree.UnresolvedReferences(m.WithProviderObjects()...)...)
 	}
 
-	for _, u := range analysis.Steps.WaitingSteps {
-		refs = append(refs, objectsForTimeLimit(analysis.Tree, u)...)
+	for _, unmet := range analysis.Steps.WaitingSteps {
+		refs = append(refs, objectsForTimeLimit(analysis.Tree, unmet)...)
 	}
 	if len(analysis.Steps.ReportedSteps) > 0 {
 		refs = append(refs, objectsForFailure(analysis)...)
 	}
 
+	// The failure of a pool that this one waits for, such as the control plane, can be the cause.
 	for _, other := range others.assessed {
 		refs = append(refs, analysis.Tree.NotInInput(allInNamespace(tree.ClusterAPIKind("Machine"), other.Pool))...)
 		refs = append(refs, other.missingObjects...)
 	}
 
-	needsExplanation := d.Health != Healthy && d.Health != Unknown
+	needsExplanation := diagnosis.Health != Healthy && diagnosis.Health != Unknown
 	lacksCluster := analysis.Tree.Cluster == nil && analysis.Tree.ClusterAPIPool != nil
 	if needsExplanation && lacksCluster {
 		refs = append(refs, analysis.Tree.NotInInput(allInNamespace(tree.ClusterAPIKind("Cluster"), analysis.Tree.ClusterAPIPool.Object))...)
@@ -41,23 +43,23 @@ func objectsToFetch(analysis cause.Input, d cause.Diagnosis, others *otherPools)
 	return refs
 }
 
-func objectsForTimeLimit(t *tree.Tree, u steps.Unmet) []model.Reference {
+// objectsForTimeLimit lists what can change when a step becomes overdue. For example, the startup timeout
+// of a MachineHealthCheck gives a Node more time to join.
+func objectsForTimeLimit(t *tree.Tree, unmet steps.Unmet) []model.Reference {
 	var refs []model.Reference
-	switch u.Step {
+	switch unmet.Step {
 	case OperatorReconcile:
 		refs = t.NotInInput(allInNamespace(EventKind, t.Pool.Object))
 	case ObserveEdit:
-		refs = t.NotInInput(t.ControllersNeededBy(u.Object.Object)...)
+		refs = t.NotInInput(t.ControllersNeededBy(unmet.Object.Object)...)
 	case BootstrapData:
 		refs = tree.UnresolvedReferences(t.Pool.WithProviderObjects()...)
 	case JoinNode:
-		refs = t.NotInInput(allInNamespace(tree.ClusterAPIKind("MachineHealthCheck"), u.Object.Object))
+		refs = t.NotInInput(allInNamespace(tree.ClusterAPIKind("MachineHealthCheck"), unmet.Object.Object))
 	default:
 	}
 
-	// Steps are numbered in order, so this is a range of them.
-	createsMachine := u.Step >= ClusterInfrastructure && u.Step <= JoinNode
-	if !createsMachine {
+	if !steps.IsCreation(unmet.Step) {
 		return refs
 	}
 	if !t.EverInitialized() {
@@ -70,14 +72,14 @@ func objectsForTimeLimit(t *tree.Tree, u steps.Unmet) []model.Reference {
 
 // objectsForOldestWait lists what can explain the one step that is shown before it is overdue.
 func objectsForOldestWait(t *tree.Tree, oldestWait cause.Diagnosis) []model.Reference {
-	if oldestWait.Unmet == nil {
+	if oldestWait.Blamed == nil {
 		return nil
 	}
-	return append(t.NotInInput(oldestWait.Controllers...), t.NotInInput(allInNamespace(EventKind, oldestWait.Unmet.Object.Object))...)
+	return append(t.NotInInput(oldestWait.Controllers...), t.NotInInput(allInNamespace(EventKind, oldestWait.Blamed.Object.Object))...)
 }
 
 // objectsForFailure lists what can explain a failure: providers' objects, health checks, controllers and Events.
-func objectsForFailure(analysis cause.Input) []model.Reference {
+func objectsForFailure(analysis cause.Analysis) []model.Reference {
 	t := analysis.Tree
 	refs := append(tree.UnresolvedReferences(t.Pool.WithProviderObjects()...), missingClusterObjects(t)...)
 	if len(t.Machines) > 0 {
@@ -86,10 +88,10 @@ func objectsForFailure(analysis cause.Input) []model.Reference {
 
 	// Events are in the namespace of their object.
 	objects := slices.Clone(t.PoolLevelObjects)
-	for _, u := range analysis.Steps.ReportedSteps {
-		objects = append(objects, u.Object.WithProviderObjects()...)
-		if u.Step == ObserveEdit {
-			refs = append(refs, t.NotInInput(t.ControllersNeededBy(u.Object.Object)...)...)
+	for _, unmet := range analysis.Steps.ReportedSteps {
+		objects = append(objects, unmet.Object.WithProviderObjects()...)
+		if unmet.Step == ObserveEdit {
+			refs = append(refs, t.NotInInput(t.ControllersNeededBy(unmet.Object.Object)...)...)
 		}
 	}
 	events := lists.Map(objects, func(o *tree.Object) model.Reference { return allInNamespace(EventKind, o.Object) })

@@ -2,17 +2,12 @@ package health
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Problem is an unmet step (work that a controller has not finished), as findings quote it.
@@ -34,8 +29,8 @@ func newProblem(step Step, o *model.Object, c Condition, since time.Time) Proble
 	return Problem{Step: step, Object: o, At: c.Value, Message: conditions.Quote(c), Condition: c, Since: since}
 }
 
-func problemOf(u steps.Unmet) Problem {
-	return newProblem(u.Step, u.Object.Object, u.Condition, u.Since)
+func problemOf(unmet steps.Unmet) Problem {
+	return newProblem(unmet.Step, unmet.Object.Object, unmet.Condition, unmet.Since)
 }
 
 // Subject is "Kind/name".
@@ -55,9 +50,9 @@ func (p Problem) isSameReport(other Problem) bool {
 	return words(p.Condition) == words(other.Condition)
 }
 
-// callerProblems lists the problems that the caller found itself (faults), or has its own lint rule
-// for.
-func callerProblems(faults []Fault, reported steps.List) []Problem {
+// callerProblems lists the problems that the lint rules for one kind of pool report, rather than the
+// general rules of this package. Most were passed in as faults, such as a missing bootstrap Secret.
+func callerProblems(faults []Fault, reported steps.UnmetList) []Problem {
 	var problems []Problem
 	for _, f := range faults {
 		if f.Rule != "" {
@@ -74,9 +69,9 @@ func callerProblems(faults []Fault, reported steps.List) []Problem {
 	}
 
 	// The caller also has a rule for FetchIgnition, although this package finds that step.
-	for _, u := range reported {
-		if u.Step == FetchIgnition {
-			problems = append(problems, problemOf(u))
+	for _, unmet := range reported {
+		if unmet.Step == FetchIgnition {
+			problems = append(problems, problemOf(unmet))
 		}
 	}
 	return problems
@@ -86,13 +81,13 @@ func callerProblems(faults []Fault, reported steps.List) []Problem {
 type reportedStep struct {
 	Problem
 	causes  []chain.Link
-	kind    steps.Kind
+	kind    steps.FindingKind
 	effect  steps.Effect
 	overdue bool
 }
 
-func newReportedStep(u steps.Unmet) reportedStep {
-	return reportedStep{Problem: problemOf(u), causes: u.Causes, kind: u.Kind, effect: u.Effect, overdue: u.IsOverdue()}
+func newReportedStep(unmet steps.Unmet) reportedStep {
+	return reportedStep{Problem: problemOf(unmet), causes: unmet.Causes, kind: unmet.ReportAs, effect: unmet.PoolEffect, overdue: unmet.IsOverdue()}
 }
 
 // IsOverdue reports whether the assessment found that a condition has held up a step for longer than
@@ -101,103 +96,4 @@ func IsOverdue(r *Report, step Step, c Condition) bool {
 	return slices.ContainsFunc(r.reported, func(s reportedStep) bool {
 		return s.overdue && s.Step == step && s.Condition.Type == c.Type && s.Condition.Reason == c.Reason
 	})
-}
-
-// Blocker is an unmet step as the output field blockedBy lists it.
-type Blocker struct {
-	Problem
-	Reason string
-	// Remedy is "" where the advice of the step applies.
-	Remedy string
-
-	// routine is true for a wait that normal rollouts have, within its limit.
-	routine bool
-	// advice is for this object; for a routine wait, it only describes the wait. adviceTemplate is the
-	// advice before its placeholders are filled in, by which blockers are grouped.
-	advice, adviceTemplate string
-}
-
-// IsDrain reports whether a machine waits for its pods to go.
-func (b Blocker) IsDrain() bool { return b.Step == Drain }
-
-// WaitsForVolumes reports whether a machine whose pods are gone waits for their volumes.
-func (b Blocker) WaitsForVolumes() bool { return b.Step == DetachVolumes }
-
-// findBlockers returns the steps that block the pool's work, and those that would block the next rollout.
-func findBlockers(analysis cause.Input) (current, latent []Blocker) {
-	for _, u := range analysis.Steps.ReportedSteps {
-		if u.Kind != steps.Blocking {
-			continue // another finding reports it
-		}
-
-		switch {
-		case analysis.Steps.Unsettled && u.Effect != steps.BlocksNothing:
-			current = append(current, newBlocker(analysis.Tree, u, u.BlockedBy()))
-		case u.IsOverdue(), u.Step == Unpause:
-			latent = append(latent, newBlocker(analysis.Tree, u, u.BlockedBy()))
-		}
-	}
-
-	bySubject := func(a, b Blocker) int { return strings.Compare(a.Subject(), b.Subject()) }
-	slices.SortStableFunc(current, bySubject)
-	slices.SortStableFunc(latent, bySubject)
-	return current, latent
-}
-
-func newBlocker(t *tree.Tree, u steps.Unmet, reason string) Blocker {
-	b := Blocker{Problem: problemOf(u), Reason: reason, Remedy: text.Remedy(t, u), advice: text.StepAdvice(t, u)}
-	b.Message = blockerMessage(u)
-	b.adviceTemplate = text.AdviceTemplate(t, u)
-	if u.IsRoutine() {
-		b.routine = true
-		b.advice = text.RoutineWait(u)
-	}
-
-	isCreatingInstance := reason == ByInfrastructure && !steps.IsDeletion(u.Step)
-	if isCreatingInstance && text.NamesQuota(u.Condition.Message) {
-		b.Reason = ByQuota
-	}
-	return b
-}
-
-// blockerMessage returns the condition's message, with its type or reason where that adds information.
-func blockerMessage(u steps.Unmet) string {
-	c := u.Condition
-	message := c.Summary()
-
-	switch {
-	case u.Step == MachineConditions, u.Step == PoolConditions, u.Step == CountMachines:
-		return conditions.Quote(c)
-	case steps.IsDeletion(u.Step):
-		if check := u.Object.Condition("HealthCheckSucceeded"); check.False() {
-			return message + "; the Machine is being deleted because its health check failed: " + check.Summary()
-		}
-		return message
-	case c.Type == "", c.Generic(), strings.Contains(message, c.Reason):
-		return message
-	}
-	return c.Reason + ": " + message
-}
-
-func (r *Report) actionableBlockers() []Blocker {
-	return lists.Filter(r.Blockers, func(b Blocker) bool { return !b.routine })
-}
-
-// Advice returns each distinct piece of advice for the blockers that need action.
-func (r *Report) Advice() []string {
-	advice := []string{}
-	for _, group := range lists.GroupBy(r.actionableBlockers(), func(b Blocker) string { return b.adviceTemplate }) {
-		advice = append(advice, group[0].Subject()+": "+group[0].advice)
-	}
-	return advice
-}
-
-func (r *Report) routineWaits() []string {
-	routine := lists.Filter(r.Blockers, func(b Blocker) bool { return b.routine })
-
-	var waits []string
-	for _, group := range lists.GroupBy(routine, func(b Blocker) Step { return b.Step }) {
-		waits = append(waits, group[0].advice)
-	}
-	return waits
 }

@@ -14,7 +14,7 @@ func Rules() []model.Rule[*Report] { return rules }
 var rules = []model.Rule[*Report]{willBlockRule, stalledRule, loopRule, unhealthyRule}
 
 // reportFirstOfKind returns a check that reports the first unmet step of a kind, unless the pool is deleting.
-func reportFirstOfKind(kind steps.Kind) func(*Report, *model.Sink) {
+func reportFirstOfKind(kind steps.FindingKind) func(*Report, *model.Sink) {
 	return func(r *Report, out *model.Sink) {
 		problems := r.stepsOfKind(kind)
 		if len(problems) == 0 || r.Deleting() {

@@ -18,8 +18,8 @@ type Wait struct {
 	Fix string
 }
 
-func newWait(analysis cause.Input, oldestWait cause.Diagnosis) Wait {
-	if oldestWait.Unmet == nil {
+func newWait(analysis cause.Analysis, oldestWait cause.Diagnosis) Wait {
+	if oldestWait.Blamed == nil {
 		return Wait{}
 	}
 

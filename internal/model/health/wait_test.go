@@ -46,7 +46,7 @@ func TestSymptomsAreReachableAndMatchNoName(t *testing.T) {
 		byName[step.String()] = step
 	}
 
-	for _, symptom := range text.Symptoms() {
+	for _, symptom := range text.KnownErrors() {
 		step := steps.NoStep
 		for _, name := range symptom.Steps {
 			require.Contains(t, byName, name)
@@ -55,7 +55,7 @@ func TestSymptomsAreReachableAndMatchNoName(t *testing.T) {
 
 		for _, words := range slices.Concat(symptom.Phrases, symptom.Codes) {
 			assert.False(t, text.IsShellSafeName(words), words)
-			assert.Equal(t, symptom.Meaning, text.SymptomIn(words, step).Meaning, words)
+			assert.Equal(t, symptom.Meaning, text.KnownErrorIn(words, step).Meaning, words)
 		}
 	}
 }
@@ -73,7 +73,7 @@ func TestSymptomsFitTheirStep(t *testing.T) {
 		{steps.JoinNode, "client rate limiter Wait returned an error: context deadline exceeded", ""},
 		{steps.PoolConditions, "The list of etcd members does not match the list of Machines and Nodes", "the members of etcd and the Machines differ"},
 	} {
-		assert.Equal(t, test.means, text.SymptomIn(test.message, test.step).Meaning, test.message)
+		assert.Equal(t, test.means, text.KnownErrorIn(test.message, test.step).Meaning, test.message)
 	}
 }
 

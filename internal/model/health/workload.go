@@ -34,7 +34,7 @@ type Evidence struct {
 
 // EvidenceFinder is pods.Find. The caller passes it in, because it needs Cluster API's drain code,
 // which would triple the dependencies of a program that only imports the rules.
-type EvidenceFinder func(*Report, cause.Input, cause.Diagnosis) Evidence
+type EvidenceFinder func(*Report, cause.Analysis, cause.Diagnosis) Evidence
 
 // NeedsWorkloadCluster reports whether the cause may lie in the workload cluster, which was not read.
 func NeedsWorkloadCluster(a Assessment) bool { return a.needsWorkloadCluster }
@@ -64,44 +64,52 @@ func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster
 // reassessWith assesses a pool again. The pools that it waits for have the same workload cluster.
 func (r *Report) reassessWith(w *WorkloadCluster, find EvidenceFinder) *Report {
 	in := r.Input
-	in.Holds = r.callerHolds
+	in.Holds = r.callerHolds // without the waits that the first assessment added
 	if r.ReportOf != nil {
 		in.ReportOf = func(o *model.Object) *Report { return r.ReportOf(o).reassessWith(w, find) }
 	}
 	return assess(in, r.plan, w, find)
 }
 
-// addWorkloadEvidence lets the workload cluster's pods explain oldestWait, a step that is still
-// within its time limit, if one is given. Otherwise they explain the cause d.
-func (r *Report) addWorkloadEvidence(analysis cause.Input, d, oldestWait cause.Diagnosis, find EvidenceFinder) {
+// addWorkloadEvidence lets the workload cluster's pods explain what the report shows: the oldest wait of
+// a pool that is within its time limits, or else the cause of its failure.
+func (r *Report) addWorkloadEvidence(analysis cause.Analysis, diagnosis, oldestWait cause.Diagnosis, find EvidenceFinder) {
+	switch {
+	case analysis.Tree.WorkloadCluster() == nil:
+		r.Assessment.needsWorkloadCluster = diagnosis.MayBeCausedInWorkloadCluster() || diagnosis.MayBeCausedByStorageDriver()
+	case oldestWait.Blamed != nil:
+		r.refineWait(find(r, analysis, oldestWait))
+	default:
+		r.refineCause(analysis.Tree, diagnosis, find(r, analysis, diagnosis))
+	}
+}
+
+func (r *Report) refineWait(evidence Evidence) {
+	r.addNotes(evidence)
+	if evidence.Cause == "" {
+		return
+	}
+
 	a := &r.Assessment
-	if analysis.Tree.WorkloadCluster() == nil {
-		a.needsWorkloadCluster = d.MayBeCausedInWorkloadCluster() || d.MayBeCausedByStorageDriver()
+	a.wait = Wait{Sentence: evidence.Cause, Report: *cmp.Or(evidence.Report, &a.wait.Report), Fix: evidence.Fix}
+	a.Notes = slices.Insert(a.Notes, 0, evidence.Cause)
+}
+
+func (r *Report) refineCause(t *tree.Tree, diagnosis cause.Diagnosis, evidence Evidence) {
+	r.addNotes(evidence)
+	if evidence.Cause == "" {
 		return
 	}
 
-	withinLimit := oldestWait.Unmet != nil
-	if withinLimit {
-		d = oldestWait
+	a := &r.Assessment
+	a.causeSummary = CauseSummary{Sentence: evidence.Cause, Brief: cmp.Or(a.causeSummary.Brief, evidence.Cause)}
+	a.Advice = []string{text.DrainFix(t, *diagnosis.Blamed, evidence.Fix)}
+	if evidence.Report != nil {
+		a.Chain = slices.Insert(a.Chain, 0, *evidence.Report)
 	}
+}
 
-	e := find(r, analysis, d)
-	r.unavailable = e.Unavailable
-	a.Notes = slices.Concat(e.Notes, a.Notes)
-
-	if e.Cause == "" {
-		return
-	}
-
-	if withinLimit {
-		a.wait = Wait{Sentence: e.Cause, Report: *cmp.Or(e.Report, &a.wait.Report), Fix: e.Fix}
-		a.Notes = slices.Insert(a.Notes, 0, e.Cause)
-		return
-	}
-
-	a.causeSummary = CauseSummary{Sentence: e.Cause, Brief: cmp.Or(a.causeSummary.Brief, e.Cause)}
-	a.Advice = []string{text.DrainFix(analysis.Tree, *d.Unmet, e.Fix)}
-	if e.Report != nil {
-		a.Chain = slices.Insert(a.Chain, 0, *e.Report)
-	}
+func (r *Report) addNotes(evidence Evidence) {
+	r.unavailable = evidence.Unavailable
+	r.Assessment.Notes = slices.Concat(evidence.Notes, r.Assessment.Notes)
 }

@@ -46,7 +46,9 @@ func Split(findings []model.Finding) (shown []model.Finding, hidden []Symptom) {
 	return shown, hidden
 }
 
-// HiddenBy recovers the symptoms that Split has hidden, by running their rules again.
+// HiddenBy recovers the symptoms that Split has hidden behind the shown findings. A module's result keeps
+// only what is shown, so the rules for symptoms run again on the module, in. They are needed if the user
+// suppresses a cause.
 func HiddenBy[T any](shown []model.Finding, rules []model.Rule[T], in T) []Symptom {
 	if !slices.ContainsFunc(shown, isCause) {
 		return nil

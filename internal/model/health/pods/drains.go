@@ -23,14 +23,15 @@ type runningDrain struct {
 	machine *tree.Object
 	inPlace bool
 	// message is Cluster API's message about the drain.
-	message          string
+	message string
+	// isDiagnosedCause is true if the pool's diagnosis blames this drain.
 	isDiagnosedCause bool
 }
 
 // drainEvidence finds the pods and PodDisruptionBudgets that block the pool's drains. The first
 // obstacle of the drain that the diagnosis blames becomes the cause, and the others become notes.
-func drainEvidence(in cause.Input, d cause.Diagnosis, rules []*model.Object) health.Evidence {
-	running := runningDrains(in, d)
+func drainEvidence(analysis cause.Analysis, diagnosis cause.Diagnosis, rules []*model.Object) health.Evidence {
+	running := runningDrains(analysis, diagnosis)
 	if len(running) == 0 {
 		return health.Evidence{}
 	}
@@ -40,42 +41,43 @@ func drainEvidence(in cause.Input, d cause.Diagnosis, rules []*model.Object) hea
 		return health.Evidence{Unavailable: &workloadcluster.UnavailableError{Because: err.Error(), How: "correct the MachineDrainRule"}}
 	}
 
-	var e health.Evidence
+	var evidence health.Evidence
 	reported := map[string]bool{}
 	for _, r := range running {
-		drainer := r.drainer(in.Tree.Cluster)
+		drainer := r.drainer(analysis.Tree.Cluster)
 		drainer.Rules = decoded
-		result := drain.CurrentObstacles(in.Tree.WorkloadCluster().Cluster, r.node, drainer)
-		e.Unavailable = cmp.Or(e.Unavailable, result.Unavailable)
+		result := drain.CurrentObstacles(analysis.Tree.WorkloadCluster().Cluster, r.node, drainer)
+		evidence.Unavailable = cmp.Or(evidence.Unavailable, result.Unavailable)
 
 		obstacles := lists.Filter(result.Obstacles, r.messageConfirms)
-		if len(obstacles) == 0 && r.isDiagnosedCause && takesTooLong(d.Unmet) {
-			e.Notes = append(e.Notes, r.notesWithoutObstacle(in.Tree.WorkloadCluster(), result)...)
+		if len(obstacles) == 0 && r.isDiagnosedCause && takesTooLong(diagnosis.Blamed) {
+			evidence.Notes = append(evidence.Notes, r.notesWithoutObstacle(analysis.Tree.WorkloadCluster(), result)...)
 		}
 		for i := range obstacles {
 			if o := &obstacles[i]; !reported[o.Subject] {
 				reported[o.Subject] = true
-				addObstacle(&e, in.Tree.WorkloadCluster().Cluster, r, o)
+				evidence = withObstacle(evidence, analysis.Tree.WorkloadCluster().Cluster, r, o)
 			}
 		}
 	}
-	return e
+	return evidence
 }
 
-func addObstacle(e *health.Evidence, c *workloadcluster.Cluster, r runningDrain, o *drain.Obstacle) {
-	if !r.isDiagnosedCause || e.Cause != "" {
-		e.Notes = append(e.Notes, "the drain of Node "+r.node.Name+" waits: "+o.Reason)
-		return
+func withObstacle(evidence health.Evidence, c *workloadcluster.Cluster, r runningDrain, o *drain.Obstacle) health.Evidence {
+	if !r.isDiagnosedCause || evidence.Cause != "" {
+		evidence.Notes = append(evidence.Notes, "the drain of Node "+r.node.Name+" waits: "+o.Reason)
+		return evidence
 	}
 
-	e.Cause = o.Reason
-	e.Fix = o.Fix
+	evidence.Cause = o.Reason
+	evidence.Fix = o.Fix
 	if f, found := failureBehind(c, o); found {
-		e.Report = f.link()
-		if fix := f.symptom().Fix; fix != "" {
-			e.Fix = fix + "; " + o.Fix
+		evidence.Report = f.link()
+		if fix := f.knownError().Fix; fix != "" {
+			evidence.Fix = fix + "; " + o.Fix
 		}
 	}
+	return evidence
 }
 
 // failureBehind finds why the pods of an obstacle do not start, do not stop or are not created.
@@ -95,25 +97,27 @@ func failureBehind(c *workloadcluster.Cluster, o *drain.Obstacle) (failure, bool
 }
 
 // runningDrains returns the pool's drains, those that the diagnosis blames first.
-func runningDrains(in cause.Input, d cause.Diagnosis) []runningDrain {
-	c := in.Tree.WorkloadCluster()
+func runningDrains(analysis cause.Analysis, diagnosis cause.Diagnosis) []runningDrain {
+	c := analysis.Tree.WorkloadCluster()
 	var blamed steps.Unmet
-	if d.MayBeCausedInWorkloadCluster() {
-		blamed = *d.Unmet
+	if diagnosis.MayBeCausedInWorkloadCluster() {
+		blamed = *diagnosis.Blamed
 	}
 
 	var all []runningDrain
-	for _, m := range in.Tree.Machines {
+	for _, m := range analysis.Tree.Machines {
 		if condition, draining := steps.Draining(m.Object); draining && m.Node != nil {
 			all = append(all, runningDrain{node: c.Node(m.Node.Name), machine: m, message: condition.Message, isDiagnosedCause: blamed.Object == m})
 		}
 	}
 
-	drainWithoutMachines := blamed.Step == steps.Drain && len(in.Tree.Machines) == 0
-	for _, o := range in.Tree.Nodes {
+	// Two drains show only on the Node: that of an in-place update, and, if the input has no Machines,
+	// the one that the pool's condition mentions. Any cordoned Node may be the latter.
+	drainWithoutMachines := blamed.Step == steps.Drain && len(analysis.Tree.Machines) == 0
+	for _, o := range analysis.Tree.Nodes {
 		switch node := c.Node(o.Name); {
 		case o.AwaitsInPlaceDrain():
-			all = append(all, runningDrain{node: node, inPlace: true, isDiagnosedCause: blamed.Situation == steps.InPlaceDrain})
+			all = append(all, runningDrain{node: node, inPlace: true, isDiagnosedCause: blamed.SpecialCase == steps.InPlaceDrain})
 		case drainWithoutMachines && node.Unschedulable:
 			all = append(all, runningDrain{node: node, message: blamed.Condition.Message, isDiagnosedCause: true})
 		}
@@ -124,7 +128,7 @@ func runningDrains(in cause.Input, d cause.Diagnosis) []runningDrain {
 }
 
 func (r runningDrain) drainer(cluster *tree.Object) drain.Drainer {
-	drainer := drain.Drainer{Kubectl: r.inPlace}
+	drainer := drain.Drainer{Kubectl: r.inPlace} // an in-place update drains as kubectl does
 	if cluster != nil {
 		drainer.ClusterLabels = cluster.Labels()
 	}
@@ -142,9 +146,9 @@ func (r runningDrain) messageConfirms(o drain.Obstacle) bool {
 	case reported.Obstacle == conditions.PodsMustComplete:
 		return o.Cause == drain.PodAwaited
 	case reported.Pod == "":
-		return true
+		return true // the message names nothing that could disagree
 	case o.Cause == drain.PodReturns:
-		return reported.Obstacle == conditions.PodsTerminate // it has a new name each time
+		return reported.Obstacle == conditions.PodsTerminate // the pod is recreated on the Node, with a new name each time
 	case o.Subject == "PodDisruptionBudget/"+reported.Namespace+"/"+reported.Budget:
 		return true
 	}

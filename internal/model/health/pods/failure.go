@@ -72,7 +72,9 @@ func (f failure) reasonAndMessage() string {
 
 func (f failure) note() string { return f.sentence() + ": " + f.reasonAndMessage() }
 
-func (f failure) symptom() text.Symptom { return text.SymptomIn(f.reasonAndMessage(), steps.NoStep) }
+func (f failure) knownError() text.KnownError {
+	return text.KnownErrorIn(f.reasonAndMessage(), steps.NoStep)
+}
 
 func (f failure) link() *health.Link {
 	object := &model.Object{Kind: f.Kind, Namespace: f.Namespace, Name: f.Name}
@@ -80,7 +82,7 @@ func (f failure) link() *health.Link {
 }
 
 func (f failure) fix() string {
-	if fix := f.symptom().Fix; fix != "" {
+	if fix := f.knownError().Fix; fix != "" {
 		return fix
 	}
 

@@ -17,59 +17,60 @@ import (
 // maxNotes keeps a page short.
 const maxNotes = 2
 
-// Find returns what the workload cluster's pods and Nodes add to the diagnosis d of an unhealthy pool,
-// whose Unmet is the blamed step. It is a health.EvidenceFinder.
-func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
-	missingInput := drain.MissingInput(in.Tree.WorkloadCluster().Cluster, nil)
-	if !in.Tree.WorkloadCluster().HasRead(workloadcluster.NodeKind) {
+// Find returns what the workload cluster adds to the diagnosis of a pool. The management cluster shows only
+// that a drain hangs, or that a Node is not ready. The workload cluster shows the pod that uses up the
+// PodDisruptionBudget, or the network plugin that does not start. Find is a health.EvidenceFinder.
+func Find(r *health.Report, analysis cause.Analysis, diagnosis cause.Diagnosis) health.Evidence {
+	missingInput := drain.MissingInput(analysis.Tree.WorkloadCluster().Cluster, nil)
+	if !analysis.Tree.WorkloadCluster().HasRead(workloadcluster.NodeKind) {
 		return health.Evidence{Unavailable: missingInput}
 	}
 
-	rules := slices.Concat(r.Snapshot.List(drain.RuleKind, health.MachineNamespace(r)), in.Tree.WorkloadCluster().DrainRules)
-	e := drainEvidence(in, d, rules)
-	if d.Unmet != nil && d.ExternalCause == nil {
-		addSystemPods(&e, in, d)
+	rules := slices.Concat(r.Snapshot.List(drain.RuleKind, health.MachineNamespace(r)), analysis.Tree.WorkloadCluster().DrainRules)
+	evidence := drainEvidence(analysis, diagnosis, rules)
+	if diagnosis.Blamed != nil && diagnosis.ExternalCause == nil {
+		evidence = withSystemPods(evidence, analysis, diagnosis)
 	}
 
-	overdue := d.MayBeCausedInWorkloadCluster() && takesTooLong(d.Unmet)
-	if overdue && d.Unmet.Step != steps.Drain {
-		e.Notes = append(notesAboutNode(in, d), e.Notes...)
+	overdue := diagnosis.MayBeCausedInWorkloadCluster() && takesTooLong(diagnosis.Blamed)
+	if overdue && diagnosis.Blamed.Step != steps.Drain {
+		evidence.Notes = append(notesAboutNode(analysis, diagnosis), evidence.Notes...)
 	}
-	if overdue && lacksNode(in, d.Unmet) {
-		e.Unavailable = &workloadcluster.UnavailableError{
-			Because: "none of the cluster's Nodes belongs to " + d.Unmet.Object.Subject(),
+	if overdue && lacksNode(analysis, diagnosis.Blamed) {
+		evidence.Unavailable = &workloadcluster.UnavailableError{
+			Because: "none of the cluster's Nodes belongs to " + diagnosis.Blamed.Object.Subject(),
 			How:     "check that --workload names the right cluster, and that its dump is current",
 		}
 	}
 
-	e.Unavailable = cmp.Or(e.Unavailable, missingInput)
-	e.Cause = chain.Sanitize(e.Cause)
-	e.Notes = lists.Map(e.Notes[:min(len(e.Notes), maxNotes)], chain.Sanitize)
-	return e
+	evidence.Unavailable = cmp.Or(evidence.Unavailable, missingInput)
+	evidence.Cause = chain.Sanitize(evidence.Cause)
+	evidence.Notes = lists.Map(evidence.Notes[:min(len(evidence.Notes), maxNotes)], chain.Sanitize)
+	return evidence
 }
 
 // takesTooLong reports whether a step is overdue, or would be without its longer timeout.
-func takesTooLong(u *steps.Unmet) bool { return u.IsOverdue() || u.AwaitsTimeout() }
+func takesTooLong(unmet *steps.Unmet) bool { return unmet.IsOverdue() || unmet.AwaitsTimeout() }
 
 // lacksNode reports whether a step needs an existing Node, and the workload cluster has none for it.
-func lacksNode(in cause.Input, u *steps.Unmet) bool {
+func lacksNode(analysis cause.Analysis, unmet *steps.Unmet) bool {
 	switch {
-	case u.Step == steps.JoinNode:
+	case unmet.Step == steps.JoinNode:
 		return false
-	case u.Object.IsMachine():
-		return u.Object.Node == nil
+	case unmet.Object.IsMachine():
+		return unmet.Object.Node == nil
 	}
-	return len(in.Tree.Nodes) == 0
+	return len(analysis.Tree.Nodes) == 0
 }
 
 // notesAboutNode says whether the workload cluster has a Node for the diagnosed Machine.
-func notesAboutNode(in cause.Input, d cause.Diagnosis) []string {
-	c := in.Tree.WorkloadCluster()
-	if d.StepCause.Object.Kind == "Node" {
+func notesAboutNode(analysis cause.Analysis, diagnosis cause.Diagnosis) []string {
+	c := analysis.Tree.WorkloadCluster()
+	if diagnosis.StepCause.Object.Kind == "Node" {
 		return nil // the diagnosis already quotes the Node
 	}
 
-	m := d.Unmet.Object
+	m := diagnosis.Blamed.Object
 	if !m.IsMachine() {
 		return nil
 	}

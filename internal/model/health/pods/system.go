@@ -42,54 +42,57 @@ var (
 	updater       = component{title: "in-place update", nodePodNames: []string{"machine-config-daemon"}}
 )
 
-// awaitedComponent returns the component that an unmet step waits for on the Node, or zero if that is unknown.
-func awaitedComponent(u *steps.Unmet, n *workloadcluster.Node) component {
-	switch {
-	case u.Step == steps.DetachVolumes:
-		return storageDriver
-	case n.Ready().Status == corev1.ConditionUnknown:
-		return component{} // the status of its pods is stale
-	case u.Situation == steps.InPlaceStall:
-		return updater
-	case u.Situation == steps.UnhealthyControlPlaneMember:
-		return controlPlane
-	case u.Cause().Reason == "NoProviderID", u.Step == steps.CreateInstance && n.ProviderID == "":
-		return cloudProvider
-	case conditions.LacksNetwork(n.Ready().Message), u.Cause().Type == string(corev1.NodeNetworkUnavailable):
-		return networkPlugin
-	}
-	return component{}
-}
-
-// addSystemPods sets the cause in e to a failing pod of the awaited component. Other failing system
-// pods on the step's Node become notes.
-func addSystemPods(e *health.Evidence, in cause.Input, d cause.Diagnosis) {
-	c := in.Tree.WorkloadCluster().Cluster
-	n := nodeOfStep(c, d)
-	if n == nil || e.Cause != "" {
-		return
+// withSystemPods explains a Node that holds up a rollout by the add-on that it waits for. For example, the
+// kubelet reports NetworkPluginNotReady, and the Node's calico pod cannot pull its image. That pod becomes
+// the cause, unless evidence has one already. Other failing system pods on the Node become notes.
+func withSystemPods(evidence health.Evidence, analysis cause.Analysis, diagnosis cause.Diagnosis) health.Evidence {
+	c := analysis.Tree.WorkloadCluster().Cluster
+	n := nodeOfStep(c, diagnosis)
+	if n == nil || evidence.Cause != "" {
+		return evidence
 	}
 
-	needed := awaitedComponent(d.Unmet, n)
+	needed := awaitedComponent(diagnosis.Blamed, n)
+	upgradeNamespace := analysis.Tree.Pool.Name + "-upgrade" // where HyperShift runs the pods of an in-place update
 	var causes []failure
-	for _, f := range failuresOnNode(c, n, in.Tree.Pool.Name+"-upgrade") {
+	for _, f := range failuresOnNode(c, n, upgradeNamespace) {
 		switch {
 		case nameHasAnyPart(f.Name, needed.nodePodNames):
 			causes = append(causes, f)
 		case f.reason != "NotReady": // that follows from a Node that is down
-			e.Notes = append(e.Notes, "on Node "+n.Name+", "+f.note())
+			evidence.Notes = append(evidence.Notes, "on Node "+n.Name+", "+f.note())
 		}
 	}
 
 	causes = append(causes, centralFailures(c, n, needed)...)
 	if len(causes) == 0 {
-		return
+		return evidence
 	}
 
 	f := slices.MinFunc(causes, func(a, b failure) int { return cmp.Compare(a.vagueness(), b.vagueness()) })
-	e.Cause = strings.TrimSuffix("Node "+n.Name+" waits for the "+needed.title+", whose "+f.sentence()+": "+f.symptom().Meaning, ": ")
-	e.Fix = f.fix()
-	e.Report = f.link()
+	evidence.Cause = strings.TrimSuffix("Node "+n.Name+" waits for the "+needed.title+", whose "+f.sentence()+": "+f.knownError().Meaning, ": ")
+	evidence.Fix = f.fix()
+	evidence.Report = f.link()
+	return evidence
+}
+
+// awaitedComponent returns the component that an unmet step waits for on the Node, or zero if that is unknown.
+func awaitedComponent(unmet *steps.Unmet, n *workloadcluster.Node) component {
+	switch {
+	case unmet.Step == steps.DetachVolumes:
+		return storageDriver
+	case n.Ready().Status == corev1.ConditionUnknown:
+		return component{} // the status of its pods is stale
+	case unmet.SpecialCase == steps.InPlaceStall:
+		return updater
+	case unmet.SpecialCase == steps.UnhealthyControlPlaneMember:
+		return controlPlane
+	case unmet.RootCause().Reason == "NoProviderID", unmet.Step == steps.CreateInstance && n.ProviderID == "":
+		return cloudProvider
+	case conditions.LacksNetwork(n.Ready().Message), unmet.RootCause().Type == string(corev1.NodeNetworkUnavailable):
+		return networkPlugin
+	}
+	return component{}
 }
 
 // vagueness ranks failures, the likeliest root cause lowest. A pod that crashes or is not ready often
@@ -98,21 +101,21 @@ func (f failure) vagueness() int {
 	switch {
 	case f.reason == "NotReady", f.reason == corev1.PodReasonUnschedulable:
 		return 2
-	case f.container != "", f.reason == "FailedCreatePodSandBox":
+	case f.container != "", f.reason == "FailedCreatePodSandBox": // container is set if one exits
 		return 1
 	}
 	return 0
 }
 
 // nodeOfStep returns the Node of the diagnosed step. It is nil if there is none, or the step needs none of its pods.
-func nodeOfStep(c *workloadcluster.Cluster, d cause.Diagnosis) *workloadcluster.Node {
-	switch u := d.Unmet; {
-	case steps.IsDeletion(u.Step) && u.Step != steps.DetachVolumes:
+func nodeOfStep(c *workloadcluster.Cluster, diagnosis cause.Diagnosis) *workloadcluster.Node {
+	switch unmet := diagnosis.Blamed; {
+	case steps.IsDeletion(unmet.Step) && unmet.Step != steps.DetachVolumes:
 		return nil
-	case d.StepCause.Object.Kind == "Node":
-		return c.Node(d.StepCause.Object.Name)
-	case u.Object.Node != nil:
-		return c.Node(u.Object.Node.Name)
+	case diagnosis.StepCause.Object.Kind == "Node":
+		return c.Node(diagnosis.StepCause.Object.Name)
+	case unmet.Object.Node != nil:
+		return c.Node(unmet.Object.Node.Name)
 	}
 	return nil
 }

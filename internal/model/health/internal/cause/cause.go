@@ -11,16 +11,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Input is a pool with its unmet steps: work that its controllers have not finished.
-type Input struct {
+// Analysis is a pool with its unmet steps: work that its controllers have not finished.
+type Analysis struct {
 	// Tree has the pool's objects.
 	Tree *tree.Tree
-	// Pool is the same tree with the clock and the caller's facts, for questions that need those.
-	Pool *steps.Pool
-	// Steps are the unmet steps that were found in Pool.
+	// Input adds the clock and the known faults to that tree.
+	Input *steps.Input
+	// Steps are the unmet steps that were found in Input.
 	Steps steps.Result
 
-	// Holds are all waits by design: the caller's, and those among the steps.
+	// Holds are all waits by design, such as a pause.
 	Holds []steps.Hold
 	// Edits are the changes for which the pool rolls. HasKnownEdit is true if one is known to be
 	// somebody's edit.
@@ -30,7 +30,9 @@ type Input struct {
 	IsKnownError func(chain.Link, steps.Step) bool
 }
 
-// Diagnosis is a health with its cause. Each link is what one object reports.
+// Diagnosis is a health with its cause. A chain.Link quotes what one object reports. For a Machine whose
+// instance fails, Health is Stuck, Blamed is the step CreateInstance, and Chain quotes first the
+// provider's object with its error, and then the Machine that waits for it.
 type Diagnosis struct {
 	Health Health
 	// Since is when the pool got its health, zero when that is not recorded.
@@ -43,9 +45,9 @@ type Diagnosis struct {
 	// Evidence is what else has long been abnormal in the pool and its cluster.
 	Evidence []chain.Link
 
-	// Unmet is the step at which the pool fails or waits for a timeout, or nil.
-	Unmet *steps.Unmet
-	// StepCause is the cause that Unmet itself shows, ignoring ExternalCause.
+	// Blamed is the step at which the pool fails or waits for a timeout, or nil.
+	Blamed *steps.Unmet
+	// StepCause is the cause that Blamed itself shows, ignoring ExternalCause.
 	StepCause chain.Link
 	// ExternalCause is an object outside the machines whose failure explains the step, or nil.
 	ExternalCause *model.Object
@@ -57,45 +59,45 @@ type Diagnosis struct {
 }
 
 // Diagnose decides a pool's health, and finds its cause.
-func Diagnose(in Input) Diagnosis {
-	health := decideHealth(in)
+func Diagnose(analysis Analysis) Diagnosis {
+	health := decideHealth(analysis)
 
 	var evidence []chain.Link
-	if len(in.Steps.ReportedSteps) > 0 {
-		evidence = collectEvidence(in)
+	if len(analysis.Steps.ReportedSteps) > 0 {
+		evidence = collectEvidence(analysis)
 	}
 
-	d := explain(in, health, evidence)
-	d.Health = health
-	d.Evidence = evidence
-	d = withClues(in, d)
-	d.Chain = withoutRepeats(d.Chain)
-	if in.Tree.Deleting() {
-		d.Since = in.Tree.DeletionStart()
+	diagnosis := explain(analysis, health, evidence)
+	diagnosis.Health = health
+	diagnosis.Evidence = evidence
+	diagnosis = withClues(analysis, diagnosis)
+	diagnosis.Chain = withoutRepeats(diagnosis.Chain)
+	if analysis.Tree.Deleting() {
+		diagnosis.Since = analysis.Tree.DeletionStart()
 	}
-	return d
+	return diagnosis
 }
 
-func explain(in Input, health Health, evidence []chain.Link) Diagnosis {
+func explain(analysis Analysis, health Health, evidence []chain.Link) Diagnosis {
 	switch health {
 	case Stuck:
-		return explainFailure(in, in.Steps.StuckSteps, evidence)
+		return explainFailure(analysis, analysis.Steps.StuckSteps, evidence)
 	case Degraded:
-		return explainFailure(in, degradingSteps(in), evidence)
+		return explainFailure(analysis, degradingSteps(analysis), evidence)
 	case Suspended:
-		return explainHold(in)
+		return explainHold(analysis)
 	case Progressing:
-		return withStepAwaitingTimeout(in, explainProgress(in))
+		return withStepAwaitingTimeout(analysis, explainProgress(analysis))
 	case Deleting:
-		return withStepAwaitingTimeout(in, Diagnosis{})
+		return withStepAwaitingTimeout(analysis, Diagnosis{})
 	case Healthy:
-		return Diagnosis{Since: healthySince(in.Tree.Pool)}
+		return Diagnosis{Since: healthySince(analysis.Tree.Pool)}
 	case Unknown:
 		// A controller may write no status while it waits for the cluster.
-		if len(in.Steps.StuckSteps) > 0 {
-			return explainFailure(in, in.Steps.StuckSteps, evidence)
+		if len(analysis.Steps.StuckSteps) > 0 {
+			return explainFailure(analysis, analysis.Steps.StuckSteps, evidence)
 		}
-		return explainUnknown(in)
+		return explainUnknown(analysis)
 	default:
 		return Diagnosis{}
 	}
@@ -133,19 +135,19 @@ func conditionLink(o *tree.Object, c tree.Condition) chain.Link {
 
 // MayBeCausedByStorageDriver reports whether a pod of the workload cluster's CSI driver can be the cause.
 func (d Diagnosis) MayBeCausedByStorageDriver() bool {
-	if d.Unmet == nil || d.ExternalCause != nil {
+	if d.Blamed == nil || d.ExternalCause != nil {
 		return false
 	}
-	return d.Unmet.Step == steps.DetachVolumes
+	return d.Blamed.Step == steps.DetachVolumes
 }
 
 // MayBeCausedInWorkloadCluster reports whether the pods or Nodes there can explain the step.
 func (d Diagnosis) MayBeCausedInWorkloadCluster() bool {
-	if d.Unmet == nil || d.ExternalCause != nil {
+	if d.Blamed == nil || d.ExternalCause != nil {
 		return false
 	}
 
-	switch d.Unmet.Situation {
+	switch d.Blamed.SpecialCase {
 	case steps.InPlaceStall, steps.InPlaceDrain:
 		return true
 	case steps.FirstControlPlaneMachine:
@@ -154,5 +156,5 @@ func (d Diagnosis) MayBeCausedInWorkloadCluster() bool {
 		return d.StepCause.Significance < chain.ReportsError // unless the provider already reports the error
 	default:
 	}
-	return d.Unmet.Step == steps.Drain || d.Unmet.Step == steps.JoinNode
+	return d.Blamed.Step == steps.Drain || d.Blamed.Step == steps.JoinNode
 }

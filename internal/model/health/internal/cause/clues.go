@@ -11,30 +11,68 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// clue is a condition, failure field or Event outside the cause chain that may explain an overdue step.
-// The step often reports only that it waits, while another object says why. Clues change neither the
-// health nor the cause.
+// clue is a condition, failure message or Event that may explain an overdue step.
 type clue struct {
-	chain.Evidence
+	evidence chain.Evidence
+	// isKnownError is true if the message matches an error for which there is a fix, such as a used-up quota.
 	isKnownError bool
 }
 
-// findClues lists the evidence that can explain a diagnosis, the best first.
-func findClues(in Input, d Diagnosis) []clue {
-	if !lacksExplanation(in, d) {
-		return nil
+// withClues improves a diagnosis whose cause names no error. For example, a Machine only says that it
+// waits for its instance, while an Event about its deleted predecessor says InstanceLimitExceeded. That
+// Event is then listed first among the other failures, and selects the advice as the LikelyReason.
+// The health and the cause stay as they are.
+func withClues(analysis Analysis, diagnosis Diagnosis) Diagnosis {
+	if !lacksExplanation(analysis, diagnosis) {
+		return diagnosis
+	}
+	clues := findClues(analysis, diagnosis)
+	if len(clues) == 0 {
+		return diagnosis
 	}
 
-	var clues []clue
-	for _, e := range evidenceAround(in, *d.Unmet) {
-		if e.Source == chain.FromCondition {
-			e.Message = chain.Sanitize(withoutMachineItems(in, e.Condition))
+	best := clues[0].evidence.Link
+	if clues[0].isKnownError {
+		others := slices.DeleteFunc(diagnosis.OtherFailures, func(link chain.Link) bool { return saySameThing(link, best) })
+		others = others[:min(len(others), maxOtherFailures-1)]
+		diagnosis.OtherFailures = slices.Insert(others, 0, best)
+		if diagnosis.causeIsVague() {
+			diagnosis.LikelyReason = &best
 		}
+		return diagnosis
+	}
 
-		c := clue{Evidence: e, isKnownError: in.IsKnownError(e.Link, d.Unmet.Step)}
-		inChain := slices.ContainsFunc(d.Chain, func(link chain.Link) bool { return saySameThing(link, e.Link) })
-		if !inChain && addsToCause(c, d) && isRelevantNow(in, e) {
-			clues = append(clues, c)
+	// Add only one line, so that the advice stays on the first screen.
+	if len(diagnosis.OtherFailures) == 0 {
+		diagnosis.OtherFailures = []chain.Link{best}
+	}
+	return diagnosis
+}
+
+// lacksExplanation reports whether an overdue step names neither an error nor its own obstacle.
+func lacksExplanation(analysis Analysis, diagnosis Diagnosis) bool {
+	unmet := diagnosis.Blamed
+	switch {
+	case unmet == nil, !unmet.IsOverdue(), diagnosis.ExternalCause != nil:
+		return false
+	case unmet.IsTerminalFailure, unmet.Remedy != "":
+		return false // it has specific advice
+	case unmet.Step == steps.Unpause, unmet.Step == steps.Drain:
+		return false // its own message names the obstacle
+	}
+	return !slices.ContainsFunc(diagnosis.Chain, func(link chain.Link) bool {
+		return link.Significance == chain.ReportsError || analysis.IsKnownError(link, unmet.Step)
+	})
+}
+
+// findClues lists the evidence that adds to a diagnosis, the best first.
+func findClues(analysis Analysis, diagnosis Diagnosis) []clue {
+	var clues []clue
+	for _, evidence := range evidenceAround(analysis, *diagnosis.Blamed) {
+		candidate := clue{evidence: evidence, isKnownError: analysis.IsKnownError(evidence.Link, diagnosis.Blamed.Step)}
+		alreadyShown := slices.ContainsFunc(diagnosis.Chain, func(link chain.Link) bool { return saySameThing(link, evidence.Link) })
+		if !alreadyShown && addsToCause(candidate, diagnosis) && isRelevantNow(analysis, evidence) {
+			clues = append(clues, candidate)
 		}
 	}
 
@@ -42,28 +80,13 @@ func findClues(in Input, d Diagnosis) []clue {
 	return clues
 }
 
-// rank puts every known error above all other evidence.
+// rank is the significance of the evidence, with a bonus that lifts known errors above the others.
 func (c clue) rank() chain.Significance {
+	const knownErrorBonus = chain.ReportsError // the highest significance
 	if c.isKnownError {
-		return c.Significance + chain.ReportsError
+		return c.evidence.Significance + knownErrorBonus
 	}
-	return c.Significance
-}
-
-// lacksExplanation reports whether an overdue step names neither an error nor its own obstacle.
-func lacksExplanation(in Input, d Diagnosis) bool {
-	u := d.Unmet
-	switch {
-	case u == nil, !u.IsOverdue(), d.ExternalCause != nil:
-		return false
-	case u.IsTerminalFailure, u.Remedy != "":
-		return false // it has specific advice
-	case u.Step == steps.Unpause, u.Step == steps.Drain:
-		return false // its own message names the obstacle
-	}
-	return !slices.ContainsFunc(d.Chain, func(link chain.Link) bool {
-		return link.Significance == chain.ReportsError || in.IsKnownError(link, u.Step)
-	})
+	return c.evidence.Significance
 }
 
 // causeIsVague reports whether the cause only says that something is missing.
@@ -72,54 +95,7 @@ func (d Diagnosis) causeIsVague() bool {
 	if cause.Significance < chain.ReportsDetails {
 		return true
 	}
-	return cause.Type != "" && tree.Condition{Reason: cause.Reason}.Generic()
-}
-
-// evidenceAround returns the evidence of the step's object, the pool and the cluster, the nearest
-// first. It skips other machines, which fail for their own reasons.
-func evidenceAround(in Input, u steps.Unmet) []chain.Evidence {
-	near := slices.Concat(u.Object.WithProviderObjects(), []*tree.Object{u.Object.Node}, in.Tree.PoolLevelObjects, in.Tree.Infrastructure.Subtree())
-
-	var all []chain.Evidence
-	for _, o := range tree.DistinctNonNil(near...) {
-		for _, e := range chain.EvidenceOf(o) {
-			if !in.Tree.IsEvaluatedByCaller(o, e.Condition) {
-				all = append(all, e)
-			}
-		}
-	}
-
-	if !steps.IsDeletion(u.Step) {
-		all = append(all, chain.EvidenceOfFormerMachines(in.Tree)...)
-	}
-
-	clusterLevel := append(in.Tree.ClusterInfrastructure.Subtree(), in.Tree.Cluster)
-	for _, o := range tree.DistinctNonNil(clusterLevel...) {
-		if !slices.Contains(near, o) {
-			all = append(all, chain.EvidenceOf(o)...)
-		}
-	}
-	return all
-}
-
-// withoutMachineItems returns a condition's message without the items that repeat Machines of the
-// input. A v1beta2 message is a list whose items begin with "* ".
-func withoutMachineItems(in Input, c tree.Condition) string {
-	if len(in.Tree.Machines) == 0 {
-		return c.Words()
-	}
-	if c.Role() == conditions.MachineSummary || conditions.QuotesMachine(c) {
-		return ""
-	}
-
-	var kept []string
-	for item := range strings.SplitSeq("\n"+c.Words(), "\n* ") {
-		repeatsMachine := strings.HasPrefix(item, "Machine ") || strings.HasPrefix(item, "Machines ")
-		if item = strings.TrimSpace(item); item != "" && !repeatsMachine {
-			kept = append(kept, item)
-		}
-	}
-	return strings.Join(kept, "; ")
+	return cause.Type != "" && conditions.HasGenericReason(tree.Condition{Reason: cause.Reason})
 }
 
 func saySameThing(link, other chain.Link) bool {
@@ -132,59 +108,42 @@ func saySameThing(link, other chain.Link) bool {
 	return strings.Contains(link.Message, other.Message) || strings.Contains(other.Message, link.Message)
 }
 
-// addsToCause is true for an error, and for other details only if the cause is vague.
-func addsToCause(c clue, d Diagnosis) bool {
+// addsToCause reports whether a clue is worth a line in the report. An error is. Mere details are
+// only if the cause is vague.
+func addsToCause(candidate clue, diagnosis Diagnosis) bool {
+	evidence := candidate.evidence
 	switch {
-	case c.Message == "", c.Condition.Activity():
+	case evidence.Message == "", conditions.IsActivityType(evidence.Condition):
 		return false
-	case c.Significance == chain.ReportsError:
+	case evidence.Significance == chain.ReportsError:
 		return true
-	case c.Object.Kind == "Cluster" && c.Source == chain.FromCondition:
+	case evidence.Object.Kind == "Cluster" && evidence.Source == chain.FromCondition:
 		return false // the Cluster's conditions also summarize other pools
-	case c.isKnownError:
+	case candidate.isKnownError:
 		return true
-	case c.Significance < chain.ReportsDetails, !d.causeIsVague():
-		return false
-	case c.Source == chain.FromCondition:
-		// Only a provider's own condition with a specific reason adds to a vague cause.
-		return c.Condition.Role() == conditions.ProviderDefined && !c.Condition.Generic()
 	}
-	return true
+	return givesOwnDetails(evidence) && diagnosis.causeIsVague()
+}
+
+// givesOwnDetails excludes bare waits, and Cluster API's conditions, which mostly repeat the providers'.
+func givesOwnDetails(evidence chain.Evidence) bool {
+	if evidence.Significance < chain.ReportsDetails {
+		return false
+	}
+	if evidence.Source != chain.FromCondition {
+		return true
+	}
+	return evidence.Condition.Role() == conditions.ProviderDefined && !conditions.HasGenericReason(evidence.Condition)
 }
 
 // isRelevantNow rejects an expired Event, evidence older than the last machine's join, and a wait that
 // has just begun.
-func isRelevantNow(in Input, e chain.Evidence) bool {
-	if !in.Pool.ChainReader().IsCurrent(e) || in.Tree.MachineJoinedSince(e.Time()) {
+func isRelevantNow(analysis Analysis, e chain.Evidence) bool {
+	if !analysis.Input.ChainReader().IsCurrent(e) || analysis.Tree.MachineJoinedSince(e.Time()) {
 		return false
 	}
 	if e.Source != chain.FromCondition || e.Significance == chain.ReportsError {
 		return true
 	}
-	return in.Pool.Clock.Timer.Reached(e.Since.Add(minEvidenceAge))
-}
-
-// withClues adds the best clue to the other failures. A known error goes first, and selects the advice
-// if the cause is vague.
-func withClues(in Input, d Diagnosis) Diagnosis {
-	clues := findClues(in, d)
-	if len(clues) == 0 {
-		return d
-	}
-
-	if best := clues[0]; best.isKnownError {
-		others := slices.DeleteFunc(d.OtherFailures, func(link chain.Link) bool { return saySameThing(link, best.Link) })
-		others = others[:min(len(others), maxOtherFailures-1)]
-		d.OtherFailures = slices.Insert(others, 0, best.Link)
-		if d.causeIsVague() {
-			d.LikelyReason = &best.Link
-		}
-		return d
-	}
-
-	// Add only one line, so that the advice stays on the first screen.
-	if len(d.OtherFailures) == 0 {
-		d.OtherFailures = []chain.Link{clues[0].Link}
-	}
-	return d
+	return analysis.Input.Clock.Timer.Reached(e.Since.Add(minEvidenceAge))
 }

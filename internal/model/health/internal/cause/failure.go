@@ -11,45 +11,47 @@ import (
 
 // explainFailure blames one of the overdue steps, which are sorted in the order of a machine's life,
 // and builds its cause chain: what objects report about it, the root cause first.
-func explainFailure(in Input, overdue steps.List, evidence []chain.Link) Diagnosis {
+func explainFailure(analysis Analysis, overdue steps.UnmetList, evidence []chain.Link) Diagnosis {
 	blamed := stepToBlame(overdue)
 	since, objectCount := countSimilar(blamed, overdue)
 
+	// The last link quotes the step's own object. If the provider gives no details, a Warning Event of
+	// the Machine may.
 	links := blamed.Chain()
 	stepObjectLink := &links[len(links)-1]
-	if !chain.CauseIsAtLeast(blamed.Causes, chain.ReportsDetails) && blamed.Object.IsMachine() {
-		*stepObjectLink = in.Pool.ChainReader().WithWarning(blamed.Object, *stepObjectLink)
+	if !chain.RootCauseIsAtLeast(blamed.Causes, chain.ReportsDetails) && blamed.Object.IsMachine() {
+		*stepObjectLink = analysis.Input.ChainReader().WithWarning(blamed.Object, *stepObjectLink)
 	}
 	stepObjectLink.SimilarCount = objectCount - 1
 
-	d := Diagnosis{Since: since, Chain: links, Unmet: &blamed, StepCause: links[0]}
-	external, controllers := findExternalCause(in, blamed, d.StepCause)
-	d.Controllers = controllers
-	if len(external) > 0 {
-		d.ExternalCause = external[0].Object
-		d.Chain = slices.Concat(external, links[:1])
+	diagnosis := Diagnosis{Since: since, Chain: links, Blamed: &blamed, StepCause: links[0]}
+	external := findExternalCause(analysis, blamed, diagnosis.StepCause)
+	diagnosis.Controllers = external.controllers
+	if len(external.links) > 0 {
+		diagnosis.ExternalCause = external.links[0].Object
+		diagnosis.Chain = slices.Concat(external.links, []chain.Link{diagnosis.StepCause})
 	}
 
-	d.OtherFailures = otherFailures(in, blamed, d.Chain, evidence)
-	return d
+	diagnosis.OtherFailures = otherFailures(analysis, blamed, diagnosis.Chain, evidence)
+	return diagnosis
 }
 
 // stepToBlame returns the first overdue step, unless a stuck deletion explains it. For example, a new
 // machine that merely waits may need the host of an old one.
-func stepToBlame(overdue steps.List) steps.Unmet {
+func stepToBlame(overdue steps.UnmetList) steps.Unmet {
 	first := overdue[0]
-	precedesMachines := first.Step < steps.BootstrapData
-	if precedesMachines || first.Cause().Significance == chain.ReportsError {
+	precedesMachines := steps.Precedes(first.Step, steps.BootstrapData)
+	if precedesMachines || first.RootCause().Significance == chain.ReportsError {
 		return first
 	}
 
-	for _, u := range overdue {
-		if !steps.IsDeletion(u.Step) {
+	for _, unmet := range overdue {
+		if !steps.IsDeletion(unmet.Step) {
 			continue
 		}
-		followsProvisioning := first.Step > steps.JoinNode
-		if followsProvisioning || u.Since.Before(first.Since) {
-			return u
+		followsProvisioning := steps.Precedes(steps.JoinNode, first.Step)
+		if followsProvisioning || unmet.Since.Before(first.Since) {
+			return unmet
 		}
 	}
 	return first
@@ -57,12 +59,12 @@ func stepToBlame(overdue steps.List) steps.Unmet {
 
 // countSimilar counts the objects that are overdue for the same reason as first, and returns the
 // earliest start.
-func countSimilar(first steps.Unmet, overdue steps.List) (since time.Time, objects int) {
+func countSimilar(first steps.Unmet, overdue steps.UnmetList) (since time.Time, objects int) {
 	seen := map[*tree.Object]bool{}
-	for _, u := range overdue {
-		if first.IsSimilar(u) {
-			seen[u.Object] = true
-			since = tree.Earliest(since, u.Since)
+	for _, unmet := range overdue {
+		if first.IsSimilar(unmet) {
+			seen[unmet.Object] = true
+			since = tree.Earliest(since, unmet.Since)
 		}
 	}
 	return since, len(seen)

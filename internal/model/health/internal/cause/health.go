@@ -32,38 +32,38 @@ func AllHealths() []Health {
 func (h Health) Rank() int { return slices.Index(AllHealths(), h) }
 
 // decideHealth returns the first health that applies. No other code sets a pool's health.
-func decideHealth(in Input) Health {
+func decideHealth(analysis Analysis) Health {
 	switch {
-	case !in.Tree.HasStatus():
+	case !analysis.Tree.HasStatus():
 		return Unknown
-	case in.Steps.HasPendingWork && len(in.Steps.StuckSteps) > 0:
+	case analysis.Steps.HasPendingWork && len(analysis.Steps.StuckSteps) > 0:
 		return Stuck
-	case in.Tree.Deleting():
+	case analysis.Tree.Deleting():
 		return Deleting
-	case len(in.Holds) > 0:
+	case len(analysis.Holds) > 0:
 		return Suspended
-	case len(stepsWithUnknownStart(in)) > 0:
+	case len(stepsWithUnknownStart(analysis)) > 0:
 		return Unknown
-	case in.Steps.HasPendingWork:
+	case analysis.Steps.HasPendingWork:
 		return Progressing
-	case in.Steps.ReportedSteps.AnyReported(steps.Unmet.Degrades):
+	case analysis.Steps.ReportedSteps.AnyReported(steps.Unmet.Degrades):
 		return Degraded
-	case in.Tree.Availability == tree.Available:
+	case analysis.Tree.Availability == tree.Available:
 		return Healthy
-	case in.Tree.Availability == tree.Unavailable:
+	case analysis.Tree.Availability == tree.Unavailable:
 		return Progressing // machines are down, but not yet past a limit
 	}
 	return Unknown
 }
 
 // stepsWithUnknownStart returns the steps whose start is unknown, so that they may be overdue or not.
-func stepsWithUnknownStart(in Input) steps.List {
-	return lists.Filter(in.Steps.WaitingSteps, func(u steps.Unmet) bool {
+func stepsWithUnknownStart(analysis Analysis) steps.UnmetList {
+	return lists.Filter(analysis.Steps.WaitingSteps, func(unmet steps.Unmet) bool {
 		// A pool that only shows no progress stays Progressing, with a note.
-		return u.State == steps.StartUnknown && u.Step != steps.CountMachines
+		return unmet.State == steps.StartUnknown && unmet.Step != steps.CountMachines
 	})
 }
 
-func degradingSteps(in Input) steps.List {
-	return lists.Filter(in.Steps.ReportedSteps, steps.Unmet.Degrades)
+func degradingSteps(analysis Analysis) steps.UnmetList {
+	return lists.Filter(analysis.Steps.ReportedSteps, steps.Unmet.Degrades)
 }

@@ -19,82 +19,83 @@ const (
 	InfrastructureNotFound = "InfrastructureNotFound"
 )
 
-// needsProvider reports whether an unmet step waits for the infrastructure provider.
-func needsProvider(in Input, u steps.Unmet) bool {
-	switch {
-	case u.IsTerminalFailure:
-		return false
-	case u.Step == steps.CreateInstance, u.Step == steps.DeleteInstance:
-		return true
-	}
-	return isInfrastructureOf(in, u, u.Cause().Object)
-}
-
-func isInfrastructureOf(in Input, u steps.Unmet, o *model.Object) bool {
-	parts := cmp.Or(u.Object.Infrastructure, in.Tree.Infrastructure).Subtree()
-	return slices.ContainsFunc(parts, func(part *tree.Object) bool { return part.Object == o })
-}
-
-// deletedInfrastructure returns a cause chain that blames the cluster's infrastructure object, such as
-// an AWSCluster, if the input proves its deletion.
-func deletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
-	ref := in.Tree.ClusterInfrastructureReference()
-	if ref.Name == "" || !needsProvider(in, u) {
+// deletedInfrastructure blames the cluster's infrastructure object if the input proves its deletion, and
+// otherwise returns nil. If a user deletes all manifests at once, the AWSCluster can go before the
+// Machines. The provider then no longer deletes their instances, and reports nothing on them.
+func deletedInfrastructure(analysis Analysis, unmet steps.Unmet) []chain.Link {
+	ref := analysis.Tree.ClusterInfrastructureReference()
+	if ref.Name == "" || !needsProvider(analysis, unmet) {
 		return nil
 	}
 
-	if o := in.Tree.ClusterInfrastructure; o != nil {
+	if o := analysis.Tree.ClusterInfrastructure; o != nil {
 		if !o.Deleting {
 			return nil
 		}
-		message := "it has been deleting for " + in.Pool.ChainReader().Age(o.DeletedAt) + ", although machines still need it"
+		message := "it has been deleting for " + analysis.Input.ChainReader().Age(o.DeletedAt) + ", although machines still need it"
 		return []chain.Link{{Object: o.Object, Reason: InfrastructureDeleted, Message: message, Since: o.DeletedAt, Significance: chain.ReportsError}}
 	}
 
-	reason := in.Tree.Cluster.Condition("InfrastructureReady").Reason
+	reason := analysis.Tree.Cluster.Condition("InfrastructureReady").Reason
 	clusterReportsDeletion := reason == "Deleted" || reason == "DoesNotExist"
-	if !clusterReportsDeletion && mayExistOutsideInput(in, ref) {
+	if !clusterReportsDeletion && mayExistOutsideInput(analysis, ref) {
 		return nil
 	}
-	return infrastructureLink(in, InfrastructureDeleted, "does not exist, and the provider needs it to create or delete an instance")
+	return infrastructureLink(analysis, InfrastructureDeleted, "does not exist, and the provider needs it to create or delete an instance")
 }
 
 // possiblyDeletedInfrastructure names the cluster's infrastructure object if the input lacks it, and
 // the provider's machine or pool gives no reason for the wait.
-func possiblyDeletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
-	if !needsProvider(in, u) || !providerIsSilent(in, u) {
+func possiblyDeletedInfrastructure(analysis Analysis, unmet steps.Unmet) []chain.Link {
+	if !needsProvider(analysis, unmet) || !providerIsSilent(analysis, unmet) {
 		return nil
 	}
-	if !mayExistOutsideInput(in, in.Tree.ClusterInfrastructureReference()) || deletedInfrastructure(in, u) != nil {
+	if !mayExistOutsideInput(analysis, analysis.Tree.ClusterInfrastructureReference()) || deletedInfrastructure(analysis, unmet) != nil {
 		return nil // the input shows whether it exists
 	}
-	return infrastructureLink(in, InfrastructureNotFound, "was not found, and the provider cannot create or delete an instance without it")
+	return infrastructureLink(analysis, InfrastructureNotFound, "was not found, and the provider cannot create or delete an instance without it")
 }
 
-func mayExistOutsideInput(in Input, ref model.Reference) bool {
-	return len(in.Tree.NotInInput(ref)) > 0
+// needsProvider reports whether an unmet step waits for the infrastructure provider.
+func needsProvider(analysis Analysis, unmet steps.Unmet) bool {
+	switch {
+	case unmet.IsTerminalFailure:
+		return false
+	case unmet.Step == steps.CreateInstance, unmet.Step == steps.DeleteInstance:
+		return true
+	}
+	return isInfrastructureOf(analysis, unmet, unmet.RootCause().Object)
+}
+
+func isInfrastructureOf(analysis Analysis, unmet steps.Unmet, o *model.Object) bool {
+	parts := cmp.Or(unmet.Object.Infrastructure, analysis.Tree.Infrastructure).Subtree()
+	return slices.ContainsFunc(parts, func(part *tree.Object) bool { return part.Object == o })
+}
+
+func mayExistOutsideInput(analysis Analysis, ref model.Reference) bool {
+	return len(analysis.Tree.NotInInput(ref)) > 0
 }
 
 // providerIsSilent reports whether the provider's object exists, but gives no reason for the wait.
-func providerIsSilent(in Input, u steps.Unmet) bool {
-	o := cmp.Or(u.Object.Infrastructure, in.Tree.Infrastructure)
-	link := u.Cause()
+func providerIsSilent(analysis Analysis, unmet steps.Unmet) bool {
+	o := cmp.Or(unmet.Object.Infrastructure, analysis.Tree.Infrastructure)
+	link := unmet.RootCause()
 
 	switch {
 	case o == nil:
 		return false
-	case steps.IsDeletion(u.Step):
+	case steps.IsDeletion(unmet.Step):
 		return link.Significance < chain.ReportsDetails // a deleting object always gets a link, if only about its finalizers
 	}
 	return link.Object == o.Object && link.Significance == chain.ReportsNothing
 }
 
-func infrastructureLink(in Input, reason, fact string) []chain.Link {
-	ref := in.Tree.ClusterInfrastructureReference()
+func infrastructureLink(analysis Analysis, reason, fact string) []chain.Link {
+	ref := analysis.Tree.ClusterInfrastructureReference()
 	return []chain.Link{{
-		Object:  in.Tree.Cluster.Object,
+		Object:  analysis.Tree.Cluster.Object,
 		Reason:  reason,
 		Message: "its " + ref.Kind + " " + ref.Name + " " + fact,
-		At:      in.Tree.Cluster.Find("spec", "infrastructureRef"),
+		At:      analysis.Tree.Cluster.Find("spec", "infrastructureRef"),
 	}}
 }

@@ -5,61 +5,64 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// DiagnoseOldestWait diagnoses the oldest step that is within its time limit, as if it were overdue.
-// The result is zero if there is none, or if d already blames a step.
-func DiagnoseOldestWait(in Input, d Diagnosis) Diagnosis {
-	if d.Unmet != nil {
+// DiagnoseOldestWait tells a user who watches a normal rollout what it is waiting for, such as the Node
+// of one Machine. It explains the oldest step that is within its time limit in the same way as a failure.
+// The result is zero if there is no such step, or if the pool's diagnosis already blames one.
+func DiagnoseOldestWait(analysis Analysis, diagnosis Diagnosis) Diagnosis {
+	if diagnosis.Blamed != nil {
 		return Diagnosis{}
 	}
 
-	var candidates steps.List
+	var candidates steps.UnmetList
 	switch {
-	case d.Health == Progressing, d.Health == Deleting:
-		candidates = lists.Filter(slices.Concat(in.Steps.ReportedSteps, in.Steps.WaitingSteps), isWorthShowing)
-	case d.Health == Healthy:
-		candidates = lists.Filter(in.Steps.WaitingSteps, isRecentProblem)
+	case diagnosis.Health == Progressing, diagnosis.Health == Deleting:
+		candidates = lists.Filter(slices.Concat(analysis.Steps.ReportedSteps, analysis.Steps.WaitingSteps), isWorthShowing)
+	case diagnosis.Health == Healthy:
+		candidates = lists.Filter(analysis.Steps.WaitingSteps, isRecentProblem)
 	}
-	return explainOldest(in, candidates)
+	return explainOldest(analysis, candidates)
 }
 
-// DiagnoseMachine diagnoses the step that one Machine is at. Its Unmet is nil if the Machine is at none.
-func DiagnoseMachine(in Input, m *tree.Object) Diagnosis {
-	return explainOldest(in, lists.Filter(slices.Concat(in.Steps.ReportedSteps, in.Steps.WaitingSteps), func(u steps.Unmet) bool { return u.Object == m }))
+// DiagnoseMachine diagnoses the step that one Machine is at. Its Blamed is nil if the Machine is at none.
+func DiagnoseMachine(analysis Analysis, m *tree.Object) Diagnosis {
+	return explainOldest(analysis, lists.Filter(slices.Concat(analysis.Steps.ReportedSteps, analysis.Steps.WaitingSteps), func(unmet steps.Unmet) bool { return unmet.Object == m }))
 }
 
-func explainOldest(in Input, candidates steps.List) Diagnosis {
+func explainOldest(analysis Analysis, candidates steps.UnmetList) Diagnosis {
 	if len(candidates) == 0 {
 		return Diagnosis{}
 	}
 
-	// Use a separate timer: watching commands do not show this, so its ages must not trigger a new evaluation.
-	pool := *in.Pool
-	pool.Clock.Timer = clock.Timer{}.At(in.Pool.ChainReader().Now())
-	in.Pool = &pool
+	// The timer records each age that is read, so that a watching command knows when to assess again.
+	// Those commands do not show this diagnosis, so it gets a throwaway timer.
+	input := *analysis.Input
+	input.Clock.Timer = clock.Timer{}.At(analysis.Input.ChainReader().Now())
+	analysis.Input = &input
 
-	oldest := steps.WithCauses(in.Pool, slices.MinFunc(candidates, compareWaits))
-	return explainFailure(in, steps.List{oldest}, nil)
+	oldest := steps.WithCauses(analysis.Input, slices.MinFunc(candidates, compareWaits))
+	return explainFailure(analysis, steps.UnmetList{oldest}, nil)
 }
 
 // isRecentProblem reports whether a controller reports a problem that is too new to change the health.
-func isRecentProblem(u steps.Unmet) bool {
-	return !u.IsIntended() && u.Condition.Type != "" && u.Condition.Words() != ""
+func isRecentProblem(unmet steps.Unmet) bool {
+	return !unmet.IsIntended() && unmet.HasRealCondition() && conditions.UsefulMessage(unmet.Condition) != ""
 }
 
 // isWorthShowing reports whether a wait delays the pool, and says more than its machine counts.
-func isWorthShowing(u steps.Unmet) bool {
+func isWorthShowing(unmet steps.Unmet) bool {
 	switch {
-	case u.Effect == steps.BlocksNothing, u.IsIntended():
+	case unmet.PoolEffect == steps.BlocksNothing, unmet.IsIntended():
 		return false
-	case u.Object.IsMachine(), len(u.Causes) > 0:
+	case unmet.Object.IsMachine(), len(unmet.Causes) > 0:
 		return true
 	}
-	return u.Step != steps.CountMachines && u.Condition.Type != ""
+	return unmet.Step != steps.CountMachines && unmet.HasRealCondition()
 }
 
 // compareWaits puts failures first, then waits of Machines, then those of the pool, each oldest first.
@@ -67,11 +70,11 @@ func compareWaits(a, b steps.Unmet) int {
 	return cmp.Or(cmp.Compare(waitRank(a), waitRank(b)), a.Since.Compare(b.Since), cmp.Compare(a.Step, b.Step))
 }
 
-func waitRank(u steps.Unmet) int {
+func waitRank(unmet steps.Unmet) int {
 	switch {
-	case u.IsReported() && !u.IsRoutine():
+	case unmet.IsReported() && !unmet.IsRoutine():
 		return 0
-	case u.Object.IsMachine():
+	case unmet.Object.IsMachine():
 		return 1
 	}
 	return 2

@@ -2,7 +2,6 @@ package cause
 
 import (
 	"slices"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
@@ -11,79 +10,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-const (
-	// maxOtherFailures is how many failures are named besides the cause.
-	maxOtherFailures = 2
-	// minEvidenceAge is how long a condition must have been abnormal to be worth quoting.
-	minEvidenceAge = 10 * time.Minute
-)
+// maxOtherFailures is how many failures are named besides the cause.
+const maxOtherFailures = 2
 
-// collectEvidence lists the conditions of a failing pool and its cluster that have long been abnormal.
-// It supplements the blamed step: the first reported piece of unfinished work, which is shown as the
-// cause.
-func collectEvidence(in Input) []chain.Link {
-	evidence := poolLevelEvidence(in)
-
-	// If a machine gives no reason for its step, a provider's condition on it may.
-	if blamed := in.Steps.ReportedSteps[0]; blamed.Kind == steps.Stalled && blamed.Object.IsMachine() {
-		for _, c := range blamed.Object.AbnormalConditions() {
-			if c.Role() == conditions.ProviderDefined {
-				evidence = append(evidence, conditionLink(blamed.Object, c))
-			}
-		}
-	}
-
-	for _, failure := range clusterFailures(in) {
-		evidence = append(evidence, failure[0])
-	}
-
-	if len(in.Tree.Machines) > 0 {
-		for _, check := range in.Tree.HealthChecksOf(in.Tree.Machines[0]) {
-			if c := check.Condition("RemediationAllowed"); c.False() {
-				evidence = append(evidence, conditionLink(check, c))
-			}
-		}
-	}
-	return evidence
-}
-
-// poolLevelEvidence lists the lasting abnormal conditions of the pool, its MachineSets and its
-// provider's object.
-func poolLevelEvidence(in Input) []chain.Link {
-	stalled := in.Steps.ReportedSteps.AnyReported(func(u steps.Unmet) bool { return u.Kind == steps.Stalled })
-
-	var evidence []chain.Link
-	for _, o := range in.Tree.PoolLevelObjects {
-		for _, c := range o.AbnormalConditions() {
-			// Running work is worth quoting only when it does not advance.
-			isRunningWork := c.Role() == conditions.Progress && c.Type != "Deleting"
-			switch {
-			case isRunningWork && !stalled:
-				continue
-			case in.Tree.IsEvaluatedByCaller(o, c) && !c.EndsPass():
-				continue // the caller's rules decide, unless it stops HyperShift's operator
-			case in.Pool.Clock.Timer.Reached(c.Changed.Add(minEvidenceAge)):
-				evidence = append(evidence, conditionLink(o, c))
-			}
-		}
-	}
-	return evidence
-}
-
-// otherFailures picks the failures to show besides the cause: those that causeChain does not mention,
-// the newest first.
-func otherFailures(in Input, blamed steps.Unmet, causeChain, evidence []chain.Link) []chain.Link {
-	candidates := causesOfOtherSteps(in, blamed)
+// otherFailures picks the few failures that a report shows besides its one cause. For example, the cause
+// is a drain that hangs, and the report adds that the drained Node is down.
+//
+// blamed is the step that was chosen as the cause, and causeChain is what the report already quotes for
+// it. evidence has the other abnormal conditions of the pool and its cluster.
+func otherFailures(analysis Analysis, blamed steps.Unmet, causeChain, evidence []chain.Link) []chain.Link {
+	candidates := causesOfOtherSteps(analysis, blamed)
 	for _, link := range evidence {
-		if addsInformation(in, link, causeChain) {
+		if addsInformation(analysis, link, causeChain) {
 			candidates = append(candidates, link)
 		}
 	}
-	candidates = append(candidates, workOfUnexplainedStall(in, blamed)...)
+	candidates = append(candidates, workOfUnexplainedStall(analysis, blamed)...)
 	slices.SortStableFunc(candidates, func(a, b chain.Link) int { return b.Since.Compare(a.Since) })
 
 	// Failures that may explain the blamed step go before unrelated ones.
-	candidates = slices.Concat(deadInstanceOrNode(blamed), possiblyDeletedInfrastructure(in, blamed), candidates)
+	candidates = slices.Concat(deadInstanceOrNode(blamed), possiblyDeletedInfrastructure(analysis, blamed), candidates)
 
 	var failures []chain.Link
 	for _, link := range candidates {
@@ -98,7 +44,7 @@ func otherFailures(in Input, blamed steps.Unmet, causeChain, evidence []chain.Li
 // deadInstanceOrNode finds a dead instance or Node, which explains a drain or a volume detachment that hangs.
 func deadInstanceOrNode(blamed steps.Unmet) []chain.Link {
 	// Hooks, the drain and the volumes come before DeleteInstance, and need a running machine.
-	needsMachine := steps.IsDeletion(blamed.Step) && blamed.Step < steps.DeleteInstance
+	needsMachine := steps.IsDeletion(blamed.Step) && steps.Precedes(blamed.Step, steps.DeleteInstance)
 	if !needsMachine || !blamed.Object.IsMachine() {
 		return nil
 	}
@@ -106,71 +52,77 @@ func deadInstanceOrNode(blamed steps.Unmet) []chain.Link {
 	if c := blamed.Object.Condition("InfrastructureReady"); c.False() {
 		return []chain.Link{conditionLink(blamed.Object, c)}
 	}
-	if c := blamed.Object.Condition("NodeHealthy"); c.Open() {
+	if c := blamed.Object.Condition("NodeHealthy"); conditions.IsAbnormal(c) {
 		return []chain.Link{conditionLink(blamed.Object, c)}
 	}
 	return nil
 }
 
-func causesOfOtherSteps(in Input, blamed steps.Unmet) []chain.Link {
+// causesOfOtherSteps returns the root causes of the other overdue steps. Machines that fail in the same
+// way count once.
+func causesOfOtherSteps(analysis Analysis, blamed steps.Unmet) []chain.Link {
 	type failureKey struct {
 		step        steps.Step
 		typ, reason string
 	}
-	keyOf := func(u steps.Unmet) failureKey { return failureKey{u.Step, u.Condition.Type, u.Condition.Reason} }
+	keyOf := func(unmet steps.Unmet) failureKey {
+		return failureKey{unmet.Step, unmet.Condition.Type, unmet.Condition.Reason}
+	}
 
 	var causes []chain.Link
-	for _, group := range lists.GroupBy(degradingSteps(in), keyOf) {
+	for _, group := range lists.GroupBy(degradingSteps(analysis), keyOf) {
 		if isSeparateFailure(group[0], blamed) {
-			causes = append(causes, group[0].Cause())
+			causes = append(causes, group[0].RootCause())
 		}
 	}
 	return causes
 }
 
-func isSeparateFailure(u, blamed steps.Unmet) bool {
-	if u.IsSimilar(blamed) {
+func isSeparateFailure(unmet, blamed steps.Unmet) bool {
+	if unmet.IsSimilar(blamed) {
 		return false
 	}
 
-	switch u.Kind {
-	case steps.Invalid, steps.ReportedByCaller, steps.Blocking:
+	switch unmet.ReportAs {
+	case steps.Invalid, steps.DedicatedFinding, steps.Blocking:
 		return true
 	default:
 		// A stall or a pool-level summary only repeats the blamed failure.
-		return u.Object.IsMachine() && u.Object != blamed.Object
+		return unmet.Object.IsMachine() && unmet.Object != blamed.Object
 	}
 }
 
 // addsInformation reports whether evidence from the pool's own conditions says more than its Machines
 // and causeChain do.
-func addsInformation(in Input, link chain.Link, causeChain []chain.Link) bool {
-	i := slices.IndexFunc(in.Tree.PoolLevelObjects, func(o *tree.Object) bool { return o.Object == link.Object })
+func addsInformation(analysis Analysis, link chain.Link, causeChain []chain.Link) bool {
+	i := slices.IndexFunc(analysis.Tree.PoolLevelObjects, func(o *tree.Object) bool { return o.Object == link.Object })
 	if i < 0 {
-		return true
+		return true // it is not the pool's own
 	}
 
-	c := in.Tree.PoolLevelObjects[i].Condition(link.Type)
+	machineIsBlamed := causeChain[len(causeChain)-1].Object.Kind == "Machine"
+	c := analysis.Tree.PoolLevelObjects[i].Condition(link.Type)
 	switch {
-	case c.Activity(), c.Generic():
+	case conditions.IsActivityType(c), conditions.HasGenericReason(c):
 		return false // it names no failure
 	case conditions.QuotesMachine(c), c.Role() == conditions.MachineSummary:
 		return false // it repeats the machines
-	case c.Role() == conditions.Preflight && causeChain[len(causeChain)-1].Object.Kind == "Machine":
-		// A control plane Machine is already the cause, so a preflight condition matters only if it is
-		// a different error.
-		return c.Fault() && c.Type != "ControlPlaneComponentsHealthy"
+	case c.Role() == conditions.Preflight && machineIsBlamed:
+		// ControlPlaneComponentsHealthy only sums up the Machines. An error in another check, such as
+		// EtcdClusterHealthy, can be a separate problem.
+		return conditions.IsFailure(c) && c.Type != "ControlPlaneComponentsHealthy"
 	}
 	return !slices.ContainsFunc(causeChain, func(quoted chain.Link) bool { return quoted.Reason == c.Reason })
 }
 
-// workOfUnexplainedStall names the running work of a pool that stalls without any cause.
-func workOfUnexplainedStall(in Input, blamed steps.Unmet) []chain.Link {
-	unexplained := blamed.Kind == steps.Stalled && len(blamed.Causes) == 0
-	if blamed.Object != in.Tree.Pool || !unexplained {
+// workOfUnexplainedStall quotes a condition such as RollingOut=True if the pool stalls for no known
+// reason, so that the report at least says what it was doing.
+func workOfUnexplainedStall(analysis Analysis, blamed steps.Unmet) []chain.Link {
+	unexplained := blamed.ReportAs == steps.Stalled && len(blamed.Causes) == 0
+	if blamed.Object != analysis.Tree.Pool || !unexplained {
 		return nil
 	}
 
-	running := in.Pool.RunningWork()
+	running := analysis.Input.RunningWork()
 	return running[:min(len(running), 1)]
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -13,29 +14,34 @@ import (
 // maxDepth ends a cycle of owner references.
 const maxDepth = 6
 
-// Reader builds cause chains. A chain lists what an object and its children report, one Link each, the
-// deepest first. A Link's Significance rises from ReportsNothing through ReportsWait and ReportsDetails
-// to ReportsError. Timer gives the time, for ages and for expired Events.
+// Reader builds cause chains. A chain follows an object down to the objects that it names or owns, and
+// quotes the worst thing that each reports, the deepest first. For a Metal3Machine, that can be:
+//
+//	BareMetalHost  its errorMessage, which is the root cause
+//	Metal3Machine  its condition Ready=False
+//
+// Of several children, the one that explains most wins: an error beats details, which beat a bare wait.
+// Timer gives the time, for ages and for expired Events.
 type Reader struct{ Timer clock.Timer }
 
-// ChainOf returns the chain of an object, which may be nil. Events before start are ignored.
-func (r Reader) ChainOf(o *tree.Object, start time.Time) []Link { return r.chainOf(o, start, 0) }
+// CauseChainOf returns the chain of an object, which may be nil. Events before start are ignored.
+func (r Reader) CauseChainOf(o *tree.Object, start time.Time) []Link { return r.chainOf(o, start, 0) }
 
-// ChainOfChildren is ChainOf without the object itself.
-func (r Reader) ChainOfChildren(o *tree.Object, start time.Time) []Link {
+// CauseChainOfChildren is CauseChainOf without the object itself.
+func (r Reader) CauseChainOfChildren(o *tree.Object, start time.Time) []Link {
 	return r.chainOfChildren(o, start, 0)
 }
 
-// ChainOrNoReason is ChainOf for a provider's object that is not ready. ownerCondition is its owner's
+// CauseChainOrNoReason is CauseChainOf for a provider's object that is not ready. ownerCondition is its owner's
 // copy of its status, such as a Machine's InfrastructureReady. If neither gives a reason, the chain is
 // one link that says so.
-func (r Reader) ChainOrNoReason(o *tree.Object, ownerCondition tree.Condition, start time.Time) []Link {
-	links := r.ChainOf(o, start)
+func (r Reader) CauseChainOrNoReason(o *tree.Object, ownerCondition tree.Condition, start time.Time) []Link {
+	links := r.CauseChainOf(o, start)
 	if len(links) > 0 || o == nil {
 		return links
 	}
 
-	if ownerCondition.Type == "" || ownerCondition.Generic() {
+	if ownerCondition.Type == "" || conditions.HasGenericReason(ownerCondition) {
 		return []Link{r.NoReasonLink(deepestUnfinished(o))}
 	}
 	return nil
@@ -64,7 +70,7 @@ func (r Reader) chainOf(o *tree.Object, start time.Time, depth int) []Link {
 	if !found {
 		return deeper
 	}
-	if ownLink.Significance == ReportsError && !CauseIsAtLeast(deeper, ReportsDetails) {
+	if ownLink.Significance == ReportsError && !RootCauseIsAtLeast(deeper, ReportsDetails) {
 		return []Link{ownLink} // its children only wait for it
 	}
 	return append(deeper, ownLink)
@@ -101,6 +107,7 @@ func (r Reader) mostSevereStatus(o *tree.Object, start time.Time) (Link, bool) {
 		found = true
 	}
 	if !found {
+		// An Event from before the object's last change is probably resolved.
 		return r.LatestWarning(o, tree.Latest(start, tree.LastActivity(o)))
 	}
 

@@ -39,7 +39,7 @@ func EvidenceOf(o *tree.Object) []Evidence {
 	}
 
 	for _, c := range o.Conditions() {
-		if abnormal := c.Open(); !abnormal {
+		if !conditions.IsAbnormal(c) {
 			continue
 		}
 
@@ -118,7 +118,7 @@ func (e Evidence) rank() Significance {
 	}
 
 	isSummary := e.Condition.Role() == conditions.Summary || e.Condition.Role() == conditions.MachineSummary
-	if e.Condition.Activity() || isSummary && e.Condition.Generic() {
+	if conditions.IsActivityType(e.Condition) || isSummary && conditions.HasGenericReason(e.Condition) {
 		return ReportsNothing
 	}
 	return e.Significance

@@ -4,15 +4,11 @@ package chain
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
@@ -53,7 +49,7 @@ func ConditionLink(o *model.Object, c conditions.Condition) Link {
 		Type:         c.Type,
 		Status:       c.Status,
 		Reason:       c.Reason,
-		Message:      Sanitize(c.Words()),
+		Message:      Sanitize(conditions.UsefulMessage(c)),
 		At:           c.Value,
 		Since:        c.Changed,
 		Significance: significanceOf(c),
@@ -105,94 +101,34 @@ func (l *Link) appendFact(fact string) {
 	l.Message += fact
 }
 
-// CauseIsAtLeast reports whether a chain's first link has at least that significance.
-func CauseIsAtLeast(links []Link, level Significance) bool {
+// RootCauseIsAtLeast reports whether a chain's first link has at least that significance.
+func RootCauseIsAtLeast(links []Link, level Significance) bool {
 	return len(links) > 0 && links[0].Significance >= level
 }
 
 // MoreSignificant returns the chain with the more significant cause. The first wins a tie.
 func MoreSignificant(first, second []Link) []Link {
-	if len(first) == 0 || CauseIsAtLeast(second, first[0].Significance+1) {
+	if len(first) == 0 || RootCauseIsAtLeast(second, first[0].Significance+1) {
 		return second
 	}
 	return first
 }
 
-// significanceOf ranks a condition. Words is its message, and a generic reason only says that something
-// is missing.
+// significanceOf ranks a condition. One without a type was made up by this plugin.
 func significanceOf(c conditions.Condition) Significance {
 	switch {
 	case c.Type == "":
 		return ReportsNothing
-	case c.Fault():
+	case conditions.IsFailure(c):
 		return ReportsError
-	case c.Severity() == "Info", c.Activity():
+	case c.Severity() == "Info", conditions.IsActivityType(c):
 		return ReportsWait
-	case c.Words() != "", IsFailedPrerequisite(c):
+	case conditions.UsefulMessage(c) != "", IsFailedPrerequisite(c):
 		return ReportsDetails
-	case c.Severity() == "Warning" && !c.Generic():
+	case c.Severity() == "Warning" && !conditions.HasGenericReason(c):
 		return ReportsDetails
 	}
 	return ReportsWait
-}
-
-// MostInformative returns the abnormal condition of an object that explains most.
-func MostInformative(abnormal conditions.List) tree.Condition {
-	candidates := lists.Filter(abnormal, func(c tree.Condition) bool { return !repeatsSpecificCondition(c, abnormal) })
-	return slices.MaxFunc(candidates, CompareConditions)
-}
-
-// repeatsSpecificCondition reports whether a summary such as Ready only quotes another condition.
-func repeatsSpecificCondition(summary tree.Condition, abnormal conditions.List) bool {
-	if isNotSummary(summary) {
-		return false
-	}
-
-	for _, c := range abnormal {
-		if !isNotSummary(c) || c.Generic() {
-			continue
-		}
-
-		// A summary adds something only if it reports a failure and the repeated condition does not.
-		addsSeverity := summary.Fault() && !c.Fault()
-		if summary.Mirrors(c.Type) && !addsSeverity {
-			return true
-		}
-	}
-	return false
-}
-
-// preferences rank conditions. The first one that is true for only one of two conditions decides.
-var preferences = []func(tree.Condition) bool{IsFailedPrerequisite, tree.Condition.Fault, hasOwnMessage, isNotSummary, tree.Condition.False, soundsAlarming}
-
-// CompareConditions orders the abnormal conditions of one object by rank, the most informative last.
-func CompareConditions(a, b tree.Condition) int {
-	for _, preferred := range preferences {
-		first := preferred(a)
-		if first == preferred(b) {
-			continue
-		}
-		if first {
-			return 1
-		}
-		return -1
-	}
-	return cmp.Compare(significanceOf(a), significanceOf(b))
-}
-
-// IsFailedPrerequisite reports whether a condition is False, and the others of its object depend on it.
-// Unknown does not count: etcd, for example, cannot be inspected while the API server is down.
-func IsFailedPrerequisite(c tree.Condition) bool {
-	return c.False() && provider.IsPrerequisiteCondition(c.Type)
-}
-
-func hasOwnMessage(c tree.Condition) bool { return c.Words() != "" && !c.Mirrors("NodeHealthy") }
-
-func isNotSummary(c tree.Condition) bool { return c.Role() != conditions.Summary }
-
-// soundsAlarming depends on a provider's wording, and so only breaks ties.
-func soundsAlarming(c tree.Condition) bool {
-	return strings.Contains(c.Reason, "Fail") || strings.Contains(c.Reason, "Error")
 }
 
 // Sanitize puts a controller's message on one line, without credentials.

@@ -64,7 +64,7 @@ func InstanceFailure(o *tree.Object) (Link, bool) {
 func meansInstanceFailure(c tree.Condition) bool {
 	// Conditions of v1beta2 have no severity, so Ready counts unless it is marked as routine.
 	notReady := c.Type == "Ready" && c.False() && c.Severity() != "Info"
-	return notReady || c.Fault() || conditions.NamesLostInstance(c.Reason)
+	return notReady || conditions.IsFailure(c) || conditions.NamesLostInstance(c.Reason)
 }
 
 // FailedState reads the field in which a provider says that an instance or a scaling group has failed.
@@ -136,16 +136,15 @@ func (r Reader) PendingDeletion(o *tree.Object) tree.Condition {
 	return pending
 }
 
-// explainsDeletion reports whether a condition is abnormal (Open), has a message (Words), and is about
-// the deletion.
+// explainsDeletion reports whether a condition says what a deletion waits for.
 func explainsDeletion(c tree.Condition) bool {
-	if !c.Open() || c.Words() == "" {
+	if !conditions.IsAbnormal(c) || conditions.UsefulMessage(c) == "" {
 		return false
 	}
 	if c.Type == "Deleting" || c.Type == "CloudResourcesDestroyed" {
 		return true
 	}
-	return strings.HasPrefix(c.Reason, "Delet")
+	return strings.HasPrefix(c.Reason, "Delet") // Deleting, Deleted or DeletionFailed
 }
 
 // HeldByFinalizers returns ", held by finalizer …", or "" if the object has none.

@@ -12,59 +12,59 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// clusterPrerequisite returns the unmet step of a new cluster that keeps all machines from starting:
-// its infrastructure or its control plane. It is zero if machines can start. The caller sets its Object
-// to the Machine or pool that waits.
-func clusterPrerequisite(p *Pool) Unmet {
-	if p.Tree.Cluster == nil || p.Tree.EverInitialized() {
-		return Unmet{} // not known to be a new cluster
+// clusterPrerequisite returns what keeps all machines of a new cluster from starting. Providers create no
+// instance before the Cluster's InfrastructureReady is True, and workers get no bootstrap data before
+// ControlPlaneInitialized is. Blaming each waiting Machine would hide that.
+//
+// The result's Step is NoStep if machines can start. It has no Object yet: withPrerequisite and
+// poolAwaitsCluster attribute it to the Machine or pool that waits.
+func clusterPrerequisite(in *Input) Unmet {
+	if in.Tree.Cluster == nil || in.Tree.EverInitialized() {
+		return Unmet{Step: NoStep} // not known to be a new cluster
 	}
-	if p.Tree.Availability == tree.Available || p.Tree.WantsNoMachines {
-		return Unmet{} // the pool lacks no machine
-	}
-
-	if u, unmet := clusterInfrastructureStep(p); unmet {
-		return u
-	}
-
-	initialized := p.Tree.Cluster.Condition("ControlPlaneInitialized")
-	awaitsInitialization := initialized.Open()
-	if !awaitsInitialization || p.Tree.IsControlPlane() {
-		return Unmet{}
+	if in.Tree.Availability == tree.Available || in.Tree.WantsNoMachines {
+		return Unmet{Step: NoStep} // the pool lacks no machine
 	}
 
-	u := controlPlaneStep(p, tree.Latest(initialized.Changed, p.Tree.ClusterReadyAt()))
-	if len(u.Causes) == 0 {
-		u.Causes = []chain.Link{chain.ConditionLink(p.Tree.Cluster.Object, initialized)}
+	if unmet, isUnmet := clusterInfrastructureStep(in); isUnmet {
+		return unmet
 	}
-	return u
+
+	initialized := in.Tree.Cluster.Condition("ControlPlaneInitialized")
+	if !conditions.IsAbnormal(initialized) || in.Tree.IsControlPlane() {
+		return Unmet{Step: NoStep}
+	}
+
+	unmet := controlPlaneStep(in, tree.Latest(initialized.Changed, in.Tree.ClusterReadyAt()))
+	if len(unmet.Causes) == 0 {
+		unmet.Causes = []chain.Link{chain.ConditionLink(in.Tree.Cluster.Object, initialized)}
+	}
+	return unmet
 }
 
 // clusterInfrastructureStep evaluates a wait for the cluster's infrastructure, if that is not ready.
-func clusterInfrastructureStep(p *Pool) (Unmet, bool) {
-	c := p.Tree.Cluster.Condition("InfrastructureReady")
-	if !c.Open() || p.Tree.ClusterInfrastructureProvisioned() {
+func clusterInfrastructureStep(in *Input) (Unmet, bool) {
+	c := in.Tree.Cluster.Condition("InfrastructureReady")
+	if !conditions.IsAbnormal(c) || in.Tree.ClusterInfrastructureProvisioned() {
 		return Unmet{}, false
 	}
 
-	infrastructure := p.Tree.ClusterInfrastructure
-	// times collects when the infrastructure last made progress or failed, from which the time limits
-	// run.
-	times := newStepTimes(p.Tree.Cluster.CreatedAt)
-	times.observe(p.Tree.Cluster, conditions.List{c})
+	infrastructure := in.Tree.ClusterInfrastructure
+	times := newStepTimes(in.Tree.Cluster.CreatedAt)
+	times.observe(in.Tree.Cluster, conditions.List{c})
 	times.observeSubtree(infrastructure)
 
 	// If the infrastructure only waits for the control plane, the control plane is the step to report.
-	hasOwnFault := times.hasFault && infrastructure != p.Tree.ControlPlane
-	if infrastructureAwaitsControlPlane(p) && !hasOwnFault {
+	hasOwnFault := times.hasFault && infrastructure != in.Tree.ControlPlane
+	if infrastructureAwaitsControlPlane(in) && !hasOwnFault {
 		return Unmet{}, false
 	}
 
-	since, state := times.evaluate(p.Clock, limits.ClusterInfrastructure.Duration(), limits.InfrastructureFault)
-	causes := p.ChainReader().ChainOrNoReason(infrastructure, c, times.lastSuccessAt)
+	since, state := times.evaluate(in.Clock, limits.ClusterInfrastructure.Duration(), limits.InfrastructureFault)
+	causes := in.ChainReader().CauseChainOrNoReason(infrastructure, c, times.lastSuccessAt)
 	return Unmet{
 		Step:   ClusterInfrastructure,
-		Causes: append(causes, chain.ConditionLink(p.Tree.Cluster.Object, c)),
+		Causes: append(causes, chain.ConditionLink(in.Tree.Cluster.Object, c)),
 		Since:  since,
 		State:  state,
 	}.hiddenUntilOverdue(), true
@@ -73,9 +73,9 @@ func clusterInfrastructureStep(p *Pool) (Unmet, bool) {
 // infrastructureAwaitsControlPlane reports whether the infrastructure cannot be ready before the
 // control plane. That is so if a control plane without Machines provides the endpoint, or manages the
 // whole infrastructure object.
-func infrastructureAwaitsControlPlane(p *Pool) bool {
-	controlPlane := p.Tree.ControlPlane
-	if controlPlane == nil || p.Tree.IsNodePool() {
+func infrastructureAwaitsControlPlane(in *Input) bool {
+	controlPlane := in.Tree.ControlPlane
+	if controlPlane == nil || in.Tree.IsNodePool() {
 		return false
 	}
 
@@ -84,82 +84,83 @@ func infrastructureAwaitsControlPlane(p *Pool) bool {
 		return false
 	}
 
-	noSeparateObject := p.Tree.ClusterInfrastructure == nil || p.Tree.ClusterInfrastructure == controlPlane
+	noSeparateObject := in.Tree.ClusterInfrastructure == nil || in.Tree.ClusterInfrastructure == controlPlane
 	if noSeparateObject || len(controlPlane.AbnormalConditions()) > 0 {
 		return true
 	}
 
-	_, managed := p.Tree.ClusterInfrastructure.Annotation("cluster.x-k8s.io/managed-by")
+	_, managed := in.Tree.ClusterInfrastructure.Annotation("cluster.x-k8s.io/managed-by")
 	return managed
 }
 
 // controlPlaneStep evaluates a wait for the control plane. If that is failing, the pool inherits its cause.
-func controlPlaneStep(p *Pool, began time.Time) Unmet {
-	u := Unmet{Step: InitializeControlPlane, Since: began}
-	controlPlane := p.Tree.ControlPlane
+func controlPlaneStep(in *Input, began time.Time) Unmet {
+	unmet := Unmet{Step: InitializeControlPlane, Since: began}
+	controlPlane := in.Tree.ControlPlane
 	if controlPlane == nil {
-		return u.withLimit(p.Clock, limits.ControlPlane.Duration())
+		return unmet.overdueAfter(in.Clock, limits.ControlPlane.Duration())
 	}
 
 	// The control plane is assessed as a pool of its own.
-	other := p.AssessOther(controlPlane.Object)
+	other := in.AssessOther(controlPlane.Object)
 	if other.State == OtherFailing {
-		u.Causes = other.Chain
-		u.Remedy = strings.Join(other.Advice, "; ")
-		u = u.withLimit(p.Clock, limits.Blocked.Duration()) // counted from the start of the wait
-		u.Since = tree.Latest(other.Since, began)
-		return u
+		unmet.Causes = other.Chain
+		unmet.Remedy = strings.Join(other.Advice, "; ")
+		unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
+		// The limit ran from the start of the wait, but the report dates the problem from the failure.
+		unmet.Since = tree.Latest(other.Since, began)
+		return unmet
 	}
 
 	limit := limits.ControlPlane
 	if other.State == OtherProgressing {
 		limit = limits.AdvancingControlPlane
 	}
-	u.Since = tree.Latest(began, tree.LastActivity(controlPlane))
-	u = u.withLimit(p.Clock, limit.Duration())
-	if !u.IsOverdue() {
-		return u
+	unmet.Since = tree.Latest(began, tree.LastActivity(controlPlane))
+	unmet = unmet.overdueAfter(in.Clock, limit.Duration())
+	if !unmet.IsOverdue() {
+		return unmet
 	}
 
 	if controlPlane.HasStatus() {
-		u.Causes = p.ChainReader().ChainOf(controlPlane, began)
+		unmet.Causes = in.ChainReader().CauseChainOf(controlPlane, began)
 	} else {
-		u.Causes = []chain.Link{p.ChainReader().NoReasonLink(controlPlane)}
+		unmet.Causes = []chain.Link{in.ChainReader().NoReasonLink(controlPlane)}
 	}
-	return u
+	return unmet
 }
 
-// awaitsCluster reports whether a machine's unmet step u is only a consequence of the cluster's
+// awaitsCluster reports whether a machine's unmet step is only a consequence of the cluster's
 // prerequisite.
-func awaitsCluster(u, prerequisite Unmet) bool {
-	if u.Object.HasJoined() {
+func awaitsCluster(unmet, prerequisite Unmet) bool {
+	if unmet.Object.HasJoined() {
 		return false
 	}
 	if prerequisite.Step == ClusterInfrastructure {
-		return u.Step != JoinNode // an instance exists, so the infrastructure was good enough
+		return unmet.Step != JoinNode // an instance exists, so the infrastructure was good enough
 	}
 	return prerequisite.Step == InitializeControlPlane
 }
 
 // withPrerequisite returns the cluster's unmet step, attributed to the machine that waits for it.
-func withPrerequisite(u, prerequisite Unmet) Unmet {
-	prerequisite.Object = u.Object
-	prerequisite.Condition = u.Condition
-	prerequisite.Kind = u.Kind
-	prerequisite.blockedBy = u.BlockedBy()
+func withPrerequisite(unmet, prerequisite Unmet) Unmet {
+	prerequisite.Object = unmet.Object
+	prerequisite.Condition = unmet.Condition
+	prerequisite.ReportAs = unmet.ReportAs
+	prerequisite.blockedBy = unmet.BlockedBy()
 	return prerequisite
 }
 
 // poolAwaitsCluster attributes the cluster's unmet step to a pool that has no Machine to show it.
-func poolAwaitsCluster(p *Pool, prerequisite Unmet) Unmet {
+func poolAwaitsCluster(in *Input, prerequisite Unmet) Unmet {
 	message := "no machine can start"
-	if p.Tree.Manager == tree.NoMachines {
+	if in.Tree.Manager == tree.NoMachines {
 		message = "it cannot start"
 	}
 
-	prerequisite.Object = p.Tree.Pool
-	prerequisite.Condition = tree.Condition{Reason: NoProgress, Message: message, Value: p.Tree.Pool.Get("status")}
-	prerequisite.Kind = Stalled
+	prerequisite.Object = in.Tree.Pool
+	prerequisite.Condition = tree.Condition{Reason: NoProgress, Message: message, Value: in.Tree.Pool.Get("status")}
+	prerequisite.ReportAs = Stalled
 	prerequisite.explainsPoolStatus = true
 	return prerequisite
 }

@@ -29,16 +29,6 @@
 //
 // # Conditions and faults
 //
-// The detectors ask a condition these questions:
-//
-//	Open      Does it differ from that of a healthy, idle object?
-//	Fault     Does it report a failure rather than a wait?
-//	Generic   Does its reason only say that something is missing?
-//	Goal      Is its type named like Ready or Healthy?
-//	Activity  Is its type named like Updating or Progressing?
-//	Work      Is it abnormal only during a rollout, scaling or a provider's update?
-//	EndsPass  Does it end the HyperShift operator's reconcile early?
-//
 // Conditions are evaluated by type, status, severity, age, and the reasons that Cluster API and
 // HyperShift define. A provider's message only breaks ties and selects the advice. A summary ranks
 // below the condition that it repeats. A drain is also read from a pool's summary that repeats the

@@ -9,59 +9,62 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// evaluateDrain decides whether the unfinished drain u of a Machine's Node is overdue. If the Node is
-// dead, it sets the Situation, which selects special advice.
-func evaluateDrain(p *Pool, u Unmet, times stepTimes) Unmet {
-	m := u.Object
-	obstacle := conditions.ParseDrainMessage(u.Condition.Message).Obstacle
+// evaluateDrain decides whether the drain of a Machine's Node is overdue. Cluster API's message says what
+// the drain waits for. Pods on a dead Node may never terminate, so that case gets special advice.
+func evaluateDrain(in *Input, unmet Unmet, times stepTimes) Unmet {
+	m := unmet.Object
+	obstacle := conditions.ParseDrainMessage(unmet.Condition.Message).Obstacle
 
 	// The API server refuses an eviction whatever the state of the Node, so a dead Node is then not the cause.
 	evictionRejected := obstacle == conditions.OverlappingBudgets || obstacle == conditions.BudgetRefuses || obstacle == conditions.EvictionFails
-	if !evictionRejected && (m.Condition("NodeHealthy").Open() || m.Condition("InfrastructureReady").False()) {
-		u.Situation = DrainOfDeadNode
+	if !evictionRejected && (conditions.IsAbnormal(m.Condition("NodeHealthy")) || m.Condition("InfrastructureReady").False()) {
+		unmet.SpecialCase = DrainOfDeadNode
 	}
 
 	// A budget's refusal is normal in a rollout, so it is not a failure. It is still listed as a blocker.
 	refused := obstacle == conditions.BudgetRefuses || obstacle == conditions.OverlappingBudgets
-	times.hasFault = u.Condition.Fault() && !refused
-	u = evaluateWithTimeout(p, u, times, m.Find("spec"))
-	if u.State == WithinLimit && refused {
-		u.State = ListedAsBlocker
+	times.hasFault = conditions.IsFailure(unmet.Condition) && !refused
+	unmet = evaluateWithTimeout(in, unmet, times, m.Find("spec"))
+	if unmet.State == WithinLimit && refused {
+		unmet.State = BlockingWithinLimit
 	}
-	return u
+	return unmet
 }
 
 // drainInSummary evaluates a drain that is known only from the message of a pool's condition, because
 // the input has no Machines. It returns false for a drain of normal length, as the condition may be
 // about other machines too.
-func drainInSummary(p *Pool, u Unmet) (Unmet, bool) {
-	if len(p.Tree.Machines) > 0 || conditions.NamesInstanceFailure(u.Condition) {
-		return u, false
+func drainInSummary(in *Input, unmet Unmet) (Unmet, bool) {
+	if len(in.Tree.Machines) > 0 || conditions.NamesInstanceFailure(unmet.Condition) {
+		return unmet, false
 	}
-	started := conditions.ParseDrainMessage(u.Condition.Message).Started
+	started := conditions.ParseDrainMessage(unmet.Condition.Message).Started
 	if started.IsZero() {
-		return u, false
+		return unmet, false
 	}
 
-	u.Step = Drain
-	u.Kind = Unhealthy
-	u.Effect = ImpliesWork
-	u = evaluateWithTimeout(p, u, newStepTimes(tree.Latest(started, u.Object.ProgressSeenAt)), p.Tree.MachineSpec())
-	return u, u.IsOverdue() || u.AwaitsTimeout()
+	unmet.Step = Drain
+	unmet.ReportAs = Unhealthy
+	unmet.PoolEffect = ImpliesWork
+	unmet = evaluateWithTimeout(in, unmet, newStepTimes(tree.Latest(started, unmet.Object.WatchSawProgressAt)), in.Tree.MachineSpec())
+	return unmet, unmet.IsOverdue() || unmet.AwaitsTimeout()
 }
 
-// evaluateWithTimeout evaluates a deletion step for which a Machine can set a timeout. If the step is
-// past its usual limit but within that timeout, it records when the timeout ends.
-func evaluateWithTimeout(p *Pool, u Unmet, times stepTimes, machineSpec model.Value) Unmet {
-	u.Since, u.State = times.evaluate(p.Clock, deletionLimit(machineSpec, u.Step), limits.MachineFault)
-	if u.IsOverdue() || !p.isOverdue(u.Since, usualDeletionLimit(u.Step)) {
-		return u
+// evaluateWithTimeout applies the time limit to a deletion step for which a Machine can set a timeout.
+// With nodeDrainTimeoutSeconds: 1800, a drain is judged like this:
+//
+//	after 15 minutes  It is slower than usual. TimeoutAt tells the user when Cluster API gives up.
+//	after 32 minutes  It is overdue, because Cluster API should have moved on.
+func evaluateWithTimeout(in *Input, unmet Unmet, times stepTimes, machineSpec model.Value) Unmet {
+	unmet.Since, unmet.State = times.evaluate(in.Clock, deletionLimit(machineSpec, unmet.Step), limits.MachineFault)
+	if unmet.IsOverdue() || !in.isOverdue(unmet.Since, usualDeletionLimit(unmet.Step)) {
+		return unmet
 	}
 
 	// Progress restarts this plugin's limit, but not Cluster API's timeout.
-	started := tree.Earliest(u.Since, conditions.ParseDrainMessage(u.Condition.Message).Started)
-	u.TimeoutAt = started.Add(timeoutOf(machineSpec, u.Step))
-	return u
+	started := tree.Earliest(unmet.Since, conditions.ParseDrainMessage(unmet.Condition.Message).Started)
+	unmet.TimeoutAt = started.Add(timeoutOf(machineSpec, unmet.Step))
+	return unmet
 }
 
 // deletionLimit returns the usual limit, extended if the Machine sets a longer timeout.

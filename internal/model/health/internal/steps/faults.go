@@ -4,61 +4,65 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Fault is an unmet step that the caller found, such as a failed topology or a missing Secret.
-// health.Fault documents the fields.
+// Fault is a problem that the checks for one kind of pool have already found, such as a Cluster whose
+// topology fails to reconcile, or a missing bootstrap Secret.
 type Fault struct {
-	Step          Step
-	Object        *model.Object
-	Condition     tree.Condition
-	Remedy        string
-	Limit         time.Duration
+	Step      Step
+	Object    *model.Object
+	Condition tree.Condition
+	// Remedy replaces the step's default advice.
+	Remedy string
+	// Limit is how long it may last before it is overdue. Zero means the shortest limit.
+	Limit time.Duration
+	// BlockerReason is its reason in the output field blockedBy, or "" if a dedicated rule reports it.
 	BlockerReason string
-	Advisory      bool
+	// Advisory is true if it changes no health, because it may be over or blocks only other pools.
+	Advisory bool
 }
 
-// callerFaults turns the caller's faults into unmet steps, and applies their time limits.
-func callerFaults(p *Pool) List {
-	var found List
-	for _, f := range p.Faults {
+// knownFaults turns the faults into unmet steps, so that they get time limits and can be the cause.
+func knownFaults(in *Input) UnmetList {
+	var found UnmetList
+	for _, f := range in.Faults {
 		if f.Advisory {
 			continue
 		}
 
-		u := Unmet{Step: f.Step, Object: p.Tree.ObjectFor(f.Object), Condition: f.Condition, Since: f.Condition.Changed, Kind: ReportedByCaller, Remedy: f.Remedy}
-		// EndsPass is true for a condition at which HyperShift's operator stops its reconcile.
-		if f.Condition.EndsPass() {
-			found = append(found, stoppedReconcile(p, u))
+		unmet := Unmet{Step: f.Step, Object: in.Tree.ObjectFor(f.Object), Condition: f.Condition, Since: f.Condition.Changed, ReportAs: DedicatedFinding, Remedy: f.Remedy}
+		if conditions.StopsNodePoolReconcile(f.Condition) {
+			found = append(found, stoppedReconcile(in, unmet))
 		} else {
-			found = append(found, evaluateFault(p, f, u))
+			found = append(found, evaluateFault(in, f, unmet))
 		}
 	}
 	return found
 }
 
-// evaluateFault sets whether the fault's step u is overdue, and how it affects the pool's work.
-func evaluateFault(p *Pool, f Fault, u Unmet) Unmet {
+// evaluateFault sets whether the fault's step is overdue, and how it affects the pool's work.
+func evaluateFault(in *Input, f Fault, unmet Unmet) Unmet {
 	if f.BlockerReason != "" {
-		u.Kind = Blocking
-		u.State = ListedAsBlocker
-		u.blockedBy = f.BlockerReason
+		unmet.ReportAs = Blocking
+		unmet.State = BlockingWithinLimit
+		unmet.blockedBy = f.BlockerReason
 	}
-	u = u.withLimit(p.Clock, max(f.Limit, limits.Blocked.Duration()))
+	unmet = unmet.overdueAfter(in.Clock, max(f.Limit, limits.Blocked.Duration()))
 
 	switch f.Step {
 	case Unpause:
-		u.Effect = PausesWork
+		unmet.PoolEffect = PausesWork
 	case OperatorReconcile, UpdateMachines:
-		u.Effect = ImpliesWork
+		unmet.PoolEffect = ImpliesWork // the edit is held up before any replica count shows it
 	case ApplyClass:
-		u.Causes = p.ChainReader().ChainOf(p.Tree.Class, time.Time{})
+		unmet.Causes = in.ChainReader().CauseChainOf(in.Tree.Class, time.Time{})
 		if f.BlockerReason == "" {
-			u.Effect = BlocksNothing // a rollout that has already reached the pool continues
+			unmet.PoolEffect = BlocksNothing // a rollout that has already reached the pool continues
 		}
 	default:
 	}
-	return u
+	return unmet
 }

@@ -37,23 +37,24 @@ type Hold struct {
 	Ends time.Time
 }
 
-func waitsByDesign(p *Pool, found List) bool {
-	return len(p.Holds) > 0 || slices.ContainsFunc(found, func(u Unmet) bool { return u.Hold() != NoHold })
+func waitsByDesign(in *Input, found UnmetList) bool {
+	return len(in.Holds) > 0 || slices.ContainsFunc(found, func(unmet Unmet) bool { return unmet.Hold() != NoHold })
 }
 
-// pauseOfObject returns the step Unpause for a paused Machine, MachineSet or MachineDeployment of an
-// unpaused pool. skipOtherSteps is true if the pause explains its other steps.
-func pauseOfObject(p *Pool, o *tree.Object) (found List, skipOtherSteps bool) {
+// pauseOfObject returns the step Unpause if a Machine, MachineSet or MachineDeployment has the annotation
+// cluster.x-k8s.io/paused, although its pool is not paused. How much that matters depends on what the
+// object has left to do. skipOtherSteps is true if the pause explains whatever else it waits for.
+func pauseOfObject(in *Input, o *tree.Object) (found UnmetList, skipOtherSteps bool) {
 	annotation := o.PauseAnnotation()
-	if !annotation.Present() || p.Tree.Paused {
+	if !annotation.Present() || in.Tree.Paused {
 		return nil, false
 	}
-	if o == p.Tree.Pool || o == p.Tree.Infrastructure {
+	if o == in.Tree.Pool || o == in.Tree.Infrastructure {
 		return nil, false
 	}
 
-	u := Unmet{Step: Unpause, Object: o, State: ListedAsBlocker, Effect: PausesIdleObject}
-	u.Condition = tree.Condition{
+	unmet := Unmet{Step: Unpause, Object: o, State: BlockingWithinLimit, PoolEffect: PausesIdleObject}
+	unmet.Condition = tree.Condition{
 		Reason:  "Paused",
 		Message: "annotation " + wellknown.PausedAnnotation + " stops the reconciliation of this " + o.Kind,
 		Value:   annotation,
@@ -62,44 +63,44 @@ func pauseOfObject(p *Pool, o *tree.Object) (found List, skipOtherSteps bool) {
 	awaitsNode := o.IsMachine() && !o.HasNode()
 	switch {
 	case o.Deleting: // the pause blocks its deletion
-		u.Effect = BlocksWork
-		u.Since = o.DeletedAt
-		u = u.withLimit(p.Clock, limits.Blocked.Duration())
+		unmet.PoolEffect = BlocksWork
+		unmet.Since = o.DeletedAt
+		unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
 	case o.UpToDate && o.HasNode():
-		u.Effect = BlocksNothing // nothing has to happen to it yet
-		return List{u}, false
-	case p.Tree.Work != tree.NoWork, awaitsNode: // the pause suspends the pool's work
-		u.Effect = PausesWork
+		unmet.PoolEffect = BlocksNothing // nothing has to happen to it yet
+		return UnmetList{unmet}, false
+	case in.Tree.Work != tree.NoWork, awaitsNode: // the pause suspends the pool's work
+		unmet.PoolEffect = PausesWork
 	}
-	return List{u}, true
+	return UnmetList{unmet}, true
 }
 
 // pausedCluster returns the Unpause step of a paused Cluster whose NodePool is not paused itself.
 // Pausing a HostedCluster pauses its Cluster, which blocks nothing while the pool is idle.
-func pausedCluster(p *Pool, earlier List) List {
-	if p.Tree.Paused || !isUnsettled(p, earlier) {
+func pausedCluster(in *Input, earlier UnmetList) UnmetList {
+	if in.Tree.Paused || !isUnsettled(in, earlier) {
 		return nil
 	}
-	u := Unmet{Step: Unpause, State: ListedAsBlocker, Effect: PausesWork, Situation: HostedClusterPaused}
+	unmet := Unmet{Step: Unpause, State: BlockingWithinLimit, PoolEffect: PausesWork, SpecialCase: HostedClusterPaused}
 
-	if p.Tree.ClusterPaused() {
-		u.Object = p.Tree.Cluster
-		u.Condition = tree.Condition{
+	if in.Tree.ClusterPaused() {
+		unmet.Object = in.Tree.Cluster
+		unmet.Condition = tree.Condition{
 			Message: "spec.paused stops the reconciliation of all its machines",
-			Value:   p.Tree.Cluster.Get("spec", "paused"),
+			Value:   in.Tree.Cluster.Get("spec", "paused"),
 		}
-		return List{u}
+		return UnmetList{unmet}
 	}
 
 	// Without the Cluster in the input, use the Paused condition of the MachineDeployment.
-	paused := p.Tree.ClusterAPIPool.Condition("Paused")
-	if p.Tree.Cluster != nil || !paused.True() {
+	paused := in.Tree.ClusterAPIPool.Condition("Paused")
+	if in.Tree.Cluster != nil || !paused.True() {
 		return nil
 	}
-	if p.Tree.ClusterAPIPool.PauseAnnotation().Present() {
+	if in.Tree.ClusterAPIPool.PauseAnnotation().Present() {
 		return nil // pauseOfObject reports that
 	}
-	u.Object = p.Tree.ClusterAPIPool
-	u.Condition = paused
-	return List{u}
+	unmet.Object = in.Tree.ClusterAPIPool
+	unmet.Condition = paused
+	return UnmetList{unmet}
 }

@@ -5,43 +5,45 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// ignitionStep returns an unmet step if a NodePool's instances have booted, but not fetched their
-// Ignition configuration. The condition is also False while a pool has no instance, so it is not
-// enough. earlier is the steps found so far.
-func ignitionStep(p *Pool, earlier List) List {
-	c := p.Tree.Pool.Condition("ReachedIgnitionEndpoint")
+// ignitionStep returns an unmet step if a HyperShift NodePool's instances have booted, but have not
+// fetched their configuration from the ignition server, as when a firewall is in the way. The operator
+// reports that as ReachedIgnitionEndpoint=False. It does the same while there is no instance yet, so the
+// step also needs an instance that waits for its Node.
+func ignitionStep(in *Input, earlier UnmetList) UnmetList {
+	c := in.Tree.Pool.Condition("ReachedIgnitionEndpoint")
 	switch {
 	case !c.False(), c.Reason != "ignitionNotReached", !c.HasTime():
 		return nil
-	case c.ObservedGeneration < p.Tree.Pool.Generation(), p.Tree.Paused, p.Tree.WantsNoMachines:
+	case c.ObservedGeneration < in.Tree.Pool.Generation(), in.Tree.Paused, in.Tree.WantsNoMachines:
 		return nil // the condition is outdated, or no machine should boot
-	case earlier.AnyReported(func(u Unmet) bool { return u.Step == OperatorReconcile || u.Step == ServePayload }):
+	case earlier.AnyReported(func(unmet Unmet) bool { return unmet.Step == OperatorReconcile || unmet.Step == ServePayload }):
 		return nil // there is nothing to fetch
 	}
 
-	booted, awaitsNode := oldestBootWithoutNode(p)
+	booted, awaitsNode := oldestBootWithoutNode(in)
 	if !awaitsNode {
 		return nil
 	}
 
 	c.Message = cmp.Or(c.Message, "no new machine has reached the ignition server")
-	u := Unmet{Step: FetchIgnition, Object: p.Tree.Pool, Condition: c, Since: tree.Latest(c.Changed, booted), Kind: ReportedByCaller}
-	return List{u.withLimit(p.Clock, limits.Ignition.Duration())}
+	unmet := Unmet{Step: FetchIgnition, Object: in.Tree.Pool, Condition: c, Since: tree.Latest(c.Changed, booted), ReportAs: DedicatedFinding}
+	return UnmetList{unmet.overdueAfter(in.Clock, limits.Ignition.Duration())}
 }
 
 // oldestBootWithoutNode reports whether an instance waits for its Node, and when the oldest of those
 // started. The time is zero if it is not recorded.
-func oldestBootWithoutNode(p *Pool) (started time.Time, awaitsNode bool) {
-	if len(p.Tree.Machines) == 0 {
-		return time.Time{}, !summaryLacksInstance(p) && !summaryHasNodes(p)
+func oldestBootWithoutNode(in *Input) (started time.Time, awaitsNode bool) {
+	if len(in.Tree.Machines) == 0 {
+		return time.Time{}, !summaryLacksInstance(in) && !summaryHasNodes(in)
 	}
 
-	for _, m := range p.Tree.Machines {
+	for _, m := range in.Tree.Machines {
 		step, _ := provisioningStep(m)
 		lacksInstance := step == BootstrapData || step == CreateInstance
 		if m.HasNode() || m.Deleting || lacksInstance {
@@ -67,35 +69,35 @@ func bootTime(m *tree.Object) time.Time {
 
 // summaryLacksInstance reports whether the message or reason of AllMachinesReady shows a machine
 // without an instance.
-func summaryLacksInstance(p *Pool) bool {
-	machines := p.Tree.Pool.Condition("AllMachinesReady")
-	if machines.Mirrors("InfrastructureReady") {
+func summaryLacksInstance(in *Input) bool {
+	machines := in.Tree.Pool.Condition("AllMachinesReady")
+	if conditions.MessageQuotes(machines, "InfrastructureReady") {
 		return true
 	}
 
-	onlyLacksNode := machines.Mirrors("NodeHealthy") || machines.Reason == "NodeProvisioning"
+	onlyLacksNode := conditions.MessageQuotes(machines, "NodeHealthy") || machines.Reason == "NodeProvisioning"
 	return machines.False() && !onlyLacksNode
 }
 
-func summaryHasNodes(p *Pool) bool {
-	if p.Tree.HasAvailableMachines() {
+func summaryHasNodes(in *Input) bool {
+	if in.Tree.HasAvailableMachines() {
 		return true
 	}
-	return p.Tree.Pool.Condition("AllNodesHealthy").True() || p.Tree.ReadinessCondition().True()
+	return in.Tree.Pool.Condition("AllNodesHealthy").True() || in.Tree.ReadinessCondition().True()
 }
 
 // ignitionFetched returns when the first instance fetched the payload that a Machine boots, or zero.
-func ignitionFetched(p *Pool, m *tree.Object) time.Time {
-	if c := p.Tree.Pool.Condition("ReachedIgnitionEndpoint"); c.True() && m.UpToDate {
+func ignitionFetched(in *Input, m *tree.Object) time.Time {
+	if c := in.Tree.Pool.Condition("ReachedIgnitionEndpoint"); c.True() && m.UpToDate {
 		return c.Changed
 	}
 	return time.Time{}
 }
 
-// blameIgnition makes Ignition the cause of a Node that is overdue for no known reason, by marking the
-// Ignition steps that were unmet at boot as overdue too. Their own time limits are longer than that of
-// the Node.
-func blameIgnition(found List) List {
+// blameIgnition marks the Ignition steps as overdue once a Node is. A Node gets 15 minutes to join, and
+// Ignition up to 30. In between, the report would otherwise blame the Node, although the instance
+// has never fetched its configuration.
+func blameIgnition(found UnmetList) UnmetList {
 	i := slices.IndexFunc(found, isNodeOverdueWithoutReason)
 	if i < 0 {
 		return found
@@ -103,18 +105,18 @@ func blameIgnition(found List) List {
 	booted := found[i].Since.Add(clockSkew)
 
 	blamed := slices.Clone(found)
-	for j, u := range blamed {
-		precedesNode := u.Step == ServePayload || u.Step == FetchIgnition
-		if precedesNode && u.Since.Before(booted) {
+	for j, unmet := range blamed {
+		precedesNode := unmet.Step == ServePayload || unmet.Step == FetchIgnition
+		if precedesNode && unmet.Since.Before(booted) {
 			blamed[j].State = Overdue
 		}
 	}
 	return blamed
 }
 
-func isNodeOverdueWithoutReason(u Unmet) bool {
-	if u.Situation != NodeNeverJoined || u.Effect == BlocksNothing {
+func isNodeOverdueWithoutReason(unmet Unmet) bool {
+	if unmet.SpecialCase != NodeNeverJoined || unmet.PoolEffect == BlocksNothing {
 		return false
 	}
-	return u.IsOverdue() && len(u.Causes) == 0
+	return unmet.IsOverdue() && len(unmet.Causes) == 0
 }

@@ -11,14 +11,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// abnormalConditionStep returns an unmet step if a Machine has a healthy Node, but another abnormal
-// condition. Of several conditions, it quotes the most informative one, and prefers those that are past
-// their time limit (overdue).
-func abnormalConditionStep(p *Pool, m *tree.Object) (Unmet, bool) {
-	var all List
+// abnormalConditionStep returns one unmet step for a Machine that has a healthy Node, but other abnormal
+// conditions, such as HealthCheckSucceeded=False or EtcdPodHealthy=False. Each condition has its own
+// time limit. The step quotes the most informative one, and prefers those that are overdue.
+func abnormalConditionStep(in *Input, m *tree.Object) (Unmet, bool) {
+	var all UnmetList
 	for _, c := range m.AbnormalConditions() {
-		if limit, hasLimit := machineConditionLimit(p, m, c); hasLimit {
-			all = append(all, evaluateMachineCondition(p, m, c, limit))
+		if limit, hasLimit := machineConditionLimit(in, m, c); hasLimit {
+			all = append(all, evaluateMachineCondition(in, m, c, limit))
 		}
 	}
 	if len(all) == 0 {
@@ -31,107 +31,107 @@ func abnormalConditionStep(p *Pool, m *tree.Object) (Unmet, bool) {
 	}
 	chosen := mostInformativeStep(candidates)
 
-	// The condition of an etcd that keeps restarting is always recent, yet it is why the other components fail.
+	// If etcd keeps restarting, EtcdPodHealthy is always recent, and only APIServerPodHealthy becomes
+	// overdue. Quote etcd all the same, because it is why the API server fails.
 	root := mostInformativeStep(all)
-	if chosen.Situation == UnhealthyControlPlaneMember && chain.IsFailedPrerequisite(root.Condition) {
+	if chosen.SpecialCase == UnhealthyControlPlaneMember && chain.IsFailedPrerequisite(root.Condition) {
 		chosen.Condition = root.Condition
 	}
 
 	// If any overdue condition blocks the pool, so does the step, whichever condition is quoted.
-	if all.AnyReported(func(u Unmet) bool { return u.Kind == Blocking }) {
-		chosen.Kind = Blocking
-		chosen.Effect = BlocksWork
+	if all.AnyReported(func(unmet Unmet) bool { return unmet.ReportAs == Blocking }) {
+		chosen.ReportAs = Blocking
+		chosen.PoolEffect = BlocksWork
 	}
 
 	chosen.explainsPoolStatus = all.explainsPoolStatus()
 	return chosen, true
 }
 
-func mostInformativeStep(found List) Unmet {
+func mostInformativeStep(found UnmetList) Unmet {
 	return slices.MaxFunc(found, func(a, b Unmet) int { return chain.CompareConditions(a.Condition, b.Condition) })
 }
 
-func evaluateMachineCondition(p *Pool, m *tree.Object, c tree.Condition, limit time.Duration) Unmet {
-	u := Unmet{Step: MachineConditions, Object: m, Condition: c, Kind: Unhealthy, Since: tree.Latest(c.Changed, m.CreatedAt)}
-	u = u.withLimit(p.Clock, limit)
+func evaluateMachineCondition(in *Input, m *tree.Object, c tree.Condition, limit time.Duration) Unmet {
+	unmet := Unmet{Step: MachineConditions, Object: m, Condition: c, ReportAs: Unhealthy, Since: tree.Latest(c.Changed, m.CreatedAt)}
+	unmet = unmet.overdueAfter(in.Clock, limit)
 
 	// A control plane's preflight checks cover all members, so the condition blocks it even if this
 	// Machine is outdated.
 	if c.Role() == conditions.Preflight {
-		u.Kind = Blocking
-		u.Situation = UnhealthyControlPlaneMember
-		u.explainsPoolStatus = true
-		return u
+		unmet.ReportAs = Blocking
+		unmet.SpecialCase = UnhealthyControlPlaneMember
+		unmet.explainsPoolStatus = true
+		return unmet
 	}
 
-	machineNotReady := m.Condition("Available", "Ready").Open()
+	machineNotReady := conditions.IsAbnormal(m.Condition("Available", "Ready"))
 	if c.Role() == conditions.ProviderDefined && !machineNotReady {
-		u.Effect = BlocksNothing // the pool counts the machine all the same
+		unmet.PoolEffect = BlocksNothing // the pool counts the machine all the same
 	}
-	return withEffectOnPool(u)
+	return withEffectOnPool(unmet)
 }
 
 // machineConditionLimit returns how long a Machine's condition may stay abnormal, if it matters at all.
-func machineConditionLimit(p *Pool, m *tree.Object, c tree.Condition) (limit time.Duration, hasLimit bool) {
+func machineConditionLimit(in *Input, m *tree.Object, c tree.Condition) (limit time.Duration, hasLimit bool) {
 	switch {
 	case c.Type == "OwnerRemediated", c.Type == "UpToDate":
 		return 0, false // an outdated machine waits for its turn, however long that takes
-	case !c.HasTime() && !c.Fault():
+	case !c.HasTime() && !conditions.IsFailure(c):
 		return 0, false // a wait without a time cannot be overdue
 	case c.Role() == conditions.ProviderDefined:
 		return providerConditionLimit(c)
 	case c.Role() == conditions.Progress:
 		return limits.MachineUpdate.Duration(), true
 	case c.Role() == conditions.Summary:
-		return limits.Summary.Duration() + p.Tree.MinReady(), true
-	case updatesInPlace(p, m):
+		return limits.Summary.Duration() + in.Tree.MinReady(), true
+	case updatesInPlace(in, m):
 		return limits.InPlaceUpdate.Duration(), true
 	}
 	return limits.MachineCondition.Duration(), true
 }
 
-// providerConditionLimit returns the time limit for a condition type that only a provider defines. It
-// has one if it is a failure (Fault), has a message or severity, or is named like Ready (Goal) and
-// False.
+// providerConditionLimit returns the time limit for a condition type that only a provider defines. Its
+// meaning is unknown, so it has a limit only if something about it suggests a problem.
 func providerConditionLimit(c tree.Condition) (limit time.Duration, hasLimit bool) {
 	switch {
-	case c.Fault():
+	case conditions.IsFailure(c):
 		return limits.ProviderConditionFault.Duration(), true
-	case c.Message != "", c.Severity() != "", c.Goal() && c.False():
+	case c.Message != "", c.Severity() != "", conditions.IsReadinessType(c) && c.False():
 		return limits.ProviderCondition.Duration(), true
 	}
 	return 0, false
 }
 
 // blockedRemediationOrUpdate returns the step of a remediation or an in-place update that does not proceed.
-func blockedRemediationOrUpdate(p *Pool, m *tree.Object) List {
-	u := Unmet{Object: m, explainsPoolStatus: true}
+func blockedRemediationOrUpdate(in *Input, m *tree.Object) UnmetList {
+	unmet := Unmet{Object: m, ReportAs: Blocking, explainsPoolStatus: true}
 	remediated := m.Condition("OwnerRemediated")
 	updating := m.Condition("Updating")
 
 	switch {
 	case remediated.False():
-		u.Step = Remediate
-		u.Condition = remediated
+		unmet.Step = Remediate
+		unmet.Condition = remediated
 	case updating.Reason == "InPlaceUpdateBlocked", updating.Reason == "InPlaceUpdateFailed" && updating.True():
-		u.Step = UpdateMachines
-		u.Condition = updating
-		u.Effect = ImpliesWork
+		unmet.Step = UpdateMachines
+		unmet.Condition = updating
+		unmet.PoolEffect = ImpliesWork
 	default:
 		return nil
 	}
 
-	u.Since = u.Condition.Changed
-	u.State = ListedAsBlocker
-	u = u.withLimit(p.Clock, limits.Blocked.Duration())
-	if u.Condition.Reason == "RemediationDeferred" && anotherIsReplaced(p, m) {
-		u.State = ListedAsBlocker // one machine is remediated after the other
+	unmet.Since = unmet.Condition.Changed
+	unmet.State = BlockingWithinLimit
+	unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
+	if unmet.Condition.Reason == "RemediationDeferred" && anotherIsReplaced(in, m) {
+		unmet.State = BlockingWithinLimit // not overdue: one machine is remediated after the other
 	}
-	return List{u}
+	return UnmetList{unmet}
 }
 
-func anotherIsReplaced(p *Pool, m *tree.Object) bool {
-	for _, other := range p.Tree.Machines {
+func anotherIsReplaced(in *Input, m *tree.Object) bool {
+	for _, other := range in.Tree.Machines {
 		isChanging := other.Deleting || !other.HasJoined()
 		if other != m && isChanging {
 			return true

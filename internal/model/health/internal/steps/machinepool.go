@@ -9,64 +9,64 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// poolBootstrapData returns an unmet step if a MachinePool has no bootstrap data, unless a condition or
-// one of the steps found so far (earlier) reports that. The step is overdue after a time limit.
-func poolBootstrapData(p *Pool, earlier List) List {
-	created := p.Tree.Pool.Find("status", "initialization", "bootstrapDataSecretCreated")
-	if !poolspec.IsFalse(created) || p.Tree.WantsNoMachines {
+// poolBootstrapData returns an unmet step if only status.initialization shows that a MachinePool has no
+// bootstrap data. If a condition or an earlier step shows it too, that is reported instead.
+func poolBootstrapData(in *Input, earlier UnmetList) UnmetList {
+	created := in.Tree.Pool.Find("status", "initialization", "bootstrapDataSecretCreated")
+	if !poolspec.IsFalse(created) || in.Tree.WantsNoMachines {
 		return nil
 	}
 
-	hasCondition := p.Tree.Pool.Condition("BootstrapConfigReady", "BootstrapReady").Type != ""
+	hasCondition := in.Tree.Pool.Condition("BootstrapConfigReady", "BootstrapReady").Type != ""
 	if hasCondition || earlier.explainsPoolStatus() {
 		return nil
 	}
 
-	u := Unmet{Step: BootstrapData, Object: p.Tree.Pool, Kind: Stalled, explainsPoolStatus: true}
-	u.Condition = tree.Condition{Reason: NoProgress, Message: "it has no bootstrap data", Value: created}
+	unmet := Unmet{Step: BootstrapData, Object: in.Tree.Pool, ReportAs: Stalled, explainsPoolStatus: true}
+	unmet.Condition = tree.Condition{Reason: NoProgress, Message: "it has no bootstrap data", Value: created}
 
-	times := newStepTimes(tree.Latest(p.Tree.Pool.CreatedAt, p.Tree.ClusterReadyAt()))
-	times.observeSubtree(p.Tree.Pool.BootstrapConfig)
-	since, state := times.evaluate(p.Clock, limits.PoolMachines.Duration(), limits.InfrastructureFault)
+	times := newStepTimes(tree.Latest(in.Tree.Pool.CreatedAt, in.Tree.ClusterReadyAt()))
+	times.observeSubtree(in.Tree.Pool.BootstrapConfig)
+	since, state := times.evaluate(in.Clock, limits.PoolMachines.Duration(), limits.InfrastructureFault)
 
-	u.Since = since
+	unmet.Since = since
 	if state == Overdue {
-		u.State = Overdue
-		u.Causes = p.ChainReader().ChainOrNoReason(p.Tree.Pool.BootstrapConfig, u.Condition, times.lastSuccessAt)
+		unmet.State = Overdue
+		unmet.Causes = in.ChainReader().CauseChainOrNoReason(in.Tree.Pool.BootstrapConfig, unmet.Condition, times.lastSuccessAt)
 	}
-	return List{u}
+	return UnmetList{unmet}
 }
 
 // instancesWithoutNodes evaluates the instances of a MachinePool that have no Node, if no Machine or
 // condition shows them. ReplicasReady stays True until the first has joined.
-func instancesWithoutNodes(p *Pool, earlier List) List {
-	instances := p.Tree.Pool.Find("spec", "providerIDList")
-	lacking := len(instances.Items()) - len(p.Tree.Pool.Find("status", "nodeRefs").Items())
-	if lacking <= 0 || p.Tree.Availability != tree.Unavailable {
+func instancesWithoutNodes(in *Input, earlier UnmetList) UnmetList {
+	instances := in.Tree.Pool.Find("spec", "providerIDList")
+	lacking := len(instances.Items()) - len(in.Tree.Pool.Find("status", "nodeRefs").Items())
+	if lacking <= 0 || in.Tree.Availability != tree.Unavailable {
 		return nil
 	}
 
-	if len(p.Tree.Machines) > 0 || earlier.explainsPoolStatus() {
+	if len(in.Tree.Machines) > 0 || earlier.explainsPoolStatus() {
 		return nil
 	}
-	if slices.ContainsFunc(p.Tree.Pool.AbnormalConditions(), tree.Condition.False) {
+	if slices.ContainsFunc(in.Tree.Pool.AbnormalConditions(), tree.Condition.False) {
 		return nil // evaluatePoolCondition handles that
 	}
 
-	requested := p.Tree.SpecWrittenAt()
+	requested := in.Tree.SpecWrittenAt()
 	if requested.IsZero() {
 		return nil // the pool may have been scaled a moment ago
 	}
 
-	since := tree.Latest(requested, tree.LastActivity(p.Tree.PoolLevelObjects...))
-	u := Unmet{
-		Step:      JoinNode,
-		Object:    p.Tree.Pool,
-		Condition: tree.Condition{Reason: NoProgress, Message: "no Node has joined for " + plural.Count(lacking, "instance"), Value: instances},
-		Since:     since,
-		Kind:      Stalled,
-		Effect:    ImpliesWork,
-		Situation: InstancesWithoutNodes,
+	since := tree.Latest(requested, tree.LastActivity(in.Tree.PoolLevelObjects...))
+	unmet := Unmet{
+		Step:        JoinNode,
+		Object:      in.Tree.Pool,
+		Condition:   tree.Condition{Reason: NoProgress, Message: "no Node has joined for " + plural.Count(lacking, "instance"), Value: instances},
+		Since:       since,
+		ReportAs:    Stalled,
+		PoolEffect:  ImpliesWork,
+		SpecialCase: InstancesWithoutNodes,
 	}
-	return List{u.withLimit(p.Clock, limits.PoolMachines.Duration())}
+	return UnmetList{unmet.overdueAfter(in.Clock, limits.PoolMachines.Duration())}
 }

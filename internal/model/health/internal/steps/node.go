@@ -8,41 +8,41 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// explainMissingNode completes the unmet step u of a Machine without a healthy Node. It sets Causes
-// (what the Node or the instance reports since start, the root cause first) and Situation (a special
-// case with its own advice).
-func explainMissingNode(p *Pool, u Unmet, start time.Time) Unmet {
-	m := u.Object
-	if situation, link := unmatchedNode(m); situation != NoSituation {
-		u.Situation = situation
-		u.Causes = []chain.Link{p.ChainReader().WithWarning(m.Node, link)}
-		return u
+// explainMissingNode adds the cause to the step of a Machine without a healthy Node. It looks first for a
+// Node that has registered without the right provider ID, then at what the Node reports, and then at
+// what the instance reports. start is when the wait began.
+func explainMissingNode(in *Input, unmet Unmet, start time.Time) Unmet {
+	m := unmet.Object
+	if situation, link := unmatchedNode(m); situation != NoSpecialCase {
+		unmet.SpecialCase = situation
+		unmet.Causes = []chain.Link{in.ChainReader().WithWarning(m.Node, link)}
+		return unmet
 	}
 
-	u.Causes = p.ChainReader().ChainOf(m.Node, start)
-	if len(u.Causes) == 0 {
-		u.Causes = instanceExplanation(p, m, start)
+	unmet.Causes = in.ChainReader().CauseChainOf(m.Node, start)
+	if len(unmet.Causes) == 0 {
+		unmet.Causes = instanceExplanation(in, m, start)
 	}
 
 	switch {
 	case m.HasJoined():
 		// The Node went down after it joined, so the step's default advice applies.
-	case p.Tree.Manager == tree.ControlPlane && !p.Tree.EverInitialized():
-		u.Situation = FirstControlPlaneMachine
+	case in.Tree.Manager == tree.ManagedByControlPlane && !in.Tree.EverInitialized():
+		unmet.SpecialCase = FirstControlPlaneMachine
 	default:
-		u.Situation = NodeNeverJoined
+		unmet.SpecialCase = NodeNeverJoined
 	}
 
-	if u.Condition.Message == "" && u.Condition.Reason == "NodeProvisioning" {
-		u.Condition.Message = "its instance exists, but no Node has its provider ID"
+	if unmet.Condition.Message == "" && unmet.Condition.Reason == "NodeProvisioning" {
+		unmet.Condition.Message = "its instance exists, but no Node has its provider ID"
 	}
-	return u
+	return unmet
 }
 
 // instanceExplanation returns the provider's reason why an instance does not join, such as a failed script.
-func instanceExplanation(p *Pool, m *tree.Object, start time.Time) []chain.Link {
-	links := p.ChainReader().ChainOf(m.Infrastructure, start)
-	if !chain.CauseIsAtLeast(links, chain.ReportsDetails) {
+func instanceExplanation(in *Input, m *tree.Object, start time.Time) []chain.Link {
+	links := in.ChainReader().CauseChainOf(m.Infrastructure, start)
+	if !chain.RootCauseIsAtLeast(links, chain.ReportsDetails) {
 		return nil
 	}
 
@@ -54,9 +54,9 @@ func instanceExplanation(p *Pool, m *tree.Object, start time.Time) []chain.Link 
 }
 
 // unmatchedNode finds a Node that has registered, but without the provider ID by which Cluster API looks for it.
-func unmatchedNode(m *tree.Object) (Situation, chain.Link) {
+func unmatchedNode(m *tree.Object) (SpecialCase, chain.Link) {
 	if m.Node == nil || m.HasJoined() {
-		return NoSituation, chain.Link{}
+		return NoSpecialCase, chain.Link{}
 	}
 
 	link := chain.Link{Object: m.Node.Object, Since: m.Node.CreatedAt, Significance: chain.ReportsDetails}
@@ -73,22 +73,23 @@ func unmatchedNode(m *tree.Object) (Situation, chain.Link) {
 		link.Message = chain.Sanitize(registered + ", but its provider ID is " + id + " instead of " + machineProviderID)
 		return NodeHasOtherProviderID, link
 	}
-	return NoSituation, chain.Link{}
+	return NoSpecialCase, chain.Link{}
 }
 
-// explainInPlaceStall finds the Node at which HyperShift's in-place update has stopped.
-func explainInPlaceStall(p *Pool, u Unmet) Unmet {
+// explainInPlaceStall finds the Node at which HyperShift's in-place update has stopped. The update sets a
+// Node's annotation desiredConfig, and is done with that Node when currentConfig has the same value.
+func explainInPlaceStall(in *Input, unmet Unmet) Unmet {
 	// A cause outside the Nodes takes precedence.
-	if len(u.Causes) > 0 && u.Causes[0].Object.Kind != "Node" {
-		return u
+	if len(unmet.Causes) > 0 && unmet.Causes[0].Object.Kind != "Node" {
+		return unmet
 	}
 
-	u.Situation = InPlaceStall
-	if chain.CauseIsAtLeast(u.Causes, chain.ReportsError) {
-		return u
+	unmet.SpecialCase = InPlaceStall
+	if chain.RootCauseIsAtLeast(unmet.Causes, chain.ReportsError) {
+		return unmet
 	}
 
-	for _, node := range p.Tree.Nodes {
+	for _, node := range in.Tree.Nodes {
 		current, _ := node.Annotation(tree.MachineConfigPrefix + "currentConfig")
 		desired, _ := node.Annotation(tree.MachineConfigPrefix + "desiredConfig")
 		state, _ := node.Annotation(tree.MachineConfigPrefix + "state")
@@ -96,7 +97,7 @@ func explainInPlaceStall(p *Pool, u Unmet) Unmet {
 
 		switch {
 		case node.AwaitsInPlaceDrain():
-			u.Situation = InPlaceDrain
+			unmet.SpecialCase = InPlaceDrain
 			link.Reason = "DrainPending"
 			link.Message = "its update waits for the drain that it has requested"
 		case desired != "" && desired != current:
@@ -106,8 +107,8 @@ func explainInPlaceStall(p *Pool, u Unmet) Unmet {
 			continue
 		}
 
-		u.Causes = append(p.ChainReader().ChainOf(node, u.Since), link)
-		return u
+		unmet.Causes = append(in.ChainReader().CauseChainOf(node, unmet.Since), link)
+		return unmet
 	}
-	return u
+	return unmet
 }

@@ -14,34 +14,36 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// poolCauses looks for the reason behind a step that only a condition of the pool or a MachineSet
-// shows. It returns nil if no other object or condition explains more.
-func poolCauses(p *Pool, u Unmet) []chain.Link {
-	c := u.Condition
-	if u.Step == BootstrapData || u.Step == CreateInstance {
-		if u.Object == p.Tree.Infrastructure {
-			return p.ChainReader().ChainOf(u.Object, u.Since)
+// poolCauses looks for the reason behind a step that only the pool's own status shows. For example, a
+// MachinePool says InfrastructureReady=False with the reason NotReady, and its provider's object has the
+// error. The result lists what the objects report, the root cause first. It is nil if none explains more.
+func poolCauses(in *Input, unmet Unmet) []chain.Link {
+	c := unmet.Condition
+	if unmet.Step == BootstrapData || unmet.Step == CreateInstance {
+		if unmet.Object == in.Tree.Infrastructure {
+			return in.ChainReader().CauseChainOf(unmet.Object, unmet.Since)
 		}
-		return p.ChainReader().ChainOrNoReason(responsibleObject(u.Object, u.Step), c, u.Since)
+		return in.ChainReader().CauseChainOrNoReason(responsibleObject(unmet.Object, unmet.Step), c, unmet.Since)
 	}
 
 	// A condition that already names a specific reason needs no further cause.
-	vague := c.Role() == conditions.Summary || c.Generic()
+	vague := c.Role() == conditions.Summary || conditions.HasGenericReason(c)
 	if c.Type != "" && !vague {
 		return nil
 	}
 
-	best := mostSignificantChain(p, u.Since)
+	best := mostSignificantChain(in, unmet.Since)
 	if len(best) == 0 {
-		return append(providerIgnoresResize(p), countersDisagree(p)...)
+		return append(providerIgnoresResize(in), countersDisagree(in)...)
 	}
 
-	if best[0].Object.Kind == "Node" {
+	rootCause := best[0]
+	if rootCause.Object.Kind == "Node" {
 		return best
 	}
 
 	// A summary of the Machines explains more than another condition that only waits.
-	onlyWaits := best[0].Type != "" && best[0].Significance < chain.ReportsError
+	onlyWaits := rootCause.Type != "" && rootCause.Significance < chain.ReportsError
 	if c.Role() == conditions.MachineSummary && onlyWaits {
 		return nil
 	}
@@ -49,31 +51,31 @@ func poolCauses(p *Pool, u Unmet) []chain.Link {
 }
 
 // mostSignificantChain returns the cause chain of the pool-level object or Node that explains most.
-func mostSignificantChain(p *Pool, since time.Time) []chain.Link {
-	// The innermost object comes first, and so wins a tie.
+func mostSignificantChain(in *Input, since time.Time) []chain.Link {
+	// Backwards, so that a MachineSet or the provider's object wins a tie with the pool that repeats it.
 	var best []chain.Link
-	for _, o := range slices.Backward(p.Tree.PoolLevelObjects) {
-		best = chain.MoreSignificant(best, poolObjectChain(p, o, since))
+	for _, o := range slices.Backward(in.Tree.PoolLevelObjects) {
+		best = chain.MoreSignificant(best, poolObjectChain(in, o, since))
 	}
-	for _, node := range p.Tree.Nodes {
-		best = chain.MoreSignificant(best, p.ChainReader().ChainOf(node, since))
+	for _, node := range in.Tree.Nodes {
+		best = chain.MoreSignificant(best, in.ChainReader().CauseChainOf(node, since))
 	}
 	return best
 }
 
 // poolObjectChain returns what a pool-level object reports, without summaries and progress.
-func poolObjectChain(p *Pool, o *tree.Object, since time.Time) []chain.Link {
-	chains := p.ChainReader()
-	if o == p.Tree.Infrastructure {
-		return chains.ChainOf(o, since)
+func poolObjectChain(in *Input, o *tree.Object, since time.Time) []chain.Link {
+	chains := in.ChainReader()
+	if o == in.Tree.Infrastructure {
+		return chains.CauseChainOf(o, since)
 	}
 
 	var links []chain.Link
-	if p.Tree.IsHostedControlPlane() {
-		links = chains.ChainOfChildren(o, since)
+	if in.Tree.IsHostedControlPlane() {
+		links = chains.CauseChainOfChildren(o, since)
 	}
 
-	candidates := lists.Filter(o.AbnormalConditions(), func(c tree.Condition) bool { return canBeCause(p, o, c) })
+	candidates := lists.Filter(o.AbnormalConditions(), func(c tree.Condition) bool { return canBeCause(in, o, c) })
 	if len(candidates) > 0 {
 		best := chain.MostInformative(candidates)
 		return append(links, chains.WithWarning(o, chain.ConditionLink(o.Object, best)))
@@ -87,61 +89,61 @@ func poolObjectChain(p *Pool, o *tree.Object, since time.Time) []chain.Link {
 
 // canBeCause reports whether an abnormal pool-level condition can explain a problem, and does not
 // merely repeat it.
-func canBeCause(p *Pool, o *tree.Object, c tree.Condition) bool {
+func canBeCause(in *Input, o *tree.Object, c tree.Condition) bool {
 	switch role := c.Role(); {
-	case p.Tree.IsEvaluatedByCaller(o, c), role == conditions.Progress:
+	case in.Tree.HasDedicatedRule(o, c), role == conditions.Progress:
 		return false
-	case conditions.AwaitsInitialization(c) && len(p.Tree.Machines) == 0:
+	case conditions.AwaitsInitialization(c) && len(in.Tree.Machines) == 0:
 		return true // the other summaries only say that the members are too few
-	case role == conditions.Summary && c.Generic():
+	case role == conditions.Summary && conditions.HasGenericReason(c):
 		return false // like Ready with the reason NotReady
-	case role == conditions.MachineSummary && p.Tree.HasAllMachines:
+	case role == conditions.MachineSummary && in.Tree.InputHasAllMachines:
 		return false // the Machines are examined directly
 	}
-	return !p.Tree.MachineJoinedSince(c.Changed) // a later join shows that the condition blocks nothing
+	return !in.Tree.MachineJoinedSince(c.Changed) // a later join shows that the condition blocks nothing
 }
 
 // providerIgnoresResize returns a link if a MachinePool's provider has not followed a change of size,
 // and gives no reason.
-func providerIgnoresResize(p *Pool) []chain.Link {
-	c := p.Tree.Counts
-	if p.Tree.Infrastructure == nil || !tree.KnownUnequal(c.Desired, c.Total) {
+func providerIgnoresResize(in *Input) []chain.Link {
+	c := in.Tree.Counts
+	if in.Tree.Infrastructure == nil || !tree.KnownUnequal(c.Desired, c.Total) {
 		return nil
 	}
-	if n, known := p.Tree.Infrastructure.Find("status", "replicas").Int(); known && n == *c.Desired {
+	if n, known := in.Tree.Infrastructure.Find("status", "replicas").Int(); known && n == *c.Desired {
 		return nil // the provider has the instances, and only Cluster API's count lags
 	}
 
 	message := fmt.Sprintf("it has %s instead of %d, and does not say why", plural.Count(*c.Total, "instance"), *c.Desired)
-	return []chain.Link{{Object: p.Tree.Infrastructure.Object, Reason: "NoReasonGiven", Message: message}}
+	return []chain.Link{{Object: in.Tree.Infrastructure.Object, Reason: "NoReasonGiven", Message: message}}
 }
 
 // countersDisagree returns a link if all Machines are ready, but the pool counts fewer as available.
-func countersDisagree(p *Pool) []chain.Link {
-	machines := len(p.Tree.Machines)
-	if !p.Tree.HasAllMachines || !tree.KnownGreater(&machines, p.Tree.Counts.Available) {
+func countersDisagree(in *Input) []chain.Link {
+	machines := len(in.Tree.Machines)
+	if !in.Tree.InputHasAllMachines || !tree.KnownGreater(&machines, in.Tree.Counts.Available) {
 		return nil
 	}
-	for _, m := range p.Tree.Machines {
+	for _, m := range in.Tree.Machines {
 		if !isReady(m) {
 			return nil
 		}
 	}
 
-	message := fmt.Sprintf("its counters disagree with its Machines: it counts %d as available, but %d are ready", *p.Tree.Counts.Available, machines)
-	return []chain.Link{{Object: p.Tree.Pool.Object, Reason: "CountersDisagree", Message: message}}
+	message := fmt.Sprintf("its counters disagree with its Machines: it counts %d as available, but %d are ready", *in.Tree.Counts.Available, machines)
+	return []chain.Link{{Object: in.Tree.Pool.Object, Reason: "CountersDisagree", Message: message}}
 }
 
 func isReady(m *tree.Object) bool {
-	if !m.HasJoined() || m.Condition("Available", "Ready").Open() {
+	if !m.HasJoined() || conditions.IsAbnormal(m.Condition("Available", "Ready")) {
 		return false
 	}
 	return m.Condition("NodeHealthy", "Ready").True()
 }
 
 // kubeletVersionMismatch finds a new machine that stays outdated, because its image has another kubelet.
-func kubeletVersionMismatch(p *Pool) []chain.Link {
-	for _, m := range p.Tree.Machines {
+func kubeletVersionMismatch(in *Input) []chain.Link {
+	for _, m := range in.Tree.Machines {
 		if c := m.Condition("UpToDate"); c.KubeletDiffers() {
 			return []chain.Link{chain.ConditionLink(m.Object, c)}
 		}
@@ -150,11 +152,11 @@ func kubeletVersionMismatch(p *Pool) []chain.Link {
 }
 
 // UnavailableController finds a controller that an object needs, and that has long been down.
-func (p *Pool) UnavailableController(o *model.Object) (chain.Link, bool) {
-	for _, ref := range p.Tree.ControllersNeededBy(o) {
-		deployment := p.Tree.Controller(ref)
-		if c := deployment.Condition("Available"); c.False() && p.HasLasted(c, limits.ClusterFailure) {
-			return p.ChainReader().WithWarning(deployment, chain.ConditionLink(deployment.Object, c)), true
+func (in *Input) UnavailableController(o *model.Object) (chain.Link, bool) {
+	for _, ref := range in.Tree.ControllersNeededBy(o) {
+		deployment := in.Tree.Controller(ref)
+		if c := deployment.Condition("Available"); c.False() && in.HasLasted(c, limits.ClusterFailure) {
+			return in.ChainReader().WithWarning(deployment, chain.ConditionLink(deployment.Object, c)), true
 		}
 	}
 	return chain.Link{}, false

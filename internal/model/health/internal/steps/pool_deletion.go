@@ -13,51 +13,51 @@ import (
 // poolDeletion returns, as unmet steps, the pauses or the finalizer that have blocked a pool's deletion
 // for too long. It reports no finalizer while the steps of the deleting Machines (machineSteps) explain
 // the wait.
-func poolDeletion(p *Pool, machineSteps List) List {
-	if pauses := pausedDeletion(p); len(pauses) > 0 {
+func poolDeletion(in *Input, machineSteps UnmetList) UnmetList {
+	if pauses := pausedDeletion(in); len(pauses) > 0 {
 		return pauses
 	}
-	if machineSteps.AnyReported(Unmet.IsOverdue) || machineHasOwnLimit(p) {
+	if machineSteps.AnyReported(Unmet.IsOverdue) || machineHasOwnLimit(in) {
 		return nil
 	}
 
-	since := tree.Latest(p.Tree.Pool.ProgressSeenAt, p.Tree.Pool.DeletedAt)
+	since := tree.Latest(in.Tree.Pool.WatchSawProgressAt, in.Tree.Pool.DeletedAt)
 	limit := limits.Finalizers
-	if !p.Tree.Pool.Deleting { // only its Cluster or HostedCluster is
-		since = p.Tree.ParentCluster.DeletedAt
+	if !in.Tree.Pool.Deleting { // only its Cluster or HostedCluster is
+		since = in.Tree.ParentCluster.DeletedAt
 		limit = limits.ClusterDeletion
 	}
-	for _, m := range p.Tree.Machines {
+	for _, m := range in.Tree.Machines {
 		since = tree.Latest(since, m.DeletedAt)
 	}
-	if !p.isOverdue(since, limit) {
+	if !in.isOverdue(since, limit) {
 		return nil
 	}
 
-	o := innermostDeleted(p)
-	return List{{
+	o := innermostDeleted(in)
+	return UnmetList{{
 		Step:      RemoveFinalizers,
 		Object:    o,
-		Condition: p.ChainReader().PendingDeletion(o),
-		Causes:    finalizerCauses(p, o, since),
+		Condition: in.ChainReader().PendingDeletion(o),
+		Causes:    finalizerCauses(in, o, since),
 		Since:     since,
 		State:     Overdue,
-		Kind:      Stalled,
+		ReportAs:  Stalled,
 	}}
 }
 
 // machineHasOwnLimit reports whether a deleting Machine is at a step with its own time limit, such as a
 // drain, which may be longer than the limit for the pool's finalizers. On bare metal, that is assumed
 // even if the Machine reports nothing.
-func machineHasOwnLimit(p *Pool) bool {
-	for _, m := range p.Tree.Machines {
+func machineHasOwnLimit(in *Input) bool {
+	for _, m := range in.Tree.Machines {
 		if !m.Deleting {
 			continue
 		}
 
 		_, c := currentDeletionStage(m.Conditions())
-		silent := c.Type == "" && m.ProgressSeenAt.IsZero()
-		if !silent || p.Tree.IsBareMetal() {
+		silent := c.Type == "" && m.WatchSawProgressAt.IsZero()
+		if !silent || in.Tree.IsBareMetal() {
 			return true
 		}
 	}
@@ -65,33 +65,33 @@ func machineHasOwnLimit(p *Pool) bool {
 }
 
 // innermostDeleted returns the deleting object that the pool's other objects wait for.
-func innermostDeleted(p *Pool) *tree.Object {
-	objects := slices.Clone(p.Tree.Machines)
-	for _, set := range p.Tree.Sets {
+func innermostDeleted(in *Input) *tree.Object {
+	objects := slices.Clone(in.Tree.Machines)
+	for _, set := range in.Tree.Sets {
 		objects = append(objects, set.Object)
 	}
-	objects = append(objects, tree.DistinctNonNil(p.Tree.Infrastructure, p.Tree.ClusterAPIPool, p.Tree.Pool)...)
+	objects = append(objects, tree.DistinctNonNil(in.Tree.Infrastructure, in.Tree.ClusterAPIPool, in.Tree.Pool)...)
 
 	for _, o := range objects {
 		if o.Deleting {
 			return o
 		}
 	}
-	return p.Tree.ParentCluster
+	return in.Tree.ParentCluster
 }
 
 // finalizerCauses returns why a finalizer stays: the provider's object, a Warning Event or a stopped operator.
-func finalizerCauses(p *Pool, o *tree.Object, since time.Time) []chain.Link {
+func finalizerCauses(in *Input, o *tree.Object, since time.Time) []chain.Link {
 	if o.Infrastructure != nil && o.Infrastructure.Deleting {
-		return p.ChainReader().ChainOf(o.Infrastructure, since)
+		return in.ChainReader().CauseChainOf(o.Infrastructure, since)
 	}
-	if event, found := p.ChainReader().LatestWarning(o, since); found {
+	if event, found := in.ChainReader().LatestWarning(o, since); found {
 		return []chain.Link{event}
 	}
 
 	// Faults are the problems that the caller has found.
-	for _, f := range p.Faults {
-		if f.Step == OperatorReconcile && o == p.Tree.Pool {
+	for _, f := range in.Faults {
+		if f.Step == OperatorReconcile && o == in.Tree.Pool {
 			return []chain.Link{chain.ConditionLink(o.Object, f.Condition)}
 		}
 	}
@@ -99,26 +99,26 @@ func finalizerCauses(p *Pool, o *tree.Object, since time.Time) []chain.Link {
 }
 
 // pausedDeletion returns the pauses that have blocked a deletion for too long.
-func pausedDeletion(p *Pool) List {
-	var found List
-	template := Unmet{Step: Unpause, Since: p.Tree.DeletionStart(), State: Overdue, Kind: Stalled}
+func pausedDeletion(in *Input) UnmetList {
+	var found UnmetList
+	template := Unmet{Step: Unpause, Since: in.Tree.DeletionStart(), State: Overdue, ReportAs: Stalled}
 
-	if p.Tree.ClusterPaused() {
-		u := template
-		u.Object = p.Tree.Cluster
-		u.Situation = ClusterPausedInDeletion
-		u.Condition = tree.Condition{
+	if in.Tree.ClusterPaused() {
+		unmet := template
+		unmet.Object = in.Tree.Cluster
+		unmet.SpecialCase = ClusterPausedInDeletion
+		unmet.Condition = tree.Condition{
 			Reason:  "Paused",
 			Message: "it is paused (spec.paused), so none of its machines is deleted",
-			Value:   p.Tree.Cluster.Get("spec", "paused"),
+			Value:   in.Tree.Cluster.Get("spec", "paused"),
 		}
-		found = append(found, u)
+		found = append(found, unmet)
 	}
 
 	// Find the objects with a pause annotation. Deleting Machines are left out, because
 	// machineDeletions reports those.
-	objects := append(tree.DistinctNonNil(p.Tree.Cluster), p.Tree.PoolLevelObjects...)
-	for _, m := range p.Tree.Machines {
+	objects := append(tree.DistinctNonNil(in.Tree.Cluster), in.Tree.PoolLevelObjects...)
+	for _, m := range in.Tree.Machines {
 		if !m.Deleting {
 			objects = append(objects, m)
 		}
@@ -126,18 +126,18 @@ func pausedDeletion(p *Pool) List {
 
 	for _, o := range objects {
 		if annotation := o.PauseAnnotation(); annotation.Present() {
-			u := template
-			u.Object = o
-			u.Condition = tree.Condition{
+			unmet := template
+			unmet.Object = o
+			unmet.Condition = tree.Condition{
 				Reason:  "Paused",
 				Message: "it is paused (annotation " + wellknown.PausedAnnotation + "), which blocks the deletion",
 				Value:   annotation,
 			}
-			found = append(found, u)
+			found = append(found, unmet)
 		}
 	}
 
-	if len(found) == 0 || !p.isOverdue(template.Since, limits.Blocked) {
+	if len(found) == 0 || !in.isOverdue(template.Since, limits.Blocked) {
 		return nil
 	}
 	return found

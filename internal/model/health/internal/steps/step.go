@@ -92,3 +92,12 @@ func (s Step) String() string { return stepInfo[s].name }
 
 // IsDeletion reports whether a step belongs to the deletion of a machine or pool.
 func IsDeletion(s Step) bool { return s >= DeletionHooks && s <= RemoveFinalizers }
+
+// IsCreation reports whether a step lies between the cluster's infrastructure and a new machine's Node.
+func IsCreation(s Step) bool { return s >= ClusterInfrastructure && s <= JoinNode }
+
+// Precedes reports whether one step comes before another in the life of a machine.
+func Precedes(first, second Step) bool { return first < second }
+
+// IsAtOrBefore reports whether a step comes no later than last in the life of a machine.
+func IsAtOrBefore(s, last Step) bool { return s <= last }

@@ -10,7 +10,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// stepTimes collects the timestamps from which one step, such as creating an instance, is found to be overdue.
+// clockSkew is how much earlier than its step a status may be dated, and still belong to it.
+const clockSkew = 2 * time.Minute
+
+// stepTimes collects the timestamps that decide whether one step, such as creating an instance, is
+// overdue. One timestamp is not enough, because retries renew lastTransitionTime. An instance is overdue:
+//
+//	15 minutes after lastProgressAt  if the provider merely waits
+//	2 minutes after faultedAt        if it reports an error
+//	30 minutes after lastSuccessAt   if each retry renews the time of that error
+//	2 hours after lastSuccessAt      if it keeps changing its reason for waiting
+//	2 hours after oldestWaitAt       if one condition waits while another keeps succeeding
 type stepTimes struct {
 	// startedAt is when the previous step was done.
 	startedAt time.Time
@@ -36,19 +46,19 @@ func newStepTimes(start time.Time) stepTimes {
 // a wait or a success.
 func (times *stepTimes) observe(o *tree.Object, list conditions.List) {
 	times.startedAt = tree.Latest(times.startedAt, o.DeletedAt)
-	times.lastSuccessAt = tree.Latest(times.lastSuccessAt, o.CreatedAt, o.DeletedAt, o.ProgressSeenAt)
+	times.lastSuccessAt = tree.Latest(times.lastSuccessAt, o.CreatedAt, o.DeletedAt, o.WatchSawProgressAt)
 
 	for _, c := range list {
 		switch {
-		case c.Fault() && !slices.Contains(times.routineReasons, c.Reason):
+		case conditions.IsFailure(c) && !slices.Contains(times.routineReasons, c.Reason):
 			times.hasFault = true
 			times.faultedAt = tree.Earliest(times.faultedAt, c.Changed)
-		case c.Open(): // abnormal, but only waiting
+		case conditions.IsAbnormal(c): // abnormal, but only waiting
 			times.lastProgressAt = tree.Latest(times.lastProgressAt, c.Changed)
 			if c.Role() == conditions.ProviderDefined {
 				times.oldestWaitAt = tree.Earliest(times.oldestWaitAt, c.Changed)
 			}
-		case c.Role() != conditions.Setting:
+		case c.Role() != conditions.Setting: // healthy, and not a mere setting such as Paused
 			times.lastSuccessAt = tree.Latest(times.lastSuccessAt, c.Changed)
 		}
 	}
@@ -67,9 +77,6 @@ func (times *stepTimes) observeSubtree(o *tree.Object) {
 
 // evaluate returns since when the step has waited, and whether it is overdue: after limit without
 // progress, or after faultLimit with a failure.
-//
-// Providers reset the times of conditions as they retry, which looks like progress or like a new
-// failure. So longer limits also run from the oldest wait and from the last success.
 func (times *stepTimes) evaluate(clock limits.Clock, limit time.Duration, faultLimit limits.Limit) (time.Time, State) {
 	if times.hasFault {
 		return times.evaluateFailing(clock, limit, faultLimit)
@@ -87,7 +94,7 @@ func (times *stepTimes) evaluateFailing(clock limits.Clock, limit time.Duration,
 	if clock.IsOverdue(times.lastSuccessAt, max(limit, limits.RenewedFault.Duration())) {
 		return times.lastSuccessAt, Overdue
 	}
-	return times.lastSuccessAt, ListedAsBlocker
+	return times.lastSuccessAt, BlockingWithinLimit
 }
 
 func (times *stepTimes) evaluateWaiting(clock limits.Clock, limit time.Duration) (time.Time, State) {

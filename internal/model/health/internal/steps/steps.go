@@ -11,32 +11,35 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Pool is a pool's objects, the clock, and the problems (Faults) and waits (Holds) that the caller
-// found.
-type Pool struct {
+// Input has a pool's objects, the clock, and what the checks for its kind have already found.
+type Input struct {
 	Tree  *tree.Tree
 	Clock limits.Clock
 
+	// Faults are known problems, such as a missing Secret.
 	Faults []Fault
-	Holds  []Hold
+	// Holds are known waits by design, such as a pause.
+	Holds []Hold
 	// AwaitedControllerAction must happen before a rollout begins or ends. It may be nil.
 	AwaitedControllerAction *Fault
-	WorkRequestedAt         time.Time
-	InputEditedAt           time.Time
+	// WorkRequestedAt is when a change was asked for outside the pool's own spec, or zero.
+	WorkRequestedAt time.Time
+	// InputEditedAt dates an edit of referenced configuration that the controller has not acted on, or is zero.
+	InputEditedAt time.Time
 	// AssessOther assesses a pool that this one waits for.
 	AssessOther func(*model.Object) OtherPool
 }
 
 // ChainReader returns a builder of cause chains that uses the pool's clock.
-func (p *Pool) ChainReader() chain.Reader { return chain.Reader{Timer: p.Clock.Timer} }
+func (in *Input) ChainReader() chain.Reader { return chain.Reader{Timer: in.Clock.Timer} }
 
 // HasLasted reports whether a condition has been unchanged for the limit.
-func (p *Pool) HasLasted(c tree.Condition, limit limits.Limit) bool {
-	return p.isOverdue(c.Changed, limit)
+func (in *Input) HasLasted(c tree.Condition, limit limits.Limit) bool {
+	return in.isOverdue(c.Changed, limit)
 }
 
-func (p *Pool) isOverdue(since time.Time, limit limits.Limit) bool {
-	return p.Clock.IsOverdue(since, limit.Duration())
+func (in *Input) isOverdue(since time.Time, limit limits.Limit) bool {
+	return in.Clock.IsOverdue(since, limit.Duration())
 }
 
 // OtherPool is the assessment of a pool that this one waits for.
@@ -61,13 +64,13 @@ const (
 // Result holds the unmet steps of a pool.
 type Result struct {
 	// ReportedSteps are the steps that are overdue or listed as blockers, in step order.
-	ReportedSteps List
+	ReportedSteps UnmetList
 	// StuckSteps are those among them that make a pool with pending work Stuck.
-	StuckSteps List
+	StuckSteps UnmetList
 	// WaitingSteps are the steps that are within their limit, or whose start is unknown.
-	WaitingSteps List
+	WaitingSteps UnmetList
 	// HoldSteps are the waits by design, besides the caller's holds.
-	HoldSteps List
+	HoldSteps UnmetList
 
 	// HasPendingWork is true while machines have to be created, replaced or removed.
 	HasPendingWork bool
@@ -76,83 +79,86 @@ type Result struct {
 }
 
 // Find returns the unmet steps of a pool: work that its controllers have not finished.
-func Find(p *Pool) Result {
-	found := findUnmet(p)
-	result := Result{HasPendingWork: hasPendingWork(p, found), Unsettled: isUnsettled(p, found)}
+func Find(in *Input) Result {
+	found := findUnmet(in)
+	result := Result{HasPendingWork: hasPendingWork(in, found), Unsettled: isUnsettled(in, found)}
 
-	for _, u := range found {
-		if u.IsReported() {
-			result.ReportedSteps = append(result.ReportedSteps, u)
+	for _, unmet := range found {
+		if unmet.IsReported() {
+			result.ReportedSteps = append(result.ReportedSteps, unmet)
 		} else {
-			result.WaitingSteps = append(result.WaitingSteps, u)
+			result.WaitingSteps = append(result.WaitingSteps, unmet)
 		}
-		if u.Hold() != NoHold {
-			result.HoldSteps = append(result.HoldSteps, u)
+		if unmet.Hold() != NoHold {
+			result.HoldSteps = append(result.HoldSteps, unmet)
 		}
 	}
 
 	slices.SortStableFunc(result.ReportedSteps, compareUnmet)
-	result.StuckSteps = stuckSteps(p, result.ReportedSteps)
+	result.StuckSteps = stuckSteps(in, result.ReportedSteps)
 	return result
 }
 
-func findUnmet(p *Pool) List {
+// findUnmet runs the detectors. One failed instance shows on its Machine, its MachineSet and its pool, so
+// later detectors get the steps found so far, and leave out what those already explain.
+func findUnmet(in *Input) UnmetList {
 	// A machine is deleted in the same steps, whether or not its pool is deleted too.
-	found := machineDeletions(p)
-	if p.Tree.Deleting() {
-		return append(found, poolDeletion(p, found)...)
+	found := machineDeletions(in)
+	if in.Tree.Deleting() {
+		return append(found, poolDeletion(in, found)...)
 	}
 
 	// Machines are the most specific source, so they come first. A MachinePool may have none.
-	found = append(found, machineProvisioning(p)...)
-	found = append(found, poolBootstrapData(p, found)...)
-	found = append(found, instancesWithoutNodes(p, found)...)
+	found = append(found, machineProvisioning(in)...)
+	found = append(found, poolBootstrapData(in, found)...)
+	found = append(found, instancesWithoutNodes(in, found)...)
 
 	// The topology controller and HyperShift's operator act before any machine does.
-	found = append(found, callerFaults(p)...)
-	found = append(found, incompleteReconcile(p)...)
-	found = append(found, ignitionStep(p, found)...)
+	found = append(found, knownFaults(in)...)
+	found = append(found, incompleteReconcile(in)...)
+	found = append(found, ignitionStep(in, found)...)
 
 	// The conditions of the pool itself count where nothing above explains them.
-	found = append(found, pausedCluster(p, found)...)
-	found = append(found, poolLevelSteps(p, found)...)
+	found = append(found, pausedCluster(in, found)...)
+	found = append(found, poolLevelSteps(in, found)...)
 	found = blameIgnition(found)
 
 	// Last, look for a lack of progress that no overdue step explains.
-	found = append(found, remediationLoop(p, found)...)
-	found = append(found, stalledWork(p, found)...)
-	return blameOutdatedMachines(p, found)
+	found = append(found, remediationLoop(in, found)...)
+	found = append(found, stalledWork(in, found)...)
+	return blameOutdatedMachines(in, found)
 }
 
+// compareUnmet puts the likeliest cause first: the earliest step, then the clearest error, then the oldest.
 func compareUnmet(a, b Unmet) int {
 	if a.Step != b.Step {
 		return cmp.Compare(a.Step, b.Step)
 	}
-	return cmp.Or(cmp.Compare(b.Cause().Significance, a.Cause().Significance), a.Since.Compare(b.Since))
+	return cmp.Or(cmp.Compare(b.RootCause().Significance, a.RootCause().Significance), a.Since.Compare(b.Since))
 }
 
-func stuckSteps(p *Pool, found List) List {
-	isHeld := waitsByDesign(p, found)
+func stuckSteps(in *Input, found UnmetList) UnmetList {
+	isHeld := waitsByDesign(in, found)
 
-	var out List
-	for _, u := range found {
-		if makesStuck(p, u, isHeld) {
-			out = append(out, u)
+	var out UnmetList
+	for _, unmet := range found {
+		if makesStuck(in, unmet, isHeld) {
+			out = append(out, unmet)
 		}
 	}
 	return out
 }
 
-func makesStuck(p *Pool, u Unmet, isHeld bool) bool {
+func makesStuck(in *Input, unmet Unmet, isHeld bool) bool {
 	switch {
-	case !u.IsOverdue(), u.Effect == BlocksNothing, u.IsIntended():
+	case !unmet.IsOverdue(), unmet.PoolEffect == BlocksNothing, unmet.IsIntended():
 		return false
-	case p.Tree.Deleting():
+	case in.Tree.Deleting():
 		return true
-	case p.Tree.ClusterPaused():
+	case in.Tree.ClusterPaused():
 		return false // no controller updates the conditions
 	case isHeld:
-		return u.Kind == Blocking || u.Kind == ReportedByCaller // a hold excuses a lack of progress, but not an error
+		return unmet.ReportAs == Blocking || unmet.ReportAs == DedicatedFinding // a hold excuses a lack of progress, but not an error
 	}
 	return true
 }

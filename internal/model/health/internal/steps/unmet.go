@@ -6,19 +6,28 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Unmet is a step that is not done, such as a drain or the creation of an instance.
+// Unmet is a step of a rollout that is not done, such as a drain or the creation of an instance.
 //
 // Four fields classify it, and each answers another question. For example, a Machine's Node died, and
 // its drain has not advanced for an hour:
 //
-//	State      Has it taken too long?            Overdue
-//	Kind       Which finding reports it?         Blocking
-//	Effect     What does it mean for the pool?   BlocksWork
-//	Situation  Does it need special advice?      DrainOfDeadNode
+//	State        Has it taken too long?            Overdue
+//	ReportAs     Which finding reports it?         Blocking
+//	PoolEffect   What does it mean for the pool?   BlocksWork
+//	SpecialCase  Does it need special advice?      DrainOfDeadNode
+//
+// These are the combinations that occur. Each can become Overdue.
+//
+//	ReportAs          State until then                    PoolEffect besides BlocksWork
+//	Blocking          WithinLimit or BlockingWithinLimit  any
+//	Stalled           WithinLimit or StartUnknown         BlocksNothing, ImpliesWork
+//	Unhealthy         WithinLimit                         BlocksNothing, ImpliesWork
+//	Invalid           WithinLimit                         BlocksNothing
+//	DedicatedFinding  WithinLimit                         BlocksNothing, ImpliesWork, PausesWork
+//	Looping           none: it is Overdue once found      none
 type Unmet struct {
 	Step Step
 	// Object reports the step: a Machine, the pool, or one of its parts.
@@ -32,15 +41,15 @@ type Unmet struct {
 	// TimeoutAt is when Cluster API gives up the step. It is set only if that timeout keeps it from being overdue.
 	TimeoutAt time.Time
 
-	State  State
-	Kind   Kind
-	Effect Effect
+	State      State
+	ReportAs   FindingKind
+	PoolEffect Effect
 	// IsTerminalFailure is true if no controller tries again.
 	IsTerminalFailure bool
 
-	// Situation selects more specific advice than the step's, and Remedy replaces both.
-	Situation Situation
-	Remedy    string
+	// SpecialCase selects more specific advice than the step's, and Remedy replaces both.
+	SpecialCase SpecialCase
+	Remedy      string
 	// blockedBy overrides the step's default reason in the output field blockedBy.
 	blockedBy string
 
@@ -51,23 +60,23 @@ type Unmet struct {
 // State says whether an unmet step is within its time limit.
 type State int
 
-// The states. Only ListedAsBlocker and Overdue are reported.
+// The states. Only BlockingWithinLimit and Overdue are reported.
 const (
 	WithinLimit State = iota
 	// StartUnknown may be a moment or a month old, so no limit applies.
 	StartUnknown
-	// ListedAsBlocker is a failure, pause or routine wait within its limit. It changes no health.
-	ListedAsBlocker
+	// BlockingWithinLimit is a failure, pause or routine wait within its limit. It changes no health.
+	BlockingWithinLimit
 	Overdue
 )
 
-// Kind decides which finding reports an unmet step.
-type Kind int
+// FindingKind decides which finding reports an unmet step.
+type FindingKind int
 
 // The kinds.
 const (
 	// Blocking is a step whose object reports that it blocks the pool.
-	Blocking Kind = iota
+	Blocking FindingKind = iota
 	// Looping is a machine that is replaced again and again.
 	Looping
 	// Stalled is a step that shows no progress and no reason.
@@ -76,8 +85,8 @@ const (
 	Unhealthy
 	// Invalid is a setting that is wrong. No other step explains it.
 	Invalid
-	// ReportedByCaller is a step for which the caller has a rule.
-	ReportedByCaller
+	// DedicatedFinding is a step that a rule outside this package reports, such as a failed topology.
+	DedicatedFinding
 )
 
 // Effect is what an unmet step means for the pool's work.
@@ -99,53 +108,21 @@ const (
 	LetsOthersGoFirst
 )
 
-// Situation is a special case of a step that needs its own advice, which package text has.
-type Situation int
-
-// The situations.
-const (
-	NoSituation Situation = iota
-	ControllerReportsNothing
-	OperatorReportsNothing
-	AwaitsHostedCluster
-	HostedClusterPaused
-	ClusterPausedInDeletion
-	PreflightCheck
-	VersionSkew
-	UnhealthyControlPlane
-	ControlPlaneNotInInput
-	ControlPlaneLooksStable
-	SelectorMismatch
-	ProviderFailure
-	HealthyMachineWithOldFailure
-	HealthyPoolWithOldFailure
-	FirstControlPlaneMachine
-	NodeNeverJoined
-	NodeLacksProviderID
-	NodeHasOtherProviderID
-	InPlaceStall
-	InPlaceDrain
-	InstancesWithoutNodes
-	RemediationLoop
-	UnhealthyControlPlaneMember
-	ControlPlaneHook
-	AwaitsBareMetalHostRelease
-	DrainOfDeadNode
-	OverdueDeletion
-)
-
 // IsOverdue reports whether the limit has passed.
 func (u Unmet) IsOverdue() bool { return u.State == Overdue }
+
+// HasRealCondition reports whether a controller wrote Condition, and not this plugin.
+func (u Unmet) HasRealCondition() bool { return u.HasRealCondition() }
 
 // AwaitsTimeout reports whether the step is unusually slow, but its Machine's timeout allows that.
 func (u Unmet) AwaitsTimeout() bool { return !u.TimeoutAt.IsZero() }
 
 // IsReported reports whether findings and blockedBy may show the step.
-func (u Unmet) IsReported() bool { return u.State == ListedAsBlocker || u.State == Overdue }
+func (u Unmet) IsReported() bool { return u.State == BlockingWithinLimit || u.State == Overdue }
 
 // IsRoutine reports whether a blocker is a wait that normal rollouts have, and is within its limit.
 func (u Unmet) IsRoutine() bool {
-	if u.State != ListedAsBlocker || u.AwaitsTimeout() {
+	if u.State != BlockingWithinLimit || u.AwaitsTimeout() {
 		return false
 	}
 
@@ -162,11 +139,11 @@ func (u Unmet) IsRoutine() bool {
 }
 
 // IsIntended reports whether the step waits by design, however long it takes.
-func (u Unmet) IsIntended() bool { return u.Effect == PausesIdleObject || u.Hold() != NoHold }
+func (u Unmet) IsIntended() bool { return u.PoolEffect == PausesIdleObject || u.Hold() != NoHold }
 
 // Hold returns why the whole pool waits by design for this step, or NoHold.
 func (u Unmet) Hold() HoldKind {
-	switch u.Effect {
+	switch u.PoolEffect {
 	case PausesWork:
 		return HoldPaused
 	case LetsOthersGoFirst:
@@ -200,8 +177,8 @@ func (u Unmet) Chain() []chain.Link {
 	return append(links, stepLink)
 }
 
-// Cause is the first link of Chain.
-func (u Unmet) Cause() chain.Link {
+// RootCause is the first link of Chain.
+func (u Unmet) RootCause() chain.Link {
 	if len(u.Causes) > 0 {
 		return u.Causes[0]
 	}
@@ -214,11 +191,11 @@ func (u Unmet) stepLink() chain.Link {
 	return link
 }
 
-// List is a list of unmet steps.
-type List []Unmet
+// UnmetList is a list of unmet steps.
+type UnmetList []Unmet
 
 // AnyReported reports whether a step that is overdue or listed as a blocker matches.
-func (l List) AnyReported(match func(Unmet) bool) bool {
+func (l UnmetList) AnyReported(match func(Unmet) bool) bool {
 	for i := range l {
 		if l[i].IsReported() && match(l[i]) {
 			return true
@@ -228,28 +205,11 @@ func (l List) AnyReported(match func(Unmet) bool) bool {
 }
 
 // explainsPoolStatus reports whether any step explains the pool's own abnormal conditions and counters.
-func (l List) explainsPoolStatus() bool {
+func (l UnmetList) explainsPoolStatus() bool {
 	for i := range l {
 		if l[i].explainsPoolStatus {
 			return true
 		}
 	}
 	return false
-}
-
-// withLimit returns the step as Overdue if the limit has passed since it began or last made progress.
-// Until then, it keeps its state. For a step whose retries reset its times, see stepTimes.
-func (u Unmet) withLimit(clock limits.Clock, limit time.Duration) Unmet {
-	if clock.IsOverdue(u.Since, limit) {
-		u.State = Overdue
-	}
-	return u
-}
-
-// hiddenUntilOverdue returns a step that is reported only once it is overdue.
-func (u Unmet) hiddenUntilOverdue() Unmet {
-	if u.State == ListedAsBlocker {
-		u.State = WithinLimit
-	}
-	return u
 }

@@ -36,9 +36,10 @@ func replicasConflict(t *tree.Tree) string {
 	return ""
 }
 
-// isScaling reports whether a replicas conflict can explain the pool's work. Otherwise it is a note.
-func isScaling(in cause.Input, h cause.Health) bool {
-	return h == cause.Progressing && in.Tree.Work != tree.Rollout
+// isScaling reports whether the pool is changing without a rollout. A conflict over replicas may then be
+// the reason, and is shown as advice instead of as a note.
+func isScaling(analysis cause.Analysis, h cause.Health) bool {
+	return h == cause.Progressing && !analysis.Tree.IsRollingOut()
 }
 
 func topologyEntry(t *tree.Tree) model.Value {

@@ -18,110 +18,115 @@ type CauseSummary struct {
 	Brief string
 }
 
-// SummarizeCause says what the blamed step (d.Unmet, unfinished work of a controller) lacks and, if the
-// error message is a known symptom, what that means. It is zero without such a step.
-func SummarizeCause(t *tree.Tree, d cause.Diagnosis) CauseSummary {
-	if d.Unmet == nil {
+// SummarizeCause says what the blamed step lacks and, if its error is a known one, what that means:
+//
+//	Machine m has no ready instance: a quota is used up
+//
+// The result is zero if the diagnosis blames no step.
+func SummarizeCause(t *tree.Tree, diagnosis cause.Diagnosis) CauseSummary {
+	if diagnosis.Blamed == nil {
 		return CauseSummary{}
 	}
 
-	summary := summarizeSituation(t, d)
+	summary := summarizeSpecialCase(t, diagnosis)
 	if summary.Sentence == "" {
-		summary.Sentence = whatIsMissing(t, refineStepByCause(t, *d.Unmet, d.StepCause))
+		summary.Sentence = whatIsMissing(t, refineStepByCause(t, *diagnosis.Blamed, diagnosis.StepCause))
 	}
 
-	switch meaning := symptomOf(d).Meaning; {
-	case d.LikelyReason != nil:
+	switch meaning := knownErrorOf(diagnosis).Meaning; {
+	case diagnosis.LikelyReason != nil:
 		summary.Sentence += ", probably because " + meaning
-	case d.Unmet.Step == steps.Drain && summary.Brief != "":
+	case diagnosis.Blamed.Step == steps.Drain && summary.Brief != "":
 		// The sentence names the obstacle, which says more than the kind of error.
 	case meaning != "":
 		summary.Sentence += ": " + meaning
-	case blamesOtherObject(t, d) && reportsControlPlane(d.Chain[0]):
+	case blamesOtherObject(t, diagnosis) && reportsControlPlane(diagnosis.Chain[0]):
 		summary.Sentence += ", and the cause lies in " + controlPlaneName(t)
-	case blamesOtherObject(t, d):
-		summary.Sentence += ", and the cause lies in " + kindAndName(d.ExternalCause)
+	case blamesOtherObject(t, diagnosis):
+		summary.Sentence += ", and the cause lies in " + kindAndName(diagnosis.ExternalCause)
 	}
 
-	if d.Unmet.Situation == steps.RemediationLoop {
+	if diagnosis.Blamed.SpecialCase == steps.RemediationLoop {
 		summary.Sentence = "replacements keep failing; " + summary.Sentence
 	}
 	return summary
 }
 
-func blamesOtherObject(t *tree.Tree, d cause.Diagnosis) bool {
-	if d.Unmet.Situation == steps.AwaitsHostedCluster {
+func blamesOtherObject(t *tree.Tree, diagnosis cause.Diagnosis) bool {
+	if diagnosis.Blamed.SpecialCase == steps.AwaitsHostedCluster {
 		return false // the sentence for this situation already names the HostedCluster
 	}
-	return d.ExternalCause != nil && d.ExternalCause != t.Pool.Object
+	return diagnosis.ExternalCause != nil && diagnosis.ExternalCause != t.Pool.Object
 }
 
-// summarizeSituation returns the summary of a special case, or zero if the step's default applies.
-func summarizeSituation(t *tree.Tree, d cause.Diagnosis) CauseSummary {
-	if d.ExternalCause != nil {
+// summarizeSpecialCase returns the summary of a special case, or zero if the step's default applies.
+func summarizeSpecialCase(t *tree.Tree, diagnosis cause.Diagnosis) CauseSummary {
+	if diagnosis.ExternalCause != nil {
 		return CauseSummary{}
 	}
 
-	u := refineStepByCause(t, *d.Unmet, d.StepCause)
-	if u.Remedy != "" {
-		return CauseSummary{} // the step was found by the caller or in another pool, so the cases below do not apply
+	unmet := refineStepByCause(t, *diagnosis.Blamed, diagnosis.StepCause)
+	if unmet.Remedy != "" {
+		return CauseSummary{} // a dedicated rule or another pool's diagnosis has explained the step
 	}
 
 	machine := "a machine"
-	if u.Object.IsMachine() {
-		machine = u.Object.Name
+	if unmet.Object.IsMachine() {
+		machine = unmet.Object.Name
 	}
 
-	if steps.IsDeletion(u.Step) {
-		return summarizeDeletion(u, machine)
+	if steps.IsDeletion(unmet.Step) {
+		return summarizeDeletion(unmet, machine)
 	}
-	return summarizeCreation(t, u, machine)
+	return summarizeCreation(t, unmet, machine)
 }
 
-func summarizeDeletion(u steps.Unmet, machine string) CauseSummary {
+func summarizeDeletion(unmet steps.Unmet, machine string) CauseSummary {
 	switch {
-	case u.Situation == steps.DrainOfDeadNode:
-		return CauseSummary{"the drain of " + machine + " does not finish, and its Node is unhealthy", "an unhealthy Node does not drain"}
-	case u.Step == steps.Drain:
-		return summarizeDrain(conditions.ParseDrainMessage(u.Condition.Message), machine)
-	case u.Step == steps.DetachVolumes:
-		return CauseSummary{"the deletion of " + machine + " waits for its volumes to detach", "volumes do not detach"}
-	case u.Step == steps.DeletionHooks && len(u.Causes) == 0:
-		return CauseSummary{"a hook blocks the deletion of " + machine, "a hook holds a deletion"}
+	case unmet.SpecialCase == steps.DrainOfDeadNode:
+		return CauseSummary{Sentence: "the drain of " + machine + " does not finish, and its Node is unhealthy", Brief: "an unhealthy Node does not drain"}
+	case unmet.Step == steps.Drain:
+		return summarizeDrain(conditions.ParseDrainMessage(unmet.Condition.Message), machine)
+	case unmet.Step == steps.DetachVolumes:
+		return CauseSummary{Sentence: "the deletion of " + machine + " waits for its volumes to detach", Brief: "volumes do not detach"}
+	case unmet.Step == steps.DeletionHooks && len(unmet.Causes) == 0:
+		return CauseSummary{Sentence: "a hook blocks the deletion of " + machine, Brief: "a hook holds a deletion"}
 	}
 	return CauseSummary{}
 }
 
-func summarizeCreation(t *tree.Tree, u steps.Unmet, machine string) CauseSummary {
+func summarizeCreation(t *tree.Tree, unmet steps.Unmet, machine string) CauseSummary {
 	switch {
-	case lacksNetwork(u):
-		return CauseSummary{"the Node of " + machine + " has joined, but has no working network plugin", "a Node has no network plugin"}
-	case lacksAgent(u):
-		return CauseSummary{"no free Agent matches " + machine, "no free Agent matches"}
-	case instanceIsLost(t, u):
-		return CauseSummary{"the instance of " + machine + " was stopped or deleted at the provider", "an instance was stopped or deleted"}
-	case u.Situation == steps.VersionSkew:
-		return CauseSummary{"no machine is created, because the pool's version does not fit the control plane's", "version skew with the control plane"}
-	case u.Situation == steps.NodeLacksProviderID:
+	case lacksNetwork(unmet):
+		return CauseSummary{Sentence: "the Node of " + machine + " has joined, but has no working network plugin", Brief: "a Node has no network plugin"}
+	case lacksAgent(unmet):
+		return CauseSummary{Sentence: "no free Agent matches " + machine, Brief: "no free Agent matches"}
+	case instanceIsLost(t, unmet):
+		return CauseSummary{Sentence: "the instance of " + machine + " was stopped or deleted at the provider", Brief: "an instance was stopped or deleted"}
+	case unmet.SpecialCase == steps.VersionSkew:
+		return CauseSummary{Sentence: "no machine is created, because the pool's version does not fit the control plane's", Brief: "version skew with the control plane"}
+	case unmet.SpecialCase == steps.NodeLacksProviderID:
 		return CauseSummary{Brief: "a Node has no provider ID"}
-	case u.Situation == steps.NodeHasOtherProviderID:
+	case unmet.SpecialCase == steps.NodeHasOtherProviderID:
 		return CauseSummary{Brief: "a Node has the wrong provider ID"}
-	case u.Step == steps.FetchIgnition:
+	case unmet.Step == steps.FetchIgnition:
 		return CauseSummary{Brief: "no machine reaches ignition"}
-	case u.Situation == steps.InPlaceStall, u.Situation == steps.InPlaceDrain:
+	case unmet.SpecialCase == steps.InPlaceStall, unmet.SpecialCase == steps.InPlaceDrain:
 		return summarizeInPlaceStall(t.Counts)
-	case u.Situation == steps.NodeNeverJoined && onlyAwaitsNode(u):
+	case unmet.SpecialCase == steps.NodeNeverJoined && onlyAwaitsNode(unmet):
 		return CauseSummary{Brief: "no Node joins for an instance"}
 	}
 	return CauseSummary{}
 }
 
-func onlyAwaitsNode(u steps.Unmet) bool { return len(u.Causes) == 0 && u.Condition.Generic() }
+func onlyAwaitsNode(unmet steps.Unmet) bool {
+	return len(unmet.Causes) == 0 && conditions.HasGenericReason(unmet.Condition)
+}
 
 func summarizeInPlaceStall(c tree.Counts) CauseSummary {
 	sentence := "the in-place update shows no progress"
 	if tree.KnownGreater(c.Total, c.UpToDate) {
 		sentence = fmt.Sprintf("the in-place update has stopped after %d of %s", *c.UpToDate, plural.Count(*c.Total, "Node"))
 	}
-	return CauseSummary{sentence, "an in-place update has stopped"}
+	return CauseSummary{Sentence: sentence, Brief: "an in-place update has stopped"}
 }

@@ -13,32 +13,32 @@ import (
 )
 
 // This file recognizes causes that need more specific text and advice than the default for their step.
-// An Unmet is a step that a controller has not finished, and its Cause is the condition or Event (a
-// chain.Link) that explains it best.
 
-// refineStepByCause replaces a general step by CreateInstance or Drain if its cause, link, is a summary
-// condition of the pool whose reason names a failed instance or a drain.
-func refineStepByCause(t *tree.Tree, u steps.Unmet, link chain.Link) steps.Unmet {
+// refineStepByCause narrows a general step, such as "too few machines are ready", if its root cause shows
+// more. In v1beta1, a pool copies the reason of a Machine, as in "InstanceProvisionFailed @ Machine/m".
+// That makes the step CreateInstance, and the reason "Draining" makes it Drain. The condition that link
+// quotes then becomes the step's own.
+func refineStepByCause(t *tree.Tree, unmet steps.Unmet, link chain.Link) steps.Unmet {
 	switch {
-	case repeatsInstanceFailure(t, u, link):
-		u.Step = steps.CreateInstance
-	case u.Step == steps.CountMachines && conditions.AllReasonsAreDrains(tree.Condition{Reason: link.Reason}):
-		u.Step = steps.Drain
+	case repeatsInstanceFailure(t, unmet, link):
+		unmet.Step = steps.CreateInstance
+	case unmet.Step == steps.CountMachines && conditions.AllReasonsAreDrains(tree.Condition{Reason: link.Reason}):
+		unmet.Step = steps.Drain
 	default:
-		return u
+		return unmet
 	}
 
-	u.Condition = t.ObjectFor(link.Object).Condition(link.Type)
-	u.Causes = nil
-	return u
+	unmet.Condition = t.ObjectFor(link.Object).Condition(link.Type)
+	unmet.Causes = nil
+	return unmet
 }
 
 // lacksNetwork reports whether a Node has registered, and waits for its network plugin.
-func lacksNetwork(u steps.Unmet) bool {
-	if steps.IsDeletion(u.Step) || u.IsTerminalFailure {
+func lacksNetwork(unmet steps.Unmet) bool {
+	if steps.IsDeletion(unmet.Step) || unmet.IsTerminalFailure {
 		return false
 	}
-	return conditions.LacksNetwork(u.Cause().Message)
+	return conditions.LacksNetwork(unmet.RootCause().Message)
 }
 
 func repairNetwork(t *tree.Tree) string {
@@ -49,41 +49,43 @@ func repairNetwork(t *tree.Tree) string {
 }
 
 // lacksAgent reports whether the Agent provider finds no host. A summary has the reason in its message.
-func lacksAgent(u steps.Unmet) bool { return strings.Contains(u.Cause().Text(), "NoSuitableAgents") }
+func lacksAgent(unmet steps.Unmet) bool {
+	return strings.Contains(unmet.RootCause().Text(), "NoSuitableAgents")
+}
 
 // neverRetried reports whether the provider has given up an instance, although its Machine does not say so.
-func neverRetried(t *tree.Tree, u steps.Unmet) bool {
-	if u.Step != steps.CreateInstance || t.ProviderManaged() {
+func neverRetried(t *tree.Tree, unmet steps.Unmet) bool {
+	if unmet.Step != steps.CreateInstance || t.ProviderReplacesInstances() {
 		return false
 	}
 
-	for _, part := range u.Object.Infrastructure.Subtree() {
+	for _, part := range unmet.Object.Infrastructure.Subtree() {
 		if _, failed := conditions.TerminalFailure(part.Object); failed {
 			return true
 		}
 	}
-	reason, _, _ := strings.Cut(u.Cause().Reason, " @ ") // v1beta1 writes "Reason @ Machine/name"
-	return provider.IsTerminalReason(t.InstanceReference(u.Object).Kind, reason)
+	reason, _, _ := strings.Cut(unmet.RootCause().Reason, " @ ") // v1beta1 writes "Reason @ Machine/name"
+	return provider.IsTerminalReason(t.InstanceReference(unmet.Object).Kind, reason)
 }
 
 // repeatsInstanceFailure reports whether the cause is a pool's summary with a provider's failure
 // reason. In v1beta1 only that reason shows the step.
-func repeatsInstanceFailure(t *tree.Tree, u steps.Unmet, link chain.Link) bool {
-	if !t.IsPoolLevel(u.Object) || link.Object != u.Object.Object {
+func repeatsInstanceFailure(t *tree.Tree, unmet steps.Unmet, link chain.Link) bool {
+	if !t.IsPoolLevel(unmet.Object) || link.Object != unmet.Object.Object {
 		return false
 	}
 
-	c := u.Object.Condition(link.Type)
+	c := unmet.Object.Condition(link.Type)
 	return conditions.QuotesMachine(c) && conditions.NamesInstanceFailure(c)
 }
 
 // instanceIsLost reports whether the instance of a Machine was stopped or deleted outside Cluster API.
 // The provider of a MachinePool replaces such an instance by itself.
-func instanceIsLost(t *tree.Tree, u steps.Unmet) bool {
-	if u.Step != steps.CreateInstance || t.ProviderManaged() {
+func instanceIsLost(t *tree.Tree, unmet steps.Unmet) bool {
+	if unmet.Step != steps.CreateInstance || t.ProviderReplacesInstances() {
 		return false
 	}
-	return conditions.NamesLostInstance(u.Cause().Reason) || conditions.NamesLostInstance(u.Condition.Reason)
+	return conditions.NamesLostInstance(unmet.RootCause().Reason) || conditions.NamesLostInstance(unmet.Condition.Reason)
 }
 
 func replaceLostInstance(t *tree.Tree, o *tree.Object) string {
@@ -100,35 +102,37 @@ func replaceLostInstance(t *tree.Tree, o *tree.Object) string {
 
 // apiServerNeverAnswered reports whether the status of a control plane, whose Machines are not in the
 // input, shows that its first machine has not come up.
-func apiServerNeverAnswered(t *tree.Tree, u steps.Unmet) bool {
-	if t.Manager != tree.ControlPlane || len(t.Machines) > 0 {
+func apiServerNeverAnswered(t *tree.Tree, unmet steps.Unmet) bool {
+	if t.Manager != tree.ManagedByControlPlane || len(t.Machines) > 0 {
 		return false
 	}
 
-	if lacksNodesByPoolStatus(t, u) {
+	if lacksNodesByPoolStatus(t, unmet) {
 		return slices.ContainsFunc(t.Pool.AbnormalConditions(), conditions.AwaitsInitialization)
 	}
-	return conditions.AwaitsInitialization(t.Pool.Condition(u.Cause().Type)) && tree.KnownGreater(t.Counts.Total, new(0))
+	hasMachines := tree.KnownGreater(t.Counts.Total, new(0))
+	blamedCondition := t.Pool.Condition(unmet.RootCause().Type)
+	return hasMachines && conditions.AwaitsInitialization(blamedCondition)
 }
 
 // lacksNodesByPoolStatus reports whether only the pool's own status shows that machines which exist are not ready.
-func lacksNodesByPoolStatus(t *tree.Tree, u steps.Unmet) bool {
-	if len(t.Machines) > 0 || len(u.Causes) > 0 {
+func lacksNodesByPoolStatus(t *tree.Tree, unmet steps.Unmet) bool {
+	if len(t.Machines) > 0 || len(unmet.Causes) > 0 {
 		return false
 	}
-	if u.Step == steps.CountMachines {
+	if unmet.Step == steps.CountMachines {
 		return tree.KnownGreater(t.Counts.Total, t.Counts.Available)
 	}
-	return u.Step == steps.JoinNode
+	return unmet.Step == steps.JoinNode
 }
 
 // bootFailed reports whether the provider has started the instance, and its bootstrap script does not succeed.
-func bootFailed(u steps.Unmet) bool {
-	if u.Step != steps.CreateInstance && u.Step != steps.JoinNode {
+func bootFailed(unmet steps.Unmet) bool {
+	if unmet.Step != steps.CreateInstance && unmet.Step != steps.JoinNode {
 		return false
 	}
 
-	link := u.Cause()
+	link := unmet.RootCause()
 	if link.Reason == "BootstrapFailed" {
 		return true
 	}
@@ -140,7 +144,7 @@ func bootFailed(u steps.Unmet) bool {
 func NamesQuota(message string) bool {
 	// Skip words with hyphens or slashes: they are object names and paths.
 	words := lists.Filter(strings.Fields(strings.ToLower(message)), func(word string) bool { return !strings.ContainsAny(word, "-/") })
-	joined := strings.Join(words, "")
+	joined := strings.Join(words, "") // so that "rate limit" and "RateLimit" look the same
 
 	switch {
 	case strings.Contains(joined, "quota"):

@@ -17,8 +17,8 @@ var memberChecksByKind = map[string]string{
 
 // adviceForMembersWithoutPods returns the advice for an unhealthy member of a control plane whose
 // components are services of the host. It returns "" for any other step or control plane.
-func adviceForMembersWithoutPods(t *tree.Tree, u steps.Unmet) string {
-	isAboutMembers := u.Situation == steps.UnhealthyControlPlane || u.Situation == steps.UnhealthyControlPlaneMember
+func adviceForMembersWithoutPods(t *tree.Tree, unmet steps.Unmet) string {
+	isAboutMembers := unmet.SpecialCase == steps.UnhealthyControlPlane || unmet.SpecialCase == steps.UnhealthyControlPlaneMember
 	checks := memberChecksByKind[t.Pool.Kind]
 	if !isAboutMembers || checks == "" {
 		return ""
@@ -27,9 +27,9 @@ func adviceForMembersWithoutPods(t *tree.Tree, u steps.Unmet) string {
 }
 
 // lacksStaticPod reports whether a control plane member says that a component has no pod, and so no log.
-func lacksStaticPod(u steps.Unmet) bool {
-	isMissing := u.Condition.Reason == "DoesNotExist" || u.Condition.Reason == "PodMissing"
-	return isMissing && components[u.Condition.Type] != ""
+func lacksStaticPod(unmet steps.Unmet) bool {
+	isMissing := unmet.Condition.Reason == "DoesNotExist" || unmet.Condition.Reason == "PodMissing"
+	return isMissing && components[unmet.Condition.Type] != ""
 }
 
 // reportsControlPlane reports whether a link is a Cluster's condition about its control plane.
@@ -60,4 +60,38 @@ func adviceForControlPlane(t *tree.Tree, link chain.Link) string {
 	}
 	return advice + "; to see why it fails, add it with its Machines to the input, or read the cluster: " +
 		"kubectl rollout-pin explain cluster/" + link.Object.Name + " -n " + link.Object.Namespace
+}
+
+// adviceForMemberPod returns the advice for a control plane Machine with a failing condition about a
+// static pod, such as EtcdPodHealthy.
+func adviceForMemberPod(unmet steps.Unmet) string {
+	switch {
+	case lacksStaticPod(unmet):
+		return "that component's pod was never started, or has been removed: check its manifest in /etc/kubernetes/manifests, " +
+			"and the bootstrap and kubelet logs on " + hostPlaceholder
+	case staticPod(unmet) != "":
+		return "check the flags, files and mounts that the spec gives that component's pod, and read its log with crictl on the host " +
+			"or in the workload cluster: kubectl logs -n kube-system " + staticPod(unmet)
+	case unmet.Condition.Status == "Unknown":
+		return "the controller cannot inspect that component: check its pod and the kubelet, and that the kubeconfig in Secret " + clusterPlaceholder +
+			"-kubeconfig reaches the API server; the error is in the controller's logs" + logsPlaceholder
+	}
+	return specialCaseAdvice[steps.UnhealthyControlPlaneMember]
+}
+
+// components are kubeadm's static pods, by the condition that reports each.
+var components = map[string]string{
+	"APIServerPodHealthy":         "kube-apiserver",
+	"ControllerManagerPodHealthy": "kube-controller-manager",
+	"SchedulerPodHealthy":         "kube-scheduler",
+	"EtcdPodHealthy":              "etcd",
+}
+
+// staticPod returns the name of the pod that a control plane member reports as failed, or "".
+func staticPod(unmet steps.Unmet) string {
+	pod := components[unmet.Condition.Type] + "-" + unmet.Object.Find("status", "nodeRef", "name").Text()
+	if !unmet.Condition.False() || !IsShellSafeName(pod) {
+		return ""
+	}
+	return pod
 }

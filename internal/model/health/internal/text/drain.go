@@ -46,15 +46,15 @@ func summarizeDrain(d conditions.Drain, machine string) CauseSummary {
 
 	switch d.Obstacle {
 	case conditions.OverlappingBudgets:
-		return CauseSummary{"several PodDisruptionBudgets select " + pod + ", which blocks the drain of " + machine, "overlapping budgets block a drain"}
+		return CauseSummary{Sentence: "several PodDisruptionBudgets select " + pod + ", which blocks the drain of " + machine, Brief: "overlapping budgets block a drain"}
 	case conditions.BudgetRefuses:
 		return summarizeBudget(d, machine)
 	case conditions.EvictionFails:
-		return CauseSummary{"the eviction of " + pod + " fails, which blocks the drain of " + machine, "cannot evict " + pod}
+		return CauseSummary{Sentence: "the eviction of " + pod + " fails, which blocks the drain of " + machine, Brief: "cannot evict " + pod}
 	case conditions.PodsMustComplete:
-		return CauseSummary{"the drain of " + machine + " waits for " + pod + " to complete", "a drain waits for " + pod}
+		return CauseSummary{Sentence: "the drain of " + machine + " waits for " + pod + " to complete", Brief: "a drain waits for " + pod}
 	case conditions.PodsTerminate:
-		return CauseSummary{"the drain of " + machine + " waits for " + pod + " to terminate", "a drain waits for " + pod}
+		return CauseSummary{Sentence: "the drain of " + machine + " waits for " + pod + " to terminate", Brief: "a drain waits for " + pod}
 	default:
 		return CauseSummary{}
 	}
@@ -62,7 +62,7 @@ func summarizeDrain(d conditions.Drain, machine string) CauseSummary {
 
 func summarizeBudget(d conditions.Drain, machine string) CauseSummary {
 	if d.Budget == "" {
-		return CauseSummary{"a PodDisruptionBudget blocks the drain of " + machine, "a budget blocks a drain"}
+		return CauseSummary{Sentence: "a PodDisruptionBudget blocks the drain of " + machine, Brief: "a budget blocks a drain"}
 	}
 
 	budget := strings.TrimPrefix(d.Namespace+"/"+d.Budget, "/")
@@ -77,13 +77,13 @@ func summarizeBudget(d conditions.Drain, machine string) CauseSummary {
 	default:
 		sentence += fmt.Sprintf(": the budget needs %s and has %d", plural.Count(d.Needed, "healthy pod"), d.Healthy)
 	}
-	return CauseSummary{sentence, "budget " + budget + " blocks a drain"}
+	return CauseSummary{Sentence: sentence, Brief: "budget " + budget + " blocks a drain"}
 }
 
 // DrainFix appends the hint about the drain timeout to a fix, if the step is a drain.
-func DrainFix(t *tree.Tree, u steps.Unmet, fix string) string {
-	if u.Step != steps.Drain {
+func DrainFix(t *tree.Tree, unmet steps.Unmet, fix string) string {
+	if unmet.Step != steps.Drain {
 		return fix // the timeout is that of Cluster API's drain
 	}
-	return fix + expandPlaceholders(t, u, timeoutHint)
+	return fix + expandPlaceholders(t, unmet, timeoutHint)
 }

@@ -10,24 +10,24 @@ import (
 )
 
 // WorkSentence says in a sentence what the pool is doing.
-func WorkSentence(in cause.Input, plan Plan) string {
+func WorkSentence(analysis cause.Analysis, plan Plan) string {
 	switch {
-	case in.Tree.Pool.Deleting:
+	case analysis.Tree.Pool.Deleting:
 		return "The pool is being deleted."
-	case in.Tree.Deleting():
-		return kindAndName(in.Tree.ParentCluster.Object) + " is being deleted, and the pool with it."
-	case in.Tree.Paused && in.Tree.Work == tree.Rollout:
-		return "The pool is paused with a pending change" + progressClause(in.Tree.Counts, plan)
-	case in.Tree.Paused:
+	case analysis.Tree.Deleting():
+		return kindAndName(analysis.Tree.ParentCluster.Object) + " is being deleted, and the pool with it."
+	case analysis.Tree.Paused && analysis.Tree.IsRollingOut():
+		return "The pool is paused with a pending change" + progressClause(analysis.Tree.Counts, plan)
+	case analysis.Tree.Paused:
 		return "The pool is paused, and the input shows no pending change."
-	case in.Tree.Work == tree.Rollout:
-		return rolloutSentence(plan) + progressClause(in.Tree.Counts, plan)
-	case plan.Stage != NoRollout:
+	case analysis.Tree.IsRollingOut():
+		return rolloutSentence(plan) + progressClause(analysis.Tree.Counts, plan)
+	case plan.Stage != NoRollout: // no rollout is visible, but comparing the specs did not rule one out
 		return "The input does not show whether a rollout is pending."
-	case in.Tree.Work == tree.Scaling:
-		return scalingSentence(in.Tree.Counts)
+	case analysis.Tree.Work == tree.Scaling:
+		return scalingSentence(analysis.Tree.Counts)
 	}
-	return idleSentence(in)
+	return idleSentence(analysis)
 }
 
 func rolloutSentence(plan Plan) string {
@@ -70,19 +70,19 @@ func scalingSentence(c tree.Counts) string {
 }
 
 // idleSentence says "nothing rolls" only if no fault may keep a change from reaching the pool.
-func idleSentence(in cause.Input) string {
-	topologyFails := slices.ContainsFunc(in.Pool.Faults, func(f steps.Fault) bool { return f.Step == steps.ApplyClass })
-	// An advisory fault (one that changes no health) may be over. A lifecycle hook blocks the whole
-	// topology.
-	mayHoldChange := slices.ContainsFunc(in.Pool.Faults, func(f steps.Fault) bool { return !f.Advisory || f.Step == steps.LifecycleHooks })
+func idleSentence(analysis cause.Analysis) string {
+	topologyFails := slices.ContainsFunc(analysis.Input.Faults, func(f steps.Fault) bool { return f.Step == steps.ApplyClass })
+	// An advisory fault may be over, or concern another pool. A lifecycle hook counts even then, because it
+	// blocks the whole topology.
+	mayHoldChange := slices.ContainsFunc(analysis.Input.Faults, func(f steps.Fault) bool { return !f.Advisory || f.Step == steps.LifecycleHooks })
 
 	switch {
 	case topologyFails:
 		return "No rollout is in progress, but the Cluster's topology fails to reconcile, so changes may be pending."
-	case in.Steps.HasPendingWork:
+	case analysis.Steps.HasPendingWork:
 		return "No rollout is in progress, but a controller has work left."
-	case len(in.Steps.ReportedSteps) > 0, mayHoldChange, in.Tree.Counts.Available == nil:
+	case len(analysis.Steps.ReportedSteps) > 0, mayHoldChange, analysis.Tree.Counts.Available == nil:
 		return "No rollout is in progress."
 	}
-	return machinesAre(*in.Tree.Counts.Available) + " up to date and available: nothing rolls."
+	return machinesAre(*analysis.Tree.Counts.Available) + " up to date and available: nothing rolls."
 }

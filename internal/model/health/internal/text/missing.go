@@ -3,7 +3,6 @@ package text
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
@@ -44,8 +43,8 @@ var missingAtStep = map[steps.Step]string{
 	steps.RecordCompletion: "the rollout is not recorded as complete",
 }
 
-// missingInSituation has the sentences for special cases of a step, which replace that of the step.
-var missingInSituation = map[steps.Situation]string{
+// missingInSpecialCase has the sentences for special cases of a step, which replace that of the step.
+var missingInSpecialCase = map[steps.SpecialCase]string{
 	steps.AwaitsHostedCluster:          "the NodePool waits for its HostedCluster",
 	steps.PreflightCheck:               "a preflight check keeps " + subjectPlaceholder + " from adding or removing a machine",
 	steps.UnhealthyControlPlane:        "the control plane has a member that is not healthy",
@@ -63,32 +62,33 @@ var missingInSituation = map[steps.Situation]string{
 	steps.OverdueDeletion:              machinePlaceholder + " is still being deleted",
 }
 
-func whatIsMissing(t *tree.Tree, u steps.Unmet) string {
-	sentence := missingAtStep[u.Step]
+// whatIsMissing describes an unfinished step in plain words, such as "Machine m has no healthy Node".
+func whatIsMissing(t *tree.Tree, unmet steps.Unmet) string {
+	sentence := missingAtStep[unmet.Step]
 	switch {
-	case u.Condition.Reason == "ConnectionDown":
+	case unmet.Condition.Reason == "ConnectionDown":
 		sentence = "the health of the Nodes is unknown"
-	case missingInSituation[u.Situation] != "":
-		sentence = missingInSituation[u.Situation]
-	case u.Cause().Reason == "CountersDisagree":
+	case missingInSpecialCase[unmet.SpecialCase] != "":
+		sentence = missingInSpecialCase[unmet.SpecialCase]
+	case unmet.RootCause().Reason == "CountersDisagree":
 		sentence = "the machines are ready, but " + subjectPlaceholder + " does not count them"
-	case u.IsTerminalFailure:
-		sentence = kindAndName(u.Object.Object) + " has a terminal failure"
-	case u.Step == steps.CountMachines:
+	case unmet.IsTerminalFailure:
+		sentence = kindAndName(unmet.Object.Object) + " has a terminal failure"
+	case unmet.Step == steps.CountMachines:
 		sentence += countsOfStalledPool(t.Counts)
-	case u.Step == steps.BootstrapData && u.Object.HasNode():
+	case unmet.Step == steps.BootstrapData && unmet.Object.HasNode():
 		sentence = "the bootstrap config of " + machinePlaceholder + " is not ready"
-	case u.Step == steps.BootstrapData && !u.Object.IsMachine():
+	case unmet.Step == steps.BootstrapData && !unmet.Object.IsMachine():
 		sentence = "new machines get no bootstrap data"
-	case u.Step == steps.CreateInstance && t.ProviderManaged() && t.IsPoolLevel(u.Object):
+	case unmet.Step == steps.CreateInstance && t.ProviderReplacesInstances() && t.IsPoolLevel(unmet.Object):
 		sentence = "the pool is not ready at the provider"
 	}
 
 	sentence = strings.ReplaceAll(sentence, subjectPlaceholder, subjectOf(t))
 
 	machine := "a machine"
-	if u.Object.IsMachine() {
-		machine = kindAndName(u.Object.Object)
+	if unmet.Object.IsMachine() {
+		machine = kindAndName(unmet.Object.Object)
 	}
 	return strings.ReplaceAll(sentence, machinePlaceholder, machine)
 }
@@ -103,15 +103,4 @@ func countsOfStalledPool(c tree.Counts) string {
 	}
 
 	return ""
-}
-
-// AdviceWhileWaiting returns the fix for a step within its limit, or "" unless its cause is a known error.
-func AdviceWhileWaiting(in cause.Input, d cause.Diagnosis) string {
-	u := *d.Unmet
-	knownError := symptomOf(d).Fix != "" || d.ExternalCause != nil || lacksNetwork(u) || lacksAgent(u)
-	wrongProviderID := u.Situation == steps.NodeLacksProviderID || u.Situation == steps.NodeHasOtherProviderID
-	if !knownError && !wrongProviderID {
-		return ""
-	}
-	return Advice(in, d)[0]
 }

@@ -14,9 +14,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
-// Symptom is a kind of error that controllers report in different words, such as an exceeded quota. It
+// KnownError is a kind of error that controllers report in different words, such as an exceeded quota. It
 // selects the explanation and the advice, never the health or the cause.
-type Symptom struct {
+type KnownError struct {
 	// Phrases match in any case. Each has a character that an object's name cannot have.
 	Phrases []string `json:"phrases"`
 	// Codes match case-sensitively. Each has a capital letter, so no object's name matches.
@@ -33,18 +33,18 @@ type Symptom struct {
 //go:embed symptoms.yaml
 var symptomsFile []byte
 
-// Symptoms returns all known symptoms, the most specific first.
-var Symptoms = sync.OnceValue(func() []Symptom {
-	var all []Symptom
+// KnownErrors returns the entries of symptoms.yaml, the most specific first.
+var KnownErrors = sync.OnceValue(func() []KnownError {
+	var all []KnownError
 	if err := yaml.UnmarshalStrict(symptomsFile, &all); err != nil {
 		panic("symptoms.yaml: " + err.Error())
 	}
 	return all
 })
 
-// SymptomIn returns the first symptom that matches the message and applies to the step, or zero.
-func SymptomIn(message string, step steps.Step) Symptom {
-	for _, s := range recentSymptoms.Get(message, matchingSymptoms) {
+// KnownErrorIn returns the first known error that matches the message and applies to the step, or zero.
+func KnownErrorIn(message string, step steps.Step) KnownError {
+	for _, s := range recentMatches.Get(message, matchingErrors) {
 		if len(s.Steps) > 0 && !slices.Contains(s.Steps, step.String()) {
 			continue
 		}
@@ -53,16 +53,16 @@ func SymptomIn(message string, step steps.Step) Symptom {
 		}
 		return s
 	}
-	return Symptom{}
+	return KnownError{}
 }
 
-var recentSymptoms memo.Cache[[]Symptom]
+var recentMatches memo.Cache[[]KnownError]
 
-func matchingSymptoms(message string) []Symptom {
+func matchingErrors(message string) []KnownError {
 	lower := strings.ToLower(message)
 
-	var found []Symptom
-	for _, s := range Symptoms() {
+	var found []KnownError
+	for _, s := range KnownErrors() {
 		if containsAny(lower, s.Phrases) || containsAny(message, s.Codes) {
 			found = append(found, s)
 		}
@@ -70,39 +70,39 @@ func matchingSymptoms(message string) []Symptom {
 	return found
 }
 
-// symptomOf returns the symptom of the first link in the cause chain that has one.
-func symptomOf(d cause.Diagnosis) Symptom {
-	switch d.Unmet.Situation {
+// knownErrorOf returns the known error nearest to the root cause of a diagnosis, or zero.
+func knownErrorOf(diagnosis cause.Diagnosis) KnownError {
+	switch diagnosis.Blamed.SpecialCase {
 	case steps.HealthyMachineWithOldFailure, steps.HealthyPoolWithOldFailure:
-		return Symptom{} // the error is no longer current
+		return KnownError{} // the error is no longer current
 	default:
 	}
 
-	if d.LikelyReason != nil {
-		return symptomOfLink(*d.LikelyReason, d.Unmet.Step) // the chain has none
+	if diagnosis.LikelyReason != nil {
+		return knownErrorOfLink(*diagnosis.LikelyReason, diagnosis.Blamed.Step) // it was found outside the cause chain
 	}
 
-	for _, link := range d.Chain {
+	for _, link := range diagnosis.Chain {
 		// If the cause lies outside the machines, the step's own error is only a consequence of it.
-		if d.ExternalCause != nil && link.SameCondition(d.StepCause) {
+		if diagnosis.ExternalCause != nil && link.SameCondition(diagnosis.StepCause) {
 			break
 		}
 
-		s := symptomOfLink(link, d.Unmet.Step)
+		s := knownErrorOfLink(link, diagnosis.Blamed.Step)
 		if s.Meaning != "" || link.Significance == chain.ReportsError {
 			return s // later links only report the consequences of this error
 		}
 	}
-	return Symptom{}
+	return KnownError{}
 }
 
-func symptomOfLink(link chain.Link, step steps.Step) Symptom {
-	return SymptomIn(link.Reason+": "+link.Message, step)
+func knownErrorOfLink(link chain.Link, step steps.Step) KnownError {
+	return KnownErrorIn(link.Reason+": "+link.Message, step)
 }
 
-// HasSymptom reports whether an object's report matches a known kind of error.
-func HasSymptom(link chain.Link, step steps.Step) bool {
-	return symptomOfLink(link, step).Meaning != ""
+// IsKnownError reports whether an object's report matches a known kind of error.
+func IsKnownError(link chain.Link, step steps.Step) bool {
+	return knownErrorOfLink(link, step).Meaning != ""
 }
 
 func containsAny(message string, parts []string) bool {

@@ -1,24 +1,15 @@
 package tree
 
 import (
-	"cmp"
-	"slices"
-	"strings"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// ClusterAPIKind returns a kind of Cluster API's core group.
-func ClusterAPIKind(kind string) model.GroupKind {
-	return model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: kind}
-}
-
-// Build links a pool's objects (Machines, Cluster, providers' objects, Nodes) by following their
-// references.
+// Build starts from a pool, its Machines and its Cluster, and follows their references to every object that
+// can explain a problem, for example from a Machine to its Metal3Machine and on to the BareMetalHost.
+// A reference whose target is not in the input is recorded, so that a live run can fetch it.
 func Build(in Input) *Tree {
 	if in.Relations == nil {
 		in.Relations = &Relations{}
@@ -26,7 +17,7 @@ func Build(in Input) *Tree {
 	in.Relations.index(in.Snapshot)
 
 	t := &Tree{Facts: in.Facts, in: in, objects: map[*model.Object]*Object{}}
-	b := builder{t}
+	b := builder{tree: t, in: &t.in}
 	b.addPool()
 	b.addMachines()
 	b.addCluster()
@@ -59,17 +50,20 @@ func Build(in Input) *Tree {
 }
 
 // builder has the only methods that write to a tree.
-type builder struct{ *Tree }
+type builder struct {
+	tree *Tree
+	in   *Input
+}
 
 func (b builder) addPool() {
-	b.Pool = b.add(b.in.Pool)
-	b.ClusterAPIPool = b.add(b.in.ClusterAPIPool)
-	b.Infrastructure = b.addWithChildren(b.in.Infrastructure)
+	b.tree.Pool = b.add(b.in.Pool)
+	b.tree.ClusterAPIPool = b.add(b.in.ClusterAPIPool)
+	b.tree.Infrastructure = b.addWithChildren(b.in.Infrastructure)
 
-	if b.Pool.Kind == "MachinePool" {
-		b.addBootstrapAndInfrastructure(b.Pool, b.Pool.Find("spec", "template", "spec"))
+	if b.tree.Pool.Kind == "MachinePool" {
+		b.addBootstrapAndInfrastructure(b.tree.Pool, b.tree.Pool.Find("spec", "template", "spec"))
 	}
-	if b.IsHostedControlPlane() {
+	if b.tree.IsHostedControlPlane() {
 		b.addWithChildren(b.in.Pool)
 	}
 }
@@ -82,7 +76,7 @@ func (b builder) addMachines() {
 		if b.in.IncludeAll || !m.isProvisioned() {
 			b.addBootstrapAndInfrastructure(m, m.Find("spec"))
 		}
-		b.Machines = append(b.Machines, m)
+		b.tree.Machines = append(b.tree.Machines, m)
 	}
 
 	for _, inputSet := range b.in.Sets {
@@ -90,28 +84,28 @@ func (b builder) addMachines() {
 		for _, m := range inputSet.Machines {
 			set.Machines = append(set.Machines, b.add(m))
 		}
-		b.Sets = append(b.Sets, set)
+		b.tree.Sets = append(b.tree.Sets, set)
 	}
 
-	if len(b.Machines) > 0 {
+	if len(b.tree.Machines) > 0 {
 		for _, check := range b.in.Relations.healthChecks[clusterKeyOf(b.in.Machines[0])] {
-			b.healthChecks = append(b.healthChecks, b.add(check))
+			b.tree.healthChecks = append(b.tree.healthChecks, b.add(check))
 		}
 	}
 }
 
 func (b builder) addCluster() {
-	b.ParentCluster = b.add(b.in.Parent)
-	b.Cluster = b.add(b.in.Cluster)
-	if b.Cluster == nil {
+	b.tree.ParentCluster = b.add(b.in.Parent)
+	b.tree.Cluster = b.add(b.in.Cluster)
+	if b.tree.Cluster == nil {
 		return
 	}
 
-	b.ClusterInfrastructure = b.follow(b.Cluster, b.ClusterInfrastructureReference())
-	b.ControlPlane = b.follow(b.Cluster, b.ControlPlaneReference())
+	b.tree.ClusterInfrastructure = b.follow(b.tree.Cluster, b.tree.ClusterInfrastructureReference())
+	b.tree.ControlPlane = b.follow(b.tree.Cluster, b.tree.ControlPlaneReference())
 
-	if c := b.Cluster.Condition(conditions.TopologyReconciled); c.Type != "" && !c.True() {
-		b.Class = b.follow(b.Cluster, classReference(b.Cluster))
+	if c := b.tree.Cluster.Condition(conditions.TopologyReconciled); c.Type != "" && !c.True() {
+		b.tree.Class = b.follow(b.tree.Cluster, classReference(b.tree.Cluster))
 	}
 }
 
@@ -122,11 +116,11 @@ func (b builder) addBootstrapAndInfrastructure(o *Object, spec model.Value) {
 
 // add reads an object into the tree once. It returns nil for nil.
 func (b builder) add(source *model.Object) *Object {
-	o, known := b.objects[source]
+	o, known := b.tree.objects[source]
 	if !known && source != nil {
 		o = b.in.read(source)
-		b.objects[source] = o
-		b.orderedObjects = append(b.orderedObjects, o)
+		b.tree.objects[source] = o
+		b.tree.orderedObjects = append(b.tree.orderedObjects, o)
 	}
 	return o
 }
@@ -178,7 +172,7 @@ func (b builder) addAddressPool(claim *Object) {
 			return
 		}
 	}
-	claim.unresolved = append(claim.unresolved, b.NotInInput(ref)...)
+	claim.unresolved = append(claim.unresolved, b.tree.NotInInput(ref)...)
 }
 
 // follow adds the object that a reference names, or records that the input lacks it.
@@ -186,47 +180,8 @@ func (b builder) follow(from *Object, ref model.Reference) *Object {
 	if target, found := b.in.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); found && ref.Name != "" {
 		return b.addWithChildren(target)
 	}
-	from.unresolved = append(from.unresolved, b.NotInInput(ref)...)
+	from.unresolved = append(from.unresolved, b.tree.NotInInput(ref)...)
 	return nil
-}
-
-// parseReference parses a reference in the namespace of from. It is zero if it has no name.
-func parseReference(from *Object, v model.Value) model.Reference {
-	return referenceIfNamed(model.RefKind(v), from.Namespace, v.Find("name").Text())
-}
-
-func referenceIfNamed(kind model.GroupKind, namespace, name string) model.Reference {
-	if name == "" {
-		return model.Reference{}
-	}
-	return model.Reference{GroupKind: kind, Namespace: namespace, Name: name}
-}
-
-// linkReference follows a provider.Link, which says how one provider's kind refers to another. A
-// reference to owned objects has no name.
-func linkReference(from *Object, link provider.Link) model.Reference {
-	kind := targetOf(link)
-	field := from.Find(link.Ref...)
-
-	switch {
-	case link.Owned:
-		return model.Reference{GroupKind: kind, Namespace: from.Namespace}
-	case len(link.Ref) == 0: // the target has the same name
-		return referenceIfNamed(kind, from.Namespace, from.Name)
-	case field.IsMap():
-		return referenceIfNamed(kind, cmp.Or(field.Find("namespace").Text(), from.Namespace), field.Find("name").Text())
-	}
-
-	// The field has the form NAMESPACE/NAME.
-	namespace, name, _ := strings.Cut(field.Text(), "/")
-	return referenceIfNamed(kind, namespace, name)
-}
-
-func classReference(cluster *Object) model.Reference {
-	topology := cluster.Find("spec", "topology")
-	namespace := cmp.Or(topology.Find("classRef", "namespace").Text(), topology.Find("classNamespace").Text(), cluster.Namespace)
-	name := cmp.Or(topology.Find("classRef", "name").Text(), topology.Find("class").Text())
-	return referenceIfNamed(ClusterAPIKind("ClusterClass"), namespace, name)
 }
 
 // poolLevelObjects returns the pool, the objects behind it, and its MachineSets except old, empty ones,
@@ -244,70 +199,4 @@ func (t *Tree) poolLevelObjects() []*Object {
 func (s Set) isEmpty() bool {
 	desired, _ := poolspec.SizeIn(s.Value).Replicas.Int()
 	return max(desired, s.Counted, len(s.Machines)) == 0
-}
-
-// read parses one object without following its references.
-func (in *Input) read(source *model.Object) *Object {
-	o := &Object{
-		Object:         source,
-		CreatedAt:      source.Find("metadata", "creationTimestamp").Time(),
-		DeletedAt:      source.Find("metadata", "deletionTimestamp").Time(),
-		Deleting:       conditions.IsDeleting(source),
-		ProgressSeenAt: in.ProgressSeenAt[source.Reference()],
-		UpToDate:       in.UpToDate[source],
-		Warnings:       in.Relations.warningsOf(source),
-	}
-
-	// A working Node has warnings too, so they are only read for the full listing.
-	if source.GroupKind() == nodeKind && !in.IncludeAll {
-		o.Warnings = nil
-	}
-
-	o.setConditions(slices.DeleteFunc(conditions.Of(source), func(c Condition) bool { return in.isFalseAlarm(source, c) }))
-	return o
-}
-
-func (o *Object) setConditions(all conditions.List) {
-	o.conditions = all
-	o.abnormal = abnormalConditions(all)
-}
-
-// isFalseAlarm reports whether a condition stays abnormal even on a healthy pool.
-func (in *Input) isFalseAlarm(o *model.Object, c Condition) bool {
-	// HyperShift gives Machines the version of OpenShift, which no kubelet has.
-	if in.Pool.Kind == "NodePool" && c.KubeletDiffers() {
-		return c.Role() == conditions.Progress
-	}
-
-	// With external etcd, a KubeadmControlPlane never writes this again once it is initialized.
-	if c.Type == "EtcdClusterHealthy" && c.Status == "Unknown" {
-		return o.Find("spec", "kubeadmConfigSpec", "clusterConfiguration", "etcd", "external").Exists()
-	}
-	return false
-}
-
-// abnormalConditions returns the abnormal (Open) conditions, each type once. If both API versions have
-// a type, the newer one wins, unless only the older reports a failure (Fault) or has a reason.
-func abnormalConditions(all conditions.List) conditions.List {
-	var abnormal conditions.List
-	for i, c := range all {
-		if !c.Open() {
-			continue
-		}
-		isFirstOfType := all[:i].Get(c.Type).Type == ""
-		if isFirstOfType {
-			abnormal = append(abnormal, c)
-			continue
-		}
-
-		newer := slices.IndexFunc(abnormal, func(other Condition) bool { return other.Type == c.Type })
-		if newer < 0 || abnormal[newer].Fault() {
-			continue
-		}
-		if c.Fault() || isMoreSpecific(c, abnormal[newer]) {
-			c.Changed = Earliest(c.Changed, abnormal[newer].Changed)
-			abnormal[newer] = c
-		}
-	}
-	return abnormal
 }

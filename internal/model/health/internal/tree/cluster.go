@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -72,7 +73,7 @@ func (t *Tree) ControlPlaneStableAt() time.Time {
 		last = c.Changed
 	}
 	for _, c := range t.ControlPlane.Conditions() {
-		finishedWork := c.Work() && !c.Open()
+		finishedWork := conditions.TracksRolloutOrScaling(c) && !conditions.IsAbnormal(c) // such as RollingOut=False
 		if finishedWork {
 			last = Latest(last, c.Changed)
 		}

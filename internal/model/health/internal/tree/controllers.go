@@ -24,7 +24,8 @@ func (r *Relations) addController(deployment *model.Object) {
 	}
 }
 
-// ControllerOf names the Deployment that reconciles an object. It is zero if that is not known.
+// ControllerOf names the Deployment that reconciles an object, such as capv-system/capv-controller-manager
+// for a VSphereMachine. Advice points at its logs. The result is zero if the controller is not known.
 func (t *Tree) ControllerOf(o model.Reference) model.Reference {
 	group := o.Group
 

@@ -54,6 +54,8 @@ func regarding(event *model.Object) model.Value {
 	return event.Find("regarding")
 }
 
+// addEvent indexes a Warning by its object. An Event about a machine is also indexed by the prefix of its
+// name, for EventsOfFormerMachines.
 func (r *Relations) addEvent(event *model.Object) {
 	if IsRoutineEvent(event) {
 		return
@@ -85,6 +87,7 @@ const (
 	randomLength  = 5
 )
 
+// generatedNamePrefix removes the random suffix. A name of the maximum length may have lost the hyphen before it.
 func generatedNamePrefix(name string) string {
 	if len(name) == longestPrefix+randomLength {
 		return name[:longestPrefix]
@@ -93,10 +96,11 @@ func generatedNamePrefix(name string) string {
 }
 
 // EventsOfFormerMachines returns the Events about machines of the pool that no longer exist, the oldest
-// first. They are matched by name prefix.
+// first. They may be the only record of why a replaced machine failed. No owner reference is left, so they
+// are matched by name: a MachineSet or control plane NAME calls its Machines NAME-xxxxx.
 func (t *Tree) EventsOfFormerMachines() []Event {
 	creators := lists.Map(t.Sets, func(s Set) *Object { return s.Object })
-	if t.Manager == ControlPlane {
+	if t.Manager == ManagedByControlPlane {
 		creators = append(creators, t.Pool)
 	}
 

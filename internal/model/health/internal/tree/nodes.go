@@ -62,12 +62,14 @@ func (x nodeIndex) nodeOf(m *Object) *model.Object {
 	return nil
 }
 
-// hasCompetingClaim reports whether other has as good a claim to a Node as m. A name beats an address.
+// hasCompetingClaim reports whether other has as good a claim to a Node as m. A Machine whose
+// status.nodeRef names the Node beats one that only has its address. If two are equal, neither gets it.
 func hasCompetingClaim(other *model.Object, m *Object) bool {
 	if other == m.Object {
 		return false
 	}
-	return nodeName(other) != "" || !m.HasNode()
+	onlyThisNamesNode := m.HasNode() && nodeName(other) == ""
+	return !onlyThisNamesNode
 }
 
 // candidates returns the Nodes that match a Machine by name or address, with nothing to contradict it.
@@ -139,10 +141,10 @@ func addresses(o *model.Object) []string {
 }
 
 func (b builder) addNodes(index nodeIndex) {
-	for _, m := range b.Machines {
+	for _, m := range b.tree.Machines {
 		m.Node = b.addWithChildren(index.nodeOf(m))
 		if m.Node != nil {
-			b.Nodes = append(b.Nodes, m.Node)
+			b.tree.Nodes = append(b.tree.Nodes, m.Node)
 		}
 	}
 }

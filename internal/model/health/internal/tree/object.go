@@ -22,8 +22,8 @@ type Object struct {
 	CreatedAt time.Time
 	DeletedAt time.Time
 	Deleting  bool
-	// ProgressSeenAt is when a watching command last saw the object make progress.
-	ProgressSeenAt time.Time
+	// WatchSawProgressAt is when a watching command last saw the object make progress.
+	WatchSawProgressAt time.Time
 	// UpToDate is true for a Machine or MachineSet that matches the pool's spec.
 	UpToDate bool
 	// Warnings are its Warning Events.
@@ -39,8 +39,9 @@ type Object struct {
 	// AddressPool is the pool that an IPAddressClaim still waits for.
 	AddressPool *Object
 
-	conditions    conditions.List
-	abnormal      conditions.List
+	conditions conditions.List
+	abnormal   conditions.List
+	// unresolved are its references to objects that the input lacks.
 	unresolved    []model.Reference
 	childrenAdded bool
 	editedAt      time.Time
@@ -76,10 +77,10 @@ func (o *Object) MostSpecific(c Condition) Condition {
 
 // isMoreSpecific reports whether c has a specific reason, while other has a generic one and no message.
 func isMoreSpecific(c, other Condition) bool {
-	if c.Generic() {
+	if conditions.HasGenericReason(c) {
 		return false
 	}
-	return other.Generic() && other.Words() == ""
+	return conditions.HasGenericReason(other) && conditions.UsefulMessage(other) == ""
 }
 
 // Subject is "Kind/name".
@@ -149,63 +150,4 @@ func (o *Object) Subtree() []*Object {
 // WithProviderObjects returns a Machine or MachinePool with its bootstrap and infrastructure objects.
 func (o *Object) WithProviderObjects() []*Object {
 	return slices.Concat([]*Object{o}, o.BootstrapConfig.Subtree(), o.Infrastructure.Subtree())
-}
-
-// IsMachine reports whether the object is a Machine of Cluster API.
-func (o *Object) IsMachine() bool { return o.Kind == "Machine" }
-
-// Phase returns status.phase of a Machine.
-func (o *Object) Phase() string { return o.Find("status", "phase").Text() }
-
-// HasNode reports whether a Machine names its Node.
-func (o *Object) HasNode() bool { return o.Find("status", "nodeRef", "name").Exists() }
-
-// HasJoined reports whether a Machine has had a Node. Some dumps show that only in the phase.
-func (o *Object) HasJoined() bool { return o.HasNode() || o.Phase() == "Running" }
-
-// LacksInstance reports whether a Machine's instance is known not to be provisioned, whatever its
-// conditions say. Metal3 reports Ready while its host is still being imaged.
-func (o *Object) LacksInstance() bool {
-	if o.Find("spec", "providerID").Text() != "" {
-		return false
-	}
-
-	// A dump may have been stripped of the provider ID, so its absence alone proves nothing.
-	phase := o.Phase()
-	if phase == "Pending" || phase == "Provisioning" {
-		return true
-	}
-	return o.Infrastructure != nil && o.Infrastructure.ReportsNotProvisioned()
-}
-
-// ReportsNotProvisioned reports whether a provider's object sets ready or provisioned to false.
-func (o *Object) ReportsNotProvisioned() bool {
-	status := o.Find("status")
-	return poolspec.IsFalse(status.Find("ready")) || poolspec.IsFalse(status.Find("initialization", "provisioned"))
-}
-
-// NeverHealthy reports whether a Machine has no Node, or one that has been unhealthy from the start.
-func (o *Object) NeverHealthy() bool {
-	if !o.HasJoined() {
-		return true
-	}
-	node := o.Condition("NodeHealthy")
-	return node.Open() && o.unchangedSinceCreation(node)
-}
-
-func (o *Object) isProvisioned() bool {
-	if o.Deleting || !o.HasNode() {
-		return false
-	}
-	if _, failed := conditions.TerminalFailure(o.Object); failed {
-		return false
-	}
-	return o.abnormal.Get("BootstrapConfigReady", "BootstrapReady", "InfrastructureReady", "NodeHealthy").Type == ""
-}
-
-// initialConditionsPeriod is how long after its creation an object may get its first conditions.
-const initialConditionsPeriod = 10 * time.Minute
-
-func (o *Object) unchangedSinceCreation(c Condition) bool {
-	return !c.Changed.IsZero() && c.Changed.Sub(o.CreatedAt) < initialConditionsPeriod
 }

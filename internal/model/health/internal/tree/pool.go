@@ -15,13 +15,23 @@ import (
 func (t *Tree) IsNodePool() bool { return t.Pool.Kind == "NodePool" }
 
 // IsControlPlane reports whether the pool is a control plane, with or without Machines.
-func (t *Tree) IsControlPlane() bool { return t.Manager == ControlPlane || t.IsHostedControlPlane() }
+func (t *Tree) IsControlPlane() bool {
+	return t.Manager == ManagedByControlPlane || t.IsHostedControlPlane()
+}
 
 // IsHostedControlPlane reports whether the pool is a control plane without Machines.
 func (t *Tree) IsHostedControlPlane() bool { return t.Manager == NoMachines && !t.IsNodePool() }
 
-// ProviderManaged reports whether a provider, not Cluster API, replaces the pool's instances.
-func (t *Tree) ProviderManaged() bool { return t.Manager == Provider || t.Manager == NoMachines }
+// IsMachinePool reports whether the pool's instances are a provider's scaling group.
+func (t *Tree) IsMachinePool() bool { return t.Manager == ManagedByProvider }
+
+// IsRollingOut reports whether outdated machines are being replaced or updated, or are about to be.
+func (t *Tree) IsRollingOut() bool { return t.Work == Rollout }
+
+// ProviderReplacesInstances reports whether a provider, not Cluster API, replaces the pool's instances.
+func (t *Tree) ProviderReplacesInstances() bool {
+	return t.Manager == ManagedByProvider || t.Manager == NoMachines
+}
 
 // Deleting reports whether the pool or its parent is being deleted.
 func (t *Tree) Deleting() bool {
@@ -47,12 +57,14 @@ func (t *Tree) HasDeletingMachines() bool {
 // HasAvailableMachines reports whether the pool counts at least one machine as available.
 func (t *Tree) HasAvailableMachines() bool { return KnownGreater(t.Counts.Available, new(0)) }
 
+// wantsNoMachines reports whether the pool is meant to be empty. A hosted control plane never has Machines,
+// so it counts only if its spec.replicas is 0.
 func (t *Tree) wantsNoMachines() bool {
 	if t.Manager != NoMachines {
 		return t.Counts.Desired != nil && *t.Counts.Desired == 0
 	}
 	if t.IsNodePool() {
-		return true // it has no machines to manage
+		return true // the user provides its machines
 	}
 
 	replicas, hasReplicas := poolspec.SizeOf(t.Pool.Object).Replicas.Int()
@@ -115,94 +127,4 @@ func (o *Object) BootstrapReference() model.Reference {
 // NewestSet is the MachineSet that was created last. The pool must have one.
 func (t *Tree) NewestSet() Set {
 	return slices.MaxFunc(t.Sets, func(a, b Set) int { return a.CreatedAt.Compare(b.CreatedAt) })
-}
-
-// ReadinessCondition returns the pool's Available or Ready condition, or zero.
-func (t *Tree) ReadinessCondition() Condition {
-	if c := t.Pool.Condition("Available", "Ready"); c.Type != "" {
-		return c
-	}
-	return t.ClusterAPIPool.Condition("Available", "Ready")
-}
-
-// Availability says whether the wanted machines are available.
-type Availability int
-
-// The availabilities.
-const (
-	NotReported Availability = iota
-	Available
-	Unavailable
-)
-
-// availability uses the most exact source that the pool has: counters, conditions, then status fields.
-func (t *Tree) availability() Availability {
-	if t.Counts.Desired != nil && t.Counts.Available != nil {
-		return availableIf(*t.Counts.Available >= *t.Counts.Desired)
-	}
-	if t.WantsNoMachines {
-		return Available
-	}
-
-	// Until it is provisioned, a MachinePool has no counters, and its Ready is True.
-	status := t.Pool.Find("status")
-	if provisioned, known := poolspec.Bool(status.Find("initialization", "infrastructureProvisioned")); known && !provisioned {
-		return Unavailable
-	}
-
-	if c := t.ReadinessCondition(); c.Type != "" {
-		return availableIf(c.True())
-	}
-	if ready, known := poolspec.Bool(status.Find("ready")); known {
-		return availableIf(ready)
-	}
-	if t.Converged {
-		return Available
-	}
-
-	unavailable, _ := status.Find("unavailableReplicas").Int()
-	if unavailable > 0 || t.controlPlaneIsUninitialized() {
-		return Unavailable
-	}
-	return NotReported
-}
-
-func availableIf(ok bool) Availability {
-	if ok {
-		return Available
-	}
-	return Unavailable
-}
-
-// NeverAvailable reports whether the pool has been unavailable since its creation.
-func (t *Tree) NeverAvailable() bool {
-	if t.controlPlaneIsUninitialized() {
-		return true
-	}
-	if c := t.ReadinessCondition(); c.Type != "" {
-		return c.Open() && t.Pool.unchangedSinceCreation(c)
-	}
-	return slices.ContainsFunc(t.Pool.abnormal, t.Pool.unchangedSinceCreation)
-}
-
-func (t *Tree) controlPlaneIsUninitialized() bool {
-	initialized, known := t.controlPlaneInitialized()
-	return known && !initialized
-}
-
-// controlPlaneInitialized reads the control plane contract's field, in either API version. Providers
-// omit it while it is false, or reset it during an update, so the Cluster's condition counts too.
-func (t *Tree) controlPlaneInitialized() (initialized, known bool) {
-	var clusterCondition Condition
-	if t.IsControlPlane() {
-		clusterCondition = t.Cluster.Condition("ControlPlaneInitialized")
-	}
-
-	status := t.Pool.Find("status")
-	for _, field := range []model.Value{status.Find("initialization", "controlPlaneInitialized"), status.Find("initialized")} {
-		if value, isSet := poolspec.Bool(field); isSet {
-			return value || clusterCondition.True(), true
-		}
-	}
-	return false, clusterCondition.False()
 }

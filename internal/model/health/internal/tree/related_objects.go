@@ -10,25 +10,26 @@ import (
 
 var hostedControlPlaneKind = model.GroupKind{Group: wellknown.HyperShiftGroup, Kind: "HostedControlPlane"}
 
-// addRelatedObjects adds what only the full listing needs: the ClusterClass, templates and controllers.
+// addRelatedObjects adds the ClusterClass, the templates and the controllers. They are needed only to list
+// everything abnormal around a pool, as `explain -o wide` does.
 func (b builder) addRelatedObjects() {
 	var refs []model.Reference
-	if b.Cluster != nil {
-		refs = append(refs, classReference(b.Cluster))
+	if b.tree.Cluster != nil {
+		refs = append(refs, classReference(b.tree.Cluster))
 	}
-	if b.IsNodePool() {
-		namespace := b.InstanceReference(b.Pool).Namespace
-		refs = append(refs, referenceIfNamed(hostedControlPlaneKind, namespace, b.Pool.Find("spec", "clusterName").Text()))
+	if b.tree.IsNodePool() {
+		namespace := b.tree.InstanceReference(b.tree.Pool).Namespace
+		refs = append(refs, referenceIfNamed(hostedControlPlaneKind, namespace, b.tree.Pool.Find("spec", "clusterName").Text()))
 	}
 
-	refs = append(refs, parseReference(b.Pool, b.MachineSpec().Find("infrastructureRef")))
-	for _, owner := range b.poolLevelObjects() {
+	refs = append(refs, parseReference(b.tree.Pool, b.tree.MachineSpec().Find("infrastructureRef")))
+	for _, owner := range b.tree.poolLevelObjects() {
 		template := owner.Find("spec", "template", "spec")
 		refs = append(refs, parseReference(owner, template.Find("infrastructureRef")), parseReference(owner, template.Find("bootstrap", "configRef")))
 	}
 
-	for _, o := range b.orderedObjects {
-		refs = append(refs, b.ControllersNeededBy(o.Object)...)
+	for _, o := range b.tree.orderedObjects {
+		refs = append(refs, b.tree.ControllersNeededBy(o.Object)...)
 	}
 
 	for _, ref := range lists.Distinct(refs) {

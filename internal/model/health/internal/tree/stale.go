@@ -6,12 +6,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-// dropStaleWaits removes conditions that wait for a prerequisite which is already met, from an object
-// and its provider objects. A controller that stops or fails leaves its last condition behind.
+// dropStaleWaits removes conditions that wait for something which is already done. A controller that stops
+// leaves its last condition behind. For example, a provider's machine still says WaitingForBootstrapData,
+// although its Machine has a dataSecretName by now. Quoting that would send the user to the wrong provider.
 func (b builder) dropStaleWaits(o *Object) {
-	isStale := func(c Condition) bool { return b.hasPrerequisite(conditions.AwaitedPrerequisite(c), o) }
+	isStale := func(c Condition) bool { return b.tree.hasPrerequisite(conditions.AwaitedPrerequisite(c), o) }
 
-	for _, part := range o.WithProviderObjects()[1:] { // all but o itself
+	for _, part := range slices.Concat(o.BootstrapConfig.Subtree(), o.Infrastructure.Subtree()) {
 		part.setConditions(slices.DeleteFunc(part.conditions, isStale))
 	}
 
@@ -40,7 +41,7 @@ func (t *Tree) hasPrerequisite(prerequisite conditions.Prerequisite, o *Object) 
 
 func (t *Tree) clusterInfrastructureWorks() bool {
 	// The provisioned field stays true when the infrastructure breaks, so check the condition first.
-	if t.Cluster.Condition("InfrastructureReady").Open() {
+	if conditions.IsAbnormal(t.Cluster.Condition("InfrastructureReady")) {
 		return false
 	}
 	return t.ClusterInfrastructureProvisioned()
@@ -57,7 +58,7 @@ func (o *Object) hasBootstrapData() bool {
 	if !bootstrap.Find("configRef").Exists() {
 		return false
 	}
-	if o.Condition("BootstrapConfigReady", "BootstrapReady").Open() {
+	if conditions.IsAbnormal(o.Condition("BootstrapConfigReady", "BootstrapReady")) {
 		return false
 	}
 	return bootstrap.Find("dataSecretName").Text() != ""

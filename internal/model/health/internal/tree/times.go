@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // Latest returns the latest of the times.
@@ -32,10 +33,10 @@ func LastActivity(objects ...*Object) time.Time {
 			continue
 		}
 
-		last = Latest(last, o.CreatedAt, o.DeletedAt, o.EditedAt(), o.ProgressSeenAt)
+		last = Latest(last, o.CreatedAt, o.DeletedAt, o.EditedAt(), o.WatchSawProgressAt)
 		for _, c := range o.conditions {
 			// A failure's time is renewed at each retry, which is not progress.
-			if c.Changed.After(last) && !c.Fault() {
+			if c.Changed.After(last) && !conditions.IsFailure(c) {
 				last = c.Changed
 			}
 		}
@@ -52,7 +53,7 @@ func Timeout(spec model.Value, group, name string) time.Duration {
 
 // SpecWrittenAt is when the pool got its present spec, zero if that is not recorded.
 func (t *Tree) SpecWrittenAt() time.Time {
-	written := Latest(t.Pool.EditedAt(), t.Pool.ProgressSeenAt)
+	written := Latest(t.Pool.EditedAt(), t.Pool.WatchSawProgressAt)
 	if t.neverEdited() {
 		return Latest(written, t.Pool.CreatedAt)
 	}
@@ -61,7 +62,7 @@ func (t *Tree) SpecWrittenAt() time.Time {
 
 func (t *Tree) neverEdited() bool {
 	generation := t.Pool.Generation()
-	if generation == 1 || t.Manager != Provider {
+	if generation == 1 || t.Manager != ManagedByProvider {
 		return generation == 1
 	}
 
@@ -92,7 +93,7 @@ func (t *Tree) MachineJoinedSince(since time.Time) bool {
 		return false
 	}
 	for _, m := range t.Machines {
-		healthy := m.HasNode() && !m.Condition("NodeHealthy").Open()
+		healthy := m.HasNode() && !conditions.IsAbnormal(m.Condition("NodeHealthy"))
 		if healthy && m.CreatedAt.After(since) {
 			return true
 		}

@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Input is a pool with the objects that the caller has linked to it. health.Input documents the fields.
+// Input is a pool with the objects that the caller has linked to it. Tree describes them.
 type Input struct {
 	Facts
 
@@ -26,8 +26,8 @@ type Input struct {
 	Sets           []InputSet
 	Machines       []*model.Object
 
-	UpToDate       map[*model.Object]bool
-	ProgressSeenAt map[model.Reference]time.Time
+	UpToDate           map[*model.Object]bool
+	WatchSawProgressAt map[model.Reference]time.Time
 }
 
 // InputSet is a MachineSet with its Machines.
@@ -38,19 +38,20 @@ type InputSet struct {
 	Counted int
 }
 
-// Facts are what the caller found by comparing the pool with its machines.
+// Facts are the results of comparing the pool's spec with its machines, which precedes the health check.
 type Facts struct {
 	Manager  Manager
 	Strategy Strategy
 	Counts   Counts
 	Work     Work
 	Paused   bool
-	// HasAllMachines is true when no Machine of the pool is missing from the input.
-	HasAllMachines bool
+	// InputHasAllMachines is true when no Machine of the pool is missing from the input.
+	InputHasAllMachines bool
 	// Converged is true if a pool without machines runs the version that it should.
 	Converged bool
-	// CallerConditions lists condition types of the pool that the caller evaluates itself.
-	CallerConditions []string
+	// ConditionsWithRules lists condition types of the pool that a rule for its kind reports, such as
+	// TopologyReconciled. The general handling of conditions skips them.
+	ConditionsWithRules []string
 }
 
 // Counts are numbers of machines, nil when not known.
@@ -61,10 +62,10 @@ type Manager int
 
 // The managers.
 const (
-	MachineSets Manager = iota
-	ControlPlane
-	// Provider manages the instances of a MachinePool.
-	Provider
+	ManagedByMachineSets Manager = iota
+	ManagedByControlPlane
+	// ManagedByProvider is for the instances of a MachinePool.
+	ManagedByProvider
 	// NoMachines is a hosted control plane, or a NodePool whose machines the user provides.
 	NoMachines
 )
@@ -143,9 +144,9 @@ func (t *Tree) ObjectFor(source *model.Object) *Object {
 // IsPoolLevel reports whether an object's status describes the pool as a whole.
 func (t *Tree) IsPoolLevel(o *Object) bool { return slices.Contains(t.PoolLevelObjects, o) }
 
-// IsEvaluatedByCaller reports whether the caller evaluates the condition itself.
-func (t *Tree) IsEvaluatedByCaller(o *Object, c Condition) bool {
-	return o == t.Pool && slices.Contains(t.CallerConditions, c.Type)
+// HasDedicatedRule reports whether a rule for the pool's kind reports the condition.
+func (t *Tree) HasDedicatedRule(o *Object, c Condition) bool {
+	return o == t.Pool && slices.Contains(t.ConditionsWithRules, c.Type)
 }
 
 // DistinctNonNil drops nil and repeated entries from a short list.

@@ -70,15 +70,15 @@ func (t *Tree) WorkloadCluster() *WorkloadCluster { return t.in.WorkloadCluster 
 // addWorkloadNodes finds the pool's Nodes by its Machines or, without those, by their own metadata.
 func (b builder) addWorkloadNodes(w *WorkloadCluster) {
 	b.addNodes(indexNodes(w.nodes, b.in.Machines))
-	if len(b.Machines) == 0 {
+	if len(b.tree.Machines) == 0 {
 		for _, node := range w.nodes {
-			if b.ownsNode(w.Node(node.Name)) {
-				b.Nodes = append(b.Nodes, b.add(node))
+			if b.tree.ownsNode(w.Node(node.Name)) {
+				b.tree.Nodes = append(b.tree.Nodes, b.add(node))
 			}
 		}
 	}
 
-	for _, node := range b.Nodes {
+	for _, node := range b.tree.Nodes {
 		node.Warnings = nil
 		if node.Condition("Ready").True() && len(node.AbnormalConditions()) == 0 {
 			continue // a working Node has warnings too
@@ -96,7 +96,7 @@ func (t *Tree) ownsNode(n *workloadcluster.Node) bool {
 	switch {
 	case t.IsNodePool():
 		return n.Labels[wellknown.NodePoolAnnotation] == t.Pool.Name
-	case t.Manager == MachineSets && kind == "MachineSet":
+	case t.Manager == ManagedByMachineSets && kind == "MachineSet":
 		return isGeneratedFrom(owner, t.Pool.Name+"-")
 	}
 	return kind == t.Pool.Kind && owner == t.Pool.Name

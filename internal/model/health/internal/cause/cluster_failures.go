@@ -1,0 +1,75 @@
+package cause
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+)
+
+// clusterFailures returns the lasting failures of the pool's cluster, in the order in which machines need
+// its parts: the HostedCluster, the infrastructure, the control plane, and the connection to it. Each
+// failure is a list of what objects report, the root cause first, such as an AWSCluster and its Cluster.
+func clusterFailures(analysis Analysis) [][]chain.Link {
+	var failures [][]chain.Link
+	if analysis.Tree.IsNodePool() {
+		for _, c := range conditions.HostedClusterFailures(analysis.Tree.ParentCluster.Conditions()) {
+			if analysis.Input.HasLasted(c, limits.ClusterFailure) {
+				failures = append(failures, []chain.Link{conditionLink(analysis.Tree.ParentCluster, c)})
+			}
+		}
+	}
+	if analysis.Tree.Cluster == nil || !analysis.Tree.EverInitialized() {
+		return failures // a new cluster's waits are already reported as the machines' steps
+	}
+
+	for _, failure := range [][]chain.Link{infrastructureFailure(analysis), controlPlaneFailure(analysis), connectionFailure(analysis)} {
+		if len(failure) > 0 {
+			failures = append(failures, failure)
+		}
+	}
+	return failures
+}
+
+func infrastructureFailure(analysis Analysis) []chain.Link {
+	reader := analysis.Input.ChainReader()
+	links := reader.CauseChainOf(analysis.Tree.ClusterInfrastructure, reader.Now()) // without past Events
+	if c := analysis.Tree.Cluster.Condition("InfrastructureReady"); c.False() && analysis.Input.HasLasted(c, limits.ClusterFailure) {
+		return append(links, conditionLink(analysis.Tree.Cluster, c))
+	}
+
+	if chain.RootCauseIsAtLeast(links, chain.ReportsError) && analysis.Input.Clock.IsOverdue(links[0].Since, limits.ClusterFailure.Duration()) {
+		return links
+	}
+	return nil
+}
+
+func controlPlaneFailure(analysis Analysis) []chain.Link {
+	c := analysis.Tree.Cluster.Condition("ControlPlaneAvailable", "ControlPlaneReady")
+	if !c.False() || analysis.Tree.IsControlPlane() {
+		return nil
+	}
+	if !analysis.Input.HasLasted(c, limits.ClusterFailure) {
+		return nil
+	}
+
+	// v1beta1's ControlPlaneReady is also False during a rollout, so assess the control plane itself.
+	if analysis.Tree.ControlPlane != nil && !analysis.Tree.IsNodePool() {
+		if other := analysis.Input.AssessOther(analysis.Tree.ControlPlane.Object); other.State == steps.OtherFailing {
+			return append(other.Chain, conditionLink(analysis.Tree.Cluster, c))
+		}
+		return nil
+	}
+
+	if c.Type == "ControlPlaneReady" && conditions.HasGenericReason(c) {
+		return nil // it may only be rolling
+	}
+	return []chain.Link{conditionLink(analysis.Tree.Cluster, c)}
+}
+
+func connectionFailure(analysis Analysis) []chain.Link {
+	if c := analysis.Tree.Cluster.Condition("RemoteConnectionProbe"); c.False() && analysis.Input.HasLasted(c, limits.ClusterFailure) {
+		return []chain.Link{conditionLink(analysis.Tree.Cluster, c)}
+	}
+	return nil
+}

@@ -1,0 +1,132 @@
+package steps
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// evaluateProvisioning decides whether a Machine has waited too long for its bootstrap data, instance or
+// Node. For example, an instance may take 15 minutes after the provider's last progress, but only 2 once
+// the provider reports an error. A step that is overdue or failing also gets its causes.
+func evaluateProvisioning(in *Input, unmet Unmet) Unmet {
+	times := provisioningTimes(in, unmet)
+	undated := times.lastSuccessAt.IsZero() && !times.hasFault
+	if unmet.ReportAs == Stalled && undated {
+		return unmet // without any timestamp, no limit can be applied
+	}
+
+	unmet.Since, unmet.State = times.evaluate(in.Clock, provisioningLimit(in, unmet), limits.MachineFault)
+	if !unmet.IsReported() {
+		return unmet
+	}
+	return explainProvisioning(in, unmet, times.lastSuccessAt)
+}
+
+// provisioningTimes collects when a step began, last made progress and failed. It begins at the end of
+// the previous step or, for a machine that has joined, at the condition's last change.
+func provisioningTimes(in *Input, unmet Unmet) stepTimes {
+	m := unmet.Object
+	// Both API versions may have the condition.
+	sameType := lists.Filter(m.Conditions(), func(c tree.Condition) bool { return c.Type == unmet.Condition.Type })
+
+	if m.HasJoined() {
+		times := newStepTimes(tree.Latest(m.CreatedAt, unmet.Condition.Changed))
+		times.hasFault = slices.ContainsFunc(sameType, conditions.IsFailure)
+		return times
+	}
+
+	began := lastStepDoneAt(m)
+	if unmet.Step == JoinNode {
+		began = tree.Latest(began, ignitionFetched(in, m))
+	}
+	times := newStepTimes(began)
+	times.lastProgressAt = in.Tree.ClusterReadyAt()
+
+	// Some providers report errors during a normal boot. Those must not count as failures.
+	responsible := responsibleObject(m, unmet.Step)
+	for _, c := range responsible.AbnormalConditions() {
+		if provider.IsRoutineError(c.Type) {
+			times.routineReasons = append(times.routineReasons, c.Reason)
+		}
+	}
+
+	times.observe(m, sameType)
+	if unmet.Step != JoinNode {
+		times.observeSubtree(responsible)
+	}
+	return times
+}
+
+// lastStepDoneAt is when a machine was created or unpaused, or got its bootstrap data or instance.
+func lastStepDoneAt(m *tree.Object) time.Time {
+	last := tree.Latest(m.CreatedAt, unpausedAt(m))
+	for _, c := range m.Conditions() {
+		switch c.Type {
+		case "BootstrapConfigReady", "BootstrapReady", "InfrastructureReady":
+			if c.True() {
+				last = tree.Latest(last, c.Changed)
+			}
+		}
+	}
+	return last
+}
+
+func unpausedAt(m *tree.Object) time.Time {
+	if c := m.Condition("Paused"); c.False() {
+		return c.Changed
+	}
+	return time.Time{}
+}
+
+// provisioningLimit returns the step's time limit. A longer node startup timeout of a health check extends it.
+func provisioningLimit(in *Input, unmet Unmet) time.Duration {
+	limit := defaultProvisioningLimit(in, unmet).Duration()
+	if unmet.Step != JoinNode || !unmet.Object.NeverHealthy() {
+		return limit
+	}
+
+	for _, check := range in.Tree.HealthChecksOf(unmet.Object) {
+		limit = max(limit, tree.Timeout(check.Find("spec"), "checks", "nodeStartupTimeout"))
+	}
+	return limit
+}
+
+func defaultProvisioningLimit(in *Input, unmet Unmet) limits.Limit {
+	m := unmet.Object
+	newInstance := unmet.Step == CreateInstance && !m.HasJoined()
+	// A NodePool's nodes also wait for their hosted control plane.
+	awaitsNetwork := unmet.Step == JoinNode && (m.HasNode() || in.Tree.IsNodePool())
+
+	switch {
+	case !unmet.HasRealCondition():
+		return limits.SilentMachine
+	case newInstance && in.Tree.IsBareMetal():
+		return limits.BareMetal
+	case newInstance && in.Tree.DuringClusterStartup(m.CreatedAt):
+		return limits.NewCluster
+	case awaitsNetwork && in.Tree.DuringClusterStartup(unmet.Condition.Changed):
+		return limits.NewCluster
+	case updatesInPlace(in, m):
+		return limits.InPlaceUpdate
+	case newInstance:
+		return limits.Instance
+	case unmet.Step == JoinNode && m.NeverHealthy():
+		return limits.Node
+	case unmet.Step == BootstrapData:
+		return limits.BootstrapData
+	}
+	return limits.MachineCondition
+}
+
+func updatesInPlace(in *Input, m *tree.Object) bool {
+	if in.Tree.Strategy == tree.InPlace && in.Tree.IsRollingOut() {
+		return true
+	}
+	return m.Condition("Updating").True()
+}

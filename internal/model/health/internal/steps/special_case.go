@@ -1,0 +1,36 @@
+package steps
+
+// SpecialCase is a variant of a step that needs its own advice, which package text has.
+type SpecialCase int
+
+// The special cases.
+const (
+	NoSpecialCase SpecialCase = iota
+	ControllerReportsNothing
+	OperatorReportsNothing
+	AwaitsHostedCluster
+	HostedClusterPaused
+	ClusterPausedInDeletion
+	PreflightCheck
+	VersionSkew
+	UnhealthyControlPlane
+	ControlPlaneNotInInput
+	ControlPlaneLooksStable
+	SelectorMismatch
+	ProviderFailure
+	HealthyMachineWithOldFailure
+	HealthyPoolWithOldFailure
+	FirstControlPlaneMachine
+	NodeNeverJoined
+	NodeLacksProviderID
+	NodeHasOtherProviderID
+	InPlaceStall
+	InPlaceDrain
+	InstancesWithoutNodes
+	RemediationLoop
+	UnhealthyControlPlaneMember
+	ControlPlaneHook
+	AwaitsBareMetalHostRelease
+	DrainOfDeadNode
+	OverdueDeletion
+)

@@ -1,0 +1,147 @@
+package steps
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// stallLimit says how long a pool with pending work may show no progress.
+type stallLimit struct {
+	duration time.Duration
+	// startIsKnown is false if nothing dates the work. Old timestamps then prove no stall, because the
+	// pool may have been idle until an edit a moment ago.
+	startIsKnown bool
+}
+
+// stallLimitOf chooses the limit by how well the input would show progress. A rollout gets 2 hours if
+// each new Machine leaves a timestamp in the input, and a day if it may be advancing unseen.
+func stallLimitOf(in *Input, earlier UnmetList) stallLimit {
+	dated := readDatedConditions(in)
+	providerState, providerIsUpdating := updatingState(in.Tree.Infrastructure)
+	workIsDated := dated.showRunningWork || !in.Tree.Pool.EditedAt().IsZero()
+	awaitedAction := in.AwaitedControllerAction
+
+	switch {
+	case awaitedAction != nil && awaitedAction.Limit > 0:
+		return stallLimit{duration: awaitedAction.Limit, startIsKnown: true}
+
+	case dated.showProblem: // a stall is then likelier
+		return stallLimit{duration: max(limits.NoProgressWhileFailing.Duration(), summaryLimit(in, earlier)), startIsKnown: true}
+
+	case !in.Tree.IsRollingOut() && countersDisagree(in) != nil:
+		// All Machines are ready, so only the replica counts have to catch up.
+		return stallLimit{duration: limits.Summary.Duration() + in.Tree.MinReady(), startIsKnown: true}
+
+	case awaitedAction != nil:
+		return stallLimit{duration: limits.NoProgress.Duration(), startIsKnown: workIsDated || !in.WorkRequestedAt.IsZero()}
+
+	case in.Tree.IsRollingOut() && !progressIsVisible(in):
+		return stallLimit{duration: limits.InvisibleProgress.Duration(), startIsKnown: workIsDated}
+
+	case dated.showRunningWork, providerIsUpdating:
+		return stallLimit{duration: runningWorkLimit(in), startIsKnown: dated.showRunningWork || !providerState.Since.IsZero()}
+
+	case !in.Tree.SpecWrittenAt().IsZero(), in.Tree.NeverAvailable(), rolloutHasStarted(in):
+		// The edit, the pool's creation or a new MachineSet shows when the work began.
+		return stallLimit{duration: limits.NoProgress.Duration(), startIsKnown: true}
+	}
+
+	// Cluster API creates Machines as soon as it observes a new size, so a recent edit would have left a trace.
+	scaledByClusterAPI := !in.Tree.IsRollingOut() && !in.Tree.IsMachinePool()
+	return stallLimit{duration: limits.InvisibleProgress.Duration(), startIsKnown: scaledByClusterAPI && in.Tree.Pool.ObservedGeneration() > 0}
+}
+
+// WorkStartIsKnown reports whether the input shows when the pool's work began, so that it can stall.
+func WorkStartIsKnown(in *Input, r Result) bool {
+	return stallLimitOf(in, r.ReportedSteps).startIsKnown
+}
+
+// datedConditions sums up the abnormal conditions of a pool and its Machines that have a lastTransitionTime.
+type datedConditions struct {
+	showProblem     bool // such as NodeHealthy=False
+	showRunningWork bool // such as RollingOut=True
+}
+
+func readDatedConditions(in *Input) datedConditions {
+	var dated datedConditions
+	for _, o := range slices.Concat(in.Tree.PoolLevelObjects, in.Tree.Machines) {
+		for _, c := range o.AbnormalConditions() {
+			switch role := c.Role(); {
+			case !c.HasTime(), c.Type == "UpToDate", in.Tree.HasDedicatedRule(o, c):
+				// These do not show when work began.
+			case conditions.IsActivityType(c), c.Severity() == "Info" && in.Tree.Manager != tree.ManagedByMachineSets:
+				dated.showRunningWork = true
+			case role == conditions.Validity, role == conditions.ClusterValidity:
+				// A failed validation has its own time limit.
+			case role == conditions.ProviderDefined && in.Tree.MachineJoinedSince(c.Changed):
+				// It keeps no machine from joining.
+			default:
+				dated.showProblem = true
+			}
+		}
+	}
+	return dated
+}
+
+// runningWorkLimit returns how long a reported update may show no progress. A provider may say nothing
+// until it has updated the last instance, so a MachinePool of 17 instances gets 17 times 10 minutes.
+func runningWorkLimit(in *Input) time.Duration {
+	// GKE's control plane is updating for as long as any of its pools is.
+	readyAndIdle := in.Tree.Work == tree.NoWork && in.Tree.ReadinessCondition().True()
+	if in.Tree.IsHostedControlPlane() && readyAndIdle {
+		return limits.InvisibleProgress.Duration()
+	}
+
+	defaultLimit := limits.NoProgress.Duration()
+	if !in.Tree.IsMachinePool() || in.Tree.InputHasAllMachines {
+		return defaultLimit // Machines would show progress
+	}
+
+	// Only a provider that has all its instances, and no failure, may be updating one after the other.
+	c := in.Tree.Counts
+	if c.Desired == nil || tree.KnownGreater(c.Desired, c.Total) {
+		return defaultLimit
+	}
+	if _, fails := chain.FailureOf(in.Tree.Infrastructure); fails {
+		return defaultLimit
+	}
+
+	perInstance := limits.InstanceUpdate.Duration()
+	instancesAtLongestLimit := int(limits.InvisibleProgress.Duration() / perInstance)
+	instances := min(*c.Desired, instancesAtLongestLimit)
+	return max(defaultLimit, time.Duration(instances)*perInstance)
+}
+
+// progressIsVisible reports whether the input would show a machine that comes, goes or reboots.
+func progressIsVisible(in *Input) bool {
+	for _, o := range in.Tree.PoolLevelObjects {
+		for _, c := range o.Conditions() {
+			if c.Role() == conditions.MachineSummary && c.HasTime() {
+				return true
+			}
+		}
+	}
+	return in.Tree.InputHasAllMachines
+}
+
+// rolloutHasStarted reports whether the rollout has created its MachineSet, or a machine.
+func rolloutHasStarted(in *Input) bool {
+	if !in.Tree.IsRollingOut() || !in.Tree.InputHasAllMachines {
+		return false
+	}
+	if len(in.Tree.Sets) > 0 {
+		return len(in.Tree.Sets) > 1 && in.Tree.NewestSet().UpToDate
+	}
+
+	upToDate := len(lists.Filter(in.Tree.Machines, func(m *tree.Object) bool { return m.UpToDate }))
+	if upToDate == 0 {
+		return false
+	}
+	return upToDate < len(in.Tree.Machines) || in.Tree.IsMachinePool()
+}

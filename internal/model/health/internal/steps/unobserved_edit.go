@@ -1,0 +1,68 @@
+package steps
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+)
+
+// EditNotObserved is the reason of the link that UnobservedEdit returns.
+const EditNotObserved = "EditNotObserved"
+
+// reconcileDelay is how soon after an edit a controller has looked at it.
+const reconcileDelay = 2 * time.Minute
+
+// UnobservedEdit finds an object whose status.observedGeneration is behind its metadata.generation, or a
+// very recent edit of configuration that the pool refers to. The result describes and dates that edit.
+func (in *Input) UnobservedEdit() (chain.Link, bool) {
+	edited := []*tree.Object{in.Tree.Pool, in.Tree.ClusterAPIPool}
+	if in.Tree.IsNodePool() {
+		edited = append(edited, in.Tree.ParentCluster)
+	}
+
+	for _, o := range tree.DistinctNonNil(edited...) {
+		observed := o.ObservedGeneration()
+		if observed > 0 && observed < o.Generation() {
+			return chain.Link{
+				Object:  o.Object,
+				Reason:  EditNotObserved,
+				Message: fmt.Sprintf("its controller has not seen the latest edit: the spec is at generation %d, the status at %d", o.Generation(), observed),
+				Since:   tree.Latest(o.LatestEditAt(), o.WatchSawProgressAt),
+			}, true
+		}
+	}
+
+	// An edit of a referenced object changes no generation, and a reconcile may leave no
+	// trace. So assume that the controller has seen such an edit after reconcileDelay.
+	if in.Clock.Timer.Reached(in.InputEditedAt.Add(reconcileDelay)) {
+		return chain.Link{}, false
+	}
+	return chain.Link{
+		Object:  in.Tree.Pool.Object,
+		Reason:  EditNotObserved,
+		Message: "its configuration was edited after the last recorded reconcile",
+		Since:   in.InputEditedAt,
+	}, true
+}
+
+// evaluateUnobservedEdit evaluates an edit that a controller has not observed. If the edit's time is
+// unknown, it is overdue only if the controller is down.
+func evaluateUnobservedEdit(in *Input, edit chain.Link, lastActivity time.Time) Unmet {
+	unmet := Unmet{Step: ObserveEdit, Object: in.Tree.ObjectFor(edit.Object), Since: tree.Latest(lastActivity, edit.Since), ReportAs: Stalled}
+	unmet.Condition = tree.Condition{Reason: edit.Reason, Message: edit.Message, Value: edit.Object.Get("status")}
+
+	if !edit.Since.IsZero() {
+		return unmet.overdueAfter(in.Clock, limits.UnseenEdit.Duration())
+	}
+
+	if controller, down := in.UnavailableController(edit.Object); down {
+		unmet.Since = controller.Since
+		unmet.State = Overdue
+	} else if !lastActivity.IsZero() && in.isOverdue(lastActivity, limits.UndatedEdit) {
+		unmet.State = StartUnknown
+	}
+	return unmet
+}

@@ -1,0 +1,84 @@
+package text
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+)
+
+// StepAdvice returns the advice for an unfinished step of a rollout. The most specific source wins:
+//
+//  1. The step's own Remedy, or the advice for its special case, such as a remediation loop.
+//  2. The advice for a recognized cause, such as a missing network plugin.
+//  3. The default for the step.
+func StepAdvice(t *tree.Tree, unmet steps.Unmet) string {
+	return expandPlaceholders(t, unmet, AdviceTemplate(t, unmet))
+}
+
+// Remedy returns the advice for a step's special situation, or "" if the default advice applies.
+func Remedy(t *tree.Tree, unmet steps.Unmet) string {
+	return expandPlaceholders(t, unmet, remedyTemplate(t, unmet))
+}
+
+// AdviceTemplate is StepAdvice before placeholders such as {host} are filled in. It is equal for machines
+// with the same problem, so they can share one line.
+func AdviceTemplate(t *tree.Tree, unmet steps.Unmet) string {
+	if remedy := remedyTemplate(t, unmet); remedy != "" {
+		return remedy
+	}
+
+	switch {
+	case lacksNetwork(unmet):
+		return repairNetwork(t)
+	case lacksAgent(unmet):
+		return "add an Agent that is approved, validated and unbound, or change the agentLabelSelector so that one matches: kubectl get agents -A --show-labels"
+	case instanceIsLost(t, unmet):
+		return replaceLostInstance(t, unmet.Object)
+	case unmet.IsTerminalFailure && unmet.Object.IsMachine(), neverRetried(t, unmet):
+		return "the failure is terminal: fix the cause, then delete the Machine so that it is replaced"
+	case unmet.IsTerminalFailure:
+		return "the failure is terminal: fix the cause, then check the controller's logs" + logsPlaceholder
+	case unmet.Step == steps.CreateInstance && NamesQuota(unmet.RootCause().Message):
+		return "raise the quota or free up capacity; the provider retries automatically"
+	case bootFailed(unmet):
+		return failedBoot
+	case unmet.Step == steps.BootstrapData && unmet.Object.HasNode():
+		return joinedWithoutConfig
+	case apiServerNeverAnswered(t, unmet):
+		return specialCaseAdvice[steps.FirstControlPlaneMachine]
+	case lacksNodesByPoolStatus(t, unmet):
+		return findNodes
+	}
+	return stepAdvice[unmet.Step]
+}
+
+// remedyTemplate returns the advice for a step's special situation, with its placeholders, or "".
+func remedyTemplate(t *tree.Tree, unmet steps.Unmet) string {
+	switch {
+	case unmet.Remedy != "":
+		return unmet.Remedy
+	case adviceForMembersWithoutPods(t, unmet) != "":
+		return adviceForMembersWithoutPods(t, unmet)
+	case unmet.SpecialCase == steps.NoSpecialCase && unmet.Step == steps.Drain:
+		return adviceForDrain(conditions.ParseDrainMessage(unmet.Condition.Message))
+	case unmet.SpecialCase == steps.UnhealthyControlPlaneMember:
+		return adviceForMemberPod(unmet)
+	case unmet.SpecialCase == steps.RemediationLoop && unmet.RootCause().Significance == chain.ReportsError:
+		return "fix what the error reports, or each replacement fails in the same way; the provider's logs have more" + logsPlaceholder
+	case unmet.SpecialCase == steps.InPlaceStall:
+		return "a machine-config-daemon pod updates each Node after its drain: check that pod and, if the Node is cordoned, its PodDisruptionBudgets; " +
+			"in the hosted cluster: kubectl get pods -n " + t.Pool.Name + "-upgrade -o wide"
+	case unmet.SpecialCase == steps.AwaitsHostedCluster:
+		return "check the conditions of HostedCluster " + t.Pool.Find("spec", "clusterName").Text() + ", which must provide what the NodePool waits for"
+	case unmet.SpecialCase == steps.ControlPlaneNotInInput:
+		return "the pool waits for its control plane, which the input lacks; add the control plane, its Machines and the Cluster to the input, or read the cluster: " +
+			"kubectl rollout-pin explain cluster/" + t.Pool.Find("spec", "clusterName").Text() + " -n " + t.Pool.Namespace
+	case unmet.SpecialCase == steps.HealthyPoolWithOldFailure:
+		return "the pool's machines are available and " + kindAndName(t.Infrastructure.Object) + " reports no failure, but Cluster API never clears an old failure; " +
+			"remove failureReason and failureMessage: kubectl edit machinepools.cluster.x-k8s.io " + t.Pool.Name + " -n " + t.Pool.Namespace + " --subresource=status"
+	case unmet.SpecialCase == steps.ClusterPausedInDeletion:
+		return "set spec.paused of Cluster " + unmet.Object.Name + " to false; the deletion then continues"
+	}
+	return specialCaseAdvice[unmet.SpecialCase]
+}
