@@ -45,7 +45,7 @@ func (c Condition) isArchWarningOnly() bool {
 // AwaitsHostedCluster reports whether a NodePool waits for something that a new cluster provides late.
 func (c Condition) AwaitsHostedCluster() bool {
 	lacksCoreConfigs := c.Type == "ValidMachineConfig" && strings.Contains(c.Message, " core ignition configs, found ")
-	return c.Role() == ClusterValidity || lacksCoreConfigs
+	return c.Role() == ClusterValidation || lacksCoreConfigs
 }
 
 // NamesMachines reports whether a NodePool's summary condition describes existing machines.

@@ -14,20 +14,20 @@ type Role int
 const (
 	// ProviderDefined is a type that this package does not know, usually a provider's.
 	ProviderDefined Role = iota
-	// Step is True once one step of a machine or pool is done.
-	Step
-	// Preflight must be True before a control plane adds or removes a member.
-	Preflight
+	// LifecycleStep is True once one step of a machine or pool is done.
+	LifecycleStep
+	// ControlPlanePreflight must be True before a control plane adds or removes a member.
+	ControlPlanePreflight
 	// Summary repeats other conditions of the object.
 	Summary
 	// MachineSummary repeats conditions of the pool's Machines.
 	MachineSummary
-	// Validity is abnormal only when a configuration or a controller's action is wrong.
-	Validity
-	// ClusterValidity is like Validity, but is also abnormal while a new cluster starts.
-	ClusterValidity
-	// Progress is abnormal for as long as a rollout, scaling or deletion runs.
-	Progress
+	// Validation is abnormal only when a configuration or a controller's action is wrong.
+	Validation
+	// ClusterValidation is like Validation, but is also abnormal while a new cluster starts.
+	ClusterValidation
+	// RolloutProgress is abnormal for as long as a rollout, scaling or deletion runs.
+	RolloutProgress
 	// Setting only reflects configuration, and is never abnormal.
 	Setting
 )
@@ -37,30 +37,30 @@ const performanceProfile = "performance.operator.openshift.io/"
 // roleByType covers Cluster API's core and kubeadm APIs in v1beta1 and v1beta2, HyperShift's
 // NodePool, and a few types of providers. A test compares it with their source.
 var roleByType = indexByType(map[Role][]string{
-	Step: {
+	LifecycleStep: {
 		"BootstrapConfigReady", "BootstrapReady", "DataSecretAvailable", "InfrastructureReady", "NodeHealthy", "NodeReady",
 		"HealthCheckSucceeded", "OwnerRemediated", "ExternallyRemediated", "RemediationAllowed", "MachinesCreated",
 		"DrainingSucceeded", "VolumeDetachSucceeded", "PreDrainDeleteHookSucceeded", "PreTerminateDeleteHookSucceeded",
 		"NodeKubeadmLabelsAndTaintsSet", "RemoteConnectionProbe", "ReachedIgnitionEndpoint", "ReplicasReady",
 		"ControlPlaneInitialized", "ControlPlaneReady", "ControlPlaneAvailable", "ScaleSetDesiredReplicas",
 	},
-	Preflight: {
+	ControlPlanePreflight: {
 		"EtcdClusterHealthy", "EtcdClusterHealthyCondition", "EtcdMemberHealthy", "EtcdPodHealthy", "AgentHealthy",
 		"ControlPlaneComponentsHealthy", "APIServerPodHealthy", "ControllerManagerPodHealthy", "SchedulerPodHealthy",
 	},
 	Summary:        {"Ready", "Available", "Initialized", "MachineSetReady", "WorkersAvailable"},
 	MachineSummary: {"MachinesReady", "AllMachinesReady", "AllNodesHealthy", "ControlPlaneMachinesReady", "WorkerMachinesReady"},
-	Validity: {
+	Validation: {
 		"CertificatesAvailable", "ExternalRemediationTemplateAvailable", "ExternalRemediationRequestAvailable",
 		"TopologyReconciled", "VariablesReady", "VariablesReconciled",
 		"UpdateManagementEnabled", "ValidReleaseImage", "ValidArchPlatform", "ValidMachineConfig", "ValidMachineTemplate",
 		"ValidPlatformImage", "ValidPlatformConfig", "ValidTuningConfig", "ClusterNetworkCIDRConflict", "AWSResourceTagConflict",
 	},
-	ClusterValidity: {
+	ClusterValidation: {
 		"ValidGeneratedPayload", "SupportedVersionSkew", "IgnitionEndpointAvailable", "AWSSecurityGroupAvailable",
 		performanceProfile + "Degraded",
 	},
-	Progress: {
+	RolloutProgress: {
 		"Updating", "Deleting", "RollingOut", "ScalingUp", "ScalingDown", "Remediating",
 		"UpdatingVersion", "UpdatingConfig", "UpdatingPlatformMachineTemplate", performanceProfile + "Progressing",
 		"ScaleSetModelUpdated", "UpToDate", "MachinesUpToDate", "MachinesSpecUpToDate", "Resized", "ControlPlaneMachinesUpToDate", "WorkerMachinesUpToDate",
@@ -106,7 +106,7 @@ func (c Condition) Role() Role {
 	role, listed := roleByType[c.Type]
 	switch {
 	case role == Setting && c.Reason == "ValidationFailed":
-		return Validity // the setting was rejected
+		return Validation // the setting was rejected
 	case !listed && provider.IsHarmlessCondition(c.Type, c.Reason):
 		return Setting
 	}
@@ -118,7 +118,7 @@ func TracksRolloutOrScaling(c Condition) bool {
 	if c.Role() == ProviderDefined {
 		return c.typeEndsIn(finiteWorkSuffixes) && !c.isRefusedActivity()
 	}
-	return c.Role() == Progress
+	return c.Role() == RolloutProgress
 }
 
 // isRefusedActivity reports whether a provider says that an activity, such as an upgrade, could not start.
@@ -129,7 +129,7 @@ func (c Condition) isRefusedActivity() bool {
 
 // IsActivityType reports whether the type names an ongoing activity, such as Updating or Progressing.
 func IsActivityType(c Condition) bool {
-	if c.Role() == Progress {
+	if c.Role() == RolloutProgress {
 		return true
 	}
 	return c.typeEndsIn(activitySuffixes) && !c.isRefusedActivity()
@@ -150,9 +150,9 @@ func IsAbnormal(c Condition) bool {
 		return true
 	case c.typeEndsIn(activitySuffixes), c.typeEndsIn(faultSuffixes):
 		return c.True()
-	case role == Progress: // named after its goal, like UpToDate
+	case role == RolloutProgress: // named after its goal, like UpToDate
 		return c.False()
-	case role == Validity, role == ClusterValidity:
+	case role == Validation, role == ClusterValidation:
 		// HyperShift passes on the reason of its ignition server without a status.
 		onlyReason := c.Status == "" && !HasGenericReason(c)
 		return c.False() || onlyReason

@@ -85,7 +85,7 @@ const (
 	DeleteNode             = steps.DeleteNode
 	RemoveFinalizers       = steps.RemoveFinalizers
 	PoolConditions         = steps.PoolConditions
-	CountMachines          = steps.CountMachines
+	CountMachines          = steps.ReachDesiredReplicas
 	RecordCompletion       = steps.RecordCompletion
 )
 

@@ -83,13 +83,13 @@ func newReport(in Input, analysis cause.Analysis, diagnosis cause.Diagnosis) *Re
 	r := &Report{
 		Input:          in,
 		Assessment:     newAssessment(analysis, diagnosis),
-		callerProblems: callerProblems(in.Faults, analysis.Steps.ReportedSteps),
+		callerProblems: callerProblems(in.Faults, analysis.Steps.OverdueOrBlocking),
 		otherEvidence:  diagnosis.Evidence,
 		chain:          diagnosis.Chain,
-		hasWorkLeft:    analysis.Steps.Unsettled,
+		hasWorkLeft:    analysis.Steps.ChangingOrUnavailable,
 	}
 
-	for _, unmet := range analysis.Steps.ReportedSteps {
+	for _, unmet := range analysis.Steps.OverdueOrBlocking {
 		r.reported = append(r.reported, newReportedStep(unmet))
 	}
 	r.Blockers, r.Latent = findBlockers(analysis)
@@ -139,7 +139,7 @@ func newAssessment(analysis cause.Analysis, diagnosis cause.Diagnosis) Assessmen
 	if diagnosis.Health == Suspended {
 		a.Hold = analysis.Holds[0].Kind
 	}
-	for _, unmet := range analysis.Steps.WaitingSteps {
+	for _, unmet := range analysis.Steps.StillWaiting {
 		stopsOperator := unmet.Step == OperatorReconcile && conditions.StopsNodePoolReconcile(unmet.Condition)
 		if stopsOperator {
 			a.Underway = new(newLink(chain.ConditionLink(unmet.Object.Object, unmet.Condition)))

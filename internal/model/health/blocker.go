@@ -35,13 +35,13 @@ func (b Blocker) WaitsForVolumes() bool { return b.Step == DetachVolumes }
 
 // findBlockers returns the steps that block the pool's work, and those that would block the next rollout.
 func findBlockers(analysis cause.Analysis) (current, latent []Blocker) {
-	for _, unmet := range analysis.Steps.ReportedSteps {
+	for _, unmet := range analysis.Steps.OverdueOrBlocking {
 		if unmet.ReportAs != steps.Blocking {
 			continue // another finding reports it
 		}
 
 		switch {
-		case analysis.Steps.Unsettled && unmet.PoolEffect != steps.BlocksNothing:
+		case analysis.Steps.ChangingOrUnavailable && unmet.PoolEffect != steps.BlocksNothing:
 			current = append(current, newBlocker(analysis.Tree, unmet, unmet.BlockedBy()))
 		case unmet.IsOverdue(), unmet.Step == Unpause:
 			latent = append(latent, newBlocker(analysis.Tree, unmet, unmet.BlockedBy()))

@@ -22,10 +22,10 @@ func objectsToFetch(analysis cause.Analysis, diagnosis cause.Diagnosis, others *
 		refs = append(refs, tree.UnresolvedReferences(m.WithProviderObjects()...)...)
 	}
 
-	for _, unmet := range analysis.Steps.WaitingSteps {
+	for _, unmet := range analysis.Steps.StillWaiting {
 		refs = append(refs, objectsForTimeLimit(analysis.Tree, unmet)...)
 	}
-	if len(analysis.Steps.ReportedSteps) > 0 {
+	if len(analysis.Steps.OverdueOrBlocking) > 0 {
 		refs = append(refs, objectsForFailure(analysis)...)
 	}
 
@@ -88,7 +88,7 @@ func objectsForFailure(analysis cause.Analysis) []model.Reference {
 
 	// Events are in the namespace of their object.
 	objects := slices.Clone(t.PoolLevelObjects)
-	for _, unmet := range analysis.Steps.ReportedSteps {
+	for _, unmet := range analysis.Steps.OverdueOrBlocking {
 		objects = append(objects, unmet.Object.WithProviderObjects()...)
 		if unmet.Step == ObserveEdit {
 			refs = append(refs, t.NotInInput(t.ControllersNeededBy(unmet.Object.Object)...)...)

@@ -63,7 +63,7 @@ func Diagnose(analysis Analysis) Diagnosis {
 	health := decideHealth(analysis)
 
 	var evidence []chain.Link
-	if len(analysis.Steps.ReportedSteps) > 0 {
+	if len(analysis.Steps.OverdueOrBlocking) > 0 {
 		evidence = collectEvidence(analysis)
 	}
 

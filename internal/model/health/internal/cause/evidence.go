@@ -17,7 +17,7 @@ const minEvidenceAge = 10 * time.Minute
 // details next to the cause.
 func collectEvidence(analysis Analysis) []chain.Link {
 	evidence := poolLevelEvidence(analysis)
-	evidence = append(evidence, providerConditionsOfStalledMachine(analysis.Steps.ReportedSteps[0])...)
+	evidence = append(evidence, providerConditionsOfStalledMachine(analysis.Steps.OverdueOrBlocking[0])...)
 	for _, failure := range clusterFailures(analysis) {
 		rootCause := failure[0]
 		evidence = append(evidence, rootCause)
@@ -59,13 +59,13 @@ func refusedRemediations(t *tree.Tree) []chain.Link {
 // poolLevelEvidence lists the lasting abnormal conditions of the pool, its MachineSets and its
 // provider's object.
 func poolLevelEvidence(analysis Analysis) []chain.Link {
-	stalled := analysis.Steps.ReportedSteps.AnyReported(func(unmet steps.Unmet) bool { return unmet.ReportAs == steps.Stalled })
+	stalled := analysis.Steps.OverdueOrBlocking.AnyOverdueOrBlocking(func(unmet steps.Unmet) bool { return unmet.ReportAs == steps.Stalled })
 
 	var evidence []chain.Link
 	for _, o := range analysis.Tree.PoolLevelObjects {
 		for _, c := range o.AbnormalConditions() {
 			// Running work is worth quoting only when it does not advance.
-			isRunningWork := c.Role() == conditions.Progress && c.Type != "Deleting"
+			isRunningWork := c.Role() == conditions.RolloutProgress && c.Type != "Deleting"
 			switch {
 			case isRunningWork && !stalled:
 				continue

@@ -46,7 +46,7 @@ func decideHealth(analysis Analysis) Health {
 		return Unknown
 	case analysis.Steps.HasPendingWork:
 		return Progressing
-	case analysis.Steps.ReportedSteps.AnyReported(steps.Unmet.Degrades):
+	case analysis.Steps.OverdueOrBlocking.AnyOverdueOrBlocking(steps.Unmet.MakesPoolDegraded):
 		return Degraded
 	case analysis.Tree.Availability == tree.Available:
 		return Healthy
@@ -58,12 +58,12 @@ func decideHealth(analysis Analysis) Health {
 
 // stepsWithUnknownStart returns the steps whose start is unknown, so that they may be overdue or not.
 func stepsWithUnknownStart(analysis Analysis) steps.UnmetList {
-	return lists.Filter(analysis.Steps.WaitingSteps, func(unmet steps.Unmet) bool {
+	return lists.Filter(analysis.Steps.StillWaiting, func(unmet steps.Unmet) bool {
 		// A pool that only shows no progress stays Progressing, with a note.
-		return unmet.State == steps.StartUnknown && unmet.Step != steps.CountMachines
+		return unmet.State == steps.StartUnknown && unmet.Step != steps.ReachDesiredReplicas
 	})
 }
 
 func degradingSteps(analysis Analysis) steps.UnmetList {
-	return lists.Filter(analysis.Steps.ReportedSteps, steps.Unmet.Degrades)
+	return lists.Filter(analysis.Steps.OverdueOrBlocking, steps.Unmet.MakesPoolDegraded)
 }

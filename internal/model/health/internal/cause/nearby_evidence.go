@@ -14,7 +14,8 @@ import (
 // is not done: first those of its own object, then of the pool, then of the cluster. It skips the pool's
 // other Machines, which fail for their own reasons.
 func evidenceAround(analysis Analysis, unmet steps.Unmet) []chain.Evidence {
-	near := slices.Concat(unmet.Object.WithProviderObjects(), []*tree.Object{unmet.Object.Node}, analysis.Tree.PoolLevelObjects, analysis.Tree.Infrastructure.Subtree())
+	ownObjects := append(unmet.Object.WithProviderObjects(), unmet.Object.Node)
+	near := slices.Concat(ownObjects, analysis.Tree.PoolLevelObjects, analysis.Tree.Infrastructure.Subtree())
 
 	var all []chain.Evidence
 	for _, o := range tree.DistinctNonNil(near...) {

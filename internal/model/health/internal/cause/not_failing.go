@@ -47,7 +47,7 @@ func explainHold(analysis Analysis) Diagnosis {
 // withStepAwaitingTimeout shows a slow drain or volume detachment although the pool is not Stuck. With a
 // nodeDrainTimeout of a day, the user would otherwise not learn for a day which pod blocks the drain.
 func withStepAwaitingTimeout(analysis Analysis, diagnosis Diagnosis) Diagnosis {
-	for _, unmet := range slices.Concat(analysis.Steps.ReportedSteps, analysis.Steps.WaitingSteps) {
+	for _, unmet := range slices.Concat(analysis.Steps.OverdueOrBlocking, analysis.Steps.StillWaiting) {
 		if unmet.AwaitsTimeout() {
 			diagnosis.Blamed = &unmet
 			diagnosis.Chain = unmet.Chain()
@@ -92,7 +92,7 @@ func healthySince(pool *tree.Object) time.Time {
 	var last time.Time
 	for _, c := range pool.Conditions() {
 		switch c.Role() {
-		case conditions.Step, conditions.Preflight, conditions.Summary, conditions.MachineSummary, conditions.Progress:
+		case conditions.LifecycleStep, conditions.ControlPlanePreflight, conditions.Summary, conditions.MachineSummary, conditions.RolloutProgress:
 			last = tree.Latest(last, c.Changed)
 		default:
 		}

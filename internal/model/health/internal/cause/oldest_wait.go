@@ -22,16 +22,17 @@ func DiagnoseOldestWait(analysis Analysis, diagnosis Diagnosis) Diagnosis {
 	var candidates steps.UnmetList
 	switch {
 	case diagnosis.Health == Progressing, diagnosis.Health == Deleting:
-		candidates = lists.Filter(slices.Concat(analysis.Steps.ReportedSteps, analysis.Steps.WaitingSteps), isWorthShowing)
+		candidates = lists.Filter(slices.Concat(analysis.Steps.OverdueOrBlocking, analysis.Steps.StillWaiting), isWorthShowing)
 	case diagnosis.Health == Healthy:
-		candidates = lists.Filter(analysis.Steps.WaitingSteps, isRecentProblem)
+		candidates = lists.Filter(analysis.Steps.StillWaiting, isRecentProblem)
 	}
 	return explainOldest(analysis, candidates)
 }
 
 // DiagnoseMachine diagnoses the step that one Machine is at. Its Blamed is nil if the Machine is at none.
 func DiagnoseMachine(analysis Analysis, m *tree.Object) Diagnosis {
-	return explainOldest(analysis, lists.Filter(slices.Concat(analysis.Steps.ReportedSteps, analysis.Steps.WaitingSteps), func(unmet steps.Unmet) bool { return unmet.Object == m }))
+	all := slices.Concat(analysis.Steps.OverdueOrBlocking, analysis.Steps.StillWaiting)
+	return explainOldest(analysis, lists.Filter(all, func(unmet steps.Unmet) bool { return unmet.Object == m }))
 }
 
 func explainOldest(analysis Analysis, candidates steps.UnmetList) Diagnosis {
@@ -51,18 +52,18 @@ func explainOldest(analysis Analysis, candidates steps.UnmetList) Diagnosis {
 
 // isRecentProblem reports whether a controller reports a problem that is too new to change the health.
 func isRecentProblem(unmet steps.Unmet) bool {
-	return !unmet.IsIntended() && unmet.HasRealCondition() && conditions.UsefulMessage(unmet.Condition) != ""
+	return !unmet.WaitsByDesign() && unmet.HasRealCondition() && conditions.UsefulMessage(unmet.Condition) != ""
 }
 
 // isWorthShowing reports whether a wait delays the pool, and says more than its machine counts.
 func isWorthShowing(unmet steps.Unmet) bool {
 	switch {
-	case unmet.PoolEffect == steps.BlocksNothing, unmet.IsIntended():
+	case unmet.PoolEffect == steps.BlocksNothing, unmet.WaitsByDesign():
 		return false
 	case unmet.Object.IsMachine(), len(unmet.Causes) > 0:
 		return true
 	}
-	return unmet.Step != steps.CountMachines && unmet.HasRealCondition()
+	return unmet.Step != steps.ReachDesiredReplicas && unmet.HasRealCondition()
 }
 
 // compareWaits puts failures first, then waits of Machines, then those of the pool, each oldest first.
@@ -72,7 +73,7 @@ func compareWaits(a, b steps.Unmet) int {
 
 func waitRank(unmet steps.Unmet) int {
 	switch {
-	case unmet.IsReported() && !unmet.IsRoutine():
+	case unmet.IsOverdueOrBlocking() && !unmet.IsRoutine():
 		return 0
 	case unmet.Object.IsMachine():
 		return 1

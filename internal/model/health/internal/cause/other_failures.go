@@ -107,7 +107,7 @@ func addsInformation(analysis Analysis, link chain.Link, causeChain []chain.Link
 		return false // it names no failure
 	case conditions.QuotesMachine(c), c.Role() == conditions.MachineSummary:
 		return false // it repeats the machines
-	case c.Role() == conditions.Preflight && machineIsBlamed:
+	case c.Role() == conditions.ControlPlanePreflight && machineIsBlamed:
 		// ControlPlaneComponentsHealthy only sums up the Machines. An error in another check, such as
 		// EtcdClusterHealthy, can be a separate problem.
 		return conditions.IsFailure(c) && c.Type != "ControlPlaneComponentsHealthy"

@@ -23,7 +23,7 @@ func blockedScaling(in *Input, unmet Unmet, earlier UnmetList) UnmetList {
 		return waitForMembers(in, unmet, earlier)
 	}
 	isSameObjectsCreationStep := func(other Unmet) bool { return other.Object == unmet.Object && IsAtOrBefore(other.Step, CreateMachine) }
-	if earlier.AnyReported(isSameObjectsCreationStep) {
+	if earlier.AnyOverdueOrBlocking(isSameObjectsCreationStep) {
 		return nil // already reported by the condition of the other API version
 	}
 
@@ -63,7 +63,7 @@ func waitForMembers(in *Input, unmet Unmet, earlier UnmetList) UnmetList {
 	return UnmetList{unmet}
 }
 
-func isPreflight(c tree.Condition) bool { return c.Role() == conditions.Preflight }
+func isPreflight(c tree.Condition) bool { return c.Role() == conditions.ControlPlanePreflight }
 
 // membersLimit returns the limit for a control plane's conditions about its members. Without the
 // Machines in the input, it must cover all steps of a member.

@@ -45,7 +45,7 @@ func drainInSummary(in *Input, unmet Unmet) (Unmet, bool) {
 
 	unmet.Step = Drain
 	unmet.ReportAs = Unhealthy
-	unmet.PoolEffect = ImpliesWork
+	unmet.PoolEffect = ProvesPendingWork
 	unmet = evaluateWithTimeout(in, unmet, newStepTimes(tree.Latest(started, unmet.Object.WatchSawProgressAt)), in.Tree.MachineSpec())
 	return unmet, unmet.IsOverdue() || unmet.AwaitsTimeout()
 }

@@ -33,7 +33,14 @@ func knownFaults(in *Input) UnmetList {
 			continue
 		}
 
-		unmet := Unmet{Step: f.Step, Object: in.Tree.ObjectFor(f.Object), Condition: f.Condition, Since: f.Condition.Changed, ReportAs: DedicatedFinding, Remedy: f.Remedy}
+		unmet := Unmet{
+			Step:      f.Step,
+			Object:    in.Tree.ObjectFor(f.Object),
+			Condition: f.Condition,
+			Since:     f.Condition.Changed,
+			ReportAs:  DedicatedFinding,
+			Remedy:    f.Remedy,
+		}
 		if conditions.StopsNodePoolReconcile(f.Condition) {
 			found = append(found, stoppedReconcile(in, unmet))
 		} else {
@@ -56,7 +63,7 @@ func evaluateFault(in *Input, f Fault, unmet Unmet) Unmet {
 	case Unpause:
 		unmet.PoolEffect = PausesWork
 	case OperatorReconcile, UpdateMachines:
-		unmet.PoolEffect = ImpliesWork // the edit is held up before any replica count shows it
+		unmet.PoolEffect = ProvesPendingWork // the edit is held up before any replica count shows it
 	case ApplyClass:
 		unmet.Causes = in.ChainReader().CauseChainOf(in.Tree.Class, time.Time{})
 		if f.BlockerReason == "" {

@@ -50,10 +50,10 @@ func pauseOfObject(in *Input, o *tree.Object) (found UnmetList, skipOtherSteps b
 		return nil, false
 	}
 	if o == in.Tree.Pool || o == in.Tree.Infrastructure {
-		return nil, false
+		return nil, false // these stand for the whole pool, and not for a part of it
 	}
 
-	unmet := Unmet{Step: Unpause, Object: o, State: BlockingWithinLimit, PoolEffect: PausesIdleObject}
+	unmet := Unmet{Step: Unpause, Object: o, State: BlockingWithinLimit, ReportAs: Blocking, PoolEffect: PausesIdleObject}
 	unmet.Condition = tree.Condition{
 		Reason:  "Paused",
 		Message: "annotation " + wellknown.PausedAnnotation + " stops the reconciliation of this " + o.Kind,
@@ -78,10 +78,10 @@ func pauseOfObject(in *Input, o *tree.Object) (found UnmetList, skipOtherSteps b
 // pausedCluster returns the Unpause step of a paused Cluster whose NodePool is not paused itself.
 // Pausing a HostedCluster pauses its Cluster, which blocks nothing while the pool is idle.
 func pausedCluster(in *Input, earlier UnmetList) UnmetList {
-	if in.Tree.Paused || !isUnsettled(in, earlier) {
+	if in.Tree.Paused || !isChangingOrUnavailable(in, earlier) {
 		return nil
 	}
-	unmet := Unmet{Step: Unpause, State: BlockingWithinLimit, PoolEffect: PausesWork, SpecialCase: HostedClusterPaused}
+	unmet := Unmet{Step: Unpause, State: BlockingWithinLimit, ReportAs: Blocking, PoolEffect: PausesWork, SpecialCase: HostedClusterPaused}
 
 	if in.Tree.ClusterPaused() {
 		unmet.Object = in.Tree.Cluster

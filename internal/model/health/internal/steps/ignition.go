@@ -22,7 +22,7 @@ func ignitionStep(in *Input, earlier UnmetList) UnmetList {
 		return nil
 	case c.ObservedGeneration < in.Tree.Pool.Generation(), in.Tree.Paused, in.Tree.WantsNoMachines:
 		return nil // the condition is outdated, or no machine should boot
-	case earlier.AnyReported(func(unmet Unmet) bool { return unmet.Step == OperatorReconcile || unmet.Step == ServePayload }):
+	case earlier.AnyOverdueOrBlocking(func(unmet Unmet) bool { return unmet.Step == OperatorReconcile || unmet.Step == ServePayload }):
 		return nil // there is nothing to fetch
 	}
 

@@ -26,7 +26,7 @@ func incompleteReconcile(in *Input) UnmetList {
 		return nil
 	}
 
-	unmet := Unmet{Step: OperatorReconcile, Object: in.Tree.Pool, Since: end.since, ReportAs: Stalled, PoolEffect: ImpliesWork}
+	unmet := Unmet{Step: OperatorReconcile, Object: in.Tree.Pool, Since: end.since, ReportAs: Stalled, PoolEffect: ProvesPendingWork}
 	unmet.Condition = tree.Condition{Reason: "ReconcileIncomplete", Message: end.message, Value: in.Tree.Pool.Get("status", "conditions")}
 
 	reader := in.ChainReader()
@@ -58,6 +58,8 @@ type earlyEnd struct {
 	since   time.Time // zero if unknown
 }
 
+// findEarlyEnd looks for three signs: a condition that was written for an older generation, an action that
+// the operator is known to owe, and a new NodePool that has no MachineDeployment.
 func findEarlyEnd(in *Input) (earlyEnd, bool) {
 	pool := in.Tree.Pool
 	observed := pool.ObservedGeneration()

@@ -39,7 +39,7 @@ func abnormalConditionStep(in *Input, m *tree.Object) (Unmet, bool) {
 	}
 
 	// If any overdue condition blocks the pool, so does the step, whichever condition is quoted.
-	if all.AnyReported(func(unmet Unmet) bool { return unmet.ReportAs == Blocking }) {
+	if all.AnyOverdueOrBlocking(func(unmet Unmet) bool { return unmet.ReportAs == Blocking }) {
 		chosen.ReportAs = Blocking
 		chosen.PoolEffect = BlocksWork
 	}
@@ -58,7 +58,7 @@ func evaluateMachineCondition(in *Input, m *tree.Object, c tree.Condition, limit
 
 	// A control plane's preflight checks cover all members, so the condition blocks it even if this
 	// Machine is outdated.
-	if c.Role() == conditions.Preflight {
+	if c.Role() == conditions.ControlPlanePreflight {
 		unmet.ReportAs = Blocking
 		unmet.SpecialCase = UnhealthyControlPlaneMember
 		unmet.explainsPoolStatus = true
@@ -81,7 +81,7 @@ func machineConditionLimit(in *Input, m *tree.Object, c tree.Condition) (limit t
 		return 0, false // a wait without a time cannot be overdue
 	case c.Role() == conditions.ProviderDefined:
 		return providerConditionLimit(c)
-	case c.Role() == conditions.Progress:
+	case c.Role() == conditions.RolloutProgress:
 		return limits.MachineUpdate.Duration(), true
 	case c.Role() == conditions.Summary:
 		return limits.Summary.Duration() + in.Tree.MinReady(), true
@@ -116,7 +116,7 @@ func blockedRemediationOrUpdate(in *Input, m *tree.Object) UnmetList {
 	case updating.Reason == "InPlaceUpdateBlocked", updating.Reason == "InPlaceUpdateFailed" && updating.True():
 		unmet.Step = UpdateMachines
 		unmet.Condition = updating
-		unmet.PoolEffect = ImpliesWork
+		unmet.PoolEffect = ProvesPendingWork
 	default:
 		return nil
 	}

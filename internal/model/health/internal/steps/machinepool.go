@@ -65,7 +65,7 @@ func instancesWithoutNodes(in *Input, earlier UnmetList) UnmetList {
 		Condition:   tree.Condition{Reason: NoProgress, Message: "no Node has joined for " + plural.Count(lacking, "instance"), Value: instances},
 		Since:       since,
 		ReportAs:    Stalled,
-		PoolEffect:  ImpliesWork,
+		PoolEffect:  ProvesPendingWork,
 		SpecialCase: InstancesWithoutNodes,
 	}
 	return UnmetList{unmet.overdueAfter(in.Clock, limits.PoolMachines.Duration())}

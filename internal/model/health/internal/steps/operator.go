@@ -26,7 +26,7 @@ func stoppedReconcile(in *Input, unmet Unmet) Unmet {
 		return unmet.overdueAfter(in.Clock, limits.HostedCluster.Duration())
 	}
 
-	unmet.PoolEffect = ImpliesWork
+	unmet.PoolEffect = ProvesPendingWork
 	unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
 	if since, overdue := startOfRetriedFailure(in, unmet.Condition); overdue && since.Before(unmet.Since) {
 		unmet.Since = since

@@ -10,11 +10,11 @@ import (
 // normally block nothing, as they are replaced anyway, so this applies only if the pool's summary
 // conditions are the only other explanation.
 func blameOutdatedMachines(in *Input, found UnmetList) UnmetList {
-	if !found.AnyReported(isOutdatedAndDown) {
+	if !found.AnyOverdueOrBlocking(isOutdatedAndDown) {
 		return found
 	}
 	stuck := stuckSteps(in, found)
-	if len(stuck) == 0 || stuck.AnyReported(func(unmet Unmet) bool { return !isSummary(in, unmet) }) {
+	if len(stuck) == 0 || stuck.AnyOverdueOrBlocking(func(unmet Unmet) bool { return !isSummary(in, unmet) }) {
 		return found
 	}
 
@@ -24,7 +24,7 @@ func blameOutdatedMachines(in *Input, found UnmetList) UnmetList {
 		case isOutdatedAndDown(unmet):
 			blamed[i].PoolEffect = BlocksWork
 		case isSummary(in, unmet):
-			blamed[i].Step = CountMachines // the earliest step is blamed, and this one follows all steps of a machine
+			blamed[i].Step = ReachDesiredReplicas // the earliest step is blamed, and this one follows all steps of a machine
 		}
 	}
 	return blamed
@@ -42,7 +42,7 @@ func isSummary(in *Input, unmet Unmet) bool {
 	if !in.Tree.IsPoolLevel(unmet.Object) {
 		return false
 	}
-	if unmet.Step == CountMachines {
+	if unmet.Step == ReachDesiredReplicas {
 		return true
 	}
 	role := unmet.Condition.Role()

@@ -91,7 +91,7 @@ func poolObjectChain(in *Input, o *tree.Object, since time.Time) []chain.Link {
 // merely repeat it.
 func canBeCause(in *Input, o *tree.Object, c tree.Condition) bool {
 	switch role := c.Role(); {
-	case in.Tree.HasDedicatedRule(o, c), role == conditions.Progress:
+	case in.Tree.HasDedicatedRule(o, c), role == conditions.RolloutProgress:
 		return false
 	case conditions.AwaitsInitialization(c) && len(in.Tree.Machines) == 0:
 		return true // the other summaries only say that the members are too few

@@ -17,7 +17,7 @@ func poolDeletion(in *Input, machineSteps UnmetList) UnmetList {
 	if pauses := pausedDeletion(in); len(pauses) > 0 {
 		return pauses
 	}
-	if machineSteps.AnyReported(Unmet.IsOverdue) || machineHasOwnLimit(in) {
+	if machineSteps.AnyOverdueOrBlocking(Unmet.IsOverdue) || machineHasOwnLimit(in) {
 		return nil
 	}
 

@@ -117,7 +117,7 @@ func awaitsRolloutDecision(c tree.Condition) bool {
 
 func blockedUpdate(unmet Unmet) Unmet {
 	unmet.Step = UpdateMachines
-	unmet.PoolEffect = ImpliesWork
+	unmet.PoolEffect = ProvesPendingWork
 	unmet.State = BlockingWithinLimit
 	return unmet
 }

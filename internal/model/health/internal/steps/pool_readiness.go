@@ -91,7 +91,7 @@ func observeProviderError(in *Input, unmet Unmet) observation {
 	// The provider cannot apply a change to its scaling group. That is pending work, although no
 	// counter shows it.
 	if unmet.Object == in.Tree.Infrastructure && in.HasLasted(unmet.Condition, limits.InfrastructureFault) {
-		unmet.PoolEffect = ImpliesWork
+		unmet.PoolEffect = ProvesPendingWork
 	}
 	return observation{unmet: unmet, limit: limits.InfrastructureFault.Duration(), searchPoolForCause: true}
 }

@@ -40,7 +40,7 @@ func machineProvisioning(in *Input) UnmetList {
 		}
 	}
 
-	shownByMachine := found.AnyReported(func(unmet Unmet) bool { return unmet.Step == prerequisite.Step })
+	shownByMachine := found.AnyOverdueOrBlocking(func(unmet Unmet) bool { return unmet.Step == prerequisite.Step })
 	if prerequisite.Step != NoStep && !shownByMachine {
 		found = append(found, poolAwaitsCluster(in, prerequisite))
 	}

@@ -22,7 +22,7 @@ func evaluateProvisioning(in *Input, unmet Unmet) Unmet {
 	}
 
 	unmet.Since, unmet.State = times.evaluate(in.Clock, provisioningLimit(in, unmet), limits.MachineFault)
-	if !unmet.IsReported() {
+	if !unmet.IsOverdueOrBlocking() {
 		return unmet
 	}
 	return explainProvisioning(in, unmet, times.lastSuccessAt)

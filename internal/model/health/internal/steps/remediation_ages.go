@@ -78,7 +78,7 @@ func lacksNodeSince(in *Input, noneJoined bool) time.Time {
 			if !c.HasTime() || c.Type == "ReachedIgnitionEndpoint" { // that one is also False without any instance
 				continue
 			}
-			showsRolloutStart := lacksNodeFromStart && c.Role() == conditions.Progress
+			showsRolloutStart := lacksNodeFromStart && c.Role() == conditions.RolloutProgress
 			if showsRolloutStart || showsMissingNode(in, o, c) {
 				first = tree.Earliest(first, tree.Latest(c.Changed, o.CreatedAt))
 			}
@@ -100,7 +100,7 @@ func lacksNodeSince(in *Input, noneJoined bool) time.Time {
 // showsMissingNode reports whether an abnormal pool-level condition means that the pool lacks a Node.
 func showsMissingNode(in *Input, o *tree.Object, c tree.Condition) bool {
 	switch c.Role() {
-	case conditions.Summary, conditions.Step:
+	case conditions.Summary, conditions.LifecycleStep:
 		return true
 	case conditions.MachineSummary:
 		// A NodePool's summaries are also abnormal while it is scaled to zero.
@@ -131,7 +131,7 @@ func lastResumedAt(in *Input) time.Time {
 // machines from starting.
 func canBlockNewMachines(c tree.Condition) bool {
 	switch c.Role() {
-	case conditions.Setting, conditions.Validity, conditions.ClusterValidity:
+	case conditions.Setting, conditions.Validation, conditions.ClusterValidation:
 		return true
 	default:
 		return c.Type == "MachinesCreated"

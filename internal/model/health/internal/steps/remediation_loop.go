@@ -40,10 +40,10 @@ func remediationLoop(in *Input, earlier UnmetList) UnmetList {
 	if booting == nil || !in.Tree.InputHasAllMachines {
 		return nil
 	}
-	if _, unseen := in.UnobservedEdit(); unseen || !isUnsettled(in, earlier) {
+	if _, unseen := in.UnobservedEdit(); unseen || !isChangingOrUnavailable(in, earlier) {
 		return nil // no controller is replacing machines for the present spec
 	}
-	if waitsByDesign(in, earlier) || earlier.AnyReported(explainsStandstill) {
+	if waitsByDesign(in, earlier) || earlier.AnyOverdueOrBlocking(explainsStandstill) {
 		return nil // something else explains the long wait
 	}
 

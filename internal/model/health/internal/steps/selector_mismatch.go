@@ -29,7 +29,8 @@ func selectorMismatch(set tree.Set) UnmetList {
 		Object:      set.Object,
 		Condition:   tree.Condition{Reason: "SelectorMismatch", Message: message, Value: set.Get("spec", "selector")},
 		State:       Overdue,
-		PoolEffect:  ImpliesWork,
+		ReportAs:    Blocking,
+		PoolEffect:  ProvesPendingWork,
 		SpecialCase: SelectorMismatch,
 		blockedBy:   BySelector,
 	}}

@@ -33,7 +33,7 @@ func stalledWork(in *Input, earlier UnmetList) UnmetList {
 		since = tree.Latest(since, firstAbnormal(in)) // the work is no older than the first abnormal condition
 	}
 
-	unmet := Unmet{Step: CountMachines, Object: in.Tree.Pool, Since: since, ReportAs: Stalled}
+	unmet := Unmet{Step: ReachDesiredReplicas, Object: in.Tree.Pool, Since: since, ReportAs: Stalled}
 	limit := stallLimitOf(in, earlier)
 	if !limit.startIsKnown || since.IsZero() {
 		return UnmetList{workWithUnknownStart(in, unmet)}
@@ -78,23 +78,24 @@ func workWithUnknownStart(in *Input, unmet Unmet) Unmet {
 	return unmet
 }
 
-// expectsProgress reports whether the pool should be changing, with no pause, other intended wait or
-// overdue step to explain a wait.
+// expectsProgress reports whether the pool should be changing, and neither a wait by design nor an
+// overdue step explains why it does not.
 func expectsProgress(in *Input, earlier UnmetList) bool {
 	switch {
-	case waitsByDesign(in, earlier), earlier.AnyReported(explainsStandstill), !in.Tree.HasStatus():
+	case waitsByDesign(in, earlier), earlier.AnyOverdueOrBlocking(explainsStandstill), !in.Tree.HasStatus():
 		return false
 	case hasPendingWork(in, earlier):
 		return true
 	}
 	// A pool that lacks machines must not stay Progressing for ever.
-	return in.Tree.Availability == tree.Unavailable && !earlier.AnyReported(Unmet.Degrades)
+	return in.Tree.Availability == tree.Unavailable && !earlier.AnyOverdueOrBlocking(Unmet.MakesPoolDegraded)
 }
 
 // lastProgress is the latest recorded time at which anything happened to the pool.
 func lastProgress(in *Input) time.Time {
 	providerUpdate, _ := updatingState(in.Tree.Infrastructure)
-	last := tree.Latest(tree.LastActivity(in.Tree.PoolLevelObjects...), tree.LastActivity(in.Tree.Machines...), in.WorkRequestedAt, in.Tree.ClusterReadyAt(), providerUpdate.Since)
+	last := tree.Latest(tree.LastActivity(in.Tree.PoolLevelObjects...), tree.LastActivity(in.Tree.Machines...))
+	last = tree.Latest(last, in.WorkRequestedAt, in.Tree.ClusterReadyAt(), providerUpdate.Since)
 	for _, set := range in.Tree.Sets {
 		last = tree.Latest(last, tree.LastActivity(set.Object))
 	}
@@ -116,6 +117,7 @@ func firstAbnormal(in *Input) time.Time {
 func explainStall(in *Input, unmet Unmet) Unmet {
 	unmet.Condition = tree.Condition{Reason: NoProgress, Value: in.Tree.Pool.Get("status")}
 
+	// If it is known what a controller should have done by now, name that.
 	if expected := in.AwaitedControllerAction; expected != nil {
 		unmet.Step = expected.Step
 		unmet.SpecialCase = ControllerReportsNothing

@@ -59,7 +59,7 @@ func stallLimitOf(in *Input, earlier UnmetList) stallLimit {
 
 // WorkStartIsKnown reports whether the input shows when the pool's work began, so that it can stall.
 func WorkStartIsKnown(in *Input, r Result) bool {
-	return stallLimitOf(in, r.ReportedSteps).startIsKnown
+	return stallLimitOf(in, r.OverdueOrBlocking).startIsKnown
 }
 
 // datedConditions sums up the abnormal conditions of a pool and its Machines that have a lastTransitionTime.
@@ -77,7 +77,7 @@ func readDatedConditions(in *Input) datedConditions {
 				// These do not show when work began.
 			case conditions.IsActivityType(c), c.Severity() == "Info" && in.Tree.Manager != tree.ManagedByMachineSets:
 				dated.showRunningWork = true
-			case role == conditions.Validity, role == conditions.ClusterValidity:
+			case role == conditions.Validation, role == conditions.ClusterValidation:
 				// A failed validation has its own time limit.
 			case role == conditions.ProviderDefined && in.Tree.MachineJoinedSince(c.Changed):
 				// It keeps no machine from joining.

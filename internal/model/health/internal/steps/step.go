@@ -37,7 +37,7 @@ const (
 
 	// The pool as a whole.
 	PoolConditions
-	CountMachines
+	ReachDesiredReplicas
 	RecordCompletion
 )
 
@@ -83,9 +83,9 @@ var stepInfo = map[Step]struct{ name, blockedBy string }{
 	DeleteNode:       {"DeleteNode", ByInfrastructure},
 	RemoveFinalizers: {"RemoveFinalizers", ""},
 
-	PoolConditions:   {"PoolConditions", ByPreflight},
-	CountMachines:    {"CountMachines", ByNode},
-	RecordCompletion: {"RecordCompletion", ""},
+	PoolConditions:       {"PoolConditions", ByPreflight},
+	ReachDesiredReplicas: {"CountMachines", ByNode},
+	RecordCompletion:     {"RecordCompletion", ""},
 }
 
 func (s Step) String() string { return stepInfo[s].name }

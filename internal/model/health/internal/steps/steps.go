@@ -63,39 +63,39 @@ const (
 
 // Result holds the unmet steps of a pool.
 type Result struct {
-	// ReportedSteps are the steps that are overdue or listed as blockers, in step order.
-	ReportedSteps UnmetList
+	// OverdueOrBlocking are the steps that are overdue or listed as blockers, in step order.
+	OverdueOrBlocking UnmetList
 	// StuckSteps are those among them that make a pool with pending work Stuck.
 	StuckSteps UnmetList
-	// WaitingSteps are the steps that are within their limit, or whose start is unknown.
-	WaitingSteps UnmetList
+	// StillWaiting are the steps that are within their limit, or whose start is unknown.
+	StillWaiting UnmetList
 	// HoldSteps are the waits by design, besides the caller's holds.
 	HoldSteps UnmetList
 
 	// HasPendingWork is true while machines have to be created, replaced or removed.
 	HasPendingWork bool
-	// Unsettled is true while machines are outdated, too few, too many or unavailable.
-	Unsettled bool
+	// ChangingOrUnavailable is true while machines are outdated, too few, too many or unavailable.
+	ChangingOrUnavailable bool
 }
 
 // Find returns the unmet steps of a pool: work that its controllers have not finished.
 func Find(in *Input) Result {
 	found := findUnmet(in)
-	result := Result{HasPendingWork: hasPendingWork(in, found), Unsettled: isUnsettled(in, found)}
+	result := Result{HasPendingWork: hasPendingWork(in, found), ChangingOrUnavailable: isChangingOrUnavailable(in, found)}
 
 	for _, unmet := range found {
-		if unmet.IsReported() {
-			result.ReportedSteps = append(result.ReportedSteps, unmet)
+		if unmet.IsOverdueOrBlocking() {
+			result.OverdueOrBlocking = append(result.OverdueOrBlocking, unmet)
 		} else {
-			result.WaitingSteps = append(result.WaitingSteps, unmet)
+			result.StillWaiting = append(result.StillWaiting, unmet)
 		}
 		if unmet.Hold() != NoHold {
 			result.HoldSteps = append(result.HoldSteps, unmet)
 		}
 	}
 
-	slices.SortStableFunc(result.ReportedSteps, compareUnmet)
-	result.StuckSteps = stuckSteps(in, result.ReportedSteps)
+	slices.SortStableFunc(result.OverdueOrBlocking, compareUnmet)
+	result.StuckSteps = stuckSteps(in, result.OverdueOrBlocking)
 	return result
 }
 
@@ -151,7 +151,7 @@ func stuckSteps(in *Input, found UnmetList) UnmetList {
 
 func makesStuck(in *Input, unmet Unmet, isHeld bool) bool {
 	switch {
-	case !unmet.IsOverdue(), unmet.PoolEffect == BlocksNothing, unmet.IsIntended():
+	case !unmet.IsOverdue(), unmet.PoolEffect == BlocksNothing, unmet.WaitsByDesign():
 		return false
 	case in.Tree.Deleting():
 		return true

@@ -23,7 +23,7 @@ func evaluatePoolCondition(in *Input, o *tree.Object, c tree.Condition, earlier 
 	unmet := applyLimit(in, observed)
 
 	// A pool and its MachineSets repeat each other, so only the first of them is listed as a blocker.
-	hasBlocker := earlier.AnyReported(func(other Unmet) bool { return other.ReportAs == Blocking && in.Tree.IsPoolLevel(other.Object) })
+	hasBlocker := earlier.AnyOverdueOrBlocking(func(other Unmet) bool { return other.ReportAs == Blocking && in.Tree.IsPoolLevel(other.Object) })
 	if hasBlocker && unmet.ReportAs == Blocking {
 		unmet.ReportAs = Unhealthy
 		unmet = unmet.hiddenUntilOverdue()
@@ -42,9 +42,9 @@ func observePoolCondition(in *Input, o *tree.Object, c tree.Condition, earlier U
 
 	unmet := Unmet{Step: stepOfCondition(in, o, c), Object: o, Condition: c, Since: tree.Latest(c.Changed, o.CreatedAt), ReportAs: Unhealthy}
 	switch c.Role() {
-	case conditions.Validity, conditions.ClusterValidity:
+	case conditions.Validation, conditions.ClusterValidation:
 		return observeInvalidSetting(unmet), true
-	case conditions.Preflight:
+	case conditions.ControlPlanePreflight:
 		if earlier.explainsPoolStatus() {
 			return observation{}, false
 		}
@@ -77,7 +77,7 @@ func stepOfCondition(in *Input, o *tree.Object, c tree.Condition) Step {
 	case ofMachines:
 		return MachineConditions
 	case c.Role() == conditions.Summary:
-		return CountMachines
+		return ReachDesiredReplicas
 	}
 	return PoolConditions
 }
@@ -94,7 +94,7 @@ func observeInvalidSetting(unmet Unmet) observation {
 	}
 
 	limit := limits.PoolCondition
-	if c.Role() == conditions.ClusterValidity {
+	if c.Role() == conditions.ClusterValidation {
 		limit = limits.HostedCluster // a new hosted cluster fails these checks while it starts
 	}
 	return observation{unmet: unmet, limit: limit.Duration()}

@@ -28,7 +28,7 @@ func observeSummary(in *Input, unmet Unmet, earlier UnmetList) observation {
 		limit = limits.RolloutSummary.Duration()
 	case awaitsFirstInstance(in, unmet):
 		limit = limits.Instance.Duration()
-	case !hasWork && !isUnsettled(in, earlier) && isClusterAPIPoolNotReady(in, unmet):
+	case !hasWork && !isChangingOrUnavailable(in, earlier) && isClusterAPIPoolNotReady(in, unmet):
 		// The replica counts are right, so no booting machine explains it. It would block the next rollout.
 		unmet.ReportAs = Blocking
 		limit = limits.PoolCondition.Duration()

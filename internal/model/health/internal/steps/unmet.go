@@ -23,10 +23,10 @@ import (
 //
 //	ReportAs          State until then                    PoolEffect besides BlocksWork
 //	Blocking          WithinLimit or BlockingWithinLimit  any
-//	Stalled           WithinLimit or StartUnknown         BlocksNothing, ImpliesWork
-//	Unhealthy         WithinLimit                         BlocksNothing, ImpliesWork
+//	Stalled           WithinLimit or StartUnknown         BlocksNothing, ProvesPendingWork
+//	Unhealthy         WithinLimit                         BlocksNothing, ProvesPendingWork
 //	Invalid           WithinLimit                         BlocksNothing
-//	DedicatedFinding  WithinLimit                         BlocksNothing, ImpliesWork, PausesWork
+//	DedicatedFinding  WithinLimit                         BlocksNothing, ProvesPendingWork, PausesWork
 //	Looping           none: it is Overdue once found      none
 type Unmet struct {
 	Step Step
@@ -96,8 +96,8 @@ type Effect int
 const (
 	// BlocksWork makes a pool Stuck if it has work, and else Degraded.
 	BlocksWork Effect = iota
-	// ImpliesWork shows that the pool has pending work, whatever its counters say.
-	ImpliesWork
+	// ProvesPendingWork shows that the pool has pending work, whatever its counters say.
+	ProvesPendingWork
 	// BlocksNothing is harmless, like the dead Node of a machine that is replaced anyway.
 	BlocksNothing
 	// PausesIdleObject is a pause of an object that has nothing to do.
@@ -117,8 +117,10 @@ func (u Unmet) HasRealCondition() bool { return u.HasRealCondition() }
 // AwaitsTimeout reports whether the step is unusually slow, but its Machine's timeout allows that.
 func (u Unmet) AwaitsTimeout() bool { return !u.TimeoutAt.IsZero() }
 
-// IsReported reports whether findings and blockedBy may show the step.
-func (u Unmet) IsReported() bool { return u.State == BlockingWithinLimit || u.State == Overdue }
+// IsOverdueOrBlocking reports whether findings and blockedBy may show the step.
+func (u Unmet) IsOverdueOrBlocking() bool {
+	return u.State == BlockingWithinLimit || u.State == Overdue
+}
 
 // IsRoutine reports whether a blocker is a wait that normal rollouts have, and is within its limit.
 func (u Unmet) IsRoutine() bool {
@@ -138,8 +140,8 @@ func (u Unmet) IsRoutine() bool {
 	}
 }
 
-// IsIntended reports whether the step waits by design, however long it takes.
-func (u Unmet) IsIntended() bool { return u.PoolEffect == PausesIdleObject || u.Hold() != NoHold }
+// WaitsByDesign reports whether the step waits by design, however long it takes.
+func (u Unmet) WaitsByDesign() bool { return u.PoolEffect == PausesIdleObject || u.Hold() != NoHold }
 
 // Hold returns why the whole pool waits by design for this step, or NoHold.
 func (u Unmet) Hold() HoldKind {
@@ -153,8 +155,8 @@ func (u Unmet) Hold() HoldKind {
 	}
 }
 
-// Degrades reports whether the step makes a pool without pending work Degraded.
-func (u Unmet) Degrades() bool { return u.IsOverdue() && !u.IsIntended() }
+// MakesPoolDegraded reports whether the step makes a pool without pending work Degraded.
+func (u Unmet) MakesPoolDegraded() bool { return u.IsOverdue() && !u.WaitsByDesign() }
 
 // BlockedBy is the reason under which the step is listed.
 func (u Unmet) BlockedBy() string { return cmp.Or(u.blockedBy, stepInfo[u.Step].blockedBy) }
@@ -194,10 +196,10 @@ func (u Unmet) stepLink() chain.Link {
 // UnmetList is a list of unmet steps.
 type UnmetList []Unmet
 
-// AnyReported reports whether a step that is overdue or listed as a blocker matches.
-func (l UnmetList) AnyReported(match func(Unmet) bool) bool {
+// AnyOverdueOrBlocking reports whether a step that is overdue or listed as a blocker matches.
+func (l UnmetList) AnyOverdueOrBlocking(match func(Unmet) bool) bool {
 	for i := range l {
-		if l[i].IsReported() && match(l[i]) {
+		if l[i].IsOverdueOrBlocking() && match(l[i]) {
 			return true
 		}
 	}

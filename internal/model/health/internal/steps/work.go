@@ -20,7 +20,7 @@ func hasPendingWork(in *Input, found UnmetList) bool {
 		return true // too few or too many machines
 	case in.Tree.HasDeletingMachines(), len(in.RunningWork()) > 0:
 		return true
-	case found.AnyReported(func(unmet Unmet) bool { return unmet.IsOverdue() && unmet.PoolEffect == ImpliesWork }):
+	case found.AnyOverdueOrBlocking(func(unmet Unmet) bool { return unmet.IsOverdue() && unmet.PoolEffect == ProvesPendingWork }):
 		return true
 	}
 	return awaitsFirstNode(in)
@@ -63,14 +63,14 @@ func poolStatusAwaitsFirstNode(in *Input) bool {
 	return mayNotExist || in.Tree.NeverAvailable()
 }
 
-// isUnsettled reports whether machines are outdated, too few, too many or unavailable. Unlike
+// isChangingOrUnavailable reports whether machines are outdated, too few, too many or unavailable. Unlike
 // hasPendingWork, it is also true if a Node is merely down. Replica counts can lag, so a blocked new
 // Machine among the steps found so far counts too.
-func isUnsettled(in *Input, found UnmetList) bool {
+func isChangingOrUnavailable(in *Input, found UnmetList) bool {
 	if in.Tree.Work != tree.NoWork || in.Tree.HasDeletingMachines() {
 		return true
 	}
-	return found.AnyReported(blocksChange)
+	return found.AnyOverdueOrBlocking(blocksChange)
 }
 
 // blocksChange reports whether a step blocks an update or a new machine.
@@ -78,7 +78,7 @@ func blocksChange(unmet Unmet) bool {
 	if unmet.ReportAs != Blocking {
 		return false
 	}
-	if unmet.PoolEffect == ImpliesWork || unmet.IsTerminalFailure {
+	if unmet.PoolEffect == ProvesPendingWork || unmet.IsTerminalFailure {
 		return true
 	}
 	return unmet.Object.IsMachine() && !unmet.Object.HasNode()

@@ -44,9 +44,9 @@ var stepAdvice = map[steps.Step]string{
 	steps.DeleteNode:       "Cluster API cannot delete the Node: check that the workload cluster's API server answers",
 	steps.RemoveFinalizers: "removing a finalizer by hand can leave an instance running, so read the logs of the controller that owns it" + logsPlaceholder,
 
-	steps.PoolConditions:   fixCondition,
-	steps.CountMachines:    readLogs,
-	steps.RecordCompletion: readLogs,
+	steps.PoolConditions:       fixCondition,
+	steps.ReachDesiredReplicas: readLogs,
+	steps.RecordCompletion:     readLogs,
 }
 
 // specialCaseAdvice replaces the advice of the step.

@@ -22,7 +22,7 @@ func refineStepByCause(t *tree.Tree, unmet steps.Unmet, link chain.Link) steps.U
 	switch {
 	case repeatsInstanceFailure(t, unmet, link):
 		unmet.Step = steps.CreateInstance
-	case unmet.Step == steps.CountMachines && conditions.AllReasonsAreDrains(tree.Condition{Reason: link.Reason}):
+	case unmet.Step == steps.ReachDesiredReplicas && conditions.AllReasonsAreDrains(tree.Condition{Reason: link.Reason}):
 		unmet.Step = steps.Drain
 	default:
 		return unmet
@@ -120,7 +120,7 @@ func lacksNodesByPoolStatus(t *tree.Tree, unmet steps.Unmet) bool {
 	if len(t.Machines) > 0 || len(unmet.Causes) > 0 {
 		return false
 	}
-	if unmet.Step == steps.CountMachines {
+	if unmet.Step == steps.ReachDesiredReplicas {
 		return tree.KnownGreater(t.Counts.Total, t.Counts.Available)
 	}
 	return unmet.Step == steps.JoinNode

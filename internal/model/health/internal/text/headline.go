@@ -81,7 +81,7 @@ func idleSentence(analysis cause.Analysis) string {
 		return "No rollout is in progress, but the Cluster's topology fails to reconcile, so changes may be pending."
 	case analysis.Steps.HasPendingWork:
 		return "No rollout is in progress, but a controller has work left."
-	case len(analysis.Steps.ReportedSteps) > 0, mayHoldChange, analysis.Tree.Counts.Available == nil:
+	case len(analysis.Steps.OverdueOrBlocking) > 0, mayHoldChange, analysis.Tree.Counts.Available == nil:
 		return "No rollout is in progress."
 	}
 	return machinesAre(*analysis.Tree.Counts.Available) + " up to date and available: nothing rolls."

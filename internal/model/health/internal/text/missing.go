@@ -38,9 +38,9 @@ var missingAtStep = map[steps.Step]string{
 	steps.DeleteNode:       machinePlaceholder + " waits for its Node to be deleted",
 	steps.RemoveFinalizers: "the deletion waits for a finalizer",
 
-	steps.PoolConditions:   "a condition of " + subjectPlaceholder + " reports a problem or unfinished work",
-	steps.CountMachines:    subjectPlaceholder + " has unfinished work, but shows no progress",
-	steps.RecordCompletion: "the rollout is not recorded as complete",
+	steps.PoolConditions:       "a condition of " + subjectPlaceholder + " reports a problem or unfinished work",
+	steps.ReachDesiredReplicas: subjectPlaceholder + " has unfinished work, but shows no progress",
+	steps.RecordCompletion:     "the rollout is not recorded as complete",
 }
 
 // missingInSpecialCase has the sentences for special cases of a step, which replace that of the step.
@@ -74,7 +74,7 @@ func whatIsMissing(t *tree.Tree, unmet steps.Unmet) string {
 		sentence = "the machines are ready, but " + subjectPlaceholder + " does not count them"
 	case unmet.IsTerminalFailure:
 		sentence = kindAndName(unmet.Object.Object) + " has a terminal failure"
-	case unmet.Step == steps.CountMachines:
+	case unmet.Step == steps.ReachDesiredReplicas:
 		sentence += countsOfStalledPool(t.Counts)
 	case unmet.Step == steps.BootstrapData && unmet.Object.HasNode():
 		sentence = "the bootstrap config of " + machinePlaceholder + " is not ready"

@@ -21,7 +21,7 @@ func Notes(analysis cause.Analysis, health cause.Health) []string {
 		notes = append(notes, conflict)
 	}
 
-	undated := slices.ContainsFunc(analysis.Steps.WaitingSteps, func(unmet steps.Unmet) bool { return unmet.State == steps.StartUnknown })
+	undated := slices.ContainsFunc(analysis.Steps.StillWaiting, func(unmet steps.Unmet) bool { return unmet.State == steps.StartUnknown })
 	if undated && health == cause.Progressing {
 		notes = append(notes, "the input does not show when this work began, so explain cannot tell whether the work has stalled: add --show-managed-fields to kubectl get")
 	}

@@ -8,6 +8,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
+// Availability says whether the wanted machines are available.
+type Availability int
+
+// The availabilities.
+const (
+	NotReported Availability = iota
+	Available
+	Unavailable
+)
+
 // availability uses the most exact source that the pool has: counters, conditions, then status fields.
 func (t *Tree) availability() Availability {
 	if t.Counts.Desired != nil && t.Counts.Available != nil {
@@ -54,16 +64,6 @@ func (t *Tree) ReadinessCondition() Condition {
 	}
 	return t.ClusterAPIPool.Condition("Available", "Ready")
 }
-
-// Availability says whether the wanted machines are available.
-type Availability int
-
-// The availabilities.
-const (
-	NotReported Availability = iota
-	Available
-	Unavailable
-)
 
 // NeverAvailable reports whether the pool has been unavailable since its creation.
 func (t *Tree) NeverAvailable() bool {

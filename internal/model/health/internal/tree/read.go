@@ -38,7 +38,7 @@ func (in *Input) isFalseAlarm(o *model.Object, c Condition) bool {
 	// HyperShift gives Machines the version of OpenShift, which no kubelet has. Cluster API then calls
 	// them outdated for ever, in conditions such as UpToDate.
 	if in.Pool.Kind == "NodePool" && c.KubeletDiffers() {
-		return c.Role() == conditions.Progress
+		return c.Role() == conditions.RolloutProgress
 	}
 
 	// With external etcd, a KubeadmControlPlane never writes this again once it is initialized.
