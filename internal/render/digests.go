@@ -60,6 +60,12 @@ type inputRecorder struct {
 	cacheKey []string
 }
 
+// reserve makes room for more texts in the lists that grow with every file.
+func (in *inputRecorder) reserve(count int) {
+	in.approval = slices.Grow(in.approval, count)
+	in.cacheKey = slices.Grow(in.cacheKey, count)
+}
+
 func (in *inputRecorder) digests() Digests {
 	approval := manifest.Hash(in.approval...)
 

@@ -24,8 +24,7 @@ func (r *Recipe) Consult(s *Source, names ...string) {
 }
 
 func (r *Recipe) recordFiles(id func(*revision.Tree, string) string, s *Source, names []string) {
-	r.inputs.approval = slices.Grow(r.inputs.approval, 2*len(names))
-	r.inputs.cacheKey = slices.Grow(r.inputs.cacheKey, 2*len(names))
+	r.inputs.reserve(2 * len(names))
 	for _, name := range names {
 		if !r.Graph.IsApproval(s.Tree, name) {
 			r.RecordSourceContent(s, path.Base(name), id(s.Tree, name))
