@@ -13,9 +13,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// This file has the direct writes to approval digests. Users have committed those digests, so
-// neither the texts nor the order in which the planners call these functions may change. A new input
-// that must invalidate an approval becomes a supplement; see Digests.
+// `approve` writes a ConfigMap with a digest of the inputs of a unit, such as a HelmRelease. Users commit
+// it, and the gate accepts a rollout while the digest matches. This file adds the inputs that all kinds
+// of units share. If a text or the order of the calls changed, those approvals would stop matching after
+// an upgrade of this program. So a new input goes into Unit.Supplements, which is stored separately.
 
 // ApprovalInputs are the texts that Digests.Approval hashes, in order. Only files named approvals.go
 // may change them, which a test enforces.
@@ -114,7 +115,7 @@ func (r *Recipe) addObjectToApproval(ref model.Reference, o *Object, unusedKeys 
 		switch {
 		case !field.Masked:
 			continue
-		case ref.Group == "" && strings.HasPrefix(field.Field, "metadata."):
+		case isConfigMapOrSecret(ref) && strings.HasPrefix(field.Field, "metadata."):
 			r.Approval().AddIgnoringChanges(field.Token) // no unit reads the metadata of a ConfigMap or Secret
 		default:
 			r.Approval().Add(field.Token)
@@ -128,7 +129,7 @@ func (u *Unit) Supplements() map[string]string {
 	out := map[string]string{}
 	maps.Copy(out, u.Unmodeled)
 	n := u.node
-	if n == nil || n.definition == nil {
+	if n == nil || n.isDiscovered() {
 		return out
 	}
 	if supplement := n.Graph.Planner.Kind(n.definition.GroupKind()).Supplement; supplement != nil {

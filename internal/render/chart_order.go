@@ -6,19 +6,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// A chart in git and the values of its HelmRelease or Application reach a cluster separately. This
-// file renders a release with the chart of one revision and the values of the other.
+// A commit may edit both a chart in git and the values of its HelmRelease or Application. Different
+// controllers pick up the two edits, so the cluster can pass through a state that neither commit has:
+//
+//	base     old chart, old values
+//	between  old chart, new values (or the opposite), which may roll the pools by itself
+//	head     new chart, new values
+//
+// This file renders that mixed state.
 
-// lookupOrigins are the units, each in its own revision, whose view a mixed release takes when it looks
-// up its Flux sources, and its ConfigMaps and Secrets.
-type lookupOrigins struct{ sources, values *node }
+// lookupOrigins say in which revision a mixed release looks up objects. Each is the release's node in
+// the base or in the head.
+type lookupOrigins struct {
+	sources *node // for its Flux sources
+	values  *node // for the ConfigMaps and Secrets of valuesFrom
+}
 
 // lookupOrigin returns the unit from which an object is looked up. Normally that is the recipe's own.
 func (r *Recipe) lookupOrigin(ref model.Reference) (*Graph, *node) {
 	switch mixed := r.node.mixed; {
 	case mixed == nil:
 		return r.Graph, r.node
-	case ref.Group == "":
+	case isConfigMapOrSecret(ref):
 		return mixed.values.Graph, mixed.values
 	default:
 		return mixed.sources.Graph, mixed.sources
@@ -27,7 +36,7 @@ func (r *Recipe) lookupOrigin(ref model.Reference) (*Graph, *node) {
 
 // IsReleaseOfGitChart reports whether a Flux or Argo CD object installs a chart from git, and was rendered.
 func (u *Unit) IsReleaseOfGitChart() bool {
-	if u.node == nil || u.Definition == nil || u.node.lastBuilt != nil || !u.Rendered() {
+	if u.node == nil || u.Definition == nil || u.node.lastGoodBuild != nil || !u.Rendered() {
 		return false
 	}
 	return slices.ContainsFunc(u.node.charts, func(c Chart) bool { return len(c.Files()) > 0 })
@@ -48,26 +57,27 @@ func OldChartWithNewValues(base, head *Unit) *Unit {
 	return renderMixed(base, head, lookupOrigins{sources: base.node, values: head.node})
 }
 
-// NewChartWithOldValues is the opposite of OldChartWithNewValues.
+// NewChartWithOldValues is the opposite of OldChartWithNewValues. Only the files are new: the Flux source
+// objects are still those of base.
 func NewChartWithOldValues(base, head *Unit) *Unit {
 	return renderMixed(head, base, lookupOrigins{sources: base.node, values: base.node})
 }
 
-func renderMixed(files, values *Unit, origins lookupOrigins) *Unit {
-	g := files.node.Graph
-	n := *files.node
-	n.definition = values.node.definition
-	n.mixed = &origins
-	n.sources = &remoteSources{wanted: true}
-	g.plan(&n)
+func renderMixed(filesFrom, valuesFrom *Unit, origins lookupOrigins) *Unit {
+	g := filesFrom.node.Graph
+	mixed := *filesFrom.node
+	mixed.definition = valuesFrom.node.definition
+	mixed.mixed = &origins
+	mixed.sources = &remoteSources{wanted: true}
+	g.plan(&mixed)
 
-	digest := n.state.planned.Change
-	if digest == files.node.state.planned.Change || digest == values.node.state.planned.Change {
+	hasSameInputs := func(u *Unit) bool { return mixed.state.planned.Change == u.node.state.planned.Change }
+	if hasSameInputs(filesFrom) || hasSameInputs(valuesFrom) {
 		return nil
 	}
 
-	n.Render()
-	if u := g.newUnit(&n, files.Parent); u.Rendered() {
+	mixed.Render()
+	if u := g.newUnit(&mixed, filesFrom.Parent); u.Rendered() {
 		return u
 	}
 	return nil

@@ -8,8 +8,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// claimIndex says which top units (Flux or Argo CD objects that no other unit delivers) deliver a file
-// or build from a folder, either directly or through the units below them.
+// claimIndex says which Flux or Argo CD objects apply a file, or build from a folder.
+//
+// Scanning a repository finds every such object, also those that another one applies:
+//
+//	root/flux.yaml    Kustomization "parent", with path: ./units
+//	units/pools.yaml  Kustomization "pools"
+//
+// "pools" must be rendered only as a child of "parent", which may patch it. So "parent" claims
+// units/pools.yaml, and is the only top unit. What a child applies is listed under its top unit.
 type claimIndex struct{ byFile, byFolder map[string][]*node }
 
 func newClaimIndex(definedUnits []*node) claimIndex {
@@ -22,8 +29,8 @@ func newClaimIndex(definedUnits []*node) claimIndex {
 		}
 	}
 	for _, n := range definedUnits {
-		add(c.byFile, n.allDeliveredFiles(), n.top)
-		add(c.byFolder, n.claimedFolders, n.top)
+		add(c.byFile, n.allDeliveredFiles(), n.topUnit)
+		add(c.byFolder, n.claimedFolders, n.topUnit)
 	}
 	return c
 }
@@ -41,9 +48,9 @@ func (c claimIndex) claimingFolderOf(file string) []*node {
 // from a folder above it. The folder does not count for an Application, which is often applied by hand.
 func (c claimIndex) claimantsOf(top *node) []*node {
 	if top.definition.GroupKind() == manifest.Release {
-		return nil
+		return nil // it is declared in this program's settings, which nothing applies
 	}
-	file := top.layoutRoot.candidate.File
+	file := top.rootFile()
 	if readers := c.byFile[file]; len(readers) > 0 || top.definition.Group() == manifest.Application.Group {
 		return readers
 	}
@@ -57,21 +64,35 @@ func (c claimIndex) selectTopUnits(candidates []*node) []*node {
 	for i, n := range candidates {
 		order[n] = i
 	}
-	return lists.Filter(candidates, func(n *node) bool {
-		return !slices.ContainsFunc(c.claimantsOf(n), func(other *node) bool {
-			if other == n {
+	isTopUnit := func(n *node) bool {
+		for _, claimant := range c.claimantsOf(n) {
+			if claimant == n {
+				continue
+			}
+			isFirstOfCycle := order[n] <= order[claimant] && slices.Contains(c.claimantsOf(claimant), n)
+			if !isFirstOfCycle {
 				return false
 			}
-			return order[other] < order[n] || !slices.Contains(c.claimantsOf(other), n)
-		})
-	})
+		}
+		return true
+	}
+	return lists.Filter(candidates, isTopUnit)
 }
 
-// isBootstrap reports whether a top unit is a Flux installation: a Kustomization that delivers itself,
-// or a FluxInstance that syncs a source.
+// isApplied reports whether a Flux or Argo CD object applies a file.
+func (c claimIndex) isApplied(file string) bool { return len(c.byFile[file]) > 0 }
+
+// isBootstrap reports whether a top unit is a Flux installation: a Kustomization that applies its own
+// file, or a FluxInstance that syncs a source.
 func (c claimIndex) isBootstrap(top *node) bool {
-	if top != nil && top.id.Kind == manifest.FluxInstance.Kind {
-		return top.definition.Find("spec", "sync").Exists()
+	if top == nil {
+		return false
 	}
-	return top != nil && top.id.Kind == manifest.Kustomization.Kind && slices.Contains(c.byFile[top.layoutRoot.candidate.File], top)
+	switch top.id.Kind {
+	case manifest.FluxInstance.Kind:
+		return top.definition.Find("spec", "sync").Exists()
+	case manifest.Kustomization.Kind:
+		return slices.Contains(c.byFile[top.rootFile()], top)
+	}
+	return false
 }

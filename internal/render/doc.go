@@ -7,9 +7,9 @@
 // # Terms
 //
 //   - A unit is rendered and applied as a whole. A gap is a part that could not be rendered.
-//   - A definition is the Flux or Argo CD object of a unit. A layout unit has none: it is a chart,
+//   - A definition is the Flux or Argo CD object of a unit. A discovered unit has none: it is a chart,
 //     kustomization or manifest that discovery found among the files.
-//   - A top unit is defined in a layout unit, and no other definition delivers it.
+//   - A top unit is defined in a discovered unit, and no other definition delivers it.
 //   - The real tool is what delivers a unit in production: Flux, Argo CD, kustomize or Helm.
 //
 // # From a definition to objects
@@ -27,7 +27,7 @@
 //     no input can go unrecorded.
 //   - A unit that is not fully rendered owns files: those that its definition names, and those in
 //     the folder that it builds from. The graph records them, so a planner cannot forget them. See
-//     owned.go, and referenced_files.go for files that name others.
+//     owned.go, owned_digests.go, and referenced_files.go for files that name others.
 //   - A file that no unit reads is checked by its content. internal/render/valuesfile compares its
 //     keys with those of charts, and plugin/internal/gate/evaluate/unread.go decides.
 //   - Add-ons stay pending. The cache has a summary of each release that held nothing machine-related,

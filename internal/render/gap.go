@@ -81,7 +81,7 @@ type GapDigests struct {
 	// if both digests change.
 	Effect string
 
-	// ownedFiles covers the files that the real tool may read for the part; see owned.go.
+	// ownedFiles covers the files that the real tool may read for the part; see owned_digests.go.
 	ownedFiles string
 	// unreadFiles covers those of them that are not inputs of the unit. Approvals store it.
 	unreadFiles string
@@ -177,3 +177,26 @@ const (
 	// NothingApplied means that the part reaches no cluster.
 	NothingApplied
 )
+
+// AsOmittedPart marks the gap of a part without which the rest of its unit is built.
+func (gap Gap) AsOmittedPart() Gap {
+	gap.kustomize.omitted = true
+	return gap
+}
+
+// AsFailedBuild marks the gap of a kustomization that does not build from what is at hand.
+func (gap Gap) AsFailedBuild() Gap {
+	gap.kustomize.failedBuild = true
+	return gap
+}
+
+// StopsBuild reports whether a gap keeps the files of its unit from being rendered.
+func (gap Gap) StopsBuild() bool {
+	switch {
+	case gap.Cause == MattersIfChanged, gap.Cause == NamelessObject, gap.Extent != AnyObjects:
+		return false
+	case gap.kustomize.omitted:
+		return gap.Cause == Broken
+	}
+	return true
+}

@@ -3,33 +3,32 @@ package render
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Graph holds the units of one revision. A unit is rendered and applied as a whole. It comes either
-// from a definition (a Flux or Argo CD object) or from the layout (a chart, kustomization or manifest
-// found among the files).
+// Graph holds the units of one revision. A unit is rendered and applied as a whole. It is either
+// discovered among the files, or defined by a Flux or Argo CD object in the output of its parent:
+//
+//	root/flux.yaml          discovered; it holds the Kustomization "parent"
+//	  Kustomization parent  defined, and a top unit; it applies ./units, which holds "pools"
+//	    Kustomization pools defined; it applies ./pools, with variables from a ConfigMap
 //
 // The graph is expanded in rounds until nothing changes: a parent may patch the definitions that it
-// delivers, and a unit may need ConfigMaps and sources that other units deliver.
+// applies, and the ConfigMap above may come from a unit that is found later.
 type Graph struct {
 	*Renderer
 	Input
 	Stats model.ReadStats
 
 	ctx context.Context
-	// layout are the layout units, and defined are the units with a definition.
-	layout, defined []*node
+
+	discovered, defined []*node
 	// topUnits are the defined units that no other definition delivers.
 	topUnits []*node
 	claims   claimIndex
@@ -52,32 +51,6 @@ type Graph struct {
 	wantsAllSources bool
 }
 
-// node is a unit in a graph.
-type node struct {
-	// Job is nil until the unit is planned.
-	*Job
-	id         ID
-	candidate  discover.Candidate
-	definition *Object
-	// layoutRoot is the layout unit above this one, and top the defined unit right below layoutRoot.
-	parent, layoutRoot, top *node
-	destination             string
-	// sources is nil for a layout unit.
-	sources *remoteSources
-	// missingFolder is a folder that the definition names and the revision lacks.
-	missingFolder string
-	// partialSource is true if the real source has more files.
-	partialSource bool
-	// lastBuilt, if set, is the unit in an earlier commit, whose output replaces a failed build.
-	lastBuilt *node
-	// offline is true for a unit that is only examined, and so downloads nothing.
-	offline bool
-	// helm3 is true if its charts are rendered as Helm 3 would.
-	helm3 bool
-	// mixed is set for a release whose chart and values are from different revisions; see chart_order.go.
-	mixed *lookupOrigins
-}
-
 type nodeKey struct {
 	def    *Object
 	parent *node
@@ -95,6 +68,24 @@ func (r *Renderer) Graph(ctx context.Context, in Input) (*Graph, error) {
 	if r.store == nil {
 		r.store = &manifest.Store{Parse: r.Parse}
 	}
+	g := &Graph{
+		Renderer:     r,
+		Input:        in.withDefaults(),
+		ctx:          ctx,
+		nodesByKey:   map[nodeKey]*node{},
+		variablesKey: fmt.Sprintf("%q", in.Variables),
+	}
+
+	g.discoverUnits()
+	g.renderNodes(g.discovered, (*node).rendersEagerly)
+	g.index = newObjectIndex(g)
+	g.findOwnURLs()
+	// Most HelmReleases in files turn out to be delivered by another unit, so they wait a round.
+	g.topUnits = lists.Filter(g.children(g.discovered), func(n *node) bool { return n.id.Kind != manifest.HelmRelease.Kind })
+	return g, g.expandUntilStable()
+}
+
+func (in Input) withDefaults() Input {
 	if in.Selected == nil {
 		in.Selected = func(string) bool { return true }
 	}
@@ -110,15 +101,7 @@ func (r *Renderer) Graph(ctx context.Context, in Input) (*Graph, error) {
 	if in.Roots == nil {
 		in.Roots = []string{"."}
 	}
-
-	g := &Graph{Renderer: r, Input: in, ctx: ctx, nodesByKey: map[nodeKey]*node{}, variablesKey: fmt.Sprintf("%q", in.Variables)}
-	g.findLayout()
-	g.renderNodes(g.layout, (*node).rendersEagerly)
-	g.index = newObjectIndex(g)
-	g.findOwnURLs()
-	// Most HelmReleases in files turn out to be delivered by another unit, so they wait a round.
-	g.topUnits = lists.Filter(g.children(g.layout), func(n *node) bool { return n.id.Kind != manifest.HelmRelease.Kind })
-	return g, g.expandUntilStable()
+	return in
 }
 
 // Context returns the context with which the graph was created.
@@ -132,7 +115,9 @@ func (g *Graph) Complete(units []*Unit) error {
 	nodes := lists.FilterMap(units, func(u *Unit) (*node, bool) { return u.node, u.node != nil && u.node.Graph == g })
 	replanned := g.replanPostponed(nodes)
 	g.renderNodes(nodes, func(*node) bool { return true })
-	if !replanned && len(g.children(nodes)) == 0 && !slices.ContainsFunc(g.defined, (*node).looksUpValues) {
+
+	graphMayChange := replanned || len(g.children(nodes)) > 0 || slices.ContainsFunc(g.defined, (*node).looksUpValues)
+	if !graphMayChange {
 		return g.ctx.Err()
 	}
 	return g.expandUntilStable()
@@ -144,53 +129,11 @@ func (n *node) rendersEagerly() bool {
 	if n.Immediate {
 		return true
 	}
-	return n.Content.Has(manifest.Definitions) && !n.Remote && n.loadSummary() == nil
-}
-
-// trialReleases is how many releases of a chart are rendered before the others. If all of them exceed a
-// limit, the others fail unrendered, so that an endless loop does not run once per Cluster.
-const trialReleases = 2
-
-// renderNodes renders, in parallel, the wanted nodes that have no output yet.
-func (g *Graph) renderNodes(nodes []*node, wanted func(*node) bool) {
-	probes := map[Chart][]*node{}
-	var firstBatch, secondBatch []*node
-	for _, n := range nodes {
-		switch {
-		case n.output != nil, n.isPostponed(), !wanted(n):
-			continue
-		case n.lastChart() == nil:
-			firstBatch = append(firstBatch, n)
-		case len(probes[n.lastChart()]) < trialReleases:
-			firstBatch = append(firstBatch, n)
-			probes[n.lastChart()] = append(probes[n.lastChart()], n)
-		default:
-			secondBatch = append(secondBatch, n)
-		}
+	if n.Remote || !n.Content.Has(manifest.Definitions) {
+		return false
 	}
-
-	build := func(n *node) {
-		if g.ctx.Err() == nil {
-			n.Render()
-		}
-	}
-	g.prefetch(firstBatch)
-	parallel.Each(parallel.Processors, firstBatch, func(_ int, n *node) { build(n) })
-	parallel.Each(parallel.Processors, secondBatch, func(_ int, n *node) {
-		if gaps := lists.FilterMap(probes[n.lastChart()], (*node).exceededLimit); len(gaps) == trialReleases {
-			gaps[0].Digests.Inputs = n.Digests().Change
-			n.output = &Output{Gaps: gaps[:1]}
-		} else {
-			build(n)
-		}
-	})
-}
-
-func (n *node) exceededLimit() (Gap, bool) {
-	if n.output == nil || len(n.output.Gaps) == 0 {
-		return Gap{}, false
-	}
-	return n.output.Gaps[0], errors.Is(n.output.Gaps[0].Err, tree.ErrLimit)
+	isKnownAddOn := n.loadSummary() != nil
+	return !isKnownAddOn
 }
 
 // expandUntilStable repeats expand until the top units and the looked-up objects stay the same.
@@ -200,13 +143,13 @@ func (g *Graph) expandUntilStable() error {
 		if err := g.expand(); err != nil {
 			return err
 		}
-		// Find which files and folders the defined units build from, since those are not also layout units.
+		// Find which files and folders the defined units build from, since those are not also discovered units.
 		g.claims = newClaimIndex(g.defined)
 		if slices.ContainsFunc(g.defined, (*node).looksUpValues) {
 			g.renderProviders()
 		}
 		g.index = newObjectIndex(g)
-		topUnits := g.claims.selectTopUnits(g.children(g.layout))
+		topUnits := g.claims.selectTopUnits(g.children(g.discovered))
 		if slices.Equal(topUnits, g.topUnits) && !slices.ContainsFunc(g.defined, g.needsPlanning) {
 			return g.ctx.Err()
 		}
@@ -267,9 +210,9 @@ func (g *Graph) children(parents []*node) []*node {
 				continue
 			}
 			if g.nodesByKey[key] == nil {
-				n := &node{id: id, definition: o, parent: parent, layoutRoot: parent.layoutRoot, sources: new(remoteSources)}
+				n := &node{id: id, definition: o, parent: parent, discoveredRoot: parent.discoveredRoot, sources: new(remoteSources)}
 				n.destination = cmp.Or(DestinationOf(o.Object), manifest.WrapperDestination(o.Object), parent.destination)
-				n.top = cmp.Or(parent.top, n)
+				n.topUnit = cmp.Or(parent.topUnit, n)
 				g.nodesByKey[key] = n
 			}
 			out = append(out, g.nodesByKey[key])
@@ -278,33 +221,11 @@ func (g *Graph) children(parents []*node) []*node {
 	return out
 }
 
-// isSelfOrAncestor reports whether a definition in n's output is that of n or of a unit above it. A
-// unit that redefines its own source counts as new, since the controller will follow it too.
-func (n *node) isSelfOrAncestor(id ID, o *Object) bool {
-	source := func(o *Object) string {
-		spec := o.Find("spec")
-		return manifest.Canonical(cmp.Or(spec.Find("path"), spec.Find("source"), spec.Find("sources"), spec))
-	}
-	for up := n; up.definition != nil; up = up.parent {
-		if up.id == id && source(up.definition) == source(o) {
-			return true
-		}
-	}
-	return false
-}
-
-func (n *node) objects() []*Object {
-	if n.lastBuilt != nil {
-		return n.lastBuilt.objects()
-	}
-	if n.output == nil {
-		return nil
-	}
-	return n.output.Objects
-}
-
-// activeNodes returns the defined units, and the layout units whose file no defined unit reads.
+// activeNodes returns the defined units, and the discovered units whose file no defined unit reads.
 func (g *Graph) activeNodes() []*node {
-	unclaimed := lists.Filter(g.layout, func(n *node) bool { return len(g.claims.byFile[n.candidate.File]) == 0 })
+	unclaimed := lists.Filter(g.discovered, func(n *node) bool { return !g.claims.isApplied(n.candidate.File) })
 	return withoutClaimedVariants(append(unclaimed, g.defined...))
 }
+
+// isComparison reports whether the revision is the base or the head of a change, and not checked alone.
+func (g *Graph) isComparison() bool { return g.Other != nil }

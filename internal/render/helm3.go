@@ -8,8 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Charts are rendered as Helm 4 does. This file renders a unit (such as a HelmRelease) once more as
-// Helm 3 would, for internal/pipeline/apply/helm3.go. The unit's digests do not change.
+// Charts are rendered as Helm 4 does, but the user's Flux or Argo CD may still have Helm 3, which treats
+// null values differently. A render notes whether the version may matter. If so, this file renders the
+// unit once more as Helm 3 would, so that the caller can compare the two. No digest changes.
 
 // UsesHelm3 reports whether the steps of the unit must render as Helm 3 would.
 func (info *UnitInfo) UsesHelm3() bool { return info.node.helm3 }
@@ -17,18 +18,10 @@ func (info *UnitInfo) UsesHelm3() bool { return info.node.helm3 }
 // MayDifferInHelm3 reports whether Helm 3 may give other objects than a unit got from Helm 4.
 func (u *Unit) MayDifferInHelm3() bool {
 	n := u.node.outputNode()
-	if n == nil || n.output == nil {
+	if n == nil || !n.isRendered() {
 		return false
 	}
 	return n.output.mayDifferInHelm3 && !n.helm3
-}
-
-// outputNode returns the node that has the unit's output: n, or its last successful build.
-func (n *node) outputNode() *node {
-	if n != nil && n.lastBuilt != nil {
-		return n.lastBuilt
-	}
-	return n
 }
 
 // ObjectsOfHelm3 returns the objects that Helm 3 renders for a unit. ok is false if only Helm 4 can
@@ -43,7 +36,8 @@ func (u *Unit) ObjectsOfHelm3() (objects []*Object, ok bool) {
 		n.helm3Output = n.renderWithHelm3()
 	}
 	fails := func(out *Output) bool { return slices.ContainsFunc(out.Gaps, Gap.StopsBuild) }
-	return n.helm3Output.Objects, fails(n.output) || !fails(n.helm3Output)
+	failsOnlyInHelm3 := !fails(n.output) && fails(n.helm3Output)
+	return n.helm3Output.Objects, !failsOnlyInHelm3
 }
 
 // renderWithHelm3 renders a new plan of the unit, since the render steps of a plan run only once.
@@ -56,17 +50,17 @@ func (n *node) renderWithHelm3() *Output {
 	return copied.Render()
 }
 
-type layoutCopiesKey discover.Candidate
+type discoveredCopiesKey discover.Candidate
 
 // helm3Copy plans a copy of the node for Helm 3. It returns nil for a chart archive, which gets only
 // its default values.
 func (n *node) helm3Copy() *node {
 	g := n.Graph
-	if n.definition != nil {
+	if n.isDefined() {
 		copied := *n
 		copied.helm3 = true
-		if n.top == n {
-			copied.top = &copied
+		if n.isTopUnit() {
+			copied.topUnit = &copied
 		}
 		g.plan(&copied)
 		return &copied
@@ -75,7 +69,8 @@ func (n *node) helm3Copy() *node {
 		return nil
 	}
 
-	copies := OncePerGraph(g, layoutCopiesKey(n.candidate), func() []*node { return g.planLayout(n.candidate) })
+	// A discovered chart gives one unit for each of its values files, and they are planned together.
+	copies := OncePerGraph(g, discoveredCopiesKey(n.candidate), func() []*node { return g.planDiscovered(n.candidate) })
 	for _, copied := range copies {
 		if copied.id == n.id && copied.destination == n.destination {
 			copied.helm3 = true

@@ -4,17 +4,25 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A helmfile often computes a path from the name of a release. This file writes the names of its
-// releases into such a template and folds the constants, so that the paths can be read from the text.
+// Helmfile is not run, so the files that it reads must be found in its text. But a path is often
+// computed from the name of a release. This file writes each name into the template, and folds the
+// constants. For a release named east:
+//
+//	values/{{ .Release.Name }}.yaml                  becomes  values/east.yaml
+//	{{ readFile (printf "%s.yaml" .Release.Name) }}  becomes  {{ readFile "east.yaml" }}
+//
+// What cannot be folded stays a template, which the caller treats as a wildcard.
 
 // helmfileRelease is a release in a helmfile. A field is empty if its value is not known.
 type helmfileRelease struct{ name, namespace string }
+
+// unknownRelease stands for the releases that cannot be read from the text.
+var unknownRelease = helmfileRelease{}
 
 var (
 	// controlLine matches a line with an action that writes nothing.
@@ -26,19 +34,19 @@ var (
 	plainName      = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]*$`)
 )
 
-// releasesIn lists the releases of a helmfile or one of its bases. An entry without a name stands for
-// releases that cannot be read.
+// releasesIn lists the releases of a helmfile or one of its bases. To parse the template as YAML, it
+// removes the control lines and replaces the other actions by a word.
 func (g *Graph) releasesIn(text string) []helmfileRelease {
 	const computed = "COMPUTED" // no name has capitals
 	text = escapedTemplate.ReplaceAllString(text, computed)
 	if indentedOutput.MatchString(text) {
-		return []helmfileRelease{{}}
+		return []helmfileRelease{unknownRelease}
 	}
 
 	text = templateAction.ReplaceAllString(controlLine.ReplaceAllString(text, ""), computed)
 	f := g.Parse("helmfile.yaml", []byte(text), 0)
 	if f.Err != nil {
-		return []helmfileRelease{{}}
+		return []helmfileRelease{unknownRelease}
 	}
 
 	var releases []helmfileRelease
@@ -46,7 +54,7 @@ func (g *Graph) releasesIn(text string) []helmfileRelease {
 		listed := document.Find("releases")
 		isReadable := document.IsMap() && (listed.IsList() || !listed.Exists())
 		if document.Exists() && !isReadable || document.Repeated() {
-			releases = append(releases, helmfileRelease{})
+			releases = append(releases, unknownRelease)
 		}
 		for _, entry := range listed.Items() {
 			release := helmfileRelease{name: literalName(entry.Find("name"))}
@@ -73,7 +81,7 @@ func expandForReleases(text string, releases []helmfileRelease) []string {
 	return lists.Map(releases, func(release helmfileRelease) string {
 		folded := foldConstants(replaceMatches(releaseField, text, release.substituteField))
 		if countPipedPaths(folded) > countPipedPaths(text) {
-			return text // the folded text is only a part of the path
+			return text // as in {{ "values/east" | upper }}, the literal is not the final path
 		}
 		return folded
 	})
@@ -98,82 +106,13 @@ var pathPreservingFuncs = []string{"readFile", "readDir", "readDirEntries", "isF
 
 // substituteField replaces a match of releaseField by the quoted value, if that is known.
 func (r helmfileRelease) substituteField(match []string) string {
+	whole, delimiter, field := match[0], match[1], match[2]
 	value := r.name
-	if match[2] == "Namespace" {
+	if field == "Namespace" {
 		value = r.namespace
 	}
 	if value == "" {
-		return match[0]
+		return whole
 	}
-	return match[1] + strconv.Quote(value)
-}
-
-var (
-	operand = regexp.MustCompile(`"[^"\\\n]*"|[$.][\w.]*`)
-	// printCall matches a call with simple operands, unless a function then changes its result.
-	printCall          = regexp.MustCompile(`\b(printf?)((?:\s+(?:` + operand.String() + `))+)(\s*(?:\)|-?\}\}|\|\s*readFile\b))`)
-	literalInBrackets  = regexp.MustCompile(`\(\s*("[^"\\\n]*")\s*\)`)
-	literalAction      = regexp.MustCompile(`\{\{-?\s*"([^"\\\n]*)"\s*-?\}\}`)
-	literalDeclaration = regexp.MustCompile(`\{\{-?\s*(\$\w+)\s*:=\s*("[^"\\\n]*")\s*-?\}\}`)
-)
-
-// maxFolds bounds the growth of a text whose variables repeat each other.
-const maxFolds = 4
-
-// foldConstants replaces the parts of a template that only join literals by their results.
-func foldConstants(text string) string {
-	for range maxFolds {
-		text = inlineVariables(text)
-		text = replaceMatches(printCall, text, foldPrint)
-		text = literalInBrackets.ReplaceAllString(text, "$1")
-	}
-	return literalAction.ReplaceAllString(text, "$1")
-}
-
-// inlineVariables replaces the variables that are set once, to a literal.
-func inlineVariables(text string) string {
-	for _, declaration := range literalDeclaration.FindAllStringSubmatch(text, -1) {
-		variable := regexp.QuoteMeta(declaration[1])
-		assignments := regexp.MustCompile(variable+`\s*(:?=|,)`).FindAllString(text, 2)
-		if len(assignments) == 1 {
-			text = strings.Replace(text, declaration[0], "", 1)
-			text = regexp.MustCompile(variable+`\b`).ReplaceAllLiteralString(text, declaration[2])
-		}
-	}
-	return text
-}
-
-// foldPrint writes the literal operands of a match of printCall into its format.
-// For example, `printf "%s/%s" "a" .x` becomes `printf "a/%s" .x`.
-func foldPrint(match []string) string {
-	operands := operand.FindAllString(match[2], -1)
-	format := `"` + strings.Repeat("%s", len(operands)) + `"`
-	if match[1] == "printf" {
-		format = operands[0]
-		operands = operands[1:]
-	}
-	verbs := strings.Count(format, "%s") + strings.Count(format, "%v")
-	hasOnlyTextVerbs := strings.HasPrefix(format, `"`) && strings.Count(format, "%") == verbs
-	if !hasOnlyTextVerbs || verbs != len(operands) {
-		return match[0]
-	}
-
-	var remaining []string
-	format = formatVerb.ReplaceAllStringFunc(format, func(verb string) string {
-		next := operands[0]
-		operands = operands[1:]
-		if strings.HasPrefix(next, `"`) {
-			return strings.Trim(next, `"`)
-		}
-		remaining = append(remaining, next)
-		return verb
-	})
-	if len(remaining) == 0 {
-		return format + match[3]
-	}
-	return "printf " + format + " " + strings.Join(remaining, " ") + match[3]
-}
-
-func replaceMatches(pattern *regexp.Regexp, text string, with func(match []string) string) string {
-	return pattern.ReplaceAllStringFunc(text, func(found string) string { return with(pattern.FindStringSubmatch(found)) })
+	return delimiter + strconv.Quote(value)
 }

@@ -5,43 +5,23 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"sync"
 
-	"k8s.io/client-go/kubernetes/scheme"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// NoteUnreadable records the name of a file or object with values that cannot be read.
-func (r *Recipe) NoteUnreadable(name string) {
-	if strings.Contains(name, "://") {
-		name = URLTitle(name)
-	}
-	r.unreadable = append(r.unreadable, name)
-}
-
-// URLTitle is the last element of a URL's path, which holds no credentials.
-func URLTitle(url string) string {
-	address, _, _ := strings.Cut(url, "?")
-	name := path.Base(address)
-	return name[strings.LastIndexByte(name, '@')+1:]
-}
-
-// Unreadable names the first few files or objects with unreadable values, for Gap.Detail.
-func (r *Recipe) Unreadable() string {
-	return lists.JoinAtMost(lists.Distinct(r.unreadable), 2)
-}
-
-// HiddenInput records values that the render cannot see, such as encrypted ones. fingerprint changes
-// with them. If the unit can make machines, or objects that a pool reads, it gets a gap (an unrendered
-// part) that leaves the output usable, but needs an approval when the fingerprint changes.
+// HiddenInput records an input whose effect the output does not show. For example, a HelmRelease has
+//
+//	valuesFrom: [{kind: Secret, name: credentials}]
+//
+// and SOPS has encrypted that Secret's values.yaml. The chart is rendered without those values, so an edit
+// of them could roll pools unseen. The output therefore gets a Gap, which needs an approval when
+// fingerprint changes. An add-on gets none, unless a pool may refer to one of its objects.
 func (r *Recipe) HiddenInput(reason, fingerprint string) {
 	r.AddStep(func(out *Output) {
 		content := out.Content()
-		if !r.Remote {
+		if !r.Remote { // the local files also show the kinds that other values may switch on
 			content |= r.Content
 		}
 		gap := ReviewGap(reason)
@@ -65,24 +45,24 @@ func (r *Recipe) HiddenInput(reason, fingerprint string) {
 	})
 }
 
-// untracedTokens returns a fingerprint of the unreadable (opaque) fields of the unit's Flux or Argo CD
-// object. It omits ciphertext in a HelmRelease's values, since rendering traces which fields that reaches.
-func (r *Recipe) untracedTokens() string {
-	def := r.node.definition
-	if def.GroupKind() != manifest.HelmRelease || r.lastChart() == nil {
-		return def.Tokens()
+// NoteUnreadable records the name of a file or object with values that cannot be read.
+func (r *Recipe) NoteUnreadable(name string) {
+	if strings.Contains(name, "://") {
+		name = URLTitle(name)
 	}
+	r.unreadable = append(r.unreadable, name)
+}
 
-	untraced := Object{Object: def.Object}
-	for _, field := range def.Opaque {
-		keys := manifest.SplitPath(field.Field)
-		amongValues := len(keys) > 2 && slices.Equal(keys[:2], []string{"spec", "values"})
-		isCiphertext := field.Encrypted && field.Variable == ""
-		if !amongValues || !isCiphertext {
-			untraced.Opaque = append(untraced.Opaque, field)
-		}
-	}
-	return "definition" + untraced.Tokens()
+// URLTitle is the last element of a URL's path, which holds no credentials.
+func URLTitle(url string) string {
+	address, _, _ := strings.Cut(url, "?")
+	name := path.Base(address)
+	return name[strings.LastIndexByte(name, '@')+1:]
+}
+
+// Unreadable names the first few files or objects with unreadable values, for Gap.Detail.
+func (r *Recipe) Unreadable() string {
+	return lists.JoinAtMost(lists.Distinct(r.unreadable), 2)
 }
 
 // linksToTemplatedObjects lists the objects from chart templates that a pool may refer to, or whose
@@ -103,7 +83,11 @@ func (out *Output) linksToTemplatedObjects() []kinds.Link {
 		}
 	}
 	for _, unrendered := range out.Gaps {
-		links = append(links, lists.Filter(unrendered.Listed, func(l kinds.Link) bool { return l.Group != "" || l.Name == ComputedName })...)
+		for _, link := range unrendered.Listed {
+			if isCustomKind := link.Group != ""; isCustomKind || link.Name == ComputedName {
+				links = append(links, link)
+			}
+		}
 	}
 	return links
 }
@@ -115,45 +99,3 @@ func (o *Object) hasHiddenName() bool {
 
 // ComputedName is a wildcard for a name that depends on hidden values. No real object has this name.
 const ComputedName = "?"
-
-// Link names a ConfigMap, Secret or Namespace as a pool would refer to it.
-func (o *Object) Link() kinds.Link {
-	if manifest.MakesSecret(o.GroupKind()) {
-		return kinds.Link{Kind: manifest.Secret.Kind, Name: cmp.Or(o.Find("spec", "target", "name").Text(), o.Name)}
-	}
-	return kinds.Link{Kind: o.Kind, Name: o.Name}
-}
-
-// AnyCustomKind is a link that matches every kind of the setting machineKinds, but no object by name.
-var AnyCustomKind = kinds.Link{Name: ComputedName}
-
-// IsUnknownCustomKind reports whether a kind is a custom resource that this program does not know. Only
-// the setting machineKinds can relate it to machines.
-func IsUnknownCustomKind(gk model.GroupKind) bool {
-	switch {
-	case kinds.RoleOf(gk) != kinds.Unrelated, manifest.ContentOf(gk) != 0:
-		return false
-	case gk == manifest.CRD, BuiltInGroup(gk.Group), BuiltInKind(gk.Kind):
-		return false
-	}
-	return true
-}
-
-var builtInKinds = sync.OnceValue(func() (all []model.GroupKind) {
-	for gvk := range scheme.Scheme.AllKnownTypes() {
-		if !kinds.IsMachineAPIGroup(gvk.Group) {
-			all = append(all, model.GroupKind{Group: gvk.Group, Kind: gvk.Kind})
-		}
-	}
-	return all
-})
-
-// BuiltInKind reports whether Kubernetes itself has a kind of that name.
-func BuiltInKind(kind string) bool {
-	return slices.ContainsFunc(builtInKinds(), func(gk model.GroupKind) bool { return gk.Kind == kind })
-}
-
-// BuiltInGroup reports whether an API group is one of Kubernetes itself.
-func BuiltInGroup(group string) bool {
-	return slices.ContainsFunc(builtInKinds(), func(gk model.GroupKind) bool { return gk.Group == group })
-}

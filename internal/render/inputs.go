@@ -8,7 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// Read records files of a source that the unit delivers.
+// Read records files that the unit applies, such as the resources of a kustomization. An edit of one of
+// them makes the unit count as changed, and they are no longer checked as separate manifests.
 func (r *Recipe) Read(s *Source, names ...string) { r.ReadAs((*revision.Tree).ID, s, names) }
 
 // ReadAs is Read with a function that computes the digest by which a file counts as changed.
@@ -23,6 +24,8 @@ func (r *Recipe) Consult(s *Source, names ...string) {
 	r.ListFiles(s, names, nil)
 }
 
+// recordFiles identifies a file by its base name and content, so that moving a folder is no change. The
+// cache key gets the whole path, which the positions in the output show.
 func (r *Recipe) recordFiles(id func(*revision.Tree, string) string, s *Source, names []string) {
 	r.inputs.reserve(2 * len(names))
 	for _, name := range names {
@@ -38,7 +41,7 @@ func (r *Recipe) ListFiles(s *Source, read, delivered []string) {
 	if s.Own {
 		r.deliveredFiles = append(r.deliveredFiles, delivered...)
 	}
-	if s.Label == "" {
+	if s.IsRenderedRevision() {
 		r.inputFiles = append(r.inputFiles, read...)
 	}
 }

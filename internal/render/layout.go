@@ -11,63 +11,81 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// findLayout plans the layout units: the charts, kustomizations and manifests that are found by
-// scanning the files, and not through a Flux or Argo CD object. It drops those that another layout unit
-// includes.
-func (g *Graph) findLayout() {
-	var candidates []discover.Candidate
-	if g.Kustomization == "" {
-		found := discover.Find(g.Tree, g.store, discover.Options{Paths: g.Paths, Skip: g.Ignored})
-		candidates = found.Candidates
-		g.parsedFiles = found.Parsed
-		g.Stats = found.Stats
-	} else if g.Tree.Exists(g.Kustomization) {
-		file := cmp.Or(kustomize.File(g.Tree, g.Kustomization), path.Join(g.Kustomization, "kustomization.yaml"))
-		candidates = []discover.Candidate{{Kind: discover.Kustomize, File: file}}
-		g.Stats.Files = 1
-	}
-
-	candidates = slices.DeleteFunc(candidates, func(c discover.Candidate) bool { return c.Kind == discover.Helmfile && g.IsSettings(c.File) })
+// discoverUnits plans the charts, kustomizations and manifests that a scan of the files finds, without
+// following any Flux or Argo CD object. A file that another unit includes gets no unit of its own:
+//
+//	overlay/kustomization.yaml  a unit, with resources: [../shared]
+//	shared/kustomization.yaml   a part of that unit, with resources: [a.yaml]
+//	shared/a.yaml               a part of that unit
+//	loose/a.yaml                a unit
+func (g *Graph) discoverUnits() {
+	candidates := slices.DeleteFunc(g.scanFiles(), func(c discover.Candidate) bool {
+		return c.Kind == discover.Helmfile && g.IsSettings(c.File) // both have the key `releases`
+	})
 	g.looseValuesFiles = lists.FilterMap(candidates, func(c discover.Candidate) (string, bool) {
 		return c.File, c.Kind == discover.Values && !g.Tree.IsFile(path.Join(path.Dir(c.File), discover.ChartFile))
 	})
 
-	// Folders come first, because the files that they include need no unit.
-	folders := lists.FlatMap(lists.Filter(candidates, func(c discover.Candidate) bool { return c.Kind != discover.Manifests && c.Kind != discover.Values }), g.planLayout)
+	mayIncludeFiles := func(c discover.Candidate) bool { return c.Kind != discover.Manifests && c.Kind != discover.Values }
+	folders := lists.FlatMap(lists.Filter(candidates, mayIncludeFiles), g.planDiscovered)
+	included := g.filesIncludedBy(folders)
+
+	g.discovered = lists.Filter(folders, func(n *node) bool {
+		return !included[n.candidate.File] && !g.isKustomizeComponent(n.candidate.File)
+	})
+	for _, c := range candidates {
+		if c.Kind == discover.Manifests && !included[c.File] {
+			g.discovered = append(g.discovered, g.planDiscovered(c)...)
+		}
+	}
+
+	if len(g.Releases) > 0 && g.Kustomization == "" {
+		g.discovered = append(g.discovered, g.newSettingsNode())
+	}
+	if len(g.Objects) > 0 {
+		g.discovered = append(g.discovered, g.newGivenObjectsNode())
+	}
+}
+
+// scanFiles lists the files that may become units, and notes what it has read. If the user has named a
+// kustomization, that is the only one.
+func (g *Graph) scanFiles() []discover.Candidate {
+	if g.Kustomization == "" {
+		found := discover.Find(g.Tree, g.store, discover.Options{Paths: g.Paths, Skip: g.Ignored})
+		g.parsedFiles, g.Stats = found.Parsed, found.Stats
+		return found.Candidates
+	}
+	if !g.Tree.Exists(g.Kustomization) {
+		return nil
+	}
+	g.Stats.Files = 1
+	file := cmp.Or(kustomize.File(g.Tree, g.Kustomization), path.Join(g.Kustomization, "kustomization.yaml"))
+	return []discover.Candidate{{Kind: discover.Kustomize, File: file}}
+}
+
+// filesIncludedBy returns the files that need no unit, because one of the folders applies them.
+func (g *Graph) filesIncludedBy(folders []*node) map[string]bool {
 	included := map[string]bool{}
 	for _, n := range folders {
-		selected := g.Selected(n.candidate.File)
+		isFolderSelected := g.Selected(n.candidate.File)
 		for _, name := range n.deliveredFiles {
 			switch {
 			case name == n.candidate.File: // a unit does not replace itself
-			case !selected && g.Selected(name): // what the user names is checked even if something else includes it
+			case !isFolderSelected && g.Selected(name): // what the user names is checked even if something else includes it
 			case n.Cyclic && kustomize.IsFile(name): // otherwise no member of the cycle would remain
 			default:
 				included[name] = true
 			}
 		}
 	}
-
-	g.layout = lists.Filter(folders, func(n *node) bool {
-		return !included[n.candidate.File] && g.store.File(g.Tree, n.candidate.File).Document().Find("kind").Text() != "Component"
-	})
-	for _, c := range candidates {
-		if c.Kind == discover.Manifests && !included[c.File] {
-			g.layout = append(g.layout, g.planLayout(c)...)
-		}
-	}
-
-	// The Helm releases that the settings declare, and the objects that the caller gives, each form a
-	// unit too.
-	if len(g.Releases) > 0 && g.Kustomization == "" {
-		g.layout = append(g.layout, g.newSettingsNode())
-	}
-	if len(g.Objects) > 0 {
-		g.layout = append(g.layout, g.newGivenObjectsNode())
-	}
+	return included
 }
 
-func (g *Graph) planLayout(c discover.Candidate) []*node {
+func (g *Graph) isKustomizeComponent(file string) bool {
+	return g.store.File(g.Tree, file).Document().Find("kind").Text() == "Component"
+}
+
+func (g *Graph) planDiscovered(c discover.Candidate) []*node {
 	var nodes []*node
 	for _, r := range g.Planner.Layout(g, c) {
 		r.Seal()
@@ -76,12 +94,12 @@ func (g *Graph) planLayout(c discover.Candidate) []*node {
 	return nodes
 }
 
-// NewRecipe starts the recipe of a layout unit.
+// NewRecipe starts the recipe of a discovered unit.
 func (g *Graph) NewRecipe(c discover.Candidate) *Recipe {
 	n := &node{candidate: c, id: ID{Kind: string(c.Kind), Name: c.File}}
-	n.layoutRoot = n
+	n.discoveredRoot = n
 	if discover.IsMarker(c.File) && c.Kind != discover.Manifests {
-		n.id.Name = path.Dir(c.File)
+		n.id.Name = path.Dir(c.File) // a file such as Chart.yaml stands for its folder
 	}
 	r := g.recipeFor(n)
 	r.Names = []string{n.id.Name}
@@ -89,7 +107,7 @@ func (g *Graph) NewRecipe(c discover.Candidate) *Recipe {
 	return r
 }
 
-// Distinguish gives a layout unit its own name and destination, if several make the same objects.
+// Distinguish gives a discovered unit its own name and destination, if several make the same objects.
 func (r *Recipe) Distinguish(name, destination string) {
 	r.node.id.Name, r.node.destination = name, destination
 }

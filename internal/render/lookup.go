@@ -9,16 +9,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Found is the result of looking up a ConfigMap, Secret or Flux source for a unit.
+// Found is the result of looking up an object that a Flux or Argo CD object refers to: a ConfigMap or
+// Secret in valuesFrom or substituteFrom, or the source in sourceRef.
+//
+// The object is taken from the output of other units. A preflight, which runs in the cluster, reads the
+// live object if git has none, several or an encrypted one.
 type Found struct {
-	// Object is nil if it is absent or unknown.
+	// Object is nil if the content is unknown, or if Absent is true.
 	Object *Object
-	// Absent is true if the object is known not to exist.
+	// Absent is true if the cluster has answered that the object does not exist.
 	Absent bool
-	// Token changes when the content does, even if the content is unknown.
+	// Token is a fingerprint of Delivered. It changes with an edit in git, even of encrypted content.
 	Token string
-	// Delivered are the objects of that name in the repository. Unlike Object, they are the same in CI
-	// and in a preflight (a check that runs in the cluster, and can read it).
+	// Delivered are the objects in git that have this name, or make such an object as a SealedSecret does.
+	// Unlike Object, they are the same in CI and in a preflight.
 	Delivered []*Object
 }
 
@@ -60,7 +64,8 @@ func (r *Recipe) lookUp(ref model.Reference, dataKeys []string, use entryUse) Fo
 	for _, o := range found.Delivered {
 		found.Token += r.recordObject(ref, o, dataKeys, use)
 	}
-	if ref.Group == "" || len(found.Delivered) > 1 {
+	// The caller records what it uses of a Flux source, which it cannot do if there are several.
+	if isConfigMapOrSecret(ref) || len(found.Delivered) > 1 {
 		r.RecordInput(found.Token)
 	}
 	return found
@@ -78,7 +83,7 @@ func (r *Recipe) lookUpInCluster(ref model.Reference, found *Found) {
 	case err == nil:
 		found.Absent = found.Object == nil
 	}
-	if err != nil && ref.Group == "" {
+	if err != nil && isConfigMapOrSecret(ref) {
 		r.AddGap(NewGap(ref.Kind+" "+ref.Name+" cannot be read: "+err.Error(), "grant the preflight Job the verb get on this "+ref.Kind))
 	}
 }
@@ -124,3 +129,6 @@ func (r *Recipe) ProviderInputs() []string {
 	}
 	return names
 }
+
+// isConfigMapOrSecret relies on those being the only core kinds that units refer to.
+func isConfigMapOrSecret(ref model.Reference) bool { return ref.Group == "" }

@@ -3,7 +3,6 @@ package render
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,35 +12,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// The output of a unit that is not built lacks the units that it defines. This file follows the
-// definitions in its files instead, to find out whether pools are missing with them.
-
-// AsOmittedPart marks the gap of a part without which the rest of its unit is built.
-func (gap Gap) AsOmittedPart() Gap {
-	gap.kustomize.omitted = true
-	return gap
-}
-
-// AsFailedBuild marks the gap of a kustomization that does not build from what is at hand.
-func (gap Gap) AsFailedBuild() Gap {
-	gap.kustomize.failedBuild = true
-	return gap
-}
-
-// StopsBuild reports whether a gap keeps the files of its unit from being rendered.
-func (gap Gap) StopsBuild() bool {
-	switch {
-	case gap.Cause == MattersIfChanged, gap.Cause == NamelessObject, gap.Extent != AnyObjects:
-		return false
-	case gap.kustomize.omitted:
-		return gap.Cause == Broken
-	}
-	return true
-}
-
-// IsUnbuilt reports whether the output of a unit lacks what its own files define, whether or not
-// the real tool would build it.
-func (u *Unit) IsUnbuilt() bool { return slices.ContainsFunc(u.Gaps, Gap.StopsBuild) }
+// If a unit cannot be built here, the units that it defines are lost from the graph:
+//
+//	Kustomization "parent"  path: ./units, whose kustomization.yaml fails to build
+//	units/pools.yaml        Kustomization "pools", with path: ./pools
+//	pools/workers.yaml      a MachineDeployment
+//
+// "parent" has no pool in its own files, so it looks like an add-on that --unrelated may excuse. This
+// file reads "pools" directly from units/pools.yaml, and follows it to see whether pools are lost too.
 
 // lostPools is what the files of an unbuilt unit show of the pools below it.
 type lostPools struct {
@@ -67,8 +45,9 @@ func (u *Unit) lostPools() lostPools {
 func (u *Unit) LostChildren() []ID { return u.lostPools().children }
 
 func (n *node) findLostPools() lostPools {
-	waitsForDownload := n.output == nil && n.Remote
-	if n.lastBuilt != nil || !waitsForDownload && !n.isUnbuilt() {
+	waitsForDownload := !n.isRendered() && n.Remote
+	lacksOutput := waitsForDownload || n.isUnbuilt()
+	if !lacksOutput || n.lastGoodBuild != nil {
 		return lostPools{}
 	}
 
@@ -83,12 +62,11 @@ func (n *node) findLostPools() lostPools {
 	return lost
 }
 
-func (n *node) isUnbuilt() bool {
-	return n.output != nil && slices.ContainsFunc(n.output.Gaps, Gap.StopsBuild)
-}
+func (n *node) isUnbuilt() bool { return n.hasGap(Gap.StopsBuild) }
 
 type definitionsKey string
 
+// definitionsOnlyInFiles lists the Flux and Argo CD objects that are in the unit's files, but not in its output.
 func (n *node) definitionsOnlyInFiles() []*Object {
 	var missing []*Object
 	for _, name := range n.possibleInputs() {
@@ -102,7 +80,7 @@ func (n *node) definitionsOnlyInFiles() []*Object {
 	return missing
 }
 
-// possibleInputs adds the folder of a kustomization whose list of resources cannot be read.
+// possibleInputs lists the unit's files. A kustomization.yaml that does not parse may list any file of its folder.
 func (n *node) possibleInputs() []string {
 	files := slices.Clip(n.inputFiles)
 	for _, name := range lists.Filter(n.inputFiles, kustomize.IsFile) {
@@ -113,7 +91,8 @@ func (n *node) possibleInputs() []string {
 	return lists.Distinct(files)
 }
 
-// definitionsIn returns the same objects for each call.
+// definitionsIn lists the Flux and Argo CD objects in a file. Each call returns the same pointers, by which
+// followDefinition detects cycles.
 func (g *Graph) definitionsIn(name string) []*Object {
 	return OncePerGraph(g, definitionsKey(name), func() []*Object {
 		file := g.Manifests(name)
@@ -128,7 +107,7 @@ func (g *Graph) definitionsIn(name string) []*Object {
 	})
 }
 
-// followDefinition plans a child that is no part of the graph, and lists the units that lead to pools, at or below it.
+// followDefinition lists the units that lead to pools, among def and its descendants.
 func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) []*node {
 	id := ID{def.Kind, def.Namespace, def.Name}
 	if seen[def] || depth == maxDepth || n.isSelfOrAncestor(id, def) {
@@ -136,10 +115,7 @@ func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) [
 	}
 	seen[def] = true
 
-	child := &node{id: id, definition: def, parent: n, layoutRoot: n.layoutRoot, sources: new(remoteSources), offline: true}
-	child.destination = cmp.Or(DestinationOf(def.Object), n.destination)
-	child.top = cmp.Or(n.top, child)
-	n.Graph.plan(child)
+	child := n.planDetachedChild(id, def)
 	if child.isIgnored {
 		return nil
 	}
@@ -147,11 +123,11 @@ func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) [
 		child.Render()
 	}
 
-	// The build of the parent may have completed a path that does not exist.
+	// A patch or variable of the parent may complete the path, which can then lead anywhere.
 	isIncomplete := child.missingFolder != "" || strings.Contains(def.Find("spec", "path").Text(), "${")
 	hasPools := isIncomplete || child.findPoolEvidence() != noPools
 	below := lists.Filter(child.objects(), func(o *Object) bool { return manifest.IsUnit(o.Object) })
-	if child.output == nil || child.isUnbuilt() {
+	if !child.isRendered() || child.isUnbuilt() {
 		hasPools = hasPools || child.hasUnreadableDefinitions()
 		below = append(below, child.definitionsOnlyInFiles()...)
 	}
@@ -167,62 +143,16 @@ func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) [
 	return found
 }
 
-var (
-	// gitSourceField matches a field by which a definition reads a repository, and no published chart.
-	gitSourceField = regexp.MustCompile(`\bpath["']?\s*:|GitRepository`)
-	// pathPatch matches a JSON patch or a replacement of that path.
-	pathPatch = regexp.MustCompile(`spec[/.](sources?[/.](\d+[/.])?)?path\b`)
-)
-
-// hasUnreadableDefinitions searches the files that are no plain manifests, such as templates and broken YAML.
-func (n *node) hasUnreadableDefinitions() bool {
-	for _, name := range lists.Filter(n.inputFiles, MayAffectOutput) {
-		file := n.Graph.Manifests(name)
-		isPlain := file != nil && file.Err == nil && len(file.Other) == 0
-		if isPlain && !n.isOnlyChartContent(name) {
-			continue
-		}
-
-		signs := n.Graph.definitionSignsIn(name)
-		if signs.readsGit || signs.patchesPath && !n.isOnlyChartContent(name) {
-			return true
-		}
-	}
-	return false
-}
-
-// definitionSigns are what the text of a file shows of Flux and Argo CD objects.
-type definitionSigns struct {
-	// readsGit is true if the file may define one that reads a git repository.
-	readsGit bool
-	// patchesPath is true if the file may change the path that one reads.
-	patchesPath bool
-}
-
-type definitionSignsKey string
-
-// definitionSignsIn searches each file once, since all releases of a chart ask about its templates.
-func (g *Graph) definitionSignsIn(name string) definitionSigns {
-	return OncePerGraph(g, definitionSignsKey(name), func() definitionSigns {
-		data, _ := g.Tree.ReadFile(name) // a file that cannot be read shows nothing
-		text := lineComment.ReplaceAllString(string(data), "")
-		return definitionSigns{
-			readsGit:    manifest.ContentMentionedIn(text).Has(manifest.Definitions) && gitSourceField.MatchString(text),
-			patchesPath: pathPatch.MatchString(text),
-		}
-	})
-}
-
-// addLostInputs makes a gap depend on what only the pools below it read. Their other files are
-// units of the layout, and get verdicts there.
+// addLostInputs makes an edit of the ConfigMaps, Secrets and values files of lost units count as a change
+// of the gap. Their manifests need no such help, because those are still checked as plain files.
 func (g *Graph) addLostInputs(u *Unit, gap *Gap) {
-	if g.Other == nil || !gap.StopsBuild() {
+	if !g.isComparison() || !gap.StopsBuild() {
 		return
 	}
 
 	for _, n := range u.lostPools().units {
 		for _, l := range n.lookups {
-			if l.ref.Group == "" && l.ref.Name != "" {
+			if isConfigMapOrSecret(l.ref) && l.ref.Name != "" {
 				gap.MayRead.Objects = append(slices.Clip(gap.MayRead.Objects), kinds.Link{Kind: l.ref.Kind, Name: l.ref.Name})
 			}
 		}
@@ -235,19 +165,18 @@ func (g *Graph) addLostInputs(u *Unit, gap *Gap) {
 	}
 }
 
-// LeadsToPools reports whether a unit or one below it shows pools.
-func (u *Unit) LeadsToPools() bool {
-	return u.ShowsPools() || u.node != nil && u.node.childrenShowPools()
-}
-
-func (n *node) childrenShowPools() bool {
-	for _, child := range n.Graph.children([]*node{n}) {
-		if child.Job == nil || child.isIgnored { // without a job, another unit delivers it
-			continue
-		}
-		if child.findPoolEvidence() != noPools || child.findLostPools().any() || child.childrenShowPools() {
-			return true
-		}
+// planDetachedChild plans a child of n without adding it to the graph, and without downloads.
+func (n *node) planDetachedChild(id ID, def *Object) *node {
+	child := &node{
+		id:             id,
+		definition:     def,
+		parent:         n,
+		discoveredRoot: n.discoveredRoot,
+		destination:    cmp.Or(DestinationOf(def.Object), n.destination),
+		sources:        new(remoteSources),
+		offline:        true,
 	}
-	return false
+	child.topUnit = cmp.Or(n.topUnit, child)
+	n.Graph.plan(child)
+	return child
 }

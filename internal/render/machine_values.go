@@ -10,9 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// The values of a chart may suggest that it makes machines, although the chart itself is not at hand.
-// That is no proof, so --unrelated still holds if it names the unit of the chart. But the flag is not
-// proposed for that unit, nor inherited from its parent.
+// A HelmRelease with values such as machineDeployments or controlPlane probably makes machines, even if
+// its chart is remote and cannot be read. That is no proof, so the user can still exempt the release by
+// naming it with --unrelated. But reports do not propose that, and naming its parent is not enough.
 
 // machineKeys are the keys with which charts of clusters describe their machines.
 const machineKeys = `(?i:machine(Deployment|Pool|Image|Flavor|Type|Template)s?|node(Pool|Group)s?|controlPlane|instanceType|kubernetesVersion)`
@@ -39,7 +39,7 @@ func (n *node) valuesShowMachines() bool {
 	switch {
 	case n.hasMachineValues:
 		return true
-	case n.definition != nil && HasMachineValues(manifest.Canonical(n.definition.Find("spec"))):
+	case n.isDefined() && HasMachineValues(manifest.Canonical(n.definition.Find("spec"))):
 		return true
 	case len(n.charts) == 0 && n.id.Kind != manifest.HelmRelease.Kind:
 		return false
@@ -50,7 +50,7 @@ func (n *node) valuesShowMachines() bool {
 // descendantValuesShowMachines reports whether the values of a unit below n suggest machines.
 func (n *node) descendantValuesShowMachines() bool {
 	for _, child := range n.Graph.children([]*node{n}) {
-		if child.Job == nil || child.isIgnored { // without a job, another unit delivers it
+		if !child.isPlanned() || child.isIgnored { // an unplanned child is applied by another unit
 			continue
 		}
 		if child.valuesShowMachines() || child.descendantValuesShowMachines() {
@@ -75,11 +75,14 @@ func (l lookup) findsMachineValues() bool {
 }
 
 func (n *node) isFileOfMachineValues(name string) bool {
-	if kustomize.IsFile(name) || n.isOnlyChartContent(name) && path.Base(name) != "values.yaml" {
+	if kustomize.IsFile(name) {
+		return false
+	}
+	if isTemplateOrExample := n.isOnlyChartContent(name) && path.Base(name) != "values.yaml"; isTemplateOrExample {
 		return false
 	}
 	file := n.Graph.Manifests(name)
-	if file == nil || len(file.Other) == 0 {
+	if file == nil || len(file.Other) == 0 { // values are a document that is no Kubernetes object
 		return false
 	}
 	return HasMachineValues(manifest.Canonical(file.Document()))

@@ -1,14 +1,12 @@
 package render
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -35,37 +33,46 @@ func IsClusterSecret(o *model.Object) bool {
 
 func newObjectIndex(g *Graph) objectIndex {
 	index := objectIndex{}
-	for _, n := range slices.Concat(g.defined, g.layout) {
+	for _, n := range slices.Concat(g.defined, g.discovered) {
 		for _, o := range n.unbuiltSources() {
-			key := UnbuiltKey(o.Reference())
-			index[key] = append(index[key], providedObject{o, n})
+			index.add(UnbuiltKey(o.Reference()), providedObject{o, n})
 			g.NoteURL(o.Find("spec", "url").Text())
 		}
 		for _, o := range n.objects() {
-			if o.Group() == wellknown.FluxSourceGroup || manifest.ContentOf(o.GroupKind()) == manifest.Values {
-				ref := o.Reference()
-				if manifest.MakesSecret(ref.GroupKind) {
-					ref.GroupKind, ref.Name = manifest.Secret, cmp.Or(o.Find("spec", "target", "name").Text(), o.Name)
-				}
-				index[ref] = append(index[ref], providedObject{o, n})
-			}
-			if o.GroupKind() == manifest.ClusterTemplate {
-				index[o.Reference()] = append(index[o.Reference()], providedObject{o, n})
-			}
-			if o.GroupKind() == manifest.ArtifactGenerator {
-				for _, key := range generatorKeys(o) {
-					index[key] = append(index[key], providedObject{o, n})
-				}
-			}
+			index.addUnderAllKeys(providedObject{o, n})
 			if o.Group() == wellknown.FluxSourceGroup {
 				g.NoteURL(o.Find("spec", "url").Text())
-			}
-			if IsClusterSecret(o.Object) {
-				index[ClusterSecrets] = append(index[ClusterSecrets], providedObject{o, n})
 			}
 		}
 	}
 	return index
+}
+
+func (index objectIndex) add(key model.Reference, p providedObject) {
+	index[key] = append(index[key], p)
+}
+
+// addUnderAllKeys skips an object of a kind that no unit looks up.
+func (index objectIndex) addUnderAllKeys(p providedObject) {
+	o, kind := p.Object, p.GroupKind()
+	if kind.Group == wellknown.FluxSourceGroup || manifest.ContentOf(kind) == manifest.Values {
+		ref := o.Reference()
+		if manifest.MakesSecret(kind) { // a SealedSecret or ExternalSecret is found by the Secret that it makes
+			ref.GroupKind, ref.Name = manifest.Secret, o.Link().Name
+		}
+		index.add(ref, p)
+	}
+	if kind == manifest.ClusterTemplate {
+		index.add(o.Reference(), p)
+	}
+	if kind == manifest.ArtifactGenerator {
+		for _, key := range generatorKeys(o) {
+			index.add(key, p)
+		}
+	}
+	if IsClusterSecret(o.Object) {
+		index.add(ClusterSecrets, p)
+	}
 }
 
 // UnbuiltKey is the index key for a Flux source in the files of a unit that does not build. It has no
@@ -78,7 +85,7 @@ func UnbuiltKey(source model.Reference) model.Reference {
 // keeps what the unit delivered last, so other units can still use them.
 func (n *node) unbuiltSources() (sources []*Object) {
 	isBroken := func(gap Gap) bool { return gap.Cause == Broken }
-	if n.Job == nil || n.output == nil || len(n.output.Objects) > 0 || !slices.ContainsFunc(n.output.Gaps, isBroken) {
+	if !n.isPlanned() || !n.hasGap(isBroken) || len(n.output.Objects) > 0 {
 		return nil
 	}
 	for _, name := range lists.Filter(n.inputFiles, discover.IsManifest) {
@@ -99,76 +106,7 @@ type lookup struct {
 
 // looksUpValues reports whether the unit looks up a ConfigMap or Secret.
 func (n *node) looksUpValues() bool {
-	return slices.ContainsFunc(n.lookups, func(l lookup) bool { return l.ref.Group == "" })
-}
-
-// needsPlanning reports whether a unit has to be planned: it is new, or it would find other objects.
-func (g *Graph) needsPlanning(n *node) bool {
-	return n.Job == nil || slices.ContainsFunc(n.lookups, func(l lookup) bool {
-		return !slices.EqualFunc(l.found, g.findNearest(n, l.ref), func(a, b providedObject) bool { return manifest.Equal(a.Object.Object, b.Object.Object) })
-	})
-}
-
-// findNearest returns the objects that a unit may mean by a name. There are several if they differ and
-// their providers rank equally.
-func (g *Graph) findNearest(n *node, ref model.Reference) []providedObject {
-	var best []providedObject
-	bestScore := 0
-	for _, p := range g.index[ref] {
-		score := g.rankProvider(n, p)
-		if ref == ClusterSecrets {
-			score = min(score, 1) // all cluster Secrets count, not only the nearest
-		}
-		if score > bestScore {
-			best, bestScore = nil, score
-		}
-		if score == 0 || score < bestScore {
-			continue
-		}
-		same := func(b providedObject) bool {
-			return b.Name == p.Name && manifest.Equal(b.Object.Object, p.Object.Object)
-		}
-		if !slices.ContainsFunc(best, same) {
-			best = append(best, p)
-		}
-	}
-	return best
-}
-
-// rankProvider scores how likely it is that the unit n means the object p, since a repository may
-// define the same name for several clusters. 0 rules p out. The constants are in rising order of
-// weight, and each shared parent folder adds 1. A top unit is a Flux or Argo CD object that no other
-// one delivers.
-func (g *Graph) rankProvider(n *node, p providedObject) int {
-	const (
-		deliveredByUnit = 1 << (iota + 10)
-		sameTopUnit
-		sameCluster
-		sameFile
-	)
-	score := 1
-	switch {
-	case p.provider == n.parent && n.top == n:
-		return sameFile // a bootstrap source exists before anything is delivered
-	case p.provider.definition == nil && len(g.claims.byFile[p.provider.candidate.File]) > 0:
-		return 0 // a defined unit delivers this file, and that version of the object counts
-	case p.provider.top == n.top:
-		score += sameTopUnit
-	case g.claims.isBootstrap(p.provider.top) && g.claims.isBootstrap(n.top) && p.provider.top.id == n.top.id:
-		return 0 // it is in another management cluster
-	}
-	if p.provider.destination == n.parent.destination {
-		score += sameCluster
-	}
-	if p.provider.definition != nil {
-		score += deliveredByUnit
-	}
-	for dir := range revision.Ancestors(n.layoutRoot.candidate.File) {
-		if revision.Within(p.provider.layoutRoot.candidate.File, dir) {
-			score++
-		}
-	}
-	return score
+	return slices.ContainsFunc(n.lookups, func(l lookup) bool { return isConfigMapOrSecret(l.ref) })
 }
 
 // GeneratorKey is the index key for the Flux ArtifactGenerator that makes an artifact. Generators whose

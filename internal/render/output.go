@@ -14,13 +14,14 @@ import (
 type Output struct {
 	Objects []*Object
 	Gaps    []Gap
-	// Complete, Chart and ChartVersion are copied to Unit.
-	Complete            []model.Reference
+	// Complete lists the kinds and namespaces that a typed list, such as a MachineList, has in full.
+	Complete []model.Reference
+	// Chart and ChartVersion are from Chart.yaml, if a chart was rendered.
 	Chart, ChartVersion string
 	// Asked are the calls of Helm's `lookup`, and Answered is the digest of their results.
 	Asked    []partial.Call
 	Answered string
-	// UnevaluatedValues become Variant.Unevaluated.
+	// UnevaluatedValues are the changed Helm values whose effect the objects do not show.
 	UnevaluatedValues []string
 	// Unbounded is true if unreadable values may make the chart render something machine-related.
 	Unbounded bool
@@ -60,7 +61,7 @@ func (out *Output) DefaultNamespace(namespace string) {
 	}
 }
 
-// finish sets default namespaces, replaces malformed objects by gaps (unrendered parts), marks
+// finish sets default namespaces, replaces malformed objects by gaps, marks
 // encrypted fields, and gives the unit's digest to the gaps that have none.
 func (out *Output) finish(namespace, digest string) {
 	out.DefaultNamespace(namespace)
@@ -92,7 +93,7 @@ func needsGap(gk model.GroupKind) bool {
 // Merge adds what was rendered from a source.
 func (out *Output) Merge(part *Output, s *Source) {
 	for _, o := range part.Objects {
-		if s.Label != "" {
+		if !s.IsRenderedRevision() {
 			o = o.Relabel(s.Show)
 		}
 		out.Objects = append(out.Objects, o)
@@ -100,49 +101,5 @@ func (out *Output) Merge(part *Output, s *Source) {
 	for _, gap := range part.Gaps {
 		gap.File = s.Show(gap.File)
 		out.Gaps = append(out.Gaps, gap)
-	}
-}
-
-// MarkDifferences compares the objects with another render of the same inputs, and marks the fields
-// that differ as opaque. Names may differ too, so objects are paired by template, kind and order.
-func (out *Output) MarkDifferences(others []*model.Object, mark Opaque) {
-	others = slices.Clone(others)
-	for _, o := range out.Objects {
-		i := slices.IndexFunc(others, func(other *model.Object) bool {
-			return other.Kind == o.Kind && other.Origin.Template == o.Origin.Template
-		})
-		if i < 0 {
-			o.Opaque = append(o.Opaque, Opaque{Field: "spec", Token: mark.Token, Reason: mark.Reason})
-			continue
-		}
-		visitDifferences(o.Value, others[i].Value, func(v model.Value) {
-			mark.Field, mark.Masked = v.Path(), v.IsScalar()
-			o.Opaque = append(o.Opaque, mark)
-		})
-		others = slices.Delete(others, i, i+1)
-	}
-	if i := slices.IndexFunc(others, func(o *model.Object) bool { return kinds.DescribesMachines(o.GroupKind()) }); i >= 0 {
-		out.Gaps = append(out.Gaps, ReviewGap("whether the output contains a "+others[i].Kind+" "+mark.Reason.String()))
-	}
-}
-
-func visitDifferences(a, b model.Value, visit func(model.Value)) {
-	switch {
-	case a.IsMap() && b.IsMap():
-		for key, field := range a.Fields() {
-			visitDifferences(field, b.Get(key), visit)
-		}
-		for key := range b.Fields() {
-			if !a.Get(key).Present() {
-				visit(a.Get(key))
-			}
-		}
-	case a.IsList() && len(a.Items()) == len(b.Items()):
-		others := b.Items()
-		for i, item := range a.Items() {
-			visitDifferences(item, others[i], visit)
-		}
-	case manifest.Canonical(a) != manifest.Canonical(b):
-		visit(a)
 	}
 }

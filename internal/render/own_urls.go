@@ -11,8 +11,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file decides which URLs mean this repository. A path that exists here suggests so, but
-// only until the repository's own URL is known: repositories often share a layout.
+// A GitRepository or Application names its repository by a URL. If that means the repository that is being
+// checked, its files are read from the revision; otherwise they need a download. The git remotes often
+// cannot decide this, because CI may check a fork, a mirror or a plain folder. So there are two lists:
+//
+//   - Certain: the URL is that of a remote, or an object uses it to apply its own file.
+//   - Probable: a path that is read from the URL exists here. Repositories often share a layout, so this
+//     does not count for a git URL once a different one is certain.
 
 // bootstrapName is the name of the source and the Kustomization that `flux bootstrap` creates.
 const bootstrapName = "flux-system"
@@ -29,10 +34,10 @@ type namedPath struct {
 // findOwnURLs collects the URLs that certainly, and those that probably, mean this repository.
 func (g *Graph) findOwnURLs() {
 	var named []namedPath
-	for _, o := range lists.FlatMap(g.layout, (*node).objects) {
+	for _, o := range lists.FlatMap(g.discovered, (*node).objects) {
 		if paths := g.Planner.Kind(o.GroupKind()).Paths; paths != nil {
 			for _, p := range paths(g, o) {
-				named = append(named, namedPath{fetch.NormalizeURL(p.URL), p.Path, isGitURL(p.URL), o})
+				named = append(named, namedPath{url: fetch.NormalizeURL(p.URL), path: p.Path, isGit: isGitURL(p.URL), definition: o})
 			}
 		}
 	}
@@ -63,10 +68,12 @@ func (g *Graph) findCertainOwnURLs(named []namedPath) []string {
 		case !found || !revision.Within(p.definition.Origin.File, dir): // it does not deliver its own file
 		case p.definition.Name == bootstrapName && p.definition.GroupKind() == manifest.Kustomization:
 			bootstrap = append(bootstrap, p.url)
-		case dir != root:
+		case dir != root: // the root contains every file, so it proves nothing
 			selfDelivered = append(selfDelivered, p.url)
 		}
 	}
+
+	// Weaker evidence counts only in the absence of stronger evidence.
 	if len(remotes) == 0 {
 		remotes = forks
 	}
@@ -100,6 +107,7 @@ func isGitURL(url string) bool {
 	return fetch.Host(url) != "" && !IsOCI(url) && !strings.ContainsAny(url, "${")
 }
 
+// isFork reports whether a URL has the same repository name as a git remote.
 func (g *Graph) isFork(url string) bool {
 	return slices.ContainsFunc(g.RemoteURLs, func(remote string) bool { return path.Base(remote) == path.Base(url) })
 }

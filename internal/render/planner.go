@@ -1,6 +1,8 @@
 package render
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -44,17 +46,46 @@ func (g *Graph) plan(n *node) {
 	r.RecordInCacheKey(n.definition.Origin.File)
 	g.Planner.Kind(n.definition.GroupKind()).Plan(r)
 	r.ownNamedFiles()
-	if tokens := n.definition.Tokens(); tokens != "" { // a fingerprint of its encrypted or unknown fields
-		r.RecordInput(tokens)
-		if !r.Unwrapped {
-			r.HiddenInput("its manifest has a value that "+n.definition.Opaque[0].Reason.String(), r.untracedTokens())
-		}
-	}
+	r.recordUnknownFields()
 	if n.isPostponed() { // its source is not downloaded yet
 		r.Content = AnyContent
 	}
 	r.Seal()
 }
 
+// recordUnknownFields handles a definition with fields that cannot be read, such as one that SOPS has
+// encrypted. The output may not show an edit of such a field, so the edit needs a review.
+func (r *Recipe) recordUnknownFields() {
+	def := r.Definition()
+	fingerprint := def.Tokens()
+	if fingerprint == "" {
+		return
+	}
+	r.RecordInput(fingerprint)
+	if !r.Unwrapped { // a wrapper passes its unknown fields on to the objects that it embeds
+		r.HiddenInput("its manifest has a value that "+def.Opaque[0].Reason.String(), r.untracedTokens())
+	}
+}
+
 // AnyContent is the content of a unit of which nothing is known.
 const AnyContent = manifest.Definitions | manifest.Values | manifest.Clusters | manifest.Machines
+
+// untracedTokens returns a fingerprint of the unreadable (opaque) fields of the unit's Flux or Argo CD
+// object. It omits ciphertext in a HelmRelease's values, since rendering traces which fields that reaches.
+func (r *Recipe) untracedTokens() string {
+	def := r.node.definition
+	if def.GroupKind() != manifest.HelmRelease || r.lastChart() == nil {
+		return def.Tokens()
+	}
+
+	untraced := Object{Object: def.Object}
+	for _, field := range def.Opaque {
+		keys := manifest.SplitPath(field.Field)
+		amongValues := len(keys) > 2 && slices.Equal(keys[:2], []string{"spec", "values"})
+		isCiphertext := field.Encrypted && field.Variable == ""
+		if !amongValues || !isCiphertext {
+			untraced.Opaque = append(untraced.Opaque, field)
+		}
+	}
+	return "definition" + untraced.Tokens()
+}

@@ -26,7 +26,7 @@ type remoteSources struct {
 func (r *Recipe) postpone(src GitSource) bool {
 	g, sources := r.Graph, r.node.sources
 	switch {
-	case g.Other == nil, g.Remote == nil, g.isCatalog, g.wantsAllSources: // only a comparison can skip downloads
+	case !g.isComparison(), g.Remote == nil, g.isCatalog, g.wantsAllSources: // only a comparison can skip downloads
 		return false
 	case sources == nil, sources.wanted, !strings.Contains(src.URL, ":"):
 		return false

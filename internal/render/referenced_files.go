@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"maps"
 	"path"
 	"regexp"
@@ -12,17 +13,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Helmfile, scripts and Jsonnet are not run, but their files name further files. This file follows
-// those names through helmfiles, their templates, scripts, Jsonnet and local chart dependencies.
+// Helmfile, scripts and Jsonnet are not run, but an edit of a file that they read must not pass unseen.
+// So their texts are searched for the names of further files:
+//
+//	helmfile.yaml        values: [values.yaml.gotmpl]
+//	values.yaml.gotmpl   {{ readFile "../shared/sizes.yaml" }}
+//
+// Here helmfile.yaml refers to both other files. In doubt the search finds too much: a path that it
+// cannot compute stands for the whole folder.
 
 type referenceSearch struct {
 	*Graph
-	found map[string]bool
-	// visited holds pairs of a file and the working directory from which it was reached.
-	visited map[[2]string]bool
+	found   map[string]bool
+	visited map[fileVisit]bool
 	// releases supply the names for computed paths. Without any, such a path becomes a glob.
 	releases []helmfileRelease
 }
+
+// fileVisit is a file with the tool's working directory, on which the meaning of its paths depends.
+type fileVisit struct{ name, workDir string }
 
 // ReferencedFiles returns the files and all that they name, directly or indirectly.
 func (g *Graph) ReferencedFiles(files []string) []string { return g.followReferences(files, nil) }
@@ -31,16 +40,18 @@ func (g *Graph) ReferencedFiles(files []string) []string { return g.followRefere
 // name matches only the releases that these helmfiles declare.
 func (g *Graph) ReferencedByOwnReleases(helmfiles []string) []string {
 	r := referenceSearch{Graph: g}
-	// A first search finds the helmfiles' parts. Its dummy release keeps computed paths from matching.
+	// A first search finds the files that declare releases. Without any release, computed paths would
+	// become globs and match the files of other helmfiles.
+	matchesNoFile := []helmfileRelease{{name: "-", namespace: "-"}}
 	var releases []helmfileRelease
-	for _, name := range lists.Filter(g.followReferences(helmfiles, []helmfileRelease{{"-", "-"}}), r.isPartOfHelmfile) {
+	for _, name := range lists.Filter(g.followReferences(helmfiles, matchesNoFile), r.isPartOfHelmfile) {
 		releases = append(releases, g.releasesIn(r.readText(name))...)
 	}
 	return g.followReferences(helmfiles, lists.Distinct(releases))
 }
 
 func (g *Graph) followReferences(files []string, releases []helmfileRelease) []string {
-	r := referenceSearch{Graph: g, found: map[string]bool{}, visited: map[[2]string]bool{}, releases: releases}
+	r := referenceSearch{Graph: g, found: map[string]bool{}, visited: map[fileVisit]bool{}, releases: releases}
 	for _, name := range files {
 		r.visit(name, path.Dir(name))
 	}
@@ -49,10 +60,10 @@ func (g *Graph) followReferences(files []string, releases []helmfileRelease) []s
 
 // visit adds a file and those that it names. Its paths may be relative to its own folder or to workDir.
 func (r referenceSearch) visit(name, workDir string) {
-	if r.visited[[2]string{name, workDir}] {
+	if r.visited[fileVisit{name, workDir}] {
 		return
 	}
-	r.visited[[2]string{name, workDir}] = true
+	r.visited[fileVisit{name, workDir}] = true
 	r.found[name] = true
 
 	dir := path.Dir(name)
@@ -62,7 +73,7 @@ func (r referenceSearch) visit(name, workDir string) {
 	case path.Base(name) == discover.ChartFile:
 		next = r.localDependencies(name)
 	case discover.IsMarker(name) && discover.IsHelmfile(r.Tree, r.store, name):
-		workDir = dir
+		workDir = dir // a file with a standard name, such as helmfile.yaml, is run in its own folder
 		next = r.namedByHelmfile(name, []string{dir})
 	case r.isPartOfHelmfile(name):
 		next = r.namedByHelmfile(name, folders)
@@ -82,7 +93,8 @@ func (r referenceSearch) visit(name, workDir string) {
 		r.visit(file, workDir)
 	}
 
-	// A base is read in the folder of its parent, and a nested helmfile in its own.
+	// The text does not show how a helmfile is included. Under `bases` its paths start at workDir, and
+	// under `helmfiles` at its own folder, so both are searched.
 	if discover.IsHelmfile(r.Tree, r.store, name) {
 		r.visit(name, dir)
 	}
@@ -140,7 +152,8 @@ func (r referenceSearch) readByTemplate(text string, folders []string) []string 
 	var files []string
 	for _, action := range templateAction.FindAllString(text, -1) {
 		for _, literal := range stringLiteral.FindAllStringSubmatch(action, -1) {
-			name := formatVerb.ReplaceAllString(literal[1]+literal[2], "*")
+			inQuotes, inBackticks := literal[1], literal[2]
+			name := formatVerb.ReplaceAllString(cmp.Or(inQuotes, inBackticks), "*")
 			if strings.Trim(name, "./*") == "" {
 				continue // a separator
 			}

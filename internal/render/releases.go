@@ -73,7 +73,7 @@ func (r Release) WithPaths(rename func(string) string) Release {
 func (r *Recipe) Release() (entry Release, ok bool) {
 	for _, entry := range r.Graph.Releases {
 		if entry.Name == r.node.id.Name && entry.Namespace == r.node.id.Namespace {
-			return entry, r.node.layoutRoot.candidate.Kind == discover.Settings && r.node.top == r.node
+			return entry, r.node.discoveredRoot.candidate.Kind == discover.Settings && r.node.isTopUnit()
 		}
 	}
 	return Release{}, false
@@ -94,6 +94,7 @@ func (g *Graph) newSettingsNode() *node {
 	return r.node
 }
 
+// definition makes up an object for the entry, so that it becomes a unit in the same way as a HelmRelease.
 func (r Release) definition() *model.Object {
 	root := &yaml.Node{Kind: yaml.MappingNode, Line: r.Line, Column: r.Column}
 	spec := &yaml.Node{Kind: yaml.MappingNode, Line: r.Line, Column: r.Column}
@@ -108,7 +109,7 @@ func (r Release) definition() *model.Object {
 
 // IsDeclared reports whether the unit is an entry of the setting releases, or defined by one.
 func (u *Unit) IsDeclared() bool {
-	return u.node != nil && u.node.layoutRoot.candidate.Kind == discover.Settings
+	return u.node != nil && u.node.discoveredRoot.candidate.Kind == discover.Settings
 }
 
 // IsSettings reports whether a file holds settings of this program. With releases, they look like a helmfile.

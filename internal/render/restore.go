@@ -1,24 +1,20 @@
 package render
 
 import (
-	"path"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A cluster keeps what a unit delivered when it last built. If a unit of the base (the revision that
-// a change is compared with) fails to build, this file substitutes its output from an earlier commit.
-// The units that it defines are still planned with the base's files, since they keep syncing.
-
-// Graph returns the graph of a unit, nil if it has none.
-func (u *Unit) Graph() *Graph {
-	if u.node == nil {
-		return nil
-	}
-	return u.node.Graph
-}
+// A cluster keeps what a unit, such as a Flux Kustomization, applied when it last built:
+//
+//	commit 1  The unit builds, and Flux applies it.
+//	base      A commit changes a machine image, and breaks kustomization.yaml. Flux applies nothing.
+//	head      The change that is being checked repairs kustomization.yaml, and so rolls out the image.
+//
+// To see that rollout, this file gives the unit of the base its output from commit 1. The units that it
+// defines are still planned with the base's files, since they keep syncing.
 
 // AtEarlierCommit finds the units of a commit before the base. Its positions name the commit.
 func (g *Graph) AtEarlierCommit(files *revision.Tree, commit string) (*Graph, error) {
@@ -117,84 +113,30 @@ func (n *node) dependencies() []*node {
 // restore makes n use the output of old, the same unit in an earlier commit.
 func (g *Graph) restore(n, old *node) {
 	copied := *old // the earlier graph may plan its node again
-	n.lastBuilt = &copied
-	if n.definition != nil {
+	n.lastGoodBuild = &copied
+	if n.isDefined() {
 		return
 	}
 
 	// The files that the old build included became units of their own only because the build now fails.
-	g.layout = slices.DeleteFunc(g.layout, func(other *node) bool {
+	g.discovered = slices.DeleteFunc(g.discovered, func(other *node) bool {
 		return other != n && slices.Contains(old.deliveredFiles, other.candidate.File)
 	})
 	g.findOwnURLs()
 }
 
-// renderCounterpart finds and renders the unit of g that corresponds to a node of another revision. It
-// returns nil if there is none.
-func (g *Graph) renderCounterpart(original *node) (*node, error) {
-	// Rendering may supply a value, for which the unit is planned again.
-	for range maxRounds {
-		n := g.counterpart(original)
-		if n == nil || n.output != nil {
-			return n, nil
-		}
-		if err := g.Complete([]*Unit{{node: n}}); err != nil {
-			return nil, err
-		}
-	}
-	return nil, nil
-}
-
-// counterpart returns the only node with the same chain of definitions and the same root folder, or
-// nil. A folder above or below also matches, since a failing kustomization moves the root.
-func (g *Graph) counterpart(original *node) *node {
-	sameDefinitions := lists.Filter(slices.Concat(g.layout, g.defined), original.hasSameDefinitions)
-	found := lists.Filter(sameDefinitions, func(n *node) bool { return n.layoutRoot.candidate.File == original.layoutRoot.candidate.File })
-	if len(found) == 0 && original.definition != nil {
-		found = lists.Filter(sameDefinitions, original.hasNestedRoot)
-	}
-
-	if len(found) != 1 {
-		return nil
-	}
-	return found[0]
-}
-
-// hasSameDefinitions reports whether two nodes have equal ids, and so do their ancestors up to the top unit.
-func (n *node) hasSameDefinitions(other *node) bool {
-	switch {
-	case n.id != other.id, n.destination != other.destination:
-		return false
-	case n.definition == nil, other.definition == nil:
-		return n.definition == nil && other.definition == nil
-	case n.top == n, other.top == other:
-		return n.top == n && other.top == other
-	}
-	return n.parent.hasSameDefinitions(other.parent)
-}
-
-// hasNestedRoot reports whether two units descend from the same file, found through nested folders.
-func (n *node) hasNestedRoot(other *node) bool {
-	if n.top.definition.Origin.File != other.top.definition.Origin.File {
-		return false
-	}
-	a := path.Dir(n.layoutRoot.candidate.File)
-	b := path.Dir(other.layoutRoot.candidate.File)
-	return revision.Within(a, b) || revision.Within(b, a)
-}
-
 // allDeliveredFiles lists the files that the unit delivers, now or in its last successful build.
 func (n *node) allDeliveredFiles() []string {
-	if n.lastBuilt == nil {
+	if n.lastGoodBuild == nil {
 		return n.deliveredFiles
 	}
-	return slices.Concat(n.deliveredFiles, n.lastBuilt.deliveredFiles)
+	return slices.Concat(n.deliveredFiles, n.lastGoodBuild.deliveredFiles)
 }
 
 // exportRestored gives a unit the objects and gaps of its last build.
 func (u *Unit) exportRestored() {
 	n := u.node
-	old := n.lastBuilt
+	old := n.lastGoodBuild
 
 	u.Pending = false
 	u.Content |= old.Content
@@ -207,21 +149,8 @@ func (u *Unit) exportRestored() {
 
 // outputGraph is the graph whose files the objects of a node come from.
 func (n *node) outputGraph() *Graph {
-	if n.lastBuilt != nil {
-		return n.lastBuilt.Graph
+	if n.lastGoodBuild != nil {
+		return n.lastGoodBuild.Graph
 	}
 	return n.Graph
-}
-
-// SameAs reports whether two results of Graph.Units are one unit, before and after Restore.
-func (u *Unit) SameAs(other *Unit) bool { return u.node != nil && u.node == other.node }
-
-// IsWithin reports whether u is other or one of its descendants.
-func (u *Unit) IsWithin(other *Unit) bool {
-	for n := u.node; n != nil; n = n.parent {
-		if n == other.node {
-			return true
-		}
-	}
-	return false
 }

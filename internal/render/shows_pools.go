@@ -47,19 +47,18 @@ func (r *Recipe) UseResourceChart(name string, c PoolChart) {
 // NoteTargetedPools records that the patches of a unit select pools.
 func (r *Recipe) NoteTargetedPools() { r.patchesPools = true }
 
-// findPoolEvidence searches the unit's output, then its charts, definition and files.
+// findPoolEvidence searches the unit's output, and then its charts, definition and files. Pools that are
+// known to be missing come first, since the rendered ones are then not all.
 func (n *node) findPoolEvidence() poolEvidence {
-	inCharts, chartIsMissing := n.searchCharts()
+	inCharts := n.searchCharts()
 	switch {
-	case chartIsMissing, n.output != nil && slices.ContainsFunc(n.output.Gaps, Gap.hidesPools):
+	case inCharts == poolsInIncompleteChart, n.hasGap(Gap.hidesPools):
 		return unrenderedPools
 	case slices.ContainsFunc(n.objects(), func(o *Object) bool { return showsPool(o.Object) }):
 		return renderedPools
 	case n.id.Kind == manifest.ApplicationSet.Kind && len(n.objects()) > 0:
 		return noPools // each generated Application is searched by itself
-	case inCharts, n.definition != nil && showsPool(n.definition.Object):
-		return unrenderedPools
-	case n.FilesShowPools():
+	case inCharts == poolsInChart, n.isDefined() && showsPool(n.definition.Object), n.FilesShowPools():
 		return unrenderedPools
 	}
 	return noPools
@@ -77,32 +76,44 @@ func (gap Gap) hidesPools() bool {
 	return found || gap.editsShowPools()
 }
 
-// searchCharts reports whether a chart of the unit has pools, and whether such a chart is loaded only
-// in part.
-func (n *node) searchCharts() (found, missing bool) {
-	// Rendering always loads an included chart that has pools, even if --unrelated names it.
-	loaded := lists.FilterMap(n.resourceCharts, func(c kustomizeChart) (PoolChart, bool) { return c, c.HasPoolsOffline() })
-	for _, c := range n.charts {
-		switch c, searchable := c.(PoolChart); {
-		case !searchable:
-			continue
-		case n.output == nil:
-			found = found || c.HasPoolsOffline()
-		default:
-			loaded = append(loaded, c)
-		}
-	}
-	if n.output == nil {
-		return found || len(loaded) > 0, false
-	}
+// chartEvidence is what the templates of a unit's charts show.
+type chartEvidence int
 
-	for _, c := range loaded {
-		if hasPools, isComplete := c.HasPoolsAsLoaded(); hasPools {
-			found = true
-			missing = missing || !isComplete
+const (
+	noPoolsInCharts chartEvidence = iota
+	poolsInChart
+	// poolsInIncompleteChart means that rendering could load only a part of such a chart.
+	poolsInIncompleteChart
+)
+
+func (n *node) searchCharts() chartEvidence {
+	// An entry of a kustomization's helmCharts is certain to be loaded only if it shows pools.
+	included := lists.FilterMap(n.resourceCharts, func(c kustomizeChart) (PoolChart, bool) { return c, c.HasPoolsOffline() })
+	installed := lists.FilterMap(n.charts, func(c Chart) (PoolChart, bool) {
+		searchable, ok := c.(PoolChart)
+		return searchable, ok
+	})
+
+	switch {
+	case n.isRendered():
+		return searchLoadedCharts(append(included, installed...))
+	case slices.ContainsFunc(installed, PoolChart.HasPoolsOffline), len(included) > 0:
+		return poolsInChart
+	}
+	return noPoolsInCharts
+}
+
+func searchLoadedCharts(charts []PoolChart) chartEvidence {
+	evidence := noPoolsInCharts
+	for _, c := range charts {
+		switch hasPools, isComplete := c.HasPoolsAsLoaded(); {
+		case hasPools && !isComplete:
+			evidence = poolsInIncompleteChart
+		case hasPools && evidence == noPoolsInCharts:
+			evidence = poolsInChart
 		}
 	}
-	return found, missing
+	return evidence
 }
 
 func showsPool(o *model.Object) bool { return kinds.ShapesMachines(o, nil) }
@@ -122,14 +133,32 @@ func (info *UnitInfo) fileShowsPools(name string) bool {
 	}
 
 	f := info.Graph.Manifests(name)
-	if f != nil && f.Err == nil && len(f.Other) == 0 {
+	isValidYAML := f != nil && f.Err == nil
+	if hasOnlyObjects := isValidYAML && len(f.Other) == 0; hasOnlyObjects {
 		return slices.ContainsFunc(f.Objects, showsPool)
 	}
 
 	// Values, templates and programs hold a pool as text.
 	text, _ := info.Graph.Tree.ReadFile(name) // a file that cannot be read shows nothing
-	if f != nil && f.Err == nil {
+	if isValidYAML {
 		return len(kinds.ManifestsInText(string(text))) > 0
 	}
 	return kinds.MentionsMachineAPI(string(text))
+}
+
+// LeadsToPools reports whether a unit or one below it shows pools.
+func (u *Unit) LeadsToPools() bool {
+	return u.ShowsPools() || u.node != nil && u.node.childrenShowPools()
+}
+
+func (n *node) childrenShowPools() bool {
+	for _, child := range n.Graph.children([]*node{n}) {
+		if !child.isPlanned() || child.isIgnored { // an unplanned child is applied by another unit
+			continue
+		}
+		if child.findPoolEvidence() != noPools || child.findLostPools().any() || child.childrenShowPools() {
+			return true
+		}
+	}
+	return false
 }

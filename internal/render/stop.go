@@ -8,8 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
-// Stop is a fault at which Flux or Argo CD stops, although the unit can be rendered here. Unlike a Gap
-// it hides no object, so the pools of a unit that always had the fault can still be compared.
+// Stop is a fault at which Flux or Argo CD stops applying a unit, although its objects can be rendered
+// here. For example, Flux fails on a values.yaml in a folder without a kustomization.yaml, because it takes
+// every YAML file for a manifest. The pools beside that file can still be compared.
 type Stop struct {
 	model.Position
 	Kind StopKind
@@ -17,7 +18,8 @@ type Stop struct {
 	Subject string
 	// Reason is part of the approval of a stop that is not certain.
 	Reason wording.Reason
-	How    string
+	// How tells the user how to repair the fault.
+	How string
 	// Unless, if set, describes a state of the cluster in which the tool does not stop.
 	Unless string
 }

@@ -14,8 +14,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Most Helm releases are add-ons: a pool can depend on their objects only by naming them. A cached
-// summary of those names lets a later comparison skip rendering the same release.
+// Most Helm releases are add-ons, which make no machines. An unchanged add-on matters to a comparison only
+// if a pool or another release refers to one of its objects, such as a ConfigMap.
+//
+// So after an add-on is rendered, the kinds and names of its objects are cached as a summary. A later run
+// with the same inputs reads the summary, and skips the render if nothing refers to those names.
 
 // Summaries caches, from run to run, which objects each add-on contains.
 type Summaries struct {
@@ -58,7 +61,7 @@ func NamesOf(refs []model.Reference, wholeKinds ...string) Names {
 	for _, ref := range refs {
 		if ref.Name != "" {
 			names.set[newSummaryEntry(ref.Kind, ref.Name)] = true
-			names.set[newSummaryEntry(ref.Kind, "")] = true
+			names.set[newSummaryEntry(ref.Kind, "")] = true // an object with an unknown name may be this one
 		}
 	}
 	return names
@@ -144,12 +147,13 @@ func (j *Job) summaryKey(cacheKey string) (key string, ok bool) {
 // values could have, an object that matters other than by its name.
 func (out *Output) summary() *summary {
 	// An answer to `lookup` hides the branches that another answer would take.
-	if out.Unbounded || out.Answered != "" {
+	dependsOnLookup := out.Answered != ""
+	if out.Unbounded || dependsOnLookup {
 		return nil
 	}
 	var objects []summaryEntry
 	for _, gap := range out.Gaps {
-		if gap.Cause != MattersIfChanged {
+		if isOutputIncomplete := gap.Cause != MattersIfChanged; isOutputIncomplete {
 			return nil
 		}
 		for _, link := range gap.Listed {
@@ -160,7 +164,7 @@ func (out *Output) summary() *summary {
 		if !mattersOnlyByName(o.Object) {
 			return nil
 		}
-		link := o.Link()
+		link := o.Link() // for a SealedSecret or ExternalSecret, this is the Secret that it makes
 		if o.hasUnknownName() {
 			objects = append(objects, newSummaryEntry(o.Kind, ""), newSummaryEntry(link.Kind, ""))
 		} else {

@@ -15,6 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// Some results depend on the user's version of Argo CD or Flux, for example on whether it has Helm 3 or
+// Helm 4. Many repositories install that tool too, so this file reads the version from its manifests.
+
 // argoCDComponents are the names of the objects that show the version of Argo CD. Helm may put the name
 // of its release before them.
 var argoCDComponents = []string{"argocd-application-controller", "argocd-server", "argocd-repo-server", "argocd-cm", "argocd-cmd-params-cm"}
@@ -118,7 +121,7 @@ func (t tool) versionsInRevision(u *Unit) []version.Version {
 // builds a second graph with the same cache, since g is in the middle of a comparison.
 func (g *Graph) fullyRendered() (*Graph, error) {
 	skipped := func(u *Unit) bool { return u.Postponed() || u.Pending && u.InFullRun() }
-	if g.Other == nil || !slices.ContainsFunc(g.Units(), skipped) {
+	if !g.isComparison() || !slices.ContainsFunc(g.Units(), skipped) {
 		return g, nil
 	}
 	fullGraph, err := g.Graph(g.ctx, g.Input)

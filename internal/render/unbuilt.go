@@ -12,10 +12,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// This file distinguishes a unit that fails only here from one that "the real tool" (Flux, Argo CD
-// or kustomize in production) cannot build either.
+// A build that fails here may still succeed in the real tool: Flux, Argo CD or kustomize in production.
+// If a kustomization lists a file that was never committed, Flux fails too, and has applied nothing of that
+// commit. If the file is in a submodule that this clone lacks, Flux may have applied everything. This file
+// tells the two apart.
 
-// MissingFileError marks the gap (unrendered part) for a resource that a kustomization lists and the
+// MissingFileError marks the gap for a resource that a kustomization lists and the
 // revision lacks.
 type MissingFileError struct {
 	// Name is the path in the revision.
@@ -27,7 +29,7 @@ func (e *MissingFileError) Error() string { return e.Name + " does not exist" }
 // FailsToBuild reports whether a unit fails in a way that stops the real tool too, so that nothing
 // of it was applied.
 func (u *Unit) FailsToBuild() bool {
-	return u.node != nil && u.node.lastBuilt == nil && u.node.failsToBuild()
+	return u.node != nil && u.node.lastGoodBuild == nil && u.node.failsToBuild()
 }
 
 // HidesDefinition reports whether u is a folder that fails to build, and that defines the unit other in
@@ -35,11 +37,11 @@ func (u *Unit) FailsToBuild() bool {
 func (u *Unit) HidesDefinition(other *Unit) bool {
 	n := other.node
 	switch {
-	case n == nil, n.top != n:
+	case n == nil, !n.isTopUnit():
 		return false
 	case u.node == nil, u.Definition != nil:
 		return false
-	case n.layoutRoot.candidate.File != u.node.candidate.File:
+	case n.rootFile() != u.node.candidate.File:
 		return false
 	}
 	return u.FailsToBuild() || u.IsUnbuilt()
@@ -59,18 +61,23 @@ func (n *node) isMissingFileGap(gap Gap) bool {
 // that certainly stops the tool, or a part is broken.
 func (n *node) failsToBuild() bool {
 	switch {
-	case n.output == nil:
+	case !n.isRendered():
 		return false
-	case n.definition == nil && n.candidate.Kind != discover.Kustomize && n.candidate.Kind != discover.Manifests:
+	case n.isDiscovered() && n.candidate.Kind != discover.Kustomize && n.candidate.Kind != discover.Manifests:
 		return false // a script may run a chart or template with other inputs
 	case slices.ContainsFunc(n.revisions, func(r Revision) bool { return r.Given }):
 		return false // it reads a branch of another repository, which has its own history
-	case slices.Contains(n.owned.searchPaths, n.missingFolder) && n.isMissingForRealTool(n.missingFolder):
+	case n.lacksBuildFolder():
 		return true
 	case slices.ContainsFunc(n.output.stops, Stop.IsCertain):
 		return true
 	}
 	return slices.ContainsFunc(n.output.Gaps, n.stopsRealTool)
+}
+
+// lacksBuildFolder reports whether the path of the Flux or Argo CD object is missing for the real tool too.
+func (n *node) lacksBuildFolder() bool {
+	return slices.Contains(n.owned.searchPaths, n.missingFolder) && n.isMissingForRealTool(n.missingFolder)
 }
 
 // stopsRealTool reports whether the real tool would stop at a gap of the output.
@@ -83,7 +90,8 @@ func (n *node) stopsRealTool(gap Gap) bool {
 	}
 
 	g := n.Graph
-	if file := g.Manifests(gap.File); file != nil && file.Err != nil && !file.Template {
+	file := g.Manifests(gap.File)
+	if hasSyntaxError := file != nil && file.Err != nil && !file.Template; hasSyntaxError {
 		return true
 	}
 	// Any other fault may come from a file that only this clone lacks.
@@ -96,8 +104,8 @@ func (n *node) isMissingForRealTool(name string) bool {
 	switch {
 	case n.partialSource, !fs.ValidPath(name), revision.WithinAny(name, g.Tree.Submodules()):
 		return false
-	case n.definition != nil:
-		return true
+	case n.isDefined():
+		return true // Flux and Argo CD see only what is committed
 	}
 	// Without a controller, the build may run in a checkout that has the files that git ignores.
 	return !g.gitIgnores(name)

@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ID identifies a unit. A layout unit (a chart, kustomization or manifest without a Flux or Argo CD
-// object) has a discover.Kind, and a path as its name.
+// ID identifies a unit. A chart, kustomization or manifest that was discovered among the files
+// has a discover.Kind, and a path as its name.
 type ID struct{ Kind, Namespace, Name string }
 
 func (id ID) String() string {
@@ -36,15 +36,16 @@ func kindName(id ID) string {
 // Key is "Kind/namespace/name".
 func (id ID) Key() string { return id.Kind + "/" + id.Namespace + "/" + id.Name }
 
-// Unit is something that is rendered and applied as a whole. Its paths are as the user
-// would name them.
+// Unit is something that is rendered and applied as a whole: a Flux Kustomization, a HelmRelease, an Argo CD
+// Application, or a chart, kustomization or manifest that was discovered among the files. Its paths are as
+// the user would name them.
 type Unit struct {
 	ID
-	// Definition is the Flux or Argo CD object. It is nil for a layout unit.
+	// Definition is the Flux or Argo CD object. It is nil for a discovered unit.
 	Definition *Object
-	// Parent delivers the definition. It is nil for a layout unit and for a unit that delivers itself.
+	// Parent delivers the definition. It is nil for a discovered unit and for a unit that delivers itself.
 	Parent *Unit
-	// File is the manifest, kustomization or Chart.yaml of a layout unit.
+	// File is the manifest, kustomization or Chart.yaml of a discovered unit.
 	File string
 	// Destination names the cluster that gets the objects, "" for the controller's own.
 	Destination string
@@ -158,4 +159,29 @@ func (u *Unit) IsUnrelated() bool {
 // InFullRun reports whether a comparison without --changed-only renders the unit, whatever changes.
 func (u *Unit) InFullRun() bool {
 	return u.Selected || u.Content.Has(manifest.Clusters|manifest.Machines)
+}
+
+// IsUnbuilt reports whether the output of a unit lacks what its own files define, whether or not
+// the real tool would build it.
+func (u *Unit) IsUnbuilt() bool { return slices.ContainsFunc(u.Gaps, Gap.StopsBuild) }
+
+// Graph returns the graph of a unit, nil if it has none.
+func (u *Unit) Graph() *Graph {
+	if u.node == nil {
+		return nil
+	}
+	return u.node.Graph
+}
+
+// SameAs reports whether two results of Graph.Units are one unit, before and after Restore.
+func (u *Unit) SameAs(other *Unit) bool { return u.node != nil && u.node == other.node }
+
+// IsWithin reports whether u is other or one of its descendants.
+func (u *Unit) IsWithin(other *Unit) bool {
+	for n := u.node; n != nil; n = n.parent {
+		if n == other.node {
+			return true
+		}
+	}
+	return false
 }

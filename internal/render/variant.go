@@ -6,8 +6,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 )
 
-// Variant is a chart that no Flux or Argo CD object installs, rendered with a nearby file that looks
-// like its values.
+// Variant is a chart that no Flux or Argo CD object installs, rendered with a nearby file that looks like
+// its values. For pool/Chart.yaml and pool/values-east.yaml, a script probably runs `helm upgrade` with
+// that file. So there is one unit for the chart with its defaults, and a variant for values-east.yaml.
 type Variant struct {
 	// File is the values file, as the user would name it.
 	File string
@@ -27,7 +28,7 @@ type variant struct {
 	defaultsUnit ID
 }
 
-// MakeVariant marks r as the chart of defaults, rendered with a values file of the revision.
+// MakeVariant marks r as a variant. defaults is the recipe of the same chart without the values file.
 func (r *Recipe) MakeVariant(defaults *Recipe, file string, edited bool) {
 	r.variant = &variant{file: file, edited: edited, defaultsUnit: defaults.node.id}
 }
@@ -40,7 +41,7 @@ func (u *Unit) Variant() *Variant {
 	}
 
 	v := &Variant{File: n.Graph.Display(n.variant.file), Chart: n.Graph.approvalUnitKey(n.variant), Edited: n.variant.edited}
-	if n.output != nil {
+	if n.isRendered() {
 		v.Unevaluated = n.output.UnevaluatedValues
 	}
 	return v
@@ -51,7 +52,8 @@ func (g *Graph) approvalUnitKey(v *variant) string {
 	return ID{Kind: v.defaultsUnit.Kind, Name: g.Display(v.defaultsUnit.Name)}.Key()
 }
 
-// withoutClaimedVariants drops the variants whose file turns out to be for another unit.
+// withoutClaimedVariants drops the variants whose file turns out to belong to another unit, such as an
+// Application that lists it under valueFiles. The units that such a variant defines go with it.
 func withoutClaimedVariants(nodes []*node) []*node {
 	if !slices.ContainsFunc(nodes, func(n *node) bool { return n.variant != nil }) {
 		return nodes
@@ -59,12 +61,14 @@ func withoutClaimedVariants(nodes []*node) []*node {
 
 	usedByOtherUnits := map[string]bool{}
 	for _, n := range nodes {
-		if n.layoutRoot.candidate.Kind == discover.Chart {
+		if n.discoveredRoot.candidate.Kind == discover.Chart {
 			continue
 		}
 		for _, name := range slices.Concat(n.inputFiles, n.owned.named) {
 			usedByOtherUnits[name] = true
 		}
 	}
-	return slices.DeleteFunc(nodes, func(n *node) bool { return n.layoutRoot.variant != nil && usedByOtherUnits[n.layoutRoot.variant.file] })
+	return slices.DeleteFunc(nodes, func(n *node) bool {
+		return n.discoveredRoot.variant != nil && usedByOtherUnits[n.discoveredRoot.variant.file]
+	})
 }

@@ -1,0 +1,95 @@
+package render
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// findNearest returns the objects that a unit may mean by a name.
+//
+// A repository for several clusters often has one name several times. If clusters/east and clusters/west
+// each have a ConfigMap "sizes", a Kustomization from clusters/east means the first. So the objects are
+// ranked by how near their provider, the unit that outputs them, is to the requester. The result has
+// several objects if the nearest ones differ.
+func (g *Graph) findNearest(requester *node, ref model.Reference) []providedObject {
+	var best []providedObject
+	bestScore := ruledOut
+	for _, p := range g.index[ref] {
+		score := g.rankProvider(requester, p)
+		if ref == ClusterSecrets {
+			score = min(score, lowestRank) // an ApplicationSet reads all cluster Secrets, not only the nearest
+		}
+		if score == ruledOut || score < bestScore {
+			continue
+		}
+		if score > bestScore {
+			best, bestScore = nil, score
+		}
+		isDuplicate := slices.ContainsFunc(best, func(b providedObject) bool { return b.Name == p.Name && haveSameContent(b, p) })
+		if !isDuplicate {
+			best = append(best, p)
+		}
+	}
+	return best
+}
+
+func haveSameContent(a, b providedObject) bool {
+	return manifest.Equal(a.Object.Object, b.Object.Object)
+}
+
+const (
+	ruledOut   = 0
+	lowestRank = 1
+)
+
+// rankProvider scores how likely it is that the requester means the object p.
+func (g *Graph) rankProvider(requester *node, p providedObject) int {
+	// Each of these outweighs all before it. Shared parent folders add 1 each, and only break ties.
+	const (
+		appliedByController = 1 << (iota + 10)
+		sameTopUnit
+		sameCluster
+		sameFile
+	)
+	provider := p.provider
+	score := lowestRank
+	switch {
+	case provider == requester.parent && requester.isTopUnit():
+		return sameFile // as for the GitRepository that `flux bootstrap` writes beside its Kustomization
+	case provider.isDiscovered() && g.claims.isApplied(provider.candidate.File):
+		return ruledOut // this is the raw file, and the index also has the object as Flux or Argo CD applies it
+	case provider.topUnit == requester.topUnit:
+		score += sameTopUnit
+	case g.areSeparateInstallations(provider.topUnit, requester.topUnit):
+		return ruledOut
+	}
+
+	// The requester's own object lives in the cluster to which its parent applies it.
+	if provider.destination == requester.parent.destination {
+		score += sameCluster
+	}
+	if provider.isDefined() {
+		score += appliedByController
+	}
+	for dir := range revision.Ancestors(requester.rootFile()) {
+		if revision.Within(provider.rootFile(), dir) {
+			score++
+		}
+	}
+	return score
+}
+
+// areSeparateInstallations reports whether two distinct units each bootstrap Flux under the same name,
+// which they can do only in different management clusters.
+func (g *Graph) areSeparateInstallations(a, b *node) bool {
+	return g.claims.isBootstrap(a) && g.claims.isBootstrap(b) && a.id == b.id
+}
+
+// needsPlanning reports whether a unit is new, or would now find other objects than when it was planned.
+func (g *Graph) needsPlanning(n *node) bool {
+	isOutdated := func(l lookup) bool { return !slices.EqualFunc(l.found, g.findNearest(n, l.ref), haveSameContent) }
+	return !n.isPlanned() || slices.ContainsFunc(n.lookups, isOutdated)
+}

@@ -1,0 +1,135 @@
+package render
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// setOwnedDigests makes a gap count as changed if a file changes that the real tool may read for it.
+//
+// For example, a helmfile is not run, and its output is a gap. If it names ../shared/sizes.yaml, the gap
+// owns that file. The digest ownedFiles lets a comparison see an edit of the file. The digest unreadFiles
+// invalidates an approval after such an edit. It omits the unit's inputs, which the approval already covers.
+func (g *Graph) setOwnedDigests(u *Unit, gap *Gap) {
+	hasKnownInputs := gap.Cause == MattersIfChanged && !gap.MayRead.FilesAlwaysCount
+	if hasKnownInputs || gap.Cause == NamelessObject {
+		return
+	}
+
+	n := u.node
+	owned := g.withoutApprovals(g.filesOwnedBy(n, *gap))
+	compared := lists.SortedUnique(slices.Concat(owned, g.withoutApprovals(g.unchangedNearbyFiles(n))))
+	unread := lists.Filter(owned, func(name string) bool { return !slices.Contains(n.inputFiles, name) })
+
+	gap.Digests.ownedFiles = n.owned.digest(g.Tree, n.owned.unitName, compared)
+	gap.Digests.unreadFiles = n.owned.digest(g.Tree, n.owned.unitName, unread)
+	gap.Digests.formerUnreadFiles = n.owned.digest(g.Tree, "", g.withoutApprovals(n.owned.legacyNamed))
+
+	for _, name := range owned {
+		u.InputFiles = append(u.InputFiles, g.Display(name))
+		if file := g.Manifests(name); file != nil && gap.Cause.Fails() { // a repaired build may output these objects
+			u.Content |= file.Content
+		}
+	}
+}
+
+func (g *Graph) withoutApprovals(names []string) []string {
+	return lists.Filter(names, func(name string) bool { return !g.IsApproval(g.Tree, name) })
+}
+
+// digest hashes an optional unit name, and the names and contents of files. It is "" if there is neither.
+func (o ownership) digest(t *revision.Tree, unitName string, files []string) string {
+	var parts []string
+	if unitName != "" {
+		parts = append(parts, unitName)
+	}
+	for _, name := range files {
+		parts = append(parts, o.relativeName(name), t.ID(name))
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return manifest.Hash(parts...)
+}
+
+// relativeName names a file so that moving the unit's folder does not change the name.
+func (o ownership) relativeName(name string) string {
+	if revision.Within(name, o.folder) {
+		return strings.TrimPrefix(name, o.folder+"/")
+	}
+	return path.Base(name)
+}
+
+// filesOwnedBy lists the files that a gap depends on, beside the inputs of its unit.
+func (g *Graph) filesOwnedBy(n *node, gap Gap) []string {
+	nearby := lists.FlatMap(n.owned.searchPaths, g.Tree.Files)
+	// If Flux or Argo CD fails because a listed resource is missing, a nearby file matters only if it
+	// may be that manifest under another name.
+	if n.isDefined() && n.isMissingFileGap(gap) {
+		nearby = lists.Filter(nearby, g.holdsRelevantManifests)
+	}
+
+	files := slices.Concat(gap.MayRead.Files, n.owned.named)
+	for _, name := range nearby {
+		used := g.fileUsage().read[name] || g.fileUsage().named[name]
+		if !used && MayAffectOutput(name) && !g.Ignored(name) {
+			files = append(files, name)
+		}
+	}
+	return lists.SortedUnique(files)
+}
+
+func (g *Graph) holdsRelevantManifests(name string) bool {
+	file := g.Manifests(name)
+	return file != nil && file.Content != 0
+}
+
+// unchangedNearbyFiles lists the files under searchPaths that are equal in both revisions. GapDigests.ownedFiles
+// includes them all, or it would change whenever another unit starts or stops reading one.
+func (g *Graph) unchangedNearbyFiles(n *node) []string {
+	if !g.isComparison() {
+		return nil
+	}
+	return lists.Filter(lists.FlatMap(n.owned.searchPaths, g.Tree.Files), func(name string) bool {
+		return MayAffectOutput(name) && !g.Ignored(name) && g.Tree.ID(name) == g.Other.ID(name)
+	})
+}
+
+// usedFiles holds the files that the units of a graph read or name.
+type usedFiles struct{ read, named map[string]bool }
+
+// fileUsage returns the used files, which are cached until the graph changes.
+func (g *Graph) fileUsage() *usedFiles {
+	if g.cachedFileUsage != nil {
+		return g.cachedFileUsage
+	}
+	users := &usedFiles{read: map[string]bool{}, named: map[string]bool{}}
+	for _, n := range g.activeNodes() {
+		if n.isDiscovered() && g.isUndelivered(n) {
+			continue
+		}
+		for _, name := range n.inputFiles {
+			users.read[name] = true
+		}
+		for _, name := range slices.Concat(n.owned.named, n.owned.namedByGaps) {
+			users.named[name] = true
+		}
+	}
+	g.cachedFileUsage = users
+	return users
+}
+
+// OwnedDigest covers the files that the gaps of a unit own, beside its inputs. It is empty if there are none.
+func (u *Unit) OwnedDigest() string {
+	return strings.Join(lists.SortedUnique(lists.Map(u.Gaps, func(gap Gap) string { return gap.Digests.unreadFiles })), "")
+}
+
+// FormerOwnedDigest is the OwnedDigest of earlier releases, or empty if that is the same.
+func (u *Unit) FormerOwnedDigest() string {
+	return strings.Join(lists.SortedUnique(lists.Map(u.Gaps, func(gap Gap) string { return gap.Digests.formerUnreadFiles })), "")
+}

@@ -1,0 +1,56 @@
+package render
+
+import (
+	"regexp"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// hasUnreadableDefinitions reports whether an unbuilt unit may define a Flux or Argo CD object that cannot
+// be followed, because it is in a Helm template or in broken YAML, or because a patch sets its path. Such
+// an object may apply any folder of the repository, including one with pools.
+func (n *node) hasUnreadableDefinitions() bool {
+	for _, name := range lists.Filter(n.inputFiles, MayAffectOutput) {
+		file := n.Graph.Manifests(name)
+		isPlain := file != nil && file.Err == nil && len(file.Other) == 0
+		if isPlain && !n.isOnlyChartContent(name) {
+			continue
+		}
+
+		signs := n.Graph.definitionSignsIn(name)
+		if signs.readsGit || signs.patchesPath && !n.isOnlyChartContent(name) {
+			return true
+		}
+	}
+	return false
+}
+
+// definitionSigns are what the text of a file shows of Flux and Argo CD objects.
+type definitionSigns struct {
+	// readsGit is true if the file may define one that reads a git repository.
+	readsGit bool
+	// patchesPath is true if the file may change the path that one reads.
+	patchesPath bool
+}
+
+var (
+	// gitSourceField matches a field by which a definition reads a repository, and no published chart.
+	gitSourceField = regexp.MustCompile(`\bpath["']?\s*:|GitRepository`)
+	// pathPatch matches a JSON patch or a replacement of that path.
+	pathPatch = regexp.MustCompile(`spec[/.](sources?[/.](\d+[/.])?)?path\b`)
+)
+
+type definitionSignsKey string
+
+// definitionSignsIn searches each file once, since all releases of a chart ask about its templates.
+func (g *Graph) definitionSignsIn(name string) definitionSigns {
+	return OncePerGraph(g, definitionSignsKey(name), func() definitionSigns {
+		data, _ := g.Tree.ReadFile(name) // a file that cannot be read shows nothing
+		text := lineComment.ReplaceAllString(string(data), "")
+		return definitionSigns{
+			readsGit:    manifest.ContentMentionedIn(text).Has(manifest.Definitions) && gitSourceField.MatchString(text),
+			patchesPath: pathPatch.MatchString(text),
+		}
+	})
+}

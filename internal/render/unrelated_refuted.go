@@ -1,0 +1,99 @@
+package render
+
+import "slices"
+
+// With --unrelated, the user claims that a unit makes no machines, which excludes its gaps, the parts that
+// could not be rendered, from the gate. Some false claims show only when two revisions are compared:
+//
+//	base  The HelmRelease has a chart in git, with a MachineDeployment.
+//	head  It has a remote chart instead, which is not downloaded.
+//
+// The head alone looks like an add-on. The comparison calls these methods to end such an exclusion.
+
+// RefuteByPeer ends the exclusion of a unit, or of its gaps, if peer (the same unit in the other
+// revision) shows pools. Those would look new or deleted, only because one revision is not downloaded.
+func (u *Unit) RefuteByPeer(peer *Unit) {
+	for i := range u.Gaps {
+		if gap := &u.Gaps[i]; gap.Excluded && u.exclusion != byIgnore && gap.lostLocalTarget(peer) {
+			gap.rejectUnrelated(lostTargetNote)
+		}
+	}
+
+	if !u.Excluded {
+		u.refutePartsByPeer(peer)
+		return
+	}
+	if u.exclusion != byUnrelated || !peer.ShowsPools() {
+		return
+	}
+
+	u.exclusion = claimRefuted
+	u.Excluded = false
+	for i := range u.Gaps {
+		u.Gaps[i].explainMissingDownload()
+		u.Gaps[i].rejectUnrelated(noNote)
+	}
+}
+
+// refutePartsByPeer ends the exclusion of each gap that may contain the pools that peer shows.
+func (u *Unit) refutePartsByPeer(peer *Unit) {
+	for i := range u.Gaps {
+		gap := &u.Gaps[i]
+		if !gap.Excluded || gap.Name == "" {
+			continue
+		}
+		if !peer.ShowsPools() {
+			return
+		}
+		if !u.node.isSeparatePart(gap) || peer.includesChartWithPools(gap.Name) {
+			gap.rejectUnrelated(showsPoolsNote)
+		}
+	}
+}
+
+// includesChartWithPools reports whether a chart of some name among the resources of a unit shows pools.
+func (u *Unit) includesChartWithPools(name string) bool {
+	return slices.ContainsFunc(u.node.resourceCharts, func(c kustomizeChart) bool { return c.name == name && c.HasPoolsOffline() })
+}
+
+// RefuteByChild ends the exclusion of an unbuilt unit that has pools below it in its other revision.
+func (u *Unit) RefuteByChild() {
+	if u.exclusion == byIgnore {
+		return
+	}
+	if u.exclusion == byUnrelated {
+		u.exclusion = claimRefuted
+		u.Excluded = false
+	}
+
+	for i := range u.Gaps {
+		switch gap := &u.Gaps[i]; {
+		case gap.Excluded:
+			gap.explainMissingDownload()
+			gap.rejectUnrelated(leadsToPoolsNote)
+		case gap.Advice.MayBeUnrelated, gap.Advice.UnrelatedWording != "":
+			gap.rejectUnrelated(noNote)
+		}
+	}
+}
+
+// RefuteByEdit ends the exclusion of a gap whose change may affect the pools of other units.
+func (u *Unit) RefuteByEdit(gap Gap) Gap {
+	if u.exclusion == byIgnore {
+		return gap
+	}
+
+	if gap.Kind == NotDownloaded {
+		gap.Reason = "its remote parts were not downloaded"
+		gap.Advice.Remedy = DownloadIt + ", or " + ReviewIt
+	}
+	gap.rejectUnrelated(noNote)
+	return gap
+}
+
+func (gap *Gap) explainMissingDownload() {
+	if gap.Kind == NotDownloaded {
+		gap.Reason = "its chart was not downloaded, but creates pools in the other of the two compared revisions"
+		gap.Advice.Remedy = "give a local copy with --source, or " + DownloadIt
+	}
+}
