@@ -16,11 +16,11 @@ import (
 var ApplicationSet = render.Kind{Plan: planApplicationSet, Paths: sourcePaths, Supplement: supplementSet}
 
 // planApplicationSet records the inputs of an ApplicationSet, and adds the step that outputs the
-// Applications that it generates. Each of those then becomes a unit (something rendered as a whole).
+// Applications that it generates. Each of those is then planned like an Application in a file.
 func planApplicationSet(r *render.Recipe) {
 	g, def := r.Graph, r.Definition()
 	spec := def.Find("spec")
-	r.RecordField(spec, "syncPolicy", "strategy")
+	r.RecordField(spec, "syncPolicy", "strategy") // all but these fields
 	r.NoteUnmodeled(def, spec, applicationSetFields)
 	r.Content = manifest.Definitions
 	text, err := manifest.ToJSON(def.Value)
@@ -28,6 +28,7 @@ func planApplicationSet(r *render.Recipe) {
 		r.AddGap(render.BrokenGap(manifest.Errorf(def.At(spec), "the ApplicationSet cannot be read as JSON")))
 		return
 	}
+
 	set := &applicationSet{Recipe: r, json: text, globs: appset.Paths(text)}
 	if usesClusters(spec) {
 		set.findClusters()
@@ -35,10 +36,11 @@ func planApplicationSet(r *render.Recipe) {
 	if spec.Find("syncPolicy", "applicationsSync").Exists() {
 		r.OwnPolicy = honorsOwnPolicy(r)
 	}
-	applications, globbing, err := set.generate()
-	set.recordUngenerated(applications, err)
+
+	applications, onlyInMode, err := set.generate()
+	set.recordUngenerated(applications, err) // reports the error, and the Applications that may be missing
 	for _, a := range applications {
-		r.RecordInput(string(a.JSON), globbing[a.Name])
+		r.RecordInput(string(a.JSON), string(onlyInMode[a.Name]))
 	}
 	file := def.At(spec).File
 	r.AddStep(func(out *render.Output) {
@@ -47,7 +49,7 @@ func planApplicationSet(r *render.Recipe) {
 				// The template has the same shape as the Application, so it gives the positions.
 				o.Origin.File, o.Namespace = file, def.Namespace
 				o.Sources = append(lists.Map(a.Files, func(name string) model.Source { return model.Source{File: name} }), model.Source{File: file, Value: spec.Find("template")})
-				out.Objects = append(out.Objects, &render.Object{Object: o, Globbing: globbing[a.Name]})
+				out.Objects = append(out.Objects, &render.Object{Object: o, Globbing: string(onlyInMode[a.Name])})
 			}
 		}
 	})
@@ -62,14 +64,22 @@ type applicationSet struct {
 	clusters []appset.Cluster
 	// hasPlainSecrets is false if only SealedSecrets and ExternalSecrets register those clusters.
 	hasPlainSecrets bool
-	// globbingUnknown is true if a git files generator ran, and the input does not say which of Argo
-	// CD's two glob modes (the default, or enable.new.git.file.globbing) is on.
+	// globbingUnknown is true if a git files generator ran, and the input does not show the globMode.
 	globbingUnknown bool
 }
 
-// env gives the generators their data, and records in reader the files that they read. newGlobbing is
-// the glob mode to assume if the controller's settings do not give one.
-func (set *applicationSet) env(reader *render.Recipe, newGlobbing bool) appset.Env {
+// globMode is how the git files generator matches paths. By default, * also matches a slash. With the
+// controller's setting enable.new.git.file.globbing, it does not. The values enter digests and messages.
+type globMode string
+
+const (
+	defaultGlobbing globMode = "default"
+	newerGlobbing   globMode = "newer"
+)
+
+// env gives the generators their data, and records in reader the files that they read. If they ask for
+// the glob mode and the controller's settings do not give one, it notes that and answers with assumed.
+func (set *applicationSet) env(reader *render.Recipe, assumed globMode) appset.Env {
 	g := set.Graph
 	return appset.Env{
 		Clusters: set.clusters,
@@ -87,35 +97,37 @@ func (set *applicationSet) env(reader *render.Recipe, newGlobbing bool) appset.E
 				return isTrue(value)
 			}
 			set.globbingUnknown = true
-			return newGlobbing
+			return assumed == newerGlobbing
 		}),
 	}
 }
 
-// generate expands the set. If it is not known which file globbing is on, it returns the
-// Applications of both, and names the globbing of those that only one of them generates.
-func (set *applicationSet) generate() (applications []appset.Application, globbing map[string]string, err error) {
-	applications, err = appset.Generate(set.json, set.env(set.Recipe, false))
+// generate runs the generators. If the glob mode is not known, it returns the Applications of both modes.
+// onlyInMode then has the names of those that only one mode generates.
+func (set *applicationSet) generate() (applications []appset.Application, onlyInMode map[string]globMode, err error) {
+	applications, err = appset.Generate(set.json, set.env(set.Recipe, defaultGlobbing))
 	if !set.globbingUnknown {
 		return applications, nil, err
 	}
-	// Generate again in the newer mode, with a scratch recipe whose file reads are added to the set's inputs.
+
+	// With a scratch recipe, the second run adds its files to the set's inputs but not to its approval.
 	reader := set.Scratch(set.Definition())
-	newer, _ := appset.Generate(set.json, set.env(reader, true)) // a set that fails changes nothing
+	newer, _ := appset.Generate(set.json, set.env(reader, newerGlobbing)) // a set that fails changes nothing
 	set.RecordInputsOf(reader)
-	globbing = map[string]string{}
+
+	onlyInMode = map[string]globMode{}
 	for _, a := range applications {
-		globbing[a.Name] = "default"
+		onlyInMode[a.Name] = defaultGlobbing
 	}
 	for _, a := range newer {
-		if globbing[a.Name] == "" {
-			applications = append(applications, a)
-			globbing[a.Name] = "newer"
+		if _, isInBoth := onlyInMode[a.Name]; isInBoth {
+			delete(onlyInMode, a.Name)
 		} else {
-			delete(globbing, a.Name)
+			applications = append(applications, a)
+			onlyInMode[a.Name] = newerGlobbing
 		}
 	}
-	return applications, globbing, err
+	return applications, onlyInMode, err
 }
 
 const controllerPrefix = "applicationsetcontroller."
@@ -150,7 +162,8 @@ func usesClusters(v model.Value) bool {
 	})
 }
 
-// probePath picks a folder whose existence shows whether an ApplicationSet reads this repository.
+// probePath picks a folder whose existence shows whether an ApplicationSet reads this repository. For
+// clusters/*/config.json, that is "clusters". It prefers a folder that exists.
 func probePath(g *render.Graph, globs []string) string {
 	fallback := "."
 	for _, pattern := range globs {
@@ -176,7 +189,7 @@ func (s generatorSource) Files() []string {
 
 func (s generatorSource) ReadFile(name string) ([]byte, error) {
 	undelivered := *s.Source
-	undelivered.Own = false // reading parameters from a file does not deliver it
+	undelivered.Own = false // the file only gives parameters, so any manifests in it are still checked by themselves
 	s.recipe.Read(&undelivered, s.Path(name))
 	return s.Tree.ReadFile(s.Path(name))
 }

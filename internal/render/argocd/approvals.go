@@ -10,9 +10,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file has the direct writes to approval digests. Users have committed those digests, so
-// neither the texts nor the order in which the planners call these functions may change. A new input
-// that must invalidate an approval becomes a supplement; see render.Digests.
+// Users commit approvals that hold a digest of the inputs of an Application or ApplicationSet. This file has
+// the texts that Argo CD's objects add to that digest. If a text or the order of the calls changed, those
+// approvals would stop matching after an upgrade of this program. So a new input becomes a supplement:
+// a named digest that an approval stores beside the main one. See render.Digests.
 
 // addSyncSettingsToApproval adds the fields of an Application that affect objects whose manifests do
 // not change: their default namespace, and whether a sync deletes and recreates them.
@@ -42,9 +43,12 @@ func addCandidateIdentityToApproval(r *render.Recipe) {
 	r.Approval().Add(app.Name, app.Find("spec", "destination", "namespace").Text())
 }
 
-// planCandidatesWithApproval calls planCandidates, and adds what the approval of an ApplicationSet
-// covers of their sources. If the generators ran with clusters from plain Secrets, that is every
-// candidate. Other stored approvals cover only a source that is the same for all Applications.
+// planCandidatesWithApproval handles a set whose Applications are not all known. With the path
+// clusters/{{name}}, each folder in clusters is a candidate for their source.
+//
+// If the generators ran with clusters from plain Secrets, approvals cover every candidate. Otherwise they
+// cover only a source that is the same for all Applications. The two cases differ only because that is what
+// users have stored.
 func (set *applicationSet) planCandidatesWithApproval(result generationResult) (candidates []candidate, ok bool) {
 	coversCandidates := result == mayLackClusters && set.hasPlainSecrets
 	if !coversCandidates {

@@ -13,7 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// candidateOutput is what a candidate, a possible source of an ungenerated Application, may deliver.
+// candidateOutput is what one possible source of an ApplicationSet may apply. For example, a set has the
+// path clusters/{{name}}, and only Argo CD knows the names. Each folder in clusters is then a candidate.
 //
 // A folder with a MachineDeployment may make machines, so its bounds allow any objects. For a folder
 // with a Deployment and a ConfigMap, the bounds list only the ConfigMap, which a pool may refer to.
@@ -30,15 +31,21 @@ func (o candidateOutput) mayMakeMachines() bool { return o.bounds.Extent != rend
 // output examines the candidate: first the text of its chart, if it has one, and then its rendered objects.
 func (c candidate) output() candidateOutput {
 	digests := c.job.Digests()
-	result := candidateOutput{digest: digests.Change + digests.PossibleInputs}
+	result := candidateOutput{ // until more is known, it may contain anything, and changes with any input
+		bounds: render.Bounds{Extent: render.AnyObjects},
+		digest: digests.Change + digests.PossibleInputs,
+	}
 
 	// The real release has another name, and perhaps other values. So one render without machines is
 	// trusted only if all options are known, and the text names no machine kind.
 	isChart := c.build.lastChart != nil
 	if isChart {
 		result.bounds = c.boundsOfChartText()
-		namesMachinesOrUnits := c.job.Content&^manifest.Values != 0
-		if !result.mayMakeMachines() || c.hasUnknownOption || namesMachinesOrUnits {
+		if !result.mayMakeMachines() {
+			return result
+		}
+		namesMachinesOrUnits := c.job.Content&^manifest.Values != 0 // Values are ConfigMaps and Secrets
+		if c.hasUnknownOption || namesMachinesOrUnits {
 			return result
 		}
 	}

@@ -69,9 +69,9 @@ func (set *applicationSet) planCandidates() (found []candidate, ok bool) {
 // generateWithPlaceholders expands the set, in both of Argo CD's glob modes if the mode is not known.
 func (set *applicationSet) generateWithPlaceholders() ([]appset.Application, error) {
 	scratch := set.Scratch(set.Definition())
-	applications, err := appset.GenerateOpaque(set.json, set.env(scratch, false))
+	applications, err := appset.GenerateOpaque(set.json, set.env(scratch, defaultGlobbing))
 	if set.globbingUnknown {
-		newer, _ := appset.GenerateOpaque(set.json, set.env(scratch, true)) // a set that fails changes nothing
+		newer, _ := appset.GenerateOpaque(set.json, set.env(scratch, newerGlobbing)) // a set that fails changes nothing
 		applications = append(applications, newer...)
 	}
 	set.RecordInputsOf(scratch)
@@ -102,8 +102,7 @@ func (set *applicationSet) possibleSources(app *render.Object, source model.Valu
 		return nil, false
 	}
 	sourcePath := source.Find("path").Text()
-	providesOnlyValues := sourcePath == "" && source.Find("ref").Exists()
-	if providesOnlyValues || source.Find("chart").Text() != "" {
+	if providesOnlyValues(source) || source.Find("chart").Text() != "" {
 		return []model.Value{source}, true
 	}
 

@@ -10,7 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// findClusters reads the cluster Secrets in the input, and the objects from which controllers make them.
+// findClusters collects the data for the clusters generator. Argo CD registers each cluster in a Secret,
+// which git may hold directly, or as a SealedSecret or ExternalSecret. If such an object computes the labels,
+// no selector can be evaluated for it. That cluster is left out, and an edit of the object needs a review.
 func (set *applicationSet) findClusters() {
 	var hidden []string
 	for _, o := range set.Find(render.ClusterSecrets) {
@@ -81,8 +83,9 @@ func secretField(o *model.Object, key string) string {
 	return value
 }
 
-// MayNameAnotherCluster reports whether two versions of a SealedSecret or ExternalSecret that makes
-// a cluster Secret take a name or server that cannot be read from different sources.
+// MayNameAnotherCluster reports whether an edit of a SealedSecret or ExternalSecret may change the name or
+// server of the cluster that it registers. Those values cannot be read, so their sources are compared,
+// such as the ciphertext.
 func MayNameAnotherCluster(old, current *model.Object) bool {
 	if !manifest.MakesSecret(current.GroupKind()) || !render.IsClusterSecret(current) {
 		return false

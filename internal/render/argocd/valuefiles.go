@@ -52,7 +52,7 @@ func readPackagedFiles(files []helmFile, c *helm.Chart) []helmFile {
 			continue
 		}
 		names := []string{f.Name}
-		if isGlob(f.Name) && f.parameter == "" {
+		if isGlob(f.Name) && f.isValuesFile() {
 			matches := lists.Filter(c.FileNames(), func(name string) bool { return doublestar.MatchUnvalidated(f.Name, name) })
 			f.fromGlob = len(matches) > 0
 			if f.fromGlob {
@@ -67,22 +67,32 @@ func readPackagedFiles(files []helmFile, c *helm.Chart) []helmFile {
 	return out
 }
 
-// withoutRepeats keeps each values file once: where it is first named, else where a glob first matches
-// it. With repeatNamed, it stays wherever it is named.
-func withoutRepeats(files []helmFile, repeatNamed bool) []helmFile {
-	var out []helmFile
+// withoutRepeats keeps each values file once, as Argo CD does since 3.5: where it is first named, or else
+// where a glob first matches it. So [*.yaml, a.yaml] gives b.yaml and then a.yaml. With keepNamedRepeats,
+// a file stays wherever it is named, as in earlier versions.
+func withoutRepeats(files []helmFile, keepNamedRepeats bool) []helmFile {
+	var kept []helmFile
 	for _, f := range files {
-		same := func(other helmFile) bool { return other.Name == f.Name && other.parameter == "" }
-		named := func(other helmFile) bool { return same(other) && !other.fromGlob }
+		isSame := func(other helmFile) bool { return other.Name == f.Name && other.isValuesFile() }
+		namesIt := func(other helmFile) bool { return isSame(other) && !other.fromGlob }
+
+		var keep bool
 		switch {
-		case f.parameter != "": // a file parameter is always kept
-		case f.fromGlob && slices.ContainsFunc(files, named):
-			continue
-		case !f.fromGlob && repeatNamed: // kept, even if it is a repeat
-		case slices.ContainsFunc(out, same):
-			continue
+		case !f.isValuesFile():
+			keep = true
+		case f.fromGlob:
+			keep = !slices.ContainsFunc(files, namesIt) && !slices.ContainsFunc(kept, isSame)
+		default:
+			keep = keepNamedRepeats || !slices.ContainsFunc(kept, isSame)
 		}
-		out = append(out, f)
+		if keep {
+			kept = append(kept, f)
+		}
 	}
-	return out
+	return kept
+}
+
+// hasRepeats reports whether a values file is named twice, so that the version of Argo CD may matter.
+func hasRepeats(files []helmFile) bool {
+	return len(withoutRepeats(files, false)) != len(withoutRepeats(files, true))
 }

@@ -1,7 +1,6 @@
 package argocd
 
 import (
-	"os"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -16,64 +15,48 @@ const (
 	anotherRevision = "fabcdefabcdefabcdefabcdefabcdefabcdefabc"
 )
 
-// buildEnv holds the build variables of a source.
-type buildEnv map[string]string
-
-func newBuildEnv(app *render.Object, source model.Value, revision string) buildEnv {
-	spec := app.Find("spec")
-	return buildEnv{
-		"$":                                 "$",
-		"ARGOCD_APP_NAME":                   app.Name,
-		"ARGOCD_APP_NAMESPACE":              spec.Find("destination", "namespace").Text(),
-		"ARGOCD_APP_PROJECT_NAME":           spec.Find("project").Text(),
-		"ARGOCD_APP_REVISION":               revision,
-		"ARGOCD_APP_REVISION_SHORT":         revision[:min(7, len(revision))],
-		"ARGOCD_APP_REVISION_SHORT_8":       revision[:min(8, len(revision))],
-		"ARGOCD_APP_SOURCE_PATH":            source.Find("path").Text(),
-		"ARGOCD_APP_SOURCE_REPO_URL":        source.Find("repoURL").Text(),
-		"ARGOCD_APP_SOURCE_TARGET_REVISION": source.Find("targetRevision").Text(),
-	}
-}
-
-func (env buildEnv) expand(text string) string {
-	return os.Expand(text, func(name string) string { return env[name] })
-}
-
-// noteVariables makes the values of the build variables that a source uses an input of the unit.
-func (r *sourceBuild) noteVariables(source model.Value) {
-	if source.Mentions("ARGOCD_APP_") {
-		r.RecordInput(r.env.expand(manifest.Canonical(source)))
-	}
-	r.usesRevision = r.usesRevision || source.Mentions("ARGOCD_APP_REVISION")
-}
-
-// markUnstableFields marks as unknown the fields that depend on the commit or on Argo CD's version.
+// markUnstableFields finds the fields of an Application's output that its files do not determine:
+//
+//	parameters: [{name: image, value: $ARGOCD_APP_REVISION}]  # depends on the commit
+//	valueFiles: [a.yaml, b.yaml, a.yaml]                      # depends on the version of Argo CD
+//
+// The sources are rendered a second time, with another commit or as the other version would. Each field that
+// differs is marked as unknown. It then counts as changed if the mark's Token differs between base and head.
 func (r *sourceBuild) markUnstableFields() {
 	if r.usesRevision {
-		mark := render.Opaque{Reason: dependsOnRevision}
-		for _, source := range sourcesOf(r.Definition().Find("spec")) {
-			mark.Token += manifest.Hash(source.Find("repoURL").Text(), gitSourceOf(source).Revision())
-		}
-		if slices.ContainsFunc(r.Revisions(), func(revision render.Revision) bool { return !revision.Exact }) {
-			// The work tree is another commit than the base, whichever files differ.
-			revisionPrefix := r.Graph.Prefix // differs between base and head, so the marks never compare equal
-			mark.Token += revisionPrefix
-			mark.Random = true
-			mark.Reason = changesWithEveryCommit.With(mark.Reason)
-			r.RecordPossibleInput(revisionPrefix)
-			r.RecordInCacheKey(revisionPrefix)
-		}
-		r.RecordInCacheKey(mark.Token)
+		mark := r.recordRevisionMark()
 		r.markDifferencesFrom(&sourceBuild{revision: anotherRevision}, func() render.Opaque { return mark })
 	}
 	if r.hasRepeatedValuesFiles {
-		r.markDifferencesFrom(&sourceBuild{revision: r.revision, repeatValues: true}, func() render.Opaque {
+		r.markDifferencesFrom(&sourceBuild{revision: r.revision, repeatsValuesFiles: true}, func() render.Opaque {
 			return render.Opaque{Token: r.StepState.ChangeDigest(), Reason: dependsOnRepeatedValuesFile}
 		})
 	}
 }
 
+// recordRevisionMark returns the mark for the fields that depend on the commit. If all sources are pinned,
+// it changes with their targetRevision. If one follows a branch, it changes with every commit.
+func (r *sourceBuild) recordRevisionMark() render.Opaque {
+	mark := render.Opaque{Reason: dependsOnRevision}
+	for _, source := range sourcesOf(r.Definition().Find("spec")) {
+		mark.Token += manifest.Hash(source.Find("repoURL").Text(), gitSourceOf(source).Revision())
+	}
+
+	readsWorkTree := slices.ContainsFunc(r.Revisions(), func(opened render.Revision) bool { return !opened.Exact })
+	if readsWorkTree {
+		baseOrHead := r.Graph.Prefix // the two have different prefixes
+		mark.Token += baseOrHead
+		mark.Random = true
+		mark.Reason = changesWithEveryCommit.With(mark.Reason)
+		r.RecordPossibleInput(baseOrHead)
+		r.RecordInCacheKey(baseOrHead)
+	}
+	r.RecordInCacheKey(mark.Token)
+	return mark
+}
+
 // markDifferencesFrom adds a step that builds the sources in another way, and marks what differs.
+// mark is a function because the Application's digest is known only after planning.
 func (r *sourceBuild) markDifferencesFrom(variant *sourceBuild, mark func() render.Opaque) {
 	variant.Recipe = r.Scratch(r.Definition())
 	variant.planSources()

@@ -11,9 +11,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// This file has the direct writes to approval digests. Users have committed those digests, so
-// neither the texts nor the order in which the planners call these functions may change. A new input
-// that must invalidate an approval becomes a supplement; see render.Digests.
+// Users commit approvals that hold a digest of the inputs of a HelmRelease or Kustomization. This file has
+// the texts that Flux's objects add to that digest. If a text or the order of the calls changed, those
+// approvals would stop matching after an upgrade of this program. So a new input becomes a supplement:
+// a named digest that an approval stores beside the main one. See render.Digests.
 
 // addIgnoreRulesToApproval adds spec.ignore of a source in another repository. In this repository, the
 // recorded files already show what the rules leave out.
@@ -44,8 +45,9 @@ func addSourceURLsToApproval(r *render.Recipe, sources []*render.Object) {
 
 // recordInlineOCI records the chart of a HelmRelease whose spec.chart.kind is OCIRepository.
 //
-// Releases that did not know this field saw a chart at the root of Flux's default GitRepository. The
-// approval digest gets the texts that they recorded, and supplementRelease covers the real chart.
+// Earlier versions of this program did not know this field, and saw a chart at the root of Flux's default
+// GitRepository. The approval digest gets the texts that they recorded, and supplementRelease covers the
+// real chart.
 func recordInlineOCI(r *render.Recipe, url, version string) {
 	const isPerRevision, source, ref, ignoreRules = "false", "flux-system", "HEAD", ""
 	r.Approval().Add(isPerRevision, source, ref, discover.ChartFile, ignoreRules)
@@ -78,8 +80,8 @@ func supplementSources(info *render.UnitInfo, supplements map[string]string) {
 		if ref.Kind != "OCIRepository" {
 			continue
 		}
-		// An artifact that is not downloaded has these entries instead. Replacing them gives the same
-		// result either way.
+		// If the artifact is not downloaded, these two are already listed as fields that rendering ignores.
+		// They are removed so that an approval is the same with and without --fetch.
 		delete(supplements, "spec.ref.semverFilter of its OCIRepository")
 		delete(supplements, "spec.layerSelector of its OCIRepository")
 		for _, source := range sources {

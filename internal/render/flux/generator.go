@@ -16,6 +16,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// A Flux ArtifactGenerator assembles an ExternalArtifact, which a Kustomization can use as its source:
+//
+//	sources: [{alias: repo, kind: GitRepository, name: flux-system}]
+//	artifacts:
+//	- name: web
+//	  copy: [{from: "@repo/apps/web/**", to: "@artifact/web/"}]
+//
+// This artifact is the folder apps with everything but web hidden, and is rendered as such a view. One that
+// renames files or combines sources is not rendered. Its files are only recorded, so that an edit is noticed.
+
 const externalArtifact = "ExternalArtifact"
 
 var errRearranged = errors.New("an ArtifactGenerator assembles its source in a way that is not supported")
@@ -52,23 +62,31 @@ func artifactCopies(r *render.Recipe, ref model.Reference) []artifactCopy {
 			}
 			r.NoteUnmodeled(generator, spec, artifactGeneratorFields)
 			for _, operation := range artifact.Find("copy").Items() {
-				c := artifactCopy{operation: operation, templated: templated, settings: generator.Public(operation) + artifact.Find("name").Text()}
-				alias, pattern, _ := strings.Cut(strings.TrimPrefix(operation.Find("from").Text(), "@"), "/")
-				c.pattern = path.Clean(pattern)
-				c.folder = c.pattern
-				if templated || hasWildcard(pattern) {
-					c.folder, _ = doublestar.SplitPattern(c.pattern)
-				}
-				for _, source := range spec.Find("sources").Items() {
-					if source.Find("alias").Text() == alias {
-						c.source = sourceRef(generator, source)
-					}
-				}
-				copies = append(copies, c)
+				copies = append(copies, parseCopy(generator, artifact, operation))
 			}
 		}
 	}
 	return copies
+}
+
+func parseCopy(generator *render.Object, artifact, operation model.Value) artifactCopy {
+	alias, pattern, _ := strings.Cut(strings.TrimPrefix(operation.Find("from").Text(), "@"), "/")
+	c := artifactCopy{
+		operation: operation,
+		pattern:   path.Clean(pattern),
+		folder:    path.Clean(pattern),
+		settings:  generator.Public(operation) + artifact.Find("name").Text(),
+		templated: generator.Find("spec", "pathPattern").Exists(),
+	}
+	if c.templated || hasWildcard(pattern) {
+		c.folder, _ = doublestar.SplitPattern(c.pattern)
+	}
+	for _, source := range generator.Find("spec", "sources").Items() {
+		if source.Find("alias").Text() == alias {
+			c.source = sourceRef(generator, source)
+		}
+	}
+	return c
 }
 
 func hasWildcard(pattern string) bool { return strings.ContainsAny(pattern, "*?[") }
@@ -82,7 +100,7 @@ func (c artifactCopy) sourceRoot() (string, bool) {
 	}
 	for key, v := range c.operation.Fields() {
 		if !slices.Contains([]string{"from", "to", "exclude"}, key) && v.Text() != "Overwrite" {
-			return "", false
+			return "", false // another strategy, or an unknown option, may change the content
 		}
 	}
 	// base is the folder of the source that the destination stands for.
@@ -97,14 +115,15 @@ func (c artifactCopy) sourceRoot() (string, bool) {
 	default:
 		return "", false // it may rename a file
 	}
-	root, ok := strings.CutSuffix(path.Join("/", base), strings.TrimPrefix(path.Clean(to), "@artifact"))
+	destination := strings.TrimPrefix(path.Clean(to), "@artifact")
+	root, ok := strings.CutSuffix(path.Join("/", base), destination)
 	return path.Join(".", root), ok
 }
 
 // includes reports whether the operation copies a file of its source. It selects files and whole folders
 // as fs.Glob does, in which ** matches one path element.
 func (c artifactCopy) includes(name string) bool {
-	for at := range revision.Ancestors(name) {
+	for at := range revision.Ancestors(name) { // the file itself, and then each folder above it
 		selected, _ := path.Match(c.pattern, at) // an invalid pattern selects nothing
 		switch {
 		case at == c.folder && at != name:

@@ -72,8 +72,7 @@ func newRelease(r *render.Recipe, spec model.Value) *chart.Release {
 
 // hasUnknownFields reports whether a HelmRelease has, for example, ciphertext or a ${variable} without a value.
 func hasUnknownFields(def *render.Object) bool {
-	lacksValue := func(p model.Placeholder) bool { return p.Use >= model.Unsubstituted }
-	return len(def.Opaque) > 0 || slices.ContainsFunc(def.Placeholders, lacksValue)
+	return len(def.Opaque) > 0 || slices.ContainsFunc(def.Placeholders, render.LacksValue)
 }
 
 func findChart(r *render.Recipe, spec model.Value) (foundChart, error) {

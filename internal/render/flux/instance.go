@@ -23,17 +23,17 @@ func planInstance(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
 	r.NoteUnmodeled(def, spec, fluxInstanceFields)
-	sync := spec.Find("sync")
-	if !sync.Exists() {
+	syncSpec := spec.Find("sync")
+	if !syncSpec.Exists() {
 		return
 	}
 	r.Content = manifest.Definitions
-	r.RecordField(sync, "interval", "pullSecret", "provider")
+	r.RecordField(syncSpec, "interval", "pullSecret", "provider") // all but these fields
 	r.RecordField(spec.Find("kustomize"))
 	// Claim the synced folder for this unit, since it distinguishes the management clusters of a repository.
-	if root, found := r.Graph.RootOf(sync.Find("path").Text()); found {
+	if root, found := r.Graph.RootOf(syncSpec.Find("path").Text()); found {
 		s := &render.Source{Root: root, Own: true}
-		r.ClaimFolder(s, s.Path(sync.Find("path").Text()))
+		r.ClaimFolder(s, s.Path(syncSpec.Find("path").Text()))
 	}
 	r.AddStep(func(out *render.Output) {
 		objects := syncObjects(def)
@@ -48,7 +48,7 @@ func planInstance(r *render.Recipe) {
 				return
 			}
 		}
-		at := def.At(sync)
+		at := def.At(syncSpec)
 		for _, o := range objects {
 			o = manifest.EditedCopy(o, func(root *yaml.Node) { setPosition(root, at) })
 			o.Origin = model.Origin{File: at.File}
@@ -62,33 +62,45 @@ func patchesSync(patch model.Value) bool {
 	return patch.Find("target").Exists() || strings.Contains(patch.Find("patch").Text(), ".toolkit.fluxcd.io/v")
 }
 
-// syncObjects makes the objects that the operator generates from spec.sync.
+// syncObjects makes the source and the Kustomization that the operator generates from spec.sync.
 func syncObjects(instance *render.Object) []*model.Object {
-	sync := instance.Find("spec", "sync")
-	name, kind := cmp.Or(sync.Find("name").Text(), instance.Namespace), cmp.Or(sync.Find("kind").Text(), "GitRepository")
-	object := func(group, kind string, fields [][2]string) *model.Object {
-		var o kustomization.Overlay
-		for _, field := range append([][2]string{{"apiVersion", group + "/v1"}, {"kind", kind}, {"metadata.name", name}, {"metadata.namespace", instance.Namespace}}, fields...) {
-			o.Set(manifest.StringNode(field[1]), strings.Split(field[0], ".")...)
-		}
-		if group == manifest.Kustomization.Group {
-			o.Set(&yaml.Node{Kind: yaml.ScalarNode, Tag: "!!bool", Value: "true"}, "spec", "prune")
-		}
-		return model.NewObject(o.Node(), model.Origin{})
-	}
-	url, ref := "spec.url", "spec.ref.name"
-	switch kind {
+	syncSpec := instance.Find("spec", "sync")
+	name := cmp.Or(syncSpec.Find("name").Text(), instance.Namespace)
+	sourceKind := cmp.Or(syncSpec.Find("kind").Text(), "GitRepository")
+
+	urlField, refField := "spec.url", "spec.ref.name"
+	switch sourceKind {
 	case "OCIRepository":
-		ref = "spec.ref.tag"
+		refField = "spec.ref.tag"
 	case "Bucket":
-		url, ref = "spec.endpoint", "spec.bucketName"
+		urlField, refField = "spec.endpoint", "spec.bucketName"
 	}
-	return []*model.Object{
-		object(wellknown.FluxSourceGroup, kind, [][2]string{{"spec.interval", "1m0s"}, {url, sync.Find("url").Text()}, {ref, sync.Find("ref").Text()}}),
-		object(manifest.Kustomization.Group, manifest.Kustomization.Kind, [][2]string{
-			{"spec.interval", "10m0s"}, {"spec.path", sync.Find("path").Text()}, {"spec.sourceRef.kind", kind}, {"spec.sourceRef.name", name},
-		}),
-	}
+	source := newManifest(model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: sourceKind}, instance.Namespace, name)
+	setText(source, "spec.interval", "1m0s")
+	setText(source, urlField, syncSpec.Find("url").Text())
+	setText(source, refField, syncSpec.Find("ref").Text())
+
+	k := newManifest(manifest.Kustomization, instance.Namespace, name)
+	setText(k, "spec.interval", "10m0s")
+	setText(k, "spec.path", syncSpec.Find("path").Text())
+	setText(k, "spec.sourceRef.kind", sourceKind)
+	setText(k, "spec.sourceRef.name", name)
+	k.Set(&yaml.Node{Kind: yaml.ScalarNode, Tag: "!!bool", Value: "true"}, "spec", "prune")
+
+	return []*model.Object{model.NewObject(source.Node(), model.Origin{}), model.NewObject(k.Node(), model.Origin{})}
+}
+
+func newManifest(kind model.GroupKind, namespace, name string) *kustomization.Overlay {
+	document := new(kustomization.Overlay)
+	setText(document, "apiVersion", kind.Group+"/v1")
+	setText(document, "kind", kind.Kind)
+	setText(document, "metadata.name", name)
+	setText(document, "metadata.namespace", namespace)
+	return document
+}
+
+func setText(document *kustomization.Overlay, fieldPath, text string) {
+	document.Set(manifest.StringNode(text), strings.Split(fieldPath, ".")...)
 }
 
 // setPosition gives a generated tree the position of what it is generated from.

@@ -38,6 +38,7 @@ func planKustomization(r *render.Recipe) {
 	r.RecordField(spec, append([]string{"path", "sourceRef"}, render.FluxSchedulingFields...)...)
 	r.NoteUnmodeled(def, spec, kustomizationFields)
 	substitution := planPostBuild(r, spec.Find("postBuild"))
+
 	s, err := openSource(r, sourceRef(def, spec.Find("sourceRef")), spec.Find("path").Text())
 	if err != nil {
 		r.AddGap(render.UnavailableGap(err))
@@ -48,16 +49,8 @@ func planKustomization(r *render.Recipe) {
 		return
 	}
 	r.ClaimFolder(s, dir)
-	// Like Flux, extend the folder's kustomization.yaml in memory, or generate one that lists its manifests.
-	var k kustomization.Overlay
-	if file := kustomize.File(s.Tree, dir); file != "" {
-		k.Base = r.Graph.Store().File(s.Tree, file).Document()
-	} else {
-		k.SetList("resources", lists.Map(scanFolder(r, s, dir), manifest.StringNode))
-	}
-	k.Replace("namespace", spec.Find("targetNamespace"))
-	addPatches(&k, spec, s.Tree, dir)
-	options := kustomization.Options{Root: k.Value(), Patches: spec.Find("patches").Items(), ByFlux: true}
+
+	options := kustomization.Options{Root: generateKustomization(r, s, dir), Patches: spec.Find("patches").Items(), ByFlux: true}
 	if substitution != nil && substitution.willSubstitute != never { // report errors that would make Flux fail
 		check := substitution.newCheck()
 		options.FindSubstitutionErrors = check.findStops
@@ -67,9 +60,24 @@ func planKustomization(r *render.Recipe) {
 	if substitution != nil {
 		r.AddStep(substitution.step(r.Graph))
 	} else {
-		r.FillVariables()
+		r.FillVariables() // only those that the user gave on the command line
 	}
 	addCommonMetadata(r, spec.Find("commonMetadata"))
+}
+
+// generateKustomization returns the kustomization.yaml that Flux builds: that of the folder, or else one
+// that lists its manifests, extended by the settings of the Kustomization object.
+func generateKustomization(r *render.Recipe, s *render.Source, dir string) model.Value {
+	spec := r.Definition().Find("spec")
+	var k kustomization.Overlay
+	if file := kustomize.File(s.Tree, dir); file != "" {
+		k.Base = r.Graph.Store().File(s.Tree, file).Document()
+	} else {
+		k.SetList("resources", lists.Map(scanFolder(r, s, dir), manifest.StringNode))
+	}
+	k.Replace("namespace", spec.Find("targetNamespace"))
+	addPatches(&k, spec, s.Tree, dir)
+	return k.Value()
 }
 
 // addPatches adds the patches and images of a Kustomization or of a post-renderer.

@@ -22,26 +22,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// valuesFrom collects the ConfigMaps and Secrets from which a HelmRelease takes values.
-type valuesFrom struct {
-	r   *render.Recipe
-	rel *chart.Release
-	// invalid is the error in spec.valuesFrom.
-	invalid error
-	// refs are the references that can be merged, and objects has their data.
-	refs    []meta.ValuesReference
-	objects valuesClient
-	// firstOverride is the index of the first of refs that is merged after all unreadable sources, or
-	// -1 if all can be read. An unreadable source may set anything, so only the values from there on
-	// are certain.
-	firstOverride int
-	// unreadableFingerprint changes when a source that cannot be read changes.
-	unreadableFingerprint string
-}
-
 // planValues records the values of a HelmRelease as inputs, and sets the functions of rel that merge them.
-func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (hiddenToken string) {
-	v := &valuesFrom{r: r, rel: rel, objects: valuesClient{data: map[string]map[string]string{}}, firstOverride: -1}
+//
+//	valuesFrom:
+//	- {kind: ConfigMap, name: defaults}
+//	- {kind: Secret, name: credentials} # not in the repository
+//	- {kind: ConfigMap, name: sizes}
+//
+// Flux merges these in order, and then spec.values. The Secret may override anything in "defaults". So
+// rel.ReadValues gives all that can be read, and rel.ReadOverrides only what is certain: "sizes" and
+// spec.values. The result changes when an unreadable source does, and is "" if there is none.
+func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (unreadableFingerprint string) {
+	v := &valuesFrom{r: r, rel: rel, objects: valuesClient{data: map[string]map[string]string{}}}
 	var all []meta.ValuesReference
 	v.invalid = manifest.Decode(spec.Find("valuesFrom"), &all)
 	if v.invalid != nil {
@@ -53,10 +45,26 @@ func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (hiddenT
 	rel.Incomplete = rel.Incomplete || v.unreadableFingerprint != ""
 	r.Content |= chart.ContentNamedInValues(spec.Find("values"))
 	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs) }
-	if v.firstOverride >= 0 {
-		rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs[v.firstOverride:]) }
+	if v.maySetAnyValue {
+		rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs[v.firstCertain:]) }
 	}
 	return v.unreadableFingerprint
+}
+
+// valuesFrom collects the ConfigMaps and Secrets from which a HelmRelease takes values.
+type valuesFrom struct {
+	r   *render.Recipe
+	rel *chart.Release
+	// invalid is the error in spec.valuesFrom.
+	invalid error
+	// refs are the references that can be merged, and objects has their data.
+	refs    []meta.ValuesReference
+	objects valuesClient
+	// maySetAnyValue is true if a source has unknown keys. refs[firstCertain:] come after the last such source.
+	maySetAnyValue bool
+	firstCertain   int
+	// unreadableFingerprint changes when a source that cannot be read changes.
+	unreadableFingerprint string
 }
 
 // lookUp finds the ConfigMap or Secret of one entry of spec.valuesFrom among the objects that other
@@ -72,7 +80,7 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 		return
 	}
 	if found.Object == nil {
-		v.addHidden(from, found.Token)
+		v.addUnreadable(from, found.Token)
 		return
 	}
 	data := manifest.DecodedData(found.Object.Object)
@@ -80,16 +88,16 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 	encrypted := render.IsHidden(text)
 	switch {
 	case encrypted && from.TargetPath != "", !chart.ReadableValues(text):
-		v.addHidden(from, text)
+		v.addUnreadable(from, text)
 		return
 	case encrypted: // only single values are encrypted, and the keys can be read
 		v.add(from, data)
 		v.rel.Incomplete = true
 	default:
 		v.add(from, data)
-		v.unreadableFingerprint += found.Object.Tokens()
+		v.unreadableFingerprint += found.Object.Tokens() // empty unless it has unknown fields, such as a secret ${variable}
 		if hasUnknownEntry(found.Object, key) {
-			v.firstOverride = len(v.refs)
+			v.markEarlierValuesUncertain()
 		}
 	}
 	v.r.Content |= manifest.ContentMentionedIn(text)
@@ -99,26 +107,32 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 	}
 }
 
+func (v *valuesFrom) markEarlierValuesUncertain() {
+	v.maySetAnyValue = true
+	v.firstCertain = len(v.refs)
+}
+
 func (v *valuesFrom) add(from meta.ValuesReference, data map[string]string) {
 	v.objects.data[from.Kind+"/"+from.Name] = data
 	v.refs = append(v.refs, from)
 }
 
-// addHidden records a source that cannot be read. One with a targetPath sets a single value, which gets
+// addUnreadable records a source that cannot be read. One with a targetPath sets a single value, which gets
 // a placeholder, so that the fields that use it change with fingerprint.
-func (v *valuesFrom) addHidden(from meta.ValuesReference, fingerprint string) {
+func (v *valuesFrom) addUnreadable(from meta.ValuesReference, fingerprint string) {
 	v.unreadableFingerprint += fmt.Sprint(from)
 	v.r.NoteUnreadable(from.Kind + " " + from.Name)
 	if from.TargetPath == "" {
 		v.unreadableFingerprint += fingerprint
-		v.firstOverride = len(v.refs)
+		v.markEarlierValuesUncertain()
 		return
 	}
-	from.Name = fmt.Sprint("hidden/", len(v.refs)) // its other keys may be readable
+	// The placeholder gets an object of its own, since another entry may read other keys of the real one.
+	from.Name = fmt.Sprint("hidden/", len(v.refs))
 	v.add(from, map[string]string{from.GetValuesKey(): chart.HiddenValue(fingerprint)})
 }
 
-// addSensitive notes the values in an entry of a Secret.
+// addSensitive notes the values in an entry of a Secret, so that reports mask them.
 func (v *valuesFrom) addSensitive(text string) {
 	v.rel.Sensitive = append(v.rel.Sensitive, strings.TrimSpace(text))
 	manifest.VisitScalars(v.r.Graph.Parse("values.yaml", []byte(text), 0).Document(), func(leaf model.Value) {
@@ -152,7 +166,8 @@ func (v *valuesFrom) merge(spec model.Value, refs []meta.ValuesReference) (chart
 	return merged, err
 }
 
-// invalidValuesFile reports the file from which a generator took values that do not parse.
+// invalidValuesFile finds the file from which a configMapGenerator or secretGenerator took a text that does
+// not parse, so that the error can point at it. It returns nil if no file has that text.
 func invalidValuesFile(r *render.Recipe, text string) *manifest.Error {
 	g := r.Graph
 	for _, name := range r.ProviderInputs() {

@@ -15,25 +15,39 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// postBuild holds the variables that a Flux Kustomization substitutes.
+// postBuild holds the variables that a Flux Kustomization substitutes:
+//
+//	postBuild:
+//	  substituteFrom:
+//	  - {kind: ConfigMap, name: sizes}    # sets size
+//	  - {kind: Secret, name: credentials} # not in the repository
+//	  substitute: {zone: a}
+//
+// Later entries win, so zone is certain. The Secret may override size, and may define any other variable.
+// A field that uses such an uncertain variable is marked with a render.Opaque. Its Token is a fingerprint
+// of what cannot be read, and the field counts as changed if that differs between two revisions.
 type postBuild struct {
+	// values has the readable values, also those that may be overridden.
 	values map[string]string
+	// secret says which of them reports must mask.
 	secret map[string]bool
-	// defined has an entry for each defined variable. Its Token, a fingerprint of the unreadable input,
-	// is set if the value is encrypted or a missing source may override it. otherNames has a Token if a
-	// missing source may define further variables.
-	defined        map[string]render.Opaque
-	otherNames     render.Opaque
+	// defined says for each variable why it is uncertain. The entry of a certain variable has no Token.
+	defined map[string]render.Opaque
+	// otherNames says the same for all variables that are not in defined.
+	otherNames render.Opaque
+	// userVariables are those from the command line.
 	userVariables  map[string]string
 	willSubstitute likelihood
 }
+
+func isUncertain(variable render.Opaque) bool { return variable.Token != "" }
 
 // likelihood says whether Flux substitutes at all. Without any variable it does not.
 type likelihood int
 
 const (
-	never likelihood = iota
-	perhaps
+	never   likelihood = iota
+	perhaps            // only an optional source, which is not in the repository, may define a variable
 	certainly
 )
 
@@ -69,11 +83,11 @@ func (p *postBuild) newCheck() substitutionCheck {
 		definedNames:        slices.Sorted(maps.Keys(p.defined)),
 		knownValues:         map[string]string{},
 		hasUnknownValue:     map[string]bool{},
-		hasUnreadableSource: p.otherNames.Token != "",
+		hasUnreadableSource: isUncertain(p.otherNames),
 		mayBeSkipped:        p.willSubstitute == perhaps,
 	}
 	for name, hidden := range p.defined {
-		if value, hasValue := p.values[name]; hasValue && hidden.Token == "" {
+		if value, hasValue := p.values[name]; hasValue && !isUncertain(hidden) {
 			check.knownValues[name] = value
 		} else {
 			check.hasUnknownValue[name] = true
@@ -93,7 +107,7 @@ func (p *postBuild) step(g *render.Graph) render.Step {
 		return func(*render.Output) {}
 	}
 	scope := variables.Scope{
-		Given: g.Variables, Flux: p.values, Complete: p.otherNames.Token == "",
+		Given: g.Variables, Flux: p.values, Complete: !isUncertain(p.otherNames),
 		Secret: func(name, value string) bool {
 			if p.secret[name] {
 				return true
@@ -106,8 +120,10 @@ func (p *postBuild) step(g *render.Graph) render.Step {
 			o.Object = scope.Fill(o.Object)
 			p.markHiddenFields(g, o)
 		}
+		// A remote base that was not downloaded may use any variable, so it changes with each of them. A gap
+		// without a digest later gets that of the whole Kustomization, which covers the variables already.
 		for i, gap := range out.Gaps {
-			if gap.Digests.Inputs != "" && gap.Cause != render.MattersIfChanged { // an omitted part may use any variable
+			if gap.Digests.Inputs != "" && gap.Cause != render.MattersIfChanged {
 				out.Gaps[i].Digests.Inputs = manifest.Hash(gap.Digests.Inputs, p.storedForm())
 			}
 		}
@@ -119,7 +135,7 @@ func (p *postBuild) readSource(ref model.Reference, found render.Found) bool {
 	complete := found.Absent || found.Object != nil
 	if o := found.Object; o != nil {
 		for name, value := range manifest.DecodedData(o.Object) {
-			complete = complete && !strings.HasPrefix(name, kustomize.UnknownKeys)
+			complete = complete && !strings.HasPrefix(name, kustomize.UnknownKeys) // this key stands for a missing env file
 			p.set(name, value, o, cmp.Or(o.Find("stringData", name), o.Find("data", name)).Path())
 		}
 	}
@@ -135,29 +151,39 @@ func (p *postBuild) readSource(ref model.Reference, found render.Found) bool {
 	return false
 }
 
-// set defines a variable from a field of an object. If that field is encrypted, unknown or itself has
-// an unsubstituted variable, the variable inherits that.
+// set defines a variable from a field of an object. The field may itself be encrypted, or have a ${variable}
+// of a parent Kustomization. The new variable is then just as uncertain or secret.
 func (p *postBuild) set(name, value string, from *render.Object, field string) {
-	p.values[name] = strings.ReplaceAll(value, "\n", "")
-	p.defined[name] = render.Opaque{}
-	p.secret[name] = from.Kind == manifest.Secret.Kind
-	if reason := render.WhyHidden(value); !reason.IsZero() {
-		p.defined[name] = render.Opaque{Token: value, Reason: reason, Encrypted: render.IsEncrypted(value)}
+	isReadable := !render.IsHidden(value)
+	isSecret := from.Kind == manifest.Secret.Kind
+	for _, used := range from.Placeholders {
+		if used.Field == field {
+			isReadable = isReadable && !render.LacksValue(used)
+			isSecret = isSecret || used.Secret
+		}
+	}
+
+	p.defined[name] = uncertaintyOf(value, from, field)
+	p.secret[name] = isSecret
+	if isReadable {
+		p.values[name] = strings.ReplaceAll(value, "\n", "") // as Flux does
+	} else {
 		delete(p.values, name)
+	}
+}
+
+// uncertaintyOf joins the fingerprints of all that is unknown about a field, and keeps the last reason.
+func uncertaintyOf(value string, from *render.Object, field string) render.Opaque {
+	var result render.Opaque
+	if reason := render.WhyHidden(value); !reason.IsZero() {
+		result = render.Opaque{Token: value, Reason: reason, Encrypted: render.IsEncrypted(value)}
 	}
 	for _, opaque := range from.Opaque {
 		if opaque.Field == field {
-			p.defined[name] = render.Opaque{Token: p.defined[name].Token + opaque.Token, Reason: opaque.Reason, Encrypted: opaque.Encrypted}
+			result = render.Opaque{Token: result.Token + opaque.Token, Reason: opaque.Reason, Encrypted: opaque.Encrypted}
 		}
 	}
-	for _, used := range from.Placeholders {
-		if used.Field == field {
-			p.secret[name] = p.secret[name] || used.Secret
-			if used.Use >= model.Unsubstituted {
-				delete(p.values, name)
-			}
-		}
-	}
+	return result
 }
 
 // markHiddenFields marks the fields that depend on hidden variables, and conceals secret values.
@@ -167,11 +193,11 @@ func (p *postBuild) markHiddenFields(g *render.Graph, o *render.Object) {
 		if !known {
 			hidden = p.otherNames
 		}
-		if hidden.Token != "" {
-			// Where a value is at hand, the comparison itself shows that the text changed.
-			text := used.Text
-			if used.Use < model.Unsubstituted {
-				text = ""
+		if isUncertain(hidden) {
+			// If a value was filled in, comparing the field shows an edit of its text. Otherwise the token must.
+			text := ""
+			if render.LacksValue(used) {
+				text = used.Text
 			}
 			o.Opaque = append(o.Opaque, render.Opaque{
 				Field:     used.Field,

@@ -16,19 +16,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planChartBundle plans a Rancher Fleet bundle with a chart. It is not rendered, and becomes a gap,
-// which needs an approval if its files change. For a local chart, the gap lists what the chart can produce.
+// planChartBundle plans a fleet.yaml of Rancher Fleet that installs a chart, as in `helm: {chart: ./pool}`.
+//
+// Fleet computes values for each target cluster, so the chart is not rendered. The bundle becomes a gap,
+// which needs an approval if one of its files changes. If the chart is in git, the text of its templates
+// may show that it makes no machines, and so spare that approval.
 func planChartBundle(r *render.Recipe, file string) {
 	g, dir := r.Graph, path.Dir(file)
 	config := g.Store().File(g.Tree, file).Document()
 	r.Immediate = true // run even if unchanged: the Fleet objects that the bundle reads (Gap.MayRead) may change
+
+	// An edit of either group of files changes the gap. Approvals store a separate digest for each.
 	files := nearbyFiles(g, file)
 	r.Consult(g.WorkTree(), files...)
-	r.Own(dir, lists.Filter(namedByBundle(g, file), func(name string) bool { return !slices.Contains(files, name) }), nil)
+	namedElsewhere := lists.Filter(namedByBundle(g, file), func(name string) bool { return !slices.Contains(files, name) })
+	r.Own(dir, namedElsewhere, nil)
+
 	gap := render.UnsupportedGap("Rancher Fleet bundles with charts are not supported")
 	gap.Name = config.Find("helm", "chart").Text()
-	gap.MayRead.Objects = kinds.Links(config)
-	gap.MayRead.Objects = append(gap.MayRead.Objects, clusterInputs(valuesAndOverlays(g, files))...)
+	gap.MayRead.Objects = append(kinds.Links(config), clusterInputs(valuesAndOverlays(g, files))...)
+
 	local := localChart(r, file, files)
 	if local == nil {
 		r.AddGap(gap)
@@ -68,32 +75,37 @@ func namedByBundle(g *render.Graph, file string) []string {
 func localChart(r *render.Recipe, file string, files []string) *chart.Chart {
 	g := r.Graph
 	config := g.Store().File(g.Tree, file).Document()
-	chartOverrides := []model.Value{config.Find("helm", "repo")}
-	for _, customization := range config.Find("targetCustomizations").Items() {
-		chartOverrides = append(chartOverrides, customization.Find("helm", "chart"), customization.Find("helm", "repo"))
-	}
 	dir := path.Join(path.Dir(file), config.Find("helm", "chart").Text())
-	if slices.ContainsFunc(chartOverrides, func(v model.Value) bool { return v.Text() != "" }) || !g.Tree.IsFile(path.Join(dir, discover.ChartFile)) {
+	if mayUseAnotherChart(config) || !g.Tree.IsFile(path.Join(dir, discover.ChartFile)) {
 		return nil
 	}
 	if slices.ContainsFunc(files, kustomize.IsFile) {
 		return nil // Fleet builds it on top of the chart's output
 	}
 	// Read the chart into a scratch recipe, so that the digest in stored approvals does not change.
-	trial := r.Scratch(nil)
-	c := chart.Local(trial, g.WorkTree(), dir)
-	for _, name := range lists.Filter(trial.InputFiles(), render.MayAffectOutput) {
+	scratch := r.Scratch(nil)
+	c := chart.Local(scratch, g.WorkTree(), dir)
+	for _, name := range lists.Filter(scratch.InputFiles(), render.MayAffectOutput) {
 		if !slices.Contains(files, name) {
 			return nil
 		}
 	}
-	if trial.Remote {
+	if scratch.Remote { // a dependency needs a download
 		return nil
 	}
 	return c
 }
 
-// valuesAndOverlays are the files of a bundle that may hold values or overlays.
+// mayUseAnotherChart reports whether a fleet.yaml names a Helm repository, or a chart for only some targets.
+func mayUseAnotherChart(config model.Value) bool {
+	fields := []model.Value{config.Find("helm", "repo")}
+	for _, customization := range config.Find("targetCustomizations").Items() {
+		fields = append(fields, customization.Find("helm", "chart"), customization.Find("helm", "repo"))
+	}
+	return slices.ContainsFunc(fields, func(v model.Value) bool { return v.Text() != "" })
+}
+
+// valuesAndOverlays returns the texts of the files that may hold values or overlays.
 func valuesAndOverlays(g *render.Graph, files []string) []string {
 	var texts []string
 	for _, name := range files {

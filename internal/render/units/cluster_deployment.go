@@ -34,12 +34,13 @@ var addedValues = []struct{ field, key string }{{"clusterAuth", "auth"}, {"audit
 // planClusterDeployment adds the steps that render that chart. If the chart is not known or cannot be
 // downloaded, the whole ClusterDeployment becomes a gap, which needs an approval if it changes.
 func planClusterDeployment(r *render.Recipe) {
+	// This gap stands for the whole object, as for any unsupported kind. It is used if there is no chart.
 	unrenderedGap := recordUnsupported(r)
 
 	rel := new(chart.Release)
 	var origin chartOrigin
 	if isWorthRendering(r) {
-		// Without the chart, only the definition counts.
+		// The digest is taken before the search for the chart records more, so that it covers only the object.
 		unrenderedGap.Digests.Inputs = manifest.Hash(append(r.RecordedInputs(), r.Definition().Tokens())...)
 		origin = findTemplateChartOutsideApproval(r, rel)
 		unrenderedGap.Advice.Remedy += origin.remedy
@@ -54,16 +55,10 @@ func planClusterDeployment(r *render.Recipe) {
 	r.AddGap(otherFieldsGap(r, unrenderedGap))
 	chart.Plan(r, rel)
 	if origin.assumption != "" {
-		gap := render.NewGap(
-			"its ClusterTemplate is not in the repository",
-			"add the ClusterTemplate to the repository, in the namespace of the ClusterDeployment",
-		)
-		gap.Cause = render.MattersIfChanged
-		gap.Extent = render.OnlyListed
-		gap.Kind = render.ChartAssumed
-		gap.Assumption = origin.assumption
-		r.AddGap(gap)
+		r.AddGap(assumedChartGap(origin.assumption))
 	}
+
+	// The download happens only when the steps run. If it fails, the same gap replaces all of the above.
 	r.AddStep(func(out *render.Output) {
 		_, err := rel.Chart.Load()
 		if remote, missing := errors.AsType[*render.RemoteError](err); missing {
@@ -71,6 +66,18 @@ func planClusterDeployment(r *render.Recipe) {
 			out.Gaps = []render.Gap{unrenderedGap}
 		}
 	})
+}
+
+// assumedChartGap makes the report state how the chart was chosen. It stands for no missing objects.
+func assumedChartGap(assumption string) render.Gap {
+	gap := render.NewGap(
+		"its ClusterTemplate is not in the repository",
+		"add the ClusterTemplate to the repository, in the namespace of the ClusterDeployment",
+	)
+	gap.Kind = render.ChartAssumed
+	gap.Cause = render.MattersIfChanged
+	gap.Bounds = render.Bounds{Extent: render.OnlyListed, Assumption: assumption}
+	return gap
 }
 
 // isWorthRendering reports whether rendering the chart would show what the controller applies.
@@ -88,7 +95,8 @@ func isWorthRendering(r *render.Recipe) bool {
 // chartOrigin has the advice if the chart is missing, and what was assumed to choose the chart.
 type chartOrigin struct{ remedy, assumption string }
 
-// findTemplateChart sets the chart of a release if it is known.
+// findTemplateChart sets the chart of rel if it is known. It tries the ClusterTemplate in the object's own
+// namespace, then the one in kcm-system, and then the chart and version that the template's name spells.
 func findTemplateChart(r *render.Recipe, rel *chart.Release) (origin chartOrigin) {
 	def := r.Definition()
 	name := def.Find("spec", "template").Text()
@@ -134,6 +142,7 @@ func setReleaseValues(r *render.Recipe, rel *chart.Release) {
 		}
 	}
 	r.NoteUnreadable("the values that k0rdent adds")
+	// Nothing is merged after the controller's values, so nothing overrides them.
 	rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return chart.Values{}, nil }
 	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return configOf(def) }
 }
@@ -163,8 +172,8 @@ func configOf(def *render.Object) (chart.Values, error) {
 	return values, nil
 }
 
-// otherFieldsGap covers the fields that do not enter the chart. Services are only add-ons of the
-// workload cluster.
+// otherFieldsGap asks for a review if a field changes whose effect the chart does not show. It leaves out
+// the fields that are rendered or harmless, and the services, which are add-ons of the workload cluster.
 func otherFieldsGap(r *render.Recipe, unrendered render.Gap) render.Gap {
 	spec := r.Definition().Find("spec")
 	parts := []string{manifest.Canonical(spec, "template", "config", "dryRun", "serviceSpec", "propagateCredentials", "cleanupOnDeletion")}

@@ -17,11 +17,12 @@ func planManifestFile(r *render.Recipe, file string) {
 	r.Read(g.WorkTree(), file)
 	r.Content = f.Content
 	r.Immediate = true
-	if f.Relevant || f.Unsafe {
+	if errorMayHideMachines := f.Relevant || f.Unsafe; errorMayHideMachines {
 		gap := render.BrokenGap(f.Err)
 		mayBeNoManifest := f.Template || revision.IsArchive(file)
-		if mayBeNoManifest && !slices.Contains(g.Paths, file) {
-			gap.Cause = render.Unavailable
+		isNamedByUser := slices.Contains(g.Paths, file)
+		if mayBeNoManifest && !isNamedByUser {
+			gap.Cause = render.Unavailable // another tool may process it first, so it need not be broken
 		}
 		r.AddGap(gap)
 	}

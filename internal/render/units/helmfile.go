@@ -10,47 +10,45 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planHelmfile plans a helmfile, or a folder of them. Helmfile is not run, so the result is a gap (an
-// unrendered part) that counts as changed when a file that the helmfile refers to changes.
+// planHelmfile plans a helmfile, or a folder of them. Helmfile is not run, so its output is a gap, which
+// needs an approval when a file changes that the helmfile refers to. For apps/helmfile.yaml:
+//
+//	apps/values.yaml   nearby and referenced: an input, covered by the approval's main digest
+//	apps/unused.yaml   only nearby: an edit is no change, although stored approvals cover it
+//	shared/sizes.yaml  referenced through a template: owned by the gap, with a digest of its own
 func planHelmfile(r *render.Recipe, file string) {
 	g, dir := r.Graph, path.Dir(file)
 	r.Immediate = true // run even if unchanged: the objects that the helmfile reads (Gap.MayRead) may change
 
-	roots := []string{file}
+	helmfiles := []string{file}
 	if discover.InHelmfileFolder(file) {
-		roots = lists.Filter(g.Tree.Files(dir), discover.InHelmfileFolder)
+		helmfiles = lists.Filter(g.Tree.Files(dir), discover.InHelmfileFolder)
 	}
-	// Older versions of this program matched more files. Their approvals must stay valid (OwnedFormerly).
-	referencedInOlderVersions := g.ReferencedFiles(roots)
-	referenced := g.ReferencedByOwnReleases(roots)
-
-	// Referenced files nearby are inputs of the unit. Those elsewhere get a separate digest (Own).
-	nearby := roots
-	if discover.IsMarker(file) {
+	nearby := helmfiles
+	if hasStandardName := discover.IsMarker(file); hasStandardName {
 		nearby = nearbyFiles(g, file)
 	}
 	addNearbyFilesToApproval(r, nearby)
 
-	nearby = lists.SortedUnique(nearby)
-	var inputs, elsewhere []string
-	for _, name := range referenced {
-		if _, isNearby := slices.BinarySearch(nearby, name); !isNearby {
-			elsewhere = append(elsewhere, name)
-		} else if !g.IsApproval(g.Tree, name) {
-			inputs = append(inputs, name)
-			r.RecordInput(path.Base(name), g.Tree.ID(name))
-		}
+	sortedNearby := lists.SortedUnique(nearby)
+	isElsewhere := func(name string) bool {
+		_, isNearby := slices.BinarySearch(sortedNearby, name)
+		return !isNearby
+	}
+
+	referenced := g.ReferencedByOwnReleases(helmfiles)
+	inputs := lists.Filter(referenced, func(name string) bool { return !isElsewhere(name) && !g.IsApproval(g.Tree, name) })
+	for _, name := range inputs {
+		r.RecordInput(path.Base(name), g.Tree.ID(name))
 	}
 	r.ListFiles(g.WorkTree(), inputs, nestedHelmfiles(g, file, referenced))
-	r.Own(dir, elsewhere, nil)
-	r.OwnedFormerly(lists.Filter(referencedInOlderVersions, func(name string) bool {
-		_, isNearby := slices.BinarySearch(nearby, name)
-		return !isNearby
-	}))
+	r.Own(dir, lists.Filter(referenced, isElsewhere), nil)
 
-	config := g.Store().File(g.Tree, file).Document()
+	// Older versions of this program took {{ .Release.Name }} for a wildcard. Their approvals must stay valid.
+	r.OwnedFormerly(lists.Filter(g.ReferencedFiles(helmfiles), isElsewhere))
+
 	gap := render.UnsupportedGap("helmfiles are not supported")
-	gap.MayRead.Objects = kinds.Links(config)
+	gap.MayRead.Objects = kinds.Links(g.Store().File(g.Tree, file).Document())
 	r.AddGap(gap)
 }
 

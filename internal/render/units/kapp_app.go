@@ -14,14 +14,16 @@ import (
 // kappSchedulingFields say when and with which rights kapp-controller applies, and not what.
 var kappSchedulingFields = []string{"syncPeriod", "paused", "canceled", "serviceAccountName", "noopDelete"}
 
-// planKappApp plans an App of kapp-controller. The files that it fetches are checked by themselves, so
-// the gap (what is not rendered) covers only the effect of the App and of its values.
+// planKappApp plans an App of Carvel's kapp-controller, which fetches files and runs them through tools
+// such as ytt. That is not done here. The fetched files in this repository are checked by themselves, so
+// only the effect of the App and of its values is unknown. If the App deploys pools, an edit of those
+// needs a review.
 func planKappApp(r *render.Recipe) {
 	g, def := r.Graph, r.Definition()
 	spec := def.Find("spec")
 	r.Immediate = true
 	r.RecordField(spec, kappSchedulingFields...)
-	if g.Live == nil {
+	if runsInCluster := g.Live != nil; !runsInCluster {
 		lookUpAppInputs(r, spec)
 	}
 
@@ -29,18 +31,21 @@ func planKappApp(r *render.Recipe) {
 	if content != carvel.Pools && readsEmbeddedPools(r) {
 		content = carvel.Pools
 	}
-	gap := render.ReviewGap("the manifests that the App deploys contain pools, and the plugin does not run kapp-controller to see how they change")
+
+	var gap render.Gap
 	if content == carvel.Pools {
-		gap.MayRead.Files = valuesFilesOfApp(g, def.Object)
-		gap.MayRead.FilesAlwaysCount = len(gap.MayRead.Files) > 0
-		r.OwnForPart(gap.MayRead.Files) // an edit of these files counts as a change of the gap
+		valuesFiles := valuesFilesOfApp(g, def.Object)
+		r.OwnForPart(valuesFiles) // an edit of these files counts as a change of the gap
+		gap = render.ReviewGap("the manifests that the App deploys contain pools, and the plugin does not run kapp-controller to see how they change")
+		gap.MayRead = render.GapInputs{Files: valuesFiles, FilesAlwaysCount: len(valuesFiles) > 0}
 	} else {
-		gap.Reason = "kapp-controller is not run"
+		gap = render.ReviewGap("kapp-controller is not run")
 		gap.Extent = render.OnlyListed // with an empty list: it cannot affect machines
 	}
 
-	// The add-ons of a workload cluster need no assumption.
-	if content == carvel.Unavailable && !spec.Find("cluster", "kubeconfigSecretRef").Exists() {
+	// The report says so if files could not be searched, unless they go to a workload cluster.
+	isForWorkloadCluster := spec.Find("cluster", "kubeconfigSecretRef").Exists()
+	if content == carvel.Unavailable && !isForWorkloadCluster {
 		gap.Assumption = "the files that it fetches from outside this repository contain no pool"
 		gap.Kind = render.ToolNotRun
 	}

@@ -9,8 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// planDeclaredRelease plans a Helm release that the user declares in this program's setting `releases`,
-// as `helm upgrade --install` renders it. An Adopted entry is one that the change under review adds.
+// planDeclaredRelease plans an entry of this program's setting `releases`, with which the user declares a
+// chart and values files that a script installs. It is rendered as `helm upgrade --install` would.
+//
+// If the change under review adds the entry, the release probably exists already. So the base revision gets
+// the entry too, in the state Adopted, and the pools do not look new.
 func planDeclaredRelease(r *render.Recipe) {
 	entry, ok := r.Release()
 	switch {
@@ -26,6 +29,7 @@ func planDeclaredRelease(r *render.Recipe) {
 		))
 		return
 	}
+
 	rel := &chart.Release{CanLookUp: true}
 	rel.Name, rel.Namespace = entry.Name, entry.Namespace
 	rel.Upgrade, rel.IncludeCRDs = true, true
@@ -51,7 +55,7 @@ func findChart(r *render.Recipe, rel *chart.Release, entry render.Release) (ok b
 	}
 	rel.Source = g.WorkTree()
 	if entry.State == render.Adopted && !g.Tree.Exists(entry.Chart) {
-		rel.Source.Tree = g.Other // the change brings the chart along
+		rel.Source.Tree = g.Other // the change also adds the chart, so the base takes it from the head
 	}
 	dir, ok := r.Folder(rel.Source, entry.Chart)
 	if ok {
@@ -60,9 +64,11 @@ func findChart(r *render.Recipe, rel *chart.Release, entry render.Release) (ok b
 	return ok
 }
 
-// restrictAdopted limits the base revision's output for an entry that the change adds. Flux and Argo CD
-// objects are dropped, since the hosts that they name would become trusted for downloads. If the values
-// change too, the output must show all machines directly, or else the change is reported as unknown.
+// restrictAdopted limits the trust in an adopted entry, which comes from the unreviewed change:
+//
+//   - Flux and Argo CD objects are dropped, since hosts that the base names are trusted for downloads.
+//   - The entry could name a harmless chart to hide an edit of the values files. So if those change too,
+//     the output must have machines and no such objects, or else the change needs a review.
 func restrictAdopted(r *render.Recipe, entry render.Release) {
 	g := r.Graph
 	edited := slices.ContainsFunc(entry.Values, func(name string) bool { return g.Tree.ID(name) != g.Other.ID(name) })

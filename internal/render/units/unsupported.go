@@ -11,7 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planUnsupported plans an object of an unsupported delivery tool as a gap (an unrendered part).
+// planUnsupported plans an object that may deploy machines but cannot be rendered here, such as a HelmOp of
+// Rancher Fleet. Its output is a gap, which needs an approval if the object or anything that it names changes.
 func planUnsupported(r *render.Recipe) {
 	r.Immediate = true // run even if unchanged: the objects that it reads (Gap.MayRead) may change
 	r.AddGap(recordUnsupported(r))
@@ -23,16 +24,16 @@ func recordUnsupported(r *render.Recipe) render.Gap {
 	r.RecordField(def.Find("spec"), render.FluxSchedulingFields...)
 	lookUp := r.LookUp
 	if slices.Contains(chartInstallingKinds, def.Kind) {
-		lookUp = r.LookUpValues
+		lookUp = r.LookUpValues // an edited comment in them is then no change
 	}
-	if r.Graph.Live == nil {
+	if runsInCluster := r.Graph.Live != nil; !runsInCluster {
 		lookUpNames(def.Namespace, def.Find("spec"), lookUp)
 	}
-	name := cmp.Or(def.Find("spec", "name").Text(), def.Find("spec", "chart").Text())
+
 	gap := render.UnsupportedGap("the plugin cannot render objects of the API group " + def.Group())
-	gap.Name = name
+	gap.Name = cmp.Or(def.Find("spec", "name").Text(), def.Find("spec", "chart").Text()) // for --unrelated
 	gap.MayRead.Objects = otherInputs(def)
-	if kinds.RoleOf(def.GroupKind()) == kinds.Product {
+	if isKnownToMakeMachines := kinds.RoleOf(def.GroupKind()) == kinds.Product; isKnownToMakeMachines {
 		gap.Advice.Remedy = kinds.Manager(def.GroupKind()) + " creates machines from this object, so " + render.ReviewIt
 		gap.Advice.MayBeUnrelated = false
 	}
@@ -42,14 +43,15 @@ func recordUnsupported(r *render.Recipe) render.Gap {
 // chartInstallingKinds are the kinds that take the values of a Helm chart from ConfigMaps and Secrets.
 var chartInstallingKinds = []string{"App", "HelmChart", "HelmOp"}
 
-// otherInputs are the inputs of such a definition that its digest does not cover.
+// otherInputs lists the objects that the spec refers to, apart from those that lookUpNames records.
 func otherInputs(def *render.Object) []kinds.Link {
 	return lists.Filter(kinds.Links(def.Find("spec")), func(l kinds.Link) bool {
 		return l.Kind != manifest.ConfigMap.Kind && l.Kind != manifest.Secret.Kind
 	})
 }
 
-// lookUpNames takes every name in a part of the definition for that of a ConfigMap and of a Secret.
+// lookUpNames records the ConfigMaps and Secrets that v may refer to. The schema is not known, so every
+// field `name` is tried as both.
 func lookUpNames(ownNamespace string, v model.Value, lookUp func(model.Reference, ...string) render.Found) {
 	if name := v.Find("name").Text(); name != "" {
 		namespace := cmp.Or(v.Find("namespace").Text(), ownNamespace)
