@@ -10,9 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// The manifests of Cluster API make no machines, so --unrelated may name them. But pruning their CRDs
-// deletes all machines. This file recognizes such manifests by their URL or chart, and likewise those
-// of Flux and Argo CD, whose objects can take pools with them.
+// A kustomization may install Cluster API from a URL that ends in cluster-api-components.yaml. Without a
+// download, that entry is a Gap: a part that is not rendered. It makes no machines, so the user may exempt
+// it with --unrelated. But removing the entry prunes the CRDs, which deletes all machines.
+//
+// This file recognizes such a part by its URL or chart name, and likewise an installation of Flux or
+// Argo CD, whose objects can take pools with them.
 
 // controllerNames are the repositories, charts and release files of machine controllers.
 var controllerNames = []string{

@@ -14,20 +14,24 @@ import (
 func (g *Graph) markNotApplied(u *Unit) {
 	n := u.node
 	file := n.candidate.File
-	claimants := g.claims.claimingFolderOf(file)
-	gap := NewGap(
-		"this file is not applied, because the kustomization in its folder does not list the file",
-		"list the file under resources, or delete it, or check it by itself with -f",
-	)
+
+	var gap Gap
+	if isInFolderOfController := len(g.claims.claimingFolderOf(file)) > 0; isInFolderOfController {
+		gap = NewGap(
+			"this file is not applied, because the Flux or Argo CD object that applies its folder leaves the file out",
+			"if you apply the file in another way, check it by itself with -f",
+		)
+		gap.Extent = NothingApplied
+	} else {
+		gap = NewGap(
+			"this file is not applied, because the kustomization in its folder does not list the file",
+			"list the file under resources, or delete it, or check it by itself with -f",
+		)
+	}
 	gap.Position = model.Position{File: g.positionFile(file)}
 	gap.Digests.Inputs = n.Digests().Change
 	gap.Cause = MattersIfChanged
 	gap.Excluded = u.Excluded
-	if len(claimants) > 0 {
-		gap.Extent = NothingApplied
-		gap.Reason = "this file is not applied, because the Flux or Argo CD object that applies its folder leaves the file out"
-		gap.Advice.Remedy = "if you apply the file in another way, check it by itself with -f"
-	}
 
 	u.NotApplied, u.Pending = true, false
 	// A plugin that names the file may apply it.

@@ -10,9 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// If a unit cannot be rendered, nothing shows which files the real tool would read. Take an Application
-// that runs a plugin in clusters/east, and passes it ../shared/sizes.yaml as a parameter. An edit of that
-// file, or of one in clusters/east, may roll pools and must not pass unseen.
+// If a unit cannot be rendered, nothing shows which files the real tool would read. A helmfile may use a
+// template that reads ../shared/sizes.yaml, and a kustomization.yaml that does not parse may list any file
+// beside it. An edit of such a file may roll pools, and must not pass unseen.
 //
 // So the unit's Gap, which stands for the missing output, "owns" the files that its configuration names,
 // and the files in its folder that no other unit reads. This file records them during planning.

@@ -12,9 +12,10 @@ import (
 
 // setOwnedDigests makes a gap count as changed if a file changes that the real tool may read for it.
 //
-// For example, a helmfile is not run, and its output is a gap. If it names ../shared/sizes.yaml, the gap
-// owns that file. The digest ownedFiles lets a comparison see an edit of the file. The digest unreadFiles
-// invalidates an approval after such an edit. It omits the unit's inputs, which the approval already covers.
+// For example, a helmfile is not run, and its output is a gap. If one of its templates reads
+// ../shared/sizes.yaml, the gap owns that file. The digest ownedFiles lets a comparison see an edit of the
+// file. The digest unreadFiles invalidates an approval after such an edit. It omits the unit's inputs, which
+// the approval already covers.
 func (g *Graph) setOwnedDigests(u *Unit, gap *Gap) {
 	hasKnownInputs := gap.Cause == MattersIfChanged && !gap.MayRead.FilesAlwaysCount
 	if hasKnownInputs || gap.Cause == NamelessObject {

@@ -63,7 +63,8 @@ func (set *applicationSet) recordUngenerated(generated []appset.Application, err
 
 	if result != generationFailed {
 		if candidates, ok := set.planCandidatesWithApproval(result); ok {
-			// A remote unit is rendered only on demand, which would hide the Applications that it defines.
+			// Remote delays the steps until the set is needed, which saves downloads. A set that has generated
+			// Applications cannot wait, because its steps output them.
 			set.Remote = len(generated) == 0 && slices.ContainsFunc(candidates, func(c candidate) bool { return c.job.Remote })
 			set.RecordInCacheKey(gap.Reason)
 			set.AddStep(func(out *render.Output) { out.Gaps = append(out.Gaps, set.gapsOfCandidates(gap, candidates)...) })
@@ -156,7 +157,7 @@ func (set *applicationSet) readGlobs(isOtherRepository bool) {
 		pattern = s.Path(pattern)
 		base, _ := doublestar.SplitPattern(pattern)
 		if isOtherRepository && base == s.Root {
-			continue
+			continue // nothing suggests that the pattern means files of this repository
 		}
 		if !s.Tree.Confines(base) {
 			continue
