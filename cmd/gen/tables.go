@@ -82,16 +82,12 @@ func metricsTable() generatedTable {
 
 func operatorsTable() generatedTable {
 	table := generatedTable{
-		file:    "docs/guides/drain.md",
-		columns: []string{"Operator", "When the operator allows the eviction", "What to do before the rollout"},
+		file:    "cmd/gen/tables/delivery.md",
+		columns: []string{"Operator", "The drain waits until the operator", "The drain never finishes if", "What to do before the rollout"},
 	}
 	for _, op := range drain.OperatorSummaries() {
-		when := "The drain waits until " + op.Name + " " + op.Until + "."
-		if op.BlockedIf != "" {
-			when += " The drain never finishes if " + op.BlockedIf + "."
-		}
 		advice := strings.ToUpper(op.Fix[:1]) + op.Fix[1:] + "."
-		table.rows = append(table.rows, []string{op.Name, when, advice})
+		table.rows = append(table.rows, []string{op.Name, op.Until, op.BlockedIf, advice})
 	}
 	return table
 }

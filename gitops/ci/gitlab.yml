@@ -1,4 +1,4 @@
-# A self-contained job template; docs/ci.md lists the variables. In .gitlab-ci.yml:
+# A self-contained job template; docs/ci.md has the details. In .gitlab-ci.yml:
 #
 #   include: {local: gitops/ci/gitlab.yml}
 #   rollout-pin:

@@ -49,8 +49,12 @@ type fleet struct {
 // commandsOfSteps gives the commands of each numbered section, without their output.
 func commandsOfSteps(page string) []string {
 	command := regexp.MustCompile(`(?m)^(?:\$ (.*\n)|(kubectl .*\n))`)
+	numbered := regexp.MustCompile(`^\d+\. `)
 	var steps []string
 	for _, section := range strings.Split(page, "\n## ")[1:] {
+		if !numbered.MatchString(section) {
+			continue
+		}
 		var script strings.Builder
 		for _, m := range command.FindAllStringSubmatch(section, -1) {
 			script.WriteString(m[1] + m[2])

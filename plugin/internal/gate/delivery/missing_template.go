@@ -25,7 +25,9 @@ var missingTemplate = model.Meta{
 	ID: "rollout/missing-template", Severity: model.Warning,
 	Title: "A pool, control plane or ClusterClass names a template that does not exist",
 	Why: "The API server does not check that a referenced template exists, so it accepts the change. Running machines stay, but without the template the pool cannot roll, scale up or replace an unhealthy machine. " +
-		"If the checked manifests contain none of the templates that an object refers to, the rule assumes that you apply the templates separately, and does not report a new reference.",
+		"If the checked manifests contain none of the templates that an object refers to, the rule assumes that you apply the templates separately, and does not report a new reference. " +
+		"However, a gate that compares git revisions fails if the repository had the template that the reference named before. " +
+		"To move templates to another repository, first merge a suppression of this rule for the objects that refer to them.",
 	Fix:    "Correct the reference, or add the template. Delete a template only when no object refers to it any more.",
 	Source: "the MachineDeployment, control plane and ClusterClass controllers of Cluster API",
 	Fails:  templateRefExample("prod-02"),

@@ -20,7 +20,9 @@ var scaleDown = model.Meta{
 	ID: "rollout/scale-down", Severity: model.Warning, NeedsBase: true,
 	Title: "A scale-down has a larger effect than you may expect",
 	Why: "Scaling a pool down is not a rollout, so the gate lets it pass by default. This rule warns about four risky cases. A pool with zero replicas runs no pods. A smaller control plane tolerates fewer failures. " +
-		"An autoscaling maximum below the current size shrinks the pool at once. A `replicas` field on an autoscaled pool overrides the autoscaler whenever the manifest is applied.",
+		"An autoscaling maximum below the current size shrinks the pool at once. A `replicas` field on an autoscaled pool overrides the autoscaler whenever the manifest is applied. " +
+		"Editing the `replicas` of a MachinePool deletes nothing if the cloud's autoscaler is on, or if the pool has the annotation cluster.x-k8s.io/replicas-managed-by. " +
+		"The annotation has no such effect on an AzureManagedMachinePool or on GCP.",
 	Fix:    "Make sure that you want to delete these machines. The gate counts them as deleted only with the setting gateScaleDown or with --gate-scale-down.",
 	Source: "the MachineSet and KubeadmControlPlane controllers of Cluster API, and HyperShift's NodePool controller",
 	Fails:  scaledToExample("0"),
