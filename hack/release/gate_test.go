@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/citest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 )
 
 // user has installed the shared release with its script, and has a repository with a pool.
@@ -23,7 +24,7 @@ type user struct {
 func newUser(t *testing.T) *user {
 	t.Helper()
 	if _, err := exec.LookPath("curl"); err != nil {
-		required(t, "curl", "curl is not in PATH")
+		realtest.Skip(t, "curl", "curl is not in PATH")
 	}
 	sharedRelease(t)
 	temp := t.TempDir()

@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
@@ -73,20 +74,11 @@ func sharedRelease(t *testing.T) string {
 	return dir
 }
 
-// required skips, or fails if ROLLOUT_PIN_REQUIRE is set.
-func required(t *testing.T, part, reason string) {
-	t.Helper()
-	if os.Getenv("ROLLOUT_PIN_REQUIRE") != "" {
-		t.Fatalf("%s is required: %s", part, reason)
-	}
-	t.Skipf("%s: %s", part, reason)
-}
-
 func tool(t *testing.T, part, variable, program string) string {
 	t.Helper()
 	path := filepath.Join(os.Getenv(variable), program)
 	if _, err := os.Stat(path); os.Getenv(variable) == "" || err != nil {
-		required(t, part, variable+" is not set: run `make test-integration`")
+		realtest.Skip(t, part, variable+" is not set: run `make test-integration`")
 	}
 	return path
 }
@@ -250,7 +242,7 @@ type runner func(in, program string, args ...string) (string, error)
 func loadImage(t *testing.T) (dir string, run runner) {
 	t.Helper()
 	if _, err := exec.LookPath(podman); err != nil || os.Getuid() != 0 {
-		required(t, "podman", "podman is not in PATH, or this is not root")
+		realtest.Skip(t, "podman", "podman is not in PATH, or this is not root")
 	}
 	dir = sharedRelease(t)
 	conf := filepath.Join(dir, "containers.conf")
