@@ -56,25 +56,41 @@ func (req *Request) chooseAttempt(ctx context.Context, first attempt) (attempt, 
 		return first, nil
 	}
 
-	// Each unit is tried alone, since the error of one add-on must not hide a deletion by another.
-	var decisive []render.ID
+	fewer := first
 	if len(candidates) > 1 {
-		for _, id := range candidates {
-			alone, err := req.tryUnits(ctx, first, []render.ID{id})
-			if err != nil {
-				return first, err
-			}
-			if alone.showsMoreThan(first) {
-				decisive = append(decisive, id)
-			}
+		if fewer, err = req.tryDecisiveUnits(ctx, first, all, candidates); err != nil {
+			return first, err
+		}
+	}
+	if all.showsMoreThan(fewer) {
+		return all, nil // there is only one unit, or the effect needs several together
+	}
+	return fewer, nil
+}
+
+// tryDecisiveUnits returns the attempt with those candidates that show more than the first attempt when
+// each is tried alone. The error of one add-on thus cannot hide a deletion by another.
+func (req *Request) tryDecisiveUnits(ctx context.Context, first, all attempt, candidates []render.ID) (attempt, error) {
+	var decisive []render.ID
+	var lastDecisive attempt
+	for _, id := range candidates {
+		alone, err := req.tryUnits(ctx, first, []render.ID{id})
+		if err != nil {
+			return first, err
+		}
+		if alone.showsMoreThan(first) {
+			decisive = append(decisive, id)
+			lastDecisive = alone
 		}
 	}
 
-	fewer, err := req.tryUnits(ctx, first, decisive)
-	if err == nil && all.showsMoreThan(fewer) {
-		return all, nil // there is only one unit, or the effect needs several together
+	switch len(decisive) {
+	case 1:
+		return lastDecisive, nil
+	case len(candidates):
+		return all, nil
 	}
-	return fewer, err
+	return req.tryUnits(ctx, first, decisive)
 }
 
 // unitsToTry lists the changed units that were skipped. It omits one that was not excused but passes
