@@ -76,9 +76,11 @@ func Compile(p *admissionregistration.ValidatingAdmissionPolicy, release *versio
 	}
 
 	program := &Program{Policy: p, compiler: compiler}
-	for target, list := range map[*cel.ConditionEvaluator][]cel.ExpressionAccessor{&program.matchConditions: matchConditions, &program.validations: validations, &program.messages: messages} {
-		*target = program.compile(list)
-		problems = append(problems, (*target).CompilationErrors()...)
+	program.matchConditions = program.compile(matchConditions)
+	program.validations = program.compile(validations)
+	program.messages = program.compile(messages)
+	for _, compiled := range []cel.ConditionEvaluator{program.matchConditions, program.validations, program.messages} {
+		problems = append(problems, compiled.CompilationErrors()...)
 	}
 	if err := errors.Join(problems...); err != nil {
 		return nil, fmt.Errorf("policy %s: %w", p.Name, err)
