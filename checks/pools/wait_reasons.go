@@ -109,7 +109,14 @@ func (p *Pool) workersLagControlPlane() bool {
 	})
 }
 
+// atUpgradeConcurrencyLimit reports whether a MachineDeployment waits for others to finish their upgrade.
+// Cluster API counts MachinePools separately, by the versions of their Nodes, so only the Cluster's
+// condition shows that one of those waits.
 func (p *Pool) atUpgradeConcurrencyLimit() bool {
+	if p.Object.GroupKind() != MachineDeploymentKind {
+		return false
+	}
+
 	text, _ := p.cluster.Annotation(wellknown.UpgradeConcurrencyAnnotation)
 	limit, err := strconv.Atoi(text)
 	if err != nil || limit < 1 {
