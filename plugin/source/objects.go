@@ -69,7 +69,7 @@ func (c *collector) addDocument(d yamlscan.Document) {
 		c.failMalformed(items, "the file is cut off: the list has items, but lacks the field kind that follows them")
 		return
 	case !hasAPIVersion || kind == "":
-		c.out.stats.SkippedDocuments++
+		c.skipNonObject(d.Value)
 		return
 	case d.HasSplitItems: // a long list, whose items were parsed separately
 		c.addListItems(model.ObjectOf(d.Value, c.origin), d.SplitItems)
@@ -77,6 +77,23 @@ func (c *collector) addDocument(d yamlscan.Document) {
 		c.addValue(d.Value, itemDefaults{})
 	}
 	c.out.stats.Documents++
+}
+
+// skipNonObject counts a document without an apiVersion or a kind, such as a file of Helm values. If the
+// reader asks for Clusters, a damaged object of Cluster API or HyperShift is an error instead: a pool
+// that is missing from the base would count as new, and pass the gate.
+func (c *collector) skipNonObject(v model.Value) {
+	if c.kinds != nil && lacksOnlyKind(v) && c.kinds(model.ClusterKind) {
+		c.failMalformed(v, "the object has an apiVersion but no kind: add the field kind")
+		return
+	}
+	c.out.stats.SkippedDocuments++
+}
+
+func lacksOnlyKind(v model.Value) bool {
+	group, _, _ := strings.Cut(v.Get("apiVersion").Text(), "/")
+	isMachineAPI := strings.HasSuffix("."+group, "."+wellknown.ClusterAPIGroup) || group == wellknown.HyperShiftGroup
+	return isMachineAPI && !v.Get("kind").Present() && v.Get("metadata", "name").Exists() && v.Get("spec").IsMap()
 }
 
 func startsWithObject(list []model.Value) bool {
@@ -107,7 +124,7 @@ func (c *collector) addValue(v model.Value, defaults itemDefaults) {
 	}
 	switch items := v.Get("items"); {
 	case o.APIVersion == "" || o.Kind == "":
-		c.out.stats.SkippedDocuments++
+		c.skipNonObject(v)
 	case strings.HasSuffix(o.Kind, "List") && items.Present():
 		c.addInlineList(o, items)
 	default:

@@ -38,14 +38,6 @@ var qualified = regexp.MustCompile(`not evaluated|could not|not read|may roll|un
 // itemKind leaves a ResourceList whole, so that the function gets to its items.
 var itemKind = regexp.MustCompile(`(?m)^(|  |- )kind: (Cluster|Machine|NodePool|Kubeadm)`)
 
-// knownPasses are damages that pass the gate. docs/limits.md lists both.
-var knownPasses = []string{
-	// An empty settings file is valid, and asks for no gate.
-	"function-config-flag-a: settings.yaml is empty",
-	// A document without a kind is no object. The base keeps a template, and the Cluster counts as new.
-	"snapshot-named-values-ee3c21fc: base.yaml has no pools",
-}
-
 // A failing run must not become a plain pass because one of its inputs is empty, unparsable or misspelt.
 func TestDamageIsNoPass(t *testing.T) {
 	byCheck := failingRuns(t)
@@ -116,7 +108,7 @@ func (r failingRun) tryDamages(t *testing.T) {
 		if checkOf(args) == "explain" {
 			first = string(got.Stdout) + string(got.Stderr) // it begins with its pools
 		}
-		if got.Code == 0 && !qualified.MatchString(first) && !slices.Contains(knownPasses, filepath.Base(r.dir)+": "+d.name) {
+		if got.Code == 0 && !qualified.MatchString(first) {
 			t.Errorf("%s, %s: %s passes with %q", r.dir, d.name, strings.Join(d.args, " "), first)
 		}
 	}
@@ -188,7 +180,10 @@ func (r failingRun) fileDamages(t *testing.T, dir string, args []string) []damag
 
 		isNamed := slices.ContainsFunc(args, func(arg string) bool { return arg == name || strings.HasSuffix(arg, "="+name) })
 		if isNamed || name == r.Stdin {
-			out = append(out, damage{name: name + " is empty", args: args, file: name, spoil: emptied})
+			// An empty settings file is valid, and asks for no gate.
+			if i := slices.Index(args, "--config"); i < 0 || args[i+1] != name {
+				out = append(out, damage{name: name + " is empty", args: args, file: name, spoil: emptied})
+			}
 			out = append(out, damage{name: name + " is an error", args: args, file: name, spoil: failed})
 			out = append(out, damage{name: name + " has no pools", args: args, file: name, spoil: kindless})
 		}
