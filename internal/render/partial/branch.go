@@ -1,185 +1,24 @@
 package partial
 
-import (
-	"reflect"
-	"slices"
-)
+import "slices"
 
-// This file evaluates both sides of a template branch whose condition is unknown. Each side's
-// assignments are recorded and undone, and then joined into choices: "this if the condition holds,
-// else that". Stand-ins, the concrete values used for unknown inputs, say which side is likely.
-
-type variable struct {
-	name      string
-	value     any
-	createdAt int
-}
-
-// location is what a template can assign to: a variable, or a map entry.
-type location struct {
-	variable *variable
-	dict     uintptr
-	key      string
-}
-
-// write is an assignment within a branch.
-type write struct {
-	location
-	dict          map[string]any
-	before, after any
-	existed       bool
-}
-
-// branch is the evaluation of one side of an unknown condition.
-type branch struct {
-	when condition
-	// startedAt is a time of Evaluator.clock. Writes to values that are created later need no undo.
-	startedAt        int
-	writes           []*write
-	writesByLocation map[location]*write
-
-	value  any
-	output Text
-	err    error
-}
-
-// allocation records when a map or list was created. It keeps the value alive, so that its address
-// stays unique.
-type allocation struct {
-	value     any
-	createdAt int
-}
-
-func address(m map[string]any) uintptr { return reflect.ValueOf(m).Pointer() }
-
-func (e *Evaluator) nextTimestamp() int {
-	e.clock++
-	return e.clock
-}
-
-// trackNewMap records when a map was created.
-func (e *Evaluator) trackNewMap(m map[string]any) map[string]any {
-	if len(e.branches) > 0 {
-		e.allocations[address(m)] = allocation{m, e.nextTimestamp()}
-	}
-	return m
-}
-
-// trackNewValue records when the maps and string slices in a fully known value were created.
-func (e *Evaluator) trackNewValue(v any) any {
-	if len(e.branches) == 0 {
-		return v
-	}
-	switch v := v.(type) {
-	case map[string]any:
-		for _, entry := range e.trackNewMap(v) {
-			e.trackNewValue(entry)
-		}
-	case []any:
-		for _, item := range v {
-			e.trackNewValue(item)
-		}
-	case []string:
-		e.allocations[reflect.ValueOf(v).Pointer()] = allocation{v, e.nextTimestamp()}
-	}
-	return v
-}
-
-func (e *Evaluator) assign(v *variable, value any) {
-	e.recordWrite(&write{location: location{variable: v}, before: v.value}, v.createdAt)
-	v.value = value
-}
-
-func (e *Evaluator) setEntry(m map[string]any, key string, value any) {
-	before, existed := m[key]
-	if existed && same(before, value) {
-		return
-	}
-	e.recordWrite(&write{location: location{dict: address(m), key: key}, dict: m, before: before, existed: existed}, e.allocations[address(m)].createdAt)
-	if isMissing(value) && m[unknownEntriesKey] == nil {
-		delete(m, key)
-	} else {
-		m[key] = value
-	}
-}
-
-// recordWrite remembers the first write of the current branch to a location that is older than the branch.
-func (e *Evaluator) recordWrite(w *write, createdAt int) {
-	if len(e.branches) == 0 {
-		return
-	}
-	b := e.branches[len(e.branches)-1]
-	if createdAt > b.startedAt || b.writesByLocation[w.location] != nil {
-		return
-	}
-	if b.writesByLocation == nil {
-		b.writesByLocation = map[location]*write{}
-	}
-	b.writesByLocation[w.location] = w
-	b.writes = append(b.writes, w)
-}
-
-func (e *Evaluator) currentValue(w *write) any {
-	switch {
-	case w.variable != nil:
-		return w.variable.value
-	case w.key == unknownEntriesKey && w.dict[unknownEntriesKey] == nil:
-		return missing{}
-	case w.key == unknownEntriesKey:
-		return w.dict[unknownEntriesKey]
-	}
-	return e.mapEntry(w.dict, w.key)
-}
-
-func (e *Evaluator) writeToLocation(w *write, value any) {
-	if w.variable != nil {
-		e.assign(w.variable, value)
-	} else {
-		e.setEntry(w.dict, w.key, value)
-	}
-}
-
-// evalBranch evaluates a body as if a condition held, and then undoes its assignments.
-func (e *Evaluator) evalBranch(when condition, body func() (any, error)) *branch {
-	e.budget.Step()
-	b := &branch{when: when, startedAt: e.nextTimestamp()}
-	outerOutput := e.output
-	facts := e.addFacts(when)
-	e.branches = append(e.branches, b)
-	e.output = nil
-	if body != nil {
-		b.value, b.err = body()
-	}
-	e.branches = e.branches[:len(e.branches)-1]
-	b.output = e.output
-	e.output = outerOutput
-
-	for _, w := range b.writes {
-		w.after = e.currentValue(w)
-	}
-	for _, w := range b.writes {
-		switch {
-		case w.variable != nil:
-			w.variable.value = w.before
-		case w.existed:
-			w.dict[w.key] = w.before
-		default:
-			delete(w.dict, w.key)
-		}
-	}
-	e.removeFacts(facts)
-	return b
-}
-
-// evalIfElse evaluates the body that a condition selects, or both if it is unknown. Either may be nil. A side
-// that fails is ruled out: if it were the real one, Helm would apply nothing.
+// evalIfElse evaluates the body that a template's condition selects. Either body may be nil. If the
+// condition is unknown, for example because .on is encrypted, both are evaluated from the same state:
+//
+//	{{ $size := "small" }}
+//	{{ if .on }}{{ $size = "large" }}a{{ else }}b{{ end }}
+//
+// The output then has both a and b, each marked with its condition, and $size is the choice
+// `.on ? "large" : "small"`. The likely side is the one that the stand-in for .on selects.
+//
+// A side that fails is ruled out: if it were the real one, Helm would apply nothing.
 func (e *Evaluator) evalIfElse(c condition, then, otherwise func() (any, error)) (any, error) {
 	switch c = e.simplify(c); {
 	case c.isConstant(true) && then != nil:
 		return then()
 	case c.isConstant(false) && otherwise != nil:
 		return otherwise()
-	case c.predicate == nil:
+	case c.isKnown():
 		return nil, nil
 	}
 	thenBranch, elseBranch := e.evalBranch(c, then), e.evalBranch(c.not(), otherwise)
@@ -199,6 +38,39 @@ func (e *Evaluator) evalIfElse(c condition, then, otherwise func() (any, error))
 	e.emitBranch(elseBranch, elseBranch != likely)
 	e.joinBranches(thenBranch, elseBranch)
 	return e.choose(c, thenBranch.value, elseBranch.value), nil
+}
+
+// branch is the evaluation of one side of an unknown condition.
+type branch struct {
+	when condition
+	// startedAt is a time of Evaluator.clock. Writes to values that are created later need no undo.
+	startedAt        int
+	writes           []*write
+	writesByLocation map[location]*write
+
+	value  any
+	output Text
+	err    error
+}
+
+// evalBranch evaluates a body as if a condition held, and then undoes its assignments.
+func (e *Evaluator) evalBranch(when condition, body func() (any, error)) *branch {
+	e.budget.Step()
+	b := &branch{when: when, startedAt: e.nextTimestamp()}
+	outerOutput := e.output
+	facts := e.addFacts(when)
+	e.branches = append(e.branches, b)
+	e.output = nil
+	if body != nil {
+		b.value, b.err = body()
+	}
+	e.branches = e.branches[:len(e.branches)-1]
+	b.output = e.output
+	e.output = outerOutput
+
+	e.undoWrites(b)
+	e.removeFacts(facts)
+	return b
 }
 
 // commitBranch applies the output and the assignments of a branch as if it were certain.
@@ -235,24 +107,29 @@ func (e *Evaluator) valueAfter(b *branch, w *write) any {
 	return e.currentValue(w)
 }
 
+// emitBranch appends the output of a branch between markers. notTaken keeps it out of the rendered text.
 func (e *Evaluator) emitBranch(b *branch, notTaken bool) {
 	if len(b.output) == 0 {
 		return
 	}
-	e.budget.Allocate(16 * len(b.output))
+	const bytesPerPiece = 16
+	e.budget.Allocate(bytesPerPiece * len(b.output))
 	e.output = append(e.output, piece{kind: branchStart, id: b.when.key(), causes: b.when.causes, notTaken: notTaken})
 	e.output = append(append(e.output, b.output...), piece{kind: branchEnd})
 }
 
-// evalEachSide applies an operation to every alternative of a value.
-func (e *Evaluator) evalEachSide(v *choice, operation func(any) (any, error)) (any, error) {
+// evalEachAlternative applies an operation to every alternative of a value.
+func (e *Evaluator) evalEachAlternative(v *choice, operation func(any) (any, error)) (any, error) {
 	return e.evalIfElse(v.when, func() (any, error) { return operation(v.then) }, func() (any, error) { return operation(v.otherwise) })
 }
 
 // inUnlikelyBranch reports whether an enclosing branch is one that the stand-ins do not take. Only
-// conditions whose causes are all among sources count.
+// conditions that depend on nothing but the given sorts of unknown input count.
 func (e *Evaluator) inUnlikelyBranch(sources Source) bool {
-	return slices.ContainsFunc(e.branches, func(b *branch) bool { return !b.when.holdsForStandIns() && !b.when.causes.Has(^sources) })
+	otherSources := ^sources
+	return slices.ContainsFunc(e.branches, func(b *branch) bool {
+		return !b.when.holdsForStandIns() && !b.when.causes.Has(otherSources)
+	})
 }
 
 const anySource = ^Source(0)

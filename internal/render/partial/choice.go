@@ -7,6 +7,11 @@ const maxChoices = 4
 
 // choose is the conditional expression `c ? then : otherwise` for a template with unknown inputs. If c
 // is unknown, it returns a *choice, which keeps both values.
+//
+// Choices nest, and would double with each `if`. So equal values are merged, and too many alternatives
+// become one unknown value:
+//
+//	a ? (b ? "new" : "old") : "old"   becomes   (a and b) ? "new" : "old"
 func (e *Evaluator) choose(c condition, then, otherwise any) any {
 	switch c = e.simplify(c); {
 	case c.isConstant(true):
@@ -18,8 +23,7 @@ func (e *Evaluator) choose(c condition, then, otherwise any) any {
 	if same(then, otherwise) {
 		return then
 	}
-	out := &choice{c, then, otherwise, countAlternatives(then) + countAlternatives(otherwise)}
-	// Nested branches that keep an old value would otherwise repeat it at every level.
+	out := &choice{when: c, then: then, otherwise: otherwise, size: countAlternatives(then) + countAlternatives(otherwise)}
 	if out.size <= maxChoices && !hasDuplicates(out) {
 		return out
 	}
@@ -48,7 +52,7 @@ func hasDuplicates(c *choice) bool {
 func buildChoice(cases []alternative) any {
 	value := cases[len(cases)-1].value
 	for _, one := range slices.Backward(cases[:len(cases)-1]) {
-		value = &choice{one.when, one.value, value, 1 + countAlternatives(value)}
+		value = &choice{when: one.when, then: one.value, otherwise: value, size: 1 + countAlternatives(value)}
 	}
 	return value
 }
@@ -102,7 +106,8 @@ func (e *Evaluator) appendAlternatives(cases []alternative, when condition, v an
 		return cases
 	}
 	if c, ok := v.(*choice); ok {
-		return e.appendAlternatives(e.appendAlternatives(cases, and(when, c.when), c.then), and(when, c.when.not()), c.otherwise)
+		cases = e.appendAlternatives(cases, and(when, c.when), c.then)
+		return e.appendAlternatives(cases, and(when, c.when.not()), c.otherwise)
 	}
 	for i := range cases {
 		if same(cases[i].value, v) {
@@ -113,9 +118,11 @@ func (e *Evaluator) appendAlternatives(cases []alternative, when condition, v an
 	return append(cases, alternative{when, v})
 }
 
+// narrowAssuming drops the alternatives of v that cannot occur if c holds.
 func (e *Evaluator) narrowAssuming(c condition, v any) any {
 	if _, ok := v.(*choice); ok {
-		defer e.removeFacts(e.addFacts(c))
+		facts := e.addFacts(c)
+		defer e.removeFacts(facts)
 		return e.narrowToBranch(v)
 	}
 	return v

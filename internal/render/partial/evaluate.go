@@ -3,9 +3,6 @@ package partial
 import (
 	"errors"
 	"maps"
-	"slices"
-	"strings"
-	"sync"
 	"text/template"
 	"text/template/parse"
 
@@ -13,71 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
-
-// File is a parsed template file. It is safe for concurrent use.
-type File struct {
-	path, source string
-	main         *parse.Tree
-	defines      map[string]*parse.Tree
-	// definesModifier is true if one of the definitions has a function that modifies a map.
-	definesModifier func() bool
-	// callsUnknown is true if the file names a function that classes.go does not list.
-	callsUnknown bool
-}
-
-// Parse reads a template. The path is for positions.
-func Parse(path, source string) (*File, error) {
-	const main = "\x00main"
-	trees, parser := map[string]*parse.Tree{}, parse.New(main)
-	parser.Mode = parse.SkipFuncCheck
-	if _, err := parser.Parse(source, "", "", trees); err != nil {
-		return nil, err
-	}
-	f := &File{path: path, source: source, main: trees[main], defines: trees}
-	for _, tree := range trees {
-		f.callsUnknown = f.callsUnknown || callsUnknown(tree.Root)
-	}
-	delete(trees, main)
-	f.definesModifier = sync.OnceValue(func() bool {
-		for _, tree := range trees {
-			if actionsInText(tree.Root.String())&modifyingActions != 0 {
-				return true
-			}
-		}
-		return false
-	})
-	return f, nil
-}
-
-// CallsUnknownFunction reports whether the file names a function that the evaluator does not know,
-// even in a branch that is never taken.
-func (f *File) CallsUnknownFunction() bool { return f.callsUnknown }
-
-func callsUnknown(node parse.Node) bool {
-	switch n := node.(type) {
-	case *parse.IdentifierNode:
-		return !isClassified(n.Ident)
-	case *parse.ListNode:
-		return n != nil && slices.ContainsFunc(n.Nodes, callsUnknown)
-	case *parse.PipeNode:
-		return n != nil && slices.ContainsFunc(n.Cmds, func(c *parse.CommandNode) bool { return slices.ContainsFunc(c.Args, callsUnknown) })
-	case *parse.ActionNode:
-		return callsUnknown(n.Pipe)
-	case *parse.TemplateNode:
-		return callsUnknown(n.Pipe)
-	case *parse.ChainNode:
-		return callsUnknown(n.Node)
-	case *parse.IfNode:
-		return callsUnknown(&n.BranchNode)
-	case *parse.WithNode:
-		return callsUnknown(&n.BranchNode)
-	case *parse.RangeNode:
-		return callsUnknown(&n.BranchNode)
-	case *parse.BranchNode:
-		return callsUnknown(n.Pipe) || callsUnknown(n.List) || callsUnknown(n.ElseList)
-	}
-	return false
-}
 
 // definition is a template that can be called by name.
 type definition struct {
@@ -117,22 +49,28 @@ type Evaluator struct {
 	output    Text
 
 	loopDepth int
+	// callDepth counts the running calls of each named template.
 	callDepth map[string]int
-	// clock orders the creation of values and the start of branches; see branch.go.
+
+	// clock orders the creation of values and the start of branches; see assignments.go.
 	clock       int
 	allocations map[uintptr]allocation
-	branches    []*branch
+	// branches are the enclosing branches on unknown conditions, the innermost last.
+	branches []*branch
 	// facts are the values of conditions within those branches.
 	facts map[string]bool
-	// holders are the unknown values that may refer to a known map; see aliases.go.
-	holders    map[uintptr][]holder
-	aliasEdges map[aliasEdge]bool
+
+	// referrersByMap are the unknown values that may refer to a known map; see aliases.go.
+	referrersByMap map[uintptr][]referrer
+	aliasEdges     map[aliasEdge]bool
+
 	// These logs only grow, so that a loop can see what one pass added; see unknown_loop.go.
-	aliasEdgeTimes  []int
-	loggedWrites    []*editLog
-	retiredMapTimes []int
-	// carriedBits counts the placeholders of the loops around the evaluation.
-	carriedBits int
+	aliasEdgeTimes   []int
+	loggedWrites     []*writeLog
+	unsharedMapTimes []int
+	// placeholderBitsInUse counts the placeholders of the loops around the evaluation.
+	placeholderBitsInUse int
+
 	// These index the maps that a chart creates on first use; see lazy.go.
 	lazyByEntry   map[location]*lazyMap
 	lazyByAddress map[uintptr]*lazyMap
@@ -146,7 +84,7 @@ func New(b *sandbox.Budget, functions template.FuncMap) *Evaluator {
 	e := &Evaluator{
 		budget: b, functions: maps.Clone(functions), templates: map[string]definition{},
 		callDepth: map[string]int{}, allocations: map[uintptr]allocation{}, facts: map[string]bool{},
-		holders: map[uintptr][]holder{}, aliasEdges: map[aliasEdge]bool{},
+		referrersByMap: map[uintptr][]referrer{}, aliasEdges: map[aliasEdge]bool{},
 		lazyByEntry: map[location]*lazyMap{}, lazyByAddress: map[uintptr]*lazyMap{},
 		lookupsByArgs: map[string]*lookupResult{}, lookupsByMap: map[uintptr]*lookupResult{},
 	}
@@ -228,224 +166,11 @@ func (e *Evaluator) runTemplate(d definition, dot any) error {
 	return err
 }
 
-func (f *File) line(n parse.Node) int {
-	if n == nil {
-		return 0
-	}
-	return 1 + strings.Count(f.source[:min(int(n.Position()), len(f.source))], "\n")
-}
-
 func (e *Evaluator) errorf(format string, args ...any) *manifest.Error {
 	return manifest.Errorf(model.Position{File: e.file.path, Line: e.file.line(e.node)}, format, args...)
 }
 
-func (e *Evaluator) evalList(dot any, list *parse.ListNode) error {
-	return e.evalNodes(dot, list.Nodes)
-}
-
-func (e *Evaluator) evalNodes(dot any, nodes []parse.Node) error {
-	for i, node := range nodes {
-		// After a `break` or `continue` that may have run, the remaining nodes run only if it has not.
-		if e.loop != nil {
-			if skipped := e.truthOf(e.loop.skipsRest.value); !skipped.isConstant(false) {
-				_, err := e.evalIfElse(skipped, nil, func() (any, error) {
-					e.assign(e.loop.skipsRest, false)
-					return nil, e.evalNodes(dot, nodes[i:])
-				})
-				return err
-			}
-		}
-		e.node = node
-		if err := e.evalNode(dot, node); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (e *Evaluator) evalNode(dot any, node parse.Node) error {
-	switch n := node.(type) {
-	case *parse.TextNode:
-		e.emit(string(n.Text))
-	case *parse.ActionNode:
-		v, err := e.evalPipeline(dot, n.Pipe)
-		if err == nil && len(n.Pipe.Decl) == 0 {
-			e.emit(v)
-		}
-		return err
-	case *parse.IfNode:
-		return e.evalIfOrWith(dot, &n.BranchNode)
-	case *parse.WithNode:
-		return e.evalIfOrWith(dot, &n.BranchNode)
-	case *parse.RangeNode:
-		return e.evalRange(dot, n)
-	case *parse.TemplateNode:
-		argument, err := e.evalPipeline(dot, n.Pipe)
-		if err != nil {
-			return err
-		}
-		text, err := e.include(n.Name, argument)
-		if err == nil {
-			e.emit(text)
-		}
-		return err
-	case *parse.BreakNode:
-		e.assign(e.loop.stopped, true)
-		e.assign(e.loop.skipsRest, true)
-	case *parse.ContinueNode:
-		e.assign(e.loop.skipsRest, true)
-	}
-	return nil
-}
-
-func (e *Evaluator) evalIfOrWith(dot any, n *parse.BranchNode) error {
-	defer e.popVariables(len(e.variables))
-	v, err := e.evalPipeline(dot, n.Pipe)
-	if err != nil {
-		return err
-	}
-	inner := dot
-	if n.NodeType == parse.NodeWith {
-		inner = v
-	}
-	_, err = e.evalIfElse(e.branchCondition(v), e.bodyFunc(inner, n.List), e.bodyFunc(dot, n.ElseList))
-	return err
-}
-
-// branchCondition is truthOf for an `if` or `with`. It records a dependency on an encrypted value.
-func (e *Evaluator) branchCondition(v any) condition {
-	c := e.truthOf(v)
-	if c.predicate != nil && c.causes.Has(Encrypted) {
-		marked := *c.predicate
-		marked.causes.Sources |= EncryptedBranch
-		c.predicate = &marked
-	}
-	return c
-}
-
-func (e *Evaluator) bodyFunc(dot any, list *parse.ListNode) func() (any, error) {
-	if list == nil {
-		return nil
-	}
-	return func() (any, error) {
-		defer e.popVariables(len(e.variables))
-		return nil, e.evalList(dot, list)
-	}
-}
-
-func (e *Evaluator) declare(name string, value any) {
-	e.variables = append(e.variables, &variable{name, value, e.nextTimestamp()})
-}
-
-func (e *Evaluator) popVariables(count int) { e.variables = e.variables[:count] }
-
-func (e *Evaluator) findVariable(name string) (*variable, error) {
-	for i := len(e.variables) - 1; i >= 0; i-- {
-		if e.variables[i].name == name {
-			return e.variables[i], nil
-		}
-	}
-	return nil, e.errorf("undefined variable: %s", name)
-}
-
-func (e *Evaluator) evalPipeline(dot any, pipe *parse.PipeNode) (value any, err error) {
-	if pipe == nil {
-		return nil, nil
-	}
-	var piped []any
-	for _, command := range pipe.Cmds {
-		if value, err = e.evalCommand(dot, command.Args[0], command.Args[1:], piped); err != nil {
-			return nil, err
-		}
-		piped = []any{value}
-	}
-	for _, declared := range pipe.Decl {
-		if !pipe.IsAssign {
-			e.declare(declared.Ident[0], value)
-			continue
-		}
-		v, err := e.findVariable(declared.Ident[0])
-		if err != nil {
-			return nil, err
-		}
-		e.assign(v, value)
-	}
-	return value, nil
-}
-
-// evalCommand evaluates a word with its operands, and with the value that is piped into it.
-func (e *Evaluator) evalCommand(dot any, word parse.Node, operands []parse.Node, piped []any) (any, error) {
-	if n, ok := word.(*parse.IdentifierNode); ok && (n.Ident == "and" || n.Ident == "or") {
-		return e.shortCircuit(dot, n.Ident == "or", operands, piped)
-	}
-	args := make([]any, 0, len(operands)+1)
-	for _, operand := range operands {
-		v, err := e.evalCommand(dot, operand, nil, nil)
-		if err != nil {
-			return nil, err
-		}
-		args = append(args, v)
-	}
-	args = append(args, piped...)
-	switch n := word.(type) {
-	case *parse.IdentifierNode:
-		if setsEmptyDict(n.Ident, operands) {
-			args[2] = e.emptyMapFor(args[0], args[1], args[2])
-		}
-		return e.evalFunction(n.Ident, args)
-	case *parse.FieldNode:
-		return e.evalFieldChain(dot, n.Ident, args)
-	case *parse.VariableNode:
-		v, err := e.findVariable(n.Ident[0])
-		if err != nil {
-			return nil, err
-		}
-		return e.evalFieldChain(v.value, n.Ident[1:], args)
-	case *parse.ChainNode:
-		receiver, err := e.evalCommand(dot, n.Node, nil, nil)
-		if err != nil {
-			return nil, err
-		}
-		return e.evalFieldChain(receiver, n.Field, args)
-	case *parse.PipeNode:
-		return e.evalPipeline(dot, n)
-	case *parse.DotNode:
-		return dot, nil
-	case *parse.BoolNode:
-		return n.True, nil
-	case *parse.StringNode:
-		return n.Text, nil
-	case *parse.NumberNode:
-		return numberValue(n), nil
-	}
-	return nil, nil
-}
-
-// numberValue gives a constant the type that text/template gives it.
-func numberValue(n *parse.NumberNode) any {
-	hex := strings.HasPrefix(strings.ToLower(n.Text), "0x")
-	looksLikeFloat := !hex && n.Text[0] != '\'' && strings.ContainsAny(n.Text, ".eEpP")
-	if looksLikeFloat || !n.IsInt {
-		return n.Float64
-	}
-	return int(n.Int64)
-}
-
-// shortCircuit evaluates `or`, which ends at a true operand, or `and`, which ends at a false one.
-func (e *Evaluator) shortCircuit(dot any, isOr bool, operands []parse.Node, piped []any) (any, error) {
-	if len(operands) == 0 {
-		if len(piped) == 0 {
-			return nil, e.errorf("wrong number of args for and or or")
-		}
-		return piped[0], nil
-	}
-	first, err := e.evalCommand(dot, operands[0], nil, nil)
-	if err != nil || len(operands)+len(piped) == 1 {
-		return first, err
-	}
-	ends := e.truthOf(first)
-	if !isOr {
-		ends = ends.not()
-	}
-	return e.evalIfElse(ends, func() (any, error) { return first, nil }, func() (any, error) { return e.shortCircuit(dot, isOr, operands[1:], piped) })
+// giveUp ends an evaluation that cannot track the unknown values any further. It does not return.
+func (e *Evaluator) giveUp(format string, args ...any) {
+	e.budget.Exceed(format, args...)
 }

@@ -14,12 +14,12 @@ import "text/template/parse"
 type lazyMap struct {
 	// owner is kept alive, so that no other map gets its address.
 	owner, entries map[string]any
-	// nonEmpty is false only between the map's creation and its first entry. It shows that a chart
-	// which always fills the map never leaves it empty, which the conditions of the single entries
-	// would not.
+	// nonEmpty is false only between the map's creation and its first entry. Different branches may add
+	// different keys, so that no single entry is certain, although `if not $.cache` is certainly false. It
+	// is a template variable, so that branches undo and join its value.
 	nonEmpty *variable
-	// retired ends the sharing: the entry got another value, or the map may have lost an entry.
-	retired bool
+	// sharingEnded ends the sharing: the entry got another value, or the map may have lost an entry.
+	sharingEnded bool
 }
 
 // setsEmptyDict reports whether the last operand of `set` makes a map that nothing else refers to.
@@ -34,33 +34,42 @@ func setsEmptyDict(function string, operands []parse.Node) bool {
 // emptyMapFor returns the map to assign for `set target key dict`: the shared one, or else newMap.
 func (e *Evaluator) emptyMapFor(target, key, newMap any) any {
 	owner, _ := asMap(e.narrowToBranch(target))
-	name, named := key.(string)
-	if owner == nil || !named || len(e.branches) == 0 {
+	name, keyIsText := key.(string)
+	underUnknownCondition := len(e.branches) > 0
+	if owner == nil || !keyIsText || !underUnknownCondition {
 		return newMap
 	}
-	if !e.existenceOf(e.mapEntry(owner, name)).isConstant(false) {
+	isFirstUse := e.existenceOf(e.mapEntry(owner, name)).isConstant(false)
+	if !isFirstUse {
 		return newMap
 	}
-	entry := location{dict: address(owner), key: name}
+	entry := location{mapAddress: address(owner), key: name}
 	lazy := e.lazyByEntry[entry]
 	if lazy == nil {
-		// It is as old as its owner, so that the same branches undo the writes to both.
-		createdAt := e.allocations[address(owner)].createdAt
-		lazy = &lazyMap{owner: owner, entries: map[string]any{}, nonEmpty: &variable{value: true, createdAt: createdAt}}
-		e.allocations[address(lazy.entries)] = allocation{lazy.entries, createdAt}
-		e.lazyByEntry[entry], e.lazyByAddress[address(lazy.entries)] = lazy, lazy
+		lazy = e.newLazyMap(owner, entry)
 	}
-	if lazy.retired {
+	if lazy.sharingEnded {
 		return newMap
 	}
 	e.assign(lazy.nonEmpty, false)
 	return lazy.entries
 }
 
+// newLazyMap registers the shared map for an entry. A branch undoes its writes only to maps that are older
+// than itself, so the map gets the age of its owner, and not that of the branch that happens to come first.
+func (e *Evaluator) newLazyMap(owner map[string]any, entry location) *lazyMap {
+	createdAt := e.allocations[address(owner)].createdAt
+	lazy := &lazyMap{owner: owner, entries: map[string]any{}, nonEmpty: &variable{value: true, createdAt: createdAt}}
+	e.allocations[address(lazy.entries)] = allocation{lazy.entries, createdAt}
+	e.lazyByEntry[entry] = lazy
+	e.lazyByAddress[address(lazy.entries)] = lazy
+	return lazy
+}
+
 // lazyMapAt returns the shared map of a location, or nil if it has none.
 func (e *Evaluator) lazyMapAt(at location) map[string]any {
 	lazy := e.lazyByEntry[at]
-	if lazy == nil || lazy.retired {
+	if lazy == nil || lazy.sharingEnded {
 		return nil
 	}
 	return lazy.entries
@@ -69,7 +78,7 @@ func (e *Evaluator) lazyMapAt(at location) map[string]any {
 // isFilledLazyMap reports whether a map is a lazy one that certainly has an entry.
 func (e *Evaluator) isFilledLazyMap(m map[string]any) bool {
 	lazy := e.lazyByAddress[address(m)]
-	if lazy == nil || lazy.retired {
+	if lazy == nil || lazy.sharingEnded {
 		return false
 	}
 	return e.truthOf(lazy.nonEmpty.value).isConstant(true)
@@ -77,9 +86,9 @@ func (e *Evaluator) isFilledLazyMap(m map[string]any) bool {
 
 // updateLazyMaps notes a write to a lazy map, or to the entry that holds one.
 func (e *Evaluator) updateLazyMaps(m map[string]any, key string, value any) {
-	replaced := e.lazyByEntry[location{dict: address(m), key: key}]
+	replaced := e.lazyByEntry[location{mapAddress: address(m), key: key}]
 	if replaced != nil && !same(value, replaced.entries) {
-		e.retire(replaced)
+		e.endSharing(replaced)
 	}
 	written := e.lazyByAddress[address(m)]
 	switch {
@@ -88,13 +97,14 @@ func (e *Evaluator) updateLazyMaps(m map[string]any, key string, value any) {
 	case key != unknownEntriesKey && e.existenceOf(value).isConstant(true):
 		e.assign(written.nonEmpty, true)
 	default:
-		e.retire(written)
+		e.endSharing(written)
 	}
 }
 
-func (e *Evaluator) retire(lazy *lazyMap) {
-	if !lazy.retired {
-		lazy.retired = true
-		e.retiredMapTimes = append(e.retiredMapTimes, lazy.nonEmpty.createdAt)
+// endSharing also logs the map's age, so that an enclosing loop that relied on the sharing is evaluated again.
+func (e *Evaluator) endSharing(lazy *lazyMap) {
+	if !lazy.sharingEnded {
+		lazy.sharingEnded = true
+		e.unsharedMapTimes = append(e.unsharedMapTimes, lazy.nonEmpty.createdAt)
 	}
 }

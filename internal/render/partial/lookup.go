@@ -22,10 +22,17 @@ type Answer struct {
 	Unknown [][]string
 }
 
-// maxCalls is how many calls Causes.Calls has bits for.
-const maxCalls = 64
+// callBit returns the bit in Causes.Calls for an index of Evaluator.Unanswered.
+func callBit(index int) uint64 {
+	const lastBit = 63 // all further calls share it
+	return 1 << min(index, lastBit)
+}
 
-// evalLookup returns the object that `lookup` finds, or an unknown value if there is no answer.
+// evalLookup evaluates Helm's `lookup`, for which there may be no cluster to ask. The result is:
+//
+//   - the object, if e.Lookup knows it
+//   - an unknown value that renders as "not found", if it does not, or if an argument is encrypted
+//   - a choice of the object and an unknown one, if values that cannot be read may override an argument
 func (e *Evaluator) evalLookup(args []any) any {
 	if e.Lookup == nil {
 		return e.trackNewMap(map[string]any{})
@@ -42,13 +49,8 @@ func (e *Evaluator) evalLookup(args []any) any {
 		return result.answer
 	}
 
-	var texts [4]string
-	for i, standIn := range argsSummary.standIn.([]any) {
-		texts[i], _ = standIn.(string)
-	}
-	call := Call{APIVersion: texts[0], Kind: texts[1], Namespace: texts[2], Name: texts[3]}
+	call := callWithStandIns(argsSummary)
 	var answer Answer
-	call.Indirect = argsSummary.arbitraryStandIn || argsSummary.causes.Has(Encrypted|Lookup)
 	if !call.Indirect {
 		answer = e.Lookup(call)
 	}
@@ -62,12 +64,26 @@ func (e *Evaluator) evalLookup(args []any) any {
 	return result.answer
 }
 
+// callWithStandIns returns the call with the probable value of each argument.
+func callWithStandIns(args *unknown) Call {
+	var texts [4]string
+	for i, standIn := range args.standIn.([]any) {
+		texts[i], _ = standIn.(string)
+	}
+	return Call{
+		APIVersion: texts[0], Kind: texts[1], Namespace: texts[2], Name: texts[3],
+		Indirect: args.standInIsFiller || args.causes.lackProbableValue(),
+	}
+}
+
 // lookupResult is what all calls with the same arguments share.
 type lookupResult struct {
+	// id is the digest of the arguments.
 	id    string
 	calls int
-	// answer is nil if there is none. The unknown results then share aliases.
-	answer  any
+	// answer is nil if there is none.
+	answer any
+	// aliases records what templates write to the unknown value that they get instead of an answer.
 	aliases *aliasNode
 }
 
@@ -102,7 +118,7 @@ func (e *Evaluator) trackLookupMaps(v any, result *lookupResult) {
 
 // answeredValue converts an Answer to a template value, with unknown values for its Unknown fields.
 func (e *Evaluator) answeredValue(call Call, argsSummary *unknown, answer Answer) any {
-	// The object outlives the branch that asks first, so no branch may own its maps.
+	// Later calls share the object. It is copied as if outside all branches, so that each undoes its writes to it.
 	branches := e.branches
 	e.branches = nil
 	defer func() { e.branches = branches }()
@@ -113,25 +129,25 @@ func (e *Evaluator) answeredValue(call Call, argsSummary *unknown, answer Answer
 			parent, _ = asMap(parent[key])
 		}
 		if parent != nil {
-			field := e.unansweredValue(call, derive(argsSummary, strings.Join(path, ".")), missing{})
-			field.optional, field.aliases = true, newAliasNode(0)
+			field := e.unansweredValue(call, deriveUnknown(argsSummary, strings.Join(path, ".")), missing{})
+			field.mayBeMissing, field.aliases = true, newAliasNode(0)
 			parent[path[len(path)-1]] = field
 		}
 	}
-	if argsSummary.causes.Sources == 0 {
+	if argsAreKnown := argsSummary.causes.Sources == 0; argsAreKnown {
 		return object
 	}
 	// The arguments are only assumed, and other ones would find another object.
 	found := e.summarize(object)
-	other := derive(argsSummary, "lookup", found.id)
+	other := deriveUnknown(argsSummary, "lookup", found.id)
 	other.nonEmpty, other.aliases = len(object) > 0, newAliasNode(0)
-	return &choice{newCondition(argsSummary, "as assumed", true), object, other, 2}
+	return &choice{when: newCondition(argsSummary, "as assumed", likelyToHold), then: object, otherwise: other, size: 2}
 }
 
 // unansweredValue returns the unknown result of a call, and adds the call to e.Unanswered.
 func (e *Evaluator) unansweredValue(call Call, args *unknown, standIn any) *unknown {
-	u := derive(args, "lookup")
-	u.standIn, u.arbitraryStandIn, u.causes = standIn, false, u.causes.withoutActions()
+	u := deriveUnknown(args, "lookup")
+	u.standIn, u.standInIsFiller, u.causes = standIn, false, u.causes.withoutActions()
 	// A call in a branch that the probable values do not take is not reported as unanswered.
 	if e.inUnlikelyBranch(Assumed) {
 		u.causes.Sources |= Assumed
@@ -142,14 +158,14 @@ func (e *Evaluator) unansweredValue(call Call, args *unknown, standIn any) *unkn
 		i = len(e.Unanswered)
 		e.Unanswered = append(e.Unanswered, call)
 	}
-	u.causes = u.causes.With(Causes{Sources: Lookup, Calls: 1 << min(i, maxCalls-1)})
+	u.causes = u.causes.With(Causes{Sources: Lookup, Calls: callBit(i)})
 	return u
 }
 
 // CallsIn lists the calls that the causes refer to.
 func (c Causes) CallsIn(unanswered []Call) (calls []Call) {
 	for i, call := range unanswered {
-		if c.Calls&(1<<min(i, maxCalls-1)) != 0 {
+		if c.Calls&callBit(i) != 0 {
 			calls = append(calls, call)
 		}
 	}

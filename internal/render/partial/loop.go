@@ -17,13 +17,15 @@ type loop struct {
 	loopVariables      []*variable
 }
 
+// evalRange evaluates a `range`. The body runs once for each element that is visible. If there may be
+// others, as in an encrypted list, evalUnknownIterations covers any number of those.
 func (e *Evaluator) evalRange(dot any, n *parse.RangeNode) error {
 	defer e.popVariables(len(e.variables))
 	collection, err := e.evalPipeline(dot, n.Pipe)
 	if err != nil {
 		return err
 	}
-	l := &loop{node: n, stopped: &variable{value: false, createdAt: e.nextTimestamp()}, skipsRest: &variable{value: false, createdAt: e.nextTimestamp()}}
+	l := &loop{node: n, stopped: e.newFlag(), skipsRest: e.newFlag()}
 	for _, declared := range n.Pipe.Decl {
 		v, _ := e.findVariable(declared.Ident[0]) // the pipeline has just set it
 		l.loopVariables = append(l.loopVariables, v)
@@ -43,6 +45,10 @@ func (e *Evaluator) evalRange(dot any, n *parse.RangeNode) error {
 	return e.iterate(l, collection)
 }
 
+func (e *Evaluator) newFlag() *variable {
+	return &variable{value: false, createdAt: e.nextTimestamp()}
+}
+
 // iterate runs the loop body for a collection. For a choice between two collections, it covers both.
 func (e *Evaluator) iterate(l *loop, collection any) error {
 	collection = e.narrowToBranch(collection)
@@ -53,7 +59,7 @@ func (e *Evaluator) iterate(l *loop, collection any) error {
 	case nil:
 		return nil
 	case *choice:
-		_, err := e.evalEachSide(c, func(v any) (any, error) { return nil, e.iterate(l, v) })
+		_, err := e.evalEachAlternative(c, func(v any) (any, error) { return nil, e.iterate(l, v) })
 		return err
 	case *unknown, Text:
 		return e.iterateUnknown(l, e.toUnknown(c))
@@ -96,12 +102,18 @@ func (e *Evaluator) elementsOf(collection any) (keys, elements []any, ok bool) {
 	return keys, elements, true
 }
 
+// iterateMap visits the entries in the order of their keys. Values that cannot be read may add keys (?)
+// anywhere among the known ones (a, b). Where they are evaluated depends on what the body does with
+// variables and maps from outside the loop:
+//
+//	changesNothing   ? a b       the order does not matter
+//	changesState     ? a b ?     an unknown entry may be the last to assign
+//	readsState       ? a ? b ?   each iteration may see what the one before it assigned
 func (e *Evaluator) iterateMap(l *loop, m map[string]any) error {
 	entries := maps.Clone(m)
 	otherEntries, hasUnknownEntries := entries[unknownEntriesKey]
 	delete(entries, unknownEntriesKey)
-	// The map may have entries with unknown keys, which can sort before, between and after the known ones.
-	// That order matters only if the body changes or reads state outside the loop.
+
 	var unknownEntries *unknown
 	effect := changesNothing
 	if hasUnknownEntries {
@@ -114,8 +126,6 @@ func (e *Evaluator) iterateMap(l *loop, m map[string]any) error {
 			return err
 		}
 		isLast := i == len(keys)-1
-		// So they are evaluated again after each known entry if the body reads such state, or at the
-		// end if it only changes some.
 		if effect == readsState || effect == changesState && isLast {
 			e.evalUnknownIterations(l, unknownEntries)
 		}
@@ -123,8 +133,9 @@ func (e *Evaluator) iterateMap(l *loop, m map[string]any) error {
 	return nil
 }
 
+// unknownKey returns the key of one iteration. iterationID keeps it distinct from those of the others.
 func unknownKey(collection *unknown, iterationID string) *unknown {
-	key := derive(collection, "key", iterationID)
+	key := deriveUnknown(collection, "key", iterationID)
 	key.shape = scalarShape
 	return key
 }
@@ -133,15 +144,15 @@ func unknownElement(collection *unknown, iterationID string) *unknown {
 	return derivePart(collection, collection.aliases.elements(), "element", iterationID)
 }
 
-// iterateUnknown visits the elements of u's stand-in (the concrete value used in its place), and then
-// any number of further ones.
+// iterateUnknown visits the elements of u's probable value, each under the condition that the real
+// collection is that long, and then any number of further ones.
 func (e *Evaluator) iterateUnknown(l *loop, u *unknown) error {
 	keys, elements, _ := e.elementsOf(u.standIn) // other stand-ins have no elements
 	for i := range keys {
 		iterationID := strconv.Itoa(i) + " at depth " + strconv.Itoa(e.loopDepth)
 		key, element := unknownKey(u, iterationID), unknownElement(u, iterationID)
 		key.standIn, element.standIn = keys[i], elements[i]
-		if err := e.evalIteration(l, newCondition(u, "reaches "+iterationID, true), key, element); err != nil {
+		if err := e.evalIteration(l, newCondition(u, "reaches "+iterationID, likelyToHold), key, element); err != nil {
 			return err
 		}
 	}
@@ -170,7 +181,7 @@ func (e *Evaluator) loopBody(l *loop, key, element any) func() (any, error) {
 				e.declare(v.name, value)
 			}
 		}
-		l.skipsRest = &variable{value: false, createdAt: e.nextTimestamp()}
+		l.skipsRest = e.newFlag()
 		return nil, e.evalList(element, l.node.List)
 	}
 }

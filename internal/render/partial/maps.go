@@ -7,8 +7,9 @@ import (
 	"slices"
 )
 
-// mapFunction models Sprig's map functions for values that may be unknown, or a choice of two values. A
-// map holds any entries whose keys are unknown under unknownEntriesKey.
+// mapFunction models Sprig's map functions, so that one unknown entry does not make every result unknown:
+// `get (dict "a" .secret "b" 1) "b"` is known to be 1. handled is false for other functions, and for
+// arguments that the model does not cover.
 func (e *Evaluator) mapFunction(name string, args []any) (result any, handled bool, err error) {
 	n := len(args)
 	switch {
@@ -25,11 +26,8 @@ func (e *Evaluator) mapFunction(name string, args []any) (result any, handled bo
 	case (name == "merge" || name == "mergeOverwrite") && n > 0:
 		result, err = e.mergeAll(name, args)
 	case name == "dig" && n > 2 && allStrings(args[:n-2]):
-		result = args[n-1]
-		for _, key := range args[:n-2] {
-			result = e.entryOf(result, key.(string))
-		}
-		result = e.entryOrDefault(result, args[n-2])
+		keys, fallback, root := args[:n-2], args[n-2], args[n-1]
+		result = e.entryOrDefault(e.nestedEntry(root, keys), fallback)
 	case name == "get" && n == 2 && allStrings(args[1:]):
 		result = e.entryOrDefault(e.entryOf(args[0], args[1].(string)), "")
 	case name == "hasKey" && n == 2 && allStrings(args[1:]):
@@ -46,6 +44,13 @@ func (e *Evaluator) mapFunction(name string, args []any) (result any, handled bo
 		return nil, false, nil
 	}
 	return result, true, err
+}
+
+func (e *Evaluator) nestedEntry(v any, keys []any) any {
+	for _, key := range keys {
+		v = e.entryOf(v, key.(string))
+	}
+	return v
 }
 
 // hasKnownKeys reports whether all values are maps whose set of keys is known.
@@ -71,10 +76,11 @@ func allStrings(args []any) bool {
 	})
 }
 
+// dict returns an ordinary map, even of unknown values, unless one of the keys is unknown.
 func (e *Evaluator) dict(args []any) (any, error) {
 	for i := 0; i < len(args); i += 2 {
 		if !e.isFullyKnown(args[i]) {
-			return e.applyByClass("dict", args)
+			return e.applyOpaque("dict", args)
 		}
 	}
 	return e.call("dict", args)
@@ -85,17 +91,17 @@ func (e *Evaluator) index(v any, keys []any) (any, error) {
 		return v, nil
 	}
 	v = e.narrowToBranch(v)
-	name, named := keys[0].(string)
+	name, keyIsText := keys[0].(string)
 	_, isMap := asMap(v)
 	var err error
 	switch container := v.(type) {
 	case *choice:
-		return e.evalEachSide(container, func(side any) (any, error) { return e.index(side, keys) })
+		return e.evalEachAlternative(container, func(side any) (any, error) { return e.index(side, keys) })
 	case *unknown:
 		isMap = true
 	}
 	switch {
-	case isMap && named:
+	case isMap && keyIsText:
 		v = e.entryOrDefault(e.entryOf(v, name), nil)
 	case isSymbolic(v) || isSymbolic(keys[0]):
 		v, err = e.indexUnknown(v, keys[0])
@@ -108,81 +114,18 @@ func (e *Evaluator) index(v any, keys []any) (any, error) {
 	return e.index(v, keys[1:])
 }
 
-// indexUnknown indexes with an unknown container or key. The entry for the key's stand-in (the concrete
-// value used in its place) stays a separate alternative, so that it stays known.
+// indexUnknown indexes with an unknown container or key. If the key is probably "small", the entry for
+// that stays known: the result is the choice `key == "small" ? container.small : unknown`.
 func (e *Evaluator) indexUnknown(container, key any) (any, error) {
-	other, err := e.applyByClass("index", []any{container, key})
+	anyEntry, err := e.applyOpaque("index", []any{container, key})
 	m, isMap := asMap(container)
-	selector := e.summarize(key)
-	name, named := selector.standIn.(string)
-	if err != nil || !isMap || !named {
-		return other, err
+	keySummary := e.summarize(key)
+	likelyKey, isText := keySummary.standIn.(string)
+	if err != nil || !isMap || !isText {
+		return anyEntry, err
 	}
-	return e.choose(newCondition(selector, "is "+name, true), e.entryOrDefault(e.mapEntry(m, name), nil), other), nil
-}
-
-// set models `set`, and `unset` if value is missing{}. The map and the key may each be unknown.
-func (e *Evaluator) set(target, key, value any) (any, error) {
-	target = e.narrowToBranch(target)
-	m, isMap := asMap(target)
-	name, named := key.(string)
-	switch t := target.(type) {
-	case *choice:
-		_, err := e.evalEachSide(t, func(side any) (any, error) { return e.set(side, key, value) })
-		return target, err
-	case *unknown:
-		return e.setUnknown(t, key, value), nil
-	}
-	switch {
-	case m == nil && isMissing(value): // `unset` on nil does nothing
-	case !isMap || m == nil:
-		return nil, e.errorf("error calling set: the first argument is not a map")
-	case named:
-		e.updateKnownMap(m, name, value)
-	case isSymbolic(key):
-		e.setAnyKey(m, e.summarize(key), value)
-	default:
-		return nil, e.errorf("wrong type for value; expected string; got %T", key)
-	}
-	return target, nil
-}
-
-// setUnknown writes through an unknown map. Its stand-in changes only in branches that the stand-ins take.
-func (e *Evaluator) setUnknown(u *unknown, key, value any) any {
-	e.writeThroughUnknown(u, modification{operation: "set", key: key, value: value})
-	standIn, _ := asMap(u.standIn)
-	name, named := e.summarize(key).standIn.(string)
-	if standIn == nil || !named || e.inUnlikelyBranch(anySource) {
-		return u
-	}
-	standIn[name] = e.summarize(value).standIn
-	if isMissing(value) {
-		delete(standIn, name)
-	}
-	return u
-}
-
-// setAnyKey assigns under an unknown key, which may be any existing key or a new one.
-func (e *Evaluator) setAnyKey(m map[string]any, key *unknown, value any) {
-	likely, named := key.standIn.(string)
-	names := sortedKeys(m)
-	if named && !e.inUnlikelyBranch(anySource) && !slices.Contains(names, likely) {
-		names = append(names, likely)
-	}
-	for _, name := range names {
-		e.updateKnownMap(m, name, e.choose(newCondition(key, "is "+name, named && name == likely), value, e.mapEntry(m, name)))
-	}
-	e.updateKnownMap(m, unknownEntriesKey, e.newUnknownEntries("set", unknownEntriesOf(m), key, value))
-}
-
-// newUnknownEntries returns the value for a map's unknownEntriesKey after an operation. from starts
-// with the old one.
-func (e *Evaluator) newUnknownEntries(operation string, from ...any) *unknown {
-	u := derive(e.summarize(from), operation)
-	u.arbitraryStandIn = false
-	u.causes.actions = u.causes.actions.derived()
-	u.aliases = e.aliasNodeFor(from...)
-	return u
+	isLikelyKey := newCondition(keySummary, "is "+likelyKey, likelyToHold)
+	return e.choose(isLikelyKey, e.entryOrDefault(e.mapEntry(m, likelyKey), nil), anyEntry), nil
 }
 
 func (e *Evaluator) pickOrOmit(name string, from any, keys []any) (any, bool, error) {
@@ -214,9 +157,12 @@ func (e *Evaluator) keyFunction(name string, args []any) (any, bool, error) {
 		}
 		keys[i] = e.keysOnly(m)
 	}
-	result, err := e.applyByClass(name, keys)
-	if texts, ok := result.([]string); ok { // their order is random, so any branch may sort them
-		e.allocations[reflect.ValueOf(texts).Pointer()] = allocation{texts, math.MaxInt}
+	result, err := e.applyOpaque(name, keys)
+	if texts, ok := result.([]string); ok {
+		// A branch may sort in place only a list that is newer than itself. The order of keys is random
+		// anyway, so any branch may sort these.
+		const newerThanAnyBranch = math.MaxInt
+		e.allocations[reflect.ValueOf(texts).Pointer()] = allocation{value: texts, createdAt: newerThanAnyBranch}
 	}
 	return result, true, err
 }

@@ -1,46 +1,51 @@
 package partial
 
-// This file models a layer of Helm values that cannot be read, such as a Secret outside the repository.
-// Each value that the layer may override becomes an unknown value, with the visible one as its stand-in
-// (probable value). Its id is a digest of its path and visible value, by which revisions are compared.
-
 const (
 	rootID    = "values"
 	globalKey = "global"
 )
 
-// MarkOverridable marks values, in place, as ones that the layer may change or add to. overrides are
-// the values of later layers, which stay known.
+// MarkOverridable prepares Helm values for a release with a layer of values that cannot be read, such as
+// a Secret outside the repository. It replaces, in place, each value that the layer may override by an
+// unknown one. overrides are the values of later layers, which win and so stay known:
+//
+//	values      {own: {set: 1, other: 1}}
+//	overrides   {own: {set: 1}}
+//	result      own.set is 1, own.other is unknown but probably 1, and both maps may have further keys
+//
+// The id of each unknown value is a digest of its path and its visible value, so that it differs between
+// two revisions if the visible value does.
 func MarkOverridable(values, overrides map[string]any) {
-	global, _ := overrides[globalKey].(map[string]any)
-	markOverridable(values, overrides, global, rootID)
+	globalOverrides, _ := overrides[globalKey].(map[string]any)
+	markOverridable(values, overrides, globalOverrides, rootID)
 }
 
-func markOverridable(values, overrides, global map[string]any, id string) {
+func markOverridable(values, overrides, globalOverrides map[string]any, pathID string) {
 	for key, value := range values {
 		override, overridden := overrides[key]
 		inner, isMap := value.(map[string]any)
 		innerOverrides, _ := override.(map[string]any)
 		switch {
-		case isMap && key == globalKey && global != nil: // Helm copies it into subcharts
-			markOverridable(inner, global, nil, hash(id, key))
+		case isMap && key == globalKey && globalOverrides != nil: // Helm copies it into subcharts
+			markOverridable(inner, globalOverrides, nil, hash(pathID, key))
 		case isMap:
-			markOverridable(inner, innerOverrides, global, hash(id, key))
+			markOverridable(inner, innerOverrides, globalOverrides, hash(pathID, key))
 		case !overridden:
-			values[key] = newOverridable(value, id, key)
+			values[key] = newOverridable(value, pathID, key)
 		}
 	}
-	values[unknownEntriesKey] = &unknown{id: id, causes: Causes{Sources: Assumed}, rawInput: true, aliases: newAliasNode(0)}
+	values[unknownEntriesKey] = &unknown{id: pathID, causes: Causes{Sources: Assumed}, isRawChartValue: true, aliases: newAliasNode(0)}
 }
 
 // newOverridable returns the unknown value for a visible one that the layer may replace or remove.
-func newOverridable(value any, id, key string) *unknown {
+func newOverridable(value any, pathID, key string) *unknown {
 	u := *new(Evaluator).summarize(value)
-	u.id = hash(id, key, u.id)
-	u.optional = true
+	u.id = hash(pathID, key, u.id)
+	u.mayBeMissing = true
 	u.typeKnown = false
 	u.nonEmpty = false
-	u.rawInput = u.causes.Sources&^Assumed == 0
+	otherSources := u.causes.Sources &^ Assumed // such as encryption
+	u.isRawChartValue = otherSources == 0
 	u.shape = shapeOf(u.standIn)
 	u.aliases = newAliasNode(0)
 	u.causes.Sources |= Assumed
@@ -59,17 +64,17 @@ func MarkKeysOverridable(values, overrides map[string]any, paths [][]string) {
 }
 
 // markGlobalKey also marks the copies of `global` that Helm has made for the subcharts.
-func markGlobalKey(values, overrides map[string]any, path []string, id string) {
+func markGlobalKey(values, overrides map[string]any, path []string, pathID string) {
 	for key, value := range values {
 		inner, isMap := value.(map[string]any)
 		if isMap && key != globalKey && inner[globalKey] != nil {
-			markGlobalKey(inner, overrides, path, hash(id, key))
+			markGlobalKey(inner, overrides, path, hash(pathID, key))
 		}
 	}
-	markKey(values, overrides, path, id)
+	markKey(values, overrides, path, pathID)
 }
 
-func markKey(values, overrides map[string]any, path []string, id string) {
+func markKey(values, overrides map[string]any, path []string, pathID string) {
 	key := path[0]
 	value, exists := values[key]
 	inner, isMap := value.(map[string]any)
@@ -77,16 +82,16 @@ func markKey(values, overrides map[string]any, path []string, id string) {
 	innerOverrides, _ := override.(map[string]any)
 	switch {
 	case isMap && len(path) > 1:
-		markKey(inner, innerOverrides, path[1:], hash(id, key))
+		markKey(inner, innerOverrides, path[1:], hash(pathID, key))
 	case isMap:
-		markOverridable(inner, innerOverrides, nil, hash(id, key))
+		markOverridable(inner, innerOverrides, nil, hash(pathID, key))
 	case overridden: // a later layer sets it, so it stays known
 	case exists:
-		values[key] = newOverridable(value, id, key)
-	default:
+		values[key] = newOverridable(value, pathID, key)
+	default: // only the unreadable layer may set it
 		values[key] = &unknown{
-			id: hash(id, key), causes: Causes{Sources: Assumed}, standIn: missing{},
-			optional: true, rawInput: true, aliases: newAliasNode(0),
+			id: hash(pathID, key), causes: Causes{Sources: Assumed}, standIn: missing{},
+			mayBeMissing: true, isRawChartValue: true, aliases: newAliasNode(0),
 		}
 	}
 }

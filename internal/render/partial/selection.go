@@ -2,8 +2,12 @@ package partial
 
 import "slices"
 
-// This file tracks which visible texts an unknown value may be. If a chart takes the name of a
-// template from its values, only the few templates with those names then need to be evaluated.
+// A chart may choose a template by a value that is unknown here:
+//
+//	{{ include (get (dict "a" "small" "b" "large") .secret) . }}
+//
+// The name is unknown too, but it can only be one of the texts in the dict. So only the templates
+// "small" and "large" need to be evaluated.
 
 // selectorFunctions return a part of their first argument unchanged.
 var selectorFunctions = []string{"get", "index", "first", "last"}
@@ -29,8 +33,8 @@ func (e *Evaluator) visibleTexts(v any) []string {
 		case *choice:
 			queue = append(queue, v.then, v.otherwise)
 		case *unknown:
-			v = e.withCurrentEdits(v)
-			if !v.rawInput && v.possibleTexts == nil {
+			v = withWritesSoFar(v)
+			if !v.isRawChartValue && v.possibleTexts == nil {
 				return nil
 			}
 			texts = append(texts, v.possibleTexts...)
@@ -47,12 +51,15 @@ func (e *Evaluator) visibleTexts(v any) []string {
 // skips the name's stand-in (its probable value), which the caller has evaluated.
 func (e *Evaluator) includeOneOf(name *unknown, texts []string, dot any) (any, error) {
 	for i, text := range texts {
-		if _, defined := e.templates[text]; !defined || same(name.standIn, text) && !name.arbitraryStandIn {
+		if _, defined := e.templates[text]; !defined {
+			continue
+		}
+		if isStandIn := same(name.standIn, text) && !name.standInIsFiller; isStandIn {
 			continue
 		}
 		selected := func() (any, error) { return e.include(text, dot) }
 		others := func() (any, error) { return e.includeOneOf(name, texts[i+1:], dot) }
-		return e.evalIfElse(newCondition(name, "is "+text, false), selected, others)
+		return e.evalIfElse(newCondition(name, "is "+text, unlikelyToHold), selected, others)
 	}
-	return derive(name, "include"), nil // a name that occurs only in hidden values is not followed
+	return deriveUnknown(name, "include"), nil // a name that occurs only in hidden values is not followed
 }

@@ -1,0 +1,169 @@
+package partial
+
+import (
+	"maps"
+	"slices"
+)
+
+// aliasNode records the writes that may have changed an unknown template value, or one part of it:
+//
+//	{{ $m := fromYaml .secret }}
+//	{{ $_ := set $m "replicas" 3 }}
+//
+// Revisions are compared by the ids of unknown values. If the 3 is edited, the id of $m.replicas must
+// change, but not that of $m.size. So the nodes form a tree, which grows as parts are used:
+//
+//	$m
+//	├─ byName        the view of entries that are reached by key
+//	│  ├─ replicas
+//	│  └─ size
+//	└─ byRange       the view of entries that `range` visits
+//
+// Both views reach the same entries, so a write in one is also recorded for the whole of the other.
+type aliasNode struct {
+	parent   *aliasNode
+	children map[string]*aliasNode
+	// otherView is byRange for a byName node, the reverse, and empty for all other nodes.
+	otherView string
+
+	// childWrites are writes to some descendant. They change this value, but not its other descendants.
+	childWrites writeLog
+	// deepWrites may have changed this value and all of its descendants.
+	deepWrites writeLog
+
+	// maps and otherNodes are the known maps and the unknown values that this value may be or contain.
+	maps       []map[string]any
+	otherNodes []*aliasNode
+	// referrers are the nodes that list this one in otherNodes.
+	referrers []referrer
+	// createdAt is a time of Evaluator.clock.
+	createdAt int
+}
+
+// The keys of the two views in aliasNode.children.
+const (
+	byName  = "\x00name"
+	byRange = "\x00range"
+)
+
+// referrer is a node that may refer to a given map or node. position is the index in its maps or otherNodes.
+type referrer struct {
+	node     *aliasNode
+	position int
+}
+
+// writeLog is a digest of writes, kept as an unknown value for its id and causes. Branches do not undo
+// it, since it includes their conditions.
+type writeLog struct {
+	digest    *unknown
+	createdAt int
+}
+
+// joinDigests combines two digests. The first may be nil.
+func joinDigests(first, second *unknown) *unknown {
+	if first == nil {
+		return second
+	}
+	return &unknown{id: hash(first.id, second.id), causes: first.causes.With(second.causes)}
+}
+
+func newAliasNode(createdAt int) *aliasNode {
+	return &aliasNode{createdAt: createdAt, childWrites: writeLog{createdAt: createdAt}, deepWrites: writeLog{createdAt: createdAt}}
+}
+
+func (node *aliasNode) child(key string) *aliasNode {
+	if child := node.children[key]; child != nil {
+		return child
+	}
+	if node.children == nil {
+		node.children = map[string]*aliasNode{}
+	}
+	child := newAliasNode(node.createdAt)
+	child.parent = node
+	node.children[key] = child
+	switch key {
+	case byName:
+		child.otherView = byRange
+	case byRange:
+		child.otherView = byName
+	}
+	return child
+}
+
+// entry returns the node of a map entry. A nil node, for a value without maps, gives nil.
+func (node *aliasNode) entry(key string) *aliasNode {
+	if node == nil {
+		return nil
+	}
+	return node.child(byName).child(key)
+}
+
+// elements returns the node of the elements that `range` visits.
+func (node *aliasNode) elements() *aliasNode {
+	if node == nil {
+		return nil
+	}
+	return node.child(byRange)
+}
+
+func (node *aliasNode) withAncestors() (all []*aliasNode) {
+	for at := node; at != nil; at = at.parent {
+		all = append(all, at)
+	}
+	return all
+}
+
+func (node *aliasNode) withDescendants() []*aliasNode {
+	all := []*aliasNode{node}
+	for i := 0; i < len(all); i++ {
+		for _, key := range slices.Sorted(maps.Keys(all[i].children)) {
+			all = append(all, all[i].children[key])
+		}
+	}
+	return all
+}
+
+// otherViews lists the views that may reach the same entry in another way.
+func (node *aliasNode) otherViews() (views []*aliasNode) {
+	for _, at := range node.withAncestors() {
+		if at.otherView != "" {
+			views = append(views, at.parent.child(at.otherView))
+		}
+	}
+	return views
+}
+
+// writesDigest returns the digest of the writes that may have changed the node's value, or nil.
+func (node *aliasNode) writesDigest() *unknown {
+	if node == nil {
+		return nil
+	}
+	all := node.childWrites.digest
+	for at := node; at != nil; at = at.parent {
+		if at.deepWrites.digest != nil {
+			all = joinDigests(all, at.deepWrites.digest)
+		}
+	}
+	return all
+}
+
+// withWritesSoFar returns u with an id that includes the writes so far.
+func withWritesSoFar(u *unknown) *unknown { return u.withWrites("edited") }
+
+// withWritesAtRead is withWritesSoFar for an entry that is copied out of a map now. Its id uses another
+// label, since the copy does not see later writes to the map.
+func withWritesAtRead(u *unknown) *unknown { return u.withWrites("taken") }
+
+func (u *unknown) withWrites(label string) *unknown {
+	writes := u.aliases.writesDigest()
+	if writes == nil || writes.id == u.includedWrites {
+		return u
+	}
+	out := *u
+	out.id = hash(label, u.id, writes.id)
+	out.causes = u.causes.With(writes.causes)
+	out.includedWrites = writes.id
+	// What was known about the content may no longer hold.
+	out.nonEmpty, out.isRawChartValue, out.possibleTexts = false, false, nil
+	return &out
+}

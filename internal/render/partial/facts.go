@@ -1,0 +1,73 @@
+package partial
+
+// simplify returns a constant if the conditions of the enclosing branches decide c. Here the inner
+// condition is false, even if .on and .more are unknown:
+//
+//	{{ if and .on .more }}{{ if not .on }}never{{ end }}{{ end }}
+//
+// While a branch is evaluated, e.facts has the value of its condition, and of the operands of a true `and`.
+func (e *Evaluator) simplify(c condition) condition { return e.simplifyAt(c, 0) }
+
+// maxConjunction limits how deep conjuncts are searched for facts.
+const maxConjunction = 4
+
+func (e *Evaluator) simplifyAt(c condition, depth int) condition {
+	if c.isKnown() || len(e.facts) == 0 {
+		return c
+	}
+	if value, ok := e.facts[c.id]; ok {
+		return constant(value != c.negated)
+	}
+	if c.conjuncts == nil || depth == maxConjunction {
+		return c
+	}
+	a, b := e.simplifyAt(c.conjuncts[0], depth+1), e.simplifyAt(c.conjuncts[1], depth+1)
+	switch {
+	case a.isConstant(false), b.isConstant(false):
+		return constant(c.negated)
+	case a.isConstant(true) && b.isConstant(true):
+		return constant(!c.negated)
+	}
+	return c
+}
+
+// addFacts assumes that a condition holds. It returns the ids to pass to removeFacts.
+func (e *Evaluator) addFacts(c condition) []string { return e.addFactsAt(c, 0) }
+
+func (e *Evaluator) addFactsAt(c condition, depth int) (added []string) {
+	if _, settled := e.facts[c.id]; settled {
+		return nil
+	}
+	e.facts[c.id] = !c.negated
+	added = []string{c.id}
+	if !c.negated && depth < maxConjunction {
+		for _, part := range c.conjuncts {
+			added = append(added, e.addFactsAt(part, depth+1)...)
+		}
+	}
+	return added
+}
+
+func (e *Evaluator) removeFacts(facts []string) {
+	for _, id := range facts {
+		delete(e.facts, id)
+	}
+}
+
+// narrowToBranch drops the alternatives of a value that the enclosing branches rule out.
+func (e *Evaluator) narrowToBranch(v any) any {
+	for {
+		c, ok := v.(*choice)
+		if !ok {
+			return v
+		}
+		switch when := e.simplify(c.when); {
+		case when.isConstant(true):
+			v = c.then
+		case when.isConstant(false):
+			v = c.otherwise
+		default:
+			return v
+		}
+	}
+}

@@ -1,0 +1,75 @@
+package partial
+
+import (
+	"reflect"
+	"slices"
+)
+
+// call invokes the real Go function behind a template function, with the arguments as they are. It
+// registers the maps that the function creates, since a branch need not undo writes to its own maps.
+func (e *Evaluator) call(name string, args []any) (any, error) {
+	function := e.functions[name]
+	if function == nil {
+		function = func(args ...any) (any, error) { return e.CallOther(name, args) }
+	}
+	result, err := e.invoke(name, reflect.ValueOf(function), args)
+	if m, ok := result.(map[string]any); ok && name == "dict" {
+		e.trackNewMap(m)
+	}
+	if functionClasses[name] == building {
+		e.trackNewValue(result)
+	}
+	if chunks, ok := result.([][]any); ok { // unknown values are found only in plain lists
+		result = plainList(chunks)
+	}
+	return result, err
+}
+
+// invoke converts arguments and results as text/template does.
+func (e *Evaluator) invoke(name string, function reflect.Value, args []any) (result any, err error) {
+	t := function.Type()
+	fixed := t.NumIn()
+	if t.IsVariadic() {
+		fixed--
+	}
+	if len(args) < fixed || len(args) > fixed && !t.IsVariadic() {
+		return nil, e.errorf("wrong number of args for %s: want %d got %d", name, fixed, len(args))
+	}
+	in := make([]reflect.Value, len(args))
+	for i, arg := range args {
+		want := t.In(min(i, t.NumIn()-1))
+		if i >= fixed {
+			want = want.Elem()
+		}
+		if in[i], err = e.convert(arg, want); err != nil {
+			return nil, err
+		}
+	}
+	defer func() {
+		if cause := recover(); cause != nil {
+			result, err = nil, e.errorf("error calling %s: %v", name, cause)
+		}
+	}()
+	out := function.Call(in)
+	if len(out) == 2 && !out[1].IsNil() {
+		return nil, e.errorf("error calling %s: %v", name, out[1].Interface())
+	}
+	return out[0].Interface(), nil
+}
+
+func (e *Evaluator) convert(arg any, want reflect.Type) (reflect.Value, error) {
+	v, zero := reflect.ValueOf(arg), reflect.Zero(want)
+	switch {
+	case arg == nil && slices.Contains([]reflect.Kind{reflect.Interface, reflect.Map, reflect.Slice, reflect.Pointer}, want.Kind()):
+		return zero, nil
+	case arg == nil:
+		return v, e.errorf("invalid value; expected %s", want)
+	case v.Type().AssignableTo(want):
+		return v, nil
+	case v.Kind() == reflect.Int && (zero.CanInt() || zero.CanUint() || zero.CanFloat()): // a constant takes the type that is wanted
+		return v.Convert(want), nil
+	case v.Kind() == reflect.Pointer && v.Type().Elem().AssignableTo(want):
+		return v.Elem(), nil
+	}
+	return v, e.errorf("wrong type for value; expected %s; got %s", want, v.Type())
+}

@@ -1,0 +1,138 @@
+package partial
+
+import "strconv"
+
+// carriedState is something that one iteration of a template's loop passes to the next, such as $all in
+//
+//	{{ range .unknownList }}{{ $all = append $all . }}{{ end }}
+//
+// The number of iterations is unknown, so the body is evaluated with a placeholder in $all, which stands
+// for its value at the start of any iteration.
+type carriedState struct {
+	// write names the variable or map entry, and valueBefore is its value before the loop.
+	write       *write
+	valueBefore any
+	// log is set instead if the body modifies an unknown map, of which only a digest of writes is kept.
+	log *writeLog
+
+	placeholder *unknown
+	// bit is set in Causes.loopPlaceholders of every value that is computed from the placeholder.
+	bit uint64
+	// initialDigest covers valueBefore, and stepDigest what one iteration assigns. Both are set after the
+	// last pass.
+	initialDigest, stepDigest *unknown
+}
+
+func (state *carriedState) isWriteLog() bool { return state.log != nil }
+
+// loopAnalysis finds the state that one loop carries.
+type loopAnalysis struct {
+	evaluator *Evaluator
+	// startedAt is a time of Evaluator.clock. Values that are created later are local to the loop.
+	startedAt int
+	// causes say why the collection is unknown.
+	causes Causes
+	// firstBit is the first bit of Causes.loopPlaceholders that no enclosing loop uses.
+	firstBit int
+
+	// states are in the order in which they were found. The two maps index them.
+	states            []*carriedState
+	carriedByLocation map[location]*carriedState
+	logs              map[*writeLog]bool
+	// bits is the union of the bits of states, and histories caches history by such bits.
+	bits      uint64
+	histories map[uint64]*unknown
+}
+
+func (e *Evaluator) newLoopAnalysis(collection *unknown) *loopAnalysis {
+	return &loopAnalysis{
+		evaluator:         e,
+		startedAt:         e.nextTimestamp(),
+		causes:            collection.causes.withoutActions(),
+		firstBit:          e.placeholderBitsInUse,
+		carriedByLocation: map[location]*carriedState{},
+		logs:              map[*writeLog]bool{},
+		histories:         map[uint64]*unknown{},
+	}
+}
+
+func (a *loopAnalysis) precedesLoop(createdAt int) bool { return createdAt < a.startedAt }
+
+// setPlaceholders puts each placeholder into its location, at the start of a pass.
+func (a *loopAnalysis) setPlaceholders() {
+	a.evaluator.placeholderBitsInUse = a.firstBit + len(a.states)
+	for _, state := range a.states {
+		if state.isWriteLog() {
+			a.evaluator.appendToLog(state.log, state.placeholder)
+			continue
+		}
+		var value any = state.placeholder
+		// An entry that only ever gets a map on first use holds either that map or its old value.
+		if lazy := a.evaluator.lazyMapAt(state.write.location); lazy != nil {
+			value = a.evaluator.choose(newCondition(state.placeholder, "is made", unlikelyToHold), lazy, state.valueBefore)
+		}
+		a.evaluator.writeToLocation(state.write, value)
+	}
+}
+
+// addCarriedState tracks what a pass changed, and reports whether any of it had no placeholder yet.
+func (a *loopAnalysis) addCarriedState(pass *branch, logged []*writeLog) (grew bool) {
+	for _, w := range pass.writes {
+		state := a.carriedByLocation[w.location]
+		if state == nil {
+			// The loop's own maps are new in every pass.
+			if a.evaluator.allocations[w.location.mapAddress].createdAt > a.startedAt || same(w.after, a.evaluator.currentValue(w)) {
+				continue
+			}
+			state = a.trackLocation(w)
+			grew = true
+		}
+		// The placeholder may be either value, so it may hold the maps and the {{ actions }} of both.
+		values := []any{state.valueBefore, w.after}
+		if a.evaluator.lazyMapAt(w.location) == nil {
+			a.evaluator.addAliases(state.placeholder.aliases, values, 0)
+		}
+		grew = state.addActions(a.evaluator.summarize(values).causes.tplActions) || grew
+	}
+	for _, l := range logged {
+		if a.precedesLoop(l.createdAt) && !a.logs[l] {
+			a.logs[l], grew = true, true
+			a.track(&carriedState{log: l})
+		}
+	}
+	return grew
+}
+
+func (a *loopAnalysis) trackLocation(w *write) *carriedState {
+	state := a.track(&carriedState{write: w, valueBefore: a.evaluator.currentValue(w)})
+	state.placeholder.mayBeMissing = !w.location.isVariable()
+	justBeforeLoop := a.startedAt - 1
+	state.placeholder.aliases = newAliasNode(justBeforeLoop)
+	a.carriedByLocation[w.location] = state
+	return state
+}
+
+// track gives carried state its placeholder and its bit.
+func (a *loopAnalysis) track(state *carriedState) *carriedState {
+	const lastBit = 63 // all further locations share it
+	id := hash("carried", strconv.Itoa(a.evaluator.loopDepth), strconv.Itoa(len(a.states)))
+	state.placeholder = &unknown{id: id, causes: a.causes, standInIsFiller: true}
+	state.bit = 1 << min(a.firstBit+len(a.states), lastBit)
+	state.placeholder.causes.loopPlaceholders |= state.bit
+	a.states = append(a.states, state)
+	a.bits |= state.bit
+	return state
+}
+
+// addActions notes that the carried value may hold template actions, for `tpl`, and reports if that is
+// new.
+func (state *carriedState) addActions(more actionSet) (grew bool) {
+	all := state.placeholder.causes.tplActions | more.possiblyOutsideStandIn()
+	if all == state.placeholder.causes.tplActions {
+		return false
+	}
+	placeholder := *state.placeholder
+	placeholder.causes.tplActions = all
+	state.placeholder = &placeholder
+	return true
+}
