@@ -3,7 +3,6 @@
 package kustomization
 
 import (
-	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -12,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -28,21 +26,36 @@ type Options struct {
 	FindSubstitutionErrors func(*model.Object) []render.Stop
 }
 
-// folderBuild is the planned build of a folder. An omitted part is one that kustomize may not read
-// itself, such as a remote base. It is either supplied to the build, or becomes a gap (an unrendered part).
+// folderBuild is the planned build of a folder.
 type folderBuild struct {
 	recipe  *render.Recipe
 	source  *render.Source
 	options Options
 	plan    *kustomize.Plan
-	// definitionInputs are the controller's settings, which apply to omitted parts too.
+	// definitionInputs are the settings of the Flux or Argo CD object, which apply to omitted parts too.
 	definitionInputs []string
-	// suppliers and namedFiles have an entry for each omitted part. A supplier may be nil.
-	suppliers  []supplier
-	namedFiles [][]string
+	omitted          []omittedPart
 }
 
-// Plan records the files of a kustomization as inputs of a unit, and adds the step that builds it.
+// omittedPart is an entry of a kustomization that kustomize must not read itself.
+type omittedPart struct {
+	omission kustomize.Omission
+	// supply is nil if the part can be neither downloaded nor rendered, like a plugin.
+	supply supplier
+	// namedFiles are the files of the repository that a plugin's configuration mentions.
+	namedFiles []string
+}
+
+// Plan adds the build of a kustomization to the recipe r. It records the build's inputs now, so that the
+// caller can tell whether two revisions differ without building, and adds the build as a step for later.
+//
+//	resources:
+//	- pool.yaml
+//	- https://git.example.com/a/b?ref=v1
+//
+// Kustomize must not open a connection, so the second entry is omitted from its plan. The step tries to
+// download and supply it. If that fails, the output has the objects of pool.yaml, and a render.Gap that
+// tells the user what was not rendered.
 func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	plan := kustomize.Load(s.Tree, r.Graph.Store(), dir, options.Root)
 	b := &folderBuild{recipe: r, source: s, options: options, plan: plan, definitionInputs: r.Approval().Texts()}
@@ -53,19 +66,8 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	if len(plan.Omitted) > 0 && plan.TargetsPools() {
 		r.NoteTargetedPools()
 	}
-	// Each omitted part is an input of the unit, and so are the files that a plugin's configuration names.
 	for _, o := range plan.Omitted {
-		r.RecordInput(o.Digest)
-		if o.Wrapped != nil {
-			r.RecordInCacheKey(fmt.Sprint(*o.Wrapped))
-		}
-		var named []string
-		if s.Label == "" {
-			named = r.Graph.NamedIn(o.Plugin, path.Dir(o.File))
-		}
-		r.OwnForPart(named)
-		b.namedFiles = append(b.namedFiles, named)
-		b.suppliers = append(b.suppliers, supplierOf(r, s, o, options))
+		b.omitted = append(b.omitted, b.planOmittedPart(o))
 	}
 	if options.ByFlux {
 		b.reportPluginsFluxRefuses()
@@ -76,23 +78,36 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	r.AddStep(b.run)
 }
 
+// planOmittedPart records the part as an input, so that an edit of it counts even if it cannot be rendered.
+func (b *folderBuild) planOmittedPart(o kustomize.Omission) omittedPart {
+	r := b.recipe
+	r.RecordInput(o.Digest)
+	if o.Wrapped != nil { // the objects that a PolicyGenerator lists, which its gap reports
+		r.RecordInCacheKey(fmt.Sprint(*o.Wrapped))
+	}
+	var namedFiles []string
+	if b.isInRenderedRevision() {
+		namedFiles = r.Graph.NamedIn(o.Plugin, path.Dir(o.File))
+	}
+	r.OwnForPart(namedFiles)
+	return omittedPart{omission: o, supply: supplierOf(r, b.source, o, b.options), namedFiles: namedFiles}
+}
+
+// isInRenderedRevision is false for a folder of another repository or commit.
+func (b *folderBuild) isInRenderedRevision() bool { return b.source.Label == "" }
+
 // run supplies the omitted parts that are available, builds the folder, and adds the result to out.
 func (b *folderBuild) run(out *render.Output) {
 	folderOutput := new(render.Output)
-	for i, o := range b.plan.Omitted {
-		if gap, missing := b.supplyOmittedPart(o, b.suppliers[i]); missing {
-			gap.MayRead.Files = b.namedFiles[i]
-			folderOutput.Gaps = append(folderOutput.Gaps, gap.AsOmittedPart())
+	for _, part := range b.omitted {
+		if gap, missing := b.supplyOmittedPart(part); missing {
+			folderOutput.Gaps = append(folderOutput.Gaps, gap)
 		}
 	}
-	g := b.recipe.Graph
-	var patches []model.Source
-	for _, patch := range b.options.Patches {
-		text := patch.Get("patch")
-		patches = append(patches, kustomize.InlinePatch(g.Tree, g.Store(), b.recipe.Definition().At(text), text.Text())...)
-	}
-	built, err := b.plan.Build(patches)
+
+	built, err := b.plan.Build(b.controllerPatches())
 	folderOutput.Add(built.Objects)
+	// A patch for a part that is missing changes no output, so it has to change that part's gap.
 	for i, gap := range folderOutput.Gaps {
 		folderOutput.Gaps[i] = gap.WithEdits(built.Edits[gap.Position], built.Objects)
 	}
@@ -103,9 +118,20 @@ func (b *folderBuild) run(out *render.Output) {
 	out.Merge(folderOutput, b.source)
 }
 
+// controllerPatches parses the inline patches of the Flux or Argo CD object, with their positions.
+func (b *folderBuild) controllerPatches() []model.Source {
+	g := b.recipe.Graph
+	var patches []model.Source
+	for _, patch := range b.options.Patches {
+		text := patch.Get("patch")
+		patches = append(patches, kustomize.InlinePatch(g.Tree, g.Store(), b.recipe.Definition().At(text), text.Text())...)
+	}
+	return patches
+}
+
 func (b *folderBuild) reportPluginsFluxRefuses() {
 	entries := b.plan.Plugins()
-	if !b.source.Partial {
+	if hasAllFiles := !b.source.Partial; hasAllFiles {
 		entries = append(entries, b.plan.MissingValidators()...)
 	}
 
@@ -124,6 +150,7 @@ func (b *folderBuild) reportSubstitutionErrors(built kustomize.Result, out *rend
 	}
 
 	objects := slices.Clone(built.Objects)
+	// Flux also substitutes in objects of the kinds that no rule reads.
 	for _, o := range built.Skipped {
 		if o.WithVariables != nil {
 			objects = append(objects, o.WithVariables)
@@ -132,88 +159,4 @@ func (b *folderBuild) reportSubstitutionErrors(built kustomize.Result, out *rend
 	for _, stop := range lists.FlatMap(objects, b.options.FindSubstitutionErrors) {
 		out.AddStop(b.source, stop)
 	}
-}
-
-// supplyOmittedPart downloads or renders an omitted part for the build. If it cannot, it returns the
-// part's gap.
-func (b *folderBuild) supplyOmittedPart(o kustomize.Omission, supply supplier) (gap render.Gap, missing bool) {
-	gap = render.UnsupportedGap(o.Reason.String())
-	gap.Name = o.Name
-	if o.Missing {
-		gap.Advice.Remedy = "commit that file, or remove its entry from the kustomization"
-	}
-	if supply != nil {
-		err := supply(b.plan)
-		if err == nil {
-			return render.Gap{}, false
-		}
-		if errors.Is(err, errUnrelated) {
-			gap.Advice.Remedy = render.DownloadIt
-		} else {
-			gap = render.UnavailableGap(err)
-		}
-	}
-	if o.Missing && b.source.Label == "" {
-		gap.Err = &render.MissingFileError{Name: path.Join(path.Dir(o.File), o.Name)}
-	}
-	gap.Kind = gapKindOf(o)
-	if o.Wrapped != nil { // a PolicyGenerator, whose objects are known without running it
-		gap.Extent, gap.Listed = render.OnlyListed, o.Wrapped.Objects
-	}
-	gap.Position = o.Position
-	gap.Digests.Inputs = manifest.Hash(append(b.definitionInputs, o.Digest)...)
-	if b.isMissingForRealBuild(o) {
-		gap.Cause = render.Broken
-	}
-	return gap, true
-}
-
-func gapKindOf(o kustomize.Omission) render.GapKind {
-	canDownload := o.Base != nil || o.URL != ""
-	switch {
-	case o.Transformer:
-		return render.TransformerOmitted
-	case o.Component && canDownload:
-		return render.ComponentOmitted
-	case o.Component:
-		return render.ComponentUnsupported
-	case canDownload:
-		return render.ResourceOmitted
-	}
-	return render.OrdinaryGap
-}
-
-// isMissingForRealBuild reports whether the real build lacks a file too. Without a controller, or a
-// base revision that has it, the file may be one that is kept out of git.
-func (b *folderBuild) isMissingForRealBuild(o kustomize.Omission) bool {
-	other := b.recipe.Graph.Other
-	switch {
-	case !o.Missing, b.source.Partial, other == nil:
-		return false
-	case b.recipe.Definition() != nil:
-		return true
-	}
-	return other.Exists(path.Join(path.Dir(o.File), o.Name))
-}
-
-// failureGap is the gap of a build that fails, perhaps because of the omitted parts.
-func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) render.Gap {
-	gap := render.BrokenGap(err).AsFailedBuild()
-	gap.Advice.Remedy = "repair the file"
-	switch {
-	case b.plan.Err == nil && len(b.plan.Omitted) > 0, b.plan.Remote:
-		gap.Cause = render.Unavailable // it may build together with what was omitted
-	case b.recipe.Definition() == nil && b.recipe.Graph.Store().File(b.source.Tree, err.File).Template:
-		gap.Cause = render.Unavailable // it may build after a templating step
-	}
-	if b.plan.Err == nil && len(omitted) > 0 && omitted[0].Cause != render.Broken {
-		gap.Reason = omitted[0].Reason + ", and without that part " + gap.Reason
-		gap.Advice.Remedy = omitted[0].Advice.Remedy
-		gap.Kind = omitted[0].Kind
-		gap.Err = omitted[0].Err
-	}
-	if b.plan.Remote {
-		gap.Advice.Remedy = "run with --fetch to download what is missing, or give a local copy with --source"
-	}
-	return gap
 }

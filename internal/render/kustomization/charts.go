@@ -20,60 +20,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planHelmChart records an entry of helmCharts as an input of the unit. It returns the function that
-// renders the chart as `kustomize build --enable-helm` would, and supplies the output to the build.
+// planHelmChart handles an entry of a kustomization's helmCharts, which kustomize must not render itself.
+// It records the chart as an input of the recipe r. The returned function later renders the chart as
+// `kustomize build --enable-helm` would, and supplies the output to the build.
 func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) supplier {
-	entry := o.Chart
-	spec := entry.Spec
-	names, remote := r.Names, r.Remote
-	var c *chart.Chart
-	if entry.Dir != "" {
-		c = chart.Local(r, s, entry.Dir)
-		r.Content |= chart.ContentNamedInFiles(s, append([]string{entry.ValuesFile}, entry.AdditionalValues...))
-	} else {
-		content := r.Content
-		c = chart.Remote(r, spec.Find("repo").Text(), spec.Find("name").Text(), cmp.Or(spec.Find("version").Text(), "*"))
-		r.Content = content
-		r.WillDownload(o.Name, c.Prefetch)
-	}
-	// Recording the chart added its name to the unit, and may have marked the unit as remote. Undo
-	// that, so that --unrelated with the chart's name leaves out only the chart and not the whole
-	// kustomization.
-	r.Names, r.Remote = names, remote
+	c := recordChart(r, s, o)
 	r.UseResourceChart(o.Name, c)
-	if hasMachineValues(s.Tree, entry) {
+	if hasMachineValues(s.Tree, o.Chart) {
 		r.NoteMachineValues()
 	}
-	options := helm.Release{
-		Name: spec.Find("releaseName").Text(), Namespace: entry.Namespace, KubeVersion: spec.Find("kubeVersion").Text(),
-		APIVersions: manifest.StringItems(spec.Find("apiVersions")), IncludeCRDs: manifest.IsTrue(spec.Find("includeCRDs")),
-	}
-	isSkipped := r.SkipsDownload(o.Name)
+
+	// With --unrelated the user says that the chart has no machines. A copy at hand can disprove that.
+	isClaimedUnrelated := r.SkipsDownload(o.Name)
 	return func(plan *kustomize.Plan) error {
-		if isSkipped && !c.HasPoolsOffline() {
+		if isClaimedUnrelated && !c.HasPoolsOffline() {
 			return errUnrelated
 		}
-
-		loaded, err := c.Load()
-		if err != nil {
-			return err
-		}
-		options.Values, err = helmChartValues(r, s.Tree, entry, loaded)
-		if err != nil {
-			return err
-		}
-		if len(options.APIVersions) == 0 {
-			options.APIVersions = chart.MachineAPIs(r.Graph, loaded)
-		}
-		options.Helm3 = r.UsesHelm3()
-		rendered, err := loaded.Render(r.Graph.Context(), options)
-		if err != nil {
-			return err
-		}
-		if rendered.MayDifferInHelm3 {
-			r.StepState.NoteHelmDifference()
-		}
-		text, err := joinChartOutput(r, rendered, manifest.IsTrue(spec.Find("skipHooks")))
+		text, err := renderHelmChart(r, s.Tree, o.Chart, c)
 		if err == nil {
 			plan.Supply(o, text)
 		}
@@ -81,8 +44,67 @@ func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) sup
 	}
 }
 
+// recordChart makes a local or remote chart an input of r.
+func recordChart(r *render.Recipe, s *render.Source, o kustomize.Omission) *chart.Chart {
+	// Package chart takes r for the recipe of the chart alone, and labels it accordingly. Undo that, so that
+	// --unrelated with the chart's name leaves out only the chart and not the whole kustomization.
+	names, remote := r.Names, r.Remote
+	defer func() { r.Names, r.Remote = names, remote }()
+
+	entry := o.Chart
+	if entry.Dir != "" {
+		c := chart.Local(r, s, entry.Dir)
+		r.Content |= chart.ContentNamedInFiles(s, valuesFiles(entry)) // the classes of objects that r may output
+		return c
+	}
+
+	content := r.Content // restored like the names
+	c := chart.Remote(r, entry.Spec.Find("repo").Text(), entry.Spec.Find("name").Text(), cmp.Or(entry.Spec.Find("version").Text(), "*"))
+	r.Content = content
+	r.WillDownload(o.Name, c.Prefetch)
+	return c
+}
+
+func renderHelmChart(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart, c *chart.Chart) ([]byte, error) {
+	loaded, err := c.Load()
+	if err != nil {
+		return nil, err
+	}
+	values, err := helmChartValues(r, t, entry, loaded)
+	if err != nil {
+		return nil, err
+	}
+	spec := entry.Spec
+	apiVersions := manifest.StringItems(spec.Find("apiVersions"))
+	if len(apiVersions) == 0 {
+		apiVersions = chart.MachineAPIs(r.Graph, loaded)
+	}
+
+	rendered, err := loaded.Render(r.Graph.Context(), helm.Release{
+		Name:        spec.Find("releaseName").Text(),
+		Namespace:   entry.Namespace,
+		Values:      values,
+		KubeVersion: spec.Find("kubeVersion").Text(),
+		APIVersions: apiVersions,
+		IncludeCRDs: manifest.IsTrue(spec.Find("includeCRDs")),
+		Helm3:       r.UsesHelm3(),
+	})
+	if err != nil {
+		return nil, err
+	}
+	if rendered.MayDifferInHelm3 {
+		r.StepState.NoteHelmDifference()
+	}
+	return joinChartOutput(r, rendered, manifest.IsTrue(spec.Find("skipHooks")))
+}
+
+// valuesFiles lists valuesFile and then additionalValuesFiles. The first is "" for the chart's own values.
+func valuesFiles(entry *kustomize.Chart) []string {
+	return append([]string{entry.ValuesFile}, entry.AdditionalValues...)
+}
+
 func hasMachineValues(t *revision.Tree, entry *kustomize.Chart) bool {
-	for _, name := range append([]string{entry.ValuesFile}, entry.AdditionalValues...) {
+	for _, name := range valuesFiles(entry) {
 		text, _ := t.ReadFile(name) // the name is empty for the chart's own values
 		if render.HasMachineValues(string(text)) {
 			return true
@@ -92,7 +114,7 @@ func hasMachineValues(t *revision.Tree, entry *kustomize.Chart) bool {
 }
 
 func helmChartValues(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart, c *helm.Chart) (chart.Values, error) {
-	files := lists.Map(append([]string{entry.ValuesFile}, entry.AdditionalValues...), func(name string) render.File {
+	files := lists.Map(valuesFiles(entry), func(name string) render.File {
 		text, _ := t.ReadFile(name) // the plan found it
 		if name == "" {
 			text, _ = c.File("values.yaml")
@@ -105,24 +127,34 @@ func helmChartValues(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart,
 	if err != nil || inline.Blank() {
 		return merged, err
 	}
-	inlineValues, fileValues := yaml.NewRNode(inline.Node()), yaml.NewMapRNode(nil)
-	if parsed, invalid := yaml.Parse(string(files[0].Text)); invalid == nil {
-		fileValues = parsed
-	}
-	switch entry.Spec.Find("valuesMerge").Text() {
-	case "replace": // the inline values are used alone
-	case "merge":
-		inlineValues, err = merge2.Merge(fileValues, inlineValues, yaml.MergeOptions{})
-	default:
-		inlineValues, err = merge2.Merge(inlineValues, fileValues, yaml.MergeOptions{})
-	}
-	if err == nil {
-		files[0].Text, err = inlineValues.MarshalJSON()
-	}
+	files[0].Text, err = mergeInlineValues(files[0].Text, yaml.NewRNode(inline.Node()), entry.Spec.Find("valuesMerge").Text())
 	if err != nil {
 		return nil, errors.New("valuesInline cannot be merged with the values file")
 	}
 	return chart.MergeFiles(files)
+}
+
+// mergeInlineValues combines valuesInline with the first values file, as kustomize does.
+func mergeInlineValues(file []byte, inline *yaml.RNode, valuesMerge string) ([]byte, error) {
+	fileValues := yaml.NewMapRNode(nil)
+	if parsed, err := yaml.Parse(string(file)); err == nil {
+		fileValues = parsed
+	}
+
+	var merged *yaml.RNode
+	var err error
+	switch valuesMerge {
+	case "replace":
+		merged = inline
+	case "merge": // the file wins
+		merged, err = merge2.Merge(fileValues, inline, yaml.MergeOptions{})
+	default: // the inline values win
+		merged, err = merge2.Merge(inline, fileValues, yaml.MergeOptions{})
+	}
+	if err != nil {
+		return nil, err
+	}
+	return merged.MarshalJSON()
 }
 
 // joinChartOutput joins a chart's output, marked so that kustomize leaves its namespaces alone.
@@ -134,7 +166,9 @@ func joinChartOutput(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([
 		if f.Err != nil {
 			return nil, helm.NewFault(m.Template, "its output is "+f.Err.Problem)
 		}
-		if m.RandomVariant != nil && f.Content&^manifest.Values != 0 {
+		// A random password in a Secret is harmless. Machine-related objects must be reproducible.
+		beyondConfigMapsAndSecrets := f.Content &^ manifest.Values
+		if m.RandomVariant != nil && beyondConfigMapsAndSecrets != 0 {
 			return nil, helm.NewFault(m.Template, "its output depends on a random value or the clock")
 		}
 		documents, err := (&kio.ByteReader{Reader: bytes.NewReader(m.Text), OmitReaderAnnotations: true}).Read()

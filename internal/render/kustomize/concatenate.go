@@ -13,7 +13,7 @@ import (
 // concatenate joins the files itself if kustomize would do nothing else, since kustomize takes
 // quadratic time. ok is false for anything that kustomize may change or refuse.
 func (p *Plan) concatenate() (out Result, ok bool) {
-	if p.transforms || slices.ContainsFunc(p.layers, (*layer).hasUnusualType) {
+	if p.needsKustomize || slices.ContainsFunc(p.layers, (*layer).hasUnusualType) {
 		return Result{}, false
 	}
 

@@ -39,7 +39,7 @@ func (p *Plan) explainError(err error) *manifest.Error {
 	if syntax := p.syntaxError(); syntax != nil {
 		return syntax
 	}
-	for _, file := range p.absent {
+	for _, file := range p.absentFiles {
 		if strings.Contains(err.Error(), "file does not exist") && strings.Contains(err.Error(), path.Base(file.name)) {
 			return &manifest.Error{Position: file.Position, Err: err, Problem: "it names a file that does not exist: " + file.name}
 		}

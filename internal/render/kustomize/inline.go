@@ -15,9 +15,12 @@ import (
 
 // inlineBases returns the kustomization with the files of its plain bases listed directly. Kustomize
 // merges and sorts its whole transformer configuration twice for each base, which takes longer than
-// reading a small one.
+// reading a small one. If ../base has nothing but `resources: [pool.yaml]`:
+//
+//	resources: [../base]   becomes   resources: [../base/pool.yaml]
 func (p *Plan) inlineBases(l *layer) *layer {
-	rewritten := len(l.dropped)+len(l.supplied)+len(l.downloaded) > 0
+	// The copy below would lose the changes that are pending for remote entries.
+	rewritten := len(l.removedEntries)+len(l.suppliedResources)+len(l.substitutes) > 0
 	if rewritten || len(l.value.Get("resources").Items()) == 0 || p.usesAnyField("buildMetadata", "openapi") {
 		return l
 	}
@@ -77,5 +80,5 @@ func (l *layer) onlyListsResources() bool {
 			return false
 		}
 	}
-	return len(l.dropped) == 0
+	return len(l.removedEntries) == 0
 }

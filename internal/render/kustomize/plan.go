@@ -1,6 +1,3 @@
-// Package kustomize builds kustomizations in two steps. Load follows the references and
-// finds every input without running kustomize. Build runs kustomize on those files alone,
-// so a build cannot depend on anything that was not recorded, and opens no connection.
 package kustomize
 
 import (
@@ -13,11 +10,34 @@ import (
 	"sigs.k8s.io/kustomize/api/konfig"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
+
+// Load plans the build of dir, without running kustomize. If root is present, it replaces dir's
+// kustomization file. For this kustomization:
+//
+//	resources:
+//	- ../base
+//	- https://git.example.com/a/b?ref=v1
+//
+// the plan has two layers, for dir and ../base, and their files are its Inputs. Kustomize must not open a
+// connection, so the URL is Omitted. The caller may download it and call Supply before Build.
+func Load(t *revision.Tree, store *manifest.Store, dir string, root model.Value) *Plan {
+	p := &Plan{tree: t, store: store, isInput: map[string]bool{}}
+	if resolved, err := t.Resolve(dir); err == nil {
+		dir = resolved
+	}
+	p.root = p.addLayer(dir, nil, root)
+	if p.Err == nil && len(p.RemotePatches) > 0 {
+		p.fail(p.RemotePatches[0].Position, NotFetched(p.RemotePatches[0].URL).String())
+		p.Remote, p.awaitsPatches = true, true
+	}
+	for i := range p.Omitted {
+		p.Omitted[i].Digest = p.omissionDigest(p.Omitted[i])
+	}
+	return p
+}
 
 // Plan is a kustomization with everything that it reads.
 type Plan struct {
@@ -30,12 +50,14 @@ type Plan struct {
 	// GeneratorFiles are the files of ConfigMaps that are named by a URL. They have placeholders until
 	// they are supplied.
 	GeneratorFiles []GeneratorFile
-	Content        manifest.Content
+	// Content says which classes of objects, such as clusters or machines, the inputs hold.
+	Content manifest.Content
 	// Err is set if the kustomization cannot be built at all.
 	Err *manifest.Error
 	// Cyclic is true if the cause is a cycle, Remote if it is a remote patch.
 	Cyclic, Remote bool
-	// KeepVariables is set by a caller that substitutes variables, so that no text with one is trimmed.
+	// KeepVariables is set by a caller that substitutes ${variables}. The schemas of CRDs, which are
+	// otherwise dropped for speed, are then kept if they have one.
 	KeepVariables bool
 
 	tree  *revision.Tree
@@ -46,70 +68,43 @@ type Plan struct {
 	// resources are the files of objects, as often as they are named.
 	resources []string
 	isInput   map[string]bool
-	// absent are the patches and other settings that do not exist.
-	absent []absentFile
-	// supplied are the manifests of omitted parts, by made-up file names.
-	supplied map[string][]byte
+	// absentFiles are the patches and other settings that do not exist.
+	absentFiles []absentFile
+
+	// suppliedFiles are the texts that the caller downloaded or rendered, by made-up file names.
+	suppliedFiles map[string][]byte
 	// mounts are the plans of remote components, by the made-up folders of their repositories.
 	mounts map[string]*Plan
-	// encrypted are the Secrets that the KSOPS plugin would decrypt.
-	encrypted []*model.Object
+	// ksopsSecrets are the Secrets that the KSOPS plugin would decrypt.
+	ksopsSecrets []*model.Object
 	// entries caches editEntries.
 	entries []*editEntry
 	// awaitsPatches is true if Err is only about RemotePatches.
 	awaitsPatches bool
-	// transforms is false if the build only concatenates its resources.
-	transforms        bool
+	// needsKustomize is false if the build only concatenates its resources.
+	needsKustomize bool
+	// inPolicyGenerator is true for a folder that a PolicyGenerator lists. Generators in it are not followed.
 	inPolicyGenerator bool
 }
 
-// Omission is a remote resource, a plugin, a chart or a missing file.
-type Omission struct {
-	model.Position
-	// Reason says why the part is omitted. Its key is a part of Digest, which approvals store.
-	Reason wording.Reason
-	// Name is the URL, chart or path.
-	Name string
-	// Digest changes with anything that may change what the part contributes.
-	Digest string
-	// Missing is true for a resource that does not exist.
-	Missing bool
-	// Chart, Base or URL is set for a part that the caller may supply. A URL without the
-	// suffix of a file may be either a Base or a file.
-	Chart *Chart
-	Base  *RemoteBase
-	URL   string
-	// Component is true if Base is an entry of components. It cannot be built by itself: see Mount.
-	Component bool
-	// Plugin is the configuration of a plugin.
-	Plugin string
-	// Transformer is true for a plugin that is given the other objects, and may change them.
-	Transformer bool
-	// Wrapped, if set, lists what the output of a plugin may contain.
-	Wrapped *Wrapped
-
-	layer *layer
-	item  model.Value
-}
-
-// layer is one kustomization.
+// layer is one use of a kustomization file in a build. parent is the kustomization that includes it.
+// Kustomize is given value with the changes that the other fields describe.
 type layer struct {
 	file   string
 	value  model.Value
 	parent *layer
-	// generated is true if value is not the text of the file.
-	generated bool
-	// dropped are the list items that kustomize must not see.
-	dropped []model.Value
-	// supplied are further resources, which replace dropped ones.
-	supplied []string
+
+	// removedEntries are the list items that kustomize must not see.
+	removedEntries []model.Value
+	// suppliedResources are names in Plan.suppliedFiles, which are added to its resources.
+	suppliedResources []string
 	// suppliedItems are the entries of the omitted parts that the build was given after all.
 	suppliedItems []model.Value
-	// downloaded are the texts that kustomize reads in place of entries: local names for remote patches,
+	// substitutes are the texts that kustomize reads in place of entries: local names for remote patches,
 	// components and generator files, and what remains of a patch that is partly left out.
-	downloaded map[model.Value]string
-	// literals are the placeholders for generator files that are missing or remote.
-	literals map[model.Value][]string
+	substitutes map[model.Value]string
+	// placeholderLiterals are the placeholders for generator files that are missing or remote.
+	placeholderLiterals map[model.Value][]string
 	// resources are the files of objects that it lists itself.
 	resources []string
 	// patches are the inputs that change resources.
@@ -138,23 +133,6 @@ func File(t *revision.Tree, dir string) string {
 	return ""
 }
 
-// Load plans the build of dir. If root is present, it replaces dir's kustomization file.
-func Load(t *revision.Tree, store *manifest.Store, dir string, root model.Value) *Plan {
-	p := &Plan{tree: t, store: store, isInput: map[string]bool{}}
-	if resolved, err := t.Resolve(dir); err == nil {
-		dir = resolved
-	}
-	p.root = p.addLayer(dir, nil, root)
-	if p.Err == nil && len(p.RemotePatches) > 0 {
-		p.fail(p.RemotePatches[0].Position, NotFetched(p.RemotePatches[0].URL).String())
-		p.Remote, p.awaitsPatches = true, true
-	}
-	for i := range p.Omitted {
-		p.Omitted[i].Digest = p.omissionDigest(p.Omitted[i])
-	}
-	return p
-}
-
 func (p *Plan) fail(at model.Position, problem string) {
 	p.Err = cmp.Or(p.Err, &manifest.Error{Position: at, Problem: problem})
 }
@@ -172,12 +150,16 @@ func (p *Plan) parse(name string) *manifest.File {
 	f := p.store.File(p.tree, name)
 	p.Content |= f.Content
 	// Kustomize accepts some text that does not parse here, such as a template expression in a key.
-	p.transforms = p.transforms || f.Err != nil
-	if f.Unsafe || f.Relevant {
+	p.needsKustomize = p.needsKustomize || f.Err != nil
+	if hasFatalSyntaxError(f) {
 		p.Err = cmp.Or(p.Err, f.Err)
 	}
 	return f
 }
+
+// hasFatalSyntaxError reports whether a file has a syntax error that cannot be left to kustomize: the file exceeds a
+// limit, or the broken document may be machine-related.
+func hasFatalSyntaxError(f *manifest.File) bool { return f.Unsafe || f.Relevant }
 
 // addLayer adds the kustomization of dir, or replacement if that is present, and all that it refers to.
 func (p *Plan) addLayer(dir string, parent *layer, replacement model.Value) *layer {
@@ -190,7 +172,6 @@ func (p *Plan) addLayer(dir string, parent *layer, replacement model.Value) *lay
 	if replacement.Present() {
 		l.file = cmp.Or(l.file, path.Join(dir, fileNames[0]))
 		l.value = replacement
-		l.generated = true
 	}
 	for up := parent; up != nil; up = up.parent {
 		if up.file == l.file {
@@ -211,26 +192,6 @@ func (p *Plan) addLayer(dir string, parent *layer, replacement model.Value) *lay
 		p.followReferences(l)
 	}
 	return l
-}
-
-// omissionDigest covers an omitted part and the transformations above it, but not the resources
-// beside it: scaling a pool does not change the remote base next to it.
-func (p *Plan) omissionDigest(o Omission) string {
-	return manifest.Hash(append([]string{o.Reason.Key(), o.Name, o.Digest}, p.transformationsFrom(o.layer)...)...)
-}
-
-// transformationsFrom describes what a kustomization, and those above it, do to its resources.
-func (p *Plan) transformationsFrom(l *layer) []string {
-	var parts []string
-	for ; l != nil; l = l.parent {
-		files := l.patches
-		if l.field("replacements").Exists() || l.field("vars").Exists() {
-			files = p.Inputs
-		}
-		parts = append(parts, manifest.Canonical(l.value, "apiVersion", "kind", "resources", "bases", "configMapGenerator", "secretGenerator", "generators", "helmCharts"))
-		parts = append(parts, lists.Map(files, p.tree.ID)...)
-	}
-	return parts
 }
 
 // field finds a key in any case, as kustomize's JSON decoder does.

@@ -73,11 +73,11 @@ func (p *Plan) configurations(l *layer, entry string) []*manifest.File {
 	return nil
 }
 
+// configuresPlugin reports whether any document of a file configures an external plugin, or Helm.
 func configuresPlugin(f *manifest.File) bool {
 	builtIn := 0
 	for _, v := range f.Other {
-		runsHelm := strings.HasPrefix(v.Get("kind").Text(), "Helm")
-		if v.Get("apiVersion").Text() == konfig.BuiltinPluginApiVersion && !runsHelm {
+		if v.Get("apiVersion").Text() == konfig.BuiltinPluginApiVersion && !runsHelm(v) {
 			builtIn++
 		}
 	}

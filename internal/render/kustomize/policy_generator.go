@@ -15,27 +15,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// The PolicyGenerator of Open Cluster Management is a kustomize plugin, and is not run. It only wraps
-// the files that it lists in policies, so those files show what its output can contain.
-
-type policyGenerator struct {
-	APIVersion string `yaml:"apiVersion"`
-	Kind       string
-	Policies   []struct {
-		Manifests []struct {
-			Path    string
-			Patches []yaml.Node
-		}
-	}
-}
-
-// Wrapped lists the output of a plugin that produces nothing machine-related, and no Flux or Argo CD object.
-type Wrapped struct {
-	// Objects are those that a pool may refer to, or whose kind the setting machineKinds names.
-	Objects []kinds.Link
-}
-
-// policyGeneratorOutput lists what a file's PolicyGenerators wrap, or is nil if that may be machines.
+// policyGeneratorOutput lists what the PolicyGenerators in a file can output. That kustomize plugin of Open
+// Cluster Management is not run, but it only wraps the files that it lists in policies:
+//
+//	kind: PolicyGenerator
+//	policies:
+//	- manifests:
+//	  - path: configmap.yaml
+//
+// If none of those is machine-related, the plugin can affect a pool only through objects that the pool
+// refers to. The result is nil if that is not certain, or if the file configures another plugin.
 func (p *Plan) policyGeneratorOutput(l *layer, file string) *Wrapped {
 	text, err := p.tree.ReadFile(file)
 	if err != nil || mayHoldMachines(text) {
@@ -62,13 +51,30 @@ func (p *Plan) policyGeneratorOutput(l *layer, file string) *Wrapped {
 	}
 }
 
+type policyGenerator struct {
+	APIVersion string `yaml:"apiVersion"`
+	Kind       string
+	Policies   []struct {
+		Manifests []struct {
+			Path    string
+			Patches []yaml.Node
+		}
+	}
+}
+
+// Wrapped lists the output of a plugin that produces nothing machine-related, and no Flux or Argo CD object.
+type Wrapped struct {
+	// Objects are those that a pool may refer to, or whose kind the setting machineKinds names.
+	Objects []kinds.Link
+}
+
 // addWrapped adds a file or a folder. It is not ok if that is missing or may hold machines.
 func (p *Plan) addWrapped(into *Wrapped, name string, patched bool) (ok bool) {
 	if name == "" || !p.tree.Exists(name) {
 		return false
 	}
 	files, mayBeRenamed := p.tree.Files(name), patched
-	if File(p.tree, name) != "" {
+	if isKustomization := File(p.tree, name) != ""; isKustomization {
 		// The folder may hold the generator itself, so its plan must not look into plugins.
 		built := &Plan{tree: p.tree, store: p.store, isInput: map[string]bool{}, inPolicyGenerator: true}
 		built.addLayer(name, nil, model.Value{})
@@ -89,17 +95,19 @@ func (p *Plan) addWrapped(into *Wrapped, name string, patched bool) (ok bool) {
 
 func mayHoldMachines(text []byte) bool {
 	content := manifest.ContentMentionedIn(string(text))
-	return content&^manifest.Values != 0 || bytes.Contains(text, []byte("kind: "+manifest.CiphertextPrefix))
+	beyondConfigMapsAndSecrets := content &^ manifest.Values
+	hasEncryptedKind := bytes.Contains(text, []byte("kind: "+manifest.CiphertextPrefix))
+	return beyondConfigMapsAndSecrets != 0 || hasEncryptedKind
 }
 
-var valuesKind = regexp.MustCompile(`kind["']?:\s*["']?(ConfigMap|\w*Secret)\b|(configMap|secret)Generator`)
+var configMapOrSecret = regexp.MustCompile(`kind["']?:\s*["']?(ConfigMap|\w*Secret)\b|(configMap|secret)Generator`)
 
 // add lists the objects of a file. If the text has more ConfigMaps or Secrets than were parsed, or a
 // patch may rename them, it also adds links without a name, which match any.
 func (w *Wrapped) add(objects []*model.Object, text []byte, mayBeRenamed bool) {
-	withUnknownName := len(valuesKind.FindAll(text, -1))
+	withUnknownName := len(configMapOrSecret.FindAll(text, -1))
 	for _, o := range objects {
-		ref := manifest.SecretOf(o)
+		ref := manifest.SecretOf(o) // the Secret that o produces, or else o itself
 		w.Objects = append(w.Objects, kinds.Link{Group: ref.Group, Kind: ref.Kind, Name: ref.Name})
 		if !mayBeRenamed && slices.Contains([]model.GroupKind{manifest.ConfigMap, manifest.Secret}, ref.GroupKind) {
 			withUnknownName--

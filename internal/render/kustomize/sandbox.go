@@ -9,13 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // sandbox is a file system that shows kustomize only the files that a Plan has found, with the
@@ -27,17 +23,16 @@ type sandbox struct {
 	layers map[string]*layer
 	// mounts are the sandboxes of remote components, by their folders.
 	mounts map[string]*sandbox
-	// trim makes the build faster: plain bases are inlined, and CRD schemas are dropped.
-	trim bool
+	mode   inputMode
 }
 
-func newSandbox(p *Plan, trim bool) *sandbox {
-	s := &sandbox{FileSystem: filesys.MakeFsInMemory(), plan: p, layers: map[string]*layer{}, mounts: map[string]*sandbox{}, trim: trim}
+func newSandbox(p *Plan, mode inputMode) *sandbox {
+	s := &sandbox{FileSystem: filesys.MakeFsInMemory(), plan: p, layers: map[string]*layer{}, mounts: map[string]*sandbox{}, mode: mode}
 	for _, l := range p.layers {
 		s.layers[l.file] = l
 	}
 	for folder, component := range p.mounts {
-		s.mounts[path.Join("/", folder)] = newSandbox(component, trim)
+		s.mounts[path.Join("/", folder)] = newSandbox(component, mode)
 	}
 	return s
 }
@@ -58,7 +53,7 @@ func (s *sandbox) mountOf(name string) (mount *sandbox, folder, inside string) {
 
 func (s *sandbox) resolve(name string) (string, error) {
 	name = cmp.Or(path.Join("/", filepath.ToSlash(name))[1:], ".")
-	if _, supplied := s.plan.supplied[name]; supplied || s.layers[name] != nil {
+	if _, supplied := s.plan.suppliedFiles[name]; supplied || s.layers[name] != nil {
 		return name, nil
 	}
 	return s.plan.tree.Resolve(name)
@@ -92,23 +87,20 @@ func (s *sandbox) CleanedAbs(name string) (filesys.ConfirmedDir, string, error) 
 	return filesys.ConfirmedDir(path.Join("/", path.Dir(name))), path.Base(name), nil
 }
 
-// ReadFile serves a kustomization as it was planned, a downloaded (supplied) file, or a recorded input.
+// ReadFile serves a rewritten kustomization, a file that was downloaded or rendered for the build, or a
+// file of the repository that the plan has recorded. Any other file does not exist.
 func (s *sandbox) ReadFile(name string) ([]byte, error) {
 	if mount, _, inside := s.mountOf(name); mount != nil {
 		return mount.ReadFile(inside)
 	}
 	name, err := s.resolve(name)
-	switch l := s.layers[name]; {
+	switch {
 	case err != nil:
 		return nil, err
-	case l != nil && s.trim:
-		return s.plan.inlineBases(l).text()
-	case l != nil:
-		return l.text()
-	case s.trim && slices.ContainsFunc(s.plan.layers, func(l *layer) bool { return slices.Contains(l.supplied, path.Base(name)) }):
-		return s.trimCRDs(s.plan.supplied[name]), nil
+	case s.layers[name] != nil:
+		return s.readKustomization(s.layers[name])
 	case strings.HasPrefix(path.Base(name), suppliedPrefix):
-		return s.plan.supplied[name], nil
+		return s.readSuppliedFile(name), nil
 	case s.plan.tree.IsDir(name):
 		return nil, errors.New("is a directory")
 	case !s.plan.isInput[name]:
@@ -116,57 +108,27 @@ func (s *sandbox) ReadFile(name string) ([]byte, error) {
 	}
 	text, err := s.plan.tree.ReadFile(name)
 	const largeFile = 8 << 10
-	if s.trim && len(text) > largeFile && slices.Contains(s.plan.resources, name) {
+	if s.mode == trimmedInput && len(text) > largeFile && slices.Contains(s.plan.resources, name) {
 		text = s.trimCRDs(text)
 	}
 	return text, err
 }
 
-// text is the kustomization as it was planned, without what was omitted. Kustomize never
-// sees the file itself, in which its parser might find a URL that ours did not.
-func (l *layer) text() ([]byte, error) {
-	if !l.value.IsMap() {
-		return nil, nil
+func (s *sandbox) readKustomization(l *layer) ([]byte, error) {
+	if s.mode == trimmedInput {
+		l = s.plan.inlineBases(l)
 	}
-	root := l.filter(l.value)
-	if len(l.supplied) > 0 {
-		resources := append(manifest.StringItems(model.NewValue(root).Find("resources")), l.supplied...)
-		manifest.SetAt(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(resources, manifest.StringNode)})
-	}
-	if len(l.field("resources").Items()) <= len(l.dropped) && !l.field("buildMetadata").Exists() {
-		// Kustomize refuses a kustomization in which nothing is left.
-		manifest.SetAt(root, []string{"metadata", "name"}, manifest.StringNode("empty"))
-	}
-	return manifest.ToJSON(model.NewValue(root))
+	return l.text()
 }
 
-// filter copies a part of the kustomization without its dropped entries, and with local names for URLs.
-func (l *layer) filter(v model.Value) *yaml.Node {
-	if name, ok := l.downloaded[v]; ok {
-		return manifest.StringNode(name)
+// readSuppliedFile trims only resources, and never a patch or the file of a generator.
+func (s *sandbox) readSuppliedFile(name string) []byte {
+	text := s.plan.suppliedFiles[name]
+	listsItAsResource := func(l *layer) bool { return slices.Contains(l.suppliedResources, path.Base(name)) }
+	if s.mode == trimmedInput && slices.ContainsFunc(s.plan.layers, listsItAsResource) {
+		return s.trimCRDs(text)
 	}
-	if v.IsScalar() || len(l.dropped)+len(l.downloaded) == 0 {
-		return v.Node()
-	}
-	out := &yaml.Node{Kind: yaml.SequenceNode}
-	if v.IsMap() {
-		out.Kind = yaml.MappingNode
-	}
-	for _, item := range v.Items() {
-		if !slices.Contains(l.dropped, item) {
-			out.Content = append(out.Content, l.filter(item))
-		}
-	}
-	for key, field := range v.Fields() {
-		if !slices.Contains(l.dropped, field) {
-			out.Content = append(out.Content, manifest.StringNode(key), l.filter(field))
-		}
-	}
-	if extra := l.literals[v]; extra != nil {
-		literals := lists.Map(append(manifest.StringItems(v.Get("literals")), extra...), manifest.StringNode)
-		manifest.SetAt(out, []string{"literals"}, &yaml.Node{Kind: yaml.SequenceNode, Content: literals})
-	}
-	return out
+	return text
 }
 
 // trimCRDs cuts the schema out of CRDs that no rule reads. Kustomize needs seconds for

@@ -42,7 +42,9 @@ func (p *Plan) sources() []model.Source {
 	return out
 }
 
-// InlinePatch parses a block scalar where it stands, so that its positions are the file's.
+// InlinePatch parses a patch that is written as a block scalar, so that a finding can point to a line
+// within it. at is the position of the `patch: |` line. The lines below it are parsed as they stand in the
+// file. The result is nil for any other style of scalar.
 func InlinePatch(t *revision.Tree, store *manifest.Store, at model.Position, patch string) []model.Source {
 	if at.Line == 0 || !strings.Contains(patch, "\n") {
 		return nil

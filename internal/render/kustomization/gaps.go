@@ -1,0 +1,116 @@
+package kustomization
+
+import (
+	"errors"
+	"path"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// supplyOmittedPart downloads a remote base, or renders a chart, that a kustomization lists. If it cannot,
+// as for a plugin or a missing file, the rest is built without the part. The returned render.Gap then tells
+// the user what was not rendered, why, and what to do about it.
+func (b *folderBuild) supplyOmittedPart(part omittedPart) (gap render.Gap, missing bool) {
+	if part.supply == nil {
+		return b.describePart(unsupportedGap(part.omission), part), true
+	}
+
+	switch err := part.supply(b.plan); {
+	case err == nil:
+		return render.Gap{}, false
+	case errors.Is(err, errUnrelated): // the user said with --unrelated that it has no machines
+		gap = unsupportedGap(part.omission)
+		gap.Advice.Remedy = render.DownloadIt
+	default:
+		gap = render.UnavailableGap(err)
+	}
+	return b.describePart(gap, part), true
+}
+
+func unsupportedGap(o kustomize.Omission) render.Gap {
+	gap := render.UnsupportedGap(o.Reason.String())
+	gap.Name = o.Name
+	if o.Missing {
+		gap.Advice.Remedy = "commit that file, or remove its entry from the kustomization"
+	}
+	return gap
+}
+
+// describePart adds to a gap what is known of the part, and the digest that shows whether it was edited.
+func (b *folderBuild) describePart(gap render.Gap, part omittedPart) render.Gap {
+	o := part.omission
+	gap.Kind = gapKindOf(o)
+	gap.Position = o.Position
+	gap.Digests.Inputs = manifest.Hash(append(b.definitionInputs, o.Digest)...)
+	gap.MayRead.Files = part.namedFiles
+	if o.Wrapped != nil { // a PolicyGenerator, whose objects are known without running it
+		gap.Extent, gap.Listed = render.OnlyListed, o.Wrapped.Objects
+	}
+	if o.Missing && b.isInRenderedRevision() {
+		gap.Err = &render.MissingFileError{Name: path.Join(path.Dir(o.File), o.Name)}
+	}
+	if b.isMissingForRealBuild(o) {
+		gap.Cause = render.Broken
+	}
+	return gap.AsOmittedPart()
+}
+
+func gapKindOf(o kustomize.Omission) render.GapKind {
+	canDownload := o.Base != nil || o.URL != ""
+	switch {
+	case o.Transformer:
+		return render.TransformerOmitted
+	case o.Component && canDownload:
+		return render.ComponentOmitted
+	case o.Component:
+		return render.ComponentUnsupported
+	case canDownload:
+		return render.ResourceOmitted
+	}
+	return render.OrdinaryGap
+}
+
+// isMissingForRealBuild reports whether the real build lacks a file too. Without a controller, or a
+// base revision that has it, the file may be one that is kept out of git.
+func (b *folderBuild) isMissingForRealBuild(o kustomize.Omission) bool {
+	comparedRevision := b.recipe.Graph.Other
+	switch {
+	case !o.Missing, b.source.Partial, comparedRevision == nil:
+		return false
+	case b.isBuiltByController():
+		return true
+	}
+	return comparedRevision.Exists(path.Join(path.Dir(o.File), o.Name))
+}
+
+// isBuiltByController reports whether a Flux or Argo CD object builds the folder, straight from its source.
+func (b *folderBuild) isBuiltByController() bool { return b.recipe.Definition() != nil }
+
+// failureGap describes a build that failed. Its cause is Broken if the real build would fail too, and
+// Unavailable if the failure may occur only here. omitted are the gaps of the parts that it lacked.
+func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) render.Gap {
+	gap := render.BrokenGap(err).AsFailedBuild()
+	gap.Advice.Remedy = "repair the file"
+	kustomizeRan := b.plan.Err == nil
+	lacksRemotePatch := b.plan.Remote
+	switch {
+	case kustomizeRan && len(b.plan.Omitted) > 0, lacksRemotePatch:
+		gap.Cause = render.Unavailable // it may build together with what was omitted
+	case !b.isBuiltByController() && b.recipe.Graph.Store().File(b.source.Tree, err.File).Template:
+		gap.Cause = render.Unavailable // it may build after a templating step
+	}
+
+	// The first missing part is the probable cause, so its advice comes before repairing anything.
+	if kustomizeRan && len(omitted) > 0 && omitted[0].Cause != render.Broken {
+		gap.Reason = omitted[0].Reason + ", and without that part " + gap.Reason
+		gap.Advice.Remedy = omitted[0].Advice.Remedy
+		gap.Kind = omitted[0].Kind
+		gap.Err = omitted[0].Err
+	}
+	if lacksRemotePatch {
+		gap.Advice.Remedy = "run with --fetch to download what is missing, or give a local copy with --source"
+	}
+	return gap
+}

@@ -1,0 +1,108 @@
+package kustomize
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// addPlugin handles an entry of generators or transformers in the kustomization l. A pull request can
+// name any program there, so only kustomize's built-in plugins stay in the build. For KSOPS, the encrypted
+// Secrets are output without decryption. Any other plugin is omitted.
+func (p *Plan) addPlugin(l *layer, item model.Value) {
+	config := p.readPluginConfig(l, item)
+	switch {
+	case config.allDocumentsHave("apiVersion", "builtin") && !slices.ContainsFunc(config.parsed.Other, runsHelm):
+		p.Content |= manifest.Values // it may generate a ConfigMap or Secret
+		l.patches = append(l.patches, config.name)
+		p.addFiles(l, cmp.Or(config.name, l.file), config.fileRefs)
+	case config.allDocumentsHave("kind", "ksops") && p.holdOnlySecrets(l, config.fileRefs):
+		l.removedEntries = append(l.removedEntries, item)
+		p.addEncryptedSecrets(l, config.fileRefs)
+	default:
+		p.omitPlugin(l, item, config)
+	}
+}
+
+// pluginConfig is the configuration that an entry of generators or transformers names, or has inline.
+type pluginConfig struct {
+	// name is its file or folder. It is "" if the entry is inline, remote or missing.
+	name string
+	// parsed has the documents of a file or an inline text. Those that configure kustomize are in Other.
+	parsed *manifest.File
+	// fileRefs are the paths in those documents.
+	fileRefs []model.Value
+}
+
+func (p *Plan) readPluginConfig(l *layer, item model.Value) pluginConfig {
+	name, parsed := p.locate(l, item.Text()), new(manifest.File)
+	switch {
+	case strings.Contains(item.Text(), "\n"):
+		parsed = p.store.Parse(l.file, []byte(item.Text()), 0)
+	case name != "" && p.tree.IsFile(name):
+		parsed = p.parse(name)
+	}
+	fileRefs := lists.FlatMap(parsed.Other, func(v model.Value) []model.Value { return pathValues("", v) })
+	return pluginConfig{name: name, parsed: parsed, fileRefs: fileRefs}
+}
+
+func (c pluginConfig) allDocumentsHave(key, value string) bool {
+	documents := c.parsed.Other
+	if c.parsed.Err != nil || len(documents) == 0 || len(documents) != c.parsed.Stats.Documents {
+		return false
+	}
+	return !slices.ContainsFunc(documents, func(v model.Value) bool { return v.Get(key).Text() != value })
+}
+
+func runsHelm(config model.Value) bool { return strings.HasPrefix(config.Get("kind").Text(), "Helm") }
+
+// holdOnlySecrets reports whether each file has Secrets or ConfigMaps, no machine-related objects, and no
+// object whose very kind is encrypted.
+func (p *Plan) holdOnlySecrets(l *layer, fileRefs []model.Value) bool {
+	for _, ref := range fileRefs {
+		name := p.locate(l, ref.Text())
+		if name == "" {
+			return false
+		}
+		if f := p.parse(name); len(f.Objects) == 0 || f.Content != manifest.Values || f.Encrypted {
+			return false
+		}
+	}
+	return true
+}
+
+// addEncryptedSecrets keeps Secrets to add to the output. They bypass kustomize, so they get the namespace
+// from the outermost kustomization that sets one.
+func (p *Plan) addEncryptedSecrets(l *layer, fileRefs []model.Value) {
+	for _, ref := range fileRefs {
+		for _, o := range p.parse(p.locate(l, ref.Text())).Objects {
+			secret := *o
+			for up := l; up != nil; up = up.parent {
+				secret.Namespace = cmp.Or(up.field("namespace").Text(), secret.Namespace)
+			}
+			p.ksopsSecrets = append(p.ksopsSecrets, &secret)
+		}
+	}
+}
+
+// omitPlugin leaves a plugin out of the build. Its output is unknown, so a digest of its configuration and
+// of the files named there shows whether it may have changed.
+func (p *Plan) omitPlugin(l *layer, item model.Value, config pluginConfig) {
+	fileHashes := p.addOmittedInputs(l, append(config.fileRefs, item))
+	text, _ := p.tree.ReadFile(config.name) // an inline configuration has no file
+	o := Omission{
+		Reason:      pluginNotRun,
+		Name:        config.name,
+		Digest:      item.Text() + fileHashes,
+		Plugin:      cmp.Or(string(text), item.Text()),
+		Transformer: slices.Contains(l.field("transformers").Items(), item),
+	}
+	if config.parsed.Stats.Documents > 0 && !p.inPolicyGenerator {
+		o.Wrapped = p.policyGeneratorOutput(l, config.name)
+	}
+	p.omit(l, item, o)
+}

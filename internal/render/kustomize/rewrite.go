@@ -1,0 +1,61 @@
+package kustomize
+
+import (
+	"slices"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// text rewrites a kustomization so that kustomize downloads and runs nothing. It removes entries such as
+// remote bases and plugins, and names local files for what was downloaded or rendered in their place.
+// Kustomize never sees the original file, in which its parser might find a URL that ours did not.
+func (l *layer) text() ([]byte, error) {
+	if !l.value.IsMap() {
+		return nil, nil
+	}
+	root := l.filter(l.value)
+	if len(l.suppliedResources) > 0 {
+		resources := append(manifest.StringItems(model.NewValue(root).Find("resources")), l.suppliedResources...)
+		manifest.SetAt(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(resources, manifest.StringNode)})
+	}
+	mayBeEmpty := len(l.field("resources").Items()) <= len(l.removedEntries)
+	if mayBeEmpty && !l.field("buildMetadata").Exists() {
+		// Kustomize refuses a kustomization in which nothing is left.
+		manifest.SetAt(root, []string{"metadata", "name"}, manifest.StringNode("empty"))
+	}
+	return manifest.ToJSON(model.NewValue(root))
+}
+
+// filter copies a part of the kustomization without its dropped entries, and with local names for URLs.
+func (l *layer) filter(v model.Value) *yaml.Node {
+	if name, ok := l.substitutes[v]; ok {
+		return manifest.StringNode(name)
+	}
+	if v.IsScalar() || len(l.removedEntries)+len(l.substitutes) == 0 {
+		return v.Node()
+	}
+	out := &yaml.Node{Kind: yaml.SequenceNode}
+	if v.IsMap() {
+		out.Kind = yaml.MappingNode
+	}
+	for _, item := range v.Items() {
+		if !slices.Contains(l.removedEntries, item) {
+			out.Content = append(out.Content, l.filter(item))
+		}
+	}
+	for key, field := range v.Fields() {
+		if !slices.Contains(l.removedEntries, field) {
+			out.Content = append(out.Content, manifest.StringNode(key), l.filter(field))
+		}
+	}
+	// A generator gets a literal in place of each file that is missing or remote.
+	if extra := l.placeholderLiterals[v]; extra != nil {
+		literals := lists.Map(append(manifest.StringItems(v.Get("literals")), extra...), manifest.StringNode)
+		manifest.SetAt(out, []string{"literals"}, &yaml.Node{Kind: yaml.SequenceNode, Content: literals})
+	}
+	return out
+}

@@ -1,0 +1,116 @@
+package kustomize
+
+import (
+	"bytes"
+	"errors"
+	"os"
+	"path"
+	"slices"
+	"sync"
+
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/api/resmap"
+	"sigs.k8s.io/kustomize/api/types"
+	"sigs.k8s.io/kustomize/kyaml/openapi"
+)
+
+// runWithRetries runs kustomize, and tries again after the two failures that this package may have caused:
+// a patch whose target may be in an omitted base, and a patch that needs what trimming removed.
+func (p *Plan) runWithRetries() ([]byte, error) {
+	mode := trimmedInput
+	for {
+		text, err := p.runKustomize(mode)
+		switch {
+		case err == nil:
+			return text, nil
+		case p.leaveOutFailedEdit(err):
+			continue
+		case mode == fullInput:
+			return nil, err
+		}
+		mode = fullInput
+	}
+}
+
+// inputMode says how faithfully the files are shown to kustomize.
+type inputMode int
+
+const (
+	fullInput inputMode = iota
+	// trimmedInput saves time: CRD schemas are dropped, and bases that only list files are inlined.
+	trimmedInput
+)
+
+// runKustomize runs kustomize in this process, on a file system that has only the plan's inputs.
+func (p *Plan) runKustomize(mode inputMode) (text []byte, err error) {
+	if p.usesAnyField("openapi", "bases", "commonLabels", "imageTags", "patchesJson6902", "patchesStrategicMerge", "vars") {
+		globals.Lock()
+		defer globals.Unlock()
+		defer silenceStderr()()
+	} else {
+		globals.RLock()
+		defer globals.RUnlock()
+		openapi.Schema() // loading it on demand would race with other builds
+	}
+	if p.usesAnyField("openapi") {
+		defer openapi.ResetOpenAPI()
+	}
+	defer func() {
+		if recover() != nil {
+			err = errors.New("kustomize panicked")
+		}
+	}()
+	options := krusty.MakeDefaultOptions()
+	options.Reorder, options.LoadRestrictions = krusty.ReorderOptionUnspecified, types.LoadRestrictionsNone
+	built, err := krusty.MakeKustomizer(options).Run(newSandbox(p, mode), path.Join("/", path.Dir(p.root.file)))
+	if err != nil {
+		return nil, err
+	}
+	if mode == trimmedInput {
+		if text, ok := asJSON(built); ok {
+			return text, nil
+		}
+	}
+	return built.AsYaml()
+}
+
+// globals guards kustomize's process-wide state: its OpenAPI schema, and os.Stderr, to
+// which it writes about deprecated fields.
+var globals sync.RWMutex
+
+func (p *Plan) usesAnyField(fields ...string) bool {
+	for _, component := range p.mounts {
+		if component.usesAnyField(fields...) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(p.layers, func(l *layer) bool {
+		return slices.ContainsFunc(fields, func(name string) bool { return l.field(name).Present() })
+	})
+}
+
+// asJSON is AsYaml without its slow conversion of JSON to YAML. ok is false if there are variables,
+// whose type depends on their quoting.
+func asJSON(built resmap.ResMap) (text []byte, ok bool) {
+	for _, resource := range built.Resources() {
+		document, err := resource.MarshalJSON()
+		if err != nil || bytes.Contains(document, []byte("${")) {
+			return nil, false
+		}
+		text = append(append(text, document...), '\n')
+	}
+	return text, true
+}
+
+func silenceStderr() (restore func()) {
+	null, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0)
+	if err != nil {
+		return func() {}
+	}
+	stderr := os.Stderr
+	os.Stderr = null
+	return func() {
+		os.Stderr = stderr
+		null.Close()
+	}
+}
