@@ -4,8 +4,6 @@
 package discover
 
 import (
-	"errors"
-	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -18,8 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Kind is a kind of layout unit: something to render that is found by its files, not by a Flux or Argo
-// CD object.
+// Kind says which tool would render a file or folder, to judge by the files alone.
 type Kind string
 
 // The kinds, as reports name them.
@@ -32,7 +29,7 @@ const (
 	Submodule Kind = "Submodule"
 	// Template is a file from which another tool generates pools.
 	Template Kind = "Template"
-	// Values is a YAML or JSON mapping without a kind. It is no unit, but may configure a chart.
+	// Values is a YAML or JSON mapping without a kind. It is not rendered, but may configure a chart.
 	Values Kind = "Values"
 	// Settings are those of this program, which may declare releases. Discovery does not find them.
 	Settings Kind = "Settings"
@@ -40,12 +37,13 @@ const (
 	Link Kind = "Link"
 )
 
-// Candidate is a file or folder that may be a unit.
+// Candidate is a file or folder that may have to be rendered.
 type Candidate struct {
 	Kind Kind
-	// File is the manifest, or the file that makes its folder a unit.
+	// File is the manifest, or the file that marks its folder, such as Chart.yaml.
 	File string
-	// Unlisted is true for a manifest beside a kustomization that has resources.
+	// Unlisted is true for a manifest beside a kustomization that has resources, and so may not be
+	// deployed unless a kustomization lists it.
 	Unlisted bool
 }
 
@@ -79,75 +77,27 @@ func Find(t *revision.Tree, store *manifest.Store, o Options) Layout {
 		}
 		f := store.File(t, c.File)
 		w.stats.Add(f.Stats)
-		if len(f.Objects) > 0 || f.Relevant || f.Unsafe {
-			return c, true
-		}
-		if IsHelmfile(t, store, c.File) {
-			return Candidate{Kind: Helmfile, File: c.File}, true
-		}
-		return Candidate{Kind: Values, File: c.File}, f.Stats.Documents == 0 && f.Document().IsMap()
+		return classifyByContent(t, store, c, f)
 	})
 	slices.SortStableFunc(found, func(a, b Candidate) int { return strings.Compare(a.File, b.File) })
 	return Layout{Candidates: found, Parsed: parsed, Stats: w.stats}
 }
 
-func walk(t *revision.Tree, store *manifest.Store, o Options) *walker {
-	w := &walker{tree: t, store: store, skip: o.Skip, seen: map[string]bool{}}
-	for _, name := range o.Paths {
-		switch {
-		case t.IsSubmodule(name):
-			w.add(Candidate{Kind: Submodule, File: name})
-		case t.IsDir(name):
-			w.visitFolder(name)
-		case t.IsFile(name):
-			w.add(Candidate{Kind: Manifests, File: name})
-		}
-		for ; len(w.links) > 0; w.links = w.links[1:] {
-			w.visitLink(w.links[0])
-		}
+// classifyByContent says what a file is that was taken for a manifest by its name. keep is false if it is of
+// no interest, like a manifest with only kinds that no rule reads.
+func classifyByContent(t *revision.Tree, store *manifest.Store, c Candidate, f *manifest.File) (classified Candidate, keep bool) {
+	hasErrorToReport := f.Relevant || f.Unsafe
+	if len(f.Objects) > 0 || hasErrorToReport {
+		return c, true
 	}
-	return w
+	if IsHelmfile(t, store, c.File) {
+		return Candidate{Kind: Helmfile, File: c.File}, true
+	}
+	return Candidate{Kind: Values, File: c.File}, !hasKubernetesObjects(f) && f.Document().IsMap()
 }
 
-// ChartFile makes a folder a Helm chart.
-const ChartFile = "Chart.yaml"
-
-// chartFolders hold parts of a chart, which are no manifests even if they parse.
-var chartFolders = []string{"templates", "charts", "crds", "files", "ci", "tests"}
-
-// IsChartData reports whether a file is in a chart's charts, crds or files folder, which templates may
-// output.
-func IsChartData(t *revision.Tree, name string) bool {
-	return !slices.Contains([]string{"", "templates", "ci", "tests"}, chartFolder(t, name))
-}
-
-// IsChartTest reports whether a file belongs to the tests of a chart.
-func IsChartTest(t *revision.Tree, name string) bool { return chartFolder(t, name) == "tests" }
-
-// MayBeExtraValues reports whether a file lies in a chart, but is no part that Helm gives a meaning.
-func MayBeExtraValues(t *revision.Tree, name string) bool {
-	if chartFolder(t, name) != "" {
-		return false
-	}
-	for dir := range revision.Ancestors(name) {
-		if t.IsFile(path.Join(dir, ChartFile)) {
-			return dir != path.Dir(name) || !slices.Contains(chartParts, path.Base(name))
-		}
-	}
-	return false
-}
-
-var chartParts = []string{ChartFile, "values.yaml", "values.schema.json", "requirements.yaml"}
-
-// chartFolder is the one of chartFolders that holds a file, or "".
-func chartFolder(t *revision.Tree, name string) string {
-	for dir := range revision.Ancestors(name) {
-		if slices.Contains(chartFolders, path.Base(dir)) && t.IsFile(path.Join(path.Dir(dir), ChartFile)) {
-			return path.Base(dir)
-		}
-	}
-	return ""
-}
+// hasKubernetesObjects counts objects of any kind, unlike f.Objects.
+func hasKubernetesObjects(f *manifest.File) bool { return f.Stats.Documents > 0 }
 
 var markers = map[string]Kind{
 	ChartFile: Chart, "fleet.yaml": Fleet, "fleet.yml": Fleet, "helmfile.yaml": Helmfile, "helmfile.yaml.gotmpl": Helmfile,
@@ -174,82 +124,6 @@ func IsManifest(name string) bool {
 	return slices.Contains([]string{".yaml", ".yml", ".json", ".jsonl", ".ndjson", ".gz", ".tgz", ".tar", ".zip"}, strings.ToLower(path.Ext(name)))
 }
 
-type walker struct {
-	tree  *revision.Tree
-	store *manifest.Store
-	skip  func(string) bool
-	seen  map[string]bool
-	found []Candidate
-	// links are followed last, so that a file is known by its own name if it has one.
-	links []string
-	stats model.ReadStats
-}
-
-// markSeen reports whether a name is new, after resolving links.
-func (w *walker) markSeen(name string) bool {
-	if resolved, err := w.tree.Resolve(name); err == nil {
-		name = resolved
-	}
-	before := len(w.seen)
-	w.seen[name] = true
-	return len(w.seen) > before
-}
-
-func (w *walker) add(c Candidate) {
-	if w.markSeen(c.File) {
-		w.found = append(w.found, c)
-	}
-}
-
-func (w *walker) visitFolder(dir string) {
-	if !w.markSeen(dir) {
-		return
-	}
-	entries, err := w.tree.ReadDir(dir)
-	if err != nil {
-		w.found = append(w.found, Candidate{Kind: Manifests, File: dir}) // reading it reports the fault
-	}
-	isChart := w.tree.IsFile(path.Join(dir, ChartFile))
-	kustomizationFile := kustomize.File(w.tree, dir)
-	listsResources := kustomizationFile != "" && w.store.File(w.tree, kustomizationFile).Document().Find("resources").Exists()
-	for _, e := range entries {
-		switch name := path.Join(dir, e.Name()); {
-		case Hidden(e.Name()), w.skip(name), isChart && slices.Contains(chartFolders, e.Name()):
-			w.stats.SkippedFiles++
-		case e.Type() == fs.ModeSymlink:
-			w.links = append(w.links, name)
-		case e.Type() == revision.Submodule:
-			w.add(Candidate{Kind: Submodule, File: name})
-		case e.IsDir():
-			w.visitFolder(name)
-		default:
-			w.visitFile(name, listsResources)
-		}
-	}
-}
-
-func (w *walker) visitFile(name string, unlisted bool) {
-	// Objects are often kept in files called kustomization.yaml or fleet.yaml.
-	marker := IsMarker(name) && len(w.store.File(w.tree, name).Objects) == 0
-	switch {
-	case marker && path.Base(path.Dir(name)) == helmfileFolder:
-		if w.markSeen(path.Dir(name) + "/*") { // the folder is one unit
-			w.add(Candidate{Kind: markerKind(name), File: name})
-		}
-	case marker:
-		w.add(Candidate{Kind: markerKind(name), File: name})
-	case IsManifest(name):
-		w.add(Candidate{Kind: Manifests, File: name, Unlisted: unlisted})
-	default:
-		w.stats.SkippedFiles++
-		if w.generatesPools(name) {
-			w.add(Candidate{Kind: Template, File: name})
-		} else if IsHelmfile(w.tree, w.store, name) {
-			w.add(Candidate{Kind: Helmfile, File: name})
-		}
-	}
-}
-
 var (
 	templateTypes = []string{".j2", ".jinja", ".jinja2", ".tpl", ".tmpl", ".gotmpl", ".tftpl", ".template", ".envsubst", ".jsonnet", ".libsonnet", ".cue"}
 	// deliveryFolders are the hidden folders in which people keep Flux and Argo CD objects.
@@ -266,22 +140,3 @@ func Hidden(name string) bool {
 
 // IsTemplate reports whether a file is one from which another tool generates text.
 func IsTemplate(name string) bool { return slices.Contains(templateTypes, path.Ext(name)) }
-
-func (w *walker) generatesPools(name string) bool {
-	if !IsTemplate(name) {
-		return false
-	}
-	text, _ := w.tree.ReadFile(name) // a file that cannot be read generates nothing
-	return manifest.ContentMentionedIn(string(text)).Has(manifest.Clusters)
-}
-
-func (w *walker) visitLink(name string) {
-	switch _, err := w.tree.Resolve(name); {
-	case errors.Is(err, revision.ErrOutside) && (IsManifest(name) || path.Ext(name) == ""):
-		w.add(Candidate{Kind: Link, File: name})
-	case w.tree.IsDir(name):
-		w.visitFolder(name)
-	case err == nil:
-		w.visitFile(name, false)
-	}
-}

@@ -34,10 +34,11 @@ func IsHelmfile(t *revision.Tree, store *manifest.Store, name string) bool {
 	}
 
 	if extension != ".gotmpl" {
-		if f := store.File(t, name); f.Err == nil || f.Stats.Documents > 0 {
-			return f.Stats.Documents == 0 && slices.ContainsFunc(f.Other, listsReleases)
+		if f := store.File(t, name); f.Err == nil || hasKubernetesObjects(f) {
+			return !hasKubernetesObjects(f) && slices.ContainsFunc(f.Other, listsReleases)
 		}
 	}
+	// A template does not parse as YAML, so its text is searched.
 	text, _ := t.ReadFile(name) // helmfile could not read it either
 	return helmfileText.Match(text)
 }
@@ -57,7 +58,7 @@ func listsReleases(document model.Value) bool {
 	return len(document.Find("helmfiles").Items()) > 0 || slices.ContainsFunc(document.Find("bases").Items(), model.Value.IsScalar)
 }
 
-// InHelmfileFolder reports whether a file is one of the helmfiles in a folder, which are one unit.
+// InHelmfileFolder reports whether a file is one of the helmfiles in helmfile.d, which run together.
 func InHelmfileFolder(name string) bool {
 	return markerKind(name) == Helmfile && path.Base(path.Dir(name)) == helmfileFolder
 }

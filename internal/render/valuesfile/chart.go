@@ -97,16 +97,25 @@ func (c *Chart) AddTemplate(text string) {
 
 // IdentifyingKey returns a key that shows that a changed file may be for the chart, or "". Any key that
 // is specific to the chart will do. A common key counts only if it is edited and can change pools.
+//
+// For a chart with the defaults {controlPlane: {}, image: ami-1, resources: {cpu: 1}}, whose pools read
+// .Values.image, these new files give:
+//
+//	{controlPlane: {size: 3}}       "controlPlane"
+//	{image: ami-2, other: 1}        "image"
+//	{image: nginx:1.27, port: 80}   "", since it looks like the values of an application
+//	{image: {tag: 2}}               "", since the chart expects a scalar
+//	{resources: {cpu: 2}}           "", since no pool reads it
 func (c *Chart) IdentifyingKey(before, after Keys) string {
-	for _, side := range []Keys{after, before} {
-		if specific := c.specificKeys(side); len(specific) > 0 {
+	for _, fileKeys := range []Keys{after, before} {
+		if specific := c.specificKeys(fileKeys); len(specific) > 0 {
 			return firstChanged(specific, before, after)
 		}
 	}
 
-	for _, side := range []Keys{after, before} {
-		for _, key := range slices.Sorted(maps.Keys(side)) {
-			if !before[key].equal(after[key]) && c.canChangePools(key, side) {
+	for _, fileKeys := range []Keys{after, before} {
+		for _, key := range slices.Sorted(maps.Keys(fileKeys)) {
+			if !before[key].equal(after[key]) && c.canChangePools(key, fileKeys) {
 				return key
 			}
 		}
@@ -144,9 +153,9 @@ func firstChanged(candidates []string, before, after Keys) string {
 	return candidates[0]
 }
 
-func (c *Chart) knowsMostOf(keys Keys) bool { return 2*c.knownKeys(keys) > len(keys) }
+func (c *Chart) knowsMostOf(keys Keys) bool { return 2*c.countKnownKeys(keys) > len(keys) }
 
-func (c *Chart) knownKeys(keys Keys) int {
+func (c *Chart) countKnownKeys(keys Keys) int {
 	known := 0
 	for key := range keys {
 		if _, has := c.keys[key]; has {
@@ -169,7 +178,8 @@ func (c *Chart) canChangePools(key string, keys Keys) bool {
 	if slices.Contains(commonFileKeys, key) && !c.knowsMostOf(keys) {
 		return false
 	}
-	if containerImage.MatchString(keys[key].parsed.Text()) && u.takesNoContainerImage() && c.knownKeys(keys) < len(keys) {
+	isUnexpectedImage := containerImage.MatchString(keys[key].parsed.Text()) && u.takesNoContainerImage()
+	if hasForeignKeys := c.countKnownKeys(keys) < len(keys); isUnexpectedImage && hasForeignKeys {
 		return false
 	}
 	return u.hasSameShape(keys[key])
@@ -180,19 +190,20 @@ var containerImage = regexp.MustCompile(`^[a-z0-9][a-z0-9._/-]*(:[\w.-]+|@sha256
 
 // takesNoContainerImage reports whether the chart is known to get another sort of name, such as an AMI.
 func (u keyUsage) takesNoContainerImage() bool {
-	isNamed := slices.ContainsFunc(u.scalars, func(text string) bool { return text != "" })
-	return isNamed && !slices.ContainsFunc(u.scalars, containerImage.MatchString)
+	hasExample := slices.ContainsFunc(u.scalars, func(text string) bool { return text != "" })
+	return hasExample && !slices.ContainsFunc(u.scalars, containerImage.MatchString)
 }
 
 // hasSameShape reports whether v fits how the chart uses the key: as a scalar, or as a map with its fields.
 func (u keyUsage) hasSameShape(v value) bool {
+	seenAsScalar, seenAsMap := len(u.scalars) > 0, len(u.fields) > 0
 	switch {
 	case !v.parsed.Exists():
 		return true // a template, or a null that removes a default
 	case !v.parsed.IsMap():
-		return len(u.scalars) > 0 || len(u.fields) == 0
-	case len(u.fields) == 0:
-		return len(u.scalars) == 0
+		return seenAsScalar || !seenAsMap
+	case !seenAsMap:
+		return !seenAsScalar
 	}
 
 	for field := range v.parsed.Fields() {
