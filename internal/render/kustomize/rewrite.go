@@ -30,7 +30,7 @@ func (l *layer) text() ([]byte, error) {
 	return manifest.ToJSON(model.NewValue(root))
 }
 
-// filter copies a part of the kustomization without its dropped entries, and with local names for URLs.
+// filter copies a part of the kustomization without its removed entries, and with local names for URLs.
 func (l *layer) filter(v model.Value) *yaml.Node {
 	if name, ok := l.substitutes[v]; ok {
 		return manifest.StringNode(name)

@@ -186,7 +186,7 @@ func deriveUnknown(from *unknown, operation ...string) *unknown {
 	return &unknown{id: hash(append(operation, from.id)...), causes: from.causes, standInIsFiller: from.standInIsFiller}
 }
 
-// derivePart is derive for an entry or element, through which a template can modify the container.
+// derivePart is deriveUnknown for an entry or element, through which the container can be modified.
 func derivePart(container *unknown, aliases *aliasNode, operation ...string) *unknown {
 	u := deriveUnknown(container, operation...)
 	u.aliases, u.isRawChartValue, u.possibleTexts = aliases, container.isRawChartValue, container.possibleTexts
