@@ -2,115 +2,75 @@ package pipeline
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// With --changed-only, unchanged units (charts, Kustomizations and the like) stay pending, that is
-// unrendered, if the change cannot affect them. This file decides that. A unit's Content is a bit set of
-// the kinds that its text mentions, which is known before rendering.
-
-// unchangedUnitsToRender lists the units to render next, once the changed ones are rendered. If the
-// effect of the change is unclear, those are all that may matter, except for add-on charts that nothing
-// refers to.
+// unchangedUnitsToRender lists the unchanged charts, Kustomizations and other units that --changed-only
+// must render after the changed ones. That depends on what the change turned out to edit:
+//
+//	a Deployment                         None.
+//	a Cluster                            Those that may have its ClusterClass, templates or Secrets, but
+//	                                     not those with other Clusters.
+//	a ClusterClass                       Those with Clusters too.
+//	something that cannot be rendered    All that may concern machines.
+//
+// Before a unit is rendered, its Content tells which categories of objects its text mentions.
 func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
-	mayMatter := func(u *target.Unit) bool { return u.SelectedOnEitherSide() || u.Content != 0 }
-	if !c.accountsForEveryFile(units) || slices.ContainsFunc(units, hasChangedGap) {
-		return c.withoutAddOns(pendingUnits(units, mayMatter))
-	}
-	if slices.ContainsFunc(c.Units.Head, func(u *target.Unit) bool { return len(target.NewStops(u)) > 0 }) {
-		return c.withoutAddOns(pendingUnits(units, mayMatter)) // a unit can no longer sync, which may involve a pending one
+	if c.hasUnclearEffect(units) {
+		return c.withoutUnusedAddOns(pendingUnits(units, mayConcernMachines))
 	}
 
-	readByUnits := map[model.Reference]bool{}
-	for _, ref := range lists.FlatMap(units, func(u *target.Unit) []model.Reference { return u.LookedUpObjects }) {
-		readByUnits[ref] = true
-	}
-	affectingOtherUnits := lists.Filter(c.outcomes, func(o *apply.Outcome) bool { return o.Changes() && !affectsNoUnchangedUnit(o, readByUnits) })
-	switch {
-	case len(affectingOtherUnits) == 0:
+	readByUnits := sourcesAndValuesOfUnits(units)
+	farReaching := lists.Filter(c.outcomes, func(o *apply.Outcome) bool { return o.Changes() && mayAffectUnchangedUnits(o, readByUnits) })
+	if len(farReaching) == 0 {
 		return nil
-	case c.updatesOnlyClusters(affectingOtherUnits, units, readByUnits) && !c.competesWithPendingClusters(units):
-		return c.selectContextUnits(pendingUnits(units, func(u *target.Unit) bool { return mayMatter(u) && !hasOnlyClusters(u) }), affectingOtherUnits)
 	}
-	return c.selectContextUnits(pendingUnits(units, mayMatter), affectingOtherUnits)
+
+	if updatesOnlyClustersAndValues(farReaching, readByUnits) && !c.needsOtherClusters(units) {
+		units = lists.Filter(units, func(u *target.Unit) bool { return !hasOnlyClusters(u) })
+	}
+	return c.selectContextUnits(pendingUnits(units, mayConcernMachines), farReaching)
 }
 
-// accountsForEveryFile reports whether each changed file is documentation, the input of a unit, or a
-// workload outside of all units. Any other file may belong to a unit that turns out not to render, or
-// that a remote chart defines.
-func (c *Change) accountsForEveryFile(units []*target.Unit) bool {
-	isUnitInput := map[string]bool{}
+func mayConcernMachines(u *target.Unit) bool {
+	return u.SelectedOnEitherSide() || mentionsRelevantKinds(u)
+}
+
+// hasUnclearEffect reports whether the change may do more than the objects rendered so far show.
+func (c *Change) hasUnclearEffect(units []*target.Unit) bool {
+	canNoLongerSync := func(u *target.Unit) bool { return len(target.NewStops(u)) > 0 }
+	return !c.accountsForEveryFile(units) ||
+		slices.ContainsFunc(units, changesUnrenderedPart) ||
+		slices.ContainsFunc(c.Units.Head, canNoLongerSync)
+}
+
+// sourcesAndValuesOfUnits has the objects that units name in sourceRef, valuesFrom and the like.
+func sourcesAndValuesOfUnits(units []*target.Unit) map[model.Reference]bool {
+	read := map[model.Reference]bool{}
 	for _, u := range units {
-		if u.NotApplied || u.Kind == string(discover.Chart) { // an undelivered chart may belong to a pending unit
-			continue
-		}
-		for _, name := range lists.Filter(u.InputFiles, c.fileChanged) {
-			isUnitInput[name] = true
+		for _, ref := range u.LookedUpObjects {
+			read[ref] = true
 		}
 	}
-	for name, file := range c.Files {
-		mayOwn := func(u *target.Unit) bool { return u.Pending && u.MayOwn(file.name) }
-		switch {
-		case !render.MayRead(file.name) && !file.HasObjects() && !file.changesValueKeys(): // documentation
-		case isUnitInput[name] && !file.hasCustomKinds(): // rendering its unit shows the effect
-		case !isUnitInput[name] && file.affectsNoOtherUnit() && !slices.ContainsFunc(units, mayOwn): // a workload
-		default:
-			return false
-		}
-	}
-	return true
+	return read
 }
 
-// changesValueKeys reports whether the file may contain Helm values that change. The chart of any unit
-// may read them.
-func (f ChangedFile) changesValueKeys() bool {
-	before, after := f.ChangedKeys()
-	return len(before)+len(after) > 0
-}
-
-// hasCustomKinds reports whether a file has custom resources or CRD defaults, which the parser may have
-// dropped. A Crossplane Composition in a pending unit may turn them into machines.
-func (f ChangedFile) hasCustomKinds() bool {
-	before, after := f.Texts()
-	text := slices.Concat(before, []byte("\n"), after)
-	if hasSchemaDefaults(text) {
-		return true
-	}
-	for _, match := range apiVersionLine.FindAllSubmatch(text, -1) {
-		group := model.GroupOf(string(match[1]))
-		if !isBuiltIn(group) && !kinds.IsMachineAPIGroup(group) && group != wellknown.FluxSourceGroup && !isUnitGroup(group) {
-			return true
-		}
-	}
-	return false
-}
-
-func isBuiltIn(group string) bool {
-	return !strings.Contains(group, ".") || strings.HasSuffix(group, ".k8s.io")
-}
-
-func isUnitGroup(group string) bool {
-	return slices.ContainsFunc(commonUnitKinds, func(gk model.GroupKind) bool { return gk.Group == group })
-}
-
-// hasChangedGap reports whether a gap (a part that could not be rendered) changes. Whether that passes
-// depends on what the pools of all other units refer to.
-func hasChangedGap(u *target.Unit) bool {
+// changesUnrenderedPart reports whether a part changes that cannot be rendered, such as a remote chart.
+// Whether that passes depends on what the pools of all other units refer to.
+func changesUnrenderedPart(u *target.Unit) bool {
 	for _, gap := range u.Gaps {
-		if u.OtherSide != nil && slices.ContainsFunc(u.OtherSide.Gaps, gap.Equal) {
+		if isUnchanged := u.OtherSide != nil && slices.ContainsFunc(u.OtherSide.Gaps, gap.Equal); isUnchanged {
 			continue
 		}
+		// A part that the user excluded still counts if it is known to contain or patch objects.
 		if !gap.Excluded || len(u.ObjectsAtStake(gap)) > 0 {
 			return true
 		}
@@ -118,48 +78,52 @@ func hasChangedGap(u *target.Unit) bool {
 	return false
 }
 
-// affectsNoUnchangedUnit reports whether a changed object needs no further rendering. That is so for
-// workloads, and for the definitions and sources of units, since their change already marks those units
-// as changed.
-func affectsNoUnchangedUnit(o *apply.Outcome, readByUnits map[model.Reference]bool) bool {
+// mayAffectUnchangedUnits reports whether a changed object may matter to a unit that is not rendered yet.
+func mayAffectUnchangedUnits(o *apply.Outcome, readByUnits map[model.Reference]bool) bool {
 	switch gk := o.GroupKind; {
 	case embedsManifests(o):
-		return false
-	case slices.Contains(commonUnitKinds, gk):
 		return true
+	case slices.Contains(commonUnitKinds, gk):
+		return false // an edited HelmRelease, for example, is a changed unit itself
 	case gk.Group == wellknown.FluxSourceGroup:
-		return readByUnits[o.Reference]
-	case manifest.ContentOf(gk) != 0, manifest.IsNamespace(gk), gk == manifest.CRD:
-		return false
+		return !readByUnits[o.Reference] // the known users of an edited source are changed units too
+	case manifest.ContentOf(gk).Has(relevantContent), manifest.IsNamespace(gk), gk == manifest.CRD:
+		return true
 	}
-	return render.BuiltInGroup(o.Group) && !slices.ContainsFunc(slices.Concat(o.Desired, o.Old), install.InstallsController)
+	return !render.BuiltInGroup(o.Group) || slices.ContainsFunc(slices.Concat(o.Desired, o.Old), install.InstallsController)
 }
 
-// updatesOnlyClusters reports whether the changes only update Clusters and the values of units. Other
-// Clusters need not be rendered then.
-func (c *Change) updatesOnlyClusters(affectingOtherUnits []*apply.Outcome, units []*target.Unit, readByUnits map[model.Reference]bool) bool {
-	for _, o := range affectingOtherUnits {
+func updatesOnlyClustersAndValues(changes []*apply.Outcome, readByUnits map[model.Reference]bool) bool {
+	for _, o := range changes {
 		updatesCluster := o.GroupKind == manifest.Cluster && o.Action == apply.Update
 		isValues := manifest.ContentOf(o.GroupKind) == manifest.Values && readByUnits[o.Reference]
 		if embedsManifests(o) || !updatesCluster && !isValues {
 			return false
 		}
 	}
-	if slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool { return o.Group == wellknown.HyperShiftGroup }) {
-		return false
-	}
-	// If Clusters are delivered from several folders or to several destinations, all must be rendered:
-	// only a repeated Cluster name shows that two folders are separate management clusters.
-	homes := lists.Distinct(lists.FilterMap(units, func(u *target.Unit) (string, bool) {
-		return u.ManagementClusterPath + u.Destination, u.Content.Has(manifest.Clusters)
-	}))
-	return len(homes) < 2
+	return true
 }
 
-// competesWithPendingClusters reports whether a changed pool may share hosts or IP addresses with a
-// Cluster that is not rendered.
-func (c *Change) competesWithPendingClusters(units []*target.Unit) bool {
-	return len(pendingUnits(units, hasOnlyClusters)) > 0 && c.prerequisites().sharedWithOtherClusters
+// needsOtherClusters reports whether even the update of one Cluster needs the others to be rendered.
+func (c *Change) needsOtherClusters(units []*target.Unit) bool {
+	if c.hasHyperShiftObjects() {
+		return true // a NodePool may refer to the ConfigMaps and Secrets beside them
+	}
+
+	// Only a repeated Cluster name shows that two folders are separate management clusters.
+	foldersAndDestinations := lists.Distinct(lists.FilterMap(units, func(u *target.Unit) (string, bool) {
+		return u.ManagementClusterPath + u.Destination, u.Content.Has(manifest.Clusters)
+	}))
+	if len(foldersAndDestinations) > 1 {
+		return true
+	}
+
+	hasUnrenderedClusters := len(pendingUnits(units, hasOnlyClusters)) > 0
+	return hasUnrenderedClusters && c.prerequisites().sharesHostsOrAddresses
+}
+
+func (c *Change) hasHyperShiftObjects() bool {
+	return slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool { return o.Group == wellknown.HyperShiftGroup })
 }
 
 // hasOnlyClusters reports whether a unit has Clusters and, apart from them, at most ConfigMaps and

@@ -1,9 +1,15 @@
 // Package pipeline runs the stages that turn the input of a check into objects to
 // evaluate: revision, discover, render, target and apply.
 //
-// A scope is a group of targets that may be one management cluster, and is evaluated at once.
-// A pending unit has been discovered but not yet rendered. An add-on is a unit in which an earlier
-// run found nothing machine-related. A home is the folder that a unit belongs to.
+// A change has two sides: the base is the current state, and the head the proposed one. Each side
+// consists of units, which are rendered and applied as a whole: a Flux Kustomization, a HelmRelease, an
+// Argo CD Application, or a chart, folder or file that none of those applies. The Flux or Argo CD object
+// is the unit's definition. A unit is pending until it is rendered, and a part of it that cannot be
+// rendered, such as a remote chart, is a gap.
+//
+// Package target assigns each unit to a target, which is the management cluster that it seems to be for.
+// Package apply gives each object an outcome, such as Update or Delete. This package then groups the
+// targets that may be one cluster into a scope, which the rules evaluate at once.
 //
 // The package also gives the evaluation these facts:
 //

@@ -10,6 +10,43 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// Identities lists the objects of a change with their management clusters. Suppressions and baselines need
+// that, so that one for the pool workers in test does not match the pool workers in prod. The list is empty
+// for input that needed no rendering, which is for one cluster.
+func Identities(c *Change) []identity.Object {
+	objects := c.definitionsWithSameNames()
+	isListed := map[model.Reference]bool{}
+	for _, o := range objects {
+		isListed[o.Latest().Reference()] = true
+	}
+
+	isReported := c.reportedOutcomes()
+	for _, o := range c.outcomes {
+		rendered := slices.Concat(o.RenderedInHead, o.RenderedInBase)
+		neverExists := len(o.Desired) == 0 && len(o.Old) == 0
+		if isListed[o.Reference] || len(rendered) == 0 || neverExists {
+			continue
+		}
+		objects = append(objects, identity.Object{
+			Cluster: ClusterOfOutput(rendered[0].Unit), New: firstOrNil(o.Desired), Old: firstOrNil(o.Old), Reported: isReported[o],
+		})
+	}
+	return objects
+}
+
+// reportedOutcomes has the objects that can get a verdict or finding. The others are only context.
+func (c *Change) reportedOutcomes() map[*apply.Outcome]bool {
+	reported := map[*apply.Outcome]bool{}
+	for _, s := range c.Scopes {
+		for _, o := range s.orderedOutcomes {
+			if !s.unreported[o.Reference] {
+				reported[o] = true
+			}
+		}
+	}
+	return reported
+}
+
 // ClusterOfOutput returns the management cluster to which a unit, such as a HelmRelease, applies its objects.
 func ClusterOfOutput(u *target.Unit) identity.Cluster {
 	return identity.Cluster{Folder: u.Environment, Destination: u.Destination, Path: u.ManagementClusterPath}
@@ -24,37 +61,9 @@ func ClusterOfDefinition(u *target.Unit) identity.Cluster {
 	return cluster
 }
 
-// Identities lists the objects of a change with their management clusters. It is empty for plain input,
-// which is for one cluster.
-func Identities(c *Change) []identity.Object {
-	objects := c.definitionsWithSameNames()
-	isListed := map[model.Reference]bool{}
-	for _, o := range objects {
-		isListed[o.Latest().Reference()] = true
-	}
-
-	isReported := map[*apply.Outcome]bool{}
-	for _, s := range c.Scopes {
-		for _, o := range s.orderedOutcomes {
-			isReported[o] = isReported[o] || !s.unreported[o.Reference]
-		}
-	}
-
-	for _, o := range c.outcomes {
-		delivered := slices.Concat(o.RenderedInHead, o.RenderedInBase)
-		if isListed[o.Reference] || len(delivered) == 0 || len(o.Desired)+len(o.Old) == 0 {
-			continue
-		}
-		objects = append(objects, identity.Object{
-			Cluster: ClusterOfOutput(delivered[0].Unit), New: firstOrNil(o.Desired), Old: firstOrNil(o.Old), Reported: isReported[o],
-		})
-	}
-	return objects
-}
-
-// definitionsWithSameNames lists the Flux and Argo CD objects whose name occurs more than once. Unlike
-// two pools, two HelmReleases of one name do not make their folders separate targets, so they may share
-// one outcome.
+// definitionsWithSameNames lists the Flux and Argo CD objects whose name occurs more than once, such as a
+// HelmRelease cni in both eu and us. That alone does not prove two clusters, so c.outcomes may have one
+// entry for both. They are therefore taken from c.Units, which has one for each.
 func (c *Change) definitionsWithSameNames() []identity.Object {
 	var all []identity.Object
 	for _, u := range c.Units.Head {

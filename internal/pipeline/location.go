@@ -72,17 +72,23 @@ func relative(from, to string) string {
 func realPath(name string) (string, error) {
 	abs, err := filepath.Abs(name)
 	resolved, resolveErr := filepath.EvalSymlinks(abs)
-	if err != nil || resolveErr == nil || filepath.Dir(abs) == abs {
+	exists := resolveErr == nil
+	isFileSystemRoot := filepath.Dir(abs) == abs
+	if err != nil || exists || isFileSystemRoot {
 		return cmp.Or(resolved, abs), err
 	}
 	dir, err := realPath(filepath.Dir(abs))
 	return filepath.Join(dir, filepath.Base(abs)), err
 }
 
+// findRoot returns the top of the git work tree around dir, or else the root of the file system.
 func findRoot(dir string) (root string, isGit bool) {
 	for ; ; dir = filepath.Dir(dir) {
-		if _, err := os.Stat(filepath.Join(dir, ".git")); err == nil || filepath.Dir(dir) == dir {
-			return dir, err == nil
+		if _, err := os.Stat(filepath.Join(dir, ".git")); err == nil {
+			return dir, true
+		}
+		if filepath.Dir(dir) == dir {
+			return dir, false
 		}
 	}
 }
@@ -91,6 +97,8 @@ func (l *location) paths() []string {
 	return lists.Map(l.named, func(p namedPath) string { return p.fromRoot })
 }
 
+// expandGlobs replaces each named path that exists in none of the trees by the paths that it matches as a
+// glob. A match in one tree is enough, so that pools/*.yaml also covers a file that the change deletes.
 func (l *location) expandGlobs(trees ...*revision.Tree) error {
 	var named []namedPath
 	for _, p := range l.named {
@@ -118,82 +126,6 @@ func (l *location) expandGlobs(trees ...*revision.Tree) error {
 func isDir(name string) bool {
 	info, err := os.Stat(name)
 	return err == nil && info.IsDir()
-}
-
-// revisionInput is renderInput for one of two compared revisions. It adds each submodule that is not
-// checked out, which becomes selected as soon as another unit reads from it.
-func (l *location) revisionInput(in Input, t *revision.Tree) render.Input {
-	out := l.renderInput(in, t)
-	out.Paths = append(out.Paths, slices.DeleteFunc(t.Submodules(), out.Ignored)...)
-	named := out.Selected
-	out.Selected = func(name string) bool { return t.Needed(name) || named(name) }
-	return out
-}
-
-// renderInput returns the renderer's input for a tree. The renderer names files relative to the root,
-// while selection, --ignore and messages use the paths as the user typed them.
-func (l *location) renderInput(in Input, t *revision.Tree) render.Input {
-	typed := map[string]string{}
-	for _, p := range l.named {
-		typed[p.fromRoot] = p.typed
-	}
-	// splitAtNamedPath returns the nearest named path above name, as typed, and the rest of name.
-	splitAtNamedPath := func(name string) (prefix, rest string, ok bool) {
-		for end := len(name); end > 0; end = strings.LastIndexByte(name[:end], '/') {
-			if prefix, ok = typed[name[:end]]; ok {
-				return prefix, cmp.Or(strings.TrimPrefix(name[end:], "/"), "."), true
-			}
-		}
-		prefix, ok = typed["."]
-		return prefix, name, ok
-	}
-
-	out := in.commonRenderInput(t)
-	out.Paths = l.paths()
-	out.Roots = l.sourceRoots(t)
-	out.Releases = l.releasesInside(in.Releases)
-	out.Selected = func(name string) bool {
-		_, rest, ok := splitAtNamedPath(name)
-		// Without Recursive, only a named path and the files directly in it are selected.
-		return ok && (in.Recursive || !strings.Contains(rest, "/") && (rest == "." || !t.IsDir(name)))
-	}
-	out.Ignored = func(name string) bool {
-		_, rest, _ := splitAtNamedPath(name)
-		return in.Ignored(rest)
-	}
-	out.Display = func(name string) string {
-		switch prefix, rest, ok := splitAtNamedPath(name); {
-		case ok && prefix == "." || name == "":
-			return rest
-		case ok:
-			return path.Join(prefix, rest)
-		case filepath.IsAbs(l.named[0].typed):
-			return filepath.ToSlash(filepath.Join(l.root, name))
-		}
-		return relative(filepath.Join(l.root, l.cwd), filepath.Join(l.root, name))
-	}
-	if in.Kustomize != "" {
-		out.Kustomization = l.named[0].fromRoot
-	} else if l.isGit && in.readsWholeRepository() {
-		out.Paths = append(out.Paths, ".")
-	}
-	return out
-}
-
-func (in Input) commonRenderInput(t *revision.Tree) render.Input {
-	return render.Input{Tree: t, Variables: in.Variables, Secret: in.Secret, Values: in.Values, Lookup: in.Lookup, NoteURL: in.NoteURL, Ignored: in.Ignored}
-}
-
-// sourceRoots are the folders that may be the root of the repository that Flux or Argo CD reads.
-func (l *location) sourceRoots(t *revision.Tree) []string {
-	dirs := append([]string{}, lists.Filter(l.paths(), t.IsDir)...)
-	if slices.ContainsFunc(dirs, func(dir string) bool { return revision.Within(dir, l.cwd) }) && l.cwd != "." {
-		dirs = append(dirs, l.cwd)
-	}
-	if l.isGit {
-		dirs = append([]string{"."}, dirs...)
-	}
-	return slices.Compact(dirs)
 }
 
 func (l *location) newRenderer(ctx context.Context, o Options) *render.Renderer {
@@ -225,29 +157,4 @@ func (l *location) takeArchives() []namedPath {
 	}
 	l.named = others
 	return archives
-}
-
-// archiveInput returns the renderer's input for an archive in a tree. A missing archive counts as empty.
-func (in Input) archiveInput(t *revision.Tree, p namedPath) (render.Input, error) {
-	content := revision.FromFiles(nil)
-	if t.Exists(p.fromRoot) {
-		data, err := t.ReadFile(p.fromRoot)
-		if err == nil {
-			content, err = revision.Archive(data)
-		}
-		if err != nil {
-			return render.Input{}, manifest.Errorf(model.Position{File: p.typed}, "%v", err)
-		}
-	}
-	return in.unpackedInput(content, p.typed), nil
-}
-
-func (in Input) unpackedInput(content *revision.Tree, archive string) render.Input {
-	out := in.commonRenderInput(content)
-	out.Paths, out.Roots = []string{"."}, []string{"."}
-	if entries, err := content.ReadDir("."); err == nil && len(entries) == 1 && entries[0].IsDir() {
-		out.Roots = []string{entries[0].Name(), "."}
-	}
-	out.Display = func(name string) string { return archive + "!/" + name }
-	return out
 }

@@ -17,9 +17,13 @@ import (
 // sides. Its objects then show what else is needed, such as the unit with the ClusterClass. This file
 // picks the units for each such round.
 
-// machineContent marks a unit (a chart, Kustomization or the like) that may contain Clusters, pools or
-// templates.
-const machineContent = manifest.Clusters | manifest.Machines
+// These are categories of a unit's Content, which its text shows before it is rendered.
+const (
+	// machineContent is Clusters, ClusterClasses, pools and templates.
+	machineContent = manifest.Clusters | manifest.Machines
+	// relevantContent adds ConfigMaps, Secrets, and the objects of Flux and Argo CD.
+	relevantContent = machineContent | manifest.Values | manifest.Definitions
+)
 
 // initiallyNeeded selects the units whose inputs differ between base and head. If one of them has only
 // Clusters, it adds the units with only pools, templates and ClusterClasses (Content == Machines),
@@ -72,8 +76,10 @@ func unitsToCompare(units []*target.Unit) []*render.Unit {
 // changedUnselectedUnits lists the other changed units that may hold what a selected one uses, such as a
 // template or a ConfigMap.
 func changedUnselectedUnits(units []*target.Unit) []*render.Unit {
-	return pendingUnits(units, func(u *target.Unit) bool { return unitOrDeliveryChanges(u) && u.Content != 0 })
+	return pendingUnits(units, func(u *target.Unit) bool { return unitOrDeliveryChanges(u) && mentionsRelevantKinds(u) })
 }
+
+func mentionsRelevantKinds(u *target.Unit) bool { return u.Content.Has(relevantContent) }
 
 // unitsInOtherRepositories lists the units whose source is not downloaded yet, if the change may affect them.
 func (c *Change) unitsInOtherRepositories(units []*target.Unit) []*render.Unit {
@@ -95,9 +101,9 @@ func (c *Change) possibleControllerUnits(units []*target.Unit) []*render.Unit {
 	candidates := pendingUnits(units, func(*target.Unit) bool { return true })
 	needsAll := slices.ContainsFunc(c.outcomes, changesPinnedCluster) || slices.ContainsFunc(c.outcomes, needsControlPlaneRelease)
 	if !needsAll && shortcut.Allowed() {
-		candidates = c.withoutUnrelated(candidates)
+		candidates = c.withoutUnrelatedByText(candidates)
 	}
-	return c.withoutAddOns(candidates)
+	return c.withoutUnusedAddOns(candidates)
 }
 
 func pendingUnits(units []*target.Unit, wanted func(*target.Unit) bool) []*render.Unit {

@@ -12,11 +12,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Flux and Argo CD do not apply a commit atomically: a unit, such as a Kustomization, can sync the
-// new files before its own definition is updated or removed. This file renders that state.
-
-// findDroppedByOldDefinitions records for each unit of the base the objects that it would stop delivering
-// in that state. A unit's Definition is its Flux or Argo CD object.
+// findDroppedByOldDefinitions finds the objects that may be pruned because Flux and Argo CD do not apply a
+// commit atomically. Suppose that one commit moves old/workers.yaml to new/workers.yaml, and changes the
+// path of its Kustomization from ./old to ./new:
+//
+//  1. The Kustomization gets the commit while its definition in the cluster still says ./old.
+//  2. It finds other files there, but not the pool workers, and prunes that.
+//  3. Its parent updates the definition, and it creates the pool again.
+//
+// So each such unit of the base is rendered with its old definition and the files of the head.
 func (c *Change) findDroppedByOldDefinitions() error {
 	for _, baseUnit := range c.Units.Base {
 		if !c.maySyncWithOldDefinition(baseUnit) {
@@ -29,28 +33,33 @@ func (c *Change) findDroppedByOldDefinitions() error {
 		if withOldDefinition == nil || ignoresChartEdits(baseUnit, withOldDefinition) {
 			continue
 		}
-		baseUnit.DroppedByOldDefinition = map[model.Reference]bool{}
-		for _, o := range baseUnit.Objects {
-			baseUnit.DroppedByOldDefinition[o.Reference()] = true
-		}
-		for _, o := range withOldDefinition.Objects {
-			delete(baseUnit.DroppedByOldDefinition, o.Reference())
-		}
+		baseUnit.DroppedByOldDefinition = droppedObjects(baseUnit.Objects, withOldDefinition.Objects)
 	}
 	return nil
+}
+
+func droppedObjects(before, after []*render.Object) map[model.Reference]bool {
+	dropped := map[model.Reference]bool{}
+	for _, o := range before {
+		dropped[o.Reference()] = true
+	}
+	for _, o := range after {
+		delete(dropped, o.Reference())
+	}
+	return dropped
 }
 
 // maySyncWithOldDefinition reports whether the definition and the files of a unit change together.
 func (c *Change) maySyncWithOldDefinition(baseUnit *target.Unit) bool {
 	switch {
 	case baseUnit.Definition == nil, baseUnit.Undelivered, baseUnit.Pending, len(baseUnit.Objects) == 0:
-		return false
+		return false // no controller is known to have applied anything
 	case !baseUnit.Definition.Find("spec").Exists():
 		return false
 	case baseUnit.OtherSide != nil && sameSpec(baseUnit, baseUnit.OtherSide):
 		return false
 	case !apply.MaySyncWithOldDefinition(baseUnit):
-		return false
+		return false // for example, it is suspended or waits for its parent
 	case !c.comparesRevisions:
 		return true // which files changed is unknown
 	case baseUnit.Kind == manifest.ApplicationSet.Kind: // its generators may read the names of folders
@@ -100,11 +109,7 @@ func (c *Change) renderWithOldDefinition(baseUnit *target.Unit) (*render.Unit, e
 func (s *Side) renderDefinition(baseUnit *target.Unit) (*render.Unit, error) {
 	isSameUnit := func(u *render.Unit) bool { return u.ID == baseUnit.ID }
 	for _, g := range s.Graphs {
-		in := g.Input
-		in.Paths, in.Kustomization, in.Releases = nil, "", nil
-		in.Other = cmp.Or(in.Other, in.Tree) // with a second revision set, a missing file breaks the build
-		in.Objects = append(objectsReadBy(baseUnit), baseUnit.Definition.Object)
-		graph, err := g.Renderer.Graph(s.ctx, in)
+		graph, err := g.Renderer.Graph(s.ctx, withOnlyDefinition(g.Input, baseUnit))
 		if err != nil {
 			return nil, err
 		}
@@ -121,11 +126,21 @@ func (s *Side) renderDefinition(baseUnit *target.Unit) (*render.Unit, error) {
 	return nil, nil
 }
 
+// withOnlyDefinition returns an input with the same files, which are not searched for units. The renderer
+// gets only the definition of u, and the objects that it reads.
+func withOnlyDefinition(in render.Input, u *target.Unit) render.Input {
+	in.Paths, in.Kustomization, in.Releases = nil, "", nil
+	in.Objects = append(objectsReadBy(u), u.Definition.Object)
+	// A missing file must break the build, which it does only in an input that has a second revision.
+	in.Other = cmp.Or(in.Other, in.Tree)
+	return in
+}
+
 // objectsReadBy lists the sources, ConfigMaps and Secrets of a unit.
 func objectsReadBy(baseUnit *target.Unit) []*model.Object {
 	u := baseUnit
 	if baseUnit.FromCluster && baseUnit.OtherSide != nil {
-		u = baseUnit.OtherSide
+		u = baseUnit.OtherSide // only rendering finds them, and a unit from a cluster is not rendered
 	}
 	var out []*model.Object
 	for _, provider := range lists.Distinct(u.Providers) {

@@ -11,28 +11,31 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// mayReachOtherRepositories reports whether the verdict may depend on a source that is not downloaded.
-// Units defined there may read any file of this repository, and patch or supply its units, so the
-// answer is true except for a few kinds of harmless changes.
+// mayReachOtherRepositories reports whether remote git sources and OCI artifacts must be downloaded to
+// judge the change. A Kustomization that is defined there may read any file of this repository, patch its
+// HelmReleases or supply their values. So the download is skipped only for harmless changes, such as an
+// edit of a README or of a Deployment.
 func (c *Change) mayReachOtherRepositories(units []*target.Unit) bool {
 	for _, file := range c.Files {
 		if !file.affectsNoOtherUnit() {
 			return true
 		}
 	}
-	for _, u := range units {
-		if u.Definition == nil || !unitOrDeliveryChanges(u) {
-			continue
-		}
-		if u.LacksInput() {
-			return true
-		}
-		redefined := u.OtherSide == nil || !manifest.Equal(u.Definition.Object, u.OtherSide.Definition.Object)
-		if redefined && u.Content.Has(machineContent) {
-			return true
-		}
+	return slices.ContainsFunc(units, changeMayDependOnOtherRepository)
+}
+
+// changeMayDependOnOtherRepository reports whether a Kustomization, HelmRelease or Application changes, and
+// another repository may have a part in its output.
+func changeMayDependOnOtherRepository(u *target.Unit) bool {
+	if u.Definition == nil || !unitOrDeliveryChanges(u) {
+		return false
 	}
-	return false
+	if u.LacksInput() {
+		return true // the source, ConfigMap or Secret that it names may be there
+	}
+	// The other repository may apply the same definition with patches, and so get other pools.
+	definitionChanges := u.OtherSide == nil || !manifest.Equal(u.Definition.Object, u.OtherSide.Definition.Object)
+	return definitionChanges && u.Content.Has(machineContent)
 }
 
 // affectsNoOtherUnit reports whether a file is documentation, or contains only workloads and unit
@@ -61,9 +64,12 @@ func onlyWorkloadsAndUnits(f *manifest.File, text []byte) bool {
 		return len(text) == 0
 	}
 	apiVersions := apiVersionLine.FindAllSubmatch(text, -1)
-	if f.Err != nil || len(f.Other) > 0 || len(apiVersions) != f.Stats.Documents {
+	hasOnlyObjects := f.Err == nil && len(f.Other) == 0
+	foundEveryAPIVersion := len(apiVersions) == f.Stats.Documents
+	if !hasOnlyObjects || !foundEveryAPIVersion {
 		return false
 	}
+	// The parser has dropped ordinary workloads, but kept ConfigMaps, Secrets and the like.
 	for _, o := range f.Objects {
 		if !slices.Contains(commonUnitKinds, o.GroupKind()) {
 			return false

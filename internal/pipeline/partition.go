@@ -14,47 +14,31 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file groups targets into scopes, which are evaluated one at a time. Two targets may be one
-// management cluster, so they share a scope until something shows that they are not:
+// scopes splits the objects of a change into scopes, which the rules evaluate one at a time.
 //
-//  1. Targets that define the same name for an object that rules read get a scope each.
-//  2. So do two different clusters of which one has controllers and the other machines (controllers.go).
-//  3. Any other target joins the nearest scope in a folder above it, or else the outermost scope.
-//  4. A scope reports its own objects, and sees others only as context (visibility.go).
-
-// outermostScope is the key of the scope outside of all environments, which always exists.
-var outermostScope target.Key
-
-// objectCopies are the outcomes of one object name, one for each target that defines it.
-type objectCopies []*apply.Outcome
-
-func (n objectCopies) name() model.Reference { return n[0].Reference }
-
-type partition struct {
-	objects []objectCopies
-	// keys identify all scopes, and keysByDuplicateNames those that rule 1 alone would give.
-	keys, keysByDuplicateNames *scopeKeys
-	targets                    *targetIndex
-	targetsWithMachines        map[target.Key][]*targetFacts
-	// ambiguous has a key for each duplicated name. The value is true if several selected targets define it.
-	ambiguous map[model.Reference]bool
-	// index is built when a scope other than the outermost needs it.
-	index *nameIndex
-}
-
-// scopes partitions the outcomes by management cluster. The outermost scope is the first.
+// Each object has a target, which is a folder and an Argo CD or Flux destination. Two targets may be one
+// management cluster, so they share a scope until something shows that they are not: either both define
+// the same pool, Cluster or template, or both install something that a cluster has only once.
+//
+//	prod/workers.yaml   MachineDeployment workers   scope "prod"
+//	test/workers.yaml   MachineDeployment workers   scope "test", because the name is repeated
+//	prod/b.yaml         a Cluster                   scope "prod", the nearest above it
+//	a.yaml              any other object            the outermost scope, which comes first
 func (c *Change) scopes() []*Scope {
 	p := newPartition(c.outcomes, c.Units)
 	keys := p.keys.sorted()
-	reportedKey := c.Units.ReportedKey
-	reportedKeys := lists.Map(keys, reportedKey)
-	environments := lists.Map(p.keysByDuplicateNames.sorted(), reportedKey)
+	allKeys := lists.Map(keys, c.Units.ReportedKey)
+	keysByDuplicateNames := lists.Map(p.keysByDuplicateNames.sorted(), c.Units.ReportedKey)
+	hasSeveralEnvironments := len(keysByDuplicateNames) > 1
 
 	var scopes []*Scope
 	for _, key := range keys {
 		s := p.newScope(c, key)
-		// Approvals store this name, so rule 2 must not change a name that rule 1 gives.
-		s.Folder = cmp.Or(scopeName(reportedKey(p.keysByDuplicateNames.scopeOf(key)), environments), scopeName(reportedKey(key), reportedKeys))
+		// Users' approvals store the name of a scope. So if controllers split prod further, both parts
+		// are still called "prod".
+		enclosingName := scopeName(c.Units.ReportedKey(p.keysByDuplicateNames.scopeOf(key)), keysByDuplicateNames)
+		ownName := scopeName(c.Units.ReportedKey(key), allKeys)
+		s.Folder = cmp.Or(enclosingName, ownName)
 		s.markAffected()
 		s.markUnreported()
 
@@ -62,23 +46,53 @@ func (c *Change) scopes() []*Scope {
 		if reportsNothing && key != outermostScope {
 			continue
 		}
-		s.buildSnapshots(len(environments) > 1)
+		s.buildSnapshots(hasSeveralEnvironments)
 		scopes = append(scopes, s)
 	}
 	p.markReportedTwice(scopes)
 	return scopes
 }
 
-// markReportedTwice makes a name ambiguous if several scopes report it although they are not selected, as
-// when the user selects only a ClusterClass that their Clusters share.
+// outermostScope is the key of the scope for the top of the repository, which always exists.
+var outermostScope target.Key
+
+// objectCopies are the outcomes of one object name, one for each target that defines it.
+type objectCopies []*apply.Outcome
+
+func (n objectCopies) name() model.Reference { return n[0].Reference }
+
+// partition assigns the objects of a change to scopes.
+type partition struct {
+	objects []objectCopies
+	// keys are the targets that have a scope of their own.
+	keys *scopeKeys
+	// keysByDuplicateNames are those of them that have one because they repeat an object's name.
+	keysByDuplicateNames *scopeKeys
+	// isDuplicated has those repeated names.
+	isDuplicated map[model.Reference]bool
+	// needsFolder has the repeated names to which reports must add the folder.
+	needsFolder map[model.Reference]bool
+
+	targets *targetIndex
+	// targetsWithMachines has the targets with Clusters, pools or templates, by the key of their scope.
+	targetsWithMachines map[target.Key][]*targetFacts
+	// index is built when a scope other than the outermost needs it.
+	index *nameIndex
+}
+
+// markReportedTwice extends needsFolder, which all scopes share, by the names that several of them report.
+// The user may have selected none of those objects, but a ClusterClass that they use.
 func (p *partition) markReportedTwice(scopes []*Scope) {
-	reports := map[model.Reference]int{}
+	isReported := map[model.Reference]bool{}
 	for _, s := range scopes {
 		for name := range s.outcomes {
-			if _, duplicated := p.ambiguous[name]; duplicated && !s.unreported[name] {
-				reports[name]++
-				p.ambiguous[name] = p.ambiguous[name] || reports[name] > 1
+			if !p.isDuplicated[name] || s.unreported[name] {
+				continue
 			}
+			if isReported[name] {
+				p.needsFolder[name] = true
+			}
+			isReported[name] = true
 		}
 	}
 }
@@ -88,12 +102,14 @@ func newPartition(outcomes []*apply.Outcome, units *target.Comparison) *partitio
 		objects:             lists.GroupBy(objectCopies(outcomes), func(o *apply.Outcome) model.Reference { return o.Reference }),
 		targets:             indexTargets(outcomes, units),
 		targetsWithMachines: map[target.Key][]*targetFacts{},
-		ambiguous:           map[model.Reference]bool{},
+		isDuplicated:        map[model.Reference]bool{},
+		needsFolder:         map[model.Reference]bool{},
 	}
 
 	var needOwnScope []target.Key
 	for _, copies := range duplicatedNames(p.objects, usedByHyperShift(outcomes)) {
-		p.ambiguous[copies.name()] = len(lists.Filter(copies, isInSelectedUnit)) > 1
+		p.isDuplicated[copies.name()] = true
+		p.needsFolder[copies.name()] = len(lists.Filter(copies, isInSelectedUnit)) > 1
 		for _, o := range copies {
 			needOwnScope = append(needOwnScope, o.Target)
 		}
@@ -132,13 +148,15 @@ func usedByHyperShift(outcomes []*apply.Outcome) map[model.Reference]bool {
 	return used
 }
 
-// newScope collects the objects that a scope sees, and marks those of other scopes as not reported.
+// newScope collects the objects of a scope. It adds those of other scopes that the rules need, such as a
+// shared ClusterClass, but leaves it to their own scope to report them.
 func (p *partition) newScope(c *Change, key target.Key) *Scope {
 	s := &Scope{
-		change:     c,
-		ambiguous:  p.ambiguous,
-		outcomes:   map[model.Reference]*apply.Outcome{},
-		unreported: map[model.Reference]bool{},
+		change:       c,
+		isDuplicated: p.isDuplicated,
+		needsFolder:  p.needsFolder,
+		outcomes:     map[model.Reference]*apply.Outcome{},
+		unreported:   map[model.Reference]bool{},
 	}
 	for _, copies := range p.relevantObjects(key) {
 		o := p.visibleCopy(copies, key)

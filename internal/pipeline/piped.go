@@ -11,15 +11,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// trackedPipes names the pipes whose manifests have tracking labels of Flux or Argo CD, as the output
-// of `flux build` has.
-func (s Streamed) trackedPipes(pipes []*Source) []string {
-	return lists.FilterMap(pipes, func(pipe *Source) (string, bool) { return pipe.Name, inventory.MayNameUnit(s.objectsOf(pipe)) })
-}
-
-// UnitsForCluster lists the selected units for a comparison with a cluster, which is nil until it has
-// been read. Piped manifests are grouped into the units that their tracking labels name. The result is
-// empty for other plain input.
+// UnitsForCluster lists the Kustomizations, Applications and other units to compare with a cluster. The
+// cluster is nil until it has been read.
+//
+// A user may pipe in the output of `flux build kustomization`. That lacks the Kustomization itself, but
+// each manifest has labels that name it. The unit is rebuilt from them, so that a pool which it applied
+// earlier, and which the pipe lacks, is seen to be pruned. Other plain manifests give no units.
 func (s *Side) UnitsForCluster(cluster *model.Snapshot) []*render.Unit {
 	units := s.Selected()
 	if len(s.trackedPipes) == 0 {
@@ -28,36 +25,54 @@ func (s *Side) UnitsForCluster(cluster *model.Snapshot) []*render.Unit {
 	if s.Plain != nil {
 		units = []*render.Unit{render.Plain(s.Plain.Every())}
 	}
-	piped := func(o *render.Object) bool { return slices.Contains(s.trackedPipes, o.Origin.File) }
-	var tracked []*render.Unit
+
+	var rebuilt []*render.Unit
 	for _, u := range units {
-		if u.Definition != nil {
-			continue
-		}
-		labeledUnits, unlabeled := inventory.GroupByTrackingLabel(lists.Filter(u.Objects, piped), cluster)
-		if len(labeledUnits) > 0 {
-			u.Objects = append(slices.DeleteFunc(slices.Clone(u.Objects), piped), unlabeled...)
-			tracked = append(tracked, labeledUnits...)
+		if isPlainManifests := u.Definition == nil; isPlainManifests {
+			rebuilt = append(rebuilt, s.extractLabeledUnits(u, cluster)...)
 		}
 	}
-	if s.Plain != nil && len(tracked) == 0 {
+	if s.Plain != nil && len(rebuilt) == 0 {
 		return nil
 	}
-	return append(tracked, units...)
+	return append(rebuilt, units...)
+}
+
+// extractLabeledUnits moves the piped objects of plain into the units that their labels name.
+func (s *Side) extractLabeledUnits(plain *render.Unit, cluster *model.Snapshot) []*render.Unit {
+	isPiped := func(o *render.Object) bool { return slices.Contains(s.trackedPipes, o.Origin.File) }
+	labeledUnits, unlabeled := inventory.GroupByTrackingLabel(lists.Filter(plain.Objects, isPiped), cluster)
+	if len(labeledUnits) > 0 {
+		plain.Objects = append(slices.DeleteFunc(slices.Clone(plain.Objects), isPiped), unlabeled...)
+	}
+	return labeledUnits
+}
+
+// trackedPipes names the pipes whose manifests have tracking labels of Flux or Argo CD, as the output
+// of `flux build` has.
+func (s Streamed) trackedPipes(pipes []*Source) []string {
+	return lists.FilterMap(pipes, func(pipe *Source) (string, bool) { return pipe.Name, inventory.MayNameUnit(s.objectsOf(pipe)) })
 }
 
 // mayMissDeletions reports whether the cluster may have pools that the input no longer delivers, while
 // no unit shows which pools belong to the input.
 func (c *Change) mayMissDeletions(units []*render.Unit) bool {
 	switch {
-	case c.base == nil, c.base.Plain == nil, len(c.head.Extra) > 0, c.Prune:
-		return false
-	case slices.ContainsFunc(units, inventory.IsOwner):
-		return false
+	case !c.BaseIsPlain():
+		return false // the base is no cluster or dump
+	case c.Prune:
+		return false // whatever the input lacks counts as deleted
+	case len(c.head.Extra) > 0, slices.ContainsFunc(units, inventory.IsOwner):
+		return false // the caller or the cluster says what the units have applied
 	case c.Live:
-		return true // only the namespaces of the input are read
+		return true // a pool may be in a namespace that was not read
 	}
-	var desired *model.Snapshot
+	return c.dumpHasPoolsThatHeadLacks()
+}
+
+// dumpHasPoolsThatHeadLacks looks at the pools and Clusters that no controller has generated.
+func (c *Change) dumpHasPoolsThatHeadLacks() bool {
+	var desired *model.Snapshot // built on first use
 	for _, o := range c.base.Plain.All() {
 		if !kinds.HasVerdict(o.GroupKind()) || !ownership.IsFromCluster(o) || inventory.Generated(o) {
 			continue

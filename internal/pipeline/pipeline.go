@@ -39,11 +39,15 @@ type Input struct {
 
 // Options apply to both sides.
 type Options struct {
-	Parse     manifest.Parser
+	Parse manifest.Parser
+	// Namespace is the default for objects that name none.
 	Namespace string
+	// Unrelated are the globs of --unrelated, which name charts and sources that have no pools.
 	Unrelated []string
-	Remote    *render.Remote
-	Conceal   func(name, value string)
+	// Remote provides the charts and sources that are outside the repository.
+	Remote *render.Remote
+	// Conceal is called with secret values, which no output may show.
+	Conceal func(name, value string)
 	// Summaries caches what earlier runs found in units. It must be nil unless revisions are compared
 	// with ChangedOnly.
 	Summaries *render.Summaries
@@ -54,7 +58,9 @@ func (o Options) Renderer() *render.Renderer {
 	return &render.Renderer{Planner: units.Planner{}, Parse: o.Parse, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal, Summaries: o.Summaries}
 }
 
-// Side is the base or the head of a change, as plain objects or as units (charts, Kustomizations and the like).
+// Side is the base or the head of a change. A dump or a live cluster is a Plain list of objects. A
+// repository is a graph of units: the Kustomizations, HelmReleases, Applications, charts and folders that
+// are each rendered as a whole, and whose output may define further units.
 type Side struct {
 	// Plain, if set, holds objects that belong to no unit: a stream, a dump or a cluster.
 	Plain *model.Snapshot
@@ -65,9 +71,10 @@ type Side struct {
 
 	// trackedPipes are the pipes whose manifests have tracking labels of Flux or Argo CD.
 	trackedPipes []string
-	// renderExports is set for a plain side with Flux or Argo CD objects that were saved from a cluster. It
-	// returns the same input as a side that renders some of them, which are its renderedExports.
-	renderExports   func(exportSet) (*Side, error)
+	// renderExports is set if Plain has a Flux or Argo CD object, as from `kubectl get helmrelease -o yaml`.
+	// It loads the same input again, and renders the given ones of those objects.
+	renderExports func(exportSet) (*Side, error)
+	// renderedExports is set on the result of renderExports, to its argument.
 	renderedExports exportSet
 	// ctx is kept because the graphs render on demand.
 	ctx context.Context
@@ -111,8 +118,11 @@ func (s *Side) renderPending(wanted func(*render.Unit) bool) error {
 }
 
 func (s *Side) renderUnits(units []*render.Unit) error {
-	for i := 0; len(units) > 0 && i < len(s.Graphs); i++ {
-		if err := s.Graphs[i].Complete(units); err != nil {
+	if len(units) == 0 {
+		return nil
+	}
+	for _, g := range s.Graphs {
+		if err := g.Complete(units); err != nil {
 			return err
 		}
 	}
@@ -147,16 +157,33 @@ func (s *Side) Snapshot() *model.Snapshot {
 			b.MarkComplete(list.GroupKind, list.Namespace)
 		}
 		for _, gap := range u.Gaps {
-			isProblem := !gap.Excluded && (gap.Cause != render.MattersIfChanged || u.NotApplied)
-			if !isProblem || reported[gap.Position] {
+			if !isProblem(u, gap) || reported[gap.Position] {
 				continue
 			}
-			reported[gap.Position] = u.Definition == nil // overlays share the gaps of their base
-			unrendered := gap.Cause == render.Unavailable || gap.Cause == render.LacksValues
-			b.Problem(model.Problem{Position: gap.Position, Message: DescribeGap(u, gap), How: gap.Advice.Text(), Idle: u.NotApplied, Unrendered: unrendered})
+			b.Problem(problemOf(u, gap))
+			// Plain kustomize overlays repeat the gaps of the base that they share, so report those once.
+			if u.Definition == nil {
+				reported[gap.Position] = true
+			}
 		}
 	}
 	return b.Snapshot()
+}
+
+// isProblem is false for a gap that the user excluded, or that leaves the applied output usable.
+func isProblem(u *render.Unit, gap render.Gap) bool {
+	outputIsUsable := gap.Cause == render.MattersIfChanged && !u.NotApplied
+	return !gap.Excluded && !outputIsUsable
+}
+
+func problemOf(u *render.Unit, gap render.Gap) model.Problem {
+	return model.Problem{
+		Position:   gap.Position,
+		Message:    DescribeGap(u, gap),
+		How:        gap.Advice.Text(),
+		Idle:       u.NotApplied,
+		Unrendered: gap.Cause == render.Unavailable || gap.Cause == render.LacksValues,
+	}
 }
 
 // Approvals lists the approval ConfigMaps of the side's repositories, delivered or not.

@@ -12,15 +12,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// prerequisites are the objects outside of Cluster API, such as Secrets, hosts and IP pools, that a
-// pool needs for new machines. An unchanged unit that may contain one has to be rendered.
+// prerequisites are the objects outside of Cluster API that a pool needs for new machines. For example, a
+// KubeadmConfigTemplate may take a file from the key of a Secret, and a Metal3MachineTemplate needs free
+// BareMetalHosts. The rules check those when a pool changes, so even --changed-only has to render an
+// unchanged chart that may contain them.
 type prerequisites struct {
 	// objects are Secrets and ConfigMaps that must have some key.
 	objects []model.Reference
 	// wholeKinds are the kinds of which every object counts.
 	wholeKinds []string
-	// sharedWithOtherClusters is true if other pools may take the same hosts or addresses.
-	sharedWithOtherClusters bool
+	// sharesHostsOrAddresses is true if other pools may take the same hosts or addresses.
+	sharesHostsOrAddresses bool
 }
 
 // hostAndAddressKinds are the hosts and IP pools outside of the API groups of Cluster API.
@@ -43,19 +45,18 @@ func (s prerequisites) kinds() []string {
 	return lists.SortedUnique(names)
 }
 
-// findPrerequisites returns the prerequisites of the pools that the rendered changes affect. An outcome
-// is what a sync does to one object.
+// findPrerequisites returns the prerequisites of the pools and Clusters that the change affects.
 func findPrerequisites(outcomes []*apply.Outcome) prerequisites {
 	search := newPrerequisiteSearch(outcomes)
 	changed := lists.FilterMap(outcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, o.Changes() })
-	reached := search.dependencies.Users(changed...)
-	reachesAll := len(controllerChanges(outcomes)) > 0
+	affected := search.dependencies.Users(changed...)
+	controllerChanged := len(controllerChanges(outcomes)) > 0
 
 	for _, o := range outcomes {
 		if !kinds.HasVerdict(o.GroupKind) || len(o.Desired) == 0 {
 			continue
 		}
-		if reachesAll || reached[o.Reference] || reached[clusterOf(o.Desired[0])] {
+		if controllerChanged || affected[o.Reference] || affected[clusterOf(o.Desired[0])] {
 			search.addPool(o)
 		}
 	}
@@ -65,13 +66,13 @@ func findPrerequisites(outcomes []*apply.Outcome) prerequisites {
 // prerequisiteSearch follows the references of pools through the rendered objects.
 type prerequisiteSearch struct {
 	dependencies *manifest.Dependencies
-	// objects are those of Cluster API. dataSources are the Secrets and ConfigMaps, and the objects
-	// that generate them.
-	objects     map[model.Reference][]*model.Object
+	// objects are the pools, templates and classes, and whatever else is no Secret, ConfigMap or IP pool.
+	objects map[model.Reference][]*model.Object
+	// dataSources has, for each Secret or ConfigMap, its manifests or those that generate it, such as a SealedSecret.
 	dataSources map[model.Reference][]*apply.Outcome
 	// dataRefs caches the references of objects to Secrets and ConfigMaps, since many Clusters share a class.
-	dataRefs     map[*model.Object][]provider.ContentReference
-	hasAddresses bool
+	dataRefs        map[*model.Object][]provider.ContentReference
+	inputHasIPPools bool
 
 	found prerequisites
 }
@@ -88,7 +89,7 @@ func newPrerequisiteSearch(outcomes []*apply.Outcome) *prerequisiteSearch {
 		switch {
 		case len(o.Desired) == 0: // it is removed
 		case slices.Contains(capacity.AddressKinds, o.GroupKind):
-			s.hasAddresses = true
+			s.inputHasIPPools = true
 		case slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind):
 			name := kinds.SecretOf(o.Desired[0])
 			s.dataSources[name] = append(s.dataSources[name], o)
@@ -103,20 +104,24 @@ func newPrerequisiteSearch(outcomes []*apply.Outcome) *prerequisiteSearch {
 
 // addPool records what the pool, or any template or class that it uses, needs for new machines.
 func (s *prerequisiteSearch) addPool(pool *apply.Outcome) {
-	for part := range s.dependencies.Used(pool.Reference) {
+	for used := range s.dependencies.Used(pool.Reference) {
 		// A chart with only this provider's kinds would not mention Cluster API, so search for the kind.
-		if !kinds.IsMachineAPIGroup(part.Group) && !isBuiltIn(part.Group) {
-			s.addKinds([]string{part.Kind})
+		if !kinds.IsMachineAPIGroup(used.Group) && !isBuiltIn(used.Group) {
+			s.addKinds([]string{used.Kind})
 		}
-		if claims, claimsHostsOrAddresses := provider.ClaimsOf(part.Kind); claimsHostsOrAddresses {
+		if claims, claimsHostsOrAddresses := provider.ClaimsOf(used.Kind); claimsHostsOrAddresses {
 			s.addKinds(hostAndAddressKinds)
-			if claims.HostSelector != "" || s.hasAddresses {
-				s.found.sharedWithOtherClusters = true
+			if claims.HostSelector != "" || s.inputHasIPPools {
+				s.found.sharesHostsOrAddresses = true
 			}
 		}
 
-		for _, o := range s.objects[part] {
-			for _, ref := range s.dataRefsOf(o) {
+		for _, o := range s.objects[used] {
+			if _, visited := s.dataRefs[o]; !visited {
+				s.dataRefs[o] = provider.ContentReferencesOf(o)
+				s.addKinds(kindsOfPatchedReferences(o))
+			}
+			for _, ref := range s.dataRefs[o] {
 				s.addDataRef(pool, ref)
 			}
 		}
@@ -131,22 +136,16 @@ func (s *prerequisiteSearch) addKinds(names []string) {
 	}
 }
 
-// dataRefsOf returns the references of o to Secrets and ConfigMaps. If patches or variables may add
-// references, their names are unknown, so it records the whole kind as a prerequisite.
-func (s *prerequisiteSearch) dataRefsOf(o *model.Object) []provider.ContentReference {
-	if refs, known := s.dataRefs[o]; known {
-		return refs
-	}
-
+// kindsOfPatchedReferences lists Secret or ConfigMap if the patches of a ClusterClass, or the variables of
+// a Cluster, may add a reference to one. Its name is unknown, so every object of the kind counts.
+func kindsOfPatchedReferences(o *model.Object) []string {
 	switch o.GroupKind() {
 	case manifest.ClusterClass:
-		s.addKinds(provider.ContentKindsIn(manifest.Canonical(o.Find("spec"))))
+		return provider.ContentKindsIn(manifest.Canonical(o.Find("spec")))
 	case manifest.Cluster:
-		s.addKinds(provider.ContentKindsIn(manifest.Canonical(o.Find("spec", "topology"))))
+		return provider.ContentKindsIn(manifest.Canonical(o.Find("spec", "topology")))
 	}
-
-	s.dataRefs[o] = provider.ContentReferencesOf(o)
-	return s.dataRefs[o]
+	return nil
 }
 
 // addDataRef records a Secret or ConfigMap unless a rendered definition has the wanted key. Rules

@@ -10,8 +10,89 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// releasesInside lists the entries of the setting `releases` (Helm releases that a script installs)
-// that have a values file in this location. Their paths become relative to its root.
+// matchReleases makes the setting `releases` comparable between head and base. An entry of that setting
+// declares a Helm release that a script installs, with its chart and values files.
+//
+// A pull request can edit the setting too. If it adds an entry and edits that release's values, the release
+// would look like a new install, although its pools exist and will roll. So each side gets the entries
+// that only the other has.
+func matchReleases(head, base *render.Input) {
+	headEntries := withMergedHiddenKeys(head.Releases, base.Releases)
+	baseEntries := withMergedHiddenKeys(base.Releases, head.Releases)
+	base.Releases = append(slices.Clip(baseEntries), adoptedReleases(headEntries, baseEntries, head.Tree, base.Tree)...)
+	head.Releases = append(slices.Clip(headEntries), removedReleases(headEntries, baseEntries)...)
+}
+
+// adoptedReleases lists the added entries that a script may already have installed from the base. They
+// lack the values files that the change adds.
+func adoptedReleases(headEntries, baseEntries []render.Release, head, base *revision.Tree) []render.Release {
+	declaredInBase := lists.FlatMap(baseEntries, func(entry render.Release) []string { return entry.Values })
+	wasNotAdded := func(name string) bool { return base.IsFile(name) || !head.IsFile(name) }
+
+	var adopted []render.Release
+	for _, entry := range headEntries {
+		if !slices.ContainsFunc(baseEntries, entry.Is) && !isNewRelease(entry, declaredInBase, head, base) {
+			entry.State = render.Adopted
+			entry.Values = lists.Filter(entry.Values, wasNotAdded)
+			adopted = append(adopted, entry)
+		}
+	}
+	return adopted
+}
+
+func removedReleases(headEntries, baseEntries []render.Release) []render.Release {
+	var removed []render.Release
+	for _, entry := range baseEntries {
+		if !slices.ContainsFunc(headEntries, entry.Is) {
+			entry.State = render.Removed
+			removed = append(removed, entry)
+		}
+	}
+	return removed
+}
+
+// isNewRelease reports whether an added entry cannot have been installed from the base: it adds a
+// values file of its own, and its other files are unchanged and declared by other entries.
+func isNewRelease(entry render.Release, declared []string, head, base *revision.Tree) bool {
+	addsValuesFile := false
+	for _, name := range entry.Values {
+		switch {
+		case !base.IsFile(name):
+			addsValuesFile = addsValuesFile || head.IsFile(name)
+		case !slices.Contains(declared, name), base.ID(name) != head.ID(name):
+			return false
+		}
+	}
+	return addsValuesFile
+}
+
+// withMergedHiddenKeys merges what the two sides declare about values files that are not in git, such as
+// one with credentials. HiddenKeys lists the keys that such a file sets. Without a list, it may set any.
+// Both sides use the same file, so a change must not pass by declaring fewer keys.
+func withMergedHiddenKeys(entries, others []render.Release) []render.Release {
+	entries = slices.Clone(entries)
+	for i, entry := range entries {
+		j := slices.IndexFunc(others, entry.Is)
+		if j < 0 {
+			continue
+		}
+
+		other := others[j]
+		merged := map[string][]string{}
+		for name, keys := range entry.HiddenKeys {
+			otherKeys, otherDeclaresKeys := other.HiddenKeys[name]
+			maySetAnyKey := !otherDeclaresKeys && slices.Contains(other.Values, name)
+			if !maySetAnyKey {
+				merged[name] = lists.SortedUnique(slices.Concat(keys, otherKeys))
+			}
+		}
+		entries[i].HiddenKeys = merged
+	}
+	return entries
+}
+
+// releasesInside lists the entries that have a values file in this repository. Their paths become relative
+// to its root.
 func (l *location) releasesInside(entries []render.Release) []render.Release {
 	inside := func(name string) bool { return name != ".." && !strings.HasPrefix(name, "../") }
 	var out []render.Release
@@ -38,69 +119,6 @@ func includesReleaseFile(paths []string, entries []render.Release) bool {
 		}
 	}
 	return false
-}
-
-// matchReleases gives each side the entries that only the other has, so that neither adding nor
-// removing an entry hides a change.
-func matchReleases(head, base *render.Input) {
-	headEntries := withMergedHiddenKeys(head.Releases, base.Releases)
-	baseEntries := withMergedHiddenKeys(base.Releases, head.Releases)
-	head.Releases = headEntries
-	base.Releases = baseEntries
-
-	declared := lists.FlatMap(baseEntries, func(entry render.Release) []string { return entry.Values })
-	for _, entry := range headEntries {
-		if !slices.ContainsFunc(baseEntries, entry.Is) && !isNewRelease(entry, declared, head.Tree, base.Tree) {
-			entry.State = render.Adopted // a script may already have installed it from the base
-			wasNotAdded := func(name string) bool { return base.Tree.IsFile(name) || !head.Tree.IsFile(name) }
-			entry.Values = lists.Filter(entry.Values, wasNotAdded)
-			base.Releases = append(slices.Clip(base.Releases), entry)
-		}
-	}
-	for _, entry := range baseEntries {
-		if !slices.ContainsFunc(headEntries, entry.Is) {
-			entry.State = render.Removed
-			head.Releases = append(slices.Clip(head.Releases), entry)
-		}
-	}
-}
-
-// withMergedHiddenKeys lets a values file that is not in git contain every key that either side
-// declares for it. Both sides use the same file, and a change must not pass by declaring fewer keys.
-func withMergedHiddenKeys(entries, others []render.Release) []render.Release {
-	entries = slices.Clone(entries)
-	for i, entry := range entries {
-		j := slices.IndexFunc(others, entry.Is)
-		if j < 0 {
-			continue
-		}
-
-		other := others[j]
-		merged := map[string][]string{}
-		for name, keys := range entry.HiddenKeys {
-			otherKeys, otherDeclaresKeys := other.HiddenKeys[name]
-			if otherDeclaresKeys || !slices.Contains(other.Values, name) { // otherwise the file may have any key
-				merged[name] = lists.SortedUnique(slices.Concat(keys, otherKeys))
-			}
-		}
-		entries[i].HiddenKeys = merged
-	}
-	return entries
-}
-
-// isNewRelease reports whether an added entry cannot have been installed from the base: it adds a
-// values file of its own, and its other files are unchanged and declared by other entries.
-func isNewRelease(entry render.Release, declared []string, head, base *revision.Tree) bool {
-	addsValuesFile := false
-	for _, name := range entry.Values {
-		switch {
-		case !base.IsFile(name):
-			addsValuesFile = addsValuesFile || head.IsFile(name)
-		case !slices.Contains(declared, name), base.ID(name) != head.ID(name):
-			return false
-		}
-	}
-	return addsValuesFile
 }
 
 // withExistingReleases keeps the releases whose values files exist in the tree. A replay of history

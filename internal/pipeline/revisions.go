@@ -71,18 +71,19 @@ func (s *Series) Load(ctx context.Context, head, base Input, ref string) (*Revis
 		if err := errors.Join(lists.Map(l.named, func(p namedPath) error { return head.Check(p.typed) })...); err != nil {
 			return nil, err
 		}
+
+		// An archive that is committed to the repository is compared like a repository of its own.
 		for _, p := range l.takeArchives() {
 			headArchive, headErr := head.archiveInput(headTree, p)
 			baseArchive, baseErr := base.archiveInput(baseTree, p)
-			err = cmp.Or(headErr, baseErr)
-			if err == nil {
-				err = out.addRepository(ctx, s.options.Renderer(), headArchive, baseArchive, ref)
+			if err := cmp.Or(headErr, baseErr); err != nil {
+				return nil, err
 			}
-			if err != nil {
+			if err := out.addRepository(ctx, s.options.Renderer(), headArchive, baseArchive, ref); err != nil {
 				return nil, err
 			}
 		}
-		if len(l.named) == 0 {
+		if hadOnlyArchives := len(l.named) == 0; hadOnlyArchives {
 			continue
 		}
 		if err := out.addRepository(ctx, s.renderer(ctx, l), l.revisionInput(head, headTree), l.revisionInput(base, baseTree), ref); err != nil {
@@ -119,7 +120,8 @@ func (l *location) openTrees(ctx context.Context, ref string) (head, base *revis
 func (r *Revisions) addRepository(ctx context.Context, renderer *render.Renderer, head, base render.Input, ref string) error {
 	r.ref = ref
 	changed := revision.Diff(base.Tree, head.Tree)
-	head.Other, base.Other, base.Prefix = base.Tree, head.Tree, ref+":"
+	head.Other, base.Other = base.Tree, head.Tree
+	base.Prefix = ref + ":" // positions in the base read "main:a.yaml"
 	matchReleases(&head, &base)
 	// The base comes first: its URLs decide which hosts the head may contact.
 	if err := cmp.Or(r.Base.addGraph(ctx, renderer, base), r.Head.addGraph(ctx, renderer, head)); err != nil {

@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -14,12 +13,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// An unchanged unit (a chart, Kustomization or the like) is rendered only as context for a change.
-// It can be skipped if its text mentions nothing relevant, or if it is an add-on: a unit in which
-// an earlier run found nothing machine-related, and of which that run cached a summary.
-
-// selectContextUnits picks the unchanged units to render next. Remote charts come last, since the other
-// units may read their ConfigMaps and Secrets.
+// selectContextUnits picks the unchanged charts and Kustomizations that the changed objects may depend on.
+//
+// A repository often has a few charts with pools, and many add-ons such as cert-manager. An edit of a
+// MachineDeployment should not render them all. There are two ways to rule one out:
+//
+//   - Its text names no machine API, and no kind that the pool needs (withoutUnrelatedByText).
+//   - An earlier run rendered it, found nothing machine-related, and cached a summary of its object
+//     names. Nothing refers to those names (withoutUnusedAddOns).
+//
+// Remote charts are returned only once no local unit is left to render, because only then is it known
+// whether one takes its values from a ConfigMap or Secret that they may have.
 func (c *Change) selectContextUnits(candidates []*render.Unit, changes []*apply.Outcome) []*render.Unit {
 	var local, remote []*render.Unit
 	for _, u := range candidates {
@@ -29,17 +33,18 @@ func (c *Change) selectContextUnits(candidates []*render.Unit, changes []*apply.
 			local = append(local, u)
 		}
 	}
-	onlyClusterAPI := c.writesOnlyClusterAPI(changes)
-	if onlyClusterAPI {
-		local = c.withoutUnrelated(local)
+
+	canJudgeByText := c.writesOnlyClusterAPI(changes) && shortcut.Allowed()
+	if canJudgeByText {
+		local = c.withoutUnrelatedByText(local)
 	}
-	if needed := c.withoutAddOns(local); len(needed) > 0 {
+	if needed := c.withoutUnusedAddOns(local); len(needed) > 0 {
 		return needed
 	}
-	if onlyClusterAPI && !slices.ContainsFunc(slices.Concat(c.Units.Head, c.Units.Base), readsConfigMapOrSecret) {
-		remote = c.withoutUnrelated(remote)
+	if canJudgeByText && !slices.ContainsFunc(slices.Concat(c.Units.Head, c.Units.Base), readsConfigMapOrSecret) {
+		remote = c.withoutUnrelatedByText(remote)
 	}
-	return c.withoutAddOns(remote)
+	return c.withoutUnusedAddOns(remote)
 }
 
 // readsConfigMapOrSecret reports whether a rendered unit asked for one. Local charts that may deliver
@@ -60,34 +65,38 @@ func (c *Change) writesOnlyClusterAPI(changes []*apply.Outcome) bool {
 			return false
 		}
 	}
-	// NodePools refer to ConfigMaps and Secrets.
-	if slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool { return o.Group == wellknown.HyperShiftGroup }) {
-		return false
+	if c.hasHyperShiftObjects() {
+		return false // NodePools refer to ConfigMaps and Secrets, which any chart may have
 	}
-	return len(c.ClassEdits()) == 0 && shortcut.Allowed()
+	return len(c.ClassEdits()) == 0
 }
 
-// withoutUnrelated drops the units whose text shows that they have nothing that pools need. It leaves
-// add-ons to withoutAddOns, since a summary is cheaper to check.
-func (c *Change) withoutUnrelated(units []*render.Unit) []*render.Unit {
+// withoutUnrelatedByText drops the units whose text shows that they have nothing that the changed pools
+// need. It keeps those with a cached summary, which is cheaper to check than the text.
+func (c *Change) withoutUnrelatedByText(units []*render.Unit) []*render.Unit {
 	render.LoadSummaries(units)
-	if !slices.ContainsFunc(units, isUnrelatedByText) {
-		return units
+	mayBeDropped := func(u *render.Unit) bool { return !hasCachedSummary(u) && u.IsUnrelated() }
+	if !slices.ContainsFunc(units, mayBeDropped) {
+		return units // this saves the search for prerequisites
 	}
 
-	wanted := c.prerequisites().kinds()
-	return lists.Filter(units, func(u *render.Unit) bool { return u.IsAddOn() || u.MayDeliverKinds(wanted) })
+	neededKinds := c.prerequisites().kinds()
+	return lists.Filter(units, func(u *render.Unit) bool { return hasCachedSummary(u) || u.MayDeliverKinds(neededKinds) })
 }
 
-// isUnrelatedByText reports whether a unit has no summary, and its text mentions no machines.
-func isUnrelatedByText(u *render.Unit) bool { return !u.IsAddOn() && u.IsUnrelated() }
-
-// withoutAddOns drops the add-ons that contain no object that changes or is referred to.
-func (c *Change) withoutAddOns(units []*render.Unit) []*render.Unit {
+// withoutUnusedAddOns drops the units whose cached summary has no object that changes or is referred to.
+func (c *Change) withoutUnusedAddOns(units []*render.Unit) []*render.Unit {
 	render.LoadSummaries(units)
-	if !slices.ContainsFunc(units, (*render.Unit).IsAddOn) {
+	if !slices.ContainsFunc(units, hasCachedSummary) {
 		return units
 	}
+	names := c.changedOrReferencedNames()
+	return lists.Filter(units, func(u *render.Unit) bool { return u.MayHold(names) })
+}
+
+func hasCachedSummary(u *render.Unit) bool { return u.IsAddOn() }
+
+func (c *Change) changedOrReferencedNames() render.Names {
 	var refs []model.Reference
 	for _, o := range c.outcomes {
 		if o.Changes() {
@@ -98,7 +107,6 @@ func (c *Change) withoutAddOns(units []*render.Unit) []*render.Unit {
 	for _, u := range slices.Concat(c.Units.Head, c.Units.Base) {
 		refs = append(refs, u.LookedUpObjects...)
 	}
-	wanted := c.prerequisites()
-	names := render.NamesOf(append(refs, wanted.objects...), wanted.wholeKinds...)
-	return lists.Filter(units, func(u *render.Unit) bool { return u.MayHold(names) })
+	neededByPools := c.prerequisites()
+	return render.NamesOf(append(refs, neededByPools.objects...), neededByPools.wholeKinds...)
 }

@@ -12,11 +12,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A comparison downloads nothing that --unrelated names. This file finds the changed units among
-// those, and repeats the comparison with their remote content. Its functions are no methods, because the
-// public API reaches Change.
+// With --unrelated, a user claims that a remote chart or source has no pools, so the first comparison does
+// not download it. If the change edits such a unit, as by raising the chart version of a HelmRelease, the
+// caller can test the claim: ChangedSkippedUnits finds those units, and CompareWithDownloads compares
+// again with their charts. They are no methods, because those would become part of the public API.
 
-// ChangedSkippedUnits lists the units of both sides whose skipped content may differ.
+// ChangedSkippedUnits lists the units of head and base that were not downloaded, and whose output may change.
 func ChangedSkippedUnits(c *Change) []*render.Unit {
 	if !c.HasBase() || len(c.head.Graphs) == 0 {
 		return nil
@@ -28,15 +29,15 @@ func ChangedSkippedUnits(c *Change) []*render.Unit {
 }
 
 func (c *Change) skippedContentChanges(u *target.Unit) bool {
-	switch {
-	case c.BaseIsPlain():
+	if c.BaseIsPlain() { // a cluster or a dump
 		return !isAsStored(u, c.base.Plain)
-	case u.OtherSide == nil, !u.DeletionRisk.IsZero():
-		return true
-	case !slices.Equal(u.Revisions, u.OtherSide.Revisions):
+	}
+	if isAddedOrRemoved := u.OtherSide == nil; isAddedOrRemoved || !u.DeletionRisk.IsZero() {
 		return true
 	}
-	return !slices.EqualFunc(u.Gaps, u.OtherSide.Gaps, render.Gap.Equal)
+	sameGitRefs := slices.Equal(u.Revisions, u.OtherSide.Revisions)
+	// A gap stands for the missing download, and has a digest of its inputs, such as version and values.
+	return !sameGitRefs || !slices.EqualFunc(u.Gaps, u.OtherSide.Gaps, render.Gap.Equal)
 }
 
 // isAsStored reports whether a cluster or dump has the same spec, values and sources for a unit. It
@@ -61,12 +62,14 @@ func isAsStored(u *target.Unit, cluster *model.Snapshot) bool {
 // fluxDefaults are the fields that the API server adds to the objects of Flux.
 var fluxDefaults = map[string]string{"reconcileStrategy": "ChartVersion", "version": "*", "force": "false", "provider": "generic", "timeout": "60s"}
 
-// contentWithoutDefaults returns a digest of an object's spec and data. Helm values count in full.
+// contentWithoutDefaults returns a digest of an object's spec and data. The defaults are omitted at any
+// depth, so spec.values is added again in full: a "timeout: 60s" there is the user's own.
 func contentWithoutDefaults(o *model.Object) string {
-	spec := o.Find("spec").Canonical(func(field string, v model.Value) bool {
+	isDefault := func(field string, v model.Value) bool {
 		text, hasDefault := fluxDefaults[field]
 		return hasDefault && v.Text() == text
-	})
+	}
+	spec := o.Find("spec").Canonical(isDefault)
 	return manifest.Hash(spec, manifest.Canonical(o.Find("spec", "values")), fmt.Sprintf("%q", manifest.DecodedData(o)))
 }
 
@@ -84,8 +87,8 @@ func CompareWithDownloads(c *Change, units []*render.Unit) (*Change, error) {
 	if c.comparesRevisions {
 		files := map[string]ChangedFile{}
 		for name, file := range c.Files {
-			i := slices.Index(c.head.Graphs, file.head)
-			files[name] = ChangedFile{file.name, head.Graphs[i], base.Graphs[i]}
+			repository := slices.Index(c.head.Graphs, file.head) // every side has its graphs in the same order
+			files[name] = ChangedFile{name: file.name, head: head.Graphs[repository], base: base.Graphs[repository]}
 		}
 		return (&Revisions{Head: head, Base: base, Files: files, ref: c.baseRef}).Compare(c.Mode)
 	}

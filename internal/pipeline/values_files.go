@@ -19,7 +19,9 @@ func (f ChangedFile) ChangesValues() bool {
 	return hasValuesName(f.name) && !f.configuresOtherTool() && f.changesData()
 }
 
-// ChangedKeys returns the keys that each side sets, if the file may contain Helm values and its data changes.
+// ChangedKeys returns the keys that base and head set, if the file may contain Helm values and its data
+// changes. Unlike ChangesValues, it also accepts unlikely files, such as hidden ones. The caller can tell
+// from the keys whether a chart would read them.
 func (f ChangedFile) ChangedKeys() (before, after valuesfile.Keys) {
 	if !valuesfile.HasName(f.name) || f.IsSettings() || !f.changesData() {
 		return nil, nil
@@ -55,6 +57,8 @@ func isOtherToolConfig(g *render.Graph, name string) bool {
 	return valuesfile.OfOtherTool(name, valuesfile.Read(g.Manifests(name), text))
 }
 
+// hasValuesName reports whether the name alone suggests Helm values, as prod.yaml, prod.yaml.gotmpl and
+// values.json do. dashboard.json, values.schema.json and .github/ci.yaml do not.
 func hasValuesName(name string) bool {
 	if slices.ContainsFunc(strings.Split(name, "/"), discover.Hidden) {
 		return false

@@ -10,7 +10,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Overlays of Carvel's ytt are not applied. They are searched for the kinds that they select.
+// Carvel's ytt is not run, so its effect is estimated from the text of its files. For example, this line
+// shows that an overlay may edit pools:
+//
+//	#@overlay/match by=overlay.subset({"kind": "MachineDeployment"})
 
 var (
 	overlayMatch = regexp.MustCompile(`#@overlay/match .*`)
@@ -30,11 +33,12 @@ func overlaidKinds(text []byte) []string {
 // EffectThroughYtt says how a changed file may reach a machine through ytt. It is empty if it does not.
 func (c *Change) EffectThroughYtt(name string) string {
 	f := c.Files[name]
-	isTaken := func(ref model.Reference) bool { return c.providesValues(name, ref) }
-	return carvel.Edit{File: f.name, Base: f.base, Head: f.head, IsReadByUnit: isTaken}.Reaches()
+	isReadByUnit := func(ref model.Reference) bool { return c.providesValues(name, ref) }
+	return carvel.Edit{File: f.name, Base: f.base, Head: f.head, IsReadByUnit: isReadByUnit}.Reaches()
 }
 
-// providesValues reports whether a unit takes its values from the given object in the file.
+// providesValues reports whether a HelmRelease or Kustomization reads the given ConfigMap or Secret, and
+// gets its values from a unit that has the file. The namespace is not compared, since a build may set it.
 func (c *Change) providesValues(file string, object model.Reference) bool {
 	isObject := func(ref model.Reference) bool { return ref.GroupKind == object.GroupKind && ref.Name == object.Name }
 	readsFile := func(provider *render.Unit) bool { return slices.Contains(provider.InputFiles, file) }

@@ -1,0 +1,92 @@
+package pipeline
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// markAffected finds the objects that the change can reach. An edit of a machine template reaches the
+// ClusterClass that names it, the Clusters of that class, and the pools of those Clusters.
+func (s *Scope) markAffected() {
+	objects := s.objectsWithReferences()
+	s.deps = manifest.NewDependencies(objects)
+	s.affected = s.deps.Users(s.refsWhere((*apply.Outcome).Changes)...)
+
+	// Rules compare the pools of a Cluster with its control plane, so they are affected together. A pool
+	// names its Cluster, while a control plane is named by it.
+	for _, o := range objects {
+		if s.affected[clusterOf(o)] {
+			s.affected[o.Reference()] = true
+		}
+	}
+	affectedClusters := s.refsWhere(func(o *apply.Outcome) bool { return s.affected[o.Reference] && o.GroupKind == manifest.Cluster })
+	for ref := range s.deps.Used(affectedClusters...) {
+		if kinds.OwnsMachines(ref.GroupKind) {
+			s.affected[ref] = true
+		}
+	}
+}
+
+// objectsWithReferences lists the objects through which a change can spread. A cluster or dump adds the
+// pools, Clusters and ClusterClasses that the user's files may lack.
+func (s *Scope) objectsWithReferences() []*model.Object {
+	objects := lists.FlatMap(s.orderedOutcomes, func(o *apply.Outcome) []*model.Object {
+		if o.Changes() {
+			return slices.Concat(o.Desired, o.Old)
+		}
+		return o.Desired
+	})
+	if stored := s.change.storedObjects(); stored != nil {
+		objects = append(objects, lists.Filter(stored.All(), func(o *model.Object) bool {
+			return kinds.HasVerdict(o.GroupKind()) || o.GroupKind() == manifest.ClusterClass
+		})...)
+	}
+	return objects
+}
+
+// markUnreported limits the report to the objects that the user selected with --filename, their users, and
+// the changed objects that they use. With --changed-only, those must also be affected, so markAffected
+// has to run first.
+func (s *Scope) markUnreported() {
+	selected := s.refsWhere(isInSelectedUnit)
+	usesSelected := s.deps.Users(selected...)
+	usedBySelected := s.deps.Used(selected...)
+
+	// Every pool depends on the controllers, although it has no reference to them.
+	if upgradesController := slices.ContainsFunc(controllerChanges(s.orderedOutcomes), isInSelectedUnit); upgradesController {
+		for _, pool := range s.refsWhere(func(o *apply.Outcome) bool { return kinds.OwnsMachines(o.GroupKind) }) {
+			s.affected[pool] = true
+			usesSelected[pool] = true
+		}
+	}
+
+	for _, o := range s.orderedOutcomes {
+		isWantedUser := usesSelected[o.Reference] && !s.change.OnlySelected
+		isChangedDependency := usedBySelected[o.Reference] && o.Changes()
+		wanted := isInSelectedUnit(o) || isWantedUser || isChangedDependency
+		// In a mixed state, a release has its old chart with its new values, or the reverse.
+		isAffected := s.affected[o.Reference] || s.change.isAffectedInMixedState(o.Reference)
+		if !wanted || s.change.ChangedOnly && !isAffected {
+			s.unreported[o.Reference] = true
+		}
+	}
+}
+
+func isInSelectedUnit(o *apply.Outcome) bool {
+	isSelected := func(m target.DeliveredObject) bool { return m.Unit.SelectedOnEitherSide() }
+	return slices.ContainsFunc(o.RenderedInHead, isSelected) || slices.ContainsFunc(o.RenderedInBase, isSelected)
+}
+
+func (s *Scope) refsWhere(keep func(*apply.Outcome) bool) []model.Reference {
+	return lists.FilterMap(s.orderedOutcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, keep(o) })
+}
+
+func clusterOf(o *model.Object) model.Reference {
+	return model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}
+}

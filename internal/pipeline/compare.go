@@ -1,0 +1,154 @@
+package pipeline
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// Compare compares the head with a base that is no git revision: a live cluster, a dump or other
+// manifests. The base is nil if nothing exists yet.
+//
+// If both are plain lists of objects, the rules usually get them as they are. If the head has a unit, such
+// as a Flux Kustomization, the cluster's objects are first grouped by the unit that applied them. That
+// shows which of them the Kustomization no longer renders, and so may prune.
+func Compare(head, base *Side, mode Mode) (*Change, error) {
+	head = head.withoutEmptyStatuses()
+	if !mode.Live {
+		base = base.withoutEmptyStatuses()
+	}
+	c := &Change{Mode: mode, head: head, base: base, Units: new(target.Comparison)}
+
+	headUnits, baseUnits := c.selectedUnits()
+	c.DeletionsUnchecked = c.mayMissDeletions(headUnits)
+	if headIsPlain := head.Plain != nil && len(headUnits) == 0; headIsPlain {
+		if len(baseUnits) == 0 && !c.plainHeadNeedsOutcomes() {
+			c.Scopes = []*Scope{{Desired: head.Plain, Base: c.storedObjects()}}
+			c.Stats = head.Stats()
+			return c, nil
+		}
+		headUnits = []*render.Unit{render.Plain(head.Plain.Every())}
+	}
+
+	if err := c.compareUnits(headUnits, baseUnits); err != nil {
+		return nil, err
+	}
+	return c, nil
+}
+
+// storedObjects returns the objects of a base that needed no rendering, or nil.
+func (c *Change) storedObjects() *model.Snapshot {
+	if c.base == nil {
+		return nil
+	}
+	return c.base.Plain
+}
+
+func (c *Change) selectedUnits() (head, base []*render.Unit) {
+	head, base = c.head.Selected(), c.base.Selected()
+	if c.BaseIsPlain() {
+		head = c.head.UnitsForCluster(c.storedObjects())
+	}
+	dropStatusesOfManifests(head)
+	if !c.Live {
+		dropStatusesOfManifests(base)
+	}
+	return head, base
+}
+
+// plainHeadNeedsOutcomes reports whether the rules must be told which objects are deleted, unchanged or
+// unreadable. They cannot see that in two lists of objects.
+func (c *Change) plainHeadNeedsOutcomes() bool {
+	return c.Prune || c.ChangedOnly || hasMalformedOrEncrypted(c.head.Plain)
+}
+
+// compareUnits pairs the units, and decides what happens to each of their objects.
+func (c *Change) compareUnits(headUnits, baseUnits []*render.Unit) error {
+	baseUnits, observed, err := c.withUnitsOfStoredObjects(baseUnits, headUnits)
+	if err != nil {
+		return err
+	}
+
+	// Only a base with Flux or Argo CD objects of its own can describe several management clusters.
+	hasDefinition := func(u *render.Unit) bool { return u.Definition != nil }
+	singleCluster := c.BaseIsPlain() || c.HasBase() && !slices.ContainsFunc(baseUnits, hasDefinition)
+	c.Units = target.Compare(headUnits, baseUnits, singleCluster)
+
+	// Without a git diff, any file may have changed.
+	for _, u := range c.Units.Base {
+		u.InputsChanged = true
+		u.FromCluster = observed.Has(u.Unit)
+	}
+	for _, u := range c.Units.Head {
+		parentIsUnbuiltInBase := target.HiddenBy(u) != nil
+		u.InputsChanged = parentIsUnbuiltInBase
+	}
+
+	options := apply.Options{Stored: c.storedObjects(), Live: c.Live, KnownOnlyByName: observed.KnownOnlyByName, ActionWithoutController: apply.Absent}
+	if c.Prune {
+		options.ActionWithoutController = apply.Delete
+	}
+	if err := c.decideOutcomes(options); err != nil {
+		return err
+	}
+	c.mixedStates = c.findMixedStates(options, singleCluster)
+	c.finish()
+	return nil
+}
+
+// withUnitsOfStoredObjects completes the units of the base. Tracking labels and status.inventory show which
+// stored objects each unit of the head has applied. The remaining objects form one more unit.
+func (c *Change) withUnitsOfStoredObjects(baseUnits, headUnits []*render.Unit) ([]*render.Unit, *inventory.Inventory, error) {
+	stored := c.storedObjects()
+	observed := new(inventory.Inventory)
+	if stored == nil {
+		return baseUnits, observed, nil
+	}
+
+	if len(baseUnits) == 0 { // a preflight inside Flux or Argo CD supplies them itself
+		var err error
+		if observed, err = inventory.Find(headUnits, stored, c.Live); err != nil {
+			return nil, nil, err
+		}
+		baseUnits = slices.Clone(observed.Units)
+	}
+	if !c.Live || len(observed.Units) > 0 {
+		baseUnits = append(baseUnits, unitOfUnattributedObjects(stored, observed))
+	}
+	return baseUnits, observed, nil
+}
+
+func hasMalformedOrEncrypted(s *model.Snapshot) bool {
+	return slices.ContainsFunc(s.All(), func(o *model.Object) bool {
+		_, malformed := render.Malformed(o)
+		return malformed || o.Find("sops").Exists()
+	})
+}
+
+func unitOfUnattributedObjects(stored *model.Snapshot, observed *inventory.Inventory) *render.Unit {
+	attributed := map[model.Reference]bool{}
+	for _, u := range observed.Units {
+		for _, o := range u.Objects {
+			attributed[o.Reference()] = true
+		}
+	}
+	return render.Plain(lists.Filter(stored.All(), func(o *model.Object) bool { return mayComeFromManifest(o) && !attributed[o.Reference()] }))
+}
+
+// mayComeFromManifest is false for an object of a dump that a controller generated.
+func mayComeFromManifest(o *model.Object) bool {
+	_, owned := o.Label(wellknown.TopologyOwnedLabel)
+	_, malformed := render.Malformed(o)
+	if owned || inventory.HasHyperShiftOwner(o) || malformed {
+		return false
+	}
+	isPoolOrCluster := kinds.HasVerdict(o.GroupKind())
+	return o.Rendered() || isPoolOrCluster
+}

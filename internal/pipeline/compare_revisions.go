@@ -1,0 +1,136 @@
+package pipeline
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+)
+
+// Compare compares the work tree with the base revision.
+//
+// Rendering every chart and Kustomization of a fleet is slow, so it works in rounds. If a pull request
+// edits the overlay of one Cluster, the first round compares that overlay. The result shows what else
+// the verdict depends on, such as the chart with a Secret that the Cluster's machines read. That is
+// rendered, and the comparison is repeated until it needs nothing more.
+func (r *Revisions) Compare(mode Mode) (*Change, error) {
+	c := &Change{Mode: mode, head: r.Head, base: r.Base, Files: r.Files, comparesRevisions: true, baseRef: r.ref}
+	const singleCluster = false // a repository may serve several management clusters
+	options := apply.Options{ActionWithoutController: apply.MayDelete}
+	if mode.Prune {
+		options.ActionWithoutController = apply.Delete
+	}
+	if err := r.renderInitialUnits(mode); err != nil {
+		return nil, err
+	}
+
+	for {
+		c.Units = r.pairUnits(singleCluster)
+		c.markUnpairedUnitsWithEditedFiles()
+		if err := c.decideOutcomes(options); err != nil {
+			return nil, err
+		}
+
+		renderedMore, err := r.renderForNextRound(c)
+		if err != nil {
+			return nil, err
+		}
+		if renderedMore {
+			continue
+		}
+
+		// A release may also run its old chart with its new values, or the reverse.
+		c.mixedStates = c.findMixedStates(options, singleCluster)
+		needed := c.unitsNeededByMixedStates()
+		if len(needed) == 0 {
+			break
+		}
+		if err := r.renderUnits(needed); err != nil {
+			return nil, err
+		}
+	}
+
+	c.Repairs = r.repairs
+	c.finish()
+	return c, nil
+}
+
+// pairUnits matches the units of head and base, and the objects that they have rendered so far.
+func (r *Revisions) pairUnits(singleCluster bool) *target.Comparison {
+	head, base := r.Head.Units(), r.Base.Units()
+	dropAllStatuses(head)
+	dropAllStatuses(base)
+	return target.Compare(withPairedVariants(head, base), withPairedVariants(base, head), singleCluster)
+}
+
+// renderForNextRound renders what the comparison still needs, and reports whether there was anything.
+func (r *Revisions) renderForNextRound(c *Change) (bool, error) {
+	if needed := c.unitsToRenderNext(); len(needed) > 0 {
+		return true, r.renderUnits(needed)
+	}
+
+	// If the change repairs a unit that does not build in the base, the cluster still has the objects of
+	// an earlier commit. A repair shows only now that the unit is rendered on both sides.
+	restored, err := r.restoreLastBuilds(c.Units)
+	if err != nil {
+		return false, err
+	}
+	if restored {
+		return true, r.renderInitialUnits(c.Mode)
+	}
+
+	// Charts were rendered with Helm 4. Render those again for which the cluster's Helm 3 would differ.
+	units := apply.UnitsNeedingHelm3(c.Units.Head)
+	if len(units) == 0 {
+		return false, nil
+	}
+	if err := render.SwitchToHelm3(units); err != nil {
+		return false, err
+	}
+	return true, r.renderInitialUnits(c.Mode)
+}
+
+func (r *Revisions) renderUnits(units []*render.Unit) error {
+	return cmp.Or(r.Base.renderUnits(units), r.Head.renderUnits(units))
+}
+
+func (r *Revisions) renderInitialUnits(mode Mode) error {
+	if mode.ChangedOnly {
+		wanted := r.initiallyNeeded()
+		return cmp.Or(r.Base.renderPending(wanted), r.Head.renderPending(wanted))
+	}
+	wanted := (*render.Unit).InFullRun
+	return cmp.Or(r.Base.Render(wanted), r.Head.Render(wanted))
+}
+
+// markUnpairedUnitsWithEditedFiles sets InputsChanged on units that only one revision has. They have no
+// second output to compare with, so only their files show whether their objects are edited.
+func (c *Change) markUnpairedUnitsWithEditedFiles() {
+	for _, u := range c.Units.Base {
+		isRemoved := u.OtherSide == nil
+		u.InputsChanged = isRemoved && slices.ContainsFunc(u.InputFiles, c.fileChanged)
+	}
+	for _, u := range c.Units.Head {
+		parentIsUnbuiltInBase := target.HiddenBy(u) != nil
+		u.InputsChanged = parentIsUnbuiltInBase && c.editsFilesOfChild(u)
+	}
+}
+
+// editsFilesOfChild reports whether a change that makes the parent of u build again also edits u: its Flux
+// or Argo CD object, its manifests, or the units that provide its values. The files of the parent do not
+// count, since they include the repair itself.
+func (c *Change) editsFilesOfChild(u *target.Unit) bool {
+	files := u.Definition.Files()
+	if deliversItself := u.ParentUnit == nil; !deliversItself {
+		files = slices.Concat(files, u.InputFiles)
+	}
+	for _, provider := range u.Providers {
+		if provider != u.Parent {
+			files = append(files, provider.InputFiles...)
+		}
+	}
+	isBelowEditedChild := u.ParentUnit != nil && u.ParentUnit.InputsChanged
+	return isBelowEditedChild || slices.ContainsFunc(files, c.fileChanged)
+}

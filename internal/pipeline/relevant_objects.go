@@ -1,0 +1,113 @@
+package pipeline
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// relevantObjects lists the objects that the rules need for one scope, such as the folder eu/prod. Giving
+// each scope the whole repository would make a fleet with many such folders slow. Only the outermost
+// scope, for the top of the repository, gets everything.
+func (p *partition) relevantObjects(scope target.Key) []objectCopies {
+	if scope == outermostScope {
+		return p.objects
+	}
+	if p.index == nil {
+		p.index = p.newIndex()
+	}
+
+	own := p.index.byScope[scope]
+	withUsers := reachable(own, p.usersOfOnlyCopy)
+	withDependencies := reachable(withUsers, func(i objectID) []objectID { return p.referredToBy(i, scope) })
+	all := lists.SortedUnique(append(withDependencies, p.index.shared...))
+	return lists.Map(all, func(i objectID) objectCopies { return p.objects[i] })
+}
+
+// objectID is an index into partition.objects. It stands for all copies of one name, in any folder.
+type objectID = int
+
+// usersOfOnlyCopy lists the objects that refer to a name. If several folders define that name, it lists
+// none, because a user in another folder may mean another copy.
+func (p *partition) usersOfOnlyCopy(i objectID) []objectID {
+	if len(p.objects[i]) > 1 {
+		return nil
+	}
+	return p.index.users[p.objects[i].name()]
+}
+
+// referredToBy lists what an object refers to, going by the copy of it that applies to the scope.
+func (p *partition) referredToBy(i objectID, scope target.Key) []objectID {
+	o := p.visibleCopy(p.objects[i], scope)
+	if o == nil {
+		return nil
+	}
+
+	var found []objectID
+	for _, ref := range references(o) {
+		if id, ok := p.index.byName[ref]; ok {
+			found = append(found, id)
+		}
+	}
+	return found
+}
+
+// reachable returns start and every index that repeated steps lead to, perhaps with duplicates.
+func reachable(start []objectID, step func(objectID) []objectID) []objectID {
+	found := slices.Clone(start)
+	seen := map[objectID]bool{}
+	for i := 0; i < len(found); i++ {
+		if !seen[found[i]] {
+			seen[found[i]] = true
+			found = append(found, step(found[i])...)
+		}
+	}
+	return found
+}
+
+// nameIndex finds objects by name, by scope, and by what they refer to.
+type nameIndex struct {
+	byName  map[model.Reference]objectID
+	byScope map[target.Key][]objectID
+	users   map[model.Reference][]objectID
+	// shared are the objects that rules find without a reference: all controllers, and
+	// the CRDs, approvals and the like of the outermost scope.
+	shared []objectID
+}
+
+func (p *partition) newIndex() *nameIndex {
+	x := &nameIndex{
+		byName:  map[model.Reference]objectID{},
+		byScope: map[target.Key][]objectID{},
+		users:   map[model.Reference][]objectID{},
+	}
+	for i, copies := range p.objects {
+		x.byName[copies.name()] = i
+		if p.targets.controllerInstalledBy[copies.name()] != "" {
+			x.shared = append(x.shared, i)
+		}
+		needsNoReference := !manifest.ContentOf(copies.name().GroupKind).Has(manifest.Clusters | manifest.Machines | manifest.Definitions)
+
+		for _, o := range copies {
+			scope := p.keys.scopeOf(o.Target)
+			x.byScope[scope] = append(x.byScope[scope], i)
+			if scope == outermostScope && needsNoReference {
+				x.shared = append(x.shared, i)
+			}
+			for _, ref := range references(o) {
+				x.users[ref] = append(x.users[ref], i)
+			}
+		}
+	}
+	return x
+}
+
+func references(o *apply.Outcome) []model.Reference {
+	return lists.FlatMap(slices.Concat(o.Desired, o.Old), func(object *model.Object) []model.Reference {
+		return append(manifest.References(object), clusterOf(object))
+	})
+}
