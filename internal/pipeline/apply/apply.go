@@ -14,16 +14,10 @@
 package apply
 
 import (
-	"cmp"
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
 // Action is what happens to an object.
@@ -44,29 +38,40 @@ const (
 	Recreate
 )
 
-// Outcome is what happens to one object in one target (management cluster).
+// mayDelete is true for MayDelete, Delete and Recreate.
+func (a Action) mayDelete() bool { return a >= MayDelete }
+
+func (a Action) isMoreSevereThan(other Action) bool { return a > other }
+
+// Outcome is what happens to one object in one management cluster when the change is applied.
 type Outcome struct {
+	// Entry has the object's name, and its manifests as the base and the head render them.
 	*target.Entry
 	Action Action
 	// Desired are the manifests as they are applied, and Old those of the base.
 	Desired, Old []*model.Object
+
 	// Why explains Keep, MayDelete, Delete and Recreate.
 	Why wording.Reason
 	// Container, if set, is the Namespace or CRD whose deletion deletes the object.
 	Container *Outcome
 	// DeletionRemedy, if set, replaces the usual advice for MayDelete.
 	DeletionRemedy string
-	// WhyMayChange, if set, says why the object may change although its manifests do not show it.
+
+	// WhyMayChange, if set, says why the object may change although its manifests do not show it, as
+	// when a field comes from an encrypted value that was edited.
 	WhyMayChange wording.Reason
 	// Remedy, if set, says how the user can make that change visible.
 	Remedy string
-	// Condition, if set, says why the visible change may not happen.
+	// Condition, if set, says why the visible change may not happen, as when only Helm 4 would make it.
 	Condition *Condition
 	// HiddenReplicaFields are the replicas fields that may change to a number that cannot be read.
 	HiddenReplicaFields []string
-	// WhyDeletedIfRefused, if set, says why the object is deleted if its own update is refused.
+
+	// WhyDeletedIfRefused, if set, says why the object is deleted if the API server refuses its update, as
+	// under a Kustomization with spec.force.
 	WhyDeletedIfRefused wording.Reason
-	// WhyUninstalledIfRefused, if set, says why it is deleted if any object of its unit is refused.
+	// WhyUninstalledIfRefused, if set, says why it is deleted if any object of its HelmRelease is refused.
 	WhyUninstalledIfRefused wording.Reason
 	// UnstableField, if set, is a field that changes on every sync.
 	UnstableField *render.Opaque
@@ -97,7 +102,7 @@ type effect struct {
 
 // escalate adopts e if it is more severe than the current action.
 func (o *Outcome) escalate(e effect) {
-	if e.action > o.Action {
+	if e.action.isMoreSevereThan(o.Action) {
 		o.Action = e.action
 		o.Why = e.why
 	}
@@ -113,107 +118,4 @@ func hasController(u *target.Unit) bool { return u != nil && u.Definition != nil
 // definedBy reports whether a unit, which may be nil, has a definition of a kind.
 func definedBy(u *target.Unit, gk model.GroupKind) bool {
 	return hasController(u) && u.Definition.GroupKind() == gk
-}
-
-// Options describe the base.
-type Options struct {
-	// Stored, if set, is the state of the cluster. It wins over the objects of base units.
-	Stored *model.Snapshot
-	// Live is true if Stored is what the cluster has now, and no earlier change is pending.
-	Live bool
-	// ActionWithoutController applies to a removed object that no known controller delivered.
-	ActionWithoutController Action
-	// KnownOnlyByName are the objects that an inventory lists and the base lacks.
-	KnownOnlyByName map[model.Reference]bool
-}
-
-// DecideAll returns the outcome of every object of the comparison.
-func DecideAll(c *target.Comparison, options Options) []*Outcome {
-	outcomes := lists.Map(c.Entries, func(e *target.Entry) *Outcome { return &Outcome{Entry: e} })
-	parallel.Each(parallel.Processors, outcomes, func(_ int, o *Outcome) { options.decide(o) })
-
-	// Each of these steps reads the outcomes of other objects, as the step before left them.
-	markUninstallRemediation(outcomes)
-	cascade(outcomes, c.Base)
-	options.markOrphaningUnits(outcomes, c.Base)
-	if !options.Live {
-		markHelm4Only(outcomes, c.Head)
-	}
-	return outcomes
-}
-
-func (options Options) decide(o *Outcome) {
-	object := func(m target.DeliveredObject) *model.Object { return m.Object.Object }
-	o.Desired = lists.Map(o.RenderedInHead, object)
-	o.Old = lists.Map(o.RenderedInBase, object)
-	if options.Stored != nil {
-		if stored, ok := options.Stored.Get(o.GroupKind, o.Namespace, o.Name); ok {
-			o.Old = []*model.Object{stored}
-		}
-	}
-
-	switch {
-	case len(o.RenderedInHead) == 0:
-		options.decideRemoval(o)
-	case len(o.Old) == 0:
-		o.decideCreate()
-	default:
-		options.decideUpdate(o)
-	}
-	if len(o.RenderedInHead) > 0 {
-		o.findUnstableField()
-	}
-}
-
-func (o *Outcome) decideCreate() {
-	m := o.RenderedInHead[0]
-	// Of the settings that skip updates, only Flux's IfNotPresent still creates the object.
-	neverApplied := settingThatSkipsUpdates(m) != "" && !hasFluxSetting(m.Object.Object, "ssa", "IfNotPresent")
-	if neverApplied {
-		o.Desired = nil
-	} else {
-		o.Action = Create
-	}
-
-	if unbuilt := unbuiltBaseUnit(m.Unit); unbuilt != nil {
-		o.WhyMayChange = mayExistAlready.With(unbuilt.String())
-	}
-}
-
-func (options Options) decideUpdate(o *Outcome) {
-	head := o.RenderedInHead[0]
-	old := o.Old[0]
-	switch {
-	case settingThatSkipsUpdates(head) != "":
-		o.Desired[0] = copyOf(old)
-	case lostComponent(head.Unit) && !manifest.Equal(o.Desired[0], old):
-		// The missing kustomize component may be the only cause of the difference.
-		o.Desired[0] = copyOf(old)
-		o.WhyMayChange = componentUnavailable.With(head.Unit.String())
-	default:
-		o.Desired[0] = withOldValues(o.Desired[0], old, ignoredFields(head))
-		againstCluster := options.Live || len(o.RenderedInBase) == 0
-		o.compareOpaqueFields(againstCluster)
-	}
-
-	if !slices.EqualFunc(o.Desired, o.Old, manifest.Equal) {
-		o.Action = Update
-		o.WhyDeletedIfRefused = whyForced(head)
-	}
-	if why := whyRecreated(head, o.Action == Update); !why.IsZero() {
-		o.escalate(effect{Recreate, why})
-	}
-
-	for _, base := range o.RenderedInBase {
-		if !options.Live && !base.Unit.FromCluster {
-			o.WhyMayChange = cmp.Or(o.WhyMayChange, whyEarlierEditsApply(base, head))
-		}
-		o.escalate(effectOfLeavingBundle(base, o.RenderedInHead))
-		o.escalate(options.effectOfHandover(base, o.RenderedInHead))
-	}
-}
-
-func copyOf(o *model.Object) *model.Object {
-	same := *o
-	return &same
 }

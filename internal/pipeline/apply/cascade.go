@@ -12,24 +12,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// deletions indexes the deleted objects whose deletion also deletes other objects.
-type deletions struct {
-	namespaces map[string][]*Outcome
-	// crdsByGroup also has the Crossplane definitions.
-	crdsByGroup map[string][]*Outcome
-	definitions map[definitionKey]*Outcome
-}
-
-// definitionKey identifies a Flux or Argo CD object together with the unit that delivers it.
-type definitionKey struct {
-	model.Reference
-	owner *target.Unit
-}
-
-// cascade extends the deletion of a Namespace to the objects in it, that of a CRD or Crossplane
-// definition to the objects of its kind, and that of a unit's definition (such as a HelmRelease) to the
-// unit's objects. An Outcome is what a sync does to one object; Old has its manifests before the
-// change.
+// cascade extends each deletion to the objects that go with it, although git may still have them:
+//
+//	deleted                              also deleted
+//	a Namespace                          the objects in it
+//	a CRD or Crossplane XRD              the objects of its kind
+//	a HelmRelease or other definition    the objects that it applied, depending on its settings
+//
+// So pruning a Namespace deletes a HelmRelease in it, which uninstalls its pools in another namespace.
 func cascade(outcomes []*Outcome, base []*target.Unit) {
 	// One deletion can cause another, so repeat. Actions only get more severe, so this ends.
 	d := findDeletions(outcomes)
@@ -37,12 +27,27 @@ func cascade(outcomes []*Outcome, base []*target.Unit) {
 		d = findDeletions(outcomes)
 	}
 
-	// A unit that is not rendered has no outcomes, so the risk is recorded on its version in the head.
-	for _, u := range base {
-		if u.OtherSide != nil && hasController(u) {
-			u.OtherSide.DeletionRisk = d.deletionRisk(u)
+	// The objects of a chart that is not rendered are unknown, so the release as a whole is marked too.
+	for _, baseUnit := range base {
+		if headUnit := baseUnit.OtherSide; headUnit != nil && hasController(baseUnit) {
+			headUnit.DeletionRisk = d.deletionRisk(baseUnit)
 		}
 	}
+}
+
+// deletions indexes the deleted objects whose deletion also deletes other objects.
+type deletions struct {
+	namespaces map[string][]*Outcome
+	// crdsByGroup also has Crossplane's XRDs.
+	crdsByGroup map[string][]*Outcome
+	// definitions has every deleted object, but only those of Flux and Argo CD are looked up.
+	definitions map[definitionKey]*Outcome
+}
+
+// definitionKey identifies a Flux or Argo CD object together with the unit that delivers it.
+type definitionKey struct {
+	model.Reference
+	appliedBy *target.Unit
 }
 
 func findDeletions(outcomes []*Outcome) deletions {
@@ -52,22 +57,22 @@ func findDeletions(outcomes []*Outcome) deletions {
 		definitions: map[definitionKey]*Outcome{},
 	}
 	for _, o := range outcomes {
-		if o.Action < MayDelete {
+		if !o.Action.mayDelete() {
 			continue
 		}
 		if !definesReferencedKind(o, outcomes) {
-			d.addContainer(o)
+			d.addNamespaceOrCRD(o)
 		}
-		for _, m := range o.RenderedInBase {
-			d.definitions[definitionKey{o.Reference, m.Unit}] = o
+		for _, rendered := range o.RenderedInBase {
+			d.definitions[definitionKey{o.Reference, rendered.Unit}] = o
 		}
 	}
 	return d
 }
 
-// definesReferencedKind reports whether crd was parsed without its spec, and defines a kind that a pool
-// or Cluster refers to. That deletion must not cascade: the gate fails on the CRD itself, and stored
-// approvals name the CRD, not its pools.
+// definesReferencedKind recognizes the one CRD whose deletion does not cascade: a pool or Cluster refers to
+// an object of its kind, and the parser has dropped its spec, as it does for most CRDs. Deleting it fails
+// the check by itself. Users' stored approvals name only that CRD, and would not cover further objects.
 func definesReferencedKind(crd *Outcome, outcomes []*Outcome) bool {
 	if crd.GroupKind != manifest.CRD || len(crd.Old) == 0 || crd.Old[0].Find("spec").Exists() {
 		return false
@@ -83,17 +88,17 @@ func definesReferencedKind(crd *Outcome, outcomes []*Outcome) bool {
 func (d deletions) propagate(outcomes []*Outcome) (changed bool) {
 	for _, o := range outcomes {
 		before := o.Action
-		d.deleteWithContainer(o)
-		for _, m := range o.RenderedInBase {
-			d.deleteWithUnit(o, m.Unit)
+		d.deleteWithNamespaceOrCRD(o)
+		for _, rendered := range o.RenderedInBase {
+			d.deleteWithUnit(o, rendered.Unit)
 		}
 		changed = changed || o.Action != before
 	}
 	return changed
 }
 
-// addContainer records a Namespace, CRD or Crossplane definition that a controller may delete.
-func (d deletions) addContainer(o *Outcome) {
+// addNamespaceOrCRD records a Namespace, CRD or Crossplane definition that a controller may delete.
+func (d deletions) addNamespaceOrCRD(o *Outcome) {
 	if len(o.RenderedInBase) == 0 {
 		return
 	}
@@ -110,16 +115,16 @@ func (d deletions) addContainer(o *Outcome) {
 	}
 }
 
-// deleteWithContainer deletes an existing object along with its Namespace, or the definition of its
+// deleteWithNamespaceOrCRD deletes an existing object along with its Namespace, or the definition of its
 // kind, in the same target.
-func (d deletions) deleteWithContainer(o *Outcome) {
+func (d deletions) deleteWithNamespaceOrCRD(o *Outcome) {
 	if len(o.Old) == 0 {
 		return
 	}
 
 	ofKind := lists.Filter(d.crdsByGroup[o.Group], func(c *Outcome) bool { return manifest.Defines(c.Old[0], o.GroupKind) })
 	for _, container := range slices.Concat(d.namespaces[o.Namespace], ofKind) {
-		if container.Target == o.Target && container.Action > o.Action {
+		if container.Target == o.Target && container.Action.isMoreSevereThan(o.Action) {
 			o.Action = container.Action
 			o.Why = containerRemoved.With(describeContainer(container.Kind), container.Why)
 			o.Container = container
@@ -131,7 +136,7 @@ func (d deletions) deleteWithContainer(o *Outcome) {
 // deleteWithUnit deletes an object along with its unit's definition.
 func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
 	definitionDeletion := d.deletionOfDefinition(u)
-	if definitionDeletion == nil || definitionDeletion.Action <= o.Action {
+	if definitionDeletion == nil || !definitionDeletion.Action.isMoreSevereThan(o.Action) {
 		return
 	}
 	if !isDeletedWithUnit(u, o.Old[0]) {
@@ -142,7 +147,7 @@ func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
 	if protectionOf(u, o.Old[0], "Delete") == maybeProtected {
 		inherited = effect{MayDelete, wording.Join(inherited.why, argoCDVersionAdvice("Delete"))}
 	}
-	if inherited.action > o.Action {
+	if inherited.action.isMoreSevereThan(o.Action) {
 		o.escalate(inherited)
 		o.Container = nil
 		o.DeletionRemedy = definitionDeletion.DeletionRemedy
@@ -158,7 +163,7 @@ func (d deletions) deletionOfDefinition(u *target.Unit) *Outcome {
 
 	ref := u.Definition.Reference()
 	if own := d.definitions[definitionKey{ref, u}]; own != nil && own.DeletedWithContainer() {
-		return own // the unit delivers itself
+		return own // like flux-system, it applies its own definition
 	}
 	return d.definitions[definitionKey{ref, u.ParentUnit}]
 }

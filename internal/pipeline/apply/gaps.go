@@ -8,38 +8,45 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// An object that is missing from a unit's output may be in a gap, a part that could not be rendered. A
-// gap with the cause MattersIfChanged omits no object, and one that is OnlyListed can contain only some
-// known kinds.
+// An object that only one revision renders is not always new or deleted. Suppose that a change moves a
+// pool into a remote kustomize base, which is not downloaded. The output of its Kustomization then lacks
+// the pool, and has a gap in place of that base. This file finds the gaps that may explain such a
+// difference. In it, u.OtherSide is the same Kustomization, or other unit, in the other revision.
 
-func hasGapOnlyOnThisSide(u *target.Unit) bool {
+// rendersLessThanOtherSide reports whether the output of u lacks a part for a reason that does not apply in
+// the other revision.
+func rendersLessThanOtherSide(u *target.Unit) bool {
 	for _, gap := range u.Gaps {
+		mayOmitObjects := gap.Cause != render.MattersIfChanged
 		sameReason := func(other render.Gap) bool { return other.Reason == gap.Reason }
-		if gap.Cause != render.MattersIfChanged && !slices.ContainsFunc(u.OtherSide.Gaps, sameReason) {
+		if mayOmitObjects && !slices.ContainsFunc(u.OtherSide.Gaps, sameReason) {
 			return true
 		}
 	}
 	return false
 }
 
-// unbuiltBaseUnit returns the unit that could not be rendered in the base and may already have
-// delivered the objects of the head unit u, or nil.
-func unbuiltBaseUnit(u *target.Unit) *target.Unit {
-	if u.OtherSide != nil && hasGapOnlyOnThisSide(u.OtherSide) {
-		return u.OtherSide
+// unbuiltBaseUnit explains why an object that seems new may exist already. It returns the object's unit, or
+// one above that, if it could not be rendered in the base. Otherwise it returns nil.
+func unbuiltBaseUnit(headUnit *target.Unit) *target.Unit {
+	if baseUnit := headUnit.OtherSide; baseUnit != nil && rendersLessThanOtherSide(baseUnit) {
+		return baseUnit
 	}
 
-	unbuilt := target.HiddenBy(u)
+	ancestor := target.HiddenBy(headUnit)
 	switch {
-	case unbuilt == nil, unbuilt.Excluded:
+	case ancestor == nil:
 		return nil
-	case unbuilt.FailsToBuild() && !u.InputsChanged:
-		return nil // only its parent is repaired, so its objects are new or unchanged
+	case ancestor.Excluded:
+		return nil // the user left it out with --ignore or --unrelated
+	case ancestor.FailsToBuild() && !headUnit.InputsChanged:
+		return nil // the change only repairs the ancestor, so the object is new or unchanged
 	}
-	return unbuilt
+	return ancestor
 }
 
-// unbuiltAncestor returns the unrendered unit of the head that may still define a unit of the base, or nil.
+// unbuiltAncestor explains why a unit that seems removed may remain. It returns the unit above it that
+// cannot be rendered in the head, or nil.
 func unbuiltAncestor(baseUnit *target.Unit) *target.Unit {
 	if baseUnit.FromCluster {
 		return nil
@@ -49,7 +56,7 @@ func unbuiltAncestor(baseUnit *target.Unit) *target.Unit {
 
 // stopsRendering reports whether a unit of the base has a new gap in the head.
 func stopsRendering(baseUnit *target.Unit) bool {
-	return baseUnit.OtherSide != nil && hasGapOnlyOnThisSide(baseUnit.OtherSide)
+	return baseUnit.OtherSide != nil && rendersLessThanOtherSide(baseUnit.OtherSide)
 }
 
 // remedyForNewGap says how to find out whether a unit of the base still delivers an object, if the
@@ -84,7 +91,9 @@ func omitsComponent(gap render.Gap) bool {
 	return gap.Kind.IsComponent() && !gap.Excluded
 }
 
-func hasUnrenderedPart(u *target.Unit) bool {
+// hasGapWithKnownKinds reports whether a part is missing that can contain only certain objects, such as
+// ConfigMaps or Namespaces.
+func hasGapWithKnownKinds(u *target.Unit) bool {
 	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return gap.Extent == render.OnlyListed && !gap.Excluded })
 }
 
@@ -97,7 +106,8 @@ func hidesName(u *target.Unit, gk model.GroupKind) bool {
 			continue
 		}
 		for _, p := range o.Placeholders {
-			if p.Use >= model.Unsubstituted && isNameField(p.Field) {
+			variableHasNoValue := p.Use >= model.Unsubstituted
+			if variableHasNoValue && isNameField(p.Field) {
 				return true
 			}
 		}

@@ -10,8 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
 )
 
-// effectOfHandover decides whether an object that is still delivered is deleted anyway, because it
-// moves to another unit (such as a Kustomization) or Helm release.
+// effectOfHandover decides whether an object that both revisions render is deleted on the way from one to
+// the other. If a pool moves from Kustomization a to Kustomization b, a may prune it before b adopts it.
+// And if a HelmRelease gets another releaseName, helm-controller first uninstalls the old release.
+//
+// base is the object with the unit that applied it. head has several if the name is now defined twice.
 func (options Options) effectOfHandover(base target.DeliveredObject, head []target.DeliveredObject) effect {
 	unit := base.Unit
 	o := base.Object.Object
@@ -19,11 +22,12 @@ func (options Options) effectOfHandover(base target.DeliveredObject, head []targ
 		return effect{}
 	}
 
-	staysInUnit := slices.ContainsFunc(head, func(m target.DeliveredObject) bool { return m.Unit == unit.OtherSide })
+	staysInUnit := slices.ContainsFunc(head, func(rendered target.DeliveredObject) bool { return rendered.Unit == unit.OtherSide })
 	if !staysInUnit {
 		return options.effectOfAdoption(base, head[0].Unit)
 	}
 
+	// The unit may sync the new files while it still has its old spec, such as an old path.
 	if actionOfOldDefinition(unit, o) == Delete {
 		return effect{MayDelete, earlyPruneReason(unit)}
 	}
@@ -38,13 +42,14 @@ func (options Options) effectOfHandover(base target.DeliveredObject, head []targ
 
 // effectOfAdoption handles an object that moves to another unit. The old unit may delete it first.
 func (options Options) effectOfAdoption(base target.DeliveredObject, adopter *target.Unit) effect {
-	keepsItsID := base.Unit.OtherSide == nil && adopter.ID == base.Unit.ID
-	if keepsItsID {
+	// A unit that moves to another folder can look like a removed and a new one. To the cluster, they are one.
+	isSameDefinition := base.Unit.OtherSide == nil && adopter.ID == base.Unit.ID
+	if isSameDefinition {
 		return effect{}
 	}
 
 	withoutAdoption := options.effectOfRemoval(base.Unit, base.Object.Object)
-	if withoutAdoption.action < MayDelete {
+	if !withoutAdoption.action.mayDelete() {
 		return effect{}
 	}
 	return effect{MayDelete, deletedBeforeAdoption.With(withoutAdoption.why, adopter.String())}
@@ -55,8 +60,8 @@ func becomesHelmHook(base target.DeliveredObject, head []target.DeliveredObject)
 	if !byHelmController(base.Unit) || chart.IsHelmHook(base.Object.Object) {
 		return false
 	}
-	return slices.ContainsFunc(head, func(m target.DeliveredObject) bool {
-		return m.Unit == base.Unit.OtherSide && chart.IsHelmHook(m.Object.Object)
+	return slices.ContainsFunc(head, func(rendered target.DeliveredObject) bool {
+		return rendered.Unit == base.Unit.OtherSide && chart.IsHelmHook(rendered.Object.Object)
 	})
 }
 
@@ -94,7 +99,7 @@ func effectOfLeavingBundle(base target.DeliveredObject, head []target.DeliveredO
 	if bundle == "" || helmKeeps(base.Object.Object) {
 		return effect{}
 	}
-	if slices.ContainsFunc(head, func(m target.DeliveredObject) bool { return m.Unit.Bundle == bundle }) {
+	if slices.ContainsFunc(head, func(rendered target.DeliveredObject) bool { return rendered.Unit.Bundle == bundle }) {
 		return effect{}
 	}
 	return effect{MayDelete, leavesBundle.With(bundle)}

@@ -4,8 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -13,8 +11,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Helm 3 and Helm 4 may render a chart differently. Charts are rendered with Helm 4 first. The
-// difference matters only if a change edits other fields of pools under Helm 3.
+// Helm 3 and Helm 4 may render a chart differently, for example if a value is null. Charts are rendered with
+// Helm 4 first. That matters only if the change would edit other fields of pools under Helm 3:
+//
+//	the cluster runs   which version edits a pool       consequence
+//	Helm 4             either                           none
+//	Helm 3             they differ                      render again (UnitsNeedingHelm3)
+//	unknown            Helm 3 makes an edit of its own  the effect is unknown (HelmGaps)
+//	unknown            only Helm 4                      the edit may not happen (markHelm4Only)
 
 // UnitsNeedingHelm3 lists the units that are known to be delivered with Helm 3, and in which the change
 // then edits pools differently. Each is followed by the same unit in the base.
@@ -34,9 +38,8 @@ func UnitsNeedingHelm3(head []*target.Unit) []*render.Unit {
 	return units
 }
 
-// HelmGaps returns a gap (a part whose effect is unknown) if only Helm 3 would edit a pool of the unit,
-// unless Helm 4 is known to deliver it. The gap is Latent: the rendered output is usable, but may hide
-// that edit.
+// HelmGaps returns a gap if Helm 3 may install the release u, and would make an edit that the rendered
+// output lacks. The gap tells the user that the effect is unknown, and its digest lets them approve it.
 func HelmGaps(u *target.Unit) []render.Gap {
 	helm3, helm4 := editsByHelmVersion(u)
 	var onlyHelm3 []string
@@ -61,9 +64,8 @@ func HelmGaps(u *target.Unit) []render.Gap {
 	}}
 }
 
-// markHelm4Only marks the changes of a unit as "may not happen" (a Condition) if only Helm 4 would edit
-// its pools, unless Helm 4 is known to deliver it. No gap is needed, since the rules see all that
-// either version would do.
+// markHelm4Only notes on the objects of a release that their change may not happen, if Helm 3 may install
+// it and would edit no pool. No gap is needed, since the rules see all that either version would do.
 func markHelm4Only(outcomes []*Outcome, head []*target.Unit) {
 	conditions := map[*target.Unit]*Condition{}
 	for _, u := range target.DeliveredUnits(head) {
@@ -100,113 +102,4 @@ func deliveringHelm(u *target.Unit) render.Helm {
 		return helm
 	}
 	return render.UnknownHelm
-}
-
-// mayDependOnHelmVersion reports whether a changed unit is rendered on both sides, and may affect
-// pools.
-func mayDependOnHelmVersion(u *target.Unit) bool {
-	switch {
-	case u.OtherSide == nil, u.OtherSide.FromCluster, !u.Changed():
-		return false
-	case u.Pending, u.OtherSide.Pending:
-		return false
-	case !u.MayDifferInHelm3() && !u.OtherSide.MayDifferInHelm3():
-		return false
-	}
-
-	// Helm 4 may render nothing where Helm 3 renders a pool.
-	mayHoldPools := (u.Content | u.OtherSide.Content).Has(manifest.Clusters|manifest.Machines) && !u.Remote()
-	holdsNodeConfig := target.HoldsPools(u.Unit, kinds.IsNodeConfig)
-	return mayHoldPools || holdsNodeConfig || u.LeadsToPools()
-}
-
-// edit is a field that differs between the sides, or an object that only one has.
-type edit struct {
-	// object has no name for a template, since that often holds a hash of its content.
-	object model.Reference
-	field  string
-}
-
-// String is hashed into the digests of approvals, so its wording must not change.
-func (e edit) String() string {
-	object := e.object.Kind + " " + e.object.Name
-	if e.object.Name == "" {
-		object = "a " + e.object.Kind
-	}
-	if e.field == "" {
-		return "whether " + object + " exists"
-	}
-	return e.field + " of " + object
-}
-
-// editsByHelmVersion returns the edits of pools under each version, or nil if one cannot render the unit.
-func editsByHelmVersion(u *target.Unit) (helm3, helm4 map[edit]bool) {
-	if !mayDependOnHelmVersion(u) {
-		return nil, nil
-	}
-
-	before, rendersBefore := u.OtherSide.ObjectsOfHelm3()
-	after, rendersAfter := u.ObjectsOfHelm3()
-	if !rendersBefore || !rendersAfter {
-		return nil, nil
-	}
-	return editsOfPools(u, before, after), editsOfPools(u, u.OtherSide.Objects, u.Objects)
-}
-
-func editsOfPools(u *target.Unit, before, after []*render.Object) map[edit]bool {
-	old := fieldsOfPools(u, before)
-	now := fieldsOfPools(u, after)
-
-	edits := map[edit]bool{}
-	for _, ref := range slices.AppendSeq(slices.Collect(maps.Keys(old)), maps.Keys(now)) {
-		isTemplate := kinds.IsTemplate(ref.GroupKind)
-		if old[ref] == nil || now[ref] == nil {
-			if !isTemplate { // a template shows up as an edit of its users
-				edits[edit{object: ref}] = true
-			}
-			continue
-		}
-
-		object := ref
-		if isTemplate {
-			object.Name = ""
-		}
-		for _, field := range slices.AppendSeq(slices.Collect(maps.Keys(old[ref])), maps.Keys(now[ref])) {
-			if old[ref][field] != now[ref][field] {
-				edits[edit{object: object, field: field}] = true
-			}
-		}
-	}
-	return edits
-}
-
-// fieldsOfPools returns, by object and path, the values whose change can replace machines.
-func fieldsOfPools(u *target.Unit, objects []*render.Object) map[model.Reference]map[string]string {
-	all := map[model.Reference]map[string]string{}
-	for _, o := range objects {
-		definesPools := definesChildWithPools(u, o)
-		if !definesPools && !kinds.ShapesMachines(o.Object, nil) && !kinds.IsNodeConfig(o.Object) {
-			continue
-		}
-
-		fields := map[string]string{}
-		manifest.VisitScalars(o.Value, func(v model.Value) {
-			// The API server drops a null, unless it is among the values of another chart.
-			isStored := v.Exists() || definesPools
-			if isStored && render.AffectsMachines(manifest.SplitPath(v.Path())) {
-				fields[v.Path()] = manifest.Canonical(v)
-			}
-		})
-		all[o.Reference()] = fields
-	}
-	return all
-}
-
-func definesChildWithPools(u *target.Unit, o *render.Object) bool {
-	if !manifest.DefinesUnit(o.GroupKind()) {
-		return false
-	}
-
-	id := render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
-	return slices.ContainsFunc(u.Children, func(child *target.Unit) bool { return child.ID == id && child.LeadsToPools() })
 }

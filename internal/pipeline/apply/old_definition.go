@@ -9,8 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// MaySyncWithOldDefinition reports whether a unit of the base, such as a Kustomization, can sync the
-// files of a new commit before its own definition is updated to that commit.
+// MaySyncWithOldDefinition reports whether a Kustomization, HelmRelease or Application can sync the files
+// of a new commit before its own spec is updated to that commit.
+//
+// Suppose that a commit moves a pool from ./old to ./new, and changes spec.path to match. If the
+// Kustomization syncs before its parent does, it still builds ./old, misses the pool, and prunes it.
 func MaySyncWithOldDefinition(baseUnit *target.Unit) bool {
 	switch baseUnit.Definition.GroupKind() {
 	case manifest.Kustomization:
@@ -49,9 +52,11 @@ func waitsForParent(u *target.Unit) bool {
 	return false
 }
 
-func sourceOf(u *target.Unit) [3]string {
+type sourceRef struct{ kind, namespace, name string }
+
+func sourceOf(u *target.Unit) sourceRef {
 	ref := u.Definition.Find("spec", "sourceRef")
-	return [3]string{ref.Find("kind").Text(), cmp.Or(ref.Find("namespace").Text(), u.Namespace), ref.Find("name").Text()}
+	return sourceRef{kind: ref.Find("kind").Text(), namespace: cmp.Or(ref.Find("namespace").Text(), u.Namespace), name: ref.Find("name").Text()}
 }
 
 // actionOfOldDefinition returns what a unit does to an object if it syncs the new files too early.
@@ -66,10 +71,10 @@ func actionOfOldDefinition(baseUnit *target.Unit, o *model.Object) Action {
 // For a removed unit, only certain pruning counts.
 func mayPruneEarly(baseUnit *target.Unit, o *model.Object) bool {
 	action := actionOfOldDefinition(baseUnit, o)
-	if baseUnit.OtherSide == nil {
+	if isRemoved := baseUnit.OtherSide == nil; isRemoved {
 		return action == Delete
 	}
-	return action >= MayDelete
+	return action.mayDelete()
 }
 
 func earlyPruneReason(baseUnit *target.Unit) wording.Reason {

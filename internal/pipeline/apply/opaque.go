@@ -12,46 +12,58 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// compareOpaqueFields handles opaque fields, whose real values are encrypted, missing or looked up, and so
-// unknown. If one may have changed, it sets WhyMayChange. It also replaces each placeholder (a Masked
-// field) by the old value, so that it does not count as an edit. Desired and Old are the manifests that
-// the rules compare.
+// compareOpaqueFields compares the fields whose real values cannot be read, because they are encrypted,
+// missing, or come from Helm's `lookup`.
+//
+// Suppose that a chart takes spec.image from a value that SOPS encrypted. The rendered field has only a
+// placeholder, and a Token that changes when the ciphertext does. If the tokens of base and head differ,
+// the outcome says that spec.image may have changed. The desired manifest then gets the old value, so
+// that the rules do not mistake the placeholder for a new image.
+//
+// againstCluster is true if the old manifest has real values, and no tokens to compare with.
 func (o *Outcome) compareOpaqueFields(againstCluster bool) {
 	var placeholderFields, lookupFields [][]string
 	for _, field := range o.differingOpaqueFields() {
 		keys := manifest.SplitPath(field.Field)
+		holdsPlaceholder := field.Masked
 		switch {
 		case againstCluster && awaitsLookup(field, keys):
 			lookupFields = append(lookupFields, keys)
-		case againstCluster && !field.Masked:
+		case againstCluster && !holdsPlaceholder:
 			continue // the rules themselves report a variable without a value
 		}
-		if field.Assumed && visiblyChanged(o.Desired[0].Value, o.Old[0].Value, keys) { // the rules evaluate the assumed value
-			continue
+		if holdsProbableValue := field.Assumed; holdsProbableValue && visiblyChanged(o.Desired[0].Value, o.Old[0].Value, keys) {
+			continue // the rules judge it like any edit
 		}
 
-		if field.Masked && mayHoldPlaceholder(o.Desired[0], keys) {
+		if holdsPlaceholder && canTakeOldValue(o.Desired[0], keys) {
 			placeholderFields = append(placeholderFields, keys)
 		}
-		if render.AffectsMachines(keys) {
-			o.WhyMayChange = cmp.Or(o.WhyMayChange, opaqueFieldMayChange.With(field.Field, field.Reason))
-			o.Remedy = cmp.Or(o.Remedy, field.Remedy)
-		}
-		// Against a cluster every hidden value differs, edited or not.
-		if !againstCluster && render.IsReplicas(keys) {
-			o.addHiddenReplicas(field)
-		}
+		o.recordPossibleChange(field, keys, againstCluster)
 	}
 
 	o.Desired[0] = withOldValues(o.Desired[0], o.Old[0], placeholderFields)
 	o.Desired[0] = withStoredFields(o.Desired[0], o.Old[0], lookupFields)
 }
 
-// mayHoldPlaceholder is false for a null replicas field: the rules must see that it is dropped.
-func mayHoldPlaceholder(o *model.Object, keys []string) bool {
+// recordPossibleChange notes a field that may replace machines or resize a pool. The first reason is kept.
+func (o *Outcome) recordPossibleChange(field render.Opaque, keys []string, againstCluster bool) {
+	if render.AffectsMachines(keys) {
+		o.WhyMayChange = cmp.Or(o.WhyMayChange, opaqueFieldMayChange.With(field.Field, field.Reason))
+		o.Remedy = cmp.Or(o.Remedy, field.Remedy)
+	}
+	// Against a cluster every unreadable value differs, edited or not.
+	if !againstCluster && render.IsReplicas(keys) {
+		o.addHiddenReplicas(field)
+	}
+}
+
+// canTakeOldValue reports whether the manifest has the field. A null counts, except in replicas: the rules
+// must see that this field is dropped.
+func canTakeOldValue(o *model.Object, keys []string) bool {
 	value := manifest.ValueAt(o.Value, keys)
 	if render.IsReplicas(keys) {
-		return value.Exists()
+		return value.Exists() // present and not null
 	}
 	return value.Present()
 }
@@ -68,8 +80,7 @@ func (o *Outcome) addHiddenReplicas(field render.Opaque) {
 	}
 }
 
-// differingOpaqueFields lists the opaque fields whose Token (a digest of the real value) only one side
-// has.
+// differingOpaqueFields lists the unreadable fields whose digests only the head or only the base has.
 func (o *Outcome) differingOpaqueFields() []render.Opaque {
 	inHead := o.RenderedInHead[0].Opaque
 	var inBase []render.Opaque
@@ -77,8 +88,8 @@ func (o *Outcome) differingOpaqueFields() []render.Opaque {
 		inBase = o.RenderedInBase[0].Opaque
 	}
 
-	// A guard is an unknown condition around the whole object. If the head has none, the pool is either
-	// new or the one in the base, so the guards of the base do not matter.
+	// A guard is an `if` on an unreadable value around the whole manifest. If the change removes it, the
+	// pool is either created or stays as it is, so no machine is replaced.
 	if kinds.RoleOf(o.GroupKind) == kinds.Pool && !slices.ContainsFunc(inHead, isGuard) {
 		inBase = slices.DeleteFunc(slices.Clone(inBase), isGuard)
 	}
@@ -88,6 +99,7 @@ func (o *Outcome) differingOpaqueFields() []render.Opaque {
 func fieldsNotIn(fields, others []render.Opaque) []render.Opaque {
 	var missing []render.Opaque
 	for _, field := range fields {
+		// Token covers the value, and Layout the template text around it.
 		same := func(other render.Opaque) bool { return other.Token == field.Token && other.Layout == field.Layout }
 		if !slices.ContainsFunc(others, same) {
 			missing = append(missing, field)

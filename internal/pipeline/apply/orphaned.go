@@ -9,11 +9,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// markOrphaningUnits marks the removed units (such as Kustomizations) all of whose objects stay in the
-// cluster unchanged.
+// markOrphaningUnits marks the Kustomizations, Applications and other units whose removal from git is
+// harmless, because all their objects stay in the cluster as they are. A Kustomization with prune: false
+// is one. Such a removal can be judged even if the unit's objects cannot be rendered.
 func (options Options) markOrphaningUnits(outcomes []*Outcome, base []*target.Unit) {
 	for _, u := range base {
-		if u.OtherSide == nil && hasController(u) {
+		if isRemoved := u.OtherSide == nil; isRemoved && hasController(u) {
 			u.WhyObjectsStay = options.whyObjectsStay(u, outcomes)
 		}
 	}
@@ -30,7 +31,7 @@ func (options Options) whyObjectsStay(u *target.Unit, outcomes []*Outcome) strin
 	}
 
 	if u.InputsChanged && options.keepsRunning(u) {
-		return ""
+		return "" // it will still apply the files that the change edits
 	}
 	for _, o := range outcomes {
 		if options.affectsOrphans(o, u) {
@@ -49,7 +50,8 @@ func preservesResources(u *target.Unit) bool {
 	return preserves && !u.Definition.Mentions("resources-finalizer")
 }
 
-// keepsRunning reports whether the definition of a removed unit stays in the cluster too.
+// keepsRunning reports whether a unit that left git may go on syncing, because its parent is not certain
+// to prune its Flux or Argo CD object.
 func (options Options) keepsRunning(u *target.Unit) bool {
 	return hasController(u.ParentUnit) && options.effectOnDefinition(u).action != Delete
 }
@@ -57,16 +59,24 @@ func (options Options) keepsRunning(u *target.Unit) bool {
 // affectsOrphans reports whether the outcome o may affect the objects that a removed unit leaves
 // behind: it deletes a Namespace or CRD, or changes a source or values that the unit still reads.
 func (options Options) affectsOrphans(o *Outcome, u *target.Unit) bool {
-	switch {
-	case !o.Changes():
+	if !o.Changes() {
 		return false
-	case manifest.IsNamespace(o.GroupKind), manifest.DefinesKinds(o.GroupKind):
-		return o.Action >= MayDelete
-	case !slices.Contains(u.LookedUpObjects, o.Reference) || !options.keepsRunning(u):
-		return false
-	case o.Action == Keep:
-		return !slices.EqualFunc(o.Desired, o.Old, manifest.Equal)
 	}
-	// Without its source, a unit applies nothing.
-	return o.Group != wellknown.FluxSourceGroup || o.Action != Delete
+	if manifest.IsNamespace(o.GroupKind) || manifest.DefinesKinds(o.GroupKind) {
+		return o.Action.mayDelete()
+	}
+	isStillRead := slices.Contains(u.LookedUpObjects, o.Reference) && options.keepsRunning(u)
+	return isStillRead && changesOutputOfReader(o)
+}
+
+// changesOutputOfReader reports whether the change of a Flux source, ConfigMap or Secret may make the unit
+// that reads it apply something else.
+func changesOutputOfReader(o *Outcome) bool {
+	switch {
+	case o.Action == Keep: // it is not pruned either, but its file may be edited
+		return !slices.EqualFunc(o.Desired, o.Old, manifest.Equal)
+	case o.Action == Delete && o.Group == wellknown.FluxSourceGroup:
+		return false // without its source, a unit applies nothing
+	}
+	return true
 }

@@ -8,10 +8,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// decideRemoval decides about an object that only the base delivers.
+// decideRemoval decides about an object that the base renders and the head does not. That depends on the
+// unit that applied it. For a pool of a Flux Kustomization:
+//
+//	the Kustomization stays, with prune: true     Delete
+//	the Kustomization stays, with prune: false    Keep
+//	it can no longer be rendered                  MayDelete: the pool may be in the missing part
+//	it is removed too                             Delete if its parent prunes it, and it prunes the pool
 func (options Options) decideRemoval(o *Outcome) {
-	for _, m := range o.RenderedInBase {
-		o.escalate(options.effectOfRemoval(m.Unit, o.Old[0]))
+	for _, rendered := range o.RenderedInBase {
+		o.escalate(options.effectOfRemoval(rendered.Unit, o.Old[0]))
 	}
 	if o.Action == MayDelete {
 		o.DeletionRemedy = remedyForNewGap(o.RenderedInBase[0].Unit)
@@ -21,23 +27,25 @@ func (options Options) decideRemoval(o *Outcome) {
 	}
 }
 
-// keptManifest returns the state of an object that stays in the cluster. If its file remains and needs
-// no rendering, an unknown tool may apply it now, so an edit of that file counts.
+// keptManifest returns the state of an object that stays in the cluster. Its file may remain in git too, as
+// when it is only taken out of `resources`. An unknown tool may apply that file now, so an edit of it
+// counts, provided that the file alone gives the whole object.
 func (o *Outcome) keptManifest() *model.Object {
-	old := o.Old[0]
-	if o.UndeliveredManifest == nil {
+	old, remaining := o.Old[0], o.UndeliveredManifest
+	if remaining == nil {
 		return copyOf(old)
 	}
 
-	needsRendering := len(o.UndeliveredManifest.Placeholders) > 0 || len(o.UndeliveredManifest.Sources) != len(old.Sources)
-	if needsRendering {
+	hasVariables := len(remaining.Placeholders) > 0
+	isBuiltFromOtherFiles := len(remaining.Sources) != len(old.Sources) // such as patches
+	if hasVariables || isBuiltFromOtherFiles {
 		return copyOf(old)
 	}
-	return o.UndeliveredManifest.Object
+	return remaining.Object
 }
 
-// effectOfRemoval decides about an object that a unit (such as a Kustomization) delivered in the base
-// and no longer delivers.
+// effectOfRemoval decides about an object that baseUnit no longer renders. Keep becomes MayDelete if the
+// unit can prune before its own spec is updated. So does Delete, if an unknown fact may prevent it.
 func (options Options) effectOfRemoval(baseUnit *target.Unit, o *model.Object) effect {
 	result := options.effectOnceSynced(baseUnit, o)
 	if result.action == Keep && mayPruneEarly(baseUnit, o) {
@@ -90,66 +98,19 @@ func (options Options) effectWithoutController() effect {
 	return effect{options.ActionWithoutController, removedWithoutController}
 }
 
-// effectInRemovedUnit decides about an object whose unit has left the repository. It is deleted if the
-// unit's definition is deleted from the cluster, and that deletion cascades.
-func (options Options) effectInRemovedUnit(baseUnit *target.Unit, o *model.Object) effect {
-	unit := baseUnit.String()
-	onDefinition := options.effectOnDefinition(baseUnit)
-	if onDefinition.action == Keep {
-		if baseUnit.InputsChanged && mayPruneAutomatically(baseUnit) {
-			return effect{MayDelete, removedUnitStillPrunes.With(unit)}
-		}
-		return effect{Keep, wording.Unstored(unit + " stays in the cluster: " + onDefinition.why.String())}
-	}
-
-	optsOut := fluxKeeps(o) || helmKeeps(o)
-	switch {
-	case options.KnownOnlyByName[baseUnit.Definition.Reference()] && !optsOut:
-		return effect{MayDelete, removedWithUnknownSettings.With(unit)}
-	case !isDeletedWithUnit(baseUnit, o):
-		return effect{Keep, wording.Unstored(unit + " is removed without its objects")}
-	case protectionOf(baseUnit, o, "Delete") == maybeProtected:
-		return effect{MayDelete, removedWithCaveat.With(unit, argoCDVersionAdvice("Delete"))}
-	case onDefinition.action == MayDelete && !onDefinition.why.IsZero():
-		return effect{MayDelete, mayBeRemovedWithObjects.With(unit, onDefinition.why)}
-	}
-	return effect{onDefinition.action, removedWithObjects.With(unit)}
-}
-
-// effectOnDefinition decides about the Kustomization, HelmRelease or Application of a removed unit. If
-// a controller delivered it, it is pruned like any object. If not, whoever removes it from the
-// repository is assumed to delete it, and the effect has no reason.
-func (options Options) effectOnDefinition(baseUnit *target.Unit) effect {
-	switch {
-	case hasController(baseUnit.ParentUnit):
-		return options.effectOfRemoval(baseUnit.ParentUnit, baseUnit.Definition.Object)
-	case unbuiltAncestor(baseUnit) != nil, options.removalIsUncertain(baseUnit):
-		return effect{action: MayDelete}
-	}
-	return effect{action: Delete}
-}
-
-// removalIsUncertain reports whether a definition without a controller may only seem to be removed.
-func (options Options) removalIsUncertain(baseUnit *target.Unit) bool {
-	switch {
-	case options.ActionWithoutController == Absent:
-		return true // the input may be partial
-	case baseUnit.ParentUnit == nil:
-		return false
-	}
-	return baseUnit.ParentUnit.NotApplied || stopsRendering(baseUnit.ParentUnit)
-}
-
 // possibleException says what unknown fact may prevent a deletion, or returns no reason.
 func (options Options) possibleException(baseUnit *target.Unit, o *model.Object) wording.Reason {
+	headUnit := baseUnit.OtherSide
 	switch {
-	case options.KnownOnlyByName[o.Reference()]:
+	case options.KnownOnlyByName[o.Reference()]: // an inventory lists it, but its annotations are unknown
 		return mayBeProtected
-	case !baseUnit.FromCluster || baseUnit.OtherSide == nil:
+	case !baseUnit.FromCluster || headUnit == nil:
 		return wording.Reason{}
-	case hidesName(baseUnit.OtherSide, o.GroupKind()):
+
+	// A cluster has all objects under their real names, while rendering may miss some.
+	case hidesName(headUnit, o.GroupKind()):
 		return mayHaveHiddenName.With(o.Kind)
-	case hasUnrenderedPart(baseUnit.OtherSide):
+	case hasGapWithKnownKinds(headUnit):
 		return mayBeInUnrenderedPart
 	}
 	return wording.Reason{}

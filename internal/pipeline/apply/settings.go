@@ -13,6 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
+// This file reads the annotations and spec fields that change how Flux, Helm and Argo CD apply an object.
+
 // hasFluxSetting reports whether a label or annotation of kustomize-controller has the given value.
 func hasFluxSetting(o *model.Object, key, value string) bool {
 	key = manifest.Kustomization.Group + "/" + key
@@ -51,9 +53,9 @@ func helmKeepsOnUninstall(o *model.Object) bool {
 	return strings.EqualFold(strings.TrimSpace(policy), "keep")
 }
 
-// deliveredBy reports whether the unit that renders the object m is of a kind, such as Kustomization.
-func deliveredBy(m target.DeliveredObject, gk model.GroupKind) bool {
-	return definedBy(m.Unit, gk)
+// deliveredBy reports whether the unit that renders the object rendered is of a kind, such as Kustomization.
+func deliveredBy(rendered target.DeliveredObject, gk model.GroupKind) bool {
+	return definedBy(rendered.Unit, gk)
 }
 
 // byHelmController is also true for a ClusterDeployment, whose HelmRelease has the default settings.
@@ -81,13 +83,13 @@ func optionIn(options []string, name string) string {
 }
 
 // settingThatSkipsUpdates returns the setting that keeps a controller from updating an object, or "".
-func settingThatSkipsUpdates(m target.DeliveredObject) string {
-	if deliveredBy(m, manifest.Application) && argocd.SyncRoleOf(m.Object.Object) == argocd.SyncSkips {
+func settingThatSkipsUpdates(rendered target.DeliveredObject) string {
+	if deliveredBy(rendered, manifest.Application) && argocd.SyncRoleOf(rendered.Object.Object) == argocd.SyncSkips {
 		return "hook: Skip"
 	}
-	for _, setting := range [][2]string{{"reconcile", "disabled"}, {"ssa", "Ignore"}, {"ssa", "IfNotPresent"}} {
-		if deliveredBy(m, manifest.Kustomization) && hasFluxSetting(m.Object.Object, setting[0], setting[1]) {
-			return setting[0] + ": " + setting[1]
+	for _, setting := range []struct{ key, value string }{{"reconcile", "disabled"}, {"ssa", "Ignore"}, {"ssa", "IfNotPresent"}} {
+		if deliveredBy(rendered, manifest.Kustomization) && hasFluxSetting(rendered.Object.Object, setting.key, setting.value) {
+			return setting.key + ": " + setting.value
 		}
 	}
 	return ""
@@ -115,66 +117,66 @@ func (o *Outcome) UsesServerSideApply() bool {
 		return false
 	}
 
-	m := o.RenderedInHead[0]
+	rendered := o.RenderedInHead[0]
 	switch {
-	case deliveredBy(m, manifest.Application):
-		return !syncsWith(m, "Replace") && syncsWith(m, "ServerSideApply")
-	case deliveredBy(m, manifest.HelmRelease):
-		return m.Unit.Definition.Find("spec", "upgrade", "serverSideApply").Text() == "enabled"
+	case deliveredBy(rendered, manifest.Application):
+		return !syncsWith(rendered, "Replace") && syncsWith(rendered, "ServerSideApply")
+	case deliveredBy(rendered, manifest.HelmRelease):
+		return rendered.Unit.Definition.Find("spec", "upgrade", "serverSideApply").Text() == "enabled"
 	}
-	return deliveredBy(m, manifest.Kustomization) || deliveredBy(m, manifest.FluxInstance)
+	return deliveredBy(rendered, manifest.Kustomization) || deliveredBy(rendered, manifest.FluxInstance)
 }
 
 // whyForced says why a refused update deletes and recreates an object, or returns no reason.
-func whyForced(m target.DeliveredObject) wording.Reason {
-	if !usesForce(m) {
+func whyForced(rendered target.DeliveredObject) wording.Reason {
+	if !usesForce(rendered) {
 		return wording.Reason{}
 	}
-	return recreatedByForce.With(m.Unit.String())
+	return recreatedByForce.With(rendered.Unit.String())
 }
 
-func usesForce(m target.DeliveredObject) bool {
-	if deliveredBy(m, manifest.Kustomization) {
-		return manifest.IsTrue(m.Unit.Definition.Find("spec", "force")) || hasFluxSetting(m.Object.Object, "force", "enabled")
+func usesForce(rendered target.DeliveredObject) bool {
+	if deliveredBy(rendered, manifest.Kustomization) {
+		return manifest.IsTrue(rendered.Unit.Definition.Find("spec", "force")) || hasFluxSetting(rendered.Object.Object, "force", "enabled")
 	}
-	return deliveredBy(m, manifest.Application) && syncsWith(m, "Force")
+	return deliveredBy(rendered, manifest.Application) && syncsWith(rendered, "Force")
 }
 
 // syncsWith reports whether an option of Argo CD is true for an object of an Application.
-func syncsWith(m target.DeliveredObject, option string) bool {
-	return syncOption(m.Unit, m.Object.Object, option) == "true"
+func syncsWith(rendered target.DeliveredObject, option string) bool {
+	return syncOption(rendered.Unit, rendered.Object.Object, option) == "true"
 }
 
 // whyRecreated says why a sync deletes and recreates an object even if its update is accepted.
-func whyRecreated(m target.DeliveredObject, updated bool) wording.Reason {
-	syncs := updated || m.Unit.Changed()
+func whyRecreated(rendered target.DeliveredObject, updated bool) wording.Reason {
+	syncs := updated || rendered.Unit.Changed()
 	switch {
 	case !syncs:
 		return wording.Reason{}
-	case byHelmController(m.Unit):
-		return whyHelmRecreates(m)
-	case deliveredBy(m, manifest.Application):
-		return whyArgoCDRecreates(m, updated)
+	case byHelmController(rendered.Unit):
+		return whyHelmRecreates(rendered)
+	case deliveredBy(rendered, manifest.Application):
+		return whyArgoCDRecreates(rendered, updated)
 	}
 	return wording.Reason{}
 }
 
-func whyHelmRecreates(m target.DeliveredObject) wording.Reason {
-	hook, _ := m.Annotation(wellknown.HelmHookAnnotation)
+func whyHelmRecreates(rendered target.DeliveredObject) wording.Reason {
+	hook, _ := rendered.Annotation(wellknown.HelmHookAnnotation)
 	if strings.Contains(strings.ToLower(hook), "upgrade") {
 		return recreatedAsHelmHook
 	}
 	return wording.Reason{}
 }
 
-func whyArgoCDRecreates(m target.DeliveredObject, updated bool) wording.Reason {
+func whyArgoCDRecreates(rendered target.DeliveredObject, updated bool) wording.Reason {
 	switch {
-	case argocd.SyncRoleOf(m.Object.Object) == argocd.SyncRecreates:
+	case argocd.SyncRoleOf(rendered.Object.Object) == argocd.SyncRecreates:
 		return recreatedAsArgoCDHook
-	case !updated && syncsWith(m, "ApplyOutOfSyncOnly"):
+	case !updated && syncsWith(rendered, "ApplyOutOfSyncOnly"):
 		return wording.Reason{}
-	case syncsWith(m, "Force") && syncsWith(m, "Replace"):
-		return recreatedByReplace.With(m.Unit.String())
+	case syncsWith(rendered, "Force") && syncsWith(rendered, "Replace"):
+		return recreatedByReplace.With(rendered.Unit.String())
 	}
 	return wording.Reason{}
 }

@@ -1,10 +1,8 @@
 package apply
 
 import (
-	"cmp"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -21,9 +19,14 @@ const (
 	unreadableSourceKey = "the URL or revision of its source changes to or from one that cannot be read"
 )
 
-// TransitionGaps returns a gap (a part whose effect is unknown) for each change of a unit's definition
-// that rendering cannot show: a field that is not modeled changes, held-back updates or deletions are
-// released, or the source changes to or from one that cannot be read.
+// TransitionGaps finds the edits of a Flux or Argo CD object whose effect no rendered diff shows:
+//
+//	Monday   A Kustomization is suspended.
+//	Tuesday  A commit edits one of its pools. Flux applies nothing.
+//	Today    The change removes spec.suspend. Base and head render the same, yet the pool rolls.
+//
+// Each gap tells the user of one such unknown effect. u is the unit in the head, and u.OtherSide the same
+// in the base. A base that was read from a cluster has no gaps of this sort, since it shows the real state.
 func TransitionGaps(u *target.Unit) []render.Gap {
 	hasRenderedBase := u.OtherSide != nil && !u.OtherSide.FromCluster
 	if !hasRenderedBase || !hasController(u) {
@@ -32,13 +35,9 @@ func TransitionGaps(u *target.Unit) []render.Gap {
 
 	const useLiveBase = "run with --base live to compare with the cluster"
 	gaps := unmodeledChanges(u)
-	if setting := removedUpdateBlock(u); setting != "" {
-		shown := setting
-		if setting == noUpdates {
-			shown = "applicationsSync"
-		}
-		reason := "after this change, the ApplicationSet's setting " + shown + " no longer blocks updates of Applications. Argo CD then applies any earlier edits of the ApplicationSet's template that were blocked, and this diff does not show those edits"
-		gaps = append(gaps, transitionGap(u, setting+updateBlockEndsKey, reason, useLiveBase))
+	if block, removed := removedUpdateBlock(u); removed {
+		reason := "after this change, the ApplicationSet's setting " + block.setting() + " no longer blocks updates of Applications. Argo CD then applies any earlier edits of the ApplicationSet's template that were blocked, and this diff does not show those edits"
+		gaps = append(gaps, transitionGap(u, string(block)+updateBlockEndsKey, reason, useLiveBase))
 	}
 	if mayDeliverMachinesOrUnits(u) && resumes(u) {
 		reason := "the " + u.Kind + " is resumed, so every change made during its suspension is applied now, and this diff does not show those changes"
@@ -78,7 +77,8 @@ func transitionGap(u *target.Unit, digest, reason, how string) render.Gap {
 	}
 }
 
-// unmodeledChanges returns one gap for all changed fields that are not modeled, if there are any.
+// unmodeledChanges returns one gap for all changed fields that may affect the real output, but that
+// rendering ignores. Unmodeled has a digest of the value of each such field.
 func unmodeledChanges(u *target.Unit) []render.Gap {
 	fields := slices.Collect(maps.Keys(u.Unmodeled))
 	fields = slices.AppendSeq(fields, maps.Keys(u.OtherSide.Unmodeled))
@@ -99,76 +99,14 @@ func unmodeledChanges(u *target.Unit) []render.Gap {
 }
 
 func mayDeliverMachinesOrUnits(u *target.Unit) bool {
-	return u.Content&^manifest.Values != 0 || len(u.Gaps) > 0
+	return u.Content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions) || len(u.Gaps) > 0
 }
 
 func resumes(u *target.Unit) bool { return IsSuspended(u.OtherSide) && !IsSuspended(u) }
 
-// removedUpdateBlock names a setting of an ApplicationSet that kept a unit from being updated in the
-// base, and no longer does. If a set could not generate its Applications, the set itself is checked.
-func removedUpdateBlock(u *target.Unit) string {
-	var blocksInBase, blocksInHead []string
-	isApplicationSet := u.Kind == manifest.ApplicationSet.Kind
-	switch {
-	case isApplicationSet && len(u.Gaps) > 0:
-		blocksInBase = updateBlocks(u.OtherSide, u.OtherSide)
-		blocksInHead = updateBlocks(u, u)
-	case !isApplicationSet && mayDeliverMachinesOrUnits(u):
-		blocksInBase = updateBlocks(u.OtherSide.ParentUnit, u.OtherSide)
-		blocksInHead = updateBlocks(u.ParentUnit, u)
-	}
-	if slices.Contains(blocksInHead, noUpdates) {
-		return ""
-	}
-
-	for _, setting := range blocksInBase {
-		if !slices.Contains(blocksInHead, setting) {
-			return setting
-		}
-	}
-	return ""
-}
-
-const noUpdates = "applicationsSync without updates"
-
-// updateBlocks lists the settings with which an ApplicationSet leaves the sources of u unchanged.
-// Their names are part of the digests of approvals, so they must not change.
-func updateBlocks(set, u *target.Unit) []string {
-	if !definedBy(set, manifest.ApplicationSet) {
-		return nil
-	}
-	spec := set.Definition.Find("spec")
-	var settings []string
-	if policy := spec.Find("syncPolicy", "applicationsSync").Text(); policy == "create-only" || policy == "create-delete" {
-		settings = append(settings, noUpdates)
-	}
-	for _, rule := range spec.Find("ignoreApplicationDifferences").Items() {
-		name := rule.Find("name").Text()
-		if set != u && cmp.Or(name, u.Name) != u.Name {
-			continue
-		}
-		for _, field := range append(manifest.StringItems(rule.Find("jsonPointers")), manifest.StringItems(rule.Find("jqPathExpressions"))...) {
-			if set == u && name != "" {
-				field += " of " + name
-			}
-			if affectsSources(field) {
-				settings = append(settings, "ignoreApplicationDifferences for "+field)
-			}
-		}
-	}
-	return settings
-}
-
-// affectsSources reports whether a JSON pointer or jq path may change what an Application renders.
-func affectsSources(field string) bool {
-	field = strings.ReplaceAll(field, "/", ".")
-	return !slices.ContainsFunc([]string{".metadata", ".spec.syncPolicy", ".spec.info", ".spec.revisionHistoryLimit"}, func(harmless string) bool {
-		return strings.HasPrefix(field, harmless) && !strings.Contains(field, ",")
-	})
-}
-
-// readsOtherRevision reports whether u is rendered from the work tree in place of a revision that
-// cannot be read, and the other side uses another revision or repository.
+// readsOtherRevision reports whether a change of u's source is invisible. If a GitRepository names a tag
+// that this clone lacks, the work tree is rendered in its place, and the revision is not Exact. That is
+// tolerable only while the other side of the change uses the same source.
 func readsOtherRevision(u, other *target.Unit) bool {
 	if len(other.Revisions) == 0 {
 		return false

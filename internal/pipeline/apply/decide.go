@@ -1,0 +1,128 @@
+package apply
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
+)
+
+// DecideAll decides what Flux or Argo CD does to every object when it goes from the base to the head.
+//
+// The rendered manifests do not show that by themselves. A pool that leaves git stays in the cluster if
+// its Kustomization has prune: false. An edit is not applied to an object with reconcile: disabled. And an
+// untouched pool is deleted if its Namespace is.
+func DecideAll(c *target.Comparison, options Options) []*Outcome {
+	outcomes := lists.Map(c.Entries, func(e *target.Entry) *Outcome { return &Outcome{Entry: e} })
+	parallel.Each(parallel.Processors, outcomes, func(_ int, o *Outcome) { options.decide(o) })
+
+	// Each of these steps reads the outcomes of other objects, as the step before left them.
+	markUninstallRemediation(outcomes)
+	cascade(outcomes, c.Base)
+	options.markOrphaningUnits(outcomes, c.Base)
+	if !options.Live {
+		markHelm4Only(outcomes, c.Head)
+	}
+	return outcomes
+}
+
+// Options describe the base.
+type Options struct {
+	// Stored, if set, is the state of the cluster. It wins over the objects of base units.
+	Stored *model.Snapshot
+	// Live is true if Stored is what the cluster has now, and no earlier change is pending.
+	Live bool
+	// ActionWithoutController applies to a removed object that no known controller delivered.
+	ActionWithoutController Action
+	// KnownOnlyByName are the objects that an inventory lists and the base lacks.
+	KnownOnlyByName map[model.Reference]bool
+}
+
+func (options Options) decide(o *Outcome) {
+	object := func(rendered target.DeliveredObject) *model.Object { return rendered.Object.Object }
+	o.Desired = lists.Map(o.RenderedInHead, object)
+	o.Old = lists.Map(o.RenderedInBase, object)
+	if options.Stored != nil {
+		if stored, ok := options.Stored.Get(o.GroupKind, o.Namespace, o.Name); ok {
+			o.Old = []*model.Object{stored}
+		}
+	}
+
+	switch {
+	case len(o.RenderedInHead) == 0:
+		options.decideRemoval(o)
+	case len(o.Old) == 0:
+		o.decideCreate()
+	default:
+		options.decideUpdate(o)
+	}
+	if len(o.RenderedInHead) > 0 {
+		o.findUnstableField()
+	}
+}
+
+func (o *Outcome) decideCreate() {
+	rendered := o.RenderedInHead[0]
+	// Of the settings that skip updates, only Flux's IfNotPresent still creates the object.
+	neverApplied := settingThatSkipsUpdates(rendered) != "" && !hasFluxSetting(rendered.Object.Object, "ssa", "IfNotPresent")
+	if neverApplied {
+		o.Desired = nil
+	} else {
+		o.Action = Create
+	}
+
+	if unbuilt := unbuiltBaseUnit(rendered.Unit); unbuilt != nil {
+		o.WhyMayChange = mayExistAlready.With(unbuilt.String())
+	}
+}
+
+func (options Options) decideUpdate(o *Outcome) {
+	options.keepOldValues(o)
+
+	head := o.RenderedInHead[0]
+	if !slices.EqualFunc(o.Desired, o.Old, manifest.Equal) {
+		o.Action = Update
+		o.WhyDeletedIfRefused = whyForced(head)
+	}
+	if why := whyRecreated(head, o.Action == Update); !why.IsZero() {
+		o.escalate(effect{Recreate, why})
+	}
+
+	for _, base := range o.RenderedInBase {
+		// Unlike a cluster, git does not show whether the edits of earlier commits were applied.
+		if !options.Live && !base.Unit.FromCluster {
+			o.WhyMayChange = cmp.Or(o.WhyMayChange, whyEarlierEditsApply(base, head))
+		}
+		// If the object moves to another bundle, Kustomization or release, the old one may delete it.
+		o.escalate(effectOfLeavingBundle(base, o.RenderedInHead))
+		o.escalate(options.effectOfHandover(base, o.RenderedInHead))
+	}
+}
+
+// keepOldValues undoes those differences of the desired manifest that are not applied, or may not be real.
+// If a name is defined twice, only its first manifest is treated.
+func (options Options) keepOldValues(o *Outcome) {
+	head := o.RenderedInHead[0]
+	old := o.Old[0]
+	switch {
+	case settingThatSkipsUpdates(head) != "":
+		o.Desired[0] = copyOf(old)
+	case lostComponent(head.Unit) && !manifest.Equal(o.Desired[0], old):
+		// The missing kustomize component may be the only cause of the difference.
+		o.Desired[0] = copyOf(old)
+		o.WhyMayChange = componentUnavailable.With(head.Unit.String())
+	default:
+		o.Desired[0] = withOldValues(o.Desired[0], old, ignoredFields(head))
+		againstCluster := options.Live || len(o.RenderedInBase) == 0
+		o.compareOpaqueFields(againstCluster)
+	}
+}
+
+func copyOf(o *model.Object) *model.Object {
+	same := *o
+	return &same
+}
