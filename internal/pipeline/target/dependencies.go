@@ -11,6 +11,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// findLostDependencies finds the Kustomizations and HelmReleases that Flux would never apply after the
+// change, because their spec.dependsOn closes a cycle, or names one that was removed or is mistyped. If
+// the base already waited for a name that the repository lacks, that is assumed to exist in the cluster.
+func (c *Comparison) findLostDependencies() {
+	head := dependenciesOf(c.Head)
+	if len(head.waiting) == 0 {
+		return
+	}
+	base := dependenciesOf(c.Base)
+
+	for _, u := range DeliveredUnits(c.Head) {
+		for _, id := range dependsOn(u) {
+			if stop, lost := lostDependency(u, id, base, head); lost {
+				u.newStops = append(u.newStops, stop)
+			}
+		}
+	}
+}
+
 func dependsOn(u *Unit) []render.ID {
 	if u.Definition == nil {
 		return nil
@@ -83,24 +102,6 @@ func (d dependencies) closesCycle(u *Unit, id render.ID) bool {
 		}
 	}
 	return seen[u.ID]
-}
-
-// findLostDependencies records a stop (a reason why Flux does not apply a unit) for each unit that the
-// change leaves waiting forever.
-func (c *Comparison) findLostDependencies() {
-	head := dependenciesOf(c.Head)
-	if len(head.waiting) == 0 {
-		return
-	}
-	base := dependenciesOf(c.Base)
-
-	for _, u := range DeliveredUnits(c.Head) {
-		for _, id := range dependsOn(u) {
-			if stop, lost := lostDependency(u, id, base, head); lost {
-				u.newStops = append(u.newStops, stop)
-			}
-		}
-	}
 }
 
 // These say why a unit would wait for ever. Approvals store a hash of the keys, so edit only the texts.

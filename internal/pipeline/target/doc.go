@@ -1,9 +1,9 @@
 // Package target pairs the units of two revisions and groups their objects by the
 // management cluster that gets them.
 //
-// An environment is a folder that stands for a management cluster. A unit's home is the folder that
-// it belongs to, and its peer (OtherSide) is the same unit on the other side. A layout unit is a folder or file
-// without a Flux or Argo CD definition.
+// An environment is a folder that stands for a management cluster, and a target is an environment with a
+// destination of Flux or Argo CD. A unit's peer (OtherSide) is the same unit on the other side. A plain
+// unit is a folder or file without a Flux or Argo CD definition.
 //
 // Compare has these steps:
 //

@@ -9,56 +9,62 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// collectEntries matches the objects of the base with those of the head. An Entry has both versions of one
+// object in one target, which is the management cluster that its folder and destination suggest.
+//
+// An object that the head has in the same target is simply updated. If a pool leaves the folder eu and
+// appears in us, it has usually moved, and gets one entry too. But if those folders each have their own Flux,
+// it is deleted from one cluster and created in another.
+func (c *Comparison) collectEntries() {
+	index := &entryIndex{
+		byKey:         make(map[entryKey]*Entry, len(c.Head)),
+		byKindAndName: make(map[model.Reference][]*Entry, len(c.Head)),
+	}
+	for object := range objectsOf(DeliveredUnits(c.Head)) {
+		e := index.entryFor(object)
+		e.RenderedInHead = append(e.RenderedInHead, object)
+	}
+
+	// Match the objects that stay in their target first, so that none is mistaken for one that moved.
+	var unmatched []DeliveredObject
+	for object := range objectsOf(c.Base) {
+		if e := index.byKey[object.key()]; e != nil && !object.Unit.Undelivered {
+			e.RenderedInBase = append(e.RenderedInBase, object)
+		} else {
+			unmatched = append(unmatched, object)
+		}
+	}
+	for _, object := range unmatched {
+		index.addMovedOrRemoved(object)
+	}
+
+	for object := range objectsOf(lists.Filter(c.Head, func(u *Unit) bool { return u.Undelivered })) {
+		index.addUndelivered(object)
+	}
+	for _, e := range index.all {
+		e.dropUnselectedCopies()
+		e.setAsideAbandonedFile()
+	}
+	c.Entries = index.all
+}
+
 type entryKey struct {
 	model.Reference
 	target Key
 }
 
-func (m DeliveredObject) key() entryKey { return entryKey{m.Reference(), m.Unit.Target} }
+func (o DeliveredObject) key() entryKey { return entryKey{o.Reference(), o.Unit.Target} }
 
 // entryIndex collects the entries, one for each object name in each target (management cluster).
 type entryIndex struct {
 	all   []*Entry
 	byKey map[entryKey]*Entry
-	// byName ignores targets and namespaces.
-	byName map[model.Reference][]*Entry
+	// byKindAndName ignores targets and namespaces.
+	byKindAndName map[model.Reference][]*Entry
 }
 
-// collectEntries pairs the objects of head and base, each with the unit that renders it, into entries.
-func (c *Comparison) collectEntries() {
-	index := &entryIndex{
-		byKey:  make(map[entryKey]*Entry, len(c.Head)),
-		byName: make(map[model.Reference][]*Entry, len(c.Head)),
-	}
-	for m := range members(DeliveredUnits(c.Head)) {
-		e := index.entryFor(m)
-		e.RenderedInHead = append(e.RenderedInHead, m)
-	}
-
-	// Match the objects that stay in their target first, so that none is mistaken for one that moved.
-	var departed []DeliveredObject
-	for m := range members(c.Base) {
-		if e := index.byKey[m.key()]; e != nil && !m.Unit.Undelivered {
-			e.RenderedInBase = append(e.RenderedInBase, m)
-		} else {
-			departed = append(departed, m)
-		}
-	}
-	for _, m := range departed {
-		index.addDeparted(m)
-	}
-
-	for m := range members(lists.Filter(c.Head, func(u *Unit) bool { return u.Undelivered })) {
-		index.addUndelivered(m)
-	}
-	for _, e := range index.all {
-		e.dropIrrelevantMembers()
-	}
-	c.Entries = index.all
-}
-
-func (index *entryIndex) entryFor(m DeliveredObject) *Entry {
-	key := m.key()
+func (index *entryIndex) entryFor(object DeliveredObject) *Entry {
+	key := object.key()
 	if e := index.byKey[key]; e != nil {
 		return e
 	}
@@ -66,68 +72,88 @@ func (index *entryIndex) entryFor(m DeliveredObject) *Entry {
 	e := &Entry{Reference: key.Reference, Target: key.target}
 	index.all = append(index.all, e)
 	index.byKey[key] = e
-	index.byName[kindAndName(m)] = append(index.byName[kindAndName(m)], e)
+	index.byKindAndName[kindAndName(object)] = append(index.byKindAndName[kindAndName(object)], e)
 	return e
 }
 
-// addDeparted adds an object of the base that its target lacks in the head. It has moved if exactly one
+// addMovedOrRemoved adds an object of the base that its target lacks in the head. It has moved if exactly one
 // new object can be its successor. Otherwise it gets an entry that only the base renders.
-func (index *entryIndex) addDeparted(m DeliveredObject) {
-	successors := lists.Filter(index.byName[kindAndName(m)], func(e *Entry) bool { return len(e.RenderedInBase) == 0 && isSuccessor(e.RenderedInHead[0], m) })
+func (index *entryIndex) addMovedOrRemoved(base DeliveredObject) {
+	successors := lists.Filter(index.byKindAndName[kindAndName(base)], func(e *Entry) bool {
+		isNew := len(e.RenderedInBase) == 0
+		return isNew && isSuccessor(e.RenderedInHead[0], base)
+	})
 	switch {
 	case len(successors) == 1:
-		moved := *m.Object.Object
-		moved.Namespace = successors[0].Namespace
-		successors[0].RenderedInBase = []DeliveredObject{{&render.Object{Object: &moved, Opaque: m.Opaque}, m.Unit}}
-	case !m.Unit.Undelivered:
-		e := index.entryFor(m)
-		e.RenderedInBase = append(e.RenderedInBase, m)
+		successors[0].RenderedInBase = []DeliveredObject{inNamespace(base, successors[0].Namespace)}
+	case !base.Unit.Undelivered:
+		e := index.entryFor(base)
+		e.RenderedInBase = append(e.RenderedInBase, base)
 	}
 }
 
-func (index *entryIndex) addUndelivered(m DeliveredObject) {
-	for _, e := range index.byName[kindAndName(m)] {
-		if e.Namespace == m.Namespace {
-			e.UndeliveredManifest = m.Object
+// inNamespace returns a copy with the namespace that, for example, a new targetNamespace gives the object.
+func inNamespace(object DeliveredObject, namespace string) DeliveredObject {
+	moved := *object.Object.Object
+	moved.Namespace = namespace
+	return DeliveredObject{Object: &render.Object{Object: &moved, Opaque: object.Opaque}, Unit: object.Unit}
+}
+
+// addUndelivered notes a manifest that is still in git, but that nothing applies any more.
+func (index *entryIndex) addUndelivered(object DeliveredObject) {
+	for _, e := range index.byKindAndName[kindAndName(object)] {
+		if e.Namespace == object.Namespace {
+			e.UndeliveredManifest = object.Object
 		}
 	}
 }
 
-func kindAndName(m DeliveredObject) model.Reference {
-	return model.Reference{GroupKind: m.GroupKind(), Name: m.Name}
+func kindAndName(object DeliveredObject) model.Reference {
+	return model.Reference{GroupKind: object.GroupKind(), Name: object.Name}
 }
 
-// isSuccessor reports whether an object that is new in its target is the base's object, moved. Targets
-// are guessed from folders, so that is assumed unless the old folder has a Flux installation.
+// isSuccessor reports whether an object that is new in its target is the base's object, moved.
 func isSuccessor(head, base DeliveredObject) bool {
-	headUnit, baseUnit := head.Unit, base.Unit
-	if baseUnit.Undelivered {
+	sameNamespace := head.Namespace == base.Namespace
+	sameDestination := head.Unit.Destination == base.Unit.Destination
+	switch {
+	case base.Unit.Undelivered:
 		// A file that a controller takes over may have been applied by hand, but a template cannot have been.
-		isTemplate := baseUnit.Kind == string(discover.Chart) || len(base.Placeholders) > 0
-		return !isTemplate && (head.Namespace == base.Namespace || !base.Find("metadata", "namespace").Exists())
-	}
-	if head.Namespace != base.Namespace {
+		isTemplate := base.Unit.Kind == string(discover.Chart) || len(base.Placeholders) > 0
+		return !isTemplate && (sameNamespace || !base.Find("metadata", "namespace").Exists())
+	case !sameNamespace:
 		return false
+	case !hasController(base):
+		return hasController(head) || sameDestination // a plain file may have been applied to any cluster
+	case base.Unit.isBelowFlux():
+		return false // its Flux installation proves the old cluster, which other folders only suggest
 	}
-	if baseUnit.Definition == nil {
-		return headUnit.Definition != nil || headUnit.Destination == baseUnit.Destination
-	}
-	return headUnit.Definition != nil && headUnit.Destination == baseUnit.Destination && !baseUnit.isBelowFlux()
+	return hasController(head) && sameDestination
 }
 
-// dropIrrelevantMembers removes copies of the object that come from plain files: those outside the
-// user's selection if a selected unit has the object, and those of the head if a controller delivered
-// the object in the base and none does now.
-func (e *Entry) dropIrrelevantMembers() {
-	selected := func(m DeliveredObject) bool { return m.Unit.Selected }
-	isUnselectedPlain := func(m DeliveredObject) bool { return m.Unit.Definition == nil && !m.Unit.Selected }
-	if slices.ContainsFunc(e.RenderedInBase, selected) {
-		e.RenderedInBase, e.RenderedInHead = slices.DeleteFunc(e.RenderedInBase, isUnselectedPlain), slices.DeleteFunc(e.RenderedInHead, isUnselectedPlain)
-	} else if slices.ContainsFunc(e.RenderedInHead, selected) {
-		e.RenderedInHead = slices.DeleteFunc(e.RenderedInHead, isUnselectedPlain)
+// hasController reports whether a Flux or Argo CD object applies the object. Otherwise it is in a plain file.
+func hasController(object DeliveredObject) bool { return object.Unit.Definition != nil }
+
+// dropUnselectedCopies ignores the plain files outside of --filename that repeat a selected object. If only
+// the head selects the object, such a file in the base remains as its old version.
+func (e *Entry) dropUnselectedCopies() {
+	isSelected := func(object DeliveredObject) bool { return object.Unit.Selected }
+	isUnselectedFile := func(object DeliveredObject) bool { return !hasController(object) && !isSelected(object) }
+
+	selectedInBase := slices.ContainsFunc(e.RenderedInBase, isSelected)
+	if selectedInBase {
+		e.RenderedInBase = slices.DeleteFunc(e.RenderedInBase, isUnselectedFile)
 	}
-	delivered := func(m DeliveredObject) bool { return m.Unit.Definition != nil }
-	if slices.ContainsFunc(e.RenderedInBase, delivered) && len(e.RenderedInHead) > 0 && !slices.ContainsFunc(e.RenderedInHead, delivered) {
+	if selectedInBase || slices.ContainsFunc(e.RenderedInHead, isSelected) {
+		e.RenderedInHead = slices.DeleteFunc(e.RenderedInHead, isUnselectedFile)
+	}
+}
+
+// setAsideAbandonedFile treats an object as removed if its file moves out of its controller's reach, as from
+// pools/ to attic/. The controller may prune it, although git still has it.
+func (e *Entry) setAsideAbandonedFile() {
+	isOnlyInPlainFiles := len(e.RenderedInHead) > 0 && !slices.ContainsFunc(e.RenderedInHead, hasController)
+	if isOnlyInPlainFiles && slices.ContainsFunc(e.RenderedInBase, hasController) {
 		e.UndeliveredManifest = e.RenderedInHead[0].Object
 		e.RenderedInHead = nil
 	}

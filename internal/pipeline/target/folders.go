@@ -12,16 +12,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// environmentRules find the environments: the folders that stand for a management cluster each. No
-// manifest says which folders those are. docs/repositories.md states the rules for users.
-var environmentRules = []func(head, base *layout) []string{
-	foldersWithOwnFlux,
-	foldersWithSameNames,
-	foldersWithNewCopies,
-	foldersWithOwnControllers,
-}
-
-// assignTargets gives every unit its destination and the innermost environment above its home folder.
+// assignTargets decides which management cluster each Kustomization, chart or other unit is for. No manifest
+// says that, so it looks for environments: folders that cannot be applied to the same cluster.
+//
+//	eu/a.yaml       pool a    environment eu
+//	us/a.yaml       pool a    environment us, since one cluster cannot have this pool twice
+//	eu/gpu/b.yaml   pool b    environment eu, the innermost above it
+//	shared/c.yaml   pool c    no environment
 func (c *Comparison) assignTargets() {
 	head := layoutOf(c.Head)
 	base := layoutOf(c.Base)
@@ -56,6 +53,14 @@ func (c *Comparison) assignTargets() {
 			u.Target.Folder = to
 		}
 	}
+}
+
+// environmentRules each list folders that are environments. docs/repositories.md states them for users.
+var environmentRules = []func(head, base *layout) []string{
+	foldersWithOwnFlux,
+	foldersWithSameNames,
+	foldersWithNewCopies,
+	foldersWithOwnControllers,
 }
 
 // innermost returns the nearest of the folders at or above a path, or "".
@@ -114,7 +119,7 @@ func mayBeMistake(gk model.GroupKind, headDefiners, baseDefiners []*Unit) bool {
 	case len(baseDefiners) > 1:
 		return false // environments already repeat this name
 	case manifest.DefinesUnit(gk):
-		return false // a new cluster's folder starts with a root unit of the same name
+		return false // a new cluster's folder starts with its own flux-system, or root Application
 	}
 	return len(lists.Filter(headDefiners, (*Unit).mayShareCluster)) > 1
 }
@@ -123,42 +128,48 @@ func mayBeMistake(gk model.GroupKind, headDefiners, baseDefiners []*Unit) bool {
 // controller, such as Cluster API. A management cluster runs it once.
 func foldersWithOwnControllers(head, base *layout) []string {
 	before := base.foldersWithPoolsAndController()
-	if len(before) == 0 && !head.keepsPoolHomesOf(base) {
+	if len(before) == 0 && !head.keepsPoolFoldersOf(base) {
 		return nil // the only cluster moves, and must not look deleted
 	}
 	return append(before, head.foldersWithPoolsAndController()...)
 }
 
-// foldersThatKeepARemovedUnit separates a folder that keeps a unit while the change removes a unit of
-// the same name from another folder. In one target, the removal would seem to delete both. The changed
-// folder stays in its target if it can, so that the removal still affects everything else there.
+// foldersThatKeepARemovedUnit handles folders that seem to be one cluster, but repeat a Flux or Argo CD
+// object. If eu and us both have the HelmRelease cni, and the change removes that of us, it would seem to
+// delete that of eu too. So eu becomes an environment. The changed folder stays where it is if it can, so
+// that the removal still affects everything else there.
 func foldersThatKeepARemovedUnit(head, base *layout, environments map[string]bool) []string {
-	shared := base.unitHomes(environments)
-	maps.DeleteFunc(shared, func(_ entryKey, homes []string) bool { return len(homes) < 2 })
-	if len(shared) == 0 {
+	repeatedInBase := base.foldersByDefinition(environments)
+	maps.DeleteFunc(repeatedInBase, func(_ entryKey, folders []string) bool { return len(folders) < 2 })
+	if len(repeatedInBase) == 0 {
 		return nil
 	}
-	remaining := head.unitHomes(environments)
+	inHead := head.foldersByDefinition(environments)
 
-	var folders []string
-	for id, homes := range shared {
-		var keeping, losing []string
-		inHead := lists.SortedUnique(remaining[id])
-		for _, home := range lists.SortedUnique(homes) {
-			if _, found := slices.BinarySearch(inHead, home); found {
-				keeping = append(keeping, home)
-			} else {
-				losing = append(losing, home)
-			}
-		}
-
+	var separated []string
+	for definition, folders := range repeatedInBase {
+		keeping, losing := splitByPresence(folders, inHead[definition])
 		for _, kept := range keeping {
 			for _, lost := range losing {
-				folders = append(folders, cmp.Or(outermostFolderWithout(kept, lost), outermostFolderWithout(lost, kept)))
+				// If lost is inside kept, only lost can be separated.
+				separated = append(separated, cmp.Or(outermostFolderWithout(kept, lost), outermostFolderWithout(lost, kept)))
 			}
 		}
 	}
-	return folders
+	return separated
+}
+
+// splitByPresence divides the folders into those that are among the remaining ones, and the others.
+func splitByPresence(folders, remaining []string) (present, absent []string) {
+	remaining = lists.SortedUnique(remaining)
+	for _, folder := range lists.SortedUnique(folders) {
+		if _, found := slices.BinarySearch(remaining, folder); found {
+			present = append(present, folder)
+		} else {
+			absent = append(absent, folder)
+		}
+	}
+	return present, absent
 }
 
 // mayShareCluster reports whether nothing suggests that the unit is delivered separately.

@@ -7,18 +7,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A unit that only one side has is new or removed only if its parent is built on the other side. Otherwise
-// it is hidden there, and nothing is known of it. These follow from that state:
+// Suppose that the Kustomization root applies the Kustomization pools, and that a change breaks the build of
+// root. The head then lacks pools, but not because it was removed: it is hidden by root, and its objects may
+// well stay. Likewise, a change that repairs root does not make pools new.
 //
-//   - --unrelated does not hold for the unbuilt unit if a hidden one shows pools.
-//   - The objects of a hidden unit of the head may exist already, and those of the base may stay.
-//   - The unbuilt unit fails the gate in place of the hidden ones.
+// So a unit without an OtherSide is new or removed only if its parent builds in the other revision.
 
-// HiddenBy returns the unbuilt unit of the other side that may define a unit, or nil.
+// HiddenBy returns the unit of the other revision that does not build, and may define u there, or nil.
 func HiddenBy(u *Unit) *Unit { return u.hiddenBy }
 
-// Counterpart is the same unit on the other side. A root unit that delivers itself is only a folder of the
-// layout where it is not built, so those two are counterparts as well.
+// Counterpart is the same unit in the other revision. Unlike OtherSide, it also covers a Kustomization such
+// as flux-system, which applies the folder with its own manifest. In a revision where that folder does not
+// build, only the plain folder is found, so the two are counterparts.
 func Counterpart(u *Unit) *Unit {
 	if u.OtherSide != nil {
 		return u.OtherSide
@@ -28,7 +28,7 @@ func Counterpart(u *Unit) *Unit {
 
 // findHidden marks the units of one side. Parents come before their children.
 func findHidden(units, others []*Unit) {
-	folders := lists.Filter(others, func(u *Unit) bool { return u.Definition == nil && u.IsUnbuilt() })
+	unbuiltFolders := lists.Filter(others, func(u *Unit) bool { return u.Definition == nil && u.IsUnbuilt() })
 
 	for _, u := range DeliveredUnits(units) {
 		if u.OtherSide != nil || u.Definition == nil {
@@ -37,14 +37,16 @@ func findHidden(units, others []*Unit) {
 
 		u.hiddenBy = unbuiltParent(u)
 		if u.hiddenBy == nil {
-			u.hideByFolder(folders)
+			u.hideByFolder(unbuiltFolders)
 		}
+		// If the user claimed with --unrelated that the parent has no pools, this child disproves it.
 		if u.hiddenBy != nil && u.ShowsPools() {
 			u.hiddenBy.RefuteByChild()
 		}
 	}
 }
 
+// unbuiltParent returns the nearest ancestor of u that the other revision has, if it does not build there.
 func unbuiltParent(u *Unit) *Unit {
 	switch parent := u.ParentUnit; {
 	case parent == nil:
@@ -57,7 +59,8 @@ func unbuiltParent(u *Unit) *Unit {
 	return nil
 }
 
-// isUnbuiltOnOneSide is false for a source that both sides lack: what the others define can be compared.
+// isUnbuiltOnOneSide reports whether a part of u does not build, for a reason that the other revision does not
+// have. A source that both revisions lack cannot explain a child that only one of them has.
 func isUnbuiltOnOneSide(u *Unit) bool {
 	for _, gap := range u.Gaps {
 		sameReason := func(other render.Gap) bool { return other.Reason == gap.Reason }
@@ -68,8 +71,9 @@ func isUnbuiltOnOneSide(u *Unit) bool {
 	return false
 }
 
-func (u *Unit) hideByFolder(folders []*Unit) {
-	for _, folder := range folders {
+// hideByFolder links u with the plain folder that would define it in the other revision, if that built.
+func (u *Unit) hideByFolder(unbuiltFolders []*Unit) {
+	for _, folder := range unbuiltFolders {
 		if folder.OtherSide == nil && folder.HidesDefinition(u.Unit) {
 			u.hiddenBy = folder
 			u.counterpart = folder
@@ -79,18 +83,19 @@ func (u *Unit) hideByFolder(folders []*Unit) {
 	}
 }
 
-// DropsChild reports whether the files of an unbuilt unit define a child with pools that the other side lacks.
+// DropsChild reports whether a unit that does not build has a child with pools that the other revision
+// lacks. Without a build, the children are read straight from the unit's files, as its LostChildren.
 func DropsChild(u *Unit) bool {
-	var kept []render.ID
+	var inOtherRevision []render.ID
 	if other := Counterpart(u); other != nil {
-		kept = append(kept, other.ID)
-		kept = append(kept, other.LostChildren()...)
-		kept = append(kept, lists.Map(other.Children, func(child *Unit) render.ID { return child.ID })...)
+		inOtherRevision = append(inOtherRevision, other.ID)
+		inOtherRevision = append(inOtherRevision, other.LostChildren()...)
+		inOtherRevision = append(inOtherRevision, lists.Map(other.Children, func(child *Unit) render.ID { return child.ID })...)
 	}
 
 	for _, id := range u.LostChildren() {
 		// A build may set the namespace.
-		if !slices.ContainsFunc(kept, func(other render.ID) bool { return other.Kind == id.Kind && other.Name == id.Name }) {
+		if !slices.ContainsFunc(inOtherRevision, func(other render.ID) bool { return other.Kind == id.Kind && other.Name == id.Name }) {
 			return true
 		}
 	}

@@ -13,12 +13,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// layout is the folder structure of one revision. It shows which folders are environments, that is,
-// separate management clusters.
+// layout says which folders of one revision define what. It is the evidence for which folders are separate
+// management clusters: if envs/eu/pools and envs/us/pools both define the pool workers, envs/eu and envs/us
+// are two such environments.
 type layout struct {
-	// units omits the undelivered ones. Each unit belongs to the folder in its ManagementClusterPath.
+	// units are the Kustomizations, charts and so on that are applied. The folder of each is its
+	// ManagementClusterPath, which for a nested one is that of the Flux installation or root above it.
 	units []*Unit
-	// definers maps the name of each identifying object to the units that define it.
+	// definers maps the name of each Cluster, pool, template and root to the units that define it.
 	definers map[nameAtDestination][]*Unit
 }
 
@@ -48,16 +50,16 @@ func (l *layout) fluxFolders() []string {
 func (l *layout) foldersWithPoolsAndController() []string {
 	type controllerAtDestination struct{ name, destination string }
 	installers := map[controllerAtDestination][]*Unit{}
-	for m := range members(l.units) {
-		if in := install.Of(m.Object.Object); in != nil {
-			key := controllerAtDestination{in.SingletonName(), m.Unit.Destination}
-			installers[key] = append(installers[key], m.Unit)
+	for object := range objectsOf(l.units) {
+		if in := install.Of(object.Object.Object); in != nil {
+			key := controllerAtDestination{in.SingletonName(), object.Unit.Destination}
+			installers[key] = append(installers[key], object.Unit)
 		}
 	}
 
 	hasPools := map[string]bool{}
-	for home := range l.poolHomes() {
-		for dir := range revision.Ancestors(home) {
+	for folder := range l.foldersWithPools() {
+		for dir := range revision.Ancestors(folder) {
 			hasPools[dir] = true
 		}
 	}
@@ -73,42 +75,42 @@ func (l *layout) foldersWithPoolsAndController() []string {
 	return folders
 }
 
-// poolHomes has the homes of the units that deliver pools or clusters.
-func (l *layout) poolHomes() map[string]bool {
-	homes := map[string]bool{}
-	for m := range members(l.units) {
-		if !homes[m.Unit.ManagementClusterPath] && kinds.HasVerdict(m.GroupKind()) {
-			homes[m.Unit.ManagementClusterPath] = true
+// foldersWithPools has the folders of the units that deliver pools or clusters.
+func (l *layout) foldersWithPools() map[string]bool {
+	folders := map[string]bool{}
+	for object := range objectsOf(l.units) {
+		if !folders[object.Unit.ManagementClusterPath] && kinds.HasVerdict(object.GroupKind()) {
+			folders[object.Unit.ManagementClusterPath] = true
 		}
 	}
-	return homes
+	return folders
 }
 
-func (l *layout) keepsPoolHomesOf(base *layout) bool {
-	remaining := l.poolHomes()
-	for home := range base.poolHomes() {
-		if !remaining[home] {
+func (l *layout) keepsPoolFoldersOf(base *layout) bool {
+	remaining := l.foldersWithPools()
+	for folder := range base.foldersWithPools() {
+		if !remaining[folder] {
 			return false
 		}
 	}
 	return true
 }
 
-// unitHomes maps each unit definition to the homes of its units. There are several if folders that seem
-// to be one target define the same unit.
-func (l *layout) unitHomes(environments map[string]bool) map[entryKey][]string {
-	homes := map[entryKey][]string{}
+// foldersByDefinition lists, for each Flux or Argo CD object of each cluster, the folders that define it.
+// There are several if folders that seem to be one cluster each have, say, a HelmRelease cni.
+func (l *layout) foldersByDefinition(environments map[string]bool) map[entryKey][]string {
+	folders := map[entryKey][]string{}
 	for _, u := range l.units {
 		if u.Definition == nil || u.ParentUnit == nil {
 			continue
 		}
 
-		// A definition is an object of its owner, wherever the unit itself delivers to.
+		// An Application is itself stored where its parent deploys to, whatever its own destination is.
 		definedIn := Key{Destination: u.ParentUnit.Destination, Folder: innermost(environments, u.ManagementClusterPath)}
 		key := entryKey{u.Definition.Reference(), definedIn}
-		homes[key] = append(homes[key], u.ManagementClusterPath)
+		folders[key] = append(folders[key], u.ManagementClusterPath)
 	}
-	return homes
+	return folders
 }
 
 // identifyingObjects returns the objects whose names show which cluster a unit belongs to: its
@@ -131,34 +133,34 @@ func (u *Unit) Root() *Unit {
 	return top
 }
 
-// distinguishingFolders lists the outermost folders that tell the homes of units apart:
+// distinguishingFolders lists the outermost folders that tell units apart:
 // envs/eu and envs/us for envs/eu/pools and envs/us/pools.
 func distinguishingFolders(units []*Unit) []string {
 	if len(units) < 2 {
 		return nil
 	}
 
-	// After sorting, each home is next to the one with which it shares the longest prefix.
-	homes := lists.Map(units, func(u *Unit) []string { return strings.Split(u.ManagementClusterPath, "/") })
-	slices.SortFunc(homes, slices.Compare)
+	// After sorting, each folder is next to the one with which it shares the longest prefix.
+	paths := lists.Map(units, func(u *Unit) []string { return strings.Split(u.ManagementClusterPath, "/") })
+	slices.SortFunc(paths, slices.Compare)
 
 	var folders []string
-	for i := 1; i < len(homes); i++ {
-		shared := commonPrefixLength(homes[i-1], homes[i])
-		for _, home := range homes[i-1 : i+1] {
-			if shared < len(home) && home[0] != "." {
-				folders = append(folders, strings.Join(home[:shared+1], "/"))
+	for i := 1; i < len(paths); i++ {
+		shared := commonPrefixLength(paths[i-1], paths[i])
+		for _, parts := range paths[i-1 : i+1] {
+			if containsTheOther := shared == len(parts) || parts[0] == "."; !containsTheOther {
+				folders = append(folders, strings.Join(parts[:shared+1], "/"))
 			}
 		}
 	}
 	return folders
 }
 
-// outermostFolderWithout returns the outermost folder that contains home but not other, or "".
-func outermostFolderWithout(home, other string) string {
-	parts := strings.Split(home, "/")
+// outermostFolderWithout returns the outermost folder that contains folder but not other, or "".
+func outermostFolderWithout(folder, other string) string {
+	parts := strings.Split(folder, "/")
 	shared := commonPrefixLength(parts, strings.Split(other, "/"))
-	if shared == len(parts) || home == "." {
+	if shared == len(parts) || folder == "." {
 		return ""
 	}
 	return strings.Join(parts[:shared+1], "/")

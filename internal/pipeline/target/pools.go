@@ -9,13 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// This file answers whether a unit has pools. The three answers differ on purpose:
+// This file answers whether a Kustomization, HelmRelease or other unit has pools:
 //
-//	HoldsPools       its output has some
-//	MayHidePools     a part that was not rendered may have some
-//	MayDeliverPools  either of those, for the unit or one below it
-//
-// Unit.ShowsPools comes before them: it decides whether --unrelated holds.
+//	HoldsPools       its rendered output has some
+//	MayHidePools     a part that was not rendered, such as a remote chart, may have some
+//	MayDeliverPools  either of those, for the unit or one that it defines
 
 // PoolTest selects the objects that count as pools for a caller.
 type PoolTest func(*model.Object) bool
@@ -33,14 +31,24 @@ func HoldsPools(u *render.Unit, isPool PoolTest) bool {
 	return slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return isPool(o.Object) })
 }
 
-// MayHidePools reports whether a gap (a part that could not be rendered) of a unit may contain pools.
+// MayHidePools reports whether a part of a unit that could not be rendered may contain pools.
 func MayHidePools(u *render.Unit) bool {
-	for _, gap := range u.Gaps {
-		switch {
-		case gap.Excluded, gap.Extent == render.OnlyListed, gap.Extent == render.NothingApplied: // it cannot
-		case gap.Cause != render.MattersIfChanged, gap.Extent == render.AnyObjects, u.Kind == manifest.ApplicationSet.Kind:
-			return true
-		}
+	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return gapMayHavePools(u, gap) })
+}
+
+func gapMayHavePools(u *render.Unit, gap render.Gap) bool {
+	if gap.Excluded {
+		return false // by --ignore or --unrelated
+	}
+	switch gap.Extent {
+	case render.AnyObjects:
+		return true
+	case render.OnlyFields:
+		// The fields of generated Applications decide what those deploy.
+		outputIsUsable := gap.Cause == render.MattersIfChanged
+		return !outputIsUsable || u.Kind == manifest.ApplicationSet.Kind
+	case render.OnlyListed, render.NothingApplied:
+		// It has only known objects, such as ConfigMaps, or reaches no cluster.
 	}
 	return false
 }
@@ -48,7 +56,7 @@ func MayHidePools(u *render.Unit) bool {
 // MayDeliverPools reports whether a unit, or one below it, holds or may hide a pool.
 func MayDeliverPools(u *Unit, isPool PoolTest) bool {
 	switch {
-	case u.Pending:
+	case u.Pending: // not rendered yet: go by its text, unless an earlier run found it to be a mere add-on
 		return !u.IsAddOn() && u.Content.Has(manifest.Clusters|manifest.Machines)
 	case HoldsPools(u.Unit, isPool), MayHidePools(u.Unit):
 		return true

@@ -11,8 +11,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// An environment is a folder that stands for a management cluster. One that only the base has was
-// renamed if any of its object names is new in another folder, and was deleted otherwise.
+// findRenames recognizes that the folder of a management cluster, its environment, was renamed. After
+// `git mv old/eu new/eu`, its pools must be compared with their old selves, and not look deleted.
+//
+// A folder that only the base has was renamed if the name of one of its Clusters, pools or templates is
+// new in another folder. Clusters often use the same names, so there may be several candidates. The result
+// maps each old folder to its best one, and no two get the same.
+func findRenames(head, base []*Unit) map[string]string {
+	candidates := possibleRenames(allIdentifyingObjects(head), allIdentifyingObjects(base))
+	sortBestFirst(candidates)
+
+	renamed := map[string]string{}
+	taken := map[string]bool{}
+	for _, r := range candidates {
+		if _, alreadyRenamed := renamed[r.from]; alreadyRenamed || taken[r.to] {
+			continue
+		}
+		renamed[r.from] = r.to
+		taken[r.to] = true
+	}
+	return renamed
+}
 
 // rename is a possible new folder of an environment.
 type rename struct {
@@ -83,23 +102,6 @@ func trueFirst(a, b bool) int {
 		return -1
 	}
 	return 1
-}
-
-// findRenames maps each renamed environment to its folder in the head. No two get the same folder.
-func findRenames(head, base []*Unit) map[string]string {
-	candidates := possibleRenames(identifyingMembers(head), identifyingMembers(base))
-	sortBestFirst(candidates)
-
-	renamed := map[string]string{}
-	taken := map[string]bool{}
-	for _, r := range candidates {
-		if _, alreadyRenamed := renamed[r.from]; alreadyRenamed || taken[r.to] {
-			continue
-		}
-		renamed[r.from] = r.to
-		taken[r.to] = true
-	}
-	return renamed
 }
 
 func sortBestFirst(renames []*rename) {
@@ -176,7 +178,7 @@ func newInTheirTargets(head, base []DeliveredObject) []DeliveredObject {
 	return lists.Filter(head, func(m DeliveredObject) bool { return !known[m.key()] })
 }
 
-func identifyingMembers(units []*Unit) []DeliveredObject {
+func allIdentifyingObjects(units []*Unit) []DeliveredObject {
 	var all []DeliveredObject
 	for _, u := range units {
 		for _, o := range identifyingObjects(u) {

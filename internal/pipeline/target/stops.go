@@ -7,9 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// FindStops finds the new stops (faults that keep Flux or Argo CD from applying a unit) of the head.
-// Missing dependencies count only with hasAllUnits: the gate inside Flux or Argo CD sees only some
-// units.
+// FindStops finds the stops that the change introduces. A stop is a fault that keeps Flux or Argo CD from
+// applying a whole Kustomization or Application, such as an unset variable, or a dependsOn that names
+// nothing. Dependencies are checked only with hasAllUnits, since a missing one may otherwise just be unseen.
 func FindStops(c *Comparison, hasAllUnits bool) {
 	for _, u := range c.Head {
 		u.newStops = stopsNotInBase(u)
@@ -32,27 +32,34 @@ func stopsNotInBase(u *Unit) []render.Stop {
 	if slices.ContainsFunc(u.OtherSide.Gaps, func(gap render.Gap) bool { return gap.Cause.FailsForReal() }) {
 		return nil // it did not build before either
 	}
+	return subtractStops(stops, u.OtherSide.Stops())
+}
 
+// subtractStops returns the stops of the head that no stop of the base accounts for. They are matched by
+// kind and subject, because lines and files may move.
+func subtractStops(head, base []render.Stop) []render.Stop {
 	type fault struct {
 		kind    render.StopKind
 		subject string
 	}
 	old := map[fault][]render.Stop{}
-	for _, stop := range u.OtherSide.Stops() {
+	for _, stop := range base {
 		key := fault{stop.Kind, stop.Subject}
 		old[key] = append(old[key], stop)
 	}
 
 	var added []render.Stop
-	for _, stop := range stops {
+	for _, stop := range head {
 		key := fault{stop.Kind, stop.Subject}
 		switch same := old[key]; {
 		case len(same) == 0:
 			added = append(added, stop)
 		case stop.IsCertain() && !same[0].IsCertain():
 			added = append(added, stop) // it was only possible before
-		case stop.Kind != render.UnsetVariable:
-			old[key] = same[1:] // each old stop excuses one new stop, but an unset variable excuses all its uses
+		case stop.Kind == render.UnsetVariable:
+			// A variable that was unset before accounts for any number of uses.
+		default:
+			old[key] = same[1:] // any other old stop accounts for one new stop
 		}
 	}
 	return added

@@ -12,6 +12,35 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// Compare matches the units and objects of the head with those of the base.
+//
+// A repository may serve several management clusters, so that eu/pool.yaml and us/pool.yaml are two pools
+// of one name. Each unit therefore first gets a target, which is the cluster that it seems to be for. With
+// singleCluster, all have the same target, as they must when the base is the state of one cluster.
+func Compare(head, base []*render.Unit, singleCluster bool) *Comparison {
+	c := &Comparison{Head: wrap(head), Base: wrap(base)}
+	findBundles(c.Head)
+	findBundles(c.Base)
+
+	// Files that nothing applies must not influence the targets or the pairs.
+	c.markUndelivered()
+	if !singleCluster {
+		c.assignTargets()
+	}
+	for _, u := range slices.Concat(c.Head, c.Base) {
+		u.Environment = c.ReportedKey(u.Target).Folder
+	}
+	c.pairUnits()
+
+	// An unpaired unit only seems to be new or removed if nothing applied it, or its parent does not build.
+	c.markUnpairedUndelivered()
+	findHidden(c.Head, c.Base)
+	findHidden(c.Base, c.Head)
+
+	c.collectEntries()
+	return c
+}
+
 // Key identifies a management cluster.
 type Key struct {
 	// Destination is an Argo CD destination or a Flux kubeConfig, "" for the controller's own cluster.
@@ -41,7 +70,7 @@ type Unit struct {
 	// Children are the units that it defines.
 	Children []*Unit
 	// Undelivered is true for files that are in the repository but reach no cluster, although a unit
-	// delivers them on the other side.
+	// delivers them on the other side. An example is a folder that the change takes out of `resources`.
 	Undelivered bool
 	// Bundle names the Rancher Fleet bundle that contains a unit without a definition.
 	Bundle string
@@ -57,9 +86,12 @@ type Unit struct {
 	// files of the head before it gets its new definition.
 	DroppedByOldDefinition map[model.Reference]bool
 
+	// newStops are the faults of the change that keep Flux or Argo CD from applying the unit.
 	newStops []render.Stop
-	// hiddenBy and counterpart are the results of HiddenBy and Counterpart.
-	hiddenBy, counterpart *Unit
+	// hiddenBy is set if the other side may lack this unit only because that one does not build there.
+	hiddenBy *Unit
+	// counterpart links a Kustomization that applies itself with its folder, on the side where that does not build.
+	counterpart *Unit
 }
 
 // Changed reports whether the unit is added, removed, or has other inputs.
@@ -96,8 +128,9 @@ type Comparison struct {
 	splitFrom map[string]string
 }
 
-// ReportedKey returns the key by which reports and approvals name a target. A folder that is separated
-// only for this change keeps its environment's name, so that an approval matches with or without the removal.
+// ReportedKey returns the key by which reports and approvals name a target. If prod/a and prod/b both have
+// the HelmRelease cni, and a change removes it from prod/a, then prod/b becomes a target just for that
+// change. It is still reported under its environment prod, so that stored approvals keep matching.
 func (c *Comparison) ReportedKey(k Key) Key {
 	if environment := c.splitFrom[k.Folder]; environment != "" {
 		k.Folder = environment
@@ -105,34 +138,14 @@ func (c *Comparison) ReportedKey(k Key) Key {
 	return k
 }
 
-// Compare matches the units and objects of two sides. With singleCluster, all belong to one target, as
-// they must when the base is the state of one cluster.
-func Compare(head, base []*render.Unit, singleCluster bool) *Comparison {
-	c := &Comparison{Head: wrap(head), Base: wrap(base)}
-	findBundles(c.Head)
-	findBundles(c.Base)
-	c.markUndelivered()
-	if !singleCluster {
-		c.assignTargets()
-	}
-	for _, u := range slices.Concat(c.Head, c.Base) {
-		u.Environment = c.ReportedKey(u.Target).Folder
-	}
-	c.pairUnits()
-	c.markUnpairedUndelivered()
-	findHidden(c.Head, c.Base)
-	findHidden(c.Base, c.Head)
-	c.collectEntries()
-	return c
-}
-
+// wrap builds the tree of units. Parents must come before their children.
 func wrap(units []*render.Unit) []*Unit {
 	wrapped := make(map[*render.Unit]*Unit, len(units))
 	return lists.Map(units, func(u *render.Unit) *Unit {
-		owner := wrapped[u.Parent]
-		wrapped[u] = &Unit{Unit: u, ParentUnit: owner}
-		if owner != nil {
-			owner.Children = append(owner.Children, wrapped[u])
+		parent := wrapped[u.Parent]
+		wrapped[u] = &Unit{Unit: u, ParentUnit: parent}
+		if parent != nil {
+			parent.Children = append(parent.Children, wrapped[u])
 		}
 		return wrapped[u]
 	})
@@ -143,40 +156,7 @@ func DeliveredUnits(units []*Unit) []*Unit {
 	return lists.Filter(units, func(u *Unit) bool { return !u.Undelivered })
 }
 
-// pairUnits sets OtherSide, trying the strictest match first.
-func (c *Comparison) pairUnits() {
-	type key struct {
-		render.ID
-		target Key
-		detail string
-	}
-	for _, keyOf := range []func(*Unit) key{
-		func(u *Unit) key { return key{u.ID, u.Target, u.ManagementClusterPath + u.ChangeDigest} },
-		func(u *Unit) key { return key{u.ID, u.Target, u.ManagementClusterPath} },
-		func(u *Unit) key { return key{render.ID{Kind: u.Kind}, u.Target, u.ChangeDigest} }, // moved
-		func(u *Unit) key { return key{ID: u.ID, target: u.Target} },
-		func(u *Unit) key { return key{ID: u.ID, detail: u.Target.Folder} }, // another destination
-	} {
-		needsPeer := func(u *Unit) bool { return u.OtherSide == nil && !u.Undelivered }
-		unpaired := lists.Filter(c.Base, needsPeer)
-		waiting := make(map[key][]*Unit, len(unpaired))
-		for _, u := range unpaired {
-			k := keyOf(u)
-			waiting[k] = append(waiting[k], u)
-		}
-		for _, u := range lists.Filter(c.Head, needsPeer) {
-			if k := keyOf(u); len(waiting[k]) > 0 {
-				u.OtherSide = waiting[k][0]
-				waiting[k] = waiting[k][1:]
-				u.OtherSide.OtherSide = u
-				u.RefuteByPeer(u.OtherSide.Unit) // pools on either side refute --unrelated
-				u.OtherSide.RefuteByPeer(u.Unit)
-			}
-		}
-	}
-}
-
-func members(units []*Unit) iter.Seq[DeliveredObject] {
+func objectsOf(units []*Unit) iter.Seq[DeliveredObject] {
 	return func(yield func(DeliveredObject) bool) {
 		for _, u := range units {
 			for _, o := range u.Objects {

@@ -1,29 +1,44 @@
 package target
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// This file finds manifests that stay in the repository but stop or start being delivered. A unit's
-// Definition is its Flux or Argo CD object; a plain folder has none.
+// markUndelivered marks the manifests that are in both revisions, but are applied in only one.
+//
+// Suppose that a change takes "pools" out of the resources of app/kustomization.yaml. Nothing refers to
+// app/pools any more, so the head discovers it as a plain unit: a folder without a Flux or Argo CD
+// definition. It has the same objects as before, so their pruning would go unnoticed. It is therefore marked
+// as Undelivered. The same holds in the base for a folder that the change adds to the resources.
+func (c *Comparison) markUndelivered() {
+	head, base := newSideIndex(c.Head), newSideIndex(c.Base)
 
-// topmostDefinition returns the highest unit with a definition above u, or else u.
-func (u *Unit) topmostDefinition() *Unit {
-	for u.ParentUnit != nil && u.ParentUnit.Definition != nil {
-		u = u.ParentUnit
+	appliedInBase := appliersOf(head.plainFilesNotIn(base), c.Base)
+	for _, u := range c.Head {
+		if u.Definition == nil {
+			u.Undelivered = head.lacksDelivery(u, appliedInBase[u.File])
+		} else if u.ParentUnit != nil {
+			u.Undelivered = u.ParentUnit.Undelivered || lostItsParent(u, head, base)
+		}
 	}
-	return u
+
+	appliedInHead := appliersOf(base.plainFilesNotIn(head), c.Head)
+	for _, u := range c.Base {
+		if u.Definition == nil {
+			u.Undelivered = base.lacksDelivery(u, appliedInHead[u.File])
+		} else if u.ParentUnit != nil {
+			// A definition that the head has too may have been applied by hand, and is now adopted.
+			u.Undelivered = u.ParentUnit.Undelivered && head.unitCount[u.ID] == 0
+		}
+	}
 }
 
-// sideIndex indexes what the base or the head reads and delivers.
+// sideIndex indexes the units of the base or of the head.
 type sideIndex struct {
-	// readers maps a file that is a unit only on the other side to the units that deliver it on this side.
-	readers map[string][]*Unit
-	// withoutDefinition has the plain folders and files by path.
-	withoutDefinition map[string]*Unit
+	// plainFiles has the manifest, kustomization.yaml or Chart.yaml of each plain unit.
+	plainFiles map[string]bool
 	// unitCount counts the units of each ID, and nestedCount those that another definition delivers.
 	unitCount, nestedCount map[render.ID]int
 	// topLevel has the definitions that no other definition delivers.
@@ -38,11 +53,10 @@ type definedIn struct {
 
 func newSideIndex(units []*Unit) sideIndex {
 	s := sideIndex{
-		readers:           map[string][]*Unit{},
-		withoutDefinition: map[string]*Unit{},
-		unitCount:         make(map[render.ID]int, len(units)),
-		nestedCount:       map[render.ID]int{},
-		topLevel:          map[definedIn]bool{},
+		plainFiles:  map[string]bool{},
+		unitCount:   make(map[render.ID]int, len(units)),
+		nestedCount: map[render.ID]int{},
+		topLevel:    map[definedIn]bool{},
 	}
 	for _, u := range units {
 		s.unitCount[u.ID]++
@@ -52,66 +66,66 @@ func newSideIndex(units []*Unit) sideIndex {
 			s.topLevel[definedIn{u.ID, u.ParentUnit.File}] = true
 		}
 		if u.Definition == nil {
-			s.withoutDefinition[u.File] = u
+			s.plainFiles[u.File] = true
 		}
 	}
 	return s
 }
 
-// findReaders records in s.readers which units deliver the files that only the other side treats as
-// units.
-func (s sideIndex) findReaders(units []*Unit, other sideIndex) {
-	if !slices.ContainsFunc(slices.Collect(maps.Keys(other.withoutDefinition)), func(name string) bool { return s.withoutDefinition[name] == nil }) {
-		return
+func (s sideIndex) plainFilesNotIn(other sideIndex) map[string]bool {
+	files := map[string]bool{}
+	for name := range s.plainFiles {
+		if !other.plainFiles[name] {
+			files[name] = true
+		}
 	}
+	return files
+}
+
+// appliersOf maps each of the files to the units that apply it.
+func appliersOf(files map[string]bool, units []*Unit) map[string][]*Unit {
+	if len(files) == 0 {
+		return nil
+	}
+	appliers := map[string][]*Unit{}
 	for _, u := range units {
 		for _, name := range u.Delivers() {
-			if other.withoutDefinition[name] != nil && s.withoutDefinition[name] == nil && !u.NotApplied {
-				s.readers[name] = append(s.readers[name], u)
+			if files[name] && !u.NotApplied {
+				appliers[name] = append(appliers[name], u)
 			}
 		}
 	}
+	return appliers
 }
 
-// markUndelivered marks the units whose files are delivered only on the other side. Otherwise a folder
-// that is taken out of `resources` would look like a unit of its own with the same objects, and its
-// pruning would go unnoticed.
-func (c *Comparison) markUndelivered() {
-	head, base := newSideIndex(c.Head), newSideIndex(c.Base)
-	head.findReaders(c.Head, base)
-	base.findReaders(c.Base, head)
-	isDeliveredOnOtherSide := func(u *Unit, this, other sideIndex) bool {
-		return slices.ContainsFunc(other.readers[u.File], func(reader *Unit) bool {
-			if u.HidesDefinition(reader.Unit) {
-				return false // the reader is missing on this side only because its folder does not build
-			}
-			// Adding or deleting a plain kustomization only regroups the files.
-			return reader.Definition != nil || this.unitCount[reader.ID] > 0
-		})
-	}
-	for _, u := range c.Head {
-		if u.Definition == nil {
-			u.Undelivered = isDeliveredOnOtherSide(u, head, base)
-		} else if u.ParentUnit != nil {
-			u.Undelivered = u.ParentUnit.Undelivered || lostItsParent(u, head, base)
+// lacksDelivery reports whether a plain unit of s is really left out by one of the units that apply it in
+// the other revision.
+func (s sideIndex) lacksDelivery(plain *Unit, appliers []*Unit) bool {
+	return slices.ContainsFunc(appliers, func(applier *Unit) bool {
+		if plain.HidesDefinition(applier.Unit) {
+			return false // the applier is missing from s only because its folder does not build
 		}
-	}
-	for _, u := range c.Base {
-		if u.Definition == nil {
-			u.Undelivered = isDeliveredOnOtherSide(u, base, head)
-		} else if u.ParentUnit != nil {
-			u.Undelivered = u.ParentUnit.Undelivered && head.unitCount[u.ID] == 0
-		}
-	}
+		// Adding or deleting a plain kustomization only regroups the files.
+		return applier.Definition != nil || s.unitCount[applier.ID] > 0
+	})
 }
 
-// lostItsParent reports whether a top-level definition of the head was delivered by another unit in the
-// base. If it was top-level there too, the nested one was another cluster's unit of the same name.
+// lostItsParent reports whether a Flux or Argo CD object has moved out of the folder that its parent applies,
+// as from units/ to attic/. If the base had it in the same place, the nested one that is gone was another
+// cluster's object of the same name.
 func lostItsParent(u *Unit, head, base sideIndex) bool {
 	if u.topmostDefinition() != u || base.topLevel[definedIn{u.ID, u.ParentUnit.File}] {
 		return false
 	}
 	return head.nestedCount[u.ID] < base.nestedCount[u.ID]
+}
+
+// topmostDefinition returns the highest unit with a definition above u, or else u.
+func (u *Unit) topmostDefinition() *Unit {
+	for u.ParentUnit != nil && u.ParentUnit.Definition != nil {
+		u = u.ParentUnit
+	}
+	return u
 }
 
 // markUnpairedUndelivered marks the definitions in a folder that the change starts to deliver, if the
