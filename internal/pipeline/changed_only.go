@@ -18,7 +18,7 @@ import (
 //
 //	a Deployment                         None.
 //	a Cluster                            Those that may have its ClusterClass, templates or Secrets, but
-//	                                     not those with other Clusters.
+//	                                     usually not those with other Clusters.
 //	a ClusterClass                       Those with Clusters too.
 //	something that cannot be rendered    All that may concern machines.
 //

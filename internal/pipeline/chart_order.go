@@ -43,22 +43,12 @@ type MixedState struct {
 // the public API reaches Change.
 func MixedStates(c *Change) []MixedState { return c.mixedStates }
 
-// findMixedStates must be called once the changed units are rendered.
+// findMixedStates compares the base with each mixed state that differs from both base and head. It must be
+// called once the changed units are rendered.
 func (c *Change) findMixedStates(options apply.Options, singleCluster bool) []MixedState {
-	outputs := map[ChartOrder]map[*render.Unit]*render.Unit{OldChartStays: {}, NewChartFirst: {}, NewChartFirstIfBumped: {}}
-	for _, head := range target.DeliveredUnits(c.Units.Head) {
-		for order, mixed := range mixedOutputs(head) {
-			if mixed == nil {
-				continue
-			}
-			convertObjects(mixed, model.AsManifest)
-			if !sameObjects(mixed, head.Unit) && !sameObjects(mixed, head.OtherSide.Unit) {
-				outputs[order][head.Unit] = mixed
-			}
-		}
-	}
+	outputs := distinctMixedOutputs(c.Units.Head)
 	if len(outputs[OldChartStays]) == 0 {
-		delete(outputs, NewChartFirstIfBumped) // no advice will need it
+		delete(outputs, NewChartFirstIfBumped) // nobody will be advised to raise a version
 	}
 
 	var states []MixedState
@@ -75,6 +65,26 @@ func (c *Change) findMixedStates(options apply.Options, singleCluster bool) []Mi
 		states = append(states, MixedState{Order: order, Change: mixed, Releases: releases})
 	}
 	return states
+}
+
+// mixedByRelease maps a release of the head to the same release with its old chart or its old values.
+type mixedByRelease map[*render.Unit]*render.Unit
+
+// distinctMixedOutputs omits the outputs that equal the base or the head, which are compared anyway.
+func distinctMixedOutputs(headUnits []*target.Unit) map[ChartOrder]mixedByRelease {
+	outputs := map[ChartOrder]mixedByRelease{OldChartStays: {}, NewChartFirst: {}, NewChartFirstIfBumped: {}}
+	for _, head := range target.DeliveredUnits(headUnits) {
+		for order, mixed := range mixedOutputs(head) {
+			if mixed == nil {
+				continue
+			}
+			convertObjects(mixed, model.AsManifest) // drops any status, as was done for base and head
+			if base := head.OtherSide; !sameObjects(mixed, head.Unit) && !sameObjects(mixed, base.Unit) {
+				outputs[order][head.Unit] = mixed
+			}
+		}
+	}
+	return outputs
 }
 
 // mixedOutputs renders one unit of the head in each order that applies to it. An output is nil if it
@@ -107,7 +117,7 @@ func sameObjects(a, b *render.Unit) bool {
 }
 
 // withOutputs copies the units of the head, and gives some of them other objects. It also names those.
-func withOutputs(head []*target.Unit, outputs map[*render.Unit]*render.Unit) (units []*render.Unit, replaced []render.ID) {
+func withOutputs(head []*target.Unit, outputs mixedByRelease) (units []*render.Unit, replaced []render.ID) {
 	copies := map[*render.Unit]*render.Unit{}
 	for _, original := range head { // parents come first
 		u := *original.Unit

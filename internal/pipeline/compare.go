@@ -56,9 +56,9 @@ func (c *Change) selectedUnits() (head, base []*render.Unit) {
 	if c.BaseIsPlain() {
 		head = c.head.UnitsForCluster(c.storedObjects())
 	}
-	dropStatusesOfManifests(head)
+	dropServerFieldsOfManifests(head)
 	if !c.Live {
-		dropStatusesOfManifests(base)
+		dropServerFieldsOfManifests(base)
 	}
 	return head, base
 }

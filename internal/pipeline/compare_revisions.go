@@ -60,8 +60,8 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 // pairUnits matches the units of head and base, and the objects that they have rendered so far.
 func (r *Revisions) pairUnits(singleCluster bool) *target.Comparison {
 	head, base := r.Head.Units(), r.Base.Units()
-	dropAllStatuses(head)
-	dropAllStatuses(base)
+	dropServerFields(head)
+	dropServerFields(base)
 	return target.Compare(withPairedVariants(head, base), withPairedVariants(base, head), singleCluster)
 }
 

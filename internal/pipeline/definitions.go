@@ -12,9 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// EditedDefinition returns both sides of a CRD or Crossplane definition whose schema may differ. For
-// any other object, ok is false. Most CRDs are parsed without their large spec, so those in changed
-// files are parsed again.
+// EditedDefinition returns the old and new version of a CRD or Crossplane XRD whose schema may differ. An
+// edited default there can change objects whose own manifests stay the same. For any other object, ok is
+// false.
 func EditedDefinition(c *Change, o *apply.Outcome) (before, after *model.Object, ok bool) {
 	if len(o.RenderedInBase) == 0 || len(o.RenderedInHead) == 0 {
 		return nil, nil, false
@@ -24,24 +24,36 @@ func EditedDefinition(c *Change, o *apply.Outcome) (before, after *model.Object,
 	case manifest.XRD:
 		return o.Old[0], o.Desired[0], o.Action == apply.Update
 	case manifest.CRD:
-		before = c.crdWithSpec(o.RenderedInBase[0], func(before, _ []byte) []byte { return before })
-		after = c.crdWithSpec(o.RenderedInHead[0], func(_, after []byte) []byte { return after })
+		before = c.crdWithSpec(o.RenderedInBase[0], textInBase)
+		after = c.crdWithSpec(o.RenderedInHead[0], textInHead)
+		return before, after, before != nil && after != nil
 	}
-	return before, after, before != nil && after != nil
+	return nil, nil, false
 }
 
-// crdWithSpec returns the CRD with its spec, or nil if it is in no changed file.
-func (c *Change) crdWithSpec(m target.DeliveredObject, pickSide func(before, after []byte) []byte) *model.Object {
-	for _, name := range m.Files() {
+// crdWithSpec parses a CRD again, because the parser drops the large spec of most. It returns nil if the CRD
+// is in no changed file.
+func (c *Change) crdWithSpec(rendered target.DeliveredObject, textOf func(ChangedFile) []byte) *model.Object {
+	for _, name := range rendered.Files() {
 		file, changed := c.Files[c.WithoutRevision(name)]
 		if !changed {
 			continue
 		}
-		if spec := specOfCRD(pickSide(file.Texts()), m.Name); spec != nil {
-			return manifest.EditedCopy(m.Object.Object, func(root *yaml.Node) { manifest.SetAt(root, []string{"spec"}, spec) })
+		if spec := specOfCRD(textOf(file), rendered.Name); spec != nil {
+			return manifest.EditedCopy(rendered.Object.Object, func(root *yaml.Node) { manifest.SetAt(root, []string{"spec"}, spec) })
 		}
 	}
 	return nil
+}
+
+func textInBase(f ChangedFile) []byte {
+	before, _ := f.Texts()
+	return before
+}
+
+func textInHead(f ChangedFile) []byte {
+	_, after := f.Texts()
+	return after
 }
 
 func specOfCRD(text []byte, name string) *yaml.Node {

@@ -54,6 +54,8 @@ func RenderEditedExports(head, base *Side) (newHead, newBase *Side, err error) {
 // exportSet has the names of exported Flux and Argo CD objects.
 type exportSet map[model.Reference]bool
 
+// editedExports picks the exports of the head that must be rendered: those whose spec, source or values
+// differ from the base, and those that the base has nothing to compare with.
 func editedExports(head, base *Side) exportSet {
 	exports := UnrenderedExports(head)
 	if len(exports) == 0 {
@@ -72,9 +74,11 @@ func editedExports(head, base *Side) exportSet {
 	for _, o := range exports {
 		_, inBase := before.Get(o.GroupKind(), o.Namespace, o.Name)
 		isEdited := differs(o.Reference()) || slices.ContainsFunc(sourcesAndValues(o), differs)
-		// If the base lacks the object or has rendered it, only the delivered objects can be compared.
-		needsOutput := !inBase || base.Plain == nil
-		if isEdited || needsOutput && !isDump {
+		// If the base lacks the HelmRelease or has rendered it, only its pools can be compared. A dump
+		// has those already.
+		baseIsRendered := base.Plain == nil
+		lacksPoolsToCompare := (!inBase || baseIsRendered) && !isDump
+		if isEdited || lacksPoolsToCompare {
 			edited[o.Reference()] = true
 		}
 	}

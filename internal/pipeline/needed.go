@@ -12,10 +12,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// A comparison of two revisions renders only the units that its verdict depends on. The others stay
-// pending. If a change edits the overlay of one Cluster in a fleet, that overlay is rendered on both
-// sides. Its objects then show what else is needed, such as the unit with the ClusterClass. This file
-// picks the units for each such round.
+// A comparison of two revisions renders only those charts, Kustomizations and other units that its verdict
+// depends on. The others stay pending. If a change edits the overlay of one Cluster in a fleet, that
+// overlay is rendered in base and head. Its objects then show what else is needed, such as the unit with
+// the ClusterClass. This file picks the units for each such round.
 
 // These are categories of a unit's Content, which its text shows before it is rendered.
 const (
@@ -30,7 +30,8 @@ const (
 // which those Clusters probably use. That usually saves two rounds of comparison.
 func (r *Revisions) initiallyNeeded() func(*render.Unit) bool {
 	head := r.Head.Units()
-	// headMinusBase is not zero for a digest that one side has more often than the other.
+	// The units are not paired yet. But ChangeDigest covers the inputs of a unit, so the digest of an
+	// unchanged one occurs equally often in head and base.
 	headMinusBase := make(map[string]int, len(head))
 	for _, u := range head {
 		headMinusBase[u.ChangeDigest]++
@@ -99,8 +100,8 @@ func (c *Change) possibleControllerUnits(units []*target.Unit) []*render.Unit {
 	}
 
 	candidates := pendingUnits(units, func(*target.Unit) bool { return true })
-	needsAll := slices.ContainsFunc(c.outcomes, changesPinnedCluster) || slices.ContainsFunc(c.outcomes, needsControlPlaneRelease)
-	if !needsAll && shortcut.Allowed() {
+	onlyMinorChanges := !slices.ContainsFunc(c.outcomes, changesPinnedCluster) && !slices.ContainsFunc(c.outcomes, needsControlPlaneRelease)
+	if onlyMinorChanges && shortcut.Allowed() {
 		candidates = c.withoutUnrelatedByText(candidates)
 	}
 	return c.withoutUnusedAddOns(candidates)
@@ -118,8 +119,11 @@ func embedsManifests(o *apply.Outcome) bool {
 // unitOrDeliveryChanges reports whether a unit may give other objects in the head than in the base, or
 // is applied in another way.
 func unitOrDeliveryChanges(u *target.Unit) bool {
-	if u.Changed() || !u.DeletionRisk.IsZero() {
-		return true
+	if u.Changed() {
+		return true // it is new, removed or edited
+	}
+	if !u.DeletionRisk.IsZero() {
+		return true // for example, its Namespace is deleted
 	}
 	movesToOtherCluster := u.ManagementClusterPath != u.OtherSide.ManagementClusterPath
 	mayReadEditedFile := u.PossibleInputsDigest != u.OtherSide.PossibleInputsDigest
@@ -133,7 +137,7 @@ func definitionOrAncestorChanges(u *target.Unit) bool {
 		if u.OtherSide == nil || !manifest.Equal(u.Definition.Object, u.OtherSide.Definition.Object) {
 			return true
 		}
-		if u.ParentUnit != nil && u.ParentUnit.OtherSide != u.OtherSide.ParentUnit {
+		if getsOtherParent := u.ParentUnit != nil && u.ParentUnit.OtherSide != u.OtherSide.ParentUnit; getsOtherParent {
 			return true
 		}
 	}

@@ -8,8 +8,8 @@ import (
 // This file drops each status that says nothing about a cluster, as the input enters a comparison.
 // Until then the objects are as they were written, which digests and the public readers depend on.
 
-// dropAllStatuses is for the units of a git revision, in which every object is a manifest.
-func dropAllStatuses(units []*render.Unit) {
+// dropServerFields is for the units of a git revision, in which every object is a manifest.
+func dropServerFields(units []*render.Unit) {
 	for _, u := range units {
 		if u.Definition != nil {
 			u.Definition.Object = model.AsManifest(u.Definition.Object)
@@ -18,9 +18,9 @@ func dropAllStatuses(units []*render.Unit) {
 	}
 }
 
-// dropStatusesOfManifests is for other units. What a Flux or Argo CD object applies is a manifest. Any other file may
+// dropServerFieldsOfManifests is for other units. What a Flux or Argo CD object applies is a manifest. Any other file may
 // be a dump.
-func dropStatusesOfManifests(units []*render.Unit) {
+func dropServerFieldsOfManifests(units []*render.Unit) {
 	for _, u := range units {
 		if u.Definition != nil {
 			convertObjects(u, model.AsManifest)

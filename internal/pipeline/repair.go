@@ -9,8 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A unit (a chart, Kustomization or the like) that does not build in the base was never applied.
-// This file finds what was applied instead: the last earlier commit at which the unit built.
+// If a Kustomization or chart does not build in the base, the cluster still has the objects of the last
+// commit at which it did. A change that repairs it also applies every edit since then. So this file
+// replaces the base of such a unit by that last build.
 
 // SearchLimit is how many first-parent commits before the base are searched.
 const SearchLimit = 50
@@ -56,10 +57,12 @@ func (r *Revisions) restoreLastBuilds(units *target.Comparison) (bool, error) {
 	return slices.ContainsFunc(r.repairs[previousCount:], func(repair Repair) bool { return repair.Search == Found }), nil
 }
 
+// isNewRepair reports whether a unit fails in the base and not in the head, and an earlier round of the
+// comparison has not handled it yet.
 func (r *Revisions) isNewRepair(u *target.Unit) bool {
 	switch {
 	case u.Undelivered, u.NotApplied, !u.Changed():
-		return false
+		return false // nothing applies it, or the change leaves it alone
 	case !u.FailsToBuild():
 		return false
 	case u.OtherSide != nil && u.OtherSide.FailsToBuild():

@@ -14,12 +14,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// AddSkippedFiles extends a comparison of two folders or archives by the changed files that discovery
-// skips: those in hidden folders, in kustomize Components and in charts. A comparison of git revisions
-// lists all files anyway.
+// AddSkippedFiles finds changed manifests that a comparison of two folders or archives would overlook. The
+// search for objects skips hidden folders, kustomize Components and the data files of charts. With
+// `-f new --base old`, an edit of new/.hidden/pool.yaml is therefore added to c.Files, where later checks
+// see it. A comparison of git revisions lists all changed files anyway.
 func (c *Change) AddSkippedFiles(ctx context.Context, o Options, head, base Input) error {
 	if len(head.Filenames) != len(base.Filenames) {
-		return nil
+		return nil // the paths cannot be paired
 	}
 	c.Files = map[string]ChangedFile{}
 	for i, inputPath := range head.Filenames {
@@ -44,7 +45,7 @@ func (c *Change) addChangedSkippedFiles(inputPath string, headFiles, baseFiles *
 	}
 	for _, name := range lists.SortedUnique(slices.Concat(skippedFiles(headFiles, "."), skippedFiles(baseFiles, "."))) {
 		if !headFiles.Tree.IsFile(name) && !c.Prune {
-			continue
+			continue // the head may be only an excerpt
 		}
 		if headFiles.Tree.ID(name) != baseFiles.Tree.ID(name) {
 			c.Files[path.Join(inputPath, name)] = ChangedFile{name, headFiles, baseFiles}

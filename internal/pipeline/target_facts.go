@@ -42,7 +42,7 @@ func (facts *targetFacts) isOtherCluster(other *targetFacts) bool {
 	return shareKey(facts.roots, other.roots)
 }
 
-// mayBeManagedBy reports whether the controller that installer installs may manage the machines of facts.
+// mayBeManagedBy reports whether the controller that installer installs may manage the machines of this target.
 func (facts *targetFacts) mayBeManagedBy(controller string, installer *targetFacts) bool {
 	if installer.key.Contains(facts.key) {
 		return !facts.controllers[controller] // a subfolder inherits the controllers that it does not install itself
@@ -64,7 +64,7 @@ type targetIndex struct {
 	byKey map[target.Key]*targetFacts
 	// withMachines and withControllers are in the order of the outcomes.
 	withMachines, withControllers []*targetFacts
-	// controllers maps each object that installs a controller to that controller's name.
+	// controllerInstalledBy maps each object that installs a controller to that controller's name.
 	controllerInstalledBy map[model.Reference]string
 }
 

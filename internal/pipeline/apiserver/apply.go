@@ -57,7 +57,7 @@ func (c Change) Kinds() []model.GroupKind {
 func (c Change) manifestsToValidate() []*model.Object {
 	all := lists.FlatMap(c.Kinds(), func(gk model.GroupKind) []*model.Object { return c.Desired.List(gk, "") })
 	return lists.Filter(all, func(o *model.Object) bool {
-		return len(o.Duplicates) == 0 && (c.ShouldValidate == nil || c.ShouldValidate(o))
+		return !repeatsYAMLKeys(o) && (c.ShouldValidate == nil || c.ShouldValidate(o))
 	})
 }
 
@@ -67,21 +67,16 @@ func (c Change) manifestsToValidate() []*model.Object {
 func Apply(c Change, schemas *crd.Catalog) Outcome {
 	var out Outcome
 	if c.Base != nil {
-		// No server accepts a v1beta2 manifest with old-style references, so the cluster has them converted.
+		// In v1beta2, a reference has apiGroup instead of apiVersion. No server accepts the old style there, so
+		// the cluster has the new one even if the base in git does not.
 		out.Base = transform(c.Base, func(o *model.Object) *model.Object { return schemas.For(o).Default(crd.WithCurrentReferences(o)) })
 	}
 	out.Desired = transform(c.Desired, func(o *model.Object) *model.Object {
 		old := findSameObject(c.Base, o)
 		if old == o {
-			return findSameObject(out.Base, o) // unchanged
+			return findSameObject(out.Base, o) // both sides keep sharing an unchanged object
 		}
-		if old != nil && crd.WithCurrentReferences(old) != old { // the base already had old-style references
-			o = crd.WithCurrentReferences(o)
-		}
-		if mergeable(o, old) {
-			o = merge(o, old, ownership.Of(old, nil))
-		}
-		return schemas.For(o).Default(o)
+		return asStored(o, old, schemas)
 	})
 
 	for _, manifest := range c.manifestsToValidate() {
@@ -98,6 +93,18 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 	return out
 }
 
+// asStored returns what the server stores when a manifest is applied over old, which is nil for a new object.
+func asStored(manifest, old *model.Object, schemas *crd.Catalog) *model.Object {
+	// A fault that the base already had is not blamed on the change.
+	if hadOldStyleReferences := old != nil && crd.WithCurrentReferences(old) != old; hadOldStyleReferences {
+		manifest = crd.WithCurrentReferences(manifest)
+	}
+	if mergeable(manifest, old) {
+		manifest = merge(manifest, old, ownership.Of(old, nil))
+	}
+	return schemas.For(manifest).Default(manifest)
+}
+
 func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *crd.Schema) {
 	o, old := findSameObject(out.Desired, manifest), findSameObject(out.Base, manifest)
 	if o == old {
@@ -108,7 +115,8 @@ func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *c
 	}
 	violations := schema.Validate(o, old)
 	if len(violations) > 0 && mergeable(o, old) && !ownership.Of(old, nil).Certain {
-		// The omitted fields may stay or go. Refuse only what fails either way.
+		// Neither managedFields nor a last-applied annotation shows whether the fields that the manifest omits
+		// stay or go. Refuse only what fails either way.
 		violationsIfKept := schema.Validate(schema.Default(merge(manifest, old, ownership.None())), old)
 		violations = lists.Filter(violations, func(v crd.Violation) bool { return slices.Contains(violationsIfKept, v) })
 	}
@@ -182,7 +190,7 @@ func transform(s *model.Snapshot, f func(*model.Object) *model.Object) *model.Sn
 	copies := s.Copies()
 	for _, gk := range lists.Filter(s.Kinds(), crd.AffectsMachines) {
 		for _, o := range s.List(gk, "") {
-			if len(o.Duplicates) > 0 { // it has repeated YAML keys
+			if repeatsYAMLKeys(o) {
 				continue
 			}
 			all := copies[o.Reference()]
@@ -199,3 +207,5 @@ func transform(s *model.Snapshot, f func(*model.Object) *model.Object) *model.Sn
 	}
 	return s.Choose(changed...)
 }
+
+func repeatsYAMLKeys(o *model.Object) bool { return len(o.Duplicates) > 0 }

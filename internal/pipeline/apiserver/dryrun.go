@@ -22,11 +22,12 @@ import (
 
 const parallelRequests = 8
 
+// dryRunResult is the server's answer for one object. Exactly one field is set.
 type dryRunResult struct {
-	whyInconclusive string
+	// accepted is the object as the server would store it, after its mutating webhooks.
+	accepted        *model.Object
 	violations      []crd.Violation
-	// stored is the accepted object after mutation, nil when it was not accepted.
-	stored *model.Object
+	whyInconclusive string
 }
 
 // DryRun sends the changed objects to the API server. Its answers replace what Apply
@@ -45,12 +46,7 @@ func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error 
 
 	var mutated []*model.Object
 	for i, o := range changed {
-		result := results[i]
-		if len(result.violations) > 0 {
-			if other := changedAdmissionDependency(o, changed); other != nil {
-				result.whyInconclusive = fmt.Sprintf("the API server rejects the object (%s), but the dry run does not include the change to %s %s", result.violations[0].Message, other.Kind, other.Name)
-			}
-		}
+		result := withoutDoubtfulRejection(results[i], o, changed)
 		if result.whyInconclusive != "" {
 			out.Result.NotEvaluated = append(out.Result.NotEvaluated, model.NotEvaluated{
 				ID: "server-dry-run", Object: o.Ref(), Because: "the dry run is inconclusive: " + result.whyInconclusive, How: "remove this obstacle and repeat the dry run; the checks that need no API server have still run",
@@ -59,18 +55,37 @@ func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error 
 		}
 		out.Rejected = slices.DeleteFunc(out.Rejected, func(f model.Finding) bool { return f.Object.Reference() == o.Reference() })
 		out.reject(o, result.violations)
-		// Keep the object as the server mutated it, except for Cluster API's core kinds, whose webhooks
-		// the rules emulate.
-		if result.stored == nil || o.Group() == wellknown.ClusterAPIGroup {
-			continue
-		}
-		// Without a known applier, the dry run keeps fields that the real apply may remove.
-		if old := findSameObject(change.Base, o); old == nil || mergeable(o, old) && ownership.Of(old, nil).Certain {
-			mutated = append(mutated, result.stored)
+		if result.accepted != nil && usesServerVersion(o, findSameObject(change.Base, o)) {
+			mutated = append(mutated, result.accepted)
 		}
 	}
 	out.Desired = out.Desired.With(mutated...)
 	return nil
+}
+
+// withoutDoubtfulRejection makes a rejection inconclusive if another part of the change may lift it.
+func withoutDoubtfulRejection(result dryRunResult, o *model.Object, changed []*model.Object) dryRunResult {
+	if len(result.violations) == 0 {
+		return result
+	}
+	other := changedAdmissionDependency(o, changed)
+	if other == nil {
+		return result
+	}
+	why := fmt.Sprintf("the API server rejects the object (%s), but the dry run does not include the change to %s %s", result.violations[0].Message, other.Kind, other.Name)
+	return dryRunResult{whyInconclusive: why}
+}
+
+// usesServerVersion reports whether the rules should see an accepted object as the server mutated it.
+func usesServerVersion(manifest, old *model.Object) bool {
+	switch {
+	case manifest.Group() == wellknown.ClusterAPIGroup:
+		return false // the rules emulate the webhooks of these kinds
+	case old == nil:
+		return true
+	}
+	// Without a known applier, the dry run keeps fields that the real apply may remove.
+	return mergeable(manifest, old) && ownership.Of(old, nil).Certain
 }
 
 func (out *Outcome) mayAlterStored(manifest *model.Object) bool {
@@ -117,7 +132,7 @@ func (c *Client) dryRunObject(ctx context.Context, manifest, stored *model.Objec
 	result, err := c.apply(ctx, manifest, stored)
 	switch {
 	case err == nil:
-		return dryRunResult{stored: crd.WithSpec(manifest, result.Object["spec"])}, nil
+		return dryRunResult{accepted: crd.WithSpec(manifest, result.Object["spec"])}, nil
 	case apierrors.IsInvalid(err) || denial.MatchString(err.Error()):
 		// Scripts also contain ${...}, so ignore a violation only if its field has a placeholder that
 		// the stored object lacks.

@@ -10,14 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// mergeable reports whether stored fields can survive the apply. They cannot if the base is a manifest,
-// which has only fields that the applier owns.
-func mergeable(manifest, stored *model.Object) bool {
-	options, _ := manifest.Annotation(wellknown.ArgoSyncOptionsAnnotation)
-	return stored != nil && !stored.Rendered() && stored.APIVersion == manifest.APIVersion && !strings.Contains(options, "Replace=true")
-}
-
-// merge adds to a manifest the stored fields that the applier does not own.
+// merge adds to a manifest the stored fields that an apply leaves in place. If a controller has set
+// spec.controlPlaneEndpoint, a manifest that omits it does not remove it. Only the owned fields, which an
+// earlier apply set, are removed, and those inside a list that is replaced as a whole.
 func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object {
 	retained := map[string]bool{}
 	for _, f := range owned.Get("spec").Unowned(stored.Find("spec"), manifest.Find("spec")) {
@@ -34,6 +29,14 @@ func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object
 	}
 	copyRetainedFields(spec, stored.Find("spec"), retained)
 	return crd.WithSpec(manifest, spec)
+}
+
+// mergeable reports whether stored fields can survive the apply. They cannot if the base is itself a
+// manifest, which has only fields that the applier owns, or if Argo CD replaces the whole object.
+func mergeable(manifest, stored *model.Object) bool {
+	isFromCluster := stored != nil && !stored.Rendered()
+	options, _ := manifest.Annotation(wellknown.ArgoSyncOptionsAnnotation)
+	return isFromCluster && stored.APIVersion == manifest.APIVersion && !strings.Contains(options, "Replace=true")
 }
 
 // isFilledInByClusterAPI reports whether Cluster API's webhooks or controllers set the field. The rules

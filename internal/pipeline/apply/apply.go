@@ -5,7 +5,7 @@
 //
 //  1. The unit that delivered the object decides (removal.go). If that unit remains, the question is
 //     whether it prunes (prune.go). If it is gone too, the same is first asked about its definition,
-//     and then whether its objects go with it (finalize.go).
+//     and then whether its objects go with it (removed_unit.go, finalize.go).
 //  2. A deleted Namespace, CRD or definition takes other objects with it (cascade.go).
 //  3. Package evaluate/internal/delivered turns a pool's Action into its verdict: Delete and Recreate delete
 //     its machines, MayDelete is unknown, and Keep leaves them. Why becomes the cause.

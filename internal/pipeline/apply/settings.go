@@ -53,7 +53,7 @@ func helmKeepsOnUninstall(o *model.Object) bool {
 	return strings.EqualFold(strings.TrimSpace(policy), "keep")
 }
 
-// deliveredBy reports whether the unit that renders the object rendered is of a kind, such as Kustomization.
+// deliveredBy reports whether the unit that renders an object is of a kind, such as Kustomization.
 func deliveredBy(rendered target.DeliveredObject, gk model.GroupKind) bool {
 	return definedBy(rendered.Unit, gk)
 }

@@ -34,8 +34,11 @@ type Inventory struct {
 // Has reports whether a unit is among Units.
 func (inv *Inventory) Has(u *render.Unit) bool { return inv.observed[u] }
 
-// Find attributes the objects of a cluster to the units of an input. If complete is true, an object
-// that the snapshot lacks does not exist.
+// Find works out what the units of the user's input have applied to a cluster. Suppose that the input has
+// the Kustomization pools, and that the cluster has a MachineDeployment whose labels name it. The result
+// then has a unit pools with that object. If the input's unit no longer renders it, it may be pruned.
+//
+// If complete is true, an object that the snapshot lacks does not exist.
 func Find(input []*render.Unit, cluster *model.Snapshot, complete bool) (*Inventory, error) {
 	if !slices.ContainsFunc(input, func(u *render.Unit) bool { return u.Definition != nil }) {
 		return new(Inventory), nil
@@ -44,36 +47,64 @@ func Find(input []*render.Unit, cluster *model.Snapshot, complete bool) (*Invent
 	if err != nil {
 		return nil, err
 	}
-	f := &finder{
-		Inventory: &Inventory{KnownOnlyByName: map[model.Reference]bool{}, observed: map[*render.Unit]bool{}},
-		owners:    owners, cluster: cluster,
-		renderedBy: map[model.Reference][]*render.Unit{}, units: map[*owner]*render.Unit{},
-	}
 
-	referrers := kinds.ObjectsWithParts(cluster)
-	for _, u := range input {
-		for _, o := range u.Objects {
-			f.renderedBy[o.Reference()] = append(f.renderedBy[o.Reference()], u)
-			referrers = append(referrers, o.Object)
-		}
-	}
-	f.required = kinds.NewRequired(referrers)
-
+	f := newFinder(input, cluster, owners)
 	for _, o := range cluster.All() {
 		f.attributeToUnits(o)
 	}
-	// In a partial dump, an object may exist although only a unit's status lists it.
-	for _, ref := range lists.Distinct(owners.listed) {
-		_, stored := cluster.Get(ref.GroupKind, ref.Namespace, ref.Name)
-		if complete || stored || len(f.renderedBy[ref]) > 0 {
+	if !complete {
+		f.attributeObjectsMissingFromDump()
+	}
+	return f.result, nil
+}
+
+// finder builds an Inventory. An owner is a Flux or Argo CD object that, by the cluster's labels,
+// annotations or status lists, delivered an object. Its inputUnits are the units of the same name in
+// the user's input.
+type finder struct {
+	result  *Inventory
+	owners  *ownerIndex
+	cluster *model.Snapshot
+	// renderedBy has the units of the input by the objects that they render.
+	renderedBy map[model.Reference][]*render.Unit
+	// required is what the pools and Clusters of the input and the cluster refer to.
+	required *kinds.Required
+	// units caches the results of unitOf.
+	units map[*owner]*render.Unit
+}
+
+func newFinder(input []*render.Unit, cluster *model.Snapshot, owners *ownerIndex) *finder {
+	renderedBy := map[model.Reference][]*render.Unit{}
+	referrers := kinds.ObjectsWithParts(cluster)
+	for _, u := range input {
+		for _, o := range u.Objects {
+			renderedBy[o.Reference()] = append(renderedBy[o.Reference()], u)
+			referrers = append(referrers, o.Object)
+		}
+	}
+	return &finder{
+		result:     &Inventory{KnownOnlyByName: map[model.Reference]bool{}, observed: map[*render.Unit]bool{}},
+		owners:     owners,
+		cluster:    cluster,
+		renderedBy: renderedBy,
+		required:   kinds.NewRequired(referrers),
+		units:      map[*owner]*render.Unit{},
+	}
+}
+
+// attributeObjectsMissingFromDump covers the objects that only the status of a Flux or Argo CD object lists.
+func (f *finder) attributeObjectsMissingFromDump() {
+	for _, ref := range lists.Distinct(f.owners.listed) {
+		if _, stored := f.cluster.Get(ref.GroupKind, ref.Namespace, ref.Name); stored || f.inputRenders(ref) {
 			continue
 		}
 		if deletionMayDeleteMachines(ref) || f.required.Has(ref) {
 			f.attributeToUnits(f.newNameOnlyObject(ref))
 		}
 	}
-	return f.Inventory, nil
 }
+
+func (f *finder) inputRenders(ref model.Reference) bool { return len(f.renderedBy[ref]) > 0 }
 
 func deletionMayDeleteMachines(ref model.Reference) bool {
 	switch gk := ref.GroupKind; {
@@ -95,28 +126,13 @@ func (f *finder) deletionMatters(o *model.Object) bool {
 	return deletionMayDeleteMachines(o.Reference()) || kinds.IsTemplate(o.GroupKind()) || kinds.IsNodeConfig(o)
 }
 
-// finder builds an Inventory. An owner is a Flux or Argo CD object that, by the cluster's labels,
-// annotations or status lists, delivered an object. Its inputUnits are the units of the same name in
-// the user's input.
-type finder struct {
-	*Inventory
-	owners  *ownerIndex
-	cluster *model.Snapshot
-	// renderedBy has the units of the input by the objects that they render.
-	renderedBy map[model.Reference][]*render.Unit
-	// required is what the pools and Clusters of the input and the cluster refer to.
-	required *kinds.Required
-	// units has nil for an owner outside the input.
-	units map[*owner]*render.Unit
-}
-
 func (f *finder) attributeToUnits(o *model.Object) {
 	if !f.deletionMatters(o) {
 		return
 	}
 	hasUnit := f.addToOwners(o) != nil
-	if !hasUnit && kinds.OwnsMachines(o.GroupKind()) && len(f.renderedBy[o.Reference()]) == 0 {
-		f.PoolsOfOtherUnits = append(f.PoolsOfOtherUnits, o)
+	if !hasUnit && kinds.OwnsMachines(o.GroupKind()) && !f.inputRenders(o.Reference()) {
+		f.result.PoolsOfOtherUnits = append(f.result.PoolsOfOtherUnits, o)
 	}
 }
 
@@ -133,7 +149,7 @@ func (f *finder) addToOwners(object *model.Object) *render.Unit {
 		}
 		u.Objects = append(u.Objects, &render.Object{Object: object})
 		u.Content |= manifest.ContentOf(object.GroupKind())
-		if len(f.renderedBy[object.Reference()]) == 0 {
+		if !f.inputRenders(object.Reference()) {
 			object.Origin.Unit = u.Key() // an approval of the unit covers the deletion
 		}
 		first = cmp.Or(first, u)
@@ -147,83 +163,14 @@ func (f *finder) stillRenders(o *owner, ref model.Reference) bool {
 
 // mayHideObjects reports whether a unit may deliver pools that its output lacks.
 func mayHideObjects(u *render.Unit) bool {
-	if u.Excluded && len(u.Gaps) > 0 && len(u.Objects) == 0 {
+	if skippedByUser := u.Excluded && len(u.Gaps) > 0 && len(u.Objects) == 0; skippedByUser {
 		return true
 	}
 	return target.MayHidePools(u)
 }
 
-// unitOf builds the unit that stands for an owner in the base. It returns nil unless the input has the
-// owner, or has a unit that delivered the owner and no longer does.
-func (f *finder) unitOf(o *owner) *render.Unit {
-	if u, known := f.units[o]; known {
-		return u
-	}
-	f.units[o] = nil // ends the recursion if units deliver each other
-	if len(o.inputUnits) == 0 && len(f.renderedBy[o.Reference]) > 0 {
-		return nil // the input defines it, but the user did not select it
-	}
-
-	unit := &render.Unit{ID: render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}, ManagementClusterPath: ".", Selected: true}
-	unit.ChangeDigest = "stored " + unit.Key()
-	definition := o.stored
-	switch {
-	case len(o.inputUnits) > 0:
-		peer := f.matchingInputUnit(o)
-		unit.ManagementClusterPath, unit.Destination = peer.ManagementClusterPath, peer.Destination
-		definition = cmp.Or(definition, peer.Definition.Object)
-	case definition == nil:
-		definition = f.newNameOnlyObject(o.Reference)
-	}
-	unit.Definition = &render.Object{Object: definition}
-	if history := definition.Find("status", "history").Items(); len(history) > 0 {
-		unit.Chart, unit.ChartVersion = history[0].Find("chartName").Text(), history[0].Find("chartVersion").Text()
-	}
-
-	// The definition was itself delivered by a unit, which becomes the parent.
-	if o.stored != nil || len(o.inputUnits) == 0 {
-		unit.Parent = f.addToOwners(definition)
-	}
-	if unit.Parent == nil && len(o.inputUnits) == 0 {
-		return nil
-	}
-	f.units[o] = unit
-	f.observed[unit] = true
-	f.Units = append(f.Units, unit)
-	return unit
-}
-
-// matchingInputUnit chooses among the input's units of one name, which are for different management
-// clusters: the one with the stored path, or else the one with the most objects in the cluster.
-func (f *finder) matchingInputUnit(o *owner) *render.Unit {
-	if len(o.inputUnits) == 1 {
-		return o.inputUnits[0]
-	}
-	for _, u := range o.inputUnits {
-		if o.stored != nil && sourcePath(u.Definition.Object) != "" && sourcePath(u.Definition.Object) == sourcePath(o.stored) {
-			return u
-		}
-	}
-	return slices.MaxFunc(o.inputUnits, func(a, b *render.Unit) int { return f.countStoredObjects(a) - f.countStoredObjects(b) })
-}
-
-func sourcePath(definition *model.Object) string {
-	spec := definition.Find("spec")
-	return cmp.Or(spec.Find("path").Text(), spec.Find("source", "path").Text())
-}
-
-func (f *finder) countStoredObjects(u *render.Unit) int {
-	n := 0
-	for _, o := range u.Objects {
-		if _, stored := f.cluster.Get(o.GroupKind(), o.Namespace, o.Name); stored {
-			n++
-		}
-	}
-	return n
-}
-
 func (f *finder) newNameOnlyObject(ref model.Reference) *model.Object {
-	f.KnownOnlyByName[ref] = true
+	f.result.KnownOnlyByName[ref] = true
 	return objectWithOnlyName(ref)
 }
 

@@ -41,7 +41,7 @@ func GroupByTrackingLabel(objects []*render.Object, cluster *model.Snapshot) (un
 		}
 		u.Objects = append(u.Objects, o)
 	}
-	if len(units) == 1 { // Argo CD does not mark CRDs
+	if len(units) == 1 { // it gets the unlabeled objects too, since Argo CD does not label CRDs
 		units[0].Objects, rest = objects, nil
 	}
 	for _, u := range units {
@@ -68,9 +68,10 @@ func definitionOf(o *model.Object, cluster *model.Snapshot) *model.Object {
 		instance, labeled := o.Label(key)
 		switch {
 		case !labeled:
-		case cluster == nil:
+			continue
+		case cluster == nil: // until the cluster is read, assume that the label is Argo CD's
 			return objectWithOnlyName(model.Reference{GroupKind: manifest.Application, Name: instance})
-		case findApplication(cluster, instance) != nil: // charts set the same label
+		case findApplication(cluster, instance) != nil: // otherwise a chart has set the same label
 			return findApplication(cluster, instance)
 		}
 	}

@@ -7,9 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Suppose that the Kustomization root applies the Kustomization pools, and that a change breaks the build of
-// root. The head then lacks pools, but not because it was removed: it is hidden by root, and its objects may
-// well stay. Likewise, a change that repairs root does not make pools new.
+// Suppose that the Kustomization root applies the Kustomization child, and that a change breaks the build of
+// root. The head then lacks child, but not because it was removed: it is hidden by root, and its objects may
+// well stay. Likewise, a change that repairs root does not make child new.
 //
 // So a unit without an OtherSide is new or removed only if its parent builds in the other revision.
 

@@ -8,14 +8,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// References returns the objects on which the machines of o depend directly.
+// References returns the objects on which the machines of o depend directly: for example, the templates of a
+// MachineDeployment, the ClusterClass of a Cluster, or the ConfigMaps and HostedCluster of a NodePool.
 func References(o *model.Object) []model.Reference {
 	var out []model.Reference
 	describesMachines := kinds.DescribesMachines(o.GroupKind())
-	for _, part := range kinds.Parts(o) {
-		// Parts are the objects that o names as its templates, control plane and so on. Those in
-		// Cluster API's own groups are left to the walk over the spec below.
-		if part.HasForeignGroup() || !describesMachines {
+	for _, part := range kinds.Parts(o) { // infrastructureRef, controlPlaneRef and the like
+		isFoundInSpecBelow := describesMachines && !part.HasForeignGroup()
+		if !isFoundInSpecBelow {
 			out = append(out, part.Reference)
 		}
 	}
@@ -23,38 +23,42 @@ func References(o *model.Object) []model.Reference {
 		return out
 	}
 
-	add := func(gk model.GroupKind, name model.Value) {
-		if name.Text() != "" {
-			out = append(out, model.Reference{GroupKind: gk, Namespace: o.Namespace, Name: name.Text()})
-		}
-	}
-	var walk func(model.Value)
-	walk = func(v model.Value) {
-		switch {
-		case v.IsScalar():
-			return
-		case o.Group() == wellknown.HyperShiftGroup:
-			// HyperShift's references do not say their kind.
-			add(ConfigMap, v.Find("name"))
-			add(Secret, v.Find("name"))
-		case v.Find("kind").Exists() && kinds.DescribesMachines(model.RefKind(v)):
-			add(model.RefKind(v), v.Find("name"))
-		}
-		for _, field := range v.Fields() {
-			walk(field)
-		}
-		for _, item := range v.Items() {
-			walk(item)
-		}
-	}
-	walk(o.Find("spec"))
+	out = appendNestedReferences(out, o, o.Find("spec"))
 	if class := model.ClassOf(o); class.Name != "" {
 		out = append(out, class)
 	}
 	if o.GroupKind() == NodePool {
-		add(HostedCluster, o.Find("spec", "clusterName"))
+		out = appendReference(out, HostedCluster, o.Namespace, o.Find("spec", "clusterName"))
 	}
 	return out
+}
+
+// appendNestedReferences appends each mapping at or below v, a field of o, that looks like a reference.
+func appendNestedReferences(out []model.Reference, o *model.Object, v model.Value) []model.Reference {
+	switch {
+	case v.IsScalar():
+		return out
+	case o.Group() == wellknown.HyperShiftGroup:
+		// HyperShift's references do not say their kind.
+		out = appendReference(out, ConfigMap, o.Namespace, v.Find("name"))
+		out = appendReference(out, Secret, o.Namespace, v.Find("name"))
+	case v.Find("kind").Exists() && kinds.DescribesMachines(model.RefKind(v)):
+		out = appendReference(out, model.RefKind(v), o.Namespace, v.Find("name"))
+	}
+	for _, field := range v.Fields() {
+		out = appendNestedReferences(out, o, field)
+	}
+	for _, item := range v.Items() {
+		out = appendNestedReferences(out, o, item)
+	}
+	return out
+}
+
+func appendReference(out []model.Reference, gk model.GroupKind, namespace string, name model.Value) []model.Reference {
+	if name.Text() == "" {
+		return out
+	}
+	return append(out, model.Reference{GroupKind: gk, Namespace: namespace, Name: name.Text()})
 }
 
 // Dependencies is the graph of references between objects.

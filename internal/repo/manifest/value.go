@@ -17,13 +17,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Canonical serializes a value regardless of its style and key order, and omits the top-level keys in
-// except. It appends the keys whose value is an unquoted yes, on or the like.
+// Canonical serializes a value for comparisons and digests, regardless of its style and key order. It omits
+// the top-level keys in except.
+//
+// Kubernetes and Helm read `enabled: yes` as a boolean, and `enabled: "yes"` as a string. The parser gives
+// a string for both, so the keys with such an unquoted value are appended to tell them apart.
 func Canonical(v model.Value, except ...string) string {
 	var booleanKeys []string
-	text := v.Canonical(func(key string, field model.Value) bool {
-		// Kubernetes and Helm read an unquoted yes or on as a boolean, so it must differ from a quoted one.
-		if len(field.Text()) <= len("yes") && field.Tag() == "!!str" && field.Ambiguous() && !slices.Contains(except, key) {
+	text := v.Canonical(func(key string, field model.Value) (omit bool) {
+		isUnquotedBoolean := len(field.Text()) <= len("yes") && field.Tag() == "!!str" && field.Ambiguous()
+		if isUnquotedBoolean && !slices.Contains(except, key) {
 			booleanKeys = append(booleanKeys, key)
 		}
 		return false
@@ -109,41 +112,51 @@ func EditedCopy(o *model.Object, edit func(root *yaml.Node)) *model.Object {
 // SetAt puts value at a path of keys and list indexes, or removes that entry if value is nil. It
 // creates missing mappings.
 func SetAt(n *yaml.Node, keys []string, value *yaml.Node) {
-	// A mapping's Content alternates keys and values, while a list has one node for each entry.
-	valueIndex := -1
-	nodesPerEntry := 2
 	if n.Kind == yaml.SequenceNode {
-		i, err := strconv.Atoi(keys[0])
-		if err != nil || i < 0 || i >= len(n.Content) {
-			return
-		}
-		valueIndex = i
-		nodesPerEntry = 1
+		setInList(n, keys, value)
+	} else {
+		setInMapping(n, keys, value)
 	}
+}
+
+func setInList(n *yaml.Node, keys []string, value *yaml.Node) {
+	switch i, err := strconv.Atoi(keys[0]); {
+	case err != nil || i < 0 || i >= len(n.Content):
+		return
+	case len(keys) > 1:
+		SetAt(n.Content[i], keys[1:], value)
+	case value == nil:
+		n.Content = slices.Delete(n.Content, i, i+1)
+	default:
+		n.Content[i] = value
+	}
+}
+
+// setInMapping turns a scalar, such as null, into a mapping if it has to add a key.
+func setInMapping(n *yaml.Node, keys []string, value *yaml.Node) {
+	// Content alternates keys and values. Of repeated keys, the last one counts.
+	keyIndex := -1
 	for i := 0; n.Kind == yaml.MappingNode && i+1 < len(n.Content); i += 2 {
 		if n.Content[i].Value == keys[0] {
-			valueIndex = i + 1
+			keyIndex = i
 		}
 	}
-
-	if valueIndex < 0 {
+	if keyIndex < 0 {
 		if value == nil {
 			return
 		}
-		n.Kind = yaml.MappingNode
-		n.Tag = "!!map"
-		n.Value = ""
+		keyIndex = len(n.Content)
+		n.Kind, n.Tag, n.Value = yaml.MappingNode, "!!map", ""
 		n.Content = append(n.Content, StringNode(keys[0]), &yaml.Node{Kind: yaml.MappingNode})
-		valueIndex = len(n.Content) - 1
 	}
 
 	switch {
 	case len(keys) > 1:
-		SetAt(n.Content[valueIndex], keys[1:], value)
+		SetAt(n.Content[keyIndex+1], keys[1:], value)
 	case value == nil:
-		n.Content = slices.Delete(n.Content, valueIndex+1-nodesPerEntry, valueIndex+1)
+		n.Content = slices.Delete(n.Content, keyIndex, keyIndex+2)
 	default:
-		n.Content[valueIndex] = value
+		n.Content[keyIndex+1] = value
 	}
 }
 

@@ -55,12 +55,14 @@ func IsWrapper(gk model.GroupKind) bool {
 	return found
 }
 
-// Unwrap returns the embedded units (such as HelmReleases), their sources, and ConfigMaps and Secrets.
-// ok is false if the wrapper cannot be evaluated: it embeds objects of Cluster API or HyperShift (the
-// content Clusters), or templated units that only its controller can complete.
+// Unwrap returns the embedded manifests that rendering can follow. For a ManifestWork with a HelmRelease,
+// its HelmRepository, a ConfigMap and a Deployment, those are the first three.
+//
+// ok is false if the wrapper cannot be evaluated: it embeds objects of Cluster API or HyperShift, or a
+// HelmRelease or the like with a {{ template }} that only the policy controller can complete.
 func Unwrap(o *model.Object) (carried []model.Value, ok bool) {
 	spec, w := o.Find("spec"), wrappers[o.GroupKind()]
-	if ContentMentionedIn(Canonical(spec)).Has(Clusters) {
+	if mentionsMachineAPI := ContentMentionedIn(Canonical(spec)).Has(Clusters); mentionsMachineAPI {
 		return nil, false
 	}
 	if w.manifestsPath == "" {

@@ -74,43 +74,60 @@ func WorkTree(ctx context.Context, top string, include ...string) (*Tree, error)
 	return x.tree(), nil
 }
 
-// addWorkTree takes ids from git's index where it can, so unchanged files are not read.
+// addWorkTree adds the files of the repository at top, or of its submodule at prefix. It takes ids from git's
+// index where it can, so unchanged files are not read.
 func (x fileIndex) addWorkTree(ctx context.Context, top, prefix string) error {
 	dir := filepath.Join(top, prefix)
 	out, err := git.Run(ctx, dir, "ls-files", "-z", "-v", "--stage", "--modified", "--others", "--exclude-standard")
 	disk := &workTreeReader{ctx: ctx, dir: dir, prefix: prefix, readFromDisk: diskReader(top)}
 	readFromGit := (&blobReader{ctx: ctx, dir: dir}).read
 
-	// The status is '?' for untracked, 'H' for tracked, and 'S' for outside a sparse checkout.
-	// A modified file appears a second time, with another status.
 	for record := range records(out) {
-		status := record[0]
-		name := strings.TrimSuffix(record[2:], "/")
-		var mode fs.FileMode
-		var id string
-		if status != '?' {
-			var head string
-			head, name, _ = strings.Cut(name, "\t")
-			fields := strings.Fields(head) // The fields are mode, id and stage.
-			mode = gitModes[fields[0]]
-			id = fields[1]
-		}
-		if status == 'H' && mode != Submodule {
-			x.add(prefix+name, mode, id, disk.readUnchanged)
+		file := parseIndexRecord(record)
+		name := prefix + file.name
+		if file.status == statusTracked && file.mode != Submodule {
+			x.add(name, file.mode, file.id, disk.readUnchanged)
 			continue
 		}
 
-		delete(x, prefix+name)
-		switch info, statErr := os.Lstat(filepath.Join(dir, name)); {
-		case isCheckedOutSubmodule(dir, name):
-			err = cmp.Or(err, x.addWorkTree(ctx, top, prefix+name+"/"))
-		case mode == Submodule, status == 'S' && statErr != nil:
-			x.add(prefix+name, mode, id, readFromGit)
-		case statErr == nil && info.Mode().Type()&^fs.ModeSymlink == 0:
-			x.add(prefix+name, info.Mode().Type(), "", disk.readEdited)
+		// A modified or deleted file is listed twice, first as tracked. The second record replaces the first.
+		delete(x, name)
+		info, statErr := os.Lstat(filepath.Join(dir, file.name))
+		isOnDisk := statErr == nil
+		switch {
+		case isCheckedOutSubmodule(dir, file.name):
+			err = cmp.Or(err, x.addWorkTree(ctx, top, name+"/"))
+		case file.mode == Submodule, file.status == statusOutsideSparseCheckout && !isOnDisk:
+			x.add(name, file.mode, file.id, readFromGit)
+		case isOnDisk && (info.Mode().IsRegular() || info.Mode().Type() == fs.ModeSymlink):
+			x.add(name, info.Mode().Type(), "", disk.readEdited)
 		}
 	}
 	return err
+}
+
+// These are status tags of `git ls-files -v`.
+const (
+	statusTracked               = 'H'
+	statusUntracked             = '?'
+	statusOutsideSparseCheckout = 'S'
+)
+
+type indexRecord struct {
+	status   byte
+	mode     fs.FileMode
+	id, name string
+}
+
+// parseIndexRecord parses "STATUS MODE ID STAGE\tNAME", or "? NAME" for an untracked file.
+func parseIndexRecord(record string) indexRecord {
+	status, rest := record[0], strings.TrimSuffix(record[2:], "/")
+	if status == statusUntracked {
+		return indexRecord{status: status, name: rest}
+	}
+	head, name, _ := strings.Cut(rest, "\t")
+	fields := strings.Fields(head)
+	return indexRecord{status: status, mode: gitModes[fields[0]], id: fields[1], name: name}
 }
 
 func isCheckedOutSubmodule(dir, name string) bool {
