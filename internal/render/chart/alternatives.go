@@ -7,58 +7,75 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// A chart may write a pool in one of several forms, such as a MachineDeployment or a MachinePool.
-// If hidden values (ones that cannot be read) could choose another form, that form is recorded as an
-// unknown field of the rendered pool, and not as a further object.
+// A chart may write a pool in one of several forms:
+//
+//	{{ if .Values.useMachinePools }}
+//	kind: MachinePool          # named workers; not rendered with the values that can be read
+//	{{ else }}
+//	kind: MachineDeployment    # named workers; rendered
+//	{{ end }}
+//
+// An encrypted values file may choose the MachinePool. That is still the pool "workers", so an edit of
+// the MachinePool is reported as an unknown change of the rendered pool, and not as a further object.
 
-// indexAlternatives gives u.alternatives a key for each pool name. The value is the rendered pool if
-// the chart has another form of it (a document without Text), and nil otherwise.
-func (u *unknownMarker) indexAlternatives() {
-	u.alternatives = map[string]*render.Object{}
-	rendered := map[string][]*render.Object{}
-	for _, o := range u.out.Objects {
-		if kinds.RoleOf(o.GroupKind()) == kinds.Pool {
-			rendered[o.Name] = append(rendered[o.Name], o)
-			u.alternatives[o.Name] = nil
-		}
-	}
-	for _, m := range u.rendered.Manifests {
-		for _, d := range m.Documents {
-			if d.Text != "" || !hasOnlyRole(d, kinds.Pool) {
-				continue
-			}
-			u.alternatives[d.Name.Text] = nil
-			// A pool without machines never rolls, whatever its other form has.
-			if pools := rendered[d.Name.Text]; len(pools) == 1 && pools[0].Find("spec", "replicas").Text() != "0" {
-				u.alternatives[d.Name.Text] = pools[0]
-			}
-		}
-	}
+// alternativeForms matches unrendered documents with the rendered pools that they may stand in for.
+type alternativeForms struct {
+	// isPoolName has the names of all pools, rendered or not.
+	isPoolName map[string]bool
+	// renderedPools are those that also have an unrendered form, by name.
+	renderedPools map[string]*render.Object
 }
 
-// renderedPoolFor returns the rendered pool of which an unrendered document is another form, or is that
-// form's bootstrap configuration or infrastructure. It returns nil for any other document.
-func (u *unknownMarker) renderedPoolFor(d partial.Document) *render.Object {
-	// The other form counts only if overridable values or the cluster's capabilities alone select it.
-	if d.Text != "" || combinedFields(d).Causes.Has(^(partial.Assumed | partial.Capability)) {
+func findAlternativeForms(objects []*render.Object, manifests []helm.Manifest) alternativeForms {
+	forms := alternativeForms{isPoolName: map[string]bool{}, renderedPools: map[string]*render.Object{}}
+	poolsByName := map[string][]*render.Object{}
+	for _, o := range objects {
+		if kinds.RoleOf(o.GroupKind()) == kinds.Pool {
+			poolsByName[o.Name] = append(poolsByName[o.Name], o)
+			forms.isPoolName[o.Name] = true
+		}
+	}
+
+	for _, m := range manifests {
+		for _, d := range m.Documents {
+			if isRendered(d) || !hasOnlyRole(d, kinds.Pool) {
+				continue
+			}
+			name := d.Name.Text
+			forms.isPoolName[name] = true
+			// A pool without machines never rolls, whatever its other form has.
+			if pools := poolsByName[name]; len(pools) == 1 && pools[0].Find("spec", "replicas").Text() != "0" {
+				forms.renderedPools[name] = pools[0]
+			}
+		}
+	}
+	return forms
+}
+
+// renderedPoolFor returns the rendered pool of which d is another form, or is that form's bootstrap
+// configuration or infrastructure. It returns nil for any other document.
+func (forms alternativeForms) renderedPoolFor(d partial.Document) *render.Object {
+	// If ciphertext or a `lookup` decides, the rendered form is not even the probable one.
+	if isRendered(d) || !hasProbableValue(specSummary(d).Causes) {
 		return nil
 	}
+
+	name := d.Name.Text
 	switch {
 	case hasOnlyRole(d, kinds.Pool):
-		return u.alternatives[d.Name.Text]
-	case !hasOnlyRole(d, kinds.BootstrapConfig) && !hasOnlyRole(d, kinds.InfrastructurePool):
-		return nil
+		return forms.renderedPools[name]
+	case hasOnlyRole(d, kinds.BootstrapConfig), hasOnlyRole(d, kinds.InfrastructurePool):
+		if !forms.isPoolName[name] { // it may end in a hash, as in workers-1a2b
+			name = name[:max(0, strings.LastIndex(name, "-"))]
+		}
+		return forms.renderedPools[name]
 	}
-	// These have the name of their pool, often with a hash of their content.
-	name := d.Name.Text
-	if _, isPool := u.alternatives[name]; !isPool {
-		name = name[:max(0, strings.LastIndex(name, "-"))]
-	}
-	return u.alternatives[name]
+	return nil
 }
 
 // hasOnlyRole reports whether every kind that the document may have has that role.
@@ -68,10 +85,13 @@ func hasOnlyRole(d partial.Document, role kinds.Role) bool {
 	return len(all) > 0 && !slices.ContainsFunc(all, hasOtherRole) && !slices.ContainsFunc(d.Kinds, isComputed)
 }
 
+// markAlternative attaches the digests of d to the spec of pool, so that an edit of d changes the pool.
 func (u *unknownMarker) markAlternative(pool *render.Object, template string, d partial.Document) {
-	content := combinedFields(d)
-	pool.Opaque = append(pool.Opaque, render.Opaque{Field: "spec", Token: content.Token, Layout: content.Layout, Reason: u.reason(content.Causes), Assumed: true, Computed: true})
-	// A base revision without this release has no such mark to compare, and may have the other form. So
-	// a gap (an unrendered part) with a constant digest is added: it counts only when the release is new.
-	u.addUnrenderedGap(template, d, partial.Field{Token: manifest.Hash("another form", d.Kinds[0].Text), Causes: content.Causes})
+	spec := specSummary(d)
+	pool.Opaque = append(pool.Opaque, render.Opaque{Field: "spec", Token: spec.Token, Layout: spec.Layout, Reason: u.reason(spec.Causes), Assumed: true, Computed: true})
+
+	// If the change adds the release, the base has no such digests to compare, but may have the pool in
+	// the other form. So d is also reported as unrendered, with a digest that no later edit changes.
+	constantDigest := manifest.Hash("another form", d.Kinds[0].Text)
+	u.addUnrenderedGap(template, d, partial.Field{Token: constantDigest, Causes: spec.Causes})
 }

@@ -28,7 +28,8 @@ func packagedChart(g *render.Graph, name string) *helm.Chart {
 	})
 }
 
-// IsCandidate reports whether a candidate is a chart, as a folder or packaged.
+// IsCandidate reports whether something that discovery found is a chart. Discovery takes an archive for
+// a file of manifests, so that has to be opened.
 func IsCandidate(g *render.Graph, c discover.Candidate) bool {
 	if c.Kind == discover.Manifests {
 		return packagedChart(g, c.File) != nil
@@ -36,9 +37,9 @@ func IsCandidate(g *render.Graph, c discover.Candidate) bool {
 	return c.Kind == discover.Chart
 }
 
-// archiveDestination returns the key by which an archive is paired with one in the other revision. The
-// newest version of a chart in a folder always has the same key, so that it is compared with the
-// previous newest. Older versions use their file name.
+// archiveDestination returns the key by which an archive is paired with one in the other revision. A change
+// that adds pool-1.1.0.tgz beside pool-1.0.0.tgz is an upgrade, so the newest version in a folder always
+// has the key "packaged pool". Older versions use their file name.
 func archiveDestination(g *render.Graph, name string) string {
 	thisChart := packagedChart(g, name)
 	ownVersion, err := version.NewVersion(thisChart.Version())
@@ -48,7 +49,7 @@ func archiveDestination(g *render.Graph, name string) string {
 		if other == nil || other.Name() != thisChart.Name() {
 			continue
 		}
-		if err != nil {
+		if err != nil { // without a valid version, it cannot be the newest
 			return path.Base(name)
 		}
 		if v, invalid := version.NewVersion(other.Version()); invalid == nil && v.GreaterThan(ownVersion) {
@@ -58,8 +59,9 @@ func archiveDestination(g *render.Graph, name string) string {
 	return "packaged " + thisChart.Name()
 }
 
-// packagedTemplateGaps returns a gap (a part that is not rendered) that changes with the templates that
-// may describe machines. Rendering with the default values need not show such a change.
+// packagedTemplateGaps makes the gate ask for the real values if a new archive changes a template for
+// machines, or a helper. Rendering with the defaults need not show such a change, so the gap has a digest
+// of their text, which is compared between the revisions.
 func packagedTemplateGaps(g *render.Graph, name string, c *helm.Chart) []render.Gap {
 	machines, templates := surveyOf(g, c).machineTemplates, c.Templates()
 	if len(machines) == 0 {

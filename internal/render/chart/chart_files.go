@@ -117,3 +117,12 @@ func (files chartFiles) exactDigest(t *revision.Tree) string {
 	}
 	return manifest.Hash(parts...)
 }
+
+// isVendored reports whether the folder of a chart holds one of its dependencies.
+func isVendored(g *render.Graph, t *revision.Tree, dir string, dependency model.Value) bool {
+	name := dependency.Find("name").Text()
+	if t.IsFile(path.Join(dir, "charts", name+"-"+dependency.Find("version").Text()+".tgz")) {
+		return true
+	}
+	return g.Store().File(t, path.Join(dir, "charts", name, discover.ChartFile)).Document().Find("name").Text() == name
+}

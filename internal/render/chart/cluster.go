@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -13,27 +14,25 @@ import (
 // user's flags, else from the live cluster, else from the APIs that the chart's templates test for.
 func setCapabilities(r *render.Recipe, rel *Release, options *helm.Release, s templateSurvey) {
 	cluster := clusterOf(r.Graph)
-	live := render.Capabilities{}
-	if cluster.Discover != nil && r.Destination() == "" && s.usesCapabilities {
+	var live render.Capabilities
+	targetsConnectedCluster := cluster.Discover != nil && r.Destination() == ""
+	if targetsConnectedCluster && s.usesCapabilities {
 		live = cluster.Discover()
 	}
-	for _, known := range []render.Capabilities{cluster.Given, live} {
-		if options.KubeVersion == "" {
-			options.KubeVersion = known.KubeVersion
-		}
-	}
+
+	options.KubeVersion = cmp.Or(options.KubeVersion, cluster.Given.KubeVersion, live.KubeVersion)
 	options.UnknownKubeVersion = options.KubeVersion == ""
 	switch given := cluster.Given.APIVersions; {
 	case len(options.APIVersions) > 0: // the release lists them itself
 	case len(given) == 0 && len(live.APIVersions) > 0:
-		// Argo CD passes them to `helm template`, which keeps its built-in list.
+		// Under Flux they replace Helm's built-in list. Argo CD passes them to `helm template`, which keeps it.
 		options.APIVersions = live.APIVersions
 		options.OnlyListedAPIs = !rel.TemplateOnly
 	case slices.ContainsFunc(given, isMachineAPI):
 		options.APIVersions = given
 	case len(given) > 0: // without the machine APIs, the chart's pools would vanish from both revisions
 		options.APIVersions = slices.Concat(given, s.apiVersions)
-	default:
+	default: // nothing is known, but a management cluster serves the APIs of machines
 		options.APIVersions = s.apiVersions
 		options.Serves = isMachineAPI
 		options.OtherAPIs = helm.ProbablyNotServed
@@ -42,8 +41,9 @@ func setCapabilities(r *render.Recipe, rel *Release, options *helm.Release, s te
 
 func isMachineAPI(apiVersion string) bool { return machineAPI.MatchString(apiVersion) }
 
-// renderAssumingAPIs renders a release. If it makes machines only where the cluster serves further
-// APIs, those are assumed to be served, so that the machines are compared.
+// renderAssumingAPIs renders a release. An API that the cluster is not known to serve counts as absent,
+// but a pool inside `{{ if .Capabilities.APIVersions.Has "example.com/v1" }}` would then never be
+// compared. In that case the chart is rendered again, as if all such APIs were served.
 func renderAssumingAPIs(g *render.Graph, c *helm.Chart, options helm.Release) renderResult {
 	rendered, err := c.Render(g.Context(), options)
 	if err != nil {
@@ -64,7 +64,7 @@ func renderAssumingAPIs(g *render.Graph, c *helm.Chart, options helm.Release) re
 func countMachinesNeedingAPIs(rendered *helm.Output) (count int) {
 	for _, m := range rendered.Manifests {
 		for _, d := range m.Documents {
-			if d.Text == "" && d.Guard.Causes.Has(partial.Capability) && slices.ContainsFunc(kindsOf(d), kinds.DescribesMachines) {
+			if needsAPI := !isRendered(d) && d.Guard.Causes.Has(partial.Capability); needsAPI && slices.ContainsFunc(kindsOf(d), kinds.DescribesMachines) {
 				count++
 			}
 		}

@@ -5,7 +5,12 @@ import (
 	"strings"
 )
 
-// This file finds the templates that can write whole documents from values, as for `extraObjects`.
+// This file finds the templates that can write whole documents from values, as for `extraObjects`. With
+// unknown values, such a chart can produce any object, including a pool.
+//
+//	{{ range .Values.more }}{{ toYaml . }}{{ end }}   can
+//	{{ include "render" .Values.a | nindent 2 }}      cannot: the output is indented
+//	a: {{ .Values.a }}                                cannot: it follows a key
 
 var (
 	anyAction  = regexp.MustCompile(`(?s)\{\{-?\s*/\*.*?\*/\s*-?\}\}|\{\{.*?\}\}`)
@@ -37,15 +42,12 @@ func (d namedTemplates) add(text string) {
 // emitsDocuments reports whether a template prints a value at the start of a line without
 // indenting it, itself or through the templates that it calls there.
 func (d namedTemplates) emitsDocuments(text string, visited map[string]bool) bool {
-	atStart, end := true, 0
-	for _, at := range anyAction.FindAllStringIndex(text, -1) {
-		between, action := text[end:at[0]], text[at[0]:at[1]]
-		end = at[1]
-		lastLine := between[strings.LastIndex(between, "\n")+1:]
-		if strings.Contains(between, "\n") || strings.TrimSpace(between) != "" {
-			atStart = strings.TrimSpace(lastLine) == ""
-		}
-		if !atStart || silentAction.MatchString(action) || indentedOrOneLine.MatchString(action) {
+	atLineStart, previousEnd := true, 0
+	for _, span := range anyAction.FindAllStringIndex(text, -1) {
+		literal, action := text[previousEnd:span[0]], text[span[0]:span[1]]
+		previousEnd = span[1]
+		atLineStart = isAtLineStartAfter(literal, atLineStart)
+		if !atLineStart || silentAction.MatchString(action) || indentedOrOneLine.MatchString(action) {
 			continue
 		}
 		call := fixedCall.FindStringSubmatch(action)
@@ -54,6 +56,14 @@ func (d namedTemplates) emitsDocuments(text string, visited map[string]bool) boo
 		}
 	}
 	return false
+}
+
+// isAtLineStartAfter reports whether the current line has only spaces and actions, once literal is added.
+func isAtLineStartAfter(literal string, wasAtLineStart bool) bool {
+	if i := strings.LastIndex(literal, "\n"); i >= 0 {
+		return strings.TrimSpace(literal[i+1:]) == ""
+	}
+	return wasAtLineStart && strings.TrimSpace(literal) == ""
 }
 
 // calleeEmitsDocuments is emitsDocuments for a named template. An undefined one may print anything.

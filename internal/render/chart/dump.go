@@ -19,12 +19,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// dump holds the objects of the --lookup files, which answer Helm's `lookup`.
+// dump holds the objects of the --lookup files, which are saved output of `kubectl get -o yaml`. They
+// answer Helm's `lookup` without a cluster.
+//
+// An object that is not in them may still exist. Only a List shows that it does not, since a List has
+// all objects of its kind in a namespace.
 type dump struct {
 	objects []unstructured.Unstructured
-	// listed are the kinds and namespaces of which a list gives all objects. An empty typed list has no
-	// namespace.
-	listed []partial.Call
+	// completeLists are the kinds and namespaces for which a file has a List. An empty list, such as a
+	// ConfigMapList without items, shows no namespace and counts for all.
+	completeLists []partial.Call
 }
 
 // CheckLookup returns an error if a --lookup file does not hold Kubernetes objects.
@@ -37,18 +41,7 @@ func (d *dump) read(f render.File) error {
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
-		var o unstructured.Unstructured
-		if err == nil {
-			err = sandbox.CheckYAML(string(text))
-		}
-		if err == nil {
-			err = yaml.Unmarshal(text, &o.Object)
-		}
-		valid := err == nil
-		if valid && o.Object != nil {
-			valid = d.add(o)
-		}
-		if !valid {
+		if err != nil || !d.addDocument(text) {
 			// The parser's message may quote a value.
 			return manifest.Errorf(model.Position{File: f.Name, Line: line}, "not a Kubernetes object, or too large: use the output of `kubectl get -o yaml`")
 		}
@@ -56,18 +49,32 @@ func (d *dump) read(f render.File) error {
 	}
 }
 
-func (d *dump) add(o unstructured.Unstructured) (valid bool) {
-	kind, isList := strings.CutSuffix(o.GetKind(), "List")
-	if !isList || o.GetName() != "" {
-		if hasEmptyStatus(o) {
-			delete(o.Object, "status")
-		}
-		d.objects = append(d.objects, o)
-		return o.GetAPIVersion() != "" && o.GetKind() != "" && o.GetName() != ""
+func (d *dump) addDocument(text []byte) (valid bool) {
+	var o unstructured.Unstructured
+	if sandbox.CheckYAML(string(text)) != nil || yaml.Unmarshal(text, &o.Object) != nil {
+		return false
 	}
+	isEmpty := o.Object == nil
+	return isEmpty || d.add(o)
+}
+
+func (d *dump) add(o unstructured.Unstructured) (valid bool) {
+	if itemKind, isList := strings.CutSuffix(o.GetKind(), "List"); isList && o.GetName() == "" {
+		return d.addList(o, itemKind)
+	}
+
+	if hasEmptyStatus(o) {
+		delete(o.Object, "status")
+	}
+	d.objects = append(d.objects, o)
+	return o.GetAPIVersion() != "" && o.GetKind() != "" && o.GetName() != ""
+}
+
+// addList adds the items of a list. kind is "ConfigMap" for a ConfigMapList, and empty for a plain List.
+func (d *dump) addList(o unstructured.Unstructured, kind string) (valid bool) {
 	items, _ := o.Object["items"].([]any)
 	if len(items) == 0 && kind != "" {
-		d.listed = append(d.listed, partial.Call{APIVersion: o.GetAPIVersion(), Kind: kind})
+		d.completeLists = append(d.completeLists, partial.Call{APIVersion: o.GetAPIVersion(), Kind: kind})
 	}
 	for _, item := range items {
 		fields, ok := item.(map[string]any)
@@ -82,12 +89,13 @@ func (d *dump) add(o unstructured.Unstructured) (valid bool) {
 		if !d.add(member) {
 			return false
 		}
-		d.listed = append(d.listed, partial.Call{APIVersion: member.GetAPIVersion(), Kind: member.GetKind(), Namespace: member.GetNamespace()})
+		d.completeLists = append(d.completeLists, partial.Call{APIVersion: member.GetAPIVersion(), Kind: member.GetKind(), Namespace: member.GetNamespace()})
 	}
 	return true
 }
 
-// hasEmptyStatus reports whether an object's status is only the zero values that a generator wrote.
+// hasEmptyStatus reports whether an object's status does not come from a cluster, but is only the zero
+// values that a manifest generator wrote. A chart must not take those for the real state.
 func hasEmptyStatus(o unstructured.Unstructured) bool {
 	var node yamlv3.Node
 	if o.Object["status"] == nil || node.Encode(map[string]any{"metadata": o.Object["metadata"], "status": o.Object["status"]}) != nil {
@@ -108,7 +116,7 @@ func (d *dump) answer(call partial.Call) partial.Answer {
 		}
 		items = append(items, o.Object)
 	}
-	complete := slices.ContainsFunc(d.listed, func(list partial.Call) bool {
+	complete := slices.ContainsFunc(d.completeLists, func(list partial.Call) bool {
 		return list.APIVersion == call.APIVersion && list.Kind == call.Kind && inNamespace(call, list.Namespace)
 	})
 	if call.Name != "" {

@@ -15,8 +15,9 @@ import (
 // maxExamples limits how many example files are rendered.
 const maxExamples = 20
 
-// ExampleRelease proposes an entry of this program's setting `releases` for a chart that nothing
-// installs. Its values are the first test or example file with which the chart gives pools, if any.
+// ExampleRelease helps a user whose chart no HelmRelease or Application installs. The setting `releases`
+// can then name its values files, and this proposes an entry for it. It tries the test and example files,
+// and takes the first with which the chart gives pools, if any. ok is false unless u is such a chart folder.
 func ExampleRelease(u *render.Unit) (entry render.Release, ok bool) {
 	charts := u.Charts()
 	if u.Kind != string(discover.Chart) || len(charts) == 0 {
@@ -25,6 +26,7 @@ func ExampleRelease(u *render.Unit) (entry render.Release, ok bool) {
 
 	g := u.Graph()
 	c, _ := charts[0].(*Chart)
+	// u.File is the path of Chart.yaml as reports show it. Find its path in the repository.
 	i := slices.IndexFunc(c.files, func(name string) bool { return g.Display(name) == u.File })
 	if i < 0 || path.Base(u.File) != discover.ChartFile {
 		return render.Release{}, false

@@ -9,22 +9,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file rates how a YAML document of a chart can affect machines if it depends on unknown inputs,
-// such as encrypted values. A partial.Document lists every apiVersion and kind that its branches may give.
+// With unknown inputs, such as encrypted values, even the type of a chart's YAML document may be open.
+// A partial.Document lists the apiVersion and kind of every template branch. One that comes from an
+// unknown value is Computed, and its Text is only a guess. This file rates the worst case ("?" is computed):
+//
+//	apiVersion   kind
+//	apps/v1      Deployment    noImpact
+//	?            Ingress       noImpact
+//	v1           ConfigMap     impactIfReferenced
+//	?            ?             impactUnknownType
+//	?            MachinePool   impactOnMachines
 
 // impact says how much a document matters for machines. Higher values matter more.
 type impact int
 
 const (
 	noImpact impact = iota
-	// impactByName is for an object that matters only if a pool refers to it, or the setting
+	// impactIfReferenced is for an object that matters only if a pool refers to it, or the setting
 	// machineKinds names it.
-	impactByName
-	// impactByType is for a document whose apiVersion or kind is unknown.
-	impactByType
+	impactIfReferenced
+	// impactUnknownType is for a document whose apiVersion or kind is unknown.
+	impactUnknownType
 	// impactIfEdited is for machine templates and for Flux and Argo CD objects: adding one replaces no
 	// machines, but editing one may.
 	impactIfEdited
@@ -50,7 +57,7 @@ func impactOf(d partial.Document) impact {
 	highest := noImpact
 	for _, types := range typesOf(d) {
 		if len(types.Kinds) == 0 || len(types.APIVersions) == 0 {
-			highest = max(highest, impactByType)
+			highest = max(highest, impactUnknownType)
 		}
 		for _, apiVersion := range types.APIVersions {
 			for _, kind := range types.Kinds {
@@ -61,21 +68,20 @@ func impactOf(d partial.Document) impact {
 	return highest
 }
 
-// impactOfType returns the highest impact that a type may have. A Computed apiVersion or kind depends
-// on an unknown input, so its text is only probable, and the literal part limits what the type can be.
+// impactOfType returns the highest impact that the literal parts of a type allow.
 func impactOfType(apiVersion, kind partial.Scalar) impact {
-	gk := model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text}
-	probable := impactOfKind(gk)
+	probable := impactOfKind(model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text})
 	switch {
-	case !apiVersion.Computed && !kind.Computed:
-		return probable
-	case !apiVersion.Computed && isUnrelatedAPI(apiVersion.Text):
-		return max(probable, impactByName)
-	case !apiVersion.Computed:
+	case apiVersion.Computed && kind.Computed:
+		return max(probable, impactUnknownType)
+	case kind.Computed:
+		if isUnrelatedAPI(apiVersion.Text) {
+			return max(probable, impactIfReferenced)
+		}
 		return impactOnMachines
-	case kind.Computed, isConfigKind(kind.Text):
-		return max(probable, impactByType)
-	case mayBeRelatedKind(kind.Text):
+	case apiVersion.Computed && isConfigKind(kind.Text):
+		return max(probable, impactUnknownType)
+	case apiVersion.Computed && mayBeRelatedKind(kind.Text):
 		return impactOnMachines
 	}
 	return probable
@@ -96,15 +102,16 @@ func mayBeRelatedKind(kind string) bool {
 }
 
 func impactOfKind(gk model.GroupKind) impact {
-	switch role := kinds.RoleOf(gk); {
-	case role == kinds.Template, manifest.ContentOf(gk) == manifest.Definitions:
+	role, content := kinds.RoleOf(gk), manifest.ContentOf(gk)
+	switch {
+	case role == kinds.Template, content == manifest.Definitions: // an AWSMachineTemplate, a HelmRelease
 		return impactIfEdited
-	case role == kinds.Auxiliary:
+	case role == kinds.Auxiliary: // a ClusterResourceSet
 		return noImpact
-	case kinds.IsMachineAPIGroup(gk.Group), role == kinds.Product:
+	case kinds.IsMachineAPIGroup(gk.Group), role == kinds.Product: // a pool, or a vendor's kind that makes pools
 		return impactOnMachines
-	case manifest.ContentOf(gk) == manifest.Values, gk == manifest.Namespace, render.IsUnknownCustomKind(gk):
-		return impactByName
+	case content == manifest.Values, gk == manifest.Namespace, render.IsUnknownCustomKind(gk): // Values are ConfigMaps and Secrets
+		return impactIfReferenced
 	}
 	return noImpact
 }
@@ -114,7 +121,7 @@ func typeCauses(d partial.Document) (causes partial.Causes) {
 	for _, field := range d.Fields {
 		path := field.Path
 		if len(path) > 0 && path[0] == "items" {
-			path = path[min(2, len(path)):]
+			path = path[min(2, len(path)):] // items[0].kind counts like kind
 		}
 		if len(path) == 0 || path[0] == "apiVersion" || path[0] == "kind" {
 			causes = causes.With(field.Causes)
@@ -131,42 +138,4 @@ func kindsOf(d partial.Document) (all []model.GroupKind) {
 		}
 	}
 	return all
-}
-
-// linksOf lists the objects that a document may produce, by kind and, if it is known, by name.
-func linksOf(d partial.Document) (links []kinds.Link) {
-	for i, types := range typesOf(d) {
-		name := ""
-		if i == 0 && !d.Name.Computed {
-			name = d.Name.Text
-		}
-		for _, apiVersion := range types.APIVersions {
-			for _, kind := range types.Kinds {
-				links = append(links, linksOfType(apiVersion, kind, name)...)
-			}
-		}
-	}
-	return lists.Distinct(links)
-}
-
-// linksOfType lists the objects that a type may stand for. An empty field of a link matches anything,
-// and a computed kind of the core group is taken to be a ConfigMap or a Secret.
-func linksOfType(apiVersion, kind partial.Scalar, name string) (links []kinds.Link) {
-	gk := model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text}
-	if kind.Computed && !apiVersion.Computed {
-		if gk.Group == "" {
-			links = append(links, kinds.Link{Kind: manifest.ConfigMap.Kind, Name: name}, kinds.Link{Kind: manifest.Secret.Kind, Name: name})
-		} else {
-			links = append(links, kinds.Link{Group: gk.Group, Name: name})
-		}
-	}
-	switch {
-	case gk.Kind == "":
-		return links
-	case manifest.MakesSecret(gk):
-		return append(links, kinds.Link{Kind: manifest.Secret.Kind})
-	case apiVersion.Computed && !render.BuiltInKind(gk.Kind):
-		return append(links, kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: name}, kinds.Link{Kind: gk.Kind, Name: name})
-	}
-	return append(links, kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: name})
 }

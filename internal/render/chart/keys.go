@@ -39,7 +39,7 @@ func KeysOf(c render.Chart) (keys *valuesfile.Chart, ok bool) {
 // MayReadFiles reports whether a template of a chart in git may read any of its files.
 func MayReadFiles(c render.Chart) bool {
 	helmChart, isHelm := c.(*Chart)
-	return isHelm && helmChart.readsFiles
+	return isHelm && helmChart.facts.readsFiles
 }
 
 // templatePicker returns the texts of the templates whose keys matter.
@@ -143,3 +143,20 @@ func withCalledTemplates(texts, allFiles []string) []string {
 	}
 	return texts
 }
+
+// findTopLevelKeys collects the top-level keys of values.yaml, and each KEY in `.Values.KEY`.
+func findTopLevelKeys(g *render.Graph, t *revision.Tree, dir string, files []string) map[string]bool {
+	keys := map[string]bool{}
+	for key := range g.Store().File(t, path.Join(dir, "values.yaml")).Document().Fields() {
+		keys[key] = true
+	}
+	for _, name := range files {
+		text, _ := t.ReadFile(name) // loading the chart reports it
+		for _, m := range valuesKey.FindAllSubmatch(text, -1) {
+			keys[string(m[1])] = true
+		}
+	}
+	return keys
+}
+
+var valuesKey = regexp.MustCompile(`\.Values(?:\.| +")([\w-]+)`) // also as an argument of index or get

@@ -15,15 +15,18 @@ import (
 
 type chartLoader func(context.Context, fs.FS, string, helm.Resolver) (*helm.Chart, error)
 
-// loadFolder loads a chart with its remote dependencies. Any missing dependency fails the whole chart,
-// so the error prefers one that --unrelated does not name.
+// loadFolder loads a chart with its remote dependencies. It fails if any cannot be downloaded.
+//
+// The flag --unrelated NAME declares that a chart has no machines, and so excuses an error that names it.
+// That must not hide the failure of a second dependency, so such a failure is returned instead.
 func loadFolder(g *render.Graph, load chartLoader, t *revision.Tree, dir string, declared *declaredDependencies) (*helm.Chart, error) {
 	downloader := newResolver(g, declared)
 	loaded, err := load(g.Context(), t, dir, downloader.resolve)
 
 	first, isMissing := errors.AsType[*render.RemoteError](err)
 	if isMissing && g.IsUnrelated(first.Name) && len(downloader.relevantFailures) > 0 {
-		return nil, downloader.relevantFailures[slices.Min(slices.Collect(maps.Keys(downloader.relevantFailures)))]
+		firstByName := slices.Min(slices.Collect(maps.Keys(downloader.relevantFailures)))
+		return nil, downloader.relevantFailures[firstByName]
 	}
 	return loaded, err
 }

@@ -28,7 +28,7 @@ func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
 	}
 
 	exactDigest := files.exactDigest(t)
-	return render.OncePerRenderer(g, chartKey(exactDigest), func() *Chart {
+	return render.OncePerRenderer(g, sharedChartKey(exactDigest), func() *Chart {
 		c := &Chart{
 			name:        g.Store().File(t, path.Join(dir, discover.ChartFile)).Document().Find("name").Text(),
 			files:       files.inputs(),
@@ -55,28 +55,32 @@ type localChart struct {
 	reachable []string
 }
 
-// scanTexts finds the reachable files, and the classes of objects that the chart may produce.
+// scanTexts searches the chart for the categories of objects that it may produce, and sets l.reachable.
 func (l *localChart) scanTexts() {
 	c := l.chart
-	l.reachable = c.files
-	if !l.files.readsOutsideFolder {
-		l.reachable = reachableFiles(l.graph, l.tree, l.dir, c.files)
+	usedByHelm := c.files
+	if !l.files.readsOutsideFolder { // otherwise a path does not show whether a file is a template
+		usedByHelm = reachableFiles(l.graph, l.tree, l.dir, c.files)
 	}
 
-	c.textFacts = scanFiles(l.graph, l.tree, c.files)
-	c.Examples = c.content
-	if !scanFiles(l.graph, l.tree, l.reachable).content.Has(manifest.Definitions) {
-		c.content &^= manifest.Definitions // a HelmRelease among the examples does not make the chart define units
+	c.facts = scanFiles(l.graph, l.tree, c.files)
+	c.Examples = c.facts.content
+	// Many charts have an example of a HelmRelease that installs them. They do not produce one.
+	if givesFluxOrArgoObjects := scanFiles(l.graph, l.tree, usedByHelm).content.Has(manifest.Definitions); !givesFluxOrArgoObjects {
+		c.facts.content &^= manifest.Definitions
 	}
 	if c.remote {
-		c.content |= render.AnyContent // a download may hold anything
+		c.facts.content |= render.AnyContent // a download may hold anything
 	}
 
-	if c.readsFiles { // .Files can read examples and dotfiles too
+	if c.facts.readsFiles { // .Files can read examples and dotfiles too
 		l.reachable = lists.Filter(lists.SortedUnique(l.files.all), func(name string) bool { return path.Ext(name) != ".md" })
+	} else {
+		l.reachable = usedByHelm
 	}
 }
 
+// setFunctions connects the methods below to the Chart, and caches the results of the costly ones.
 func (l *localChart) setFunctions() {
 	c := l.chart
 	c.Load = sync.OnceValues(l.load)
@@ -146,6 +150,7 @@ func (l *localChart) machineKeys() (keys *valuesfile.Chart, ok bool) {
 	return cmp.Or(withDependencies, inGit), isLoaded || inGit != nil
 }
 
+// showsPools reports whether the chart, or a dependency that is available under ctx, has a template for machines.
 func (l *localChart) showsPools(ctx context.Context) bool {
 	if l.chart.localMachineKeys() != nil {
 		return true

@@ -3,14 +3,12 @@ package chart
 import (
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
@@ -18,9 +16,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file answers Helm's `lookup` function without a cluster, where possible. The calls are known
-// only after rendering, so the answers are added afterwards to the digest that detects a change of the
-// release. Two revisions share a rendered output only if they give the same answers.
+// This file answers Helm's `lookup` function, as in
+//
+//	{{ (lookup "v1" "ConfigMap" "default" "facts").data.size }}
+//
+// An edit of that ConfigMap changes the release, although none of the release's own files is edited. So
+// the answers count as its inputs. The calls are known only after rendering, and are recorded then.
+// A zero partial.Answer means that the result is unknown.
 
 // maxLookups bounds the calls of one unit that get an answer.
 const maxLookups = 200
@@ -86,9 +88,12 @@ func answerLookup(r *render.Recipe, call partial.Call) partial.Answer {
 		return partial.Answer{}
 	}
 	inCluster := dumpOf(g).answer(call)
-	if get := clusterOf(g).Get; !inCluster.Known && get != nil && r.Destination() == "" {
-		inCluster = get(call)
+	getLive := clusterOf(g).Get
+	targetsConnectedCluster := getLive != nil && r.Destination() == ""
+	if !inCluster.Known && targetsConnectedCluster {
+		inCluster = getLive(call)
 	}
+
 	kind := model.GroupKind{Group: model.GroupOf(call.APIVersion), Kind: call.Kind}
 	delivered := r.DeliveredObject(model.Reference{GroupKind: kind, Namespace: call.Namespace, Name: call.Name})
 	switch {
@@ -97,8 +102,14 @@ func answerLookup(r *render.Recipe, call partial.Call) partial.Answer {
 	case len(delivered.Opaque) > 0: // some of its fields are unknown
 		return partial.Answer{}
 	}
+	return answerAfterApply(call, delivered.Value, inCluster)
+}
+
+// answerAfterApply predicts an object once its manifest is applied. The status and the metadata that
+// the server sets come from inCluster, or are unknown.
+func answerAfterApply(call partial.Call, applied model.Value, inCluster partial.Answer) partial.Answer {
 	var object map[string]any
-	text, err := manifest.ToJSON(delivered.Value)
+	text, err := manifest.ToJSON(applied)
 	if err != nil || yaml.Unmarshal(text, &object) != nil || object["apiVersion"] != call.APIVersion {
 		return partial.Answer{}
 	}
@@ -124,6 +135,7 @@ func isSecret(call partial.Call) bool {
 
 type dumpKey string
 
+// dumpOf parses the --lookup files once.
 func dumpOf(g *render.Graph) *dump {
 	texts := lists.Map(g.Lookup, func(f render.File) string { return string(f.Text) })
 	return render.OncePerRenderer(g, dumpKey(manifest.Hash(texts...)), func() *dump {
@@ -135,49 +147,12 @@ func dumpOf(g *render.Graph) *dump {
 	})
 }
 
-// shouldRenderChart is false for the charts that a catalog (the graph that answers `lookup`) leaves
-// out: those that need a download, or that call `lookup` themselves.
+// shouldRenderChart prevents recursion and downloads while a `lookup` is being answered. To find the
+// object, the repository is rendered once more, as a "catalog". That includes only self-contained charts.
 func shouldRenderChart(g *render.Graph, c *Chart) bool {
 	if !g.IsCatalog() {
 		return true
 	}
-	return c.files != nil && !c.remote && !c.usesLookup
+	isAllInGit := c.files != nil && !c.remote
+	return isAllInGit && !c.facts.usesLookup
 }
-
-func describeCall(call partial.Call) wording.Reason {
-	switch {
-	case call.Indirect:
-		return lookupOfUnknownName.With(call.Kind)
-	case call.Name == "":
-		return lookupOfList.With(call.Kind)
-	}
-	return wording.Name(call.Kind + " " + strings.TrimPrefix(call.Namespace+"/", "/") + call.Name)
-}
-
-// describeCalls names the objects that the first few calls ask for.
-func describeCalls(calls []partial.Call) wording.Reason {
-	const limit = 3 // stored keys depend on it
-	named := lists.Distinct(lists.Map(calls, describeCall))
-	return wording.New(lists.JoinAtMost(lists.Map(named, wording.Reason.Key), limit), lists.JoinAtMost(lists.Map(named, wording.Reason.String), limit))
-}
-
-// kubectlCommandFor returns the command that prints the answer to a call, and whether it may be suggested.
-func kubectlCommandFor(call partial.Call) (string, bool) {
-	words := []string{"kubectl", "get", call.Kind}
-	if group, version, ok := strings.Cut(call.APIVersion, "/"); ok {
-		words[2] += "." + version + "." + group
-	}
-	if call.Name != "" {
-		words = append(words, call.Name)
-	}
-	if call.Namespace != "" {
-		words = append(words, "-n", call.Namespace)
-	} else if call.Name == "" {
-		words = append(words, "-A")
-	}
-	// A chart chooses the words, and the user pastes them into a shell.
-	isShellSafe := !slices.ContainsFunc(words[2:], func(word string) bool { return word != "-n" && word != "-A" && !plainName.MatchString(word) })
-	return strings.Join(append(words, "-o", "yaml"), " "), isShellSafe && !call.Indirect && !isSecret(call)
-}
-
-var plainName = regexp.MustCompile(`^\w[\w.:-]*$`)

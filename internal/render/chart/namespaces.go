@@ -13,9 +13,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// An unrendered chart that has a Namespace may give it any name, including the namespace of a pool.
-// This file finds the names in the simple case: each is literal or one plain value, no template
-// modifies values, and all values can be read.
+// A chart that is not rendered, and has a Namespace, may give it any name, including that of a pool's
+// namespace. This file finds the possible names from the text, in the simple case:
+//
+//	kind: Namespace
+//	metadata:
+//	  name: {{ .Values.agent.namespace }}   # or a literal name
+//
+// Every value of a key "namespace" in any values file is then a possible name.
 
 var (
 	// namedNamespace matches the literal name, or the last key of the value.
@@ -27,8 +32,8 @@ var (
 )
 
 // NarrowNamespaces replaces "any Namespace" in the bounds of a gap by the actual
-// names, if they are known. files are the texts of all values files, and options the text of any other
-// values.
+// names, if they are known. files are the texts of all values files. options is the text of values
+// from elsewhere, which is searched but not parsed.
 func NarrowNamespaces(bounds render.Bounds, c *helm.Chart, options string, files []string) render.Bounds {
 	anyName := kinds.Link{Kind: manifest.Namespace.Kind}
 	if !slices.Contains(bounds.Listed, anyName) {
@@ -54,19 +59,14 @@ func namespacesOf(c *helm.Chart, options string, files []string) (names []string
 	texts = slices.AppendSeq(texts, maps.Values(c.Templates()))
 	var keys []string
 	for _, text := range texts {
-		named := namedNamespace.FindAllStringSubmatch(text, -1)
-		all := lists.Filter(kindLine.FindAllStringSubmatch(text, -1), func(m []string) bool { return m[1] == manifest.Namespace.Kind })
-		if len(named) != len(all) || modifiesValues.MatchString(text) {
+		literalNames, valueKeys, isSimple := namespacesInText(text)
+		if !isSimple {
 			return nil, false
 		}
-		for _, m := range named {
-			if m[1] != "" {
-				names = append(names, m[1])
-			} else {
-				keys = append(keys, m[2])
-			}
-		}
+		names = append(names, literalNames...)
+		keys = append(keys, valueKeys...)
 	}
+
 	for _, key := range lists.SortedUnique(keys) {
 		given, ok := namesGivenTo(key, values)
 		if !ok || strings.Contains(options, key) {
@@ -75,6 +75,25 @@ func namespacesOf(c *helm.Chart, options string, files []string) (names []string
 		names = append(names, given...)
 	}
 	return names, true
+}
+
+// namespacesInText returns how the Namespaces in a text are named. isSimple is false if one is named in
+// another way, or if the text may modify values.
+func namespacesInText(text string) (literalNames, valueKeys []string, isSimple bool) {
+	understood := namedNamespace.FindAllStringSubmatch(text, -1)
+	all := lists.Filter(kindLine.FindAllStringSubmatch(text, -1), func(m []string) bool { return m[1] == manifest.Namespace.Kind })
+	if len(understood) != len(all) || modifiesValues.MatchString(text) {
+		return nil, nil, false
+	}
+
+	for _, match := range understood {
+		if name, key := match[1], match[2]; name != "" {
+			literalNames = append(literalNames, name)
+		} else {
+			valueKeys = append(valueKeys, key)
+		}
+	}
+	return literalNames, valueKeys, true
 }
 
 // namesGivenTo lists the values of a key at any depth, since subcharts and imports move whole maps.

@@ -2,7 +2,6 @@ package chart
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,11 +11,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// outputBounds say what a chart and its values can produce at most, judging by their text alone. They
-// narrow a gap (a part that is not rendered), so that an add-on without machines can pass the gate.
+// outputBounds say what a chart and its values can produce at most, judging by their text alone. A chart
+// that cannot be rendered might change any pool. But if its only template is
+//
+//	apiVersion: {{ .Values.api }}
+//	kind: Ingress
+//
+// then it gives an Ingress whatever the values are, and the gate can let its changes pass.
+// The zero value produces nothing, and addText widens it.
 type outputBounds struct {
 	// unbounded is true if the output may be machine-related, or a Flux or Argo CD object.
 	unbounded bool
@@ -30,16 +34,17 @@ type outputBounds struct {
 	// computesAPI is true if a template computes an apiVersion, and computesType if it also
 	// computes the kind beside it.
 	computesAPI, computesType bool
-	// namesMachineTypes is true if the text names a group or kind of machines, or of Flux.
-	namesMachineTypes bool
+	// mentionsMachineType is true if the text has a part of a type, such as "MachineDeployment" without
+	// an apiVersion. That is harmless, unless a template computes a type and so may assemble the parts.
+	mentionsMachineType bool
 }
 
 var (
 	// computedAPI matches an apiVersion with an action in it, or the key in a call of dict or set.
-	computedAPI  = newLineSearch(`apiVersion["']?\s*:[^\n#]*\{\{|apiVersion["']?\s*:[ >|-]*\n\s*\{\{|"apiVersion"\s+[^:\s]`, "apiVersion")
-	kindLine     = newLineSearch(`(?m)^(?:\{\{[^}\n]*\}\})?\s{0,4}["']?kind["']?\s*:\s*["']?(\w+|\{\{)`, "kind")
-	anyKind      = regexp.MustCompile(`^(?:\s*\{\{[^}]*\}\})*["']?kind["']?\s*:`)
-	literalKind  = regexp.MustCompile(`^["']?kind["']?\s*:\s*["']?(\w+)["']?\s*(?:#.*)?$`)
+	computedAPI = newLineSearch(`apiVersion["']?\s*:[^\n#]*\{\{|apiVersion["']?\s*:[ >|-]*\n\s*\{\{|"apiVersion"\s+[^:\s]`, "apiVersion")
+	// kindLine captures the kind of a document or list item, or "{{" if that is computed.
+	kindLine = newLineSearch(`(?m)^(?:\{\{[^}\n]*\}\})?\s{0,4}["']?kind["']?\s*:\s*["']?(\w+|\{\{)`, "kind")
+	// workloadLine matches a kind that makes pods, or a computed kind that has containers.
 	workloadLine = newLineSearch(`(?m)^kind:.*\b(?:Deployment|DaemonSet|StatefulSet|CronJob)\b|^kind: *\{\{[^\n]*\n(?s:.*?)\n +containers:`, "kind:")
 	// machineTypePart matches the API groups of machines, and a value that is the kind of a pool or a unit.
 	machineTypePart = newLineSearch(`\bcluster\.x-k8s\.io|hypershift\.openshift\.io|`+
@@ -70,23 +75,24 @@ func visibleTexts(rel *Release, options helm.Release) []string {
 }
 
 func (bounds *outputBounds) addText(text string) {
-	bounds.addTypes(text)
+	bounds.scanTypes(text)
 	bounds.hasSSHKey = bounds.hasSSHKey || strings.Contains(text, "id_rsa.pub")
 	for _, document := range helm.SplitDocuments(text) {
 		bounds.addKinds(document)
 	}
 }
 
-// addTypes finds out whether a text can make the output unbounded.
-func (bounds *outputBounds) addTypes(text string) {
+// scanTypes finds out whether a text can make the output unbounded.
+func (bounds *outputBounds) scanTypes(text string) {
+	// This looks for the apiVersions of Cluster API, Flux, Argo CD and the like.
 	if manifest.ContentMentionedIn(text).Has(manifest.Clusters | manifest.Definitions) {
 		bounds.unbounded = true
 	}
-	bounds.namesMachineTypes = bounds.namesMachineTypes || machineTypePart.MatchString(text)
+	bounds.mentionsMachineType = bounds.mentionsMachineType || machineTypePart.MatchString(text)
 	for _, document := range helm.SplitDocuments(text) {
 		bounds.addComputedAPIs(document)
 	}
-	if bounds.computesType && bounds.namesMachineTypes {
+	if bounds.computesType && bounds.mentionsMachineType {
 		bounds.unbounded = true
 	}
 }
@@ -99,7 +105,7 @@ func (bounds *outputBounds) addComputedAPIs(document string) {
 		bounds.computesType = bounds.computesType || len(beside) == 0
 		for _, kind := range beside {
 			switch {
-			case kind == "", isConfigKind(kind):
+			case kind == computedKind, isConfigKind(kind):
 				bounds.computesType = true
 			case mayBeRelatedKind(kind):
 				bounds.unbounded = true
@@ -108,126 +114,58 @@ func (bounds *outputBounds) addComputedAPIs(document string) {
 	}
 }
 
-// siblingKinds lists the values of `kind`, in all template branches, in the map whose apiVersion is at
-// offset. A computed value is "".
-func siblingKinds(document string, offset int) (found []string) {
-	start := strings.LastIndex(document[:offset], "\n") + 1
-	if strings.Trim(document[start:offset], " -") != "" {
-		return nil // it is in flow style, or in an action
-	}
-	indent := strings.Repeat(" ", offset-start)
-	var before []string
-	if !strings.Contains(document[start:offset], "-") {
-		before = strings.Split(document[:start], "\n")
-		slices.Reverse(before)
-	}
-	for _, lines := range [][]string{before, strings.Split(document[start:], "\n")[1:]} {
-		for _, line := range lines {
-			field, sameMap := strings.CutPrefix(line, indent)
-			content := strings.TrimSpace(line)
-			if !sameMap && content != "" && !strings.HasPrefix(content, "{{") {
-				break
-			}
-			if !anyKind.MatchString(field) {
-				continue
-			}
-			kind := ""
-			if m := literalKind.FindStringSubmatch(field); m != nil {
-				kind = m[1]
-			}
-			found = append(found, kind)
-		}
-	}
-	return found
-}
-
-// addKinds adds the kinds that a document names to bounds.objects, with the name if it is unambiguous.
-// A computed kind counts as a ConfigMap and a Secret, which a pool may refer to.
+// addKinds adds the objects that a document may give to bounds.objects. An empty name means any.
 func (bounds *outputBounds) addKinds(document string) {
-	found := kindLine.FindAllStringSubmatch(document, -1)
-	for _, m := range found {
-		objectKinds, name := []string{m[1]}, ""
-		switch {
-		case m[1] == "{{":
-			objectKinds = []string{manifest.ConfigMap.Kind, manifest.Secret.Kind}
-		case strings.HasSuffix(m[1], "Secret"): // controllers turn these into Secrets, of any name
-			objectKinds = []string{manifest.Secret.Kind}
+	matches := kindLine.FindAllStringSubmatch(document, -1)
+	for _, match := range matches {
+		switch kind := match[1]; {
+		case kind == "{{": // assume the kinds that a pool may refer to
+			bounds.addObject(kinds.Link{Kind: manifest.ConfigMap.Kind})
+			bounds.addObject(kinds.Link{Kind: manifest.Secret.Kind})
+		case kind != manifest.Secret.Kind && strings.HasSuffix(kind, "Secret"): // a SealedSecret may give any Secret
+			bounds.addObject(kinds.Link{Kind: manifest.Secret.Kind})
+		case len(matches) == 1:
+			bounds.addObject(kinds.Link{Kind: kind, Name: onlyLiteralName(document)})
+		default:
+			bounds.addObject(kinds.Link{Kind: kind})
 		}
-		if names := literalName.FindAllStringSubmatch(document, 2); len(found) == 1 && len(names) == 1 && objectKinds[0] == m[1] {
-			name = names[0][1]
+	}
+}
+
+func (bounds *outputBounds) addObject(object kinds.Link) {
+	if !slices.Contains(bounds.objects, object) {
+		bounds.objects = append(bounds.objects, object)
+	}
+}
+
+// onlyLiteralName returns "" unless the document has exactly one metadata.name without an action.
+func onlyLiteralName(document string) string {
+	if names := literalName.FindAllStringSubmatch(document, 2); len(names) == 1 {
+		return names[0][1]
+	}
+	return ""
+}
+
+type boundsKey struct{ chart *helm.Chart }
+
+// chartBounds returns what a chart can produce at most. It is separate from the survey because it costs
+// more, and only a release that is not fully rendered needs it.
+func chartBounds(g *render.Graph, c *helm.Chart) outputBounds {
+	return render.OncePerRenderer(g, boundsKey{c}, func() (bounds outputBounds) {
+		templates, defined := c.Templates(), namedTemplates{}
+		for _, text := range templates {
+			defined.add(text)
 		}
-		for _, kind := range objectKinds {
-			if link := (kinds.Link{Kind: kind, Name: name}); !slices.Contains(bounds.objects, link) {
-				bounds.objects = append(bounds.objects, link)
+		for name, text := range templates {
+			bounds.hasWorkloads = bounds.hasWorkloads || workloadLine.MatchString(text)
+			if !isPartial(name) && !strings.HasSuffix(name, "NOTES.txt") && defined.emitsDocuments(text, map[string]bool{}) {
+				bounds.emitsValuesAsDocuments = true
 			}
+			bounds.addText(text)
 		}
-	}
-}
-
-// mayReachNodes is false for a Secret with a computed name, unless the chart has an SSH key. Such a
-// link would match every Secret, but only an SSH key reaches nodes.
-func (bounds *outputBounds) mayReachNodes(link kinds.Link) bool {
-	return link.Name != "" || link.Kind != manifest.Secret.Kind || bounds.hasSSHKey
-}
-
-// hiddenInputs says which inputs of a release cannot be read.
-type hiddenInputs int
-
-const (
-	hidesNothing hiddenInputs = iota
-	// hidesWholeSource means that a values file is encrypted as a whole or is not in the repository.
-	hidesWholeSource
-	// hidesSingleValues means that the keys can be read, but some of their values cannot.
-	hidesSingleValues
-)
-
-// noPoolInValues is assumed for an add-on (a chart with workloads) whose values cannot be read.
-const noPoolInValues = "its encrypted or missing values add no pool through a list such as `extraObjects`"
-
-func hiddenInputsOf(r *render.Recipe, rel *Release, options helm.Release) hiddenInputs {
-	switch {
-	case render.IsHidden(fmt.Sprint(options.Values, options.Defaults)), len(options.Assumed) > 0:
-		return hidesSingleValues
-	case rel.ReadOverrides != nil:
-		return hidesWholeSource
-	case r.Definition() != nil && rel.Incomplete:
-		return hidesSingleValues
-	}
-	return hidesNothing
-}
-
-// gapBounds lists the only objects that a gap may contain, if the chart can produce nothing
-// machine-related. Hidden values may inject any object if the chart prints values as documents or
-// computes a type. The objects are then listed only for an add-on, with a stated assumption.
-func (bounds outputBounds) gapBounds(hidden hiddenInputs) render.Bounds {
-	mayInjectObjects := hidden != hidesNothing && (bounds.emitsValuesAsDocuments || bounds.computesType)
-	assumption := ""
-	switch {
-	case bounds.unbounded:
-		return render.Bounds{Extent: render.AnyObjects}
-	case mayInjectObjects && hidden == hidesWholeSource && bounds.hasWorkloads:
-		assumption = noPoolInValues
-	case mayInjectObjects:
-		return render.Bounds{Extent: render.AnyObjects}
-	}
-
-	listed := lists.Filter(bounds.objects, bounds.mayReachNodes)
-	if slices.Contains(bounds.objects, kinds.Link{Kind: manifest.Secret.Kind}) {
-		listed = append(listed, kinds.Link{Kind: manifest.Secret.Kind, Name: render.ComputedName})
-	}
-	if bounds.computesType {
-		listed = append(listed, render.AnyCustomKind)
-	}
-	slices.SortFunc(listed, func(a, b kinds.Link) int { return strings.Compare(a.Kind+"/"+a.Name, b.Kind+"/"+b.Name) })
-	return render.Bounds{Extent: render.OnlyListed, Listed: listed, Assumption: assumption}
-}
-
-// GapBounds lists the objects that an unrendered chart can produce with the values in texts, if none of
-// them is machine-related or a Flux or Argo CD object. Otherwise the result allows any objects.
-func GapBounds(g *render.Graph, c *helm.Chart, hasHiddenValues bool, texts ...string) render.Bounds {
-	hidden := hidesNothing
-	if hasHiddenValues {
-		hidden = hidesSingleValues
-	}
-	return boundsOf(g, c, texts).gapBounds(hidden)
+		for _, data := range c.Data() {
+			bounds.addText(string(data))
+		}
+		return bounds
+	})
 }

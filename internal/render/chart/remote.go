@@ -5,22 +5,19 @@ import (
 	"context"
 	"errors"
 	"path"
-	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/valuesfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// Remote returns a chart from a Helm repository or OCI registry. It adds the name and version to the
-// unit's approval digest, and allows --fetch to download from the host.
+// Remote returns a chart from a Helm repository or OCI registry, and records it as an input of the
+// release that r plans. An approval of that release then holds only for this name and version.
+// Since the user's repository names the host, --fetch may download from it.
 func Remote(r *render.Recipe, url, name, version string) *Chart {
 	addPublishedChartToApproval(r, name, version)
 	return publishedAndTrusted(r, url, name, version)
@@ -33,8 +30,8 @@ func RemoteByURL(r *render.Recipe, url, label, version string) *Chart {
 }
 
 func publishedAndTrusted(r *render.Recipe, url, name, version string) *Chart {
-	// The setting `releases` maps charts to their values. An entry that the change under review adds
-	// (Adopted) must not make its own host trusted for downloads.
+	// A pull request that adds an entry to the setting `releases` (an Adopted one) must not thereby make
+	// its own host trusted. NoteURL grants that trust.
 	if entry, ok := r.Release(); !ok || entry.State != render.Adopted {
 		r.Graph.NoteURL(url)
 	}
@@ -95,7 +92,7 @@ func fromArchive(g *render.Graph, id string, getArchive func(context.Context) ([
 		return err != nil || anyArchiveFileMatches(archive, matches)
 	}
 	unrelated := func() bool { return !anyText(NamesMachines) }
-	return render.OncePerRenderer(g, chartKey(id), func() *Chart {
+	return render.OncePerRenderer(g, sharedChartKey(id), func() *Chart {
 		c := &Chart{Load: sync.OnceValues(load), downloads: sync.OnceValues(downloads), isUnrelated: sync.OnceValue(unrelated), anyTextMatches: anyText}
 		c.machineKeys = sync.OnceValues(func() (*valuesfile.Chart, bool) { return keysInLoadedChart(g, c) })
 		c.hasPoolsOffline = sync.OnceValue(func() bool {
@@ -106,6 +103,7 @@ func fromArchive(g *render.Graph, id string, getArchive func(context.Context) ([
 	})
 }
 
+// download returns the archive of a chart. what begins the message of an error.
 func download(ctx context.Context, g *render.Graph, what, url, name, version string) ([]byte, error) {
 	if g.Remote == nil {
 		return nil, &render.RemoteError{What: what, Name: name, Err: fetch.ErrDisabled}
@@ -115,51 +113,4 @@ func download(ctx context.Context, g *render.Graph, what, url, name, version str
 		return nil, &render.RemoteError{What: what, Name: name, Err: err}
 	}
 	return archive, nil
-}
-
-// declaredDependencies are the remote charts that a chart in a git source asks for.
-type declaredDependencies struct {
-	list []dependency
-	// hasUndeclared is set once loading the chart has requested a dependency that is not in list.
-	hasUndeclared atomic.Bool
-}
-
-type dependency struct{ repository, name, version string }
-
-// dependenciesOf reads the remote dependencies of a chart without a charts folder, from Chart.lock if
-// it exists.
-func dependenciesOf(g *render.Graph, t *revision.Tree, dir string) *declaredDependencies {
-	declared := new(declaredDependencies)
-	if t.IsDir(path.Join(dir, "charts")) {
-		return declared
-	}
-	file := path.Join(dir, "Chart.lock")
-	if !t.IsFile(file) {
-		file = path.Join(dir, discover.ChartFile)
-	}
-	text, _ := t.ReadFile(file) // an unreadable file declares nothing
-	for _, v := range g.Parse(discover.ChartFile, text, 0).Document().Find("dependencies").Items() {
-		d := dependency{repository: v.Find("repository").Text(), name: v.Find("name").Text(), version: v.Find("version").Text()}
-		if d.repository != "" && !strings.HasPrefix(d.repository, "file://") {
-			declared.list = append(declared.list, d)
-		}
-	}
-	return declared
-}
-
-func (declared *declaredDependencies) noteRequested(d helm.Dependency) {
-	if !slices.Contains(declared.list, dependency{repository: d.Repository, name: d.Name, version: d.Version}) {
-		declared.hasUndeclared.Store(true)
-	}
-}
-
-func (declared *declaredDependencies) digest(g *render.Graph) (digest string, ok bool) {
-	for _, d := range declared.list {
-		archive, err := download(g.Context(), g, "", d.repository, d.name, d.version)
-		if err != nil {
-			return "", false
-		}
-		digest = manifest.Hash(digest, string(archive))
-	}
-	return digest, !declared.hasUndeclared.Load()
 }

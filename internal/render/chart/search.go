@@ -33,27 +33,42 @@ func newLineSearch(pattern string, keywords ...string) *lineSearch {
 // FindAllStringIndex gives the offsets of at most n matches, or of all if n is negative. Those of
 // a match's groups follow its own.
 func (s *lineSearch) FindAllStringIndex(text string, n int) (found [][]int) {
-	for lineEnd, matchEnd := 0, 0; lineEnd < len(text); {
-		at := words.Index(s.anyWord, text[lineEnd:])
-		if at < 0 {
+	searched, lastMatchEnd := 0, 0
+	for searched < len(text) {
+		lineStart, lineEnd, ok := s.nextLineWithWord(text, searched)
+		if !ok {
 			break
 		}
-		start := strings.LastIndexByte(text[:lineEnd+at], '\n') + 1
-		line, _, _ := strings.Cut(text[start:], "\n")
-		lineEnd = min(start+len(line)+1, len(text))
-		for from := max(start, matchEnd); from < lineEnd && (from == start || !s.atLineStart); from = matchEnd {
+		searched = lineEnd
+
+		// A line may have several matches, and the previous match may reach into it.
+		for from := max(lineStart, lastMatchEnd); from < lineEnd; from = lastMatchEnd {
+			if s.atLineStart && from != lineStart {
+				break
+			}
 			offsets := s.matchFrom(text, from)
 			if offsets == nil {
 				break
 			}
 			found = append(found, offsets)
-			matchEnd = offsets[1]
+			lastMatchEnd = offsets[1]
 			if len(found) == n {
 				return found
 			}
 		}
 	}
 	return found
+}
+
+// nextLineWithWord returns the offsets of the next line with a keyword, including its line break.
+func (s *lineSearch) nextLineWithWord(text string, from int) (start, end int, found bool) {
+	at := words.Index(s.anyWord, text[from:])
+	if at < 0 {
+		return 0, 0, false
+	}
+	start = strings.LastIndexByte(text[:from+at], '\n') + 1
+	line, _, _ := strings.Cut(text[start:], "\n")
+	return start, min(start+len(line)+1, len(text)), true
 }
 
 func (s *lineSearch) matchFrom(text string, from int) []int {
@@ -64,7 +79,7 @@ func (s *lineSearch) matchFrom(text string, from int) []int {
 	for i := range offsets {
 		offsets[i] += from
 	}
-	return offsets[2:]
+	return offsets[2:] // the first pair includes the skipped start of the line
 }
 
 // FindAllStringSubmatch works as in package regexp, for a pattern without optional groups.

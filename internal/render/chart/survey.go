@@ -14,10 +14,12 @@ import (
 
 // templateSurvey is what the templates of a chart show without being rendered.
 type templateSurvey struct {
+	// machineTemplates has the paths of the templates that may give Cluster API or HyperShift objects.
 	machineTemplates map[string]bool
 	// apiVersions are the Cluster API and HyperShift APIs that the chart tests for in .Capabilities. A
 	// management cluster is assumed to serve them, or the chart's pools would not render.
-	apiVersions                   []string
+	apiVersions []string
+	// usesCapabilities and usesVersion are true if the chart may read .Capabilities and .Chart.Version.
 	usesCapabilities, usesVersion bool
 }
 
@@ -36,12 +38,12 @@ func surveyOf(g *render.Graph, c *helm.Chart) templateSurvey {
 				s.machineTemplates[name] = true
 			}
 			if strings.Contains(text, "APIVersions") {
-				s.apiVersions = append(s.apiVersions, machineAPIs(text)...)
+				s.apiVersions = append(s.apiVersions, findMachineAPIs(text)...)
 			}
-			s.add(text)
+			s.noteBuiltInObjects(text)
 		}
 		for _, data := range c.Data() {
-			s.add(string(data))
+			s.noteBuiltInObjects(string(data))
 		}
 		s.apiVersions = lists.SortedUnique(s.apiVersions)
 		return s
@@ -54,7 +56,7 @@ func mayGiveMachines(template string) bool {
 	return computesVersion || kinds.MentionsMachineAPI(template)
 }
 
-func machineAPIs(text string) (found []string) {
+func findMachineAPIs(text string) (found []string) {
 	for line := range strings.Lines(text) {
 		if strings.Contains(line, wellknown.ClusterAPIGroup) || strings.Contains(line, wellknown.HyperShiftGroup) {
 			found = append(found, machineAPI.FindAllString(line, -1)...)
@@ -63,44 +65,20 @@ func machineAPIs(text string) (found []string) {
 	return found
 }
 
-func (s *templateSurvey) add(text string) {
+func (s *templateSurvey) noteBuiltInObjects(text string) {
 	s.usesCapabilities = s.usesCapabilities || strings.Contains(text, "Capabilities")
 	s.usesVersion = s.usesVersion || strings.Contains(text, ".Version") || strings.Contains(text, ".Chart ")
 }
 
-type boundsKey struct{ chart *helm.Chart }
-
-// chartBounds returns what a chart can produce at most. It is separate from the survey because it costs
-// more, and only a release that is not fully rendered needs it.
-func chartBounds(g *render.Graph, c *helm.Chart) outputBounds {
-	return render.OncePerRenderer(g, boundsKey{c}, func() (bounds outputBounds) {
-		templates, defined := c.Templates(), namedTemplates{}
-		for _, text := range templates {
-			defined.add(text)
-		}
-		for name, text := range templates {
-			bounds.hasWorkloads = bounds.hasWorkloads || workloadLine.MatchString(text)
-			if !isPartial(name) && !strings.HasSuffix(name, "NOTES.txt") && defined.emitsDocuments(text, map[string]bool{}) {
-				bounds.emitsValuesAsDocuments = true
-			}
-			bounds.addText(text)
-		}
-		for _, data := range c.Data() {
-			bounds.addText(string(data))
-		}
-		return bounds
-	})
-}
-
-// isUnrelatedTemplate reports whether a template gives, with any values, only kinds of
-// Kubernetes itself that no pool refers to.
-func isUnrelatedTemplate(text string) bool {
+// givesOnlyHarmlessKinds reports whether a template gives, with any values, only kinds of Kubernetes
+// itself that no pool refers to, such as a Service. It then does not matter that it was not rendered.
+func givesOnlyHarmlessKinds(text string) bool {
 	var bounds outputBounds
 	bounds.addText(text)
 	switch {
-	case bounds.unbounded, bounds.computesAPI, len(bounds.objects) == 0:
+	case bounds.unbounded, bounds.computesAPI, len(bounds.objects) == 0: // it names machines, or its types are not literal
 		return false
-	case (namedTemplates{}).emitsDocuments(text, map[string]bool{}):
+	case (namedTemplates{}).emitsDocuments(text, map[string]bool{}): // values may supply whole objects
 		return false
 	case strings.Contains(text, wellknown.ClusterAPIGroup), strings.Contains(text, "hypershift"): // it may run a controller
 		return false

@@ -44,6 +44,6 @@ func TestWhichTemplatesAreUnrelatedWithAnyValues(t *testing.T) {
 		"no controller of Cluster API": {"kind: Deployment\nlabel: cluster.x-k8s.io\n", false},
 		"no controller of HyperShift":  {"kind: Deployment\nimage: hypershift\n", false},
 	} {
-		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, isUnrelatedTemplate(tc.template)) })
+		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, givesOnlyHarmlessKinds(tc.template)) })
 	}
 }

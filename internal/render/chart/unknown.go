@@ -1,22 +1,12 @@
 package chart
 
 import (
-	"cmp"
 	"fmt"
-	"path"
 	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 
-	"go.yaml.in/yaml/v3"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
@@ -24,11 +14,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file records what depends on hidden (unreadable) values, on `lookup` and on capabilities.
-// Package partial renders a chart with a stand-in for each unknown value, and reports the causes of
-// each affected field. Such a field gets a mark (render.Opaque), whose token changes when the field's
-// inputs do. An object that may exist but was not rendered becomes a gap, which needs an approval if
-// its digest changes.
+// A release may have inputs that cannot be read: encrypted values, `lookup`, the cluster's capabilities.
+// Package partial renders it with made-up stand-ins, and says which inputs (causes) each field depends on.
+//
+//	kind: MachineDeployment
+//	...
+//	version: {{ .Values.kubernetesVersion }}   # encrypted with SOPS
+//
+// Here the stand-in is the same in every revision, so comparing the objects would miss an upgrade. The
+// field therefore gets a mark, with digests of its inputs to compare instead. The release also gets a
+// gap: a note that something is unchecked, which needs an approval when its digests change.
 
 // unpredictable are the causes for which the rendered output is not even probable: a `lookup`, or a
 // branch on an encrypted value. A `lookup` also makes a field unknown whenever anything in the release
@@ -37,71 +32,123 @@ const unpredictable = partial.Lookup | partial.EncryptedBranch
 
 // unknownMarker marks what depends on unknown inputs in the output of one release.
 type unknownMarker struct {
-	*render.Recipe
+	recipe   *render.Recipe
 	rel      *Release
 	rendered *helm.Output
-	bounds   func() outputBounds
-	out      *render.Output
-	// rolloutCauses are the unpredictable causes that affect a field that can replace machines.
-	rolloutCauses partial.Causes
-	// encryptedMayRoll is true if an encrypted value affects such a field.
-	encryptedMayRoll bool
-	// effectDigests identify the values of those fields.
-	effectDigests []string
-	// alternatives are the pools that hidden values may give in another form; see alternatives.go.
-	alternatives map[string]*render.Object
+	// bounds says which kinds the text of the chart can produce at most.
+	bounds       func() outputBounds
+	alternatives alternativeForms
+
+	// out has the parsed objects, and gets the marks and gaps.
+	out   *render.Output
+	risks rolloutRisks
+}
+
+// rolloutRisks sums up the unknown fields and unrendered objects that can replace machines.
+type rolloutRisks struct {
+	// unpredictableCauses are the causes of those that depend on an unpredictable input.
+	unpredictableCauses partial.Causes
+	hasEncryptedValue   bool
+	// digests has one entry for each field or object.
+	digests []string
 }
 
 // markUnknown marks the unknown fields in out, and adds a gap for each way in which they may roll a pool.
 func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, rendered *helm.Output, out *render.Output) {
-	u := &unknownMarker{Recipe: r, rel: rel, rendered: rendered, out: out}
-	u.bounds = sync.OnceValue(func() outputBounds { return boundsOf(r.Graph, c, visibleTexts(rel, options)) })
-	u.indexAlternatives()
+	u := &unknownMarker{
+		recipe:       r,
+		rel:          rel,
+		rendered:     rendered,
+		bounds:       sync.OnceValue(func() outputBounds { return boundsOf(r.Graph, c, visibleTexts(rel, options)) }),
+		alternatives: findAlternativeForms(out.Objects, rendered.Manifests),
+		out:          out,
+	}
 	for _, m := range rendered.Manifests {
 		for _, d := range m.Documents {
 			u.markDocument(m.Template, d)
 		}
 	}
-	if u.rolloutCauses.Has(unpredictable) {
-		gap := render.Gap{
-			Reason: "a field that can replace machines " + u.reason(u.rolloutCauses).String(),
-			Cause:  render.MattersIfChanged,
-			Bounds: render.Bounds{Extent: render.OnlyFields},
-		}
-		gap.Advice = u.advice(u.rolloutCauses)
-		if !u.rolloutCauses.Has(partial.Lookup) && u.rolloutCauses.Has(partial.Encrypted|partial.Assumed) {
-			gap.Detail = r.Unreadable()
-		}
-		if !u.rolloutCauses.Has(partial.Lookup) {
-			gap.Digests.Effect = u.effectDigest("branches")
-		}
-		out.Gaps = append(out.Gaps, gap)
+
+	if u.risks.unpredictableCauses.Has(unpredictable) {
+		out.Gaps = append(out.Gaps, u.unpredictableFieldsGap())
 	}
-	// A pool's approval covers only stand-ins, so new ciphertext needs a gap of its own.
-	if u.encryptedMayRoll {
-		digest := manifest.Hash(lists.SortedUnique(ciphertext.FindAllString(fmt.Sprint(options.Values), -1))...)
-		gap := render.ReviewGap("a field that can replace machines depends on encrypted values")
-		gap.Digests.Inputs = digest
-		gap.Digests.Effect = u.effectDigest("values")
-		gap.Extent = render.OnlyFields
-		out.Gaps = append(out.Gaps, gap)
+	if u.risks.hasEncryptedValue {
+		out.Gaps = append(out.Gaps, u.encryptedValuesGap(options.Values))
 	}
-	if rendered.Undetermined != "" { // the partial evaluation gave up, for this reason
-		gap := render.ReviewGap("it is unknown which fields depend on the inputs that cannot be read: " + rendered.Undetermined)
-		if rel.ReadOverrides != nil {
-			gap.Advice = u.advice(partial.Causes{Sources: partial.Assumed})
-		}
-		gap.Bounds = u.bounds().gapBounds(hiddenInputsOf(r, rel, options))
-		out.Gaps = append(out.Gaps, gap)
-		out.Unbounded = out.Unbounded || gap.Extent != render.OnlyListed
+	if rendered.Undetermined != "" {
+		u.addObjectGap(u.failedEvaluationGap(options))
 	}
+}
+
+// addObjectGap adds a gap for whole objects. Unless it lists them, the release may produce anything.
+func (u *unknownMarker) addObjectGap(gap render.Gap) {
+	u.out.Gaps = append(u.out.Gaps, gap)
+	if gap.Extent != render.OnlyListed {
+		u.out.Unbounded = true
+	}
+}
+
+// unpredictableFieldsGap needs an approval after any edit of a release that depends on a `lookup`.
+// For a branch on an encrypted value, it needs one only if the affected fields change too.
+func (u *unknownMarker) unpredictableFieldsGap() render.Gap {
+	causes := u.risks.unpredictableCauses
+	gap := render.Gap{
+		Reason: "a field that can replace machines " + u.reason(causes).String(),
+		Cause:  render.MattersIfChanged,
+		Bounds: render.Bounds{Extent: render.OnlyFields},
+		Advice: u.advice(causes),
+	}
+	if causes.Has(partial.Lookup) {
+		return gap
+	}
+
+	if causes.Has(partial.Encrypted | partial.Assumed) {
+		gap.Detail = u.recipe.Unreadable()
+	}
+	gap.Digests.Effect = u.risks.digest("branches")
+	return gap
+}
+
+// encryptedValuesGap needs an approval if both the ciphertext and the affected fields change. The
+// approval of a pool cannot serve for that, because it covers only the stand-ins.
+func (u *unknownMarker) encryptedValuesGap(values Values) render.Gap {
+	gap := render.ReviewGap("a field that can replace machines depends on encrypted values")
+	gap.Digests.Inputs = manifest.Hash(lists.SortedUnique(ciphertext.FindAllString(fmt.Sprint(values), -1))...)
+	gap.Digests.Effect = u.risks.digest("values")
+	gap.Extent = render.OnlyFields
+	return gap
+}
+
+// failedEvaluationGap is for a chart that Helm renders, but in which package partial cannot trace the inputs.
+func (u *unknownMarker) failedEvaluationGap(options helm.Release) render.Gap {
+	gap := render.ReviewGap("it is unknown which fields depend on the inputs that cannot be read: " + u.rendered.Undetermined)
+	if u.rel.hasUnreadableSource() {
+		gap.Advice = u.advice(partial.Causes{Sources: partial.Assumed})
+	}
+	gap.Bounds = u.bounds().gapBounds(hiddenInputsOf(u.recipe, u.rel, options))
+	return gap
 }
 
 var ciphertext = regexp.MustCompile(`ENC\[[^\]]*\]`)
 
-// effectDigest returns a digest of the unknown fields that can replace machines. label tells gaps apart.
-func (u *unknownMarker) effectDigest(label string) string {
-	return manifest.Hash(append(lists.SortedUnique(u.effectDigests), label)...)
+func (risks *rolloutRisks) addField(o *render.Object, field partial.Field) {
+	risks.digests = append(risks.digests, manifest.Hash(o.Kind, o.Namespace, o.Name, fieldName(field.Path), field.Token, field.Layout))
+	if field.Causes.Has(partial.Encrypted) {
+		risks.hasEncryptedValue = true
+	}
+	if field.Causes.Has(unpredictable) {
+		risks.unpredictableCauses = risks.unpredictableCauses.With(field.Causes)
+	}
+}
+
+func (risks *rolloutRisks) addUnpredictableObject(spec partial.Field) {
+	risks.digests = append(risks.digests, manifest.Hash(spec.Token, spec.Layout))
+	risks.unpredictableCauses = risks.unpredictableCauses.With(spec.Causes)
+}
+
+// digest covers all fields and objects. label keeps the digests of two gaps apart.
+func (risks *rolloutRisks) digest(label string) string {
+	return manifest.Hash(append(lists.SortedUnique(risks.digests), label)...)
 }
 
 // markDocument marks the objects rendered from d, and adds a gap if d may also give other objects.
@@ -113,19 +160,18 @@ func (u *unknownMarker) markDocument(template string, d partial.Document) {
 	for _, o := range objects {
 		u.markObject(o, d)
 	}
-	if pool := u.renderedPoolFor(d); pool != nil {
+	if pool := u.alternatives.renderedPoolFor(d); pool != nil {
 		u.markAlternative(pool, template, d)
 		return
 	}
-	isUnrendered := d.Text == "" || len(objects) == 0
-	if isUnrendered || len(lists.Distinct(kindsOf(d))) > 1 || impactOf(d) == impactByType {
-		u.addUnrenderedGap(template, d, combinedFields(d))
+	if len(objects) == 0 || mayHaveOtherKind(d) {
+		u.addUnrenderedGap(template, d, specSummary(d))
 	}
 }
 
 // objectsOf finds the rendered objects of a document: by template and kind, and by name if one matches.
 func (u *unknownMarker) objectsOf(template string, d partial.Document) []*render.Object {
-	if d.Text == "" {
+	if !isRendered(d) {
 		return nil
 	}
 	ofKind := lists.Filter(u.out.Objects, func(o *render.Object) bool {
@@ -137,16 +183,20 @@ func (u *unknownMarker) objectsOf(template string, d partial.Document) []*render
 	return ofKind
 }
 
-// markObject adds an opaque field for each field of d that has an unknown cause, and masks the stand-ins.
+// markObject marks each field of o that has an unknown cause, and masks the stand-ins. d is its document.
 func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
-	u.out.Unbounded = u.out.Unbounded || kinds.MachineRelated(o.Object)
+	if !u.out.Unbounded && kinds.MachineRelated(o.Object) {
+		u.out.Unbounded = true // so a change of the unreadable values may affect machines
+	}
 	object := objectFacts{
 		kind:               o.GroupKind(),
 		value:              o.Value,
-		changeDigest:       u.StepState.ChangeDigest(),
-		mayReplaceMachines: func() bool { return u.mayReplaceMachines(o) },
+		changeDigest:       u.recipe.StepState.ChangeDigest(),
+		mayReplaceMachines: func() bool { return mayReplaceMachines(o, u.out.Objects) },
 	}
 
+	// d.Guard stands for the `if` conditions around the whole object, and is compared like a field.
+	const guardIndex = 0
 	var maskedPaths [][]string
 	for i, field := range append([]partial.Field{d.Guard}, d.Fields...) {
 		class, isUnknown := classifyField(field, object)
@@ -154,18 +204,10 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 			continue
 		}
 
-		mark := class.mark
-		mark.Guard = i == 0 // d.Guard stands for the conditions under which the object exists
-		mark.Reason = u.reason(field.Causes)
-		mark.Remedy = u.valuesRemedy(field.Causes)
-		if mark.Unanswered {
-			// A chart may keep a random value stable by looking it up, so the `lookup` is the real cause.
-			o.Opaque = slices.DeleteFunc(o.Opaque, func(old render.Opaque) bool { return old.Random && old.Field == mark.Field })
-		}
-		o.Opaque = append(o.Opaque, mark)
-
+		class.mark.Guard = i == guardIndex
+		u.addMark(o, class.mark, field.Causes)
 		if class.mayRoll {
-			u.notePossibleRollout(o, field)
+			u.risks.addField(o, field)
 		}
 		if class.needsMask {
 			maskedPaths = append(maskedPaths, field.Path)
@@ -174,206 +216,12 @@ func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 	maskStandIns(o, maskedPaths)
 }
 
-// notePossibleRollout collects an unknown field that can replace machines, for the gaps that markUnknown adds.
-func (u *unknownMarker) notePossibleRollout(o *render.Object, field partial.Field) {
-	u.effectDigests = append(u.effectDigests, manifest.Hash(o.Kind, o.Namespace, o.Name, fieldName(field.Path), field.Token, field.Layout))
-	if field.Causes.Has(partial.Encrypted) {
-		u.encryptedMayRoll = true
+func (u *unknownMarker) addMark(o *render.Object, mark render.Opaque, causes partial.Causes) {
+	mark.Reason = u.reason(causes)
+	mark.Remedy = u.valuesRemedy(causes)
+	if causes.Has(partial.Lookup) {
+		// A chart may keep a random value stable by looking it up, so the `lookup` is the real cause.
+		o.Opaque = slices.DeleteFunc(o.Opaque, func(old render.Opaque) bool { return old.Random && old.Field == mark.Field })
 	}
-	if field.Causes.Has(unpredictable) {
-		u.rolloutCauses = u.rolloutCauses.With(field.Causes)
-	}
-}
-
-// maskStandIns replaces the values at some paths of an object by notKnown.
-func maskStandIns(o *render.Object, maskedPaths [][]string) {
-	if len(maskedPaths) == 0 {
-		return
-	}
-	o.Object = manifest.EditedCopy(o.Object, func(root *yaml.Node) {
-		for _, keys := range maskedPaths {
-			manifest.SetAt(root, keys, manifest.StringNode(notKnown))
-		}
-	})
-
-	// The rules would parse the masked text as a version, unless it is marked as a variable.
-	for _, keys := range maskedPaths {
-		if v := manifest.ValueAt(o.Value, keys); keys[len(keys)-1] == "version" {
-			o.Placeholders = append(slices.Clip(o.Placeholders), model.Placeholder{Use: model.Unsubstituted, Text: notKnown, Field: v.Path(), Position: o.At(v)})
-		}
-	}
-}
-
-// notKnown replaces a stand-in before the rules see it. It looks like ciphertext, which they do not
-// validate.
-const notKnown = "ENC[not known]"
-
-func isIdentifyingField(field []string) bool {
-	return len(field) > 0 && slices.Contains([]string{"apiVersion", "apiGroup", "kind", "name", "namespace", "clusterName"}, field[len(field)-1])
-}
-
-// mayReplaceMachines reports whether a change of an object that a chart renders can replace machines.
-func (u *unknownMarker) mayReplaceMachines(o *render.Object) bool {
-	switch gk := o.GroupKind(); {
-	case manifest.DefinesUnit(gk):
-		return deliversLocally(o)
-	case manifest.ContentOf(gk) == manifest.Values:
-		return u.isReadByMachines(o.Name)
-	}
-	return kinds.MachineRelated(o.Object) && kinds.RoleOf(o.GroupKind()) != kinds.Auxiliary
-}
-
-// deliversLocally reports whether a unit delivers to the management cluster, and not to a workload cluster.
-func deliversLocally(unit *render.Object) bool {
-	config := unit.Find("spec", "kubeConfig") // as a Giant Swarm App has it
-	if poolspec.Text(config.Find("inCluster")) == "false" && config.Find("secret", "name").Text() != "" {
-		return false
-	}
-	return render.DestinationOf(unit.Object) == ""
-}
-
-// isReadByMachines reports whether the content of a ConfigMap or Secret can replace machines.
-// Cluster API never replaces any for that, but HyperShift and units may.
-func (u *unknownMarker) isReadByMachines(name string) bool {
-	showsClusterAPI := false
-	for _, o := range u.out.Objects {
-		localUnit := manifest.DefinesUnit(o.GroupKind()) && deliversLocally(o)
-		reads := localUnit || o.Group() == wellknown.HyperShiftGroup
-		if reads && o.Mentions(name) {
-			return true
-		}
-		showsClusterAPI = showsClusterAPI || kinds.DescribesMachines(o.GroupKind())
-	}
-	// A chart without machines may hold the configuration of a NodePool from another chart.
-	return !showsClusterAPI && slices.ContainsFunc(u.out.Objects, func(o *render.Object) bool { return o.Name == name && holdsNodeConfig(o) })
-}
-
-func holdsNodeConfig(o *render.Object) bool {
-	if o.GroupKind() != manifest.ConfigMap {
-		return false
-	}
-	return o.Find("data", "config").Exists() || o.Find("data", "tuning").Exists()
-}
-
-// combinedFields joins the fields of a document that can replace machines.
-func combinedFields(d partial.Document) partial.Field {
-	all := d.Guard
-	tokens := []string{d.Guard.Token}
-	layouts := d.Guard.Layout
-	for _, field := range d.Fields {
-		if render.AffectsSpec(field.Path) {
-			tokens = append(tokens, field.Token)
-			all.Causes = all.Causes.With(field.Causes)
-			layouts += field.Layout
-		}
-	}
-	all.Token, all.Layout = manifest.Hash(tokens...), layouts
-	return all
-}
-
-// impactOfUnknownType estimates the impact of a document whose apiVersion or kind is unknown.
-func (u *unknownMarker) impactOfUnknownType(d partial.Document) (r impact, assumption string) {
-	causes := typeCauses(d)
-	switch {
-	case causes.Has(partial.Encrypted | partial.Lookup), u.bounds().unbounded:
-		return impactOnMachines, ""
-	case !causes.Has(partial.Assumed) && !d.Guard.Causes.Has(partial.Assumed) && len(d.Kinds) > 0:
-		return impactByName, "" // only visible text gives its type
-	case u.rel.ReadOverrides != nil && u.bounds().hasWorkloads:
-		return impactByName, noPoolInValues
-	}
-	return impactOnMachines, ""
-}
-
-// addUnrenderedGap adds a gap for a document that other values may produce, or produce with another kind.
-func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, content partial.Field) {
-	gap := render.Gap{Digests: render.GapDigests{Inputs: content.Token}, Cause: render.MattersIfChanged}
-	gap.Advice = u.advice(content.Causes)
-	// Stored approvals of a standalone chart hold this digest without the layout, if only capabilities
-	// are unknown.
-	if content.Layout != "" && (u.Definition() != nil || content.Causes.Has(^partial.Capability)) {
-		gap.Digests.Inputs = manifest.Hash(content.Token, content.Layout)
-	}
-	if u.rel.Source != nil {
-		gap.Position = model.Position{File: template, Line: 1}
-	}
-	documentImpact := impactOf(d)
-	what := "an object"
-	if len(d.Kinds) > 0 && !d.Kinds[0].Computed {
-		what = "a " + d.Kinds[0].Text
-	}
-	gap.Reason = path.Base(template) + " may produce " + what + " that was not rendered, because the template " + u.reason(content.Causes).String()
-	if documentImpact == impactByType {
-		documentImpact, gap.Assumption = u.impactOfUnknownType(d)
-	}
-	switch documentImpact {
-	case noImpact:
-		return
-	case impactByName:
-		gap.Extent, gap.Listed = render.OnlyListed, linksOf(d)
-		if content.Causes.Has(unpredictable) && slices.ContainsFunc(kindsOf(d), render.IsUnknownCustomKind) {
-			gap.Digests.Inputs = u.StepState.ChangeDigest()
-		}
-	case impactOnMachines:
-		if content.Causes.Has(unpredictable) {
-			u.rolloutCauses = u.rolloutCauses.With(content.Causes)
-			u.effectDigests = append(u.effectDigests, manifest.Hash(content.Token, content.Layout))
-		}
-	}
-	u.out.Unbounded = u.out.Unbounded || gap.Extent != render.OnlyListed
-	u.out.Gaps = append(u.out.Gaps, gap)
-}
-
-// fieldName writes a path as model.Value does. The whole document counts as its spec.
-func fieldName(keys []string) string {
-	var name strings.Builder
-	for _, key := range keys {
-		_, err := strconv.Atoi(key)
-		switch {
-		case err == nil, key == "-":
-			name.WriteString("[" + key + "]")
-		case key == "" || strings.ContainsAny(key, `.[]"`):
-			name.WriteString("[" + strconv.Quote(key) + "]")
-		default:
-			name.WriteString("." + key)
-		}
-	}
-	return cmp.Or(strings.TrimPrefix(name.String(), "."), "spec")
-}
-
-// reason words the causes as the end of a sentence about a field.
-func (u *unknownMarker) reason(causes partial.Causes) wording.Reason {
-	switch {
-	case causes.Has(partial.Lookup):
-		return dependsOnLookup.With(describeCalls(causes.CallsIn(u.rendered.Unanswered)))
-	case causes.Has(partial.Encrypted):
-		return dependsOnHiddenValue
-	case causes.Has(partial.Assumed):
-		return dependsOnAssumedValues
-	case causes.Has(partial.Capability):
-		return dependsOnCapabilities
-	}
-	return dependsOnChance
-}
-
-// advice says how the user can supply the unknown inputs, or else asks for a review.
-func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
-	commands := lists.Distinct(lists.FilterMap(causes.CallsIn(u.rendered.Unanswered), kubectlCommandFor))
-	switch {
-	case len(commands) > 0:
-		return render.Advice{Remedy: "save the output of `" + strings.Join(commands, "` and `") + "` to a file, and pass that file with --lookup"}
-	case causes.Sources == partial.Capability:
-		return render.Advice{Remedy: "describe the cluster with --kube-version and --api-versions, or use --base live"}
-	case u.valuesRemedy(causes) != "":
-		return render.Advice{Remedy: u.valuesRemedy(causes) + ", or review the change and approve it"}
-	}
-	return render.Advice{Remedy: render.ReviewIt, MayBeUnrelated: true}
-}
-
-// valuesRemedy is empty unless a source of values that cannot be read is among the causes.
-func (u *unknownMarker) valuesRemedy(causes partial.Causes) string {
-	if !causes.Has(partial.Assumed) {
-		return ""
-	}
-	return u.rel.ValuesRemedy
+	o.Opaque = append(o.Opaque, mark)
 }

@@ -1,6 +1,10 @@
 package chart
 
 import (
+	"cmp"
+	"strconv"
+	"strings"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -50,14 +54,13 @@ func classifyField(field partial.Field, object objectFacts) (class fieldClass, i
 	value := manifest.ValueAt(object.value, field.Path)
 	isSingleValue := value.Present() && !value.IsMap() && !value.IsList()
 	isMasked := field.StandIn && isSingleValue && !isIdentifyingField(field.Path)
-	hasProbableValue := !causes.Has(^(partial.Assumed | partial.Capability))
 	mayRoll := causes.Has(unpredictable|partial.Encrypted) && render.AffectsMachines(field.Path) && object.mayReplaceMachines()
 
 	mark := render.Opaque{
 		Field:       name,
 		Computed:    true,
 		Masked:      isMasked,
-		Assumed:     hasProbableValue && !isMasked,
+		Assumed:     hasProbableValue(causes) && !isMasked,
 		Unanswered:  causes.Has(partial.Lookup),
 		Conditional: causes.Has(partial.EncryptedBranch),
 	}
@@ -65,25 +68,53 @@ func classifyField(field partial.Field, object objectFacts) (class fieldClass, i
 	return fieldClass{mark: mark, needsMask: isMasked && kinds.DescribesMachines(object.kind), mayRoll: mayRoll}, true
 }
 
+// hasProbableValue reports whether the rendered value is likely the real one. That is so if it could only
+// be overridden by an unreadable values file (Assumed), or differ with the cluster's capabilities.
+func hasProbableValue(causes partial.Causes) bool {
+	return !causes.Has(^(partial.Assumed | partial.Capability))
+}
+
 // comparedDigests returns the two digests by which a field is compared. Both detect a change, but only
-// token enters stored approvals.
+// token enters stored approvals. They are the field's own, unless it is unpredictable: it depends on
+// a `lookup`, or on a branch on an encrypted value.
 func comparedDigests(field partial.Field, object objectFacts, mayRoll bool) (token, layout string) {
-	token, layout = field.Token, field.Layout
 	if !field.Causes.Has(unpredictable) {
-		return token, layout
+		return field.Token, field.Layout
 	}
 
 	isConfigMapOrSecret := manifest.ContentOf(object.kind) == manifest.Values
+	// The setting machineKinds may declare that a custom kind makes machines.
+	mayBeCustomMachineField := render.AffectsMachines(field.Path) && render.IsUnknownCustomKind(object.kind)
 	switch {
-	case mayRoll && (field.Causes.Has(partial.Lookup) || isConfigMapOrSecret):
-		token = object.changeDigest
-	case mayRoll: // a branch on an encrypted value, for which stored approvals have no token
-		token, layout = "", field.Token+field.Layout
+	case !mayRoll && !mayBeCustomMachineField:
+		return field.Token, field.Layout
+	case !mayRoll, field.Causes.Has(partial.Lookup), isConfigMapOrSecret:
+		// Any edit makes Helm upgrade the release, and so compute the field again.
+		return object.changeDigest, field.Layout
 	}
 
-	// The setting machineKinds may relate an unknown kind to machines.
-	if render.AffectsMachines(field.Path) && render.IsUnknownCustomKind(object.kind) {
-		token = object.changeDigest
+	// Stored approvals lack the field's token for a branch on an encrypted value, so it joins the layout.
+	layout = field.Token + field.Layout
+	if mayBeCustomMachineField {
+		return object.changeDigest, layout
 	}
-	return token, layout
+	return "", layout
+}
+
+// fieldName writes a path as in spec.files[0].content. The whole document counts as its spec, and "-"
+// is the index of an item that only other values add.
+func fieldName(keys []string) string {
+	var name strings.Builder
+	for _, key := range keys {
+		_, err := strconv.Atoi(key)
+		switch {
+		case err == nil, key == "-":
+			name.WriteString("[" + key + "]")
+		case key == "" || strings.ContainsAny(key, `.[]"`):
+			name.WriteString("[" + strconv.Quote(key) + "]")
+		default:
+			name.WriteString("." + key)
+		}
+	}
+	return cmp.Or(strings.TrimPrefix(name.String(), "."), "spec")
 }

@@ -1,0 +1,120 @@
+package chart
+
+import (
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// unreachedTemplateGaps reports the template text that the given values do not reach:
+//
+//	{{- if .Values.on }}    # false by default
+//	  zone: north
+//	{{- end }}
+//
+// An edit of the zone changes no rendered object, but may replace the machines of a real installation.
+// So the line becomes a gap: a note that it is unchecked, with a digest to compare between revisions.
+// So does a whole template without output.
+func unreachedTemplateGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output) (gaps []render.Gap) {
+	// Rendering drops a separator at the start of a template.
+	output := "---" + string(lists.FlatMap(rendered.Manifests, func(m helm.Manifest) []byte { return m.Text }))
+	templates, isMachineTemplate := c.Templates(), surveyOf(g, c).machineTemplates
+	hasUserValues := len(g.Values) > 0
+	for _, name := range lists.Filter(slices.Sorted(maps.Keys(templates)), g.Tree.IsFile) {
+		if slices.Contains(rendered.Empty, name) && !givesOnlyHarmlessKinds(templates[name]) {
+			gaps = append(gaps, unreachedTemplateGap(name, 1, g.Tree.ID(name)))
+		}
+		mayDescribeMachines := isMachineTemplate[name] || isPartial(name) && len(isMachineTemplate) > 0
+		if mayDescribeMachines && !hasUserValues && isEdited(g, name) {
+			gaps = append(gaps, unreachedLineGaps(name, templates[name], output)...)
+		}
+	}
+	return gaps
+}
+
+// isEdited reports whether a file differs in the other revision, if there is one.
+func isEdited(g *render.Graph, name string) bool {
+	return g.Other != nil && g.Other.ID(name) != g.Tree.ID(name)
+}
+
+func isPartial(template string) bool { return strings.HasPrefix(path.Base(template), "_") }
+
+// templateAction matches an action. Its comments and strings may hold braces.
+var templateAction = regexp.MustCompile(`(?s)\{\{(?:/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\x60[^\x60]*\x60|.)*?\}\}`)
+
+// unreachedLineGaps returns a gap for each line of a template that has literal text which output lacks.
+func unreachedLineGaps(name, template, output string) (gaps []render.Gap) {
+	const removedAction = "\x00"
+	withoutActions := templateAction.ReplaceAllStringFunc(template, func(action string) string {
+		return removedAction + strings.Repeat("\n", strings.Count(action, "\n")) // keeps the line numbers
+	})
+	isNotInOutput := func(text string) bool { return !strings.Contains(output, strings.TrimSpace(text)) }
+	sourceLines := strings.Split(template, "\n")
+	for i, line := range strings.Split(withoutActions, "\n") {
+		isComment := strings.HasPrefix(strings.TrimSpace(line), "#")
+		if !isComment && slices.ContainsFunc(strings.Split(line, removedAction), isNotInOutput) {
+			gaps = append(gaps, unreachedTemplateGap(name, i+1, manifest.Hash(path.Base(name), strings.TrimSpace(sourceLines[i]))))
+		}
+	}
+	return gaps
+}
+
+func unreachedTemplateGap(file string, line int, digest string) render.Gap {
+	gap := valuesGap(file, line, "the edited template text produces no output with the given values", digest)
+	gap.Kind = render.TemplateNotReached
+	return gap
+}
+
+// addUnusedValuesGaps adds a gap for each file with which a script may install a chart that makes
+// machines: values files inside the chart, and files elsewhere whose keys are mostly the chart's.
+func addUnusedValuesGaps(r *render.Recipe, c *Chart, dir string) {
+	g := r.Graph
+	if !c.facts.content.Has(manifest.Clusters | manifest.Machines) {
+		return
+	}
+	inside := lists.Filter(c.files, func(name string) bool { return isValuesFile(dir, name) && !revision.Within(name, path.Join(dir, "ci")) })
+	known := c.topLevelKeys()
+	outside := lists.Filter(g.LooseValues(), func(name string) bool { return hasMostlyKnownKeys(g, name, known) })
+	for _, name := range lists.SortedUnique(append(inside, outside...)) {
+		digest := manifest.Hash(path.Base(name), manifest.Canonical(g.Store().File(g.Tree, name).Document()), path.Base(path.Dir(name)))
+		r.RecordPossibleInput(digest)
+		r.RecordInCacheKey(name)
+		r.AddGap(unusedValuesGap(name, digest))
+	}
+}
+
+func hasMostlyKnownKeys(g *render.Graph, name string, known map[string]bool) bool {
+	if path.Ext(name) == ".json" || len(g.KeysIn(g.Tree, name)) == 0 {
+		return false // the gate treats it like any other file that nothing reads
+	}
+	keys := slices.Collect(maps.Keys(maps.Collect(g.Store().File(g.Tree, name).Document().Fields())))
+	knownKeys := lists.Filter(keys, func(key string) bool { return known[key] })
+	return 2*len(knownKeys) > len(keys)
+}
+
+func unusedValuesGap(file, digest string) render.Gap {
+	gap := valuesGap(file, 1, "this file looks like values for the chart, but no HelmRelease or Application uses the file", digest)
+	gap.Kind = render.UnusedValues
+	return gap
+}
+
+// valuesGap returns a gap that counts only if digest differs between the revisions, and advises --values.
+func valuesGap(file string, line int, reason, digest string) render.Gap {
+	gap := render.NewGap(reason, giveValues)
+	gap.Position = model.Position{File: file, Line: line}
+	gap.Digests.Inputs = digest
+	gap.Cause = render.MattersIfChanged
+	gap.Advice.UnrelatedWording = render.OrMarkChartUnrelated
+	return gap
+}
+
+const giveValues = "pass the chart's real values files with --values"

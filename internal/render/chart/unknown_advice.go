@@ -1,0 +1,91 @@
+package chart
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// This file tells the user why a field of a chart's output is unknown, and how to make it known. The
+// causes are a `lookup` without an answer, an encrypted value, a value that an unreadable file may
+// override (partial.Assumed), the cluster's capabilities, or a random function.
+
+// reason words the causes as the end of a sentence about a field.
+func (u *unknownMarker) reason(causes partial.Causes) wording.Reason {
+	switch {
+	case causes.Has(partial.Lookup):
+		return dependsOnLookup.With(describeCalls(causes.CallsIn(u.rendered.Unanswered)))
+	case causes.Has(partial.Encrypted):
+		return dependsOnHiddenValue
+	case causes.Has(partial.Assumed):
+		return dependsOnAssumedValues
+	case causes.Has(partial.Capability):
+		return dependsOnCapabilities
+	}
+	return dependsOnChance
+}
+
+// advice says how the user can supply the unknown inputs, or else asks for a review.
+func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
+	commands := lists.Distinct(lists.FilterMap(causes.CallsIn(u.rendered.Unanswered), kubectlCommandFor))
+	switch {
+	case len(commands) > 0:
+		return render.Advice{Remedy: "save the output of `" + strings.Join(commands, "` and `") + "` to a file, and pass that file with --lookup"}
+	case causes.Sources == partial.Capability:
+		return render.Advice{Remedy: "describe the cluster with --kube-version and --api-versions, or use --base live"}
+	case u.valuesRemedy(causes) != "":
+		return render.Advice{Remedy: u.valuesRemedy(causes) + ", or review the change and approve it"}
+	}
+	return render.Advice{Remedy: render.ReviewIt, MayBeUnrelated: true}
+}
+
+// valuesRemedy is empty unless a source of values that cannot be read is among the causes.
+func (u *unknownMarker) valuesRemedy(causes partial.Causes) string {
+	if !causes.Has(partial.Assumed) {
+		return ""
+	}
+	return u.rel.ValuesRemedy
+}
+
+// describeCalls names the objects that the first few calls ask for.
+func describeCalls(calls []partial.Call) wording.Reason {
+	const limit = 3 // users' baselines store a hash of the result's key, so this must not change
+	named := lists.Distinct(lists.Map(calls, describeCall))
+	return wording.New(lists.JoinAtMost(lists.Map(named, wording.Reason.Key), limit), lists.JoinAtMost(lists.Map(named, wording.Reason.String), limit))
+}
+
+func describeCall(call partial.Call) wording.Reason {
+	switch {
+	case call.Indirect: // its arguments are themselves unknown
+		return lookupOfUnknownName.With(call.Kind)
+	case call.Name == "":
+		return lookupOfList.With(call.Kind)
+	}
+	return wording.Name(call.Kind + " " + strings.TrimPrefix(call.Namespace+"/", "/") + call.Name)
+}
+
+// kubectlCommandFor returns the command that prints the answer to a call, and whether it may be suggested.
+func kubectlCommandFor(call partial.Call) (string, bool) {
+	words := []string{"kubectl", "get", call.Kind}
+	if group, version, ok := strings.Cut(call.APIVersion, "/"); ok {
+		words[2] += "." + version + "." + group
+	}
+	if call.Name != "" {
+		words = append(words, call.Name)
+	}
+	if call.Namespace != "" {
+		words = append(words, "-n", call.Namespace)
+	} else if call.Name == "" {
+		words = append(words, "-A")
+	}
+	// A chart chooses the words, and the user pastes them into a shell.
+	isShellSafe := !slices.ContainsFunc(words[2:], func(word string) bool { return word != "-n" && word != "-A" && !plainName.MatchString(word) })
+	return strings.Join(append(words, "-o", "yaml"), " "), isShellSafe && !call.Indirect && !isSecret(call)
+}
+
+var plainName = regexp.MustCompile(`^\w[\w.:-]*$`)
