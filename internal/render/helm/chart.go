@@ -1,7 +1,3 @@
-// Package helm renders charts in process with Helm's engine.
-//
-// Unlike `helm template`, rendering is deterministic, opens no connection, reads
-// only the file system that it is given, and has limits on time and memory.
 package helm
 
 import (

@@ -15,6 +15,7 @@ import (
 	chart "helm.sh/helm/v4/pkg/chart/v2"
 	chartutil "helm.sh/helm/v4/pkg/chart/v2/util"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -33,7 +34,8 @@ var ErrNotVendored = errors.New("it is not in the charts folder; run `helm depen
 // not build the dependencies of dependencies.
 func (l *chartLoader) addDependencies(ctx context.Context, c *chart.Chart, dir string, remote Resolver) error {
 	// Asking for all at once lets the resolver download them in parallel, and learn of every failure.
-	missing := missingDependencies(c, l.alwaysLocked)
+	// It caches the results, which the loop below then takes in order.
+	missing := missingDependencies(c, l.followsStaleLock)
 	parallel.Each(len(missing), missing, func(_ int, d Dependency) {
 		if remote != nil && d.Repository != "" && !strings.HasPrefix(d.Repository, "file://") {
 			_, _ = remote(ctx, d)
@@ -50,7 +52,7 @@ func (l *chartLoader) addDependencies(ctx context.Context, c *chart.Chart, dir s
 				d.Name, d.Version, sub.Name(), sub.Metadata.Version))
 		}
 		c.AddDependency(sub)
-		for _, f := range sub.Raw {
+		for _, f := range sub.Raw { // so that Archive and Digest include the dependency
 			c.Raw = append(c.Raw, &common.File{Name: path.Join("charts", sub.Name()+"-"+sub.Metadata.Version, f.Name), Data: f.Data})
 		}
 	}
@@ -77,24 +79,34 @@ func (l *chartLoader) loadDependency(ctx context.Context, d Dependency, dir stri
 
 // missingDependencies lists the dependencies that are not vendored. It matches by name alone, as Helm
 // does: a vendored chart of another version is still what gets installed.
-func missingDependencies(c *chart.Chart, alwaysLocked bool) []Dependency {
+func missingDependencies(c *chart.Chart, followsStaleLock bool) []Dependency {
 	var missing []Dependency
-	requirements := c.Metadata.Dependencies
-	locked := lockInSync(c)
-	if alwaysLocked && c.Lock != nil && !slices.Contains(c.Lock.Dependencies, nil) {
-		requirements, locked = c.Lock.Dependencies, false
-	}
-	for i, required := range requirements {
-		d := Dependency{Name: required.Name, Version: required.Version, Repository: required.Repository}
-		if locked {
-			d.Version = c.Lock.Dependencies[i].Version
-		}
-		vendored := slices.ContainsFunc(c.Dependencies(), func(sub *chart.Chart) bool { return sub.Name() == d.Name })
-		if !vendored && !slices.Contains(missing, d) {
+	for _, d := range requiredDependencies(c, followsStaleLock) {
+		isVendored := dependencyNamed(c, d.Name) != nil
+		if !isVendored && !slices.Contains(missing, d) {
 			missing = append(missing, d)
 		}
 	}
 	return missing
+}
+
+// requiredDependencies reads Chart.yaml, with the versions of Chart.lock if that is up to date. With
+// followsStaleLock it reads any valid Chart.lock instead, as Flux does.
+func requiredDependencies(c *chart.Chart, followsStaleLock bool) []Dependency {
+	convert := func(d *chart.Dependency) Dependency {
+		return Dependency{Name: d.Name, Version: d.Version, Repository: d.Repository}
+	}
+	if followsStaleLock && c.Lock != nil && !slices.Contains(c.Lock.Dependencies, nil) {
+		return lists.Map(c.Lock.Dependencies, convert)
+	}
+
+	required := lists.Map(c.Metadata.Dependencies, convert)
+	if lockInSync(c) {
+		for i := range required {
+			required[i].Version = c.Lock.Dependencies[i].Version
+		}
+	}
+	return required
 }
 
 // lockInSync recomputes the digest in Chart.lock; Helm's function for it is internal.

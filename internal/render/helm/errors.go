@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -76,21 +75,9 @@ func inFile(file string, err error) error {
 
 // Helm flattens its errors to text, so positions have to be read back from it.
 var (
-	loadFailure   = regexp.MustCompile(`(?s)^cannot load (\S+): (?:.*?yaml: line (\d+): )?(.*)`)
-	simpleFailure = regexp.MustCompile(`(?s)^(parse|execution) error at \((.*?):(\d+)(?::\d+)?\): (.*)`)
-	stackFrame    = regexp.MustCompile(`(?m)(?:^|template: )([^\s:][^\n:]*):(\d+):\d+:?\s+executing "[^\n]*?" at <((?s).*?)>:\s+`)
-	tplText       = regexp.MustCompile(`(cannot parse template|error during tpl function execution)(?: for)? "(?:[^"\\]|\\.)*"`)
-	tplSyntax     = regexp.MustCompile(`(?s)cannot parse template: .*`)
-	nilValue      = regexp.MustCompile(`nil pointer|untyped nil|nil data|is nil|invalid value; expected|got interface \{\}|on zero Value|invalid type for comparison`)
-	quotedYAML    = regexp.MustCompile("(?s)(, key: |: map\\[|: \\[\\]).*| `.*`| '[^']{2,}'")
-	quotedText    = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|` + "`[^`]*`")
-	actionText    = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
-	wordPattern   = regexp.MustCompile(`[\pL\pN]+`)
-)
-
-const (
-	redacted         = "[redacted]"
-	maxMessageLength = 1000
+	// loadFailure matches "cannot load FILE: ... yaml: line LINE: PROBLEM". The line is optional.
+	loadFailure = regexp.MustCompile(`(?s)^cannot load (\S+): (?:.*?yaml: line (\d+): )?(.*)`)
+	quotedYAML  = regexp.MustCompile("(?s)(, key: |: map\\[|: \\[\\]).*| `.*`| '[^']{2,}'")
 )
 
 func loadError(dir string, err error) *manifest.Error {
@@ -111,98 +98,4 @@ func yamlProblem(message string) string {
 		message = problem
 	}
 	return quotedYAML.ReplaceAllString(message, "")
-}
-
-// engineError reduces an error of Helm's engine to its position and cause.
-func engineError(err error, templates map[string]*sourceFile, sensitive []string) *manifest.Error {
-	e := NewFault("", "")
-	locate := func(name, line string) bool {
-		file, ok := templates[name]
-		if ok {
-			n, _ := strconv.Atoi(line)
-			e.File, e.Line = file.path, file.program().SourceLine(n)
-		}
-		return ok
-	}
-	text := tplText.ReplaceAllString(err.Error(), "$1")
-	// The parser quotes parts of the text, which is a value and may be a password.
-	text = tplSyntax.ReplaceAllString(text, "cannot parse template: the value has `{{`, but is not a valid template")
-	if m := simpleFailure.FindStringSubmatch(text); m != nil {
-		locate(m[2], m[3])
-		e.Problem = m[4]
-		if m[1] == "execution" {
-			e.Err = ErrMissingValues
-			if len(sensitive) > 0 {
-				e.Problem = keepLiteralWords(redact(e.Problem, sensitive), templates)
-			}
-		}
-		e.Problem = oneLine(e.Problem)
-		return e
-	}
-	cause, expression := text, ""
-	for _, m := range stackFrame.FindAllStringSubmatchIndex(text, -1) {
-		cause, expression = text[m[1]:], ""
-		// Other frames are in the text given to `tpl`, which is a value.
-		if locate(text[m[2]:m[3]], text[m[4]:m[5]]) {
-			expression = text[m[6]:m[7]]
-		}
-	}
-	if nilValue.MatchString(cause) {
-		e.Err = ErrMissingValues
-	}
-	if len(sensitive) > 0 {
-		cause = quotedText.ReplaceAllStringFunc(redact(cause, sensitive), func(s string) string { return keepLiteralWords(s, templates) })
-	}
-	if expression != "" && !sandbox.HasProbe(expression) {
-		cause = expression + ": " + cause
-	}
-	e.Problem = oneLine(cause)
-	return e
-}
-
-// keepLiteralWords hides every word that no template contains. A chart can cut or
-// encode a secret before it puts it in a message, so searching for it is not enough.
-func keepLiteralWords(message string, templates map[string]*sourceFile) string {
-	literal := map[string]bool{wordPattern.FindString(redacted): true}
-	for _, file := range templates {
-		for _, w := range wordPattern.FindAllString(file.text, -1) {
-			literal[w] = true
-		}
-	}
-	return wordPattern.ReplaceAllStringFunc(oneLine(message), func(w string) string {
-		if literal[w] {
-			return w
-		}
-		return redacted
-	})
-}
-
-func redact(message string, sensitive []string) string {
-	return mask.Replace(message, sensitive, redacted)
-}
-
-// redactActions hides the words in secrets that contain template actions, since an error of `tpl`
-// quotes single words of its text.
-func redactActions(message string, secrets []string) string {
-	hidden := map[string]bool{}
-	for _, secret := range secrets {
-		for _, action := range actionText.FindAllString(secret, -1) {
-			for _, w := range wordPattern.FindAllString(action, -1) {
-				hidden[w] = true
-			}
-		}
-	}
-	return wordPattern.ReplaceAllStringFunc(message, func(w string) string {
-		if hidden[w] {
-			return redacted
-		}
-		return w
-	})
-}
-
-func oneLine(message string) string {
-	if len(message) > maxMessageLength {
-		message = strings.ToValidUTF8(message[:maxMessageLength], "") + "..."
-	}
-	return strings.Join(strings.Fields(message), " ")
 }

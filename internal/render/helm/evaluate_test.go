@@ -41,12 +41,12 @@ func TestEvaluatorAgreesWithTheEngine(t *testing.T) {
 		f["templates/_helpers.tpl"] = strings.ReplaceAll(f["templates/_helpers.tpl"], ".KubeVersion", ".KubeVersion.Version")
 		c := load(t, f)
 		release := Release{Values: g.values(2)}
-		want, err := c.render(t.Context(), release, scenario{})
+		want, err := c.runEngine(t.Context(), release, runOptions{})
 		if err != nil {
 			continue
 		}
 		for _, release.Overrides = range []map[string]any{nil, release.Values, {}} {
-			got, err := c.evaluate(t.Context(), release, scenario{})
+			got, err := c.evaluate(t.Context(), release, runOptions{})
 			require.NoError(t, err, "seed %d", seed)
 			for name, text := range want.texts {
 				if compared++; isManifest(name) {
@@ -79,7 +79,7 @@ func TestSkippingTheEngineChangesNoResult(t *testing.T) {
 	release, skipped := Release{UnknownKubeVersion: true}, 0
 	for name, f := range charts {
 		c := load(t, f)
-		if r, _ := c.render(t.Context(), release, scenario{maySkipEngine: true}); r.skippedEngine {
+		if r, _ := c.runEngine(t.Context(), release, runOptions{maySkipEngine: true}); r.skippedEngine {
 			skipped++
 		}
 		got, err := c.Render(t.Context(), release)

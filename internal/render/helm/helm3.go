@@ -2,12 +2,10 @@ package helm
 
 import (
 	"bytes"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
-	"helm.sh/helm/v4/pkg/chart/common"
 	chart "helm.sh/helm/v4/pkg/chart/v2"
 )
 
@@ -119,93 +117,4 @@ func keepFirstDefaults(ch *chart.Chart) error {
 		}
 	}
 	return nil
-}
-
-// valuesOfHelm3 returns the values that a chart and its subcharts see. It modifies no argument.
-func valuesOfHelm3(ch *chart.Chart, given map[string]any) map[string]any {
-	values := overlay(given, ch.Values, removeNulls)
-
-	for _, sub := range ch.Dependencies() {
-		name := sub.Name()
-		if value, isSet := given[name]; isSet && value == nil && values[name] == nil {
-			values[name] = valuesOfHelm3(sub, withGlobals(nil, values))
-			continue
-		}
-
-		// A null for a subchart is passed on, to remove that chart's own default.
-		subchartValues := overlay(tableAt(given, name), tableAt(ch.Values, name), keepNulls)
-		values[name] = valuesOfHelm3(sub, withGlobals(subchartValues, values))
-	}
-	return values
-}
-
-// nullPolicy says what a null does to a key that has a default.
-type nullPolicy int
-
-const (
-	removeNulls nullPolicy = iota
-	keepNulls
-)
-
-// overlay returns a deep copy of defaults with values on top.
-func overlay(values, defaults map[string]any, nulls nullPolicy) map[string]any {
-	out := make(map[string]any, len(values)+len(defaults))
-	for key, value := range defaults {
-		if _, isSet := values[key]; !isSet {
-			out[key] = copyValue(value)
-		}
-	}
-
-	for key, value := range values {
-		_, hasDefault := defaults[key]
-		table, isTable := value.(map[string]any)
-		switch {
-		case isTable:
-			out[key] = overlay(table, tableAt(defaults, key), nulls)
-		case value != nil, !hasDefault, nulls == keepNulls:
-			out[key] = copyValue(value)
-		}
-	}
-	return out
-}
-
-// copyValue keeps a template that edits its values from changing those of another release.
-func copyValue(value any) any {
-	switch value := value.(type) {
-	case map[string]any:
-		return overlay(value, nil, keepNulls)
-	case []any:
-		items := make([]any, len(value))
-		for i, item := range value {
-			items[i] = copyValue(item)
-		}
-		return items
-	}
-	return value
-}
-
-// withGlobals puts the globals of a parent over those of a subchart, unless only one of two values is a map.
-func withGlobals(subchartValues, parent map[string]any) map[string]any {
-	if !isTableOrUnset(subchartValues, common.GlobalKey) || !isTableOrUnset(parent, common.GlobalKey) {
-		return subchartValues
-	}
-
-	ownGlobals := tableAt(subchartValues, common.GlobalKey)
-	inherited := maps.Clone(tableAt(parent, common.GlobalKey))
-	maps.DeleteFunc(inherited, func(key string, _ any) bool {
-		_, isSet := ownGlobals[key]
-		return isSet && isTableOrUnset(ownGlobals, key) != isTableOrUnset(inherited, key)
-	})
-	return overlay(map[string]any{common.GlobalKey: overlay(inherited, ownGlobals, keepNulls)}, subchartValues, keepNulls)
-}
-
-func tableAt(values map[string]any, key string) map[string]any {
-	table, _ := values[key].(map[string]any)
-	return table
-}
-
-func isTableOrUnset(values map[string]any, key string) bool {
-	value, isSet := values[key]
-	_, isTable := value.(map[string]any)
-	return isTable || !isSet
 }

@@ -2,12 +2,14 @@ package helm
 
 import (
 	"regexp"
-	"slices"
-	"strconv"
 	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 )
+
+// SOPS hides a value, but shows its key and its type:
+//
+//	replicas: ENC[AES256_GCM,data:...,type:int]
+//
+// A template that computes with this text would fail. So it is rendered with a stand-in of that type, here 1.
 
 // HiddenValue returns the placeholder for a value whose content and type cannot be read. digest is
 // hexadecimal, and changes with the real value.
@@ -48,7 +50,8 @@ func replaceHidden(value any, with func(text string, standIn any, typed bool) an
 		out := make([]any, 0, len(value))
 		for _, item := range value {
 			// SOPS stores a comment in a list as an item.
-			if text, _ := item.(string); !strings.HasPrefix(text, ciphertextPrefix) || !strings.HasSuffix(text, "type:comment]") {
+			text, _ := item.(string)
+			if isComment := strings.HasPrefix(text, ciphertextPrefix) && strings.HasSuffix(text, "type:comment]"); !isComment {
 				out = append(out, replaceHidden(item, with))
 			}
 		}
@@ -71,86 +74,4 @@ func containsHidden(value any) (found bool) {
 		return nil
 	})
 	return found
-}
-
-// hidesValues reports whether some values are not known.
-func (r Release) hidesValues() bool {
-	return r.Overrides != nil || len(r.Assumed) > 0 || r.Decrypted && containsHidden(r.Values) // Overrides: a file is unreadable
-}
-
-// withUnknownValues copies the values of a chart and its subcharts, and marks what is not known. If a
-// values file cannot be read, it may override any value (or any in HiddenKeys) that Overrides lacks.
-func (r Release) withUnknownValues(values map[string]any) map[string]any {
-	out := replaceHidden(values, partial.Ciphertext).(map[string]any)
-	for _, path := range r.Assumed {
-		assume(out, path, strings.Join(path, "."))
-	}
-	switch {
-	case r.Overrides == nil: // all layers can be read
-	case r.HiddenKeys == nil:
-		partial.MarkOverridable(out, r.Overrides)
-	default:
-		partial.MarkKeysOverridable(out, r.Overrides, r.HiddenKeys)
-	}
-	return out
-}
-
-// assume marks the value at a path as only probable, and returns the value to store.
-func assume(value any, path []string, id string) any {
-	if len(path) == 0 {
-		return partial.Assume(id, value, partial.Assumed)
-	}
-	switch value := value.(type) {
-	case map[string]any:
-		for key, entry := range value {
-			if key == path[0] {
-				value[key] = assume(entry, path[1:], id)
-			} else if path[0] == "global" { // Helm has copied it into the subcharts
-				assume(entry, path, id)
-			}
-		}
-	case []any:
-		if i, err := strconv.Atoi(path[0]); err == nil && i >= 0 && i < len(value) {
-			value[i] = assume(value[i], path[1:], id)
-		}
-	}
-	return value
-}
-
-// dependsOnHidden reports whether hidden values may decide if the value at a path is valid.
-func (r Release) dependsOnHidden(values map[string]any, path []string) bool {
-	overlapsPath := func(assumed []string) bool {
-		n := min(len(assumed), len(path))
-		return slices.Equal(assumed[:n], path[:n])
-	}
-	if containsHidden(valueAt(values, path)) || slices.ContainsFunc(r.Assumed, overlapsPath) {
-		return true
-	}
-	if r.Overrides == nil {
-		return false
-	}
-	// Helm copies the global values into every subchart.
-	if r.HiddenKeys != nil && !slices.ContainsFunc(r.HiddenKeys, overlapsPath) && !slices.Contains(path, "global") {
-		return false
-	}
-	// The value is certain only if a later file sets it, or a list above it: a list replaces, but maps merge.
-	for end := 1; end <= len(path); end++ {
-		override := valueAt(r.Overrides, path[:end])
-		if _, isMap := override.(map[string]any); !isMap {
-			return override == nil
-		}
-	}
-	return true
-}
-
-func valueAt(value any, path []string) any {
-	for _, key := range path {
-		m, _ := value.(map[string]any)
-		list, _ := value.([]any)
-		value = m[key]
-		if i, err := strconv.Atoi(key); err == nil && i >= 0 && i < len(list) {
-			value = list[i]
-		}
-	}
-	return value
 }

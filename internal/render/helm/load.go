@@ -45,7 +45,7 @@ func Load(ctx context.Context, fsys fs.FS, dir string, remote Resolver) (*Chart,
 // has changed since it was written.
 func LoadLocked(ctx context.Context, fsys fs.FS, dir string, remote Resolver) (*Chart, error) {
 	l := newLoader(fsys)
-	l.alwaysLocked = true
+	l.followsStaleLock = true
 	return l.load(ctx, dir, remote)
 }
 
@@ -79,8 +79,8 @@ type chartLoader struct {
 	files   map[*common.File]*sourceFile
 	bytes   int64
 	entries int
-	// alwaysLocked is true if a stale Chart.lock counts.
-	alwaysLocked bool
+	// followsStaleLock is true if a stale Chart.lock counts.
+	followsStaleLock bool
 }
 
 func newLoader(fsys fs.FS) *chartLoader {
@@ -229,6 +229,8 @@ func (l *chartLoader) loadArchive(data []byte, parent string) (*chart.Chart, err
 
 // assemble builds a chart from its files. Subcharts are loaded here rather than by Helm
 // so that they have a fixed order, known paths and one size limit between them.
+// folderOf gives the chart's folder for messages. That of an archive is named after the chart, and so is
+// known only once Chart.yaml is parsed.
 func (l *chartLoader) assemble(files []*archive.BufferedFile, folderOf func(chartName string) string) (*chart.Chart, error) {
 	var ownFiles []*archive.BufferedFile
 	var vendored []*common.File
@@ -243,7 +245,8 @@ func (l *chartLoader) assemble(files []*archive.BufferedFile, folderOf func(char
 			continue
 		}
 		vendored = append(vendored, &common.File{Name: f.Name, Data: f.Data})
-		if sub, name, _ := strings.Cut(rest, "/"); strings.IndexAny(sub, "_.") != 0 {
+		sub, name, _ := strings.Cut(rest, "/") // name is empty for an archive
+		if isIgnoredByHelm := strings.HasPrefix(sub, "_") || strings.HasPrefix(sub, "."); !isIgnoredByHelm {
 			subcharts[sub] = append(subcharts[sub], &archive.BufferedFile{Name: name, Data: f.Data})
 		}
 	}

@@ -21,6 +21,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
+// validateValues checks the values of a chart and of its enabled subcharts. isHidden reports whether
+// the real value at a path is unknown, so that a violation there is ignored.
+func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbox.Budget, isHidden func(path []string) bool) *manifest.Error {
+	if file := c.files[rawFile(ch, schemaFile)]; file != nil {
+		b.SetFile(file.path)
+		err := file.schema.validate(values, b)
+		if invalid, ok := errors.AsType[*jsonschema.ValidationError](err); ok {
+			if found := violations(invalid, isHidden); len(found) > 0 {
+				slices.Sort(found)
+				e := NewFault(file.path, "the values do not match the schema: "+strings.Join(slices.Compact(found), "; "))
+				e.Err = ErrMissingValues
+				return e
+			}
+		} else if err != nil {
+			return NewFault(file.path, "invalid schema: "+err.Error())
+		}
+	}
+	for _, sub := range ch.Dependencies() {
+		if scoped, ok := values[sub.Name()].(map[string]any); ok {
+			hiddenInSub := func(path []string) bool { return isHidden(append([]string{sub.Name()}, path...)) }
+			if err := c.validateValues(sub, scoped, b, hiddenInSub); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 const (
 	schemaFile = "values.schema.json"
 	schemaURL  = "file:///" + schemaFile
@@ -57,9 +85,10 @@ func (s *valuesSchema) compile() error {
 	if err != nil {
 		return err
 	}
-	var references []string
-	if !findReferences(doc, "", &references) {
-		doc, references = true, nil // the schema `true` accepts everything
+	var references schemaReferences
+	references.scan(doc, "")
+	if references.mayRejectValidValues {
+		doc, references.local = true, nil // the schema `true` accepts everything
 	}
 	compiler := jsonschema.NewCompiler()
 	compiler.UseLoader(jsonschema.SchemeURLLoader{})
@@ -72,19 +101,23 @@ func (s *valuesSchema) compile() error {
 		s.compiled = &jsonschema.Schema{Bool: new(true)}
 		return nil
 	}
-	// References can multiply the work exponentially. A format is the validator's only callback, so
-	// each subschema with a reference gets one that charges the render's budget.
+	s.chargeForReferences(compiler, references.local)
+	return err
+}
+
+// chargeForReferences limits the work of validation, which references can multiply exponentially. A format
+// is the validator's only callback, so each subschema with a reference gets one that charges the budget.
+func (s *valuesSchema) chargeForReferences(compiler *jsonschema.Compiler, pointers []string) {
 	step := &jsonschema.Format{Name: stepFormat, Validate: func(any) error {
 		s.budget.Step()
 		s.budget.Allocate(512)
 		return nil
 	}}
-	for _, pointer := range references {
-		if sub, err := compiler.Compile(schemaURL + "#" + pointer); err == nil {
+	for _, pointer := range pointers {
+		if sub, err := compiler.Compile(schemaURL + "#" + pointer); err == nil { // it returns the cached subschema
 			sub.Format = step
 		}
 	}
-	return err
 }
 
 // fragmentToken escapes a key for a JSON pointer that is the fragment of a URL, as in a $ref.
@@ -92,64 +125,51 @@ func fragmentToken(key string) string {
 	return strings.ReplaceAll(jsonpointer.Escape(key), "%", "%25")
 }
 
-// findReferences appends to local the JSON pointers of the subschemas with a local reference, and
-// removes remote references. It returns false if a removal could make the schema reject valid values,
-// as under "not".
-func findReferences(node any, pointer string, local *[]string) bool {
-	ok := true
+// schemaReferences describes the uses of $ref in a schema. A remote one cannot be loaded, so its
+// subschema is made to accept everything.
+type schemaReferences struct {
+	// local are the JSON pointers of the subschemas that refer to another part of the file.
+	local []string
+	// mayRejectValidValues is true if accepting everything can make the schema stricter, as under "not".
+	mayRejectValidValues bool
+}
+
+// scan records the references below node, which is at pointer, and removes the remote ones.
+func (refs *schemaReferences) scan(node any, pointer string) {
 	switch node := node.(type) {
 	case []any:
 		for i, child := range node {
-			ok = findReferences(child, fmt.Sprintf("%s/%d", pointer, i), local) && ok
+			refs.scan(child, fmt.Sprintf("%s/%d", pointer, i))
 		}
 	case map[string]any:
 		for key, child := range node {
 			target, isString := child.(string)
+			isReference := isString && (key == "$ref" || key == "$dynamicRef" || key == "$recursiveRef")
 			switch {
-			case !isString || key != "$ref" && key != "$dynamicRef" && key != "$recursiveRef":
-				ok = findReferences(child, pointer+"/"+fragmentToken(key), local) && ok
+			case !isReference:
+				refs.scan(child, pointer+"/"+fragmentToken(key))
 			case strings.HasPrefix(target, "#"):
-				*local = append(*local, pointer)
+				refs.local = append(refs.local, pointer)
 			default:
-				// Up to draft 7 a reference overrides the keywords beside it, so they go with it.
-				maps.DeleteFunc(node, func(keyword string, _ any) bool {
-					return !slices.Contains([]string{"$schema", "$defs", "definitions"}, keyword)
-				})
-				ok = ok && !slices.ContainsFunc(strings.Split(pointer, "/"), func(keyword string) bool {
-					return slices.Contains([]string{"oneOf", "not", "if", "$defs", "definitions"}, keyword)
-				})
+				acceptEverything(node)
+				refs.mayRejectValidValues = refs.mayRejectValidValues || mayBeNegated(pointer)
 			}
 		}
 	}
-	return ok
 }
 
-// validateValues checks the values of a chart and of its enabled subcharts. isHidden reports whether
-// the real value at a path is unknown, so that a violation there is ignored.
-func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbox.Budget, isHidden func(path []string) bool) *manifest.Error {
-	if file := c.files[rawFile(ch, schemaFile)]; file != nil {
-		b.SetFile(file.path)
-		err := file.schema.validate(values, b)
-		if invalid, ok := errors.AsType[*jsonschema.ValidationError](err); ok {
-			if found := violations(invalid, isHidden); len(found) > 0 {
-				slices.Sort(found)
-				e := NewFault(file.path, "the values do not match the schema: "+strings.Join(slices.Compact(found), "; "))
-				e.Err = ErrMissingValues
-				return e
-			}
-		} else if err != nil {
-			return NewFault(file.path, "invalid schema: "+err.Error())
-		}
-	}
-	for _, sub := range ch.Dependencies() {
-		if scoped, ok := values[sub.Name()].(map[string]any); ok {
-			hiddenInSub := func(path []string) bool { return isHidden(append([]string{sub.Name()}, path...)) }
-			if err := c.validateValues(sub, scoped, b, hiddenInSub); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
+// acceptEverything also removes the keywords beside the reference, which it overrides up to draft 7.
+func acceptEverything(subschema map[string]any) {
+	maps.DeleteFunc(subschema, func(keyword string, _ any) bool {
+		return !slices.Contains([]string{"$schema", "$defs", "definitions"}, keyword)
+	})
+}
+
+// mayBeNegated reports whether matching a subschema may make values invalid. A definition may be used anywhere.
+func mayBeNegated(pointer string) bool {
+	return slices.ContainsFunc(strings.Split(pointer, "/"), func(keyword string) bool {
+		return slices.Contains([]string{"oneOf", "not", "if", "$defs", "definitions"}, keyword)
+	})
 }
 
 // violations describes the failed keywords without quoting any value.

@@ -104,7 +104,7 @@ func specOf(text string) map[string]any {
 // realSpec is what Helm's engine gives with all inputs. It is nil if the chart fails.
 func (c randomChart) realSpec(t *testing.T, chart *Chart) map[string]any {
 	answer := func(partial.Call) partial.Answer { return partial.Answer{Known: true, Object: parseMap(t, c.found)} }
-	r, err := chart.render(t.Context(), Release{Values: parseMap(t, c.hidden), Lookup: answer}, scenario{})
+	r, err := chart.runEngine(t.Context(), Release{Values: parseMap(t, c.hidden), Lookup: answer}, runOptions{})
 	if err != nil {
 		return nil
 	}
@@ -129,7 +129,7 @@ func (c randomChart) blind(t *testing.T, chart *Chart) *blindView {
 	if c.encrypted {
 		release = Release{Values: encrypt(parseMap(t, c.hidden)).(map[string]any), Decrypted: true, Lookup: noAnswer}
 	}
-	r, err := chart.evaluate(t.Context(), release, scenario{})
+	r, err := chart.evaluate(t.Context(), release, runOptions{})
 	if err != nil {
 		assert.ErrorIs(t, err, ErrLimit, "the chart renders with its real values\n%s", c)
 		assert.NotContains(t, err.Error(), "crashed", c)

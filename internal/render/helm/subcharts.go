@@ -10,35 +10,61 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 )
 
-// subchart is an instance of a chart within a release.
-type subchart struct {
-	// path is Helm's name for it, and keys lead to its values.
-	path string
-	keys []string
-	// enabled is true, false or unknown.
-	enabled any
+// subchartConditions says whether each chart of a release is enabled, by Helm's path for it, such as
+// cluster/charts/gpu. A value is true, false, or an unknown value of package partial:
+//
+//	dependencies: [{name: gpu, condition: gpu.enabled}]   # unknown if gpu.enabled is encrypted
+//
+// Helm itself sees a made-up stand-in for such a value, and may drop a subchart that is really installed.
+type subchartConditions map[string]any
+
+// findSubchartConditions takes the chart as it was loaded, and as processed: after Helm has dropped subcharts.
+func findSubchartConditions(e *partial.Evaluator, values map[string]any, loaded, processed *chart.Chart) subchartConditions {
+	conditions := subchartConditions{}
+	conditions.add(e, values, chartInstance{path: loaded.Name(), loaded: loaded, processed: processed, enabled: true})
+	return conditions
 }
 
-// findEnabled records whether a chart and each subchart is enabled, which may depend on unreadable
-// values. declared has all subcharts. processed is the same chart after Helm has dropped those that the
-// made-up values (stand-ins) disable, or nil if it was itself dropped.
-func findEnabled(e *partial.Evaluator, declared, processed *chart.Chart, values map[string]any, current subchart, enabledByPath map[string]any) {
-	enabledByPath[current.path] = current.enabled
-	for _, sub := range declared.Dependencies() {
-		requirements := slices.DeleteFunc(slices.Clone(declared.Metadata.Dependencies), func(d *chart.Dependency) bool { return d.Name != sub.Name() })
-		// Helm installs a chart in the charts folder even if no entry matches it.
-		for _, d := range append(requirements, &chart.Dependency{Name: sub.Name()}) {
+// chartInstance is a chart within a release. A subchart has one for each alias.
+type chartInstance struct {
+	path string
+	// valuesPath leads from the values of the release to its own.
+	valuesPath []string
+	loaded     *chart.Chart
+	// processed is nil if Helm has dropped the chart.
+	processed *chart.Chart
+	enabled   any
+}
+
+// add records a chart and all its subcharts.
+func (conditions subchartConditions) add(e *partial.Evaluator, values map[string]any, parent chartInstance) {
+	conditions[parent.path] = parent.enabled
+	for _, sub := range parent.loaded.Dependencies() {
+		for _, d := range entriesFor(parent.loaded, sub.Name()) {
 			name := cmp.Or(d.Alias, d.Name)
-			inner := subchart{path: current.path + "/charts/" + name, keys: append(slices.Clip(current.keys), name)}
-			if _, seen := enabledByPath[inner.path]; seen {
+			child := chartInstance{
+				path:       parent.path + "/charts/" + name,
+				valuesPath: append(slices.Clip(parent.valuesPath), name),
+				loaded:     sub,
+				processed:  dependencyNamed(parent.processed, name),
+			}
+			if _, seen := conditions[child.path]; seen {
 				continue
 			}
-			kept := dependencyNamed(processed, name)
-			enabledWithStandIns := kept != nil || processed == nil
-			inner.enabled = e.SubchartEnabled(current.enabled, values, conditionPaths(d, current.keys), enabledWithStandIns)
-			findEnabled(e, sub, kept, values, inner, enabledByPath)
+
+			// Below a dropped parent, Helm has decided nothing, and a subchart is enabled by default.
+			enabledWithStandIns := child.processed != nil || parent.processed == nil
+			child.enabled = e.SubchartEnabled(parent.enabled, values, conditionPaths(d, parent.valuesPath), enabledWithStandIns)
+			conditions.add(e, values, child)
 		}
 	}
+}
+
+// entriesFor lists the entries of Chart.yaml for a subchart, and last an unconditional one: Helm installs
+// a chart in the charts folder even if no entry matches it.
+func entriesFor(parent *chart.Chart, name string) []*chart.Dependency {
+	entries := slices.DeleteFunc(slices.Clone(parent.Metadata.Dependencies), func(d *chart.Dependency) bool { return d.Name != name })
+	return append(entries, &chart.Dependency{Name: name})
 }
 
 func dependencyNamed(c *chart.Chart, name string) *chart.Chart {
@@ -66,13 +92,13 @@ func conditionPaths(d *chart.Dependency, parent []string) (paths [][]string) {
 	return paths
 }
 
-// skipsSubcharts reports whether hidden values may enable a chart that the stand-ins disable.
-func skipsSubcharts(processed *chart.Chart, enabledByPath map[string]any) bool {
+// mayEnableMoreThan reports whether a chart that Helm has dropped has an unknown condition.
+func (conditions subchartConditions) mayEnableMoreThan(processed *chart.Chart) bool {
 	kept := map[string]bool{}
 	for queue := []*chart.Chart{processed}; len(queue) > 0; queue = append(queue[1:], queue[0].Dependencies()...) {
 		kept[queue[0].ChartFullPath()] = true
 	}
-	for path, enabled := range enabledByPath {
+	for path, enabled := range conditions {
 		if _, known := enabled.(bool); !known && !kept[path] {
 			return true
 		}
